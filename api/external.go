@@ -32,6 +32,8 @@ type ExternalItem struct {
 	Superseded bool           `json:"superseded,omitzero"`
 	CreatedAt  time.Time      `json:"createdAt"`
 	DecidedAt  time.Time      `json:"decidedAt"`
+	// Trial means that Action is that of the caller's current filter during a trial.
+	Trial bool `json:"trial,omitzero"`
 	// Statement is the statement of reasons, if the item is held or rejected.
 	Statement *Statement `json:"statement,omitzero"`
 	// Tickets are the newest 20 about all revisions, oldest first. An author's history omits them.
@@ -97,4 +99,14 @@ type ExternalAppeal struct {
 	ID     string         `json:"id"`
 	Author ExternalPerson `json:"author"`
 	Reason string         `json:"reason"`
+}
+
+// ExternalDecision is the decision of a moderator in the caller's own system about a stored item.
+type ExternalDecision struct {
+	ID       string `json:"id"`
+	Decision string `json:"decision"`         // approve or reject
+	Reason   string `json:"reason,omitempty"` // of a rejection
+	// Author is needed only if several authors have an item with this ID.
+	Author   ExternalPerson `json:"author,omitzero"`
+	Revision *uint32        `json:"revision,omitzero"` // nil: the newest stored one
 }

@@ -52,6 +52,12 @@ type Judged struct {
 	Author   Writer          `json:"author"`
 	Link     string          `json:"link,omitempty"` // to where it stands
 	Keep     bool            `json:"keep,omitzero"`  // the decision stays, and people see what is held
+	// Format is "html" if Text and Parent.Text are HTML. The default is "text".
+	Format string `json:"format,omitempty"`
+	// CreatedAt is when the revision was written. The default is when it arrives.
+	CreatedAt time.Time `json:"createdAt,omitzero"`
+	// Incumbent is the verdict of the caller's current filter. It is ignored outside a trial.
+	Incumbent Incumbent `json:"incumbent,omitzero"`
 	// TimeoutMs and OnTimeout are how long the caller waits, and what the action is then.
 	TimeoutMs int    `json:"timeoutMs,omitzero"`
 	OnTimeout string `json:"onTimeout,omitempty"`
@@ -59,11 +65,17 @@ type Judged struct {
 	FromZero bool `json:"-"`
 }
 
+// Incumbent is the verdict of the filter that a trial compares the rules with.
+type Incumbent struct {
+	Action string `json:"action"` // allow, flag, hold or reject
+}
+
 // Writer is the author of such a text.
 type Writer struct {
 	ID        string    `json:"id"`
 	Name      string    `json:"name,omitempty"`
 	Handle    string    `json:"handle,omitempty"`   // a unique user name, for rules to test
+	URL       string    `json:"url,omitempty"`      // the author's website, which rules read with the text
 	CreatedAt time.Time `json:"createdAt,omitzero"` // of the account
 	Roles     []string  `json:"roles,omitempty"`    // rules know moderator and operator
 	// Attributes are facts about the author for rules to test. Values are strings, numbers or booleans.
@@ -106,6 +118,8 @@ type Verdict struct {
 	// ModelResult is set if a stateless check was meant for the local model: "violation", "clean", or why the verdict
 	// is the rules' alone, such as "timeout".
 	ModelResult string `json:"modelResult,omitempty"`
+	// Trial means that Action repeats the incumbent's, and that the verdict says nothing about what the rules found.
+	Trial bool `json:"trial,omitzero"`
 	// Error is set for an item of a batch that has no verdict. Action is then "hold", and no event follows.
 	Error *ItemError `json:"error,omitempty"`
 }

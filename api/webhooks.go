@@ -65,6 +65,9 @@ type EventData struct {
 	Undone   bool           `json:"undone,omitzero"`  // a moderator took their decision back; this is what counts again
 	Until    time.Time      `json:"until,omitzero"`   // when a suspension or a quarantine ends
 
+	// Caller means that the system which sent the item reported this decision, so it has nothing to apply.
+	Caller bool `json:"caller,omitzero"`
+
 	Statement *Statement `json:"statement,omitzero"` // of reasons, for a restriction
 }
 
@@ -101,7 +104,7 @@ type EventRule struct {
 func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEvent {
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
-	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until}
+	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller}
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}

@@ -16,6 +16,9 @@ type (
 	ExternalAuthor = api.ExternalAuthor
 	ExternalReport = api.ExternalReport
 	ExternalAppeal = api.ExternalAppeal
+
+	ExternalDecision = api.ExternalDecision
+	Incumbent        = api.Incumbent
 )
 
 // ExternalItem returns the newest stored revision of an item, by the caller's own IDs.
@@ -42,6 +45,13 @@ func (c *Client) ReportExternal(ctx context.Context, space string, r ExternalRep
 func (c *Client) AppealExternal(ctx context.Context, space string, a ExternalAppeal) (t ExternalTicket, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/appeals", keyed: true}, a, &t)
 	return t, err
+}
+
+// DecideExternal records what a moderator of the caller's own system decided about a stored item, and returns the
+// verdict that counts afterward. Repeating a decision changes nothing.
+func (c *Client) DecideExternal(ctx context.Context, space string, d ExternalDecision) (v Verdict, err error) {
+	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/items/decision", keyed: true}, d, &v)
+	return v, err
 }
 
 // DeleteExternalItem erases the text of all revisions of an item. A long erasure finishes after the call returns.

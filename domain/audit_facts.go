@@ -213,7 +213,8 @@ func (c *ChangeSpace) auditFacts(ID) auditFacts {
 		"public", auditChange(c.To.Public), "retentionDays", auditChange(c.To.RetentionDays),
 		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
 		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
-		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads)}}
+		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
+		"trial", auditChange(c.To.Trial)}}
 }
 
 func (c *ChangeSite) auditFacts(ID) auditFacts {
@@ -241,4 +242,8 @@ func (r Import) auditFacts(ID) auditFacts {
 func (c *SetMember) auditFacts(ID) auditFacts {
 	verbs := map[MemberState]string{MemberUp: "undrain", MemberDraining: "drain"}
 	return auditFacts{noun: "node", verb: verbs[c.State], details: []string{"state", c.State.String()}}
+}
+
+func (v *Verdict) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "decision", target: auditValue(v.Decision)}
 }

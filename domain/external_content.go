@@ -26,6 +26,8 @@ type OutsideText struct {
 	// What it answers, if anything: the id of that, and its beginning for moderators.
 	ParentKey  string `cbor:"8,keyasint,omitempty"`
 	ParentText string `cbor:"9,keyasint,omitempty"`
+	// WriterURL is the author's website, from [Format7] on. Rules read it as the last line of the text.
+	WriterURL string `cbor:"210,keyasint,omitempty"`
 }
 
 // JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
@@ -41,6 +43,10 @@ type JudgeText struct {
 	Roles  Roles       `cbor:"8,keyasint,omitempty"` // of the author there
 	// Signals holds the author's attributes and handle, if the caller passed any.
 	Signals *Signals `cbor:"14,keyasint,omitempty"`
+	// CreatedAt is when the revision was written, from [Format7] on. Zero or a future time means on arrival.
+	CreatedAt time.Time `cbor:"210,keyasint,omitzero"`
+	// Trial is set while the space is in a trial.
+	Trial TrialEntry `cbor:"211,keyasint,omitzero"`
 	// Anonymous marks a stateless check whose author is a placeholder. The server keeps no counts and no rule state for
 	// it, so unrelated texts cannot trip a rate limit together. It needs [Format7].
 	Anonymous bool `cbor:"30,keyasint,omitempty"`
@@ -71,16 +77,33 @@ func (t OutsideText) Brief() *OutsideText {
 	return &t
 }
 
-// Item is the text as rules see it.
+// urlLine returns what rules read after the text.
+func (t *OutsideText) urlLine() string {
+	if t.WriterURL == "" {
+		return ""
+	}
+	return "\n" + t.WriterURL
+}
+
+// WithContent returns t with the title and the text of the item that [JudgeText.Item] made of it.
+func (t OutsideText) WithContent(item *Item) OutsideText {
+	t.Title, t.Text = item.Title, strings.TrimSuffix(item.Text, t.urlLine())
+	return t
+}
+
+// Item returns the content as rules see it, if it arrives at a time.
 func (c *JudgeText) Item(at time.Time) *Item {
+	if !c.CreatedAt.IsZero() && c.CreatedAt.Before(at) {
+		at = c.CreatedAt
+	}
 	t, by := &c.Text, c.Text.Author()
 	age := known
 	if !c.Since.IsZero() {
 		age = max(at.Sub(c.Since), 0)
 	}
-	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text, Author: by, AuthorAge: age.Milliseconds(),
-		At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID), Roles: c.Roles, Space: t.Space,
-		ExternalAuthor: t.Writer}
+	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text + t.urlLine(), Author: by,
+		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
+		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer}
 	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
 		it.Kind = KindPost
 	}
@@ -105,6 +128,7 @@ func (t *OutsideText) Validate() error {
 	checkExternalText(&f, "text", t.Text, MaxBody)
 	checkExternalText(&f, "title", t.Title, MaxTitle)
 	checkExternalText(&f, "author.name", t.Name, MaxSpaceName)
+	checkExternalText(&f, "author.url", t.WriterURL, MaxOutsideURL)
 	if t.ParentKey != "" || t.ParentText != "" {
 		checkKey(&f, "parent.id", t.ParentKey)
 	}
@@ -155,7 +179,7 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	if !Shows(by.Name) {
 		by.Name = t.Writer
 	}
-	text := t.Text
+	text := t.Text + t.urlLine()
 	if t.Title != "" {
 		text = t.Title + "\n\n" + text
 	}

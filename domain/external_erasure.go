@@ -28,6 +28,9 @@ func (t *OutsideText) Erasure() Erasure {
 // ItemID returns the item's ID before [ScopedItemID] is applied.
 func (t *OutsideText) ItemID() ID { return externalItemID(t.Space, t.Key, t.Author().ID) }
 
+// ItemIDOf is [OutsideText.ItemID] for an author who is known only by the hashed ID.
+func (t *OutsideText) ItemIDOf(author ID) ID { return externalItemID(t.Space, t.Key, author) }
+
 func externalItemID(space, key string, author ID) ID {
 	return NewID(author.Slot(), time.Time{}, Hash64([]byte(space), []byte(key)))
 }

@@ -14,13 +14,20 @@ type ExternalItem struct {
 	Attributes map[string]string `cbor:"4,keyasint,omitempty"`  // of the author
 	Superseded bool              `cbor:"5,keyasint,omitempty"`  // a newer revision is stored
 	Handle     string            `cbor:"60,keyasint,omitempty"` // of the author
+	// WrittenAt is the revision's own time, as rules saw it.
+	WrittenAt time.Time `cbor:"210,keyasint,omitzero"`
 }
 
 // Current returns the decision that counts.
 func (it *ExternalItem) Current() *Decision { return &it.Decisions[len(it.Decisions)-1] }
 
-// CreatedAt returns when the revision was stored.
-func (it *ExternalItem) CreatedAt() time.Time { return it.Decisions[0].At }
+// CreatedAt returns when the revision was written, if the caller said so, and otherwise when it was stored.
+func (it *ExternalItem) CreatedAt() time.Time {
+	if it.WrittenAt.IsZero() {
+		return it.Decisions[0].At
+	}
+	return it.WrittenAt
+}
 
 // ExternalHistory is a page of an external author's stored revisions, newest first.
 type ExternalHistory struct {

@@ -63,6 +63,17 @@ func (a Action) String() string {
 	return ""
 }
 
+// Status returns the status that an action gives to content.
+func (a Action) Status() Status {
+	switch a {
+	case ActionReject:
+		return Rejected
+	case ActionHold:
+		return Held
+	}
+	return Approved
+}
+
 // MarshalText returns the action's name.
 func (a Action) MarshalText() ([]byte, error) { return []byte(a.String()), nil }
 
@@ -250,6 +261,10 @@ type Decision struct {
 	// Policy is the policy that a hold, a rejection or a removal cites.
 	Policy PolicyRef     `cbor:"160,keyasint,omitzero" json:"policy,omitzero"`
 	Basis  DecisionBasis `cbor:"161,keyasint,omitzero" json:"-"`
+	// Trial is set if [Decision.InTrial]. It exists from [Format7] on, as does Caller.
+	Trial TrialActions `cbor:"210,keyasint,omitzero" json:"trial,omitzero"`
+	// Caller reports that a moderator of the caller's own system decided. By is the account that reported it.
+	Caller bool `cbor:"211,keyasint,omitempty" json:"caller,omitzero"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`

@@ -116,6 +116,8 @@ type QualitySample struct {
 type QualityResult struct {
 	Judgments QualityJudgments `cbor:"1,keyasint"`
 	Current   Status           `cbor:"2,keyasint,omitempty"` // of the revision; zero if a newer one replaced it
+	// Trial is set for the sample of a trial. Current is then zero, because the review must not lead to a correction.
+	Trial TrialActions `cbor:"210,keyasint,omitzero"`
 }
 
 // Correctable reports whether the content is published or rejected, and the reviewer has answered the opposite.

@@ -42,6 +42,11 @@ type Space struct {
 	// Purpose and StaffThreads need [Format7]. StaffThreads lets only moderators and operators start threads.
 	Purpose      Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitempty"`
 	StaffThreads bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
+	// Trial makes the rules evaluate external content without enforcing anything. It needs [Format7], and is changed
+	// with [Space.SetTrial]. The times are those of the current or last trial.
+	Trial          bool      `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
+	TrialStartedAt time.Time `cbor:"211,keyasint,omitzero" json:"-"`
+	TrialEndedAt   time.Time `cbor:"212,keyasint,omitzero" json:"-"`
 	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
 	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
@@ -104,6 +109,7 @@ type SpaceChange struct {
 	AutoLockDays  *int     `cbor:"13,keyasint,omitempty" json:"autoLockDays,omitzero"`
 	Purpose       *Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitzero"`
 	StaffThreads  *bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
+	Trial         *bool    `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
@@ -142,6 +148,9 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.TextsPerMinute, to.TextsPerMinute)
 	replace(&s.FuelPerSecond, to.FuelPerSecond)
 	replace(&s.Without, to.Without)
+	if to.Trial != nil {
+		s.SetTrial(*to.Trial, c.At)
+	}
 	s.Without = slices.Compact(slices.Sorted(slices.Values(s.Without)))
 	return s, s.Validate()
 }

@@ -77,7 +77,7 @@ type Statement struct {
 
 // Statement returns the statement of reasons for a decision, or nil if the decision restricts nothing.
 func (d *Decision) Statement() *Statement {
-	if d.Status != Rejected && d.Status != Held {
+	if d.Status != Rejected && d.Status != Held || d.InTrial() {
 		return nil
 	}
 	automatic := d.Automated()

@@ -140,6 +140,9 @@ type Ticket struct {
 	// OriginBy is the moderator whose decision is appealed, if it was a sanction, or a raid ticket that may be stored
 	// in another shard.
 	OriginBy ID `cbor:"40,keyasint,omitzero"`
+	// Caller marks a closed ticket that only records the decision of a moderator in the caller's own system. It exists
+	// from [Format7] on.
+	Caller bool `cbor:"210,keyasint,omitempty"`
 	// Erased marks the tombstone of a ticket whose space was deleted. Nobody can read it.
 	Erased bool `cbor:"79,keyasint,omitempty"`
 	// [TicketCase.For] sets these two, and they are never stored. MemberView reports that the reader does not handle
@@ -162,7 +165,7 @@ func (t Ticket) Claimed(at time.Time) bool {
 
 // Undoable reports whether a user has decided the ticket, and may still take that back at the given time.
 func (t Ticket) Undoable(by Principal, at time.Time) bool {
-	return t.State == TicketClosed && t.DecidedBy == by.ID && at.Before(t.ClosedAt.Add(TicketUndo))
+	return t.State == TicketClosed && t.DecidedBy == by.ID && !t.Caller && at.Before(t.ClosedAt.Add(TicketUndo))
 }
 
 // Impartial refuses a moderator's word about an item of their own, or about an appeal against their own decision, by

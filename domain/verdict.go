@@ -26,6 +26,8 @@ type Verdict struct {
 	ModelCheck *ModelCheck `cbor:"180,keyasint,omitempty"`
 	// ModelResult replaces ModelCheck once the model was asked. See [ModelAnswer.Result].
 	ModelResult string `cbor:"-"`
+	// Trial means that Action is the incumbent's. The verdict then says nothing about what the rules found.
+	Trial bool `cbor:"210,keyasint,omitempty"`
 }
 
 // AddLabels adds labels to the verdict. A label that it already has keeps the higher score.
@@ -46,6 +48,9 @@ type Objector struct {
 
 // Verdict sums a decision up.
 func (d *Decision) Verdict() Verdict {
+	if d.InTrial() {
+		return Verdict{Decision: d.ID, Action: d.Trial.Incumbent, Trial: true}
+	}
 	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.Automated(),
 		Sanction: d.Sanction}
 	for i := range d.Rules {

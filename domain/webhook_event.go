@@ -77,6 +77,8 @@ type WebhookEvent struct {
 	Version  string    `cbor:"17,keyasint,omitempty"`
 	State    string    `cbor:"18,keyasint,omitempty"` // of the version
 	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when it was put behind the others; it never goes back
+	// Caller reports that the caller's own system made the decision, from Format7 on.
+	Caller bool `cbor:"210,keyasint,omitempty"`
 	// Statement is the statement of reasons for a restriction, from Format6 on.
 	Statement *Statement `cbor:"160,keyasint,omitempty"`
 	// Sanction is the one that the event is about.

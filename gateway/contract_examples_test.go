@@ -124,7 +124,7 @@ func (w *world) as(op *openapi.Operation) *client {
 		"leaveSpace", "listPresets", "applyPreset", "deleteSpace":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game","public":true}`).want(201)
 	case "getExternalItem", "deleteExternalItem", "getExternalAuthor", "eraseExternalAuthor", "reportExternalItem",
-		"appealExternalItem":
+		"appealExternalItem", "decideExternalItem", "getTrial":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))

@@ -103,6 +103,7 @@ var describedTypes = map[string]any{
 
 	"ExternalPerson": api.ExternalPerson{}, "ExternalItem": api.ExternalItem{}, "ExternalTicket": api.ExternalTicket{},
 	"ExternalTicket.messages": api.ExternalMessage{}, "ExternalAuthor": api.ExternalAuthor{},
+	"ExternalDecision": api.ExternalDecision{}, "Incumbent": api.Incumbent{}, "Decision.trial": domain.TrialActions{},
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{},
 

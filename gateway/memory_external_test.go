@@ -36,6 +36,14 @@ func (rejectedItems) EraseExternal(context.Context, domain.Meta, domain.OutsideT
 	return true, nil
 }
 
+func (rejectedItems) RecordCallerDecision(context.Context, domain.RecordCallerDecision) (domain.Verdict, error) {
+	return domain.Verdict{Action: domain.ActionReject, Human: true}, nil
+}
+
+func (rejectedItems) TrialResults(context.Context, *domain.Space, time.Time) (domain.TrialResults, error) {
+	return domain.TrialResults{}, nil
+}
+
 func (p *goProgram) useExternalContent(space string) {
 	kim := goclient.ExternalPerson{ID: "kim"}
 	item, err := p.ExternalItem(p.ctx, space, kim.ID, "1")
@@ -46,6 +54,8 @@ func (p *goProgram) useExternalContent(space string) {
 		goclient.ExternalReport{ID: "1", Author: kim, Reporter: goclient.ExternalPerson{ID: "ada"}, Reason: "Rude."})
 	p.ok(err)
 	appeal, err := p.AppealExternal(p.ctx, space, goclient.ExternalAppeal{ID: "1", Author: kim, Reason: "Sorry."})
+	p.ok(err)
+	_, err = p.DecideExternal(p.ctx, space, goclient.ExternalDecision{ID: "1", Decision: "reject"})
 	p.ok(err)
 	p.ok(p.DeleteExternalItem(p.ctx, space, kim.ID, "1"))
 	p.ok(p.EraseExternalAuthor(p.ctx, space, kim.ID))

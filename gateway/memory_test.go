@@ -99,7 +99,7 @@ func (m *memory) services() edge.Services {
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Pages: pages, PageLinks: pages,
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{}, Jobs: memoryJobs{},
-		External:  rejectedItems{},
+		External: rejectedItems{}, CallerDecisions: rejectedItems{}, Trials: rejectedItems{},
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Audit: fixedAudit{}, Quality: reviewedSamples{},

@@ -35,6 +35,7 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 		e.Type = domain.HookItemHeld
 	}
 	e.ID, e.Decision, e.Human, e.Undone = eventID(ev, e.Type), d.ID, !d.Automated(), m.Undone
+	e.Caller = d.Caller && !m.Undone
 	if tx.Format() >= domain.Format6 {
 		e.Statement = d.Statement()
 	}

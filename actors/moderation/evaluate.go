@@ -176,9 +176,17 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	return nil
 }
 
-// ask has the rules judge a revision, and returns what they said and what follows from it.
-func (s *service) ask(tx *shard.Tx, judge domain.Judge, item *domain.Item) (domain.Judgement,
-	*domain.Decision) {
+// ask is evaluate for a decision that is enforced, which surge detection therefore counts.
+func (s *service) ask(tx *shard.Tx, judge domain.Judge, item *domain.Item) (domain.Judgement, *domain.Decision) {
+	judged, d := s.evaluate(tx, judge, item)
+	if tx.Format() >= domain.Format6 {
+		s.countTraffic(item, judged.Outcomes)
+	}
+	return judged, d
+}
+
+// evaluate runs the rules on a new revision, and returns their outcomes and the decision that follows.
+func (s *service) evaluate(tx *shard.Tx, judge domain.Judge, item *domain.Item) (domain.Judgement, *domain.Decision) {
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
 	memory := memory{tx: tx, slot: item.Author.ID.Slot(), space: item.Space}
 	judged := s.hear(&tx.View, judge, item, &memory)

@@ -75,6 +75,7 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	}
 	it := &e.Item
 	deleteSample(tx, it.Space, sampleID(it.Author.ID, it.ID, it.Rev))
+	unindexItem(tx, &e)
 	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
 		Post: it.Post}
 	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})
@@ -86,9 +87,7 @@ func (e *storedEvidence) brief() *domain.OutsideText {
 	if e.Outside == nil {
 		return nil
 	}
-	text := *e.Outside
-	text.Title, text.Text = e.Item.Title, e.Item.Text
-	return text.Brief()
+	return e.Outside.WithContent(&e.Item).Brief()
 }
 
 type byID struct {

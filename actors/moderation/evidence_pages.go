@@ -273,6 +273,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			d.Reports = uint32(w.Uint())
 		case 31:
 			d.Model = readModelAnswer(&w)
+		case 210: // backtests compare with the rules' verdict, not the incumbent's
+			d.Status = readTrialStatus(&w)
 		case 17:
 			w.Fill(versions[:])
 		default:

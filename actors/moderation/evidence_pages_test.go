@@ -70,7 +70,7 @@ func TestReadDecision(t *testing.T) {
 	var full domain.Decision
 	fill(reflect.ValueOf(&full).Elem())
 	full.Versions = [16]byte{} // the outcomes have their names, as under format 5
-	full.Rules[1].Exempts = nil
+	full.Rules[1].Exempts, full.Trial = nil, domain.TrialActions{}
 	allows := &full.Rules[0]
 	full.Rules = append(full.Rules, domain.RuleOutcome{Rule: "flags", Action: domain.ActionFlag},
 		domain.RuleOutcome{Rule: "holds", Action: domain.ActionHold},
@@ -88,7 +88,11 @@ func TestReadDecision(t *testing.T) {
 	if err := r.read(&got, wire.Marshal(&full)); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("%v\n%+v, want\n%+v", err, got, want)
 	}
+	full.Trial = domain.TrialActions{Rules: domain.ActionHold, Incumbent: domain.ActionAllow}
 	b := wire.Marshal(&full)
+	if err := r.read(&got, b); err != nil || got.Status != domain.Held {
+		t.Errorf("a decision from a trial has the status %v: %v", got.Status, err)
+	}
 	if err := r.read(&got, b[:len(b)-1]); err == nil {
 		t.Error("a part of a decision is read as one")
 	}

@@ -65,7 +65,14 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		}
 	}
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
-	superseded, check, sanction := stored.next > item.Rev, raidCheck{}, sanctionOn(tx, item)
+	superseded := stored.next > item.Rev
+	if c.Trial.Trial != 0 {
+		d := s.tryText(tx, judge, generation, c, item)
+		v = d.Verdict()
+		v.Superseded = superseded
+		return v, microsOf(d)
+	}
+	check, sanction := raidCheck{}, sanctionOn(tx, item)
 	if v, ok := rejectSanctionedText(tx, item, c, sanction, superseded); ok {
 		return v, 0
 	}
@@ -100,14 +107,19 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	}
 	item.Title, item.Text = "", "" // a shadow's samples would outlast the text
 	s.stats.count(tx, key, item, &judged)
-	for i := range d.Rules {
-		micros += int(d.Rules[i].Micros)
-	}
 	v = d.Verdict()
 	if v.Superseded = superseded; !c.Keep {
 		v.ModelCheck = s.modelCheck(tx, d, item, sanction)
 	}
-	return v, micros
+	return v, microsOf(d)
+}
+
+// microsOf returns the wall time that the rules took for a decision.
+func microsOf(d *domain.Decision) (micros int) {
+	for i := range d.Rules {
+		micros += int(d.Rules[i].Micros)
+	}
+	return micros
 }
 
 // keepText stores a text beside its decision.
@@ -116,6 +128,9 @@ func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byt
 	rest.Title, rest.Text = "", "" // the item has them
 	keep(tx, d.ID, item, reads, rest)
 	tx.Put(keptKey(d.Space, d.ID), true)
+	if tx.Format() >= domain.Format7 {
+		tx.Put(itemIndexKey(item, text), true)
+	}
 }
 
 // textEvent returns the event about an item's newest revision, and schedules another evaluation if rules were

@@ -67,12 +67,12 @@ func loadRevision(v *shard.View, author, subject domain.ID, rev uint32) (it doma
 		return it, false
 	}
 	if e.Outside != nil {
-		it.Text = *e.Outside
+		it.Text = e.Outside.WithContent(&e.Item)
 	}
 	if e.Item.Signals != nil {
 		it.Attributes, it.Handle = e.Item.Signals.Attributes, e.Item.Signals.Handle
 	}
-	it.Text.Title, it.Text.Text, it.Locale = e.Item.Title, e.Item.Text, e.Item.Locale
+	it.Locale, it.WrittenAt = e.Item.Locale, e.Item.At
 	return it, true
 }
 

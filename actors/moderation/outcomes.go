@@ -14,7 +14,6 @@ func (s *service) adjust(tx *shard.Tx, item *domain.Item, j *domain.Judgement) {
 	if tx.Format() >= domain.Format6 {
 		applyExemptions(j)
 		s.applyFallbacks(tx, item, j.Outcomes)
-		s.countTraffic(item, j.Outcomes)
 	}
 }
 

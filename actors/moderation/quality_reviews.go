@@ -64,7 +64,7 @@ func (x *storedSample) load(v *shard.View) domain.QualitySample {
 		decode(&last)
 		return true
 	})
-	if out.Result = (&domain.QualityResult{Judgments: x.Judgments}); last.Rev == x.Rev {
+	if out.Result = (&domain.QualityResult{Judgments: x.Judgments, Trial: x.Actions}); last.Rev == x.Rev && x.Trial == 0 {
 		out.Result.Current = last.Status
 	}
 	return out
@@ -108,7 +108,9 @@ func reviewSample(tx *shard.Tx, c *domain.ReviewQualitySample) (none struct{}, e
 	case x.Reviewer.IsZero():
 		x.Reviewer, x.Judgments.Review = c.By.ID, c.Review
 		tx.Put(sampleKey(c.Space, c.ID), &x)
-		leaveBacklog(tx, c.Space, c.ID)
+		if leaveBacklog(tx, c.Space, c.ID); x.Trial != 0 {
+			countTrialReview(tx, &x)
+		}
 	case x.Judgments.Review != c.Review:
 		return none, domain.Errorf(domain.Conflict, "You have already reviewed this sample. Your answer is final.")
 	}
@@ -134,7 +136,7 @@ func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.Quality
 			if decode(&x); x.open(q.Query.At) {
 				c.Open++
 			}
-			if x.At.Before(q.Since) {
+			if x.At.Before(q.Since) || x.Trial != 0 {
 				return true
 			}
 			key := fmt.Sprint(x.Judgments)

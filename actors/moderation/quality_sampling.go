@@ -32,6 +32,9 @@ type storedSample struct {
 	Decision  domain.ID               `cbor:"7,keyasint,omitzero"`  // the moderator's, in Judgments
 	Involved  []domain.ID             `cbor:"8,keyasint,omitempty"` // moderators who decided or edited the content
 	Reviewer  domain.ID               `cbor:"9,keyasint,omitzero"`
+	// Trial and Actions are set if a trial drew the sample. It then counts only in that trial's report.
+	Trial   int64               `cbor:"210,keyasint,omitempty"`
+	Actions domain.TrialActions `cbor:"211,keyasint,omitzero"`
 }
 
 func qualityKey(row byte, bucket domain.Slot, space string) shard.Key {
@@ -82,7 +85,14 @@ func (s *service) sampleAutomatic(tx *shard.Tx, d *domain.Decision) {
 	if d.Editor != nil || !q.Selects(d.ID, rate) {
 		return
 	}
-	j := domain.QualityJudgments{Automatic: d.Status, Rate: rate, Named: map[string]string{}}
+	j := automaticJudgments(d)
+	j.Rate = rate
+	s.addSample(tx, d, &storedSample{Judgments: j})
+}
+
+// automaticJudgments returns what the rules said in a decision.
+func automaticJudgments(d *domain.Decision) domain.QualityJudgments {
+	j := domain.QualityJudgments{Automatic: d.Status, Named: map[string]string{}}
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
 		case o.Failure != "":
@@ -94,7 +104,7 @@ func (s *service) sampleAutomatic(tx *shard.Tx, d *domain.Decision) {
 			j.PassedBy = append(j.PassedBy, o.Rule)
 		}
 	}
-	s.addSample(tx, d, &storedSample{Judgments: j})
+	return j
 }
 
 // sampleTicket draws the decision that a ticket has just caused, if it caused one.
@@ -129,7 +139,7 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	// review. The first decision about held content was due in any case.
 	independent := x.Reviewer.IsZero() ||
 		x.Reviewer != d.By && x.Judgments.Automatic == domain.Held && len(x.Involved) == 1
-	if !independent || !x.Decision.IsZero() {
+	if !independent || !x.Decision.IsZero() || x.Trial != 0 {
 		return
 	}
 	x.Decision, x.Judgments.Human, x.Judgments.Moderator = d.ID, d.Status, d.By
@@ -140,13 +150,13 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	}
 }
 
-// addSample stores a new sample for a decision's revision, unless the backlog is full.
-func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) {
+// addSample stores a new sample for a decision's revision, unless the backlog is full. It reports whether it did.
+func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) bool {
 	x.Space, x.Author, x.Subject, x.Rev, x.At = d.Space, d.Author, d.Subject, d.Rev, tx.Now()
 	id := x.id()
 	key := sampleKey(x.Space, id)
 	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot())) || tx.Has(key) {
-		return
+		return false
 	}
 	if !d.By.IsZero() || d.Rev != 1 {
 		scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
@@ -160,6 +170,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) {
 	tx.Get(backlogKey, &open)
 	tx.Put(backlogKey, append(open, id))
 	tx.Put(key, x)
+	return true
 }
 
 // buckets returns the buckets of the shard that has a slot.
@@ -220,9 +231,9 @@ func unsampleHuman(tx *shard.Tx, d *domain.Decision) {
 	}
 }
 
-// expireSamples is the service's periodic cleanup. It does nothing on a server that has never had a rate.
+// expireSamples is the service's periodic cleanup. It does nothing on a server that cannot have samples.
 func (s *service) expireSamples(tx *shard.Tx) (more bool) {
-	return s.sampling() != nil && s.expireBucket(tx)
+	return (s.sampling() != nil || tx.Format() >= domain.Format7) && s.expireBucket(tx)
 }
 
 // expireBucket handles the next bucket that has samples in this shard. It takes those that have waited too long out of

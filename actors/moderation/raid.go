@@ -2,6 +2,7 @@ package moderation
 
 import (
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/raid"
@@ -16,6 +17,10 @@ const (
 	raidReason         = "Several new accounts posted similar content within a short time, so it needs a review first."
 	raidRejectedReason = "It was part of a raid: several new accounts posted similar content within a short time."
 )
+
+// maxRaidDelay is the age beyond which external content is a backfill. Raid detection counts by arrival, so it would
+// take the similar comments of several years for a raid.
+const maxRaidDelay = time.Hour
 
 // A raidCheck is the result of raid detection for one revision. The zero value means that the revision is not counted.
 type raidCheck struct {
@@ -35,7 +40,8 @@ func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKin
 	if item.RuleRevision() > 1 {
 		leaveRaids(tx, standing(tx, item.Author.ID, item.ID), item.Rev)
 	}
-	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff {
+	backfilled := kind == domain.KindText && tx.At().Sub(item.At) > maxRaidDelay
+	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
 		return raidCheck{}
 	}
 	if tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts); !item.ByNewcomer() {

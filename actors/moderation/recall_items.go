@@ -64,10 +64,10 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 }
 
 // standingInput loads an automatic decision and its input. ok is false if the item was deleted, or if a newer decision
-// or revision exists, if a raid ticket decides about it, or if it must stay unpublished.
+// or revision exists, if a raid ticket decides about it, if it is from a trial, or if it must stay unpublished.
 func (s *service) standingInput(v *shard.View, id domain.ID) (d domain.Decision, e storedEvidence, ok bool) {
 	d, e, ok = latestInput(v, id)
-	return d, e, ok && !d.Raid && !staysUnpublished(v, &d)
+	return d, e, ok && !d.Raid && !d.InTrial() && !staysUnpublished(v, &d)
 }
 
 // latestInput loads an automatic decision and its input, unless they were deleted or overtaken.

@@ -96,7 +96,8 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 	}
 	inRange := !last.ID.Time().Before(f.From) && (f.To.IsZero() || last.ID.Time().Before(f.To))
 	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
-	return it, len(it.Outcomes) > 0 && (inRange || !last.Recall.IsZero()) // then the original decision is in range
+	inRange = inRange || !last.Recall.IsZero() // then the original decision is in range
+	return it, len(it.Outcomes) > 0 && inRange && !last.InTrial()
 }
 
 func matchingOutcomes(f *domain.RecallFilter, outcomes []domain.RuleOutcome) (found []domain.RuleOutcome) {

@@ -37,7 +37,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 		return nil
 	}
 	last := &all[len(all)-1]
-	unreviewed := last.Status == domain.Approved && last.By.IsZero() && last.Editor == nil
+	unreviewed := last.Status == domain.Approved && last.By.IsZero() && last.Editor == nil && !last.InTrial()
 	e, ok := storedInput(&tx.View, last.ID)
 	if ok { // else a moderator decided, the item was deleted, or it is older than evidence
 		storeReports(tx, t)

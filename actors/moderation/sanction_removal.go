@@ -111,6 +111,7 @@ func inputOf(tx *shard.Tx, item []domain.Decision) (e storedEvidence, ok bool) {
 }
 
 // removeItem rejects the revision that is published and the one that awaits review, and reports whether there was one.
+// It leaves out an item whose newest revision is from a trial.
 func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	var revs []uint32
 	status, last := map[uint32]domain.Status{}, &item[len(item)-1]
@@ -124,7 +125,7 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 		revs = append(revs, last.Rev)
 	}
 	e, ok := inputOf(tx, item)
-	if !ok {
+	if !ok || slices.ContainsFunc(item, func(d domain.Decision) bool { return d.Rev == last.Rev && d.InTrial() }) {
 		return false
 	}
 	for _, rev := range revs {

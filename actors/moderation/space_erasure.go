@@ -35,8 +35,10 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		return bytes.HasPrefix(rest, []byte(domain.SpaceRuleName(slug, "")))
 	case tableStrikeIndex, tableStrikeSanctions:
 		return strikeSpace(k) == slug
-	case tableKept:
+	case tableKept, tableItemIndex:
 		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
+	case tableQuality:
+		return rest[0] == rowTrial && string(rest[1:]) == slug+"\x00"
 	case tableSpace, tableSpaceRules:
 		return string(rest) == slug
 	case tableSanction:
@@ -83,6 +85,9 @@ func eraseDecision(tx *shard.Tx, k shard.Key) {
 	var d domain.Decision
 	if !tx.Get(k, &d) {
 		return
+	}
+	if e := new(storedEvidence); d.Kind == domain.KindText && tx.Get(evidenceKey(d.ID), e) {
+		unindexItem(tx, e)
 	}
 	forgetRemoved(tx, d.Author, d.Subject)
 	deleteSample(tx, d.Space, sampleID(d.Author, d.Subject, d.Rev))

@@ -20,8 +20,7 @@ func (s *service) kept(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	if !v.Get(evidenceKey(first.ID), &e) || e.Outside == nil {
 		return k, domain.Errorf(domain.NotFound, "Content not found.")
 	}
-	k.Text = *e.Outside
-	k.Text.Title, k.Text.Text = e.Item.Title, e.Item.Text
+	k.Text = e.Outside.WithContent(&e.Item)
 	prefix := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	v.Scan(prefix[:len(prefix)-2], func(_ shard.Key, decode func(any)) bool {
 		k.Decision = domain.Decision{}

@@ -16,7 +16,7 @@ const (
 // it would publish what is down or unread.
 func waits(tx *shard.Tx, d *domain.Decision) (reason string) {
 	first := d.Rev == 0 || d.Rev == 1 && d.Kind != domain.KindText // external content may count from 0
-	if first || d.Status != domain.Approved || !d.By.IsZero() {
+	if first || d.Status != domain.Approved || !d.By.IsZero() || d.InTrial() {
 		return ""
 	}
 	var earlier []domain.Decision

@@ -5,14 +5,25 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// removed records that a moderator has taken an item down by themselves. Who had reported it hears that it is gone.
-func removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) {
-	if report, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {
-		closeOpen(tx, &report, domain.OutcomeReject, "A moderator removed it.")
+const decidedElsewhere = "A moderator decided this in the system that sent it."
+
+// removed stores a closed ticket for a decision that had none: a moderator's removal, or the decision of a moderator in
+// the caller's own system. It also closes the item's report, so that the reporters are notified.
+func removed(tx *shard.Tx, e *domain.Moderated) {
+	d, r := &e.Decision, e.Removal
+	outcome, why := domain.OutcomeReject, "A moderator removed it."
+	if d.Caller {
+		if why = decidedElsewhere; d.Status == domain.Approved {
+			outcome = domain.OutcomeApprove
+		}
 	}
-	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: domain.OutcomeReject,
+	if report, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok && (!d.Caller || report.Rev <= d.Rev) {
+		closeOpen(tx, &report, outcome, why)
+	}
+	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: outcome,
 		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
-		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy}
+		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy,
+		Outside: e.Text, Caller: d.Caller}
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t})

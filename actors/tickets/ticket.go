@@ -234,7 +234,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		stays = overtaken(tx, d, human)
 	}
 	if e.Removal != nil {
-		removed(tx, d, e.Removal)
+		removed(tx, e)
 	}
 	if stays {
 		return nil

@@ -42,6 +42,8 @@ func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	switch {
 	case t.State == domain.TicketOpen:
 		return domain.CodeTicketOpen.Errorf("This ticket is still open, so there is no decision to undo.")
+	case t.Caller:
+		return domain.Errorf(domain.Conflict, "This decision was made in another system. Change it there.")
 	case t.DecidedBy != by.ID:
 		return domain.Errorf(domain.Forbidden, "Only the moderator who made this decision can undo it.")
 	case !t.Undoable(by, tx.At()):

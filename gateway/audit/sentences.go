@@ -30,6 +30,7 @@ var sentences = map[string]string{
 	"import.rows":           "imported a batch of content",
 	"import.start":          "started the import %s",
 	"import.undo":           "undid the import %s",
+	"decision.record":       "recorded the decision %s from another system",
 	"item.delete":           "deleted the item %s",
 	"job.retry":             "retried the job %s",
 	"key.create":            "created the API key %s",

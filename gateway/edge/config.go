@@ -105,6 +105,9 @@ type Services struct {
 	SpaceDeletion domain.SpaceDeletionService
 	External      domain.ExternalContentService
 
+	CallerDecisions domain.CallerDecisionService
+	Trials          domain.TrialService
+
 	AccountRestorer  domain.AccountRestorer // nil: imports work as in format 6, and SanctionRestorer is nil too
 	SanctionRestorer domain.SanctionRestorer
 

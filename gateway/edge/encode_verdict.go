@@ -48,6 +48,9 @@ func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	if v.ModelResult != "" {
 		b = appendString(append(b, `,"modelResult":`...), v.ModelResult)
 	}
+	if v.Trial {
+		b = append(b, `,"trial":true`...)
+	}
 	if v.Error != nil {
 		b = appendItemError(append(b, `,"error":`...), v.Error)
 	}

@@ -146,6 +146,14 @@ components:
         by: {$ref: '#/components/schemas/Id', description: 'The user who made the decision, if it was a human decision. Visible to moderators only.'}
         authorName: {type: string, description: The current name of `author`.}
         byName: {type: string, description: The current name of `by`.}
+        caller: {type: boolean, description: 'Whether a moderator in the system that sent the item decided. `by` is then the account that reported the decision.'}
+        trial:
+          type: object
+          description: The two verdicts about an item in a trial. `status` follows `incumbent`.
+          required: [rules, incumbent]
+          properties:
+            rules: {type: string, enum: [allow, flag, hold, reject]}
+            incumbent: {type: string, enum: [allow, flag, hold, reject]}
         raid: {type: boolean, description: Whether the item was held as part of a raid and is reviewed in the raid's ticket.}
         editor:
           allOf: [{$ref: '#/components/schemas/Author'}]

@@ -39,6 +39,33 @@ paths:
         '204':
           description: The erasure is complete.
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/spaces/{space}/items/decision:
+    post:
+      operationId: decideExternalItem
+      tags: [Spaces]
+      summary: Record your moderator's decision
+      description: |
+        Records what a moderator in your own system decided about a stored item, in any status. The decision closes the
+        item's tickets, and counts in training, backtests and statistics. Webhooks receive `item.decided` with
+        `"caller": true`. Repeating a moderator's decision changes nothing. A decision about an item from a trial opens
+        no ticket and sends no event.
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ExternalDecision'}
+            example: {id: line-17, decision: reject, reason: Spam}
+      responses:
+        '200':
+          description: The verdict that now counts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Verdict'}
+              example: {id: line-17, action: reject, labels: [], reason: Spam, decision: 04t038g89hy40b75xy2asam56g, by: moderator}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/spaces/{space}/authors:
     get:
       operationId: getExternalAuthor
@@ -173,6 +200,16 @@ components:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the person.}
         name: {type: string, maxLength: 100, description: The name that moderators see.}
       additionalProperties: false
+    ExternalDecision:
+      type: object
+      additionalProperties: false
+      required: [id, decision]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        decision: {type: string, enum: [approve, reject]}
+        reason: {type: string, maxLength: 4000, description: 'The reason for a rejection. One that mentions spam makes the item a training example for the spam rule.'}
+        author: {$ref: '#/components/schemas/ExternalPerson', description: Needed only if several authors have an item with this ID.}
+        revision: {type: integer, minimum: 0, maximum: 4294967295, description: Defaults to the newest stored revision.}
     ExternalItem:
       type: object
       required: [id, revision, author, text, action, labels, decision, createdAt, decidedAt]
@@ -192,6 +229,7 @@ components:
         by: {type: string, enum: [moderator], description: Present after human review.}
         appeal: {type: string, description: 'The URL of the appeal page, if the item is rejected.'}
         statement: {$ref: '#/components/schemas/Statement'}
+        trial: {type: boolean, description: 'Whether `action` is that of your own filter during a trial.'}
         superseded: {type: boolean, description: Whether a newer revision is stored.}
         createdAt: {$ref: '#/components/schemas/Time'}
         decidedAt: {$ref: '#/components/schemas/Time'}

@@ -265,6 +265,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -296,6 +297,7 @@ components:
         id: {type: string, minLength: 1, maxLength: 200}
         name: {type: string, maxLength: 100}
         handle: {type: string, maxLength: 100, description: 'The author''s unique user name, for rules to test. A leading `@` is removed.'}
+        url: {type: string, maxLength: 2000, description: 'The author''s website. Rules read it as the last line of the text.'}
         createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the author is treated as an established user.'}
         roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
         attributes:
@@ -313,7 +315,10 @@ components:
         id: {type: string, minLength: 1, maxLength: 200, description: The ID of the item in the external system.}
         revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1.'}
         title: {type: string, maxLength: 200}
-        text: {type: string, minLength: 1, maxLength: 20000}
+        text: {type: string, minLength: 1, maxLength: 200000, description: 'Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
+        format: {type: string, enum: [text, html], description: 'The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.'}
+        createdAt: {type: string, format: date-time, description: 'When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time.'}
+        incumbent: {$ref: '#/components/schemas/Incumbent'}
         language: {type: string, description: A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation.}
         author: {$ref: '#/components/schemas/Writer'}
         link: {type: string, maxLength: 2000, description: 'A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text.'}
@@ -322,6 +327,15 @@ components:
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
         kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
         parent: {$ref: '#/components/schemas/AnsweredText'}
+    Incumbent:
+      type: object
+      additionalProperties: false
+      description: |
+        The verdict of your current filter. In a trial, the item is stored, and the response repeats this verdict. Outside
+        a trial, it is ignored.
+      required: [action]
+      properties:
+        action: {type: string, enum: [allow, flag, hold, reject]}
     OutsideText:
       type: object
       description: The external content that a ticket is about.
@@ -371,6 +385,7 @@ components:
         by: {type: string, enum: [moderator], description: Present after human review.}
         sanction: {$ref: '#/components/schemas/Id', description: 'The mute or ban that caused the rejection.'}
         superseded: {type: boolean, description: 'Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item.'}
+        trial: {type: boolean, description: 'Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one.'}
         error: {$ref: '#/components/schemas/ItemError'}
     ItemError:
       type: object
@@ -407,6 +422,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}

@@ -378,6 +378,7 @@ components:
         appeal: {type: string, description: The URL of a page where the author of rejected external content can appeal. Share it only with the author.}
         by: {type: string, enum: [rules, moderator]}
         statement: {$ref: '#/components/schemas/Statement'}
+        caller: {type: boolean, description: 'Whether the system that sent the item reported this decision. If `true`, that system has nothing to apply.'}
         undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
     WebhookEntry:

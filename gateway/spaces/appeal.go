@@ -100,6 +100,10 @@ func (g *Handlers) appeal(c *edge.Call, k *domain.KeptText, field, words string)
 	if d.Status != domain.Rejected {
 		return t, domain.Errorf(domain.Conflict, "This content is no longer rejected.")
 	}
+	if d.InTrial() {
+		return t, domain.Errorf(domain.Conflict,
+			"Your own filter rejected this item during a trial, so it cannot be appealed here.")
+	}
 	if err := domain.CheckTicketText(field, words); err != nil {
 		return t, err
 	}

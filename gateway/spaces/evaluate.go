@@ -34,5 +34,6 @@ func (g *Handlers) Evaluate(c *edge.Call, items []api.Judged, authors Authorship
 		}
 		r.texts[i].Anonymous, r.texts[i].NewUntilEstablished = authors == Anonymous, authors == AgeUnknown
 	}
+	r.enterTrial(c.Space)
 	return g.verdicts(c, c.FreshMeta(), r)
 }

@@ -70,7 +70,7 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 		Action: v.Action, Labels: v.Labels, Reason: v.Reason, Decision: d.ID, By: v.By, Appeal: v.Appeal,
 		Statement:  g.StatementJSON(d.Statement()),
 		Superseded: it.Superseded, CreatedAt: it.CreatedAt().UTC(), DecidedAt: d.At.UTC()}
-	out.Author.Handle = it.Handle
+	out.Author.Handle, out.Author.URL, out.Trial = it.Handle, t.WriterURL, v.Trial
 	if len(it.Attributes) > 0 {
 		out.Author.Attributes = map[string]any{}
 	}

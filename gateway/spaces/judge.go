@@ -2,6 +2,7 @@ package spaces
 
 import (
 	"errors"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -39,7 +40,7 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	if r.admitted = true; r.err != nil {
 		return r.err
 	}
-	if len(r.texts) == 0 {
+	if r.enterTrial(c.Space); len(r.texts) == 0 {
 		r.respond(c, nil)
 		return nil
 	}
@@ -59,6 +60,9 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 		return nil, err
 	}
 	decided, err := g.decide(c, meta, r)
+	if r.trial && err == nil {
+		repeatIncumbents(r, decided)
+	}
 	switch {
 	case errors.Is(err, errTimeUp):
 		return nil, err
@@ -77,6 +81,17 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 	return g.withHits(c, r, decided, out), nil
 }
 
+// repeatIncumbents gives every item of a trial the action that this request sent, even if the item was stored with
+// another one or reuses a revision. Only the verdict of an item that was enforced or reviewed before stays.
+func repeatIncumbents(r *request, decided []domain.Verdict) {
+	for i, v := range decided {
+		if v.Trial || v.Conflict {
+			decided[i] = domain.Verdict{Decision: v.Decision, Action: r.texts[i].Trial.Action(), Trial: true,
+				Superseded: v.Superseded}
+		}
+	}
+}
+
 // respond sends the verdicts of the valid items, and in a batch the errors of the others in their places.
 func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
 	body := make([]byte, 0, verdictSize*len(r.items))
@@ -88,6 +103,9 @@ func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
 	for i := range all {
 		if err := r.items[i].err; err != nil {
 			all[i] = failed(err)
+			if sent := r.items[i].Incumbent.Action; r.trial && slices.Contains(actions, sent) {
+				all[i].Action, all[i].Trial = sent, true
+			}
 		} else {
 			all[i], verdicts = verdicts[0], verdicts[1:]
 		}

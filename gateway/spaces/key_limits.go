@@ -44,6 +44,8 @@ func checkKeyChange(c *edge.Call, to *domain.SpaceChange) error {
 		return lacks(domain.ScopeModerate, "change who can read a space, or how long it keeps content")
 	case (to.Without != nil || to.FuelPerSecond != nil) && !scopes.Has(domain.ScopeRules):
 		return lacks(domain.ScopeRules, "disable rules or change their fuel")
+	case to.Trial != nil && !scopes.Has(domain.ScopeRules):
+		return lacks(domain.ScopeRules, "start or end a trial")
 	}
 	return nil
 }

@@ -39,6 +39,7 @@ type request struct {
 	err   error              // why the whole request is invalid
 
 	deadline time.Time // zero: the caller set none
+	trial    bool      // the space is in a trial, which is known only once the caller is admitted
 	admitted bool      // the caller is authorized, and the handler has run
 }
 
@@ -80,7 +81,8 @@ func (r *request) validate(c *edge.Call) {
 	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
 		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
-			r.items[i].Author.Handle = ""
+			it := &r.items[i]
+			it.Author.Handle, it.Author.URL, it.CreatedAt = "", "", time.Time{}
 		}
 		text, err := textOf(space, &r.items[i])
 		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
@@ -95,6 +97,21 @@ func (r *request) validate(c *edge.Call) {
 // keeps reports whether an item is to be stored.
 func (r *request) keeps() bool {
 	return slices.ContainsFunc(r.valid, func(it *item) bool { return it.Keep })
+}
+
+// enterTrial enters the items into the space's trial, if it has one. An item with the incumbent's verdict is stored,
+// because it may need a review.
+func (r *request) enterTrial(space *domain.Space) {
+	if r.trial = space != nil && space.Trial; !r.trial {
+		return
+	}
+	for i, in := range r.valid {
+		t := &r.texts[i]
+		t.Trial.Trial = space.TrialID()
+		if t.Trial.Incumbent.UnmarshalText([]byte(in.Incumbent.Action)) == nil {
+			t.Keep, in.Keep = true, true
+		}
+	}
 }
 
 // numbered says in which of many texts the faults are.
@@ -112,10 +129,10 @@ func numbered(err error, i int) error {
 
 // textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
 func textOf(space string, in *item) (t domain.JudgeText, err error) {
-	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind,
+	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind, CreatedAt: in.CreatedAt,
 		Text: domain.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
 			Title: withoutControls(in.Title), Text: withoutControls(in.Text), Name: withoutControls(in.Author.Name),
-			ParentText: withoutControls(in.Parent.Text)}}
+			ParentText: withoutControls(in.Parent.Text), WriterURL: authorURL(in.Author.URL)}}
 	if in.Revision != nil {
 		t.Rev = *in.Revision
 	}
@@ -128,6 +145,13 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
 	t.Signals = in.Author.signals(&f)
+	readFormat(&f, in.Format, &t.Text)
+	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
+		f.Add("createdAt", "The time must not be before 1970.")
+	}
+	if a := in.Incumbent.Action; a != "" && !slices.Contains(actions, a) {
+		f.Add("incumbent.action", "The action must be allow, flag, hold or reject.")
+	}
 	if in.Kind != 0 && !in.Kind.Judged() {
 		f.Add("kind", "The kind must be post or comment.")
 	}

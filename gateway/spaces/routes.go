@@ -38,6 +38,8 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Scope: domain.ScopeModerate},
 		{Method: "DELETE", Pattern: "/api/spaces/{space}/items", Handler: g.DeleteItem, Access: edge.Moderator,
 			Scope: domain.ScopeModerate, Audit: "item.delete"},
+		{Method: "POST", Pattern: "/api/spaces/{space}/items/decision", Handler: g.DecideItem, Access: edge.Moderator,
+			Scope: domain.ScopeJudge, Audit: "decision.record", Class: edge.Unlimited},
 		{Method: "GET", Pattern: "/api/spaces/{space}/authors", Handler: g.GetAuthor, Access: edge.Moderator,
 			Scope: domain.ScopeModerate, Audit: "author.export"},
 		{Method: "DELETE", Pattern: "/api/spaces/{space}/authors", Handler: g.EraseAuthor, Access: edge.Moderator,

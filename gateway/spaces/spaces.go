@@ -16,7 +16,7 @@ func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	out := make([]api.Space, len(all))
 	for i, s := range all {
 		if !roles[s.Slug].Moderates() && !c.Self().Viewer().Moderates {
-			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = domain.ID{}, 0, 0, nil
+			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without, s.Trial = domain.ID{}, 0, 0, nil, false
 		}
 		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
 	}
@@ -118,7 +118,7 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if days := cmd.To.AutoLockDays; days != nil && *days != 0 && !g.Knows(domain.Format6) {
 		return s, c.Needs(domain.Format6)
 	}
-	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil) && !g.Knows(domain.Format7) {
+	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil || cmd.To.Trial != nil) && !g.Knows(domain.Format7) {
 		return s, c.Needs(domain.Format7)
 	}
 	cmd.By = c.Who.Principal()

@@ -71,14 +71,19 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	return r.timedOut(c)
 }
 
-// timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none.
+// timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none. In a
+// trial, the response does not depend on the rules.
 func (r *request) timedOut(c *edge.Call) error {
 	out := make([]api.Verdict, len(r.valid))
 	for i, in := range r.valid {
-		if in.OnTimeout == "" {
+		switch {
+		case r.trial:
+			out[i] = api.Verdict{Action: r.texts[i].Trial.Action().String(), TimedOut: true, Trial: true}
+		case in.OnTimeout == "":
 			return errTimeUp
+		default:
+			out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
 		}
-		out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
 	}
 	r.respond(c, out)
 	return nil

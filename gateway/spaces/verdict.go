@@ -19,14 +19,14 @@ func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict 
 	}
 	v := api.Verdict{Action: d.Action.String(), Reason: g.translate(d.Reason, in.Locale), Decision: d.Decision,
 		Labels: make([]api.VerdictLabel, 0, len(d.Labels)), Superseded: d.Superseded, Sanction: d.Sanction,
-		ModelResult: d.ModelResult}
+		ModelResult: d.ModelResult, Trial: d.Trial}
 	for _, l := range d.Labels {
 		v.Labels = append(v.Labels, api.VerdictLabel{Name: l.Name, Score: float64(l.Score) / domain.FullScore})
 	}
 	if d.Human {
 		v.By = "moderator"
 	}
-	if in.Keep && d.Action == domain.ActionReject && !d.Superseded {
+	if in.Keep && d.Action == domain.ActionReject && !d.Superseded && !d.Trial {
 		v.Appeal = g.Home() + domain.AppealPath(g.Keys.Secret(), d.Decision)
 	}
 	return v
@@ -62,7 +62,7 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 		for i := range out {
 			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
 				addHits(&out[i], "title", r.valid[i].Title, web.Marked(r.texts[i].Text.Title, listed...))
-				addHits(&out[i], "text", r.valid[i].Text, web.Marked(r.texts[i].Text.Text, listed...))
+				addTextHits(&out[i], r.valid[i], r.texts[i].Text.Text, web.Marked(r.texts[i].Text.Text, listed...))
 			}
 		}
 		return out
@@ -83,6 +83,18 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 	case <-c.Context().Done():
 		return unmarked
 	}
+}
+
+// addTextHits is addHits for an item's text. Positions in the text of HTML mean nothing to the caller, so its hits have
+// no places.
+func addTextHits(v *api.Verdict, in *item, read string, pieces []web.Piece) {
+	if in.Format != formatHTML {
+		addHits(v, "text", in.Text, pieces)
+		return
+	}
+	places := v.Places
+	addHits(v, "text", read, pieces)
+	v.Places = places
 }
 
 // addHits adds the words of a field that rules look for, and where they stand. The pieces are those of the text that

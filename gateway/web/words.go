@@ -280,6 +280,9 @@ func TicketTitle(t *domain.Ticket) string {
 		if t.Item == 0 {
 			return "Reported user"
 		}
+		if t.Caller {
+			return "Decided in another system"
+		}
 		if t.Removal() {
 			return "Removed " + itemWord(t.Item)
 		}

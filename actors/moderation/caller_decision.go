@@ -1,0 +1,95 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// Codes on the wire: never reuse one.
+const (
+	opItemAuthors = iota + 570
+	opCallerDecision
+)
+
+type callerDecisionCommand struct {
+	domain.RecordCallerDecision `cbor:"1,keyasint"`
+	Author                      domain.ID `cbor:"2,keyasint"`
+}
+
+// callerDecision stores the decision of another system's moderator like that of a moderator here. About trial content,
+// it is only a label: it causes no ticket, strike or event, unless a report waits for it.
+func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v domain.Verdict, err error) {
+	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
+		return v, err
+	}
+	it, ok := c.load(tx)
+	if !ok {
+		return v, errNoItem
+	}
+	d := it.Current()
+	if d.Automated() || d.Status != c.Status {
+		d = s.overrule(tx, c, &it)
+	}
+	v = d.Verdict()
+	v.Superseded = it.Superseded
+	return v, nil
+}
+
+// load returns the revision that the command is about, if its text is stored.
+func (c *callerDecisionCommand) load(tx *shard.Tx) (it domain.ExternalItem, ok bool) {
+	item := c.IDs.ItemIDOf(c.Author)
+	subject := storedSubject(&tx.View, c.Author, item)
+	var rev uint32
+	if c.Rev != nil {
+		rev = *c.Rev
+	} else {
+		scanDecisions(tx, c.Author, subject, func(_ shard.Key, d *domain.Decision) { rev = d.Rev })
+	}
+	it, ok = loadRevision(&tx.View, c.Author, subject, rev)
+	return it, ok && it.Text.Text != "" && !beingErased(&tx.View, c.Author, item)
+}
+
+func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.ExternalItem) *domain.Decision {
+	last := it.Current()
+	d := &domain.Decision{Kind: domain.KindText, Subject: last.Subject, Rev: last.Rev, Author: last.Author,
+		Space: last.Space, Status: c.Status, By: c.By.ID, At: tx.Now(), Caller: true}
+	if last.At.After(d.At) { // another node's clock is ahead
+		d.At = last.At
+	}
+	var reports storedReports
+	tx.Get(reportsKey(d.Author, d.Subject), &reports)
+	if it.Decisions[0].InTrial() && !reports.Open {
+		d.Reason = c.Reason
+		enter(tx, d)
+		return d
+	}
+	d.Ticket = domain.NewID(d.Author.Slot(), d.At, domain.Hash64([]byte("caller"), last.ID[:]))
+	if d.Status == domain.Rejected {
+		d.Reason = cmp.Or(c.Reason, standingReason(tx, d))
+		citeRejection(tx, d, &domain.Ticket{})
+	}
+	enter(tx, d)
+	leaveRaids(tx, []domain.Decision{*last}, d.Rev+1)
+	announce(tx, domain.Moderated{Decision: *d, Text: it.Text.Brief(),
+		Removal: &domain.Removal{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Ticket: d.Ticket, Reason: c.Reason}})
+	liftUnfoundedSanctions(tx, d.Author, d.Space)
+	s.strikeAdded(tx, d)
+	s.sampleHuman(tx, d)
+	settle(tx, d.Author, d.Subject)
+	return d
+}
+
+var _ domain.CallerDecisionService = Client{}
+
+// RecordCallerDecision implements domain.CallerDecisionService.
+func (c Client) RecordCallerDecision(ctx context.Context, r domain.RecordCallerDecision) (v domain.Verdict, err error) {
+	cmd := &callerDecisionCommand{RecordCallerDecision: r}
+	if cmd.Author, err = c.authorOf(ctx, &r.IDs); err == nil {
+		v, _, err = system.Command[domain.Verdict](ctx, c.sys, Name, cmd.Author.Slot(), opCallerDecision, cmd)
+	}
+	return v, domain.Wrap("moderation.RecordCallerDecision", err)
+}

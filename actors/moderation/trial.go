@@ -1,0 +1,178 @@
+package moderation
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
+)
+
+// In a trial, the rules evaluate external content beside the caller's current filter, the incumbent. The stored
+// decision has the incumbent's status, because that is what happened to the content, and both verdicts in its Trial
+// field. It emits no event, so neither tickets nor webhooks learn of it. Sanctions, lockdowns, raid detection, surge
+// detection and models take no part, because each of them acts on its own.
+
+// opTrialResults is a code on the wire: never reuse it.
+const opTrialResults = 575
+
+const (
+	rowTrial          = 't' // in tableQuality: bucket, slug, 0 → storedTrial
+	trialExcerptBytes = 300
+)
+
+// storedTrial is one bucket's part of a space's latest trial.
+type storedTrial struct {
+	Trial  int64              `cbor:"1,keyasint"`
+	Counts domain.TrialCounts `cbor:"2,keyasint"`
+}
+
+// countTrial changes the counts of a trial, unless a later one has replaced them.
+func countTrial(tx *shard.Tx, space string, author domain.ID, trial int64, change func(*domain.TrialCounts)) {
+	var t storedTrial
+	key := qualityKey(rowTrial, bucketOf(author), space)
+	if tx.Get(key, &t); t.Trial > trial {
+		return
+	} else if t.Trial < trial {
+		t = storedTrial{Trial: trial}
+	}
+	change(&t.Counts)
+	tx.Put(key, &t)
+}
+
+// tryText evaluates a new revision in a trial, and stores it if the command says so.
+func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c *domain.JudgeText,
+	item *domain.Item) *domain.Decision {
+	beforeRules := tx.Mark()
+	judged, d := s.evaluate(tx, judge, item)
+	d.Kind, d.Generation = domain.KindText, generation
+	if c.Anonymous && !c.Keep {
+		tx.Rewind(beforeRules)
+	} else if d.Status == domain.Approved { // a hold or a rejection must not count against the author
+		countItem(tx, item, d.Status)
+	}
+	rules := automaticJudgments(d)
+	d.Trial = domain.TrialActions{Rules: d.Verdict().Action, Incumbent: c.Trial.Action()}
+	d.Status, d.Reason, d.Review = d.Trial.Incumbent.Status(), "", false
+	key := qualityKey(rowTrial, bucketOf(d.Author), d.Space) // by which the rule statistics see the commit
+	if c.Keep {
+		key = decisionKey(d.Author, d.Subject, d.Rev, 0)
+		tx.Put(key, d)
+		keepText(tx, d, item, judged.Reads, &c.Text)
+	}
+	countTrial(tx, d.Space, d.Author, c.Trial.Trial, func(counts *domain.TrialCounts) {
+		if c.Trial.Incumbent == domain.ActionNone {
+			counts.Uncompared++
+		} else if c.Keep {
+			s.compare(tx, d, &storedSample{Judgments: rules, Trial: c.Trial.Trial, Actions: d.Trial}, counts)
+		}
+	})
+	item.Title, item.Text = "", "" // a shadow's samples would outlast the text
+	s.stats.count(tx, key, item, &judged)
+	return d
+}
+
+// compare counts a trial decision, and samples it if it is a disagreement or a selected agreement.
+func (s *service) compare(tx *shard.Tx, d *domain.Decision, x *storedSample, counts *domain.TrialCounts) {
+	group := d.Trial.Group()
+	counts.Groups[group].Items++
+	// The hash needs no secret key: an author gains nothing by avoiding a sample that has no effect on the content.
+	selected := group.Disagreement() || new(domain.QualitySampling).Selects(d.ID, domain.TrialAgreementRate)
+	if selected && !s.addSample(tx, d, x) {
+		counts.Skipped++
+	}
+}
+
+// countTrialReview adds a sample's review to its trial's counts, where it stays when the sample is erased.
+func countTrialReview(tx *shard.Tx, x *storedSample) {
+	countTrial(tx, x.Space, x.Author, x.Trial, func(counts *domain.TrialCounts) {
+		group := &counts.Groups[x.Actions.Group()]
+		if group.Reviewed++; x.Judgments.Review == domain.Rejected {
+			group.Violations++
+		}
+	})
+}
+
+// readTrialStatus reads a [domain.TrialActions], and returns the status that the rules would have given.
+func readTrialStatus(w *wire.Reader) (status domain.Status) {
+	const rulesKey = 1
+	for n := w.Map(); n > 0; n-- {
+		if w.Uint() == rulesKey {
+			status = domain.Action(w.Uint()).Status()
+		} else {
+			w.Skip()
+		}
+	}
+	return status
+}
+
+type trialQuery struct {
+	Slot  domain.Slot `cbor:"1,keyasint"` // any slot of the shard
+	Space string      `cbor:"2,keyasint"`
+	Trial int64       `cbor:"3,keyasint"`
+	At    time.Time   `cbor:"4,keyasint"`
+}
+
+func (s *service) trialResults(v *shard.View, q *trialQuery) (r domain.TrialResults, err error) {
+	for _, bucket := range s.buckets(q.Slot) {
+		var t storedTrial
+		if !v.Get(qualityKey(rowTrial, bucket, q.Space), &t) || t.Trial != q.Trial {
+			continue
+		}
+		r.Counts.Add(&t.Counts)
+		v.Scan(qualityKey(rowQualitySample, bucket, q.Space), func(_ shard.Key, decode func(any)) bool {
+			var x storedSample
+			switch decode(&x); {
+			case x.Trial != q.Trial:
+			case x.open(q.At):
+				r.Open++
+			case !x.Reviewer.IsZero():
+				e := domain.TrialExample{Actions: x.Actions, Violation: x.Judgments.Review == domain.Rejected,
+					StoppedBy: x.Judgments.StoppedBy}
+				if wantsExample(r.Examples, &e) {
+					evidence, _ := firstEvidence(v, &domain.Decision{Author: x.Author, Subject: x.Subject, Rev: x.Rev})
+					e.Excerpt = evidence.Item.Excerpt(trialExcerptBytes)
+					r.Examples = append(r.Examples, e)
+				}
+			}
+			return true
+		})
+	}
+	return r, nil
+}
+
+// wantsExample reports whether a filter got an item wrong, and a list has room for another example of that kind.
+func wantsExample(have []domain.TrialExample, e *domain.TrialExample) bool {
+	group := e.Actions.Group()
+	if !group.Disagreement() && e.Violation == (group == domain.StoppedByBoth) {
+		return false
+	}
+	alike := slices.DeleteFunc(slices.Clone(have), func(o domain.TrialExample) bool {
+		return o.Actions.Group() != group || o.Violation != e.Violation
+	})
+	return len(alike) < domain.MaxTrialExamples
+}
+
+var _ domain.TrialService = Client{}
+
+// TrialResults implements domain.TrialService.
+func (c Client) TrialResults(ctx context.Context, space *domain.Space,
+	now time.Time) (all domain.TrialResults, err error) {
+	for i := range c.sys.Shards(Name) {
+		q := &trialQuery{Slot: c.first(i), Space: space.Slug, Trial: space.TrialID(), At: now}
+		part, err := aside[domain.TrialResults](ctx, c, q.Slot, opTrialResults, q)
+		if err != nil {
+			return all, domain.Wrap("moderation.TrialResults", err)
+		}
+		all.Counts.Add(&part.Counts)
+		all.Open += part.Open
+		for _, e := range part.Examples {
+			if wantsExample(all.Examples, &e) {
+				all.Examples = append(all.Examples, e)
+			}
+		}
+	}
+	return all, nil
+}
