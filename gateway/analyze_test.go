@@ -359,7 +359,7 @@ func TestAnalyzeIsDiscovered(t *testing.T) {
 		t.Error(root)
 	}
 	for _, r := range apiRoutes(t) {
-		if r.ExternalAPI && r.Method == "POST" && !bytes.Contains(doc.Body, []byte(`:"`+r.Pattern[1:]+`"`)) {
+		if strings.HasPrefix(r.Pattern, "/v1alpha1/") && !bytes.Contains(doc.Body, []byte(`:"`+r.Pattern[1:]+`"`)) {
 			t.Errorf("%s is not in the document: %s", r.Pattern, doc.Body)
 		}
 	}

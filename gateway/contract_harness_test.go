@@ -122,6 +122,9 @@ func checkUndescribed(req *http.Request, resp *http.Response) error {
 	if !strings.HasPrefix(req.URL.Path, "/api/") || req.Method == http.MethodHead || req.Method == http.MethodOptions {
 		return nil
 	}
+	if strings.HasPrefix(req.URL.Path, "/api/spaces/") && strings.Contains(req.URL.Path, "/matrix/") {
+		return nil // another product's API, whose responses package adapters checks
+	}
 	if resp.StatusCode < 400 || resp.Header.Get("Content-Type") != "application/problem+json" {
 		return fmt.Errorf("%s %s is not described, but answers %d", req.Method, req.URL, resp.StatusCode)
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"ticketing/gateway/account"
+	"ticketing/gateway/adapters"
 	"ticketing/gateway/audit"
 	"ticketing/gateway/branding"
 	"ticketing/gateway/builder"
@@ -43,7 +44,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 	posts, nodes := content.New(w), cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
-	embedded := embed.New(w, posts)
+	embedded, moderation := embed.New(w, posts), spaces.New(w)
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),
@@ -53,6 +54,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		nodes.Routes(),
 		plugins.Routes(),
 		posts.Routes(),
+		adapters.New(moderation).Routes(),
 		audit.New(w).Routes(),
 		branding.New(w).Routes(),
 		builder.New(w).Routes(),
@@ -69,7 +71,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
 		settings.New(w, embedded.WidgetSeen).Routes(),
-		spaces.New(w).Routes(),
+		moderation.Routes(),
 		sso.New(w, g.account).Routes(),
 		statistics.New(w).Routes(),
 		syndication.New(w).Routes(),

@@ -150,8 +150,8 @@ func RetryAfter(c *Call, status int, e *domain.Error) {
 
 // writeProblem writes the one body of every error: RFC 9457 with the members code and errors.
 func writeProblem(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
-	if isGooglePath(ctx.Path()) {
-		GoogleError(ctx, status, orDefault(e.Msg, status), googleDetail(status))
+	if write := externalErrors(ctx.Path()); write != nil {
+		write(ctx, status, e)
 		return
 	}
 	path := ctx.URI().PathOriginal()

@@ -28,7 +28,7 @@ const lingerTimeout = 30 * time.Second
 func (g *Edge) routeOversizeForm(ctx *fasthttp.RequestCtx) bool {
 	h := &ctx.Request.Header
 	if !ctx.IsPost() || !wantsPage(&Call{RequestCtx: ctx}) && h.Peek("HX-Request") == nil ||
-		bytes.HasPrefix(ctx.Path(), []byte("/api/")) || isGooglePath(ctx.Path()) {
+		bytes.HasPrefix(ctx.Path(), []byte("/api/")) || externalErrors(ctx.Path()) != nil {
 		return false
 	}
 	ctx.SetUserValue(unreadLimit, g.headerReceived(h).MaxRequestBodySize)

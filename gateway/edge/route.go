@@ -105,7 +105,8 @@ func (g *Edge) noRoute(status int) fasthttp.RequestHandler {
 
 // wantsPage reports whether a request without a route is a browser's, for a page.
 func wantsPage(c *Call) bool {
-	return !bytes.HasPrefix(c.Path(), []byte("/api/")) && !isGooglePath(c.Path()) && bytes.Contains(c.Request.Header.Peek("Accept"), []byte("text/html"))
+	return !bytes.HasPrefix(c.Path(), []byte("/api/")) && externalErrors(c.Path()) == nil &&
+		bytes.Contains(c.Request.Header.Peek("Accept"), []byte("text/html"))
 }
 
 // wrap wraps a route's handler: origin, authentication, errors, metrics, and the log.

@@ -11,6 +11,9 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
+// externalAPI matches the routes of other products' APIs, which the description omits.
+var externalAPI = regexp.MustCompile(`^/v1|^/\$discovery/|/matrix/`)
+
 // recordedRoutes reads the API routes from the gateway's access table.
 func recordedRoutes(t *testing.T) (routes []Route) {
 	t.Helper()
@@ -19,7 +22,7 @@ func recordedRoutes(t *testing.T) (routes []Route) {
 		t.Fatal(err)
 	}
 	for row := range strings.Lines(string(table)) {
-		if f := strings.Fields(row); f[0] == "api" && !strings.HasPrefix(f[2], "/v1") && f[2] != "/$discovery/rest" {
+		if f := strings.Fields(row); f[0] == "api" && !externalAPI.MatchString(f[2]) {
 			routes = append(routes, Route{Method: f[1], Path: f[2], Open: f[3] == "open", Anonymous: f[3] == "anyone"})
 		}
 	}
