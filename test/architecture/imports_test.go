@@ -109,7 +109,7 @@ var arrows = map[string][]string{
 	"gateway/rules": handlers("gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),
 	"gateway/settings": handlers("internal/text/lists"),
-	"gateway/spaces": handlers("gateway/account", "internal/presets", "internal/text/hypertext",
+	"gateway/spaces": handlers("gateway/account", "internal/estimate", "internal/presets", "internal/text/hypertext",
 		"internal/text/locale"),
 	"gateway/sso": handlers("gateway/account", "internal/oidcclient", "internal/outbound",
 		"internal/secretbox"),
