@@ -52,6 +52,7 @@ type Record struct {
 	AutoLockDays int                   `json:"autoLockDays,omitzero"`
 	Purpose      domain.Purpose        `json:"purpose,omitempty"`
 	StaffThreads bool                  `json:"staffThreads,omitzero"`
+	Trial        bool                  `json:"trial,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
 	Handle   string `json:"handle,omitempty"`

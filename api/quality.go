@@ -47,6 +47,8 @@ type QualityResult struct {
 	Moderator   domain.Status `json:"moderator,omitzero"`
 	Current     domain.Status `json:"current,omitzero"` // zero if the content was edited since
 	Correctable bool          `json:"correctable"`
+	// Trial marks the sample of a trial. Automatic is then what the rules would have decided, and Current is zero.
+	Trial bool `json:"trial,omitzero"`
 }
 
 // A QualityCorrection names the ticket in which a moderator can correct a decision.

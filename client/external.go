@@ -50,7 +50,8 @@ func (c *Client) AppealExternal(ctx context.Context, space string, a ExternalApp
 // DecideExternal records what a moderator of the caller's own system decided about a stored item, and returns the
 // verdict that counts afterward. Repeating a decision changes nothing.
 func (c *Client) DecideExternal(ctx context.Context, space string, d ExternalDecision) (v Verdict, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: spacePath(space) + "/items/decision", keyed: true}, d, &v)
+	r := request{method: http.MethodPost, path: spacePath(space) + "/items/decision", keyed: true}
+	_, err = c.send(ctx, r, d, &v)
 	return v, err
 }
 

@@ -104,6 +104,8 @@ var describedTypes = map[string]any{
 	"ExternalPerson": api.ExternalPerson{}, "ExternalItem": api.ExternalItem{}, "ExternalTicket": api.ExternalTicket{},
 	"ExternalTicket.messages": api.ExternalMessage{}, "ExternalAuthor": api.ExternalAuthor{},
 	"ExternalDecision": api.ExternalDecision{}, "Incumbent": api.Incumbent{}, "Decision.trial": domain.TrialActions{},
+	"TrialReport": api.TrialReport{}, "TrialGroup": api.TrialGroup{}, "TrialEstimate": api.TrialEstimate{},
+	"TrialExample":   api.TrialExample{},
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{},
 

@@ -57,6 +57,8 @@ func (p *goProgram) useExternalContent(space string) {
 	p.ok(err)
 	_, err = p.DecideExternal(p.ctx, space, goclient.ExternalDecision{ID: "1", Decision: "reject"})
 	p.ok(err)
+	_, err = p.Trial(p.ctx, space)
+	p.ok(err)
 	p.ok(p.DeleteExternalItem(p.ctx, space, kim.ID, "1"))
 	p.ok(p.EraseExternalAuthor(p.ctx, space, kim.ID))
 	if item.Action != "reject" || len(author.Items) != 1 || report.Kind != domain.TicketReport || appeal.Item != "1" {

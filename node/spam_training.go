@@ -45,6 +45,9 @@ func (s *spamTraining) TrainSpam(ctx context.Context) (out edge.TrainedSpam, err
 	if err := set.collect(ctx); err != nil {
 		return out, err
 	}
+	if err := set.collectTrials(ctx); err != nil {
+		return out, err
+	}
 	active := domain.Rule{Name: rule.Name, Active: rule.Active, Config: rule.Config, Limits: rule.Limits}
 	result, err := spamtrainer.Retrain(ctx, s.node.host, active, out.Config, set.examples)
 	if err != nil {
@@ -128,6 +131,23 @@ func (s *trainingSet) collect(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// collectTrials adds the decisions that callers reported during trials, as if each had a ticket.
+func (s *trainingSet) collectTrials(ctx context.Context) error {
+	if s.node.Format() < domain.Format7 {
+		return nil
+	}
+	labels, err := s.node.moderation.TrialLabels(ctx)
+	for i := 0; err == nil && i < len(labels) && len(s.seen) < maxTrainingDecisions; i++ {
+		d, outcome := &labels[i], domain.OutcomeApprove
+		if d.Status == domain.Rejected {
+			outcome = domain.OutcomeReject
+		}
+		err = s.add(ctx, &domain.Ticket{Subject: d.Subject, Rev: d.Rev, Author: d.Author, Outcome: outcome,
+			Note: d.Reason, DecidedBy: d.By, ClosedAt: d.At})
+	}
+	return err
 }
 
 // add takes the revision that a ticket is about as an example, unless a newer ticket has decided about it.

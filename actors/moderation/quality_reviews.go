@@ -64,7 +64,8 @@ func (x *storedSample) load(v *shard.View) domain.QualitySample {
 		decode(&last)
 		return true
 	})
-	if out.Result = (&domain.QualityResult{Judgments: x.Judgments, Trial: x.Actions}); last.Rev == x.Rev && x.Trial == 0 {
+	out.Result = &domain.QualityResult{Judgments: x.Judgments, Trial: x.Actions}
+	if last.Rev == x.Rev && x.Trial == 0 {
 		out.Result.Current = last.Status
 	}
 	return out

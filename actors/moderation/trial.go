@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"bytes"
 	"context"
 	"slices"
 	"time"
@@ -15,8 +16,11 @@ import (
 // field. It emits no event, so neither tickets nor webhooks learn of it. Sanctions, lockdowns, raid detection, surge
 // detection and models take no part, because each of them acts on its own.
 
-// opTrialResults is a code on the wire: never reuse it.
-const opTrialResults = 575
+// Codes on the wire: never reuse one.
+const (
+	opTrialResults = iota + 575
+	opTrialLabels
+)
 
 const (
 	rowTrial          = 't' // in tableQuality: bucket, slug, 0 → storedTrial
@@ -81,8 +85,26 @@ func (s *service) compare(tx *shard.Tx, d *domain.Decision, x *storedSample, cou
 	// The hash needs no secret key: an author gains nothing by avoiding a sample that has no effect on the content.
 	selected := group.Disagreement() || new(domain.QualitySampling).Selects(d.ID, domain.TrialAgreementRate)
 	if selected && !s.addSample(tx, d, x) {
-		counts.Skipped++
+		if counts.Skipped++; s.makeRoom(tx, d.Space, x.id()) {
+			s.addSample(tx, d, x)
+		}
 	}
+}
+
+// makeRoom deletes the open trial sample with the highest hash in its ID, if that is higher than the new sample's. A full
+// backlog thus holds a random sample of the whole trial, and not just its beginning.
+func (s *service) makeRoom(tx *shard.Tx, space string, id domain.ID) bool {
+	byHash := func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
+	higher := slices.DeleteFunc(s.backlog(&tx.View, space, id.Slot()),
+		func(open domain.ID) bool { return byHash(open, id) <= 0 })
+	slices.SortFunc(higher, byHash)
+	for _, open := range slices.Backward(higher) {
+		if x := new(storedSample); tx.Get(sampleKey(space, open), x) && x.Trial != 0 {
+			deleteSample(tx, space, open)
+			return true
+		}
+	}
+	return false
 }
 
 // countTrialReview adds a sample's review to its trial's counts, where it stays when the sample is erased.

@@ -17,7 +17,7 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 	if space != nil {
 		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
 		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
-		r.Purpose, r.StaffThreads = space.Purpose, space.StaffThreads
+		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed

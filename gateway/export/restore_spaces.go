@@ -39,6 +39,7 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 	if created = domain.KindOf(err) == domain.NotFound; created {
 		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
 			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads}
+		space.SetTrial(rec.Trial, r.at) // otherwise the move would start to enforce the rules
 		space, err = services.Spaces.CreateSpace(r.ctx, domain.CreateSpace{Meta: r.meta(r.at), By: r.by, Space: space})
 	}
 	if err == nil && rec.Embed != nil && space.Embed.IsZero() {

@@ -98,6 +98,7 @@ components:
         public: {type: boolean, description: Whether everyone can read the space.}
         autoLockDays: {type: integer, description: The age at which the space's threads lock.}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
+        trial: {type: boolean, description: 'Whether the space is in a trial. A space that the import creates starts a new one.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
         handle: {type: string, description: The user's handle.}

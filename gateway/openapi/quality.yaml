@@ -279,6 +279,7 @@ components:
         stoppedBy: {type: array, items: {type: string}, description: The rules that held or rejected the content.}
         moderator: {type: string, enum: [approved, rejected], description: 'A moderator''s decision, if sampled.'}
         current: {type: string, enum: [approved, held, rejected], description: Omitted if the content was edited since.}
+        trial: {type: boolean, description: 'Whether the sample is from a trial. `automatic` is then what the rules would have decided.'}
         correctable: {type: boolean, description: 'The content is approved or rejected, and you answered the opposite.'}
     QualityCorrection:
       type: object

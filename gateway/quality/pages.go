@@ -15,7 +15,7 @@ const pageSize = 20
 
 type reviewPage struct {
 	api.QualitySamples
-	On       bool               // the space has a rate
+	On       bool               // the space has a rate, or is in a trial
 	One      *api.QualitySample // nil if there are no samples
 	Then     domain.ID          // the sample to show next; zero for the start of the list
 	ThenPath string
@@ -36,7 +36,8 @@ func (g *Handlers) Page(c *edge.Call) error { return g.show(c, http.StatusOK, ni
 // common while several moderators review, the page moves on.
 func (g *Handlers) SamplePage(c *edge.Call) error {
 	_, shown, err := g.sample(c)
-	if domain.KindOf(err) == domain.NotFound {
+	inReport := shown.Result != nil && shown.Result.Trial
+	if domain.KindOf(err) == domain.NotFound || inReport {
 		return c.SeeOther(samplePath(c, domain.ID{}))
 	}
 	if err != nil {
@@ -47,7 +48,7 @@ func (g *Handlers) SamplePage(c *edge.Call) error {
 
 func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web.Faults) (err error) {
 	rates, _ := g.Site().Quality.Rates(c.Slug())
-	page := reviewPage{One: one, On: rates != domain.QualityRates{}}
+	page := reviewPage{One: one, On: rates != domain.QualityRates{} || c.Space != nil && c.Space.Trial}
 	if g.available(c) == nil {
 		if page.QualitySamples, err = g.list(c, domain.Page{Limit: pageSize}); err != nil {
 			return err
@@ -77,10 +78,14 @@ func (g *Handlers) ReviewForm(c *edge.Call) error {
 	if err != nil {
 		return g.refuse(c, err)
 	}
-	if r := shown.Result; r != nil && (!r.Agrees || r.Correctable) {
+	next, _ := domain.ParseID(f.Get("then")) // zero if there is none
+	switch r := shown.Result; {
+	case r == nil:
+	case r.Trial:
+		return web.SeeNotice(c, samplePath(c, next), "noted")
+	case !r.Agrees || r.Correctable:
 		return c.SeeOther(samplePath(c, shown.ID))
 	}
-	next, _ := domain.ParseID(f.Get("then")) // zero if there is none
 	return web.SeeNotice(c, samplePath(c, next), "quality-agreed")
 }
 

@@ -40,7 +40,8 @@ func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySa
 	if r := s.Result; r != nil {
 		j := &r.Judgments
 		out.Result = &api.QualityResult{Review: j.Review, Agrees: j.Agrees(), Automatic: j.Automatic,
-			StoppedBy: j.StoppedBy, Moderator: j.Human, Current: r.Current, Correctable: r.Correctable()}
+			StoppedBy: j.StoppedBy, Moderator: j.Human, Current: r.Current, Correctable: r.Correctable(),
+			Trial: r.Trial != domain.TrialActions{}}
 	}
 	if s.Outside != nil {
 		out.ParentText = s.Outside.ParentText

@@ -80,11 +80,13 @@ func TestCallerDecisionsTrainTheSpamRule(t *testing.T) {
 	t.Parallel()
 	g := newSite(t).game("chess")
 	for i := range 12 {
+		g.setTrial(i >= 6) // these decisions have no ticket
 		for decision, format := range map[string]string{"reject": "Zorblax runes in stock, whisper trader %c",
 			"approve": "That gambit on board %c took us all evening"} {
 			id := fmt.Sprint(decision, i)
 			g.say(id, id, fmt.Sprintf(format, 'a'+i))
-			must(g.api.DecideExternal(g.ctx, "chess", client.ExternalDecision{ID: id, Decision: decision, Reason: "Spam"}))
+			must(g.api.DecideExternal(g.ctx, "chess",
+				client.ExternalDecision{ID: id, Decision: decision, Reason: "Spam"}))
 		}
 	}
 	g.until("training finds all decisions", func() bool {

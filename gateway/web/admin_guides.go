@@ -31,6 +31,7 @@ var adminGuides = map[string]string{
 	"/spaces/{space}/members":  "guides/spaces",
 	"/spaces/{space}/rules":    "guides/spaces",
 	"/spaces/{space}/settings": "guides/spaces",
+	"/spaces/{space}/trial":    "guides/trial",
 	"/statistics":              "operations/site-settings#statistics",
 	"/webhooks":                "guides/webhooks",
 	sanctionsPage:              "guides/sanctions",

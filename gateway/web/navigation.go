@@ -61,6 +61,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "Statistics", pages: []string{"/statistics"}},
 			{label: "Quality sampling", pages: []string{"/admin/quality"}},
+			{label: "Trial", pages: []string{"/spaces/{space}/trial"}},
 		}},
 	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",
 		tabs: []navEntry{

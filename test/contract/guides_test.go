@@ -25,6 +25,7 @@ var guides = []string{
 	"docs/guides/users.md",
 	"docs/guides/spaces.md",
 	"docs/guides/moderation-api.md",
+	"docs/guides/trial.md",
 	"docs/guides/openai-moderation.md",
 	"docs/guides/matrix.md",
 	"docs/guides/api-keys.md",

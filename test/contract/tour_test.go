@@ -55,6 +55,7 @@ func tour(w *world) []visitor {
 			{"security", "/admin/security"},
 			{"second-review", "/quality"}, {"quality-sampling", "/admin/quality"},
 			{"review-result", "/quality/" + w.sample + "?space=my-game"}, {"review-sample", "/quality?space=my-game"},
+			{"trial", "/spaces/my-shop/trial"}, {"trial-off", "/spaces/my-game/trial"},
 			{"quality-statistics", "/statistics?space=my-game"},
 			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
 			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
@@ -282,6 +283,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.sample, _ = samples[0].(map[string]any)["id"].(string)
 	op.must(t, 200, "POST", "/api/quality/samples/"+w.sample+"/review?space=my-game",
 		map[string]string{"outcome": "approve"})
+	stageTrial(t, op, "my-shop")
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
 	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
 	op.must(t, 200, "POST", "/api/import/records", map[string]any{"import": w.imported,
