@@ -47,16 +47,19 @@ type trialView struct {
 type trialDifference struct {
 	api.TrialEstimate
 	Fewer bool
+	Exact bool // every disagreement is reviewed
 }
 
-func differenceOf(e *api.TrialEstimate) trialDifference {
-	switch {
-	case e == nil:
-		return trialDifference{}
-	case e.Value < 0:
-		return trialDifference{api.TrialEstimate{Value: -e.Value, Low: -e.High, High: -e.Low}, true}
+func differenceOf(r *api.TrialReport, e *api.TrialEstimate) (d trialDifference) {
+	if e == nil {
+		return d
 	}
-	return trialDifference{TrialEstimate: *e}
+	if d.TrialEstimate, d.Fewer = *e, e.Value < 0; d.Fewer {
+		d.Value, d.Low, d.High = -e.Value, -e.High, -e.Low
+	}
+	rules, incumbent := r.Groups[0], r.Groups[1]
+	d.Exact = rules.Reviewed+incumbent.Reviewed == r.Disagreements
+	return d
 }
 
 // A trialExampleList has a group's violations, or its good items.
@@ -91,8 +94,8 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.Faults) error {
 	if err != nil {
 		return err
 	}
-	v := trialView{TrialReport: r, Caught: differenceOf(r.MoreViolationsCaught),
-		Stopped: differenceOf(r.MoreGoodItemsStopped), Examples: exampleLists(r.Groups),
+	v := trialView{TrialReport: r, Caught: differenceOf(&r, r.MoreViolationsCaught),
+		Stopped: differenceOf(&r, r.MoreGoodItemsStopped), Examples: exampleLists(r.Groups),
 		Available: g.Knows(domain.Format7)}
 	return g.Render(c, status, "trial.html", web.View{Title: "Trial", Faults: f, Assets: []string{"trial.css"}, Data: &v})
 }

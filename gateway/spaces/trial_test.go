@@ -114,6 +114,7 @@ func TestTrialPrivacy(t *testing.T) {
 	s.equal("examples for a judge key", must(judge.Trial(s.ctx, "chess")).Groups[0].Examples, "[]")
 	s.equal("examples", len(g.trial().Groups[0].Examples), 3)
 	s.equal("another space's report", statusOf(judge.Trial(s.ctx, "golf")), 403)
+	s.expect(s.Operator.Token(), "GET", "/api/spaces/-/trial", "", 404)
 	s.equal("a member sees the trial", must(s.person("Ann", "member", "chess").Space(s.ctx, "chess")).Trial, false)
 
 	must(0, g.api.DeleteExternalItem(s.ctx, "chess", "deleted", "deleted"))
@@ -199,5 +200,6 @@ func TestTrialOverTheSampleComments(t *testing.T) {
 		t.Errorf("%d agreements were sampled", agreements)
 	}
 	s.expect(s.Operator.Token(), "GET", "/spaces/chess/trial", "", 200, "The rules catch more violations, but also",
-		fmt.Sprint(moreCaught, " more violations"), "Violations that only the rules caught", "End trial and enforce")
+		fmt.Sprint(moreCaught, " more violations"), "Violations that only the rules caught", "End trial and enforce",
+		"Exact, because every disagreement")
 }
