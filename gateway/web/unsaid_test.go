@@ -65,6 +65,7 @@ var unsaid = []string{
 	"The topics with a tag can only be sorted by newest.",
 	"Tags must be in lowercase, without duplicates.",
 	"Send a single Authorization header in the form \"Bearer <access token>\".",
+	"Send an API key of this server, with the judge scope, as a bearer token.",
 	"Another node is handling this email.",
 	"The format must be json, csv or moderators.csv.",
 	"The email address is not normalized.",
