@@ -107,7 +107,7 @@ var describedTypes = map[string]any{
 	"TrialReport": api.TrialReport{}, "TrialGroup": api.TrialGroup{}, "TrialEstimate": api.TrialEstimate{},
 	"TrialExample":   api.TrialExample{},
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
-	"WebhookEventData.author": api.EventAuthor{},
+	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
 
 	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},
 	"SanctionedAuthor": api.SanctionedAuthor{}, "SanctionAppeal": api.SanctionAppeal{},
@@ -124,8 +124,8 @@ var describedTypes = map[string]any{
 	"ModeratorFigures": api.Moderator{}, "Waiting": domain.Waiting{},
 
 	"SpaceChange": domain.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
-	"AnsweredText": api.Answered{}, "HitPlace": api.Place{}, "ItemError": api.ItemError{},
-	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "JudgedText": api.Judged{}, "Writer": api.Writer{},
+	"ItemParent": api.Answered{}, "HitPlace": api.Place{}, "ItemError": api.ItemError{},
+	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "ModerationRequest": api.Judged{}, "ItemAuthor": api.Writer{},
 	"Verdict": api.Verdict{}, "OutsideText": api.Outside{}, "VerdictLabel": api.VerdictLabel{},
 	"OIDCSettings": api.OIDCSettings{}, "OIDCSettingsChange": api.OIDCSettingsChange{}, "OIDCProvider": api.OIDCProvider{},
 	"NewOIDCProvider": api.NewOIDCProvider{}, "OIDCRoleMapping": domain.OIDCRoleMapping{},

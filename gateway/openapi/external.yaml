@@ -2,7 +2,7 @@ paths:
   /api/spaces/{space}/items:
     get:
       operationId: getExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Get a stored item
       description: |
         Returns the newest revision of stored external content, with the decision that currently counts and its tickets.
@@ -23,7 +23,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
     delete:
       operationId: deleteExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Delete a stored item
       description: |
         Erases the text of all revisions, also where other items quote it, and closes the item's tickets. The decisions
@@ -42,7 +42,7 @@ paths:
   /api/spaces/{space}/items/decision:
     post:
       operationId: decideExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Record your moderator's decision
       description: |
         Records what a moderator in your own system decided about a stored item, in any status. The decision closes the
@@ -69,7 +69,7 @@ paths:
   /api/spaces/{space}/authors:
     get:
       operationId: getExternalAuthor
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Get or export an author
       description: |
         Returns an external author's counts, strikes, sanctions, stored items, reports and appeals, newest first. Follow
@@ -93,7 +93,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
     delete:
       operationId: eraseExternalAuthor
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Erase an author
       description: |
         Erases an external author's items, decisions, strikes and tickets, the reasons of their reports, and the quotes of
@@ -111,7 +111,7 @@ paths:
   /api/spaces/{space}/reports:
     post:
       operationId: reportExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Report external content
       description: |
         Opens a report ticket, or adds the report to the item's open one. Each reporter counts once. If the item is not
@@ -139,7 +139,7 @@ paths:
   /api/spaces/{space}/appeals:
     post:
       operationId: appealExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Appeal for an external author
       description: |
         Appeals against the rejection of an item's newest revision. A decision can be appealed once. The outcome follows as
@@ -216,12 +216,12 @@ components:
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
         revision: {type: integer, minimum: 0}
-        author: {$ref: '#/components/schemas/Writer'}
+        author: {$ref: '#/components/schemas/ItemAuthor'}
         title: {type: string}
         text: {type: string, description: Empty after the space's retention period.}
         language: {type: string}
         link: {type: string}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
         action: {type: string, enum: [allow, flag, hold, reject], description: The action that currently counts.}
         labels: {type: array, items: {$ref: '#/components/schemas/VerdictLabel'}}
         reason: {type: string, description: An explanation that you can show to the author.}
@@ -266,7 +266,7 @@ components:
       required: [id, counts, strikes, sanctions, items, tickets]
       properties:
         id: {type: string, description: Your ID for the author.}
-        counts: {$ref: '#/components/schemas/TrialCounts'}
+        counts: {$ref: '#/components/schemas/AuthorCounts'}
         strikes: {$ref: '#/components/schemas/StrikeRecord'}
         sanctions: {type: array, description: The active and the recent sanctions., items: {$ref: '#/components/schemas/Sanction'}}
         items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}
@@ -275,6 +275,15 @@ components:
           description: The author's own reports and appeals, and the tickets of their held items.
           items: {$ref: '#/components/schemas/ExternalTicket'}
         next: {$ref: '#/components/schemas/Cursor'}
+    AuthorCounts:
+      type: object
+      description: The number of an author's items by outcome, and of the reports about them.
+      required: [approved, rejected, held, reports]
+      properties:
+        approved: &authorCount {type: integer, minimum: 0, maximum: 4294967295}
+        rejected: *authorCount
+        held: *authorCount
+        reports: *authorCount
     ExternalReport:
       type: object
       required: [id, author, reporter]
@@ -289,7 +298,7 @@ components:
         title: {type: string}
         language: {type: string}
         link: {type: string}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
       additionalProperties: false
     ExternalAppeal:
       type: object

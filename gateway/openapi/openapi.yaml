@@ -11,8 +11,9 @@ info:
     (waiting for human review).
 
     ## Authentication
-    API clients send an email address and a password to `POST /api/token`, then include the access token in every request as
-    `Authorization: Bearer …`. Browsers use `POST /api/users/signin`, which sets a session cookie.
+    Servers and bots send an API key in every request, as `Authorization: Bearer …`. Each operation names the scope that a key needs
+    (`x-key-scope`). Clients that act for a user send an email address and a password to `POST /api/token`, and use the access token
+    in the same way. Browsers use `POST /api/users/signin`, which sets a session cookie.
 
     **CSRF protection.** A state-changing request that uses the session cookie must include the `X-CSRF-Token` header. Get the token
     from `GET /api/csrf`. Unauthenticated requests and requests with a bearer token do not need it. The server rejects requests that
@@ -104,7 +105,9 @@ tags:
   - name: Embedding
     description: Show threads on the pages of other sites, and link and merge those threads.
   - name: Spaces
-    description: Manage spaces and moderate their external content. A space is a tenant (one site, game or community) with its own members, rules and API keys. For operations on a resource in a space, the caller's role in that space counts as the equivalent server-wide role.
+    description: Manage spaces. A space is a tenant (one site, game or community) with its own members, rules and API keys. For operations on a resource in a space, the caller's role in that space counts as the equivalent server-wide role.
+  - name: Moderation
+    description: The Moderation API evaluates content that is stored in your own product, and handles its reports, appeals and erasure.
   - name: Tickets
     description: Manage cases that need human review. A ticket is opened when a rule holds content, or when a user reports content or asks for help. Moderators decide tickets.
   - name: Policies
@@ -136,10 +139,16 @@ components:
     bearer:
       type: http
       scheme: bearer
-      bearerFormat: JWT
+      bearerFormat: API key or JWT
       description: |
-        An access token from `POST /api/token`, valid for 15 minutes. If a security requirement lists a role, the account must
-        have that role. Operators have all moderator permissions.
+        An API key, or an access token from `POST /api/token`.
+
+        An API key is valid until it expires or is revoked. It can call an operation if it has the scope in the operation's
+        `x-key-scope`, which then takes the place of a role. The Moderation API needs `judge` or `moderate`, and webhooks need
+        `events`. A key that belongs to a space works only there.
+
+        An access token is a JWT that is valid for 15 minutes. If a security requirement lists a role, the account must have that
+        role. Operators have all moderator permissions.
     session:
       type: apiKey
       in: cookie

@@ -171,7 +171,7 @@ paths:
   /api/spaces/{space}/judge:
     post:
       operationId: judgeText
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Moderate external content
       description: |
         Runs the rules on content from an external system and returns the verdict synchronously. The rules evaluate the
@@ -191,7 +191,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/JudgedText'}
+            schema: {$ref: '#/components/schemas/ModerationRequest'}
             example: {id: line-17, text: Buy gold at gold.example!, author: {id: player-4, name: Kim}, link: 'https://game.example/log/17', keep: true}
       responses:
         '200':
@@ -203,7 +203,7 @@ paths:
   /api/spaces/{space}/judge/batch:
     post:
       operationId: judgeTexts
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Moderate a batch of external content
       description: |
         Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
@@ -220,7 +220,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/JudgedTexts'}
+            schema: {$ref: '#/components/schemas/ModerationBatch'}
             example: {items: [{id: line-17, text: Buy gold at gold.example!, author: {id: player-4, name: Kim}, link: 'https://game.example/log/17', keep: true}]}
       responses:
         '200':
@@ -288,7 +288,7 @@ components:
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
         preset: {type: string, enum: [forum, chat, strict, prompts], description: 'The rule settings to start with. The default is `forum`.'}
-    Writer:
+    ItemAuthor:
       type: object
       additionalProperties: false
       description: The author, as identified by the external system.
@@ -307,7 +307,7 @@ components:
           description: |
             Facts about the author for rules to test, such as a level or a plan. A name has 1 to 40 letters, digits,
             hyphens or underscores. A value has at most 200 bytes, and `null` is ignored.
-    JudgedText:
+    ModerationRequest:
       type: object
       additionalProperties: false
       required: [id, text, author]
@@ -320,13 +320,13 @@ components:
         createdAt: {type: string, format: date-time, description: 'When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time.'}
         incumbent: {$ref: '#/components/schemas/Incumbent'}
         language: {type: string, description: A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation.}
-        author: {$ref: '#/components/schemas/Writer'}
+        author: {$ref: '#/components/schemas/ItemAuthor'}
         link: {type: string, maxLength: 2000, description: 'A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text.'}
         keep: {type: boolean, description: Whether to store the decision and send held content to the review queue.}
         timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout.'}
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
         kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
     Incumbent:
       type: object
       additionalProperties: false
@@ -346,9 +346,9 @@ components:
         title: {type: string}
         text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends.'}
         link: {type: string}
-        author: {$ref: '#/components/schemas/Writer'}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
-    JudgedTexts:
+        author: {$ref: '#/components/schemas/ItemAuthor'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
+    ModerationBatch:
       type: object
       additionalProperties: false
       required: [items]
@@ -357,7 +357,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          items: {$ref: '#/components/schemas/JudgedText'}
+          items: {$ref: '#/components/schemas/ModerationRequest'}
         partial: {type: boolean, description: Whether an invalid item gets an `error` in its verdict instead of failing the whole request.}
     Verdict:
       type: object
@@ -451,7 +451,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string}
         role: {type: string, enum: [member, moderator, operator], description: The member's role. Defaults to `member`.}
-    AnsweredText:
+    ItemParent:
       type: object
       additionalProperties: false
       description: The content that the item replies to.

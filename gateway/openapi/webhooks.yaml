@@ -306,7 +306,7 @@ components:
       additionalProperties: false
     CloudEvent:
       type: object
-      description: An event as delivered to receivers, in the CloudEvents 1.0 JSON format.
+      description: An event as delivered to receivers, in the CloudEvents 1.0 JSON format. `WebhookEvent` says which fields each type has.
       required: [specversion, id, source, type, time, datacontenttype, data]
       properties:
         specversion: {type: string, enum: ['1.0']}
@@ -320,49 +320,11 @@ components:
     WebhookEventData:
       type: object
       properties:
-        item:
-          type: object
-          required: [id, kind, revision, author]
-          properties:
-            id: {type: string, description: 'The ID of the item. For external content, this is the ID in the external system.'}
-            space: {type: string, description: 'The item''s space, for external content.'}
-            kind: {type: string, enum: [post, comment, text]}
-            revision: {type: integer, minimum: 0}
-            postId: {$ref: '#/components/schemas/Id'}
-            author: {type: string, description: 'The ID of the author. For external content, this is the ID in the external system.'}
-        author:
-          type: object
-          description: The external author that the event is about.
-          required: [id, space]
-          properties:
-            id: {type: string, description: The ID in the external system.}
-            space: {type: string}
-        account:
-          type: object
-          required: [id]
-          properties:
-            id: {$ref: '#/components/schemas/Id'}
-        sanction:
-          type: object
-          required: [id, kind]
-          properties:
-            id: {$ref: '#/components/schemas/Id'}
-            kind: {type: string, enum: [warn, premoderate, mute, ban]}
-            author:
-              type: object
-              description: The external author. For an account, the event has `account` instead.
-              required: [id]
-              properties:
-                id: {type: string, description: The ID of the author in the external system.}
-            space: {type: string}
-            serverWide: {type: boolean}
-        rule:
-          type: object
-          required: [name, version, state]
-          properties:
-            name: {type: string}
-            version: {type: string}
-            state: {type: string}
+        item: {$ref: '#/components/schemas/EventItem'}
+        author: {$ref: '#/components/schemas/EventAuthor'}
+        account: {$ref: '#/components/schemas/EventAccount'}
+        sanction: {$ref: '#/components/schemas/EventSanction'}
+        rule: {$ref: '#/components/schemas/EventRule'}
         link: {type: string, description: The URL of a page about the event's subject.}
         action: {type: string, enum: [allow, flag, hold, reject]}
         reason: {type: string}
@@ -381,6 +343,49 @@ components:
         caller: {type: boolean, description: 'Whether the system that sent the item reported this decision. If `true`, that system has nothing to apply.'}
         undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
+    EventItem:
+      type: object
+      required: [id, kind, revision, author]
+      properties:
+        id: {type: string, description: 'The ID of the item. For external content, this is the ID in the external system.'}
+        space: {type: string, description: 'The item''s space, for external content.'}
+        kind: {type: string, enum: [post, comment, text]}
+        revision: {type: integer, minimum: 0}
+        postId: {$ref: '#/components/schemas/Id'}
+        author: {type: string, description: 'The ID of the author. For external content, this is the ID in the external system.'}
+    EventAuthor:
+      type: object
+      description: The external author that the event is about.
+      required: [id, space]
+      properties:
+        id: {type: string, description: The ID in the external system.}
+        space: {type: string}
+    EventAccount:
+      type: object
+      required: [id]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+    EventSanction:
+      type: object
+      required: [id, kind]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        kind: {type: string, enum: [warn, premoderate, mute, ban]}
+        author:
+          type: object
+          description: The external author. For an account, the event has `account` instead.
+          required: [id]
+          properties:
+            id: {type: string, description: The ID of the author in the external system.}
+        space: {type: string}
+        serverWide: {type: boolean}
+    EventRule:
+      type: object
+      required: [name, version, state]
+      properties:
+        name: {type: string}
+        version: {type: string}
+        state: {type: string}
     WebhookEntry:
       type: object
       required: [number, event, delivery]
