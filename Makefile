@@ -69,6 +69,22 @@ check-python: deps
 	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
 	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml $(PYTHON_SOURCES)
 
+## clients: regenerate the types of the Python and TypeScript clients from the OpenAPI description
+GENERATE_CLIENTS := set -o pipefail; $(GO) run ./cmd/ticketing openapi | node client/generate.mjs
+.PHONY: clients check-clients
+clients: deps
+	$(GENERATE_CLIENTS)
+
+## check-clients: lint and type-check the clients, and fail if their types are out of date, as make check does
+CLIENT_PYTHON = $$(git ls-files 'client/python/*.py' 'test/peers/*.py' ':!*/types.py')
+check: check-clients
+check-clients: deps
+	$(GENERATE_CLIENTS) --check
+	.ci/eslint/node_modules/.bin/tsc -p client/typescript
+	.ci/python/env/bin/ruff check --no-cache --config .ci/python/pyproject.toml $(CLIENT_PYTHON)
+	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(CLIENT_PYTHON)
+	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml client/python/ticketing_client
+
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
 	./bin/ticketing openapi > bin/openapi.json

@@ -1,0 +1,170 @@
+"""The operations of the Moderation API and of webhooks. Requests and responses are typed dictionaries."""
+
+import itertools
+import json
+import math
+import random
+import time
+import uuid
+from collections.abc import Iterator, Sequence
+from typing import Any, Self, cast
+from urllib.parse import quote
+
+import httpx2
+
+from . import types
+from .errors import ApiConnectionError, ApiError, api_error
+
+RETRY_STATUSES = (429, 502, 503, 504)
+MAX_RETRY_AFTER_SECONDS = 60
+
+
+class Client:
+    """Calls one space of a server. Threads can share a client. Methods raise ApiError or ApiConnectionError."""
+
+    def __init__(self, url: str, *, key: str, space: str, timeout: float = 30, max_retries: int = 2) -> None:
+        """Take the server's URL, an API key, and the slug of the key's space. The timeout is in seconds."""
+        self._http = httpx2.Client(base_url=url, headers={"Authorization": f"Bearer {key}"}, timeout=timeout)
+        self._slug, self._space = space, f"/api/spaces/{quote(space, safe='')}"
+        self._max_retries = max_retries
+
+    def close(self) -> None:
+        """Close the client's connections."""
+        self._http.close()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def judge(self, item: types.ModerationRequest) -> types.Verdict:
+        """Evaluate an item. An item with `timeoutMs` is not retried. Scope: judge."""
+        return cast(types.Verdict, self._send("POST", f"{self._space}/judge", item, retry=not item.get("timeoutMs")))
+
+    def judge_batch(self, items: Sequence[types.ModerationRequest], *, partial: bool = False) -> list[types.Verdict]:
+        """Evaluate up to 1,000 items, and return their verdicts in order. Scope: judge.
+
+        With `partial`, an invalid item gets an `error` instead of failing the batch.
+        """
+        batch, timed = {"items": list(items), "partial": partial}, any(item.get("timeoutMs") for item in items)
+        return cast(types.VerdictList, self._send("POST", f"{self._space}/judge/batch", batch, retry=not timed))[
+            "items"
+        ]
+
+    def record_decision(self, decision: types.ExternalDecision) -> types.Verdict:
+        """Record the decision of one of your own moderators about a stored item. Scope: judge."""
+        return cast(types.Verdict, self._send("POST", f"{self._space}/items/decision", decision))
+
+    def report(self, report: types.ExternalReport) -> types.ExternalTicket:
+        """Pass on a user's report. Scope: judge."""
+        return cast(types.ExternalTicket, self._send("POST", f"{self._space}/reports", report))
+
+    def appeal(self, appeal: types.ExternalAppeal) -> types.ExternalTicket:
+        """Pass on an author's appeal. Scope: judge."""
+        return cast(types.ExternalTicket, self._send("POST", f"{self._space}/appeals", appeal))
+
+    def get_item(self, id: str, *, author: str, revision: int | None = None) -> types.ExternalItem:
+        """Return a stored item, by default its newest revision. Scope: moderate."""
+        path = f"{self._space}/items{_query(id=id, author=author, revision=revision)}"
+        return cast(types.ExternalItem, self._send("GET", path))
+
+    def delete_item(self, id: str, *, author: str) -> bool:
+        """Delete a stored item. Return False if the erasure is still running on the server. Scope: moderate."""
+        return bool(self._send("DELETE", f"{self._space}/items{_query(id=id, author=author)}"))
+
+    def author_history(self, id: str) -> Iterator[types.ExternalAuthor]:
+        """Yield the pages of an author's history, which together are a complete export. Scope: moderate."""
+        return self._pages(f"{self._space}/authors", id=id)
+
+    def erase_author(self, id: str) -> bool:
+        """Erase an author. Return False if the erasure is still running on the server. Scope: moderate."""
+        return bool(self._send("DELETE", f"{self._space}/authors{_query(id=id)}"))
+
+    def create_webhook(self, webhook: types.NewWebhook | None = None) -> types.Webhook:
+        """Create a webhook for the space. Save its `secret`. This and the other webhook methods need the scope events.
+
+        Without a `url`, events are stored for `events`.
+        """
+        return cast(types.Webhook, self._send("POST", "/api/webhooks", {"space": self._slug, **(webhook or {})}))
+
+    def list_webhooks(self) -> list[types.Webhook]:
+        return cast(types.WebhookList, self._send("GET", f"/api/webhooks{_query(space=self._slug)}"))["items"]
+
+    def get_webhook(self, id: str) -> types.Webhook:
+        return cast(types.Webhook, self._send("GET", _webhook_path(id)))
+
+    def update_webhook(self, id: str, change: types.NewWebhook) -> types.Webhook:
+        """Change a webhook. Omitted fields are unchanged."""
+        return cast(types.Webhook, self._send("PATCH", _webhook_path(id), change))
+
+    def delete_webhook(self, id: str) -> None:
+        self._send("DELETE", _webhook_path(id))
+
+    def rotate_webhook_secret(self, id: str) -> types.Webhook:
+        """Generate a new `secret`. The old one stays valid for 24 hours."""
+        return cast(types.Webhook, self._send("POST", f"{_webhook_path(id)}/secret"))
+
+    def test_webhook(self, id: str) -> types.WebhookEntry:
+        """Queue a `webhook.test` event."""
+        return cast(types.WebhookEntry, self._send("POST", f"{_webhook_path(id)}/test"))
+
+    def replay_webhook(self, id: str, replay: types.WebhookReplay) -> types.Webhook:
+        """Send past events again."""
+        return cast(types.Webhook, self._send("POST", f"{_webhook_path(id)}/replay", replay))
+
+    def events(self, id: str, *, after: int = 0) -> Iterator[types.WebhookEntry]:
+        """Yield a webhook's stored events, oldest first. `after` is the `number` of the last one that you processed."""
+        for page in self._pages(f"{_webhook_path(id)}/events", after=after):
+            yield from page["items"]
+
+    def _pages(self, path: str, **parameters: str | int) -> Iterator[Any]:
+        cursor = None
+        while True:
+            page = self._send("GET", path + _query(**parameters, limit=100, cursor=cursor))
+            yield page
+            if not (cursor := page.get("next")):
+                return
+
+    def _send(self, method: str, path: str, body: object = None, *, retry: bool = True) -> Any:
+        """Send a request until it succeeds or must not be retried. All attempts share an idempotency key."""
+        headers = {} if method == "GET" else {"Idempotency-Key": str(uuid.uuid4())}
+        content = None
+        if body is not None:
+            headers["Content-Type"] = "application/json"
+            content = json.dumps(body)  # with escapes, because half of an emoji has no UTF-8 encoding
+        request = self._http.build_request(method, path, headers=headers, content=content)
+        for attempt in itertools.count():
+            try:
+                return self._attempt(request)
+            except (ApiError, ApiConnectionError) as error:
+                seconds = _retry_delay(error, attempt)
+                if not retry or attempt >= self._max_retries or seconds > MAX_RETRY_AFTER_SECONDS:
+                    raise
+                time.sleep(seconds)
+
+    def _attempt(self, request: httpx2.Request) -> Any:
+        """Return the JSON of the response, or for a deletion, whether it is complete."""
+        try:
+            response = self._http.send(request)
+            if not response.is_success:
+                raise api_error(response)
+            return response.status_code == 204 if request.method == "DELETE" else response.json()
+        except (httpx2.RequestError, ValueError) as cause:
+            raise ApiConnectionError(f"No usable response from {self._http.base_url}: {cause!r}") from cause
+
+
+def _retry_delay(error: ApiError | ApiConnectionError, attempt: int) -> float:
+    """Return the seconds to wait before the next attempt, or infinity if a retry cannot help."""
+    backoff = min(0.5 * 2.0**attempt, 8) * random.uniform(0.5, 1)
+    if not isinstance(error, ApiError):
+        return backoff
+    return (error.retry_after or backoff) if error.status in RETRY_STATUSES else math.inf
+
+
+def _query(**parameters: str | int | None) -> str:
+    return f"?{httpx2.QueryParams({name: value for name, value in parameters.items() if value is not None})}"
+
+
+def _webhook_path(id: str) -> str:
+    return f"/api/webhooks/{quote(id, safe='')}"

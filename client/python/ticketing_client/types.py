@@ -1,0 +1,838 @@
+# Generated from the OpenAPI description by `make clients`. Do not edit.
+
+from __future__ import annotations
+
+from typing import Any, Literal, NotRequired, TypeAlias, TypedDict
+
+
+class AuthorCounts(TypedDict):
+    """The number of an author's items by outcome, and of the reports about them."""
+
+    approved: int
+    rejected: int
+    held: int
+    reports: int
+
+
+Cursor: TypeAlias = str
+"""The cursor for the next page. Omitted on the last page."""
+
+
+ErrorCode: TypeAlias = str
+"""
+A machine-readable error code, such as `token_expired`. See `/docs/errors` for the full list. Existing codes never change
+their meaning, but new codes may be added.
+
+"""
+
+
+class EventAuthor(TypedDict):
+    """The external author that the event is about."""
+
+    id: str
+    """The ID in the external system."""
+    space: str
+
+
+class EventRule(TypedDict):
+    name: str
+    version: str
+    state: str
+
+
+class Author(TypedDict):
+    """The external author. For an account, the event has `account` instead."""
+
+    id: str
+    """The ID of the author in the external system."""
+
+
+class ExternalPerson(TypedDict):
+    id: str
+    """Your ID for the person."""
+    name: NotRequired[str]
+    """The name that moderators see."""
+
+
+class FieldError(TypedDict):
+    message: str
+    """A human-readable error message."""
+    field: NotRequired[str]
+    """The invalid field or parameter. Omitted if the error applies to the whole request."""
+    code: ErrorCode
+
+
+class HitPlace(TypedDict):
+    """
+    The position of a hit, as zero-based offsets in Unicode code points. `start` is inclusive and `end` is
+    exclusive.
+
+    """
+
+    field: Literal["title", "text"] | str
+    start: int
+    end: int
+
+
+Id: TypeAlias = str
+"""A unique identifier. It also encodes when the resource was created and where it is stored."""
+
+
+class Incumbent(TypedDict):
+    """
+    The verdict of your current filter. In a trial, the item is stored, and the response repeats this verdict. Outside
+    a trial, it is ignored.
+
+    """
+
+    action: Literal["allow", "flag", "hold", "reject"]
+
+
+class ItemAuthor(TypedDict):
+    """The author, as identified by the external system."""
+
+    id: str
+    name: NotRequired[str]
+    handle: NotRequired[str]
+    """The author's unique user name, for rules to test. A leading `@` is removed."""
+    url: NotRequired[str]
+    """The author's website. Rules read it as the last line of the text."""
+    createdAt: NotRequired[str]
+    """When the author's account was created. If omitted, the author is treated as an established user."""
+    roles: NotRequired[list[str]]
+    """The author's roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles."""
+    attributes: NotRequired[dict[str, str | float | bool | None]]
+    """
+    Facts about the author for rules to test, such as a level or a plan. A name has 1 to 40 letters, digits,
+    hyphens or underscores. A value has at most 200 bytes, and `null` is ignored.
+
+    """
+
+
+class ItemError(TypedDict):
+    """
+    The reason an item in a batch has no verdict. The item's `action` is `hold`, the item is not stored, and no
+    event is sent.
+
+    """
+
+    status: int
+    """The HTTP status code that the item would have returned as a single request."""
+    code: str
+    """The error code: `invalid_request` or `revision_reused`."""
+    detail: str
+
+
+ItemKind: TypeAlias = Literal["post", "comment", "ticket", "text"] | str
+
+
+class ItemParent(TypedDict):
+    """The content that the item replies to."""
+
+    id: str
+    text: NotRequired[str]
+    """The text of the parent. Moderators see the beginning of it. Rules do not evaluate it."""
+
+
+class ModerationRequest(TypedDict):
+    id: str
+    """The ID of the item in the external system."""
+    revision: NotRequired[int]
+    """The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1."""
+    title: NotRequired[str]
+    text: str
+    """Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters."""
+    format: NotRequired[Literal["text", "html"]]
+    """The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`."""
+    createdAt: NotRequired[str]
+    """When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time."""
+    incumbent: NotRequired[Incumbent]
+    language: NotRequired[str]
+    """A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation."""
+    author: ItemAuthor
+    link: NotRequired[str]
+    """A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text."""
+    keep: NotRequired[bool]
+    """Whether to store the decision and send held content to the review queue."""
+    timeoutMs: NotRequired[int]
+    """The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout."""
+    onTimeout: NotRequired[Literal["allow", "flag", "hold", "reject"]]
+    """The action to return if `timeoutMs` expires. If omitted, a timeout returns 503."""
+    kind: NotRequired[Literal["post", "comment"]]
+    """The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise."""
+    parent: NotRequired[ItemParent]
+
+
+PolicyCategory: TypeAlias = (
+    Literal[
+        "animal_welfare",
+        "consumer_information",
+        "cyber_violence",
+        "cyber_violence_against_women",
+        "data_protection_and_privacy_violations",
+        "illegal_or_harmful_speech",
+        "intellectual_property_infringements",
+        "negative_effects_on_civic_discourse_or_elections",
+        "not_specified_notice",
+        "other_violation_tc",
+        "protection_of_minors",
+        "risk_for_public_security",
+        "scams_and_fraud",
+        "self_harm",
+        "unsafe_and_prohibited_products",
+        "violence",
+    ]
+    | str
+)
+"""A category of the EU's DSA Transparency Database, in lowercase and without `STATEMENT_CATEGORY_`."""
+
+
+class PolicyRef(TypedDict):
+    """The version of a policy that a report, a decision or a sanction cites."""
+
+    id: str
+    """The policy's ID."""
+    version: int
+    space: NotRequired[str]
+    """The space that wrote this version. Absent for the server's."""
+    name: str
+    """Shown in menus and in statements of reasons."""
+    weight: int
+    """The strike points. With 0, a violation is no strike."""
+    severity: Literal["low", "medium", "high"] | str
+    """Reports of severe violations come first in the queue."""
+    category: PolicyCategory
+    law: NotRequired[str]
+    """The legal provision, if the content is illegal."""
+
+
+class Problem(TypedDict):
+    """An error response in the RFC 9457 problem details format, extended with `errors`."""
+
+    type: str
+    """Always `about:blank`."""
+    title: str
+    """The HTTP status text."""
+    status: int
+    code: ErrorCode
+    detail: str
+    """A human-readable error message."""
+    instance: NotRequired[str]
+    """The request path."""
+    requestId: str
+    """The request ID. Include it when you ask for support."""
+    errors: list[FieldError]
+
+
+class Content(TypedDict):
+    """The progress of a ban that removes content."""
+
+    state: Literal["removing", "removed", "restoring", "restored"] | str
+    removed: int
+    restored: int
+
+
+SanctionKind: TypeAlias = Literal["warn", "premoderate", "mute", "ban"] | str
+"""
+* `warn`: notifies the author and restricts nothing.
+* `premoderate`: content that the rules allow is held for review.
+* `mute`: the author cannot post or edit.
+* `ban`: the author cannot post, edit or like.
+
+"""
+
+
+class SanctionedAuthor(TypedDict):
+    id: str
+    """The ID of the author in your system. Empty after the author was erased."""
+    name: NotRequired[str]
+    """Accepted and ignored, so that you can send the same object as for a verdict."""
+
+
+class StatementText(TypedDict):
+    """A statement of reasons as plain text for the author."""
+
+    restriction: str
+    """What was restricted, where and for how long."""
+    facts: str
+    """What led to the decision."""
+    reason: NotRequired[str]
+    """The message of the rule or the moderator."""
+    ground: str
+    """The policy or the law."""
+    automation: str
+    """Whether automation was used to detect and to decide."""
+    redress: str
+    """How to appeal and to seek other redress."""
+
+
+class Strike(TypedDict):
+    """A rejection or removal that counts against its author. Its points are the policy's weight."""
+
+    decisionId: Id
+    kind: ItemKind
+    subject: Id
+    policy: PolicyRef
+    at: str
+    expiresAt: str
+
+
+class StrikeRecord(TypedDict):
+    """An author's unexpired strikes in one space, newest first."""
+
+    space: NotRequired[str]
+    """Absent for the default space."""
+    points: int
+    strikes: list[Strike]
+
+
+Time: TypeAlias = str
+"""An RFC 3339 timestamp in UTC, with millisecond precision."""
+
+
+class VerdictLabel(TypedDict):
+    name: str
+    score: float
+    """The rule's confidence in the label."""
+
+
+class Attempt(TypedDict):
+    at: Time
+    status: NotRequired[int]
+    """The HTTP status code of the receiver's response. Omitted if there was no response."""
+    error: NotRequired[str]
+    """The reason the attempt failed. Omitted if the event was delivered."""
+    millis: int
+
+
+class Delivery(TypedDict):
+    state: Literal["waiting", "delivered", "refused", "dropped", "kept"] | str
+    tries: int
+    firstAttemptAt: NotRequired[Time]
+    nextAttemptAt: NotRequired[Time]
+    attempts: NotRequired[list[Attempt]]
+    """The last 10 delivery attempts, oldest first."""
+
+
+WebhookEventType: TypeAlias = (
+    Literal[
+        "item.decided",
+        "item.held",
+        "item.appealed",
+        "item.reported",
+        "item.edited",
+        "account.suspended",
+        "account.restored",
+        "rule.changed",
+        "rule.quarantined",
+        "item.deleted",
+        "thread.locked",
+        "thread.unlocked",
+        "thread.pinned",
+        "thread.unpinned",
+        "author.erased",
+        "sanction.created",
+        "sanction.lifted",
+    ]
+    | str
+)
+"""
+The type of a webhook event:
+
+* `item.decided`: An item received a moderation decision.
+* `item.held`: An item was held for review.
+* `item.appealed`: An author appealed a rejection.
+* `item.reported`: A user reported an item.
+* `item.edited`: A moderator edited an item.
+* `item.deleted`: A post, a comment or an external item was deleted. A webhook created before cluster format 6
+  receives this type only if its `events` list includes it.
+* `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
+  webhooks receive these types under the same condition as `item.deleted`.
+* `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
+* `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
+* `sanction.lifted`: A sanction was lifted before its end.
+* `account.suspended`: An account was suspended.
+* `account.restored`: A suspension was lifted early.
+* `rule.changed`: A plugin version started or stopped running as a rule.
+* `rule.quarantined`: A plugin version was quarantined.
+
+"""
+
+
+class WebhookReplay(TypedDict):
+    since: NotRequired[Time]
+    event: NotRequired[Id]
+
+
+class AuthorEventData(TypedDict):
+    author: EventAuthor
+
+
+class EventAccount(TypedDict):
+    id: Id
+
+
+class EventEnvelope(TypedDict):
+    """The fields that all webhook events have."""
+
+    specversion: Literal["1.0"] | str
+    id: Id
+    source: str
+    """The site that sent the event."""
+    subject: NotRequired[str]
+    """Events with the same subject are delivered in order."""
+    time: Time
+    datacontenttype: Literal["application/json"] | str
+
+
+class EventItem(TypedDict):
+    id: str
+    """The ID of the item. For external content, this is the ID in the external system."""
+    space: NotRequired[str]
+    """The item's space, for external content."""
+    kind: Literal["post", "comment", "text"] | str
+    revision: int
+    postId: NotRequired[Id]
+    author: str
+    """The ID of the author. For external content, this is the ID in the external system."""
+
+
+class EventSanction(TypedDict):
+    id: Id
+    kind: Literal["warn", "premoderate", "mute", "ban"] | str
+    author: NotRequired[Author]
+    """The external author. For an account, the event has `account` instead."""
+    space: NotRequired[str]
+    serverWide: NotRequired[bool]
+
+
+class ExternalAppeal(TypedDict):
+    id: str
+    """Your ID for the item."""
+    author: ExternalPerson
+    reason: str
+    """Why the item should be published."""
+
+
+class ExternalDecision(TypedDict):
+    id: str
+    """Your ID for the item."""
+    decision: Literal["approve", "reject"]
+    reason: NotRequired[str]
+    """The reason for a rejection. One that mentions spam makes the item a training example for the spam rule."""
+    author: NotRequired[ExternalPerson]
+    """Needed only if several authors have an item with this ID."""
+    revision: NotRequired[int]
+    """Defaults to the newest stored revision."""
+
+
+class ExternalReport(TypedDict):
+    id: str
+    """Your ID for the item."""
+    author: ExternalPerson
+    revision: NotRequired[int]
+    """Defaults to the newest stored revision, or to 1."""
+    reporter: ExternalPerson
+    reason: NotRequired[str]
+    """What the reporter says. Required without `policy`."""
+    policy: NotRequired[str]
+    """The ID of the policy that the reporter chose."""
+    text: NotRequired[str]
+    """The content. This field and the following ones are used only if the revision is not stored."""
+    title: NotRequired[str]
+    language: NotRequired[str]
+    link: NotRequired[str]
+    parent: NotRequired[ItemParent]
+
+
+class Message(TypedDict):
+    text: str
+    at: Time
+
+
+class ExternalTicket(TypedDict):
+    """A ticket about external content. It names no reporter and no moderator."""
+
+    id: Id
+    kind: Literal["held", "report", "appeal"] | str
+    state: Literal["open", "closed"] | str
+    outcome: NotRequired[
+        Literal["approve", "reject", "answered", "superseded", "withdrawn"] | str
+    ]
+    item: NotRequired[str]
+    """Your ID for the item."""
+    sanction: NotRequired[Id]
+    """In place of `item`, the sanction that an appeal is against."""
+    revision: int
+    reports: NotRequired[int]
+    """The number of distinct reporters, up to 100."""
+    createdAt: Time
+    reason: NotRequired[str]
+    """What the author wrote in an appeal. In an author's history, also what they wrote in a report."""
+    messages: NotRequired[list[Message]]
+    """The moderators' replies to an appeal."""
+
+
+class ItemEventData(TypedDict):
+    item: EventItem
+    decision: NotRequired[Id]
+    reason: NotRequired[str]
+    """An explanation that you can show to the author."""
+    link: NotRequired[str]
+    """The URL of a page about the event's subject."""
+
+
+class ModerationBatch(TypedDict):
+    items: list[ModerationRequest]
+    partial: NotRequired[bool]
+    """Whether an invalid item gets an `error` in its verdict instead of failing the whole request."""
+
+
+class NewWebhook(TypedDict):
+    url: NotRequired[str]
+    """The `https` or `http` endpoint URL that receives events. Without a URL, events are stored but not sent."""
+    space: NotRequired[str]
+    """The slug or ID of the space to receive content events for. Defaults to the API key's space if it has one, and to the whole server otherwise. Cannot be changed later."""
+    events: NotRequired[list[WebhookEventType]]
+    """
+    The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
+    create the webhook.
+
+    """
+    enabled: NotRequired[bool]
+    """Whether events are sent."""
+
+
+class RuleEventData(TypedDict):
+    rule: EventRule
+    reason: NotRequired[str]
+    until: NotRequired[Time]
+    link: str
+    """The URL of a page about the event's subject."""
+
+
+class Sanction(TypedDict):
+    id: Id
+    kind: SanctionKind
+    state: Literal["active", "expired", "lifted"] | str
+    author: NotRequired[SanctionedAuthor]
+    user: NotRequired[Id]
+    """The account, unless the author is external."""
+    space: NotRequired[str]
+    """The space in which the sanction applies. Omitted for the default space."""
+    serverWide: NotRequired[bool]
+    """Whether the sanction applies in all spaces."""
+    reason: NotRequired[str]
+    policy: NotRequired[str]
+    """The ID of the policy that the reason cites."""
+    createdAt: Time
+    until: NotRequired[Time]
+    """Omitted if the sanction lasts until it is lifted."""
+    automatic: NotRequired[bool]
+    """Whether a strike threshold applied the sanction."""
+    liftedAt: NotRequired[Time]
+    appeal: NotRequired[Id]
+    """The ticket of the author's appeal."""
+    content: NotRequired[Content]
+    """The progress of a ban that removes content."""
+    by: NotRequired[Id]
+    """Who applied the sanction. Visible to moderators only."""
+    liftedBy: NotRequired[Id]
+    """Visible to moderators only."""
+    ticket: NotRequired[Id]
+    """The ticket from which it was applied. Visible to moderators only."""
+
+
+class Statement(TypedDict):
+    """The statement of reasons for a restriction, with the facts that Article 17 of the DSA lists."""
+
+    id: NotRequired[Id]
+    """The ID of the decision or the sanction."""
+    restriction: (
+        Literal[
+            "held",
+            "rejected",
+            "hidden",
+            "removed",
+            "warn",
+            "premoderate",
+            "mute",
+            "ban",
+        ]
+        | str
+    )
+    """`hidden` and `removed` are `held` and `rejected` for content that was already published."""
+    space: NotRequired[str]
+    serverWide: NotRequired[bool]
+    """Whether a sanction applies in all spaces."""
+    kind: NotRequired[ItemKind]
+    subject: NotRequired[Id]
+    revision: NotRequired[int]
+    at: NotRequired[str]
+    until: NotRequired[str]
+    """When a sanction ends. Absent if there is no end date."""
+    source: NotRequired[
+        Literal["report", "own_initiative", "strikes", "sanction"] | str
+    ]
+    """What led to the restriction. Absent for moderators' decisions from before cluster format 6."""
+    policy: NotRequired[PolicyRef]
+    points: NotRequired[int]
+    """The points that the decision counts as a strike."""
+    automatedDetection: bool
+    """Whether a rule, a model or raid detection found the content."""
+    automatedDecision: bool
+    """Whether the decision was made without human review."""
+    reversed: NotRequired[bool]
+    """Whether the content was approved, or the sanction lifted, since."""
+    url: NotRequired[str]
+    """The page on which the author reads the statement and can appeal."""
+    language: str
+    """The language of `text`."""
+    text: StatementText
+
+
+class TestEvent(EventEnvelope):
+    """A test event was requested."""
+
+    type: Literal["webhook.test"]
+    data: dict[str, Any]
+
+
+class Verdict(TypedDict):
+    id: NotRequired[str]
+    """The ID of the item. Included in batch responses."""
+    action: Literal["allow", "flag", "hold", "reject"] | str
+    labels: list[VerdictLabel]
+    hits: NotRequired[list[str]]
+    """The words in the content that match terms of the rules that were triggered."""
+    reason: NotRequired[str]
+    """A one-sentence explanation to show to the author."""
+    decision: NotRequired[Id]
+    appeal: NotRequired[str]
+    """The URL of a page where the author can appeal. Present if the item is stored and rejected. Share it only with the author."""
+    timedOut: NotRequired[bool]
+    """Whether the request timed out, in which case `action` is the request's `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event."""
+    modelResult: NotRequired[
+        Literal[
+            "violation",
+            "clean",
+            "unknown",
+            "timeout",
+            "queue_full",
+            "error",
+            "disabled",
+        ]
+        | str
+    ]
+    """Present if a stateless check was meant for the local model. With a value other than `violation` or `clean`, the model gave no usable answer."""
+    places: NotRequired[list[HitPlace]]
+    """The positions of the `hits` in the content."""
+    by: NotRequired[Literal["moderator"] | str]
+    """Present after human review."""
+    sanction: NotRequired[Id]
+    """The mute or ban that caused the rejection."""
+    superseded: NotRequired[bool]
+    """Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item."""
+    trial: NotRequired[bool]
+    """Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one."""
+    error: NotRequired[ItemError]
+
+
+class VerdictList(TypedDict):
+    items: list[Verdict]
+
+
+class Webhook(TypedDict):
+    id: Id
+    url: str
+    """The endpoint URL. Empty if events are stored but not sent."""
+    space: NotRequired[str]
+    events: list[WebhookEventType]
+    """The subscribed event types. An empty list means all types."""
+    createdAt: Time
+    enabled: bool
+    offSince: NotRequired[Time]
+    offReason: NotRequired[str]
+    """The reason the webhook was disabled."""
+    needsSecret: NotRequired[bool]
+    """Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook."""
+    oldSecretUntil: NotRequired[Time]
+    secret: NotRequired[str]
+    """The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated."""
+    waiting: int
+    """The number of events waiting to be sent."""
+    delivered: int
+    """The number of events delivered."""
+    refused: int
+    """The number of events that were abandoned because the receiver refused them for 3 days while accepting other events."""
+    dropped: int
+    """The number of events that were not sent because more than 50,000 were pending. These events still appear in the event list."""
+    droppedAt: NotRequired[Time]
+    arrivedAt: NotRequired[Time]
+    failingAt: NotRequired[Time]
+    failure: NotRequired[str]
+    """The reason the last delivery attempt failed. Present while no deliveries succeed."""
+
+
+class WebhookList(TypedDict):
+    items: list[Webhook]
+
+
+class AccountEventData(TypedDict):
+    account: EventAccount
+    reason: NotRequired[str]
+    """An explanation that you can show to the author."""
+    until: NotRequired[Time]
+    link: str
+    """The URL of a page about the event's subject."""
+
+
+class AuthorEvent(EventEnvelope):
+    """An external author was erased."""
+
+    type: Literal["author.erased"]
+    data: AuthorEventData
+
+
+class DecisionEventData(TypedDict):
+    item: EventItem
+    action: Literal["allow", "flag", "hold", "reject"] | str
+    by: Literal["rules", "moderator"] | str
+    caller: NotRequired[bool]
+    """Whether your own system reported this decision, and so has nothing to apply."""
+    decision: NotRequired[Id]
+    reason: NotRequired[str]
+    """An explanation that you can show to the author."""
+    labels: NotRequired[list[VerdictLabel]]
+    appeal: NotRequired[str]
+    """The URL of a page where the author can appeal. Share it only with the author."""
+    statement: NotRequired[Statement]
+    undone: NotRequired[bool]
+    """Whether a moderator undid a decision. The event describes the restored state."""
+    link: NotRequired[str]
+    """The URL of a page about the event's subject."""
+
+
+class ExternalItem(TypedDict):
+    id: str
+    """Your ID for the item."""
+    revision: int
+    author: ItemAuthor
+    title: NotRequired[str]
+    text: str
+    """Empty after the space's retention period."""
+    language: NotRequired[str]
+    link: NotRequired[str]
+    parent: NotRequired[ItemParent]
+    action: Literal["allow", "flag", "hold", "reject"] | str
+    """The action that currently counts."""
+    labels: list[VerdictLabel]
+    reason: NotRequired[str]
+    """An explanation that you can show to the author."""
+    decision: Id
+    by: NotRequired[Literal["moderator"] | str]
+    """Present after human review."""
+    appeal: NotRequired[str]
+    """The URL of the appeal page, if the item is rejected."""
+    statement: NotRequired[Statement]
+    trial: NotRequired[bool]
+    """Whether `action` is that of your own filter during a trial."""
+    superseded: NotRequired[bool]
+    """Whether a newer revision is stored."""
+    createdAt: Time
+    decidedAt: Time
+    tickets: NotRequired[list[ExternalTicket]]
+    """The newest 20 tickets about all revisions, oldest first. An author's history omits them."""
+
+
+class ItemEvent(EventEnvelope):
+    """Something other than a decision happened to content."""
+
+    type: Literal[
+        "item.appealed",
+        "item.reported",
+        "item.edited",
+        "item.deleted",
+        "thread.locked",
+        "thread.unlocked",
+        "thread.pinned",
+        "thread.unpinned",
+    ]
+    data: ItemEventData
+
+
+class RuleEvent(EventEnvelope):
+    """A plugin version started or stopped running."""
+
+    type: Literal["rule.changed", "rule.quarantined"]
+    data: RuleEventData
+
+
+class SanctionEventData(TypedDict):
+    sanction: EventSanction
+    account: NotRequired[EventAccount]
+    reason: NotRequired[str]
+    """An explanation that you can show to the author."""
+    until: NotRequired[Time]
+    statement: NotRequired[Statement]
+    link: str
+    """The URL of a page about the event's subject."""
+
+
+class AccountEvent(EventEnvelope):
+    """An account was banned from the server, or its ban was lifted."""
+
+    type: Literal["account.suspended", "account.restored"]
+    data: AccountEventData
+
+
+class DecisionEvent(EventEnvelope):
+    """Content was approved, rejected or held."""
+
+    type: Literal["item.decided", "item.held"]
+    data: DecisionEventData
+
+
+class ExternalAuthor(TypedDict):
+    id: str
+    """Your ID for the author."""
+    counts: AuthorCounts
+    strikes: StrikeRecord
+    sanctions: list[Sanction]
+    """The active and the recent sanctions."""
+    items: list[ExternalItem]
+    """The stored revisions."""
+    tickets: list[ExternalTicket]
+    """The author's own reports and appeals, and the tickets of their held items."""
+    next: NotRequired[Cursor]
+
+
+class SanctionEvent(EventEnvelope):
+    """A sanction was applied or lifted."""
+
+    type: Literal["sanction.created", "sanction.lifted"]
+    data: SanctionEventData
+
+
+WebhookEvent: TypeAlias = (
+    DecisionEvent
+    | ItemEvent
+    | AuthorEvent
+    | SanctionEvent
+    | AccountEvent
+    | RuleEvent
+    | TestEvent
+)
+"""A `CloudEvent`, with the fields that its `type` has."""
+
+
+class WebhookEntry(TypedDict):
+    number: int
+    """The sequence number of the event within the webhook, starting at 1."""
+    event: WebhookEvent
+    delivery: Delivery
+
+
+class WebhookEntryList(TypedDict):
+    items: list[WebhookEntry]
+    next: NotRequired[Cursor]

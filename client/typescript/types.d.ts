@@ -1,0 +1,770 @@
+// Generated from the OpenAPI description by `make clients`. Do not edit.
+export type paths = Record<string, never>;
+export type webhooks = Record<string, never>;
+export interface components {
+    schemas: {
+        /** @description An account was banned from the server, or its ban was lifted. */
+        AccountEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "account.suspended" | "account.restored";
+            data: components["schemas"]["AccountEventData"];
+        };
+        AccountEventData: {
+            account: components["schemas"]["EventAccount"];
+            /** @description An explanation that you can show to the author. */
+            reason?: string;
+            until?: components["schemas"]["Time"];
+            /** @description The URL of a page about the event's subject. */
+            link: string;
+        };
+        /** @description The number of an author's items by outcome, and of the reports about them. */
+        AuthorCounts: {
+            approved: number;
+            rejected: number;
+            held: number;
+            reports: number;
+        };
+        /** @description An external author was erased. */
+        AuthorEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "author.erased";
+            data: components["schemas"]["AuthorEventData"];
+        };
+        AuthorEventData: {
+            author: components["schemas"]["EventAuthor"];
+        };
+        /** @description The cursor for the next page. Omitted on the last page. */
+        Cursor: string;
+        /** @description Content was approved, rejected or held. */
+        DecisionEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "item.decided" | "item.held";
+            data: components["schemas"]["DecisionEventData"];
+        };
+        DecisionEventData: {
+            item: components["schemas"]["EventItem"];
+            /** @enum {string} */
+            action: "allow" | "flag" | "hold" | "reject" | (string & {});
+            /** @enum {string} */
+            by: "rules" | "moderator" | (string & {});
+            /** @description Whether your own system reported this decision, and so has nothing to apply. */
+            caller?: boolean;
+            decision?: components["schemas"]["Id"];
+            /** @description An explanation that you can show to the author. */
+            reason?: string;
+            labels?: components["schemas"]["VerdictLabel"][];
+            /** @description The URL of a page where the author can appeal. Share it only with the author. */
+            appeal?: string;
+            statement?: components["schemas"]["Statement"];
+            /** @description Whether a moderator undid a decision. The event describes the restored state. */
+            undone?: boolean;
+            /** @description The URL of a page about the event's subject. */
+            link?: string;
+        };
+        /**
+         * @description A machine-readable error code, such as `token_expired`. See `/docs/errors` for the full list. Existing codes never change
+         *     their meaning, but new codes may be added.
+         */
+        ErrorCode: string;
+        EventAccount: {
+            id: components["schemas"]["Id"];
+        };
+        /** @description The external author that the event is about. */
+        EventAuthor: {
+            /** @description The ID in the external system. */
+            id: string;
+            space: string;
+        };
+        /** @description The fields that all webhook events have. */
+        EventEnvelope: {
+            /** @enum {string} */
+            specversion: "1.0" | (string & {});
+            id: components["schemas"]["Id"];
+            /** @description The site that sent the event. */
+            source: string;
+            /** @description Events with the same subject are delivered in order. */
+            subject?: string;
+            time: components["schemas"]["Time"];
+            /** @enum {string} */
+            datacontenttype: "application/json" | (string & {});
+        };
+        EventItem: {
+            /** @description The ID of the item. For external content, this is the ID in the external system. */
+            id: string;
+            /** @description The item's space, for external content. */
+            space?: string;
+            /** @enum {string} */
+            kind: "post" | "comment" | "text" | (string & {});
+            revision: number;
+            postId?: components["schemas"]["Id"];
+            /** @description The ID of the author. For external content, this is the ID in the external system. */
+            author: string;
+        };
+        EventRule: {
+            name: string;
+            version: string;
+            state: string;
+        };
+        EventSanction: {
+            id: components["schemas"]["Id"];
+            /** @enum {string} */
+            kind: "warn" | "premoderate" | "mute" | "ban" | (string & {});
+            /** @description The external author. For an account, the event has `account` instead. */
+            author?: {
+                /** @description The ID of the author in the external system. */
+                id: string;
+            };
+            space?: string;
+            serverWide?: boolean;
+        };
+        ExternalAppeal: {
+            /** @description Your ID for the item. */
+            id: string;
+            author: components["schemas"]["ExternalPerson"];
+            /** @description Why the item should be published. */
+            reason: string;
+        };
+        ExternalAuthor: {
+            /** @description Your ID for the author. */
+            id: string;
+            counts: components["schemas"]["AuthorCounts"];
+            strikes: components["schemas"]["StrikeRecord"];
+            /** @description The active and the recent sanctions. */
+            sanctions: components["schemas"]["Sanction"][];
+            /** @description The stored revisions. */
+            items: components["schemas"]["ExternalItem"][];
+            /** @description The author's own reports and appeals, and the tickets of their held items. */
+            tickets: components["schemas"]["ExternalTicket"][];
+            next?: components["schemas"]["Cursor"];
+        };
+        ExternalDecision: {
+            /** @description Your ID for the item. */
+            id: string;
+            /** @enum {string} */
+            decision: "approve" | "reject";
+            /** @description The reason for a rejection. One that mentions spam makes the item a training example for the spam rule. */
+            reason?: string;
+            /** @description Needed only if several authors have an item with this ID. */
+            author?: components["schemas"]["ExternalPerson"];
+            /** @description Defaults to the newest stored revision. */
+            revision?: number;
+        };
+        ExternalItem: {
+            /** @description Your ID for the item. */
+            id: string;
+            revision: number;
+            author: components["schemas"]["ItemAuthor"];
+            title?: string;
+            /** @description Empty after the space's retention period. */
+            text: string;
+            language?: string;
+            link?: string;
+            parent?: components["schemas"]["ItemParent"];
+            /**
+             * @description The action that currently counts.
+             * @enum {string}
+             */
+            action: "allow" | "flag" | "hold" | "reject" | (string & {});
+            labels: components["schemas"]["VerdictLabel"][];
+            /** @description An explanation that you can show to the author. */
+            reason?: string;
+            decision: components["schemas"]["Id"];
+            /**
+             * @description Present after human review.
+             * @enum {string}
+             */
+            by?: "moderator" | (string & {});
+            /** @description The URL of the appeal page, if the item is rejected. */
+            appeal?: string;
+            statement?: components["schemas"]["Statement"];
+            /** @description Whether `action` is that of your own filter during a trial. */
+            trial?: boolean;
+            /** @description Whether a newer revision is stored. */
+            superseded?: boolean;
+            createdAt: components["schemas"]["Time"];
+            decidedAt: components["schemas"]["Time"];
+            /** @description The newest 20 tickets about all revisions, oldest first. An author's history omits them. */
+            tickets?: components["schemas"]["ExternalTicket"][];
+        };
+        ExternalPerson: {
+            /** @description Your ID for the person. */
+            id: string;
+            /** @description The name that moderators see. */
+            name?: string;
+        };
+        ExternalReport: {
+            /** @description Your ID for the item. */
+            id: string;
+            author: components["schemas"]["ExternalPerson"];
+            /** @description Defaults to the newest stored revision, or to 1. */
+            revision?: number;
+            reporter: components["schemas"]["ExternalPerson"];
+            /** @description What the reporter says. Required without `policy`. */
+            reason?: string;
+            /** @description The ID of the policy that the reporter chose. */
+            policy?: string;
+            /** @description The content. This field and the following ones are used only if the revision is not stored. */
+            text?: string;
+            title?: string;
+            language?: string;
+            link?: string;
+            parent?: components["schemas"]["ItemParent"];
+        };
+        /** @description A ticket about external content. It names no reporter and no moderator. */
+        ExternalTicket: {
+            id: components["schemas"]["Id"];
+            /** @enum {string} */
+            kind: "held" | "report" | "appeal" | (string & {});
+            /** @enum {string} */
+            state: "open" | "closed" | (string & {});
+            /** @enum {string} */
+            outcome?: "approve" | "reject" | "answered" | "superseded" | "withdrawn" | (string & {});
+            /** @description Your ID for the item. */
+            item?: string;
+            /** @description In place of `item`, the sanction that an appeal is against. */
+            sanction?: components["schemas"]["Id"];
+            revision: number;
+            /** @description The number of distinct reporters, up to 100. */
+            reports?: number;
+            createdAt: components["schemas"]["Time"];
+            /** @description What the author wrote in an appeal. In an author's history, also what they wrote in a report. */
+            reason?: string;
+            /** @description The moderators' replies to an appeal. */
+            messages?: {
+                text: string;
+                at: components["schemas"]["Time"];
+            }[];
+        };
+        FieldError: {
+            /** @description A human-readable error message. */
+            message: string;
+            /** @description The invalid field or parameter. Omitted if the error applies to the whole request. */
+            field?: string;
+            code: components["schemas"]["ErrorCode"];
+        };
+        /**
+         * @description The position of a hit, as zero-based offsets in Unicode code points. `start` is inclusive and `end` is
+         *     exclusive.
+         */
+        HitPlace: {
+            /** @enum {string} */
+            field: "title" | "text" | (string & {});
+            start: number;
+            end: number;
+        };
+        /** @description A unique identifier. It also encodes when the resource was created and where it is stored. */
+        Id: string;
+        /**
+         * @description The verdict of your current filter. In a trial, the item is stored, and the response repeats this verdict. Outside
+         *     a trial, it is ignored.
+         */
+        Incumbent: {
+            /** @enum {string} */
+            action: "allow" | "flag" | "hold" | "reject";
+        };
+        /** @description The author, as identified by the external system. */
+        ItemAuthor: {
+            id: string;
+            name?: string;
+            /** @description The author's unique user name, for rules to test. A leading `@` is removed. */
+            handle?: string;
+            /** @description The author's website. Rules read it as the last line of the text. */
+            url?: string;
+            /** @description When the author's account was created. If omitted, the author is treated as an established user. */
+            createdAt?: string;
+            /** @description The author's roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles. */
+            roles?: string[];
+            /**
+             * @description Facts about the author for rules to test, such as a level or a plan. A name has 1 to 40 letters, digits,
+             *     hyphens or underscores. A value has at most 200 bytes, and `null` is ignored.
+             */
+            attributes?: {
+                [key: string]: string | number | boolean | null;
+            };
+        };
+        /**
+         * @description The reason an item in a batch has no verdict. The item's `action` is `hold`, the item is not stored, and no
+         *     event is sent.
+         */
+        ItemError: {
+            /** @description The HTTP status code that the item would have returned as a single request. */
+            status: number;
+            /** @description The error code: `invalid_request` or `revision_reused`. */
+            code: string;
+            detail: string;
+        };
+        /** @description Something other than a decision happened to content. */
+        ItemEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "item.appealed" | "item.reported" | "item.edited" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned";
+            data: components["schemas"]["ItemEventData"];
+        };
+        ItemEventData: {
+            item: components["schemas"]["EventItem"];
+            decision?: components["schemas"]["Id"];
+            /** @description An explanation that you can show to the author. */
+            reason?: string;
+            /** @description The URL of a page about the event's subject. */
+            link?: string;
+        };
+        /** @enum {string} */
+        ItemKind: "post" | "comment" | "ticket" | "text" | (string & {});
+        /** @description The content that the item replies to. */
+        ItemParent: {
+            id: string;
+            /** @description The text of the parent. Moderators see the beginning of it. Rules do not evaluate it. */
+            text?: string;
+        };
+        ModerationBatch: {
+            items: components["schemas"]["ModerationRequest"][];
+            /** @description Whether an invalid item gets an `error` in its verdict instead of failing the whole request. */
+            partial?: boolean;
+        };
+        ModerationRequest: {
+            /** @description The ID of the item in the external system. */
+            id: string;
+            /** @description The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1. */
+            revision?: number;
+            title?: string;
+            /** @description Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters. */
+            text: string;
+            /**
+             * @description The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.
+             * @enum {string}
+             */
+            format?: "text" | "html";
+            /** @description When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time. */
+            createdAt?: string;
+            incumbent?: components["schemas"]["Incumbent"];
+            /** @description A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation. */
+            language?: string;
+            author: components["schemas"]["ItemAuthor"];
+            /** @description A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text. */
+            link?: string;
+            /** @description Whether to store the decision and send held content to the review queue. */
+            keep?: boolean;
+            /** @description The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout. */
+            timeoutMs?: number;
+            /**
+             * @description The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.
+             * @enum {string}
+             */
+            onTimeout?: "allow" | "flag" | "hold" | "reject";
+            /**
+             * @description The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.
+             * @enum {string}
+             */
+            kind?: "post" | "comment";
+            parent?: components["schemas"]["ItemParent"];
+        };
+        NewWebhook: {
+            /** @description The `https` or `http` endpoint URL that receives events. Without a URL, events are stored but not sent. */
+            url?: string;
+            /** @description The slug or ID of the space to receive content events for. Defaults to the API key's space if it has one, and to the whole server otherwise. Cannot be changed later. */
+            space?: string;
+            /**
+             * @description The event types to subscribe to. To subscribe to all types, send an empty list, or omit the field when you
+             *     create the webhook.
+             */
+            events?: components["schemas"]["WebhookEventType"][];
+            /** @description Whether events are sent. */
+            enabled?: boolean;
+        };
+        /**
+         * @description A category of the EU's DSA Transparency Database, in lowercase and without `STATEMENT_CATEGORY_`.
+         * @enum {string}
+         */
+        PolicyCategory: "animal_welfare" | "consumer_information" | "cyber_violence" | "cyber_violence_against_women" | "data_protection_and_privacy_violations" | "illegal_or_harmful_speech" | "intellectual_property_infringements" | "negative_effects_on_civic_discourse_or_elections" | "not_specified_notice" | "other_violation_tc" | "protection_of_minors" | "risk_for_public_security" | "scams_and_fraud" | "self_harm" | "unsafe_and_prohibited_products" | "violence" | (string & {});
+        /** @description The version of a policy that a report, a decision or a sanction cites. */
+        PolicyRef: {
+            /** @description The policy's ID. */
+            id: string;
+            version: number;
+            /** @description The space that wrote this version. Absent for the server's. */
+            space?: string;
+            /** @description Shown in menus and in statements of reasons. */
+            name: string;
+            /** @description The strike points. With 0, a violation is no strike. */
+            weight: number;
+            /**
+             * @description Reports of severe violations come first in the queue.
+             * @enum {string}
+             */
+            severity: "low" | "medium" | "high" | (string & {});
+            category: components["schemas"]["PolicyCategory"];
+            /** @description The legal provision, if the content is illegal. */
+            law?: string;
+        };
+        /** @description An error response in the RFC 9457 problem details format, extended with `errors`. */
+        Problem: {
+            /** @description Always `about:blank`. */
+            type: string;
+            /** @description The HTTP status text. */
+            title: string;
+            status: number;
+            code: components["schemas"]["ErrorCode"];
+            /** @description A human-readable error message. */
+            detail: string;
+            /** @description The request path. */
+            instance?: string;
+            /** @description The request ID. Include it when you ask for support. */
+            requestId: string;
+            errors: components["schemas"]["FieldError"][];
+        };
+        /** @description A plugin version started or stopped running. */
+        RuleEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "rule.changed" | "rule.quarantined";
+            data: components["schemas"]["RuleEventData"];
+        };
+        RuleEventData: {
+            rule: components["schemas"]["EventRule"];
+            reason?: string;
+            until?: components["schemas"]["Time"];
+            /** @description The URL of a page about the event's subject. */
+            link: string;
+        };
+        Sanction: {
+            id: components["schemas"]["Id"];
+            kind: components["schemas"]["SanctionKind"];
+            /** @enum {string} */
+            state: "active" | "expired" | "lifted" | (string & {});
+            author?: components["schemas"]["SanctionedAuthor"];
+            /** @description The account, unless the author is external. */
+            user?: components["schemas"]["Id"];
+            /** @description The space in which the sanction applies. Omitted for the default space. */
+            space?: string;
+            /** @description Whether the sanction applies in all spaces. */
+            serverWide?: boolean;
+            reason?: string;
+            /** @description The ID of the policy that the reason cites. */
+            policy?: string;
+            createdAt: components["schemas"]["Time"];
+            /** @description Omitted if the sanction lasts until it is lifted. */
+            until?: components["schemas"]["Time"];
+            /** @description Whether a strike threshold applied the sanction. */
+            automatic?: boolean;
+            liftedAt?: components["schemas"]["Time"];
+            /** @description The ticket of the author's appeal. */
+            appeal?: components["schemas"]["Id"];
+            /** @description The progress of a ban that removes content. */
+            content?: {
+                /** @enum {string} */
+                state: "removing" | "removed" | "restoring" | "restored" | (string & {});
+                removed: number;
+                restored: number;
+            };
+            /** @description Who applied the sanction. Visible to moderators only. */
+            by?: components["schemas"]["Id"];
+            /** @description Visible to moderators only. */
+            liftedBy?: components["schemas"]["Id"];
+            /** @description The ticket from which it was applied. Visible to moderators only. */
+            ticket?: components["schemas"]["Id"];
+        };
+        /** @description A sanction was applied or lifted. */
+        SanctionEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "sanction.created" | "sanction.lifted";
+            data: components["schemas"]["SanctionEventData"];
+        };
+        SanctionEventData: {
+            sanction: components["schemas"]["EventSanction"];
+            account?: components["schemas"]["EventAccount"];
+            /** @description An explanation that you can show to the author. */
+            reason?: string;
+            until?: components["schemas"]["Time"];
+            statement?: components["schemas"]["Statement"];
+            /** @description The URL of a page about the event's subject. */
+            link: string;
+        };
+        /**
+         * @description * `warn`: notifies the author and restricts nothing.
+         *     * `premoderate`: content that the rules allow is held for review.
+         *     * `mute`: the author cannot post or edit.
+         *     * `ban`: the author cannot post, edit or like.
+         * @enum {string}
+         */
+        SanctionKind: "warn" | "premoderate" | "mute" | "ban" | (string & {});
+        SanctionedAuthor: {
+            /** @description The ID of the author in your system. Empty after the author was erased. */
+            id: string;
+            /** @description Accepted and ignored, so that you can send the same object as for a verdict. */
+            name?: string;
+        };
+        /** @description The statement of reasons for a restriction, with the facts that Article 17 of the DSA lists. */
+        Statement: {
+            /** @description The ID of the decision or the sanction. */
+            id?: components["schemas"]["Id"];
+            /**
+             * @description `hidden` and `removed` are `held` and `rejected` for content that was already published.
+             * @enum {string}
+             */
+            restriction: "held" | "rejected" | "hidden" | "removed" | "warn" | "premoderate" | "mute" | "ban" | (string & {});
+            space?: string;
+            /** @description Whether a sanction applies in all spaces. */
+            serverWide?: boolean;
+            kind?: components["schemas"]["ItemKind"];
+            subject?: components["schemas"]["Id"];
+            revision?: number;
+            at?: string;
+            /** @description When a sanction ends. Absent if there is no end date. */
+            until?: string;
+            /**
+             * @description What led to the restriction. Absent for moderators' decisions from before cluster format 6.
+             * @enum {string}
+             */
+            source?: "report" | "own_initiative" | "strikes" | "sanction" | (string & {});
+            policy?: components["schemas"]["PolicyRef"];
+            /** @description The points that the decision counts as a strike. */
+            points?: number;
+            /** @description Whether a rule, a model or raid detection found the content. */
+            automatedDetection: boolean;
+            /** @description Whether the decision was made without human review. */
+            automatedDecision: boolean;
+            /** @description Whether the content was approved, or the sanction lifted, since. */
+            reversed?: boolean;
+            /** @description The page on which the author reads the statement and can appeal. */
+            url?: string;
+            /** @description The language of `text`. */
+            language: string;
+            text: components["schemas"]["StatementText"];
+        };
+        /** @description A statement of reasons as plain text for the author. */
+        StatementText: {
+            /** @description What was restricted, where and for how long. */
+            restriction: string;
+            /** @description What led to the decision. */
+            facts: string;
+            /** @description The message of the rule or the moderator. */
+            reason?: string;
+            /** @description The policy or the law. */
+            ground: string;
+            /** @description Whether automation was used to detect and to decide. */
+            automation: string;
+            /** @description How to appeal and to seek other redress. */
+            redress: string;
+        };
+        /** @description A rejection or removal that counts against its author. Its points are the policy's weight. */
+        Strike: {
+            decisionId: components["schemas"]["Id"];
+            kind: components["schemas"]["ItemKind"];
+            subject: components["schemas"]["Id"];
+            policy: components["schemas"]["PolicyRef"];
+            at: string;
+            expiresAt: string;
+        };
+        /** @description An author's unexpired strikes in one space, newest first. */
+        StrikeRecord: {
+            /** @description Absent for the default space. */
+            space?: string;
+            points: number;
+            strikes: components["schemas"]["Strike"][];
+        };
+        /** @description A test event was requested. */
+        TestEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "webhook.test";
+            data: Record<string, never>;
+        };
+        /** @description An RFC 3339 timestamp in UTC, with millisecond precision. */
+        Time: string;
+        Verdict: {
+            /** @description The ID of the item. Included in batch responses. */
+            id?: string;
+            /** @enum {string} */
+            action: "allow" | "flag" | "hold" | "reject" | (string & {});
+            labels: components["schemas"]["VerdictLabel"][];
+            /** @description The words in the content that match terms of the rules that were triggered. */
+            hits?: string[];
+            /** @description A one-sentence explanation to show to the author. */
+            reason?: string;
+            decision?: components["schemas"]["Id"];
+            /** @description The URL of a page where the author can appeal. Present if the item is stored and rejected. Share it only with the author. */
+            appeal?: string;
+            /** @description Whether the request timed out, in which case `action` is the request's `onTimeout` value. An item with `keep` is still evaluated, and the decision is sent as an event. */
+            timedOut?: boolean;
+            /**
+             * @description Present if a stateless check was meant for the local model. With a value other than `violation` or `clean`, the model gave no usable answer.
+             * @enum {string}
+             */
+            modelResult?: "violation" | "clean" | "unknown" | "timeout" | "queue_full" | "error" | "disabled" | (string & {});
+            /** @description The positions of the `hits` in the content. */
+            places?: components["schemas"]["HitPlace"][];
+            /**
+             * @description Present after human review.
+             * @enum {string}
+             */
+            by?: "moderator" | (string & {});
+            /** @description The mute or ban that caused the rejection. */
+            sanction?: components["schemas"]["Id"];
+            /** @description Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item. */
+            superseded?: boolean;
+            /** @description Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one. */
+            trial?: boolean;
+            error?: components["schemas"]["ItemError"];
+        };
+        VerdictLabel: {
+            name: string;
+            /** @description The rule's confidence in the label. */
+            score: number;
+        };
+        VerdictList: {
+            items: components["schemas"]["Verdict"][];
+        };
+        Webhook: {
+            id: components["schemas"]["Id"];
+            /** @description The endpoint URL. Empty if events are stored but not sent. */
+            url: string;
+            space?: string;
+            /** @description The subscribed event types. An empty list means all types. */
+            events: components["schemas"]["WebhookEventType"][];
+            createdAt: components["schemas"]["Time"];
+            enabled: boolean;
+            offSince?: components["schemas"]["Time"];
+            /** @description The reason the webhook was disabled. */
+            offReason?: string;
+            /** @description Whether the signing secret was lost in a restore. If `true`, rotate the secret before you enable the webhook. */
+            needsSecret?: boolean;
+            oldSecretUntil?: components["schemas"]["Time"];
+            /** @description The signing secret that the receiver uses to verify signatures. Returned only when it is created or rotated. */
+            secret?: string;
+            /** @description The number of events waiting to be sent. */
+            waiting: number;
+            /** @description The number of events delivered. */
+            delivered: number;
+            /** @description The number of events that were abandoned because the receiver refused them for 3 days while accepting other events. */
+            refused: number;
+            /** @description The number of events that were not sent because more than 50,000 were pending. These events still appear in the event list. */
+            dropped: number;
+            droppedAt?: components["schemas"]["Time"];
+            arrivedAt?: components["schemas"]["Time"];
+            failingAt?: components["schemas"]["Time"];
+            /** @description The reason the last delivery attempt failed. Present while no deliveries succeed. */
+            failure?: string;
+        };
+        WebhookEntry: {
+            /** @description The sequence number of the event within the webhook, starting at 1. */
+            number: number;
+            event: components["schemas"]["WebhookEvent"];
+            delivery: {
+                /** @enum {string} */
+                state: "waiting" | "delivered" | "refused" | "dropped" | "kept" | (string & {});
+                tries: number;
+                firstAttemptAt?: components["schemas"]["Time"];
+                nextAttemptAt?: components["schemas"]["Time"];
+                /** @description The last 10 delivery attempts, oldest first. */
+                attempts?: {
+                    at: components["schemas"]["Time"];
+                    /** @description The HTTP status code of the receiver's response. Omitted if there was no response. */
+                    status?: number;
+                    /** @description The reason the attempt failed. Omitted if the event was delivered. */
+                    error?: string;
+                    millis: number;
+                }[];
+            };
+        };
+        WebhookEntryList: {
+            items: components["schemas"]["WebhookEntry"][];
+            next?: components["schemas"]["Cursor"];
+        };
+        /** @description A `CloudEvent`, with the fields that its `type` has. */
+        WebhookEvent: components["schemas"]["DecisionEvent"] | components["schemas"]["ItemEvent"] | components["schemas"]["AuthorEvent"] | components["schemas"]["SanctionEvent"] | components["schemas"]["AccountEvent"] | components["schemas"]["RuleEvent"] | components["schemas"]["TestEvent"];
+        /**
+         * @description The type of a webhook event:
+         *
+         *     * `item.decided`: An item received a moderation decision.
+         *     * `item.held`: An item was held for review.
+         *     * `item.appealed`: An author appealed a rejection.
+         *     * `item.reported`: A user reported an item.
+         *     * `item.edited`: A moderator edited an item.
+         *     * `item.deleted`: A post, a comment or an external item was deleted. A webhook created before cluster format 6
+         *       receives this type only if its `events` list includes it.
+         *     * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
+         *       webhooks receive these types under the same condition as `item.deleted`.
+         *     * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
+         *     * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
+         *     * `sanction.lifted`: A sanction was lifted before its end.
+         *     * `account.suspended`: An account was suspended.
+         *     * `account.restored`: A suspension was lifted early.
+         *     * `rule.changed`: A plugin version started or stopped running as a rule.
+         *     * `rule.quarantined`: A plugin version was quarantined.
+         * @enum {string}
+         */
+        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | (string & {});
+        WebhookList: {
+            items: components["schemas"]["Webhook"][];
+        };
+        WebhookReplay: {
+            since?: components["schemas"]["Time"];
+            event?: components["schemas"]["Id"];
+        };
+    };
+    responses: never;
+    parameters: never;
+    requestBodies: never;
+    headers: never;
+    pathItems: never;
+}
+export type AccountEvent = components['schemas']['AccountEvent'];
+export type AccountEventData = components['schemas']['AccountEventData'];
+export type AuthorCounts = components['schemas']['AuthorCounts'];
+export type AuthorEvent = components['schemas']['AuthorEvent'];
+export type AuthorEventData = components['schemas']['AuthorEventData'];
+export type Cursor = components['schemas']['Cursor'];
+export type DecisionEvent = components['schemas']['DecisionEvent'];
+export type DecisionEventData = components['schemas']['DecisionEventData'];
+export type ErrorCode = components['schemas']['ErrorCode'];
+export type EventAccount = components['schemas']['EventAccount'];
+export type EventAuthor = components['schemas']['EventAuthor'];
+export type EventEnvelope = components['schemas']['EventEnvelope'];
+export type EventItem = components['schemas']['EventItem'];
+export type EventRule = components['schemas']['EventRule'];
+export type EventSanction = components['schemas']['EventSanction'];
+export type ExternalAppeal = components['schemas']['ExternalAppeal'];
+export type ExternalAuthor = components['schemas']['ExternalAuthor'];
+export type ExternalDecision = components['schemas']['ExternalDecision'];
+export type ExternalItem = components['schemas']['ExternalItem'];
+export type ExternalPerson = components['schemas']['ExternalPerson'];
+export type ExternalReport = components['schemas']['ExternalReport'];
+export type ExternalTicket = components['schemas']['ExternalTicket'];
+export type FieldError = components['schemas']['FieldError'];
+export type HitPlace = components['schemas']['HitPlace'];
+export type Id = components['schemas']['Id'];
+export type Incumbent = components['schemas']['Incumbent'];
+export type ItemAuthor = components['schemas']['ItemAuthor'];
+export type ItemError = components['schemas']['ItemError'];
+export type ItemEvent = components['schemas']['ItemEvent'];
+export type ItemEventData = components['schemas']['ItemEventData'];
+export type ItemKind = components['schemas']['ItemKind'];
+export type ItemParent = components['schemas']['ItemParent'];
+export type ModerationBatch = components['schemas']['ModerationBatch'];
+export type ModerationRequest = components['schemas']['ModerationRequest'];
+export type NewWebhook = components['schemas']['NewWebhook'];
+export type PolicyCategory = components['schemas']['PolicyCategory'];
+export type PolicyRef = components['schemas']['PolicyRef'];
+export type Problem = components['schemas']['Problem'];
+export type RuleEvent = components['schemas']['RuleEvent'];
+export type RuleEventData = components['schemas']['RuleEventData'];
+export type Sanction = components['schemas']['Sanction'];
+export type SanctionEvent = components['schemas']['SanctionEvent'];
+export type SanctionEventData = components['schemas']['SanctionEventData'];
+export type SanctionKind = components['schemas']['SanctionKind'];
+export type SanctionedAuthor = components['schemas']['SanctionedAuthor'];
+export type Statement = components['schemas']['Statement'];
+export type StatementText = components['schemas']['StatementText'];
+export type Strike = components['schemas']['Strike'];
+export type StrikeRecord = components['schemas']['StrikeRecord'];
+export type TestEvent = components['schemas']['TestEvent'];
+export type Time = components['schemas']['Time'];
+export type Verdict = components['schemas']['Verdict'];
+export type VerdictLabel = components['schemas']['VerdictLabel'];
+export type VerdictList = components['schemas']['VerdictList'];
+export type Webhook = components['schemas']['Webhook'];
+export type WebhookEntry = components['schemas']['WebhookEntry'];
+export type WebhookEntryList = components['schemas']['WebhookEntryList'];
+export type WebhookEvent = components['schemas']['WebhookEvent'];
+export type WebhookEventType = components['schemas']['WebhookEventType'];
+export type WebhookList = components['schemas']['WebhookList'];
+export type WebhookReplay = components['schemas']['WebhookReplay'];
+export type $defs = Record<string, never>;
+export type operations = Record<string, never>;
