@@ -9,9 +9,11 @@ paths:
         a trial, update the space's `trial` field. A filter stops an item by holding or rejecting it.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The report.
+          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TrialReport'}
