@@ -15,8 +15,8 @@ import (
 
 // layers are the top-level folders. Code may import only from its own folder and from earlier ones, so there are no
 // cycles between folders. "" is the root package, which holds the released names for other modules.
-var layers = []string{"docs", "domain", "api", "internal", "config", "client", "runtime", "actors", "plugins", "gateway",
-	"node", "bench", "examples", "cmd", "deploy", "test", ""}
+var layers = []string{"docs", "domain", "api", "internal", "config", "client", "runtime", "actors", "plugins",
+	"integrations", "gateway", "node", "bench", "examples", "cmd", "deploy", "test", ""}
 
 // arrows narrows that down: it lists what a folder may import besides its own subfolders, by path prefix. The row with
 // the longest prefix applies.
@@ -73,6 +73,8 @@ var arrows = map[string][]string{
 	"plugins/trainer/encoder": {"domain", "plugins", "internal/localmodel"},
 	"plugins/authoring":       {"domain", "plugins", "internal/importer/labels", "internal/ruleconfig", "internal/textfile"},
 
+	"integrations": {},
+
 	// The routes, and below them a package for each subject.
 	"gateway":             {"domain", "api"},
 	"gateway/openapi":     {},
@@ -97,7 +99,7 @@ var arrows = map[string][]string{
 	"gateway/dashboard":    handlers("gateway/account", "gateway/notifications", "gateway/tickets", "internal/text/markdown"),
 	"gateway/editor":       handlers("gateway/rules"),
 	"gateway/imports":      handlers("gateway/content", "internal/importer", "internal/pageurl", "internal/textfile"),
-	"gateway/integrations": handlers("gateway/account"),
+	"gateway/integrations": handlers("gateway/account", "integrations/wordpress"),
 	"gateway/export": handlers("gateway/account", "gateway/content", "gateway/notifications", "internal/pageurl",
 		"internal/text/locale", "internal/text/markdown"),
 	"gateway/models":    handlers(),
