@@ -85,6 +85,20 @@ check-clients: deps
 	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(CLIENT_PYTHON)
 	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml client/python/ticketing_client
 
+## wordpress: build the WordPress plugin, dist/ticketing-moderation.zip
+.PHONY: wordpress check-php check-php-types
+wordpress:
+	mkdir -p dist && $(GO) run ./integrations/wordpress/buildzip > dist/ticketing-moderation.zip
+
+## check-php: run PHP_CodeSniffer, as make check does
+check: check-php
+check-php: deps
+	.ci/php/lint
+
+## check-php-types: type-check the WordPress plugin with Mago; the first run compiles it (7 min) and needs Rust 1.95
+check-php-types:
+	.ci/php/check-types
+
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
 	./bin/ticketing openapi > bin/openapi.json

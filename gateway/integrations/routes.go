@@ -18,6 +18,13 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "DELETE", Pattern: "/api/apps/{id}", Handler: g.EndApp, Access: edge.Operator, Where: edge.Anywhere,
 			RecentAuth: true, Audit: "app.delete"},
 
+		{Method: "GET", Pattern: "/admin/wordpress", Handler: g.WordPressPage, Page: true, Access: edge.Operator,
+			Where: edge.InQuery},
+		{Method: "POST", Pattern: "/admin/wordpress", Handler: g.WordPressForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, RecentAuth: true, Publishes: true, Audit: "key.create"},
+		{Method: "GET", Pattern: "/admin/wordpress/plugin.zip", Handler: g.WordPressPlugin, Page: true,
+			Access: edge.Operator, Where: edge.InQuery},
+
 		{Method: "GET", Pattern: "/programs", Handler: g.ProgramsPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/programs/keys", Handler: g.KeyForm, Page: true, Access: edge.Operator,

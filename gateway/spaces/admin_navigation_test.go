@@ -91,7 +91,7 @@ func TestAdminNavigation(t *testing.T) {
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
 	}
-	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys and SSO Embed comments Webhooks*]")
+	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys and SSO Embed comments WordPress Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
 	s.contains("a space moderator's tabs", tabs, "Rule builder*", "Recall")
 	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Second review Lockdown]")

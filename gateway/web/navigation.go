@@ -53,6 +53,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "API keys and SSO", pages: []string{"/programs"}},
 			{label: "Embed comments", pages: []string{"/admin/embed"}},
+			{label: "WordPress", pages: []string{"/admin/wordpress"}},
 			{label: "Webhooks", pages: []string{"/webhooks"}},
 		}},
 	{label: "Spaces", pages: []string{spacesPage, "/spaces"}, serverWide: true,

@@ -62,6 +62,7 @@ func tour(w *world) []visitor {
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"audit", "/admin/audit"}, {"audit-filtered", "/admin/audit?action=space&q=game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
+			{"wordpress", "/admin/wordpress"},
 			{"thread-pages", "/posts/" + w.post + "/pages"}, {"thread-move", "/posts/" + w.post + "/move"},
 			{"tagged", "/?tag=help"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
