@@ -158,7 +158,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
-			"/admin/audit/export", "/docs/manual/images/{file}",
+			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
