@@ -44,7 +44,7 @@ package:
 	mkdir -p dist && ./deploy/packaging/build.sh dist
 
 # The linters also check files behind these build tags.
-TAGS := integration,chaos,netns,released,mutants
+TAGS := integration,chaos,netns,released,mutants,peers
 
 ## check: run gofmt, go vet, staticcheck, ShellCheck, ESLint, the TypeScript checker, rustfmt, Clippy and asc
 check: deps
@@ -68,6 +68,36 @@ check-python: deps
 	.ci/python/env/bin/ruff check --no-cache --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
 	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(PYTHON_SOURCES)
 	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml $(PYTHON_SOURCES)
+
+## clients: regenerate the types of the Python and TypeScript clients from the OpenAPI description
+GENERATE_CLIENTS := set -o pipefail; $(GO) run ./cmd/ticketing openapi | node client/generate.mjs
+.PHONY: clients check-clients
+clients: deps
+	$(GENERATE_CLIENTS)
+
+## check-clients: lint and type-check the clients, and fail if their types are out of date, as make check does
+CLIENT_PYTHON = $$(git ls-files 'client/python/*.py' 'test/peers/*.py' ':!*/types.py')
+check: check-clients
+check-clients: deps
+	$(GENERATE_CLIENTS) --check
+	.ci/eslint/node_modules/.bin/tsc -p client/typescript
+	.ci/python/env/bin/ruff check --no-cache --config .ci/python/pyproject.toml $(CLIENT_PYTHON)
+	.ci/python/env/bin/ruff format --no-cache --check --config .ci/python/pyproject.toml $(CLIENT_PYTHON)
+	.ci/python/env/bin/mypy --config-file .ci/python/pyproject.toml client/python/ticketing_client
+
+## wordpress: build the WordPress plugin, dist/ticketing-moderation.zip
+.PHONY: wordpress check-php check-php-types
+wordpress:
+	mkdir -p dist && $(GO) run ./integrations/wordpress/buildzip > dist/ticketing-moderation.zip
+
+## check-php: run PHP_CodeSniffer, as make check does
+check: check-php
+check-php: deps
+	.ci/php/lint
+
+## check-php-types: type-check the WordPress plugin with Mago; the first run compiles it (7 min) and needs Rust 1.95
+check-php-types:
+	.ci/php/check-types
 
 ## lint-api: lint the OpenAPI description with Redocly; needs Node.js
 lint-api: build
@@ -135,7 +165,7 @@ RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflag
 # CI does not use cached test results.
 TEST     = $(GO) test -vet=off -timeout 30m $(if $(CI),-count=1)
 PARTS   := test-processes test-tools test-race
-TESTS   := test test-integration race faults $(PARTS)
+TESTS   := test test-integration test-peers race faults $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -172,6 +202,11 @@ test-tools:
 test-race:
 	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -short -skip $(call any,$(BULK)) $(SHARING)
 	CGO_ENABLED=1 $(TEST) $(RACE) -p 1 -run $(call any,$(BUSY)) $(WHOLE)
+
+## test-peers: install WordPress, Synapse and OpenAI's libraries, and test the adapters and clients against them
+test-peers: deps
+	for install in .ci/peers/*/install; do $$install || exit; done
+	$(TEST) -p 1 -tags peers ./test/peers/...
 
 ## race: run everything that make test runs with the race detector
 race:

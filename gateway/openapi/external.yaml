@@ -2,7 +2,7 @@ paths:
   /api/spaces/{space}/items:
     get:
       operationId: getExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Get a stored item
       description: |
         Returns the newest revision of stored external content, with the decision that currently counts and its tickets.
@@ -23,7 +23,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
     delete:
       operationId: deleteExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Delete a stored item
       description: |
         Erases the text of all revisions, also where other items quote it, and closes the item's tickets. The decisions
@@ -39,10 +39,37 @@ paths:
         '204':
           description: The erasure is complete.
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/spaces/{space}/items/decision:
+    post:
+      operationId: decideExternalItem
+      tags: [Moderation]
+      summary: Record your moderator's decision
+      description: |
+        Records what a moderator in your own system decided about a stored item, in any status. The decision closes the
+        item's tickets, and counts in training, backtests and statistics. Webhooks receive `item.decided` with
+        `"caller": true`. Repeating a moderator's decision changes nothing. A decision about an item from a trial opens
+        no ticket and sends no event.
+      parameters:
+        - {$ref: '#/components/parameters/SpaceSlug'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ExternalDecision'}
+            example: {id: line-17, decision: reject, reason: Spam}
+      responses:
+        '200':
+          description: The verdict that now counts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Verdict'}
+              example: {id: line-17, action: reject, labels: [], reason: Spam, decision: 04t038g89hy40b75xy2asam56g, by: moderator}
+        '409': {$ref: '#/components/responses/Conflict'}
   /api/spaces/{space}/authors:
     get:
       operationId: getExternalAuthor
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Get or export an author
       description: |
         Returns an external author's counts, strikes, sanctions, stored items, reports and appeals, newest first. Follow
@@ -66,7 +93,7 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
     delete:
       operationId: eraseExternalAuthor
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Erase an author
       description: |
         Erases an external author's items, decisions, strikes and tickets, the reasons of their reports, and the quotes of
@@ -84,7 +111,7 @@ paths:
   /api/spaces/{space}/reports:
     post:
       operationId: reportExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Report external content
       description: |
         Opens a report ticket, or adds the report to the item's open one. Each reporter counts once. If the item is not
@@ -112,7 +139,7 @@ paths:
   /api/spaces/{space}/appeals:
     post:
       operationId: appealExternalItem
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Appeal for an external author
       description: |
         Appeals against the rejection of an item's newest revision. A decision can be appealed once. The outcome follows as
@@ -173,18 +200,28 @@ components:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the person.}
         name: {type: string, maxLength: 100, description: The name that moderators see.}
       additionalProperties: false
+    ExternalDecision:
+      type: object
+      additionalProperties: false
+      required: [id, decision]
+      properties:
+        id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
+        decision: {type: string, enum: [approve, reject]}
+        reason: {type: string, maxLength: 4000, description: 'The reason for a rejection. One that mentions spam makes the item a training example for the spam rule.'}
+        author: {$ref: '#/components/schemas/ExternalPerson', description: Needed only if several authors have an item with this ID.}
+        revision: {type: integer, minimum: 0, maximum: 4294967295, description: Defaults to the newest stored revision.}
     ExternalItem:
       type: object
       required: [id, revision, author, text, action, labels, decision, createdAt, decidedAt]
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
         revision: {type: integer, minimum: 0}
-        author: {$ref: '#/components/schemas/Writer'}
+        author: {$ref: '#/components/schemas/ItemAuthor'}
         title: {type: string}
         text: {type: string, description: Empty after the space's retention period.}
         language: {type: string}
         link: {type: string}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
         action: {type: string, enum: [allow, flag, hold, reject], description: The action that currently counts.}
         labels: {type: array, items: {$ref: '#/components/schemas/VerdictLabel'}}
         reason: {type: string, description: An explanation that you can show to the author.}
@@ -192,6 +229,7 @@ components:
         by: {type: string, enum: [moderator], description: Present after human review.}
         appeal: {type: string, description: 'The URL of the appeal page, if the item is rejected.'}
         statement: {$ref: '#/components/schemas/Statement'}
+        trial: {type: boolean, description: 'Whether `action` is that of your own filter during a trial.'}
         superseded: {type: boolean, description: Whether a newer revision is stored.}
         createdAt: {$ref: '#/components/schemas/Time'}
         decidedAt: {$ref: '#/components/schemas/Time'}
@@ -228,7 +266,7 @@ components:
       required: [id, counts, strikes, sanctions, items, tickets]
       properties:
         id: {type: string, description: Your ID for the author.}
-        counts: {$ref: '#/components/schemas/TrialCounts'}
+        counts: {$ref: '#/components/schemas/AuthorCounts'}
         strikes: {$ref: '#/components/schemas/StrikeRecord'}
         sanctions: {type: array, description: The active and the recent sanctions., items: {$ref: '#/components/schemas/Sanction'}}
         items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}
@@ -237,6 +275,15 @@ components:
           description: The author's own reports and appeals, and the tickets of their held items.
           items: {$ref: '#/components/schemas/ExternalTicket'}
         next: {$ref: '#/components/schemas/Cursor'}
+    AuthorCounts:
+      type: object
+      description: The number of an author's items by outcome, and of the reports about them.
+      required: [approved, rejected, held, reports]
+      properties:
+        approved: &authorCount {type: integer, minimum: 0, maximum: 4294967295}
+        rejected: *authorCount
+        held: *authorCount
+        reports: *authorCount
     ExternalReport:
       type: object
       required: [id, author, reporter]
@@ -251,7 +298,7 @@ components:
         title: {type: string}
         language: {type: string}
         link: {type: string}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
       additionalProperties: false
     ExternalAppeal:
       type: object

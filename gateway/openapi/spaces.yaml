@@ -171,7 +171,7 @@ paths:
   /api/spaces/{space}/judge:
     post:
       operationId: judgeText
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Moderate external content
       description: |
         Runs the rules on content from an external system and returns the verdict synchronously. The rules evaluate the
@@ -191,7 +191,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/JudgedText'}
+            schema: {$ref: '#/components/schemas/ModerationRequest'}
             example: {id: line-17, text: Buy gold at gold.example!, author: {id: player-4, name: Kim}, link: 'https://game.example/log/17', keep: true}
       responses:
         '200':
@@ -203,7 +203,7 @@ paths:
   /api/spaces/{space}/judge/batch:
     post:
       operationId: judgeTexts
-      tags: [Spaces]
+      tags: [Moderation]
       summary: Moderate a batch of external content
       description: |
         Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
@@ -220,7 +220,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/JudgedTexts'}
+            schema: {$ref: '#/components/schemas/ModerationBatch'}
             example: {items: [{id: line-17, text: Buy gold at gold.example!, author: {id: player-4, name: Kim}, link: 'https://game.example/log/17', keep: true}]}
       responses:
         '200':
@@ -265,6 +265,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -286,8 +287,8 @@ components:
         name: {type: string, minLength: 1, maxLength: 100}
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
-        preset: {type: string, enum: [forum, chat, strict], description: 'The rule settings to start with. The default is `forum`.'}
-    Writer:
+        preset: {type: string, enum: [forum, chat, strict, prompts], description: 'The rule settings to start with. The default is `forum`.'}
+    ItemAuthor:
       type: object
       additionalProperties: false
       description: The author, as identified by the external system.
@@ -296,6 +297,7 @@ components:
         id: {type: string, minLength: 1, maxLength: 200}
         name: {type: string, maxLength: 100}
         handle: {type: string, maxLength: 100, description: 'The author''s unique user name, for rules to test. A leading `@` is removed.'}
+        url: {type: string, maxLength: 2000, description: 'The author''s website. Rules read it as the last line of the text.'}
         createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the author is treated as an established user.'}
         roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
         attributes:
@@ -305,7 +307,7 @@ components:
           description: |
             Facts about the author for rules to test, such as a level or a plan. A name has 1 to 40 letters, digits,
             hyphens or underscores. A value has at most 200 bytes, and `null` is ignored.
-    JudgedText:
+    ModerationRequest:
       type: object
       additionalProperties: false
       required: [id, text, author]
@@ -313,15 +315,27 @@ components:
         id: {type: string, minLength: 1, maxLength: 200, description: The ID of the item in the external system.}
         revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1.'}
         title: {type: string, maxLength: 200}
-        text: {type: string, minLength: 1, maxLength: 20000}
+        text: {type: string, minLength: 1, maxLength: 200000, description: 'Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
+        format: {type: string, enum: [text, html], description: 'The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.'}
+        createdAt: {type: string, format: date-time, description: 'When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time.'}
+        incumbent: {$ref: '#/components/schemas/Incumbent'}
         language: {type: string, description: A BCP 47 language tag. The verdict's `reason` is in this language if the server has a translation.}
-        author: {$ref: '#/components/schemas/Writer'}
+        author: {$ref: '#/components/schemas/ItemAuthor'}
         link: {type: string, maxLength: 2000, description: 'A URL where moderators can view the content in context. App links, such as `mygame://match/7`, are displayed as plain text.'}
         keep: {type: boolean, description: Whether to store the decision and send held content to the review queue.}
         timeoutMs: {type: integer, minimum: 0, maximum: 10000, description: 'The timeout for the whole request, including authentication, in milliseconds. 0 means the standard request timeout.'}
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
         kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
+    Incumbent:
+      type: object
+      additionalProperties: false
+      description: |
+        The verdict of your current filter. In a trial, the item is stored, and the response repeats this verdict. Outside
+        a trial, it is ignored.
+      required: [action]
+      properties:
+        action: {type: string, enum: [allow, flag, hold, reject]}
     OutsideText:
       type: object
       description: The external content that a ticket is about.
@@ -332,9 +346,9 @@ components:
         title: {type: string}
         text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends.'}
         link: {type: string}
-        author: {$ref: '#/components/schemas/Writer'}
-        parent: {$ref: '#/components/schemas/AnsweredText'}
-    JudgedTexts:
+        author: {$ref: '#/components/schemas/ItemAuthor'}
+        parent: {$ref: '#/components/schemas/ItemParent'}
+    ModerationBatch:
       type: object
       additionalProperties: false
       required: [items]
@@ -343,7 +357,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          items: {$ref: '#/components/schemas/JudgedText'}
+          items: {$ref: '#/components/schemas/ModerationRequest'}
         partial: {type: boolean, description: Whether an invalid item gets an `error` in its verdict instead of failing the whole request.}
     Verdict:
       type: object
@@ -371,6 +385,7 @@ components:
         by: {type: string, enum: [moderator], description: Present after human review.}
         sanction: {$ref: '#/components/schemas/Id', description: 'The mute or ban that caused the rejection.'}
         superseded: {type: boolean, description: 'Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item.'}
+        trial: {type: boolean, description: 'Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one.'}
         error: {$ref: '#/components/schemas/ItemError'}
     ItemError:
       type: object
@@ -407,6 +422,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -435,7 +451,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         email: {type: string}
         role: {type: string, enum: [member, moderator, operator], description: The member's role. Defaults to `member`.}
-    AnsweredText:
+    ItemParent:
       type: object
       additionalProperties: false
       description: The content that the item replies to.

@@ -2,6 +2,7 @@ package spaces
 
 import (
 	"errors"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -39,21 +40,36 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	if r.admitted = true; r.err != nil {
 		return r.err
 	}
-	if len(r.texts) == 0 {
+	if r.enterTrial(c.Space); len(r.texts) == 0 {
 		r.respond(c, nil)
 		return nil
 	}
+	out, err := g.verdicts(c, meta, r)
+	if errors.Is(err, errTimeUp) {
+		return r.timedOut(c)
+	}
+	if err == nil {
+		r.respond(c, out)
+	}
+	return err
+}
+
+// verdicts evaluates the valid items of a request, of which there is at least one.
+func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.Verdict, error) {
 	if err := c.ChargeSpace(len(r.texts)); err != nil {
-		return err
+		return nil, err
 	}
 	decided, err := g.decide(c, meta, r)
+	if r.trial && err == nil {
+		repeatIncumbents(r, decided)
+	}
 	switch {
 	case errors.Is(err, errTimeUp):
-		return r.timedOut(c)
+		return nil, err
 	case err != nil:
-		return domain.Wrap("spaces.judge", err)
+		return nil, domain.Wrap("spaces.judge", err)
 	case !r.batch && decided[0].Conflict:
-		return revisionReused(&decided[0])
+		return nil, revisionReused(&decided[0])
 	}
 	if g.Services.LocalModel != nil {
 		g.Services.LocalModel.CompleteChecks(c.Context(), r.texts, decided)
@@ -62,8 +78,18 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	for i := range out {
 		out[i] = g.verdict(&decided[i], &r.texts[i])
 	}
-	r.respond(c, g.withHits(c, r, decided, out))
-	return nil
+	return g.withHits(c, r, decided, out), nil
+}
+
+// repeatIncumbents gives every item of a trial the action that this request sent, even if the item was stored with
+// another one or reuses a revision. Only the verdict of an item that was enforced or reviewed before stays.
+func repeatIncumbents(r *request, decided []domain.Verdict) {
+	for i, v := range decided {
+		if v.Trial || v.Conflict {
+			decided[i] = domain.Verdict{Decision: v.Decision, Action: r.texts[i].Trial.Action(), Trial: true,
+				Superseded: v.Superseded}
+		}
+	}
 }
 
 // respond sends the verdicts of the valid items, and in a batch the errors of the others in their places.
@@ -77,6 +103,9 @@ func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
 	for i := range all {
 		if err := r.items[i].err; err != nil {
 			all[i] = failed(err)
+			if sent := r.items[i].Incumbent.Action; r.trial && slices.Contains(actions, sent) {
+				all[i].Action, all[i].Trial = sent, true
+			}
 		} else {
 			all[i], verdicts = verdicts[0], verdicts[1:]
 		}

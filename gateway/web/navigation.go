@@ -53,6 +53,7 @@ var adminSections = []navEntry{
 			{label: "API keys", pages: []string{"/programs"}},
 			{label: "Single sign-on", pages: []string{"/admin/sso", "/programs/apps"}},
 			{label: "Embed comments", pages: []string{"/admin/embed"}},
+			{label: "WordPress", pages: []string{"/admin/wordpress"}},
 			{label: "Webhooks", pages: []string{"/webhooks"}},
 		}},
 	{label: "Spaces", pages: []string{spacesPage, "/spaces"}, serverWide: true,
@@ -61,6 +62,7 @@ var adminSections = []navEntry{
 		tabs: []navEntry{
 			{label: "Statistics", pages: []string{"/statistics"}},
 			{label: "Quality sampling", pages: []string{"/admin/quality"}},
+			{label: "Trial", pages: []string{"/spaces/{space}/trial"}},
 		}},
 	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",
 		tabs: []navEntry{

@@ -55,12 +55,14 @@ func tour(w *world) []visitor {
 			{"security", "/admin/security"},
 			{"second-review", "/quality"}, {"quality-sampling", "/admin/quality"},
 			{"review-result", "/quality/" + w.sample + "?space=my-game"}, {"review-sample", "/quality?space=my-game"},
+			{"trial", "/spaces/my-shop/trial"}, {"trial-off", "/spaces/my-game/trial"},
 			{"quality-statistics", "/statistics?space=my-game"},
 			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
 			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
 			{"audit", "/admin/audit"}, {"audit-filtered", "/admin/audit?action=space&q=game"},
 			{"embed", "/admin/embed"}, {"space-embed", "/admin/embed?space=my-game"},
+			{"wordpress", "/admin/wordpress"},
 			{"thread-pages", "/posts/" + w.post + "/pages"}, {"thread-move", "/posts/" + w.post + "/move"},
 			{"tagged", "/?tag=help"},
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
@@ -157,7 +159,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
-			"/admin/audit/export", "/docs/manual/images/{file}",
+			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
@@ -283,6 +285,7 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.sample, _ = samples[0].(map[string]any)["id"].(string)
 	op.must(t, 200, "POST", "/api/quality/samples/"+w.sample+"/review?space=my-game",
 		map[string]string{"outcome": "approve"})
+	stageTrial(t, op, "my-shop")
 	op.must(t, 200, "PUT", "/api/embed/settings", map[string]any{"origins": []string{"https://blog.example"}})
 	w.imported = op.must(t, 201, "POST", "/api/imports", map[string]string{"name": "comments.csv"}).str("id")
 	op.must(t, 200, "POST", "/api/import/records", map[string]any{"import": w.imported,
