@@ -93,6 +93,16 @@ func TestPasswordAgainGoesOn(t *testing.T) {
 	if body := string(page.Body); strings.Contains(body, "sk-typed") || !strings.Contains(body, "kept.secretOmitted") {
 		t.Errorf("the sign-in page repeats a secret, or drops it without saying so: %s", body)
 	}
+	confirmed := []string{csrfField, token}
+	for _, field := range regexp.MustCompile(`type="hidden" name="(version|preserve)" value="(\d+)"`).
+		FindAllStringSubmatch(string(b.send("GET", "/plugins/words/change/retire", "").Body), -1) {
+		confirmed = append(confirmed, field[1], field[2])
+	}
+	page = b.send("POST", "/plugins/words/change/retire", encoded(confirmed...)).want(401)
+	b.signsIn(page, "ann@example.org").want(303)
+	if r := op.do("GET", "/api/rules", "").want(200); strings.Contains(string(r.Body), `"active":"`+digest) {
+		t.Errorf("a confirmation in which nothing was typed must be selected again: %s", r.Body)
+	}
 }
 
 // A page that fails shows what was typed, and the one that follows a form that worked tells the browser to forget it.

@@ -26,9 +26,13 @@ func RuleTitle(rule string) string {
 	return schemaform.Humanize(name)
 }
 
-// qualifiedRuleTitle tells a space's rule from the server's rule of the same name.
+// qualifiedRuleTitle also names the space of an ID such as chess/spam, and the label of one such as toxicity:threat.
 func qualifiedRuleTitle(say func(string) string, rule string) string {
+	rule, label, labeled := strings.Cut(rule, ":")
 	title := say(RuleTitle(rule))
+	if labeled {
+		title += ": " + label
+	}
 	if space, _, own := strings.Cut(rule, "/"); own {
 		return title + " (" + space + ")"
 	}

@@ -106,6 +106,12 @@ func TestRuleBuilderInBrowser(t *testing.T) {
 	becomes("Free spins at https://lucky-casino.example", "held")
 	becomes("Our club is at https://chess.example", "approved")
 
+	operator := s.open(t)
+	operator.signIn(operatorEmail, operatorPassword)
+	operator.visit("/plugins")
+	operator.shows(".rulecards .built", "Casino links from new accounts")
+	operator.review("all-rules")
+
 	b.goes("#rules h2 a", "/moderation/rules/edit*")
 	b.keepsTypingDuringUpdate()
 	b.goes(".save a", "/moderation/rules")
