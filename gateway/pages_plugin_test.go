@@ -199,7 +199,7 @@ func TestFormsBeginWithAConfig(t *testing.T) {
 		holds(path, `value="`+second.Digest.String()+`" selected`)
 	}
 	holds("/plugins/links?version="+first.Digest.String(), "v1 has no default config", own)
-	holds("/plugins/links", `#p-rule">Use this version<span class="sr"> v2`)
+	holds("/plugins/links", `#p-rule">Turn on<span class="sr"> v2`)
 	token := c.token("/plugins/links")
 	c.says(c.send("POST", "/plugins/links/rule", encoded(csrfField, token, "version", "0", "active", second.Digest.String(), "config", "{mine")).want(400), "{mine</textarea>")
 	c.w.m.set.Rules = rules

@@ -142,6 +142,8 @@ func TestInterruptedJobsAreStopped(t *testing.T) {
 		fails(configureCSV, domain.ImportPreviewing, domain.ImportReady)
 		change(configureCSV)
 		await(domain.ImportReady)
+		// The preview removes the job's record after it has stored its result, which would also remove the next crashes.
+		eventually(t, "the preview has ended", func() bool { _, known := n.control.Jobs()["import-"+id.String()]; return !known })
 		fails(domain.ChangeImport{Action: domain.ImportConfirm}, domain.ImportRunning, domain.ImportFailed)
 		fails(domain.ChangeImport{Action: domain.ImportUndo}, domain.ImportUndoing, domain.ImportFailed)
 		change(domain.ChangeImport{Action: domain.ImportUndo})

@@ -103,7 +103,7 @@ func TestSecondReviewIsBlind(t *testing.T) {
 		"[2 1 false ]")
 
 	s.equal("the result", *must(second.ReviewQualitySample(s.ctx, ids[1], "approve")).Result,
-		"{approved true held [chess/blocklist] approved approved false}")
+		"{approved true held [chess/blocklist] approved approved false false}")
 	s.equal("the same answer", statusOf(second.ReviewQualitySample(s.ctx, ids[1], "approve")), statusOf(nil, nil))
 	s.equal("another answer", statusOf(second.ReviewQualitySample(s.ctx, ids[1], "reject")), 409)
 	must(second.ReviewQualitySample(s.ctx, ids[0], "reject"))
