@@ -94,7 +94,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.goes("a[href$='/retire']", "/plugins/"+name+"/change/retire")
 		b.shows("main", "will stop evaluating")
 		b.goes("main form button", "/plugins/"+name)
-		b.shows("h1", "disabled")
+		b.shows("h1 .badge", "off")
 		b.goes("a[href$='/rollback']", "/plugins/"+name+"/change/rollback")
 		b.goes("main form button", "/plugins/"+name)
 		b.shows("h1", "active: v1")
