@@ -5,6 +5,7 @@ import { execFileSync } from "node:child_process"
 import { readFileSync, writeFileSync } from "node:fs"
 import { createRequire } from "node:module"
 import { join } from "node:path"
+import { text as readStream } from "node:stream/consumers"
 
 const root = join(import.meta.dirname, "..")
 const tools = createRequire(join(root, ".ci/generators/"))
@@ -110,7 +111,7 @@ function update(path, text) {
 	}
 }
 
-const description = subset(JSON.parse(readFileSync(0, "utf8")))
+const description = subset(JSON.parse(await readStream(process.stdin)))
 update("client/typescript/types.d.ts", await typescript(structuredClone(description)))
 update("client/typescript/index.d.mts", declarations())
 update("client/python/ticketing_client/types.py", python(description))
