@@ -11,7 +11,9 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/config"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/testserver"
 )
 
 // rawRequest is a POST request. A length that is not 0 is announced without the body.
@@ -90,4 +92,26 @@ func TestErrorFormats(t *testing.T) {
 	}
 	_, body := s.post("", "/api/spaces/matrix/judge", "{}")
 	s.equal("a space named matrix has our format", json.Valid([]byte(body)), true)
+}
+
+// A connection beyond the limit is refused in its protocol's format, too.
+func TestConnectionLimitErrors(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t, func(c *config.Config) { c.Connections = 16 })
+	address := strings.TrimPrefix(s.URL, "http://")
+	for range 16 {
+		idle := must(net.Dial("tcp", address))
+		defer idle.Close()
+	}
+	for path, valid := range map[string]func(string) bool{
+		"/v1/moderations": isOpenAIError,
+		"/api/spaces/app/matrix/check_event_for_spam": isPlainText,
+		"/api/spaces/app/judge":                       func(body string) bool { return strings.Contains(body, `"status":503`) },
+	} {
+		// The body is larger than the socket's buffers, so the client is still sending when it is refused.
+		response, body := rawRequest{path: path, body: strings.Repeat(" ", 8<<20)}.send(t, address)
+		if response.StatusCode != 503 || response.Header.Get("Retry-After") == "" || !valid(body) {
+			t.Errorf("%s: %s %s", path, response.Status, body)
+		}
+	}
 }

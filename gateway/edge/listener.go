@@ -16,8 +16,8 @@ import (
 type listener struct {
 	net.Listener
 	tls     *tls.Config
-	full    func() bool // whether there are connections enough; may be nil
-	refusal []byte      // what is said to one too many, without TLS
+	full    func() bool              // reports whether the connection limit is reached; may be nil
+	refusal func(path []byte) []byte // returns the response for a connection beyond the limit
 }
 
 // Accept retries what is temporary, such as EMFILE and ECONNABORTED, with growing pauses.
@@ -46,15 +46,6 @@ func (l *listener) Accept() (net.Conn, error) {
 		time.Sleep(pause)
 		pause = min(2*pause, time.Second)
 	}
-}
-
-// refuse tells a client that it is one too many. The few bytes fit into an empty socket's buffer, so that nobody is waited for.
-func (l *listener) refuse(nc net.Conn) {
-	if l.tls == nil {
-		_ = nc.SetWriteDeadline(time.Now().Add(time.Second))
-		_, _ = nc.Write(l.refusal)
-	}
-	nc.Close()
 }
 
 // conn is a connection that knows whether it ever carried a request.

@@ -51,7 +51,7 @@ func (g *Edge) Mount(all []Route) {
 
 // Serve serves requests on the listener until Stop, and closes it.
 func (g *Edge) Serve(ln net.Listener) error {
-	return g.server.Serve(&listener{Listener: ln, tls: g.Config.TLS, full: g.full, refusal: g.refusal()})
+	return g.server.Serve(&listener{Listener: ln, tls: g.Config.TLS, full: g.full, refusal: g.refusal})
 }
 
 // Drain makes /readyz say no, so that a load balancer looks elsewhere, and ends streams, while requests are still served.

@@ -1,7 +1,6 @@
 package edge
 
 import (
-	"bufio"
 	"bytes"
 	"errors"
 	"fmt"
@@ -82,26 +81,6 @@ func (g *Edge) refuseUnrouted(ctx *fasthttp.RequestCtx, status int, detail strin
 	Problem(ctx, status, detail)
 	g.allowOrigin(ctx)
 	g.Metrics.refused.Inc()
-}
-
-// full reports whether as many connections are open as may be.
-func (g *Edge) full() bool {
-	return int(g.server.GetOpenConnectionsCount()) >= g.Config.MaxConns
-}
-
-// refusal is the whole answer for a connection too many.
-func (g *Edge) refusal() []byte {
-	var ctx fasthttp.RequestCtx
-	g.prepare(&ctx)
-	ctx.Response.Header.DelBytes(hdrRequestID) // it would be the same for all
-	ctx.Response.Header.Set("Retry-After", "5")
-	Problem(&ctx, fasthttp.StatusServiceUnavailable, "")
-	ctx.SetConnectionClose()
-	var b bytes.Buffer
-	w := bufio.NewWriter(&b)
-	_ = ctx.Response.Write(w) // to memory
-	_ = w.Flush()
-	return b.Bytes()
 }
 
 // prepare sets what every reply carries: the request's id and the headers that protect a browser.
