@@ -62,6 +62,9 @@ func accessRow(r *edge.Route) string {
 		}
 	}
 	widget := [...]string{edge.WidgetMembers: "  widget", edge.WidgetGuests: "  widget+guests"}[r.Widget]
+	for _, name := range r.LesserScope.Names() {
+		widget += "  partly:" + name
+	}
 	return fmt.Sprintf("%-4s  %-6s  %-44s  %-9s  %-8s  %-9s  %-7s  %s",
 		row[0], row[1], row[2], row[3], row[4], row[5], row[6], row[7]) + widget
 }

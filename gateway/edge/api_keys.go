@@ -24,13 +24,14 @@ type Programs interface {
 // ForKey is the use of programs' keys, which are no tokens of ours.
 const ForKey Use = "ticketing/key"
 
-// program finds out which program asks, and lets it do what its key is good for.
+// program authenticates an API key, and gives it the roles that its scopes grant on the request's route.
 func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 	k, err := g.keyOf(c.Context(), text)
 	if err != nil {
 		return nil, err
 	}
-	if need := c.Route.Scope; !k.Scopes.Has(need) {
+	lesser := k.Space != "" && k.Scopes.Has(c.Route.LesserScope)
+	if need := c.Route.Scope; !k.Scopes.Has(need) && !lesser {
 		code := need.Lacking()
 		if need == 0 {
 			return nil, code.Errorf("This operation requires a signed-in user and cannot be called with an API key.")

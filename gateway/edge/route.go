@@ -40,6 +40,9 @@ type Route struct {
 	Scope  domain.Scopes // the scope that an API key needs; zero refuses all keys
 	Widget WidgetAccess  // whether the comment widget and restricted tokens can use it
 
+	// LesserScope also admits a space's own API keys that have it. The handler must limit what those keys can do.
+	LesserScope domain.Scopes
+
 	RecentAuth   bool // a browser session must have authenticated within ProofLife
 	Publishes    bool // writes content that others read, so suspended, banned and muted users are refused
 	AllowMuted   bool // exempts muted users from Publishes

@@ -83,7 +83,7 @@ paths:
       summary: Update a space
       description: |
         Requires the operator role in the space. Only server-wide operators can change `textsPerMinute`, `fuelPerSecond`
-        and `without`.
+        and `without`. The space's own API keys with the `judge` scope can change `trial`, and nothing else.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

@@ -34,17 +34,20 @@ func (g *Handlers) checkKeyMembership(c *edge.Call, user domain.ID, roles domain
 	return domain.Wrap(op, err)
 }
 
-// checkKeyChange refuses a key that changes a setting which belongs to another scope.
+// checkKeyChange refuses a key that changes a setting which belongs to another scope. A space's judge key may switch
+// the trial and nothing else, because its holder already decides whether verdicts are enforced.
 func checkKeyChange(c *edge.Call, to *domain.SpaceChange) error {
 	scopes, err := c.KeyScopes()
 	switch {
 	case scopes == 0 || err != nil:
 		return err
+	case !scopes.Has(domain.ScopeSpaces) && (to.Trial == nil || *to != domain.SpaceChange{Trial: to.Trial}):
+		return lacks(domain.ScopeSpaces, "change a setting other than trial")
 	case (to.Public != nil || to.RetentionDays != nil) && !scopes.Has(domain.ScopeModerate):
 		return lacks(domain.ScopeModerate, "change who can read a space, or how long it keeps content")
 	case (to.Without != nil || to.FuelPerSecond != nil) && !scopes.Has(domain.ScopeRules):
 		return lacks(domain.ScopeRules, "disable rules or change their fuel")
-	case to.Trial != nil && !scopes.Has(domain.ScopeRules):
+	case to.Trial != nil && !scopes.Has(domain.ScopeRules) && !scopes.Has(domain.ScopeJudge):
 		return lacks(domain.ScopeRules, "start or end a trial")
 	}
 	return nil

@@ -16,7 +16,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Audit: "space.create", Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/api/spaces/{space}", Handler: g.Get, Access: edge.Anyone, Scope: domain.ScopeRead},
 		{Method: "PATCH", Pattern: "/api/spaces/{space}", Handler: g.Change, Access: edge.Operator,
-			Scope: domain.ScopeSpaces, RecentAuth: true, Audit: "space.change"},
+			Scope: domain.ScopeSpaces, LesserScope: domain.ScopeJudge, RecentAuth: true, Audit: "space.change"},
 		{Method: "DELETE", Pattern: "/api/spaces/{space}", Handler: g.Delete, Access: edge.Operator, RecentAuth: true,
 			Audit: domain.AuditDeleteSpace},
 		{Method: "GET", Pattern: "/api/spaces/{space}/presets", Handler: g.ListPresets, Access: edge.Operator},

@@ -95,6 +95,28 @@ func TestTrialEnforcesNothing(t *testing.T) {
 	s.equal("a new trial", []any{g.trial().Items, g.trial().Open}, "[0 0]")
 }
 
+// A space's judge key can start and end that space's trial, and change nothing else.
+func TestJudgeKeySwitchesTrial(t *testing.T) {
+	t.Parallel()
+	s := moderatedSite(t)
+	g, key := s.game("chess"), s.key("chess", "judge")
+	s.expect(key.Key, "PATCH", "/api/spaces/chess", `{"trial":true}`, 200, `"trial":true`)
+	s.equal("the trial", g.trial().Active, true)
+	for _, body := range []string{`{}`, `{"name":"Mine"}`, `{"trial":false,"public":true}`, `{"trial":false,"link":""}`} {
+		s.expect(key.Key, "PATCH", "/api/spaces/chess", body, 403, "scope_spaces_required")
+	}
+	s.expect(key.Key, "PATCH", "/api/spaces/golf", `{"trial":true}`, 403)
+	s.expect(s.key("", "judge").Key, "PATCH", "/api/spaces/chess", `{"trial":false}`, 403, "scope_spaces_required")
+	s.expect(s.key("chess", "moderate").Key, "PATCH", "/api/spaces/chess", `{"trial":false}`, 403)
+	s.equal("the trial after refused changes", g.trial().Active, true)
+	s.expect(key.Key, "PATCH", "/api/spaces/chess", `{"trial":false}`, 200)
+	s.equal("the ended trial", g.trial().Active, false)
+	s.until("the audit log names the key", func() bool {
+		log := s.Do(t, s.Operator.Token(), "GET", "/api/audit?space=chess&action=space.change", "").Want(200).Body
+		return strings.Contains(log, key.ID.String())
+	})
+}
+
 func TestTrialPrivacy(t *testing.T) {
 	t.Parallel()
 	s := moderatedSite(t)
