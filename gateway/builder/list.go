@@ -57,6 +57,7 @@ func editorLink(space, param, value string) string {
 
 type listView struct {
 	Rules     []*RuleView // in the order of evaluation
+	Others    []otherRule // set for viewers who cannot open the list of all rules
 	Templates []templateView
 	Query     string
 	Staff     bool
@@ -91,7 +92,14 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 		v.Rules = append(v.Rules, r)
 	}
 	slices.SortStableFunc(v.Rules, func(a, b *RuleView) int { return b.Priority - a.Priority })
-	return g.render(c, status, "builder.html", web.View{Title: "Rule builder", Faults: f, Data: v})
+	title := "Rule builder"
+	if !c.MayOpen("/plugins/{name}", c.Slug()) {
+		title = "Rules"
+		if v.Others, err = g.otherRules(c); err != nil {
+			return err
+		}
+	}
+	return g.render(c, status, "builder.html", web.View{Title: title, Faults: f, Data: v})
 }
 
 // ListForm applies a change that needs no editor. The field do is one of:
