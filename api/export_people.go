@@ -27,6 +27,7 @@ type RecordGrounds struct {
 	Detected  bool             `json:"detected,omitzero"`
 	Published bool             `json:"published,omitzero"`
 	Strike    bool             `json:"strike,omitzero"`
+	Bulk      bool             `json:"bulk,omitzero"` // a bulk action made the decision
 	Locale    string           `json:"locale,omitempty"`
 }
 

@@ -135,6 +135,8 @@ type (
 		Text *OutsideText `cbor:"4,keyasint,omitempty"`
 		// Recall is the recall that made the decision or, with Undone, whose undo restored it.
 		Recall ID `cbor:"10,keyasint,omitzero"`
+		// BulkAction is the same for a bulk action, from Format7 on.
+		BulkAction ID `cbor:"11,keyasint,omitzero"`
 		// First guarantees that no Moderated event about the item came before this one, not even in a lost part of the log.
 		First bool `cbor:"5,keyasint,omitempty"`
 		// Imported marks a decision from an export, from Format7 on. It only opens or closes the item's ticket.

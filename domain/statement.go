@@ -41,11 +41,15 @@ type DecisionBasis struct {
 	// Restorable reports that the revision was taken down after its author had deleted their account. Other content of
 	// a deleted account can no longer be published.
 	Restorable bool `cbor:"8,keyasint,omitempty"`
+	// Bulk reports that a [BulkAction] made the decision. It earns no strike and is no label for any rule.
+	Bulk bool `cbor:"9,keyasint,omitempty"`
 }
 
 // Automated reports whether no moderator has looked at the revision for this decision. By may be set nevertheless: it
-// then names the moderator whose ban, or whose decision about a raid, the server has applied.
-func (d *Decision) Automated() bool { return d.By.IsZero() || d.Basis.Unseen || !d.Sanction.IsZero() }
+// then names the moderator whose ban, bulk action or decision about a raid the server has applied.
+func (d *Decision) Automated() bool {
+	return d.By.IsZero() || d.Basis.Unseen || d.Basis.Bulk || !d.Sanction.IsZero()
+}
 
 // A Statement is the statement of reasons for one restriction, with the facts that Article 17 of the EU Digital
 // Services Act lists. It is for the author, so it names no reporter, no moderator and no rule configuration.
@@ -73,6 +77,8 @@ type Statement struct {
 	External           bool `cbor:"21,keyasint,omitempty"` // the author has no account here
 	// Reversed reports that the restriction no longer applies, because of a later decision or because it was lifted.
 	Reversed bool `cbor:"20,keyasint,omitempty"`
+	// Bulk reports that a moderator applied the decision to all results of a search.
+	Bulk bool `cbor:"22,keyasint,omitempty"`
 }
 
 // Statement returns the statement of reasons for a decision, or nil if the decision restricts nothing.
@@ -84,7 +90,8 @@ func (d *Decision) Statement() *Statement {
 	s := &Statement{ID: d.ID, Restriction: d.restriction(), Author: d.Author, Space: d.Space, Kind: d.Kind,
 		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
 		Policy: d.Policy, Locale: d.Basis.Locale, AutomatedDecision: automatic, AppealDenied: d.AppealDenied(),
-		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0, External: d.Kind == KindText}
+		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0, External: d.Kind == KindText,
+		Bulk: d.Basis.Bulk}
 	switch {
 	case !d.Sanction.IsZero():
 		s.Source, s.AutomatedDetection = SourceSanction, false

@@ -132,6 +132,9 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getSanction", "liftSanction", "undoSanction", "appealSanction":
 		w.real = strings.NewReplacer(exampleSanction, w.warnAuthor())
+	case "getBulkAction", "undoBulkAction":
+		started := w.mod.do("POST", "/api/investigations/actions", `{"words":"casino","action":"remove"}`).want(201)
+		w.real = strings.NewReplacer(exampleBulkAction, started.str("id"))
 	case "getRecall", "undoRecall":
 		started := w.mod.do("POST", "/api/recalls", `{"rule":"conditions"}`).want(201)
 		w.real = strings.NewReplacer(exampleRecall, started.str("id"))

@@ -77,6 +77,13 @@ var describedTypes = map[string]any{
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
 	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},
 
+	"InvestigationSearch": api.InvestigationSearch{}, "SearchCancellation": api.SearchCancellation{},
+	"InvestigationResult": domain.InvestigationResult{}, "InvestigationMatch": domain.InvestigationMatch{},
+	"InvestigationCoverage": domain.InvestigationCoverage{}, "InvestigationPeriod": domain.InvestigationPeriod{},
+	"InvestigationFacet": domain.InvestigationFacet{}, "Investigation": domain.Investigation{},
+	"BulkPreview": domain.BulkPreview{}, "NewBulkAction": api.NewBulkAction{}, "BulkAction": domain.BulkAction{},
+	"BulkCounts": domain.BulkCounts{},
+
 	"RulePreset": api.RulePreset{}, "PresetStep": api.PresetStep{}, "SettingChange": api.SettingChange{},
 	"PresetChoice": api.PresetChoice{},
 	"NewTraining":  api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},
@@ -200,7 +207,8 @@ func propertiesOf(m *openapi.Model, s *openapi.Schema) (names []string) {
 func TestTypesAreDescribed(t *testing.T) {
 	undescribed := map[string]string{
 		"Meta": "is in the header", "List": "is described with its items", "BacktestProgress": "is in a stream of events, which has no schema",
-		"TicketDue": "is embedded in Ticket",
+		"TicketDue":           "is embedded in Ticket",
+		"InvestigationFilter": "is embedded in InvestigationSearch and NewBulkAction",
 	}
 	for _, v := range describedTypes {
 		name, _, _ := strings.Cut(reflect.TypeOf(v).Name(), "[")

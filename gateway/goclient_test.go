@@ -112,6 +112,7 @@ func TestGoClient(t *testing.T) {
 	w.useBacktests(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useImports()
 	w.useRecalls(w.programOf(t, r, w.op))
+	w.useInvestigations(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useModels()
 	w.useRules(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useRuleEditor()

@@ -58,6 +58,8 @@ type Case struct {
 	Was      domain.Decision `cbor:"2,keyasint"`           // by the rules
 	Status   domain.Status   `cbor:"3,keyasint"`           // that counts now
 	Human    bool            `cbor:"4,keyasint,omitempty"` // because a person said so
+
+	Judgments *domain.QualityJudgments `cbor:"30,keyasint,omitempty"` // see RecentFilter.Judgments
 }
 
 // size is about what the case takes in bytes.
@@ -183,7 +185,7 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 				r.view.Get(k, &c.Was)
 			}
 		}
-		if d.Sanction.IsZero() { // a ban removes content that nobody has reviewed
+		if d.Sanction.IsZero() && !d.Basis.Bulk { // both act on content that nobody has reviewed
 			c.Status, c.Human = d.Status, !d.By.IsZero()
 		}
 		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0 || d.Model != nil && !automatic(k))
@@ -269,6 +271,8 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			w.Fill(d.Recall[:])
 		case 150:
 			w.Fill(d.Sanction[:])
+		case 161:
+			d.Basis.Bulk = readBulk(&w)
 		case 23:
 			d.Reports = uint32(w.Uint())
 		case 31:

@@ -138,7 +138,7 @@ func decide(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
 }
 
 // enter records a person's decision behind the others about the revision, unless somebody has decided by another ticket
-// after them.
+// after them. A bulk action does not count, because it may have overtaken the event of the decision.
 func enter(tx *shard.Tx, d *domain.Decision) bool {
 	number, late := uint16(1), false // behind the last one: where one was taken back is a gap
 	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
@@ -146,7 +146,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 		var one domain.Decision
 		decode(&one)
 		dropModelRequest(tx, one.ID)
-		number, late = numberOf(k)+1, !one.By.IsZero() && one.At.After(d.At)
+		number, late = numberOf(k)+1, !one.By.IsZero() && !one.Basis.Bulk && one.At.After(d.At)
 		notePublished(tx, d, &one)
 		noteRestorable(tx, d, &one)
 		return true

@@ -31,7 +31,7 @@ func reviewedDecisions(v *shard.View, q *reviewedQuery) (found []reviewedDecisio
 	for _, id := range lastIDs(v, newest, maxReviewedScan, tablePerson) {
 		var key shard.Key
 		var human, first domain.Decision
-		if !v.Get(personKey(id), &key) || !v.Get(key, &human) || !human.Sanction.IsZero() ||
+		if !v.Get(personKey(id), &key) || !v.Get(key, &human) || !human.Sanction.IsZero() || human.Basis.Bulk ||
 			lastDecision(v, human.Author, human.Subject, human.Rev).ID != id ||
 			!v.Get(decisionKey(human.Author, human.Subject, human.Rev, 0), &first) || !q.Spaces.Covers(first.Space) {
 			continue

@@ -81,7 +81,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		}, s.qualityHandlers(), s.erasureHandlers()),
+		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers()),
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -149,7 +149,7 @@ const (
 	tableConfig     = 'f' // slot 0, sha256 → the configuration of a rule
 	tableUnasked    = 'q' // author id, subject id → unasked
 	tableReports    = 'D' // author id, subject id → storedReports
-	tableRecall     = 'E' // see recall.go
+	tableRecall     = 'E' // see recall.go and bulk_action.go
 	tableSurge      = 'F' // see surge.go
 	tableRemoved    = 'x' // author id → []fingerprint, the oldest first
 	tableSpacesMark = 'M' // slot 0 → SpacesMark

@@ -46,7 +46,7 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 	case tableSurge:
 		return rest[0] == rowBaseline && string(rest[1:]) == slug
 	case tableRecall:
-		return rest[0] == rowSpace && bytes.HasPrefix(rest[1:], []byte(slug+"\x00"))
+		return (rest[0] == rowSpace || rest[0] == rowBulkSpace) && bytes.HasPrefix(rest[1:], []byte(slug+"\x00"))
 	}
 	return false
 }
@@ -70,8 +70,9 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 			s.stats.forget(tx, c.Shard, id)
 		case tableRecall:
 			id := slices.Clone(k[len(k)-len(domain.ID{}):])
-			tx.Delete(recallKey(0, rowRecall, id))
-			tx.Delete(recallKey(0, rowActive, id))
+			for _, row := range []byte{rowRecall, rowActive, rowBulk, rowBulkActive} {
+				tx.Delete(recallKey(0, row, id))
+			}
 		case tableSpaceRules:
 			s.dismiss(func(*spaceRuleSet) bool { return true })
 		}

@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"cmp"
 	"time"
 
 	"ticketing/domain"
@@ -10,7 +11,8 @@ import (
 const tableRecalled = 'D' // author id, subject id, recall id, ticket kind(1) → the ticket that the recall closed
 
 func recalledKey(e *domain.Moderated, kind domain.TicketKind) shard.Key {
-	return shard.KeyOf(tableRecalled, e.Decision.Author, e.Decision.Subject[:], e.Recall[:], []byte{byte(kind)})
+	cause := cmp.Or(e.Recall, e.BulkAction)
+	return shard.KeyOf(tableRecalled, e.Decision.Author, e.Decision.Subject[:], cause[:], []byte{byte(kind)})
 }
 
 // recalled closes the tickets that a recall settles, and reopens them when it is undone. It reports whether that is all

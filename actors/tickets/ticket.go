@@ -76,8 +76,8 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
-	byRaid := !c.Origin.IsZero() && c.Origin.Slot() != c.Author.Slot()
-	if t.Origin = c.Origin; byRaid || tx.Has(sanctionKey(c.Origin)) {
+	// The origin is no ticket in this slot if it is a raid, a ban or a bulk action.
+	if t.Origin = c.Origin; !c.Origin.IsZero() && (origin.ID.IsZero() || c.Origin.Slot() != c.Author.Slot()) {
 		t.OriginBy = c.OriginBy
 	}
 	tx.Put(once, t.ID)
@@ -218,6 +218,9 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		return nil
 	}
 	d, done := byBan(tx, e)
+	if !e.BulkAction.IsZero() {
+		d, done = byBulkAction(tx, e)
+	}
 	s.rankByRules(tx, d)
 	if queueForReview(tx, e); done || recalled(tx, e) || joinsReport(tx, d) {
 		return nil

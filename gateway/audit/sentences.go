@@ -20,6 +20,8 @@ var sentences = map[string]string{
 	"backtest.start":        "started the backtest %s",
 	"backup.create":         "created a backup",
 	"branding.change":       "changed the appearance",
+	"bulk.start":            "started the bulk action %s",
+	"bulk.undo":             "undid the bulk action %s",
 	"cluster.upgrade":       "upgraded the cluster",
 	"comment.edit":          "edited the comment %s",
 	"comment.remove":        "removed the comment %s",

@@ -15,13 +15,15 @@ import (
 // editorView is the data of the editor and of its parts.
 type editorView struct {
 	*draft
-	Query   string // keeps links in the space
-	Session string // identifies this editor, so that its newer previews cancel its older ones
-	Focus   string // the form field that gets the focus
-	Preview *previewView
-	Theirs  *RuleView // the version that another moderator saved in the meantime
-	Off     bool      // the stored rule is turned off
-	Staff   bool      // the rules also run on content by staff
+	Query string // keeps links in the space
+	// DraftPath is where the buttons of the conditions submit the form.
+	DraftPath string
+	Session   string // identifies this editor, so that its newer previews cancel its older ones
+	Focus     string // the form field that gets the focus
+	Preview   *previewView
+	Theirs    *RuleView // the version that another moderator saved in the meantime
+	Off       bool      // the stored rule is turned off
+	Staff     bool      // the rules also run on content by staff
 
 	set        *ruleSet
 	faults     *web.Faults
@@ -118,7 +120,7 @@ func (v *editorView) HasAdvanced() bool {
 
 func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView, error) {
 	stored := set.find(d.Original)
-	v := &editorView{draft: d, set: set, Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff,
+	v := &editorView{draft: d, set: set, Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff, DraftPath: Path + "/draft",
 		Off: stored != nil && stored.Disabled, Preview: newPreview(d, d.tests(stored))}
 	v.Preview.Loading = !d.When.blank()
 	if v.Session = strconv.FormatUint(edge.Entropy(), 36); c.Sent != nil {
@@ -150,8 +152,8 @@ func (g *Handlers) showEditor(c *edge.Call, status int, v *editorView) error {
 	return g.render(c, status, "builder_edit.html", web.View{Title: title, Faults: v.faults, Data: v})
 }
 
-// EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=) or from a ticket
-// (?ticket=).
+// EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=), from a ticket
+// (?ticket=) or from a search (?when=).
 func (g *Handlers) EditorPage(c *edge.Call) error {
 	set, err := g.load(c)
 	if err != nil {
@@ -172,9 +174,12 @@ func (g *Handlers) openDraft(c *edge.Call, set *ruleSet) (*draft, error) {
 	name, err1 := c.Query("rule")
 	template, err2 := c.Query("template")
 	ticket, err3 := c.Query("ticket")
-	switch err := errors.Join(err1, err2, err3); {
+	when, err4 := c.Query("when")
+	switch err := errors.Join(err1, err2, err3, err4); {
 	case err != nil:
 		return nil, err
+	case when != "":
+		return draftOfWhen([]byte(when))
 	case ticket != "":
 		return g.draftFromTicket(c, ticket)
 	case name == "":

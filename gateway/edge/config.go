@@ -69,6 +69,8 @@ type Services struct {
 	Imports    domain.ImportService
 	Scorer     Scorer // nil: texts cannot be scored here
 
+	Investigations domain.InvestigationService
+
 	ImportUndoer domain.ImportUndoer
 	Jobs         domain.JobGuard
 	DeviceGrants domain.DeviceGrantService

@@ -88,7 +88,7 @@ func decisionRecord(d *domain.Decision) api.RecordDecision {
 
 func groundsOf(policy domain.PolicyRef, b domain.DecisionBasis) api.RecordGrounds {
 	return api.RecordGrounds{Policy: policy, Source: b.Source, Detected: b.Detected, Published: b.Published,
-		Strike: b.Strike, Locale: b.Locale}
+		Strike: b.Strike, Bulk: b.Bulk, Locale: b.Locale}
 }
 
 func sanctionRecord(s *domain.Sanction) *api.Record {

@@ -178,7 +178,8 @@ func (r *restorer) linkDecisions(h *domain.Restored, author *domain.User, space 
 }
 
 func parseGrounds(g *api.RecordGrounds) (domain.PolicyRef, domain.DecisionBasis, error) {
-	basis := domain.DecisionBasis{Source: g.Source, Published: g.Published, Detected: g.Detected, Strike: g.Strike}
+	basis := domain.DecisionBasis{Source: g.Source, Published: g.Published, Detected: g.Detected, Strike: g.Strike,
+		Bulk: g.Bulk}
 	sources := []string{"", domain.SourceReport, domain.SourceOwnInitiative, domain.SourceStrikes,
 		domain.SourceSanction}
 	if !slices.Contains(sources, g.Source) {

@@ -227,6 +227,7 @@ components:
         detected: {type: boolean, description: 'Whether a rule, a model or raid detection found the content.'}
         published: {type: boolean, description: Whether readers could see the revision before.}
         strike: {type: boolean, description: Whether the decision counts as a strike.}
+        bulk: {type: boolean, description: Whether a moderator applied the decision to all results of a search.}
         locale: {type: string, description: The author's language tag.}
     RecordDecision:
       type: object

@@ -18,6 +18,7 @@ var adminGuides = map[string]string{
 	"/cluster":                  "operations/clusters",
 	"/decisions":                "guides/managing-rules",
 	"/moderation/lists":         "guides/word-lists",
+	"/moderation/investigate":   "guides/investigating",
 	"/moderation/lockdown":      "guides/raids",
 	"/moderation/models":        "guides/external-models",
 	"/moderation/recall":        "guides/recall",

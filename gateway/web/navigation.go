@@ -34,6 +34,7 @@ var adminSections = []navEntry{
 	{label: "Queue", icon: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.5h3l1-1.5H14",
 		tabs: []navEntry{
 			{label: "Queue", pages: []string{queuePage}},
+			{label: "Investigate", pages: []string{"/moderation/investigate"}},
 			{label: "Second review", pages: []string{"/quality"}},
 			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
 		}},

@@ -160,6 +160,9 @@ func groundSentences(l *translation.Language, s *domain.Statement) []string {
 
 func automationSentence(s *domain.Statement) string {
 	switch {
+	case s.Bulk:
+		return "An automated search selected this content, and a moderator applied the decision to all results at " +
+			"once. Nobody reviewed this content individually."
 	case s.AutomatedDecision && s.AutomatedDetection:
 		return "An automated system detected this and made the decision, without human review."
 	case s.AutomatedDecision:

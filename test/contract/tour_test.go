@@ -80,6 +80,8 @@ func tour(w *world) []visitor {
 			{"recall", "/moderation/recall"}, {"recall-preview", "/moderation/recall?rule=holder"},
 			{"sanctions", "/moderation/sanctions"}, {"sanction", "/moderation/sanctions/" + w.sanction},
 			{"new-sanction", "/moderation/sanctions/new?ticket=" + w.held},
+			{"investigate", "/moderation/investigate"}, {"investigate-results", "/moderation/investigate?words=the"},
+			{"bulk-action", "/moderation/investigate/actions/" + w.bulk},
 			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
@@ -196,6 +198,8 @@ type world struct {
 
 	post, comment, own, spam, held, help, backtest, decision, person, hook, appeal, raid, recall, imported string
 
+	bulk string
+
 	sanction string
 }
 
@@ -267,6 +271,8 @@ func furnishSite(t *testing.T, s *server, w *world) {
 	w.sanction = op.must(t, 201, "POST", "/api/sanctions", map[string]any{"user": mira[0].(map[string]any)["id"],
 		"kind": "warn", "reason": "Please do not advertise your channel here."}).str("id")
 	w.recall = op.must(t, 201, "POST", "/api/recalls", map[string]string{"rule": "conditions"}).str("id")
+	w.bulk = op.must(t, 201, "POST", "/api/investigations/actions",
+		map[string]string{"words": "jackpot", "action": "remove"}).str("id")
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
 	op.must(t, 201, "PUT", "/api/lists/casino-words", map[string]any{"kind": "words", "entries": []string{"casino"}})

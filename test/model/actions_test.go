@@ -59,6 +59,9 @@ var actions = []*action{
 
 	{"recall", 1, (*step).recall, []string{"PUT /api/conditions", "POST /api/recalls"}},
 	{"undo a recall", 3, (*step).undoRecall, []string{"POST /api/recalls/{id}/undo"}},
+	{"investigate", 1, (*step).investigate, []string{"POST /api/investigations/search"}},
+	{"act in bulk", 2, (*step).actInBulk, []string{"POST /api/investigations/actions"}},
+	{"undo a bulk action", 3, (*step).undoBulk, []string{"POST /api/investigations/actions/{id}/undo"}},
 	{"import", 2, (*step).importPage, []string{"POST /api/imports", "POST /api/import", "POST /api/imports/{id}/finish"}},
 	{"undo an import", 1, (*step).undoImport, []string{"POST /api/imports/{id}/undo"}},
 	{"change a membership", 2, (*step).changeMembership, []string{"POST /api/spaces/{space}/members",

@@ -2,6 +2,7 @@ package model
 
 import (
 	"maps"
+	"net/url"
 	"slices"
 	"strings"
 	"sync"
@@ -33,6 +34,9 @@ func (w *world) values(r route, name string, items []*item) []string {
 	for _, u := range w.recalls {
 		ids["recalls"] = append(ids["recalls"], u.id)
 	}
+	for _, u := range w.bulks {
+		ids["actions"] = append(ids["actions"], u.id)
+	}
 	for _, b := range w.imports {
 		ids["imports"] = append(ids["imports"], b.id)
 	}
@@ -44,7 +48,8 @@ func (w *world) values(r route, name string, items []*item) []string {
 	if alias, ok := map[string]string{"queue": "tickets", "people": "users", "recall": "recalls"}[kind]; ok {
 		kind = alias
 	}
-	if slices.Contains([]string{"statements", "tickets", "users", "sanctions", "recalls", "imports", "webhooks"}, kind) {
+	if slices.Contains([]string{"statements", "tickets", "users", "sanctions", "recalls", "actions", "imports",
+		"webhooks"}, kind) {
 		return ids[kind]
 	}
 	if path, ok := createdByServer[kind]; ok {
@@ -87,6 +92,7 @@ func (w *world) queries(r route, items []*item) []string {
 		}
 	}
 	add := func(path, query string) { all[path] = append(all[path], query) }
+	add("/moderation/investigate", "all=1&full=1&when="+url.QueryEscape(allContent))
 	for _, it := range items {
 		add("/report", it.query())
 		add("/appeal", it.query())

@@ -185,7 +185,7 @@ type sanction struct {
 	covers          map[*revision]bool // what its target had written by then
 }
 
-// An undoable is a decision, recall or ban, with the state of the items before it.
+// An undoable is a decision, recall, bulk action or ban, with the state of the items before it.
 type undoable struct {
 	key
 	id      string
@@ -246,6 +246,7 @@ type model struct {
 	sanctions []*sanction
 	decisions []*undoable
 	recalls   []*undoable
+	bulks     []*undoable
 	imports   []*batch
 	external  []*externalItem
 	claims    map[string]*person // by ticket ID; an undo claims the ticket

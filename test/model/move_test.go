@@ -4,7 +4,7 @@ import "slices"
 
 // move moves a thread. The model does not predict who can undo an action in another space, so it leaves those alone.
 func (s *step) move() {
-	undoables := slices.Concat(s.decisions, s.recalls)
+	undoables := slices.Concat(s.decisions, s.recalls, s.bulks)
 	for _, n := range s.sanctions {
 		if n.undo != nil {
 			undoables = append(undoables, n.undo)

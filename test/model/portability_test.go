@@ -74,7 +74,7 @@ func (w *world) moveByExport() {
 	for _, p := range filter(w.people, func(p *person) bool { return p.active() && !p.operator() }) {
 		w.claimAccount(p)
 	}
-	w.tickets, w.external, w.recalls, w.imports = nil, nil, nil, nil
+	w.tickets, w.external, w.recalls, w.bulks, w.imports = nil, nil, nil, nil, nil
 	clear(w.heldTickets)
 	for _, it := range filter(w.items, (*item).orphaned) {
 		it.deleted = true

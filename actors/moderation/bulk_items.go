@@ -1,0 +1,188 @@
+package moderation
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/system"
+)
+
+// bulkBatch is how many revisions one command changes at most.
+const bulkBatch = 32
+
+// What authors read if the moderator gives no reason.
+const (
+	bulkHeldReason    = "It matched a moderator's search, so a moderator will look at it."
+	bulkRemovedReason = "It matched a moderator's search for content that breaks our rules."
+)
+
+// bulkItems applies an action to revisions of one bucket, which are named by their first decisions.
+type bulkItems struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Action      domain.BulkAction `cbor:"2,keyasint"`
+	Decisions   []domain.ID       `cbor:"3,keyasint"`
+}
+
+// bulkBuckets names an action's rows from a bucket, given by its first slot, to the end of that bucket's shard.
+type bulkBuckets struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Action      domain.ID   `cbor:"2,keyasint"`
+	First       domain.Slot `cbor:"3,keyasint"`
+}
+
+func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {
+	scanDecisions(tx, item.Author.ID, item.ID, func(_ shard.Key, d *domain.Decision) { h = append(h, *d) })
+	return h
+}
+
+// applyBulk checks each revision again, because it may have changed since the scan. It returns how many it changed.
+func applyBulk(tx *shard.Tx, c *bulkItems) (changed int, err error) {
+	a, bucket := &c.Action, bucketOf(c.Decisions[0])
+	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil ||
+		tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
+		return 0, err
+	}
+	for _, id := range c.Decisions {
+		row := recallKey(bucket, rowItem, a.ID[:], id[:])
+		e, ok := storedInput(&tx.View, id)
+		if !ok || tx.Has(row) || !a.Search.Covers(e.Item.Space) {
+			continue
+		}
+		h := historyOfItem(tx, &e.Item)
+		m, ok := matchOf(&tx.View, id, &e, h)
+		if !ok || m.Reviewed && !a.IncludeReviewed || !a.Search.Changes(a.Action, &m) ||
+			m.Status == domain.Rejected && removedByBan(tx, &e.Item) {
+			continue
+		}
+		own := h.of(m.Rev)
+		last := &own[len(own)-1]
+		if m.Reviewed && last.At.After(a.At) { // the moderator who started the action cannot have meant to include it
+			continue
+		}
+		d := bulkDecision(tx, a, last, &e.Item)
+		if enter(tx, &d) {
+			announce(tx, domain.Moderated{Decision: d, Text: e.brief(), BulkAction: a.ID})
+			liftUnfoundedSanctions(tx, d.Author, d.Space)
+			tx.Put(row, true)
+			changed++
+		}
+	}
+	countBulk(tx, bucket, a.ID, domain.BulkCounts{Changed: uint64(changed)})
+	return changed, nil
+}
+
+// bulkDecision returns the decision that follows last. It is never a strike, because nobody has read the content.
+func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, item *domain.Item) domain.Decision {
+	d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: last.Rev, Author: last.Author, Space: item.Space,
+		Post: item.Post, Status: domain.Held, Reason: bulkHeldReason, By: a.By, Ticket: a.ID, At: tx.Now(),
+		Basis: domain.DecisionBasis{Source: domain.SourceOwnInitiative, Detected: true, Bulk: true, Locale: item.Locale}}
+	if a.Action == domain.BulkRemove {
+		d.Status, d.Reason, d.Policy = domain.Rejected, cmp.Or(a.Reason, bulkRemovedReason), a.Policy
+	}
+	if last.At.After(d.At) { // another node's clock is ahead
+		d.At = last.At
+	}
+	return d
+}
+
+// countBulk changes a bucket's counts in the same entry as its items, so retries cannot falsify them.
+func countBulk(tx *shard.Tx, bucket domain.Slot, action domain.ID, more domain.BulkCounts) {
+	if more == (domain.BulkCounts{}) {
+		return
+	}
+	var n domain.BulkCounts
+	key := recallKey(bucket, rowBulkCounts, action[:])
+	tx.Get(key, &n)
+	tx.Put(key, &domain.BulkCounts{Changed: n.Changed + more.Changed, Reverted: n.Reverted + more.Reverted})
+}
+
+func (s *service) bulkCounts(v *shard.View, q *bulkBuckets) (sum domain.BulkCounts, err error) {
+	for _, bucket := range s.buckets(q.First) {
+		var n domain.BulkCounts
+		v.Get(recallKey(bucket, rowBulkCounts, q.Action[:]), &n)
+		sum.Changed, sum.Reverted = sum.Changed+n.Changed, sum.Reverted+n.Reverted
+	}
+	return sum, nil
+}
+
+// A BulkReverted says how far one command has undone an action.
+type BulkReverted struct {
+	Bucket int `cbor:"1,keyasint"` // in which to continue
+	Rows   int `cbor:"2,keyasint"`
+}
+
+// revertBulk undoes a batch of an action's decisions. It also fences off batches that are still on their way.
+func (s *service) revertBulk(tx *shard.Tx, c *bulkBuckets) (out BulkReverted, err error) {
+	for _, bucket := range s.buckets(c.First) {
+		if bucket < c.First {
+			continue
+		}
+		tx.Put(recallKey(bucket, rowFence, c.Action[:]), true)
+		var keys []shard.Key
+		tx.Scan(recallKey(bucket, rowItem, c.Action[:]), func(k shard.Key, _ func(any)) bool {
+			keys = append(keys, k)
+			return out.Rows+len(keys) < bulkBatch
+		})
+		var n domain.BulkCounts
+		for _, k := range keys {
+			if tx.Delete(k); revertBulkItem(tx, c.Action, domain.ID(k[len(k)-len(domain.ID{}):])) {
+				n.Reverted++
+			}
+		}
+		countBulk(tx, bucket, c.Action, n)
+		if out.Bucket, out.Rows = int(bucket/jobSlots), out.Rows+len(keys); out.Rows == bulkBatch {
+			break
+		}
+		out.Bucket++
+	}
+	return out, nil
+}
+
+// revertBulkItem deletes an action's decision about the revision of a first decision, and reports whether it did. The
+// decision stays if a moderator has decided since, or if the content was deleted or replaced. If a ban or another bulk
+// action followed, the status remains theirs until they are undone too.
+func revertBulkItem(tx *shard.Tx, action, first domain.ID) bool {
+	e, ok := storedInput(&tx.View, first)
+	if !ok {
+		return false
+	}
+	h := historyOfItem(tx, &e.Item)
+	own := h.of(e.Item.Rev)
+	i := slices.IndexFunc(own, func(d domain.Decision) bool { return d.Basis.Bulk && d.Ticket == action })
+	individual := func(d domain.Decision) bool { return !d.Basis.Bulk && d.Sanction.IsZero() }
+	if _, ok := matchOf(&tx.View, first, &e, h); !ok || i < 1 || slices.ContainsFunc(own[i+1:], individual) {
+		return false
+	}
+	tx.Delete(keyOf(&own[i]))
+	tx.Delete(personKey(own[i].ID))
+	if i == len(own)-1 {
+		before := own[i-1]
+		before.Ticket, before.At, before.Post = action, tx.At(), e.Item.Post
+		announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.brief(), BulkAction: action})
+		removeUnderOtherBan(tx, &before)
+	}
+	return true
+}
+
+// ApplyBulkAction applies an action to matches of one page, and returns how many it has changed.
+func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID) (changed int, _ error) {
+	a.Search.When = nil
+	for batch := range slices.Chunk(matches, bulkBatch) {
+		cmd := &bulkItems{Action: a, Decisions: batch}
+		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)
+		if changed += n; err != nil {
+			return changed, err
+		}
+	}
+	return changed, nil
+}
+
+// RevertBulkAction undoes one batch of an action, from a bucket on.
+func (c Client) RevertBulkAction(ctx context.Context, action domain.ID, bucket int) (BulkReverted, error) {
+	cmd := &bulkBuckets{Action: action, First: domain.Slot(bucket * jobSlots)}
+	out, _, err := system.Command[BulkReverted](ctx, c.sys, Name, cmd.First, opRevertBulk, cmd)
+	return out, err
+}

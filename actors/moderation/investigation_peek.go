@@ -1,0 +1,65 @@
+package moderation
+
+import (
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/wire"
+)
+
+// An evidencePeek is the part of stored evidence that a scan filters by. Its slices point into the stored value.
+type evidencePeek struct {
+	id                 domain.ID
+	rev                uint32
+	at                 time.Time
+	space, title, text []byte
+	gone               bool
+}
+
+func (p *evidencePeek) read(val []byte) error {
+	w := wire.NewReader(val)
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 1:
+			p.readItem(&w)
+		case 3:
+			p.gone = w.Bool()
+		default:
+			w.Skip()
+		}
+	}
+	return w.Err()
+}
+
+func (p *evidencePeek) readItem(w *wire.Reader) {
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 2:
+			w.Fill(p.id[:])
+		case 3:
+			p.rev = uint32(w.Uint())
+		case 6:
+			p.title = w.Text()
+		case 7:
+			p.text = w.Text()
+		case 11:
+			p.at = w.Time()
+		case 14:
+			p.space = w.Text()
+		default:
+			w.Skip()
+		}
+	}
+}
+
+// readBulk reads [domain.DecisionBasis.Bulk] from a stored basis.
+func readBulk(w *wire.Reader) (bulk bool) {
+	for n := w.Map(); n > 0; n-- {
+		if w.Uint() == 9 {
+			bulk = w.Bool()
+		} else {
+			w.Skip()
+		}
+	}
+	return bulk
+}

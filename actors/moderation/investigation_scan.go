@@ -1,0 +1,216 @@
+package moderation
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/internal/text/words"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
+)
+
+// An investigation has no index, so that posting pays nothing for it. It reads the evidence backward, one bucket of
+// slots at a time, and rules out most rows before it decodes them. The caller evaluates the conditions on the remaining
+// candidates, and asks for the decisions of those that match (investigation_matches.go).
+
+// Codes on the wire: never reuse one.
+const (
+	opScanBase = iota + 600
+	opScanCandidates
+	opMatches
+	opStartBulk
+	opUndoBulk
+	opAdvanceBulk
+	opBulk
+	opBulks
+	opActiveBulks
+	opApplyBulk
+	opRevertBulk
+	opBulkCounts
+)
+
+// Limits of a page. A remote page is read in the shard's actor, between its commands, so it examines few rows.
+const (
+	// MaxScanRows is how many rows a page examines at most.
+	MaxScanRows    = 4_096
+	remoteScanRows = 256
+	scanCandidates = 256
+	scanBytes      = 256 << 10
+)
+
+// ScanBuckets is the number of buckets. The slots of a bucket are in the same shard.
+const ScanBuckets = domain.Slots / jobSlots
+
+// ScanHeads is the position of a scan in one bucket: for each slot, the decision before which it continues. A slot that
+// is finished has the zero ID.
+type ScanHeads [jobSlots]domain.ID
+
+// NewScanHeads returns the position before a decision, whose slot is ignored.
+func NewScanHeads(bucket int, before domain.ID) (h ScanHeads) {
+	for i := range h {
+		slot := bucket*jobSlots + i
+		h[i], h[i][0], h[i][1] = before, byte(slot>>8), byte(slot)
+	}
+	return h
+}
+
+// Newest returns the head from which on everything has been examined. It is zero if the bucket is finished.
+func (h *ScanHeads) Newest() domain.ID { return slices.MinFunc(h[:], newestFirst) }
+
+// NewestFirst orders decisions as a scan does.
+func NewestFirst(a, b domain.ID) int { return newestFirst(a, b) }
+
+// A ScanFilter selects candidates.
+type ScanFilter struct {
+	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times and ExceptStaff apply
+	Text   words.Prefilter      `cbor:"2,keyasint,omitempty"`
+	// Outcomes loads the results of rules and of external models, which is slower.
+	Outcomes bool `cbor:"3,keyasint,omitempty"`
+}
+
+type scanQuery struct {
+	Filter ScanFilter `cbor:"1,keyasint"`
+	Heads  ScanHeads  `cbor:"2,keyasint"`
+	Rows   int        `cbor:"3,keyasint"`
+}
+
+// A Candidate is a revision with its first decision. It may have been replaced since.
+type Candidate struct {
+	Decision domain.ID            `cbor:"1,keyasint"`
+	Item     domain.Item          `cbor:"2,keyasint"`
+	Outcomes []domain.RuleOutcome `cbor:"3,keyasint,omitempty"`
+}
+
+// A ScanPage is one step of a scan.
+type ScanPage struct {
+	Candidates []Candidate `cbor:"1,keyasint,omitempty"`
+	Heads      ScanHeads   `cbor:"2,keyasint"`
+	// Examined counts the revisions in the filter's spaces and time range. Oldest is the first of their times, in Unix
+	// milliseconds.
+	Examined uint64 `cbor:"3,keyasint,omitempty"`
+	Oldest   int64  `cbor:"4,keyasint,omitempty"`
+}
+
+// A candidateReader makes one ScanPage.
+type candidateReader struct {
+	pageReader
+	filter *ScanFilter
+	out    ScanPage
+	folder words.Folder
+	text   []byte
+	folded words.Folded
+}
+
+func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
+	r := candidateReader{filter: &q.Filter, out: ScanPage{Heads: q.Heads}, pageReader: pageReader{view: v,
+		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
+	defer r.evidence.Close()
+	defer r.decisions.Close()
+	var open []*domain.ID
+	for i := range r.out.Heads {
+		if head := &r.out.Heads[i]; !head.IsZero() {
+			open = append(open, head)
+		}
+	}
+	slices.SortFunc(open, func(a, b *domain.ID) int { return newestFirst(*a, *b) })
+	for _, head := range open {
+		if !r.full() {
+			*head = r.scanSlot(*head, max(q.Rows/len(open), 1))
+		}
+	}
+	return r.out, r.err
+}
+
+func (r *candidateReader) full() bool {
+	return len(r.out.Candidates) >= scanCandidates || r.size >= scanBytes || r.err != nil
+}
+
+// scanSlot examines up to a number of rows before a head, and returns the new head.
+func (r *candidateReader) scanSlot(head domain.ID, rows int) (next domain.ID) {
+	r.evidence.Back(shard.KeyAt(tableEvidence, head.Slot()), evidenceKey(head), func(k shard.Key) bool {
+		id := domain.ID(k[3:])
+		if id.Time().Before(r.filter.Search.From) { // content is never written after its decision
+			return false
+		}
+		r.examine(k, id, r.evidence.Value())
+		if rows--; rows == 0 || r.full() {
+			next = id
+		}
+		return next.IsZero()
+	})
+	return next
+}
+
+func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
+	var p evidencePeek
+	q := &r.filter.Search
+	if r.failed(k, p.read(val)) || p.gone || !q.Covers(string(p.space)) || p.at.Before(q.From) ||
+		!q.To.IsZero() && !p.at.Before(q.To) || decisionID(id.Slot(), p.id, p.rev, 0, id.Time()) != id {
+		return
+	}
+	if r.out.Examined++; r.out.Examined == 1 || p.at.UnixMilli() < r.out.Oldest {
+		r.out.Oldest = p.at.UnixMilli()
+	}
+	if len(r.filter.Text) > 0 {
+		r.text = append(append(append(r.text[:0], p.title...), '\n'), p.text...)
+		if r.folder.Fold(&r.folded, string(r.text)); !r.filter.Text.Passes(r.folded.Text) {
+			return
+		}
+	}
+	var e storedEvidence
+	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() {
+		return
+	}
+	if e.Item.ExternalAuthor == "" { // external content has no account, and keeps its author's name itself
+		names := r.namesOf(e.Item.Author.ID)
+		names.name(&e)
+	}
+	r.out.Candidates = append(r.out.Candidates, Candidate{Decision: id, Item: e.Item})
+	if r.size += len(p.title) + len(p.text); r.filter.Outcomes {
+		r.addOutcomes(&r.out.Candidates[len(r.out.Candidates)-1])
+	}
+}
+
+func (r *candidateReader) namesOf(author domain.ID) storedNames {
+	names, known := r.names[author]
+	if !known {
+		r.view.Get(namesKey(author), &names)
+		r.names[author] = names
+	}
+	return names
+}
+
+// addOutcomes adds what has been decided and reported about a candidate, as a preview does.
+func (r *candidateReader) addOutcomes(c *Candidate) {
+	names := r.namesOf(c.Item.Author.ID)
+	names.addReports(r.view, &c.Item)
+	revision := decisionKey(c.Item.Author.ID, c.Item.ID, c.Item.Rev, 0)
+	r.eachDecision(revision[:len(revision)-2], func(k shard.Key, d *domain.Decision) {
+		if d.Model != nil && d.Model.Failure == "" {
+			c.Item.EnsureSignals().Model = d.Model
+		}
+		if automatic(k) || d.Model != nil && d.Reports == 0 {
+			c.Outcomes = d.Rules
+		}
+	})
+}
+
+// eachDecision decodes the decisions under a prefix. It is faster than [shard.View.Scan] when it is called many times.
+func (r *pageReader) eachDecision(prefix shard.Key, use func(shard.Key, *domain.Decision)) {
+	r.decisions.Scan(prefix, prefix, func(k shard.Key, val []byte) bool {
+		var d domain.Decision
+		var versions []ruleVersion
+		err := wire.Unmarshal(val, &d)
+		if err == nil && d.Versions != [16]byte{} {
+			versions, err = r.versionsOf(d.Versions, len(d.Rules))
+		}
+		if r.failed(k, err) {
+			return false
+		}
+		for i := range versions {
+			versions[i].restore(&d.Rules[i])
+		}
+		use(k, &d)
+		return true
+	})
+}

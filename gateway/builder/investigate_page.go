@@ -1,0 +1,221 @@
+package builder
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+const (
+	resultsPerPage = 25
+	// pageSearchKey lets each of a moderator's searches on the page cancel the one before.
+	pageSearchKey = "\x00page"
+)
+
+// investigateView is the data of the Investigate page. Its form shares the editor's conditions.
+type investigateView struct {
+	*editorView
+	Search     address
+	ManySpaces bool // the moderator can widen the search
+	Results    *resultsView
+	Actions    []domain.BulkAction // listed while there is no search
+}
+
+// Statuses returns the choices of the status filter.
+func (*investigateView) Statuses() []domain.Status {
+	return []domain.Status{domain.Approved, domain.Held, domain.Rejected}
+}
+
+// HasFilters reports whether one of the collapsed fields is in use.
+func (v *investigateView) HasFilters() bool {
+	s := &v.Search
+	return s.Status != 0 || s.Rule != "" || !s.From.IsZero() || !s.To.IsZero() || s.ExceptStaff
+}
+
+func (g *Handlers) newInvestigateView(c *edge.Call, a address, when *condition) (*investigateView, error) {
+	if when == nil {
+		when = &condition{Mode: modeAll}
+	}
+	editor := &editorView{draft: &draft{When: when}, Query: web.InSpace(c.Slug()), DraftPath: investigatePath}
+	reach, err := c.Reach(edge.Moderator)
+	if err == nil {
+		editor.lists, err = g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
+	}
+	v := &investigateView{editorView: editor, Search: a, ManySpaces: reach.All && g.AnySpace() || len(reach.Spaces) > 1}
+	return v, domain.Wrap("builder.newInvestigateView", err)
+}
+
+func (g *Handlers) renderInvestigation(c *edge.Call, status int, name string, v web.View) error {
+	v.Tab, v.Assets = "queue", []string{"builder.css", "investigate.css", "builder.js"}
+	return g.Render(c, status, name, v)
+}
+
+// showSearch renders the Investigate page, with the faults of a request that was refused.
+func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) error {
+	show := func(status int, faults *web.Faults) error {
+		v.faults = faults
+		return g.renderInvestigation(c, status, "investigate.html", web.View{Title: "Investigate", Faults: faults, Data: v})
+	}
+	if refused != nil {
+		return g.ShowAgain(c, refused, show)
+	}
+	return show(http.StatusOK, nil)
+}
+
+// InvestigatePage runs the search in its URL. The page comes with quick results, and then loads the complete ones
+// (?full=1) unless the moderator stops that (?stop=1). With ?ticket=, it starts a search for similar content.
+func (g *Handlers) InvestigatePage(c *edge.Call) error {
+	if ticket, err := c.Query("ticket"); err != nil || ticket != "" {
+		return g.searchLikeTicket(c, ticket, err)
+	}
+	a, refused := queryAddress(c)
+	var when *condition
+	if len(a.When) > 0 {
+		d, err := draftOfWhen(a.When)
+		if refused = cmp.Or(refused, err); err == nil {
+			when = d.When
+		}
+	}
+	v, err := g.newInvestigateView(c, a, when)
+	switch {
+	case err != nil:
+		return err
+	case refused != nil:
+	case a.empty():
+		v.Search.AllSpaces = c.Slug() == domain.FirstSpace
+		if v.Actions, err = g.listBulks(c); err != nil {
+			return err
+		}
+	default:
+		v.Results, refused = g.results(c, a)
+	}
+	return g.showSearch(c, v, refused)
+}
+
+// searchLikeTicket searches for the domains, or else the longest words, of a ticket's content.
+func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) error {
+	if err != nil {
+		return err
+	}
+	d, err := g.draftFromTicket(c, ticket)
+	if err != nil {
+		return err
+	}
+	d.When.Children = slices.DeleteFunc(d.When.Children, func(one *condition) bool {
+		return one.Field.Name == conditions.FieldAge
+	})
+	a := address{space: c.Slug()}
+	if !d.When.blank() {
+		a.When = encodeWhen(d.When.node("", nil))
+	}
+	return c.SeeOther(a.URL())
+}
+
+// SearchForm applies a button of the conditions, or else redirects to the URL of the search. The rule builder submits
+// its own form here, to apply a draft to past content.
+func (g *Handlers) SearchForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	when, err := parseConditions(form.Values)
+	if err != nil {
+		return err
+	}
+	a, refused := parseAddress(c, form.Get)
+	if past := form.Get("past"); past != "" { // a rule of the server runs in all spaces
+		a.AllSpaces, a.ExceptStaff = c.Slug() == domain.FirstSpace && g.AnySpace(), past == "members"
+	}
+	v, err := g.newInvestigateView(c, a, when)
+	if err != nil {
+		return err
+	}
+	if v.Focus = when.edit(form.Get("do")); string(c.Request.Header.Peek("HX-Target")) == "conditions" {
+		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
+	}
+	if form.Get("do") != "" || refused != nil {
+		return g.showSearch(c, v, refused)
+	}
+	if a.When = nil; !when.blank() {
+		n := when.node("", nil)
+		config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search", When: n}}}
+		a.When, refused = encodeWhen(n), v.explain(config.Validate(), 0)
+	}
+	switch {
+	case refused != nil:
+	case a.empty():
+		refused = domain.InvalidField("words", "Enter words or conditions to search for.")
+	case len(a.URL()) > maxAddress:
+		refused = domain.Errorf(domain.Invalid, "This search is too long for a URL. Move its entries into a list.")
+	default:
+		return c.SeeOther(a.URL())
+	}
+	return g.showSearch(c, v, refused)
+}
+
+// BulkForm starts a bulk action on the results that the page showed.
+func (g *Handlers) BulkForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	a, err := parseAddress(c, form.Get)
+	if err != nil {
+		return err
+	}
+	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
+		Action: domain.BulkKind(form.Get("action")), IncludeReviewed: form.Get("reviewed") != "",
+		Policy: form.Get("policy"), Reason: form.Get("reason")})
+	if err != nil {
+		return err
+	}
+	return seeBulk(c, &started)
+}
+
+func seeBulk(c *edge.Call, a *domain.BulkAction) error {
+	return c.SeeOther(investigatePath + "/actions/" + a.ID.String() + web.InSpace(a.Search.Space))
+}
+
+// bulkView is the page of a bulk action.
+type bulkView struct {
+	domain.BulkAction
+	Address              address
+	When                 *condition
+	ByName, UndoneByName string
+}
+
+// Kept is the number of items that the undo has left as they are.
+func (v *bulkView) Kept() uint64 { return v.Counts.Changed - v.Counts.Reverted }
+
+// BulkPage shows the progress of a bulk action.
+func (g *Handlers) BulkPage(c *edge.Call) error {
+	a, err := g.findBulk(c)
+	if err != nil {
+		return err
+	}
+	d, err := draftOfWhen(a.Search.When)
+	if err != nil {
+		return err
+	}
+	called := g.Called(c)
+	v := &bulkView{a, addressOf(&a.Search), d.When, called(a.By), called(a.UndoneBy)}
+	return g.renderInvestigation(c, http.StatusOK, "investigate_action.html", web.View{Title: "Bulk action", Data: v})
+}
+
+// UndoBulkForm undoes a bulk action.
+func (g *Handlers) UndoBulkForm(c *edge.Call) error {
+	if _, err := c.Form(); err != nil {
+		return err
+	}
+	a, err := g.undoBulk(c)
+	if err != nil {
+		return err
+	}
+	return seeBulk(c, &a)
+}

@@ -1,0 +1,258 @@
+package rollout
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+	"ticketing/plugins/memstate"
+)
+
+const (
+	// After these times, a search returns what it has found so far.
+	quickSearchTime = 120 * time.Millisecond
+	searchTime      = 20 * time.Second
+
+	// The first page of a bucket is small, and later ones grow, so that the newest content of all authors comes first.
+	firstScanRows  = 32
+	scanRowsGrowth = 8
+)
+
+var endOfTime = domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1)
+
+var errSearchCanceled = domain.Errorf(domain.Conflict, "The search was canceled.")
+
+// Investigations searches stored content with the conditions plugin, and runs bulk actions on the results. It borrows
+// the workers of previews one page at a time, so searches take turns, and together stay within the same share of the
+// CPU.
+type Investigations struct {
+	previews   *Previews
+	moderation moderation.Client
+	spaces     Spaces
+	stepping   chan struct{} // full during a step of a bulk action, so that a request and the job do not repeat it
+	lastPage   atomic.Int64  // when the last page ended, in Unix nanoseconds
+}
+
+var _ domain.InvestigationService = (*Investigations)(nil)
+
+// NewInvestigations returns a node's investigation service.
+func NewInvestigations(p *Previews, spaces Spaces) *Investigations {
+	return &Investigations{previews: p, moderation: p.rules.moderation, spaces: spaces, stepping: make(chan struct{}, 1)}
+}
+
+func searchKey(key string) string {
+	if key == "" {
+		return ""
+	}
+	return "investigation " + key
+}
+
+// CancelInvestigation implements domain.InvestigationService.
+func (v *Investigations) CancelInvestigation(key string) {
+	_, release := v.previews.supersede(context.Background(), searchKey(key))
+	release()
+}
+
+// Investigate implements domain.InvestigationService.
+func (v *Investigations) Investigate(ctx context.Context,
+	s domain.InvestigationSearch) (result domain.InvestigationResult, err error) {
+	ctx, release := v.previews.supersede(ctx, searchKey(s.Key))
+	defer release()
+	select {
+	case v.previews.queue <- struct{}{}:
+		defer func() { <-v.previews.queue }()
+	default:
+		return result, &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
+			Msg: "Too many searches are running. Try again in a moment."}
+	}
+	switch result, err = v.search(ctx, &s); {
+	case err == nil:
+	case errors.Is(context.Cause(ctx), errSuperseded):
+		err = errSearchCanceled
+	case ctx.Err() != nil:
+		err = domain.Errorf(domain.Unavailable, "The search timed out. Try again.")
+	}
+	return result, domain.Wrap("rollout.Investigate", err)
+}
+
+// draft returns the rule that evaluates an investigation's conditions.
+func (v *Investigations) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
+	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil {
+		return domain.Rule{}, err
+	}
+	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
+	if err := json.Unmarshal(q.When, &config.Rules[0].When); err != nil {
+		return domain.Rule{}, err
+	}
+	text, err := config.Marshal()
+	if err != nil {
+		return domain.Rule{}, err
+	}
+	rule, err := v.previews.editor.DraftConditions(ctx, q.Space, text)
+	rule.Scope = nil
+	return rule, err
+}
+
+// search always continues in the bucket that has the newest unexamined content.
+func (v *Investigations) search(ctx context.Context,
+	s *domain.InvestigationSearch) (none domain.InvestigationResult, _ error) {
+	rule, err := v.draft(ctx, &s.Investigation)
+	if err != nil {
+		return none, err
+	}
+	m, err := v.newMatcher(ctx, &s.Investigation, rule)
+	if err != nil {
+		return none, err
+	}
+	defer m.judge.Close()
+	now := v.previews.rules.now
+	deadline := now().Add(searchTime)
+	if s.Quick {
+		deadline = now().Add(quickSearchTime)
+	}
+	buckets, sum := newBuckets(s.Before), newSummary(s)
+	for first := true; ; first = false {
+		next := slices.MinFunc(buckets, func(a, b *bucket) int { return moderation.NewestFirst(a.newest, b.newest) })
+		if next.newest.IsZero() || !first && now().After(deadline) {
+			return sum.result(next.newest), nil
+		}
+		// A quick search leaves its CPU debt to the next page of any search.
+		err := v.work(ctx, first || !s.Quick, func() error {
+			page, err := m.next(ctx, next.heads, next.rows)
+			next.heads, next.newest = page.Heads, page.Heads.Newest()
+			next.rows = min(next.rows*scanRowsGrowth, moderation.MaxScanRows)
+			sum.add(&page)
+			return err
+		})
+		if err != nil {
+			return none, err
+		}
+	}
+}
+
+// A bucket is the position of a search in a range of slots.
+type bucket struct {
+	heads  moderation.ScanHeads
+	newest domain.ID
+	rows   int // of the next page
+}
+
+func newBuckets(before domain.ID) (all []*bucket) {
+	end := cmp.Or(before, endOfTime)
+	for i := range moderation.ScanBuckets {
+		all = append(all, &bucket{moderation.NewScanHeads(i, end), end, firstScanRows})
+	}
+	return all
+}
+
+// work runs one page on a worker. With rest, it first waits until the worker is within its share of the CPU.
+func (v *Investigations) work(ctx context.Context, rest bool, page func() error) error {
+	select {
+	case worker := <-v.previews.workers:
+		defer func() { v.previews.workers <- worker }()
+		t := throttle{pace: worker, previews: v.previews, since: v.previews.rules.now()}
+		worker.rested(max(t.since.Sub(time.Unix(0, v.lastPage.Load())), 0)) // idle time pays the debt of a quick search
+		defer func() { v.lastPage.Store(t.since.UnixNano()) }()
+		if rest {
+			if err := t.wait(ctx); err != nil {
+				return err
+			}
+		}
+		defer t.account()
+		return page()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// A matcher finds the matches in the pages of one scan.
+type matcher struct {
+	search     *domain.Investigation
+	scan       *moderation.Scan
+	judge      domain.Judge
+	state      *memstate.State
+	fillHandle func(*domain.Item)
+	spaces     Spaces
+	deleted    map[string]bool // by slug
+}
+
+// newMatcher loads a draft. The caller closes the judge.
+func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
+	config, err := conditions.Decode(rule.Config)
+	if err != nil {
+		return nil, err
+	}
+	judge, err := v.previews.rules.console.Consult(ctx, rule)
+	if err != nil {
+		return nil, err
+	}
+	later := []string{conditions.FieldReports, conditions.FieldModelVerdict, conditions.FieldModelScore,
+		conditions.FieldModelLabelScore}
+	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
+		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(later, config.Uses)}
+	return &matcher{search: q, scan: v.moderation.NewScan(filter), judge: judge, state: memstate.New(),
+		fillHandle: v.previews.rules.handleFiller(ctx, rule.Config), spaces: v.spaces,
+		deleted: map[string]bool{domain.FirstSpace: false}}, nil
+}
+
+// A matchPage is a page of a scan with the candidates that match.
+type matchPage struct {
+	moderation.ScanPage
+	matches []domain.InvestigationMatch
+	failed  uint64
+}
+
+func (m *matcher) next(ctx context.Context, heads moderation.ScanHeads, rows int) (p matchPage, err error) {
+	if p.ScanPage, err = m.scan.Next(ctx, heads, rows); err != nil {
+		return p, err
+	}
+	var found []domain.ID
+	for i := range p.Candidates {
+		c := &p.Candidates[i]
+		gone, err := m.spaceDeleted(ctx, c.Item.Space)
+		if err != nil || ctx.Err() != nil {
+			return p, errors.Join(err, ctx.Err())
+		} else if gone {
+			continue
+		}
+		switch o := m.evaluate(c); {
+		case o.Failure != "":
+			p.failed++
+		case o.Catches():
+			found = append(found, c.Decision)
+		}
+	}
+	p.matches, err = m.scan.Matches(ctx, found)
+	p.matches = slices.DeleteFunc(p.matches, func(one domain.InvestigationMatch) bool { return !m.search.Admits(&one) })
+	return p, err
+}
+
+func (m *matcher) evaluate(c *moderation.Candidate) domain.RuleOutcome {
+	defer m.state.Reset()
+	m.fillHandle(&c.Item)
+	state := &domain.StateWithOutcomes{RuleState: m.state, Outcomes: c.Outcomes}
+	if outcomes := m.judge.Judge(&c.Item, state).Outcomes; len(outcomes) > 0 {
+		return outcomes[0]
+	}
+	return domain.RuleOutcome{Abstain: true}
+}
+
+// spaceDeleted reports whether a space is gone. Its content stays in the store until a job has erased it.
+func (m *matcher) spaceDeleted(ctx context.Context, slug string) (bool, error) {
+	gone, known := m.deleted[slug]
+	if !known {
+		_, err := m.spaces.Space(ctx, slug)
+		if gone = domain.KindOf(err) == domain.NotFound; err != nil && !gone {
+			return false, err
+		}
+		m.deleted[slug] = gone
+	}
+	return gone, nil
+}

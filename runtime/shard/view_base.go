@@ -1,0 +1,8 @@
+package shard
+
+// Base returns the index of the last entry that changed the view's state. A follower whose Base has reached that of the
+// leader's view has everything that the leader had acknowledged by then.
+func (v *View) Base() (uint64, error) {
+	m, err := readMeta(v.db, v.shard)
+	return m.Base, err
+}
