@@ -169,6 +169,8 @@ func (w *world) as(op *openapi.Operation) *client {
 			Scopes: domain.ScopeRules, Start: "tkt_ABCD", CreatedAt: w.clock.now(), CreatedBy: w.op.user})
 	case "signVersion", "removeSigner":
 		w.sign()
+	case "startTuningShadows":
+		w.addSpamRule()
 	case "resumeVersion":
 		w.m.plugins[0].State = domain.VersionQuarantined
 	case "promoteRule":

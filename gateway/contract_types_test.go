@@ -89,6 +89,10 @@ var describedTypes = map[string]any{
 	"NewTraining":  api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},
 	"TrainingChanges": api.TrainingChanges{}, "TrainingSample": api.TrainingSample{},
 
+	"Tuning": api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
+	"TuningEstimate": api.TuningEstimate{}, "TuningDrift": api.TuningDrift{}, "TuningChange": api.TuningChange{},
+	"TuningShadows": api.TuningShadows{}, "UntunedRule": api.UntunedRule{}, "IneffectiveRule": api.IneffectiveRule{},
+
 	"Backtest": api.Backtest{}, "NewBacktest": api.NewBacktest{}, "Label": api.Label{}, "BacktestReport": api.BacktestReport{},
 	"BacktestRow": api.BacktestRow{}, "Confusion": api.Confusion{}, "BacktestSample": domain.Sample{},
 
@@ -209,6 +213,8 @@ func TestTypesAreDescribed(t *testing.T) {
 		"Meta": "is in the header", "List": "is described with its items", "BacktestProgress": "is in a stream of events, which has no schema",
 		"TicketDue":           "is embedded in Ticket",
 		"InvestigationFilter": "is embedded in InvestigationSearch and NewBulkAction",
+		"TuningQuery":         "is in the query",
+		"Thresholds":          "is a map in TuningPoint and TuningChange",
 	}
 	for _, v := range describedTypes {
 		name, _, _ := strings.Cut(reflect.TypeOf(v).Name(), "[")

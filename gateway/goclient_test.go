@@ -118,6 +118,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).useRuleEditor()
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).usePresetsAndTraining()
+	w.programOf(t, r, w.op).useTuning()
 	w.programOf(t, r, w.op).useExport()
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useSanctions(ann)

@@ -102,7 +102,7 @@ func (m *memory) services() edge.Services {
 		External: rejectedItems{}, CallerDecisions: rejectedItems{}, Trials: rejectedItems{},
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
-		Investigations: &memoryInvestigations{}, Audit: fixedAudit{}, Quality: reviewedSamples{},
+		Investigations: &memoryInvestigations{}, Audit: fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
 		Forum: &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
 		Previews: m, Passkeys: memoryPasskeys{m: m}, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Bios: profiles, Follows: notifications, Notifications: notifications,

@@ -154,6 +154,7 @@ type Node struct {
 	backtests    *rollout.Backtests
 	spamTraining *spamTraining
 	previews     *rollout.Previews
+	tuner        *rollout.Tuner
 	searches     *rollout.Investigations
 	scripts      *rollout.Scripts
 	scorer       *scorer.Scorer
@@ -489,7 +490,7 @@ func (n *Node) Services() gateway.Services {
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
-		CallerDecisions: n.moderation, Trials: n.moderation, Investigations: n.searches,
+		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
 	}

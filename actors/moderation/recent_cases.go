@@ -34,6 +34,19 @@ type RecentFilter struct {
 	Rule  string `cbor:"2,keyasint,omitempty"`
 	// Outcomes is passed on as [Query.Outcomes].
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
+	// Judgments selects each revision's first decision, with complete outcomes and with Case.Judgments. It requires
+	// [domain.Format7].
+	Judgments bool `cbor:"30,keyasint,omitempty"`
+	// Since, if set, replaces maxRecentScan: the scan reads no further page once it has passed that time.
+	Since time.Time `cbor:"-"`
+}
+
+// ends reports whether a scan stops at a decision, after examining a number of them.
+func (f *RecentFilter) ends(position domain.ID, examined uint64) bool {
+	if f.Since.IsZero() {
+		return examined >= maxRecentScan
+	}
+	return position.Time().Before(f.Since)
 }
 
 // recentQuery asks one shard for a page of cases, newest first.
@@ -77,7 +90,7 @@ type recentReader struct {
 
 // recentCases merges the slots' evidence by time, until the page is full.
 func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
-	query := &Query{Outcomes: q.Filter.Outcomes, Repeats: !q.Only.IsZero()}
+	query := &Query{Outcomes: q.Filter.Outcomes, Repeats: !q.Only.IsZero() || q.Filter.Judgments}
 	r := recentReader{filter: q.Filter, factor: 1, pageReader: pageReader{Query: query, view: v,
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{},
 		rules: map[string]string{}}}
@@ -153,6 +166,9 @@ func (r *recentReader) add(decision domain.ID) {
 		}
 		return false
 	})
+	if len(r.page.Cases) > before && r.filter.Judgments && !addJudgments(r.view, &r.page.Cases[before], decision) {
+		r.page.Cases = r.page.Cases[:before]
+	}
 	if len(r.page.Cases) > before {
 		r.page.Cases[before].Was.ID = decision // a revision that was evaluated again has several decisions with evidence
 	}
@@ -192,7 +208,7 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 				next.cases = next.cases[1:]
 				continue
 			}
-			if next.query.Before.IsZero() || examined >= maxRecentScan {
+			if next.query.Before.IsZero() || f.ends(next.query.Before, examined) {
 				return
 			}
 			page, err := c.recentPage(ctx, next.query)

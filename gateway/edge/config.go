@@ -80,6 +80,7 @@ type Services struct {
 	Audit domain.AuditService // nil: staff actions are not recorded
 
 	SpamTrainer SpamTrainer
+	Tuner       Tuner
 	Factors     domain.FactorService // nil: there are no second factors
 	Forum       domain.ForumQuery
 	ReadMarkers domain.ReadMarkerService

@@ -13,6 +13,7 @@ var adminGuides = map[string]string{
 	"/admin/security":           "guides/passkeys#require-a-second-factor-for-staff",
 	"/admin/spaces":             "guides/spaces",
 	"/admin/sso":                "guides/openid-connect",
+	"/admin/tuning":             "guides/review-budget",
 	"/admin/wordpress":          "guides/wordpress",
 	"/appearance":               "operations/site-settings#logo-and-accent-color",
 	"/cluster":                  "operations/clusters",

@@ -48,6 +48,7 @@ var adminSections = []navEntry{
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
+			{label: "Review budget", pages: []string{"/admin/tuning"}},
 		}},
 	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
 		tabs: []navEntry{

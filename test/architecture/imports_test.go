@@ -55,6 +55,7 @@ var arrows = map[string][]string{
 	"internal/text/lists":      {"internal/textfile"},
 	"internal/textfile":        {},
 	"internal/trace":           {"domain"},
+	"internal/tuning":          {"domain", "api", "internal/estimate", "internal/ruleconfig"},
 	"internal/webhook":         {"domain", "api", "internal/outbound"},
 
 	"runtime/wire":    {"domain"},
@@ -110,7 +111,7 @@ var arrows = map[string][]string{
 	"gateway/quality":   handlers("internal/text/markdown"),
 	"gateway/recall":    handlers(),
 	"gateway/rules": handlers("gateway/builder", "gateway/cluster", "internal/importer/labels", "internal/text/lists",
-		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile"),
+		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile", "internal/tuning"),
 	"gateway/settings": handlers("internal/text/lists"),
 	"gateway/spaces": handlers("gateway/account", "internal/estimate", "internal/presets", "internal/text/hypertext",
 		"internal/text/locale"),
@@ -140,7 +141,7 @@ var arrows = map[string][]string{
 	"node/models": {"domain", "runtime/shard", "actors/moderation", "internal/modelclient", "internal/localmodel",
 		"internal/secretbox"},
 	"node/rollout": {"domain", "actors/control", "actors/moderation", "plugins", "internal/ruleconfig",
-		"internal/conditions", "internal/namecheck", "internal/text/nearest"},
+		"internal/conditions", "internal/namecheck", "internal/text/nearest", "api", "internal/tuning"},
 
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
 		"plugins"},

@@ -80,6 +80,7 @@ func (w *world) queries(r route, items []*item) []string {
 	all := map[string][]string{
 		"/api/tickets": {"state=open", "state=closed"}, "/queue": {"state=closed"},
 		"/api/users": {"q=zq"}, "/people": {"q=zq"}, "/api/mentions": {"q=a"}, "/api/posts/{post}/mentions": {"q=a"},
+		"/api/tuning": {"budget=5"}, "/admin/tuning": {"budget=5"},
 	}
 	for _, path := range []string{"/search", "/api/search"} {
 		for _, more := range []string{"", "&spaces=all", "&status=held", "&status=rejected"} {

@@ -1,0 +1,49 @@
+package moderation
+
+import (
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// addJudgments sets a case's complete automatic decision, and what people have said about the revision. It reports
+// false if the evidence with that ID is not that of the revision's first decision.
+//
+// Judgments.Human is the last decision of a moderator who looked at the revision itself. Bans, recalls, raid tickets
+// and other bulk actions do not count. Neither does a correction by the sample's own reviewer, which only repeats the
+// review. Judgments.Rate is 0 unless the automatic decision was sampled.
+func addJudgments(v *shard.View, c *Case, evidence domain.ID) (first bool) {
+	item, j := &c.Evidence.Item, &domain.QualityJudgments{}
+	var sample storedSample
+	if v.Get(sampleKey(item.Space, sampleID(item.Author.ID, item.ID, item.Rev)), &sample) && sample.Trial == 0 {
+		j.Rate, j.Review = sample.Judgments.Rate, sample.Judgments.Review
+	}
+	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+	v.Scan(key[:len(key)-2], func(k shard.Key, decode func(any)) bool {
+		var d domain.Decision
+		switch decode(&d); {
+		case automatic(k):
+			c.Was, first = d, d.ID == evidence
+		case d.Model != nil && d.Reports == 0 && d.Recall.IsZero():
+			c.Was = d
+		case d.Automated() || !d.Recall.IsZero() || c.Was.Raid:
+		case d.By != sample.Reviewer || c.Was.Status == domain.Held:
+			j.Human = d.Status
+		}
+		return first
+	})
+	c.Judgments = j
+	return first
+}
+
+// Conclude returns the strictest action of the rules' outcomes, and whether one of them asks for a review. It first
+// recomputes the outcomes' exemptions.
+func Conclude(outcomes []domain.RuleOutcome) (action domain.Action, review bool) {
+	for i := range outcomes {
+		outcomes[i].Exempt = false
+	}
+	applyExemptions(&domain.Judgement{Outcomes: outcomes})
+	for i := range outcomes {
+		action = max(action, outcomes[i].Effect())
+	}
+	return action, wantsReview(outcomes)
+}

@@ -1,0 +1,133 @@
+package tuning
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// A Fate is what the rules do with an item.
+type Fate uint8
+
+// The fates of an item.
+const (
+	Published Fate = iota // without a review
+	Queued                // held, or published and sent to the queue
+	Stopped               // without a ticket of its own: rejected, or held as part of a raid
+	fates
+)
+
+// An Item is one revision in a history. It has no content.
+type Item struct {
+	At int64 // Unix milliseconds
+	// Rate is the rate at which the item was drawn as a random sample, in parts per million. It is 0 if it was not.
+	Rate uint32
+	// Levels has the result of [Dial.Level] for each of the history's dials.
+	Levels [dials]uint8
+	Was    Fate // at the time
+	Base   Fate // under the current rules, if no dial holds the item
+	// Disputed reports that a report, an appeal or a removal made work for a moderator.
+	Disputed bool
+
+	Decision domain.Status // by a moderator who looked at this item
+	Review   domain.Status // the blind review of the sample
+}
+
+// A History has all revisions that the rules evaluated in a period.
+type History struct {
+	Dials []*Dial // at most two
+	Items []Item
+	// From is zero if the server has nothing older than Items.
+	From, To  time.Time
+	Truncated bool
+}
+
+// Drop removes a dial, and leaves its rule at the current thresholds.
+func (h *History) Drop(d *Dial) {
+	n := slices.Index(h.Dials, d)
+	for i := range h.Items {
+		it := &h.Items[i]
+		if it.Base == Published && d.Holds(it.Levels[n]) {
+			it.Base = Queued
+		}
+		it.Levels = [dials]uint8{it.Levels[1-n]}
+	}
+	h.Dials = slices.Delete(slices.Clone(h.Dials), n, n+1)
+}
+
+// steps has a step for each dial.
+type steps [dials]int
+
+// passes reports whether an item is published without a review.
+func (it *Item) passes(s steps) bool {
+	return it.Base == Published && int(it.Levels[0]) < s[0] && int(it.Levels[1]) < s[1]
+}
+
+// held reports whether the rules send an item to the queue.
+func (it *Item) held(s steps) bool { return it.Base != Stopped && !it.passes(s) }
+
+// sampled reports whether an item is a random sample of published content with a human judgment.
+func (it *Item) sampled() bool {
+	return it.Was == Published && it.Rate > 0 && (it.Review != 0 || it.Decision != 0)
+}
+
+// A period is a part of a history.
+type period struct {
+	api.TuningPeriod
+	items  []Item
+	strata []stratum
+}
+
+func newPeriod(items []Item, from, to time.Time, days float64, required int) *period {
+	p := &period{items: items, strata: weigh(items),
+		TuningPeriod: api.TuningPeriod{From: from, To: to, Days: days, Items: len(items), SamplesRequired: required}}
+	for i := range items {
+		if it := &items[i]; it.sampled() {
+			p.Samples++
+		} else if it.Was == Queued && it.Decision != 0 {
+			p.Decisions++
+		}
+	}
+	return p
+}
+
+const day = 24 * time.Hour
+
+// split sorts the history and divides it. The later period is about the last third, in whole weeks or days if there are
+// enough of them, because traffic has weekly and daily cycles.
+func (h *History) split() (earlier, later *period) {
+	slices.SortStableFunc(h.Items, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
+	items, from := h.Items, h.From
+	// Content from before sampling was turned on had no chance to be drawn, so no sample can stand for it.
+	if first := slices.IndexFunc(items, func(it Item) bool { return it.sampled() }); first > len(items)/10 {
+		items, from = items[first:], time.Time{}
+	}
+	if len(items) == 0 {
+		return newPeriod(nil, h.To, h.To, 1, minEarlierSamples), newPeriod(nil, h.To, h.To, 1, minLaterSamples)
+	}
+	if from.IsZero() {
+		from = time.UnixMilli(items[0].At).UTC()
+	}
+	days := max(h.To.Sub(from), time.Second).Hours() / 24
+	laterDays := math.Floor(days / 3)
+	if laterDays >= 7 {
+		laterDays = 7 * math.Floor(laterDays/7)
+	}
+	cut := h.To.Add(-time.Duration(laterDays) * day)
+	n, _ := slices.BinarySearchFunc(items, cut.UnixMilli(), func(it Item, at int64) int {
+		return cmp.Compare(it.At, at)
+	})
+	if laterDays == 0 { // too short to compare days, so both periods get the average volume
+		if !h.Truncated {
+			days = max(days, 1) // the traffic of a few minutes says little about a day
+		}
+		n = len(items) * 2 / 3
+		cut, laterDays = time.UnixMilli(items[n].At).UTC(), days*float64(len(items)-n)/float64(len(items))
+	}
+	return newPeriod(items[:n], from, cut, days-laterDays, minEarlierSamples),
+		newPeriod(items[n:], cut, h.To, laterDays, minLaterSamples)
+}

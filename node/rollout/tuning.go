@@ -1,0 +1,134 @@
+package rollout
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/internal/tuning"
+)
+
+const (
+	tuningShare    = 0.25             // of one core, for all runs on a node together
+	tuningQueue    = 4                // runs that may wait for the worker
+	tuningTimeout  = 30 * time.Second // after this, a run uses the history that it has read so far
+	maxTuningItems = 500_000          // of 24 bytes each
+	// maxBackfill is the age beyond which content was backfilled, and is not part of the daily traffic.
+	maxBackfill = time.Hour
+)
+
+var errTuningCanceled = domain.Errorf(domain.Conflict, "The tuning run was canceled.")
+
+// Tuner tunes thresholds to a review budget, on the node that received the request. It reads snapshots of the local
+// replicas, as previews do, but has a worker of its own so that previews do not wait for it.
+type Tuner struct {
+	runs   *Previews
+	spaces Spaces
+}
+
+// NewTuner returns a node's tuner. A run calls pause to stay within its share of the CPU.
+func NewTuner(spaces Spaces, pause func(context.Context, time.Duration)) *Tuner {
+	runs := NewPreviews(spaces.rules, pause)
+	runs.queue, runs.workers = make(chan struct{}, 1+tuningQueue), make(chan *pace, 1)
+	runs.workers <- &pace{share: tuningShare}
+	return &Tuner{runs, spaces}
+}
+
+func tuningKey(by domain.ID, space string) string { return by.String() + space }
+
+// CancelTuning cancels an account's run in a space, if this node has one.
+func (t *Tuner) CancelTuning(by domain.ID, space string) {
+	_, release := t.runs.supersede(context.Background(), tuningKey(by, space))
+	release()
+}
+
+// Tune tunes a space's own rules on its content of the last days, or the server's rules on all content. It changes
+// nothing, and cancels the account's previous run in that space.
+func (t *Tuner) Tune(ctx context.Context, by domain.ID, space string, q api.TuningQuery) (api.Tuning, error) {
+	ctx, release := t.runs.supersede(ctx, tuningKey(by, space))
+	defer release()
+	result, err := t.schedule(ctx, space, q)
+	switch {
+	case err == nil:
+	case errors.Is(context.Cause(ctx), errSuperseded):
+		err = errTuningCanceled
+	case ctx.Err() != nil:
+		err = domain.Errorf(domain.Unavailable, "The tuning run timed out. Try again.")
+	}
+	return result, domain.Wrap("rollout.Tune", err)
+}
+
+func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (none api.Tuning, _ error) {
+	if err := domain.NeedsFormat(t.runs.rules.format(), domain.Format7); err != nil {
+		return none, err
+	}
+	select {
+	case t.runs.queue <- struct{}{}:
+		defer func() { <-t.runs.queue }()
+	default:
+		return none, &domain.Error{Kind: domain.Limited, RetryAfter: tuningTimeout,
+			Msg: "Too many tuning runs are waiting. Try again in a minute."}
+	}
+	deadline := t.runs.rules.now().Add(tuningTimeout)
+	select {
+	case worker := <-t.runs.workers:
+		defer func() { t.runs.workers <- worker }()
+		pace := throttle{pace: worker, previews: t.runs, since: t.runs.rules.now()}
+		defer pace.account()
+		if least := pace.since.Add(tuningTimeout / 2); deadline.Before(least) { // it has waited for another run
+			deadline = least
+		}
+		return t.run(ctx, space, q, &pace, deadline)
+	case <-ctx.Done():
+		return none, ctx.Err()
+	}
+}
+
+func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *throttle,
+	deadline time.Time) (none api.Tuning, _ error) {
+	rules, err := loadCurrentRules(ctx, t.spaces, space)
+	if err != nil {
+		return none, err
+	}
+	defer rules.close()
+	h := tuning.History{Dials: rules.dials, To: t.runs.rules.now().UTC().Truncate(time.Millisecond)}
+	from := h.To.AddDate(0, 0, -q.Days)
+	filter := moderation.RecentFilter{Space: space, Judgments: true, Since: from}
+	for c, err := range t.runs.rules.moderation.RecentCases(ctx, filter) {
+		if err != nil {
+			return none, err
+		}
+		if c != nil && c.Was.ID.Time().Before(from) {
+			h.From = from
+			break
+		}
+		if c != nil && isTraffic(c) {
+			item, err := rules.convert(ctx, c)
+			if err != nil {
+				return none, err
+			}
+			h.Items = append(h.Items, item)
+		}
+		if err := pace.wait(ctx); err != nil {
+			return none, err
+		}
+		if h.Truncated = len(h.Items) == maxTuningItems || pace.since.After(deadline); h.Truncated {
+			break
+		}
+	}
+	rules.dropUnreliableDials(&h)
+	result := tuning.Tune(&h, q.Budget)
+	result.Untuned, result.Ineffective = rules.untuned(), rules.ineffective()
+	return result, nil
+}
+
+// isTraffic reports whether a case is new content on which the rules were enforced.
+func isTraffic(c *moderation.Case) bool {
+	item, d := &c.Evidence.Item, &c.Was
+	imported := d.Kind != domain.KindText && item.ID.Timeless()
+	backfilled := item.RuleRevision() <= 1 && d.ID.Time().Sub(item.At) > maxBackfill
+	return !imported && !backfilled && !d.InTrial() && d.Editor == nil
+}
