@@ -90,7 +90,7 @@ type InvestigationSearch struct {
 // An InvestigationResult describes the matches among the content that a search has examined.
 type InvestigationResult struct {
 	Matched uint64               `json:"matched"`
-	Items   []InvestigationMatch `json:"items"` // the most recently stored first
+	Items   []InvestigationMatch `json:"items"` // newest first
 	Next    ID                   `json:"next,omitzero"`
 
 	Coverage InvestigationCoverage `json:"coverage"`

@@ -34,7 +34,8 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	if e.Action == domain.ActionHold {
 		e.Type = domain.HookItemHeld
 	}
-	e.ID, e.Decision, e.Human, e.Undone = eventID(ev, e.Type), d.ID, !d.Automated(), m.Undone
+	// Receivers take published content down when a moderator says so, and a bulk action is a moderator's order.
+	e.ID, e.Decision, e.Human, e.Undone = eventID(ev, e.Type), d.ID, !d.Automated() || d.Basis.Bulk, m.Undone
 	e.Caller = d.Caller && !m.Undone
 	if tx.Format() >= domain.Format6 {
 		e.Statement = d.Statement()

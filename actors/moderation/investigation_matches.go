@@ -7,6 +7,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
 )
 
 const matchTextBytes = 1_000
@@ -71,15 +72,18 @@ func objectingRules(decisions itemHistory) (names []string) {
 func loadMatches(v *shard.View, decisions *[]domain.ID) (found []domain.InvestigationMatch, err error) {
 	r := pageReader{view: v, decisions: v.Scanner(nil)}
 	defer r.decisions.Close()
-	var h itemHistory
 	for _, id := range *decisions {
 		e, ok := storedInput(v, id)
 		if !ok {
 			continue
 		}
-		h = h[:0]
-		r.eachDecision(shard.KeyOf(tableDecision, e.Item.Author.ID, e.Item.ID[:]),
-			func(_ shard.Key, d *domain.Decision) { h = append(h, *d) })
+		var h itemHistory
+		item := shard.KeyOf(tableDecision, e.Item.Author.ID, e.Item.ID[:])
+		r.decisions.Scan(item, item, func(k shard.Key, val []byte) bool {
+			h = append(h, domain.Decision{})
+			d := &h[len(h)-1]
+			return !r.failed(k, wire.Unmarshal(val, d)) && !r.failed(k, r.restoreVersions(d.Versions, d.Rules))
+		})
 		if m, ok := matchOf(v, id, &e, h); ok {
 			found = append(found, m)
 		}

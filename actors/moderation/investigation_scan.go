@@ -64,8 +64,9 @@ func NewestFirst(a, b domain.ID) int { return newestFirst(a, b) }
 type ScanFilter struct {
 	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times and ExceptStaff apply
 	Text   words.Prefilter      `cbor:"2,keyasint,omitempty"`
-	// Outcomes loads the results of rules and of external models, which is slower.
+	// Outcomes loads the results of rules and of external models, and Reports the number of reports. Both are slower.
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
+	Reports  bool `cbor:"4,keyasint,omitempty"`
 }
 
 type scanQuery struct {
@@ -161,9 +162,11 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() {
 		return
 	}
-	if e.Item.ExternalAuthor == "" { // external content has no account, and keeps its author's name itself
+	if e.Item.ExternalAuthor == "" || r.filter.Reports { // external content keeps its author's name itself
 		names := r.namesOf(e.Item.Author.ID)
-		names.name(&e)
+		if names.name(&e); r.filter.Reports {
+			names.addReports(r.view, &e.Item)
+		}
 	}
 	r.out.Candidates = append(r.out.Candidates, Candidate{Decision: id, Item: e.Item})
 	if r.size += len(p.title) + len(p.text); r.filter.Outcomes {
@@ -180,37 +183,38 @@ func (r *candidateReader) namesOf(author domain.ID) storedNames {
 	return names
 }
 
-// addOutcomes adds what has been decided and reported about a candidate, as a preview does.
+// addOutcomes adds the results of rules and of external models to a candidate, as a preview does.
 func (r *candidateReader) addOutcomes(c *Candidate) {
-	names := r.namesOf(c.Item.Author.ID)
-	names.addReports(r.view, &c.Item)
 	revision := decisionKey(c.Item.Author.ID, c.Item.ID, c.Item.Rev, 0)
-	r.eachDecision(revision[:len(revision)-2], func(k shard.Key, d *domain.Decision) {
+	revision = revision[:len(revision)-2]
+	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
+		var d struct { // of domain.Decision, which takes much longer to decode
+			Rules    []domain.RuleOutcome `cbor:"9,keyasint,omitempty"`
+			Versions [16]byte             `cbor:"17,keyasint,omitzero"`
+			Reports  uint32               `cbor:"23,keyasint,omitempty"`
+			Model    *domain.ModelAnswer  `cbor:"31,keyasint,omitempty"`
+		}
+		if r.failed(k, wire.Unmarshal(val, &d)) || r.failed(k, r.restoreVersions(d.Versions, d.Rules)) {
+			return false
+		}
 		if d.Model != nil && d.Model.Failure == "" {
 			c.Item.EnsureSignals().Model = d.Model
 		}
 		if automatic(k) || d.Model != nil && d.Reports == 0 {
 			c.Outcomes = d.Rules
 		}
+		return true
 	})
 }
 
-// eachDecision decodes the decisions under a prefix. It is faster than [shard.View.Scan] when it is called many times.
-func (r *pageReader) eachDecision(prefix shard.Key, use func(shard.Key, *domain.Decision)) {
-	r.decisions.Scan(prefix, prefix, func(k shard.Key, val []byte) bool {
-		var d domain.Decision
-		var versions []ruleVersion
-		err := wire.Unmarshal(val, &d)
-		if err == nil && d.Versions != [16]byte{} {
-			versions, err = r.versionsOf(d.Versions, len(d.Rules))
-		}
-		if r.failed(k, err) {
-			return false
-		}
-		for i := range versions {
-			versions[i].restore(&d.Rules[i])
-		}
-		use(k, &d)
-		return true
-	})
+// restoreVersions does what [decisionCodec.Expand] does, with the reader's cache.
+func (r *pageReader) restoreVersions(hash [16]byte, outcomes []domain.RuleOutcome) error {
+	if hash == [16]byte{} {
+		return nil
+	}
+	versions, err := r.versionsOf(hash, len(outcomes))
+	for i := range versions {
+		versions[i].restore(&outcomes[i])
+	}
+	return err
 }

@@ -65,6 +65,8 @@ func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 // why says why a decision cannot be replayed, "" if it can.
 func why(r *Record) string {
 	switch {
+	case r.Decision.Basis.Bulk:
+		return "A bulk action made this decision, so there is nothing to replay."
 	case !r.Decision.By.IsZero():
 		return "This decision was made in human review, so there is nothing to replay."
 	case !r.Decision.Sanction.IsZero():

@@ -34,8 +34,8 @@ func waits(tx *shard.Tx, d *domain.Decision) (reason string) {
 		return deletedAccountReason
 	case last.Status == domain.Held && last.Reason == takenDownReason: // also if that was undone since
 		return takenDownReason
-	case last.Status == domain.Held && last.Reason == domain.HiddenByReportsReason: // an edit must not undo the hiding
-		return last.Reason
+	case last.Status == domain.Held && (last.Reason == domain.HiddenByReportsReason || last.Reason == bulkHeldReason):
+		return last.Reason // an edit must not undo the hiding
 	case taken == nil:
 		return ""
 	case taken.Editor == nil && (d.Editor == nil || taken == last):

@@ -20,8 +20,9 @@ const (
 	longestWord = 20
 )
 
-// link finds the hosts of links with a scheme, with "www.", or with a path.
-var link = regexp.MustCompile(`(?i)(?:https?://(?:[^\s/@]*@)?|\bwww\.)([\pL\pN.-]+)|([\pL\pN.-]+\.\pL{2,})/`)
+// link finds the hosts of links with a scheme, with "www.", with a path, or with a common ending.
+var link = regexp.MustCompile(`(?i)(?:https?://(?:[^\s/@]*@)?|\bwww\.)([\pL\pN.-]+)|([\pL\pN.-]+\.\pL{2,})/|` +
+	`(@?[\pL\pN.-]+\.(?:com|net|org|info|biz|io|ru|xyz|example))\b`)
 
 // draftFromTicket suggests a rule that matches the ticket's content, which becomes the rule's first test.
 func (g *Handlers) draftFromTicket(c *edge.Call, ticket string) (*draft, error) {
@@ -74,8 +75,9 @@ func suggest(item *domain.Item) conditions.Node {
 
 func domainsOf(text string) (all []string) {
 	for _, m := range link.FindAllStringSubmatch(text, -1) {
-		name, err := lists.Domain(strings.TrimRight(m[1]+m[2], "."))
-		if err == nil && !slices.Contains(all, name) && len(all) < suggestedDomains {
+		name, err := lists.Domain(strings.TrimRight(m[1]+m[2]+m[3], "."))
+		if err == nil && !strings.HasPrefix(m[3], "@") && !slices.Contains(all, name) &&
+			len(all) < suggestedDomains {
 			all = append(all, name)
 		}
 	}

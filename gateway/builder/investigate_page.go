@@ -170,7 +170,7 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 		return err
 	}
 	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
-		Action: domain.BulkKind(form.Get("action")), IncludeReviewed: form.Get("reviewed") != "",
+		Action: domain.BulkKind(form.Get("bulk")), IncludeReviewed: form.Get("reviewed") != "",
 		Policy: form.Get("policy"), Reason: form.Get("reason")})
 	if err != nil {
 		return err

@@ -89,6 +89,12 @@ func TestSearchFindsAllStoredContentOfOneSpace(t *testing.T) {
 	s.equal("by words", idsOf(s.find(moe, client.InvestigationFilter{Words: `rook "is at"`})), "[2]")
 	s.equal("by author", idsOf(s.find(moe, where(`{"field":"author.id","op":"equals","value":"lee"}`))), "[3]")
 	s.equal("by score", s.find(moe, where(`{"field":"score.toxicity","op":"lt","value":99}`)).Matched, 4)
+	report := client.ExternalReport{ID: "3", Reason: "Rude"}
+	report.Author.ID, report.Reporter.ID = "lee", "kim"
+	must(s.Operator.ReportExternal(s.ctx, "chess", report))
+	s.eventually("the report is found", func() bool {
+		return fmt.Sprint(idsOf(s.find(moe, where(`{"field":"reports","op":"gte","value":1}`)))) == "[3]"
+	})
 	f = where(casinoLinks)
 	f.To = r.Coverage.Since
 	s.equal("before the first", s.find(moe, f).Matched, 0)
@@ -117,9 +123,10 @@ func TestSearchPagesThroughAllMatches(t *testing.T) {
 	s := newSite(t, 2)
 	op := s.Client(s.Operator.Token(), "chess")
 	var items []client.JudgedText
-	for i := range 700 { // two authors, so that a slot takes several pages of the scan
+	start := time.Now().Add(-time.Hour)
+	for i := range 700 { // two authors, so that a slot takes several pages of the scan; the oldest are stored last
 		item := client.JudgedText{ID: fmt.Sprint(i), Text: fmt.Sprintf("Move %d with piece%d", i, i%2), Keep: true}
-		item.Author.ID = fmt.Sprint(i % 3 / 2)
+		item.Author.ID, item.CreatedAt = fmt.Sprint(i%3/2), start.Add(-time.Duration(i/6)*time.Hour)
 		items = append(items, item)
 	}
 	for batch := range slices.Chunk(items, 100) {
@@ -129,6 +136,7 @@ func TestSearchPagesThroughAllMatches(t *testing.T) {
 	for left := 350; left > 0; left -= 100 {
 		r := must(op.Investigate(s.ctx, search))
 		s.equal("the page", []any{r.Matched, len(r.Items), r.Next.IsZero()}, []any{left, min(left, 100), left < 100})
+		s.equal("the age in hours", start.Sub(r.Items[0].At).Round(time.Hour).Hours(), (350-left)/3)
 		seen, search.Before = append(seen, idsOf(r)...), r.Next
 	}
 	slices.Sort(seen)
@@ -254,7 +262,7 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 			return slices.ContainsFunc(all, func(e client.WebhookEntry) bool {
 				d := e.Event.Data
 				return d.Item != nil && d.Item.ID == "published" && d.Action == action && d.Undone == undone &&
-					d.By != "moderator"
+					(d.By == "moderator") != undone
 			})
 		})
 	}
@@ -349,6 +357,11 @@ func TestBulkReviewAndStackedUndos(t *testing.T) {
 		must(s.moe.Decide(s.ctx, ticket.ID, "*", domain.OutcomeApprove, ""))
 	}
 	s.becomes(post, domain.Approved)
+
+	s.act(domain.BulkReview, func(n *client.NewBulkAction) { n.IncludeReviewed = true })
+	s.becomes(post, domain.Held)
+	must(s.ada.EditPost(s.ctx, post.ID, "*", "About my game", "Bigger prizes for everybody"))
+	s.becomes(post, domain.Held) // an edit does not end the review
 }
 
 func TestBulkActionsRespectTrialsBansAndEdits(t *testing.T) {
@@ -387,7 +400,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	t.Parallel()
 	s := newBulkSite(t)
 	const path = "/moderation/investigate?space=chess"
-	s.say("chess", "kim", "1", "A rook <b>at</b> https://prizes.example")
+	s.say("chess", "kim", "1", "A rook <b>at</b> prizes.example, or ask kim@mail.example")
 	s.say("chess", "lee", "2", "Lessons at https://prizes.example/x")
 	ticket := s.queue(1)[0].ID.String()
 
@@ -397,14 +410,15 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	p = p.submit(path, "do", "add:0").submit(path, "c1-text", "rook").expect(200, "1 match", "<b>at</b>")
 	p.submit(path, "c1-op", "matches", "c1-text", "(").expect(400, "This value cannot be used")
 	s.open(s.moe, path+"&when=nonsense").expect(400, "valid JSON")
-	s.open(s.moe, path+"&ticket="+ticket).expect(200, "2 matches", "KIM", "prizes.example 2", "Items that will change: 2")
+	s.open(s.moe, path+"&ticket="+ticket).expect(200, "2 matches", "KIM", "prizes.example 1",
+		"Items that will change: 2")
 
 	link := "&when=" + url.QueryEscape(casinoLinks)
 	editor := s.open(s.moe, "/moderation/rules/edit?space=chess"+link).expect(200, "Apply to past content")
 	editor.submit(path, "past", "members").expect(200, "2 matches")
 	editor.submit("/moderation/rules/edit?space=chess", "name", "Prizes").expect(200, "prizes.example")
 
-	form := url.Values{"when": {casinoLinks}, "action": {"remove"}, "policy": {"spam"}, "to": {"2020-01-01T00:00:00Z"}}
+	form := url.Values{"when": {casinoLinks}, "bulk": {"remove"}, "policy": {"spam"}, "to": {"2020-01-01T00:00:00Z"}}
 	p.load(http.MethodPost, "/moderation/investigate/actions?space=chess", form).expect(200, "Bulk removal")
 	form.Del("to")
 	p.load(http.MethodPost, "/moderation/investigate/actions?space=chess", form).expect(200, "prizes.example")

@@ -202,7 +202,7 @@ components:
       required: [matched, items, coverage, timeline, authors, domains, rules, spaces, statuses, review, remove]
       properties:
         matched: {type: integer, description: The number of all matches.}
-        items: {type: array, items: {$ref: '#/components/schemas/InvestigationMatch'}, description: The most recently stored first.}
+        items: {type: array, items: {$ref: '#/components/schemas/InvestigationMatch'}, description: Newest first.}
         next: {$ref: '#/components/schemas/Id', description: Send it as `before` to get the next page.}
         coverage: {$ref: '#/components/schemas/InvestigationCoverage'}
         timeline: {type: array, items: {$ref: '#/components/schemas/InvestigationPeriod'}, description: Consecutive periods of equal length.}

@@ -1,7 +1,6 @@
 package rollout
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -17,7 +16,7 @@ import (
 
 const (
 	// After these times, a search returns what it has found so far.
-	quickSearchTime = 120 * time.Millisecond
+	quickSearchTime = 140 * time.Millisecond
 	searchTime      = 20 * time.Second
 
 	// The first page of a bucket is small, and later ones grow, so that the newest content of all authors comes first.
@@ -107,6 +106,9 @@ func (v *Investigations) search(ctx context.Context,
 	if err != nil {
 		return none, err
 	}
+	if end := s.Before.Time().Add(time.Millisecond); !s.Before.IsZero() && (s.To.IsZero() || s.To.After(end)) {
+		s.To = end
+	}
 	m, err := v.newMatcher(ctx, &s.Investigation, rule)
 	if err != nil {
 		return none, err
@@ -117,7 +119,7 @@ func (v *Investigations) search(ctx context.Context,
 	if s.Quick {
 		deadline = now().Add(quickSearchTime)
 	}
-	buckets, sum := newBuckets(s.Before), newSummary(s)
+	buckets, sum := newBuckets(), newSummary(s)
 	for first := true; ; first = false {
 		next := slices.MinFunc(buckets, func(a, b *bucket) int { return moderation.NewestFirst(a.newest, b.newest) })
 		if next.newest.IsZero() || !first && now().After(deadline) {
@@ -144,10 +146,9 @@ type bucket struct {
 	rows   int // of the next page
 }
 
-func newBuckets(before domain.ID) (all []*bucket) {
-	end := cmp.Or(before, endOfTime)
+func newBuckets() (all []*bucket) {
 	for i := range moderation.ScanBuckets {
-		all = append(all, &bucket{moderation.NewScanHeads(i, end), end, firstScanRows})
+		all = append(all, &bucket{moderation.NewScanHeads(i, endOfTime), endOfTime, firstScanRows})
 	}
 	return all
 }
@@ -193,10 +194,10 @@ func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation
 	if err != nil {
 		return nil, err
 	}
-	later := []string{conditions.FieldReports, conditions.FieldModelVerdict, conditions.FieldModelScore,
-		conditions.FieldModelLabelScore}
+	model := []string{conditions.FieldModelVerdict, conditions.FieldModelScore, conditions.FieldModelLabelScore}
 	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
-		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(later, config.Uses)}
+		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
+		Reports:  config.Uses(conditions.FieldReports)}
 	return &matcher{search: q, scan: v.moderation.NewScan(filter), judge: judge, state: memstate.New(),
 		fillHandle: v.previews.rules.handleFiller(ctx, rule.Config), spaces: v.spaces,
 		deleted: map[string]bool{domain.FirstSpace: false}}, nil

@@ -42,6 +42,9 @@ func (s *summary) add(p *matchPage) {
 		for candidates[0].Decision != m.Decision { // both are in the same order
 			candidates = candidates[1:]
 		}
+		if before := s.search.Before; !before.IsZero() && moderation.NewestFirst(before, position(m)) >= 0 {
+			continue
+		}
 		for _, name := range host.LinkDomains(&candidates[0].Item, domainsPerItem) {
 			s.domains.add(name, "")
 		}
@@ -72,9 +75,15 @@ func (s *summary) count(m *domain.InvestigationMatch) {
 	preview(domain.BulkRemove, &s.out.Remove)
 }
 
+// position orders matches by the time at which they were written. That is never after their first decision, by which
+// the scan proceeds, but for imported content it is long before.
+func position(m *domain.InvestigationMatch) domain.ID {
+	return domain.NewID(0, m.At, domain.Hash64(m.Decision[:]))
+}
+
 func (s *summary) keep(m *domain.InvestigationMatch) {
-	at, _ := slices.BinarySearchFunc(s.out.Items, m.Decision, func(have domain.InvestigationMatch, id domain.ID) int {
-		return moderation.NewestFirst(have.Decision, id)
+	at, _ := slices.BinarySearchFunc(s.out.Items, position(m), func(have domain.InvestigationMatch, id domain.ID) int {
+		return moderation.NewestFirst(position(&have), id)
 	})
 	if at <= s.search.Limit {
 		s.out.Items = slices.Insert(s.out.Items[:min(len(s.out.Items), s.search.Limit)], at, *m)
@@ -86,7 +95,7 @@ func (s *summary) result(horizon domain.ID) domain.InvestigationResult {
 	r := s.out
 	if len(r.Items) > s.search.Limit {
 		r.Items = r.Items[:s.search.Limit]
-		if last := r.Items[len(r.Items)-1].Decision; moderation.NewestFirst(last, horizon) <= 0 {
+		if last := position(&r.Items[len(r.Items)-1]); horizon.IsZero() || last.Time().After(horizon.Time()) {
 			r.Next = last // otherwise the next page could skip matches
 		}
 	}

@@ -41,6 +41,7 @@ func (s *step) actInBulk() {
 			u.change(it, next)
 			u.tickets = append(u.tickets, s.closeTickets(func(t *ticket) bool { return t.item == it })...)
 		case it.status == "approved":
+			next.heldInBulk = true
 			u.change(it, next)
 		}
 	}

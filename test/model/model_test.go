@@ -72,6 +72,8 @@ type state struct {
 	reviewEdits    bool      // a moderator has rejected or removed the item
 	amended        bool      // a moderator has edited it, and no edit by its author has been approved since
 	stoppedByRule  bool      // a recall would release it
+	heldInBulk     bool      // a bulk action holds it, or held the revision before it
+	afterBulk      bool      // the revision before it was heldInBulk
 	appealed       bool
 	decidedBy      *person
 	ban            *sanction // that removed it
@@ -313,8 +315,10 @@ func (m *model) closeTickets(match func(*ticket) bool) []*ticket {
 // submitted returns an item's state once the rules have evaluated a new revision by its author.
 func (m *model) submitted(it *item, r *revision) state {
 	s := state{current: r, shown: it.shown, status: r.verdict, reviewEdits: it.reviewEdits,
-		amended: it.amended, stoppedByRule: r.verdict != "approved"}
+		amended: it.amended, stoppedByRule: r.verdict != "approved", afterBulk: it.heldInBulk}
 	switch {
+	case it.heldInBulk && r.verdict == "approved":
+		s.status, s.heldInBulk = "held", true
 	case (it.reviewEdits || it.amended) && r.verdict != "rejected":
 		s.status = "held"
 	case r.verdict == "approved" && m.sanctioned(it.author, it.space, "premoderate"):

@@ -172,12 +172,13 @@ func (s *step) recall() {
 	u := newUndoable(key(s.next()), id, s.operator)
 	for _, it := range filter(s.items, recalled) {
 		next := it.approvedBy(nil)
-		if it.reviewEdits || it.amended || s.sanctioned(it.author, it.space, "premoderate", "mute", "ban") {
+		if it.reviewEdits || it.amended || it.afterBulk ||
+			s.sanctioned(it.author, it.space, "premoderate", "mute", "ban") {
 			if it.status == "held" {
 				continue
 			}
 			next = state{current: it.current, shown: it.shown, status: "held", reviewEdits: it.reviewEdits,
-				amended: it.amended}
+				amended: it.amended, heldInBulk: it.afterBulk}
 		}
 		u.change(it, next)
 		u.tickets = append(u.tickets, s.closeTickets(func(t *ticket) bool {

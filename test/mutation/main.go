@@ -167,6 +167,8 @@ var mutants = []mutant{
 		"e.Unseen = true;", "e.Unseen = false;", "./node", "TestLaterCopiesAreRejectedAutomatically"},
 	{"13", "A recall publishes the first copies of a raid", "actors/tickets/raid.go",
 		"s.noteRejected(tx, e.Space, &m)", "", "./node", "TestRecallHoldsAllCopiesOfARaidInOneTicket"},
+	{"13", "A bulk action overrules a moderator", "actors/moderation/bulk_items.go",
+		"m.Reviewed && !a.IncludeReviewed", "false", "./gateway/builder", "TestBulkRemovalAndItsUndo"},
 	{"13", "Unpublished content of a deleted account can be published", "actors/moderation/deleted_accounts.go",
 		"&& !d.Basis.Restorable &&", "&& false &&", "./node",
 		"TestUnpublishedContentOfADeletedAccountStaysUnpublished"},

@@ -1,0 +1,90 @@
+package builder_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/client"
+	"ticketing/config"
+	"ticketing/domain"
+	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/testserver"
+)
+
+var storedItems = flag.Int("items", 1_000_000, "how many items BenchmarkInvestigate stores")
+
+// fillChat stores lines of 20 words from a vocabulary of 20,000, by 20,000 authors. One in 5,000 has the word jackpot.
+func (s *site) fillChat(n int) {
+	r := rand.New(rand.NewPCG(1, 2))
+	vocabulary := make([]string, 20_000)
+	for i := range vocabulary {
+		for range 2 + r.IntN(7) {
+			vocabulary[i] += string(rune('a' + r.IntN(26)))
+		}
+	}
+	word, texts := rand.NewZipf(r, 1.1, 2, uint64(len(vocabulary)-1)), []domain.JudgeText{}
+	for i := range n {
+		line := make([]string, 20)
+		for k := range line {
+			line[k] = vocabulary[word.Uint64()]
+		}
+		if line[0] = "hello"; r.IntN(5_000) == 0 {
+			line[9] = "jackpot"
+		}
+		texts = append(texts, domain.JudgeText{Keep: true, Text: domain.OutsideText{Space: "chess", Key: fmt.Sprint(i),
+			Writer: fmt.Sprint(r.IntN(20_000)), Text: strings.Join(line, " ")}})
+		if len(texts) == 2_000 || i == n-1 {
+			must(s.Node.Services().Moderation.Judge(s.ctx, domain.Meta{At: time.Now()}, texts))
+			texts = texts[:0]
+		}
+	}
+}
+
+// BenchmarkInvestigate measures the time to the first page of a word search, with its HTML, and how many items a
+// search covers per second of the process's CPU time.
+func BenchmarkInvestigate(b *testing.B) {
+	large := func(c *config.Config) { c.Shards, c.Cache, c.MemTable = 8, 256, 32 }
+	s := &site{testserver.Start(b, large), b, b.Context()}
+	must(s.Operator.CreateSpace(s.ctx, "chess", "Chess"))
+	s.fillChat(*storedItems)
+	op := s.Client(s.Operator.Token(), "chess")
+	for _, scan := range []struct{ name, when string }{
+		{"word", `{"field":"text","op":"containsWord","value":"jackpot"}`},
+		{"conditions", `{"any":[{"field":"text","op":"matches","value":"jack\\w+t"},{"all":[
+			{"field":"links.count","op":"gte","value":1},{"field":"author.approved","op":"lt","value":3}]}]}`},
+		{"score", `{"field":"score.toxicity","op":"gte","value":90}`},
+	} {
+		b.Run("scan/"+scan.name, func(b *testing.B) {
+			cpu, examined := hosttest.CPU(), uint64(0)
+			for b.Loop() {
+				examined += s.find(op, where(scan.when)).Coverage.Examined
+			}
+			b.ReportMetric(float64(examined)/(hosttest.CPU()-cpu).Seconds(), "items/s-cpu")
+		})
+	}
+	for _, word := range []string{"hello", "jackpot"} {
+		b.Run("firstPage/"+word, func(b *testing.B) {
+			var millis, shown []int
+			for b.Loop() {
+				start := time.Now()
+				page := s.Do(b, op.Token(), http.MethodGet, "/moderation/investigate?space=chess&words="+word, "")
+				millis, shown = append(millis, int(time.Since(start).Milliseconds())),
+					append(shown, strings.Count(page.Body, "<mark>"))
+				b.StopTimer() // a further search stands for the moderator's pause, and pays the CPU debt
+				must(op.Investigate(s.ctx, client.InvestigationSearch{InvestigationFilter: client.InvestigationFilter{
+					Words: word, From: time.Now()}}))
+				b.StartTimer()
+			}
+			slices.Sort(millis)
+			slices.Sort(shown)
+			b.ReportMetric(float64(millis[len(millis)/2]), "median-ms")
+			b.ReportMetric(float64(shown[len(shown)/2]), "median-results")
+		})
+	}
+}
