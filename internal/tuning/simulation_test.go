@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -209,6 +210,12 @@ func growth(daily float64) func(int, *scenario) {
 // Thresholds are fitted on three weeks and reported on the fourth. The two weeks after that are unknown to the tuner.
 func TestSimulatedBudgets(t *testing.T) {
 	t.Parallel()
+	var intervals, hits atomic.Int64 // of all scenarios, because each has too few runs to show a rate of 95%
+	t.Cleanup(func() {
+		if 100*hits.Load() < 88*intervals.Load() {
+			t.Errorf("only %d of %d intervals contain the true number of violations", hits.Load(), intervals.Load())
+		}
+	})
 	for _, s := range scenarios {
 		t.Run(s.name, func(t *testing.T) {
 			t.Parallel()
@@ -231,8 +238,9 @@ func TestSimulatedBudgets(t *testing.T) {
 			if s.unpredictable && worst.later > 0.15 || !s.unpredictable && float64(within) < 0.9*n {
 				t.Error("the queue misses the budget")
 			}
-			if s.mistakes == 0 && float64(covered) < 0.8*n {
-				t.Error("the intervals miss the true number of violations")
+			if s.mistakes == 0 {
+				intervals.Add(int64(*runs))
+				hits.Add(int64(covered))
 			}
 			if !s.unpredictable && sum.missed > 1.3*sum.oracle+n {
 				t.Error("the thresholds miss far more than necessary")
