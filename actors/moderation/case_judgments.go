@@ -3,6 +3,7 @@ package moderation
 import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
 )
 
 // addJudgments sets a case's complete automatic decision, and what people have said about the revision. It reports
@@ -11,16 +12,19 @@ import (
 // Judgments.Human is the last decision of a moderator who looked at the revision itself. Bans, recalls, raid tickets
 // and other bulk actions do not count. Neither does a correction by the sample's own reviewer, which only repeats the
 // review. Judgments.Rate is 0 unless the automatic decision was sampled.
-func addJudgments(v *shard.View, c *Case, evidence domain.ID) (first bool) {
+func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
 	item, j := &c.Evidence.Item, &domain.QualityJudgments{}
 	var sample storedSample
-	if v.Get(sampleKey(item.Space, sampleID(item.Author.ID, item.ID, item.Rev)), &sample) && sample.Trial == 0 {
+	if r.view.Get(sampleKey(item.Space, sampleID(item.Author.ID, item.ID, item.Rev)), &sample) && sample.Trial == 0 {
 		j.Rate, j.Review = sample.Judgments.Rate, sample.Judgments.Review
 	}
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
-	v.Scan(key[:len(key)-2], func(k shard.Key, decode func(any)) bool {
+	key = key[:len(key)-2]
+	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
 		var d domain.Decision
-		switch decode(&d); {
+		switch {
+		case r.failed(k, r.readComplete(&d, val)):
+			first = false
 		case automatic(k):
 			c.Was, first = d, d.ID == evidence
 		case d.Model != nil && d.Reports == 0 && d.Recall.IsZero():
@@ -33,6 +37,19 @@ func addJudgments(v *shard.View, c *Case, evidence domain.ID) (first bool) {
 	})
 	c.Judgments = j
 	return first
+}
+
+// readComplete decodes a stored decision as decisionCodec does, but with the page's cache of rule versions.
+func (r *pageReader) readComplete(d *domain.Decision, val []byte) error {
+	if err := wire.Unmarshal(val, d); err != nil || d.Versions == [16]byte{} {
+		return err
+	}
+	versions, err := r.versionsOf(d.Versions, len(d.Rules))
+	for i := range versions {
+		versions[i].restore(&d.Rules[i])
+	}
+	d.Versions = [16]byte{}
+	return err
 }
 
 // Conclude returns the strictest action of the rules' outcomes, and whether one of them asks for a review. It first

@@ -166,7 +166,7 @@ func (r *recentReader) add(decision domain.ID) {
 		}
 		return false
 	})
-	if len(r.page.Cases) > before && r.filter.Judgments && !addJudgments(r.view, &r.page.Cases[before], decision) {
+	if len(r.page.Cases) > before && r.filter.Judgments && !r.addJudgments(&r.page.Cases[before], decision) {
 		r.page.Cases = r.page.Cases[:before]
 	}
 	if len(r.page.Cases) > before {

@@ -189,13 +189,13 @@ func TestTuningInASpace(t *testing.T) {
 	query := client.TuningQuery{Budget: 20}
 	s.conditions("chess", onWord("zugzwang", "hold"), onWord("gambit", "hold"), onWord("sub4sub", "flag"))
 	held, _ := s.send(append(s.comments[:120:120], youtube.Row{Text: "A fine gambit"},
-		youtube.Row{Text: "sub4sub, check out my channel"}))
+		youtube.Row{Text: "sub4sub, check out my channel"}, youtube.Row{Text: "A fine game"}))
 	items := func(t client.Tuning) int { return t.Earlier.Items + t.Later.Items }
 
 	got := must(chess.Tune(s.ctx, query))
 	s.equal("with inherited rules", []any{got.Status, got.Untuned, items(got)},
-		"[no_thresholds [{spam inherited} {toxicity inherited}] 122]")
-	s.equal("ineffective rules", got.Ineffective, "[{conditions sub4sub 122 1} {conditions zugzwang 122 0}]")
+		"[no_thresholds [{spam inherited} {toxicity inherited}] 123]")
+	s.equal("ineffective rules", got.Ineffective, "[{conditions sub4sub 123 1} {conditions zugzwang 123 0}]")
 	s.equal("another space's items", items(must(golf.Tune(s.ctx, query))), 0)
 	s.equal("tuning another space", statusOf(s.as(olga.Token(), "golf").Tune(s.ctx, query)), 403)
 	s.equal("tuning the server", statusOf(olga.Tune(s.ctx, query)), 403)
@@ -205,13 +205,19 @@ func TestTuningInASpace(t *testing.T) {
 	}
 	s.pageSays(olga, "GET", "/admin/tuning?space=chess&budget=many", "", 400, "Enter a whole number", `value="many"`)
 
+	must(s.Operator.ReportExternal(s.ctx, "chess", client.ExternalReport{ID: "123", Reason: "Spam",
+		Author: api.ExternalPerson{ID: "by-123"}, Reporter: api.ExternalPerson{ID: "kim"}}))
+	s.until("a report adds to the queue", func() bool {
+		return must(chess.Tune(s.ctx, query)).CurrentQueue > got.CurrentQueue
+	})
+	got = must(chess.Tune(s.ctx, query))
 	s.ownRule("chess", "toxicity", `{"hold":{"toxicity":1}}`) // new, so all items are evaluated again
 	if stricter := must(chess.Tune(s.ctx, query)); stricter.CurrentQueue <= got.CurrentQueue {
 		t.Errorf("a stricter rule leaves the queue at %v", stricter.CurrentQueue)
 	}
 	s.submit(s.pageSays(olga, "GET", "/admin/tuning?space=chess&budget=20", "", 200, "too few random samples",
 		"Turn on sampling", "zugzwang"), "allowedPercent")
-	s.equal("the rates", must(chess.QualitySettings(s.ctx)), "{{8.2 8.2 0} false}")
+	s.equal("the rates", must(chess.QualitySettings(s.ctx)), "{{8.1 8.1 0} false}")
 	checksTuningChanges(s, chess)
 
 	s.decide(held[:2])
@@ -230,7 +236,7 @@ func TestTuningInASpace(t *testing.T) {
 	must(0, s.Operator.EraseExternalAuthor(s.ctx, "chess", held[0].Author.ID))
 	s.until("erased content is not used", func() bool {
 		got = must(chess.Tune(s.ctx, query))
-		return items(got) == 121 && got.Earlier.Decisions+got.Later.Decisions == 1
+		return items(got) == 122 && got.Earlier.Decisions+got.Later.Decisions == 1
 	})
 	s.wait(48 * time.Hour)
 	s.equal("items of the last day", items(must(s.Operator.Tune(s.ctx, client.TuningQuery{Budget: 5, Days: 1}))), 0)
