@@ -40,6 +40,9 @@ type Replayer interface {
 	// Replay recomputes one stored outcome of an item. config is the rule's configuration as the generation had it, reads
 	// what the rule got from its state then. A module that is gone is NotFound.
 	Replay(ctx context.Context, item *Item, stored RuleOutcome, config, reads []byte) (RuleReplay, error)
+	// OpenProbe opens the rule of a stored outcome for variants of its item. It is Invalid or NotFound if the outcome
+	// cannot be reproduced. The caller closes the probe.
+	OpenProbe(ctx context.Context, stored RuleOutcome, config, reads []byte) (RuleProbe, error)
 }
 
 // Excerpt is the beginning of the item's title and text, up to n bytes, in whole characters.

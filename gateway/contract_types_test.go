@@ -71,7 +71,10 @@ var describedTypes = map[string]any{
 	"EmailSettings": api.EmailSettings{}, "Follow": api.Follow{}, "FollowList": api.Follows{},
 	"FollowState": api.FollowState{}, "MentionSuggestions": api.MentionSuggestions{},
 
-	"RuleMatch": domain.RuleMatch{}, "Recall": domain.Recall{}, "RecallFilter": domain.RecallFilter{},
+	"Explanation": domain.Explanation{}, "Change": domain.Change{}, "StoppingRule": domain.StoppingRule{},
+	"OverturnedReport": domain.OverturnedReport{}, "OverturnedCause": domain.OverturnedCause{},
+	"OverturnedHit": domain.OverturnedHit{},
+	"RuleMatch":     domain.RuleMatch{}, "Recall": domain.Recall{}, "RecallFilter": domain.RecallFilter{},
 	"Import": domain.Import{}, "ImportCounts": domain.ImportCounts{}, "ImportUndoPlan": domain.ImportUndoPlan{},
 	"NewImport":    api.NewImport{},
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},

@@ -106,6 +106,7 @@ func TestGoClient(t *testing.T) {
 	w.useLockdown(w.programOf(t, r, w.op))
 	w.usePolicies(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.mod).usePreview()
+	w.programOf(t, r, w.mod).useExplanations()
 	w.programOf(t, r, w.op).useAudit()
 	w.programOf(t, r, w.op).useQuality()
 	w.useCluster(w.programOf(t, r, w.op))

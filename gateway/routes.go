@@ -15,6 +15,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/editor"
 	"ticketing/gateway/embed"
+	"ticketing/gateway/explanations"
 	"ticketing/gateway/export"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
@@ -61,6 +62,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		dashboard.New(w, g.account).Routes(),
 		editor.New(w, plugins).Routes(),
 		embedded.Routes(),
+		explanations.New(w).Routes(),
 		export.New(w, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		models.New(w).Routes(),

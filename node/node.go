@@ -154,6 +154,7 @@ type Node struct {
 	backtests    *rollout.Backtests
 	spamTraining *spamTraining
 	previews     *rollout.Previews
+	explanations *rollout.Explanations
 	tuner        *rollout.Tuner
 	searches     *rollout.Investigations
 	scripts      *rollout.Scripts
@@ -487,7 +488,8 @@ func (n *Node) Services() gateway.Services {
 		Tickets: tickets.Triage{TicketService: tickets.NewClient(n.sys), History: n.lists}, Queue: n.lists,
 		Plugins: n.rules, Query: n.lists,
 		Mail: n.mail, Setup: n.setup, Cluster: n, Backups: n.backups, Backtests: n.backtests, Scorer: n.scorer,
-		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control, Previews: n.previews,
+		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
+		Previews: n.previews, Explanations: n.explanations,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,

@@ -26,6 +26,7 @@ func (n *Node) openRules() error {
 	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
 	n.spamTraining = &spamTraining{node: n}
 	n.previews = rollout.NewPreviews(n.rules, n.opts.rest)
+	n.explanations = rollout.NewExplanations(n.previews)
 	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)
 	return nil
 }

@@ -17,6 +17,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/moderation/rules/edit", Handler: g.EditorPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
+		{Method: "GET", Pattern: "/moderation/rules/exception", Handler: g.ExceptionPage, Page: true,
+			Access: edge.Moderator, Where: edge.InQuery},
 		{Method: "POST", Pattern: "/moderation/rules/edit", Handler: g.SaveForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit,
 			Timeout: edge.ImportExpiry},

@@ -75,6 +75,8 @@ type Services struct {
 	Jobs         domain.JobGuard
 	DeviceGrants domain.DeviceGrantService
 
+	Explanations domain.ExplanationService
+
 	Quality domain.QualityService // nil: there is no quality sampling
 
 	Audit domain.AuditService // nil: staff actions are not recorded

@@ -8,6 +8,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/explanations"
 	"ticketing/gateway/web"
 	"ticketing/internal/importer/labels"
 )
@@ -140,7 +141,8 @@ const recentBacktests = 10
 // replayView is a replay for its page. Differs leaves out what cannot be compared.
 type replayView struct {
 	domain.Replay
-	Differs bool
+	Differs     bool
+	Explanation *explanations.Panel
 }
 
 // ReplayPage shows a decision's outcomes as they are stored, and as they come out now.
@@ -150,5 +152,6 @@ func (g *Handlers) ReplayPage(c *edge.Call) error {
 		return err
 	}
 	differs := slices.ContainsFunc(r.Rules, func(o domain.RuleReplay) bool { return !o.Same && !o.Outside })
-	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Decision replay", Tab: "plugins", Wide: true, Data: &replayView{r, differs}})
+	return g.Render(c, http.StatusOK, "replay.html", web.View{Title: "Decision replay", Tab: "plugins", Wide: true,
+		Data: &replayView{r, differs, explanations.EnglishPanelOf(c, &r.Decision)}})
 }

@@ -10,6 +10,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/explanations"
 	"ticketing/gateway/web"
 )
 
@@ -77,6 +78,8 @@ type reviewView struct {
 	Talks     bool   // the opener reads messages
 	Undo      bool   // whoever looks has decided it, and may take that back
 	Barred    string // why whoever looks may not decide it
+
+	Explanation *explanations.Panel
 }
 
 // queue reads the list, which stands around the ticket that is open, if one is.
@@ -207,6 +210,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	if err != nil {
 		return err
 	}
+	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
 	q.Wisher = g.wisher(c, &one.Ticket)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
@@ -218,6 +222,17 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	q.links(&v)
 	return g.Render(c, status, "queue.html", v)
+}
+
+// explanation says why rules stopped a ticket's content. It is nil if something else led to the ticket, and for a live
+// update, which keeps only the list.
+func (g *Handlers) explanation(c *edge.Call, v *reviewView) *explanations.Panel {
+	d := domain.LastStoppedByRules(v.Decisions, v.Rev)
+	if d == nil || v.Item == nil || v.Kind == domain.TicketReport && d.Reports == 0 ||
+		string(c.Request.Header.Peek("HX-Target")) == "waiting" {
+		return nil
+	}
+	return explanations.PanelOf(g.Web, c, d)
 }
 
 // wisher returns who asks for another name by a ticket, if whoever looks can settle that.

@@ -22,6 +22,7 @@ var adminGuides = map[string]string{
 	"/moderation/investigate":   "guides/investigating",
 	"/moderation/lockdown":      "guides/raids",
 	"/moderation/models":        "guides/external-models",
+	"/moderation/overturned":    "guides/explanations#find-the-causes-of-mistakes",
 	"/moderation/recall":        "guides/recall",
 	"/moderation/rules":         "guides/building-rules",
 	"/people":                   "guides/users",

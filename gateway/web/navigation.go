@@ -47,6 +47,7 @@ var adminSections = []navEntry{
 			{label: "Policies", pages: []string{"/admin/policies"}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
+			{label: "Overturned", pages: []string{"/moderation/overturned"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
 			{label: "Review budget", pages: []string{"/admin/tuning"}},
 		}},

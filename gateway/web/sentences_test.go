@@ -60,6 +60,7 @@ func sentences(t *testing.T) (all heard) {
 		all.addSources(t, dir)
 	}
 	all.addSources(t, "gateway/builder")
+	all.addSources(t, "gateway/explanations")
 	all.addSources(t, "gateway/sanctions")
 	all.addSources(t, "gateway/notifications")
 	said := regexp.MustCompile(`"([A-Z][^"]* [^"]*\.)"`)

@@ -87,12 +87,21 @@ func (p *Previews) supersede(ctx context.Context, key string) (_ context.Context
 }
 
 // schedule waits for a worker and runs the preview.
-func (p *Previews) schedule(ctx context.Context, r *domain.PreviewRequest) (domain.RulePreview, error) {
+func (p *Previews) schedule(ctx context.Context, r *domain.PreviewRequest) (result domain.RulePreview, _ error) {
+	err := p.withWorker(ctx, func(t *throttle) (err error) {
+		result, err = p.run(ctx, r, t)
+		return err
+	})
+	return result, err
+}
+
+// withWorker waits for a worker and runs a job on it. It is Limited if too many jobs are waiting.
+func (p *Previews) withWorker(ctx context.Context, job func(*throttle) error) error {
 	select {
 	case p.queue <- struct{}{}:
 		defer func() { <-p.queue }()
 	default:
-		return domain.RulePreview{}, &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
+		return &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
 			Msg: "Too many previews are running. Try again in a moment."}
 	}
 	select {
@@ -100,9 +109,9 @@ func (p *Previews) schedule(ctx context.Context, r *domain.PreviewRequest) (doma
 		defer func() { p.workers <- worker }()
 		t := throttle{pace: worker, previews: p, since: p.rules.now()}
 		defer t.account()
-		return p.run(ctx, r, &t)
+		return job(&t)
 	case <-ctx.Done():
-		return domain.RulePreview{}, ctx.Err()
+		return ctx.Err()
 	}
 }
 

@@ -28,11 +28,7 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 		r.Note = "A newer release made this decision. Replay it on a node that runs that release."
 		return r, nil
 	}
-	rule := domain.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
-	if stored.Limits != nil {
-		rule.Limits = *stored.Limits
-	}
-	j, err := h.alone(ctx, rule, v)
+	j, err := h.asRecorded(ctx, &stored, config, v)
 	if domain.KindOf(err) == domain.Invalid {
 		switch {
 		case h.gone(ctx, stored.Digest):
@@ -46,9 +42,6 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 		return r, domain.Wrap(op, err)
 	}
 	defer j.Close()
-	j.rules[0].active.call.limits.WallMicros = h.opts.Most.WallMicros
-	restoreScriptFuel(j.rules[0].active.call, &stored)
-	j.rules[0].active.call.log = func(domain.RuleLog) {} // it has been logged
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
 	r.Now.Canary, r.Now.FellBack = stored.Canary, stored.FellBack
@@ -69,6 +62,23 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	r.SameFuel = r.Same && stored.Meter == meter.Version && stored.Fuel == r.Now.Fuel
 	return r, nil
+}
+
+// asRecorded opens the rule of a stored outcome with the limits that it had, but with the longest deadline and no log.
+func (h *Host) asRecorded(ctx context.Context, stored *domain.RuleOutcome, config []byte,
+	v words.Version) (*judge, error) {
+	rule := domain.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
+	if stored.Limits != nil {
+		rule.Limits = *stored.Limits
+	}
+	j, err := h.alone(ctx, rule, v)
+	if err != nil {
+		return nil, err
+	}
+	c := j.rules[0].active.call
+	c.limits.WallMicros, c.log = h.opts.Most.WallMicros, func(domain.RuleLog) {}
+	restoreScriptFuel(c, stored)
+	return j, nil
 }
 
 // outside are the failures that do not follow from the item, and why.

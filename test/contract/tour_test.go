@@ -84,6 +84,8 @@ func tour(w *world) []visitor {
 			{"investigate", "/moderation/investigate"}, {"investigate-results", "/moderation/investigate?words=the"},
 			{"bulk-action", "/moderation/investigate/actions/" + w.bulk},
 			{"recall-progress", "/moderation/recall/" + w.recall},
+			{"explanation", "/decisions/" + w.decision + "/explanation"}, {"overturned", "/moderation/overturned"},
+			{"exception", "/moderation/rules/exception?from=spam&words=gardens"},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
 			{"admin-policies", "/admin/policies"}, {"policy-editor", "/admin/policies/edit?id=spam"},

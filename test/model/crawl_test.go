@@ -93,6 +93,7 @@ func (w *world) queries(r route, items []*item) []string {
 		}
 	}
 	add := func(path, query string) { all[path] = append(all[path], query) }
+	add("/moderation/rules/exception", "from=spam&words=casino")
 	add("/moderation/investigate", "all=1&full=1&when="+url.QueryEscape(allContent))
 	for _, it := range items {
 		add("/report", it.query())

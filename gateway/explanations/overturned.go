@@ -1,0 +1,98 @@
+package explanations
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/builder"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// Overturned answers GET /api/overturned-decisions.
+func (g *Handlers) Overturned(c *edge.Call) error {
+	report, err := g.Services.Explanations.Overturned(c.Context(), c.Slug())
+	if err != nil {
+		return domain.Wrap("explanations.Overturned", err)
+	}
+	return c.Reply(http.StatusOK, &report)
+}
+
+type overturnedView struct {
+	domain.OverturnedReport
+	Groups [2][]causeView // words and links, and all other causes
+}
+
+// A causeView is a cause with the remedies that are open to the viewer.
+type causeView struct {
+	domain.OverturnedCause
+	Fact      string // describes a cause outside the content
+	Exception string // the path of the builder, with an allow rule
+	Edit      string // the path at which the rule itself can be changed
+	Inherited bool   // the rule is the server's, and the viewer moderates only a space
+}
+
+// Phrases splits the condition into the phrases that the template translates.
+func (v causeView) Phrases() []string { return conditions.Phrases(v.Condition) }
+
+// OverturnedPage ranks the causes of overturned decisions, and offers an exception for each.
+func (g *Handlers) OverturnedPage(c *edge.Call) error {
+	report, err := g.Services.Explanations.Overturned(c.Context(), c.Slug())
+	if err != nil {
+		return domain.Wrap("explanations.OverturnedPage", err)
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return err
+	}
+	v, w := &overturnedView{OverturnedReport: report}, pageWriter(g.Web, c)
+	for _, cause := range report.Causes {
+		row, group := newCauseView(c, &cause, moderated), 1
+		if cause.Kind == domain.ChangeWords || cause.Kind == domain.ChangeLink {
+			group = 0
+		} else if cause.Kind != "" {
+			row.Fact = w.say("Stopped because of {1}", w.say(factNames[cause.Kind], w.quote(cause.Text)))
+		}
+		v.Groups[group] = append(v.Groups[group], row)
+	}
+	return g.Render(c, http.StatusOK, "overturned.html",
+		web.View{Title: "Overturned decisions", Tab: "plugins", Data: v})
+}
+
+func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.Reach) causeView {
+	v := causeView{OverturnedCause: *cause}
+	space, plugin, own := strings.Cut(cause.Rule, "/")
+	if !own {
+		space, plugin = domain.FirstSpace, cause.Rule
+	}
+	if v.Inherited = !moderated.Has(space); v.Inherited || plugin == domain.ModelRule {
+		return v
+	}
+	x := builder.Exception{Space: space, From: plugin}
+	for _, hit := range cause.Examples {
+		x.Decisions = append(x.Decisions, hit.Decision)
+	}
+	if plugin == conditions.Plugin && cause.Match != "" {
+		x.From = cause.Match
+		v.Edit = x.EditPath()
+	} else if c.MayOpen("/plugins/{name}", space) {
+		v.Edit = "/plugins/" + plugin + web.InSpace(space)
+	}
+	switch cause.Kind {
+	case domain.ChangeWords:
+		x.Words = cmp.Or(cause.Context, cause.Text)
+	case domain.ChangeLink:
+		x.Domain = cause.Text
+	case "":
+		return v
+	default:
+		for _, hit := range cause.Examples {
+			x.Authors = append(x.Authors, hit.Author)
+		}
+	}
+	v.Exception = x.Path()
+	return v
+}

@@ -1,0 +1,147 @@
+package rollout
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/plugins/explain"
+)
+
+// After these times, the work stops and reports what it has found.
+const (
+	explainTimeout        = 2 * time.Second
+	overturnedScanTimeout = 3 * time.Second
+	overturnedTimeout     = 7 * time.Second // including the scan
+)
+
+// Explanations explains decisions on the node that received the request, within the CPU share of a preview.
+type Explanations struct {
+	moderation moderation.Client
+	// Single explanations have workers of their own, so that a ticket's page never waits for a scan.
+	single, scans *Previews
+}
+
+var _ domain.ExplanationService = (*Explanations)(nil)
+
+// NewExplanations returns a node's explanation service. Its scans share the workers of the previews.
+func NewExplanations(p *Previews) *Explanations {
+	return &Explanations{moderation: p.rules.moderation, single: NewPreviews(p.rules, p.pause), scans: p}
+}
+
+// Explain implements domain.ExplanationService.
+func (x *Explanations) Explain(ctx context.Context, q domain.ExplainRequest) (e domain.Explanation, _ error) {
+	const op = "rollout.Explain"
+	err := x.single.withWorker(ctx, func(t *throttle) error {
+		r, err := x.moderation.Reconstruct(ctx, q.Decision)
+		if err != nil {
+			return err
+		}
+		if q.Spaces != nil && !slices.Contains(q.Spaces, r.Decision.Space) {
+			return domain.Errorf(domain.NotFound, "Decision not found.")
+		}
+		e, err = explainWithin(ctx, r, t)
+		return err
+	})
+	return e, domain.Wrap(op, timedOut(ctx, err))
+}
+
+func timedOut(ctx context.Context, err error) error {
+	if err != nil && ctx.Err() != nil {
+		return domain.Errorf(domain.Unavailable, "The replays did not finish in time. Try again.")
+	}
+	return err
+}
+
+func explainWithin(ctx context.Context, r *moderation.Reconstruction, t *throttle) (e domain.Explanation, _ error) {
+	d := &r.Decision
+	switch {
+	case r.Note != "":
+		e.Note = r.Note
+	case d.InTrial():
+		e.Note = "Decisions in a trial are not explained, so that their reviews stay blind."
+	case !d.StoppedByRules():
+		e.Note, e.Reason = "No rule stopped this content.", d.Reason
+	default:
+		defer r.Close()
+		if err := r.Open(ctx); err != nil {
+			return e, err
+		}
+		t.account() // opening may have compiled a plugin, which must not use up the search's time
+		deadline := t.since.Add(explainTimeout)
+		e = explain.Explain(explain.Subject{Item: &r.Item, Evaluate: r.Evaluate,
+			Continue: func() bool { return t.wait(ctx) == nil && t.since.Before(deadline) }})
+		e.NotReplayed, e.StoredModel = r.NotReplayed, r.Item.ModelAnswer() != nil
+	}
+	e.Decision, e.Space, e.Status = d.ID, d.Space, d.Status
+	return e, ctx.Err()
+}
+
+// Overturned implements domain.ExplanationService.
+func (x *Explanations) Overturned(ctx context.Context, space string) (report domain.OverturnedReport, _ error) {
+	err := x.scans.withWorker(ctx, func(t *throttle) error {
+		deadline := t.since.Add(overturnedTimeout)
+		revisions, err := x.findOverturned(ctx, space, &report, t)
+		var tally explain.Tally
+		for i := 0; err == nil && i < len(revisions); i++ {
+			if t.since.After(deadline) {
+				report.Truncated = true
+				break
+			}
+			var counted bool
+			if counted, err = x.tally(ctx, &revisions[i], &tally, t); counted {
+				report.Overturned++
+			}
+		}
+		report.Causes = tally.Ranking()
+		return err
+	})
+	return report, domain.Wrap("rollout.Overturned", timedOut(ctx, err))
+}
+
+// findOverturned returns the first decisions about the recent revisions that were stopped and then approved by a
+// moderator, newest first.
+func (x *Explanations) findOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
+	t *throttle) (found []domain.Decision, _ error) {
+	deadline := t.since.Add(overturnedScanTimeout)
+	for c, err := range x.moderation.RecentCases(ctx, moderation.RecentFilter{Space: space}) {
+		if err == nil {
+			err = t.wait(ctx)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if report.Truncated = len(found) == domain.MaxOverturned || t.since.After(deadline); report.Truncated {
+			break
+		}
+		if c == nil {
+			continue
+		}
+		report.Examined, report.Since = report.Examined+1, c.Was.ID.Time()
+		if c.Human && c.Status == domain.Approved && c.Was.Status != domain.Approved {
+			found = append(found, domain.Decision{Author: c.Was.Author, Subject: c.Was.Subject, Rev: c.Was.Rev})
+		}
+	}
+	return found, nil
+}
+
+// tally explains the decision that stopped a revision, and reports whether it was one of a rule.
+func (x *Explanations) tally(ctx context.Context, rev *domain.Decision, tally *explain.Tally,
+	t *throttle) (counted bool, _ error) {
+	all, err := x.moderation.Decisions(ctx, rev.Author, rev.Subject)
+	d := domain.LastStoppedByRules(all, rev.Rev)
+	if err != nil || d == nil {
+		return false, err
+	}
+	r, err := x.moderation.Reconstruct(ctx, d.ID)
+	if domain.KindOf(err) == domain.NotFound { // erased since the scan
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	e, err := explainWithin(ctx, r, t)
+	tally.Add(&e, &r.Item)
+	return len(e.Rules) > 0, err
+}

@@ -1,0 +1,28 @@
+package host
+
+import "bytes"
+
+// A LinkSpan is the position of a link in a text, in bytes.
+type LinkSpan struct {
+	Start, End    int // with the scheme
+	Host, HostEnd int
+}
+
+// FindLinks returns the links that conditions see in a text, except for those that only folding reveals.
+func FindLinks(text string) (spans []LinkSpan) {
+	lower := []byte(text)
+	for i, b := range lower { // bytes.ToLower could change the offsets
+		if 'A' <= b && b <= 'Z' {
+			lower[i] += 'a' - 'A'
+		}
+	}
+	end := 0
+	for _, l := range appendLinks(nil, lower) {
+		start := l.start
+		if colon := bytes.LastIndex(lower[end:start], []byte("://")); l.hasScheme && colon >= 0 {
+			start = end + len(bytes.TrimRight(lower[end:end+colon], "abcdefghijklmnopqrstuvwxyz"))
+		}
+		spans, end = append(spans, LinkSpan{start, l.end, l.start, min(l.start+l.hostLen, l.end)}), l.end
+	}
+	return spans
+}
