@@ -233,7 +233,7 @@ same:
 
 ## chaos: run make faults, then randomized kills, power losses and placement plans with SEEDS seeds
 chaos: deps build faults
-	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./runtime/... ./actors/control/... ./node/... ./test/...
+	CHAOS_SEEDS=$(SEEDS) CHAOS_SECONDS=$(CHAOS) CHAOS_ROUNDS=20 $(GO) test -tags chaos,netns -timeout 0 -run 'Chaos|Crash|PowerLoss|Kill' -v ./bench ./runtime/... ./actors/control/... ./node/... ./test/...
 	$(GO) test -timeout 0 -run TestSequences ./test/model -rapid.seed 0 -rapid.checks $(SEQUENCES) -sample 8
 
 ## faults: run the process tests at full size, including those under heavy load that CI leaves out

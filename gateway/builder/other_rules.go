@@ -9,8 +9,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// otherRule is a rule that runs in the space, and that only operators can change. Moderators see its name and state, but
-// not its settings.
+// otherRule is a rule that runs in the space, and that only operators can change. Moderators see its name and state,
+// but not its settings.
 type otherRule struct {
 	Title     string
 	Inherited bool // from the server

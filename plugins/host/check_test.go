@@ -259,12 +259,9 @@ func FuzzCheck(f *testing.F) {
 	h := host.New(hosttest.NewSource(), host.Options{})
 	f.Cleanup(h.Close)
 	f.Fuzz(func(t *testing.T, module []byte) {
-		start := time.Now()
+		// The fuzzing engine itself reports an input that takes more than ten seconds.
 		if _, err := h.Check(module); err != nil && domain.KindOf(err) != domain.Invalid {
 			t.Errorf("%v", err)
-		}
-		if took := time.Since(start); took > 12*time.Second {
-			t.Errorf("took %v", took)
 		}
 	})
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"path/filepath"
@@ -430,104 +429,6 @@ func TestReturn(t *testing.T) {
 	if err := <-done; err == nil {
 		t.Error("entries reach nobody and succeed")
 	}
-}
-
-// TestStall: a snapshot that stands still ends, on both sides; a connection may be idle between
-// requests for as long as it likes.
-func TestStall(t *testing.T) {
-	received := make(chan error, 1)
-	tr, p := wired(t, func(rpc raft.RPC) {
-		if rpc.Reader == nil {
-			accepting(rpc)
-			return
-		}
-		_, err := io.Copy(io.Discard, rpc.Reader)
-		received <- err
-		rpc.Respond(&raft.InstallSnapshotResponse{}, err)
-	})
-	tr.layer.stall = 50 * time.Millisecond
-	beat := func() {
-		t.Helper()
-		if err := tr.AppendEntries("n2", "n2", &raft.AppendEntriesRequest{Term: 1}, &raft.AppendEntriesResponse{}); err != nil {
-			t.Fatal(err)
-		}
-	}
-	beat()
-	p.mu.Lock()
-	made := len(p.made)
-	p.mu.Unlock()
-	<-time.After(4 * tr.layer.stall) // what is measured is that nothing happens
-	beat()
-	p.mu.Lock()
-	if len(p.made) != made {
-		t.Error("an idle connection ended")
-	}
-	p.mu.Unlock()
-	pr, pw := io.Pipe()
-	defer pw.Close()
-	go func() { _, _ = pw.Write(make([]byte, 1<<20)) }() // and no more of 2 MiB
-	sent := make(chan error, 1)
-	go func() {
-		sent <- tr.InstallSnapshot("n2", "n2", &raft.InstallSnapshotRequest{Size: 2 << 20},
-			&raft.InstallSnapshotResponse{}, pr)
-	}()
-	if err := <-received; !errors.Is(err, os.ErrDeadlineExceeded) {
-		t.Errorf("the receiver: %v", err)
-	}
-	_ = pw.CloseWithError(errors.New("over"))
-	if err := <-sent; err == nil {
-		t.Error("the sender of a half snapshot succeeds")
-	}
-	// a receiver that does not read
-	hold := make(chan struct{})
-	tr2, _ := wired(t, func(raft.RPC) { <-hold })
-	defer close(hold)
-	tr2.layer.stall = 50 * time.Millisecond
-	began := time.Now()
-	err := tr2.InstallSnapshot("n2", "n2", &raft.InstallSnapshotRequest{Size: 1 << 30}, &raft.InstallSnapshotResponse{},
-		io.LimitReader(zeros{}, 1<<30))
-	if !errors.Is(err, os.ErrDeadlineExceeded) {
-		t.Errorf("the sender: %v after %v", err, time.Since(began))
-	}
-}
-
-type zeros struct{}
-
-func (zeros) Read(p []byte) (int, error) { return len(p), nil }
-
-// TestSever: a replica stops although a request of its own is under way.
-func TestSever(t *testing.T) {
-	h := newHosts(t)
-	a := h.up("n1", "", storetest.NewDisk(), creator)
-	h.leader(a)
-	silent := h.connect("n2").Groups() // accepts, and answers nothing
-	ln, err := silent.Listen(groupShard, "n2.1")
-	if err != nil {
-		t.Fatal(err)
-	}
-	accepted := make(chan struct{}, 100)
-	go func() {
-		for {
-			c, err := ln.Accept()
-			if err != nil {
-				return
-			}
-			defer c.Close()
-			accepted <- struct{}{}
-		}
-	}()
-	if err := a.AddLearner("n2.1", "n2"); err != nil {
-		t.Fatal(err)
-	}
-	<-accepted
-	began := time.Now()
-	if err := errors.Join(a.Close(), a.store.Close()); err != nil {
-		t.Error(err)
-	}
-	if d := time.Since(began); d > rpcTimeout {
-		t.Errorf("it stopped after %v", d)
-	}
-	_ = ln.Close()
 }
 
 // TestReachOut: a replica that is about to lead has its connections before, while the old leader still commits.

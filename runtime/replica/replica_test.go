@@ -4,10 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"slices"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -216,79 +214,6 @@ func TestLeadContext(t *testing.T) {
 	close(held)
 	<-proposed
 	s.close()
-}
-
-// TestManyGroups: a node with 41 groups of one voter is ready soon after a clean stop, and costs
-// little when nothing happens.
-func TestManyGroups(t *testing.T) {
-	dir := t.TempDir()
-	open := func() (*store.Node, []*Replica, time.Duration) {
-		n, err := store.Open(store.Options{Dir: dir, Services: []string{service}, Logger: quiet(),
-			Fatal: func(err error) { t.Error(err) }})
-		if err != nil {
-			t.Fatal(err)
-		}
-		began := time.Now()
-		var rs []*Replica
-		for shard := store.ShardID(0); shard < 41; shard++ {
-			r, err := Open(singleConfig(n, shard, &counting{shard: shard, db: n.State(service)}))
-			if err != nil {
-				t.Fatal(err)
-			}
-			rs = append(rs, r)
-		}
-		for _, r := range rs {
-			eventually(t, "it leads", func() bool { return r.Lead(t.Context()) == nil })
-		}
-		return n, rs, time.Since(began)
-	}
-	n, rs, created := open()
-	for i := range 20 * 41 {
-		if _, _, err := rs[i%41].Propose(command(uint64(i))); err != nil {
-			t.Fatal(err)
-		}
-	}
-	stop := func() time.Duration {
-		began := time.Now()
-		for _, r := range rs {
-			if err := r.Close(); err != nil {
-				t.Error(err)
-			}
-		}
-		if err := n.Close(); err != nil {
-			t.Error(err)
-		}
-		return time.Since(began)
-	}
-	stopped := stop()
-	var started time.Duration
-	n, rs, started = open()
-	goroutines := runtime.NumGoroutine()
-	idle := idleCPU(t, time.Second)
-	t.Logf("41 groups: created and leading in %v, stopped in %v, leading again in %v; %d goroutines; "+
-		"idle %.1f %% of a core", created, stopped, started, goroutines, 100*idle)
-	if limit := 5 * time.Second; started > limit {
-		t.Errorf("leading after %v, limit %v", started, limit)
-	}
-	if idle > 0.15 {
-		t.Errorf("idle costs %.1f %% of a core", 100*idle)
-	}
-	stop()
-}
-
-// idleCPU measures what the process uses while nothing happens, as a part of one core.
-func idleCPU(t *testing.T, d time.Duration) float64 {
-	t.Helper()
-	used := func() time.Duration {
-		var u syscall.Rusage
-		if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-			t.Fatal(err)
-		}
-		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
-	}
-	before, began := used(), time.Now()
-	<-time.After(d) // what is measured is that nothing happens
-	return float64(used()-before) / float64(time.Since(began))
 }
 
 func TestName(t *testing.T) {
