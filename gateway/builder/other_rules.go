@@ -17,7 +17,7 @@ type otherRule struct {
 	OffHere   bool // the server's rule is turned off for the space
 }
 
-// otherRules lists the active rules, except for the space's own builder rules.
+// otherRules lists each active rule once, except for the space's own builder rules.
 func (g *Handlers) otherRules(c *edge.Call) (rules []otherRule, err error) {
 	const op = "builder.otherRules"
 	own, err := c.Rules().RuleSet(c.Context())
@@ -35,8 +35,9 @@ func (g *Handlers) otherRules(c *edge.Call) (rules []otherRule, err error) {
 			return nil, domain.Wrap(op, err)
 		}
 		for _, r := range server.Rules {
-			if !r.Active.IsZero() {
-				rules = append(rules, otherRule{web.RuleTitle(r.Name), true, slices.Contains(c.Space.Without, r.Name)})
+			title := web.RuleTitle(r.Name)
+			if !r.Active.IsZero() && !slices.Contains(rules, otherRule{Title: title}) {
+				rules = append(rules, otherRule{title, true, slices.Contains(c.Space.Without, r.Name)})
 			}
 		}
 	}
