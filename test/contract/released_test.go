@@ -308,11 +308,18 @@ func read(t *testing.T, resp *http.Response) string {
 	return string(body)
 }
 
-// chance is what differs from run to run: ids, times, tokens, addresses, positions, measures.
+// chance masks what differs from run to run: IDs, times, secrets, generated names, addresses and measurements.
 var chance = []struct {
 	found *regexp.Regexp
 	mask  string
 }{
+	{regexp.MustCompile(`data:image/[^"]+|id="totp-secret"[^<]+|(whsec|tkt)_[^"<]+|"(device|user)_code":"[^"]+"`), "SECRET"},
+	{regexp.MustCompile(`/device\?code=[A-Z-]+|"session" value="\w+"|urn:uuid:[0-9a-f-]+|\buser[_-][a-z0-9]{6}\b`), "NAME"},
+	{regexp.MustCompile(`ticketing/audit/[^"<]+|"\w+Salt":"[^"]+"|secret=[A-Z2-7]+`), "KEY"},
+	{regexp.MustCompile(`v\d+\.\d+\.\d+-[0-9a-f.-]+((\+|&#43;)dirty)?`), "VERSION"},
+	{regexp.MustCompile(`just now|\d+ min ago`), "AGO"},
+	// The chart appears only if the decisions span more than one second.
+	{regexp.MustCompile(`<div class="chart panel"[^>]+></div>|<(link|script) [^>]+/uplot[^>]+>(</script>)?`), ""},
 	{regexp.MustCompile(`%[0-9A-Fa-f]{2}`), "%"},
 	{regexp.MustCompile(`[A-Za-z0-9_.-]{40,}`), "TOKEN"},
 	{regexp.MustCompile(`[0-9a-hjkmnp-tv-z]{26}`), "ID"},
@@ -322,7 +329,6 @@ var chance = []struct {
 	{regexp.MustCompile(`\d\d?:\d\d`), "CLOCK"},
 	{regexp.MustCompile(`127\.0\.0\.1:\d+`), "HOST"},
 	{regexp.MustCompile(`[a-z]+/\d+@\d+:\d+`), "POSITION"},
-	{regexp.MustCompile(`data-chart="[^"]*"`), "CHART"},
 	{regexp.MustCompile(`"canary":true,`), ""},
 	// after the ids: measures, and whom a canary has judged
 	{regexp.MustCompile(`[0-9][0-9.e-]*( [kKMG]i?B| seconds?| minutes?)?`), "0"},
