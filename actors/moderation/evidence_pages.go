@@ -185,8 +185,8 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 				r.view.Get(k, &c.Was)
 			}
 		}
-		if d.Sanction.IsZero() && !d.Basis.Bulk { // both act on content that nobody has reviewed
-			c.Status, c.Human = d.Status, !d.By.IsZero()
+		if d.Sanction.IsZero() { // a ban removes content that nobody has reviewed
+			c.Status, c.Human = d.Status, !d.By.IsZero() && !d.Basis.Bulk
 		}
 		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0 || d.Model != nil && !automatic(k))
 		return true

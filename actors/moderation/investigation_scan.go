@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"bytes"
 	"slices"
 
 	"ticketing/domain"
@@ -107,6 +108,9 @@ func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
 	defer r.evidence.Close()
 	defer r.decisions.Close()
+	if len(q.Filter.Text) == 0 { // then nearly every row is a candidate
+		r.out.Candidates = make([]Candidate, 0, min(q.Rows, scanCandidates))
+	}
 	var open []*domain.ID
 	for i := range r.out.Heads {
 		if head := &r.out.Heads[i]; !head.IsZero() {
@@ -118,6 +122,9 @@ func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 		if !r.full() {
 			*head = r.scanSlot(*head, max(q.Rows/len(open), 1))
 		}
+	}
+	if q.Filter.Outcomes {
+		r.addOutcomes()
 	}
 	return r.out, r.err
 }
@@ -169,9 +176,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 		}
 	}
 	r.out.Candidates = append(r.out.Candidates, Candidate{Decision: id, Item: e.Item})
-	if r.size += len(p.title) + len(p.text); r.filter.Outcomes {
-		r.addOutcomes(&r.out.Candidates[len(r.out.Candidates)-1])
-	}
+	r.size += len(p.title) + len(p.text)
 }
 
 func (r *candidateReader) namesOf(author domain.ID) storedNames {
@@ -183,10 +188,22 @@ func (r *candidateReader) namesOf(author domain.ID) storedNames {
 	return names
 }
 
-// addOutcomes adds the results of rules and of external models to a candidate, as a preview does.
-func (r *candidateReader) addOutcomes(c *Candidate) {
-	revision := decisionKey(c.Item.Author.ID, c.Item.ID, c.Item.Rev, 0)
-	revision = revision[:len(revision)-2]
+// addOutcomes adds the results of rules and of external models to the candidates, as a preview does. It visits their
+// decisions in the order of the keys, which makes the seeks much cheaper.
+func (r *candidateReader) addOutcomes() {
+	keys, order := make([]shard.Key, len(r.out.Candidates)), make([]int, len(r.out.Candidates))
+	for i := range keys {
+		item := &r.out.Candidates[i].Item
+		first := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
+		keys[i], order[i] = first[:len(first)-2], i
+	}
+	slices.SortFunc(order, func(a, b int) int { return bytes.Compare(keys[a], keys[b]) })
+	for _, i := range order {
+		r.readOutcomes(&r.out.Candidates[i], keys[i])
+	}
+}
+
+func (r *candidateReader) readOutcomes(c *Candidate, revision shard.Key) {
 	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
 		var d struct { // of domain.Decision, which takes much longer to decode
 			Rules    []domain.RuleOutcome `cbor:"9,keyasint,omitempty"`

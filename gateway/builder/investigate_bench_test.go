@@ -1,6 +1,7 @@
 package builder_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -17,7 +18,10 @@ import (
 	"ticketing/test/testutil/testserver"
 )
 
-var storedItems = flag.Int("items", 1_000_000, "how many items BenchmarkInvestigate stores")
+var (
+	storedItems = flag.Int("items", 1_000_000, "how many items BenchmarkInvestigate stores")
+	benchData   = flag.String("data", "", "a directory in which BenchmarkInvestigate keeps its items for the next run")
+)
 
 // fillChat stores lines of 20 words from a vocabulary of 20,000, by 20,000 authors. One in 5,000 has the word jackpot.
 func (s *site) fillChat(n int) {
@@ -49,11 +53,14 @@ func (s *site) fillChat(n int) {
 // BenchmarkInvestigate measures the time to the first page of a word search, with its HTML, and how many items a
 // search covers per second of the process's CPU time.
 func BenchmarkInvestigate(b *testing.B) {
-	large := func(c *config.Config) { c.Shards, c.Cache, c.MemTable = 8, 256, 32 }
+	large := func(c *config.Config) { c.Shards, c.Cache, c.MemTable, c.Data = 8, 256, 32, cmp.Or(*benchData, c.Data) }
 	s := &site{testserver.Start(b, large), b, b.Context()}
-	must(s.Operator.CreateSpace(s.ctx, "chess", "Chess"))
-	s.fillChat(*storedItems)
-	op := s.Client(s.Operator.Token(), "chess")
+	if len(must(s.Operator.Spaces(s.ctx))) == 0 {
+		must(s.Operator.CreateSpace(s.ctx, "chess", "Chess"))
+		s.fillChat(*storedItems)
+	}
+	op := s.Client("", "chess") // the setup can outlast a token
+	must(0, op.SignIn(s.ctx, testserver.OperatorEmail, testserver.OperatorPassword))
 	for _, scan := range []struct{ name, when string }{
 		{"word", `{"field":"text","op":"containsWord","value":"jackpot"}`},
 		{"conditions", `{"any":[{"field":"text","op":"matches","value":"jack\\w+t"},{"all":[
@@ -66,6 +73,7 @@ func BenchmarkInvestigate(b *testing.B) {
 				examined += s.find(op, where(scan.when)).Coverage.Examined
 			}
 			b.ReportMetric(float64(examined)/(hosttest.CPU()-cpu).Seconds(), "items/s-cpu")
+			b.ReportMetric(float64(examined)/float64(b.N), "items/op")
 		})
 	}
 	for _, word := range []string{"hello", "jackpot"} {

@@ -132,7 +132,8 @@ func TestSearchPagesThroughAllMatches(t *testing.T) {
 	for batch := range slices.Chunk(items, 100) {
 		must(op.JudgeMany(s.ctx, "chess", batch))
 	}
-	search, seen := client.InvestigationSearch{InvestigationFilter: client.InvestigationFilter{Words: "piece1"}}, []string{}
+	var seen []string
+	search := client.InvestigationSearch{InvestigationFilter: client.InvestigationFilter{Words: "piece1"}}
 	for left := 350; left > 0; left -= 100 {
 		r := must(op.Investigate(s.ctx, search))
 		s.equal("the page", []any{r.Matched, len(r.Items), r.Next.IsZero()}, []any{left, min(left, 100), left < 100})
@@ -279,9 +280,11 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	decisions := must(s.moe.Decisions(s.ctx, post.ID))
 	st := must(s.ada.Statement(s.ctx, decisions[len(decisions)-1].ID))
 	s.equal("the statement", []any{st.Restriction, st.Policy.ID, st.AutomatedDetection, st.AutomatedDecision, st.Points,
-		strings.Contains(st.Text.Automation, "Nobody reviewed this content individually")}, "[removed spam true true 0 true]")
+		strings.Contains(st.Text.Automation, "Nobody reviewed this content individually")},
+		"[removed spam true true 0 true]")
 	s.equal("strikes", must(s.Operator.Strikes(s.ctx, decisions[0].Author)), "[]")
-	s.equal("labels for rules", must(s.moe.PreviewConditions(s.ctx, wordRule("prizes"))).Rejected, 0)
+	s.equal("a rule's preview", must(s.moe.PreviewConditions(s.ctx, wordRule("prizes"))).MatchCounts,
+		domain.MatchCounts{Matched: 4, Approved: 1, Published: 1})
 	s.equal("the same action again", s.act(domain.BulkRemove).Counts, "{0 0}")
 	s.equal("from another space", statusOf(s.Client(s.Operator.Token(), "golf").UndoBulkAction(s.ctx, a.ID)), 404)
 
@@ -290,7 +293,8 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	s.equal("the statuses", s.statuses(), "map[held:held published:approved reviewed:approved]")
 	s.becomes(post, domain.Approved)
 	for _, open := range s.queue(2) {
-		s.equal("a reopened ticket", slices.ContainsFunc(before, func(t client.Ticket) bool { return t.ID == open.ID }), true)
+		reopened := slices.ContainsFunc(before, func(t client.Ticket) bool { return t.ID == open.ID })
+		s.equal("the ticket is an earlier one", reopened, true)
 	}
 	hears("allow", true)
 	var logged []string

@@ -23,7 +23,8 @@ const (
 )
 
 // StartBulkAction implements domain.InvestigationService.
-func (v *Investigations) StartBulkAction(ctx context.Context, c domain.StartBulkAction) (a domain.BulkAction, err error) {
+func (v *Investigations) StartBulkAction(ctx context.Context,
+	c domain.StartBulkAction) (a domain.BulkAction, err error) {
 	const op = "rollout.StartBulkAction"
 	if err = c.Action.Authorize(c.By); err == nil {
 		c.Rule, err = v.draft(ctx, &c.Action.Search)
@@ -144,8 +145,10 @@ func (v *Investigations) apply(ctx context.Context,
 	goesOn := v.stepGoesOn()
 	for at = j.Cursor; err == nil && goesOn(at, items); {
 		var page matchPage
-		err = v.work(ctx, true, func() (err error) {
-			page, err = m.next(ctx, j.HeadsAt(at), moderation.MaxScanRows)
+		err = v.work(ctx, func(t *throttle) (err error) {
+			if err = t.wait(ctx); err == nil {
+				page, err = m.next(ctx, j.HeadsAt(at), moderation.MaxScanRows)
+			}
 			return err
 		})
 		var due []domain.ID

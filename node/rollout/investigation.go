@@ -125,8 +125,12 @@ func (v *Investigations) search(ctx context.Context,
 		if next.newest.IsZero() || !first && now().After(deadline) {
 			return sum.result(next.newest), nil
 		}
-		// A quick search leaves its CPU debt to the next page of any search.
-		err := v.work(ctx, first || !s.Quick, func() error {
+		err := v.work(ctx, func(t *throttle) error {
+			if first || !s.Quick { // a quick search leaves its CPU debt to the next search
+				if err := t.wait(ctx); err != nil {
+					return err
+				}
+			}
 			page, err := m.next(ctx, next.heads, next.rows)
 			next.heads, next.newest = page.Heads, page.Heads.Newest()
 			next.rows = min(next.rows*scanRowsGrowth, moderation.MaxScanRows)
@@ -153,21 +157,16 @@ func newBuckets() (all []*bucket) {
 	return all
 }
 
-// work runs one page on a worker. With rest, it first waits until the worker is within its share of the CPU.
-func (v *Investigations) work(ctx context.Context, rest bool, page func() error) error {
+// work runs one page on a worker, and charges the worker for its time.
+func (v *Investigations) work(ctx context.Context, page func(*throttle) error) error {
 	select {
 	case worker := <-v.previews.workers:
 		defer func() { v.previews.workers <- worker }()
 		t := throttle{pace: worker, previews: v.previews, since: v.previews.rules.now()}
 		worker.rested(max(t.since.Sub(time.Unix(0, v.lastPage.Load())), 0)) // idle time pays the debt of a quick search
 		defer func() { v.lastPage.Store(t.since.UnixNano()) }()
-		if rest {
-			if err := t.wait(ctx); err != nil {
-				return err
-			}
-		}
 		defer t.account()
-		return page()
+		return page(&t)
 	case <-ctx.Done():
 		return ctx.Err()
 	}

@@ -82,9 +82,10 @@ func position(m *domain.InvestigationMatch) domain.ID {
 }
 
 func (s *summary) keep(m *domain.InvestigationMatch) {
-	at, _ := slices.BinarySearchFunc(s.out.Items, position(m), func(have domain.InvestigationMatch, id domain.ID) int {
+	compare := func(have domain.InvestigationMatch, id domain.ID) int {
 		return moderation.NewestFirst(position(&have), id)
-	})
+	}
+	at, _ := slices.BinarySearchFunc(s.out.Items, position(m), compare)
 	if at <= s.search.Limit {
 		s.out.Items = slices.Insert(s.out.Items[:min(len(s.out.Items), s.search.Limit)], at, *m)
 	}

@@ -26,7 +26,8 @@ func TestPrefilterPassesEveryMatch(t *testing.T) {
 				Value: g.some("bücher.example", "xn--bcher-kva.example", "casino.example", "casino.example/ab")}
 		}
 		return conditions.Node{Field: pick(g, "content", "text", "title", "links.domain", "links.url"),
-			Op: pick(g, "containsWord", "contains", "contains", "startsWith", "endsWith", "equals"), Value: g.some(entries...)}
+			Op:    pick(g, "containsWord", "contains", "contains", "startsWith", "endsWith", "equals"),
+			Value: g.some(entries...)}
 	}
 	var folder words.Folder
 	matched, ruledOut := 0, 0

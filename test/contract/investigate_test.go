@@ -42,10 +42,11 @@ func TestInvestigateInBrowser(t *testing.T) {
 	op := s.operator()
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "game", "name": "My game"})
 	s.signUp("mona")
-	op.must(t, 200, "POST", "/api/spaces/game/members", map[string]string{"email": "mona@example.org", "role": "moderator"})
+	op.must(t, 200, "POST", "/api/spaces/game/members",
+		map[string]string{"email": "mona@example.org", "role": "moderator"})
 	line := fillChat(t, op)
-	ticket := op.must(t, 201, "POST", "/api/spaces/game/reports", map[string]any{"id": line["id"], "author": line["author"],
-		"reporter": map[string]string{"id": "witness"}, "reason": "Sells gold"}).str("id")
+	ticket := op.must(t, 201, "POST", "/api/spaces/game/reports", map[string]any{"id": line["id"],
+		"author": line["author"], "reporter": map[string]string{"id": "witness"}, "reason": "Sells gold"}).str("id")
 	statuses := func() string {
 		return fmt.Sprint(op.must(t, 200, "POST", "/api/investigations/search?space=game",
 			map[string]string{"words": "gold-farm"}).body["statuses"])
