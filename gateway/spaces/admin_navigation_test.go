@@ -94,7 +94,7 @@ func TestAdminNavigation(t *testing.T) {
 	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys Single sign-on Embed comments WordPress Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
 	s.contains("a space moderator's tabs", tabs, "Rules*", "Recall")
-	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Second review Lockdown]")
+	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Investigate Second review Lockdown]")
 	s.equal("the logs' tabs", s.navigation(operator, "/decisions").tabs, "[Audit log Decisions*]")
 	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Rules*")
 
