@@ -30,7 +30,7 @@ func TestExplanationInBrowser(t *testing.T) {
 	b.shows("main", "bit.ly")
 	b.press("main details summary")
 	b.review("overturned")
-	b.goes(`main a[href*="/exception"]`, "/moderation/rules/exception")
+	b.goes(`main a[href*="/exception"]`, "/moderation/rules/exception?*")
 	b.shows("#preview-result", "Moderators approved 1 of those.")
 	b.review("exception")
 }
