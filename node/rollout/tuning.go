@@ -61,30 +61,23 @@ func (t *Tuner) Tune(ctx context.Context, by domain.ID, space string, q api.Tuni
 	return result, domain.Wrap("rollout.Tune", err)
 }
 
-func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (none api.Tuning, _ error) {
+func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (result api.Tuning, err error) {
 	if err := domain.NeedsFormat(t.runs.rules.format(), domain.Format7); err != nil {
-		return none, err
-	}
-	select {
-	case t.runs.queue <- struct{}{}:
-		defer func() { <-t.runs.queue }()
-	default:
-		return none, &domain.Error{Kind: domain.Limited, RetryAfter: tuningTimeout,
-			Msg: "Too many tuning runs are waiting. Try again in a minute."}
+		return result, err
 	}
 	deadline := t.runs.rules.now().Add(tuningTimeout)
-	select {
-	case worker := <-t.runs.workers:
-		defer func() { t.runs.workers <- worker }()
-		pace := throttle{pace: worker, previews: t.runs, since: t.runs.rules.now()}
-		defer pace.account()
+	err = t.runs.withWorker(ctx, func(pace *throttle) (err error) {
 		if least := pace.since.Add(tuningTimeout / 2); deadline.Before(least) { // it has waited for another run
 			deadline = least
 		}
-		return t.run(ctx, space, q, &pace, deadline)
-	case <-ctx.Done():
-		return none, ctx.Err()
+		result, err = t.run(ctx, space, q, pace, deadline)
+		return err
+	})
+	if domain.KindOf(err) == domain.Limited {
+		err = &domain.Error{Kind: domain.Limited, RetryAfter: tuningTimeout,
+			Msg: "Too many tuning runs are waiting. Try again in a minute."}
 	}
+	return result, err
 }
 
 func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *throttle,
