@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -50,8 +52,8 @@ func (s *site) fillChat(n int) {
 	}
 }
 
-// BenchmarkInvestigate measures the time to the first page of a word search, with its HTML, and how many items a
-// search covers per second of the process's CPU time.
+// BenchmarkInvestigate measures the time to the first page of a word search, with its HTML, how many items a search
+// covers per second of the process's CPU time, and how much searches, explanations and tuning runs delay verdicts.
 func BenchmarkInvestigate(b *testing.B) {
 	large := func(c *config.Config) { c.Shards, c.Cache, c.MemTable, c.Data = 8, 256, 32, cmp.Or(*benchData, c.Data) }
 	s := &site{testserver.Start(b, large), b, b.Context()}
@@ -94,5 +96,49 @@ func BenchmarkInvestigate(b *testing.B) {
 			b.ReportMetric(float64(millis[len(millis)/2]), "median-ms")
 			b.ReportMetric(float64(shown[len(shown)/2]), "median-results")
 		})
+	}
+	held := s.store("chess", "Oh well, kys then")[0].Decision
+	server := s.Client(op.Token(), "")
+	for name, job := range map[string]func(){
+		"search":      func() { s.find(op, where(`{"field":"text","op":"matches","value":"jack\\w+t"}`)) },
+		"explanation": func() { must(op.Explanation(s.ctx, held)) },
+		"tuning":      func() { must(server.Tune(s.ctx, client.TuningQuery{Budget: 100})) },
+	} {
+		b.Run("posting/"+name, func(b *testing.B) { s.comparePosting(b, op, job) })
+	}
+}
+
+// comparePosting reports the latency of stored verdicts while a job runs without a break, as a multiple of that without
+// the job. The two take turns.
+func (s *site) comparePosting(b *testing.B, op *client.Client, job func()) {
+	var alone, beside []time.Duration
+	post := func(latencies *[]time.Duration) {
+		for range 1_000 {
+			item := client.JudgedText{ID: fmt.Sprint(time.Now().UnixNano()), Text: "Good game, everyone.", Keep: true}
+			item.Author.ID = item.ID
+			start := time.Now()
+			must(op.Judge(s.ctx, "chess", item))
+			*latencies = append(*latencies, time.Since(start))
+		}
+	}
+	for b.Loop() {
+		post(&alone)
+		var done atomic.Bool
+		var running sync.WaitGroup
+		running.Go(func() {
+			for !done.Load() {
+				job()
+			}
+		})
+		post(&beside)
+		done.Store(true)
+		running.Wait()
+	}
+	slices.Sort(alone)
+	slices.Sort(beside)
+	for _, percent := range []int{50, 99} {
+		i := len(alone) * percent / 100
+		b.ReportMetric(float64(alone[i].Microseconds()), fmt.Sprintf("p%d-alone-µs", percent))
+		b.ReportMetric(float64(beside[i])/float64(alone[i]), fmt.Sprintf("p%d-ratio", percent))
 	}
 }

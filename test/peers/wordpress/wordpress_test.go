@@ -64,6 +64,20 @@ func TestDecisionsReachTheOtherSide(t *testing.T) {
 	s.equal("requests with an email address", s.proxy.count("mail.example"), 0)
 }
 
+func TestBulkActionsReachWordPress(t *testing.T) {
+	s := connected(t)
+	other, id := s.comment("Ada", "Roses need sun."), s.comment("Bo", "Ask me about watches.")
+	for action, status := range map[domain.BulkKind]string{domain.BulkRemove: spam, domain.BulkReview: pending} {
+		bulk := must(s.op.StartBulkAction(t.Context(),
+			client.NewBulkAction{InvestigationFilter: client.InvestigationFilter{Words: "watches"}, Action: action}))
+		s.awaitStatus("the action "+string(action)+" arrives", id, status)
+		must(s.op.UndoBulkAction(t.Context(), bulk.ID))
+		s.awaitStatus("its undo arrives", id, published)
+	}
+	s.wantStatus("another comment", other, published)
+	s.equal("decisions sent back", s.proxy.count("/items/decision"), 0)
+}
+
 func TestEveryKindOfComment(t *testing.T) {
 	s := connected(t)
 	rest := s.restComment("Ada", `A backslash \ and <em>one</em> quote '`)
