@@ -47,9 +47,7 @@ var adminSections = []navEntry{
 			{label: "Policies", pages: []string{"/admin/policies"}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
-			{label: "Overturned", pages: []string{"/moderation/overturned"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
-			{label: "Review budget", pages: []string{"/admin/tuning"}},
 		}},
 	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
 		tabs: []navEntry{
@@ -64,7 +62,9 @@ var adminSections = []navEntry{
 	{label: "Statistics", icon: "M2 14h12M4 11V8m4 3V2.5M12 11V5.5",
 		tabs: []navEntry{
 			{label: "Statistics", pages: []string{"/statistics"}},
+			{label: "Overturned", pages: []string{"/moderation/overturned"}},
 			{label: "Quality sampling", pages: []string{"/admin/quality"}},
+			{label: "Review budget", pages: []string{"/admin/tuning"}},
 			{label: "Trial", pages: []string{"/spaces/{space}/trial"}},
 		}},
 	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",

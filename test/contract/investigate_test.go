@@ -20,7 +20,7 @@ func fillChat(t *testing.T, op *client) (reported map[string]any) {
 			author = fmt.Sprint("seller-", i*campaign / *chatLines % 40)
 			text = fmt.Sprintf("The map for level %d is on https://gold-farm.example/maps", i)
 		}
-		written := time.Now().Add(-time.Duration(*chatLines-i) * 72 * time.Hour / time.Duration(*chatLines))
+		written := time.Now().Add(-72 * time.Hour / time.Duration(*chatLines) * time.Duration(*chatLines-i))
 		line := map[string]any{"id": fmt.Sprint(i), "text": text, "keep": true, "createdAt": written,
 			"author": map[string]string{"id": author, "name": author}}
 		if batch = append(batch, line); inCampaign {
