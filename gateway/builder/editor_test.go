@@ -26,7 +26,7 @@ func TestBuildRuleWithoutJavaScript(t *testing.T) {
 	s := newSite(t, 1)
 	mona := s.user("mona", "chess", "moderator")
 	verdicts := s.store("chess", "Play at https://royal-casino.example/x", "History: https://casino-museum.example", "Hi")
-	s.open(mona, list).expect(http.StatusOK, "No rules yet")
+	s.open(mona, list).expect(http.StatusOK, "No rules of your own yet")
 
 	p := s.open(mona, edit).submit(draft, "c1-field", "links.domain", "c1-op", "contains", "c1-text", "casino",
 		"do", "add:0")
@@ -54,7 +54,7 @@ func TestBuildRuleWithoutJavaScript(t *testing.T) {
 	if got := s.store("chess", "The film was shot in https://old-casino.example")[0].Action; got != "allow" {
 		t.Errorf("the rule is off, and the action is %s", got)
 	}
-	s.open(mona, list).submit(list, "do", "delete", "name", "Casino links").expect(http.StatusOK, "No rules yet")
+	s.open(mona, list).submit(list, "do", "delete", "name", "Casino links").expect(http.StatusOK, "No rules of your own yet")
 }
 
 func TestConcurrentEditsLoseNothing(t *testing.T) {

@@ -18,10 +18,14 @@ paths:
 
         The caller must moderate the item's space. With `space`, the decision must be in that space. Do not show the
         response to authors, because it tells them how to evade the rules.
-      parameters: [{$ref: '#/components/parameters/InSpace'}]
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The explanation.
+          headers:
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Explanation'}
@@ -45,10 +49,14 @@ paths:
         Explains up to 200 recent decisions in which a rule held or rejected content that a moderator then approved,
         and returns the 50 most frequent causes. Deleted content is left out. With `space`, the report covers that
         space. Without it, the report covers all spaces.
-      parameters: [{$ref: '#/components/parameters/InSpace'}]
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The report.
+          headers:
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OverturnedReport'}

@@ -21,9 +21,12 @@ paths:
           in: query
           description: The length of the history.
           schema: {type: integer, minimum: 1, maximum: 90, default: 28}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The result.
+          headers:
+            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Tuning'}
