@@ -87,6 +87,12 @@ func TestPasskeysInBrowser(t *testing.T) {
 	ctx, cancel := context.WithTimeout(tab, 3*time.Minute)
 	defer cancel()
 	b := &passkeyTab{t: t, ctx: ctx}
+	defer func() {
+		if t.Failed() {
+			page, err := chromedp.Run(tab, chromedp.Evaluate[string](`location.href + "\n" + document.body.innerText`))
+			t.Log("the page:", page, err)
+		}
+	}()
 	const button = "form[data-passkey] button"
 
 	b.do(chromedp.Navigate(s.URL + "/login"))

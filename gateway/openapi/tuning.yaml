@@ -1,5 +1,6 @@
 paths:
   /api/tuning:
+    parameters: [{$ref: '#/components/parameters/InSpace'}]
     get:
       operationId: tune
       tags: [Rules]
@@ -53,6 +54,7 @@ paths:
       responses:
         '204': {description: The caller has no run on this node any longer.}
   /api/tuning/shadows:
+    parameters: [{$ref: '#/components/parameters/InSpace'}]
     post:
       operationId: startTuningShadows
       tags: [Rules]
