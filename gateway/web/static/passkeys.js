@@ -68,6 +68,9 @@
   function activate(form) {
     const field = /** @type {HTMLInputElement} */ (form.elements.namedItem("passkey"));
     let pending = new AbortController();
+    // Autofill and the button can both succeed. A second submission would be refused, because the first one signs in.
+    let submitted = false;
+    addEventListener("pageshow", (e) => { if (e.persisted) submitted = false; });
 
     /** @param {string} name the error to show, or "" for none */
     function showError(name) {
@@ -82,6 +85,8 @@
       const credential = await (form.dataset.passkey === "create"
         ? navigator.credentials.create(request)
         : navigator.credentials.get({ ...request, mediation }));
+      if (submitted) return;
+      submitted = true;
       field.value = serialize(/** @type {PublicKeyCredential} */ (credential));
       form.submit();
     }
