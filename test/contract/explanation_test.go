@@ -23,7 +23,7 @@ func TestExplanationInBrowser(t *testing.T) {
 	b.visit(fmt.Sprint("/queue/", openTicket(t, s.operator(), held)["id"]))
 	b.shows("#explanation", "Held only because of the link")
 	b.review("explanation-ticket")
-	b.press(`form.decide [value=approve]`)
+	b.goes(`form.decide [value=approve]`, "/queue*")
 	until(t, ada, comments+"/"+held, "approved")
 
 	b.visit("/moderation/overturned")
