@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"net/http"
 
 	"ticketing/domain"
 )
@@ -10,6 +11,13 @@ import (
 func (c *Client) Explanation(ctx context.Context, decision domain.ID) (e domain.Explanation, err error) {
 	_, err = c.get(ctx, "/api/decisions/"+decision.String()+"/explanation", nil, &e)
 	return e, err
+}
+
+// CancelExplanation cancels the caller's running [Client.Explanation] of a decision.
+func (c *Client) CancelExplanation(ctx context.Context, decision domain.ID) error {
+	r := request{method: http.MethodDelete, path: "/api/decisions/" + decision.String() + "/explanation"}
+	_, err := c.send(ctx, r, nil, nil)
+	return err
 }
 
 // OverturnedDecisions ranks the words and conditions behind the recent decisions that moderators overturned.

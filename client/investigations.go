@@ -23,7 +23,7 @@ func (c *Client) Investigate(ctx context.Context, s InvestigationSearch) (r doma
 	return r, err
 }
 
-// CancelInvestigation cancels the caller's search with a key, if it is running on the node that gets this request.
+// CancelInvestigation cancels the caller's search with a key, on whichever node it runs.
 func (c *Client) CancelInvestigation(ctx context.Context, key string) error {
 	r := request{method: http.MethodPost, path: "/api/investigations/search/cancel", repeatable: true}
 	_, err := c.send(ctx, r, api.SearchCancellation{Key: key}, nil)

@@ -28,7 +28,7 @@ func (c *Client) Tune(ctx context.Context, q TuningQuery) (t Tuning, err error) 
 	return t, err
 }
 
-// CancelTuning cancels the caller's running [Client.Tune], if the node that gets the request has one.
+// CancelTuning cancels the caller's running [Client.Tune], on whichever node it runs.
 func (c *Client) CancelTuning(ctx context.Context) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: tuningPath}, nil, nil)
 	return err

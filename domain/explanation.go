@@ -111,6 +111,7 @@ func LastStoppedByRules(all []Decision, rev uint32) *Decision {
 type ExplainRequest struct {
 	Decision ID
 	Spaces   []string // a decision in another space is NotFound; nil allows all
+	Key      string   // if set, CancelExplanation cancels the request
 }
 
 // An OverturnedCause is a phrase, a link domain or a condition with which one rule stopped content that moderators then
@@ -150,6 +151,8 @@ type OverturnedReport struct {
 // external model. Its methods return Limited if too many requests are waiting, and end with their context.
 type ExplanationService interface {
 	Explain(ctx context.Context, r ExplainRequest) (Explanation, error)
+	// CancelExplanation cancels the requests with a key, on whichever nodes they run. They fail with Conflict.
+	CancelExplanation(key string)
 	// Overturned covers one space. [FirstSpace] covers all spaces, because the server's rules run in all of them.
 	Overturned(ctx context.Context, space string) (OverturnedReport, error)
 }

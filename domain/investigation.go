@@ -213,7 +213,7 @@ type InvestigationService interface {
 	// Investigate returns Invalid if the plugin rejects the conditions, Limited if too many searches are running, and
 	// Conflict if the search was canceled.
 	Investigate(ctx context.Context, s InvestigationSearch) (InvestigationResult, error)
-	// CancelInvestigation cancels the search with a key, if it is running on this node.
+	// CancelInvestigation cancels the search with a key, on whichever node it runs.
 	CancelInvestigation(key string)
 	// StartBulkAction returns when the action is done or after about two seconds, and so does UndoBulkAction, which
 	// changes nothing when it is repeated.

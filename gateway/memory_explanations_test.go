@@ -14,6 +14,8 @@ func (*memory) Explain(_ context.Context, r domain.ExplainRequest) (domain.Expla
 		Causes: []domain.Change{{Kind: domain.ChangeWords, Text: "casino", Rules: []string{"spam"}}}}, nil
 }
 
+func (*memory) CancelExplanation(string) {}
+
 func (*memory) Overturned(context.Context, string) (domain.OverturnedReport, error) {
 	return domain.OverturnedReport{Examined: 2, Overturned: 1, Causes: []domain.OverturnedCause{{Rule: "spam",
 		Kind: domain.ChangeWords, Text: "casino", Count: 1,
@@ -28,4 +30,5 @@ func (p *goProgram) useExplanations() {
 	if p.ok(err); e.Sentences[0] != "Held only because of the word “casino”." {
 		p.t.Errorf("%+v", e)
 	}
+	p.ok(p.CancelExplanation(p.ctx, e.Decision))
 }

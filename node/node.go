@@ -157,6 +157,7 @@ type Node struct {
 	explanations *rollout.Explanations
 	tuner        *rollout.Tuner
 	searches     *rollout.Investigations
+	searchIndex  *moderation.SearchIndex
 	scripts      *rollout.Scripts
 	scorer       *scorer.Scorer
 	webhooks     *webhook.Sender

@@ -272,6 +272,7 @@ func (n *Node) answerCluster() {
 	answer(n, callChange, n.change)
 	answer(n, callPrepare, n.prepare)
 	answer(n, callUsage, n.ruleUsage)
+	answer(n, callCancel, n.cancelRequests)
 	answer(n, callLogs, n.ruleLogs)
 	answer(n, callAwaitAudit, n.awaitAudit)
 	answer(n, callStatus, n.status)

@@ -26,6 +26,7 @@ const (
 	callLogs
 	callReachOut
 	callAwaitAudit
+	callCancel
 )
 
 type nothing struct{}

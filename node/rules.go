@@ -38,7 +38,7 @@ func (n *Node) rolloutOptions() rollout.Options {
 	return rollout.Options{Control: n.control, Moderation: n.moderation, Engine: n.host, Console: n.host,
 		Policy: n.rulePolicy(), ModuleSize: n.cfg.RulesModuleSize << 10, Shards: n.cfg.Shards,
 		Log: n.log, Now: n.opts.Now, Leads: n.leadsControl, Format: n.members.Format, Jobs: n.jobs,
-		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll,
+		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll, CancelOthers: n.cancelOnAll,
 		User: func(ctx context.Context, id domain.ID) (domain.User, error) { return n.lists.User(ctx, id) }}
 }
 
@@ -107,6 +107,16 @@ func gather[T, Q any](ctx context.Context, n *Node, op byte, q Q, own func(conte
 	}
 	wg.Wait()
 	return all
+}
+
+// cancelOnAll cancels the searches, explanations or tuning runs with a key on every node that responds.
+func (n *Node) cancelOnAll(key string) {
+	gather(context.Background(), n, callCancel, key, n.cancelRequests)
+}
+
+func (n *Node) cancelRequests(_ context.Context, _, key string) ([]nothing, error) {
+	n.rules.CancelRequests(key)
+	return nil, nil
 }
 
 func (n *Node) usageOfAll(ctx context.Context) []domain.RuleUsage {

@@ -11,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/node/credentials"
+	"ticketing/node/jobs"
 	"ticketing/node/rollout"
 )
 
@@ -136,7 +137,8 @@ func (n *Node) startServices(ctx, running context.Context) error {
 		func(key domain.ID) { n.gateway.RoleChanged(key) })
 	n.spaces = rollout.NewSpaces(n.rules)
 	n.tuner = rollout.NewTuner(n.spaces, n.opts.rest)
-	n.searches = rollout.NewInvestigations(n.previews, n.spaces)
+	n.searchIndex = n.moderation.NewSearchIndex(jobs.SearchIndexSize())
+	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.searchIndex)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
 	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
@@ -152,6 +154,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.background = n.newJobRunner()
 	n.background.StartRuleSafeguards(running)
 	n.background.StartBulkActions(running, n.searches)
+	n.background.StartSearchIndex(running, n.searchIndex.Step)
 	if err := <-copied; err != nil {
 		return err
 	}

@@ -39,6 +39,9 @@ func keep(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, o
 		e.Content, e.Item.ExternalAuthor = contentDigest(item), "" // outside has the author's ID
 	}
 	tx.Put(evidenceKey(decision), &e)
+	if decision.Time().Before(tx.Now().Add(-lateEvidence)) {
+		evidenceChanged(tx, decision)
+	}
 }
 
 // withdraw removes the evidence and the reasons from all decisions about a deleted post or comment, and announces the
@@ -79,6 +82,7 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
 		Post: it.Post}
 	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})
+	evidenceChanged(tx, decision)
 	return &left
 }
 

@@ -98,14 +98,15 @@ func scanBase(v *shard.View, _ *struct{}) (uint64, error) { return v.Base() }
 // delay the shard's commands.
 type Scan struct {
 	client Client
+	index  *SearchIndex
 	filter ScanFilter
 	bases  map[int]uint64 // of the leaders, by shard
 }
 
 // NewScan begins a scan.
-func (c Client) NewScan(f ScanFilter) *Scan {
+func (x *SearchIndex) NewScan(f ScanFilter) *Scan {
 	f.Search.When = nil // remote pages need not carry it
-	return &Scan{client: c, filter: f, bases: map[int]uint64{}}
+	return &Scan{client: x.client, index: x, filter: f, bases: map[int]uint64{}}
 }
 
 // replica returns this node's replica of a slot's shard, or nil if it has none or is behind.
@@ -131,7 +132,7 @@ func (s *Scan) replica(ctx context.Context, slot domain.Slot) (_ *shard.Actor, e
 
 // Next examines up to a number of rows of an unfinished bucket.
 func (s *Scan) Next(ctx context.Context, heads ScanHeads, rows int) (ScanPage, error) {
-	slot, q := heads.Newest().Slot(), &scanQuery{s.filter, heads, min(rows, MaxScanRows)}
+	slot, q := heads.Newest().Slot(), &scanQuery{Filter: s.filter, Heads: heads, Rows: min(rows, MaxScanRows)}
 	a, err := s.replica(ctx, slot)
 	if err != nil {
 		return ScanPage{}, err
@@ -140,6 +141,7 @@ func (s *Scan) Next(ctx context.Context, heads ScanHeads, rows int) (ScanPage, e
 		q.Rows = min(rows, remoteScanRows)
 		return system.Query[ScanPage](ctx, s.client.sys, Name, slot, opScanCandidates, q)
 	}
+	q.index = s.index
 	v, err := a.Stale(opScanCandidates, q)
 	page, _ := v.(ScanPage)
 	return page, err

@@ -16,6 +16,14 @@ type evidencePeek struct {
 	gone               bool
 }
 
+// searchable reports whether the row belongs to the first decision about a revision that still has its content.
+func (p *evidencePeek) searchable(decision domain.ID) bool {
+	return !p.gone && decisionID(decision.Slot(), p.id, p.rev, 0, decision.Time()) == decision
+}
+
+// content returns the text to which a prefilter applies.
+func (p *evidencePeek) content() string { return string(p.title) + "\n" + string(p.text) }
+
 func (p *evidencePeek) read(val []byte) error {
 	w := wire.NewReader(val)
 	for n := w.Map(); n > 0; n-- {

@@ -3,6 +3,7 @@ package moderation
 import (
 	"bytes"
 	"slices"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/text/words"
@@ -10,9 +11,9 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// An investigation has no index, so that posting pays nothing for it. It reads the evidence backward, one bucket of
-// slots at a time, and rules out most rows before it decodes them. The caller evaluates the conditions on the remaining
-// candidates, and asks for the decisions of those that match (investigation_matches.go).
+// An investigation reads the evidence backward, one bucket of slots at a time. It skips the rows that the node's
+// SearchIndex rules out, and rules out most others before it decodes them. The caller evaluates the conditions on the
+// remaining candidates, and asks for the decisions of those that match (investigation_matches.go).
 
 // Codes on the wire: never reuse one.
 const (
@@ -74,6 +75,8 @@ type scanQuery struct {
 	Filter ScanFilter `cbor:"1,keyasint"`
 	Heads  ScanHeads  `cbor:"2,keyasint"`
 	Rows   int        `cbor:"3,keyasint"`
+
+	index *SearchIndex // only for a replica on this node
 }
 
 // A Candidate is a revision with its first decision. It may have been replaced since.
@@ -99,13 +102,16 @@ type candidateReader struct {
 	filter *ScanFilter
 	out    ScanPage
 	folder words.Folder
-	text   []byte
 	folded words.Folded
+
+	index      *SearchIndex
+	signatures words.SignatureFilter
 }
 
 func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 	r := candidateReader{filter: &q.Filter, out: ScanPage{Heads: q.Heads}, pageReader: pageReader{view: v,
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
+	r.index, r.signatures = q.index, q.Filter.Text.ForSignatures()
 	defer r.evidence.Close()
 	defer r.decisions.Close()
 	if len(q.Filter.Text) == 0 { // then nearly every row is a candidate
@@ -134,34 +140,48 @@ func (r *candidateReader) full() bool {
 }
 
 // scanSlot examines up to a number of rows before a head, and returns the new head.
-func (r *candidateReader) scanSlot(head domain.ID, rows int) (next domain.ID) {
-	r.evidence.Back(shard.KeyAt(tableEvidence, head.Slot()), evidenceKey(head), func(k shard.Key) bool {
-		id := domain.ID(k[3:])
-		if id.Time().Before(r.filter.Search.From) { // content is never written after its decision
-			return false
-		}
-		r.examine(k, id, r.evidence.Value())
-		if rows--; rows == 0 || r.full() {
-			next = id
-		}
-		return next.IsZero()
-	})
-	return next
+func (r *candidateReader) scanSlot(head domain.ID, rows int) domain.ID {
+	index, prefix := r.indexCursor(head.Slot()), shard.KeyAt(tableEvidence, head.Slot())
+	for head = index.skip(head); !head.IsZero() && rows > 0 && !r.full(); {
+		from := head
+		head = domain.ID{}
+		r.evidence.Back(prefix, evidenceKey(from), func(k shard.Key) bool {
+			id := domain.ID(k[3:])
+			if id.Time().Before(r.filter.Search.From) { // content is never written after its decision
+				return false
+			}
+			r.examine(k, id, r.evidence.Value())
+			rows--
+			if next := index.skip(id); next != id || rows == 0 || r.full() {
+				head = next
+				return false
+			}
+			return true
+		})
+	}
+	return head
+}
+
+// inRange reports whether a time in Unix milliseconds is in the search's range.
+func (r *candidateReader) inRange(at int64) bool {
+	q := &r.filter.Search
+	return (q.From.IsZero() || !time.UnixMilli(at).Before(q.From)) && (q.To.IsZero() || time.UnixMilli(at).Before(q.To))
+}
+
+func (r *candidateReader) count(at int64) {
+	if r.out.Examined++; r.out.Examined == 1 || at < r.out.Oldest {
+		r.out.Oldest = at
+	}
 }
 
 func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	var p evidencePeek
 	q := &r.filter.Search
-	if r.failed(k, p.read(val)) || p.gone || !q.Covers(string(p.space)) || p.at.Before(q.From) ||
-		!q.To.IsZero() && !p.at.Before(q.To) || decisionID(id.Slot(), p.id, p.rev, 0, id.Time()) != id {
+	if r.failed(k, p.read(val)) || !q.Covers(string(p.space)) || !r.inRange(p.at.UnixMilli()) || !p.searchable(id) {
 		return
 	}
-	if r.out.Examined++; r.out.Examined == 1 || p.at.UnixMilli() < r.out.Oldest {
-		r.out.Oldest = p.at.UnixMilli()
-	}
-	if len(r.filter.Text) > 0 {
-		r.text = append(append(append(r.text[:0], p.title...), '\n'), p.text...)
-		if r.folder.Fold(&r.folded, string(r.text)); !r.filter.Text.Passes(r.folded.Text) {
+	if r.count(p.at.UnixMilli()); len(r.filter.Text) > 0 {
+		if r.folder.Fold(&r.folded, p.content()); !r.filter.Text.Passes(r.folded.Text) {
 			return
 		}
 	}

@@ -26,6 +26,7 @@ func itemMoved(tx *shard.Tx, _ *domain.Event, e *domain.ItemMoved) error {
 		if tx.Get(evidenceKey(d.ID), &evidence) && !evidence.Gone {
 			evidence.Item.Space = e.Space
 			tx.Put(evidenceKey(d.ID), &evidence)
+			evidenceChanged(tx, d.ID)
 		}
 		if d.Basis.Strike {
 			unindexStrikes(tx, &d)

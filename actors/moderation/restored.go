@@ -44,6 +44,7 @@ func replaceDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 			tx.Delete(k)
 			tx.Delete(personKey(d.ID))
 			tx.Delete(evidenceKey(d.ID))
+			evidenceChanged(tx, d.ID)
 		}
 	})
 	history := slices.DeleteFunc(completeHistory(tx, content, by, r),

@@ -90,6 +90,7 @@ func eraseDecision(tx *shard.Tx, k shard.Key) {
 	if e := new(storedEvidence); d.Kind == domain.KindText && tx.Get(evidenceKey(d.ID), e) {
 		unindexItem(tx, e)
 	}
+	evidenceChanged(tx, d.ID)
 	forgetRemoved(tx, d.Author, d.Subject)
 	deleteSample(tx, d.Space, sampleID(d.Author, d.Subject, d.Rev))
 	for _, row := range []shard.Key{evidenceKey(d.ID), personKey(d.ID), modelRequestKey(d.ID),

@@ -25,7 +25,8 @@ var (
 	benchData   = flag.String("data", "", "a directory in which BenchmarkInvestigate keeps its items for the next run")
 )
 
-// fillChat stores lines of 20 words from a vocabulary of 20,000, by 20,000 authors. One in 5,000 has the word jackpot.
+// fillChat stores lines of 20 words from a vocabulary of 20,000, by 20,000 authors. One in 5,000 has the word jackpot,
+// and only the oldest ten have the word bygone.
 func (s *site) fillChat(n int) {
 	r := rand.New(rand.NewPCG(1, 2))
 	vocabulary := make([]string, 20_000)
@@ -42,6 +43,9 @@ func (s *site) fillChat(n int) {
 		}
 		if line[0] = "hello"; r.IntN(5_000) == 0 {
 			line[9] = "jackpot"
+		}
+		if i < 10 {
+			line[5] = "bygone"
 		}
 		texts = append(texts, domain.JudgeText{Keep: true, Text: domain.OutsideText{Space: "chess", Key: fmt.Sprint(i),
 			Writer: fmt.Sprint(r.IntN(20_000)), Text: strings.Join(line, " ")}})
@@ -63,6 +67,15 @@ func BenchmarkInvestigate(b *testing.B) {
 	}
 	op := s.Client("", "chess") // the setup can outlast a token
 	must(0, op.SignIn(s.ctx, testserver.OperatorEmail, testserver.OperatorPassword))
+	firstPage := func(word string) (results int) {
+		page := s.Do(b, op.Token(), http.MethodGet, "/moderation/investigate?space=chess&words="+word, "")
+		return strings.Count(page.Body, "<mark>")
+	}
+	start := time.Now()
+	for firstPage("bygone") < 10 && time.Since(start) < 10*time.Minute { // the index is built in the background
+		time.Sleep(2 * time.Second)
+	}
+	b.Logf("waited %v for the index", time.Since(start).Round(time.Second))
 	for _, scan := range []struct{ name, when string }{
 		{"word", `{"field":"text","op":"containsWord","value":"jackpot"}`},
 		{"conditions", `{"any":[{"field":"text","op":"matches","value":"jack\\w+t"},{"all":[
@@ -78,14 +91,13 @@ func BenchmarkInvestigate(b *testing.B) {
 			b.ReportMetric(float64(examined)/float64(b.N), "items/op")
 		})
 	}
-	for _, word := range []string{"hello", "jackpot"} {
+	for _, word := range []string{"hello", "jackpot", "bygone"} {
 		b.Run("firstPage/"+word, func(b *testing.B) {
 			var millis, shown []int
 			for b.Loop() {
 				start := time.Now()
-				page := s.Do(b, op.Token(), http.MethodGet, "/moderation/investigate?space=chess&words="+word, "")
-				millis, shown = append(millis, int(time.Since(start).Milliseconds())),
-					append(shown, strings.Count(page.Body, "<mark>"))
+				shown = append(shown, firstPage(word))
+				millis = append(millis, int(time.Since(start).Milliseconds()))
 				b.StopTimer() // a further search stands for the moderator's pause, and pays the CPU debt
 				must(op.Investigate(s.ctx, client.InvestigationSearch{InvestigationFilter: client.InvestigationFilter{
 					Words: word, From: time.Now()}}))

@@ -12,6 +12,6 @@ type Tuner interface {
 	// Tune changes nothing. It is Conflict if it is canceled, also by the account's next run in the same space, and
 	// Limited if too many runs are waiting.
 	Tune(ctx context.Context, by domain.ID, space string, q api.TuningQuery) (api.Tuning, error)
-	// CancelTuning cancels the account's run in a space, if this node has one.
+	// CancelTuning cancels the account's run in a space, on whichever node it runs.
 	CancelTuning(by domain.ID, space string)
 }

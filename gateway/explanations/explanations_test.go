@@ -151,6 +151,8 @@ func TestOnlyTheSpacesStaffSeeAnExplanation(t *testing.T) {
 	}
 	get(mia.Token(), "/api/decisions/"+post.ID.String()+"/explanation", http.StatusNotFound)
 
+	s.Do(t, mia.Token(), http.MethodDelete, api, "").Want(http.StatusNoContent)
+	s.Do(t, ada.Token(), http.MethodDelete, api, "").Want(http.StatusForbidden)
 	canceled, cancel := context.WithCancel(s.ctx)
 	cancel()
 	request := domain.ExplainRequest{Decision: must(domain.ParseID(id))}

@@ -26,6 +26,8 @@ func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{
 		{Method: "GET", Pattern: "/api/decisions/{id}/explanation", Handler: g.Explain, Access: edge.Moderator,
 			Where: edge.Anywhere, Scope: domain.ScopeModerate},
+		{Method: "DELETE", Pattern: "/api/decisions/{id}/explanation", Handler: g.Cancel, Access: edge.Moderator,
+			Where: edge.Anywhere, Scope: domain.ScopeModerate, Audit: edge.NotAudited, Class: edge.Reads},
 		{Method: "GET", Pattern: "/api/overturned-decisions", Handler: g.Overturned, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeModerate, Timeout: reportTimeout},
 
@@ -47,6 +49,23 @@ func (g *Handlers) Explain(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &e)
 }
 
+// Cancel cancels the caller's running explanations of a decision.
+func (g *Handlers) Cancel(c *edge.Call) error {
+	id, err := c.ID("id")
+	if err == nil {
+		_, err = c.Narrowed(edge.Moderator)
+	}
+	if err == nil {
+		g.Services.Explanations.CancelExplanation(cancelKey(c, id))
+		c.SetStatusCode(http.StatusNoContent)
+	}
+	return err
+}
+
+func cancelKey(c *edge.Call, decision domain.ID) string {
+	return c.Who.User.String() + decision.String()
+}
+
 // explain explains the path's decision, if it is in a space that the caller moderates.
 func (g *Handlers) explain(c *edge.Call) (domain.Explanation, error) {
 	id, err := c.ID("id")
@@ -57,7 +76,8 @@ func (g *Handlers) explain(c *edge.Call) (domain.Explanation, error) {
 	if err != nil {
 		return domain.Explanation{}, err
 	}
-	e, err := g.Services.Explanations.Explain(c.Context(), domain.ExplainRequest{Decision: id, Spaces: moderated.Spaces})
+	e, err := g.Services.Explanations.Explain(c.Context(), domain.ExplainRequest{Decision: id, Spaces: moderated.Spaces,
+		Key: cancelKey(c, id)})
 	return e, domain.Wrap("explanations.explain", err)
 }
 

@@ -40,6 +40,16 @@ paths:
                 alternatives: [{kind: accountAge, value: 1440, rules: [conditions]}]
                 replays: 46
                 truncated: false
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: cancelExplanation
+      tags: [Decisions]
+      summary: Cancel an explanation
+      description: Cancels your running explanations of this decision, on whichever node they run. They fail with 409.
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+      responses:
+        '204': {description: The caller has no running explanation of this decision any longer.}
   /api/overturned-decisions:
     get:
       operationId: rankOverturnedDecisions

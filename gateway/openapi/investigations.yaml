@@ -52,7 +52,7 @@ paths:
       tags: [Decisions]
       summary: Cancel a search
       description: |
-        Cancels your search with this `key`, which then fails with 409. Send the request to the node that runs the search.
+        Cancels your search with this `key`, on whichever node it runs. The search then fails with 409.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:

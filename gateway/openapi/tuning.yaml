@@ -50,9 +50,9 @@ paths:
       operationId: cancelTuning
       tags: [Rules]
       summary: Cancel a tuning run
-      description: Cancels the caller's run in the space, if the node that receives this request has one.
+      description: Cancels the caller's run in the space, on whichever node it runs.
       responses:
-        '204': {description: The caller has no run on this node any longer.}
+        '204': {description: The caller has no run any longer.}
   /api/tuning/shadows:
     parameters: [{$ref: '#/components/parameters/InSpace'}]
     post:

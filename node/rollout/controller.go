@@ -47,6 +47,9 @@ type Controller struct {
 	seedAgain  atomic.Int64 // the cluster format that a postponed built-in rule waits for; 0: none
 	late       uint64       // the generation in which what waited for rules in quarantine was judged
 
+	requests     cancelable
+	cancelOthers func(key string)
+
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
 	failed     uint64 // a newer one that could not be; 0: none
@@ -72,6 +75,8 @@ type Options struct {
 
 	// PrepareOthers asks the other nodes to prepare a rule set, and returns when they have or after a timeout.
 	PrepareOthers func(ctx context.Context, set domain.RuleSet)
+	// CancelOthers calls [Controller.CancelRequests] on the other nodes. It may be nil.
+	CancelOthers func(key string)
 	// Usage and Logs collect from all nodes.
 	Usage func(ctx context.Context) []domain.RuleUsage
 	Logs  func(ctx context.Context, rule string, limit int) []domain.RuleLog
@@ -83,7 +88,8 @@ type Options struct {
 func New(o Options) *Controller {
 	return &Controller{control: o.Control, moderation: o.Moderation, engine: o.Engine, console: o.Console,
 		policy: o.Policy, moduleSize: o.ModuleSize, shards: o.Shards, log: o.Log, now: o.Now, leads: o.Leads,
-		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, user: o.User, jobs: o.Jobs}
+		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, user: o.User, jobs: o.Jobs,
+		cancelOthers: o.CancelOthers}
 }
 
 // System is the principal of changes that the server makes on its own.

@@ -34,6 +34,8 @@ func NewExplanations(p *Previews) *Explanations {
 // Explain implements domain.ExplanationService.
 func (x *Explanations) Explain(ctx context.Context, q domain.ExplainRequest) (e domain.Explanation, _ error) {
 	const op = "rollout.Explain"
+	ctx, release := x.single.rules.requests.register(ctx, requestKey("explanation", q.Key))
+	defer release()
 	err := x.single.withWorker(ctx, func(t *throttle) error {
 		r, err := x.moderation.Reconstruct(ctx, q.Decision)
 		if err != nil {
@@ -45,14 +47,12 @@ func (x *Explanations) Explain(ctx context.Context, q domain.ExplainRequest) (e 
 		e, err = explainWithin(ctx, r, t)
 		return err
 	})
-	return e, domain.Wrap(op, timedOut(ctx, err))
+	return e, domain.Wrap(op, interrupted(ctx, "explanation", err))
 }
 
-func timedOut(ctx context.Context, err error) error {
-	if err != nil && ctx.Err() != nil {
-		return domain.Errorf(domain.Unavailable, "The replays did not finish in time. Try again.")
-	}
-	return err
+// CancelExplanation implements domain.ExplanationService.
+func (x *Explanations) CancelExplanation(key string) {
+	x.single.rules.cancelEverywhere(requestKey("explanation", key))
 }
 
 func explainWithin(ctx context.Context, r *moderation.Reconstruction, t *throttle) (e domain.Explanation, _ error) {
@@ -98,7 +98,7 @@ func (x *Explanations) Overturned(ctx context.Context, space string) (report dom
 		report.Causes = tally.Ranking()
 		return err
 	})
-	return report, domain.Wrap("rollout.Overturned", timedOut(ctx, err))
+	return report, domain.Wrap("rollout.Overturned", interrupted(ctx, "report", err))
 }
 
 // findOverturned returns the first decisions about the recent revisions that were stopped and then approved by a

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"runtime"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -22,11 +23,12 @@ const (
 	// The first page of a bucket is small, and later ones grow, so that the newest content of all authors comes first.
 	firstScanRows  = 32
 	scanRowsGrowth = 8
+
+	// After this many candidates, a search lets the requests that wait for its core go first.
+	yieldEvery = 16
 )
 
 var endOfTime = domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1)
-
-var errSearchCanceled = domain.Errorf(domain.Conflict, "The search was canceled.")
 
 // Investigations searches stored content with the conditions plugin, and runs bulk actions on the results. It borrows
 // the workers of previews one page at a time, so searches take turns, and together stay within the same share of the
@@ -34,6 +36,7 @@ var errSearchCanceled = domain.Errorf(domain.Conflict, "The search was canceled.
 type Investigations struct {
 	previews   *Previews
 	moderation moderation.Client
+	index      *moderation.SearchIndex
 	spaces     Spaces
 	stepping   chan struct{} // full during a step of a bulk action, so that a request and the job do not repeat it
 	lastPage   atomic.Int64  // when the last page ended, in Unix nanoseconds
@@ -42,27 +45,20 @@ type Investigations struct {
 var _ domain.InvestigationService = (*Investigations)(nil)
 
 // NewInvestigations returns a node's investigation service.
-func NewInvestigations(p *Previews, spaces Spaces) *Investigations {
-	return &Investigations{previews: p, moderation: p.rules.moderation, spaces: spaces, stepping: make(chan struct{}, 1)}
-}
-
-func searchKey(key string) string {
-	if key == "" {
-		return ""
-	}
-	return "investigation " + key
+func NewInvestigations(p *Previews, spaces Spaces, index *moderation.SearchIndex) *Investigations {
+	return &Investigations{previews: p, moderation: p.rules.moderation, index: index, spaces: spaces,
+		stepping: make(chan struct{}, 1)}
 }
 
 // CancelInvestigation implements domain.InvestigationService.
 func (v *Investigations) CancelInvestigation(key string) {
-	_, release := v.previews.supersede(context.Background(), searchKey(key))
-	release()
+	v.previews.rules.cancelEverywhere(requestKey("search", key))
 }
 
 // Investigate implements domain.InvestigationService.
 func (v *Investigations) Investigate(ctx context.Context,
 	s domain.InvestigationSearch) (result domain.InvestigationResult, err error) {
-	ctx, release := v.previews.supersede(ctx, searchKey(s.Key))
+	ctx, release := v.previews.rules.requests.supersede(ctx, requestKey("search", s.Key))
 	defer release()
 	select {
 	case v.previews.queue <- struct{}{}:
@@ -71,14 +67,8 @@ func (v *Investigations) Investigate(ctx context.Context,
 		return result, &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
 			Msg: "Too many searches are running. Try again in a moment."}
 	}
-	switch result, err = v.search(ctx, &s); {
-	case err == nil:
-	case errors.Is(context.Cause(ctx), errSuperseded):
-		err = errSearchCanceled
-	case ctx.Err() != nil:
-		err = domain.Errorf(domain.Unavailable, "The search timed out. Try again.")
-	}
-	return result, domain.Wrap("rollout.Investigate", err)
+	result, err = v.search(ctx, &s)
+	return result, domain.Wrap("rollout.Investigate", interrupted(ctx, "search", err))
 }
 
 // draft returns the rule that evaluates an investigation's conditions.
@@ -197,7 +187,7 @@ func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation
 	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
 		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
 		Reports:  config.Uses(conditions.FieldReports)}
-	return &matcher{search: q, scan: v.moderation.NewScan(filter), judge: judge, state: memstate.New(),
+	return &matcher{search: q, scan: v.index.NewScan(filter), judge: judge, state: memstate.New(),
 		fillHandle: v.previews.rules.handleFiller(ctx, rule.Config), spaces: v.spaces,
 		deleted: map[string]bool{domain.FirstSpace: false}}, nil
 }
@@ -215,6 +205,9 @@ func (m *matcher) next(ctx context.Context, heads moderation.ScanHeads, rows int
 	}
 	var found []domain.ID
 	for i := range p.Candidates {
+		if i%yieldEvery == 0 {
+			runtime.Gosched()
+		}
 		c := &p.Candidates[i]
 		gone, err := m.spaceDeleted(ctx, c.Item.Space)
 		if err != nil || ctx.Err() != nil {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"runtime"
 	"slices"
-	"sync"
 	"time"
 
 	"ticketing/actors/moderation"
@@ -22,8 +21,6 @@ const (
 	previewTimeout  = 5 * time.Second // after this, a preview returns what it has evaluated so far
 )
 
-var errSuperseded = domain.Errorf(domain.Conflict, "A newer preview replaced this one.")
-
 // Previews evaluates draft configs of the conditions plugin on recent content, on the node that received the request.
 type Previews struct {
 	rules   *Controller
@@ -31,9 +28,6 @@ type Previews struct {
 	pause   func(context.Context, time.Duration)
 	queue   chan struct{} // one element per running or waiting request
 	workers chan *pace    // the idle workers; each keeps its CPU debt between requests
-
-	mu     sync.Mutex
-	latest map[string]*context.CancelCauseFunc // held: mu; the newest request of each editor
 }
 
 var _ domain.RulePreviewService = (*Previews)(nil)
@@ -42,7 +36,7 @@ var _ domain.RulePreviewService = (*Previews)(nil)
 func NewPreviews(c *Controller, pause func(context.Context, time.Duration)) *Previews {
 	n := max(1, runtime.GOMAXPROCS(0)/coresPerPreview)
 	p := &Previews{rules: c, editor: NewEditor(NewSpaces(c)), pause: pause, queue: make(chan struct{}, n+previewQueue),
-		workers: make(chan *pace, n), latest: map[string]*context.CancelCauseFunc{}}
+		workers: make(chan *pace, n)}
 	for range n {
 		p.workers <- &pace{share: previewShare}
 	}
@@ -51,39 +45,17 @@ func NewPreviews(c *Controller, pause func(context.Context, time.Duration)) *Pre
 
 // PreviewRules implements domain.RulePreviewService.
 func (p *Previews) PreviewRules(ctx context.Context, r domain.PreviewRequest) (domain.RulePreview, error) {
-	ctx, release := p.supersede(ctx, r.Key)
+	ctx, release := p.rules.requests.supersede(ctx, requestKey("preview", r.Key))
 	defer release()
 	result, err := p.schedule(ctx, &r)
 	switch {
 	case err == nil:
-	case errors.Is(context.Cause(ctx), errSuperseded):
-		err = errSuperseded
+	case errors.Is(context.Cause(ctx), errCanceled):
+		err = domain.Errorf(domain.Conflict, "A newer preview replaced this one.")
 	case ctx.Err() != nil:
 		err = domain.Errorf(domain.Unavailable, "The preview timed out. Try again.")
 	}
 	return result, domain.Wrap("rollout.PreviewRules", err)
-}
-
-// supersede cancels the previous request with the same key, and returns a context that the next one cancels.
-func (p *Previews) supersede(ctx context.Context, key string) (_ context.Context, release func()) {
-	if key == "" {
-		return ctx, func() {}
-	}
-	ctx, cancel := context.WithCancelCause(ctx)
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if previous := p.latest[key]; previous != nil {
-		(*previous)(errSuperseded)
-	}
-	p.latest[key] = &cancel
-	return ctx, func() {
-		cancel(nil)
-		p.mu.Lock()
-		defer p.mu.Unlock()
-		if p.latest[key] == &cancel {
-			delete(p.latest, key)
-		}
-	}
 }
 
 // schedule waits for a worker and runs the preview.
@@ -234,5 +206,6 @@ func (t *throttle) wait(ctx context.Context) error {
 		t.pace.rested(t.lap())
 		t.pace.owed = min(t.pace.owed, 0) // time spent waiting for a shard must not stall later previews
 	}
+	runtime.Gosched() // a request that waits for this core goes first
 	return ctx.Err()
 }

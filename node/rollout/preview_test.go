@@ -34,12 +34,12 @@ func TestPreviewsAreSupersededAndBounded(t *testing.T) {
 	if _, err := p.PreviewRules(t.Context(), domain.PreviewRequest{}); domain.KindOf(err) != domain.Limited {
 		t.Errorf("with a full queue: %v", err)
 	}
-	_, release := p.supersede(t.Context(), request.Key)
+	_, release := p.rules.requests.supersede(t.Context(), requestKey("preview", request.Key))
 	if err := <-first; domain.KindOf(err) != domain.Conflict {
 		t.Errorf("the superseded preview returned %v", err)
 	}
-	if release(); len(p.latest) != 0 || len(p.workers) != 1 {
-		t.Errorf("%d keys and %d idle workers remain", len(p.latest), len(p.workers))
+	if release(); p.rules.requests.count() != 0 || len(p.workers) != 1 {
+		t.Errorf("%d keys and %d idle workers remain", p.rules.requests.count(), len(p.workers))
 	}
 }
 
@@ -63,4 +63,11 @@ func TestSlowLoadingDoesNotTruncateThePreview(t *testing.T) {
 	if err != nil || got.Truncated {
 		t.Errorf("%+v, %v", got, err)
 	}
+}
+
+func (c *cancelable) count() (n int) {
+	for range c.running.Range {
+		n++
+	}
+	return n
 }

@@ -2,7 +2,6 @@ package rollout
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"ticketing/actors/moderation"
@@ -20,8 +19,6 @@ const (
 	maxBackfill = time.Hour
 )
 
-var errTuningCanceled = domain.Errorf(domain.Conflict, "The tuning run was canceled.")
-
 // Tuner tunes thresholds to a review budget, on the node that received the request. It reads snapshots of the local
 // replicas, as previews do, but has a worker of its own so that previews do not wait for it.
 type Tuner struct {
@@ -37,28 +34,20 @@ func NewTuner(spaces Spaces, pause func(context.Context, time.Duration)) *Tuner 
 	return &Tuner{runs, spaces}
 }
 
-func tuningKey(by domain.ID, space string) string { return by.String() + space }
+func tuningKey(by domain.ID, space string) string { return requestKey("tuning", by.String()+space) }
 
-// CancelTuning cancels an account's run in a space, if this node has one.
+// CancelTuning cancels an account's runs in a space, on all nodes.
 func (t *Tuner) CancelTuning(by domain.ID, space string) {
-	_, release := t.runs.supersede(context.Background(), tuningKey(by, space))
-	release()
+	t.spaces.rules.cancelEverywhere(tuningKey(by, space))
 }
 
 // Tune tunes a space's own rules on its content of the last days, or the server's rules on all content. It changes
 // nothing, and cancels the account's previous run in that space.
 func (t *Tuner) Tune(ctx context.Context, by domain.ID, space string, q api.TuningQuery) (api.Tuning, error) {
-	ctx, release := t.runs.supersede(ctx, tuningKey(by, space))
+	ctx, release := t.spaces.rules.requests.supersede(ctx, tuningKey(by, space))
 	defer release()
 	result, err := t.schedule(ctx, space, q)
-	switch {
-	case err == nil:
-	case errors.Is(context.Cause(ctx), errSuperseded):
-		err = errTuningCanceled
-	case ctx.Err() != nil:
-		err = domain.Errorf(domain.Unavailable, "The tuning run timed out. Try again.")
-	}
-	return result, domain.Wrap("rollout.Tune", err)
+	return result, domain.Wrap("rollout.Tune", interrupted(ctx, "tuning run", err))
 }
 
 func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (result api.Tuning, err error) {

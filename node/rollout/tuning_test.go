@@ -37,7 +37,7 @@ func TestTuningIsThrottledAndCanBeCanceled(t *testing.T) {
 		t.Errorf("with a full queue: %v", err)
 	}
 	tuner.CancelTuning(domain.ID{2}, "")
-	if tuner.CancelTuning(operator, "chess"); len(tuner.runs.latest) != 1 {
+	if tuner.CancelTuning(operator, "chess"); tuner.spaces.rules.requests.count() != 1 {
 		t.Error("a cancellation by another account, or in another space, ended the run")
 	}
 	tuner.CancelTuning(operator, "")

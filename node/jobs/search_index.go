@@ -1,0 +1,33 @@
+package jobs
+
+import (
+	"context"
+	"runtime/debug"
+	"time"
+
+	"ticketing/domain"
+)
+
+const (
+	searchIndexEvery = 15 * time.Second
+	// The job works for indexSlice, and then rests indexRest times as long: it uses at most a fifth of a core.
+	indexSlice = 2 * time.Millisecond
+	indexRest  = 4
+)
+
+// SearchIndexSize returns the bytes that the search index may use: 256 MiB, or an eighth of the memory limit.
+func SearchIndexSize() int { return int(min(256<<20, debug.SetMemoryLimit(-1)/8)) }
+
+// StartSearchIndex starts the job that keeps this node's index for investigations up to date.
+func (r *Runner) StartSearchIndex(ctx context.Context, step func(context.Context) (more bool, err error)) {
+	r.start(ctx, Job{Name: "search index", Every: searchIndexEvery,
+		Ready: func() bool { return r.Format() >= domain.Format7 },
+		Step: func(ctx context.Context) (more bool, err error) {
+			start := time.Now()
+			for more = true; more && err == nil && time.Since(start) < indexSlice; {
+				more, err = step(ctx)
+			}
+			pause(ctx, indexRest*time.Since(start))
+			return more, err
+		}})
+}
