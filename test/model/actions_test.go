@@ -62,6 +62,7 @@ var actions = []*action{
 	{"investigate", 1, (*step).investigate, []string{"POST /api/investigations/search"}},
 	{"act in bulk", 2, (*step).actInBulk, []string{"POST /api/investigations/actions"}},
 	{"undo a bulk action", 3, (*step).undoBulk, []string{"POST /api/investigations/actions/{id}/undo"}},
+	{"start tuned thresholds", 1, (*step).shadowThresholds, []string{"POST /api/tuning/shadows"}},
 	{"import", 2, (*step).importPage, []string{"POST /api/imports", "POST /api/import", "POST /api/imports/{id}/finish"}},
 	{"undo an import", 1, (*step).undoImport, []string{"POST /api/imports/{id}/undo"}},
 	{"change a membership", 2, (*step).changeMembership, []string{"POST /api/spaces/{space}/members",

@@ -3,6 +3,8 @@ package model
 import (
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 )
 
 // allContent is a condition that every item meets.
@@ -71,4 +73,20 @@ func (s *step) undoBulk() {
 	s.call(p, "POST", bulkPath(u, s.touched.space, "/undo"), nil)
 	s.awaitField(p, bulkPath(u, s.touched.space, ""), `"state":"undone"`)
 	u.revert()
+}
+
+// shadowThresholds starts a shadow that would hold nearly everything. The model expects no effect on any verdict.
+func (s *step) shadowThresholds() {
+	var rule struct {
+		ETag   string // the generation in which the rule last changed
+		Config struct{ Hold map[string]int }
+	}
+	must(0, s.read(s.operator, "/api/rules/toxicity", &rule))
+	thresholds := object{}
+	for label := range rule.Config.Hold {
+		thresholds["hold."+label] = 1
+	}
+	s.say(s.operator, "starts a strict threshold as a shadow")
+	s.call(s.operator, "POST", "/api/tuning/shadows", object{"changes": []object{{"rule": "toxicity",
+		"generation": must(strconv.Atoi(strings.Trim(rule.ETag, `"`))), "thresholds": thresholds}}})
 }

@@ -155,7 +155,7 @@ func (w *world) configure() {
 	var set struct{ Rules []struct{ Name string } }
 	must(0, w.read(w.operator, "/api/rules", &set))
 	for _, rule := range set.Rules {
-		if rule.Name != "conditions" {
+		if rule.Name != "conditions" && rule.Name != "toxicity" { // which finds nothing in the model's texts
 			w.call(w.operator, "DELETE", "/api/rules/"+rule.Name, nil)
 		}
 	}
