@@ -214,6 +214,7 @@ func (c *ChangeSpace) auditFacts(ID) auditFacts {
 		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
 		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
 		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
+		"imageUploads", auditChange(c.To.ImageUploads),
 		"trial", auditChange(c.To.Trial)}}
 }
 
@@ -227,7 +228,8 @@ func (c *ChangeSite) auditFacts(ID) auditFacts {
 		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
 		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
 		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),
-		"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads)}}
+		"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads),
+		"imageUploads", auditChange(c.ImageUploads)}}
 }
 
 func (c *ChangeImport) auditFacts(ID) auditFacts {

@@ -85,6 +85,8 @@ type CreateComment struct {
 	// Merged says that Post was merged into another [Thread], which the caller has found to be open. The status and the
 	// lock of Post itself then do not matter. It needs Format7.
 	Merged bool `cbor:"70,keyasint,omitempty"`
+	// Images must be attached to ID; see [AttachImages].
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
@@ -116,6 +118,8 @@ type EditComment struct {
 	Mentions *Mentions `cbor:"27,keyasint,omitempty"`
 	// Merged is as in [CreateComment].
 	Merged bool `cbor:"70,keyasint,omitempty"`
+	// Images replace the item's images, unless they are nil. An empty list removes them.
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // CommentChange answers an edit or a deletion of a comment.

@@ -28,6 +28,8 @@ type OutsideText struct {
 	ParentText string `cbor:"9,keyasint,omitempty"`
 	// WriterURL is the author's website, from [Format7] on. Rules read it as the last line of the text.
 	WriterURL string `cbor:"210,keyasint,omitempty"`
+	// Images need [Format7]. Text may be empty if there are any.
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
@@ -110,6 +112,9 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	if c.Signals != nil {
 		*it.EnsureSignals() = *c.Signals
 	}
+	if t.Images != nil {
+		it.EnsureSignals().Images = t.Images.List
+	}
 	if t.ParentKey != "" {
 		it.Parent = NewID(0, time.Time{}, Hash64([]byte(t.Space), []byte(t.ParentKey)))
 	}
@@ -122,7 +127,7 @@ func (t *OutsideText) Validate() error {
 	var f Fields
 	checkKey(&f, "id", t.Key)
 	checkKey(&f, "author.id", t.Writer)
-	if t.Text == "" {
+	if t.Text == "" && t.Images == nil {
 		f.Say(CodeRequired, "text", "Text is required.")
 	}
 	checkExternalText(&f, "text", t.Text, MaxBody)
@@ -185,7 +190,8 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	}
 	c := Comment{ID: about.Subject, Author: by, Text: text}
 	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
-	c.Space, c.Deleted = t.Space, t.Text == "" // its time of retention is over
+	c.Space, c.Deleted = t.Space, t.Text == "" && t.Images == nil // its retention period has ended
+	c.Images = t.Images
 	switch about.Kind {
 	case TicketAppeal:
 		c.Status = Rejected

@@ -56,7 +56,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.Purpose != nil || c.StaffThreads != nil {
+	if c.Purpose != nil || c.StaffThreads != nil || c.ImageUploads != nil {
 		return Format7
 	}
 	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.Quality != nil || c.StaffSecondFactor != nil {

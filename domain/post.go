@@ -103,6 +103,9 @@ type Content struct {
 	Mentions *Mentions `cbor:"35,keyasint,omitempty"`
 	// Baseline is set for content from an export, from Format7 on. See [Content.Reimport].
 	Baseline *ContentBaseline `cbor:"190,keyasint,omitempty"`
+	// Images belong to Rev, and ShownImages to ShownRev while a newer revision waits or was rejected.
+	Images      *Images `cbor:"220,keyasint,omitempty"`
+	ShownImages *Images `cbor:"221,keyasint,omitempty"`
 }
 
 // Publish shows Rev to everybody, by a decision that ReviewedAt knows of already.
@@ -321,6 +324,8 @@ type CreatePost struct {
 	// Embedded needs Format6. See [Post].
 	Embedded bool `cbor:"36,keyasint,omitempty"`
 	Tags     Tags `cbor:"200,keyasint,omitempty"`
+	// Images must be attached to ID; see [AttachImages].
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
@@ -371,6 +376,8 @@ type EditPost struct {
 	Mentions *Mentions `cbor:"28,keyasint,omitempty"`
 	// Tags replace the post's tags, unless they are nil.
 	Tags *Tags `cbor:"200,keyasint,omitempty"`
+	// Images replace the item's images, unless they are nil. An empty list removes them.
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // DeleteItem withdraws a post or a comment of the caller's own. Somebody else's is removed by a moderator: it is rejected, for the Reason if there

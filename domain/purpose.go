@@ -24,7 +24,7 @@ func (p Purpose) check(f *Fields) {
 
 // Format returns the cluster format that storing the space needs.
 func (s *Space) Format() int {
-	if s.Purpose != "" || s.StaffThreads || s.Trial {
+	if s.Purpose != "" || s.StaffThreads || s.Trial || s.ImageUploads {
 		return Format7
 	}
 	return SpaceFormat

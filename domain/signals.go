@@ -26,6 +26,8 @@ type Signals struct {
 	HoldGuest bool `cbor:"30,keyasint,omitempty"`
 	// Handle is the author's handle when they wrote the revision, without the @. It exists from [Format7] on.
 	Handle string `cbor:"60,keyasint,omitempty"`
+	// Images are the facts about the revision's images. They exist from [Format7] on.
+	Images []Image `cbor:"220,keyasint,omitempty"`
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.

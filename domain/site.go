@@ -45,6 +45,8 @@ type Site struct {
 	// Purpose and StaffThreads are those of the default space; see [Space].
 	Purpose      Purpose `cbor:"60,keyasint,omitempty"`
 	StaffThreads bool    `cbor:"61,keyasint,omitempty"`
+	// ImageUploads is that of the default space, and also allows profile pictures.
+	ImageUploads bool `cbor:"220,keyasint,omitempty"`
 
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
 
@@ -172,6 +174,7 @@ type ChangeSite struct {
 
 	Purpose      *Purpose `cbor:"60,keyasint,omitempty"`
 	StaffThreads *bool    `cbor:"61,keyasint,omitempty"`
+	ImageUploads *bool    `cbor:"220,keyasint,omitempty"`
 
 	Queue *QueueSettingsChange `cbor:"140,keyasint,omitempty"`
 
@@ -201,6 +204,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	replace(&s.Embed, c.Embed)
 	replace(&s.Purpose, c.Purpose)
 	replace(&s.StaffThreads, c.StaffThreads)
+	replace(&s.ImageUploads, c.ImageUploads)
 	replace(&s.AutoLockDays, c.AutoLockDays)
 	replace(&s.StaffSecondFactor, c.StaffSecondFactor)
 	if c.Reasons != nil {

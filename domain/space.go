@@ -42,6 +42,8 @@ type Space struct {
 	// Purpose and StaffThreads need [Format7]. StaffThreads lets only moderators and operators start threads.
 	Purpose      Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitempty"`
 	StaffThreads bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
+	// ImageUploads lets members upload images, and the Moderation API store them for review. It needs [Format7].
+	ImageUploads bool `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
 	// Trial makes the rules evaluate external content without enforcing anything. It needs [Format7], and is changed
 	// with [Space.SetTrial]. The times are those of the current or last trial.
 	Trial          bool      `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
@@ -110,6 +112,7 @@ type SpaceChange struct {
 	Purpose       *Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitzero"`
 	StaffThreads  *bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	Trial         *bool    `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
+	ImageUploads  *bool    `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
@@ -143,6 +146,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.Public, to.Public)
 	replace(&s.Purpose, to.Purpose)
 	replace(&s.StaffThreads, to.StaffThreads)
+	replace(&s.ImageUploads, to.ImageUploads)
 	replace(&s.RetentionDays, to.RetentionDays)
 	replace(&s.AutoLockDays, to.AutoLockDays)
 	replace(&s.TextsPerMinute, to.TextsPerMinute)

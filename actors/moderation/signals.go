@@ -62,6 +62,8 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.HoldGuest = w.Bool()
 		case 60:
 			s.Handle = string(w.Text())
+		case 220:
+			w.Decode(&s.Images)
 		default:
 			w.Skip()
 		}

@@ -71,6 +71,10 @@ type Services struct {
 
 	Investigations domain.InvestigationService
 
+	ImageDecoder domain.ImageDecoder
+	ImageMatcher domain.ImageMatcher
+	Images       domain.ImageService
+
 	ImportUndoer domain.ImportUndoer
 	Jobs         domain.JobGuard
 	DeviceGrants domain.DeviceGrantService

@@ -199,6 +199,14 @@ func (r *Reader) Time() time.Time {
 // Skip passes over whatever comes next.
 func (r *Reader) Skip() { r.skip(maxNested) }
 
+// Decode reads the next value with [Unmarshal]. It allocates, so it is for fields that are rarely present.
+func (r *Reader) Decode(v any) {
+	start := r.rest
+	if r.Skip(); r.err == nil && Unmarshal(start[:len(start)-len(r.rest)], v) != nil {
+		r.fail("a value of another type")
+	}
+}
+
 func (r *Reader) skip(depth int) {
 	major, n := r.head()
 	if depth == 0 {
