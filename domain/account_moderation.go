@@ -80,6 +80,7 @@ const (
 	ActEnabled   = "enabled"
 	ActRoles     = "roles" // the text names them
 	ActNamed     = "named" // the text is the name before
+	ActPicture   = "picture-removed"
 	ActHandover  = "password-link"
 	ActSignedOut = "signed-out"
 )

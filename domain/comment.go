@@ -25,10 +25,13 @@ func (c Comment) Public() (Comment, bool) {
 	if c.ShownRev != c.Rev {
 		c.Text = c.ShownText
 	}
-	c.ShownText = ""
 	c.publish()
+	c.ClearShown()
 	return c, true
 }
+
+// ClearShown drops the text and images of an earlier published revision.
+func (c *Comment) ClearShown() { c.ShownText, c.ShownImages = "", nil }
 
 // PostRef is what comments knows of a post.
 type PostRef struct {
@@ -94,7 +97,7 @@ func (c *CreateComment) Check() error {
 	if c.Standing != nil && c.Standing.Deleted {
 		return nil
 	}
-	return CheckComment(c.Text)
+	return CheckCommentWithImages(c.Text, c.Images)
 }
 
 // OpenTo reports whether the post takes the comment. An import brings what stood below rejected posts, too.

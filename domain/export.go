@@ -27,6 +27,7 @@ type Restored struct {
 	ShownAmended bool       `cbor:"11,keyasint,omitempty"`
 	Mentions     *Mentions  `cbor:"14,keyasint,omitempty"`  // only its Handles, so nobody is notified
 	ShownTags    Tags       `cbor:"200,keyasint,omitempty"` // of ShownRev
+	ShownImages  *Images    `cbor:"250,keyasint,omitempty"` // of ShownRev
 	// ExportedAt is when the export began. Without it, existing content never changes.
 	ExportedAt time.Time `cbor:"12,keyasint,omitzero"`
 	// Digest is a hash of the decisions. It is 0 if the export's version does not have all their fields.
@@ -49,7 +50,7 @@ func (r *Restored) apply(c *Content) {
 	c.Rev, c.ShownRev, c.Reason, c.Removed = state.Rev, state.ShownRev, r.Reason, r.Removed
 	c.EditedAt, c.PublishedAt = r.EditedAt, r.PublishedAt
 	c.Amendment, c.ShownAmended = cmp.Or(r.Amendment, c.Amendment), r.ShownAmended
-	c.Mentions = cmp.Or(r.Mentions, c.Mentions)
+	c.Mentions, c.ShownImages = cmp.Or(r.Mentions, c.Mentions), r.ShownImages
 	if !r.ExportedAt.IsZero() {
 		c.Baseline = &ContentBaseline{State: state, Digest: r.Digest, ExportedAt: r.ExportedAt, Moved: c.Moved}
 	}

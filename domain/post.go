@@ -56,7 +56,8 @@ type Author struct {
 	// author moderates the server or the item's space.
 	Handle    string `cbor:"-" json:"handle,omitempty"`
 	Moderator bool   `cbor:"-" json:"moderator,omitzero"`
-	Guest     bool   `cbor:"-" json:"guest,omitzero"` // filled in likewise, from [User.Guest]
+	Guest     bool   `cbor:"-" json:"guest,omitzero"`   // filled in likewise, from [User.Guest]
+	Picture   ID     `cbor:"-" json:"picture,omitzero"` // filled in likewise, from [User.Picture]
 }
 
 // Content is what posts and comments share: the revision, its standing, and the last approved revision, which stays
@@ -113,7 +114,7 @@ func (c *Content) Publish() {
 	if c.ShownRev == 0 && !c.Removed && c.PublishedAt.IsZero() {
 		c.PublishedAt = c.ReviewedAt
 	}
-	c.Reason, c.ShownRev, c.Removed = "", c.Rev, false
+	c.Reason, c.ShownRev, c.Removed, c.ShownImages = "", c.Rev, false, nil
 }
 
 // AppearedAt returns since when the item stands where everybody can see it.
@@ -130,6 +131,8 @@ type Amendment struct {
 	Reason string `cbor:"2,keyasint,omitempty"`
 	Title  string `cbor:"3,keyasint,omitempty"` // what the author had written
 	Text   string `cbor:"4,keyasint,omitempty"`
+	// Images are those that the author had attached.
+	Images *Images `cbor:"250,keyasint,omitempty"`
 }
 
 // Matches reports whether whoever read a version of the item, which is what Moved was, has read its present text: decisions change none.
@@ -143,7 +146,7 @@ func (c Content) Matches(version uint64) bool {
 // Edit begins a new revision, which waits for a decision.
 func (c *Content) Edit(at time.Time) {
 	if c.ShownRev == c.Rev {
-		c.ShownTold, c.ShownAmended = c.Told, c.Amendment != nil
+		c.ShownTold, c.ShownAmended, c.ShownImages = c.Told, c.Amendment != nil, c.Images
 	}
 	c.Rev++
 	c.Moved++
@@ -155,8 +158,8 @@ func (c *Content) Edit(at time.Time) {
 // Amend begins a new revision by a moderator. a has what the item says now; where that is another moderator's, the author's own words are kept. The
 // author is told when it is decided.
 func (c *Content) Amend(a Amendment, at time.Time) {
-	if c.Amendment != nil {
-		a.Title, a.Text = c.Amendment.Title, c.Amendment.Text
+	if a.Images = c.Images; c.Amendment != nil {
+		a.Title, a.Text, a.Images = c.Amendment.Title, c.Amendment.Text, c.Amendment.Images
 	}
 	c.Edit(at)
 	c.Amendment, c.ReviewedAt = &a, at
@@ -164,6 +167,9 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 
 // publish leaves what everybody may know.
 func (c *Content) publish() {
+	if c.ShownRev != c.Rev {
+		c.Images, c.ShownImages = c.ShownImages, nil
+	}
 	if c.ShownRev == c.Rev {
 		c.ShownAmended = c.Amendment != nil
 	} else if c.ShownRev == 1 {
@@ -266,28 +272,19 @@ func (p Post) Public() (Post, bool) {
 	if p.ShownRev != p.Rev {
 		p.Title, p.Body, p.Tags = p.ShownTitle, p.ShownBody, p.ShownTags
 	}
-	p.ClearShown()
 	p.publish()
+	p.ClearShown()
 	return p, true
 }
 
-// ClearShown drops the texts of an earlier published revision.
-func (p *Post) ClearShown() { p.ShownTitle, p.ShownBody, p.ShownTags = "", "", "" }
+// ClearShown drops the texts and images of an earlier published revision.
+func (p *Post) ClearShown() { p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = "", "", "", nil }
 
 // CheckPost reports what is wrong with a post's texts, as Invalid.
-func CheckPost(title, body string) error {
-	var f Fields
-	checkText(&f, "title", title, MaxTitle, false)
-	checkText(&f, "body", body, MaxBody, true)
-	return f.Err()
-}
+func CheckPost(title, body string) error { return CheckPostWithImages(title, body, nil) }
 
 // CheckComment reports what is wrong with a comment's text, as Invalid.
-func CheckComment(text string) error {
-	var f Fields
-	checkText(&f, "text", text, MaxComment, true)
-	return f.Err()
-}
+func CheckComment(text string) error { return CheckCommentWithImages(text, nil) }
 
 func checkText(f *Fields, field, s string, limit int, lines bool) {
 	switch {
@@ -330,8 +327,8 @@ type CreatePost struct {
 
 // Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
 func (c *CreatePost) Check() error {
-	if !c.Import || c.Body != "" {
-		return CheckPost(c.Title, c.Body)
+	if !c.Import || c.Body != "" || c.Images != nil {
+		return CheckPostWithImages(c.Title, c.Body, c.Images)
 	}
 	var f Fields
 	checkText(&f, "title", c.Title, MaxTitle, false)
@@ -431,7 +428,7 @@ func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 // edited. Without a standing nobody answers, and the rules judge it.
 func (c *Content) Correct(s *Standing) (by ID) {
 	c.Edit(c.EditedAt)
-	c.ShownRev, c.ShownTold, c.ShownAmended = 0, time.Time{}, false
+	c.ShownRev, c.ShownTold, c.ShownAmended, c.ShownImages = 0, time.Time{}, false, nil
 	if s == nil {
 		return ID{}
 	}

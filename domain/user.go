@@ -86,6 +86,11 @@ type User struct {
 	// Methods are those of AuthTOTP, AuthPasskey and AuthOIDC that the account has enrolled, from [Format6] on. If one is
 	// a second factor, every sign-in must be multi-factor.
 	Methods AuthMethods `cbor:"105,keyasint,omitempty"`
+	// Picture is the upload that everybody sees as the profile picture. It and the next two fields need [Format7].
+	Picture        ID             `cbor:"250,keyasint,omitzero"`
+	PendingPicture PendingPicture `cbor:"251,keyasint,omitzero"`
+	// PictureRefused is set after a moderator removed or rejected a picture, so that the next one needs approval.
+	PictureRefused bool `cbor:"252,keyasint,omitempty"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without

@@ -1,6 +1,8 @@
 package comments
 
 import (
+	"cmp"
+
 	"ticketing/actors/importlog"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -50,7 +52,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if answers == c.Author.ID {
 		answers = domain.ID{}
 	}
-	if err := c.Format.Check(tx.Format()); err != nil {
+	if err := cmp.Or(c.Format.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
 		return domain.Created{}, err
 	}
 	at := tx.At()
@@ -59,7 +61,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	}
 	n := domain.Comment{ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, Text: c.Text, Answers: answers,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
-			Roles: c.Roles, Format: c.Format, Space: post.Space}}
+			Roles: c.Roles, Format: c.Format, Space: post.Space, Images: domain.NewImages(c.Images.All())}}
 	n.Mention(c.Mentions, at)
 	made := domain.CommentCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
@@ -142,18 +144,17 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (doma
 // edit makes a new revision, which waits for a decision; the approved one stays visible.
 func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentChange, error) {
 	const op = "comments.edit"
-	if err := domain.CheckComment(cmd.Text); err != nil {
-		return domain.CommentChange{}, domain.Wrap(op, err)
-	}
-	if err := domain.CheckReason(cmd.Reason); err != nil {
-		return domain.CommentChange{}, domain.Wrap(op, err)
-	}
 	c, err := load(tx, cmd.ID, cmd.By, cmd.IfMatch)
+	images := c.EditedImages(cmd.Images)
+	if err := cmp.Or(domain.CheckCommentWithImages(cmd.Text, images), domain.CheckReason(cmd.Reason),
+		images.CheckFormat(tx.Format())); err != nil {
+		return domain.CommentChange{}, domain.Wrap(op, err)
+	}
 	var post domain.PostRef
 	if !cmd.Merged && tx.Get(postKey(c.Post), &post) && post.Deleted {
 		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
-	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text {
+	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text && c.Images.Equal(images) {
 		return domain.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
 	}
 	if err == nil && !cmd.Merged && !cmd.By.Moderates(c.Space) {
@@ -170,7 +171,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	} else {
 		c.Edit(tx.At())
 	}
-	c.Text = cmd.Text
+	c.Text, c.Images = cmd.Text, images
 	c.Roles = cmd.By.Roles
 	c.Mention(cmd.Mentions, tx.At())
 	tx.Put(key(c.ID), &c)
@@ -199,7 +200,7 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 // erase turns a comment into a tombstone.
 func erase(tx *shard.Tx, c *domain.Comment) {
 	c.Deleted, c.ShownRev, c.Text, c.ShownText, c.Locale, c.Amendment = true, 0, "", "", "", nil
-	c.Author.Name, c.Mentions = "", nil
+	c.Author.Name, c.Mentions, c.Images, c.ShownImages = "", nil, nil, nil
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
 	tx.Put(key(c.ID), c)
@@ -215,7 +216,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 	if !c.Remove(cmd.Reason, tx.At()) {
 		return domain.CommentChange{Comment: *c}, nil
 	}
-	c.ShownText = ""
+	c.ClearShown()
 	r := domain.NewRemoval(cmd, c.Author.ID, c.Rev, tx.At())
 	setAside(tx, &before, r.Ticket)
 	tx.Put(key(c.ID), c)
@@ -265,14 +266,15 @@ func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {
 	}
 	c.Decide(d, tx.At())
 	if c.ShownRev == c.Rev {
-		c.ShownText = ""
+		c.ClearShown()
 	}
 }
 
 // hide takes back the text that is shown while a newer one waits or was rejected. The newer one keeps its standing,
 // which is all that CommentModerated could tell.
 func hide(tx *shard.Tx, c *domain.Comment) {
-	c.ShownRev, c.ShownText = 0, ""
+	c.ShownRev = 0
+	c.ClearShown()
 	c.Moved++
 	tx.Put(key(c.ID), c)
 	tx.Emit(&domain.CommentEdited{Comment: *c})

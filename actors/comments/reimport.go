@@ -16,7 +16,7 @@ func reimport(tx *shard.Tx, have *domain.Comment, c *domain.CreateComment) domai
 		erase(tx, have)
 	default:
 		have.Update(s)
-		have.Text, have.ShownText = c.Text, s.Restored.ShownText
+		have.Text, have.ShownText, have.Images = c.Text, s.Restored.ShownText, c.Images
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.CommentEdited{Comment: *have, By: s.By, Restored: s.Restored})
 	}

@@ -14,6 +14,8 @@ type takedown struct {
 	Rev     uint32    `cbor:"2,keyasint"`
 	Text    string    `cbor:"3,keyasint"`
 	Amended bool      `cbor:"4,keyasint,omitempty"`
+
+	Images *domain.Images `cbor:"250,keyasint,omitempty"`
 }
 
 func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
@@ -21,7 +23,7 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 // setAside keeps what everybody reads of a comment, which a person is about to take away.
 func setAside(tx *shard.Tx, c *domain.Comment, ticket domain.ID) {
 	if seen, ok := c.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
-		tx.Put(takenKey(c.ID), &takedown{ticket, seen.Rev, seen.Text, seen.Amendment != nil})
+		tx.Put(takenKey(c.ID), &takedown{ticket, seen.Rev, seen.Text, seen.Amendment != nil, seen.Images})
 	}
 }
 
@@ -36,7 +38,7 @@ func bringBack(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	if c.Deleted || c.ShownRev != 0 || t.Rev == c.Rev {
 		return false
 	}
-	c.ShownText = t.Text
+	c.ShownText, c.ShownImages = t.Text, t.Images
 	c.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
@@ -57,7 +59,7 @@ func replaced(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 		}
 	case e.Undone && tx.Get(takenKey(c.ID), &t) && t.Ticket == cause && t.Rev != c.Rev:
 		tx.Delete(takenKey(c.ID))
-		c.ShownText = t.Text
+		c.ShownText, c.ShownImages = t.Text, t.Images
 		c.Restore(t.Rev, t.Amended, e.Decision.Told)
 		return true
 	}

@@ -12,9 +12,9 @@ import (
 
 func postItem(p *domain.Post, at time.Time) *domain.Item {
 	text := markdown.ForRules(p.Format, p.Body) + tagLine(p.Tags)
-	return &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title, Tags: p.Tags,
+	return withImages(p.Images, &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title, Tags: p.Tags,
 		Text: text, Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
-		Locale: p.Locale, Roles: p.Roles, Space: p.Space, Markdown: markdownSource(p.Format, p.Body)}
+		Locale: p.Locale, Roles: p.Roles, Space: p.Space, Markdown: markdownSource(p.Format, p.Body)})
 }
 
 // tagLine returns what a post's tags add to its text. A tag with hyphens is repeated with spaces, to match listed phrases.
@@ -32,9 +32,18 @@ func tagLine(tags domain.Tags) string {
 }
 
 func commentItem(c *domain.Comment, at time.Time) *domain.Item {
-	return &domain.Item{Kind: domain.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
+	return withImages(c.Images, &domain.Item{Kind: domain.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
 		Text: markdown.ForRules(c.Format, c.Text), Author: c.Author, AuthorAge: age(c.Author.ID, at), At: at,
-		Locale: c.Locale, Roles: c.Roles, Space: c.Space, Markdown: markdownSource(c.Format, c.Text)}
+		Locale: c.Locale, Roles: c.Roles, Space: c.Space, Markdown: markdownSource(c.Format, c.Text)})
+}
+
+// withImages adds the facts about a revision's images to its item, and their alt texts to the text that rules read.
+func withImages(images *domain.Images, item *domain.Item) *domain.Item {
+	if images != nil {
+		item.EnsureSignals().Images = images.List
+		item.Text = strings.TrimLeft(item.Text+images.AltText(), "\n")
+	}
+	return item
 }
 
 func markdownSource(f domain.TextFormat, text string) string {

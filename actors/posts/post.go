@@ -20,7 +20,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if err := c.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
-	if err := c.Tags.Check(tx.Format()); err != nil {
+	if err := cmp.Or(c.Tags.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 	var have domain.Post
@@ -41,7 +41,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	p.Mention(c.Mentions, at)
-	p.Embedded, p.Tags = c.Embedded, c.Tags
+	p.Embedded, p.Tags, p.Images = c.Embedded, c.Tags, domain.NewImages(c.Images.All())
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
@@ -96,19 +96,16 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (doma
 // edit makes a new revision, which waits for a decision; the approved one stays visible.
 func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, error) {
 	const op = "posts.edit"
-	if err := domain.CheckPost(c.Title, c.Body); err != nil {
-		return domain.PostChange{}, domain.Wrap(op, err)
-	}
-	if err := domain.CheckReason(c.Reason); err != nil {
-		return domain.PostChange{}, domain.Wrap(op, err)
-	}
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
-	tags := *cmp.Or(c.Tags, &p.Tags)
-	same := p.Title == c.Title && p.Body == c.Body && p.Tags == tags
+	tags, images := *cmp.Or(c.Tags, &p.Tags), p.EditedImages(c.Images)
+	if err := cmp.Or(domain.CheckPostWithImages(c.Title, c.Body, images), domain.CheckReason(c.Reason)); err != nil {
+		return domain.PostChange{}, domain.Wrap(op, err)
+	}
+	same := p.Title == c.Title && p.Body == c.Body && p.Tags == tags && p.Images.Equal(images)
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && same {
 		return domain.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
-	if err = cmp.Or(err, tags.Check(tx.Format())); err != nil {
+	if err = cmp.Or(err, tags.Check(tx.Format()), images.CheckFormat(tx.Format())); err != nil {
 		return domain.PostChange{}, err
 	}
 	if p.ShownRev == p.Rev {
@@ -120,7 +117,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	} else {
 		p.Edit(tx.At())
 	}
-	p.Title, p.Body, p.Tags = c.Title, c.Body, tags
+	p.Title, p.Body, p.Tags, p.Images = c.Title, c.Body, tags, images
 	p.Roles = c.By.Roles
 	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
@@ -148,7 +145,7 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 // erase turns a post into a tombstone.
 func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
-	p.Mentions = nil
+	p.Mentions, p.Images = nil, nil
 	p.Title, p.Body, p.Tags, p.Locale = "", "", "", ""
 	p.ClearShown()
 	p.Moved++

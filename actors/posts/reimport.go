@@ -16,7 +16,7 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		erase(tx, have)
 	default:
 		have.Update(s)
-		have.Title, have.Body, have.Tags = c.Title, c.Body, c.Tags
+		have.Title, have.Body, have.Tags, have.Images = c.Title, c.Body, c.Tags, c.Images
 		restoreShown(have, s.Restored)
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})

@@ -16,6 +16,8 @@ type takedown struct {
 	Body    string      `cbor:"4,keyasint"`
 	Amended bool        `cbor:"5,keyasint,omitempty"`
 	Tags    domain.Tags `cbor:"6,keyasint,omitempty"`
+
+	Images *domain.Images `cbor:"250,keyasint,omitempty"`
 }
 
 func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
@@ -23,7 +25,8 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 // setAside keeps what everybody reads of a post, which a person is about to take away.
 func setAside(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
 	if seen, ok := p.Public(); ok && !ticket.IsZero() && tx.Format() >= domain.RemovalFormat {
-		tx.Put(takenKey(p.ID), &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil, seen.Tags})
+		tx.Put(takenKey(p.ID), &takedown{ticket, seen.Rev, seen.Title, seen.Body, seen.Amendment != nil, seen.Tags,
+			seen.Images})
 	}
 }
 
@@ -38,7 +41,7 @@ func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	if p.Deleted || p.ShownRev != 0 || t.Rev == p.Rev {
 		return false
 	}
-	p.ShownTitle, p.ShownBody, p.ShownTags = t.Title, t.Body, t.Tags
+	p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = t.Title, t.Body, t.Tags, t.Images
 	p.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
@@ -59,7 +62,7 @@ func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 		}
 	case e.Undone && tx.Get(takenKey(p.ID), &t) && t.Ticket == cause && t.Rev != p.Rev:
 		tx.Delete(takenKey(p.ID))
-		p.ShownTitle, p.ShownBody, p.ShownTags = t.Title, t.Body, t.Tags
+		p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = t.Title, t.Body, t.Tags, t.Images
 		p.Restore(t.Rev, t.Amended, e.Decision.Told)
 		return true
 	}

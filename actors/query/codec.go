@@ -19,7 +19,12 @@ import (
 // with times as seconds varint, nanoseconds uvarint, and texts as length uvarint, bytes. ID and post are in the key.
 // Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
 // text a version has, and only the rules what its author may do.
-const commentVersion = 1
+//
+// A comment with images has version 2, and the CBOR of its commentImages as a text after the locale.
+const (
+	commentVersion           = 1
+	commentVersionWithImages = 2
+)
 
 // Flags of a comment's value.
 const (
@@ -76,7 +81,11 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if rare != 0 {
 		flags |= flagRare
 	}
-	b = append(b, commentVersion, flags, byte(c.Status))
+	version, images := byte(commentVersion), imagesOf(c)
+	if images != (commentImages{}) {
+		version = commentVersionWithImages
+	}
+	b = append(b, version, flags, byte(c.Status))
 	b = append(b, c.Author.ID[:]...)
 	b = binary.AppendUvarint(b, uint64(c.Rev))
 	b = binary.AppendUvarint(b, uint64(c.ShownRev))
@@ -100,6 +109,9 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	b = appendText(b, c.ShownText)
 	if flags&flagLocale != 0 {
 		b = appendText(b, c.Locale)
+	}
+	if version == commentVersionWithImages {
+		b = appendImages(b, images)
 	}
 	if rare != 0 {
 		b = append(b, rare)
@@ -161,7 +173,7 @@ func appendText(b []byte, s string) []byte {
 
 // commentHead reads what scans need of a comment's value.
 func commentHead(v []byte) (flags byte, author domain.ID, err error) {
-	if len(v) < commentAuthor+16 || v[0] != commentVersion {
+	if len(v) < commentAuthor+16 || v[0] != commentVersion && v[0] != commentVersionWithImages {
 		return 0, domain.ID{}, errFormat
 	}
 	return v[1], domain.ID(v[commentAuthor : commentAuthor+16]), nil
@@ -195,10 +207,14 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	if flags&flagLocale != 0 {
 		c.Locale = r.string()
 	}
+	var images string
+	if v[0] == commentVersionWithImages {
+		images = r.string()
+	}
 	if flags&flagRare != 0 {
 		r.rare(&c)
 	}
-	if r.bad {
+	if r.bad || images != "" && decodeImages(images, &c) != nil {
 		return domain.Comment{}, errFormat
 	}
 	return c, nil

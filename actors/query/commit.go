@@ -231,7 +231,7 @@ func (c *change) publish(published func()) {
 	}
 	for id, s := range c.comments {
 		if s.dirty {
-			p.recent.put(id, &s.now, commentCost+len(s.now.Text)+len(s.now.ShownText))
+			p.recent.put(id, &s.now, commentCost+len(s.now.Text)+len(s.now.ShownText)+imagesCost(&s.now.Content))
 		}
 	}
 	if len(p.days) > daysKept {
@@ -282,5 +282,5 @@ func (c *change) publishDocuments() {
 }
 
 func costOfPost(p *domain.Post) int {
-	return postCost + len(p.Title) + len(p.Body) + len(p.ShownTitle) + len(p.ShownBody)
+	return postCost + len(p.Title) + len(p.Body) + len(p.ShownTitle) + len(p.ShownBody) + imagesCost(&p.Content)
 }

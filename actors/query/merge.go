@@ -64,25 +64,27 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 // withdraw leaves of a deleted post what keeps late events from reviving it.
 func withdrawPost(p *domain.Post) {
 	p.Title, p.Body, p.Tags, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", 0, nil
+	p.Images = nil
 	p.ClearShown()
 }
 
 func withdrawComment(c *domain.Comment) {
-	c.Text, c.ShownText, c.Reason, c.ShownRev, c.Amendment = "", "", "", 0, nil
+	c.Text, c.Reason, c.ShownRev, c.Amendment, c.Images = "", "", 0, nil, nil
+	c.ClearShown()
 }
 
 // shownPost is the text of a post that everybody sees and search finds.
 func shownPost(p *domain.Post) (title, body string) {
 	if p.ShownRev != p.Rev {
-		return p.ShownTitle, markdown.Plain(p.Format, p.ShownBody)
+		return p.ShownTitle, markdown.Plain(p.Format, p.ShownBody) + p.ShownImages.AltText()
 	}
-	return p.Title, markdown.Plain(p.Format, p.Body)
+	return p.Title, markdown.Plain(p.Format, p.Body) + p.Images.AltText()
 }
 
 // shownComment is the text of a comment that everybody sees and search finds.
 func shownComment(c *domain.Comment) string {
 	if c.ShownRev != c.Rev {
-		return markdown.Plain(c.Format, c.ShownText)
+		return markdown.Plain(c.Format, c.ShownText) + c.ShownImages.AltText()
 	}
-	return markdown.Plain(c.Format, c.Text)
+	return markdown.Plain(c.Format, c.Text) + c.Images.AltText()
 }

@@ -86,6 +86,7 @@ func New() shard.Spec {
 			shard.Command(opSaveHandleSweep, s.saveHandleSweep),
 			shard.Command(opSetMute, s.setMute),
 			shard.Command(opSetBio, setBio),
+			shard.Command(opChangePicture, changePicture),
 			shard.Command(opStartDeviceGrant, startDeviceGrant),
 			shard.Command(opDecideDeviceGrant, decideDeviceGrant),
 			shard.Query(opDeviceGrant, deviceGrant),

@@ -131,6 +131,7 @@ type Services struct {
 
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService
+	Pictures     domain.PictureService
 	Bios         domain.BioService // nil: profiles have no bio
 }
 

@@ -255,6 +255,9 @@ func appendAuthor(b []byte, a domain.Author) []byte {
 	if a.Guest {
 		b = append(b, `,"guest":true`...)
 	}
+	if !a.Picture.IsZero() {
+		b = appendID(append(b, `,"picture":`...), a.Picture)
+	}
 	return append(b, '}')
 }
 
