@@ -116,7 +116,8 @@ type ImageMatch struct {
 	Exact    bool   `cbor:"4,keyasint,omitempty"` // a SHA-256 is equal; otherwise this is a near match
 	Distance uint8  `cbor:"5,keyasint,omitempty"` // of the PDQ hashes, in bits
 	// Restricted says that the image must never be stored, shown, exported or sent to a model.
-	Restricted bool `cbor:"6,keyasint,omitempty"`
+	Restricted bool           `cbor:"6,keyasint,omitempty"`
+	Action     HashListAction `cbor:"230,keyasint,omitempty"` // of the list; see [ImageMatch.Effect]
 }
 
 // ImageMatcher looks images up in this node's copy of the hash lists.

@@ -77,6 +77,8 @@ type (
 		Wording uint32 `cbor:"8,keyasint,omitempty"`
 		// Recalled is set, in place of a fingerprint, if a recall has held a copy that the rules had rejected.
 		Recalled RaidMatch `cbor:"9,keyasint,omitempty"`
+		// Images has the PDQ hashes of each image of sufficient quality: the upright one first, then its variants.
+		Images [][]PDQ `cbor:"230,keyasint,omitempty"`
 	}
 	// RaidCopyLeft says that a raid ticket no longer decides about a copy, because the copy was deleted or edited, or
 	// a moderator has decided about it separately.

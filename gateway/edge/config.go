@@ -73,6 +73,7 @@ type Services struct {
 
 	ImageDecoder domain.ImageDecoder
 	ImageMatcher domain.ImageMatcher
+	HashLists    domain.HashListService
 	Images       domain.ImageService
 
 	ImportUndoer domain.ImportUndoer

@@ -1,0 +1,72 @@
+package domain
+
+import (
+	"fmt"
+	"slices"
+)
+
+// ImageRule is the name of the outcome that hash list matches add to a decision. No plugin can have this name.
+const ImageRule = "image-match"
+
+// Reasons that authors read. A near match and a newcomer's image have the same one, so that it reveals no list.
+const (
+	ImageHeldReason     = "A moderator reviews the images before they are published."
+	ImageRejectedReason = "It contains an image that is not allowed here."
+)
+
+// Effect returns what the match does without any rule.
+func (m *ImageMatch) Effect() Action {
+	switch {
+	case m.Restricted || m.Exact && m.Action == HashListReject:
+		return ActionReject
+	case m.Action == HashListNone:
+		return ActionNone
+	}
+	return ActionHold
+}
+
+// IsRestricted reports whether the image matches a restricted list.
+func (img *Image) IsRestricted() bool {
+	return slices.ContainsFunc(img.Matches, func(m ImageMatch) bool { return m.Restricted })
+}
+
+// ImageOutcome returns what an item's hash list matches do without any rule, and false if they do nothing. It depends
+// only on the item, so it replays from the evidence. The lists and distances are in Matches, which authors never see.
+func ImageOutcome(it *Item) (o RuleOutcome, ok bool) {
+	for i, img := range it.Images() {
+		for _, m := range img.Matches {
+			effect, at := m.Effect(), len(o.Matches)
+			if effect == ActionNone {
+				continue
+			}
+			if effect > o.Action {
+				o.Action, at = effect, 0
+			}
+			o.Matches = slices.Insert(o.Matches, at, RuleMatch{Name: m.List, Conditions: []string{m.sentence(i + 1)}})
+		}
+	}
+	switch o.Rule = ImageRule; o.Action {
+	case ActionReject:
+		o.Detail = ImageRejectedReason
+	case ActionHold:
+		o.Detail = ImageHeldReason
+	}
+	return o, o.Action != ActionNone
+}
+
+func (m *ImageMatch) sentence(image int) string {
+	list := fmt.Sprintf("version %d of the %slist %s", m.Version, auditChoice(m.Restricted, "restricted ", ""), m.List)
+	if m.Exact {
+		return fmt.Sprintf("Image %d is an exact match in %s.", image, list)
+	}
+	return fmt.Sprintf("Image %d is a near match in %s, at a distance of %d out of 256 bits.", image, list, m.Distance)
+}
+
+// IsPlugin reports whether the outcome comes from a plugin, and not from an external model or a hash list.
+func (o *RuleOutcome) IsPlugin() bool { return o.Rule != ModelRule && o.Rule != ImageRule }
+
+// HasNewcomerUpload reports whether a newcomer has attached an image to a post or a comment, which holds it. External
+// content is left to the rules. It needs the item's Counts.
+func (it *Item) HasNewcomerUpload() bool {
+	return len(it.Images()) > 0 && it.ExternalAuthor == "" && !it.Author.ID.Timeless() && it.ByNewcomer()
+}
