@@ -73,6 +73,8 @@ require pgregory.net/rapid v1.3.0
 
 require github.com/yuin/goldmark-emoji v1.0.6
 
+require golang.org/x/image v0.49.0
+
 require (
 	cloud.google.com/go v0.123.0 // indirect
 	filippo.io/hpke v0.4.0 // indirect

@@ -30,6 +30,7 @@ import (
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
+	"ticketing/internal/imaging"
 	"ticketing/internal/localmodel"
 	"ticketing/internal/modelclient"
 	"ticketing/internal/raid"
@@ -108,6 +109,8 @@ type Node struct {
 	// incarnation is the record's; other nodes may ask for it while the record is completed.
 	incarnation atomic.Uint64
 	sys         *system.System
+
+	imageDecoder *imaging.Decoder
 
 	// With other nodes.
 	peers      *peer.Peers   // nil: this node is alone
@@ -192,7 +195,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
 		news: make(chan struct{}, 1), toPlace: make(chan struct{}, 1), caught: make(chan struct{}),
-		groups: map[shardKey]*group{}, gone: map[string][]float64{}}
+		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: imaging.NewDecoder()}
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)
@@ -496,5 +499,6 @@ func (n *Node) Services() gateway.Services {
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
+		ImageDecoder: n.imageDecoder,
 	}
 }

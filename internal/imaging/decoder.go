@@ -1,0 +1,186 @@
+// Package imaging decodes untrusted JPEG, PNG, GIF and WebP files within a memory budget. It computes the facts that
+// rules see, and encodes the copies that the server stores.
+package imaging
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"image/jpeg"
+	"io"
+	"runtime"
+
+	"golang.org/x/sync/semaphore"
+
+	"ticketing/domain"
+	"ticketing/internal/pdq"
+)
+
+const (
+	// poolBytes bounds the pixel buffers of all images in progress. An image that needs more is decoded alone.
+	poolBytes = 256 << 20
+	// collectAbove is the size of an image whose buffers are collected before the pool admits the next one. Otherwise
+	// the garbage of a few large images would multiply the bound.
+	collectAbove = 96 << 20
+	// maxScans bounds the CPU time of a progressive JPEG, in which a few bytes can cause a pass over all pixels.
+	// Encoders write about ten scans.
+	maxScans = 64
+)
+
+// Decoder implements [domain.ImageDecoder]. Images wait in order of arrival, until their context ends.
+type Decoder struct {
+	pool     *semaphore.Weighted
+	minShare int64 // of the pool, which limits the number of images in progress
+}
+
+var _ domain.ImageDecoder = (*Decoder)(nil)
+
+// NewDecoder returns a decoder that uses at most half of the CPUs, or two.
+func NewDecoder() *Decoder {
+	workers := max(2, runtime.GOMAXPROCS(0)/2)
+	return &Decoder{pool: semaphore.NewWeighted(poolBytes), minShare: poolBytes / int64(workers)}
+}
+
+// InspectImage implements [domain.ImageDecoder].
+func (d *Decoder) InspectImage(ctx context.Context, file []byte) (domain.Image, error) {
+	return d.process(ctx, file, nil)
+}
+
+// ConvertImage implements [domain.ImageDecoder].
+func (d *Decoder) ConvertImage(ctx context.Context, file []byte) (domain.Image, domain.ImageFiles, error) {
+	var files domain.ImageFiles
+	facts, err := d.process(ctx, file, &files)
+	return facts, files, err
+}
+
+// process also encodes the copies, unless files is nil.
+func (d *Decoder) process(ctx context.Context, file []byte, files *domain.ImageFiles) (domain.Image, error) {
+	s, err := open(file)
+	if err != nil {
+		return domain.Image{}, err
+	}
+	need := s.memory()
+	if files != nil { // the scaled copy, and the encoder's growing buffer
+		need += 16 * int64(min(s.width*s.height, fullSide*fullSide))
+	}
+	share := min(max(need, d.minShare), poolBytes)
+	if d.pool.Acquire(ctx, share) != nil {
+		return domain.Image{}, errBusy()
+	}
+	defer d.pool.Release(share)
+	if need > collectAbove {
+		defer runtime.GC()
+	}
+	return s.process(ctx, files)
+}
+
+func errBusy() error {
+	return domain.Errorf(domain.Unavailable, "The server is busy with other images. Try again in a moment.")
+}
+
+// A source is a file whose header is within the limits.
+type source struct {
+	file          []byte
+	format        format
+	meta          metadata
+	width, height int // as stored
+}
+
+// open checks a file without decoding its pixels.
+func open(file []byte) (*source, error) {
+	if len(file) > domain.MaxImageBytes {
+		return nil, domain.Errorf(domain.TooLarge, "An image can be at most %d MB.", domain.MaxImageBytes>>20)
+	}
+	f, err := detect(file)
+	if err != nil {
+		return nil, err
+	}
+	c, err := recovering(f.config, bytes.NewReader(file))
+	if err != nil {
+		return nil, f.refusal(err)
+	}
+	s := &source{file: file, format: f, meta: f.metadata(file), width: c.Width, height: c.Height}
+	switch {
+	case c.Width <= 0 || c.Height <= 0:
+		return nil, domain.Errorf(domain.Invalid, "The image has no pixels.")
+	case max(c.Width, c.Height) > domain.MaxImageSide || c.Width*c.Height > domain.MaxImagePixels:
+		return nil, domain.Errorf(domain.TooLarge,
+			"The image has %d × %d pixels. The limit is %d megapixels, and %d pixels on a side.",
+			c.Width, c.Height, domain.MaxImagePixels/1_000_000, domain.MaxImageSide)
+	case s.meta.animated && f.name == "webp":
+		return nil, domain.Errorf(domain.Invalid, "Animated WebP files are not supported. Use a still image or a GIF.")
+	case s.meta.scans > maxScans:
+		return nil, f.refusal(jpeg.UnsupportedError("too many scans"))
+	}
+	return s, nil
+}
+
+// memory returns an upper bound of the bytes that decoding and hashing allocate. Decoders pad images to whole blocks.
+func (s *source) memory() int64 {
+	const block, buffers = 32, 4 << 20
+	return int64(float64((s.width+block)*(s.height+block))*s.meta.bytesPerPixel) + buffers
+}
+
+func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {
+	m, err := recovering(s.format.decode, contextReader{ctx, bytes.NewReader(s.file)})
+	switch {
+	case ctx.Err() != nil:
+		return domain.Image{}, errBusy()
+	case err != nil:
+		return domain.Image{}, s.format.refusal(err)
+	}
+	r := newRaster(onCanvas(m, s.width, s.height), s.meta.orientation)
+	facts := domain.Image{SHA256: sha256.Sum256(s.file), Width: uint32(r.width), Height: uint32(r.height),
+		Bytes: uint32(len(s.file)), Format: s.format.name, Animated: s.meta.animated}
+	setHashes(&facts, r)
+	if files != nil {
+		if *files, err = encodeSizes(r, &s.meta); err != nil {
+			return domain.Image{}, domain.Wrap("imaging.encode", err)
+		}
+		facts.CopySHA256 = files[domain.ImageFull].SHA256
+	}
+	return facts, nil
+}
+
+// setHashes hashes a transparent image on white and on black, because a picture can be invisible on either. The main
+// hash is the one on white, unless only the other one is usable.
+func setHashes(facts *domain.Image, r *raster) {
+	main, other := r.hash(white), pdq.Result{}
+	if !r.opaque {
+		other = r.hash(black)
+	}
+	if main.Quality < domain.PDQMinQuality && other.Quality >= domain.PDQMinQuality {
+		main, other = other, main
+	}
+	facts.PDQ, facts.Quality = main.Hashes[0], main.Quality
+	if main.Quality >= domain.PDQMinQuality {
+		facts.Variants = main.Hashes[1:]
+	}
+	if other.Quality >= domain.PDQMinQuality {
+		facts.Variants = append(facts.Variants, other.Hashes[:]...)
+	}
+}
+
+// recovering turns a decoder's panic into an error.
+func recovering[T any](decode func(io.Reader) (T, error), r io.Reader) (_ T, err error) {
+	defer func() {
+		if p := recover(); p != nil {
+			err = fmt.Errorf("decoder panicked: %v", p)
+		}
+	}()
+	return decode(r)
+}
+
+// A contextReader stops a decoder when its request has ended.
+type contextReader struct {
+	ctx context.Context
+	io.Reader
+}
+
+func (r contextReader) Read(p []byte) (int, error) {
+	if err := r.ctx.Err(); err != nil {
+		return 0, err
+	}
+	return r.Reader.Read(p)
+}

@@ -1,0 +1,62 @@
+package imaging
+
+import "image"
+
+// fit returns the upright image, shrunk to at most limit pixels on a side. Each pixel is the average of the area that
+// it covers, so that no source pixel is skipped.
+func (r *raster) fit(limit int) *image.RGBA {
+	width, height := r.width, r.height
+	if longest := max(width, height); longest > limit {
+		width, height = max(1, (width*limit+longest/2)/longest), max(1, (height*limit+longest/2)/longest)
+	}
+	out := image.NewRGBA(image.Rect(0, 0, width, height))
+	colors, sums := make([][4]uint8, r.width), make([][4]uint32, r.width)
+	// On a common scale, a source row is height units tall, and an output row is r.height units tall.
+	y, missing := 0, r.height
+	for row := range r.height {
+		r.colors(row, colors)
+		weight := min(height, missing)
+		accumulate(sums, colors, uint32(weight))
+		if missing -= weight; missing > 0 {
+			continue
+		}
+		shrinkRow(out.Pix[y*out.Stride:][:4*width], sums, r.height)
+		clear(sums)
+		if y, missing = y+1, r.height-(height-weight); weight < height {
+			accumulate(sums, colors, uint32(height-weight))
+		}
+	}
+	return out
+}
+
+func accumulate(sums [][4]uint32, colors [][4]uint8, weight uint32) {
+	for x := range sums[:len(colors)] {
+		s, c := &sums[x], &colors[x]
+		s[0] += weight * uint32(c[0])
+		s[1] += weight * uint32(c[1])
+		s[2] += weight * uint32(c[2])
+		s[3] += weight * uint32(c[3])
+	}
+}
+
+// shrinkRow averages column sums, whose weights add up to total, into a row of RGBA pixels.
+func shrinkRow(out []uint8, sums [][4]uint32, total int) {
+	from, to := int64(len(sums)), int64(len(out)/4)
+	scale := 1 / (float64(from) * float64(total))
+	var pixel [4]int64
+	missing := from
+	for x := range sums {
+		s, weight := &sums[x], min(to, missing)
+		for i := range pixel {
+			pixel[i] += weight * int64(s[i])
+		}
+		if missing -= weight; missing > 0 {
+			continue
+		}
+		for i := range pixel {
+			out[i] = uint8(float64(pixel[i])*scale + 0.5)
+			pixel[i] = (to - weight) * int64(s[i])
+		}
+		out, missing = out[4:], from-(to-weight)
+	}
+}
