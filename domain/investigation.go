@@ -29,6 +29,8 @@ type Investigation struct {
 	To   time.Time `cbor:"8,keyasint,omitzero" json:"to,omitzero"`
 	// ExceptStaff leaves out content by moderators and operators, as rules do by default.
 	ExceptStaff bool `cbor:"9,keyasint,omitempty" json:"exceptStaff,omitzero"`
+	// Image replaces When. A bulk action with an image also adds it to the space's hash list.
+	Image *ImageSearch `cbor:"260,keyasint,omitempty" json:"-"`
 }
 
 // Covers reports whether a space is searched.
@@ -74,6 +76,7 @@ type InvestigationMatch struct {
 	Reviewed   bool     `cbor:"15,keyasint,omitempty" json:"reviewed"`            // a moderator set the status
 	Trial      bool     `cbor:"16,keyasint,omitempty" json:"trial,omitzero"`      // another system decides about it
 	Sanctioned bool     `cbor:"17,keyasint,omitempty" json:"sanctioned,omitzero"` // a mute or ban set the status
+	Images     []Image  `cbor:"260,keyasint,omitempty" json:"-"`
 }
 
 // An InvestigationSearch asks for a page of results and for their summary.
@@ -104,6 +107,11 @@ type InvestigationResult struct {
 	// Review and Remove preview the two bulk actions.
 	Review BulkPreview `json:"review"`
 	Remove BulkPreview `json:"remove"`
+
+	// Copies groups the matches of an [ImageSearch] that a removal would change, closest first. MoreCopies reports that
+	// there were more than [MaxImageCopies] groups.
+	Copies     []ImageCopies `json:"-"`
+	MoreCopies bool          `json:"-"`
 }
 
 // InvestigationCoverage says how much of the history a search has examined.
@@ -170,6 +178,10 @@ type BulkAction struct {
 	At       time.Time   `cbor:"11,keyasint" json:"at"`
 	UndoneBy ID          `cbor:"12,keyasint,omitzero" json:"undoneBy,omitzero"`
 	UndoneAt time.Time   `cbor:"13,keyasint,omitzero" json:"undoneAt,omitzero"`
+
+	// BlocksImage reports that Search has an Image. ListFailure says why its hashes could not be listed.
+	BlocksImage bool   `cbor:"260,keyasint,omitempty" json:"blocksImage,omitzero"`
+	ListFailure string `cbor:"261,keyasint,omitempty" json:"listFailure,omitempty"`
 }
 
 // Authorize returns Forbidden unless a user may start or undo the action. An action in several spaces needs a

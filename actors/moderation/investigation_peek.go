@@ -13,7 +13,7 @@ type evidencePeek struct {
 	rev                uint32
 	at                 time.Time
 	space, title, text []byte
-	gone               bool
+	gone, hasImages    bool
 }
 
 func (p *evidencePeek) read(val []byte) error {
@@ -46,9 +46,18 @@ func (p *evidencePeek) readItem(w *wire.Reader) {
 			p.at = w.Time()
 		case 14:
 			p.space = w.Text()
+		case 20:
+			p.readSignals(w)
 		default:
 			w.Skip()
 		}
+	}
+}
+
+func (p *evidencePeek) readSignals(w *wire.Reader) {
+	for n := w.Map(); n > 0; n-- {
+		p.hasImages = w.Uint() == 220 || p.hasImages
+		w.Skip()
 	}
 }
 

@@ -63,7 +63,7 @@ func NewestFirst(a, b domain.ID) int { return newestFirst(a, b) }
 
 // A ScanFilter selects candidates.
 type ScanFilter struct {
-	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times and ExceptStaff apply
+	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times, ExceptStaff and Image apply
 	Text   words.Prefilter      `cbor:"2,keyasint,omitempty"`
 	// Outcomes loads the results of rules and of external models, and Reports the number of reports. Both are slower.
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
@@ -159,6 +159,9 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.out.Examined++; r.out.Examined == 1 || p.at.UnixMilli() < r.out.Oldest {
 		r.out.Oldest = p.at.UnixMilli()
 	}
+	if q.Image != nil && !p.hasImages {
+		return
+	}
 	if len(r.filter.Text) > 0 {
 		r.text = append(append(append(r.text[:0], p.title...), '\n'), p.text...)
 		if r.folder.Fold(&r.folded, string(r.text)); !r.filter.Text.Passes(r.folded.Text) {
@@ -166,7 +169,8 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 		}
 	}
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() {
+	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() ||
+		q.Image != nil && !q.Image.Selects(e.Item.Images()) {
 		return
 	}
 	if e.Item.ExternalAuthor == "" || r.filter.Reports { // external content keeps its author's name itself

@@ -83,7 +83,7 @@ func (v *Investigations) Investigate(ctx context.Context,
 
 // draft returns the rule that evaluates an investigation's conditions.
 func (v *Investigations) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil {
+	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil || q.Image != nil {
 		return domain.Rule{}, err
 	}
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
@@ -185,6 +185,9 @@ type matcher struct {
 
 // newMatcher loads a draft. The caller closes the judge.
 func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
+	if q.Image != nil {
+		return v.newImageMatcher(q), nil
+	}
 	config, err := conditions.Decode(rule.Config)
 	if err != nil {
 		return nil, err

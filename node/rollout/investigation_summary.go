@@ -50,6 +50,7 @@ func (s *summary) add(p *matchPage) {
 		}
 		s.count(m)
 		s.keep(m)
+		s.groupCopies(m)
 	}
 }
 

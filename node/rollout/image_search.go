@@ -1,0 +1,85 @@
+package rollout
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/plugins/memstate"
+)
+
+// newImageMatcher returns the matcher of a search for an image. The scan compares the hashes, so no rule is loaded.
+func (v *Investigations) newImageMatcher(q *domain.Investigation) *matcher {
+	return &matcher{search: q, scan: v.moderation.NewScan(moderation.ScanFilter{Search: *q}), judge: matchAll{},
+		state: memstate.New(), fillHandle: func(*domain.Item) {}, spaces: v.spaces,
+		deleted: map[string]bool{domain.FirstSpace: false}}
+}
+
+// matchAll is a judge that matches every candidate.
+type matchAll struct{}
+
+func (matchAll) Judge(*domain.Item, domain.RuleState) domain.Judgement {
+	return domain.Judgement{Outcomes: []domain.RuleOutcome{{Action: domain.ActionHold}}}
+}
+
+func (j matchAll) Next(context.Context, domain.RuleSet) (domain.Judge, error) { return j, nil }
+
+func (matchAll) Close() {}
+
+// groupCopies counts a match of a search for an image. Content with an exact copy is removed in any case, so its other
+// images do not count.
+func (s *summary) groupCopies(m *domain.InvestigationMatch) {
+	search := s.search.Image
+	if search == nil || !s.search.Changes(domain.BulkRemove, m) {
+		return
+	}
+	var found []domain.ImageCopies
+	for i := range m.Images {
+		exact, distance, ok := search.Compare(&m.Images[i])
+		group := domain.ImageCopies{Image: m.Images[i], Exact: exact, Distance: distance, Example: *m}
+		if exact {
+			found = []domain.ImageCopies{group}
+			break
+		}
+		if ok && !slices.ContainsFunc(found, sameFile(&group)) {
+			found = append(found, group)
+		}
+	}
+	for i := range found {
+		s.addCopy(&found[i])
+	}
+}
+
+func sameFile(a *domain.ImageCopies) func(domain.ImageCopies) bool {
+	return func(b domain.ImageCopies) bool {
+		return a.Exact && b.Exact || a.Image.Fingerprint() == b.Image.Fingerprint()
+	}
+}
+
+// addCopy keeps the closest groups. A group's example is one whose image can be shown, if there is any.
+func (s *summary) addCopy(one *domain.ImageCopies) {
+	groups := s.out.Copies
+	if i := slices.IndexFunc(groups, sameFile(one)); i >= 0 {
+		if groups[i].Items++; !groups[i].Image.Viewable() && one.Image.Viewable() {
+			groups[i].Image, groups[i].Example = one.Image, one.Example
+		}
+		return
+	}
+	one.Items = 1
+	at, _ := slices.BinarySearchFunc(groups, one, func(have domain.ImageCopies, one *domain.ImageCopies) int {
+		return cmp.Or(cmp.Compare(closeness(&have), closeness(one)), -1) // after its equals
+	})
+	if groups = slices.Insert(groups, at, *one); len(groups) > domain.MaxImageCopies {
+		groups, s.out.MoreCopies = groups[:domain.MaxImageCopies], true
+	}
+	s.out.Copies = groups
+}
+
+func closeness(c *domain.ImageCopies) int {
+	if c.Exact {
+		return -1
+	}
+	return c.Distance
+}
