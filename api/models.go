@@ -37,6 +37,8 @@ type ModelChange struct {
 	DailyBudget    *int `json:"dailyBudget,omitzero"`
 
 	Newcomers       *bool   `json:"newcomers,omitzero"`
+	SendImages      *bool   `json:"sendImages,omitzero"`
+	WithImages      *bool   `json:"withImages,omitzero"`
 	KeepRefused     *bool   `json:"keepRefused,omitzero"`
 	MaxTextBytes    *int    `json:"maxTextBytes,omitzero"`
 	MaxTokens       *int    `json:"maxTokens,omitzero"`

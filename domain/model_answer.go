@@ -23,6 +23,8 @@ const (
 	ModelFailedBudget      = "budget_exhausted" // today's calls, or the author's share of them, are used up
 	ModelFailedCircuitOpen = "circuit_open"     // calls are suspended after repeated failures
 	ModelFailedDisabled    = "disabled"         // the endpoint was disabled or deleted, or no longer covers the space
+	// ModelFailedImage means that the file of an image is missing, or that the image store did not respond.
+	ModelFailedImage = "image_unavailable"
 )
 
 // ModelDropped counts, in [ModelStatus.Results], requests whose content was edited, deleted or decided in the meantime.
@@ -34,6 +36,7 @@ const (
 	ModelTriggerLanguage = "language"
 	ModelTriggerReport   = "report"
 	ModelTriggerSample   = "sample"
+	ModelTriggerImage    = "image"
 )
 
 // A ModelAnswer is what an external model said about one revision, or why it said nothing. It is stored with the
@@ -54,6 +57,10 @@ type ModelAnswer struct {
 	// Refused marks an unknown verdict about a text that the endpoint declined to process. It is stored from [Format7]
 	// on.
 	Refused bool `cbor:"11,keyasint,omitempty" json:"refused,omitzero"`
+	// CheckedImages counts the images to which the model applied all its categories, and UncheckedImages the content's
+	// other images. An answer with unchecked images never releases content.
+	CheckedImages   uint8 `cbor:"260,keyasint,omitempty" json:"checkedImages,omitzero"`
+	UncheckedImages uint8 `cbor:"261,keyasint,omitempty" json:"uncheckedImages,omitzero"`
 }
 
 // Result returns the answer's key in [ModelStatus.Results].

@@ -99,6 +99,10 @@ type ModelTuning struct {
 	// Newcomers is a further condition: it selects the content of authors with fewer than [ModelNewcomerItems] approved
 	// items.
 	Newcomers bool `cbor:"5,keyasint,omitempty" json:"newcomers"`
+	// SendImages sends stored images along with the text, in the chat and moderations formats.
+	SendImages bool `cbor:"260,keyasint,omitempty" json:"sendImages"`
+	// WithImages is a further condition: it selects content that has a stored image. It needs SendImages.
+	WithImages bool `cbor:"261,keyasint,omitempty" json:"withImages"`
 }
 
 func (t *ModelTuning) check(f *Fields) {
@@ -149,6 +153,7 @@ func (s *ModelSettings) Validate() error {
 	var f Fields
 	s.checkRequest(&f)
 	s.checkRouting(&f)
+	s.checkImages(&f)
 	s.ModelTuning.check(&f)
 	if s.OnFailure != ModelFailureKeep && s.OnFailure != ModelFailureHold {
 		f.Add("onFailure", "The action on failure must be keep or hold.")
@@ -207,6 +212,15 @@ func (s *ModelSettings) checkRequest(f *Fields) {
 	}
 }
 
+func (s *ModelSettings) checkImages(f *Fields) {
+	switch {
+	case s.SendImages && s.Format != ModelFormatChat && s.Format != ModelFormatModerations:
+		f.Add("sendImages", "Only the chat and moderations formats can take images.")
+	case s.WithImages && !s.SendImages:
+		f.Add("withImages", "To select content with images, also turn on sending images.")
+	}
+}
+
 func (s *ModelSettings) checkRouting(f *Fields) {
 	switch {
 	case len(s.Spaces) > maxModelSpaces:
@@ -225,7 +239,7 @@ func (s *ModelSettings) checkRouting(f *Fields) {
 	case slices.ContainsFunc(s.ScoreBands, invalid):
 		f.Add("scoreBands", "A score band must lie between 0 and 100, with its minimum not above its maximum.")
 	case s.Enabled && len(s.ScoreBands) == 0 && !s.UnsupportedLanguage && s.MinReports == 0 && s.SamplePercent == 0 &&
-		!s.Newcomers:
+		!s.Newcomers && !s.WithImages:
 		f.Add("scoreBands", "Choose at least one condition for sending content.")
 	}
 }
@@ -294,7 +308,7 @@ type ModelService interface {
 	SaveModelEndpoint(ctx context.Context, c SaveModelEndpoint) (ModelEndpoint, error)
 	// DeleteModelEndpoint removes an endpoint. Its queued requests fail with [ModelFailedDisabled].
 	DeleteModelEndpoint(ctx context.Context, m Meta, by Principal, name string) error
-	// AskModel sends an item's title and text to a draft, and stores nothing. A failed call is an answer with a
+	// AskModel sends an item's content to a draft, and stores nothing. A failed call is an answer with a
 	// Failure, whose Rationale explains it. If an endpoint has the draft's name, the call counts toward its budget.
 	AskModel(ctx context.Context, draft ModelDraft, item *Item) (ModelAnswer, error)
 	// ReviewedSamples returns up to limit recently reviewed revisions from the spaces that the settings cover, newest

@@ -39,6 +39,8 @@ func TestModelSettingsValidate(t *testing.T) {
 		{"queueLimit", func(s *ModelSettings) { s.QueueLimit = -1 }},
 		{"dailyBudget", func(s *ModelSettings) { s.DailyBudget = 0 }},
 		{"maxTextBytes", func(s *ModelSettings) { s.MaxTextBytes = MinModelTextBytes - 1 }},
+		{"sendImages", func(s *ModelSettings) { s.Format, s.SendImages = ModelFormatPerspective, true }},
+		{"withImages", func(s *ModelSettings) { s.WithImages = true }},
 		{"maxTokens", func(s *ModelSettings) { s.MaxTokens = -1 }},
 		{"reasoningEffort", func(s *ModelSettings) { s.ReasoningEffort = "very low" }},
 	} {

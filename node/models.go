@@ -85,7 +85,7 @@ func (c collector) models(out chan<- prometheus.Metric) {
 		for _, result := range []string{domain.ModelViolation, domain.ModelClean, domain.ModelUnknown,
 			domain.ModelDropped, domain.ModelFailedTimeout, domain.ModelFailedError, domain.ModelFailedExpired,
 			domain.ModelFailedQueueFull, domain.ModelFailedBudget, domain.ModelFailedCircuitOpen,
-			domain.ModelFailedDisabled} {
+			domain.ModelFailedDisabled, domain.ModelFailedImage} {
 			out <- prometheus.MustNewConstMetric(modelRequests, prometheus.CounterValue,
 				float64(e.Status.Results[result]), e.Name, result)
 		}

@@ -49,6 +49,7 @@ func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out Finis
 func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.ModelAnswer) (err error) {
 	old, item := &p.decision, &p.evidence.Item
 	answer.Trigger, answer.Refused = p.Trigger, answer.Refused && tx.Format() >= domain.Format7
+	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
 	j, generation := earlierOutcomes(p), old.Generation
 	if answer.Failure == "" {
 		if generation, err = s.evaluateWithAnswer(tx, p, &answer, &j); err != nil {
@@ -61,7 +62,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 			held.Exempt = true
 		}
 	}
-	d := conclude(item, append(j.Outcomes, o))
+	d := concludeWithAnswer(p, j.Outcomes, o, &answer)
 	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
 	switch {
 	case old.Reason == modelWaitReason: // raid detection has passed it, but a removal or a lockdown may be new
@@ -81,6 +82,20 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	}
 	announceAnswer(tx, p, d)
 	return nil
+}
+
+// concludeWithAnswer adds an answer's own outcome to those of the rules. Rules that read the answer cannot release
+// content with unchecked images either.
+func concludeWithAnswer(p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
+	a *domain.ModelAnswer) *domain.Decision {
+	old, item := &p.decision, &p.evidence.Item
+	d := conclude(item, append(rules, own))
+	if a.UncheckedImages == 0 || d.Status != domain.Approved || old.Status != domain.Held ||
+		old.Reason == modelWaitReason {
+		return d
+	}
+	own.Action, own.Detail = domain.ActionHold, old.Reason
+	return conclude(item, append(rules, own))
 }
 
 // announceAnswer emits a decision unless the content is published and stays as it is.
@@ -174,7 +189,7 @@ func sameVerdict(a, b *domain.RuleOutcome) bool {
 const maxReleaseScore = domain.FullScore / 5
 
 func releases(a *domain.ModelAnswer) bool {
-	return a.Verdict == domain.ModelClean && a.Score <= maxReleaseScore
+	return a.Verdict == domain.ModelClean && a.Score <= maxReleaseScore && a.UncheckedImages == 0
 }
 
 // holdReason names the most specific violation that the local model found. Other models' labels are not ours to quote.
@@ -263,6 +278,10 @@ func readModelAnswer(w *wire.Reader) *domain.ModelAnswer {
 			a.Millis = uint32(w.Uint())
 		case 11:
 			a.Refused = w.Bool()
+		case 260:
+			a.CheckedImages = uint8(w.Uint())
+		case 261:
+			a.UncheckedImages = uint8(w.Uint())
 		default:
 			w.Skip()
 		}

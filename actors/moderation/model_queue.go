@@ -222,7 +222,11 @@ func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
 		return domain.Item{}, domain.Errorf(domain.NotFound, "The request is no longer needed.")
 	}
 	item := &p.evidence.Item
-	return domain.Item{Title: item.Title, Text: item.Text, Locale: item.Locale}, nil
+	input := domain.Item{Title: item.Title, Text: item.Text, Locale: item.Locale}
+	if images := item.Images(); len(images) > 0 {
+		input.Kind, input.Space, input.EnsureSignals().Images = item.Kind, item.Space, images
+	}
+	return input, nil
 }
 
 // Shards returns the service's number of shards.
@@ -234,7 +238,7 @@ func (c Client) PollModelQueues(ctx context.Context, index int) (ModelQueues, er
 	return system.Query[ModelQueues](ctx, c.sys, Name, slot, opPollModelQueue, &slot)
 }
 
-// ModelInput returns the title, text and locale for a request. It is NotFound if the request is no longer needed.
+// ModelInput returns the content and locale for a request. It is NotFound if the request is no longer needed.
 func (c Client) ModelInput(ctx context.Context, r *ModelRequest) (domain.Item, error) {
 	return system.Query[domain.Item](ctx, c.sys, Name, r.Decision.Slot(), opModelInput, &byID{r.Decision})
 }

@@ -53,6 +53,38 @@ func (s *service) modelRoutes(v *shard.View) []modelRoute {
 	return s.routes.routes
 }
 
+// routesFor returns the routes in the order in which they are tried. Content with images goes first to the models that
+// take images.
+func (s *service) routesFor(v *shard.View, item *domain.Item) []modelRoute {
+	routes := s.modelRoutes(v)
+	if !hasViewableImage(item) {
+		return routes
+	}
+	var takeImages, others []modelRoute
+	for _, r := range routes {
+		if r.SendImages {
+			takeImages = append(takeImages, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	return append(takeImages, others...)
+}
+
+func hasViewableImage(item *domain.Item) bool {
+	return slices.ContainsFunc(item.Images(), func(im domain.Image) bool { return im.Viewable() })
+}
+
+// seesImages reports whether the model would receive all of an item's images, which a release requires.
+func (r *modelRoute) seesImages(item *domain.Item) bool {
+	return !slices.ContainsFunc(item.Images(), func(im domain.Image) bool { return !r.SendImages || !im.Viewable() })
+}
+
+// seesNothing reports whether an item consists only of images that the model would not receive.
+func (r *modelRoute) seesNothing(item *domain.Item) bool {
+	return len(item.Images()) > 0 && item.Title == "" && item.Text == "" && !(r.SendImages && hasViewableImage(item))
+}
+
 type routesCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Routes      modelRoutes `cbor:"2,keyasint"`
@@ -84,7 +116,7 @@ func (c Client) TakeModelRoutes(ctx context.Context, index int, config *ModelCon
 // routeToModel queues a request for a revision's first decision if an endpoint wants it. It runs after every other
 // change to d, and before d is stored. If it reports true, d is held and must be announced as pending.
 func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.Item) (waiting bool) {
-	routes := s.modelRoutes(&tx.View)
+	routes := s.routesFor(&tx.View, item)
 	if len(routes) == 0 || !routable(d, item) {
 		return false
 	}
@@ -114,9 +146,11 @@ func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Ite
 	if item.ModelAnswer() != nil {
 		return
 	}
-	routes := s.modelRoutes(&tx.View)
+	routes := s.routesFor(&tx.View, item)
 	reports := len(reporters)
-	i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.Covers(d.Space) && r.wantsReports(reports) })
+	i := slices.IndexFunc(routes, func(r modelRoute) bool {
+		return r.Covers(d.Space) && r.wantsReports(reports) && !r.seesNothing(item)
+	})
 	if i >= 0 && !tx.Has(modelRequestKey(d.ID)) {
 		s.enqueue(tx, &routes[i], routes[i].request(tx, d, domain.ModelTriggerReport, reporters[reports-1]))
 	}
@@ -129,9 +163,11 @@ func routable(d *domain.Decision, item *domain.Item) bool {
 }
 
 // trigger returns the first condition that selects a decision, or "". Content that something other than a score band
-// holds is never selected: no answer could release it, so its ticket should not wait.
+// holds is never selected, and neither is held content with images that the model would not receive: no answer could
+// release it, so its ticket should not wait.
 func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
-	if !r.Covers(d.Space) || d.Status == domain.Held && r.heldByScore(d) == nil {
+	if !r.Covers(d.Space) || r.seesNothing(item) ||
+		d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item)) {
 		return ""
 	}
 	unsupported := func(o domain.RuleOutcome) bool {
@@ -141,6 +177,8 @@ func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 	switch {
 	case slices.ContainsFunc(d.Rules, r.inBand):
 		return domain.ModelTriggerScore
+	case r.WithImages && hasViewableImage(item):
+		return domain.ModelTriggerImage
 	case r.UnsupportedLanguage && slices.ContainsFunc(d.Rules, unsupported):
 		return domain.ModelTriggerLanguage
 	case r.Newcomers && (item.Counts.Approved < domain.ModelNewcomerItems || anonymous(d.Space, d.Author)):

@@ -82,6 +82,8 @@ func (m *modelFlags) defineRouting(c *cobra.Command) {
 	toggle(&to.UnsupportedLanguage, "unsupported-language", initial.UnsupportedLanguage,
 		"send content in languages that the built-in model does not support")
 	toggle(&to.Newcomers, "newcomers", false, "send the content of authors with fewer than three approved items")
+	toggle(&to.SendImages, "send-images", false, "send stored images along with the text")
+	toggle(&to.WithImages, "with-images", false, "send all content that has a stored image; needs --send-images")
 	number(&to.MinReports, "min-reports", initial.MinReports, "send content after this many reports; 0 for never")
 	number(&to.SamplePercent, "sample", 0, "percentage of all content to send")
 	toggle(&to.HideWhileWaiting, "hide-while-waiting", false, "publish content only after the model has answered")

@@ -38,7 +38,8 @@ func numberFields(s *domain.ModelSettings) map[string]*int {
 func checkboxes(s *domain.ModelSettings) map[string]*bool {
 	return map[string]*bool{"enabled": &s.Enabled, "defaultSpace": &s.DefaultSpace, "allSpaces": &s.AllSpaces,
 		"unsupportedLanguage": &s.UnsupportedLanguage, "hideWhileWaiting": &s.HideWhileWaiting, "hold": &s.Hold,
-		"release": &s.Release, "keepRefused": &s.KeepRefused, "newcomers": &s.Newcomers}
+		"release": &s.Release, "keepRefused": &s.KeepRefused, "newcomers": &s.Newcomers,
+		"sendImages": &s.SendImages, "withImages": &s.WithImages}
 }
 
 func formOf(e *domain.ModelEndpoint) form {
@@ -111,6 +112,9 @@ func (f form) draft(name string) domain.ModelDraft {
 	}
 	for field, checked := range checkboxes(s) {
 		*checked = f.Get(field) != ""
+	}
+	if s.Format == domain.ModelFormatPerspective { // the page hides these two fields
+		s.SendImages, s.WithImages = false, false
 	}
 	s.Spaces = f.Values["spaces"]
 	for category := range strings.SplitSeq(f.Get("categories"), ",") {

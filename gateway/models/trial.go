@@ -38,9 +38,9 @@ type trial struct {
 }
 
 func requestDigest(s *domain.ModelSettings) domain.Digest {
-	return domain.DigestOf(fmt.Appendf(nil, "%q %q %d",
+	return domain.DigestOf(fmt.Appendf(nil, "%q %q %d %t",
 		[]string{s.Format, s.URL, s.Model, s.Policy, s.ReasoningEffort}, s.Categories,
-		[]int{s.Threshold, s.MaxTokens, s.MaxTextBytes}))
+		[]int{s.Threshold, s.MaxTokens, s.MaxTextBytes}, s.SendImages))
 }
 
 func parseCursor(cursor string) (t trial, err error) {

@@ -227,6 +227,13 @@ components:
           type: boolean
           description: Send the content of authors with fewer than three approved items. False by default. Requires cluster
             format 7.
+        sendImages:
+          type: boolean
+          description: Send stored images along with the text, in the `chat` and `moderations` formats. False by default.
+            Requires cluster format 7.
+        withImages:
+          type: boolean
+          description: Send all content that has a stored image. It needs `sendImages`. False by default.
         keepRefused:
           type: boolean
           description: Apply `onFailure` instead of `hold` to content that the endpoint refuses. False by default. Requires
@@ -299,16 +306,18 @@ components:
         endpoint: {type: string, description: The name of the endpoint.}
         model: {type: string, description: The model that answered.}
         policy: {$ref: '#/components/schemas/Digest', description: The digest of a chat model's policy.}
-        trigger: {type: string, enum: [score, language, newcomer, report, sample], description: The condition that selected the content.}
+        trigger: {type: string, enum: [score, language, newcomer, report, sample, image], description: The condition that selected the content.}
         verdict: {type: string, enum: [violation, clean, unknown]}
         score: {type: integer, minimum: 0, maximum: 10000, description: The highest score. A chat model gives 0 or 10000.}
         labels: {type: array, items: {$ref: '#/components/schemas/ModelLabel'}, description: The violated categories.}
         rationale: {type: string, description: The model's explanation. It is untrusted; show it as plain text.}
         failure:
           type: string
-          enum: [timeout, error, expired, queue_full, budget_exhausted, circuit_open, disabled]
+          enum: [timeout, error, expired, queue_full, budget_exhausted, circuit_open, disabled, image_unavailable]
           description: Why there was no answer.
         refused: {type: boolean, description: The verdict is `unknown` because the endpoint declined to process this text.}
+        checkedImages: {type: integer, minimum: 0, description: The number of images to which the model applied all its categories.}
+        uncheckedImages: {type: integer, minimum: 0, description: The number of other images. An answer with any never releases content.}
         millis: {type: integer, description: How long the call took.}
     NewModelTest:
       type: object

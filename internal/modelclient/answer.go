@@ -37,6 +37,8 @@ type Answer struct {
 	Refused bool
 	// Billable is set if the endpoint has processed at least a part of the text, or may have.
 	Billable bool
+	// CheckedImages counts the images to which the model applied every category that counts.
+	CheckedImages int
 }
 
 // Label is a violated category. Name consists of lowercase letters, digits and underscores.

@@ -41,6 +41,9 @@ func parseChat(body []byte, e *Endpoint, text Text) Answer {
 			answer = findVerdict(message, text)
 		}
 	}
+	if answer.Outcome != Unknown {
+		answer.CheckedImages = len(text.Images)
+	}
 	answer.Model = res.Model
 	return answer
 }

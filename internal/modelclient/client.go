@@ -7,7 +7,6 @@ package modelclient
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -54,6 +53,7 @@ type Endpoint struct {
 type Text struct {
 	Body     string
 	Language string // a BCP 47 tag, if known; only Perspective and Local use it
+	Images   []Image
 }
 
 // Client is safe for concurrent use.
@@ -69,7 +69,8 @@ type Client struct {
 // New returns a client that sends its requests through h, which should come from package outbound.
 func New(h *http.Client) *Client { return &Client{http: h, dialects: map[dialectKey]dialect{}} }
 
-// Classify sends one text to the endpoint. A long text is sent in parts, up to the first violation.
+// Classify sends one text to the endpoint. A long text is sent in parts, and each image in a call of its own, up to the
+// first violation.
 //
 // A response that blames the text, or that cannot be read, yields an answer. Any other failure is an [*Error], and the
 // answer then has only Billable. The text may still be the cause, which [Client.Probe] can tell. If ctx is canceled,
@@ -79,9 +80,10 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 		return c.classifyLocally(ctx, &e, text)
 	}
 	var all Answer
-	billable := false
-	for i, part := range split(text.Body, e.Format, cmp.Or(e.MaxTextBytes, defaultTextBytes[e.Format])) {
-		answer, err := c.classifyPart(ctx, &e, Text{part, text.Language})
+	billable, checked := false, 0
+	for i, part := range text.parts(&e) {
+		answer, err := c.classifyPart(ctx, &e, part)
+		checked += answer.CheckedImages
 		if billable = billable || answer.Billable; err != nil {
 			return Answer{Billable: billable}, err
 		}
@@ -92,7 +94,7 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 			break
 		}
 	}
-	all.Billable = billable
+	all.Billable, all.CheckedImages = billable, checked
 	return all.bounded(&e), nil
 }
 
@@ -139,7 +141,7 @@ func (c *Client) ask(ctx context.Context, e *Endpoint, text Text) (res response,
 		res, err = c.askChat(ctx, e, text)
 		return res, parseChat, err
 	case Moderations:
-		res, err = c.post(ctx, e, moderationsRequest{Model: e.Model, Input: text.Body})
+		res, err = c.post(ctx, e, moderationsRequest{Model: e.Model, Input: input(text.Body, text.Images)})
 		return res, parseModerations, err
 	case Perspective:
 		res, err = c.post(ctx, e, newPerspectiveRequest(e, text))

@@ -17,19 +17,20 @@ const scoresInRationale = 3
 
 type moderationsRequest struct {
 	Model string `json:"model,omitempty"`
-	Input string `json:"input"`
+	Input any    `json:"input"`
 }
 
 type moderationsResponse struct {
 	Model   string `json:"model"`
 	Results []struct {
-		Flagged    *bool              `json:"flagged"` // some compatible servers omit it
-		Categories map[string]bool    `json:"categories"`
-		Scores     map[string]float64 `json:"category_scores"`
+		Flagged    *bool               `json:"flagged"` // some compatible servers omit it
+		Categories map[string]bool     `json:"categories"`
+		Scores     map[string]float64  `json:"category_scores"`
+		Applied    map[string][]string `json:"category_applied_input_types"`
 	} `json:"results"`
 }
 
-func parseModerations(body []byte, e *Endpoint, _ Text) Answer {
+func parseModerations(body []byte, e *Endpoint, text Text) Answer {
 	var res moderationsResponse
 	if json.Unmarshal(body, &res, lenientUTF8) != nil || len(res.Results) != 1 {
 		return unknown("The response is not in the moderations format.")
@@ -51,6 +52,9 @@ func parseModerations(body []byte, e *Endpoint, _ Text) Answer {
 	flagged := result.Flagged != nil && *result.Flagged
 	if flagged && answer.Outcome == Clean && e.Threshold == 0 && len(e.Categories) == 0 {
 		answer.Outcome = Violation
+	}
+	if answer.Outcome != Unknown && appliedToImages(result.Scores, result.Applied) {
+		answer.CheckedImages = len(text.Images)
 	}
 	answer.Model = res.Model
 	return answer

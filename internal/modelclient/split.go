@@ -1,6 +1,7 @@
 package modelclient
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 )
@@ -12,6 +13,19 @@ var defaultTextBytes = map[string]int{Chat: 6_000, Moderations: 100_000, Perspec
 
 // overlapDivisor sets how much of a part the next one repeats, so that a phrase at the cut is read whole.
 const overlapDivisor = 20
+
+// parts returns the content of each call. Many providers accept only one image in a request.
+func (t Text) parts(e *Endpoint) (parts []Text) {
+	if strings.TrimSpace(t.Body) != "" || len(t.Images) == 0 {
+		for _, body := range split(t.Body, e.Format, cmp.Or(e.MaxTextBytes, defaultTextBytes[e.Format])) {
+			parts = append(parts, Text{Body: body, Language: t.Language})
+		}
+	}
+	for i, im := range t.Images {
+		parts = append(parts, Text{Body: im.Alt, Language: t.Language, Images: t.Images[i : i+1]})
+	}
+	return parts
+}
 
 // split cuts a text into overlapping parts of at most limit bytes each, as a request in the format encodes them.
 func split(text, format string, limit int) (parts []string) {

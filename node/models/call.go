@@ -32,16 +32,15 @@ func clientEndpoint(e *domain.ModelEndpoint, secret string) modelclient.Endpoint
 }
 
 // send asks about one item. Until [Service.probe] says otherwise, a failure is the endpoint's.
-func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret string, item *domain.Item) call {
+func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret string, in input) call {
 	began := time.Now()
-	got, err := s.Client.Classify(ctx, clientEndpoint(e, secret),
-		modelclient.Text{Body: item.Excerpt(math.MaxInt), Language: item.Locale})
+	got, err := s.Client.Classify(ctx, clientEndpoint(e, secret), in.Text)
 	if err != nil {
 		return call{answer: failureOf(e.Name, err), billable: got.Billable, endpointErr: err}
 	}
 	a := domain.ModelAnswer{Endpoint: e.Name, Model: got.Model, Policy: e.PolicyDigest(), Verdict: domain.ModelUnknown,
 		Score: scaled(got.Score), Rationale: got.Rationale, Millis: uint32(time.Since(began).Milliseconds()),
-		Refused: got.Refused}
+		Refused: got.Refused, CheckedImages: uint8(max(got.CheckedImages-in.animated, 0))}
 	switch got.Outcome {
 	case modelclient.Violation:
 		a.Verdict = domain.ModelViolation

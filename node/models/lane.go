@@ -153,7 +153,11 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 	if domain.KindOf(err) == domain.NotFound { // the shard drops it, whatever the answer is
 		return call{answer: failure(e.Name, domain.ModelFailedExpired, "")}
 	}
+	var in input
 	if err == nil {
+		if in, err = t.Service.inputOf(t.ctx, &e.ModelEndpoint, &item); err != nil {
+			return call{answer: imageFailure(e.Name, err)} // costs no budget, and says nothing about the endpoint
+		}
 		c.reserved, err = t.shards.ReserveModelCall(t.ctx, &e.ModelEndpoint, used)
 	}
 	if domain.KindOf(err) != domain.Conflict {
@@ -168,7 +172,7 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 			"The stored API key cannot be decrypted. Enter the key again.")}
 	}
 	began := time.Now()
-	c = t.Service.send(t.ctx, &e.ModelEndpoint, secret, &item)
+	c = t.Service.send(t.ctx, &e.ModelEndpoint, secret, in)
 	c.reserved = true
 	t.Called(e.Name, time.Since(began))
 	t.mu.Lock()
@@ -204,6 +208,8 @@ func (t *term) complete(l *lane, e *moderation.StoredModelEndpoint, r *moderatio
 	l.release(r.Account(), c)
 	if c.reserved && l.endpoint != nil && l.endpoint.Version == e.Version { // else it says nothing about the settings
 		t.observe(l, r, c)
+	} else if c.answer.Failure == domain.ModelFailedImage {
+		l.usage.LastError, l.usage.LastErrorAt = c.answer.Rationale, t.Now()
 	}
 	if l.running == 0 && l.breaker.drained() {
 		t.Log.Warn("external model keeps failing; suspending calls", "endpoint", l.name, "error", c.answer.Rationale)

@@ -117,7 +117,7 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 		}
 		answer, settings := failure("", domain.ModelFailedDisabled, ""), new(domain.ModelSettings)
 		if e := s.localEndpoint(limited, v.ModelCheck.Endpoint); e != nil {
-			answer, settings = s.send(limited, e, "", texts[i].Item(time.Time{})).answer, &e.ModelSettings
+			answer, settings = s.send(limited, e, "", textInput(texts[i].Item(time.Time{}))).answer, &e.ModelSettings
 		}
 		verdicts[i] = moderation.ApplyModelAnswer(v, settings, &answer)
 		if from, to := statusOf(v.Action), statusOf(verdicts[i].Action); from != to && !texts[i].Anonymous {

@@ -27,6 +27,9 @@ type Service struct {
 	// Space returns a NotFound error for a space that does not exist.
 	Space func(ctx context.Context, slug string) (domain.Space, error)
 
+	Images       domain.ImageService
+	ImageMatcher domain.ImageMatcher
+
 	cached atomic.Pointer[cachedConfig]
 }
 
@@ -164,7 +167,11 @@ func (s *Service) AskModel(ctx context.Context, d domain.ModelDraft, item *domai
 	limited, cancel := context.WithTimeout(ctx, time.Duration(d.Settings.TimeoutSeconds)*time.Second)
 	defer cancel()
 	e := &domain.ModelEndpoint{Name: d.Name, ModelSettings: d.Settings}
-	c := s.send(limited, e, secret, item)
+	in, err := s.inputOf(limited, e, item)
+	if err != nil {
+		return imageFailure(d.Name, err), domain.Wrap(op, ctx.Err())
+	}
+	c := s.send(limited, e, secret, in)
 	if details(c.endpointErr).Rejected() {
 		s.probe(limited, e, secret, &c)
 	}

@@ -25,9 +25,10 @@ const (
 
 // Request is a request that the model received.
 type Request struct {
-	Format string // "chat", "moderations" or "perspective"
-	Text   string // the content to classify
-	System string // the system message of a chat request
+	Format string   // "chat", "moderations" or "perspective"
+	Text   string   // the content to classify
+	System string   // the system message of a chat request
+	Images []string // the URLs of the image parts
 	Key    string
 	Body   string
 }
@@ -38,6 +39,7 @@ type Reply struct {
 	Labels    []string // of a violation; Label by default
 	Rationale string   // chat only
 	Score     float64  // of each label; 0.99 for a violation and otherwise 0.01 by default
+	AppliedTo []string // the input types of each label, in the moderations format; omitted by default
 
 	Status     int             // 200 by default
 	RetryAfter string          // the Retry-After header
@@ -154,8 +156,8 @@ func readRequest(format string, r *http.Request) (Request, error) {
 		return Request{}, err
 	}
 	var in struct {
-		Messages []struct{ Content string }
-		Input    string
+		Messages []struct{ Content content }
+		Input    content
 		Comment  struct{ Text string }
 		Content  string // of the JSON object in the user message
 	}
@@ -163,11 +165,33 @@ func readRequest(format string, r *http.Request) (Request, error) {
 	req := Request{Format: format, Body: string(body),
 		Key: cmp.Or(r.Header.Get("X-Goog-Api-Key"), strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))}
 	if len(in.Messages) == 2 {
-		req.System = in.Messages[0].Content
-		err = json.Unmarshal([]byte(in.Messages[1].Content), &in)
+		req.System, req.Images = in.Messages[0].Content.text, in.Messages[1].Content.images
+		err = json.Unmarshal([]byte(in.Messages[1].Content.text), &in)
 	}
-	req.Text = cmp.Or(in.Content, in.Input, in.Comment.Text)
+	req.Text, req.Images = cmp.Or(in.Content, in.Input.text, in.Comment.Text), append(req.Images, in.Input.images...)
 	return req, err
+}
+
+// content is a string, or an array of text and image parts.
+type content struct {
+	text   string
+	images []string
+}
+
+func (c *content) UnmarshalJSON(data []byte) error {
+	var parts []struct {
+		Type, Text string
+		Image      struct{ URL string } `json:"image_url"`
+	}
+	if json.Unmarshal(data, &parts) != nil {
+		return json.Unmarshal(data, &c.text)
+	}
+	for _, part := range parts {
+		if c.text += part.Text; part.Type == "image_url" {
+			c.images = append(c.images, part.Image.URL)
+		}
+	}
+	return nil
 }
 
 type object = map[string]any
@@ -183,15 +207,18 @@ func (r Reply) encode(format string) string {
 	if r.Violation {
 		score = cmp.Or(r.Score, 0.99)
 	}
-	flags, scores, attributes := object{}, object{}, object{}
+	flags, scores, attributes, applied := object{}, object{}, object{}, object{}
 	for _, label := range labels {
-		flags[label], scores[label] = r.Violation, score
+		flags[label], scores[label], applied[label] = r.Violation, score, r.AppliedTo
 		attributes[strings.ToUpper(label)] = object{"summaryScore": object{"value": score, "type": "PROBABILITY"}}
 	}
 	switch format {
 	case "moderations":
-		return toJSON(object{"model": Name,
-			"results": []object{{"flagged": r.Violation, "categories": flags, "category_scores": scores}}})
+		result := object{"flagged": r.Violation, "categories": flags, "category_scores": scores}
+		if r.AppliedTo != nil {
+			result["category_applied_input_types"] = applied
+		}
+		return toJSON(object{"model": Name, "results": []object{result}})
 	case "perspective":
 		return toJSON(object{"attributeScores": attributes})
 	}
