@@ -132,18 +132,17 @@ type keyCache interface {
 	CachedKey(text domain.Digest) (domain.APIKey, bool)
 }
 
-// presentsKey reports whether a header alone shows a key for which requests may be large: an early hint for limits, not
+// presentsKey reports whether a header alone shows a key with one of the scopes: an early hint for limits, not
 // a permission. It prefers the cache, because it runs before the request's own timeout is known.
-func (g *Edge) presentsKey(text []byte) bool {
-	const large = domain.ScopeRules | domain.ScopeJudge
+func (g *Edge) presentsKey(text []byte, scopes domain.Scopes) bool {
 	if cache, ok := g.Services.Programs.(keyCache); ok {
 		hash, _ := domain.HashKey(string(text))
 		if k, found := cache.CachedKey(hash); found {
-			return k.Scopes&large != 0 && !k.Over(g.Now())
+			return k.Scopes&scopes != 0 && !k.Over(g.Now())
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	k, err := g.keyOf(ctx, text)
-	return err == nil && k.Scopes&large != 0
+	return err == nil && k.Scopes&scopes != 0
 }

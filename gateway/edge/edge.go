@@ -37,6 +37,7 @@ type Edge struct {
 	server    *fasthttp.Server
 	router    fasthttp.RequestHandler
 	bounds    []bodyBound
+	bodies    *largeBodies
 	Mounted   []Route           // the route table; read-only after Mount
 	targets   []string          // patterns of the pages that a sign-in may lead to
 	pages     map[string]*Route // the same pages, by pattern
@@ -59,6 +60,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		limits: newLimits(c.Limits, secret, c.Now), Metrics: newMetrics(), streams: newStreams(max(1, c.MaxConns/2)),
 		Timing: Timing{Heartbeat: 15 * time.Second, Recheck: time.Minute, Pause: 100 * time.Millisecond, Write: 10 * time.Second},
 	}
+	e.bodies = newLargeBodies()
 	e.conns.fresh = make(map[*conn]struct{})
 	if c.HSTS { // for this name alone: it holds for all ports, and nobody can click it away
 		e.hsts = fmt.Appendf(nil, "max-age=%d", int(max(0, c.HSTSAge).Seconds()))

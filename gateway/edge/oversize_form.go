@@ -14,7 +14,7 @@ import (
 
 // Keys of a request's user values.
 const (
-	unreadLimit = "unreadLimit" // int: the limit that kept the body from being read
+	unreadLimit = "unreadLimit" // int: the limit that kept the body from being read, or noSpace
 	formRefusal = "formRefusal" // string: see [Call.FormRefusal]
 )
 
@@ -26,14 +26,14 @@ func (g *Edge) routeOversizeForm(ctx *fasthttp.RequestCtx) bool {
 		bytes.HasPrefix(ctx.Path(), []byte("/api/")) || externalErrors(ctx.Path()) != nil {
 		return false
 	}
-	ctx.SetUserValue(unreadLimit, g.headerReceived(h).MaxRequestBodySize)
+	ctx.SetUserValue(unreadLimit, g.readLimits(h).MaxRequestBodySize)
 	ctx.Request.ResetBody()
 	g.Handle(ctx)
 	ctx.SetConnectionClose()
 	return true
 }
 
-// exceededLimit returns the size limit that a request's body exceeds, or 0.
+// exceededLimit returns the size limit that a request's body exceeds, noSpace, or 0.
 func (c *Call) exceededLimit() int {
 	if limit, unread := c.UserValue(unreadLimit).(int); unread {
 		return min(limit, cmp.Or(c.Route.Limit, limit))
@@ -48,7 +48,11 @@ func (c *Call) exceededLimit() int {
 func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 	message := c.Route.TooLarge
 	switch {
+	case limit == noSpace:
+		return domain.Errorf(domain.Unavailable, bodiesBusy)
 	case message != "":
+	case !c.Route.Page:
+		message = fmt.Sprintf("The request body must be at most %d bytes.", limit)
 	case limit >= 1<<20:
 		message = fmt.Sprintf("Nothing was saved. This form can have at most %d MB, including any file.", limit>>20)
 	default:

@@ -60,6 +60,10 @@ type Route struct {
 	TooLarge string        // tells the user of a form that exceeds Limit what to do; empty states the limit
 	Timeout  time.Duration // for all service calls together; zero means Config.RequestTimeout
 
+	// Images lets every caller whose credentials grant Access send up to Limit, within the node's budget for large
+	// bodies. On other routes, only operators can send more than 1 MiB.
+	Images bool
+
 	ReadModel       bool      // served from this node's read model, which may lag behind
 	ExternalAPI     bool      // implements another product's API, so the OpenAPI document omits it
 	DeprecatedSince time.Time // if set, responses have a Deprecation header
@@ -177,7 +181,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err != nil {
 		return err
 	}
-	if limit := c.exceededLimit(); limit > 0 {
+	if limit := c.exceededLimit(); limit != 0 {
 		return g.refuseOversizeForm(c, limit)
 	}
 	if err := g.chargeGuestComment(c); err != nil {

@@ -24,7 +24,9 @@ func (g *Edge) Mount(all []Route) {
 		if rt.Timeout == 0 {
 			rt.Timeout = g.Config.RequestTimeout
 		}
-		if rt.Limit > bodyLimit || rt.Class == Uploads {
+		if rt.Images {
+			g.bodies.routes = append(g.bodies.routes, &rt)
+		} else if rt.Limit > bodyLimit || rt.Class == Uploads {
 			prefix, rest, named := strings.Cut(rt.Pattern, "{")
 			_, suffix, _ := strings.Cut(rest, "}")
 			g.bounds = append(g.bounds, bodyBound{[]byte(rt.Method), []byte(prefix), []byte(suffix), named, rt.Limit})
@@ -47,6 +49,7 @@ func (g *Edge) Mount(all []Route) {
 	g.server = g.newServer()
 	g.Metrics.watch(g.server)
 	g.Metrics.watchStreams(g.streams)
+	g.Metrics.watchBodies(g.bodies)
 }
 
 // Serve serves requests on the listener until Stop, and closes it.

@@ -24,7 +24,7 @@ const (
 
 func (g *Edge) newServer() *fasthttp.Server {
 	return &fasthttp.Server{
-		Handler:                      g.Handle,
+		Handler:                      g.serve,
 		ErrorHandler:                 g.refuseUnread,
 		HeaderReceived:               g.headerReceived,
 		ExpectHandler:                g.expect,
@@ -144,6 +144,7 @@ func RequestID(ctx *fasthttp.RequestCtx) string {
 
 // refuseUnread answers a request that fasthttp could not read.
 func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
+	grant := g.bodies.cancel(&ctx.Request.Header)
 	if c := within(ctx.Conn()); c != nil && !c.used.Load() {
 		_ = c.Close() // a browser opened it in advance, and sent no request
 		return
@@ -163,6 +164,10 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 		lingerOnClose(ctx)
 	}
 	ctx.Response.Reset()
+	if status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
+		g.refuseLargeBody(ctx, grant)
+		return
+	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
 		return
 	}
@@ -171,9 +176,17 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	ctx.SetConnectionClose()
 }
 
-// headerReceived bounds the body of the few routes that need more than usual, or may be set to take less, and there only for operators:
-// everybody else's request is refused before its body is read. It cannot refuse by itself; the route does, afterwards.
+// headerReceived decides how much of a body the server reads. It cannot refuse the request itself.
 func (g *Edge) headerReceived(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
+	g.bodies.cancel(h) // left by a broken connection that used the same header
+	if rt := g.bodies.routeOf(h); rt != nil {
+		return g.admitLargeBody(h, rt)
+	}
+	return g.readLimits(h)
+}
+
+// readLimits gives operators the limit of a route that has its own, and everyone else the usual one.
+func (g *Edge) readLimits(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	if b := g.boundOf(h); b != nil {
 		return fasthttp.RequestConfig{ReadTimeout: slowRead, MaxRequestBodySize: b.limit}
 	}
@@ -201,15 +214,22 @@ func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 // expect decides about "Expect: 100-continue" before the client sends the body.
 func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	status, detail := fasthttp.StatusContinue, ""
+	h := &ctx.Request.Header
+	grant := g.bodies.find(h)
 	if st := g.check(ctx); st != 0 {
 		status = st
-	} else if h := &ctx.Request.Header; h.ContentLength() > g.headerReceived(h).MaxRequestBodySize {
+	} else if grant != nil && h.ContentLength() > grant.readLimit ||
+		grant == nil && h.ContentLength() > g.readLimits(h).MaxRequestBodySize {
 		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(h)
 	}
 	if status == fasthttp.StatusContinue {
 		return status
 	}
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
+	if g.bodies.cancel(h); status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
+		g.refuseLargeBody(ctx, grant)
+		return ctx.Response.StatusCode()
+	}
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
 		return ctx.Response.StatusCode()
 	}

@@ -187,7 +187,7 @@ func (g *Edge) presentsOperator(h *fasthttp.RequestHeader) bool {
 		return false
 	}
 	if u == ForKey {
-		return g.presentsKey(token)
+		return g.presentsKey(token, domain.ScopeRules|domain.ScopeJudge)
 	}
 	id, err := g.Tokens.verify(u, token)
 	if err != nil && !errors.Is(err, errExpired) {
