@@ -38,6 +38,7 @@ import (
 	"ticketing/internal/webhook"
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
+	"ticketing/node/hashlists"
 	"ticketing/node/jobs"
 	"ticketing/node/membership"
 	"ticketing/node/models"
@@ -148,6 +149,7 @@ type Node struct {
 	certificate  certificate.Source    // nil with Dev
 	keys         *credentials.SigningKeys
 	apiKeys      *credentials.APIKeys
+	hashLists    *hashlists.Service
 	spaces       rollout.Spaces
 	mail         gateway.Mailer // nil: there is no mail system
 	setup        *setup
@@ -247,6 +249,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.running.Go(func() { n.watchDisk(n.life) })
 	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
+	n.hashLists = hashlists.New(n.control, n.Format, n.log)
 	n.jobs = n.newJobGuard()
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
@@ -495,6 +498,7 @@ func (n *Node) Services() gateway.Services {
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
 		Previews: n.previews, Explanations: n.explanations,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
+		HashLists: n.hashLists, ImageMatcher: n.hashLists,
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,

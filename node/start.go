@@ -149,6 +149,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.rules.RunQuarantine(running) })
 	n.running.Go(func() { n.spaces.Run(running) })
 	n.running.Go(func() { n.backtests.Run(running) })
+	n.running.Go(func() { n.hashLists.Run(running) })
 	n.background = n.newJobRunner()
 	n.background.StartRuleSafeguards(running)
 	n.background.StartBulkActions(running, n.searches)

@@ -60,6 +60,9 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if err := domain.CheckPluginName(c.Name); err != nil {
 		return registered{}, err
 	}
+	if c.Name == domain.ImageRule {
+		return registered{}, domain.InvalidField("name", "This name is reserved for matches in image hash lists.")
+	}
 	if c.Name == domain.ModelRule {
 		return registered{}, domain.InvalidField("name", "This name is reserved for the answers of external models.")
 	}

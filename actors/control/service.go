@@ -59,7 +59,7 @@ func New(p Policy) shard.Spec {
 		Service: Name,
 		Handlers: append(slices.Concat(s.backtestHandlers(), s.suggestionHandlers(), s.spaceHandlers(),
 			s.apiKeyHandlers(), s.appHandlers(), s.editorHandlers(), policyHandlers(), importHandlers(),
-			jobHandlers()), []shard.Handler{
+			jobHandlers(), s.hashListHandlers()), []shard.Handler{
 			shard.Command(opPutKeys, s.putKeys),
 			shard.Query(opKeys, s.keys),
 			shard.Command(opPutChunk, s.putChunk),

@@ -147,11 +147,12 @@ func (s *service) spaceDeletions(v *shard.View, _ *nothing) (pending []SpaceDele
 	return pending, nil
 }
 
-// spaceKeys finds the next memberships, named lists, rule revisions, backtests and imports of a deleted space.
+// spaceKeys finds the next memberships, lists, rule revisions, backtests and imports of a deleted space.
 func (s *service) spaceKeys(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
 		switch k.Table() {
-		case tableMembership, tableNamedList, tableRevision, tableRevisionIndex, tablePolicyVersion:
+		case tableMembership, tableNamedList, tableRevision, tableRevisionIndex, tablePolicyVersion, tableHashList,
+			tableHashVersion, tableHashPart:
 			return bytes.HasPrefix(k[3:], []byte(q.Space+"\x00"))
 		case tableBacktest:
 			var b storedBacktest
