@@ -58,7 +58,7 @@ func (p *Projection) indexAgain(d document) error {
 func (p *Projection) indexPost(d document, post *domain.Post) {
 	switch {
 	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
-		p.index.add(d, post.Space, post.Author.ID, post.Title, markdown.Plain(post.Format, post.Body), string(post.Tags))
+		p.index.add(d, post.Space, post.Author.ID, post.Title, searchText(&post.Content, post.Body), string(post.Tags))
 	case d.rev == post.ShownRev && post.Visible():
 		title, body := shownPost(post)
 		p.index.add(d, post.Space, post.Author.ID, title, body, string(publishedTags(post)))
@@ -69,10 +69,15 @@ func (p *Projection) indexPost(d document, post *domain.Post) {
 func (p *Projection) indexComment(d document, c *domain.Comment) {
 	switch {
 	case d.rev == c.Rev|stoppedRev && standingOf(&c.Content).stopped():
-		p.index.add(d, c.Space, c.Author.ID, markdown.Plain(c.Format, c.Text))
+		p.index.add(d, c.Space, c.Author.ID, searchText(&c.Content, c.Text))
 	case d.rev == c.ShownRev && c.Visible():
 		p.index.add(d, c.Space, c.Author.ID, shownComment(c))
 	}
+}
+
+// searchText returns the text of the current revision without markup, followed by the alt texts of its images.
+func searchText(c *domain.Content, text string) string {
+	return markdown.Plain(c.Format, text) + c.Images.AltText()
 }
 
 func (p *Projection) commentAt(post domain.ID, at place) (c domain.Comment, ok bool, err error) {

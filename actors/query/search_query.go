@@ -9,7 +9,6 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/domain"
-	"ticketing/internal/text/markdown"
 	"ticketing/internal/text/words"
 )
 
@@ -202,7 +201,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		} else {
 			ok = have.Status == h.Status
 		}
-		body := markdown.Plain(shown.Format, shown.Body)
+		body := searchText(&shown.Content, shown.Body)
 		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body, string(shown.Tags)) {
 			return hit, false, nil
 		}
@@ -218,7 +217,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 	} else {
 		ok = !c.Deleted && c.Status == h.Status
 	}
-	if !ok || h.Kind == domain.KindPost || !h.wants(c.Author.ID, markdown.Plain(c.Format, c.Text)) {
+	if !ok || h.Kind == domain.KindPost || !h.wants(c.Author.ID, searchText(&c.Content, c.Text)) {
 		return hit, false, nil
 	}
 	return domain.SearchHit{Comment: &c}, true, p.byline(&c.Author, c.Space)

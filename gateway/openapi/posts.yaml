@@ -217,6 +217,7 @@ components:
         handle: {$ref: '#/components/schemas/Handle'}
         moderator: {type: boolean, description: Whether the author moderates the server or the content's space.}
         guest: {type: boolean, description: 'Whether the author is a guest, who has chosen a name without signing in.'}
+        picture: {$ref: '#/components/schemas/Id', description: 'The author''s profile picture, which is served at `/images/{id}/thumbnail`.'}
     Post:
       type: object
       required: [id, author, title, body, status, createdAt]

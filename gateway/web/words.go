@@ -130,6 +130,8 @@ func actWord(e domain.AccountEntry) string {
 		return "changed the roles to: " + e.Text
 	case domain.ActNamed:
 		return "changed the name from “" + e.Text + "”"
+	case domain.ActPicture:
+		return "removed the profile picture"
 	case domain.ActHandover:
 		return "created a password reset link"
 	case domain.ActFactorsReset:
