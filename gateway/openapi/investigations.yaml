@@ -312,6 +312,8 @@ components:
         at: {type: string, format: date-time, description: When it started.}
         undoneBy: {$ref: '#/components/schemas/Id', description: The moderator who undid it.}
         undoneAt: {type: string, format: date-time, description: When the undo started.}
+        blocksImage: {type: boolean, description: Whether the action blocks an image. Its search then has no conditions.}
+        listFailure: {type: string, description: Why the image could not be added to the block list or removed from it.}
     BulkCounts:
       type: object
       required: [changed, reverted]
