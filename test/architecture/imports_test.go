@@ -50,7 +50,7 @@ var arrows = map[string][]string{
 	"internal/pdq":             {"domain"},
 	"internal/pemfile":         {"internal/textfile"},
 	"internal/presets":         {"domain", "internal/ruleconfig"},
-	"internal/raid":            {"domain", "internal/text/words"},
+	"internal/raid":            {"domain", "internal/text/words", "internal/hashlist"},
 	"internal/ruleconfig":      {"internal/text/lists", "internal/conditions"},
 	"internal/schemaform":      {},
 	"internal/secretbox":       {},
