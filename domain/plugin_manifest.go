@@ -170,6 +170,8 @@ type GoldenItem struct {
 	Moderator bool     `json:"moderator,omitzero"` // its author is one; likewise
 	Operator  bool     `json:"operator,omitzero"`
 	Repeat    int      `json:"repeat,omitzero"` // judge it this often, a second apart, with the state kept; Want is about the last; default 1
+
+	Images *[]RuleImage `json:"images,omitzero"` // a pointer, so that the struct stays comparable
 }
 
 // GoldenWant is the expected verdict. A nil or empty member is not compared.
