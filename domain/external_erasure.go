@@ -189,7 +189,7 @@ func (e *RaidCandidate) Redact(es Erasures) bool {
 	if !es.Covers(e.Copy.Author, e.Copy.Subject) {
 		return false
 	}
-	e.Sketch, e.Roles, e.Wording, e.Domains = nil, nil, 0, nil
+	e.Sketch, e.Roles, e.Wording, e.Domains, e.Images = nil, nil, 0, nil, nil
 	return true
 }
 

@@ -26,6 +26,7 @@ const (
 
 const (
 	textRaid     = "Several new accounts posted nearly the same text."
+	imageRaid    = "Several new accounts posted nearly the same image."
 	domainRaid   = "Several new accounts linked to the same domain."
 	noCopiesLeft = "All copies were deleted, edited or reviewed separately."
 )
@@ -62,7 +63,7 @@ func (s *service) raidCandidate(tx *shard.Tx, _ *domain.Event, e *domain.RaidCan
 	}
 	if !found {
 		example := &joining[len(joining)-1].Copy
-		t = newRaid(tx, e.Space, domain.Raid{Domain: m.Domain, DomainOnly: m.Domain != ""}, example)
+		t = newRaid(tx, e.Space, domain.Raid{Domain: m.Domain, DomainOnly: m.Domain != ""}, example, raidSummary(&m))
 	}
 	tx.Put(raidKey(tableRaidName, e.Space, raidName(m.First, m.Domain != "")), t.ID)
 	s.joinRaid(tx, &t, joining)
@@ -140,8 +141,15 @@ func afterDomainDecision(tx *shard.Tx, t *domain.Ticket, m *raid.Match,
 	return copies, false
 }
 
-func newRaid(tx *shard.Tx, space string, r domain.Raid, example *domain.RaidCopy) domain.Ticket {
-	text := textRaid
+// raidSummary says what the copies of a raid share, unless that is only a domain.
+func raidSummary(m *raid.Match) string {
+	if m.Image {
+		return imageRaid
+	}
+	return textRaid
+}
+
+func newRaid(tx *shard.Tx, space string, r domain.Raid, example *domain.RaidCopy, text string) domain.Ticket {
 	if r.ByDomain() {
 		text = domainRaid
 	}

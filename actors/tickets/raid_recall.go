@@ -46,7 +46,7 @@ func (s *service) joinRecalled(tx *shard.Tx, c *domain.RaidCandidate) {
 		t, ok = ticketOf(tx, k)
 		return ok && t.State == domain.TicketOpen && takes(&t, byDomain, 1)
 	}) {
-		t = newRaid(tx, c.Space, domain.Raid{DomainOnly: byDomain}, &c.Copy)
+		t = newRaid(tx, c.Space, domain.Raid{DomainOnly: byDomain}, &c.Copy, textRaid)
 		tx.Put(name, t.ID)
 	}
 	s.joinRaid(tx, &t, []*domain.RaidCandidate{c})

@@ -1,4 +1,5 @@
-// Package raid detects raids: several newcomers who post near-duplicates of one text, or link to one domain.
+// Package raid detects raids: several newcomers who post near-duplicates of one text or image, or link to one
+// domain.
 //
 // A text is split into clauses and terms (clauses.go, terms.go). Each term gets a role that says whether the author
 // added it, or took it from a quote, the thread, a form or a polite phrase (roles.go). The weaker the evidence that two
@@ -54,6 +55,7 @@ type Match struct {
 	Raid     bool            // the candidate is part of a raid; the fields below are zero otherwise
 	Approved bool            // a moderator has dismissed the raid as a false positive
 	Domain   string          // set if only a shared domain ties the candidate to the raid, which hides nothing
+	Image    bool            // an image ties the candidate to the raid, and its text does not
 	First    domain.RaidCopy // identifies the raid on this node
 	// Copies are the candidate and the recent copies that it matches, as far as they are committed. They are read-only.
 	Copies []*domain.RaidCandidate
@@ -85,7 +87,7 @@ func (d *Detector) Fingerprint(item *domain.Item, parents ...string) *domain.Rai
 	if c.Sketch == nil && item.Title != "" {
 		s.sketch(c, text, sources)
 	}
-	if len(c.Sketch) == 0 && len(c.Domains) == 0 {
+	if c.Images = imageHashes(item); len(c.Sketch) == 0 && len(c.Domains) == 0 && len(c.Images) == 0 {
 		return nil
 	}
 	return c
@@ -162,8 +164,13 @@ func (d *Detector) match(e *entry) (m Match) {
 	m.DomainAuthors = otherAuthors(e, linked)
 	var copies []*entry
 	copies, m.SimilarAuthors, m.Raid = textRaid(e, similar)
+	sameImage := d.index.withSameImage(e)
+	if !m.Raid && len(sameImage) > 0 && otherAuthors(e, sameImage)+1 >= domain.RaidTextAuthors {
+		copies, m.Raid, m.Image = sameImage, true, true
+	}
 	if e.Held && !m.Raid { // another node has seen more, or runs release bfddd1e7, and the candidate must get a ticket
-		copies = append(copies, filter(slices.Concat(similar, linked), func(o *entry) bool { return o.Held })...)
+		held := filter(slices.Concat(similar, linked, sameImage), func(o *entry) bool { return o.Held })
+		copies, m.Image = append(copies, held...), len(sameImage) > len(similar)
 	}
 	if m.Raid || e.Held || e.group != nil {
 		m.join(e, copies, "", func(o *entry) **group { return &o.group })

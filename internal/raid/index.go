@@ -24,6 +24,8 @@ type index struct {
 	heads   []head              // by key
 	known   map[revision]*entry // all entries
 	lookups uint32
+
+	newestImages map[string]uint32 // by space: the sequence number of the newest entry with images
 }
 
 // A head points to the newest entry with a key. The table of heads is lossy: a key replaces any other in its slot. That
@@ -49,8 +51,10 @@ type entry struct {
 	*domain.RaidCandidate
 	at        time.Time
 	committed bool   // the candidate comes from an event log
-	group     *group // nil unless its text is part of a raid
+	group     *group // nil unless its text or an image is part of a raid
 	linkGroup *group // nil unless many newcomers link to one of its domains
+
+	previousImages uint32 // if it has images: the sequence number of the space's previous entry with images
 }
 
 // A chainLink connects an entry to the next older one with the same key.
@@ -84,6 +88,9 @@ func (x *index) insert(c *domain.RaidCandidate, at time.Time) (e *entry, added b
 		key = mix(space ^ key)
 		e.links[i] = chainLink{uint32(key), x.link(key)}
 	}
+	if len(c.Images) > 0 {
+		x.linkImages(e)
+	}
 	x.entries, x.known[revisionOf(&c.Copy)] = append(x.entries, e), e
 	return e, true
 }
@@ -106,6 +113,9 @@ func (x *index) link(key uint64) uint32 {
 // evict removes the oldest entry.
 func (x *index) evict() {
 	delete(x.known, revisionOf(&x.entries[0].Copy))
+	if e := x.entries[0]; len(e.Images) > 0 && x.newestImages[e.Space] == x.first {
+		delete(x.newestImages, e.Space)
+	}
 	x.entries[0] = nil
 	x.entries, x.first = x.entries[1:], x.first+1
 }
