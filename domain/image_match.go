@@ -65,6 +65,10 @@ func (m *ImageMatch) sentence(image int) string {
 // IsPlugin reports whether the outcome comes from a plugin, and not from an external model or a hash list.
 func (o *RuleOutcome) IsPlugin() bool { return o.Rule != ModelRule && o.Rule != ImageRule }
 
+// HiddenFromAuthor reports whether the outcome is a hold by a hash list. Authors must not be able to tell it from the
+// hold of a newcomer's image, or they could alter an image until it no longer matches.
+func (o *RuleOutcome) HiddenFromAuthor() bool { return o.Rule == ImageRule && o.Action == ActionHold }
+
 // HasNewcomerUpload reports whether a newcomer has attached an image to a post or a comment, which holds it. External
 // content is left to the rules. It needs the item's Counts.
 func (it *Item) HasNewcomerUpload() bool {

@@ -271,9 +271,10 @@ type Decision struct {
 }
 
 // ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted,
-// which conditions matched or what an external model wrote.
+// which conditions matched, what an external model wrote, or that an image is close to a listed one.
 func (d Decision) ForAuthor() Decision {
-	d.By, d.Editor, d.Model, d.Rules = ID{}, nil, nil, slices.Clone(d.Rules)
+	d.By, d.Editor, d.Model = ID{}, nil, nil
+	d.Rules = slices.DeleteFunc(slices.Clone(d.Rules), func(o RuleOutcome) bool { return o.HiddenFromAuthor() })
 	for i := range d.Rules {
 		d.Rules[i].Matches, d.Rules[i].Exempts = nil, nil
 	}

@@ -113,11 +113,14 @@ func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
 }
 
 // applyLockdown holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
-// sanction is the result of sanctionOn.
+// A newcomer's images are held also without a lockdown. sanction is the result of sanctionOn.
 func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
 	publishable := d.Status == domain.Approved || d.Status == domain.Held && onlyUnasked(d) != nil
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, lockdownReason, item.Post, false
+	}
+	if publishable && d.Editor == nil && item.HasNewcomerUpload() {
+		d.Status, d.Reason, d.Post, d.Review = domain.Held, domain.ImageHeldReason, item.Post, false
 	}
 	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
 		d.Status, d.Reason, d.Post, d.Review = domain.Held, guestReason, item.Post, false

@@ -28,7 +28,7 @@ func lastDecision(v *shard.View, author, subject domain.ID, rev uint32) (d domai
 func standingReason(tx *shard.Tx, d *domain.Decision) string {
 	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
 	found := slices.ContainsFunc(last.Rules, func(o domain.RuleOutcome) bool { return o.Detail == last.Reason }) &&
-		!strings.Contains(last.Reason, "moderator will")
+		!strings.Contains(last.Reason, "moderator will") && last.Reason != domain.ImageHeldReason
 	if last.Status == domain.Rejected || last.Status == domain.Held && (found || last.Reason == removedCopyReason) {
 		return domain.ReasonBeforeAppeal(last.Reason)
 	}

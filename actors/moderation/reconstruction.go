@@ -59,7 +59,7 @@ func (r *Reconstruction) Open(ctx context.Context) error {
 				r.probes[i] = nil
 			}
 		}
-		if r.probes[i] == nil && stored[i].Rule != domain.ModelRule {
+		if r.probes[i] == nil && stored[i].IsPlugin() {
 			r.NotReplayed = append(r.NotReplayed, stored[i].Rule)
 		}
 		earlier = append(earlier, stored[i])
@@ -69,7 +69,7 @@ func (r *Reconstruction) Open(ctx context.Context) error {
 
 func (r *Reconstruction) openProbe(ctx context.Context, i int) error {
 	o := &r.Decision.Rules[i]
-	if o.Rule == domain.ModelRule {
+	if !o.IsPlugin() {
 		return nil
 	}
 	config, err := aside[[]byte](ctx, r.client, r.Decision.ID.Slot(), opConfig, &whichConfig{o.Config})

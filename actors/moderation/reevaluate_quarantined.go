@@ -26,7 +26,7 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 // onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
 func onlyUnasked(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid || d.Reason == lockdownReason || d.Reason == modelWaitReason ||
-		d.Reason == guestReason || d.Reason == premoderationReason {
+		d.Reason == guestReason || d.Reason == premoderationReason || d.Reason == domain.ImageHeldReason {
 		return nil
 	}
 	for i := range d.Rules {

@@ -84,8 +84,11 @@ func why(r *Record) string {
 // replayOne recomputes one outcome. What is not there any more is said in its note; other errors are returned.
 func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain.RuleOutcome,
 	reads []byte) (domain.RuleReplay, error) {
-	if stored.Rule == domain.ModelRule {
+	switch stored.Rule {
+	case domain.ModelRule:
 		return replayedModelOutcome(stored), nil
+	case domain.ImageRule:
+		return replayImageOutcome(&e.Item, stored), nil
 	}
 	out := domain.RuleReplay{Rule: stored.Rule, Stored: stored}
 	config, err := system.Query[[]byte](ctx, c.sys, Name, e.Item.Author.ID.Slot(), opConfig, &whichConfig{stored.Config})

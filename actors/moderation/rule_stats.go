@@ -95,7 +95,9 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 	for _, outcomes := range [...][]domain.RuleOutcome{j.Outcomes, j.Failed} {
 		for i := range outcomes {
 			o, role := &outcomes[i], roleActive
-			if o.Canary {
+			if !o.IsPlugin() {
+				continue
+			} else if o.Canary {
 				role = roleCanary
 			}
 			countOutcome(row(t.open, statsID{o.Rule, o.Digest, role}), o, item.At)

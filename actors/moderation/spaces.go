@@ -68,8 +68,18 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 	return m, nil
 }
 
-// hear asks the server's rules about an item, as far as they judge in its space, and then the space's own.
+// hear returns the outcomes of all rules, followed by that of the item's hash list matches.
 func (s *service) hear(v *shard.View, server domain.Judge, item *domain.Item,
+	state domain.RuleState) domain.Judgement {
+	j := s.runRules(v, server, item, state)
+	if len(item.Images()) > 0 {
+		addImageOutcome(&j, item)
+	}
+	return j
+}
+
+// runRules runs the server's rules that apply in the item's space, and then the space's own.
+func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
 	if item.Space == domain.FirstSpace {
 		return server.Judge(item, state)

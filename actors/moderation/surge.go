@@ -74,7 +74,9 @@ func (s *service) surgeHandlers() []shard.Handler {
 	}
 }
 
-func rejects(o *domain.RuleOutcome) bool { return o.Effect() == domain.ActionReject && o.Failure == "" }
+func rejects(o *domain.RuleOutcome) bool {
+	return o.Effect() == domain.ActionReject && o.Failure == "" && o.IsPlugin()
+}
 
 // applyFallbacks downgrades the rejections of rules that have fallen back to holding.
 func (s *service) applyFallbacks(tx *shard.Tx, item *domain.Item, outcomes []domain.RuleOutcome) {

@@ -51,7 +51,7 @@ func judgeOf(d *domain.Decision) *judgedBy {
 	if worst == nil {
 		return &judgedBy{}
 	}
-	if !worst.Catches() {
+	if !worst.Catches() || worst.HiddenFromAuthor() {
 		return &judgedBy{Waits: true}
 	}
 	return &judgedBy{Rule: worst.Rule, Version: worst.Version, Failed: worst.Failure != ""}

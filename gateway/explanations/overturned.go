@@ -68,7 +68,7 @@ func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.Re
 	if !own {
 		space, plugin = domain.FirstSpace, cause.Rule
 	}
-	if v.Inherited = !moderated.Has(space); v.Inherited || plugin == domain.ModelRule {
+	if v.Inherited = !moderated.Has(space); v.Inherited || plugin == domain.ModelRule || plugin == domain.ImageRule {
 		return v
 	}
 	x := builder.Exception{Space: space, From: plugin}

@@ -10,6 +10,7 @@ import (
 var ruleTitles = map[string]string{
 	"blocklist":           "Blocked words and domains",
 	domain.ConditionsRule: "Rule builder",
+	domain.ImageRule:      "Blocked images",
 	"links":               "Suspicious links",
 	"repeat":              "Near-duplicates",
 	"spam":                "Spam filter",

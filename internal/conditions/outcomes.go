@@ -7,9 +7,9 @@ import (
 )
 
 // Answered reports whether other rules can read an outcome: its plugin neither failed nor abstained. An external
-// model's outcome is left out, so that its labels trigger only rules that ask for them.
+// model's outcome and that of the hash lists are left out, so that they trigger only rules that ask for them.
 func Answered(o *domain.RuleOutcome) bool {
-	return o.Failure == "" && !o.Abstain && o.Rule != domain.ModelRule
+	return o.Failure == "" && !o.Abstain && o.IsPlugin()
 }
 
 // PluginOf returns the name by which a leaf refers to an outcome: that of its rule, without the space.
