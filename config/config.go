@@ -162,6 +162,17 @@ type Config struct {
 	ModelsAllow []string `koanf:"models.allow"`
 	// ModelsLocal is the folder that "ticketing model download" has written. It turns on the local model.
 	ModelsLocal string `koanf:"models.local"`
+	// S3Endpoint and S3Bucket name the S3-compatible bucket that stores images, which a cluster requires. Without them,
+	// a single node stores images in Data.
+	S3Endpoint string `koanf:"s3.endpoint"`
+	S3Bucket   string `koanf:"s3.bucket"`
+	// S3Region is the bucket's region; empty: the endpoint is asked for it.
+	S3Region string `koanf:"s3.region"`
+	// S3Prefix is the path in the bucket below which everything is stored; it may be empty.
+	S3Prefix string `koanf:"s3.prefix"`
+	// S3AccessKey and S3SecretKey may read, write and delete objects. Only from the environment or a file.
+	S3AccessKey string `koanf:"s3.access_key"`
+	S3SecretKey string `koanf:"s3.secret_key"`
 	// Log is the lowest level that is logged: debug, info, warn or error.
 	Log string `koanf:"log"`
 }
@@ -202,6 +213,7 @@ func (c Config) Validate() error {
 	c.validateEdge(fault)
 	c.validateCluster(fault)
 	c.validateOIDC(fault)
+	c.validateS3(fault)
 	if c.Shards < 0 || c.Shards > 64 || c.Shards&(c.Shards-1) != 0 {
 		fault("shards: %d is not a power of two from 1 to 64, or 0 for the default", c.Shards)
 	}
@@ -248,7 +260,7 @@ func (c Config) Redacted() Config {
 	if c.OperatorPassword != "" {
 		c.OperatorPassword = "(hidden)"
 	}
-	for _, secret := range []*string{&c.SMTPURL, &c.ClusterToken, &c.MetricsToken, &c.ACMEAccount} {
+	for _, secret := range []*string{&c.SMTPURL, &c.ClusterToken, &c.MetricsToken, &c.ACMEAccount, &c.S3SecretKey} {
 		if *secret != "" {
 			*secret = "(hidden)"
 		}

@@ -97,6 +97,7 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 // trimSpaces removes the spaces around addresses, URLs and keywords. Passwords and paths may begin or end with one.
 func (c *Config) trimSpaces() {
 	for _, s := range []*string{&c.HTTP, &c.Admin, &c.Redirect, &c.ClusterListen, &c.ClusterAdvertise, &c.NodeID,
+		&c.S3Endpoint, &c.S3Bucket, &c.S3Region, &c.S3Prefix, &c.S3AccessKey, &c.S3SecretKey,
 		&c.PublicURL, &c.TraceEndpoint, &c.ACMEDirectory, &c.ACMEEmail, &c.SMTPURL, &c.OperatorEmail, &c.TLSMin,
 		&c.Language, &c.Log} {
 		*s = strings.TrimSpace(*s)

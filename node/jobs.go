@@ -28,7 +28,7 @@ func (n *Node) newJobRunner() *jobs.Runner {
 		Shards: n.cfg.Shards, Format: n.Format, LeadsControl: n.leadsControl, AllUpgraded: n.allUpgraded,
 		CatchingUp: n.catchingUp, CaughtUp: n.caughtUp, AwaitCurrent: n.awaitCurrent, Patience: n.opts.patience,
 		System: n.sys, Control: n.control, Moderation: n.moderation, Users: n.users, Models: n.models.Service,
-		Feeds: feeds{n}}
+		Images: n.images, Feeds: feeds{n}}
 }
 
 // Reevaluating reports whether pages must still leave out the text that an earlier release did not evaluate.

@@ -32,7 +32,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 		client.Local = modelclient.NewLocalModel(n.opts.localModel)
 	}
 	return &models.Dispatcher{
-		Service: &models.Service{Moderation: n.moderation, Client: client,
+		Service: &models.Service{Moderation: n.moderation, Client: client, Images: n.images, ImageMatcher: n.hashLists,
 			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()

@@ -39,6 +39,7 @@ import (
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/node/hashlists"
+	"ticketing/node/images"
 	"ticketing/node/jobs"
 	"ticketing/node/membership"
 	"ticketing/node/models"
@@ -171,6 +172,7 @@ type Node struct {
 	control      control.Client
 	site         *site
 	raids        *raid.Detector
+	images       *images.Service
 	life         context.Context // ends when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
@@ -250,6 +252,9 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
 	n.hashLists = hashlists.New(n.control, n.Format, n.log)
+	if n.images, err = n.newImages(); err != nil {
+		return n, err
+	}
 	n.jobs = n.newJobGuard()
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
@@ -367,6 +372,9 @@ func (n *Node) Close(ctx context.Context) error {
 		if n.peers != nil {
 			errs = append(errs, n.peers.Close())
 		}
+		if n.images != nil {
+			n.images.Close()
+		}
 		if n.scorer != nil {
 			n.scorer.Close()
 		}
@@ -481,8 +489,8 @@ func (n *Node) Services() gateway.Services {
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
 		Pictures: n.users,
-		Audit:    n.auditLog(),
-		Forum:    n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
+		Audit:    n.auditLog(), Images: n.images,
+		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
 		Identities: n.users, MembershipMapper: n.spaces,

@@ -89,6 +89,8 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 		}
 		tx.Delete(removedKey(e.User.ID))
 		eraseStrikes(tx, e.User.ID)
+		eraseOwnerImages(tx, e.User.ID)
 	}
+	reviewReplacedPictures(tx, &e.User)
 	return nil
 }

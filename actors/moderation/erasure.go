@@ -107,6 +107,8 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 		s.stats.eraseSamples(domain.Erasures{*e})
 		if e.Item.IsZero() {
 			eraseAuthor(tx, e)
+		} else {
+			discardImages(tx, erasedImages(&tx.View, e))
 		}
 		if job.Found || e.Item.IsZero() {
 			tx.Emit(job.Event)
@@ -171,6 +173,7 @@ func eraseAuthor(tx *shard.Tx, e *domain.Erasure) {
 	tx.Delete(namesKey(e.Author))
 	tx.Delete(removedKey(e.Author))
 	eraseStrikes(tx, e.Author)
+	eraseOwnerImages(tx, e.Author)
 	scrubSanctions(tx, e.Author, func(*domain.Sanction) bool { return true })
 }
 
@@ -205,8 +208,10 @@ func erasedSubjects(v *shard.View, q *bySubject) (subjects []domain.ID, err erro
 	return subjects, nil
 }
 
+// erasurePending includes the image files. The job itself does not wait for them, so that an unavailable bucket delays
+// no other erasure.
 func erasurePending(v *shard.View, e *domain.Erasure) (bool, error) {
-	return v.Has(jobKey(e.Author, e.Item)), nil
+	return v.Has(jobKey(e.Author, e.Item)) || deletingImages(v, erasedImages(v, e)), nil
 }
 
 type slotRange struct {

@@ -37,6 +37,7 @@ func decisionKey(author, subject domain.ID, rev uint32, number uint16) shard.Key
 }
 
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
+	usePostImages(tx, &e.Post)
 	item := postItem(&e.Post, e.Post.CreatedAt)
 	if e.By.IsZero() {
 		e.Email.AddTo(item)
@@ -54,6 +55,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
+	usePostImages(tx, &e.Post)
 	if e.Restored != nil {
 		replaceDecisions(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By, e.Restored)
 		return nil
@@ -66,6 +68,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 }
 
 func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.CommentCreated) error {
+	useCommentImages(tx, &e.Comment)
 	item := commentItem(&e.Comment, e.Comment.CreatedAt)
 	if e.By.IsZero() {
 		e.Email.AddTo(item)
@@ -83,6 +86,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 		return s.removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
+	useCommentImages(tx, &e.Comment)
 	if e.Restored != nil {
 		replaceDecisions(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By, e.Restored)
 		return nil

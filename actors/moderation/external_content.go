@@ -127,6 +127,7 @@ func keepText(tx *shard.Tx, d *domain.Decision, item *domain.Item, reads [][]byt
 	rest := text.Brief()
 	rest.Title, rest.Text = "", "" // the item has them
 	keep(tx, d.ID, item, reads, rest)
+	useImages(tx, item, domain.KindText, item.Images())
 	tx.Put(keptKey(d.Space, d.ID), true)
 	if tx.Format() >= domain.Format7 {
 		tx.Put(itemIndexKey(item, text), true)

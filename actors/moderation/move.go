@@ -34,6 +34,7 @@ func itemMoved(tx *shard.Tx, _ *domain.Event, e *domain.ItemMoved) error {
 			indexStrike(tx, &d)
 		}
 	}
+	moveImages(tx, e)
 	tx.Emit(e)
 	return nil
 }

@@ -61,6 +61,7 @@ func (s *service) expire(tx *shard.Tx, c *expire) (struct{}, error) {
 		_, decision := readKeptKey(k)
 		if it := forget(tx, decision); it != nil {
 			forgetAppended(tx, it)
+			expireImages(tx, it)
 			forgetRemoved(tx, it.Author.ID, it.ID)
 			leaveRaids(tx, standing(tx, it.Author.ID, it.ID), it.Rev+1)
 			tx.Emit(&domain.Withdrawn{Kind: domain.KindText, Subject: it.ID, Author: it.Author.ID, Rev: it.Rev})

@@ -81,7 +81,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opReevaluate, s.reevaluate),
 			shard.Query(opReevaluationCursor, reevaluationCursor),
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
-		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers()),
+		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers(), imageHandlers()),
 		Subscriptions: []shard.Subscription{{
 			Producer: "posts", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{

@@ -43,6 +43,8 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 		return string(rest) == slug
 	case tableSanction:
 		return sanctionInSpace(slug, k, decode)
+	case tableImages:
+		return imageRowInSpace(slug, k, decode)
 	case tableSurge:
 		return rest[0] == rowBaseline && string(rest[1:]) == slug
 	case tableRecall:
@@ -61,6 +63,9 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 		switch k.Table() {
 		case tableDecision:
 			eraseDecision(tx, k)
+		case tableImages:
+			eraseImageRow(tx, k)
+			continue
 		case tableSanction:
 			eraseSanction(tx, k)
 		case tableStats:

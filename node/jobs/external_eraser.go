@@ -41,10 +41,7 @@ func (x externalContent) EraseExternal(ctx context.Context, m domain.Meta, ids d
 	if err := x.BeginErasure(ctx, m, ids); err != nil {
 		return false, err
 	}
-	select {
-	case x.r.erasureBegun <- struct{}{}:
-	default:
-	}
+	wake(x.r.erasureBegun)
 	ctx, cancel := context.WithTimeout(ctx, erasureWait)
 	defer cancel()
 	for ; ctx.Err() == nil; pause(ctx, erasurePoll) {
@@ -62,6 +59,7 @@ func (r *Runner) eraseExternal(ctx context.Context) (more bool, err error) {
 	if len(es) == 0 {
 		return false, nil
 	}
+	defer wake(r.imagesErased)
 	return true, r.eraseGuarded(ctx, es)
 }
 

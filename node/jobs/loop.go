@@ -74,3 +74,11 @@ func pause(ctx context.Context, d time.Duration) {
 	case <-time.After(d):
 	}
 }
+
+// wake signals a job's Wake channel, unless a signal is already waiting.
+func wake(job chan<- struct{}) {
+	select {
+	case job <- struct{}{}:
+	default:
+	}
+}

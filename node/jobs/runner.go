@@ -12,6 +12,7 @@ import (
 	"ticketing/actors/query"
 	"ticketing/actors/users"
 	"ticketing/domain"
+	"ticketing/node/images"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 )
@@ -40,6 +41,7 @@ type Runner struct {
 	Moderation moderation.Client
 	Users      users.Client
 	Models     domain.ModelService
+	Images     *images.Service
 	Feeds      Feeds
 
 	Query   *query.Projection
@@ -47,6 +49,7 @@ type Runner struct {
 	Gateway Gateway
 
 	erasureBegun chan struct{} // wakes the erasure job
+	imagesErased chan struct{} // wakes the image cleanup
 	reevaluation reevaluation
 }
 
@@ -86,7 +89,8 @@ func (r *Runner) startOnLeader(ctx context.Context, j Job) {
 
 // StartCleanup starts the jobs that complete sanctions and deletions.
 func (r *Runner) StartCleanup(ctx context.Context) {
-	r.erasureBegun = make(chan struct{}, 1)
+	r.erasureBegun, r.imagesErased = make(chan struct{}, 1), make(chan struct{}, 1)
+	r.startImageJobs(ctx)
 	r.startOnLeader(ctx, r.suspensionSync())
 	// The next two run on every node, because erasing twice has no effect.
 	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})

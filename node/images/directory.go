@@ -1,0 +1,110 @@
+package images
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"ticketing/runtime/store"
+)
+
+// directoryName is the folder for images in the data directory.
+const directoryName = "images"
+
+// partialSuffix marks a file that is being written.
+const partialSuffix = ".new"
+
+// A Directory stores files in a node's data directory.
+type Directory struct {
+	FS   vfs.FS
+	Data string // the data directory, which must exist
+}
+
+// Path returns the folder that contains all images.
+func (d Directory) Path() string { return d.FS.PathJoin(d.Data, directoryName) }
+
+func (d Directory) locate(f File) (folder, path string) {
+	folder = d.FS.PathJoin(d.Path(), fmt.Sprintf("%02x", f.Upload[len(f.Upload)-1]))
+	return folder, d.FS.PathJoin(folder, f.String())
+}
+
+// Put writes a file atomically and durably.
+func (d Directory) Put(_ context.Context, f File, data []byte) error {
+	folder, path := d.locate(f)
+	if err := d.FS.MkdirAll(folder, 0o700); err != nil {
+		return err
+	}
+	w, err := d.FS.Create(path+partialSuffix, vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return err
+	}
+	if _, err = w.Write(data); err == nil {
+		err = w.Sync()
+	}
+	if err = errors.Join(err, w.Close()); err != nil {
+		return err
+	}
+	if err := d.FS.Rename(path+partialSuffix, path); err != nil {
+		return err
+	}
+	// Another upload may have created the parents without having synced them yet.
+	return errors.Join(store.SyncDir(d.FS, folder), store.SyncDir(d.FS, d.Path()), store.SyncDir(d.FS, d.Data))
+}
+
+// Get reads a file. A missing file is [fs.ErrNotExist].
+func (d Directory) Get(_ context.Context, f File) ([]byte, error) {
+	_, path := d.locate(f)
+	r, err := d.FS.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	info, err := r.Stat()
+	if err != nil {
+		return nil, err
+	}
+	data := make([]byte, info.Size())
+	_, err = io.ReadFull(r, data)
+	return data, err
+}
+
+// Delete durably removes a file, and what an interrupted Put has left of it. A missing file is not an error.
+func (d Directory) Delete(_ context.Context, f File) error {
+	folder, path := d.locate(f)
+	return errors.Join(unlessMissing(d.FS.Remove(path)), unlessMissing(d.FS.Remove(path+partialSuffix)),
+		unlessMissing(store.SyncDir(d.FS, folder)))
+}
+
+// Walk calls fn for every file, until fn returns an error. fn may delete the file.
+func (d Directory) Walk(fn func(File) error) error {
+	folders, err := d.FS.List(d.Path())
+	if err != nil {
+		return unlessMissing(err)
+	}
+	for _, folder := range folders {
+		if len(folder) != 2 { // such as lost+found on a volume of its own
+			continue
+		}
+		names, err := d.FS.List(d.FS.PathJoin(d.Path(), folder))
+		for _, name := range names {
+			if f, ok := ParseFile(name); ok && err == nil {
+				err = fn(f)
+			}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func unlessMissing(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,53 @@
+package images
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+
+	"ticketing/domain"
+)
+
+// MoveToBucket moves the files in the data directory into the bucket, if there is one. They are there after a restore,
+// and after a single node was given a bucket.
+func (s *Service) MoveToBucket(ctx context.Context) error {
+	if s.bucket == nil {
+		return nil
+	}
+	files := 0
+	err := s.opts.Directory.Walk(func(f File) error {
+		if files++; files == 1 {
+			s.opts.Log.Info("moving images from the data directory to the bucket")
+		}
+		return s.move(ctx, f)
+	})
+	if err != nil {
+		return err
+	}
+	if s.moved.Store(true); files > 0 {
+		s.opts.Log.Info("moved images to the bucket", "files", files)
+	}
+	return nil
+}
+
+// move looks at the record after it has written the file, because another node may delete the upload in between. The
+// local file is deleted last, so that an interrupted move is repeated.
+func (s *Service) move(ctx context.Context, f File) error {
+	s.moving.Lock()
+	defer s.moving.Unlock()
+	data, err := s.opts.Directory.Get(ctx, f)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	if err := s.writes.do(ctx, func() error { return s.put(ctx, f, data) }); err != nil {
+		return err
+	}
+	if _, err := s.ImageUpload(ctx, f.Upload); domain.KindOf(err) == domain.NotFound {
+		return s.remove(ctx, f)
+	} else if err != nil {
+		return err
+	}
+	return s.opts.Directory.Delete(ctx, f)
+}
