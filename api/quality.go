@@ -23,6 +23,7 @@ type QualitySample struct {
 	Text        string          `json:"text"`
 	ThreadTitle string          `json:"threadTitle,omitempty"`
 	ParentText  string          `json:"parentText,omitempty"`
+	Images      *ReviewImages   `json:"images,omitzero"` // without hashes and matches
 	Result      *QualityResult  `json:"result,omitzero"`
 }
 

@@ -34,6 +34,8 @@ type Ticket struct {
 
 	// Excerpt is the beginning of the item as it is now; in lists, for moderators and the item's author.
 	Excerpt string `json:"excerpt,omitempty"`
+	// Images are those of the item, or of one copy of a raid. Only moderators get them, and only when they read tickets.
+	Images []ReviewImage `json:"images,omitempty"`
 
 	// What those are called whose ids stand above. Reporters have theirs in the same order; who is gone has "".
 	AuthorName    string   `json:"authorName,omitempty"`

@@ -87,6 +87,10 @@ var describedTypes = map[string]any{
 	"BulkPreview": domain.BulkPreview{}, "NewBulkAction": api.NewBulkAction{}, "BulkAction": domain.BulkAction{},
 	"BulkCounts": domain.BulkCounts{},
 
+	"ImageHashes": api.ImageHashes{}, "ReviewImage": api.ReviewImage{}, "ReviewImageMatch": api.ReviewImageMatch{},
+	"ImageToBlock": api.ImageToBlock{}, "ImageBlockPreview": api.ImageBlockPreview{}, "ImageCopies": api.ImageCopies{},
+	"NewImageBlock": api.NewImageBlock{},
+
 	"RulePreset": api.RulePreset{}, "PresetStep": api.PresetStep{}, "SettingChange": api.SettingChange{},
 	"PresetChoice": api.PresetChoice{},
 	"NewTraining":  api.NewTraining{}, "Training": api.Training{}, "TrainingResult": domain.Confusion{},

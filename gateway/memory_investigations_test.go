@@ -66,7 +66,13 @@ func (w *world) useInvestigations(p *goProgram) {
 	listed, err4 := p.BulkActions(p.ctx)
 	found, err5 := p.BulkAction(p.ctx, started.ID)
 	undone, err6 := p.UndoBulkAction(p.ctx, started.ID)
-	p.ok(err1, err2, err3, err4, err5, err6)
+	image := api.ImageToBlock{Hashes: &api.ImageHashes{PDQ: domain.PDQ{1}, Quality: 100}}
+	preview, err7 := p.PreviewImageBlock(p.ctx, image)
+	blocked, err8 := p.BlockImage(p.ctx, api.NewImageBlock{ImageToBlock: image})
+	p.ok(err1, err2, err3, err4, err5, err6, err7, err8)
+	if !preview.Coverage.Complete || !blocked.BlocksImage {
+		p.t.Errorf("previewed %+v, blocked %+v", preview, blocked)
+	}
 	if !result.Coverage.Complete || len(listed) != 1 || found.Action != domain.BulkRemove ||
 		undone.State != domain.RecallUndone {
 		p.t.Errorf("searched %+v, listed %+v, found %+v, undone %+v", result, listed, found, undone)

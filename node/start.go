@@ -136,7 +136,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 		func(key domain.ID) { n.gateway.RoleChanged(key) })
 	n.spaces = rollout.NewSpaces(n.rules)
 	n.tuner = rollout.NewTuner(n.spaces, n.opts.rest)
-	n.searches = rollout.NewInvestigations(n.previews, n.spaces)
+	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.hashLists)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
 	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {

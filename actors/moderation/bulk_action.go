@@ -115,6 +115,7 @@ type bulkProgress struct {
 	From        BulkCursor         `cbor:"4,keyasint"`
 	To          BulkCursor         `cbor:"5,keyasint"`
 	Counts      domain.BulkCounts  `cbor:"6,keyasint"`
+	ListFailure string             `cbor:"260,keyasint,omitempty"`
 }
 
 func advanceBulk(tx *shard.Tx, c *bulkProgress) (struct{}, error) {
@@ -124,6 +125,7 @@ func advanceBulk(tx *shard.Tx, c *bulkProgress) (struct{}, error) {
 		return struct{}{}, err
 	}
 	j.Cursor, a.Progress, a.Counts = c.To, c.To.Bucket*100/ScanBuckets, c.Counts
+	a.ListFailure = c.ListFailure
 	switch {
 	case c.To.Bucket < ScanBuckets:
 	case a.State == domain.RecallRunning:
@@ -155,7 +157,7 @@ func listBulks(v *shard.View, space *string) (all []domain.BulkAction, err error
 	ids := idsUnder(v, recallKey(0, rowBulkSpace, []byte(*space), []byte{0}))
 	for _, id := range slices.Backward(ids[max(len(ids)-maxBulksListed, 0):]) {
 		if j, err := findBulk(v, &byID{id}); err == nil {
-			j.Action.Search.When = nil
+			j.Action.Search.When, j.Action.Search.Image = nil, nil
 			all = append(all, j.Action)
 		}
 	}
@@ -201,9 +203,11 @@ func (j *BulkJob) HeadsAt(c BulkCursor) ScanHeads {
 	return NewScanHeads(c.Bucket, domain.NewID(0, j.Action.At.Add(time.Millisecond), 0))
 }
 
-// AdvanceBulkAction moves the cursor of a job that was read before the step, and updates its counts.
+// AdvanceBulkAction moves the cursor of a job that was read before the step, and updates its counts and its
+// ListFailure.
 func (c Client) AdvanceBulkAction(ctx context.Context, j *BulkJob, to BulkCursor) error {
-	step := &bulkProgress{Action: j.Action.ID, State: j.Action.State, From: j.Cursor, To: to}
+	step := &bulkProgress{Action: j.Action.ID, State: j.Action.State, From: j.Cursor, To: to,
+		ListFailure: j.Action.ListFailure}
 	for i := range c.sys.Shards(Name) {
 		q := &bulkBuckets{Action: j.Action.ID, First: c.first(i)}
 		n, err := system.Query[domain.BulkCounts](ctx, c.sys, Name, q.First, opBulkCounts, q)

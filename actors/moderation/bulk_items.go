@@ -17,6 +17,7 @@ const bulkBatch = 32
 const (
 	bulkHeldReason    = "It matched a moderator's search, so a moderator will look at it."
 	bulkRemovedReason = "It matched a moderator's search for content that breaks our rules."
+	bulkImageReason   = "It contains a copy of an image that a moderator has removed."
 )
 
 // bulkItems applies an action to revisions of one bucket, which are named by their first decisions.
@@ -79,7 +80,10 @@ func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, ite
 	d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: last.Rev, Author: last.Author, Space: item.Space,
 		Post: item.Post, Status: domain.Held, Reason: bulkHeldReason, By: a.By, Ticket: a.ID, At: tx.Now(),
 		Basis: domain.DecisionBasis{Source: domain.SourceOwnInitiative, Detected: true, Bulk: true, Locale: item.Locale}}
-	if a.Action == domain.BulkRemove {
+	switch {
+	case a.BlocksImage:
+		d.Status, d.Reason, d.Policy = domain.Rejected, cmp.Or(a.Reason, bulkImageReason), a.Policy
+	case a.Action == domain.BulkRemove:
 		d.Status, d.Reason, d.Policy = domain.Rejected, cmp.Or(a.Reason, bulkRemovedReason), a.Policy
 	}
 	if last.At.After(d.At) { // another node's clock is ahead
@@ -169,7 +173,7 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID) bool {
 
 // ApplyBulkAction applies an action to matches of one page, and returns how many it has changed.
 func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID) (changed int, _ error) {
-	a.Search.When = nil
+	a.Search.When, a.Search.Image = nil, nil
 	for batch := range slices.Chunk(matches, bulkBatch) {
 		cmd := &bulkItems{Action: a, Decisions: batch}
 		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)

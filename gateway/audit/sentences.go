@@ -20,6 +20,7 @@ var sentences = map[string]string{
 	"backtest.start":        "started the backtest %s",
 	"backup.create":         "created a backup",
 	"branding.change":       "changed the appearance",
+	"bulk.block_image":      "blocked an image in the bulk action %s",
 	"bulk.start":            "started the bulk action %s",
 	"bulk.undo":             "undid the bulk action %s",
 	"cluster.upgrade":       "upgraded the cluster",

@@ -142,7 +142,12 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 	if a.Search, err = investigationOf(c, &in.InvestigationFilter); err != nil {
 		return a, err
 	}
-	a.Policy, err = c.Cite(c.Slug(), in.Policy, &a.Reason)
+	return g.submitBulk(c, a, in.Policy)
+}
+
+// submitBulk completes an action with its policy and its ID, and starts it.
+func (g *Handlers) submitBulk(c *edge.Call, a domain.BulkAction, policy string) (_ domain.BulkAction, err error) {
+	a.Policy, err = c.Cite(c.Slug(), policy, &a.Reason)
 	meta, metaErr := c.Meta()
 	if err = cmp.Or(err, domain.CheckReason(a.Reason), metaErr); err != nil {
 		return a, err
@@ -150,7 +155,7 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 	a.ID = c.NewID(0, meta)
 	a, err = g.Services.Investigations.StartBulkAction(c.Context(),
 		domain.StartBulkAction{Meta: meta, By: c.Who.Principal(), Action: a})
-	return a, domain.Wrap("builder.startBulk", searchFault(err))
+	return a, domain.Wrap("builder.submitBulk", searchFault(err))
 }
 
 // findBulk returns the bulk action in the path. One of another space is NotFound.
@@ -225,11 +230,15 @@ func (g *Handlers) StartBulkAction(c *edge.Call) error {
 		return err
 	}
 	a, err := g.startBulk(c, &in)
+	return respondStarted(c, &a, err)
+}
+
+func respondStarted(c *edge.Call, a *domain.BulkAction, err error) error {
 	if err != nil {
 		return err
 	}
 	c.Response.Header.Set(fasthttp.HeaderLocation, "/api/investigations/actions/"+a.ID.String()+web.InSpace(c.Slug()))
-	return c.Reply(http.StatusCreated, &a)
+	return c.Reply(http.StatusCreated, a)
 }
 
 // BulkActions lists the latest bulk actions.

@@ -187,6 +187,7 @@ type bulkView struct {
 	domain.BulkAction
 	Address              address
 	When                 *condition
+	BlockURL             string // replaces Address and When if the action blocks an image
 	ByName, UndoneByName string
 }
 
@@ -199,12 +200,15 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	d, err := draftOfWhen(a.Search.When)
-	if err != nil {
+	called := g.Called(c)
+	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
+	if image := a.Search.Image; image != nil {
+		v.BlockURL = web.BlockImageURL(a.Search.Space, new(api.ImageHashesOf(image.ImageHashes)))
+	} else if d, err := draftOfWhen(a.Search.When); err == nil {
+		v.When = d.When
+	} else {
 		return err
 	}
-	called := g.Called(c)
-	v := &bulkView{a, addressOf(&a.Search), d.When, called(a.By), called(a.UndoneBy)}
 	return g.renderInvestigation(c, http.StatusOK, "investigate_action.html", web.View{Title: "Bulk action", Data: v})
 }
 

@@ -3,6 +3,7 @@ package builder
 import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 // Routes returns the routes that this package serves.
@@ -38,6 +39,11 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Scope: domain.ScopeModerate},
 		{Method: "POST", Pattern: "/api/investigations/actions/{id}/undo", Handler: g.UndoBulkAction,
 			Access: edge.Moderator, Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "bulk.undo"},
+		{Method: "POST", Pattern: "/api/image-blocks/preview", Handler: g.PreviewImageBlock, Access: edge.Moderator,
+			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: edge.NotAudited, Class: edge.Reads,
+			Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: "/api/image-blocks", Handler: g.BlockImage, Access: edge.Moderator,
+			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "bulk.block_image", Timeout: edge.ImportExpiry},
 
 		{Method: "GET", Pattern: investigatePath, Handler: g.InvestigatePage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Timeout: edge.ImportExpiry},
@@ -49,5 +55,9 @@ func (g *Handlers) Routes() []edge.Route {
 			Access: edge.Moderator, Where: edge.InQuery},
 		{Method: "POST", Pattern: investigatePath + "/actions/{id}/undo", Handler: g.UndoBulkForm, Page: true,
 			Access: edge.Moderator, Where: edge.InQuery, Audit: "bulk.undo"},
+		{Method: "GET", Pattern: web.BlockImagePath, Handler: g.BlockImagePage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: web.BlockImagePath, Handler: g.BlockImageForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: "bulk.block_image", Timeout: edge.ImportExpiry},
 	}
 }

@@ -258,6 +258,7 @@ components:
         text: {type: string, description: 'The sampled revision, as the plain text that the rules saw.'}
         threadTitle: {type: string, description: The title of a comment's thread.}
         parentText: {type: string, description: The text that the content replies to.}
+        images: {type: array, items: {$ref: '#/components/schemas/ReviewImage'}, description: 'The images, without their hashes and matches.'}
         result: {$ref: '#/components/schemas/QualityResult'}
     QualityReview:
       type: object

@@ -445,6 +445,7 @@ components:
         subjectKind: {type: string, enum: [post, comment, text], description: The type of item that the ticket is about. `text` means external content. Support tickets have no subject.}
         subject: {$ref: '#/components/schemas/Id'}
         revision: {type: integer, minimum: 1, description: The revision of the subject.}
+        images: {type: array, items: {$ref: '#/components/schemas/ReviewImage'}, description: 'The images of the subject, or of one copy of a raid. Moderators get them when they list or get tickets.'}
         author: {$ref: '#/components/schemas/Id', description: The ID of the subject's author.}
         text: {type: string, description: 'The message from the user who opened the ticket, or the reason a rule held the item.'}
         createdAt: {$ref: '#/components/schemas/Time'}

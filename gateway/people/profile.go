@@ -21,9 +21,10 @@ type profile struct {
 
 // heldItem is content that waits for a moderator.
 type heldItem struct {
-	Ticket   domain.ID
-	Text     string
-	Revision uint32 // 0 if the item can be decided only on its ticket
+	Ticket     domain.ID
+	Text       string
+	Revision   uint32 // 0 if the item can be decided only on its ticket
+	ImageCount int
 }
 
 // heldOnProfile is how many held items a profile shows.
@@ -33,8 +34,10 @@ func heldItems(c *edge.Call, author domain.ID) (all []heldItem, err error) {
 	found, err := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld, Author: author},
 		domain.Page{Limit: heldOnProfile})
 	for i, item := range found.Items {
-		if text, revision := web.HeldText(item); text != "" && found.Tickets[i].Raid == nil {
-			all = append(all, heldItem{found.Tickets[i].ID, text, revision})
+		t := &found.Tickets[i]
+		text, revision := web.HeldText(item)
+		if images := len(web.TicketImages(t, item)); (text != "" || images > 0) && t.Raid == nil {
+			all = append(all, heldItem{t.ID, text, revision, images})
 		}
 	}
 	return all, err

@@ -37,6 +37,9 @@ func queryOf(c *edge.Call) domain.QualityQuery {
 // could recognize or look up the decision. A comment in a deleted thread is NotFound, and its sample is discarded.
 func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySample, error) {
 	out := api.QualitySample{ID: s.ID, Kind: s.Kind, Title: s.Item.Title, Text: s.Item.Text}
+	if images := s.Item.Images(); len(images) > 0 {
+		out.Images = new(api.ReviewImages(api.BlindImagesOf(images)))
+	}
 	if r := s.Result; r != nil {
 		j := &r.Judgments
 		out.Result = &api.QualityResult{Review: j.Review, Agrees: j.Agrees(), Automatic: j.Automatic,

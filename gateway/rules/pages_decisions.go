@@ -25,6 +25,8 @@ type decisionRow struct {
 	domain.Decision
 	Excerpt string // empty if the content was deleted, or a moderator decided
 	Link    string // empty for external content
+
+	ImageCount int
 }
 
 func (g *Handlers) decisionRows(c *edge.Call, all []domain.Decision) []decisionRow {
@@ -32,7 +34,7 @@ func (g *Handlers) decisionRows(c *edge.Call, all []domain.Decision) []decisionR
 	rows := make([]decisionRow, len(all))
 	for i, d := range all {
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID) // the row can do without the text
-		rows[i] = decisionRow{Decision: d, Excerpt: cmp.Or(item.Title, item.Text)}
+		rows[i] = decisionRow{Decision: d, Excerpt: cmp.Or(item.Title, item.Text), ImageCount: len(item.Images())}
 		if post := cmp.Or(d.Post, item.Post); d.Kind == domain.KindPost || d.Kind == domain.KindComment && !post.IsZero() {
 			rows[i].Link = domain.ItemPath(d.Kind, d.Subject, post)
 		}

@@ -33,6 +33,8 @@ type queueTicket struct {
 
 	RuleName string // of the builder rule that held the item
 	Revision uint32 // that the row shows, if the ticket can be decided from the list
+
+	ImageCount int
 }
 
 // queueView is what the queue shows: the list, and one ticket beside it.
@@ -111,12 +113,15 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		t.Here = open != nil && t.ID == open.ID
 		if i < len(found.Items) {
 			t.Begins, t.Writer = beginning(found.Items[i])
+			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
 			if open == nil {
 				t.setDecidable(found.Items[i])
 			}
 		}
 		if t.Raid != nil {
-			t.Begins = g.raidExcerpt(c, t.Raid)
+			var images []domain.Image
+			t.Begins, images = g.raidExample(c, t.Raid)
+			t.ImageCount = len(images)
 		} else if t.Subject.IsZero() {
 			t.Begins, t.Writer = web.Excerpt(t.Text), g.nameOf(c, cmp.Or(t.Author, t.Opener))
 		}

@@ -29,6 +29,7 @@ type raidView struct {
 type copyView struct {
 	Subject     domain.ID
 	Title, Text string
+	Images      []domain.Image
 	Author      domain.Author
 	At          time.Time
 	Link        string // empty for external content
@@ -68,7 +69,8 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	if domain.KindOf(err) == domain.NotFound {
 		return copyView{}, nil
 	}
-	v := copyView{Subject: one.Subject, Title: item.Title, Text: item.Text, Author: item.Author, At: item.At}
+	v := copyView{Subject: one.Subject, Title: item.Title, Text: item.Text, Images: item.Images(), Author: item.Author,
+		At: item.At}
 	if one.Kind != domain.KindText {
 		v.Author.Name = cmp.Or(g.nameOf(c, one.Author), v.Author.Name)
 		v.Link = domain.ItemPath(one.Kind, one.Subject, one.Post)
@@ -91,13 +93,14 @@ func (g *Handlers) SeparateCopyForm(c *edge.Call) error {
 	}, "separated", false)
 }
 
-// raidExcerpt returns the beginning of one copy. It is empty if that cannot be read, so that lists still work.
-func (g *Handlers) raidExcerpt(c *edge.Call, r *domain.Raid) string {
+// raidExample returns the beginning and the images of one copy. They are empty if that cannot be read, so that lists
+// still work.
+func (g *Handlers) raidExample(c *edge.Call, r *domain.Raid) (excerpt string, images []domain.Image) {
 	if r.Copies == 0 {
-		return ""
+		return "", nil
 	}
 	item, _ := g.Services.Moderation.Seen(c.Context(), r.Example.Decision)
-	return web.Excerpt(strings.TrimSpace(item.Title + " " + item.Text)) // either may be what the copies share
+	return web.Excerpt(strings.TrimSpace(item.Title + " " + item.Text)), item.Images() // the copies may share any of them
 }
 
 func copiesOf(all []domain.RaidCopy, nameOf func(domain.ID) string) []api.RaidCopy {

@@ -63,6 +63,8 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Where: edge.Anywhere, Audit: "ticket.decide"},
 		{Method: "POST", Pattern: "/queue/undo", Handler: g.UndoAllForm, Page: true, Access: edge.Moderator,
 			Where: edge.Anywhere, Audit: "ticket.undo"},
+		{Method: "GET", Pattern: "/queue/images/{id}", Handler: g.ImagePage, Page: true, Access: edge.Moderator,
+			Where: edge.Anywhere},
 		{Method: "GET", Pattern: "/queue/{id}", Handler: g.ReviewPage, Page: true, Access: edge.Moderator,
 			Where: edge.OfTicket},
 		{Method: "POST", Pattern: "/queue/{id}/claim", Handler: g.ClaimForm, Page: true, Access: edge.Moderator,

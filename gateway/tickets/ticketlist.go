@@ -42,11 +42,16 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 		items[i] = TicketOf(t, c.At)
 		items[i].TicketDue = g.dueFor(c, t)
 		nameTicket(&items[i], called)
+		var images []domain.Image
 		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
 			items[i].Excerpt, _ = beginning(found.Items[i])
+			images = web.TicketImages(t, found.Items[i])
 		}
 		if t.Raid != nil {
-			items[i].Excerpt = g.raidExcerpt(c, t.Raid)
+			items[i].Excerpt, images = g.raidExample(c, t.Raid)
+		}
+		if v.Moderates {
+			items[i].Images = api.ReviewImagesOf(images)
 		}
 	}
 	return c.Reply(200, api.List[api.Ticket]{Items: items, Next: c.Next(scope, found.Next)})

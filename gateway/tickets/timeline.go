@@ -4,6 +4,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 func timelineOf(entries []domain.TicketEntry) []api.Entry {
@@ -42,7 +43,8 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 		}
 	}
 	if t.Raid != nil {
-		out.Excerpt, out.Copies = g.raidExcerpt(c, t.Raid), copiesOf(found.Copies, g.Called(c))
+		excerpt, images := g.raidExample(c, t.Raid)
+		out.Excerpt, out.Images, out.Copies = excerpt, api.ReviewImagesOf(images), copiesOf(found.Copies, g.Called(c))
 	}
 	nameCase(&out, g.Called(c))
 	c.SetETag(t.Moved)
@@ -61,6 +63,9 @@ func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error 
 		if hit.Comment != nil {
 			out.PostID = hit.Comment.Post
 		}
+	}
+	if !content.Deleted && !t.MemberView {
+		out.Images = api.ReviewImagesOf(web.TicketImages(t, hit))
 	}
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
 		return err

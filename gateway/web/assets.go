@@ -116,8 +116,8 @@ func withoutContent(served string) string {
 
 // pageAssets selects the style sheets and scripts of a page. It is a cache key.
 type pageAssets struct {
-	Admin, Charts, SignedIn bool
-	extra                   string // View.Assets, separated by spaces
+	Admin, Charts, SignedIn, Staff bool
+	extra                          string // View.Assets, separated by spaces
 }
 
 // Extra is for the template.
@@ -125,7 +125,7 @@ func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
 
 // AssetTags returns the tags that load a page's style sheets and scripts.
 func (v *View) AssetTags() []Fragment {
-	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, strings.Join(v.Assets, " ")}
+	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, v.staff, strings.Join(v.Assets, " ")}
 	return []Fragment{{Template: "assets", Data: p, Key: p}}
 }
 

@@ -95,6 +95,7 @@ type View struct {
 
 	Post *domain.FeedPost // on the page of a thread; for link previews
 
+	staff   bool   // the viewer moderates some space
 	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
 }
 
@@ -214,7 +215,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 			v.Admin = g.adminNavOf(c, moderated)
 			v.countIn = v.Admin.Space.Slug
 		}
-		v.Tally = g.tallyOf(c, moderated, v.countIn)
+		v.Tally, v.staff = g.tallyOf(c, moderated, v.countIn), moderated.Any()
 	}
 	b := pageBuffers.Get().(*bytes.Buffer)
 	defer pageBuffers.Put(b)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/translation"
 	"ticketing/internal/text/markdown"
@@ -19,35 +20,37 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		return nil, err
 	}
 	all := template.FuncMap{
-		"asset":     func(name string) string { return a.link(name, l) },
-		"avatar":    avatarHTML,
-		"ext":       path.Ext,
-		"lang":      l.Code,
-		"say":       l.Say,
-		"reason":    l.Reason,
-		"rfc3339":   func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
-		"formtime":  func(t time.Time) string { return t.UTC().Format(FormTime) },
-		"exact":     func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },
-		"fields":    strings.Fields,
-		"excerpt":   Excerpt,
-		"brief":     brief,
-		"field":     newField,
-		"written":   NewWritten,
-		"fragments": func([]Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
-		"plain":     markdown.Plain,
-		"key":       func(i int) int { return i + 1 },
-		"newskey":   newsKey,
-		"address":   AddressText,
-		"bytes":     BytesText,
-		"share":     Share,
-		"percent":   func(score uint16) int { return int(score) * 100 / domain.FullScore },
-		"each":      Each,
-		"thin":      Thin,
-		"few":       few,
-		"passed":    passed,
-		"average":   func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
-		"stateword": stateWord,
-		"size":      func(s []domain.Sample) uint64 { return uint64(len(s)) },
+		"asset":       func(name string) string { return a.link(name, l) },
+		"avatar":      avatarHTML,
+		"ext":         path.Ext,
+		"lang":        l.Code,
+		"say":         l.Say,
+		"reason":      l.Reason,
+		"rfc3339":     func(t time.Time) string { return t.UTC().Format(time.RFC3339) },
+		"formtime":    func(t time.Time) string { return t.UTC().Format(FormTime) },
+		"exact":       func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },
+		"fields":      strings.Fields,
+		"excerpt":     Excerpt,
+		"brief":       brief,
+		"field":       newField,
+		"written":     NewWritten,
+		"fragments":   func([]Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
+		"plain":       markdown.Plain,
+		"key":         func(i int) int { return i + 1 },
+		"newskey":     newsKey,
+		"address":     AddressText,
+		"bytes":       BytesText,
+		"share":       Share,
+		"percent":     func(score uint16) int { return int(score) * 100 / domain.FullScore },
+		"each":        Each,
+		"thin":        Thin,
+		"few":         few,
+		"passed":      passed,
+		"average":     func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
+		"stateword":   stateWord,
+		"staffimages": StaffImages,
+		"blindimages": func(images []api.ReviewImage) []StaffImage { return staffImagesOf("", images) },
+		"size":        func(s []domain.Sample) uint64 { return uint64(len(s)) },
 	}
 	for name, f := range spoken(l) {
 		all[name] = f

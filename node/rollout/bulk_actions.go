@@ -113,6 +113,9 @@ func (v *Investigations) step(ctx context.Context, id domain.ID,
 		if j.Action.State == domain.RecallUndoing {
 			phase, done = v.revert, j.Action.Counts.Reverted
 		}
+		if err := v.changeBlockList(ctx, &j); err != nil {
+			return err
+		}
 		to, items, err := phase(ctx, &j)
 		if err == nil {
 			err = v.moderation.AdvanceBulkAction(ctx, &j, to)

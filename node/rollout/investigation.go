@@ -35,6 +35,7 @@ type Investigations struct {
 	previews   *Previews
 	moderation moderation.Client
 	spaces     Spaces
+	hashLists  domain.HashListService
 	stepping   chan struct{} // full during a step of a bulk action, so that a request and the job do not repeat it
 	lastPage   atomic.Int64  // when the last page ended, in Unix nanoseconds
 }
@@ -42,8 +43,9 @@ type Investigations struct {
 var _ domain.InvestigationService = (*Investigations)(nil)
 
 // NewInvestigations returns a node's investigation service.
-func NewInvestigations(p *Previews, spaces Spaces) *Investigations {
-	return &Investigations{previews: p, moderation: p.rules.moderation, spaces: spaces, stepping: make(chan struct{}, 1)}
+func NewInvestigations(p *Previews, spaces Spaces, hashLists domain.HashListService) *Investigations {
+	return &Investigations{previews: p, moderation: p.rules.moderation, spaces: spaces, hashLists: hashLists,
+		stepping: make(chan struct{}, 1)}
 }
 
 func searchKey(key string) string {
