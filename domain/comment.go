@@ -25,10 +25,13 @@ func (c Comment) Public() (Comment, bool) {
 	if c.ShownRev != c.Rev {
 		c.Text = c.ShownText
 	}
-	c.ShownText = ""
 	c.publish()
+	c.ClearShown()
 	return c, true
 }
+
+// ClearShown drops the text and images of an earlier published revision.
+func (c *Comment) ClearShown() { c.ShownText, c.ShownImages = "", nil }
 
 // PostRef is what comments knows of a post.
 type PostRef struct {
@@ -85,6 +88,8 @@ type CreateComment struct {
 	// Merged says that Post was merged into another [Thread], which the caller has found to be open. The status and the
 	// lock of Post itself then do not matter. It needs Format7.
 	Merged bool `cbor:"70,keyasint,omitempty"`
+	// Images must be attached to ID; see [AttachImages].
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
@@ -92,7 +97,7 @@ func (c *CreateComment) Check() error {
 	if c.Standing != nil && c.Standing.Deleted {
 		return nil
 	}
-	return CheckComment(c.Text)
+	return CheckCommentWithImages(c.Text, c.Images)
 }
 
 // OpenTo reports whether the post takes the comment. An import brings what stood below rejected posts, too.
@@ -116,6 +121,8 @@ type EditComment struct {
 	Mentions *Mentions `cbor:"27,keyasint,omitempty"`
 	// Merged is as in [CreateComment].
 	Merged bool `cbor:"70,keyasint,omitempty"`
+	// Images replace the item's images, unless they are nil. An empty list removes them.
+	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
 // CommentChange answers an edit or a deletion of a comment.

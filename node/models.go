@@ -32,7 +32,7 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 		client.Local = modelclient.NewLocalModel(n.opts.localModel)
 	}
 	return &models.Dispatcher{
-		Service: &models.Service{Moderation: n.moderation, Client: client,
+		Service: &models.Service{Moderation: n.moderation, Client: client, Images: n.images, ImageMatcher: n.hashLists,
 			ClusterSecret: func() []byte { return n.keys.Secret() }, Space: control.NewDirectory(n.control).Space},
 		Leads: func() bool {
 			a := n.sys.Shard(moderation.Name, 0).Local()
@@ -85,7 +85,7 @@ func (c collector) models(out chan<- prometheus.Metric) {
 		for _, result := range []string{domain.ModelViolation, domain.ModelClean, domain.ModelUnknown,
 			domain.ModelDropped, domain.ModelFailedTimeout, domain.ModelFailedError, domain.ModelFailedExpired,
 			domain.ModelFailedQueueFull, domain.ModelFailedBudget, domain.ModelFailedCircuitOpen,
-			domain.ModelFailedDisabled} {
+			domain.ModelFailedDisabled, domain.ModelFailedImage} {
 			out <- prometheus.MustNewConstMetric(modelRequests, prometheus.CounterValue,
 				float64(e.Status.Results[result]), e.Name, result)
 		}

@@ -30,6 +30,7 @@ import (
 	"ticketing/gateway"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
+	"ticketing/internal/imaging"
 	"ticketing/internal/localmodel"
 	"ticketing/internal/modelclient"
 	"ticketing/internal/raid"
@@ -37,6 +38,8 @@ import (
 	"ticketing/internal/webhook"
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
+	"ticketing/node/hashlists"
+	"ticketing/node/images"
 	"ticketing/node/jobs"
 	"ticketing/node/membership"
 	"ticketing/node/models"
@@ -109,6 +112,8 @@ type Node struct {
 	incarnation atomic.Uint64
 	sys         *system.System
 
+	imageDecoder *imaging.Decoder
+
 	// With other nodes.
 	peers      *peer.Peers   // nil: this node is alone
 	network    *peer.Groups  // nil, too
@@ -145,6 +150,7 @@ type Node struct {
 	certificate  certificate.Source    // nil with Dev
 	keys         *credentials.SigningKeys
 	apiKeys      *credentials.APIKeys
+	hashLists    *hashlists.Service
 	spaces       rollout.Spaces
 	mail         gateway.Mailer // nil: there is no mail system
 	setup        *setup
@@ -167,6 +173,7 @@ type Node struct {
 	control      control.Client
 	site         *site
 	raids        *raid.Detector
+	images       *images.Service
 	life         context.Context // ends when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
@@ -193,7 +200,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
 		news: make(chan struct{}, 1), toPlace: make(chan struct{}, 1), caught: make(chan struct{}),
-		groups: map[shardKey]*group{}, gone: map[string][]float64{}}
+		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: imaging.NewDecoder()}
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)
@@ -245,6 +252,10 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.running.Go(func() { n.watchDisk(n.life) })
 	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
+	n.hashLists = hashlists.New(n.control, n.Format, n.log)
+	if n.images, err = n.newImages(); err != nil {
+		return n, err
+	}
 	n.jobs = n.newJobGuard()
 	n.site = &site{control: n.control}
 	n.raids = n.newRaidDetector()
@@ -362,6 +373,9 @@ func (n *Node) Close(ctx context.Context) error {
 		if n.peers != nil {
 			errs = append(errs, n.peers.Close())
 		}
+		if n.images != nil {
+			n.images.Close()
+		}
 		if n.scorer != nil {
 			n.scorer.Close()
 		}
@@ -475,7 +489,8 @@ func (n *Node) Services() gateway.Services {
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
-		Audit: n.auditLog(),
+		Pictures: n.users,
+		Audit:    n.auditLog(), Images: n.images,
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,
@@ -492,9 +507,11 @@ func (n *Node) Services() gateway.Services {
 		Suggestions: n.control, Spaces: n.spaces, Programs: n.apiKeys, Apps: n.control,
 		Previews: n.previews, Explanations: n.explanations,
 		Site: n.site, Webhooks: hooks.NewClient(n.sys), RuleEditor: rollout.NewEditor(n.spaces),
+		HashLists: n.hashLists, ImageMatcher: n.hashLists,
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
+		ImageDecoder: n.imageDecoder,
 	}
 }

@@ -48,7 +48,7 @@ func TestSearchIndexChangesNoResult(t *testing.T) {
 	searches := func(size int) (*rollout.Investigations, *moderation.SearchIndex) {
 		index := n.moderation.NewSearchIndex(size)
 		previews := rollout.NewPreviews(n.rules, func(context.Context, time.Duration) {})
-		return rollout.NewInvestigations(previews, n.spaces, index), index
+		return rollout.NewInvestigations(previews, n.spaces, index, n.hashLists), index
 	}
 	plain, _ := searches(0)
 	indexed, whole := searches(1 << 20)

@@ -138,7 +138,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.spaces = rollout.NewSpaces(n.rules)
 	n.tuner = rollout.NewTuner(n.spaces, n.opts.rest)
 	n.searchIndex = n.moderation.NewSearchIndex(jobs.SearchIndexSize())
-	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.searchIndex)
+	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.searchIndex, n.hashLists)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
 	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
@@ -151,6 +151,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.running.Go(func() { n.rules.RunQuarantine(running) })
 	n.running.Go(func() { n.spaces.Run(running) })
 	n.running.Go(func() { n.backtests.Run(running) })
+	n.running.Go(func() { n.hashLists.Run(running) })
 	n.background = n.newJobRunner()
 	n.background.StartRuleSafeguards(running)
 	n.background.StartBulkActions(running, n.searches)

@@ -64,7 +64,7 @@ func NewestFirst(a, b domain.ID) int { return newestFirst(a, b) }
 
 // A ScanFilter selects candidates.
 type ScanFilter struct {
-	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times and ExceptStaff apply
+	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times, ExceptStaff and Image apply
 	Text   words.Prefilter      `cbor:"2,keyasint,omitempty"`
 	// Outcomes loads the results of rules and of external models, and Reports the number of reports. Both are slower.
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
@@ -180,13 +180,17 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.failed(k, p.read(val)) || !q.Covers(string(p.space)) || !r.inRange(p.at.UnixMilli()) || !p.searchable(id) {
 		return
 	}
-	if r.count(p.at.UnixMilli()); len(r.filter.Text) > 0 {
+	if r.count(p.at.UnixMilli()); q.Image != nil && !p.hasImages {
+		return
+	}
+	if len(r.filter.Text) > 0 {
 		if r.folder.Fold(&r.folded, p.content()); !r.filter.Text.Passes(r.folded.Text) {
 			return
 		}
 	}
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() {
+	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() ||
+		q.Image != nil && !q.Image.Selects(e.Item.Images()) {
 		return
 	}
 	if e.Item.ExternalAuthor == "" || r.filter.Reports { // external content keeps its author's name itself

@@ -38,9 +38,9 @@ func evidenceChanged(tx *shard.Tx, decision domain.ID) {
 	}
 }
 
-// A SearchIndex lets scans on this node skip revisions of other spaces and times, and those that lack a word. It is only
-// in memory, and never changes a result: a scan reads the rows that it does not cover, and ignores a slot's index that is
-// out of date. It needs [domain.Format7].
+// A SearchIndex lets scans on this node skip revisions of other spaces and times, and those that lack a word or an
+// image. It is only in memory, and never changes a result: a scan reads the rows that it does not cover, and ignores a
+// slot's index that is out of date. It needs [domain.Format7].
 type SearchIndex struct {
 	client Client
 	slots  [domain.Slots]atomic.Pointer[slotIndex]
@@ -70,8 +70,9 @@ type slotIndex struct {
 type indexRow struct {
 	decision domain.ID
 	at       int64  // when the revision was written, in Unix milliseconds
-	space    uint32 // in spaces
 	end      uint32 // of its signature, which starts where the previous one ends
+	space    uint16 // in spaces
+	images   bool
 }
 
 func (s *slotIndex) size() int {
@@ -177,7 +178,7 @@ func (x *SearchIndex) add(s *slotIndex, id domain.ID, val []byte) error {
 	}
 	x.folder.Fold(&x.folded, p.content())
 	s.signatures = x.signer.Append(s.signatures, x.folded.Text)
-	s.rows = append(s.rows, indexRow{id, p.at.UnixMilli(), uint32(space), uint32(len(s.signatures))})
+	s.rows = append(s.rows, indexRow{id, p.at.UnixMilli(), uint32(len(s.signatures)), uint16(space), p.hasImages})
 	return nil
 }
 
@@ -218,7 +219,7 @@ func (c *indexCursor) skip(head domain.ID) domain.ID {
 		}
 		switch {
 		case !c.searched[row.space] || !r.inRange(row.at):
-		case !r.signatures.Passes(c.signature(i)):
+		case q.Image != nil && !row.images, !r.signatures.Passes(c.signature(i)):
 			r.count(row.at)
 		case i == end-1:
 			return head

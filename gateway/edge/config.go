@@ -71,6 +71,11 @@ type Services struct {
 
 	Investigations domain.InvestigationService
 
+	ImageDecoder domain.ImageDecoder
+	ImageMatcher domain.ImageMatcher
+	HashLists    domain.HashListService
+	Images       domain.ImageService
+
 	ImportUndoer domain.ImportUndoer
 	Jobs         domain.JobGuard
 	DeviceGrants domain.DeviceGrantService
@@ -127,6 +132,7 @@ type Services struct {
 
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService
+	Pictures     domain.PictureService
 	Bios         domain.BioService // nil: profiles have no bio
 }
 

@@ -38,6 +38,7 @@ type Investigations struct {
 	moderation moderation.Client
 	index      *moderation.SearchIndex
 	spaces     Spaces
+	hashLists  domain.HashListService
 	stepping   chan struct{} // full during a step of a bulk action, so that a request and the job do not repeat it
 	lastPage   atomic.Int64  // when the last page ended, in Unix nanoseconds
 }
@@ -45,9 +46,10 @@ type Investigations struct {
 var _ domain.InvestigationService = (*Investigations)(nil)
 
 // NewInvestigations returns a node's investigation service.
-func NewInvestigations(p *Previews, spaces Spaces, index *moderation.SearchIndex) *Investigations {
+func NewInvestigations(p *Previews, spaces Spaces, index *moderation.SearchIndex,
+	hashLists domain.HashListService) *Investigations {
 	return &Investigations{previews: p, moderation: p.rules.moderation, index: index, spaces: spaces,
-		stepping: make(chan struct{}, 1)}
+		hashLists: hashLists, stepping: make(chan struct{}, 1)}
 }
 
 // CancelInvestigation implements domain.InvestigationService.
@@ -73,7 +75,7 @@ func (v *Investigations) Investigate(ctx context.Context,
 
 // draft returns the rule that evaluates an investigation's conditions.
 func (v *Investigations) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil {
+	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil || q.Image != nil {
 		return domain.Rule{}, err
 	}
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
@@ -175,6 +177,9 @@ type matcher struct {
 
 // newMatcher loads a draft. The caller closes the judge.
 func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
+	if q.Image != nil {
+		return v.newImageMatcher(q), nil
+	}
 	config, err := conditions.Decode(rule.Config)
 	if err != nil {
 		return nil, err
