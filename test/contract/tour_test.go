@@ -83,6 +83,8 @@ func tour(w *world) []visitor {
 			{"new-sanction", "/moderation/sanctions/new?ticket=" + w.held},
 			{"investigate", "/moderation/investigate"}, {"investigate-results", "/moderation/investigate?words=the"},
 			{"bulk-action", "/moderation/investigate/actions/" + w.bulk},
+			{"block-unknown-image", "/moderation/investigate/image?sha256=" + strings.Repeat("5a", 32)},
+			{"missing-image", "/queue/images/" + w.held},
 			{"recall-progress", "/moderation/recall/" + w.recall},
 			{"explanation", "/decisions/" + w.decision + "/explanation"}, {"overturned", "/moderation/overturned"},
 			{"exception", "/moderation/rules/exception?from=spam&words=gardens"},
