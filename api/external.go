@@ -23,6 +23,8 @@ type ExternalItem struct {
 	Link     string   `json:"link,omitempty"`
 	Parent   Answered `json:"parent,omitzero"`
 
+	Images []ItemImage `json:"images,omitempty"`
+
 	Action     string         `json:"action"` // allow, flag, hold or reject
 	Labels     []VerdictLabel `json:"labels"`
 	Reason     string         `json:"reason,omitempty"`

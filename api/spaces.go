@@ -52,6 +52,8 @@ type Judged struct {
 	Author   Writer          `json:"author"`
 	Link     string          `json:"link,omitempty"` // to where it stands
 	Keep     bool            `json:"keep,omitzero"`  // the decision stays, and people see what is held
+	// Images has up to four images. Text may be empty if there is one.
+	Images []JudgedImage `json:"images,omitempty"`
 	// Format is "html" if Text and Parent.Text are HTML. The default is "text".
 	Format string `json:"format,omitempty"`
 	// CreatedAt is when the revision was written. The default is when it arrives.
@@ -97,6 +99,8 @@ type Outside struct {
 	Parent Answered `json:"parent,omitzero"`
 	Link   string   `json:"link,omitempty"`
 	Author Writer   `json:"author"`
+
+	Images []ItemImage `json:"images,omitempty"`
 }
 
 // Verdict is what the rules say about it.
@@ -111,6 +115,8 @@ type Verdict struct {
 	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
 	TimedOut bool           `json:"timedOut,omitzero"` // the action is the caller's own onTimeout
 	By       string         `json:"by,omitempty"`      // "moderator" after human review
+	// Images describes the item's images, in the order of the request.
+	Images []ItemImage `json:"images,omitempty"`
 	// Sanction is the mute or ban that caused the rejection.
 	Sanction domain.ID `json:"sanction,omitzero"`
 	// Superseded means that a newer revision of the item is stored, so this verdict should not change the item.

@@ -16,6 +16,10 @@ type (
 	Answered   = api.Answered
 	Verdict    = api.Verdict
 	ItemError  = api.ItemError
+
+	JudgedImage    = api.JudgedImage
+	ItemImage      = api.ItemImage
+	ItemImageMatch = api.ItemImageMatch
 )
 
 // Spaces and their members.

@@ -87,9 +87,26 @@ func (t *OutsideText) urlLine() string {
 	return "\n" + t.WriterURL
 }
 
+// afterText returns what rules read after the text: the alt texts and the author's website.
+func (t *OutsideText) afterText() string { return t.Images.AltText() + t.urlLine() }
+
+// ruleText returns the text as rules read it.
+func (t *OutsideText) ruleText() string {
+	if t.Text == "" {
+		return strings.TrimLeft(t.afterText(), "\n")
+	}
+	return t.Text + t.afterText()
+}
+
+// HasContent reports whether there is a text or an image. An item has neither after it was deleted, or after its
+// retention period.
+func (t *OutsideText) HasContent() bool { return t.Text != "" || t.Images != nil }
+
 // WithContent returns t with the title and the text of the item that [JudgeText.Item] made of it.
 func (t OutsideText) WithContent(item *Item) OutsideText {
-	t.Title, t.Text = item.Title, strings.TrimSuffix(item.Text, t.urlLine())
+	if t.Title, t.Text = item.Title, ""; item.Text != t.ruleText() {
+		t.Text = strings.TrimSuffix(item.Text, t.afterText())
+	}
 	return t
 }
 
@@ -103,7 +120,7 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	if !c.Since.IsZero() {
 		age = max(at.Sub(c.Since), 0)
 	}
-	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.Text + t.urlLine(), Author: by,
+	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.ruleText(), Author: by,
 		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
 		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer}
 	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
@@ -127,7 +144,7 @@ func (t *OutsideText) Validate() error {
 	var f Fields
 	checkKey(&f, "id", t.Key)
 	checkKey(&f, "author.id", t.Writer)
-	if t.Text == "" && t.Images == nil {
+	if !t.HasContent() {
 		f.Say(CodeRequired, "text", "Text is required.")
 	}
 	checkExternalText(&f, "text", t.Text, MaxBody)
@@ -190,7 +207,7 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	}
 	c := Comment{ID: about.Subject, Author: by, Text: text}
 	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
-	c.Space, c.Deleted = t.Space, t.Text == "" && t.Images == nil // its retention period has ended
+	c.Space, c.Deleted = t.Space, !t.HasContent()
 	c.Images = t.Images
 	switch about.Kind {
 	case TicketAppeal:

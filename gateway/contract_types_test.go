@@ -144,6 +144,7 @@ var describedTypes = map[string]any{
 	"SpaceChange": domain.SpaceChange{}, "SpaceMember": api.SpaceMember{}, "NewSpaceMember": api.NewSpaceMember{},
 	"ItemParent": api.Answered{}, "HitPlace": api.Place{}, "ItemError": api.ItemError{},
 	"Space": api.Space{}, "NewSpace": api.NewSpace{}, "ModerationRequest": api.Judged{}, "ItemAuthor": api.Writer{},
+	"JudgedImage": api.JudgedImage{}, "ItemImage": api.ItemImage{}, "ItemImageMatch": api.ItemImageMatch{},
 	"Verdict": api.Verdict{}, "OutsideText": api.Outside{}, "VerdictLabel": api.VerdictLabel{},
 	"OIDCSettings": api.OIDCSettings{}, "OIDCSettingsChange": api.OIDCSettingsChange{}, "OIDCProvider": api.OIDCProvider{},
 	"NewOIDCProvider": api.NewOIDCProvider{}, "OIDCRoleMapping": domain.OIDCRoleMapping{},

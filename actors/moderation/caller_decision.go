@@ -50,7 +50,7 @@ func (c *callerDecisionCommand) load(tx *shard.Tx) (it domain.ExternalItem, ok b
 		scanDecisions(tx, c.Author, subject, func(_ shard.Key, d *domain.Decision) { rev = d.Rev })
 	}
 	it, ok = loadRevision(&tx.View, c.Author, subject, rev)
-	return it, ok && it.Text.Text != "" && !beingErased(&tx.View, c.Author, item)
+	return it, ok && it.Text.HasContent() && !beingErased(&tx.View, c.Author, item)
 }
 
 func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.ExternalItem) *domain.Decision {

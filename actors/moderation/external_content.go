@@ -17,6 +17,9 @@ const (
 	textsMicros = 20_000
 )
 
+// imageFactBytes is about the encoded size of an image's hashes.
+const imageFactBytes = 512
+
 type judgeTexts struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Texts       []domain.JudgeText `cbor:"2,keyasint"`
@@ -177,6 +180,9 @@ func (c Client) judgeOn(ctx context.Context, m domain.Meta,
 		n := 0
 		for size := 0; n < min(len(texts), textsMost) && size < textsBytes; n++ {
 			size += len(texts[n].Text.Text) + len(texts[n].Text.ParentText) + len(texts[n].Text.Link)
+			for _, image := range texts[n].Text.Images.All() {
+				size += imageFactBytes + len(image.Alt)
+			}
 		}
 		cmd, slot := &judgeTexts{m, texts[:n]}, texts[0].Text.Author().ID.Slot()
 		some, _, err := system.Command[[]domain.Verdict](ctx, c.sys, Name, slot, opJudgeTexts, cmd)

@@ -114,5 +114,10 @@ func contentDigest(item *domain.Item) domain.Digest {
 	for _, field := range []string{item.Locale, item.Title, item.Text} {
 		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)
 	}
+	for _, image := range item.Images() { // Text ends with their alt texts
+		if b = append(b, image.SHA256[:]...); image.SHA256.IsZero() {
+			b = append(append(b, image.PDQ[:]...), image.Quality)
+		}
+	}
 	return sha256.Sum256(b)
 }

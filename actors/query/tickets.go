@@ -274,7 +274,7 @@ func (p *Projection) subject(t *domain.Ticket) (domain.SearchHit, error) {
 		}
 		return domain.SearchHit{Comment: &m}, p.byline(&m.Author, m.Space)
 	case domain.KindText:
-		if t.Outside != nil && t.Outside.Text != "" {
+		if t.Outside != nil && t.Outside.HasContent() {
 			m := t.Outside.Comment(t)
 			return domain.SearchHit{Comment: &m}, nil
 		}

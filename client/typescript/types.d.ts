@@ -155,8 +155,10 @@ export interface components {
             revision: number;
             author: components["schemas"]["ItemAuthor"];
             title?: string;
-            /** @description Empty after the space's retention period. */
+            /** @description Empty after the space's retention period, or if the item has only images. */
             text: string;
+            /** @description The facts about the item's images, in the order in which they were sent. */
+            images?: components["schemas"]["ItemImage"][];
             language?: string;
             link?: string;
             parent?: components["schemas"]["ItemParent"];
@@ -307,6 +309,41 @@ export interface components {
             /** @description The URL of a page about the event's subject. */
             link?: string;
         };
+        /** @description The facts about an image. Its size and format are missing if only hashes were sent. */
+        ItemImage: {
+            /** @description The SHA-256 hash of the file, as 64 hexadecimal digits. */
+            sha256?: string;
+            /** @description The PDQ hash of the upright image, as 64 hexadecimal digits. */
+            pdq?: string;
+            /** @description The quality of the PDQ hash. */
+            quality: number;
+            alt?: string;
+            /** @description In pixels, after the EXIF orientation is applied. */
+            width?: number;
+            height?: number;
+            /** @description The size of the file. */
+            bytes?: number;
+            /** @enum {string} */
+            format?: "jpeg" | "png" | "gif" | "webp" | (string & {});
+            /** @description Whether the file has more frames. Only the first frame is checked. */
+            animated?: boolean;
+            /** @description The closest entry of each hash list that matches. */
+            matches?: components["schemas"]["ItemImageMatch"][];
+            /** @description Whether moderators can see a copy. */
+            stored?: boolean;
+            /** @description Why the server could not store a copy. The verdict is valid nonetheless. */
+            storageError?: string;
+        };
+        ItemImageMatch: {
+            /** @description The name of the hash list. */
+            list?: string;
+            /** @description Whether the file's SHA-256 hash is listed. */
+            exact?: boolean;
+            /** @description For a near match, the number of bits in which the PDQ hashes differ. */
+            distance?: number;
+            /** @description Whether the list is restricted. If `true`, the other fields are missing. */
+            restricted?: boolean;
+        };
         /** @enum {string} */
         ItemKind: "post" | "comment" | "ticket" | "text" | (string & {});
         /** @description The content that the item replies to. */
@@ -314,6 +351,19 @@ export interface components {
             id: string;
             /** @description The text of the parent. Moderators see the beginning of it. Rules do not evaluate it. */
             text?: string;
+        };
+        /** @description An image, either as a file in `data`, or as hashes in `pdq`, `sha256` or both. */
+        JudgedImage: {
+            /** @description A JPEG, PNG, GIF or WebP file in base64, of at most 10 MiB, 25 megapixels and 16,384 pixels on a side. */
+            data?: string;
+            /** @description The PDQ hash. */
+            pdq?: string;
+            /** @description The quality of the PDQ hash. Required with `pdq`. A hash below 50 matches nothing. */
+            quality?: number;
+            /** @description The SHA-256 hash of the file. */
+            sha256?: string;
+            /** @description A description, which the rules read after the text. */
+            alt?: string;
         };
         ModerationBatch: {
             items: components["schemas"]["ModerationRequest"][];
@@ -326,8 +376,9 @@ export interface components {
             /** @description The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1. */
             revision?: number;
             title?: string;
-            /** @description Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters. */
-            text: string;
+            images?: components["schemas"]["JudgedImage"][];
+            /** @description Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters. */
+            text?: string;
             /**
              * @description The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.
              * @enum {string}
@@ -601,6 +652,8 @@ export interface components {
             superseded?: boolean;
             /** @description Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one. */
             trial?: boolean;
+            /** @description The facts about the item's images, in the order in which they were sent. */
+            images?: components["schemas"]["ItemImage"][];
             error?: components["schemas"]["ItemError"];
         };
         VerdictLabel: {
@@ -735,8 +788,11 @@ export type ItemAuthor = components['schemas']['ItemAuthor'];
 export type ItemError = components['schemas']['ItemError'];
 export type ItemEvent = components['schemas']['ItemEvent'];
 export type ItemEventData = components['schemas']['ItemEventData'];
+export type ItemImage = components['schemas']['ItemImage'];
+export type ItemImageMatch = components['schemas']['ItemImageMatch'];
 export type ItemKind = components['schemas']['ItemKind'];
 export type ItemParent = components['schemas']['ItemParent'];
+export type JudgedImage = components['schemas']['JudgedImage'];
 export type ModerationBatch = components['schemas']['ModerationBatch'];
 export type ModerationRequest = components['schemas']['ModerationRequest'];
 export type NewWebhook = components['schemas']['NewWebhook'];

@@ -23,13 +23,17 @@ type Handlers struct{ moderation *spaces.Handlers }
 func New(moderation *spaces.Handlers) *Handlers { return &Handlers{moderation} }
 
 // evaluate returns one verdict for each item. Other protocols accept texts that the Moderation API refuses, so an empty
-// text is allowed without evaluation, and a long one is evaluated in parts.
+// item is allowed without evaluation, and a long text is evaluated in parts. The images go with the first part.
 func (g *Handlers) evaluate(c *edge.Call, items []api.Judged, authors spaces.Authorship) ([]api.Verdict, error) {
 	parts, owners := make([]api.Judged, 0, len(items)), make([]int, 0, len(items))
 	for i, item := range items {
-		for n, text := range split(item.Text, domain.MaxBody) {
+		texts := split(item.Text, domain.MaxBody)
+		if len(texts) == 0 && len(item.Images) > 0 {
+			texts = []string{""}
+		}
+		for n, text := range texts {
 			if item.Text = text; n > 0 {
-				item.ID = items[i].ID + "#" + strconv.Itoa(n+1)
+				item.ID, item.Images = items[i].ID+"#"+strconv.Itoa(n+1), nil
 			}
 			parts, owners = append(parts, item), append(owners, i)
 		}
@@ -99,7 +103,7 @@ func merge(parts []api.Verdict) api.Verdict {
 	out := slices.MaxFunc(parts, func(a, b api.Verdict) int {
 		return slices.Index(severity, a.Action) - slices.Index(severity, b.Action)
 	})
-	out.Labels, out.Places = nil, nil
+	out.Labels, out.Places, out.Images = nil, nil, parts[0].Images
 	for _, part := range parts {
 		for _, l := range part.Labels {
 			if i := slices.IndexFunc(out.Labels, func(o api.VerdictLabel) bool { return o.Name == l.Name }); i >= 0 {

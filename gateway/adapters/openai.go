@@ -44,33 +44,40 @@ func (g *Handlers) Moderations(c *edge.Call) error {
 	if c.Space == nil {
 		return domain.Errorf(domain.Invalid, "Use an API key that belongs to a space, or add ?space= to the URL.")
 	}
-	texts, err := readInput(c)
+	items, err := readInput(c)
 	if err != nil {
 		return err
 	}
 	id := domain.NewID(0, c.At, edge.Entropy()).String()
 	author := api.Writer{ID: "(anonymous " + strconv.FormatUint(edge.Entropy()%placeholders, 10) + ")"}
-	items := make([]api.Judged, len(texts))
-	for i, text := range texts {
-		items[i] = api.Judged{ID: id + "/" + strconv.Itoa(i), Text: text, Author: author}
+	for i := range items {
+		items[i].ID, items[i].Author = id+"/"+strconv.Itoa(i), author
 	}
 	verdicts, err := g.evaluate(c, items, spaces.Anonymous)
 	if err != nil {
-		return err
+		return asInputError(err)
 	}
 	const resultSize = 1536 // bytes, roughly
 	b := append(make([]byte, 0, resultSize*len(verdicts)), `{"id":"modr-`...)
 	b = append(append(b, id...), `","model":"ticketing","results":[`...)
 	for i := range verdicts {
-		b = append(appendResult(b, &verdicts[i]), ',')
+		b = append(appendResult(b, &verdicts[i], inputType(&items[i])), ',')
 	}
 	c.SendLine(http.StatusOK, append(b[:len(b)-1], "]}"...))
 	return nil
 }
 
+// inputType returns what an item's labels describe. No rule sees pixels, so beside a text they never count for an image.
+func inputType(item *api.Judged) string {
+	if item.Text == "" && len(item.Images) > 0 {
+		return "image"
+	}
+	return "text"
+}
+
 // appendResult writes a verdict as an OpenAI result. A category without a label was not evaluated, which its empty list
 // of input types says.
-func appendResult(b []byte, v *api.Verdict) []byte {
+func appendResult(b []byte, v *api.Verdict, input string) []byte {
 	var scores [len(categories)]float64
 	var evaluated [len(categories)]bool
 	unsupported := slices.ContainsFunc(v.Labels, func(l api.VerdictLabel) bool {
@@ -81,7 +88,7 @@ func appendResult(b []byte, v *api.Verdict) []byte {
 			continue
 		}
 		for i := range categories {
-			if l.Name == categories[i].name || slices.Contains(categories[i].labels, l.Name) {
+			if l.Name == categories[i].name || input == "text" && slices.Contains(categories[i].labels, l.Name) {
 				scores[i], evaluated[i] = max(scores[i], l.Score), true
 			}
 		}
@@ -99,7 +106,7 @@ func appendResult(b []byte, v *api.Verdict) []byte {
 	})
 	b = appendCategories(append(b, `,"category_applied_input_types":`...), func(b []byte, i int) []byte {
 		if evaluated[i] {
-			return append(b, `["text"]`...)
+			return append(append(append(b, `["`...), input...), `"]`...)
 		}
 		return append(b, "[]"...)
 	})

@@ -125,7 +125,7 @@ func TestBadModerationInput(t *testing.T) {
 		`["a",null]`: shape, `["a",{"type":"text","text":"b"}]`: shape, `[{"type":"text"}]`: shape,
 		`[{"type":"audio"}]`: shape, `[{"type":"text","text":1}]`: "wrong type", `[]`: "1 to 900",
 		quote(make([]string, 901)): "1 to 900",
-		`[{"type":"text","text":"a"},{"type":"image_url","image_url":{"url":"data:,"}}]`: "images",
+		`[{"type":"text","text":"a"},{"type":"image_url","image_url":{"url":"data:,"}}]`: "base64",
 	} {
 		status, body := s.post(s.key, "/v1/moderations", `{"input":`+input+`}`)
 		if status != 400 || !strings.Contains(body, want) || !strings.Contains(body, `"param":"input`) {

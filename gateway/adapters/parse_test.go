@@ -8,7 +8,9 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
+
 	"pgregory.net/rapid"
+	"ticketing/domain"
 )
 
 // Parts are valid and within the limit, and every stretch of 100 bytes is whole in one of them.
@@ -37,13 +39,15 @@ func TestSplit(t *testing.T) {
 }
 
 func FuzzInput(f *testing.F) {
-	for _, seed := range []string{`"a"`, `["a",""]`, `[{"type":"text","text":"a"}]`, `[`, `["a",`, `[{"type":`, `[}`} {
+	for _, seed := range []string{`"a"`, `["a",""]`, `[{"type":"text","text":"a"}]`, `[`, `["a",`, `[{"type":`, `[}`,
+		`[{"type":"image_url","image_url":{"url":"data:image/png;base64,QU\/D"}}]`} {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var in input
-		if json.Unmarshal(b, &in) == nil && (len(in) == 0 || len(in) > maxInputs || !jsontext.Value(b).IsValid()) {
-			t.Errorf("%q is accepted as %q", b, in)
+		if json.Unmarshal(b, &in) == nil && (len(in.texts) == 0 || len(in.texts) > maxInputs ||
+			len(in.images) > domain.MaxImages || in.imageBytes > len(b) || !jsontext.Value(b).IsValid()) {
+			t.Errorf("%q is accepted as %q with %d images", b, in.texts, len(in.images))
 		}
 	})
 }

@@ -18,6 +18,14 @@ func (c *Call) SetDeadline(deadline time.Time) {
 	c.ctx, c.cancel = context.WithDeadline(parent, deadline)
 }
 
+// ExtendDeadline restarts the timeout of a request that turns out to be slow. It ends the earlier [Call.Context].
+func (c *Call) ExtendDeadline(timeout time.Duration) {
+	if c.cancel != nil {
+		c.cancel()
+	}
+	c.SetDeadline(time.Now().Add(timeout))
+}
+
 // Detach returns an unauthenticated copy of the request that stays valid after the response is sent. It has the path's
 // parameters. Its own response goes nowhere.
 func (c *Call) Detach() *Call {
@@ -34,6 +42,6 @@ func (c *Call) Detach() *Call {
 // RunFor serves a detached request with a timeout.
 func (c *Call) RunFor(timeout time.Duration, serve func(*Call) error) error {
 	c.SetDeadline(time.Now().Add(timeout))
-	defer c.cancel()
+	defer func() { c.cancel() }() // serve may replace it
 	return serve(c)
 }

@@ -3,6 +3,9 @@ package edge
 import (
 	"strconv"
 
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
 	"ticketing/api"
 )
 
@@ -38,6 +41,10 @@ func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	}
 	if v.By != "" {
 		b = appendString(append(b, `,"by":`...), v.By)
+	}
+	if len(v.Images) > 0 {
+		images, _ := json.Marshal(v.Images, jsontext.AllowInvalidUTF8(true)) // cannot fail for this type
+		b = append(append(b, `,"images":`...), images...)
 	}
 	if !v.Sanction.IsZero() {
 		b = appendID(append(b, `,"sanction":`...), v.Sanction)

@@ -218,7 +218,8 @@ components:
         revision: {type: integer, minimum: 0}
         author: {$ref: '#/components/schemas/ItemAuthor'}
         title: {type: string}
-        text: {type: string, description: Empty after the space's retention period.}
+        text: {type: string, description: 'Empty after the space''s retention period, or if the item has only images.'}
+        images: {type: array, items: {$ref: '#/components/schemas/ItemImage'}, description: 'The facts about the item''s images, in the order in which they were sent.'}
         language: {type: string}
         link: {type: string}
         parent: {$ref: '#/components/schemas/ItemParent'}

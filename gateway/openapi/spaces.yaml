@@ -184,6 +184,10 @@ paths:
         With `keep`, the decision is stored, each ID and revision is evaluated only once, and held content opens a
         ticket in the review queue. Sending a stored revision again returns its current verdict, including a moderator's
         decision. Sending different content with the same ID and revision returns 422 with the code `revision_reused`.
+
+        An item can have up to four `images`, as files or as hashes. The server looks them up in its hash lists, and the
+        rules see the results. A file that cannot be decoded, or that exceeds a limit, returns 400. Not counting the
+        files, the request body can have 256 KiB.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -207,8 +211,8 @@ paths:
       summary: Moderate a batch of external content
       description: |
         Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
-        evaluated in order, and the shortest `timeoutMs` applies to the whole batch. Only operators and API keys can
-        send a request body larger than 1 MiB.
+        evaluated in order, and the shortest `timeoutMs` applies to the whole batch. Not counting the files of
+        images, the request body can have 8 MiB. Only API keys and the server's staff can send more than 1 MiB.
 
         An item that reuses a revision gets an `error` instead of a verdict. An invalid item fails the whole request
         before any item is evaluated. If you set `partial`, the invalid item gets an `error` instead.
@@ -310,12 +314,13 @@ components:
     ModerationRequest:
       type: object
       additionalProperties: false
-      required: [id, text, author]
+      required: [id, author]
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: The ID of the item in the external system.}
         revision: {type: integer, minimum: 0, maximum: 4294967295, description: 'The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1.'}
         title: {type: string, maxLength: 200}
-        text: {type: string, minLength: 1, maxLength: 200000, description: 'Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
+        images: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/JudgedImage'}}
+        text: {type: string, maxLength: 200000, description: 'Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters.'}
         format: {type: string, enum: [text, html], description: 'The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`.'}
         createdAt: {type: string, format: date-time, description: 'When this revision was written. Rules use it for rates and for the age of the account. Defaults to the time of the request, which also replaces a future time.'}
         incumbent: {$ref: '#/components/schemas/Incumbent'}
@@ -327,6 +332,40 @@ components:
         onTimeout: {type: string, enum: [allow, flag, hold, reject], description: 'The action to return if `timeoutMs` expires. If omitted, a timeout returns 503.'}
         kind: {type: string, enum: [post, comment], description: 'The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise.'}
         parent: {$ref: '#/components/schemas/ItemParent'}
+    JudgedImage:
+      type: object
+      additionalProperties: false
+      description: An image, either as a file in `data`, or as hashes in `pdq`, `sha256` or both.
+      properties:
+        data: {type: string, description: 'A JPEG, PNG, GIF or WebP file in base64, of at most 10 MiB, 25 megapixels and 16,384 pixels on a side.'}
+        pdq: {type: string, pattern: '^[0-9a-fA-F]{64}$', description: The PDQ hash.}
+        quality: {type: integer, minimum: 0, maximum: 100, description: 'The quality of the PDQ hash. Required with `pdq`. A hash below 50 matches nothing.'}
+        sha256: {type: string, pattern: '^(sha256:)?[0-9a-fA-F]{64}$', description: The SHA-256 hash of the file.}
+        alt: {type: string, maxLength: 1000, description: 'A description, which the rules read after the text.'}
+    ItemImage:
+      type: object
+      description: The facts about an image. Its size and format are missing if only hashes were sent.
+      required: [quality]
+      properties:
+        sha256: {type: string, description: 'The SHA-256 hash of the file, as 64 hexadecimal digits.'}
+        pdq: {type: string, description: 'The PDQ hash of the upright image, as 64 hexadecimal digits.'}
+        quality: {type: integer, minimum: 0, maximum: 100, description: The quality of the PDQ hash.}
+        alt: {type: string}
+        width: {type: integer, description: 'In pixels, after the EXIF orientation is applied.'}
+        height: {type: integer}
+        bytes: {type: integer, description: The size of the file.}
+        format: {type: string, enum: [jpeg, png, gif, webp]}
+        animated: {type: boolean, description: Whether the file has more frames. Only the first frame is checked.}
+        matches: {type: array, items: {$ref: '#/components/schemas/ItemImageMatch'}, description: The closest entry of each hash list that matches.}
+        stored: {type: boolean, description: Whether moderators can see a copy.}
+        storageError: {type: string, description: Why the server could not store a copy. The verdict is valid nonetheless.}
+    ItemImageMatch:
+      type: object
+      properties:
+        list: {type: string, description: The name of the hash list.}
+        exact: {type: boolean, description: Whether the file's SHA-256 hash is listed.}
+        distance: {type: integer, minimum: 0, maximum: 31, description: 'For a near match, the number of bits in which the PDQ hashes differ.'}
+        restricted: {type: boolean, description: 'Whether the list is restricted. If `true`, the other fields are missing.'}
     Incumbent:
       type: object
       additionalProperties: false
@@ -344,7 +383,8 @@ components:
         space: {type: string, description: The slug of the item's space.}
         id: {type: string, description: The ID of the item in the external system.}
         title: {type: string}
-        text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends.'}
+        text: {type: string, description: 'The text of the item, truncated if it is long. Empty after the retention period ends, or if the item has only images.'}
+        images: {type: array, items: {$ref: '#/components/schemas/ItemImage'}, description: 'The facts about the item''s images, in the order in which they were sent.'}
         link: {type: string}
         author: {$ref: '#/components/schemas/ItemAuthor'}
         parent: {$ref: '#/components/schemas/ItemParent'}
@@ -386,6 +426,7 @@ components:
         sanction: {$ref: '#/components/schemas/Id', description: 'The mute or ban that caused the rejection.'}
         superseded: {type: boolean, description: 'Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item.'}
         trial: {type: boolean, description: 'Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one.'}
+        images: {type: array, items: {$ref: '#/components/schemas/ItemImage'}, description: 'The facts about the item''s images, in the order in which they were sent.'}
         error: {$ref: '#/components/schemas/ItemError'}
     ItemError:
       type: object

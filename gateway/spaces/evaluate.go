@@ -25,6 +25,9 @@ func (g *Handlers) Evaluate(c *edge.Call, items []api.Judged, authors Authorship
 	r := &request{batch: true, items: make([]item, len(items))}
 	for i := range items {
 		r.items[i] = item{Judged: items[i], Author: writer{Writer: items[i].Author}}
+		for _, image := range items[i].Images {
+			r.items[i].Images = append(r.items[i].Images, sentImage{image, EncodedFile{File: image.Data, Size: len(image.Data)}})
+		}
 	}
 	c.SetUserValue("space", c.Slug()) // as in the path of the Moderation API
 	r.validate(c)

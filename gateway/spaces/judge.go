@@ -48,6 +48,7 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	if errors.Is(err, errTimeUp) {
 		return r.timedOut(c)
 	}
+	r.admitted = !errors.Is(err, errImagesLate) // nothing is evaluated yet, as after a late authentication
 	if err == nil {
 		r.respond(c, out)
 	}
@@ -57,6 +58,9 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 // verdicts evaluates the valid items of a request, of which there is at least one.
 func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.Verdict, error) {
 	if err := c.ChargeSpace(len(r.texts)); err != nil {
+		return nil, err
+	}
+	if err := g.checkImages(c, r); err != nil || len(r.texts) == 0 {
 		return nil, err
 	}
 	decided, err := g.decide(c, meta, r)
@@ -77,6 +81,9 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 	out := make([]api.Verdict, len(decided))
 	for i := range out {
 		out[i] = g.verdict(&decided[i], &r.texts[i])
+		if check := r.valid[i].check; check != nil && !decided[i].Conflict {
+			out[i].Images = g.describeImages(c.Context(), check)
+		}
 	}
 	return g.withHits(c, r, decided, out), nil
 }

@@ -69,7 +69,7 @@ func (g *Handlers) reportedItem(c *edge.Call, in *api.ExternalReport) (it domain
 		}
 		it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
 	}
-	if domain.KindOf(err) == domain.NotFound || err == nil && it.Text.Text == "" {
+	if domain.KindOf(err) == domain.NotFound || err == nil && !it.Text.HasContent() {
 		err = errContentGone()
 	}
 	return it, err
@@ -107,7 +107,7 @@ func (g *Handlers) AppealItem(c *edge.Call) error {
 	switch {
 	case err != nil:
 		return domain.Wrap("spaces.AppealItem", err)
-	case item.Text.Text == "":
+	case !item.Text.HasContent():
 		return errContentGone()
 	case item.Current().Status != domain.Rejected:
 		return domain.Errorf(domain.Conflict, "Only a rejected item can be appealed.")

@@ -27,20 +27,24 @@ type item struct {
 	Revision *uint32 `json:"revision"`
 	Author   writer  `json:"author"`
 
-	err error // why the item is invalid
+	Images []sentImage `json:"images"`
+
+	err   error       // why the item is invalid
+	check *imageCheck // nil until its images are checked
 }
 
 // A request is the body of a Moderation API call. It is parsed before authentication, because it holds the timeout.
 type request struct {
-	batch bool
-	items []item
-	valid []*item
-	texts []domain.JudgeText // one for each valid item
-	err   error              // why the whole request is invalid
+	batch   bool
+	partial bool // an invalid item does not fail the batch
+	items   []item
+	valid   []*item
+	texts   []domain.JudgeText // one for each valid item
+	err     error              // why the whole request is invalid
 
 	deadline time.Time // zero: the caller set none
 	trial    bool      // the space is in a trial, which is known only once the caller is admitted
-	admitted bool      // the caller is authorized, and the handler has run
+	admitted bool      // the caller is authorized, and the handler has run to its end
 }
 
 // requestKey is the key of the request among the user values of a call.
@@ -48,7 +52,8 @@ type requestKey struct{}
 
 func readOne(c *edge.Call) *request {
 	r := &request{items: make([]item, 1)}
-	if r.err = c.LenientJSON(&r.items[0]); r.err == nil {
+	err := c.LenientJSON(&r.items[0])
+	if r.err = CheckTextSize(c, err, imageBytes(r.items), edge.TextLimit); r.err == nil {
 		r.validate(c)
 		r.err = r.items[0].err
 	}
@@ -61,13 +66,14 @@ func readBatch(c *edge.Call) *request {
 		Items   []item `json:"items"`
 		Partial bool   `json:"partial"`
 	}
-	if err := c.LenientJSON(&in); err != nil {
+	err := c.LenientJSON(&in)
+	if err := CheckTextSize(c, err, imageBytes(in.Items), edge.ImportLimit); err != nil {
 		return &request{err: err}
 	}
 	if n := len(in.Items); n == 0 || n > MaxBatch {
 		return &request{err: domain.InvalidField("items", "Send 1 to %d items.", MaxBatch)}
 	}
-	r := &request{batch: true, items: in.Items}
+	r := &request{batch: true, partial: in.Partial, items: in.Items}
 	r.validate(c)
 	if i := slices.IndexFunc(r.items, func(it item) bool { return it.err != nil }); i >= 0 && !in.Partial {
 		r.err = numbered(r.items[i].err, i)
@@ -87,6 +93,9 @@ func (r *request) validate(c *edge.Call) {
 		text, err := textOf(space, &r.items[i])
 		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
 			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
+		}
+		if err == nil && text.Text.Images != nil && !c.Edge.Knows(domain.Format7) {
+			err = domain.InvalidField("images", "Images require a completed cluster upgrade.")
 		}
 		if r.items[i].err = err; err == nil {
 			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
@@ -144,7 +153,7 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	if t.Locale, err = locale.Parse(in.Language); err != nil {
 		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
-	t.Signals = in.Author.signals(&f)
+	t.Signals, t.Text.Images = in.Author.signals(&f), readImages(&f, in.Images)
 	readFormat(&f, in.Format, &t.Text)
 	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
 		f.Add("createdAt", "The time must not be before 1970.")

@@ -18,6 +18,7 @@ type result struct {
 	Superseded                         bool
 	Hits                               []string
 	Places                             []struct{ Start, End int }
+	Images                             []client.ItemImage
 	Error                              *result
 	Items                              []result
 }

@@ -60,15 +60,17 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 		return err
 	case r.err != nil:
 		return r.err
-	case r.keeps():
+	}
+	err = r.timedOut(c) // before the retry, which modifies the items
+	if r.keeps() {
 		retry, untimed := c.Detach(), *r
 		untimed.deadline = time.Time{}
 		retry.SetUserValue(requestKey{}, &untimed)
-		if !g.owe(r, len(c.PostBody()), func() error { return retry.RunFor(afterwards, serve) }) {
+		if !g.owe(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(afterwards, serve) }) {
 			return errOwed
 		}
 	}
-	return r.timedOut(c)
+	return err
 }
 
 // timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none. In a
@@ -112,7 +114,7 @@ func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.
 	switch {
 	case !r.keeps():
 		cancel()
-	case !g.owe(r, 0, func() error { return <-done }):
+	case !g.owe(r, imageBytes(r.items), func() error { return <-done }):
 		cancel()
 		return nil, errOwed
 	}
@@ -130,13 +132,13 @@ func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
 		g.owed.Add(-size)
 		return false
 	}
+	space, first, count := r.texts[0].Text.Space, r.texts[0].Text.Key, len(r.texts)
 	go func() {
 		defer g.owed.Add(-size)
 		// A caller without valid credentials must not be able to fill the log.
 		if err := finish(); err != nil && domain.KindOf(err) != domain.Unauthorized {
-			first := &r.texts[0].Text
 			g.Log.Warn("background evaluation of timed-out items failed; the client must resubmit them",
-				"space", first.Space, "texts", len(r.texts), "first", first.Key, "error", err)
+				"space", space, "texts", count, "first", first, "error", err)
 		}
 	}()
 	return true

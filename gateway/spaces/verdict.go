@@ -63,6 +63,9 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
 				addHits(&out[i], "title", r.valid[i].Title, web.Marked(r.texts[i].Text.Title, listed...))
 				addTextHits(&out[i], r.valid[i], r.texts[i].Text.Text, web.Marked(r.texts[i].Text.Text, listed...))
+				alt, places := r.texts[i].Text.Images.AltText(), out[i].Places
+				addHits(&out[i], "", alt, web.Marked(alt, listed...))
+				out[i].Places = places
 			}
 		}
 		return out

@@ -37,6 +37,6 @@ func (g *Handlers) earlier(c *edge.Call, t *domain.Ticket) ([]domain.Ticket, err
 	filter := domain.TicketFilter{Author: t.Author, Spaces: []string{t.Space}}
 	found, err := c.Tickets(filter, domain.Page{Limit: earlierMost})
 	return slices.DeleteFunc(found.Tickets, func(other domain.Ticket) bool {
-		return other.ID == t.ID || other.Outside == nil || other.Outside.Text == "" && other.Outside.Images == nil
+		return other.ID == t.ID || other.Outside == nil || !other.Outside.HasContent()
 	}), domain.Wrap("gateway.earlier", err)
 }

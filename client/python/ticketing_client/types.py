@@ -123,6 +123,17 @@ class ItemError(TypedDict):
     detail: str
 
 
+class ItemImageMatch(TypedDict):
+    list: NotRequired[str]
+    """The name of the hash list."""
+    exact: NotRequired[bool]
+    """Whether the file's SHA-256 hash is listed."""
+    distance: NotRequired[int]
+    """For a near match, the number of bits in which the PDQ hashes differ."""
+    restricted: NotRequired[bool]
+    """Whether the list is restricted. If `true`, the other fields are missing."""
+
+
 ItemKind: TypeAlias = Literal["post", "comment", "ticket", "text"] | str
 
 
@@ -134,14 +145,30 @@ class ItemParent(TypedDict):
     """The text of the parent. Moderators see the beginning of it. Rules do not evaluate it."""
 
 
+class JudgedImage(TypedDict):
+    """An image, either as a file in `data`, or as hashes in `pdq`, `sha256` or both."""
+
+    data: NotRequired[str]
+    """A JPEG, PNG, GIF or WebP file in base64, of at most 10 MiB, 25 megapixels and 16,384 pixels on a side."""
+    pdq: NotRequired[str]
+    """The PDQ hash."""
+    quality: NotRequired[int]
+    """The quality of the PDQ hash. Required with `pdq`. A hash below 50 matches nothing."""
+    sha256: NotRequired[str]
+    """The SHA-256 hash of the file."""
+    alt: NotRequired[str]
+    """A description, which the rules read after the text."""
+
+
 class ModerationRequest(TypedDict):
     id: str
     """The ID of the item in the external system."""
     revision: NotRequired[int]
     """The revision number, starting at 0 or 1. Increase it whenever the content changes. Defaults to 1."""
     title: NotRequired[str]
-    text: str
-    """Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters."""
+    images: NotRequired[list[JudgedImage]]
+    text: NotRequired[str]
+    """Required unless there are `images`. Up to 20,000 characters. HTML can have 200,000 bytes, if its text and link targets stay within 20,000 characters."""
     format: NotRequired[Literal["text", "html"]]
     """The format of `text` and `parent.text`. HTML is evaluated and stored as the text that a reader sees, followed by hidden text and link targets. Defaults to `text`."""
     createdAt: NotRequired[str]
@@ -482,6 +509,32 @@ class ItemEventData(TypedDict):
     """The URL of a page about the event's subject."""
 
 
+class ItemImage(TypedDict):
+    """The facts about an image. Its size and format are missing if only hashes were sent."""
+
+    sha256: NotRequired[str]
+    """The SHA-256 hash of the file, as 64 hexadecimal digits."""
+    pdq: NotRequired[str]
+    """The PDQ hash of the upright image, as 64 hexadecimal digits."""
+    quality: int
+    """The quality of the PDQ hash."""
+    alt: NotRequired[str]
+    width: NotRequired[int]
+    """In pixels, after the EXIF orientation is applied."""
+    height: NotRequired[int]
+    bytes: NotRequired[int]
+    """The size of the file."""
+    format: NotRequired[Literal["jpeg", "png", "gif", "webp"] | str]
+    animated: NotRequired[bool]
+    """Whether the file has more frames. Only the first frame is checked."""
+    matches: NotRequired[list[ItemImageMatch]]
+    """The closest entry of each hash list that matches."""
+    stored: NotRequired[bool]
+    """Whether moderators can see a copy."""
+    storageError: NotRequired[str]
+    """Why the server could not store a copy. The verdict is valid nonetheless."""
+
+
 class ModerationBatch(TypedDict):
     items: list[ModerationRequest]
     partial: NotRequired[bool]
@@ -635,6 +688,8 @@ class Verdict(TypedDict):
     """Whether a newer revision of the item is stored. If `true`, do not apply this verdict to the item."""
     trial: NotRequired[bool]
     """Whether the item is part of a trial. If `true`, `action` repeats that of `incumbent`, or is `allow` without one."""
+    images: NotRequired[list[ItemImage]]
+    """The facts about the item's images, in the order in which they were sent."""
     error: NotRequired[ItemError]
 
 
@@ -720,7 +775,9 @@ class ExternalItem(TypedDict):
     author: ItemAuthor
     title: NotRequired[str]
     text: str
-    """Empty after the space's retention period."""
+    """Empty after the space's retention period, or if the item has only images."""
+    images: NotRequired[list[ItemImage]]
+    """The facts about the item's images, in the order in which they were sent."""
     language: NotRequired[str]
     link: NotRequired[str]
     parent: NotRequired[ItemParent]

@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	"ticketing/client"
+	"ticketing/test/testutil/testimage"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -77,6 +78,7 @@ func runner(t *testing.T) func(command ...string) {
 	key := must(s.Operator.CreateKey(t.Context(),
 		client.NewKey{Name: "App", Space: "my-game", Scopes: []string{"judge", "moderate", "events"}}))
 	must(0, os.CopyFS(dir, os.DirFS("testdata")))
+	must(0, os.WriteFile(filepath.Join(dir, "photo.jpg"), testimage.JPEG(testimage.Photo(1, 640, 480)), 0o600))
 	saveExample("python", filepath.Join(dir, "example.py"), s.URL)
 	saveExample("ts", filepath.Join(dir, "example.mts"), s.URL)
 	env := append(os.Environ(), "SERVER="+s.URL, "PROXY="+proxy(t, s.URL), "TICKETING_KEY="+key.Key,

@@ -1,6 +1,8 @@
 // Tests of the TypeScript client. clients_test.go provides the server and the proxy.
 import assert from "node:assert/strict"
+import { createHash } from "node:crypto"
 import { once } from "node:events"
+import { readFile } from "node:fs/promises"
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http"
 import type { AddressInfo } from "node:net"
 import { buffer } from "node:stream/consumers"
@@ -36,6 +38,15 @@ test("the life of an item", async () => {
 	assert.ok(await client.deleteItem({ id, author }))
 	assert.ok(await client.eraseAuthor(author))
 	await assert.rejects(client.getItem({ id: "x", author }), { status: 404 })
+})
+
+test("images", async () => {
+	const file = await readFile("photo.jpg")
+	const avatar = { id: "avatar", author: { id: "eve" } }
+	const { images = [] } = await client.judge({ ...avatar, images: [{ data: file.toString("base64") }] })
+	const [{ sha256, pdq, quality }] = images
+	assert.equal(sha256, createHash("sha256").update(file).digest("hex"))
+	assert.equal((await client.judge({ ...avatar, images: [{ pdq, quality }] })).images?.[0].pdq, pdq)
 })
 
 test("batches and pages", { timeout: 60_000 }, async (t) => {

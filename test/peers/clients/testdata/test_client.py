@@ -1,9 +1,12 @@
 """Tests of the Python client. clients_test.go provides the server and the proxy."""
 
+import base64
+import hashlib
 import http.server
 import os
 import time
 import unittest
+from pathlib import Path
 from unittest import mock
 
 from ticketing_client import ApiConnectionError, ApiError, Client, SignatureError, types, verify_webhook
@@ -33,6 +36,14 @@ class ClientTest(unittest.TestCase):
         self.assertTrue(client.erase_author(author))
         with self.assertRaisesRegex(ApiError, "^404 "):
             client.get_item("x", author=author)
+
+    def test_images(self) -> None:
+        client, file = self.connect(), Path("photo.jpg").read_bytes()
+        avatar: types.ModerationRequest = {"id": "avatar", "author": {"id": "eve"}}
+        (facts,) = client.judge({**avatar, "images": [{"data": base64.b64encode(file).decode()}]})["images"]
+        self.assertEqual(facts["sha256"], hashlib.sha256(file).hexdigest())
+        verdict = client.judge({**avatar, "images": [{"pdq": facts["pdq"], "quality": facts["quality"]}]})
+        self.assertEqual(verdict["images"][0]["pdq"], facts["pdq"])
 
     def test_batches_and_pages(self) -> None:
         client = self.connect()
