@@ -98,6 +98,22 @@ func TestReadDecision(t *testing.T) {
 	}
 }
 
+func TestPeekAtDecision(t *testing.T) {
+	var full domain.Decision
+	fill(reflect.ValueOf(&full).Elem())
+	full.Rules = append(full.Rules, domain.RuleOutcome{Abstain: true, Action: domain.ActionHold, Score: 1, Fuel: 2,
+		Micros: 3, Meter: 4, Words: 5, Labels: []string{"a", "b"}, LabelScores: []uint16{6, 7}})
+	want := decisionPeek{full.Rules, full.Versions, uint64(full.Reports), full.Model}
+	var got decisionPeek
+	b := wire.Marshal(&full)
+	if err := got.read(b); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("%v\n%+v, want\n%+v", err, got, want)
+	}
+	if got.read(b[:len(b)-1]) == nil {
+		t.Error("a truncated decision was read without an error")
+	}
+}
+
 // A page says of a decision what other ways of asking say of it, whatever became of it.
 func TestPagesSayWhatIsStored(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll, hosttest.Ask)

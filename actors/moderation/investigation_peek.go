@@ -80,3 +80,69 @@ func readBulk(w *wire.Reader) (bulk bool) {
 	}
 	return bulk
 }
+
+// A decisionPeek is the part of a stored decision that conditions can ask about.
+type decisionPeek struct {
+	rules    []domain.RuleOutcome
+	versions [16]byte
+	reports  uint64
+	model    *domain.ModelAnswer
+}
+
+func (p *decisionPeek) read(val []byte) error {
+	w := wire.NewReader(val)
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 9:
+			p.rules = make([]domain.RuleOutcome, w.Array())
+			for i := range p.rules {
+				if start := w; !readPlainOutcome(&w, &p.rules[i]) {
+					w, p.rules[i] = start, domain.RuleOutcome{}
+					w.Decode(&p.rules[i])
+				}
+			}
+		case 17:
+			w.Fill(p.versions[:])
+		case 23:
+			p.reports = w.Uint()
+		case 31:
+			p.model = readModelAnswer(&w)
+		default:
+			w.Skip()
+		}
+	}
+	return w.Err()
+}
+
+// readPlainOutcome decodes an outcome without reflection. It gives up at a field that few outcomes have.
+func readPlainOutcome(w *wire.Reader, o *domain.RuleOutcome) (ok bool) {
+	for n := w.Map(); n > 0; n-- {
+		switch w.Uint() {
+		case 4:
+			o.Abstain = w.Bool()
+		case 5:
+			o.Action = domain.Action(w.Uint())
+		case 6:
+			o.Score = uint16(w.Uint())
+		case 9:
+			for n := w.Array(); n > 0; n-- {
+				o.Labels = append(o.Labels, string(w.Text()))
+			}
+		case 13:
+			o.Fuel = w.Uint()
+		case 14:
+			o.Micros = uint32(w.Uint())
+		case 16:
+			o.Meter = uint8(w.Uint())
+		case 19:
+			for n := w.Array(); n > 0; n-- {
+				o.LabelScores = append(o.LabelScores, uint16(w.Uint()))
+			}
+		case 20:
+			o.Words = uint8(w.Uint())
+		default:
+			return false
+		}
+	}
+	return true
+}

@@ -8,7 +8,6 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/text/words"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/wire"
 )
 
 // An investigation reads the evidence backward, one bucket of slots at a time. It skips the rows that the node's
@@ -229,20 +228,15 @@ func (r *candidateReader) addOutcomes() {
 
 func (r *candidateReader) readOutcomes(c *Candidate, revision shard.Key) {
 	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
-		var d struct { // of domain.Decision, which takes much longer to decode
-			Rules    []domain.RuleOutcome `cbor:"9,keyasint,omitempty"`
-			Versions [16]byte             `cbor:"17,keyasint,omitzero"`
-			Reports  uint32               `cbor:"23,keyasint,omitempty"`
-			Model    *domain.ModelAnswer  `cbor:"31,keyasint,omitempty"`
-		}
-		if r.failed(k, wire.Unmarshal(val, &d)) || r.failed(k, r.restoreVersions(d.Versions, d.Rules)) {
+		var d decisionPeek
+		if r.failed(k, d.read(val)) || r.failed(k, r.restoreVersions(d.versions, d.rules)) {
 			return false
 		}
-		if d.Model != nil && d.Model.Failure == "" {
-			c.Item.EnsureSignals().Model = d.Model
+		if d.model != nil && d.model.Failure == "" {
+			c.Item.EnsureSignals().Model = d.model
 		}
-		if automatic(k) || d.Model != nil && d.Reports == 0 {
-			c.Outcomes = d.Rules
+		if automatic(k) || d.model != nil && d.reports == 0 {
+			c.Outcomes = d.rules
 		}
 		return true
 	})

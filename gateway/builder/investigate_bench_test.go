@@ -49,7 +49,7 @@ func (s *site) fillChat(n int) {
 		}
 		texts = append(texts, domain.JudgeText{Keep: true, Text: domain.OutsideText{Space: "chess", Key: fmt.Sprint(i),
 			Writer: fmt.Sprint(r.IntN(20_000)), Text: strings.Join(line, " ")}})
-		if len(texts) == 2_000 || i == n-1 {
+		if len(texts) == 500 || i == n-1 {
 			must(s.Node.Services().Moderation.Judge(s.ctx, domain.Meta{At: time.Now()}, texts))
 			texts = texts[:0]
 		}
