@@ -1,6 +1,10 @@
 package api
 
-import "ticketing/domain"
+import (
+	"strings"
+
+	"ticketing/domain"
+)
 
 // An Attachment is an uploaded image. Its hashes and list matches are never included.
 type Attachment struct {
@@ -42,6 +46,15 @@ func (r *AttachmentRefs) All() []AttachmentRef {
 		return nil
 	}
 	return *r
+}
+
+// Images returns the uploads and their trimmed alt texts, without any facts. It returns nil if there are none.
+func (r *AttachmentRefs) Images() *domain.Images {
+	var images []domain.Image
+	for _, ref := range r.All() {
+		images = append(images, domain.Image{Upload: ref.ID, Alt: strings.TrimSpace(ref.Alt)})
+	}
+	return domain.NewImages(images)
 }
 
 // ImageSizeNames are the last segments of [ImagePath], by [domain.ImageSize].

@@ -54,6 +54,8 @@ type EmbedViewer struct {
 	Author    domain.Author `json:"author"`
 	Avatar    string        `json:"avatar"`
 	Suspended bool          `json:"suspended,omitzero"`
+	// CanUpload reports whether the user can attach images.
+	CanUpload bool `json:"canUpload,omitzero"`
 	// SanctionURL is the page on which the user can appeal the mute or ban that stops them from commenting.
 	SanctionURL string `json:"sanctionUrl,omitempty"`
 }
@@ -76,6 +78,7 @@ type NewEmbedComment struct {
 	ParentID domain.ID         `json:"parentId,omitzero"`
 	Locale   string            `json:"locale,omitempty"`
 	Format   domain.TextFormat `json:"format,omitzero"`
+	Images   *AttachmentRefs   `json:"images,omitzero"`
 }
 
 // EmbedCounts has the number of published comments for each requested page, in the order of the request.

@@ -14,6 +14,7 @@ type Post struct {
 	Author domain.Author `json:"author"`
 	Title  string        `json:"title"`
 	Body   string        `json:"body"`
+	Images *Attachments  `json:"images,omitzero"`
 	Tags   domain.Tags   `json:"tags,omitzero"`
 	// Format is how the body is to be read; the title is always plain.
 	Format    domain.TextFormat `json:"format,omitzero"`
@@ -51,6 +52,7 @@ type Comment struct {
 	ParentID  domain.ID         `json:"parentId,omitzero"`
 	Author    domain.Author     `json:"author"`
 	Text      string            `json:"text"`
+	Images    *Attachments      `json:"images,omitzero"`
 	Format    domain.TextFormat `json:"format,omitzero"`
 	Status    domain.Status     `json:"status"`
 	Reason    string            `json:"reason,omitempty"`

@@ -23,6 +23,8 @@ type Site struct {
 	// Purpose and StaffThreads are those of the default space.
 	Purpose      domain.Purpose `json:"purpose,omitempty"`
 	StaffThreads bool           `json:"staffThreads,omitzero"`
+	// ImageUploads allows images in the default space, and profile pictures.
+	ImageUploads bool `json:"imageUploads,omitzero"`
 	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.
 	RefusedDomains []string `json:"refusedDomains,omitempty"`
 }

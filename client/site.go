@@ -36,6 +36,7 @@ type SiteChange struct {
 
 	Purpose      *domain.Purpose `json:"purpose,omitempty"`
 	StaffThreads *bool           `json:"staffThreads,omitempty"` // only staff start threads in the default space
+	ImageUploads *bool           `json:"imageUploads,omitempty"` // in the default space, and for profile pictures
 }
 
 // Site reads what operators say about the site.

@@ -37,7 +37,8 @@ var (
 	whereNames  = [...]string{edge.OnServer: "server", edge.InPath: "path", edge.InQuery: "query", edge.OfPost: "post",
 		edge.OfTicket: "ticket", edge.OfKey: "key", edge.OfWebhook: "webhook", edge.Anywhere: "any"}
 	classNames = [...]string{edge.Reads: "reads", edge.Writes: "writes", edge.Auth: "auth",
-		edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited"}
+		edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited",
+		edge.ImageReads: "images"}
 )
 
 // accessRow is a route as accessFile has it.

@@ -104,6 +104,9 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "getEmbedThread", "getEmbedThreadWithToken", "getEmbedFragment", "createEmbedComment", "linkPage", "mergeThread":
 		first, second := w.embedOnBlog()
 		w.real = strings.NewReplacer(examplePost, first.String(), exampleMergeTarget, second.String())
+	case "uploadImage", "getImage", "downloadImage":
+		w.real = strings.NewReplacer(exampleImage, w.uploadImage())
+		return w.author
 	case "confirmReset":
 		w.prove(domain.ProveReset)
 	case "confirmVerification":
@@ -258,7 +261,7 @@ func bodies(t testing.TB, op *openapi.Operation) [][2]string {
 		switch {
 		case m.Key == "application/wasm":
 			all = append(all, [2]string{m.Key, wasm + "another"})
-		case op.ID == "setLogo":
+		case op.ID == "setLogo", op.ID == "uploadImage":
 			all = append(all, [2]string{m.Key, string(exampleLogo(t))})
 		case m.Key == "application/x-www-form-urlencoded" && len(m.Value.Example.Content) == 2: // one field
 			field := m.Value.Example.Content

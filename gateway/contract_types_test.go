@@ -136,6 +136,8 @@ var describedTypes = map[string]any{
 	"QualityAccuracy": api.QualityAccuracy{}, "QualityAgreement": api.QualityAgreement{},
 	"QualityEstimate": api.QualityEstimate{},
 
+	"Attachment": api.Attachment{}, "AttachmentRef": api.AttachmentRef{},
+
 	"Branding": api.Branding{}, "BrandingChange": api.BrandingChange{}, "Logo": api.Logo{}, "Palette": api.Palette{},
 
 	"Site": api.Site{}, "Announcement": api.Announcement{}, "Statistics": api.Statistics{}, "Period": api.Period{},
@@ -221,6 +223,8 @@ func TestTypesAreDescribed(t *testing.T) {
 		"Meta": "is in the header", "List": "is described with its items", "BacktestProgress": "is in a stream of events, which has no schema",
 		"TicketDue":           "is embedded in Ticket",
 		"InvestigationFilter": "is embedded in InvestigationSearch and NewBulkAction",
+		"Attachments":         "is a list of Attachment",
+		"AttachmentRefs":      "is a list of AttachmentRef",
 		"TuningQuery":         "is in the query",
 		"Thresholds":          "is a map in TuningPoint and TuningChange",
 	}

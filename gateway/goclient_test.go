@@ -101,6 +101,7 @@ func TestGoClient(t *testing.T) {
 	w.usePasskeys(w.programOf(t, r, nil), w.programOf(t, r, w.op))
 	w.useSite(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useBranding()
+	w.programOf(t, r, w.op).useImages()
 	w.useEmbedding(w.programOf(t, r, w.op))
 	w.useOIDC(w.programOf(t, r, w.signedIn("sso", domain.RoleOperator))) // unlinking needs a recent sign-in
 	w.useLockdown(w.programOf(t, r, w.op))

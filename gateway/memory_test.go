@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/internal/imaging"
 )
 
 // memory is the root's interfaces over maps: what the services promise, without shards, logs or rules. Tests decide
@@ -94,10 +95,10 @@ func newMemory() *memory {
 func (m *memory) services() edge.Services {
 	m.forum.m = m
 	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}}
-	pages := &memoryPages{m: m}
+	pages, images := &memoryPages{m: m}, memoryImages{m, map[domain.ID]domain.ImageUpload{}}
 	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
-		Pages: pages, PageLinks: pages,
+		Pages: pages, PageLinks: pages, Images: images, ImageMatcher: images, ImageDecoder: imaging.NewDecoder(),
 		Imports: &memoryImports{}, ImportUndoer: &memoryImports{}, Jobs: memoryJobs{},
 		External: rejectedItems{}, CallerDecisions: rejectedItems{}, Trials: rejectedItems{},
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,

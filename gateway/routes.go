@@ -17,6 +17,7 @@ import (
 	"ticketing/gateway/embed"
 	"ticketing/gateway/explanations"
 	"ticketing/gateway/export"
+	"ticketing/gateway/images"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/models"
@@ -64,6 +65,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		embedded.Routes(),
 		explanations.New(w).Routes(),
 		export.New(w, posts).Routes(),
+		images.New(w, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		models.New(w).Routes(),
 		people.New(w, g.account).Routes(),

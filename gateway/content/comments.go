@@ -1,8 +1,10 @@
 package content
 
 import (
+	"cmp"
 	"context"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -10,14 +12,16 @@ import (
 
 // commentInput is what a comment says, in JSON or in a form.
 type commentInput struct {
-	Text   string            `json:"text"`
-	Parent domain.ID         `json:"parentId"`
-	Locale string            `json:"locale"`
-	Format domain.TextFormat `json:"format"`
+	Text   string              `json:"text"`
+	Parent domain.ID           `json:"parentId"`
+	Locale string              `json:"locale"`
+	Format domain.TextFormat   `json:"format"`
+	Images *api.AttachmentRefs `json:"images"`
 	// Preview is how the page shows the text before it is sent, nil if nobody has asked for that.
 	Preview *web.Written `json:"-"`
 
-	post domain.ID // that stores the comment; set by reply
+	post     domain.ID      // that stores the comment; set by reply
+	attached *domain.Images // set by reply
 }
 
 func (g *Handlers) CreateComment(c *edge.Call) error {
@@ -41,7 +45,7 @@ func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput)
 	out := domain.Comment{
 		ID: made.ID, Post: post, Parent: in.Parent, Author: c.Byline(), Text: in.Text,
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format, Space: c.Slug()},
+			Format: in.Format, Space: c.Slug(), Images: in.attached},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/"+post.String()+"/comments/", made.ID)
@@ -52,7 +56,7 @@ func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput)
 
 // reply makes a comment of who asks, and fills in its locale.
 func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain.Created, error) {
-	if err := domain.CheckComment(in.Text); err != nil {
+	if err := domain.CheckCommentWithImages(in.Text, in.Images.Images()); err != nil {
 		return domain.Created{}, err
 	}
 	err := c.Takes(in.Format)
@@ -80,8 +84,13 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	if cmd.AutoLockAt, cmd.Merged, err = g.admit(c, post); err != nil {
 		return domain.Created{}, err
 	}
+	item, err := g.attachNew(c, domain.ImageUse{Kind: domain.KindComment, Subject: cmd.ID, Post: post}, in.Images.Images())
+	if err != nil {
+		return domain.Created{}, err
+	}
+	cmd.Meta, cmd.ID, cmd.Images, in.attached = item.meta(meta), item.use.Subject, item.images, item.images
 	made, err := g.sendComment(c.Context(), cmd)
-	return made, domain.Wrap("gateway.reply", err)
+	return made, domain.Wrap("gateway.reply", item.explain(err))
 }
 
 // sendComment sends the command. A shard that has not heard of the post yet says NotFound: then posts is asked, and the
@@ -130,16 +139,23 @@ func (g *Handlers) commentOf(c *edge.Call, post, id domain.ID) (domain.Comment, 
 // Comment reads a comment as the viewer may see it. It is deleted with the root of its thread, and hidden with that
 // root from everyone but its author and moderators. It may be returned with NotFound, so that its author can delete it.
 func (g *Handlers) Comment(c *edge.Call, id domain.ID) (domain.Comment, error) {
+	m, err := g.commentFor(c, id, c.ViewerIn)
+	if err == nil {
+		g.Byline(c, &m.Author, m.Space)
+	}
+	return m, err
+}
+
+func (g *Handlers) commentFor(c *edge.Call, id domain.ID, in ViewerIn) (domain.Comment, error) {
 	const op = "gateway.comment"
 	m, err := g.Services.Comments.Comment(c.Context(), id)
 	if err != nil {
 		return m, domain.Wrap(op, err)
 	}
-	who, err := c.In(m.Space)
+	v, err := in(m.Space)
 	if err != nil {
 		return m, err
 	}
-	v := who.Viewer()
 	switch post, err := g.Services.Posts.Post(c.Context(), g.ThreadOf(m.Post).Root); {
 	case domain.KindOf(err) == domain.NotFound: // lost with a part of the cluster: what is left of the thread is its authors' and the staff's
 		if !v.Sees(m.Author.ID) {
@@ -150,7 +166,6 @@ func (g *Handlers) Comment(c *edge.Call, id domain.ID) (domain.Comment, error) {
 	case post.Deleted || !post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID):
 		return m, edge.NotFound()
 	}
-	g.Byline(c, &m.Author, m.Space)
 	return ShowComment(m, v)
 }
 
@@ -181,16 +196,20 @@ func (g *Handlers) GetComment(c *edge.Call) error {
 	return nil
 }
 
+// commentEdit is the body of a request to edit a comment. Omitted fields keep their values.
+type commentEdit struct {
+	Text   *string             `json:"text"`
+	Images *api.AttachmentRefs `json:"images"`
+	Reason string              `json:"reason"`
+}
+
 func (g *Handlers) EditComment(c *edge.Call) error {
-	var in struct {
-		Text   string `json:"text"`
-		Reason string `json:"reason"`
-	}
+	var in commentEdit
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := domain.CheckComment(in.Text); err != nil {
-		return err
+	if in.Text == nil && in.Images == nil {
+		return domain.CheckComment("")
 	}
 	match, err := c.IfMatch()
 	if err != nil {
@@ -207,18 +226,30 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	changed, err := g.editComment(c, m.Post, domain.EditComment{
-		Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: in.Text, IfMatch: match, Reason: in.Reason,
-		Email: authorEmail(c),
-	})
+	changed, err := g.reviseComment(c, &m, in.Images, domain.EditComment{Meta: meta, Text: *cmp.Or(in.Text, &m.Text),
+		IfMatch: match, Reason: in.Reason})
 	if err != nil {
-		return domain.Wrap("gateway.editComment", err)
+		return err
 	}
 	c.SetPosition(changed.Position)
 	c.SetETag(changed.Comment.Moved)
 	changed.Comment.Author, changed.Comment.Likes, changed.Comment.Liked = m.Author, m.Likes, m.Liked
-	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(in.Text)), &changed.Comment))
+	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(changed.Comment.Text)), &changed.Comment))
 	return nil
+}
+
+// reviseComment completes the caller's edit of a comment with its images, checks it and sends it.
+func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.AttachmentRefs,
+	cmd domain.EditComment) (changed domain.CommentChange, err error) {
+	item := editedComment(m)
+	if err := domain.CheckCommentWithImages(cmd.Text, item.wanted(images)); err != nil {
+		return changed, err
+	}
+	cmd.By, cmd.ID, cmd.Email = c.Who.Principal(), m.ID, authorEmail(c)
+	if cmd.Images, err = g.attachEdited(c, item, images); err == nil {
+		changed, err = g.editComment(c, m.Post, cmd)
+	}
+	return changed, domain.Wrap("gateway.editComment", err)
 }
 
 func (g *Handlers) DeleteComment(c *edge.Call) error {

@@ -28,7 +28,7 @@ func (g *Handlers) LinkPage(ctx context.Context, cmd domain.LinkPage) (domain.Pa
 }
 
 func commentInputOf(in *api.NewEmbedComment) *commentInput {
-	return &commentInput{Text: in.Text, Parent: in.ParentID, Locale: in.Locale, Format: in.Format}
+	return &commentInput{Text: in.Text, Parent: in.ParentID, Locale: in.Locale, Format: in.Format, Images: in.Images}
 }
 
 // Reply creates a comment in a page's thread.

@@ -34,6 +34,7 @@ type threadView struct {
 	Text     string          // in the composer
 	Format   domain.TextFormat
 	Preview  *web.Written
+	Images   imageFields
 	Mentions string // see mentionsURL
 	split    int    // the number of rows above the composer, if it is under a comment
 }
@@ -126,9 +127,20 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
 		g.MarkRead(c, &page)
 	}
-	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Faults: f, Assets: forumAssets(c, "composer.js"),
+	v := web.View{Title: out.Post.Title, Quoted: true, Tab: "feed", Faults: f, Assets: out.assets(c),
 		Next: commentsURL(id, page.Next), Post: &page.Post, Data: out}
 	return g.Render(c, status, "post.html", v)
+}
+
+// assets lists the page's style sheets and scripts. With uploads turned on, a live update can bring the first image.
+func (t *threadView) assets(c *edge.Call) []string {
+	assets := t.Images.assets(forumAssets(c, "composer.js"))
+	if !t.Images.Shown() && (c.Edge.ImageUploads(c.Space) || hasImages(&t.Post.Content) ||
+		slices.ContainsFunc(t.merged, func(p openingPost) bool { return hasImages(&p.Post.Content) }) ||
+		slices.ContainsFunc(t.Thread, func(row threadComment) bool { return hasImages(&row.Content) })) {
+		assets = append(assets, "attachments.css")
+	}
+	return assets
 }
 
 // replyTarget returns the comment that a request replies to, or the zero ID.
@@ -150,7 +162,7 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		CanReply:    !c.Restricted(domain.SanctionMute) && (viewer.Moderates || !post.Locked())}
 	t := &threadView{openingPost: g.newOpeningPost(c, post, shared),
 		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),
-		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c)}
+		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c), Images: newImageFields(c, nil)}
 	for i := range page.MergedPosts {
 		t.merged = append(t.merged, g.newOpeningPost(c, &page.MergedPosts[i], shared))
 		t.merged[i].Merged = true
@@ -178,7 +190,7 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 // at the end of the page.
 func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
 	if sent != nil {
-		t.Text, t.Preview = sent.Text, sent.Preview
+		t.Text, t.Preview, t.Images.List = sent.Text, sent.Preview, sent.Images.All()
 	}
 	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
 	if !parent.IsZero() && i >= 0 && t.CanReply {

@@ -111,7 +111,7 @@ func (p *openingPost) fragment() web.Fragment {
 	if p.Merged {
 		f.Template = "mergedpost"
 	}
-	if p.Why == nil && p.Post.EditedAt.IsZero() { // the cache tracks only one relative time
+	if p.Why == nil && p.Post.EditedAt.IsZero() && !hasImages(&p.Post.Content) { // the cache tracks one relative time
 		f.Key = *p
 	}
 	return f
@@ -150,13 +150,16 @@ func (t *threadComment) Actions() *itemActions {
 		AuthorID: t.Author.ID}
 }
 
+func hasImages(c *domain.Content) bool { return c.Images != nil || c.ShownImages != nil }
+
 func commentFragments(rows []threadComment) []web.Fragment {
 	all := make([]web.Fragment, len(rows))
 	for i := range rows {
 		c := &rows[i]
 		all[i] = web.Fragment{Template: "comment", Data: c, Time: c.CreatedAt,
 			Bytes: len(c.Text) + len(c.ShownText) + len(c.Reason) + len(c.Cursor) + len(c.Topic)}
-		if c.Why == nil && c.Amendment == nil { // these pointers differ in every request, so the key would never match
+		// These pointers differ in every request, so the key would never match.
+		if c.Why == nil && c.Amendment == nil && !hasImages(&c.Content) {
 			all[i].Key = *c
 		}
 	}

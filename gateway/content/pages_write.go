@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -24,6 +25,7 @@ type writing struct {
 	Format  domain.TextFormat
 	Preview *web.Written // of the text; nil: nobody has asked for it
 
+	Images   imageFields
 	Mentions string       // see mentionsURL
 	HasTags  bool         // the form has the field
 	Tags     string       // as typed
@@ -32,9 +34,11 @@ type writing struct {
 
 // showWriting shows the form for a new post, or for an edit.
 func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
+	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
 	w.Mentions, w.HasTags = g.mentionsURL(c), !w.Comment && g.Knows(domain.Format7)
 	return g.Render(c, status, "write.html",
-		web.View{Title: title, Tab: "feed", Faults: f, Assets: []string{"forum.css", "composer.js"}, Data: w})
+		web.View{Title: title, Tab: "feed", Faults: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
+			Data: w})
 }
 
 // preview returns how a text will look if its form asks for that instead of sending it. What the browser keeps of the
@@ -70,7 +74,7 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
 	w := writing{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
-		Text: in.Body, Tags: joinTags(in.Tags), Format: c.Writes(), Preview: seen}
+		Text: in.Body, Tags: joinTags(in.Tags), Format: c.Writes(), Preview: seen, Images: newImageFields(c, in.Images)}
 	if len(c.QueryArgs().Peek("space")) == 0 {
 		picker, err := spacesForNewPost(c)
 		if err != nil {
@@ -79,6 +83,9 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 		if slices.ContainsFunc(picker.Options, func(s spaceLabel) bool { return s.Slug != domain.FirstSpace }) {
 			picker.Chosen = cmp.Or(in.Space, c.Slug())
 			w.Action, w.Back, w.Spaces = "/new", "/", picker
+			if w.Images.CanUpload, err = anyOffersUploads(c); err != nil {
+				return err
+			}
 		}
 	}
 	if w.Spaces == nil && f == nil { // a refused post is shown again, so that its text is not lost
@@ -96,10 +103,16 @@ func (g *Handlers) NewPost(c *edge.Call) error {
 	}
 	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Space: f.Get("space"),
 		Tags: splitTags(f.Get("tags"))}
-	if seen := preview(c, f, in.Format, in.Body); seen != nil {
-		return g.showNewPost(c, http.StatusOK, in, nil, seen)
+	if len(f.Images) > 0 && c.Choose(in.Space) != nil { // publish reports why
+		f.Images = nil
 	}
-	made, err := g.publish(c, &in)
+	var made domain.Created
+	if in.Images, err = formImages(c, f); err == nil {
+		if seen := preview(c, f, in.Format, in.Body); seen != nil || onlyUploads(c, f) {
+			return g.showNewPost(c, http.StatusOK, in, nil, seen)
+		}
+		made, err = g.publish(c, &in)
+	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showNewPost(c, status, in, f, nil) })
 	}
@@ -120,10 +133,13 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	if in.Parent, err = f.ID("parent"); err != nil {
 		return err
 	}
-	if in.Preview = preview(c, f, in.Format, in.Text); in.Preview != nil {
-		return g.showPost(c, http.StatusOK, &in, nil)
+	var made domain.Created
+	if in.Images, err = formImages(c, f); err == nil {
+		if in.Preview = preview(c, f, in.Format, in.Text); in.Preview != nil || onlyUploads(c, f) {
+			return g.showPost(c, http.StatusOK, &in, nil)
+		}
+		made, err = g.reply(c, post, &in)
 	}
-	made, err := g.reply(c, post, &in)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPost(c, status, &in, f) })
 	}
@@ -160,7 +176,8 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 		return err
 	}
 	return g.showEditPost(c, http.StatusOK, &writing{Title: p.Title, Text: p.Body, Version: p.Moved,
-		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format}, nil)
+		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format,
+		Images: newImageFields(c, refsOf(p.Images))}, nil)
 }
 
 func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Faults) error {
@@ -182,7 +199,6 @@ func (w *writing) title(own, other string) string {
 }
 
 func (g *Handlers) ChangePost(c *edge.Call) error {
-	const op = "gateway.changePost"
 	p, err := g.ownPost(c)
 	if err != nil {
 		return err
@@ -193,34 +209,47 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	}
 	w := writing{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
 		Format: p.Format, Tags: f.Get("tags")}
-	meta, match, err := change(c, f)
-	w.Version = match
-	if w.Preview = preview(c, f, w.Format, w.Text); err == nil && w.Preview != nil {
+	meta, images, err := w.readEdit(c, f, p.Images)
+	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditPost(c, http.StatusOK, &w, nil)
-	}
-	if err == nil {
-		err = domain.CheckPost(w.Title, w.Text)
-	}
-	if err == nil {
-		err = w.checkReason()
-	}
-	var tags domain.Tags
-	if err == nil {
-		tags, err = parseTags(splitTags(w.Tags))
 	}
 	var changed domain.PostChange
 	if err == nil {
-		changed, err = g.editPost(c, domain.EditPost{
-			Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text, IfMatch: match, Reason: w.Reason,
-			Email: authorEmail(c), Tags: &tags,
-		})
-		err = domain.Wrap(op, err)
+		changed, err = g.revisePost(c, &p, &w, meta, images)
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditPost(c, status, &w, f) })
 	}
 	c.SetPosition(changed.Position)
 	return web.SeeNotice(c, "/posts/"+p.ID.String(), "edited")
+}
+
+// revisePost checks the form for editing a post, and sends the edit.
+func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *writing, meta domain.Meta,
+	images *api.AttachmentRefs) (changed domain.PostChange, err error) {
+	tags, err := parseTags(splitTags(w.Tags))
+	if err = cmp.Or(domain.CheckPostWithImages(w.Title, w.Text, images.Images()), w.checkReason(), err); err != nil {
+		return changed, err
+	}
+	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text,
+		IfMatch: w.Version, Reason: w.Reason, Email: authorEmail(c), Tags: &tags}
+	if cmd.Images, err = g.attachEdited(c, editedPost(p), images); err == nil {
+		changed, err = g.editPost(c, cmd)
+	}
+	return changed, domain.Wrap("gateway.changePost", err)
+}
+
+// readEdit sets the version, the preview and the images from an edit form. A form without fields for images keeps the
+// current ones.
+func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (meta domain.Meta,
+	images *api.AttachmentRefs, err error) {
+	meta, w.Version, err = change(c, f)
+	images, uploadErr := formImages(c, f)
+	if images == nil {
+		images = refsOf(current)
+	}
+	w.Images, w.Preview = newImageFields(c, images), preview(c, f, w.Format, w.Text)
+	return meta, images, cmp.Or(err, uploadErr)
 }
 
 // change reads what every form that changes an item carries: the version that was seen, and the key.
@@ -239,7 +268,7 @@ func (g *Handlers) EditCommentPage(c *edge.Call) error {
 		return err
 	}
 	return g.showEditComment(c, http.StatusOK, &writing{Text: m.Text, Version: m.Moved, Author: otherAuthor(c, m.Author),
-		Format: m.Format}, nil)
+		Format: m.Format, Images: newImageFields(c, refsOf(m.Images))}, nil)
 }
 
 func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.Faults) error {
@@ -267,24 +296,17 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	}
 	w := writing{Text: f.Get("text"), Author: otherAuthor(c, m.Author), Reason: f.Get("reason"),
 		Format: m.Format}
-	meta, match, err := change(c, f)
-	w.Version = match
-	if w.Preview = preview(c, f, w.Format, w.Text); err == nil && w.Preview != nil {
+	meta, images, err := w.readEdit(c, f, m.Images)
+	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditComment(c, http.StatusOK, &w, nil)
 	}
 	if err == nil {
-		err = domain.CheckComment(w.Text)
-	}
-	if err == nil {
-		err = w.checkReason()
+		err = cmp.Or(domain.CheckCommentWithImages(w.Text, images.Images()), w.checkReason())
 	}
 	var changed domain.CommentChange
 	if err == nil {
-		changed, err = g.editComment(c, m.Post, domain.EditComment{
-			Meta: meta, By: c.Who.Principal(), ID: m.ID, Text: w.Text, IfMatch: match, Reason: w.Reason,
-			Email: authorEmail(c),
-		})
-		err = domain.Wrap("gateway.changeComment", err)
+		changed, err = g.reviseComment(c, &m, images,
+			domain.EditComment{Meta: meta, Text: w.Text, IfMatch: w.Version, Reason: w.Reason})
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showEditComment(c, status, &w, f) })

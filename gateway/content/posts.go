@@ -5,18 +5,22 @@ import (
 	"encoding/binary"
 	"strings"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // postInput is what a post says, in JSON or in a form.
 type postInput struct {
-	Title  string            `json:"title"`
-	Body   string            `json:"body"`
-	Locale string            `json:"locale"`
-	Format domain.TextFormat `json:"format"`
-	Space  string            `json:"space"`
-	Tags   []string          `json:"tags"`
+	Title  string              `json:"title"`
+	Body   string              `json:"body"`
+	Locale string              `json:"locale"`
+	Format domain.TextFormat   `json:"format"`
+	Space  string              `json:"space"`
+	Tags   []string            `json:"tags"`
+	Images *api.AttachmentRefs `json:"images"`
+
+	attached *domain.Images // set by publish
 }
 
 func (g *Handlers) CreatePost(c *edge.Call) error {
@@ -31,7 +35,7 @@ func (g *Handlers) CreatePost(c *edge.Call) error {
 	p := domain.Post{
 		ID: made.ID, Author: c.Byline(), Title: in.Title, Body: in.Body, Tags: domain.Tags(strings.Join(in.Tags, " ")),
 		Content: domain.Content{Rev: 1, Moved: 1, Status: made.Status, CreatedAt: made.CreatedAt, Locale: in.Locale,
-			Format: in.Format, Space: c.Slug()},
+			Format: in.Format, Space: c.Slug(), Images: in.attached},
 	}
 	c.SetPosition(made.Position)
 	c.SetLocation("/api/posts/", made.ID)
@@ -48,7 +52,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	if err := cmp.Or(c.CheckSanction(), c.CheckNewThread()); err != nil {
 		return domain.Created{}, err
 	}
-	if err := domain.CheckPost(in.Title, in.Body); err != nil {
+	if err := domain.CheckPostWithImages(in.Title, in.Body, in.Images.Images()); err != nil {
 		return domain.Created{}, err
 	}
 	tags, err := parseTags(in.Tags)
@@ -66,28 +70,45 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	if err := c.ChargeSpace(1); err != nil {
 		return domain.Created{}, err
 	}
-	author := c.Author()
-	key, _ := c.IdempotencyKey() // meta has checked it
-	slot := domain.PostSlot(author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
-	cmd := domain.CreatePost{Meta: meta, ID: c.NewID(slot, meta), Author: author, Title: in.Title, Body: in.Body,
+	return g.sendNewPost(c, in, domain.CreatePost{Meta: meta, Author: c.Author(), Title: in.Title, Body: in.Body,
 		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Space: c.Slug(),
-		Email: authorEmail(c), Tags: tags}
-	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
-	return made, domain.Wrap("gateway.publish", err)
+		Email: authorEmail(c), Tags: tags})
 }
 
-// Post reads a path's post as the viewer may see it: their own and moderators' whole, others' as everybody sees it.
+// sendNewPost gives a command its ID and the input's images, and sends it.
+func (g *Handlers) sendNewPost(c *edge.Call, in *postInput, cmd domain.CreatePost) (domain.Created, error) {
+	key, _ := c.IdempotencyKey() // Meta has checked it
+	slot := domain.PostSlot(cmd.Author.ID, key, binary.BigEndian.AppendUint64(nil, edge.Entropy()))
+	item, err := g.attachNew(c, domain.ImageUse{Kind: domain.KindPost, Subject: c.NewID(slot, cmd.Meta)},
+		in.Images.Images())
+	if err != nil {
+		return domain.Created{}, err
+	}
+	cmd.Meta, cmd.ID, cmd.Images, in.attached = item.meta(cmd.Meta), item.use.Subject, item.images, item.images
+	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
+	return made, domain.Wrap("gateway.publish", item.explain(err))
+}
+
+// Post reads a post as the caller may see it. The author and moderators get its latest revision, and others the
+// published one.
 func (g *Handlers) Post(c *edge.Call, id domain.ID) (domain.Post, error) {
+	p, err := g.postFor(c, id, c.ViewerIn)
+	if err == nil {
+		g.Byline(c, &p.Author, p.Space)
+	}
+	return p, err
+}
+
+func (g *Handlers) postFor(c *edge.Call, id domain.ID, in ViewerIn) (domain.Post, error) {
 	p, err := g.Services.Posts.Post(c.Context(), id)
 	if err != nil {
 		return p, domain.Wrap("gateway.post", err)
 	}
-	who, err := c.In(p.Space)
+	viewer, err := in(p.Space)
 	if err != nil {
 		return p, err
 	}
-	g.Byline(c, &p.Author, p.Space)
-	return showPost(p, who.Viewer())
+	return showPost(p, viewer)
 }
 
 // showPost returns a post as the viewer may see it, or NotFound.
@@ -136,16 +157,11 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	var in struct {
-		Title  *string   `json:"title"`
-		Body   *string   `json:"body"`
-		Tags   *[]string `json:"tags"`
-		Reason string    `json:"reason"`
-	}
+	var in postEdit
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Title == nil && in.Body == nil && in.Tags == nil {
+	if in.Title == nil && in.Body == nil && in.Tags == nil && in.Images == nil {
 		return domain.Errorf(domain.BadRequest, "Provide a title, a body or tags.")
 	}
 	match, err := c.IfMatch()
@@ -161,7 +177,7 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	if cmd.Tags, err = editedTags(in.Tags); err != nil {
 		return err
 	}
-	if cmd.Title, cmd.Body, err = g.merge(c, id, in.Title, in.Body); err != nil {
+	if err := g.merge(c, &in, &cmd); err != nil {
 		return err
 	}
 	changed, err := g.editPost(c, cmd)
@@ -173,16 +189,30 @@ func (g *Handlers) EditPost(c *edge.Call) error {
 	return g.sendPost(c, &changed.Post)
 }
 
-// merge takes what an edit leaves out from the post as it is, and checks the result.
-func (g *Handlers) merge(c *edge.Call, id domain.ID, title, body *string) (string, string, error) {
-	if title == nil || body == nil {
-		p, err := g.Post(c, id)
-		if err != nil {
-			return "", "", err
-		}
-		title, body = cmp.Or(title, &p.Title), cmp.Or(body, &p.Body)
+// postEdit is the body of a request to edit a post. Omitted fields keep their values.
+type postEdit struct {
+	Title  *string             `json:"title"`
+	Body   *string             `json:"body"`
+	Tags   *[]string           `json:"tags"`
+	Images *api.AttachmentRefs `json:"images"`
+	Reason string              `json:"reason"`
+}
+
+// merge completes a command with the texts and images that the post has after an edit, and checks them.
+func (g *Handlers) merge(c *edge.Call, in *postEdit, cmd *domain.EditPost) error {
+	p, err := g.Post(c, cmd.ID)
+	if err != nil && (in.Title == nil || in.Body == nil || in.Images != nil) {
+		return err
+	} else if err != nil { // the shard refuses the command, or recognizes it as a retry
+		p = domain.Post{}
 	}
-	return *title, *body, domain.CheckPost(*title, *body)
+	item := editedPost(&p)
+	cmd.Title, cmd.Body = *cmp.Or(in.Title, &p.Title), *cmp.Or(in.Body, &p.Body)
+	if err := domain.CheckPostWithImages(cmd.Title, cmd.Body, item.wanted(in.Images)); err != nil {
+		return err
+	}
+	cmd.Images, err = g.attachEdited(c, item, in.Images)
+	return err
 }
 
 func (g *Handlers) DeletePost(c *edge.Call) error {

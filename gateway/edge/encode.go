@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/api"
@@ -15,7 +16,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
-		Tags:   p.Tags,
+		Tags: p.Tags, Images: AttachmentsOf(&p.Author, p.Images),
 		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
 	}
 }
@@ -40,8 +41,16 @@ func CommentOf(c *domain.Comment) api.Comment {
 	return api.Comment{
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
 		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
-		Format: c.Format, Space: c.Space, Likes: int(c.Likes), Liked: c.Liked,
+		Format: c.Format, Space: c.Space, Likes: int(c.Likes), Liked: c.Liked, Images: AttachmentsOf(&c.Author, c.Images),
 	}
+}
+
+// AttachmentsOf describes an author's images. It returns nil for a deleted account, whose uploads were deleted with it.
+func AttachmentsOf(author *domain.Author, images *domain.Images) *api.Attachments {
+	if images == nil || author.Name == domain.RemovedName {
+		return nil
+	}
+	return api.AttachmentsOf(images)
 }
 
 // HitOf is a post or a comment as the API shows it.
@@ -169,7 +178,7 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	b = append(b, `,"title":`...)
 	b = appendString(b, p.Title)
 	b = append(b, `,"body":`...)
-	b = appendString(b, p.Body)
+	b = appendImages(appendString(b, p.Body), p.Images)
 	if p.Tags != "" {
 		b = appendList(append(b, `,"tags":`...), p.Tags.List(),
 			func(b []byte, tag *string) []byte { return appendString(b, *tag) })
@@ -185,6 +194,14 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 		b = append(b, `,"locked":true`...)
 	}
 	return b
+}
+
+func appendImages(b []byte, images *api.Attachments) []byte {
+	if images == nil {
+		return b
+	}
+	encoded, _ := json.Marshal(images, jsontext.AllowInvalidUTF8(true)) // these types cannot fail
+	return append(append(b, `,"images":`...), encoded...)
 }
 
 func appendLikes(b []byte, likes int, liked bool) []byte {
@@ -207,7 +224,7 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	b = append(b, ',')
 	b = appendAuthor(b, c.Author)
 	b = append(b, `,"text":`...)
-	b = appendFormat(appendString(b, c.Text), c.Format)
+	b = appendFormat(appendImages(appendString(b, c.Text), c.Images), c.Format)
 	b = appendState(b, c.Status, c.Reason, c.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator)
 	return append(appendLikes(b, c.Likes, c.Liked), '}')

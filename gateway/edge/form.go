@@ -2,11 +2,13 @@ package edge
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"io"
 	"maps"
 	"mime"
 	"mime/multipart"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -19,6 +21,8 @@ type Form struct {
 	Values   url.Values
 	File     []byte // of an upload
 	FileName string // "": none was chosen
+	// Images are the files of the field "attach", on routes with [Route.Images].
+	Images [][]byte
 }
 
 // Get returns a field, "" if it is not there.
@@ -43,7 +47,7 @@ func (c *Call) Form() (*Form, error) {
 		return nil, err
 	}
 	f := &Form{}
-	if bytes.EqualFold(c.mediaType(), []byte("multipart/form-data")) {
+	if c.isMultipart() {
 		err = f.readParts(body, string(c.Request.Header.ContentType()))
 	} else if f.Values, err = url.ParseQuery(string(body)); err != nil {
 		err = domain.Errorf(domain.BadRequest, "The form could not be read.")
@@ -51,11 +55,27 @@ func (c *Call) Form() (*Form, error) {
 	if err == nil {
 		err = f.normalize()
 	}
+	if err == nil && c.Route.Images && f.textBytes() > TextLimit {
+		err = domain.Errorf(domain.TooLarge, "Nothing was saved. This form can have at most %d KB.", TextLimit>>10)
+	}
 	if err != nil {
 		return nil, err
 	}
 	c.Sent = f
 	return f, nil
+}
+
+func (c *Call) isMultipart() bool {
+	return bytes.EqualFold(c.mediaType(), []byte("multipart/form-data"))
+}
+
+func (f *Form) textBytes() (n int) {
+	for _, values := range f.Values {
+		for _, v := range values {
+			n += len(v)
+		}
+	}
+	return n
 }
 
 // Asked is what an idempotency key is bound to: the body, or of a form what it says. Its token, and the lines between the parts of an upload,
@@ -66,11 +86,16 @@ func (c *Call) Asked() []byte {
 	}
 	said := maps.Clone(c.Sent.Values)
 	said.Del(csrfField)
-	return append([]byte(said.Encode()+"\x00"), c.Sent.File...)
+	asked := append([]byte(said.Encode()+"\x00"), c.Sent.File...)
+	for _, image := range c.Sent.Images {
+		digest := sha256.Sum256(image)
+		asked = append(asked, digest[:]...)
+	}
+	return asked
 }
 
 // maxParts bounds the fields of an upload.
-const maxParts = 40
+const maxParts = 200
 
 // readParts reads a form with a file. Its body is in memory already, and so bounded.
 func (f *Form) readParts(body []byte, contentType string) error {
@@ -81,6 +106,7 @@ func (f *Form) readParts(body []byte, contentType string) error {
 	}
 	f.Values = url.Values{}
 	r := multipart.NewReader(bytes.NewReader(body), params["boundary"])
+	parts := bytes.NewBuffer(make([]byte, 0, len(body)+bytes.MinRead)) // never grows, so each file is copied once
 	for range maxParts {
 		p, err := r.NextRawPart()
 		if err == io.EOF {
@@ -88,13 +114,18 @@ func (f *Form) readParts(body []byte, contentType string) error {
 		} else if err != nil {
 			return fault
 		}
-		b, err := io.ReadAll(p)
-		if err != nil {
+		start := parts.Len()
+		if _, err := parts.ReadFrom(p); err != nil {
 			return fault
 		}
-		if p.FormName() == "file" {
+		switch b := slices.Clip(parts.Bytes()[start:]); p.FormName() {
+		case "file":
 			f.File, f.FileName = b, p.FileName()
-		} else {
+		case "attach":
+			if len(b) > 0 || p.FileName() != "" { // browsers send an empty part if no file was chosen
+				f.Images = append(f.Images, b)
+			}
+		default:
 			f.Values.Add(p.FormName(), string(b))
 		}
 	}

@@ -1,6 +1,15 @@
 package edge
 
-import "ticketing/domain"
+import (
+	"context"
+	"log/slog"
+	"time"
+
+	"ticketing/domain"
+)
+
+// imageUploads limits the decoding that one member can cause, at scale 1. The daily quota counts only stored images.
+var imageUploads = quota{"image-uploads", 30, time.Minute}
 
 // ImageUploads reports whether a space stores images. Nil is the default space.
 func (g *Edge) ImageUploads(space *domain.Space) bool {
@@ -8,4 +17,77 @@ func (g *Edge) ImageUploads(space *domain.Space) bool {
 		return space.ImageUploads
 	}
 	return g.Services.Site != nil && g.Services.Site.Site().ImageUploads
+}
+
+// CheckImageUploads returns Forbidden unless the caller can upload images in a space. Nil is the default space.
+func (c *Call) CheckImageUploads(space *domain.Space) error {
+	switch {
+	case c.Edge.Services.Images == nil || !c.Edge.ImageUploads(space):
+		return domain.Errorf(domain.Forbidden, "Image uploads are turned off here.")
+	case c.Who == nil || c.Who.Guest:
+		return errGuest
+	}
+	return nil
+}
+
+// OffersImageUploads reports whether a composer in a space lets the caller upload images.
+func (c *Call) OffersImageUploads(space *domain.Space) bool {
+	return c.Edge.ImageUploads(space) && c.CheckImageUploads(space) == nil
+}
+
+// CheckImageSetting returns an error if a request turns on image uploads in a space, but the server cannot store them.
+func (c *Call) CheckImageSetting(to *bool, space *domain.Space) error {
+	if to == nil {
+		return nil
+	}
+	if err := c.Needs(domain.Format7); err != nil || !*to || c.Edge.ImageUploads(space) {
+		return err
+	}
+	if c.Edge.Services.Images == nil {
+		return domain.InvalidField("imageUploads", "This server cannot store images.")
+	}
+	if err := c.Edge.Services.Images.CanStoreImages(); err != nil {
+		return domain.InvalidField("imageUploads", "%s", Sentence(err))
+	}
+	return nil
+}
+
+// StoreImage decodes a file, looks it up in the hash lists, and stores it as the caller's upload in the request's
+// space. The result has the matches. An image on a restricted list is Forbidden, and is not stored.
+//
+// The work does not count toward the route's timeout, which begins again afterwards.
+func (c *Call) StoreImage(meta domain.Meta, file []byte, use domain.ImageUse) (domain.Image, error) {
+	if err := c.CheckImageUploads(c.Space); err != nil {
+		return domain.Image{}, err
+	}
+	q := imageUploads
+	q.burst *= c.Edge.limits.scale
+	if err := c.limited(q, c.Edge.limits.take(limitKey{class: keyed, kind: 'i', who: c.Who.User}, q)); err != nil {
+		return domain.Image{}, err
+	}
+	values := context.WithoutCancel(c.Context())
+	ctx, cancel := context.WithTimeout(domain.WithoutAudit(values), ImportExpiry)
+	defer cancel()
+	image, err := c.storeImage(ctx, file, domain.SaveImage{Meta: meta, Owner: c.Who.User, Space: c.Slug(), Use: use})
+	c.cancel()
+	c.ctx, c.cancel = context.WithTimeout(values, c.Route.Timeout)
+	return image, domain.Wrap("gateway.StoreImage", err)
+}
+
+func (c *Call) storeImage(ctx context.Context, file []byte, cmd domain.SaveImage) (image domain.Image, err error) {
+	services := &c.Edge.Services
+	if cmd.Image, cmd.Files, err = services.ImageDecoder.ConvertImage(ctx, file); err != nil {
+		return image, err
+	}
+	matched := []domain.Image{cmd.Image}
+	if err := services.ImageMatcher.MatchImages(ctx, cmd.Space, matched); err != nil {
+		return image, err
+	}
+	if matched[0].IsRestricted() {
+		c.Edge.Audit(c, slog.LevelWarn, "restricted image refused", cmd.Owner, slog.String("space", cmd.Space))
+		return image, domain.Errorf(domain.Forbidden, "This image is not allowed here.")
+	}
+	upload, err := services.Images.SaveImage(ctx, cmd)
+	upload.Image.Matches = matched[0].Matches
+	return upload.Image, err
 }

@@ -35,11 +35,15 @@ func (g *Edge) routeOversizeForm(ctx *fasthttp.RequestCtx) bool {
 
 // exceededLimit returns the size limit that a request's body exceeds, noSpace, or 0.
 func (c *Call) exceededLimit() int {
-	if limit, unread := c.UserValue(unreadLimit).(int); unread {
-		return min(limit, cmp.Or(c.Route.Limit, limit))
+	allowed := c.Route.Limit
+	if c.Route.Page && c.Route.Images && !c.isMultipart() { // a form without files
+		allowed = TextLimit
 	}
-	if c.Route.Page && c.Route.Limit > 0 && len(c.PostBody()) > c.Route.Limit {
-		return c.Route.Limit
+	if limit, unread := c.UserValue(unreadLimit).(int); unread {
+		return min(limit, cmp.Or(allowed, limit))
+	}
+	if c.Route.Page && allowed > 0 && len(c.PostBody()) > allowed {
+		return allowed
 	}
 	return 0
 }

@@ -16,16 +16,17 @@ import (
 type Class uint8
 
 const (
-	byMethod  Class = iota
-	Reads           // whatever changes nothing; by user, or else by address
-	Writes          // the same
-	Auth            // proofs of identity: by address here, and by account in Attempt
-	SignUps         // by address
-	Resets          // by address here, and by account in LimitReset
-	Uploads         // of modules, by operator
-	Unlimited       // health, and what only operators do in bulk
-	resetsOf        // of one account
-	keyed           // requests under a key, which has a rate of its own
+	byMethod   Class = iota
+	Reads            // whatever changes nothing; by user, or else by address
+	Writes           // the same
+	Auth             // proofs of identity: by address here, and by account in Attempt
+	SignUps          // by address
+	Resets           // by address here, and by account in LimitReset
+	Uploads          // of modules, by operator
+	Unlimited        // health, and what only operators do in bulk
+	ImageReads       // by user, or else by address; one page can show hundreds
+	resetsOf         // of one account
+	keyed            // requests under a key, which has a rate of its own
 	classes
 )
 
@@ -45,6 +46,8 @@ var quotas = [classes]quota{
 	Resets:   {"resets", 10, time.Hour},
 	resetsOf: {"resets", 3, time.Hour},
 	Uploads:  {"uploads", 10, time.Hour},
+
+	ImageReads: {"images", 3000, time.Minute},
 }
 
 // Wrong passwords for one account: some are free, then every further one costs twice the time of the one before. It makes some 18 in the
@@ -208,7 +211,7 @@ func (g *Edge) charge(c *Call) error {
 		return nil
 	}
 	var k limitKey
-	if c.Who != nil && (cl <= Writes || cl == Uploads) {
+	if c.Who != nil && (cl <= Writes || cl == Uploads || cl == ImageReads) {
 		k = limitKey{class: cl, kind: 'u', who: c.Who.User} // a new session brings no new allowance
 	} else {
 		k = addressKey(cl, g.clientAddr(c.RequestCtx))

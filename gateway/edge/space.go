@@ -151,6 +151,12 @@ func (c *Call) In(slug string) (*Identity, error) {
 	return who, err
 }
 
+// ViewerIn is [Call.In] for callers that only check visibility.
+func (c *Call) ViewerIn(slug string) (domain.Viewer, error) {
+	who, err := c.In(slug)
+	return who.Viewer(), err
+}
+
 // enter makes a space the request's.
 func (c *Call) enter(slug string) error {
 	self := c.Self()

@@ -68,7 +68,8 @@ func (g *Handlers) threadFor(c *edge.Call, in *api.NewEmbedComment) (thread doma
 	}
 	_, localeErr := c.Locale(in.Locale)
 	_, keyErr := c.Meta()
-	if err := cmp.Or(domain.CheckComment(in.Text), c.Takes(in.Format), localeErr, keyErr); err != nil {
+	textErr := domain.CheckCommentWithImages(in.Text, in.Images.Images())
+	if err := cmp.Or(textErr, c.Takes(in.Format), localeErr, keyErr); err != nil {
 		return thread, err
 	}
 	switch post, err := g.threadOf(c, p); {

@@ -141,19 +141,20 @@ components:
   schemas:
     NewComment:
       type: object
-      required: [text]
       additionalProperties: false
       properties:
-        text: {type: string, minLength: 1, maxLength: 10000, description: The text of the comment. Line breaks are preserved.}
+        text: {type: string, maxLength: 10000, description: The text of the comment. Required unless it has images. Line breaks are preserved.}
+        images: {$ref: '#/components/schemas/AttachmentRefs'}
         format: {$ref: '#/components/schemas/TextFormat'}
         parentId: {$ref: '#/components/schemas/OptionalId'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
     CommentEdit:
       type: object
-      required: [text]
+      minProperties: 1
       additionalProperties: false
       properties:
-        text: {type: string, minLength: 1, maxLength: 10000}
+        text: {type: [string, 'null'], maxLength: 10000}
+        images: {$ref: '#/components/schemas/AttachmentRefs'}
         reason: {$ref: '#/components/schemas/EditReason'}
     Comment:
       type: object
@@ -164,6 +165,7 @@ components:
         parentId: {$ref: '#/components/schemas/Id'}
         author: {$ref: '#/components/schemas/Author'}
         text: {type: string, maxLength: 10000}
+        images: {$ref: '#/components/schemas/Attachments'}
         format: {$ref: '#/components/schemas/TextFormat'}
         status: {$ref: '#/components/schemas/Status'}
         reason: {type: string, description: The reason the comment was rejected or held for review. Visible only to the author and moderators.}

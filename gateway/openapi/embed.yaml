@@ -357,13 +357,13 @@ components:
         key: {type: string, description: 'The site''s own identifier for the page.'}
     NewEmbedComment:
       type: object
-      required: [text]
       properties:
         url: {type: string, description: 'The URL of the page.'}
         canonical: {type: string, description: 'The page''s canonical URL.'}
         key: {type: string, description: 'The site''s own identifier for the page.'}
         title: {type: string, description: 'The title of the page, for a new thread.'}
-        text: {type: string, description: 'The comment.'}
+        text: {type: string, description: 'The comment. Required unless it has images.'}
+        images: {$ref: '#/components/schemas/AttachmentRefs'}
         parentId: {$ref: '#/components/schemas/OptionalId'}
         locale: {type: string, description: 'The author''s language tag.'}
         format: {$ref: '#/components/schemas/TextFormat'}
@@ -409,6 +409,7 @@ components:
         author: {$ref: '#/components/schemas/Author'}
         avatar: {type: string, description: 'The URL of the user''s avatar.'}
         suspended: {type: boolean, description: 'The user cannot comment.'}
+        canUpload: {type: boolean, description: Whether the user can attach images.}
         sanctionUrl:
           type: string
           description: The page on which the user can appeal the mute or ban that stops them from commenting.

@@ -163,11 +163,12 @@ components:
   schemas:
     NewPost:
       type: object
-      required: [title, body]
+      required: [title]
       additionalProperties: false
       properties:
         title: {type: string, minLength: 1, maxLength: 200, description: The title of the post. Must be a single line.}
-        body: {type: string, minLength: 1, maxLength: 20000, description: The body of the post. Line breaks are preserved.}
+        body: {type: string, maxLength: 20000, description: The body of the post. Required unless it has images. Line breaks are preserved.}
+        images: {$ref: '#/components/schemas/AttachmentRefs'}
         tags: {$ref: '#/components/schemas/NewTags'}
         format: {$ref: '#/components/schemas/TextFormat'}
         locale: {$ref: '#/components/schemas/OptionalLocale'}
@@ -178,7 +179,8 @@ components:
       additionalProperties: false
       properties:
         title: {type: [string, 'null'], minLength: 1, maxLength: 200}
-        body: {type: [string, 'null'], minLength: 1, maxLength: 20000}
+        body: {type: [string, 'null'], maxLength: 20000}
+        images: {$ref: '#/components/schemas/AttachmentRefs'}
         tags: {$ref: '#/components/schemas/NewTags'}
         reason: {$ref: '#/components/schemas/EditReason'}
     NewTags:
@@ -226,6 +228,7 @@ components:
         author: {$ref: '#/components/schemas/Author'}
         title: {type: string, maxLength: 200}
         body: {type: string, maxLength: 20000}
+        images: {$ref: '#/components/schemas/Attachments'}
         format: {$ref: '#/components/schemas/TextFormat'}
         status: {$ref: '#/components/schemas/Status'}
         reason: {type: string, description: The reason the post was rejected or held for review. Visible only to the author and moderators.}

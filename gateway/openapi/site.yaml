@@ -71,6 +71,7 @@ components:
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
+        imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}
         refusedDomains:
           type: array
           description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
@@ -111,6 +112,7 @@ components:
         autoLockDays: {type: integer, minimum: 0, maximum: 3650, description: 'The age in days at which threads lock, unless their space has its own setting. 0 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
+        imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}
         refusedDomains:
           type: array
           description: The email domains to block. Each entry includes its subdomains, and `.xyz` matches every domain that ends in `.xyz`.

@@ -269,6 +269,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
@@ -463,6 +464,7 @@ components:
         autoLockDays: {type: integer, minimum: -1, maximum: 3650, description: 'The age in days at which the space''s threads lock. 0 means the site''s setting, and -1 means never.'}
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}

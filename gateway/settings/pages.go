@@ -86,6 +86,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	if f.Values.Has("threads") {
 		form.StaffThreads, cmd.StaffThreads = f.Get("threads") == "staff", &form.StaffThreads
 	}
+	if f.Values.Has("imageUploads") {
+		form.ImageUploads, cmd.ImageUploads = f.Get("imageUploads") == "on", &form.ImageUploads
+	}
 	if f.Values.Has("reasons") {
 		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	}

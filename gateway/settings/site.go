@@ -18,7 +18,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description = s.Description
 	out.AutoLockDays = s.AutoLockDays
-	out.Purpose, out.StaffThreads = s.Purpose, s.StaffThreads
+	out.Purpose, out.StaffThreads, out.ImageUploads = s.Purpose, s.StaffThreads, s.ImageUploads
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
@@ -71,6 +71,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		AutoLockDays *int              `json:"autoLockDays"`
 		Purpose      *domain.Purpose   `json:"purpose"`
 		StaffThreads *bool             `json:"staffThreads"`
+		ImageUploads *bool             `json:"imageUploads"`
 
 		Queue *domain.QueueSettingsChange `json:"queue"`
 	}
@@ -87,7 +88,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
 		Description: in.Description, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match,
-		Purpose: in.Purpose, StaffThreads: in.StaffThreads}
+		Purpose: in.Purpose, StaffThreads: in.StaffThreads, ImageUploads: in.ImageUploads}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}
@@ -108,6 +109,9 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, e
 	const op = "gateway.changeSite"
 	if g.Services.Site == nil {
 		return s, edge.NotFound()
+	}
+	if err := c.CheckImageSetting(cmd.ImageUploads, nil); err != nil {
+		return s, err
 	}
 	if err := c.Needs(cmd.Format()); err != nil {
 		return s, err

@@ -37,6 +37,9 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	if s.StaffThreads {
 		form.Set("threads", "staff")
 	}
+	if s.ImageUploads {
+		form.Set("imageUploads", "on")
+	}
 	if s.AutoLockDays == domain.NeverAutoLock {
 		form.Set("neverAutoLock", "1")
 	} else if s.AutoLockDays != 0 {
@@ -84,6 +87,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		Public: new(f.Get("public") != ""), RetentionDays: new(number("retentionDays"))}
 	if f.Values.Has("threads") {
 		to.StaffThreads = new(f.Get("threads") == "staff")
+	}
+	if f.Values.Has("imageUploads") {
+		to.ImageUploads = new(f.Get("imageUploads") == "on")
 	}
 	if f.Get("neverAutoLock") != "" {
 		to.AutoLockDays = new(domain.NeverAutoLock)

@@ -121,6 +121,9 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if (cmd.To.Purpose != nil || cmd.To.StaffThreads != nil || cmd.To.Trial != nil) && !g.Knows(domain.Format7) {
 		return s, c.Needs(domain.Format7)
 	}
+	if err := c.CheckImageSetting(cmd.To.ImageUploads, c.Space); err != nil {
+		return s, err
+	}
 	cmd.By = c.Who.Principal()
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)

@@ -18,6 +18,7 @@ var icons = map[string]string{
 	"flag":     "M3.5 14V2.5h9l-2 3.2 2 3.3h-9",
 	"grid":     "M2.5 2.5h4v4h-4zm7 0h4v4h-4zm-7 7h4v4h-4zm7 0h4v4h-4z",
 	"heart":    heartPath,
+	"image":    "M2.5 3h11v10h-11zm0 8 3.3-3.3 2.7 2.8 2-2 3 3M10.5 5.5a.3.3 0 1 0 .01 0",
 	"inbox":    "M2 9l2-6h8l2 6v4H2zm0 0h3.5l1 1.5h3l1-1.5H14",
 	"italic":   "M7 3h5M4 13h5m.5-10-3 10",
 	"link":     "M7 9a2.8 2.8 0 0 0 4 0l2-2a2.8 2.8 0 0 0-4-4l-.7.7M9 7a2.8 2.8 0 0 0-4 0L3 9a2.8 2.8 0 0 0 4 4l.7-.7",

@@ -54,7 +54,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addConditions()
 	all.add("gateway/web/words.go", wordsOf()...)
 	for _, dir := range []string{"domain", "gateway/account", "gateway/content", "gateway/edge", "gateway/dashboard",
-		"gateway/sso",
+		"gateway/images", "gateway/sso", "internal/imaging",
 		"gateway/people", "gateway/recall", "gateway/settings", "gateway/statistics", "gateway/tickets", "gateway/web",
 		"actors/comments", "actors/moderation", "actors/posts", "actors/query", "actors/tickets", "actors/users"} {
 		all.addSources(t, dir)
@@ -103,11 +103,11 @@ var readable = regexp.MustCompile(`^([A-Z][a-z]+|(\{\d\}|\w+:?) \w.* .*|\w+ \w+)
 
 // unspoken are others, or texts that only pages in English have.
 var unspoken = []string{"use strict", "notice bad", "Approved", "Rule failed", "The upload failed.",
-	"Enter", "Escape", "Tab"}
+	"Enter", "Escape", "Files", "Tab"}
 
 func (all *heard) addScripts(t *testing.T) {
 	t.Helper()
-	for _, f := range []string{"app.js", "composer.js", "confirm.js", "drafts.js", "forum.js", "times.js"} {
+	for _, f := range []string{"app.js", "attachments.js", "composer.js", "confirm.js", "drafts.js", "forum.js", "times.js"} {
 		translation.Script(source(t, "gateway/web/static/"+f), func(s string) string {
 			if readable.MatchString(s) && !slices.Contains(unspoken, s) {
 				all.add(f, s)

@@ -1,0 +1,82 @@
+package client
+
+import (
+	"context"
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// The types of images in posts and comments.
+type (
+	Attachment    = api.Attachment
+	AttachmentRef = api.AttachmentRef
+)
+
+// UploadImage stores a JPEG, PNG, GIF or WebP file in the client's space. The server deletes it unless it is attached to
+// a post or comment within a day.
+func (c *Client) UploadImage(ctx context.Context, file []byte) (image Attachment, err error) {
+	_, err = c.call(ctx, fileRequest(http.MethodPost, "/api/images", file), &image)
+	return image, err
+}
+
+func fileRequest(method, path string, file []byte) request {
+	return request{method: method, path: path, keyed: true, large: true, media: "application/octet-stream", body: file}
+}
+
+// SignImage returns URLs of an image that work without credentials for at least 15 minutes.
+func (c *Client) SignImage(ctx context.Context, id domain.ID) (image Attachment, err error) {
+	_, err = c.get(ctx, "/api/images/"+id.String(), nil, &image)
+	return image, err
+}
+
+// DownloadImage returns one of the files of an image.
+func (c *Client) DownloadImage(ctx context.Context, id domain.ID, size domain.ImageSize) (file []byte, err error) {
+	_, err = c.get(ctx, api.ImagePath(id, size), nil, &file)
+	return file, err
+}
+
+// CreatePostWithImages is [Client.CreatePost] with uploads from [Client.UploadImage]. The body may be empty.
+func (c *Client) CreatePostWithImages(ctx context.Context, key, title, body string,
+	images ...AttachmentRef) (Post, error) {
+	in := withImages(c.written(map[string]string{"title": title, "body": body}), images)
+	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
+}
+
+// NewComment is the input of [Client.CreateCommentWithImages].
+type NewComment struct {
+	Post, Parent domain.ID // Parent may be zero
+	Text         string    // may be empty
+	Images       []AttachmentRef
+}
+
+// CreateCommentWithImages is [Client.CreateComment] with uploads from [Client.UploadImage].
+func (c *Client) CreateCommentWithImages(ctx context.Context, key string, m NewComment) (Comment, error) {
+	in := withImages(c.written(map[string]string{"text": m.Text}), m.Images)
+	if !m.Parent.IsZero() {
+		in["parentId"] = m.Parent
+	}
+	return c.comment(ctx, request{method: http.MethodPost, path: comments(m.Post), keyed: true, key: key}, in)
+}
+
+// SetPostImages replaces a post's images, if it still has the ETag. Without images, it removes them.
+func (c *Client) SetPostImages(ctx context.Context, id domain.ID, etag string, images ...AttachmentRef) (Post, error) {
+	r := request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}
+	return c.post(ctx, r, withImages(nil, images))
+}
+
+// SetCommentImages is [Client.SetPostImages] for a comment.
+func (c *Client) SetCommentImages(ctx context.Context, post, id domain.ID, etag string,
+	images ...AttachmentRef) (Comment, error) {
+	r := request{method: http.MethodPatch, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
+	return c.comment(ctx, r, withImages(nil, images))
+}
+
+func withImages(fields map[string]string, images []AttachmentRef) map[string]any {
+	in := map[string]any{"images": append([]AttachmentRef{}, images...)} // null would keep the images
+	for name, value := range fields {
+		in[name] = value
+	}
+	return in
+}

@@ -1,0 +1,214 @@
+// @ts-check
+// Uploads the images that are chosen, pasted or dropped into a composer, and keeps them with its draft.
+(() => {
+  "use strict";
+
+  const maxImages = 4, maxBytes = 10 << 20, maxPixels = 25e6, servedSide = 2048;
+  const formats = ["image/jpeg", "image/png", "image/gif", "image/webp"];
+
+  /** @typedef {{id: string, alt?: string}} Upload */
+
+  /**
+   * @template {keyof HTMLElementTagNameMap} T
+   * @param {T} tag
+   * @param {Partial<HTMLElementTagNameMap[T]>} properties
+   */
+  const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
+
+  /**
+   * Converts an image that the server would refuse for its format or size, if the browser can decode it. Other files
+   * stay as they are, so that their exact hashes match.
+   * @param {File} file
+   * @returns {Promise<Blob>}
+   */
+  async function prepare(file) {
+    const bitmap = await createImageBitmap(file).catch(() => null);
+    if (!bitmap) return file;
+    try {
+      const {width, height} = bitmap, scale = Math.min(1, servedSide / Math.max(width, height));
+      if (formats.includes(file.type) && file.size <= maxBytes && width * height <= maxPixels) return file;
+      const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
+      const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
+      Object.assign(context, {fillStyle: "#fff", imageSmoothingQuality: "high"});
+      context.fillRect(0, 0, canvas.width, canvas.height);
+      context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
+      return await canvas.convertToBlob({type: "image/jpeg", quality: 0.92});
+    } finally {
+      bitmap.close();
+    }
+  }
+
+  /** The images of one form. */
+  class Attachments {
+    pending = 0; // uploads
+    queue = Promise.resolve(); // one upload at a time
+    /** @type {(() => void) | null} */
+    afterUploads = null;
+    message = create("p", {role: "alert"});
+
+    /**
+     * @param {HTMLFormElement} form
+     * @param {HTMLElement} box
+     */
+    constructor(form, box) {
+      this.form = form;
+      this.box = box;
+      this.list = /** @type {HTMLUListElement} */ (box.querySelector("ul"));
+      const shown = this.uploads(), action = new URL(form.action);
+      this.original = JSON.stringify(shown);
+      // drafts.js deletes entries with this prefix when the form was sent, at sign-out, and when they are old.
+      this.draftName = ["draft " + document.body.dataset.user, action.pathname + action.search,
+        this.value("parent"), "images"].join(" ");
+      this.list.replaceChildren(...(this.draft() ?? shown).map((upload) => this.row(upload)));
+      this.list.addEventListener("input", () => this.saveDraft());
+      box.append(this.message);
+      form.addEventListener("submit", (e) => this.onSubmit(e));
+      const picker = box.querySelector("label.picker");
+      if (picker) this.acceptFiles(picker);
+    }
+
+    /** @param {string} name */
+    value(name) {
+      return String(new FormData(this.form).get(name) ?? "");
+    }
+
+    /** @returns {Upload[]} */
+    uploads() {
+      return new FormData(this.form).getAll("image").map((id) => ({id: String(id), alt: this.value("alt." + id)}));
+    }
+
+    /** @returns {Upload[] | null} the draft's images, unless the server has deleted them or the item has changed */
+    draft() {
+      try {
+        const {text, was, at} = JSON.parse(localStorage[this.draftName]);
+        return was === this.original && at > Date.now() - 23 * 3600 * 1000 ? JSON.parse(text) : null;
+      } catch {
+        return null;
+      }
+    }
+
+    /** @param {string} [sent] the form's idempotency key */
+    saveDraft(sent) {
+      const text = JSON.stringify(this.uploads());
+      try {
+        if (text === this.original) localStorage.removeItem(this.draftName);
+        else localStorage[this.draftName] = JSON.stringify({text, was: this.original, at: Date.now(), sent});
+      } catch { /* the storage is full or turned off */ }
+    }
+
+    /** @param {Upload} upload */
+    row({id, alt = ""}) {
+      const row = create("li", {}), remove = create("button", {type: "button", className: "ghost"});
+      remove.dataset.icon = "trash";
+      remove.title = remove.ariaLabel = "Remove image";
+      remove.onclick = () => {
+        row.remove();
+        this.message.textContent = "";
+        this.saveDraft();
+        this.form.querySelector("textarea")?.focus();
+      };
+      row.append(create("input", {type: "hidden", name: "image", value: id}),
+        create("img", {src: `/images/${id}/thumbnail`, alt: ""}),
+        create("input", {name: "alt." + id, value: alt, maxLength: 1000, dir: "auto", ariaLabel: "Image description",
+          placeholder: "Describe the image for people who cannot see it",
+          onkeydown: (e) => e.key !== "Enter" || e.isComposing}), remove);
+      return row;
+    }
+
+    /**
+     * Replaces the plain file field with a button, and listens for pasted and dropped files.
+     * @param {Element} picker
+     */
+    acceptFiles(picker) {
+      const {form} = this, input = create("input", {type: "file", accept: "image/*", multiple: true, hidden: true});
+      const button = create("button", {type: "button", className: "ghost", textContent: "Add images"});
+      button.dataset.icon = "image";
+      button.onclick = () => input.click();
+      input.onchange = () => {
+        this.add(input.files ?? []);
+        input.value = "";
+      };
+      picker.replaceWith(button, input);
+      form.querySelector("[name=upload]")?.remove();
+      form.enctype = "application/x-www-form-urlencoded";
+      form.addEventListener("paste", (e) => {
+        const data = e.clipboardData; // office programs put a picture of the copied text beside it
+        if (!data?.files.length || data.types.includes("text/html") && data.getData("text/plain")) return;
+        e.preventDefault();
+        this.add(data.files);
+      });
+      form.ondragover = (e) => !form.classList.toggle("dropping", e.dataTransfer?.types.includes("Files") ?? false);
+      form.ondragleave = () => form.classList.remove("dropping");
+      form.ondrop = (e) => {
+        form.classList.remove("dropping");
+        if (!e.dataTransfer?.files.length) return;
+        e.preventDefault();
+        this.add(e.dataTransfer.files);
+      };
+    }
+
+    /** @param {Iterable<File>} files */
+    add(files) {
+      this.message.textContent = "";
+      for (const file of files) {
+        if (this.list.children.length >= maxImages) return this.say(file, "You can attach at most 4 images.");
+        const placeholder = create("li", {});
+        placeholder.append(create("span", {role: "status", ariaBusy: "true", textContent: "Uploading…"}));
+        this.list.append(placeholder);
+        this.pending++;
+        this.queue = this.queue.then(() => this.upload(file, placeholder));
+      }
+    }
+
+    /**
+     * @param {File} file
+     * @param {Element} placeholder
+     */
+    async upload(file, placeholder) {
+      const space = this.form.elements.namedItem("space") ? this.value("space") || "-" : this.box.dataset.space;
+      const headers = {"Content-Type": "application/octet-stream", "X-CSRF-Token": this.value("csrf_token")};
+      const result = await prepare(file)
+        .then((body) => fetch("/api/images?space=" + space, {method: "POST", headers, body}))
+        .then((response) => response.json()).catch(() => ({}));
+      if (result.id) {
+        placeholder.replaceWith(this.row(result));
+        this.saveDraft();
+        if (result.animated) this.say(file, "Only the first frame of an animation is shown.");
+      } else {
+        placeholder.remove();
+        this.say(file, result.detail ?? "The upload failed. Check your connection and try again.");
+        this.afterUploads = null; // the author decides whether to post without the image
+      }
+      if (--this.pending === 0) this.afterUploads?.();
+    }
+
+    /**
+     * @param {File} file
+     * @param {string} text
+     */
+    say(file, text) {
+      this.message.append(create("bdi", {textContent: file.name}), ": " + text, create("br", {}));
+    }
+
+    /**
+     * Delays the form until its uploads are done.
+     * @param {SubmitEvent} e
+     */
+    onSubmit(e) {
+      this.afterUploads = null;
+      if (!this.pending) return this.saveDraft(this.value("idempotency_key"));
+      e.preventDefault();
+      e.stopPropagation();
+      this.afterUploads = () => this.form.requestSubmit(e.submitter);
+    }
+  }
+
+  /** @param {HTMLFormElement} form */
+  function enhance(form) {
+    const box = form.querySelector(".attachments");
+    if (box instanceof HTMLElement) new Attachments(form, box);
+  }
+
+  for (const form of document.forms) enhance(form);
+  document.addEventListener("form:added", (e) => enhance(/** @type {HTMLFormElement} */ (e.target)));
+})();
