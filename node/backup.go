@@ -11,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/node/backup"
+	"ticketing/node/images"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
@@ -62,26 +63,36 @@ func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Ba
 	if !b.enter() {
 		return nil, errStopping
 	}
-	r, err := backup.Begin(b.life, everywhere{b, ctx}, backup.Options{Version: b.n.opts.Version, Cluster: b.n.record.Cluster, Shards: b.n.cfg.Shards,
-		Recipient: recipient, Now: b.n.opts.Now})
+	release, err := b.n.images.HoldFiles(b.life)
 	if err != nil {
 		b.leave()
 		return nil, domain.Wrap("node.BeginBackup", err)
 	}
-	return &runningBackup{b, r}, nil
+	r, err := backup.Begin(b.life, everywhere{b, ctx}, backup.Options{Version: b.n.opts.Version,
+		Cluster: b.n.record.Cluster, Shards: b.n.cfg.Shards, Recipient: recipient, Now: b.n.opts.Now,
+		ReadImage: func(f images.File, digest domain.Digest) ([]byte, error) {
+			return b.n.images.ReadForBackup(b.life, f, digest)
+		}})
+	if err != nil {
+		release()
+		b.leave()
+		return nil, domain.Wrap("node.BeginBackup", err)
+	}
+	return &runningBackup{b, r, release}, nil
 }
 
-// runningBackup is a backup that is read.
+// runningBackup is a backup that is being read.
 type runningBackup struct {
-	b *backups
-	r *backup.Running
+	b             *backups
+	r             *backup.Running
+	releaseImages func()
 }
 
 // WriteTar implements gateway.Backup.
 func (r *runningBackup) WriteTar(w io.Writer) error {
 	m, err := r.r.Write(backup.NewTar(w), nil)
 	if err == nil {
-		r.b.n.log.Info("backup created", "bytes", m.Bytes(), "shards", len(m.Cuts))
+		r.b.n.log.Info("backup created", "bytes", m.Bytes(), "shards", len(m.Cuts), "imageFiles", m.Images.Files)
 	}
 	return domain.Wrap("node.WriteTar", err)
 }
@@ -94,6 +105,7 @@ func (r *runningBackup) Close() {
 	if err := r.r.Close(); err != nil {
 		r.b.n.log.Warn("failed to close backup", "error", err)
 	}
+	r.releaseImages()
 	r.b.leave()
 }
 

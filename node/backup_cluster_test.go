@@ -15,6 +15,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/config"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/cleanup"
 )
@@ -25,8 +26,8 @@ func member(t *testing.T, ca *peer.Authority, name string, first *Node, log *slo
 	return memberOf(t, ca, name, first, Options{compiler: compiler(), Log: log, Fatal: func(err error) { t.Error(err) }})
 }
 
-// memberOf is member with a program of its own.
-func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts Options) *Node {
+// memberOf is member with its own options and settings.
+func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts Options, configure ...func(*config.Config)) *Node {
 	t.Helper()
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -34,6 +35,9 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	}
 	cfg := smallConfig(2)
 	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(t.TempDir(), name), name, ln.Addr().String()
+	for _, change := range configure {
+		change(&cfg)
+	}
 	cert, key, err := ca.Issue(name, time.Hour, time.Now())
 	if err != nil {
 		t.Fatal(err)

@@ -68,6 +68,7 @@ func (c collector) Collect(out chan<- prometheus.Metric) {
 	c.cluster(out)
 	c.webhooks(out)
 	c.models(out)
+	c.images(out)
 	c.reviewQueue(out)
 	c.mail(out)
 	c.backlog(out)

@@ -78,6 +78,9 @@ func Restore(ctx context.Context, cfg config.Config, path string, r Restoration,
 	if t.n.store != nil {
 		err = errors.Join(err, t.n.store.Close())
 	}
+	if err == nil {
+		err = t.n.imageDirectory().Sync()
+	}
 	if err != nil {
 		return out, err
 	}
@@ -151,6 +154,11 @@ func (t *restore) begin() (err error) {
 	if cluster == "" && found {
 		cluster = was.Cluster
 	}
+	if left := n.imageDirectory(); was.Restoring {
+		if err := left.Walk(left.Delete); err != nil {
+			return err
+		}
+	}
 	t.record = newCluster(fresh, cluster)
 	t.record.Creating, t.record.Restoring = false, true
 	t.out.Cluster, t.out.Node = t.record.Cluster, t.record.Node
@@ -212,7 +220,7 @@ func (n *Node) removeOld() error {
 // place is where the backup goes.
 func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
 	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets,
-		LostTOTP: &t.out.LostTOTP}
+		LostTOTP: &t.out.LostTOTP, PutImage: t.n.imageDirectory().Write}
 	for _, svc := range t.n.services() {
 		p.Numbers[svc.name] = svc.number
 		if svc.since > domain.FirstFormat {

@@ -107,7 +107,7 @@ type pauseImagesCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Slot        domain.Slot `cbor:"2,keyasint"`
 	Backup      string      `cbor:"3,keyasint"`
-	Until       time.Time   `cbor:"4,keyasint,omitzero"` // zero ends the pause
+	Until       time.Time   `cbor:"4,keyasint"`
 }
 
 // pauseImageDeletion starts, extends or ends a backup's pause, and removes the pauses that have expired.
@@ -115,7 +115,7 @@ func pauseImageDeletion(tx *shard.Tx, c *pauseImagesCommand) (none struct{}, err
 	tx.Put(imageKey(c.Slot, rowImagePause, []byte(c.Backup)), c.Until)
 	tx.Scan(imageKey(c.Slot, rowImagePause), func(k shard.Key, decode func(any)) bool {
 		var until time.Time
-		if decode(&until); until.Before(c.At) {
+		if decode(&until); !until.After(c.At) {
 			tx.Delete(slices.Clone(k))
 		}
 		return true

@@ -118,10 +118,11 @@ func (m Images) FinishDeletions(ctx context.Context, uploads []domain.ID) error 
 	return m.send(ctx, uploads[0].Slot(), opFinishImageDeletions, &uploadsCommand{Uploads: uploads})
 }
 
-// PauseDeletion stops all shards from deleting files until a time, on behalf of a backup. The zero time ends the pause.
-func (m Images) PauseDeletion(ctx context.Context, backup string, until time.Time) error {
+// PauseDeletion stops all shards from deleting files for a while, on behalf of a backup. A zero lease ends the pause.
+func (m Images) PauseDeletion(ctx context.Context, backup string, at time.Time, lease time.Duration) error {
+	at = at.UTC().Truncate(time.Millisecond)
 	for i := range m.c.Shards() {
-		c := &pauseImagesCommand{Slot: m.c.first(i), Backup: backup, Until: until}
+		c := &pauseImagesCommand{Meta: domain.Meta{At: at}, Slot: m.c.first(i), Backup: backup, Until: at.Add(lease)}
 		if err := m.send(ctx, c.Slot, opPauseImageDeletion, c); err != nil {
 			return err
 		}
@@ -141,8 +142,8 @@ func StoredUpload(k shard.Key, value []byte) (*domain.ImageUpload, error) {
 	return &r.Upload, nil
 }
 
-// OmitOnRestore reports whether a restore drops a row of the service's state. A restored cluster gets its own folder in
+// omitOnRestore reports whether a restore drops a row of the service's state. A restored cluster gets its own folder in
 // the bucket, so that it never deletes the files of the cluster that was backed up.
-func OmitOnRestore(k shard.Key) bool {
+func omitOnRestore(k shard.Key) bool {
 	return len(k) > 3 && k.Table() == tableImages && (k[3] == rowImageFolder || k[3] == rowImagePause)
 }

@@ -232,7 +232,7 @@ func reportModelUsage(tx *shard.Tx, c *usageCommand) (struct{}, error) {
 // the cluster's keys, their API keys cannot be decrypted and are dropped.
 func RestoreValue(k shard.Key, value []byte, clusterKeys []byte) (restored []byte, keep bool, err error) {
 	if k.Table() != tableModelEndpoint {
-		return value, k.Table() != tableModelRoutes && k.Table() != tableModelChanges, nil
+		return value, k.Table() != tableModelRoutes && k.Table() != tableModelChanges && !omitOnRestore(k), nil
 	}
 	var e StoredModelEndpoint
 	if err := wire.Unmarshal(value, &e); err != nil {

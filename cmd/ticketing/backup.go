@@ -77,8 +77,8 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 	if asJSON {
 		return a.json(backupView(path, m))
 	}
-	_, err = fmt.Fprintf(a.out, "backed up %d shards, %s, in %.1f s: %s\n", len(m.Cuts), size(m.Bytes()),
-		time.Since(began).Seconds(), path)
+	_, err = fmt.Fprintf(a.out, "backed up %d shards, %s, in %.1f s: %s\n%s", len(m.Cuts), size(m.Bytes()),
+		time.Since(began).Seconds(), path, describeImages(m.Images))
 	return err
 }
 
@@ -99,11 +99,24 @@ func (a *app) backupVerify() *cobra.Command {
 		}
 		m := &b.Manifest
 		_, err = fmt.Fprintf(a.out,
-			"ok: %d shards, %s, %s, %s, created %s by version %s\n", len(m.Cuts), size(m.Bytes()),
-			plural(b.Events(), "event"), withKeys(m.Keys != nil), m.Created.Format(time.RFC3339), m.Version)
+			"ok: %d shards, %s, %s, %s, created %s by version %s\n%s", len(m.Cuts), size(m.Bytes()),
+			plural(b.Events(), "event"), withKeys(m.Keys != nil), m.Created.Format(time.RFC3339), m.Version,
+			describeImages(m.Images))
 		return err
 	}
 	return c
+}
+
+// describeImages returns whole lines, and none for a backup without images.
+func describeImages(t backup.ImageTotals) (lines string) {
+	if t.Files > 0 {
+		lines = fmt.Sprintf("includes %s, %s\n", plural(t.Files, "image file"), size(t.Bytes))
+	}
+	if t.Missing > 0 {
+		lines += fmt.Sprintf("warning: lacks %s that the server had lost; the node's log has the names\n",
+			plural(t.Missing, "image file"))
+	}
+	return lines
 }
 
 func withKeys(with bool) string {
@@ -124,7 +137,10 @@ func backupView(path string, m backup.Manifest) any {
 		Cuts    int       `json:"cuts"`
 		Bytes   int64     `json:"bytes"`
 		Keys    bool      `json:"keys"`
-	}{path, m.Cluster, m.Created, m.Version, m.Shards, len(m.Cuts), m.Bytes(), m.Keys != nil}
+		Images  int       `json:"imageFiles,omitzero"`
+		Missing int       `json:"missingImageFiles,omitzero"`
+	}{path, m.Cluster, m.Created, m.Version, m.Shards, len(m.Cuts), m.Bytes(), m.Keys != nil, m.Images.Files,
+		m.Images.Missing}
 }
 
 // restoreOptions are the flags of restore.
@@ -221,9 +237,9 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 	if out.Keys {
 		ended = "existing sessions remain valid"
 	}
-	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %s; %s\n",
+	_, err = fmt.Fprintf(a.out, "restored %s into %s in %.1f s: cluster %s, node %s, %s; %s\n%s",
 		size(out.Backup.Bytes()), cfg.Data, time.Since(began).Seconds(), out.Cluster, out.Node,
-		plural(out.Shards, "shard"), ended)
+		plural(out.Shards, "shard"), ended, describeImages(out.Backup.Images))
 	if err == nil && out.LostTOTP > 0 {
 		_, err = fmt.Fprintf(a.out, "warning: without the keys, authenticator apps no longer work for %s; the owners "+
 			"must sign in with a recovery code or passkey, or have an operator reset their two-factor authentication\n",

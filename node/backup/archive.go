@@ -77,7 +77,7 @@ func createDir(dir string) (*Output, error) {
 	}
 	discard := func() error {
 		var errs []error
-		for _, name := range []string{shardsDir, keysName, manifestName, sumName} {
+		for _, name := range []string{shardsDir, imagesDir, keysName, manifestName, sumName} {
 			errs = append(errs, os.RemoveAll(filepath.Join(dir, name)))
 		}
 		if !existed {
@@ -89,8 +89,15 @@ func createDir(dir string) (*Output, error) {
 }
 
 func (d dirArchive) Put(name string, data []byte) error {
-	if name == manifestName { // what it names is durable before it is there
-		if err := syncDir(filepath.Join(d.dir, shardsDir)); err != nil {
+	if name == manifestName { // the other files must be durable first
+		for _, dir := range []string{shardsDir, imagesDir, "."} {
+			if err := syncDir(filepath.Join(d.dir, dir)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return err
+			}
+		}
+	}
+	if isImage(name) {
+		if err := os.MkdirAll(filepath.Join(d.dir, imagesDir), 0o700); err != nil {
 			return err
 		}
 	}
@@ -254,6 +261,7 @@ type dirFiles struct {
 
 func openDir(dir string) (*dirFiles, error) {
 	d := &dirFiles{dir: dir}
+	var imageNames []string
 	err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -264,10 +272,12 @@ func openDir(dir string) (*dirFiles, error) {
 		}
 		name = filepath.ToSlash(name)
 		switch {
-		case e.IsDir() && (name == "." || name == shardsDir), !e.IsDir() && litter(e.Name()):
+		case e.IsDir() && (name == "." || name == shardsDir || name == imagesDir), !e.IsDir() && litter(e.Name()):
 			return nil
 		case !known(name) || !e.Type().IsRegular():
 			return fmt.Errorf("%s contains %s, which is not part of a backup", dir, name)
+		case isImage(name):
+			imageNames = append(imageNames, name)
 		case name != keysName && name != manifestName && name != sumName:
 			d.names = append(d.names, name)
 		}
@@ -277,7 +287,7 @@ func openDir(dir string) (*dirFiles, error) {
 		return nil, err
 	}
 	// in the order of the archive; the walk has sorted the others
-	d.names = append(d.names, keysName, manifestName, sumName)
+	d.names = append(append(d.names, imageNames...), keysName, manifestName, sumName)
 	return d, nil
 }
 

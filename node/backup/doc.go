@@ -20,12 +20,13 @@
 //
 //	shards/<service>-<shard>.<part>.cut  shard snapshot in the stream format of package replica, in parts of at most
 //	                                     8 MiB; <shard> has at least two digits and <part> has six
+//	images/<upload>.<size>               the image files that the moderation snapshots refer to; see package images
 //	keys.age                             optional: the cluster's keys, encrypted (age-encryption.org/v1)
 //	manifest.json                        the contents of the backup; see [Manifest]
 //	manifest.sha256                      checksum of manifest.json, in sha256sum format
 //
 // manifest.sha256 is written last, so a backup without it is incomplete. The whole backup is rejected if a file is
-// missing, unexpected or different from the manifest.
+// missing, unexpected or different from the manifest. An image file is checked against the digest in its record.
 //
 // The control service's snapshot omits the session signing keys, because they would let any reader of the backup sign
 // in as any user. Without keys.age, a restored cluster generates new keys, and all users have to sign in again.

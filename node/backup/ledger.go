@@ -1,6 +1,9 @@
 package backup
 
-import "fmt"
+import (
+	"crypto/sha256"
+	"fmt"
+)
 
 // A ledger notes which files were seen, to compare them with the manifest, which comes last.
 type ledger struct {
@@ -8,12 +11,17 @@ type ledger struct {
 	manifestBytes []byte
 	sumBytes      []byte
 	cuts          int // shards whose first part was seen
+	images        ImageTotals
 }
 
 func newLedger() *ledger { return &ledger{files: map[string]File{}} }
 
 // note takes a file that was read whole.
 func (l *ledger) note(name string, data []byte) error {
+	if isImage(name) {
+		l.images.add(sha256.Sum256(data), len(data))
+		return nil
+	}
 	switch name {
 	case manifestName:
 		l.manifestBytes = append([]byte{}, data...)
@@ -63,4 +71,13 @@ func (l *ledger) manifest() (Manifest, error) {
 		}
 	}
 	return m, nil
+}
+
+// checkImages compares the image files that were seen with the manifest.
+func (l *ledger) checkImages(m *Manifest) error {
+	seen := l.images
+	if seen.Missing = m.Images.Missing; seen != m.Images {
+		return fmt.Errorf("the image files do not match %s", manifestName)
+	}
+	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"ticketing/actors/hooks"
 	"ticketing/actors/moderation"
 	"ticketing/actors/users"
+	"ticketing/node/images"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -30,6 +31,8 @@ type Place struct {
 	Secrets []byte         // the keys from [Backup.Keys]; nil: new ones are made
 	// LostTOTP, if not nil, counts the accounts whose authenticator app stops working because Secrets is nil.
 	LostTOTP *int
+	// PutImage, if not nil, stores the image files.
+	PutImage func(f images.File, data []byte) error
 }
 
 // MaxEpoch is the highest epoch of the backup's event logs.
@@ -55,7 +58,7 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 		w.renewal.Logs[c.shard().producer()] = b.cuts[c.shard().producer()].Meta
 	}
 	defer w.close()
-	if err := errors.Join(again.scan(ctx, progress, w.pair), w.flush()); err != nil {
+	if err := errors.Join(again.scan(ctx, progress, w.pair, p.PutImage), w.flush()); err != nil {
 		return fmt.Errorf("%s: %w", b.path, err)
 	}
 	groups := map[string][]replica.Sole{}

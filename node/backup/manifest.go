@@ -13,6 +13,7 @@ import (
 
 	"ticketing/actors/hooks"
 	"ticketing/domain"
+	"ticketing/node/images"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -59,6 +60,8 @@ type Manifest struct {
 	Shards  int       `json:"shards"` // of every service but control
 	Cuts    []Cut     `json:"cuts"`
 	Keys    *File     `json:"keys,omitempty"`
+
+	Images ImageTotals `json:"images,omitzero"`
 }
 
 // Cut is a shard in a backup.
@@ -83,8 +86,9 @@ func (c *Cut) Bytes() (n int64) {
 	return n
 }
 
-// Bytes is the size of all cuts.
+// Bytes is the size of all snapshots and images.
 func (m *Manifest) Bytes() (n int64) {
+	n = m.Images.Bytes
 	for i := range m.Cuts {
 		n += m.Cuts[i].Bytes()
 	}
@@ -112,11 +116,15 @@ var partPattern = regexp.MustCompile(`^shards/([a-z]{1,16}-[0-9]{2,4})\.([0-9]{6
 
 // known reports whether a backup has files of a name.
 func known(name string) bool {
-	return name == manifestName || name == sumName || name == keysName || partPattern.MatchString(name)
+	return name == manifestName || name == sumName || name == keysName || partPattern.MatchString(name) ||
+		isImage(name)
 }
 
 // limit is how large a file of a name may be.
 func limit(name string) int64 {
+	if isImage(name) {
+		return images.MaxFileBytes
+	}
 	switch name {
 	case manifestName:
 		return maxManifest

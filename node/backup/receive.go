@@ -45,6 +45,9 @@ func Receive(from io.Reader, to Archive, courier *Courier, progress func(Progres
 		}
 	}
 	m, err := got.manifest()
+	if err == nil {
+		err = got.checkImages(&m)
+	}
 	if err != nil {
 		return m, err
 	}

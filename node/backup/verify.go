@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
@@ -10,7 +11,9 @@ import (
 	"fmt"
 	"hash"
 	"io"
+	"strings"
 
+	"ticketing/node/images"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -28,7 +31,7 @@ type Backup struct {
 // logs. progress may be nil.
 func Verify(ctx context.Context, path string, progress func(Progress)) (*Backup, error) {
 	b := &Backup{path: path}
-	err := b.scan(ctx, progress, nil)
+	err := b.scan(ctx, progress, nil, nil)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
@@ -54,14 +57,17 @@ func (b *Backup) Keys(passphrase string) ([]byte, error) {
 // pairFunc takes a pair of a shard's cut; see [shard.ReadCut].
 type pairFunc func(id store.ShardID, kind store.Kind, key, value []byte) error
 
-// scan reads and checks everything, and fills the backup in.
-func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFunc) error {
+// imageFunc takes an image file that matches its record.
+type imageFunc func(f images.File, data []byte) error
+
+// scan reads and checks everything, and fills the backup in. The functions may be nil.
+func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFunc, putImage imageFunc) error {
 	src, err := openFiles(b.path)
 	if err != nil {
 		return err
 	}
 	s := &scanner{ctx: ctx, src: src, seen: newLedger(), pair: pair, progress: progress,
-		cuts: map[store.ShardID]shard.CutInfo{}}
+		cuts: map[store.ShardID]shard.CutInfo{}, images: imageDigests{}, putImage: putImage}
 	if b.cuts != nil {
 		s.done.Total = len(b.cuts)
 	}
@@ -73,7 +79,7 @@ func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFun
 		return err
 	}
 	b.keys = s.keys
-	return b.compare(s.cuts)
+	return cmp.Or(b.compare(s.cuts), s.images.checkMissing(b.Manifest.Images.Missing), s.seen.checkImages(&b.Manifest))
 }
 
 // compare holds the cuts to the manifest and to each other.
@@ -103,6 +109,8 @@ type scanner struct {
 	done     Progress
 	cuts     map[store.ShardID]shard.CutInfo
 	keys     []byte
+	images   imageDigests
+	putImage imageFunc
 
 	name string // of the file that is open
 	file io.Reader
@@ -156,7 +164,11 @@ func (s *scanner) small() error {
 	if s.name == keysName {
 		s.keys = data
 	}
-	err = s.seen.note(s.name, data)
+	if f, ok := parseImageName(s.name); ok {
+		err = s.image(f, data)
+	} else {
+		err = s.seen.note(s.name, data)
+	}
 	s.open()
 	return err
 }
@@ -173,11 +185,13 @@ func (s *scanner) cut(stem string) error {
 	if _, twice := s.cuts[id]; twice {
 		return fmt.Errorf("%s: the shard appears twice", stem)
 	}
-	var pair func(store.Kind, []byte, []byte) error
-	if s.pair != nil {
-		pair = func(k store.Kind, key, value []byte) error { return s.pair(id, k, key, value) }
-	}
-	info, err := shard.ReadCut(src, id, pair)
+	service, _, _ := strings.Cut(stem, "-")
+	info, err := shard.ReadCut(src, id, func(kind store.Kind, key, value []byte) error {
+		if err := s.images.collect(service, kind, key, value); err != nil || s.pair == nil {
+			return err
+		}
+		return s.pair(id, kind, key, value)
+	})
 	if err != nil {
 		return fmt.Errorf("%s: %w", stem, err)
 	}

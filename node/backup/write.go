@@ -13,7 +13,9 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/node/images"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
 )
 
 const controlName = control.Name
@@ -47,6 +49,9 @@ type Options struct {
 	Shards    int    // of every service but control
 	Recipient string // encrypts the cluster's keys (age); empty: they are left out
 	Now       func() time.Time
+	// ReadImage returns an image file, or NotFound if it is lost or has another digest. The caller keeps files from being
+	// deleted, from before [Begin] until the backup is written.
+	ReadImage func(images.File, domain.Digest) ([]byte, error)
 }
 
 // A Running backup holds a view of every shard. It is closed by whoever began it.
@@ -55,13 +60,15 @@ type Running struct {
 	keys     []byte
 	shards   []Shard
 	cuts     []io.ReadCloser // in the order of shards
+
+	readImage func(images.File, domain.Digest) ([]byte, error)
 }
 
 // Begin fixes what is backed up: it freezes all shards, opens a view of each, and thaws them. An error means that
 // nothing is frozen any more, or will be for longer than a minute; Unavailable that it may be tried again.
 func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	const op = "backup.Begin"
-	r = &Running{shards: src.Shards()}
+	r = &Running{shards: src.Shards(), readImage: o.ReadImage}
 	defer func() {
 		if err != nil {
 			_ = r.Close()
@@ -117,21 +124,24 @@ func each(shards []Shard, fn func(Shard) error) error {
 // Progress is how far a backup or a restore is.
 type Progress struct {
 	Shards, Total int   // done, and of how many; Total is 0 while nobody knows
-	Bytes         int64 // of cuts
+	Bytes         int64 // of snapshots and images
 }
 
 // Write reads the views into an archive, checks that they belong together, and closes the archive. progress may be nil.
 func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	cuts := map[shard.Producer]shard.CutInfo{}
 	done := Progress{Total: len(r.shards)}
+	wrote := func(n int) {
+		if done.Bytes += int64(n); progress != nil {
+			progress(done)
+		}
+	}
+	referenced := imageDigests{}
 	for i, s := range r.shards {
-		p := &parts{to: to, shard: s, wrote: func(n int) {
-			done.Bytes += int64(n)
-			if progress != nil {
-				progress(done)
-			}
-		}}
-		info, err := shard.ReadCut(io.TeeReader(r.cuts[i], p), s.ID(), nil)
+		p := &parts{to: to, shard: s, wrote: wrote}
+		info, err := shard.ReadCut(io.TeeReader(r.cuts[i], p), s.ID(), func(kind store.Kind, key, value []byte) error {
+			return referenced.collect(s.Service, kind, key, value)
+		})
 		if err = errors.Join(err, p.flush()); err != nil {
 			return r.manifest, fmt.Errorf("%v: %w", s, err)
 		}
@@ -143,8 +153,10 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	if err := shard.CheckCuts(cuts); err != nil {
 		return r.manifest, fmt.Errorf("the shard snapshots are inconsistent: %w", err)
 	}
-	if progress != nil {
-		progress(done)
+	wrote(0)
+	// Open snapshots keep the databases from freeing space, and copying images can take long.
+	if err := errors.Join(r.Close(), r.writeImages(to, referenced, wrote)); err != nil {
+		return r.manifest, err
 	}
 	return r.manifest, finish(to, &r.manifest, r.keys)
 }

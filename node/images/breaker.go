@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"ticketing/domain"
@@ -17,11 +18,11 @@ import (
 type breaker struct {
 	operation string
 	log       *slog.Logger
+	failures  atomic.Uint64
 
-	mu       sync.Mutex
-	failure  error // the last one; nil while the operation works
-	failures uint64
-	probing  bool
+	mu      sync.Mutex
+	failure error // the last one; nil while the operation works
+	probing bool
 }
 
 // do runs fn unless the breaker is open, and turns a failure of the store into Unavailable. A missing file and a domain
@@ -56,22 +57,9 @@ func (b *breaker) do(ctx context.Context, fn func() error) error {
 			b.log.Error("image storage is unavailable", "operation", b.operation, "error", err)
 		}
 		b.failure = err
-		b.failures++
+		b.failures.Add(1)
 	}
 	return storeError(err)
-}
-
-// Health describes one operation of the file store.
-type Health struct {
-	Operation string // read, write or delete
-	Failures  uint64 // since the node started
-	Err       error  // of the last attempt
-}
-
-func (b *breaker) health() Health {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	return Health{b.operation, b.failures, b.failure}
 }
 
 // storeError keeps the cause, which names hosts and paths, out of the message.

@@ -23,8 +23,6 @@ const (
 	bucketTimeout = 5 * time.Second
 	// bucketAttempts is how often a request is sent.
 	bucketAttempts = 3
-	// maxFileBytes is above the size of an incompressible PNG of 2,048 × 2,048 pixels.
-	maxFileBytes = 24 << 20
 )
 
 // A bucket is a client for the part of an S3-compatible bucket that is below the configured prefix.
@@ -72,8 +70,8 @@ func (b *bucket) get(ctx context.Context, key string) ([]byte, error) {
 		return nil, err
 	}
 	defer body.Close()
-	data := bytes.NewBuffer(make([]byte, 0, min(max(info.Size, 0), maxFileBytes)+bytes.MinRead))
-	_, err = data.ReadFrom(io.LimitReader(body, maxFileBytes))
+	data := bytes.NewBuffer(make([]byte, 0, min(max(info.Size, 0), MaxFileBytes)+bytes.MinRead))
+	_, err = data.ReadFrom(io.LimitReader(body, MaxFileBytes))
 	return data.Bytes(), err
 }
 

@@ -1,7 +1,6 @@
 package images
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -33,7 +32,17 @@ func (d Directory) locate(f File) (folder, path string) {
 }
 
 // Put writes a file atomically and durably.
-func (d Directory) Put(_ context.Context, f File, data []byte) error {
+func (d Directory) Put(f File, data []byte) error {
+	if err := d.Write(f, data); err != nil {
+		return err
+	}
+	// Another upload may have created the parents without having synced them yet.
+	folder, _ := d.locate(f)
+	return errors.Join(store.SyncDir(d.FS, folder), store.SyncDir(d.FS, d.Path()), store.SyncDir(d.FS, d.Data))
+}
+
+// Write is Put for many files, which are durable only after Sync.
+func (d Directory) Write(f File, data []byte) error {
 	folder, path := d.locate(f)
 	if err := d.FS.MkdirAll(folder, 0o700); err != nil {
 		return err
@@ -48,15 +57,17 @@ func (d Directory) Put(_ context.Context, f File, data []byte) error {
 	if err = errors.Join(err, w.Close()); err != nil {
 		return err
 	}
-	if err := d.FS.Rename(path+partialSuffix, path); err != nil {
-		return err
-	}
-	// Another upload may have created the parents without having synced them yet.
-	return errors.Join(store.SyncDir(d.FS, folder), store.SyncDir(d.FS, d.Path()), store.SyncDir(d.FS, d.Data))
+	return d.FS.Rename(path+partialSuffix, path)
+}
+
+// Sync syncs all folders.
+func (d Directory) Sync() error {
+	err := d.eachFolder(func(folder string) error { return store.SyncDir(d.FS, folder) })
+	return errors.Join(err, unlessMissing(store.SyncDir(d.FS, d.Path())), store.SyncDir(d.FS, d.Data))
 }
 
 // Get reads a file. A missing file is [fs.ErrNotExist].
-func (d Directory) Get(_ context.Context, f File) ([]byte, error) {
+func (d Directory) Get(f File) ([]byte, error) {
 	_, path := d.locate(f)
 	r, err := d.FS.Open(path)
 	if err != nil {
@@ -73,7 +84,7 @@ func (d Directory) Get(_ context.Context, f File) ([]byte, error) {
 }
 
 // Delete durably removes a file, and what an interrupted Put has left of it. A missing file is not an error.
-func (d Directory) Delete(_ context.Context, f File) error {
+func (d Directory) Delete(f File) error {
 	folder, path := d.locate(f)
 	return errors.Join(unlessMissing(d.FS.Remove(path)), unlessMissing(d.FS.Remove(path+partialSuffix)),
 		unlessMissing(store.SyncDir(d.FS, folder)))
@@ -81,25 +92,28 @@ func (d Directory) Delete(_ context.Context, f File) error {
 
 // Walk calls fn for every file, until fn returns an error. fn may delete the file.
 func (d Directory) Walk(fn func(File) error) error {
-	folders, err := d.FS.List(d.Path())
-	if err != nil {
-		return unlessMissing(err)
-	}
-	for _, folder := range folders {
-		if len(folder) != 2 { // such as lost+found on a volume of its own
-			continue
-		}
-		names, err := d.FS.List(d.FS.PathJoin(d.Path(), folder))
+	return d.eachFolder(func(folder string) error {
+		names, err := d.FS.List(folder)
 		for _, name := range names {
 			if f, ok := ParseFile(name); ok && err == nil {
 				err = fn(f)
 			}
 		}
-		if err != nil {
-			return err
+		return err
+	})
+}
+
+func (d Directory) eachFolder(fn func(path string) error) error {
+	names, err := d.FS.List(d.Path())
+	if err != nil {
+		return unlessMissing(err)
+	}
+	for _, name := range names {
+		if len(name) == 2 && err == nil { // a volume of its own also has lost+found
+			err = fn(d.FS.PathJoin(d.Path(), name))
 		}
 	}
-	return nil
+	return err
 }
 
 func unlessMissing(err error) error {

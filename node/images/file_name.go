@@ -7,6 +7,9 @@ import (
 	"ticketing/domain"
 )
 
+// MaxFileBytes is above the size of an incompressible PNG of 2,048 × 2,048 pixels.
+const MaxFileBytes = 24 << 20
+
 var sizeNames = [domain.ImageSizes]string{"full", "thumbnail", "blurred"}
 
 // A File is one size of an upload.

@@ -157,9 +157,13 @@ func (s *Service) ReadFile(ctx context.Context, f File, digest domain.Digest) ([
 	return nil, errNoFile
 }
 
-// Health returns the state of the file store, as this node has last seen it.
-func (s *Service) Health() []Health {
-	return []Health{s.reads.health(), s.writes.health(), s.deletes.health()}
+// Failures returns how often each operation of the file store has failed since the node started.
+func (s *Service) Failures() map[string]uint64 {
+	failures := map[string]uint64{}
+	for _, b := range []*breaker{&s.reads, &s.writes, &s.deletes} {
+		failures[b.operation] = b.failures.Load()
+	}
+	return failures
 }
 
 // key returns the key of a name in this cluster's folder, below the configured prefix.
@@ -176,7 +180,7 @@ func (s *Service) key(ctx context.Context, name string) (string, error) {
 
 func (s *Service) put(ctx context.Context, f File, data []byte) error {
 	if s.bucket == nil {
-		return s.opts.Directory.Put(ctx, f, data)
+		return s.opts.Directory.Put(f, data)
 	}
 	key, err := s.key(ctx, f.String())
 	if err != nil {
@@ -188,11 +192,12 @@ func (s *Service) put(ctx context.Context, f File, data []byte) error {
 // get tries the data directory first: a file that moves is written to the bucket before it is deleted there.
 func (s *Service) get(ctx context.Context, f File) (data []byte, err error) {
 	if !s.moved.Load() {
-		data, err = s.opts.Directory.Get(ctx, f)
+		data, err = s.opts.Directory.Get(f)
 		switch missing := errors.Is(err, fs.ErrNotExist); {
 		case err == nil:
 			return data, nil
 		case !missing:
+			s.reads.failures.Add(1)
 			return nil, storeError(err)
 		case s.bucket == nil && s.opts.Config.Clustered():
 			return nil, errNoBucket
@@ -222,7 +227,7 @@ func (s *Service) remove(ctx context.Context, f File) error {
 			return err
 		}
 	}
-	return s.opts.Directory.Delete(ctx, f)
+	return s.opts.Directory.Delete(f)
 }
 
 // DeleteFiles deletes every size of an upload whose record is a tombstone.

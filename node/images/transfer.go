@@ -35,7 +35,7 @@ func (s *Service) MoveToBucket(ctx context.Context) error {
 func (s *Service) move(ctx context.Context, f File) error {
 	s.moving.Lock()
 	defer s.moving.Unlock()
-	data, err := s.opts.Directory.Get(ctx, f)
+	data, err := s.opts.Directory.Get(f)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	} else if err != nil {
@@ -49,5 +49,5 @@ func (s *Service) move(ctx context.Context, f File) error {
 	} else if err != nil {
 		return err
 	}
-	return s.opts.Directory.Delete(ctx, f)
+	return s.opts.Directory.Delete(f)
 }
