@@ -19,8 +19,8 @@ import (
 
 const (
 	// bucketTimeout limits a request to the bucket with its retries. It leaves an HTTP request, which may take ten
-	// seconds, enough time to report the failure.
-	bucketTimeout = 5 * time.Second
+	// seconds, enough time to report the failure. A write gets a further second for each megabyte.
+	bucketTimeout = 7 * time.Second
 	// bucketAttempts is how often a request is sent.
 	bucketAttempts = 3
 )
@@ -49,7 +49,7 @@ func newBucket(cfg config.Config) (*bucket, error) {
 }
 
 func (b *bucket) put(ctx context.Context, key string, data []byte) error {
-	ctx, cancel := context.WithTimeout(ctx, bucketTimeout)
+	ctx, cancel := context.WithTimeout(ctx, bucketTimeout+time.Duration(len(data))*time.Microsecond)
 	defer cancel()
 	// Content-MD5 and a single request are what all compatible stores understand.
 	_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, key), bytes.NewReader(data), int64(len(data)),

@@ -41,7 +41,7 @@ type Server struct {
 	client  *minio.Client
 }
 
-// Start returns when the bucket accepts writes, which takes a few seconds.
+// Start returns when the bucket accepts writes, which takes about 15 seconds, but little CPU.
 func Start(tb testing.TB) *Server {
 	tb.Helper()
 	s, dir := &Server{tb: tb}, tb.TempDir()
@@ -50,8 +50,9 @@ func Start(tb testing.TB) *Server {
 	s.must(err)
 	defer log.Close()
 	cmd := exec.CommandContext(context.Background(), checkout.Path(".ci/seaweedfs/env/bin/weed"), s.arguments()...)
-	cmd.Dir, cmd.Stderr = dir, log
-	cmd.Env = []string{"HOME=" + dir, "TMPDIR=" + dir} // no keys or proxies of the developer
+	cmd.Dir, cmd.Stderr, cmd.SysProcAttr = dir, log, processAttributes()
+	// It inherits no keys or proxies. One volume is enough.
+	cmd.Env = []string{"HOME=" + dir, "TMPDIR=" + dir, "WEED_MASTER_VOLUME_GROWTH_COPY_1=1"}
 	if err := cmd.Start(); err != nil {
 		tb.Fatalf("%v; run make deps", err)
 	}
@@ -64,12 +65,14 @@ func Start(tb testing.TB) *Server {
 	tb.Cleanup(func() {
 		_ = cmd.Process.Kill() // unless it has exited
 		<-exited
+		if output, _ := os.ReadFile(log.Name()); tb.Failed() {
+			tb.Logf("the end of SeaweedFS's log:\n%s", output[max(0, len(output)-6000):])
+		}
 	})
 	poll.Until(tb, "SeaweedFS accepts writes", func() bool {
 		select {
 		case <-exited:
-			output, _ := os.ReadFile(log.Name())
-			tb.Fatalf("SeaweedFS has exited:\n%s", output)
+			tb.Fatal("SeaweedFS has exited")
 		case <-time.After(100 * time.Millisecond):
 		}
 		return s.writable()
@@ -87,6 +90,9 @@ func (s *Server) arguments() []string {
 		address, err := freeport.Address()
 		s.must(err)
 		_, port, _ := net.SplitHostPort(address)
+		if service, ok := strings.CutSuffix(flag, ".port.grpc"); ok { // no flag moves these sockets
+			s.tb.Cleanup(func() { _ = os.Remove(fmt.Sprintf("/tmp/seaweedfs-%s-grpc-%s.sock", service, port)) })
+		}
 		args, s.Endpoint = append(args, fmt.Sprintf("-%s=%s", flag, port)), "http://127.0.0.1:"+port
 	}
 	var err error
@@ -96,12 +102,18 @@ func (s *Server) arguments() []string {
 	return args
 }
 
+// writable writes several times, because a new master admits one write, and stalls the next until it has warmed up.
 func (s *Server) writable() bool {
-	ctx, cancel := context.WithTimeout(s.tb.Context(), 10*time.Second)
+	ctx, cancel := context.WithTimeout(s.tb.Context(), 30*time.Second)
 	defer cancel()
 	_ = s.client.MakeBucket(ctx, Bucket, minio.MakeBucketOptions{}) // an earlier attempt may have made it
-	_, err := s.client.PutObject(ctx, Bucket, "probe", strings.NewReader("probe"), 5, minio.PutObjectOptions{})
-	return err == nil && s.client.RemoveObject(ctx, Bucket, "probe", minio.RemoveObjectOptions{}) == nil
+	for range 4 {
+		_, err := s.client.PutObject(ctx, Bucket, "probe", strings.NewReader("probe"), 5, minio.PutObjectOptions{})
+		if err != nil {
+			return false
+		}
+	}
+	return s.client.RemoveObject(ctx, Bucket, "probe", minio.RemoveObjectOptions{}) == nil
 }
 
 func (s *Server) must(err error) {
@@ -133,7 +145,13 @@ func (s *Server) Keys() (keys []string) {
 }
 
 // Pause makes the server hang: it accepts connections, but responds only after Resume.
-func (s *Server) Pause() { s.must(s.process.Signal(syscall.SIGSTOP)) }
+func (s *Server) Pause() {
+	s.must(s.process.Signal(syscall.SIGSTOP))
+	poll.Until(s.tb, "all threads of SeaweedFS have stopped", func() bool {
+		pid, _ := syscall.Wait4(s.process.Pid, nil, syscall.WUNTRACED|syscall.WNOHANG, nil)
+		return pid == s.process.Pid
+	})
+}
 
 // Resume ends a Pause.
 func (s *Server) Resume() { s.must(s.process.Signal(syscall.SIGCONT)) }
