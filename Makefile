@@ -61,7 +61,8 @@ check: deps
 	.ci/eslint/node_modules/.bin/tsc -p plugins/javascript
 
 ## check-python: run Ruff and mypy, as make check does
-PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py
+PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py \
+                  internal/imaging/testdata/*.py
 .PHONY: check-python
 check: check-python
 check-python: deps

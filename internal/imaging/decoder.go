@@ -11,36 +11,21 @@ import (
 	"io"
 	"runtime"
 
-	"golang.org/x/sync/semaphore"
-
 	"ticketing/domain"
 	"ticketing/internal/pdq"
 )
 
-const (
-	// poolBytes bounds the pixel buffers of all images in progress. An image that needs more is decoded alone.
-	poolBytes = 256 << 20
-	// collectAbove is the size of an image whose buffers are collected before the pool admits the next one. Otherwise
-	// the garbage of a few large images would multiply the bound.
-	collectAbove = 96 << 20
-	// maxScans bounds the CPU time of a progressive JPEG, in which a few bytes can cause a pass over all pixels.
-	// Encoders write about ten scans.
-	maxScans = 64
-)
+// maxScans bounds the CPU time of a progressive JPEG, in which a few bytes can cause a pass over all pixels. Encoders
+// write about ten scans.
+const maxScans = 64
 
 // Decoder implements [domain.ImageDecoder]. Images wait in order of arrival, until their context ends.
-type Decoder struct {
-	pool     *semaphore.Weighted
-	minShare int64 // of the pool, which limits the number of images in progress
-}
+type Decoder struct{ pool *pool }
 
 var _ domain.ImageDecoder = (*Decoder)(nil)
 
 // NewDecoder returns a decoder that uses at most half of the CPUs, or two.
-func NewDecoder() *Decoder {
-	workers := max(2, runtime.GOMAXPROCS(0)/2)
-	return &Decoder{pool: semaphore.NewWeighted(poolBytes), minShare: poolBytes / int64(workers)}
-}
+func NewDecoder() *Decoder { return &Decoder{newPool(max(2, runtime.GOMAXPROCS(0)/2))} }
 
 // InspectImage implements [domain.ImageDecoder].
 func (d *Decoder) InspectImage(ctx context.Context, file []byte) (domain.Image, error) {
@@ -60,18 +45,15 @@ func (d *Decoder) process(ctx context.Context, file []byte, files *domain.ImageF
 	if err != nil {
 		return domain.Image{}, err
 	}
-	need := s.memory()
-	if files != nil { // the scaled copy, and the encoder's growing buffer
-		need += 16 * int64(min(s.width*s.height, fullSide*fullSide))
+	need := s.decodingBytes()
+	if files != nil {
+		need += s.encodingBytes()
 	}
-	share := min(max(need, d.minShare), poolBytes)
-	if d.pool.Acquire(ctx, share) != nil {
+	release, err := d.pool.acquire(ctx, need)
+	if err != nil {
 		return domain.Image{}, errBusy()
 	}
-	defer d.pool.Release(share)
-	if need > collectAbove {
-		defer runtime.GC()
-	}
+	defer release()
 	return s.process(ctx, files)
 }
 
@@ -112,14 +94,26 @@ func open(file []byte) (*source, error) {
 		return nil, domain.Errorf(domain.Invalid, "Animated WebP files are not supported. Use a still image or a GIF.")
 	case s.meta.scans > maxScans:
 		return nil, f.refusal(jpeg.UnsupportedError("too many scans"))
+	case s.meta.miscounted:
+		return nil, f.refusal(jpeg.UnsupportedError("restart markers in a scan of subsampled blocks"))
+	case s.decodingBytes() > maxDecodingBytes:
+		return nil, domain.Errorf(domain.TooLarge,
+			"This kind of %s file needs too much memory at this size. Make it smaller, or save it as a standard JPEG.", f.title)
 	}
 	return s, nil
 }
 
-// memory returns an upper bound of the bytes that decoding and hashing allocate. Decoders pad images to whole blocks.
-func (s *source) memory() int64 {
-	const block, buffers = 32, 4 << 20
-	return int64(float64((s.width+block)*(s.height+block))*s.meta.bytesPerPixel) + buffers
+// decodingBytes returns an upper bound of what decoding and hashing allocate. Decoders pad images to whole blocks.
+func (s *source) decodingBytes() int64 {
+	const block, rowBuffers = 32, 6 << 20
+	return int64(float64((s.width+block)*(s.height+block))*s.meta.bytesPerPixel) + s.meta.extraBytes + rowBuffers
+}
+
+// encodingBytes returns an upper bound of what the copies allocate: their pixels, and the encoders' growing buffers.
+func (s *source) encodingBytes() int64 {
+	const bytesPerPixel, compressors = 22, 8 << 20
+	pixels := s.width * s.height
+	return bytesPerPixel*int64(min(pixels, fullSide*fullSide)+min(pixels, thumbnailSide*thumbnailSide)) + compressors
 }
 
 func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {

@@ -15,8 +15,13 @@ type metadata struct {
 	animated    bool
 	lossy       bool
 	scans       int // of a JPEG
-	// bytesPerPixel is an upper bound of the memory that the decoder allocates.
+	// miscounted says that a JPEG has restart markers in a scan of only its luma, while the chroma is subsampled. The
+	// decoder expects them after whole MCUs instead of single blocks, and can return a garbled picture.
+	miscounted bool
+
+	// These are an upper bound of the memory that the decoder allocates.
 	bytesPerPixel float64
+	extraBytes    int64
 }
 
 const (
@@ -25,71 +30,6 @@ const (
 	jpegProfilePrefix = "ICC_PROFILE\x00"
 	maxProfile        = 60 << 10 // fits into one JPEG segment
 )
-
-// JPEG markers.
-const (
-	markerBaseline    = 0xc0
-	markerProgressive = 0xc2
-	markerRestart     = 0xd0 // the first of eight
-	markerEnd         = 0xd9
-	markerScan        = 0xda
-	markerAPP1        = 0xe1
-	markerAPP2        = 0xe2
-)
-
-// nextSegment returns the next JPEG segment that has a body. Like the decoder, it skips any bytes between segments,
-// which include the compressed pixels.
-func nextSegment(data []byte) (marker byte, body, rest []byte) {
-	for {
-		i := bytes.IndexByte(data, 0xff)
-		if i < 0 || len(data) < i+4 || data[i+1] == markerEnd {
-			return markerEnd, nil, nil
-		}
-		marker, data = data[i+1], data[i+1:]
-		if marker == 0 || marker == 0xff || marker&^7 == markerRestart {
-			continue
-		}
-		end := 1 + int(binary.BigEndian.Uint16(data[1:]))
-		if end < 3 || end > len(data) {
-			return markerEnd, nil, nil
-		}
-		return marker, data[3:end], data[end:]
-	}
-}
-
-func jpegMetadata(file []byte) metadata {
-	m := metadata{lossy: true}
-	var profile []byte
-	for marker, body, rest := nextSegment(file[2:]); marker != markerEnd; marker, body, rest = nextSegment(rest) {
-		switch {
-		case marker == markerScan:
-			m.scans++
-		case marker >= markerBaseline && marker <= markerProgressive:
-			m.bytesPerPixel = max(m.bytesPerPixel, jpegBytesPerPixel(marker, body))
-		case marker == markerAPP1 && bytes.HasPrefix(body, []byte(exifPrefix)):
-			m.readEXIF(body)
-		case marker == markerAPP2 && bytes.HasPrefix(body, []byte(jpegProfilePrefix)) && len(profile) < maxProfile:
-			profile = append(profile, body[min(len(body), len(jpegProfilePrefix)+2):]...) // after the part's number
-		}
-	}
-	m.readProfile(profile)
-	return m
-}
-
-// jpegBytesPerPixel reads a frame header. The decoder keeps a byte for each sample, and four more if the file is
-// progressive. It converts RGB and CMYK files into a second image.
-func jpegBytesPerPixel(marker byte, frame []byte) float64 {
-	samples, most := 0, 1
-	for i := 7; i < len(frame); i += 3 {
-		n := int(frame[i]>>4) * int(frame[i]&15)
-		samples, most = samples+n, max(most, n)
-	}
-	size := float64(samples) / float64(most)
-	if marker == markerProgressive {
-		size *= 5
-	}
-	return size + 4
-}
 
 func pngMetadata(file []byte) (m metadata) {
 	for data := file[len(pngSignature):]; len(data) >= 12; {
@@ -103,7 +43,7 @@ func pngMetadata(file []byte) (m metadata) {
 				m.bytesPerPixel = max(m.bytesPerPixel, 4*float64(1+body[8]/16)*float64(1+body[12]&1))
 			}
 		case "acTL":
-			m.animated = len(body) >= 4 && binary.BigEndian.Uint32(body) > 1
+			m.animated = true // even a single frame can differ from the default image
 		case "eXIf":
 			m.readEXIF(body)
 		case "iCCP":
@@ -133,15 +73,16 @@ func inflate(compressed []byte) []byte {
 }
 
 func webpMetadata(file []byte) metadata {
-	m := metadata{bytesPerPixel: 2}
+	const maxHuffmanBytes = 2600 * 56 << 10 // groups of trees, which a small file can demand
+	m, compressed := metadata{bytesPerPixel: 2}, int64(0)
 	for data := file[12:]; len(data) >= 8; {
 		size := uint64(binary.LittleEndian.Uint32(data[4:]))
 		body := data[8:min(8+size, uint64(len(data)))]
 		switch string(data[:4]) {
 		case "VP8 ":
-			m.lossy = true
+			m.lossy, compressed = true, max(compressed, int64(size)) // allocated before it is read
 		case "VP8L", "ALPH": // the pixels, a packed copy, and the images of the transforms
-			m.bytesPerPixel = 10
+			m.bytesPerPixel, m.extraBytes = 10, maxHuffmanBytes
 		case "ANIM", "ANMF":
 			m.animated = true
 		case "EXIF":
@@ -151,6 +92,7 @@ func webpMetadata(file []byte) metadata {
 		}
 		data = data[min(8+size+size&1, uint64(len(data))):]
 	}
+	m.extraBytes += compressed
 	return m
 }
 

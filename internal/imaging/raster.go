@@ -3,6 +3,7 @@ package imaging
 import (
 	"image"
 	"image/color"
+	"slices"
 
 	"ticketing/internal/pdq"
 )
@@ -196,11 +197,38 @@ func (r *raster) hashPlane(plane []uint8, stride int) pdq.Result {
 	for i := range levels {
 		levels[i] = float32(i)
 	}
+	strip := columnStrip{left: -1}
 	return pdq.Hash(r.width, r.height, func(row int, luma []float32) {
-		at, step := r.path(row).offsets(stride, 1)
+		p, from, fromStride := r.path(row), plane, stride
+		if p.dy != 0 {
+			strip.load(plane, stride, r.width, p.x)
+			p.x, from, fromStride = p.x-strip.left, strip.pix, stripWidth
+		}
+		at, step := p.offsets(fromStride, 1)
 		for x := range luma {
-			luma[x] = levels[plane[at]]
+			luma[x] = levels[from[at]]
 			at += step
 		}
 	})
+}
+
+const stripWidth = 32
+
+// A columnStrip is a compact copy of neighboring columns. The rows of a sideways photo are stored as columns, and
+// reading those in place would touch another memory page for each pixel.
+type columnStrip struct {
+	pix  []uint8
+	left int
+}
+
+// load copies the strip that contains a column, unless it is the current one.
+func (s *columnStrip) load(plane []uint8, stride, height, column int) {
+	left := column / stripWidth * stripWidth
+	if left == s.left {
+		return
+	}
+	s.left, s.pix = left, slices.Grow(s.pix[:0], height*stripWidth)[:height*stripWidth]
+	for y := range height {
+		copy(s.pix[y*stripWidth:][:stripWidth], plane[y*stride+left:])
+	}
 }

@@ -153,6 +153,18 @@ func Bomb(width, height uint32) []byte {
 	return slices.Concat(file[:8], chunk("IHDR", append(header, file[24:29]...)), file[33:])
 }
 
+// Progressive returns a small, valid JPEG of a gray area. It is progressive and has no subsampling, which takes the most
+// memory of all common files.
+func Progressive(width, height int) []byte {
+	blocks := 3 * ((width + 7) / 8) * ((height + 7) / 8)
+	file := slices.Concat([]byte{0xff, 0xd8}, make([]byte, (blocks+7)/8), []byte{0xff, 0xd9}) // a zero bit for each block
+	frame := binary.BigEndian.AppendUint16(binary.BigEndian.AppendUint16([]byte{8}, uint16(height)), uint16(width))
+	file = WithSegment(file, 0xda, []byte{3, 1, 0, 2, 0, 3, 0, 0, 0, 0})                 // one scan, of the DC values
+	file = WithSegment(file, 0xc4, append([]byte{0, 1}, make([]byte, 16)...))            // one Huffman code
+	file = WithSegment(file, 0xc2, append(frame, 3, 1, 0x11, 0, 2, 0x11, 0, 3, 0x11, 0)) // three components
+	return WithSegment(file, 0xdb, append([]byte{0}, bytes.Repeat([]byte{1}, 64)...))    // quantization
+}
+
 func chunk(kind string, body []byte) []byte {
 	out := slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(len(body))), []byte(kind), body)
 	return binary.BigEndian.AppendUint32(out, crc32.ChecksumIEEE(out[4:]))

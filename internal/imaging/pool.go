@@ -1,0 +1,62 @@
+package imaging
+
+import (
+	"context"
+	"runtime"
+	"runtime/metrics"
+	"sync"
+
+	"golang.org/x/sync/semaphore"
+)
+
+const (
+	// memoryBound covers the buffers of all images, including those that are not yet collected.
+	memoryBound = 512 << 20
+	// poolBytes bounds the buffers of the images in progress. An image that needs more is decoded alone.
+	poolBytes = 256 << 20
+	// maxDecodingBytes leaves room for an image's copies. It admits a progressive color JPEG of the largest size, but
+	// one in CMYK only up to 17 megapixels.
+	maxDecodingBytes = 400 << 20
+)
+
+// A pool admits images by the memory that they need, in order of arrival.
+type pool struct {
+	free     *semaphore.Weighted
+	minShare int64 // limits the number of images in progress
+
+	mu      sync.Mutex
+	garbage int64 // bytes that finished images have left since the pool's last collection
+}
+
+func newPool(workers int) *pool {
+	return &pool{free: semaphore.NewWeighted(poolBytes), minShare: poolBytes / int64(workers)}
+}
+
+// acquire waits until need bytes fit into memoryBound. It collects garbage if that is in the way, because the runtime
+// alone would let the heap grow to a multiple of the pool.
+func (p *pool) acquire(ctx context.Context, need int64) (release func(), err error) {
+	share := min(max(need, p.minShare), poolBytes)
+	if err := p.free.Acquire(ctx, share); err != nil {
+		return nil, err
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.garbage+max(need, poolBytes) > memoryBound {
+		runtime.GC()
+		p.garbage = 0
+	}
+	start := allocatedBytes()
+	return func() {
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.garbage += min(need, allocatedBytes()-start) // most images need far less than their upper bound
+		p.free.Release(share)
+	}, nil
+}
+
+// allocatedBytes returns the total that the process has ever allocated.
+func allocatedBytes() int64 {
+	sample := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
+	metrics.Read(sample)
+	return int64(sample[0].Value.Uint64())
+}
