@@ -8,8 +8,8 @@ import (
 
 	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
-
 	"pgregory.net/rapid"
+
 	"ticketing/domain"
 )
 

@@ -104,7 +104,8 @@ func (g *Edge) senderOf(h *fasthttp.RequestHeader, rt *Route) (user domain.ID, o
 		return user, false
 	}
 	ended, _ := g.marks.standing(id)
-	return id.User, !ended && !id.Guest && rt.Access.grants(id.Roles)
+	mayHaveRole := rt.Access.grants(id.Roles) || rt.Where != OnServer // a token does not list roles in spaces
+	return id.User, !ended && !id.Guest && mayHaveRole
 }
 
 // admitLargeBody waits for a reservation. Without one, the usual limit applies.
