@@ -225,6 +225,7 @@ func TestTypesAreDescribed(t *testing.T) {
 		"InvestigationFilter": "is embedded in InvestigationSearch and NewBulkAction",
 		"Attachments":         "is a list of Attachment",
 		"AttachmentRefs":      "is a list of AttachmentRef",
+		"ReviewImages":        "is a list of ReviewImage",
 		"TuningQuery":         "is in the query",
 		"Thresholds":          "is a map in TuningPoint and TuningChange",
 	}

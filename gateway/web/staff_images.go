@@ -18,6 +18,7 @@ const BlockImagePath = "/moderation/investigate/image"
 // loaded by staff_images.js, or without JavaScript by a page of its own.
 type StaffImage struct {
 	api.ReviewImage
+	Number   int    // its position in the item, from 1
 	BlockURL string // empty if the page does not offer to block it
 }
 
@@ -35,8 +36,8 @@ func StaffImages(space string, images []domain.Image) []StaffImage {
 }
 
 func staffImagesOf(space string, images []api.ReviewImage) (all []StaffImage) {
-	for _, img := range images {
-		one := StaffImage{ReviewImage: img}
+	for i, img := range images {
+		one := StaffImage{ReviewImage: img, Number: i + 1}
 		if h := img.Hashes; h != nil && (h.SHA256 != "" || h.Quality >= domain.PDQMinQuality) {
 			one.BlockURL = BlockImageURL(space, h)
 		}
