@@ -21,6 +21,11 @@ func NewHashes(list []domain.ImageHash) (h Hashes) {
 // Len returns the number of hashes.
 func (h Hashes) Len() int { return len(h[0]) + len(h[1]) }
 
+// Without returns the hashes that other does not have.
+func (h Hashes) Without(other Hashes) Hashes {
+	return Hashes{minus(h[0], other[0]), minus(h[1], other[1])}
+}
+
 // List reverses [NewHashes].
 func (h Hashes) List() []domain.ImageHash {
 	list := make([]domain.ImageHash, 0, h.Len())

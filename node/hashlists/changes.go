@@ -149,7 +149,7 @@ func (s *Service) change(ctx context.Context, c *domain.ChangeHashes,
 	writing := &s.copyOf(&l).writing
 	writing.Lock()
 	defer writing.Unlock()
-	err = retry(func() (err error) {
+	err = retry(ctx, func() (err error) {
 		if out.List, err = s.listToChange(ctx, c); err == nil {
 			out, err = s.commit(ctx, c, &out.List, plan)
 		}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"log/slog"
 	"maps"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -127,7 +128,7 @@ func (s *Service) MatchImages(ctx context.Context, space string, images []domain
 	if len(images) == 0 || s.format() < domain.Format7 {
 		return nil
 	}
-	return retry(func() error {
+	return retry(ctx, func() error {
 		lists, err := s.currentLists(ctx, space)
 		for i := range images {
 			images[i].Matches = nil
@@ -166,16 +167,25 @@ func (s *Service) currentLists(ctx context.Context, space string) ([]domain.Hash
 	return nil, domain.Errorf(domain.Unavailable, "The image hash lists cannot be read at the moment.")
 }
 
-// maxAttempts limits how often an operation starts again because another node has changed the list.
-const maxAttempts = 10
+const (
+	maxAttempts = 100
+	backoffStep = 2 * time.Millisecond
+)
 
-func retry(attempt func() error) (err error) {
-	for range maxAttempts {
-		if err = attempt(); domain.KindOf(err) != domain.Conflict {
-			break
+// retry repeats an operation that a change by another node has overtaken. It waits for a random time, because the node
+// that has just won would otherwise win again.
+func retry(ctx context.Context, attempt func() error) error {
+	for n := 1; ; n++ {
+		err := attempt()
+		if domain.KindOf(err) != domain.Conflict || n == maxAttempts {
+			return err
+		}
+		select {
+		case <-ctx.Done():
+			return err
+		case <-time.After(rand.N(time.Duration(n) * backoffStep)):
 		}
 	}
-	return err
 }
 
 // Run loads the server-wide lists and keeps all copies current, so that requests rarely wait for an index. It frees
