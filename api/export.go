@@ -32,6 +32,7 @@ const (
 	RecordPreferences = "preferences"
 	RecordDeletedPost = "deletedPost"
 	RecordDeletedUser = "deletedUser"
+	RecordHashList    = "hashList"
 )
 
 // A Record is one line of an export. Type determines which fields are set; docs/guides/exporting.md lists them. A
@@ -102,6 +103,7 @@ type Record struct {
 	Sanction      *SanctionTerms   `json:"sanction,omitempty"`
 	Preferences   *Preferences     `json:"preferences,omitempty"`
 	PolicySet     *RecordPolicySet `json:"policySet,omitempty"`
+	HashList      *RecordHashes    `json:"hashList,omitempty"`
 
 	Origin *RecordOrigin `json:"origin,omitempty"`
 }

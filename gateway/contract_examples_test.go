@@ -181,6 +181,8 @@ func (w *world) as(op *openapi.Operation) *client {
 		r.Shadow = &domain.Candidate{Digest: r.Active}
 	case "restoreRule":
 		w.op.do("PUT", "/api/conditions", `{"config":{"any":[{}]}}`).want(200)
+	case "getHashList", "deleteHashList", "exportHashes", "changeHashes", "restoreHashList":
+		w.mod.do("PUT", "/api/hash-lists/scam-images", `{}`).want(201)
 	case "getNamedList", "deleteNamedList":
 		w.mod.do("PUT", "/api/lists/casino-words", `{"kind":"words","entries":["casino"]}`).want(201)
 	case "listRuleLists", "changeRuleList":

@@ -56,6 +56,9 @@ var describedTypes = map[string]any{
 	"RuleMatchCounts": domain.RuleMatchCounts{},
 
 	"Conditions": api.Conditions{}, "ConditionsChange": api.ConditionsChange{}, "RuleRevision": api.RuleRevision{},
+	"HashList": api.HashList{}, "HashListSettings": api.HashListSettings{}, "HashListVersion": api.HashListVersion{},
+	"HashLists": api.List[api.HashList]{}, "Hashes": api.Hashes{}, "HashListRestore": api.HashListRestore{},
+	"ChangedHashes": api.ChangedHashes{}, "Record.hashList": api.RecordHashes{},
 	"RuleRestore": api.RuleRestore{}, "NamedList": api.NamedList{}, "NamedListChange": api.NamedListChange{},
 	"ListVersion": api.ListVersion{}, "ListUse": domain.ListUse{},
 	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},

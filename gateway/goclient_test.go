@@ -118,6 +118,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).useModels()
 	w.useRules(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useRuleEditor()
+	w.programOf(t, r, w.op).useHashLists()
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).usePresetsAndTraining()
 	w.programOf(t, r, w.op).useTuning()

@@ -105,7 +105,7 @@ func (m *memory) services() edge.Services {
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Investigations: &memoryInvestigations{}, Audit: fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
 		Forum: &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
-		Previews: m, Explanations: m,
+		Previews: m, Explanations: m, HashLists: &memoryHashLists{},
 		Passkeys: memoryPasskeys{m: m}, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Bios: profiles, Follows: notifications, Notifications: notifications,
 		Cluster: m, Backtests: &m.backtests, Scorer: m.scorer, Suggestions: &m.suggested, Spaces: &m.spaces,

@@ -85,7 +85,7 @@ const exitInterrupted = 130
 func (a *app) root() *cobra.Command {
 	root := group("ticketing", "A discussion and moderation server whose rules are WebAssembly plugins",
 		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
-		a.model(), a.audit(), a.imports(), a.export(), a.backup(), a.restore(), a.demo(), a.bench(),
+		a.hashList(), a.model(), a.audit(), a.imports(), a.export(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.CompletionOptions.HiddenDefaultCmd = true

@@ -156,7 +156,7 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 		return r.policies(rec)
 	case api.RecordEnd:
 		return r.endOfSpace(rec)
-	case api.RecordSanction, api.RecordStrike, api.RecordPreferences:
+	case api.RecordHashList, api.RecordSanction, api.RecordStrike, api.RecordPreferences:
 		return r.storeFormat7(rec)
 	case api.RecordSpace:
 		result.Created, err = r.space(rec)
@@ -179,6 +179,8 @@ func (r *restorer) storeFormat7(rec *api.Record) (api.RecordResult, error) {
 		return api.RecordResult{Warning: needsFormat7}, nil
 	case rec.Type == api.RecordSanction:
 		return r.sanction(rec)
+	case rec.Type == api.RecordHashList:
+		return r.hashList(rec)
 	case rec.Type == api.RecordStrike:
 		return r.strike(rec)
 	}

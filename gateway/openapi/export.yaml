@@ -87,7 +87,7 @@ components:
       type: object
       description: One line of an export. The guide Exporting lists the fields of each type.
       properties:
-        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences` or `end`.'}
+        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList` or `end`.'}
         id: {$ref: '#/components/schemas/OptionalId'}
         space: {type: string, description: The slug of the space. Omitted for the default space.}
         version: {type: integer, description: The version of the format.}
@@ -113,6 +113,13 @@ components:
           properties:
             disabled: {type: boolean, description: Whether nobody can sign in.}
             renamed: {type: boolean, description: Whether a moderator has replaced the name.}
+        hashList:
+          type: object
+          description: The settings and up to 25,000 hashes of an image hash list.
+          properties:
+            description: {type: string, description: The description of the list.}
+            action: {type: string, description: '`reject`, `hold` or `none`.'}
+            hashes: {type: array, items: {type: string}, description: 'Each is `pdq HEX` or `sha256 HEX`.'}
         role: {type: string, description: '`member`, `moderator` or `operator`.'}
         post: {$ref: '#/components/schemas/OptionalId'}
         parent: {$ref: '#/components/schemas/OptionalId'}

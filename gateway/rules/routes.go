@@ -1,12 +1,16 @@
 package rules
 
 import (
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
 // Routes returns the routes that this package serves.
-func (g *Handlers) Routes() []edge.Route { return append(g.apiRoutes(), g.pageRoutes()...) }
+func (g *Handlers) Routes() []edge.Route {
+	return slices.Concat(g.apiRoutes(), g.pageRoutes(), g.hashListRoutes())
+}
 
 func (g *Handlers) apiRoutes() []edge.Route {
 	return []edge.Route{

@@ -46,6 +46,7 @@ var adminSections = []navEntry{
 			{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
 			{label: "Policies", pages: []string{"/admin/policies"}},
 			{label: "Lists", pages: []string{"/moderation/lists"}},
+			{label: "Image lists", pages: []string{"/moderation/hash-lists"}},
 			{label: "External models", pages: []string{"/moderation/models"}},
 			{label: "Recall", pages: []string{"/moderation/recall"}},
 		}},

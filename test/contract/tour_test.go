@@ -92,6 +92,7 @@ func tour(w *world) []visitor {
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
 			{"admin-policies", "/admin/policies"}, {"policy-editor", "/admin/policies/edit?id=spam"},
 			{"named-lists", "/moderation/lists"}, {"named-list", "/moderation/lists/casino-words"},
+			{"hash-lists", "/moderation/hash-lists"}, {"hash-list", "/moderation/hash-lists/scam-images"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
 			{"space-export", "/spaces/my-game/settings/export"},
 			{"programs", "/programs"}, {"sso-apps", "/programs/apps"}, {"space-checklist", "/spaces/my-game/checklist"},
@@ -280,6 +281,9 @@ func furnishSite(t *testing.T, s *server, w *world) {
 		map[string]string{"words": "jackpot", "action": "remove"}).str("id")
 	w.hook = op.must(t, 201, "POST", "/api/webhooks", // off, so that nobody is called
 		map[string]any{"url": "https://example.org/hooks", "enabled": false}).str("id")
+	op.must(t, 201, "PUT", "/api/hash-lists/scam-images", map[string]any{"description": "Fake giveaways"})
+	op.must(t, 200, "POST", "/api/hash-lists/scam-images/hashes",
+		map[string]any{"hashes": []string{"db2a507aa754ca9595bd692b966eacc0118a6354d4a5adcdeb181a63eb863e3c"}})
 	op.must(t, 201, "PUT", "/api/lists/casino-words", map[string]any{"kind": "words", "entries": []string{"casino"}})
 	op.must(t, 201, "POST", "/api/spaces", map[string]string{"slug": "my-game", "name": "My game"})
 	op.must(t, 200, "POST", "/api/spaces/my-game/members", map[string]string{"email": "mira@example.org"})

@@ -1,0 +1,116 @@
+package spaces_test
+
+import (
+	"io"
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/domain"
+	"ticketing/test/testutil/testimage"
+)
+
+var hashA, hashB, hashC = strings.Repeat("a5", 32), strings.Repeat("b4", 32), strings.Repeat("c3", 32)
+
+func hashFile(mode domain.HashMode, lines ...string) client.HashChange {
+	return client.HashChange{Mode: mode, File: []byte(strings.Join(lines, "\n"))}
+}
+
+// hashes returns the first letter of each hash in a version of a list.
+func (s *site) hashes(c *client.Client, name string, version uint64) (letters string) {
+	body := must(c.ExportHashes(s.ctx, name, version))
+	defer body.Close()
+	for line := range strings.Lines(string(must(io.ReadAll(body)))) {
+		letters += strings.Fields(line)[1][:1]
+	}
+	return letters
+}
+
+func TestHashListVersions(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	moe := s.as(s.person("moe", "moderator", "chess").Token(), "chess")
+	change := func(c client.HashChange) []any {
+		out := must(moe.ChangeHashes(s.ctx, "scams", c))
+		return []any{out.List.Version, out.Added, out.Removed, out.Ignored, out.Invalid}
+	}
+	s.equal("no list yet", statusOf(moe.ChangeHashes(s.ctx, "scams", hashFile("add", hashA))), 404)
+	must(moe.SaveHashList(s.ctx, "scams", "", client.HashListSettings{}))
+	s.equal("create it twice", statusOf(moe.SaveHashList(s.ctx, "scams", "", client.HashListSettings{})), 428)
+	s.equal("add", change(hashFile("add", hashA, "sha256 "+hashB, "pdq "+hashA, "url https://a.example")), "[2 2 0 1 0]")
+	s.equal("add again", change(hashFile("add", hashA)), "[2 0 0 0 0]")
+
+	bad := hashFile("replace", hashC, "nonsense")
+	_, err := moe.ChangeHashes(s.ctx, "scams", bad)
+	s.equal("an invalid line", strings.Contains(err.(*client.Error).Fields[0].Message, "Line 2"), true)
+	bad.Skip, bad.ETag = true, `"1"`
+	s.equal("a stale ETag", statusOf(moe.ChangeHashes(s.ctx, "scams", bad)), 412)
+	bad.ETag = `"2"`
+	s.equal("replace", change(bad), "[3 1 2 0 1]")
+	bad = hashFile("replace", "nonsense")
+	bad.Skip = true
+	s.equal("replace with no hash", statusOf(moe.ChangeHashes(s.ctx, "scams", bad)), 400)
+	s.equal("an unknown mode", statusOf(moe.ChangeHashes(s.ctx, "scams", hashFile("merge", hashA))), 400)
+
+	must(moe.RestoreHashList(s.ctx, "scams", "", 2))
+	s.equal("remove", change(hashFile("remove", hashA, hashC)), "[5 0 1 0 0]")
+	s.equal("versions", []string{s.hashes(moe, "scams", 3), s.hashes(moe, "scams", 4), s.hashes(moe, "scams", 0)},
+		"[c ab b]")
+	s.equal("a future version", statusOf(moe.RestoreHashList(s.ctx, "scams", "", 9)), 404)
+	image := client.HashChange{File: testimage.JPEG(testimage.Photo(1, 640, 480))}
+	s.equal("an image", change(image), "[6 2 0 0 0]")
+	image.File = image.File[:100]
+	s.equal("a broken image", statusOf(moe.ChangeHashes(s.ctx, "scams", image)), 400)
+	must(0, moe.DeleteHashList(s.ctx, "scams", ""))
+	s.equal("deleted", len(must(moe.HashLists(s.ctx))), 0)
+}
+
+func TestHashListAccess(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	sid, moe := s.serverModerator(), s.as(s.person("moe", "moderator", "chess").Token(), "chess")
+	plain, restricted := client.HashListSettings{}, client.HashListSettings{Restricted: true}
+	must(sid.SaveHashList(s.ctx, "scams", "", plain))
+	must(s.as(sid.Token(), "golf").SaveHashList(s.ctx, "clubs", "", plain))
+	s.equal("read the server's", statusOf(moe.HashList(s.ctx, "scams")), 0)
+	s.equal("change the server's", statusOf(moe.ChangeHashes(s.ctx, "scams", hashFile("add", hashA))), 403)
+	s.equal("delete the server's", statusOf(0, moe.DeleteHashList(s.ctx, "scams", "")), 403)
+	s.equal("hide the server's", statusOf(moe.SaveHashList(s.ctx, "scams", "", plain)), 400)
+	s.equal("another space's", statusOf(moe.HashList(s.ctx, "clubs")), 404)
+
+	s.equal("a moderator restricts", statusOf(sid.SaveHashList(s.ctx, "licensed", "", restricted)), 403)
+	must(s.Operator.SaveHashList(s.ctx, "licensed", "", restricted))
+	must(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA)))
+	s.equal("a moderator probes it", statusOf(sid.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA))), 403)
+	s.equal("an operator exports it", statusOf(s.Operator.ExportHashes(s.ctx, "licensed", 0)), 403)
+	s.equal("an operator unrestricts it", statusOf(s.Operator.SaveHashList(s.ctx, "licensed", "*", plain)), 400)
+	s.expect(sid.Token(), "GET", "/moderation/hash-lists/licensed", "", 200, "Only an operator")
+	s.expect(sid.Token(), "GET", "/moderation/hash-lists/licensed/file", "", 403)
+}
+
+func TestHashListPages(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	moe := s.as(s.person("moe", "moderator", "chess").Token(), "chess")
+	token, index, page := moe.Token(), "/moderation/hash-lists?space=chess", "/moderation/hash-lists/scams?space=chess"
+	s.expect(token, "POST", index, "name=My+Scams&action=hold&description=Kept", 400, "lowercase", "Kept")
+	s.expect(token, "POST", index, "name=scams&action=hold&description=<b>", 303)
+	s.expect(token, "GET", index, "", 200, "&lt;b&gt;", "holds matches")
+	s.expect(token, "POST", page, "version=1&mode=add&hashes="+hashA+"%0A<i>", 400, "Line 2", "&lt;i&gt;", hashA)
+	s.expect(token, "POST", page, "version=1&mode=add&skip=1&hashes="+hashA+"%0A<i>", 200, "added: 1", "skipped: 1")
+	s.expect(token, "POST", page, "version=2&mode=replace&hashes=", 400, "Either")
+	s.expect(token, "POST", page, "version=1&mode=replace&hashes="+hashB, 412, hashB)
+
+	utf16 := []byte{0xff, 0xfe}
+	for _, c := range []byte("pdq " + hashC + "\r\n") {
+		utf16 = append(utf16, c, 0)
+	}
+	status, _ := s.upload(token, page, utf16, "version", "1", "mode", "add")
+	s.equal("a file", []any{status, s.hashes(moe, "scams", 0)}, "[200 ac]")
+	s.expect(token, "POST", page, "version=3&restore=2", 303)
+	s.expect(token, "GET", "/moderation/hash-lists/scams/file?space=chess", "", 200, "pdq "+hashA+"\n")
+	s.expect(token, "POST", page, "version=4&action=none", 303)
+	s.expect(token, "GET", page, "", 200, "for rules only", "Restore version 3")
+	s.expect(token, "POST", page, "version=5&delete=1", 303)
+	s.expect(token, "GET", page, "", 404)
+}
