@@ -54,6 +54,7 @@ type Record struct {
 	Purpose      domain.Purpose        `json:"purpose,omitempty"`
 	StaffThreads bool                  `json:"staffThreads,omitzero"`
 	Trial        bool                  `json:"trial,omitzero"`
+	ImageUploads bool                  `json:"imageUploads,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
 	Handle   string `json:"handle,omitempty"`
@@ -98,6 +99,10 @@ type Record struct {
 	Published *PublishedRevision `json:"published,omitempty"`
 	Decisions []RecordDecision   `json:"decisions,omitempty"`
 	Mentions  []RecordMention    `json:"mentions,omitempty"`
+
+	Images          []RecordImage `json:"images,omitempty"`
+	PublishedImages []RecordImage `json:"publishedImages,omitempty"` // of Published
+	Picture         *RecordImage  `json:"picture,omitempty"`         // a user's published profile picture
 
 	ModeratorEdit *RecordEdit      `json:"moderatorEdit,omitempty"`
 	Sanction      *SanctionTerms   `json:"sanction,omitempty"`

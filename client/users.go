@@ -3,6 +3,7 @@ package client
 import (
 	"context"
 	"encoding/json"
+	"io"
 	"net/http"
 
 	"ticketing/api"
@@ -95,6 +96,11 @@ func (c *Client) Export(ctx context.Context) (json.RawMessage, error) {
 	var out json.RawMessage
 	_, err := c.get(ctx, "/api/users/me/export", nil, &out)
 	return out, err
+}
+
+// DownloadData is [Client.Export] as a stream, for a user whose images exceed the 64 MiB that Export reads.
+func (c *Client) DownloadData(ctx context.Context) (io.ReadCloser, error) {
+	return c.downloadRenewing(ctx, request{method: http.MethodGet, path: "/api/users/me/export"})
 }
 
 // AskReset has a link for a new password mailed, if there is such an account.

@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -36,9 +37,9 @@ func useCommentImages(tx *shard.Tx, c *domain.Comment) {
 // useContentImages follows a revision of a post or comment. The images that an edit drops stay until the item is
 // deleted, like the text of earlier revisions, because a review or an undo may need them.
 func useContentImages(tx *shard.Tx, use domain.ImageUse, author domain.Author, c *domain.Content) {
-	if c.Images != nil {
+	if c.Images != nil || c.ShownImages != nil { // an import brings both at once
 		item := &domain.Item{ID: use.Subject, Post: use.Post, Author: author, Rev: c.Rev, Space: c.Space}
-		useImages(tx, item, use.Kind, c.Images.List)
+		useImages(tx, item, use.Kind, slices.Concat(c.ShownImages.All(), c.Images.All()))
 	}
 }
 

@@ -36,6 +36,8 @@ type exported struct {
 	Likes []exportedLike `json:"likes,omitempty"`
 
 	Sanctions []api.Sanction `json:"sanctions,omitempty"`
+
+	images []api.RecordImage // see appendImages
 }
 
 // exportedMessage is a message that the user wrote in a ticket.
@@ -54,6 +56,9 @@ func (g *Handlers) ExportMe(c *edge.Call) error {
 	if err := c.Reply(200, data); err != nil {
 		return err
 	}
+	if err := g.appendImages(c, data.images); err != nil {
+		return err
+	}
 	c.Response.Header.Set("Content-Disposition", `attachment; filename="ticketing-export.json"`)
 	return nil
 }
@@ -65,6 +70,7 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		return nil, domain.Wrap(op, err)
 	}
 	out := &exported{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
+	out.addPictures(&u)
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
 		return nil, err
 	}
@@ -137,6 +143,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, p)
 		for i := range found.Posts {
+			out.addImages(&found.Posts[i].Post.Content)
 			c.ApplyAutoLock(&found.Posts[i].Post)
 			p := edge.FeedPostOf(&found.Posts[i])
 			p.Body, p.Format = markdown.Plain(p.Format, p.Body), domain.PlainText
@@ -150,6 +157,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	return eachPage(func(p domain.Page) (string, error) {
 		found, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, 0, p)
 		for i := range found.Comments {
+			out.addImages(&found.Comments[i].Content)
 			m := edge.CommentOf(&found.Comments[i])
 			m.Text, m.Format = markdown.Plain(m.Format, m.Text), domain.PlainText
 			out.Comments = append(out.Comments, m)

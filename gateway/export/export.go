@@ -198,10 +198,15 @@ func (e *exporter) write(r *api.Record) error {
 	for _, user := range r.UserRefs() {
 		err = cmp.Or(err, e.writeUserOnce(*user))
 	}
+	hasImages := len(r.ImageRefs()) > 0
+	if err == nil && hasImages {
+		err = e.loadImages(r)
+		defer func() { r.Images, r.PublishedImages = nil, nil }() // the caller keeps a page of records
+	}
 	if err == nil {
 		err = e.checkAccess()
 	}
-	if err == nil && e.written%100 == 0 {
+	if err == nil && (e.written%100 == 0 || hasImages) {
 		err = e.extendDeadline()
 	}
 	if err != nil {

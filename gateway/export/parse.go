@@ -79,7 +79,7 @@ func parseStanding(r *api.Record) (s *domain.Standing, format domain.TextFormat,
 func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error) {
 	h := &domain.Restored{Rev: max(r.Revision, 1), Reason: r.Reason, EditedAt: r.EditedAt, PublishedAt: r.PublishedAt,
 		Removed: r.Removed}
-	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format7))
+	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format7), checkImages(r))
 	if p := r.Published; p != nil {
 		h.ShownRev, h.ShownTitle, h.ShownText, h.ShownAmended = p.Revision, p.Title, p.Text, p.EditedByModerator
 		if p.Revision == 0 || p.Revision >= h.Rev || status == domain.Approved {
@@ -87,7 +87,8 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 				"The published revision must precede one that is not approved.")
 		}
 		h.ShownTags = p.Tags
-		err = cmp.Or(err, checkTexts(r.Type, p.Title, p.Text), p.Tags.Check(domain.Format7))
+		err = cmp.Or(err, checkTexts(r.Type, p.Title, textWithout(r.PublishedImages, p.Text)),
+			p.Tags.Check(domain.Format7))
 	}
 	if e := r.ModeratorEdit; e != nil {
 		h.Amendment = &domain.Amendment{By: domain.Author{ID: e.By}, Reason: e.Reason, Title: e.Title, Text: e.Text}

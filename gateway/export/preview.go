@@ -51,7 +51,7 @@ func (r *restorer) previewPost(rec *api.Record) (result api.RecordResult, err er
 		return result, nil
 	}
 	if result.Created = rec.Type == api.RecordPost; !standing.Deleted && domain.KindOf(err) == domain.NotFound {
-		return result, (&domain.CreatePost{Title: rec.Title, Body: rec.Text, Import: true}).Check()
+		return result, checkTexts(api.RecordPost, rec.Title, textWithout(rec.Images, rec.Text))
 	}
 	return result, ignoreNotFound(err)
 }
@@ -69,7 +69,8 @@ func (r *restorer) previewComment(rec *api.Record) (result api.RecordResult, err
 		}
 	}
 	if domain.KindOf(err) == domain.NotFound {
-		return api.RecordResult{Created: true}, (&domain.CreateComment{Text: rec.Text, Standing: standing}).Check()
+		cmd := domain.CreateComment{Text: textWithout(rec.Images, rec.Text), Standing: standing}
+		return api.RecordResult{Created: true}, cmd.Check()
 	}
 	return result, err
 }

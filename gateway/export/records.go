@@ -17,7 +17,7 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 	if space != nil {
 		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
 		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
-		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
+		r.Purpose, r.StaffThreads, r.Trial, r.ImageUploads = space.Purpose, space.StaffThreads, space.Trial, space.ImageUploads
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed
@@ -30,6 +30,9 @@ func hasMailbox(email string) bool { return email != "" && account.HasMailbox(em
 func userRecord(u *domain.User, withEmail bool) *api.Record {
 	r := &api.Record{Type: api.RecordUser, ID: u.ID, Name: u.Name, Handle: u.Handle, Guest: u.Guest,
 		Deleted: u.Removed, CreatedAt: u.CreatedAt}
+	if !u.Picture.IsZero() {
+		r.Picture = &api.RecordImage{ID: u.Picture}
+	}
 	if withEmail && hasMailbox(u.Email) {
 		r.Email, r.Verified = u.Email, u.Verified
 	}
@@ -58,13 +61,14 @@ func commentRecord(c *domain.Comment) *api.Record {
 
 func contentRecord(c *domain.Content, shownTitle, shownText string) *api.Record {
 	r := &api.Record{Status: c.Status.String(), Reason: c.Reason, Removed: c.Removed, Revision: c.Rev, Locale: c.Locale,
-		CreatedAt: c.CreatedAt, EditedAt: c.EditedAt, PublishedAt: c.PublishedAt}
+		CreatedAt: c.CreatedAt, EditedAt: c.EditedAt, PublishedAt: c.PublishedAt, Images: api.RecordImagesOf(c.Images)}
 	if c.Format == domain.Markdown {
 		r.Format = c.Format.String()
 	}
 	if c.ShownRev != 0 && c.ShownRev != c.Rev {
 		r.Published = &api.PublishedRevision{Revision: c.ShownRev, Title: shownTitle, Text: shownText,
 			EditedByModerator: c.ShownAmended}
+		r.PublishedImages = api.RecordImagesOf(c.ShownImages)
 	}
 	if a := c.Amendment; a != nil {
 		r.ModeratorEdit = &api.RecordEdit{By: a.By.ID, Reason: a.Reason, Title: a.Title, Text: a.Text}

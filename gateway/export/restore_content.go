@@ -74,6 +74,9 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 	if cmd.ID, err = r.postID(rec); err != nil {
 		return result, err
 	}
+	if err := r.postImages(rec, &cmd, &result); err != nil {
+		return result, err
+	}
 	made, err := r.g.Services.Posts.CreatePost(r.ctx, cmd)
 	result.ID = made.ID
 	reportContent(&result, rec, outcomeOf(&made), made.Status)
@@ -206,6 +209,9 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		Author: domain.Author{ID: r.by.ID}} // a placeholder's is never shown
 	if !standing.Deleted {
 		if cmd.Author, err = r.restoreHistory(rec, standing.Restored, post.Space, &result); err != nil {
+			return result, err
+		}
+		if err := r.commentImages(rec, &cmd, post.Space, &result); err != nil {
 			return result, err
 		}
 	}

@@ -54,7 +54,9 @@ func (r *restorer) user(rec *api.Record) (result api.RecordResult, err error) {
 		}
 		return result, nil
 	}
-	err = r.mergeAccount(rec, &m, &result)
+	if err = r.mergeAccount(rec, &m, &result); err == nil {
+		err = r.picture(rec, &m.user, &result)
+	}
 	return result, err
 }
 

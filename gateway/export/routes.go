@@ -8,7 +8,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/api/export", Handler: g.Export, Access: edge.Operator, Where: edge.InQuery,
 			RecentAuth: true, Audit: "content.export", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/api/import/records", Handler: g.ImportRecords, Access: edge.Operator,
-			RecentAuth: true, Audit: "import.rows", Class: edge.Unlimited, Limit: edge.ImportLimit,
+			RecentAuth: true, Audit: "import.rows", Class: edge.Unlimited, Limit: edge.ImageJSONLimit, Images: true,
 			Timeout: edge.ImportExpiry},
 	}
 }

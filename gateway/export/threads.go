@@ -29,7 +29,8 @@ func (e *exporter) writeSpaces() error {
 		if space == nil { // an import tells the default spaces of different servers apart by this ID
 			server := edge.Derive(e.g.Keys.Secret(), "ticketing default space")
 			r.ID = domain.NewID(0, time.Time{}, domain.Hash64(server))
-			r.Purpose, r.StaffThreads = e.g.Site().Purpose, e.g.Site().StaffThreads
+			site := e.g.Site()
+			r.Purpose, r.StaffThreads, r.ImageUploads = site.Purpose, site.StaffThreads, site.ImageUploads
 		}
 		if err := e.write(r); err != nil {
 			return err

@@ -33,13 +33,15 @@ var version1Types = []string{api.RecordExport, api.RecordSpace, api.RecordUser, 
 // toVersion1 removes the fields that version 2 has added. It returns false if version 1 has no such record.
 func toVersion1(r *api.Record) bool {
 	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
-	r.Tags, r.Bio = "", ""
+	r.Tags, r.Bio, r.Text = "", "", textWithout(r.Images, r.Text)
 	if r.Type == api.RecordSpace {
 		r.ID, r.Purpose, r.StaffThreads, r.Trial = domain.ID{}, "", false, false
 	}
 	if r.Published != nil {
 		r.Published.EditedByModerator, r.Published.Tags = false, ""
+		r.Published.Text = textWithout(r.PublishedImages, r.Published.Text)
 	}
+	r.Images, r.PublishedImages, r.Picture, r.ImageUploads = nil, nil, nil, false
 	for i := range r.Decisions {
 		d := &r.Decisions[i]
 		d.Editor, d.Sanction, d.Grounds = domain.ID{}, domain.ID{}, api.RecordGrounds{}

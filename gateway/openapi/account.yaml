@@ -37,7 +37,7 @@ paths:
       operationId: exportMe
       tags: [Account]
       summary: Export your data
-      description: Returns a file with your account, sessions, tickets, and all your posts and comments in any status, newest first. Deleted content is not retained.
+      description: Returns a file with your account, sessions, tickets, and all your posts and comments in any status, newest first, with their images. Deleted content is not retained.
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
@@ -270,6 +270,10 @@ components:
         tickets:
           type: array
           items: {$ref: '#/components/schemas/Ticket'}
+        images:
+          type: array
+          description: Your profile picture, and the images of your posts and comments.
+          items: {$ref: '#/components/schemas/RecordImage'}
         likes:
           type: array
           description: Your likes. A like without `commentId` is of the post.

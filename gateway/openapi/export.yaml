@@ -5,7 +5,7 @@ paths:
       tags: [Operation]
       summary: Export content
       description: |
-        Streams users, threads, comments, likes, decisions, sanctions and policies as JSON Lines, one `Record` per line.
+        Streams users, threads, comments, images, likes, decisions, sanctions and policies as JSON Lines, one `Record` per line.
         The export includes every write that was acknowledged before the request. It is complete only if its last record
         has the type `end`.
 
@@ -100,6 +100,7 @@ components:
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         trial: {type: boolean, description: 'Whether the space is in a trial. A space that the import creates starts a new one.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
+        imageUploads: {type: boolean, description: Whether the space stores images.}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}
@@ -164,6 +165,9 @@ components:
             properties:
               handle: {type: string, description: The handle in lower case.}
               user: {$ref: '#/components/schemas/Id'}
+        images: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/RecordImage'}, description: The images of the current revision.}
+        publishedImages: {type: array, maxItems: 4, items: {$ref: '#/components/schemas/RecordImage'}, description: The images of `published`.}
+        picture: {$ref: '#/components/schemas/RecordImage'}
         moderatorEdit:
           type: object
           description: Present if a moderator wrote the current revision.
@@ -225,6 +229,19 @@ components:
             allSpaces: {type: boolean, description: Whether the whole server was exported.}
             user: {$ref: '#/components/schemas/OptionalId'}
             space: {$ref: '#/components/schemas/OptionalId'}
+    RecordImage:
+      type: object
+      description: An image in an export.
+      properties:
+        id: {$ref: '#/components/schemas/OptionalId'}
+        alt: {type: string, description: The alt text.}
+        sha256: {type: string, description: 'The digest of the file as it was uploaded: `sha256:` and 64 hexadecimal digits.'}
+        mediaType: {type: string, description: '`image/jpeg` or `image/png`.'}
+        data:
+          type: string
+          description: |
+            The server's full-size copy, in base64. Omitted if the record has had the image before, if the image no
+            longer exists, or if it matches a restricted hash list.
     RecordGrounds:
       type: object
       description: The facts behind a statement of reasons.

@@ -15,8 +15,8 @@ import (
 	"ticketing/api"
 )
 
-// maxLine limits a record. It is far above the longest post with its history.
-const maxLine = 4 << 20
+// maxLine limits a record. It fits two revisions with four of the largest images each.
+const maxLine = 160 << 20
 
 // ErrTruncated is returned for an export without its last line.
 var ErrTruncated = errors.New("the export is incomplete: its last line is missing")
@@ -36,9 +36,11 @@ type Line struct {
 }
 
 // Read calls visit for every record, including the first and the last, and checks that the export is complete.
-func Read(r io.Reader, visit func(*Line) error) error {
+func Read(r io.Reader, visit func(*Line) error) error { return read(r, maxLine, visit) }
+
+func read(r io.Reader, limit int, visit func(*Line) error) error {
 	in := bufio.NewScanner(r)
-	in.Buffer(make([]byte, 64<<10), maxLine)
+	in.Buffer(make([]byte, 64<<10), limit)
 	var frame framing
 	number := 0
 	for in.Scan() {
@@ -60,7 +62,7 @@ func Read(r io.Reader, visit func(*Line) error) error {
 	}
 	switch err := in.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		return fmt.Errorf("line %d is longer than %d bytes", number+1, maxLine)
+		return fmt.Errorf("line %d is longer than %d bytes", number+1, limit)
 	case err != nil:
 		return fmt.Errorf("the export is incomplete: %w", err)
 	case !frame.ended:

@@ -41,9 +41,9 @@ func TestDamagedExportsNameTheCause(t *testing.T) {
 		header + `{"embed":[]}`:                        "the field embed must be an object",
 		header + `[]`:                                  "line 2: a record must be a JSON object",
 		header + `{"decisions":[` + strings.Repeat("{},", maxObjects) + `{}]}`: "line 2: a record can have at most",
-		header + strings.Repeat("x", maxLine) + "\n":                           "line 2 is longer",
+		header + strings.Repeat("x", 1<<20) + "\n":                             "line 2 is longer",
 	} {
-		if _, err := Copy(io.Discard, strings.NewReader(text), nil); err == nil ||
+		if err := read(strings.NewReader(text), 1<<20, func(*Line) error { return nil }); err == nil ||
 			!strings.Contains(err.Error(), want) {
 			t.Errorf("%.80q: got %v, want %q", text, err, want)
 		}

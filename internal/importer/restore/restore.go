@@ -16,6 +16,9 @@ import (
 // batchBytes limits the lines that are held in memory and sent together.
 const batchBytes = 1 << 20
 
+// maxImageBytes limits the image files of one record, so that its request stays within the server's limit.
+const maxImageBytes = 37 << 20
+
 // maxFaults limits the faults and the warnings that are reported one by one.
 const maxFaults = 1_000
 
@@ -105,6 +108,7 @@ func Send(ctx context.Context, to Server, r io.Reader, o Options) (Result, error
 				s.handles[strings.ToLower(line.Handle)] = line.ID
 			}
 		}
+		s.limitImages(line)
 		s.batch, s.bytes = append(s.batch, Line{Record: line.Record, Number: line.Number}), s.bytes+len(line.Raw)
 		if len(s.batch) < api.MaxRecords && s.bytes < batchBytes {
 			return nil
@@ -114,6 +118,18 @@ func Send(ctx context.Context, to Server, r io.Reader, o Options) (Result, error
 	slices.SortFunc(s.result.Faults, func(a, b Fault) int { return cmp.Compare(a.Line, b.Line) })
 	slices.SortFunc(s.result.Warnings, func(a, b Warning) int { return cmp.Compare(a.Line, b.Line) })
 	return s.result, err
+}
+
+// limitImages drops the files that the server would refuse together with all other records of their request.
+func (s *sender) limitImages(line *Line) {
+	left := maxImageBytes
+	for _, img := range line.ImageRefs() {
+		if len(img.Data) > left {
+			img.Data = nil
+			s.result.warn(line.Number, "An image was left out, because the images of its record are too large together.")
+		}
+		left -= len(img.Data)
+	}
 }
 
 // flush sends the batch with one request for each phase.

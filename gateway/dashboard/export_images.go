@@ -1,0 +1,84 @@
+package dashboard
+
+import (
+	"bufio"
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"net"
+	"slices"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// imageTimeout limits reading one image and sending it. The export as a whole has no time limit.
+const imageTimeout = 2 * time.Minute
+
+// addImages notes the uploads of a post or comment.
+func (e *exported) addImages(c *domain.Content) {
+	e.images = append(e.images, api.RecordImagesOf(c.Images)...)
+	e.images = append(e.images, slices.DeleteFunc(api.RecordImagesOf(c.ShownImages),
+		func(img api.RecordImage) bool { return c.Images.Has(img.ID) })...)
+}
+
+func (e *exported) addPictures(u *domain.User) {
+	for _, id := range []domain.ID{u.Picture, u.PendingPicture.Upload} {
+		if !id.IsZero() {
+			e.images = append(e.images, api.RecordImage{ID: id})
+		}
+	}
+}
+
+// appendImages adds the member "images" to the JSON object in the response. It is streamed, because all images of a
+// user may not fit into memory. The first one is read beforehand, so that an unavailable store gets an error status.
+func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
+	if len(images) == 0 || c.IsHead() {
+		return nil
+	}
+	if err := g.LoadRecordImage(c.Context(), &images[0]); err != nil {
+		return err
+	}
+	done, err := g.WhileIn(c)
+	if err != nil {
+		return err
+	}
+	head := bytes.Clone(bytes.TrimSuffix(c.Response.Body(), []byte("}\n")))
+	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
+	_ = c.SetWriteDeadline(time.Time{}) // a write reports what is wrong with the connection
+	c.SetConnectionClose()
+	c.SetBodyStreamWriter(func(w *bufio.Writer) {
+		defer done()
+		// SideBySide recovers from a panic.
+		if err := g.SideBySide(1, func(int) error { return g.writeImages(w, conn, head, images) })[0]; err != nil {
+			g.Log.Warn("data export interrupted", "request", request, "error", err.Error())
+			_ = conn.Close() // the status is sent, so only this tells the client that the download has failed
+		}
+	})
+	return nil
+}
+
+func (g *Handlers) writeImages(w *bufio.Writer, conn net.Conn, head []byte, images []api.RecordImage) error {
+	separator := string(head) + `,"images":[`
+	for _, img := range images {
+		ctx, cancel := context.WithTimeout(context.Background(), imageTimeout)
+		err := conn.SetWriteDeadline(time.Now().Add(imageTimeout))
+		if err == nil && img.Data == nil {
+			err = g.LoadRecordImage(ctx, &img)
+		}
+		cancel()
+		if err != nil {
+			return err
+		}
+		_, _ = w.WriteString(separator) // the next write returns its error
+		if err := json.NewEncoder(w).Encode(img); err != nil {
+			return err
+		}
+		separator = ","
+	}
+	_, err := w.WriteString("]}\n")
+	return cmp.Or(err, w.Flush())
+}
