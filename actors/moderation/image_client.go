@@ -18,7 +18,8 @@ type Images struct{ c Client }
 // NewImages returns a client.
 func NewImages(sys *system.System) Images { return Images{Client{sys: sys}} }
 
-func (m Images) send(ctx context.Context, slot domain.Slot, op uint16, c interface{ CommandMeta() *domain.Meta }) error {
+func (m Images) send(ctx context.Context, slot domain.Slot, op uint16,
+	c interface{ CommandMeta() *domain.Meta }) error {
 	_, _, err := system.Command[struct{}](ctx, m.c.sys, Name, slot, op, c)
 	return err
 }

@@ -128,7 +128,8 @@ func configFlags(f *pflag.FlagSet) {
 		"folder from \"ticketing model download\"; turns on the multilingual model; set it on all nodes")
 	f.String("s3.endpoint", d.S3Endpoint, "URL of the S3-compatible service that stores images; set s3.access_key "+
 		"and s3.secret_key in the config file or the environment")
-	f.String("s3.bucket", d.S3Bucket, "private bucket for images, which a cluster requires (default: store them in data)")
+	f.String("s3.bucket", d.S3Bucket,
+		"private bucket for images, which a cluster requires (default: store them in data)")
 	f.String("s3.region", d.S3Region, "region of s3.bucket (default: ask s3.endpoint)")
 	f.String("s3.prefix", d.S3Prefix, "path in s3.bucket below which images are stored")
 	f.Bool("analyze.keep", d.AnalyzeKeep,

@@ -17,7 +17,8 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 	if space != nil {
 		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
 		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
-		r.Purpose, r.StaffThreads, r.Trial, r.ImageUploads = space.Purpose, space.StaffThreads, space.Trial, space.ImageUploads
+		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
+		r.ImageUploads = space.ImageUploads
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed

@@ -49,8 +49,8 @@ type Options struct {
 	Shards    int    // of every service but control
 	Recipient string // encrypts the cluster's keys (age); empty: they are left out
 	Now       func() time.Time
-	// ReadImage returns an image file, or NotFound if it is lost or has another digest. The caller keeps files from being
-	// deleted, from before [Begin] until the backup is written.
+	// ReadImage returns an image file, or NotFound if it is lost or has another digest. The caller keeps files from
+	// being deleted, from before [Begin] until the backup is written.
 	ReadImage func(images.File, domain.Digest) ([]byte, error)
 }
 
