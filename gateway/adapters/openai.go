@@ -67,7 +67,7 @@ func (g *Handlers) Moderations(c *edge.Call) error {
 	return nil
 }
 
-// inputType returns what an item's labels describe. No rule sees pixels, so beside a text they never count for an image.
+// inputType returns what an item's labels describe. No rule sees pixels, so with a text they describe only that.
 func inputType(item *api.Judged) string {
 	if item.Text == "" && len(item.Images) > 0 {
 		return "image"

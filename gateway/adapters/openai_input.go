@@ -48,7 +48,8 @@ func readInput(c *edge.Call) ([]api.Judged, error) {
 
 // asInputError reports the fault of an image under the name of OpenAI's field.
 func asInputError(err error) error {
-	if e, ok := errors.AsType[*domain.Error](err); ok && len(e.Fields) > 0 && strings.Contains(e.Fields[0].Field, "images.") {
+	e, ok := errors.AsType[*domain.Error](err)
+	if ok && len(e.Fields) > 0 && strings.Contains(e.Fields[0].Field, "images.") {
 		return domain.InvalidField("input", "%s", e.Fields[0].Message)
 	}
 	return err

@@ -26,7 +26,8 @@ func (g *Handlers) Evaluate(c *edge.Call, items []api.Judged, authors Authorship
 	for i := range items {
 		r.items[i] = item{Judged: items[i], Author: writer{Writer: items[i].Author}}
 		for _, image := range items[i].Images {
-			r.items[i].Images = append(r.items[i].Images, sentImage{image, EncodedFile{File: image.Data, Size: len(image.Data)}})
+			file := EncodedFile{File: image.Data, Size: len(image.Data)}
+			r.items[i].Images = append(r.items[i].Images, sentImage{image, file})
 		}
 	}
 	c.SetUserValue("space", c.Slug()) // as in the path of the Moderation API

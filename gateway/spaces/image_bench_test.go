@@ -71,6 +71,9 @@ func BenchmarkImageMemory(b *testing.B) {
 					all.Wait()
 				}))
 			}
+			if peak > 1<<30 {
+				b.Errorf("memory grew by %d MiB, which exceeds the documented bound", peak>>20)
+			}
 			b.ReportMetric(float64(peak>>20), "peak-MiB")
 			b.ReportMetric(float64(busy.Load())/float64(b.N), "busy/op")
 		})

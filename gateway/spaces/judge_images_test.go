@@ -6,12 +6,15 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math/rand/v2"
+	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"ticketing/client"
+	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/test/testutil/testimage"
 )
@@ -204,4 +207,24 @@ func TestStoredItemsKeepCopiesForReview(t *testing.T) {
 
 	s.listHashes("secret", domain.HashListSettings{Restricted: true}, s.judge("judge", stateless(photo)).Images[0])
 	s.equal("a restricted image", isStored(stored("b", photo)), false)
+}
+
+func TestVerdictsDoNotNeedTheImageStore(t *testing.T) {
+	t.Parallel()
+	bucket := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusServiceUnavailable)
+	}))
+	t.Cleanup(bucket.Close)
+	s := newSite(t, func(c *config.Config) {
+		c.S3Endpoint, c.S3Bucket, c.S3AccessKey, c.S3SecretKey = bucket.URL, "images", "access", "secret"
+	})
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{ImageUploads: new(true)}))
+	photo := withImages(asFile(photoFile(1)))
+	s.equal("stateless", s.judge("judge", stateless(photo)).Images[0].StorageError, "")
+	r := s.judge("judge/batch", batch(stored("a", photo), stored("b", `"text":"`+shortened+`",`+photo)))
+	for i, action := range []string{"allow", "hold"} {
+		image := r.Items[i].Images[0]
+		s.equal("stored", []any{r.Items[i].Action, image.Stored, image.StorageError},
+			[]any{action, false, "The image store is unavailable."})
+	}
 }

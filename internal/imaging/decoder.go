@@ -98,7 +98,8 @@ func open(file []byte) (*source, error) {
 		return nil, f.refusal(jpeg.UnsupportedError("restart markers in a scan of subsampled blocks"))
 	case s.decodingBytes() > maxDecodingBytes:
 		return nil, domain.Errorf(domain.TooLarge,
-			"This kind of %s file needs too much memory at this size. Make it smaller, or save it as a standard JPEG.", f.title)
+			"This kind of %s file needs too much memory at this size. Make it smaller, or save it as a standard JPEG.",
+			f.title)
 	}
 	return s, nil
 }

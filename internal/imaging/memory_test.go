@@ -58,7 +58,7 @@ func TestMemoryEstimate(t *testing.T) {
 	draw.Draw(deep, deep.Rect, photo, image.Point{}, draw.Src)
 	for name, file := range map[string][]byte{"JPEG": testimage.PhonePhoto(photo), "noise": testimage.PNG(noise),
 		"16 bits": testimage.PNG(deep), "wide": testimage.PNG(testimage.Photo(1, domain.MaxImageSide, 8)),
-		"tiny": testimage.PNG(testimage.Photo(1, 8, 8)), "progressive": testimage.Progressive(1200, 900)} {
+		"tiny": testimage.PNG(testimage.Photo(1, 8, 8)), "progressive": testimage.Progressive(2400, 1800)} {
 		t.Run(name, func(t *testing.T) { wantEstimateHolds(t, file) })
 	}
 }

@@ -50,8 +50,8 @@ func jpegMetadata(file []byte) metadata {
 			m.miscounted = m.miscounted || restarts && len(body) > 1 && body[0] == 1 && frame.blocksOf(body[1]) > 1
 		case marker == markerRestartInterval:
 			restarts = string(body) != "\x00\x00"
-		case marker >= markerBaseline && marker <= markerProgressive && frame.ids == nil: // the decoder refuses a second
-			frame.read(marker, body)
+		case marker >= markerBaseline && marker <= markerProgressive && frame.ids == nil:
+			frame.read(marker, body) // the decoder refuses a second frame
 		case marker == markerAdobe && hasAt(body, 0, "Adobe") && hasAt(body, 11, "\x00"):
 			frame.untransformed = true
 		case marker == markerAPP1 && bytes.HasPrefix(body, []byte(exifPrefix)):

@@ -20,11 +20,11 @@ import (
 	"ticketing/test/testutil/testimage"
 )
 
-// python runs testdata/reference.py, and decodes what it prints into result unless that is nil.
+// python runs testdata/images.py, and decodes what it prints into result unless that is nil.
 func python(t testing.TB, result any, args ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "../../.ci/python/env/bin/python",
-		append([]string{"-B", "testdata/reference.py"}, args...)...)
+		append([]string{"-B", "testdata/images.py"}, args...)...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
@@ -32,7 +32,7 @@ func python(t testing.TB, result any, args ...string) {
 		err = json.Unmarshal(out, result)
 	}
 	if err != nil {
-		t.Fatalf("reference.py %s: %v (did you run make deps?)\n%s", args[0], err, &stderr)
+		t.Fatalf("images.py %s: %v (did you run make deps?)\n%s", args[0], err, &stderr)
 	}
 }
 

@@ -1,8 +1,8 @@
 """Writes images with Pillow, and hashes them with pdqhash, for the tests of package imaging.
 
-    reference.py save PICTURE FOLDER NAME...   writes PICTURE in the named variants, or in all
-    reference.py hash FILE...                  prints each file's upright size, quality and eight hashes as JSON
-    reference.py time FILE                     prints the CPU seconds of hashing the decoded file
+    images.py save PICTURE FOLDER NAME...   writes PICTURE in the named variants, or in all
+    images.py hash FILE...                  prints each file's upright size, quality and eight hashes as JSON
+    images.py time FILE                     prints the CPU seconds of hashing the decoded file
 
 The WebP and GIF files in this folder are the variants of those names, of testimage.Photo(1, 96, 64) as a PNG.
 """
