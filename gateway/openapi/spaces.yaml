@@ -212,7 +212,7 @@ paths:
       description: |
         Evaluates up to 1,000 items and returns one verdict per item, in request order. Items by the same author are
         evaluated in order, and the shortest `timeoutMs` applies to the whole batch. Not counting the files of
-        images, the request body can have 8 MiB. Only API keys and the server's staff can send more than 1 MiB.
+        images, the request body can have 8 MiB.
 
         An item that reuses a revision gets an `error` instead of a verdict. An invalid item fails the whole request
         before any item is evaluated. If you set `partial`, the invalid item gets an `error` instead.
