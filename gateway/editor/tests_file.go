@@ -25,6 +25,9 @@ func appendTest(text string, item *domain.Item, want domain.Action) (string, err
 	test := domain.GoldenCase{Name: testName(item), Want: domain.GoldenWant{Action: &want},
 		Item: domain.GoldenItem{Title: item.Title, Text: item.Text, Author: item.Author.Name, AuthorAge: item.AuthorAge,
 			Counts: item.Counts, Locale: item.Locale}}
+	if images := domain.RuleImagesOf(item.Images()); images != nil {
+		test.Item.Images = &images
+	}
 	if item.Kind != domain.KindComment {
 		test.Item.Kind = item.Kind
 	}

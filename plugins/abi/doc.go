@@ -105,6 +105,23 @@
 //	25  author_handle  text  the author's handle at the time of writing, without the @; absent if unknown
 //	26  author_id      text  the account's ID as the HTTP API shows it, or the author.id of a Moderation API call
 //
+// The field images must also be declared, and is never in the frame. It is absent if the item has no images.
+//
+//	27  images  bytes  the facts about the item's images, as a JSON array of up to 4 objects
+//
+// Later versions may add properties to these objects:
+//
+//	sha256    of the file, as 64 hexadecimal digits; absent if a Moderation API call sent only a PDQ hash
+//	pdq       the PDQ hash, as 64 hexadecimal digits; absent if a Moderation API call sent only a SHA-256 digest
+//	quality   of the PDQ hash, from 0 to 100; below 50, the image has no near matches
+//	width     in pixels; like height and bytes, 0 if a Moderation API call sent only hashes
+//	height    in pixels
+//	bytes     the size of the file
+//	format    jpeg, png, gif or webp; absent if unknown
+//	animated  true if the file has more frames than the first, which is the only one that was hashed
+//	matches   the closest entry of each hash list that matched, as an array of objects: list is the list's name, exact
+//	          is true for an equal SHA-256 digest, and distance is from 0 to 31 bits (0 for an exact match)
+//
 // # Host functions
 //
 // A plugin imports host functions from the module "ticketing". The server rejects an upload that imports anything else

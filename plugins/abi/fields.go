@@ -19,6 +19,12 @@ const ExtendedFields Fields = 1<<(FieldAttributes+1) - 1<<FieldEnd
 // IdentityFields are the fields that require cluster format 7, and a manifest that declares them.
 const IdentityFields Fields = 1<<FieldAuthorHandle | 1<<FieldAuthorID
 
+// ImageFields also require cluster format 7, and a manifest that declares them.
+const ImageFields Fields = 1 << FieldImages
+
+// KnownFields are the fields of all cluster formats.
+const KnownFields = AllFields | ExtendedFields | IdentityFields | ImageFields
+
 // SearchedFields are those in which words can be found.
 const SearchedFields Fields = 1<<FieldTitle | 1<<FieldText | 1<<FieldLocale | 1<<FieldAuthorName
 
@@ -31,6 +37,7 @@ var fieldWords = [...]string{
 	FieldEmailVerified: "email_verified", FieldEmailDomain: "email_domain", FieldItemReports: "item_reports",
 	FieldSimilarAuthors: "similar_authors", FieldDomainAuthors: "domain_authors", FieldLanguage: "language",
 	FieldAttributes: "attributes", FieldAuthorHandle: "author_handle", FieldAuthorID: "author_id",
+	FieldImages: "images",
 }
 
 func (id FieldID) String() string {
@@ -58,7 +65,7 @@ func FieldsOf(words []string) (Fields, error) {
 }
 
 // Has reports whether a field is in the set.
-func (f Fields) Has(id FieldID) bool { return (f&(AllFields|ExtendedFields|IdentityFields))>>id&1 != 0 }
+func (f Fields) Has(id FieldID) bool { return (f&KnownFields)>>id&1 != 0 }
 
 // Words returns the manifest's words for the set, in the order of the fields' numbers.
 func (f Fields) Words() []string {

@@ -62,6 +62,9 @@ const (
 	FieldAuthorID
 )
 
+// FieldImages is the only one of the [ImageFields]. It is never in a frame.
+const FieldImages = FieldAuthorID + 1
+
 // FieldSlots is greater than the number of any field, now and in the future.
 const FieldSlots = 32
 

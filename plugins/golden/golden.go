@@ -24,6 +24,9 @@ func Item(g *domain.GoldenItem, n int) *domain.Item {
 		Locale: g.Locale, Author: domain.Author{ID: domain.NewID(1, start, 1), Name: g.Author},
 		At: start.Add(time.Duration(n) * time.Second),
 	}
+	if g.Images != nil {
+		item.EnsureSignals().Images = domain.ImagesOf(*g.Images)
+	}
 	if g.Moderator {
 		item.Roles |= domain.RoleModerator
 	}

@@ -41,7 +41,7 @@ func formatOf(m *domain.Manifest) int {
 	fields, _ := abi.FieldsOf(m.Fields)
 	can, _ := abi.CapabilitiesOf(m.Capabilities)
 	switch {
-	case fields&abi.IdentityFields != 0:
+	case fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return domain.Format7
 	case fields&abi.ExtendedFields != 0 || can&abi.ExtendedCapabilities != 0:
 		return domain.Format6

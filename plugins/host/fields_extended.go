@@ -17,8 +17,8 @@ const languageSample = 2 << 10
 // errors for their numbers as in earlier releases, so that its decisions replay.
 func (a *admitted) knownFields() abi.Fields {
 	switch {
-	case a.fields&abi.IdentityFields != 0:
-		return abi.AllFields | abi.ExtendedFields | abi.IdentityFields
+	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
+		return abi.KnownFields
 	case a.fields&abi.ExtendedFields != 0:
 		return abi.AllFields | abi.ExtendedFields
 	}
@@ -65,6 +65,9 @@ func (c *call) computedField(id abi.FieldID) *abi.Field {
 	var value []byte
 	if attributes := signalsOf(c.view.item).Attributes; id == abi.FieldAttributes && len(attributes) > 0 {
 		value, _ = marshal(attributes) // a map of strings cannot fail
+		c.charge(costNorm * len(value))
+	} else if images := c.view.item.Images(); id == abi.FieldImages && len(images) > 0 {
+		value, _ = marshal(domain.RuleImagesOf(images)) // none of its types can fail
 		c.charge(costNorm * len(value))
 	} else if id == abi.FieldLanguage {
 		value = []byte(c.language())

@@ -157,7 +157,7 @@ func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
 		return nil, abi.Denied
 	}
 	f := c.view.field(id)
-	if id == uint32(abi.FieldLanguage) || id == uint32(abi.FieldAttributes) {
+	if id == uint32(abi.FieldLanguage) || id == uint32(abi.FieldAttributes) || id == uint32(abi.FieldImages) {
 		f = c.computedField(abi.FieldID(id))
 	}
 	if f == nil {

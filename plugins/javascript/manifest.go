@@ -52,6 +52,7 @@ func properties() []property {
 		{"attributes", "json", abi.FieldAttributes},
 		{"authorHandle", "text", abi.FieldAuthorHandle},
 		{"authorId", "text", abi.FieldAuthorID},
+		{"images", "array", abi.FieldImages},
 	}
 }
 

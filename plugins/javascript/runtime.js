@@ -88,6 +88,7 @@ const readers = {
 	kind: id => readNumber(id) === 1 ? "post" : "comment",
 	boolean: id => [false, true][readNumber(id) ?? 2],
 	json: id => JSON.parse(readText(id) || "{}"),
+	array: id => JSON.parse(readText(id) || "[]"),
 }
 
 /** @type {Record<string, any>} */

@@ -18,7 +18,9 @@ const Config = `{"match": [["alpha", "beta*"]], "regex": [["x+y", "[0-9]{3}"]], 
 // Signals returns those of every item.
 func Signals() *domain.Signals {
 	return &domain.Signals{EmailVerified: new(true), EmailDomain: "example.com", Handle: "ann_b",
-		Attributes: map[string]string{"plan": "free"}}
+		Attributes: map[string]string{"plan": "free"},
+		Images: []domain.Image{{}, {SHA256: domain.Digest{0xab}, PDQ: domain.PDQ{0xcd}, Quality: 90, Width: 640, Height: 480,
+			Bytes: 1000, Format: "gif", Animated: true, Matches: []domain.ImageMatch{{List: "scams", Distance: 12}}}}}
 }
 
 // Outcomes returns what other rules have said about every item.
@@ -91,6 +93,7 @@ func Cases() []Case {
 		{Shows: "Language and attributes", Title: "language", Text: "This is what we were all waiting for",
 			Want: text("en")},
 		{Shows: "Language and attributes", Title: "attribute", Text: "x", Want: text("free")},
+		{Shows: "Images", Title: "image", Text: "x", Want: text("ab cd 90 640 480 1000 gif true scams false 12")},
 		{Shows: "`outcome`", Title: "outcome", Want: code(8000)},
 		{Shows: "`outcome`", Title: "outcome", Text: "insult", Want: code(7500)},
 		{Shows: "`outcome`", Title: "outcome", Text: "threat", Want: code(None)},

@@ -28,6 +28,7 @@ export enum Field {
   Attributes = 24,
   AuthorHandle = 25,
   AuthorId = 26,
+  Images = 27,
 }
 
 /** The type of an item. */

@@ -13,6 +13,7 @@
 
 export { Action, ErrorCode, Field, Form, Kind } from "./abi";
 export { Level, counter, kv, log, now, random } from "./host";
+export { Image, ImageMatch } from "./image";
 export { Item, Match } from "./item";
 export { Json, JsonType } from "./json";
 export { Condition, moderation } from "./moderation";

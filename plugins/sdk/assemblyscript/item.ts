@@ -1,6 +1,7 @@
 import * as abi from "./abi";
 import { ErrorCode, Field, Form, Kind } from "./abi";
 import { capacity, copy, grow, output, outputText } from "./ffi";
+import { Image } from "./image";
 import { Json, JsonType } from "./json";
 
 /** The bit of an entry's type that marks a truncated value. */
@@ -14,6 +15,11 @@ export class Match {
     /** The offset in the field, in bytes of UTF-8. It is not an index into the string. */
     readonly offset: i32,
   ) {}
+}
+
+/** Reports whether a field is never in the frame. */
+function isComputed(field: Field): bool {
+  return field == Field.Language || field == Field.Attributes || field == Field.Images;
 }
 
 function firstMatch(result: i64): Match | null {
@@ -63,7 +69,7 @@ export class Item {
   }
 
   has(field: Field): bool {
-    return field == Field.Language || field == Field.Attributes ? this.read(field) >= 0 : this.entry(field) != 0;
+    return isComputed(field) ? this.read(field) >= 0 : this.entry(field) != 0;
   }
 
   /** Returns a numeric field, or 0 if it is absent. */
@@ -74,7 +80,7 @@ export class Item {
 
   /** Returns the whole value of a text field. */
   string(field: Field): string | null {
-    if (field == Field.Language || field == Field.Attributes) return outputText(this.read(field));
+    if (isComputed(field)) return outputText(this.read(field));
     const entry = this.entry(field);
     if (!entry) return null;
     if (load<u16>(entry, 2) & TRUNCATED) return outputText(this.read(field));
@@ -143,6 +149,12 @@ export class Item {
     if (all === null) return null;
     const value = Json.parse(all).get(name);
     return value.type == JsonType.String ? value.asString() : null;
+  }
+
+  /** The item's images. Field: images. */
+  get images(): Image[] {
+    const all = this.string(Field.Images);
+    return Json.parse(all !== null ? all : "[]").values.map<Image>((image: Json) => new Image(image));
   }
 
   /** Returns the first match of a word set. Capability: match. */

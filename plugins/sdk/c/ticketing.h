@@ -23,7 +23,8 @@ enum {
 	TK_ACCOUNT_AGE, TK_LENGTH, TK_EMAIL_VERIFIED, TK_EMAIL_DOMAIN, TK_ITEM_REPORTS, TK_SIMILAR_AUTHORS, TK_DOMAIN_AUTHORS,
 	TK_LANGUAGE, TK_ATTRIBUTES,
 	/* From cluster format 7 on. */
-	TK_AUTHOR_HANDLE, TK_AUTHOR_ID
+	TK_AUTHOR_HANDLE, TK_AUTHOR_ID,
+	TK_IMAGES /* never in the frame: read this JSON array with tk_field, and walk it with tk_json_next */
 };
 
 enum { TK_KIND_POST = 1, TK_KIND_COMMENT, TK_KIND_TICKET }; /* the last is reserved: rules do not judge tickets */

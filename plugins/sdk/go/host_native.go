@@ -28,6 +28,7 @@ type HostFuncs struct {
 
 	Language   string            // what Language returns
 	Attributes map[string]string // what Attributes returns
+	Images     []Image           // what Images returns
 	Outcome    func(rule, label string) (score uint16, ok bool)
 	Explain    func(part int, text string) // 1: a match's name, 2: its note, 3: a condition
 	Review     func()
@@ -131,6 +132,9 @@ func hostField(f Field, buf []byte) int32 {
 	case f == attributes && Host.Attributes != nil:
 		object, _ := json.Marshal(Host.Attributes) // a map of strings cannot fail
 		return fit(buf, string(object))
+	case f == images && Host.Images != nil:
+		array, _ := json.Marshal(Host.Images) // none of its types can fail
+		return fit(buf, string(array))
 	}
 	return unavailable
 }

@@ -43,6 +43,7 @@ const (
 
 	AuthorHandle // text: without the @; absent if unknown
 	AuthorID     // text: the account's ID as the HTTP API shows it, or the author.id of a Moderation API call
+	images
 )
 
 // The values of the field Kind.

@@ -70,6 +70,38 @@ declare module "ticketing" {
 		readonly authorHandle: string
 		/** The account's ID, or the `author.id` of a Moderation API call. */
 		readonly authorId: string
+		/** The item's images, of which there are up to 4. */
+		readonly images: readonly Image[]
+	}
+
+	/** The facts about an image. Rules never see pixels. */
+	export interface Image {
+		/** The SHA-256 digest of the file, in hexadecimal. */
+		readonly sha256?: string
+		/** The PDQ hash, in hexadecimal. */
+		readonly pdq?: string
+		/** The quality of the PDQ hash, from 0 to 100. Below 50, the image has no near matches. */
+		readonly quality: number
+		/** In pixels. Like height and bytes, it is 0 if a Moderation API call sent only hashes. */
+		readonly width: number
+		readonly height: number
+		/** The size of the file. */
+		readonly bytes: number
+		readonly format?: "jpeg" | "png" | "gif" | "webp"
+		/** Whether the file has more frames than the first, which is the only one that was hashed. */
+		readonly animated: boolean
+		/** The closest entry of each hash list that matched. */
+		readonly matches: readonly ImageMatch[]
+	}
+
+	/** Says that an image is in a hash list. */
+	export interface ImageMatch {
+		/** The name of the list. */
+		readonly list: string
+		/** Whether the SHA-256 digest is equal. Otherwise this is a near match. */
+		readonly exact: boolean
+		/** The distance of the PDQ hashes, from 0 to 31 bits. It is 0 for an exact match. */
+		readonly distance: number
 	}
 
 	/** What a rule decides about an item. */

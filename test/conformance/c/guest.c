@@ -37,6 +37,25 @@ static uint64_t failures(tk_bytes what) {
 	return ~(uint64_t)0;
 }
 
+/* append adds a JSON value and a space to big, without quotes, and a hash only with its first two digits. */
+static int32_t append(int32_t n, tk_bytes value) {
+	if (value.p[0] == '"') value = tk_json_text(value);
+	for (uint32_t i = 0; i < (value.n == 64 ? 2 : value.n); i++) big[n++] = (char)value.p[i];
+	big[n] = ' ';
+	return n + 1;
+}
+
+/* describe_image writes the facts about the last image to big, and returns their length. */
+static int32_t describe_image(void) {
+	tk_bytes all = {(const uint8_t *)big + 1024, (uint32_t)tk_field(TK_IMAGES, big + 1024, 8192)}, image, key, value, match;
+	for (uint32_t at = 0; tk_json_next(all, &at, &key, &value);) image = value;
+	int32_t n = 0;
+	for (uint32_t at = 0; tk_json_next(image, &at, &key, &value) && !tk_is(key, "matches");) n = append(n, value);
+	tk_json_next(value, &(uint32_t){0}, &key, &match);
+	for (uint32_t at = 0; tk_json_next(match, &at, &key, &value);) n = append(n, value);
+	return n - 1;
+}
+
 static uint64_t moderation(tk_bytes what, tk_bytes frame) {
 	tk_bytes value = tk_value(frame, TK_TEXT);
 	if (tk_is(what, "length")) return code((int64_t)tk_number(frame, TK_LENGTH));
@@ -45,6 +64,7 @@ static uint64_t moderation(tk_bytes what, tk_bytes frame) {
 	if (tk_is(what, "author id")) return text(tk_field(TK_AUTHOR_ID, big, sizeof big));
 	if (tk_is(what, "has verified")) return code(tk_value(frame, TK_EMAIL_VERIFIED).n != 0);
 	if (tk_is(what, "language")) return text(tk_field(TK_LANGUAGE, big, sizeof big));
+	if (tk_is(what, "image")) return text(describe_image());
 	if (tk_is(what, "attribute")) {
 		tk_bytes all = {(const uint8_t *)big + 1024, (uint32_t)tk_field(TK_ATTRIBUTES, big + 1024, 8192)};
 		tk_json_copy(big, 1024, tk_json_get(all, "plan"));

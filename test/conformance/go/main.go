@@ -4,6 +4,7 @@
 package main
 
 import (
+	"fmt"
 	"strings"
 	"time"
 
@@ -145,6 +146,11 @@ func moderation(item rule.Item) rule.Verdict {
 		return text(rule.Language())
 	case "attribute":
 		return text(rule.Attributes()["plan"])
+	case "image":
+		img := rule.Images()[1]
+		m := img.Matches[0]
+		return text(strings.TrimSpace(fmt.Sprintln(img.SHA256[:2], img.PDQ[:2], img.Quality, img.Width, img.Height,
+			img.Bytes, img.Format, img.Animated, m.List, m.Exact, m.Distance)))
 	case "outcome":
 		score, ok := rule.Outcome("toxicity", item.Text())
 		return hit(int(score), ok)

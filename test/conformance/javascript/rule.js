@@ -60,6 +60,11 @@ const commands = {
 	"has verified": item => has(() => item.emailVerified),
 	"language": item => text(item.language),
 	"attribute": item => text(item.attributes.plan),
+	"image": item => {
+		const i = item.images[1], m = i.matches[0]
+		return text([i.sha256?.slice(0, 2), i.pdq?.slice(0, 2), i.quality, i.width, i.height, i.bytes, i.format, i.animated,
+			m.list, m.exact, m.distance].join(" "))
+	},
 	"outcome": item => code(sdk.scoreOf("toxicity", item.text)),
 	"condition": () => text(sdk.ruleCondition(0) ?? ""),
 	"rule_text": () => text(sdk.ruleText(0)),

@@ -29,6 +29,7 @@ pub enum Field {
     Attributes = 24,
     AuthorHandle = 25,
     AuthorId = 26,
+    Images = 27,
 }
 
 /// The type of an item.

@@ -1,6 +1,6 @@
 use crate::{abi, ffi, ErrorCode, Field, Kind};
 #[cfg(feature = "alloc")]
-use alloc::{borrow::Cow, string::String};
+use alloc::{borrow::Cow, string::String, vec::Vec};
 use core::{cell::Cell, time::Duration};
 
 /// The bit of an entry's type that marks a truncated value.
@@ -69,8 +69,8 @@ impl<'a> Item<'a> {
         matches!(self.entry(field), Some((kind, _)) if kind & TRUNCATED != 0)
     }
 
-    /// Copies the whole value of a field from the host. This also works for `Language` and `Attributes`, which are
-    /// never in the frame.
+    /// Copies the whole value of a field from the host. This also works for `Language`, `Attributes` and `Images`,
+    /// which are never in the frame.
     pub fn read_into<'b>(&self, field: Field, buffer: &'b mut [u8]) -> Result<&'b [u8], ErrorCode> {
         ffi::fill(buffer, |ptr, cap| unsafe { abi::host_field(field as i32, ptr, cap) })
     }
@@ -139,5 +139,10 @@ impl<'a> Item<'a> {
     /// Returns one of the author's attributes from the Moderation API. Field: `attributes`.
     pub fn attribute(&self, name: &str) -> Option<String> {
         crate::Json::new(&self.read(Field::Attributes)?).get(name)?.as_string()
+    }
+
+    /// Returns the item's images. Field: `images`.
+    pub fn images(&self) -> Vec<crate::Image> {
+        crate::Json::new(&self.read(Field::Images).unwrap_or_default()).elements().map(crate::Image::parse).collect()
     }
 }

@@ -50,6 +50,8 @@ macro_rules! imports {
 
 mod abi;
 mod ffi;
+#[cfg(feature = "alloc")]
+mod image;
 mod item;
 mod json;
 mod logging;
@@ -64,6 +66,8 @@ pub mod moderation;
 
 pub use abi::{Action, ErrorCode, Field, Form, Kind};
 pub use export::Rule;
+#[cfg(feature = "alloc")]
+pub use image::{Image, ImageMatch};
 pub use item::Item;
 pub use json::Json;
 pub use logging::{log, log_fmt, Level};

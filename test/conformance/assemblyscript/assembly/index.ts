@@ -45,7 +45,15 @@ function fields(item: Item): Verdict {
   if (command == "author id") return text(item.string(Field.AuthorId));
   if (command == "language") return text(item.language);
   if (command == "attribute") return text(item.attribute("plan"));
+  if (command == "image") return text(describeImage(item));
   return hostFunctions(item, command);
+}
+
+function describeImage(item: Item): string {
+  const i = item.images[1];
+  const m = i.matches[0];
+  const file = `${i.width} ${i.height} ${i.bytes} ${i.format} ${i.animated}`;
+  return `${i.sha256.slice(0, 2)} ${i.pdq.slice(0, 2)} ${i.quality} ${file} ${m.list} ${m.exact} ${m.distance}`;
 }
 
 function hostFunctions(item: Item, command: string): Verdict {

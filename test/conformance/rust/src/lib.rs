@@ -60,8 +60,17 @@ fn fields(item: &Item) -> Verdict {
         "author id" => text(item.string(Field::AuthorId).map(String::from)),
         "language" => text(item.language()),
         "attribute" => text(item.attribute("plan")),
+        "image" => text(describe_image(item)),
         _ => host_functions(item),
     }
+}
+
+fn describe_image(item: &Item) -> Option<String> {
+    let i = item.images().pop()?;
+    let m = i.matches.first()?;
+    let hashes = format!("{} {} {}", &i.sha256?[..2], &i.pdq?[..2], i.quality);
+    let file = format!("{} {} {} {} {}", i.width, i.height, i.bytes, i.format?, i.animated);
+    Some(format!("{} {} {} {} {}", hashes, file, m.list, m.exact, m.distance))
 }
 
 fn host_functions(item: &Item) -> Verdict {
