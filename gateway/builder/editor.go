@@ -56,6 +56,8 @@ func (v conditionView) Hint() string {
 		return "Domains, separated by commas"
 	case conditions.Identifiers:
 		return "Handles or IDs, separated by commas"
+	case conditions.HashLists:
+		return "Names of image lists, separated by commas"
 	case conditions.Patterns:
 		return "One expression per line"
 	case conditions.Languages:

@@ -3,6 +3,8 @@ package conditions
 import (
 	"slices"
 	"strings"
+
+	"ticketing/domain"
 )
 
 // The names of the fields. Those that end with a dot take a parameter, as in "score.toxicity".
@@ -19,6 +21,13 @@ const (
 	FieldLinkDomain = "links.domain"
 	FieldLinkURL    = "links.url"
 	FieldLinkCount  = "links.count"
+
+	FieldImageCount      = "images.count"
+	FieldImageLists      = "images.lists"
+	FieldImageExactLists = "images.exactLists"
+	FieldImageDistance   = "images.distance."
+	FieldImageSide       = "images.longestSide"
+	FieldImageAnimated   = "images.animated"
 
 	FieldAge           = "author.ageHours"
 	FieldApproved      = "author.approved"
@@ -77,7 +86,8 @@ const (
 	DomainList  ValueType = "domainList" // likewise
 	Languages   ValueType = "languages"  // ISO 639 codes
 	Labels      ValueType = "labels"
-	Choice      ValueType = "choice" // from the field's Choices
+	HashLists   ValueType = "hashLists" // names of image hash lists
+	Choice      ValueType = "choice"    // from the field's Choices
 	Number      ValueType = "number"
 	Boolean     ValueType = "boolean"
 )
@@ -135,6 +145,8 @@ var (
 
 func is(t ValueType) []Operator { return []Operator{{OpIs, "is", t, false}} }
 
+func includes(t ValueType) []Operator { return []Operator{{OpIncludes, "include", t, false}} }
+
 func count(name, label, unit string) Field {
 	return Field{Name: name, Label: label, Operators: numberOps, Unit: unit, Max: maxCount, Whole: true}
 }
@@ -165,6 +177,17 @@ var catalog = slices.Concat(
 		Field{Name: FieldLinkURL, Label: "A link's address", Operators: []Operator{contains, matches}},
 		count(FieldLinkCount, "Number of links", ""),
 	),
+	group("Images",
+		Field{Name: FieldImageCount, Label: "Number of images", Operators: numberOps, Max: domain.MaxImages, Whole: true},
+		Field{Name: FieldImageLists, Label: "Image lists with a match", Operators: includes(HashLists)},
+		Field{Name: FieldImageExactLists, Label: "Image lists with an exact match", Operators: includes(HashLists)},
+		Field{Name: FieldImageDistance, Label: "Distance of the match in the image list", Param: "list",
+			Operators: numberOps, Unit: "bits", Max: domain.PDQMatchDistance, Whole: true},
+		Field{Name: FieldImageSide, Label: "Longest side of any image", Operators: numberOps, Unit: "pixels",
+			Max: domain.MaxImageSide, Whole: true},
+		Field{Name: FieldImageAnimated, Label: "Animated image", Operators: is(Boolean),
+			Yes: "An image is animated", No: "No image is animated"},
+	),
 	group("Author",
 		Field{Name: FieldAge, Label: "Account age", Operators: rangeOps, Unit: "hours", Max: maxCount},
 		count(FieldApproved, "Author's approved count", ""),
@@ -183,8 +206,7 @@ var catalog = slices.Concat(
 			Operators: slices.Concat(textOps, numberOps)},
 	),
 	group("Moderation",
-		Field{Name: FieldLabels, Label: "Labels from other rules",
-			Operators: []Operator{{OpIncludes, "include", Labels, false}}},
+		Field{Name: FieldLabels, Label: "Labels from other rules", Operators: includes(Labels)},
 		Field{Name: FieldScore, Label: "Score from the plugin", Param: "plugin", Operators: rangeOps,
 			Unit: "%", Max: 100},
 		Field{Name: FieldLabelScore, Label: "Score of the label", Param: "label", Operators: rangeOps,
@@ -228,6 +250,9 @@ func (n *Node) Operator() (Operator, bool) {
 	f, _, _ := FieldOf(n.Field)
 	return f.Operator(n.Op)
 }
+
+// isAboutImages reports whether a field describes the content's images.
+func isAboutImages(field string) bool { return strings.HasPrefix(field, "images.") }
 
 // IsIdentifier reports whether a field is the author's handle or ID.
 func IsIdentifier(field string) bool { return field == FieldHandle || field == FieldAuthorID }

@@ -116,7 +116,7 @@ func TestFlawedLogic(t *testing.T) {
 	}
 	expectFlaws(t, map[string][]string{
 		"can never be true; the value is": {is(`links.count lt 0`), is(`score.spam gt 100`), is(`length gt 20000`),
-			is(`length eq 0`), is(`raid.similarAuthors gte 65`), is(`author.ageHours lt 0`)},
+			is(`images.count gt 4`), is(`raid.similarAuthors gte 65`), is(`author.ageHours lt 0`)},
 		"is always true; ": {is(`length gte 0`), is(`length lt 50000`), is(`reports gte 0`), is(`model.score lte 100`),
 			is(`author.role is ["member","moderator","operator"]`), allOf(x, is(`score.spam gte 0`)),
 			anyOf(x, not(x)), anyOf(edit, is(`isEdit is false`)), anyOf(is(`reports lt 3`), x, is(`reports gt 2`)),

@@ -32,6 +32,8 @@ type Sample struct {
 	IsReply bool         `json:"isReply,omitzero"`
 	Author  SampleAuthor `json:"author,omitzero"`
 
+	Images []domain.RuleImage `json:"images,omitempty"`
+
 	Scores         map[string]float64 `json:"scores,omitempty"` // by plugin, in percent
 	Labels         map[string]float64 `json:"labels,omitempty"` // the score of each, in percent
 	Reports        uint32             `json:"reports,omitzero"`
@@ -79,6 +81,9 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	if r.Uses(FieldTags) {
 		s.Tags = item.Tags
 	}
+	if slices.ContainsFunc(catalog, func(f Field) bool { return isAboutImages(f.Name) && r.Uses(f.Name) }) {
+		s.Images = sampleImagesOf(item)
+	}
 	if r.Uses(FieldName) {
 		s.Author.Name = item.Author.Name
 	}
@@ -101,6 +106,15 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 		s.Model = sampleModelOf(signals.Model)
 	}
 	return s
+}
+
+// sampleImagesOf leaves out the hashes, which no condition reads.
+func sampleImagesOf(item *domain.Item) []domain.RuleImage {
+	images := domain.RuleImagesOf(item.Images())
+	for i := range images {
+		images[i].SHA256, images[i].PDQ = domain.RuleImageDigest{}, domain.PDQ{}
+	}
+	return images
 }
 
 func (s *Sample) copyOutcomes(outcomes []domain.RuleOutcome) {
@@ -129,7 +143,7 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 		Roles:     map[string]domain.Roles{"moderator": domain.RoleModerator, "operator": domain.RoleOperator}[a.Role],
 		Signals: &domain.Signals{EmailVerified: a.EmailVerified, EmailDomain: a.EmailDomain, Attributes: a.Attributes,
 			Reports: s.Reports, SimilarAuthors: s.SimilarAuthors, DomainAuthors: s.DomainAuthors,
-			Model: s.Model.answer(), Handle: strings.TrimPrefix(a.Handle, "@")},
+			Model: s.Model.answer(), Handle: strings.TrimPrefix(a.Handle, "@"), Images: domain.ImagesOf(s.Images)},
 	}
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
@@ -171,6 +185,8 @@ func (s *Sample) validate(path string) error {
 		return errorAt(path+".text", "has more than %d characters", domain.MaxBody)
 	case utf8.RuneCountInString(s.Title) > domain.MaxTitle:
 		return errorAt(path+".title", "has more than %d characters", domain.MaxTitle)
+	case len(s.Images) > domain.MaxImages:
+		return errorAt(path+".images", "has more than %d images", domain.MaxImages)
 	case slices.ContainsFunc(slices.Collect(maps.Values(s.Scores)), outOfRange):
 		return errorAt(path+".scores", "a score must be from 0 to 100")
 	case slices.ContainsFunc(slices.Collect(maps.Values(s.Labels)), outOfRange):

@@ -33,7 +33,7 @@ func (v *validator) leaf(path string, n *Node) error {
 	if err != nil {
 		return err
 	}
-	v.format7 = v.format7 || IsIdentifier(f.Name) || f.Name == FieldTags
+	v.format7 = v.format7 || IsIdentifier(f.Name) || f.Name == FieldTags || isAboutImages(f.Name)
 	op, ok := f.Operator(n.Op)
 	if !ok {
 		var names []string
@@ -71,6 +71,8 @@ func checkField(path, name string) (Field, error) {
 		return f, unknownOrSynonym(path, "field", name, names)
 	case f.Param != "" && (param == "" || len(param) > maxParam):
 		return f, errorAt(path, "%q must be followed by the %s's name, of at most %d bytes", f.Name, f.Param, maxParam)
+	case f.Name == FieldImageDistance && !domain.ValidPluginName(param):
+		return f, errorAt(path, "%q is not the name of an image list", param)
 	case f.Name == FieldScore && !domain.ValidPluginName(param):
 		return f, errorAt(path, "%q is not the name of a plugin", param)
 	}
@@ -134,6 +136,8 @@ func (v *validator) entry(path, entry string, f Field, t ValueType) error {
 		return errorAt(path, `%q is not a language code such as "en" or "de"`, entry)
 	case t == Labels && len(entry) > maxParam:
 		return errorAt(path, "a label has at most %d bytes", maxParam)
+	case t == HashLists && !domain.ValidPluginName(entry):
+		return errorAt(path, "%q is not the name of an image list", entry)
 	case t == Domains:
 		if _, err := lists.Domain(entry); err != nil {
 			return errorAt(path, "%v", err)

@@ -150,6 +150,8 @@ func (c *call) run(s *search) (result truth, entry string) {
 		c.charge(costState * len(s.entries))
 		n := c.input(func() int64 { return c.view.findLabel(s.entries) })
 		return truth(min(n, 1)), ""
+	case searchImages: // no entry is returned, because a rule's message could show it to the author
+		return c.searchImages(s), ""
 	case searchModelVerdict:
 		c.charge(costState)
 		return truth(c.input(func() int64 { return int64(c.view.hasModelVerdict(s.entries)) })), ""

@@ -33,6 +33,13 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldScore:       0,
 	conditions.FieldLabelScore:  0,
 
+	conditions.FieldImageCount:      abi.ImageFields,
+	conditions.FieldImageLists:      abi.ImageFields,
+	conditions.FieldImageExactLists: abi.ImageFields,
+	conditions.FieldImageDistance:   abi.ImageFields,
+	conditions.FieldImageSide:       abi.ImageFields,
+	conditions.FieldImageAnimated:   abi.ImageFields,
+
 	conditions.FieldModelVerdict:    0,
 	conditions.FieldModelScore:      0,
 	conditions.FieldModelLabelScore: 0,
@@ -53,8 +60,8 @@ type search struct {
 	// alternative is tried if the patterns do not match.
 	alternative *search
 
-	entries       []string // languages, labels, verdicts or sorted identifiers
-	field         string   // of an identifier
+	entries       []string // languages, labels, verdicts, hash lists or sorted identifiers
+	field         string   // of an identifier or of images
 	plugin, label string   // of a score
 	op            string
 	number        float64
@@ -73,6 +80,7 @@ const (
 	searchScore
 	searchModelVerdict
 	searchIdentifier
+	searchImages
 )
 
 // A wordSet is one set of the rule set's finder.
@@ -141,6 +149,9 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 }
 
 func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s search, err error) {
+	if searchedFields[of.field] == abi.ImageFields {
+		return imageSearch(n, of), nil
+	}
 	number, isNumber := n.Number()
 	switch of.field {
 	case conditions.FieldLinkCount:

@@ -3,6 +3,7 @@ package rules_test
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"regexp"
@@ -47,6 +48,7 @@ func (g generator) leaf() conditions.Node {
 		conditions.Words: g.some(vocabulary...), conditions.Domains: g.some(hosts...), conditions.Labels: g.some("x", "y"),
 		conditions.Patterns: g.some(`^a`, `(?i)b\s+a`, `\d$`, `\bab?\b`), conditions.Boolean: g.IntN(2) == 0,
 		conditions.Number: float64(g.IntN(3)), conditions.Identifiers: g.some("a", "ab", "1"),
+		conditions.HashLists: g.some("x", "y"),
 	}[op.Value]}
 	if op.Value == conditions.Choice {
 		n.Value = g.some(f.Choices...)
@@ -87,6 +89,12 @@ func (g generator) sample() *conditions.Sample {
 	s.Author.Handle, s.Author.ID = pick(g, "", "a", "AB", "ba1"), pick(g, "a", "ab", "ba1")
 	if s.Kind == "post" {
 		s.Title, s.Tags = g.phrase(), pick[domain.Tags](g, "", "a", "ab", "ba1")
+	}
+	for range g.IntN(3) {
+		match := domain.RuleImageMatch{List: pick(g, "x", "y", "z"), Distance: uint8(small())}
+		match.Exact = match.Distance == 0 && small() > 0
+		s.Images = append(s.Images, domain.RuleImage{Width: small(), Height: small(), Animated: small() == 0,
+			Matches: []domain.RuleImageMatch{match}})
 	}
 	for range g.IntN(3) {
 		s.Text += " http://" + pick(g, hosts...) + pick(g, "", "/1")
@@ -157,6 +165,7 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 			add(field, m.Verdict != "unknown", m.Labels[label])
 		}
 	}
+	maps.Copy(all, imageValues(s.Images))
 	add("title", post, s.Title)
 	add("tags", post, s.Tags.List())
 	add("author.ageHours", !a.AgeUnknown, a.AgeHours)
@@ -177,6 +186,28 @@ func valuesOf(field string, s *conditions.Sample) (values []string, known bool) 
 		return list, true
 	}
 	return []string{fmt.Sprint(all[field])}, all[field] != nil
+}
+
+func imageValues(images []domain.RuleImage) map[string]any {
+	var lists, exact []string
+	all := map[string]any{"images.count": len(images), "images.animated": false}
+	for _, img := range images {
+		if side, _ := all["images.longestSide"].(uint32); max(img.Width, img.Height) > side {
+			all["images.longestSide"] = max(img.Width, img.Height)
+		}
+		if img.Animated {
+			all["images.animated"] = true
+		}
+		m := img.Matches[0]
+		if lists = append(lists, m.List); m.Exact {
+			exact = append(exact, m.List)
+		}
+		if distance, ok := all["images.distance."+m.List].(uint8); !ok || m.Distance < distance {
+			all["images.distance."+m.List] = m.Distance
+		}
+	}
+	all["images.lists"], all["images.exactLists"] = lists, exact
+	return all
 }
 
 func satisfies(n *conditions.Node, value string) bool {

@@ -1,0 +1,72 @@
+package host
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/internal/conditions"
+)
+
+// imageSearch compiles a leaf about an item's images into the comparison of a number. True is 1.
+func imageSearch(n *conditions.Node, of subject) search {
+	s := search{kind: searchImages, field: of.field, entries: n.Strings(), op: conditions.OpEq, number: 1}
+	if number, ok := n.Number(); ok {
+		s.op, s.number, s.entries = n.Op, number, []string{of.param}
+	} else if yes, ok := n.Bool(); ok && !yes {
+		s.number = 0
+	}
+	return s
+}
+
+func (c *call) searchImages(s *search) truth {
+	images := c.view.item.Images()
+	for i := range images {
+		c.charge(costImport + len(images[i].Matches)*len(s.entries))
+	}
+	if value := imageValue(s, images); value >= 0 {
+		return s.compare(float64(value))
+	}
+	return isUnknown
+}
+
+// imageValue returns the value of a search's field, or -1 if it is unknown.
+func imageValue(s *search, images []domain.Image) int {
+	switch s.field {
+	case conditions.FieldImageCount:
+		return len(images)
+	case conditions.FieldImageAnimated:
+		return int(truthOf(slices.ContainsFunc(images, func(img domain.Image) bool { return img.Animated })))
+	case conditions.FieldImageSide:
+		longest := -1
+		for i := range images {
+			if side := max(images[i].Width, images[i].Height); side > 0 {
+				longest = max(longest, int(side))
+			}
+		}
+		return longest
+	}
+	distance, exact := closestMatch(images, s.entries)
+	switch s.field {
+	case conditions.FieldImageLists:
+		return int(truthOf(distance >= 0))
+	case conditions.FieldImageExactLists:
+		return int(truthOf(exact))
+	}
+	return distance
+}
+
+// closestMatch returns the distance of the closest match in some lists, or -1.
+func closestMatch(images []domain.Image, lists []string) (distance int, exact bool) {
+	distance = -1
+	for i := range images {
+		for _, m := range images[i].Matches {
+			if !slices.Contains(lists, m.List) {
+				continue
+			}
+			if exact = exact || m.Exact; distance < 0 || int(m.Distance) < distance {
+				distance = int(m.Distance)
+			}
+		}
+	}
+	return distance, exact
+}
