@@ -172,6 +172,7 @@ func TestDeleteSpace(t *testing.T) {
 	key := must(op.CreateKey(s.ctx, client.NewKey{Name: "bot", Space: "blog", Scopes: []string{"read"}}))
 	must(op.CreateWebhook(s.ctx, client.NewWebhook{Space: "blog"}))
 	must(op.SaveNamedList(s.ctx, "spoilers", "", client.NamedListChange{Kind: "words", Entries: []string{"ending"}}))
+	must(op.SaveHashList(s.ctx, "licensed", "", client.HashListSettings{Restricted: true}))
 	ticket := must(op.Ask(s.ctx, "A private question"))
 	must(ann.Ticket(s.ctx, ticket.ID))
 	must(op.StartLockdown(s.ctx, time.Hour))
@@ -219,7 +220,7 @@ func wantNothingInherited(t *testing.T, s *site, kept domain.ID) {
 		"records":   count(strings.NewReader(s.export(s.Operator, "blog"))).Records - 2, // the space and its policies
 		"keys":      len(must(s.Operator.APIKeys(s.ctx))),
 		"webhooks":  len(must(s.Operator.Webhooks(s.ctx))),
-		"lists":     len(must(op.NamedLists(s.ctx))),
+		"lists":     len(must(op.NamedLists(s.ctx))) + len(must(op.HashLists(s.ctx))),
 		"tickets":   len(must(op.Tickets(s.ctx, client.TicketFilter{}, client.Page{})).Items),
 		"decisions": len(must(op.DecisionLog(s.ctx, domain.DecisionFilter{}, client.Page{})).Items),
 		"counted":   int(totals.Comments["approved"] + totals.Tickets["open"] + totals.Tickets["closed"]),

@@ -38,7 +38,7 @@ func TestHashListVersions(t *testing.T) {
 	must(moe.SaveHashList(s.ctx, "scams", "", client.HashListSettings{}))
 	s.equal("create it twice", statusOf(moe.SaveHashList(s.ctx, "scams", "", client.HashListSettings{})), 428)
 	s.equal("add", change(hashFile("add", hashA, "sha256 "+hashB, "pdq "+hashA, "url https://a.example")), "[2 2 0 1 0]")
-	s.equal("add again", change(hashFile("add", hashA)), "[2 0 0 0 0]")
+	s.equal("add again, in 3 MB", change(hashFile("add", strings.Repeat(hashA+"\n", 50_000))), "[2 0 0 0 0]")
 
 	bad := hashFile("replace", hashC, "nonsense")
 	_, err := moe.ChangeHashes(s.ctx, "scams", bad)
@@ -113,4 +113,39 @@ func TestHashListPages(t *testing.T) {
 	s.expect(token, "GET", page, "", 200, "for rules only", "Restore version 3")
 	s.expect(token, "POST", page, "version=5&delete=1", 303)
 	s.expect(token, "GET", page, "", 404)
+}
+
+func TestRulesReadMatchesAndReplayWithoutTheList(t *testing.T) {
+	t.Parallel()
+	s := moderatedSite(t)
+	op := s.as(s.Operator.Token(), "chess")
+	must(op.SaveHashList(s.ctx, "scams", "", client.HashListSettings{Action: domain.HashListNone}))
+	must(op.ChangeHashes(s.ctx, "scams", hashFile("add", hashA)))
+	judge := func(id, hash string) result {
+		return s.judge("judge", stored(id, withImages(`{"pdq":"`+hash+`","quality":100}`)))
+	}
+	s.equal("without a rule", judge("a", hashA).Action, "allow")
+	must(op.SaveConditions(s.ctx, "*", client.ConditionsChange{Config: []byte(`{"rules":[{"name":"Close","action":"reject",
+		"when":{"field":"images.distance.scams","op":"lte","value":4},
+		"tests":[{"item":{"images":[{"matches":[{"list":"scams","distance":4}]}]},"match":true}]}]}`)}))
+	near := judge("b", "aa"+hashA[2:])
+	s.equal("at distances 4 and 8", []string{near.Action, judge("c", "5a"+hashA[2:]).Action}, "[reject allow]")
+
+	must(0, op.DeleteHashList(s.ctx, "scams", ""))
+	s.equal("without the list", judge("d", hashA).Action, "allow")
+	replay := must(s.Operator.Replay(s.ctx, must(domain.ParseID(near.Decision))))
+	s.equal("the replay", []any{replay.Same, replay.SameFuel}, "[true true]")
+}
+
+func TestExplainAndReplayAMatch(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	must(s.Operator.SaveHashList(s.ctx, "scams", "", client.HashListSettings{}))
+	must(s.Operator.ChangeHashes(s.ctx, "scams", hashFile("add", hashA)))
+	held := s.judge("judge", stored("a", withImages(`{"pdq":"aa`+hashA[2:]+`","quality":100}`)))
+	s.equal("a server-wide list, in a space", held.Action, "hold")
+	ticket := s.ticket(func(client.Ticket) bool { return true })
+	s.expect(s.Operator.Token(), "GET", "/queue/"+ticket.ID.String(), "", 200, "list scams, at a distance of 4")
+	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/replay", "", 200, "Blocked images")
+	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "stopped every variant")
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"syscall"
 	"testing"
 
 	"ticketing/domain"
@@ -180,12 +181,14 @@ func BenchmarkMatch(b *testing.B) {
 	var l List
 	l.Apply(&Change{Add: Hashes{randomValues(r, 1_000_000)}})
 	lookUp := func(b *testing.B) {
+		defer reportCPUTime(b)()
 		for b.Loop() {
 			l.Match(&domain.Image{PDQ: randomValue(r), Quality: 100})
 		}
 	}
 	b.Run("scan", lookUp)
 	b.Run("build", func(b *testing.B) {
+		defer reportCPUTime(b)()
 		for b.Loop() {
 			l.all[domain.HashPDQ].index = nil
 			l.BuildIndex()
@@ -195,4 +198,15 @@ func BenchmarkMatch(b *testing.B) {
 	b.Run("index", lookUp)
 	l.Apply(&Change{Add: Hashes{randomValues(r, maxPending)}})
 	b.Run("index-with-pending", lookUp)
+}
+
+// reportCPUTime returns a function that reports the CPU time since, which other processes distort less than wall time.
+func reportCPUTime(b *testing.B) func() {
+	now := func() float64 {
+		var u syscall.Rusage
+		_ = syscall.Getrusage(syscall.RUSAGE_SELF, &u)
+		return float64(u.Utime.Nano()+u.Stime.Nano()) / 1e6
+	}
+	start := now()
+	return func() { b.ReportMetric((now()-start)/float64(b.N), "cpu-ms/op") }
 }

@@ -163,6 +163,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 	for row := range strings.Lines(string(table)) {
 		// files, a way to a page, and a part of every page
 		parts := []string{"/assets/{file}", "/plugins/{name}/lists/file", "/moderation/lists/{name}/file",
+			"/moderation/hash-lists/{name}/file",
 			"/oidc/{provider}/login", "/oidc/{provider}/callback", "/oidc/{provider}/reauthenticate",
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
