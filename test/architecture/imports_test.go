@@ -104,7 +104,7 @@ var arrows = map[string][]string{
 	"gateway/dashboard":    handlers("gateway/account", "gateway/notifications", "gateway/tickets", "internal/text/markdown"),
 	"gateway/editor":       handlers("gateway/rules"),
 	"gateway/explanations": handlers("gateway/builder", "gateway/translation", "internal/conditions"),
-	"gateway/images":       handlers("gateway/content"),
+	"gateway/images":       handlers("gateway/account", "gateway/content"),
 	"gateway/imports":      handlers("gateway/content", "internal/importer", "internal/pageurl", "internal/textfile"),
 	"gateway/integrations": handlers("gateway/account", "integrations/wordpress"),
 	"gateway/export": handlers("internal/hashlist",
