@@ -295,7 +295,8 @@
       source.addEventListener("ready", () => {
         body.dataset.live = "leads";
         spread("connected", true);
-        if (again) spread("reset", {}); // a new stream does not tell what was missed
+        // A new stream does not report what was missed, such as a decision that followed the page's rendering.
+        if (again || $("#thread .badge.pending")) spread("reset", {});
         again = false;
       });
       source.addEventListener("error", () => {
