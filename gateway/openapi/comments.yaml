@@ -150,7 +150,7 @@ components:
         locale: {$ref: '#/components/schemas/OptionalLocale'}
     CommentEdit:
       type: object
-      minProperties: 1
+      description: Provide a text, images or both. Omitted fields are unchanged.
       additionalProperties: false
       properties:
         text: {type: [string, 'null'], maxLength: 10000}
