@@ -13,7 +13,8 @@ type Profile struct {
 	Name      string    `json:"name"`
 	Handle    string    `json:"handle"`
 	Bio       string    `json:"bio,omitempty"`
-	Avatar    string    `json:"avatar"` // the path of an SVG image
+	Avatar    string    `json:"avatar"`           // the path of an SVG image
+	Picture   domain.ID `json:"picture,omitzero"` // the profile picture; see [ImagePath]
 	CreatedAt time.Time `json:"createdAt"`
 	Moderator bool      `json:"moderator,omitzero"` // of the whole server
 	// ModeratedSpaces lists slugs.

@@ -23,6 +23,9 @@ type User struct {
 	WantedName string `json:"wantedName,omitempty"`
 	// Bio is the text on the user's profile.
 	Bio string `json:"bio,omitempty"`
+	// Picture is the upload that everyone sees, and PendingPicture the one that waits for a moderator. See [ImagePath].
+	Picture        domain.ID `json:"picture,omitzero"`
+	PendingPicture domain.ID `json:"pendingPicture,omitzero"`
 	// StaffRightsWithheld means that the user has staff roles that this session cannot use without a second factor.
 	// Only GET /api/users/me sets it.
 	StaffRightsWithheld bool `json:"staffRightsWithheld,omitzero"`
@@ -48,6 +51,9 @@ type Person struct {
 	Removed    bool        `json:"removed,omitzero"`   // by its owner
 	Suspension *Suspension `json:"suspension,omitempty"`
 	WantedName string      `json:"wantedName,omitempty"`
+	// Picture and PendingPicture are as in [User].
+	Picture        domain.ID `json:"picture,omitzero"`
+	PendingPicture domain.ID `json:"pendingPicture,omitzero"`
 	// Log is what moderators and operators did to the account, newest first; only where one person is asked for.
 	Log []domain.AccountEntry `json:"log,omitempty"`
 }

@@ -104,7 +104,7 @@ func (w *world) as(op *openapi.Operation) *client {
 	case "getEmbedThread", "getEmbedThreadWithToken", "getEmbedFragment", "createEmbedComment", "linkPage", "mergeThread":
 		first, second := w.embedOnBlog()
 		w.real = strings.NewReplacer(examplePost, first.String(), exampleMergeTarget, second.String())
-	case "uploadImage", "getImage", "downloadImage":
+	case "uploadImage", "getImage", "downloadImage", "setPicture":
 		w.real = strings.NewReplacer(exampleImage, w.uploadImage())
 		return w.author
 	case "confirmReset":
@@ -263,7 +263,7 @@ func bodies(t testing.TB, op *openapi.Operation) [][2]string {
 		switch {
 		case m.Key == "application/wasm":
 			all = append(all, [2]string{m.Key, wasm + "another"})
-		case op.ID == "setLogo", op.ID == "uploadImage":
+		case op.ID == "setLogo", op.ID == "uploadImage", op.ID == "setPicture":
 			all = append(all, [2]string{m.Key, string(exampleLogo(t))})
 		case m.Key == "application/x-www-form-urlencoded" && len(m.Value.Example.Content) == 2: // one field
 			field := m.Value.Example.Content

@@ -56,6 +56,19 @@ func (s memoryImages) ReadImage(_ context.Context, u *domain.ImageUpload, size d
 	return u.Files[size].Data, nil
 }
 
+func (s memoryImages) ChangePicture(_ context.Context,
+	c domain.ChangePicture) (domain.PictureChange, domain.Position, error) {
+	changed, err := once(s.m, c.Meta, func() (domain.PictureChange, error) {
+		u, ok := s.m.users[c.User]
+		if !ok {
+			return domain.PictureChange{}, edge.NotFound()
+		}
+		u.Picture = c.Upload
+		return domain.PictureChange{User: u}, nil
+	})
+	return changed, domain.Position{Service: "users", Epoch: 1, Seq: 1}, err
+}
+
 // uploadImage turns uploads on, and returns the ID of an upload of the author's.
 func (w *world) uploadImage() string {
 	w.op.do("PATCH", "/api/site", `{"imageUploads":true}`).want(200)
@@ -68,7 +81,9 @@ func (p *goProgram) useImages() {
 	image, uploadErr := p.UploadImage(p.ctx, exampleLogo(p.t))
 	signed, signErr := p.SignImage(p.ctx, image.ID)
 	file, err := p.DownloadImage(p.ctx, image.ID, domain.ImageThumbnail)
-	p.ok(siteErr, uploadErr, signErr, err)
+	u, pictureErr := p.SetPicture(p.ctx, exampleLogo(p.t))
+	p.ok(siteErr, uploadErr, signErr, err, pictureErr, p.ApprovePicture(p.ctx, u.ID, u.Picture),
+		p.RejectPicture(p.ctx, u.ID, u.Picture), p.RemovePicture(p.ctx, u.ID), p.RemoveOwnPicture(p.ctx))
 	if signed.Width != 40 || len(file) == 0 {
 		p.t.Errorf("%+v, %d bytes", signed, len(file))
 	}

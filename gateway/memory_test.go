@@ -99,7 +99,8 @@ func (m *memory) services() edge.Services {
 	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,
 		Pages: pages, PageLinks: pages, Images: images, ImageMatcher: images, ImageDecoder: imaging.NewDecoder(),
-		Imports: &memoryImports{}, ImportUndoer: &memoryImports{}, Jobs: memoryJobs{},
+		Pictures: images,
+		Imports:  &memoryImports{}, ImportUndoer: &memoryImports{}, Jobs: memoryJobs{},
 		External: rejectedItems{}, CallerDecisions: rejectedItems{}, Trials: rejectedItems{},
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},

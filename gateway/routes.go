@@ -65,7 +65,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		embedded.Routes(),
 		explanations.New(w).Routes(),
 		export.New(w, posts).Routes(),
-		images.New(w, posts).Routes(),
+		images.New(w, g.account, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		models.New(w).Routes(),
 		people.New(w, g.account).Routes(),

@@ -77,21 +77,31 @@ func (g *Handlers) SetBio(c *edge.Call) error {
 type profileForm struct {
 	Name, Handle, Bio string
 	HasBio            bool
+
+	Picture, PendingPicture domain.ID
+	CanUpload               bool
 }
 
-// EditProfilePage shows the form for the caller's display name and bio.
+// EditProfilePage shows the forms for the caller's display name, bio and picture.
 func (g *Handlers) EditProfilePage(c *edge.Call) error {
-	u, err := g.Services.Users.User(c.Context(), c.Who.User)
-	if err != nil {
-		return domain.Wrap("account.EditProfilePage", err)
-	}
-	return g.showProfileForm(c, http.StatusOK, profileForm{Name: u.Name, Bio: u.Bio}, nil)
+	return g.ShowEditProfile(c, http.StatusOK, nil)
 }
 
-func (g *Handlers) showProfileForm(c *edge.Call, status int, form profileForm, f *web.Faults) error {
-	form.Handle, form.HasBio = c.Who.Handle, g.Services.Bios != nil && g.Knows(domain.Format7)
+// ShowEditProfile renders the Edit profile page. The fields show what the request has sent, or else the saved values.
+func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) error {
+	u, err := g.Services.Users.User(c.Context(), c.Who.User)
+	sent := c.Sent != nil && c.Sent.Values.Has("name")
+	if err != nil && !sent { // what was typed must not be lost
+		return domain.Wrap("account.ShowEditProfile", err)
+	}
+	form := profileForm{Name: u.Name, Handle: c.Who.Handle, Bio: u.Bio, Picture: u.Picture,
+		PendingPicture: u.PendingPicture.Upload, CanUpload: c.OffersImageUploads(nil),
+		HasBio: g.Services.Bios != nil && g.Knows(domain.Format7)}
+	if sent {
+		form.Name, form.Bio = c.Sent.Get("name"), c.Sent.Get("bio")
+	}
 	return g.Render(c, status, "edit_profile.html",
-		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Data: form})
+		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Assets: []string{"profile.css"}, Data: form})
 }
 
 // EditProfileForm saves the caller's display name and bio, and shows their profile.
@@ -109,7 +119,7 @@ func (g *Handlers) EditProfileForm(c *edge.Call) error {
 	switch {
 	case err != nil:
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
-			return g.showProfileForm(c, status, form, faults)
+			return g.ShowEditProfile(c, status, faults)
 		})
 	case renames && u.Wish.Name != "":
 		return web.SeeNotice(c, "/account", "name-waits")

@@ -16,7 +16,8 @@ import (
 // UserOf is an account as its owner and operators see it.
 func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
-		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio}
+		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio,
+		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.

@@ -66,16 +66,7 @@ func (n *newItem) explain(err error) error {
 }
 
 func checkAttaching(c *edge.Call) error {
-	return asImageFault(c.CheckImageUploads(c.Space))
-}
-
-// asImageFault turns the refusal of an image into an error about the field, so that a form is shown again.
-func asImageFault(err error) error {
-	switch domain.KindOf(err) {
-	case domain.Invalid, domain.TooLarge, domain.Forbidden:
-		return domain.InvalidField("images", "%s", edge.Sentence(err))
-	}
-	return err
+	return edge.ImageFault("images", c.CheckImageUploads(c.Space))
 }
 
 func (g *Handlers) ownUpload(c *edge.Call, id domain.ID) (domain.ImageUpload, error) {
@@ -98,7 +89,7 @@ func (g *Handlers) attach(c *edge.Call, use domain.ImageUse, wanted *domain.Imag
 	if len(cmd.Uploads) > 0 {
 		uploads, err := g.Services.Images.AttachImages(domain.WithoutAudit(c.Context()), cmd)
 		if err != nil {
-			return nil, domain.Wrap(op, asImageFault(err))
+			return nil, domain.Wrap(op, edge.ImageFault("images", err))
 		}
 		for i := range uploads {
 			known = append(known, uploads[i].Image)

@@ -68,7 +68,7 @@ func formImages(c *edge.Call, f *edge.Form) (*api.AttachmentRefs, error) {
 			return &refs, domain.InvalidField("images", "You can attach at most %d images.", domain.MaxImages)
 		}
 		image, err := c.StoreImage(c.FreshMeta(), file, domain.ImageUse{})
-		if failure = cmp.Or(failure, asImageFault(err)); err == nil {
+		if failure = cmp.Or(failure, edge.ImageFault("images", err)); err == nil {
 			refs = append(refs, api.AttachmentRef{ID: image.Upload})
 		}
 	}

@@ -91,3 +91,12 @@ func (c *Call) storeImage(ctx context.Context, file []byte, cmd domain.SaveImage
 	upload.Image.Matches = matched[0].Matches
 	return upload.Image, err
 }
+
+// ImageFault turns the refusal of an image into an error about a field, so that its form is shown again.
+func ImageFault(field string, err error) error {
+	switch domain.KindOf(err) {
+	case domain.Invalid, domain.TooLarge, domain.Forbidden:
+		return domain.InvalidField(field, "%s", Sentence(err))
+	}
+	return err
+}

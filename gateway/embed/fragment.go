@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"strings"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -19,8 +20,9 @@ type fragmentView struct {
 
 type fragmentComment struct {
 	*domain.Comment
-	HTML    template.HTML
-	Replies []*fragmentComment
+	HTML       template.HTML
+	Thumbnails []api.Attachment
+	Replies    []*fragmentComment
 }
 
 // inertMarks escapes the characters with which a site's template engine or shortcodes would find code in a comment.
@@ -72,7 +74,7 @@ func (g *Handlers) fragmentOf(c *edge.Call, p page) (*fragmentView, error) {
 			continue
 		}
 		if !row.Placeholder {
-			m.Comment = &row.Comment
+			m.Comment, m.Thumbnails = &row.Comment, g.fragmentImages(c, &row.Comment)
 			m.HTML = template.HTML(g.render(c.Context(), &m.Content, m.Text))
 		}
 		*lists[row.Depth] = append(*lists[row.Depth], m)

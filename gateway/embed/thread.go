@@ -34,8 +34,10 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 		out.Thread, out.Closed = g.describe(post, language)
 	}
 	if c.Who != nil {
-		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Avatar: g.avatar(c.Author()), Suspended: c.Suspended()}
+		out.Viewer = &api.EmbedViewer{Author: c.Byline(), Suspended: c.Suspended(),
+			CanUpload: c.OffersImageUploads(c.Space)}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
+		out.Viewer.Avatar = g.avatar(out.Viewer.Author)
 	}
 	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
 		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead
@@ -94,7 +96,9 @@ func (g *Handlers) describe(post *domain.FeedPost, language *translation.Languag
 func (g *Handlers) mergedPosts(c *edge.Call, posts []domain.Post) (out []api.EmbedPost) {
 	for i := range posts {
 		if p, published := posts[i].Public(); published {
-			out = append(out, api.EmbedPost{Post: edge.PostOf(&p, 0), HTML: g.render(c.Context(), &p.Content, p.Body)})
+			post := edge.PostOf(&p, 0)
+			g.linkImages(c, post.Images, &p.Content)
+			out = append(out, api.EmbedPost{Post: post, HTML: g.render(c.Context(), &p.Content, p.Body)})
 		}
 	}
 	return out
@@ -102,7 +106,7 @@ func (g *Handlers) mergedPosts(c *edge.Call, posts []domain.Post) (out []api.Emb
 
 func threadPath(thread domain.ID) string { return "/posts/" + thread.String() }
 
-func (g *Handlers) avatar(a domain.Author) string { return g.Home() + web.AvatarURL(a.ID, a.Name) }
+func (g *Handlers) avatar(a domain.Author) string { return g.Home() + web.PictureURL(a) }
 
 func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translation.Language) ([]api.EmbedRow, error) {
 	muted, err := c.Mutes()
@@ -115,6 +119,7 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 		if m, shown := &rows[i].Comment, out[i].Comment; shown != nil {
 			out[i].HTML = g.render(c.Context(), &m.Content, m.Text)
 			out[i].Avatar, out[i].Muted = g.avatar(m.Author), muted.Has(m.Author.ID)
+			g.linkImages(c, shown.Images, &m.Content)
 			shown.Reason = language.Reason(shown.Reason)
 			if m.Author.Name == domain.RemovedName {
 				shown.Author.Name = language.Say(m.Author.Name)

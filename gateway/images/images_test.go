@@ -2,7 +2,6 @@ package images_test
 
 import (
 	"bytes"
-	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -31,8 +30,9 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 	f.Do(t, "", "GET", shown.URL, "", "If-None-Match", r.Header.Get("ETag")).Want(304)
 	f.Do(t, "", "GET", "/images/"+image.ID.String()+"/original", "").Want(404)
 
-	size := sizeOf(must(f.bob.DownloadImage(t.Context(), image.ID, domain.ImageThumbnail)))
-	tag := fmt.Sprintf(`width="%d" height="%d" loading="lazy" alt="A &#34;tall&#34; &lt;fern&gt;"`, size[0], size[1])
+	f.equal("the thumbnail", sizeOf(must(f.bob.DownloadImage(t.Context(), image.ID, domain.ImageThumbnail))),
+		[2]int{308, 640})
+	const tag = `width="231" height="480" loading="lazy" alt="A &#34;tall&#34; &lt;fern&gt;"`
 	f.until("the thread shows the image", func() bool {
 		return strings.Contains(f.Do(t, "", "GET", "/posts/"+post.String(), "").Body, tag)
 	})

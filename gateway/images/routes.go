@@ -4,6 +4,7 @@ package images
 
 import (
 	"ticketing/domain"
+	"ticketing/gateway/account"
 	"ticketing/gateway/content"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -12,11 +13,14 @@ import (
 // Handlers serves the routes of this package.
 type Handlers struct {
 	*web.Web
+	account *account.Handlers
 	content *content.Handlers
 }
 
 // New returns the handlers.
-func New(w *web.Web, posts *content.Handlers) *Handlers { return &Handlers{Web: w, content: posts} }
+func New(w *web.Web, accounts *account.Handlers, posts *content.Handlers) *Handlers {
+	return &Handlers{Web: w, account: accounts, content: posts}
+}
 
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
@@ -28,5 +32,26 @@ func (g *Handlers) Routes() []edge.Route {
 			Scope: domain.ScopeRead, Widget: edge.WidgetGuests},
 		{Method: "GET", Pattern: "/images/{id}/{size}", Handler: g.Serve, Access: edge.Anyone, Where: edge.Anywhere,
 			Scope: domain.ScopeRead, Widget: edge.WidgetGuests, Class: edge.ImageReads},
+
+		{Method: "PUT", Pattern: "/api/users/me/picture", Handler: g.SetPicture, Access: edge.User, Publishes: true,
+			Images: true, Limit: edge.ImageUploadLimit},
+		{Method: "DELETE", Pattern: "/api/users/me/picture", Handler: g.RemoveOwnPicture, Access: edge.User},
+		{Method: "DELETE", Pattern: "/api/users/{id}/picture", Handler: g.RemovePicture, Access: edge.Moderator,
+			Scope: domain.ScopeModerate, Audit: "user.remove_picture"},
+		{Method: "POST", Pattern: "/api/users/{id}/pictures/{image}/approve", Handler: g.ApprovePicture,
+			Access: edge.Moderator, Scope: domain.ScopeModerate, Audit: "user.approve_picture"},
+		{Method: "POST", Pattern: "/api/users/{id}/pictures/{image}/reject", Handler: g.RejectPicture,
+			Access: edge.Moderator, Scope: domain.ScopeModerate, Audit: "user.reject_picture"},
+
+		{Method: "POST", Pattern: "/account/picture", Handler: g.PictureForm, Page: true, Access: edge.User,
+			Publishes: true, Images: true, Limit: edge.ImageUploadLimit},
+		{Method: "POST", Pattern: "/account/picture/remove", Handler: g.RemoveOwnPictureForm, Page: true,
+			Access: edge.User},
+		{Method: "POST", Pattern: "/people/{id}/picture/remove", Handler: g.RemovePictureForm, Page: true,
+			Access: edge.Moderator, Audit: "user.remove_picture"},
+		{Method: "POST", Pattern: "/people/{id}/pictures/{image}/approve", Handler: g.ApprovePictureForm, Page: true,
+			Access: edge.Moderator, Audit: "user.approve_picture"},
+		{Method: "POST", Pattern: "/people/{id}/pictures/{image}/reject", Handler: g.RejectPictureForm, Page: true,
+			Access: edge.Moderator, Audit: "user.reject_picture"},
 	}
 }

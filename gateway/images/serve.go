@@ -82,7 +82,7 @@ func (g *Handlers) find(c *edge.Call, token string) (upload domain.ImageUpload, 
 		})
 	}
 	if err == nil {
-		err = g.checkLists(c, upload.Image, space)
+		err = g.checkLists(c, &upload, space)
 	}
 	if domain.KindOf(err) == domain.NotFound {
 		err = edge.NotFound()
@@ -113,12 +113,17 @@ func (g *Handlers) check(c *edge.Call, upload *domain.ImageUpload, in content.Vi
 	return upload.Space, err
 }
 
-// checkLists hides an image from everyone if it has come onto a restricted list since it was stored.
-func (g *Handlers) checkLists(c *edge.Call, image domain.Image, space string) error {
-	images := []domain.Image{image}
-	err := g.Services.ImageMatcher.MatchImages(c.Context(), space, images)
-	if err == nil && images[0].IsRestricted() {
-		return edge.NotFound()
+// checkLists hides an image from everyone if it has come onto a restricted list since it was stored. No decision removes
+// a profile picture, so that is also hidden while a list rejects it.
+func (g *Handlers) checkLists(c *edge.Call, upload *domain.ImageUpload, space string) error {
+	images := []domain.Image{upload.Image}
+	if err := g.Services.ImageMatcher.MatchImages(c.Context(), space, images); err != nil {
+		return err
 	}
-	return err
+	for _, match := range images[0].Matches {
+		if match.Restricted || upload.Use.Profile && match.Effect() == domain.ActionReject {
+			return edge.NotFound()
+		}
+	}
+	return nil
 }

@@ -11,7 +11,11 @@ import (
 
 // Upload stores the request's body as an image that the caller can attach to a post or comment.
 func (g *Handlers) Upload(c *edge.Call) error {
-	meta, file, err := readFile(c)
+	file, err := readFile(c)
+	if err != nil {
+		return err
+	}
+	meta, err := c.Meta()
 	if err != nil {
 		return err
 	}
@@ -25,14 +29,9 @@ func (g *Handlers) Upload(c *edge.Call) error {
 	return c.Reply(http.StatusCreated, out)
 }
 
-// readFile returns a request's body. The decoder detects the format, so any image media type will do.
-func readFile(c *edge.Call) (domain.Meta, []byte, error) {
-	file, err := c.Body("application/octet-stream", "image/jpeg", "image/png", "image/gif", "image/webp")
-	if err != nil {
-		return domain.Meta{}, nil, err
-	}
-	meta, err := c.Meta()
-	return meta, file, err
+// readFile returns a request's body. The decoder detects the format, whatever the media type says.
+func readFile(c *edge.Call) ([]byte, error) {
+	return c.Body("application/octet-stream", "image/jpeg", "image/png", "image/gif", "image/webp")
 }
 
 // translate puts a refusal into the language of the page whose composer shows it.

@@ -96,6 +96,94 @@ paths:
               example: (the bytes of the image)
         '304': {$ref: '#/components/responses/NotModified'}
         '404': {$ref: '#/components/responses/NotFound'}
+  /api/users/me/picture:
+    put:
+      operationId: setPicture
+      tags: [Account]
+      summary: Change your profile picture
+      description: |
+        Uploads a profile picture, with the limits of `POST /api/images`. The site must have `imageUploads` turned on.
+        A picture that the server's rules or hash lists reject is refused with 403. It becomes `pendingPicture` if they
+        hold it, if you are a new member, if your posts need approval, or if a moderator refused your last picture.
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema: {type: string, contentMediaType: application/octet-stream}
+            example: (the bytes of the image)
+      responses:
+        '200':
+          description: The updated account.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/User'}
+              example:
+                id: 0d8g38g88vz00mpm4aw6ne0za4
+                email: ann@example.org
+                name: Ann
+                roles: [user]
+                createdAt: '2026-11-23T12:00:00Z'
+                verified: true
+                picture: 0d8g38g8a1k7xw3n5c2r9tq4vm
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: removeOwnPicture
+      tags: [Account]
+      summary: Remove your profile picture
+      description: Deletes your profile picture, and one that is waiting for review.
+      responses:
+        '204':
+          description: You have no profile picture.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/{id}/picture:
+    parameters: [{$ref: '#/components/parameters/UserId'}]
+    delete:
+      operationId: removePicture
+      tags: [People]
+      summary: Remove a user's profile picture
+      description: |
+        Deletes a user's profile picture, and one that is waiting for review. The user's next picture needs approval.
+        Only an operator can remove a moderator's picture.
+      responses:
+        '204':
+          description: The user has no profile picture.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/{id}/pictures/{image}/approve:
+    parameters:
+      - {$ref: '#/components/parameters/UserId'}
+      - {name: image, in: path, required: true, description: The user's `pendingPicture`., schema: {$ref: '#/components/schemas/Id'}, example: 0d8g38g8a1k7xw3n5c2r9tq4vm}
+    post:
+      operationId: approvePicture
+      tags: [People]
+      summary: Approve a profile picture
+      description: Publishes a pending profile picture, and closes its ticket. Returns 409 if it is no longer pending.
+      responses:
+        '204':
+          description: The picture is published.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/{id}/pictures/{image}/reject:
+    parameters:
+      - {$ref: '#/components/parameters/UserId'}
+      - {name: image, in: path, required: true, description: The user's `pendingPicture`., schema: {$ref: '#/components/schemas/Id'}, example: 0d8g38g8a1k7xw3n5c2r9tq4vm}
+    post:
+      operationId: rejectPicture
+      tags: [People]
+      summary: Reject a profile picture
+      description: Deletes a pending profile picture, and closes its ticket. Returns 409 if it is no longer pending.
+      responses:
+        '204':
+          description: The picture is deleted.
+          headers:
+            Position: {$ref: '#/components/headers/Position'}
+        '409': {$ref: '#/components/responses/Conflict'}
 components:
   schemas:
     Attachment:

@@ -187,6 +187,8 @@ components:
         removed: {type: boolean, description: Whether the user has deleted the account.}
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
+        picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
+        pendingPicture: {$ref: '#/components/schemas/Id', description: 'A profile picture that is waiting for moderator review.'}
         log:
           type: array
           description: Moderator and operator actions on the account, newest first. Omitted in list responses.

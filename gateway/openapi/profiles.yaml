@@ -198,6 +198,7 @@ components:
         handle: {$ref: '#/components/schemas/Handle'}
         bio: {type: string, description: Plain text. Only moderators see the bio of a banned or disabled account.}
         avatar: {type: string, description: The path of an SVG image that any origin may load.}
+        picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
         createdAt: {$ref: '#/components/schemas/Time'}
         moderator: {type: boolean, description: Whether the user moderates the whole server.}
         moderatedSpaces:

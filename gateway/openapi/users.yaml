@@ -405,6 +405,8 @@ components:
         tokens: {$ref: '#/components/schemas/Token', description: Returned only by a sign-up request that sets `tokens` to true.}
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
+        picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
+        pendingPicture: {$ref: '#/components/schemas/Id', description: 'A profile picture that is waiting for moderator review.'}
     Handle:
       type: string
       description: >-

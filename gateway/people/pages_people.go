@@ -76,6 +76,8 @@ type personView struct {
 	Sanctions *web.SanctionPanel   // nil: the cluster has only suspensions
 	Linked    []api.LinkedIdentity // shown to operators
 	Partial   bool                 // something of it cannot be read at the moment
+
+	Picture, PendingPicture *web.PictureReview // nil if there is none, or if the viewer cannot manage the account
 }
 
 // length is for how long somebody is suspended.
@@ -132,6 +134,10 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
+	}
+	if out.Manages {
+		out.Picture = g.PictureReviewOf(c, id, u.Picture)
+		out.PendingPicture = g.PictureReviewOf(c, id, u.PendingPicture.Upload)
 	}
 	if out.Operates {
 		if out.Linked, err = g.account.IdentitiesOf(c, id); err != nil {

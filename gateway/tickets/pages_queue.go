@@ -41,16 +41,17 @@ type queueTicket struct {
 type queueView struct {
 	Sanctions *web.SanctionPanel // about the open ticket's author
 
-	Filter  web.QueueFilter
-	Tickets []queueTicket
-	Totals  domain.Totals
-	Urgent  int
-	Overdue int
-	Spaces  []queueSpace      // to switch between; nil if there is only one
-	Locked  []domain.Lockdown // the active lockdowns of the listed spaces
-	One     *reviewView
-	Wisher  *api.Person     // who asks for another name by that ticket
-	links   func(*web.View) // to other parts of the list
+	Filter         web.QueueFilter
+	Tickets        []queueTicket
+	Totals         domain.Totals
+	Urgent         int
+	Overdue        int
+	Spaces         []queueSpace      // to switch between; nil if there is only one
+	Locked         []domain.Lockdown // the active lockdowns of the listed spaces
+	One            *reviewView
+	Wisher         *api.Person        // who asks for another name by that ticket
+	PendingPicture *web.PictureReview // the profile picture that the ticket is about
+	links          func(*web.View)    // to other parts of the list
 }
 
 // reviewView is one ticket with everything that helps to decide it.
@@ -217,7 +218,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
-	q.Wisher = g.wisher(c, &one.Ticket)
+	q.Wisher, q.PendingPicture = g.wisher(c, &one.Ticket), g.pendingPicture(c, &one.Ticket)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
@@ -238,6 +239,20 @@ func (g *Handlers) explanation(c *edge.Call, v *reviewView) *explanations.Panel 
 		return nil
 	}
 	return explanations.PanelOf(g.Web, c, d)
+}
+
+// pendingPicture returns the profile picture that a ticket is about, if the caller can decide on it.
+func (g *Handlers) pendingPicture(c *edge.Call, t *domain.Ticket) *web.PictureReview {
+	if t.Kind != domain.TicketSupport || !c.Self().Roles.Moderates() {
+		return nil
+	}
+	u, err := g.Services.Query.User(c.Context(), t.Opener)
+	if err != nil || u.PendingPicture.Ticket != t.ID {
+		return nil
+	}
+	review := g.PictureReviewOf(c, u.ID, u.PendingPicture.Upload)
+	review.InQueue = true
+	return review
 }
 
 // wisher returns who asks for another name by a ticket, if whoever looks can settle that.

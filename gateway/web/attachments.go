@@ -6,11 +6,18 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// thumbnails describes a revision's images for a page, with the width and height of their thumbnails.
-func thumbnails(author domain.Author, images *domain.Images) []api.Attachment {
+// maxShownHeight keeps a tall image from filling the screen, in CSS pixels.
+const maxShownHeight = 480
+
+// Thumbnails describes a revision's images for a page, with the width and height at which it shows their thumbnails.
+func Thumbnails(author domain.Author, images *domain.Images) []api.Attachment {
 	all := edge.AttachmentsOf(&author, images).All()
 	for i := range all {
-		all[i].Width, all[i].Height = api.FitImage(all[i].Width, all[i].Height, api.ThumbnailSide)
+		width, height := api.FitImage(all[i].Width, all[i].Height, api.ThumbnailSide)
+		if height > maxShownHeight {
+			width, height = max(1, width*maxShownHeight/height), maxShownHeight
+		}
+		all[i].Width, all[i].Height = width, height
 	}
 	return all
 }

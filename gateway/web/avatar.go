@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"unicode"
 
+	"ticketing/api"
 	"ticketing/domain"
 )
 
@@ -31,8 +32,12 @@ func AvatarInitial(name string) string {
 	return "?"
 }
 
-// avatarHTML draws an avatar without an image request. It is decorative: the name must appear next to it.
-func avatarHTML(id domain.ID, name string) template.HTML {
+// avatarHTML shows a profile picture or, for the zero ID, an initial. It is decorative: the name must appear next to it.
+func avatarHTML(id domain.ID, name string, picture domain.ID) template.HTML {
+	if !picture.IsZero() {
+		return template.HTML(`<img class="avatar" src="` + api.ImagePath(picture, domain.ImageThumbnail) +
+			`" alt="" loading="lazy">`)
+	}
 	class := "avatar"
 	if name != domain.RemovedName {
 		class += " a" + strconv.Itoa(AvatarColor(id))

@@ -44,7 +44,7 @@ func Excerpt(s string) string {
 
 // visitor is who looks at a page.
 type visitor struct {
-	ID                  domain.ID
+	ID, Picture         domain.ID
 	Name, Handle        string
 	Moderates, Operates bool
 	Suspended           time.Time // until when they may not write; zero: they may
@@ -176,7 +176,7 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Who != nil {
 		roles := c.Self().Roles
 		v.Who = &visitor{ID: c.Who.User, Name: c.Who.Name, Handle: c.Who.Handle, Moderates: roles.Moderates(),
-			Operates: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld()}
+			Operates: roles.Has(domain.RoleOperator), RightsWithheld: c.StaffRightsWithheld(), Picture: g.ownPicture(c)}
 		if c.Suspended() {
 			v.Who.Suspended = c.Who.Suspended
 		}

@@ -48,7 +48,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"passed":      passed,
 		"average":     func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
 		"stateword":   stateWord,
-		"thumbnails":  thumbnails,
+		"thumbnails":  Thumbnails,
 		"staffimages": StaffImages,
 		"blindimages": func(images []api.ReviewImage) []StaffImage { return staffImagesOf("", images) },
 		"size":        func(s []domain.Sample) uint64 { return uint64(len(s)) },

@@ -91,6 +91,15 @@ var english = map[string]string{
 	"signInToComment": "Sign in to comment",
 	"signOut":         "Sign out",
 
+	"addImages":     "Add images",
+	"removeImage":   "Remove image",
+	"alt":           "Image description",
+	"altHint":       "Describe the image for people who cannot see it",
+	"noAlt":         "Image without a description",
+	"uploading":     "Uploading…",
+	"tooManyImages": "You can attach at most 4 images.",
+	"animated":      "Only the first frame of an animation is shown.",
+
 	"unavailable":  "Comments are unavailable right now. Your drafts are saved.",
 	"retry":        "Try again",
 	"private":      "These comments are private or do not exist.",

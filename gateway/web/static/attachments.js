@@ -107,11 +107,12 @@
         this.saveDraft();
         this.form.querySelector("textarea")?.focus();
       };
+      const description = create("input", {name: "alt." + id, value: alt, maxLength: 1000, dir: "auto",
+        ariaLabel: "Image description", placeholder: "Describe the image for people who cannot see it"});
+      description.onkeydown = (e) => e.key !== "Enter" || e.isComposing; // Enter would send the form
       row.append(create("input", {type: "hidden", name: "image", value: id}),
         create("img", {src: `/images/${id}/thumbnail`, alt: ""}),
-        create("input", {name: "alt." + id, value: alt, maxLength: 1000, dir: "auto", ariaLabel: "Image description",
-          placeholder: "Describe the image for people who cannot see it",
-          onkeydown: (e) => e.key !== "Enter" || e.isComposing}), remove);
+        description, remove);
       return row;
     }
 

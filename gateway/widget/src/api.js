@@ -5,6 +5,8 @@ import {RequestError, request, statusOf, urlOf} from "./http.js";
 /** How long reads wait for the reader's last write, in milliseconds. */
 const positionLifetime = 10_000;
 
+const uploadTimeout = 180_000;
+
 /** @param {CommentData} comment */
 const pathOf = (comment) => `/api/posts/${comment.postId}/comments/${comment.id}`;
 
@@ -49,7 +51,7 @@ export class API {
   }
 
   /**
-   * @param {{text: string, parentId?: string, title: string}} comment
+   * @param {{text: string, parentId?: string, title: string, images?: AttachmentRef[]}} comment
    * @param {string} key makes a retry safe
    * @returns {Promise<CommentData>}
    */
@@ -61,10 +63,29 @@ export class API {
 
   /**
    * @param {CommentData} comment
-   * @param {string} text
+   * @param {{text: string, images?: AttachmentRef[]}} json
    */
-  edit(comment, text) {
-    return this.#write(urlOf(pathOf(comment)), {method: "PATCH", json: {text}, headers: ifMatch(comment)});
+  edit(comment, json) {
+    return this.#write(urlOf(pathOf(comment)), {method: "PATCH", json, headers: ifMatch(comment)});
+  }
+
+  /**
+   * @param {Blob} body
+   * @returns {Promise<Attachment>}
+   */
+  async upload(body) {
+    const options = {method: "POST", body, headers: {"Content-Type": "application/octet-stream"},
+      signal: AbortSignal.timeout(uploadTimeout)};
+    return (await this.#send(urlOf("/api/images", {space: this.session.space}), options)).json();
+  }
+
+  /**
+   * Returns new signed URLs for an image.
+   * @param {string} id
+   * @returns {Promise<Attachment>}
+   */
+  async signImage(id) {
+    return (await this.#send(urlOf(`/api/images/${id}`), {})).json();
   }
 
   /** @param {CommentData} comment */

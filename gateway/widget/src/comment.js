@@ -2,6 +2,7 @@ import {appealForm, deleteForm, editForm, replyForm, reportForm} from "./comment
 import {avatar, button, fill, h, icon, render} from "./dom.js";
 import {Draft} from "./form.js";
 import {explain} from "./http.js";
+import {gallery} from "./images.js";
 import {parseMarkup} from "./markup.js";
 import {menu} from "./menu.js";
 import {permalink} from "./page.js";
@@ -58,7 +59,8 @@ export class CommentView {
     render(this.#byline, [comment?.author, comment?.editedAt, comment?.editedByModerator, muted], () =>
       shown ? this.#bylineOf(shown) : [avatar(undefined),
         muted ? button("link", () => this.#unmute(), text.get("muted")) : text.get("unavailableComment")]);
-    render(this.#body, [row.html, muted], () => [shown && parseMarkup(row.html ?? "")]);
+    render(this.#body, [row.html, muted, comment?.images?.map(({id, alt}) => [id, alt])], () =>
+      shown ? [parseMarkup(row.html ?? ""), gallery(this.thread, shown.images)] : []);
     render(this.#status, [shown?.status, shown?.reason, row.appeal], () => shown ? this.#statusOf(shown) : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
     this.setLikes({});

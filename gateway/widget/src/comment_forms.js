@@ -3,6 +3,7 @@ import {Composer} from "./composer.js";
 import {h} from "./dom.js";
 import {Draft, Form} from "./form.js";
 import {statusOf} from "./http.js";
+import {ImagePicker} from "./images.js";
 
 /** @typedef {(view: import("./comment.js").CommentView, comment: CommentData) => Form} FormBuilder */
 
@@ -12,17 +13,23 @@ export const replyForm = (view, comment) => new Composer(view.thread, {comment, 
 /** @type {FormBuilder} */
 export function editForm(view, comment) {
   const {thread} = view;
-  const draft = new Draft(thread, `edit ${comment.id}`, {label: thread.text.get("edit"), initial: comment.text});
+  const draft = new Draft(thread, `edit ${comment.id}`,
+    {label: thread.text.get("edit"), initial: comment.text, images: comment.images});
+  const picker = new ImagePicker(thread, draft);
   const form = draftForm(view, draft, {submit: "save"}, async () => {
+    const images = await picker.references();
+    if (!images) return false;
     // Moderation also changes the version. Only a different text is a conflict.
     if (view.comment?.text === comment.text) comment = view.comment;
     try {
-      await thread.api.edit(comment, draft.field.value);
+      await thread.api.edit(comment, {text: draft.field.value, ...(images.length || comment.images) && {images}});
     } catch (error) {
       if (statusOf(error) === 412) comment = (await thread.sync(comment.id))?.comment ?? comment;
       throw error;
     }
   });
+  draft.field.after(picker.element);
+  if (picker.allowed) form.buttons.prepend(picker.button);
   form.element.classList.add("edit");
   return form;
 }
@@ -71,7 +78,7 @@ export function deleteForm(view, comment) {
  * @param {import("./comment.js").CommentView} view
  * @param {Draft} draft
  * @param {{submit: string, intro?: import("./dom.js").Child[]}} options `submit` names the button's string
- * @param {() => Promise<void>} send
+ * @param {() => Promise<false | void>} send returns false if it sent nothing
  */
 function draftForm(view, draft, {submit, intro = []}, send) {
   const {thread} = view;
@@ -80,7 +87,7 @@ function draftForm(view, draft, {submit, intro = []}, send) {
     view.closeForm();
   };
   return new Form(thread, [...intro, draft.field], async () => {
-    await send();
+    if (await send() === false) return;
     await thread.sync(view.id).catch(() => {}); // live updates catch up if this fails
     close();
   }).withButtons(thread.text.get(submit), close);

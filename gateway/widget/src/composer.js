@@ -1,5 +1,6 @@
 import {button, h, render} from "./dom.js";
 import {Draft, Form} from "./form.js";
+import {ImagePicker} from "./images.js";
 
 /** The form for a new comment or a reply. Visitors can write first and sign in afterward. */
 export class Composer extends Form {
@@ -13,7 +14,9 @@ export class Composer extends Form {
     const {text} = thread;
     const label = parent ? text.get("replyTo", parent.comment.author.name) : text.get("write");
     const draft = new Draft(thread, parent ? `reply ${parent.comment.id}` : "comment", {label});
-    super(thread, [draft.field], () => this.#send());
+    const picker = new ImagePicker(thread, draft);
+    super(thread, [draft.field, picker.element], () => this.#send());
+    this.picker = picker;
     this.draft = draft;
     this.parent = parent;
     const name = text.get("guestName");
@@ -24,7 +27,8 @@ export class Composer extends Form {
   update() {
     const {text, access} = this.thread;
     const submit = text.get(this.parent ? "reply" : "comment");
-    render(this.buttons, [access], () => [
+    render(this.buttons, [access, this.picker.allowed], () => [
+      this.picker.allowed && this.picker.button,
       access === "open" ? this.#guestName : h("small", {}, text.get("markdown")),
       this.parent && button("ghost", () => this.#close(), text.get("cancel")),
       access === "open" && h("button", {class: "secondary"}, text.get("commentAsGuest")),
@@ -39,7 +43,9 @@ export class Composer extends Form {
     if (thread.access === "anonymous") return thread.signIn();
     if (thread.access === "open") await thread.session.signIn({guestName: this.#guestName.value.trim()});
     const title = thread.host.getAttribute("page-title") ?? document.title;
-    const comment = {text: draft.field.value, parentId: this.parent?.comment.id, title};
+    const images = await this.picker.references();
+    if (!images) return;
+    const comment = {text: draft.field.value, parentId: this.parent?.comment.id, title, ...images.length && {images}};
     const {id} = await thread.api.create(comment, draft.key);
     this.#close();
     await thread.showOwn(id);
@@ -47,6 +53,7 @@ export class Composer extends Form {
 
   #close() {
     this.draft.discard();
+    this.picker.reset();
     this.parent?.close();
   }
 }

@@ -9,19 +9,31 @@ export class Draft {
   /**
    * @param {Thread} thread
    * @param {string} name identifies the draft within the page
-   * @param {{label: string, initial?: string, optional?: boolean}} options
+   * @param {{label: string, initial?: string, optional?: boolean, images?: Attachment[]}} options
    */
-  constructor(thread, name, {label, initial = "", optional}) {
+  constructor(thread, name, {label, initial = "", optional, images = []}) {
     this.storageKey = Draft.#key(thread, name);
     const saved = load(this.storageKey);
     /** The idempotency key. It changes with the text, so sending the same text again cannot post it twice. */
     this.key = saved?.key ?? randomKey();
-    this.field = h("textarea", {"aria-label": label, placeholder: label, dir: "auto", rows: 3, required: !optional});
+    this.optional = optional;
+    /** @type {Attachment[]} */
+    this.images = saved?.images ?? structuredClone(images);
+    this.field = h("textarea", {"aria-label": label, placeholder: label, dir: "auto", rows: 3,
+      required: !optional && !this.images.length});
     this.field.value = saved?.text ?? initial;
-    this.field.addEventListener("input", () => {
-      this.key = randomKey();
-      save(this.storageKey, this.field.value ? {text: this.field.value, key: this.key} : null);
-    });
+    this.field.addEventListener("input", () => this.changed());
+  }
+
+  get isEmpty() {
+    return !this.field.value && !this.images.length;
+  }
+
+  /** Saves the draft after a change to its text or images. */
+  changed() {
+    this.key = randomKey();
+    this.field.required = !this.optional && !this.images.length;
+    save(this.storageKey, this.isEmpty ? null : {text: this.field.value, images: this.images, key: this.key});
   }
 
   /**
@@ -42,8 +54,8 @@ export class Draft {
 
   discard() {
     this.field.value = "";
-    this.key = randomKey();
-    save(this.storageKey, null);
+    this.images = [];
+    this.changed();
   }
 }
 

@@ -1,6 +1,7 @@
 import {Composer} from "./composer.js";
 import {avatar, button, fill, h, icon, render} from "./dom.js";
 import {explain, statusOf} from "./http.js";
+import {gallery} from "./images.js";
 import {parseMarkup} from "./markup.js";
 
 /** Everything around the comments: the heading, the account, the composer, the sort order and the paging buttons. */
@@ -38,8 +39,8 @@ export class Layout {
       appeal && h("a", {href: appeal, target: "_blank", rel: "noopener"}, text.get("appeal")))]);
     render(this.#topics, [data.mergedPosts], () => (data.mergedPosts ?? []).map(({post, html}) =>
       h("article", {class: "topic"}, h("h3", {dir: "auto"}, post.title), h("bdi", {}, post.author.name),
-        h("div", {class: "text", dir: "auto"}, parseMarkup(html)))));
-    composer.element.hidden = !!closed && !composer.draft.field.value;
+        h("div", {class: "text", dir: "auto"}, parseMarkup(html), gallery(thread, post.images)))));
+    composer.element.hidden = !!closed && composer.draft.isEmpty;
     composer.update();
     this.#sort.hidden = count < 2 || !!thread.branch;
     for (const option of this.#sort.querySelectorAll("button")) {

@@ -8,12 +8,26 @@ interface Author {
   guest?: boolean;
 }
 
+interface AttachmentRef {
+  id: string;
+  alt?: string;
+}
+
+interface Attachment extends AttachmentRef {
+  width: number;
+  height: number;
+  url: string;
+  thumbnailUrl: string;
+  animated?: boolean;
+}
+
 interface CommentData {
   id: string;
   postId: string;
   parentId?: string;
   author: Author;
   text: string;
+  images?: Attachment[];
   status: "pending" | "approved" | "held" | "rejected";
   reason?: string;
   createdAt: string;
@@ -44,14 +58,14 @@ type CommentRow = Row & {comment: CommentData};
 
 interface ThreadData {
   thread?: {id: string; url: string; commentCount: number};
-  mergedPosts?: {post: {title: string; author: Author}; html: string}[];
+  mergedPosts?: {post: {title: string; author: Author; images?: Attachment[]}; html: string}[];
   rows: Row[];
   sort: string;
   branchId?: string;
   previous?: string;
   next?: string;
   closed?: string;
-  viewer?: {author: Author; avatar: string; suspended?: boolean; sanctionUrl?: string};
+  viewer?: {author: Author; avatar: string; suspended?: boolean; canUpload?: boolean; sanctionUrl?: string};
   siteName: string;
   guests?: string;
   palette?: {fill: string; lightText: string; darkText: string};

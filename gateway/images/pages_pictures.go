@@ -1,0 +1,72 @@
+package images
+
+import (
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+const editProfilePath = "/account/profile"
+
+// PictureForm uploads the caller's profile picture.
+func (g *Handlers) PictureForm(c *edge.Call) error {
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	u, err := g.setPicture(c, f.File)
+	switch {
+	case err != nil:
+		return g.ShowAgain(c, edge.ImageFault("file", err), func(status int, faults *web.Faults) error {
+			return g.account.ShowEditProfile(c, status, faults)
+		})
+	case !u.PendingPicture.Upload.IsZero():
+		return web.SeeNotice(c, editProfilePath, "picture-waits")
+	}
+	return web.SeeNotice(c, editProfilePath, "picture-saved")
+}
+
+// RemoveOwnPictureForm removes the caller's profile pictures.
+func (g *Handlers) RemoveOwnPictureForm(c *edge.Call) error {
+	if err := g.removePicture(c, c.Who.User); err != nil {
+		return err
+	}
+	return web.SeeNotice(c, editProfilePath, "picture-removed")
+}
+
+// RemovePictureForm removes the profile pictures of the user in the path.
+func (g *Handlers) RemovePictureForm(c *edge.Call) error {
+	user, err := c.ID("id")
+	if err == nil {
+		err = g.removePicture(c, user)
+	}
+	if err != nil {
+		return err
+	}
+	return web.SeeNotice(c, "/people/"+user.String(), "picture-removed")
+}
+
+// ApprovePictureForm publishes a pending profile picture.
+func (g *Handlers) ApprovePictureForm(c *edge.Call) error {
+	return g.decidePictureForm(c, domain.PictureApprove, "picture-approved")
+}
+
+// RejectPictureForm deletes a pending profile picture.
+func (g *Handlers) RejectPictureForm(c *edge.Call) error {
+	return g.decidePictureForm(c, domain.PictureReject, "picture-rejected")
+}
+
+func (g *Handlers) decidePictureForm(c *edge.Call, action domain.PictureAction, notice string) error {
+	f, err := c.Form()
+	if err == nil {
+		err = g.decidePicture(c, action)
+	}
+	if err != nil {
+		return err
+	}
+	if f.Get("from") == "queue" {
+		return web.SeeNotice(c, "/queue", notice)
+	}
+	user, _ := c.ID("id") // decidePicture has checked it
+	return web.SeeNotice(c, "/people/"+user.String(), notice)
+}

@@ -1,0 +1,165 @@
+// Shows the images of comments, and attaches images to drafts.
+import {button, fill, h, icon} from "./dom.js";
+import {explain, urlOf} from "./http.js";
+
+/** @typedef {import("./thread.js").Thread} Thread */
+
+const maxImages = 4, maxBytes = 10 << 20, maxPixels = 25e6, servedSide = 2048, shownWidth = 640, shownHeight = 480;
+
+/**
+ * Creates a thumbnail. If its signed URL has expired, it asks for a new one.
+ * @param {Thread} thread
+ * @param {Attachment} image
+ * @param {string} alt
+ */
+function thumbnail({api}, image, alt) {
+  const scale = Math.min(1, shownWidth / image.width, shownHeight / image.height);
+  const element = h("img", {alt, width: Math.ceil(image.width * scale), height: Math.ceil(image.height * scale),
+    loading: "lazy", referrerpolicy: "no-referrer", src: urlOf(image.thumbnailUrl).href});
+  element.addEventListener("error", () => api.signImage(image.id)
+    .then((signed) => element.src = urlOf(signed.thumbnailUrl).href, () => {}), {once: true});
+  return element;
+}
+
+/**
+ * Shows thumbnails that open their images in a new tab.
+ * @param {Thread} thread
+ * @param {Attachment[]} [images]
+ */
+export const gallery = (thread, images) => images && h("div", {class: "images"}, ...images.map((image) => {
+  /** @param {MouseEvent} event */
+  const click = (event) => {
+    const tab = image.url.includes("?") && open(); // a signed URL may have expired
+    if (!tab) return;
+    event.preventDefault();
+    tab.opener = null;
+    thread.api.signImage(image.id).then(({url}) => tab.location = urlOf(url).href, () => tab.close());
+  };
+  return h("a", {href: image.url, target: "_blank", rel: "noopener noreferrer", title: image.alt, click},
+    thumbnail(thread, image, image.alt || thread.text.get("noAlt")));
+}));
+
+/**
+ * Converts an image that the server would refuse for its format or size, if the browser can decode it.
+ * @param {File} file
+ * @returns {Promise<Blob>}
+ */
+async function prepare(file) {
+  const bitmap = await createImageBitmap(file).catch(() => null);
+  if (!bitmap) return file;
+  try {
+    const {width, height} = bitmap, scale = Math.min(1, servedSide / Math.max(width, height));
+    if (/jpeg|png|gif|webp/.test(file.type) && file.size <= maxBytes && width * height <= maxPixels) return file;
+    const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
+    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
+    Object.assign(context, {fillStyle: "#fff", imageSmoothingQuality: "high"});
+    context.fillRect(0, 0, canvas.width, canvas.height);
+    context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
+    return await canvas.convertToBlob({type: "image/jpeg", quality: 0.92});
+  } finally {
+    bitmap.close();
+  }
+}
+
+/** The images of a draft. Files are uploaded as soon as they are chosen, pasted or dropped. */
+export class ImagePicker {
+  #list = h("ul");
+  #message = h("p", {class: "error", role: "alert"});
+  #uploads = Promise.resolve(true);
+
+  /**
+   * @param {Thread} thread
+   * @param {import("./form.js").Draft} draft
+   */
+  constructor(thread, draft) {
+    this.thread = thread;
+    this.draft = draft;
+    const input = h("input", {type: "file", accept: "image/*", multiple: true, hidden: true, change: () => {
+      this.#add(input.files ?? []);
+      input.value = "";
+    }});
+    this.button = button("ghost attach", () => input.click(), icon("image"), thread.text.get("addImages"));
+    this.element = h("div", {class: "attachments"}, this.#list, this.#message, input);
+    /**
+     * @param {Event} event
+     * @param {DataTransfer | null} data
+     */
+    const receive = (event, data) => {
+      // Office programs put a picture of the copied text beside it.
+      if (!this.allowed || !data?.types.includes("Files") || data.getData("text/html") && data.getData("text")) return;
+      event.preventDefault();
+      if (event.type !== "dragover") this.#add(data.files);
+    };
+    draft.field.onpaste = (event) => receive(event, event.clipboardData);
+    draft.field.ondragover = draft.field.ondrop = (event) => receive(event, event.dataTransfer);
+    this.reset();
+  }
+
+  get allowed() {
+    return !!this.thread.data?.viewer?.canUpload;
+  }
+
+  /** Shows the draft's images. */
+  reset() {
+    fill(this.#list, ...this.draft.images.map((image) => this.#row(image)));
+    fill(this.#message);
+  }
+
+  /** Waits for the uploads, and returns the images for a request. It returns null if an upload fails meanwhile. */
+  async references() {
+    const uploading = this.#list.children.length > this.draft.images.length;
+    return await this.#uploads || !uploading ? this.draft.images.map(({id, alt}) => ({id, alt})) : null;
+  }
+
+  /** @param {Attachment} image */
+  #row(image) {
+    const {thread, draft} = this, {text} = thread;
+    const alt = h("input", {"aria-label": text.get("alt"), placeholder: text.get("altHint"), maxlength: 1000,
+      dir: "auto", value: image.alt, input: () => {
+        image.alt = alt.value;
+        draft.changed();
+      }});
+    alt.onkeydown = (event) => event.key !== "Enter" || event.isComposing;
+    const row = h("li", {}, thumbnail(thread, image, ""), alt, button("ghost", () => {
+      draft.images = draft.images.filter((other) => other !== image);
+      draft.changed();
+      row.remove();
+      draft.field.focus();
+    }, icon("trash"), h("span", {class: "sr"}, text.get("removeImage"))));
+    return row;
+  }
+
+  /** @param {Iterable<File>} files */
+  #add(files) {
+    const {text} = this.thread;
+    fill(this.#message);
+    if (this.#list.children.length === this.draft.images.length) this.#uploads = Promise.resolve(true);
+    for (const file of files) {
+      if (this.#list.children.length >= maxImages) return fill(this.#message, text.get("tooManyImages"));
+      const placeholder = this.#list.appendChild(h("li", {}, h("span", {role: "status"}, text.get("uploading"))));
+      this.draft.field.required = false;
+      this.#uploads = this.#uploads.then(async (ok) => await this.#upload(file, placeholder) && ok);
+    }
+  }
+
+  /**
+   * @param {File} file
+   * @param {Element} placeholder
+   */
+  async #upload(file, placeholder) {
+    const {api, text} = this.thread;
+    try {
+      const image = await api.upload(await prepare(file));
+      if (!placeholder.parentNode) return true; // the draft was discarded
+      this.draft.images.push(image);
+      this.draft.changed();
+      placeholder.replaceWith(this.#row(image));
+      if (image.animated) fill(this.#message, text.get("animated"));
+      return true;
+    } catch (error) {
+      placeholder.remove();
+      fill(this.#message, h("bdi", {}, file.name), `: ${explain(error, text)}`);
+      return false;
+    }
+  }
+}
