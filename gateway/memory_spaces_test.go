@@ -3,6 +3,7 @@ package gateway
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -149,7 +150,7 @@ func (m *memory) judgeText(c domain.JudgeText, at time.Time) domain.Decision {
 	item := c.Item(at)
 	d := domain.Decision{Kind: domain.KindText, Subject: item.ID, Rev: c.Rev, Author: item.Author.ID, At: at,
 		Status: domain.Approved, ID: domain.NewID(item.Author.ID.Slot(), at, 1)}
-	if c.Text.Text[len(c.Text.Text)-1] == '!' {
+	if strings.HasSuffix(c.Text.Text, "!") {
 		d.Status, d.Reason = domain.Held, "It is loud."
 		d.Rules = []domain.RuleOutcome{{Rule: "loud", Action: domain.ActionHold, Labels: []string{"loud", "short"},
 			LabelScores: []uint16{9_500, 5_000}}}

@@ -37,7 +37,7 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 		return strings.Contains(f.Do(t, "", "GET", "/posts/"+post.String(), "").Body, tag)
 	})
 	f.until("search finds the description", func() bool {
-		return len(must(f.bob.Search(t.Context(), "tall", client.Page{})).Items) == 1
+		return strings.Contains(f.Do(t, "", "GET", "/search?q=tall", "").Body, "<mark>tall</mark>")
 	})
 }
 

@@ -1,9 +1,14 @@
 package web
 
 import (
+	"cmp"
+	"strings"
+
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
+	"ticketing/internal/text/markdown"
 )
 
 // maxShownHeight keeps a tall image from filling the screen, in CSS pixels.
@@ -20,4 +25,14 @@ func Thumbnails(author domain.Author, images *domain.Images) []api.Attachment {
 		all[i].Width, all[i].Height = width, height
 	}
 	return all
+}
+
+// summary returns an item's plain text and alt texts, for lists that show no images. It is never empty if there is an
+// image.
+func summary(l *translation.Language, item *domain.Content, text string) string {
+	text = markdown.Plain(item.Format, text)
+	if item.Images == nil {
+		return text
+	}
+	return cmp.Or(strings.TrimSpace(text+item.Images.AltText()), l.Say("An image without a description."))
 }
