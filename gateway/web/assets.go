@@ -7,6 +7,7 @@ import (
 	"hash/fnv"
 	"io/fs"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 
@@ -125,7 +126,8 @@ func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
 
 // AssetTags returns the tags that load a page's style sheets and scripts.
 func (v *View) AssetTags() []Fragment {
-	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, v.staff, strings.Join(v.Assets, " ")}
+	withoutImages := v.Tab == "feed" && !slices.Contains(v.Assets, "attachments.css")
+	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
 	return []Fragment{{Template: "assets", Data: p, Key: p}}
 }
 
