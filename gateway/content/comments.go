@@ -54,7 +54,7 @@ func (g *Handlers) createComment(c *edge.Call, post domain.ID, in *commentInput)
 	return nil
 }
 
-// reply makes a comment of who asks, and fills in its locale.
+// reply creates the caller's comment. It fills in the input's locale, post and attached images.
 func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain.Created, error) {
 	if err := domain.CheckCommentWithImages(in.Text, in.Images.Images()); err != nil {
 		return domain.Created{}, err
@@ -78,8 +78,8 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	}
 	in.post = post
 	cmd := domain.CreateComment{
-		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text, Locale: in.Locale,
-		Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
+		Meta: meta, ID: c.NewID(post.Slot(), meta), Post: post, Parent: in.Parent, Author: c.Author(), Text: in.Text,
+		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
 	}
 	if cmd.AutoLockAt, cmd.Merged, err = g.admit(c, post); err != nil {
 		return domain.Created{}, err

@@ -78,8 +78,8 @@ func (f *Form) textBytes() (n int) {
 	return n
 }
 
-// Asked is what an idempotency key is bound to: the body, or of a form what it says. Its token, and the lines between the parts of an upload,
-// differ each time that it is shown or sent.
+// Asked returns the bytes that an idempotency key is bound to: the body, or a form's fields and files. A form's CSRF
+// token and multipart boundaries are left out, because they differ in every request.
 func (c *Call) Asked() []byte {
 	if c.Sent == nil {
 		return c.PostBody()

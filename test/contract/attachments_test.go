@@ -57,6 +57,10 @@ func TestAttachingImagesInBrowser(t *testing.T) {
 	send("paste", "phone.jpg", testimage.PhonePhoto(testimage.Photo(1, 600, 800)))
 	b.click(comment + " .attachments [aria-label='Image description']")
 	b.run(chromedp.KeyEvent("The north bed"))
+	if b.is(`document.activeElement.dispatchEvent(
+		new KeyboardEvent("keydown", {key: "Enter", bubbles: true, cancelable: true}))`) {
+		t.Error("Enter in a description sends the form")
+	}
 	b.inspectDressed("attachments-composer")
 
 	openReply()

@@ -98,7 +98,7 @@
 
     /** @param {Upload} upload */
     row({id, alt = ""}) {
-      const row = create("li", {}), remove = create("button", {type: "button", className: "ghost"});
+      const row = document.createElement("li"), remove = create("button", {type: "button", className: "ghost"});
       remove.dataset.icon = "trash";
       remove.title = remove.ariaLabel = "Remove image";
       remove.onclick = () => {
@@ -109,10 +109,10 @@
       };
       const description = create("input", {name: "alt." + id, value: alt, maxLength: 1000, dir: "auto",
         ariaLabel: "Image description", placeholder: "Describe the image for people who cannot see it"});
-      description.onkeydown = (e) => e.key !== "Enter" || e.isComposing; // Enter would send the form
-      row.append(create("input", {type: "hidden", name: "image", value: id}),
-        create("img", {src: `/images/${id}/thumbnail`, alt: ""}),
-        description, remove);
+      row.onkeydown = (e) => e.target !== description || e.key !== "Enter" || e.isComposing; // it would send the form
+      const reference = create("input", {type: "hidden", name: "image", value: id});
+      const thumbnail = create("img", {src: `/images/${id}/thumbnail`, alt: ""});
+      row.append(reference, thumbnail, description, remove);
       return row;
     }
 
