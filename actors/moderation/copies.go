@@ -30,13 +30,20 @@ type fingerprint struct {
 func removedKey(author domain.ID) shard.Key { return shard.KeyOf(tableRemoved, author) }
 
 // textHash hashes an item's text, ignoring case, spacing, punctuation and symbols. Symbols count if the text has
-// nothing else. A post is identified by its body, so that a new title does not make a new text.
+// nothing else, and images if there is no text at all. A post is identified by its body, so that a new title does not
+// make a new text.
 func textHash(item *domain.Item) [16]byte {
 	var folder words.Folder
 	folded := folder.Append(nil, cmp.Or(item.Text, item.Title))
 	kept := only(folded, unicode.Letter, unicode.Number, unicode.Mark)
 	if len(kept) == 0 {
 		kept = only(folded, unicode.Symbol)
+	}
+	if len(kept) == 0 {
+		for _, image := range item.Images() {
+			file := image.Fingerprint()
+			kept = append(kept, file[:]...)
+		}
 	}
 	sum := sha256.Sum256(slices.Concat(item.Author.ID[:], []byte(item.Space), []byte{0}, kept))
 	return [16]byte(sum[:])
