@@ -37,6 +37,9 @@ func (w *world) values(r route, name string, items []*item) []string {
 	for _, u := range w.bulks {
 		ids["actions"] = append(ids["actions"], u.id)
 	}
+	for _, u := range filter(w.uploads, func(u *upload) bool { return slices.Contains(items, u.item) }) {
+		ids["images"], ids["size"] = append(ids["images"], u.id), []string{"blurred"}
+	}
 	for _, b := range w.imports {
 		ids["imports"] = append(ids["imports"], b.id)
 	}
@@ -49,7 +52,7 @@ func (w *world) values(r route, name string, items []*item) []string {
 		kind = alias
 	}
 	if slices.Contains([]string{"statements", "tickets", "users", "sanctions", "recalls", "actions", "imports",
-		"webhooks"}, kind) {
+		"webhooks", "images"}, kind) {
 		return ids[kind]
 	}
 	if path, ok := createdByServer[kind]; ok {

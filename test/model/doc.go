@@ -8,6 +8,7 @@
 //   - Restrictions: every write that the model forbids is refused.
 //   - Privacy and erasure: no response, email or webhook event has a marker that its reader may not see, and readers
 //     find the markers that they should.
+//   - Images: a file is served to exactly those who may see its item, and no email or webhook event refers to it.
 //   - Counts: totals, unread markers and badges agree with their lists.
 //
 // A sequence ends with a crawl of every GET route as every person, which later sequences of a run only sample. The

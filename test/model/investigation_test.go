@@ -36,18 +36,20 @@ func (s *step) actInBulk() {
 	u := newUndoable(key(s.next()), id, p)
 	s.awaitField(p, bulkPath(u, first.space, ""), `"state":"done"`)
 	for _, it := range items {
-		next := state{current: it.current, status: "held", reviewEdits: it.reviewEdits, amended: it.amended}
 		switch {
 		case action == "remove" && it.status != "rejected":
-			next.status, next.reviewEdits, next.decidedBy = "rejected", true, p
-			u.change(it, next)
-			u.tickets = append(u.tickets, s.closeTickets(func(t *ticket) bool { return t.item == it })...)
+			s.removeInBulk(u, it)
 		case it.status == "approved":
-			next.heldInBulk = true
-			u.change(it, next)
+			u.change(it, state{current: it.current, status: "held", reviewEdits: it.reviewEdits, amended: it.amended,
+				heldInBulk: true})
 		}
 	}
 	s.bulks = append(s.bulks, u)
+}
+
+func (m *model) removeInBulk(u *undoable, it *item) {
+	u.change(it, state{current: it.current, status: "rejected", reviewEdits: true, amended: it.amended, decidedBy: u.by})
+	u.tickets = append(u.tickets, m.closeTickets(func(t *ticket) bool { return t.item == it })...)
 }
 
 func bulkPath(u *undoable, space, rest string) string {

@@ -13,6 +13,9 @@ const commonWord = "garden"
 // write returns a new revision of an item, with its title and text. The verdict is that of the rules.
 func (s *step) write(it *item, verdict string) (r *revision, title, text string) {
 	r = &revision{verdict: verdict}
+	if it.current != nil { // an edit keeps the images
+		s.setImages(it, r, it.current.images)
+	}
 	for _, what := range []string{"text", "tag", "title"} {
 		if what == "text" || it.post == nil {
 			m := s.marker("the "+what+" of some content", func(p *person) bool { return it.maySee(p, r) })

@@ -63,6 +63,8 @@ type marker struct {
 type revision struct {
 	markers []*marker
 	verdict string // of the rules
+	images  []*upload
+	listed  string // the status that the block list gives its images, if any
 }
 
 // state is the part of an item that a decision changes and an undo restores.
@@ -236,6 +238,7 @@ type batch struct {
 type externalItem struct {
 	key
 	id, author            string
+	photo                 *photo
 	deleted, authorErased bool
 }
 
@@ -249,6 +252,8 @@ type model struct {
 	decisions []*undoable
 	recalls   []*undoable
 	bulks     []*undoable
+	uploads   []*upload
+	blocks    []block
 	imports   []*batch
 	external  []*externalItem
 	claims    map[string]*person // by ticket ID; an undo claims the ticket
@@ -314,16 +319,17 @@ func (m *model) closeTickets(match func(*ticket) bool) []*ticket {
 
 // submitted returns an item's state once the rules have evaluated a new revision by its author.
 func (m *model) submitted(it *item, r *revision) state {
-	s := state{current: r, shown: it.shown, status: r.verdict, reviewEdits: it.reviewEdits,
+	verdict := r.result()
+	s := state{current: r, shown: it.shown, status: verdict, reviewEdits: it.reviewEdits,
 		amended: it.amended, stoppedByRule: r.verdict != "approved", afterBulk: it.heldInBulk}
 	switch {
-	case it.heldInBulk && r.verdict == "approved":
+	case it.heldInBulk && verdict == "approved":
 		s.status, s.heldInBulk = "held", true
-	case (it.reviewEdits || it.amended) && r.verdict != "rejected":
+	case (it.reviewEdits || it.amended) && verdict != "rejected":
 		s.status = "held"
-	case r.verdict == "approved" && m.sanctioned(it.author, it.space, "premoderate"):
+	case verdict == "approved" && m.sanctioned(it.author, it.space, "premoderate"):
 		s.status = "held"
-	case r.verdict == "approved":
+	case verdict == "approved":
 		s.shown = r
 	}
 	return s

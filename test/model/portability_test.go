@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -43,7 +44,7 @@ func (w *world) checkDisabled() {
 func (w *world) restoreBackup() {
 	w.log = append(w.log, "            the operator restores a backup on a new server")
 	file, data := filepath.Join(w.t.TempDir(), "backup.tar"), w.t.TempDir()
-	must(0, os.WriteFile(file, []byte(w.get(w.operator, "/api/backup").Body), 0o600))
+	must(0, os.WriteFile(file, []byte(w.newBackup()), 0o600))
 	cfg := config.Default()
 	cfg.Dev, cfg.Data = true, data
 	restored := must(node.Restore(w.t.Context(), cfg, file, node.Restoration{},
@@ -79,6 +80,7 @@ func (w *world) moveByExport() {
 	for _, it := range filter(w.items, (*item).orphaned) {
 		it.deleted = true
 	}
+	w.findImportedImages()
 }
 
 // claimAccount gives an imported account a password, and its server role.
@@ -98,11 +100,14 @@ func (w *world) claimAccount(p *person) {
 	w.signIn(p)
 }
 
-// waitADay checks that deleted content and accounts leave new backups.
+// waitADay checks that deleted content, accounts and unused uploads leave new backups.
 func (w *world) waitADay() {
 	w.log = append(w.log, "            a day passes")
 	w.ahead.Add(int64(26 * time.Hour)) // the day, and the hours that cleanup may take
 	w.signIn(w.operator)
 	w.patience += time.Minute // shards look for expired data every ten seconds
-	w.eventually("erasure", func() error { return w.erasedInBackup(func(*marker) bool { return true }) })
+	w.eventually("erasure", func() error {
+		backup := w.newBackup()
+		return cmp.Or(w.erasedInBackup(backup, func(*marker) bool { return true }), w.erasedImagesIn(backup))
+	})
 }

@@ -56,6 +56,7 @@ func (w *world) checkMessages() {
 		mail := w.smtp.Next()
 		for _, p := range filter(w.people, func(p *person) bool { return p.email == mail.To }) {
 			w.checkEverAllowed(p, "an email", mail.Header.Get("Subject")+"\n"+mail.Text)
+			w.checkNoImages("an email", mail.Text)
 			w.messages["email"]++
 		}
 	}
@@ -65,6 +66,7 @@ func (w *world) checkMessages() {
 	w.mu.Unlock()
 	for _, event := range events {
 		w.checkEverAllowed(w.clubKey, "a webhook event", event)
+		w.checkNoImages("a webhook event", event)
 		w.messages["webhook event"]++
 	}
 }
@@ -96,6 +98,7 @@ func (it *item) textFor(p *person) *marker {
 // checkVisible checks that people find what they should: the threads of their spaces, their own content, and the
 // tickets that they wrote or handle.
 func (w *world) checkVisible(items []*item) {
+	w.checkImages(items)
 	for _, p := range filter(w.people, func(p *person) bool { return p.kind != apiKey && !p.deleted && !p.disabled }) {
 		for _, root := range filter(items, func(it *item) bool { return it.root() == it && it.published() }) {
 			var texts []*marker
@@ -153,9 +156,15 @@ func (w *world) checkSearch(it *item) {
 	}
 }
 
-// erasedInBackup returns an error if a new backup has one of the chosen markers although it was erased.
-func (w *world) erasedInBackup(chosen func(*marker) bool) error {
-	backup := w.get(w.operator, "/api/backup").Body
+func (w *world) newBackup() string { return w.get(w.operator, "/api/backup").Body }
+
+// erasedInBackup returns an error if a backup has erased content: a chosen marker, or an external item's image.
+func (w *world) erasedInBackup(backup string, chosen func(*marker) bool) error {
+	for _, x := range filter(w.external, func(x *externalItem) bool { return x.photo != nil }) {
+		if has := strings.Contains(backup, x.photo.served()); has == x.deleted {
+			return fmt.Errorf("a backup has the image of external item %s: %t; it is erased: %t", x.id, has, x.deleted)
+		}
+	}
 	found := w.markersIn(backup)
 	if len(found) == 0 {
 		return fmt.Errorf("the backup has no markers at all: %.200q", backup)
@@ -169,7 +178,7 @@ func (w *world) erasedInBackup(chosen func(*marker) bool) error {
 }
 
 func (w *world) checkBackup(chosen func(*marker) bool) {
-	if err := w.erasedInBackup(chosen); err != nil {
+	if err := w.erasedInBackup(w.newBackup(), chosen); err != nil {
 		fail("erasure", "%v", err)
 	}
 }

@@ -164,6 +164,9 @@ func (s *step) recall() {
 		return it.stoppedByRule && !it.deleted && !it.orphaned() && !it.author.deleted && !s.removedByBan(it)
 	}
 	s.something(recalled)
+	if slices.ContainsFunc(s.items, func(it *item) bool { return recalled(it) && it.current.listed != "" }) {
+		panic(notApplicable{}) // the model does not predict which of the two reasons remains
+	}
 	s.say(s.operator, "recalls the rules")
 	s.setRules(false)
 	id := createdID(s.call(s.operator, "POST", "/api/recalls", object{"rule": "conditions"}))
@@ -278,7 +281,12 @@ func (s *step) storeExternal() {
 	text := erasable("external content") + s.oneOf("", " "+holdWord, " "+rejectWord)
 	s.say(s.clubKey, "stores %q", text)
 	author := object{"id": x.author, "name": erasable("an external author's name")}
-	s.call(s.clubKey, "POST", "/api/spaces/club/judge", object{"id": x.id, "text": text, "keep": true, "author": author})
+	body := object{"id": x.id, "text": text, "keep": true, "author": author}
+	if !s.cluster && s.oneIn(2) {
+		x.photo = &photo{motif: s.seed}
+		body["images"] = []object{{"data": x.photo.file(), "alt": erasable("an external alt text")}}
+	}
+	s.call(s.clubKey, "POST", "/api/spaces/club/judge", body)
 	if !strings.Contains(text, " ") {
 		s.call(s.clubKey, "POST", "/api/spaces/club/reports", object{"id": x.id, "author": author,
 			"reporter": object{"id": "witness"}, "reason": erasable("an external report")})

@@ -1,6 +1,11 @@
 package model
 
-import "slices"
+import (
+	"slices"
+	"time"
+
+	"ticketing/domain"
+)
 
 // related returns an item with the posts that store and show it.
 func (w *world) related(it *item) []*item {
@@ -73,6 +78,7 @@ const aDay = 0
 
 // play runs a sequence on a new single node, and then moves its data to new ones.
 func (w *world) play(seeds []uint64) {
+	w.ahead.Store(-int64(domain.NewcomerAge + time.Hour)) // so that nobody's images are held for being a newcomer
 	w.start(w.withEmail)
 	w.populate()
 	for _, seed := range filter(seeds, func(seed uint64) bool { return seed != aDay }) {

@@ -176,7 +176,13 @@ func (w *world) configure() {
 	w.webhookID = w.call(w.operator, "POST", "/api/webhooks", object{"url": receiver.URL, "space": club}).Field("id")
 }
 
-// populate sets up a new server and its people.
+func (w *world) allowImages() {
+	for _, path := range []string{"/api/site", "/api/spaces/" + blog, "/api/spaces/" + club} {
+		w.call(w.operator, "PATCH", path, object{"imageUploads": true})
+	}
+}
+
+// populate sets up a new server and its people, and then sets the server's clock to the present.
 func (w *world) populate() {
 	w.addPerson("a visitor", visitor)
 	w.operator = w.addPerson("the operator", account)
@@ -191,9 +197,16 @@ func (w *world) populate() {
 	w.setRole(w.signUp("cal"), club, "moderator")
 	mia := w.signUp("mia")
 	w.makeServerModerator(mia)
-	w.signIn(mia)
+	dee := w.signUp("dee")
+	w.ahead.Store(0)
+	for _, p := range filter(w.people, (*person).active) {
+		w.signIn(p)
+	}
+	if !w.cluster {
+		w.allowImages()
+	}
 
-	dee, popup := w.signUp("dee"), widgetauth.New(w.t, w.url, blogOrigin, blog)
+	popup := widgetauth.New(w.t, w.url, blogOrigin, blog)
 	dee.token, _ = popup.Tokens("code", popup.Authorize(dee.email, testserver.Password))
 	dee.kind = widgetUser
 	guest := w.addPerson("a guest", widgetUser)
