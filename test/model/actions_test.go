@@ -38,6 +38,9 @@ var actions = []*action{
 	{"rename", 1, (*step).rename, []string{"PATCH /api/users/me", "POST /account/name"}},
 	{"write a bio", 2, (*step).writeBio, []string{"PUT /api/users/me/bio", "POST /account/profile"}},
 	{"remove a bio", 1, (*step).removeBio, []string{"DELETE /api/users/{id}/bio", "POST /people/{id}/bio"}},
+	{"set a picture", 2, (*step).setPicture, []string{"PUT /api/users/me/picture"}},
+	{"remove a picture", 1, (*step).removePicture, []string{"DELETE /api/users/me/picture",
+		"DELETE /api/users/{id}/picture"}},
 	{"mark as read", 1, (*step).markRead, []string{"POST /api/topics/read", "POST /api/users/me/notices/read"}},
 
 	{"report", 10, (*step).report, []string{"POST /api/tickets", "POST /report"}},

@@ -29,7 +29,7 @@ func (s *step) uploadImage() {
 
 // attach gives a revision one image: an earlier upload of its author, or a new one. It returns the JSON for that.
 func (s *step) attach(it *item, r *revision) []object {
-	i := slices.IndexFunc(s.uploads, func(u *upload) bool { return u.owner == it.author && u.item == nil })
+	i := slices.IndexFunc(s.uploads, func(u *upload) bool { return u.owner == it.author && u.item == nil && !u.isPicture })
 	if i < 0 {
 		i = len(s.uploads)
 		s.newUpload(it.author, it.space)
@@ -82,6 +82,30 @@ func (s *step) editImages() {
 	s.say(it.author, "edits %v to %s (%s) with %v", it, r.markers[0].word, next.status, r.images)
 	s.call(it.author, "PATCH", "/api"+it.path(), body)
 	it.set(next)
+}
+
+// setPicture uses a photo that nobody blocks.
+func (s *step) setPicture() {
+	p := s.someone(func(p *person) bool {
+		return !s.cluster && p.ordinary() && !p.pictureRemoved && s.mayWrite(p, forum) &&
+			!s.sanctioned(p, forum, "premoderate")
+	})
+	const path = "/api/users/me/picture"
+	u := &upload{key: key(s.next()), owner: p, photo: photo{motif: s.seed}, isPicture: true}
+	s.say(p, "makes %v their picture", u)
+	u.id = s.accepted(p, "PUT", path, s.do(p, "PUT", path, string(u.file()), "Content-Type", "image/jpeg")).Field("picture")
+	s.uploads, p.picture = append(s.uploads, u), u
+}
+
+func (s *step) removePicture() {
+	p := s.someone(func(p *person) bool { return p.ordinary() && p.picture != nil })
+	by, path := p, "/api/users/me/picture"
+	if p.pictureRemoved = s.oneIn(2); p.pictureRemoved {
+		by, path = s.operator, "/api/users/"+p.id+"/picture"
+	}
+	s.say(by, "removes the picture of %s", p.name)
+	s.call(by, "DELETE", path, nil)
+	p.picture = nil
 }
 
 // blockImage removes all copies of a photo in one space. Like actInBulk, it avoids items whose edit is waiting.

@@ -47,6 +47,7 @@ type upload struct {
 	item      *item       // nil until it is attached
 	revisions []*revision // that have it
 	alt       *marker
+	isPicture bool
 	imported  bool // its file was encoded once more
 }
 
@@ -86,12 +87,14 @@ func (r *revision) result() string {
 // shownTo reports whether a person may see a revision that has the upload.
 func (u *upload) shownTo(p *person) bool {
 	if u.item == nil {
-		return p.is(u.owner)
+		return p.is(u.owner) || u.isPicture
 	}
 	return slices.ContainsFunc(u.revisions, func(r *revision) bool { return u.item.maySee(p, r) })
 }
 
-func (u *upload) erased() bool { return u.owner.deleted || u.item != nil && u.item.deleted }
+func (u *upload) erased() bool {
+	return u.owner.deleted || u.item != nil && u.item.deleted || u.isPicture && u != u.owner.picture
+}
 
 // dueTo reports whether a person must get the upload.
 func (u *upload) dueTo(p *person) bool {
@@ -99,7 +102,7 @@ func (u *upload) dueTo(p *person) bool {
 		return false
 	}
 	if u.item == nil {
-		return p == u.owner
+		return p == u.owner || u.isPicture && u.owner.active()
 	}
 	it := u.item
 	shown := it.public() && slices.Contains(u.revisions, it.shown)
@@ -151,9 +154,9 @@ func (w *world) checkNoImages(where, text string) {
 	}
 }
 
-// erasedImagesIn returns an error if a backup has more copies of a photo than there are attached uploads of it.
+// erasedImagesIn returns an error if a backup has more copies of a photo than there are uploads of it in use.
 func (w *world) erasedImagesIn(backup string) error {
-	kept := filter(w.uploads, func(u *upload) bool { return u.item != nil && !u.erased() })
+	kept := filter(w.uploads, func(u *upload) bool { return (u.item != nil || u.isPicture) && !u.erased() })
 	for _, u := range w.uploads {
 		want := len(filter(kept, func(other *upload) bool { return other.photo == u.photo }))
 		if got := strings.Count(backup, u.served()); got > 2*want { // so small a photo is also its own thumbnail

@@ -33,6 +33,8 @@ type person struct {
 	serverRole             string
 	deleted, disabled      bool
 	displayName, bio       *marker
+	picture                *upload
+	pictureRemoved         bool // by a moderator, so the next one needs a review
 }
 
 func (p *person) operator() bool { return p.serverRole == "operator" }
