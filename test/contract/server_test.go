@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"ticketing/internal/freeport"
+	"ticketing/test/cluster"
 )
 
 const (
@@ -42,7 +43,7 @@ var binary = sync.OnceValues(func() (string, error) {
 })
 
 func TestMain(m *testing.M) {
-	code := m.Run()
+	code := cluster.Run(m)
 	if path, err := binary(); err == nil {
 		_ = os.RemoveAll(filepath.Dir(path))
 	}
