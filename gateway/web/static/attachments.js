@@ -12,6 +12,7 @@
    * @template {keyof HTMLElementTagNameMap} T
    * @param {T} tag
    * @param {Partial<HTMLElementTagNameMap[T]>} properties
+   * @returns {HTMLElementTagNameMap[T]}
    */
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
 
