@@ -169,6 +169,10 @@ func (s *step) run() (applied bool) {
 			}
 		}
 	}
+	if len(s.script) > 0 {
+		s.action = filter(actions, func(a *action) bool { return a.name == s.script[0] })[0]
+		s.script = s.script[1:]
+	}
 	s.action.run(s)
 	return true
 }

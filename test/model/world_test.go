@@ -32,6 +32,7 @@ type world struct {
 	patience time.Duration // how long a check may keep failing
 	sample   uint64        // in the crawl after the last step, each person fetches one route in so many
 	routes   routeTable
+	script   []string     // the names of the next steps' actions, if the seeds do not pick them
 	ahead    atomic.Int64 // of the server's clock
 
 	operator, clubKey *person
