@@ -153,7 +153,8 @@ func TestModelReleasesOnlyWhatItHasChecked(t *testing.T) {
 	upload := must(ann.UploadImage(t.Context(), phonePhoto(9, 480, 640).Data))
 	must(ann.CreatePostWithImages(t.Context(), "", "Hello", uncertain, client.AttachmentRef{ID: upload.ID}))
 	d := s.answered()
-	s.equal("a newcomer's image", []any{d.Status, d.Model.Verdict, d.Reason}, []any{"held", "clean", domain.ImageHeldReason})
+	s.equal("a newcomer's image", []any{d.Status, d.Model.Verdict, d.Reason},
+		[]any{"held", "clean", domain.ImageHeldReason})
 }
 
 func TestModelNeverReceivesARestrictedImage(t *testing.T) {

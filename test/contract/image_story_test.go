@@ -152,7 +152,8 @@ func wantUpright(t *testing.T, file []byte, upright image.Image) {
 }
 
 // unblurredLoads is a script that counts the requests for images other than blurred previews.
-const unblurredLoads = `performance.getEntriesByType("resource").filter(e => /\/images\/\w+\/(full|thumbnail)/.test(e.name)).length`
+const unblurredLoads = `performance.getEntriesByType("resource")
+	.filter(e => /\/images\/\w+\/(full|thumbnail)/.test(e.name)).length`
 
 // revealImage opens a ticket, which must load only a preview, and then shows and hides its image with the keyboard.
 func (b *tab) revealImage(ticket string, review pageReview) {
