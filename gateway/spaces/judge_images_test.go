@@ -54,7 +54,7 @@ func TestJudgeReturnsImageFacts(t *testing.T) {
 	file := append(testimage.PhonePhoto(photo), make([]byte, 9<<20)...)
 	v := must(s.as(s.key("chess", "judge").Key, "").Judge(s.ctx, "chess", client.JudgedText{ID: "a",
 		Author: client.Writer{ID: "ada"}, Images: []client.JudgedImage{{Data: file}, {Data: testimage.PNG(photo)}}}))
-	if v.Action != "allow" || len(v.Images) != 2 {
+	if v.Action != "allow" || len(v.Images) != 2 || len(v.Labels) > 0 {
 		t.Fatalf("%+v", v)
 	}
 	got := v.Images[0]

@@ -93,6 +93,7 @@ static void explain(const finding *f, int label) {
 }
 
 static uint64_t tk_eval_rule(tk_bytes frame) {
+	if (!tk_value(frame, TK_TITLE).n && !tk_value(frame, TK_TEXT).n) return tk_verdict(TK_NONE, 0, 0, 0); /* only images */
 	finding worst[LABELS];
 	tk_bytes language = author_language(frame);
 	read_item(frame);
