@@ -13,6 +13,7 @@ import (
 type imageFields struct {
 	List      []api.AttachmentRef
 	CanUpload bool
+	Blurred   bool   // a moderator edits someone else's content
 	Space     string // of the uploads, unless the form has a field for it
 }
 

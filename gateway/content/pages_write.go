@@ -34,7 +34,7 @@ type writing struct {
 
 // showWriting shows the form for a new post, or for an edit.
 func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
-	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
+	w.Images.CanUpload, w.Images.Blurred = w.Images.CanUpload && w.Author == "", w.Author != ""
 	w.Mentions, w.HasTags = g.mentionsURL(c), !w.Comment && g.Knows(domain.Format7)
 	return g.Render(c, status, "write.html",
 		web.View{Title: title, Tab: "feed", Faults: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),

@@ -74,6 +74,10 @@ func TestFailedFormLosesNothing(t *testing.T) {
 	edit := page.Path + "/edit"
 	page = send(b, b.Do("GET", edit, ""), edit, url.Values{"title": {"My beds"}, "remove": {ids[1]}}).Want(200)
 	f.equal("the images after an edit", strings.Count(page.Body, `/thumbnail" width="640"`), 3)
+
+	staff := f.Do(t, f.Operator.Token(), "GET", edit, "").Want(200).Body
+	f.equal("the blurred and the sharp images in a moderator's form",
+		[]int{strings.Count(staff, `/blurred"`), strings.Count(staff, `/thumbnail"`)}, []int{3, 0})
 }
 
 func TestCommentFormCountsOnce(t *testing.T) {
