@@ -72,7 +72,9 @@ func (w writer) sentences(e *domain.Explanation) (all []string) {
 			all = append(all, w.say("The rule {1} failed ({2}), so its failure policy applied.",
 				w.rule(e, r.Rule), r.Failure))
 		}
-		if r.Unexplained && !slices.Contains(e.NotReplayed, r.Rule) {
+		if r.Rule == domain.ImageRule {
+			all = append(all, w.say("An image matches the hash list {1}.", w.rule(e, r.Rule)))
+		} else if r.Unexplained && !slices.Contains(e.NotReplayed, r.Rule) {
 			all = append(all, w.say("The rule {1} stopped every variant that was tried.", w.rule(e, r.Rule)))
 		}
 	}

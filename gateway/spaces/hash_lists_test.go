@@ -147,5 +147,5 @@ func TestExplainAndReplayAMatch(t *testing.T) {
 	ticket := s.ticket(func(client.Ticket) bool { return true })
 	s.expect(s.Operator.Token(), "GET", "/queue/"+ticket.ID.String(), "", 200, "list scams, at a distance of 4")
 	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/replay", "", 200, "Blocked images")
-	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "stopped every variant")
+	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "An image matches the hash list")
 }
