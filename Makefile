@@ -186,6 +186,11 @@ test-integration: deps
 	@$(MAKE) --no-print-directory -j2 test-processes race-build
 	@$(MAKE) --no-print-directory -j2 test-tools test-race
 
+.PHONY: seaweedfs
+test-processes test-tools faults: seaweedfs
+seaweedfs:
+	./.ci/seaweedfs/install
+
 test-processes:
 	$(TEST) -p 1 -parallel 3 $(PROCESSES)
 
