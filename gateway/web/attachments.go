@@ -8,7 +8,6 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
-	"ticketing/internal/text/markdown"
 )
 
 // maxShownHeight keeps a tall image from filling the screen, in CSS pixels.
@@ -27,12 +26,11 @@ func Thumbnails(author domain.Author, images *domain.Images) []api.Attachment {
 	return all
 }
 
-// summary returns an item's plain text and alt texts, for lists that show no images. It is never empty if there is an
-// image.
-func summary(l *translation.Language, item *domain.Content, text string) string {
-	text = markdown.Plain(item.Format, text)
-	if item.Images == nil {
+// withAltText appends the alt texts to an item's plain text, for lists that show no images. The result is never empty if
+// there is an image.
+func withAltText(l *translation.Language, images *domain.Images, text string) string {
+	if images == nil {
 		return text
 	}
-	return cmp.Or(strings.TrimSpace(text+item.Images.AltText()), l.Say("An image without a description."))
+	return cmp.Or(strings.TrimSpace(text+images.AltText()), l.Say("An image without a description."))
 }

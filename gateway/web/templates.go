@@ -81,7 +81,7 @@ func spoken(l *translation.Language) template.FuncMap {
 		"status":   func(status any) string { return l.Say(statusWord(status)) },
 		"rule":     func(rule string) string { return qualifiedRuleTitle(l.Say, rule) },
 		"person":   func(name string) string { return personName(l, name) },
-		"summary":  func(c domain.Content, text string) string { return summary(l, &c, text) },
+		"withalt":  func(images *domain.Images, text string) string { return withAltText(l, images, text) },
 		"agent":    func(agent string) string { return agentText(l, agent) },
 	}
 }
