@@ -57,8 +57,8 @@ var describedTypes = map[string]any{
 
 	"Conditions": api.Conditions{}, "ConditionsChange": api.ConditionsChange{}, "RuleRevision": api.RuleRevision{},
 	"HashList": api.HashList{}, "HashListSettings": api.HashListSettings{}, "HashListVersion": api.HashListVersion{},
-	"HashLists": api.List[api.HashList]{}, "Hashes": api.Hashes{}, "HashListRestore": api.HashListRestore{},
-	"ChangedHashes": api.ChangedHashes{}, "Record.hashList": api.RecordHashes{},
+	"Hashes": api.Hashes{}, "HashListRestore": api.HashListRestore{},
+	"ChangedHashes": api.ChangedHashes{}, "Record.hashList": api.RecordHashes{}, "RecordImage": api.RecordImage{},
 	"RuleRestore": api.RuleRestore{}, "NamedList": api.NamedList{}, "NamedListChange": api.NamedListChange{},
 	"ListVersion": api.ListVersion{}, "ListUse": domain.ListUse{},
 	"RuleTrial": api.Trial{}, "RuleTried": api.Tried{}, "TrialCounts": domain.Counts{},

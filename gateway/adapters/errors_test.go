@@ -74,7 +74,7 @@ func TestErrorFormats(t *testing.T) {
 			{401, rawRequest{key: s.key + "x", body: p.body}},
 			{403, rawRequest{key: reader, body: p.body}},
 			{404, rawRequest{key: s.key, path: "/more"}},
-			{413, rawRequest{key: s.key, length: 2 << 20}},
+			{413, rawRequest{key: s.key, length: edge.ImageJSONLimit + 1}},
 			{421, rawRequest{key: s.key, host: "other.example", body: p.body}},
 			{429, rawRequest{key: s.key, body: p.body}},
 			{503, rawRequest{key: s.key, body: p.body}},

@@ -32,7 +32,7 @@ func TestOversizeFormIsShownAgain(t *testing.T) {
 		{"/elsewhere", "/admin/imports", 16 << 20, "100-continue", []string{"15 MB", `type="file"`}},
 		{"/plugins/scripts", "/plugins/scripts/save", 3 << 20, "", []string{"at most 1 MB"}},
 		{"/moderation/lists", "/moderation/lists", 5 << 20, "", []string{"at most 4 MB", `type="file"`}},
-		{"/new", "/new", 300 << 10, "", []string{"at most 256 KB", "<textarea"}},
+		{"/new", "/new", 42 << 20, "", []string{"at most 40 MB", "<textarea"}},
 	} {
 		b.Client.Transport = withHeaders{"Accept": "text/html", "Referer": b.Server + tc.page,
 			"Expect": tc.expect}

@@ -118,7 +118,7 @@ paths:
               schema: {type: string}
           content:
             text/plain:
-              schema: {type: string}
+              schema: {$ref: '#/components/schemas/HashFile'}
               example: pdq db2a507aa754ca9595bd692b966eacc0118a6354d4a5adcdeb181a63eb863e3c
     post:
       operationId: changeHashes
@@ -239,6 +239,9 @@ components:
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/HashList'}}
+    HashFile:
+      type: string
+      description: One hash per line, as `pdq HEX` or `sha256 HEX`.
     Hashes:
       type: object
       additionalProperties: false
