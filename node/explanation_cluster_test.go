@@ -5,9 +5,12 @@
 package node
 
 import (
+	"context"
 	"testing"
+	"time"
 
 	"ticketing/domain"
+	"ticketing/node/rollout"
 )
 
 // Every node explains the decisions of all shards, whichever node leads them.
@@ -32,5 +35,38 @@ func TestExplanationOnCluster(t *testing.T) {
 				return len(e.Causes) > 0 && e.NotReplayed == nil
 			})
 		}
+	}
+}
+
+func TestRequestsAreCanceledFromAnotherNode(t *testing.T) {
+	t.Parallel()
+	nodes := three(t)
+	f := newForum(t, nodes[0])
+	verdicts, err := f.moderation.Judge(t.Context(), domain.Meta{}, []domain.JudgeText{{Keep: true,
+		Text: domain.OutsideText{Key: "1", Writer: "ada", Text: "Oh well, kys then"}}})
+	f.check(err)
+	resting, done := make(chan struct{}, 1), make(chan error)
+	explanations := rollout.NewExplanations(rollout.NewPreviews(nodes[1].rules,
+		func(ctx context.Context, _ time.Duration) {
+			if ctx.Err() == nil {
+				resting <- struct{}{}
+				<-ctx.Done()
+			}
+		}))
+	go func() {
+		var err error
+		for err == nil { // until the explanations have used up their share of the CPU
+			_, err = explanations.Explain(t.Context(), domain.ExplainRequest{Decision: verdicts[0].Decision, Key: "mine"})
+		}
+		done <- err
+	}()
+	select {
+	case <-resting:
+	case err := <-done:
+		t.Fatal(err)
+	}
+	nodes[2].Services().Explanations.CancelExplanation("mine")
+	if err := <-done; domain.KindOf(err) != domain.Conflict {
+		t.Errorf("the canceled explanation returns %v, want a conflict", err)
 	}
 }

@@ -104,36 +104,3 @@ func TestSearchIndexChangesNoResult(t *testing.T) {
 		t.Errorf("the first pages cover only %d items", examined)
 	}
 }
-
-func TestRequestsAreCanceledFromAnotherNode(t *testing.T) {
-	t.Parallel()
-	nodes := three(t)
-	f := newForum(t, nodes[0])
-	verdicts, err := f.moderation.Judge(t.Context(), domain.Meta{}, []domain.JudgeText{{Keep: true,
-		Text: domain.OutsideText{Key: "1", Writer: "ada", Text: "Oh well, kys then"}}})
-	f.check(err)
-	resting, done := make(chan struct{}, 1), make(chan error)
-	explanations := rollout.NewExplanations(rollout.NewPreviews(nodes[1].rules,
-		func(ctx context.Context, _ time.Duration) {
-			if ctx.Err() == nil {
-				resting <- struct{}{}
-				<-ctx.Done()
-			}
-		}))
-	go func() {
-		var err error
-		for err == nil { // until the explanations have used up their share of the CPU
-			_, err = explanations.Explain(t.Context(), domain.ExplainRequest{Decision: verdicts[0].Decision, Key: "mine"})
-		}
-		done <- err
-	}()
-	select {
-	case <-resting:
-	case err := <-done:
-		t.Fatal(err)
-	}
-	nodes[2].Services().Explanations.CancelExplanation("mine")
-	if err := <-done; domain.KindOf(err) != domain.Conflict {
-		t.Errorf("the canceled explanation returns %v, want a conflict", err)
-	}
-}
