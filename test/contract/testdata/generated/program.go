@@ -23,12 +23,12 @@ func main() {
 	check(err)
 	me := bearer(token)
 
-	post, err := api.CreatePostWithResponse(ctx, nil, NewPost{Title: "Hello", Body: "From a generated client."}, me)
+	post, err := api.CreatePostWithResponse(ctx, nil, NewPost{Title: "Hello", Body: new("From a generated client.")}, me)
 	check(err)
 	thread := post.JSON201.Id
 	var position string // lists follow writes; with it they wait for the last one
 	for _, text := range []string{"One", "Two"} {
-		made, err := api.CreateCommentWithResponse(ctx, thread, nil, NewComment{Text: text}, me)
+		made, err := api.CreateCommentWithResponse(ctx, thread, nil, NewComment{Text: &text}, me)
 		check(err)
 		position = made.HTTPResponse.Header.Get("Position")
 	}
@@ -39,9 +39,9 @@ func main() {
 
 	c := second.JSON200.Items[0]
 	read := &EditCommentParams{IfMatch: strconv.Quote(strconv.FormatInt(*c.Version, 10))}
-	edited, err := api.EditCommentWithResponse(ctx, thread, c.Id, read, CommentEdit{Text: "Three"}, me)
+	edited, err := api.EditCommentWithResponse(ctx, thread, c.Id, read, CommentEdit{Text: new("Three")}, me)
 	check(err)
-	late, err := api.EditCommentWithResponse(ctx, thread, c.Id, read, CommentEdit{Text: "Four"}, me)
+	late, err := api.EditCommentWithResponse(ctx, thread, c.Id, read, CommentEdit{Text: new("Four")}, me)
 	check(err)
 	account.Email = "gil@example.org"
 	another, err := api.SignUpWithResponse(ctx, nil, account)
