@@ -64,6 +64,9 @@ func (s *site) send(by *client.Client, in client.NewEmbedComment) (m client.Comm
 	poll.Until(s.t, "the comment is decided", func() bool {
 		thread, published := s.thread(by, in.EmbedPage), 0
 		for _, row := range thread.Rows {
+			if row.Comment == nil {
+				continue
+			}
 			if row.Comment.ID == id {
 				m = *row.Comment
 			}
@@ -80,10 +83,15 @@ func (s *site) thread(by *client.Client, page client.EmbedPage) client.EmbedThre
 	return must(by.EmbedThread(s.ctx, page, client.Page{}))
 }
 
-// texts returns the comments that a visitor sees on a page, with a ">" for each level of nesting.
+// texts returns the comments that a visitor sees on a page, with a ">" for each level of nesting. A comment that is
+// hidden while the page is read is a placeholder in that response.
 func (s *site) texts(page client.EmbedPage) (texts []string) {
 	for _, row := range s.thread(s.visitor, page).Rows {
-		texts = append(texts, strings.Repeat(">", row.Depth)+row.Comment.Text)
+		text := "[placeholder]"
+		if row.Comment != nil {
+			text = row.Comment.Text
+		}
+		texts = append(texts, strings.Repeat(">", row.Depth)+text)
 	}
 	return texts
 }
