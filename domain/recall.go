@@ -77,6 +77,22 @@ type RecallPreview struct {
 	// Coverage is the percentage of authors whose content was examined before the preview ran out of time.
 	Coverage int            `json:"coverage"`
 	Samples  []RecallSample `json:"samples"`
+	// Estimate describes the content of all authors if Coverage is below 100. It is nil until the server has indexed the
+	// data of earlier releases.
+	Estimate *RecallEstimate `json:"estimate,omitempty"`
+}
+
+// A RecallEstimate says what a recall would do if there is too much content to evaluate all of it in a preview.
+type RecallEstimate struct {
+	// Items, Reviewed and Edited are exact. Items counts the content that a recall would evaluate again.
+	Items    int `json:"items"`
+	Reviewed int `json:"reviewed"`
+	Edited   int `json:"edited"`
+	// Publish, Queue and Stopped are extrapolated from Sampled of the items, which were chosen at random.
+	Sampled int `json:"sampled"`
+	Publish int `json:"publish"`
+	Queue   int `json:"queue"`
+	Stopped int `json:"stopped"`
 }
 
 // A RecallSample is an item in a preview.
