@@ -154,7 +154,7 @@ var arrows = map[string][]string{
 		"internal/conditions", "internal/namecheck", "internal/text/nearest", "api", "internal/tuning"},
 
 	"bench": {"domain", "config", "client", "node/clusterconfig", "internal/freeport", "internal/importer/youtube",
-		"plugins"},
+		"plugins", "runtime/store"},
 	"examples": {"domain", "client"},
 	"cmd": {"api", "domain", "config", "client", "internal", "gateway", "plugins", "node", "bench", "examples/data",
 		"examples/plugins"},
@@ -190,7 +190,7 @@ var foreign = map[string][]string{
 	"github.com/KimMachineGun/automemlimit": {"cmd/ticketing"},
 	"github.com/RadhiFadlillah/whatlanggo":  {"internal/text/langdetect"},
 	"github.com/knadh/koanf":                {"config"},
-	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node",
+	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node", "bench",
 		"test/contract", "test/cluster", "test/testutil/storetest"},
 	"github.com/anishathalye/porcupine":   {"test/cluster"},
 	"pgregory.net/rapid":                  {"test/model"},
