@@ -87,11 +87,25 @@ func (o Options) runAt(ctx context.Context, r *Report) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, restore()) }()
-	w, err := newWorld(ctx, []string{o.URL}, o.Operator, o, newFixture())
-	if err != nil {
+	b := &bencher{o: o, fx: newFixture()}
+	return b.with(ctx, []string{o.URL}, o.Operator, func(b *bencher) error { return b.measure(ctx, r) })
+}
+
+// with creates the accounts and the API key that the phases need, calls do, and revokes the key.
+func (b *bencher) with(ctx context.Context, urls []string, operator *client.Client, do func(*bencher) error) (err error) {
+	if b.w, err = newWorld(ctx, urls, operator, b.o, b.fx); err != nil {
 		return err
 	}
-	return (&bencher{o: o, w: w}).measure(ctx, r)
+	if !b.o.usesAPI() {
+		return do(b)
+	}
+	if b.api, err = newIntegration(ctx, operator, b.o.Texts, b.fx); err != nil {
+		return err
+	}
+	if err = do(b); err != nil && b.f != nil {
+		return err // the server may be gone
+	}
+	return errors.Join(err, operator.EndKey(context.WithoutCancel(ctx), b.api.key.ID))
 }
 
 // runFleet starts servers on a temporary directory, measures them, and stops them.
@@ -143,11 +157,7 @@ func (o Options) withFleet(ctx context.Context, dir string, fx *fixture, do func
 	if err := o.configure(ctx, f, operator); err != nil {
 		return err
 	}
-	w, err := newWorld(ctx, f.urls(), operator, o, fx)
-	if err != nil {
-		return err
-	}
-	return do(&bencher{o: o, w: w, f: f})
+	return (&bencher{o: o, f: f, fx: fx}).with(ctx, f.urls(), operator, do)
 }
 
 // configure waits for a cluster to settle, and installs the rules.
@@ -177,11 +187,11 @@ func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
 	if err := b.prefill(ctx, o.Prefill, r); err != nil {
 		return err
 	}
-	if o.Warmup > 0 {
-		fmt.Fprintf(o.Log, "warming up for %v\n", o.Warmup)
-		if _, err := b.comments(ctx, "warm-up", phaseOptions{duration: o.Warmup}); err != nil {
-			return err
-		}
+	if err := b.storeItems(ctx); err != nil {
+		return err
+	}
+	if err := b.warmUp(ctx); err != nil {
+		return err
 	}
 	for i := range o.Runs {
 		fmt.Fprintf(o.Log, "run %d of %d\n", i+1, o.Runs)
@@ -197,6 +207,22 @@ func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
 	}
 	fmt.Fprintln(o.Log, "restarting")
 	r.Restarts, err = b.restarts(ctx)
+	return err
+}
+
+// warmUp writes comments, or sends stateless checks if only the Moderation API is measured.
+func (b *bencher) warmUp(ctx context.Context) (err error) {
+	if b.o.Warmup == 0 {
+		return nil
+	}
+	fmt.Fprintf(b.o.Log, "warming up for %v\n", b.o.Warmup)
+	if b.o.usesForum() {
+		_, err = b.comments(ctx, "warm-up", phaseOptions{duration: b.o.Warmup})
+		return err
+	}
+	check := apiLoads[phaseStateless]
+	l := &load{connections: min(b.o.Connections, apiConnections), until: time.Now().Add(b.o.Warmup)}
+	_, err = b.callAPI(ctx, check, l, b.judgeRequests(check))
 	return err
 }
 

@@ -34,7 +34,13 @@ type Ratio struct {
 }
 
 // compared returns the figures of a phase that a comparison shows.
-func compared(phase string) []row {
+func compared(phase Phase) []row {
+	if phase.Name == rulesAloneName { // it runs in this process, whichever binary is measured
+		return nil
+	}
+	if phase.Group != "" {
+		return groupRows[phase.Group]
+	}
 	memory := row{"peak memory, MiB", "%.0f", func(f Figures) float64 { return f.ServerPeakRSS }}
 	all := []row{
 		{"requests per CPU-second", "%.0f", func(f Figures) float64 { return f.PerCPUSecond }},
@@ -42,7 +48,7 @@ func compared(phase string) []row {
 		{"accepted/s", "%.0f", func(f Figures) float64 { return f.PerSecond }},
 		{"failed", "%.0f", func(f Figures) float64 { return f.Failed }},
 	}
-	switch phase {
+	switch phase.Name {
 	case idleName:
 		return []row{{"CPU, cores", "%.3f", func(f Figures) float64 { return f.ServerCores }}, memory}
 	case feedName, pageName:
@@ -68,6 +74,11 @@ func Compare(ctx context.Context, o Options, baseline, command string) (*Compari
 	}
 	if err := o.Validate(); err != nil {
 		return nil, err
+	}
+	if o.Upgrade {
+		if err := upgradeData(ctx, o.side("baseline", baseline), o.side("candidate", o.Binary)); err != nil {
+			return nil, err
+		}
 	}
 	c := &Comparison{Command: command}
 	sides := []struct {
@@ -106,7 +117,7 @@ func (o Options) side(name, binary string) Options {
 func (c *Comparison) summarize() {
 	c.Ratios = nil
 	for i, phase := range c.Baseline[0].Medians {
-		for _, row := range compared(phase.Name) {
+		for _, row := range compared(phase) {
 			var before, after, ratios []float64
 			for pair := range c.Baseline {
 				b, a := row.value(c.Baseline[pair].Medians[i].Figures), row.value(c.Candidate[pair].Medians[i].Figures)

@@ -68,6 +68,9 @@ func TestPhaseSelection(t *testing.T) {
 		{"closd", "", 1, `unknown phase "closd"`},
 		{"open", "", 1, "open needs --rate"},
 		{"idle", "http://x", 1, "idle cannot"},
+		{"api", "http://x", 1, ""},
+		{"disk", "", 3, "disk cannot"},
+		{"erasure", "", 1, "need --items"},
 		{"restart", "", 3, "restart cannot"},
 	} {
 		err := Options{Connections: 1, Duration: time.Second, Users: 1, Posts: 1, Runs: 1, Nodes: tc.nodes, URL: tc.url,

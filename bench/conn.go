@@ -2,9 +2,11 @@ package bench
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"fmt"
 	"net"
+	"net/http"
 	"strconv"
 	"time"
 )
@@ -46,6 +48,25 @@ func (c *conn) do(request []byte) (status int, body []byte, err error) {
 		return 0, nil, c.fail(err)
 	}
 	return c.read()
+}
+
+// expectTimeout bounds how long expect repeats a request.
+const expectTimeout = 5 * time.Minute
+
+// expect sends an idempotent request until the response has the wanted status. It repeats the request while the server
+// is busy or has not finished the work.
+func (c *conn) expect(ctx context.Context, request []byte, want int) error {
+	for start := time.Now(); ctx.Err() == nil; pause(ctx, max(c.retryAfter, busyPause)) {
+		status, body, err := c.do(request)
+		if err != nil || status == want {
+			return err
+		}
+		again := status == http.StatusAccepted || c.retryAfter > 0
+		if !again || time.Since(start)+c.retryAfter > expectTimeout {
+			return fmt.Errorf("status %d: %.200s", status, body)
+		}
+	}
+	return ctx.Err()
 }
 
 func (c *conn) fail(err error) error {
@@ -125,6 +146,9 @@ func parseHead(head []byte) (status, length int, err error) {
 			return 0, 0, errReply
 		}
 		status = status*10 + int(d-'0')
+	}
+	if status == http.StatusNoContent {
+		return status, 0, nil
 	}
 	digits, ok := header(head, lengthKey)
 	if !ok {

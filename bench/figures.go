@@ -45,11 +45,30 @@ type Figures struct {
 	CommandsPerEntry float64 `json:"commandsPerEntry,omitempty"`
 	LogBytes         float64 `json:"logBytes,omitempty"`       // appended to the Raft logs of all replicas
 	CompactionDebt   float64 `json:"compactionDebt,omitempty"` // of all servers, at the end
+
+	// Of the Moderation API, where a request can have many items.
+	Items          float64 `json:"items,omitempty"`
+	ItemsPerSecond float64 `json:"itemsPerSecond,omitempty"`
+	CPUPerItem     float64 `json:"cpuPerItem,omitempty"`  // of all servers, in microseconds
+	StoredItems    float64 `json:"storedItems,omitempty"` // before the phase
+	Coverage       float64 `json:"coverage,omitempty"`    // the percentage of the data that a recall request examined
+
+	// Bytes per comment after a full compaction: the permanent state, and the events and replies that expire.
+	DiskBytes      float64 `json:"diskBytes,omitempty"`
+	TemporaryBytes float64 `json:"temporaryBytes,omitempty"`
 }
+
+// The values of [Phase.Group]. The text report has a table for each.
+const (
+	groupAPI    = "Moderation API"
+	groupStored = "stored items"
+	groupDisk   = "disk"
+)
 
 // Phase is a kind of load, and what it gave.
 type Phase struct {
 	Name        string         `json:"name"`
+	Group       string         `json:"group,omitempty"` // empty for the phases of the forum
 	Connections int            `json:"connections"`
 	Rate        float64        `json:"rate,omitempty"` // arrivals a second; 0: a closed loop
 	Figures     Figures        `json:"figures"`

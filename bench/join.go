@@ -60,7 +60,7 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 				}
 				started <- time.Now()
 			}()
-			finish = b.profile(ctx, "join-") // it may last longer than the join
+			finish = b.profile(ctx, "join-", b.o.Duration) // it may last longer than the join
 			err := b.received(joining, p, j, started)
 			for range started { // a server that is being started must not be left behind
 			}

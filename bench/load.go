@@ -2,6 +2,7 @@ package bench
 
 import (
 	"context"
+	"slices"
 	"strconv"
 	"sync"
 	"sync/atomic"
@@ -23,12 +24,15 @@ type load struct {
 	rec      *recorder
 }
 
+// A requestFunc appends the n-th request of a worker to b.
+type requestFunc func(b []byte, worker, n int) []byte
+
 // busyPause is how long a worker of a closed loop waits after a refusal without Retry-After.
 const busyPause = 20 * time.Millisecond
 
 // run sends what the requests make, and returns when the last reply is there. The workers are spread over the
-// addresses. request appends the n-th request of a worker to b.
-func (l *load) run(ctx context.Context, addrs []string, request func(b []byte, worker, n int) []byte) {
+// addresses.
+func (l *load) run(ctx context.Context, addrs []string, request requestFunc) {
 	l.start = time.Now()
 	l.rec = newRecorder()
 	var wg sync.WaitGroup
@@ -38,7 +42,7 @@ func (l *load) run(ctx context.Context, addrs []string, request func(b []byte, w
 	wg.Wait()
 }
 
-func (l *load) worker(ctx context.Context, addr string, i int, request func(b []byte, worker, n int) []byte) {
+func (l *load) worker(ctx context.Context, addr string, i int, request requestFunc) {
 	c := newConn(addr)
 	defer c.close()
 	var b []byte
@@ -92,7 +96,7 @@ func (l *load) next() (time.Time, bool) {
 
 // comments makes requests that write comments: a worker is always the same author, and goes through texts
 // and posts in its own order.
-func (w *world) comments(offset int) func(b []byte, worker, n int) []byte {
+func (w *world) comments(offset int) requestFunc {
 	heads := make([][]byte, len(w.authors))
 	for i, a := range w.authors {
 		heads[i] = []byte("\r\nAuthorization: Bearer " + a.api.Token() +
@@ -110,10 +114,23 @@ func (w *world) comments(offset int) func(b []byte, worker, n int) []byte {
 	}
 }
 
-// get makes anonymous GET requests. head is the request line and any headers except Host.
-func (w *world) get(head string) func(b []byte, worker, n int) []byte {
+// get makes requests without a body. head is the request line and any headers except Host.
+func (w *world) get(head string) requestFunc {
 	return func(b []byte, worker, _ int) []byte {
 		b = append(append(append(b, head...), "\r\nHost: "...), w.host(worker)...)
 		return append(b, "\r\n\r\n"...)
+	}
+}
+
+// post is like get for requests with a JSON body, which appendBody writes.
+func (w *world) post(head string, appendBody func([]byte) []byte) requestFunc {
+	return func(b []byte, worker, _ int) []byte {
+		b = append(append(append(b, head...), "\r\nHost: "...), w.host(worker)...)
+		b = append(b, "\r\nContent-Type: application/json\r\nContent-Length: "...)
+		start := len(b)
+		b = appendBody(b)
+		var digits [24]byte
+		length := strconv.AppendInt(digits[:0], int64(len(b)-start), 10)
+		return slices.Insert(b, start, append(length, endOfHead...)...)
 	}
 }

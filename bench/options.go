@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
@@ -36,8 +35,12 @@ type Options struct {
 	Data string
 	// Phases selects from [PhaseNames]; empty selects the defaults.
 	Phases []string
-	Texts  []string
-	Log    io.Writer // what is going on, a line each
+	// Items is the number of Moderation API items that are stored before anything is measured.
+	Items int
+	// Upgrade makes [Compare] fill Data with the baseline only, and give the candidate an upgraded copy.
+	Upgrade bool
+	Texts   []string
+	Log     io.Writer // what is going on, a line each
 }
 
 // Validate reports what is wrong.
@@ -53,6 +56,8 @@ func (o Options) Validate() error {
 		return errors.New("--users must be between 1 and 10000, and --posts between 1 and 100000")
 	case o.Prefill < 0 || o.Runs < 1:
 		return errors.New("--prefill must not be negative, and --runs must be at least 1")
+	case o.Items < 0:
+		return errors.New("--items must not be negative")
 	case o.Rules < 0 || o.Rules > mostRules:
 		return fmt.Errorf("--rules must be between 0 and %d", mostRules)
 	case o.Rules > 0 && (o.URL != "" || o.Generations > 0):
@@ -69,59 +74,8 @@ func (o Options) Validate() error {
 		return errors.New("--url: the load generator supports only plain HTTP")
 	case o.Data != "" && (o.URL != "" || o.Nodes > 1):
 		return errors.New("--data cannot be used with --url or --nodes")
+	case o.Upgrade && o.Data == "":
+		return errors.New("--upgrade requires --baseline and --data")
 	}
 	return o.validatePhases()
-}
-
-// The values of [Options.Phases].
-const (
-	phaseClosed  = "closed"
-	phaseOpen    = "open"
-	phaseFeed    = "feed"
-	phaseLight   = "light"
-	phasePage    = "page"
-	phaseIdle    = "idle"
-	phaseRestart = "restart"
-)
-
-// PhaseNames lists the phases in the order in which they run.
-func PhaseNames() []string {
-	return []string{phaseClosed, phaseOpen, phaseFeed, phaseLight, phasePage, phaseIdle, phaseRestart}
-}
-
-// phases returns the selected phases, or the defaults.
-func (o Options) phases() []string {
-	if len(o.Phases) > 0 {
-		return o.Phases
-	}
-	selected := []string{phaseOpen, phaseFeed}
-	if o.Rate == 0 {
-		selected = append(selected, phaseClosed, phaseLight, phasePage)
-	}
-	switch {
-	case o.Nodes > 1:
-		return append(selected, phaseIdle)
-	case o.URL == "":
-		return append(selected, phaseRestart)
-	}
-	return selected
-}
-
-func (o Options) selects(phase string) bool { return slices.Contains(o.phases(), phase) }
-
-func (o Options) validatePhases() error {
-	for _, name := range o.Phases {
-		if !slices.Contains(PhaseNames(), name) {
-			return fmt.Errorf("--phases: unknown phase %q; the phases are %s", name, strings.Join(PhaseNames(), ", "))
-		}
-	}
-	switch {
-	case o.selects(phaseOpen) && !o.selects(phaseClosed) && o.Rate == 0:
-		return errors.New("--phases: open needs --rate, or the closed phase to derive its rate from")
-	case o.selects(phaseIdle) && o.URL != "":
-		return errors.New("--phases: idle cannot be used with --url")
-	case o.selects(phaseRestart) && (o.URL != "" || o.Nodes > 1):
-		return errors.New("--phases: restart cannot be used with --url or --nodes")
-	}
-	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -18,6 +19,10 @@ type bencher struct {
 	w      *world
 	f      *fleet // nil: somebody else's server
 	offset int    // into the texts, so that phases begin with different ones
+
+	fx      *fixture
+	api     *integration // nil if no phase needs it
+	deleted int64        // stored items so far
 }
 
 // phaseOptions are what differs between phases of comments.
@@ -52,20 +57,36 @@ func (b *bencher) run(ctx context.Context) (phases []Phase, err error) {
 			continue
 		}
 		fmt.Fprintf(b.o.Log, "phase %s, %v\n", name, b.o.Duration)
-		ph, err := b.phase(ctx, name, rate)
+		loads, err := b.phase(ctx, name, rate)
 		if err != nil {
 			return nil, err
 		}
 		if name == phaseClosed && rate == 0 {
-			rate = ph.Figures.VisiblePerSecond / 2
+			rate = loads[0].Figures.VisiblePerSecond / 2
 		}
-		phases = append(phases, ph)
+		phases = append(phases, loads...)
 	}
 	return phases, nil
 }
 
-// phase runs one phase. rate is that of the open loop, or zero if it is not known.
-func (b *bencher) phase(ctx context.Context, name string, rate float64) (Phase, error) {
+// phase runs one phase, and returns a result for each of its loads. rate is that of the open loop, or zero if it is
+// not known.
+func (b *bencher) phase(ctx context.Context, name string, rate float64) ([]Phase, error) {
+	switch {
+	case name == phaseRecall:
+		return b.recall(ctx)
+	case name == phaseErasure:
+		return b.erasure(ctx)
+	case name == phaseDisk:
+		return b.disk(ctx)
+	case slices.Contains(apiPhases, name):
+		return b.apiPhase(ctx, name)
+	}
+	ph, err := b.forumPhase(ctx, name, rate)
+	return []Phase{ph}, err
+}
+
+func (b *bencher) forumPhase(ctx context.Context, name string, rate float64) (Phase, error) {
 	o := phaseOptions{duration: b.o.Duration, sampled: true}
 	switch name {
 	case phaseClosed:
@@ -166,14 +187,18 @@ func (ph *Phase) count(l *load, visible *recorder) {
 	f := &ph.Figures
 	f.Accepted, f.Failed, ph.Errors = float64(l.accepted.Load()), float64(l.rec.failed()), l.rec.errors
 	f.rates()
-	h := l.rec.merged()
-	f.P50, f.P99, f.P999, f.Max = ms(h, 50), ms(h, 99), ms(h, 99.9), ms(h, 100)
+	f.countLatencies(l.rec)
 	v := visible.merged()
 	f.VisibleP50, f.VisibleP99, f.VisibleP999, f.VisibleMax = ms(v, 50), ms(v, 99), ms(v, 99.9), ms(v, 100)
 	f.VisibleSamples = float64(v.TotalCount())
 	for k, n := range visible.errors {
 		ph.Errors["sampler, "+k] += n
 	}
+}
+
+func (f *Figures) countLatencies(r *recorder) {
+	h := r.merged()
+	f.P50, f.P99, f.P999, f.Max = ms(h, 50), ms(h, 99), ms(h, 99.9), ms(h, 100)
 }
 
 // rates fills in what follows from the number of requests that were accepted.

@@ -27,8 +27,10 @@ type fixture struct {
 	Password string      `json:"password"` // of the authors, and of the operator of a server that the benchmark starts
 	Name     string      `json:"name"`     // the prefix of the authors' email addresses
 	Authors  int         `json:"authors"`
-	Posts    []domain.ID `json:"posts"`    // empty until all authors and posts exist
-	Comments int         `json:"comments"` // at least this many are stored
+	Posts    []domain.ID `json:"posts"`           // empty until all authors and posts exist
+	Comments int         `json:"comments"`        // at least this many are stored
+	Space    string      `json:"space,omitempty"` // for the Moderation API
+	Items    int         `json:"items,omitempty"` // stored in Space
 }
 
 func newFixture() *fixture { return &fixture{Password: "bench-" + rand.Text()} }
@@ -60,16 +62,23 @@ func (fx *fixture) save(dir string) error {
 	return os.WriteFile(filepath.Join(dir, fixtureFile), b, 0o600)
 }
 
-// topUp adds comments to the data in o.Data until it has o.Prefill of them. It continues after an interruption.
+// suffices reports whether the fixture's data has everything that a run needs.
+func (fx *fixture) suffices(o Options) bool {
+	return (!o.usesForum() || len(fx.Posts) > 0 && fx.Comments >= o.Prefill) &&
+		(!o.usesAPI() || fx.Space != "" && fx.Items >= o.Items)
+}
+
+// topUp adds to the data in o.Data until it has o.Prefill comments and o.Items items. It continues after an
+// interruption.
 func (o Options) topUp(ctx context.Context, r *Report) (*fixture, error) {
 	fx, err := openFixture(o.Data)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("--data %s: %w", o.Data, err)
-	case len(fx.Posts) > 0 && (fx.Authors != o.Users || len(fx.Posts) != o.Posts):
+	case o.usesForum() && len(fx.Posts) > 0 && (fx.Authors != o.Users || len(fx.Posts) != o.Posts):
 		return nil, fmt.Errorf("--data %s was created with --users %d --posts %d", o.Data, fx.Authors, len(fx.Posts))
-	case len(fx.Posts) > 0 && fx.Comments >= o.Prefill:
-		fmt.Fprintf(o.Log, "reusing %s\n", plural(fx.Comments, "stored comment"))
+	case fx.suffices(o):
+		fmt.Fprintf(o.Log, "reusing %s and %s\n", plural(fx.Comments, "stored comment"), plural(fx.Items, "stored item"))
 		return fx, nil
 	}
 	o.Rules = 0 // they are installed in the copy that is measured
@@ -82,6 +91,9 @@ func (o Options) topUp(ctx context.Context, r *Report) (*fixture, error) {
 			return err
 		}
 		if err := b.prefill(ctx, o.Prefill-int(decidedOf(stored)), r); err != nil {
+			return err
+		}
+		if err := b.storeItems(ctx); err != nil {
 			return err
 		}
 		stored, err = b.w.decided(ctx, 0)

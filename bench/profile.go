@@ -15,19 +15,18 @@ import (
 
 // profiled is comments, with profiles if they are asked for, whose names begin with the prefix.
 func (b *bencher) profiled(ctx context.Context, name, prefix string, o phaseOptions) (Phase, error) {
-	finish := b.profile(ctx, prefix)
+	finish := b.profile(ctx, prefix, o.duration)
 	ph, err := b.comments(ctx, name, o)
 	return ph, errors.Join(err, finish())
 }
 
-// profile begins to take a CPU profile of every server, for as long as a phase lasts, if that is asked
-// for. finish waits for the files, which are called after the nodes, with a prefix; those of a later run
-// replace those of an earlier one.
-func (b *bencher) profile(ctx context.Context, prefix string) (finish func() error) {
+// profile starts a CPU profile of every server if [Options.Profiles] is set. finish waits for the files, whose names
+// are the prefix and the node's name. A later run overwrites them.
+func (b *bencher) profile(ctx context.Context, prefix string, d time.Duration) (finish func() error) {
 	if b.o.Profiles == "" {
 		return func() error { return nil }
 	}
-	seconds := max(1, int(b.o.Duration.Seconds()))
+	seconds := max(1, int(d.Seconds()))
 	errs := make([]error, len(b.f.nodes))
 	var wg sync.WaitGroup
 	for i, p := range b.f.nodes {

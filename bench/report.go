@@ -50,44 +50,107 @@ var rows = []row{
 	{"commands per entry", "%.1f", func(f Figures) float64 { return f.CommandsPerEntry }},
 }
 
-// Print writes the medians as a table.
+// groupRows has the figures that the report and a comparison show for each [Phase.Group].
+var groupRows = map[string][]row{
+	groupAPI: {
+		{"CPU per item, µs", "%.1f", func(f Figures) float64 { return f.CPUPerItem }},
+		{"items/s", "%.0f", func(f Figures) float64 { return f.ItemsPerSecond }},
+		{"p50, ms", "%.2f", func(f Figures) float64 { return f.P50 }},
+		{"p99, ms", "%.2f", func(f Figures) float64 { return f.P99 }},
+		{"fsyncs per item", "%.3f", func(f Figures) float64 { return ratio(f.Fsyncs, f.Items) }},
+		{"failed", "%.0f", func(f Figures) float64 { return f.Failed }},
+	},
+	groupStored: {
+		{"items stored", "%.0f", func(f Figures) float64 { return f.StoredItems }},
+		{"requests", "%.0f", func(f Figures) float64 { return f.Accepted }},
+		{"p50, ms", "%.1f", func(f Figures) float64 { return f.P50 }},
+		{"max, ms", "%.1f", func(f Figures) float64 { return f.Max }},
+		{"coverage, %", "%.0f", func(f Figures) float64 { return f.Coverage }},
+	},
+	groupDisk: {
+		{"comments", "%.0f", func(f Figures) float64 { return f.Accepted }},
+		{"held, %", "%.1f", func(f Figures) float64 { return 100 * ratio(f.Held, f.Accepted) }},
+		{"bytes per comment", "%.0f", func(f Figures) float64 { return f.DiskBytes }},
+		{"temporary bytes per comment", "%.0f", func(f Figures) float64 { return f.TemporaryBytes }},
+	},
+}
+
+// cell formats a figure, or returns a dash if it is zero.
+func (r row) cell(f Figures) string {
+	if v := r.value(f); v != 0 {
+		return fmt.Sprintf(r.format, v)
+	}
+	return "-"
+}
+
+// Print writes the medians as tables.
 func (r *Report) Print(out io.Writer) error {
 	fmt.Fprintf(out, "%s\n%s, %s, %s %s; medians of %s\n%s\n\n", r.Command, plural(r.Machine.Cores, "core"),
 		r.Machine.CPU, r.Machine.Go, r.Machine.OS, plural(len(r.Runs), "run"), r.Note)
-	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', tabwriter.AlignRight)
-	line := func(cells ...string) { fmt.Fprintln(w, strings.Join(cells, "\t")+"\t") }
-	head, second := []string{""}, []string{""}
-	for _, p := range r.Medians {
-		head = append(head, p.Name)
+	var tables []string
+	for _, group := range []string{"", groupAPI, groupStored, groupDisk} {
+		phases := slices.DeleteFunc(slices.Clone(r.Medians), func(p Phase) bool { return p.Group != group })
+		switch {
+		case len(phases) == 0:
+		case group == "":
+			tables = append(tables, align(forumTable(phases)))
+		default:
+			tables = append(tables, align(groupTable(phases)))
+		}
+	}
+	fmt.Fprint(out, strings.Join(tables, "\n"))
+	return r.printRest(out)
+}
+
+// forumTable has a column for each phase, and a row for each figure that any of them measured.
+func forumTable(phases []Phase) [][]string {
+	names, kinds := []string{""}, []string{""}
+	for _, p := range phases {
 		kind := plural(p.Connections, "connection")
 		if p.Rate > 0 {
 			kind = fmt.Sprintf("%.0f/s", p.Rate)
 		} else if p.Connections == 0 {
 			kind = ""
 		}
-		second = append(second, kind)
+		names, kinds = append(names, p.Name), append(kinds, kind)
 	}
-	line(head...)
-	line(second...)
+	table := [][]string{names, kinds}
 	for _, row := range rows {
-		cells, any := []string{row.name}, false
-		for _, p := range r.Medians {
-			v := row.value(p.Figures)
-			any = any || v != 0
-			cell := fmt.Sprintf(row.format, v)
-			if v == 0 {
-				cell = "-"
-			}
-			cells = append(cells, cell)
+		cells := []string{row.name}
+		for _, p := range phases {
+			cells = append(cells, row.cell(p.Figures))
 		}
-		if any {
-			line(cells...)
+		if slices.ContainsFunc(phases, func(p Phase) bool { return row.value(p.Figures) != 0 }) {
+			table = append(table, cells)
 		}
 	}
-	if err := w.Flush(); err != nil {
-		return err
+	return table
+}
+
+// groupTable has a row for each phase of one group.
+func groupTable(phases []Phase) [][]string {
+	table := [][]string{{phases[0].Group}}
+	for _, p := range phases {
+		table = append(table, []string{p.Name})
 	}
-	return r.printRest(out)
+	for _, row := range groupRows[phases[0].Group] {
+		table[0] = append(table[0], row.name)
+		for i, p := range phases {
+			table[i+1] = append(table[i+1], row.cell(p.Figures))
+		}
+	}
+	return table
+}
+
+// align formats a table with right-aligned columns.
+func align(table [][]string) string {
+	var b strings.Builder
+	w := tabwriter.NewWriter(&b, 0, 4, 2, ' ', tabwriter.AlignRight)
+	for _, cells := range table {
+		fmt.Fprintln(w, strings.Join(cells, "\t")+"\t")
+	}
+	_ = w.Flush() // a strings.Builder does not fail
+	return b.String()
 }
 
 // printRest writes what is not one phase.
@@ -96,7 +159,7 @@ func (r *Report) printRest(out io.Writer) error {
 		printErrors(out, p)
 	}
 	for _, p := range r.Medians {
-		if p.Load > 0 {
+		if p.Load > 0 && (p.Group == "" || len(p.Nodes) > 0) {
 			fmt.Fprintf(out, "\n%s: load average %.1f", p.Name, p.Load)
 		}
 		for _, n := range p.Nodes {
@@ -127,6 +190,9 @@ func printErrors(out io.Writer, p Phase) {
 // printCluster writes what only a cluster has.
 func (r *Report) printCluster(out io.Writer) {
 	for i, one := range r.Alone {
+		if one.Name == rulesAloneName {
+			continue
+		}
 		a, b := one.Figures, r.Medians[i].Figures
 		fmt.Fprintf(out,
 			"\n%s, %d nodes vs. one: %.0f vs. %.0f/s (%.0f %%); per CPU-second %.0f vs. %.0f (%.0f %%); p99 %.1f "+

@@ -57,6 +57,7 @@ func ReadTexts(files []string, each func(name string, do func(io.Reader) error) 
 }
 
 // newWorld signs in the fixture's authors. If the fixture is empty, it first creates the authors and the posts.
+// It does neither if no phase needs them.
 func newWorld(ctx context.Context, urls []string, operator *client.Client, o Options, fx *fixture) (*world, error) {
 	w := &world{operator: operator, posts: fx.Posts}
 	for _, url := range urls {
@@ -69,8 +70,11 @@ func newWorld(ctx context.Context, urls []string, operator *client.Client, o Opt
 		}
 		w.bodies = append(w.bodies, b)
 	}
+	if !o.usesForum() {
+		return w, nil
+	}
 	if len(fx.Posts) == 0 { // an interrupted attempt may have left accounts behind
-		fx.Name, fx.Authors = "bench-"+strings.ToLower(rand.Text()[:10]), o.Users
+		fx.Name, fx.Authors = randomName(), o.Users
 	}
 	for i := range fx.Authors {
 		api, err := client.New(urls[i%len(urls)], client.Options{})
@@ -89,6 +93,9 @@ func newWorld(ctx context.Context, urls []string, operator *client.Client, o Opt
 	fx.Posts = w.posts
 	return w, nil
 }
+
+// randomName returns a name that no earlier run on the same server has used.
+func randomName() string { return "bench-" + strings.ToLower(rand.Text()[:10]) }
 
 // greetings are each author's first comments. Once they are approved, the authors are established members, so the rules
 // do not take the load, in which they all send the same texts, for a raid by new accounts.

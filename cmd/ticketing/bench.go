@@ -35,13 +35,29 @@ starts a cluster and spreads the load over all nodes.
 
 The benchmark runs these phases, or those that --phases selects:
 
-  closed   Write comments in a closed loop to find the maximum throughput.
-  open     Write comments in an open loop at half that throughput, or at --rate.
-  feed     Read the feed in a closed loop.
-  light    Write comments at a light load of up to 480 per second.
-  page     Read the HTML page of a thread with 50 comments.
-  idle     Send no requests. By default, this runs only with --nodes.
-  restart  Time a restart after a clean stop and after a kill. Not with --url or --nodes.
+  closed        Write comments in a closed loop to find the maximum throughput.
+  open          Write comments in an open loop at half that throughput, or at --rate.
+  feed          Read the feed in a closed loop.
+  light         Write comments at a light load of up to 480 per second.
+  page          Read the HTML page of a thread with 50 comments.
+  idle          Send no requests. By default, this runs only with --nodes.
+  restart       Time a restart after a clean stop and after a kill. Not with --url or --nodes.
+
+These phases measure the Moderation API with 1 and with 64 connections, or with --connections if that is
+lower. "api" selects them all. They run by default, except with --url, --nodes or --rate.
+
+  floor         Request /healthz, and run this binary's default rules without a server.
+  stateless     Send stateless checks.
+  batch         Send stateless checks in batches of 200.
+  perspective   Send requests to the Perspective-compatible endpoint.
+  stored        Send stored items.
+  stored-batch  Send stored items in batches of 200.
+
+These phases run only if you select them:
+
+  recall        Load the recall page and preview a recall, with --items stored.
+  erasure       Delete up to 100 of the --items, one at a time.
+  disk          Write comments, and measure their size after a full compaction. Not with --url or --nodes.
 
 With --rate, the default leaves out closed, light and page. The cost of a write phase includes draining
 its backlog.
@@ -49,8 +65,10 @@ its backlog.
 With --baseline, each run is a pair: the baseline and --binary are measured one after the other, on
 fresh servers and in alternating order. The table shows the median of the pairs' ratios.`,
 		Example: `  ticketing bench --duration 6s
+  ticketing bench --phases api
   ticketing bench --data bench-data --prefill 1000000 --phases closed --duration 2m
-  ticketing bench --baseline old/ticketing --runs 5 --phases closed,page`}
+  ticketing bench --baseline old/ticketing --runs 5 --phases closed,stateless,disk
+  ticketing bench --baseline old/ticketing --data bench-items --upgrade --items 500000 --phases recall,erasure`}
 	f := c.Flags()
 	f.StringVar(&b.remote.url, "url", "", "URL of a running server to benchmark; requires an operator account")
 	f.StringVar(&b.remote.token, "token", "", "bearer token of an operator (env TICKETING_TOKEN)")
@@ -63,6 +81,9 @@ fresh servers and in alternating order. The table shows the median of the pairs'
 	f.IntVar(&o.Users, "users", 64, "number of comment authors")
 	f.IntVar(&o.Posts, "posts", 64, "number of posts to comment on")
 	f.IntVar(&o.Prefill, "prefill", 0, "number of comments to store before measuring")
+	f.IntVar(&o.Items, "items", 0, "number of Moderation API items to store before measuring")
+	f.BoolVar(&o.Upgrade, "upgrade", false,
+		"with --baseline and --data, let only the baseline store the data, and measure --binary on an upgraded copy")
 	f.IntVar(&o.Rules, "rules", 0, "replace the built-in rules with this many rules of 20 words each")
 	f.IntVar(&o.Runs, "runs", 1, "number of runs; the table shows medians")
 	f.IntVar(&o.Nodes, "nodes", 1, "number of nodes to start on loopback; 1 starts a standalone server")
@@ -75,9 +96,9 @@ fresh servers and in alternating order. The table shows the median of the pairs'
 		"directory to write CPU profiles to, one per server and write phase")
 	f.StringVar(&o.Binary, "binary", "", "ticketing binary to benchmark (default: this binary)")
 	f.StringVar(&b.baseline, "baseline", "", "another ticketing binary to compare with, in --runs alternating pairs")
-	f.StringSliceVar(&o.Phases, "phases", nil, "comma-separated phases to run: "+strings.Join(bench.PhaseNames(), ", "))
-	f.StringVar(&o.Data, "data", "", "directory that keeps prefilled data between runs; --prefill tops it up, and "+
-		"each run measures a copy")
+	f.StringSliceVar(&o.Phases, "phases", nil, "comma-separated phases to run, from the lists above")
+	f.StringVar(&o.Data, "data", "", "directory that keeps prefilled data between runs; --prefill and --items top "+
+		"it up, and each run measures a copy")
 	f.StringVar(&b.texts, "texts", "examples/data/*.csv",
 		"glob of CSV files with the comments to send; the default files are embedded in the binary")
 	f.StringVar(&b.json, "json", "", "write the report to this file as JSON; - prints JSON instead of the table")
@@ -95,6 +116,9 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 	o.URL, o.Log = strings.TrimRight(b.remote.url, "/"), a.err
 	if err := o.Validate(); err != nil {
 		return err
+	}
+	if o.Upgrade && b.baseline == "" {
+		return errors.New("--upgrade requires --baseline and --data")
 	}
 	files, err := samples()
 	if b.texts != "" {

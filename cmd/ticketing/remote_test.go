@@ -335,7 +335,7 @@ func TestBench(t *testing.T) {
 	out := succeed(t, "", "bench", "--connections", "4", "--users", "2", "--posts", "2", "--duration", "1s",
 		"--warmup", "0s", "--prefill", "20", "--json", report, "--", "--shards", "1")
 	for _, want := range []string{"visible/s", "accept to visible p50", "feed page", "thread page",
-		"Raft log per request", "after a kill"} {
+		"Raft log per request", "after a kill", "floor: rules alone", "stored batch, 4 connections"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("%q is missing in\n%s", want, out)
 		}
@@ -346,11 +346,16 @@ func TestBench(t *testing.T) {
 	}
 	r := decode[struct {
 		Medians []struct {
-			Figures struct{ Accepted, Approved, Rejected, Held, Failed float64 }
+			Figures struct{ Accepted, Approved, Rejected, Held, Failed, Items float64 }
 		}
 	}](t, string(b))
-	if len(r.Medians) != 5 {
+	if len(r.Medians) != 18 {
 		t.Fatalf("%s", b)
+	}
+	for i, m := range r.Medians[5:] { // the Moderation API
+		if f := m.Figures; f.Items == 0 || f.Failed != 0 {
+			t.Errorf("load %d of the API: %+v", i, f)
+		}
 	}
 	for _, m := range r.Medians[:2] {
 		if f := m.Figures; f.Accepted == 0 || f.Failed != 0 || f.Approved+f.Rejected+f.Held != f.Accepted {
