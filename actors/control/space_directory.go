@@ -17,9 +17,10 @@ const directoryAge = 4 * time.Second
 // Directory answers what requests need to know of spaces and their members. It reads this node's replica, as long as
 // that is as far as the leader lately was, and asks the leader otherwise. It is safe for concurrent use.
 type Directory struct {
-	sys   *system.System
-	cache roleCache
-	list  atomic.Pointer[spaceList]
+	sys    *system.System
+	cache  roleCache
+	list   atomic.Pointer[spaceList]
+	spaces atomic.Pointer[spaceCache]
 
 	mu    sync.Mutex
 	mark  uint64    // held: mu; how far the leader was,
@@ -105,7 +106,7 @@ func lookUp[R any](ctx context.Context, d *Directory, op uint16, q any) (r R, er
 	if err != nil {
 		return r, err
 	}
-	if have, ok := nearby[spaceMarks](d, opSpaceMarks, &nothing{}); ok && have.Any >= mark {
+	if have, ok := d.localMarks(); ok && have.Any >= mark {
 		if r, ok := nearby[R](d, op, q); ok {
 			return r, nil
 		}
@@ -121,11 +122,6 @@ func (d *Directory) changed() {
 	d.cache.outdated.Store(true)
 }
 
-// Space implements domain.SpaceService.
-func (d *Directory) Space(ctx context.Context, slug string) (domain.Space, error) {
-	return lookUp[domain.Space](ctx, d, opSpace, &bySlug{slug})
-}
-
 // Spaces implements domain.SpaceService.
 func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
 	mark, err := d.needed(ctx)
@@ -133,7 +129,7 @@ func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
 		return nil, err
 	}
 	// The marks are read before the list, so a cached list is at least as new as its version.
-	have, current := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	have, current := d.localMarks()
 	current = current && have.Any >= mark
 	if cached := d.list.Load(); current && cached != nil && cached.version == have.Any {
 		return slices.Clone(cached.spaces), nil
@@ -147,7 +143,7 @@ func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
 
 // Any reports whether this node knows of a space beside the first.
 func (d *Directory) Any() bool {
-	marks, _ := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	marks, _ := d.localMarks()
 	return marks.Any != 0
 }
 
@@ -157,7 +153,7 @@ func (d *Directory) RolesOf(ctx context.Context, user domain.ID) (map[string]dom
 	d.mu.Lock()
 	mark, quiet := d.mark, time.Since(d.wrote) > directoryAge
 	d.mu.Unlock()
-	have, _ := nearby[spaceMarks](d, opSpaceMarks, &nothing{})
+	have, _ := d.localMarks()
 	roles, _ := nearby[map[string]domain.Roles](d, opRolesOf, &byUser{user})
 	if len(roles) == 0 && quiet && have.Any >= mark {
 		return nil, nil

@@ -31,7 +31,7 @@ func (d *Directory) refreshRoles() {
 		return
 	}
 	c.checked = time.Now()
-	if marks, ok := nearby[spaceMarks](d, opSpaceMarks, &nothing{}); ok && marks.Any > c.mark {
+	if marks, ok := d.localMarks(); ok && marks.Any > c.mark {
 		c.mark, c.roles = marks.Any, nil
 	}
 }

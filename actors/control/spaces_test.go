@@ -51,3 +51,28 @@ func TestSpaces(t *testing.T) {
 		t.Errorf("a space that there is not: %v", err)
 	}
 }
+
+func TestCachedSpaceFollowsTheReplica(t *testing.T) {
+	const origin = "https://game.example"
+	client, _ := open(t)
+	reader, writer := control.NewDirectory(client), control.NewDirectory(client)
+	read := func() domain.Space {
+		s, err := reader.Space(t.Context(), "game")
+		must(t, err)
+		return s
+	}
+	_, err := writer.CreateSpace(t.Context(), domain.CreateSpace{By: operator,
+		Space: domain.Space{Slug: "game", Name: "Game"}})
+	must(t, err)
+	read()
+	_, err = writer.ChangeSpace(t.Context(), domain.ChangeSpace{By: operator, Slug: "game",
+		Embed: &domain.EmbedSettings{Origins: []string{origin}}})
+	must(t, err)
+	for range 2 {
+		s := read()
+		if !s.Embed.Allows(origin) {
+			t.Fatalf("the origins are %q", s.Embed.Origins)
+		}
+		s.Embed.Origins[0] = "changed by a caller"
+	}
+}
