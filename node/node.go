@@ -409,14 +409,14 @@ func (n *Node) handOver() {
 // flushPatience is how long handing over waits for statistics to be stored.
 const flushPatience = 2 * time.Second
 
-// transfer hands the leadership of a group to another replica, whichever is most up to date if id is empty. What a shard of moderation has
-// counted in memory is stored before; leadership is handed over without that, too.
+// transfer hands the leadership of a group to another replica, whichever is most up to date if id is empty. A moderation
+// shard first commits its rule statistics and the counters of stateless checks. The transfer continues if that fails.
 func (n *Node) transfer(g *group, id string) error {
 	if g.key.service == moderation.Name && g.actor.Leading() {
 		ctx, cancel := context.WithTimeout(n.life, flushPatience)
 		defer cancel()
 		if err := n.moderation.FlushStats(ctx, g.key.index); err != nil {
-			n.log.Warn("failed to store the latest rule statistics", "group", g.name, "error", err)
+			n.log.Warn("failed to store the latest rule statistics and counters", "group", g.name, "error", err)
 		}
 	}
 	return g.replica.Transfer(id)

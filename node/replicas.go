@@ -64,6 +64,9 @@ func createWith(p *domain.Placement) how {
 	}
 }
 
+// commitDelay is how long the counters of stateless checks can stay uncommitted. The Moderation API guide states it.
+const commitDelay = 50 * time.Millisecond
+
 // open starts this node's replica of a shard.
 func (n *Node) open(running context.Context, s serviceSpec, index int, id string, begin how) (*group, error) {
 	g := &group{key: shardKey{s.name, index}, id: id, name: system.Name(s.name, index), shard: n.sys.Shard(s.name, index)}
@@ -85,7 +88,8 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	g.actor = shard.NewActor(shard.Config{Shard: shardID, Index: index, Shards: s.shards, Log: g.replica, Machine: machine, Spec: s.spec,
 		Source: n.newSource(), Consumers: n.consumers(s.name), Absent: n.absent, Retention: n.cfg.Retention, MaxQueue: n.cfg.Queue, Now: n.opts.Now,
 		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.tell() },
-		Committed: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key)})
+		Committed: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key),
+		CommitDelay: commitDelay})
 	ref, err := g.shard.Spawn(g.actor)
 	if err != nil {
 		return nil, errors.Join(err, g.replica.Close())

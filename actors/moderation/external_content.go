@@ -41,6 +41,7 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, err
 		verdict, spent := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
 		all, micros = append(all, verdict), micros+spent
 	}
+	s.allowEarlyReply(tx, c.Texts)
 	return all, nil
 }
 

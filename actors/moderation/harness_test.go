@@ -130,7 +130,7 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 				log = lossy{r, &w.lost}
 			}
 			a := shard.NewActor(shard.Config{Shard: id, Index: i, Shards: worldShards, Log: log, Machine: m, Spec: spec,
-				Source: w, Retention: time.Hour, MaxQueue: 64, Format: func() int {
+				Source: w, Retention: time.Hour, CommitDelay: time.Hour, MaxQueue: 64, Format: func() int {
 					return int(w.format.Load())
 				},
 				Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, Fatal: fatal, Logger: quiet})

@@ -114,7 +114,7 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 	if t.at.IsZero() {
 		t.at = now
 	}
-	if (now.Sub(t.at) >= flushEvery || now.Before(t.until)) && tx.Format() >= domain.PlatformFormat {
+	if (now.Sub(t.at) >= flushEvery || t.handingOver(now)) && tx.Format() >= domain.PlatformFormat {
 		t.flush(tx, item.Author.ID.Slot())
 		t.at = now
 	}
@@ -299,6 +299,9 @@ func (t *ruleStats) forget(tx *shard.Tx, index int, id statsID) {
 
 // handsOverFor is for how long after a flush on request every decision flushes: longer than a stop or a transfer takes.
 const handsOverFor = 30 * time.Second
+
+// handingOver reports whether the leader is about to transfer its leadership or to stop.
+func (t *ruleStats) handingOver(now time.Time) bool { return now.Before(t.until) }
 
 // flushStats asks one shard, which is about to have another leader, to store what it has counted.
 type flushStats struct {

@@ -179,7 +179,7 @@ paths:
         for the content and the author.
 
         Without `keep`, the request is a stateless check: the content is not stored, but the author's counters are
-        updated.
+        updated. Without an `Idempotency-Key`, a crash can lose the last 50 ms of these updates.
 
         With `keep`, the decision is stored, each ID and revision is evaluated only once, and held content opens a
         ticket in the review queue. Sending a stored revision again returns its current verdict, including a moderator's

@@ -66,6 +66,11 @@ func (r *Replica) Verify() error {
 	}
 }
 
+// LeadsAlone implements [Log]. Another replica can be elected only with this one's vote, which would end its term.
+func (r *Replica) LeadsAlone() bool {
+	return r.onlyVoter() && r.leads(r.led.Load()) && !r.closing.Load() && !r.broken.Load()
+}
+
 // confirmed reports whether a quorum has accepted this node as the leader of the term, in answers to requests sent after a mark.
 func (r *Replica) confirmed(term, since uint64) bool {
 	voters, yes := 0, 0

@@ -154,6 +154,9 @@ func (m *Model) Verify() error {
 	return nil
 }
 
+// LeadsAlone implements [Log]. The model has another voter.
+func (m *Model) LeadsAlone() bool { return false }
+
 // Lead implements [Log]. As in the engine, it takes an index of the log.
 func (m *Model) Lead(ctx context.Context) error {
 	m.mu.Lock()

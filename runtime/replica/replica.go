@@ -24,6 +24,8 @@ type Log interface {
 	// Verify makes sure, by a check that begins after the call, that this node still leads. What Lead and Propose have made visible
 	// here is then the newest there is. The error is ErrNotLeader.
 	Verify() error
+	// LeadsAlone is Verify without waiting, for a group in which no other replica votes. It is false for other groups.
+	LeadsAlone() bool
 	// Lead returns nil when this node has become the leader and has applied every command committed before, and ErrNotLeader otherwise, or when
 	// ctx ends before that is known. Whether it leads still is what Verify tells.
 	Lead(ctx context.Context) error

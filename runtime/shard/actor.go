@@ -76,6 +76,9 @@ type Config struct {
 	Format func() int
 	// Full, if set, reports whether there is no room for what is new: commands are refused, queries and events are not.
 	Full func() bool
+	// CommitDelay is how long a batch stays open for commands that allow an early reply (see [Tx.AllowEarlyReply]), and
+	// thus the period whose writes a crash can lose. With 0, every reply waits for its commit.
+	CommitDelay time.Duration
 }
 
 // Stats counts what an actor did since it started. All fields only grow, except Queue.
@@ -98,6 +101,7 @@ type Actor struct {
 	pending  []*Request
 	leading  bool
 	inflight bool
+	open     *batch // has only the writes of commands with early replies, and was not proposed yet
 	room     arena
 	batches  uint64
 	recent   readCache
@@ -135,6 +139,8 @@ type (
 		res   any
 		index uint64
 		err   error
+
+		checkOnly bool // the batch was not proposed, and err is the result of a leadership check
 	}
 )
 
@@ -167,6 +173,9 @@ func (a *Actor) Receive(msg any) {
 		a.evaluate()
 	case enough:
 		a.gather, a.gathered = false, true
+		a.evaluate()
+	case commitDue:
+		m.b.closed = true
 		a.evaluate()
 	case committed:
 		a.settle(m)

@@ -21,11 +21,16 @@ type batch struct {
 	recent   *readCache     // what is known of committed values
 	freeze   Freeze         // with what the batch changes of it
 	events   []domain.Event // typed, for consumers in this process
-	began    time.Time
-	proposed time.Time // only kept if somebody wants to know
+	began    time.Time      // the last round of evaluation
+	proposed time.Time      // only kept if somebody wants to know
 	serial   uint64
 	format   int // of the cluster; 0: the first
 	forgot   bool
+
+	opened       time.Time   // the first round of evaluation
+	closed       bool        // all further replies wait for the commit
+	acknowledged int         // replies that were sent
+	timer        *time.Timer // closes the batch, if it was left open
 
 	lookups, scans uint64 // see Stats
 }
@@ -40,7 +45,7 @@ func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 	recent.at(base.Base)
 	room.vacate()
 	return &batch{arena: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
-		began: now}
+		began: now, opened: now}
 }
 
 // head is the sequence number of the batch's last event so far.

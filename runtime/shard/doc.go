@@ -11,6 +11,14 @@
 // whose commands failed or only read. A read-only batch is answered after a leadership check that started after the
 // batch arrived. The entry contains only the last write of each state key, in key order.
 //
+// # Early replies
+//
+// A command whose writes may be lost can call [Tx.AllowEarlyReply]. As long as a batch has only such commands, it stays
+// open for up to [Config.CommitDelay], and their replies wait only for the leadership check. A replica that is the only
+// voter needs no messages for that check, and replies at once. Any other request closes the batch: every later reply
+// in it waits for the commit, so an early reply never depends on a write that must be durable. A query is evaluated
+// after that commit. The open batch is proposed like any other, and is discarded if leadership is lost before.
+//
 // # Fencing
 //
 // An entry carries base, the index of the last entry that the leader had applied when it evaluated the batch. [Machine]

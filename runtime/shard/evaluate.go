@@ -33,45 +33,80 @@ func lingerAfter(n int) time.Duration {
 	return min(time.Duration(max(n-4, 0))*perEvent, most)
 }
 
-// evaluate turns the queue into a batch, and sends it on its way.
+// evaluate turns the queue into a batch, and submits it.
 func (a *Actor) evaluate() {
-	if !a.leading || a.inflight || len(a.pending) == 0 || !a.worthwhile() {
+	due := a.open != nil && a.open.closed
+	if !a.leading || a.inflight || !due && (len(a.pending) == 0 || !a.worthwhile()) {
 		return
 	}
-	now := a.cfg.Now()
-	b := newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.room)
-	a.batches++
-	b.serial = a.batches
+	b := a.nextBatch()
+	a.fill(b)
+	a.submit(b)
+}
+
+// nextBatch returns the open batch or a new one, with the current time and format.
+func (a *Actor) nextBatch() *batch {
+	if a.open != nil && a.superseded(a.open) {
+		a.abandon(a.takeOpen())
+	}
+	now, b := a.cfg.Now(), a.open
+	if b == nil {
+		b = newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.room)
+		a.batches++
+		b.serial = a.batches
+	}
+	b.began, b.now = now, max(now.UnixMilli(), b.now)
 	if a.cfg.Format != nil {
 		b.format = a.cfg.Format()
 	}
-	done := 0
-	var rest *Request // of a delivery that was cut; it goes behind what has come meanwhile, which must not wait for all of it
+	return b
+}
+
+// fill evaluates requests from the queue until it is empty, or the batch is full or has taken long enough.
+func (a *Actor) fill(b *batch) {
+	done, acknowledged := 0, b.acknowledged
+	var rest *Request // of a delivery that was cut; it goes behind the other requests, which must not wait for all of it
 	for done < len(a.pending) {
 		r := a.pending[done]
+		if h := a.handlers[r.Code]; h == nil || !h.write {
+			if b.closed = true; h != nil && b == a.open {
+				break // some queries read only committed rows, and must find what was acknowledged
+			}
+		}
 		done++
 		if more := a.one(b, r); more {
 			rest = r
 			break
 		}
-		if look := done%checkEvery == 0 || r.Code == 0; b.size() >= maxBatch || look && a.cfg.Now().Sub(now) > maxEval {
+		look := done%checkEvery == 0 || r.Code == 0
+		if b.size() >= maxBatch || look && a.cfg.Now().Sub(b.began) > maxEval {
+			b.closed = true
 			break
 		}
 	}
-	a.crowd, a.linger = done, 0
+	a.crowd, a.linger = done-(b.acknowledged-acknowledged), 0
 	if rest == nil && !slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
 		a.linger = lingerAfter(len(b.events))
 	}
-	n := copy(a.pending, a.pending[done:])
-	clear(a.pending[n:])
-	a.pending = a.pending[:n]
-	if rest != nil {
+	if a.pending = slices.Delete(a.pending, 0, done); rest != nil {
 		a.pending = append(a.pending, rest)
 	}
 	a.Stats.Queue.Store(int64(len(a.pending)))
+}
+
+// submit proposes a batch. If it has no writes or stays open, its replies wait only for a leadership check.
+func (a *Actor) submit(b *batch) {
+	a.Stats.Lookups.Add(b.lookups)
+	a.Stats.Scans.Add(b.scans)
+	b.lookups, b.scans = 0, 0
+	if b.closed {
+		a.takeOpen()
+	} else if a.keepOpen(b); len(b.answers) == 0 {
+		return
+	}
 	a.inflight = true
-	if b.empty() {
-		go func() { a.self.Send(committed{b: b, err: a.log.Verify()}) }()
+	if b.empty() || !b.closed {
+		go func() { a.self.Send(committed{b: b, checkOnly: true, err: a.log.Verify()}) }()
 		return
 	}
 	a.forget(b)
@@ -82,7 +117,7 @@ func (a *Actor) evaluate() {
 	a.cfg.Machine.typed.Store(&typedEvents{&entry[0], b.events})
 	go func() {
 		res, index, err := a.log.Propose(entry)
-		a.self.Send(committed{b, res, index, err})
+		a.self.Send(committed{b: b, res: res, index: index, err: err})
 	}()
 }
 
@@ -114,8 +149,8 @@ func (a *Actor) one(b *batch, r *Request) (more bool) {
 	before := len(b.events)
 	value, err := a.command(b, h, r)
 	audited := len(b.events) > before && b.events[len(b.events)-1].Type == domain.EvAuditRecorded
-	b.answer(r, Reply{Value: value, Err: err, Audited: audited, Position: domain.Position{
-		Service: a.spec.Service, Shard: a.cfg.Index, Epoch: b.base.Epoch, Seq: b.head()}})
+	a.respond(b, r, Reply{Value: value, Err: err, Audited: audited, Position: domain.Position{
+		Service: a.spec.Service, Shard: a.cfg.Index, Epoch: b.base.Epoch, Seq: b.head()}}, b.tx.replyMode)
 	return false
 }
 
@@ -142,13 +177,16 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		mode := a.replyModeOf(tx, m)
 		if len(tx.own) > 0 || len(tx.events) > 0 {
-			if tx.Format() < evidentFormat || !h.evident(m, r.Cmd) {
+			final := mode == immediately && m.Fresh // the reply stays in this process, so no retry can follow
+			if !final && (tx.Format() < evidentFormat || !h.evident(m, r.Cmd)) {
 				remember(tx, m, reply)
 			}
 			emitAudit(tx, m, r.Cmd, reply)
 			b.join(tx)
 		}
+		tx.replyMode = mode
 		return reply, nil
 	})
 }
@@ -188,45 +226,55 @@ func (a *Actor) guarded(_ *Tx, fn func() (any, error)) (value any, err error) {
 	return fn()
 }
 
-// outdated reports whether somebody else has led, and changed the state, since a batch was evaluated. An entry finds that out when it is applied.
-// A batch that only read has the check of leadership, which says nothing of what was lost and regained before it.
+// superseded reports whether the state has changed since a batch began, which means that another replica has led.
+func (a *Actor) superseded(b *batch) bool { return a.cfg.Machine.Meta().Base != b.base.Base }
+
+// outdated reports whether a batch was evaluated on a stale state. An entry finds that out when it is applied. A
+// leadership check does not, because leadership may have been lost and regained before it.
 func (a *Actor) outdated(c committed) bool {
-	if c.b.empty() {
-		return a.cfg.Machine.Meta().Base != c.b.base.Base
+	if c.checkOnly {
+		return a.superseded(c.b)
 	}
 	r, ok := c.res.(result)
 	return ok && r.stale
 }
 
-// settle answers a batch's callers, once it is known what became of it.
+// settle replies to a batch's callers, once its commit or its leadership check has ended.
 func (a *Actor) settle(c committed) {
 	a.inflight = false
-	a.Stats.Lookups.Add(c.b.lookups)
-	a.Stats.Scans.Add(c.b.scans)
 	a.took = a.cfg.Now().Sub(c.b.began)
 	if c.err == nil && a.outdated(c) {
 		a.Stats.Stale.Add(1)
 		c.err = replica.ErrNotLeader // nothing was done; our state has moved on, so the callers' next try sees it
 	}
-	if c.err == nil {
-		if !c.b.empty() {
-			a.recent.commit(c.b, c.index)
-			a.Stats.Entries.Add(1)
-			a.Stats.Events.Add(uint64(len(c.b.events)))
-			if a.cfg.Committed != nil && len(c.b.events) > 0 {
-				a.cfg.Committed(c.b.proposed, c.b.events)
-			}
-		}
-		for _, w := range c.b.answers {
-			a.reply(w.req, w.reply)
-		}
+	if c.err != nil {
+		a.fail(c.b, c.err)
 		return
 	}
-	failed := retry("The outcome is unknown. It is safe to retry the same request.")
-	if errors.Is(c.err, replica.ErrNotLeader) {
-		failed = a.elsewhere("This shard is changing leaders.")
+	if !c.checkOnly {
+		a.recent.commit(c.b, c.index)
+		a.Stats.Entries.Add(1)
+		a.Stats.Events.Add(uint64(len(c.b.events)))
+		if a.cfg.Committed != nil && len(c.b.events) > 0 {
+			a.cfg.Committed(c.b.proposed, c.b.events)
+		}
 	}
 	for _, w := range c.b.answers {
+		a.reply(w.req, w.reply)
+	}
+	c.b.acknowledged += len(c.b.answers)
+	c.b.answers = slices.Delete(c.b.answers, 0, len(c.b.answers))
+}
+
+// fail discards a batch, and tells the callers that still wait for it to retry.
+func (a *Actor) fail(b *batch, err error) {
+	a.takeOpen()
+	a.abandon(b)
+	failed := retry("The outcome is unknown. It is safe to retry the same request.")
+	if errors.Is(err, replica.ErrNotLeader) {
+		failed = a.elsewhere("This shard is changing leaders.")
+	}
+	for _, w := range b.answers {
 		a.reply(w.req, failed)
 	}
 }

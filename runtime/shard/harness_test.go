@@ -151,6 +151,9 @@ func (m *mailbox) run(ctx context.Context, a *Actor) {
 	}
 }
 
+// commitDelay is so long that only a test ends it.
+const commitDelay = time.Hour
+
 // world is a node with one shard of each test service, on a file system in memory.
 type world struct {
 	t      testing.TB
@@ -223,7 +226,7 @@ func (w *world) spawn(ctx context.Context, id store.ShardID, spec func() Spec, f
 		l = wrap(name, r)
 	}
 	a := NewActor(Config{Shard: id, Shards: 1, Log: l, Machine: m, Spec: spec, Source: w, Consumers: w.consumers(name),
-		Retention: time.Hour, Format: func() int { return int(w.format.Load()) },
+		CommitDelay: commitDelay, Retention: time.Hour, Format: func() int { return int(w.format.Load()) },
 		MaxQueue: 64, Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, Fatal: fatal, Logger: log})
 	box := &mailbox{wake: make(chan struct{}, 1)}
 	w.actors[name], w.boxes[name], w.logs[name] = a, box, l

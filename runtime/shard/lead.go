@@ -147,6 +147,7 @@ func (a *Actor) stepDown() {
 	if !a.leading {
 		return
 	}
+	a.abandon(a.takeOpen())
 	a.leading = false
 	a.Feed().setComplete(false)
 	a.lead.Store(false)

@@ -88,7 +88,8 @@ func (v *View) Epoch() uint64 {
 	return v.batch.base.Epoch
 }
 
-// Now is the time of the entry that is being evaluated, which never goes back; zero outside of entries.
+// Now is the time of the entry that is being evaluated, which never goes back; zero outside of entries. It advances
+// while a batch is open.
 func (v *View) Now() time.Time {
 	if v.batch == nil {
 		return time.Time{}
@@ -281,6 +282,9 @@ type Tx struct {
 	at      time.Time
 	events  []domain.EventData
 	inOrder bool
+
+	losable   func(Key) bool // see AllowEarlyReply
+	replyMode replyMode      // set once the command has succeeded
 }
 
 // InOrder reports whether an event is evaluated at its place in its log, so that neither it nor a later one of that log

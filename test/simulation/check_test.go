@@ -71,7 +71,7 @@ func (w *world) verify() error {
 		w.log.Error("the cluster does not come to rest", "goroutines", stacks())
 		return fmt.Errorf("the cluster does not come to rest: %w", err)
 	}
-	return errors.Join(w.identical(), w.effects(), w.logs(), w.cursors())
+	return errors.Join(w.identical(), w.effects(), w.peeks(), w.logs(), w.cursors())
 }
 
 // all calls fn with the leader of every shard.

@@ -23,6 +23,7 @@ type history struct {
 	counts map[uint64]uint64    // number → count in the acknowledgement
 	floor  map[domain.ID]uint64 // item → highest count that was acknowledged or read
 	order  []uint64             // numbers of acknowledged additions
+	peeks  []peekOutcome
 }
 
 func newHistory(o *oracle) *history {
@@ -92,13 +93,15 @@ type client struct {
 
 func (c *client) run() {
 	for !c.w.stopping.Load() {
-		switch r := c.w.chance.IntN(20); {
+		switch r := c.w.chance.IntN(26); {
 		case r < 3:
 			c.count()
 		case r < 5:
 			c.again()
 		case r < 6:
 			c.twice()
+		case r < 12:
+			c.peek()
 		default:
 			c.add(c.w.newAdd())
 		}

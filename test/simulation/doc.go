@@ -24,12 +24,13 @@
 //   - Each log index has the same content on every replica that applies it.
 //   - Event sequence numbers have no gaps, and each has one content.
 //   - All replies to one command are identical.
-//   - A reply reflects everything that was acknowledged before the request.
+//   - A reply, also an early one, reflects everything that was acknowledged before the request.
 //   - No node reaches an impossible state.
 //
 // At the end, after all faults are healed:
 //
-//   - Every command took effect at most once, and every acknowledged command exactly once.
+//   - Every command took effect at most once, and every acknowledged command exactly once. Only the mark of a
+//     command with an early reply may be lost, and not after a query has seen it.
 //   - Every event took effect exactly once in its consumer, or is in its dead-letter list once.
 //   - No cursor is past the head of its log.
 //   - All replicas of a shard are byte-for-byte identical.

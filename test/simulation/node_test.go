@@ -137,7 +137,7 @@ func (n *node) join(s seat) error {
 		Machine: inner,
 		Spec:    func() shard.Spec { return spec(service, services[1-s.shard.Service()]) },
 		Source:  &feeds{n}, Consumers: map[string]int{services[1-s.shard.Service()]: shards}, Retention: time.Second,
-		MaxQueue: 64, Now: n.now, Fatal: n.fatal, Logger: n.w.log.With("id", s.id)})
+		CommitDelay: commitDelay, MaxQueue: 64, Now: n.now, Fatal: n.fatal, Logger: n.w.log.With("id", s.id)})
 	n.work.Go(func() {
 		defer close(g.idle)
 		g.box.run(ctx, n, g.actor)

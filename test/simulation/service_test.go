@@ -38,6 +38,8 @@ type (
 const (
 	opAdd = iota + 1
 	opCount
+	opPeek
+	opPeeked
 )
 
 // services are the services' names by number; each has some shards.
@@ -65,6 +67,8 @@ const (
 	tabDone  = 'd' // item, number → how often the addition was done
 	tabHeard = 'h' // peer, number → how often it was heard
 	tabEcho  = 'e' // item, number → how often its echo was heard
+
+	tabPeeked = 'p' // item, number → how often the peek was done
 )
 
 var errPoison = errors.New("poison")
@@ -85,8 +89,9 @@ func more(tx *shard.Tx, k shard.Key) (n uint64) {
 
 func spec(name, other string) shard.Spec {
 	return shard.Spec{
-		Service:  name,
-		Handlers: []shard.Handler{shard.Command(opAdd, doAdd), shard.Query(opCount, doCount)},
+		Service: name,
+		Handlers: []shard.Handler{shard.Command(opAdd, doAdd), shard.Query(opCount, doCount),
+			shard.Command(opPeek, doPeek), shard.Query(opPeeked, doPeeked)},
 		Subscriptions: []shard.Subscription{{Producer: other, Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvCommentCreated: shard.On(hear), domain.EvPostCreated: shard.On(hearEcho)}}},
