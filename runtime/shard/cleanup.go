@@ -20,6 +20,7 @@ func (a *Actor) tidyUp(b *batch) {
 	more := false
 	_, err := a.guarded(tx, func() (any, error) {
 		more = a.spec.Tidy(tx)
+		tx.updateIndexes()
 		return nil, nil
 	})
 	if err != nil {

@@ -97,7 +97,11 @@ func (a *Actor) event(b *batch, sub *Subscription, ev *domain.Event) error {
 	tx := a.begin(b)
 	tx.at, tx.inOrder = ev.At, true
 	_, err := a.guarded(tx, func() (any, error) {
-		return nil, sub.take(tx, ev)
+		err := sub.take(tx, ev)
+		if err == nil {
+			tx.updateIndexes()
+		}
+		return nil, err
 	})
 	if err == nil && (len(tx.own) > 0 || len(tx.events) > 0) {
 		b.join(tx)

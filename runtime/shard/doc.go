@@ -36,6 +36,12 @@
 // cursor. After fixing the cause, an operator can redeliver it ([OpRedeliver]). The dead letter is deleted in the same
 // entry that commits the effects.
 //
+// # Indexes
+//
+// An [Index] derives its rows from a service's other tables, and changes in the same entry as they do. [Backfill] builds
+// it for existing data, one bucket of slots at a time. A bucket's rows are maintained from its first step on, and are
+// complete after its last. The table '#' holds the progress.
+//
 // # Keys
 //
 // These kinds of keys follow the shard's prefix (see package store):

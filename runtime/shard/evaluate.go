@@ -177,6 +177,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+		tx.updateIndexes()
 		mode := a.replyModeOf(tx, m)
 		if len(tx.own) > 0 || len(tx.events) > 0 {
 			final := mode == immediately && m.Fresh // the reply stays in this process, so no retry can follow
@@ -207,7 +208,7 @@ func (a *Actor) begin(b *batch) *Tx {
 	clear(tx.own)
 	clear(tx.events)
 	*tx = Tx{View: View{shard: a.shard, db: a.log.DB(), batch: b, own: tx.own[:0], fatal: a.fatal, key: tx.key,
-		codec: a.spec.Codec}, at: time.UnixMilli(b.now).UTC(), events: tx.events[:0]}
+		codec: a.spec.Codec}, at: time.UnixMilli(b.now).UTC(), events: tx.events[:0], indexes: a.spec.Indexes}
 	return tx
 }
 

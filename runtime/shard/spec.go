@@ -26,6 +26,8 @@ type Spec struct {
 	Redact func(k Key, value []byte) ([]byte, error)
 	// Codec, if set, converts every value that the service stores or reads.
 	Codec Codec
+	// Indexes are kept up to date with every write. The service must also register [BackfillHandler].
+	Indexes []Index
 }
 
 // A Codec lets a service store values in a more compact form than its handlers work with.

@@ -285,6 +285,10 @@ type Tx struct {
 
 	losable   func(Key) bool // see AllowEarlyReply
 	replyMode replyMode      // set once the command has succeeded
+
+	indexes  []Index
+	changed  []changedGroup
+	bypassed byte // the table of an index that ignores writes; see PutIndexed
 }
 
 // InOrder reports whether an event is evaluated at its place in its log, so that neither it nor a later one of that log
@@ -296,14 +300,17 @@ func (tx *Tx) At() time.Time { return tx.at }
 
 // Put sets a value.
 func (tx *Tx) Put(k Key, value any) {
-	if tx.codec != nil {
+	if tx.noteChange(k); tx.codec != nil {
 		value = tx.codec.Compact(tx, value)
 	}
 	tx.set(store.KindState, k, tx.batch.encode(value))
 }
 
 // Delete removes a value.
-func (tx *Tx) Delete(k Key) { tx.set(store.KindState, k, nil) }
+func (tx *Tx) Delete(k Key) {
+	tx.noteChange(k)
+	tx.set(store.KindState, k, nil)
+}
 
 // Mark names what the Tx has written so far; events are not counted.
 func (tx *Tx) Mark() int { return len(tx.own) }
