@@ -20,6 +20,7 @@ import (
 func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 	const perRound = 300
 	w, r := newTown(t, openShards(t, vfs.NewMem(), 2)), rand.New(rand.NewPCG(2, 3))
+	awaitRecallIndex(t, w.Node)
 	type reads struct{ lookups, scans, entries uint64 }
 	round := func() map[string]reads {
 		for i := range perRound {

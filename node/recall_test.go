@@ -43,6 +43,14 @@ func (f *forum) judgeMany(n int, text string) domain.Action {
 	return verdicts[n-1].Action
 }
 
+func awaitRecallIndex(t *testing.T, n *Node) {
+	t.Helper()
+	eventually(t, "the recall index is ready", func() bool {
+		ready, _ := n.moderation.RecallIndexReady(t.Context())
+		return ready
+	})
+}
+
 func TestSurgeOpensOneTicket(t *testing.T) {
 	t.Parallel()
 	clock := new(later)

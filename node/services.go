@@ -76,6 +76,17 @@ func (n *Node) consumers(producer string) map[string]int {
 	return shards
 }
 
+// indexedServices returns the services that have stored indexes to build, with their numbers of shards.
+func (n *Node) indexedServices() map[string]int {
+	shards := map[string]int{}
+	for _, s := range n.services() {
+		if spec := s.spec(); spec.Backfills() {
+			shards[s.name] = s.shards
+		}
+	}
+	return shards
+}
+
 // projected are the services whose events query follows.
 var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 

@@ -156,6 +156,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.background.StartRuleSafeguards(running)
 	n.background.StartBulkActions(running, n.searches)
 	n.background.StartSearchIndex(running, n.searchIndex.Step)
+	n.background.StartIndexBackfill(running, n.indexedServices())
 	if err := <-copied; err != nil {
 		return err
 	}

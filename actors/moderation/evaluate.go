@@ -155,12 +155,13 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	}
 	// of others it does not matter: nobody is asked to look
 	late := !first && d.Status == domain.Held && overtaken(&tx.View, item.Author.ID, item.ID, key)
-	tx.Put(key, d)
-	if tx.Format() >= domain.PlatformFormat { // an older program would keep it when the item is deleted
-		keep(tx, d.ID, item, judged.Reads, nil)
-		if rules := onlyUnasked(d); rules != nil && !late {
-			tx.Put(unaskedKey(item.Author.ID, item.ID), &unasked{item.Rev, rules})
+	putDecision(tx, d, first, func() {
+		if tx.Put(key, d); tx.Format() >= domain.PlatformFormat { // an older release would keep it after a deletion
+			keep(tx, d.ID, item, judged.Reads, nil)
 		}
+	})
+	if rules := onlyUnasked(d); rules != nil && !late && tx.Format() >= domain.PlatformFormat {
+		tx.Put(unaskedKey(item.Author.ID, item.ID), &unasked{item.Rev, rules})
 	}
 	s.stats.count(tx, key, sampled(tx, item, d.ID, &judged), &judged)
 	if !late {

@@ -91,8 +91,10 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		check.apply(tx, d)
 		waiting := !superseded && s.routeToModel(tx, d, item)
 		s.citeFirst(tx, d, item)
-		tx.Put(key, d)
-		keepText(tx, d, item, judged.Reads, &c.Text)
+		putDecision(tx, d, item.Rev <= 1 && stored == revisions{}, func() {
+			tx.Put(key, d)
+			keepText(tx, d, item, judged.Reads, &c.Text)
+		})
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
 			e := textEvent(tx, d, &c.Text)
 			if waiting {

@@ -27,8 +27,10 @@ func bring(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	tx.Get(counted, &counts)
 	count(&counts, d.Status)
 	tx.Put(counted, &counts)
-	tx.Put(key, d)
-	keep(tx, d.ID, item, nil, nil)
+	putDecision(tx, d, item.Rev == 1, func() { // no rule has run, and there is no earlier revision to mark as edited
+		tx.Put(key, d)
+		keep(tx, d.ID, item, nil, nil)
+	})
 	if d.Status == domain.Held || previouslyHeld(tx, item) { // the event opens a ticket, or supersedes the open one
 		e := domain.Moderated{Decision: *d}
 		e.Decision.Post = item.Post

@@ -12,8 +12,9 @@ import (
 )
 
 // A recall is a job whose record is in slot 0. The node that leads the control service drives it (recall_runner.go):
-// it scans for matching decisions (recall_scan.go), and has each shard change them in small batches (recall_items.go).
-// Every step is idempotent, so another node can continue from the stored cursor.
+// it looks up matching decisions (recall_index.go, or recall_scan.go until the index is ready), and has each shard
+// change them in small batches (recall_items.go). Every step is idempotent, so another node can continue from the
+// stored cursor.
 
 const (
 	opStartRecall = iota + 120

@@ -1,8 +1,9 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
+	"errors"
+	"math"
 	"slices"
 	"time"
 
@@ -12,16 +13,19 @@ import (
 const (
 	previewTime    = 4 * time.Second // after which no further page is read
 	previewSamples = 10              // of each result
+
+	// A preview of more than exactPreviewItems relies on an estimate, and counts whole authors only for briefPreviewTime.
+	exactPreviewItems = 10_000
+	briefPreviewTime  = 150 * time.Millisecond
 )
 
-// eachStoppedPage scans for up to previewTime, and returns the percentage of slots that it covered. Authors are spread
-// evenly over slots, so a partial scan is a random sample. Each revision is passed once.
-func (c Client) eachStoppedPage(ctx context.Context, f *domain.RecallFilter,
+// eachStoppedPage reads pages for up to limit, and returns the percentage of slots that it covered. Authors are spread
+// evenly over slots, so a partial result is a random sample. Each revision is passed once.
+func (c Client) eachStoppedPage(ctx context.Context, q stoppedQuery, limit time.Duration,
 	use func(*stoppedPage) error) (coverage int, err error) {
-	var at scanCursor
 	seen := map[domain.ID]bool{}
-	for end := time.Now().Add(previewTime); at.Slot < domain.Slots && time.Now().Before(end); {
-		page, err := c.stoppedPage(ctx, f, at)
+	for end := time.Now().Add(limit); q.From.Slot < domain.Slots && time.Now().Before(end); {
+		page, err := c.stoppedPage(ctx, q)
 		if err != nil {
 			return 0, err
 		}
@@ -32,81 +36,102 @@ func (c Client) eachStoppedPage(ctx context.Context, f *domain.RecallFilter,
 		if err := use(&page); err != nil {
 			return 0, err
 		}
-		at = page.Next
+		q.From = page.Next
 	}
-	return at.percent(), nil
+	return q.From.percent(), nil
 }
 
 // PreviewRecall implements domain.RecallService.
 func (c Client) PreviewRecall(ctx context.Context, f domain.RecallFilter) (p domain.RecallPreview, err error) {
-	p.Samples = []domain.RecallSample{}
-	p.Coverage, err = c.eachStoppedPage(ctx, &f, func(page *stoppedPage) error {
-		for _, it := range page.Items {
-			if it.Reviewed {
-				p.Reviewed++
-			} else if it.Edited {
-				p.Edited++
-			}
-		}
-		samples, err := c.recallAll(ctx, domain.ID{}, &f, page.recallable())
-		for _, s := range samples {
-			count := &p.Queue
-			if s.Now == s.Was {
-				count = &p.Stopped
-			} else if s.Now == domain.Approved {
-				count = &p.Publish
-			}
-			if *count++; *count <= previewSamples {
-				p.Samples = append(p.Samples, s)
-			}
-		}
-		return err
-	})
-	p.Matched = p.Publish + p.Queue + p.Stopped + p.Reviewed + p.Edited
+	const op = "moderation.PreviewRecall"
+	totals, err := c.indexedTotals(ctx, &f)
+	if err != nil {
+		return p, domain.Wrap(op, err)
+	}
+	limit := previewTime
+	if totals != nil && totals.Open > exactPreviewItems {
+		limit = briefPreviewTime
+	}
+	if p, err = c.previewAuthors(ctx, &f, limit); err == nil && p.Coverage < 100 && totals != nil {
+		p.Estimate, p.Samples, err = c.estimate(ctx, &f, totals)
+	}
 	slices.SortStableFunc(p.Samples, func(a, b domain.RecallSample) int { return b.At.Compare(a.At) })
-	return p, domain.Wrap("moderation.PreviewRecall", err)
+	return p, domain.Wrap(op, err)
 }
 
-// RecallCandidates implements domain.RecallService.
-func (c Client) RecallCandidates(ctx context.Context, f domain.RecallFilter) (all domain.RecallCandidates, err error) {
-	found := map[configuredRule]*domain.RecallCandidate{}
-	all.Coverage, err = c.eachStoppedPage(ctx, &f, func(page *stoppedPage) error {
-		for _, it := range page.Items {
-			for i := 0; i < len(it.Outcomes) && !it.Reviewed && !it.Edited; i++ {
-				o := &it.Outcomes[i]
-				key := configurationOf(o)
-				if found[key] == nil {
-					found[key] = &domain.RecallCandidate{Rule: o.Rule, Version: o.Version, Digest: o.Digest,
-						Config: o.Config, First: it.Decision.Time(), Names: map[string]int{}}
-				}
-				countCandidate(found[key], &it, o)
+var errNotIndexed = errors.New("the index is not ready")
+
+// indexedTotals counts all revisions that match a filter. It returns nil while the index is being built.
+func (c Client) indexedTotals(ctx context.Context, f *domain.RecallFilter) (*stoppedSummary, error) {
+	var sum stoppedSummary
+	coverage, err := c.eachStoppedPage(ctx, stoppedQuery{Filter: *f, Summarize: true}, previewTime,
+		func(page *stoppedPage) error {
+			if sum.add(page); page.Summary == nil {
+				return errNotIndexed
 			}
-		}
-		return nil
-	})
-	for _, candidate := range found {
-		all.Items = append(all.Items, *candidate)
+			return nil
+		})
+	switch {
+	case errors.Is(err, errNotIndexed):
+		return nil, nil
+	case coverage < 100:
+		return nil, err
 	}
-	slices.SortFunc(all.Items, func(a, b domain.RecallCandidate) int {
-		return cmp.Or(b.Last.Compare(a.Last), cmp.Compare(a.Rule, b.Rule), slices.Compare(a.Config[:], b.Config[:]))
-	})
-	return all, domain.Wrap("moderation.RecallCandidates", err)
+	return &sum, nil
 }
 
-func countCandidate(c *domain.RecallCandidate, it *stoppedItem, o *domain.RuleOutcome) {
-	if it.Status == domain.Held {
-		c.Held++
-	} else {
-		c.Rejected++
+// previewAuthors evaluates all matching revisions of as many authors as there is time for.
+func (c Client) previewAuthors(ctx context.Context, f *domain.RecallFilter,
+	limit time.Duration) (p domain.RecallPreview, err error) {
+	var counts stoppedSummary
+	p.Samples = []domain.RecallSample{}
+	p.Coverage, err = c.eachStoppedPage(ctx, stoppedQuery{Filter: *f}, limit, func(page *stoppedPage) error {
+		for _, it := range page.Items {
+			counts.countRevision(it.Reviewed, it.Edited)
+		}
+		return c.previewDecisions(ctx, f, page.recallable(), &p)
+	})
+	p.Reviewed, p.Edited = counts.Reviewed, counts.Edited
+	p.Matched = p.Publish + p.Queue + p.Stopped + p.Reviewed + p.Edited
+	return p, err
+}
+
+// previewDecisions evaluates decisions of one shard, and adds the results to a preview.
+func (c Client) previewDecisions(ctx context.Context, f *domain.RecallFilter, decisions []domain.ID,
+	p *domain.RecallPreview) error {
+	samples, err := c.recallAll(ctx, domain.ID{}, f, decisions)
+	for _, s := range samples {
+		count := &p.Queue
+		if s.Now == s.Was {
+			count = &p.Stopped
+		} else if s.Now == domain.Approved {
+			count = &p.Publish
+		}
+		if *count++; *count <= previewSamples {
+			p.Samples = append(p.Samples, s)
+		}
 	}
-	at := it.Decision.Time()
-	if at.Before(c.First) {
-		c.First = at
+	return err
+}
+
+// estimate evaluates the random sample of a summary, and scales the results up to all revisions.
+func (c Client) estimate(ctx context.Context, f *domain.RecallFilter,
+	totals *stoppedSummary) (*domain.RecallEstimate, []domain.RecallSample, error) {
+	sample, byShard := totals.Sample.trim(), make([][]domain.ID, len(c.sys.Shards(Name)))
+	for _, id := range sample {
+		i := id.Slot().Shard(len(byShard))
+		byShard[i] = append(byShard[i], id)
 	}
-	if at.After(c.Last) {
-		c.Last = at
+	sampled := domain.RecallPreview{Samples: []domain.RecallSample{}}
+	for _, decisions := range byShard {
+		if err := c.previewDecisions(ctx, f, decisions, &sampled); err != nil {
+			return nil, nil, err
+		}
 	}
-	if len(o.Matches) > 0 {
-		c.Names[o.Matches[0].Name]++
+	scale := func(n int) int {
+		return int(math.Round(float64(n) * float64(totals.Open) / float64(max(len(sample), 1))))
 	}
+	return &domain.RecallEstimate{Items: totals.Open, Sampled: len(sample), Publish: scale(sampled.Publish),
+		Queue: scale(sampled.Queue), Stopped: scale(sampled.Stopped), Reviewed: totals.Reviewed,
+		Edited: totals.Edited}, sampled.Samples, nil
 }

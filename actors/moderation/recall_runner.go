@@ -53,7 +53,7 @@ func (c Client) restOfShard(recall domain.ID, first domain.Slot) *recallRange {
 }
 
 func (c Client) recallPage(ctx context.Context, r *domain.Recall, from scanCursor) (next scanCursor, err error) {
-	page, err := c.stoppedPage(ctx, &r.Filter, from)
+	page, err := c.stoppedPage(ctx, stoppedQuery{Filter: r.Filter, From: from})
 	if err == nil {
 		_, err = c.recallAll(ctx, r.ID, &r.Filter, page.recallable())
 	}

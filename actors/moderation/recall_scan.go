@@ -24,14 +24,19 @@ func (c scanCursor) percent() int { return int(c.Slot) * 100 / domain.Slots }
 type stoppedQuery struct {
 	Filter domain.RecallFilter `cbor:"1,keyasint"` // without a rule, all rules of its space match
 	From   scanCursor          `cbor:"2,keyasint"`
+	// Summarize asks for a summary in place of the items. A shard whose index is not ready returns items anyway.
+	Summarize bool `cbor:"290,keyasint,omitempty"`
 }
 
 type stoppedPage struct {
 	Items []stoppedItem `cbor:"1,keyasint,omitempty"`
 	Next  scanCursor    `cbor:"2,keyasint"`
+
+	Summary *stoppedSummary `cbor:"290,keyasint,omitempty"`
 }
 
-// A stoppedItem is a revision whose last automatic decision held or rejected it.
+// A stoppedItem is a revision whose last automatic decision held or rejected it. The index leaves out Status and
+// Outcomes, which only a summary needs.
 type stoppedItem struct {
 	Decision domain.ID            `cbor:"1,keyasint"`
 	Status   domain.Status        `cbor:"2,keyasint"`
@@ -52,8 +57,20 @@ func (p *stoppedPage) recallable() (ids []domain.ID) {
 
 // scanStopped returns a page of the revisions that match a filter, within one shard. A revision with several automatic
 // decisions can appear more than once.
-func (s *service) scanStopped(v *shard.View, q *stoppedQuery) (p stoppedPage, err error) {
-	f, end := &q.Filter, slotOf(q.From.Slot.Shard(s.shards)+1, s.shards)
+func (s *service) scanStopped(v *shard.View, q *stoppedQuery) (stoppedPage, error) {
+	end := slotOf(q.From.Slot.Shard(s.shards)+1, s.shards)
+	switch {
+	case !v.IndexReady(tableStopped, q.From.Slot):
+		return s.scanEvidence(v, q, end)
+	case q.Summarize && !q.From.After.IsZero(): // a summary of the rest of the slot could count a revision again
+		return s.scanEvidence(v, q, q.From.Slot+1)
+	}
+	return s.queryStoppedIndex(v, q, end)
+}
+
+// scanEvidence answers a query about the slots before end without the index.
+func (s *service) scanEvidence(v *shard.View, q *stoppedQuery, end domain.Slot) (p stoppedPage, err error) {
+	f := &q.Filter
 	p.Next = q.From
 	for looked := uint64(0); p.Next.Slot < end && looked < scanPageDecisions && len(p.Items) < scanPageMatches; {
 		after := p.Next.After
@@ -94,10 +111,14 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 			it.Reviewed = true
 		}
 	}
-	inRange := !last.ID.Time().Before(f.From) && (f.To.IsZero() || last.ID.Time().Before(f.To))
 	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
-	inRange = inRange || !last.Recall.IsZero() // then the original decision is in range
+	inRange := inTimeRange(f, last.ID) || !last.Recall.IsZero() // then the original decision is in range
 	return it, len(it.Outcomes) > 0 && inRange && !last.InTrial()
+}
+
+func inTimeRange(f *domain.RecallFilter, decision domain.ID) bool {
+	at := decision.Time()
+	return !at.Before(f.From) && (f.To.IsZero() || at.Before(f.To))
 }
 
 func matchingOutcomes(f *domain.RecallFilter, outcomes []domain.RuleOutcome) (found []domain.RuleOutcome) {
@@ -125,6 +146,6 @@ func anyOr[T comparable](want, have T) bool {
 	return want == unset || want == have
 }
 
-func (c Client) stoppedPage(ctx context.Context, f *domain.RecallFilter, from scanCursor) (stoppedPage, error) {
-	return aside[stoppedPage](ctx, c, from.Slot, opScanStopped, &stoppedQuery{*f, from})
+func (c Client) stoppedPage(ctx context.Context, q stoppedQuery) (stoppedPage, error) {
+	return aside[stoppedPage](ctx, c, q.From.Slot, opScanStopped, &q)
 }

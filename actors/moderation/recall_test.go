@@ -15,9 +15,14 @@ var recaller = domain.Principal{ID: domain.NewID(9, noon, 9), Roles: domain.Role
 
 // wordRule is the built-in blocklist under another name, with one word.
 func wordRule(name, action, word string) domain.Rule {
+	r := builtinRule("blocklist", fmt.Sprintf(`{"match":[{"action":%q,"words":[%q]}]}`, action, word))
+	r.Name = name
+	return r
+}
+
+func builtinRule(name, config string) domain.Rule {
 	all := rules.Builtin()
-	blocklist := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "blocklist" })]
-	return rule(name, blocklist.Module, fmt.Sprintf(`{"match":[{"action":%q,"words":[%q]}]}`, action, word))
+	return rule(name, all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == name })].Module, config)
 }
 
 func ok[T any](v T, err error) T {
@@ -63,7 +68,15 @@ func (w *world) moderatorDecides(d *domain.Decision, outcome string, decisions i
 }
 
 func TestRecallAndUndo(t *testing.T) {
-	w := newWorld(t)
+	t.Run("scan", func(t *testing.T) { recallAndUndo(t, newWorld(t)) })
+	t.Run("index", func(t *testing.T) {
+		w := newWorld(t)
+		w.backfill()
+		recallAndUndo(t, w)
+	})
+}
+
+func recallAndUndo(t *testing.T, w *world) {
 	others := []domain.Rule{wordRule("holds", "hold", "dubious"), wordRule("rejects", "reject", "awful")}
 	w.rules(append(others, wordRule("bad", "reject", "apple"))...)
 	ann, bob := w.author(0), w.author(1)

@@ -50,6 +50,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 	return shard.Spec{
 		Service: Name,
 		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), s.sanctionHandlers(), []shard.Handler{
+			shard.BackfillHandler(),
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
 			shard.Query(opDecisions, s.explainedDecisions),
@@ -119,7 +120,8 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		Lose: s.lose,
 		Tidy: s.expireSamples,
 
-		Codec: &decisionCodec{},
+		Codec:   &decisionCodec{},
+		Indexes: []shard.Index{stoppedIndex()},
 	}
 }
 
