@@ -2,12 +2,10 @@ package moderation
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 	"time"
 
 	"ticketing/domain"
-	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"
 )
 
@@ -18,11 +16,6 @@ func wordRule(name, action, word string) domain.Rule {
 	r := builtinRule("blocklist", fmt.Sprintf(`{"match":[{"action":%q,"words":[%q]}]}`, action, word))
 	r.Name = name
 	return r
-}
-
-func builtinRule(name, config string) domain.Rule {
-	all := rules.Builtin()
-	return rule(name, all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == name })].Module, config)
 }
 
 func ok[T any](v T, err error) T {
