@@ -94,7 +94,7 @@ func (p *decisionPeek) read(val []byte) error {
 	for n := w.Map(); n > 0; n-- {
 		switch w.Uint() {
 		case 9:
-			p.rules = make([]domain.RuleOutcome, w.Array())
+			p.rules = append(p.rules[:0], make([]domain.RuleOutcome, w.Array())...)
 			for i := range p.rules {
 				if start := w; !readPlainOutcome(&w, &p.rules[i]) {
 					w, p.rules[i] = start, domain.RuleOutcome{}

@@ -68,6 +68,12 @@ type ScanFilter struct {
 	// Outcomes loads the results of rules and of external models, and Reports the number of reports. Both are slower.
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
 	Reports  bool `cbor:"4,keyasint,omitempty"`
+	// Rules limits the loaded results to those of these plugins, if it is not empty.
+	Rules []string `cbor:"5,keyasint,omitempty"`
+}
+
+func (f *ScanFilter) ignores(o domain.RuleOutcome) bool {
+	return len(f.Rules) > 0 && !slices.Contains(f.Rules, o.Rule)
 }
 
 type scanQuery struct {
@@ -102,6 +108,7 @@ type candidateReader struct {
 	out    ScanPage
 	folder words.Folder
 	folded words.Folded
+	rules  []domain.RuleOutcome // reused for each decision
 
 	index      *SearchIndex
 	signatures words.SignatureFilter
@@ -228,15 +235,15 @@ func (r *candidateReader) addOutcomes() {
 
 func (r *candidateReader) readOutcomes(c *Candidate, revision shard.Key) {
 	r.decisions.Scan(revision, revision, func(k shard.Key, val []byte) bool {
-		var d decisionPeek
+		d := decisionPeek{rules: r.rules[:0]}
 		if r.failed(k, d.read(val)) || r.failed(k, r.restoreVersions(d.versions, d.rules)) {
 			return false
 		}
-		if d.model != nil && d.model.Failure == "" {
+		if r.rules = d.rules; d.model != nil && d.model.Failure == "" {
 			c.Item.EnsureSignals().Model = d.model
 		}
 		if automatic(k) || d.model != nil && d.reports == 0 {
-			c.Outcomes = d.rules
+			c.Outcomes = slices.Clone(slices.DeleteFunc(d.rules, r.filter.ignores))
 		}
 		return true
 	})

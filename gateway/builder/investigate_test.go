@@ -89,6 +89,8 @@ func TestSearchFindsAllStoredContentOfOneSpace(t *testing.T) {
 	s.equal("by words", idsOf(s.find(moe, client.InvestigationFilter{Words: `rook "is at"`})), "[2]")
 	s.equal("by author", idsOf(s.find(moe, where(`{"field":"author.id","op":"equals","value":"lee"}`))), "[3]")
 	s.equal("by score", s.find(moe, where(`{"field":"score.toxicity","op":"lt","value":99}`)).Matched, 4)
+	s.equal("by the scores of two plugins", s.find(moe, where(`{"all":[{"field":"score.toxicity","op":"lt","value":99},
+		{"field":"score.spam","op":"lt","value":99}]}`)).Matched, 4)
 	report := client.ExternalReport{ID: "3", Reason: "Rude"}
 	report.Author.ID, report.Reporter.ID = "lee", "kim"
 	must(s.Operator.ReportExternal(s.ctx, "chess", report))

@@ -191,10 +191,23 @@ func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation
 	model := []string{conditions.FieldModelVerdict, conditions.FieldModelScore, conditions.FieldModelLabelScore}
 	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
 		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
-		Reports:  config.Uses(conditions.FieldReports)}
+		Reports:  config.Uses(conditions.FieldReports), Rules: scoredRules(config)}
 	return &matcher{search: q, scan: v.index.NewScan(filter), judge: judge, state: memstate.New(),
 		fillHandle: v.previews.rules.handleFiller(ctx, rule.Config), spaces: v.spaces,
 		deleted: map[string]bool{domain.FirstSpace: false}}, nil
+}
+
+// scoredRules returns the plugins whose scores a config reads, or nil if it reads labels, which any plugin may set.
+func scoredRules(config *conditions.Config) (names []string) {
+	for _, leaf := range config.Leaves() {
+		switch field, plugin, _ := conditions.FieldOf(leaf.Field); field.Name {
+		case conditions.FieldLabels, conditions.FieldLabelScore:
+			return nil
+		case conditions.FieldScore:
+			names = append(names, plugin)
+		}
+	}
+	return names
 }
 
 // A matchPage is a page of a scan with the candidates that match.

@@ -1,9 +1,6 @@
 package words
 
-import (
-	"slices"
-	"unicode/utf8"
-)
+import "unicode/utf8"
 
 // signatureBits is the size of a signature per distinct trigram. An absent trigram then appears to be present in about
 // 7% of the signatures, and a word of five letters in 0.03%.
@@ -35,18 +32,32 @@ func appendTrigrams[T string | []byte](all []trigram, folded T) []trigram {
 }
 
 // A Signer computes signatures. The zero value is ready, and is for one goroutine.
-type Signer struct{ trigrams []trigram }
+type Signer struct {
+	trigrams []trigram
+	seen     []uint64
+}
 
 // Append appends the signature of a folded text. It is empty if the text has no trigram.
 func (s *Signer) Append(dst []uint64, folded []byte) []uint64 {
 	s.trigrams = appendTrigrams(s.trigrams[:0], folded)
-	slices.Sort(s.trigrams)
-	distinct, start := slices.Compact(s.trigrams), len(dst)
-	dst = append(dst, make([]uint64, (len(distinct)*signatureBits+63)/64)...)
-	for _, t := range distinct {
+	start := len(dst)
+	dst = append(dst, make([]uint64, (s.distinct()*signatureBits+63)/64)...)
+	for _, t := range s.trigrams {
 		dst[start+t.element(len(dst)-start)] |= t.mask()
 	}
 	return dst
+}
+
+// distinct estimates the number of distinct trigrams with a sparse Bloom filter, which is much faster than sorting them.
+func (s *Signer) distinct() (n int) {
+	s.seen = append(s.seen[:0], make([]uint64, len(s.trigrams)/4+1)...)
+	for _, t := range s.trigrams {
+		if element, mask := &s.seen[t.element(len(s.seen))], t.mask(); *element&mask != mask {
+			*element |= mask
+			n++
+		}
+	}
+	return n
 }
 
 // A SignatureFilter is a [Prefilter] for signatures: its clauses, their needles, and the trigrams of each needle.
