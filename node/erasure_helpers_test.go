@@ -2,9 +2,15 @@ package node
 
 import (
 	"context"
+	"encoding/binary"
+	"testing"
 	"time"
 
+	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
+	"ticketing/runtime/wire"
 )
 
 // reportExternal stores external content, and returns the ticket of a report about it.
@@ -38,4 +44,22 @@ func succeeds(ctx context.Context, call func(context.Context) error) bool {
 	defer cancel()
 	err := call(ctx)
 	return err == nil || domain.KindOf(err) == domain.NotFound
+}
+
+// parkTicketEvent puts the event that opened a ticket into the dead letters of the first moderation shard.
+func parkTicketEvent(t *testing.T, nodes []*Node, ticket domain.Ticket) {
+	letter := wire.Marshal(map[int]any{1: "tickets", 2: 0, 3: 9000, 4: domain.EvTicketOpened, 5: ticket.ID,
+		6: wire.Marshal(&domain.TicketOpened{Ticket: ticket}), 7: "failed", 8: ticket.CreatedAt})
+	key := binary.BigEndian.AppendUint64([]byte("tickets/\x00\x00"), 9000)
+	eventually(t, "the dead letter", func() bool {
+		for _, n := range nodes {
+			m, err := shard.ReadMeta(n.store.State(moderation.Name), store.NewShardID(4, 0))
+			if g := n.replicaOf(shardKey{moderation.Name, 0}); err == nil && g != nil && g.actor.Leading() {
+				entry := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: m.Base, Time: m.Time, Head: m.Head})
+				_, _, _ = g.replica.Propose(wire.AppendSet(entry, byte(store.KindDead), key, letter))
+			}
+		}
+		letters, err := nodes[0].DeadLetters(t.Context(), 10)
+		return err == nil && len(letters) == 1
+	})
 }

@@ -5,20 +5,20 @@
 package node
 
 import (
-	"bytes"
 	"context"
-	"encoding/binary"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"ticketing/actors/hooks"
-	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/node/backup"
-	"ticketing/runtime/shard"
-	"ticketing/runtime/store"
-	"ticketing/runtime/wire"
+	"ticketing/node/rollout"
+	"ticketing/runtime/peer"
+	"ticketing/test/testutil/cleanup"
 )
 
 // The node that runs an erasure stops after it has erased the decisions, and before it has erased the tickets, the
@@ -32,6 +32,7 @@ func TestErasureSurvivesFailover(t *testing.T) {
 	}
 	text := domain.OutsideText{Space: "game", Key: "1", Writer: "kim", Name: "Kim Quince", Text: "I breed llamas."}
 	ids := domain.OutsideText{Space: text.Space, Writer: text.Writer}
+	awaitErasureIndexes(t, nodes[0])
 	report := reportExternal(nodes[0], text, retry)
 	parkTicketEvent(t, nodes, report)
 
@@ -59,36 +60,60 @@ func TestErasureSurvivesFailover(t *testing.T) {
 		pending, err := survivor.moderation.ErasurePending(ctx, ids.Erasure())
 		return err == nil && !pending && ticketsIn(survivor, text.Space) == 0
 	})
-	var archive bytes.Buffer
-	eventually(t, "a backup", func() bool {
-		b, err := survivor.backups.BeginBackup(ctx, "")
-		if archive.Reset(); err != nil {
-			return false
-		}
-		defer b.Close()
-		return b.WriteTar(&archive) == nil
-	})
+	archive := backupOf(t, survivor)
 	for _, trace := range []string{text.Text, text.Name, report.Text} {
-		if bytes.Contains(archive.Bytes(), []byte(trace)) {
+		if strings.Contains(archive, trace) {
 			t.Errorf("the backup contains %q", trace)
 		}
 	}
 }
 
-// parkTicketEvent puts the event that opened a ticket into the dead letters of the first moderation shard.
-func parkTicketEvent(t *testing.T, nodes []*Node, ticket domain.Ticket) {
-	letter := wire.Marshal(map[int]any{1: "tickets", 2: 0, 3: 9000, 4: domain.EvTicketOpened, 5: ticket.ID,
-		6: wire.Marshal(&domain.TicketOpened{Ticket: ticket}), 7: "failed", 8: ticket.CreatedAt})
-	key := binary.BigEndian.AppendUint64([]byte("tickets/\x00\x00"), 9000)
-	eventually(t, "the dead letter", func() bool {
-		for _, n := range nodes {
-			m, err := shard.ReadMeta(n.store.State(moderation.Name), store.NewShardID(4, 0))
-			if g := n.replicaOf(shardKey{moderation.Name, 0}); err == nil && g != nil && g.actor.Leading() {
-				entry := wire.AppendEntryHeader(nil, wire.EntryHeader{Base: m.Base, Time: m.Time, Head: m.Head})
-				_, _, _ = g.replica.Propose(wire.AppendSet(entry, byte(store.KindDead), key, letter))
-			}
+// Content is stored and erased while nodes of two releases run. After the upgrade, a node stops during the backfill.
+func TestErasureIndexInARollingUpgrade(t *testing.T) {
+	t.Parallel()
+	ca, err := peer.NewAuthority("testcluster", time.Now())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var nodes []*Node
+	var first *Node
+	for _, name := range []string{"n1", "n2", "n3"} {
+		nodes = append(nodes, memberOf(t, ca, name, first, program{newest: domain.Format6}.options(t, vfs.Default)))
+		first = nodes[0]
+	}
+	eventually(t, "every shard has three voters", func() bool { return allVote(first) })
+	s := newErasureScenario(t, first, 2)
+	restart := func(i int) {
+		closeNode(t, nodes[i])
+		_, incomplete := erasureIndexes(t, nodes[(i+1)%3])
+		t.Logf("%s has stopped while %d indexes are incomplete", nodes[i].cfg.NodeID, incomplete)
+		n, err := Open(t.Context(), nodes[i].cfg, program{newest: domain.Format7}.options(t, vfs.Default))
+		s.must(err)
+		cleanup.Add(t, func() { closeNode(t, n) })
+		eventually(t, "the node is ready", func() bool { ready, _ := n.Ready(); return ready })
+		if nodes[i] = n; i == 0 {
+			s.connect(n)
 		}
-		letters, err := nodes[0].DeadLetters(t.Context(), 10)
-		return err == nil && len(letters) == 1
+	}
+	for i := range nodes {
+		s.run(10)
+		s.erase(s.items[i].Author.ID, s.items[i].ID)
+		restart(2 - i)
+	}
+	for range 15 { // enough for several steps in each shard
+		s.storeBatch(200)
+	}
+	eventually(t, "the format is raised", func() bool {
+		_, err := nodes[0].RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
+		return err == nil
 	})
+	eventually(t, "the backfill has begun", func() bool {
+		building, incomplete := erasureIndexes(t, nodes[0])
+		return building > 0 || incomplete == 0
+	})
+	restart(max(0, slices.IndexFunc(nodes, func(n *Node) bool { return n.moderation.Leads(domain.ID{}) })))
+	s.run(10)
+	wantIndexToFindAll(t, nodes[0], erasuresOf(s.items[len(s.items)-40:][:15]))
+	last := s.items[len(s.items)-1]
+	s.erase(last.Author.ID, last.ID)
 }

@@ -104,7 +104,7 @@ func labelsKey(id domain.ID) shard.Key   { return at(tableLabels, id[:]) }
 
 // backtestHandlers are what the service answers about backtests.
 func (s *service) backtestHandlers() []shard.Handler {
-	return append(backtestEraser().Handlers(),
+	return []shard.Handler{
 		shard.Command(opStartBacktest, s.startBacktest),
 		shard.Query(opBacktests, s.backtests),
 		shard.Query(opBacktest, s.backtest),
@@ -112,7 +112,7 @@ func (s *service) backtestHandlers() []shard.Handler {
 		shard.Command(opClaimBacktest, s.claimBacktest),
 		shard.Command(opSaveBacktest, s.saveBacktest),
 		shard.Query(opLabels, s.labels),
-	)
+	}
 }
 
 // whole completes a backtest with what is stored beside it.

@@ -8,8 +8,8 @@ import (
 )
 
 // backtestEraser removes erased external content from the samples of backtests.
-func backtestEraser() shard.Eraser {
-	return shard.Eraser{Tables: string([]byte{tableBacktest, tableProgress}), Match: concernsBacktest,
+func backtestEraser() *shard.Eraser {
+	return &shard.Eraser{Tables: string([]byte{tableBacktest, tableProgress}), Match: concernsBacktest,
 		Erase: redactBacktest, Unfiltered: true} // a running backtest may still add the content
 }
 

@@ -57,6 +57,7 @@ func New(p Policy) shard.Spec {
 	s := &service{p}
 	return shard.Spec{
 		Service: Name,
+		Eraser:  backtestEraser(),
 		Handlers: append(slices.Concat(s.backtestHandlers(), s.suggestionHandlers(), s.spaceHandlers(),
 			s.apiKeyHandlers(), s.appHandlers(), s.editorHandlers(), policyHandlers(), importHandlers(),
 			jobHandlers(), s.hashListHandlers()), []shard.Handler{

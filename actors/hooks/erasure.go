@@ -9,8 +9,8 @@ import (
 // type, and is neither sent nor listed.
 const deliveryErased = "erased"
 
-func eraser() shard.Eraser {
-	return shard.Eraser{Tables: string([]byte{tableEvent}), Match: concernsEvent,
+func eraser() *shard.Eraser {
+	return &shard.Eraser{Tables: string([]byte{tableEvent}), Match: concernsEvent,
 		Erase: func(tx *shard.Tx, _ domain.Erasures, k shard.Key) { eraseEvent(tx, k) }}
 }
 

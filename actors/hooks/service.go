@@ -37,7 +37,7 @@ func New(producers int, news func()) shard.Spec {
 	s := &service{news}
 	return shard.Spec{
 		Service: Name,
-		Handlers: append(eraser().Handlers(),
+		Handlers: []shard.Handler{
 			shard.Command(opSet, s.set),
 			shard.Command(opRotate, s.rotate),
 			shard.Command(opDelete, s.delete),
@@ -46,7 +46,8 @@ func New(producers int, news func()) shard.Spec {
 			shard.Query(opList, s.list),
 			shard.Query(opEvents, s.events),
 			shard.Command(opReport, s.report),
-		),
+			shard.BackfillHandler(),
+		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Shards: producers, Route: here,
 			On: map[domain.EventType]shard.EventHandler{
@@ -68,7 +69,8 @@ func New(producers int, news func()) shard.Spec {
 			Producer: domain.ServiceControl, Shards: 1, Route: here,
 			On: map[domain.EventType]shard.EventHandler{domain.EvPluginChanged: shard.On(s.pluginChanged)},
 		}},
-		Tidy: s.tidy,
+		Tidy:   s.tidy,
+		Eraser: eraser(),
 	}
 }
 

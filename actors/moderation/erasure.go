@@ -61,14 +61,18 @@ func beingErased(v *shard.View, author, item domain.ID) bool {
 	return v.Has(jobKey(author, domain.ID{})) || v.Has(jobKey(author, item))
 }
 
+// eraser finds only quotes in the evidence, because an author's own evidence is found through the decisions.
+func eraser() *shard.Eraser {
+	return &shard.Eraser{Tables: string([]byte{tableEvidence, tableStats}), QuotesOnly: string([]byte{tableEvidence}),
+		Match: matchRow, Erase: eraseRow, Reply: redactVerdicts}
+}
+
 func (s *service) erasureHandlers() []shard.Handler {
-	eraser := shard.Eraser{Tables: string([]byte{tableEvidence, tableStats}), Match: matchRow, Erase: eraseRow,
-		Reply: redactVerdicts}
-	return append(eraser.Handlers(), shard.Command(opBeginErasure, beginErasure),
+	return []shard.Handler{shard.Command(opBeginErasure, beginErasure),
 		shard.Command(opErasureStep, s.erasureStep), shard.Command(opFinishErasure, finishErasure),
 		shard.Query(opErasurePending, erasurePending), shard.Query(opPendingErasures, pendingErasures),
 		shard.Query(opErasedSubjects, erasedSubjects), shard.Query(opExternalItem, externalItem),
-		shard.Query(opExternalHistory, externalHistory), shard.Command(opStorePublished, storePublished))
+		shard.Query(opExternalHistory, externalHistory), shard.Command(opStorePublished, storePublished)}
 }
 
 type beginErasureCommand struct {
@@ -142,7 +146,7 @@ func (j *erasureJob) eraseDecisions(tx *shard.Tx) (items []domain.Item) {
 		if e.Item.IsZero() {
 			eraseDecision(tx, k)
 			tx.Delete(k)
-			tx.Put(append(erasedSubjectsKey(e.Author), d.Subject[:]...), true)
+			noteErasedSubject(tx, &d, evidence.unscopedID())
 		} else {
 			j.Event.Rev = d.Rev
 			scrubDecision(tx, e, k, &d)
@@ -150,6 +154,18 @@ func (j *erasureJob) eraseDecisions(tx *shard.Tx) (items []domain.Item) {
 		return true
 	})
 	return items
+}
+
+// noteErasedSubject records an erased author's item, so that its quotes are erased too. The erasure index can find them
+// only if both the unscoped and the scoped ID are recorded. unscoped is zero if it is not known.
+func noteErasedSubject(tx *shard.Tx, d *domain.Decision, unscoped domain.ID) {
+	ids := []domain.ID{d.Subject}
+	if scoped := domain.ScopedItemID(unscoped, d.Author); d.Subject == unscoped || d.Subject == scoped {
+		ids = []domain.ID{unscoped, scoped}
+	}
+	for _, id := range ids {
+		tx.Put(append(erasedSubjectsKey(d.Author), id[:]...), true)
+	}
 }
 
 // scrubDecision removes the content from a decision about a deleted item. The decision itself stays, so that an author

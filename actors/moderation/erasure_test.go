@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 	"time"
@@ -130,6 +131,31 @@ func TestErasedContentStaysErased(t *testing.T) {
 		ds, err := w.Decisions(t.Context(), d.Author, d.Subject)
 		if want := 2 * len(key); err != nil || len(ds) != want || w.stores("Hello.") {
 			t.Errorf("key %q: %d decisions, want %d; text stored: %v; %v", key, len(ds), want, w.stores("Hello."), err)
+		}
+	}
+}
+
+// The erasure of an author uses the index, also if the text of an item is gone. It scans only if the text was removed
+// before format 7.
+func TestErasureOfAnAuthorKnowsTheUnscopedIDs(t *testing.T) {
+	for format, indexed := range map[int]bool{domain.Format6: false, domain.Format7: true} {
+		w, _ := newErasureWorld(t)
+		w.format.Store(int64(format))
+		for _, key := range []string{"1", "2"} {
+			if _, err := w.judgeOne(outsideText(key, true)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		w.erase(domain.OutsideText{Space: "game", Writer: "kim", Key: "1"}, func() {})
+		w.format.Store(domain.Format7)
+		kim := domain.OutsideText{Space: "game", Writer: "kim"}
+		e := kim.Erasure()
+		if err := errors.Join(w.BeginErasure(t.Context(), domain.Meta{At: w.at}, kim),
+			w.EraseDecisions(t.Context(), &e)); err != nil {
+			t.Fatal(err)
+		}
+		if terms := shard.StateScan(domain.Erasures{e}).Terms; len(terms) == 3 != indexed {
+			t.Errorf("after a deletion in format %d, the terms are %x", format, terms)
 		}
 	}
 }

@@ -25,6 +25,17 @@ type storedEvidence struct {
 	Content domain.Digest `cbor:"10,keyasint,omitzero"`
 	// Deleted means that the caller deleted this external content, as opposed to its retention period ending.
 	Deleted bool `cbor:"170,keyasint,omitempty"`
+	// Unscoped replaces Outside when the text is gone, from [domain.Format7] on. See unscopedID.
+	Unscoped domain.ID `cbor:"280,keyasint,omitzero"`
+}
+
+// unscopedID returns the [domain.OutsideText.ItemID] of external content, by which replies quote it. It is zero for a
+// post or comment, and for content that was removed before [domain.Format7].
+func (e *storedEvidence) unscopedID() domain.ID {
+	if e.Outside != nil {
+		return e.Outside.ItemIDOf(e.Item.Author.ID)
+	}
+	return e.Unscoped
 }
 
 // evidenceKey sorts by slot, and within it by the time of the decision, as ids do.
@@ -82,7 +93,11 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	unindexItem(tx, &e)
 	left := domain.Item{Kind: it.Kind, ID: it.ID, Rev: it.Rev, Author: domain.Author{ID: it.Author.ID}, At: it.At,
 		Post: it.Post}
-	tx.Put(evidenceKey(decision), &storedEvidence{Item: left, Gone: true, Content: e.digest()})
+	gone := storedEvidence{Item: left, Gone: true, Content: e.digest()}
+	if tx.Format() >= domain.Format7 {
+		gone.Unscoped = e.unscopedID()
+	}
+	tx.Put(evidenceKey(decision), &gone)
 	evidenceChanged(tx, decision)
 	return &left
 }

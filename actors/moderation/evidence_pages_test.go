@@ -59,6 +59,7 @@ func TestReadEvidence(t *testing.T) {
 			t.Fatal(err)
 		}
 		want.Reads, want.Outside, want.Content = nil, nil, domain.Digest{} // no backtest asks for them
+		want.Unscoped = domain.ID{}
 		if err := got.read(b); err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%v\n%+v, want\n%+v", err, got, want)
 		}

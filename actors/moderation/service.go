@@ -122,6 +122,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 
 		Codec:   &decisionCodec{},
 		Indexes: []shard.Index{stoppedIndex()},
+		Eraser:  eraser(),
 	}
 }
 

@@ -15,10 +15,9 @@ const opExternalTickets = 440
 // maxExternalTickets is how many tickets about one item are returned.
 const maxExternalTickets = 20
 
-func (s *service) externalHandlers() []shard.Handler {
-	eraser := shard.Eraser{Tables: string([]byte{tableTicket}), Match: concernsTicket, Erase: redactTicket,
+func eraser() *shard.Eraser {
+	return &shard.Eraser{Tables: string([]byte{tableTicket}), Match: concernsTicket, Erase: redactTicket,
 		Reply: redactChange}
-	return append(eraser.Handlers(), shard.Query(opExternalTickets, s.externalTickets))
 }
 
 type externalSubject struct {

@@ -32,7 +32,7 @@ func New(raids *raid.Detector) shard.Spec {
 	s := &service{raids}
 	return shard.Spec{
 		Service: Name,
-		Handlers: append([]shard.Handler{
+		Handlers: []shard.Handler{
 			shard.Command(opOpen, s.open),
 			shard.Command(opDecide, s.decide),
 			shard.Query(opTicket, s.ticket),
@@ -46,7 +46,9 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Query(opSpaceTickets, s.spaceTickets),
 			shard.Command(opEraseTickets, s.eraseTickets),
 			shard.Command(opEraseAccount, eraseAccount),
-		}, s.externalHandlers()...),
+			shard.Query(opExternalTickets, s.externalTickets),
+			shard.BackfillHandler(),
+		},
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -70,6 +72,7 @@ func New(raids *raid.Detector) shard.Spec {
 			},
 		}},
 		Export: export,
+		Eraser: eraser(),
 	}
 }
 

@@ -36,5 +36,5 @@
 // Every event log starts a new epoch that no reader of the old cluster knows, and cursors are moved to it. If the
 // number of shards changes, all pending events are delivered first. Values are then redistributed by the slot at the
 // start of their keys, and the logs start empty. Deduplication records are not keyed by slot, so each new shard gets
-// the records of every old shard whose slots it overlaps.
+// the records of every old shard whose slots it overlaps. The erasure index is dropped, and rebuilt after the start.
 package backup

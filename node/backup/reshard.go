@@ -126,6 +126,8 @@ func (n *newShard) takes(old int, kind store.Kind, key, value []byte) (bool, err
 		return n.takesLetter(old, value)
 	case store.KindMeta, store.KindEvent, store.KindCursor:
 		return false, nil
+	case store.KindErasureIndex: // the new shard builds its own
+		return false, nil
 	}
 	return false, fmt.Errorf("key %x%x has a kind that is unknown to this version", kind, key)
 }

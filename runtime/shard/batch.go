@@ -68,6 +68,12 @@ func (b *batch) lookup(kind store.Kind, k []byte) ([]byte, bool) {
 	return b.recent.get(b.scratch)
 }
 
+// wrote reports whether the batch has changed a key.
+func (b *batch) wrote(kind store.Kind, key string) bool {
+	_, ok := b.overlay[string(append([]byte{byte(kind)}, key...))]
+	return ok
+}
+
 // learned remembers what the store said of a key.
 func (b *batch) learned(kind store.Kind, k, val []byte) {
 	b.scratch = append(append(b.scratch[:0], byte(kind)), k...)
@@ -84,6 +90,10 @@ func (b *batch) each(kind store.Kind, prefix []byte, fn func(write)) {
 
 // set adds one write.
 func (b *batch) set(w write) {
+	if w.kind == store.KindErasureIndex && string(w.key) != erasureMarker { // never read back within a batch
+		b.appendWrite(w.kind, w.key, w.val)
+		return
+	}
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
 		b.writes[i].val, b.writes[i].cache = w.val, w.cache
@@ -144,6 +154,7 @@ func (b *batch) join(tx *Tx) {
 		}
 		b.scratch = wire.AppendEvent(b.scratch[:0], tx.at.UnixMilli(), d)
 		b.body = wire.AppendSet(b.body, byte(store.KindEvent), binary.BigEndian.AppendUint64(key[:0], seq), b.scratch)
+		b.indexEvent(tx, key[:], b.scratch)
 		b.events = append(b.events, domain.Event{Seq: seq, Type: typ, At: tx.at, Subject: subject, Author: author,
 			Rev: rev, Data: d})
 	}

@@ -16,6 +16,9 @@ const (
 	dedupeExpiry    = 2
 )
 
+// bodyHashLen is the length of the hash of a request's body, which precedes the stored reply.
+const bodyHashLen = 8
+
 // maxForget bounds how many derived ids one batch forgets.
 const maxForget = 512
 
@@ -66,8 +69,9 @@ func (h *Handler) evident(m *domain.Meta, cmd any) bool {
 
 // remember adds the reply under the command's id to the command's own writes.
 func remember(tx *Tx, m *domain.Meta, reply any) {
-	v := binary.BigEndian.AppendUint64(nil, m.Body)
-	tx.set(store.KindDedupe, dedupeKey(m.ID), wire.Append(v, reply))
+	k, v := dedupeKey(m.ID), wire.Append(binary.BigEndian.AppendUint64(nil, m.Body), reply)
+	tx.reindex(store.KindDedupe, k, nil, v)
+	tx.set(store.KindDedupe, k, v)
 	if m.ID.Derived() {
 		expires := minuteOf(time.UnixMilli(tx.batch.now).Add(domain.KeyTTL)) + 1
 		tx.set(store.KindDedupe, expiryKey(expires, m.ID[:]), []byte{})
@@ -85,6 +89,7 @@ func (a *Actor) forget(b *batch) {
 	if b.base.Time != 0 && minuteOf(now) != minuteOf(time.UnixMilli(b.base.Time)) {
 		old := minuteOf(now.Add(-domain.GeneratedTTL)) // ids of this minute may be up to GeneratedTTL old: kept
 		b.deleteRange(store.KindDedupe, []byte{dedupeGenerated}, binary.BigEndian.AppendUint32([]byte{dedupeGenerated}, old))
+		a.unindexReplies(b, old)
 		if a.expired == nil {
 			a.expired = []byte{dedupeExpiry}
 		}
@@ -105,7 +110,9 @@ func (a *Actor) forget(b *batch) {
 		}
 		n++
 		b.drop(store.KindDedupe, k)
-		b.drop(store.KindDedupe, append([]byte{dedupeDerived}, k[5:]...))
+		reply := append([]byte{dedupeDerived}, k[5:]...)
+		a.unindexReply(b, reply)
+		b.drop(store.KindDedupe, reply)
 		return true
 	})
 }

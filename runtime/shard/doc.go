@@ -55,4 +55,6 @@
 //	        1 command id(16)            → reply, for IDs derived from an idempotency key
 //	        2 minute(4) command id(16)  → empty; the expiry index for derived IDs
 //	dead    producer '/' shard(2) seq(8)→ the event and its error
+//	erasure 0                           → the record at which the backfill continues; empty once it is complete
+//	        kind(1) segment(4) term(4) key → empty; the record with this kind and key contains the term
 package shard

@@ -8,9 +8,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// parentKeyField is the CBOR key of [domain.OutsideText.ParentKey], and cborText the major type of a text string.
-const parentKeyField, cborText = 8, 3
-
 // An erasureFilter spares a scan the decoding of records that erasures cannot concern, which is most of its cost. It
 // has false positives, but no false negatives.
 type erasureFilter struct {
@@ -44,14 +41,7 @@ func (f *erasureFilter) passes(encoded []byte) bool {
 
 // mayQuote tries everything that looks like an encoded ParentKey, wherever it is nested.
 func (f *erasureFilter) mayQuote(encoded []byte) bool {
-	for {
-		i := bytes.IndexByte(encoded, parentKeyField)
-		if i < 0 || i == len(encoded)-1 {
-			return false
-		}
-		if encoded = encoded[i+1:]; encoded[0]>>5 != cborText {
-			continue
-		}
+	for encoded = nextParentKey(encoded); encoded != nil; encoded = nextParentKey(encoded) {
 		r := wire.NewReader(encoded)
 		key := string(r.Text())
 		for _, space := range f.spaces {
@@ -60,4 +50,5 @@ func (f *erasureFilter) mayQuote(encoded []byte) bool {
 			}
 		}
 	}
+	return false
 }

@@ -21,7 +21,7 @@ type Backfill struct {
 	End         domain.Slot `cbor:"3,keyasint"` // exclusive
 }
 
-// BackfillHandler returns the operation that a service with [Spec.Indexes] must register.
+// BackfillHandler returns the operation that a service with [Spec.Indexes] or an erasure index must register.
 func BackfillHandler() Handler { return Command(OpBackfill, backfill) }
 
 // Backfills reports whether the service has registered [OpBackfill].
@@ -41,7 +41,7 @@ func backfill(tx *Tx, c *Backfill) (more bool, err error) {
 			}
 		}
 	}
-	return false, nil
+	return tx.eraser.backfill(tx)
 }
 
 // backfill indexes up to budget source keys of a bucket, and returns what is left of the budget.

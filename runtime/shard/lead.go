@@ -3,6 +3,7 @@ package shard
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -130,7 +131,7 @@ func (a *Actor) GainError() error {
 
 // table returns the operations that the shard answers, by code. Two under one code are a bug of the service.
 func (a *Actor) table(spec Spec) map[uint16]*Handler {
-	all := append(a.letterHandlers(&spec), spec.Handlers...)
+	all := slices.Concat(a.letterHandlers(&spec), spec.Eraser.handlers(), spec.Handlers)
 	m := make(map[uint16]*Handler, len(all))
 	for i := range all {
 		if m[all[i].code] != nil {

@@ -94,4 +94,5 @@ func (a *Actor) dropEvents(b *batch, t *trimTo) {
 	}
 	key := func(seq uint64) []byte { return binary.BigEndian.AppendUint64(nil, seq) }
 	b.deleteRange(store.KindEvent, key(b.base.First), key(t.seq))
+	a.unindexEvents(b, t.seq)
 }

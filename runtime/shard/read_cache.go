@@ -26,8 +26,11 @@ type readCache struct {
 	bytes      int               // in young
 }
 
-// cached reports whether values of a kind are kept: those that are only ever changed key by key.
-func cached(kind store.Kind) bool { return kind == store.KindState || kind == store.KindCursor }
+// cached reports whether values of a kind are kept: those that are only ever changed key by key. Of the erasure index,
+// only the marker is read by key.
+func cached(kind store.Kind) bool {
+	return kind == store.KindState || kind == store.KindCursor || kind == store.KindErasureIndex
+}
 
 // get returns what is known of a key; ok is false if that is nothing. key is kind + key.
 func (r *readCache) get(key []byte) (val []byte, ok bool) {

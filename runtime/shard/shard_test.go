@@ -242,7 +242,7 @@ func (w *world) hash(service string) []byte {
 	a := w.actors[service]
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 	var b bytes.Buffer
-	for kind := store.KindState; kind <= store.KindDead; kind++ {
+	for kind := store.KindState; kind <= store.KindErasureIndex; kind++ {
 		v.scan(kind, nil, func(k, val []byte) bool { fmt.Fprintf(&b, "%d %x %x\n", kind, k, val); return true })
 	}
 	return b.Bytes()

@@ -128,7 +128,7 @@ func (r *cutReader) pair(kind store.Kind, key, value []byte) (err error) {
 		p, c, err := decodeCursor(key, value)
 		r.info.Cursors[p] = c
 		return err
-	case store.KindState, store.KindDedupe, store.KindDead:
+	case store.KindState, store.KindDedupe, store.KindDead, store.KindErasureIndex:
 	default:
 		return fmt.Errorf("key %x%x has a kind that is unknown to this version", kind, key)
 	}

@@ -24,6 +24,8 @@ type Spec struct {
 	Export func(v *View, emit func(domain.EventData) error) error
 	// Redact, if set, says what a value of the state is in a cut, which leaves the cluster: secrets stay behind.
 	Redact func(k Key, value []byte) ([]byte, error)
+	// Eraser, if set, adds the operations that erase external content, and the index that they search.
+	Eraser *Eraser
 	// Codec, if set, converts every value that the service stores or reads.
 	Codec Codec
 	// Indexes are kept up to date with every write. The service must also register [BackfillHandler].

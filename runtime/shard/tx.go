@@ -279,6 +279,7 @@ func prefixEnd(p []byte) []byte {
 // A Tx is a command's view and buffer. What it wrote commits with the batch if the command succeeds, or not at all.
 type Tx struct {
 	View
+	eraser  *Eraser // may be nil
 	at      time.Time
 	events  []domain.EventData
 	inOrder bool
@@ -323,5 +324,10 @@ func (tx *Tx) Rewind(mark int) { tx.own = tx.own[:mark] }
 func (tx *Tx) Emit(data domain.EventData) { tx.events = append(tx.events, data) }
 
 func (tx *Tx) set(kind store.Kind, key, val []byte) {
-	tx.own = append(tx.own, write{kind: kind, key: key, val: val})
+	if kind == store.KindState {
+		tx.reindexState(key, val)
+	}
+	tx.add(write{kind: kind, key: key, val: val})
 }
+
+func (tx *Tx) add(w write) { tx.own = append(tx.own, w) }

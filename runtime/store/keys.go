@@ -40,6 +40,8 @@ const (
 	KindCursor                 // how far other shards' event logs were applied
 	KindDedupe                 // replies to commands that may be sent again
 	KindDead                   // events that were parked
+
+	KindErasureIndex // the records that contain an external author or item; from cluster format 7 on
 )
 
 // nodeShard is the prefix of the keys that belong to the node itself.

@@ -11,16 +11,17 @@ import (
 // barrierPoll is how often [Barrier] asks a consumer for its position.
 const barrierPoll = 10 * time.Millisecond
 
-// Erase runs a scan on every shard of a service that has a [shard.Eraser], in small steps, and erases what it finds. It
-// can be repeated.
+// Erase searches every shard of a service that has a [shard.Eraser], in small steps, and erases what it finds. It can
+// be repeated.
 func Erase(ctx context.Context, s *System, service string, first shard.ErasureScan) error {
 	shards := len(s.Shards(service))
 	for i := range shards {
 		slot := domain.Slot(i * domain.Slots / shards)
-		for from := first.From; len(from) > 0; {
+		for next := first.From; len(next) > 0; {
+			query := first
+			query.From = next
 			step, cancel := context.WithTimeout(ctx, eraseStepTimeout)
-			found, err := Query[shard.FoundKeys](step, s, service, slot, shard.OpFindErasable,
-				&shard.ErasureScan{Erasures: first.Erasures, From: from, To: first.To})
+			found, err := Query[shard.FoundKeys](step, s, service, slot, shard.OpFindErasable, &query)
 			if err == nil && len(found.Keys) > 0 {
 				_, _, err = Command[struct{}](step, s, service, slot, shard.OpErase,
 					&shard.EraseRecords{Erasures: first.Erasures, Keys: found.Keys})
@@ -28,7 +29,7 @@ func Erase(ctx context.Context, s *System, service string, first shard.ErasureSc
 			if cancel(); err != nil {
 				return domain.Wrap(service+".Erase", err)
 			}
-			from = found.Next
+			next = found.Next
 		}
 	}
 	return nil

@@ -35,6 +35,14 @@ func appendEventHeader(b []byte, at int64, typ domain.EventType, subject, author
 	return append(b, author[:]...)
 }
 
+// EventData returns the encoded data of an event's value, or nil if it has none.
+func EventData(v []byte) []byte {
+	if len(v) < eventHeader {
+		return nil
+	}
+	return v[eventHeader:]
+}
+
 // ReadEventHeader reads an event without its data, which Data then holds undecoded as []byte, a part of v.
 func ReadEventHeader(seq uint64, v []byte) (domain.Event, error) {
 	if len(v) < eventHeader || v[0] != 1 {
