@@ -121,7 +121,7 @@ var arrows = map[string][]string{
 		"gateway/explanations", "internal/tuning", "internal/hashlist"),
 	"gateway/settings": handlers("internal/text/lists"),
 	"gateway/spaces": handlers("gateway/account", "internal/estimate", "internal/presets", "internal/text/hypertext",
-		"internal/text/locale"),
+		"internal/text/locale", "internal/text/words"),
 	"gateway/sso": handlers("gateway/account", "internal/oidcclient", "internal/outbound",
 		"internal/secretbox"),
 	"gateway/statistics": handlers("internal/estimate", "internal/textfile"),
