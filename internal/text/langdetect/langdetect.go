@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 
 	"github.com/RadhiFadlillah/whatlanggo"
 )
@@ -24,12 +25,16 @@ const (
 	minUnknownWords = 2
 	// maxProfiled bounds the bytes that the library reads.
 	maxProfiled = 300
-	// The confidence that it takes to replace an expected language, and one that is listed earlier in common.
+	// The confidence that it takes to replace an expected language, and a common one that is listed earlier.
 	expectedMargin, commonMargin = 0.5, 0.03
 )
 
-// common lists widely used languages, which win over their relatives when a text is too short to tell them apart.
-var common = strings.Fields("es pt fr de it nl pl tr id vi sv ro cs hu fi tl ru uk ar fa hi he")
+// Widely used languages win over their relatives when a text is too short to tell them apart. The library considers a
+// language only for text in its script.
+var (
+	commonLatin    = strings.Fields("es pt fr de it nl pl tr id vi sv ro cs hu fi tl")
+	commonNonLatin = strings.Fields("ru uk ar fa hi he")
+)
 
 // byCode maps ISO 639-1 codes to the library's languages.
 var byCode = sync.OnceValue(func() map[string]whatlanggo.Lang {
@@ -82,10 +87,14 @@ func Detect(text string, expected ...string) string {
 // reports only the winner of a comparison, and breaks ties at random. To replace English, another language must win
 // with a confidence above margin.
 func identify(text string, preferred []string, margin float64) string {
-	if info := whatlanggo.Detect(text); info.IsReliable() {
-		return code(info.Lang)
+	top := whatlanggo.Detect(text)
+	if top.IsReliable() {
+		return code(top.Lang)
 	}
-	best := ""
+	best, common := "", commonNonLatin
+	if top.Script == unicode.Latin {
+		common = commonLatin
+	}
 	for _, candidate := range slices.Concat(preferred, common) {
 		lang, ok := byCode()[candidate]
 		if !ok || candidate == best {
@@ -102,7 +111,9 @@ func identify(text string, preferred []string, margin float64) string {
 		}
 		info := whatlanggo.DetectWithOptions(text, whatlanggo.Options{Whitelist: pair})
 		if info.Lang == lang && info.Confidence > needed {
-			best = candidate
+			if best = candidate; lang == top.Lang { // no language scores higher
+				break
+			}
 		}
 	}
 	return best

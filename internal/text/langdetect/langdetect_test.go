@@ -3,6 +3,8 @@ package langdetect
 import (
 	"strings"
 	"testing"
+
+	"github.com/RadhiFadlillah/whatlanggo"
 )
 
 // The samples in this file were written by a model, and are model-labelled.
@@ -73,6 +75,19 @@ func TestExpectedLanguageWinsInDoubt(t *testing.T) {
 	}
 	if got := Detect("Das Wetter ist heute wirklich sehr schön.", "pt", "no such code"); got != "de" {
 		t.Errorf("German is taken for %q", got)
+	}
+}
+
+// identify skips the common languages of other scripts, which is right only if the library would not return them.
+func TestCommonLanguagesHaveOneScript(t *testing.T) {
+	for text, impossible := range map[string][]string{"abc": commonNonLatin, "абв": commonLatin, "ابت": commonLatin,
+		"कखग": commonLatin, "אבג": commonLatin, "ሀለሐ": commonLatin} {
+		for _, code := range impossible {
+			only := whatlanggo.Options{Whitelist: map[whatlanggo.Lang]bool{byCode()[code]: true}}
+			if whatlanggo.DetectWithOptions(text, only).Lang == byCode()[code] {
+				t.Errorf("%q can be %s", text, code)
+			}
+		}
 	}
 }
 
