@@ -3,6 +3,7 @@ package shard
 import (
 	"context"
 	"log/slog"
+	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -212,6 +213,11 @@ func (a *Actor) enqueue(r *Request) {
 	a.pending = append(a.pending, r)
 	a.Stats.Queue.Store(int64(len(a.pending)))
 	if n := len(a.pending); a.leading && !a.inflight && (n == 1 || a.gather && n == (a.crowd+1)/2) {
+		if a.open != nil {
+			// No commit makes these requests pile up. Yielding lets other connections add theirs, and rules that run
+			// back to back find their tables in the CPU's caches.
+			runtime.Gosched()
+		}
 		a.self.Send(flush{})
 	}
 }
