@@ -9,7 +9,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/web"
+	"ticketing/internal/text/words"
 )
 
 // verdict tells a decision in the words of the caller.
@@ -61,11 +61,7 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 	mark := func(ctx context.Context, out []api.Verdict) []api.Verdict {
 		for i := range out {
 			if listed, _ := g.Looked(ctx, decided[i].Objectors); len(listed) > 0 { // better no places than no verdict
-				addHits(&out[i], "title", r.valid[i].Title, web.Marked(r.texts[i].Text.Title, listed...))
-				addTextHits(&out[i], r.valid[i], r.texts[i].Text.Text, web.Marked(r.texts[i].Text.Text, listed...))
-				alt, places := r.texts[i].Text.Images.AltText(), out[i].Places
-				addHits(&out[i], "", alt, web.Marked(alt, listed...))
-				out[i].Places = places
+				addItemHits(&out[i], r.valid[i], &r.texts[i].Text, listed)
 			}
 		}
 		return out
@@ -88,30 +84,41 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 	}
 }
 
-// addTextHits is addHits for an item's text. Positions in the text of HTML mean nothing to the caller, so its hits have
-// no places.
-func addTextHits(v *api.Verdict, in *item, read string, pieces []web.Piece) {
-	if in.Format != formatHTML {
-		addHits(v, "text", in.Text, pieces)
-		return
+// addItemHits adds the hits of all fields. Positions in alt texts and in the text of HTML mean nothing to the caller, so
+// those hits have no places.
+func addItemHits(v *api.Verdict, sent *item, read *domain.OutsideText, listed []*words.Marker) {
+	v.Places = append(v.Places, addHits(v, "title", sent.Title, read.Title, listed)...)
+	if sent.Format == formatHTML {
+		addHits(v, "text", read.Text, read.Text, listed)
+	} else {
+		v.Places = append(v.Places, addHits(v, "text", sent.Text, read.Text, listed)...)
 	}
-	places := v.Places
-	addHits(v, "text", read, pieces)
-	v.Places = places
+	alt := read.Images.AltText()
+	addHits(v, "", alt, alt, listed)
 }
 
-// addHits adds the words of a field that rules look for, and where they stand. The pieces are those of the text that
-// rules saw, which has as many code points as the text that was sent. Hits quote the latter.
-func addHits(v *api.Verdict, field, sent string, pieces []web.Piece) {
-	original, end := []rune(sent), 0
-	for _, p := range pieces {
-		start := end
-		if end += utf8.RuneCountInString(p.Text); !p.Mark {
-			continue
+// addHits adds the words of a field that rules look for, and returns their places. It searches the text that the rules
+// read, which has as many code points as the text that was sent. Hits quote the latter.
+func addHits(v *api.Verdict, field, sent, read string, listed []*words.Marker) (places []api.Place) {
+	if read == "" {
+		return nil
+	}
+	var original []rune
+	if sent != read {
+		original = []rune(sent)
+	}
+	done, end := 0, 0
+	for _, p := range words.Places(read, listed...) {
+		hit := read[p.From:p.To]
+		start := end + utf8.RuneCountInString(read[done:p.From])
+		done, end = p.To, start+utf8.RuneCountInString(hit)
+		places = append(places, api.Place{Field: field, Start: start, End: end})
+		if original != nil {
+			hit = string(original[start:end])
 		}
-		v.Places = append(v.Places, api.Place{Field: field, Start: start, End: end})
-		if hit := string(original[start:end]); !slices.Contains(v.Hits, hit) {
+		if !slices.Contains(v.Hits, hit) {
 			v.Hits = append(v.Hits, hit)
 		}
 	}
+	return places
 }

@@ -62,6 +62,8 @@ type call struct {
 	keys    []byte // of counters and values
 	kept    int    // bytes written to the state
 
+	lastLabels []string // by position, from earlier calls
+
 	explanation
 	searcher searcher
 

@@ -209,15 +209,34 @@ func importLabel(c *call, memory api.Memory, stack []uint64) {
 		return
 	}
 	c.write(len(label))
-	c.addLabel(string(label), uint16(stack[2]))
+	c.addLabel(c.internLabel(label), uint16(stack[2]))
 	stack[0] = 0
 }
 
-// addLabel keeps the scores only when one is not full, as most rules have but one way to be sure.
+// internLabel returns the call's next label as a string. A rule that scores gives the same labels in the same order on
+// every call, so the last string at that position is reused.
+func (c *call) internLabel(label []byte) string {
+	i := len(c.labels)
+	if i == len(c.lastLabels) {
+		c.lastLabels = append(c.lastLabels, "")
+	}
+	if c.lastLabels[i] != string(label) {
+		c.lastLabels[i] = string(label)
+	}
+	return c.lastLabels[i]
+}
+
+// addLabel keeps the scores only if one of them is below the maximum, which is rare for rules without a model.
 func (c *call) addLabel(label string, score uint16) {
+	if c.labels == nil {
+		c.labels = make([]string, 0, len(c.lastLabels))
+	}
 	c.labels = append(c.labels, label)
 	if c.scores == nil && score == abi.MaxScore {
 		return
+	}
+	if c.scores == nil {
+		c.scores = make([]uint16, 0, cap(c.labels))
 	}
 	for len(c.scores) < len(c.labels)-1 {
 		c.scores = append(c.scores, abi.MaxScore)
