@@ -223,6 +223,8 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(h)
 	}
 	if status == fasthttp.StatusContinue {
+		// fasthttp would write "100 Continue" under the deadline of the connection's previous response.
+		_ = ctx.Conn().SetWriteDeadline(time.Now().Add(g.Config.WriteTimeout)) // the write reports a broken connection
 		return status
 	}
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
