@@ -20,8 +20,8 @@ type edition struct {
 	*translation.Language // nil: English
 	Tag                   string
 	Name                  string // of the language, as its speakers call it
-	pages                 *template.Template
-	legacyPages           func() (*template.Template, error) // see legacyFuncs; parsed on first use
+	pages                 func() (*template.Template, error)
+	legacyPages           func() (*template.Template, error) // see legacyFuncs
 	others                []*edition
 }
 
@@ -34,39 +34,38 @@ type editions struct {
 // loadEditions makes them for all gateways of the process. Nobody changes them.
 var loadEditions = sync.OnceValues(func() (*editions, error) {
 	const op = "gateway.loadEditions"
-	pages, err := translatedPages(nil)
-	if err != nil {
-		return nil, domain.Wrap(op, err)
-	}
-	out := &editions{all: []*edition{{Tag: "en", Name: "English", pages: pages}}}
-	tags := []language.Tag{language.English}
 	languages, err := translation.Languages()
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
+	out := &editions{all: []*edition{{Tag: "en", Name: "English"}}}
+	tags := []language.Tag{language.English}
 	for _, l := range languages {
-		if pages, err = translatedPages(l); err != nil {
-			return nil, domain.Wrap(op, err)
-		}
-		out.all = append(out.all, &edition{Language: l, Tag: l.Tag, Name: l.Name(), pages: pages})
+		out.all = append(out.all, &edition{Language: l, Tag: l.Tag, Name: l.Name()})
 		tags = append(tags, language.Make(l.Tag))
 	}
 	fragments := new(fragmentCache)
 	for _, e := range out.all {
-		fragments.install(e.pages, e.Language)
 		e.others = slices.DeleteFunc(slices.Clone(out.all), func(other *edition) bool { return other == e })
-		e.legacyPages = sync.OnceValues(func() (*template.Template, error) {
-			pages, err := translatedPages(e.Language)
-			if err != nil {
-				return nil, err
-			}
-			fragments.install(pages, e.Language)
-			return pages.Funcs(legacyFuncs()), nil
-		})
+		e.pages, e.legacyPages = lazyPages(e.Language, fragments, nil), lazyPages(e.Language, fragments, legacyFuncs())
 	}
 	out.matcher = language.NewMatcher(tags)
-	return out, nil
+	_, err = out.all[0].pages() // so that a broken template fails the start
+	return out, domain.Wrap(op, err)
 })
+
+// lazyPages parses a language's templates on first use, because each set keeps 4 MiB of memory.
+func lazyPages(l *translation.Language, fragments *fragmentCache,
+	overrides template.FuncMap) func() (*template.Template, error) {
+	return sync.OnceValues(func() (*template.Template, error) {
+		pages, err := translatedPages(l)
+		if err != nil {
+			return nil, err
+		}
+		fragments.install(pages, l)
+		return pages.Funcs(overrides), nil
+	})
+}
 
 // translatedPages parses the templates and translates them; nil is English.
 func translatedPages(l *translation.Language) (*template.Template, error) {
@@ -83,12 +82,14 @@ func translatedPages(l *translation.Language) (*template.Template, error) {
 }
 
 // execute renders a page of an edition.
-func (g *Web) execute(w io.Writer, in *edition, name string, data any) (err error) {
-	pages := in.pages
+func (g *Web) execute(w io.Writer, in *edition, name string, data any) error {
+	load := in.pages
 	if g.Reevaluating() {
-		if pages, err = in.legacyPages(); err != nil {
-			return err
-		}
+		load = in.legacyPages
+	}
+	pages, err := load()
+	if err != nil {
+		return err
 	}
 	return pages.ExecuteTemplate(w, name, data)
 }
