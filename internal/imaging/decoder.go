@@ -24,8 +24,14 @@ type Decoder struct{ pool *pool }
 
 var _ domain.ImageDecoder = (*Decoder)(nil)
 
-// NewDecoder returns a decoder that uses at most half of the CPUs, or two.
-func NewDecoder() *Decoder { return &Decoder{newPool(max(2, runtime.GOMAXPROCS(0)/2))} }
+// NewDecoder returns a decoder that uses at most 512 MiB, and half of the CPUs or two.
+func NewDecoder() *Decoder { return NewDecoderWithin(maxBound) }
+
+// NewDecoderWithin is like [NewDecoder] with another memory budget, which it keeps between 64 and 512 MiB. An image
+// that needs more is TooLarge.
+func NewDecoderWithin(bytes int64) *Decoder {
+	return &Decoder{newPool(min(max(bytes, minBound), maxBound), max(2, runtime.GOMAXPROCS(0)/2))}
+}
 
 // InspectImage implements [domain.ImageDecoder].
 func (d *Decoder) InspectImage(ctx context.Context, file []byte) (domain.Image, error) {
@@ -48,6 +54,11 @@ func (d *Decoder) process(ctx context.Context, file []byte, files *domain.ImageF
 	need := s.decodingBytes()
 	if files != nil {
 		need += s.encodingBytes()
+	}
+	if need > d.pool.bound {
+		return domain.Image{}, domain.Errorf(domain.TooLarge,
+			"This server does not have enough memory for this %s file of %d × %d pixels. Make the image smaller.",
+			s.format.title, s.width, s.height)
 	}
 	release, err := d.pool.acquire(ctx, need)
 	if err != nil {
@@ -110,11 +121,19 @@ func (s *source) decodingBytes() int64 {
 	return int64(float64((s.width+block)*(s.height+block))*s.meta.bytesPerPixel) + s.meta.extraBytes + rowBuffers
 }
 
-// encodingBytes returns an upper bound of what the copies allocate: their pixels, and the encoders' growing buffers.
+// encodingBytes returns an upper bound of what the copies allocate: their pixels, and the encoders' output.
 func (s *source) encodingBytes() int64 {
-	const bytesPerPixel, compressors = 22, 8 << 20
-	pixels := s.width * s.height
-	return bytesPerPixel*int64(min(pixels, fullSide*fullSide)+min(pixels, thumbnailSide*thumbnailSide)) + compressors
+	const compressors = 6 << 20
+	bytesPerPixel := 13 // if the copy is a PNG of noise
+	if s.format.name == "jpeg" {
+		bytesPerPixel = 8
+	}
+	pixels := 0
+	for _, side := range []int{fullSide, thumbnailSide} {
+		width, height := fitted(s.width, s.height, side)
+		pixels += width * height
+	}
+	return int64(bytesPerPixel*pixels) + compressors
 }
 
 func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {

@@ -56,7 +56,7 @@ func isLargePhoto(m *image.RGBA) bool {
 }
 
 func encodeJPEG(m *image.RGBA, profile []byte) (domain.ImageFile, error) {
-	var out bytes.Buffer
+	var out chunks
 	if err := jpeg.Encode(&out, m, &jpeg.Options{Quality: jpegQuality}); err != nil {
 		return domain.ImageFile{}, err
 	}
@@ -65,11 +65,11 @@ func encodeJPEG(m *image.RGBA, profile []byte) (domain.ImageFile, error) {
 		body := slices.Concat([]byte(jpegProfilePrefix), []byte{1, 1}, profile) // part 1 of 1
 		segment = append(binary.BigEndian.AppendUint16([]byte{0xff, markerAPP2}, uint16(len(body)+2)), body...)
 	}
-	return newFile("image/jpeg", m, slices.Insert(out.Bytes(), 2, segment...)), nil
+	return newFile("image/jpeg", m, out.joinWith(2, segment)), nil
 }
 
 func encodePNG(m *image.RGBA, profile []byte) (domain.ImageFile, error) {
-	var out bytes.Buffer
+	var out chunks
 	if err := png.Encode(&out, m); err != nil {
 		return domain.ImageFile{}, err
 	}
@@ -83,7 +83,28 @@ func encodePNG(m *image.RGBA, profile []byte) (domain.ImageFile, error) {
 		chunk = binary.BigEndian.AppendUint32(chunk, crc32.ChecksumIEEE(body.Bytes()))
 	}
 	const afterHeader = len(pngSignature) + 25
-	return newFile("image/png", m, slices.Insert(out.Bytes(), afterHeader, chunk...)), nil
+	return newFile("image/png", m, out.joinWith(afterHeader, chunk)), nil
+}
+
+// chunks collects an encoder's output. It allocates twice the file's size, where a growing buffer takes up to four
+// times as much.
+type chunks struct {
+	parts [][]byte
+	size  int
+}
+
+func (c *chunks) Write(p []byte) (int, error) {
+	c.parts, c.size = append(c.parts, bytes.Clone(p)), c.size+len(p)
+	return len(p), nil
+}
+
+// joinWith returns the file, with more bytes inserted at an offset.
+func (c *chunks) joinWith(offset int, inserted []byte) []byte {
+	file := make([]byte, 0, c.size+len(inserted))
+	for _, part := range c.parts {
+		file = append(file, part...)
+	}
+	return slices.Insert(file, offset, inserted...)
 }
 
 func newFile(mediaType string, m *image.RGBA, data []byte) domain.ImageFile {

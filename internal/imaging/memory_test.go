@@ -1,6 +1,7 @@
 package imaging
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"image"
@@ -8,6 +9,7 @@ import (
 	"math/rand/v2"
 	"runtime"
 	"runtime/debug"
+	"strings"
 	"sync"
 	"testing"
 
@@ -58,7 +60,7 @@ func TestMemoryEstimate(t *testing.T) {
 	draw.Draw(deep, deep.Rect, photo, image.Point{}, draw.Src)
 	for name, file := range map[string][]byte{"JPEG": testimage.PhonePhoto(photo), "noise": testimage.PNG(noise),
 		"16 bits": testimage.PNG(deep), "wide": testimage.PNG(testimage.Photo(1, domain.MaxImageSide, 8)),
-		"tiny": testimage.PNG(testimage.Photo(1, 8, 8)), "progressive": testimage.Progressive(2400, 1800)} {
+		"noisy JPEG": testimage.JPEG(noise), "tiny": testimage.PNG(testimage.Photo(1, 8, 8)), "progressive": testimage.Progressive(2400, 1800)} {
 		t.Run(name, func(t *testing.T) { wantEstimateHolds(t, file) })
 	}
 }
@@ -78,7 +80,7 @@ func TestFiftyLargestImagesStayWithinTheBound(t *testing.T) {
 				_, _, err := d.ConvertImage(t.Context(), file)
 				var now runtime.MemStats
 				runtime.ReadMemStats(&now)
-				if grown := int64(now.HeapAlloc - before.HeapAlloc); grown > memoryBound || domain.KindOf(err) != domain.Invalid {
+				if grown := int64(now.HeapAlloc - before.HeapAlloc); grown > maxBound || domain.KindOf(err) != domain.Invalid {
 					t.Errorf("the heap has grown by %d MiB: %v", grown>>20, err)
 				}
 			})
@@ -92,7 +94,7 @@ func TestFiftyLargestImagesStayWithinTheBound(t *testing.T) {
 
 func TestWaitingEndsWithTheRequest(t *testing.T) {
 	d, file := NewDecoder(), testimage.PNG(fixturePhoto())
-	if !d.pool.free.TryAcquire(poolBytes) {
+	if !d.pool.free.TryAcquire(d.pool.size) {
 		t.Fatal("a new pool is in use")
 	}
 	ctx, cancel := context.WithCancel(t.Context())
@@ -100,8 +102,29 @@ func TestWaitingEndsWithTheRequest(t *testing.T) {
 	if _, err := d.InspectImage(ctx, file); domain.KindOf(err) != domain.Unavailable {
 		t.Errorf("with a full pool: %v", err)
 	}
-	d.pool.free.Release(poolBytes)
-	if _, err := d.InspectImage(t.Context(), file); err != nil || !d.pool.free.TryAcquire(poolBytes) {
+	d.pool.free.Release(d.pool.size)
+	if _, err := d.InspectImage(t.Context(), file); err != nil || !d.pool.free.TryAcquire(d.pool.size) {
 		t.Errorf("the pool is not free again: %v", err)
+	}
+}
+
+func TestSmallBudget(t *testing.T) {
+	subsampled := func(marker byte, width, height uint16) []byte {
+		return bytes.Replace(jpegHeader(marker, width, height, 3), []byte{1, 0x11, 0}, []byte{1, 0x22, 0}, 1)
+	}
+	d := NewDecoderWithin(1)
+	for name, tc := range map[string]struct {
+		file []byte
+		want string // an admitted header turns out to have no pixels
+	}{
+		"phone photo":  {subsampled(markerBaseline, 4032, 3024), "The JPEG file is"},
+		"a larger one": {subsampled(markerBaseline, 5000, 5000), "not have enough memory for this JPEG file of 5000 × 5000"},
+		"progressive":  {subsampled(markerProgressive, 4032, 3024), "not have enough memory"},
+		"screenshot":   {testimage.Bomb(2560, 1440), "The PNG file is"},
+		"large PNG":    {testimage.Bomb(4000, 4000), "not have enough memory"},
+	} {
+		if _, _, err := d.ConvertImage(t.Context(), tc.file); err == nil || !strings.Contains(err.Error(), tc.want) {
+			t.Errorf("%s: %v, want %q", name, err, tc.want)
+		}
 	}
 }

@@ -10,17 +10,19 @@ import (
 )
 
 const (
-	// memoryBound covers the buffers of all images, including those that are not yet collected.
-	memoryBound = 512 << 20
-	// poolBytes bounds the buffers of the images in progress. An image that needs more is decoded alone.
-	poolBytes = 256 << 20
-	// maxDecodingBytes leaves room for an image's copies. It admits a progressive color JPEG of the largest size, but
-	// one in CMYK only up to 17 megapixels.
+	// maxBound covers the buffers of all images, including those that are not yet collected.
+	maxBound = 512 << 20
+	// minBound is enough to upload a baseline JPEG of 12 megapixels, which is what most phones take.
+	minBound = 64 << 20
+	// maxDecodingBytes leaves room in maxBound for an image's copies. It admits a progressive color JPEG of the largest
+	// size, but one in CMYK only up to 17 megapixels.
 	maxDecodingBytes = 400 << 20
 )
 
 // A pool admits images by the memory that they need, in order of arrival.
 type pool struct {
+	bound    int64 // bytes of all buffers, including garbage
+	size     int64 // bytes of the images in progress; an image that needs more is decoded alone
 	free     *semaphore.Weighted
 	minShare int64 // limits the number of images in progress
 
@@ -28,20 +30,21 @@ type pool struct {
 	garbage int64 // bytes that finished images have left since the pool's last collection
 }
 
-func newPool(workers int) *pool {
-	return &pool{free: semaphore.NewWeighted(poolBytes), minShare: poolBytes / int64(workers)}
+func newPool(bound int64, workers int) *pool {
+	size := bound / 2
+	return &pool{bound: bound, size: size, free: semaphore.NewWeighted(size), minShare: size / int64(workers)}
 }
 
-// acquire waits until need bytes fit into memoryBound. It collects garbage if that is in the way, because the runtime
+// acquire waits until need bytes fit into the bound. It collects garbage if that is in the way, because the runtime
 // alone would let the heap grow to a multiple of the pool.
 func (p *pool) acquire(ctx context.Context, need int64) (release func(), err error) {
-	share := min(max(need, p.minShare), poolBytes)
+	share := min(max(need, p.minShare), p.size)
 	if err := p.free.Acquire(ctx, share); err != nil {
 		return nil, err
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.garbage+max(need, poolBytes) > memoryBound {
+	if p.garbage+max(need, p.size) > p.bound {
 		runtime.GC()
 		p.garbage = 0
 	}

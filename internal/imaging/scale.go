@@ -2,13 +2,19 @@ package imaging
 
 import "image"
 
+// fitted shrinks a size to at most limit pixels on a side, and keeps its proportions.
+func fitted(width, height, limit int) (int, int) {
+	longest := max(width, height)
+	if longest <= limit {
+		return width, height
+	}
+	return max(1, (width*limit+longest/2)/longest), max(1, (height*limit+longest/2)/longest)
+}
+
 // fit returns the upright image, shrunk to at most limit pixels on a side. Each pixel is the average of the area that
 // it covers, so that no source pixel is skipped.
 func (r *raster) fit(limit int) *image.RGBA {
-	width, height := r.width, r.height
-	if longest := max(width, height); longest > limit {
-		width, height = max(1, (width*limit+longest/2)/longest), max(1, (height*limit+longest/2)/longest)
-	}
+	width, height := fitted(r.width, r.height, limit)
 	out := image.NewRGBA(image.Rect(0, 0, width, height))
 	colors, sums := make([][4]uint8, r.width), make([][4]uint32, r.width)
 	// On a common scale, a source row is height units tall, and an output row is r.height units tall.
