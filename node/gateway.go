@@ -22,8 +22,8 @@ import (
 func (n *Node) gatewayConfig() (gateway.Config, error) {
 	c := gateway.Config{Dev: n.cfg.Dev, HTTP: n.cfg.Address(), Hosts: n.cfg.Hosts, MaxConns: n.cfg.Connections, Now: n.opts.Now,
 		Access: n.cfg.Access, Limits: n.cfg.Limits, Tracer: n.opts.Trace.Tracer(),
-		PasswordMemory: n.opts.PasswordMemory,
-		PublicURL:      strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
+		PasswordMemory: n.opts.PasswordMemory, MemoryLimit: n.opts.Memory.Limit,
+		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
 		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
 		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA}
 	if c.IdleTimeout, c.HSTSAge = n.cfg.Idle, n.cfg.HSTS; c.HSTSAge == 0 {

@@ -6,6 +6,7 @@ import (
 	"runtime/metrics"
 	"time"
 
+	"ticketing/internal/imaging"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -16,18 +17,31 @@ type Memory struct {
 	// GCPercent is how far the heap may grow between collections, relative to the live heap without the databases' block
 	// cache and memtables. 0 leaves GOGC alone.
 	GCPercent int
-	// Limit is a soft limit on the Go heap, in bytes; 0 is none. The databases may use half of it.
+	// Limit is a soft limit on the Go heap, in bytes; 0 is none. The databases, images, uploads and password
+	// hashes each get a share of it.
 	Limit int64
 	// IncludesStorage makes the databases count toward Limit even if they allocate outside the Go heap.
 	IncludesStorage bool
 }
 
-// maxStorage is what the databases may take, in bytes; 0 is no limit.
+// baseHeap is roughly what the rules, the templates and the shards keep in an idle server, in bytes.
+const baseHeap = 64 << 20
+
+// maxStorage is what the databases may take, in bytes; 0 is no limit. It is half of what baseHeap leaves, because the
+// collector runs continuously when the live heap approaches the limit.
 func (m Memory) maxStorage() int64 {
 	if store.UsesGoHeap || m.IncludesStorage {
-		return m.Limit / 2
+		return max((m.Limit-baseHeap)/2, m.Limit/4)
 	}
 	return 0
+}
+
+// imageDecoder returns a decoder that may use a third of the limit.
+func (m Memory) imageDecoder() *imaging.Decoder {
+	if m.Limit == 0 {
+		return imaging.NewDecoder()
+	}
+	return imaging.NewDecoderWithin(m.Limit / 3)
 }
 
 // heapLimit is what remains for the Go heap if the databases may take that many bytes.
@@ -55,6 +69,7 @@ func (n *Node) manageMemory(ctx context.Context) {
 	if m.GCPercent == 0 {
 		return
 	}
+	n.running.Go(func() { n.returnStartupMemory(ctx) })
 	debug.SetGCPercent(m.GCPercent)
 	live, seen := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
 	for store.UsesGoHeap && ctx.Err() == nil {
@@ -63,5 +78,15 @@ func (n *Node) manageMemory(ctx context.Context) {
 			debug.SetGCPercent(m.gcPercent(seen, n.store.MemoryInUse()))
 		}
 		n.pause(ctx, shard.UntilMultiple(500*time.Millisecond))
+	}
+}
+
+// returnStartupMemory gives the garbage of compiling rules and replaying logs back to the operating system. An idle
+// runtime would take minutes to do so.
+func (n *Node) returnStartupMemory(ctx context.Context) {
+	select {
+	case <-n.caught:
+		debug.FreeOSMemory()
+	case <-ctx.Done():
 	}
 }

@@ -32,7 +32,7 @@ func TestHeapAndStorageShareACgroupLimit(t *testing.T) {
 	if !store.UsesGoHeap {
 		total += storage
 	}
-	if storage != m.Limit/2 || total != m.Limit {
+	if storage != (300-64)/2<<20 || total != m.Limit {
 		t.Errorf("storage may take %d bytes, and the server %d in all", storage, total)
 	}
 }

@@ -200,7 +200,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	}
 	n = &Node{cfg: cfg, opts: opts, log: opts.Log, started: opts.Now().UTC(), mapChanged: make(chan struct{}, 1),
 		news: make(chan struct{}, 1), toPlace: make(chan struct{}, 1), caught: make(chan struct{}),
-		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: imaging.NewDecoder()}
+		groups: map[shardKey]*group{}, gone: map[string][]float64{}, imageDecoder: opts.Memory.imageDecoder()}
 	n.reports = membership.NewReports(opts.Now, n.members.Names)
 	if cfg.ClusterMoveRate > 0 {
 		n.pace = replica.NewPace(int64(cfg.ClusterMoveRate) * 1e6)

@@ -23,7 +23,7 @@ func serverMemory(cfg config.Config, log *slog.Logger) (m node.Memory) {
 	}
 	var share int64
 	if cgroup, err := memlimit.FromCgroup(); err == nil && cgroup < math.MaxInt64 {
-		share = int64(compile.ServerShare * float64(cgroup))
+		share = cgroupShare(int64(cgroup))
 	}
 	switch fromEnv := debug.SetMemoryLimit(-1); {
 	case cfg.Memory > 0:
@@ -38,4 +38,11 @@ func serverMemory(cfg config.Config, log *slog.Logger) (m node.Memory) {
 			"limit_mib", m.Limit>>20, "recommended_mib", share>>20)
 	}
 	return m
+}
+
+// cgroupShare returns the default memory limit in a cgroup, in bytes. In a small cgroup, a fixed share would not leave
+// enough for the binary's pages, the rules' machine code and the compiler's process.
+func cgroupShare(cgroup int64) int64 {
+	const outsideHeap = 128 << 20
+	return min(int64(compile.ServerShare*float64(cgroup)), max(cgroup-outsideHeap, cgroup/2))
 }

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
@@ -42,7 +43,7 @@ func isCommon(word string) bool { _, ok := common()[word]; return ok }
 
 // CheckPassword reports what is wrong with a password for a new account, as Invalid. It has least characters or more.
 func CheckPassword(password, email string, least int) error {
-	return newPasswords(least, 0).check("password", password, email)
+	return newPasswords(&edge.Config{PasswordMin: least}).check("password", password, email)
 }
 
 // check reports what is wrong with a new password, as Invalid about the named field. Nothing is trimmed or cut off.

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 )
 
 // What anybody would try first is refused: the most used passwords, and what everybody knows of the account and the site.
@@ -11,7 +12,7 @@ func TestWeakPasswords(t *testing.T) {
 	if n := len(common()); n < 10_000 {
 		t.Fatalf("the list has %d", n)
 	}
-	p := newPasswords(domain.MinPassword, 0, siteWords([]string{"talk.bakers.example"})...)
+	p := newPasswords(&edge.Config{PasswordMin: domain.MinPassword}, siteWords([]string{"talk.bakers.example"})...)
 	for password, ok := range map[string]bool{
 		"dolphins": false, "swordfish": false, "creative": false, "redskins": false, "Cheyenne7": false, "12345678": false, "zzzzzzzz": false,
 		"ticketing": false, "Ticketing2026!": false, "bakers-bakers": false, "carolxyz": false, "CarolXYZ#1": false, "Carol Smith": false, "smithcarol99": false,
@@ -26,7 +27,7 @@ func TestWeakPasswords(t *testing.T) {
 // The same letters are the same password in whichever form a system sends them, also for accounts of before that was so.
 func TestPasswordForms(t *testing.T) {
 	const composed, decomposed = "contrase\u00f1a larga \u00e9", "contrasen\u0303a larga e\u0301"
-	p := newPasswords(domain.MinPassword, 0)
+	p := newPasswords(&edge.Config{PasswordMin: domain.MinPassword})
 	old := hashRaw(decomposed, argonMemory)
 	for _, tc := range []struct {
 		hash, password string

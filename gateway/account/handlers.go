@@ -19,7 +19,7 @@ type Handlers struct {
 
 // New returns the handlers. They send mail from Start on.
 func New(w *web.Web) *Handlers {
-	g := &Handlers{Web: w, Passwords: newPasswords(w.Config.PasswordMin, w.Config.PasswordMemory,
+	g := &Handlers{Web: w, Passwords: newPasswords(&w.Config,
 		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
 	registerEd25519()
 	w.SignInPage = g.keepForm

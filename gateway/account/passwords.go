@@ -16,6 +16,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 )
 
 // argon2id's parameters, OWASP's minimum: 19 MiB, two passes, one lane; about 29 ms of a core.
@@ -38,11 +39,14 @@ type Passwords struct {
 	Hashed  atomic.Int64 // hashes computed so far
 }
 
-// newPasswords returns a hasher that uses memory KiB for each new hash, or the default for zero.
-func newPasswords(least int, memory uint32, site ...string) *Passwords {
+// newPasswords returns a hasher that computes one hash per CPU at a time, within an eighth of the memory limit.
+func newPasswords(c *edge.Config, site ...string) *Passwords {
 	n := runtime.GOMAXPROCS(0)
-	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), least: least, site: site}
-	p.dummy = phc{memory: cmp.Or(memory, argonMemory), time: argonTime, lanes: argonLanes,
+	if c.MemoryLimit > 0 {
+		n = max(1, min(n, int(c.MemoryLimit/8/(argonMemory<<10))))
+	}
+	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), least: c.PasswordMin, site: site}
+	p.dummy = phc{memory: cmp.Or(c.PasswordMemory, argonMemory), time: argonTime, lanes: argonLanes,
 		salt: random(argonSalt), key: random(argonKey)}
 	return p
 }

@@ -1,10 +1,12 @@
 package account
 
 import (
+	"runtime"
 	"strings"
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 )
 
 func FuzzPHC(f *testing.F) {
@@ -17,7 +19,7 @@ func FuzzPHC(f *testing.F) {
 }
 
 func TestPasswordsInParallelAreBounded(t *testing.T) {
-	p := newPasswords(domain.MinPassword, 0)
+	p := newPasswords(&edge.Config{PasswordMin: domain.MinPassword})
 	p.queue = 0
 	_, err := p.hash(t.Context(), "x")
 	if domain.KindOf(err) != domain.Unavailable {
@@ -26,7 +28,7 @@ func TestPasswordsInParallelAreBounded(t *testing.T) {
 }
 
 func TestPasswordHash(t *testing.T) {
-	p := newPasswords(domain.MinPassword, 0)
+	p := newPasswords(&edge.Config{PasswordMin: domain.MinPassword})
 	h := HashPassword("a password")
 	for _, tc := range []struct {
 		hash, password string
@@ -37,6 +39,15 @@ func TestPasswordHash(t *testing.T) {
 	} {
 		if got, err := p.verify(t.Context(), tc.hash, tc.password); got != tc.want || err != nil {
 			t.Errorf("%q %q: %v, %v", tc.hash, tc.password, got, err)
+		}
+	}
+}
+
+func TestConcurrentHashesFitTheMemoryLimit(t *testing.T) {
+	cpus := runtime.GOMAXPROCS(0)
+	for limit, want := range map[int64]int{0: cpus, 64 << 20: 1, 192 << 20: 1, 384 << 20: min(2, cpus), 1 << 40: cpus} {
+		if got := cap(newPasswords(&edge.Config{MemoryLimit: limit}).slots); got != want {
+			t.Errorf("%d hashes at a time within %d MiB, want %d", got, limit>>20, want)
 		}
 	}
 }

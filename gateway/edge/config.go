@@ -223,6 +223,7 @@ type Config struct {
 	PublicURL      string           // base of absolute links, such as "https://example.org"; see [PublicURL]
 	PasswordMin    int              // characters of a new password, 8
 	PasswordMemory uint32           // KiB that argon2id uses for a new hash, 19 MiB; only tests should lower it
+	MemoryLimit    int64            // of the process, in bytes, which bounds uploads and password hashes; 0 is none
 	Language       string           // of pages for those who ask for none that there is, "en"
 	SignUpStrict   bool             // a sign-up does not tell whether the address is taken
 	ModuleSize     int              // bytes of an uploaded module, 4 MiB

@@ -60,7 +60,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		limits: newLimits(c.Limits, secret, c.Now), Metrics: newMetrics(), streams: newStreams(max(1, c.MaxConns/2)),
 		Timing: Timing{Heartbeat: 15 * time.Second, Recheck: time.Minute, Pause: 100 * time.Millisecond, Write: 10 * time.Second},
 	}
-	e.bodies = newLargeBodies()
+	e.bodies = newLargeBodies(e.Config.MemoryLimit)
 	e.conns.fresh = make(map[*conn]struct{})
 	if c.HSTS { // for this name alone: it holds for all ports, and nobody can click it away
 		e.hsts = fmt.Appendf(nil, "max-age=%d", int(max(0, c.HSTSAge).Seconds()))

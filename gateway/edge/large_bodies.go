@@ -27,7 +27,7 @@ const (
 // reserve its size when the header arrives. Until there is space, the body waits in the client's socket.
 const (
 	// bodyBudget is the size of all such bodies together. API keys and sessions each have their own, so that members
-	// cannot slow down the Moderation API.
+	// cannot slow down the Moderation API. Under a memory limit, the budget is at most an eighth of it.
 	bodyBudget = 96 << 20
 	// userBudget is one user's share, so that a client that sends slowly does not block the others.
 	userBudget = ImageJSONLimit
@@ -46,6 +46,7 @@ const bodiesBusy = "The server is busy with other uploads. Try again in a moment
 // largeBodies holds the budgets, and the grant of each request whose body is being read.
 type largeBodies struct {
 	routes         []*Route
+	budget         int // of keys, and of sessions; no body can be larger
 	keys, sessions *semaphore.Weighted
 	reserved       atomic.Int64 // bytes
 
@@ -68,8 +69,10 @@ type bodyGrant struct {
 	expiry    *time.Timer
 }
 
-func newLargeBodies() *largeBodies {
-	return &largeBodies{keys: semaphore.NewWeighted(bodyBudget), sessions: semaphore.NewWeighted(bodyBudget),
+// newLargeBodies takes the process's memory limit in bytes, or 0.
+func newLargeBodies(memoryLimit int64) *largeBodies {
+	budget := min(max(cmp.Or(memoryLimit/8, bodyBudget), chunkedLimit), bodyBudget)
+	return &largeBodies{budget: int(budget), keys: semaphore.NewWeighted(budget), sessions: semaphore.NewWeighted(budget),
 		users: map[domain.ID]*userShare{}, requests: map[*fasthttp.RequestHeader]*bodyGrant{}}
 }
 
@@ -117,8 +120,8 @@ func (g *Edge) admitLargeBody(h *fasthttp.RequestHeader, rt *Route) fasthttp.Req
 	}
 	if user, ok := g.senderOf(h, rt); !ok {
 		grant.refusal = bodyLimit
-	} else if size > rt.Limit {
-		grant.refusal = rt.Limit
+	} else if limit := min(rt.Limit, g.bodies.budget); size > limit {
+		grant.refusal = limit
 	} else if release := g.bodies.acquire(user, int64(size), wait); release == nil {
 		grant.refusal = noSpace
 	} else {

@@ -12,7 +12,7 @@ import (
 
 func TestBodyBudgets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, key := newLargeBodies(), domain.ID{}
+		b, key := newLargeBodies(0), domain.ID{}
 		ada, bo := domain.NewID(0, time.Now(), 1), domain.NewID(0, time.Now(), 2)
 		first := b.acquire(ada, userBudget, bodyWait)
 		if b.acquire(ada, 1, bodyWait) != nil {
@@ -41,7 +41,7 @@ func TestBodyBudgets(t *testing.T) {
 
 func TestAbandonedGrantExpires(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		b, h := newLargeBodies(), new(fasthttp.RequestHeader)
+		b, h := newLargeBodies(0), new(fasthttp.RequestHeader)
 		b.put(h, &bodyGrant{release: b.acquire(domain.ID{}, bodyBudget, 0)})
 		if b.acquire(domain.ID{}, bodyBudget, 2*largeReading) == nil || b.find(h) != nil {
 			t.Error("the grant has not expired")

@@ -1,0 +1,68 @@
+package cluster
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+// A memoryCgroup is the directory of a control group with a memory limit, in either version of the interface.
+type memoryCgroup string
+
+// newMemoryCgroup creates a group below parent, without swap, and removes it when the benchmark ends.
+func newMemoryCgroup(tb testing.TB, parent string, limit int) memoryCgroup {
+	dir, err := os.MkdirTemp(parent, "ticketing-test-")
+	if err != nil {
+		tb.Fatalf("creating a cgroup: %v", err)
+	}
+	tb.Cleanup(func() {
+		if err := os.Remove(dir); err != nil {
+			tb.Error(err)
+		}
+	})
+	settings := map[string]int{"memory.limit_in_bytes": limit, "memory.swappiness": 0}
+	if _, err := os.Stat(filepath.Join(dir, "memory.max")); err == nil {
+		settings = map[string]int{"memory.max": limit, "memory.swap.max": 0}
+	}
+	for file, value := range settings {
+		if err := os.WriteFile(filepath.Join(dir, file), []byte(strconv.Itoa(value)), 0); err != nil {
+			tb.Fatalf("limiting the cgroup's memory: %v", err)
+		}
+	}
+	return memoryCgroup(dir)
+}
+
+// wrap returns a script that runs a binary in the group. The script runs a copy, because the kernel charges a file's
+// pages to the group that cached them first.
+func (g memoryCgroup) wrap(tb testing.TB, binary string) string {
+	dir := tb.TempDir()
+	script, copied := filepath.Join(dir, "run"), filepath.Join(dir, "ticketing")
+	text := fmt.Sprintf("#!/bin/sh -e\necho $$ > '%s/cgroup.procs'\ncp '%s' '%[3]s'\nsync '%[3]s'\nexec '%[3]s' \"$@\"\n",
+		g, binary, copied)
+	if err := os.WriteFile(script, []byte(text), 0o700); err != nil {
+		tb.Fatal(err)
+	}
+	return script
+}
+
+// anonymousMiB returns the memory of the group's processes that the kernel cannot reclaim.
+func (g memoryCgroup) anonymousMiB() float64 {
+	return float64(g.field("memory.stat", "total_rss")+g.field("memory.stat", "anon")) / (1 << 20)
+}
+
+// oomKills returns the number of processes that the kernel has killed for the limit.
+func (g memoryCgroup) oomKills() int {
+	return g.field("memory.oom_control", "oom_kill") + g.field("memory.events", "oom_kill")
+}
+
+// field returns the number after a name in one of the group's files, or 0 if this version has no such field.
+func (g memoryCgroup) field(file, name string) int {
+	text, _ := os.ReadFile(filepath.Join(string(g), file))
+	_, rest, _ := strings.Cut("\n"+string(text), "\n"+name+" ")
+	digits, _, _ := strings.Cut(rest, "\n")
+	n, _ := strconv.Atoi(digits)
+	return n
+}
