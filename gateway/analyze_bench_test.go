@@ -4,12 +4,8 @@ import (
 	"fmt"
 	"log/slog"
 	"slices"
-	"strings"
-	"sync"
 	"testing"
 	"time"
-
-	"github.com/valyala/fasthttp"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -50,47 +46,4 @@ func BenchmarkAnalyze(b *testing.B) {
 		benchRun(b, g, ctx, 200)
 	}
 	hosttest.ReportCPU(b, began)
-}
-
-// BenchmarkAnalyzeServer is a server on loopback with its clients beside it, which ask again as soon as they are answered: p50-µs is the time of
-// half of the requests, req/s how many there are, and cpu-ns/op what both sides take of the processors.
-func BenchmarkAnalyzeServer(b *testing.B) {
-	for _, clients := range []int{1, 8} {
-		b.Run(fmt.Sprint("clients=", clients), func(b *testing.B) {
-			m := newMemory()
-			m.scorer = shippedScorer(b)
-			s := newSiteOf(b, m, func(c *edge.Config) { c.Now = time.Now })
-			took := make([][]time.Duration, clients)
-			var all sync.WaitGroup
-			began, cpu := time.Now(), hosttest.CPU()
-			for i := range clients {
-				all.Go(func() { took[i] = analyzeLoop(b, s.addr, b.N/clients+1) })
-			}
-			all.Wait()
-			wall := time.Since(began)
-			hosttest.ReportCPU(b, cpu)
-			each := slices.Concat(took...)
-			slices.Sort(each)
-			b.ReportMetric(float64(each[len(each)/2].Microseconds()), "p50-µs")
-			b.ReportMetric(float64(len(each))/wall.Seconds(), "req/s")
-		})
-	}
-}
-
-// analyzeLoop sends requests over one connection, and returns what each took.
-func analyzeLoop(b *testing.B, addr string, n int) (took []time.Duration) {
-	c := fasthttp.HostClient{Addr: addr}
-	req, resp := fasthttp.AcquireRequest(), fasthttp.AcquireResponse()
-	req.Header.SetMethod("POST")
-	req.SetRequestURI("http://" + addr + analyzePath)
-	req.SetBodyString(analyzed)
-	for range n {
-		began := time.Now()
-		if err := c.Do(req, resp); err != nil || resp.StatusCode() != 200 || !strings.Contains(string(resp.Body()), "TOXICITY") {
-			b.Errorf("%v %s", err, resp.Body())
-			return took
-		}
-		took = append(took, time.Since(began))
-	}
-	return took
 }

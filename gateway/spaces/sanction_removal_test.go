@@ -163,7 +163,7 @@ func TestSanctionForm(t *testing.T) {
 // BenchmarkBanRemoval reports how long it takes to remove, and to restore, 5,000 items of one author. Nearly
 // all of them are held, so as many tickets are closed and reopened.
 func BenchmarkBanRemoval(b *testing.B) {
-	s, texts := newLoad(b), make([]client.JudgedText, 5_000)
+	s, texts := newBenchSite(b), make([]client.JudgedText, 5_000)
 	for i := range texts {
 		texts[i] = kimsLine(strconv.Itoa(i), "Offer number "+strconv.Itoa(i), true)
 	}
