@@ -24,7 +24,7 @@ const (
 )
 
 const (
-	tableErasure = 'X'
+	tableErasure = 'X' // also has the rows of bucket_markers.go
 
 	rowErasureJob    = 'j' // jobSlot, author id, item id or zeros → erasureJob
 	rowErasedSubject = 's' // author's slot, author id, subject id → true, until the author's job is finished
@@ -58,7 +58,7 @@ func erasedSubjectsKey(author domain.ID) shard.Key {
 
 // beingErased reports whether an item or its author has an unfinished erasure. item is a domain.OutsideText.ItemID.
 func beingErased(v *shard.View, author, item domain.ID) bool {
-	return v.Has(jobKey(author, domain.ID{})) || v.Has(jobKey(author, item))
+	return !v.Has(markerKey(rowNoErasures, author)) && (v.Has(jobKey(author, domain.ID{})) || v.Has(jobKey(author, item)))
 }
 
 // eraser finds only quotes in the evidence, because an author's own evidence is found through the decisions.
@@ -88,6 +88,7 @@ func beginErasure(tx *shard.Tx, c *beginErasureCommand) (struct{}, error) {
 			event.Subject = storedSubject(&tx.View, e.Author, e.Item)
 		}
 		tx.Put(key, &erasureJob{Erasure: e, Event: event})
+		tx.Delete(markerKey(rowNoErasures, e.Author))
 	}
 	return struct{}{}, domain.NeedsFormat(tx.Format(), domain.Format6)
 }

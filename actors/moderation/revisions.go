@@ -19,19 +19,18 @@ const (
 // scopeToAuthor gives external content an ID of its own for each author. Several authors may use the same key, and
 // decision IDs, tickets and raids tell items apart by ID alone. Content stored before [domain.Format6] keeps its ID.
 func scopeToAuthor(tx *shard.Tx, item *domain.Item) {
-	if tx.Format() >= domain.Format6 {
+	markBucket(tx, item.Author.ID)
+	if tx.Format() >= domain.Format6 || allScoped(&tx.View, item.Author.ID) { // a new leader may not know the format yet
 		item.ID = storedSubject(&tx.View, item.Author.ID, item.ID)
 	}
 }
 
 // storedSubject returns the ID under which an author's external item is stored, or would be.
 func storedSubject(v *shard.View, author, item domain.ID) domain.ID {
-	subject := domain.ScopedItemID(item, author)
-	v.Scan(shard.KeyOf(tableDecision, author, item[:]), func(shard.Key, func(any)) bool {
-		subject = item
-		return false
-	})
-	return subject
+	if !allScoped(v, author) && hasRows(v, shard.KeyOf(tableDecision, author, item[:])) {
+		return item
+	}
+	return domain.ScopedItemID(item, author)
 }
 
 // revisions summarizes the stored revisions of an external item.

@@ -1,0 +1,55 @@
+package moderation
+
+import (
+	"fmt"
+	"testing"
+
+	"ticketing/domain"
+)
+
+// reads returns how often the service's batches have read the database.
+func (w *world) reads() (lookups, scans uint64) {
+	for _, sh := range w.sys.Shards(Name) {
+		lookups, scans = lookups+sh.Local().Stats.Lookups.Load(), scans+sh.Local().Stats.Scans.Load()
+	}
+	return lookups, scans
+}
+
+// storeItems stores new items of the same 64 authors.
+func (w *world) storeItems(batch int) {
+	texts := make([]domain.JudgeText, 64)
+	for i := range texts {
+		texts[i] = outsideText(fmt.Sprint(batch), true)
+		texts[i].Text.Writer = fmt.Sprint(i)
+	}
+	if _, err := w.Client.Judge(w.t.Context(), domain.Meta{At: w.at}, texts); err != nil {
+		w.t.Fatal(err)
+	}
+}
+
+func TestMarkersSaveReads(t *testing.T) {
+	w, _ := newErasureWorld(t)
+	w.storeItems(0)
+	w.erase(domain.OutsideText{Space: "game", Writer: "0"}, func() {})
+	w.storeItems(1)
+	lookups, scans := w.reads()
+	w.storeItems(2)
+	if l, s := w.reads(); l-lookups >= 64 || s-scans > 64 {
+		t.Errorf("64 items took %d lookups and %d scans", l-lookups, s-scans)
+	}
+}
+
+// An item from before format 6 is still recognized once its bucket has markers.
+func TestMarkersKeepUnscopedItems(t *testing.T) {
+	w, _ := newErasureWorld(t)
+	var subjects []domain.ID
+	for rev, format := range []int{domain.SpaceFormat, domain.Format7, domain.Format7} {
+		w.format.Store(int64(format))
+		text := outsideText("1", true)
+		text.Rev = uint32(rev + 1)
+		d, err := w.judgeOne(text)
+		if subjects = append(subjects, d.Subject); err != nil || d.Subject != text.Text.ItemID() {
+			t.Fatalf("the revisions have the IDs %v: %v", subjects, err)
+		}
+	}
+}
