@@ -94,20 +94,19 @@ func (tx *Tx) reindex(kind store.Kind, k Key, old, val []byte) {
 	}
 }
 
-// reindexState is reindex for a state row, and must precede the write. Posts and comments must not pay for a lookup, so
-// a value without terms is compared only with an old value that is in memory. A service that removes the last term from
-// a row has just read the row.
+// reindexState is reindex for a state row, and must precede the write. Most values are new and must not cost a lookup, so
+// a value is compared only with an old one that is in memory. A service that removes a term from a row has just read
+// the row. If it has not, the index keeps a row that leads to nothing, but never lacks one.
 func (tx *Tx) reindexState(k Key, val []byte) {
 	e := tx.eraser
 	if !e.indexed(store.KindState, k) {
 		return
 	}
 	var old []term
-	now := e.terms(store.KindState, k, val)
-	if len(now) > 0 || val == nil || tx.inMemory(k) {
+	if val == nil || tx.inMemory(k) {
 		tx.read(store.KindState, k, func(b []byte) { old = e.terms(store.KindState, k, b) })
 	}
-	tx.indexWrites(store.KindState, k, old, now, tx.add)
+	tx.indexWrites(store.KindState, k, old, e.terms(store.KindState, k, val), tx.add)
 }
 
 // inMemory reports whether a state row can be read without a lookup in the store.

@@ -109,11 +109,13 @@ func (w indexWorld) write() *Request {
 	t, how := w.ticket(), w.rand.IntN(6)
 	k := KeyAt("qtu"[w.rand.IntN(3)], domain.Slot(w.rand.IntN(4)), []byte{byte(w.rand.IntN(20))})
 	return &Request{Code: opRun, Cmd: &run{w.meta(), func(tx *Tx) any {
+		if how > 0 {
+			tx.Has(k) // as a service reads a row that it changes
+		}
 		switch mark := tx.Mark(); how {
 		case 0:
 			tx.Delete(k)
 		case 1:
-			tx.Has(k)
 			tx.Put(k, t.Tombstone())
 		case 2:
 			tx.Put(k, &t)
