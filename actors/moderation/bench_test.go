@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -120,4 +121,50 @@ func BenchmarkDecisionLog(b *testing.B) {
 			}
 		})
 	}
+}
+
+// BenchmarkRecallIndex reports what the index adds to a held comment. Two services take turns, and only one has had its
+// backfill, without which no rows are written.
+func BenchmarkRecallIndex(b *testing.B) {
+	const batch = 500
+	var worlds [2]*world
+	var cpu [2]time.Duration
+	for i := range worlds {
+		worlds[i] = newWorldWith(b, inTxHandler(), hosttest.HoldAll)
+		worlds[i].rules(rule("spam", hosttest.HoldAll, ""))
+	}
+	worlds[1].backfill()
+	for b.Loop() {
+		for i, w := range worlds {
+			start := hosttest.CPU()
+			w.commentInBulk(batch)
+			cpu[i] += hosttest.CPU() - start
+		}
+	}
+	comments := float64(b.N * batch)
+	b.ReportMetric(float64((cpu[1]-cpu[0]).Microseconds())/comments, "cpu-µs/comment")
+	b.ReportMetric(float64(worlds[1].compactedSize()-worlds[0].compactedSize())/comments, "disk-B/comment")
+	b.ReportMetric(0, "ns/op")
+}
+
+// commentInBulk has n authors of the first shard write a comment each, and waits for the decisions.
+func (w *world) commentInBulk(n int) {
+	w.later(time.Second)
+	events, epoch := make([]domain.EventData, n), w.epoch(domain.ID{})
+	var c domain.Comment
+	for i := range events {
+		w.n++
+		c = domain.Comment{ID: domain.NewID(0, w.at, w.n), Text: "Hello.", Content: domain.Content{Rev: 1, CreatedAt: w.at},
+			Author: domain.Author{ID: domain.NewID(domain.Slot(i%(domain.Slots/worldShards)), noon, 1)}}
+		events[i] = &domain.CommentCreated{Comment: c, Epoch: epoch}
+	}
+	w.emit("comments", events...)
+	w.last(c.Author.ID, c.ID, 1)
+}
+
+func (w *world) compactedSize() int64 {
+	if err := cmp.Or(w.node.Flush(), w.db.Compact(w.t.Context(), []byte{0}, []byte{0xff}, false)); err != nil {
+		w.t.Fatal(err)
+	}
+	return w.db.Metrics().Total().TablesSize
 }

@@ -41,11 +41,15 @@ type inTx struct {
 	fn          func(tx *shard.Tx)
 }
 
-func newErasureWorld(t *testing.T) (w *world, run func(fn func(m *memory))) {
-	w = newWorldWith(t, shard.Command(opInTx, func(tx *shard.Tx, c *inTx) (int, error) {
+func inTxHandler() shard.Handler {
+	return shard.Command(opInTx, func(tx *shard.Tx, c *inTx) (int, error) {
 		c.fn(tx)
 		return 0, nil
-	}), hosttest.HoldAll, hosttest.RejectAll)
+	})
+}
+
+func newErasureWorld(t *testing.T) (w *world, run func(fn func(m *memory))) {
+	w = newWorldWith(t, inTxHandler(), hosttest.HoldAll, hosttest.RejectAll)
 	r := rule("hold", hosttest.HoldAll, "")
 	r.Shadow = &domain.Candidate{Digest: domain.DigestOf(hosttest.RejectAll), Version: "v2"}
 	w.rules(r)

@@ -144,11 +144,7 @@ func findRecall(v *shard.View, q *byID) (r storedRecall, err error) {
 
 // recallsUnder loads the recalls whose IDs end the keys under a prefix, at most the newest maxRecallsListed.
 func recallsUnder(v *shard.View, prefix shard.Key) (all []storedRecall) {
-	var ids []domain.ID
-	v.Scan(prefix, func(k shard.Key, _ func(any)) bool {
-		ids = append(ids, domain.ID(k[len(prefix):]))
-		return true
-	})
+	ids := idsUnder(v, prefix)
 	for _, id := range ids[max(len(ids)-maxRecallsListed, 0):] {
 		if r, err := findRecall(v, &byID{id}); err == nil {
 			all = append(all, r)

@@ -28,10 +28,7 @@ type indexWorld struct {
 
 func newIndexWorld(t *testing.T, seed uint64) *indexWorld {
 	w := &indexWorld{random: rand.New(rand.NewPCG(seed, 60)), seen: map[string]bool{},
-		world: newWorldWith(t, shard.Command(opInTx, func(tx *shard.Tx, c *inTx) (int, error) {
-			c.fn(tx)
-			return 0, nil
-		}))}
+		world: newWorldWith(t, inTxHandler())}
 	w.authors = []domain.Author{w.author(0), w.author(0), w.author(1)}
 	w.changeRules()
 	return w

@@ -5,6 +5,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
 )
 
 // One command changes at most recallBatch items, and stops early at the limits of a Moderation API command.
@@ -188,12 +189,17 @@ type recallRange struct {
 }
 
 func recallCounts(v *shard.View, q *recallRange) (sum domain.RecallCounts, err error) {
-	for slot := q.First; slot < q.End; slot++ {
-		var n domain.RecallCounts
-		v.Get(recallKey(slot, rowCounts, q.Recall[:]), &n)
-		addRecallCounts(&sum, n)
+	rows := v.Scanner(nil) // every step of a recall calls this, and seeks are cheaper than lookups
+	defer rows.Close()
+	for slot := q.First; slot < q.End && err == nil; slot++ {
+		rows.Scan(recallKey(slot, rowCounts, q.Recall[:]), nil, func(_ shard.Key, val []byte) bool {
+			var n domain.RecallCounts
+			err = wire.Unmarshal(val, &n)
+			addRecallCounts(&sum, n)
+			return false
+		})
 	}
-	return sum, nil
+	return sum, err
 }
 
 func addRecallCounts(sum *domain.RecallCounts, n domain.RecallCounts) {

@@ -15,7 +15,7 @@ const (
 	previewSamples = 10              // of each result
 
 	// A preview of more than exactPreviewItems relies on an estimate, and counts whole authors only for briefPreviewTime.
-	exactPreviewItems = 10_000
+	exactPreviewItems = 5_000
 	briefPreviewTime  = 150 * time.Millisecond
 )
 
