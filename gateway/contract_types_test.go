@@ -81,6 +81,7 @@ var describedTypes = map[string]any{
 	"Import": domain.Import{}, "ImportCounts": domain.ImportCounts{}, "ImportUndoPlan": domain.ImportUndoPlan{},
 	"NewImport":    api.NewImport{},
 	"RecallCounts": domain.RecallCounts{}, "RecallPreview": domain.RecallPreview{}, "RecallSample": domain.RecallSample{},
+	"RecallEstimate":  domain.RecallEstimate{},
 	"RecallCandidate": domain.RecallCandidate{}, "RecallCandidates": domain.RecallCandidates{},
 
 	"InvestigationSearch": api.InvestigationSearch{}, "SearchCancellation": api.SearchCancellation{},

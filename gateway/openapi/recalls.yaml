@@ -222,6 +222,19 @@ components:
         edited: {type: integer, minimum: 0, description: 'Items that have a newer revision.'}
         coverage: {type: integer, minimum: 0, maximum: 100, description: 'The percentage of authors whose content was examined. Below 100, the counts describe a random sample.'}
         samples: {type: array, items: {$ref: '#/components/schemas/RecallSample'}}
+        estimate: {$ref: '#/components/schemas/RecallEstimate'}
+    RecallEstimate:
+      type: object
+      description: What a recall would do to the content of all authors. Present if `coverage` is below 100, except shortly after an upgrade.
+      required: [items, reviewed, edited, sampled, publish, queue, stopped]
+      properties:
+        items: {type: integer, minimum: 0, description: 'The exact number of items that a recall would evaluate again.'}
+        reviewed: {type: integer, minimum: 0, description: 'The exact number of items that a moderator has decided.'}
+        edited: {type: integer, minimum: 0, description: 'The exact number of items that have a newer revision.'}
+        sampled: {type: integer, minimum: 0, description: 'How many of `items` were chosen at random and evaluated.'}
+        publish: {type: integer, minimum: 0, description: 'The estimated number of items that would be published.'}
+        queue: {type: integer, minimum: 0, description: 'The estimated number of rejected items that would be held for review.'}
+        stopped: {type: integer, minimum: 0, description: 'The estimated number of items that the current rules stop too.'}
     RecallSample:
       type: object
       description: An item in a preview.

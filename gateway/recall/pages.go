@@ -74,6 +74,24 @@ type previewPage struct {
 	Edit   string // where the rule can be changed
 }
 
+// estimateView is a domain.RecallEstimate for display.
+type estimateView struct{ Items, Reviewed, Edited, Sampled, Publish, Queue, Stopped uint64 }
+
+// Estimated returns the estimate, if there is one. It rounds off the digits that the sample cannot support.
+func (p *previewPage) Estimated() *estimateView {
+	e := p.Estimate
+	if e == nil {
+		return nil
+	}
+	step := 1
+	for e.Sampled > 0 && step*e.Sampled < e.Items {
+		step *= 10
+	}
+	round := func(n int) uint64 { return uint64(min(max((n+step/2)/step, min(n, 1))*step, e.Items)) }
+	return &estimateView{Items: uint64(e.Items), Reviewed: uint64(e.Reviewed), Edited: uint64(e.Edited),
+		Sampled: uint64(e.Sampled), Publish: round(e.Publish), Queue: round(e.Queue), Stopped: round(e.Stopped)}
+}
+
 // Going returns the samples that would get a status.
 func (p *previewPage) Going(status string) []domain.RecallSample {
 	return slices.DeleteFunc(slices.Clone(p.Samples), func(s domain.RecallSample) bool {
