@@ -106,7 +106,7 @@ var mutants = []mutant{
 		" || tx.Format() < domain.Format6 {", " {", "./actors/moderation", "TestDecisionsShareRuleVersionsFromFormat6"},
 	{"12", "Entries are compressed before the format is raised", "runtime/wire/entry.go",
 		"if format >= domain.Format6 && ", "if ", "./runtime/wire", "TestEntriesAreCompressedFromFormat6"},
-	{"12", "Evidence is stored before the format is raised", "actors/moderation/evaluate.go", "if tx.Format() >= domain.PlatformFormat {", "if true {", "./actors/moderation", "TestNothingNewBeforeTheFormat"},
+	{"12", "Evidence is stored before the format is raised", "actors/moderation/evaluate.go", "; tx.Format() >= domain.PlatformFormat {", "; true {", "./actors/moderation", "TestNothingNewBeforeTheFormat"},
 	{"13", "A shard leads without loading its rules", "runtime/shard/lead.go", "	if a.spec.Gain != nil {", "	if false {", "./runtime/shard", "TestGainGatesLeadership"},
 	{"13", "A moderator's early decision leaves no marker", "actors/moderation/human_review.go",
 		"	markEarly(tx, d)\n", "", "./actors/moderation", "TestEarlyDecisions"},
