@@ -90,13 +90,15 @@ func TestRecallReadsOnlyWhatItTouches(t *testing.T) {
 	w.flood(500, "apple", "fine")
 	w.rules(wordRule("bad", "hold", "pear"))
 	w.flood(3, "pear")
-	f := domain.RecallFilter{Rule: "bad", Config: ok(w.RecallCandidates(t.Context(), domain.RecallFilter{})).Items[0].Config}
+	newest := ok(w.RecallCandidates(t.Context(), domain.RecallFilter{})).Items[0]
+	f := domain.RecallFilter{Rule: "bad", Config: newest.Config}
 	slot := w.texts[0].Text.Author().ID.Slot()
 	stats := &w.sys.Shard(Name, slot.Shard(worldShards)).Local().Stats
 	before := stats.Scans.Load() + stats.Lookups.Load()
 	page := ok(system.Query[stoppedPage](t.Context(), w.sys, Name, slot, opScanStopped,
 		&stoppedQuery{Filter: f, From: scanCursor{Slot: slot}}))
-	if reads := stats.Scans.Load() + stats.Lookups.Load() - before; len(page.Items) != 3 || reads > 10+domain.Slots/shard.BucketSlots {
+	reads := stats.Scans.Load() + stats.Lookups.Load() - before
+	if len(page.Items) != 3 || reads > 10+domain.Slots/shard.BucketSlots {
 		t.Errorf("%d items took %d database reads", len(page.Items), reads)
 	}
 }
@@ -113,8 +115,9 @@ func TestRecallEstimate(t *testing.T) {
 	w.rules(wordRule("bad", "reject", "pear"), wordRule("other", "hold", "plum"))
 	e, samples, err := w.estimate(t.Context(), f, ok(w.indexedTotals(t.Context(), f)))
 	near := func(got, want int) bool { return math.Abs(float64(got-want)) < 0.04*items }
-	if err != nil || e.Items != items || e.Reviewed != 5 || e.Sampled != estimateItems || len(samples) != 3*previewSamples ||
-		!near(e.Publish, items*2/3) || !near(e.Queue, items/6) || !near(e.Stopped, items/6) {
+	if err != nil || e.Items != items || e.Reviewed != 5 || e.Sampled != estimateItems ||
+		len(samples) != 3*previewSamples || !near(e.Publish, items*2/3) ||
+		!near(e.Queue, items/6) || !near(e.Stopped, items/6) {
 		t.Errorf("the estimate is %+v with %d examples, %v", e, len(samples), err)
 	}
 }

@@ -131,7 +131,8 @@ func (r *revisionState) add(k shard.Key, d *domain.Decision) {
 
 func (r *revisionState) appendRows(rows []shard.Row, v *shard.View) []shard.Row {
 	d := &r.automatic
-	if r.released || r.sanctioned || !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() }) {
+	caught := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() })
+	if !caught || r.released || r.sanctioned {
 		return rows
 	}
 	row := stoppedRow{Reviewed: r.reviewed, Edited: r.edited, Recalled: !d.Recall.IsZero()}

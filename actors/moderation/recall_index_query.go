@@ -120,7 +120,8 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 	if p.Next.After = last; last.IsZero() {
 		p.Next.Slot++
 	}
-	return !last.IsZero() || len(found) > 0 && (len(p.Items) >= scanPageDecisions || len(p.recallable()) >= scanPageMatches)
+	return !last.IsZero() ||
+		len(found) > 0 && (len(p.Items) >= scanPageDecisions || len(p.recallable()) >= scanPageMatches)
 }
 
 func compareIDs(a, b domain.ID) int { return bytes.Compare(a[:], b[:]) }
@@ -176,8 +177,8 @@ func (r *stoppedReader) matches(e *stoppedEntry) bool {
 	return anyOr(r.filter.Name, e.Name) && (e.Recalled || inTimeRange(r.filter, e.Decision))
 }
 
-// identify returns the outcome that stands for the rule and hash in a key, or nil if the filter excludes them. Keys have
-// only a hash of the version, so the first row of each version costs a lookup of its decision.
+// identify returns the outcome that stands for the rule and hash in a key, or nil if the filter excludes them. Keys
+// have only a hash of the version, so the first row of each version costs a lookup of its decision.
 func (r *stoppedReader) identify(version []byte, decision domain.ID) *domain.RuleOutcome {
 	found, known := r.versions[string(version)]
 	if known {
