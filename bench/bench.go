@@ -92,7 +92,8 @@ func (o Options) runAt(ctx context.Context, r *Report) (err error) {
 }
 
 // with creates the accounts and the API key that the phases need, calls do, and revokes the key.
-func (b *bencher) with(ctx context.Context, urls []string, operator *client.Client, do func(*bencher) error) (err error) {
+func (b *bencher) with(ctx context.Context, urls []string, operator *client.Client,
+	do func(*bencher) error) (err error) {
 	if b.w, err = newWorld(ctx, urls, operator, b.o, b.fx); err != nil {
 		return err
 	}

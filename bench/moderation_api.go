@@ -148,6 +148,9 @@ func (b *bencher) apiPhase(ctx context.Context, phase string) (phases []Phase, e
 		a = apiLoads[phase]
 		request = b.judgeRequests(a)
 	}
+	if err := b.tryRequest(ctx, request); err != nil {
+		return nil, fmt.Errorf("%s: %w", a.name, err)
+	}
 	for _, connections := range counts {
 		finish := b.profile(ctx, fmt.Sprintf("%s-%d-", phase, connections), duration)
 		ph, err := b.callAPI(ctx, a, &load{connections: connections, until: time.Now().Add(duration)}, request)
@@ -161,6 +164,14 @@ func (b *bencher) apiPhase(ctx context.Context, phase string) (phases []Phase, e
 		return append(phases, b.logged(ph)), err
 	}
 	return phases, nil
+}
+
+// tryRequest sends one request that is not measured. It reports a refusal with its cause, and lets the server
+// initialize what the route needs.
+func (b *bencher) tryRequest(ctx context.Context, request requestFunc) error {
+	c := newConn(b.w.hosts[0])
+	defer c.close()
+	return c.expect(ctx, request(nil, 0, 0), http.StatusOK)
 }
 
 // callAPI runs a closed loop. The cost of stored items includes opening their tickets.

@@ -26,7 +26,8 @@ func TestBatchesAreValidAndNeverRepeatAnItem(t *testing.T) {
 		}
 		w.Header().Set("Content-Length", "0")
 	}))
-	b := &bencher{w: &world{hosts: []string{addr}}, api: &integration{space: "s", texts: [][]byte{[]byte(`"a \"text\""`)}}}
+	b := &bencher{w: &world{hosts: []string{addr}},
+		api: &integration{space: "s", texts: [][]byte{[]byte(`"a \"text\""`)}}}
 	l := &load{connections: 1, until: time.Now().Add(time.Minute), enough: 3}
 	ph, err := b.callAPI(t.Context(), apiLoads[phaseBatch], l, b.judgeRequests(apiLoads[phaseStoredBatch]))
 	if f := ph.Figures; err != nil || f.Accepted != 3 || f.Items != 3*batchSize || len(seen) != 2*3*batchSize {

@@ -60,7 +60,8 @@ func TestMemoryEstimate(t *testing.T) {
 	draw.Draw(deep, deep.Rect, photo, image.Point{}, draw.Src)
 	for name, file := range map[string][]byte{"JPEG": testimage.PhonePhoto(photo), "noise": testimage.PNG(noise),
 		"16 bits": testimage.PNG(deep), "wide": testimage.PNG(testimage.Photo(1, domain.MaxImageSide, 8)),
-		"noisy JPEG": testimage.JPEG(noise), "tiny": testimage.PNG(testimage.Photo(1, 8, 8)), "progressive": testimage.Progressive(2400, 1800)} {
+		"noisy JPEG": testimage.JPEG(noise), "tiny": testimage.PNG(testimage.Photo(1, 8, 8)),
+		"progressive": testimage.Progressive(2400, 1800)} {
 		t.Run(name, func(t *testing.T) { wantEstimateHolds(t, file) })
 	}
 }
@@ -118,7 +119,7 @@ func TestSmallBudget(t *testing.T) {
 		want string // an admitted header turns out to have no pixels
 	}{
 		"phone photo":  {subsampled(markerBaseline, 4032, 3024), "The JPEG file is"},
-		"a larger one": {subsampled(markerBaseline, 5000, 5000), "not have enough memory for this JPEG file of 5000 × 5000"},
+		"a larger one": {subsampled(markerBaseline, 5000, 5000), "memory for this JPEG file of 5000 × 5000"},
 		"progressive":  {subsampled(markerProgressive, 4032, 3024), "not have enough memory"},
 		"screenshot":   {testimage.Bomb(2560, 1440), "The PNG file is"},
 		"large PNG":    {testimage.Bomb(4000, 4000), "not have enough memory"},

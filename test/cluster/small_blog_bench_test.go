@@ -78,7 +78,8 @@ func newStandalone(tb testing.TB, program string) *Node {
 	dir := tb.TempDir()
 	n := &Node{Name: "blog", Dir: filepath.Join(dir, "data"), URL: "http://" + address, Program: program, tb: tb,
 		config: filepath.Join(dir, "config.yaml")}
-	if err := os.WriteFile(n.config, fmt.Appendf(nil, "dev: true\ndata: %q\nhttp: %q\n", n.Dir, address), 0o600); err != nil {
+	settings := fmt.Appendf(nil, "dev: true\ndata: %q\nhttp: %q\n", n.Dir, address)
+	if err := os.WriteFile(n.config, settings, 0o600); err != nil {
 		tb.Fatal(err)
 	}
 	tb.Cleanup(func() {
