@@ -82,8 +82,8 @@ func (c Client) Stats(ctx context.Context, rule string) ([]domain.VersionStats, 
 	return sorted(all), nil
 }
 
-// FlushStats makes a shard commit its rule statistics and the counters of stateless checks, before its leader hands over
-// or stops. For the next half minute it commits both with each decision, so that nothing is lost with the leadership.
+// FlushStats makes a shard commit its rule statistics and the counters of stateless checks, before its leader hands
+// over or stops. For the next half minute it commits both with each decision, so that the transfer loses nothing.
 func (c Client) FlushStats(ctx context.Context, index int) error {
 	first := slotOf(index, len(c.sys.Shards(Name)))
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, first, opFlushStats, &flushStats{First: first})

@@ -84,8 +84,8 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 	}
 }
 
-// addItemHits adds the hits of all fields. Positions in alt texts and in the text of HTML mean nothing to the caller, so
-// those hits have no places.
+// addItemHits adds the hits of all fields. Positions in alt texts and in the text of HTML mean nothing to the caller,
+// so those hits have no places.
 func addItemHits(v *api.Verdict, sent *item, read *domain.OutsideText, listed []*words.Marker) {
 	v.Places = append(v.Places, addHits(v, "title", sent.Title, read.Title, listed)...)
 	if sent.Format == formatHTML {

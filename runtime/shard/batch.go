@@ -21,13 +21,13 @@ type batch struct {
 	recent   *readCache     // what is known of committed values
 	freeze   Freeze         // with what the batch changes of it
 	events   []domain.Event // typed, for consumers in this process
-	began    time.Time      // the last round of evaluation
+	began    time.Time      // when the latest round of evaluation began
 	proposed time.Time      // only kept if somebody wants to know
 	serial   uint64
 	format   int // of the cluster; 0: the first
 	forgot   bool
 
-	opened       time.Time   // the first round of evaluation
+	opened       time.Time   // when the first round began
 	closed       bool        // all further replies wait for the commit
 	acknowledged int         // replies that were sent
 	timer        *time.Timer // closes the batch, if it was left open

@@ -114,7 +114,8 @@ func TestCutOffLeaderMissesNoSanction(t *testing.T) {
 	c.Net.Heal()
 	for _, n := range c.Nodes() {
 		var v map[string]any
-		if c.until(n.Name+" gives a verdict", func() bool { v = c.check(t.Context(), n); return v != nil }); v["sanction"] != ban {
+		c.until(n.Name+" gives a verdict", func() bool { v = c.check(t.Context(), n); return v != nil })
+		if v["sanction"] != ban {
 			t.Errorf("%s said %v", n.Name, v)
 		}
 	}

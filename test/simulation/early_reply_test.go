@@ -9,8 +9,8 @@ import (
 
 const commitDelay = 50 * time.Millisecond
 
-// A peek is like a stateless check. It reads an item's count, which is durable like a sanction, and leaves a mark that a
-// crash may lose. It has the fields of an [add].
+// A peek is like a stateless check. It reads an item's count, which is durable like a sanction, and leaves a mark that
+// a crash may lose. It has the fields of an [add].
 func doPeek(tx *shard.Tx, c *add) (uint64, error) {
 	more(tx, key(tabPeeked, c.Item, c.Num))
 	tx.AllowEarlyReply(func(k shard.Key) bool { return k.Table() == tabPeeked })
