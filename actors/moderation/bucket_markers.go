@@ -7,9 +7,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Storing an item must check for unfinished erasures, and for a copy under its unscoped ID. Both are rare, and each check
-// reads the database. From [domain.Format7] on, two markers in each bucket rule them out, and stay in the read cache.
-// A missing marker means nothing.
+// Storing an item must check for unfinished erasures, and for a copy under its unscoped ID. Both are rare, and each
+// check reads the database. From [domain.Format7] on, two markers in each bucket rule them out, and stay in the read
+// cache. A missing marker means nothing.
 const (
 	rowNoErasures = 'n' // bucket → true; an erasure deletes it when it begins
 	rowAllScoped  = 'u' // bucket → whether the bucket had no external content when the marker was written

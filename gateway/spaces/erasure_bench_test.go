@@ -87,8 +87,8 @@ func (s *itemStore) deleteItem() {
 	s.erase(fmt.Sprint("items?author=", author, "&id=", author*itemsPerAuthor))
 }
 
-// BenchmarkDeleteItem measures a DELETE until its 204. It then measures the latency of stateless checks, alone and while
-// 16 clients delete items. Each deletion uses up one of the authors.
+// BenchmarkDeleteItem measures a DELETE until its 204. It then measures the latency of stateless checks, alone and
+// while 16 clients delete items. Each deletion uses up one of the authors.
 func BenchmarkDeleteItem(b *testing.B) {
 	s := openItemStore(b)
 	s.fill(*storedItems)

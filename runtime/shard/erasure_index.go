@@ -94,8 +94,8 @@ func (tx *Tx) reindex(kind store.Kind, k Key, old, val []byte) {
 	}
 }
 
-// reindexState is reindex for a state row, and must precede the write. Most values are new and must not cost a lookup, so
-// a value is compared only with an old one that is in memory. A service that removes a term from a row has just read
+// reindexState is reindex for a state row, and must precede the write. Most values are new and must not cost a lookup,
+// so a value is compared only with an old one that is in memory. A service that removes a term from a row has just read
 // the row. If it has not, the index keeps a row that leads to nothing, but never lacks one.
 func (tx *Tx) reindexState(k Key, val []byte) {
 	e := tx.eraser
