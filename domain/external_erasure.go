@@ -178,7 +178,11 @@ func (e *TicketDecided) Redact(es Erasures) bool { return e.Ticket.Redact(es) }
 // Redact implements [Redactable].
 func (e *Moderated) Redact(es Erasures) bool {
 	text := es.redactText(e.Text, e.Decision.Author, e.Decision.Subject)
-	return e.Decision.Redact(es) || text
+	covered := e.Decision.Redact(es)
+	if covered && e.Removal != nil {
+		e.Removal.Reason = ""
+	}
+	return covered || text
 }
 
 // Redact implements [Redactable].

@@ -139,7 +139,7 @@ func (s *erasureScenario) act() (err error) {
 		_, err = s.api.AppealExternal(ctx, scenarioSpace, client.ExternalAppeal{ID: item.ID, Author: by, Reason: marker})
 	case 5:
 		_, err = s.api.DecideExternal(ctx, scenarioSpace, client.ExternalDecision{ID: item.ID, Author: by,
-			Decision: "reject", Reason: "Spam."})
+			Decision: "reject", Reason: marker})
 	default:
 		_, err = s.api.Judge(ctx, scenarioSpace, s.newItem())
 	}
