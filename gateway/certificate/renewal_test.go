@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/hex"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -11,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/letsencrypt/pebble/v2/core"
 	"github.com/letsencrypt/pebble/v2/db"
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
@@ -35,6 +37,21 @@ func visitor() *tls.ClientHelloInfo {
 		CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256}}
 }
 
+// addPaddedSerial works around a bug in Pebble 2.10. A replacement order names a certificate by the DER bytes of its
+// serial number. For one in 256 of Pebble's serial numbers, those begin with a zero byte, and Pebble finds no order.
+func addPaddedSerial(t *testing.T, store *db.MemoryStore, c *x509.Certificate) {
+	t.Helper()
+	serial := hex.EncodeToString(c.SerialNumber.Bytes())
+	order, err := store.GetOrderByIssuedSerial(serial)
+	if err == nil {
+		err = store.AddOrderByIssuedSerial(&core.Order{Order: order.Order, AccountID: order.AccountID,
+			CertificateObject: &core.Certificate{ID: "00" + serial}})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // A certificate stays until the authority advises another one: because it was revoked, or its time has come.
 func TestRenewalByAdvice(t *testing.T) {
 	store := db.NewMemoryStore()
@@ -43,6 +60,7 @@ func TestRenewalByAdvice(t *testing.T) {
 	a.now = func() time.Time { return now }
 	renewedAfter := func(d time.Duration) bool {
 		before := a.Serving()[0]
+		addPaddedSerial(t, store, before)
 		now = now.Add(d)
 		a.Warm(t.Context())
 		return !a.Serving()[0].Equal(before)
