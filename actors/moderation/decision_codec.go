@@ -3,6 +3,7 @@ package moderation
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -32,6 +33,9 @@ func (v *ruleVersion) restore(o *domain.RuleOutcome) {
 	o.Rule, o.Version, o.Digest, o.Config, o.Limits = v.Rule, v.Version, v.Digest, v.Config, v.Limits
 }
 
+// sameVersion reports false for versions with limits, because those may have changed behind their pointer.
+func sameVersion(a, b ruleVersion) bool { return a == b && a.Limits == nil }
+
 func versionsKey(hash [16]byte) shard.Key { return shard.KeyAt(tableVersions, 0, hash[:]) }
 
 // loadVersions returns the versions of a decision that has the given number of outcomes.
@@ -48,7 +52,8 @@ func loadVersions(v *shard.View, hash [16]byte, outcomes int) (versions []ruleVe
 type decisionCodec struct {
 	stored   domain.Decision
 	versions []ruleVersion
-	encoded  []byte
+	hashed   []ruleVersion // the last list that was hashed
+	hash     [16]byte
 }
 
 // Compact implements shard.Codec.
@@ -62,10 +67,12 @@ func (c *decisionCodec) Compact(tx *shard.Tx, value any) any {
 	for i := range outcomes {
 		c.versions = append(c.versions, takeVersion(&outcomes[i]))
 	}
-	c.encoded = wire.Append(c.encoded[:0], &c.versions)
-	sum := sha256.Sum256(c.encoded)
+	if !slices.EqualFunc(c.versions, c.hashed, sameVersion) {
+		sum := sha256.Sum256(wire.Marshal(&c.versions))
+		c.hash, c.hashed = [16]byte(sum[:]), append(c.hashed[:0], c.versions...)
+	}
 	c.stored = *d
-	c.stored.Rules, c.stored.Versions = outcomes, [16]byte(sum[:])
+	c.stored.Rules, c.stored.Versions = outcomes, c.hash
 	if key := versionsKey(c.stored.Versions); !tx.Has(key) {
 		tx.Put(key, &c.versions)
 	}

@@ -215,7 +215,7 @@ func newStructEncoder(t reflect.Type) encoder {
 
 type zeroer interface{ IsZero() bool }
 
-// whenAbsent returns when a field with such options is left out; not known: ask the library.
+// whenAbsent returns the test for omitting a field with these options. known is false if the library must decide.
 func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) bool, known bool) {
 	switch {
 	case options == "":
@@ -223,10 +223,8 @@ func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) boo
 	case t == timeType:
 		return func(p unsafe.Pointer) bool { return (*time.Time)(p).IsZero() }, options == ",omitzero"
 	case options == ",omitzero" && t.Kind() == reflect.Array && t.Elem().Kind() == reflect.Uint8:
-		n := t.Len() // an IsZero of its own says the same
-		return func(p unsafe.Pointer) bool {
-			return !slices.ContainsFunc(unsafe.Slice((*byte)(p), n), func(c byte) bool { return c != 0 })
-		}, true
+		zero := string(make([]byte, t.Len())) // the type's own IsZero, if it has one, gives the same result
+		return func(p unsafe.Pointer) bool { return unsafe.String((*byte)(p), len(zero)) == zero }, true
 	case options == ",omitzero" && t.Kind() == reflect.Struct && t.Implements(reflect.TypeFor[zeroer]()):
 		return func(p unsafe.Pointer) bool { return reflect.NewAt(t, p).Interface().(zeroer).IsZero() }, true
 	case options == ",omitzero":
