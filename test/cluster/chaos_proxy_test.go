@@ -161,6 +161,8 @@ func (p *people) ask(user *Client, want int, method, path string, body any, head
 		return first
 	}
 	p.twice.Add(1)
+	// A person does not retry at once. nginx could still reuse another idle connection to the process that is exiting.
+	time.Sleep(time.Second)
 	r, again := user.Do(context.Background(), p.front, method, path, body, header...)
 	if again != nil || r.Status != want {
 		p.mu.Lock()
