@@ -16,6 +16,7 @@ import (
 
 	"ticketing/actors/query"
 	"ticketing/domain"
+	"ticketing/node/backup"
 	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
@@ -60,11 +61,15 @@ func bereave(t *testing.T, fs vfs.FS, shards int) {
 	})
 }
 
-// lonely has a town that lost its other nodes, and what was acknowledged there.
+// lonely returns the disk of a node whose peers are lost, with its users and its acknowledged writes.
 func lonely(t *testing.T, shards int) (fs *storetest.Disk, people []domain.User, acked map[domain.ID]domain.ID, keyed []domain.CreatePost) {
 	t.Helper()
 	fs = storetest.NewDisk()
 	w := newTown(t, openShards(t, fs, shards))
+	// The comments service refuses comments on posts that it has not heard of.
+	if err := w.deliverAll(t.Context(), func(backup.Progress) {}); err != nil {
+		t.Fatal(err)
+	}
 	r := rand.New(rand.NewPCG(11, 11))
 	for range 60 {
 		w.comment(r)

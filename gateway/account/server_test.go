@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -153,6 +154,9 @@ func (s *server) until(what string, holds func() bool) {
 func (s *server) publish(u user, title string) string {
 	s.t.Helper()
 	id := s.do(u.token, "POST", "/api/posts", object{"title": title, "body": title}).want(201).Field("id")
-	s.until("the post is published", func() bool { return s.do("", "GET", "/api/feed/"+id, nil).Status == 200 })
+	// A read by ID falls back to the posts service, so it can succeed before the lists have the post.
+	s.until("the feed lists the post", func() bool {
+		return strings.Contains(s.do("", "GET", "/api/feed", nil).Body, id)
+	})
 	return id
 }

@@ -290,10 +290,12 @@ func (c *community) decide(comment domain.ID, outcome string) {
 		for _, ticket := range openTickets(c.site) {
 			if ticket.Subject == comment {
 				must(c.op.Decide(c.ctx, ticket.ID, "*", outcome, ""))
+				return true
 			}
 		}
-		return c.comment(comment).Status != domain.Held
+		return false
 	})
+	c.until("the decision", func() bool { return c.comment(comment).Status != domain.Held })
 }
 
 // Release bfddd1e7 wrote both files, before and after it removed one comment and deleted another.
