@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"image"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,11 +59,15 @@ func newGallery(t *testing.T) *gallery {
 	return g
 }
 
-// addHeldImage edits the comment, which a newcomer's image holds for review.
+// addHeldImage edits the comment, which a newcomer's image holds for review, and waits until the read model has that.
 func (g *gallery) addHeldImage(seed uint64) {
 	kept := client.AttachmentRef{ID: g.comment.Images.All()[0].ID, Alt: "A fern"}
 	g.comment = g.decided(g.bob, must(g.bob.SetCommentImages(g.ctx, g.comment.PostID, g.comment.ID, g.comment.ETag, kept,
 		g.upload(g.bob, seed))))
+	g.until("the edit is listed", func() bool {
+		return slices.ContainsFunc(must(g.bob.MyComments(g.ctx, domain.Held, client.Page{})).Items,
+			func(c client.Comment) bool { return c.ID == g.comment.ID && c.Version >= g.comment.Version })
+	})
 }
 
 // photosIn returns the uploads of an export by the seed of their photo, and checks that each has its file once.

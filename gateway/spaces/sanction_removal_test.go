@@ -136,6 +136,7 @@ func TestSanctionForm(t *testing.T) {
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess", "golf"), s.person("moe", "moderator", "chess")
 	path := "/moderation/sanctions/new?user=" + ada.id.String()
+	s.until("the read model has the user", func() bool { return s.Do(t, moe.Token(), "GET", path, "").Status == 200 })
 	page := s.page(moe.Token(), path)
 	offered := slices.DeleteFunc([]string{"space:chess", "space:golf", "server"}, func(scope string) bool {
 		return !strings.Contains(page, `<option value="`+scope+`"`)

@@ -17,10 +17,13 @@ func (s *site) setRules(space string, rules ...string) {
 // decidedPost waits until the read model has the decision about a new revision.
 func (s *site) decidedPost(written client.Post) (p client.Post) {
 	s.t.Helper()
+	operator := s.as(s.Operator.Token(), written.Space)
 	s.until("the revision is decided", func() bool {
-		thread, err := s.Operator.CommentTree(s.ctx, written.ID, client.Page{})
-		p = thread.Post
-		return err == nil && p.Version > written.Version
+		// Unlike a thread, the feed does not fall back to the posts service.
+		if found := must(operator.Feed(s.ctx, client.Page{IDs: []domain.ID{written.ID}})).Items; len(found) == 1 {
+			p = found[0]
+		}
+		return p.Version > written.Version
 	})
 	return p
 }

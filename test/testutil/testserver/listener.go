@@ -7,7 +7,8 @@ import (
 )
 
 // orderedListener delays each request until the read model has finished the change in progress. A test that has seen
-// a change in one response, such as a post by its ID, can then expect it in every other, such as the feed.
+// a change in one list can then expect it in the other lists, the totals and the search results. A read of one item or
+// thread proves nothing about them, because the item's service may have answered it.
 type orderedListener struct {
 	net.Listener
 	node *node.Node
