@@ -153,11 +153,12 @@ func (r *reader) until(condition string, args ...string) {
 	}
 }
 
-// leave runs a script that loads another page, and waits for that page.
+// leave runs a script that loads another page, and waits for that page. While Firefox moves a window to another
+// site's process, scripts run in an empty placeholder document, which also reports that it is complete.
 func (r *reader) leave(script string, args ...string) {
 	r.t.Helper()
 	r.eval(`(document.left = true, setTimeout(() => {`+script+`}))`, args...)
-	r.until(`!document.left && document.readyState === "complete"`)
+	r.until(`!document.left && document.URL !== "about:blank" && document.readyState === "complete"`)
 }
 
 func (r *reader) visit(page string) { r.t.Helper(); r.leave(`location.assign(%s)`, r.blog.origin+page) }
