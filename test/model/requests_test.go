@@ -48,7 +48,9 @@ type (
 	object   = map[string]any
 )
 
+// noRedirects also asks for no compression, which would only take time on loopback.
 var noRedirects = &http.Client{
+	Transport:     &http.Transport{DisableCompression: true},
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 }
 

@@ -7,6 +7,7 @@ import (
 
 // playScript runs a sequence of named actions, to reach a state that is rare in random sequences.
 func playScript(t *testing.T, script []string, end []uint64, reached func(*world) bool) {
+	t.Parallel()
 	var seeds []uint64
 	for i := range script {
 		seeds = append(seeds, mix(uint64(i))>>40)

@@ -3,10 +3,13 @@ package model
 import (
 	"flag"
 	"fmt"
+	"math/rand/v2"
 	"os"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,6 +28,11 @@ func TestMain(m *testing.M) {
 	for name, value := range map[string]string{"seed": "6", "checks": "3", "nofailfile": "true",
 		"shrinktime": "2m"} {
 		must(0, flag.Set("rapid."+name, value)) // the command line overrides these
+	}
+	must(0, flag.Set("test.parallel", strconv.Itoa(runtime.GOMAXPROCS(0)+1))) // a sequence often waits for the server
+	flag.Parse()
+	if seed := flag.Lookup("rapid.seed").Value; seed.String() == "0" { // random, but the same for every rapid.Check
+		must(0, seed.Set(fmt.Sprint(rand.Uint64())))
 	}
 	os.Exit(cluster.Run(m))
 }
@@ -102,7 +110,37 @@ func (s *shrinker) fails(seeds []uint64) bool {
 	return true
 }
 
+// quietT hides rapid's "OK, passed" after a check that only draws values.
+type quietT struct{ *testing.T }
+
+func (quietT) Logf(string, ...any) {}
+
+// firstFailure runs sequences in parallel until one fails. It returns a shrinker for that one, or nil.
+func firstFailure(t *testing.T, sequences [][]uint64) *shrinker {
+	var first atomic.Pointer[shrinker]
+	t.Run("all", func(all *testing.T) {
+		for i, seeds := range sequences {
+			all.Run(strconv.Itoa(i), func(one *testing.T) {
+				if one.Parallel(); first.Load() != nil {
+					return
+				}
+				f := attempt(one, func(w *world) {
+					if i > 0 { // one complete crawl is enough for a short run
+						w.sample = max(w.sample, 4)
+					}
+					w.play(seeds)
+				})
+				if f != nil {
+					first.CompareAndSwap(nil, &shrinker{t: t, drawn: seeds, shortest: f, tried: map[string]bool{}})
+				}
+			})
+		}
+	})
+	return first.Load()
+}
+
 func TestSequences(t *testing.T) {
+	t.Parallel()
 	if *replay != "" {
 		var seeds []uint64
 		for field := range strings.SplitSeq(*replay, ",") {
@@ -113,23 +151,18 @@ func TestSequences(t *testing.T) {
 		}
 		return
 	}
-	s := &shrinker{t: t, tried: map[string]bool{}}
-	defer func() {
-		if s.shortest != nil {
-			t.Error(s.shortest)
-		}
-	}()
-	rapid.Check(t, func(rt *rapid.T) {
-		seeds := drawSeeds(rt)
-		if s.shortest == nil {
-			s.drawn, s.shortest = seeds, attempt(t, func(w *world) {
-				if s.drawn != nil { // one complete crawl is enough for a short run
-					w.sample = max(w.sample, 4)
-				}
-				w.play(seeds)
-			})
-		}
-		if s.shortest != nil && s.fails(seeds) {
+	var sequences [][]uint64
+	rapid.Check(quietT{t}, func(rt *rapid.T) { sequences = append(sequences, drawSeeds(rt)) })
+	s := firstFailure(t, sequences)
+	if s == nil {
+		return
+	}
+	defer func() { t.Error(s.shortest) }()
+	if t.Failed() { // rapid refuses a test that has already failed
+		return
+	}
+	rapid.Check(t, func(rt *rapid.T) { // draws the same sequences again, and shortens the failed one
+		if s.fails(drawSeeds(rt)) {
 			rt.Fatal(s.shortest.check)
 		}
 	})
