@@ -23,7 +23,7 @@ type delivered struct {
 	cursor Cursor
 	failed uint64
 	frozen bool // nothing was delivered, because nothing may be for a while
-	passed bool // nothing came of the events, and the cursor has stayed
+	passed bool // the last events had no effect, so the cursor was not moved past them
 	err    error
 }
 

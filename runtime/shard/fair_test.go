@@ -60,6 +60,33 @@ func TestSlowEventsLeaveRoom(t *testing.T) {
 	}
 }
 
+// A slow delivery is split across batches. Its first part commits the cursor even if its last part has no effect.
+func TestSplitDeliveryIsEvaluatedOnce(t *testing.T) {
+	var w *world
+	written, evaluated := make(chan struct{}), make(chan string, 16)
+	slow := func() Spec {
+		s := tally(nil)()
+		s.Subscriptions[0].On[domain.EvCommentCreated] = On(func(_ *Tx, _ *domain.Event,
+			e *domain.CommentCreated) error {
+			<-written // so that one delivery has at least two events
+			w.now.Add(maxEval.Milliseconds() + 1)
+			evaluated <- e.Comment.Text
+			return nil
+		})
+		return s
+	}
+	w = start(t, vfs.NewMem(), nil, notes, slow)
+	for _, text := range []string{"a", "b", "c"} {
+		w.ask("notes", opSet, w.set(1, text))
+	}
+	close(written)
+	got := <-evaluated + <-evaluated + <-evaluated
+	w.ask("notes", opSet, w.set(1, "d"))
+	if got += <-evaluated; got != "abcd" {
+		t.Errorf("the handler evaluated %q", got)
+	}
+}
+
 // A batch ends with the first delivery that took too long: whoever is in it waits for no other.
 func TestSlowDeliveryEndsTheBatch(t *testing.T) {
 	const deliveries = 4

@@ -131,8 +131,8 @@ func (p *puller) idle(upto Cursor) bool {
 	return lag > 0 && (lag >= idleFlush || p.a.cfg.Now().Sub(p.flushed) > idleTime)
 }
 
-// deliver hands events to the actor, and follows the cursor as the actor committed it. An error says that nothing
-// is known to be committed.
+// deliver passes events to the actor, and adopts the cursor that the actor committed. An error means that the outcome
+// is unknown.
 func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) error {
 	d := &delivery{sub: p.sub, shard: p.shard, from: p.durable, upto: upto, events: evs}
 	d.lazy = len(evs) > 0 && p.a.cfg.Now().Sub(p.flushed).Abs() < lazyTime &&
@@ -149,13 +149,13 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		return nil
 	}
 	out, ok := reply.Value.(delivered)
-	if !ok { // not committed, or unknown: look where the cursor is
+	if !ok { // the commit failed or its outcome is unknown, so read the stored cursor
 		pause(ctx, retryDelay)
 		v := View{shard: p.a.shard, db: p.a.log.DB(), fatal: p.a.fatal}
 		out.cursor = v.cursor(p.sub.Producer, p.shard)
 	}
 	if p.passed = out.passed; p.passed {
-		p.seen = upto
+		p.durable, p.seen = out.cursor, upto // the first part of a split delivery has moved the cursor
 		return nil
 	}
 	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()
