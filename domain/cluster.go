@@ -59,9 +59,12 @@ const WebhookFormat = 5
 // Format6 is the cluster format of release bfddd1e7. The upgrade guide lists what it adds.
 const Format6 = 6
 
-// Format7 is the cluster format of the next release. A command that stores or sends something that release bfddd1e7
-// would drop or misread must check for it first.
+// Format7 is the cluster format of release c4763763.
 const Format7 = 7
+
+// Format8 is the cluster format of the next release. A command that stores or sends something that release c4763763
+// would drop or misread must check for it first.
+const Format8 = 8
 
 // NeedsFormat returns why something cannot be done as long as a cluster is of an older format, nil if it can.
 func NeedsFormat(have, want int) error {

@@ -11,7 +11,7 @@ var newestFormat = func() int {
 	if n, err := strconv.Atoi(linkedFormat); err == nil {
 		return n
 	}
-	return domain.Format7
+	return domain.Format8
 }()
 
 // linkedFormat is set by the linker for the programs before and after this one, with which tests upgrade a cluster.
