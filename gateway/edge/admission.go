@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 )
 
-// admit finds the space of a request, and refuses whoever does not have the route's Access there.
+// admit resolves the request's space, and refuses a caller who lacks the route's Access in that space.
 func (g *Edge) admit(c *Call) error {
 	a := c.Route.Access
 	if c.Route.Where == Anywhere && a > User {
@@ -23,7 +23,7 @@ func (g *Edge) admit(c *Call) error {
 	switch closed := domain.KindOf(err) == domain.NotFound; {
 	case err != nil && !closed:
 		return err
-	case closed && c.Who == nil && c.Route.Page: // they may be a member
+	case closed && c.Who == nil && c.Route.Page: // the visitor may be a member
 		return unauthorized()
 	case closed && c.Who != nil && c.Who.home != "":
 		return err
@@ -38,7 +38,7 @@ func (g *Edge) admit(c *Call) error {
 	return err
 }
 
-// locate makes a space the request's, as its route says.
+// locate resolves the request's space according to [Route.Where].
 func (g *Edge) locate(c *Call) (err error) {
 	slug := domain.FirstSpace
 	switch c.Route.Where {
@@ -46,16 +46,16 @@ func (g *Edge) locate(c *Call) (err error) {
 		return nil
 	case InPath:
 		name, _ := c.UserValue("space").(string)
-		slug = strings.Clone(name) // the path's own text dies with the request
+		slug = strings.Clone(name) // fasthttp reuses the path's buffer
 	case InQuery:
 		slug, err = c.named()
 	case OfPost:
 		slug, err = g.spaceOfPost(c)
 	case OfTicket, OfKey, OfWebhook:
-		slug, err = g.spaceOfThing(c)
+		slug, err = g.spaceOfResource(c)
 	}
 	if domain.KindOf(err) == domain.NotFound && (c.Who == nil || c.Who.home == "") {
-		return nil // the handler says what it is that there is not
+		return nil // the handler reports which resource is missing
 	}
 	if err != nil {
 		return domain.Wrap("gateway.locate", err)
@@ -63,7 +63,7 @@ func (g *Edge) locate(c *Call) (err error) {
 	return c.enter(slug)
 }
 
-// spaceOfPost asks this node's copy, and for a post that is too new for that, its owner.
+// spaceOfPost reads the post's space from the read model, or from the posts service if the post is too recent.
 func (g *Edge) spaceOfPost(c *Call) (string, error) {
 	id, err := c.ID("post")
 	if err != nil {
@@ -76,8 +76,9 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 	return p.Space, err
 }
 
-// spaceOfThing finds the space of a ticket, a key or a webhook, if the caller could be more there than on the server.
-func (g *Edge) spaceOfThing(c *Call) (string, error) {
+// spaceOfResource returns the space of a ticket, API key or webhook. It skips the lookup, and returns the default
+// space, if no space role could add to the caller's server roles.
+func (g *Edge) spaceOfResource(c *Call) (string, error) {
 	if c.Operates() {
 		return domain.FirstSpace, nil
 	}
@@ -111,8 +112,8 @@ func (g *Edge) lookUpSpace(c *Call) (string, error) {
 	return t.Space, err
 }
 
-// audible leaves the hints that a stream's listener may hear, as they stand in each space now.
-func (g *Edge) audible(s *Stream, hints []domain.Hint) []domain.Hint {
+// visibleHints filters hints by the stream owner's current access to each space.
+func (g *Edge) visibleHints(s *Stream, hints []domain.Hint) []domain.Hint {
 	who := s.Who
 	if who.User.IsZero() {
 		who = nil
@@ -132,8 +133,9 @@ func (g *Edge) audible(s *Stream, hints []domain.Hint) []domain.Hint {
 	})
 }
 
-// stillThere reports why a stream ends that was opened by somebody's roles in a space, nil if they have them.
-func (g *Edge) stillThere(s *Stream) error {
+// checkSpaceRoles returns the reason to end a stream that was opened with roles in a space, or nil if the roles are
+// unchanged.
+func (g *Edge) checkSpaceRoles(s *Stream) error {
 	if s.there == nil || s.there.Space == "" {
 		return nil
 	}

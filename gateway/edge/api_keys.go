@@ -7,25 +7,25 @@ import (
 	"ticketing/domain"
 )
 
-// Programs are the keys by which programs come in.
+// Programs manages API keys.
 type Programs interface {
 	// APIKeys lists all keys.
 	APIKeys(ctx context.Context) ([]domain.APIKey, error)
-	// CreateKey, RotateKey and EndKey are Forbidden for whoever is no operator. What they change is known here at once,
-	// and to every node within five seconds.
+	// CreateKey, RotateKey and EndKey are Forbidden for non-operators. Their changes take effect immediately on this
+	// node, and within five seconds on all nodes.
 	CreateKey(ctx context.Context, c domain.CreateKey) (domain.APIKey, error)
 	RotateKey(ctx context.Context, c domain.RotateKey) (domain.APIKey, error)
 	EndKey(ctx context.Context, c domain.EndKey) error
-	// KeyOf finds the key whose text has a digest, and notes that it is used; NotFound if there is none. It is asked with
-	// every request of a program, and looks no further than here unless it must.
+	// KeyOf looks up a key by the digest of its secret and records the use. It returns NotFound for an unknown key. It
+	// runs on every request with an API key, so it answers from local state whenever possible.
 	KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error)
 }
 
-// ForKey is the use of programs' keys, which are no tokens of ours.
+// ForKey marks a request that authenticated with an API key instead of a signed token.
 const ForKey Use = "ticketing/key"
 
-// program authenticates an API key, and gives it the roles that its scopes grant on the request's route.
-func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
+// authenticateKey authenticates an API key, and gives it the roles that its scopes grant on the request's route.
+func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	k, err := g.keyOf(c.Context(), text)
 	if err != nil {
 		return nil, err
@@ -44,7 +44,7 @@ func (g *Edge) program(c *Call, text []byte) (*Identity, error) {
 	}
 	who := *account
 	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), domain.DigestOf(text), k.ExpiresAt
-	if c.Route.Access == Operator { // an operator gave it the scope that opens the route
+	if c.Route.Access == Operator { // an operator granted the route's scope
 		who.Roles |= domain.RoleOperator
 	}
 	if k.Space != "" {
@@ -58,21 +58,21 @@ func (c *Call) KeyScopes() (domain.Scopes, error) {
 	if c.Who == nil || c.Who.key.IsZero() {
 		return 0, nil
 	}
-	k, err := c.Edge.livingKey(c.Context(), c.Who.key)
+	k, err := c.Edge.activeKey(c.Context(), c.Who.key)
 	return k.Scopes, err
 }
 
-// keyOf finds the key of a text.
+// keyOf validates the format of an API key and looks it up.
 func (g *Edge) keyOf(ctx context.Context, text []byte) (domain.APIKey, error) {
 	hash, whole := domain.HashKey(string(text))
 	if !whole {
 		return domain.APIKey{}, domain.CodeKeyMistyped.Errorf(
 			"Malformed API key: a character is wrong or missing.")
 	}
-	return g.livingKey(ctx, hash)
+	return g.activeKey(ctx, hash)
 }
 
-func (g *Edge) livingKey(ctx context.Context, hash domain.Digest) (domain.APIKey, error) {
+func (g *Edge) activeKey(ctx context.Context, hash domain.Digest) (domain.APIKey, error) {
 	k, err := g.Services.Programs.KeyOf(ctx, hash)
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
@@ -86,7 +86,7 @@ func (g *Edge) livingKey(ctx context.Context, hash domain.Digest) (domain.APIKey
 	return k, nil
 }
 
-// accountOf returns the account of a key, as it is now.
+// accountOf returns the current identity of an API key's account, from the token cache if that is up to date.
 func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 	sum := g.Tokens.sum(ForKey, id[:])
 	if known := g.Tokens.recall(sum); known != nil && g.Now().Before(known.Expires) && c.hears(id) {
@@ -110,24 +110,25 @@ func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 	return fresh, nil
 }
 
-// standing says whether a session has ended, and whether its user changed since. A key has no session that could end.
+// standing reports whether an identity's session was revoked, and whether its user has changed since the identity was
+// loaded. An API key has no session to revoke.
 func (g *Edge) standing(u Use, id *Identity) (ended, changed bool) {
 	ended, changed = g.marks.standing(id)
 	return ended && u != ForKey, changed
 }
 
-// stillOpen reports why a program that came with a key hears no more, nil if it does.
-func (g *Edge) stillOpen(ctx context.Context, key domain.Digest) error {
-	switch _, err := g.livingKey(ctx, key); domain.KindOf(err) {
+// checkKeyActive returns the reason to end a stream that was opened with an API key, or nil if the key is still valid.
+func (g *Edge) checkKeyActive(ctx context.Context, key domain.Digest) error {
+	switch _, err := g.activeKey(ctx, key); domain.KindOf(err) {
 	case domain.OK:
 		return nil
 	case domain.Unavailable:
-		return errStopping // nobody knows: the client comes back and is asked again
+		return errStopping // unknown; the client reconnects and is authenticated again
 	}
 	return errSessionOver
 }
 
-// A keyCache knows the API keys as this node last read them, without waiting for a leader.
+// A keyCache returns API keys as this node last read them, without waiting for a leader.
 type keyCache interface {
 	CachedKey(text domain.Digest) (domain.APIKey, bool)
 }

@@ -6,12 +6,12 @@ import (
 	"ticketing/domain"
 )
 
-// Apps have users of their own, whom their servers sign in here.
+// Apps manages SSO apps, whose servers sign their own users in with a signed JWT.
 type Apps interface {
 	Apps(ctx context.Context) ([]domain.App, error)
-	// App finds one; NotFound if it is not there, or no longer.
+	// App returns NotFound for an unknown or revoked app.
 	App(ctx context.Context, id domain.ID) (domain.App, error)
-	// CreateApp and EndApp are Forbidden for whoever is no operator.
+	// CreateApp and EndApp are Forbidden for non-operators.
 	CreateApp(ctx context.Context, c domain.CreateApp) (domain.App, error)
 	EndApp(ctx context.Context, c domain.EndApp) error
 }

@@ -22,37 +22,37 @@ import (
 	"ticketing/internal/text/locale"
 )
 
-// Call is one request on its way through its handler. It dies with the request.
+// Call is the state of one request in the pipeline. It is invalid after the handler returns; see [Call.Detach].
 type Call struct {
 	*fasthttp.RequestCtx
 	Edge  *Edge
 	Route *Route
-	Who   *Identity     // with their roles in Space; nil: nobody
-	self  *Identity     // with those on the server; nil: Who
-	Space *domain.Space // that the request is in; nil: the first
-	// Outsider says that the path names something in a space that is closed to the caller. The request is not in it: but
-	// who has left a space can still read their tickets, and delete what they wrote.
+	Who   *Identity     // the caller, with their roles in Space; nil if anonymous
+	self  *Identity     // the caller, with server roles only; nil means Who
+	Space *domain.Space // the request's space; nil is the default space
+	// Outsider means that the path names a resource in a space that the caller cannot read. The request does not enter
+	// that space, but former members can still read their tickets and delete their own content.
 	Outsider bool
-	Use      Use       // which kind of token named who
-	Sent     *Form     // what Form has read
-	Many     int       // length of a list whose request names no limit; 0: DefaultLimit
-	At       time.Time // UTC, to the millisecond: the time of everything that the request makes
+	Use      Use       // the kind of credential that identified Who
+	Sent     *Form     // cached by Form
+	Many     int       // page size if the request has no limit; 0 means DefaultLimit
+	At       time.Time // timestamp of all the request's writes; UTC, in milliseconds
 	ctx      context.Context
 	cancel   context.CancelFunc
-	span     trace.Span // nil: the request is not traced
-	stale    bool       // old answers will do
+	span     trace.Span // nil if the request is not traced
+	stale    bool       // stale reads are allowed
 	Late     bool       // query has not seen the request's position in time
-	// staleUsed reports whether there was one; nil as long as nothing was asked, or if stale is not set
+	// staleUsed reports whether a stale read occurred. It is nil before the first service call, or if stale is false.
 	staleUsed func() bool
-	tagged    bool      // the reply has a tag that says whether it changed
-	read      []string  // the query parameters that somebody has looked at
-	few       [3]string // where read begins
+	tagged    bool      // the response already has an ETag
+	read      []string  // the query parameters that were read
+	few       [3]string // initial backing array of read
 
 	audit *auditDraft // nil: the request is not recorded in the audit log
 }
 
-// Context returns the context for calls to services. It is not the request's own: that one is reused afterwards, and
-// never ends before the server does.
+// Context returns the context for service calls, which has the route's timeout. The embedded RequestCtx is unsuitable:
+// fasthttp reuses it, and cancels it only when the server stops.
 func (c *Call) Context() context.Context {
 	if c.ctx == nil {
 		parent := context.Background()
@@ -64,7 +64,8 @@ func (c *Call) Context() context.Context {
 	return c.ctx
 }
 
-// Within answers a request that came inside of another one, which it shares the time and the sender with.
+// Within serves a subrequest of a batch. The subrequest shares the outer request's timestamp, context and remote
+// address.
 func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *fasthttp.Response {
 	ctx := new(fasthttp.RequestCtx)
 	ctx.Init(in, c.RemoteAddr(), nil)
@@ -75,22 +76,22 @@ func (g *Edge) Within(c *Call, in *fasthttp.Request, handle func(*Call) error) *
 	return &ctx.Response
 }
 
-// Viewer is who asks, as what they may see goes by; nobody is the zero Viewer.
+// Viewer returns the caller for visibility checks. An anonymous caller is the zero Viewer.
 func (c *Call) Viewer() domain.Viewer { return c.Who.Viewer() }
 
-// Author is who asks, as what they write names them.
+// Author returns the caller as the author of new content.
 func (c *Call) Author() domain.Author { return domain.Author{ID: c.Who.User, Name: c.Who.Name} }
 
-// FreshMeta is for commands that no client repeats under a key.
+// FreshMeta returns metadata with a random command ID, for commands without an idempotency key.
 func (c *Call) FreshMeta() domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(c.At, Entropy()), At: c.At, Fresh: true}
 }
 
-// Entropy is for ids, which are no secrets.
+// Entropy returns random bits for IDs. They are not suitable for secrets.
 func Entropy() uint64 { return rand.Uint64() }
 
-// Meta builds the command's meta data: the client's Idempotency-Key names the command, bound to the body. The path is
-// part of the name, so that one key on two items is two commands.
+// Meta returns the metadata of the request's command. With an Idempotency-Key, the command ID is derived from the key
+// and bound to a hash of the body. The ID also covers the path, so one key used on two items yields two commands.
 func (c *Call) Meta() (domain.Meta, error) {
 	if c.Resumed() {
 		return domain.Meta{}, errResumed()
@@ -121,7 +122,7 @@ func (c *Call) RetryMeta() domain.Meta {
 		ID: domain.DerivedCommandID("retry", c.Who.User[:], c.Method(), c.RequestURI(), key, c.Asked())}
 }
 
-// Locale returns the author's locale of an item: the one that the caller names, or else what their browser says they prefer.
+// Locale returns the locale of new content: named if it is set, otherwise the preference in Accept-Language.
 func (c *Call) Locale(named string) (string, error) {
 	if named != "" {
 		return locale.Parse(named)
@@ -129,14 +130,14 @@ func (c *Call) Locale(named string) (string, error) {
 	return locale.Preferred(string(c.Request.Header.Peek("Accept-Language"))), nil
 }
 
-// NewID makes the ID of an item of a command: the same entropy for the same key, so that a repeated creation means the
-// same item.
+// NewID returns the ID of the item that a command creates. Its random bits come from the command ID, so a retry with
+// the same idempotency key refers to the same item.
 func (c *Call) NewID(slot domain.Slot, m domain.Meta) domain.ID {
 	e := binary.BigEndian.Uint64(m.ID[8:])
 	return domain.NewID(slot, c.At, e)
 }
 
-// ID reads a path parameter. What is no id names nothing.
+// ID parses a path parameter as an ID. A malformed ID is NotFound.
 func (c *Call) ID(param string) (domain.ID, error) {
 	s, _ := c.UserValue(param).(string)
 	id, err := domain.ParseID(s)
@@ -155,13 +156,13 @@ func (c *Call) PathName() (string, error) {
 	return s, nil
 }
 
-// NewName returns the path's name of a plugin that there may not be yet; Invalid if there never can be.
+// NewName returns the plugin name in the path, which need not exist yet. A malformed name is Invalid.
 func (c *Call) NewName() (string, error) {
 	s, _ := c.UserValue("name").(string)
-	return strings.Clone(s), domain.CheckPluginName(s) // s dies with the request
+	return strings.Clone(s), domain.CheckPluginName(s) // fasthttp reuses the buffer of s
 }
 
-// Query returns a parameter of the query string, which may be given once; "" if it is not.
+// Query returns a query parameter, or "" if it is absent. A repeated parameter is Invalid.
 func (c *Call) Query(name string) (string, error) {
 	if !c.QueryArgs().Has(name) {
 		return "", nil
@@ -212,7 +213,7 @@ func parseLimit(s string) (int, error) {
 	return n, nil
 }
 
-// Page reads ?limit= and ?cursor=. The scope names the list and its filter: a cursor fits no other.
+// Page reads ?limit= and ?cursor=. scope identifies the list and its filter; a cursor is valid only in its own scope.
 func (c *Call) Page(scope string) (domain.Page, error) {
 	limit, err := c.Limit()
 	if err != nil {
@@ -226,7 +227,7 @@ func (c *Call) Page(scope string) (domain.Page, error) {
 	return domain.Page{Limit: limit, After: after}, err
 }
 
-// Next seals the place where the next page begins; "" stays "".
+// Next returns the signed cursor of the next page, or "" if after is empty.
 func (c *Call) Next(scope, after string) string {
 	if after == "" {
 		return ""
@@ -234,7 +235,7 @@ func (c *Call) Next(scope, after string) string {
 	return c.Edge.Cursors.seal(scope, c.Viewer(), after)
 }
 
-// Reply answers with a value by its json tags; the hot routes append their JSON themselves.
+// Reply marshals v as the JSON response. Hot routes use the Append functions instead.
 func (c *Call) Reply(status int, v any) error {
 	b, err := json.Marshal(v, replies)
 	if err != nil {
@@ -244,7 +245,7 @@ func (c *Call) Reply(status int, v any) error {
 	return nil
 }
 
-// replies writes what Reply answers with. A hit is written as in a search, and a decision that there is not is left out.
+// replies holds the JSON options of Reply. Hits are encoded as in search results, and a nil decision is omitted.
 var replies = json.JoinOptions(json.Deterministic(true), json.WithMarshalers(json.JoinMarshalers(
 	json.MarshalToFunc(func(e *jsontext.Encoder, h api.Hit) error { return e.WriteValue(appendHit(nil, &h)) }),
 	json.MarshalToFunc(func(e *jsontext.Encoder, p api.Past) error {
@@ -255,10 +256,10 @@ var replies = json.JoinOptions(json.Deterministic(true), json.WithMarshalers(jso
 	}),
 )))
 
-// SendLine answers with JSON of the caller's own, and ends its line: answers do not run into each other in a terminal.
+// SendLine sends encoded JSON with a trailing newline, which keeps responses apart in a terminal.
 func (c *Call) SendLine(status int, b []byte) { c.Send(status, append(b, '\n')) }
 
-// Send answers with JSON that nobody changes any more.
+// Send sends encoded JSON without copying it. The caller must not modify b afterwards.
 func (c *Call) Send(status int, b []byte) {
 	c.SetStatusCode(status)
 	c.SetContentTypeBytes(TypeJSON)
@@ -287,7 +288,7 @@ func (c *Call) SetPosition(p domain.Position) {
 	}
 }
 
-// SetETag names the version of what is answered, which If-Match takes.
+// SetETag sets the ETag to a resource's version, which clients can send back in If-Match.
 func (c *Call) SetETag(version uint64) {
 	var buf [24]byte
 	b := append(buf[:0], '"')
@@ -295,7 +296,7 @@ func (c *Call) SetETag(version uint64) {
 	c.Response.Header.SetCanonical(HdrETag, append(b, '"'))
 }
 
-// SetLocation points to an item that was made; path is ours and local.
+// SetLocation sets the Location of a created item. path must be a trusted, local path.
 func (c *Call) SetLocation(path string, id domain.ID) {
 	var buf [128]byte
 	c.Response.Header.SetCanonical(hdrLocation, id.Append(append(buf[:0], path...)))
@@ -307,7 +308,7 @@ func (c *Call) mediaType() []byte {
 	return bytes.TrimSpace(t)
 }
 
-// Status reads ?status=; 0 stands for all.
+// Status reads ?status=. Zero means all statuses.
 func (c *Call) Status() (s domain.Status, err error) {
 	text, err := c.Query("status")
 	if err != nil || text == "" {
@@ -319,7 +320,7 @@ func (c *Call) Status() (s domain.Status, err error) {
 	return s, nil
 }
 
-// OptionalID reads an id that may be left out: "" is the zero ID. What is no id names nothing.
+// OptionalID parses an optional ID. An empty string is the zero ID, and a malformed ID is NotFound.
 func OptionalID(s string) (domain.ID, error) {
 	if s == "" {
 		return domain.ID{}, nil
@@ -331,5 +332,5 @@ func OptionalID(s string) (domain.ID, error) {
 	return id, nil
 }
 
-// Operates reports whether who asks is an operator: the tickets about rules are theirs.
+// Operates reports whether the caller is an operator. Only operators handle tickets about rules.
 func (c *Call) Operates() bool { return c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) }

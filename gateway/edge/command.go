@@ -2,8 +2,8 @@ package edge
 
 import "ticketing/domain"
 
-// Command reads a request that changes the item which its path names by id: the id, and the meta data of the command.
-// The body goes to in; nil stands for a request that has none.
+// Command parses a request that changes the item {id}. It returns the ID and the command's metadata, and decodes the
+// JSON body into in. Pass nil for a request without a body.
 func (c *Call) Command(in any) (id domain.ID, meta domain.Meta, err error) {
 	if id, err = c.ID("id"); err != nil {
 		return id, meta, err
@@ -17,8 +17,8 @@ func (c *Call) Command(in any) (id domain.ID, meta domain.Meta, err error) {
 	return id, meta, err
 }
 
-// ItemForm reads a page's form about the item which its path names by id. Meta comes after it: some pages show beside
-// the form what is wrong with its key.
+// ItemForm parses a form about the item {id}. The caller calls Meta afterwards, because some pages show an idempotency
+// key error next to the form.
 func (c *Call) ItemForm() (id domain.ID, f *Form, err error) {
 	if id, err = c.ID("id"); err == nil {
 		f, err = c.Form()
@@ -26,7 +26,7 @@ func (c *Call) ItemForm() (id domain.ID, f *Form, err error) {
 	return id, f, err
 }
 
-// NamedJSON reads a request about the plugin or rule in its path: the name, and the body into in.
+// NamedJSON returns the plugin or rule name in the path, and decodes the JSON body into in.
 func (c *Call) NamedJSON(in any) (name string, err error) {
 	if name, err = c.PathName(); err == nil {
 		err = c.JSON(in)
@@ -34,7 +34,7 @@ func (c *Call) NamedJSON(in any) (name string, err error) {
 	return name, err
 }
 
-// NamedForm reads a page's form about the plugin or rule in its path.
+// NamedForm returns the plugin or rule name in the path, and the form.
 func (c *Call) NamedForm() (name string, f *Form, err error) {
 	if name, err = c.PathName(); err == nil {
 		f, err = c.Form()

@@ -16,38 +16,40 @@ import (
 
 // Backups makes backups of the whole cluster.
 type Backups interface {
-	// BeginBackup fixes what is backed up, of all shards. recipient, if not empty, is a public key of age, for which the cluster's keys are
-	// encrypted; a malformed one is Invalid. Unavailable says that not every shard could be reached, or that another backup is being begun.
-	// The caller closes the backup.
+	// BeginBackup takes a snapshot of every shard. recipient is an optional age public key to which the cluster's keys
+	// are encrypted; a malformed key is Invalid. The error is Unavailable if a shard is unreachable or another backup
+	// is starting. The caller must close the backup.
 	BeginBackup(ctx context.Context, recipient string) (Backup, error)
 }
 
-// Backup is one that was begun.
+// Backup is a set of shard snapshots that is ready to be written.
 type Backup interface {
-	// WriteTar writes all of it. After an error the tar lacks its end.
+	// WriteTar writes the backup as a tar archive. After an error, the archive has no end marker.
 	WriteTar(w io.Writer) error
-	// Context ends when the node stops, which waits for the backup to be closed.
+	// Context is canceled when the node stops. Shutdown waits until the backup is closed.
 	Context() context.Context
 	Close()
 }
 
-// Cluster is what operators see and change of the nodes.
+// Cluster is the operator's interface to cluster status and membership.
 type Cluster interface {
-	// ClusterStatus says how the nodes and shards are. If the cluster's leader cannot be reached it is what this node knows by itself, and a
-	// fault says so.
+	// ClusterStatus returns the state of all nodes and shards. If the cluster's leader is unreachable, it returns this
+	// node's local view, with a fault that says so.
 	ClusterStatus(ctx context.Context) (domain.ClusterStatus, error)
-	// SetMember changes what is intended with a node: drain, take back, let leave, or remove one that is dead. Refusals are Conflict,
-	// NotFound and Forbidden.
+	// SetMember changes a node's desired state: drain it, reactivate it, let it leave, or remove it if it is dead. It
+	// fails with Conflict, NotFound or Forbidden.
 	SetMember(ctx context.Context, c domain.SetMember) error
-	// RaiseFormat lets the cluster use the newest format that all its members know, and returns it. Refusals are Conflict and Forbidden.
+	// RaiseFormat raises the cluster format to the newest one that all members support, and returns it. It fails with
+	// Conflict or Forbidden.
 	RaiseFormat(ctx context.Context, c domain.RaiseFormat) (int, error)
-	// DeadLetters returns events that services could not take, the oldest first.
+	// DeadLetters returns the events that services failed to process, oldest first.
 	DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error)
-	// Redeliver lets a service take one of them once more. Refusals are Conflict, if it still cannot, NotFound and Forbidden.
+	// Redeliver delivers a dead letter again. It fails with Conflict if processing still fails, or with NotFound or
+	// Forbidden.
 	Redeliver(ctx context.Context, c domain.Redeliver) error
 }
 
-// Services are what the gateway serves.
+// Services are the backends that handlers call.
 type Services struct {
 	Users      domain.UserService
 	Posts      domain.PostService
@@ -57,17 +59,17 @@ type Services struct {
 	Queue      domain.QueueQuery // nil: urgent and overdue tickets are not counted
 	Plugins    domain.PluginService
 	Query      domain.QueryService
-	Mail       Mailer  // nil: there is no mail system
-	Setup      Setup   // nil: operators are made elsewhere
-	Cluster    Cluster // nil: this node is not one of a cluster's
-	Backups    Backups // nil: this node makes none
+	Mail       Mailer  // nil: email is not configured
+	Setup      Setup   // nil: there is no first-run setup
+	Cluster    Cluster // nil: there is no cluster administration
+	Backups    Backups // nil: backups are unavailable
 	Backtests  domain.BacktestService
 	Previews   domain.RulePreviewService
 	Scripts    domain.ScriptService
 	Logos      domain.LogoSource
 	Sitemap    domain.SitemapQuery
 	Imports    domain.ImportService
-	Scorer     Scorer // nil: texts cannot be scored here
+	Scorer     Scorer // nil: the Perspective API is unavailable
 
 	Investigations domain.InvestigationService
 
@@ -95,7 +97,7 @@ type Services struct {
 	Spaces      domain.SpaceService
 	ThreadState domain.ThreadStateService
 	Likes       domain.LikeQuery
-	Site        domain.SiteService // nil: nobody says anything about the site
+	Site        domain.SiteService // nil: there are no site settings
 	Programs    Programs
 	Apps        Apps
 	Webhooks    domain.WebhookService
@@ -111,7 +113,7 @@ type Services struct {
 	Identities       domain.IdentityService // nil: there is no OpenID Connect
 	MembershipMapper domain.MembershipMapper
 
-	Exports       domain.ExportSource // nil: this node makes no exports
+	Exports       domain.ExportSource // nil: exports are unavailable
 	SpaceDeletion domain.SpaceDeletionService
 	External      domain.ExternalContentService
 
@@ -143,21 +145,21 @@ type Raids interface {
 		domain.TicketChange, error)
 }
 
-// Suggestions are what people elsewhere say of texts.
+// Suggestions stores the scores that Perspective API clients suggest for texts.
 type Suggestions interface {
-	// Suggest keeps one.
 	Suggest(ctx context.Context, c domain.Suggest) error
-	// Suggestions returns the oldest after one, or of all if it is zero.
+	// Suggestions lists suggestions oldest first, starting after the given ID, or at the beginning if it is zero.
 	Suggestions(ctx context.Context, after domain.ID, limit int) ([]domain.Suggestion, error)
-	// ForgetSuggestions takes all away. Whoever is no operator is Forbidden.
+	// ForgetSuggestions deletes all suggestions. It is Forbidden for non-operators.
 	ForgetSuggestions(ctx context.Context, c domain.ForgetSuggestions) error
 }
 
-// Scorer is the rule that scores texts for programs elsewhere.
+// Scorer runs the rule that serves the Perspective API.
 type Scorer interface {
-	// Languages returns the languages that it reads, such as "en"; Unavailable says that no version of it judges.
+	// Languages returns the supported languages, such as "en". It is Unavailable if the rule has no active version.
 	Languages() ([]string, error)
-	// Score judges texts of a language, each as if it were the only one ever, and nothing of them stays. Limited says that too many ask at once.
+	// Score evaluates each text independently and stores nothing. It is Limited if there are too many concurrent
+	// requests.
 	Score(ctx context.Context, language string, texts []string) ([]domain.RuleOutcome, error)
 }
 
@@ -173,77 +175,84 @@ type LocalModel interface {
 		texts []string) (all []domain.RuleOutcome, failure string)
 }
 
-// Keys are the cluster's secrets, the same on every node. All methods are called often and from many goroutines.
+// Keys provides the cluster's secrets, which are the same on every node. Its methods are on the hot path and must be
+// safe for concurrent use.
 type Keys interface {
-	// Signing returns the newest key and its name.
+	// Signing returns the newest signing key and its key ID.
 	Signing() (kid string, key ed25519.PrivateKey)
-	// Verifying finds the public half of a key that is still accepted. It must not do more than look the name up.
+	// Verifying returns the public key with the given ID, if it is still accepted. It must be a local lookup without
+	// I/O.
 	Verifying(kid string) (ed25519.PublicKey, bool)
-	// Published returns the public halves of all keys that are accepted, the newest first.
+	// Published returns all accepted public keys, newest first.
 	Published() []PublicKey
-	// Rotate makes a new signing key and returns its name; those before are accepted while tokens signed by them can live.
-	// Whoever is no operator is Forbidden.
+	// Rotate creates a signing key and returns its ID. Older keys are accepted until the tokens that they signed have
+	// expired. Rotate is Forbidden for non-operators.
 	Rotate(ctx context.Context, by domain.Principal, m domain.Meta) (kid string, err error)
-	// Secret returns 32 bytes, from which the keys for page cursors and the like are derived.
+	// Secret returns the 32-byte master secret from which other keys, such as the cursor key, are derived.
 	Secret() []byte
 }
 
-// Health says whether this node can serve.
+// Health reports this node's readiness and replication state.
 type Health interface {
-	// Ready returns false with the reasons; detail is shown on /readyz as JSON and holds no secret.
+	// Ready reports whether the node can serve requests. /readyz shows detail as JSON, so it must not contain secrets.
 	Ready() (ok bool, detail any)
-	// Behind reports whether what this node reads from its own copies may be old: for some seconds it has known no leader of a shard that
-	// they follow. It is asked with every request that reads them, so it must not do more than look.
+	// Behind reports whether the local read model may be stale, because a shard that feeds it has had no known leader
+	// for several seconds. It runs on every request that uses the read model, and must not block.
 	Behind() bool
-	// HearsOf reports whether this node would have heard by now if a session of the user had ended, or the roles had changed, some seconds
-	// ago. If not, users is asked with each of the user's requests, so it must not do more than look.
+	// HearsOf reports whether this node is up to date with the user's session revocations and role changes, to within a
+	// few seconds. If not, each of the user's requests queries the users service. HearsOf must not block.
 	HearsOf(user domain.ID) bool
-	// Format is the cluster's format as far as this node knows it.
+	// Format returns the cluster format as known to this node.
 	Format() int
 }
 
-// Config is how a gateway listens and what it bears. Zero values stand for the defaults.
+// Config holds the gateway's listener settings and limits. Zero values select the defaults.
 type Config struct {
-	Dev            bool             // plain HTTP on loopback: the session cookie has no Secure and is named "session"
-	HTTP           string           // host:port of the listener; its host counts as allowed with Dev
-	Hosts          []string         // allowed values of Host, such as "example.org"; see [Edge.SetHosts]; with Dev: also the loopback names
-	Origins        []string         // whose pages may use the API with bearer tokens, such as "https://app.example.org"; "*": all
-	TLS            *tls.Config      // of the listener; nil with Dev, or where somebody else speaks TLS
-	HSTS           bool             // tell browsers to insist on HTTPS: not with a certificate that they do not trust
-	HSTSAge        time.Duration    // for how long, 7 days; negative: they forget it
-	ReadTimeout    time.Duration    // for a whole request, 10 s
-	WriteTimeout   time.Duration    // for a whole reply, 15 s
-	IdleTimeout    time.Duration    // between two requests of a connection, 75 s, more than most load balancers keep theirs
-	RequestTimeout time.Duration    // for the services to answer, 10 s
-	Proxies        []netip.Prefix   // whose X-Forwarded-For and X-Forwarded-Proto are believed
-	Limits         float64          // scale of the rate limits, 1; negative, and by default with Dev: none but the back-off after wrong passwords
+	// Dev serves plain HTTP on loopback. The session cookie is then named "session" and is not Secure.
+	Dev  bool
+	HTTP string // host:port of the listener; with Dev, its host is allowed
+	// Hosts are the allowed values of the Host header, such as "example.org". [Edge.SetHosts] adds the loopback names.
+	Hosts []string
+	// Origins may call the API from a browser with bearer tokens, such as "https://app.example.org". "*" allows all.
+	Origins        []string
+	TLS            *tls.Config    // nil with Dev, or behind a proxy that terminates TLS
+	HSTS           bool           // send Strict-Transport-Security; only with a certificate that browsers trust
+	HSTSAge        time.Duration  // its max-age; default 7 days; a negative value clears the policy
+	ReadTimeout    time.Duration  // for a whole request; default 10 s
+	WriteTimeout   time.Duration  // for a whole response; default 15 s
+	IdleTimeout    time.Duration  // for keep-alive; default 75 s, longer than that of most load balancers
+	RequestTimeout time.Duration  // for service calls; default 10 s
+	Proxies        []netip.Prefix // trusted to set X-Forwarded-For and X-Forwarded-Proto
+	// Limits scales the rate limits; the default is 1. A negative value, which is the default with Dev, disables them
+	// all except the backoff after wrong passwords.
+	Limits         float64
 	Access         bool             // log every request
-	Tracer         trace.Tracer     // makes the spans of requests; nil: none
-	MaxConns       int              // open connections, 10,000, at most what the limit on open files leaves
+	Tracer         trace.Tracer     // creates request spans; nil disables tracing
+	MaxConns       int              // default 10,000; capped by the open file limit
 	PublicURL      string           // base of absolute links, such as "https://example.org"; see [PublicURL]
-	PasswordMin    int              // characters of a new password, 8
-	PasswordMemory uint32           // KiB that argon2id uses for a new hash, 19 MiB; only tests should lower it
-	MemoryLimit    int64            // of the process, in bytes, which bounds uploads and password hashes; 0 is none
-	Language       string           // of pages for those who ask for none that there is, "en"
-	SignUpStrict   bool             // a sign-up does not tell whether the address is taken
-	ModuleSize     int              // bytes of an uploaded module, 4 MiB
-	AnalyzeKeys    []AnalyzeKey     // of programs that have texts scored; none: with Dev, programs of this machine need no key
+	PasswordMin    int              // minimum length of a new password in characters; default 8
+	PasswordMemory uint32           // argon2id memory for new hashes in KiB; default 19 MiB; lower it only in tests
+	MemoryLimit    int64            // of the process in bytes; bounds uploads and password hashing; 0 is unlimited
+	Language       string           // of pages if no requested language is available; default "en"
+	SignUpStrict   bool             // sign-up does not reveal whether an email address is taken
+	ModuleSize     int              // maximum size of an uploaded module in bytes; default 4 MiB
+	AnalyzeKeys    []AnalyzeKey     // for the Perspective API; if empty and with Dev, local clients need no key
 	OIDC           OIDCConfig       // single sign-on
-	AnalyzeKeep    bool             // keep what these programs suggest
-	ProgramIdle    time.Duration    // how long a program's session lives without use, 30 days
-	Now            func() time.Time // the clock, time.Now
+	AnalyzeKeep    bool             // store the scores that Perspective API clients suggest
+	ProgramIdle    time.Duration    // idle timeout of an API client's session; default 30 days
+	Now            func() time.Time // default time.Now
 
 	// StaffSecondFactor requires a second factor for staff, whatever the site's settings say.
 	StaffSecondFactor bool
 }
 
-// AnalyzeKey is a key of a program that has texts scored.
+// AnalyzeKey is a key for the Perspective API.
 type AnalyzeKey struct {
 	Key  string
-	Rate int // requests a second
+	Rate int // requests per second
 }
 
-// Complete fills the defaults in and reports every fault.
+// Complete fills in the defaults and returns all validation errors.
 func (c *Config) Complete() error {
 	set := func(d *time.Duration, v time.Duration) {
 		if *d == 0 {
@@ -284,27 +293,27 @@ func (c *Config) Complete() error {
 	return errors.Join(faults...)
 }
 
-// PublicKey verifies tokens that name it.
+// PublicKey verifies the tokens that carry its key ID.
 type PublicKey struct {
 	Kid string
 	Key ed25519.PublicKey
 }
 
-// Mailer sends mail.
+// Mailer sends email.
 type Mailer interface {
-	// Send hands a text over to the mail system, and returns when that has taken responsibility. Unavailable is worth
-	// another try; any other error is not. to is an address that [domain.NormalizeEmail] returned.
+	// Send returns once the mail server has accepted the message. Only Unavailable errors are worth retrying. to must
+	// be normalized by [domain.NormalizeEmail].
 	Send(ctx context.Context, to, subject, text string) error
-	// SendOnce is Send for what nobody may get twice. It calls begin when the mail system is there, and sends nothing if
-	// that fails, but returns its error. Whoever is Unavailable has not taken the text.
+	// SendOnce is Send with at-most-once delivery. It calls begin once the mail server is reachable. If begin fails,
+	// SendOnce sends nothing and returns that error. Unavailable guarantees that the message was not accepted.
 	SendOnce(ctx context.Context, to, subject, text string, begin func() error) error
 }
 
-// Setup lets whoever reads the server's output become the first operator.
+// Setup creates the first operator with a one-time token that the server prints at startup.
 type Setup interface {
-	// Open reports whether a token is the one that was printed, and no operator exists yet.
+	// Open reports whether token is the setup token and no operator exists yet.
 	Open(token string) bool
-	// Claim makes the operator that c describes, with the roles of one. A token that is not open is Forbidden, a taken
-	// e-mail Conflict. It succeeds once in a cluster's life.
+	// Claim creates the operator account that c describes. It is Forbidden unless Open(token), and Conflict if the
+	// email address is taken. It succeeds only once per cluster.
 	Claim(ctx context.Context, token string, c domain.SignUp) (domain.User, error)
 }

@@ -8,9 +8,9 @@ import (
 	"ticketing/domain"
 )
 
-// Pages of other origins may use the API if the setting cors.origins names them: as nobody, or with a bearer token, which only their own scripts can
-// have. Whatever cookies the browser sends along are taken away before anybody looks, and none is set: no cookie ever speaks for a request from
-// another origin, named or not.
+// CORS. Origins listed in cors.origins may call the API anonymously or with a bearer token. Cookies never authenticate
+// a cross-origin request, whether or not the origin is listed: they are stripped from the request before
+// authentication, and from the response.
 var (
 	hdrAllowOrigin = []byte("Access-Control-Allow-Origin")
 	hdrVary        = []byte("Vary")
@@ -29,7 +29,7 @@ var (
 		{[]byte("Access-Control-Max-Age"), []byte("7200")},
 	}
 
-	// apiPaths are where everything is for programs.
+	// apiPaths are the path prefixes that serve API clients instead of pages.
 	apiPaths = [...][]byte{[]byte("/api/"), []byte("/v1alpha1/"), []byte("/$discovery/"), []byte("/openapi.json"), []byte("/.well-known/")}
 )
 
@@ -42,19 +42,19 @@ func isAPI(path []byte) bool {
 	return false
 }
 
-// fromElsewhere reports whether a browser says that a script, a picture or the like of another origin makes a request. Links that somebody follows
-// are their own.
-func (g *Edge) fromElsewhere(ctx *fasthttp.RequestCtx) bool {
+// isCrossOrigin reports whether a browser marks a request as a cross-origin fetch or subresource load. Following a link
+// does not count.
+func (g *Edge) isCrossOrigin(ctx *fasthttp.RequestCtx) bool {
 	h := &ctx.Request.Header
 	if origin := h.PeekBytes(hdrOrigin); len(origin) > 0 {
-		return !g.ours(ctx, origin)
+		return !g.isOwnOrigin(ctx, origin)
 	}
 	site := h.PeekBytes(hdrSite)
 	return (string(site) == "cross-site" || string(site) == "same-site") && string(h.Peek("Sec-Fetch-Mode")) != "navigate"
 }
 
-// ours reports whether an origin is that of the server's own pages.
-func (g *Edge) ours(ctx *fasthttp.RequestCtx, origin []byte) bool {
+// isOwnOrigin reports whether origin has the request's own scheme and host.
+func (g *Edge) isOwnOrigin(ctx *fasthttp.RequestCtx, origin []byte) bool {
 	scheme := "https://"
 	if !g.secure(ctx) {
 		scheme = "http://"
@@ -63,9 +63,10 @@ func (g *Edge) ours(ctx *fasthttp.RequestCtx, origin []byte) bool {
 	return len(origin) == len(scheme)+len(host) && string(origin[:len(scheme)]) == scheme && bytes.EqualFold(origin[len(scheme):], host)
 }
 
-// guest prepares a request for the API from another origin. It reports whether there is one.
-func (g *Edge) guest(ctx *fasthttp.RequestCtx) bool {
-	if !isAPI(ctx.Path()) || !g.fromElsewhere(ctx) {
+// beginCORS reports whether a request is a cross-origin API request. If so, it strips the cookies and adds the CORS
+// headers.
+func (g *Edge) beginCORS(ctx *fasthttp.RequestCtx) bool {
+	if !isAPI(ctx.Path()) || !g.isCrossOrigin(ctx) {
 		return false
 	}
 	ctx.Request.Header.DelAllCookies()
@@ -93,8 +94,9 @@ func (g *Edge) allowOrigin(ctx *fasthttp.RequestCtx) {
 	}
 }
 
-// release ends what guest began: a shared cache must not give the answer to another origin, and the browser gets no cookie.
-func release(ctx *fasthttp.RequestCtx) {
+// finishCORS completes the response to a cross-origin request. It removes cookies, and sets Vary so that shared caches
+// do not serve the response to another origin.
+func finishCORS(ctx *fasthttp.RequestCtx) {
 	h := &ctx.Response.Header
 	h.DelAllCookies()
 	h.Del("Clear-Site-Data")
@@ -116,12 +118,12 @@ func varyByOrigin(h *fasthttp.ResponseHeader) {
 	}
 }
 
-// welcome reports whether a request comes from another origin that may use the API.
-func welcome(ctx *fasthttp.RequestCtx) bool {
+// corsAllowed reports whether allowOrigin has accepted the request's origin.
+func corsAllowed(ctx *fasthttp.RequestCtx) bool {
 	return len(ctx.Response.Header.PeekBytes(hdrAllowOrigin)) > 0
 }
 
-// refuseOrigin tells whose request from another origin is refused what helps.
+// refuseOrigin returns the error for a refused cross-origin request, with advice on how to allow the origin.
 func refuseOrigin(c *Call) error {
 	origin := c.Request.Header.PeekBytes(hdrOrigin)
 	if c.Route.Page || len(origin) == 0 || len(origin) > 300 {
@@ -133,8 +135,8 @@ func refuseOrigin(c *Call) error {
 		origin, c.Host())
 }
 
-// strangeHost tells whoever used a host name that is not answered what helps.
-func strangeHost(host []byte) string {
+// unknownHostMessage returns the error message for a Host that is not allowed, with advice on how to allow it.
+func unknownHostMessage(host []byte) string {
 	if len(host) == 0 || len(host) > 300 {
 		return ""
 	}

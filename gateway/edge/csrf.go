@@ -13,19 +13,20 @@ import (
 	"ticketing/domain"
 )
 
-// Another site's page can make a browser send requests with our cookies. Three layers refuse them: what the browser says
-// about where a request comes from (net/http's rules for Sec-Fetch-Site and Origin), the exact scheme in Origin, and a
-// token that only our own pages hold. A request that no cookie speaks for needs no token: nobody can forge it.
+// CSRF protection has three layers: net/http's checks of Sec-Fetch-Site and Origin, an exact match of the scheme in
+// Origin, and a token that only the server's own pages contain. An API request without a session cookie cannot be
+// forged, and needs no token.
 const (
-	csrfField  = "csrf_token"   // of forms
-	csrfHeader = "X-CSRF-Token" // of requests from scripts
+	csrfField  = "csrf_token"   // form field
+	csrfHeader = "X-CSRF-Token" // header for requests from scripts
 	csrfRandom = 16             // bytes
-	preBytes   = 16             // of a pre-session
-	preAge     = 3600           // seconds that a page for signing in or up may stay open
+	preBytes   = 16             // length of a pre-session ID
+	preAge     = 3600           // lifetime of a pre-session in seconds
 )
 
-// CSRF makes and checks tokens: base64url of 16 random bytes and the HMAC-SHA-256 of what they are bound to and of
-// themselves. They differ at every rendering, so that compression of a page says nothing about them.
+// CSRF issues and verifies CSRF tokens. A token is the base64url encoding of a 16-byte random nonce, followed by the
+// HMAC-SHA-256 of its binding and the nonce. Every rendering gets a new nonce, so page compression cannot leak the
+// token.
 type CSRF struct {
 	key     []byte
 	origins http.CrossOriginProtection
@@ -37,10 +38,10 @@ func newCSRF(secret []byte) *CSRF {
 	return &CSRF{key: mac.Sum(nil)}
 }
 
-// Binding is what a token is good for: one session, or one pre-session.
+// Binding identifies the session or pre-session for which a token is valid.
 type Binding []byte
 
-// SessionBinding binds a token to a session, and preBinding to a browser in which nobody is signed in.
+// SessionBinding binds a token to a session. preBinding binds it to the pre-session of a signed-out browser.
 func SessionBinding(id *Identity) Binding { return append([]byte("session\x00"), id.Session[:]...) }
 func preBinding(pre []byte) Binding       { return append([]byte("pre\x00"), pre...) }
 func (k *CSRF) sum(to, nonce []byte) []byte {
@@ -59,7 +60,7 @@ func (k *CSRF) Token(to Binding) string {
 	return base64.RawURLEncoding.EncodeToString(raw[:])
 }
 
-// good reports whether the token was made for the binding, in constant time.
+// good reports whether token is valid for the binding. The comparison takes constant time.
 func (k *CSRF) good(to Binding, token string) bool {
 	var raw [csrfRandom + sha256.Size]byte
 	if base64.RawURLEncoding.DecodedLen(len(token)) != len(raw) {
@@ -71,8 +72,9 @@ func (k *CSRF) good(to Binding, token string) bool {
 	return hmac.Equal(raw[csrfRandom:], k.sum(to, raw[:csrfRandom]))
 }
 
-// sameOrigin reports whether a browser says that a request comes from our own pages. Requests that say nothing come
-// from programs, which no other site can make a browser's user send. The scheme counts: an http page is not ours.
+// sameOrigin reports whether Sec-Fetch-Site and Origin show a same-origin request. A request without either header
+// passes, because it does not come from a browser and so cannot be forged. The scheme must match too: an HTTP page is a
+// different origin.
 func (g *Edge) sameOrigin(ctx *fasthttp.RequestCtx) bool {
 	h := &ctx.Request.Header
 	site, origin := h.PeekBytes(hdrSite), h.PeekBytes(hdrOrigin)
@@ -92,20 +94,20 @@ func (g *Edge) sameOrigin(ctx *fasthttp.RequestCtx) bool {
 	if g.CSRF.origins.Check(&r) != nil {
 		return false
 	}
-	return len(origin) == 0 || g.ours(ctx, origin)
+	return len(origin) == 0 || g.isOwnOrigin(ctx, origin)
 }
 
-// forgeable reports whether a browser could have been made to send a request: it changes something, and what speaks for
-// it is a cookie, if anything. Nobody can make a browser send a bearer token.
+// forgeable reports whether a request is subject to CSRF: its method is unsafe, and it has no Authorization header.
+// Another site cannot make a browser send a bearer token.
 func forgeable(c *Call) bool {
 	return unsafeMethod(c.Method()) && len(c.Request.Header.Peek(fasthttp.HeaderAuthorization)) == 0
 }
 
-// CheckToken refuses a forgeable request without the token that it needs. It runs after authentication.
+// CheckToken refuses a forgeable request that lacks a required CSRF token. It runs after authentication.
 func (g *Edge) CheckToken(c *Call) error {
 	to := g.bindingOf(c)
 	if to == nil && !c.Route.Page {
-		return nil // no cookie speaks for it
+		return nil // no session cookie
 	}
 	token := string(c.Request.Header.Peek(csrfHeader))
 	if token == "" && c.Route.Page {
@@ -126,8 +128,8 @@ func (g *Edge) CheckToken(c *Call) error {
 	return nil
 }
 
-// bindingOf returns what the token of a request must be bound to, nil for nothing. Pages for signing in and up go by
-// the pre-session, whoever is signed in beside them.
+// bindingOf returns the binding that the request's token must have, or nil if there is none. Sign-in and sign-up pages
+// use the pre-session, even if the browser also has a session.
 func (g *Edge) bindingOf(c *Call) Binding {
 	if c.Route.PreSession {
 		if pre := g.preSession(&c.Request.Header); pre != nil {
@@ -141,7 +143,7 @@ func (g *Edge) bindingOf(c *Call) Binding {
 	if c.Route.Access != Open {
 		return nil
 	}
-	// Nobody looked at the cookie yet. One that is no good, or whose session is over, is none.
+	// Open routes skip authentication, so check the cookie here. An invalid or revoked cookie counts as absent.
 	u, cookie, err := g.presented(&c.Request.Header)
 	if err != nil || u != ForBrowser || len(cookie) == 0 {
 		return nil
@@ -156,10 +158,11 @@ func (g *Edge) bindingOf(c *Call) Binding {
 	return SessionBinding(id)
 }
 
-// PreName is the cookie of a browser that has a page for signing in or up open. It never becomes the session.
+// PreName returns the name of the pre-session cookie, which sign-in and sign-up pages set. A pre-session never becomes
+// a session.
 func (g *Edge) PreName() string { return g.hostCookie("pre") }
 
-// preSession returns the pre-session that a request names, nil without a good one or with two.
+// preSession returns the request's pre-session ID, or nil if the cookie is missing, malformed or repeated.
 func (g *Edge) preSession(h *fasthttp.RequestHeader) []byte {
 	value, count := OneCookie(h, g.PreName())
 	if count != 1 {
@@ -172,7 +175,7 @@ func (g *Edge) preSession(h *fasthttp.RequestHeader) []byte {
 	return pre
 }
 
-// OneCookie returns the last cookie of a name, and how many there are.
+// OneCookie returns the value of the last cookie with a name, and the number of cookies with that name.
 func OneCookie(h *fasthttp.RequestHeader, name string) (value []byte, count int) {
 	for k, v := range h.Cookies() {
 		if string(k) == name {
@@ -183,8 +186,8 @@ func OneCookie(h *fasthttp.RequestHeader, name string) (value []byte, count int)
 	return value, count
 }
 
-// FormToken returns the token for the forms of the page that answers a request, "" if it needs none. A page for signing
-// in or up starts a pre-session, and prolongs the one there is.
+// FormToken returns the CSRF token for the forms on the response's page, or "" if none is needed. On a sign-in or
+// sign-up page, it starts or extends the pre-session.
 func (g *Edge) FormToken(c *Call) string {
 	if c.Route.PreSession {
 		pre := g.preSession(&c.Request.Header)
@@ -201,7 +204,7 @@ func (g *Edge) FormToken(c *Call) string {
 	return ""
 }
 
-// CSRFToken answers the token that scripts send along with the session cookie.
+// CSRFToken serves the token that scripts must send with the session cookie.
 func (g *Edge) CSRFToken(c *Call) error {
 	return c.Reply(200, struct {
 		Token string `json:"csrfToken"`

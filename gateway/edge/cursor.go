@@ -13,8 +13,9 @@ const (
 	maxCursor = 512
 )
 
-// Cursors seals query's places in lists for the trip through the client: base64url of a truncated HMAC-SHA-256 and the
-// place itself. The HMAC covers the list, its filter and the viewer, so that a cursor fits nothing else.
+// Cursors signs pagination cursors. A cursor is the base64url encoding of a truncated HMAC-SHA-256, followed by the
+// read model's position in the list. The HMAC also covers the list, its filter and the viewer, so a cursor is valid
+// nowhere else.
 type Cursors struct{ Key []byte }
 
 func newCursors(secret []byte) *Cursors {
@@ -41,7 +42,7 @@ func (k *Cursors) seal(scope string, v domain.Viewer, after string) string {
 	return base64.RawURLEncoding.EncodeToString(append(k.mac(scope, v, []byte(after)), after...))
 }
 
-// open returns the place that seal was given, or Invalid.
+// open verifies a cursor and returns the position that was passed to seal. A bad cursor is Invalid.
 func (k *Cursors) open(scope string, v domain.Viewer, cursor string) (string, error) {
 	fault := domain.CodeCursorInvalid.Field("cursor", "This cursor is not valid for this list.")
 	if len(cursor) > maxCursor {

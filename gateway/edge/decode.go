@@ -19,7 +19,8 @@ const (
 	maxObjects = 120_000
 )
 
-// Body returns the request's body if its media type is one of those accepted, it is not compressed, and it fits.
+// Body returns the request body. It fails unless the body has one of the media types, is uncompressed, and is within
+// the route's limit.
 func (c *Call) Body(types ...string) ([]byte, error) {
 	if enc := c.Request.Header.ContentEncoding(); len(enc) > 0 && string(enc) != "identity" {
 		return nil, domain.Errorf(domain.Unsupported,
@@ -50,7 +51,7 @@ func (c *Call) JSON(v any) error {
 	return DecodeJSON(b, v)
 }
 
-// OptionalJSON decodes the body into v as JSON does, or leaves v as it is if there is none.
+// OptionalJSON is [Call.JSON], but leaves v unchanged if the body is empty.
 func (c *Call) OptionalJSON(v any) error {
 	if len(c.PostBody()) == 0 {
 		return nil
@@ -58,8 +59,8 @@ func (c *Call) OptionalJSON(v any) error {
 	return c.JSON(v)
 }
 
-// DecodeJSON accepts one JSON value with known members only, each given once, in their exact case, in valid UTF-8,
-// and not nested too deep.
+// DecodeJSON decodes one JSON value strictly. It rejects unknown and duplicate members, names in the wrong case,
+// invalid UTF-8 and excessive nesting.
 func DecodeJSON(b []byte, v any) error {
 	if err := checkShape(b); err != nil {
 		return err
@@ -73,7 +74,7 @@ func DecodeJSON(b []byte, v any) error {
 
 var strict = json.RejectUnknownMembers(true)
 
-// jsonFault says what is wrong with a client's JSON, without the words of our types.
+// jsonFault converts a decoding error into a message for the client that mentions no Go types.
 func jsonFault(err error) error {
 	var known *domain.Error
 	if errors.Is(err, jsontext.ErrDuplicateName) {
@@ -97,7 +98,7 @@ func jsonFault(err error) error {
 	return domain.CodeWrongType.Field(field, "This value has the wrong type.")
 }
 
-// fieldName shortens a JSON pointer to the name that a form would have: "/rows/3/title" is "rows.3.title".
+// fieldName converts a JSON pointer to a form field name: "/rows/3/title" becomes "rows.3.title".
 func fieldName(pointer string) string {
 	name := strings.ReplaceAll(strings.TrimPrefix(pointer, "/"), "/", ".")
 	if len(name) > 100 {
@@ -117,7 +118,7 @@ func checkShape(b []byte) error {
 	return nil
 }
 
-// IfMatch reads If-Match: a version, AnyMatch for "*", or Required if there is none.
+// IfMatch returns the version in If-Match, or AnyMatch for "*". A missing header is a Required error.
 func (c *Call) IfMatch() (uint64, error) {
 	v, given, err := c.OptionalIfMatch()
 	if err == nil && !given {
@@ -127,7 +128,7 @@ func (c *Call) IfMatch() (uint64, error) {
 	return v, err
 }
 
-// IfMatchOrAny is for changes that need no If-Match but heed one.
+// IfMatchOrAny is [Call.IfMatch], but returns AnyMatch if the header is missing.
 func (c *Call) IfMatchOrAny() (uint64, error) {
 	v, given, err := c.OptionalIfMatch()
 	if err == nil && !given {
@@ -136,7 +137,7 @@ func (c *Call) IfMatchOrAny() (uint64, error) {
 	return v, err
 }
 
-// OptionalIfMatch reads If-Match where it may be left out.
+// OptionalIfMatch returns the version in If-Match, and whether the header is present.
 func (c *Call) OptionalIfMatch() (version uint64, given bool, err error) {
 	all := c.Request.Header.PeekAll("If-Match")
 	switch len(all) {
@@ -149,7 +150,8 @@ func (c *Call) OptionalIfMatch() (version uint64, given bool, err error) {
 	return 0, true, domain.Errorf(domain.BadRequest, "Send only one If-Match header.")
 }
 
-// parseIfMatch reads "*" or one entity tag of ours. Somebody else's tag is well formed and never matches: that is Precondition.
+// parseIfMatch parses "*" or a single entity tag. A well-formed tag that this server did not issue can never match, so
+// it is a Precondition error.
 func parseIfMatch(s string) (uint64, error) {
 	if s == "*" {
 		return domain.AnyMatch, nil
@@ -165,8 +167,8 @@ func parseIfMatch(s string) (uint64, error) {
 	return n, nil
 }
 
-// tagVersion reads the version in an entity tag. Proxies that compress a reply mark its tag, as W/"2", "2-gzip" or "2;br", which says
-// nothing about the version.
+// tagVersion returns the version in an entity tag. It ignores the suffixes that compressing proxies add, as in "2-gzip"
+// or "2;br". The caller strips the weak prefix of W/"2".
 func tagVersion(tag string) (uint64, bool) {
 	digits := tag
 	if i := strings.IndexAny(tag, "-;"); i > 0 && strings.Trim(tag[i:], "-;abcdefghijklmnopqrstuvwxyz") == "" {
@@ -176,7 +178,7 @@ func tagVersion(tag string) (uint64, bool) {
 	return n, err == nil && n != domain.AnyMatch && strconv.FormatUint(n, 10) == digits
 }
 
-// IdempotencyKey reads the header, or the hidden field that makes a form count once, however often it is sent.
+// IdempotencyKey returns the Idempotency-Key header, or the equivalent hidden field if a form has been read.
 func (c *Call) IdempotencyKey() (string, error) {
 	if c.Sent != nil {
 		if key := c.Sent.Get(keyField); key != "" {
@@ -209,5 +211,5 @@ func parseIdempotencyKey(s string) (string, error) {
 	return s, nil
 }
 
-// keyField is the hidden field of a form that does for it what Idempotency-Key does for a request.
+// keyField is the hidden form field that corresponds to the Idempotency-Key header.
 const keyField = "idempotency_key"

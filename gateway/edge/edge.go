@@ -1,5 +1,16 @@
-// Package edge is the request pipeline around the handlers: connections, host checks, limits, sessions, CSRF protection
-// and the mapping from errors to responses. Handlers receive a [Call] and embed the [Edge].
+// Package edge is the request pipeline around the handlers. Handlers receive a [Call] and embed the [Edge].
+//
+// A request passes through these stages in order:
+//
+//   - The listener enforces the connection limit, and the request header determines how much of the body is read.
+//   - [Edge.Handle] sets the security headers, validates the host and path, and applies CORS.
+//   - The router selects a [Route], and cross-site writes are refused.
+//   - Authentication resolves the caller and the space, and checks the route's [Access].
+//   - Rate limits, the body size limit and the CSRF token are checked.
+//   - The handler runs. An error that it returns is mapped to an HTTP status by its kind.
+//
+// Access tokens are verified locally. Revocations and role changes reach each node as events (see [Edge.Revoke]). A
+// node that may have missed some checks each session with the users service instead. Rate limits are per node.
 package edge
 
 import (
@@ -11,7 +22,7 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Edge is what all handlers share.
+// Edge holds the configuration, services and pipeline state that all handlers share.
 type Edge struct {
 	Config   Config
 	Services Services
@@ -27,11 +38,12 @@ type Edge struct {
 	streams  *streams
 	CSRF     *CSRF
 
-	// What follows is set before requests are served.
-	ErrorPage func(c *Call, status int, detail string) // shows an error as a page
-	// SignInPage answers a form of somebody who must sign in first. It keeps the form, and leads to next if there is nothing to be kept.
+	// The following fields must be set before requests are served.
+	ErrorPage func(c *Call, status int, detail string) // renders an error page
+	// SignInPage renders the sign-in page in response to a form from a signed-out user. The page carries the form's
+	// fields in kept. If there are none, signing in redirects to next.
 	SignInPage func(c *Call, next string, kept []Kept) error
-	Timing     Timing // of streams
+	Timing     Timing // of event streams
 
 	health    Health
 	server    *fasthttp.Server
@@ -39,7 +51,7 @@ type Edge struct {
 	bounds    []bodyBound
 	bodies    *largeBodies
 	Mounted   []Route           // the route table; read-only after Mount
-	targets   []string          // patterns of the pages that a sign-in may lead to
+	targets   []string          // patterns of the pages that a sign-in may redirect to
 	pages     map[string]*Route // the same pages, by pattern
 	widget    []*Route          // the routes that the comment widget can use
 	hsts      []byte            // value of Strict-Transport-Security; nil: none
@@ -47,11 +59,11 @@ type Edge struct {
 	address   atomic.Pointer[string] // of the listener
 	home      atomic.Pointer[string] // the public URL
 	conns     connSet
-	proxySeen atomic.Bool // the warning of it was logged
+	proxySeen atomic.Bool // the untrusted proxy warning was logged
 	draining  atomic.Bool
 }
 
-// New makes an edge without routes: [Edge.Mount] gives it some.
+// New returns an Edge without routes. Call [Edge.Mount] to add them.
 func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 	secret := k.Secret()
 	e := &Edge{
@@ -62,12 +74,12 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 	}
 	e.bodies = newLargeBodies(e.Config.MemoryLimit)
 	e.conns.fresh = make(map[*conn]struct{})
-	if c.HSTS { // for this name alone: it holds for all ports, and nobody can click it away
+	if c.HSTS { // no includeSubDomains: HSTS covers all ports, and users cannot override it
 		e.hsts = fmt.Appendf(nil, "max-age=%d", int(max(0, c.HSTSAge).Seconds()))
 	}
 	e.SetHosts(nil)
 	return e
 }
 
-// CanMail reports whether mails reach anybody. Without a mail system they go to the log of a developer's server only.
+// CanMail reports whether email can be delivered. Without a mailer, only a development server writes it to the log.
 func (g *Edge) CanMail() bool { return g.Services.Mail != nil || g.Config.Dev }

@@ -69,7 +69,7 @@ func (g *Edge) checkEmbedding(c *Call) error {
 		return g.checkWidgetToken(c, string(origin))
 	}
 	switch {
-	case !welcome(c.RequestCtx) || allowedOrigins(g.Config.Origins).allow(origin):
+	case !corsAllowed(c.RequestCtx) || allowedOrigins(g.Config.Origins).allow(origin):
 		return nil
 	case strings.HasPrefix(c.Route.Pattern, "/api/embed/") && c.Who == nil: // these handlers check the origin
 		return nil

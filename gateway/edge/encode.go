@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 )
 
-// PostOf is a post with the number of its comments as the API shows it.
+// PostOf converts a post and its comment count to the API type.
 func PostOf(p *domain.Post, comments uint32) api.Post {
 	return api.Post{
 		ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Status: p.Status, Reason: p.Reason, Locale: p.Locale,
@@ -21,7 +21,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 	}
 }
 
-// FeedPostOf is a post of a list or a thread as the API shows it.
+// FeedPostOf converts a post from a list or thread to the API type.
 func FeedPostOf(p *domain.FeedPost) api.Post {
 	v := PostOf(&p.Post, p.Comments)
 	v.ActiveAt, v.MergedInto = p.ActiveAt.UTC(), p.MergedInto
@@ -36,7 +36,7 @@ func PostsOf(posts []domain.Post) (out []api.Post) {
 	return out
 }
 
-// CommentOf is a comment as the API shows it.
+// CommentOf converts a comment to the API type.
 func CommentOf(c *domain.Comment) api.Comment {
 	return api.Comment{
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
@@ -53,7 +53,7 @@ func AttachmentsOf(author *domain.Author, images *domain.Images) *api.Attachment
 	return api.AttachmentsOf(images)
 }
 
-// HitOf is a post or a comment as the API shows it.
+// HitOf converts a search hit to the API type.
 func HitOf(h domain.SearchHit) (out api.Hit) {
 	if h.Post != nil {
 		p := PostOf(h.Post, 0)
@@ -65,7 +65,8 @@ func HitOf(h domain.SearchHit) (out api.Hit) {
 	return out
 }
 
-// The encoders of the hot routes append to a buffer what json.Marshal would write: no reflection, one allocation a reply.
+// The encoders for hot routes append the same bytes as json.Marshal, without reflection and with one allocation per
+// response.
 
 // AppendPost writes a post with the number of its comments.
 func AppendPost(b []byte, p *domain.Post, comments uint32) []byte {
@@ -73,7 +74,7 @@ func AppendPost(b []byte, p *domain.Post, comments uint32) []byte {
 	return appendPost(b, &v)
 }
 
-// AppendFeedPost writes a post with what the read model knows about it.
+// AppendFeedPost writes a post with the fields that the read model adds.
 func AppendFeedPost(b []byte, p *domain.FeedPost) []byte {
 	v := FeedPostOf(p)
 	return appendPost(b, &v)
@@ -124,7 +125,7 @@ func appendGone(b []byte, gone []domain.GoneComment) []byte {
 	return b
 }
 
-// AppendHits writes a page of what a search has found.
+// AppendHits writes a page of search results.
 func AppendHits(b []byte, hits []domain.SearchHit, next string) []byte {
 	b = append(b, `{"items":[`...)
 	for i := range hits {
@@ -148,7 +149,7 @@ func appendList[T any](b []byte, all []T, one func([]byte, *T) []byte) []byte {
 	return append(b, ']')
 }
 
-// appendNext ends a page.
+// appendNext writes the cursor, if any, and closes the page's object.
 func appendNext(b []byte, next string) []byte {
 	if next != "" {
 		b = append(b, `,"next":`...)
@@ -230,7 +231,7 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	return append(appendLikes(b, c.Likes, c.Liked), '}')
 }
 
-// appendHit leaves out the number of a post's comments, which nobody has counted.
+// appendHit omits a post's comment count, which search does not compute.
 func appendHit(b []byte, h *api.Hit) []byte {
 	if h.Post != nil {
 		return append(appendPostFields(append(b, `{"post":`...), h.Post), "}}"...)
@@ -242,7 +243,7 @@ func appendHit(b []byte, h *api.Hit) []byte {
 }
 
 func appendString(b []byte, s string) []byte {
-	b, _ = jsontext.AppendQuote(b, s) // invalid UTF-8 is replaced; nothing stored holds any
+	b, _ = jsontext.AppendQuote(b, s) // replaces invalid UTF-8, which stored data never has
 	return b
 }
 
@@ -331,7 +332,7 @@ func appendAmended(b []byte, amended bool) []byte {
 	return append(b, `,"editedByModerator":true`...)
 }
 
-// OrEmpty makes a nil slice an empty list in JSON.
+// OrEmpty replaces a nil slice with an empty one, so that it encodes as [].
 func OrEmpty[T any](s []T) []T {
 	if s == nil {
 		return []T{}

@@ -9,12 +9,12 @@ import (
 	"ticketing/api"
 )
 
-// AppendVerdicts writes the answer to a batch of texts.
+// AppendVerdicts writes the response to a batch request of the Moderation API.
 func AppendVerdicts(b []byte, all []api.Verdict) []byte {
 	return append(appendList(append(b, `{"items":`...), all, AppendVerdict), '}')
 }
 
-// AppendVerdict writes what the rules say about a text of another system.
+// AppendVerdict writes the verdict on one item of external content.
 func AppendVerdict(b []byte, v *api.Verdict) []byte {
 	if b = append(b, '{'); v.ID != "" {
 		b = append(appendString(append(b, `"id":`...), v.ID), ',')

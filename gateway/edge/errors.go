@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 )
 
-// statusOf is where the kinds of errors meet HTTP, and nowhere else. Its index is the kind.
+// statusOf maps error kinds to HTTP status codes. It is the only such mapping.
 var statusOf = [...]int{
 	domain.OK:           http.StatusOK,
 	domain.Internal:     http.StatusInternalServerError,
@@ -31,7 +31,7 @@ var statusOf = [...]int{
 	domain.Required:     http.StatusPreconditionRequired,
 }
 
-// StatusFor returns the status of a kind of error.
+// StatusFor returns the HTTP status for an error kind.
 func StatusFor(k domain.Kind) int {
 	if int(k) < len(statusOf) {
 		return statusOf[k]
@@ -39,7 +39,7 @@ func StatusFor(k domain.Kind) int {
 	return http.StatusInternalServerError
 }
 
-// Details are the sentences for statuses that need no other.
+// Details holds the default error message for each status.
 var Details = map[int]string{
 	http.StatusBadRequest:                  "The request could not be understood.",
 	http.StatusUnauthorized:                "Sign in to continue.",
@@ -58,7 +58,7 @@ var Details = map[int]string{
 	http.StatusHTTPVersionNotSupported:     "Use HTTP/1.1.",
 }
 
-// ProtocolCodes are those of the errors of the protocol itself; [Details] say what they mean.
+// ProtocolCodes holds the error codes of statuses that have no error kind. [Details] has their messages.
 var ProtocolCodes = map[int]domain.Code{
 	http.StatusMethodNotAllowed:            "method_not_allowed",
 	http.StatusRequestTimeout:              "request_timeout",
@@ -69,7 +69,7 @@ var ProtocolCodes = map[int]domain.Code{
 	http.StatusHTTPVersionNotSupported:     "http_version_unknown",
 }
 
-// codeOf returns the code of a status that needs no other.
+// codeOf returns the default error code for a status.
 func codeOf(status int) domain.Code {
 	if code, ok := ProtocolCodes[status]; ok {
 		return code
@@ -82,12 +82,13 @@ func codeOf(status int) domain.Code {
 	return domain.CodeInternal
 }
 
-// Problem answers with a status of the protocol's own. An empty detail stands for the usual sentence.
+// Problem sends an error response for a status. An empty detail selects the default message.
 func Problem(ctx *fasthttp.RequestCtx, status int, detail string) {
 	writeProblem(ctx, status, &domain.Error{Msg: detail, Code: codeOf(status)})
 }
 
-// fail answers with an error of a service or a handler. What is our fault goes to the log; its text goes nowhere else.
+// fail sends the response for an error from a handler or service. Server errors are logged, and the text of an internal
+// error never reaches the client.
 func (g *Edge) fail(c *Call, err error) {
 	if errors.Is(err, errNothingNewer) {
 		c.SetStatusCode(http.StatusNoContent)
@@ -128,7 +129,7 @@ func (g *Edge) fail(c *Call, err error) {
 	writeProblem(c.RequestCtx, status, e)
 }
 
-// challenge says how to say who asks, and of a token that is no good why, as RFC 6750 has it.
+// challenge returns the WWW-Authenticate header for an error code, as specified by RFC 6750.
 func challenge(code domain.Code) string {
 	const realm = `Bearer realm="ticketing"`
 	switch code {
@@ -140,7 +141,7 @@ func challenge(code domain.Code) string {
 	return realm
 }
 
-// RetryAfter tells when to come back.
+// RetryAfter sets the Retry-After header of a 429 or 503 response.
 func RetryAfter(c *Call, status int, e *domain.Error) {
 	if status == http.StatusServiceUnavailable || status == http.StatusTooManyRequests {
 		wait := max(time.Second, e.RetryAfter+time.Second-1) // whole seconds, rounded up
@@ -148,7 +149,8 @@ func RetryAfter(c *Call, status int, e *domain.Error) {
 	}
 }
 
-// writeProblem writes the one body of every error: RFC 9457 with the members code and errors.
+// writeProblem writes an error as an RFC 9457 problem with the extension members code and errors. Paths of external
+// APIs get their own format.
 func writeProblem(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
 	if write := externalErrors(ctx.Path()); write != nil {
 		write(ctx, status, e)
@@ -163,7 +165,7 @@ func writeProblem(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
 	ctx.SetBody(problemBody(status, e, string(path), RequestID(ctx)))
 }
 
-// orDefault returns the sentence of an error, or that of its status if it has none.
+// orDefault returns detail, or the status's default message if detail is empty.
 func orDefault(detail string, status int) string {
 	if detail == "" {
 		detail = Details[status]
@@ -213,13 +215,13 @@ func problemBody(status int, e *domain.Error, path, request string) []byte {
 	return append(b, "]}\n"...)
 }
 
-// unauthorized is the one error for every missing or refused proof of who asks.
+// unauthorized returns the uniform error for missing or invalid credentials.
 func unauthorized() error { return domain.Errorf(domain.Unauthorized, "") }
 
-// NotFound is the one error for what is not there or not for the caller's eyes.
+// NotFound returns the uniform error for a resource that does not exist or is hidden from the caller.
 func NotFound() error { return domain.Errorf(domain.NotFound, "") }
 
-// Sentence is an error for people, with its fields.
+// Sentence returns an error's user-facing message, including its field errors.
 func Sentence(err error) string {
 	var e *domain.Error
 	if !errors.As(err, &e) || e.Kind == domain.Internal {

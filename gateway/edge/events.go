@@ -13,17 +13,18 @@ import (
 	"ticketing/domain"
 )
 
-// Why a stream ends; the client is told.
+// Reasons for ending a stream. Their text is sent to the client in the end event.
 var (
 	errSessionOver  = errors.New("session")
 	errRolesChanged = errors.New("roles")
 	errStopping     = errors.New("stopping")
 )
 
-// Events streams changes to the caller as server-sent events, until the session ends, the client is gone, or the gateway stops.
+// Events streams changes to the caller as server-sent events, until the session ends, the client disconnects or the
+// gateway stops.
 func (g *Edge) Events(c *Call) error {
 	if c.Who == nil && c.hasCookie() {
-		return domain.CodeSessionEnded.Errorf("") // whoever had a session wants to know that it is over
+		return domain.CodeSessionEnded.Errorf("") // tell the browser that its session has ended
 	}
 	in := domain.Interest{Viewer: c.Viewer()}
 	post, err := c.Query("post")
@@ -52,11 +53,11 @@ func (g *Edge) Events(c *Call) error {
 		g.streams.close(s)
 		return domain.Wrap("gateway.events", err)
 	}
-	g.streams.hear(s, watch)
+	g.streams.setWatch(s, watch)
 	return g.StartStream(c, s, func(w *bufio.Writer) { g.stream(s, w) })
 }
 
-// OpenStream makes a stream for the caller.
+// OpenStream registers a stream for the caller, subject to the stream limits.
 func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 	who := c.Self()
 	if who == nil {
@@ -66,7 +67,7 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A revocation since the request was authenticated has not found the stream.
+	// A revocation between authentication and registration would have missed this stream, so check again.
 	if ended, changed := g.standing(c.Use, who); ended || changed {
 		g.streams.close(s)
 		return nil, unauthorized()
@@ -76,8 +77,8 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 	return s, nil
 }
 
-// WhileIn closes the caller's connection when their session ends or their roles change, until done is called: what is sent for minutes has to end
-// with the right to have it.
+// WhileIn closes the caller's connection if their session ends or their roles change before done is called. Long
+// downloads use it so that they stop when access is revoked.
 func (g *Edge) WhileIn(c *Call) (done func(), err error) {
 	_, done, err = g.WhileInSpace(c)
 	return done, err
@@ -91,13 +92,13 @@ func (g *Edge) WhileInSpace(c *Call) (check func() error, done func(), err error
 		return nil, nil, err
 	}
 	stop := context.AfterFunc(s.Ctx, func() { _ = s.conn.Close() })
-	return func() error { return g.stillThere(s) }, func() {
+	return func() error { return g.checkSpaceRoles(s) }, func() {
 		stop()
 		g.endStream(s)
 	}, nil
 }
 
-// Follow answers with a stream that write makes, and a HEAD with its header alone.
+// Follow responds with an event stream that write produces. A HEAD request gets only the headers.
 func (g *Edge) Follow(c *Call, write func(s *Stream, w *bufio.Writer)) error {
 	if c.IsHead() {
 		c.SetContentTypeBytes(TypeEvents)
@@ -110,9 +111,10 @@ func (g *Edge) Follow(c *Call, write func(s *Stream, w *bufio.Writer)) error {
 	return g.StartStream(c, s, func(w *bufio.Writer) { write(s, w) })
 }
 
-// StartStream lets a stream be written, in a goroutine of its own, beside the one that carries what it writes to the connection.
+// StartStream runs write in its own goroutine, while the request's goroutine copies the output to the connection. It
+// releases the stream when write returns.
 func (g *Edge) StartStream(c *Call, s *Stream, write func(w *bufio.Writer)) error {
-	// The server's one deadline per reply would cut the stream: the stream sets one per event instead.
+	// The server's deadline for the whole response would cut the stream off. Streams set one per event instead.
 	if err := c.SetWriteDeadline(time.Time{}); err != nil {
 		g.endStream(s)
 		return domain.Wrap("gateway.startStream", err)
@@ -133,7 +135,7 @@ func (g *Edge) StartStream(c *Call, s *Stream, write func(w *bufio.Writer)) erro
 	return nil
 }
 
-// endStream frees what a stream holds.
+// endStream closes a stream's watch and unregisters the stream.
 func (g *Edge) endStream(s *Stream) {
 	if s.watch != nil {
 		s.watch.Close()
@@ -141,10 +143,10 @@ func (g *Edge) endStream(s *Stream) {
 	g.streams.close(s)
 }
 
-// TypeEvents is the media type of streams.
+// TypeEvents is the media type of server-sent events.
 var TypeEvents = []byte("text/event-stream")
 
-// LastEventID reads where a client wants to resume.
+// LastEventID returns the Last-Event-ID header, with which a client resumes a stream.
 func (c *Call) LastEventID() (string, error) {
 	all := c.Request.Header.PeekAll("Last-Event-ID")
 	switch {
@@ -157,7 +159,7 @@ func (c *Call) LastEventID() (string, error) {
 	return string(all[0]), nil
 }
 
-// stream writes what a watch sees.
+// stream sends the changes from a stream's watch until the stream ends.
 func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	if g.hello(s, w) != nil {
 		return
@@ -171,7 +173,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 			return
 		}
 		if g.write(s, w, &c) != nil {
-			return // the client is gone, or does not read
+			return // the client has disconnected or stopped reading
 		}
 		if time.Since(checked) >= s.Timing.Recheck || s.expired(g.Now()) {
 			checked = time.Now()
@@ -184,10 +186,11 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	}
 }
 
-// StillIn asks users whether the stream's session lives and its user is what they were.
+// StillIn revalidates a stream's credentials. It returns the reason to end the stream, or nil if the API key or session
+// is still valid and the user's roles are unchanged.
 func (g *Edge) StillIn(s *Stream) error {
 	if s.Who.User.IsZero() {
-		return nil // nobody stays nobody
+		return nil // anonymous
 	}
 	if s.expired(g.Now()) {
 		return errSessionOver
@@ -195,12 +198,12 @@ func (g *Edge) StillIn(s *Stream) error {
 	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 	defer cancel()
 	if s.Use == ForKey {
-		return g.stillOpen(ctx, s.Who.key)
+		return g.checkKeyActive(ctx, s.Who.key)
 	}
 	us, err := g.Services.Users.Session(ctx, s.Who.User, s.Who.Session)
 	switch {
 	case domain.KindOf(err) == domain.Unavailable:
-		return errStopping // nobody knows: the client comes back and is asked again
+		return errStopping // unknown; the client reconnects and is authenticated again
 	case err != nil || !us.Session.Alive(g.Now()):
 		return errSessionOver
 	case g.applyStaffPolicy(identityOf(us, g.Now())).Roles != s.Who.Roles:
@@ -209,8 +212,8 @@ func (g *Edge) StillIn(s *Stream) error {
 	return nil
 }
 
-// GoesOn rests, and reports whether a stream may go on that follows something else than a watch. If not, the client is
-// told why.
+// GoesOn is the loop condition of a stream without a watch. It pauses, revalidates the credentials, and reports whether
+// the stream may continue. If not, it sends the end event.
 func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 	if s.Rest(); s.Ctx.Err() == nil && (time.Since(s.checked) >= s.Timing.Recheck || s.expired(g.Now())) {
 		s.checked = time.Now()
@@ -219,7 +222,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 		}
 	}
 	g.checkStaffPolicy(s)
-	if err := g.stillThere(s); err != nil {
+	if err := g.checkSpaceRoles(s); err != nil {
 		s.Cancel(err)
 	}
 	if s.Ctx.Err() != nil {
@@ -229,19 +232,19 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 	return true
 }
 
-// expired reports whether the token is too old by which a program listens. A browser's is renewed.
+// expired reports whether the stream's bearer token or API key has expired. Session cookies are renewed instead.
 func (s *Stream) expired(now time.Time) bool {
 	return s.Use != ForBrowser && !s.Who.Expires.IsZero() && !now.Before(s.Who.Expires)
 }
 
-// next waits for changes, but not longer than until the next heartbeat.
+// next waits for changes until the next heartbeat is due.
 func (s *Stream) next() (domain.Changes, error) {
 	ctx, cancel := context.WithTimeout(s.Ctx, s.Timing.Heartbeat)
 	defer cancel()
 	return s.watch.Next(ctx)
 }
 
-// Rest lets changes gather, so that a busy feed costs a client a few writes per second.
+// Rest pauses to batch changes, which limits a busy feed to a few writes per second and client.
 func (s *Stream) Rest() {
 	t := time.NewTimer(s.Timing.Pause)
 	defer t.Stop()
@@ -251,11 +254,11 @@ func (s *Stream) Rest() {
 	}
 }
 
-// hello tells the client how to come back, and from where on it hears.
+// hello sends the reconnection delay, the ready event and the stream's starting position.
 func (g *Edge) hello(s *Stream, w *bufio.Writer) error {
 	now, cancel := context.WithCancel(s.Ctx)
 	cancel()
-	c, err := s.watch.Next(now) // what was missed, or where we are
+	c, err := s.watch.Next(now) // missed changes, or the current position
 	if err != nil && !errors.Is(err, context.Canceled) {
 		s.Goodbye(w)
 		return err
@@ -264,9 +267,10 @@ func (g *Edge) hello(s *Stream, w *bufio.Writer) error {
 	return g.write(s, w, &c)
 }
 
-// write sends changes, or a heartbeat. The id comes with the last event: whoever loses the connection in between hears all again.
+// write sends changes, or a heartbeat if there are none. Only the last event of a batch has an ID, so a client that
+// disconnects in the middle receives the whole batch again.
 func (g *Edge) write(s *Stream, w *bufio.Writer, c *domain.Changes) error {
-	c.Hints = g.audible(s, c.Hints)
+	c.Hints = g.visibleHints(s, c.Hints)
 	if err := s.Deadline(s.Timing.Write); err != nil {
 		return err
 	}
@@ -287,7 +291,7 @@ func (g *Edge) write(s *Stream, w *bufio.Writer, c *domain.Changes) error {
 	return w.Flush()
 }
 
-// Goodbye tells the client why the stream ends.
+// Goodbye sends the end event, with the reason.
 func (s *Stream) Goodbye(w *bufio.Writer) {
 	reason := errStopping
 	for _, known := range []error{errSessionOver, errRolesChanged} {
@@ -297,22 +301,22 @@ func (s *Stream) Goodbye(w *bufio.Writer) {
 	}
 	if s.Deadline(time.Second) == nil {
 		WriteEvent(w, "", "end", api.Event{Type: "end", Reason: reason.Error()})
-		_ = w.Flush() // it ends anyway
+		_ = w.Flush() // best effort
 	}
 }
 
-// Deadline bounds how long what is written next may take. A connection that takes nothing for that long is closed by the server, which
-// frees the stream.
+// Deadline sets the deadline for the next writes. If the client does not read in time, the server closes the
+// connection, which releases the stream.
 func (s *Stream) Deadline(d time.Duration) error { return s.conn.SetWriteDeadline(time.Now().Add(d)) }
 
-// eventOf is a change as the data of an event.
+// eventOf converts a hint to the API's event type.
 func eventOf(h *domain.Hint) api.Event {
 	return api.Event{Type: h.Kind.String(), ID: h.ID, Kind: h.Item.String(), PostID: h.Post, Status: h.Status.String(), State: h.State.String(),
 		Likes: int(h.Likes)}
 }
 
-// WriteEvent writes an event with what is not empty; without a name it is a comment, which clients ignore but for the id. Failures are
-// reported by Flush.
+// WriteEvent writes a server-sent event, omitting empty fields. Without a name it writes a comment, which only updates
+// the client's last event ID. The next Flush reports write errors.
 func WriteEvent(w *bufio.Writer, id, name string, data any) {
 	if name == "" {
 		_, _ = w.WriteString(": ping\n")
@@ -323,7 +327,7 @@ func WriteEvent(w *bufio.Writer, id, name string, data any) {
 	if name != "" {
 		b, err := json.Marshal(data)
 		if err != nil {
-			panic(err) // our own types
+			panic(err) // the server's own types always marshal
 		}
 		_, _ = w.WriteString("event: " + name + "\ndata: ")
 		_, _ = w.Write(b)

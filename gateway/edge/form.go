@@ -16,19 +16,19 @@ import (
 	"ticketing/domain"
 )
 
-// Form is what a page's form sent. It is a copy: it outlives the request.
+// Form is a parsed HTML form. It is a copy, and stays valid after the request.
 type Form struct {
 	Values   url.Values
-	File     []byte // of an upload
-	FileName string // "": none was chosen
+	File     []byte // the uploaded file
+	FileName string // empty if no file was chosen
 	// Images are the files of the field "attach", on routes with [Route.Images].
 	Images [][]byte
 }
 
-// Get returns a field, "" if it is not there.
+// Get returns a field's value, or "" if it is absent.
 func (f *Form) Get(name string) string { return f.Values.Get(name) }
 
-// ID reads a field that names an item; no item is the zero ID.
+// ID parses a field as an ID. An empty field is the zero ID.
 func (f *Form) ID(name string) (domain.ID, error) {
 	var id domain.ID
 	if err := id.UnmarshalText([]byte(f.Get(name))); err != nil {
@@ -37,7 +37,7 @@ func (f *Form) ID(name string) (domain.ID, error) {
 	return id, nil
 }
 
-// Form reads the body of a request from a page, once.
+// Form parses the request body as a form, and caches the result.
 func (c *Call) Form() (*Form, error) {
 	if c.Sent != nil {
 		return c.Sent, nil
@@ -94,10 +94,10 @@ func (c *Call) Asked() []byte {
 	return asked
 }
 
-// maxParts bounds the fields of an upload.
+// maxParts limits the number of parts in a multipart form.
 const maxParts = 200
 
-// readParts reads a form with a file. Its body is in memory already, and so bounded.
+// readParts parses a multipart form. The body is already in memory, so its size is bounded.
 func (f *Form) readParts(body []byte, contentType string) error {
 	fault := domain.Errorf(domain.BadRequest, "The form could not be read.")
 	_, params, err := mime.ParseMediaType(contentType)
@@ -132,7 +132,7 @@ func (f *Form) readParts(body []byte, contentType string) error {
 	return fault
 }
 
-// normalize checks the encoding, and makes line ends what they were before the browser sent them.
+// normalize validates UTF-8, and converts the CRLF line endings that browsers send back to LF.
 func (f *Form) normalize() error {
 	for name, all := range f.Values {
 		for i, v := range all {
@@ -145,7 +145,7 @@ func (f *Form) normalize() error {
 	return nil
 }
 
-// FormVersion reads the version that whoever sent the form has seen. A form was made from one, so that unlike If-Match it never stands for any.
+// FormVersion returns the version of the item that a form was rendered from. Unlike If-Match, it can never be AnyMatch.
 func FormVersion(f *Form) (uint64, error) {
 	n, err := strconv.ParseUint(f.Get("version"), 10, 64)
 	if err != nil || n == domain.AnyMatch {

@@ -2,10 +2,10 @@ package edge
 
 import "net/http"
 
-// Healthz says that the process answers.
+// Healthz serves the liveness check.
 func (g *Edge) Healthz(c *Call) error { return c.Reply(200, map[string]bool{"ok": true}) }
 
-// Readyz says whether this node can serve.
+// Readyz serves the readiness check, which fails while the node is draining.
 func (g *Edge) Readyz(c *Call) error {
 	ok, detail := true, any(nil)
 	if g.health != nil {

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// SetHosts builds the allow-list for Host. A name without a port stands for itself, which is what browsers send for port 443, and for the
-// name with the listener's port. The loopback names with the listener's port are answered, too: so an operator asks the node that is here.
+// SetHosts builds the allowlist for the Host header. A name without a port is allowed both bare, as browsers send it
+// for port 443, and with the listener's port. Loopback names with the listener's port are always allowed, so that an
+// operator can reach the local node.
 func (g *Edge) SetHosts(ln net.Addr) {
 	if ln != nil {
 		address := ln.String()
@@ -54,7 +55,7 @@ func (g *Edge) SetHosts(ln net.Addr) {
 	g.hosts.Store(&hosts)
 }
 
-// listening is the listener's address, empty before Serve.
+// listening returns the listener's address, or "" before it is known.
 func (g *Edge) listening() string {
 	if a := g.address.Load(); a != nil {
 		return *a
@@ -62,7 +63,7 @@ func (g *Edge) listening() string {
 	return ""
 }
 
-// URL is where browsers find a gateway that serves the listener: its address, or if that is no particular one, the first allowed host.
+// URL returns the base URL of a listener. With TLS, an unspecified address is replaced by the first allowed host.
 func (g *Edge) URL(ln net.Addr) string { return g.Config.listenerURL(ln.String()) }
 
 func (c *Config) listenerURL(address string) string {

@@ -20,7 +20,7 @@ var lingering = make(chan struct{}, maxLingering)
 
 // lingerOnClose marks the connection of a request that was refused before all of it was read.
 func lingerOnClose(ctx *fasthttp.RequestCtx) {
-	if c := within(ctx.Conn()); c != nil {
+	if c := unwrapConn(ctx.Conn()); c != nil {
 		c.linger.Store(true)
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"ticketing/domain"
 )
 
-// compressFrom is how many bytes a list has at least that is worth being compressed.
+// compressFrom is the minimum size in bytes of a response that is compressed.
 const compressFrom = 4 << 10
 
 var (
@@ -22,7 +22,7 @@ var (
 	valGzip     = []byte("gzip")
 )
 
-// Choice reads what a list of posts or comments shall have: ?author= and ?ids=. The scope names the choice in cursors.
+// Choice reads the filters of a list of posts or comments: ?author= and ?ids=. scope identifies them in cursors.
 func (c *Call) Choice() (p domain.Page, scope string, err error) {
 	author, err := c.Query("author")
 	if err != nil {
@@ -37,7 +37,7 @@ func (c *Call) Choice() (p domain.Page, scope string, err error) {
 	return p, "/" + author, err
 }
 
-// SortedChoice is the Choice for a list that also has its order by the caller's wish: ?sort=.
+// SortedChoice is [Call.Choice] for a list that also accepts ?sort=.
 func (c *Call) SortedChoice() (p domain.Page, scope string, err error) {
 	sort, err := c.Query("sort")
 	if err != nil {
@@ -52,8 +52,8 @@ func (c *Call) SortedChoice() (p domain.Page, scope string, err error) {
 	return p, "/" + sort + scope, err
 }
 
-// ByActivity reads whether posts shall be in the order of their activity: ?sort=active. Another order than that and the
-// newest is named as ignored.
+// ByActivity reports whether the request has ?sort=active. Values other than active and newest are reported in
+// Ignored-Parameters.
 func (c *Call) ByActivity() (bool, error) {
 	switch string(c.QueryArgs().Peek("sort")) {
 	case "active", "newest":
@@ -63,7 +63,7 @@ func (c *Call) ByActivity() (bool, error) {
 	return false, nil
 }
 
-// IDs reads ?ids=, at most as many as a page has.
+// IDs reads ?ids=, which may have at most domain.MaxLimit entries.
 func (c *Call) IDs() (ids []domain.ID, err error) {
 	text, err := c.Query("ids")
 	if err != nil || text == "" {
@@ -79,15 +79,16 @@ func (c *Call) IDs() (ids []domain.ID, err error) {
 	return ids, nil
 }
 
-// Unchanged names the state of an answer, and reports whether the caller has it already: then the answer is 304, without a body.
+// Unchanged sets the ETag and reports whether it matches If-None-Match. If so, it sets the status to 304, and the
+// handler must not write a body.
 func (c *Call) Unchanged(tag []byte) bool {
 	c.Response.Header.SetCanonical(HdrETag, tag)
 	c.tagged = true
-	return c.has(tag)
+	return c.notModified(tag)
 }
 
-// has reports whether the caller has an answer with the tag. Then it is 304.
-func (c *Call) has(tag []byte) bool {
+// notModified reports whether tag matches If-None-Match. If so, it sets the status to 304.
+func (c *Call) notModified(tag []byte) bool {
 	known := c.Request.Header.Peek(fasthttp.HeaderIfNoneMatch)
 	if len(known) == 0 || !sameTag(known, tag) {
 		return false
@@ -96,7 +97,7 @@ func (c *Call) has(tag []byte) bool {
 	return true
 }
 
-// sameTag compares entity tags weakly, also those that a proxy has marked.
+// sameTag compares entity tags weakly, ignoring the suffixes that proxies add.
 func sameTag(known, tag []byte) bool {
 	tag = bytes.Trim(bytes.TrimPrefix(tag, []byte("W/")), `"`)
 	for one := range bytes.SplitSeq(known, []byte{','}) {
@@ -108,14 +109,15 @@ func sameTag(known, tag []byte) bool {
 	return string(bytes.TrimSpace(known)) == "*"
 }
 
-// Item names the version of an item that is answered, and reports whether the caller has it already.
+// Item is [Call.Unchanged] with an item's version as the ETag.
 func (c *Call) Item(version uint64) bool {
 	c.SetETag(version)
-	return c.has(strconv.AppendUint(nil, version, 10))
+	return c.notModified(strconv.AppendUint(nil, version, 10))
 }
 
-// finish ends a reply that was made from this node's own copy: it gets a tag, unless it has one, and is compressed if that is worth it. And it names
-// the parameters that nobody has read, which would otherwise pass for heeded ones.
+// finish completes an API response. It lists unread query parameters in Ignored-Parameters, so that clients do not
+// assume that they took effect. A response from the read model also gets an ETag if it has none, and is compressed if
+// it is large enough.
 func (c *Call) finish() {
 	if c.Route.Page || c.Route.ExternalAPI {
 		return
@@ -138,19 +140,19 @@ func (c *Call) finish() {
 	}
 }
 
-// Gzip compresses a body, fast rather than well.
+// Gzip compresses b at the fastest level.
 func Gzip(b []byte) []byte { return fasthttp.AppendGzipBytesLevel(nil, b, fasthttp.CompressBestSpeed) }
 
-// TakesGzip reports whether the client names gzip without refusing it.
+// TakesGzip reports whether Accept-Encoding allows gzip.
 func (c *Call) TakesGzip() bool { return c.Request.Header.HasAcceptEncoding("gzip") }
 
-// Compressed says that the body is compressed.
+// Compressed sets the headers of a gzip-compressed body.
 func (c *Call) Compressed() {
 	c.Response.Header.SetCanonical(hdrEncoding, valGzip)
 	c.Response.Header.SetCanonical(hdrVary, []byte(fasthttp.HeaderAcceptEncoding))
 }
 
-// nameIgnored says which query parameters nobody has read.
+// nameIgnored lists up to ten unread query parameters in the Ignored-Parameters header.
 func (c *Call) nameIgnored() {
 	if c.QueryArgs().Len() == len(c.read) { // none, or all were read
 		return
@@ -166,7 +168,7 @@ func (c *Call) nameIgnored() {
 	}
 }
 
-// plainName reports whether a parameter's name fits into a header.
+// plainName reports whether a parameter name is safe to echo in a header.
 func plainName(name string) bool {
 	return len(name) > 0 && len(name) <= 40 && strings.Trim(name, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-") == ""
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// listener survives running out of files: fasthttp ends Serve on any error of Accept that is not a timeout.
-// With tls set its connections speak TLS.
+// listener enforces the connection limit, and adds TLS if tls is set. It also survives file descriptor exhaustion,
+// whereas fasthttp stops serving after any Accept error other than a timeout.
 type listener struct {
 	net.Listener
 	tls     *tls.Config
@@ -20,7 +20,7 @@ type listener struct {
 	refusal func(path []byte) []byte // returns the response for a connection beyond the limit
 }
 
-// Accept retries what is temporary, such as EMFILE and ECONNABORTED, with growing pauses.
+// Accept retries temporary errors, such as EMFILE and ECONNABORTED, with exponential backoff.
 func (l *listener) Accept() (net.Conn, error) {
 	pause := 5 * time.Millisecond
 	for {
@@ -30,7 +30,7 @@ func (l *listener) Accept() (net.Conn, error) {
 				l.refuse(nc)
 				continue
 			}
-			if within(nc) != nil { // from a porch
+			if unwrapConn(nc) != nil { // already wrapped by a StartupListener
 				return nc, nil
 			}
 			c := &conn{Conn: nc}
@@ -48,31 +48,32 @@ func (l *listener) Accept() (net.Conn, error) {
 	}
 }
 
-// conn is a connection that knows whether it ever carried a request.
+// conn is a connection that tracks whether it has carried a request.
 type conn struct {
 	net.Conn
 	used   atomic.Bool
 	linger atomic.Bool // see Close
-	again  rewound
+	again  replayBuffer
 }
 
 // Read implements net.Conn.
 func (c *conn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
 
-// secureConn is a conn under TLS. The handshake waits for the worker: Accept must not be held up by silent clients.
+// secureConn is a conn with TLS. The handshake runs in the worker goroutine, so that silent clients cannot block
+// Accept.
 type secureConn struct {
 	*tls.Conn
 	plain *conn
-	again rewound
+	again replayBuffer
 }
 
 // Read implements net.Conn.
 func (c *secureConn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
 
-// rewound is what was read from a connection, and is read once more.
-type rewound []byte
+// replayBuffer holds bytes that were read from a connection and must be read again.
+type replayBuffer []byte
 
-func (r *rewound) read(rest net.Conn, b []byte) (int, error) {
+func (r *replayBuffer) read(rest net.Conn, b []byte) (int, error) {
 	if len(*r) == 0 {
 		return rest.Read(b)
 	}
@@ -81,7 +82,7 @@ func (r *rewound) read(rest net.Conn, b []byte) (int, error) {
 	return n, nil
 }
 
-// unread gives a connection of the listener back what was read from it.
+// unread pushes bytes back onto a connection from listener.
 func unread(nc net.Conn, seen []byte) {
 	switch nc := nc.(type) {
 	case *conn:
@@ -91,15 +92,16 @@ func unread(nc net.Conn, seen []byte) {
 	}
 }
 
-// connSet holds the connections that never carried a request: fasthttp's shutdown would wait five seconds for them.
+// connSet tracks connections that have not carried a request yet, so that Stop can close them. fasthttp's shutdown
+// would wait five seconds for them.
 type connSet struct {
 	mu      sync.Mutex
 	fresh   map[*conn]struct{}
-	closing bool // what is accepted from now on is closed at once
+	closing bool // new connections are closed immediately
 }
 
-// within returns the listener's own part of a connection, nil if there is none.
-func within(nc net.Conn) *conn {
+// unwrapConn returns the conn underneath nc, or nil if nc did not come from listener.
+func unwrapConn(nc net.Conn) *conn {
 	switch nc := nc.(type) {
 	case *conn:
 		return nc
@@ -110,7 +112,7 @@ func within(nc net.Conn) *conn {
 }
 
 func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
-	c := within(nc)
+	c := unwrapConn(nc)
 	if c == nil {
 		return
 	}

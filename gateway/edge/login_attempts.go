@@ -10,17 +10,17 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Attempt is one try to prove who somebody is with a password.
+// Attempt is one password attempt, subject to exponential backoff after failures.
 type Attempt struct {
 	l   *limits
 	key limitKey
 }
 
-// Attempt asks whether a password may be tried for the account of a normalized e-mail address, known or not. Whoever gets no error says
-// afterwards how it went, by Ended.
+// Attempt starts a password attempt for a normalized email address, whether or not the account exists. It returns
+// Limited during a backoff. On success, the caller must report the outcome with [Attempt.Ended].
 //
-// A browser that has signed in to the account before is counted by itself: others who guess at the account's password do not keep its owner
-// out. Its cookie only names the count; it opens nothing.
+// A browser that has signed in to the account before has its own failure counter, so that password guessing cannot lock
+// the owner out. Its device cookie only selects the counter, and grants no access.
 func (g *Edge) Attempt(c *Call, email string) (Attempt, error) {
 	l := g.limits
 	a := Attempt{l, l.accountKey(Auth, email)}
@@ -33,8 +33,8 @@ func (g *Edge) Attempt(c *Call, email string) (Attempt, error) {
 	return a, a.begin(c)
 }
 
-// AttemptInSession asks whether a session may try the password of its own account once more. Who stole a session must not guess it, and
-// sign-ins that fail elsewhere are not held against it.
+// AttemptInSession starts an attempt to confirm the password of the caller's own account. Failures are counted per
+// session: a stolen session cannot guess the password, and failed sign-ins elsewhere do not block this session.
 func (g *Edge) AttemptInSession(c *Call) (Attempt, error) {
 	a := Attempt{g.limits, limitKey{class: Auth, kind: 's', who: c.Who.Session}}
 	return a, a.begin(c)
@@ -48,7 +48,7 @@ func (a Attempt) begin(c *Call) error {
 	return c.limited(quota{"passwords", freeFailures, time.Minute}, wait)
 }
 
-// Ended counts how the attempt went.
+// Ended records the attempt's outcome.
 func (a Attempt) Ended(ok bool) {
 	if ok {
 		a.succeeded()
@@ -57,7 +57,7 @@ func (a Attempt) Ended(ok bool) {
 	}
 }
 
-// wait returns how long the next attempt has to wait.
+// wait returns the remaining backoff.
 func (a Attempt) wait() time.Duration {
 	s := a.l.shard(a.key)
 	s.mu.Lock()
@@ -69,7 +69,8 @@ func (a Attempt) wait() time.Duration {
 	return max(0, time.Duration(e.at-now))
 }
 
-// reserve makes attempts at the same time wait for this one, once the free ones are used up: else all of them would get through.
+// reserve starts the backoff in advance once the free attempts are used up. Otherwise concurrent attempts would all
+// pass before the first failure is recorded.
 func (a Attempt) reserve() {
 	a.change(func(e *limitEntry, now int64) {
 		if e.count >= freeFailures {
@@ -103,7 +104,7 @@ func (a Attempt) change(f func(e *limitEntry, now int64)) {
 	}
 }
 
-// succeeded forgets the failures.
+// succeeded resets the failure counter.
 func (a Attempt) succeeded() {
 	s := a.l.shard(a.key)
 	s.mu.Lock()
@@ -111,12 +112,12 @@ func (a Attempt) succeeded() {
 	delete(s.entries, a.key)
 }
 
-// delay is the time after so many failures: 1, 2, 4 … seconds, at most a quarter of an hour.
+// delay returns the backoff after a number of failures: 1, 2, 4, … seconds, up to 15 minutes.
 func delay(failures uint32) time.Duration {
 	return min(lastDelay, firstDelay<<min(failures-freeFailures, 20))
 }
 
-// deviceCookie names the cookie that tells a browser which has signed in before.
+// deviceCookie returns the name of the cookie that identifies a browser that has signed in before.
 func (g *Edge) deviceCookie() string {
 	if g.Config.Dev {
 		return "device"
@@ -124,7 +125,7 @@ func (g *Edge) deviceCookie() string {
 	return "__Host-device"
 }
 
-// KnowsBrowser reports whether a browser has signed in to the account of a normalized e-mail address before.
+// KnowsBrowser reports whether the browser has a device cookie for the account with a normalized email address.
 func (g *Edge) KnowsBrowser(c *Call, email string) bool {
 	_, ok := g.limits.device(c.Request.Header.Cookie(g.deviceCookie()), email)
 	return ok
@@ -132,7 +133,7 @@ func (g *Edge) KnowsBrowser(c *Call, email string) bool {
 
 const deviceLife = 180 * 24 * time.Hour
 
-// rememberDevice marks a browser that has just signed in to an account.
+// rememberDevice sets the device cookie after a sign-in.
 func (g *Edge) rememberDevice(c *Call, email string) {
 	var id [16]byte
 	rand.Read(id[:]) // never fails
@@ -156,7 +157,7 @@ func (l *limits) deviceMAC(id [16]byte, email string) []byte {
 	return mac.Sum(nil)
 }
 
-// device reads a cookie of rememberDevice, if it is one for the account.
+// device returns the ID in a device cookie, and whether the cookie is valid for the account.
 func (l *limits) device(cookie []byte, email string) (id [16]byte, ok bool) {
 	var raw [16 + sha256.Size]byte
 	if len(cookie) != base64.RawURLEncoding.EncodedLen(len(raw)) {

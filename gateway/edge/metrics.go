@@ -11,7 +11,7 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Metrics counts requests by route, method and class of status, on a registry of its own.
+// Metrics counts requests by route, method and status class, in its own registry.
 type Metrics struct {
 	registry *prometheus.Registry
 	requests *prometheus.CounterVec
@@ -51,14 +51,14 @@ func newMetrics() *Metrics {
 	return m
 }
 
-// watch adds what the server knows about its connections.
+// watch registers the gauge of open connections.
 func (m *Metrics) watch(s *fasthttp.Server) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "ticketing_http_connections", Help: "Open HTTP connections.",
 	}, func() float64 { return float64(s.GetOpenConnectionsCount()) }))
 }
 
-// watchStreams adds how many clients listen.
+// watchStreams registers the gauge of open event streams.
 func (m *Metrics) watchStreams(s *streams) {
 	m.registry.MustRegister(prometheus.NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "ticketing_http_streams", Help: "Open server-sent event streams.",
@@ -100,7 +100,7 @@ func (s *series) observe(status int, took time.Duration) {
 // Registry holds the gateway's metrics, for the admin listener.
 func (g *Edge) Registry() prometheus.Gatherer { return g.Metrics.registry }
 
-// accessLevel is the level of the access log: with Access it is written at the usual level.
+// accessLevel returns the level of the access log: Info with Config.Access, otherwise Debug.
 func (g *Edge) accessLevel() slog.Level {
 	if g.Config.Access {
 		return slog.LevelInfo
@@ -108,7 +108,7 @@ func (g *Edge) accessLevel() slog.Level {
 	return slog.LevelDebug
 }
 
-// logAccess writes one line about a request: never a query string, a header that proves something, or a body.
+// logAccess writes a request's access log entry. It never includes the query string, credentials or the body.
 func (g *Edge) logAccess(c *Call, status int, took time.Duration) {
 	attrs := []slog.Attr{
 		slog.String("request", RequestID(c.RequestCtx)), slog.String("method", string(c.Method())),

@@ -8,15 +8,16 @@ import (
 	"ticketing/domain"
 )
 
-// NewestName replaces the name that an item was written under by the author's present one, as far as query knows it. The
-// owners of items keep the old one.
+// NewestName replaces a stored author with the current one from the read model, if available. The services that own
+// content keep the name under which it was written.
 func (g *Edge) NewestName(c *Call, a *domain.Author) {
 	if u, err := g.Services.Query.User(c.Context(), a.ID); err == nil {
 		*a = u.Author()
 	}
 }
 
-// Called tells what people are called now, as far as query knows them; "" who is not known.
+// Called returns a memoizing function that looks up a user's current name in the read model. An unknown user's name is
+// "".
 func (g *Edge) Called(c *Call) func(domain.ID) string {
 	known := map[domain.ID]string{{}: ""}
 	return func(id domain.ID) string {
@@ -31,7 +32,7 @@ func (g *Edge) Called(c *Call) func(domain.ID) string {
 	}
 }
 
-// NameDecision puts names beside the ids of a decision.
+// NameDecision fills in the names of the users that a decision refers to.
 func NameDecision(d *domain.Decision, called func(domain.ID) string) {
 	d.AuthorName, d.ByName = called(d.Author), called(d.By)
 	if e := d.Editor; e != nil {
@@ -39,10 +40,10 @@ func NameDecision(d *domain.Decision, called func(domain.ID) string) {
 	}
 }
 
-// nameWait is how long an answer waits for names that it can do without.
+// nameWait limits how long a response waits for optional names.
 const nameWait = time.Second
 
-// FillNames gives users the names that they have now. Who is removed, or cannot be read in time, stays without.
+// FillNames sets the current name of each user in names. It skips users who are deleted or cannot be read in time.
 func (g *Edge) FillNames(c *Call, names map[domain.ID]string) {
 	ctx, cancel := context.WithTimeout(c.Context(), nameWait)
 	defer cancel()

@@ -5,10 +5,11 @@ import (
 	"sync"
 )
 
-// maxSideBySide is how much of one request happens at once.
+// maxSideBySide limits the concurrency within one request.
 const maxSideBySide = 64
 
-// SideBySide does the n parts of a request and returns what went wrong with each. One that panics has failed; the others go ahead.
+// SideBySide runs do(0) to do(n-1) concurrently and returns their errors by index. A panic becomes that call's error,
+// and does not affect the other calls.
 func (g *Edge) SideBySide(n int, do func(i int) error) []error {
 	errs := make([]error, n)
 	var wg sync.WaitGroup

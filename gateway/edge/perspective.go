@@ -8,8 +8,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Below these paths answers what programs ask that were made for Google's Perspective API, see package analyze. Whatever goes wrong there is
-// said in the words of Google's APIs, also where no handler has seen the request yet.
+// googlePaths are the path prefixes of the Perspective-compatible API. All errors under them use Google's error format,
+// including errors that occur before routing.
 var googlePaths = [...][]byte{[]byte("/v1alpha1/"), []byte("/$discovery/")}
 
 func isGooglePath(path []byte) bool {
@@ -21,32 +21,33 @@ func isGooglePath(path []byte) bool {
 	return false
 }
 
-// GoogleDetail is the one detail of an error of Google's APIs. Some programs read it without looking whether there is one.
+// GoogleDetail is an entry in the details of a Google API error. Every error has exactly one, because some clients read
+// it without checking that it exists.
 type GoogleDetail struct {
 	Type     string         `json:"@type"`
-	Kind     string         `json:"errorType,omitempty"` // of Perspective's own faults
-	Reason   string         `json:"reason,omitempty"`    // of all other ones
+	Kind     string         `json:"errorType,omitempty"` // for errors specific to Perspective
+	Reason   string         `json:"reason,omitempty"`    // for all other errors
 	Domain   string         `json:"domain,omitempty"`
 	Language *LanguageFault `json:"languageNotSupportedByAttributeError,omitempty"`
 }
 
-// LanguageFault says which languages an attribute does not know.
+// LanguageFault lists the languages that an attribute does not support.
 type LanguageFault struct {
 	Attribute string   `json:"attribute"`
 	Detected  []string `json:"detectedLanguages"`
 }
 
-// PerspectiveFault is the detail of a fault that Perspective has a word for, such as COMMENT_EMPTY.
+// PerspectiveFault returns the detail for a Perspective error type, such as COMMENT_EMPTY.
 func PerspectiveFault(kind string) GoogleDetail {
 	return GoogleDetail{Type: "type.googleapis.com/google.commentanalyzer.v1alpha1.Error", Kind: kind}
 }
 
-// GoogleReason is the detail of a fault that all of Google's APIs have a word for, such as API_KEY_INVALID.
+// GoogleReason returns the detail for a general Google API error reason, such as API_KEY_INVALID.
 func GoogleReason(reason string) GoogleDetail {
 	return GoogleDetail{Type: "type.googleapis.com/google.rpc.ErrorInfo", Reason: reason, Domain: "googleapis.com"}
 }
 
-// googleStatus is how Google's APIs call a status.
+// googleStatus returns Google's canonical name for an HTTP status.
 func googleStatus(status int) string {
 	switch status {
 	case http.StatusUnauthorized:
@@ -65,7 +66,7 @@ func googleStatus(status int) string {
 	return "INVALID_ARGUMENT"
 }
 
-// googleDetail is the detail of an error that is the server's own.
+// googleDetail returns the detail for an error that has only an HTTP status.
 func googleDetail(status int) GoogleDetail {
 	switch status {
 	case http.StatusRequestEntityTooLarge:
@@ -79,7 +80,7 @@ func googleDetail(status int) GoogleDetail {
 	return PerspectiveFault("INVALID_REQUEST")
 }
 
-// GoogleError answers with an error as Google's APIs write it.
+// GoogleError sends an error in Google's API format.
 func GoogleError(ctx *fasthttp.RequestCtx, status int, message string, detail GoogleDetail) {
 	type fault struct {
 		Code    int            `json:"code"`
@@ -88,7 +89,7 @@ func GoogleError(ctx *fasthttp.RequestCtx, status int, message string, detail Go
 		Details []GoogleDetail `json:"details"`
 	}
 	body, err := json.Marshal(map[string]fault{"error": {status, message, googleStatus(status), []GoogleDetail{detail}}})
-	if err != nil { // it has no more than strings
+	if err != nil { // cannot fail for these types
 		panic(err)
 	}
 	ctx.SetStatusCode(status)

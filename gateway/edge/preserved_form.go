@@ -9,26 +9,27 @@ import (
 	"ticketing/domain"
 )
 
-// What somebody has typed outlives their session, without scripts: the page for signing in that answers their form holds what it said, and brings
-// it along. Then the form's own route gets it. If their session had ended, it only shows the form again, as somebody else may have signed in; if
-// their password was wanted once more, it does what they asked for.
+// Form preservation keeps a user's input across a sign-in, without scripts. The sign-in page carries the refused form's
+// fields as hidden fields, and the form is replayed to its own route afterwards. If the session had ended, the route
+// only shows the form again, because a different user may have signed in. After a reauthentication, the route executes
+// the form.
 
-// keptField names where a kept form was going. What it says has this name, a point, and its own.
+// keptField holds the target URL of a preserved form. Each of the form's fields is stored as "kept.NAME".
 const keptField = "kept"
 
-// preserveField asks to keep a form whose field names are generated, and so are not among the typed ones.
+// preserveField requests preservation for a form whose field names are generated, and so are not in typed.
 const preserveField = "preserve"
 
-// secretField is never sent back to the browser. A kept form that had a value in it gets SecretOmittedField instead.
+// secretField is never sent back to the browser. If it had a value, the preserved form gets SecretOmittedField instead.
 const secretField = "secret"
 
 // SecretOmittedField tells a form's handler that the user has to enter the secret again.
 const SecretOmittedField = "secretOmitted"
 
-// typed are the fields in which people write.
+// typed lists the free-text fields.
 var typed = []string{"title", "body", "text", "note", "config", "why", "reason", "words", "name", "script"}
 
-// Typed returns what somebody has written into the form, in the order of the fields above.
+// Typed returns the non-blank values of the form's free-text fields, in the order of typed.
 func (f *Form) Typed() (all []string) {
 	for _, name := range typed {
 		if text := f.Get(name); strings.TrimSpace(text) != "" {
@@ -38,10 +39,10 @@ func (f *Form) Typed() (all []string) {
 	return all
 }
 
-// Kept is a field of the page for signing in that holds a part of another form.
+// Kept is a hidden field of the sign-in page that carries part of a preserved form.
 type Kept struct{ Name, Value string }
 
-// Kept returns the other form that a form for signing in holds.
+// Kept returns the preserved fields in a sign-in form.
 func (f *Form) Kept() (all []Kept) {
 	for name, values := range f.Values {
 		if name == keptField || strings.HasPrefix(name, keptField+".") {
@@ -53,8 +54,8 @@ func (f *Form) Kept() (all []Kept) {
 	return all
 }
 
-// keep returns a form that was refused as fields for the page for signing in; none if nobody has written anything into it, or if browsers must
-// choose its file again.
+// keep converts a refused form to hidden fields for the sign-in page. It returns nil if the form has no text to
+// preserve, or has a file, which the user would have to choose again.
 func (c *Call) keep() (all []Kept) {
 	h := &c.Request.Header
 	if c.Route.Class == Auth || !unsafeMethod(h.Method()) || h.Peek("HX-Request") != nil {
@@ -78,10 +79,11 @@ func (c *Call) keep() (all []Kept) {
 	return all
 }
 
-// resumed marks the request of a form that is only to be shown again.
+// resumed is the user value that marks a replayed form as display-only.
 const resumed = "resumed"
 
-// Resume gives a kept form to its own route, in the session that a request has just opened. It does what the form asks for only if act is set.
+// Resume replays a preserved form to its route, in the session that the request has just started. The form is executed
+// if act is set, and otherwise only shown again.
 func (g *Edge) Resume(c *Call, us domain.UserSession, signIn *Form, act bool) error {
 	token, err := g.Tokens.Issue(ForBrowser, us)
 	if err != nil {
@@ -108,10 +110,10 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, signIn *Form, act bool) er
 	return nil
 }
 
-// Resumed reports whether a form is only to be shown again.
+// Resumed reports whether the request replays a form that must be shown again but not executed.
 func (c *Call) Resumed() bool { return c.UserValue(resumed) != nil }
 
-// errResumed is why nothing is done.
+// errResumed is the error that keeps a display-only form from being executed.
 func errResumed() error {
 	return domain.Errorf(domain.Conflict,
 		"You are signed in. Your draft has been restored but has not been submitted yet.")
@@ -122,7 +124,8 @@ const (
 	sentAge    = 30 // seconds
 )
 
-// markSent remembers which form has done its work, for the page that follows: what the browser keeps of it is then of no use any more.
+// markSent stores a successful form's idempotency key in a cookie, so that the next page can discard the browser's
+// draft of that form.
 func (g *Edge) markSent(c *Call) {
 	if c.Sent == nil || c.Route.PreSession || c.Response.StatusCode() != fasthttp.StatusSeeOther {
 		return
@@ -132,7 +135,7 @@ func (g *Edge) markSent(c *Call) {
 	}
 }
 
-// TakeSent returns the key of the form that led to a page, once; "" for none.
+// TakeSent returns the idempotency key of the successful form that led to this page, or "". It clears the cookie.
 func (g *Edge) TakeSent(c *Call, status int) string {
 	if c.Sent != nil && status == fasthttp.StatusOK && !c.Route.PreSession {
 		key, _ := c.IdempotencyKey()

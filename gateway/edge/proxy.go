@@ -10,10 +10,10 @@ import (
 
 var hdrForwardedProto = []byte("X-Forwarded-Proto")
 
-// maxHops bounds how much of an X-Forwarded-For is looked at.
+// maxHops limits the number of X-Forwarded-For entries that are examined.
 const maxHops = 32
 
-// peer is the address at the other end of the connection.
+// peer returns the connection's remote address.
 func peer(ctx *fasthttp.RequestCtx) netip.Addr {
 	if tcp, ok := ctx.RemoteAddr().(*net.TCPAddr); ok {
 		return tcp.AddrPort().Addr().Unmap().WithZone("")
@@ -30,8 +30,8 @@ func trusted(proxies []netip.Prefix, a netip.Addr) bool {
 	return false
 }
 
-// clientAddr is who asks: the peer, or if that is a proxy that we trust, the hop nearest to us that is none. What clients further away claim
-// is not looked at.
+// clientAddr returns the client's IP address: the peer, or if the peer is a trusted proxy, the rightmost
+// X-Forwarded-For entry that is not a trusted proxy. Entries further left can be spoofed and are ignored.
 func (g *Edge) clientAddr(ctx *fasthttp.RequestCtx) netip.Addr {
 	from := peer(ctx)
 	if !trusted(g.Config.Proxies, from) {
@@ -48,7 +48,8 @@ func (g *Edge) clientAddr(ctx *fasthttp.RequestCtx) netip.Addr {
 	return from
 }
 
-// suspectProxy warns once of a proxy in this network that nobody named: all who come through it have the limits of one.
+// suspectProxy warns once about a private or loopback peer that forwards requests but is not a trusted proxy. All of
+// its clients share the rate limits of one address.
 func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
 	if g.proxySeen.Load() || !from.IsPrivate() && !from.IsLoopback() || len(ctx.Request.Header.Peek("X-Forwarded-For")) == 0 {
 		return
@@ -59,8 +60,8 @@ func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
 	}
 }
 
-// forwarded walks one X-Forwarded-For line from its end. It stops at the first hop that is no trusted proxy, or no address: then the last
-// one before it is who we know.
+// forwarded scans one X-Forwarded-For line from right to left, and reports whether the search is finished. It stops at
+// the first untrusted hop. At a malformed entry, it stops and returns the previous hop.
 func forwarded(proxies []netip.Prefix, from netip.Addr, line []byte, hops *int) (netip.Addr, bool) {
 	for len(line) > 0 {
 		if *hops++; *hops > maxHops {
@@ -92,12 +93,12 @@ func parseHop(b []byte) (netip.Addr, error) {
 	return a.Unmap().WithZone(""), err
 }
 
-// secure reports whether the client speaks HTTPS: with us, or with a proxy in front of a gateway in Dev.
+// secure reports whether the client uses HTTPS. That is always so, except with Dev, where a trusted proxy must say so.
 func (g *Edge) secure(ctx *fasthttp.RequestCtx) bool {
 	return !g.Config.Dev || g.proto(ctx) == "https"
 }
 
-// Origin is the scheme and the host that a client used.
+// Origin returns the scheme and host that the client used.
 func (g *Edge) Origin(c *Call) string {
 	if g.secure(c.RequestCtx) {
 		return "https://" + string(c.Host())
@@ -105,7 +106,7 @@ func (g *Edge) Origin(c *Call) string {
 	return "http://" + string(c.Host())
 }
 
-// proto is what a proxy that we trust says its client spoke; empty if there is none, or it does not say.
+// proto returns X-Forwarded-Proto if the peer is a trusted proxy, and otherwise "".
 func (g *Edge) proto(ctx *fasthttp.RequestCtx) string {
 	if len(g.Config.Proxies) == 0 {
 		return ""
@@ -117,7 +118,8 @@ func (g *Edge) proto(ctx *fasthttp.RequestCtx) string {
 	return string(p)
 }
 
-// refusePlain answers a request that reached a proxy by plain HTTP, like [Edge.Redirect]: pages are sent to HTTPS, programs are told.
+// refusePlain handles a request that reached the proxy over plain HTTP, and reports whether it did. Like
+// [Edge.Redirect], it redirects page navigations to HTTPS and refuses all other requests.
 func (g *Edge) refusePlain(ctx *fasthttp.RequestCtx) bool {
 	if g.Config.Dev || g.proto(ctx) != "http" {
 		return false

@@ -28,7 +28,8 @@ func PublicURL(c *Config, address string) (url, doubt string) {
 	}
 	host := names[0]
 	_, port, _ := net.SplitHostPort(address)
-	// A proxy has the default port unless hosts names another. So has one that ends TLS for a gateway without it.
+	// A proxy is assumed to use the default port unless hosts names another. A gateway without TLS is assumed to be
+	// behind a proxy.
 	if !strings.Contains(host, ":") && !proxied && c.TLS != nil && port != "443" {
 		host, doubt = net.JoinHostPort(host, port), "clients may reach port "+port+" through a different public port"
 	}

@@ -12,25 +12,25 @@ import (
 	"ticketing/domain"
 )
 
-// Class is what a route's requests count as. The zero class goes by the method.
+// Class selects the rate limit of a route. The zero value selects Reads or Writes by the method.
 type Class uint8
 
 const (
 	byMethod   Class = iota
-	Reads            // whatever changes nothing; by user, or else by address
-	Writes           // the same
-	Auth             // proofs of identity: by address here, and by account in Attempt
-	SignUps          // by address
-	Resets           // by address here, and by account in LimitReset
-	Uploads          // of modules, by operator
-	Unlimited        // health, and what only operators do in bulk
-	ImageReads       // by user, or else by address; one page can show hundreds
-	resetsOf         // of one account
-	keyed            // requests under a key, which has a rate of its own
+	Reads            // safe methods; per user, or per address if anonymous
+	Writes           // unsafe methods; per user, or per address if anonymous
+	Auth             // authentication; per address here, and per account in Attempt
+	SignUps          // per address
+	Resets           // password resets; per address here, and per account in LimitReset
+	Uploads          // module uploads; per user
+	Unlimited        // health checks, and bulk operations of operators
+	ImageReads       // per user, or per address if anonymous; one page can show hundreds
+	resetsOf         // password resets per account
+	keyed            // limits whose callers supply their own key and quota
 	classes
 )
 
-// quota allows so many at once, and that many again in every period, evenly; 0 or less: any number.
+// quota allows burst requests at once, and refills evenly at burst per period. A burst of 0 or less is unlimited.
 type quota struct {
 	name   string
 	burst  float64
@@ -50,39 +50,40 @@ var quotas = [classes]quota{
 	ImageReads: {"images", 3000, time.Minute},
 }
 
-// Wrong passwords for one account: some are free, then every further one costs twice the time of the one before. It makes some 18 in the
-// first hour and 4 in every other. There is no end state: whoever has waited may try, a browser that has signed in before does not wait for
-// what others did, and a reset of the password is never refused for it.
+// Backoff after wrong passwords for one account. After freeFailures, each failure doubles the delay, which allows about
+// 18 attempts in the first hour and 4 in each later hour. The account is never locked: an attempt is always allowed
+// after the delay, known browsers have their own counters, and password resets are unaffected.
 const (
 	freeFailures   = 5
 	firstDelay     = time.Second
 	lastDelay      = 15 * time.Minute
-	failuresExpire = 24 * time.Hour // after the last
+	failuresExpire = 24 * time.Hour // after the last failure
 )
 
-// Sizes of the table. An entry takes some 80 bytes.
+// Dimensions of the rate limit table. An entry takes about 80 bytes.
 const (
 	limitShards = 64
 	shardKeys   = 4096
 	evictSample = 8
-	sweepEvery  = 10 * time.Second // of one shard
+	sweepEvery  = 10 * time.Second // per shard
 )
 
-// limitKey says who is counted, for what.
+// limitKey identifies a rate limit bucket.
 type limitKey struct {
 	class Class
-	kind  byte // of who: 'a' address, 's' session, 'u' account, 'd' device, 'k' key
+	kind  byte // type of who, such as 'a' address, 's' session, 'u' account, 'd' device, 'k' key
 	who   [16]byte
 }
 
-// limitEntry is what is known of a key.
+// limitEntry is the state of a bucket. Times are Unix nanoseconds.
 type limitEntry struct {
-	at    int64  // ns: the theoretical arrival time of GCRA; of failures, when the next attempt may be made
-	until int64  // ns: when the entry may be forgotten
-	count uint32 // failures
+	at    int64  // GCRA's theoretical arrival time; for password failures, the end of the backoff
+	until int64  // when the entry expires
+	count uint32 // password failures
 }
 
-// limits counts who asks for what. It lives in one gateway: behind several the limits add up.
+// limits is a sharded, bounded, in-memory rate limiter. Each gateway has its own, so the limits of several nodes add
+// up.
 type limits struct {
 	now    func() time.Time
 	scale  float64
@@ -94,8 +95,8 @@ type limits struct {
 type limitShard struct {
 	mu      sync.Mutex
 	entries map[limitKey]limitEntry
-	swept   int64    // ns: when what is over was dropped
-	_       [32]byte // two shards do not share a cache line
+	swept   int64    // time of the last full sweep, in Unix nanoseconds
+	_       [32]byte // padding against false sharing
 }
 
 func newLimits(scale float64, secret []byte, now func() time.Time) *limits {
@@ -112,8 +113,7 @@ func (l *limits) shard(k limitKey) *limitShard {
 	return &l.shards[maphash.Comparable(l.seed, k)%limitShards]
 }
 
-// put stores an entry. A full shard first drops what is over, and if nothing is, one of a few entries that will be over soonest: somebody
-// who makes up keys pushes out made-up keys before anybody's debts. held: mu
+// put stores an entry, and evicts another if the shard is full. s.mu must be held.
 func (s *limitShard) put(k limitKey, e limitEntry, now int64) {
 	if _, known := s.entries[k]; !known && len(s.entries) >= shardKeys {
 		s.sweep(now)
@@ -121,7 +121,9 @@ func (s *limitShard) put(k limitKey, e limitEntry, now int64) {
 	s.entries[k] = e
 }
 
-// sweep makes room. It looks at all entries now and then only: a full shard must not cost every new key that much. held: mu
+// sweep frees at least one entry. It deletes expired entries at most once per sweepEvery, so that new keys do not each
+// pay for a full scan. If the shard is still full, it evicts the entry that expires soonest in a small sample. A flood
+// of new keys therefore evicts its own entries before those of clients that are being limited. s.mu must be held.
 func (s *limitShard) sweep(now int64) {
 	if now-s.swept >= int64(sweepEvery) {
 		s.swept = now
@@ -146,14 +148,15 @@ func (s *limitShard) sweep(now int64) {
 	}
 }
 
-// of returns what a class of requests is allowed here.
+// of returns the scaled quota of a class.
 func (l *limits) of(c Class) quota {
 	q := quotas[c]
 	q.burst *= l.scale
 	return q
 }
 
-// take counts one request by GCRA. It returns how long to wait until the next one is allowed, 0 if this one is.
+// take charges one request using the generic cell rate algorithm (GCRA). It returns 0 if the request is allowed, and
+// otherwise the time until it would be.
 func (l *limits) take(k limitKey, q quota) time.Duration {
 	if q.burst <= 0 {
 		return 0
@@ -175,11 +178,12 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	return 0
 }
 
-// ahead reports whether a time lies further ahead than any that was noted by the present clock: it was ahead then, and has been put back. Nobody
-// waits until it is as late again.
+// ahead reports whether at is further in the future than the current clock could have set it, which means that the
+// clock was set back. Callers then reset the entry instead of making the client wait.
 func ahead(at, now int64, most time.Duration) bool { return at-now > int64(most) }
 
-// addressKey counts an IPv4 address as itself, and an IPv6 address as its network of 64 bits: whoever has one address there has them all.
+// addressKey returns the bucket of an IPv4 address or of an IPv6 /64 network, since one IPv6 client usually controls
+// the whole network.
 func addressKey(c Class, a netip.Addr) limitKey {
 	k := limitKey{class: c, kind: 'a', who: a.As16()}
 	if !a.Is4() {
@@ -188,7 +192,7 @@ func addressKey(c Class, a netip.Addr) limitKey {
 	return k
 }
 
-// accountKey hides the e-mail address, which may be anything.
+// accountKey returns the bucket of an email address or other untrusted string. It stores only a keyed hash.
 func (l *limits) accountKey(c Class, email string) limitKey {
 	mac := hmac.New(sha256.New, l.secret)
 	mac.Write([]byte(email))
@@ -197,7 +201,7 @@ func (l *limits) accountKey(c Class, email string) limitKey {
 	return k
 }
 
-// charge counts a request after authentication. What is refused is Limited, with the time to wait.
+// charge applies the route's rate limit after authentication. It returns Limited, with the time to wait.
 func (g *Edge) charge(c *Call) error {
 	cl := c.Route.Class
 	if cl == byMethod {
@@ -212,7 +216,7 @@ func (g *Edge) charge(c *Call) error {
 	}
 	var k limitKey
 	if c.Who != nil && (cl <= Writes || cl == Uploads || cl == ImageReads) {
-		k = limitKey{class: cl, kind: 'u', who: c.Who.User} // a new session brings no new allowance
+		k = limitKey{class: cl, kind: 'u', who: c.Who.User} // per user, so a new session does not reset it
 	} else {
 		k = addressKey(cl, g.clientAddr(c.RequestCtx))
 	}
@@ -226,14 +230,14 @@ func (g *Edge) ChargeUpload(c *Call) error {
 	return c.limited(q, g.limits.take(limitKey{class: Uploads, kind: 'u', who: c.Who.User}, q))
 }
 
-// ChargeKey counts a request under a key that allows so many a second, on average over ten.
+// ChargeKey charges a request to a key that allows rate requests per second, averaged over ten seconds.
 func (g *Edge) ChargeKey(c *Call, key [16]byte, rate int) error {
 	const seconds = 10
 	q := quota{"analyze", float64(rate) * seconds, seconds * time.Second}
 	return c.limited(q, g.limits.take(limitKey{class: keyed, kind: 'k', who: key}, q))
 }
 
-// limited turns a time to wait into an error, and says in the reply what the limit is; 0 is no error.
+// limited returns nil if wait is 0. Otherwise it sets the RateLimit headers and returns a Limited error.
 func (c *Call) limited(q quota, wait time.Duration) error {
 	if wait == 0 {
 		return nil
@@ -255,7 +259,7 @@ func (c *Call) limited(q quota, wait time.Duration) error {
 	return err
 }
 
-// LimitReset counts a reset of the password of an account, known or not, by its normalized address.
+// LimitReset charges a password reset to a normalized email address, whether or not the account exists.
 func (g *Edge) LimitReset(c *Call, email string) error {
 	q := g.limits.of(resetsOf)
 	return c.limited(q, g.limits.take(g.limits.accountKey(resetsOf, email), q))

@@ -8,8 +8,8 @@ import (
 	"ticketing/domain"
 )
 
-// Redirect answers plain HTTP beside a listener with TLS: a browser that wants a page is sent to HTTPS. Nothing else is: a program that
-// sent its credentials in the clear must notice.
+// Redirect returns the handler for the plain HTTP port of a TLS server. It redirects page navigations to HTTPS. Other
+// requests fail, so that a client that sent credentials unencrypted notices.
 func (g *Edge) Redirect() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		for i := range protection {
@@ -33,7 +33,7 @@ func (g *Edge) Redirect() http.Handler {
 
 const plainDetail = "Use HTTPS. This request was sent unencrypted, so change any password or token that it contained."
 
-// navigates reports whether a request is a browser's for a page. Old browsers do not say so.
+// navigates reports whether a request is a page navigation. Old browsers send no Sec-Fetch-Mode.
 func navigates(method, path, mode string) bool {
 	if method != http.MethodGet && method != http.MethodHead || path == "/api" || strings.HasPrefix(path, "/api/") {
 		return false
@@ -41,8 +41,9 @@ func navigates(method, path, mode string) bool {
 	return mode == "" || mode == "navigate"
 }
 
-// secureURL returns the origin for a Host header of plain HTTP, empty for names that are not answered. Who asked port 80 is sent to port 443,
-// where the listener may be mapped to; who asked another port is sent to the listener's own.
+// secureURL returns the HTTPS origin for the Host of a plain HTTP request, or "" if the host is not allowed. A Host
+// without a port maps to port 443, which may be forwarded to the listener. A Host with a port maps to the listener's
+// port.
 func (g *Edge) secureURL(host string) string {
 	target := strings.ToLower(host)
 	if name, _, err := net.SplitHostPort(target); err == nil {
@@ -55,7 +56,7 @@ func (g *Edge) secureURL(host string) string {
 	return "https://" + strings.TrimSuffix(target, ":443")
 }
 
-// plainProblem is problem for net/http.
+// plainProblem is [Problem] for net/http.
 func plainProblem(w http.ResponseWriter, status int, detail string) {
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(status)

@@ -8,8 +8,8 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// check returns 0, or the status with which a request is refused before it is routed. It accepts one spelling of every
-// path, so that nothing behind it can disagree about what was asked for.
+// check validates a request before routing, and returns the error status or 0. It accepts only the canonical spelling
+// of a path, so that later stages cannot interpret the path differently.
 func (g *Edge) check(ctx *fasthttp.RequestCtx) int {
 	h := &ctx.Request.Header
 	if !h.IsHTTP11() && !bytes.Equal(h.Protocol(), http10) {
@@ -57,19 +57,21 @@ func knownMethod(m []byte) bool {
 	return false
 }
 
-// originForm refuses absolute URIs, authorities, "*", and targets that a browser could take for another host's.
+// originForm reports whether target is in origin form. It rejects absolute URIs, authorities, "*", and paths that a
+// browser could interpret as another host.
 func originForm(target []byte) bool {
 	return len(target) > 0 && target[0] == '/' && !(len(target) > 1 && (target[1] == '/' || target[1] == '\\')) &&
 		bytes.IndexByte(target, '#') < 0
 }
 
-// healthCheck reports whether a request asks how the node is: load balancers do so by its address, and some cannot do otherwise.
+// healthCheck reports whether target is a health check. These are exempt from the host check, because some load
+// balancers can only send the node's IP address.
 func healthCheck(target []byte) bool {
 	return string(target) == "/healthz" || string(target) == "/readyz"
 }
 
-// allowedHost looks at the raw header: fasthttp's URI parser drops user information, so that "evil@good" becomes "good". A name with HTTPS's
-// own port is the name (RFC 9110, 4.2.3).
+// allowedHost checks the raw Host header, because fasthttp's URI parser drops user information and turns "evil@good"
+// into "good". An explicit port 443 is equivalent to none (RFC 9110, 4.2.3).
 func (g *Edge) allowedHost(host []byte) bool {
 	hosts := *g.hosts.Load()
 	if hosts[string(host)] {

@@ -8,11 +8,11 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// Home is where a sign-in leads that has nowhere else to go.
+// Home is the default destination after a sign-in.
 const Home = "/dashboard"
 
-// SafeNext returns where a browser may be sent after signing in: a page of ours, by its local path and query, or Home.
-// It is asked when a link with next is made and again when it is used.
+// SafeNext prevents open redirects after a sign-in. It returns next if that is the local path and query of a known
+// page, and otherwise Home. It is called both when a link is generated and when the link is followed.
 func (g *Edge) SafeNext(next string) string {
 	if len(next) == 0 || len(next) > 512 || next[0] != '/' {
 		return Home
@@ -33,7 +33,7 @@ func (g *Edge) SafeNext(next string) string {
 	return (&url.URL{Path: u.Path, RawQuery: u.RawQuery}).String()
 }
 
-// isPage reports whether a path is one of our pages that a browser may be sent to.
+// isPage reports whether path is a page that a redirect may lead to.
 func (g *Edge) isPage(path string) bool {
 	for _, pattern := range g.targets {
 		if matches(pattern, path) {
@@ -43,12 +43,12 @@ func (g *Edge) isPage(path string) bool {
 	return false
 }
 
-// IsTarget reports whether a browser may be sent to a route's page: a page to read, that is no part of signing in.
+// IsTarget reports whether a redirect may lead to a route: a GET page that is not a file or part of signing in.
 func IsTarget(rt *Route) bool {
 	return rt.Page && rt.Method == fasthttp.MethodGet && !rt.PreSession && !strings.HasSuffix(rt.Pattern, "/{file}")
 }
 
-// matches reports whether a path fits a route's pattern, in which a segment in braces stands for any.
+// matches reports whether path matches a route pattern. A segment in braces matches any non-empty segment.
 func matches(pattern, path string) bool {
 	want, got := strings.Split(pattern, "/"), strings.Split(path, "/")
 	if len(want) != len(got) {
@@ -66,36 +66,37 @@ func matches(pattern, path string) bool {
 	return true
 }
 
-// SeeOther sends a browser to a page of ours by GET. fasthttp's own redirects are built from the client's Host header.
+// SeeOther sends a 303 redirect to a local path. fasthttp's own redirect would build the URL from the untrusted Host
+// header.
 func (c *Call) SeeOther(local string) error {
 	c.Response.Header.Set("Location", local)
 	c.SetStatusCode(fasthttp.StatusSeeOther)
 	return nil
 }
 
-// askSignIn asks somebody without a session to sign in. What they have typed stays on the page.
+// askSignIn responds to an unauthenticated page request with the sign-in page, and preserves any form input.
 func (g *Edge) askSignIn(c *Call) {
 	kept := c.keep()
 	if len(kept) == 0 {
 		g.toSignIn(c)
 		return
 	}
-	if c.Who != nil { // who sends it for them cannot have it done by their password
+	if c.Who != nil { // a forged form must not be executed after reauthentication
 		if err := g.CheckToken(c); err != nil {
 			g.fail(c, err)
 			return
 		}
 	}
 	rt := *c.Route
-	rt.PreSession = true // the page's own form is the one for signing in
+	rt.PreSession = true // the response contains the sign-in form
 	c.Route, c.Sent = &rt, nil
 	if err := g.SignInPage(c, g.SafeNext(localPart(string(c.Request.Header.Referer()))), kept); err != nil {
 		g.fail(c, err)
 	}
 }
 
-// toSignIn sends somebody without a session to the page for signing in, which leads back to where they were. A script
-// cannot follow a redirect to another page: htmx is told by header.
+// toSignIn redirects to the sign-in page, which then returns to the current page. htmx requests get an HX-Redirect
+// header, because a script that follows a redirect does not navigate.
 func (g *Edge) toSignIn(c *Call) {
 	next := string(c.RequestURI())
 	if c.Request.Header.Peek("HX-Request") != nil {
@@ -105,7 +106,7 @@ func (g *Edge) toSignIn(c *Call) {
 	}
 	to := "/login?next=" + url.QueryEscape(g.SafeNext(next))
 	if c.Who != nil {
-		to += "&again=1" // the session is good, but the password was given too long ago
+		to += "&again=1" // the session is valid, but needs reauthentication
 	}
 	if c.Request.Header.Peek("HX-Request") != nil {
 		c.Response.Header.Set("HX-Redirect", to)
@@ -115,7 +116,7 @@ func (g *Edge) toSignIn(c *Call) {
 	c.SeeOther(to)
 }
 
-// localPart takes scheme and host from an address that a browser names.
+// localPart strips the scheme and host from a URL.
 func localPart(address string) string {
 	u, err := url.Parse(address)
 	if err != nil {

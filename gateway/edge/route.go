@@ -51,8 +51,8 @@ type Route struct {
 	IgnoreCookie bool // the session cookie does not authenticate the request, so no CSRF token is needed
 
 	// Audit is the action, as noun.verb, under which the audit log records the route's commands. Every staff route
-	// whose method is not GET needs an action or [NotAudited]. Where a form has several uses, its command determines the
-	// verb (see domain/audit_facts.go). Authors' edits and deletions of their own content are not recorded.
+	// whose method is not GET needs an action or [NotAudited]. Where a form has several uses, its command determines
+	// the verb (see domain/audit_facts.go). Authors' edits and deletions of their own content are not recorded.
 	Audit string
 
 	Class    Class         // the rate limit class; zero selects it by Method
@@ -97,7 +97,7 @@ func (r Route) withDefaults() Route {
 	return r
 }
 
-// noRoute answers what the table does not have.
+// noRoute returns the handler for requests that match no route.
 func (g *Edge) noRoute(status int) fasthttp.RequestHandler {
 	rt := &Route{Method: "none", Pattern: "none", Page: true, series: g.Metrics.series("none", "none")}
 	return func(ctx *fasthttp.RequestCtx) {
@@ -110,13 +110,14 @@ func (g *Edge) noRoute(status int) fasthttp.RequestHandler {
 	}
 }
 
-// wantsPage reports whether a request without a route is a browser's, for a page.
+// wantsPage reports whether a request without a route expects an HTML page.
 func wantsPage(c *Call) bool {
 	return !bytes.HasPrefix(c.Path(), []byte("/api/")) && externalErrors(c.Path()) == nil &&
 		bytes.Contains(c.Request.Header.Peek("Accept"), []byte("text/html"))
 }
 
-// wrap wraps a route's handler: origin, authentication, errors, metrics, and the log.
+// wrap surrounds a route's handler with the origin check, authentication, error mapping, metrics, tracing and the
+// access log.
 func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 	return func(ctx *fasthttp.RequestCtx) {
 		now := g.Now()
@@ -147,7 +148,7 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 	}
 }
 
-// deprecate says since when a route should not be used any more, as RFC 9745 has it, and where one reads what that means.
+// deprecate sets the Deprecation header (RFC 9745), and a link to the versioning policy.
 func deprecate(ctx *fasthttp.RequestCtx, since time.Time) {
 	ctx.Response.Header.Set("Deprecation", "@"+strconv.FormatInt(since.Unix(), 10))
 	ctx.Response.Header.Add("Link", `</docs/versions>; rel="deprecation"; type="text/html"`)
@@ -155,7 +156,7 @@ func deprecate(ctx *fasthttp.RequestCtx, since time.Time) {
 
 func (g *Edge) run(c *Call) error {
 	suspect := forgeable(c)
-	if suspect && !welcome(c.RequestCtx) && !g.sameOrigin(c.RequestCtx) {
+	if suspect && !corsAllowed(c.RequestCtx) && !g.sameOrigin(c.RequestCtx) {
 		return refuseOrigin(c)
 	}
 	if c.Route.Around != nil {
@@ -167,7 +168,7 @@ func (g *Edge) run(c *Call) error {
 // dispatch authenticates a request whose origin is accepted, applies the rate limits, and runs the route's handler.
 func (g *Edge) dispatch(c *Call) error {
 	suspect := forgeable(c)
-	// Who fails to say who they are is counted by address.
+	// Authentication errors are returned after the rate limit, so that failures are charged to the client's address.
 	err := c.askStale()
 	if err == nil {
 		err = g.authenticate(c)

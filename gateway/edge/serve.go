@@ -57,16 +57,17 @@ func (g *Edge) Serve(ln net.Listener) error {
 	return g.server.Serve(&listener{Listener: ln, tls: g.Config.TLS, full: g.full, refusal: g.refusal})
 }
 
-// Drain makes /readyz say no, so that a load balancer looks elsewhere, and ends streams, while requests are still served.
+// Drain fails the readiness check, so that load balancers stop sending traffic, and ends all streams. Other requests
+// are still served.
 func (g *Edge) Drain() {
 	g.draining.Store(true)
 	g.streams.stop()
 }
 
-// Dismiss ends the streams of changes. Their clients come back: by a load balancer perhaps to another node.
+// Dismiss ends the streams of changes. Their clients reconnect, possibly to another node.
 func (g *Edge) Dismiss() { g.streams.end(errStopping, func(s *Stream) bool { return s.watch != nil }) }
 
-// Stop lets running requests finish, and closes what is left when ctx ends.
+// Stop shuts down gracefully. It waits for running requests until ctx is done.
 func (g *Edge) Stop(ctx context.Context) error {
 	g.Drain()
 	g.conns.closeFresh()

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	bodyLimit   = 1 << 20          // of a request whose route asks for no more
-	headerLimit = 16 << 10         // of a request's headers
-	slowRead    = 60 * time.Second // for bodies that have a bound of their own
+	bodyLimit   = 1 << 20          // default for request bodies, in bytes
+	headerLimit = 16 << 10         // in bytes
+	slowRead    = 60 * time.Second // read timeout on routes with a bodyBound
 )
 
 func (g *Edge) newServer() *fasthttp.Server {
@@ -29,7 +29,7 @@ func (g *Edge) newServer() *fasthttp.Server {
 		HeaderReceived:               g.headerReceived,
 		ExpectHandler:                g.expect,
 		ConnState:                    g.conns.state,
-		Concurrency:                  g.Config.MaxConns + 64, // the listener refuses first, in our own words
+		Concurrency:                  g.Config.MaxConns + 64, // the listener refuses first, with a proper error
 		ReadBufferSize:               headerLimit,
 		ReadTimeout:                  g.Config.ReadTimeout,
 		WriteTimeout:                 g.Config.WriteTimeout,
@@ -41,11 +41,11 @@ func (g *Edge) newServer() *fasthttp.Server {
 		SecureErrorLogMessage:        true,
 		CloseOnShutdown:              true,
 		TCPKeepalive:                 true,
-		Logger:                       quiet{g.Log},
+		Logger:                       debugLogger{g.Log},
 	}
 }
 
-// Handle is the outermost layer of every request that could be read.
+// Handle is the entry point of every request that fasthttp could parse.
 func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	g.prepare(ctx)
 	defer unchunk(ctx) // last, when the header is complete
@@ -59,7 +59,7 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	if status := g.check(ctx); status != 0 {
 		detail := ""
 		if status == fasthttp.StatusMisdirectedRequest {
-			detail = strangeHost(ctx.Request.Header.Host())
+			detail = unknownHostMessage(ctx.Request.Header.Host())
 		}
 		g.refuseUnrouted(ctx, status, detail)
 		ctx.SetConnectionClose()
@@ -68,8 +68,8 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	if g.refusePlain(ctx) {
 		return
 	}
-	if g.guest(ctx) {
-		defer release(ctx)
+	if g.beginCORS(ctx) {
+		defer finishCORS(ctx)
 	} else {
 		defer varyIfCacheable(ctx)
 	}
@@ -83,16 +83,16 @@ func (g *Edge) refuseUnrouted(ctx *fasthttp.RequestCtx, status int, detail strin
 	g.Metrics.refused.Inc()
 }
 
-// prepare sets what every reply carries: the request's id and the headers that protect a browser.
+// prepare sets the headers of every response: the request ID and the security headers.
 func (g *Edge) prepare(ctx *fasthttp.RequestCtx) {
-	stamp(ctx, g.Now)
+	setCommonHeaders(ctx, g.Now)
 	if g.hsts != nil {
 		ctx.Response.Header.SetCanonical(hdrHSTS, g.hsts)
 	}
 }
 
-// stamp sets those of them that need no settings.
-func stamp(ctx *fasthttp.RequestCtx, now func() time.Time) {
+// setCommonHeaders sets the response headers that do not depend on the configuration.
+func setCommonHeaders(ctx *fasthttp.RequestCtx, now func() time.Time) {
 	h := &ctx.Response.Header
 	if id := ctx.Request.Header.PeekBytes(hdrRequestID); validRequestID(id) {
 		h.SetCanonical(hdrRequestID, id)
@@ -105,7 +105,7 @@ func stamp(ctx *fasthttp.RequestCtx, now func() time.Time) {
 	}
 }
 
-// The header names and values that every reply uses, as fasthttp wants them. Nobody changes them.
+// Header names and values as the byte slices that fasthttp takes. They must not be modified.
 var (
 	hdrRequestID = []byte("X-Request-Id")
 	hdrHSTS      = []byte("Strict-Transport-Security")
@@ -137,7 +137,8 @@ func validRequestID(id []byte) bool {
 	return true
 }
 
-// RequestID is the id of a request in its reply and in the log: the client's own, if it sent a good one.
+// RequestID returns the ID that identifies a request in the response and the log. It is the client's X-Request-Id if
+// that is valid.
 func RequestID(ctx *fasthttp.RequestCtx) string {
 	return string(ctx.Response.Header.PeekBytes(hdrRequestID))
 }
@@ -145,8 +146,8 @@ func RequestID(ctx *fasthttp.RequestCtx) string {
 // refuseUnread answers a request that fasthttp could not read.
 func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	grant := g.bodies.cancel(&ctx.Request.Header)
-	if c := within(ctx.Conn()); c != nil && !c.used.Load() {
-		_ = c.Close() // a browser opened it in advance, and sent no request
+	if c := unwrapConn(ctx.Conn()); c != nil && !c.used.Load() {
+		_ = c.Close() // an unused preconnect from a browser
 		return
 	}
 	var small *fasthttp.ErrSmallBuffer
@@ -193,7 +194,7 @@ func (g *Edge) readLimits(h *fasthttp.RequestHeader) fasthttp.RequestConfig {
 	return fasthttp.RequestConfig{MaxRequestBodySize: bodyLimit}
 }
 
-// boundOf finds the bound of its own that a request's body has; nil: it has none, or is not an operator's.
+// boundOf returns the bodyBound of a request's route, or nil if it has none or the caller is not an operator.
 func (g *Edge) boundOf(h *fasthttp.RequestHeader) *bodyBound {
 	for i := range g.bounds {
 		if b := &g.bounds[i]; b.match(h) && g.presentsOperator(h) {
@@ -203,7 +204,8 @@ func (g *Edge) boundOf(h *fasthttp.RequestHeader) *bodyBound {
 	return nil
 }
 
-// tooLarge says how large a body may be that has a bound of its own; else nothing, as its route may take less than is usual.
+// tooLarge returns the error message for a body that exceeds its bodyBound. Without a bound it returns "", because the
+// route's limit may be lower than the default.
 func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 	if b := g.boundOf(h); b != nil {
 		return fmt.Sprintf("The request body must be at most %d bytes.", b.limit)
@@ -240,10 +242,10 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	return status
 }
 
-// bodyBound is a route whose body has a bound of its own.
+// bodyBound is the body size limit of a route on which operators may exceed the default. It is matched before routing.
 type bodyBound struct {
 	method, prefix, suffix []byte
-	named                  bool // there is a name between prefix and suffix
+	named                  bool // a path parameter lies between prefix and suffix
 	limit                  int
 }
 
@@ -261,15 +263,15 @@ func (b *bodyBound) match(h *fasthttp.RequestHeader) bool {
 	return len(path) >= len(b.prefix)+len(b.suffix) && bytes.HasPrefix(path, b.prefix) && bytes.HasSuffix(path, b.suffix)
 }
 
-// quiet passes what fasthttp reports to the log, at debug level: all of it is caused by clients.
-type quiet struct{ log *slog.Logger }
+// debugLogger logs fasthttp's messages at debug level, because clients cause all of them.
+type debugLogger struct{ log *slog.Logger }
 
-func (q quiet) Printf(format string, args ...any) {
+func (q debugLogger) Printf(format string, args ...any) {
 	q.log.Debug("http", "message", fmt.Sprintf(format, args...))
 }
 
-// fileLimit is how many connections the limit on open files leaves: a fifth of the files, and not less than the databases need, are not for
-// connections. A database that cannot open a file stops the process.
+// fileLimit returns how many connections the open file limit allows. It reserves a fifth of the descriptors, and at
+// least what the databases need, because a database that cannot open a file stops the process.
 func fileLimit() int {
 	const databases = 256
 	var lim syscall.Rlimit

@@ -12,13 +12,13 @@ import (
 	"ticketing/domain"
 )
 
-// Access is who a route is for.
+// Access is the minimum authorization that a route requires.
 type Access uint8
 
 const (
-	Open      Access = iota // credentials are not even looked at
+	Open      Access = iota // credentials are ignored
 	Anyone                  // with or without a session
-	User                    // somebody
+	User                    // any authenticated caller
 	Moderator               // a moderator or an operator
 	Operator
 )
@@ -40,7 +40,8 @@ const ProofLife = 15 * time.Minute
 // ErrProofNeeded asks the user to reauthenticate. A browser is sent to the page for that, and back.
 var ErrProofNeeded = domain.CodeProofNeeded.Errorf("Sign in again or confirm your identity to continue.")
 
-// cookieName has the prefix that makes browsers insist on Secure, this host and the whole path.
+// cookieName returns the name of the session cookie. The __Host- prefix makes browsers require Secure, no Domain, and
+// Path=/.
 func (g *Edge) cookieName() string {
 	if g.Config.Dev {
 		return "session"
@@ -48,8 +49,8 @@ func (g *Edge) cookieName() string {
 	return "__Host-session"
 }
 
-// presented finds the token of a request: the bearer token, else the session cookie. Nothing at all is an empty token;
-// two of a kind, or a scheme that we do not know, is Unauthorized. A request with both is the bearer's.
+// presented returns a request's credential: the bearer token if there is one, otherwise the session cookie, otherwise
+// an empty token. A repeated header or cookie, or an unknown scheme, is Unauthorized.
 func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 	if all := h.PeekAll(fasthttp.HeaderAuthorization); len(all) > 0 {
 		token, ok := bearer(all[0])
@@ -69,7 +70,7 @@ func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 	return ForBrowser, token, nil
 }
 
-// hasCookie reports whether a browser says that it has a session.
+// hasCookie reports whether the request has a session cookie, valid or not.
 func (c *Call) hasCookie() bool {
 	value, _ := OneCookie(&c.Request.Header, c.Edge.cookieName())
 	return len(value) > 0
@@ -84,9 +85,9 @@ func bearer(value []byte) ([]byte, bool) {
 	return value[len(scheme):], true
 }
 
-// authenticate finds out who asks and whether the route is for them. Where a session is optional, a cookie that is no
-// good counts as none, and so does one that cannot be checked, unless the answer is about the session itself. A bearer
-// token that is no good never does: whoever sends one wants to know.
+// authenticate identifies the caller and checks their access to the route. If the route allows anonymous callers, an
+// invalid cookie counts as absent. So does a cookie that cannot be verified, unless the route sets StrictCookie. An
+// invalid bearer token is always an error.
 func (g *Edge) authenticate(c *Call) error {
 	a := c.Route.Access
 	if a == Open {
@@ -121,11 +122,11 @@ func (g *Edge) authenticate(c *Call) error {
 	return nil
 }
 
-// identify verifies a token and follows what happened since it was signed. A cookie that has only expired is renewed
-// from the session's record.
+// identify verifies a token, and applies the revocations and user changes since it was issued. An expired cookie is
+// renewed if its session is still valid.
 func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	if u == ForKey {
-		return g.program(c, token)
+		return g.authenticateKey(c, token)
 	}
 	id, err := g.Tokens.verify(u, token)
 	expired := errors.Is(err, errExpired)
@@ -149,7 +150,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 		if err != nil {
 			return nil, domain.Wrap("gateway.identify", err)
 		}
-		if c.IsStale() { // good for this request, and not to be remembered
+		if c.IsStale() { // a stale read must not be cached
 			return identityOf(us, g.Now()), nil
 		}
 		return g.Tokens.refresh(u, token, id, us), nil
@@ -157,7 +158,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	return id, nil
 }
 
-// renew asks users for the session's record and re-issues the cookie from it.
+// renew extends the session and issues a new cookie from its stored record.
 func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 	us, err := g.Services.Users.RenewSession(c.Context(), domain.RenewSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
 	if err != nil {
@@ -197,7 +198,7 @@ func (g *Edge) presentsOperator(h *fasthttp.RequestHeader) bool {
 	return !ended && id.Roles.Has(domain.RoleOperator)
 }
 
-// Starting describes the session that a request opens for somebody who has just proved who they are.
+// Starting returns the command that starts a session for a user who has just authenticated.
 func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 	var secret [8]byte
 	rand.Read(secret[:]) // never fails
@@ -211,7 +212,7 @@ func (g *Edge) Starting(c *Call, known domain.Credentials) domain.StartSession {
 // addressOf returns the client's address as text, without the port.
 func (g *Edge) addressOf(c *Call) string { return g.clientAddr(c.RequestCtx).String() }
 
-// Enter opens a session in the browser, and ends the one that the browser came with.
+// Enter starts a browser session, and ends the browser's previous session.
 func (g *Edge) Enter(c *Call, known domain.Credentials) (domain.UserSession, error) {
 	return g.EnterWith(c, g.Starting(c, known))
 }
@@ -250,7 +251,7 @@ func (g *Edge) RotateSession(c *Call) {
 	c.Who, c.self = g.applyStaffPolicy(identityOf(us, g.Now())), nil
 }
 
-// End ends a session everywhere, and here at once.
+// End revokes a session in the cluster. The revocation takes effect on this node immediately.
 func (g *Edge) End(c *Call, id *Identity) error {
 	err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: id.User, Session: id.Session})
 	if err != nil {
@@ -260,7 +261,8 @@ func (g *Edge) End(c *Call, id *Identity) error {
 	return nil
 }
 
-// SetCookie gives the browser a token. The cookie outlives the token, which is renewed as long as the session lives.
+// SetCookie issues a token and stores it in the session cookie. The cookie outlives the token, so that the token can be
+// renewed while the session is valid.
 func (g *Edge) SetCookie(c *Call, us domain.UserSession) error {
 	token, err := g.Tokens.Issue(ForBrowser, us)
 	if err != nil {
@@ -270,10 +272,10 @@ func (g *Edge) SetCookie(c *Call, us domain.UserSession) error {
 	return nil
 }
 
-// ClearCookie makes the browser forget its session, which goes on elsewhere.
+// ClearCookie deletes the session cookie without revoking the session.
 func (g *Edge) ClearCookie(c *Call) { g.WriteCookie(c, g.cookieName(), "", -1) }
 
-// WriteCookie sets a cookie that scripts cannot read, for age seconds; a negative age deletes it.
+// WriteCookie sets an HttpOnly cookie for age seconds. A negative age deletes the cookie.
 func (g *Edge) WriteCookie(c *Call, name, value string, age int) {
 	k := fasthttp.AcquireCookie()
 	defer fasthttp.ReleaseCookie(k)
@@ -291,13 +293,13 @@ func (g *Edge) WriteCookie(c *Call, name, value string, age int) {
 	c.Response.Header.SetCookie(k)
 }
 
-// NoticeName is the cookie that carries a notice to the next page.
+// NoticeName returns the name of the cookie that carries a flash message to the next page.
 func (g *Edge) NoticeName() string { return g.hostCookie("notice") }
 
-// AwayName is the cookie of a browser in which somebody has put the site's announcement away.
+// AwayName returns the name of the cookie that records a dismissed announcement.
 func (g *Edge) AwayName() string { return g.hostCookie("away") }
 
-// hostCookie returns the name under which browsers keep a cookie for this host and HTTPS alone.
+// hostCookie adds the __Host- prefix, which restricts a cookie to this host and to HTTPS, except with Dev.
 func (g *Edge) hostCookie(name string) string {
 	if g.Config.Dev {
 		return name
@@ -305,21 +307,21 @@ func (g *Edge) hostCookie(name string) string {
 	return "__Host-" + name
 }
 
-// Keep has the browser keep something that is no secret, for as many seconds; a negative age ends that.
+// Keep stores a non-secret value in a cookie for age seconds. A negative age deletes the cookie.
 func (g *Edge) Keep(c *Call, name, value string, age int) {
 	g.WriteCookie(c, g.hostCookie(name), value, age)
 }
 
-// Keeps returns what the browser keeps under the name, "" for nothing.
+// Keeps returns the value that [Edge.Keep] stored, or "".
 func (g *Edge) Keeps(c *Call, name string) string {
 	value, _ := OneCookie(&c.Request.Header, g.hostCookie(name))
 	return string(value)
 }
 
-// Suspended reports whether who asks may not write at the moment.
+// Suspended reports whether the caller's account is currently suspended.
 func (c *Call) Suspended() bool { return c.Who != nil && c.At.Before(c.Who.Suspended) }
 
-// suspended says until when somebody may not write, and why.
+// suspended returns the error for a suspended caller, with the end time and the reason.
 func (g *Edge) suspended(c *Call) error {
 	why := ""
 	if u, err := g.Services.Users.User(c.Context(), c.Who.User); err == nil && u.Suspension.Reason != "" {
@@ -330,5 +332,5 @@ func (g *Edge) suspended(c *Call) error {
 		c.Who.Suspended.UTC().Format("2 January 2006, 15:04 UTC"), why)
 }
 
-// Proven reports whether who asks may change the rules without reauthenticating.
+// Proven reports whether the caller may take sensitive actions, such as changing rules, without reauthenticating.
 func (c *Call) Proven() bool { return c.Use != ForBrowser || c.At.Sub(c.Who.proven) <= ProofLife }

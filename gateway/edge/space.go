@@ -10,30 +10,30 @@ import (
 	"ticketing/domain"
 )
 
-// Where says in which space the requests of a route are. There the caller's roles in that space count beside those on
-// the server: for the route's Access, and for all that its handler does.
+// Where selects the space of a route's requests. The caller's roles in that space are added to their server roles, both
+// for the route's Access and in the handler.
 type Where uint8
 
 const (
-	OnServer Where = iota // in none: roles in spaces count for nothing, and a space's key is refused
-	InPath                // {space} names it
-	InQuery               // ?space= names it; without that it is the key's, or the first
-	OfPost                // that of the path's {post}
-	OfTicket              // that of what the path's {id} names
+	OnServer Where = iota // no space: space roles do not count, and a space's API key is refused
+	InPath                // the {space} parameter
+	InQuery               // ?space=; the default is the API key's space, or else the default space
+	OfPost                // the space of {post}
+	OfTicket              // the space of {id}; likewise OfKey and OfWebhook
 	OfKey
 	OfWebhook
-	// Anywhere lets in who has the route's Access in some space. Their roles there count only where the handler asks for
-	// them: by [Call.Choose], [Call.In] or [Call.Reach].
+	// Anywhere admits a caller who has the route's Access in any space. Space roles count only when the handler
+	// requests them with [Call.Choose], [Call.In] or [Call.Reach].
 	Anywhere
 )
 
-// FirstSpaceName stands for the first space in ?space=, where leaving that out means all.
+// FirstSpaceName selects the default space in ?space=, where an empty value means all spaces.
 const FirstSpaceName = "-"
 
-// Self is who asks, with their roles on the server.
+// Self returns the caller with server roles only.
 func (c *Call) Self() *Identity { return cmp.Or(c.self, c.Who) }
 
-// Rules are the plugins, with the rule set of the request's space.
+// Rules returns the plugin service for the rule set of the request's space.
 func (c *Call) Rules() domain.PluginService {
 	if c.Space == nil {
 		return c.Edge.Services.Plugins
@@ -41,7 +41,7 @@ func (c *Call) Rules() domain.PluginService {
 	return c.Edge.Services.Spaces.Rules(c.Space.Slug)
 }
 
-// Slug is that of the request's space.
+// Slug returns the slug of the request's space.
 func (c *Call) Slug() string {
 	if c.Space == nil {
 		return domain.FirstSpace
@@ -49,14 +49,15 @@ func (c *Call) Slug() string {
 	return c.Space.Slug
 }
 
-// hasSpaces reports whether there can be spaces beside the first.
+// hasSpaces reports whether the cluster supports spaces other than the default one.
 func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil && g.Knows(domain.SpaceFormat) }
 
-// AnySpace reports whether this node knows of a space beside the first.
+// AnySpace reports whether this node knows of a space other than the default one.
 func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
 
-// membershipsOf returns somebody's roles by space. A key has those of its scopes, and who comes by an app is an
-// ordinary member, whatever their accounts are.
+// membershipsOf returns an identity's roles by space. A space's API key has the roles of its scopes. Other API keys,
+// SSO sessions, restricted sessions and sessions that fail the staff policy are ordinary members, regardless of the
+// account's roles.
 func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]domain.Roles, error) {
 	switch {
 	case who == nil || !g.hasSpaces():
@@ -81,7 +82,7 @@ func (c *Call) Memberships() (map[string]domain.Roles, error) {
 	return c.Edge.membershipsOf(c.Context(), c.Self())
 }
 
-// Spaces lists those that are there for the caller, by slug.
+// Spaces lists the spaces that the caller can read, sorted by slug.
 func (c *Call) Spaces() ([]domain.Space, error) {
 	roles, err := c.Memberships()
 	if err != nil || !c.Edge.hasSpaces() {
@@ -92,7 +93,7 @@ func (c *Call) Spaces() ([]domain.Space, error) {
 	return all, domain.Wrap("gateway.Spaces", err)
 }
 
-// admitted reports whether a space is there for somebody, or for nobody (nil), who has these roles in it.
+// admitted reports whether an identity with the given space roles can read a space. id is nil for anonymous callers.
 func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 	if id != nil && !id.scope.IsZero() {
 		return s.Slug == id.home && (s.Public || roles != 0)
@@ -100,8 +101,8 @@ func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 	return roles != 0 || id == nil && s.Public || id != nil && id.home == "" && (s.Public || id.Roles.Moderates())
 }
 
-// visit returns a space, nil for the first, and who somebody is there. One that is closed to them is NotFound, like one
-// that there is not.
+// visit returns a space, or nil for the default space, and the identity with its roles in that space. A space that the
+// identity cannot read is NotFound, like one that does not exist.
 func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.Space, *Identity, error) {
 	switch {
 	case who != nil && who.inOneSpace() && who.home != slug:
@@ -138,8 +139,8 @@ func (id *Identity) errOtherSpace() error {
 	return domain.CodeOtherSpace.Errorf("API key %s is restricted to the space %s.", id.Name, id.home)
 }
 
-// In returns who the caller is in a space, nil for nobody; NotFound if it is closed to them. It changes nothing, and
-// may be called side by side once the request has its Context.
+// In returns the caller with their roles in a space, or nil if anonymous. A space that they cannot read is NotFound. In
+// does not change the request, and may be called concurrently once the request has its Context.
 func (c *Call) In(slug string) (*Identity, error) {
 	if slug == c.Slug() && (c.Space != nil || c.Who == nil || c.Who.home == "") {
 		return c.Who, nil
@@ -157,7 +158,7 @@ func (c *Call) ViewerIn(slug string) (domain.Viewer, error) {
 	return who.Viewer(), err
 }
 
-// enter makes a space the request's.
+// enter sets the request's space, and adds the caller's roles in it to Who.
 func (c *Call) enter(slug string) error {
 	self := c.Self()
 	if slug == domain.FirstSpace && (self == nil || self.home == "") {
@@ -170,7 +171,7 @@ func (c *Call) enter(slug string) error {
 	return err
 }
 
-// named returns the space that ?space= names, or else the key's.
+// named returns the space in ?space=, or else the space to which the caller is restricted.
 func (c *Call) named() (string, error) {
 	slug, err := c.Query("space")
 	switch {
@@ -182,7 +183,7 @@ func (c *Call) named() (string, error) {
 	return slug, err
 }
 
-// slugOf returns the slug of the caller's space that has an id. Any other name stays as it is.
+// slugOf resolves the ID of a space that the caller can read to its slug. It returns any other name unchanged.
 func (c *Call) slugOf(name string) (string, error) {
 	id, err := domain.ParseID(name)
 	if err != nil {
@@ -195,8 +196,8 @@ func (c *Call) slugOf(name string) (string, error) {
 	return name, err
 }
 
-// Choose makes the space the request's in which something is to be made: the one that the body names by its slug or its
-// id, or else as [InQuery] says. The caller needs the route's Access there.
+// Choose sets the space of a request that creates something. name is a slug or ID from the body; if it is empty, the
+// space is selected as for [InQuery]. The caller needs the route's Access in that space.
 func (c *Call) Choose(name string) error {
 	otherwise, err := c.named()
 	slug, failed := c.slugOf(cmp.Or(name, otherwise))
@@ -212,19 +213,19 @@ func (c *Call) Choose(name string) error {
 	return err
 }
 
-// Reach is the spaces in which somebody has a role.
+// Reach is the set of spaces in which a caller has a role.
 type Reach struct {
-	All    bool     // it is a role on the server
-	Spaces []string // sorted; nil with All, and only then
+	All    bool     // the caller has the role on the server
+	Spaces []string // sorted; nil if and only if All is set
 }
 
-// Has reports whether a space is among them.
+// Has reports whether the set includes a space.
 func (r Reach) Has(space string) bool { return r.All || slices.Contains(r.Spaces, space) }
 
-// Any reports whether there is one.
+// Any reports whether the set is non-empty.
 func (r Reach) Any() bool { return r.All || len(r.Spaces) > 0 }
 
-// Reach returns where the caller has an Access.
+// Reach returns the spaces in which the caller has an Access.
 func (c *Call) Reach(a Access) (Reach, error) {
 	if self := c.Self(); !self.inOneSpace() && a.grants(self.Roles) {
 		return Reach{All: true}, nil
@@ -240,7 +241,7 @@ func (c *Call) Reach(a Access) (Reach, error) {
 	return r, err
 }
 
-// Narrowed is Reach for lists: with ?space= that one is left, or none.
+// Narrowed is [Call.Reach] for lists. With ?space=, the result has at most that space.
 func (c *Call) Narrowed(a Access) (Reach, error) {
 	r, err := c.Reach(a)
 	if err != nil || len(c.QueryArgs().Peek("space")) == 0 {
@@ -256,7 +257,7 @@ func (c *Call) Narrowed(a Access) (Reach, error) {
 	return Reach{Spaces: []string{slug}}, nil
 }
 
-// TotalsIn counts what is in some spaces.
+// TotalsIn returns the totals of a set of spaces.
 func (c *Call) TotalsIn(r Reach) (domain.Totals, error) {
 	if r.All {
 		return c.Edge.Services.Query.Totals(c.Context())
@@ -264,7 +265,7 @@ func (c *Call) TotalsIn(r Reach) (domain.Totals, error) {
 	return c.Edge.Services.Query.TotalsIn(c.Context(), r.Spaces...)
 }
 
-// ChargeSpace counts new texts against the limit of the request's space.
+// ChargeSpace charges new items to the rate limit of the request's space.
 func (c *Call) ChargeSpace(texts int) error {
 	if c.Space == nil || c.Space.TextsPerMinute == 0 {
 		return nil

@@ -14,9 +14,9 @@ import (
 )
 
 const (
-	porchSeats = 1024             // connections that a porch holds at most; half of them may wait
-	porchRead  = 10 * time.Second // for a handshake and a request's header
-	starting   = "This server is starting. Try again in a moment."
+	startupConns       = 1024             // maximum connections during startup; half of them may wait
+	startupReadTimeout = 10 * time.Second // for the TLS handshake and the request header
+	starting           = "This server is starting. Try again in a moment."
 )
 
 // StartupListener answers health checks while the server starts. Other requests wait, and get 503 if the server is not
@@ -29,14 +29,15 @@ type StartupListener struct {
 	opening  sync.Once
 	open     chan struct{}
 	closed   chan struct{}
-	err      error // why it is closed
+	err      error // the Accept error; set before closed is closed
 }
 
-// NewStartupListener answers on a listener until that is closed; secure is nil for plain HTTP, and the same as the server's.
-// Requests wait for the server as long as patience says.
+// NewStartupListener serves ln until it is closed. secure must be the server's TLS configuration, or nil for plain
+// HTTP. patience is how long a request waits for the server.
 func NewStartupListener(ln net.Listener, secure *tls.Config, patience time.Duration) *StartupListener {
 	p := &StartupListener{Listener: &listener{Listener: ln, tls: secure}, patience: patience, inside: make(chan net.Conn),
-		seats: make(chan struct{}, min(porchSeats, fileLimit())), open: make(chan struct{}), closed: make(chan struct{})}
+		seats: make(chan struct{}, min(startupConns, fileLimit())), open: make(chan struct{}),
+		closed: make(chan struct{})}
 	go p.receive()
 	return p
 }
@@ -60,7 +61,7 @@ func (p *StartupListener) receive() {
 			return
 		}
 		if p.isOpen() {
-			p.inside <- c // a server accepts until it gets an error
+			p.inside <- c // the server calls Accept until it fails
 			continue
 		}
 		p.seats <- struct{}{}
@@ -82,12 +83,13 @@ func (p *StartupListener) isOpen() bool {
 	}
 }
 
-// attend answers a connection's first request, or reports that the server has taken it.
+// attend reads a connection's first request header. It either responds itself, or hands the connection to the server
+// and reports true.
 func (p *StartupListener) attend(c net.Conn) (taken bool) {
 	var ctx fasthttp.RequestCtx
 	var seen bytes.Buffer
-	_ = c.SetDeadline(time.Now().Add(porchRead))
-	_ = ctx.Request.Header.Read(bufio.NewReaderSize(io.TeeReader(c, &seen), headerLimit)) // the server names faults
+	_ = c.SetDeadline(time.Now().Add(startupReadTimeout))
+	_ = ctx.Request.Header.Read(bufio.NewReaderSize(io.TeeReader(c, &seen), headerLimit)) // the server reports errors
 	if seen.Len() == 0 {
 		return false
 	}
@@ -101,16 +103,16 @@ func (p *StartupListener) attend(c net.Conn) (taken bool) {
 		case <-time.After(p.patience):
 		}
 	}
-	putOff(&ctx)
+	respondStarting(&ctx)
 	_ = c.SetDeadline(time.Now().Add(time.Second))
 	_, _ = ctx.Response.WriteTo(c)
-	_, _ = io.Copy(io.Discard, c) // to close with a body unread would take the answer away
+	_, _ = io.Copy(io.Discard, c) // closing with unread input would reset the connection
 	return false
 }
 
-// putOff says that the server is starting.
-func putOff(ctx *fasthttp.RequestCtx) {
-	stamp(ctx, time.Now)
+// respondStarting writes the response during startup: 200 for /healthz, and 503 for all other requests.
+func respondStarting(ctx *fasthttp.RequestCtx) {
+	setCommonHeaders(ctx, time.Now)
 	ctx.SetConnectionClose()
 	ctx.Response.SkipBody = ctx.IsHead()
 	if string(ctx.RequestURI()) == "/healthz" {

@@ -10,23 +10,24 @@ import (
 	"ticketing/domain"
 )
 
-// How many streams one session may have open, and all together who are not signed in and have one address.
+// Limits on open streams: per session, and per IP address for anonymous clients.
 const (
 	maxStreams       = 4
 	maxPublicStreams = 64
 )
 
-// Timing is how streams keep time. They live by the real clock.
+// Timing holds the intervals of event streams, which use the real clock instead of Config.Now.
 type Timing struct {
-	Heartbeat time.Duration // between two writes, at most
-	Recheck   time.Duration // between two questions whether the session lives
-	Pause     time.Duration // between two writes, at least
-	Write     time.Duration // for one write to reach the connection
+	Heartbeat time.Duration // maximum time between writes
+	Recheck   time.Duration // time between session checks
+	Pause     time.Duration // minimum time between writes
+	Write     time.Duration // timeout of one write
 }
 
-// Stream is one client that listens.
+// Stream is one long-lived response, usually of server-sent events. Ctx is canceled, with the reason as its cause, when
+// the stream must end.
 type Stream struct {
-	there   *Identity // Who in the space of the request
+	there   *Identity // Who, with their roles in the request's space
 	Who     *Identity
 	Use     Use
 	conn    net.Conn
@@ -34,25 +35,25 @@ type Stream struct {
 	Ctx     context.Context
 	Cancel  context.CancelCauseFunc
 	request string
-	checked time.Time    // when somebody last asked whether the session lives; the writer's alone
-	watch   domain.Watch // nil: it follows something else
+	checked time.Time    // last session check; used only by the writing goroutine
+	watch   domain.Watch // nil if the stream does not carry changes
 }
 
-// streams knows all streams of this gateway.
+// streams is the registry of this gateway's open streams. It enforces their limits and ends them on revocation.
 type streams struct {
-	max int // of all sessions together
+	max int // limit for all sessions together
 
 	mu      sync.Mutex
 	stopped bool
 	count   int
-	of      map[domain.ID]map[*Stream]struct{} // by session, or address
+	of      map[domain.ID]map[*Stream]struct{} // by session, or by address if anonymous
 }
 
 func newStreams(most int) *streams {
 	return &streams{max: most, of: map[domain.ID]map[*Stream]struct{}{}}
 }
 
-// open makes a stream, unless there are too many.
+// open registers a stream. It fails if a limit is reached or the gateway is stopping.
 func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -68,10 +69,10 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 		most, msg = maxPublicStreams, "There are too many unauthenticated event streams from this IP address."
 	}
 	if mine := g.of[who.Session]; len(mine) >= most {
-		// A reload leaves a stream behind, which would only be noticed at its next heartbeat.
+		// A page reload leaves a dead stream that would otherwise be detected only at its next heartbeat.
 		living := 0
 		for s := range mine {
-			if gone(s.conn) {
+			if peerClosed(s.conn) {
 				s.Cancel(errStopping)
 			} else {
 				living++
@@ -91,7 +92,7 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 	return s, nil
 }
 
-// close forgets a stream.
+// close cancels and unregisters a stream. It is idempotent.
 func (g *streams) close(s *Stream) {
 	s.Cancel(errStopping)
 	g.mu.Lock()
@@ -106,7 +107,7 @@ func (g *streams) close(s *Stream) {
 	g.count--
 }
 
-// end ends the streams that match. One that waits for its client is freed within a second.
+// end cancels the matching streams. A stream that is blocked in a write is released within a second.
 func (g *streams) end(cause error, match func(*Stream) bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -114,13 +115,13 @@ func (g *streams) end(cause error, match func(*Stream) bool) {
 		for s := range mine {
 			if match(s) {
 				s.Cancel(cause)
-				_ = s.Deadline(time.Second) // one that is closed already has ended
+				_ = s.Deadline(time.Second) // fails only if the connection is already closed
 			}
 		}
 	}
 }
 
-// stop ends all streams and lets no new one begin.
+// stop ends all streams and refuses new ones.
 func (g *streams) stop() {
 	g.mu.Lock()
 	g.stopped = true
@@ -128,21 +129,22 @@ func (g *streams) stop() {
 	g.end(errStopping, func(*Stream) bool { return true })
 }
 
-// hear gives a stream what it is to tell.
-func (g *streams) hear(s *Stream, w domain.Watch) {
+// setWatch attaches a watch to a stream.
+func (g *streams) setWatch(s *Stream, w domain.Watch) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	s.watch = w
 }
 
-// number is how many streams are open.
+// number returns the number of open streams.
 func (g *streams) number() int {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return g.count
 }
 
-// endSession ends the streams of a session, or with a zero session those of all sessions of the user that began until a time.
+// endSession ends the streams of a session. If session is zero, it ends those of all the user's sessions that started
+// no later than at.
 func (g *streams) endSession(user, session domain.ID, at time.Time) {
 	g.end(errSessionOver, func(s *Stream) bool {
 		if session.IsZero() {
@@ -152,16 +154,16 @@ func (g *streams) endSession(user, session domain.ID, at time.Time) {
 	})
 }
 
-// endUser ends the streams of a user whose roles have changed: the client comes back as who the user is now.
+// endUser ends the streams of a user whose roles have changed, so that the client reconnects with the new roles.
 func (g *streams) endUser(user domain.ID) {
 	g.end(errRolesChanged, func(s *Stream) bool { return s.Who.User == user })
 }
 
-// NetConn returns the connection within.
+// NetConn returns the underlying connection.
 func (c *conn) NetConn() net.Conn { return c.Conn }
 
-// gone reports whether a client that only listens has closed its side of the connection.
-func gone(c net.Conn) bool {
+// peerClosed reports whether a client that only reads has closed its side of the connection. It does not block.
+func peerClosed(c net.Conn) bool {
 	encrypted := false
 	for {
 		outer, ok := c.(interface{ NetConn() net.Conn })
@@ -189,7 +191,7 @@ func gone(c net.Conn) bool {
 		case err != nil || n == 0:
 			closed = true
 		default:
-			closed = encrypted // a TLS client that only listens has nothing to say but that it closes
+			closed = encrypted // such a TLS client sends nothing but close_notify
 		}
 	})
 	return closed || err != nil

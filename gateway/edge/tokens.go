@@ -15,25 +15,26 @@ import (
 
 const (
 	TokenLife   = 15 * time.Minute
-	tokenLeeway = 30 * time.Second // between the clocks of two gateways
+	tokenLeeway = 30 * time.Second // allowed clock skew between nodes
 	maxToken    = 4 << 10
 	maxCached   = 16_384
 	issuer      = "ticketing"
 	tokenType   = "at+jwt"
 )
 
-// A use keeps the two kinds of tokens apart: one cannot stand in for the other.
+// Use is the kind of a credential. It is a token's audience, so a cookie cannot be used as a bearer token or vice
+// versa.
 type Use string
 
 const (
-	ForBrowser Use = "ticketing/browser" // lives in the session cookie and is renewed there
+	ForBrowser Use = "ticketing/browser" // stored and renewed in the session cookie
 	ForAPI     Use = "ticketing/api"     // sent as a bearer token
 )
 
-// claims are what a token says.
+// claims is the payload of an access token.
 type claims struct {
 	jwt.RegisteredClaims
-	Client   string           `json:"client_id"` // RFC 9068 wants one, and jti
+	Client   string           `json:"client_id"` // required by RFC 9068, like jti
 	ID       string           `json:"id"`
 	Email    string           `json:"email"`
 	Verified bool             `json:"email_verified,omitempty"`
@@ -42,31 +43,31 @@ type claims struct {
 	Roles    []string         `json:"roles"`
 	Session  string           `json:"sid"`
 	ByApp    bool             `json:"by_app,omitempty"`
-	Proven   *jwt.NumericDate `json:"auth_time,omitempty"` // when the password was last given
-	Silent   *jwt.NumericDate `json:"suspended,omitempty"` // until when the user may not write
+	Proven   *jwt.NumericDate `json:"auth_time,omitempty"` // time of the last authentication
+	Silent   *jwt.NumericDate `json:"suspended,omitempty"` // end of the user's suspension
 	Space    string           `json:"space,omitempty"`     // with Origin, the session's scope
 	Origin   string           `json:"origin,omitempty"`
 	Guest    bool             `json:"guest,omitempty"`
 	Methods  []string         `json:"amr,omitempty"` // the session's authentication methods
 }
 
-// Identity is who asks, by a verified token. It is shared between requests: nobody changes one.
+// Identity is an authenticated caller. It is immutable, because the token cache shares it between requests.
 type Identity struct {
 	User, Session domain.ID
 	Email, Name   string
 	Handle        string
 	Roles         domain.Roles
 	Verified      bool
-	Suspended     time.Time // until when the user may not write; zero or past: they may
-	proven        time.Time // when the password was last given; zero: unknown
-	known         time.Time // since when the roles are known to hold
+	Suspended     time.Time // end of the suspension; zero or past if there is none
+	proven        time.Time // time of the last authentication; zero if unknown
+	known         time.Time // when the user's data was read; later changes invalidate it
 	Expires       time.Time
 
-	key    domain.Digest // of the text of the program's key; zero: it is a person's token
-	Space  string        // the one in which Roles count; empty: all
-	home   string        // the space that the key is for; empty: all
-	atHome domain.Roles  // what its scopes make it there; elsewhere it is nobody
-	byApp  bool          // an app has signed them in
+	key    domain.Digest // digest of the API key; zero for a session
+	Space  string        // the space in which Roles apply; empty means all
+	home   string        // the space to which the API key is restricted; empty means none
+	atHome domain.Roles  // the key's roles in home; it has no access elsewhere
+	byApp  bool          // signed in through an SSO app
 
 	Methods domain.AuthMethods // with which the session authenticated
 
@@ -76,7 +77,7 @@ type Identity struct {
 	scope    domain.SessionScope // if not zero, home is its space, even if that is the default space
 }
 
-// Viewer is who asks, as what they may see goes by; nobody (nil) is the zero Viewer.
+// Viewer returns the identity for visibility checks. A nil identity is anonymous, and returns the zero Viewer.
 func (id *Identity) Viewer() domain.Viewer {
 	if id == nil {
 		return domain.Viewer{}
@@ -87,16 +88,17 @@ func (id *Identity) Viewer() domain.Viewer {
 // ByApp reports whether an SSO app has signed the user in.
 func (id *Identity) ByApp() bool { return id.byApp }
 
-// Principal is who asks, as services judge them.
+// Principal returns the identity for authorization checks in services.
 func (id *Identity) Principal() domain.Principal {
 	return domain.Principal{ID: id.User, Name: id.Name, Roles: id.Roles, Space: id.Space}
 }
 
-// errExpired says that a token is good but for its age; the identity comes with it.
+// errExpired means that a token has expired but is otherwise valid. It is returned together with the identity.
 var errExpired = errors.New("token expired")
 
-// Tokens signs tokens and verifies them. A signature costs 77 µs to verify, so that verified tokens are remembered, by
-// the hash of all their bytes: encodings of the same token that differ are different tokens here.
+// Tokens issues and verifies access tokens, which are JWTs signed with Ed25519. Verifying a signature takes 77 µs, so
+// verified tokens are cached. The cache key is a hash of the Use and the token's exact bytes, so another encoding of
+// the same token is verified separately.
 type Tokens struct {
 	keys    Keys
 	now     func() time.Time
@@ -112,8 +114,8 @@ func newTokens(k Keys, now func() time.Time) *Tokens {
 	return t
 }
 
-// newParser sets every option that golang-jwt leaves off: without them it takes tokens without exp, for others, and
-// with malleable last characters.
+// newParser enables the checks that golang-jwt omits by default. Without them, it accepts tokens without exp, tokens
+// for other audiences, and non-canonical base64.
 func newParser(u Use, now func() time.Time) *jwt.Parser {
 	audiences := []string{string(u)}
 	if u == ForAPI {
@@ -156,7 +158,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 	return s, domain.Wrap("gateway.issue", err)
 }
 
-// verify returns who a token names. A good token that is only too old returns its identity and errExpired.
+// verify returns a token's identity. For a token that is valid but expired, it returns the identity and errExpired.
 func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 	if len(token) == 0 || len(token) > maxToken {
 		return nil, unauthorized()
@@ -176,7 +178,7 @@ func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 	return id, nil
 }
 
-// recall returns the identity that is remembered, nil if there is none.
+// recall returns a cached identity, or nil.
 func (t *Tokens) recall(sum [sha256.Size]byte) *Identity {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
@@ -188,7 +190,7 @@ func (t *Tokens) sum(u Use, token []byte) [sha256.Size]byte {
 	return sha256.Sum256(append(append(buf[:0], u...), token...))
 }
 
-// parse checks a token in full, except that one which has expired is judged as of the moment when it was issued.
+// parse verifies a token's signature and claims. An expired token is validated as of the time when it was issued.
 func (t *Tokens) parse(u Use, token string) (*Identity, error) {
 	var c claims
 	_, err := t.parsers[u].ParseWithClaims(token, &c, t.key)
@@ -203,7 +205,7 @@ func (t *Tokens) parse(u Use, token string) (*Identity, error) {
 	return c.identity()
 }
 
-// key finds the key that a token names. The name only ever selects one of the keys that we have.
+// key returns the public key for a token's kid header. The untrusted kid can only select one of the cluster's keys.
 func (t *Tokens) key(tok *jwt.Token) (any, error) {
 	kid, ok := tok.Header["kid"].(string)
 	if !ok || len(kid) > 64 || tok.Header["typ"] != tokenType {
@@ -231,7 +233,7 @@ func (c *claims) identity() (*Identity, error) {
 	}
 	id := &Identity{
 		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified, byApp: c.ByApp,
-		known:   c.IssuedAt.Time.Add(-tokenLeeway), // another gateway's clock may be ahead of ours
+		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
 		Expires: c.ExpiresAt.Time,
 	}
 	id.Handle, id.Methods = c.Handle, domain.ParseAuthMethods(c.Methods)
@@ -245,7 +247,7 @@ func (c *claims) identity() (*Identity, error) {
 	return id, nil
 }
 
-// remember keeps a verified token's identity. When full, it forgets what is over, and if need be an eighth of the rest.
+// remember caches an identity. A full cache first evicts all expired entries, and at least an eighth of all entries.
 func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -262,7 +264,7 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 	t.verified[sum] = id
 }
 
-// refresh replaces what is remembered about a token after its user changed.
+// refresh updates a token's cached identity after its user has changed.
 func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
 	id.Handle, id.Methods = us.User.Handle, us.Session.Methods
@@ -272,19 +274,19 @@ func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSessi
 	return &id
 }
 
-// marks are what the users event log told this gateway: sessions that ended, and users whose tokens are outdated. A
-// mark is needed only as long as a token from before it may live.
+// marks is this gateway's revocation list, fed by the events of the users service. It records revoked sessions, and
+// users whose tokens have outdated claims. An entry is needed only until all tokens issued before it have expired.
 type marks struct {
 	now      func() time.Time
 	mu       sync.RWMutex
-	sessions map[domain.ID]time.Time // when we heard of the end
+	sessions map[domain.ID]time.Time // when the revocation arrived
 	users    map[domain.ID]userMark
 	pruneAt  int
 }
 
 type userMark struct {
-	endedUntil time.Time // sessions begun until then are over
-	changed    time.Time // what was known before is outdated
+	endedUntil time.Time // sessions started up to this time are revoked
+	changed    time.Time // identities loaded up to this time are outdated
 	heard      time.Time
 }
 
@@ -292,10 +294,10 @@ func newMarks(now func() time.Time) *marks {
 	return &marks{now: now, sessions: make(map[domain.ID]time.Time), users: make(map[domain.ID]userMark), pruneAt: 1024}
 }
 
-// Revoke ends a session here, or with a zero session all sessions of the user that began until the given time. The
-// node calls it for every SessionEnded event.
+// Revoke revokes a session on this node. If session is zero, it revokes all the user's sessions that started no later
+// than at. The node calls it for every SessionEnded event.
 func (g *Edge) Revoke(user, session domain.ID, at time.Time) {
-	defer g.streams.endSession(user, session, at) // after the mark is set: a stream that opens now sees it
+	defer g.streams.endSession(user, session, at) // after the mark is set, so that a stream that opens now sees it
 	m := g.marks
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -312,8 +314,8 @@ func (g *Edge) Revoke(user, session domain.ID, at time.Time) {
 	m.prune()
 }
 
-// RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged
-// event.
+// RoleChanged invalidates a user's cached identities, so that their next request reloads the user. The node calls it
+// for every UserChanged event.
 func (g *Edge) RoleChanged(user domain.ID) {
 	defer g.streams.endUser(user) // after the mark is set
 	m := g.marks
@@ -326,7 +328,7 @@ func (g *Edge) RoleChanged(user domain.ID) {
 	m.prune()
 }
 
-// prune forgets the marks that no living token can meet. held: mu
+// prune deletes the entries that are older than any unexpired token. m.mu must be held.
 func (m *marks) prune() {
 	if len(m.sessions)+len(m.users) < m.pruneAt {
 		return
@@ -345,7 +347,8 @@ func (m *marks) prune() {
 	m.pruneAt = max(1024, 2*(len(m.sessions)+len(m.users)))
 }
 
-// standing says whether the session of an identity has ended, and whether its user changed since.
+// standing reports whether an identity's session was revoked, and whether its user has changed since the identity was
+// loaded.
 func (m *marks) standing(id *Identity) (ended, changed bool) {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
@@ -356,7 +359,7 @@ func (m *marks) standing(id *Identity) (ended, changed bool) {
 	if !ok {
 		return false, false
 	}
-	// A session's ID carries the time when it began.
+	// A session ID contains the session's start time.
 	ended = !u.endedUntil.IsZero() && !id.Session.Time().After(u.endedUntil)
 	return ended, !id.known.After(u.changed)
 }

@@ -10,7 +10,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 )
 
-// carrier lets OpenTelemetry read a request's headers. It is never written to.
+// carrier gives OpenTelemetry read-only access to a request's headers.
 type carrier struct{ h *fasthttp.RequestHeader }
 
 // Get implements propagation.TextMapCarrier.
@@ -22,7 +22,8 @@ func (c carrier) Set(string, string) {}
 // Keys implements propagation.TextMapCarrier.
 func (c carrier) Keys() []string { return nil }
 
-// beginSpan opens the span of a request, in the trace that the client's traceparent names. Baggage is not read: it is the client's, and unbounded.
+// beginSpan starts the request's span, in the trace from the traceparent header. Baggage is ignored, because it is
+// untrusted and unbounded.
 func (c *Call) beginSpan() {
 	ctx := propagation.TraceContext{}.Extract(context.Background(), carrier{&c.Request.Header})
 	_, c.span = c.Edge.Config.Tracer.Start(ctx, c.Route.Method+" "+c.Route.Pattern, trace.WithSpanKind(trace.SpanKindServer))

@@ -6,18 +6,18 @@ import (
 	"github.com/valyala/fasthttp"
 )
 
-// unchunk sends a stream to a client of HTTP/1.0, and ends it with the connection. fasthttp would send chunks, which
-// that version does not have (RFC 9112, 6.1).
+// unchunk writes a streamed response to an HTTP/1.0 client, and closes the connection to mark its end. fasthttp would
+// use chunked encoding, which HTTP/1.0 does not support (RFC 9112, 6.1).
 func unchunk(ctx *fasthttp.RequestCtx) {
 	if ctx.Request.Header.IsHTTP11() || !ctx.Response.IsBodyStream() {
 		return
 	}
 	conn, reply := ctx.Conn(), &ctx.Response
 	defer conn.Close()
-	defer reply.ResetBody() // which tells the stream's writer that nobody reads
+	defer reply.ResetBody() // unblocks the stream's writer
 	reply.Header.Del(fasthttp.HeaderTransferEncoding)
 	reply.SetConnectionClose()
 	if _, err := reply.Header.WriteTo(conn); err == nil && !ctx.IsHead() {
-		_, _ = io.Copy(conn, reply.BodyStream()) // streams set their own deadlines, and say if they break off
+		_, _ = io.Copy(conn, reply.BodyStream()) // streams set their own deadlines and report their own errors
 	}
 }

@@ -265,7 +265,7 @@ var mutants = []mutant{
 		"true", "./gateway/spaces", "TestDiscussions"},
 	{"22", "Any member of a space can moderate it", "gateway/edge/space.go", "if a.grants(roles[space]) {", "if true {",
 		"./gateway/spaces", "TestQueue"},
-	{"22", "Event streams include events from all spaces", "gateway/edge/events.go", "g.audible(s, c.Hints)",
+	{"22", "Event streams include events from all spaces", "gateway/edge/events.go", "g.visibleHints(s, c.Hints)",
 		"c.Hints[:]",
 		"./gateway/spaces", "TestEvents"},
 	{"22", "Rule state is shared across spaces", "actors/moderation/evaluate.go", ", space: item.Space}", "}",
