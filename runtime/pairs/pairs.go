@@ -31,24 +31,25 @@ const (
 	frameTrailer byte = 2
 
 	frameHeader  = 8
-	frameTarget  = 64 << 10  // bytes after which a frame of pairs ends
-	frameLimit   = 256 << 20 // bytes that a frame may have when it is read
+	frameTarget  = 64 << 10  // size in bytes at which a frame of pairs is flushed
+	frameLimit   = 256 << 20 // maximum frame size in bytes that a reader accepts
 	trailerLen   = 1 + 8 + 8 + 4
 	streamHeader = 8 + 2
 )
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Writer writes a stream. The same pairs always give the same bytes. The first error sticks. It is for one goroutine.
+// A Writer writes a stream. The same pairs always yield the same bytes. Errors are sticky. A Writer is not safe for
+// concurrent use.
 type Writer struct {
 	dst   io.Writer
-	frame []byte // with room for the header in front
+	frame []byte // starts with space for the header
 	pairs uint64
 	chain uint32
 	err   error
 }
 
-// NewWriter begins a stream.
+// NewWriter writes a stream's header, and returns its Writer.
 func NewWriter(dst io.Writer, id uint16) *Writer {
 	w := &Writer{dst: dst}
 	w.write(binary.BigEndian.AppendUint16(bytes.Clone(magic), id))
@@ -61,7 +62,7 @@ func (w *Writer) write(b []byte) {
 	}
 }
 
-// Pair adds a pair and returns the stream's first error. The key is not empty, and above the one before.
+// Pair adds a pair, and returns the stream's first error. Keys must be non-empty and strictly increasing.
 func (w *Writer) Pair(key, value []byte) error {
 	if len(w.frame) == 0 {
 		w.begin(framePairs)
@@ -76,7 +77,7 @@ func (w *Writer) Pair(key, value []byte) error {
 	return w.err
 }
 
-// Finish ends the stream.
+// Finish flushes the pairs, and writes the last frame with the mark.
 func (w *Writer) Finish(mark uint64) error {
 	w.flush()
 	w.begin(frameTrailer)
@@ -105,9 +106,10 @@ func (w *Writer) flush() {
 	w.frame = w.frame[:0]
 }
 
-// Read reads a stream that has an ID, hands every pair to each, in order, and returns the mark. What each is given is
-// checked frame by frame and valid during the call, but only a nil error says that the stream was whole. src must end
-// with it. An error of each ends the reading and is returned as it is.
+// Read reads a stream with the given ID, calls each for every pair in order, and returns the mark. The arguments are
+// valid only during the call. Each frame is verified before its pairs are passed on, but the stream is known to be
+// complete only if the error is nil. src must have no trailing data. An error from each stops Read, and is returned
+// unwrapped.
 func Read(src io.Reader, id uint16, each func(key, value []byte) error) (mark uint64, err error) {
 	r := &reader{src: bufio.NewReaderSize(src, frameTarget)}
 	if err := r.header(id); err != nil {
@@ -135,7 +137,7 @@ func Read(src io.Reader, id uint16, each func(key, value []byte) error) (mark ui
 type reader struct {
 	src   *bufio.Reader
 	frame []byte
-	last  []byte // key
+	last  []byte // the previous key
 	pairs uint64
 	chain uint32
 }
@@ -163,7 +165,7 @@ func (r *reader) payload() ([]byte, error) {
 	if n == 0 || n > frameLimit {
 		return nil, fmt.Errorf("invalid part size: %d bytes", n)
 	}
-	for r.frame = r.frame[:0]; len(r.frame) < int(n); { // what is not there takes no memory
+	for r.frame = r.frame[:0]; len(r.frame) < int(n); { // grow gradually, so that a corrupt length allocates little
 		at := len(r.frame)
 		step := min(int(n)-at, max(at, 16*frameTarget))
 		r.frame = slices.Grow(r.frame, step)[:at+step]

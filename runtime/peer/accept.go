@@ -10,11 +10,12 @@ import (
 	"unicode/utf8"
 )
 
-// linger is how long a refused peer may take to read why.
+// linger is how long a refused peer has to read the reason.
 const linger = time.Second
 
-// enter takes a place among the handshakes; leave gives it back.
-func (p *Peers) enter() (leave func(), err error) {
+// acquireHandshake waits for a handshake slot, and fails if the queue is full or the wait times out. leave releases the
+// slot.
+func (p *Peers) acquireHandshake() (leave func(), err error) {
 	select {
 	case p.waiting <- struct{}{}:
 	default:
@@ -34,8 +35,8 @@ func (p *Peers) enter() (leave func(), err error) {
 // movable is a connection whose socket can be moved to another file descriptor below TLS.
 type movable struct{ net.Conn }
 
-// detach moves the socket, so that nobody who knows the old connection has a hold on it: gRPC clears the deadlines of
-// connections that it has given away. Where that is not possible, the connection stays.
+// detach moves the socket to a new descriptor, so that holders of the old connection cannot affect it: gRPC clears the
+// deadlines of connections that it has handed off. If the move fails, the connection is left as it is.
 func (m *movable) detach() {
 	tcp, ok := m.Conn.(*net.TCPConn)
 	if !ok {
@@ -61,23 +62,23 @@ func (m *movable) keepAlive() {
 	}
 }
 
-// accepted is a connection whose other side has shown a valid certificate.
+// accepted is an inbound connection whose peer has presented a valid certificate.
 type accepted struct {
 	*tls.Conn
 	raw   *movable
-	below *gather
+	below *coalescer
 	node  string
 }
 
-// shake makes a TLS connection out of an accepted one, within the time of a handshake.
-func (p *Peers) shake(raw net.Conn, config func(*material) *tls.Config) (*accepted, error) {
+// handshake runs the server side of the TLS handshake, within [Config.Handshake].
+func (p *Peers) handshake(raw net.Conn, config func(*material) *tls.Config) (*accepted, error) {
 	a := &accepted{raw: &movable{raw}}
-	a.below = &gather{Conn: a.raw}
+	a.below = &coalescer{Conn: a.raw}
 	a.raw.keepAlive()
 	if err := raw.SetDeadline(time.Now().Add(p.cfg.Handshake)); err != nil {
 		return nil, err
 	}
-	a.Conn = tls.Server(a.below, config(p.keeper.get()))
+	a.Conn = tls.Server(a.below, config(p.certs.get()))
 	if err := a.Handshake(); err != nil {
 		var bad *tls.CertificateVerificationError
 		if errors.As(err, &bad) && len(bad.UnverifiedCertificates) > 0 {
@@ -85,16 +86,16 @@ func (p *Peers) shake(raw net.Conn, config func(*material) *tls.Config) (*accept
 		}
 		return nil, err
 	}
-	_, a.node, _ = identity(a.ConnectionState().PeerCertificates[0]) // it was verified
+	_, a.node, _ = identity(a.ConnectionState().PeerCertificates[0]) // already verified
 	return a, nil
 }
 
-// receive reads what a stream is for, and starts its handler or says why not. It owns the connection.
+// receive reads a stream's header, and starts its handler or sends the reason for refusing it. It owns the connection.
 func (p *Peers) receive(a *accepted) error {
 	err := p.start(a)
 	if err != nil {
 		var r *refusal
-		if errors.As(err, &r) && err != errClosed { // that this node stops says nothing about the other
+		if errors.As(err, &r) && err != errClosed { // a shutdown is not a refusal of the peer
 			a.refuse(r.Error())
 		}
 		_ = a.raw.Close()
@@ -112,12 +113,12 @@ func (p *Peers) start(a *accepted) error {
 		return err
 	}
 	s := &stream{Conn: a.Conn, below: a.below, p: p, node: a.node, purpose: purpose}
-	if err := p.keep(s, 1); err != nil {
+	if err := p.track(s, 1); err != nil {
 		return err
 	}
 	_ = a.raw.SetDeadline(time.Now().Add(p.cfg.Handshake))
 	if _, err := a.Write([]byte{0}); err != nil {
-		p.forget(s)
+		p.untrack(s)
 		p.running.Done()
 		return err
 	}
@@ -126,7 +127,7 @@ func (p *Peers) start(a *accepted) error {
 	return nil
 }
 
-// admit finds the handler of a stream.
+// admit authorizes a stream, and returns its handler.
 func (p *Peers) admit(node, purpose string, arg []byte) (handler, error) {
 	p.mu.Lock()
 	h, ok := p.handlers[purpose]
@@ -145,8 +146,8 @@ func (p *Peers) admit(node, purpose string, arg []byte) (handler, error) {
 	return h, nil
 }
 
-// refuse tells an authenticated peer why, and waits a moment until it has read that: closing over
-// unread data would take it away.
+// refuse sends the reason to an authenticated peer, and briefly drains the connection. Closing it with unread data
+// would reset it, and could discard the reason.
 func (a *accepted) refuse(reason string) {
 	if len(reason) > maxReason {
 		reason = reason[:maxReason]
@@ -163,7 +164,7 @@ func (a *accepted) refuse(reason string) {
 	}
 }
 
-// Serve accepts streams alone, on nodes without gRPC, until the listener or Peers is closed.
+// Serve accepts only streams, for nodes without gRPC, until the listener or p is closed.
 func (p *Peers) Serve(ln net.Listener) error {
 	p.mu.Lock()
 	if p.stopping() {
@@ -177,7 +178,7 @@ func (p *Peers) Serve(ln net.Listener) error {
 		if errors.Is(err, net.ErrClosed) {
 			return nil
 		}
-		if err != nil { // such as too many open files: others must be closed first
+		if err != nil { // back off, for example until file descriptors are free
 			delay = min(max(2*delay, 5*time.Millisecond), time.Second)
 			p.refusals.report("accept", nil, fmt.Errorf("accepting failed: %w", err))
 			time.Sleep(delay)
@@ -197,12 +198,12 @@ func (p *Peers) accept(conn net.Conn) {
 }
 
 func (p *Peers) serve(conn net.Conn) error {
-	leave, err := p.enter()
+	leave, err := p.acquireHandshake()
 	if err != nil {
 		return err
 	}
 	defer leave()
-	a, err := p.shake(conn, func(m *material) *tls.Config { return m.stream })
+	a, err := p.handshake(conn, func(m *material) *tls.Config { return m.stream })
 	if err != nil {
 		return err
 	}
@@ -212,7 +213,7 @@ func (p *Peers) serve(conn net.Conn) error {
 	return p.receive(a)
 }
 
-// refused reports a refusal.
+// refused logs a refused connection.
 func (p *Peers) refused(from net.Addr, err error) {
 	if r := explain(err); r != nil && !p.stopping() {
 		p.refusals.report(r.kind, from, r)

@@ -14,23 +14,23 @@ import (
 	"time"
 )
 
-// Lives of certificates. A node's ends with the authority's at the latest.
+// Certificate lifetimes. A node's certificate never outlives the authority's.
 const (
 	AuthorityLife = 10 * 365 * 24 * time.Hour
 	NodeLife      = 5 * 365 * 24 * time.Hour
 )
 
-// skew is how far the clocks of two machines may be apart when a certificate is used at once.
+// skew backdates new certificates, to tolerate clock skew between machines.
 const skew = time.Hour
 
-// Authority is a cluster's certificate authority. Whoever has its key can add nodes; it is needed on no node.
+// Authority is a cluster's certificate authority. Its key is enough to add nodes to the cluster, and no node needs it.
 type Authority struct {
 	cluster string
 	cert    *x509.Certificate
 	key     *ecdsa.PrivateKey
 }
 
-// NewAuthority makes the authority of a new cluster. cluster is its ID: 1 to 64 letters, digits, "-" and "_".
+// NewAuthority creates the authority of a new cluster. cluster is its ID: 1 to 64 letters, digits, "-" and "_".
 func NewAuthority(cluster string, now time.Time) (*Authority, error) {
 	if !validCluster(cluster) {
 		return nil, fmt.Errorf("invalid cluster ID %q: use 1 to 64 letters, digits, \"-\" and \"_\"", cluster)
@@ -56,7 +56,7 @@ func NewAuthority(cluster string, now time.Time) (*Authority, error) {
 	return &Authority{cluster, cert, key}, nil
 }
 
-// LoadAuthority reads an authority as [Authority.PEM] wrote it.
+// LoadAuthority parses the output of [Authority.PEM].
 func LoadAuthority(certPEM, keyPEM []byte) (*Authority, error) {
 	cert, cluster, err := parseAuthority(certPEM)
 	if err != nil {
@@ -77,7 +77,7 @@ func LoadAuthority(certPEM, keyPEM []byte) (*Authority, error) {
 	return &Authority{cluster, cert, key}, nil
 }
 
-// parseAuthority reads an authority's certificate, which says the cluster that it is for.
+// parseAuthority parses an authority's certificate, and returns it with its cluster ID.
 func parseAuthority(certPEM []byte) (*x509.Certificate, string, error) {
 	block, _ := pem.Decode(certPEM)
 	if block == nil {
@@ -102,10 +102,10 @@ func (a *Authority) PEM() (cert, key []byte) {
 	return certificatePEM(a.cert.Raw), keyPEM(a.key)
 }
 
-// Cluster returns the ID of the cluster, as the certificate has it.
+// Cluster returns the cluster ID from the certificate.
 func (a *Authority) Cluster() string { return a.cluster }
 
-// Issue makes a key and a certificate for a node. life 0 is [NodeLife].
+// Issue creates a key and a certificate for a node. A life of 0 means [NodeLife].
 func (a *Authority) Issue(node string, life time.Duration, now time.Time) (certPEM, key []byte, err error) {
 	if !validNode(node) {
 		return nil, nil, badNode(node)
@@ -156,12 +156,12 @@ func certificatePEM(der []byte) []byte {
 func keyPEM(key *ecdsa.PrivateKey) []byte {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
-		panic(err) // of a key that we made
+		panic(err) // cannot fail for a key that this package generated
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: der})
 }
 
-// ClusterOf returns the ID of the cluster that an authority's certificate is of.
+// ClusterOf returns the cluster ID from an authority's certificate.
 func ClusterOf(caPEM []byte) (string, error) {
 	_, cluster, err := parseAuthority(caPEM)
 	return cluster, err

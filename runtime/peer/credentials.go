@@ -8,17 +8,18 @@ import (
 	"google.golang.org/grpc/credentials"
 )
 
-// Info is what gRPC knows of an authenticated connection (peer.Peer.AuthInfo there).
+// Info is the gRPC AuthInfo of an authenticated connection.
 type Info struct {
 	credentials.TLSInfo
-	Node string // who is at the other end
+	Node string // the peer's node name
 }
 
-// PeerNode returns who is at the other end.
+// PeerNode returns the peer's node name.
 func (i Info) PeerNode() string { return i.Node }
 
-// Credentials returns what gRPC connects and accepts with. A client's target is a node's name, dialed by
-// [Peers.DialContext]. A server's listener is the node's one port: streams are taken out before gRPC sees them.
+// Credentials returns the gRPC transport credentials for clients and servers. A client's target is a node name, which
+// [Peers.DialContext] resolves. A server listens on the node's only port, and the credentials divert plain streams
+// before gRPC sees them.
 func (p *Peers) Credentials() credentials.TransportCredentials { return grpcCredentials{p} }
 
 type grpcCredentials struct{ p *Peers }
@@ -35,7 +36,7 @@ func (c grpcCredentials) ClientHandshake(ctx context.Context, authority string, 
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.p.cfg.Handshake)
 	defer cancel()
-	conn := tls.Client(raw, c.p.client(c.p.keeper.get(), node, protoActors))
+	conn := tls.Client(raw, c.p.client(c.p.certs.get(), node, protoActors))
 	if err := conn.HandshakeContext(ctx); err != nil {
 		return nil, nil, err
 	}
@@ -53,19 +54,19 @@ func (c grpcCredentials) ServerHandshake(raw net.Conn) (net.Conn, credentials.Au
 		return nil, nil, err // gRPC closes the connection, unless it is dispatched
 	}
 	s := &stream{Conn: a.Conn, below: a.below, p: c.p, node: a.node, purpose: Actors}
-	if err := c.p.keep(s, 0); err != nil {
+	if err := c.p.track(s, 0); err != nil {
 		return nil, nil, err
 	}
 	return s, info(a.Conn, a.node), nil
 }
 
 func (c grpcCredentials) serve(raw net.Conn) (*accepted, error) {
-	leave, err := c.p.enter()
+	leave, err := c.p.acquireHandshake()
 	if err != nil {
 		return nil, err
 	}
 	defer leave()
-	a, err := c.p.shake(raw, func(m *material) *tls.Config { return m.both })
+	a, err := c.p.handshake(raw, func(m *material) *tls.Config { return m.both })
 	if err != nil {
 		return nil, err
 	}

@@ -12,11 +12,11 @@ import (
 	"ticketing/runtime/store"
 )
 
-// purposeRaft is the purpose of streams between replicas. The argument is the shard, 2 bytes, and the ID of
-// the replica that is meant.
+// purposeRaft is the purpose of streams between replicas. The argument is the shard ID (2 bytes), followed by the
+// target replica's ID.
 const purposeRaft = "raft"
 
-// Groups connects the replicas of Raft groups: one purpose, and the shard as its argument.
+// Groups connects the replicas of Raft groups. It routes the streams of purposeRaft to a listener for each shard.
 type Groups struct {
 	p *Peers
 
@@ -24,23 +24,23 @@ type Groups struct {
 	listeners map[store.ShardID]*groupListener
 }
 
-// Groups serves the streams between replicas from now on. Call it once.
+// Groups starts serving streams between replicas. Call it at most once.
 func (p *Peers) Groups() *Groups {
 	g := &Groups{p: p, listeners: map[store.ShardID]*groupListener{}}
 	p.handle(purposeRaft, handler{g.admit, g.serve})
 	return g
 }
 
-// Dial connects to the replica of a shard that has an ID and is on a node. A node that has
-// another one, or none, refuses.
+// Dial connects to the shard's replica with the given ID on a node. The node refuses unless it has exactly that
+// replica.
 func (g *Groups) Dial(node, id string, shard store.ShardID, timeout time.Duration) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	return g.p.Open(ctx, node, purposeRaft, append(binary.BigEndian.AppendUint16(nil, uint16(shard)), id...))
 }
 
-// Listen accepts what other nodes open to this node's replica of a shard, which has an ID. A shard has one listener at
-// a time. Close does not end connections that were accepted.
+// Listen accepts connections to this node's replica of a shard, which has the given ID. A shard has at most one
+// listener at a time. Closing the listener leaves accepted connections open.
 func (g *Groups) Listen(shard store.ShardID, id string) (net.Listener, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()

@@ -17,7 +17,7 @@ func nodeURI(cluster, node string) *url.URL {
 	return &url.URL{Scheme: scheme, Host: cluster, Path: "/" + node}
 }
 
-// identity returns whom a certificate is for; node is empty for an authority.
+// identity returns the cluster and node that a certificate names. node is empty for an authority.
 func identity(cert *x509.Certificate) (cluster, node string, err error) {
 	if len(cert.URIs) != 1 || cert.URIs[0].Scheme != scheme {
 		return "", "", errors.New("the certificate does not identify a cluster")
@@ -37,7 +37,7 @@ func uri(cluster, node string) *url.URL {
 	return nodeURI(cluster, node)
 }
 
-// validNode reports whether a node may have a name: ^[a-z][a-z0-9-]{0,31}$.
+// validNode reports whether s is a valid node name: ^[a-z][a-z0-9-]{0,31}$.
 func validNode(s string) bool {
 	if len(s) < 1 || len(s) > 32 || s[0] < 'a' || s[0] > 'z' {
 		return false
@@ -85,7 +85,7 @@ func verifyNode(cert *x509.Certificate, roots *x509.CertPool, cluster string, us
 	return node, nil
 }
 
-// explainVerify says in a sentence why a certificate is not valid.
+// explainVerify converts a verification error to a refusal with a readable reason.
 func explainVerify(err error, cert *x509.Certificate, now time.Time) error {
 	who := ""
 	if _, node, e := identity(cert); e == nil && node != "" {

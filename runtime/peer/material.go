@@ -12,27 +12,28 @@ import (
 	"ticketing/internal/pemfile"
 )
 
-// The two uses of the port, as ALPN names them.
+// ALPN protocol names for gRPC and for plain streams.
 const (
 	protoActors = "h2"
 	protoStream = "ticketing/1"
 )
 
-// material is what a node shows and checks others with. It is replaced as a whole when its files change.
+// material holds a node's certificate, trust roots and TLS configurations. It is replaced as a whole when its files
+// change.
 type material struct {
 	roots    *x509.CertPool
 	cert     tls.Certificate
 	sessions tls.ClientSessionCache
-	both     *tls.Config // of a server that has gRPC too
-	stream   *tls.Config // of a server without it
+	both     *tls.Config // for a server with gRPC and streams
+	stream   *tls.Config // for a server with only streams
 }
 
-// keeper reads the files again when they change.
-type keeper struct {
+// certReloader reloads the certificate files when they change.
+type certReloader struct {
 	p *Peers
 
 	mu    sync.Mutex
-	stamp [3]stamp // of the files that were tried last
+	stamp [3]stamp // size and time of the files at the last attempt
 	cur   *material
 }
 
@@ -41,8 +42,8 @@ type stamp struct {
 	time time.Time
 }
 
-// get returns what is valid now. Files that cannot be used are reported, and what was there before stays.
-func (k *keeper) get() *material {
+// get returns the current material. If changed files are invalid, it logs that and keeps the previous material.
+func (k *certReloader) get() *material {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	stamps, err := k.stamps()
@@ -59,7 +60,7 @@ func (k *keeper) get() *material {
 	return k.cur
 }
 
-func (k *keeper) stamps() (s [3]stamp, err error) {
+func (k *certReloader) stamps() (s [3]stamp, err error) {
 	for i, file := range [...]string{k.p.cfg.CA, k.p.cfg.Cert, k.p.cfg.Key} {
 		info, err := os.Stat(file)
 		if err != nil {
@@ -70,8 +71,8 @@ func (k *keeper) stamps() (s [3]stamp, err error) {
 	return s, nil
 }
 
-// load reads the files and puts them to use if they are this node's. held: mu
-func (k *keeper) load() error {
+// load reads the files, and activates them if they belong to this node. k.mu must be held.
+func (k *certReloader) load() error {
 	c := &k.p.cfg
 	caPEM, err := pemfile.Read(c.CA)
 	if err != nil {
@@ -89,7 +90,7 @@ func (k *keeper) load() error {
 	if m.cert, err = pemfile.KeyPair(c.Cert, c.Key); err != nil {
 		return err
 	}
-	if err := k.own(m); err != nil {
+	if err := k.checkOwn(m); err != nil {
 		return fmt.Errorf("%s: %w", c.Cert, err)
 	}
 	m.both, m.stream = k.server(m, protoActors, protoStream), k.server(m, protoStream)
@@ -97,9 +98,9 @@ func (k *keeper) load() error {
 	return nil
 }
 
-// own checks this node's certificate. One that is not valid at this time is used and reported: others
-// refuse it, but data are here.
-func (k *keeper) own(m *material) error {
+// checkOwn verifies this node's certificate. One that is expired or not yet valid only causes a warning: peers will
+// reject it, but the node's data must stay accessible.
+func (k *certReloader) checkOwn(m *material) error {
 	leaf := m.cert.Leaf
 	node, err := verifyNode(leaf, m.roots, k.p.cfg.Cluster, x509.ExtKeyUsageClientAuth, k.p.cfg.Now())
 	var r *refusal
@@ -116,8 +117,8 @@ func (k *keeper) own(m *material) error {
 	return nil
 }
 
-// server makes the configuration of the side that accepts.
-func (k *keeper) server(m *material, protos ...string) *tls.Config {
+// server returns the TLS configuration for inbound connections.
+func (k *certReloader) server(m *material, protos ...string) *tls.Config {
 	p := k.p
 	return &tls.Config{
 		MinVersion:   tls.VersionTLS13,
@@ -126,7 +127,7 @@ func (k *keeper) server(m *material, protos ...string) *tls.Config {
 		ClientCAs:    m.roots,
 		NextProtos:   protos,
 		Time:         p.cfg.Now,
-		// also of resumed sessions, whose certificates may have expired meanwhile
+		// This also runs for resumed sessions, whose certificates may have expired since.
 		VerifyConnection: func(s tls.ConnectionState) error {
 			_, err := p.verify(m, s, x509.ExtKeyUsageClientAuth)
 			return err
@@ -134,16 +135,16 @@ func (k *keeper) server(m *material, protos ...string) *tls.Config {
 	}
 }
 
-// client makes the configuration of the side that connects. node is who must answer; empty: any member.
+// client returns the TLS configuration for an outbound connection to node, or to any member if node is empty.
 func (p *Peers) client(m *material, node, proto string) *tls.Config {
 	return &tls.Config{
 		MinVersion:         tls.VersionTLS13,
 		Certificates:       []tls.Certificate{m.cert},
 		NextProtos:         []string{proto},
 		Time:               p.cfg.Now,
-		ServerName:         node, // the key of the session, not a host
+		ServerName:         node, // the session cache key, not a host name
 		ClientSessionCache: m.sessions,
-		InsecureSkipVerify: true, // of the host's name; VerifyConnection checks chain, time, cluster and node
+		InsecureSkipVerify: true, // no host name check; VerifyConnection checks chain, time, cluster and node
 		VerifyConnection: func(s tls.ConnectionState) error {
 			is, err := p.verify(m, s, x509.ExtKeyUsageServerAuth)
 			if err == nil && node != "" && is != node {
@@ -154,7 +155,7 @@ func (p *Peers) client(m *material, node, proto string) *tls.Config {
 	}
 }
 
-// verify checks the other side's certificate and returns its node.
+// verify checks the peer's certificate, and returns its node name.
 func (p *Peers) verify(m *material, s tls.ConnectionState, usage x509.ExtKeyUsage) (string, error) {
 	if len(s.PeerCertificates) == 0 {
 		return "", refusef("no certificate", "the peer sent no certificate")

@@ -12,41 +12,41 @@ import (
 	"time"
 )
 
-// Config is what a node needs to connect to others and to be connected to.
+// Config configures a node's inbound and outbound connections.
 type Config struct {
 	Cluster string // ID
 	Node    string // this node's name
 
-	// Paths of PEM files: the authority's certificate, this node's, and its key. They are read again when they change, so
-	// that a certificate is renewed without a restart.
+	// Paths of the PEM files with the authority's certificate, this node's certificate and its key. They are reloaded
+	// when they change, so a certificate can be renewed without a restart.
 	CA, Cert, Key string
 
-	// Resolve returns the address (host:port) of a node. It is called often, and must be safe for use from everywhere.
+	// Resolve returns a node's address (host:port). It is called often, and must be safe for concurrent use.
 	Resolve func(node string) (address string, ok bool)
-	// Admit says whether a node with a valid certificate may open something: a stream's purpose, or [Actors]. The error
-	// refuses it; on streams its text goes to the other side, so it is a sentence for people, up to 255 bytes. It is
-	// called at every connection, from everywhere, and bounded in time by the handshake's.
+	// Admit authorizes a node with a valid certificate for a stream's purpose, or for [Actors]. An error refuses the
+	// connection. For a stream, up to 255 bytes of its text are sent to the peer, so it should be a readable sentence.
+	// Admit is called concurrently for every connection, and counts toward the handshake timeout.
 	Admit func(node, purpose string) error
 
 	Log        *slog.Logger     // default slog.Default()
 	Now        func() time.Time // default time.Now
-	Handshake  time.Duration    // within which a connection must be made, on either side; default 5 s
-	Handshakes int              // how many run at once; as many again wait, and more are refused; default 256
+	Handshake  time.Duration    // timeout for establishing a connection, on either side; default 5 s
+	Handshakes int              // concurrent handshakes; as many again may queue, more are refused; default 256
 }
 
-// Actors is the purpose that [Config.Admit] gets for connections of gRPC.
+// Actors is the purpose that [Config.Admit] receives for gRPC connections.
 const Actors = "actors"
 
-// Handler serves an accepted stream of a node. It owns the connection, and returns soon after it is closed.
+// A Handler serves an accepted stream from a node. It owns the connection, and must return soon after it is closed.
 type Handler func(conn net.Conn, node string, arg []byte)
 
-// Peers are the connections of a node to the others. Its methods are safe for use from everywhere.
+// Peers manages a node's connections to other nodes. It is safe for concurrent use.
 type Peers struct {
 	cfg      Config
-	keeper   keeper
+	certs    certReloader
 	refusals refusals
-	slots    chan struct{} // of running handshakes
-	waiting  chan struct{} // of handshakes that run or wait
+	slots    chan struct{} // semaphore for running handshakes
+	waiting  chan struct{} // semaphore for running and queued handshakes
 
 	mu        sync.Mutex
 	handlers  map[string]handler
@@ -57,11 +57,11 @@ type Peers struct {
 }
 
 type handler struct {
-	admit func(arg []byte) error // nil: every argument
+	admit func(arg []byte) error // nil accepts every argument
 	serve Handler
 }
 
-// New reads the certificates. Its errors say what to do about.
+// New loads the certificates. Its errors tell the operator what to fix.
 func New(c Config) (*Peers, error) {
 	if c.Resolve == nil || c.Admit == nil {
 		return nil, errors.New("peer: Resolve and Admit are required")
@@ -85,26 +85,26 @@ func New(c Config) (*Peers, error) {
 		handlers: map[string]handler{}, conns: map[*stream]struct{}{}, listeners: map[net.Listener]struct{}{},
 		closed: make(chan struct{})}
 	p.refusals = refusals{log: c.Log, now: c.Now, last: map[refusalKey]time.Time{}}
-	p.keeper.p = p
-	stamps, err := p.keeper.stamps()
+	p.certs.p = p
+	stamps, err := p.certs.stamps()
 	if err != nil {
 		return nil, err
 	}
-	p.keeper.stamp = stamps
-	if err := p.keeper.load(); err != nil {
+	p.certs.stamp = stamps
+	if err := p.certs.load(); err != nil {
 		return nil, err
 	}
 	return p, nil
 }
 
-// Certificate returns this node's own.
-func (p *Peers) Certificate() *x509.Certificate { return p.keeper.get().cert.Leaf }
+// Certificate returns this node's certificate.
+func (p *Peers) Certificate() *x509.Certificate { return p.certs.get().cert.Leaf }
 
-// Expires returns when this node's certificate ends.
+// Expires returns when this node's certificate expires.
 func (p *Peers) Expires() time.Time { return p.Certificate().NotAfter }
 
-// Handle serves the streams of a purpose, each in a goroutine of its own. A panic ends the stream and is reported.
-// Purposes have up to 255 bytes; a later handler of the same purpose takes the place of the earlier one.
+// Handle registers the handler for a purpose, replacing any earlier one. A purpose has at most 255 bytes. Each stream
+// is served on its own goroutine. A panic is logged, and closes the stream.
 func (p *Peers) Handle(purpose string, fn Handler) { p.handle(purpose, handler{serve: fn}) }
 
 func (p *Peers) handle(purpose string, h handler) {
@@ -113,8 +113,7 @@ func (p *Peers) handle(purpose string, h handler) {
 	p.handlers[purpose] = h
 }
 
-// Expel ends what nodes have open that [Config.Admit] would not let them open any more. It is called when those who
-// are admitted have changed.
+// Expel closes the connections that [Config.Admit] no longer allows. Call it after the membership changes.
 func (p *Peers) Expel() {
 	for _, s := range p.all() {
 		if p.cfg.Admit(s.node, s.purpose) != nil {
@@ -130,7 +129,7 @@ func (p *Peers) all() []*stream {
 	return slices.Collect(maps.Keys(p.conns))
 }
 
-// Close ends all connections and refuses new ones. It returns when all handlers have.
+// Close closes all connections, refuses new ones, and waits for all handlers to return.
 func (p *Peers) Close() error {
 	p.mu.Lock()
 	select {
@@ -145,8 +144,8 @@ func (p *Peers) Close() error {
 		}
 	}
 	p.mu.Unlock()
-	for _, s := range p.all() { // no more are kept
-		_ = s.NetConn().Close() // without a farewell, for which a peer that does not read would make us wait
+	for _, s := range p.all() { // track refuses new ones from here on
+		_ = s.NetConn().Close() // skip the TLS close_notify, which could block on a peer that does not read
 	}
 	p.running.Wait()
 	return errors.Join(errs...)

@@ -14,11 +14,11 @@ import (
 	"time"
 )
 
-// refusal is why a connection was refused. kind is the same for all refusals that need to be reported only once.
+// A refusal is the reason why a connection was refused. Refusals of the same kind share a rate limit in the log.
 type refusal struct {
-	kind    string
-	err     error
-	passing bool // it is over in a moment, and needs nobody's care: a node starts, or a replica moves
+	kind      string
+	err       error
+	transient bool // resolves without intervention, as when a node starts or a replica moves
 }
 
 func (r *refusal) Error() string { return r.err.Error() }
@@ -28,7 +28,7 @@ func refusef(kind, format string, args ...any) error {
 	return &refusal{kind: kind, err: fmt.Errorf(format, args...)}
 }
 
-// explain makes a refusal out of what failed while a connection was accepted. It is nil if the other side just left.
+// explain converts an error on an inbound connection to a refusal. It returns nil if the peer simply disconnected.
 func explain(err error) *refusal {
 	var r *refusal
 	var record tls.RecordHeaderError
@@ -47,13 +47,13 @@ func explain(err error) *refusal {
 	return &refusal{kind: "handshake", err: fmt.Errorf("the handshake failed: %w", err)}
 }
 
-// Bounds of the log of refusals.
+// Rate limits for logging refusals.
 const (
 	refusalEvery = time.Minute
-	refusalHosts = 1024 // remembered pairs of reason and host
+	refusalHosts = 1024 // tracked pairs of reason and host
 )
 
-// refusals reports every reason once per host and minute.
+// refusals logs each reason at most once per host and minute.
 type refusals struct {
 	log *slog.Logger
 	now func() time.Time
@@ -76,14 +76,14 @@ func (r *refusals) report(kind string, from net.Addr, err error) {
 		return
 	}
 	level := slog.LevelWarn
-	if why := (*refusal)(nil); errors.As(err, &why) && why.passing {
+	if why := (*refusal)(nil); errors.As(err, &why) && why.transient {
 		level = slog.LevelDebug
 	}
 	r.log.Log(context.Background(), level, "peer connection refused", "host", host, "reason", err.Error())
 }
 
-// first reports whether a key was not reported within the last minute. Past the bound of remembered
-// keys all others share one.
+// first reports whether a key has not been logged within the last minute. Once refusalHosts keys are tracked, all
+// further keys share one entry.
 func (r *refusals) first(k refusalKey) bool {
 	now := r.now()
 	r.mu.Lock()

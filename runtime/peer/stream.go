@@ -14,15 +14,15 @@ import (
 )
 
 const (
-	maxHeader = 4096 // bytes behind the length
+	maxHeader = 4096 // bytes after the length prefix
 	maxReason = 255  // bytes
 )
 
-// stream is an open connection: of "ticketing/1" for a purpose, or one that gRPC accepted.
-// Close ends it and forgets it.
+// A stream is a tracked connection: either a "ticketing/1" stream, or an inbound gRPC connection. Close stops tracking
+// it.
 type stream struct {
 	*tls.Conn
-	below   *gather
+	below   *coalescer
 	p       *Peers
 	node    string
 	purpose string
@@ -40,26 +40,27 @@ func (s *stream) Write(p []byte) (int, error) {
 	defer s.writing.Add(-1)
 	s.large.Lock()
 	defer s.large.Unlock()
-	return s.below.together(func() (int, error) { return s.Conn.Write(p) })
+	return s.below.coalesce(func() (int, error) { return s.Conn.Write(p) })
 }
 
-// Close implements net.Conn. Like that of TLS, it does not wait for a write that is under way.
+// Close implements net.Conn. Like tls.Conn.Close, it does not wait for a write in progress.
 func (s *stream) Close() error {
-	s.p.forget(s)
+	s.p.untrack(s)
 	if s.writing.Load() > 0 {
 		return s.below.Close()
 	}
 	return s.Conn.Close()
 }
 
-func (p *Peers) forget(s *stream) {
+func (p *Peers) untrack(s *stream) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.conns, s)
 }
 
-// keep remembers a stream, so that Close ends it. For an accepted one, the caller starts a handler.
-func (p *Peers) keep(s *stream, accepted int) error {
+// track registers a stream, so that [Peers.Close] closes it. accepted is 1 if the caller will start a handler, or else
+// 0.
+func (p *Peers) track(s *stream, accepted int) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.stopping() {
@@ -99,7 +100,7 @@ func readHeader(r io.Reader) (purpose string, arg []byte, err error) {
 	return string(b[1 : 1+b[0]]), b[1+b[0]:], nil
 }
 
-// readStatus reads the answer to a header.
+// readStatus reads the response to a header.
 func readStatus(r io.Reader) error {
 	var n [1]byte
 	if _, err := io.ReadFull(r, n[:]); err != nil {
@@ -115,17 +116,17 @@ func readStatus(r io.Reader) error {
 	return &Refused{Reason: string(reason)}
 }
 
-// Refused says that the other node accepted the connection, and refused what it was for.
+// Refused is the error for a stream that the peer refused after a successful handshake.
 type Refused struct {
-	Node   string // who refused
-	Reason string // the other node's sentence
+	Node   string // the node that refused
+	Reason string // the peer's error message
 }
 
 func (r *Refused) Error() string { return "node " + r.Node + " refused: " + r.Reason }
 
 var keepAlive = net.KeepAliveConfig{Enable: true, Idle: 10 * time.Second, Interval: 5 * time.Second, Count: 3}
 
-// DialContext makes a bare TCP connection to a node. It is for gRPC, whose credentials then check who answers.
+// DialContext opens a plain TCP connection to a node. It is for gRPC, whose credentials then authenticate the peer.
 func (p *Peers) DialContext(ctx context.Context, node string) (net.Conn, error) {
 	address, ok := p.cfg.Resolve(node)
 	if !ok {
@@ -139,8 +140,8 @@ func (p *Peers) dial(ctx context.Context, address string) (net.Conn, error) {
 	return d.DialContext(ctx, "tcp", address)
 }
 
-// Open opens a stream to a member, whose certificate must name it. The error is a [*Refused] if the other node does not
-// want it. ctx bounds only the opening.
+// Open opens a stream to a member, whose certificate must name it. The error is a [*Refused] if the peer refuses the
+// stream. ctx applies only to opening it.
 func (p *Peers) Open(ctx context.Context, node, purpose string, arg []byte) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, p.cfg.Handshake)
 	defer cancel()
@@ -170,22 +171,22 @@ func (p *Peers) OpenAt(ctx context.Context, address, purpose string, arg []byte)
 	return s, s.node, nil
 }
 
-// open makes a stream out of a connection, which it closes on an error.
+// open runs the handshake and the header exchange on a connection. It closes the connection on failure.
 func (p *Peers) open(ctx context.Context, raw net.Conn, node, purpose string, arg []byte) (_ *stream, err error) {
 	header, err := encodeHeader(purpose, arg)
 	if err != nil {
 		return nil, errors.Join(err, raw.Close())
 	}
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
-	m := p.keeper.get()
-	below := &gather{Conn: raw}
+	m := p.certs.get()
+	below := &coalescer{Conn: raw}
 	s := &stream{Conn: tls.Client(below, p.client(m, node, protoStream)), below: below, p: p, node: node, purpose: purpose}
 	err = s.request(ctx, header)
 	if err == nil && !stop() {
 		err = ctx.Err()
 	}
 	if err == nil {
-		err = p.keep(s, 0)
+		err = p.track(s, 0)
 	}
 	if err != nil {
 		_ = raw.Close()
@@ -202,28 +203,28 @@ func (s *stream) request(ctx context.Context, header []byte) error {
 	if state.NegotiatedProtocol != protoStream {
 		return errors.New("the peer does not support streams")
 	}
-	_, s.node, _ = identity(state.PeerCertificates[0]) // it was verified
+	_, s.node, _ = identity(state.PeerCertificates[0]) // already verified
 	if _, err := s.Write(header); err != nil {
 		return err
 	}
 	return readStatus(s)
 }
 
-// ErrCertificate says that one side does not accept the other's certificate: it is of another cluster or node, or its
-// time is over. Trying again does not help.
+// ErrCertificate means that one side rejected the other's certificate, because it names another cluster or node, or is
+// outside of its validity period. Retrying does not help.
 var ErrCertificate = errors.New("certificate rejected")
 
-// explainDial says what went wrong while a stream was opened.
+// explainDial classifies an error from opening a stream.
 func (p *Peers) explainDial(s *stream, err error) error {
 	var refused *Refused
-	var bad *refusal // of verify
+	var bad *refusal // returned by verify
 	var op *net.OpError
 	switch {
 	case errors.As(err, &refused):
 		refused.Node = s.node
 	case errors.As(err, &bad) && err != errClosed:
 		return fmt.Errorf("%w: %w", ErrCertificate, err)
-	case errors.As(err, &op) && op.Op == "remote error": // an alert of TLS
+	case errors.As(err, &op) && op.Op == "remote error": // a TLS alert
 		return fmt.Errorf("%w: the peer rejected this node's certificate: %w", ErrCertificate, err)
 	}
 	return err

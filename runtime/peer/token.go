@@ -16,7 +16,7 @@ import (
 const (
 	tokenPrefix = "ticketing1"
 	maxToken    = 1024 // bytes
-	tokenIDLen  = 16   // bytes, before they become hexadecimal
+	tokenIDLen  = 16   // bytes, before hex encoding
 )
 
 var tokenBase64 = base64.RawURLEncoding.Strict()
@@ -28,7 +28,7 @@ type claims struct {
 	Expires int64  `json:"e"` // Unix seconds
 }
 
-// Token makes a join token, with which one node can become a member once. It is one printable word.
+// Token creates a single-use join token for a node. The token is printable, and has no spaces.
 func (a *Authority) Token(node string, life time.Duration, now time.Time) (string, error) {
 	if !validNode(node) {
 		return "", badNode(node)
@@ -57,9 +57,9 @@ func tokenHash(payload []byte) []byte {
 
 var errToken = errors.New("the join token was not issued by this cluster's CA")
 
-// CheckToken checks a join token against the authority's certificate: who signed it, and that it is for this node, for
-// the authority's cluster, and not expired. It returns the token's id, by which the caller remembers that it was used.
-// The errors are sentences for people.
+// CheckToken verifies a join token's signature against the authority's certificate, and checks its node, cluster and
+// expiry. It returns the token's ID, which the caller must record to prevent reuse. The errors are fit to show to an
+// operator.
 func CheckToken(caPEM []byte, token, node string, now time.Time) (id string, err error) {
 	ca, cluster, err := parseAuthority(caPEM)
 	if err != nil {

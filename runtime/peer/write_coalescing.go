@@ -6,26 +6,26 @@ import (
 )
 
 const (
-	// recordBytes is what one record of TLS holds at most.
+	// recordBytes is the maximum payload of a TLS record.
 	recordBytes = 16 << 10
-	// gatherBytes is how much is written to a socket at a time.
-	gatherBytes = 256 << 10
+	// coalesceBytes is the size of a coalesced socket write.
+	coalesceBytes = 256 << 10
 )
 
-// gather stands below TLS, which writes each of its records by itself: of a large write, it makes few. What is sent
-// through the cluster is mostly states of 100 MB and more, and a third of the processor time of sending them went into
-// waking the other side up for each record.
-type gather struct {
+// A coalescer sits below TLS, which writes each record separately, and merges the records of a large write into a few
+// socket writes. Most cluster traffic is snapshots of 100 MB or more, and waking the peer for each record would take a
+// third of the CPU time of a transfer.
+type coalescer struct {
 	net.Conn
 
 	mu      sync.Mutex
 	holding bool
 	held    []byte
-	err     error // the first; what follows would not be understood
+	err     error // sticky, because the TLS stream is unusable after a failed write
 }
 
 // Write implements net.Conn.
-func (g *gather) Write(p []byte) (int, error) {
+func (g *coalescer) Write(p []byte) (int, error) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	switch {
@@ -34,25 +34,25 @@ func (g *gather) Write(p []byte) (int, error) {
 	case !g.holding:
 		return g.Conn.Write(p)
 	}
-	if g.held = append(g.held, p...); len(g.held) >= gatherBytes {
-		g.release()
+	if g.held = append(g.held, p...); len(g.held) >= coalesceBytes {
+		g.flush()
 	}
 	return len(p), g.err
 }
 
-// release writes what is held. held: mu
-func (g *gather) release() {
+// flush writes the buffered bytes. g.mu must be held.
+func (g *coalescer) flush() {
 	if g.err == nil && len(g.held) > 0 {
 		_, g.err = g.Conn.Write(g.held)
 	}
 	g.held = g.held[:0]
 }
 
-// buffers are for what is held.
-var buffers = sync.Pool{New: func() any { return new(make([]byte, 0, gatherBytes+2*recordBytes)) }}
+// buffers pools the coalescing buffers.
+var buffers = sync.Pool{New: func() any { return new(make([]byte, 0, coalesceBytes+2*recordBytes)) }}
 
-// together lets write, which writes to TLS, write in large pieces.
-func (g *gather) together(write func() (int, error)) (int, error) {
+// coalesce calls write, and coalesces the TLS records that it produces.
+func (g *coalescer) coalesce(write func() (int, error)) (int, error) {
 	buffer := buffers.Get().(*[]byte)
 	defer buffers.Put(buffer)
 	g.hold(*buffer)
@@ -63,11 +63,11 @@ func (g *gather) together(write func() (int, error)) (int, error) {
 	return n, err
 }
 
-// hold begins to hold what is written, in a buffer, or ends it.
-func (g *gather) hold(buffer []byte) error {
+// hold flushes, and then starts buffering into buffer, or stops buffering if it is nil.
+func (g *coalescer) hold(buffer []byte) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.release()
+	g.flush()
 	g.holding, g.held = buffer != nil, buffer
 	return g.err
 }

@@ -68,12 +68,12 @@ func TestLargeWrites(t *testing.T) {
 		got <- b[:n]
 	}()
 	for left := sent; len(left) > 0; {
-		n := min(len(left), 1+rng.IntN([]int{100, recordBytes + 2, 4 * gatherBytes}[rng.IntN(3)]))
+		n := min(len(left), 1+rng.IntN([]int{100, recordBytes + 2, 4 * coalesceBytes}[rng.IntN(3)]))
 		before := c.writes
 		if wrote, err := s.Write(left[:n]); err != nil || wrote != n {
 			t.Fatalf("%d of %d bytes were written (%v)", wrote, n, err)
 		}
-		if pieces := c.writes - before; pieces > 2+n/gatherBytes {
+		if pieces := c.writes - before; pieces > 2+n/coalesceBytes {
 			t.Errorf("%d bytes were written in %d pieces", n, pieces)
 		}
 		left = left[n:]

@@ -11,20 +11,21 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Sole says what a group of one voter begins with.
+// A Sole describes the initial state of a group with a single voter.
 type Sole struct {
 	Shard store.ShardID
-	ID    string // of the replica, never used before in the group
-	Node  string // which it is on
-	// Index is what the state stands for: the next entry is Index+1. It is at least 2, at least the state's applied index,
-	// and above every index at which the group may have committed anything that the state lacks.
+	ID    string // the replica's ID, which the group must never have used before
+	Node  string // the node that holds the replica
+	// Index is the log index that the state represents, so the next entry is Index+1. It must be at least 2, at least
+	// the state's applied index, and above every index at which the group may have committed an entry that the state
+	// lacks.
 	Index uint64
-	Term  uint64 // above every term of the group so far
+	Term  uint64 // must exceed every earlier term of the group
 }
 
-// Seed makes groups of a service, none of which is open, such that each begins with what the state database holds of
-// it, an empty log, and one voter: it makes the state durable, and then replaces all logs as one. After a crash before
-// its end the groups are what they were.
+// Seed reinitializes closed groups of a service. Each group keeps its contents of the state database, and gets an empty
+// log and a single voter. Seed flushes the state, and then replaces all logs in one synced batch, so a crash before
+// that leaves the groups unchanged.
 func Seed(s *store.Node, service string, groups []Sole) error {
 	db := s.State(service)
 	logs := s.Log().NewBatch()
@@ -47,10 +48,10 @@ func Seed(s *store.Node, service string, groups []Sole) error {
 	if err := s.FlushState(service); err != nil {
 		return err
 	}
-	return logged(func() error { return logs.Commit(pebble.Sync) })
+	return catchWALPanic(func() error { return logs.Commit(pebble.Sync) })
 }
 
-// begin adds a log without entries, behind a snapshot of the state.
+// begin adds the writes that replace the group's log with an empty one, preceded by a snapshot of the state.
 func (g *Sole) begin(b *pebble.Batch, applied uint64) error {
 	lo, hi := store.ShardRange(g.Shard)
 	m := &meta{content: applied, SnapshotMeta: raft.SnapshotMeta{Version: raft.SnapshotVersionMax,
@@ -64,7 +65,7 @@ func (g *Sole) configuration() raft.Configuration {
 		Address: raft.ServerAddress(g.Node)}}}
 }
 
-// own records the term, and whose the data are.
+// own adds the writes that record the term and the ID of the owning replica.
 func (g *Sole) own(b *pebble.Batch) error {
 	return errors.Join(b.Set(store.StableKey(g.Shard, stableTerm), binary.BigEndian.AppendUint64(nil, g.Term), nil),
 		b.Set(store.StableKey(g.Shard, idName), []byte(g.ID), nil))

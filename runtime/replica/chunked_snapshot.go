@@ -8,23 +8,23 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// unsized is the size that is announced of a snapshot that is made while it is sent. Its stream is sent in pieces, each
-// behind its length of 4 bytes; an empty one is the end. Raft's transport grants a request time by its size, and this
-// is more than any; a connection that stands still is given up much sooner, see stallTimeout.
+// unsized is the size announced for a snapshot that is generated while it is sent. Such a stream uses chunked encoding:
+// each chunk has a 4-byte length prefix, and an empty chunk ends the stream. Raft's transport scales its timeout by the
+// size, so this value effectively disables the timeout. stallTimeout still closes a stalled connection.
 const unsized = 1 << 40
 
-// pieceHeader is the length of a piece's length.
-const pieceHeader = 4
+// chunkHeaderLen is the size of a chunk's length prefix.
+const chunkHeaderLen = 4
 
-var errPieces = errors.New("the snapshot is truncated")
+var errTruncated = errors.New("the snapshot is truncated")
 
-// inPieces returns a stream as it is sent.
-func inPieces(src io.Reader) *written {
-	return &written{write: func(dst io.Writer) error {
+// chunked returns the chunked encoding of src.
+func chunked(src io.Reader) *writerStream {
+	return &writerStream{write: func(dst io.Writer) error {
 		if _, err := io.Copy(chunkWriter{dst}, src); err != nil {
 			return err
 		}
-		_, err := dst.Write(make([]byte, pieceHeader))
+		_, err := dst.Write(make([]byte, chunkHeaderLen))
 		return err
 	}}
 }
@@ -37,7 +37,8 @@ func (p chunkWriter) Write(b []byte) (int, error) {
 	if len(b) == 0 {
 		return 0, nil
 	}
-	if _, err := p.Writer.Write(binary.BigEndian.AppendUint32(make([]byte, 0, pieceHeader), uint32(len(b)))); err != nil {
+	if _, err := p.Writer.Write(binary.BigEndian.AppendUint32(make([]byte, 0, chunkHeaderLen),
+		uint32(len(b)))); err != nil {
 		return 0, err
 	}
 	return p.Writer.Write(b)
@@ -49,7 +50,7 @@ type chunkReader struct {
 	src   io.Reader
 	q     *raft.InstallSnapshotRequest
 	total int64
-	left  uint32 // of the present piece
+	left  uint32 // bytes remaining in the current chunk
 	err   error
 }
 
@@ -65,19 +66,19 @@ func (j *chunkReader) Read(b []byte) (int, error) {
 	j.left -= uint32(n)
 	j.total += int64(n)
 	if err == io.EOF && j.left > 0 {
-		err = errPieces
+		err = errTruncated
 	} else if err == io.EOF {
-		err = nil // the next piece says so
+		err = nil // the next header decides whether the stream is complete
 	}
 	j.err = err
 	return n, err
 }
 
-// next begins a piece.
+// next reads the next chunk header.
 func (j *chunkReader) next() {
-	var h [pieceHeader]byte
+	var h [chunkHeaderLen]byte
 	if _, err := io.ReadFull(j.src, h[:]); err != nil {
-		j.err = errors.Join(errPieces, err)
+		j.err = errors.Join(errTruncated, err)
 		return
 	}
 	if j.left = binary.BigEndian.Uint32(h[:]); j.left == 0 {

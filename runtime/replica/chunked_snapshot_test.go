@@ -15,10 +15,10 @@ import (
 func TestPieces(t *testing.T) {
 	body := bytes.Repeat([]byte("snapshot"), 30_000)
 	var sent bytes.Buffer
-	if _, err := io.Copy(&sent, inPieces(iotest.HalfReader(bytes.NewReader(body)))); err != nil {
+	if _, err := io.Copy(&sent, chunked(iotest.HalfReader(bytes.NewReader(body)))); err != nil {
 		t.Fatal(err)
 	}
-	read, err := io.ReadAll(struct{ io.Reader }{inPieces(bytes.NewReader(body))})
+	read, err := io.ReadAll(struct{ io.Reader }{chunked(bytes.NewReader(body))})
 	if err != nil || len(read) <= len(body) {
 		t.Errorf("read, and not copied: %d bytes (%v)", len(read), err)
 	}
@@ -34,9 +34,9 @@ func TestPieces(t *testing.T) {
 			t.Errorf("%s: %q is left (%v)", name, rest, err)
 		}
 	}
-	for _, n := range []int{0, 2, pieceHeader, 1000, sent.Len() - 1} {
+	for _, n := range []int{0, 2, chunkHeaderLen, 1000, sent.Len() - 1} {
 		q := &raft.InstallSnapshotRequest{Size: unsized}
-		if _, err := io.ReadAll(&chunkReader{src: bytes.NewReader(sent.Bytes()[:n]), q: q}); !errors.Is(err, errPieces) ||
+		if _, err := io.ReadAll(&chunkReader{src: bytes.NewReader(sent.Bytes()[:n]), q: q}); !errors.Is(err, errTruncated) ||
 			q.Size != unsized {
 			t.Errorf("%d bytes count as whole (%v)", n, err)
 		}
@@ -46,7 +46,7 @@ func TestPieces(t *testing.T) {
 // TestWrittenClosed: who is read and closed writes no more when Close returns, and one that is closed is not read.
 func TestWrittenClosed(t *testing.T) {
 	ended := false
-	w := &written{write: func(dst io.Writer) error {
+	w := &writerStream{write: func(dst io.Writer) error {
 		defer func() { ended = true }()
 		for {
 			if _, err := dst.Write([]byte("for ever")); err != nil {
@@ -63,7 +63,7 @@ func TestWrittenClosed(t *testing.T) {
 	if _, err := w.Read(make([]byte, 1)); !errors.Is(err, io.ErrClosedPipe) {
 		t.Error(err)
 	}
-	never := &written{}
+	never := &writerStream{}
 	if err := never.Close(); err != nil {
 		t.Error(err)
 	}

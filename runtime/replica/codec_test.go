@@ -91,7 +91,7 @@ func TestMetaFormat(t *testing.T) {
 // TestRecent compares the cache with a plain map.
 func TestRecent(t *testing.T) {
 	rng := newRng(1)
-	c := &recent{}
+	c := &entryCache{}
 	all := map[uint64][]byte{}
 	next := uint64(1)
 	for range 5000 {
@@ -124,7 +124,7 @@ func TestRecent(t *testing.T) {
 			t.Fatal("the newest entry is not kept")
 		}
 	}
-	var none *recent
+	var none *entryCache
 	none.add([]*raft.Log{{Index: 1}})
 	none.drop(0, 5)
 	if none.get(1, &raft.Log{}) {

@@ -18,34 +18,34 @@ const notifyDelay = 2 * time.Millisecond
 type commitNotifier struct {
 	send func(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest,
 		resp *raft.AppendEntriesResponse) error
-	due  chan struct{} // has room for one
+	due  chan struct{} // capacity 1
 	quit <-chan struct{}
 
 	mu        sync.Mutex
-	index     uint64                      // held: mu; of the last command that was applied here
-	term      uint64                      // held: mu; its term
-	followers map[raft.ServerID]*follower // held: mu
+	index     uint64                      // guarded by mu; index of the last command applied on this replica
+	term      uint64                      // guarded by mu; that command's term
+	followers map[raft.ServerID]*follower // guarded by mu
 }
 
-// follower is what the leader of a term knows of another replica.
+// follower is the replication progress of another replica, as seen by the leader of one term.
 type follower struct {
-	target raft.ServerAddress
-	header raft.RPCHeader // of requests: it names the leader
-	term   uint64         // of the leader
-	has    uint64         // the last entry that it has shown to have
-	hasOf  uint64         // that entry's term
-	told   uint64         // what it was told to be committed
-	busy   bool           // it is being told
+	target     raft.ServerAddress
+	header     raft.RPCHeader // request header, which identifies the leader
+	term       uint64         // the leader's term
+	matchIndex uint64         // index of the last entry that the follower has acknowledged
+	matchTerm  uint64         // that entry's term
+	sentCommit uint64         // highest commit index sent to the follower
+	busy       bool           // a notification is in flight
 }
 
 func newCommitNotifier(quit <-chan struct{}) *commitNotifier {
 	return &commitNotifier{due: make(chan struct{}, 1), quit: quit, followers: map[raft.ServerID]*follower{}}
 }
 
-// sending notes a request that is about to be sent.
+// sending records the commit index of a request that is about to be sent.
 func (t *commitNotifier) sending(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
 	if isHeartbeat(a) {
-		return // a heartbeat tells nothing
+		return // heartbeats carry no commit index
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -55,25 +55,25 @@ func (t *commitNotifier) sending(id raft.ServerID, target raft.ServerAddress, a 
 		t.followers[id] = f
 	}
 	if f.term == a.Term {
-		f.target, f.told = target, max(f.told, a.LeaderCommitIndex)
+		f.target, f.sentCommit = target, max(f.sentCommit, a.LeaderCommitIndex)
 	}
 }
 
-// shown notes that a follower has accepted a request.
-func (t *commitNotifier) shown(id raft.ServerID, a *raft.AppendEntriesRequest) {
+// acknowledged records that a follower has accepted a request.
+func (t *commitNotifier) acknowledged(id raft.ServerID, a *raft.AppendEntriesRequest) {
 	index, term := a.PrevLogEntry, a.PrevLogTerm
 	if n := len(a.Entries); n > 0 {
 		index, term = a.Entries[n-1].Index, a.Entries[n-1].Term
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if f := t.followers[id]; f != nil && f.term == a.Term && index > f.has {
-		f.has, f.hasOf = index, term
+	if f := t.followers[id]; f != nil && f.term == a.Term && index > f.matchIndex {
+		f.matchIndex, f.matchTerm = index, term
 		t.wake()
 	}
 }
 
-// committed notes a command that was committed and applied here.
+// committed records a command that was committed and applied on this replica.
 func (t *commitNotifier) committed(index, term uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -81,10 +81,10 @@ func (t *commitNotifier) committed(index, term uint64) {
 	t.wake()
 }
 
-// wake makes run look, if there is something to tell. held: mu
+// wake signals run if any follower needs a notification. t.mu must be held.
 func (t *commitNotifier) wake() {
 	for _, f := range t.followers {
-		if t.news(f) == 0 {
+		if t.pendingCommit(f) == 0 {
 			continue
 		}
 		select {
@@ -95,15 +95,15 @@ func (t *commitNotifier) wake() {
 	}
 }
 
-// news returns what a follower may be told to be committed; 0: nothing new. held: mu
-func (t *commitNotifier) news(f *follower) uint64 {
-	if f.busy || f.term != t.term || f.has < t.index || f.told >= t.index {
+// pendingCommit returns the commit index that is safe and new to send to a follower, or 0. t.mu must be held.
+func (t *commitNotifier) pendingCommit(f *follower) uint64 {
+	if f.busy || f.term != t.term || f.matchIndex < t.index || f.sentCommit >= t.index {
 		return 0
 	}
 	return t.index
 }
 
-// run tells followers until quit.
+// run sends notifications until quit is closed.
 func (t *commitNotifier) run() {
 	wait := time.NewTimer(notifyDelay)
 	defer wait.Stop()
@@ -121,18 +121,19 @@ func (t *commitNotifier) run() {
 		}
 		t.mu.Lock()
 		for id, f := range t.followers {
-			if commit := t.news(f); commit > 0 {
-				f.busy, f.told = true, commit
-				go t.tell(id, f, f.target, &raft.AppendEntriesRequest{RPCHeader: f.header, Term: f.term, PrevLogEntry: f.has,
-					PrevLogTerm: f.hasOf, LeaderCommitIndex: commit})
+			if commit := t.pendingCommit(f); commit > 0 {
+				f.busy, f.sentCommit = true, commit
+				go t.notify(id, f, f.target, &raft.AppendEntriesRequest{RPCHeader: f.header, Term: f.term,
+					PrevLogEntry: f.matchIndex, PrevLogTerm: f.matchTerm, LeaderCommitIndex: commit})
 			}
 		}
 		t.mu.Unlock()
 	}
 }
 
-// tell sends one request. If it is lost, raft's own will come.
-func (t *commitNotifier) tell(id raft.ServerID, f *follower, target raft.ServerAddress, a *raft.AppendEntriesRequest) {
+// notify sends one notification. Errors are ignored, because Raft sends the commit index later anyway.
+func (t *commitNotifier) notify(id raft.ServerID, f *follower, target raft.ServerAddress,
+	a *raft.AppendEntriesRequest) {
 	_ = t.send(id, target, a, new(raft.AppendEntriesResponse))
 	t.mu.Lock()
 	defer t.mu.Unlock()

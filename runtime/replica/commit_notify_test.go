@@ -35,7 +35,7 @@ func TestFollowersHearOfCommits(t *testing.T) {
 	}
 }
 
-// heard collects what a teller sends.
+// heard collects what a commitNotifier sends.
 type heard chan raft.AppendEntriesRequest
 
 func (h heard) send(_ raft.ServerID, _ raft.ServerAddress, a *raft.AppendEntriesRequest,
@@ -59,14 +59,14 @@ func TestTellerClaimsOnlyItsTerm(t *testing.T) {
 		{"shown and committed", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.committed(7, 2)
 		}, 7},
 		{"committed and then shown", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2), entry(8, 2))
 			s.sending("n2", "n2", a)
 			s.committed(7, 2)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 		}, 7},
 		{"not shown", func(s *commitNotifier) {
 			s.sending("n2", "n2", request(2, entry(6, 1), 6, entry(7, 2)))
@@ -75,33 +75,33 @@ func TestTellerClaimsOnlyItsTerm(t *testing.T) {
 		{"committed under another leader", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.committed(7, 3)
 		}, 0},
 		{"an earlier term's entry", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 5, entry(7, 2))
 			s.sending("n2", "n2", a)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.committed(6, 1)
 		}, 0},
 		{"shown to the leader of an earlier term", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
 			s.sending("n2", "n2", request(4, entry(7, 2), 6, entry(8, 4)))
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.committed(7, 4)
 		}, 0},
 		{"told already", func(s *commitNotifier) {
 			a := request(2, entry(6, 1), 6, entry(7, 2))
 			s.sending("n2", "n2", a)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.sending("n2", "n2", request(2, entry(7, 2), 7, entry(8, 2)))
 			s.committed(7, 2)
 		}, 0},
 		{"heartbeats only", func(s *commitNotifier) {
 			a := &raft.AppendEntriesRequest{Term: 2}
 			s.sending("n2", "n2", a)
-			s.shown("n2", a)
+			s.acknowledged("n2", a)
 			s.committed(7, 2)
 		}, 0},
 	} {

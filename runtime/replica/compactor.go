@@ -11,20 +11,20 @@ import (
 // trailingBytes bounds the entries that are kept for followers when the log is compacted.
 const trailingBytes = 16 << 20
 
-// compactor decides when a group's log is compacted: by entries and by bytes.
+// compactor triggers log compaction when the log exceeds a threshold of entries or bytes.
 type compactor struct {
 	due     chan struct{}
 	running atomic.Bool
-	bytes   atomic.Uint64 // of entries since the last compaction
-	retry   atomic.Uint64 // after a failure, the last index from which on it is tried again
-	held    atomic.Int64  // snapshots that are on their way to other replicas
-	seen    atomic.Uint64 // the end of the log when it was last asked to forget
+	bytes   atomic.Uint64 // size of the entries appended since the last compaction
+	retry   atomic.Uint64 // after a failure, the log index at which to try again
+	held    atomic.Int64  // outgoing snapshots that pin the log
+	seen    atomic.Uint64 // last index of the log at the previous call of Forget
 }
 
 const (
-	// heldBytes bounds a log that is not compacted because a snapshot is on its way.
+	// heldBytes is the log size at which compaction proceeds even though an outgoing snapshot pins the log.
 	heldBytes = 512 << 20
-	// heldAfter bounds how long its receiver has, once it is installed, to get what was appended meanwhile.
+	// heldAfter is how long the log stays pinned after a snapshot is installed, for the follower to catch up.
 	heldAfter = time.Minute
 )
 
@@ -33,7 +33,7 @@ func (c *compactor) init(r *Replica) {
 	r.log.grown = r.grown
 }
 
-// grown is told about appended entries.
+// grown accounts for appended entries, and schedules a compaction if one is due.
 func (r *Replica) grown(last uint64, bytes int) {
 	r.Traffic.LogBytes.Add(uint64(bytes))
 	size := r.compactor.bytes.Add(uint64(bytes))
@@ -42,7 +42,7 @@ func (r *Replica) grown(last uint64, bytes int) {
 		return
 	}
 	if r.held.Load() > 0 && size < heldBytes {
-		return // release looks again
+		return // unpinLog checks again
 	}
 	select {
 	case r.due <- struct{}{}:
@@ -50,23 +50,23 @@ func (r *Replica) grown(last uint64, bytes int) {
 	}
 }
 
-// keep sends a snapshot to a replica, and keeps the log meanwhile, and until the replica has what was appended
-// meanwhile. Without that a snapshot that takes longer to send than the log takes to be compacted would be followed by
-// another one, and that by the next.
-func (r *Replica) keep(id raft.ServerID, term uint64, send func() error) error {
+// pinLog calls send, and defers compaction until the snapshot is sent and the follower has caught up on the entries
+// appended in the meantime. Otherwise, a transfer that takes longer than the compaction interval would leave the
+// follower in need of another snapshot, indefinitely.
+func (r *Replica) pinLog(id raft.ServerID, term uint64, send func() error) error {
 	r.held.Add(1)
 	err := send()
 	if err != nil {
-		r.release()
+		r.unpinLog()
 		return err
 	}
 	_, last := r.log.bounds()
 	go func() {
-		defer r.release()
+		defer r.unpinLog()
 		late := time.NewTimer(heldAfter)
 		defer late.Stop()
 		for {
-			news := r.transport.news()
+			news := r.transport.nextResponse()
 			if r.transport.matched(id, term) >= last || !r.leads(term) {
 				return
 			}
@@ -82,8 +82,8 @@ func (r *Replica) keep(id raft.ServerID, term uint64, send func() error) error {
 	return nil
 }
 
-// release ends what keep began.
-func (r *Replica) release() {
+// unpinLog releases a pin of pinLog. The last release schedules any compaction that was deferred.
+func (r *Replica) unpinLog() {
 	if r.held.Add(-1) == 0 {
 		_, last := r.log.bounds()
 		r.grown(last, 0)
@@ -98,7 +98,7 @@ func (r *Replica) compacted() uint64 {
 	return 0
 }
 
-// sinceCompaction returns the number of entries that the log has behind its newest snapshot.
+// sinceCompaction returns the number of log entries after the newest snapshot.
 func (r *Replica) sinceCompaction() uint64 {
 	_, last := r.log.bounds()
 	return last - min(last, r.compacted())
@@ -114,10 +114,10 @@ func (r *Replica) startCompaction() {
 		_, last := r.log.bounds()
 		r.running.Store(false)
 		if err == nil && r.compacted() > before {
-			r.grown(last, 0) // meanwhile, enough for the next may have come, and nothing may come after it
+			r.grown(last, 0) // another compaction may be due, and no further append may come to trigger it
 			return
 		}
-		// A log may also be long because its end is not committed: to try again at once would be to try for ever.
+		// Back off: if the log is long because its tail is uncommitted, an immediate retry would spin.
 		r.retry.Store(last + r.cfg.SnapshotThreshold/16 + 1)
 		if err != nil && !errors.Is(err, raft.ErrRaftShutdown) {
 			r.cfg.Logger.Debug("log not compacted", "group", r.cfg.Name, "error", err)
@@ -125,7 +125,7 @@ func (r *Replica) startCompaction() {
 	}()
 }
 
-// compact makes the state durable and deletes what is not needed of the log.
+// compact takes a snapshot, which makes the state durable and truncates the log.
 func (r *Replica) compact() error {
 	r.boundTrailing()
 	size := r.compactor.bytes.Load()
@@ -136,16 +136,16 @@ func (r *Replica) compact() error {
 	return nil
 }
 
-// Forget makes the state durable and deletes the entries of the log that were there at the call before, however few
-// they are: otherwise a quiet group would keep for years what people have deleted. A replica that was away for longer
-// than from one call to the next gets a snapshot.
+// Forget makes the state durable, and deletes the log entries that already existed at the previous call, regardless of
+// the compaction thresholds. Otherwise an idle group would retain deleted user data for years. A follower that was down
+// for longer than the interval between two calls needs a snapshot.
 func (r *Replica) Forget() error {
 	if r.held.Load() > 0 || r.running.Swap(true) {
-		return nil // who has to catch up needs them
+		return nil // a follower still needs the entries, or a compaction is running
 	}
 	defer r.running.Store(false)
 	first, last := r.log.bounds()
-	old := min(r.seen.Swap(last), max(last, 1)-1) // raft wants to see where the log ends
+	old := min(r.seen.Swap(last), max(last, 1)-1) // Raft needs the last entry
 	if first == 0 || old < first {
 		return nil
 	}
@@ -158,7 +158,7 @@ func (r *Replica) Forget() error {
 	return r.log.DeleteRange(first, old)
 }
 
-// boundTrailing lets raft keep fewer entries if they are large.
+// boundTrailing lowers Raft's TrailingLogs if the entries are large.
 func (r *Replica) boundTrailing() {
 	entries := max(r.sinceCompaction(), 1)
 	average := max(r.compactor.bytes.Load()/entries, 1)

@@ -78,7 +78,7 @@ func TestLogIsKept(t *testing.T) {
 	leader := c.nodes[0].groups[0]
 	eventually(t, "no compaction is under way", func() bool { return !leader.running.Load() && len(leader.due) == 0 })
 	kept.Store(true)
-	err := leader.keep("n2", leader.raft.CurrentTerm(), func() error {
+	err := leader.pinLog("n2", leader.raft.CurrentTerm(), func() error {
 		c.nodes[0].wires[0].Disconnect("n2")
 		c.mustPropose(0, 100, 100+5*threshold)
 		return nil

@@ -5,23 +5,23 @@ import (
 	"time"
 )
 
-// A leader whose disk hangs can commit nothing, and raft does not notice: it waits for the disk in its main
-// goroutine, while others send the heartbeats, which need no disk. So this node says nothing as a leader while its
-// disk hangs, and the followers elect. Whoever waits here is sent to the next leader. If the disk answers yet, raft
-// hears of that one, and follows.
+// A leader with a stalled disk cannot commit, but Raft does not detect that: its main goroutine blocks on the disk,
+// while other goroutines keep sending heartbeats. So a leader sends no AppendEntries while its disk is stalled, and the
+// followers time out and elect a new leader. Waiting callers are redirected. If the disk recovers, Raft learns of the
+// new term and steps down.
 
-// lookAtDisk is how often whoever waits for raft looks whether the disk hangs.
-const lookAtDisk = 500 * time.Millisecond
+// stallCheckInterval is how often a caller that waits for Raft checks for a disk stall.
+const stallCheckInterval = 500 * time.Millisecond
 
-var errHangs = errors.New("replica: this node's disk is stalled")
+var errDiskStalled = errors.New("replica: this node's disk is stalled")
 
-// hangs reports whether this node's disk does not answer. Alone in its group, a replica waits for it: nobody else
-// could lead.
-func (r *Replica) hangs() bool { return r.cfg.Store.Hangs() && r.otherVoters() }
+// diskStalled reports whether this node's disk is stalled and another voter could take over. A sole voter waits for its
+// disk instead.
+func (r *Replica) diskStalled() bool { return r.cfg.Store.Hangs() && r.otherVoters() }
 
-// silenced is asked before each request that this replica sends as a leader.
+// silenced reports whether a disk stall must suppress the leader's next request, and signals a leadership change if so.
 func (r *Replica) silenced() bool {
-	if !r.hangs() {
+	if !r.diskStalled() {
 		return false
 	}
 	r.signal()

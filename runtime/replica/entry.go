@@ -7,10 +7,10 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// extended in an entry's first byte says that extensions follow the term.
+// extended is the flag in an entry's first byte that indicates extensions after the term.
 const extended = 0x80
 
-// placeholderMark tells a placeholder from an entry. We use no extensions for anything else.
+// placeholderMark is the extension that identifies a placeholder entry. Real entries have no extensions.
 var placeholderMark = []byte("placeholder")
 
 func uvarintLen(v uint64) int {
@@ -21,7 +21,7 @@ func uvarintLen(v uint64) int {
 	return n
 }
 
-// entryLen is the length of an entry's stored form.
+// entryLen returns the encoded length of an entry.
 func entryLen(l *raft.Log) int {
 	n := 1 + uvarintLen(l.Term) + len(l.Data)
 	if len(l.Extensions) > 0 {
@@ -30,7 +30,7 @@ func entryLen(l *raft.Log) int {
 	return n
 }
 
-// putEntry writes an entry's stored form into v, which has its length.
+// putEntry encodes an entry into v, whose length must be entryLen(l).
 func putEntry(v []byte, l *raft.Log) {
 	v[0] = byte(l.Type)
 	n := 1 + binary.PutUvarint(v[1:], l.Term)
@@ -44,7 +44,7 @@ func putEntry(v []byte, l *raft.Log) {
 
 var errEntry = errors.New("unknown format")
 
-// decodeEntry reads an entry's stored form; the entry does not share v's memory. Its index is in the key.
+// decodeEntry decodes an entry into l, which does not alias v. The index is stored in the key, and is not set.
 func decodeEntry(v []byte, l *raft.Log) error {
 	if len(v) < 2 {
 		return errEntry
@@ -67,21 +67,21 @@ func decodeEntry(v []byte, l *raft.Log) error {
 	return nil
 }
 
-// Bounds of the entries that are kept in memory per group.
+// Per-group limits of the entry cache.
 const (
 	recentEntries = 256
 	recentBytes   = 1 << 20
 )
 
-// recent keeps the newest entries of a log, so that replication and the followers' apply do not read them back. A nil
-// recent keeps none. The caller serializes.
-type recent struct {
+// entryCache is a ring buffer of the newest log entries, so that replication and followers need not read them back from
+// disk. A nil entryCache caches nothing. It is not safe for concurrent use.
+type entryCache struct {
 	ring   []raft.Log
-	lo, hi uint64 // the entries kept, both inclusive; hi 0: none
+	lo, hi uint64 // cached range, inclusive; empty if hi is 0
 	bytes  int
 }
 
-func (c *recent) get(index uint64, l *raft.Log) bool {
+func (c *entryCache) get(index uint64, l *raft.Log) bool {
 	if c == nil || c.hi == 0 || index < c.lo || index > c.hi {
 		return false
 	}
@@ -89,7 +89,7 @@ func (c *recent) get(index uint64, l *raft.Log) bool {
 	return true
 }
 
-func (c *recent) add(ls []*raft.Log) {
+func (c *entryCache) add(ls []*raft.Log) {
 	if c == nil {
 		return
 	}
@@ -115,20 +115,20 @@ func (c *recent) add(ls []*raft.Log) {
 	}
 }
 
-func (c *recent) evict() {
+func (c *entryCache) evict() {
 	slot := &c.ring[c.lo%recentEntries]
 	c.bytes -= len(slot.Data)
 	*slot = raft.Log{}
 	c.lo++
 }
 
-func (c *recent) reset() {
+func (c *entryCache) reset() {
 	clear(c.ring)
 	c.lo, c.hi, c.bytes = 0, 0, 0
 }
 
-// drop forgets everything if entries lo … hi touch it.
-func (c *recent) drop(lo, hi uint64) {
+// drop clears the whole cache if it overlaps the inclusive range from lo to hi.
+func (c *entryCache) drop(lo, hi uint64) {
 	if c != nil && c.hi != 0 && lo <= c.hi && hi >= c.lo {
 		c.reset()
 	}

@@ -11,57 +11,57 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Silence of a leader has many reasons, so that followers bear it for up to twice the heartbeat timeout before they
-// elect. A leader whose process has ended is more than silent: its connections end, and nobody serves its address any
-// more. Then the followers elect at once, one after the other. A wrong guess costs an election, and nothing else: who
-// wins it is raft's to say, as ever.
+// Fast failover. A leader can be silent for many reasons, so followers normally wait up to twice the heartbeat timeout
+// before an election. A process exit is detectable sooner: its connections close, and its address refuses new ones. The
+// followers then start elections right away, staggered to avoid a split vote. A false positive only costs an election,
+// and Raft still decides the winner.
 const (
-	// askTimeout is how long a leader's address has to answer. One that does not is cut off or
-	// busy, and has the usual time.
-	askTimeout = 500 * time.Millisecond
-	// turn is what a follower leaves to the one before it: a few syncs, on a machine that has much else to do just then.
-	turn = 250 * time.Millisecond
+	// probeTimeout limits the dial that probes the leader. A leader that does not respond may be partitioned or busy,
+	// so the normal election timeout applies.
+	probeTimeout = 500 * time.Millisecond
+	// electionStagger is the delay between successive candidates. It allows for a few fsyncs on a busy machine.
+	electionStagger = 250 * time.Millisecond
 )
 
-// watchVacancy elects when the leader's process has ended, until raft has stopped.
-func (r *Replica) watchVacancy(ended <-chan struct{}) {
+// watchLeaderExit checks for a leader exit whenever an inbound connection closes, until Raft stops.
+func (r *Replica) watchLeaderExit(ended <-chan struct{}) {
 	for {
 		select {
 		case <-ended:
-			r.fillVacancy()
+			r.failOver()
 		case <-r.done:
 			return
 		}
 	}
 }
 
-// fillVacancy makes this follower a candidate if the leader's process has ended and nobody else takes its place.
-func (r *Replica) fillVacancy() {
+// failOver starts an election if the leader's process has exited and no other replica takes over first.
+func (r *Replica) failOver() {
 	node, late := r.raft.LeaderWithID()
 	rank, eligible := r.rank(late)
-	if !eligible || r.served(string(node), string(late)) {
+	if !eligible || r.mayBeAlive(string(node), string(late)) {
 		return
 	}
 	for term := r.raft.CurrentTerm(); ; {
-		if !r.rest(time.Duration(rank) * turn) {
+		if !r.sleep(time.Duration(rank) * electionStagger) {
 			return
 		}
-		_, now := r.raft.LeaderWithID() // nobody, if somebody was refused
+		_, now := r.raft.LeaderWithID() // empty if another candidate was rejected
 		if now != "" && now != late || r.raft.State() != raft.Follower {
-			return // somebody else leads, or the usual election is under way
+			return // there is a new leader, or a regular election is in progress
 		}
 		seen := r.raft.CurrentTerm()
 		if seen == term {
 			break
 		}
-		term, rank = seen, max(rank, 1) // somebody asks for votes
+		term, rank = seen, max(rank, 1) // another candidate is campaigning, so wait again
 	}
 	r.cfg.Logger.Info("leader process exited; starting an election", "group", r.cfg.Name, "leader", string(node))
 	r.transport.elect(raft.ServerID(r.cfg.ID))
 }
 
-// rank returns how many followers may be elected before this one when a leader is gone; false if this replica is no
-// voter that follows it. The order differs from group to group, so that not all are led by the same node then.
+// rank returns this follower's position in the order of candidates that replace a leader. eligible is false unless this
+// replica is a voter that follows that leader. The order is hashed by group, to spread leadership over the nodes.
 func (r *Replica) rank(leader raft.ServerID) (rank int, eligible bool) {
 	if leader == "" || string(leader) == r.cfg.ID {
 		return 0, false
@@ -88,10 +88,9 @@ func (r *Replica) rank(leader raft.ServerID) (rank int, eligible bool) {
 	return rank, rank >= 0
 }
 
-// served reports whether a replica's address may have somebody behind it: false if connections
-// to it are refused or reset.
-func (r *Replica) served(node, id string) bool {
-	c, err := r.cfg.Network.Dial(node, id, r.cfg.Shard, askTimeout)
+// mayBeAlive probes a replica's address. It returns false only if the connection is refused, reset or closed.
+func (r *Replica) mayBeAlive(node, id string) bool {
+	c, err := r.cfg.Network.Dial(node, id, r.cfg.Shard, probeTimeout)
 	if err == nil {
 		_ = c.Close()
 		return true
@@ -104,8 +103,8 @@ func (r *Replica) served(node, id string) bool {
 	return true
 }
 
-// rest waits; false when raft has stopped.
-func (r *Replica) rest(d time.Duration) bool {
+// sleep waits for d. It returns false if Raft stops first.
+func (r *Replica) sleep(d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()
 	select {

@@ -70,7 +70,7 @@ func TestFirstInOrderLacksEntry(t *testing.T) {
 	h.commit(2, all[0])
 	eventually(t, "the second has it", func() bool { return second.machine.total() == 2 })
 	h.down(all[0])
-	first.fillVacancy()
+	first.failOver()
 	h.commit(3, second)
 	eventually(t, "the first has all", func() bool { return first.machine.total() == 3 })
 	h.down(first)
@@ -92,7 +92,7 @@ func TestConnectionsEnd(t *testing.T) {
 		h.at["n1"] = address
 		h.mu.Unlock()
 		for _, n := range all[1:] {
-			n.fillVacancy()
+			n.failOver()
 		}
 	}
 	for id := range uint64(3) {

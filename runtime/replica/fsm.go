@@ -15,11 +15,11 @@ import (
 	"ticketing/runtime/store"
 )
 
-// failure is what an entry's proposer gets when the entry was committed but could not be applied.
+// failure is the result of an entry that was committed but could not be applied.
 type failure struct{}
 
-// fsm applies a group's entries to the state database. It implements raft.BatchingFSM: without ApplyBatch raft
-// would not count configuration entries as applied and refuse to compact behind them. Raft calls it from one
+// fsm applies a group's entries to the state database. It implements raft.BatchingFSM, because without ApplyBatch, Raft
+// would not count configuration entries as applied, and would refuse to compact past them. Raft calls it from a single
 // goroutine, except for Persist.
 type fsm struct {
 	r          *Replica
@@ -27,7 +27,7 @@ type fsm struct {
 	applied    atomic.Uint64 // index of the last command in the state
 
 	floorMu sync.Mutex
-	floor   uint64 // as it is in the state database
+	floor   uint64 // guarded by floorMu; mirrors the state database
 }
 
 func openFSM(r *Replica) (*fsm, error) {
@@ -44,8 +44,8 @@ func openFSM(r *Replica) (*fsm, error) {
 // Apply implements raft.FSM.
 func (f *fsm) Apply(l *raft.Log) any { return f.ApplyBatch([]*raft.Log{l})[0] }
 
-// ApplyBatch implements raft.BatchingFSM. Every entry is a batch of its own, because the next
-// one's Apply reads the state.
+// ApplyBatch implements raft.BatchingFSM. Each entry commits in its own Pebble batch, because applying the next entry
+// reads the state.
 func (f *fsm) ApplyBatch(ls []*raft.Log) []any {
 	results := make([]any, len(ls))
 	for i, l := range ls {
@@ -60,7 +60,7 @@ func (f *fsm) command(l *raft.Log) any {
 	if f.r.broken.Load() {
 		return failure{}
 	}
-	if l.Index <= f.applied.Load() { // the state was ahead of the snapshot that raft started from
+	if l.Index <= f.applied.Load() { // replayed: the state is ahead of the snapshot that Raft started from
 		return nil
 	}
 	b := f.r.db.NewBatch()
@@ -78,7 +78,7 @@ func (f *fsm) command(l *raft.Log) any {
 	}
 	f.applied.Store(l.Index)
 	f.r.cfg.Machine.Applied(l.Index)
-	f.r.transport.teller.committed(l.Index, l.Term)
+	f.r.transport.notifier.committed(l.Index, l.Term)
 	return result
 }
 
@@ -89,11 +89,11 @@ func setUint64(b *pebble.Batch, key []byte, v uint64) error {
 	return op.Finish()
 }
 
-// Snapshot implements raft.FSM: the state up to now is the snapshot; Persist only makes it durable. A state that a
-// received snapshot is about to replace is none: raft goes back to that one's index, also if it has applied more, and
-// would miss what was compacted beyond it.
+// Snapshot implements raft.FSM. The current state is the snapshot, and Persist only makes it durable. Snapshot fails
+// while a received snapshot awaits its restore: Raft then returns to that snapshot's index, even if it has applied
+// more, and would miss any entries compacted beyond it.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
-	gen := f.r.snaps.generation() // before the metadata: one that comes now makes it an old one, which Persist refuses
+	gen := f.r.snaps.generation() // read first, so that Persist detects a snapshot received after this point
 	if m := f.r.snaps.current(); m != nil && m.pending != "" {
 		return nil, errSuperseded
 	}
@@ -103,18 +103,18 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 // persister makes the state durable for a snapshot.
 type persister struct {
 	f       *fsm
-	gen     uint64 // of the snapshot store when the snapshot was taken
-	content uint64 // applied index then
+	gen     uint64 // the snapshot store's generation when the snapshot was taken
+	content uint64 // the applied index at that time
 }
 
-// Persist implements raft.FSMSnapshot. The floor, then the flush, then the metadata: raft compacts the log after that,
-// and what it deletes must not be needed by any state that a crash can leave.
+// Persist implements raft.FSMSnapshot. It writes the floor, flushes the state, and stores the metadata, in that order.
+// Raft then compacts the log, so no state that can survive a crash may still need the deleted entries.
 func (p *persister) Persist(s raft.SnapshotSink) error {
 	k := s.(*sink)
 	k.local, k.gen, k.meta.content = true, p.gen, p.content
 	h := p.f.r.cfg.hooks
 	h.at("persist before flush")
-	if err := p.f.secure(k.meta.Index, p.gen); err != nil {
+	if err := p.f.makeDurable(k.meta.Index, p.gen); err != nil {
 		if !errors.Is(err, errSuperseded) {
 			p.f.r.fatal(fmt.Errorf("flushing the state: %w", err))
 		}
@@ -129,8 +129,8 @@ func (p *persister) Persist(s raft.SnapshotSink) error {
 // Release implements raft.FSMSnapshot.
 func (p *persister) Release() {}
 
-// secure makes the state up to an index durable.
-func (f *fsm) secure(index, gen uint64) error {
+// makeDurable makes the state durable up to an index.
+func (f *fsm) makeDurable(index, gen uint64) error {
 	if f.r.cfg.hooks.noFlush {
 		return nil
 	}
@@ -144,7 +144,7 @@ func (f *fsm) secure(index, gen uint64) error {
 	return f.r.cfg.Store.FlushState(f.r.cfg.Service)
 }
 
-// durable returns up to which entry the state would be after a crash at this moment, at least.
+// durable returns an index up to which the state is guaranteed to survive a crash.
 func (f *fsm) durable() (uint64, error) {
 	floor, err := store.DurableUint64(f.r.db, store.FloorKey(f.r.cfg.Shard))
 	if err != nil {
@@ -154,7 +154,7 @@ func (f *fsm) durable() (uint64, error) {
 	return max(floor, applied), err
 }
 
-// raiseFloor writes a higher floor, unless a received snapshot replaced the state that it is about.
+// raiseFloor raises the floor to index. It fails if a received snapshot has replaced the state since generation gen.
 func (f *fsm) raiseFloor(index, gen uint64) error {
 	f.floorMu.Lock()
 	defer f.floorMu.Unlock()
@@ -168,8 +168,8 @@ func (f *fsm) raiseFloor(index, gen uint64) error {
 	return f.r.db.Set(store.FloorKey(f.r.cfg.Shard), binary.BigEndian.AppendUint64(nil, index), pebble.NoSync)
 }
 
-// Restore implements raft.FSM: it replaces the state by a received snapshot, whose metadata are stored already and name
-// its tables. Until the last step, a crash leaves the tables to begin from again.
+// Restore implements raft.FSM. It replaces the state with a received snapshot, whose stored metadata names its tables.
+// The tables are removed last, so the restore can be repeated after a crash.
 func (f *fsm) Restore(io.ReadCloser) error {
 	m := f.r.snaps.current()
 	if m == nil || m.pending == "" {
@@ -195,7 +195,7 @@ func (f *fsm) Restore(io.ReadCloser) error {
 	return nil
 }
 
-// replace puts a snapshot's content in the place of the shard's range. The applied index and the floor come last.
+// replace ingests a snapshot's tables over the shard's key range, and then writes the applied index and the floor.
 func (f *fsm) replace(m *meta) error {
 	if err := f.r.cfg.Store.Ingest(f.r.cfg.Service, m.pending, m.tables); err != nil {
 		return err

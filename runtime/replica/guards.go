@@ -2,6 +2,6 @@
 
 package replica
 
-// quorum says that a leader waits for other nodes. A build tag switches it off, so that tests can show that they
-// notice; nothing else sets the tag.
+// quorum makes the leader wait for its followers. The chaos_noquorum build tag disables it, to prove that the tests
+// detect its absence. No other build sets the tag.
 const quorum = true

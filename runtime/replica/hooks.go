@@ -1,16 +1,16 @@
 package replica
 
-// hooks let tests watch a replica, and break it on purpose.
+// hooks let tests observe a replica and inject faults.
 type hooks struct {
 	point func(name string) // called at named points of snapshots and installs
 
-	noFlush       bool // snapshots do not make the state durable
-	noSpool       bool // received snapshots are not made durable before they are published
-	noSync        bool // the log is not synced
-	noCheck       bool // data that do not belong together are not refused
-	noPurge       bool // an install keeps the log
-	noPlaceholder bool // the entry that a snapshot ends with is not found once it is gone
-	noClamp       bool // leaders claim as committed what the request does not show
+	noFlush       bool // do not flush the state for a snapshot
+	noSpool       bool // do not sync a received snapshot before publishing it
+	noSync        bool // do not sync the log
+	noCheck       bool // skip the consistency check in Open
+	noPurge       bool // keep the log when a snapshot is installed
+	noPlaceholder bool // return no placeholder for a snapshot's last entry
+	noClamp       bool // do not clamp the commit index to the request's entries
 }
 
 func (h *hooks) at(name string) {

@@ -10,14 +10,15 @@ import (
 	"ticketing/runtime/store"
 )
 
-// The names of the stable values that are ours; raft has others.
+// Keys that this package adds to Raft's stable store.
 var (
-	idName      = []byte("ReplicaID") // whose data these are
-	removalName = []byte("Removing")  // they are being removed; the value is as above
+	idName      = []byte("ReplicaID") // ID of the replica that owns the data
+	removalName = []byte("Removing")  // the same ID, while Destroy is in progress
 )
 
-// StoredID returns which replica the data of a shard on this node belong to, and whether there are any. The ID is empty
-// for data from before IDs were recorded: theirs is the node's name. Data whose removal was interrupted are found too.
+// StoredID returns the ID of the replica that owns a shard's data on this node, and whether any data exists, including
+// the remains of an interrupted [Destroy]. The ID is empty for data that predates stored IDs, whose replica ID is the
+// node's name.
 func StoredID(st *store.Node, shard store.ShardID) (id string, found bool, err error) {
 	for _, name := range [][]byte{removalName, idName} {
 		id, found, err = readString(st.Log(), store.StableKey(shard, name))
@@ -46,9 +47,9 @@ func readString(db *pebble.DB, key []byte) (string, bool, error) {
 	return string(v), true, nil
 }
 
-// owned refuses data that are another replica's: an ID is never used again, because the group may
-// count on what it has promised.
-func (r *Replica) owned() error {
+// checkOwner rejects data that belongs to another replica or is partly removed. An ID is never reused, because the
+// group may rely on the votes and entries that were acknowledged under it.
+func (r *Replica) checkOwner() error {
 	c := &r.cfg
 	_, removing, err := readString(c.Store.Log(), store.StableKey(c.Shard, removalName))
 	if err != nil {
@@ -66,10 +67,10 @@ func (r *Replica) owned() error {
 	return nil
 }
 
-// orNode is a replica's ID, given what is recorded.
+// orNode returns the stored ID, or the node's name if there is none.
 func orNode(id, node string) string { return cmpOr(id, node) }
 
-// claim records whose the data are.
+// claim records this replica as the owner of the data.
 func (r *Replica) claim() error {
 	id, err := r.log.Get(idName)
 	if err != nil || string(id) == r.cfg.ID {
@@ -78,12 +79,12 @@ func (r *Replica) claim() error {
 	return r.log.Set(idName, []byte(r.cfg.ID))
 }
 
-// Destroy removes everything that a closed replica has on this node, durably, so that another one can be opened there.
-// When a crash interrupts it, the replica cannot be opened any more and Destroy finishes when it is called again.
-// Without data it does nothing.
+// Destroy durably removes all data of a closed replica from this node, so that another replica can be opened in its
+// place. It is idempotent. If a crash interrupts it, the replica cannot be opened, and another call completes the
+// removal.
 //
-// The order: a mark, synced; received snapshots; the state, flushed; the log with everything else, and the
-// mark, as one synced batch.
+// Destroy syncs a removal marker, removes received snapshots, deletes and flushes the state, and finally deletes the
+// log, the remaining records and the marker in one synced batch.
 func Destroy(st *store.Node, service string, shard store.ShardID) error {
 	if err := destroy(st, service, shard); err != nil {
 		return fmt.Errorf("replica %v: removing its data: %w", shard, err)
@@ -97,7 +98,7 @@ func destroy(st *store.Node, service string, shard store.ShardID) error {
 		return err
 	}
 	log := st.Log()
-	err = logged(func() error { return log.Set(store.StableKey(shard, removalName), []byte(id), pebble.Sync) })
+	err = catchWALPanic(func() error { return log.Set(store.StableKey(shard, removalName), []byte(id), pebble.Sync) })
 	if err != nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func destroy(st *store.Node, service string, shard store.ShardID) error {
 	if err := st.FlushState(service); err != nil {
 		return err
 	}
-	return logged(func() error { return log.DeleteRange(lo, hi, pebble.Sync) })
+	return catchWALPanic(func() error { return log.DeleteRange(lo, hi, pebble.Sync) })
 }
 
 // removeSpool removes a shard's received snapshots.
@@ -134,20 +135,20 @@ func removeSpool(st *store.Node, shard store.ShardID) error {
 	return store.SyncDir(st.FS(), st.Spool())
 }
 
-// Status is what a replica knows of its group and of itself.
+// Status describes a replica and its view of the group.
 type Status struct {
-	ID      string // the replica's
+	ID      string // the replica's ID
 	State   string // "leader", "follower", "candidate" or "shutdown"
-	Leader  string // the node that leads, as far as this one knows; empty if none
+	Leader  string // the last known leader's node, or empty
 	Term    uint64
-	Last    uint64   // index of the last entry in the log; a replica has caught up when it is the leader's
+	Last    uint64   // index of the last log entry; equals the leader's once caught up
 	Commit  uint64   // index of the last entry that is known to be committed
-	Applied uint64   // index of the last command that is visible; entries that are no commands do not move it
-	Handled uint64   // index up to which all entries, commands or not, are applied or just being applied
-	Members []Member // as the newest configuration in the log has them
+	Applied uint64   // index of the last visible command; other entry types do not advance it
+	Handled uint64   // index up to which entries of any type are applied or being applied
+	Members []Member // from the latest configuration in the log
 }
 
-// Status returns the replica's state. It is cheap, and its parts may be of slightly different moments.
+// Status returns the replica's status. It is cheap, but does not read the fields atomically.
 func (r *Replica) Status() Status {
 	leader, _ := r.Leader()
 	return Status{ID: r.cfg.ID, State: strings.ToLower(r.raft.State().String()), Leader: leader,
@@ -155,7 +156,7 @@ func (r *Replica) Status() Status {
 		Handled: r.raft.AppliedIndex(), Members: r.Members()}
 }
 
-// Size returns about how many bytes the state has on this node's disk. What is still in memory does not count.
+// Size estimates the state's size on this node's disk in bytes, excluding memtables.
 func (r *Replica) Size() uint64 {
 	lo, hi := store.ShardRange(r.cfg.Shard)
 	bytes, err := r.db.EstimateDiskUsage(lo, hi)

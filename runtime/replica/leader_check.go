@@ -8,19 +8,19 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Lead implements [Log]. The check is an entry in the log, once in a term.
+// Lead implements [Log]. It commits a barrier entry, once per term.
 func (r *Replica) Lead(ctx context.Context) error {
 	term := r.raft.CurrentTerm()
-	if r.raft.State() != raft.Leader || r.closing.Load() || !r.enter() {
+	if r.raft.State() != raft.Leader || r.closing.Load() || !r.beginAppend() {
 		return ErrNotLeader
 	}
 	if r.led.Load() == term && !r.broken.Load() && r.leads(term) {
-		r.leave()
+		r.endAppend()
 		return nil
 	}
 	answer := make(chan error, 1)
 	go func() {
-		defer r.leave()
+		defer r.endAppend()
 		answer <- r.await(r.raft.Barrier(0))
 	}()
 	select {
@@ -36,24 +36,24 @@ func (r *Replica) Lead(ctx context.Context) error {
 }
 
 func (r *Replica) leads(term uint64) bool {
-	return r.raft.State() == raft.Leader && r.raft.CurrentTerm() == term && !r.hangs()
+	return r.raft.State() == raft.Leader && r.raft.CurrentTerm() == term && !r.diskStalled()
 }
 
-// Verify implements [Log]. Raft's own check is content with answers to requests that it sent before, so it does not exclude that another
-// leader was elected, and has committed something, between such an answer and the call. Only answers to requests that were sent after the
-// call count here.
+// Verify implements [Log]. It confirms leadership with a quorum, as a linearizable read requires. Raft's VerifyLeader
+// is not enough: it accepts responses to earlier requests, so another leader may have been elected and have committed
+// entries between such a response and this call. Verify counts only responses to requests sent after the call.
 func (r *Replica) Verify() error {
 	if r.closing.Load() || r.broken.Load() {
 		return ErrNotLeader
 	}
 	term := r.raft.CurrentTerm()
-	if r.led.Load() != term { // leadership was regained: what others committed meanwhile may not be applied here
+	if r.led.Load() != term { // a new term: other leaders' commits may not be applied here yet
 		return r.Lead(context.Background())
 	}
 	since := r.transport.sent.Load()
 	defer r.transport.pacer.hurry()()
 	for {
-		news := r.transport.news()
+		news := r.transport.nextResponse()
 		if r.await(r.raft.VerifyLeader()) != nil || !r.leads(term) {
 			return ErrNotLeader
 		}
@@ -71,7 +71,8 @@ func (r *Replica) LeadsAlone() bool {
 	return r.onlyVoter() && r.leads(r.led.Load()) && !r.closing.Load() && !r.broken.Load()
 }
 
-// confirmed reports whether a quorum has accepted this node as the leader of the term, in answers to requests sent after a mark.
+// confirmed reports whether a quorum has acknowledged this replica as the leader of term, in responses to requests
+// numbered above since.
 func (r *Replica) confirmed(term, since uint64) bool {
 	voters, yes := 0, 0
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
@@ -86,7 +87,7 @@ func (r *Replica) confirmed(term, since uint64) bool {
 	return yes > voters/2
 }
 
-// pause waits until a peer has answered, or for a moment; false when raft has stopped.
+// pause waits for a peer's response, for at most a tenth of the heartbeat timeout. It returns false if Raft stops.
 func (r *Replica) pause(news <-chan struct{}) bool {
 	t := time.NewTimer(r.cfg.Heartbeat / 10)
 	defer t.Stop()

@@ -10,7 +10,7 @@ import (
 
 // acceptor is a transport to a follower that accepts everything, when the test lets it.
 type acceptor struct {
-	loner
+	nullTransport
 	enter, leave chan struct{}
 }
 
@@ -35,7 +35,7 @@ func TestOldAnswer(t *testing.T) {
 	}
 	go heartbeat()
 	<-p.enter
-	since, news := tr.sent.Load(), tr.news() // the check begins
+	since, news := tr.sent.Load(), tr.nextResponse() // the check begins
 	p.leave <- struct{}{}
 	if err := <-done; err != nil {
 		t.Fatal(err)

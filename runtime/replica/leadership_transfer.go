@@ -9,43 +9,43 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// errStays says that leadership was not handed over, and that this node may lead as before.
-var errStays = errors.New("leadership transfer failed")
+// errTransfer means that leadership was not transferred, so this replica may still lead.
+var errTransfer = errors.New("leadership transfer failed")
 
-// Transfer hands leadership to another voter by its ID, whichever is most up to date if it is empty. It takes up to
-// three heartbeat timeouts, in two of which proposals may be refused, and what Config.Heir takes. On an error other
-// than ErrNotLeader the replica may go on to lead, or somebody else may still take over.
+// Transfer hands leadership to the voter with the given ID, or to the most up-to-date voter if id is empty. It takes up
+// to three heartbeat timeouts plus the duration of Config.Heir, and may refuse proposals during two of them. After an
+// error other than ErrNotLeader, this replica may still lead, or the target may still take over.
 //
-// Raft has a transfer of its own, which is not used: if leadership is lost while it waits for a replication that has
-// ended, its goroutine waits for ever (raft.go: the send to triggerDeferErrorCh), and whenever the replica leads again
-// it refuses everything, because a transfer is in progress.
+// Raft's own LeadershipTransfer is not used, because it can deadlock. If leadership is lost while it waits for a
+// replication goroutine that has exited, it blocks forever (on the send to triggerDeferErrorCh in raft.go). In every
+// later term as leader, the replica then refuses all requests because a transfer is in progress.
 func (r *Replica) Transfer(id string) error {
-	others, err := r.others(id)
+	others, err := r.transferTargets(id)
 	if err != nil {
 		return err
 	}
 	term := r.raft.CurrentTerm()
-	if r.closing.Load() || !r.leads(term) || !r.handing.TryLock() {
+	if r.closing.Load() || !r.leads(term) || !r.transferMu.TryLock() {
 		return ErrNotLeader
 	}
-	defer r.handing.Unlock()
+	defer r.transferMu.Unlock()
 	next, found := r.successor(others, term)
 	if !found {
-		return r.stays(term, others[0], "is not responding")
+		return r.transferError(term, others[0], "is not responding")
 	}
 	if r.cfg.Heir != nil {
 		r.cfg.Heir(string(next.Address))
 	}
-	r.refusing.Store(true)
-	defer r.refusing.Store(false)
+	r.transferring.Store(true)
+	defer r.transferring.Store(false)
 	if !r.until(term, func() bool {
 		return r.appending.Load() == 0 && r.transport.matched(next.ID, term) >= r.raft.LastIndex()
 	}) {
-		return r.stays(term, next, "has not caught up")
+		return r.transferError(term, next, "has not caught up")
 	}
 	r.cfg.hooks.at("transfer asks")
 	asked := make(chan error, 1)
-	go func() { // it may take as long as the transport's timeout; a late one does no harm
+	go func() { // may block until the transport times out; a late request is harmless
 		req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax,
 			ID: []byte(r.cfg.ID), Addr: r.transport.EncodePeer(raft.ServerID(r.cfg.ID), r.transport.LocalAddr())}}
 		asked <- r.transport.TimeoutNow(next.ID, next.Address, req, &raft.TimeoutNowResponse{})
@@ -59,59 +59,58 @@ func (r *Replica) Transfer(id string) error {
 		return failed != nil
 	})
 	if failed != nil {
-		return r.stays(term, next, failed.Error())
+		return r.transferError(term, next, failed.Error())
 	}
-	return r.stays(term, next, "did not take over")
+	return r.transferError(term, next, "did not take over")
 }
 
-// ReachOut opens the connections that this replica needs as a leader, and returns when they are there or cannot be
-// made. People wait while one leader follows another, and on a busy machine half of that time was that of handshakes.
+// ReachOut opens the connections that this replica will need as a leader, and returns when each is established or has
+// failed. Clients wait during a leader change, and on a busy machine, handshakes would take half of that time.
 func (r *Replica) ReachOut() {
 	var wg sync.WaitGroup
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		for range idleConns {
 			if string(s.ID) != r.cfg.ID {
-				wg.Go(func() { r.transport.greet(raft.ServerID(r.cfg.ID), s.ID, s.Address) })
+				wg.Go(func() { r.transport.warmUp(raft.ServerID(r.cfg.ID), s.ID, s.Address) })
 			}
 		}
 	}
 	wg.Wait()
 }
 
-// enter begins a call that appends to the log; false if leadership is being handed over. The caller leaves when it
-// knows what became of the entry.
+// beginAppend registers a call that appends to the log. It returns false during a leadership transfer. Otherwise the
+// caller must call endAppend once it knows the entry's outcome.
 //
-// An entry that is on its way when the next leader is asked to take over would be on this node's disk, and perhaps
-// on others', but not on its: raft counts an entry as the log's last only once it is synced. The others then
-// refuse the next leader their votes, and this one has stepped down for its term, so that nobody leads until an
-// election timeout is over.
-func (r *Replica) enter() bool {
-	r.appending.Add(1) // before the look at refusing: Transfer refuses first, and counts then
-	if r.refusing.Load() {
-		r.leave()
+// A transfer must drain these calls, because Raft counts an entry as the last one only after it is synced. An entry in
+// flight could reach this node's disk, and perhaps others, but not the target's. Those nodes would deny the target
+// their votes after this one has stepped down, leaving the group without a leader for an election timeout.
+func (r *Replica) beginAppend() bool {
+	r.appending.Add(1) // before reading transferring: Transfer sets that first, and then reads the count
+	if r.transferring.Load() {
+		r.endAppend()
 		return false
 	}
 	return true
 }
 
-func (r *Replica) leave() {
-	if r.appending.Add(-1) == 0 && r.refusing.Load() {
+func (r *Replica) endAppend() {
+	if r.appending.Add(-1) == 0 && r.transferring.Load() {
 		r.transport.mu.Lock()
 		defer r.transport.mu.Unlock()
-		r.transport.stir()
+		r.transport.broadcast()
 	}
 }
 
-// stays is nil if this node does not lead in a term any more.
-func (r *Replica) stays(term uint64, next raft.Server, why string) error {
+// transferError returns the error for a failed transfer, or nil if this replica no longer leads in term.
+func (r *Replica) transferError(term uint64, next raft.Server, why string) error {
 	if !r.leads(term) {
 		return nil
 	}
-	return fmt.Errorf("replica %s: %w: %s %s", r.cfg.Name, errStays, next.ID, why)
+	return fmt.Errorf("replica %s: %w: %s %s", r.cfg.Name, errTransfer, next.ID, why)
 }
 
-// others returns the voters that may lead next: the one with an ID, or all but this one if it is empty.
-func (r *Replica) others(id string) (voters []raft.Server, err error) {
+// transferTargets returns the voter with the given ID, or all other voters if id is empty.
+func (r *Replica) transferTargets(id string) (voters []raft.Server, err error) {
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		if s.Suffrage == raft.Voter && string(s.ID) != r.cfg.ID && (id == "" || string(s.ID) == id) {
 			voters = append(voters, s)
@@ -121,12 +120,12 @@ func (r *Replica) others(id string) (voters []raft.Server, err error) {
 	case len(voters) > 0:
 		return voters, nil
 	case id == "":
-		return nil, fmt.Errorf("replica %s: %w: there is no other voter", r.cfg.Name, errStays)
+		return nil, fmt.Errorf("replica %s: %w: there is no other voter", r.cfg.Name, errTransfer)
 	}
 	return nil, fmt.Errorf("replica %s: %s is not another voter in the group", r.cfg.Name, id)
 }
 
-// successor chooses who leads next: of the voters that answer now, the one that has most of the log.
+// successor selects the transfer target: the voter with the longest matching log among those that respond now.
 func (r *Replica) successor(voters []raft.Server, term uint64) (next raft.Server, found bool) {
 	since := r.transport.sent.Load()
 	r.until(term, func() bool {
@@ -141,11 +140,11 @@ func (r *Replica) successor(voters []raft.Server, term uint64) (next raft.Server
 	return next, found
 }
 
-// until waits for a condition that answers of peers bring about, as long as this node leads in a term, and no longer
-// than a heartbeat timeout.
+// until waits for cond, and rechecks it after each peer response. It gives up after a heartbeat timeout, or when this
+// replica no longer leads in term.
 func (r *Replica) until(term uint64, cond func() bool) bool {
 	for end := time.Now().Add(r.cfg.Heartbeat); ; {
-		news := r.transport.news()
+		news := r.transport.nextResponse()
 		switch {
 		case cond():
 			return true

@@ -39,7 +39,7 @@ func TestTransferUnderWay(t *testing.T) {
 	calls.Go(func() { _, _, proposed = leader.Propose(command(2)) })
 	eventually(t, "the entry is being appended", func() bool { return leader.appending.Load() == 1 })
 	calls.Go(func() { transferred = leader.Transfer("n1") })
-	eventually(t, "leadership is being handed over", leader.refusing.Load)
+	eventually(t, "leadership is being handed over", leader.transferring.Load)
 	if _, _, err := leader.Propose(command(3)); err != ErrNotLeader {
 		t.Errorf("a proposal meanwhile: %v", err)
 	}

@@ -12,8 +12,8 @@ import (
 	"ticketing/runtime/store"
 )
 
-// logStore is a group's part of the node's log database: entries and stable values. It implements raft.LogStore and
-// raft.StableStore, and on purpose not raft.MonotonicLogStore, with which an install would drop the whole log.
+// logStore is a group's key range in the node's log database. It implements raft.LogStore and raft.StableStore. It
+// deliberately omits raft.MonotonicLogStore, which would make a snapshot install drop the whole log.
 type logStore struct {
 	db    *pebble.DB
 	shard store.ShardID
@@ -21,18 +21,18 @@ type logStore struct {
 	sync  *pebble.WriteOptions
 	// placeholder returns the index and term of the newest snapshot.
 	placeholder func() (index, term uint64)
-	// grown is told about appended entries.
+	// grown is called after entries are appended.
 	grown func(last uint64, bytes int)
-	// voteTerm is the term of the vote that raft is about to store. It is for raft's main goroutine only.
+	// voteTerm is the term of the vote that Raft is about to store. Only Raft's main goroutine accesses it.
 	voteTerm uint64
 
 	mu          sync.Mutex
-	first, last uint64 // 0, 0: no entries
-	recent      *recent
+	first, last uint64 // both 0 if the log is empty
+	recent      *entryCache
 }
 
 func openLogStore(db *pebble.DB, shard store.ShardID, fatal func(error), h *hooks) (*logStore, error) {
-	s := &logStore{db: db, shard: shard, fatal: fatal, sync: pebble.Sync, recent: &recent{},
+	s := &logStore{db: db, shard: shard, fatal: fatal, sync: pebble.Sync, recent: &entryCache{},
 		placeholder: func() (uint64, uint64) { return 0, 0 }, grown: func(uint64, int) {}}
 	if h.noSync {
 		s.sync = pebble.NoSync
@@ -40,16 +40,16 @@ func openLogStore(db *pebble.DB, shard store.ShardID, fatal func(error), h *hook
 	return s, s.rescan()
 }
 
-// remember begins to keep recent entries at hand for followers.
-func (s *logStore) remember() {
+// enableCache starts caching recent entries for followers.
+func (s *logStore) enableCache() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.recent == nil {
-		s.recent = &recent{}
+		s.recent = &entryCache{}
 	}
 }
 
-// rescan finds the bounds of the log. held: mu, except while opening
+// rescan reads the bounds of the log. s.mu must be held, except while opening.
 func (s *logStore) rescan() error {
 	lo, _ := store.LogRange(s.shard, 0, 0)
 	_, hi := store.LogRange(s.shard, 0, ^uint64(0))
@@ -85,9 +85,9 @@ func (s *logStore) LastIndex() (uint64, error) {
 	return last, nil
 }
 
-// GetLog implements raft.LogStore. An entry that is not there is exactly raft.ErrLogNotFound. The entry that the
-// newest snapshot ends with reads as a placeholder once it is gone, because raft compares its term; the
-// transport never sends one.
+// GetLog implements raft.LogStore. For a missing entry, it returns raft.ErrLogNotFound unwrapped. If the newest
+// snapshot's last entry has been deleted, GetLog returns a placeholder, because Raft needs its term. The transport
+// never sends a placeholder.
 func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 	s.mu.Lock()
 	known := s.first != 0 && s.first <= index && index <= s.last
@@ -132,7 +132,8 @@ func (s *logStore) read(index uint64, l *raft.Log) (bool, error) {
 // StoreLog implements raft.LogStore.
 func (s *logStore) StoreLog(l *raft.Log) error { return s.StoreLogs([]*raft.Log{l}) }
 
-// StoreLogs implements raft.LogStore: all entries in one synced batch. Pebble shares the fsync with other groups.
+// StoreLogs implements raft.LogStore. It writes all entries in one synced batch. Pebble's group commit shares the fsync
+// with other groups.
 func (s *logStore) StoreLogs(ls []*raft.Log) error {
 	size := 0
 	for _, l := range ls {
@@ -155,12 +156,13 @@ func (s *logStore) StoreLogs(ls []*raft.Log) error {
 
 // commit makes a batch durable.
 func (s *logStore) commit(b *pebble.Batch) error {
-	return logged(func() error { return b.Commit(s.sync) })
+	return catchWALPanic(func() error { return b.Commit(s.sync) })
 }
 
-// logged writes to the log's database. Pebble panics in whoever writes next when its write-ahead log has failed, on a
-// full disk for example: a storage error like any other, which ends the process with one clear line.
-func logged(write func() error) (err error) {
+// catchWALPanic runs a write to the log database. After its write-ahead log has failed, for example on a full disk,
+// Pebble panics in the next writer. Converting the panic to a storage error lets the process exit with one clear
+// message.
+func catchWALPanic(write func() error) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("the write-ahead log: %v", p)
@@ -169,7 +171,7 @@ func logged(write func() error) (err error) {
 	return write()
 }
 
-// add puts entries into a batch and returns the bytes of their values.
+// add appends entries to a batch, and returns their encoded size.
 func (s *logStore) add(b *pebble.Batch, ls []*raft.Log) (bytes int, err error) {
 	for _, l := range ls {
 		n := entryLen(l)
@@ -194,18 +196,18 @@ func (s *logStore) appended(ls []*raft.Log) {
 	s.recent.add(ls)
 }
 
-// DeleteRange implements raft.LogStore; both ends are inclusive. It is not synced: entries that come back after a crash
-// do no harm, because whatever raft appends after a truncation is synced behind it in the same write-ahead log.
+// DeleteRange implements raft.LogStore. Both bounds are inclusive. The deletion is not synced. Entries that reappear
+// after a crash are harmless, because any later append syncs the same write-ahead log, and with it the deletion.
 func (s *logStore) DeleteRange(lo, hi uint64) error {
 	from, to := store.LogRange(s.shard, lo, hi)
-	if err := logged(func() error { return s.db.DeleteRange(from, to, pebble.NoSync) }); err != nil {
+	if err := catchWALPanic(func() error { return s.db.DeleteRange(from, to, pebble.NoSync) }); err != nil {
 		s.fatal(fmt.Errorf("truncating the log: %w", err))
 		return err
 	}
 	return s.deleted(lo, hi)
 }
 
-// deleted notes that entries are gone.
+// deleted updates the cache and the bounds after a deletion.
 func (s *logStore) deleted(lo, hi uint64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -217,7 +219,7 @@ func (s *logStore) deleted(lo, hi uint64) error {
 	return nil
 }
 
-// stagedStore collects what raft.BootstrapCluster writes, term first and then the first entry, into one synced batch.
+// stagedStore combines the term and the first entry that raft.BootstrapCluster writes into one synced batch.
 type stagedStore struct {
 	*logStore
 	batch *pebble.Batch

@@ -14,15 +14,15 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// newLogger passes on raft's warnings and errors, but for those of which drop (may be nil) is true.
+// newLogger forwards Raft's warnings and errors to slog, except those for which drop returns true. drop may be nil.
 func newLogger(to *slog.Logger, group string, drop func(args []any) bool) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Level: hclog.Warn, Output: io.Discard})
 	l.RegisterSink(&logSink{to.With("group", group), drop})
 	return l
 }
 
-// dropsConnection reports whether a message is about a connection that ended: nodes stop, and raft says
-// itself whom it cannot reach.
+// dropsConnection reports whether a message is about a closed connection. That is normal when a node stops, and Raft
+// reports unreachable peers separately.
 func dropsConnection(args []any) bool {
 	for _, a := range args {
 		err, ok := a.(error)
@@ -35,9 +35,8 @@ func dropsConnection(args []any) bool {
 	return false
 }
 
-// routine are beginnings of what raft warns of in the course of things: nodes that stop and come back, new replicas
-// that have nothing yet, elections. They are logged as debug; a node that does not answer is reported once, by
-// whoever leads the cluster.
+// routine lists the prefixes of Raft warnings that occur in normal operation: restarts, empty new replicas and
+// elections. They are logged at debug level. The cluster's leader reports an unresponsive node once.
 var routine = []string{"failed to heartbeat to", "failed to appendEntries to", "failed to contact",
 	"failed to make request", "failed to get previous log", "appendEntries rejected", "rejecting pre-vote request",
 	"rejecting vote request", "rejecting appendEntries", "no known peers", "not part of stable configuration",
@@ -54,8 +53,8 @@ func isRoutine(msg string) bool {
 	return false
 }
 
-// lacksEntry reports whether raft did not find an entry that it looked for: a replica that has begun with a
-// snapshot has none before it.
+// lacksEntry reports whether a message is about a missing log entry, which is normal for a replica that started from a
+// snapshot.
 func lacksEntry(msg string, args []any) bool {
 	return strings.HasPrefix(msg, "failed to get log") && slices.ContainsFunc(args, func(a any) bool {
 		err, ok := a.(error)
@@ -63,7 +62,7 @@ func lacksEntry(msg string, args []any) bool {
 	})
 }
 
-// isUnreached reports whether an argument of a message says that there was no connection to a node.
+// isUnreached reports whether a message argument is a dial error.
 func isUnreached(arg any) bool {
 	err, ok := arg.(error)
 	return ok && errors.As(err, new(*dialError))

@@ -13,7 +13,7 @@ func TestAbsentNodeIsNoError(t *testing.T) {
 	var out bytes.Buffer
 	l := newLogger(slog.New(slog.NewTextHandler(&out, nil)), "posts/00", nil)
 	l.Error("failed to install snapshot", "peer", "away", "error", &dialError{io.EOF})
-	l.Error("failed to install snapshot", "peer", "there", "error", errPieces)
+	l.Error("failed to install snapshot", "peer", "there", "error", errTruncated)
 	if said := out.String(); strings.Contains(said, "away") || !strings.Contains(said, "there") {
 		t.Error(said)
 	}

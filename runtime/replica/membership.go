@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// learnBytes is how long a log may be, in bytes of its entries, for a new replica to get it whole.
+// learnBytes is the largest log, in bytes of entries, that is replayed to a new replica instead of sending a snapshot.
 const learnBytes = 1 << 20
 
 // Member is a replica of a group.
@@ -18,7 +18,7 @@ type Member struct {
 	Voter bool   // otherwise a learner
 }
 
-// Members returns the group's replicas as the newest configuration in the log has them, committed or not.
+// Members returns the group's replicas according to the latest configuration in the log, even if it is uncommitted.
 func (r *Replica) Members() []Member {
 	servers := r.raft.GetConfiguration().Configuration().Servers
 	out := make([]Member, len(servers))
@@ -28,41 +28,41 @@ func (r *Replica) Members() []Member {
 	return out
 }
 
-// ExpectLearner prepares for a new replica, which is to get the state, as sorted tables, and not every entry that ever
-// led to it: a log that is long is compacted, one of a node's at a time. AddLearner does it, too, and then the replica
-// waits for it. That it fails is no reason not to go on. Only a leader does anything.
+// ExpectLearner compacts a long log, so that a new replica receives a snapshot instead of replaying every entry. A node
+// runs one such compaction at a time. AddLearner also calls it, but the new replica then has to wait. Failures are
+// ignored, and it is a no-op on a follower.
 func (r *Replica) ExpectLearner() {
 	long := func() bool { return r.raft.State() == raft.Leader && r.compactor.bytes.Load() > learnBytes }
 	if !long() {
-		return // and waits for nobody
+		return // without queuing behind other groups
 	}
 	defer r.cfg.Pace.prepare()()
-	if !long() { // it was compacted meanwhile
+	if !long() { // compacted while waiting
 		return
 	}
 	r.trailing.Store(cmpOr(r.cfg.TrailingLogs, trailingAlone))
 	if err := r.compact(); err != nil {
 		r.cfg.Logger.Debug("log not compacted for new replica", "group", r.cfg.Name, "error", err)
 	}
-	r.share()
+	r.enableFollowers()
 }
 
-// AddLearner adds a replica on a node, which gets the log but has no vote. One whose data were lost comes back
-// under a new ID. Only the leader can; the errors of this and the other changes are ErrNotLeader and ErrUnknown.
-// Make one change at a time.
+// AddLearner adds a non-voting replica on a node. A replica that lost its data must rejoin under a new ID.
+//
+// Membership changes must be made on the leader, one at a time. They can fail with ErrNotLeader or ErrUnknown.
 func (r *Replica) AddLearner(id, node string) error {
 	if r.raft.State() != raft.Leader {
 		return ErrNotLeader
 	}
 	r.ExpectLearner()
-	r.share()
+	r.enableFollowers()
 	return r.change(func() raft.IndexFuture {
 		return r.raft.AddNonvoter(raft.ServerID(id), raft.ServerAddress(node), 0, 0)
 	})
 }
 
-// Promote gives a learner that has caught up a vote. Whoever is no learner of the group is refused: raft would add it
-// as a voter, with nothing.
+// Promote makes a caught-up learner a voter. It rejects an ID that is not in the group, which Raft would add as a voter
+// without any data.
 func (r *Replica) Promote(id, node string) error {
 	if r.raft.State() != raft.Leader {
 		return ErrNotLeader
@@ -70,20 +70,20 @@ func (r *Replica) Promote(id, node string) error {
 	if !slices.ContainsFunc(r.Members(), func(m Member) bool { return m.ID == id }) {
 		return fmt.Errorf("replica %s: %s is not in the group", r.cfg.Name, id)
 	}
-	r.share()
+	r.enableFollowers()
 	return r.change(func() raft.IndexFuture { return r.raft.AddVoter(raft.ServerID(id), raft.ServerAddress(node), 0, 0) })
 }
 
-// Remove takes a replica out of the group.
+// Remove removes a replica from the group.
 func (r *Replica) Remove(id string) error {
 	return r.change(func() raft.IndexFuture { return r.raft.RemoveServer(raft.ServerID(id), 0, 0) })
 }
 
 func (r *Replica) change(begin func() raft.IndexFuture) error {
-	if !r.enter() {
+	if !r.beginAppend() {
 		return ErrNotLeader
 	}
-	defer r.leave()
+	defer r.endAppend()
 	switch err := r.await(begin()); {
 	case err == nil:
 		return nil

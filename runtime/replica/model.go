@@ -10,20 +10,20 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Fault is what a [Model] does to a proposal.
+// A Fault is a failure that a [Model] injects into a proposal.
 type Fault int
 
 const (
-	None   Fault = iota // committed and applied, and the proposer hears of it
+	None   Fault = iota // committed and applied, and the proposer gets the result
 	Lost                // committed and applied, but the proposer gets ErrUnknown
 	Drop                // not committed, and the proposer gets ErrUnknown
 	Refuse              // not committed, and the proposer gets ErrNotLeader
 	Depose              // not committed, the proposer gets ErrUnknown, and leadership is lost
 )
 
-// Model is the test double of [Replica]: an in-process log of one node with the same semantics, without raft,
-// goroutines, timers or chance. Commands are applied to the state database in the caller's goroutine, one at a time.
-// Faults and leadership are what the test says. It starts as the leader.
+// Model is a deterministic test double for [Replica]: a single-node, in-process log with the same semantics, but
+// without Raft, goroutines, timers or randomness. It applies commands to the state database one at a time, on the
+// caller's goroutine. The test controls faults and leadership. A new Model is the leader.
 type Model struct {
 	shard   store.ShardID
 	db      *pebble.DB
@@ -31,7 +31,7 @@ type Model struct {
 	pulse   chan struct{}
 
 	mu      sync.Mutex
-	index   uint64 // of the last entry
+	index   uint64 // index of the last entry
 	applied uint64
 	leading bool
 	closed  bool
@@ -42,7 +42,7 @@ type Model struct {
 
 var _ Log = (*Model)(nil)
 
-// NewModel makes a model log on a state database, which may hold the state of an earlier one.
+// NewModel returns a Model over a state database, which may hold the state of an earlier Model.
 func NewModel(shard store.ShardID, db *pebble.DB, machine StateMachine) (*Model, error) {
 	applied, err := store.Uint64(db, store.AppliedKey(shard))
 	if err != nil {
@@ -52,14 +52,14 @@ func NewModel(shard store.ShardID, db *pebble.DB, machine StateMachine) (*Model,
 		leading: true}, nil
 }
 
-// Inject queues faults: each of the coming proposals takes one. Proposals behind the last one succeed.
+// Inject queues one fault for each of the next proposals. Later proposals succeed.
 func (m *Model) Inject(faults ...Fault) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.faults = append(m.faults, faults...)
 }
 
-// SetLeading gives or takes leadership, and pulses.
+// SetLeading grants or revokes leadership, and signals the Leadership channel.
 func (m *Model) SetLeading(leading bool) {
 	m.mu.Lock()
 	m.leading = leading
@@ -67,7 +67,7 @@ func (m *Model) SetLeading(leading bool) {
 	m.signal()
 }
 
-// Hold makes proposals wait, before anything else happens to them, until release is called.
+// Hold blocks proposals, before they have any effect, until release is called.
 func (m *Model) Hold() (release func()) {
 	gate := make(chan struct{})
 	m.mu.Lock()
@@ -81,7 +81,7 @@ func (m *Model) Hold() (release func()) {
 	})
 }
 
-// Commit applies a command as if another node had proposed it, whoever leads.
+// Commit applies a command as if another node had proposed it, regardless of leadership.
 func (m *Model) Commit(data []byte) (result any, index uint64, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -129,7 +129,7 @@ func (m *Model) Propose(data []byte) (any, uint64, error) {
 	return result, index, err
 }
 
-// apply commits a command. held: mu
+// apply commits a command. m.mu must be held.
 func (m *Model) apply(data []byte) (any, uint64, error) {
 	m.index++
 	b := m.db.NewBatch()
@@ -154,10 +154,10 @@ func (m *Model) Verify() error {
 	return nil
 }
 
-// LeadsAlone implements [Log]. The model has another voter.
+// LeadsAlone implements [Log]. The model simulates a group with another voter.
 func (m *Model) LeadsAlone() bool { return false }
 
-// Lead implements [Log]. As in the engine, it takes an index of the log.
+// Lead implements [Log]. Like the barrier of a Replica, it consumes a log index.
 func (m *Model) Lead(ctx context.Context) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -188,7 +188,7 @@ func (m *Model) Leader() (string, bool) {
 	return "other", false
 }
 
-// Transfer implements [Log]: the other node leads from then on.
+// Transfer implements [Log]. It makes the other node the leader.
 func (m *Model) Transfer(string) error {
 	m.mu.Lock()
 	leading := m.leading
@@ -210,7 +210,7 @@ func (m *Model) Applied() uint64 {
 // DB implements [Log].
 func (m *Model) DB() *pebble.DB { return m.db }
 
-// Close implements [Log]. It closes nothing but the log.
+// Close implements [Log]. It leaves the database open.
 func (m *Model) Close() error {
 	m.mu.Lock()
 	m.closed = true

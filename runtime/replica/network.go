@@ -15,42 +15,39 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Network connects the replicas of groups.
+// Network connects the replicas of a group.
 type Network interface {
-	// Dial connects to the replica of a shard that has an ID and is on a node. It must not reach another
-	// replica on that node: one that was just made there would vote in the place of one that was removed. The
-	// timeout bounds the connecting.
+	// Dial connects to the shard's replica with the given ID on a node, within timeout. It must not connect to a
+	// replica with another ID, or a newly created replica could vote in place of a removed one.
 	Dial(node, id string, shard store.ShardID, timeout time.Duration) (net.Conn, error)
-	// Listen accepts the connections that other nodes open to this node's replica of a shard, by its ID. A shard
-	// has one listener at a time.
+	// Listen accepts connections to this node's replica of a shard, which has the given ID. A shard has at most one
+	// listener at a time.
 	Listen(shard store.ShardID, id string) (net.Listener, error)
 }
 
 const (
-	// rpcTimeout bounds a request and its answer, with a sync of the other's disk in between.
+	// rpcTimeout limits a round trip, including an fsync on the peer.
 	rpcTimeout = 5 * time.Second
-	// stallTimeout is how long a connection may carry nothing in the middle of a snapshot: raft gives the
-	// whole of a large one hours.
+	// stallTimeout is how long a snapshot transfer may make no progress. Raft's own timeout for a large one is hours.
 	stallTimeout = 10 * time.Second
-	// idleConns is how many idle connections to a node a group keeps.
+	// idleConns is the size of a group's pool of idle connections to each node.
 	idleConns = 2
-	// inFlight is how many requests with entries are on their way to a follower: one that it handles, and the next. A
-	// shard proposes one entry at a time, and raft puts what comes meanwhile into the next request; more of them would
-	// only wait in the follower's queue.
+	// inFlight is the pipeline depth to a follower: the request being handled, and the next one. A shard proposes one
+	// entry at a time, and Raft batches waiting entries into the next request, so more would only queue at the
+	// follower.
 	inFlight = 2
-	// returnTimeout is how long a request with entries waits for a node that cannot be reached, see
-	// netTransport.AppendEntries.
+	// returnTimeout is how long a request with entries waits for an unreachable node. See netTransport.AppendEntries.
 	returnTimeout = time.Minute
 )
 
-// netTransport is raft's transport over a Network. Its addresses are names of nodes.
+// netTransport is Raft's transport over a Network. Its addresses are node names.
 type netTransport struct {
 	*raft.NetworkTransport
 	layer *streamLayer
 
 	mu      sync.Mutex
-	reached map[raft.ServerAddress]chan struct{} // closed at the next answer of a node
-	waiting int                                  // requests that wait for one
+	reached map[raft.ServerAddress]chan struct{} // closed at the node's next response
+	waiting int                                  // requests that wait for such a response
 }
 
 func newNetTransport(c *Config) (*netTransport, error) {
@@ -66,23 +63,23 @@ func newNetTransport(c *Config) (*netTransport, error) {
 		reached: map[raft.ServerAddress]chan struct{}{}}, nil
 }
 
-// sever ends all connections: raft waits for requests on them before it closes the transport.
+// sever closes all connections, because Raft waits for in-flight requests before it closes the transport.
 func (t *netTransport) sever() { t.layer.sever() }
 
 // Close implements raft.WithClose.
 func (t *netTransport) Close() error {
 	err := t.NetworkTransport.Close()
-	t.CloseStreams() // the idle ones
+	t.CloseStreams() // closes the idle connections
 	t.sever()
 	return err
 }
 
-// AppendEntries implements raft.Transport. Raft tries a node that cannot be reached again after a time that doubles up
-// to ten seconds, and lets a node that is back wait as long. Its heartbeats are more frequent; so a request with
-// entries waits for the answer to one.
+// AppendEntries implements raft.Transport. Raft retries an unreachable node with exponential backoff of up to ten
+// seconds, which would delay a restarted node that long. Heartbeats are more frequent, so a request with entries that
+// fails to dial waits for a successful heartbeat, and is then retried.
 func (t *netTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest,
 	resp *raft.AppendEntriesResponse) error {
-	back := t.back(target)
+	back := t.nextResponse(target)
 	err := t.append(id, target, a, resp)
 	if err == nil {
 		t.answered(target)
@@ -111,14 +108,14 @@ func (t *netTransport) wait(n int) {
 	t.waiting += n
 }
 
-// append sends a request and does not wait for anything but its answer.
+// append sends a request once, without waiting for an unreachable node.
 func (t *netTransport) append(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest,
 	resp *raft.AppendEntriesResponse) error {
-	return t.NetworkTransport.AppendEntries(id, at(id, target), a, resp)
+	return t.NetworkTransport.AppendEntries(id, replicaAddr(id, target), a, resp)
 }
 
-// back is closed at the node's next answer.
-func (t *netTransport) back(target raft.ServerAddress) <-chan struct{} {
+// nextResponse returns a channel that is closed at the node's next response.
+func (t *netTransport) nextResponse(target raft.ServerAddress) <-chan struct{} {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	c := t.reached[target]
@@ -141,35 +138,35 @@ func (t *netTransport) answered(target raft.ServerAddress) {
 // RequestVote implements raft.Transport.
 func (t *netTransport) RequestVote(id raft.ServerID, target raft.ServerAddress, a *raft.RequestVoteRequest,
 	resp *raft.RequestVoteResponse) error {
-	return again(func() error { return t.NetworkTransport.RequestVote(id, at(id, target), a, resp) })
+	return retryStale(func() error { return t.NetworkTransport.RequestVote(id, replicaAddr(id, target), a, resp) })
 }
 
 // RequestPreVote implements raft.WithPreVote.
 func (t *netTransport) RequestPreVote(id raft.ServerID, target raft.ServerAddress, a *raft.RequestPreVoteRequest,
 	resp *raft.RequestPreVoteResponse) error {
-	return again(func() error { return t.NetworkTransport.RequestPreVote(id, at(id, target), a, resp) })
+	return retryStale(func() error { return t.NetworkTransport.RequestPreVote(id, replicaAddr(id, target), a, resp) })
 }
 
 // TimeoutNow implements raft.Transport.
 func (t *netTransport) TimeoutNow(id raft.ServerID, target raft.ServerAddress, a *raft.TimeoutNowRequest,
 	resp *raft.TimeoutNowResponse) error {
-	return again(func() error { return t.NetworkTransport.TimeoutNow(id, at(id, target), a, resp) })
+	return retryStale(func() error { return t.NetworkTransport.TimeoutNow(id, replicaAddr(id, target), a, resp) })
 }
 
 // AppendEntriesPipeline implements raft.Transport.
 func (t *netTransport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAddress) (raft.AppendPipeline, error) {
-	return t.NetworkTransport.AppendEntriesPipeline(id, at(id, target))
+	return t.NetworkTransport.AppendEntriesPipeline(id, replicaAddr(id, target))
 }
 
 // InstallSnapshot implements raft.Transport.
 func (t *netTransport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, a *raft.InstallSnapshotRequest,
 	resp *raft.InstallSnapshotResponse, data io.Reader) error {
-	return t.NetworkTransport.InstallSnapshot(id, at(id, target), a, resp, data)
+	return t.NetworkTransport.InstallSnapshot(id, replicaAddr(id, target), a, resp, data)
 }
 
-// again sends a request again that may have failed only because an idle connection had ended: raft asks for a vote once
-// in an election, and a lost one would cost another election timeout. Asking twice does no harm.
-func again(send func() error) error {
+// retryStale retries a request that may have failed only because a pooled connection was closed. Raft requests each
+// vote once per election, so a lost request would cost another election timeout. The requests are idempotent.
+func retryStale(send func() error) error {
 	began := time.Now()
 	for try := 0; ; try++ {
 		err := send()
@@ -180,7 +177,7 @@ func again(send func() error) error {
 	}
 }
 
-// dialError says that a node could not be reached.
+// A dialError means that a node could not be reached.
 type dialError struct{ err error }
 
 func (e *dialError) Error() string { return e.err.Error() }
@@ -198,7 +195,7 @@ type streamLayer struct {
 	links map[*link]struct{}
 	over  bool
 	done  chan struct{}
-	ended chan struct{} // one pulse: a connection that another node opened has ended, and not from here
+	ended chan struct{} // capacity 1; signals that a peer closed an inbound connection
 }
 
 // Addr implements net.Listener.
@@ -219,7 +216,7 @@ func (s *streamLayer) Accept() (net.Conn, error) {
 	return s.link(&link{Conn: c, layer: s})
 }
 
-// pulse says that a connection has ended.
+// pulse signals that a peer closed a connection.
 func (s *streamLayer) pulse() {
 	select {
 	case s.ended <- struct{}{}:
@@ -227,8 +224,8 @@ func (s *streamLayer) pulse() {
 	}
 }
 
-// at is a replica's address within raft's transport, which knows connections by their address only. IDs hold no "@".
-func at(id raft.ServerID, node raft.ServerAddress) raft.ServerAddress {
+// replicaAddr returns "id@node", because Raft's transport identifies connections by address alone. IDs contain no "@".
+func replicaAddr(id raft.ServerID, node raft.ServerAddress) raft.ServerAddress {
 	return raft.ServerAddress(string(id) + "@" + string(node))
 }
 
@@ -253,7 +250,7 @@ func (s *streamLayer) link(l *link) (net.Conn, error) {
 	return l, nil
 }
 
-// sever ends all connections, and lets none be made any more.
+// sever closes all connections and refuses new ones.
 func (s *streamLayer) sever() {
 	s.mu.Lock()
 	links := s.links
@@ -264,23 +261,23 @@ func (s *streamLayer) sever() {
 	}
 	s.mu.Unlock()
 	var wg sync.WaitGroup
-	for l := range links { // at once: a close may wait for a peer that does not read
+	for l := range links { // in parallel: Close can block on a peer that does not read
 		wg.Go(func() { _ = l.Conn.Close() })
 	}
 	wg.Wait()
 }
 
-// link is a connection that ends when it stands still in the middle of something. Raft's transport bounds a request on
-// the side that sends it, but a snapshot by hours, and nothing on the side that receives: raft would wait there as long
-// as the sender is silent, and meanwhile not even vote.
+// A link is a connection that times out if it stalls in the middle of a message. Raft's transport has deadlines only on
+// the sending side, where a snapshot gets hours. A receiver would block for as long as the sender is silent, and would
+// not even vote in the meantime.
 type link struct {
 	net.Conn
 	layer  *streamLayer
 	dialed bool
 
-	until time.Time // of a dialed one: its write deadline
-	begun bool      // of an accepted one: it has received part of a request, and not answered
-	armed bool      // it has a read deadline
+	until time.Time // outbound: the write deadline that Raft has set
+	begun bool      // inbound: a request has started to arrive, and has no response yet
+	armed bool      // a read deadline is set
 }
 
 // Read implements net.Conn.
@@ -300,7 +297,7 @@ func (l *link) Read(p []byte) (int, error) {
 		if !errors.Is(err, net.ErrClosed) && !errors.Is(err, os.ErrDeadlineExceeded) {
 			l.layer.pulse()
 		}
-		_ = l.Close() // what follows is the rest of something
+		_ = l.Close() // further bytes would start in the middle of a message
 	}
 	return n, err
 }
@@ -314,7 +311,7 @@ func (l *link) Write(p []byte) (int, error) {
 		_ = l.Conn.SetWriteDeadline(by)
 	case l.until.IsZero() || by.Before(l.until):
 		_ = l.Conn.SetWriteDeadline(by)
-	default: // a request: what moves may go on, however large it is, and the answer has its time from the end on
+	default: // a request: progress extends the deadline, and the response's timeout starts after the write
 		_ = l.SetDeadline(time.Now().Add(rpcTimeout))
 		defer func() { _ = l.SetDeadline(time.Now().Add(rpcTimeout)) }()
 	}

@@ -13,8 +13,8 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Open starts a replica. It is brought forward from its log in the background; Lead waits for that. A replica whose data cannot be what
-// it left behind is refused.
+// Open starts a replica. The log is replayed in the background, and Lead waits for that. Open fails if the log and the
+// state are inconsistent with each other.
 func Open(c Config) (*Replica, error) {
 	if err := c.setDefaults(); err != nil {
 		return nil, err
@@ -29,7 +29,7 @@ func Open(c Config) (*Replica, error) {
 	r.observe()
 	go r.watch()
 	if n, ok := r.transport.Transport.(*netTransport); ok {
-		go r.watchVacancy(n.layer.ended)
+		go r.watchLeaderExit(n.layer.ended)
 	}
 	if c.Single && r.onlyVoter() {
 		r.transport.elect(raft.ServerID(c.ID))
@@ -61,7 +61,7 @@ func (c *Config) setDefaults() error {
 	c.CommitTimeout = cmpOr(c.CommitTimeout, 250*time.Millisecond)
 	c.SnapshotBytes = cmpOr(c.SnapshotBytes, 64<<20)
 	if c.SnapshotThreshold == 0 {
-		c.SnapshotThreshold = 8192 + uint64(c.Shard)*2654435761%2048 // not all shards of a database at once
+		c.SnapshotThreshold = 8192 + uint64(c.Shard)*2654435761%2048 // staggers a database's shards
 	}
 	return nil
 }
@@ -74,20 +74,20 @@ func cmpOr[T comparable](v, otherwise T) T {
 	return v
 }
 
-// open brings the stores into a state that raft can begin from, and starts it. The order matters: raft believes what it finds.
+// open recovers and validates the stores, and then starts Raft. The order matters, because Raft trusts what it reads.
 func (r *Replica) open() (err error) {
 	c := &r.cfg
 	if r.log, err = openLogStore(c.Store.Log(), c.Shard, r.fatal, c.hooks); err != nil {
 		return err
 	}
 	if c.Single {
-		r.log.recent = nil // nobody reads what is applied from the proposal itself, until share
+		r.log.recent = nil // a sole member applies from the proposal; see enableFollowers
 	}
-	r.trailing.Store(cmpOr(c.TrailingLogs, r.alone()))
+	r.trailing.Store(cmpOr(c.TrailingLogs, r.defaultTrailing()))
 	if r.snaps, err = openSnapStore(r); err != nil {
 		return err
 	}
-	if err := r.owned(); err != nil {
+	if err := r.checkOwner(); err != nil {
 		return err
 	}
 	r.log.placeholder = r.snaps.placeholder
@@ -103,7 +103,7 @@ func (r *Replica) open() (err error) {
 	if r.transport, err = newTransport(c, r.snaps.placeholder); err != nil {
 		return err
 	}
-	r.transport.keep, r.transport.settle, r.transport.silenced = r.keep, r.log.settle, r.silenced
+	r.transport.pinLog, r.transport.syncWAL, r.transport.silenced = r.pinLog, r.log.syncWAL, r.silenced
 	conf := r.raftConfig()
 	if err := r.bootstrap(conf); err != nil {
 		return err
@@ -113,31 +113,32 @@ func (r *Replica) open() (err error) {
 		return err
 	}
 	if len(r.raft.GetConfiguration().Configuration().Servers) != 1 {
-		r.share()
+		r.enableFollowers()
 	}
 	return nil
 }
 
-// The entries that are kept for followers when the log is compacted, unless the config says otherwise.
+// Default numbers of entries that compaction retains for followers.
 const (
 	trailingAlone  = 128
 	trailingShared = 1024
 )
 
-func (r *Replica) alone() uint64 {
+func (r *Replica) defaultTrailing() uint64 {
 	if r.cfg.Single {
 		return trailingAlone
 	}
 	return trailingShared
 }
 
-// share begins to keep what other members need. A group that was alone stays so until its leader adds one.
-func (r *Replica) share() {
+// enableFollowers starts retaining and caching entries for other members. A group of one calls it when it adds a
+// member.
+func (r *Replica) enableFollowers() {
 	r.trailing.Store(cmpOr(r.cfg.TrailingLogs, trailingShared))
-	r.log.remember()
+	r.log.enableCache()
 }
 
-// finishInstall restores a received snapshot whose restore a crash cut short, and removes what nobody refers to.
+// finishInstall completes a snapshot restore that a crash interrupted, and removes unreferenced spool files.
 func (r *Replica) finishInstall() error {
 	m := r.snaps.current()
 	if m != nil && m.pending != "" && r.cfg.hooks.noSpool {
@@ -157,7 +158,7 @@ func (r *Replica) finishInstall() error {
 	return r.snaps.sweep()
 }
 
-// check refuses data that do not belong together: raft would not notice, and lose entries without an error.
+// check verifies that the log, the snapshot and the state are consistent. Raft would silently lose entries otherwise.
 func (r *Replica) check() error {
 	first, last := r.log.bounds()
 	applied, floor := r.fsm.applied.Load(), r.fsm.floor
@@ -180,7 +181,7 @@ func (r *Replica) check() error {
 	return nil
 }
 
-// bootstrap creates the group if it has no state and that is asked for.
+// bootstrap creates the group if it has no state and Config.Bootstrap is set.
 func (r *Replica) bootstrap(conf *raft.Config) error {
 	has, err := raft.HasExistingState(r.log, r.log, r.snaps)
 	if err != nil {
@@ -192,7 +193,7 @@ func (r *Replica) bootstrap(conf *raft.Config) error {
 	if err := r.claim(); err != nil || has || r.cfg.Join {
 		return err
 	}
-	// Term and first entry are written as one: a crash between them would leave a group that has state but no members.
+	// The term and the first entry are written atomically, or a crash could leave a group with state but no members.
 	staged := &stagedStore{logStore: r.log, batch: r.log.db.NewBatch()}
 	defer staged.batch.Close()
 	servers := []raft.Server{{ID: raft.ServerID(r.cfg.ID), Address: r.transport.LocalAddr()}}
@@ -210,15 +211,15 @@ func (r *Replica) raftConfig() *raft.Config {
 	c.LocalID = raft.ServerID(r.cfg.ID)
 	c.HeartbeatTimeout = r.cfg.Heartbeat
 	c.ElectionTimeout = r.cfg.Heartbeat
-	c.LeaderLeaseTimeout = r.cfg.Heartbeat // a busy machine is late; that nobody else leads is made sure by Verify and by base
+	c.LeaderLeaseTimeout = r.cfg.Heartbeat // tolerates a busy machine; safety rests on Verify and fencing
 	c.CommitTimeout = r.cfg.CommitTimeout
 	c.MaxAppendEntries = 64
 	c.BatchApplyCh = true
-	c.NoSnapshotRestoreOnStart = true // apply goes on from the applied index that is kept with the state
+	c.NoSnapshotRestoreOnStart = true // the state stores its own applied index, and resumes from it
 	c.NoLegacyTelemetry = true
-	c.ShutdownOnRemove = false // futures of a raft that stops by itself would hang
+	c.ShutdownOnRemove = false // futures would hang if Raft shut itself down
 	c.TrailingLogs = r.trailing.Load()
-	c.SnapshotInterval = 24 * time.Hour // we say when: by entries and bytes, see compactor
+	c.SnapshotInterval = 24 * time.Hour // compactor triggers snapshots instead
 	c.SnapshotThreshold = math.MaxUint64
 	c.Logger = newLogger(r.cfg.Logger, r.cfg.Name, nil)
 	return c
@@ -235,7 +236,7 @@ func (r *Replica) onlyVoter() bool {
 	return voters == 1 && self
 }
 
-// otherVoters reports whether leadership can be handed to somebody.
+// otherVoters reports whether the group has a voter besides this replica.
 func (r *Replica) otherVoters() bool {
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		if s.Suffrage == raft.Voter && string(s.ID) != r.cfg.ID {
@@ -245,17 +246,18 @@ func (r *Replica) otherVoters() bool {
 	return false
 }
 
-// Bounds on the parts of Close.
+// Timeouts for the steps of Close.
 const (
 	compactTimeout = 10 * time.Second
 	stopTimeout    = 10 * time.Second
 )
 
-// closeCompaction is the number of entries since the last compaction from which on Close compacts: they would be read at the next start.
+// closeCompaction is the number of uncompacted entries at which Close compacts, so that the next start need not replay
+// them.
 const closeCompaction = 256
 
-// Close hands leadership to another voter if there is one, compacts a log that would make the next start slow, and stops raft. It is
-// bounded in time; on an error parts of the replica may still run, and the store must not be closed.
+// Close transfers leadership if there is another voter, compacts a long log, and stops Raft. Every step has a timeout.
+// If Close fails, parts of the replica may still be running, and the store must not be closed.
 func (r *Replica) Close() error {
 	r.closed.Do(func() {
 		if r.raft.State() == raft.Leader && r.otherVoters() {
@@ -272,15 +274,15 @@ func (r *Replica) Close() error {
 	return r.closeErr
 }
 
-// stop ends raft as a crash would, and waits for it.
+// stop shuts Raft down without a transfer or a compaction, as a crash would, and waits for it.
 func (r *Replica) stop() error {
 	r.closing.Store(true)
-	// First of all, because raft goes on for a moment after it was told to stop: an install that the stop has cut short would leave it with
-	// less applied than its log begins with, and with the next request it would panic.
+	// Stop inbound requests first, because Raft keeps running briefly after Shutdown. An interrupted snapshot install
+	// leaves its applied index below the start of its log, and the next request would make it panic.
 	r.transport.stop()
 	err := within(stopTimeout, func() error {
 		stopped := r.raft.Shutdown()
-		r.transport.sever() // raft waits for its requests, which may wait for others
+		r.transport.sever() // Raft waits for its in-flight requests, which may be blocked on peers
 		err := stopped.Error()
 		r.streams.Wait()
 		return err
@@ -293,8 +295,8 @@ func (r *Replica) stop() error {
 	return nil
 }
 
-// within runs fn and waits for it no longer than d. It counts ticks and does not look at the clock: a machine that is suspended, or that
-// stands still, does not use the time up.
+// within runs fn and waits for it for at most d. It counts ticks instead of reading the clock, so time during which the
+// machine is suspended or frozen does not count.
 func within(d time.Duration, fn func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- fn() }()
@@ -310,7 +312,7 @@ func within(d time.Duration, fn func() error) error {
 	return fmt.Errorf("timed out after %v", d)
 }
 
-// spoolPrefix is how the names of a shard's files in the spool begin.
+// spoolPrefix returns the name prefix of a shard's files in the spool directory.
 func spoolPrefix(shard store.ShardID) string { return fmt.Sprintf("%04x-", uint16(shard)) }
 
 func isSpool(name string, shard store.ShardID) bool {

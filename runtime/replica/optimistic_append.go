@@ -6,12 +6,12 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// assume sends entries and takes them for stored if nothing else is heard in a moment: a leader then waits for nobody.
-// It is what a build without quorum does.
+// assume sends entries, and fakes a successful response if no real one arrives promptly. Only the chaos_noquorum build
+// uses it, to make the leader commit without a quorum.
 func (t *transport) assume(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest,
 	resp *raft.AppendEntriesResponse) {
 	heard := make(chan *raft.AppendEntriesResponse, 1)
-	sent := *a // raft uses its request again
+	sent := *a // Raft reuses the request
 	go func() {
 		var r raft.AppendEntriesResponse
 		if t.Transport.AppendEntries(id, target, &sent, &r) == nil {

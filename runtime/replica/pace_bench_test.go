@@ -58,7 +58,7 @@ func benchmarkPace(b *testing.B, copies int, pace *Pace) {
 		b.Fatal(err)
 	}
 	if pace != nil { // so that it knows what commits take
-		commitBeside(b, groups[0], time.Now().Add(2*calmAfter))
+		commitBeside(b, groups[0], time.Now().Add(2*idleAfter))
 	}
 	var copying sync.WaitGroup
 	stop, bytes := make(chan struct{}), make([]int64, copies)

@@ -10,21 +10,21 @@ import (
 	"ticketing/runtime/store"
 )
 
-// An Inspection is what a group that is not open has on this node.
+// An Inspection describes this node's data for a closed group.
 type Inspection struct {
-	Term     uint64 // newest that the node has heard of
-	First    uint64 // entries in the log; 0, 0: none
+	Term     uint64 // the latest term that the node has seen
+	First    uint64 // bounds of the log; both 0 if it is empty
 	Last     uint64
-	LastTerm uint64 // of the entry Last, or of the snapshot
+	LastTerm uint64 // term of the entry Last, or of the snapshot
 	Snapshot uint64 // index up to which the log was compacted
-	Applied  uint64 // command that the state has; what is behind it in the log is not known to be committed
+	Applied  uint64 // last applied command; later entries are not known to be committed
 	Members  []Member
 }
 
-// End is the index of the newest entry that the node knows of.
+// End returns the index of the last entry in the log or the snapshot.
 func (i Inspection) End() uint64 { return max(i.Last, i.Snapshot) }
 
-// Inspect looks at a group that is not open. found is false if the node has nothing of it.
+// Inspect reads the data of a closed group. found is false if this node has none.
 func Inspect(s *store.Node, service string, shard store.ShardID) (i Inspection, found bool, err error) {
 	o, err := openOffline(s, service, shard)
 	if err != nil {
@@ -33,10 +33,11 @@ func Inspect(s *store.Node, service string, shard store.ShardID) (i Inspection, 
 	return o.Inspection, o.Term > 0 || o.End() > 0, nil
 }
 
-// Isolate makes a replica that is not open the only voter of its group, under an ID that was never used in it: it
-// appends that to the log, as a leader of the next term would. What the log holds is kept, and is applied when the
-// group is opened. Only for a group whose other voters never run again: what they have, and this one lacks, is lost.
-// Isolating again under the same ID changes nothing.
+// Isolate recovers from a loss of quorum. It makes a closed replica the only voter of its group, by appending a
+// configuration entry in the next term. The group must never have used id. Existing entries are kept, and are applied
+// when the group is opened. Repeating the call with the same ID is a no-op.
+//
+// The other voters must never run again. Entries that only they have are lost.
 func Isolate(s *store.Node, service string, shard store.ShardID, id, node string) error {
 	o, err := openOffline(s, service, shard)
 	if err != nil {
@@ -56,10 +57,10 @@ func Isolate(s *store.Node, service string, shard store.ShardID, id, node string
 	if err = errors.Join(err, g.own(b)); err != nil {
 		return err
 	}
-	return logged(func() error { return b.Commit(pebble.Sync) })
+	return catchWALPanic(func() error { return b.Commit(pebble.Sync) })
 }
 
-// offline is a group that is not open.
+// offline gives access to the stores of a closed group.
 type offline struct {
 	Inspection
 	log    *logStore
@@ -67,7 +68,7 @@ type offline struct {
 }
 
 func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline, err error) {
-	var failed error // of what the log store reports as fatal
+	var failed error // errors that the log store reports as fatal
 	o = &offline{}
 	fatal := func(err error) { failed = errors.Join(failed, err) }
 	if o.log, err = openLogStore(s.Log(), shard, fatal, &hooks{}); err != nil {
@@ -97,8 +98,7 @@ func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline
 	return o, nil
 }
 
-// scan reads the log for the newest configuration, committed or not, as raft does at its start, and
-// the term of the last entry.
+// scan finds the last entry's term and the latest configuration, committed or not, as Raft does on startup.
 func (o *offline) scan() error {
 	var l raft.Log
 	for i := o.First; i != 0 && i <= o.Last; i++ {

@@ -15,26 +15,28 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Log is what a shard needs of its replica: an order of commands that survives. [Replica] is the engine, [Model] its test double.
+// Log is a durable, totally ordered log of commands. [Replica] implements it with Raft, and [Model] is a test double.
 type Log interface {
-	// Propose commits a command and returns what [StateMachine.Apply] returned for it here, and its index in the log. It blocks until
-	// the command is committed and applied. ErrNotLeader: it was certainly not committed. ErrUnknown: it may have been, or may yet be.
-	// The data belongs to the log from the call on; nobody may change it. Propose never hangs after Close.
+	// Propose blocks until a command is committed and applied, and returns the local result of [StateMachine.Apply] and
+	// the command's index. ErrNotLeader means that the command was definitely not committed. ErrUnknown means that it
+	// may have been, or still may be. The log takes ownership of data, which must not be modified. Propose never hangs
+	// after Close.
 	Propose(data []byte) (result any, index uint64, err error)
-	// Verify makes sure, by a check that begins after the call, that this node still leads. What Lead and Propose have made visible
-	// here is then the newest there is. The error is ErrNotLeader.
+	// Verify confirms leadership with a check that starts after the call, or returns ErrNotLeader. On success, the
+	// state that Lead and Propose have made visible on this node is current.
 	Verify() error
-	// LeadsAlone is Verify without waiting, for a group in which no other replica votes. It is false for other groups.
+	// LeadsAlone is a non-blocking Verify for a group with no other voter. It returns false for other groups.
 	LeadsAlone() bool
-	// Lead returns nil when this node has become the leader and has applied every command committed before, and ErrNotLeader otherwise, or when
-	// ctx ends before that is known. Whether it leads still is what Verify tells.
+	// Lead returns nil once this node is the leader and has applied all previously committed commands. It returns
+	// ErrNotLeader otherwise, or if ctx is done first. Use Verify to confirm that the node still leads.
 	Lead(ctx context.Context) error
-	// Leadership pulses when leadership, or what this node knows of it, may have changed. It is a hint, of which the newest is kept; the
-	// truth is asked with Lead.
+	// Leadership returns a channel that signals when the leader may have changed. Signals are coalesced, and are only
+	// hints: call Lead to find out.
 	Leadership() <-chan struct{}
-	// Leader returns the node that leads as far as this one knows ("" if none), and whether this very replica does.
+	// Leader returns the last known leader's node ("" if none), and whether the leader is this replica.
 	Leader() (node string, self bool)
-	// Transfer hands leadership to another voter by its ID, whichever is most up to date if it is empty. It fails if there is none.
+	// Transfer hands leadership to the voter with the given ID, or to the most up-to-date voter if id is empty. It
+	// fails if there is no such voter.
 	Transfer(id string) error
 	// Applied returns the index of the last command that is applied and visible here.
 	Applied() uint64
@@ -45,19 +47,20 @@ type Log interface {
 }
 
 var (
-	// ErrNotLeader says that nothing was done: another node leads, or none.
+	// ErrNotLeader means that the call had no effect, because this replica is not the leader.
 	ErrNotLeader = errors.New("replica: this node is not the leader")
-	// ErrUnknown says that it is unknown whether the command was or will be committed.
+	// ErrUnknown means that the command may have been committed, or still may be.
 	ErrUnknown = errors.New("replica: the outcome is unknown")
-	// ErrNoState says that the group has no state here and may not be created: a cluster is created once.
+	// ErrNoState means that the group has no data on this node, and that neither Bootstrap nor Join is set. This
+	// prevents a cluster from being created twice.
 	ErrNoState = errors.New("replica: the group has no data on this node, and creating it was not requested")
 )
 
-// StateMachine is the shard on top of a replica. Calls come one at a time.
+// A StateMachine applies committed commands to a shard's state. Its methods are never called concurrently.
 type StateMachine interface {
-	// Apply adds the effects of the committed command at index to b, which also gets the applied index and is committed as one. It
-	// returns what Propose returns. It must be a pure function of the state and data: it reads the database, which holds exactly the
-	// commands before this one, but no clock and no randomness. data may be kept, but not changed.
+	// Apply adds the effects of the command at index to b, which is committed atomically with the applied index.
+	// Propose returns the result. Apply must be deterministic: it may read the database, which reflects exactly the
+	// preceding commands, but no clock or randomness. It may retain data, but must not modify it.
 	Apply(index uint64, data []byte, b *pebble.Batch) (result any)
 	// Applied is called after the batch is visible.
 	Applied(index uint64)
@@ -65,69 +68,72 @@ type StateMachine interface {
 	Restored()
 }
 
-// Config is what a replica is made of.
+// Config holds the parameters of a [Replica].
 type Config struct {
-	Node      string         // this node's name, which is also its address, such as "n1"
-	ID        string         // the replica's ID in the group, never used again for one that lost its data; default Node
-	Shard     store.ShardID  // names the group within the node's databases
-	Name      string         // for logs, such as "comments/03"
-	Store     *store.Node    // the node's databases
-	Service   string         // whose state database holds the shard
-	Machine   StateMachine   // constructed from what the state database holds
-	Network   Network        // how other replicas are reached; nil: not at all
-	Transport raft.Transport // in place of Network, for tests. Must support pre-vote; Close closes it if it has a Close method
-	Bootstrap bool           // create the group if it has no state
-	Founders  []Member       // with Bootstrap: the voters that create the group, given the same to each; default: this node alone
-	Join      bool           // begin without state and wait until the group's leader adds this node
-	Single    bool           // if the group has no other member, lead at once, and keep nothing for others until one is added
-	Changed   func()         // called like Leadership pulses, from within raft: must return at once; may be nil
-	Fatal     func(error)    // told about storage errors and impossible states; must not return in production; default Store.Fatal
-	Logger    *slog.Logger   // default slog.Default()
-	Pace      *Pace          // of the snapshots that this node sends, one for all its replicas; nil: as fast as they can
-	Tables    func() bool    // whether all nodes know snapshots that are sent as tables; nil: they do
-	// Heir, if set, is told which node will be asked to take over leadership, while this one still leads. The replica there may ReachOut
-	// meanwhile: the transfer goes on when Heir returns.
+	Node    string        // this node's name, which is also its address, such as "n1"
+	ID      string        // ID within the group, never reused after data loss; default Node
+	Shard   store.ShardID // identifies the group in the node's databases
+	Name    string        // for logs, such as "comments/03"
+	Store   *store.Node   // the node's databases
+	Service string        // selects the state database
+	Machine StateMachine  // initialized from the state database
+	Network Network       // connects to other replicas; nil for none
+	// Transport replaces Network in tests. It must support pre-vote. Close closes it if it has a Close method.
+	Transport raft.Transport
+	Bootstrap bool     // create the group if it has no state
+	Founders  []Member // with Bootstrap: the initial voters, identical on each; default this node
+	Join      bool     // start empty, and wait for the leader to add this node
+	Single    bool     // while the only member: lead at once, and retain less for followers
+	Changed   func()   // optional; called from Raft with each Leadership signal; must not block
+	// Fatal is called on storage errors and invariant violations. It must not return in production. The default is
+	// Store.Fatal.
+	Fatal  func(error)
+	Logger *slog.Logger // default slog.Default()
+	Pace   *Pace        // throttles outgoing snapshots; shared by a node's replicas; nil for no limit
+	Tables func() bool  // whether all nodes accept snapshots as SSTables; nil means yes
+	// Heir, if set, is called with the target node of a leadership transfer, while this replica still leads. The
+	// transfer continues when Heir returns, so the target has time to call ReachOut.
 	Heir func(node string)
 
-	Heartbeat         time.Duration // silence after which followers elect; default 2 s
-	CommitTimeout     time.Duration // a quiet leader tells followers after this what is committed; default 250 ms
-	SnapshotThreshold uint64        // entries after which the log is compacted; default 8192, plus up to a quarter by shard
-	SnapshotBytes     uint64        // bytes of entries after which the log is compacted; default 64 MiB
-	TrailingLogs      uint64        // entries kept for followers when the log is compacted; default 1024, or 128 while Single and alone
+	Heartbeat         time.Duration // heartbeat and election timeout; default 2 s
+	CommitTimeout     time.Duration // idle time before the leader sends the commit index; default 250 ms
+	SnapshotThreshold uint64        // entries that trigger compaction; default 8192 plus up to 25% by shard
+	SnapshotBytes     uint64        // bytes of entries that trigger compaction; default 64 MiB
+	TrailingLogs      uint64        // entries retained after compaction; default 1024, or 128 while Single applies
 
 	hooks *hooks // tests only
 }
 
-// Replica is one node's copy of a shard. Its methods are safe for use from everywhere.
+// A Replica is one node's member of a shard's Raft group. It is safe for concurrent use.
 type Replica struct {
-	Traffic Traffic // what it has received so far
+	Traffic Traffic // counts received data
 
-	cfg       Config
-	db        *pebble.DB
-	log       *logStore
-	snaps     *snapStore
-	fsm       *fsm
-	transport *transport
-	raft      *raft.Raft
-	observer  *raft.Observer
-	trailing  atomic.Uint64 // entries to keep for followers when the log is compacted
-	pulse     chan struct{}
-	done      chan struct{} // closed when raft has stopped
-	closing   atomic.Bool
-	closed    sync.Once
-	closeErr  error
-	led       atomic.Uint64 // term in which Lead has succeeded
-	handing   sync.Mutex    // held while leadership is handed over
-	refusing  atomic.Bool   // nothing more is appended to the log, so that the next leader can catch up
-	appending atomic.Int64  // calls that append to the log, and do not know yet what became of it
-	broken    atomic.Bool   // a fatal error was reported; only seen if Fatal returned, which it does in tests
-	streams   sync.WaitGroup
+	cfg          Config
+	db           *pebble.DB
+	log          *logStore
+	snaps        *snapStore
+	fsm          *fsm
+	transport    *transport
+	raft         *raft.Raft
+	observer     *raft.Observer
+	trailing     atomic.Uint64 // entries to keep for followers when the log is compacted
+	pulse        chan struct{}
+	done         chan struct{} // closed when Raft has stopped
+	closing      atomic.Bool
+	closed       sync.Once
+	closeErr     error
+	led          atomic.Uint64 // term in which Lead has succeeded
+	transferMu   sync.Mutex    // held during a leadership transfer
+	transferring atomic.Bool   // appends are refused, so that the transfer target can catch up
+	appending    atomic.Int64  // appends whose outcome is not known yet
+	broken       atomic.Bool   // a fatal error was reported; observable only in tests, where Fatal returns
+	streams      sync.WaitGroup
 	compactor
 }
 
 var _ Log = (*Replica)(nil)
 
-// fatal ends the process.
+// fatal marks the replica as broken, and reports the first error to Config.Fatal.
 func (r *Replica) fatal(err error) {
 	if !r.broken.Swap(true) {
 		r.cfg.Fatal(fmt.Errorf("replica %s: %w", r.cfg.Name, err))
@@ -136,10 +142,10 @@ func (r *Replica) fatal(err error) {
 
 // Propose implements [Log].
 func (r *Replica) Propose(data []byte) (any, uint64, error) {
-	if r.closing.Load() || r.broken.Load() || !r.enter() {
+	if r.closing.Load() || r.broken.Load() || !r.beginAppend() {
 		return nil, 0, ErrNotLeader
 	}
-	defer r.leave()
+	defer r.endAppend()
 	defer r.cfg.Pace.begin()()
 	f := r.raft.Apply(data, 0)
 	switch err := r.await(f); {
@@ -149,32 +155,32 @@ func (r *Replica) Propose(data []byte) (any, uint64, error) {
 		}
 		return f.Response(), f.Index(), nil
 	case errors.Is(err, raft.ErrNotLeader), errors.Is(err, raft.ErrLeadershipTransferInProgress):
-		return nil, 0, ErrNotLeader // answered before the command was appended anywhere
+		return nil, 0, ErrNotLeader // rejected before the command was appended
 	default:
 		return nil, 0, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
 }
 
-// await waits for a future, but not longer than raft runs: futures that are queued when it stops are never
-// answered. Nor does it wait for a disk that hangs.
+// await waits for a future. It gives up if the disk stalls, or if Raft stops, because futures that are still queued
+// then never complete.
 func (r *Replica) await(f raft.Future) error {
 	answer := make(chan error, 1)
 	go func() { answer <- f.Error() }()
-	look := time.NewTicker(lookAtDisk)
+	look := time.NewTicker(stallCheckInterval)
 	defer look.Stop()
 	for waiting := true; waiting; {
 		select {
 		case err := <-answer:
 			return err
 		case <-look.C:
-			if r.hangs() {
-				return errHangs
+			if r.diskStalled() {
+				return errDiskStalled
 			}
 		case <-r.done:
 			waiting = false
 		}
 	}
-	select { // raft has stopped; an answer that came before that counts
+	select { // Raft has stopped, but the future may have completed first
 	case err := <-answer:
 		return err
 	default:
@@ -189,7 +195,7 @@ func (r *Replica) Leadership() <-chan struct{} { return r.pulse }
 func (r *Replica) Leader() (string, bool) {
 	node, id := r.raft.LeaderWithID()
 	self := string(id) == r.cfg.ID
-	if self && r.hangs() {
+	if self && r.diskStalled() {
 		return "", false
 	}
 	return string(node), self
@@ -201,7 +207,7 @@ func (r *Replica) Applied() uint64 { return r.fsm.applied.Load() }
 // DB implements [Log].
 func (r *Replica) DB() *pebble.DB { return r.db }
 
-// watch passes on what raft signals, until raft has stopped.
+// watch forwards Raft's leadership changes and starts due compactions, until Raft stops.
 func (r *Replica) watch() {
 	for {
 		select {
@@ -217,7 +223,8 @@ func (r *Replica) watch() {
 	}
 }
 
-// observe passes on what raft notices about the leader, also on followers. The filter itself does it, in raft's goroutine.
+// observe signals every leader change, including on followers. It does so in the observer's filter, which runs on
+// Raft's goroutine.
 func (r *Replica) observe() {
 	r.observer = raft.NewObserver(nil, false, func(o *raft.Observation) bool {
 		if _, ok := o.Data.(raft.LeaderObservation); ok {
@@ -228,7 +235,7 @@ func (r *Replica) observe() {
 	r.raft.RegisterObserver(r.observer)
 }
 
-// signal leaves one pulse.
+// signal reports a possible leadership change without blocking.
 func (r *Replica) signal() {
 	if r.cfg.Changed != nil {
 		r.cfg.Changed()

@@ -10,25 +10,25 @@ import (
 	"ticketing/runtime/store"
 )
 
-// sink takes a snapshot. One of our own is only metadata; a received one is checked and becomes sorted tables in
-// the spool while it comes. Once it is whole, they are made durable and published: raft restores them after Close,
-// and a crash may come first.
+// sink implements raft.SnapshotSink. A local snapshot consists only of metadata. A received snapshot is verified and
+// written to SSTables in the spool directory as it arrives. Close syncs and publishes the tables, because Raft restores
+// them only afterward, and a crash may intervene.
 type sink struct {
 	s      *snapStore
 	meta   meta
-	gen    uint64 // for one of our own: see persister
+	gen    uint64 // for a local snapshot; see persister
 	local  bool
 	closed bool
 
-	begun  time.Time          // of a received one
-	tables *store.Replacement // nil: nothing has come
-	whole  bool               // everything has
+	begun  time.Time          // when the transfer started
+	tables *store.Replacement // nil until the transfer starts
+	whole  bool               // the stream was received completely
 }
 
 // ID implements raft.SnapshotSink.
 func (k *sink) ID() string { return k.meta.ID }
 
-// storage reports a storage error.
+// storage returns err, and reports it as fatal unless it is nil or caused by a malformed table.
 func (k *sink) storage(err error) error {
 	if bad := (*store.BadTable)(nil); err != nil && !errors.As(err, &bad) {
 		k.s.r.fatal(fmt.Errorf("receiving a snapshot: %w", err))
@@ -36,25 +36,25 @@ func (k *sink) storage(err error) error {
 	return err
 }
 
-// Write implements raft.SnapshotSink. Raft copies to it, which takes ReadFrom.
+// Write implements raft.SnapshotSink. It always fails: Raft calls io.Copy, which uses ReadFrom.
 func (k *sink) Write([]byte) (int, error) {
 	return 0, errors.New("replica: snapshots are read, not written")
 }
 
-// ReadFrom implements io.ReaderFrom: it receives a snapshot. Who copies it to here and who makes tables of it are one
-// goroutine, see [written].
+// ReadFrom implements io.ReaderFrom. It receives a snapshot and builds its tables on the same goroutine, for the reason
+// given at [writerStream].
 func (k *sink) ReadFrom(src io.Reader) (n int64, err error) {
 	r := k.s.r
 	k.begun, k.meta.pending = time.Now(), spoolPrefix(r.cfg.Shard)+k.meta.ID+"-"
 	lo, hi := store.ShardRange(r.cfg.Shard)
 	k.tables = r.cfg.Store.Replace(r.cfg.Service, lo, hi, k.meta.pending)
-	size := &counted{Writer: io.Discard}
+	size := &countingWriter{Writer: io.Discard}
 	err = k.fill(io.TeeReader(src, size))
 	k.whole, k.meta.Size = err == nil, size.bytes
 	return size.bytes, err
 }
 
-// fill makes tables of a stream, which has them or pairs.
+// fill builds the tables from a stream of either table chunks or key-value pairs.
 func (k *sink) fill(src io.Reader) (err error) {
 	first := make([]byte, 1)
 	if _, err := io.ReadFull(src, first); err != nil {
@@ -69,12 +69,12 @@ func (k *sink) fill(src io.Reader) (err error) {
 		return take(key, value)
 	})
 	if err == nil && !some {
-		err = errors.New("the received snapshot has no tables") // of nothing, there is an empty one
+		err = errors.New("the received snapshot has no tables") // even an empty state is sent as one table
 	}
 	return err
 }
 
-// part adds a part of a table.
+// part appends a chunk of a table.
 func (k *sink) part(key, value []byte) error {
 	if err := k.storage(k.tables.Part(key, value)); err != nil {
 		return err
@@ -83,7 +83,7 @@ func (k *sink) part(key, value []byte) error {
 	return nil
 }
 
-// pair returns what adds a pair, whose key is without the shard's prefix.
+// pair returns a function that adds a key-value pair, whose key lacks the shard's prefix.
 func (k *sink) pair() func(key, value []byte) error {
 	name, _ := store.ShardRange(k.s.r.cfg.Shard)
 	prefix := len(name)
@@ -125,19 +125,19 @@ func (k *sink) Close() error {
 	return nil
 }
 
-// finish ends a received snapshot that is to be whole, and makes it durable.
+// finish checks that a received snapshot is complete, and makes it durable. On failure, it discards the tables.
 func (k *sink) finish() error {
 	if !k.whole {
 		return errors.Join(errors.New("the received snapshot is incomplete"), k.tables.Discard())
 	}
-	if err := k.storage(k.harden()); err != nil {
+	if err := k.storage(k.syncTables()); err != nil {
 		return errors.Join(fmt.Errorf("the received snapshot is invalid: %w", err), k.tables.Discard())
 	}
 	return nil
 }
 
-// harden makes the tables and their names durable.
-func (k *sink) harden() (err error) {
+// syncTables makes the tables and their directory entries durable.
+func (k *sink) syncTables() (err error) {
 	if k.meta.tables, err = k.tables.Finish(); err != nil || k.s.r.cfg.hooks.noSpool {
 		return err
 	}

@@ -16,28 +16,29 @@ import (
 	"ticketing/runtime/store"
 )
 
-// errSuperseded refuses a snapshot that is not newer than what is there.
+// errSuperseded rejects a snapshot that is not newer than the current one.
 var errSuperseded = errors.New("a newer snapshot exists")
 
-// meta is what is stored of a snapshot. It is never changed; a change makes a new one.
+// meta is the stored metadata of a snapshot. It is immutable once published.
 type meta struct {
 	raft.SnapshotMeta
-	// prefix of the tables in the spool that must still be restored; empty for a snapshot of our own, or once they are
+	// pending is the name prefix of the spooled tables that await a restore. It is empty for a local or restored
+	// snapshot.
 	pending string
-	tables  int    // how many they are; 0: pending is the path of a stream, as before tables were written while it came
-	content uint64 // applied index of the state that it was taken of, or that was received, which may be above Index
+	tables  int    // number of pending tables; if 0, pending is the path of an older release's stream
+	content uint64 // applied index of the snapshot's state, which may exceed Index
 }
 
-// snapStore implements raft.SnapshotStore. Its snapshots are metadata only: the content is the state database, read
-// when a follower needs it. A received snapshot is sorted tables in the spool until it is restored.
+// snapStore implements raft.SnapshotStore. It stores only metadata, and reads the content from the state database when
+// a follower needs it. A received snapshot stays in the spool directory as SSTables until it is restored.
 type snapStore struct {
 	r *Replica
 
-	putMu sync.Mutex // serializes changes of the metadata
+	putMu sync.Mutex // serializes metadata updates
 	mu    sync.Mutex
 	cur   *meta
-	gen   uint64 // counts received snapshots: what was begun before one must not be finished after it
-	seq   int    // of the IDs
+	gen   uint64 // counts received snapshots; fences off local snapshots that began before one
+	seq   int    // makes snapshot IDs unique
 }
 
 func openSnapStore(r *Replica) (*snapStore, error) {
@@ -45,7 +46,7 @@ func openSnapStore(r *Replica) (*snapStore, error) {
 	return &snapStore{r: r, cur: m}, err
 }
 
-// readMeta reads the metadata of the newest snapshot, nil if there is none.
+// readMeta returns the newest snapshot's metadata, or nil if there is none.
 func readMeta(db pebble.Reader, shard store.ShardID) (*meta, error) {
 	v, c, err := db.Get(store.SnapshotKey(shard))
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -58,7 +59,7 @@ func readMeta(db pebble.Reader, shard store.ShardID) (*meta, error) {
 	return decodeMeta(v)
 }
 
-// current returns the newest snapshot's metadata, nil if there is none.
+// current returns the newest snapshot's metadata, or nil if there is none.
 func (s *snapStore) current() *meta {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -78,7 +79,7 @@ func (s *snapStore) placeholder() (index, term uint64) {
 	return 0, 0
 }
 
-// Create implements raft.SnapshotStore, for snapshots of our own and received ones alike: Persist tells them apart.
+// Create implements raft.SnapshotStore for both local and received snapshots. Persist marks a sink as local.
 func (s *snapStore) Create(v raft.SnapshotVersion, index, term uint64, c raft.Configuration, confIndex uint64,
 	_ raft.Transport) (raft.SnapshotSink, error) {
 	s.mu.Lock()
@@ -89,7 +90,7 @@ func (s *snapStore) Create(v raft.SnapshotVersion, index, term uint64, c raft.Co
 		Configuration: c.Clone(), ConfigurationIndex: confIndex}}}, nil
 }
 
-// List implements raft.SnapshotStore: there is one at most.
+// List implements raft.SnapshotStore. It returns at most one snapshot.
 func (s *snapStore) List() ([]*raft.SnapshotMeta, error) {
 	m := s.current()
 	if m == nil {
@@ -99,8 +100,8 @@ func (s *snapStore) List() ([]*raft.SnapshotMeta, error) {
 	return []*raft.SnapshotMeta{&c}, nil
 }
 
-// put stores metadata, and for a received snapshot (received) deletes in the same batch the log up to it: entries that
-// we have below it may be others than those that it contains. A snapshot that is older than what is there is refused.
+// put stores metadata, unless it is older than the current snapshot. For a received snapshot, the same batch deletes
+// the log up to its index, because the local entries may conflict with those in the snapshot.
 func (s *snapStore) put(m *meta, received bool, gen uint64) error {
 	s.putMu.Lock()
 	defer s.putMu.Unlock()
@@ -131,12 +132,12 @@ func (s *snapStore) put(m *meta, received bool, gen uint64) error {
 	return nil
 }
 
-// regression says why metadata may not replace what is there. held: putMu
+// regression returns errSuperseded if m must not replace the current metadata. s.putMu must be held.
 func (s *snapStore) regression(m *meta, received bool, gen uint64) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case !received && s.gen != gen: // the state that it was taken of was replaced
+	case !received && s.gen != gen: // a received snapshot has replaced the state since m was taken
 		return errSuperseded
 	case s.cur == nil || m.ID == s.cur.ID:
 		return nil
@@ -146,7 +147,7 @@ func (s *snapStore) regression(m *meta, received bool, gen uint64) error {
 	return nil
 }
 
-// restored notes that the received snapshot is in the state, durably, and removes its files.
+// restored records that the received snapshot is durably in the state, and removes its files.
 func (s *snapStore) restored() error {
 	was := s.current()
 	m := *was
@@ -162,7 +163,7 @@ func (s *snapStore) restored() error {
 	return nil
 }
 
-// files returns the paths of what must still be restored.
+// files returns the paths of the files that await a restore.
 func (s *snapStore) files(m *meta) (paths []string) {
 	switch {
 	case m == nil || m.pending == "":
@@ -176,7 +177,7 @@ func (s *snapStore) files(m *meta) (paths []string) {
 	return paths
 }
 
-// convert makes tables of a stream that an older version has received and not restored.
+// convert builds tables from a stream that an older release spooled but did not restore.
 func (s *snapStore) convert() error {
 	was := s.current()
 	f, err := s.r.cfg.Store.FS().Open(was.pending)
@@ -195,9 +196,9 @@ func (s *snapStore) convert() error {
 	return s.put(&k.meta, false, s.generation()) // sweep removes the stream
 }
 
-// Open implements raft.SnapshotStore: the content is the state as it is now, which may be newer than the metadata: raft
-// sends the entries between, and apply skips them. Of a received snapshot that is not restored there is nothing to
-// read: Restore finds its tables.
+// Open implements raft.SnapshotStore. It streams the current state, which may be newer than the metadata. Raft then
+// sends the entries in between, and the follower skips them. For a received snapshot that awaits its restore, the
+// reader is empty, because Restore finds the tables itself.
 func (s *snapStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	m := s.current()
 	if m == nil || m.ID != id {
@@ -210,21 +211,21 @@ func (s *snapStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	gen := s.generation()
 	view := s.r.db.NewSnapshot()
 	if now := s.current(); now.pending != "" || s.generation() != gen || now.ID != id {
-		return nil, nil, errors.Join(errSuperseded, view.Close()) // the view may be of a state that is half replaced
+		return nil, nil, errors.Join(errSuperseded, view.Close()) // the view may show a partly replaced state
 	}
 	return s.stream(&c, view)
 }
 
-// stream sends a view while it is read. Raft must know the size before: nodes that know no tables are sent pairs,
-// which are counted for that.
+// stream returns a reader that encodes the view on demand. Nodes that do not support tables get key-value pairs and
+// need the exact size in advance, which takes an extra pass.
 func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	write, pace := s.r.writeTables, s.r.cfg.Pace
 	m.Size = unsized
 	if s.r.cfg.Tables != nil && !s.r.cfg.Tables() {
 		write = s.r.writePairs
-		size := &counted{Writer: io.Discard}
+		size := &countingWriter{Writer: io.Discard}
 		count := func(dst io.Writer) error { return write(dst, view) }
-		// which takes about a quarter of what a copy takes of both nodes
+		// Counting costs about a quarter as much as a transfer costs both nodes, so it runs at four times the rate.
 		if err := pace.Copy(size, s.r.transport.quit, 4, count); err != nil {
 			return nil, nil, errors.Join(err, view.Close())
 		}
@@ -232,14 +233,14 @@ func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.S
 	}
 	s.r.streams.Add(1)
 	stop := make(chan struct{})
-	return m, &outgoing{written: written{write: func(dst io.Writer) error {
+	return m, &outgoing{writerStream: writerStream{write: func(dst io.Writer) error {
 		return pace.Copy(dst, stop, 1, func(dst io.Writer) error { return write(dst, view) })
 	}}, stop: stop, view: view, over: s.r.streams.Done}, nil
 }
 
-// outgoing is a snapshot that is sent, until Close.
+// outgoing is a snapshot that is being sent. It holds a database snapshot until Close.
 type outgoing struct {
-	written
+	writerStream
 	stop chan struct{} // closed by Close
 	view *pebble.Snapshot
 	over func()
@@ -251,16 +252,16 @@ func (o *outgoing) Close() (err error) {
 	o.once.Do(func() {
 		defer o.over()
 		close(o.stop)
-		err = errors.Join(o.written.Close(), o.view.Close())
+		err = errors.Join(o.writerStream.Close(), o.view.Close())
 	})
 	return err
 }
 
-// tablesFollow is the first byte of a stream of tables. One of pairs begins with another.
+// tablesFollow is the first byte of a stream of tables. A stream of key-value pairs never starts with it.
 const tablesFollow = 2
 
-// writeTables writes a view of the state as tables, in a stream of package pairs as [WriteCut] makes one, whose
-// pairs are the tables' parts.
+// writeTables writes a view of the state as SSTables. The framing is that of [WriteCut], but each pair is a table
+// chunk.
 func (r *Replica) writeTables(dst io.Writer, view pebble.Reader) error {
 	applied, err := store.Uint64(view, store.AppliedKey(r.cfg.Shard))
 	if err != nil {
@@ -281,7 +282,7 @@ func (r *Replica) writePairs(dst io.Writer, view pebble.Reader) error {
 	return WriteCut(dst, view, r.cfg.Shard, nil)
 }
 
-// sweep removes files of this shard from the spool that the metadata do not name: installs that a crash interrupted.
+// sweep removes this shard's spool files that the metadata does not refer to, which interrupted installs leave behind.
 func (s *snapStore) sweep() error {
 	fs, dir := s.r.cfg.Store.FS(), s.r.cfg.Store.Spool()
 	names, err := fs.List(dir)
@@ -301,7 +302,7 @@ func (s *snapStore) sweep() error {
 	return nil
 }
 
-// Versions of the metadata: the second has tables.
+// Metadata versions. The second adds the number of tables.
 const (
 	metaVersion = 1 + iota
 	metaTables
@@ -327,7 +328,7 @@ func encodeMeta(m *meta) []byte {
 func decodeMeta(b []byte) (m *meta, err error) {
 	bad := errors.New("the snapshot metadata has an unknown format")
 	defer func() {
-		if recover() != nil { // of a slice, or of the configuration's decoder
+		if recover() != nil { // a slice was out of range, or the configuration's decoder panicked
 			m, err = nil, bad
 		}
 	}()

@@ -12,9 +12,11 @@ import (
 	"ticketing/runtime/store"
 )
 
-// WriteCut writes a shard's replicated range, as a view of the state database has it, as a stream of package pairs:
-// without the applied index, which is its mark. replace, if not nil, says what a value becomes; keys are without the
-// shard's prefix, and both are valid during the call. The same view always gives the same bytes.
+// WriteCut writes a shard's replicated key range from a view of the state database, in the format of package pairs. The
+// applied index is written as the stream's mark instead of as a pair. The same view always yields the same bytes.
+//
+// replace, if not nil, maps each value. Its key lacks the shard's prefix, and its arguments are valid only during the
+// call.
 func WriteCut(dst io.Writer, view pebble.Reader, shard store.ShardID,
 	replace func(key, value []byte) ([]byte, error)) error {
 	lo, hi := store.ShardRange(shard)
@@ -46,9 +48,9 @@ func WriteCut(dst io.Writer, view pebble.Reader, shard store.ShardID,
 	return w.Finish(applied)
 }
 
-// ReadCut reads what WriteCut wrote: it calls each with every pair, in the order of the keys, which lack the shard's
-// prefix, and returns the applied index. What each is given is checked frame by frame and valid during the call, but
-// only a nil error says that the cut was whole. src must end with the cut.
+// ReadCut reads the output of [WriteCut], calls each for every pair in key order, and returns the applied index. Keys
+// lack the shard's prefix, and the arguments are valid only during the call. Each frame is verified before its pairs
+// are passed on, but the snapshot is known to be complete only if the error is nil. src must have no trailing data.
 func ReadCut(src io.Reader, shard store.ShardID, each func(key, value []byte) error) (applied uint64, err error) {
 	if applied, err = pairs.Read(src, uint16(shard), each); err != nil {
 		return 0, fmt.Errorf("shard %v: %w", shard, err)

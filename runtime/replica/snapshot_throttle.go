@@ -7,61 +7,60 @@ import (
 	"time"
 )
 
-// Pace keeps the copies that a node sends to others out of the way of its own commits. All copies together get a rate,
-// which is lowered while commits take longer than they did before anything was copied, and raised again when they do
-// not. It never gets to nothing: a copy must come to its end, because a replica that lacks data is one that cannot
-// stand in for another. A nil Pace lets everything through.
+// Pace is an adaptive rate limiter that keeps a node's outgoing snapshots from slowing its commits. All transfers share
+// one rate, which falls while commit latency exceeds its baseline without transfers, and rises otherwise. The rate has
+// a floor, so that every transfer finishes: a replica that lacks data provides no redundancy. A nil Pace imposes no
+// limit.
 type Pace struct {
-	most      float64       // bytes a second
-	readers   chan struct{} // has an element for each copy that reads
-	preparing chan struct{} // has one while a log is compacted for a copy
+	maxRate   float64       // bytes per second
+	readers   chan struct{} // semaphore for transfers that are reading
+	preparing chan struct{} // semaphore for the one compaction that prepares a transfer
 
-	mu      sync.Mutex
-	rate    float64       // bytes a second, at present
-	paid    time.Time     // until then what was let through takes
-	judged  time.Time     // when the rate was last looked at
-	pending int           // commits under way
-	commits int           // that ended since then
-	took    time.Duration // these, together
-	calm    time.Duration // a commit without copies, a moving average; 0: not known
+	mu       sync.Mutex
+	rate     float64       // current limit, in bytes per second
+	paid     time.Time     // when the bytes admitted so far are paid off at that rate
+	adjusted time.Time     // time of the last rate adjustment
+	pending  int           // commits in progress
+	commits  int           // commits completed since the last adjustment
+	took     time.Duration // their total latency
+	baseline time.Duration // moving average of commit latency without transfers; 0 if unknown
 }
 
 const (
-	// judgeEvery is how often the rate is looked at. Some commits end within it even on a busy node.
-	judgeEvery = 100 * time.Millisecond
-	// calmAfter is how long nothing was copied when commits count as undisturbed.
-	calmAfter = time.Second
-	// leastPart is the part of the highest rate that copies always get.
-	leastPart = 1.0 / 6
-	// suffering is how many times as long as undisturbed ones commits may take.
-	suffering = 1.25
-	// sufferingSlack is added to that: commits of a fraction of a millisecond vary without any copy.
-	sufferingSlack = 2 * time.Millisecond
-	// slowest and fastest are by how much a look at the rate may change it.
+	// adjustEvery is the interval between rate adjustments. Even a busy node completes some commits within it.
+	adjustEvery = 100 * time.Millisecond
+	// idleAfter is the time without transfers after which commits count toward the baseline.
+	idleAfter = time.Second
+	// minRateShare is the floor of the rate, as a fraction of the maximum.
+	minRateShare = 1.0 / 6
+	// latencyFactor is the tolerated commit latency, as a multiple of the baseline.
+	latencyFactor = 1.25
+	// latencySlack is tolerated in addition, because sub-millisecond commits vary even without transfers.
+	latencySlack = 2 * time.Millisecond
+	// slowest and fastest bound the factor by which one adjustment changes the rate.
 	slowest, fastest = 1.0 / 2, 5.0 / 4
-	// readers is how many copies read at a time. On a busy node each gets the processors as often as anything else that
-	// wants to run, so their number is their share.
+	// readers is the number of transfers that may read concurrently. On a busy node, every runnable goroutine gets an
+	// equal share of the CPU, so this number limits the share of transfers.
 	readers = 2
-	// readAtOnce is how many bytes a copy reads before it is another one's turn. Those that are read in readTime at
-	// the highest rate are enough.
+	// readAtOnce is how many bytes a transfer reads before it yields to another. A turn is further limited to the bytes
+	// that the maximum rate allows in readTime.
 	readAtOnce = 256 << 10
 	readTime   = time.Second / 64
-	// shortestPause is less than a timer is late by on a busy machine: what is to wait for less goes on,
-	// and the next waits for it.
+	// shortestPause is the shortest wait worth a timer, since timers on a busy machine are later than that. A shorter
+	// wait is carried over to the next write.
 	shortestPause = 5 * time.Millisecond
-	// lateness is how much of the time is made up for in which a copy could have gone on and did not, because its timer,
-	// or the copy itself, came late.
+	// lateness is the burst allowance: how much unused time a transfer may make up after it or its timer ran late.
 	lateness = 50 * time.Millisecond
-	// longestPause bounds a single wait: a connection that carries nothing for longer is given up, see stallTimeout.
+	// longestPause limits a single wait, so that the connection does not reach stallTimeout.
 	longestPause = 2 * time.Second
 )
 
-// NewPace returns a Pace with a highest rate in bytes a second.
+// NewPace returns a Pace with the given maximum rate in bytes per second.
 func NewPace(most int64) *Pace {
-	return &Pace{most: float64(most), readers: make(chan struct{}, readers), preparing: make(chan struct{}, 1)}
+	return &Pace{maxRate: float64(most), readers: make(chan struct{}, readers), preparing: make(chan struct{}, 1)}
 }
 
-// prepare waits until no other log is compacted for a copy. The result is called when this one is.
+// prepare waits until no other log is being compacted for a transfer. Call end after the compaction.
 func (p *Pace) prepare() (end func()) {
 	if p == nil {
 		return func() {}
@@ -70,7 +69,7 @@ func (p *Pace) prepare() (end func()) {
 	return func() { <-p.preparing }
 }
 
-// begin notes that a commit begins. The result is called when it has ended.
+// begin starts to measure a commit's latency. Call end when the commit completes.
 func (p *Pace) begin() (end func()) {
 	if p == nil {
 		return func() {}
@@ -87,17 +86,17 @@ func (p *Pace) end(took time.Duration) {
 	defer p.mu.Unlock()
 	p.pending--
 	switch {
-	case time.Since(p.paid) < calmAfter:
+	case time.Since(p.paid) < idleAfter:
 		p.commits++
 		p.took += took
-	case p.calm == 0:
-		p.calm = took
+	case p.baseline == 0:
+		p.baseline = took
 	default:
-		p.calm += (took - p.calm) / 32
+		p.baseline += (took - p.baseline) / 32
 	}
 }
 
-// Wait returns when so many further bytes may be copied, or with io.ErrClosedPipe when stop is closed.
+// Wait blocks until the given number of bytes may be sent. It returns io.ErrClosedPipe if stop is closed first.
 func (p *Pace) Wait(stop <-chan struct{}, bytes int) error {
 	if p == nil {
 		return nil
@@ -116,16 +115,16 @@ func (p *Pace) Wait(stop <-chan struct{}, bytes int) error {
 	}
 }
 
-// reserve lets bytes through, after a pause.
+// reserve admits bytes, and returns how long the caller must wait before sending them.
 func (p *Pace) reserve(now time.Time, bytes int) (pause time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if now.Sub(p.paid) >= calmAfter { // nothing was copied: it begins slowly
-		p.rate, p.paid, p.judged, p.commits, p.took = p.most/4, now, now, 0, 0
+	if now.Sub(p.paid) >= idleAfter { // slow start after an idle period
+		p.rate, p.paid, p.adjusted, p.commits, p.took = p.maxRate/4, now, now, 0, 0
 	}
-	if now.Sub(p.judged) >= judgeEvery {
-		p.judge(now.Sub(p.judged))
-		p.judged, p.commits, p.took = now, 0, 0
+	if now.Sub(p.adjusted) >= adjustEvery {
+		p.adjust(now.Sub(p.adjusted))
+		p.adjusted, p.commits, p.took = now, 0, 0
 	}
 	begin := min(max(p.paid.Sub(now), -lateness), longestPause)
 	p.paid = now.Add(begin + time.Duration(float64(bytes)/p.rate*float64(time.Second)))
@@ -135,35 +134,35 @@ func (p *Pace) reserve(now time.Time, bytes int) (pause time.Duration) {
 	return begin
 }
 
-// judge changes the rate by what commits took since it was last looked at. held: mu
-func (p *Pace) judge(since time.Duration) {
+// adjust scales the rate by the commit latency since the last adjustment. p.mu must be held.
+func (p *Pace) adjust(since time.Duration) {
 	mean := time.Duration(0)
 	switch {
 	case p.commits > 0:
 		mean = p.took / time.Duration(p.commits)
 	case p.pending > 0:
-		mean = since // at least
+		mean = since // no commit has completed, so this is a lower bound
 	}
 	change := fastest
-	if p.calm > 0 && mean > 0 {
-		change = min(max((suffering*float64(p.calm)+float64(sufferingSlack))/float64(mean), slowest), fastest)
+	if p.baseline > 0 && mean > 0 {
+		change = min(max((latencyFactor*float64(p.baseline)+float64(latencySlack))/float64(mean), slowest), fastest)
 	}
-	p.rate = min(max(p.rate*change, p.most*leastPart), p.most)
+	p.rate = min(max(p.rate*change, p.maxRate*minRateShare), p.maxRate)
 }
 
-// Copy lets write read something and write it to dst, at this pace or so many times it, until stop is closed.
-// Only a few of a node's copies read at a time, while the others wait for them or for their receivers. A nil
-// Pace lets everything through.
+// Copy calls write with a writer to dst that is limited to times the current rate, and fails once stop is closed. Only
+// a few of a node's transfers read at a time, while the others wait for a turn or for their receivers. A nil Pace
+// imposes no limit.
 func (p *Pace) Copy(dst io.Writer, stop <-chan struct{}, times int, write func(dst io.Writer) error) error {
 	if p == nil {
 		return write(dst)
 	}
 	w := &pacedWriter{Writer: dst, pace: p, stop: stop, times: times}
-	if err := w.read(); err != nil {
+	if err := w.acquireSlot(); err != nil {
 		return err
 	}
-	defer w.rest()
-	part := bufio.NewWriterSize(w, min(readAtOnce, int(p.most*readTime.Seconds())))
+	defer w.releaseSlot()
+	part := bufio.NewWriterSize(w, min(readAtOnce, int(p.maxRate*readTime.Seconds())))
 	if err := write(part); err != nil {
 		return err
 	}
@@ -171,7 +170,7 @@ func (p *Pace) Copy(dst io.Writer, stop <-chan struct{}, times int, write func(d
 	return part.Flush()
 }
 
-// pacedWriter is where a copy goes that has read a part.
+// A pacedWriter throttles a transfer's output, and gives up the transfer's read slot during each write.
 type pacedWriter struct {
 	io.Writer
 	pace    *Pace
@@ -181,8 +180,8 @@ type pacedWriter struct {
 	all     bool // nothing is left to read
 }
 
-// read waits until the copy may read.
-func (w *pacedWriter) read() error {
+// acquireSlot waits for a read slot.
+func (w *pacedWriter) acquireSlot() error {
 	select {
 	case w.pace.readers <- struct{}{}:
 		w.reading = true
@@ -192,8 +191,8 @@ func (w *pacedWriter) read() error {
 	}
 }
 
-// rest lets another one read.
-func (w *pacedWriter) rest() {
+// releaseSlot gives up the read slot, if it is held.
+func (w *pacedWriter) releaseSlot() {
 	if w.reading {
 		w.reading = false
 		<-w.pace.readers
@@ -202,7 +201,7 @@ func (w *pacedWriter) rest() {
 
 // Write implements io.Writer.
 func (w *pacedWriter) Write(b []byte) (int, error) {
-	w.rest()
+	w.releaseSlot()
 	if err := w.pace.Wait(w.stop, len(b)/w.times); err != nil {
 		return 0, err
 	}
@@ -210,5 +209,5 @@ func (w *pacedWriter) Write(b []byte) (int, error) {
 	if err != nil || w.all {
 		return n, err
 	}
-	return n, w.read()
+	return n, w.acquireSlot()
 }

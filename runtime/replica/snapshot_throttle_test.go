@@ -47,8 +47,8 @@ func TestPace(t *testing.T) {
 		var slow atomic.Int64
 		slow.Store(1)
 		go commits(p, stop, func() time.Duration { return time.Duration(slow.Load()) * 10 * time.Millisecond })
-		time.Sleep(calmAfter)                                            // its commits are what undisturbed ones take
-		if n := copied(t, p, judgeEvery); !around(n-64<<10, most/4/10) { // the last may come before its time
+		time.Sleep(idleAfter)                                             // its commits are what undisturbed ones take
+		if n := copied(t, p, adjustEvery); !around(n-64<<10, most/4/10) { // the last may come before its time
 			t.Errorf("it begins with %d bytes", n)
 		}
 		copied(t, p, time.Second)
@@ -57,7 +57,7 @@ func TestPace(t *testing.T) {
 		}
 		slow.Store(4)
 		copied(t, p, time.Second)
-		if n := copied(t, p, time.Second); !around(n, most*leastPart) {
+		if n := copied(t, p, time.Second); !around(n, most*minRateShare) {
 			t.Errorf("while commits suffer: %d bytes", n)
 		}
 		slow.Store(1)
@@ -110,7 +110,7 @@ func TestPaceLate(t *testing.T) {
 		if !around(bytes, rate) {
 			t.Errorf("%d bytes in a second", bytes)
 		}
-		time.Sleep(calmAfter / 2)
+		time.Sleep(idleAfter / 2)
 		at := time.Now()
 		for bytes = 0; time.Since(at) == 0; bytes += part {
 			if err := p.Wait(nil, part); err != nil {
@@ -131,10 +131,10 @@ func TestPaceOfAStall(t *testing.T) {
 		var took atomic.Int64
 		took.Store(int64(10 * time.Millisecond))
 		go commits(p, stop, func() time.Duration { return time.Duration(took.Load()) })
-		time.Sleep(calmAfter)
+		time.Sleep(idleAfter)
 		took.Store(int64(time.Hour))
 		copied(t, p, time.Second)
-		if n := copied(t, p, time.Second); !around(n, 60e6*leastPart) {
+		if n := copied(t, p, time.Second); !around(n, 60e6*minRateShare) {
 			t.Errorf("%d bytes", n)
 		}
 	})
@@ -170,7 +170,7 @@ func TestCopiesTakeTurns(t *testing.T) {
 		var all sync.WaitGroup
 		for range copies {
 			all.Go(func() {
-				n := &counted{Writer: io.Discard}
+				n := &countingWriter{Writer: io.Discard}
 				if err := copied(n); err != nil || n.bytes != parts*readAtOnce {
 					t.Errorf("%d bytes, %v", n.bytes, err)
 				}

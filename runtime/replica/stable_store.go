@@ -11,20 +11,20 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Raft stores its term, the term of its last vote and for whom that was one after the other, and takes each for durable
-// when it returns. In an election these would be three syncs on every voter, and people wait for it. What must not be
-// forgotten is a promise that others rely on: a vote, an entry, or that this replica asked for votes in a term. The
-// term itself is in the same write-ahead log before these, and so is there if they are. So a vote is one synced write,
-// and [transport.RequestVote] syncs before it asks.
+// Raft stores the current term, the vote's term and the vote's candidate in separate calls, and assumes that each is
+// durable on return. That would cost every voter three fsyncs per election, while clients wait. Only promises that
+// others rely on must be durable: a vote, an entry, or a candidacy in a term. The term precedes each of these in the
+// same write-ahead log, so syncing them also syncs the term. A vote therefore takes one synced write, and
+// [transport.RequestVote] syncs before it sends.
 
-// The names of raft's stable values; they are part of its storage format.
+// Keys of Raft's stable values, which are part of its storage format.
 var (
 	stableTerm     = []byte("CurrentTerm")
 	stableVoteTerm = []byte("LastVoteTerm")
 	stableVoteCand = []byte("LastVoteCand")
 )
 
-// SetUint64 implements raft.StableStore. It does not sync. The term of a vote is stored with the vote, which follows.
+// SetUint64 implements raft.StableStore. It does not sync. A vote's term is buffered until Set stores the candidate.
 func (s *logStore) SetUint64(k []byte, v uint64) error {
 	if string(k) == string(stableVoteTerm) {
 		s.voteTerm = v
@@ -36,7 +36,7 @@ func (s *logStore) SetUint64(k []byte, v uint64) error {
 	})
 }
 
-// Set implements raft.StableStore. For whom raft votes is stored with the vote's term.
+// Set implements raft.StableStore. It stores a vote's candidate atomically with the vote's term.
 func (s *logStore) Set(k, v []byte) error {
 	return s.stable(k, func(b *pebble.Batch) (err error) {
 		if string(k) == string(stableVoteCand) {
@@ -46,15 +46,15 @@ func (s *logStore) Set(k, v []byte) error {
 	})
 }
 
-// settle makes durable what was written before.
-func (s *logStore) settle() error {
+// syncWAL makes all earlier writes durable.
+func (s *logStore) syncWAL() error {
 	return s.stable(stableTerm, func(b *pebble.Batch) error { return errors.Join(b.LogData(nil, nil), b.Commit(s.sync)) })
 }
 
 func (s *logStore) stable(k []byte, write func(*pebble.Batch) error) error {
 	b := s.db.NewBatch()
 	defer b.Close()
-	if err := logged(func() error { return write(b) }); err != nil {
+	if err := catchWALPanic(func() error { return write(b) }); err != nil {
 		s.fatal(fmt.Errorf("writing %s: %w", k, err))
 		return err
 	}
@@ -80,11 +80,11 @@ func (s *logStore) GetUint64(k []byte) (uint64, error) {
 	return store.Uint64(s.db, store.StableKey(s.shard, k))
 }
 
-// RequestVote implements raft.Transport. A replica that forgot that it had asked in a term could ask in it again, with
-// a log that has lost entries since: whoever voted for it before would do so again.
+// RequestVote implements raft.Transport. It first makes the term durable. Otherwise, a restarted replica could campaign
+// in the same term again with a log that has lost entries, and would be granted its earlier votes again.
 func (t *transport) RequestVote(id raft.ServerID, target raft.ServerAddress, a *raft.RequestVoteRequest,
 	resp *raft.RequestVoteResponse) error {
-	if err := t.settle(); err != nil {
+	if err := t.syncWAL(); err != nil {
 		return err
 	}
 	return t.Transport.RequestVote(id, target, a, resp)

@@ -5,27 +5,27 @@ import (
 	"sync"
 )
 
-// written is a stream that a function writes: right away to where it is copied to ([io.Copy] uses WriteTo), or through
-// a pipe to who reads it. On a node whose processors are busy each exchange between two goroutines waits for its turn,
-// and a copy that needs many is slow whatever it costs.
-type written struct {
+// A writerStream is a reader whose content a function writes. [io.Copy] uses WriteTo, which runs the function directly,
+// and only Read needs a pipe and a goroutine. On a node with busy CPUs, every handoff between goroutines waits for the
+// scheduler, which makes a transfer slow however little CPU time it needs.
+type writerStream struct {
 	write func(dst io.Writer) error
 
 	mu     sync.Mutex
-	pipe   *io.PipeReader // nil: nobody has read
-	done   chan struct{}  // closed when what writes to the pipe has ended
+	pipe   *io.PipeReader // nil until the first Read
+	done   chan struct{}  // closed when the pipe's writer has returned
 	closed bool
 }
 
-// WriteTo implements io.WriterTo, once, and not for who reads.
-func (w *written) WriteTo(dst io.Writer) (int64, error) {
-	n := &counted{Writer: dst}
+// WriteTo implements io.WriterTo. It may be called once, and must not be mixed with Read.
+func (w *writerStream) WriteTo(dst io.Writer) (int64, error) {
+	n := &countingWriter{Writer: dst}
 	err := w.write(n)
 	return n.bytes, err
 }
 
 // Read implements io.Reader.
-func (w *written) Read(p []byte) (int, error) {
+func (w *writerStream) Read(p []byte) (int, error) {
 	pipe := w.begin()
 	if pipe == nil {
 		return 0, io.ErrClosedPipe
@@ -33,7 +33,7 @@ func (w *written) Read(p []byte) (int, error) {
 	return pipe.Read(p)
 }
 
-func (w *written) begin() *io.PipeReader {
+func (w *writerStream) begin() *io.PipeReader {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.pipe == nil && !w.closed {
@@ -47,8 +47,8 @@ func (w *written) begin() *io.PipeReader {
 	return w.pipe
 }
 
-// Close implements io.Closer. Nothing is written to a pipe any more when it returns.
-func (w *written) Close() error {
+// Close implements io.Closer. It waits for the pipe's writer to return.
+func (w *writerStream) Close() error {
 	w.mu.Lock()
 	w.closed = true
 	pipe := w.pipe
@@ -60,13 +60,13 @@ func (w *written) Close() error {
 	return nil
 }
 
-// counted counts what is written.
-type counted struct {
+// countingWriter counts the bytes written.
+type countingWriter struct {
 	io.Writer
 	bytes int64
 }
 
-func (c *counted) Write(p []byte) (int, error) {
+func (c *countingWriter) Write(p []byte) (int, error) {
 	n, err := c.Writer.Write(p)
 	c.bytes += int64(n)
 	return n, err

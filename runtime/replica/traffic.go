@@ -5,23 +5,22 @@ import (
 	"time"
 )
 
-// Traffic counts what a replica received since it was opened. A figure only grows.
+// Traffic counts the data that a replica has received since it was opened. All counters are monotonic.
 type Traffic struct {
-	LogBytes      atomic.Uint64 // of entries that were appended to its log, its own proposals too
-	Snapshots     atomic.Uint64 // that were received whole
-	SnapshotBytes atomic.Uint64 // of their streams
+	LogBytes      atomic.Uint64 // size of the appended entries, including local proposals
+	Snapshots     atomic.Uint64 // snapshots received completely
+	SnapshotBytes atomic.Uint64 // total size of their streams
 	receiving     atomic.Int64  // ns
 	restoring     atomic.Int64  // ns
 }
 
-// Receiving returns how long the snapshots took from their first byte until they were checked and
-// safe on this node's disk.
+// Receiving returns the total time from each snapshot's first byte until it was verified and durable on this node.
 func (t *Traffic) Receiving() time.Duration { return time.Duration(t.receiving.Load()) }
 
-// Restoring returns how long it took to put them in the place of the state, up to the flush.
+// Restoring returns the total time spent replacing the state with received snapshots, including the flush.
 func (t *Traffic) Restoring() time.Duration { return time.Duration(t.restoring.Load()) }
 
-// received notes a snapshot that is checked.
+// received counts a verified snapshot.
 func (t *Traffic) received(bytes int64, took time.Duration) {
 	t.Snapshots.Add(1)
 	t.SnapshotBytes.Add(uint64(bytes))

@@ -10,39 +10,39 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// transport stands between raft and the given transport. It clamps what a leader claims to be committed, never sends a placeholder, skips
-// received entries that were compacted here, lets this replica be a candidate at once, and remembers who accepted this node as a leader and
-// when, for [Replica.Verify].
+// transport wraps the underlying Raft transport. It clamps the commit index in outgoing requests, refuses to send
+// placeholders, skips received entries that are already compacted, and can trigger an immediate election. For
+// [Replica.Verify], it also tracks each peer's latest acknowledgment of this replica's leadership.
 type transport struct {
 	raft.Transport
 	preVote raft.WithPreVote
 	inbox   chan raft.RPC
-	// compacted returns the newest snapshot's last entry; index 0: there is none.
+	// compacted returns the newest snapshot's last entry. The index is 0 if there is no snapshot.
 	compacted func() (index, term uint64)
 	quit      chan struct{}
-	forwarded chan struct{} // closed when nothing more comes to inbox
+	forwarded chan struct{} // closed when forwarding to inbox has stopped
 	once      sync.Once
 	noClamp   bool // tests only
-	teller    *commitNotifier
+	notifier  *commitNotifier
 	pacer     *pacer
-	// keep is called around a snapshot that is sent.
-	keep func(id raft.ServerID, term uint64, send func() error) error
-	// settle makes durable what raft has stored of its term.
-	settle func() error
-	// silenced reports whether this replica must not speak as a leader.
+	// pinLog wraps the sending of a snapshot.
+	pinLog func(id raft.ServerID, term uint64, send func() error) error
+	// syncWAL makes the stored term durable.
+	syncWAL func() error
+	// silenced reports whether this replica must not send requests as a leader.
 	silenced func() bool
 
-	sent     atomic.Uint64 // requests so far
+	sent     atomic.Uint64 // sequence number of the last request
 	mu       sync.Mutex
 	answers  map[raft.ServerID]answer
 	matches  map[raft.ServerID]match
-	answered chan struct{} // closed at the next answer, see news
+	answered chan struct{} // closed at the next response; see nextResponse
 }
 
-// answer is a peer's newest acceptance of this node as a leader.
+// answer identifies the latest request for which a peer acknowledged this replica as the leader.
 type answer struct{ term, request uint64 }
 
-// match is up to where a peer has said that its log is the same as that of this node as the leader of a term.
+// match is a peer's match index: the index up to which its log agrees with this replica's, as the leader of a term.
 type match struct{ term, index uint64 }
 
 var (
@@ -53,8 +53,8 @@ var (
 func newTransport(c *Config, compacted func() (index, term uint64)) (*transport, error) {
 	t := &transport{Transport: c.Transport, inbox: make(chan raft.RPC), compacted: compacted, quit: make(chan struct{}),
 		forwarded: make(chan struct{}), noClamp: c.hooks.noClamp,
-		keep:     func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
-		settle:   func() error { return nil },
+		pinLog:   func(_ raft.ServerID, _ uint64, send func() error) error { return send() },
+		syncWAL:  func() error { return nil },
 		silenced: func() bool { return false },
 		answers:  map[raft.ServerID]answer{}, matches: map[raft.ServerID]match{}, answered: make(chan struct{})}
 	switch {
@@ -66,19 +66,19 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 		}
 		t.Transport = n
 	default:
-		t.Transport = &loner{addr: raft.ServerAddress(c.Node)}
+		t.Transport = &nullTransport{addr: raft.ServerAddress(c.Node)}
 	}
 	var ok bool
 	if t.preVote, ok = t.Transport.(raft.WithPreVote); !ok {
 		return nil, errors.New("the transport does not support pre-vote")
 	}
-	t.teller, t.pacer = newCommitNotifier(t.quit), newPacer(c.Heartbeat, t.quit)
-	t.teller.send = t.Transport.AppendEntries
+	t.notifier, t.pacer = newCommitNotifier(t.quit), newPacer(c.Heartbeat, t.quit)
+	t.notifier.send = t.Transport.AppendEntries
 	if n, ok := t.Transport.(*netTransport); ok {
-		t.teller.send = n.append // which does not wait for a node to come back
+		t.notifier.send = n.append // unlike AppendEntries, does not wait for an unreachable node
 	}
-	if _, alone := t.Transport.(*loner); !alone {
-		go t.teller.run()
+	if _, alone := t.Transport.(*nullTransport); !alone {
+		go t.notifier.run()
 	}
 	if inner := t.Transport.Consumer(); inner != nil {
 		go t.forward(inner)
@@ -88,7 +88,7 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	return t, nil
 }
 
-// forward hands on what the inner transport receives.
+// forward passes the inner transport's requests on to Raft.
 func (t *transport) forward(inner <-chan raft.RPC) {
 	defer close(t.forwarded)
 	for {
@@ -99,7 +99,7 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 				rpc.Command = t.skip(q)
 			case *raft.InstallSnapshotRequest:
 				if q.Size == unsized {
-					own := *q // the sender may still read its own
+					own := *q // the sender may still read the original
 					q, rpc.Command, rpc.Reader = &own, &own, &chunkReader{src: rpc.Reader, q: &own}
 				}
 				if t.has(q) {
@@ -118,39 +118,39 @@ func (t *transport) forward(inner <-chan raft.RPC) {
 	}
 }
 
-// skip returns a received request without the entries that a snapshot of this replica contains: they were committed, so they are the same.
-// Raft would look for them in the log and, if they were compacted, refuse the request. Its leader, which only does not know how far this
-// replica is because answers were lost, would go back further, and at last send a snapshot that is older than ours.
+// skip removes the entries that this replica's snapshot covers from a received request. They are committed, so they
+// must match. Raft would look for them in the log, and reject the request if they were compacted. A leader that has
+// only missed some responses would then back up further, and finally send a snapshot older than this replica's.
 func (t *transport) skip(a *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
 	index, term := t.compacted()
 	if a.PrevLogEntry >= index || isHeartbeat(a) {
-		return a // and heartbeats name no entry
+		return a // nothing to skip; heartbeats refer to no entry
 	}
 	c := *a
 	c.PrevLogEntry, c.PrevLogTerm, c.Entries = index, term, nil
 	if n := index - a.PrevLogEntry; n <= uint64(len(a.Entries)) {
 		if l := a.Entries[n-1]; l.Index != index || l.Term != term {
-			return a // raft says what it thinks of it
+			return a // a mismatch is left to Raft
 		}
 		c.Entries = a.Entries[n:]
 	}
 	return &c
 }
 
-// has reports whether a snapshot is older than this replica's own. A leader sends one if it has compacted its log beyond what it knows this
-// replica to have.
+// has reports whether an offered snapshot is older than this replica's own. A leader sends such a snapshot if it has
+// compacted its log beyond this replica's last known match index.
 func (t *transport) has(q *raft.InstallSnapshotRequest) bool {
 	index, _ := t.compacted()
 	return q.LastLogIndex < index
 }
 
-// decline says that a snapshot's content is here already, which lets the leader go on behind it.
+// decline acknowledges a snapshot without installing it, so that the leader continues with the entries after it.
 func decline(rpc raft.RPC, q *raft.InstallSnapshotRequest) {
-	_, err := io.Copy(io.Discard, rpc.Reader) // the connection goes on behind it
+	_, err := io.Copy(io.Discard, rpc.Reader) // drain the stream, because the connection is reused
 	rpc.Respond(&raft.InstallSnapshotResponse{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax}, Term: q.Term, Success: err == nil}, err)
 }
 
-// elect makes this replica a candidate: raft takes a request to be one at once, as it would from a leader that steps down.
+// elect starts an election immediately, by injecting the TimeoutNow request of a leadership transfer.
 func (t *transport) elect(self raft.ServerID) {
 	req := &raft.TimeoutNowRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(self), Addr: t.EncodePeer(self, t.LocalAddr())}}
 	select {
@@ -159,13 +159,13 @@ func (t *transport) elect(self raft.ServerID) {
 	}
 }
 
-// greet has a peer answer something that changes nothing, for the sake of the connection: whether it would vote in a term that is long over.
-func (t *transport) greet(self, id raft.ServerID, target raft.ServerAddress) {
+// warmUp opens a connection to a peer, by sending a pre-vote request for term 0, which has no effect.
+func (t *transport) warmUp(self, id raft.ServerID, target raft.ServerAddress) {
 	req := &raft.RequestPreVoteRequest{RPCHeader: raft.RPCHeader{ProtocolVersion: raft.ProtocolVersionMax, ID: []byte(self), Addr: t.EncodePeer(self, t.LocalAddr())}}
 	_ = t.preVote.RequestPreVote(id, target, req, &raft.RequestPreVoteResponse{})
 }
 
-// stop ends what this replica hears. What it sends goes on.
+// stop stops delivering inbound requests. Outbound requests continue.
 func (t *transport) stop() {
 	t.once.Do(func() { close(t.quit) })
 	<-t.forwarded
@@ -174,16 +174,17 @@ func (t *transport) stop() {
 // Consumer implements raft.Transport.
 func (t *transport) Consumer() <-chan raft.RPC { return t.inbox }
 
-// guard returns a request as it may be sent.
+// guard returns a request in a form that is safe to send.
 //
-// A follower takes commit = min(the leader's, its last index), also when its entries behind those of this request are of an old term and
-// will be replaced. So the leader claims no more than the request itself shows to be the same.
+// A follower sets its commit index to the minimum of the leader's and its own last index, even if its entries after
+// this request's are from an old term and will be overwritten. So guard clamps the commit index to the last entry that
+// the request proves to match.
 //
-// A placeholder stands for an entry that was compacted away while the request was put together; sent, it would replace a command by
-// nothing. Raft sees the error, looks again and sends a snapshot.
+// A placeholder stands for an entry that was compacted while the request was being built. Sending it would replace a
+// command with a no-op. guard fails instead, and Raft retries with a snapshot.
 func (t *transport) guard(a *raft.AppendEntriesRequest) (*raft.AppendEntriesRequest, error) {
 	if t.silenced() {
-		return nil, errHangs
+		return nil, errDiskStalled
 	}
 	for _, e := range a.Entries {
 		if len(e.Extensions) > 0 {
@@ -191,14 +192,14 @@ func (t *transport) guard(a *raft.AppendEntriesRequest) (*raft.AppendEntriesRequ
 		}
 	}
 	if shown := a.PrevLogEntry + uint64(len(a.Entries)); a.LeaderCommitIndex > shown && !t.noClamp {
-		c := *a // raft uses its request again
+		c := *a // Raft reuses the request
 		c.LeaderCommitIndex = shown
 		a = &c
 	}
 	return a, nil
 }
 
-// AppendEntries implements raft.Transport. Heartbeats come this way.
+// AppendEntries implements raft.Transport. It also carries heartbeats.
 func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a *raft.AppendEntriesRequest, resp *raft.AppendEntriesResponse) (err error) {
 	if isHeartbeat(a) {
 		t.pacer.hold(id)
@@ -208,7 +209,7 @@ func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a
 		return err
 	}
 	request := t.sent.Add(1)
-	t.teller.sending(id, target, a)
+	t.notifier.sending(id, target, a)
 	if quorum || len(a.Entries) == 0 {
 		err = t.Transport.AppendEntries(id, target, a, resp)
 	} else {
@@ -216,8 +217,8 @@ func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a
 	}
 	if err == nil && resp.Success && resp.Term == a.Term {
 		t.accept(id, answer{a.Term, request})
-		t.agree(id, a)
-		t.teller.shown(id, a)
+		t.advanceMatch(id, a)
+		t.notifier.acknowledged(id, a)
 	}
 	return err
 }
@@ -225,25 +226,25 @@ func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a
 // InstallSnapshot implements raft.Transport.
 func (t *transport) InstallSnapshot(id raft.ServerID, target raft.ServerAddress, a *raft.InstallSnapshotRequest, resp *raft.InstallSnapshotResponse, data io.Reader) error {
 	if a.Size == unsized {
-		sent := inPieces(data)
+		sent := chunked(data)
 		defer sent.Close()
 		data = sent
 	}
-	return t.keep(id, a.Term, func() error { return t.Transport.InstallSnapshot(id, target, a, resp, data) })
+	return t.pinLog(id, a.Term, func() error { return t.Transport.InstallSnapshot(id, target, a, resp, data) })
 }
 
-// agree notes that a peer has what a request showed.
-func (t *transport) agree(id raft.ServerID, a *raft.AppendEntriesRequest) {
+// advanceMatch updates a peer's match index after it has accepted a request.
+func (t *transport) advanceMatch(id raft.ServerID, a *raft.AppendEntriesRequest) {
 	m := match{a.Term, a.PrevLogEntry + uint64(len(a.Entries))}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if was := t.matches[id]; m.term > was.term || m.term == was.term && m.index > was.index {
 		t.matches[id] = m
-		t.stir()
+		t.broadcast()
 	}
 }
 
-// matched returns up to where a peer's log is the same as that of this node as the leader of a term.
+// matched returns a peer's match index for this replica's leadership in term, or 0.
 func (t *transport) matched(id raft.ServerID, term uint64) uint64 {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -259,16 +260,17 @@ func (t *transport) accept(id raft.ServerID, a answer) {
 	if was := t.answers[id]; a.request > was.request {
 		t.answers[id] = a
 	}
-	t.stir()
+	t.broadcast()
 }
 
-// stir wakes whoever waits for news. held: mu
-func (t *transport) stir() {
+// broadcast wakes the callers that wait on nextResponse. t.mu must be held.
+func (t *transport) broadcast() {
 	close(t.answered)
 	t.answered = make(chan struct{})
 }
 
-// accepted reports whether a peer has accepted this node as the leader of a term, in its answer to a request after a mark.
+// accepted reports whether a peer has acknowledged this replica as the leader of term, in a response to a request
+// numbered above since.
 func (t *transport) accepted(id raft.ServerID, term, since uint64) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -276,8 +278,9 @@ func (t *transport) accepted(id raft.ServerID, term, since uint64) bool {
 	return a.term == term && a.request > since
 }
 
-// news is closed at the next answer of a peer, or when nothing is being appended any more that a transfer waits for.
-func (t *transport) news() <-chan struct{} {
+// nextResponse returns a channel that is closed at the next response from any peer, or when the appends that a
+// leadership transfer waits for have drained.
+func (t *transport) nextResponse() <-chan struct{} {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.answered
@@ -297,8 +300,9 @@ func (t *transport) AppendEntriesPipeline(id raft.ServerID, target raft.ServerAd
 	return p, nil
 }
 
-// pipeline guards what is sent, and ends with the first bad answer. Raft reads no more answers behind that one; if it goes on to send,
-// which it decides by chance, it would wait for ever for room among the answers that nobody reads, and its peer for entries.
+// pipeline applies guard to every request, and closes itself at the first failed response. Raft stops reading responses
+// after a failure, but its select may still choose to send. That send would block forever behind the unread responses,
+// and the peer would get no more entries.
 type pipeline struct {
 	raft.AppendPipeline
 	t      *transport
@@ -318,24 +322,24 @@ func (p *pipeline) AppendEntries(a *raft.AppendEntriesRequest, resp *raft.Append
 	if p.t.pacer.redundant(p.id, &p.last, a) {
 		return nil, nil // Raft reads futures only from Consumer
 	}
-	p.t.teller.sending(p.id, p.target, a)
+	p.t.notifier.sending(p.id, p.target, a)
 	return p.AppendPipeline.AppendEntries(a, resp)
 }
 
 // Consumer implements raft.AppendPipeline.
 func (p *pipeline) Consumer() <-chan raft.AppendFuture { return p.done }
 
-// collect hands on the answers up to the first bad one.
+// collect forwards responses, up to and including the first failure.
 func (p *pipeline) collect() {
 	for {
 		select {
 		case f := <-p.AppendPipeline.Consumer():
 			bad := f.Error() != nil || !f.Response().Success
 			if !bad {
-				p.t.agree(p.id, f.Request())
+				p.t.advanceMatch(p.id, f.Request())
 			}
 			if !bad && f.Response().Term == f.Request().Term {
-				p.t.teller.shown(p.id, f.Request())
+				p.t.notifier.acknowledged(p.id, f.Request())
 			}
 			select {
 			case p.done <- f:
@@ -343,7 +347,7 @@ func (p *pipeline) collect() {
 				return
 			}
 			if bad {
-				_ = p.AppendPipeline.Close() // what is being sent returns
+				_ = p.AppendPipeline.Close() // unblocks a send in progress
 				return
 			}
 		case <-p.quit:
@@ -363,14 +367,14 @@ func (t *transport) RequestPreVote(id raft.ServerID, target raft.ServerAddress, 
 	return t.preVote.RequestPreVote(id, target, a, resp)
 }
 
-// sever ends connections, so that requests on them end.
+// sever closes all connections, which fails their in-flight requests.
 func (t *transport) sever() {
 	if n, ok := t.Transport.(*netTransport); ok {
 		n.sever()
 	}
 }
 
-// discard gives up a transport that raft was not started with. One that was given stays the giver's.
+// discard releases a transport that Raft was never started with. It leaves Config.Transport open for its owner.
 func (t *transport) discard() {
 	t.stop()
 	if n, ok := t.Transport.(*netTransport); ok {
@@ -386,36 +390,43 @@ func (t *transport) Close() error {
 	return nil
 }
 
-// loner is the transport of a replica that nobody else reaches.
-type loner struct{ addr raft.ServerAddress }
+// nullTransport is the transport of a replica without a network.
+type nullTransport struct{ addr raft.ServerAddress }
 
-func (l *loner) Consumer() <-chan raft.RPC     { return nil }
-func (l *loner) LocalAddr() raft.ServerAddress { return l.addr }
+func (l *nullTransport) Consumer() <-chan raft.RPC     { return nil }
+func (l *nullTransport) LocalAddr() raft.ServerAddress { return l.addr }
 
-func (l *loner) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
+func (l *nullTransport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {
 	return nil, errAlone
 }
 
-func (l *loner) AppendEntries(raft.ServerID, raft.ServerAddress, *raft.AppendEntriesRequest, *raft.AppendEntriesResponse) error {
+func (l *nullTransport) AppendEntries(raft.ServerID, raft.ServerAddress, *raft.AppendEntriesRequest,
+	*raft.AppendEntriesResponse) error {
 	return errAlone
 }
 
-func (l *loner) RequestVote(raft.ServerID, raft.ServerAddress, *raft.RequestVoteRequest, *raft.RequestVoteResponse) error {
+func (l *nullTransport) RequestVote(raft.ServerID, raft.ServerAddress, *raft.RequestVoteRequest,
+	*raft.RequestVoteResponse) error {
 	return errAlone
 }
 
-func (l *loner) RequestPreVote(raft.ServerID, raft.ServerAddress, *raft.RequestPreVoteRequest, *raft.RequestPreVoteResponse) error {
+func (l *nullTransport) RequestPreVote(raft.ServerID, raft.ServerAddress, *raft.RequestPreVoteRequest,
+	*raft.RequestPreVoteResponse) error {
 	return errAlone
 }
 
-func (l *loner) InstallSnapshot(raft.ServerID, raft.ServerAddress, *raft.InstallSnapshotRequest, *raft.InstallSnapshotResponse, io.Reader) error {
+func (l *nullTransport) InstallSnapshot(raft.ServerID, raft.ServerAddress, *raft.InstallSnapshotRequest,
+	*raft.InstallSnapshotResponse, io.Reader) error {
 	return errAlone
 }
 
-func (l *loner) TimeoutNow(raft.ServerID, raft.ServerAddress, *raft.TimeoutNowRequest, *raft.TimeoutNowResponse) error {
+func (l *nullTransport) TimeoutNow(raft.ServerID, raft.ServerAddress, *raft.TimeoutNowRequest,
+	*raft.TimeoutNowResponse) error {
 	return errAlone
 }
 
-func (l *loner) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte { return []byte(addr) }
-func (l *loner) DecodePeer(b []byte) raft.ServerAddress                     { return raft.ServerAddress(b) }
-func (l *loner) SetHeartbeatHandler(func(raft.RPC))                         {}
+func (l *nullTransport) EncodePeer(_ raft.ServerID, addr raft.ServerAddress) []byte {
+	return []byte(addr)
+}
+func (l *nullTransport) DecodePeer(b []byte) raft.ServerAddress { return raft.ServerAddress(b) }
+func (l *nullTransport) SetHeartbeatHandler(func(raft.RPC))     {}

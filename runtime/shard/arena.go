@@ -7,22 +7,22 @@ import (
 )
 
 const (
-	chunkBytes   = 2 << 10   // allocated at once for small values; one that is still needed keeps them all
-	largestSpare = 256 << 10 // a buffer that has outgrown this is not kept
-	maxSpareKeys = 1024      // nor is an overlay with more keys: clearing a map costs as much as it ever held
+	chunkBytes   = 2 << 10   // allocation unit for small values; one live value pins the whole chunk
+	largestSpare = 256 << 10 // larger buffers are not reused
+	maxSpareKeys = 1024      // larger overlays are not reused: clearing a map costs as much as its peak size
 )
 
-// arena is the memory that is reused for evaluating one batch after another.
+// An arena holds the buffers that are reused from one batch to the next.
 type arena struct {
 	body    []byte
 	scratch []byte
-	chunk   []byte // values are appended, and never written over
+	chunk   []byte // append-only; values are never overwritten
 	tx      Tx
 	answers []answer
 	writes  []keyedWrite   // the batch's newest write of each key
 	overlay map[string]int // kind + key → index in writes
 
-	lastEvents int // in the previous entry, as an estimate for the next
+	lastEvents int // number of events in the previous entry, as a capacity hint
 }
 
 // A keyedWrite is the newest value of a key within a batch.
@@ -32,7 +32,7 @@ type keyedWrite struct {
 	cache bool
 }
 
-// encode returns the bytes of a value, which are the caller's.
+// encode returns the encoding of a value. The caller owns the result.
 func (r *arena) encode(value any) []byte {
 	r.scratch = wire.Append(r.scratch[:0], value)
 	n := len(r.scratch)
@@ -47,8 +47,8 @@ func (r *arena) encode(value any) []byte {
 	return r.chunk[end-n : end : end]
 }
 
-// vacate makes the room ready for the next batch.
-func (r *arena) vacate() {
+// reset prepares the arena for the next batch.
+func (r *arena) reset() {
 	if max(cap(r.body), cap(r.scratch)) > largestSpare {
 		*r = arena{}
 	}

@@ -12,30 +12,30 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// A batch is what becomes one entry: the joined writes of the commands that succeeded.
+// A batch accumulates the writes of successful commands, and becomes one Raft entry.
 type batch struct {
-	*arena   // until the batch is settled
-	base     Meta
-	now      int64          // ms, the entry's time
-	deferred int            // size of the state writes, which are added to the body last
-	recent   *readCache     // what is known of committed values
-	freeze   Freeze         // with what the batch changes of it
-	events   []domain.Event // typed, for consumers in this process
-	began    time.Time      // when the latest round of evaluation began
-	proposed time.Time      // only kept if somebody wants to know
-	serial   uint64
-	format   int // of the cluster; 0: the first
-	forgot   bool
+	*arena    // valid until the batch is settled
+	base      Meta
+	now       int64          // the entry's time, in Unix milliseconds
+	deferred  int            // size of the state writes, which are added to the body last
+	recent    *readCache     // cache of committed values
+	freeze    Freeze         // the freeze, including this batch's changes
+	events    []domain.Event // decoded, for consumers in this process
+	began     time.Time      // when the latest round of evaluation began
+	proposed  time.Time      // set only if Config.Committed is
+	serial    uint64
+	format    int // the cluster format; 0 means the first
+	expiryRan bool
 
 	opened       time.Time   // when the first round began
 	closed       bool        // all further replies wait for the commit
-	acknowledged int         // replies that were sent
+	acknowledged int         // number of replies already sent
 	timer        *time.Timer // closes the batch, if it was left open
 
 	lookups, scans uint64 // see Stats
 }
 
-// answer is a reply that waits for the commit.
+// An answer is a reply that is held until the batch is settled.
 type answer struct {
 	req   *Request
 	reply Reply
@@ -43,12 +43,12 @@ type answer struct {
 
 func newBatch(base Meta, recent *readCache, now time.Time, room *arena) *batch {
 	recent.at(base.Base)
-	room.vacate()
+	room.reset()
 	return &batch{arena: room, base: base, recent: recent, freeze: base.Freeze, now: max(now.UnixMilli(), base.Time),
 		began: now, opened: now}
 }
 
-// head is the sequence number of the batch's last event so far.
+// head returns the sequence number of the last event, including the batch's own.
 func (b *batch) head() uint64 { return b.base.Head + uint64(len(b.events)) }
 
 // empty reports whether there is nothing to commit.
@@ -56,7 +56,7 @@ func (b *batch) empty() bool { return b.size() == 0 }
 
 func (b *batch) size() int { return len(b.body) + b.deferred }
 
-// lookup finds what is known of a key without the store: this batch's value, or a recent one.
+// lookup finds a key in the batch's writes or in the read cache, without reading the store.
 func (b *batch) lookup(kind store.Kind, k []byte) ([]byte, bool) {
 	b.scratch = append(append(b.scratch[:0], byte(kind)), k...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
@@ -74,8 +74,8 @@ func (b *batch) wrote(kind store.Kind, key string) bool {
 	return ok
 }
 
-// learned remembers what the store said of a key.
-func (b *batch) learned(kind store.Kind, k, val []byte) {
+// cacheRead adds the result of a store lookup to the read cache.
+func (b *batch) cacheRead(kind store.Kind, k, val []byte) {
 	b.scratch = append(append(b.scratch[:0], byte(kind)), k...)
 	b.recent.put(string(b.scratch), val)
 }
@@ -140,7 +140,7 @@ func (b *batch) deleteRange(kind store.Kind, from, to []byte) {
 	b.body = wire.AppendDeleteRange(b.body, byte(kind), from, to)
 }
 
-// join takes over what a successful command wrote and emitted.
+// join merges the writes and events of a successful command into the batch.
 func (b *batch) join(tx *Tx) {
 	for _, w := range tx.own {
 		b.set(w)
@@ -160,7 +160,7 @@ func (b *batch) join(tx *Tx) {
 	}
 }
 
-// entry finishes the batch.
+// entry finishes the batch and returns its encoding.
 func (b *batch) entry() []byte {
 	b.appendState()
 	b.lastEvents = len(b.events)

@@ -2,13 +2,13 @@ package shard
 
 import "time"
 
-// tidyEvery is how long a service rests after it has looked at everything that it keeps.
+// tidyEvery is the pause between two complete cleanup passes.
 const tidyEvery = time.Hour
 
-// tidyUp asks the service to drop what has ended.
+// tidyUp is the internal request for one step of [Spec.Tidy].
 type tidyUp struct{}
 
-// tidy has the service look for what has ended: the next part of its state at every tick, until it has seen all.
+// tidy enqueues a cleanup step if a pass is due. A pass takes one step per tick until it has covered the whole state.
 func (a *Actor) tidy() {
 	if a.leading && a.spec.Tidy != nil && a.cfg.Now().Sub(a.tidied) >= tidyEvery {
 		a.enqueue(&Request{Cmd: &tidyUp{}})

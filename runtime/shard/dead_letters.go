@@ -11,19 +11,20 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Codes of the operations that shards answer for every service, on the wire like a service's own, which count from 1.
+// Codes of the dead-letter operations, which every service has. They share the code space of the service's own
+// operations, which start at 1.
 const (
 	OpLetters   uint16 = 0xff01 // Letters → []domain.DeadLetter
 	OpRedeliver uint16 = 0xff02 // domain.Redeliver → nothing
 )
 
-// Letters asks a shard for dead letters: those of one log in order, and no more than Limit.
+// Letters is the query for up to Limit of a shard's dead letters. Those from the same log are in log order.
 type Letters struct {
 	Limit int `cbor:"1,keyasint"`
 }
 
-// letter is what is stored of an event that no retry could get applied.
-type letter struct {
+// deadLetter is the stored form of an event whose handler failed on every retry.
+type deadLetter struct {
 	Producer string           `cbor:"1,keyasint"`
 	Shard    int              `cbor:"2,keyasint"`
 	Seq      uint64           `cbor:"3,keyasint"`
@@ -39,8 +40,8 @@ func letterKey(producer string, shard int, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(cursorKey(producer, shard), seq)
 }
 
-// event is what was parked. Its data stay encoded if this version cannot read them.
-func (l *letter) event() domain.Event {
+// event returns the original event. Its data stays encoded if this version cannot decode it.
+func (l *deadLetter) event() domain.Event {
 	ev := domain.Event{Seq: l.Seq, Type: l.Type, At: l.ParkedAt, Subject: l.Subject, Author: l.Author, Data: l.Data}
 	if wire.DecodeEventData(&ev) == nil {
 		_, ev.Subject, ev.Author, ev.Rev = ev.Data.(domain.EventData).Header()
@@ -48,21 +49,21 @@ func (l *letter) event() domain.Event {
 	return ev
 }
 
-// park puts an event into the dead-letter list.
+// park moves an event to the dead-letter list.
 func (a *Actor) park(b *batch, d *delivery, ev *domain.Event, cause error) {
 	raw, ok := ev.Data.([]byte)
 	if !ok {
 		raw = wire.Marshal(ev.Data)
 	}
-	l := letter{d.sub.Producer, d.shard, ev.Seq, ev.Type, ev.Subject, raw, cause.Error(),
+	l := deadLetter{d.sub.Producer, d.shard, ev.Seq, ev.Type, ev.Subject, raw, cause.Error(),
 		time.UnixMilli(b.now).UTC(), ev.Author}
 	b.set(write{kind: store.KindDead, key: letterKey(l.Producer, l.Shard, l.Seq), val: wire.Marshal(l)})
 	a.cfg.Logger.Error("event moved to dead letters", "service", a.spec.Service, "shard", a.cfg.Index, "producer", l.Producer,
 		"from", l.Shard, "seq", l.Seq, "error", cause)
 }
 
-// count notes how many dead letters the shard has, so that whoever asks for it costs nothing.
-func (a *Actor) count() {
+// countDeadLetters refreshes the cached count that [Actor.Parked] returns.
+func (a *Actor) countDeadLetters() {
 	if !a.leading {
 		return
 	}
@@ -72,10 +73,10 @@ func (a *Actor) count() {
 	a.parked.Store(n)
 }
 
-// Parked returns how many dead letters there were some seconds ago, if the shard leads here; elsewhere it is 0.
+// Parked returns the number of dead letters as of a few seconds ago. It is 0 unless this replica leads.
 func (a *Actor) Parked() int64 { return a.parked.Load() }
 
-// letterHandlers are the operations about dead letters, for a shard of the service.
+// letterHandlers returns the dead-letter operations for a service.
 func (a *Actor) letterHandlers(spec *Spec) []Handler {
 	return []Handler{
 		Query(OpLetters, func(v *View, q *Letters) ([]domain.DeadLetter, error) { return a.listLetters(v, spec, q) }),
@@ -87,7 +88,7 @@ func (a *Actor) letterHandlers(spec *Spec) []Handler {
 
 func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []domain.DeadLetter, err error) {
 	v.scan(store.KindDead, nil, func(_, val []byte) bool {
-		var l letter
+		var l deadLetter
 		if len(out) >= q.Limit {
 			return false
 		}
@@ -102,24 +103,24 @@ func (a *Actor) listLetters(v *View, spec *Spec, q *Letters) (out []domain.DeadL
 	return out, err
 }
 
-// redeliver lets the service take a parked event, whose effects have the time of the command. The letter goes in
-// the same entry as they come.
+// redeliver applies a dead letter's event, at the time of the command. The effects and the deletion of the dead letter
+// commit in the same entry.
 func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator may redeliver an event.")
 	}
-	var l letter
+	var l deadLetter
 	var err error
 	key := letterKey(c.Letter.Producer, c.Letter.From, c.Letter.Seq)
 	if !tx.read(store.KindDead, key, func(val []byte) { err = wire.Unmarshal(val, &l) }) {
 		return domain.Errorf(domain.NotFound, "Dead letter %v was not found. It may already have been delivered.", c.Letter)
 	}
-	sub := spec.to(l.Producer)
+	sub := spec.subscriptionTo(l.Producer)
 	if err == nil && sub == nil {
 		err = fmt.Errorf("%s no longer subscribes to %s", spec.Service, l.Producer)
 	}
 	if err == nil {
-		err = sub.retake(tx, l.event())
+		err = sub.reapply(tx, l.event())
 	}
 	if err != nil {
 		return &domain.Error{Kind: domain.Conflict,
@@ -129,17 +130,17 @@ func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 	return nil
 }
 
-// retake lets the consumer's handler apply an event that was parked. One that an older version did not know, and that
-// is of no interest to this one, has no effect.
-func (s *Subscription) retake(tx *Tx, ev domain.Event) error {
+// reapply runs the consumer's handler on a dead letter's event. It is a no-op for an event type that an older version
+// did not know, and that this version knows but does not subscribe to.
+func (s *Subscription) reapply(tx *Tx, ev domain.Event) error {
 	if s.On[ev.Type] == nil && ev.Type.Known() {
 		return nil
 	}
 	return s.take(tx, &ev)
 }
 
-// to returns the subscription to a producer's events, nil if there is none.
-func (s *Spec) to(producer string) *Subscription {
+// subscriptionTo returns the subscription to a producer, or nil.
+func (s *Spec) subscriptionTo(producer string) *Subscription {
 	i := slices.IndexFunc(s.Subscriptions, func(sub Subscription) bool { return sub.Producer == producer })
 	if i < 0 {
 		return nil
@@ -147,14 +148,14 @@ func (s *Spec) to(producer string) *Subscription {
 	return &s.Subscriptions[i]
 }
 
-// LetterSlot returns the slot that a dead letter, as it is stored, is for; ok is false if the service does not listen
-// to the producer any more.
+// LetterSlot returns the slot to which a stored dead letter is routed. ok is false if the service no longer subscribes
+// to the producer.
 func (s *Spec) LetterSlot(value []byte) (slot domain.Slot, ok bool, err error) {
-	var l letter
+	var l deadLetter
 	if err := wire.Unmarshal(value, &l); err != nil {
 		return 0, false, err
 	}
-	sub := s.to(l.Producer)
+	sub := s.subscriptionTo(l.Producer)
 	if sub == nil {
 		return 0, false, nil
 	}

@@ -7,15 +7,16 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Bounds of a Decoded.
+// Size limits of a [Decoded].
 const (
 	decodedValues  = 512
 	largestDecoded = 1 << 10 // bytes
 )
 
-// Decoded spares the decoding of values that are read again and again, or moments after they were written. It only
-// knows what some bytes mean: which bytes a key has is asked of the Tx each time, so it is never behind the state.
-// Values are copied by assignment; nobody may change what they point to. The zero value is ready, for one shard.
+// Decoded is a direct-mapped cache of decoded values, for keys that are read often or soon after a write. Every Get
+// reads the key's bytes from the Tx and compares them with the cached bytes, so the cache is never stale. Values are
+// copied by assignment, so data that they point to must not be modified. The zero value is ready to use. A Decoded
+// belongs to one shard.
 type Decoded[T any] struct{ places []decoded[T] }
 
 type decoded[T any] struct {
@@ -23,7 +24,7 @@ type decoded[T any] struct {
 	value T
 }
 
-// Get is [View.Get], except that it replaces all of value.
+// Get is like [View.Get], but overwrites all of value.
 func (d *Decoded[T]) Get(tx *Tx, k Key, value *T) bool {
 	return tx.read(store.KindState, k, func(b []byte) {
 		if p := d.place(k); len(b) > 0 && bytes.Equal(p.bytes, b) {
@@ -37,7 +38,7 @@ func (d *Decoded[T]) Get(tx *Tx, k Key, value *T) bool {
 	})
 }
 
-// Put is [Tx.Put], for a value that will be read soon, and all of whose fields are stored.
+// Put is like [Tx.Put], but also caches the value. All of the value's fields must be stored by its encoding.
 func (d *Decoded[T]) Put(tx *Tx, k Key, value *T) {
 	tx.Put(k, value)
 	w := &tx.own[len(tx.own)-1]
@@ -51,7 +52,7 @@ func (d *Decoded[T]) keep(k Key, b []byte, value *T) {
 	}
 }
 
-// place is where a key's value is, unless that of another key came later.
+// place returns the cache entry for a key. The entry may hold the value of a colliding key.
 func (d *Decoded[T]) place(k Key) *decoded[T] {
 	if d.places == nil {
 		d.places = make([]decoded[T], decodedValues)

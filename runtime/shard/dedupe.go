@@ -19,8 +19,8 @@ const (
 // bodyHashLen is the length of the hash of a request's body, which precedes the stored reply.
 const bodyHashLen = 8
 
-// maxForget bounds how many derived ids one batch forgets.
-const maxForget = 512
+// maxExpired limits the replies to derived IDs that one batch expires.
+const maxExpired = 512
 
 func minuteOf(t time.Time) uint32 { return uint32(max(t.Unix(), 0) / 60) }
 
@@ -36,9 +36,9 @@ func expiryKey(minute uint32, id []byte) []byte {
 	return append(binary.BigEndian.AppendUint32([]byte{dedupeExpiry}, minute), id...)
 }
 
-// remembered looks a command up. A command of the same id with another body, or a generated id that is older than what
-// is remembered, is an error.
-func (a *Actor) remembered(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply any, found bool, err error) {
+// storedReply returns the reply of a command that has already been executed. It fails if the ID was used with a
+// different body, or if a generated ID is older than the deduplication window.
+func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply any, found bool, err error) {
 	if !m.ID.Derived() && m.ID.Time().UnixMilli() < tx.batch.now-domain.GeneratedTTL.Milliseconds() {
 		return nil, false,
 			domain.CodeOutcomeUnknown.Errorf("The request is too old, according to the servers' clocks, to tell whether " +
@@ -58,17 +58,17 @@ func (a *Actor) remembered(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply a
 	return reply, found, err
 }
 
-// evidentFormat is the cluster format from which on every member's program lets an item answer for its creation.
-// Only writing goes by it: whoever leads next may not have heard of it yet.
+// evidentFormat is the first cluster format in which every member can deduplicate a [Creation] by finding its item.
+// Only writes check the format. Reads must not, because a new leader may not have learned it yet.
 const evidentFormat = 5
 
-// evident reports whether the state shows that a command was executed, so that it needs no record.
+// evident reports whether the state itself shows that a command was executed, so that it needs no dedupe record.
 func (h *Handler) evident(m *domain.Meta, cmd any) bool {
 	return h.unique != nil && !m.ID.Derived() && h.unique(cmd)
 }
 
-// remember adds the reply under the command's id to the command's own writes.
-func remember(tx *Tx, m *domain.Meta, reply any) {
+// storeReply adds the dedupe record for a command to the command's own writes.
+func storeReply(tx *Tx, m *domain.Meta, reply any) {
 	k, v := dedupeKey(m.ID), wire.Append(binary.BigEndian.AppendUint64(nil, m.Body), reply)
 	tx.reindex(store.KindDedupe, k, nil, v)
 	tx.set(store.KindDedupe, k, v)
@@ -78,16 +78,16 @@ func remember(tx *Tx, m *domain.Meta, reply any) {
 	}
 }
 
-// forget drops what is too old to be remembered. It begins at most once a minute of the entries' time, and goes on with
-// every batch as long as there is more. What a batch drops that does not commit is found again a minute later.
-func (a *Actor) forget(b *batch) {
-	if b.forgot {
+// expireReplies deletes expired dedupe records. A pass starts at most once per minute of entry time, and continues in
+// each batch until no backlog remains. If a batch does not commit, the next pass finds its records again.
+func (a *Actor) expireReplies(b *batch) {
+	if b.expiryRan {
 		return
 	}
-	b.forgot = true
+	b.expiryRan = true
 	now := time.UnixMilli(b.now)
 	if b.base.Time != 0 && minuteOf(now) != minuteOf(time.UnixMilli(b.base.Time)) {
-		old := minuteOf(now.Add(-domain.GeneratedTTL)) // ids of this minute may be up to GeneratedTTL old: kept
+		old := minuteOf(now.Add(-domain.GeneratedTTL)) // this minute is kept: its IDs may still be valid
 		b.deleteRange(store.KindDedupe, []byte{dedupeGenerated}, binary.BigEndian.AppendUint32([]byte{dedupeGenerated}, old))
 		a.unindexReplies(b, old)
 		if a.expired == nil {
@@ -99,12 +99,12 @@ func (a *Actor) forget(b *batch) {
 	}
 	from, n := a.expired, 0
 	a.expired = nil
-	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal} // what the batch itself remembers does not expire today
+	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal} // committed records only: the batch's own are not due yet
 	v.scanFrom(store.KindDedupe, []byte{dedupeExpiry}, from, func(k, _ []byte) bool {
 		if binary.BigEndian.Uint32(k[1:]) > minuteOf(now) {
 			return false
 		}
-		if n == maxForget {
+		if n == maxExpired {
 			a.expired = k
 			return false
 		}
@@ -117,10 +117,10 @@ func (a *Actor) forget(b *batch) {
 	})
 }
 
-// repliesOverdue reports whether there are replies that should have been forgotten long ago.
+// repliesOverdue reports whether any dedupe record expired more than expiryGrace ago.
 func (a *Actor) repliesOverdue() (overdue bool) {
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
-	now := a.cfg.Now().Add(-longOver)
+	now := a.cfg.Now().Add(-expiryGrace)
 	for class, before := range map[byte]time.Time{dedupeGenerated: now.Add(-domain.GeneratedTTL), dedupeExpiry: now} {
 		v.scan(store.KindDedupe, []byte{class}, func(k, _ []byte) bool {
 			overdue = overdue || binary.BigEndian.Uint32(k[1:]) < minuteOf(before)

@@ -7,22 +7,22 @@ import (
 	"ticketing/runtime/store"
 )
 
-// delivery is a part of a producer shard's log on its way into this shard.
+// A delivery is the internal request to apply a range of a producer's event log to this shard.
 type delivery struct {
 	sub    *Subscription
-	shard  int // of the producer
+	shard  int // index of the producer's shard
 	from   Cursor
 	upto   Cursor
 	events []domain.Event
-	park   uint64 // the event to park if it fails once more; 0: none
-	lazy   bool   // the cursor may stay if nothing comes of the events
+	park   uint64 // sequence number of the event that becomes a dead letter if it fails again, or 0
+	lazy   bool   // the cursor need not advance if the events have no effect
 }
 
-// delivered answers a delivery: where the cursor stands, and the event that failed, if one did.
+// delivered is the reply to a delivery: the committed cursor, and the event that failed, if any.
 type delivered struct {
 	cursor Cursor
 	failed uint64
-	frozen bool // nothing was delivered, because nothing may be for a while
+	frozen bool // nothing was delivered, because the shard is frozen
 	passed bool // the last events had no effect, so the cursor was not moved past them
 	err    error
 }
@@ -44,14 +44,13 @@ func (c Cursor) append(b []byte) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, c.Epoch), c.Seq)
 }
 
-// deliver applies events in order, and moves the cursor in the same batch. It stops before an event whose
-// handler fails, and when the batch is full or has taken long enough; more says that the rest is to be
-// delivered with a later batch.
+// deliver applies events in order, and advances the cursor in the same batch. It stops before an event whose handler
+// fails, or when the batch reaches its size or time limit. more reports that the remaining events need a later batch.
 func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 	a.Stats.Deliveries.Add(1)
 	tx := a.begin(b)
 	if have := tx.cursor(d.sub.Producer, d.shard); cursorRule && have != d.from {
-		b.answer(r, Reply{Value: delivered{cursor: have}}) // somebody else has delivered: nothing to do
+		b.answer(r, Reply{Value: delivered{cursor: have}}) // lost the compare-and-set to another delivery
 		return false
 	}
 	if b.freeze.holds(b.now) {
@@ -62,7 +61,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 	var out delivered
 	for i := range d.events {
 		ev := &d.events[i]
-		if i > 0 && (b.size() >= maxBatch || a.cfg.Now().Sub(began) > maxEval) { // an event may be the work of a slow rule
+		if i > 0 && (b.size() >= maxBatch || a.cfg.Now().Sub(began) > maxEval) { // an event may run a slow rule
 			reach, more = Cursor{d.upto.Epoch, d.events[i-1].Seq}, true
 			d.events = d.events[i:]
 			break
@@ -77,7 +76,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 			break
 		}
 	}
-	if d.lazy && reach == d.upto && b.empty() { // no entry for a cursor alone
+	if d.lazy && reach == d.upto && b.empty() { // avoid an entry that only moves the cursor
 		reach, out.passed = d.from, true
 	}
 	if reach != d.from {
@@ -92,7 +91,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 	return false
 }
 
-// event evaluates one event in a buffer of its own.
+// event evaluates one event in its own Tx, and merges the Tx into the batch on success.
 func (a *Actor) event(b *batch, sub *Subscription, ev *domain.Event) error {
 	tx := a.begin(b)
 	tx.at, tx.inOrder = ev.At, true

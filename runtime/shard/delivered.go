@@ -6,13 +6,13 @@ import (
 	"ticketing/domain"
 )
 
-// Delivered reports whether every event that other shards' logs hold for this one now has been applied. Logs that
-// cannot be read, and events that a handler refuses, are not delivered.
+// Delivered reports whether this shard has applied every event that its producers' logs currently hold for it. An
+// unreadable log, or an event that its handler still rejects, counts as not delivered.
 func (a *Actor) Delivered(ctx context.Context) (bool, error) {
 	return a.DeliveredFrom(ctx, a.cfg.Source)
 }
 
-// DeliveredFrom is [Actor.Delivered] for the logs as the given source reads them.
+// DeliveredFrom is like [Actor.Delivered], but reads the logs from source.
 func (a *Actor) DeliveredFrom(ctx context.Context, source Source) (bool, error) {
 	spec := a.cfg.Spec()
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}

@@ -1,7 +1,7 @@
-// Package shard is the engine under every service. One [Actor] per shard takes commands, queries and other shards'
-// events from its mailbox, evaluates them sequentially against the shard's state, and commits their writes as one Raft
-// entry. A service declares its handlers and subscriptions in a [Spec]. It works with a [Tx] or a [View], and never
-// sees Raft, Pebble or actors.
+// Package shard implements the replicated state machine that every service runs on. One [Actor] per shard takes
+// commands, queries and other shards' events from its mailbox, evaluates them sequentially against the shard's state,
+// and commits their writes as one Raft entry. A service declares its handlers and subscriptions in a [Spec]. It works
+// with a [Tx] or a [View], and never sees Raft, Pebble or actors.
 //
 // # Batching
 //
@@ -15,15 +15,15 @@
 //
 // A command whose writes may be lost can call [Tx.AllowEarlyReply]. As long as a batch has only such commands, it stays
 // open for up to [Config.CommitDelay], and their replies wait only for the leadership check. A replica that is the only
-// voter needs no messages for that check, and replies at once. Any other request closes the batch: every later reply
-// in it waits for the commit, so an early reply never depends on a write that must be durable. A query is evaluated
-// after that commit. The open batch is proposed like any other, and is discarded if leadership is lost before.
+// voter needs no messages for that check, and replies at once. Any other request closes the batch: every later reply in
+// it waits for the commit, so an early reply never depends on a write that must be durable. A query is evaluated after
+// that commit. The open batch is proposed like any other, and is discarded if leadership is lost first.
 //
 // # Fencing
 //
 // An entry carries base, the index of the last entry that the leader had applied when it evaluated the batch. [Machine]
 // executes the entry only if the replica's base is the same. A lower base means that the leader was stale: every
-// replica rejects the entry, and the actor evaluates the batch again. A higher base is impossible, and stops the
+// replica rejects the entry, and the actor tells the callers to retry. A higher base is impossible, and stops the
 // process.
 //
 // # Event bus
@@ -38,9 +38,9 @@
 //
 // # Indexes
 //
-// An [Index] derives its rows from a service's other tables, and changes in the same entry as they do. [Backfill] builds
-// it for existing data, one bucket of slots at a time. A bucket's rows are maintained from its first step on, and are
-// complete after its last. The table '#' holds the progress.
+// An [Index] derives its rows from a service's other tables, and changes in the same entry as they do. [Backfill]
+// builds it for existing data, one bucket of slots at a time. A bucket's rows are maintained from its first step on,
+// and are complete after its last. The table '#' holds the progress.
 //
 // # Keys
 //

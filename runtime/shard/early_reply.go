@@ -17,7 +17,7 @@ const (
 	immediately                // no other replica can lead
 )
 
-// commitDue closes an open batch whose [Config.CommitDelay] is over.
+// commitDue closes an open batch whose [Config.CommitDelay] has elapsed.
 type commitDue struct{ b *batch }
 
 // AllowEarlyReply lets the shard reply to the command before its writes commit, if losable accepts every key that it

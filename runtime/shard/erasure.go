@@ -18,7 +18,7 @@ const (
 	OpFindErasable uint16 = 0xff40 // ErasureScan → FoundKeys
 	OpErase        uint16 = 0xff41 // EraseRecords → nothing
 	OpBarrier      uint16 = 0xff42 // EmitBarrier → nothing; the reply's position is at or after the barrier
-	OpPassed       uint16 = 0xff43 // domain.Position → whether the shard has consumed that log so far
+	OpPassed       uint16 = 0xff43 // domain.Position → whether the shard has consumed up to it
 )
 
 // kindRedactedEvent occurs only in log entries, from format 6 on. Its value replaces a stored event.
@@ -31,8 +31,8 @@ type Eraser struct {
 	Tables string
 	// QuotesOnly are those of Tables in which only quoted parents have to be found. Their other rows are not indexed.
 	QuotesOnly string
-	// Unfiltered passes every row of Tables to Match, so the service has no erasure index. Otherwise Match sees only the
-	// rows whose value contains the ID of an erased author or quotes an erased item, and the service must register
+	// Unfiltered passes every row of Tables to Match, so the service has no erasure index. Otherwise Match sees only
+	// the rows whose value contains the ID of an erased author or quotes an erased item, and the service must register
 	// [BackfillHandler].
 	Unfiltered bool
 	// Match reports whether the erasures concern a row, and Erase erases the row if they still do.
@@ -121,7 +121,7 @@ func (e *Eraser) redact(es domain.Erasures, kind store.Kind, val []byte) []byte 
 			return wire.AppendEventOf(nil, &ev)
 		}
 	case store.KindDead:
-		var l letter
+		var l deadLetter
 		if wire.Unmarshal(val, &l) != nil {
 			return nil
 		}

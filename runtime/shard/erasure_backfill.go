@@ -31,7 +31,7 @@ func (e *Eraser) backfill(tx *Tx) (more bool, err error) {
 		return false, nil
 	}
 	// A step iterates over committed records. The batch must not hold records from before the marker, or expire any.
-	if tx.batch.wrote(store.KindErasureIndex, erasureMarker) || tx.batch.forgot {
+	if tx.batch.wrote(store.KindErasureIndex, erasureMarker) || tx.batch.expiryRan {
 		return true, nil
 	}
 	next := Key{byte(store.KindState)}

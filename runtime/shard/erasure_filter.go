@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// An erasureFilter spares a scan the decoding of records that erasures cannot concern, which is most of its cost. It
-// has false positives, but no false negatives.
+// An erasureFilter lets a scan skip records that the erasures cannot affect without decoding them, which is most of a
+// scan's cost. It has false positives, but no false negatives.
 type erasureFilter struct {
 	erasures domain.Erasures
 	authors  []domain.ID

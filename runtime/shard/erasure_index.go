@@ -9,9 +9,9 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// The erasure index leads from a [term] to the state rows, events and replies that contain it. The engine derives the
-// rows from the encoded records, and writes them in the same entry. A row has no value, and holds nothing that its
-// record does not. See the package comment for the keys.
+// The erasure index is an inverted index from a [term] to the state rows, events and replies that contain it. The
+// engine derives the rows from the encoded records, and writes them in the same entry. A row has no value, and holds
+// nothing that its record does not. See the package comment for the keys.
 //
 // Events and the replies to generated command IDs expire in bulk. Their rows are grouped into segments, so that they
 // can be deleted by range as well. A lookup costs a seek for each segment.
@@ -69,8 +69,8 @@ func indexRowKey(kind store.Kind, k Key, t term) []byte {
 	return append(binary.BigEndian.AppendUint32(segment, t), k...)
 }
 
-// indexWrites calls fn with the writes that follow when the terms of a record change. There are none before the
-// backfill has begun.
+// indexWrites calls fn with the index writes for a record whose terms change. There are none before the backfill has
+// begun.
 func (v *View) indexWrites(kind store.Kind, k Key, old, now []term, fn func(write)) {
 	if slices.Equal(old, now) || !v.erasureIndexBegun() {
 		return
@@ -96,7 +96,7 @@ func (tx *Tx) reindex(kind store.Kind, k Key, old, val []byte) {
 
 // reindexState is reindex for a state row, and must precede the write. Most values are new and must not cost a lookup,
 // so a value is compared only with an old one that is in memory. A service that removes a term from a row has just read
-// the row. If it has not, the index keeps a row that leads to nothing, but never lacks one.
+// the row. If it has not, the index keeps a dangling row, but never misses a record.
 func (tx *Tx) reindexState(k Key, val []byte) {
 	e := tx.eraser
 	if !e.indexed(store.KindState, k) {
@@ -139,7 +139,7 @@ func (a *Actor) unindexReplies(b *batch, minute uint32) {
 	a.unindexSegments(b, replySegment(0), replySegment(minute))
 }
 
-// unindexEvents deletes the rows of the events before first. In the segment that remains in part, it may leave rows to
+// unindexEvents deletes the rows of the events before first. In the partly retained segment, it may leave some rows for
 // the next call.
 func (a *Actor) unindexEvents(b *batch, first uint64) {
 	if first > b.head() {

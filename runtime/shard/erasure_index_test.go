@@ -152,7 +152,7 @@ func (w indexWorld) together(requests ...*Request) (last Reply) {
 		box.queue = append(box.queue, r)
 	}
 	box.mu.Unlock()
-	box.Send(enough{})
+	box.Send(gatherDone{})
 	for _, r := range requests {
 		if r.Code == 0 {
 			continue

@@ -11,17 +11,19 @@ import (
 	"ticketing/runtime/replica"
 )
 
-// worthwhile reports whether the queue should become a batch now. An entry costs as much as evaluating some commands, so a batch waits a
-// few milliseconds for company if it is less than half of the one before (its callers are about to ask again), or if nobody waits for it
-// (only other shards' events). On a busy node entries take longer, so batches wait longer and there are fewer of them.
-func (a *Actor) worthwhile() bool {
-	if a.gathered || 2*len(a.pending) >= a.crowd && slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
+// batchReady reports whether the queue should become a batch now, and otherwise starts the group commit timer. An entry
+// costs as much as several commands, so a batch waits a few milliseconds for more requests if it is less than half the
+// size of the previous one (whose callers are about to send again), or if it has only internal requests, for which no
+// client waits. Entries take longer on a busy node, so batches there wait longer and are fewer.
+func (a *Actor) batchReady() bool {
+	if a.gathered || 2*len(a.pending) >= a.lastSize &&
+		slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
 		a.gathered = false
 		return true
 	}
 	if !a.gather {
 		a.gather = true
-		time.AfterFunc(max(min(max(a.took, minGather), maxGather), a.linger), func() { a.self.Send(enough{}) })
+		time.AfterFunc(max(min(max(a.took, minGather), maxGather), a.linger), func() { a.self.Send(gatherDone{}) })
 	}
 	return false
 }
@@ -36,7 +38,7 @@ func lingerAfter(n int) time.Duration {
 // evaluate turns the queue into a batch, and submits it.
 func (a *Actor) evaluate() {
 	due := a.open != nil && a.open.closed
-	if !a.leading || a.inflight || !due && (len(a.pending) == 0 || !a.worthwhile()) {
+	if !a.leading || a.inflight || !due && (len(a.pending) == 0 || !a.batchReady()) {
 		return
 	}
 	b := a.nextBatch()
@@ -51,7 +53,7 @@ func (a *Actor) nextBatch() *batch {
 	}
 	now, b := a.cfg.Now(), a.open
 	if b == nil {
-		b = newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.room)
+		b = newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.arena)
 		a.batches++
 		b.serial = a.batches
 	}
@@ -62,10 +64,10 @@ func (a *Actor) nextBatch() *batch {
 	return b
 }
 
-// fill evaluates requests from the queue until it is empty, or the batch is full or has taken long enough.
+// fill evaluates queued requests until the queue is empty, or the batch reaches its size or time limit.
 func (a *Actor) fill(b *batch) {
 	done, acknowledged := 0, b.acknowledged
-	var rest *Request // of a delivery that was cut; it goes behind the other requests, which must not wait for all of it
+	var rest *Request // the remainder of a split delivery, requeued last so that it does not starve other requests
 	for done < len(a.pending) {
 		r := a.pending[done]
 		if h := a.handlers[r.Code]; h == nil || !h.write {
@@ -74,7 +76,7 @@ func (a *Actor) fill(b *batch) {
 			}
 		}
 		done++
-		if more := a.one(b, r); more {
+		if more := a.evaluateRequest(b, r); more {
 			rest = r
 			break
 		}
@@ -84,7 +86,7 @@ func (a *Actor) fill(b *batch) {
 			break
 		}
 	}
-	a.crowd, a.linger = done-(b.acknowledged-acknowledged), 0
+	a.lastSize, a.linger = done-(b.acknowledged-acknowledged), 0
 	if rest == nil && !slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
 		a.linger = lingerAfter(len(b.events))
 	}
@@ -109,7 +111,7 @@ func (a *Actor) submit(b *batch) {
 		go func() { a.self.Send(committed{b: b, checkOnly: true, err: a.log.Verify()}) }()
 		return
 	}
-	a.forget(b)
+	a.expireReplies(b)
 	entry := b.entry()
 	if a.cfg.Committed != nil {
 		b.proposed = a.cfg.Now()
@@ -121,8 +123,9 @@ func (a *Actor) submit(b *batch) {
 	}()
 }
 
-// one evaluates a request into the batch. more says that a delivery was cut and continues in a later batch.
-func (a *Actor) one(b *batch, r *Request) (more bool) {
+// evaluateRequest evaluates a request into the batch. more reports that a delivery was split, and continues in a later
+// batch.
+func (a *Actor) evaluateRequest(b *batch, r *Request) (more bool) {
 	if d, ok := r.Cmd.(*delivery); ok {
 		return a.deliver(b, r, d)
 	}
@@ -166,7 +169,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 	tx.at = m.At
 	return a.guarded(tx, func() (any, error) {
 		if dedupe && (r.Again || !m.Fresh) {
-			if reply, found, err := a.remembered(tx, h, m, r.Cmd); found || err != nil {
+			if reply, found, err := a.storedReply(tx, h, m, r.Cmd); found || err != nil {
 				return reply, err
 			}
 		}
@@ -182,7 +185,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		if len(tx.own) > 0 || len(tx.events) > 0 {
 			final := mode == immediately && m.Fresh // the reply stays in this process, so no retry can follow
 			if !final && (tx.Format() < evidentFormat || !h.evident(m, r.Cmd)) {
-				remember(tx, m, reply)
+				storeReply(tx, m, reply)
 			}
 			emitAudit(tx, m, r.Cmd, reply)
 			b.join(tx)
@@ -202,7 +205,7 @@ func emitAudit(tx *Tx, m *domain.Meta, cmd, reply any) {
 	}
 }
 
-// begin returns an empty Tx, which takes the place of the one before.
+// begin resets and returns the batch's Tx, which invalidates the previous one.
 func (a *Actor) begin(b *batch) *Tx {
 	tx := &b.tx
 	clear(tx.own)
@@ -213,7 +216,8 @@ func (a *Actor) begin(b *batch) *Tx {
 	return tx
 }
 
-// guarded runs a service's code. A panic is our bug: it fails the command, is logged, and the shard goes on.
+// guarded runs service code and recovers from panics. A panic is a bug: it is logged and fails the command, but the
+// shard keeps running.
 func (a *Actor) guarded(_ *Tx, fn func() (any, error)) (value any, err error) {
 	defer func() {
 		switch p := recover().(type) {
@@ -231,8 +235,8 @@ func (a *Actor) guarded(_ *Tx, fn func() (any, error)) (value any, err error) {
 // superseded reports whether the state has changed since a batch began, which means that another replica has led.
 func (a *Actor) superseded(b *batch) bool { return a.cfg.Machine.Meta().Base != b.base.Base }
 
-// outdated reports whether a batch was evaluated on a stale state. An entry finds that out when it is applied. A
-// leadership check does not, because leadership may have been lost and regained before it.
+// outdated reports whether a batch was evaluated on a stale state. Fencing detects that when an entry is applied. A
+// leadership check does not detect it, because leadership may have been lost and regained before it.
 func (a *Actor) outdated(c committed) bool {
 	if c.checkOnly {
 		return a.superseded(c.b)
@@ -247,7 +251,7 @@ func (a *Actor) settle(c committed) {
 	a.took = a.cfg.Now().Sub(c.b.began)
 	if c.err == nil && a.outdated(c) {
 		a.Stats.Stale.Add(1)
-		c.err = replica.ErrNotLeader // nothing was done; our state has moved on, so the callers' next try sees it
+		c.err = replica.ErrNotLeader // nothing was applied, and a retry will see the newer state
 	}
 	if c.err != nil {
 		a.fail(c.b, c.err)
@@ -274,7 +278,7 @@ func (a *Actor) fail(b *batch, err error) {
 	a.abandon(b)
 	failed := retry("The outcome is unknown. It is safe to retry the same request.")
 	if errors.Is(err, replica.ErrNotLeader) {
-		failed = a.elsewhere("This shard is changing leaders.")
+		failed = a.redirect("This shard is changing leaders.")
 	}
 	for _, w := range b.answers {
 		a.reply(w.req, failed)

@@ -16,24 +16,24 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Bounds of a feed.
+// Size limits of a feed.
 const (
-	tailEvents = 512       // newest events kept in memory, per shard
-	tailBytes  = 512 << 10 // and their encoded size
-	pollEvents = 512       // events in one poll's answer
-	pollBytes  = 512 << 10 // and their encoded size
+	tailEvents = 512       // newest events cached in memory, per shard
+	tailBytes  = 512 << 10 // their total encoded size
+	pollEvents = 512       // events returned by one poll
+	pollBytes  = 512 << 10 // their total encoded size
 )
 
 var (
-	// ErrTrimmed says that events after the cursor were dropped already: the consumer must begin again from the state.
+	// ErrTrimmed means that events after the cursor have been deleted. The consumer must bootstrap from the state.
 	ErrTrimmed = errors.New("shard: the events after this cursor are no longer retained")
-	// ErrAhead says that the cursor is past the end of a complete log, or of another epoch: the log is not the
-	// one that the consumer read.
+	// ErrAhead means that the cursor is beyond the end of a fully replayed log, or belongs to another epoch. Either
+	// way, this is not the log that the consumer has been reading.
 	ErrAhead = errors.New("shard: the cursor does not belong to this event log")
 )
 
-// A Cursor is a place in a shard's event log: up to Seq, inclusive. Epoch 0 stands for whatever epoch there is, and is
-// only used by consumers that never read anything.
+// A Cursor is a position in a shard's event log. It covers the events up to and including Seq. Epoch 0 matches any
+// epoch, and is used only by consumers that have not read anything yet.
 type Cursor struct {
 	Epoch uint64 `cbor:"1,keyasint"`
 	Seq   uint64 `cbor:"2,keyasint"`
@@ -43,19 +43,18 @@ type Cursor struct {
 type Consumer struct {
 	Service string // the consuming service
 	Shard   int
-	Want    func(ev *domain.Event) bool // by header; nil: everything
+	Want    func(ev *domain.Event) bool // filters by header; nil accepts every event
 }
 
-// tailEvent is an event in memory; its data is decoded when the first consumer wants it.
+// A tailEvent is a cached event. Its data is decoded lazily, for the first consumer that wants it.
 type tailEvent struct {
-	ev      domain.Event // as published: never changed, because many read it
+	ev      domain.Event // immutable once published, because readers share it
 	size    int
 	decode  sync.Once
 	decoded any
 }
 
-// typed returns the event with its data decoded. An event that cannot be decoded keeps its bytes as
-// Data; handlers refuse it.
+// typed returns the event with its data decoded. If decoding fails, Data keeps the raw bytes, which handlers reject.
 func (t *tailEvent) typed() domain.Event {
 	ev := t.ev
 	t.decode.Do(func() {
@@ -66,8 +65,8 @@ func (t *tailEvent) typed() domain.Event {
 	return ev
 }
 
-// A Feed is the event log of one replica, as consumers read it: the newest events from memory,
-// older ones from the store.
+// A Feed serves one replica's event log to consumers by long polling. It reads the newest events from memory, and older
+// ones from the store. It is safe for concurrent use.
 type Feed struct {
 	shard store.ShardID
 	db    *pebble.DB
@@ -75,14 +74,14 @@ type Feed struct {
 
 	mu      sync.Mutex
 	meta    Meta
-	tail    []*tailEvent // the newest events without a gap, up to meta.Head
+	tail    []*tailEvent // the newest events, contiguous up to meta.Head
 	bytes   int
 	waiting map[*waiter]struct{}
 	acks    map[ack]uint64
-	// complete says that this replica has applied all that was committed. After a restart it first replays its log, and
-	// until then consumers may have read further than it remembers.
+	// complete is set if this replica has applied every committed entry. While a restarted replica replays its Raft
+	// log, a consumer's cursor may legitimately be ahead of it.
 	complete bool
-	over     bool // the replica is no longer here
+	over     bool // the replica has been closed or removed from this node
 }
 
 type ack struct {
@@ -90,7 +89,7 @@ type ack struct {
 	shard   int
 }
 
-// waiter is a poll that has read up to seen and found nothing.
+// A waiter is a blocked poll that has found no wanted event up to seen.
 type waiter struct {
 	want func(ev *domain.Event) bool
 	seen uint64
@@ -101,7 +100,7 @@ func newFeed(shard store.ShardID, db *pebble.DB, meta Meta, fatal func(error)) *
 	return &Feed{shard: shard, db: db, fatal: fatal, meta: meta, waiting: map[*waiter]struct{}{}, acks: map[ack]uint64{}}
 }
 
-// publish makes new events visible and wakes whoever wants one of them.
+// publish makes new events visible, and wakes the waiters that want one of them.
 func (f *Feed) publish(fresh []*tailEvent, meta Meta) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -118,18 +117,18 @@ func (f *Feed) publish(fresh []*tailEvent, meta Meta) {
 		f.bytes -= f.tail[drop].size
 		drop++
 	}
-	// what is behind it goes with the array, when append outgrows it: polls may still be reading there
+	// Polls may still be reading the evicted prefix, so it is not cleared. It is freed when append reallocates.
 	f.tail = f.tail[drop:]
 	for w := range f.waiting {
 		f.offer(w, fresh)
 	}
 }
 
-// offer wakes a waiter if one of the events is for it, and moves it on otherwise. held: mu
+// offer wakes a waiter if it wants one of the events, and advances its position otherwise. f.mu must be held.
 func (f *Feed) offer(w *waiter, fresh []*tailEvent) {
 	for _, t := range fresh {
 		if t.ev.Seq <= w.seen {
-			continue // replayed: the consumer had it before we restarted
+			continue // replayed after a restart; the consumer already has it
 		}
 		if w.want == nil || w.want(&t.ev) {
 			delete(f.waiting, w)
@@ -140,7 +139,7 @@ func (f *Feed) offer(w *waiter, fresh []*tailEvent) {
 	}
 }
 
-// reset starts over after the state was replaced.
+// reset drops the cached events and wakes all waiters, after a snapshot has replaced the state.
 func (f *Feed) reset(meta Meta) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -151,7 +150,7 @@ func (f *Feed) reset(meta Meta) {
 	}
 }
 
-// setComplete says whether the replica has applied all that was committed; what waits looks again.
+// setComplete records whether the replica has applied every committed entry, and wakes all waiters.
 func (f *Feed) setComplete(complete bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -162,7 +161,7 @@ func (f *Feed) setComplete(complete bool) {
 	}
 }
 
-// end makes polls return [ErrNoLog], those that wait too: there will be no more events, because the replica leaves.
+// end makes pending and future polls return [ErrNoLog]. It is called when the replica stops.
 func (f *Feed) end() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -180,10 +179,11 @@ func (f *Feed) Head() Cursor {
 	return Cursor{f.meta.Epoch, f.meta.Head}
 }
 
-// Poll returns the next events after a cursor that the consumer wants, and up to where it has looked. It waits for the
-// first one until wait is over or ctx ends, and then returns no events; upto may have moved. durable is the cursor that
-// the consumer has committed: what it has behind it may be dropped. Errors are ErrTrimmed, ErrAhead and ErrNoLog. The
-// events' data is shared: read only.
+// Poll returns the next events after a cursor that the consumer wants, and the cursor up to which it has scanned. If
+// there are none, it blocks until one arrives, wait elapses or ctx is done. upto may advance even if no events are
+// returned. durable acknowledges the consumer's committed cursor, up to which the log may be trimmed.
+//
+// Poll can fail with [ErrTrimmed], [ErrAhead] or [ErrNoLog]. The events' data is shared and must not be modified.
 func (f *Feed) Poll(ctx context.Context, c Consumer, after Cursor, durable uint64,
 	wait time.Duration) (evs []domain.Event, upto Cursor, err error) {
 	var timeout <-chan time.Time
@@ -193,7 +193,7 @@ func (f *Feed) Poll(ctx context.Context, c Consumer, after Cursor, durable uint6
 			return evs, upto, err
 		}
 		if w == nil {
-			after = upto // a page of the store without anything for us
+			after = upto // this page had no wanted events
 			continue
 		}
 		if timeout == nil {
@@ -205,22 +205,23 @@ func (f *Feed) Poll(ctx context.Context, c Consumer, after Cursor, durable uint6
 		case <-w.wake:
 			after = Cursor{upto.Epoch, w.seen}
 		case <-timeout:
-			return nil, Cursor{upto.Epoch, f.forget(w)}, nil
+			return nil, Cursor{upto.Epoch, f.removeWaiter(w)}, nil
 		case <-ctx.Done():
-			return nil, Cursor{upto.Epoch, f.forget(w)}, nil
+			return nil, Cursor{upto.Epoch, f.removeWaiter(w)}, nil
 		}
 	}
 }
 
-// forget takes a waiter off the list and returns up to where it has looked.
-func (f *Feed) forget(w *waiter) uint64 {
+// removeWaiter unregisters a waiter, and returns the sequence number up to which it has scanned.
+func (f *Feed) removeWaiter(w *waiter) uint64 {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	delete(f.waiting, w)
 	return w.seen
 }
 
-// next returns what there is after a cursor: events, or the end of a part without any, or a waiter at the log's head.
+// next returns one page of wanted events after a cursor, which may be empty. At the head of the log, it registers and
+// returns a waiter instead.
 func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, Cursor, *waiter, error) {
 	f.mu.Lock()
 	if f.over {
@@ -228,7 +229,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 		return nil, after, nil, ErrNoLog
 	}
 	meta := f.meta
-	if after.Epoch == 0 { // it never had anything: if it subscribes later than the log began, it begins with what is kept
+	if after.Epoch == 0 { // a new consumer starts at the oldest retained event
 		after.Epoch, after.Seq = meta.Epoch, max(after.Seq, meta.First-1)
 	}
 	f.acks[ack{c.Service, c.Shard}] = durable
@@ -258,7 +259,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 	return evs, upto, nil, nil
 }
 
-// fromTail picks from events in memory. The slice's elements are never changed once published.
+// fromTail selects from cached events. It needs no lock, because published elements are immutable.
 func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, upto Cursor) {
 	upto = after
 	size, picked := 0, make([]*tailEvent, 0, 128)
@@ -292,7 +293,7 @@ func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Even
 	for ok, n := it.First(), 0; ok && n < 8*pollEvents; ok, n = it.Next(), n+1 {
 		seq := binary.BigEndian.Uint64(it.Key()[len(it.Key())-8:])
 		if seq != upto.Seq+1 {
-			return evs, upto, ErrTrimmed // dropped between our look at the meta record and now
+			return evs, upto, ErrTrimmed // trimmed since meta was read
 		}
 		ev, err := wire.ReadEventHeader(seq, append([]byte(nil), it.Value()...))
 		if err != nil {
@@ -302,7 +303,7 @@ func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Even
 			if size += len(it.Value()); len(evs) > 0 && size > pollBytes || len(evs) == pollEvents {
 				return evs, upto, nil
 			}
-			_ = wire.DecodeEventData(&ev) // an undecodable event keeps its bytes: the handler refuses it, and it is parked
+			_ = wire.DecodeEventData(&ev) // on failure the bytes stay, and the event becomes a dead letter
 			evs = append(evs, ev)
 		}
 		upto.Seq = seq
@@ -321,8 +322,8 @@ func (f *Feed) eventKey(seq uint64) []byte {
 	return store.StateKey(f.shard, store.KindEvent, binary.BigEndian.AppendUint64(nil, seq))
 }
 
-// Since returns the cursor before the first kept event that happened at or after a time, by binary search: event times
-// within a shard are nearly monotone, so callers allow for the difference.
+// Since returns the cursor just before the first retained event whose time is at or after at. It uses binary search,
+// although event times within a shard are only nearly monotonic, so callers must allow a margin.
 func (f *Feed) Since(at time.Time) (Cursor, error) {
 	f.mu.Lock()
 	meta := f.meta
@@ -334,7 +335,7 @@ func (f *Feed) Since(at time.Time) (Cursor, error) {
 		if err != nil {
 			return Cursor{}, err
 		}
-		if !found || happened.Before(at) { // not found: dropped meanwhile
+		if !found || happened.Before(at) { // not found: trimmed concurrently
 			lo = mid + 1
 		} else {
 			hi = mid
@@ -343,7 +344,7 @@ func (f *Feed) Since(at time.Time) (Cursor, error) {
 	return Cursor{meta.Epoch, lo - 1}, nil
 }
 
-// timeOf returns when an event happened, if it is kept.
+// timeOf returns the time of an event, if it is still retained.
 func (f *Feed) timeOf(seq uint64) (at time.Time, found bool, err error) {
 	v, c, err := f.db.Get(f.eventKey(seq))
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -357,14 +358,14 @@ func (f *Feed) timeOf(seq uint64) (at time.Time, found bool, err error) {
 	return ev.At, err == nil, err
 }
 
-// Ack notes what a consumer that reads another replica's log has committed.
+// Ack records the committed cursor of a consumer that polls another replica.
 func (f *Feed) Ack(service string, shard int, durable uint64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.acks[ack{service, shard}] = durable
 }
 
-// heard reports whether a service has asked for events here.
+// heard reports whether a service has polled or acknowledged on this replica.
 func (f *Feed) heard(service string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -376,8 +377,9 @@ func (f *Feed) heard(service string) bool {
 	return false
 }
 
-// slowest returns which shard of the consumers, given with their numbers of shards, has the lowest durable cursor, and
-// that cursor. One that has not polled here yet counts as being at unheard, and all is false.
+// slowest returns the consumer shard with the lowest committed cursor, and that cursor. consumers maps services to
+// their numbers of shards. A shard that has not reported to this replica yet counts as being at unheard, and makes all
+// false.
 func (f *Feed) slowest(consumers map[string]int, unheard uint64) (who ack, seq uint64, all bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

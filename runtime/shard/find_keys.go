@@ -6,17 +6,17 @@ import (
 	"ticketing/domain"
 )
 
-// One step of [View.FindKeys] reads at most findRead rows and returns at most findMost keys, so that it does not hold
-// up the shard.
+// One step of [View.FindKeys] reads at most findRead rows and returns at most findMaxKeys keys, so that it does not
+// hold up the shard.
 const (
-	findRead = 4_096
-	findMost = 256
+	findRead    = 4_096
+	findMaxKeys = 256
 )
 
 // SpaceScan asks a shard for the next keys that belong to a space.
 type SpaceScan struct {
 	Space string `cbor:"1,keyasint"`
-	From  Key    `cbor:"2,keyasint,omitempty"` // the Next of the step before
+	From  Key    `cbor:"2,keyasint,omitempty"` // the previous step's Next
 }
 
 // FoundKeys is the result of one step of a scan. Next is empty after the last step.
@@ -36,7 +36,7 @@ type EraseKeys struct {
 func (v *View) FindKeys(from Key, match func(k Key, decode func(value any)) bool) (found FoundKeys) {
 	read := 0
 	v.ScanFrom(nil, from, func(k Key, decode func(any)) bool {
-		if read++; read > findRead || len(found.Keys) == findMost {
+		if read++; read > findRead || len(found.Keys) == findMaxKeys {
 			found.Next = slices.Clone(k)
 			return false
 		}

@@ -10,32 +10,32 @@ import (
 	"ticketing/domain"
 )
 
-// loadChunk is how many items of a bootstrap are handed over at a time.
+// loadChunk is the number of items that a bootstrap passes to the projection at a time.
 const loadChunk = 256
 
-// A Projection is a consumer that is not a Raft service: it keeps a copy of its own, which may be thrown away.
+// A Projection is a read model: a consumer whose state is not replicated by Raft, and can be discarded and rebuilt.
 type Projection interface {
-	// Cursor is up to where a producer's shard was applied; ok is false if it never was.
+	// Cursor returns the position up to which a producer shard's log has been applied. ok is false if there is none.
 	Cursor(producer string, shard int) (c Cursor, ok bool)
-	// Apply applies events and moves the cursor, as one.
+	// Apply applies events and advances the cursor atomically.
 	Apply(producer string, shard int, from Cursor, events []domain.Event, to Cursor) error
-	// Load takes items of a consistent view of the producer's state, as events that create them.
+	// Load adds items from a consistent snapshot of the producer's state, given as the events that create them.
 	Load(producer string, shard int, events []domain.Event) error
-	// Loaded ends a bootstrap: what was loaded is the state at the cursor.
+	// Loaded completes a bootstrap. The loaded items are the state as of the cursor.
 	Loaded(producer string, shard int, to Cursor) error
 }
 
-// An Exporter finds event logs and the state that they lead to, on this node or another.
+// An Exporter reads the event logs and the state of shards, on this node or another.
 type Exporter interface {
 	Source
-	// Export hands over a shard's whole state, as of one moment, as events that create it, and returns the cursor of the
-	// log that it is the state of. take owns the slice.
+	// Export streams a consistent snapshot of a shard's state to take, as the events that create it, and returns the
+	// log cursor that corresponds to the snapshot. take owns each slice.
 	Export(ctx context.Context, producer string, shard int, take func([]domain.Event) error) (Cursor, error)
 }
 
-// Follow keeps a projection up to date with one producer's shard until ctx ends. A projection that never began, or that
-// is too far behind (its events were dropped), or whose cursor belongs to another log, begins again from the producer's
-// state. Its consumer is called name.
+// Follow keeps a projection up to date with one producer shard until ctx is done, polling as the consumer name. It
+// bootstraps the projection from the producer's state if the projection is new, if its next events have been trimmed,
+// or if its cursor belongs to another log.
 func Follow(ctx context.Context, p Projection, name string, from Exporter, producer string, index int,
 	log *slog.Logger) {
 	f := follower{p, Consumer{Service: name, Shard: index}, from, producer, index}
@@ -63,7 +63,7 @@ func Follow(ctx context.Context, p Projection, name string, from Exporter, produ
 // followRetry is how long a follower waits after an error.
 const followRetry = 500 * time.Millisecond
 
-// follower is a projection's reading of one producer's shard.
+// A follower feeds one producer shard's log into a projection.
 type follower struct {
 	p        Projection
 	consumer Consumer
@@ -94,7 +94,7 @@ func (f follower) follow(ctx context.Context, at Cursor) error {
 	return nil
 }
 
-// bootstrap hands the shard's whole state to the projection, as of one moment.
+// bootstrap loads a consistent snapshot of the shard's state into the projection.
 func (f follower) bootstrap(ctx context.Context) error {
 	at, err := f.from.Export(ctx, f.producer, f.index, func(evs []domain.Event) error {
 		return f.p.Load(f.producer, f.index, evs)
@@ -105,7 +105,7 @@ func (f follower) bootstrap(ctx context.Context) error {
 	return f.p.Loaded(f.producer, f.index, at)
 }
 
-// Export hands over this replica's state as [Exporter] says.
+// Export streams this replica's state, as described for [Exporter].
 func (a *Actor) Export(take func([]domain.Event) error) (Cursor, error) {
 	var at Cursor
 	spec := a.cfg.Spec()

@@ -14,20 +14,20 @@ import (
 // MaxFreeze bounds how long a freeze may last.
 const MaxFreeze = 10 * time.Minute
 
-// frozenLook is how often a puller looks whether a freeze is over.
-const frozenLook = 20 * time.Millisecond
+// thawPollInterval is how often a puller checks whether a freeze has ended.
+const thawPollInterval = 20 * time.Millisecond
 
-// A Freeze is a shard's record that no events are delivered to it for a while. Commands go on. The zero value is none.
+// A Freeze is a replicated lease that suspends event delivery to a shard, so that snapshots of different shards are
+// consistent with each other. Commands continue. The zero value means no freeze.
 //
-// Whether it is in force is decided by the entries' own time: an entry at or after Until may deliver. So a
-// state whose record is there and whose time is before Until holds no delivery since the freeze was
-// committed, whoever led meanwhile.
+// Expiry is decided by entry time: an entry at or after Until may deliver events. So if a state has the record and its
+// time is before Until, it contains no delivery since the freeze committed, regardless of leader changes.
 type Freeze struct {
-	ID    string // whose it is
-	Until int64  // ms
+	ID    string // identifies the holder
+	Until int64  // Unix milliseconds
 }
 
-// holds reports whether an entry of a time, in ms, may deliver nothing.
+// holds reports whether the freeze blocks deliveries in an entry with the given time, in Unix milliseconds.
 func (f Freeze) holds(at int64) bool { return f.ID != "" && at < f.Until }
 
 var (
@@ -48,7 +48,7 @@ func decodeFreeze(v []byte) (Freeze, error) {
 	return Freeze{ID: string(v[8:]), Until: int64(binary.BigEndian.Uint64(v))}, nil
 }
 
-// freezeOf is what an operation on the kind meta makes of the freeze.
+// freezeOf returns the freeze that results from an operation on a [store.KindMeta] key.
 func freezeOf(op wire.Op) (Freeze, error) {
 	switch {
 	case string(op.Key) != string(freezeKey) || op.Op == wire.OpDeleteRange:
@@ -59,7 +59,7 @@ func freezeOf(op wire.Op) (Freeze, error) {
 	return decodeFreeze(op.Value)
 }
 
-// freezeFeeds asks for a freeze, and thawFeeds for its end.
+// Internal requests that start and end a freeze.
 type (
 	freezeFeeds struct {
 		id    string
@@ -68,20 +68,21 @@ type (
 	thawFeeds struct{ id string }
 )
 
-// Freeze stops deliveries to the shard until a time of its entries, at most [MaxFreeze] from now, and returns when that
-// is committed. The same id again moves the time. Only the leader can; Unavailable says that another freeze is in
-// force, that the shard does not lead here, or that the outcome is unknown: the same call may be repeated.
+// Freeze suspends deliveries to the shard until the given entry time, at most [MaxFreeze] from now, and returns once
+// that is committed. Another call with the same id moves the deadline. It must be called on the leader. An Unavailable
+// error means that another freeze is active, that this replica does not lead, or that the outcome is unknown. The call
+// is safe to retry.
 func (a *Actor) Freeze(ctx context.Context, id string, until time.Time) error {
-	return domain.Wrap("shard.Freeze", a.order(ctx, &freezeFeeds{id, until}))
+	return domain.Wrap("shard.Freeze", a.sendInternal(ctx, &freezeFeeds{id, until}))
 }
 
-// Thaw ends the freeze of an id, and does nothing if there is none of that id any more. The errors are those of Freeze.
+// Thaw ends the freeze with the given id. It is a no-op if that freeze is gone. It fails like [Actor.Freeze].
 func (a *Actor) Thaw(ctx context.Context, id string) error {
-	return domain.Wrap("shard.Thaw", a.order(ctx, &thawFeeds{id}))
+	return domain.Wrap("shard.Thaw", a.sendInternal(ctx, &thawFeeds{id}))
 }
 
-// order sends an internal command and waits for its reply.
-func (a *Actor) order(ctx context.Context, cmd any) error {
+// sendInternal sends an internal command and waits for its reply.
+func (a *Actor) sendInternal(ctx context.Context, cmd any) error {
 	r := &Request{Cmd: cmd, Reply: make(chan Reply, 1)}
 	a.self.Send(r)
 	select {
@@ -110,7 +111,7 @@ func (a *Actor) freezeFeeds(b *batch, c *freezeFeeds) error {
 	return nil
 }
 
-// thawFeeds takes the freeze of an id out of the state.
+// thawFeeds deletes the freeze record if it has the given ID.
 func (a *Actor) thawFeeds(b *batch, c *thawFeeds) {
 	if b.freeze.ID != c.id {
 		return
@@ -119,7 +120,7 @@ func (a *Actor) thawFeeds(b *batch, c *thawFeeds) {
 	b.set(write{kind: store.KindMeta, key: freezeKey})
 }
 
-// thawExpired removes the record of a freeze that is over and that nobody has ended.
+// thawExpired deletes the record of a freeze that expired without a call to Thaw.
 func (a *Actor) thawExpired() {
 	f := a.cfg.Machine.Meta().Freeze
 	if a.leading && f.ID != "" && !f.holds(a.cfg.Now().UnixMilli()) {
@@ -127,9 +128,9 @@ func (a *Actor) thawExpired() {
 	}
 }
 
-// awaitThaw returns when deliveries may go on, as far as this replica knows.
+// awaitThaw blocks until this replica's state has no active freeze, or ctx is done.
 func (a *Actor) awaitThaw(ctx context.Context) {
 	for ctx.Err() == nil && a.cfg.Machine.Meta().Freeze.holds(a.cfg.Now().UnixMilli()) {
-		pause(ctx, frozenLook)
+		pause(ctx, thawPollInterval)
 	}
 }

@@ -2,10 +2,10 @@
 
 package shard
 
-// The protections that a build tag switches off, one at a time, so that tests can show that they notice.
-// Nothing else sets these tags.
+// Safety mechanisms that the chaos build tags disable one at a time, to prove that the tests detect their absence. No
+// other build sets these tags.
 const (
 	fencing    = true // an entry is executed only on the state that it was evaluated on
-	dedupe     = true // a command that was committed before is answered as it was then
-	cursorRule = true // a delivery is applied only where the cursor is
+	dedupe     = true // a retry of a committed command gets the original reply
+	cursorRule = true // a delivery is applied only if it starts at the stored cursor
 )

@@ -13,10 +13,11 @@ import (
 // therefore cannot forget to update an index. Read it only where [View.IndexReady] says so.
 type Index struct {
 	Table byte
-	// Sources are the tables that the backfill reads, in ascending order. Dependencies are further tables that Rows reads.
+	// Sources are the tables that the backfill reads, in ascending order. Dependencies are further tables that Rows
+	// reads.
 	Sources, Dependencies string
-	// Group returns the unit that is indexed as a whole, such as the common prefix of an item's keys, in the key's slot.
-	// It sees the state before the key changes, and returns nil if the change cannot matter.
+	// Group returns the unit that is indexed as a whole, such as the common prefix of an item's keys, in the key's
+	// slot. It sees the state before the key changes, and returns nil if the change cannot matter.
 	Group func(v *View, k Key) Key
 	// Rows returns the rows of a group. They must be in the group's bucket, and no other group may have their keys.
 	Rows func(v *View, group Key) []Row
@@ -102,8 +103,8 @@ func (tx *Tx) updateIndexes() {
 	tx.changed = nil
 }
 
-// PutIndexed saves a hot path the two calls of [Index.Rows]. It calls write, whose changes the index in a table
-// ignores, and stores the rows that the caller knows to be the only difference. Use it for a group that is new.
+// PutIndexed lets a hot path avoid the two calls of [Index.Rows]. It calls write with maintenance of the given index
+// table turned off, and then stores rows, which must be the only change to that index. Use it for a new group.
 func (tx *Tx) PutIndexed(table byte, rows []Row, write func()) {
 	tx.bypassed = table
 	write()

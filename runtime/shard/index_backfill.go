@@ -17,7 +17,7 @@ const backfillKeys = 256
 // rows, so any node can send the next step. It needs [domain.Format7].
 type Backfill struct {
 	domain.Meta `cbor:"1,keyasint"`
-	First       domain.Slot `cbor:"2,keyasint"` // of the shard
+	First       domain.Slot `cbor:"2,keyasint"` // the shard's first slot
 	End         domain.Slot `cbor:"3,keyasint"` // exclusive
 }
 

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// WaitLeading returns when the shard leads here for the first time, or with ctx's error.
+// WaitLeading blocks until this replica has led the shard for the first time, or ctx is done.
 func (a *Actor) WaitLeading(ctx context.Context) error {
 	select {
 	case <-a.led:
@@ -17,26 +17,27 @@ func (a *Actor) WaitLeading(ctx context.Context) error {
 	}
 }
 
-// Start begins to follow the replica's leadership. self is the actor's own mailbox.
+// Start begins to track the replica's leadership. self is the actor's own mailbox.
 func (a *Actor) Start(ctx context.Context, self Sender) {
 	a.self, a.running = self, ctx
 	a.pullers.Go(func() { a.followLeadership(ctx) })
 }
 
-// Stop frees what the actor holds. The context of Start has ended, and the mailbox delivers nothing more.
+// Stop releases the actor's resources and waits for its goroutines. The context passed to Start must be done, and the
+// mailbox must deliver no more messages.
 func (a *Actor) Stop() {
 	a.Feed().end()
 	a.stepDown()
 	a.pullers.Wait()
 }
 
-// Leading reports whether the shard takes commands here.
+// Leading reports whether this replica leads the shard and accepts commands.
 func (a *Actor) Leading() bool { return a.lead.Load() }
 
-// How often the actor looks after itself.
+// Intervals of the actor's background work.
 const (
-	tickEvery = 10 * time.Second       // trimming
-	gainEvery = 250 * time.Millisecond // another try to lead, while that fails
+	tickEvery = 10 * time.Second       // log trimming and cleanup
+	gainEvery = 250 * time.Millisecond // retry after a failure to assume leadership
 )
 
 // UntilMultiple returns the time until the clock reaches the next multiple of d. Periodic work that waits this long
@@ -78,8 +79,8 @@ func (a *Actor) followLeadership(ctx context.Context) {
 	}
 }
 
-// turn takes or gives up leadership.
-func (a *Actor) turn(leading bool) {
+// setLeading assumes leadership or steps down.
+func (a *Actor) setLeading(leading bool) {
 	if !leading {
 		a.stepDown()
 		return
@@ -88,11 +89,11 @@ func (a *Actor) turn(leading bool) {
 		return
 	}
 	a.spec = a.cfg.Spec()
-	a.handlers = a.table(a.spec)
+	a.handlers = a.handlerTable(a.spec)
 	if a.spec.Gain != nil {
 		if err := a.spec.Gain(&View{shard: a.shard, db: a.log.DB(), fatal: a.fatal, codec: a.spec.Codec}); err != nil {
 			a.yield(err)
-			a.dismiss()
+			a.redirectPending()
 			return
 		}
 	}
@@ -100,7 +101,7 @@ func (a *Actor) turn(leading bool) {
 	a.leading, a.ledFrom = true, a.cfg.Machine.Meta().Head
 	a.Feed().setComplete(true)
 	a.lead.Store(true)
-	a.count()
+	a.countDeadLetters()
 	a.leadOnce.Do(func() { close(a.led) })
 	ctx, stop := context.WithCancel(a.running)
 	a.stop = stop
@@ -113,18 +114,18 @@ func (a *Actor) turn(leading bool) {
 // yieldEvery is how often a shard that cannot lead here tries to hand leadership to another replica.
 const yieldEvery = 5 * time.Second
 
-// yield notes why the shard cannot lead here, and hands leadership on: another node may be able to.
+// yield records why Gain failed, and transfers leadership to another replica, where it may succeed.
 func (a *Actor) yield(err error) {
 	if was := a.gainErr.Swap(&err); was == nil || (*was).Error() != err.Error() {
 		a.cfg.Logger.Error("shard failed to assume leadership", "service", a.spec.Service, "shard", a.cfg.Index, "error", err)
 	}
 	if now := a.cfg.Now(); now.Sub(a.yielded) >= yieldEvery {
 		a.yielded = now
-		a.pullers.Go(func() { _ = a.log.Transfer("") }) // alone, there is nobody to hand it to
+		a.pullers.Go(func() { _ = a.log.Transfer("") }) // fails if there is no other voter
 	}
 }
 
-// GainError says why the shard does not lead here although its replica does; nil if there is no such reason.
+// GainError returns the error that keeps the shard from leading although its replica is the Raft leader, or nil.
 func (a *Actor) GainError() error {
 	if err := a.gainErr.Load(); err != nil {
 		return *err
@@ -132,8 +133,8 @@ func (a *Actor) GainError() error {
 	return nil
 }
 
-// table returns the operations that the shard answers, by code. Two under one code are a bug of the service.
-func (a *Actor) table(spec Spec) map[uint16]*Handler {
+// handlerTable returns the shard's operations by code. It panics on a duplicate code, which is a bug in the service.
+func (a *Actor) handlerTable(spec Spec) map[uint16]*Handler {
 	all := slices.Concat(a.letterHandlers(&spec), spec.Eraser.handlers(), spec.Handlers)
 	m := make(map[uint16]*Handler, len(all))
 	for i := range all {
@@ -145,9 +146,9 @@ func (a *Actor) table(spec Spec) map[uint16]*Handler {
 	return m
 }
 
-// stepDown gives up leadership, if the shard has it here, and all who wait for it.
+// stepDown redirects all queued requests, and gives up leadership if the actor has it.
 func (a *Actor) stepDown() {
-	a.dismiss()
+	a.redirectPending()
 	if !a.leading {
 		return
 	}
@@ -163,10 +164,10 @@ func (a *Actor) stepDown() {
 	}
 }
 
-// dismiss sends everybody who waits to whoever leads.
-func (a *Actor) dismiss() {
+// redirectPending fails all queued requests with a retryable error and a leader hint.
+func (a *Actor) redirectPending() {
 	for _, r := range a.pending {
-		a.reply(r, a.elsewhere("This shard is changing leaders."))
+		a.reply(r, a.redirect("This shard is changing leaders."))
 	}
 	a.pending = nil
 	a.Stats.Queue.Store(0)

@@ -1,9 +1,9 @@
 package shard
 
-// Bounds of one page of a listing, so that it does not hold up the shard's commands.
+// Limits on one page of a listing, so that it does not delay the shard's commands.
 const (
-	listingKeys  = 2048 // looked at
-	listingItems = 32   // returned
+	listingKeys  = 2048 // keys scanned
+	listingItems = 32   // items returned
 )
 
 // A ListingQuery asks for the page of a [Listing] that starts at a key.
@@ -14,10 +14,11 @@ type ListingQuery struct {
 // A ListingPage is a part of a table, in key order. It may be empty and still have a next page.
 type ListingPage[T any] struct {
 	Items []T `cbor:"1,keyasint,omitempty"`
-	Next  Key `cbor:"2,keyasint,omitempty"` // empty: the shard has no more
+	Next  Key `cbor:"2,keyasint,omitempty"` // empty on the shard's last page
 }
 
-// Listing makes a query that pages through a table in all slots of the shard, and returns the values that match.
+// Listing returns a query handler that pages through a table in all slots of the shard, and returns the matching
+// values.
 func Listing[T any](code uint16, table byte, match func(*T) bool) Handler {
 	return Query(code, func(v *View, q *ListingQuery) (page ListingPage[T], err error) {
 		looked := 0

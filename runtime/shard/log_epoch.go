@@ -9,16 +9,16 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Renewal is what becomes of event logs, and of the places in them, when shards that were stopped start over: every
-// log begins an epoch, which no reader of before has seen.
+// A Renewal rewrites the metadata and cursors of stopped shards for a restore or a recovery. Every event log starts a
+// new epoch, which fences off readers that hold a cursor from before.
 type Renewal struct {
 	Epoch uint64
-	Logs  map[Producer]Meta // of all shards, before
+	Logs  map[Producer]Meta // the metadata of all shards before the renewal
 }
 
-// Pair returns what becomes of a pair of a shard's range, given without shard and kind; keep is false if nothing does.
-// A cursor beyond the end of its log moves to the end, one before its beginning to the beginning, and one in a log that
-// is gone to the start of a new one.
+// Pair returns the new value of a record, whose key excludes the shard and kind. keep is false if the record is
+// dropped. A cursor is clamped to the retained range of its log. If that log no longer exists, the cursor moves to the
+// start of a new one.
 func (r *Renewal) Pair(kind store.Kind, key, value []byte) (v []byte, keep bool, err error) {
 	switch kind {
 	case store.KindMeta:
@@ -39,7 +39,7 @@ func (r *Renewal) Pair(kind store.Kind, key, value []byte) (v []byte, keep bool,
 
 func (r *Renewal) record(key, value []byte) (v []byte, keep bool, err error) {
 	switch string(key) {
-	case "applied": // whoever writes the state sets it
+	case "applied": // set by the caller that writes the state
 		return nil, false, nil
 	case string(freezeKey):
 		return nil, false, nil
@@ -51,10 +51,10 @@ func (r *Renewal) record(key, value []byte) (v []byte, keep bool, err error) {
 	return nil, false, fmt.Errorf("record %q is unknown to this version", key)
 }
 
-// ReadMeta reads where a shard stands whose actor is not running.
+// ReadMeta reads the metadata of a shard whose actor is not running.
 func ReadMeta(db pebble.Reader, id store.ShardID) (Meta, error) { return readMeta(db, id) }
 
-// Record is the pair that holds a shard's Meta, the key without shard and kind.
+// Record returns the stored form of m. The key excludes the shard and kind.
 func (m Meta) Record() (key, value []byte) { return metaKey, m.append(nil) }
 
 // NewView returns a view of the state of a shard whose actor is not running.
@@ -62,7 +62,7 @@ func NewView(db pebble.Reader, id store.ShardID, fatal func(error)) *View {
 	return &View{shard: id, db: db, fatal: fatal}
 }
 
-// Cursors returns the places in other shards' logs up to which a shard has applied them.
+// Cursors returns a shard's committed cursor in each of its producers' logs.
 func Cursors(db pebble.Reader, id store.ShardID) (map[Producer]Cursor, error) {
 	all := map[Producer]Cursor{}
 	err := eachOf(db, id, store.KindCursor, func(key, value []byte) error {
@@ -73,7 +73,7 @@ func Cursors(db pebble.Reader, id store.ShardID) (map[Producer]Cursor, error) {
 	return all, err
 }
 
-// Apply adds what becomes of a shard's records, in its own database, to a batch. Its values and its events stay.
+// Apply adds to b the writes that renew a shard in place. State values and events are left unchanged.
 func (r *Renewal) Apply(db pebble.Reader, id store.ShardID, b *pebble.Batch) error {
 	for _, kind := range []store.Kind{store.KindMeta, store.KindCursor} {
 		err := eachOf(db, id, kind, func(key, value []byte) error {
@@ -97,7 +97,7 @@ func (r *Renewal) Apply(db pebble.Reader, id store.ShardID, b *pebble.Batch) err
 	return nil
 }
 
-// eachOf calls fn with every pair of a kind; the key is without shard and kind.
+// eachOf calls fn with every record of a kind. The key excludes the shard and kind.
 func eachOf(db pebble.Reader, id store.ShardID, kind store.Kind, fn func(key, value []byte) error) error {
 	lo, hi := store.KindRange(id, kind)
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})

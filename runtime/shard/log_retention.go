@@ -11,12 +11,12 @@ import (
 
 // Lag is how far the registered consumers are behind a shard's log.
 type Lag struct {
-	Consumer string        // the last of them, such as tickets/2; empty if all have everything
-	Age      time.Duration // of the oldest event that it lacks
+	Consumer string        // the slowest consumer, such as tickets/2; empty if all are caught up
+	Age      time.Duration // age of its oldest unconsumed event
 }
 
-// Lag returns how far consumers were behind some seconds ago, as the shard's leader knows it; elsewhere it is zero. One
-// that the leader has not heard of yet counts as having what there was when the shard began to lead.
+// Lag returns the consumer lag as of a few seconds ago. It is zero unless this replica leads. A consumer that has not
+// reported to this leader yet is assumed to have every event from before the leadership began.
 func (a *Actor) Lag() Lag {
 	if lag := a.lag.Load(); lag != nil {
 		return *lag
@@ -24,7 +24,7 @@ func (a *Actor) Lag() Lag {
 	return Lag{}
 }
 
-// lagging finds the lag of a consumer that has the events up to a sequence number.
+// lagging returns the lag of a consumer that has consumed the events up to has.
 func (a *Actor) lagging(who ack, has uint64) (Lag, error) {
 	at, found, err := a.Feed().timeOf(max(has+1, a.cfg.Machine.Meta().First))
 	if !found || err != nil {
@@ -33,7 +33,7 @@ func (a *Actor) lagging(who ack, has uint64) (Lag, error) {
 	return Lag{fmt.Sprintf("%s/%d", who.service, who.shard), max(a.cfg.Now().Sub(at), 0)}, nil
 }
 
-// consumers are the registered ones that exist.
+// consumers returns the registered consumers, except for absent ones.
 func (a *Actor) consumers() map[string]int {
 	if a.cfg.Absent == nil {
 		return a.cfg.Consumers
@@ -43,18 +43,18 @@ func (a *Actor) consumers() map[string]int {
 	return all
 }
 
-// Old events are dropped when they are many, or have been old for long: an entry for each would
-// keep a quiet shard awake.
+// Expired events are trimmed once there are minTrimEvents of them, or the oldest expired more than expiryGrace ago. An
+// entry for each event would keep an idle shard awake.
 const (
-	manyOld  = 256
-	longOver = time.Hour
+	minTrimEvents = 256
+	expiryGrace   = time.Hour
 )
 
-// trimTo asks to drop events below a sequence number.
+// trimTo is the internal request to delete the events below a sequence number.
 type trimTo struct{ seq uint64 }
 
-// trim drops events that every registered consumer has behind it and whose retention time is
-// over, by an entry of its own.
+// trim updates the consumer lag, and enqueues the deletion of events that all registered consumers have committed and
+// whose retention has expired.
 func (a *Actor) trim() {
 	if !a.leading {
 		return
@@ -75,20 +75,20 @@ func (a *Actor) trim() {
 		return
 	}
 	first, keep := a.cfg.Machine.Meta().First, min(acked, old.Seq)+1
-	if keep >= first+manyOld || keep > first && a.overdue(first) || a.repliesOverdue() {
+	if keep >= first+minTrimEvents || keep > first && a.overdue(first) || a.repliesOverdue() {
 		a.enqueue(&Request{Cmd: &trimTo{keep}})
 	}
 }
 
-// overdue reports whether the retention time of an event has been over for long.
+// overdue reports whether an event's retention expired more than expiryGrace ago.
 func (a *Actor) overdue(seq uint64) bool {
 	at, found, err := a.Feed().timeOf(seq)
-	return err == nil && found && a.cfg.Now().Sub(at) > a.cfg.Retention+longOver
+	return err == nil && found && a.cfg.Now().Sub(at) > a.cfg.Retention+expiryGrace
 }
 
-// dropEvents also forgets old replies, which otherwise go with whatever is written next.
+// dropEvents trims the event log. It also expires dedupe records, which otherwise waits for the next write.
 func (a *Actor) dropEvents(b *batch, t *trimTo) {
-	a.forget(b)
+	a.expireReplies(b)
 	if t.seq <= b.base.First || t.seq > b.base.Head+1 {
 		return
 	}

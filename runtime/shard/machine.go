@@ -13,14 +13,14 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Meta is a shard's own record of where it stands, changed by every entry.
+// Meta is a shard's replicated metadata. Every executed entry updates it.
 type Meta struct {
 	Base  uint64 // index of the last command entry that was executed
 	Head  uint64 // sequence number of the last event
-	First uint64 // sequence number of the oldest event that is kept; Head+1 if none is
-	Time  int64  // ms; the entries' own monotone time
-	Epoch uint64 // of the event log; a restore from a backup begins a new one
-	// Freeze is a record of its own, read with this one.
+	First uint64 // sequence number of the oldest retained event; Head+1 if there is none
+	Time  int64  // entry time in Unix milliseconds; never decreases
+	Epoch uint64 // epoch of the event log; a restore from a backup starts a new one
+	// Freeze is stored under a separate key, and loaded with the other fields.
 	Freeze Freeze
 }
 
@@ -28,34 +28,34 @@ const metaLen = 5 * 8
 
 var metaKey = []byte("shard")
 
-// result of applying an entry, as the proposer gets it.
+// result is what the proposer receives when its entry is applied.
 type result struct{ stale bool }
 
-// A Machine executes entries on one replica. It knows no service: everything that an entry does was decided by its
-// evaluator, so apply reads no clock, no randomness and no service state.
+// A Machine is the Raft state machine of one replica. An entry holds the writes that the leader has already computed,
+// so applying it is deterministic: it runs no service code, and reads no clock, randomness or service state.
 type Machine struct {
 	shard  store.ShardID
 	db     *pebble.DB
 	fatal  func(error)
 	feed   *Feed
-	meta   Meta // of the last entry applied; only apply touches it
+	meta   Meta // as of the last applied entry; accessed only while applying
 	public atomic.Pointer[Meta]
 	fresh  []*tailEvent
-	slab   []tailEvent // has room for the events of the entry that is being applied
-	// typed holds the events of the entry that the evaluator beside this replica has in flight, to spare their decoding.
+	slab   []tailEvent // backing array for the events of the entry being applied
+	// typed holds the events of the local actor's in-flight proposal, so that they need not be decoded.
 	typed  atomic.Pointer[typedEvents]
 	key    []byte
 	reader wire.EntryReader
 }
 
-// typedEvents are the events of an entry that begins with a base.
+// typedEvents holds the decoded events of a proposed entry.
 type typedEvents struct {
-	entry  *byte // first byte of the proposed entry: the identity of the proposal
+	entry  *byte // address of the entry's first byte, which identifies the proposal
 	events []domain.Event
 }
 
-// NewMachine loads where the shard stands. fatal is told about states that must not be; it does
-// not return in production.
+// NewMachine loads a shard's metadata and returns its state machine. fatal is called on storage errors and invariant
+// violations, and does not return in production.
 func NewMachine(shard store.ShardID, db *pebble.DB, fatal func(error)) (*Machine, error) {
 	m := &Machine{shard: shard, db: db, fatal: fatal}
 	if err := m.load(); err != nil {
@@ -118,13 +118,13 @@ func (m Meta) append(b []byte) []byte {
 	return b
 }
 
-// Meta returns where the shard stands, as far as readers see it.
+// Meta returns the metadata as of the last entry that is visible to readers.
 func (m *Machine) Meta() Meta { return *m.public.Load() }
 
 // Feed returns the shard's event log.
 func (m *Machine) Feed() *Feed { return m.feed }
 
-// Apply executes one committed entry: implements replica.StateMachine.
+// Apply implements [replica.StateMachine]. It executes one committed entry, unless fencing rejects it.
 func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	r := &m.reader
 	if err := r.Reset(data); err != nil {
@@ -133,7 +133,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 	}
 	h := r.Header
 	if fencing && h.Base < m.meta.Base {
-		return result{stale: true} // evaluated on an older state, on every replica alike
+		return result{stale: true} // evaluated on an older state; every replica rejects it
 	}
 	if fencing && (h.Base > m.meta.Base || h.Head != m.meta.Head) {
 		m.fatal(fmt.Errorf("shard: entry %d depends on entry %d and event %d, but this replica is at %d and %d: lost state",
@@ -203,7 +203,7 @@ func (m *Machine) execute(r *wire.EntryReader, b *pebble.Batch, next *Meta, type
 	}
 }
 
-// event notes an event of the entry for the feed, after it has checked that there is no gap.
+// event checks that an event follows the head of the log without a gap, and stages it for the feed.
 func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 	seq := binary.BigEndian.Uint64(op.Key)
 	if seq != next.Head+1 {
@@ -229,7 +229,7 @@ func (m *Machine) note(ev *domain.Event, size int) {
 	m.fresh = append(m.fresh, &m.slab[len(m.slab)-1])
 }
 
-// Applied publishes what Apply executed: implements replica.StateMachine.
+// Applied implements [replica.StateMachine]. It publishes the metadata and events that Apply has staged.
 func (m *Machine) Applied(uint64) {
 	meta := m.meta
 	m.public.Store(&meta)
@@ -238,7 +238,7 @@ func (m *Machine) Applied(uint64) {
 	m.fresh, m.slab = m.fresh[:0], nil
 }
 
-// Restored starts over after a snapshot replaced the state: implements replica.StateMachine.
+// Restored implements [replica.StateMachine]. It reloads the metadata after a snapshot has replaced the state.
 func (m *Machine) Restored() {
 	if err := m.load(); err != nil {
 		m.fatal(err)

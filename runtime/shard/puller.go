@@ -10,36 +10,37 @@ import (
 	"ticketing/domain"
 )
 
-// How pullers behave.
+// Puller timing and thresholds.
 const (
-	pollWait    = 5 * time.Second // a poll that finds nothing returns within this time
-	idleFlush   = 4096            // events looked at without effect, after which the cursor is committed anyway
+	pollWait    = 5 * time.Second // long-poll timeout
+	idleFlush   = 4096            // commit the cursor after scanning this many unwanted events
 	idleTime    = 30 * time.Second
-	parkAfter   = 3 // failures of one event
+	parkAfter   = 3 // failures after which an event becomes a dead letter
 	retryDelay  = 50 * time.Millisecond
-	brokenDelay = 30 * time.Second // between looks at a log that is not the one that was read before
-	ackEvery    = 5 * time.Second  // between two reports of the committed cursor to another node
-	stuckAfter  = time.Minute      // of failures the log tells; a shard that changes its leader takes seconds
+	brokenDelay = 30 * time.Second // retry interval after ErrTrimmed or ErrAhead
+	ackEvery    = 5 * time.Second  // interval between acknowledgments to a remote leader
+	stuckAfter  = time.Minute      // failures are logged after this long; a leader change takes seconds
 )
 
-// lazyTime is how long after a cursor has moved it stays before events that nothing comes of, such as decisions that no
-// webhook wants. Whoever leads next meets those again, which is the same as if they came late.
+// lazyTime is how long after a cursor commit the cursor is not advanced for events that have no effect, such as
+// decisions that no webhook wants. A new leader redelivers those events, which is equivalent to a late delivery.
 const lazyTime = 250 * time.Millisecond
 
-// A Source finds event logs, of any service and shard, on this node or another.
+// A Source reads the event log of any shard, on this node or another.
 type Source interface {
-	// Poll is [Feed.Poll] on a replica of the producer's shard. Errors other than ErrTrimmed and ErrAhead pass.
+	// Poll calls [Feed.Poll] on a replica of the producer's shard. Errors other than ErrTrimmed and ErrAhead are
+	// transient.
 	Poll(ctx context.Context, producer string, shard int, c Consumer, after Cursor, durable uint64,
 		wait time.Duration) ([]domain.Event, Cursor, error)
-	// Acked tells the shard's leader, if that is another node, up to where the consumer has committed, so that events can
-	// be dropped there. It does not block; one that gets lost is followed by another.
+	// Acked reports the consumer's committed cursor to the shard's leader, if that is another node, so that it can trim
+	// the log. It is best-effort and does not block. The next call makes up for a lost report.
 	Acked(producer string, shard int, c Consumer, durable uint64)
 }
 
-// ErrNoLog says that no replica of a shard's log can be reached at the moment.
+// ErrNoLog means that no replica of a shard's event log is currently reachable.
 var ErrNoLog = errors.New("shard: no replica of the log is reachable")
 
-// pull starts a puller for every shard that this one listens to. They end with ctx.
+// pull starts a puller for every producer shard that this shard subscribes to. The pullers stop when ctx is done.
 func (a *Actor) pull(ctx context.Context) {
 	for i := range a.spec.Subscriptions {
 		sub := &a.spec.Subscriptions[i]
@@ -64,14 +65,14 @@ type puller struct {
 	shard    int
 	consumer Consumer
 	durable  Cursor // committed
-	seen     Cursor // looked at
+	seen     Cursor // scanned
 	flushed  time.Time
-	passed   bool // between durable and seen are events that were delivered, without effect
+	passed   bool // events between durable and seen were delivered, and had no effect
 	acked    time.Time
 	failed   uint64
 	failures int
-	failing  time.Time // since when nothing can be read or delivered; zero: it can
-	stuck    bool      // the log says so
+	failing  time.Time // start of the current run of failures, or zero
+	stuck    bool      // the failures have been logged
 }
 
 func (p *puller) run(ctx context.Context) {
@@ -88,7 +89,7 @@ func (p *puller) run(ctx context.Context) {
 		evs, upto, err := p.a.cfg.Source.Poll(ctx, p.sub.Producer, p.shard, p.consumer, p.seen, p.durable.Seq, wait)
 		switch {
 		case errors.Is(err, ErrTrimmed), errors.Is(err, ErrAhead):
-			// A registered consumer can never be trimmed past; somebody has tampered, or restored only a part.
+			// The log is never trimmed past a registered consumer, so the data was modified or only partly restored.
 			p.log().Error("event feed is broken", "cursor", p.seen, "error", err)
 			pause(ctx, brokenDelay)
 		case err != nil:
@@ -102,7 +103,7 @@ func (p *puller) run(ctx context.Context) {
 	}
 }
 
-// watch says in the log that the feed has failed for long, once, and that it goes on again.
+// watch logs once when the feed has been failing for stuckAfter, and again when it recovers.
 func (p *puller) watch(err error) {
 	now := p.a.cfg.Now()
 	switch {
@@ -124,8 +125,8 @@ func (p *puller) log() *slog.Logger {
 		"from", p.shard)
 }
 
-// idle reports whether the cursor should be committed although nothing came of the events, so that
-// the producer can drop them.
+// idle reports whether to commit the cursor although there are no events to deliver, so that the producer can trim its
+// log.
 func (p *puller) idle(upto Cursor) bool {
 	lag := upto.Seq - p.durable.Seq
 	return lag > 0 && (lag >= idleFlush || p.a.cfg.Now().Sub(p.flushed) > idleTime)

@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Read calls fn with a view of this replica's state as of one moment. On a replica that does not lead it may be an
-// older state; what it shows has committed.
+// Read calls fn with a consistent snapshot of this replica's state. The snapshot has only committed data, but may be
+// stale on a follower.
 func (a *Actor) Read(fn func(v *View) error) (err error) {
 	snap := a.log.DB().NewSnapshot()
 	defer snap.Close()
@@ -17,7 +17,7 @@ func (a *Actor) Read(fn func(v *View) error) (err error) {
 	return fn(&View{shard: a.shard, db: snap, fatal: a.fatal, codec: a.codec()})
 }
 
-// catchDecode, deferred, turns a value that could not be decoded into an error.
+// catchDecode converts an errDecode panic into an error. It must be deferred.
 func catchDecode(err *error) {
 	switch p := recover().(type) {
 	case nil:
@@ -28,10 +28,11 @@ func catchDecode(err *error) {
 	}
 }
 
-// Empty reports whether this replica has applied nothing yet: it is new, and still gets what the others have.
+// Empty reports whether this replica has executed no entry yet, as when it is new and still catching up.
 func (a *Actor) Empty() bool { return a.cfg.Machine.Meta().Base == 0 }
 
-// Stale evaluates a query on this replica's own state, whoever leads. Commands are refused.
+// Stale evaluates a query on the local state without a leadership check, so the result may be stale. It refuses
+// commands.
 func (a *Actor) Stale(code uint16, q any) (value any, err error) {
 	h := a.readers()[code]
 	if h == nil || h.write {
@@ -44,7 +45,7 @@ func (a *Actor) Stale(code uint16, q any) (value any, err error) {
 	return value, err
 }
 
-// Decode reads a command or query that another node sent.
+// Decode decodes a command or query that another node sent.
 func (a *Actor) Decode(code uint16, payload []byte) (any, error) {
 	h := a.readers()[code]
 	if h == nil {
@@ -61,7 +62,7 @@ func (a *Actor) Decode(code uint16, payload []byte) (any, error) {
 // Applied returns the index of the last entry that is applied and visible here.
 func (a *Actor) Applied() uint64 { return a.log.Applied() }
 
-// Leader returns the node that leads as far as this replica knows, empty if it knows none.
+// Leader returns the last known leader's node, or "" if there is none.
 func (a *Actor) Leader() string {
 	node, _ := a.log.Leader()
 	return node

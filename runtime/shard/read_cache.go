@@ -9,30 +9,29 @@ import (
 const (
 	// recentBytes bounds one generation of the read cache.
 	recentBytes = 256 << 10
-	// entryOverhead is about what a map needs for an entry, besides the bytes of its key and value.
+	// entryOverhead estimates the bytes that a map entry needs besides its key and value.
 	entryOverhead = 64
 )
 
-// readCache holds the values that commands have read recently, and the absence of those that they did not find. Writes
-// update cached keys, but add others only through [Decoded.Put]: most values are written once and not read for a long
-// time, and would evict the ones that every command needs.
+// readCache caches recently read values, including misses. Writes update cached keys, but add others only through
+// [Decoded.Put]: most values are written once and not read for a long time, and would evict the hot ones.
 //
-// The cache reflects the state after the entry base. A batch that rests on another entry empties it, so nothing in it
-// is ever older than the state. Two generations bound it: when the young one is full it becomes the old one, and what
-// is found in the old one moves up.
+// The cache reflects the state after the entry at index base. A batch with a different base clears it, so it is never
+// stale. Eviction approximates LRU with two generations: a full young generation replaces the old one, and a hit in the
+// old one is promoted.
 type readCache struct {
-	base       uint64            // index of the entry
-	young, old map[string][]byte // kind + key → value, nil: there is none
-	bytes      int               // in young
+	base       uint64            // a Raft index
+	young, old map[string][]byte // kind + key → value; nil caches a miss
+	bytes      int               // size of young
 }
 
-// cached reports whether values of a kind are kept: those that are only ever changed key by key. Of the erasure index,
-// only the marker is read by key.
+// cached reports whether a kind is cacheable, which requires that range deletions never affect its cached keys. In the
+// erasure index, only the marker is read by key.
 func cached(kind store.Kind) bool {
 	return kind == store.KindState || kind == store.KindCursor || kind == store.KindErasureIndex
 }
 
-// get returns what is known of a key; ok is false if that is nothing. key is kind + key.
+// get looks up kind + key. ok is false if the key is not cached.
 func (r *readCache) get(key []byte) (val []byte, ok bool) {
 	if val, ok = r.young[string(key)]; ok {
 		return val, true
@@ -43,7 +42,7 @@ func (r *readCache) get(key []byte) (val []byte, ok bool) {
 	return val, ok
 }
 
-// put adds a committed value, which nobody may change afterwards, for a key that is not in the young generation.
+// put adds a committed value for a key that is not in the young generation. The value must not be modified afterward.
 func (r *readCache) put(key string, val []byte) {
 	if r.young == nil {
 		r.young, r.old = map[string][]byte{}, map[string][]byte{}
@@ -56,14 +55,14 @@ func (r *readCache) put(key string, val []byte) {
 	r.bytes += len(key) + len(val) + entryOverhead
 }
 
-// at makes what is known that of the state after an entry.
+// at clears the cache unless it reflects the state after the entry at index base.
 func (r *readCache) at(base uint64) {
 	if r.base != base {
 		*r = readCache{base: base}
 	}
 }
 
-// commit takes over what a batch wrote, which became the entry of an index.
+// commit applies the writes of a batch that has committed at index.
 func (r *readCache) commit(b *batch, index uint64) {
 	r.at(b.base.Base)
 	for _, w := range b.writes {

@@ -14,10 +14,10 @@ import (
 func TestReadCacheFollowsWrites(t *testing.T) {
 	var cache readCache
 	b := newBatch(Meta{Base: 1}, &cache, time.Time{}, new(arena))
-	b.learned(store.KindState, []byte("old"), nil)
-	b.learned(store.KindState, []byte("filler"), make([]byte, recentBytes))
-	b.learned(store.KindState, []byte("young"), nil)
-	b.learned(store.KindState, []byte("deleted"), []byte("stale"))
+	b.cacheRead(store.KindState, []byte("old"), nil)
+	b.cacheRead(store.KindState, []byte("filler"), make([]byte, recentBytes))
+	b.cacheRead(store.KindState, []byte("young"), nil)
+	b.cacheRead(store.KindState, []byte("deleted"), []byte("stale"))
 	for _, key := range []string{"old", "young", "unread", "wanted"} {
 		b.set(write{kind: store.KindState, key: []byte(key), val: []byte("new"), cache: key == "wanted"})
 	}

@@ -9,29 +9,29 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Scanner scans parts of a view one after another, for less than [View.Scan] costs: it looks all of them up by one
-// iterator, and hands out the store's own bytes. It is for who reads thousands of values, and for one goroutine.
+// A Scanner runs many scans on one iterator, without copying keys or values. It is cheaper than [View.Scan] for callers
+// that read thousands of values. It is not safe for concurrent use.
 type Scanner struct {
 	view *View
 	it   *pebble.Iterator
 }
 
-// Scanner returns a scanner of the keys that begin with prefix. Close it before the view ends.
+// Scanner returns a scanner over the keys with the given prefix. Close it while the view is still valid.
 func (v *View) Scanner(prefix Key) Scanner { return Scanner{v, v.iterator(store.KindState, prefix)} }
 
-// Close ends the scanner.
+// Close releases the iterator.
 func (s Scanner) Close() { _ = s.it.Close() }
 
-// Scan calls fn with every key that begins with prefix and is not before from, and with its value as it is stored,
-// which a [wire.Reader] reads, in order of keys, until fn returns false. Both are valid until fn returns. prefix must
-// begin with the scanner's own. fn may scan by other scanners, not by this one.
+// Scan calls fn in key order for each key that has the prefix and is at or after from, until fn returns false. val is
+// the encoded value, for a [wire.Reader]. k and val are valid only during the call. prefix must extend the scanner's
+// prefix. fn may use other scanners, but not this one.
 func (s Scanner) Scan(prefix, from Key, fn func(k Key, val []byte) bool) {
 	s.view.walk(s.it, store.KindState, prefix, from, fn)
 }
 
-// Back calls fn with every key that begins with prefix and is before end, the last one first, until fn returns false. A
-// key is valid until then. It sees what is committed, not what the batch has written: to look that through for each of
-// a thousand short lists would cost more than they do.
+// Back calls fn in reverse order for each key that has the prefix and is before end, until fn returns false. k is valid
+// only during the call. Back sees only committed data, because merging in the batch's writes would dominate the cost of
+// many short scans.
 func (s Scanner) Back(prefix, end Key, fn func(k Key) bool) {
 	from := store.AppendStateKey(nil, s.view.shard, store.KindState, end)
 	skip := len(from) - len(end)

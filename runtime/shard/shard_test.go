@@ -119,7 +119,7 @@ func TestForgetting(t *testing.T) {
 func TestForgettingGoesOn(t *testing.T) {
 	w := start(t, vfs.NewMem(), nil, notes)
 	const batches = 3
-	for i := range (batches-1)*maxForget + 1 {
+	for i := range (batches-1)*maxExpired + 1 {
 		c := w.set(1, "x")
 		c.Meta.ID = domain.KeyCommandID(domain.ID{1}, "POST /x", fmt.Sprint(i))
 		w.ask("notes", opSet, c)

@@ -14,16 +14,16 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Cut is a shard's state as of a moment at which a freeze was in force. Whoever got it closes it,
-// before the store is closed.
+// A Cut is a snapshot of a shard's state, taken during a [Freeze]. It must be closed before the store is.
 type Cut struct {
 	shard store.ShardID
 	view  *pebble.Snapshot
 	spec  Spec
 }
 
-// Cut returns the shard's state as this replica has it now, whether it leads or not. Unavailable says that the replica
-// has not applied the freeze of the id, or that it is over: no cut of this state fits those of other shards.
+// Cut takes a snapshot of this replica, which need not be the leader. It returns Unavailable if the replica has not
+// applied the freeze with the given id, or if that freeze has ended, because the snapshot would then be inconsistent
+// with those of other shards.
 func (a *Actor) Cut(id string) (*Cut, error) {
 	view := a.log.DB().NewSnapshot()
 	meta, err := readMeta(view, a.shard)
@@ -31,7 +31,7 @@ func (a *Actor) Cut(id string) (*Cut, error) {
 	if err == nil {
 		applied, err = store.Uint64(view, store.AppliedKey(a.shard))
 	}
-	// The applied index is what an install writes last: without it the state is half replaced.
+	// A snapshot install writes the applied index last. Without it, the state is only partly replaced.
 	if err == nil && (applied < meta.Base || meta.Freeze.ID != id || !meta.Freeze.holds(meta.Time)) {
 		err = domain.Errorf(domain.Unavailable, "Shard %v is not frozen on this node.", a.shard)
 	}
@@ -41,7 +41,7 @@ func (a *Actor) Cut(id string) (*Cut, error) {
 	return &Cut{a.shard, view, a.cfg.Spec()}, nil
 }
 
-// WriteTo writes the cut in the format that [ReadCut] reads, without what the service's Redact takes out.
+// WriteTo writes the snapshot in the format of [ReadCut], after passing state values through [Spec.Redact].
 func (c *Cut) WriteTo(w io.Writer) (int64, error) {
 	n := &countingWriter{w: w}
 	var redact func(k, v []byte) ([]byte, error)
@@ -57,7 +57,7 @@ func (c *Cut) WriteTo(w io.Writer) (int64, error) {
 	return n.written, err
 }
 
-// Close ends the use of the database.
+// Close releases the database snapshot.
 func (c *Cut) Close() error { return c.view.Close() }
 
 type countingWriter struct {
@@ -77,16 +77,16 @@ type Producer struct {
 	Shard   int
 }
 
-// CutInfo is what a cut says of the shard's place among the others.
+// CutInfo holds a snapshot's positions in its own logs and in those of its producers.
 type CutInfo struct {
-	Applied uint64 // index of the last command in it
+	Applied uint64 // Raft index of the last command in the snapshot
 	Meta
 	Cursors map[Producer]Cursor
 }
 
-// ReadCut reads a cut, hands every pair to each, which may be nil, and returns where the shard stood. The key is
-// without shard and kind; key and value are valid during the call. It checks that the events are without a gap. As with
-// [replica.ReadCut], only a nil error says that the cut was whole.
+// ReadCut reads a snapshot, checks that its events are contiguous, and returns its positions. It passes every record to
+// each, which may be nil. The key excludes the shard and kind, and key and value are valid only during the call. As
+// with [replica.ReadCut], the snapshot is known to be intact only if the error is nil.
 func ReadCut(src io.Reader, id store.ShardID, each func(kind store.Kind, key, value []byte) error) (CutInfo, error) {
 	r := &cutReader{info: CutInfo{Meta: Meta{First: 1, Epoch: 1}, Cursors: map[Producer]Cursor{}}}
 	var err error
@@ -135,7 +135,7 @@ func (r *cutReader) pair(kind store.Kind, key, value []byte) (err error) {
 	return nil
 }
 
-// record takes a record of the kind meta over. They come before events.
+// record decodes a [store.KindMeta] record. These sort before the events.
 func (i *CutInfo) record(key, value []byte) error {
 	switch string(key) {
 	case string(metaKey):
@@ -160,8 +160,8 @@ func decodeCursor(key, value []byte) (Producer, Cursor, error) {
 		Cursor{binary.BigEndian.Uint64(value), binary.BigEndian.Uint64(value[8:])}, nil
 }
 
-// CheckCuts returns why cuts of the shards of a cluster do not belong together: a cursor must be within the
-// log that it is a place in.
+// CheckCuts verifies that the snapshots of a cluster's shards are mutually consistent: every cursor must be in the
+// epoch and the retained range of its producer's log.
 func CheckCuts(cuts map[Producer]CutInfo) error {
 	var errs []error
 	for who, c := range cuts {

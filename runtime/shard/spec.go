@@ -7,22 +7,22 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// A Spec is what a service is to its shard: what it answers to, and what it listens to. It is one shard's own: the functions may close
-// over state that only this shard's evaluation touches.
+// A Spec declares a service's handlers, subscriptions and hooks. Each shard has its own Spec, so the functions may
+// close over state that only this shard's actor accesses.
 type Spec struct {
 	Service       string
 	Handlers      []Handler
 	Subscriptions []Subscription
-	// Gain, if set, runs when the shard begins to lead, before anything is evaluated. While it fails, the shard does not lead.
+	// Gain, if set, runs when the replica becomes the leader, before any request is evaluated. The shard does not lead
+	// until Gain succeeds.
 	Gain func(v *View) error
-	// Lose, if set, runs when the shard stops to lead; whatever Gain or the handlers cached is stale then.
+	// Lose, if set, runs when the shard steps down. Anything that Gain or the handlers have cached is then stale.
 	Lose func()
-	// Tidy, if set, drops a part of what has ended by itself, and reports whether there is more to look at. It is called
-	// now and then.
+	// Tidy, if set, is called periodically to delete some expired records. It reports whether its pass is incomplete.
 	Tidy func(tx *Tx) (more bool)
-	// Export, if set, emits the whole state as events that create it, for consumers that begin from nothing.
+	// Export, if set, emits the whole state as the events that create it, to bootstrap a [Projection].
 	Export func(v *View, emit func(domain.EventData) error) error
-	// Redact, if set, says what a value of the state is in a cut, which leaves the cluster: secrets stay behind.
+	// Redact, if set, removes secrets from a state value before it is written to a [Cut], which leaves the cluster.
 	Redact func(k Key, value []byte) ([]byte, error)
 	// Eraser, if set, adds the operations that erase external content, and the index that they search.
 	Eraser *Eraser
@@ -41,7 +41,8 @@ type Codec interface {
 	Expand(v *View, value any) error
 }
 
-// A Handler answers one command or query. Its code is on the wire: never reuse one within a service.
+// A Handler implements one command or query. Its code is part of the wire protocol, and must never be reused within a
+// service.
 type Handler struct {
 	code        uint16
 	eval        func(tx *Tx, c any) (any, error)
@@ -49,18 +50,18 @@ type Handler struct {
 	decodeReply func([]byte) (any, error)
 	write       bool
 	essential   bool
-	unique      func(c any) bool // of a Creation
+	unique      func(c any) bool // set by Creation
 	made        func(v *View, c any) (any, bool)
 }
 
-// commander is a command: it embeds Meta.
+// commander is the constraint for a pointer to a command, which embeds [domain.Meta].
 type commander[C any] interface {
 	*C
 	CommandMeta() *domain.Meta
 }
 
-// Command makes a handler of a command that may write. fn's error is the caller's reply, and discards what fn wrote. The reply is
-// remembered under the command's id, so it must hold no secret.
+// Command returns a handler for an operation that may write. If fn fails, its writes are discarded and the caller gets
+// the error. The reply is stored for deduplication under the command's ID, so it must not contain secrets.
 func Command[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, error)) Handler {
 	return Handler{
 		code: code, write: true,
@@ -70,8 +71,9 @@ func Command[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, err
 	}
 }
 
-// Creation is [Command] for one that makes an item. Where unique says that no other command has this item's id, the
-// reply is not remembered under a generated command id: made finds it, for domain.GeneratedTTL at least.
+// Creation is like [Command], for a command that creates an item. If the command's ID is generated, and unique reports
+// that no other command can have this item's ID, no dedupe record is stored. Instead, made must reconstruct the reply
+// from the state for at least [domain.GeneratedTTL].
 func Creation[C, R any, P commander[C]](code uint16, fn func(tx *Tx, c P) (R, error), unique func(c P) bool,
 	made func(v *View, c P) (R, bool)) Handler {
 	h := Command(code, fn)
@@ -86,7 +88,7 @@ func Essential(h Handler) Handler {
 	return h
 }
 
-// Query makes a handler that only reads.
+// Query returns a handler for a read-only operation.
 func Query[Q, R any](code uint16, fn func(v *View, q *Q) (R, error)) Handler {
 	return Handler{
 		code:        code,
@@ -102,7 +104,7 @@ func decodeAs[R any](b []byte) (any, error) {
 	return r, err
 }
 
-// A Route says which slot of the consumer an event belongs to, by its header alone (Data is not decoded yet).
+// A Route maps an event to a slot of the consumer. It may use only the header, because Data is not decoded yet.
 type Route func(ev *domain.Event) domain.Slot
 
 // BySubject routes an event to the slot of the item that it is about.
@@ -111,18 +113,18 @@ func BySubject(ev *domain.Event) domain.Slot { return ev.Subject.Slot() }
 // ByAuthor routes an event to the slot of its subject's author.
 func ByAuthor(ev *domain.Event) domain.Slot { return ev.Author.Slot() }
 
-// A Subscription is a consumer's interest in the events of a producer.
+// A Subscription declares which of a producer's events a service consumes.
 type Subscription struct {
 	Producer string
 	Route    Route
 	On       map[domain.EventType]EventHandler
-	// Shards is the producer's number of shards, if that is another one than the consumer's.
+	// Shards is the producer's number of shards. Zero means the same number as the consumer's.
 	Shards int
-	// Wants, if set, narrows the interest by an event's header.
+	// Wants, if set, further filters events by their headers.
 	Wants func(ev *domain.Event) bool
 }
 
-// producers is how many shards the producer has, for a consumer of own shards.
+// producers returns the producer's number of shards, given the consumer's.
 func (s *Subscription) producers(own int) int {
 	if s.Shards > 0 {
 		return s.Shards
@@ -130,7 +132,7 @@ func (s *Subscription) producers(own int) int {
 	return own
 }
 
-// take lets the consumer's handler apply an event.
+// take runs the consumer's handler for an event.
 func (s *Subscription) take(tx *Tx, ev *domain.Event) error {
 	h := s.On[ev.Type]
 	if h == nil {
@@ -139,10 +141,11 @@ func (s *Subscription) take(tx *Tx, ev *domain.Event) error {
 	return h(tx, ev)
 }
 
-// An EventHandler takes an event. Its error discards what it wrote; after some retries the event is parked.
+// An EventHandler applies an event. An error discards its writes. After a few failed retries, the event becomes a dead
+// letter.
 type EventHandler func(tx *Tx, ev *domain.Event) error
 
-// On makes a handler of the events whose data is an E.
+// On returns a handler for events whose data is an *E.
 func On[E any](fn func(tx *Tx, ev *domain.Event, data *E) error) EventHandler {
 	return func(tx *Tx, ev *domain.Event) error {
 		data, ok := ev.Data.(*E)
@@ -153,11 +156,11 @@ func On[E any](fn func(tx *Tx, ev *domain.Event, data *E) error) EventHandler {
 	}
 }
 
-// Wanted reports whether the event is of interest to a shard of n of the consumer.
+// Wanted reports whether an event should be delivered to the given one of the consumer's n shards.
 func (s *Subscription) Wanted(ev *domain.Event, shard, n int) bool { return s.wants(ev, shard, n) }
 
-// wants reports whether the event is of interest to a shard of n. An event of a type that this version does not know goes to the shard
-// that it is routed to, whose dead-letter list keeps it: only a newer version can tell.
+// wants implements Wanted. An event of an unknown type is delivered, and so becomes a dead letter, because only a newer
+// version can tell whether it matters.
 func (s *Subscription) wants(ev *domain.Event, shard, n int) bool {
 	if s.Route(ev).Shard(n) != shard {
 		return false

@@ -16,18 +16,19 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// A Key names a value within a shard's state. Every key begins with a slot, which lets a restore choose
-// another number of shards.
+// A Key identifies a value in a shard's state. Every key begins with a slot, so that a restore can change the number of
+// shards.
 type Key []byte
 
-// KeyOf makes the key of an item's value: the table tells kinds of values apart, rest what belongs to the item.
+// KeyOf returns a key that belongs to an item. table selects the type of value, and rest distinguishes the item's
+// values within that table.
 func KeyOf(table byte, id domain.ID, rest ...[]byte) Key {
 	k := make(Key, 0, 3+len(id)+16)
 	k = append(k, id[0], id[1], table)
 	return appendAll(append(k, id[:]...), rest)
 }
 
-// KeyAt makes a key in a slot that is not about one item.
+// KeyAt returns a key that belongs to a slot rather than to an item.
 func KeyAt(table byte, slot domain.Slot, rest ...[]byte) Key {
 	return appendAll(append(binary.BigEndian.AppendUint16(make(Key, 0, 40), uint16(slot)), table), rest)
 }
@@ -42,27 +43,28 @@ func appendAll(k Key, rest [][]byte) Key {
 // Table returns the table of a key.
 func (k Key) Table() byte { return k[2] }
 
-// write is one change of a Tx.
+// A write is one buffered change.
 type write struct {
 	kind     store.Kind
-	key, val []byte // val nil: deleted
+	key, val []byte // a nil val deletes the key
 	cache    bool   // the value will be read soon, so it goes into the read cache
 }
 
-// A View reads a shard's state as of one moment. It is valid only during the call that it was given to. A storage error
-// while reading stops the process; a value that cannot be decoded fails the command as Internal and is kept.
+// A View is a consistent, read-only view of a shard's state. It is valid only during the call that receives it. A
+// storage error stops the process. A value that cannot be decoded fails the command as Internal, and stays in the
+// store.
 type View struct {
 	shard store.ShardID
 	db    pebble.Reader
-	batch *batch // the commands before this one; nil when reading a snapshot
+	batch *batch // the writes of earlier commands; nil when reading a snapshot
 	own   []write
 	fatal func(error)
 	codec Codec  // nil: values are stored as they are
 	key   []byte // scratch
 }
 
-// Batch is the number of the batch that is being evaluated: what was read in one holds until the batch ends, if nobody
-// writes it. It is 0 outside of batches.
+// Batch returns the serial number of the current batch, or 0 outside of a batch. A value that was read in a batch stays
+// valid for the rest of that batch, unless the batch overwrites it.
 func (v *View) Batch() uint64 {
 	if v.batch == nil {
 		return 0
@@ -70,8 +72,8 @@ func (v *View) Batch() uint64 {
 	return v.batch.serial
 }
 
-// Format is the cluster's format: what a newer one has introduced must not be written yet, because a member may run a
-// program that cannot read it. Outside of batches it is the first.
+// Format returns the cluster format. Data of a newer format must not be written, because some member may be unable to
+// read it. Outside of a batch, Format returns the first format.
 func (v *View) Format() int {
 	if v.batch == nil {
 		return domain.FirstFormat
@@ -88,7 +90,7 @@ func (v *View) Epoch() uint64 {
 	return v.batch.base.Epoch
 }
 
-// Now is the time of the entry that is being evaluated, which never goes back; zero outside of entries. It advances
+// Now returns the time of the entry being evaluated, or zero outside of a batch. It never decreases, and it advances
 // while a batch is open.
 func (v *View) Now() time.Time {
 	if v.batch == nil {
@@ -97,10 +99,10 @@ func (v *View) Now() time.Time {
 	return time.UnixMilli(v.batch.now).UTC()
 }
 
-// errDecode is thrown by Get and caught where a command is evaluated.
+// errDecode is the panic value for a stored value that cannot be decoded. Actor.guarded and catchDecode recover it.
 type errDecode struct{ err error }
 
-// Get decodes the value of a key into v, a pointer, and reports whether there is one.
+// Get decodes the value of a key into the pointer value, and reports whether the key exists.
 func (v *View) Get(k Key, value any) bool {
 	return v.read(store.KindState, k, func(b []byte) { v.decode(k, b, value) })
 }
@@ -118,7 +120,7 @@ func (v *View) decode(key, b []byte, value any) {
 // Has reports whether a key has a value.
 func (v *View) Has(k Key) bool { return v.read(store.KindState, k, func([]byte) {}) }
 
-// read finds the newest value of a key: this command's, the batch's, or the stored one.
+// read finds the newest value of a key. It checks this command's writes, then the batch, and then the store.
 func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 	for i := len(v.own) - 1; i >= 0; i-- {
 		if w := &v.own[i]; w.kind == kind && bytes.Equal(w.key, k) {
@@ -140,8 +142,8 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 		return v.stored(kind, k, use)
 	}
 	var val []byte
-	found := v.stored(kind, k, func(b []byte) { val = bytes.Clone(b) }) // the store's own bytes are gone after the call
-	v.batch.learned(kind, k, val)
+	found := v.stored(kind, k, func(b []byte) { val = bytes.Clone(b) }) // b is valid only during the call
+	v.batch.cacheRead(kind, k, val)
 	if found {
 		use(val)
 	}
@@ -167,13 +169,13 @@ func (v *View) stored(kind store.Kind, k []byte, use func([]byte)) bool {
 	return true
 }
 
-// Scan calls fn with every key that begins with prefix and a function that decodes its value, in order of keys, until
-// fn returns false. It costs a pass over the uncommitted batch: for lists of one item, not for hot paths.
+// Scan calls fn in key order for each key with the prefix, until fn returns false. decode decodes the key's value.
+// Every scan makes a pass over the uncommitted batch, so use it for an item's lists, and avoid it on hot paths.
 func (v *View) Scan(prefix Key, fn func(k Key, decode func(value any)) bool) {
 	v.ScanFrom(prefix, prefix, fn)
 }
 
-// ScanFrom is Scan, beginning with the first key that is not before from.
+// ScanFrom is like Scan, but starts at the first key at or after from.
 func (v *View) ScanFrom(prefix, from Key, fn func(k Key, decode func(value any)) bool) {
 	v.scanFrom(store.KindState, prefix, from, func(k, val []byte) bool {
 		return fn(Key(k), func(value any) { v.decode(k, val, value) })
@@ -190,7 +192,7 @@ func (v *View) scanFrom(kind store.Kind, prefix, from []byte, fn func(k, val []b
 	v.walk(it, kind, prefix, from, func(k Key, val []byte) bool { return fn(slices.Clone(k), val) })
 }
 
-// iterator returns one over the stored values of all keys that begin with prefix.
+// iterator returns an iterator over the committed keys with the prefix.
 func (v *View) iterator(kind store.Kind, prefix []byte) *pebble.Iterator {
 	if v.batch != nil {
 		v.batch.scans++
@@ -204,8 +206,8 @@ func (v *View) iterator(kind store.Kind, prefix []byte) *pebble.Iterator {
 	return it
 }
 
-// walk calls fn with every key that begins with prefix and is not before from, by an iterator that may go further. A
-// key is valid until fn returns, as its value is.
+// walk merges the iterator with the uncommitted writes, and calls fn for each key that has the prefix and is at or
+// after from. The iterator's bounds may be wider than the prefix. k and val are valid only during the call.
 func (v *View) walk(it *pebble.Iterator, kind store.Kind, prefix, from []byte, fn func(k Key, val []byte) bool) {
 	if bytes.Compare(from, prefix) < 0 {
 		from = prefix
@@ -265,7 +267,7 @@ func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
 	return ws
 }
 
-// prefixEnd returns the first key after all that begin with p.
+// prefixEnd returns the exclusive upper bound of the keys with prefix p.
 func prefixEnd(p []byte) []byte {
 	end := slices.Clone(p)
 	for i := len(end) - 1; i >= 0; i-- {
@@ -276,7 +278,8 @@ func prefixEnd(p []byte) []byte {
 	return nil
 }
 
-// A Tx is a command's view and buffer. What it wrote commits with the batch if the command succeeds, or not at all.
+// A Tx is the transaction of one command or event: a View plus a write buffer. Its writes commit atomically with the
+// batch if the handler succeeds, and are discarded otherwise.
 type Tx struct {
 	View
 	eraser  *Eraser // may be nil
@@ -292,11 +295,11 @@ type Tx struct {
 	bypassed byte // the table of an index that ignores writes; see PutIndexed
 }
 
-// InOrder reports whether an event is evaluated at its place in its log, so that neither it nor a later one of that log
-// has had effects here. A dead letter is not.
+// InOrder reports whether the current event is being delivered in log order, so that neither it nor a later event of
+// that log has had effects on this shard. It is false for a redelivered dead letter.
 func (tx *Tx) InOrder() bool { return tx.inOrder }
 
-// At is the time of the command or event that is being evaluated, to the millisecond. Services know no other time.
+// At returns the time of the current command or event, with millisecond precision. Services must not read the clock.
 func (tx *Tx) At() time.Time { return tx.at }
 
 // Put sets a value.
@@ -313,14 +316,14 @@ func (tx *Tx) Delete(k Key) {
 	tx.set(store.KindState, k, nil)
 }
 
-// Mark names what the Tx has written so far; events are not counted.
+// Mark returns a savepoint for [Tx.Rewind]. It covers writes, but not events.
 func (tx *Tx) Mark() int { return len(tx.own) }
 
-// Rewind takes back every Put and Delete since a mark of this Tx.
+// Rewind rolls back every Put and Delete since a savepoint of this Tx.
 func (tx *Tx) Rewind(mark int) { tx.own = tx.own[:mark] }
 
-// Emit appends an event to the shard's log. data must be a pointer to an event struct, which the Tx owns from now on:
-// consumers in this process share it, so nobody may change it.
+// Emit appends an event to the shard's log. data must be a pointer to an event struct. The Tx takes ownership, and
+// shares it with consumers in this process, so it must not be modified afterward.
 func (tx *Tx) Emit(data domain.EventData) { tx.events = append(tx.events, data) }
 
 func (tx *Tx) set(kind store.Kind, key, val []byte) {

@@ -8,24 +8,25 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// compactions lets a node's databases compact in turn. Each would otherwise begin when it likes, and many at a time take the processors from
-// people, where one after the other does the same work. Compactions that only drop files are quick and wait for nobody.
+// compactions limits the concurrent compactions across all of a node's databases. Unscheduled compactions would do the
+// same total work, but take CPU time from requests when they coincide. Delete-only compactions are quick, and bypass
+// the limit.
 type compactions struct {
-	most int // at a time, at least 1
+	limit int // at least 1
 
 	mu      sync.Mutex
 	running int
-	waiting []*compactor // databases that were refused a turn, or may want another one, the next one first
+	waiting []*compactor // FIFO queue of databases that were denied a slot, or may need another
 }
 
-// halfOfProcessors is how many compactions may run at a time: the rest is for people.
-func halfOfProcessors() int { return max(1, runtime.GOMAXPROCS(0)/2) }
+// compactionLimit returns the number of concurrent compactions, which leaves half of the CPUs for requests.
+func compactionLimit() int { return max(1, runtime.GOMAXPROCS(0)/2) }
 
-// take begins a compaction if there is a turn. Otherwise, the database is called when there is.
-func (a *compactions) take(c *compactor) bool {
+// tryAcquire takes a slot if one is free. Otherwise it queues the database, which is called back later.
+func (a *compactions) tryAcquire(c *compactor) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.running < a.most {
+	if a.running < a.limit {
 		a.running++
 		return true
 	}
@@ -33,32 +34,32 @@ func (a *compactions) take(c *compactor) bool {
 	return false
 }
 
-// await notes that a database may want a turn.
-func (a *compactions) await(c *compactor) {
+// enqueue queues a database that may need a slot.
+func (a *compactions) enqueue(c *compactor) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.add(c)
 }
 
-// add appends a database to those that wait, once. held: mu
+// add queues a database, unless it is already queued. a.mu must be held.
 func (a *compactions) add(c *compactor) {
 	if !slices.Contains(a.waiting, c) {
 		a.waiting = append(a.waiting, c)
 	}
 }
 
-// over ends a turn.
-func (a *compactions) over() {
+// release frees a slot.
+func (a *compactions) release() {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.running--
 }
 
-// next takes a turn for the database that waits the longest, and returns nil if there is none, or no turn.
+// next takes a slot for the first database in the queue. It returns nil if the queue is empty or no slot is free.
 func (a *compactions) next() *compactor {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.running >= a.most || len(a.waiting) == 0 {
+	if a.running >= a.limit || len(a.waiting) == 0 {
 		return nil
 	}
 	a.running++
@@ -67,27 +68,29 @@ func (a *compactions) next() *compactor {
 	return c
 }
 
-// compactor is one database's part in that. It implements pebble.CompactionScheduler and pebble.CompactionGrantHandle.
+// compactor connects one database to the shared limit. It implements pebble.CompactionScheduler and
+// pebble.CompactionGrantHandle.
 type compactor struct {
 	all *compactions
 	db  pebble.DBForCompaction
 
-	calls  sync.Mutex // held while db is called
-	closed bool       // held: calls
+	calls  sync.Mutex // held during calls to db
+	closed bool       // guarded by calls
 }
 
 // Register implements pebble.CompactionScheduler.
 func (c *compactor) Register(_ int, db pebble.DBForCompaction) { c.db = db }
 
-// Unregister implements pebble.CompactionScheduler: the database is not called any more when it returns.
+// Unregister implements pebble.CompactionScheduler. After it returns, the database is not called again.
 func (c *compactor) Unregister() {
 	c.calls.Lock()
 	defer c.calls.Unlock()
 	c.closed = true
 }
 
-// TrySchedule implements pebble.CompactionScheduler. A database that is refused does not ask again: it waits to be called.
-func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) { return c.all.take(c), c }
+// TrySchedule implements pebble.CompactionScheduler. After a denial, Pebble does not ask again, but waits for a
+// callback.
+func (c *compactor) TrySchedule() (bool, pebble.CompactionGrantHandle) { return c.all.tryAcquire(c), c }
 
 // UpdateGetAllowedWithoutPermission implements pebble.CompactionScheduler.
 func (c *compactor) UpdateGetAllowedWithoutPermission() {}
@@ -101,19 +104,19 @@ func (c *compactor) MeasureCPU(pebble.CompactionGoroutineKind) {}
 // CumulativeStats implements pebble.CompactionGrantHandle.
 func (c *compactor) CumulativeStats(pebble.CompactionGrantHandleStats) {}
 
-// Done implements pebble.CompactionGrantHandle: now it is another one's turn.
+// Done implements pebble.CompactionGrantHandle. It passes the slot to the next waiting database.
 func (c *compactor) Done() {
-	c.all.over()
+	c.all.release()
 	for next := c.all.next(); next != nil; next = c.all.next() {
 		if next.schedule() {
-			c.all.await(next) // Pebble does not say whether it has more to do
+			c.all.enqueue(next) // Pebble does not report whether it has more work
 		} else {
-			c.all.over()
+			c.all.release()
 		}
 	}
 }
 
-// schedule lets the database compact, and reports whether it had anything to do.
+// schedule offers the database a slot, and reports whether it started a compaction.
 func (c *compactor) schedule() bool {
 	c.calls.Lock()
 	defer c.calls.Unlock()

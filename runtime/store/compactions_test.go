@@ -18,7 +18,7 @@ import (
 func TestDatabasesCompactInTurn(t *testing.T) {
 	for _, most := range []int{1, 2} {
 		t.Run(fmt.Sprint(most), func(t *testing.T) {
-			all := compactions{most: most}
+			all := compactions{limit: most}
 			var seen census
 			var writers sync.WaitGroup
 			for i := range 5 {

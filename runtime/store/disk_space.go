@@ -13,57 +13,58 @@ import (
 )
 
 const (
-	// reserveName is a folder of files that only take room. One after the other is given up when there is no other, so
-	// that a node can go on, or start. Whoever else fills the disk gets little of it.
+	// reserveName is a directory of ballast files. When the disk fills up, they are deleted one at a time, so that the
+	// node can continue or start, and another process that is filling the disk gets little of the space.
 	reserveName  = "reserve"
 	reserveFiles = 8
-	// mostReserve bounds the reserve, which is else a twentieth of the file system, or what the logs need to be read
-	// back after a kill: two memtables and what is written beside them. Nothing new is taken in while less than as much is
-	// free beside it.
-	mostReserve  = 64 << 20
+	// maxReserve caps the reserve. Below the cap, the reserve is 5% of the file system, or the space to replay the logs
+	// after a crash if that is more: two memtables and the files written with them. New data is refused while the free
+	// space, apart from the reserve, is smaller than the reserve.
+	maxReserve   = 64 << 20
 	readBackLogs = 3 // memtables
-	// lookAtRoom is how often the node looks how much is free.
-	lookAtRoom = time.Second
+	// spaceCheckInterval is how often the node checks the free space.
+	spaceCheckInterval = time.Second
 )
 
 // diskSpace tracks the free space on the data directory's file system.
 type diskSpace struct {
 	fs      vfs.FS
 	dir     string
-	reserve uint64 // bytes; 0: the file system does not say how much it has
+	reserve uint64 // bytes; 0 if the file system does not report its size
 	full    atomic.Bool
 	stopped chan struct{}
 	running sync.WaitGroup
 
 	mu   sync.Mutex
-	kept int // files of the reserve that are there; held: mu
+	kept int // guarded by mu; number of existing reserve files
 }
 
-// open gives the reserve up if there is hardly any other room to start with. memtable is how many bytes one has.
+// open sizes the reserve, and releases part of it if there is too little space to start. memtable is the size of one
+// memtable in bytes.
 func (r *diskSpace) open(fs vfs.FS, dir string, memtable uint64) {
 	r.fs, r.dir, r.stopped = fs, dir, make(chan struct{})
 	u, err := fs.GetDiskUsage(dir)
 	if err != nil || u.TotalBytes == 0 {
 		return
 	}
-	r.reserve = min(mostReserve, max(u.TotalBytes/20, min(u.TotalBytes/4, readBackLogs*memtable)))
+	r.reserve = min(maxReserve, max(u.TotalBytes/20, min(u.TotalBytes/4, readBackLogs*memtable)))
 	for r.kept < reserveFiles {
 		if _, err := fs.Stat(r.path(r.kept)); err != nil {
 			break
 		}
 		r.kept++
 	}
-	r.look()
+	r.check()
 }
 
 func (r *diskSpace) path(file int) string {
 	return r.fs.PathJoin(r.dir, reserveName, strconv.Itoa(file))
 }
 
-// part is how many bytes a file of the reserve has.
+// part returns the size of one reserve file in bytes.
 func (r *diskSpace) part() uint64 { return r.reserve / reserveFiles }
 
-// watch looks again and again until close, and tells when the disk becomes full, and when it has room again.
+// watch polls the free space until close, and calls tell whenever the disk becomes full or stops being full.
 func (r *diskSpace) watch(tell func(full bool)) {
 	if r.reserve == 0 {
 		return
@@ -73,7 +74,7 @@ func (r *diskSpace) watch(tell func(full bool)) {
 		tell(true)
 	}
 	r.running.Go(func() {
-		t := time.NewTicker(lookAtRoom)
+		t := time.NewTicker(spaceCheckInterval)
 		defer t.Stop()
 		for {
 			select {
@@ -81,7 +82,7 @@ func (r *diskSpace) watch(tell func(full bool)) {
 			case <-r.stopped:
 				return
 			}
-			if r.look(); r.full.Load() != told {
+			if r.check(); r.full.Load() != told {
 				told = !told
 				tell(told)
 			}
@@ -96,30 +97,31 @@ func (r *diskSpace) close() {
 	}
 }
 
-// look finds out whether the disk is full. It stays so until there is a little more than it takes to become full.
-func (r *diskSpace) look() {
+// check updates the full flag, and releases or refills the reserve. With hysteresis, clearing the flag takes 25% more
+// free space than the threshold that sets it.
+func (r *diskSpace) check() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	u, err := r.fs.GetDiskUsage(r.dir)
 	if err != nil {
 		return
 	}
-	left := u.AvailBytes - min(u.AvailBytes, uint64(reserveFiles-r.kept)*r.part()) // beside a whole reserve
+	left := u.AvailBytes - min(u.AvailBytes, uint64(reserveFiles-r.kept)*r.part()) // assuming a complete reserve
 	enough := r.reserve
 	if r.full.Load() {
 		enough += r.reserve / 4
 	}
 	r.full.Store(left < enough)
 	switch {
-	case r.kept > 0 && u.AvailBytes < r.part(): // what is being done already needs a little
-		r.giveUp()
+	case r.kept > 0 && u.AvailBytes < r.part(): // work in progress needs some space
+		r.releaseFile()
 	case r.kept < reserveFiles && left >= enough:
-		r.keep()
+		r.refill()
 	}
 }
 
-// keep makes the reserve whole. A file system that cannot set room aside has none. held: mu
-func (r *diskSpace) keep() {
+// refill recreates the missing reserve files. A file system that cannot preallocate gets no reserve. r.mu must be held.
+func (r *diskSpace) refill() {
 	if err := r.fs.MkdirAll(r.fs.PathJoin(r.dir, reserveName), 0o700); err != nil {
 		return
 	}
@@ -137,18 +139,18 @@ func (r *diskSpace) keep() {
 	}
 }
 
-// giveUp makes room of a file of the reserve. held: mu
-func (r *diskSpace) giveUp() {
+// releaseFile deletes one reserve file. r.mu must be held.
+func (r *diskSpace) releaseFile() {
 	if err := r.fs.Remove(r.path(r.kept - 1)); err == nil || errors.Is(err, os.ErrNotExist) {
 		r.kept--
 	}
 }
 
-// insist does something again that failed for want of room, as long as there is a reserve to give up for it.
-func (r *diskSpace) insist(do func() error) error {
+// retryNoSpace calls do, and retries it after ENOSPC for as long as the reserve can free space.
+func (r *diskSpace) retryNoSpace(do func() error) error {
 	err := do()
 	for range reserveFiles + 1 {
-		if !r.more(err) {
+		if !r.freeSpace(err) {
 			break
 		}
 		err = do()
@@ -156,8 +158,8 @@ func (r *diskSpace) insist(do func() error) error {
 	return err
 }
 
-// more reports whether something that failed for want of room may succeed now, because there was a reserve.
-func (r *diskSpace) more(err error) bool {
+// freeSpace releases a reserve file if err is ENOSPC, and reports whether a retry may succeed.
+func (r *diskSpace) freeSpace(err error) bool {
 	if !errors.Is(err, syscall.ENOSPC) || r.reserve == 0 {
 		return false
 	}
@@ -165,16 +167,16 @@ func (r *diskSpace) more(err error) bool {
 	defer r.mu.Unlock()
 	if r.kept > 0 {
 		r.full.Store(true)
-		r.giveUp()
+		r.releaseFile()
 	}
-	u, err := r.fs.GetDiskUsage(r.dir) // somebody else may have given it up just now
+	u, err := r.fs.GetDiskUsage(r.dir) // another goroutine may just have released a file
 	return err == nil && u.AvailBytes > 0
 }
 
-// Full reports whether the disk has so little room that nothing new may be taken in. What was is brought to its end.
-func (n *Node) Full() bool { return n.room.full.Load() }
+// Full reports whether free disk space is too low to accept new data. Work that was already accepted still completes.
+func (n *Node) Full() bool { return n.space.full.Load() }
 
-func (n *Node) tellRoom(full bool) {
+func (n *Node) logDiskSpace(full bool) {
 	if full {
 		n.opts.Logger.Error("disk is full; free up disk space", "directory", n.opts.Dir)
 	} else {

@@ -42,15 +42,15 @@ func TestRoom(t *testing.T) {
 		{80e6, false, 8},
 	} {
 		fs.taken.Store(step.taken)
-		if r.look(); r.full.Load() != step.full || r.kept != step.kept {
+		if r.check(); r.full.Load() != step.full || r.kept != step.kept {
 			t.Errorf("with %d taken: full %v, %d files of the reserve", step.taken, r.full.Load(), r.kept)
 		}
 	}
 	fs.taken.Store(95e6)
-	if !r.more(syscall.ENOSPC) || r.kept != 7 || !r.full.Load() {
+	if !r.freeSpace(syscall.ENOSPC) || r.kept != 7 || !r.full.Load() {
 		t.Error("what finds no room is not tried again with less of the reserve")
 	}
-	if r.more(syscall.EIO) || r.kept != 7 {
+	if r.freeSpace(syscall.EIO) || r.kept != 7 {
 		t.Error("another fault costs a part of the reserve")
 	}
 	r = diskSpace{}
@@ -70,7 +70,7 @@ func TestRoomBesideOthers(t *testing.T) {
 	}
 	for range 3 {
 		fill()
-		r.look()
+		r.check()
 	}
 	fill()
 	write := func() error {
@@ -79,11 +79,11 @@ func TestRoomBesideOthers(t *testing.T) {
 		}
 		return nil
 	}
-	if err := r.insist(write); err != nil {
+	if err := r.retryNoSpace(write); err != nil {
 		t.Error("what the node is doing finds no room:", err)
 	}
 	fs.taken.Store(100e6)
-	if err := r.insist(write); !errors.Is(err, syscall.ENOSPC) || r.kept != 0 {
+	if err := r.retryNoSpace(write); !errors.Is(err, syscall.ENOSPC) || r.kept != 0 {
 		t.Errorf("without any room: %v, %d files of the reserve", err, r.kept)
 	}
 }

@@ -7,43 +7,43 @@ import (
 	"time"
 )
 
-// hangingAfter is the part of the disk's patience after which it hangs. Others take over then, and the node goes on
-// if the disk answers yet.
-const hangingAfter = 4
+// stallDivisor divides [Options.Patience] to give the time after which the disk counts as stalled. Other nodes then
+// take over leadership, and this node continues if the disk recovers.
+const stallDivisor = 4
 
-// waits are the writes and syncs that take long.
-type waits struct {
-	limit time.Duration // from which on the disk hangs
-	some  atomic.Bool   // one of them takes as long as that
+// slowOps tracks the writes and syncs that are taking long.
+type slowOps struct {
+	limit time.Duration // duration at which the disk counts as stalled
+	some  atomic.Bool   // some operation has reached the limit
 
 	mu  sync.Mutex
-	all map[*wait]time.Duration // for how long; held: mu
+	all map[*slowOp]time.Duration // guarded by mu; elapsed time of each operation
 }
 
-// wait is one of them.
-type wait struct{ doing, name string }
+// A slowOp is one slow write or sync.
+type slowOp struct{ doing, name string }
 
-// note says how long one has taken by now.
-func (w *waits) note(one *wait, took time.Duration) {
+// note records an operation's elapsed time.
+func (w *slowOps) note(one *slowOp, took time.Duration) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.all == nil {
-		w.all = map[*wait]time.Duration{}
+		w.all = map[*slowOp]time.Duration{}
 	}
 	w.all[one] = took
 	w.some.Store(w.longest() != nil)
 }
 
-// end forgets one that the disk has answered.
-func (w *waits) end(one *wait) {
+// end removes an operation that has completed.
+func (w *slowOps) end(one *slowOp) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.all, one)
 	w.some.Store(w.longest() != nil)
 }
 
-// longest returns what takes longest, nil if nothing takes long enough to say that the disk hangs. held: mu
-func (w *waits) longest() (longest *wait) {
+// longest returns the slowest operation that has reached the limit, or nil. w.mu must be held.
+func (w *slowOps) longest() (longest *slowOp) {
 	for one, took := range w.all {
 		if took >= w.limit && (longest == nil || took > w.all[longest]) {
 			longest = one
@@ -52,17 +52,17 @@ func (w *waits) longest() (longest *wait) {
 	return longest
 }
 
-// Hangs reports whether the disk has not answered for a quarter of its patience. A node in this state must not
-// lead: what it is told to store may never be stored.
-func (n *Node) Hangs() bool { return n.waits.some.Load() }
+// Hangs reports whether the disk is stalled: a write or sync has been blocked for a quarter of [Options.Patience]. A
+// stalled node must not lead, because its writes may never complete.
+func (n *Node) Hangs() bool { return n.slow.some.Load() }
 
-// Hanging says what the disk does not answer, and for how long; empty unless it hangs.
+// Hanging describes the stalled operation and its duration. It returns "" unless the disk is stalled.
 func (n *Node) Hanging() string {
-	n.waits.mu.Lock()
-	defer n.waits.mu.Unlock()
-	w := n.waits.longest()
+	n.slow.mu.Lock()
+	defer n.slow.mu.Unlock()
+	w := n.slow.longest()
 	if w == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s %s: the disk has not responded for %v", w.doing, w.name, n.waits.all[w])
+	return fmt.Sprintf("%s %s: the disk has not responded for %v", w.doing, w.name, n.slow.all[w])
 }

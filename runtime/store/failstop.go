@@ -8,15 +8,17 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// failStop is the file system below the databases. A write or sync that fails ends the process before the database hears of it: nothing may go
-// on after one, and Pebble, which mostly agrees, panics with its mutex unlocked if it finds one while it changes to another WAL, so that the
-// process would end with a stack instead of the reason. One that does not end has failed, too: sick disks often do not answer at all, and
-// raft's leader would go on to lead, as its heartbeats need no disk.
+// failStop is the file system under the databases. It stops the process when a write or sync fails, before Pebble sees
+// the error. Continuing would be unsafe. Pebble mostly agrees, but if the error occurs during a WAL rotation, it panics
+// with its mutex unlocked, and the process would exit with a stack trace instead of the cause.
+//
+// An operation that times out also counts as failed. A failing disk often just hangs, and a Raft leader would keep
+// leading, because heartbeats need no disk.
 type failStop struct {
 	vfs.FS
-	patience time.Duration // for one write or sync
-	waits    *waits
-	room     *diskSpace
+	patience time.Duration // timeout of one write or sync
+	slow     *slowOps
+	space    *diskSpace
 	fatal    func(error)
 }
 
@@ -30,7 +32,7 @@ func (f *failStop) wrap(file vfs.File, err error, name string) (vfs.File, error)
 // Create implements vfs.FS.
 func (f *failStop) Create(name string, c vfs.DiskWriteCategory) (vfs.File, error) {
 	var file vfs.File
-	err := f.room.insist(func() (err error) {
+	err := f.space.retryNoSpace(func() (err error) {
 		file, err = f.FS.Create(name, c)
 		return err
 	})
@@ -64,25 +66,25 @@ type failStopFile struct {
 	disk *failStop
 }
 
-// glances is how often a write or sync that takes long is looked at before it has failed. A process that was frozen, as with its machine,
-// finds only one of them gone by.
-const glances = 8
+// watchdogTicks is the number of timer ticks after which a blocked write or sync fails. If the process or its machine
+// is frozen, the pause counts as only one tick.
+const watchdogTicks = 8
 
-// watch fails the file if what begins now is not ended in time.
+// watch starts the watchdog for an operation. The timeout is fatal unless ended is called first.
 func (f failStopFile) watch(doing string) (ended func()) {
 	var mu sync.Mutex
 	var timer *time.Timer
-	w := &wait{doing: doing, name: f.name}
-	patience, left := f.disk.patience, glances // 0: it has ended
+	w := &slowOp{doing: doing, name: f.name}
+	patience, left := f.disk.patience, watchdogTicks // left is 0 once the operation has ended
 	mu.Lock()
 	defer mu.Unlock()
-	timer = time.AfterFunc(patience/glances, func() {
+	timer = time.AfterFunc(patience/watchdogTicks, func() {
 		mu.Lock()
 		defer mu.Unlock()
 		switch left--; {
 		case left > 0:
-			f.disk.waits.note(w, patience/glances*time.Duration(glances-left))
-			timer.Reset(patience / glances)
+			f.disk.slow.note(w, patience/watchdogTicks*time.Duration(watchdogTicks-left))
+			timer.Reset(patience / watchdogTicks)
 		case left == 0:
 			f.disk.fatal(fmt.Errorf("%s %s: the disk has not responded for %v", doing, f.name, patience))
 		}
@@ -91,8 +93,8 @@ func (f failStopFile) watch(doing string) (ended func()) {
 		timer.Stop()
 		mu.Lock()
 		defer mu.Unlock()
-		if left < glances {
-			f.disk.waits.end(w)
+		if left < watchdogTicks {
+			f.disk.slow.end(w)
 		}
 		left = 0
 	}
@@ -109,7 +111,7 @@ func (f failStopFile) check(doing string, err error) error {
 func (f failStopFile) Write(p []byte) (int, error) {
 	defer f.watch("writing")()
 	n := 0
-	err := f.disk.room.insist(func() error {
+	err := f.disk.space.retryNoSpace(func() error {
 		more, err := f.File.Write(p[n:])
 		n += more
 		return err
@@ -121,7 +123,7 @@ func (f failStopFile) Write(p []byte) (int, error) {
 func (f failStopFile) WriteAt(p []byte, at int64) (int, error) {
 	defer f.watch("writing")()
 	n := 0
-	err := f.disk.room.insist(func() (err error) {
+	err := f.disk.space.retryNoSpace(func() (err error) {
 		n, err = f.File.WriteAt(p, at)
 		return err
 	})

@@ -9,13 +9,13 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// flusher lets callers that want the same database flushed share a flush.
+// flusher coalesces concurrent requests to flush a database.
 type flusher struct {
 	flush func() error
-	turn  sync.Mutex // held by the flush that runs
+	turn  sync.Mutex // held during a flush
 
 	mu   sync.Mutex
-	next *flushTicket // of the flush that has not begun
+	next *flushTicket // the flush that has not started yet
 }
 
 type flushTicket struct {
@@ -38,7 +38,7 @@ func (f *flusher) Flush() error {
 
 	f.turn.Lock()
 	f.mu.Lock()
-	f.next = nil // whoever comes from now on may have written too late for this flush
+	f.next = nil // later callers' writes may miss this flush
 	f.mu.Unlock()
 	t.err = f.flush()
 	f.turn.Unlock()
@@ -46,7 +46,7 @@ func (f *flusher) Flush() error {
 	return t.err
 }
 
-// Uint64 reads a value of 8 bytes; a key without a value reads as 0.
+// Uint64 reads an 8-byte big-endian value. A missing key reads as 0.
 func Uint64(db pebble.Reader, key []byte) (uint64, error) {
 	v, c, err := db.Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -59,7 +59,7 @@ func Uint64(db pebble.Reader, key []byte) (uint64, error) {
 	return decodeUint64(key, v)
 }
 
-// DurableUint64 is [Uint64] of what a crash at this moment would leave of a state database: what was flushed.
+// DurableUint64 is like [Uint64], but reads only the flushed data of a state database, which would survive a crash.
 func DurableUint64(db *pebble.DB, key []byte) (n uint64, err error) {
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: key, UpperBound: append(key[:len(key):len(key)], 0), OnlyReadGuaranteedDurable: true})
 	if err != nil {

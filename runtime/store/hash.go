@@ -8,8 +8,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// Hash is a checksum over all keys and values of a shard's replicated range: replicas that have applied the same command last have the
-// same hash.
+// Hash returns a checksum of all keys and values in a shard's replicated range. Replicas with the same applied index
+// have the same hash.
 func Hash(db pebble.Reader, shard ShardID) (sum [32]byte, err error) {
 	lo, hi := ShardRange(shard)
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})

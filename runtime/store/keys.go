@@ -5,11 +5,12 @@ import (
 	"fmt"
 )
 
-// ShardID is the number of a shard's Raft group on a node, unique over all services: the service's number in the high byte, the shard's
-// within the service in the low byte. It is part of every key, so neither number may ever change. Service number 255 is the node's.
+// A ShardID identifies a shard's Raft group across all services. The high byte is the service number, and the low byte
+// is the shard's index within the service. It is part of every key, so neither number may ever change. Service number
+// 255 is reserved for node-local keys.
 type ShardID uint16
 
-// NewShardID makes the ID of a service's shard. Both numbers must be within 0 … 255, the service's within 0 … 254.
+// NewShardID returns the ID of a service's shard. service must be between 0 and 254, and shard between 0 and 255.
 func NewShardID(service, shard int) ShardID { return ShardID(service<<8 | shard) }
 
 // Service returns the number of the service.
@@ -18,7 +19,7 @@ func (s ShardID) Service() int { return int(s >> 8) }
 // Shard returns the number of the shard within its service.
 func (s ShardID) Shard() int { return int(s & 0xff) }
 
-// Name is the form for people, such as "comments/03", given the names of the services by number.
+// Name returns a readable name, such as "comments/03". services lists the service names by number.
 func (s ShardID) Name(services []string) string {
 	if s.Service() >= len(services) {
 		return s.String()
@@ -26,7 +27,7 @@ func (s ShardID) Name(services []string) string {
 	return fmt.Sprintf("%s/%02d", services[s.Service()], s.Shard())
 }
 
-// String is the form without the services' names, such as "3/03".
+// String returns the numeric form, such as "3/03".
 func (s ShardID) String() string { return fmt.Sprintf("%d/%02d", s.Service(), s.Shard()) }
 
 // Kind is the kind of a state key. Kinds are stored and part of log entries: never renumber them, only add.
@@ -37,17 +38,17 @@ const (
 	KindMeta   Kind = 1 + iota // applied index, base, head seq, time
 	KindState                  // the service's values
 	KindEvent                  // the event log
-	KindCursor                 // how far other shards' event logs were applied
-	KindDedupe                 // replies to commands that may be sent again
-	KindDead                   // events that were parked
+	KindCursor                 // positions in other shards' event logs
+	KindDedupe                 // stored replies, for deduplicating retries
+	KindDead                   // dead letters
 
-	KindErasureIndex // the records that contain an external author or item; from cluster format 7 on
+	KindErasureIndex // records by external author or item; since cluster format 7
 )
 
-// nodeShard is the prefix of the keys that belong to the node itself.
+// nodeShard is the prefix of node-local keys.
 const nodeShard ShardID = 0xffff
 
-// The kinds of the node's keys, in either kind of database, and of a shard's keys in the log database.
+// Kinds of node-local keys, in either type of database, and of a shard's keys in the log database.
 const (
 	nodeFormat byte = 1
 	nodeFloor  byte = 2
@@ -57,7 +58,7 @@ const (
 	logSnapshot byte = 3
 )
 
-// StateKey makes a key of a shard's state.
+// StateKey returns a key of a shard's state.
 func StateKey(shard ShardID, kind Kind, rest ...[]byte) []byte {
 	n := 3
 	for _, r := range rest {
@@ -88,7 +89,7 @@ func KindRange(shard ShardID, kind Kind) (lo, hi []byte) {
 // AppliedKey is the state key of the index of the last command applied to a shard; the value has 8 bytes.
 func AppliedKey(shard ShardID) []byte { return StateKey(shard, KindMeta, []byte("applied")) }
 
-// FloorKey is the node's state key of a shard's floor (see the package's comment); the value has 8 bytes.
+// FloorKey is the node-local state key of a shard's floor (see the package comment). The value has 8 bytes.
 func FloorKey(shard ShardID) []byte {
 	return []byte{byte(nodeShard >> 8), byte(nodeShard & 0xff), nodeFloor, byte(shard >> 8), byte(shard)}
 }
@@ -115,7 +116,7 @@ func LogKey(shard ShardID, index uint64) []byte {
 // LogIndex returns the index in a log entry's key.
 func LogIndex(key []byte) uint64 { return binary.BigEndian.Uint64(key[3:]) }
 
-// LogRange returns the bounds of a shard's log entries first … last, both inclusive; hi is exclusive.
+// LogRange returns the key bounds of a shard's log entries from first to last, inclusive. hi is exclusive.
 func LogRange(shard ShardID, first, last uint64) (lo, hi []byte) {
 	return LogKey(shard, first), append(LogKey(shard, last), 0)
 }

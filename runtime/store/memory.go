@@ -3,10 +3,11 @@ package store
 // minMemTable is the size below which [Options.MaxMemory] does not shrink a memtable, in bytes.
 const minMemTable = 1 << 20
 
-// memory is what the block cache and two memtables per database may take together, in bytes.
+// memory returns the combined budget of the block cache and two memtables per database, in bytes.
 func (o *Options) memory() int64 { return o.Cache + 2*int64(o.MemTable)*int64(1+len(o.Services)) }
 
-// fitMemory shrinks the block cache and the memtables to MaxMemory. The cache gives way first, down to a fifth of it.
+// fitMemory shrinks the block cache and the memtables to fit MaxMemory. The cache shrinks first, down to a fifth of
+// MaxMemory.
 func (o *Options) fitMemory() {
 	wanted := o.memory()
 	if o.MaxMemory == 0 || wanted <= o.MaxMemory {

@@ -7,16 +7,16 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Metrics are a node's databases taken together. Sizes are in bytes.
+// Metrics holds totals over a node's databases. Sizes are in bytes.
 type Metrics struct {
-	Fsyncs         uint64 // of files and folders, since Open
-	DiskBytes      uint64 // of all databases, without the spool
+	Fsyncs         uint64 // of files and directories, since Open
+	DiskBytes      uint64 // all databases, excluding the spool directory
 	MemtableBytes  uint64
 	CacheBytes     uint64
 	CompactionDebt uint64 // bytes that wait to be compacted
 	Flushes        uint64 // since Open
 	Compactions    uint64 // since Open
-	recycledBytes  uint64 // of flushed memtables that are still allocated
+	recycledBytes  uint64 // flushed memtables that are still allocated
 }
 
 // Metrics reads the counters. It costs some milliseconds; call it every few seconds at most.

@@ -18,19 +18,19 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// Names in the data directory that no service may have.
+// Reserved names in the data directory, which no service may use.
 const (
 	lockName  = "LOCK"
 	logName   = "log"
 	spoolName = "spool"
-	newSuffix = ".new" // of a database that is being created
+	newSuffix = ".new" // marks a database that is being created
 )
 
 // formatVersion is the version of the key layout and of the values that this package and package replica write.
 const formatVersion = 1
 
-// blockSize is how much of a table is read at once, in bytes. Whoever copies or compacts a database pays for each block; with more than this,
-// looking up a single pair gets dearer.
+// blockSize is the SSTable block size in bytes. Snapshot transfers and compactions have a cost per block, but larger
+// blocks make point lookups more expensive.
 const blockSize = 16 << 10
 
 // makeDir creates a directory and makes it and its new parents durable.
@@ -59,7 +59,7 @@ func makeDir(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// SyncDir makes the names in a directory durable.
+// SyncDir makes a directory's entries durable.
 func SyncDir(fs vfs.FS, dir string) error {
 	d, err := fs.OpenDir(dir)
 	if err != nil {
@@ -80,7 +80,7 @@ func lockDir(fs vfs.FS, dir string) (io.Closer, error) {
 	}
 }
 
-// checkDir refuses a directory that is somebody else's.
+// checkDir rejects a non-empty directory that is not a data directory.
 func checkDir(fs vfs.FS, dir string) error {
 	names, err := fs.List(dir)
 	if err != nil {
@@ -102,7 +102,7 @@ func checkDir(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// checkDB refuses a database folder that has files which are not Pebble's.
+// checkDB rejects a database directory that contains files other than Pebble's.
 func checkDB(fs vfs.FS, dir string) error {
 	names, err := fs.List(dir)
 	if errors.Is(err, os.ErrNotExist) {
@@ -123,7 +123,7 @@ func checkDB(fs vfs.FS, dir string) error {
 	return nil
 }
 
-// openDB opens the database of a name, the log's or a service's.
+// openDB opens the log database or a service's state database, and creates it if necessary.
 func (n *Node) openDB(name string, cache *pebble.Cache) (*pebble.DB, error) {
 	dir := n.fs.PathJoin(n.opts.Dir, name)
 	if _, err := n.fs.Stat(dir); errors.Is(err, os.ErrNotExist) {
@@ -145,8 +145,8 @@ func (n *Node) openDB(name string, cache *pebble.Cache) (*pebble.DB, error) {
 	return db, nil
 }
 
-// createDB makes a database with its format record beside where it belongs, and moves it there when it is durable: Pebble cannot open
-// what a crash leaves of a creation. Such a rest is removed.
+// createDB creates a database and its format record under a temporary name, and renames it once it is durable, because
+// Pebble cannot open a partly created database. It first removes the remains of any earlier attempt.
 func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 	unfinished := dir + newSuffix
 	if err := n.fs.RemoveAll(unfinished); err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -172,10 +172,10 @@ func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 
 func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	o := &pebble.Options{
-		FS:                 bufferedTables{&failStop{n.fs, n.opts.Patience, &n.waits, &n.room, n.Fatal}},
+		FS:                 bufferedTables{&failStop{n.fs, n.opts.Patience, &n.slow, &n.space, n.Fatal}},
 		Cache:              cache,
-		MemTableSize:       about(n.opts.MemTable),
-		FormatMajorVersion: pebble.FormatTableFormatV6, // WAL sync chunks and footer checksums; raised only on purpose
+		MemTableSize:       jitter(n.opts.MemTable),
+		FormatMajorVersion: pebble.FormatTableFormatV6, // WAL sync chunks and footer checksums; pinned on purpose
 		Logger:             pebbleLogger{n, name},
 		EventListener: &pebble.EventListener{
 			BackgroundError: n.backgroundError,
@@ -189,18 +189,18 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 		o.Levels[i].BlockSize = blockSize
 	}
 	if name == logName {
-		o.MemTableStopWritesThreshold = 4 // a log that waits stops all shards
-		// Entries are deleted before long: what is moved down for order's sake is mostly moved in vain.
+		o.MemTableStopWritesThreshold = 4 // a write stall in the log blocks all shards
+		// Log entries are short-lived, so compacting them into lower levels is mostly wasted work.
 		o.L0CompactionThreshold, o.L0StopWritesThreshold, o.LBaseMaxBytes = 20, 100, 512<<20
 		return o
 	}
 	o.DisableWAL = true
-	// A flush is small, often because somebody waits for it, and its keys are all over the shards: moved down at once, as by default from two of
-	// them on, each costs writing most of the database again.
-	o.L0CompactionThreshold, o.L0StopWritesThreshold = about(16), 48
+	// Flushes are small, often because a caller is waiting for one, and their keys span all shards. By default, Pebble
+	// compacts level 0 after two flushes, which would rewrite most of the database each time.
+	o.L0CompactionThreshold, o.L0StopWritesThreshold = jitter(16), 48
 	for i := range o.Levels {
-		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // many lookups find nothing
-		o.Levels[i].IndexBlockSize = 256 << 10            // one index per table: a second level costs a block per lookup
+		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // many lookups are misses
+		o.Levels[i].IndexBlockSize = 256 << 10            // a two-level index costs a block per lookup
 		o.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.FastestCompression }
 	}
 	// Tables of level 0 are soon rewritten, and hold the rows that are read most.
@@ -208,11 +208,11 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	return o
 }
 
-// about returns a number that is up to a quarter less or more. The replicas of a shard are written the same: with the same limits, all nodes would
-// flush and compact at the same moment, and none would be quick to answer then.
-func about[N int | uint64](n N) N { return n - n/4 + rand.N(n/2+1) }
+// jitter returns n plus or minus up to 25%. A shard's replicas receive the same writes, so with equal thresholds, all
+// nodes would flush and compact at the same time, and none would respond quickly.
+func jitter[N int | uint64](n N) N { return n - n/4 + rand.N(n/2+1) }
 
-// backgroundError hears of failed flushes and compactions. Pebble would try again; an fsync that failed once must not be.
+// backgroundError makes a failed flush or compaction fatal. Pebble would retry, but retrying a failed fsync is unsafe.
 func (n *Node) backgroundError(err error) {
 	if !n.closing.Load() {
 		n.Fatal(fmt.Errorf("writing to %s: %w", n.opts.Dir, err))
@@ -221,7 +221,7 @@ func (n *Node) backgroundError(err error) {
 
 var formatMagic = []byte("ticketing\x00")
 
-// checkFormat reads the format record.
+// checkFormat validates the format record.
 func checkFormat(db *pebble.DB, name string) error {
 	v, c, err := db.Get(formatKey())
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -244,7 +244,7 @@ func checkFormat(db *pebble.DB, name string) error {
 	return nil
 }
 
-// pebbleLogger passes on what matters of Pebble's log. Pebble expects that Fatalf does not return.
+// pebbleLogger forwards Pebble's errors, and drops its informational messages. Pebble expects Fatalf not to return.
 type pebbleLogger struct {
 	n    *Node
 	name string
@@ -260,5 +260,5 @@ func (l pebbleLogger) Fatalf(format string, args ...any) {
 	l.n.Fatal(fmt.Errorf("database %s: %s", l.name, fmt.Sprintf(format, args...)))
 }
 
-// oneLine is an error's text on one line.
+// oneLine returns an error's text on a single line.
 func oneLine(err error) string { return strings.Join(strings.Fields(err.Error()), " ") }

@@ -7,10 +7,12 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// most of a database that is rewritten so that nothing is left in it of what was deleted. A larger one has traffic, and does that by itself.
-const forgettable = 256 << 20
+// maxPurgeBytes is the size of the largest database that Forget compacts. A larger one has enough traffic for regular
+// compactions to drop its deleted data.
+const maxPurgeBytes = 256 << 20
 
-// Forget has the databases drop the bytes of what was deleted or replaced in them. Files that they will write over may have some left.
+// Forget compacts the databases to purge deleted and overwritten data from disk. Files that await reuse may still
+// contain some of it.
 func (n *Node) Forget(ctx context.Context) error {
 	errs := []error{n.forget(ctx, n.log)}
 	for _, s := range n.states {
@@ -20,7 +22,7 @@ func (n *Node) Forget(ctx context.Context) error {
 }
 
 func (n *Node) forget(ctx context.Context, db *pebble.DB) error {
-	if db.Metrics().DiskSpaceUsage() > forgettable {
+	if db.Metrics().DiskSpaceUsage() > maxPurgeBytes {
 		return nil
 	}
 	return db.Compact(ctx, []byte{0}, []byte{0xff, 0xff, 0xff}, false)

@@ -16,18 +16,18 @@ import (
 )
 
 const (
-	// writeBuffer is how many bytes of a table are written at a time. Pebble writes each block by itself.
+	// writeBuffer is the size of a table's write buffer. Without it, Pebble writes each block separately.
 	writeBuffer = 256 << 10
-	// writeBehind is how many bytes of a table may wait in memory until the disk gets them. All at once, at the table's end, they would keep
-	// the commits of others waiting, whose syncs the disk answers after everything that it was given before.
+	// writeBehind is how many bytes of a table may be dirty before writeback starts. One large sync at the end would
+	// delay concurrent commits, whose syncs queue behind all earlier writes.
 	writeBehind = 512 << 10
-	// mostTables bounds how many tables may come, and so the memory that a wrong number takes.
-	mostTables = 1 << 20
-	// linked is added to the prefix of tables' further names, which the database takes away when it has taken them in.
+	// maxTables limits the number of received tables, and so the memory that an invalid table number can allocate.
+	maxTables = 1 << 20
+	// linked is appended to the prefix to name the links to the tables, which Pebble removes when it ingests them.
 	linked = "in-"
 )
 
-// bufferedFile writes in large pieces.
+// bufferedFile buffers the writes to a file.
 type bufferedFile struct {
 	vfs.File
 	buffer *bufio.Writer
@@ -37,23 +37,24 @@ func (f *bufferedFile) Write(p []byte) (int, error) { return f.buffer.Write(p) }
 
 func (f *bufferedFile) Sync() error { return errors.Join(f.buffer.Flush(), f.File.Sync()) }
 
-// Replacement is what a range of a state database's keys is replaced by. It is sorted tables beside the database, which then takes them in as they
-// are: neither memtables nor compactions see their pairs. The pairs come one by one ([Replacement.Set]), or in the tables of another node, one table
-// after the other ([Replacement.Part]) or several at a time ([Replacement.Piece]). It is for one goroutine at a time.
+// A Replacement builds the SSTables that replace a key range of a state database. The database ingests them as they
+// are, bypassing memtables and compactions. The input is either single pairs ([Replacement.Set]), or another node's
+// tables, sent sequentially ([Replacement.Part]) or interleaved ([Replacement.Piece]). A Replacement is not safe for
+// concurrent use.
 type Replacement struct {
 	n       *Node
 	service string
 	lo, hi  []byte
-	prefix  string // of the tables' names
+	prefix  string // prefix of the tables' file names
 
-	tables []string              // paths, also of what is being written; empty: the table has not begun to come
-	pairs  tableWriter           // makes the tables, if pairs come
-	sent   []objstorage.Writable // the tables that come; nil: it is whole, or has not begun
-	parts  uint32                // of the last table, if they come one after the other
+	tables []string              // paths, including unfinished tables; empty if not started
+	pairs  tableWriter           // builds the tables from single pairs
+	sent   []objstorage.Writable // received tables; nil if complete or not started
+	parts  uint32                // chunks of the last table so far, for sequential input
 }
 
-// Replace begins to replace the range from lo on and below hi. The tables are in the spool, under names that begin with the prefix and end
-// with ".sst"; the caller removes what a crash leaves of them.
+// Replace starts a replacement of the key range [lo, hi). Its tables are written to the spool directory, with names
+// that start with prefix and end in ".sst". The caller must remove any that a crash leaves behind.
 func (n *Node) Replace(service string, lo, hi []byte, prefix string) *Replacement {
 	r := &Replacement{n: n, service: service, lo: lo, hi: hi, prefix: prefix}
 	r.pairs = n.newTableWriter(service, lo, hi, func() (objstorage.Writable, error) {
@@ -63,7 +64,7 @@ func (n *Node) Replace(service string, lo, hi []byte, prefix string) *Replacemen
 	return r
 }
 
-// create begins a table's file.
+// create creates a table's file.
 func (r *Replacement) create(number int) (objstorage.Writable, error) {
 	path := r.n.TablePath(r.prefix, number)
 	f, err := r.n.fs.Create(path, vfs.WriteCategoryUnspecified)
@@ -75,10 +76,10 @@ func (r *Replacement) create(number int) (objstorage.Writable, error) {
 	return objstorageprovider.NewFileWritable(&bufferedFile{f, bufio.NewWriterSize(f, writeBuffer)}), nil
 }
 
-// Set adds a pair. Keys are in the range, and each is above the one before.
+// Set adds a pair. Keys must be within the range, and strictly increasing.
 func (r *Replacement) Set(key, value []byte) error { return r.pairs.set(key, value) }
 
-// Part adds what [Node.SendTables] has given away on another node. An error is a [*BadTable], or the disk's.
+// Part adds a chunk that [Node.SendTables] produced on another node. It fails with a [*BadTable] or a disk error.
 func (r *Replacement) Part(key, value []byte) error {
 	number := len(r.tables)
 	switch string(key) {
@@ -97,11 +98,12 @@ func (r *Replacement) Part(key, value []byte) error {
 	return r.Piece(number-1, value)
 }
 
-// Piece adds what [Node.SendTable] has written on another node, in the same order. Several tables may come at a time; their numbers are from 0 on,
-// in the order of their ranges. No bytes end a table; others may be changed. An error is a [*BadTable], or the disk's.
+// Piece appends bytes that [Node.SendTable] wrote on another node to a table. Tables are numbered from 0 in key order,
+// and may be interleaved, but each table's bytes must arrive in order. An empty b ends the table. Piece may modify b.
+// It fails with a [*BadTable] or a disk error.
 func (r *Replacement) Piece(number int, b []byte) (err error) {
-	if number < 0 || number >= mostTables {
-		return &BadTable{fmt.Sprintf("a table number is not below %d", mostTables)}
+	if number < 0 || number >= maxTables {
+		return &BadTable{fmt.Sprintf("a table number is not below %d", maxTables)}
 	}
 	for len(r.tables) <= number {
 		r.tables, r.sent = append(r.tables, ""), append(r.sent, nil)
@@ -122,8 +124,9 @@ func (r *Replacement) Piece(number int, b []byte) (err error) {
 	return f.Write(b)
 }
 
-// Finish ends the last table, makes the contents of all durable, and returns how many there are; their names are durable once the spool's
-// folder is synced. The tables are the caller's from then on, see [Node.TablePath] and [Node.Ingest]. An error is a [*BadTable], or the disk's.
+// Finish completes and syncs the tables, and returns their number. Their directory entries are durable only once the
+// spool directory is synced. The caller then owns the tables; see [Node.TablePath] and [Node.Ingest]. Finish fails with
+// a [*BadTable] or a disk error.
 func (r *Replacement) Finish() (tables int, err error) {
 	if r.sent == nil {
 		err = r.pairs.finish()
@@ -153,7 +156,8 @@ func (r *Replacement) Finish() (tables int, err error) {
 	return len(r.tables), nil
 }
 
-// Look calls each with the pairs of the finished tables from lo on and below hi, in order. Both are valid during the call.
+// Look calls each in key order for the finished tables' pairs in [lo, hi). key and value are valid only during the
+// call.
 func (r *Replacement) Look(lo, hi []byte, each func(key, value []byte) error) error {
 	o := r.n.dbOptions(r.service, nil)
 	o.EnsureDefaults()
@@ -193,19 +197,19 @@ func (r *Replacement) Discard() error {
 	return err
 }
 
-// TablePath returns the path of a table of a replacement with a prefix; the first has the number 0.
+// TablePath returns the path of a replacement's table. Tables are numbered from 0.
 func (n *Node) TablePath(prefix string, number int) string {
 	return n.fs.PathJoin(n.Spool(), fmt.Sprintf("%s%d.sst", prefix, number))
 }
 
-// Ingest puts the pairs of a finished replacement, which has a prefix and so many tables, in the place of their range, all at once. The tables
-// stay, and may be taken in again. What was taken in is durable after a flush of the database: above an unflushed write it is kept in memory's
-// order, and lost with it.
+// Ingest atomically replaces a key range with the tables of a finished replacement. The files remain, and can be
+// ingested again. The result is durable only after a flush: Pebble queues tables that overlap unflushed writes behind
+// the memtable, and a crash loses them with it.
 func (n *Node) Ingest(service, prefix string, tables int) error {
 	links := make([]string, tables)
 	for i := range links {
 		links[i] = n.TablePath(prefix+linked, i)
-		if err := n.removeIfThere(links[i]); err != nil { // of a time before a crash
+		if err := n.removeIfThere(links[i]); err != nil { // left behind by a crash
 			return err
 		}
 		if err := vfs.LinkOrCopy(n.fs, n.TablePath(prefix, i), links[i]); err != nil {
@@ -215,7 +219,7 @@ func (n *Node) Ingest(service, prefix string, tables int) error {
 	if err := n.State(service).Ingest(context.Background(), links); err != nil {
 		return err
 	}
-	for _, link := range links { // the database removes those that it has taken, and takes no empty ones
+	for _, link := range links { // Pebble removes the links that it ingests, but skips empty tables
 		if err := n.removeIfThere(link); err != nil {
 			return err
 		}

@@ -9,17 +9,17 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 )
 
-// scratchName is the folder of a [Scratch]. What a crash leaves of it goes with the next [Open].
+// scratchName is the directory of a [Scratch]. [Open] removes it if a crash left it behind.
 const scratchName = "scratch"
 
-// A Scratch is a database that begins as another one, and is thrown away when it is closed.
+// A Scratch is a temporary copy of a database, which Close deletes.
 type Scratch struct {
 	DB *pebble.DB
 	n  *Node
 }
 
-// Scratch opens a copy of a state database that is not open, and stays as it is. Their tables are the same files where
-// the file system has links. There is one at a time, which is closed before the node.
+// Scratch opens a copy of a closed state database, and leaves the original unchanged. SSTables are hard-linked if the
+// file system allows it. Only one Scratch may be open at a time, and it must be closed before the node.
 func (n *Node) Scratch(name string) (*Scratch, error) {
 	db, err := n.openScratch(n.fs.PathJoin(n.opts.Dir, name), n.fs.PathJoin(n.opts.Dir, scratchName))
 	if err != nil {
@@ -38,7 +38,7 @@ func (n *Node) openScratch(from, to string) (*pebble.DB, error) {
 	}
 	for _, file := range files {
 		duplicate := vfs.Copy
-		if strings.HasSuffix(file, ".sst") { // only tables are never written again
+		if strings.HasSuffix(file, ".sst") { // only SSTables are immutable
 			duplicate = vfs.LinkOrCopy
 		}
 		if err := duplicate(n.fs, n.fs.PathJoin(from, file), n.fs.PathJoin(to, file)); err != nil {

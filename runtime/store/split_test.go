@@ -168,7 +168,7 @@ func TestBadPieces(t *testing.T) {
 		"without the last piece": join(append([][]piece{one[:len(one)-2]}, tables[1:]...)...),
 		"in another order":       join(append([][]piece{renumbered(one, 1), renumbered(two, 0)}, tables[2:]...)...),
 		"behind the end":         join(append([][]piece{one, one}, tables[1:]...)...),
-		"too many":               {{mostTables, []byte("x")}},
+		"too many":               {{maxTables, []byte("x")}},
 	} {
 		r := replace(t, n)
 		if err := n.takePieces(r, all); !errors.As(err, new(*BadTable)) {

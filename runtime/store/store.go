@@ -21,35 +21,37 @@ const (
 	DefaultPatience = 20 * time.Second
 )
 
-// Options say where a node's databases are and what they may use.
+// Options configures the location and resources of a node's databases.
 type Options struct {
-	FS       vfs.FS          // default: the operating system's
-	Dir      string          // data directory; created if there is none
-	Services []string        // names of the services with a state database; each is a folder below Dir
-	Cache    int64           // bytes of blocks, shared by all databases; default [DefaultCache]
-	MemTable uint64          // bytes of one memtable, give or take a quarter; a database has up to two; default [DefaultMemTable]
-	Patience time.Duration   // for one write or sync of the disk, after which it counts as failed; default [DefaultPatience]
-	Fatal    func(err error) // called on a storage error; must not return in production; default: one line to stderr, exit status 1
-	Logger   *slog.Logger    // default slog.Default()
+	FS       vfs.FS        // default: the operating system's
+	Dir      string        // data directory; created if missing
+	Services []string      // services with a state database, each in a subdirectory of Dir
+	Cache    int64         // block cache size in bytes, shared by all databases; default [DefaultCache]
+	MemTable uint64        // bytes per memtable, ±25%; up to two per database; default [DefaultMemTable]
+	Patience time.Duration // timeout after which a write or sync has failed; default [DefaultPatience]
+	// Fatal is called on a storage error, and must not return in production. The default prints one line to stderr, and
+	// exits with status 1.
+	Fatal  func(err error)
+	Logger *slog.Logger // default slog.Default()
 
-	// MaxMemory bounds the block cache and all memtables together, in bytes. Cache and MemTable are reduced to fit. 0 is
-	// no bound.
+	// MaxMemory bounds the block cache and all memtables together, in bytes. Cache and MemTable are reduced to fit. 0
+	// is no bound.
 	MaxMemory int64
 }
 
-// Node is the open databases of a node. Its methods are safe for use from everywhere.
+// A Node holds a node's open databases. It is safe for concurrent use.
 type Node struct {
 	opts    Options
 	fs      *countingFS
 	lock    io.Closer
 	log     *pebble.DB
-	cache   *pebble.Cache // of all databases, which hold it
+	cache   *pebble.Cache // shared by all databases, which hold the references
 	states  map[string]*state
 	closed  atomic.Bool // Close was called
-	closing atomic.Bool // the databases are being closed: what fails in the background from now on is of no interest
+	closing atomic.Bool // the databases are closing, so background errors are ignored
 	fatal   sync.Once
-	waits   waits
-	room    diskSpace
+	slow    slowOps
+	space   diskSpace
 
 	compactions compactions
 }
@@ -60,13 +62,13 @@ type state struct {
 	flusher
 }
 
-// Open takes the data directory's lock and opens all databases, creating what is missing. Its errors are one line that says what to do
-// about; nothing that exists is deleted or changed when it fails.
+// Open locks the data directory and opens all databases, creating any that are missing. On failure, it leaves existing
+// data unchanged, and returns a one-line, actionable error.
 func Open(o Options) (*Node, error) {
 	o.setDefaults()
 	o.fitMemory()
 	n := &Node{opts: o, fs: &countingFS{FS: o.FS}, states: map[string]*state{},
-		compactions: compactions{most: halfOfProcessors()}, waits: waits{limit: o.Patience / hangingAfter}}
+		compactions: compactions{limit: compactionLimit()}, slow: slowOps{limit: o.Patience / stallDivisor}}
 	if err := n.open(); err != nil {
 		_ = n.release()
 		return nil, fmt.Errorf("store: %s", oneLine(err))
@@ -108,11 +110,11 @@ func (n *Node) open() (err error) {
 	if err := checkDir(n.fs, n.opts.Dir); err != nil {
 		return err
 	}
-	n.room.open(n.opts.FS, n.opts.Dir, n.opts.MemTable)
-	// Pebble takes memtables out of the cache's capacity: without room for them nothing would be cached while writes are heavy, and every
-	// lookup would read its blocks from disk (measured: 16 % of all processor time).
+	n.space.open(n.opts.FS, n.opts.Dir, n.opts.MemTable)
+	// Pebble charges memtables against the cache's capacity. Without extra capacity for them, nothing would be cached
+	// under heavy writes, and every lookup would read its blocks from disk (measured at 16% of all CPU time).
 	cache := pebble.NewCache(n.opts.memory())
-	defer cache.Unref() // every database holds it
+	defer cache.Unref() // each database holds its own reference
 	n.cache = cache
 	if n.log, err = n.openDB(logName, cache); err != nil {
 		return err
@@ -130,15 +132,15 @@ func (n *Node) open() (err error) {
 	if err := n.removeScratch(); err != nil {
 		return err
 	}
-	n.room.watch(n.tellRoom)
+	n.space.watch(n.logDiskSpace)
 	return makeDir(n.fs, n.Spool())
 }
 
-// Log returns the database of the Raft logs. Commit with pebble.Sync what must survive.
+// Log returns the database of the Raft logs. Use pebble.Sync for writes that must survive a crash.
 func (n *Node) Log() *pebble.DB { return n.log }
 
-// State returns the database of a service's shards. It has no write-ahead log: commit with pebble.NoSync only. A name that was not among
-// [Options.Services] is a bug of the caller, and panics.
+// State returns the database of a service's shards. It has no write-ahead log, so always commit with pebble.NoSync.
+// State panics if the service is not in [Options.Services].
 func (n *Node) State(service string) *pebble.DB { return n.state(service).db }
 
 func (n *Node) state(service string) *state {
@@ -152,16 +154,16 @@ func (n *Node) state(service string) *state {
 // FS returns the file system of the data directory.
 func (n *Node) FS() vfs.FS { return n.fs }
 
-// Spool returns the folder of received snapshots. Its files are package replica's.
+// Spool returns the directory for received snapshots. Package replica manages its files.
 func (n *Node) Spool() string { return n.fs.PathJoin(n.opts.Dir, spoolName) }
 
-// Fatal ends the process because of a storage error, by [Options.Fatal]. Only the first call has an effect: what follows an error is
-// noise.
+// Fatal reports a storage error to [Options.Fatal], which stops the process. Only the first call has an effect, because
+// later errors are consequences of the first.
 func (n *Node) Fatal(err error) {
 	n.fatal.Do(func() { n.opts.Fatal(fmt.Errorf("store: %s", oneLine(err))) })
 }
 
-// Flush writes what all state databases have in memory to disk, in parallel.
+// Flush flushes the memtables of all state databases, in parallel.
 func (n *Node) Flush() error {
 	errs := make(chan error, len(n.states))
 	for _, s := range n.states {
@@ -174,10 +176,12 @@ func (n *Node) Flush() error {
 	return errors.Join(all...)
 }
 
-// FlushState writes what a service's state database has in memory to disk. Callers that come while a flush is running share the next one.
+// FlushState flushes the memtables of a service's state database. Callers that arrive during a flush share the next
+// one.
 func (n *Node) FlushState(service string) error { return n.state(service).Flush() }
 
-// Close flushes the state databases, closes everything and releases the lock. Nobody may use a database any more; close replicas first.
+// Close flushes the state databases, closes all databases and releases the lock. The databases must no longer be in
+// use, so close the replicas first.
 func (n *Node) Close() error {
 	if n.closed.Swap(true) {
 		return nil
@@ -187,7 +191,7 @@ func (n *Node) Close() error {
 
 func (n *Node) release() error {
 	n.closing.Store(true)
-	n.room.close()
+	n.space.close()
 	var errs []error
 	for _, s := range n.states {
 		errs = append(errs, s.db.Close())

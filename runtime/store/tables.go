@@ -15,45 +15,48 @@ import (
 )
 
 const (
-	// tableBytes are the bytes of pairs at which one table ends and the next begins.
+	// tableBytes is the target size of a table, in bytes of keys and values.
 	tableBytes = 32 << 20
-	// splitInto is into how many ranges of about as many bytes a state is split. They have splitBytes at least and, as long as little is above the
-	// level that is looked at, not much more than tableBytes.
+	// Split aims for splitInto ranges of similar size. Each has at least splitBytes and, if the higher levels hold
+	// little data, not much more than tableBytes.
 	splitInto, splitBytes = 16, 2 << 20
-	// bottomLevel is where a table ends up for which there is nothing above: the tables are written for it.
+	// bottomLevel is the level whose options the tables are written with. Pebble ingests a table there if it overlaps
+	// nothing.
 	bottomLevel = 6
-	// tableFormat is the newest whose writer works in its caller's goroutine. That of the newer ones hands each block to another and waits until it is
-	// taken: on a node whose processors are busy, a copy spends a third of its time there.
+	// tableFormat is the newest format whose writer runs on the caller's goroutine. Newer writers hand each block to
+	// another goroutine and wait for it, which takes a third of a transfer's time on a node with busy CPUs.
 	tableFormat = sstable.TableFormatPebblev4
 )
 
-// tableWriter writes pairs as sorted tables that together replace a range of keys. Each table deletes what was in its part of the range by a
-// tombstone of its own: an excise would also take the old pairs away from views that are older, such as a backup's.
+// tableWriter writes pairs to SSTables that together replace a key range. Each table has a range tombstone for its part
+// of the range. An excise is not used, because it would also remove the old data from open snapshots, such as a
+// backup's.
 type tableWriter struct {
 	lo, hi []byte
-	most   int // bytes of pairs at which one table ends and the next begins
+	limit  int // bytes of pairs per table
 	opts   sstable.WriterOptions
-	create func() (objstorage.Writable, error) // begins a table
+	create func() (objstorage.Writable, error) // starts a table
 
 	count int
 	w     *sstable.Writer
-	begin []byte // where the table's part of the range begins
-	bytes int    // of its pairs
+	begin []byte // start of the current table's range
+	bytes int    // size of the current table's pairs
 }
 
 func (n *Node) newTableWriter(service string, lo, hi []byte, create func() (objstorage.Writable, error)) tableWriter {
 	o := n.dbOptions(service, nil)
 	o.EnsureDefaults()
-	return tableWriter{lo: lo, hi: hi, most: tableBytes, opts: o.MakeWriterOptions(bottomLevel, tableFormat), create: create}
+	return tableWriter{lo: lo, hi: hi, limit: tableBytes,
+		opts: o.MakeWriterOptions(bottomLevel, tableFormat), create: create}
 }
 
-// set adds a pair. Keys are in the range, and each is above the one before.
+// set adds a pair. Keys must be within the range, and strictly increasing.
 func (t *tableWriter) set(key, value []byte) error {
 	var err error
 	switch {
 	case t.w == nil:
 		err = t.next(t.lo)
-	case t.bytes >= t.most:
+	case t.bytes >= t.limit:
 		err = errors.Join(t.end(key), t.next(key))
 	}
 	if err != nil {
@@ -63,7 +66,7 @@ func (t *tableWriter) set(key, value []byte) error {
 	return t.w.Set(key, value)
 }
 
-// next begins a table whose part of the range begins with a key.
+// next starts a table whose range starts at begin.
 func (t *tableWriter) next(begin []byte) error {
 	f, err := t.create()
 	if err != nil {
@@ -80,7 +83,7 @@ func (t *tableWriter) end(end []byte) error {
 	return errors.Join(w.DeleteRange(t.begin, end), w.Close())
 }
 
-// finish ends the last table. There is one at least.
+// finish completes the last table. It writes one even if there are no pairs.
 func (t *tableWriter) finish() error {
 	if t.w == nil {
 		if err := t.next(t.lo); err != nil {
@@ -90,7 +93,7 @@ func (t *tableWriter) finish() error {
 	return t.end(t.hi)
 }
 
-// abort gives up the table that is being written.
+// abort abandons the current table.
 func (t *tableWriter) abort() error {
 	if t.w == nil {
 		return nil
@@ -100,7 +103,7 @@ func (t *tableWriter) abort() error {
 	return w.Close()
 }
 
-// fill writes tables of what a view has of the range, without one key.
+// fill writes the view's pairs in the range, except for the key without.
 func (t *tableWriter) fill(view pebble.Reader, without []byte) error {
 	it, err := view.NewIter(&pebble.IterOptions{LowerBound: t.lo, UpperBound: t.hi})
 	if err != nil {
@@ -118,8 +121,9 @@ func (t *tableWriter) fill(view pebble.Reader, without []byte) error {
 	return t.finish()
 }
 
-// SendTables makes tables of what a view of a service's state database has from lo on and below hi, without one key, which may be nil. They
-// replace that range in another node's database: see [Replacement.Part], which takes what part is given, in the same order. part does not keep it.
+// SendTables encodes the range [lo, hi) of a view of a service's state as SSTables, omitting the key without, which may
+// be nil. It passes them in chunks to part, which must not retain its arguments. Passing the chunks in order to
+// [Replacement.Part] replaces that range on another node.
 func (n *Node) SendTables(service string, view pebble.Reader, lo, hi, without []byte, part func(key, value []byte) error) error {
 	table := uint32(0)
 	t := n.newTableWriter(service, lo, hi, func() (objstorage.Writable, error) {
@@ -133,9 +137,8 @@ func (n *Node) SendTables(service string, view pebble.Reader, lo, hi, without []
 	return t.fill(view, without)
 }
 
-// SendTable makes a single table of what a view of a service's state database has from lo on and below hi, which replaces that range in another
-// node's: see [Replacement.Piece]. Several may be made at a time, of the ranges between the keys of [Node.Split]; a table is
-// as large as what its range has.
+// SendTable writes the range [lo, hi) of a view of a service's state to dst as a single SSTable of unlimited size, for
+// [Replacement.Piece] on another node. It may be called concurrently for the ranges that [Node.Split] returns.
 func (n *Node) SendTable(service string, view pebble.Reader, lo, hi []byte, dst io.Writer) error {
 	t := n.newTableWriter(service, lo, hi, func() (objstorage.Writable, error) {
 		return sending(func(b []byte) error {
@@ -143,18 +146,18 @@ func (n *Node) SendTable(service string, view pebble.Reader, lo, hi []byte, dst 
 			return err
 		}), nil
 	})
-	t.most = math.MaxInt
+	t.limit = math.MaxInt
 	return t.fill(view, nil)
 }
 
-// Split returns keys between which a service's state has about as many bytes each: lo, hi, and what lies between. It goes by how the database has
-// its tables on the disk; what is in memory only is not seen.
+// Split returns boundary keys, from lo to hi, that divide a service's state into ranges of similar size. It estimates
+// from the SSTables on disk, and ignores memtables.
 func (n *Node) Split(service string, lo, hi []byte) ([][]byte, error) {
 	levels, err := n.State(service).SSTables(pebble.WithKeyRangeFilter(lo, hi))
 	if err != nil {
 		return nil, err
 	}
-	var tables []pebble.SSTableInfo // of the level with most bytes
+	var tables []pebble.SSTableInfo // the tables of the largest level
 	total := uint64(0)
 	for _, level := range levels[1:] { // the tables of level 0 overlap
 		bytes := uint64(0)
@@ -175,7 +178,7 @@ func (n *Node) Split(service string, lo, hi []byte) ([][]byte, error) {
 	return append(keys, hi), nil
 }
 
-// sending implements objstorage.Writable: a table that is sent while it is written.
+// sending is an objstorage.Writable that streams a table as it is written.
 type sending func(b []byte) error
 
 // Write implements objstorage.Writable.
@@ -187,17 +190,19 @@ func (s sending) Finish() error { return nil }
 // Abort implements objstorage.Writable.
 func (s sending) Abort() {}
 
-// partKey returns the key of a table's part in a stream of tables that come one after the other: their numbers, from 1 on, with 4 bytes each.
+// partKey returns a chunk's key in a stream of sequential tables: the table and chunk numbers, 4 bytes each, both
+// starting at 1.
 func partKey(table, part uint32) []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(make([]byte, 0, 8), table), part)
 }
 
-// A BadTable says why tables that another node has sent are not taken.
+// A BadTable is the error for invalid tables from another node.
 type BadTable struct{ Reason string }
 
 func (b *BadTable) Error() string { return "tables rejected: " + b.Reason }
 
-// checkTable reports whether a table is one that the database reads, and replaces a range that begins with a key. It returns where that ends.
+// checkTable verifies that the database can read a table, and that its range starts at want. It returns the range's
+// end.
 func (n *Node) checkTable(service, path string, want []byte) (end []byte, err error) {
 	f, err := n.fs.Open(path)
 	if err != nil {
@@ -228,7 +233,7 @@ func (n *Node) checkTable(service, path string, want []byte) (end []byte, err er
 	return end, nil
 }
 
-// bounds returns the range that a table's tombstone covers. All its keys must be within.
+// bounds returns the range of a table's tombstone, and verifies that all of the table's keys are within it.
 func bounds(ctx context.Context, r *sstable.Reader) (begin, end []byte, err error) {
 	dels, err := r.NewRawRangeDelIter(ctx, sstable.NoFragmentTransforms, sstable.NoReadEnv)
 	if err != nil || dels == nil {

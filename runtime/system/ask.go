@@ -12,23 +12,23 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// How Ask behaves.
+// Limits and retry timing of Ask.
 const (
-	maxWaiting   = 4096 // callers that wait for one shard at most
+	maxWaiting   = 4096 // backpressure: concurrent callers per shard
 	firstBackoff = time.Millisecond
 	lastBackoff  = 64 * time.Millisecond
 	askTimeout   = 10 * time.Second // for callers without a deadline
-	// another node that does not answer is asked again after this; each time after twice as long
+	// The timeout of an attempt on a remote node starts at firstAttempt, and doubles up to lastAttempt.
 	firstAttempt = time.Second
 	lastAttempt  = 4 * time.Second
-	lookEvery    = 50 * time.Millisecond // how often whoever waits for a node looks whether another one leads by now
-	// a node that did not answer is not asked again for this, whoever says that it leads
+	leaderPoll   = 50 * time.Millisecond // how often a waiting caller checks for a new leader
+	// avoidFor is how long an unresponsive node is skipped, even if it is reported to be the leader.
 	avoidFor = time.Second
 )
 
 type counter = atomic.Int64
 
-// route is Ask without anybody watching.
+// route implements Ask without tracing or stale reads.
 func (s *System) route(ctx context.Context, service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
 	shards := s.Shards(service)
@@ -44,13 +44,13 @@ func (s *System) route(ctx context.Context, service string, slot domain.Slot, co
 		return shard.Reply{}, shard.ErrBusy
 	}
 	defer sh.waiting.Add(-1)
-	q := question{code: code, cmd: cmd, patience: firstAttempt}
+	q := pendingRequest{code: code, cmd: cmd, timeout: firstAttempt}
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, askTimeout)
 		defer cancel()
 	}
-	var news <-chan struct{} // of a leader, from the second attempt on
+	var news <-chan struct{} // signals a new leader, from the second attempt on
 	for backoff := firstBackoff; ; backoff = min(2*backoff, lastBackoff) {
 		reply, answered := s.attempt(ctx, sh, &q)
 		if !answered {
@@ -63,12 +63,12 @@ func (s *System) route(ctx context.Context, service string, slot domain.Slot, co
 		if !pause(ctx, backoff/2+rand.N(backoff), news) {
 			return shard.Reply{}, shard.ErrUnknown
 		}
-		news = sh.leaderNews()
+		news = sh.leaderChanged()
 	}
 }
 
-// pause waits before another attempt, and reports whether there is time for one. News of a leader cut it short, to a
-// quarter and not to nothing: nodes that take each other for the leader would be asked without end.
+// pause backs off before another attempt, and returns false if ctx is done first. A new leader shortens the wait, but
+// only to a quarter, so that nodes that name each other as the leader do not cause a busy loop.
 func pause(ctx context.Context, d time.Duration, news <-chan struct{}) bool {
 	for _, part := range [...]struct {
 		d   time.Duration
@@ -85,28 +85,28 @@ func pause(ctx context.Context, d time.Duration, news <-chan struct{}) bool {
 	return true
 }
 
-// question is what is asked until there is an answer.
-type question struct {
-	code     uint16
-	cmd      any
-	encoded  []byte // for other nodes; made once
-	tries    int    // attempts before this one
-	silent   string // the node that did not answer last, and when that was clear
-	since    time.Time
-	patience time.Duration
+// pendingRequest holds the state of a request across its attempts.
+type pendingRequest struct {
+	code    uint16
+	cmd     any
+	encoded []byte // encoded once, for remote attempts
+	tries   int    // number of earlier attempts
+	silent  string // the last node that did not respond; since is when that was detected
+	since   time.Time
+	timeout time.Duration
 }
 
-// avoids reports whether a node is better not asked now. Followers call a dead node their
-// leader until the next election.
-func (q *question) avoids(node string) bool {
+// avoids reports whether a node has recently failed to respond. Followers keep naming a dead node as their leader until
+// the next election.
+func (q *pendingRequest) avoids(node string) bool {
 	return node == q.silent && time.Since(q.since) < avoidFor
 }
 
-// noAnswer notes that a node did not answer.
-func (q *question) noAnswer(node string) { q.silent, q.since = node, time.Now() }
+// noAnswer records that a node did not respond.
+func (q *pendingRequest) noAnswer(node string) { q.silent, q.since = node, time.Now() }
 
-// attempt asks once, whoever is most likely to lead. answered is false when the caller's time is over.
-func (s *System) attempt(ctx context.Context, sh *Shard, q *question) (reply shard.Reply, answered bool) {
+// attempt sends the request once, to the most likely leader. answered is false if ctx is done first.
+func (s *System) attempt(ctx context.Context, sh *Shard, q *pendingRequest) (reply shard.Reply, answered bool) {
 	l, node := sh.local.Load(), s.target(sh, q)
 	if l == nil && node == "" {
 		return shard.Reply{Retry: true, Err: shard.ErrUnknown}, true
@@ -116,7 +116,7 @@ func (s *System) attempt(ctx context.Context, sh *Shard, q *question) (reply sha
 		l.Send(r)
 		select {
 		case reply = <-r.Reply:
-			sh.heard(s.name(), reply)
+			sh.applyHint(s.name(), reply)
 			return reply, true
 		case <-ctx.Done():
 		}
@@ -125,8 +125,8 @@ func (s *System) attempt(ctx context.Context, sh *Shard, q *question) (reply sha
 	return s.attemptAt(ctx, sh, node, q)
 }
 
-// target chooses whom to ask: empty stands for this node's replica.
-func (s *System) target(sh *Shard, q *question) string {
+// target returns the node to try next, or "" for the local replica.
+func (s *System) target(sh *Shard, q *pendingRequest) string {
 	l, remote := sh.local.Load(), s.remote.Load()
 	if remote == nil || l != nil && l.Actor.Leading() {
 		return ""
@@ -141,7 +141,7 @@ func (s *System) target(sh *Shard, q *question) string {
 	if leader != "" && !q.avoids(leader) {
 		return leader
 	}
-	if l != nil && q.tries%2 == 0 { // it may know by now
+	if l != nil && q.tries%2 == 0 { // the local replica may know the leader by now
 		return ""
 	}
 	holders := remote.cfg.Holders(sh.Service, sh.Index)
@@ -154,21 +154,21 @@ func (s *System) target(sh *Shard, q *question) string {
 	return ""
 }
 
-// heard takes the hint of a reply.
-func (sh *Shard) heard(from string, reply shard.Reply) {
+// applyHint updates the cached leader from a reply's leader hint.
+func (sh *Shard) applyHint(from string, reply shard.Reply) {
 	switch {
 	case !reply.Retry:
 	case reply.Leader != "" && reply.Leader != from:
 		sh.SetLeader(reply.Leader)
 	case reply.Leader == "":
-		sh.wrong(from)
+		sh.invalidateLeader(from)
 	}
 }
 
-// attemptAt asks another node. A node that does not answer for a while may have stopped: the outcome is unknown,
-// and somebody else is asked.
+// attemptAt sends the request to a remote node. If the attempt times out or another leader appears, the outcome is
+// unknown, and the reply asks for a retry elsewhere.
 func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
-	q *question) (reply shard.Reply, answered bool) {
+	q *pendingRequest) (reply shard.Reply, answered bool) {
 	if q.encoded == nil {
 		q.encoded = wire.Marshal(q.cmd)
 	}
@@ -177,32 +177,32 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
 	s.remote.Load().send(node, Name(sh.Service, sh.Index),
 		appendRequest(appendEnvelope(make([]byte, 0, envelopeHeader+3+len(q.encoded)), isRequest, number), q.code,
 			q.tries > 0, q.encoded))
-	until := time.Now().Add(q.patience)
-	look := time.NewTimer(lookEvery)
+	until := time.Now().Add(q.timeout)
+	look := time.NewTimer(leaderPoll)
 	defer look.Stop()
 	for {
 		select {
 		case a := <-answers:
-			return s.heardFrom(sh, node, q, a), true
+			return s.remoteReply(sh, node, q, a), true
 		case <-look.C:
 			leader := sh.Leader()
 			if late := time.Now().After(until); late || leader != "" && leader != node && !q.avoids(leader) {
 				if late {
-					q.patience = min(2*q.patience, lastAttempt)
+					q.timeout = min(2*q.timeout, lastAttempt)
 				}
-				sh.wrong(node)
+				sh.invalidateLeader(node)
 				q.noAnswer(node)
 				return shard.Reply{Retry: true, Err: shard.ErrUnknown}, true
 			}
-			look.Reset(lookEvery)
+			look.Reset(leaderPoll)
 		case <-ctx.Done():
 			return reply, false
 		}
 	}
 }
 
-// heardFrom makes a reply of another node's answer.
-func (s *System) heardFrom(sh *Shard, node string, q *question, a answer) shard.Reply {
+// remoteReply converts a remote node's response to a reply, and updates the cached leader.
+func (s *System) remoteReply(sh *Shard, node string, q *pendingRequest, a answer) shard.Reply {
 	reply := shard.Reply{Err: a.err, Retry: a.retry, Leader: a.leader, Value: encoded(a.value), Audited: a.audited,
 		Position: domain.Position{Service: sh.Service, Shard: sh.Index, Epoch: a.epoch, Seq: a.seq}}
 	if !a.retry {
@@ -211,11 +211,11 @@ func (s *System) heardFrom(sh *Shard, node string, q *question, a answer) shard.
 	if a.err == errLost {
 		q.noAnswer(node)
 	}
-	sh.heard(node, reply)
+	sh.applyHint(node, reply)
 	return reply
 }
 
-// encoded is a reply's value as it came from another node.
+// encoded is a reply value from a remote node that has not been decoded yet.
 type encoded []byte
 
 func remaining(ctx context.Context) time.Duration {
@@ -225,9 +225,9 @@ func remaining(ctx context.Context) time.Duration {
 	return askTimeout
 }
 
-// Command asks a command of a service. It completes the command's meta data: a fresh id and the present time, where
-// there are none. Position is where the effects are in the shard's event log. A command that already has an id also
-// carries the audit record of the context, if there is one.
+// Command sends a command to a service, and returns the reply and the position of its effects in the shard's event log.
+// It sets the command's ID and time if they are missing. A command that already has an ID also carries the context's
+// audit record, if there is one.
 func Command[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16,
 	c interface{ CommandMeta() *domain.Meta }) (R, domain.Position, error) {
 	m := c.CommandMeta()
@@ -242,8 +242,8 @@ func Command[R any](ctx context.Context, s *System, service string, slot domain.
 	return ask[R](ctx, s, service, slot, code, c)
 }
 
-// Query asks a query of a service: q is a pointer. With [domain.AllowStale] in ctx, a query that no leader answers
-// is answered from this node's own replica.
+// Query sends the query q, which must be a pointer, to a service. With [domain.AllowStale] in ctx, it falls back to the
+// local replica if no leader responds.
 func Query[R any](ctx context.Context, s *System, service string, slot domain.Slot, code uint16, q any) (R, error) {
 	r, _, err := ask[R](ctx, s, service, slot, code, q)
 	return r, err

@@ -13,21 +13,22 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// maxCalls bounds the calls from other nodes that are answered at once; more are refused as Unavailable.
+// maxCalls limits the concurrent calls from other nodes. Further calls are refused as Unavailable.
 const maxCalls = 1024
 
 // callTimeout is for callers without a deadline.
 const callTimeout = 10 * time.Second
 
-// A Handler answers a call from another node, in a goroutine of its own. The context ends when the caller's patience
-// does. The request is the handler's.
+// A Handler serves a call from another node, on its own goroutine. ctx carries the caller's deadline. The handler owns
+// request.
 type Handler func(ctx context.Context, from string, request []byte) ([]byte, error)
 
-// HandleCall sets who answers an operation. Operations are on the wire: never use a number for anything else.
+// HandleCall registers the handler for an operation. Operation numbers are part of the wire protocol, and must never be
+// reused.
 func (s *System) HandleCall(op byte, h Handler) { s.handlers[op].Store(&h) }
 
-// Call asks a node, which may be this one, to do something that is no shard's. Errors other than the handler's are
-// Unavailable; then whether it was done is unknown.
+// Call makes an RPC to a node, which may be this one, rather than to a shard. Any error that does not come from the
+// handler is Unavailable, and means that the outcome is unknown.
 func (s *System) Call(ctx context.Context, node string, op byte, request []byte) ([]byte, error) {
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
@@ -55,8 +56,8 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	}
 }
 
-// called starts to answer a call from another node.
-func (s *System) called(msg []byte, from *actor.PID) {
+// handleCall starts a goroutine that serves a call from another node.
+func (s *System) handleCall(msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isCall || from == nil {
 		s.refuse(from, "message is not a call")
@@ -82,32 +83,32 @@ func (s *System) called(msg []byte, from *actor.PID) {
 		reply(nil, shard.ErrBusy)
 		return
 	}
-	if !s.answers.begin() {
+	if !s.inbound.begin() {
 		<-s.calls
 		reply(nil, domain.Errorf(domain.Unavailable, "This node is stopping."))
 		return
 	}
 	go func() {
-		defer func() { s.answers.running.Done(); <-s.calls }()
+		defer func() { s.inbound.running.Done(); <-s.calls }()
 		s.guard(nodeActor, func() {
-			ctx, cancel := context.WithTimeout(s.answers.ctx, min(time.Duration(ms)*time.Millisecond, 10*time.Minute))
+			ctx, cancel := context.WithTimeout(s.inbound.ctx, min(time.Duration(ms)*time.Millisecond, 10*time.Minute))
 			defer cancel()
 			reply(s.handle(ctx, from.Address, body[0], body[1+n:]))
 		})
 	}()
 }
 
-// answers are the calls of other nodes that are being answered.
-type answers struct {
-	ctx     context.Context // ends when the node stops
+// inboundCalls tracks the calls from other nodes that are in progress.
+type inboundCalls struct {
+	ctx     context.Context // canceled when the node stops
 	cancel  context.CancelFunc
 	mu      sync.Mutex
-	stopped bool           // held: mu
-	running sync.WaitGroup // grows only while mu is held and stopped is not set
+	stopped bool           // guarded by mu
+	running sync.WaitGroup // incremented only under mu, while stopped is false
 }
 
-// begin reports whether another call may be answered; whoever answers it says Done to running.
-func (a *answers) begin() bool {
+// begin admits a call unless the node is stopping. If it returns true, the caller must call running.Done.
+func (a *inboundCalls) begin() bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if !a.stopped {
@@ -116,8 +117,8 @@ func (a *answers) begin() bool {
 	return !a.stopped
 }
 
-// stop ends what is under way, and waits for it.
-func (a *answers) stop() {
+// stop cancels the calls in progress, and waits for them.
+func (a *inboundCalls) stop() {
 	a.mu.Lock()
 	a.stopped = true
 	a.mu.Unlock()
@@ -134,22 +135,21 @@ func (s *System) handle(ctx context.Context, from string, op byte, request []byt
 	return (*h)(ctx, from, request)
 }
 
-// expected is an answer that somebody waits for.
+// expected is a response that a caller is waiting for.
 type expected struct {
-	node    string // that is asked
+	node    string // the node that was called
 	answers chan answer
 }
 
-// expect makes room for an answer of a node. Whoever expects one deletes it from pending in the end.
+// expect registers a pending response from a node under a new correlation ID. The caller must delete it from s.pending.
 func (s *System) expect(node string) (number uint64, answers chan answer) {
 	number, answers = s.next.Add(1), make(chan answer, 1)
 	s.pending.Store(number, expected{node, answers})
 	return number, answers
 }
 
-// lost answers everybody who waits for a node to which the connection has ended: whether it did
-// what it was asked is unknown.
-func (s *System) lost(node string) {
+// failPending fails all pending requests to a node whose connection was lost. Their outcome is unknown.
+func (s *System) failPending(node string) {
 	s.pending.Range(func(number, e any) bool {
 		if e.(expected).node == node {
 			if e, ok := s.pending.LoadAndDelete(number); ok {
@@ -164,8 +164,8 @@ var errLost error = &domain.Error{Kind: domain.Unavailable, Code: domain.CodeOut
 	RetryAfter: time.Second,
 	Msg:        "The connection to another node was lost. The request may or may not have taken effect."}
 
-// answered hands an answer to whoever waits for it. One that nobody waits for any more is dropped.
-func (s *System) answered(msg []byte, from *actor.PID) {
+// handleResponse passes a response to its waiting caller. It drops the response if the caller has given up.
+func (s *System) handleResponse(msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isAnswer || err != nil {
 		s.refuse(from, "message is not a response")
@@ -183,8 +183,8 @@ func (s *System) answered(msg []byte, from *actor.PID) {
 	e.(expected).answers <- a
 }
 
-// requested hands another node's request to a shard's actor, in the actor's goroutine.
-func (s *System) requested(a *shard.Actor, msg []byte, from *actor.PID) {
+// handleRequest passes a remote request to a shard's actor. It runs on the actor's goroutine.
+func (s *System) handleRequest(a *shard.Actor, msg []byte, from *actor.PID) {
 	kind, number, body, err := openEnvelope(msg)
 	if kind != isRequest || from == nil {
 		s.refuse(from, "message is not a request")
@@ -213,12 +213,12 @@ func (s *System) requested(a *shard.Actor, msg []byte, from *actor.PID) {
 	a.Receive(&shard.Request{Code: code, Cmd: cmd, Answer: reply, Again: body[2]&flagAgain != 0})
 }
 
-// undelivered answers another node's request to an actor that has stopped here, or that never ran: the asker looks for
-// the leader elsewhere at once. Nothing was evaluated.
+// undelivered responds to a remote request for an actor that is not running on this node, so that the caller can retry
+// elsewhere without waiting for a timeout. The request was not evaluated.
 func (s *System) undelivered(e *actor.DeadLetterEvent) {
 	m, ok := e.Message.(*wrapperspb.BytesValue)
 	if !ok || e.PID == nil || e.Sender == nil || e.Sender.Address == s.name() {
-		return // or it is our own, which did not reach another node
+		return // includes this node's own messages that did not reach a peer
 	}
 	kind, number, _, _ := openEnvelope(m.Value)
 	service, index, ok := parseName(e.PID.Id)
@@ -233,7 +233,7 @@ func (s *System) undelivered(e *actor.DeadLetterEvent) {
 	s.actors.Root.Send(e.Sender, wrapperspb.Bytes(appendAnswer(appendEnvelope(nil, isAnswer, number), r, nil)))
 }
 
-// refuse logs what a peer sent and should not have.
+// refuse logs an invalid message from a peer, at most once a minute for each node and reason.
 func (s *System) refuse(from *actor.PID, what string) {
 	node := "nobody"
 	if from != nil {

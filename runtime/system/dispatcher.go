@@ -1,13 +1,14 @@
 package system
 
-// A dispatcher empties mailboxes in goroutines that stay. proto.actor's own starts one whenever a mailbox was empty,
-// which under a light load is for every message, and its stack has to grow again each time, down to the store.
+// A dispatcher runs mailboxes on a pool of long-lived goroutines. proto.actor's default starts a goroutine whenever a
+// mailbox becomes non-empty. Under light load that happens for every message, and each new stack has to grow to the
+// depth of a store call.
 type dispatcher struct {
-	idle chan func() // has no room: whoever takes from it has nothing to do
+	idle chan func() // unbuffered, so a send succeeds only if a worker is idle
 	done <-chan struct{}
 }
 
-// Schedule implements actor.Dispatcher. It never waits: there are as many goroutines as were ever busy at once.
+// Schedule implements actor.Dispatcher. It never blocks: the pool grows to the peak concurrency.
 func (d dispatcher) Schedule(run func()) {
 	select {
 	case d.idle <- run:
@@ -27,5 +28,5 @@ func (d dispatcher) work(run func()) {
 	}
 }
 
-// Throughput implements actor.Dispatcher: after so many messages others get the processor, as with proto.actor's own.
+// Throughput implements actor.Dispatcher. A mailbox yields the CPU after this many messages, as it does by default.
 func (dispatcher) Throughput() int { return 300 }

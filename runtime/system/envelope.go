@@ -9,14 +9,16 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// What travels between nodes, in a google.protobuf.BytesValue. All begin with the version (1 byte), what it is (1), and
-// a number that the answer repeats (8), which no other process of the node uses:
+// Messages between nodes are envelopes inside a google.protobuf.BytesValue. Each starts with the version (1 byte), the
+// kind (1) and a correlation ID (8), which the response repeats. Each process of a node uses different IDs. The kinds
+// and their bodies are:
 //
-//	request  1 code(2) flags(1) command or query in CBOR; to a shard's actor
-//	call     2 operation(1) deadline in ms from now, uvarint; the rest is the operation's; to the actor "node"
-//	answer   3 flags(1) leader: length(1) and name; epoch uvarint, seq uvarint; the value, or an error in CBOR; to the actor "answers"
+//	request  1 code(2) flags(1) command or query in CBOR; sent to a shard's actor
+//	call     2 operation(1) timeout in ms (uvarint) payload; sent to the actor "node"
+//	answer   3 flags(1) leader length(1) leader, epoch (uvarint) seq (uvarint) the value, or an error in CBOR;
+//	           sent to the actor "answers"
 //
-// An envelope of another version is answered with an error, and changes nothing.
+// An envelope of another version gets an error response, and has no effect.
 const (
 	envelopeVersion = 1
 
@@ -43,8 +45,8 @@ func appendEnvelope(b []byte, kind byte, number uint64) []byte {
 	return binary.BigEndian.AppendUint64(append(b, envelopeVersion, kind), number)
 }
 
-// openEnvelope returns what a message is, its number and its body. A version that is not ours keeps its number,
-// so that it can be answered.
+// openEnvelope returns a message's kind, correlation ID and body. For an unsupported version, it returns the kind and
+// the ID along with the error, so that the sender can get a response.
 func openEnvelope(b []byte) (kind byte, number uint64, body []byte, err error) {
 	if len(b) < envelopeHeader {
 		return 0, 0, nil, errEnvelope
@@ -64,7 +66,7 @@ func appendRequest(b []byte, code uint16, again bool, payload []byte) []byte {
 	return append(append(binary.BigEndian.AppendUint16(b, code), flags), payload...)
 }
 
-// answer is what comes back from another node. Its value is still encoded.
+// An answer is a response from another node. Its value is still encoded.
 type answer struct {
 	retry      bool
 	audited    bool
@@ -98,7 +100,7 @@ func appendAnswer(b []byte, r shard.Reply, value []byte) []byte {
 	return append(b, value...)
 }
 
-// readAnswer decodes what appendAnswer made.
+// readAnswer decodes the output of appendAnswer.
 func readAnswer(b []byte) (a answer, err error) {
 	if len(b) < 2 || len(b) < 2+int(b[1]) {
 		return a, errEnvelope

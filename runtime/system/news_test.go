@@ -12,7 +12,7 @@ func TestNewsOfALeader(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		sh := &Shard{}
 		waited := func(node string) time.Duration {
-			news, began := sh.leaderNews(), time.Now()
+			news, began := sh.leaderChanged(), time.Now()
 			sh.SetLeader(node)
 			if !pause(t.Context(), time.Hour, news) {
 				t.Error("there is no time for another attempt")

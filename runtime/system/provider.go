@@ -9,17 +9,17 @@ import (
 	"github.com/asynkron/protoactor-go/remote"
 )
 
-// kindShard is the kind of all our virtual actors: an identity is a shard's name.
+// kindShard is the kind of every virtual actor. An actor's identity is its shard's name.
 const kindShard = "shard"
 
-// A Member is a node of the cluster as proto.actor is told of it.
+// A Member identifies a cluster node to proto.actor.
 type Member struct {
 	Node        string
-	Incarnation uint64 // a node that comes back with an empty disk is another member: one that left may never return
+	Incarnation uint64 // changes if the node returns with an empty disk, since a member cannot rejoin
 }
 
-// provider tells proto.actor which nodes are members: those that control has committed, however silent they are.
-// proto.actor's own providers leave members out after a failed health check, and then block them for ever.
+// provider gives proto.actor the membership that the control service has committed, regardless of liveness.
+// proto.actor's own providers evict a member after a failed health check, and then block it permanently.
 type provider struct {
 	mu      sync.Mutex
 	cluster *cluster.Cluster
@@ -47,7 +47,7 @@ func (p *provider) Shutdown(bool) error {
 	return nil
 }
 
-// SetMembers says which nodes the cluster has. The connection with one that left is closed.
+// SetMembers updates the cluster's membership, and closes the connections to removed nodes.
 func (s *System) SetMembers(members []Member) {
 	r := s.remote.Load()
 	if r == nil {
@@ -75,12 +75,12 @@ func (s *System) SetMembers(members []Member) {
 	p.members = members
 }
 
-// lookup finds the actor of a shard: the one with the shard's name on the node that leads.
+// lookup resolves a shard's name to the actor on the leader's node.
 type lookup struct{ sys *System }
 
 var _ cluster.IdentityLookup = (*lookup)(nil)
 
-// Get implements cluster.IdentityLookup. It returns nil when nobody is known to lead.
+// Get implements cluster.IdentityLookup. It returns nil if no leader is known.
 func (l *lookup) Get(ci *cluster.ClusterIdentity) *actor.PID {
 	service, index, ok := parseName(ci.Identity)
 	if !ok || ci.Kind != kindShard {
@@ -96,7 +96,7 @@ func (l *lookup) Get(ci *cluster.ClusterIdentity) *actor.PID {
 	return nil
 }
 
-// RemovePid implements cluster.IdentityLookup: the table of leaders corrects itself.
+// RemovePid implements cluster.IdentityLookup. It is a no-op, because leader hints correct the leader table.
 func (l *lookup) RemovePid(*cluster.ClusterIdentity, *actor.PID) {}
 
 // Setup implements cluster.IdentityLookup.

@@ -25,37 +25,36 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Names of the actors that hear from other nodes, besides the shards'.
+// Names of the actors, other than shards, that receive remote messages.
 const (
 	nodeActor    = "node"
 	answersActor = "answers"
 )
 
-// Bounds of what one node sends to another at a time.
+// Limits on one batch of messages between nodes.
 const (
 	maxBatch     = 64       // messages
 	maxBatchSize = 64 << 20 // bytes
 )
 
-// onlyType is the one type of message that travels between nodes.
+// onlyType is the only message type that nodes send to each other.
 const onlyType = "google.protobuf.BytesValue"
 
-// deadLetterType is what proto.actor itself answers in the name of an actor that has stopped; the
-// answers' actor passes over it.
+// deadLetterType is the type of proto.actor's own response on behalf of a stopped actor. The answers actor ignores it.
 const deadLetterType = "actor.DeadLetterResponse"
 
-// Remote says how this node reaches others.
+// Remote configures the connections to other nodes.
 type Remote struct {
 	Node        string // this node's name
-	Listen      string // host:port; the listener is proto.actor's
+	Listen      string // host:port on which proto.actor listens
 	Credentials credentials.TransportCredentials
 	// Dial connects to a node.
 	Dial func(ctx context.Context, node string) (net.Conn, error)
-	// Holders returns the nodes that hold replicas of a shard. Nobody changes the slice.
+	// Holders returns the nodes that hold replicas of a shard. The slice must not be modified.
 	Holders func(service string, shard int) []string
 }
 
-// remoting is the connection to other nodes.
+// remoting holds proto.actor's cluster and its adapters.
 type remoting struct {
 	cfg      Remote
 	sys      *System
@@ -64,7 +63,7 @@ type remoting struct {
 	lookup   *lookup
 }
 
-// Connect starts to listen to other nodes, and lets Ask and Call reach them. It is called once.
+// Connect starts listening for other nodes, and lets Ask and Call reach them. Call it at most once.
 func (s *System) Connect(cfg Remote) (err error) {
 	host, port, err := net.SplitHostPort(cfg.Listen)
 	if err != nil {
@@ -78,7 +77,8 @@ func (s *System) Connect(cfg Remote) (err error) {
 		host = "[" + host + "]"
 	}
 	r := &remoting{cfg: cfg, sys: s, provider: &provider{}, lookup: &lookup{sys: s}}
-	for name, receive := range map[string]func([]byte, *actor.PID){nodeActor: s.called, answersActor: s.answered} {
+	for name, receive := range map[string]func([]byte, *actor.PID){nodeActor: s.handleCall,
+		answersActor: s.handleResponse} {
 		_, err := s.spawn(name, func(c actor.Context) {
 			if m, ok := c.Message().(*wrapperspb.BytesValue); ok {
 				s.guard(name, func() { receive(m.Value, c.Sender()) })
@@ -90,7 +90,7 @@ func (s *System) Connect(cfg Remote) (err error) {
 	}
 	conf := remote.Configure(host, number, remote.WithAdvertisedHost(cfg.Node),
 		remote.WithEndpointWriterBatchSize(maxBatch),
-		remote.WithEndpointWriterQueueSize(1024), // it grows; the default allocates 15 MiB for each peer
+		remote.WithEndpointWriterQueueSize(1024), // grows on demand; the default allocates 15 MiB per peer
 		remote.WithServerOptions(grpc.Creds(cfg.Credentials), grpc.ConnectionTimeout(5*time.Second),
 			grpc.MaxRecvMsgSize(maxBatchSize), grpc.ChainStreamInterceptor(r.intercept), grpc.ChainUnaryInterceptor(refuseUnary),
 			grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: time.Second, PermitWithoutStream: true}),
@@ -98,9 +98,9 @@ func (s *System) Connect(cfg Remote) (err error) {
 		remote.WithDialOptions(grpc.WithTransportCredentials(cfg.Credentials), grpc.WithContextDialer(cfg.Dial),
 			grpc.WithNoProxy(), grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(maxBatchSize),
 				grpc.MaxCallSendMsgSize(maxBatchSize)),
-			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, // gRPC asks no sooner
+			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 10 * time.Second, // gRPC's minimum
 				Timeout: 3 * time.Second, PermitWithoutStream: true})))
-	conf.MaxRetryCount = 1 // a node that cannot be reached is tried again by the next message
+	conf.MaxRetryCount = 1 // the next message dials an unreachable node again
 	c := cluster.New(s.actors, cluster.Configure("ticketing", r.provider, r.lookup, conf))
 	defer func() {
 		if p := recover(); p != nil { // proto.actor panics when it cannot listen
@@ -109,17 +109,17 @@ func (s *System) Connect(cfg Remote) (err error) {
 	}()
 	s.actors.EventStream.Subscribe(func(event any) {
 		if e, ok := event.(*remote.EndpointTerminatedEvent); ok {
-			go s.lost(e.Address) // the stream waits for its subscribers
+			go s.failPending(e.Address) // Publish blocks on its subscribers
 		}
 	})
-	// As a client: a member would gossip, and what it gossips is of other types.
+	// Start as a client, because a member would gossip, which uses other message types.
 	c.StartClient()
 	r.cluster = c
 	s.remote.Store(r)
 	return nil
 }
 
-// name is this node's name; empty if there are no others.
+// name returns this node's name, or "" on a standalone node.
 func (s *System) name() string {
 	if r := s.remote.Load(); r != nil {
 		return r.cfg.Node
@@ -127,7 +127,7 @@ func (s *System) name() string {
 	return ""
 }
 
-// send hands a message to the connection with a node. It does not block. Delivery is at most once.
+// send queues a message for a node without blocking. Delivery is at most once.
 func (r *remoting) send(node, target string, msg []byte) {
 	pid := actor.NewPID(node, target)
 	if strings.Contains(target, "/") {
@@ -138,15 +138,15 @@ func (r *remoting) send(node, target string, msg []byte) {
 	r.sys.actors.Root.RequestWithCustomSender(pid, wrapperspb.Bytes(msg), actor.NewPID(r.cfg.Node, answersActor))
 }
 
-// stop ends the connections. proto.actor's own Shutdown of a client panics, so its parts are ended here.
+// stop closes the connections. It shuts down each component, because Cluster.Shutdown panics on a client.
 func (r *remoting) stop() {
 	_ = r.provider.Shutdown(true)
 	r.lookup.Shutdown()
 	r.cluster.Remote.Shutdown(false)
 }
 
-// intercept lets only well-formed batches of our one type through to proto.actor, whose reader panics or
-// ends the process on others.
+// intercept passes only well-formed batches of the permitted types to proto.actor, whose reader panics or exits the
+// process on anything else.
 func (r *remoting) intercept(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo,
 	next grpc.StreamHandler) (err error) {
 	defer func() {
@@ -169,11 +169,11 @@ func refuseUnary(context.Context, any, *grpc.UnaryServerInfo, grpc.UnaryHandler)
 	return nil, status.Error(codes.Unimplemented, "this node does not support this call")
 }
 
-// checkedStream checks what a peer sends before proto.actor sees it.
+// checkedStream validates a peer's messages before proto.actor sees them.
 type checkedStream struct {
 	grpc.ServerStream
 	r    *remoting
-	node string // whose certificate the connection showed
+	node string // the node named in the peer's certificate
 }
 
 func (c *checkedStream) RecvMsg(m any) error {
@@ -201,7 +201,7 @@ func (c *checkedStream) complain(what string) {
 	}
 }
 
-// checkMessage says what is wrong with a message from a node.
+// checkMessage validates a message from a node.
 func checkMessage(msg *remote.RemoteMessage, node string) error {
 	switch t := msg.MessageType.(type) {
 	case *remote.RemoteMessage_ConnectRequest:
@@ -246,14 +246,14 @@ func checkBatch(b *remote.MessageBatch, node string) error {
 	return nil
 }
 
-// onceIn remembers for a minute what was said.
-type onceIn struct {
+// logLimiter limits each distinct log message to one per minute.
+type logLimiter struct {
 	mu   sync.Mutex
 	said map[string]time.Time
 }
 
-// first reports whether something is said for the first time in a minute.
-func (o *onceIn) first(what string) bool {
+// first reports whether a message has not been logged within the last minute, and records it if so.
+func (o *logLimiter) first(what string) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	now := time.Now()
@@ -267,7 +267,7 @@ func (o *onceIn) first(what string) bool {
 	return true
 }
 
-// encode makes bytes of a reply's value.
+// encode returns the encoding of a reply's value.
 func encode(v any) []byte {
 	if b, ok := v.(encoded); ok {
 		return b

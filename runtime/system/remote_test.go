@@ -157,7 +157,7 @@ func TestNobodyHere(t *testing.T) {
 }
 
 func TestOnceIn(t *testing.T) {
-	var o onceIn
+	var o logLimiter
 	if !o.first("a") || o.first("a") || !o.first("b") {
 		t.Error("not once")
 	}

@@ -14,17 +14,17 @@ import (
 // Name is the deterministic name of a shard's actor, the same on every node.
 func Name(service string, shard int) string { return fmt.Sprintf("%s/shard/%02d", service, shard) }
 
-// Shard is a shard as this node sees it: its own replica, if it has one, and who leads.
+// A Shard is this node's routing entry for a shard: its local replica, if any, and its last known leader.
 type Shard struct {
 	Service string
 	Index   int
 	sys     *System
 	local   atomic.Pointer[Local]
-	leader  atomic.Pointer[string] // as far as known; nil: nobody
+	leader  atomic.Pointer[string] // cached leader; nil if unknown
 	waiting counter
 
 	mu   sync.Mutex
-	news chan struct{} // held: mu; closed when another leader is known, nil if nobody waits for that
+	news chan struct{} // guarded by mu; closed when a new leader is known; nil without waiters
 }
 
 // Local is the actor of a shard's replica on this node, and its mailbox.
@@ -33,7 +33,7 @@ type Local struct {
 	Actor *shard.Actor
 }
 
-// Define makes a service's shards known. It is called before anything is asked of the service.
+// Define registers a service's shards. It must be called before any request to the service.
 func (s *System) Define(service string, shards int) {
 	all := make([]*Shard, shards)
 	for i := range all {
@@ -47,7 +47,7 @@ func (s *System) Define(service string, shards int) {
 // Shards returns the shards of a service, whether or not this node has replicas of them.
 func (s *System) Shards(service string) []*Shard { return (*s.shards.Load())[service] }
 
-// Shard returns a shard, nil if there is none.
+// Shard returns a shard, or nil if it does not exist.
 func (s *System) Shard(service string, index int) *Shard {
 	if all := s.Shards(service); index >= 0 && index < len(all) {
 		return all[index]
@@ -64,14 +64,14 @@ func (sh *Shard) Spawn(a *shard.Actor) (Ref, error) {
 	return ref, err
 }
 
-// Stop ends the actor of this node's replica.
+// Stop stops the actor of this node's replica.
 func (sh *Shard) Stop() {
 	if l := sh.local.Swap(nil); l != nil {
 		l.stop()
 	}
 }
 
-// Local returns the actor of this node's replica, nil if it has none.
+// Local returns the actor of this node's replica, or nil if there is none.
 func (sh *Shard) Local() *shard.Actor {
 	if l := sh.local.Load(); l != nil {
 		return l.Actor
@@ -79,8 +79,7 @@ func (sh *Shard) Local() *shard.Actor {
 	return nil
 }
 
-// Leader returns the node that leads as far as this one knows, by its own replica or by
-// hearsay; empty if it knows none.
+// Leader returns the last known leader's node, from the local replica or a leader hint. It returns "" if there is none.
 func (sh *Shard) Leader() string {
 	if n := sh.leader.Load(); n != nil {
 		return *n
@@ -91,7 +90,7 @@ func (sh *Shard) Leader() string {
 	return ""
 }
 
-// SetLeader notes which node leads, as this node's replica has it; empty: none.
+// SetLeader caches the leader's node. An empty name clears the cache.
 func (sh *Shard) SetLeader(node string) {
 	switch was := sh.leader.Load(); {
 	case node == "":
@@ -107,8 +106,8 @@ func (sh *Shard) SetLeader(node string) {
 	}
 }
 
-// leaderNews is closed when this node hears of another leader.
-func (sh *Shard) leaderNews() <-chan struct{} {
+// leaderChanged returns a channel that is closed when this node learns of a new leader.
+func (sh *Shard) leaderChanged() <-chan struct{} {
 	sh.mu.Lock()
 	defer sh.mu.Unlock()
 	if sh.news == nil {
@@ -117,17 +116,17 @@ func (sh *Shard) leaderNews() <-chan struct{} {
 	return sh.news
 }
 
-// Doubt forgets that a node leads, because it does not answer.
-func (sh *Shard) Doubt(node string) { sh.wrong(node) }
+// Doubt removes an unresponsive node from the leader cache.
+func (sh *Shard) Doubt(node string) { sh.invalidateLeader(node) }
 
-// wrong forgets a leader that did not answer, or that does not lead, unless another one is known by now.
-func (sh *Shard) wrong(node string) {
+// invalidateLeader clears the cached leader if it is still node, which did not respond or does not lead.
+func (sh *Shard) invalidateLeader(node string) {
 	if n := sh.leader.Load(); n != nil && *n == node {
 		sh.leader.CompareAndSwap(n, nil)
 	}
 }
 
-// parseName reads what Name writes.
+// parseName is the inverse of Name.
 func parseName(name string) (service string, index int, ok bool) {
 	service, number, ok := strings.Cut(name, "/shard/")
 	if !ok {

@@ -8,14 +8,14 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// stalePatience is how long a question that may be answered from an old state waits for a leader.
-const stalePatience = 500 * time.Millisecond
+// staleTimeout is how long a query that allows a stale read waits for the leader.
+const staleTimeout = 500 * time.Millisecond
 
-// askStale is Ask, but when no leader answers within half a second, a query is answered from this node's own replica.
-// What that one does not have may have come since, so nobody is told that it does not exist.
+// askStale is like Ask, but serves a query from the local replica if no leader responds within staleTimeout. It never
+// returns a stale NotFound, because the item may have been created since.
 func (s *System) askStale(ctx context.Context, use func(), service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
-	soon, cancel := context.WithTimeout(ctx, stalePatience)
+	soon, cancel := context.WithTimeout(ctx, staleTimeout)
 	defer cancel()
 	reply, err := s.ask(soon, service, slot, code, cmd)
 	if domain.KindOf(err) != domain.Unavailable {

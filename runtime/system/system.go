@@ -35,19 +35,19 @@ type System struct {
 	actors *actor.ActorSystem
 	run    dispatcher
 	log    *slog.Logger
-	tracer Tracer                              // nil: nobody watches
-	shards atomic.Pointer[map[string][]*Shard] // by service; replaced whole by Define
-	remote atomic.Pointer[remoting]            // nil: there are no other nodes
+	tracer Tracer                              // nil if tracing is off
+	shards atomic.Pointer[map[string][]*Shard] // by service; copy-on-write in Define
+	remote atomic.Pointer[remoting]            // nil on a standalone node
 
-	pending  sync.Map                     // correlation → expected
-	next     atomic.Uint64                // the last correlation; see New
-	handlers [256]atomic.Pointer[Handler] // of calls to this node
-	calls    chan struct{}                // has room for as many as run at once
-	answers  answers                      // to calls of other nodes, that are under way
-	faults   onceIn                       // so that a peer's garbage is logged once
+	pending  sync.Map                     // correlation ID → expected
+	next     atomic.Uint64                // the last correlation ID; see New
+	handlers [256]atomic.Pointer[Handler] // by operation
+	calls    chan struct{}                // semaphore for inbound calls
+	inbound  inboundCalls                 // inbound calls in progress
+	faults   logLimiter                   // rate-limits warnings about invalid messages
 }
 
-// A Receiver takes an actor's messages, one at a time.
+// A Receiver handles an actor's messages, one at a time.
 type Receiver interface{ Receive(msg any) }
 
 // A Ref is an actor's mailbox.
@@ -61,24 +61,24 @@ func (r Ref) Send(msg any) { r.sys.Root.Send(r.pid, msg) }
 
 // New starts an actor system.
 func New(log *slog.Logger) *System {
-	// proto.actor tells of every message to an actor that has stopped, which is what a stop looks like.
+	// proto.actor logs every message to a stopped actor, which is normal during shutdown.
 	quiet := actor.WithLoggerFactory(func(*actor.ActorSystem) *slog.Logger { return slog.New(slog.DiscardHandler) })
 	s := &System{actors: actor.NewActorSystem(quiet), log: log, calls: make(chan struct{}, maxCalls)}
 	s.shards.Store(&map[string][]*Shard{})
-	// An answer may come late, to a node that was restarted meanwhile. It must find nobody: numbers that began at the same
-	// place again would hand it to whoever asks now.
+	// Correlation IDs start at a random value, so that a late response to a request from before a restart cannot match
+	// a new request.
 	s.next.Store(rand.Uint64())
 	s.actors.EventStream.Subscribe(func(event any) {
 		if e, ok := event.(*actor.DeadLetterEvent); ok {
 			s.undelivered(e)
 		}
 	})
-	s.answers.ctx, s.answers.cancel = context.WithCancel(context.Background())
-	s.run = dispatcher{make(chan func()), s.answers.ctx.Done()}
+	s.inbound.ctx, s.inbound.cancel = context.WithCancel(context.Background())
+	s.run = dispatcher{make(chan func()), s.inbound.ctx.Done()}
 	return s
 }
 
-// Spawn starts an actor. A name can be in use once.
+// Spawn starts an actor. It fails if the name is in use.
 func (s *System) Spawn(name string, r Receiver) (Ref, error) {
 	return s.spawn(name, func(c actor.Context) {
 		switch m := c.Message().(type) {
@@ -89,7 +89,7 @@ func (s *System) Spawn(name string, r Receiver) (Ref, error) {
 	})
 }
 
-// spawn starts an actor that may hear from other nodes.
+// spawn starts an actor that can receive remote messages.
 func (s *System) spawn(name string, receive func(actor.Context)) (Ref, error) {
 	pid, err := s.actors.Root.SpawnNamed(actor.PropsFromFunc(receive, actor.WithDispatcher(s.run)), name)
 	if err != nil {
@@ -98,7 +98,8 @@ func (s *System) spawn(name string, receive func(actor.Context)) (Ref, error) {
 	return Ref{s.actors, pid}, nil
 }
 
-// guard keeps an actor alive: restarting one would lose its queue, and with it replies that somebody waits for.
+// guard recovers from a panic in an actor. A restart would lose the actor's queue, and with it replies that callers are
+// waiting for.
 func (s *System) guard(name string, receive func()) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -108,26 +109,25 @@ func (s *System) guard(name string, receive func()) {
 	receive()
 }
 
-// spawnShard starts the actor of a shard, which takes requests from this node and from others.
+// spawnShard starts a shard's actor, which accepts local and remote requests.
 func (s *System) spawnShard(name string, a *shard.Actor) (Ref, error) {
 	return s.spawn(name, func(c actor.Context) {
 		switch m := c.Message().(type) {
 		case actor.SystemMessage, actor.AutoReceiveMessage:
 		case *wrapperspb.BytesValue:
-			s.guard(name, func() { s.requested(a, m.Value, c.Sender()) })
+			s.guard(name, func() { s.handleRequest(a, m.Value, c.Sender()) })
 		default:
 			s.guard(name, func() { a.Receive(m) })
 		}
 	})
 }
 
-// stop ends one actor, and waits for it.
+// stop stops the actor, and waits for it.
 func (r Ref) stop() { _ = r.sys.Root.StopFuture(r.pid).Wait() }
 
-// Stop ends all actors, the connections to other nodes, and what is being done for them: afterwards nobody
-// reads a database any more.
+// Stop stops all actors, inbound calls and connections to other nodes. After it returns, none of them reads a database.
 func (s *System) Stop() {
-	s.answers.stop()
+	s.inbound.stop()
 	for _, shards := range *s.shards.Load() {
 		for _, sh := range shards {
 			if l := sh.local.Load(); l != nil {

@@ -7,19 +7,21 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// A Tracer watches what is asked.
+// A Tracer observes requests to shards.
 type Tracer interface {
-	// Ask is told of a question before it is sent. It returns what is called with the outcome, or nil.
+	// Ask is called before a request is sent. If done is not nil, it is called with the outcome.
 	Ask(ctx context.Context, service string, shard int, cmd any) (done func(error))
 }
 
-// Trace sets who watches what is asked. It is called before the first question, or not at all.
+// Trace sets the tracer. It must not be called after the first request.
 func (s *System) Trace(t Tracer) { s.tracer = t }
 
-// Ask sends a command or query to the leader of the shard that owns the slot, and waits for the reply. What was not
-// evaluated, or whose outcome is unknown, is sent again with the same command id after a back-off of milliseconds,
-// until ctx or ten seconds end; then the error is [shard.ErrUnknown]. A full queue ends that at once: with
-// [shard.ErrBusy] if nobody was asked before. cmd must be a pointer; nobody may change what it points to from now on.
+// Ask sends a command or query to the leader of the shard that owns the slot, and waits for the reply. cmd must be a
+// pointer, and its target must not be modified afterward.
+//
+// A request that was not evaluated, or whose outcome is unknown, is retried with the same command ID after a backoff of
+// milliseconds. Ask returns [shard.ErrUnknown] when ctx is done, or after ten seconds if ctx has no deadline. A full
+// queue fails the request immediately, with [shard.ErrBusy] if that was the first attempt.
 func (s *System) Ask(ctx context.Context, service string, slot domain.Slot, code uint16,
 	cmd any) (shard.Reply, error) {
 	if use := domain.StaleAllowed(ctx); use != nil {

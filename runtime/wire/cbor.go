@@ -8,13 +8,13 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Deterministic encoding: replicas hash to the same bytes whatever map order the evaluator saw.
+// The encoding is deterministic, so that the stored bytes do not depend on map iteration order.
 var encMode = func() cbor.EncMode {
 	o := cbor.CoreDetEncOptions()
 	o.Time = cbor.TimeRFC3339Nano
 	m, err := o.EncMode()
 	if err != nil {
-		panic(err) // our own options
+		panic(err) // the options are constant
 	}
 	return m
 }()
@@ -22,7 +22,7 @@ var encMode = func() cbor.EncMode {
 // maxElements bounds the arrays and maps that are decoded.
 const maxElements = 1 << 20
 
-// Fields of a newer version are ignored when read: fields are only ever added.
+// Decoding ignores unknown fields from newer versions. That is safe, because fields are only ever added.
 var decMode = func() cbor.DecMode {
 	m, err := cbor.DecOptions{MaxNestedLevels: maxNested, MaxArrayElements: maxElements,
 		MaxMapPairs: maxElements}.DecMode()
@@ -32,7 +32,8 @@ var decMode = func() cbor.DecMode {
 	return m
 }()
 
-// Marshal encodes a domain value for storage or another node. It panics on a type that CBOR cannot encode: our own bug.
+// Marshal encodes a domain value for storage or another node. It panics on a type that CBOR cannot encode, which is a
+// programming error.
 func Marshal(v any) []byte {
 	buf := buffers.Get().(*[]byte)
 	b := Append((*buf)[:0], v)
@@ -44,7 +45,7 @@ func Marshal(v any) []byte {
 	return out
 }
 
-// largestBuffer is what is kept for the next value.
+// largestBuffer is the capacity of the largest buffer that is reused.
 const largestBuffer = 64 << 10
 
 var buffers = sync.Pool{New: func() any { return new([]byte) }}
@@ -57,7 +58,7 @@ func byLibrary(v any) []byte {
 	return b
 }
 
-// Unmarshal decodes what Marshal encoded into v, a pointer.
+// Unmarshal decodes the output of [Marshal] into the pointer v.
 func Unmarshal(b []byte, v any) error {
 	if decode(b, v) {
 		return nil

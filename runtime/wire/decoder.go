@@ -48,7 +48,7 @@ func decoderOf(t reflect.Type) decoder {
 	return d
 }
 
-// lazyDecoder builds a decoder when it is first needed, and bounds the nesting: a type may contain itself.
+// lazyDecoder builds a decoder on first use, and limits the nesting depth, because a type may be recursive.
 func lazyDecoder(t reflect.Type) decoder {
 	d := sync.OnceValue(func() decoder { return decoderOf(t) })
 	return func(r *Reader, p unsafe.Pointer) {
@@ -61,7 +61,7 @@ func lazyDecoder(t reflect.Type) decoder {
 	}
 }
 
-// libraryDecoder leaves a type to the library.
+// libraryDecoder delegates a type to the CBOR library.
 func libraryDecoder(t reflect.Type) decoder {
 	return func(r *Reader, p unsafe.Pointer) {
 		start := r.rest
@@ -81,7 +81,7 @@ func (r *Reader) null() bool {
 	return true
 }
 
-// scalar makes the decoder of a type that null leaves unchanged.
+// scalar returns a decoder that leaves its target unchanged on null.
 func scalar[T any](read func(*Reader) T) decoder {
 	return func(r *Reader, p unsafe.Pointer) {
 		if !r.null() {
@@ -169,7 +169,7 @@ func newSliceDecoder(t reflect.Type) decoder {
 	size, d, ofBytes := t.Elem().Size(), lazyDecoder(t.Elem()), t.Elem().Kind() == reflect.Uint8
 	return func(r *Reader, p unsafe.Pointer) {
 		if r.null() {
-			*(*[]byte)(p) = nil // any nil slice looks like this
+			*(*[]byte)(p) = nil // all nil slices have the same representation
 			return
 		}
 		if ofBytes {

@@ -13,14 +13,14 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// An encoder appends the CBOR of the value at p, the same bytes as the library. It is made once for each type, from the
-// tags of its fields, because writing values was an eighth of the processor time of a comment. The library writes what
-// is rare: maps, floats, interfaces, and structs whose keys are no numbers.
+// An encoder appends the CBOR encoding of the value at p, with the same bytes as the library but faster. With the
+// library, encoding takes an eighth of a comment's CPU time. An encoder is built once per type from its field tags.
+// Rare types are delegated to the library: maps, floats, interfaces, and structs with non-integer keys.
 type encoder func(b []byte, p unsafe.Pointer) []byte
 
 var encoders sync.Map // reflect.Type → encoder
 
-// Append appends what [Marshal] returns.
+// Append appends the output of [Marshal] to b.
 func Append(b []byte, v any) []byte {
 	r := reflect.ValueOf(v)
 	switch r.Kind() {
@@ -47,19 +47,19 @@ func encoderOf(t reflect.Type) encoder {
 	return e
 }
 
-// later makes an encoder when it is first needed: a type may contain itself.
-func later(t reflect.Type) func() encoder {
+// lazyEncoder builds an encoder on first use, because a type may be recursive.
+func lazyEncoder(t reflect.Type) func() encoder {
 	return sync.OnceValue(func() encoder { return encoderOf(t) })
 }
 
-// library leaves a type to the library.
-func library(t reflect.Type) encoder {
+// libraryEncoder delegates a type to the CBOR library.
+func libraryEncoder(t reflect.Type) encoder {
 	return func(b []byte, p unsafe.Pointer) []byte {
 		return append(b, byLibrary(reflect.NewAt(t, p).Interface())...)
 	}
 }
 
-// appendHead begins a value: its major type, and a number or a length.
+// appendHead appends the head of a data item: its major type, and its value or length.
 func appendHead(b []byte, major byte, n uint64) []byte {
 	major <<= 5
 	switch {
@@ -85,7 +85,7 @@ func appendInt(b []byte, v int64) []byte {
 
 var (
 	timeType = reflect.TypeFor[time.Time]()
-	// marshalers are what types may have that the library asks.
+	// marshalers are the interfaces through which a type encodes itself.
 	marshalers = []reflect.Type{reflect.TypeFor[cbor.Marshaler](), reflect.TypeFor[encoding.BinaryMarshaler]()}
 )
 
@@ -94,7 +94,7 @@ func newEncoder(t reflect.Type) encoder {
 		return appendTime
 	}
 	if slices.ContainsFunc(marshalers, reflect.PointerTo(t).Implements) {
-		return library(t)
+		return libraryEncoder(t)
 	}
 	switch t.Kind() {
 	case reflect.Bool:
@@ -122,7 +122,7 @@ func newEncoder(t reflect.Type) encoder {
 			return append(appendHead(b, majorText, uint64(len(s))), s...)
 		}
 	case reflect.Pointer:
-		e := later(t.Elem())
+		e := lazyEncoder(t.Elem())
 		return func(b []byte, p unsafe.Pointer) []byte {
 			if p = *(*unsafe.Pointer)(p); p == nil {
 				return append(b, cborNull)
@@ -140,7 +140,7 @@ func newEncoder(t reflect.Type) encoder {
 	case reflect.Struct:
 		return newStructEncoder(t)
 	}
-	return library(t)
+	return libraryEncoder(t)
 }
 
 func newSliceEncoder(elem reflect.Type) encoder {
@@ -153,9 +153,9 @@ func newSliceEncoder(elem reflect.Type) encoder {
 			return append(appendHead(b, majorBytes, uint64(len(s))), s...)
 		}
 	}
-	size, e := elem.Size(), later(elem)
+	size, e := elem.Size(), lazyEncoder(elem)
 	return func(b []byte, p unsafe.Pointer) []byte {
-		s := *(*[]struct{})(p) // any slice has its length and its first element there
+		s := *(*[]struct{})(p) // all slice headers have the same layout
 		if s == nil {
 			return append(b, cborNull)
 		}
@@ -167,12 +167,12 @@ func newSliceEncoder(elem reflect.Type) encoder {
 	}
 }
 
-// field is one of a struct's.
+// field describes how to encode one struct field.
 type field struct {
 	number uint64
 	key    []byte // the number's encoding
 	offset uintptr
-	absent func(unsafe.Pointer) bool // whether it is left out; nil: never
+	absent func(unsafe.Pointer) bool // reports whether to omit the field; nil means never
 	encode encoder
 }
 
@@ -188,7 +188,7 @@ func newStructEncoder(t reflect.Type) encoder {
 		n, err := strconv.ParseUint(number, 10, 16)
 		absent, known := whenAbsent(f.Type, options)
 		if err != nil || !known || !f.IsExported() {
-			return library(t)
+			return libraryEncoder(t)
 		}
 		fields = append(fields, field{n, appendHead(nil, majorUint, n), f.Offset, absent, encoderOf(f.Type)})
 	}
@@ -254,7 +254,7 @@ func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) boo
 	return nil, false
 }
 
-// appendTime writes a time as text, as RFC 3339 has it, and the zero time as null.
+// appendTime encodes a time as RFC 3339 text, and the zero time as null.
 func appendTime(b []byte, p unsafe.Pointer) []byte {
 	t := *(*time.Time)(p)
 	if t.IsZero() {

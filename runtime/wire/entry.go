@@ -16,7 +16,7 @@ const (
 	OpSet         = 1
 	OpDelete      = 2
 	OpDeleteRange = 3
-	opCompressed  = 4 // stands for all operations of its entry; readers never return it
+	opCompressed  = 4 // wraps all operations of its entry; readers never return it
 )
 
 // Operations are compressed if their size in bytes is within these bounds.
@@ -25,24 +25,24 @@ const (
 	maxCompressed = 4 << 20
 )
 
-// ErrEntry is wrapped by every error about an entry that is malformed, or of a format that this program does not know.
+// ErrEntry is wrapped by every error for an entry that is malformed or has an unsupported format.
 var ErrEntry = errors.New("wire: a log entry cannot be read")
 
-// ErrTooOld is wrapped by every error about a cluster of a format that this program does not know.
+// ErrTooOld is wrapped by every error for a cluster format that this binary does not support.
 var ErrTooOld = errors.New("a newer release is required")
 
-// EntryHeader is what apply checks before it executes an entry.
+// An EntryHeader holds the fields that a replica checks before it executes an entry.
 type EntryHeader struct {
-	Base   uint64 // index of the last command entry that the evaluator had applied
-	Time   int64  // ms since 1970; never less than the entry's before
+	Base   uint64 // index of the last command entry that the leader had applied
+	Time   int64  // Unix milliseconds; never less than the previous entry's
 	Head   uint64 // sequence number of the last event before this entry
 	Events uint64 // number of events in this entry
-	// Format is the cluster's when the entry was evaluated, 1 to 255; 0 stands for the first. A replica whose program does
-	// not know it must not execute the entry: it could not read what the entry writes.
+	// Format is the cluster format at evaluation, from 1 to 255. Zero means the first format. A replica that does not
+	// support the format must not execute the entry, because it could not read the data that the entry writes.
 	Format int
 }
 
-// AppendEntryHeader begins an entry.
+// AppendEntryHeader appends the header that starts an entry.
 func AppendEntryHeader(b []byte, h EntryHeader) []byte {
 	b = append(b, byte(max(h.Format, domain.FirstFormat)))
 	b = binary.AppendUvarint(b, h.Base)
@@ -72,7 +72,7 @@ func appendBytes(b, v []byte) []byte {
 }
 
 // AppendOps appends all operations of an entry to its header, compressed if the cluster format allows it and it saves
-// space. An entry repeats much: a record and its event, IDs in keys and in values.
+// space. Entries compress well, because events repeat their records, and IDs appear in both keys and values.
 func AppendOps(b []byte, format int, ops []byte) []byte {
 	if format >= domain.Format6 && len(ops) >= minCompressed && len(ops) <= maxCompressed {
 		b = slices.Grow(b, 1+snappy.MaxEncodedLen(len(ops)))
@@ -96,8 +96,7 @@ type EntryReader struct {
 	buffer []byte // for decompressed operations
 }
 
-// ReadEntry reads an entry's header. An entry of a format that this program does not know is an
-// error: it must not be skipped.
+// ReadEntry reads an entry's header. An unsupported format is an error, and such an entry must not be skipped.
 func ReadEntry(b []byte) (*EntryReader, error) {
 	r := new(EntryReader)
 	if err := r.Reset(b); err != nil {
@@ -106,7 +105,7 @@ func ReadEntry(b []byte) (*EntryReader, error) {
 	return r, nil
 }
 
-// Reset is [ReadEntry] that reuses the reader's memory.
+// Reset is like [ReadEntry], but reuses the reader's memory.
 func (r *EntryReader) Reset(b []byte) error {
 	if len(b) == 0 {
 		return fmt.Errorf("%w: it is empty", ErrEntry)

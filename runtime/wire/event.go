@@ -17,7 +17,7 @@ func AppendEvent(b []byte, at int64, d domain.EventData) []byte {
 	return Append(appendEventHeader(b, at, typ, subject, author, rev), d)
 }
 
-// AppendEventOf encodes an event that was read, whether or not its data could be decoded.
+// AppendEventOf re-encodes an event, whether or not its data has been decoded.
 func AppendEventOf(b []byte, ev *domain.Event) []byte {
 	b = appendEventHeader(b, ev.At.UnixMilli(), ev.Type, ev.Subject, ev.Author, ev.Rev)
 	if raw, ok := ev.Data.([]byte); ok {
@@ -43,7 +43,7 @@ func EventData(v []byte) []byte {
 	return v[eventHeader:]
 }
 
-// ReadEventHeader reads an event without its data, which Data then holds undecoded as []byte, a part of v.
+// ReadEventHeader decodes an event's header. Data holds the encoded data as a []byte that aliases v.
 func ReadEventHeader(seq uint64, v []byte) (domain.Event, error) {
 	if len(v) < eventHeader || v[0] != 1 {
 		return domain.Event{}, fmt.Errorf("wire: event %d has an unknown format", seq)
@@ -60,7 +60,7 @@ func ReadEventHeader(seq uint64, v []byte) (domain.Event, error) {
 	return ev, nil
 }
 
-// DecodeEventData replaces the undecoded data of an event by the typed one. An unknown type is an error.
+// DecodeEventData replaces an event's encoded data with the decoded struct. An unknown type is an error.
 func DecodeEventData(ev *domain.Event) error {
 	raw, ok := ev.Data.([]byte)
 	if !ok {

@@ -6,7 +6,7 @@ import (
 	"ticketing/domain"
 )
 
-// newestFormat is the newest cluster format that this program knows.
+// newestFormat is the newest cluster format that this binary supports.
 var newestFormat = func() int {
 	if n, err := strconv.Atoi(linkedFormat); err == nil {
 		return n
@@ -14,6 +14,6 @@ var newestFormat = func() int {
 	return domain.Format8
 }()
 
-// linkedFormat is set by the linker for the programs before and after this one, with which tests upgrade a cluster.
-// Nothing else sets it. As a constant it would have them compile everything again.
+// linkedFormat is set only by upgrade tests, through the linker, to simulate older and newer binaries. A constant would
+// force a full recompilation for each.
 var linkedFormat string

@@ -24,15 +24,15 @@ const (
 	cborNull  = 0xf6
 )
 
-// maxNested bounds how deep a value that is passed over may be, as Unmarshal does.
+// maxNested limits the nesting depth of a skipped value, as it does for Unmarshal.
 const maxNested = 32
 
-// ErrValue is wrapped by the error of a Reader whose value is not what it was read as.
+// ErrValue is wrapped by a Reader's error if the data is malformed or has an unexpected type.
 var ErrValue = errors.New("wire: a value cannot be read")
 
-// A Reader reads what Marshal encoded piece by piece, for who needs little of it, or needs it fast: nothing is
-// allocated but texts that are asked for. What is read as something else than it is ends the reading: Err says so, and
-// all that follows is zero. Null is everything's zero.
+// A Reader decodes the output of [Marshal] one data item at a time, for callers that need few fields or high speed. It
+// does not allocate, except for strings that the caller copies. Errors are sticky: after a type mismatch, all reads
+// return zero values, and Err reports the cause. Null reads as the zero value of any type.
 //
 //	for n := r.Map(); n > 0; n-- {
 //		switch r.Uint() {
@@ -45,13 +45,13 @@ var ErrValue = errors.New("wire: a value cannot be read")
 type Reader struct {
 	rest  []byte
 	err   error
-	depth int // of a decoder
+	depth int // current nesting depth of the decoders
 }
 
-// NewReader returns a reader of a value.
+// NewReader returns a reader for an encoded value.
 func NewReader(b []byte) Reader { return Reader{rest: b} }
 
-// Err tells what went wrong, or that something follows the value, which must have been read to its end.
+// Err returns the first error. Call it after reading the whole value, because unread data is also an error.
 func (r *Reader) Err() error {
 	if r.err == nil && len(r.rest) > 0 {
 		r.fail("trailing data")
@@ -66,7 +66,7 @@ func (r *Reader) fail(why string) {
 	r.rest = nil
 }
 
-// head reads the beginning of the next piece: its major type, and the number in it.
+// head reads the head of the next data item: its major type and argument.
 func (r *Reader) head() (major byte, n uint64) {
 	if len(r.rest) == 0 {
 		r.fail("unexpected end of data")
@@ -75,7 +75,7 @@ func (r *Reader) head() (major byte, n uint64) {
 	first, size := r.rest[0], 0
 	major, n = first>>5, uint64(first&31)
 	switch b := r.rest[1:]; {
-	case n < 24: // it is the number
+	case n < 24: // the argument is in the initial byte
 	case n == 24 && len(b) >= 1:
 		n, size = uint64(b[0]), 1
 	case n == 25 && len(b) >= 2:
@@ -92,7 +92,7 @@ func (r *Reader) head() (major byte, n uint64) {
 	return major, n
 }
 
-// next reads the beginning of a piece of a type. It is 0 if the piece is null.
+// next reads the head of a data item of the given major type, and returns its argument, or 0 for null.
 func (r *Reader) next(major byte) uint64 {
 	if len(r.rest) > 0 && r.rest[0] == cborNull {
 		r.rest = r.rest[1:]
@@ -106,7 +106,7 @@ func (r *Reader) next(major byte) uint64 {
 	return n
 }
 
-// count reads the beginning of a list whose items take at least size bytes each.
+// count reads a length, and checks that the input can hold that many elements of at least size bytes.
 func (r *Reader) count(major byte, size int) int {
 	n := r.next(major)
 	if n > uint64(len(r.rest)/size) {
@@ -116,16 +116,16 @@ func (r *Reader) count(major byte, size int) int {
 	return int(n)
 }
 
-// Map begins a map, of which so many keys and values follow.
+// Map reads the head of a map, and returns the number of key-value pairs that follow.
 func (r *Reader) Map() int { return r.count(majorMap, 2) }
 
-// Array begins an array, of which so many values follow.
+// Array reads the head of an array, and returns the number of elements that follow.
 func (r *Reader) Array() int { return r.count(majorArray, 1) }
 
-// Uint reads a number that is not below zero.
+// Uint reads an unsigned integer.
 func (r *Reader) Uint() uint64 { return r.next(majorUint) }
 
-// Int reads a number.
+// Int reads a signed integer.
 func (r *Reader) Int() int64 {
 	if len(r.rest) > 0 && r.rest[0]>>5 == majorInt {
 		_, n := r.head()
@@ -134,7 +134,7 @@ func (r *Reader) Int() int64 {
 	return r.small(r.next(majorUint), 0)
 }
 
-// small returns n, or its complement if sign is -1, if that fits.
+// small returns n, or its complement if sign is -1. It fails if n overflows an int64.
 func (r *Reader) small(n uint64, sign int64) int64 {
 	if int64(n) < 0 {
 		r.fail("number out of range")
@@ -143,7 +143,7 @@ func (r *Reader) small(n uint64, sign int64) int64 {
 	return int64(n) ^ sign
 }
 
-// Bool reads a truth value.
+// Bool reads a Boolean.
 func (r *Reader) Bool() bool {
 	if len(r.rest) == 0 || r.rest[0] < cborFalse || r.rest[0] > cborNull {
 		r.fail("unexpected type")
@@ -154,10 +154,10 @@ func (r *Reader) Bool() bool {
 	return is
 }
 
-// Bytes reads bytes. They are a part of the value.
+// Bytes reads a byte string. The result aliases the input.
 func (r *Reader) Bytes() []byte { return r.take(r.count(majorBytes, 1)) }
 
-// Text reads a text, a part of the value.
+// Text reads a UTF-8 string. The result aliases the input.
 func (r *Reader) Text() []byte {
 	b := r.take(r.count(majorText, 1))
 	if !utf8.Valid(b) {
@@ -173,7 +173,7 @@ func (r *Reader) take(n int) []byte {
 	return b
 }
 
-// Fill reads bytes into an array that they fill, such as an id.
+// Fill reads a byte string into array, such as an ID. The string must be empty or have the same length.
 func (r *Reader) Fill(array []byte) {
 	b := r.Bytes()
 	if len(b) > 0 && len(b) != len(array) {
@@ -196,7 +196,7 @@ func (r *Reader) Time() time.Time {
 	return t
 }
 
-// Skip passes over whatever comes next.
+// Skip skips the next value.
 func (r *Reader) Skip() { r.skip(maxNested) }
 
 // Decode reads the next value with [Unmarshal]. It allocates, so it is for fields that are rarely present.
