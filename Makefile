@@ -149,7 +149,8 @@ TOOLED    := ticketing/deploy/packaging ticketing/plugins/buildwasm
 TAGGED     = $$(git grep -l '^//go:build.*integration' -- '*_test.go')
 # The slowest packages start first, so that none of them runs alone at the end.
 SLOW      := ticketing/node ticketing/cmd/ticketing ticketing/gateway ticketing/plugins/meter ticketing/runtime/replica \
-             ticketing/gateway/spaces ticketing/test/model ticketing/plugins/host
+             ticketing/test/server/spaces ticketing/test/server/accounts ticketing/test/server/moderation \
+             ticketing/test/server/content ticketing/test/model ticketing/plugins/host
 # ./... leaves out this package, which is in a module of its own.
 GOFUN     := github.com/asynkron/gofun/set
 UNIT       = $(SLOW) $(GOFUN) $$($(GO) list ./... | grep -vFx $(PROCESSES:%=-e %) $(TOOLED:%=-e %))

@@ -7,7 +7,7 @@ import (
 )
 
 // Explain and Overturned return fixed results, for the tests of routes and of the API description. The tests in
-// gateway/explanations use the real service.
+// test/server/moderation use the real service.
 func (*memory) Explain(_ context.Context, r domain.ExplainRequest) (domain.Explanation, error) {
 	return domain.Explanation{Decision: r.Decision, Status: domain.Held, Replays: 2,
 		Rules:  []domain.StoppingRule{{Rule: "spam", Action: domain.ActionHold}},

@@ -12,7 +12,7 @@ import (
 )
 
 // memoryHashLists holds one list without hashes, for the tests of routes and of the API description. The tests in
-// gateway/spaces use the real service.
+// test/server/spaces use the real service.
 type memoryHashLists struct {
 	domain.HashListService
 	mu    sync.Mutex

@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 )
 
-// memoryThreadState accepts every change and stores none. The tests in gateway/spaces use the real service.
+// memoryThreadState accepts every change and stores none. The tests in test/server/spaces use the real service.
 type memoryThreadState struct{}
 
 func (memoryThreadState) SetLike(_ context.Context, c domain.SetLike) (domain.LikeResult, error) {

@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 )
 
-// memoryNotifications stores follows and email settings for the contract tests. The tests in gateway/notifications use
+// memoryNotifications stores follows and email settings for the contract tests. The tests in test/server/accounts use
 // the real services.
 type memoryNotifications struct {
 	m       *memory

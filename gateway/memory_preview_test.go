@@ -6,8 +6,8 @@ import (
 	"ticketing/domain"
 )
 
-// PreviewRules returns one match, for the tests of routes and of the API description. The tests in gateway/builder
-// use the real service.
+// PreviewRules returns one match, for the tests of routes and of the API description. The tests in
+// test/server/moderation use the real service.
 func (*memory) PreviewRules(_ context.Context, r domain.PreviewRequest) (domain.RulePreview, error) {
 	counts := domain.MatchCounts{Matched: 1, Published: 1}
 	sample := domain.PreviewSample{Decision: domain.ID{0, 1}, Kind: domain.KindPost, Subject: domain.ID{0, 2},

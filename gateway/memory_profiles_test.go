@@ -9,7 +9,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// memoryProfiles stores handles and mutes without checking them. The tests in gateway/account use the real services.
+// memoryProfiles stores handles and mutes without checking them. test/server/accounts tests the real services.
 type memoryProfiles struct {
 	m     *memory
 	muted map[domain.ID]domain.Mutes

@@ -12,7 +12,7 @@ import (
 )
 
 // memoryEditor is a rule editor for the tests of routes and of the API description. It has no spaces, and a rule's
-// history is its present state. The tests in gateway/spaces use the real editor.
+// history is its present state. The tests in test/server/spaces use the real editor.
 type memoryEditor struct {
 	m     *memory
 	mu    sync.Mutex

@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// memoryTrainer reports a model that is not better. The tests in gateway/spaces use the real trainer.
+// memoryTrainer reports a model that is not better. The tests in test/server/spaces use the real trainer.
 type memoryTrainer struct{}
 
 func (memoryTrainer) TrainSpam(context.Context) (edge.TrainedSpam, error) {

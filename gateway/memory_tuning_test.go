@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-// memoryTuner has no samples. The tests in gateway/spaces use the real tuner.
+// memoryTuner has no samples. The tests in test/server/spaces use the real tuner.
 type memoryTuner struct{}
 
 func (memoryTuner) Tune(_ context.Context, _ domain.ID, _ string, q api.TuningQuery) (api.Tuning, error) {

@@ -1,0 +1,28 @@
+package content_test
+
+import (
+	"testing"
+
+	"ticketing/domain"
+)
+
+func TestExportKeepsTags(t *testing.T) {
+	t.Parallel()
+	from, to := newExportSite(t), newExportSite(t)
+	ann := from.signUp("Ann")
+	id := must(ann.CreateTaggedPost(from.ctx, "", "Touring", "Which bicycle?", "help")).ID
+	await := func(status domain.Status) {
+		from.until("the decision", func() bool { return must(ann.Post(from.ctx, id)).Status == status })
+	}
+	await(domain.Approved)
+	from.Do(t, ann.Token(), "PATCH", "/api/posts/"+id.String(), `{"body":"`+heldText+`","tags":["links"]}`,
+		"If-Match", "*")
+	await(domain.Held)
+
+	to.restore(from.export(from.Operator, ""), nil)
+	held, published := must(to.Operator.Post(to.ctx, id)), must(to.Client("", "").Post(to.ctx, id))
+	if held.Tags != "links" || published.Tags != "help" {
+		t.Errorf("the held revision has %q, and the published one %q", held.Tags, published.Tags)
+	}
+	wantText(t, from.page("/api/export?version=1"), false, `"tags"`)
+}

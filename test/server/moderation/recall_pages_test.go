@@ -1,0 +1,56 @@
+package moderation_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/testserver"
+)
+
+// flooded returns a server on which a condition has held 8,000 items, of which a quarter mention a stalemate.
+func flooded(t *testing.T) *testserver.Site {
+	s := testserver.Start(t)
+	service := s.Node.Services().Moderation.(moderation.Client)
+	poll.Until(t, "the index is ready", func() bool { return must(service.RecallIndexReady(t.Context())) })
+	saveConditions(t, s, "zugzwang")
+	texts := make([]domain.JudgeText, 8_000)
+	for i := range texts {
+		texts[i] = domain.JudgeText{Keep: true, Text: domain.OutsideText{Key: "1", Writer: fmt.Sprint(i),
+			Text: "After the zugzwang came a " + [...]string{"win", "loss", "draw", "stalemate"}[i%4]}}
+	}
+	must(service.Judge(t.Context(), domain.Meta{At: time.Now()}, texts))
+	return s
+}
+
+func TestLargePreviewIsAnEstimate(t *testing.T) {
+	s := flooded(t)
+	held := must(s.Operator.RecallCandidates(t.Context(), time.Time{}, time.Time{})).Items[0]
+	path := fmt.Sprintf("/moderation/recall?rule=conditions&digest=%s&config=%s", held.Digest, held.Config)
+	shows := func(texts ...string) {
+		t.Helper()
+		page := s.Do(t, s.Operator.Token(), http.MethodGet, path, "").Body
+		for _, text := range texts {
+			if !strings.Contains(page, text) {
+				t.Errorf("the preview lacks %q:\n%s", text, page)
+			}
+		}
+	}
+	shows("A recall evaluates all 8,000 items again.", "random sample of 1,000.", "This rule is still in use")
+
+	saveConditions(t, s, "stalemate")
+	shows("Recall and publish", "Examples that would be published")
+	p := must(s.Operator.PreviewRecall(t.Context(), domain.RecallFilter{Rule: domain.ConditionsRule}))
+	if e := p.Estimate; e == nil || e.Items != 8_000 || e.Publish+e.Stopped != e.Items || e.Stopped < 1_300 ||
+		e.Stopped > 2_700 {
+		t.Errorf("the estimate is %+v", e)
+	}
+	if p.Coverage == 100 || p.Matched != p.Publish+p.Stopped || p.Matched >= 8_000 {
+		t.Errorf("%d items of %d%% of the authors were counted", p.Matched, p.Coverage)
+	}
+}
