@@ -10,11 +10,11 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A program may know services that the cluster does not have, because its data are older. They are placed when the cluster's format is the one that
-// brings them: then all members run programs that know them, and none goes back to one that does not. The map comes first and the groups follow, so
-// that a crash between them leaves something to go on with.
+// A binary may know services that an older cluster does not have yet. They are added when the cluster format reaches
+// the one that introduces them, because then every member supports them and none can be downgraded. The map is updated
+// before the Raft groups are created, so that the work can resume after a crash between the two.
 
-// existing are the services that the cluster has.
+// existing returns the services that the cluster has.
 func (n *Node) existing() []serviceSpec {
 	return slices.DeleteFunc(n.services(), func(s serviceSpec) bool { return !n.exists(&s) })
 }
@@ -28,14 +28,14 @@ func (n *Node) exists(s *serviceSpec) bool {
 	return ok && m.Placement(s.name, 0) != nil
 }
 
-// absent reports whether this program knows a service that the cluster does not have.
+// absent reports whether this binary knows a service that the cluster does not have.
 func (n *Node) absent(service string) bool {
 	return slices.ContainsFunc(n.services(), func(s serviceSpec) bool { return s.name == service && !n.exists(&s) })
 }
 
-// begun are the services that a cluster has which gets its first map: all, unless the data are older than this start, from a backup or from before
-// there were maps. Then a service may be missing that came later.
-func (n *Node) begun() ([]serviceSpec, error) {
+// initialServices returns the services for a cluster's first map. A new cluster gets all of them. Data from a backup,
+// or from a release without maps, may lack services that were added later.
+func (n *Node) initialServices() ([]serviceSpec, error) {
 	var all []serviceSpec
 	for _, s := range n.services() {
 		_, found, err := replica.StoredID(n.store, store.NewShardID(s.number, 0))
@@ -49,7 +49,7 @@ func (n *Node) begun() ([]serviceSpec, error) {
 	return all, nil
 }
 
-// missing are the services that the cluster's format brings and its map lacks.
+// missing returns the services that the cluster format requires but the map lacks.
 func (n *Node) missing(m *domain.ClusterMap) (all []domain.ServiceShards) {
 	for _, s := range n.services() {
 		if s.since <= m.Format && m.Placement(s.name, s.shards-1) == nil {
@@ -59,7 +59,8 @@ func (n *Node) missing(m *domain.ClusterMap) (all []domain.ServiceShards) {
 	return all
 }
 
-// extend places what is missing on the nodes that are alive, and reports whether anything was. This node leads control.
+// extend places missing services on the live nodes, and reports whether any were missing. It runs on the control
+// leader.
 func (n *Node) extend(running context.Context, m *domain.ClusterMap, live map[string]domain.NodeReport) bool {
 	c := domain.ExtendCluster{Services: n.missing(m)}
 	if len(c.Services) == 0 {
@@ -80,8 +81,9 @@ func (n *Node) extend(running context.Context, m *domain.ClusterMap, live map[st
 	return true
 }
 
-// extendAlone opens the replicas of a node without others, all that the map names and what is missing there, and waits until they lead.
-func (n *Node) extendAlone(ctx, running context.Context) error {
+// extendStandalone adds the missing services on a standalone node, opens all replicas in the map, and waits until they
+// lead.
+func (n *Node) extendStandalone(ctx, running context.Context) error {
 	n.extending.Lock()
 	defer n.extending.Unlock()
 	m, _ := n.members.Current()
@@ -102,7 +104,7 @@ func (n *Node) extendAlone(ctx, running context.Context) error {
 	if err := n.lead(ctx, n.replicas()); err != nil {
 		return err
 	}
-	for i := range m.Placements { // in a cluster its leader does this, by what the groups report
+	for i := range m.Placements { // in a cluster, the placement driver does this
 		if p := &m.Placements[i]; p.Founding() {
 			vote := domain.StageReplica{Service: p.Service, Shard: p.Shard, ID: p.Replicas[0].ID, From: domain.StageAdding, To: domain.StageVoter}
 			if err := n.control.Stage(ctx, vote); err != nil {

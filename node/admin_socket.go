@@ -19,15 +19,14 @@ import (
 	"ticketing/domain"
 )
 
-// hereFile is a socket in the data directory. Who may open it is the node's user or root, and needs no account: it
-// answers how the cluster is, also while the node waits for others at its start.
-const hereFile = "status.sock"
+// adminSocketFile is a Unix socket in the data directory that serves the cluster status, even while a starting node
+// waits for its peers. It needs no account, because only the node's user and root can open it.
+const adminSocketFile = "status.sock"
 
-// hereTimeout is longer than control's leader is waited for.
-const hereTimeout = 5 * time.Second
+// adminSocketTimeout is longer than ClusterStatus waits for the control leader.
+const adminSocketTimeout = 5 * time.Second
 
-// serveAdminSocket serves the status on this machine until running ends. A file system without sockets is no reason not to
-// run.
+// serveAdminSocket serves the admin socket until running ends. A file system without sockets is not an error.
 func (n *Node) serveAdminSocket(running context.Context) {
 	if n.opts.FS != vfs.Default {
 		return
@@ -37,7 +36,8 @@ func (n *Node) serveAdminSocket(running context.Context) {
 		n.log.Info("admin socket unavailable; cluster status on this machine requires an account", "error", err)
 		return
 	}
-	s := &http.Server{ReadHeaderTimeout: hereTimeout, BaseContext: func(net.Listener) context.Context { return running },
+	s := &http.Server{ReadHeaderTimeout: adminSocketTimeout,
+		BaseContext: func(net.Listener) context.Context { return running },
 		Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			status, err := n.ClusterStatus(r.Context())
 			if err != nil {
@@ -46,31 +46,31 @@ func (n *Node) serveAdminSocket(running context.Context) {
 			}
 			_ = json.NewEncoder(w).Encode(status)
 		})}
-	n.running.Go(func() { _ = s.Serve(ln) }) // until it is closed
+	n.running.Go(func() { _ = s.Serve(ln) }) // returns when s is closed
 	context.AfterFunc(running, func() { _ = s.Close() })
 }
 
-// listenIn makes the socket anew: whoever made the one that is there is gone, as the directory is locked.
+// listenIn replaces the socket in dir. An existing socket is stale, because this process holds the directory's lock.
 func listenIn(dir string) (ln net.Listener, err error) {
-	if err := os.Remove(filepath.Join(dir, hereFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.Remove(filepath.Join(dir, adminSocketFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	err = within(dir, func(path string) error {
+	err = withSocketPath(dir, func(path string) error {
 		ln, err = net.Listen("unix", path)
 		return err
 	})
 	if err == nil {
-		ln.(*net.UnixListener).SetUnlinkOnClose(false) // by then the path may lead elsewhere
+		ln.(*net.UnixListener).SetUnlinkOnClose(false) // a /proc/self/fd path may be reused by then
 	}
 	return ln, err
 }
 
-// longestSocket is how many bytes a socket's path may have on every system.
-const longestSocket = 100
+// maxSocketPath is a socket path length, in bytes, that every operating system accepts.
+const maxSocketPath = 100
 
-// within calls do with a path of the socket that the system takes.
-func within(dir string, do func(path string) error) error {
-	if path := filepath.Join(dir, hereFile); len(path) <= longestSocket {
+// withSocketPath calls do with the socket's path. If that is too long, it passes an alias under /proc/self/fd.
+func withSocketPath(dir string, do func(path string) error) error {
+	if path := filepath.Join(dir, adminSocketFile); len(path) <= maxSocketPath {
 		return do(path)
 	}
 	d, err := os.Open(dir)
@@ -78,13 +78,13 @@ func within(dir string, do func(path string) error) error {
 		return err
 	}
 	defer d.Close()
-	return do(filepath.Join("/proc/self/fd", strconv.Itoa(int(d.Fd())), hereFile))
+	return do(filepath.Join("/proc/self/fd", strconv.Itoa(int(d.Fd())), adminSocketFile))
 }
 
-// StatusHere asks the server that runs with a data directory on this machine how its cluster is.
+// StatusHere fetches the cluster status from the admin socket of the server that runs in dir.
 func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err error) {
 	transport := &http.Transport{DialContext: func(ctx context.Context, _, _ string) (conn net.Conn, err error) {
-		err = within(dir, func(path string) error {
+		err = withSocketPath(dir, func(path string) error {
 			conn, err = new(net.Dialer).DialContext(ctx, "unix", path)
 			return err
 		})
@@ -95,7 +95,7 @@ func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err er
 	if err != nil {
 		return s, err
 	}
-	answer, err := (&http.Client{Transport: transport, Timeout: hereTimeout}).Do(request)
+	answer, err := (&http.Client{Transport: transport, Timeout: adminSocketTimeout}).Do(request)
 	switch {
 	case errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, fs.ErrNotExist):
 		return s, fmt.Errorf("no server is running with the data directory %s", dir)

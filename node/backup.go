@@ -17,14 +17,14 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// backups makes backups of the cluster for the gateway.
+// backups implements gateway.Backups, and serves shard snapshots to backups that other nodes coordinate.
 type backups struct {
 	n       *Node
 	mu      sync.Mutex
-	stopped bool               // held: mu
-	open    sync.WaitGroup     // views that are used
-	life    context.Context    // ends when the views must be closed
-	end     context.CancelFunc // of life
+	stopped bool               // guarded by mu
+	open    sync.WaitGroup     // counts the users of snapshots
+	life    context.Context    // canceled when all snapshots must be closed
+	end     context.CancelFunc // cancels life
 }
 
 var _ gateway.Backups = (*backups)(nil)
@@ -35,7 +35,7 @@ func newBackups(n *Node) *backups {
 	return b
 }
 
-// enter notes that a view is used, until leave; false: the node stops.
+// enter registers a user of snapshots, who must call leave. It returns false if the node is stopping.
 func (b *backups) enter() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -47,7 +47,7 @@ func (b *backups) enter() bool {
 
 func (b *backups) leave() { b.open.Done() }
 
-// stop ends the backups that are made. Nobody waits for a backup that may take an hour.
+// stop aborts the running backups and waits until their snapshots are closed. Letting them finish could take an hour.
 func (b *backups) stop() {
 	b.mu.Lock()
 	b.stopped = true
@@ -68,7 +68,7 @@ func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Ba
 		b.leave()
 		return nil, domain.Wrap("node.BeginBackup", err)
 	}
-	r, err := backup.Begin(b.life, everywhere{b, ctx}, backup.Options{Version: b.n.opts.Version,
+	r, err := backup.Begin(b.life, clusterSource{b, ctx}, backup.Options{Version: b.n.opts.Version,
 		Cluster: b.n.record.Cluster, Shards: b.n.cfg.Shards, Recipient: recipient, Now: b.n.opts.Now,
 		ReadImage: func(f images.File, digest domain.Digest) ([]byte, error) {
 			return b.n.images.ReadForBackup(b.life, f, digest)
@@ -81,7 +81,7 @@ func (b *backups) BeginBackup(ctx context.Context, recipient string) (gateway.Ba
 	return &runningBackup{b, r, release}, nil
 }
 
-// runningBackup is a backup that is being read.
+// runningBackup implements gateway.Backup.
 type runningBackup struct {
 	b             *backups
 	r             *backup.Running
@@ -109,16 +109,16 @@ func (r *runningBackup) Close() {
 	r.b.leave()
 }
 
-// everywhere are the shards of the cluster, wherever they lead.
-type everywhere struct {
+// clusterSource implements backup.Source by routing each call to the node that leads the shard.
+type clusterSource struct {
 	b   *backups
-	ctx context.Context // of whoever asks for the backup
+	ctx context.Context // of the request for the backup
 }
 
-var _ backup.Source = everywhere{}
+var _ backup.Source = clusterSource{}
 
 // Shards implements backup.Source.
-func (e everywhere) Shards() []backup.Shard { return e.b.n.everyShard() }
+func (e clusterSource) Shards() []backup.Shard { return e.b.n.everyShard() }
 
 func (n *Node) everyShard() (all []backup.Shard) {
 	for _, s := range n.existing() {
@@ -133,26 +133,26 @@ type freezeShard struct {
 	Service string    `cbor:"1,keyasint"`
 	Index   int       `cbor:"2,keyasint"`
 	ID      string    `cbor:"3,keyasint"`
-	Until   time.Time `cbor:"4,keyasint,omitzero"` // zero: thaw
+	Until   time.Time `cbor:"4,keyasint,omitzero"` // zero unfreezes the shard
 }
 
 // Freeze implements backup.Source.
-func (e everywhere) Freeze(ctx context.Context, s backup.Shard, id string, until time.Time) error {
+func (e clusterSource) Freeze(ctx context.Context, s backup.Shard, id string, until time.Time) error {
 	return e.order(ctx, freezeShard{s.Service, s.Index, id, until})
 }
 
 // Thaw implements backup.Source.
-func (e everywhere) Thaw(ctx context.Context, s backup.Shard, id string) error {
+func (e clusterSource) Thaw(ctx context.Context, s backup.Shard, id string) error {
 	return e.order(ctx, freezeShard{Service: s.Service, Index: s.Index, ID: id})
 }
 
 const (
-	orderAgain = 50 * time.Millisecond // pause between two tries to reach a shard's leader
-	orderWait  = 5 * time.Second       // for a shard to have one
+	orderAgain = 50 * time.Millisecond // between attempts to reach a shard's leader
+	orderWait  = 5 * time.Second       // for a shard to elect a leader
 )
 
-// order has a shard's leader do something, and looks for it for a while.
-func (e everywhere) order(ctx context.Context, q freezeShard) error {
+// order sends a freeze or thaw to a shard's leader, and retries for up to orderWait while it is unavailable.
+func (e clusterSource) order(ctx context.Context, q freezeShard) error {
 	n := e.b.n
 	ctx, cancel := context.WithTimeout(ctx, orderWait)
 	defer cancel()
@@ -174,7 +174,7 @@ func (e everywhere) order(ctx context.Context, q freezeShard) error {
 	}
 }
 
-// freeze freezes or thaws a shard that leads here.
+// freeze freezes or thaws a shard that this node leads.
 func (b *backups) freeze(ctx context.Context, _ string, q freezeShard) (nothing, error) {
 	a, err := b.actor(q.Service, q.Index)
 	if err != nil {
@@ -194,7 +194,7 @@ func (b *backups) actor(service string, index int) (*shard.Actor, error) {
 }
 
 // Cut implements backup.Source.
-func (e everywhere) Cut(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
+func (e clusterSource) Cut(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
 	n := e.b.n
 	if sh := n.sys.Shard(s.Service, s.Index); sh.Leader() == n.name || !n.cfg.Clustered() {
 		return e.b.cut(s.Service, s.Index, id)
@@ -202,7 +202,7 @@ func (e everywhere) Cut(ctx context.Context, s backup.Shard, id string) (io.Read
 	return e.b.fetch(ctx, s, id)
 }
 
-// cut opens a cut of a replica on this node.
+// cut opens a snapshot of a local replica.
 func (b *backups) cut(service string, index int, id string) (io.ReadCloser, error) {
 	a, err := b.actor(service, index)
 	if err != nil {
@@ -215,37 +215,38 @@ func (b *backups) cut(service string, index int, id string) (io.ReadCloser, erro
 	return b.stream(c), nil
 }
 
-// cutStream is a cut that somebody reads.
+// cutStream is the reading end of a shard snapshot.
 type cutStream struct {
 	*io.PipeReader
-	done chan error // gets what closing the cut returned
+	done chan error // receives the result of closing the snapshot
 }
 
-// stream writes a cut, which it closes, to whoever reads the stream, until that one closes it or the node stops.
+// stream pipes a snapshot to the returned reader, until the reader is closed or the node stops. It takes ownership of
+// c.
 func (b *backups) stream(c *shard.Cut) *cutStream {
 	r, w := io.Pipe()
 	s := &cutStream{r, make(chan error, 1)}
 	stop := context.AfterFunc(b.life, func() { _ = r.CloseWithError(errStopping) })
 	go func() {
 		_, err := c.WriteTo(w)
-		_ = w.CloseWithError(err) // neither of them fails
+		_ = w.CloseWithError(err) // never fails
 		stop()
 		s.done <- c.Close()
 	}()
 	return s
 }
 
-// Close returns when the database is not used any more.
+// Close returns once the snapshot no longer uses the database.
 func (s *cutStream) Close() error {
 	_ = s.PipeReader.Close() // never fails
 	return <-s.done
 }
 
-// cutPurpose names the streams that carry a shard's cut. The argument is a freezeShard; what comes is 1 when the view is open, the cut, and
-// the end.
+// cutPurpose identifies the peer streams that carry a shard snapshot. The argument is a freezeShard. The sender writes
+// the byte 1 when the snapshot is open, then the snapshot, and then closes the stream.
 const cutPurpose = "cut"
 
-// fetch opens a cut on the node that leads a shard, or on another one that holds a replica and has applied the freeze.
+// fetch opens a snapshot on the shard's leader, or else on any replica that has applied the freeze.
 func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.ReadCloser, error) {
 	n := b.n
 	nodes := n.members.Holders(s.Service, s.Index)
@@ -264,7 +265,7 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 		}
 		conn, err := n.peers.Open(ctx, node, cutPurpose, wire.Marshal(freezeShard{Service: s.Service, Index: s.Index, ID: id}))
 		if err == nil {
-			if err = begun(conn); err == nil {
+			if err = awaitSnapshot(conn); err == nil {
 				return &fetched{conn, context.AfterFunc(ctx, func() { conn.Close() })}, nil
 			}
 			conn.Close()
@@ -275,9 +276,9 @@ func (b *backups) fetch(ctx context.Context, s backup.Shard, id string) (io.Read
 		RetryAfter: time.Second, Err: errors.Join(errs...)}
 }
 
-// begun waits until the other node has opened its view.
-func begun(conn net.Conn) error {
-	_ = conn.SetReadDeadline(time.Now().Add(frameTimeout)) // reading reports what is wrong with the connection
+// awaitSnapshot waits until the remote node has opened its snapshot.
+func awaitSnapshot(conn net.Conn) error {
+	_ = conn.SetReadDeadline(time.Now().Add(frameTimeout)) // the read reports a broken connection
 	var b [1]byte
 	if _, err := io.ReadFull(conn, b[:]); err != nil {
 		return errors.New("the remote node could not open a snapshot of the shard")
@@ -285,18 +286,19 @@ func begun(conn net.Conn) error {
 	return nil
 }
 
-// fetched is a cut from another node.
+// fetched is a snapshot that is streamed from another node.
 type fetched struct {
 	net.Conn
 	stop func() bool
 }
 
-// cutPatience is how long a cut's reader or writer may keep the other waiting: the shards of a backup are read one after another.
+// cutPatience is how long a snapshot's sender waits for the receiver. It is long because a backup opens all snapshots
+// at once, but reads them one at a time.
 const cutPatience = time.Hour
 
 // Read implements io.Reader.
 func (f *fetched) Read(b []byte) (int, error) {
-	_ = f.SetReadDeadline(time.Now().Add(frameTimeout)) // as above
+	_ = f.SetReadDeadline(time.Now().Add(frameTimeout)) // the read reports a broken connection
 	return f.Conn.Read(b)
 }
 
@@ -306,7 +308,7 @@ func (f *fetched) Close() error {
 	return f.Conn.Close()
 }
 
-// sendCut answers another node's fetch.
+// sendCut serves another node's fetch.
 func (b *backups) sendCut(conn net.Conn, _ string, arg []byte) {
 	defer conn.Close()
 	var q freezeShard
@@ -320,28 +322,30 @@ func (b *backups) sendCut(conn net.Conn, _ string, arg []byte) {
 		return
 	}
 	defer c.Close()
-	defer context.AfterFunc(b.life, func() { _ = conn.Close() })() // its reader may not come for long
-	_ = conn.SetWriteDeadline(time.Now().Add(cutPatience))         // writing reports what is wrong with the connection
+	defer context.AfterFunc(b.life, func() { _ = conn.Close() })() // interrupts a blocked write
+	_ = conn.SetWriteDeadline(time.Now().Add(cutPatience))         // the write reports a broken connection
 	if _, err = conn.Write([]byte{1}); err == nil {
-		_, err = io.Copy(&patient{conn}, c)
+		_, err = io.Copy(&deadlineWriter{conn}, c)
 	}
 	if err != nil {
 		b.n.log.Debug("backup snapshot transfer incomplete", "shard", system.Name(q.Service, q.Index), "error", err)
 	}
 }
 
-// patient gives every write a deadline of its own.
-type patient struct{ conn net.Conn }
+// deadlineWriter renews the write deadline before every write.
+type deadlineWriter struct{ conn net.Conn }
 
-func (p *patient) Write(b []byte) (int, error) {
-	_ = p.conn.SetWriteDeadline(time.Now().Add(cutPatience)) // as above
+func (p *deadlineWriter) Write(b []byte) (int, error) {
+	_ = p.conn.SetWriteDeadline(time.Now().Add(cutPatience)) // the write reports a broken connection
 	return p.conn.Write(b)
 }
 
 // Secrets implements backup.Source.
-func (e everywhere) Secrets(ctx context.Context) ([]byte, error) { return e.b.n.control.Secrets(ctx) }
+func (e clusterSource) Secrets(ctx context.Context) ([]byte, error) {
+	return e.b.n.control.Secrets(ctx)
+}
 
-// answerBackups lets other nodes back this one's shards up.
+// answerBackups registers the handlers with which other nodes back up this node's shards.
 func (n *Node) answerBackups() {
 	answer(n, callFreeze, n.backups.freeze)
 	n.peers.Handle(cutPurpose, n.backups.sendCut)

@@ -410,7 +410,7 @@ func TestRestoreRefuses(t *testing.T) {
 // TestDeliverAll: events that are held back are waited for, and so is what comes of them.
 func TestDeliverAll(t *testing.T) {
 	w := newTown(t, openShards(t, vfs.NewMem(), 2))
-	b := everywhere{w.backups, t.Context()}
+	b := clusterSource{w.backups, t.Context()}
 	for i := range 2 {
 		s := backup.Shard{Service: "moderation", Number: 4, Index: i}
 		if err := b.Freeze(t.Context(), s, "somebody", time.Now().Add(time.Second)); err != nil {

@@ -22,8 +22,8 @@ type shardKey struct {
 	index   int
 }
 
-// admit decides what a node with a valid certificate may open here. Before this node knows the map, whoever has one may: it is how the
-// node gets to know it.
+// admit authorizes a stream from a node with a valid certificate. Only members are admitted, except to join or to probe
+// for a recovery. Until this node has a map, it admits every such node, because it must receive the map from one.
 func (n *Node) admit(node, purpose string) error {
 	k, known := n.members.Current()
 	if !known || purpose == joinPurpose || purpose == recoveryPurpose {
@@ -38,16 +38,16 @@ func (n *Node) admit(node, purpose string) error {
 	return nil
 }
 
-// mapEvery is how often the map, and whatever else is followed, is read again even if nobody says that it has changed.
+// mapEvery is the interval at which the control replica is read again even without a change event.
 const mapEvery = time.Second
 
-// followMap keeps the map up to date with this node's replica of control, until running ends.
+// followMap keeps the cluster map in sync with the local control replica, until running ends.
 func (n *Node) followMap(running context.Context) {
 	n.followControl(running, domain.EvClusterChanged, n.readMap)
 }
 
-// followControl looks at this node's replica of control now, after every event of a type, and once in a while in any
-// case, until running ends.
+// followControl calls look immediately, after each event of type on in the local control replica, and at least every
+// mapEvery, until running ends.
 func (n *Node) followControl(running context.Context, on domain.EventType, look func()) {
 	c := shard.Consumer{Service: "node", Want: func(ev *domain.Event) bool { return ev.Type == on }}
 	for running.Err() == nil {
@@ -58,14 +58,15 @@ func (n *Node) followControl(running context.Context, on domain.EventType, look 
 			continue
 		}
 		feed := a.Feed()
-		head := feed.Head() // before looking, so that nothing is missed
+		head := feed.Head() // before look, so that no event is missed
 		look()
-		// An event and the timeout are both reasons to look.
+		// The result does not matter: an event and a timeout both lead to another look.
 		_, _, _ = feed.Poll(running, c, head, head.Seq, shard.UntilMultiple(mapEvery))
 	}
 }
 
-// readMap takes over the map from this node's replica of control, if it has a newer one. Several may ask for it at once.
+// readMap installs and persists the map from the local control replica, if that map is newer. It is safe for concurrent
+// use.
 func (n *Node) readMap() {
 	n.mapMu.Lock()
 	defer n.mapMu.Unlock()
@@ -93,9 +94,10 @@ func (n *Node) readMap() {
 	n.useMap(&m)
 }
 
-// useMap tells whoever depends on it that there is a new map.
+// useMap applies a new map to routing, peer connections and replicas. It stops the node if the map's format is
+// unsupported or the node is no longer a member.
 func (n *Node) useMap(m *domain.ClusterMap) {
-	if err := errors.Join(n.understood(m), n.belongs(m)); err != nil {
+	if err := errors.Join(n.checkFormat(m), n.checkMembership(m)); err != nil {
 		n.opts.Fatal(err)
 		return
 	}
@@ -115,7 +117,7 @@ func (n *Node) useMap(m *domain.ClusterMap) {
 	}
 }
 
-// openPeers prepares the connections with other nodes.
+// openPeers loads the certificates and prepares the connections to other nodes.
 func (n *Node) openPeers(cluster string) (err error) {
 	ca, cert, key, err := n.peerFiles()
 	if err != nil {
@@ -124,14 +126,15 @@ func (n *Node) openPeers(cluster string) (err error) {
 	n.peers, err = peer.New(peer.Config{Cluster: cluster, Node: n.cfg.NodeID, CA: ca, Cert: cert, Key: key,
 		Resolve: n.members.Resolve, Admit: n.admit, Log: n.log, Now: n.opts.Now})
 	if err != nil {
-		names := strings.NewReplacer(ca, "cluster.ca", cert, "cluster.cert", key, "cluster.key") // the files may be ours, and the mistake in the config
+		// Name the settings, because the files may be copies of inline values.
+		names := strings.NewReplacer(ca, "cluster.ca", cert, "cluster.cert", key, "cluster.key")
 		return errors.New(names.Replace(err.Error()))
 	}
 	n.network = n.peers.Groups()
 	return nil
 }
 
-// connect starts to listen to other nodes.
+// connect registers the RPC handlers and starts listening for other nodes.
 func (n *Node) connect() error {
 	n.answerFeeds()
 	n.answerBackups()
@@ -140,11 +143,12 @@ func (n *Node) connect() error {
 		Holders: n.members.Holders})
 }
 
-// formats are the cluster formats that this program knows.
+// formats returns the cluster formats that this binary supports.
 func (n *Node) formats() domain.Formats { return cmp.Or(n.opts.formats, wire.Formats()) }
 
-// understood checks that this program knows the cluster's format. One that does not must not even look at what the cluster has stored.
-func (n *Node) understood(m *domain.ClusterMap) error {
+// checkFormat fails unless this binary supports the cluster's format. A binary that does not must not read any of the
+// cluster's data.
+func (n *Node) checkFormat(m *domain.ClusterMap) error {
 	if known := n.formats(); !known.Includes(m.Format) {
 		return fmt.Errorf("cluster %s uses format %d; this binary supports formats %d to %d: %w", m.Cluster, m.Format,
 			known.Oldest, known.Newest, wire.ErrTooOld)
@@ -152,8 +156,9 @@ func (n *Node) understood(m *domain.ClusterMap) error {
 	return nil
 }
 
-// belongs reports whether this node is the member that the map has under its name. A map that is older than the member is no reason to doubt.
-func (n *Node) belongs(m *domain.ClusterMap) error {
+// checkMembership returns an [Evicted] error if the map shows that this node was removed or replaced by a later
+// incarnation. A map that predates this node's join proves nothing.
+func (n *Node) checkMembership(m *domain.ClusterMap) error {
 	self := m.Member(n.name)
 	switch {
 	case n.record.Incarnation == 0 || n.record.Joining:
@@ -167,15 +172,15 @@ func (n *Node) belongs(m *domain.ClusterMap) error {
 	return nil
 }
 
-// mapFile names this node's copy of the newest map that it knew. After a crash its replica of control may lack what was not flushed, and
-// gets it back from the log only once there is a leader; to find one, the node must know where the others are.
+// mapFile stores the newest map that this node has seen. After a crash, the control replica may lack unflushed state,
+// which it replays from the log only once there is a leader. To find a leader, the node needs its peers' addresses.
 const mapFile = "cluster.map"
 
 func (n *Node) writeMap(m domain.ClusterMap) error {
 	return writeFile(n.opts.FS, n.cfg.Data, mapFile, wire.Marshal(m))
 }
 
-// loadMap takes over the copy of the map, if there is one.
+// loadMap installs the map from mapFile, if that exists.
 func (n *Node) loadMap() error {
 	b, err := readFile(n.opts.FS, n.cfg.Data, mapFile)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -188,7 +193,7 @@ func (n *Node) loadMap() error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", mapFile, err)
 	}
-	if err := n.understood(&m); err != nil {
+	if err := n.checkFormat(&m); err != nil {
 		return err
 	}
 	n.members.Set(m)

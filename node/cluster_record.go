@@ -19,33 +19,37 @@ import (
 	"ticketing/runtime/store"
 )
 
-// clusterFile names the record of the cluster that a data directory belongs to.
+// clusterFile stores the clusterRecord in the data directory.
 const clusterFile = "cluster.json"
 
-// formatVersion is the version of the data directory as a whole.
+// formatVersion is the version of the data directory's layout.
 const formatVersion = 1
 
-// soleNode is the name of a node that was given none.
+// soleNode is the default node name.
 const soleNode = "n1"
 
-// clusterRecord says which cluster a data directory belongs to, and who its node is there. It is written before anything else.
+// clusterRecord identifies the cluster and the node that a data directory belongs to. It is written before any other
+// data.
 type clusterRecord struct {
 	Format  int       `json:"format"`
 	Shards  int       `json:"shards"`
 	Created time.Time `json:"created"`
-	// Creating is set until every shard's group exists: only then may a missing group be made.
+	// Creating is set until every shard's Raft group exists. A missing group may be bootstrapped only while it is set.
 	Creating bool `json:"creating,omitempty"`
-	// Cluster is the cluster's ID; Node this node's name. Directories from before there were clusters have neither until their next start.
+	// Cluster is the cluster's ID, and Node is this node's name. Directories from releases without clustering get both
+	// at their next start.
 	Cluster string `json:"cluster,omitempty"`
 	Node    string `json:"node,omitempty"`
-	// Incarnation is the member's, 0 until control has told it. Another one in control means that this directory is an old one.
+	// Incarnation is this member's incarnation, or 0 until the control service has assigned one. If the map has a
+	// different one, this directory is obsolete.
 	Incarnation uint64 `json:"incarnation,omitempty"`
-	// Control is the ID of this node's replica of control; empty: the node's name.
+	// Control is the ID of this node's control replica. Empty means the node's name.
 	Control string `json:"control,omitempty"`
-	// Restoring is set while a backup is restored into the directory, Recovery while the node is made the only one of its cluster.
+	// Restoring is set during a restore into the directory, and Recovery during a recovery from quorum loss. The node
+	// refuses to start while either is set.
 	Restoring bool      `json:"restoring,omitempty"`
 	Recovery  *recovery `json:"recovery,omitempty"`
-	// Joining is set until the node's replica of control has its first data.
+	// Joining is set until the node's control replica has received its first data.
 	Joining bool `json:"joining,omitempty"`
 }
 
@@ -56,16 +60,16 @@ func (r clusterRecord) control() string {
 	return r.Node
 }
 
-// defaultShards is the number of shards of a new cluster. An entry costs as much as ten commands, so few cores want few shards; more
-// machines want more of them.
+// defaultShards returns the shard count of a new cluster. A Raft entry costs as much as ten commands, so a small
+// machine does better with few shards, while more machines can use more shards.
 func defaultShards() int {
-	if runtime.GOMAXPROCS(0) <= 4 { // it knows a container's limits
+	if runtime.GOMAXPROCS(0) <= 4 { // respects a container's CPU limit
 		return 4
 	}
 	return 8
 }
 
-// readCluster reads the record; found is false if the directory holds none. It does not touch a directory of a newer version.
+// readCluster reads a directory's record. found is false if there is none. An unsupported layout version is an error.
 func readCluster(fsys vfs.FS, dir string) (r clusterRecord, found bool, err error) {
 	path := fsys.PathJoin(dir, clusterFile)
 	b, err := readFile(fsys, dir, clusterFile)
@@ -84,8 +88,8 @@ func readCluster(fsys vfs.FS, dir string) (r clusterRecord, found bool, err erro
 	return r, true, nil
 }
 
-// complete fills in what directories from before there were clusters lack, and checks the record against the config. changed says that it
-// must be written.
+// complete fills in the fields that releases without clustering did not write, and validates the record against the
+// config. changed reports whether the record must be written back.
 func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed bool, err error) {
 	before := *r
 	switch {
@@ -95,7 +99,7 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 		return false, fmt.Errorf("the recovery of %s did not finish: run ticketing cluster recover again", cfg.Data)
 	}
 	if r.Node == "" {
-		r.Node = soleNode // as its groups call it
+		r.Node = soleNode // the name that its Raft groups already use
 	}
 	if r.Cluster == "" {
 		if r.Cluster = cluster; cluster == "" {
@@ -113,7 +117,7 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 	return *r != before, nil
 }
 
-// newCluster is the record of a cluster that begins in an empty directory.
+// newCluster returns the record of a new cluster.
 func newCluster(cfg config.Config, cluster string) clusterRecord {
 	r := clusterRecord{Format: formatVersion, Shards: cfg.Shards, Created: time.Now().UTC(), Creating: true, Cluster: cluster, Node: cfg.NodeID}
 	if r.Shards == 0 {
@@ -130,8 +134,8 @@ func newCluster(cfg config.Config, cluster string) clusterRecord {
 
 func newClusterID() string { return strings.ToLower(rand.Text()[:16]) }
 
-// InitCluster makes a cluster of one node in an empty data directory, as serve with --dev does by itself, and returns the number of its
-// shards. cluster is its ID. It fails if there is one.
+// InitCluster creates a single-node cluster with the ID cluster in an empty data directory, as serve --dev does
+// implicitly. It returns the shard count, and fails if the directory already contains a cluster.
 func InitCluster(cfg config.Config, cluster string, log *slog.Logger, fatal func(error)) (shards int, err error) {
 	n := &Node{cfg: cfg, opts: Options{FS: vfs.Default, Fatal: fatal}, log: log}
 	if n.cfg.Data, err = filepath.Abs(cfg.Data); err != nil {
@@ -140,22 +144,22 @@ func InitCluster(cfg config.Config, cluster string, log *slog.Logger, fatal func
 	if _, found, err := readCluster(vfs.Default, n.cfg.Data); err != nil || found {
 		return 0, errors.Join(err, fmt.Errorf("%s already contains a cluster", n.cfg.Data))
 	}
-	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil { // for the directory, and its lock
+	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil { // creates and locks the directory
 		return 0, err
 	}
 	r := newCluster(n.cfg, cluster)
 	return r.Shards, errors.Join(writeCluster(n.opts.FS, n.cfg.Data, r), n.store.Close())
 }
 
-// Existing is the cluster that a data directory belongs to.
+// Existing describes the cluster that a data directory belongs to.
 type Existing struct {
-	Cluster string // its ID; empty: the directory is from before there were IDs, and takes over the one of its first certificate
+	Cluster string // the ID; if empty, the directory predates IDs and adopts that of its first certificate
 	Node    string
-	Shards  int // of every service
+	Shards  int // per sharded service
 }
 
-// ReadExisting reads which cluster a data directory belongs to. Nothing is opened, so the node may run. What the node would refuse to start
-// with is refused.
+// ReadExisting reads a data directory's cluster record, and validates it as [Open] would. It opens no database, so the
+// node may be running.
 func ReadExisting(cfg config.Config) (Existing, error) {
 	r, found, err := readCluster(vfs.Default, cfg.Data)
 	if err == nil && !found {
@@ -189,7 +193,7 @@ func readFile(fsys vfs.FS, dir, name string) ([]byte, error) {
 	return io.ReadAll(f)
 }
 
-// writeFile puts a file in the place of another, durably: after a crash there is the one or the other.
+// writeFile replaces a file atomically and durably.
 func writeFile(fsys vfs.FS, dir, name string, content []byte) error {
 	path := fsys.PathJoin(dir, name)
 	f, err := fsys.Create(path+".new", vfs.WriteCategoryUnspecified)
@@ -208,7 +212,7 @@ func writeFile(fsys vfs.FS, dir, name string, content []byte) error {
 	return store.SyncDir(fsys, dir)
 }
 
-// recovery is what is noted of a recovery that was begun.
+// recovery is the persistent state of an unfinished recovery.
 type recovery struct {
-	Number uint64 `json:"number"` // of the new replicas, and their event logs' epoch
+	Number uint64 `json:"number"` // in the new replicas' IDs; also the new epoch of the event logs
 }

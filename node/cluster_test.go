@@ -112,7 +112,7 @@ func TestBelongs(t *testing.T) {
 		{"n1", 0, false, ""}, // not told yet
 	} {
 		n := &Node{name: tc.node, record: clusterRecord{Incarnation: tc.incarnation, Joining: tc.joining}}
-		err := n.belongs(&m)
+		err := n.checkMembership(&m)
 		if tc.want == "" && err != nil || tc.want != "" && (err == nil || !strings.Contains(err.Error(), tc.want)) {
 			t.Errorf("%s of incarnation %d: %v", tc.node, tc.incarnation, err)
 		}

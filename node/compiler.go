@@ -8,8 +8,8 @@ import (
 	"ticketing/plugins/compile"
 )
 
-// compiler returns what compiles modules apart from this process, nil if nothing does. What it makes lies in the data directory and can
-// be made again, so that no backup has it.
+// compiler returns the out-of-process compiler for modules, or nil if they are compiled in this process. Its output is
+// a cache in the data directory, which backups omit.
 func (n *Node) compiler() (*compile.Compiler, error) {
 	if n.opts.compiler != nil {
 		return n.opts.compiler, nil

@@ -16,11 +16,11 @@ import (
 	"ticketing/internal/localmodel"
 )
 
-// Check finds out whether a node with these settings would start, as far as its files tell: certificates that belong to their keys, the cluster
-// and the node, and a data directory that is this node's. Nothing is changed, and a node may run there.
+// Check validates a config against the files that it refers to: certificates must match their keys, the cluster and the
+// node, and the data directory must belong to this node. Check changes nothing, so the node may be running.
 func Check(cfg config.Config) error {
 	n := &Node{cfg: cfg, opts: Options{FS: vfs.Default, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
-	cluster, err := certified(cfg)
+	cluster, err := clusterIDOf(cfg)
 	if err != nil {
 		return err
 	}
@@ -29,7 +29,7 @@ func Check(cfg config.Config) error {
 			return err
 		}
 	}
-	if cfg.TLSCert != "" || len(cfg.ACMEHosts) > 0 { // one of its own would be made
+	if cfg.TLSCert != "" || len(cfg.ACMEHosts) > 0 { // a self-signed certificate would be written
 		if err := n.openCertificate(); err != nil {
 			return err
 		}
@@ -64,24 +64,25 @@ func Check(cfg config.Config) error {
 	return n.loadMap()
 }
 
-// Uninitialized returns what a node lacks whose data directory is still empty, and nil if it needs nothing.
+// Uninitialized returns an error if the data directory contains no cluster, and the node would neither create nor join
+// one.
 func Uninitialized(cfg config.Config) error {
 	_, found, _ := readCluster(vfs.Default, cfg.Data)
-	if found || len(cfg.ClusterJoin) > 0 || foundsItself(cfg) {
+	if found || len(cfg.ClusterJoin) > 0 || autoBootstraps(cfg) {
 		return nil
 	}
 	return noCluster(cfg.Data)
 }
 
-// foundsItself reports whether a node makes a cluster in an empty directory. One that has had others must not begin
-// anew beside them.
-func foundsItself(cfg config.Config) bool { return cfg.Dev && !cfg.Clustered() }
+// autoBootstraps reports whether a node creates a cluster in an empty directory. A clustered node never does, because
+// after losing its data it would start a second cluster next to its peers.
+func autoBootstraps(cfg config.Config) bool { return cfg.Dev && !cfg.Clustered() }
 
 func noCluster(dir string) error {
 	return fmt.Errorf("%s contains no cluster; create one with cluster init, join one with cluster.join, or serve with --dev", dir)
 }
 
-// checkOperator says whether the first start can make the operator that the settings name.
+// checkOperator validates the settings from which the first start creates an operator.
 func checkOperator(cfg config.Config) error {
 	if cfg.OperatorEmail == "" {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// DeadLetters implements gateway.Cluster: every shard is asked, wherever it leads.
+// DeadLetters implements gateway.Cluster. It queries the leader of every shard.
 func (n *Node) DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error) {
 	var mu sync.Mutex
 	var all []domain.DeadLetter
@@ -45,7 +45,7 @@ func (n *Node) Redeliver(ctx context.Context, c domain.Redeliver) error {
 	return err
 }
 
-// slotOf returns a slot of the shard, by which it is asked.
+// slotOf returns a slot that routes to the shard.
 func (n *Node) slotOf(sh *system.Shard) domain.Slot {
 	return domain.Slot(sh.Index * domain.Slots / len(n.sys.Shards(sh.Service)))
 }

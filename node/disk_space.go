@@ -10,8 +10,9 @@ import (
 	"ticketing/domain"
 )
 
-// fullFor returns what says whether a shard of a service can take nothing new in, for its actor. Control and
-// accounts always can: they store little, and whoever is to make room must be able to sign in.
+// fullFor returns the function with which a shard's actor checks for a full disk. It returns nil for the control and
+// users services, which keep accepting writes: they store little, and an operator must be able to sign in to free
+// space.
 func (n *Node) fullFor(key shardKey) func() bool {
 	if key.service == control.Name || key.service == users.Name {
 		return nil
@@ -25,9 +26,9 @@ func (n *Node) fullFor(key shardKey) func() bool {
 	}
 }
 
-// crowd notes which shards can take nothing new in: those that need the vote of a node without room. without are the
-// nodes that store nothing more, as control's leader has heard.
-func (n *Node) crowd(without []string) {
+// markFullShards records the shards that cannot accept writes because no majority of their voters is writable. without
+// lists the unwritable nodes according to the control leader.
+func (n *Node) markFullShards(without []string) {
 	var full []shardKey
 	if n.store.Full() && !slices.Contains(without, n.name) {
 		without = append(without, n.name)
@@ -51,7 +52,7 @@ func (n *Node) crowd(without []string) {
 	n.full.Store(&full)
 }
 
-// watchDisk tells the log when the disk hangs, and when it answers again, until running ends.
+// watchDisk logs the start and end of each disk stall, until running ends.
 func (n *Node) watchDisk(running context.Context) {
 	for hung := false; running.Err() == nil; n.pause(running, time.Second) {
 		why := n.store.Hanging()

@@ -16,17 +16,17 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// feeds finds event logs on this node and on others. What is applied has committed, so any replica may serve a log; one on this node is
-// preferred.
+// feeds implements shard.Source: it reads event logs from local or remote replicas. Any replica can serve a log,
+// because applied events are committed, so a local replica is preferred. Only the leader knows where a log ends.
 type feeds struct{ n *Node }
 
 var _ shard.Exporter = feeds{}
 
-// pollSlack is how much longer than the other node waits for events this one waits for its answer.
+// pollSlack is added to a remote poll's wait time to get the RPC's timeout.
 const pollSlack = 2 * time.Second
 
-// local returns this node's replica of a log if it has read up to the cursor. A replica that has nothing yet cannot tell an empty log
-// from one that it still has to get, so only its leader's word counts.
+// local returns the local replica if it can serve a log from the cursor, and otherwise nil. A follower must have
+// reached the cursor and must not be empty, because it cannot tell an empty log from one that it has yet to receive.
 func (f feeds) local(sh *system.Shard, after shard.Cursor) *shard.Actor {
 	a := sh.Local()
 	if a == nil || a.Leading() || !f.n.cfg.Clustered() {
@@ -39,7 +39,7 @@ func (f feeds) local(sh *system.Shard, after shard.Cursor) *shard.Actor {
 	return a
 }
 
-// elsewhere returns a node to ask for a log: its leader, or any other that holds a replica; empty: there is none.
+// elsewhere returns another node that has a log, preferably the leader, or "" if there is none.
 func (f feeds) elsewhere(sh *system.Shard) string {
 	if leader := sh.Leader(); leader != "" && leader != f.n.name {
 		return leader
@@ -52,7 +52,7 @@ func (f feeds) elsewhere(sh *system.Shard) string {
 	return ""
 }
 
-// find returns a shard's replica here, or else a node to ask.
+// find returns a shard's local replica, or else the node to query.
 func (f feeds) find(producer string, index int, after shard.Cursor) (here *shard.Actor, node string, err error) {
 	sh := f.n.sys.Shard(producer, index)
 	if sh == nil {
@@ -70,8 +70,7 @@ func (f feeds) find(producer string, index int, after shard.Cursor) (here *shard
 	return nil, "", shard.ErrNoLog
 }
 
-// newest returns where a log is complete: its leader's replica, here or on the node to ask. If no leader is known, it is any replica, as find
-// has it.
+// newest is like find, but prefers the leader, whose log is complete.
 func (f feeds) newest(producer string, index int, after shard.Cursor) (here *shard.Actor, node string, err error) {
 	if sh := f.n.sys.Shard(producer, index); sh != nil {
 		if a := sh.Local(); a != nil && a.Leading() {
@@ -94,18 +93,19 @@ type pollLog struct {
 	Wait     time.Duration `cbor:"7,keyasint"`
 }
 
-// What a log says besides events.
+// Error codes in the Fault field of a response.
 const (
 	logTrimmed = iota + 1
 	logAhead
 	logNone
 )
 
-// An answer about a log is whole if nothing is missing that was acknowledged before the question. That is known of a leader's.
+// whole says whether a response about a log covers every event that was acknowledged before the request. Only the
+// leader can guarantee that.
 type whole int
 
 const (
-	wholeByAge whole = iota // the program is older, and does not say; it was always believed
+	wholeUnknown whole = iota // from an older release without this field; treated as wholeYes
 	wholeNo
 	wholeYes
 )
@@ -134,8 +134,8 @@ func (f feeds) Poll(ctx context.Context, producer string, index int, c shard.Con
 	return evs, upto, err
 }
 
-// PollNewest is Poll, but asks the log's leader if one is known and answers. complete reports whether everything that was acknowledged before the
-// call lies before upto.
+// PollNewest is Poll, but prefers the log's leader if it is known and reachable. complete reports whether upto covers
+// every event that was acknowledged before the call.
 func (f feeds) PollNewest(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	here, node, err := f.newest(producer, index, after)
 	if err == nil {
@@ -147,7 +147,7 @@ func (f feeds) PollNewest(ctx context.Context, producer string, index int, c sha
 	return evs, upto, complete, err
 }
 
-// pollAt polls a replica here, or else another node's.
+// pollAt polls here if it is not nil, and otherwise the replica on node.
 func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c shard.Consumer, q pollLog) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	if here != nil {
 		return pollHere(ctx, here, c, q.After, q.Durable, q.Wait)
@@ -171,7 +171,8 @@ func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c sha
 	return evs, r.Upto, err == nil && r.Whole != wholeNo, err
 }
 
-// pollHere polls a replica of this node. Only what a leader had before and after is certainly everything.
+// pollHere polls a local replica. The result is complete only if the replica was the leader both before and after the
+// poll.
 func pollHere(ctx context.Context, a *shard.Actor, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
 	led, head := a.Leading(), a.Feed().Head()
 	evs, upto, err = a.Feed().Poll(ctx, c, after, durable, wait)
@@ -196,13 +197,13 @@ func readEvents(raw [][]byte) ([]domain.Event, error) {
 		if err != nil {
 			return nil, err
 		}
-		_ = wire.DecodeEventData(&ev) // an undecodable event keeps its bytes: the handler refuses it, and it is parked
+		_ = wire.DecodeEventData(&ev) // an undecodable event keeps its bytes, and becomes a dead letter
 		evs[i] = ev
 	}
 	return evs, nil
 }
 
-// poll answers another node's Poll.
+// poll serves another node's Poll.
 func (f feeds) poll(ctx context.Context, _ string, q pollLog) (polled, error) {
 	sh := f.n.sys.Shard(q.Producer, q.Index)
 	if sh == nil || sh.Local() == nil {
@@ -227,7 +228,7 @@ func (f feeds) poll(ctx context.Context, _ string, q pollLog) (polled, error) {
 	return polled{Events: appendEvents(evs), Upto: upto, Whole: isWhole(complete)}, nil
 }
 
-// wants returns which of a producer's events a consumer has subscribed to, so that no others travel; nil: all.
+// wants returns a consumer's filter for a producer's events, so that unwanted events are not sent. Nil selects all.
 func (n *Node) wants(consumer string, index int, producer string) func(*domain.Event) bool {
 	if consumer == credentials.RevocationConsumer {
 		return credentials.Revokes
@@ -272,10 +273,11 @@ func (f feeds) Acked(producer string, index int, c shard.Consumer, durable uint6
 		}
 		return
 	}
-	go func() { // not waited for: it ends with the node, and changes nothing here
+	go func() { // not awaited: it is canceled with the node, and changes no local state
 		ctx, cancel := context.WithTimeout(f.n.life, pollSlack)
 		defer cancel()
-		_, _ = call[nothing](ctx, f.n, leader, callAck, ackLog{producer, index, c.Service, c.Shard, durable}) // another one follows
+		// A later ack replaces a lost one.
+		_, _ = call[nothing](ctx, f.n, leader, callAck, ackLog{producer, index, c.Service, c.Shard, durable})
 	}()
 }
 
@@ -301,11 +303,11 @@ type logBounds struct {
 	Whole whole        `cbor:"4,keyasint,omitempty"`
 }
 
-// boundsTimeout bounds a question for the bounds of a log: messages between nodes may be lost.
+// boundsTimeout limits a remote Bounds call, because messages between nodes can be lost.
 const boundsTimeout = 2 * time.Second
 
-// Bounds returns the end of a log, and the place before its first event at or after a time: by its leader's word if one is known and answers, else
-// by any replica's.
+// Bounds returns the end of a log, and the cursor before its first event at or after since. It asks the leader if that
+// is known and reachable, and otherwise any replica.
 func (f feeds) Bounds(ctx context.Context, producer string, index int, since time.Time) (logBounds, error) {
 	q := whichLog{producer, index, since}
 	here, node, err := f.newest(producer, index, shard.Cursor{})
@@ -323,7 +325,7 @@ func (f feeds) Bounds(ctx context.Context, producer string, index int, since tim
 	return f.boundsAt(ctx, other, next, q)
 }
 
-// boundsAt asks a replica here, or else another node's.
+// boundsAt queries here if it is not nil, and otherwise the replica on node.
 func (f feeds) boundsAt(ctx context.Context, here *shard.Actor, node string, q whichLog) (logBounds, error) {
 	if here != nil {
 		return boundsOf(here, q.Since)
@@ -355,7 +357,7 @@ func (f feeds) bounds(_ context.Context, _ string, q whichLog) (logBounds, error
 	return boundsOf(sh.Local(), q.Since)
 }
 
-// answerFeeds lets other nodes read the logs of this one.
+// answerFeeds registers the handlers with which other nodes read this node's logs.
 func (n *Node) answerFeeds() {
 	f := feeds{n}
 	answer(n, callPoll, f.poll)

@@ -39,7 +39,7 @@ func TestErasureSurvivesFailover(t *testing.T) {
 	// While webhooks get no events, the erasure cannot pass its first barrier.
 	webhooks := backup.Shard{Service: hooks.Name, Number: 6}
 	retry("the freeze", func(ctx context.Context) error {
-		return everywhere{nodes[0].backups, ctx}.Freeze(ctx, webhooks, "test", time.Now().Add(time.Minute))
+		return clusterSource{nodes[0].backups, ctx}.Freeze(ctx, webhooks, "test", time.Now().Add(time.Minute))
 	})
 	retry("the erasure", func(ctx context.Context) error {
 		return nodes[0].moderation.BeginErasure(ctx, domain.Meta{}, ids)
@@ -54,7 +54,7 @@ func TestErasureSurvivesFailover(t *testing.T) {
 
 	survivor := nodes[(leader+1)%3]
 	retry("the thaw", func(ctx context.Context) error {
-		return everywhere{survivor.backups, ctx}.Thaw(ctx, webhooks, "test")
+		return clusterSource{survivor.backups, ctx}.Thaw(ctx, webhooks, "test")
 	})
 	eventually(t, "the erasure is finished", func() bool {
 		pending, err := survivor.moderation.ErasurePending(ctx, ids.Erasure())

@@ -21,11 +21,12 @@ import (
 	"ticketing/internal/pemfile"
 )
 
-// onceOperator names the mark in control that says that this cluster has, or had, an operator.
+// onceOperator is the marker in the control service that records that the cluster has ever had an operator.
 const onceOperator = "operator"
 
-// firstOperator makes the operator that the config names, unless this cluster has had one. If somebody else has signed up with the address, the
-// link for making an operator remains: nobody has proved that the account is the operator's.
+// firstOperator creates the operator from the config, unless the cluster has ever had one. If the email address belongs
+// to an ordinary account, that account is not promoted, because it may be someone else's. The setup link stays
+// available instead.
 func (n *Node) firstOperator(ctx context.Context) error {
 	if n.cfg.OperatorEmail == "" {
 		return nil
@@ -36,7 +37,7 @@ func (n *Node) firstOperator(ctx context.Context) error {
 			return taken
 		}
 		made, err := n.operates(ctx, n.cfg.OperatorEmail)
-		if err != nil || made { // before a crash, or by another node
+		if err != nil || made { // created before a crash, or by another node
 			return err
 		}
 		return taken
@@ -49,7 +50,7 @@ func (n *Node) firstOperator(ctx context.Context) error {
 	return err
 }
 
-// operates reports whether the account of an e-mail is an operator's.
+// operates reports whether the account with an email address is an operator.
 func (n *Node) operates(ctx context.Context, email string) (bool, error) {
 	email, err := gateway.NormalizeEmail(email)
 	if err != nil {
@@ -78,14 +79,14 @@ func (n *Node) CreateUser(ctx context.Context, email, name, password string, rol
 		Roles: roles | domain.RoleUser, Verified: true})
 }
 
-// OperatorExists notes that somebody can manage this cluster, so that no link for making an operator is printed any more.
+// OperatorExists records that the cluster has an operator, so that no setup link is printed again.
 func (n *Node) OperatorExists(ctx context.Context) error {
 	return n.control.Once(ctx, onceOperator, func(context.Context) error { return nil })
 }
 
-// SetupLink returns the address where the first operator is made, empty when there is one. It waits until this node knows, for which a cluster needs
-// a majority. The address is a secret of whoever reads the server's output. listening is the server's own, such as http://127.0.0.1:8080, for when
-// public.url is not set.
+// SetupLink returns the secret URL at which the first operator is created, or "" if an operator exists. It waits until
+// that is known, which requires a quorum. listening is the base URL to use if public.url is not set, such as
+// http://127.0.0.1:8080.
 func (n *Node) SetupLink(ctx context.Context, listening string) string {
 	select {
 	case <-n.setup.known:
@@ -101,19 +102,19 @@ func (n *Node) SetupLink(ctx context.Context, listening string) string {
 	return strings.TrimRight(listening, "/") + gateway.SetupPath + "?token=" + token
 }
 
-// setup is how the first operator is made. Its token lives in this process only: every start has another one.
+// setup implements gateway.Setup. Its token is only in memory, so every start has a new one.
 type setup struct {
 	control control.Client
 	users   users.Client
-	known   chan struct{} // closed when the token is made, or not needed
+	known   chan struct{} // closed when prepare has succeeded
 
-	mu    sync.Mutex // held while an operator is made: the second one of two finds that there is one
-	token string     // empty: there is an operator, or it is not known yet
+	mu    sync.Mutex // held throughout Claim, so that only one of two concurrent claims succeeds
+	token string     // empty if an operator exists, or before prepare
 }
 
 var _ gateway.Setup = (*setup)(nil)
 
-// prepare makes a token if this cluster never had an operator.
+// prepare generates a token if the cluster has never had an operator.
 func (s *setup) prepare(ctx context.Context) error {
 	exists, err := s.control.Done(ctx, onceOperator)
 	if err != nil {
@@ -125,7 +126,7 @@ func (s *setup) prepare(ctx context.Context) error {
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.token = rand.Text() + rand.Text() // 26 characters of 5 bits each, twice
+	s.token = rand.Text() + rand.Text() // 2 × 26 characters of 5 bits each
 	return nil
 }
 
@@ -142,7 +143,7 @@ func (s *setup) Open(token string) bool {
 	return s.fits(token)
 }
 
-// fits compares in a time that says nothing. held: mu
+// fits compares a token in constant time. s.mu must be held.
 func (s *setup) fits(token string) bool {
 	a, b := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(s.token))
 	return s.token != "" && subtle.ConstantTimeCompare(a[:], b[:]) == 1
@@ -166,7 +167,7 @@ func (s *setup) Claim(ctx context.Context, token string, c domain.SignUp) (u dom
 	switch {
 	case err != nil:
 		return u, domain.Wrap(op, err)
-	case !made: // on another node
+	case !made: // claimed on another node
 		err = domain.Wrap(op, closed)
 	}
 	s.token = ""

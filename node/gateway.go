@@ -18,7 +18,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// gatewayConfig is the part of the config that the gateway needs.
+// gatewayConfig derives the gateway's configuration from the node's.
 func (n *Node) gatewayConfig() (gateway.Config, error) {
 	c := gateway.Config{Dev: n.cfg.Dev, HTTP: n.cfg.Address(), Hosts: n.cfg.Hosts, MaxConns: n.cfg.Connections, Now: n.opts.Now,
 		Access: n.cfg.Access, Limits: n.cfg.Limits, Tracer: n.opts.Trace.Tracer(),
@@ -58,11 +58,11 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 	return c, nil
 }
 
-// startPatience is how long a request waits for a node that starts. nginx asks no /readyz, and passes a 503 on to
-// visitors; after a minute without an answer it tries another node.
+// startPatience is how long a request waits for a starting node. nginx does not check /readyz, and passes a 503 on to
+// visitors, but it tries another node after a minute without a response.
 const startPatience = 75 * time.Second
 
-// openStartupListener answers on the node's listener until the gateway does.
+// openStartupListener serves the node's listener until the gateway takes over.
 func (n *Node) openStartupListener() {
 	if n.opts.Listener == nil {
 		return
@@ -74,7 +74,7 @@ func (n *Node) openStartupListener() {
 	n.startup = edge.NewStartupListener(n.opts.Listener, secure, startPatience)
 }
 
-// TLS is for listeners with the certificate for browsers; there is none with --dev.
+// TLS returns the TLS configuration for the public listeners. There is no public certificate with --dev.
 func (n *Node) TLS() *tls.Config {
 	version := uint16(tls.VersionTLS12)
 	if n.cfg.TLSMin == "1.3" {
@@ -83,7 +83,8 @@ func (n *Node) TLS() *tls.Config {
 	return certificate.Config(n.certificate, version)
 }
 
-// openCertificate finds the certificate for browsers: files, ACME, or one made here; none with --dev.
+// openCertificate loads the public certificate from files or through ACME, or else generates a self-signed one. It does
+// nothing with --dev.
 func (n *Node) openCertificate() (err error) {
 	switch {
 	case n.cfg.Dev:
@@ -106,7 +107,7 @@ func (n *Node) openCertificate() (err error) {
 	return nil
 }
 
-// watchCertificates warns of certificates that nobody has renewed, once a day, until running ends.
+// watchCertificates warns once a day about certificates that are overdue for renewal, until running ends.
 func (n *Node) watchCertificates(running context.Context) {
 	for running.Err() == nil {
 		if late := n.lateCertificates(); late != "" {
@@ -116,7 +117,7 @@ func (n *Node) watchCertificates(running context.Context) {
 	}
 }
 
-// lateCertificates says which certificates of this node should have been renewed; empty if none.
+// lateCertificates describes this node's certificates that are overdue for renewal, or returns "".
 func (n *Node) lateCertificates() string {
 	var late []string
 	say := func(whose string, c *x509.Certificate) {
@@ -135,7 +136,7 @@ func (n *Node) lateCertificates() string {
 	return strings.Join(late, "; ")
 }
 
-// ownNames are the names under which this machine is likely to be asked for.
+// ownNames returns the host names and addresses under which this machine is probably reached.
 func (n *Node) ownNames() []string {
 	names := append([]string{"localhost", "127.0.0.1", "::1"}, n.cfg.Hosts...)
 	if host, err := os.Hostname(); err == nil {
@@ -148,14 +149,15 @@ func (n *Node) ownNames() []string {
 	return names
 }
 
-// Renew gets certificates by ACME and renews them, until ctx ends. The listeners must be served.
+// Renew obtains and renews ACME certificates until ctx ends. The listeners must be serving, to answer the challenges.
 func (n *Node) Renew(ctx context.Context) {
 	if a, ok := n.certificate.(*certificate.Authority); ok {
 		a.Renew(ctx)
 	}
 }
 
-// SelfSigned returns the fingerprint of a certificate that was made here, and the file with the authority that signed it; empty for others.
+// SelfSigned returns the fingerprint of the self-signed certificate and the path of its CA certificate. Both are empty
+// for any other certificate.
 func (n *Node) SelfSigned() (fingerprint, authority string) {
 	if f, ok := n.certificate.(*certificate.Files); ok && n.cfg.TLSCert == "" {
 		return certificate.Fingerprint(f.Leaf()), filepath.Join(n.cfg.Data, "tls", "ca.pem")
@@ -163,7 +165,7 @@ func (n *Node) SelfSigned() (fingerprint, authority string) {
 	return "", ""
 }
 
-// Reload reads again what may be changed while the node runs: the certificate.
+// Reload reloads the public certificate, which is the only setting that can change at run time.
 func (n *Node) Reload() {
 	if n.certificate == nil {
 		return
@@ -173,7 +175,8 @@ func (n *Node) Reload() {
 	}
 }
 
-// Redirect answers plain HTTP: ACME's challenges, and for all others where to go by HTTPS. It is for redirect's listener.
+// Redirect returns the handler of the plain HTTP listener. It serves ACME challenges, and redirects other requests to
+// HTTPS.
 func (n *Node) Redirect() http.Handler {
 	h := n.gateway.Redirect()
 	if a, ok := n.certificate.(*certificate.Authority); ok {
@@ -182,7 +185,7 @@ func (n *Node) Redirect() http.Handler {
 	return h
 }
 
-// URL is where browsers find a node that listens there.
+// URL returns the base URL of a node that listens on ln.
 func (n *Node) URL(ln net.Addr) string { return n.gateway.URL(ln) }
 
 // HearsOf implements gateway.Health.

@@ -19,13 +19,13 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// joinPurpose names the streams on which a node asks to be taken in. The argument is a joinRequest; what comes back is a joinReply, then the
-// end.
+// joinPurpose identifies the peer streams on which a node asks to join. The argument is a joinRequest. The response is
+// one joinReply, followed by the end of the stream.
 const joinPurpose = "join"
 
 const (
-	joinEvery    = time.Second      // between two tries
-	joinTimeout  = 10 * time.Second // of one try
+	joinEvery    = time.Second      // between attempts
+	joinTimeout  = 10 * time.Second // of one attempt
 	maxJoinReply = 64 << 20
 )
 
@@ -42,8 +42,8 @@ type joinReply struct {
 	Joined domain.Joined `cbor:"2,keyasint,omitempty"`
 }
 
-// peerFiles returns the files of the cluster's authority, and of this node's certificate and its key. What the config holds as text is
-// written into the data directory.
+// peerFiles returns the paths of the cluster's CA certificate, and of this node's certificate and key. Settings that
+// contain inline PEM are written to the data directory first.
 func (n *Node) peerFiles() (ca, cert, key string, err error) {
 	dir := filepath.Join(n.cfg.Data, "peer")
 	file := func(name, value string) string {
@@ -60,8 +60,8 @@ func (n *Node) peerFiles() (ca, cert, key string, err error) {
 	return ca, cert, key, err
 }
 
-// certified returns the ID of the cluster that the config's authority is of; empty for a node that is alone.
-func certified(cfg config.Config) (string, error) {
+// clusterIDOf returns the cluster ID in the config's CA certificate, or "" for a standalone node.
+func clusterIDOf(cfg config.Config) (string, error) {
 	if !cfg.Clustered() {
 		return "", nil
 	}
@@ -76,7 +76,7 @@ func certified(cfg config.Config) (string, error) {
 	return cluster, nil
 }
 
-// join asks the nodes of the config, one after another and again and again, to take this one in. A refusal ends it.
+// join tries the addresses in cluster.join in turn, until one admits this node, one refuses it, or ctx ends.
 func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 	arg := wire.Marshal(joinRequest{Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(), Token: n.cfg.ClusterToken, Shards: n.cfg.Shards})
 	var last error
@@ -94,7 +94,8 @@ func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 			switch {
 			case r.Error != nil && r.Error.Kind != domain.Unavailable && r.Error.Kind != domain.Internal:
 				return domain.Joined{}, Evicted{last}
-			case errors.As(err, &refused) || errors.Is(err, peer.ErrCertificate): // a clock may be wrong, and set right soon
+			// Not Evicted: the cause may be a wrong clock, which can be corrected.
+			case errors.As(err, &refused) || errors.Is(err, peer.ErrCertificate):
 				return domain.Joined{}, last
 			}
 			if n.refused.first(last.Error(), n.opts.Now()) {
@@ -125,13 +126,13 @@ func (n *Node) joinAt(ctx context.Context, address string, arg []byte) (r joinRe
 	return r, wire.Unmarshal(b, &r)
 }
 
-// joining answers a node that asks to be taken in.
-func (n *Node) joining(conn net.Conn, node string, arg []byte) {
+// serveJoin serves another node's join request.
+func (n *Node) serveJoin(conn net.Conn, node string, arg []byte) {
 	defer conn.Close()
 	ctx, cancel := context.WithTimeout(n.life, joinTimeout)
 	defer cancel()
 	var reply joinReply
-	joined, err := n.admitted(ctx, node, arg)
+	joined, err := n.forwardJoin(ctx, node, arg)
 	if err != nil {
 		e := &domain.Error{Kind: domain.Internal, Msg: "The cluster could not add the node. See the server log for the cause."}
 		var known *domain.Error
@@ -148,13 +149,13 @@ func (n *Node) joining(conn net.Conn, node string, arg []byte) {
 	_, _ = conn.Write(wire.Marshal(reply))
 }
 
-// onceAMinute keeps what repeats out of the log: a node that is refused, or that reaches nobody, asks again every second.
+// onceAMinute rate-limits repeated log messages. A node that cannot join retries every second.
 type onceAMinute struct {
 	mu   sync.Mutex
 	said map[string]time.Time
 }
 
-// first reports whether something was not said within the last minute.
+// first reports whether a message has not been logged within the last minute, and if so records it.
 func (o *onceAMinute) first(what string, now time.Time) bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -168,8 +169,8 @@ func (o *onceAMinute) first(what string, now time.Time) bool {
 	return true
 }
 
-// admitted checks what a node shows, and asks control's leader to take it in.
-func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none domain.Joined, err error) {
+// forwardJoin verifies a join request and its token, and forwards it to the control leader.
+func (n *Node) forwardJoin(ctx context.Context, node string, arg []byte) (none domain.Joined, err error) {
 	var q joinRequest
 	if err := wire.Unmarshal(arg, &q); err != nil {
 		return none, &domain.Error{Kind: domain.BadRequest, Msg: "This node cannot parse the join request. The nodes " +
@@ -192,15 +193,15 @@ func (n *Node) admitted(ctx context.Context, node string, arg []byte) (none doma
 	return call[domain.Joined](ctx, n, leader, callJoin, cmd)
 }
 
-// pingTimeout bounds how long a node that is asked whether it runs may take.
+// pingTimeout limits a liveness probe.
 const pingTimeout = 2 * time.Second
 
-// ping answers that this node runs.
+// ping serves a liveness probe.
 func (n *Node) ping(context.Context, string, nothing) (domain.NodeReport, error) {
 	return domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load()}, nil
 }
 
-// answers reports whether a node answers a ping in time.
+// answers reports whether a node responds to a ping in time.
 func (n *Node) answers(ctx context.Context, node string, within time.Duration) bool {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
@@ -208,28 +209,29 @@ func (n *Node) answers(ctx context.Context, node string, within time.Duration) b
 	return err == nil
 }
 
-// takeIn makes a node a member: it runs on control's leader, which hears of the nodes that are alive.
-func (n *Node) takeIn(ctx context.Context, _ string, c domain.JoinCluster) (none domain.Joined, err error) {
+// addMember adds a node to the cluster. It runs on the control leader, which knows which nodes are alive.
+func (n *Node) addMember(ctx context.Context, _ string, c domain.JoinCluster) (none domain.Joined, err error) {
 	alive, heard := n.reports.Alive(c.Node)
 	if !heard {
 		return none, domain.Errorf(domain.Unavailable, "A new leader was just elected and is still checking which nodes "+
 			"are alive. Try again in a few seconds.")
 	}
-	c.Alive = alive && n.answers(ctx, c.Node, pingTimeout) // it may just have ended, and come back without its disk
+	c.Alive = alive && n.answers(ctx, c.Node, pingTimeout) // it may have just died and lost its disk
 	c.Meta = domain.Meta{}
 	return n.control.Join(ctx, c)
 }
 
-// announceEvery is how often a node that has started tries to say so.
+// announceEvery is the retry interval of announce.
 const announceEvery = time.Second
 
-// announcement is what control is told of a node that has started.
+// announcement returns this node's address, version and supported formats, for the control service.
 func (n *Node) announcement() domain.AnnounceMember {
 	return domain.AnnounceMember{Node: n.name, Incarnation: n.record.Incarnation, Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats()}
 }
 
-// announce tells control where this node is reached and what it runs, until that is committed; the node then knows that what it reads of
-// its own replica of control is no older than its start. A refusal ends the node: its data directory is of no use any more.
+// announce commits this node's announcement, with retries, and then waits for the local control replica to catch up.
+// From then on, the local map is at least as new as the node's start. A refusal stops the node, because its data
+// directory is obsolete.
 func (n *Node) announce(running context.Context) {
 	for running.Err() == nil {
 		err := n.control.Announce(running, n.announcement())
@@ -253,8 +255,8 @@ func (n *Node) announce(running context.Context) {
 	}
 }
 
-// reached answers up to which entry control's leader, this node, has applied its log.
-func (n *Node) reached(context.Context, string, nothing) (uint64, error) {
+// controlApplied returns the applied index of the control leader, which must be this node.
+func (n *Node) controlApplied(context.Context, string, nothing) (uint64, error) {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil || !a.Leading() {
 		return 0, domain.Errorf(domain.Unavailable, "This node is not the leader of the control service.")
@@ -262,7 +264,8 @@ func (n *Node) reached(context.Context, string, nothing) (uint64, error) {
 	return a.Applied(), nil
 }
 
-// catchUp waits until this node's replica of control has what the leader had, and marks the node's knowledge as current.
+// catchUp waits until the local control replica has reached the leader's applied index, and then sets n.current. It
+// reports false if the leader is unreachable or the wait times out.
 func (n *Node) catchUp(running context.Context) bool {
 	ctx, cancel := context.WithTimeout(running, 30*time.Second)
 	defer cancel()

@@ -8,16 +8,17 @@ import (
 	"ticketing/actors/control"
 )
 
-// behindAfter is how long a shard has no leader known here before this node counts as behind: longer than a leader takes to be replaced.
+// behindAfter is how long a shard may have no known leader before this node counts as behind. It is longer than a
+// leader election.
 const behindAfter = 4 * time.Second
 
 // lagMonitor detects that this node has stopped receiving changes from the others.
 type lagMonitor struct {
-	since  map[shardKey]time.Time // since when no leader is known; used by one goroutine
+	since  map[shardKey]time.Time // when each shard's leader was lost; used by one goroutine
 	behind atomic.Bool
 }
 
-// look goes through the shards. It is called about once a second.
+// look updates behind from the shards' leaders. It is called about once a second.
 func (l *lagMonitor) look(n *Node, now time.Time) {
 	if l.since == nil {
 		l.since = map[shardKey]time.Time{}
@@ -26,7 +27,7 @@ func (l *lagMonitor) look(n *Node, now time.Time) {
 	behind := false
 	for i := range m.Placements {
 		p := &m.Placements[i]
-		if p.Service == control.Name { // nothing that the gateway shows is followed from there
+		if p.Service == control.Name { // the read model does not follow it
 			continue
 		}
 		k := shardKey{p.Service, p.Shard}
@@ -49,8 +50,8 @@ func (n *Node) Behind() bool { return n.lag.behind.Load() || n.store.Hangs() }
 // request.
 func (n *Node) AwaitReadModel() { n.query.AwaitChange() }
 
-// dismissListeners sends whoever listens to live events elsewhere while the disk hangs, until running ends: what
-// happens meanwhile is not heard of here.
+// dismissListeners ends the event streams while the disk is stalled, until running ends. This node receives no changes
+// during a stall, so clients should reconnect to another one.
 func (n *Node) dismissListeners(running context.Context) {
 	for running.Err() == nil {
 		if n.store.Hangs() {

@@ -8,10 +8,11 @@ import (
 	"ticketing/runtime/system"
 )
 
-// reachPatience is how long a transfer of leadership waits until the next leader is connected to the others. Without that it only takes longer.
+// reachPatience is how long a leadership transfer waits for the target to connect to the other replicas. The transfer
+// also works without that, but more slowly.
 const reachPatience = 500 * time.Millisecond
 
-// whichShard names a shard.
+// whichShard identifies a shard in an RPC.
 type whichShard struct {
 	Service string `cbor:"1,keyasint"`
 	Shard   int    `cbor:"2,keyasint"`
@@ -26,7 +27,7 @@ func (n *Node) prepareTransfer(node string, key shardKey) {
 	}
 }
 
-// reachOut connects this node's replica of a shard to the others, because it is about to lead them.
+// reachOut connects the local replica of a shard to its peers, because it is about to become their leader.
 func (n *Node) reachOut(_ context.Context, _ string, s whichShard) (nothing, error) {
 	g := n.replicaOf(shardKey{s.Service, s.Shard})
 	if g == nil {

@@ -9,14 +9,14 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// Metrics serves what the node counts, in Prometheus' format, for the admin listener: HTTP, databases, shards, Go.
+// Metrics returns the Prometheus handler for the admin listener, with HTTP, database, shard and Go runtime metrics.
 func (n *Node) Metrics() http.Handler {
 	own := prometheus.NewRegistry()
 	own.MustRegister(collector{n}, collectors.NewGoCollector(), collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 	return promhttp.HandlerFor(prometheus.Gatherers{n.gateway.Registry(), own}, promhttp.HandlerOpts{})
 }
 
-// collector reads the counters of databases and shards when somebody asks.
+// collector reads the node's counters at scrape time.
 type collector struct{ n *Node }
 
 var (

@@ -9,8 +9,8 @@ import (
 	"ticketing/domain"
 )
 
-// What the node that leads control knows of the cluster. The others do not say it, so that nothing is counted twice: where it is missing on all
-// nodes, control has no leader.
+// Cluster-wide metrics are reported only by the control leader, so that nothing is counted twice. If no node reports
+// them, the control service has no leader.
 var (
 	build  = prometheus.NewDesc("ticketing_build_info", "Always 1, labeled with the version of the binary.", []string{"version"}, nil)
 	served = prometheus.NewDesc("ticketing_certificate_expires_seconds", "Expiration time of a public TLS "+
@@ -33,7 +33,7 @@ var (
 		"Number of problems (lines marked with !) in ticketing cluster status. Reported by the control leader.", nil, nil)
 )
 
-// cluster says how the cluster is, if this node knows.
+// cluster reports this node's metrics, and on the control leader also the cluster-wide ones.
 func (c collector) cluster(out chan<- prometheus.Metric) {
 	gauge := func(desc *prometheus.Desc, v float64, labels ...string) {
 		out <- prometheus.MustNewConstMetric(desc, prometheus.GaugeValue, v, labels...)

@@ -2,7 +2,7 @@ package node
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// groupCounter is something that a replica counts. The metric is the sum over those of a service.
+// groupCounter is a per-replica counter. Its metric is the sum over a service's local replicas.
 type groupCounter struct {
 	desc *prometheus.Desc
 	read func(*group) float64
@@ -37,8 +37,8 @@ var groupCounters = []groupCounter{
 		func(g *group) float64 { return g.replica.Traffic.Restoring().Seconds() }),
 }
 
-// counted returns the sums of groupCounters for a service, with what replicas had counted that have left this node: a
-// counter that goes down looks like a restart.
+// counted returns the sums of groupCounters for a service. They include closed replicas, because Prometheus would
+// interpret a decrease as a restart.
 func (n *Node) counted(service string) []float64 {
 	n.groupsMu.Lock()
 	defer n.groupsMu.Unlock()
@@ -54,9 +54,9 @@ func (n *Node) counted(service string) []float64 {
 	return sums
 }
 
-// leaveCount adds what a replica has counted since before to what is gone, and returns what it has counted. held:
-// groupsMu
-func (n *Node) leaveCount(g *group, before []float64) []float64 {
+// retireCounters adds a replica's counts since before, which may be nil, to the totals of closed replicas. It returns
+// the replica's current counts. n.groupsMu must be held.
+func (n *Node) retireCounters(g *group, before []float64) []float64 {
 	sums, now := n.gone[g.key.service], make([]float64, len(groupCounters))
 	if sums == nil {
 		sums = make([]float64, len(groupCounters))

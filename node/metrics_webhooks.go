@@ -2,7 +2,7 @@ package node
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// What the node that sends to webhooks knows of them. The others do not say it.
+// Only the node that sends webhooks reports these metrics.
 var (
 	hookWaiting = prometheus.NewDesc(
 		"ticketing_webhook_waiting_events",

@@ -1,5 +1,23 @@
 // Package node is the composition root: it wires all components together, and starts and stops them in order. A [Node]
 // is a complete server, which cmd/ticketing and the tests open in the same way.
+//
+// # Membership and placement
+//
+// Each shard of a service is a Raft group. The control service stores the cluster map, which lists the members and
+// assigns replicas to them. Every node follows the map through its own control replica, and opens and closes replicas
+// to match it. Nodes send heartbeat reports to the control leader, which plans replica moves and leadership transfers.
+// A standalone node is the only voter of every group, and has no peer connections.
+//
+// # Invariants
+//
+//   - A starting node may have a stale map. It deletes a replica's data, or treats missing data as fatal, only after
+//     its control replica has caught up with the leader.
+//   - Incarnation and recovery numbers fence data directories. A node that was removed, replaced, or left out of a
+//     recovery stops with an [Evicted] error.
+//   - A binary that does not support the cluster format stops instead of reading the cluster's data.
+//   - An interrupted restore or recovery leaves a marker in the data directory, and [Open] refuses the directory until
+//     the operation has been repeated.
+//   - The read model is local to each node, and can always be rebuilt from the shards or copied from another node.
 package node
 
 import (
@@ -54,9 +72,10 @@ import (
 )
 
 const (
-	// startTimeout bounds how long a node without others may take until its services run.
+	// startTimeout limits how long a standalone node may take to start its services.
 	startTimeout = 60 * time.Second
-	// catchUpTimeout is how long a node of a cluster waits for query before it serves what it has, and how often any node says how far query is.
+	// catchUpTimeout is how long a clustered node waits for the read model before it serves anyway. It is also the
+	// interval at which any node logs the read model's progress.
 	catchUpTimeout = 60 * time.Second
 )
 
@@ -64,37 +83,37 @@ const (
 type Options struct {
 	FS      vfs.FS // default: the operating system's
 	Log     *slog.Logger
-	Fatal   func(error) // told about a storage error or an impossible state; must not return in production
+	Fatal   func(error) // called on a storage error or a broken invariant; must not return in production
 	Now     func() time.Time
-	Trace   *trace.Tracer // default: by the config
-	Version string        // of the program, for people
-	// Compile is the command that compiles a module in a process of its own, see package compile; without it, or on another
-	// file system than the operating system's, modules are compiled in this process.
+	Trace   *trace.Tracer // default: from the config
+	Version string        // of the binary, for display
+	// Compile is the command that compiles a module in a separate process; see package compile. If it is empty, or FS
+	// is not the operating system's, modules are compiled in this process.
 	Compile []string
 	// CodeCache is a directory for the machine code of modules that are compiled in this process. It may be empty.
 	CodeCache string
 	// PasswordMemory lets tests make password hashes cheap. See gateway.Config.
 	PasswordMemory uint32
-	// Listener is what Serve will be called with. If it is given, health checks are answered while the node starts.
+	// Listener is the listener that will be passed to Serve. If it is set, health checks are served during startup.
 	Listener net.Listener
 	Memory   Memory
 	// Examples has a directory for each JavaScript plugin that the script editor offers as a template. It may be nil.
 	Examples fs.FS
 
-	compiler   *compile.Compiler  // of tests, whose nodes share one
-	limits     domain.RuleLimits  // of tests: what rules get for which nobody sets any; default: the host's
-	further    furtherServices    // of tests: what the program has besides its own
-	formats    domain.Formats     // of tests: the cluster formats that the program knows; default: those of package wire
-	localModel modelclient.Scorer // of tests: stands in for models.local
+	compiler   *compile.Compiler  // for tests, whose nodes share one
+	limits     domain.RuleLimits  // for tests: replaces the host's default rule limits
+	further    furtherServices    // for tests: additional services
+	formats    domain.Formats     // for tests: replaces the supported cluster formats of package wire
+	localModel modelclient.Scorer // for tests: replaces models.local
 
-	rest     func(context.Context, time.Duration) // how a backtest rests; default: it waits
-	patience time.Duration                        // with query; default: catchUpTimeout
+	rest     func(context.Context, time.Duration) // the pause between backtest steps; default: pause
+	patience time.Duration                        // for the read model; default: catchUpTimeout
 
 	// deliverOnly runs only the shards and the rules. Background jobs send commands, whose events could be left behind
 	// when a restore closes the node and drops its logs.
 	deliverOnly bool
 
-	wrapModeration func(shard.Spec) shard.Spec // of tests: makes the service behave like that of another release
+	wrapModeration func(shard.Spec) shard.Spec // for tests: makes the service behave like another release's
 }
 
 // Node is a running node.
@@ -106,43 +125,43 @@ type Node struct {
 	record  clusterRecord
 	name    string
 	started time.Time
-	founder bool // this process has founded the cluster; others may have joined by now
-	// incarnation is the record's; other nodes may ask for it while the record is completed.
+	founder bool // this process created the cluster; others may have joined since
+	// incarnation mirrors record.Incarnation for RPC handlers, which may run while the record is still being updated.
 	incarnation atomic.Uint64
 	sys         *system.System
 
 	imageDecoder *imaging.Decoder
 
-	// With other nodes.
-	peers      *peer.Peers   // nil: this node is alone
-	network    *peer.Groups  // nil, too
-	pace       *replica.Pace // of the copies that this node sends; nil: they are not held back
-	copied     atomic.Uint64 // bytes of other nodes' states that query's copy was begun with
-	copiedAt   atomic.Int64  // when the copy was taken over, in ns since 1970; 0: never
+	// Cluster state.
+	peers      *peer.Peers   // nil on a standalone node
+	network    *peer.Groups  // nil on a standalone node
+	pace       *replica.Pace // rate limit of outgoing snapshots; nil is unlimited
+	copied     atomic.Uint64 // bytes received from other nodes to initialize the read model
+	copiedAt   atomic.Int64  // when the read model was transferred, in Unix ns; 0 if never
 	members    membership.Map
-	mapMu      sync.Mutex    // held while a newer map is taken over
-	mapChanged chan struct{} // has room for one
-	news       chan struct{} // something to report; has room for one
-	toPlace    chan struct{} // a report has come in; has room for one
-	extending  sync.Mutex    // held while a node without others opens its replicas
-	current    atomic.Bool   // the map is no older than this node's start
+	mapMu      sync.Mutex    // serializes readMap
+	mapChanged chan struct{} // wakes runReplicas; capacity 1
+	news       chan struct{} // wakes runReports; capacity 1
+	toPlace    chan struct{} // wakes runPlacement; capacity 1
+	extending  sync.Mutex    // serializes extendStandalone
+	current    atomic.Bool   // the map is at least as new as this node's start
 	reports    *membership.Reports
 	disk       measured
-	full       atomic.Pointer[[]shardKey] // shards that can take nothing new in, on a node with others
-	ahead      atomic.Int64               // how far this node's clock is ahead of most, in ns
-	refused    onceAMinute                // nodes that wanted to join
+	full       atomic.Pointer[[]shardKey] // shards that lack disk space for writes; only in a cluster
+	ahead      atomic.Int64               // this node's clock offset from the majority, in ns
+	refused    onceAMinute                // limits the log messages about failed joins
 	lag        lagMonitor
 
 	groupsMu sync.Mutex
-	groups   map[shardKey]*group  // held: groupsMu
-	gone     map[string][]float64 // held: groupsMu; by service, what the replicas had counted that this node has no more
+	groups   map[shardKey]*group  // guarded by groupsMu
+	gone     map[string][]float64 // guarded by groupsMu; counters of closed replicas, by service
 
 	host         *host.Host
 	rules        *rollout.Controller
 	moderation   moderation.Client
 	users        users.Client
 	query        *query.Projection
-	lists        lists // what answers: query, or an older copy while that is built
+	lists        lists // serves reads: query, or an older read model while query is rebuilt
 	throttle     *backpressure.Throttle
 	gateway      *gateway.Gateway
 	startup      *edge.StartupListener // nil without Options.Listener
@@ -151,7 +170,7 @@ type Node struct {
 	apiKeys      *credentials.APIKeys
 	hashLists    *hashlists.Service
 	spaces       rollout.Spaces
-	mail         gateway.Mailer // nil: there is no mail system
+	mail         gateway.Mailer // nil if email is not configured
 	setup        *setup
 	backups      *backups
 	jobs         *jobs.Guard
@@ -173,17 +192,18 @@ type Node struct {
 	site         *site
 	raids        *raid.Detector
 	images       *images.Service
-	life         context.Context // ends when the node stops
+	life         context.Context // canceled when the node stops
 	stop         context.CancelFunc
 	running      sync.WaitGroup
 	revoked      *credentials.Revocations
-	caught       chan struct{} // closed when the node has caught up for the first time, see caughtUp
+	caught       chan struct{} // closed when caughtUp first succeeds
 	closing      sync.Once
 	closeErr     error
 }
 
-// Open starts a node. When it returns, Serve may be called: query and the gateway have caught up, and on a node that is alone every shard
-// leads. A node of a cluster may find shards without a leader, and query may take longer; it answers what it can.
+// Open starts a node, after which Serve may be called. On a standalone node, every shard then has a leader, and the
+// read model and the session revocations have caught up. A clustered node may return with leaderless shards or a
+// lagging read model, and serves what it can.
 func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err error) {
 	if opts.FS == nil {
 		opts.FS = vfs.Default
@@ -214,11 +234,11 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	if n.cfg.Data, err = filepath.Abs(cfg.Data); err != nil {
 		return n, err
 	}
-	// The data directory's lock comes before everything else: two processes must not even look at one.
+	// Lock the data directory first: no two processes may even read the same one.
 	if n.store, err = store.Open(n.storeOptions(n.cfg)); err != nil {
 		return n, err
 	}
-	if err := n.sweepCopies(); err != nil { // now, because what follows may wait for a majority
+	if err := n.sweepCopies(); err != nil { // early, because later steps may wait for a quorum
 		return n, err
 	}
 	if err := n.openCertificate(); err != nil {
@@ -228,7 +248,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	soon := ctx
-	if !n.cfg.Clustered() { // a node of a cluster waits for the others as long as it takes
+	if !n.cfg.Clustered() { // a clustered node waits for its peers indefinitely
 		soon, cancel = context.WithTimeout(ctx, startTimeout)
 		defer cancel()
 	}
@@ -265,28 +285,29 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 		return n, err
 	}
 	if n.cfg.Clustered() {
-		if err := n.connect(); err != nil { // before replicas: whoever opens one must reach the others
+		if err := n.connect(); err != nil { // before the replicas, which need the transport
 			return n, err
 		}
-		if err := n.probeRecovery(soon); err != nil { // before it votes
+		if err := n.probeRecovery(soon); err != nil { // before any replica can vote
 			return n, err
 		}
 		n.running.Go(func() { n.watchRecovery(n.life) })
-		n.running.Go(func() { n.runReports(n.life) }) // before them, too: a node that nobody hears of gets no data
+		n.running.Go(func() { n.runReports(n.life) }) // before the replicas: an unreported node gets no data
 	}
-	n.serveAdminSocket(n.life) // somebody may ask why the rest takes so long
+	n.serveAdminSocket(n.life) // early, so that operators can diagnose a slow start
 	if err := n.openReplicas(soon, n.life); err != nil {
 		return n, err
 	}
 	if err := n.startServices(soon, n.life); err != nil || n.opts.deliverOnly {
 		return n, err
 	}
-	return n, n.serveable(ctx, n.life)
+	return n, n.awaitServing(ctx, n.life)
 }
 
-// identify finds out which cluster this node is of: by its data directory, or by founding or joining one.
+// identify determines this node's cluster and name from its data directory. With an empty directory, it joins or
+// creates a cluster.
 func (n *Node) identify(ctx context.Context) error {
-	cluster, err := certified(n.cfg)
+	cluster, err := clusterIDOf(n.cfg)
 	if err != nil {
 		return err
 	}
@@ -310,7 +331,7 @@ func (n *Node) identify(ctx context.Context) error {
 			r, changed = clusterRecord{Format: formatVersion, Shards: j.Map.Shards, Created: n.started, Cluster: j.Map.Cluster, Node: n.cfg.NodeID,
 				Incarnation: j.Incarnation, Control: j.Control, Joining: true}, true
 		}
-	case foundsItself(n.cfg):
+	case autoBootstraps(n.cfg):
 		r, changed = newCluster(n.cfg, cluster), true
 	default:
 		err = noCluster(n.cfg.Data)
@@ -339,7 +360,7 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 		MaxMemory: n.opts.Memory.maxStorage()}
 }
 
-// Serve answers HTTP on the listener until Close.
+// Serve serves HTTP on the listener until Close.
 func (n *Node) Serve(ln net.Listener) error {
 	if ln == n.opts.Listener {
 		ln = n.startup
@@ -347,9 +368,9 @@ func (n *Node) Serve(ln net.Listener) error {
 	return n.gateway.Serve(ln)
 }
 
-// Ready implements gateway.Health: it says whether this node can serve: it has control, every replica that it votes
-// with runs, it has caught up since its start, its disk answers, and its clock is right. A shard without a leader
-// is another node's business, unless this one holds its only voter.
+// Ready implements gateway.Health. A node is ready if it has a map and a control replica, all its voting replicas are
+// running, it has caught up since its start, it is not draining, its disk is not stalled, and its clock is within the
+// limit. A leaderless shard counts against it only if it is the shard's only voter.
 func (n *Node) Ready() (bool, any) {
 	m, known := n.members.Current()
 	leaderless, missing, own := []string{}, []string{}, 0
@@ -379,13 +400,14 @@ func (n *Node) Ready() (bool, any) {
 		"diskHangs": n.store.Hangs(), "diskFull": n.store.Full(), "clockAhead": ahead.Seconds()}
 }
 
-// lacks reports whether a replica with which this node votes does not run here. Until the map is known to be current it may be an old one.
+// lacks reports whether the map assigns this node a voting replica that is not running. It returns false while the map
+// may be stale.
 func (n *Node) lacks(p *domain.Placement) bool {
 	return n.current.Load() && n.replicaOf(shardKey{p.Service, p.Shard}) == nil &&
 		slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Node == n.name && r.Stage == domain.StageVoter })
 }
 
-// soleVoter reports whether a shard has no voter but this node's.
+// soleVoter reports whether no other node has a voting replica of a shard.
 func (n *Node) soleVoter(p *domain.Placement) bool {
 	for _, r := range p.Replicas {
 		if r.Stage == domain.StageVoter && r.Node != n.name {
@@ -395,7 +417,8 @@ func (n *Node) soleVoter(p *domain.Placement) bool {
 	return true
 }
 
-// Services returns the clients of the node's services, for the gateway and for whoever works on a data directory without HTTP.
+// Services returns the clients of the node's services, for the gateway and for commands that work on a data directory
+// without HTTP.
 func (n *Node) Services() gateway.Services {
 	return gateway.Services{
 		Posts: backpressure.Posts{PostService: posts.NewClient(n.sys), Throttle: n.throttle},

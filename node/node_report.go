@@ -17,16 +17,17 @@ import (
 )
 
 const (
-	// reportEvery is how often a node tells control's leader how it is.
+	// reportEvery is the interval of heartbeat reports to the control leader.
 	reportEvery = time.Second
-	// reportOften is how often a node reports that waits for the data of replicas, or that has a group which another replica is to leave: what
-	// placement does next waits for the news that it has them, or knows the group's members.
+	// reportOften is the interval while this node has a learner that is catching up, or a group from which a replica is
+	// leaving. The next placement step waits for the report that the learner has its data, or that the membership has
+	// changed.
 	reportOften = 100 * time.Millisecond
-	// reportSoon is how long a change, such as a replica that was opened, waits for others before it is reported.
+	// reportSoon delays the report of a change, such as an opened replica, to batch it with other changes.
 	reportSoon = 50 * time.Millisecond
 )
 
-// report is what this node says of itself.
+// report returns this node's heartbeat report.
 func (n *Node) report() domain.NodeReport {
 	ready, _ := n.Ready()
 	r := domain.NodeReport{Node: n.name, Incarnation: n.incarnation.Load(), Version: n.opts.Version, Address: n.cfg.Advertised(),
@@ -52,7 +53,7 @@ func (g *group) report() domain.GroupReport {
 	return r
 }
 
-// measured remembers for a while how many bytes something has on the disk.
+// measured caches a disk usage measurement.
 type measured struct {
 	mu    sync.Mutex
 	at    time.Time
@@ -62,7 +63,7 @@ type measured struct {
 // measureEvery is how often the data directory and the shards' states are measured.
 const measureEvery = 15 * time.Second
 
-// by returns what measure found last, or finds now.
+// by returns the cached size, and calls measure first if that is older than measureEvery.
 func (m *measured) by(measure func() uint64) uint64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -74,7 +75,7 @@ func (m *measured) by(measure func() uint64) uint64 {
 
 // diskUsed returns the size of all files below a directory.
 func diskUsed(dir string) (bytes uint64) {
-	_ = filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error { // what is deleted meanwhile does not count
+	_ = filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error { // skips files deleted meanwhile
 		if err != nil || e.IsDir() {
 			return nil
 		}
@@ -86,7 +87,7 @@ func diskUsed(dir string) (bytes uint64) {
 	return bytes
 }
 
-// diskFree returns the bytes that are left where the data are; 0 if nobody can tell.
+// diskFree returns the available bytes on the file system of dir, or 0 if that is unknown.
 func diskFree(dir string) uint64 {
 	var s syscall.Statfs_t
 	if syscall.Statfs(dir, &s) != nil {
@@ -95,8 +96,9 @@ func diskFree(dir string) uint64 {
 	return s.Bavail * uint64(s.Bsize)
 }
 
-// silences notes which nodes fall silent and come back, so that the log says so once.
-func (n *Node) silences(live map[string]domain.NodeReport, silent map[string]bool) {
+// logReachability logs once when a node becomes unreachable, and once when it returns. silent holds the state between
+// calls.
+func (n *Node) logReachability(live map[string]domain.NodeReport, silent map[string]bool) {
 	m, ok := n.members.Current()
 	if !ok {
 		return
@@ -114,7 +116,8 @@ func (n *Node) silences(live map[string]domain.NodeReport, silent map[string]boo
 	}
 }
 
-// runReports tells control's leader how this node is, until running ends.
+// runReports sends heartbeat reports to the control leader and applies the replies, until running ends. It also drives
+// the lag, quorum and removal monitors.
 func (n *Node) runReports(running context.Context) {
 	t := time.NewTicker(reportEvery)
 	defer t.Stop()
@@ -125,10 +128,10 @@ func (n *Node) runReports(running context.Context) {
 		n.reports.Lead(n.leadsControl())
 		n.lag.look(n, time.Now())
 		most.look(running, n, time.Now())
-		if node := n.whoLeadsControl(try); node != "" {
+		if node := n.reportTarget(try); node != "" {
 			ctx, cancel := context.WithTimeout(running, reportEvery)
 			var err error
-			r, err = call[reportReply](ctx, n, node, callReport, n.report()) // the next one follows
+			r, err = call[reportReply](ctx, n, node, callReport, n.report()) // the next report is the retry
 			cancel()
 			if sh := n.sys.Shard(control.Name, 0); err != nil {
 				sh.Doubt(node)
@@ -138,14 +141,14 @@ func (n *Node) runReports(running context.Context) {
 			} else {
 				n.ahead.Store(int64(r.Ahead))
 				n.reports.RememberDiskFailures(r.Sick)
-				n.crowd(r.Without)
+				n.markFullShards(r.Without)
 			}
 			if r.Unknown {
 				n.opts.Fatal(Evicted{fmt.Errorf("node %s was removed from the cluster or has rejoined with another data "+
 					"directory; this data directory is obsolete", n.name)})
 				return
 			}
-			n.hear(r.Leaders)
+			n.updateLeaders(r.Leaders)
 		}
 		t.Reset(shard.UntilMultiple(n.nextReport(r)))
 		select {
@@ -158,8 +161,8 @@ func (n *Node) runReports(running context.Context) {
 	}
 }
 
-// nextReport is the time until the next report if there is no news, by the answer to the last one. Where somebody else leads control, its leader
-// has not heard that one: a node that joins would wait a second for its first data.
+// nextReport returns the delay until the next report, given the reply to the last one. After a redirect, it reports
+// again soon: the leader has not seen the report, and a joining node would otherwise wait a second for its first data.
 func (n *Node) nextReport(last reportReply) time.Duration {
 	if last.Leader != "" {
 		return reportSoon
@@ -169,7 +172,8 @@ func (n *Node) nextReport(last reportReply) time.Duration {
 		p := &m.Placements[i]
 		here, leaving := false, false
 		for _, r := range p.Replicas {
-			if r.Node == n.name && r.Stage == domain.StageLearner && p.Service != control.Name { // there are learners of control that stay so
+			// Control is excluded because some of its learners are permanent.
+			if r.Node == n.name && r.Stage == domain.StageLearner && p.Service != control.Name {
 				return reportOften
 			}
 			here = here || r.Node == n.name
@@ -182,16 +186,17 @@ func (n *Node) nextReport(last reportReply) time.Duration {
 	return reportEvery
 }
 
-// tell makes the next report come soon.
-func (n *Node) tell() {
+// triggerReport schedules an early report.
+func (n *Node) triggerReport() {
 	select {
 	case n.news <- struct{}{}:
 	default:
 	}
 }
 
-// whoLeadsControl returns the node that leads control as far as this one knows, or one that may know; empty: nobody is known.
-func (n *Node) whoLeadsControl(try int) string {
+// reportTarget returns the control leader. If that is unknown, it returns another node with a control replica, rotating
+// with try, or "" if there is none.
+func (n *Node) reportTarget(try int) string {
 	if leader := n.sys.Shard(control.Name, 0).Leader(); leader != "" && (leader != n.name || n.leadsControl()) {
 		return leader
 	}
@@ -212,23 +217,24 @@ func (n *Node) leadsControl() bool {
 	return a != nil && a.Leading()
 }
 
-// reportReply tells who leads control, if it is another node than the one that was told.
+// reportReply is the response to a heartbeat report. Leader redirects the sender if the recipient is not the control
+// leader.
 type reportReply struct {
 	Leader string `cbor:"1,keyasint,omitempty"`
-	// Leaders are the leaders of all shards as control's leader has heard, for nodes without a replica of theirs.
+	// Leaders lists the leaders of all shards, so that nodes can route to shards of which they have no replica.
 	Leaders []membership.Leader `cbor:"2,keyasint,omitempty"`
-	// Unknown says that the node is no member any more, or that another one has its name. Only control's leader says so.
+	// Unknown means that the sender was removed, or replaced by another incarnation. Only the control leader sets it.
 	Unknown bool `cbor:"3,keyasint,omitempty"`
-	// Ahead is how far the node's clock is ahead of most, as control's leader has heard.
+	// Ahead is the sender's clock offset from the majority of nodes.
 	Ahead time.Duration `cbor:"4,keyasint,omitempty"`
-	// Without are the nodes that store nothing more, if some have no room.
+	// Without lists the unwritable nodes, if any node's disk is full.
 	Without []string `cbor:"5,keyasint,omitempty"`
-	// Sick is what every node is to remember.
+	// Sick lists the disk failures that every node must remember.
 	Sick []membership.DiskFailure `cbor:"6,keyasint,omitempty"`
 }
 
-// hear takes over who leads the shards that this node has no replica of.
-func (n *Node) hear(leaders []membership.Leader) {
+// updateLeaders records the leaders of the shards that have no local replica.
+func (n *Node) updateLeaders(leaders []membership.Leader) {
 	for _, l := range leaders {
 		if sh := n.sys.Shard(l.Service, l.Shard); sh != nil && sh.Local() == nil {
 			sh.SetLeader(l.Node)

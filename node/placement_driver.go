@@ -18,27 +18,27 @@ import (
 )
 
 const (
-	// placeEvery is how often control's leader looks what is to be done.
+	// placeEvery is the interval at which the control leader plans placement.
 	placeEvery = 500 * time.Millisecond
-	// actionTimeout bounds one action. What became of it is seen in the next reports.
+	// actionTimeout limits one action. After a timeout, the next reports show whether the action took effect.
 	actionTimeout = 10 * time.Second
-	// actionsAtOnce bounds the actions that are carried out together. Each is about another shard, and most wait for a commit, which they then
-	// share.
+	// actionsAtOnce limits concurrent actions. Each concerns a different shard, and most wait for a commit, which they
+	// can then share.
 	actionsAtOnce = 8
 )
 
-// placementDriver carries out what placement plans. An action that takes long keeps only those of its own shard waiting.
+// placementDriver executes the actions that package placement plans. A slow action delays only its own shard.
 type placementDriver struct {
 	n       *Node
 	running sync.WaitGroup
 
 	mu    sync.Mutex
-	begun []placement.Action // and not over
-	steps int                // that were carried out since nothing was to be done
-	since time.Time          // when the first of them began
+	begun []placement.Action // in progress
+	steps int                // actions completed since the plan was last empty
+	since time.Time          // when the first of those actions began
 }
 
-// runPlacement carries out what placement plans, while this node leads control and until running ends.
+// runPlacement plans and executes placement whenever this node is the control leader, until running ends.
 func (n *Node) runPlacement(running context.Context) {
 	d := placementDriver{n: n}
 	defer d.running.Wait()
@@ -53,20 +53,20 @@ func (n *Node) runPlacement(running context.Context) {
 			t.Reset(shard.UntilMultiple(placeEvery))
 		case <-n.toPlace:
 		}
-		underway := d.underway() // before the reports: what ends from now on may not be in them
+		underway := d.underway() // before the reports, which may miss actions that end from now on
 		live, ok := n.reports.Fresh()
 		if !ok || !n.leadsControl() {
 			clear(silent)
 			clear(wrong)
 			continue
 		}
-		n.silences(live, silent)
+		n.logReachability(live, silent)
 		wrong.Check(n.log, placement.Clocks(n.reports.Latest()), time.Now())
 		d.place(running, live, underway)
 	}
 }
 
-// placeNow makes the next plan come at once.
+// placeNow triggers the next planning round immediately.
 func (n *Node) placeNow() {
 	select {
 	case n.toPlace <- struct{}{}:
@@ -74,23 +74,23 @@ func (n *Node) placeNow() {
 	}
 }
 
-// underway returns the actions that are not over.
+// underway returns the actions in progress.
 func (d *placementDriver) underway() []placement.Action {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return slices.Clone(d.begun)
 }
 
-// place makes one plan and begins to carry it out. An action that fails is planned again if it still makes sense.
+// place computes one plan and starts its actions. A failed action is planned again if it is still needed.
 func (d *placementDriver) place(running context.Context, live map[string]domain.NodeReport, underway []placement.Action) {
 	ctx, cancel := context.WithTimeout(running, actionTimeout)
 	m, err := d.n.control.Map(ctx)
 	cancel()
 	if err != nil {
-		return // not the leader any more, or no quorum
+		return // lost the leadership or the quorum
 	}
 	if d.n.extend(running, &m, live) {
-		return // the next plan is for what there is then
+		return // the next round plans with the new services
 	}
 	clocks := placement.Clocks(d.n.reports.Latest())
 	plan := placement.Plan(m, live, placement.DefaultLimits(), underway, clocks)
@@ -99,19 +99,19 @@ func (d *placementDriver) place(running context.Context, live map[string]domain.
 	}
 	for _, a := range plan {
 		if !d.begin(a) {
-			return // one that ends makes the next plan come
+			return // a completed action triggers the next round
 		}
 		d.running.Go(func() {
 			done := d.n.carryOut(running, a)
 			d.end(a, done)
-			if done { // map and reports say so already, and the next step need not wait for news
+			if done { // the map and the reports already reflect it
 				d.n.placeNow()
 			}
 		})
 	}
 }
 
-// begin notes that an action begins, unless there are enough, or it was begun already.
+// begin registers an action. It reports false if the concurrency limit is reached or the action is already in progress.
 func (d *placementDriver) begin(a placement.Action) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -134,7 +134,7 @@ func (d *placementDriver) end(a placement.Action, done bool) {
 	d.begun = slices.DeleteFunc(d.begun, func(b placement.Action) bool { return a == b })
 }
 
-// settle says once that nothing is left to do. The steps are in the log at the level debug.
+// settle logs once that placement is complete. The individual steps are logged at debug level.
 func (d *placementDriver) settle() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -145,7 +145,7 @@ func (d *placementDriver) settle() {
 	d.steps = 0
 }
 
-// carryOut does one action of a plan, and reports whether it succeeded.
+// carryOut executes an action with a timeout, logs it, and reports whether it succeeded.
 func (n *Node) carryOut(running context.Context, a placement.Action) bool {
 	ctx, cancel := context.WithTimeout(running, actionTimeout)
 	defer cancel()
@@ -179,7 +179,7 @@ func describe(a placement.Action) string {
 	return b.String()
 }
 
-// act carries out one action.
+// act executes an action.
 func (n *Node) act(ctx context.Context, a placement.Action) error {
 	switch a.Step {
 	case placement.Assign:
@@ -190,7 +190,8 @@ func (n *Node) act(ctx context.Context, a placement.Action) error {
 	case placement.FinishRemoval:
 		return n.control.FinishMember(ctx, domain.FinishMember{Node: a.Node, Incarnation: a.Incarnation})
 	case placement.Drop:
-		// What the leader reported may not have been committed: a configuration without the replica is, when this returns.
+		// The leader's report may show an uncommitted configuration. Removing the replica again ensures that a
+		// configuration without it is committed.
 		if err := n.changeGroup(ctx, a, placement.Remove); err != nil {
 			return err
 		}
@@ -201,7 +202,7 @@ func (n *Node) act(ctx context.Context, a placement.Action) error {
 	return fmt.Errorf("node: unknown placement step %d", a.Step)
 }
 
-// groupChange asks a group's leader to change who is in the group.
+// groupChange asks a Raft group's leader for a membership change or a leadership transfer.
 type groupChange struct {
 	Step    placement.Step `cbor:"1,keyasint"`
 	Service string         `cbor:"2,keyasint"`
@@ -210,13 +211,13 @@ type groupChange struct {
 	Node    string         `cbor:"5,keyasint"`
 }
 
-// groupChanged is what became of the group, as its node would report it. It is empty if the node's program is from before it said so.
+// groupChanged is the group's state after a groupChange. Older releases leave it empty.
 type groupChanged struct {
 	Group domain.GroupReport `cbor:"1,keyasint"`
 }
 
-// changeGroup has a group's leader carry out a step. What the group is then counts as reported: a plan on what was reported before would ask
-// for the same step again.
+// changeGroup sends a step to a group's leader, and amends that node's report with the result. A plan based on the old
+// report would repeat the step.
 func (n *Node) changeGroup(ctx context.Context, a placement.Action, step placement.Step) error {
 	if a.Leader == "" {
 		return errors.New("node: the Raft group has no leader")
@@ -228,9 +229,9 @@ func (n *Node) changeGroup(ctx context.Context, a placement.Action, step placeme
 	return err
 }
 
-// change changes a group that this node leads.
+// change serves a groupChange for a group that this node leads.
 func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged, error) {
-	defer n.tell()
+	defer n.triggerReport()
 	g := n.replicaOf(shardKey{c.Service, c.Shard})
 	if g == nil {
 		return groupChanged{}, domain.Errorf(domain.Unavailable, "This node has no replica of %s.", system.Name(c.Service, c.Shard))
@@ -260,14 +261,14 @@ func (n *Node) change(_ context.Context, _ string, c groupChange) (groupChanged,
 	return groupChanged{g.report()}, nil
 }
 
-// answerCluster lets other nodes speak with this one about the cluster.
+// answerCluster registers the handlers for membership, placement, status and rule RPCs.
 func (n *Node) answerCluster() {
-	n.peers.Handle(joinPurpose, n.joining)
+	n.peers.Handle(joinPurpose, n.serveJoin)
 	n.peers.Handle(helloPurpose, hello)
-	n.peers.Handle(recoveryPurpose, n.sayRecovery)
-	answer(n, callJoin, n.takeIn)
+	n.peers.Handle(recoveryPurpose, n.serveRecoveryProbe)
+	answer(n, callJoin, n.addMember)
 	answer(n, callReport, n.reported)
-	answer(n, callReached, n.reached)
+	answer(n, callReached, n.controlApplied)
 	answer(n, callPing, n.ping)
 	answer(n, callChange, n.change)
 	answer(n, callPrepare, n.prepare)

@@ -14,7 +14,7 @@ import (
 	"ticketing/runtime/store"
 )
 
-// lists is what feeds, threads and searches are read from.
+// lists is the read model's interface for feeds, threads and searches.
 type lists interface {
 	domain.QueryService
 	domain.SitemapQuery
@@ -36,7 +36,8 @@ type fallbackProjection struct {
 	giveUp  context.CancelFunc
 }
 
-// Load implements shard.Projection. A copy whose events are gone would have to be built anew itself.
+// Load implements shard.Projection. It abandons the fallback, which would itself need a rebuild now that its events
+// have been trimmed.
 func (s *fallbackProjection) Load(string, int, []domain.Event) error {
 	s.giveUp()
 	return context.Canceled
@@ -52,18 +53,19 @@ func (n *Node) queryOptions() []query.Option {
 	return []query.Option{query.WithSpaceRoles(n.spaces), query.WithClock(n.opts.Now)}
 }
 
-// openQuery opens the node's copy of query, and a stand-in if that is not complete and there is one.
+// openQuery opens the read model. If that must be built first and an older release has left one, the older one serves
+// reads until the new one has caught up.
 func (n *Node) openQuery(running context.Context) (err error) {
 	if n.query, err = query.Open(n.store.State(queryFolder()), n.queryOptions()...); err != nil {
 		return err
 	}
 	n.lists = n.query
-	old, err := n.openStandIn()
+	old, err := n.openFallback()
 	if err != nil {
 		n.log.Warn("old read model cannot serve requests during the rebuild", "error", err)
 	}
 	if old == nil {
-		n.forgetQueries()
+		n.pruneOldQueries()
 		return nil
 	}
 	relay := query.NewRelay(old.Projection)
@@ -71,20 +73,20 @@ func (n *Node) openQuery(running context.Context) (err error) {
 	n.log.Info("rebuilding the read model; serving from the old one meanwhile")
 	n.running.Go(func() {
 		began := time.Now()
-		built := n.standIn(running, old)
+		built := n.runFallback(running, old)
 		if err := errors.Join(relay.HandOver(n.query), old.scratch.Close()); err != nil {
 			n.log.Warn("failed to delete old read model", "err", err)
 		}
-		if built && n.store.FlushState(queryFolder()) == nil { // else the next start needs the old one again
+		if built && n.store.FlushState(queryFolder()) == nil { // else the next start needs the old one
 			n.log.Info("switched to the rebuilt read model", "took", time.Since(began))
-			n.forgetQueries()
+			n.pruneOldQueries()
 		}
 	})
 	return nil
 }
 
-// openStandIn returns nil if none is needed, or there is none.
-func (n *Node) openStandIn() (*fallbackProjection, error) {
+// openFallback opens the newest read model of another release. It returns nil if none exists or none is needed.
+func (n *Node) openFallback() (*fallbackProjection, error) {
 	others, err := n.otherQueries()
 	if err != nil || len(others) == 0 || n.complete(n.query) {
 		return nil, err
@@ -100,7 +102,7 @@ func (n *Node) openStandIn() (*fallbackProjection, error) {
 	return &fallbackProjection{projection: projection{Projection: p, throttle: n.throttle}, scratch: scratch}, nil
 }
 
-// complete reports whether a projection has begun with all that it follows.
+// complete reports whether a projection has a cursor for each of its sources.
 func (n *Node) complete(p *query.Projection) bool {
 	return !slices.ContainsFunc(n.sources(), func(s query.Source) bool {
 		_, begun := p.Cursor(s)
@@ -108,24 +110,25 @@ func (n *Node) complete(p *query.Projection) bool {
 	})
 }
 
-// standIn keeps the old copy up to date until the new one shows all that it shows, and reports whether it came to that.
-func (n *Node) standIn(running context.Context, old *fallbackProjection) (built bool) {
+// runFallback keeps the old read model up to date until the new one has caught up with it, and reports whether that
+// happened. Reads therefore never go back in time at the switch.
+func (n *Node) runFallback(running context.Context, old *fallbackProjection) (built bool) {
 	following, stop := context.WithCancel(running)
 	old.giveUp = stop
 	var followers sync.WaitGroup
 	for _, s := range n.sources() {
 		followers.Go(func() { shard.Follow(following, old, queryName, feeds{n}, s.Service, s.Shard, n.log) })
 	}
-	if n.drawsLevel(following, old) { // again, for what was written meanwhile: the old copy stands still only briefly
-		built = n.drawsLevel(following, old)
+	if n.awaitRebuild(following, old) { // twice, so that the old one is frozen only briefly
+		built = n.awaitRebuild(following, old)
 	}
 	stop()
 	followers.Wait()
-	return built && n.drawsLevel(running, old)
+	return built && n.awaitRebuild(running, old)
 }
 
-// drawsLevel waits until the new copy has been where the old one is, and reports whether that was before ctx ended.
-func (n *Node) drawsLevel(ctx context.Context, old *fallbackProjection) bool {
+// awaitRebuild waits until the new read model has reached the old one's cursors. It reports false if ctx ends first.
+func (n *Node) awaitRebuild(ctx context.Context, old *fallbackProjection) bool {
 	for _, s := range n.sources() {
 		if at, _ := old.Projection.Cursor(s); n.query.WaitFor(ctx, s, at) != nil {
 			return false

@@ -10,11 +10,11 @@ import (
 	"ticketing/actors/query"
 )
 
-// queryFolder is where query's database is. Each format has a folder of its own: until the cluster's format is raised,
-// the program from before may come back, and finds its copy as it left it.
+// queryFolder returns the folder of the read model's database. Each read model format has its own folder, so that a
+// downgrade, which is possible until the cluster format is raised, finds its read model unchanged.
 func queryFolder() string { return queryName + "-" + strconv.Itoa(query.Format) }
 
-// otherQueries lists the folders of other programs' copies, the newest format first.
+// otherQueries lists the read model folders of other releases, newest format first.
 func (n *Node) otherQueries() ([]string, error) {
 	names, err := n.store.FS().List(n.cfg.Data)
 	names = slices.DeleteFunc(names, func(name string) bool {
@@ -24,8 +24,8 @@ func (n *Node) otherQueries() ([]string, error) {
 	return names, err
 }
 
-// forgetQueries deletes the copies of programs that cannot come back any more.
-func (n *Node) forgetQueries() {
+// pruneOldQueries deletes the read models of other releases once the cluster format rules out a downgrade.
+func (n *Node) pruneOldQueries() {
 	if n.Format() < n.formats().Newest {
 		return
 	}

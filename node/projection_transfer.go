@@ -20,34 +20,35 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// copyPurpose names the streams that carry a node's whole copy of query. The argument is a wantCopy. What is sent: one byte, copyFollows or
-// tablesFollow and then a stream of package pairs, or copyRefused and why.
+// copyPurpose identifies the peer streams that transfer a whole read model. The argument is a wantCopy. The response
+// starts with one byte: copyFollows or tablesFollow precedes a stream in the format of package pairs, and copyRefused
+// precedes the reason.
 const copyPurpose = "query"
 
 const (
-	copyFollows  = 1 // its pairs
+	copyFollows  = 1 // key-value pairs follow
 	copyRefused  = 2
-	tablesFollow = 4 // the pieces of its tables, see tableStream; 3 had other tables, and does not come again
+	tablesFollow = 4 // table chunks follow, see tableStream; 3 was an older table format and must not be reused
 
-	// copyID is the ID of the stream, which is of no shard.
+	// copyID is the stream's ID in package pairs. No shard has this ID.
 	copyID = 0xfffe
-	// copyTries is how many nodes are asked for their copy, besides those that cannot be reached.
+	// copyTries is the number of reachable nodes that are asked for their read model.
 	copyTries = 3
-	// copyReason bounds a refusal in bytes.
+	// copyReason limits the length of a refusal, in bytes.
 	copyReason = 1 << 10
-	// copyStep is how many bytes must come within a frameTimeout, or the copy is given up.
+	// copyStep is the number of bytes that must arrive within each frameTimeout, or the transfer is abandoned.
 	copyStep = 1 << 20
-	// copyPrefix is how the names of a copy's files in the spool begin.
+	// copyPrefix is the name prefix of a transfer's files in the spool directory.
 	copyPrefix = "query-"
 )
 
-// wantCopy says what would be of use.
+// wantCopy describes the read model that the receiver can use.
 type wantCopy struct {
 	Format uint64 `cbor:"1,keyasint"`
-	Tables bool   `cbor:"3,keyasint,omitempty"` // it takes a copy as tables; 2 asked for those of before
+	Tables bool   `cbor:"3,keyasint,omitempty"` // the receiver accepts tables; key 2 requested the older table format
 }
 
-// sources are what query follows.
+// sources returns the event logs that the read model follows.
 func (n *Node) sources() (all []query.Source) {
 	for _, service := range projected {
 		if n.absent(service) {
@@ -60,8 +61,9 @@ func (n *Node) sources() (all []query.Source) {
 	return all
 }
 
-// beginQuery takes over another node's copy of query if this node has none: to index everything anew would take many times as long, and the
-// processors from those who use the cluster meanwhile. If nobody can give one, query builds its own from the services' state.
+// beginQuery copies the read model from another node if this node has none. Indexing everything again would take many
+// times longer, and take CPU from requests. If no node can provide a copy, the read model is built from the services'
+// state.
 func (n *Node) beginQuery(ctx context.Context) error {
 	if begun, err := query.Begun(n.store.State(queryFolder())); err != nil || begun || !n.cfg.Clustered() {
 		return err
@@ -86,7 +88,7 @@ func (n *Node) beginQuery(ctx context.Context) error {
 	return nil
 }
 
-// senders returns the other members, those first that lead the least data which this node still gets: they have the least to send to it besides.
+// senders returns the other members, ordered by how much replica data each still has to send to this node, least first.
 func (n *Node) senders(ctx context.Context) []string {
 	owed := map[string]uint64{} // bytes
 	if s, err := n.ClusterStatus(ctx); err == nil {
@@ -101,14 +103,14 @@ func (n *Node) senders(ctx context.Context) []string {
 	return leastFirst(n.others(), owed)
 }
 
-// leastFirst orders nodes by how much they have to do, and those that have the same at random.
+// leastFirst sorts nodes by ascending work, and breaks ties randomly.
 func leastFirst(nodes []string, work map[string]uint64) []string {
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	slices.SortStableFunc(nodes, func(a, b string) int { return cmp.Compare(work[a], work[b]) })
 	return nodes
 }
 
-// others returns the members besides this node.
+// others returns all members except this node.
 func (n *Node) others() (nodes []string) {
 	for _, node := range n.members.Names() {
 		if node != n.name {
@@ -118,7 +120,7 @@ func (n *Node) others() (nodes []string) {
 	return nodes
 }
 
-// sweepCopies removes what a crash has left of a copy.
+// sweepCopies deletes the spool files of a transfer that a crash interrupted.
 func (n *Node) sweepCopies() error {
 	fs, dir := n.store.FS(), n.store.Spool()
 	names, err := fs.List(dir)
@@ -135,7 +137,7 @@ func (n *Node) sweepCopies() error {
 	return nil
 }
 
-// takeCopy puts another node's copy in the place of what this one has, and reports whether that node answered.
+// takeCopy replaces the local read model with another node's. reached reports whether that node responded.
 func (n *Node) takeCopy(ctx context.Context, node string) (reached bool, err error) {
 	conn, err := n.peers.Open(ctx, node, copyPurpose, wire.Marshal(wantCopy{query.Format, true}))
 	if err != nil {
@@ -146,7 +148,7 @@ func (n *Node) takeCopy(ctx context.Context, node string) (reached bool, err err
 	return true, n.readCopy(&copyReader{conn: conn, n: n})
 }
 
-// readCopy puts a copy in the place of what this node has, all at once or, on an error, not at all.
+// readCopy replaces the local read model with the one in the stream. The replacement is atomic.
 func (n *Node) readCopy(in io.Reader) error {
 	var first [1]byte
 	if _, err := io.ReadFull(in, first[:]); err != nil {
@@ -176,7 +178,8 @@ func (n *Node) readCopy(in io.Reader) error {
 	return errors.Join(n.fillCopy(tables, in, take), n.storing(tables.Discard()))
 }
 
-// storing reports an error of the storage, after which nothing goes on. What is wrong with what came is none.
+// storing returns err, and reports it as fatal if it is a local storage error. Invalid data from the sender is not
+// fatal.
 func (n *Node) storing(err error) error {
 	if bad := (*store.BadTable)(nil); err != nil && !errors.As(err, &bad) {
 		n.store.Fatal(fmt.Errorf("installing the transferred read model: %w", err))
@@ -184,7 +187,7 @@ func (n *Node) storing(err error) error {
 	return err
 }
 
-// fillCopy has tables take what comes, and the database the tables if they are a whole copy.
+// fillCopy reads the stream into tables, and ingests them if they form a complete read model.
 func (n *Node) fillCopy(tables *store.Replacement, in io.Reader, take func(key, value []byte) error) error {
 	_, err := pairs.Read(in, copyID, func(key, value []byte) error { return n.storing(take(key, value)) })
 	if err != nil {
@@ -204,11 +207,11 @@ func (n *Node) fillCopy(tables *store.Replacement, in io.Reader, take func(key, 
 	return n.storing(n.store.Ingest(queryFolder(), copyPrefix, count))
 }
 
-// copyReader counts what comes, and gives up on a sender that is silent, or hardly sends.
+// copyReader counts the received bytes, and times out if the sender is slower than copyStep per frameTimeout.
 type copyReader struct {
 	conn net.Conn
 	n    *Node
-	left int // bytes until there is time again
+	left int // bytes until the deadline is renewed
 }
 
 func (r *copyReader) Read(p []byte) (int, error) {

@@ -19,11 +19,11 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// copyTables is how many tables of a copy are made at a time. On a busy node each waits for a processor most of the time: one by one, they would be
-// what a joining node has last, by seconds.
+// copyTables is the number of tables that are built concurrently. On a busy node, each mostly waits for CPU, and
+// building them one at a time would delay a joining node by seconds.
 const copyTables = 3
 
-// sendCopy gives another node this one's copy of query.
+// sendCopy streams this node's read model to another node.
 func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 	defer conn.Close()
 	out := patientConn{conn}
@@ -44,7 +44,8 @@ func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 	}
 }
 
-// copyable says why this node's copy is of no use to another, or whether that one takes it as tables.
+// copyable returns an error if the requester cannot use this node's read model. tables reports whether it accepts
+// tables.
 func (n *Node) copyable(arg []byte) (tables bool, err error) {
 	var want wantCopy
 	if err := wire.Unmarshal(arg, &want); err != nil {
@@ -61,7 +62,7 @@ func (n *Node) copyable(arg []byte) (tables bool, err error) {
 	return want.Tables, nil
 }
 
-// writePairs writes what a view has of query as pairs.
+// writePairs writes a snapshot of the read model as key-value pairs.
 func writePairs(dst io.Writer, view pebble.Reader) error {
 	if _, err := dst.Write([]byte{copyFollows}); err != nil {
 		return err
@@ -81,7 +82,7 @@ func writePairs(dst io.Writer, view pebble.Reader) error {
 	return w.Finish(0)
 }
 
-// writeTables writes what a view has of query as tables, some at a time.
+// writeTables writes a snapshot of the read model as tables, up to copyTables at a time.
 func (n *Node) writeTables(dst io.Writer, view pebble.Reader) error {
 	if _, err := dst.Write([]byte{tablesFollow}); err != nil {
 		return err
@@ -103,10 +104,10 @@ func (n *Node) writeTables(dst io.Writer, view pebble.Reader) error {
 	return all.w.Finish(0)
 }
 
-// writeTable writes one table, of what lies between two keys. An error ends the others, too.
+// writeTable writes the key range from lo to hi as one table. An error also aborts the other tables.
 func (n *Node) writeTable(table tableOf, view pebble.Reader, lo, hi []byte) (err error) {
 	defer func() {
-		if p := recover(); p != nil { // it costs the copy, and not the node
+		if p := recover(); p != nil { // fail the transfer instead of crashing the node
 			n.log.Error("failed to build a read model table", "panic", p, "stack", string(debug.Stack()))
 			err = fmt.Errorf("panic: %v", p)
 		}
@@ -121,16 +122,16 @@ func (n *Node) writeTable(table tableOf, view pebble.Reader, lo, hi []byte) (err
 	return table.end()
 }
 
-// tableStream is a stream of package pairs that carries several tables at a time. Each pair is a piece of one: its key is the piece's number in the
-// stream and that of the table, 4 bytes each. A table's last piece is empty.
+// tableStream multiplexes several tables onto one stream of package pairs. Each pair is a chunk of a table. Its key is
+// the chunk's sequence number in the stream and the table's number, 4 bytes each. An empty chunk ends a table.
 type tableStream struct {
 	mu     sync.Mutex
 	w      *pairs.Writer
 	pieces uint32
-	err    error // why no more can be written
+	err    error // fails all further writes
 }
 
-// fail has all further writes fail.
+// fail makes all further writes return err.
 func (s *tableStream) fail(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -164,7 +165,7 @@ func pieceKey(piece, table uint32) []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(make([]byte, 0, 8), piece), table)
 }
 
-// tableOfPiece returns the number of the table of which a piece is; false if the key is none of a piece.
+// tableOfPiece returns the table number in a chunk's key. ok is false if the key is malformed.
 func tableOfPiece(key []byte) (table int, ok bool) {
 	if len(key) != 8 {
 		return 0, false
@@ -172,7 +173,7 @@ func tableOfPiece(key []byte) (table int, ok bool) {
 	return int(binary.BigEndian.Uint32(key[4:])), true
 }
 
-// patientConn gives up on a receiver that does not read for frameTimeout.
+// patientConn times out if the receiver does not read for frameTimeout.
 type patientConn struct{ net.Conn }
 
 func (c patientConn) Write(p []byte) (int, error) {

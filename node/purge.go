@@ -6,15 +6,15 @@ import (
 	"time"
 )
 
-// When a node drops what is left of deleted texts in logs and files. An entry of a log goes at the second time that it is found there, so within a
-// day, also where the server is started anew every night.
+// Schedule for purging deleted content from Raft logs and database files. A log entry is dropped by the second purge
+// that finds it, so within a day, even on a server that restarts every night.
 const (
-	forgetFirst = time.Hour // after the start
+	forgetFirst = time.Hour // after startup
 	forgetEvery = 6 * time.Hour
 )
 
-// runForgetting forgets until the context ends.
-func (n *Node) runForgetting(ctx context.Context) {
+// runPurge purges deleted content periodically, until ctx ends.
+func (n *Node) runPurge(ctx context.Context) {
 	t := time.NewTimer(forgetFirst)
 	defer t.Stop()
 	for {
@@ -30,7 +30,7 @@ func (n *Node) runForgetting(ctx context.Context) {
 	}
 }
 
-// forget drops what the groups' logs held when it was last called, and what is deleted from the databases.
+// forget drops the Raft log entries that existed at its previous call, and purges deleted data from the database files.
 func (n *Node) forget(ctx context.Context) error {
 	var errs []error
 	for _, g := range n.replicas() {

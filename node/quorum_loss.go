@@ -15,9 +15,10 @@ import (
 )
 
 const (
-	// majorityAfter is how long control has no leader before the log says that a majority is missing: longer than an election.
+	// majorityAfter is how long the control service must be leaderless before quorum loss is logged. It is longer than
+	// an election.
 	majorityAfter = 6 * time.Second
-	// majorityEvery is how often it says so again.
+	// majorityEvery is the interval at which the warning is repeated.
 	majorityEvery = time.Minute
 )
 
@@ -46,8 +47,9 @@ func (w *quorumMonitor) look(running context.Context, n *Node, now time.Time) {
 	n.log.Warn("no majority: writes are unavailable until enough nodes are reachable again", "silent", n.silent(running))
 }
 
-// aloneFaults says first why this node knows only itself, and takes what it cannot know out of its faults.
-func (n *Node) aloneFaults(ctx context.Context, s *domain.ClusterStatus) {
+// addLocalViewFaults adapts a status that was built without the control leader. It removes the faults about missing
+// reports, which only the leader receives, and prepends an explanation.
+func (n *Node) addLocalViewFaults(ctx context.Context, s *domain.ClusterStatus) {
 	for i := range s.Nodes {
 		unheard := placement.Unheard(s.Nodes[i].Node)
 		s.Faults = slices.DeleteFunc(s.Faults, func(f string) bool { return strings.HasPrefix(f, unheard) })
@@ -60,7 +62,7 @@ func (n *Node) aloneFaults(ctx context.Context, s *domain.ClusterStatus) {
 	s.Faults = append(first, s.Faults...)
 }
 
-// silent returns the members that do not answer this node.
+// silent returns the members that this node cannot reach.
 func (n *Node) silent(running context.Context) []string {
 	ctx, cancel := context.WithTimeout(running, reportEvery)
 	defer cancel()

@@ -22,36 +22,36 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Survivor is what a stopped node of a cluster has, for whoever decides whether it should go on without the others.
+// Survivor describes the data of a stopped node, so that an operator can decide whether to recover the cluster from it.
 type Survivor struct {
 	Cluster string          `json:"cluster"`
 	Node    string          `json:"node"`
 	Shards  []SurvivorShard `json:"shards"`
-	// Number is of a recovery that was done, or that was begun and not finished; 0: none.
+	// Number identifies a completed or interrupted recovery. It is 0 if there is none.
 	Number uint64 `json:"number,omitempty"`
-	// Skipped are events that will never reach shards that should have had them, because they were dropped where they came from; Kept are
-	// events whose effects stay although they are lost themselves. Both are known once a recovery is done.
+	// Skipped counts the events that consumers will never receive, because the producer has already trimmed them. Kept
+	// counts the lost events whose effects remain in consumers. Both are set by a completed recovery.
 	Skipped uint64 `json:"skipped"`
 	Kept    uint64 `json:"kept"`
 }
 
-// SurvivorShard is a shard as the node has it.
+// SurvivorShard describes the node's replica of one shard.
 type SurvivorShard struct {
 	Service string   `json:"service"`
 	Shard   int      `json:"shard"`
 	Here    bool     `json:"here"`    // the node has a replica
-	Replica string   `json:"replica"` // its ID
+	Replica string   `json:"replica"` // the replica's ID
 	Voter   bool     `json:"voter"`
-	Others  []string `json:"others"`  // nodes with a vote, as far as this one knows
-	Last    uint64   `json:"last"`    // entry of the log that the node has
-	Term    uint64   `json:"term"`    // of that entry
-	Applied uint64   `json:"applied"` // command; what comes behind it was not known to be committed
+	Others  []string `json:"others"`  // the other voters known to this node
+	Last    uint64   `json:"last"`    // index of the last log entry
+	Term    uint64   `json:"term"`    // term of that entry
+	Applied uint64   `json:"applied"` // last applied index; later entries may not have been committed
 }
 
-// Name is the shard's name for people.
+// Name returns the shard's display name.
 func (s *SurvivorShard) Name() string { return system.Name(s.Service, s.Shard) }
 
-// Loss says in words what a recovery may lose of the shard.
+// Loss describes what a recovery may lose in this shard.
 func (s *SurvivorShard) Loss() string {
 	switch {
 	case !s.Here:
@@ -68,7 +68,7 @@ func (s *SurvivorShard) Loss() string {
 	return fmt.Sprintf("writes that %v acknowledged after entry %d of term %d are lost", s.Others, s.Last, s.Term)
 }
 
-// Missing are the shards that the node does not have.
+// Missing returns the names of the shards of which the node has no replica.
 func (s *Survivor) Missing() (names []string) {
 	for i := range s.Shards {
 		if !s.Shards[i].Here {
@@ -78,7 +78,7 @@ func (s *Survivor) Missing() (names []string) {
 	return names
 }
 
-// Survey looks at the data directory of a stopped node, and changes nothing.
+// Survey inspects the data directory of a stopped node without changing it.
 func Survey(cfg config.Config, opts Options) (s Survivor, err error) {
 	r, err := openRecovery(cfg, opts)
 	if err != nil {
@@ -88,17 +88,17 @@ func Survey(cfg config.Config, opts Options) (s Survivor, err error) {
 	return s, errors.Join(err, r.n.store.Close())
 }
 
-// Missing says what a recovery does about shards that the node does not have.
+// Missing selects how a recovery treats shards of which the node has no replica.
 type Missing int
 
 const (
-	RefuseMissing Missing = iota // nothing is recovered
-	EmptyMissing                 // they begin empty
+	RefuseMissing Missing = iota // the recovery fails
+	EmptyMissing                 // the shards start empty
 )
 
-// Recover makes a stopped node the only one of its cluster, which has lost the others for good: what they had and this node lacks is lost.
-// They must never start again with the data that they have; as members of the cluster they are refused. A recovery that is interrupted
-// leaves a directory that [Open] refuses until it is done again.
+// Recover restores a quorum after the permanent loss of the other nodes, by making a stopped node the cluster's only
+// member. Writes that this node had not received are lost. The other nodes must never start again with their old data,
+// and the cluster refuses them. After an interruption, [Open] refuses the directory until Recover is run again.
 func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missing) (s Survivor, err error) {
 	r, err := openRecovery(cfg, opts)
 	if err != nil {
@@ -115,12 +115,12 @@ func Recover(ctx context.Context, cfg config.Config, opts Options, missing Missi
 	if err = errors.Join(err, r.n.store.Close()); err != nil {
 		return s, err
 	}
-	// Everything is in place; from now on the directory is an ordinary one.
+	// Clearing the marker completes the recovery.
 	r.record.Recovery, r.record.Incarnation, r.record.Control = nil, s.Number, domain.ReplicaID(s.Node, s.Number)
 	return s, writeCluster(r.n.opts.FS, r.n.cfg.Data, r.record)
 }
 
-// recoveryRun is a recovery of a directory whose store is open and nothing else.
+// recoveryRun is the state of a recovery. Only the store of its node is open.
 type recoveryRun struct {
 	n      *Node
 	record clusterRecord
@@ -163,7 +163,7 @@ func openRecovery(cfg config.Config, opts Options) (r *recoveryRun, err error) {
 		r.record.Node = soleNode
 	}
 	r.n.cfg.Shards = r.record.Shards
-	if err := r.n.loadMap(); err != nil { // which services there are
+	if err := r.n.loadMap(); err != nil { // the map says which services exist
 		return nil, err
 	}
 	r.n.store, err = store.Open(r.n.storeOptions(r.n.cfg))
@@ -216,11 +216,12 @@ func surveyed(node string, s *recoveredShard, seen replica.Inspection, id string
 			one.Others = append(one.Others, m.Node)
 		}
 	}
-	slices.Sort(one.Others) // the group's order is of no use to people who compare survivors
+	slices.Sort(one.Others) // makes the output of different nodes comparable
 	return one
 }
 
-// run does it: the logs' ends are applied, records and map are rewritten, and the groups begin anew.
+// run performs the recovery: it applies the remaining log entries, rewrites the shards' records and the map, and
+// restarts each Raft group with a single voter.
 func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
 	if err := r.begin(s); err != nil {
 		return err
@@ -240,7 +241,9 @@ func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
 		}
 		renewal.Logs[one.producer()] = m
 	}
-	if err := r.forgetLost(renewal); err != nil { // before the groups begin: when a crash has left them, nobody knows what was missing
+	// Reset the read model before seeding the groups. After that, a repeated recovery could not tell which shards were
+	// missing.
+	if err := r.resetQueryIfAhead(renewal); err != nil {
 		return err
 	}
 	groups := map[string][]replica.Sole{}
@@ -260,7 +263,8 @@ func (r *recoveryRun) run(ctx context.Context, s *Survivor) error {
 	return nil
 }
 
-// begin chooses the recovery's number, and notes it: until the end, the node does not start.
+// begin chooses the recovery's number and stores it in the cluster record, which keeps the node from starting until the
+// recovery is complete. An interrupted recovery keeps its number.
 func (r *recoveryRun) begin(s *Survivor) error {
 	if r.record.Recovery == nil {
 		number := uint64(max(r.n.opts.Now().Unix(), 1))
@@ -282,7 +286,7 @@ func (r *recoveryRun) controlView() *shard.View {
 	return shard.NewView(r.n.store.State(control.Name), store.NewShardID(0, 0), r.n.opts.Fatal)
 }
 
-// applyAll makes every replica the only voter of its group, and lets it apply what its log holds.
+// applyAll makes every replica the only voter of its group, and applies its whole log.
 func (r *recoveryRun) applyAll(ctx context.Context, number uint64) error {
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
@@ -323,9 +327,10 @@ func (r *recoveryRun) apply(ctx context.Context, s *recoveredShard, id string) e
 	return errors.Join(err, g.Close())
 }
 
-// forgetLost empties query if it shows what the shards have lost. It begins again from their state in any case, but that only adds.
-func (r *recoveryRun) forgetLost(renewal *shard.Renewal) error {
-	if err := r.n.deleteOtherQueries(); err != nil { // they may show it, too
+// resetQueryIfAhead clears the read model if it contains events that the shards have lost. It is reloaded from the
+// shards' state in any case, but reloading removes nothing.
+func (r *recoveryRun) resetQueryIfAhead(renewal *shard.Renewal) error {
+	if err := r.n.deleteOtherQueries(); err != nil { // they may contain lost events too
 		return err
 	}
 	db := r.n.store.State(queryFolder())
@@ -344,7 +349,7 @@ func (r *recoveryRun) forgetLost(renewal *shard.Renewal) error {
 	return errors.Join(db.DeleteRange(lo, hi, pebble.NoSync), r.n.store.FlushState(queryFolder()))
 }
 
-// renew rewrites a shard's records, and returns how its group begins.
+// renew rewrites a shard's records for the new epoch, and returns the initial state of its new Raft group.
 func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Survivor) (replica.Sole, error) {
 	db := r.n.store.State(one.service.name)
 	g := replica.Sole{Shard: one.id, ID: domain.ReplicaID(s.Node, s.Number), Node: s.Node, Index: 2, Term: 1}
@@ -377,7 +382,7 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 	return g, errors.Join(err, b.Commit(pebble.NoSync))
 }
 
-// renewMap makes this node the only member.
+// renewMap rewrites the cluster map with this node as the only member.
 func (r *recoveryRun) renewMap(id store.ShardID, s *Survivor, b *pebble.Batch) error {
 	changes, err := control.Survive(r.controlView(), control.Survivor{Node: s.Node, Number: s.Number, At: r.n.opts.Now().UTC()})
 	if err != nil {

@@ -9,22 +9,24 @@ import (
 	"time"
 )
 
-// recoveryPurpose names streams on which a node says which recovery of the cluster it knows (8 bytes, big endian; 0: none). Whoever has a
-// certificate may ask, member or not: it is how nodes that were left behind find that out.
+// recoveryPurpose identifies the peer streams that return the latest recovery number that a node knows (8 bytes, big
+// endian; 0 for none). Any node with a valid certificate may ask, because the nodes that a recovery left out are no
+// longer members.
 const recoveryPurpose = "recovery"
 
-// bygoneEvery is how often a node asks others for a recovery that it does not know.
-const bygoneEvery = 10 * time.Second
+// recoveryProbeEvery is the interval at which a node probes for a recovery that left it out.
+const recoveryProbeEvery = 10 * time.Second
 
-// sayRecovery answers which recovery this node knows.
-func (n *Node) sayRecovery(conn net.Conn, _ string, _ []byte) {
+// serveRecoveryProbe sends the latest recovery number that this node knows.
+func (n *Node) serveRecoveryProbe(conn net.Conn, _ string, _ []byte) {
 	defer conn.Close()
 	_ = conn.SetDeadline(time.Now().Add(pingTimeout))
 	_, _ = conn.Write(binary.BigEndian.AppendUint64(nil, n.members.Recovery()))
 }
 
-// probeRecovery asks all addresses that this node has ever heard of whether the cluster was recovered without it. After that its data are of the past:
-// it must neither lead nor vote, even if a majority of the nodes from before is here. Who does not answer is no reason to stop.
+// probeRecovery asks all join addresses and members whether the cluster was recovered without this node, and returns an
+// [Evicted] error if so. Such a node must neither lead nor vote, even if a majority of the old members is running,
+// because that would split the cluster. Unreachable addresses are ignored.
 func (n *Node) probeRecovery(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
@@ -39,7 +41,7 @@ func (n *Node) probeRecovery(ctx context.Context) error {
 		if address != "" && !asked[address] {
 			asked[address] = true
 			open++
-			go func() { found <- n.bygoneBy(ctx, address) }()
+			go func() { found <- n.probeRecoveryAt(ctx, address) }()
 		}
 	}
 	var first error
@@ -51,8 +53,8 @@ func (n *Node) probeRecovery(ctx context.Context) error {
 	return first
 }
 
-// bygoneBy asks one address.
-func (n *Node) bygoneBy(ctx context.Context, address string) error {
+// probeRecoveryAt is probeRecovery for one address.
+func (n *Node) probeRecoveryAt(ctx context.Context, address string) error {
 	conn, node, err := n.peers.OpenAt(ctx, address, recoveryPurpose, nil)
 	if err != nil {
 		return nil
@@ -70,13 +72,13 @@ func (n *Node) bygoneBy(ctx context.Context, address string) error {
 		"an empty data directory and a new join token", node, address)}
 }
 
-// watchRecovery ends a node that was left behind by a recovery.
+// watchRecovery probes periodically, and stops the node if a recovery left it out.
 func (n *Node) watchRecovery(running context.Context) {
 	for running.Err() == nil {
 		if err := n.probeRecovery(running); err != nil && running.Err() == nil {
 			n.opts.Fatal(err)
 			return
 		}
-		n.pause(running, bygoneEvery)
+		n.pause(running, recoveryProbeEvery)
 	}
 }

@@ -11,7 +11,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// helloPurpose names streams that say nothing: that one is accepted, or why not, is the answer.
+// helloPurpose identifies the peer streams that test membership. They carry no data: the result is whether the peer
+// accepts the stream, or why it refuses.
 const helloPurpose = "hello"
 
 // Evicted is the error of a node that the cluster refuses in its current state. Restarting the node does not help.
@@ -20,19 +21,19 @@ type Evicted struct{ error }
 // Unwrap returns the cause.
 func (o Evicted) Unwrap() error { return o.error }
 
-// Forever reports whether a node ended for a reason that no restart takes away: it is an outcast, or its program is too
-// old for the cluster, whoever found that out.
+// Forever reports whether a node stopped for a reason that a restart cannot fix: it was evicted, or its binary is too
+// old for the cluster.
 func Forever(err error) bool { return errors.As(err, new(Evicted)) || errors.Is(err, wire.ErrTooOld) }
 
-// outcastAfter is how many times in a row, a second apart, most other nodes must refuse this one before it believes that it was removed. A
-// single node may have an old map.
-const outcastAfter = 5
+// evictAfter is the number of consecutive rounds, a second apart, in which a majority of peers must refuse this node
+// before it concludes that it was removed. A single peer may have a stale map.
+const evictAfter = 5
 
 // removalDetector counts how often the other nodes refused this one. A removed node gets no more map updates, so
 // refusals are the only way for it to find out.
 type removalDetector struct{ rounds int }
 
-// look asks the other nodes whether they still know this one, after it could not report. It ends the node if they do not.
+// look probes the other members after a failed report. It stops the node after evictAfter rounds of refusals.
 func (o *removalDetector) look(ctx context.Context, n *Node) {
 	m, ok := n.members.Current()
 	if !ok {
@@ -58,12 +59,13 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 		o.rounds = 0
 		return
 	}
-	if o.rounds++; o.rounds >= outcastAfter {
+	if o.rounds++; o.rounds >= evictAfter {
 		n.opts.Fatal(Evicted{fmt.Errorf("the cluster no longer recognizes this node: %w", last)})
 	}
 }
 
-// refusedBy says hello to a node, and returns its refusal.
+// refusedBy opens a hello stream to a node, and returns its refusal. It returns nil if the node accepts or is
+// unreachable.
 func (n *Node) refusedBy(ctx context.Context, node string) *peer.Refused {
 	conn, err := n.peers.Open(ctx, node, helloPurpose, nil)
 	if err == nil {
@@ -76,7 +78,7 @@ func (n *Node) refusedBy(ctx context.Context, node string) *peer.Refused {
 	return nil
 }
 
-// hello answers that a node is known.
+// hello serves a hello stream by closing it.
 func hello(conn net.Conn, _ string, _ []byte) {
 	_ = conn.SetDeadline(time.Now().Add(reportEvery))
 	_ = conn.Close()

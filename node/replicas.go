@@ -33,7 +33,8 @@ type group struct {
 	stopErr  error
 }
 
-// stop ends the actor and then the replica. On an error the replica may still use the store; trying again is no use.
+// stop stops the actor and then the replica. After an error, the replica may still be using the store. Further calls
+// return the same result.
 func (g *group) stop() error {
 	g.stopping.Do(func() {
 		g.cancel()
@@ -44,18 +45,19 @@ func (g *group) stop() error {
 	return g.stopErr
 }
 
-// heartbeat is the silence of a leader after which the others elect: between once and twice of it.
+// heartbeat is the Raft heartbeat timeout. Followers start an election after one to two times this long without hearing
+// from the leader.
 const heartbeat = 750 * time.Millisecond
 
-// how says how a replica begins that has no data here.
-type how func(*replica.Config)
+// startMode selects how a replica starts if it has no local data.
+type startMode func(*replica.Config)
 
-func reopen(*replica.Config)   {}                     // it must have some
-func create(c *replica.Config) { c.Bootstrap = true } // make the group, with this replica alone
-func enter(c *replica.Config)  { c.Join = true }      // wait until the group's leader adds it
+func reopen(*replica.Config)   {}                     // require existing data
+func create(c *replica.Config) { c.Bootstrap = true } // bootstrap a group with only this replica
+func enter(c *replica.Config)  { c.Join = true }      // wait to be added by the group's leader
 
-// createWith makes the group together with the other replicas of a placement.
-func createWith(p *domain.Placement) how {
+// createWith bootstraps the group with all replicas of a placement as its initial voters.
+func createWith(p *domain.Placement) startMode {
 	return func(c *replica.Config) {
 		c.Bootstrap = true
 		for _, r := range p.Replicas {
@@ -68,7 +70,7 @@ func createWith(p *domain.Placement) how {
 const commitDelay = 50 * time.Millisecond
 
 // open starts this node's replica of a shard.
-func (n *Node) open(running context.Context, s serviceSpec, index int, id string, begin how) (*group, error) {
+func (n *Node) open(running context.Context, s serviceSpec, index int, id string, begin startMode) (*group, error) {
 	g := &group{key: shardKey{s.name, index}, id: id, name: system.Name(s.name, index), shard: n.sys.Shard(s.name, index)}
 	shardID := store.NewShardID(s.number, index)
 	machine, err := shard.NewMachine(shardID, n.store.State(s.name), n.opts.Fatal)
@@ -87,7 +89,7 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	}
 	g.actor = shard.NewActor(shard.Config{Shard: shardID, Index: index, Shards: s.shards, Log: g.replica, Machine: machine, Spec: s.spec,
 		Source: n.newSource(), Consumers: n.consumers(s.name), Absent: n.absent, Retention: n.cfg.Retention, MaxQueue: n.cfg.Queue, Now: n.opts.Now,
-		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.tell() },
+		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.triggerReport() },
 		Committed: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key),
 		CommitDelay: commitDelay})
 	ref, err := g.shard.Spawn(g.actor)
@@ -99,11 +101,11 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	n.groupsMu.Lock()
 	n.groups[g.key] = g
 	n.groupsMu.Unlock()
-	n.tell()
+	n.triggerReport()
 	return g, nil
 }
 
-// replicas returns the groups on this node, by name.
+// replicas returns the local replicas, sorted by name.
 func (n *Node) replicas() []*group {
 	n.groupsMu.Lock()
 	defer n.groupsMu.Unlock()
@@ -131,7 +133,7 @@ func (n *Node) replicaOf(key shardKey) *group {
 	return n.groups[key]
 }
 
-// lead waits until every replica on this node leads.
+// lead waits until each of the replicas is its group's leader.
 func (n *Node) lead(ctx context.Context, groups []*group) error {
 	for _, g := range groups {
 		if err := g.actor.WaitLeading(ctx); err != nil {
@@ -144,13 +146,13 @@ func (n *Node) lead(ctx context.Context, groups []*group) error {
 	return nil
 }
 
-// replicasEvery is how often replicas are compared with the map, changed or not: what could not be done is tried again.
+// replicasEvery is the interval at which replicas are reconciled even without a map change, which retries failures.
 const replicasEvery = 2 * time.Second
 
-// matchedAtOnce is how many replicas are opened or closed at a time.
+// matchedAtOnce limits how many replicas are opened or closed concurrently.
 const matchedAtOnce = 8
 
-// runReplicas opens and closes replicas as the map says, until running ends.
+// runReplicas reconciles the local replicas with the map, until running ends.
 func (n *Node) runReplicas(running context.Context) {
 	t := time.NewTicker(replicasEvery)
 	defer t.Stop()
@@ -174,8 +176,9 @@ func (n *Node) wakeReplicas() {
 	}
 }
 
-// matchReplicas makes this node's replicas those that the map places here, several at a time: to open one is mostly to wait for the disk. What
-// deletes data, or ends the node because data are gone, waits until the map is known to be current: after a start it may be an old one.
+// matchReplicas opens and closes local replicas to match the map. It works concurrently, because opening a replica
+// mostly waits for the disk. The map may be stale after a start, so until n.current is set, it neither deletes data nor
+// treats missing data as fatal.
 func (n *Node) matchReplicas(running context.Context, m *domain.ClusterMap) {
 	var all errgroup.Group
 	all.SetLimit(matchedAtOnce)
@@ -195,7 +198,8 @@ func (n *Node) matchReplicas(running context.Context, m *domain.ClusterMap) {
 	_ = all.Wait()
 }
 
-// wanted returns the replica that the map places on this node: of several, the one that is not on its way out.
+// wanted returns the replica of a shard that the map places on this node. Of several, it prefers one that is not
+// leaving.
 func (n *Node) wanted(m *domain.ClusterMap, s serviceSpec, index int) (r domain.ReplicaPlace, ok bool) {
 	p := m.Placement(s.name, index)
 	if p == nil {
@@ -214,12 +218,12 @@ func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m
 	have := n.replicaOf(key)
 	want, placed := n.wanted(m, s, index)
 	if have != nil && placed && have.id == want.ID {
-		if enters(m, key) {
+		if hasAddingReplica(m, key) {
 			n.running.Go(have.replica.ExpectLearner)
 		}
 		return nil
 	}
-	if have != nil && n.listed(m, s, index, have.id) { // still on its way out
+	if have != nil && n.listed(m, s, index, have.id) { // still leaving its group
 		return nil
 	}
 	if (have != nil || !placed) && !n.current.Load() {
@@ -227,14 +231,15 @@ func (n *Node) matchReplica(running context.Context, s serviceSpec, index int, m
 	}
 	if have != nil {
 		if err := n.close(have); err != nil {
-			n.opts.Fatal(err) // what takes its place would work on data that it still writes
+			n.opts.Fatal(err) // it may still write to the data that its replacement would use
 			return err
 		}
 	}
 	return n.openPlaced(running, s, index, m)
 }
 
-// openPlaced opens the replica that the map places here, if there is one, and deletes the data of another.
+// openPlaced opens the replica that the map places on this node, if any. It first deletes the data of a replica that is
+// no longer in the map.
 func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *domain.ClusterMap) error {
 	want, placed := n.wanted(m, s, index)
 	shardID := store.NewShardID(s.number, index)
@@ -243,7 +248,7 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 		return err
 	}
 	if found && stored == "" {
-		stored = n.name // from before IDs were recorded
+		stored = n.name // the data predates stored replica IDs
 	}
 	if found && (!placed || stored != want.ID) {
 		if !n.current.Load() || n.listed(m, s, index, stored) {
@@ -255,7 +260,7 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 		}
 		found = false
 	}
-	begin, founding := beginning(m, s, index, want)
+	begin, founding := startModeOf(m, s, index, want)
 	switch {
 	case !placed, want.Stage == domain.StageLeaving && !found, founding && !n.current.Load():
 		return nil
@@ -271,8 +276,10 @@ func (n *Node) openPlaced(running context.Context, s serviceSpec, index int, m *
 	return err
 }
 
-// beginning is how a replica that is placed here begins. Until it has a vote or learns, a crash may have left it without anything but its name.
-func beginning(m *domain.ClusterMap, s serviceSpec, index int, place domain.ReplicaPlace) (begin how, founding bool) {
+// startModeOf returns the start mode of a placed replica. Until it is a learner or voter, a crash may have left it with
+// nothing but its ID.
+func startModeOf(m *domain.ClusterMap, s serviceSpec, index int,
+	place domain.ReplicaPlace) (begin startMode, founding bool) {
 	p := m.Placement(s.name, index)
 	switch {
 	case p != nil && p.Founding():
@@ -283,40 +290,41 @@ func beginning(m *domain.ClusterMap, s serviceSpec, index int, place domain.Repl
 	return reopen, false
 }
 
-// enters reports whether a shard is to get another replica.
-func enters(m *domain.ClusterMap, key shardKey) bool {
+// hasAddingReplica reports whether a replica is being added to a shard.
+func hasAddingReplica(m *domain.ClusterMap, key shardKey) bool {
 	p := m.Placement(key.service, key.index)
 	return p != nil && slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Stage == domain.StageAdding })
 }
 
-// listed reports whether the map has a replica of this ID.
+// listed reports whether the map has a replica with this ID.
 func (n *Node) listed(m *domain.ClusterMap, s serviceSpec, index int, id string) bool {
 	p := m.Placement(s.name, index)
 	return p != nil && p.Replica(id) != nil
 }
 
-// close ends a group on this node.
+// close stops a local replica and unregisters it.
 //
-// One that could not be stopped stays known: it may still write, so that its data must not be deleted nor the store closed.
+// A replica that fails to stop stays registered. It may still write, so its data must not be deleted and the store must
+// not be closed.
 func (n *Node) close(g *group) error {
 	n.groupsMu.Lock()
 	delete(n.groups, g.key)
-	before := n.leaveCount(g, nil)
+	before := n.retireCounters(g, nil)
 	n.groupsMu.Unlock()
 	err := g.stop()
 	n.groupsMu.Lock()
 	defer n.groupsMu.Unlock()
-	n.leaveCount(g, before)
+	n.retireCounters(g, before)
 	if err != nil {
 		n.groups[g.key] = g
 	}
 	return err
 }
 
-// openControl starts this node's replica of control.
+// openControl starts the local control replica.
 func (n *Node) openControl(running context.Context) (*group, error) {
 	s := n.services()[0]
-	begin := how(reopen)
+	begin := startMode(reopen)
 	switch {
 	case n.record.Creating:
 		begin = create
@@ -330,9 +338,9 @@ func (n *Node) openControl(running context.Context) (*group, error) {
 	return g, nil
 }
 
-// openOwn starts the replicas of a node that is the first: all shards of some services.
+// openOwn starts all shards of the given services on a cluster's first node. It skips services[0], the control service.
 func (n *Node) openOwn(running context.Context, services []serviceSpec) (groups []*group, err error) {
-	begin := how(reopen)
+	begin := startMode(reopen)
 	if n.record.Creating {
 		begin = create
 	}

@@ -24,32 +24,33 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Restoration says how a backup is restored.
+// Restoration holds the options of a restore.
 type Restoration struct {
-	Shards     int    // of every service in the new cluster, a power of two; 0: as many as before
-	Passphrase string // of the backup's keys; empty: new ones are made, and everybody signs in again
-	// Progress, if set, hears how far a step is; the steps are "verifying", "restoring", "delivering" and "distributing".
+	Shards     int    // per sharded service, a power of two; 0 keeps the backup's count
+	Passphrase string // of the backup's keys; empty generates new keys, which signs all users out
+	// Progress, if set, receives the progress of each step: "verifying", "restoring", "delivering" and "distributing".
 	Progress func(step string, p backup.Progress)
 }
 
-// Restored is what was restored.
+// Restored is the result of a restore.
 type Restored struct {
 	Backup  backup.Manifest
-	Cluster string // id of the new cluster
+	Cluster string // the new cluster's ID
 	Node    string
 	Shards  int
 	Epoch   uint64 // of all event logs
-	Events  uint64 // that the backup's logs hold
+	Events  uint64 // in the backup's logs
 	Keys    bool   // the backup's keys were restored
 	// LostTOTP is the number of accounts whose authenticator app no longer works, because the keys were not restored.
 	LostTOTP int
 }
 
-// oldShards is where a backup is restored to first whose shards are distributed anew, below the data directory.
+// oldShards is the subdirectory of the data directory into which a backup is restored before it is resharded.
 const oldShards = "old-shards"
 
-// Restore makes the data directory of the first node of a new cluster from a backup. The directory is empty, or was made by [InitCluster], or
-// by a restore that did not end. A directory whose restore was interrupted is refused by [Open] until a restore into it has ended.
+// Restore creates the data directory of a new cluster's first node from a backup. The directory must be empty, or left
+// by [InitCluster] or an interrupted restore. After an interruption, [Open] refuses the directory until a restore into
+// it completes.
 func Restore(ctx context.Context, cfg config.Config, path string, r Restoration, opts Options) (out Restored, err error) {
 	if opts.FS == nil {
 		opts.FS = vfs.Default
@@ -88,17 +89,17 @@ func Restore(ctx context.Context, cfg config.Config, path string, r Restoration,
 	return t.out, writeCluster(opts.FS, t.n.cfg.Data, t.record)
 }
 
-// restore is one that runs.
+// restore is the state of a running restore.
 type restore struct {
 	Restoration
-	n       *Node // not open: its config, options and services
+	n       *Node // not open; provides the config, options and service list
 	backup  *backup.Backup
 	secrets []byte
 	record  clusterRecord
 	out     Restored
 }
 
-// read checks the backup before anything is written.
+// read verifies the backup before anything is written.
 func (t *restore) read(ctx context.Context, path string) (err error) {
 	t.backup, err = backup.Verify(ctx, path, func(p backup.Progress) { t.Progress("verifying", p) })
 	if err != nil {
@@ -110,7 +111,7 @@ func (t *restore) read(ctx context.Context, path string) (err error) {
 		}
 	}
 	t.out = Restored{Backup: t.backup.Manifest, Shards: t.Shards, Events: t.backup.Events(), Keys: t.secrets != nil,
-		// Seconds since 1970, so that two restores of one backup do not share an epoch.
+		// At least the Unix time, so that two restores of one backup get different epochs.
 		Epoch: max(t.backup.MaxEpoch()+1, uint64(max(t.n.opts.Now().Unix(), 0)))}
 	if t.out.Epoch >= math.MaxUint64-1 {
 		return errors.New("the backup's event logs have reached the maximum epoch")
@@ -124,10 +125,10 @@ func (t *restore) read(ctx context.Context, path string) (err error) {
 	return nil
 }
 
-// begin opens the directory, marks it as one that is restored into, and removes what an earlier try has left.
+// begin opens the store, sets the Restoring marker, and deletes the remains of an earlier attempt.
 func (t *restore) begin() (err error) {
 	n := t.n
-	cluster, err := certified(n.cfg)
+	cluster, err := clusterIDOf(n.cfg)
 	if err != nil {
 		return err
 	}
@@ -165,7 +166,8 @@ func (t *restore) begin() (err error) {
 	return errors.Join(writeCluster(n.opts.FS, n.cfg.Data, t.record), n.wipe())
 }
 
-// emptyLog refuses a directory that has lost its record.
+// emptyLog returns an error if the Raft log has data. In a directory without a cluster record, that means that the
+// record was lost.
 func (n *Node) emptyLog() error {
 	it, err := n.store.Log().NewIter(shardBounds())
 	if err != nil {
@@ -181,14 +183,14 @@ func (n *Node) emptyLog() error {
 	return nil
 }
 
-// shardBounds are the bounds of all shards' keys, in either kind of database.
+// shardBounds returns the key range of all shards, in both the log and the state databases.
 func shardBounds() *pebble.IterOptions {
 	lo, _ := store.ShardRange(0)
 	_, hi := store.ShardRange(0xfffe)
 	return &pebble.IterOptions{LowerBound: lo, UpperBound: hi}
 }
 
-// wipe removes all shards' data, and what an interrupted restore has left beside them.
+// wipe deletes all shard data, and the oldShards directory of an interrupted restore.
 func (n *Node) wipe() error {
 	all := shardBounds()
 	if err := n.store.Log().DeleteRange(all.LowerBound, all.UpperBound, pebble.Sync); err != nil {
@@ -208,7 +210,7 @@ func (n *Node) wipe() error {
 	return errors.Join(n.store.Flush(), n.removeOld())
 }
 
-// removeOld removes the directory in which old shards were restored.
+// removeOld deletes the oldShards directory.
 func (n *Node) removeOld() error {
 	err := n.opts.FS.RemoveAll(n.opts.FS.PathJoin(n.cfg.Data, oldShards))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -217,7 +219,7 @@ func (n *Node) removeOld() error {
 	return errors.Join(err, store.SyncDir(n.opts.FS, n.cfg.Data))
 }
 
-// place is where the backup goes.
+// place returns the destination of the restore in a store.
 func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
 	p := backup.Place{Store: s, Numbers: map[string]int{}, Node: t.record.Node, Epoch: epoch, Secrets: t.secrets,
 		LostTOTP: &t.out.LostTOTP, PutImage: t.n.imageDirectory().Write}
@@ -230,12 +232,13 @@ func (t *restore) place(s *store.Node, epoch uint64) backup.Place {
 	return p
 }
 
-// load restores as many shards as there were.
+// load restores the backup with its original shard count.
 func (t *restore) load(ctx context.Context, s *store.Node) error {
 	return t.backup.Load(ctx, t.place(s, t.out.Epoch), func(p backup.Progress) { t.Progress("restoring", p) })
 }
 
-// reshard restores with as many shards as before, lets a node deliver all events there, and distributes what there is then.
+// reshard restores the backup into oldShards, runs a temporary node there until all events are delivered, and then
+// redistributes the state to the new shard count.
 func (t *restore) reshard(ctx context.Context) error {
 	old := t.n.opts.FS.PathJoin(t.n.cfg.Data, oldShards)
 	err := t.deliver(ctx, old)
@@ -246,7 +249,7 @@ func (t *restore) reshard(ctx context.Context) error {
 	return errors.Join(err, t.n.removeOld())
 }
 
-// deliver makes a cluster of the backup in a directory of its own, and ends it when every event has been delivered.
+// deliver restores the backup into dir, and runs a node on it until every event has been delivered.
 func (t *restore) deliver(ctx context.Context, dir string) error {
 	s, err := t.open(dir)
 	if err != nil {
@@ -268,7 +271,7 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 	if err != nil {
 		return fmt.Errorf("delivering pending events: %w", err)
 	}
-	if err = n.spaces.Distribute(ctx); err == nil { // the old shards have to agree about them
+	if err = n.spaces.Distribute(ctx); err == nil { // all old shards need the same rules
 		err = n.deliverAll(ctx, func(p backup.Progress) { t.Progress("delivering", p) })
 	}
 	return errors.Join(err, n.Close(ctx))
@@ -281,7 +284,7 @@ func (t *restore) open(dir string) (*store.Node, error) {
 	return store.Open(o)
 }
 
-// distribute copies the state of a directory's shards into another number of shards.
+// distribute copies the state in dir into the new shards.
 func (t *restore) distribute(dir string) error {
 	from, err := t.open(dir)
 	if err != nil {
@@ -302,10 +305,11 @@ func (t *restore) distribute(dir string) error {
 	return errors.Join(backup.Reshard(from, services, t.place(t.n.store, t.out.Epoch)), from.Close())
 }
 
-// deliverEvery is how often it is looked whether all events have been delivered.
+// deliverEvery is the polling interval of deliverAll.
 const deliverEvery = 20 * time.Millisecond
 
-// deliverAll waits until every event has been delivered, also those that came of deliveries. Nobody may send commands meanwhile.
+// deliverAll waits until every event has been delivered, including the events that deliveries cause. No commands may be
+// sent meanwhile.
 func (n *Node) deliverAll(ctx context.Context, progress func(backup.Progress)) error {
 	groups := n.replicas()
 	for {
@@ -321,7 +325,7 @@ func (n *Node) deliverAll(ctx context.Context, progress func(backup.Progress)) e
 			}
 		}
 		progress(backup.Progress{Shards: done, Total: len(groups)})
-		// Deliveries may have made events that were looked for too early; but then a head has moved.
+		// A delivery may have added events to a log that was already checked, but then that log's head has moved.
 		if done == len(groups) && slices.Equal(before, heads(groups)) {
 			return nil
 		}

@@ -7,11 +7,12 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Calls between nodes, besides questions to shards. The numbers are on the wire: never use one for anything else.
+// Operation codes of the RPCs between nodes, other than requests to shards. They are part of the wire format: never
+// renumber or reuse one.
 const (
 	callPoll = iota + 1
 	callLog
-	_ // was for the ends of logs
+	_ // retired: returned the ends of logs
 	callAck
 	callReport
 	callJoin
@@ -31,7 +32,7 @@ const (
 
 type nothing struct{}
 
-// call asks a node, which may be this one.
+// call makes an RPC to a node, which may be this one.
 func call[R, Q any](ctx context.Context, n *Node, node string, op byte, q Q) (r R, err error) {
 	b, err := n.sys.Call(ctx, node, op, wire.Marshal(q))
 	if err != nil {
@@ -40,7 +41,7 @@ func call[R, Q any](ctx context.Context, n *Node, node string, op byte, q Q) (r 
 	return r, wire.Unmarshal(b, &r)
 }
 
-// answer says who answers a call.
+// answer registers the handler of an RPC.
 func answer[Q, R any](n *Node, op byte, fn func(ctx context.Context, from string, q Q) (R, error)) {
 	n.sys.HandleCall(op, func(ctx context.Context, from string, request []byte) ([]byte, error) {
 		var q Q

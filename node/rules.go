@@ -57,14 +57,14 @@ func (n *Node) rolloutOptions() rollout.Options {
 }
 
 const (
-	// prepareTimeout bounds how long the other nodes may take to prepare a set.
+	// prepareTimeout limits how long the other nodes may take to prepare a rule set.
 	prepareTimeout = 15 * time.Second
-	// livePatience is how long a node may take to say that it is there. Nobody waits for the others to prepare anything.
+	// livePatience limits the ping before a prepare call, so that an unreachable node does not delay the change.
 	livePatience = time.Second
 )
 
-// prepareOthers lets all nodes that are alive prepare a set before it is committed. One that cannot does not hold the change up: it says so
-// in its reports, and leads no shard of moderation until it can.
+// prepareOthers has all reachable nodes load a rule set before it is committed. A node that fails does not block the
+// change. It reports the error in its heartbeats, and leads no moderation shard until it has loaded the set.
 func (n *Node) prepareOthers(ctx context.Context, set domain.RuleSet) {
 	m, ok := n.members.Current()
 	if !ok {
@@ -93,10 +93,10 @@ func (n *Node) prepare(ctx context.Context, _ string, set domain.RuleSet) (nothi
 	return nothing{}, n.host.Prepare(ctx, set)
 }
 
-// gatherTimeout bounds how long nodes may take to say what they know of rules. One that does not answer is left out.
+// gatherTimeout limits gather. Nodes that do not respond in time are omitted.
 const gatherTimeout = 2 * time.Second
 
-// gather asks all nodes that are alive, this one included, by own.
+// gather calls own on this node and the RPC op on all other members, and concatenates the results.
 func gather[T, Q any](ctx context.Context, n *Node, op byte, q Q, own func(context.Context, string, Q) ([]T, error)) []T {
 	all, _ := own(ctx, n.name, q)
 	m, ok := n.members.Current()
@@ -137,7 +137,7 @@ func (n *Node) usageOfAll(ctx context.Context) []domain.RuleUsage {
 	return gather(ctx, n, callUsage, nothing{}, n.ruleUsage)
 }
 
-// ruleUsage answers what rules have cost on this node.
+// ruleUsage returns the resource usage of rules on this node.
 func (n *Node) ruleUsage(context.Context, string, nothing) ([]domain.RuleUsage, error) {
 	all := n.host.Usage()
 	for i := range all {
@@ -146,7 +146,7 @@ func (n *Node) ruleUsage(context.Context, string, nothing) ([]domain.RuleUsage, 
 	return all, nil
 }
 
-// whichLogs asks for the newest lines of a rule.
+// whichLogs requests the newest log lines of a rule.
 type whichLogs struct {
 	Rule  string `cbor:"1,keyasint"`
 	Limit int    `cbor:"2,keyasint"`
@@ -156,7 +156,7 @@ func (n *Node) logsOfAll(ctx context.Context, rule string, limit int) []domain.R
 	return gather(ctx, n, callLogs, whichLogs{rule, limit}, n.ruleLogs)
 }
 
-// ruleLogs answers what a rule has logged on this node.
+// ruleLogs returns a rule's log lines on this node.
 func (n *Node) ruleLogs(_ context.Context, _ string, q whichLogs) ([]domain.RuleLog, error) {
 	all := n.host.Logs(q.Rule, q.Limit)
 	for i := range all {

@@ -11,7 +11,7 @@ import (
 	"ticketing/plugins/scorer"
 )
 
-// newScorer returns what scores texts by the rule set that this node knows.
+// newScorer returns the scorer for the Perspective API, which uses this node's copy of the rule set.
 func newScorer(n *Node) *scorer.Scorer {
 	return scorer.New(scorer.Source{Rule: n.scoring, Manifest: n.manifest, Consult: n.host.Consult, Log: n.log,
 		Now: n.opts.Now})
@@ -33,8 +33,8 @@ func (n *Node) manifest(d domain.Digest) (domain.Manifest, error) {
 	return versions[i].Manifest, nil
 }
 
-// scoring returns the rule that scores, as this node knows it. As long as no version of it judges what people post here, it is the one that
-// came with the server: programs elsewhere may want scores all the same.
+// scoring returns the scoring rule from this node's copy of the rule set. If the rule has no active version, it returns
+// the built-in one, so that API clients get scores even if the rule does not moderate local content.
 func (n *Node) scoring() (domain.Rule, error) {
 	set, err := n.control.Known()
 	if err != nil {
@@ -42,7 +42,7 @@ func (n *Node) scoring() (domain.Rule, error) {
 	}
 	i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == rollout.ScoringRule && !r.Active.IsZero() })
 	switch {
-	case i < 0 && n.cfg.RulesSigned: // what came with the server needs a signature as well, which an active version has
+	case i < 0 && n.cfg.RulesSigned: // the built-in version needs a signature too
 		return domain.Rule{}, domain.Errorf(domain.Unavailable, "Rule %s has no active version, because this server "+
 			"accepts only signed versions.", rollout.ScoringRule)
 	case i < 0:

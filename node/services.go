@@ -24,16 +24,16 @@ import (
 	"ticketing/runtime/system"
 )
 
-// serviceSpec is a service as a node runs it.
+// serviceSpec describes a replicated service.
 type serviceSpec struct {
 	name   string
-	number int // part of the storage format: never change one
-	since  int // the cluster format that brings the service: see exists
+	number int // part of the storage format; must never change
+	since  int // the cluster format that introduces the service; see exists
 	shards int
 	spec   func() shard.Spec
 }
 
-// services lists the Raft services that this program knows, control first.
+// services lists the replicated services that this binary knows, control first.
 func (n *Node) services() []serviceSpec {
 	judged := func() shard.Spec {
 		spec := moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log)
@@ -60,10 +60,11 @@ func (n *Node) services() []serviceSpec {
 	return all
 }
 
-// furtherServices makes services of as many shards.
+// furtherServices returns additional services, given the cluster's shard count.
 type furtherServices func(shards int) []serviceSpec
 
-// consumers returns the services that subscribe to a producer, with their numbers of shards: its events are kept until all of those have them.
+// consumers returns the services that subscribe to a producer, with their shard counts. The producer retains each event
+// until all of them have it.
 func (n *Node) consumers(producer string) map[string]int {
 	shards := map[string]int{}
 	for _, s := range n.services() {
@@ -87,10 +88,11 @@ func (n *Node) indexedServices() map[string]int {
 	return shards
 }
 
-// projected are the services whose events query follows.
+// projected lists the services whose events the read model follows.
 var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 
-// follow starts the consumers that are no Raft services.
+// follow starts the local event consumers, which are not replicated: the read model, the raid detector and the session
+// revocations. It also starts the cleanup jobs.
 func (n *Node) follow(running context.Context) {
 	p := projection{n.query, n.opts.Trace, n.throttle}
 	for _, service := range projected {
@@ -106,8 +108,9 @@ func (n *Node) follow(running context.Context) {
 	}
 }
 
-// awaitQuery closes caught when the node has caught up, and says from time to time how far it is. Then it asks the logs again, too: who said how
-// much there is may be gone, and what is left have less.
+// awaitQuery closes n.caught once the node has caught up, and logs the progress until then. Each round fetches the ends
+// of the logs again, because the replica that reported an end may be gone, and the remaining ones may have fewer
+// events.
 func (n *Node) awaitQuery(running context.Context) {
 	for {
 		soon, cancel := context.WithTimeout(running, n.opts.patience)
@@ -128,7 +131,7 @@ func (n *Node) awaitQuery(running context.Context) {
 	}
 }
 
-// catchingUp reports whether the node has not caught up yet since it was started.
+// catchingUp reports whether the node has yet to catch up after its start.
 func (n *Node) catchingUp() bool {
 	select {
 	case <-n.caught:
@@ -138,10 +141,10 @@ func (n *Node) catchingUp() bool {
 	}
 }
 
-// caughtUp waits until query has what the logs hold now, and the revocations are known. A node of a cluster waits only for logs that can be
-// reached.
+// caughtUp waits until the read model has reached the current end of every log, and the session revocations are loaded.
+// A clustered node skips unreachable logs.
 func (n *Node) caughtUp(ctx context.Context) error {
-	var all errgroup.Group // at once: to give up on a log that cannot be reached takes seconds
+	var all errgroup.Group // concurrently, because each unreachable log takes seconds to time out
 	for _, s := range n.sources() {
 		all.Go(func() error {
 			b, err := n.boundsNow(ctx, s.Service, s.Shard)
@@ -168,11 +171,13 @@ func (n *Node) caughtUp(ctx context.Context) error {
 	return nil
 }
 
-// replayPatience is how long a node that starts waits for a leader to answer: after a crash one first applies what its log holds.
+// replayPatience is how long a starting node waits for a leader to respond. After a crash, the leader first replays its
+// log.
 const replayPatience = 30 * time.Second
 
-// boundsNow returns the bounds of a log, by its leader's word: a replica that has just started holds what there was when it stopped, or less. Any
-// replica's must do when no leader is known for longer than one takes to be replaced, or when the one that is known does not answer.
+// boundsNow returns the bounds of a log according to its leader, because a replica that has just restarted may be
+// behind. It settles for any replica's bounds if no leader is known for behindAfter, or if the known leader does not
+// respond within replayPatience.
 func (n *Node) boundsNow(ctx context.Context, service string, i int) (b logBounds, err error) {
 	sh, began := n.sys.Shard(service, i), time.Now()
 	for led := began; ; n.pause(ctx, 10*time.Millisecond) {
@@ -189,7 +194,7 @@ func (n *Node) boundsNow(ctx context.Context, service string, i int) (b logBound
 	}
 }
 
-// projection lets query follow shards.
+// projection adapts the read model to shard.Projection, and feeds the tracer and the backpressure throttle.
 type projection struct {
 	*query.Projection
 	trace    *trace.Tracer
@@ -221,5 +226,5 @@ func (p projection) Loaded(producer string, index int, to shard.Cursor) error {
 	return p.Projection.Loaded(query.Source{Service: producer, Shard: index}, query.Cursor(to))
 }
 
-// queryName is what query is called as a consumer; it has no shards.
+// queryName is the read model's name as an event consumer, which has no shards.
 const queryName = "query"

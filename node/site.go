@@ -11,10 +11,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// site is what operators say about their site, as this node knows it.
+// site is this node's cache of the site settings.
 type site struct {
 	control control.Client
-	known   atomic.Pointer[domain.Site] // nil: nothing yet
+	known   atomic.Pointer[domain.Site] // nil until the first load
 }
 
 var _ domain.SiteService = (*site)(nil)
@@ -27,7 +27,7 @@ func (s *site) Site() *domain.Site {
 	return &domain.Site{}
 }
 
-// ChangeSite implements domain.SiteService. Whoever changes it sees that at once on this node.
+// ChangeSite implements domain.SiteService. The change is visible on this node at once.
 func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site, error) {
 	changed, err := s.control.ChangeSite(ctx, c)
 	if err == nil {
@@ -78,7 +78,7 @@ func (s *site) load(next *domain.Site) {
 	}
 }
 
-// readSite takes over what this node's replica of control has.
+// readSite reloads the site settings from the local control replica.
 func (n *Node) readSite() {
 	a := n.sys.Shard(control.Name, 0).Local()
 	if a == nil {

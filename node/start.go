@@ -15,7 +15,7 @@ import (
 	"ticketing/node/rollout"
 )
 
-// openReplicas starts this node's replicas: control's first, which knows the others.
+// openReplicas starts the local replicas. The control replica is first, because its map lists the others.
 func (n *Node) openReplicas(ctx, running context.Context) error {
 	ctl, err := n.openControl(running)
 	if err != nil {
@@ -27,7 +27,7 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 	case n.record.Joining:
 		err = n.firstMap(ctx)
 	case !n.cfg.Clustered():
-		err = n.lead(ctx, []*group{ctl}) // then it has replayed its log
+		err = n.lead(ctx, []*group{ctl}) // a leader has replayed its log
 	}
 	if err != nil {
 		return err
@@ -37,10 +37,10 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 	n.readMap()
 	m, ok := n.members.Current()
 	if ok {
-		n.useMap(&m) // it may be the copy of the last one
+		n.useMap(&m) // it may have come from mapFile
 	}
 	switch {
-	case !ok && n.record.Incarnation == 0: // from before there were maps
+	case !ok && n.record.Incarnation == 0: // the data predates cluster maps
 		if err := n.lead(ctx, []*group{ctl}); err != nil {
 			return err
 		}
@@ -62,29 +62,30 @@ func (n *Node) openReplicas(ctx, running context.Context) error {
 		}
 	}
 	if !n.cfg.Clustered() {
-		return n.openAlone(ctx, running, &m)
+		return n.openStandalone(ctx, running, &m)
 	}
 	n.matchReplicas(running, &m)
 	n.running.Go(func() { n.followMap(running) })
 	n.running.Go(func() { n.announce(running) })
 	n.running.Go(func() { n.runReplicas(running) })
 	n.running.Go(func() { n.runPlacement(running) })
-	n.running.Go(func() { n.runForgetting(running) })
+	n.running.Go(func() { n.runPurge(running) })
 	return nil
 }
 
-// openAlone opens the replicas of a node without others, and waits until all lead.
-func (n *Node) openAlone(ctx, running context.Context, m *domain.ClusterMap) error {
+// openStandalone opens the replicas of a standalone node, and waits until they all lead.
+func (n *Node) openStandalone(ctx, running context.Context, m *domain.ClusterMap) error {
 	if len(m.Members) > 1 {
 		return fmt.Errorf("this node is one of %d members of cluster %s; set cluster.listen so that it can reach the others", len(m.Members), m.Cluster)
 	}
 	n.current.Store(true)
-	return n.extendAlone(ctx, running)
+	return n.extendStandalone(ctx, running)
 }
 
-// found makes the groups of a cluster's first node, unless they are there, and writes the first map.
+// found bootstraps a cluster on its first node: it creates the Raft groups that do not exist yet, and commits the first
+// map.
 func (n *Node) found(ctx, running context.Context, ctl *group) error {
-	services, err := n.begun()
+	services, err := n.initialServices()
 	if err != nil {
 		return err
 	}
@@ -107,7 +108,7 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 	return writeCluster(n.opts.FS, n.cfg.Data, n.record)
 }
 
-// firstMap waits until this node's new replica of control has the map in which the node is.
+// firstMap waits until a joining node's control replica has received a map that includes the node.
 func (n *Node) firstMap(ctx context.Context) error {
 	for {
 		n.readMap()
@@ -123,7 +124,8 @@ func (n *Node) firstMap(ctx context.Context) error {
 	}
 }
 
-// startServices starts what stands on the shards.
+// startServices starts everything that depends on the shards: credentials, rules, the read model, the gateway and
+// background jobs.
 func (n *Node) startServices(ctx, running context.Context) error {
 	secrets, err := n.secrets(ctx)
 	if err != nil {
@@ -140,8 +142,9 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.searchIndex = n.moderation.NewSearchIndex(jobs.SearchIndexSize())
 	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.searchIndex, n.hashLists)
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
-	// The rules are in place before the first item can arrive: a set without rules holds everything. In a cluster they are already.
-	if err := n.whenAlone(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
+	// Install the built-in rules before the first item can arrive, because an empty rule set holds everything for
+	// review. A cluster with other members already has them.
+	if err := n.runStartupStep(ctx, running, "built-in rules", n.rules.Establish); err != nil || n.opts.deliverOnly {
 		return err
 	}
 	copied := make(chan error, 1)
@@ -197,10 +200,10 @@ func (n *Node) startServices(ctx, running context.Context) error {
 // migrationPatience is how long a starting node waits for each data migration before it serves.
 const migrationPatience = 2 * time.Second
 
-// serveable waits until the node has what people ask for first.
-func (n *Node) serveable(ctx, running context.Context) error {
+// awaitServing waits for the read model and the data migrations, and then sets up the first operator.
+func (n *Node) awaitServing(ctx, running context.Context) error {
 	var late <-chan time.Time
-	if n.cfg.Clustered() { // nobody can serve in place of a node that is alone, so that one waits as long as it takes
+	if n.cfg.Clustered() { // a standalone node waits indefinitely, since no other node can serve in its place
 		late = time.After(n.opts.patience)
 	}
 	select {
@@ -218,7 +221,7 @@ func (n *Node) serveable(ctx, running context.Context) error {
 	case <-n.background.StartReevaluation(running):
 	case <-time.After(migrationPatience):
 	}
-	return n.whenAlone(ctx, running, "first operator", func(ctx context.Context) error {
+	return n.runStartupStep(ctx, running, "first operator", func(ctx context.Context) error {
 		if err := n.firstOperator(ctx); err != nil {
 			return err
 		}
@@ -226,13 +229,13 @@ func (n *Node) serveable(ctx, running context.Context) error {
 	})
 }
 
-// secrets returns the cluster's keys. A node of a cluster that was stopped as a whole does not have them again before there is a majority.
+// secrets returns the cluster's keys. After a restart of the whole cluster, it waits for a quorum.
 func (n *Node) secrets(ctx context.Context) (k control.Keys, err error) {
 	for first := true; ; first = false {
 		if k, err = n.control.Keys(ctx); err == nil || !n.cfg.Clustered() || domain.KindOf(err) != domain.Unavailable {
 			return k, err
 		}
-		if first { // how long, and for whom, is said every minute
+		if first { // quorumMonitor logs the unreachable nodes every minute
 			n.log.Warn("waiting for a majority of the cluster", "error", err)
 		}
 		if n.pause(ctx, time.Second); ctx.Err() != nil {
@@ -241,12 +244,13 @@ func (n *Node) secrets(ctx context.Context) (k control.Keys, err error) {
 	}
 }
 
-// establishEvery is how often a node of a cluster tries what needs leaders.
+// establishEvery is the retry interval of runStartupStep.
 const establishEvery = 2 * time.Second
 
-// whenAlone does what needs leaders: now, on a node that is alone or has just founded its cluster; otherwise beside everything else, until it
-// succeeds, because there may be no quorum.
-func (n *Node) whenAlone(ctx, running context.Context, what string, do func(context.Context) error) error {
+// runStartupStep runs a step that needs shard leaders. On a node that is the only member or has just created the
+// cluster, it runs the step synchronously. Otherwise there may be no quorum, so it retries the step in the background
+// until it succeeds.
+func (n *Node) runStartupStep(ctx, running context.Context, what string, do func(context.Context) error) error {
 	m, _ := n.members.Current()
 	if n.founder || len(m.Members) <= 1 {
 		return do(ctx)

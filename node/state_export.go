@@ -15,8 +15,9 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// exportPurpose names the streams that carry a shard's state as events. The argument is a whichLog. What is sent: frames of
-// length(4) and content; a content is one byte, 1 for events (CBOR of [][]byte) and 2 for the end (CBOR of the cursor).
+// exportPurpose identifies the peer streams that carry a shard's state as events. The argument is a whichLog. The
+// response is a sequence of frames, each a 4-byte length followed by a type byte and a body. Type 1 has events, as CBOR
+// of [][]byte. Type 2 ends the stream and has the cursor, as CBOR.
 const exportPurpose = "export"
 
 const (
@@ -65,7 +66,7 @@ func (f feeds) Export(ctx context.Context, producer string, index int, take func
 	}
 }
 
-// export answers another node's Export.
+// export serves another node's Export.
 func (f feeds) export(conn net.Conn, _ string, arg []byte) {
 	defer conn.Close()
 	var q whichLog
@@ -91,7 +92,7 @@ func (f feeds) export(conn net.Conn, _ string, arg []byte) {
 	}
 }
 
-// frameTimeout bounds how long one frame may take.
+// frameTimeout limits the time to send or receive one frame.
 const frameTimeout = 30 * time.Second
 
 func writeFrame(conn net.Conn, kind byte, body []byte) error {

@@ -12,7 +12,8 @@ import (
 
 var _ gateway.Cluster = (*Node)(nil)
 
-// ClusterStatus implements gateway.Cluster. If control's leader cannot be reached, it is what this node knows by itself, and says so.
+// ClusterStatus implements gateway.Cluster. If the control leader is unreachable, it returns this node's local view,
+// with a fault that says so.
 func (n *Node) ClusterStatus(ctx context.Context) (domain.ClusterStatus, error) {
 	leader := n.sys.Shard(control.Name, 0).Leader()
 	if n.cfg.Clustered() && leader != "" && leader != n.name {
@@ -26,13 +27,13 @@ func (n *Node) ClusterStatus(ctx context.Context) (domain.ClusterStatus, error) 
 	return n.withStoppedJobs(s), err
 }
 
-// status says how the cluster is, as far as this node has heard.
+// status builds the cluster status from this node's map and the reports that it has received.
 func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterStatus, error) {
 	m, ok := n.members.Current()
 	if !ok {
 		return domain.ClusterStatus{}, domain.Errorf(domain.Unavailable, "This node has not loaded the cluster map yet.")
 	}
-	if self := m.Member(n.name); self != nil && !n.cfg.Clustered() { // it tells control only when it must
+	if self := m.Member(n.name); self != nil && !n.cfg.Clustered() { // it announces itself only in RaiseFormat
 		alone := *self
 		alone.Version, alone.Formats = n.opts.Version, n.formats()
 		m.Members = []domain.Member{alone}
@@ -41,7 +42,7 @@ func (n *Node) status(ctx context.Context, _ string, _ nothing) (domain.ClusterS
 	all[n.name] = placement.Heard{Report: n.report(), At: n.opts.Now().UTC(), Alive: true}
 	s := placement.Status(m, all, n.cfg.Retention)
 	if !n.leadsControl() {
-		n.aloneFaults(ctx, &s)
+		n.addLocalViewFaults(ctx, &s)
 	}
 	return s, nil
 }
@@ -74,13 +75,13 @@ func (n *Node) RaiseFormat(ctx context.Context, c domain.RaiseFormat) (int, erro
 	format, err := n.control.RaiseFormat(ctx, c)
 	n.readMap() // so that the next request sees the new format
 	if err == nil && !n.cfg.Clustered() {
-		err = n.extendAlone(ctx, n.life)
+		err = n.extendStandalone(ctx, n.life)
 	}
 	return format, err
 }
 
-// setMember runs on control's leader, which hears which nodes are alive. Only a node that is given up as dead depends on that; a leader that has
-// just begun then listens for as long as it takes to know, or ctx lasts.
+// setMember runs on the control leader, which knows which nodes are alive. Only the removal of a dead node depends on
+// that. A newly elected leader then waits until it knows, or until ctx ends.
 func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (none nothing, err error) {
 	if c.State == domain.MemberRemoved {
 		known := false
@@ -93,11 +94,11 @@ func (n *Node) setMember(ctx context.Context, _ string, c domain.SetMember) (non
 		}
 	}
 	err = n.control.SetMember(ctx, c)
-	n.readMap() // whoever asks next how the cluster is finds the change
+	n.readMap() // so that the next status shows the change
 	return none, err
 }
 
-// draining reports whether this node is to lead nothing and to get no requests.
+// draining reports whether this node should give up its leaderships and receive no more requests.
 func (n *Node) draining() bool {
 	m, ok := n.members.Current()
 	if !ok {

@@ -22,12 +22,12 @@ func (n *Node) Close(ctx context.Context) error {
 			errs = append(errs, n.gateway.Shutdown(ctx))
 		}
 		n.handOver()
-		n.stop() // feeds end
+		n.stop() // stops the background goroutines
 		n.running.Wait()
 		if n.query != nil {
 			errs = append(errs, n.query.Close())
 		}
-		running := n.closeReplicas() // those that did not stop may still use the store
+		running := n.closeReplicas() // replicas that did not stop may still use the store
 		if n.sys != nil {
 			n.sys.Stop()
 		}

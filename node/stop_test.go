@@ -29,7 +29,7 @@ func TestStopWhileCutIsNotRead(t *testing.T) {
 	here, there := net.Pipe()
 	defer there.Close()
 	go n.backups.sendCut(here, "n2", wire.Marshal(freezeShard{Service: "control", Index: 0, ID: "x"}))
-	if err := begun(there); err != nil {
+	if err := awaitSnapshot(there); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := io.ReadFull(there, make([]byte, 1)); err != nil { // the rest of this write waits for a reader

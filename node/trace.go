@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// openTrace starts the export of traces, if there is to be one.
+// openTrace starts the trace exporter, if one is configured.
 func (n *Node) openTrace(ctx context.Context) (err error) {
 	if n.opts.Trace == nil && n.cfg.TraceEndpoint != "" {
 		n.opts.Trace, err = trace.New(ctx, n.cfg.TraceEndpoint, n.cfg.TraceRatio, n.log)
@@ -22,15 +22,15 @@ func (n *Node) openTrace(ctx context.Context) (err error) {
 	return err
 }
 
-// tracedSource sees what consumers pull.
+// tracedSource is a shard.Source that records a span for each delivered batch of events.
 type tracedSource struct {
 	feeds
 	t     *trace.Tracer
 	mu    sync.Mutex
-	spans map[pull]func() // of what a consumer has pulled and not committed; held: mu
+	spans map[pull]func() // guarded by mu; ends the span of each uncommitted batch
 }
 
-// pull is one consumer's reading of one log.
+// pull identifies one consumer of one log.
 type pull struct {
 	producer string
 	index    int
@@ -38,7 +38,7 @@ type pull struct {
 	shard    int
 }
 
-// newSource finds logs, and watches who reads them if there is a tracer.
+// newSource returns the source of event logs for a shard, with tracing if that is enabled.
 func (n *Node) newSource() shard.Source {
 	if n.opts.Trace == nil {
 		return feeds{n}
@@ -46,7 +46,8 @@ func (n *Node) newSource() shard.Source {
 	return &tracedSource{feeds: feeds{n}, t: n.opts.Trace, spans: map[pull]func(){}}
 }
 
-// Poll implements shard.Source. Who asks for more has committed what it got before.
+// Poll implements shard.Source. A consumer polls again only after committing its previous batch, so Poll ends that
+// batch's span.
 func (s *tracedSource) Poll(ctx context.Context, producer string, index int, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) ([]domain.Event, shard.Cursor, error) {
 	key := pull{producer, index, c.Service, c.Shard}
 	s.mu.Lock()

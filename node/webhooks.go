@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/webhook"
 )
 
-// newWebhooks makes what sends events to webhooks while this node leads their service.
+// newWebhooks returns the webhook sender, which is active while this node leads the webhook service.
 func newWebhooks(n *Node) (*webhook.Sender, error) {
 	allow, err := n.cfg.WebhookNetworks()
 	if err != nil {

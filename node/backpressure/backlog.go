@@ -58,7 +58,7 @@ func (t *Throttle) Reset() {
 	}
 }
 
-// sweep drops the writes that will get no decision, and idle lanes. held: mu
+// sweep drops the writes that will get no decision, and idle lanes. t.mu must be held.
 func (t *Throttle) sweep(now time.Time) {
 	if now.Sub(t.swept) < sweepEvery {
 		return

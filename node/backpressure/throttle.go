@@ -212,7 +212,7 @@ func (t *Throttle) finish(w *write, pending bool) {
 	}
 }
 
-// open reports whether the lane can admit another write. held: mu
+// open reports whether the lane can admit another write. t.mu must be held.
 func (t *Throttle) open(l *lane, now time.Time) bool {
 	if l.backlog < minWindow || float64(l.backlog) < t.window(l, now) || l.drained >= drainRatio {
 		return true
@@ -220,7 +220,7 @@ func (t *Throttle) open(l *lane, now time.Time) bool {
 	return now.Sub(l.shard.progress) >= stallAfter && l.backlog < maxBacklog
 }
 
-// window returns the decayed count of the writes that became visible. held: mu
+// window returns the decayed count of the writes that became visible. t.mu must be held.
 func (t *Throttle) window(l *lane, now time.Time) float64 {
 	target := max(targetLag, commitsPerWrite*t.commit)
 	return l.visible * math.Exp(-float64(now.Sub(l.visibleAt))/float64(target))
@@ -233,7 +233,7 @@ func (w *write) count() {
 	}
 }
 
-// track admits a write. held: mu
+// track admits a write. t.mu must be held.
 func (t *Throttle) track(w *write, now time.Time) {
 	l := w.lane
 	if l.shard.writes == 0 {
@@ -246,7 +246,7 @@ func (t *Throttle) track(w *write, now time.Time) {
 	t.writes[w.item] = append(t.writes[w.item], w)
 }
 
-// wake admits waiting writes while there is room. held: mu
+// wake admits waiting writes while the window allows it. t.mu must be held.
 func (t *Throttle) wake(l *lane, now time.Time) {
 	for len(l.waiting) > 0 && t.open(l, now) {
 		w := l.waiting[0]
@@ -257,7 +257,8 @@ func (t *Throttle) wake(l *lane, now time.Time) {
 	}
 }
 
-// drop removes the matching writes of an item from the backlog, and passes their places on. held: mu
+// drop removes the matching writes of an item from the backlog, and admits waiting writes in their place. t.mu must be
+// held.
 func (t *Throttle) drop(item domain.ID, now time.Time, match func(*write) bool) {
 	all := t.writes[item]
 	var kept []*write

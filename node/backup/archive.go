@@ -14,20 +14,20 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// Suffix is what the name of a backup that is one file ends with.
+// Suffix is the file name extension of a single-file backup.
 const Suffix = ".tar.zst"
 
-// An Archive takes the files of a backup, in their order.
+// An Archive receives the files of a backup in order.
 type Archive interface {
 	Put(name string, data []byte) error
-	// Close makes the backup durable. Without it, or after an error, there is none.
+	// Close makes the backup durable. The backup is valid only if Close and all calls before it succeed.
 	Close() error
 }
 
 // tarArchive writes a tar.
 type tarArchive struct{ w *tar.Writer }
 
-// NewTar makes an archive that is a tar, uncompressed. Its Close does not close w.
+// NewTar returns an archive that writes an uncompressed tar to w. Its Close does not close w.
 func NewTar(w io.Writer) Archive { return tarArchive{tar.NewWriter(w)} }
 
 func (t tarArchive) Put(name string, data []byte) error {
@@ -48,11 +48,11 @@ type Output struct {
 	discard func() error
 }
 
-// Discard removes what there is of a backup that was not closed.
+// Discard deletes a partial backup that was not closed.
 func (o *Output) Discard() error { return o.discard() }
 
-// Create begins a backup: one file if the path ends with [Suffix], else a directory. Nothing may be
-// there but an empty directory.
+// Create creates a backup at path: a single file if path ends with [Suffix], otherwise a directory. The path must not
+// exist, unless it is an empty directory.
 func Create(path string) (*Output, error) {
 	if strings.HasSuffix(path, Suffix) {
 		return createFile(path)
@@ -131,7 +131,7 @@ type fileArchive struct {
 	path string
 }
 
-// createFile writes beside the path; Close moves it there.
+// createFile writes to a temporary file next to path, which Close renames.
 func createFile(path string) (*Output, error) {
 	if _, err := os.Lstat(path); err == nil {
 		return nil, fmt.Errorf("%s already exists", path)
@@ -146,7 +146,7 @@ func createFile(path string) (*Output, error) {
 	}
 	a := &fileArchive{tarArchive{tar.NewWriter(z)}, z, f, path}
 	discard := func() error {
-		_ = f.Close() // Close has, perhaps
+		_ = f.Close() // may already be closed
 		if err := os.Remove(f.Name()); !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
@@ -169,14 +169,14 @@ func (a *fileArchive) Close() error {
 	return syncDir(filepath.Dir(a.path))
 }
 
-// A source of a backup's files hands them out in their order, and io.EOF behind the last one. A reader is
-// valid until the next call.
+// files iterates over a backup's files in order. next returns io.EOF after the last one. Each reader is valid until the
+// next call.
 type files interface {
 	next() (name string, r io.Reader, err error)
 	Close() error
 }
 
-// openFiles opens a backup to read.
+// openFiles opens a backup directory, tar or .tar.zst for reading.
 func openFiles(path string) (files, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -199,14 +199,14 @@ func openFiles(path string) (files, error) {
 	return &tarFiles{src: z, t: tar.NewReader(z), close: func() error { z.Close(); return f.Close() }}, nil
 }
 
-// plainTar reports whether a file begins with the header of a tar.
+// plainTar reports whether a file starts with a tar header.
 func plainTar(f io.ReaderAt) bool {
 	_, err := tar.NewReader(io.NewSectionReader(f, 0, 4<<10)).Next()
 	return err == nil
 }
 
-// litter reports whether a file is one that Finder or Explorer leave in folders.
-func litter(name string) bool {
+// isDesktopFile reports whether a file is metadata that Finder or Explorer leaves in folders.
+func isDesktopFile(name string) bool {
 	return name == ".DS_Store" || name == "Thumbs.db" || name == "desktop.ini" || strings.HasPrefix(name, "._")
 }
 
@@ -233,7 +233,8 @@ func (t *tarFiles) next() (string, io.Reader, error) {
 	return h.Name, t.t, nil
 }
 
-// end reads what is behind the tar: checksums come there, and nothing but padding may.
+// end reads the input after the tar's end marker, so that the decompressor verifies its checksum. Only zero padding is
+// allowed there.
 func (t *tarFiles) end() error {
 	buf := make([]byte, 32<<10)
 	for {
@@ -272,7 +273,8 @@ func openDir(dir string) (*dirFiles, error) {
 		}
 		name = filepath.ToSlash(name)
 		switch {
-		case e.IsDir() && (name == "." || name == shardsDir || name == imagesDir), !e.IsDir() && litter(e.Name()):
+		case e.IsDir() && (name == "." || name == shardsDir || name == imagesDir),
+			!e.IsDir() && isDesktopFile(e.Name()):
 			return nil
 		case !known(name) || !e.Type().IsRegular():
 			return fmt.Errorf("%s contains %s, which is not part of a backup", dir, name)
@@ -286,7 +288,7 @@ func openDir(dir string) (*dirFiles, error) {
 	if err != nil {
 		return nil, err
 	}
-	// in the order of the archive; the walk has sorted the others
+	// Use the order of an archive. WalkDir has already sorted the snapshot parts and the images.
 	d.names = append(append(d.names, imageNames...), keysName, manifestName, sumName)
 	return d, nil
 }
@@ -299,7 +301,7 @@ func (d *dirFiles) next() (string, io.Reader, error) {
 		name := d.names[0]
 		d.names = d.names[1:]
 		f, err := os.Open(filepath.Join(d.dir, filepath.FromSlash(name)))
-		if errors.Is(err, fs.ErrNotExist) { // whoever reads the manifest finds out
+		if errors.Is(err, fs.ErrNotExist) { // the check against the manifest reports it
 			continue
 		}
 		if err != nil {

@@ -7,8 +7,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// rewriteControl returns what becomes of a value of control's state in the new cluster; keep is false for what says
-// where the old cluster's replicas and members were.
+// rewriteControl converts a value of the control service for the restored cluster. keep is false for the old cluster's
+// membership and replica placement.
 func rewriteControl(key shard.Key, value []byte, p Place) (v []byte, keep bool, err error) {
 	if control.Placed(key) {
 		return nil, false, nil

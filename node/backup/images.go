@@ -52,7 +52,7 @@ func isImage(name string) bool {
 // imageDigests has the digests of the files that the snapshots refer to, by upload.
 type imageDigests map[domain.ID][domain.ImageSizes]domain.Digest
 
-// collect takes a pair of a service's snapshot.
+// collect records the image digests in one key-value pair of a service's snapshot.
 func (d imageDigests) collect(service string, kind store.Kind, key, value []byte) error {
 	if service != moderation.Name || kind != store.KindState {
 		return nil
@@ -82,7 +82,7 @@ func (d imageDigests) take(f images.File, digest domain.Digest) error {
 	return fmt.Errorf("%s is corrupt: its checksum does not match its record", imageName(f))
 }
 
-// checkMissing fails if another number of files is left than the manifest declares.
+// checkMissing fails unless the number of missing files is the one that the manifest declares.
 func (d imageDigests) checkMissing(declared int) error {
 	missing, example := 0, ""
 	for upload, digests := range d {

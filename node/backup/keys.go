@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 )
 
-// sealedKeys returns the cluster's keys, encrypted for a recipient; nil without one.
+// sealedKeys returns the cluster's keys encrypted to recipient, or nil if recipient is empty.
 func sealedKeys(ctx context.Context, src Source, recipient string) ([]byte, error) {
 	if recipient == "" {
 		return nil, nil
@@ -51,15 +51,15 @@ func unseal(sealed []byte, id age.Identity) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(r, maxKeys))
 }
 
-// A Courier takes the cluster's keys from the node that makes a backup to whoever keeps it: they travel encrypted for
-// the courier alone, and are kept encrypted with a passphrase, which no server sees.
+// A Courier protects the cluster's keys on the client side of a backup. The node encrypts them to the Courier's
+// ephemeral age identity. The Courier then re-encrypts them with a passphrase, which no server ever sees.
 type Courier struct {
 	identity   *age.X25519Identity
 	passphrase string
-	Work       int // of scrypt, as a power of two; 0: age's default, a second
+	Work       int // scrypt work factor as a power of two; 0 is age's default, about a second
 }
 
-// NewCourier makes a courier for one backup.
+// NewCourier returns a Courier with a new identity, for one backup.
 func NewCourier(passphrase string) (*Courier, error) {
 	if passphrase == "" {
 		return nil, errors.New("the passphrase is empty")
@@ -68,10 +68,10 @@ func NewCourier(passphrase string) (*Courier, error) {
 	return &Courier{identity: id, passphrase: passphrase}, err
 }
 
-// Recipient is what the node encrypts the keys for.
+// Recipient returns the public key to which the node encrypts the keys.
 func (c *Courier) Recipient() string { return c.identity.Recipient().String() }
 
-// reseal encrypts with the passphrase what was encrypted for the courier.
+// reseal decrypts the keys with the Courier's identity, and encrypts them with the passphrase.
 func (c *Courier) reseal(sealed []byte) ([]byte, error) {
 	plain, err := unseal(sealed, c.identity)
 	if err != nil {
@@ -87,7 +87,7 @@ func (c *Courier) reseal(sealed []byte) ([]byte, error) {
 	return seal(plain, to)
 }
 
-// openKeys decrypts keys that are kept under a passphrase.
+// openKeys decrypts keys that are encrypted with a passphrase.
 func openKeys(sealed []byte, passphrase string) ([]byte, error) {
 	id, err := age.NewScryptIdentity(passphrase)
 	if err != nil {

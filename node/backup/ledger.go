@@ -5,7 +5,8 @@ import (
 	"fmt"
 )
 
-// A ledger notes which files were seen, to compare them with the manifest, which comes last.
+// A ledger records the size and checksum of each file that was read, for comparison with the manifest, which comes
+// last.
 type ledger struct {
 	files         map[string]File
 	manifestBytes []byte
@@ -16,7 +17,7 @@ type ledger struct {
 
 func newLedger() *ledger { return &ledger{files: map[string]File{}} }
 
-// note takes a file that was read whole.
+// note records a complete file.
 func (l *ledger) note(name string, data []byte) error {
 	if isImage(name) {
 		l.images.add(sha256.Sum256(data), len(data))
@@ -42,7 +43,7 @@ func (l *ledger) add(f File) error {
 	return nil
 }
 
-// manifest returns the manifest, if the files that were seen are those that it names.
+// manifest decodes the manifest, and checks that it lists exactly the recorded files.
 func (l *ledger) manifest() (Manifest, error) {
 	m, err := decodeManifest(l.manifestBytes, l.sumBytes)
 	if err != nil {

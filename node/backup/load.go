@@ -18,17 +18,17 @@ import (
 	"ticketing/runtime/store"
 )
 
-// batchSize is how many bytes are written to a database at a time.
+// batchSize is the size in bytes at which a write batch is committed.
 const batchSize = 1 << 20
 
-// A Place says what is restored to: the databases of the first node of a new cluster, which hold nothing yet.
+// A Place is the destination of a restore: the empty databases of a new cluster's first node.
 type Place struct {
 	Store   *store.Node
-	Numbers map[string]int // of the services that this version has
-	Later   []string       // those of them that data of an older format do not have
-	Node    string         // name of the node; its replicas are called the same
-	Epoch   uint64         // of all event logs; above that of every log before
-	Secrets []byte         // the keys from [Backup.Keys]; nil: new ones are made
+	Numbers map[string]int // service numbers known to this version, by name
+	Later   []string       // services that a backup in an older format may lack
+	Node    string         // the node's name, which is also the ID of its replicas
+	Epoch   uint64         // of all event logs; greater than every earlier epoch
+	Secrets []byte         // the keys from [Backup.Keys]; nil generates new ones
 	// LostTOTP, if not nil, counts the accounts whose authenticator app stops working because Secrets is nil.
 	LostTOTP *int
 	// PutImage, if not nil, stores the image files.
@@ -43,8 +43,8 @@ func (b *Backup) MaxEpoch() (epoch uint64) {
 	return epoch
 }
 
-// Load writes the backup's shards, as many as there were, into empty databases, durably. Each is then a group of one voter. An error leaves
-// databases that nobody may use. progress may be nil.
+// Load durably writes the backup's shards into empty databases, keeping the shard count. Each shard becomes a Raft
+// group with a single voter. After an error, the databases must not be used. progress may be nil.
 func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) error {
 	if err := b.fits(p); err != nil {
 		return fmt.Errorf("%s: %w", b.path, err)
@@ -73,7 +73,7 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 	return seed(p.Store, groups)
 }
 
-// fits refuses a backup of services that this version does not have, or that lacks one.
+// fits checks that this version knows every service in the backup, and that the backup has every required service.
 func (b *Backup) fits(p Place) error {
 	have := map[string]bool{}
 	for i := range b.Manifest.Cuts {
@@ -104,7 +104,7 @@ func putUint64(db *pebble.DB, key []byte, v uint64) error {
 	return db.Set(key, beUint64(v), pebble.NoSync)
 }
 
-// writer writes what becomes of pairs.
+// writer converts a snapshot's key-value pairs for the new cluster, and writes them in batches.
 type writer struct {
 	place    Place
 	at       time.Time // of the restore
@@ -128,7 +128,7 @@ func (w *writer) pair(id store.ShardID, kind store.Kind, key, value []byte) erro
 		if service == controlName {
 			value, keep, err = rewriteControl(key, value, w.place)
 		}
-		if service == users.Name && users.Mailed(key) { // what waited then was sent since
+		if service == users.Name && users.Mailed(key) { // queued email has been sent since the backup
 			keep = false
 		}
 		if service == users.Name && w.place.Secrets == nil {
@@ -182,7 +182,7 @@ func (w *writer) flush() error {
 
 func (w *writer) close() {
 	if w.batch != nil {
-		_ = w.batch.Close() // of memory only
+		_ = w.batch.Close() // only frees memory
 		w.batch = nil
 	}
 }

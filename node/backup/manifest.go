@@ -18,7 +18,7 @@ import (
 	"ticketing/runtime/store"
 )
 
-// Format is the version of the format that this package writes and reads.
+// Format is the version of the backup format that this package reads and writes.
 const Format = 1
 
 // The names of a backup's files.
@@ -29,50 +29,50 @@ const (
 	shardsDir    = "shards"
 )
 
-// Bounds of a backup's files, in bytes.
+// Maximum file sizes, in bytes.
 const (
 	partSize    = 8 << 20
 	maxManifest = 64 << 20
 	maxKeys     = 1 << 20
 )
 
-// A Shard is a shard of the cluster that is backed up.
+// A Shard identifies a shard of the cluster that is backed up.
 type Shard struct {
 	Service string
 	Number  int // of the service, as in [store.ShardID]
 	Index   int
 }
 
-// ID is the number of the shard's group.
+// ID returns the ID of the shard's Raft group.
 func (s Shard) ID() store.ShardID { return store.NewShardID(s.Number, s.Index) }
 
 func (s Shard) producer() shard.Producer { return shard.Producer{Service: s.Service, Shard: s.Index} }
 
-// String is the form for people, such as "posts/03".
+// String returns the shard's display name, such as "posts/03".
 func (s Shard) String() string { return fmt.Sprintf("%s/%02d", s.Service, s.Index) }
 
-// Manifest says what a backup holds.
+// Manifest describes the contents of a backup.
 type Manifest struct {
 	Format  int       `json:"format"`
-	Version string    `json:"version"` // of the program that made it
-	Cluster string    `json:"cluster"` // id; empty for a cluster that has none
+	Version string    `json:"version"` // of the binary that made the backup
+	Cluster string    `json:"cluster"` // the cluster's ID; empty if it has none
 	Created time.Time `json:"created"`
-	Shards  int       `json:"shards"` // of every service but control
+	Shards  int       `json:"shards"` // per sharded service
 	Cuts    []Cut     `json:"cuts"`
 	Keys    *File     `json:"keys,omitempty"`
 
 	Images ImageTotals `json:"images,omitzero"`
 }
 
-// Cut is a shard in a backup.
+// Cut describes one shard's snapshot.
 type Cut struct {
 	Service string `json:"service"`
 	Number  int    `json:"number"` // of the service
 	Shard   int    `json:"shard"`
 	Applied uint64 `json:"applied"` // index of the last command
 	Epoch   uint64 `json:"epoch"`   // of the event log
-	First   uint64 `json:"first"`   // event in the log
-	Head    uint64 `json:"head"`    // last event
+	First   uint64 `json:"first"`   // first event in the log
+	Head    uint64 `json:"head"`    // last event in the log
 	Parts   []File `json:"parts"`
 }
 
@@ -107,20 +107,20 @@ func fileOf(name string, data []byte) File {
 	return File{name, int64(len(data)), hex.EncodeToString(sum[:])}
 }
 
-// partName is the name of a shard's part.
+// partName returns the file name of one part of a shard's snapshot.
 func partName(s Shard, part int) string {
 	return fmt.Sprintf("%s/%s-%02d.%06d.cut", shardsDir, s.Service, s.Index, part)
 }
 
 var partPattern = regexp.MustCompile(`^shards/([a-z]{1,16}-[0-9]{2,4})\.([0-9]{6})\.cut$`)
 
-// known reports whether a backup has files of a name.
+// known reports whether name is a valid file name in a backup.
 func known(name string) bool {
 	return name == manifestName || name == sumName || name == keysName || partPattern.MatchString(name) ||
 		isImage(name)
 }
 
-// limit is how large a file of a name may be.
+// limit returns the maximum size of the named file.
 func limit(name string) int64 {
 	if isImage(name) {
 		return images.MaxFileBytes
@@ -134,7 +134,7 @@ func limit(name string) int64 {
 	return partSize
 }
 
-// encode returns the manifest's bytes, and those of its checksum.
+// encode returns the contents of the manifest file and of its checksum file.
 func (m *Manifest) encode() (manifest, sum []byte, err error) {
 	if manifest, err = json.MarshalIndent(m, "", "  "); err != nil {
 		return nil, nil, err
@@ -148,7 +148,7 @@ func sumLine(manifest []byte) []byte {
 	return fmt.Appendf(nil, "%x  %s\n", sum, manifestName)
 }
 
-// decodeManifest reads a manifest that has the checksum.
+// decodeManifest verifies a manifest's checksum, decodes it and validates it.
 func decodeManifest(manifest, sum []byte) (m Manifest, err error) {
 	switch {
 	case manifest == nil || sum == nil:
@@ -165,7 +165,7 @@ func decodeManifest(manifest, sum []byte) (m Manifest, err error) {
 	return m, m.check()
 }
 
-// check reports what no backup has.
+// check validates the shard count, the part names, and that each service has all its shards.
 func (m *Manifest) check() error {
 	if m.Shards < 1 || m.Shards > 64 || m.Shards&(m.Shards-1) != 0 {
 		return fmt.Errorf("%s has an invalid shard count: %d", manifestName, m.Shards)

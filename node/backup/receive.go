@@ -7,8 +7,8 @@ import (
 	"io"
 )
 
-// Receive takes a backup that a node sends as a tar to an archive, which it closes, and checks that it came whole.
-// courier is nil for a backup without keys; progress may be nil.
+// Receive copies a backup that a node streams as a tar into an archive, verifies it against its manifest, and closes
+// the archive. courier is nil for a backup without keys. progress may be nil.
 func Receive(from io.Reader, to Archive, courier *Courier, progress func(Progress)) (Manifest, error) {
 	src := &tarFiles{src: from, t: tar.NewReader(from), close: func() error { return nil }}
 	var done Progress

@@ -15,18 +15,18 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Service is one whose shards are distributed anew.
+// A Service describes a service to reshard.
 type Service struct {
 	Name     string
 	Number   int
-	From, To int                    // shards; powers of two
-	PerShard func(k shard.Key) bool // values that every shard has for itself, all the same; may be nil
+	From, To int                    // shard counts; powers of two
+	PerShard func(k shard.Key) bool // selects values that are identical in every shard; may be nil
 	Spec     shard.Spec
 }
 
-// Reshard distributes the state of the shards of one node's databases to another number of shards in the databases of a
-// place, which are empty. All events must have been delivered: logs are not taken along, and begin empty in the place's
-// epoch. Secrets are not looked at: the keys are what they were.
+// Reshard redistributes one node's state to a different number of shards, in the empty databases of to. All events must
+// have been delivered, because event logs are not copied: they start empty in to.Epoch. to.Secrets is ignored, and the
+// keys stay the same.
 func Reshard(from *store.Node, services []Service, to Place) error {
 	for _, s := range services {
 		if err := s.reshard(from, to); err != nil {
@@ -54,17 +54,17 @@ func (s *Service) reshard(from *store.Node, to Place) error {
 	return replica.Seed(to.Store, s.Name, groups)
 }
 
-// newShard is one that is being filled.
+// newShard is a destination shard that is being filled.
 type newShard struct {
 	service *Service
 	index   int
 	id      store.ShardID
 	w       *writer
 	applied uint64
-	own     map[string][]byte // values of PerShard
+	own     map[string][]byte // the PerShard values copied so far
 }
 
-// sources are the old shards that have slots of the new one.
+// sources returns the range [lo, hi) of the old shards whose slots overlap this shard's.
 func (n *newShard) sources() (lo, hi int) {
 	s := n.service
 	if s.To >= s.From {
@@ -75,10 +75,10 @@ func (n *newShard) sources() (lo, hi int) {
 	return n.index * each, (n.index + 1) * each
 }
 
-// first reports whether this is the first new shard that has slots of an old one.
+// first reports whether this is the first new shard that overlaps an old shard.
 func (n *newShard) first(old int) bool { return old*n.service.To/n.service.From == n.index }
 
-// fill copies what belongs to the shard.
+// fill copies the shard's data from all its sources.
 func (n *newShard) fill(db *pebble.DB) error {
 	n.own = map[string][]byte{}
 	meta := shard.Meta{First: 1, Epoch: n.w.place.Epoch}
@@ -98,7 +98,7 @@ func (n *newShard) fill(db *pebble.DB) error {
 	return n.w.put(n.service.Name, n.id, store.KindMeta, key, value)
 }
 
-// copy takes over what belongs to the shard of an old one.
+// copy copies this shard's part of an old shard.
 func (n *newShard) copy(db *pebble.DB, old int) error {
 	from, to := store.ShardRange(store.NewShardID(n.service.Number, old))
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: to})
@@ -115,7 +115,7 @@ func (n *newShard) copy(db *pebble.DB, old int) error {
 	return errors.Join(err, it.Error(), it.Close())
 }
 
-// takes reports whether the shard gets a pair of an old one.
+// takes reports whether a key-value pair of an old shard belongs in this shard.
 func (n *newShard) takes(old int, kind store.Kind, key, value []byte) (bool, error) {
 	switch kind {
 	case store.KindState:
@@ -132,8 +132,8 @@ func (n *newShard) takes(old int, kind store.Kind, key, value []byte) (bool, err
 	return false, fmt.Errorf("key %x%x has a kind that is unknown to this version", kind, key)
 }
 
-// takesLetter reports whether a dead letter is for the shard. One of which nobody can tell goes to the first that
-// has slots of the old one.
+// takesLetter reports whether a dead letter belongs in this shard. A dead letter without a usable slot goes to the
+// first new shard that overlaps the old one.
 func (n *newShard) takesLetter(old int, value []byte) (bool, error) {
 	slot, ok, err := n.service.Spec.LetterSlot(value)
 	if err != nil || !ok || slot.Shard(n.service.From) != old {

@@ -18,17 +18,17 @@ import (
 	"ticketing/runtime/store"
 )
 
-// A Backup is a backup on disk that was verified.
+// A Backup is a verified backup on disk.
 type Backup struct {
 	Manifest Manifest
 	path     string
 	cuts     map[shard.Producer]shard.CutInfo
-	keys     []byte // sealed; nil: none
+	keys     []byte // encrypted; nil if the backup has none
 }
 
-// Verify reads a whole backup, a directory or a file, and checks all of it: that every file is there and is what
-// it was, that every cut is whole, that no event is missing, and that all places in event logs are within the
-// logs. progress may be nil.
+// Verify reads a whole backup from a directory or file. It checks that every file is present and matches its checksum,
+// that every snapshot is complete, that no event is missing, and that every cursor lies within its event log. progress
+// may be nil.
 func Verify(ctx context.Context, path string, progress func(Progress)) (*Backup, error) {
 	b := &Backup{path: path}
 	err := b.scan(ctx, progress, nil, nil)
@@ -38,7 +38,7 @@ func Verify(ctx context.Context, path string, progress func(Progress)) (*Backup,
 	return b, nil
 }
 
-// Events is how many events the backup's logs hold.
+// Events returns the number of events in the backup's logs.
 func (b *Backup) Events() (n uint64) {
 	for _, c := range b.cuts {
 		n += c.Head + 1 - c.First
@@ -46,7 +46,7 @@ func (b *Backup) Events() (n uint64) {
 	return n
 }
 
-// Keys decrypts the cluster's keys. The error says if there are none, or if the passphrase is wrong.
+// Keys decrypts the cluster's keys. It fails if the backup has none or the passphrase is wrong.
 func (b *Backup) Keys(passphrase string) ([]byte, error) {
 	if b.keys == nil {
 		return nil, fmt.Errorf("%s contains no keys", b.path)
@@ -54,13 +54,13 @@ func (b *Backup) Keys(passphrase string) ([]byte, error) {
 	return openKeys(b.keys, passphrase)
 }
 
-// pairFunc takes a pair of a shard's cut; see [shard.ReadCut].
+// pairFunc receives a key-value pair of a shard's snapshot; see [shard.ReadCut].
 type pairFunc func(id store.ShardID, kind store.Kind, key, value []byte) error
 
-// imageFunc takes an image file that matches its record.
+// imageFunc receives an image file that matches its record.
 type imageFunc func(f images.File, data []byte) error
 
-// scan reads and checks everything, and fills the backup in. The functions may be nil.
+// scan reads and verifies all files, and fills in b. The callbacks may be nil.
 func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFunc, putImage imageFunc) error {
 	src, err := openFiles(b.path)
 	if err != nil {
@@ -82,7 +82,7 @@ func (b *Backup) scan(ctx context.Context, progress func(Progress), pair pairFun
 	return cmp.Or(b.compare(s.cuts), s.images.checkMissing(b.Manifest.Images.Missing), s.seen.checkImages(&b.Manifest))
 }
 
-// compare holds the cuts to the manifest and to each other.
+// compare checks the snapshots against the manifest and against each other.
 func (b *Backup) compare(cuts map[store.ShardID]shard.CutInfo) error {
 	b.cuts = map[shard.Producer]shard.CutInfo{}
 	for i := range b.Manifest.Cuts {
@@ -99,7 +99,7 @@ func (b *Backup) compare(cuts map[store.ShardID]shard.CutInfo) error {
 	return shard.CheckCuts(b.cuts)
 }
 
-// scanner reads a backup from its first file to its last.
+// scanner reads a backup's files sequentially.
 type scanner struct {
 	ctx      context.Context
 	src      files
@@ -112,9 +112,9 @@ type scanner struct {
 	images   imageDigests
 	putImage imageFunc
 
-	name string // of the file that is open
+	name string // of the current file
 	file io.Reader
-	end  error // what came instead of another file
+	end  error // the error from src.next; io.EOF after the last file
 	sum  hash.Hash
 	size int64
 }
@@ -139,20 +139,20 @@ func (s *scanner) run() error {
 	return s.end
 }
 
-// open goes on to the next file.
+// open advances to the next file.
 func (s *scanner) open() {
 	s.name, s.file, s.end = s.src.next()
 	s.sum, s.size = sha256.New(), 0
 }
 
-// shut notes the open file, which was read to its end, and goes on to the next one.
+// shut records the current file, which has been read to its end, and advances to the next one.
 func (s *scanner) shut() error {
 	f := File{s.name, s.size, hex.EncodeToString(s.sum.Sum(nil))}
 	s.open()
 	return s.seen.add(f)
 }
 
-// small reads a file that is no part of a cut.
+// small reads a file that is not part of a snapshot.
 func (s *scanner) small() error {
 	data, err := io.ReadAll(io.LimitReader(s.file, limit(s.name)+1))
 	if err != nil {
@@ -173,7 +173,7 @@ func (s *scanner) small() error {
 	return err
 }
 
-// cut reads all parts of a shard.
+// cut reads all parts of a shard's snapshot.
 func (s *scanner) cut(stem string) error {
 	parts := &partReader{s: s, stem: stem}
 	src := bufio.NewReaderSize(parts, 64<<10)
@@ -203,7 +203,7 @@ func (s *scanner) cut(stem string) error {
 	return nil
 }
 
-// partReader reads the parts of a shard one behind the other.
+// partReader concatenates the parts of a shard's snapshot.
 type partReader struct {
 	s    *scanner
 	stem string

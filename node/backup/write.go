@@ -20,8 +20,8 @@ import (
 
 const controlName = control.Name
 
-// Times of the freeze. Opening the views takes moments, so that a coordinator that dies leaves the cluster without
-// deliveries for a minute at most.
+// Opening the snapshots is fast. The freeze expires after freezeFor, so a coordinator that crashes pauses event
+// delivery for at most that long.
 const (
 	freezeFor   = time.Minute
 	thawTimeout = 10 * time.Second
@@ -31,30 +31,29 @@ const (
 type Source interface {
 	// Shards returns all shards.
 	Shards() []Shard
-	// Freeze and Thaw are those of the shard's actor, wherever it leads. Unavailable says that they did not
-	// take effect, or may not have.
+	// Freeze and Thaw call the actor of the shard's leader. After Unavailable, they may or may not have taken effect.
 	Freeze(ctx context.Context, s Shard, id string, until time.Time) error
 	Thaw(ctx context.Context, s Shard, id string) error
-	// Cut opens a cut of the shard, of a replica that has applied the freeze of the id; when it returns, the view is
-	// fixed. Whoever calls it closes it. It is read until the context of [Begin] ends.
+	// Cut opens a snapshot of a replica that has applied the freeze with the given ID. The snapshot's contents are
+	// fixed when Cut returns. It stays readable until the context of [Begin] ends, and the caller must close it.
 	Cut(ctx context.Context, s Shard, id string) (io.ReadCloser, error)
-	// Secrets returns the cluster's keys, as [control.RestoreValue] takes them.
+	// Secrets returns the cluster's keys, in the encoding that [control.RestoreValue] takes.
 	Secrets(ctx context.Context) ([]byte, error)
 }
 
-// Options say what is backed up.
+// Options configure a backup.
 type Options struct {
-	Version   string // of the program
-	Cluster   string // id of the cluster
-	Shards    int    // of every service but control
-	Recipient string // encrypts the cluster's keys (age); empty: they are left out
+	Version   string // of the binary
+	Cluster   string // the cluster's ID
+	Shards    int    // per sharded service
+	Recipient string // age public key to encrypt the cluster's keys to; empty omits them
 	Now       func() time.Time
 	// ReadImage returns an image file, or NotFound if it is lost or has another digest. The caller keeps files from
 	// being deleted, from before [Begin] until the backup is written.
 	ReadImage func(images.File, domain.Digest) ([]byte, error)
 }
 
-// A Running backup holds a view of every shard. It is closed by whoever began it.
+// A Running backup holds an open snapshot of every shard. The caller of [Begin] must close it.
 type Running struct {
 	manifest Manifest
 	keys     []byte
@@ -64,8 +63,8 @@ type Running struct {
 	readImage func(images.File, domain.Digest) ([]byte, error)
 }
 
-// Begin fixes what is backed up: it freezes all shards, opens a view of each, and thaws them. An error means that
-// nothing is frozen any more, or will be for longer than a minute; Unavailable that it may be tried again.
+// Begin takes a consistent snapshot of the cluster: it freezes all shards, opens a snapshot of each, and thaws them.
+// Even after an error, no shard stays frozen for more than a minute. An Unavailable error can be retried.
 func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	const op = "backup.Begin"
 	r = &Running{shards: src.Shards(), readImage: o.ReadImage}
@@ -79,7 +78,7 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	if r.keys, err = sealedKeys(ctx, src, o.Recipient); err != nil {
 		return r, domain.Wrap(op, err)
 	}
-	// From the last service to control, each from its first shard; see the package's comment.
+	// Services in descending order, shards in ascending order. The package comment explains why.
 	slices.SortFunc(r.shards, func(a, b Shard) int { return cmp.Or(b.Number-a.Number, a.Index-b.Index) })
 	id := rand.Text()
 	defer r.thaw(ctx, src, id)
@@ -98,14 +97,14 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 	return r, nil
 }
 
-// thaw lets all shards go on. What fails ends by itself within the freeze's time.
+// thaw unfreezes all shards. If that fails, the freeze expires by itself.
 func (r *Running) thaw(ctx context.Context, src Source, id string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), thawTimeout)
 	defer cancel()
 	_ = each(r.shards, func(s Shard) error { return src.Thaw(ctx, s, id) })
 }
 
-// each calls fn for all shards at once, and returns the first error in their order.
+// each calls fn for all shards concurrently, and returns the first error in shard order.
 func each(shards []Shard, fn func(Shard) error) error {
 	errs := make([]error, len(shards))
 	var wg sync.WaitGroup
@@ -121,13 +120,14 @@ func each(shards []Shard, fn func(Shard) error) error {
 	return nil
 }
 
-// Progress is how far a backup or a restore is.
+// Progress reports the progress of a backup or restore.
 type Progress struct {
-	Shards, Total int   // done, and of how many; Total is 0 while nobody knows
+	Shards, Total int   // shards done, and in total; Total is 0 while unknown
 	Bytes         int64 // of snapshots and images
 }
 
-// Write reads the views into an archive, checks that they belong together, and closes the archive. progress may be nil.
+// Write copies the snapshots and images into an archive, checks that the snapshots are consistent with each other, and
+// closes the archive. progress may be nil.
 func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	cuts := map[shard.Producer]shard.CutInfo{}
 	done := Progress{Total: len(r.shards)}
@@ -161,7 +161,7 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	return r.manifest, finish(to, &r.manifest, r.keys)
 }
 
-// finish writes what comes behind the cuts.
+// finish writes the keys, the manifest and its checksum, and closes the archive.
 func finish(to Archive, m *Manifest, keys []byte) error {
 	m.Keys = nil
 	if keys != nil {
@@ -184,7 +184,7 @@ func finish(to Archive, m *Manifest, keys []byte) error {
 	return to.Close()
 }
 
-// Close ends the use of the views.
+// Close releases the snapshots.
 func (r *Running) Close() error {
 	var errs []error
 	for _, c := range r.cuts {
@@ -194,7 +194,7 @@ func (r *Running) Close() error {
 	return errors.Join(errs...)
 }
 
-// parts cuts a stream into files.
+// parts splits a stream into files of partSize bytes.
 type parts struct {
 	to    Archive
 	shard Shard

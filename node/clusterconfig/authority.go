@@ -27,13 +27,13 @@ const (
 	configExt = ".yaml"
 )
 
-// NewID makes the ID of a new cluster.
+// NewID returns a random cluster ID.
 func NewID() string { return strings.ToLower(rand.Text()[:16]) }
 
-// Authority is a cluster's authority: it certifies nodes and signs join tokens.
+// Authority is a cluster's certificate authority. It issues node certificates and signs join tokens.
 type Authority struct{ a *peer.Authority }
 
-// Found makes the authority of a new cluster. It is nowhere until [Authority.Save].
+// Found creates the authority of a new cluster in memory. [Authority.Save] stores it.
 func Found(cluster string, now time.Time) (*Authority, error) {
 	a, err := peer.NewAuthority(cluster, now)
 	if err != nil {
@@ -64,7 +64,7 @@ func Open(dir string) (*Authority, error) {
 // Cluster returns the cluster's ID.
 func (a *Authority) Cluster() string { return a.a.Cluster() }
 
-// ClusterOf returns the ID of the cluster that the authority in a node's config is of; empty for a node that is alone.
+// ClusterOf returns the cluster ID in a config's CA certificate, or "" for a standalone node.
 func ClusterOf(c config.Config) (string, error) {
 	if !c.Clustered() {
 		return "", nil
@@ -80,10 +80,10 @@ func ClusterOf(c config.Config) (string, error) {
 	return id, nil
 }
 
-// Identity is what a node shows to the others, and checks them with: PEM texts, of which Key is a secret.
+// Identity holds a node's mutual TLS credentials in PEM format. Key is secret.
 type Identity struct{ CA, Cert, Key string }
 
-// Certify makes a key and a certificate for a node, which last as long as [peer.NodeLife] says.
+// Certify issues a key and a certificate for a node, valid for [peer.NodeLife].
 func (a *Authority) Certify(node string, now time.Time) (Identity, error) {
 	cert, key, err := a.a.Issue(node, 0, now)
 	if err != nil {
@@ -93,7 +93,7 @@ func (a *Authority) Certify(node string, now time.Time) (Identity, error) {
 	return Identity{string(ca), string(cert), string(key)}, nil
 }
 
-// Token makes a token with which the node can join once, within life.
+// Token returns a single-use join token for a node, valid for life.
 func (a *Authority) Token(node string, life time.Duration, now time.Time) (string, error) {
 	if life <= 0 {
 		return "", fmt.Errorf("the token lifetime must be positive, got %v", life)
@@ -101,9 +101,8 @@ func (a *Authority) Token(node string, life time.Duration, now time.Time) (strin
 	return a.a.Token(node, life, now)
 }
 
-// Save writes the authority, and the config of the cluster's first node, into a directory, which it makes
-// if need be. If any of the files is there already, or anything fails, it leaves nothing new behind. undo
-// takes the files away again.
+// Save writes the authority and the first node's config into dir, which it creates if needed. It overwrites nothing,
+// and after a failure it removes the files that it has written. undo removes them after a success.
 func (a *Authority) Save(dir string, first config.Config) (undo func(), err error) {
 	text, err := Render(first, "Node "+first.NodeID+" of cluster "+a.Cluster()+
 		". This file contains the node's private key: keep it secret.")
@@ -135,10 +134,10 @@ func (a *Authority) Save(dir string, first config.Config) (undo func(), err erro
 	return undo, nil
 }
 
-// ConfigPath is where a node's config is in the authority's directory, if it is kept there.
+// ConfigPath returns the path of a node's config in the authority's directory.
 func ConfigPath(dir, node string) string { return filepath.Join(dir, node+configExt) }
 
-// WriteNew writes a file that must not be there yet, and returns when it is on the disk.
+// WriteNew creates, writes and syncs a file. It fails if the file exists.
 func WriteNew(path string, text []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, fs.ErrExist) {
@@ -155,8 +154,8 @@ func WriteNew(path string, text []byte, mode os.FileMode) error {
 	return err
 }
 
-// Addresses returns where the nodes other than node advertise themselves, by the configs in the authority's directory.
-// A file that is no config, such as one that is just being written, counts for nothing.
+// Addresses returns the advertised addresses of all nodes except node, from the configs in the authority's directory.
+// It skips files that do not parse, such as one that is still being written.
 func Addresses(dir, node string) ([]string, error) {
 	paths, err := filepath.Glob(filepath.Join(dir, "*"+configExt))
 	if err != nil {

@@ -12,12 +12,12 @@ import (
 	"ticketing/config"
 )
 
-// secrets are the settings that belong to a machine or a person, and not into a file that was made elsewhere.
+// secrets are the settings that may hold credentials of a machine or person. Render omits them.
 var secrets = map[string]bool{"operator.email": true, "operator.password": true, "smtp.url": true,
 	"oidc.client_secret": true, "oidc.providers": true}
 
-// Render returns a config as a YAML file: data and everything that is not the default, in the order of the struct, but
-// no password. The comment goes to the top.
+// Render returns a config as YAML, headed by comment. It includes data and every non-default setting except secrets, in
+// the order of the struct.
 func Render(c config.Config, comment string) ([]byte, error) {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	value, initial := reflect.ValueOf(c), reflect.ValueOf(config.Default())
@@ -32,7 +32,7 @@ func Render(c config.Config, comment string) ([]byte, error) {
 	return encode(root, comment)
 }
 
-// RenderIdentity returns the part of a config that a new certificate replaces.
+// RenderIdentity returns the settings that change when a node gets a new certificate, as YAML.
 func RenderIdentity(id Identity, comment string) ([]byte, error) {
 	root := &yaml.Node{Kind: yaml.MappingNode}
 	for _, s := range [...][2]string{{"cluster.ca", id.CA}, {"cluster.cert", id.Cert}, {"cluster.key", id.Key}} {
@@ -56,7 +56,7 @@ func encode(root *yaml.Node, comment string) ([]byte, error) {
 	return out.Bytes(), e.Close()
 }
 
-// put adds a setting; the parts of its key between dots are maps in maps.
+// put adds a setting. A dotted key becomes nested mappings.
 func put(root *yaml.Node, key string, v any) error {
 	if d, ok := v.(time.Duration); ok {
 		v = d.String()
@@ -73,7 +73,7 @@ func put(root *yaml.Node, key string, v any) error {
 	return nil
 }
 
-// child finds or adds a map in a map.
+// child returns the nested mapping with a name, and creates it if needed.
 func child(n *yaml.Node, name string) *yaml.Node {
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		if n.Content[i].Value == name {

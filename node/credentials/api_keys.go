@@ -13,12 +13,12 @@ import (
 )
 
 const (
-	// programsEvery is how often a node asks which keys there are, and says which were used.
-	programsEvery = 2 * time.Second
-	// programsAge is how old its knowledge may be: a key that was ended opens nothing longer than that.
-	programsAge = 4 * time.Second
-	// useNoted is how exactly it is known when a key was last used.
-	useNoted = time.Minute
+	// apiKeysEvery is the interval at which a node reloads the API keys and reports their use.
+	apiKeysEvery = 2 * time.Second
+	// apiKeysMaxAge is the maximum age of the cache, and so the longest time for which a revoked key still works.
+	apiKeysMaxAge = 4 * time.Second
+	// usageResolution is the precision of a key's last-used time.
+	usageResolution = time.Minute
 )
 
 // APIKeys is a node's cache of the cluster's API keys.
@@ -27,24 +27,24 @@ type APIKeys struct {
 	now    func() time.Time
 	log    *slog.Logger
 	format func() int
-	ended  func(key domain.ID) // hears of each that is gone
+	ended  func(key domain.ID) // called for each revoked key
 	known  atomic.Pointer[keyList]
-	asking chan struct{} // has room for who asks
+	asking chan struct{} // semaphore of size 1 for reloads
 
 	usedMu sync.Mutex
-	used   map[domain.ID]time.Time // held: usedMu; since it was last said
+	used   map[domain.ID]time.Time // guarded by usedMu; uses since the last report
 }
 
-// keyList is what was known at a moment. Nobody changes one.
+// keyList is an immutable snapshot of all API keys. asked is when its query began.
 type keyList struct {
 	asked time.Time
-	of    map[domain.Digest]*domain.APIKey // by text, and by the text before
+	of    map[domain.Digest]*domain.APIKey // by the digest of the current secret, and of the previous one
 	ids   map[domain.ID]*domain.APIKey
 }
 
 var _ gateway.Programs = (*APIKeys)(nil)
 
-// NewAPIKeys returns an empty cache. format returns the cluster format, and revoked is called for each key that is gone.
+// NewAPIKeys returns an empty cache. format returns the cluster format, and revoked is called for each revoked key.
 func NewAPIKeys(c control.Client, format func() int, now func() time.Time, log *slog.Logger,
 	revoked func(key domain.ID)) *APIKeys {
 	p := &APIKeys{Client: c, now: now, log: log, format: format, ended: revoked, asking: make(chan struct{}, 1),
@@ -53,15 +53,15 @@ func NewAPIKeys(c control.Client, format func() int, now func() time.Time, log *
 	return p
 }
 
-// Run keeps the list fresh until ctx ends.
+// Run reloads the cache and reports key usage until ctx ends.
 func (p *APIKeys) Run(ctx context.Context) {
-	t := time.NewTicker(programsEvery)
+	t := time.NewTicker(apiKeysEvery)
 	defer t.Stop()
 	for {
 		if _, err := p.since(ctx, time.Now()); err != nil && ctx.Err() == nil {
 			p.log.Debug("failed to read API keys", "error", err)
 		}
-		p.sayUsed(ctx)
+		p.reportUsage(ctx)
 		select {
 		case <-ctx.Done():
 			return
@@ -70,7 +70,8 @@ func (p *APIKeys) Run(ctx context.Context) {
 	}
 }
 
-// since returns a list that was asked for at a time or later. One asks at a time; the others wait for the answer.
+// since returns a list whose query began no earlier than at. Only one query runs at a time, and waiting callers reuse
+// its result if that is recent enough.
 func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	select {
 	case p.asking <- struct{}{}:
@@ -84,7 +85,7 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 	}
 	next := &keyList{asked: time.Now(), of: map[domain.Digest]*domain.APIKey{},
 		ids: map[domain.ID]*domain.APIKey{}}
-	if p.format() >= domain.ProgramsFormat { // there are none before
+	if p.format() >= domain.ProgramsFormat { // older formats have no API keys
 		keys, err := p.Client.APIKeys(ctx)
 		if err != nil {
 			return nil, err
@@ -98,7 +99,7 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 		}
 	}
 	if use := domain.StaleAllowed(ctx); use != nil {
-		return next, nil // it may be an old one: good for this request alone
+		return next, nil // possibly stale, so it must not be cached
 	}
 	p.known.Store(next)
 	for id := range before.ids {
@@ -113,7 +114,7 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
 	list, arrived := p.known.Load(), time.Now()
 	k := list.of[text]
-	if k == nil || arrived.Sub(list.asked) > programsAge {
+	if k == nil || arrived.Sub(list.asked) > apiKeysMaxAge {
 		var err error
 		if list, err = p.since(ctx, arrived); err != nil {
 			return domain.APIKey{}, err
@@ -124,7 +125,7 @@ func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey,
 	if k == nil || !k.Opens(text, now) {
 		return domain.APIKey{}, domain.Errorf(domain.NotFound, "API key not found.")
 	}
-	if now.Sub(k.UsedAt) >= useNoted {
+	if now.Sub(k.UsedAt) >= usageResolution {
 		p.usedMu.Lock()
 		p.used[k.ID] = now
 		p.usedMu.Unlock()
@@ -140,15 +141,15 @@ func (p *APIKeys) CachedKey(text domain.Digest) (domain.APIKey, bool) {
 	return domain.APIKey{}, false
 }
 
-// sayUsed tells the cluster which keys were used. What it does not hear is said again.
-func (p *APIKeys) sayUsed(ctx context.Context) {
+// reportUsage stores the last-used times of keys in the cluster. After a failure, a key's next use is reported instead.
+func (p *APIKeys) reportUsage(ctx context.Context) {
 	p.usedMu.Lock()
 	used := p.used
 	p.used = map[domain.ID]time.Time{}
 	p.usedMu.Unlock()
 	var uses []domain.KeyUse
 	for id, at := range used {
-		if k := p.known.Load().ids[id]; k != nil && at.Sub(k.UsedAt) >= useNoted {
+		if k := p.known.Load().ids[id]; k != nil && at.Sub(k.UsedAt) >= usageResolution {
 			uses = append(uses, domain.KeyUse{ID: id, At: at.UTC()})
 		}
 	}
@@ -160,7 +161,7 @@ func (p *APIKeys) sayUsed(ctx context.Context) {
 	}
 }
 
-// changed makes this node know what it has just changed.
+// changed reloads the cache after a successful change, so that the change takes effect on this node immediately.
 func (p *APIKeys) changed(ctx context.Context, err error) error {
 	if err == nil {
 		_, err = p.since(ctx, time.Now())

@@ -12,14 +12,17 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// revocationWindow is how far back revocations matter: a token lives fifteen minutes; the rest is for clocks that differ.
+// revocationWindow is how far back revocations matter: a token's lifetime of 15 minutes, plus a margin for clock skew.
 const revocationWindow = 17 * time.Minute
 
-// Revocations passes ended sessions and changed roles from the users' event logs to the gateway.
+// Revocations follows the event logs of the users service, and passes ended sessions and user changes to the gateway.
+// It also tracks how current each log is.
 type Revocations struct {
-	pending atomic.Int64 // logs whose recent part is still to be read
+	pending atomic.Int64 // logs whose revocationWindow has not been read yet
 	began   time.Time
-	whole   []atomic.Int64 // of each log: when a question began whose answer completed what is known, nanoseconds after began; 0: never
+	// whole holds, for each log, the start time of the last poll that reached the end of the leader's log. It is in
+	// nanoseconds after began, or 0 if there was no such poll.
+	whole []atomic.Int64
 }
 
 // NewRevocations returns the state for a users service with that many shards.
@@ -29,25 +32,25 @@ func NewRevocations(shards int) *Revocations {
 	return r
 }
 
-// Loaded reports whether the gateway knows the revocations that still matter, as far as this node could learn of them.
+// Loaded reports whether the revocationWindow of every log has been passed to the gateway.
 func (r *Revocations) Loaded() bool { return r.pending.Load() == 0 }
 
 const (
-	// revocationPoll is how long a leader may wait for the next revocation before it answers that there was none.
+	// revocationPoll is the timeout of a long poll for revocations.
 	revocationPoll = time.Second
-	// revocationAge is how old this node's knowledge may be: more than a leader takes to be replaced.
+	// revocationAge is how long a complete poll counts as current. It is longer than a leader election.
 	revocationAge = 5 * time.Second
 )
 
-// RevocationConsumer is the gateway's name as a consumer of the users' logs.
+// RevocationConsumer is the name under which the gateway polls the users service's logs.
 const RevocationConsumer = "gateway"
 
-// Revokes reports whether the gateway must know an event.
+// Revokes reports whether an event invalidates sessions or cached identities.
 func Revokes(ev *domain.Event) bool {
 	return ev.Type == domain.EvSessionEnded || ev.Type == domain.EvUserChanged
 }
 
-// revocationRetry is how long a reader of revocations waits after it could not reach a log.
+// revocationRetry is the delay after a failed poll.
 const revocationRetry = 500 * time.Millisecond
 
 // Current reports whether this node knows every revocation for a user that is older than a few seconds.
@@ -65,7 +68,7 @@ type EventLogs interface {
 		wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error)
 }
 
-// A Feed is where revocations come from and where they go.
+// A Feed connects the event logs to the gateway.
 type Feed struct {
 	Logs    EventLogs
 	Gateway interface {
@@ -81,7 +84,7 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 	c := shard.Consumer{Service: RevocationConsumer, Shard: index, Want: Revokes}
 	at := f.load(ctx, c)
 	r.pending.Add(-1)
-	wait := time.Duration(0) // so that it is known soon that nothing is missing
+	wait := time.Duration(0) // the first poll returns at once, so that the log is current sooner
 	for ctx.Err() == nil {
 		asked := time.Since(r.began)
 		evs, upto, whole, err := f.Logs.PollNewest(ctx, users.Name, index, c, at, wait)
@@ -96,7 +99,7 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 			}
 		case errors.Is(err, shard.ErrTrimmed), errors.Is(err, shard.ErrAhead):
 			f.Log.Error("failed to follow session revocations", "shard", index, "error", err)
-			at = f.load(ctx, c) // the log was cut; what is missed ends with its tokens' fifteen minutes
+			at = f.load(ctx, c) // the cursor is invalid; missed revocations lapse with their tokens
 		default:
 			backOff(ctx)
 		}

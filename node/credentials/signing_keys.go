@@ -16,9 +16,10 @@ import (
 )
 
 const (
-	// keysEvery is how often a node looks whether another one has rotated the keys.
+	// keysEvery is the interval at which a node checks for a key rotation.
 	keysEvery = 2 * time.Second
-	// RotationDelay is how long after a rotation the new key signs nothing yet, so that every node knows it when it sees it.
+	// RotationDelay is the time between a rotation and the first use of the new key, so that every node can verify its
+	// tokens.
 	RotationDelay = 5 * time.Second
 )
 
@@ -30,11 +31,11 @@ type SigningKeys struct {
 	set     atomic.Pointer[keySet]
 }
 
-// keySet is what the keys are between two rotations. Nobody changes one.
+// keySet is an immutable snapshot of the keys between two rotations.
 type keySet struct {
 	kid     string
 	private ed25519.PrivateKey
-	signs   time.Time // from when on private signs; until then before does, where this node has it
+	signs   time.Time // when private starts signing; until then before signs, if set
 	before  *keySet
 	past    []control.PastKey
 	mac     []byte
@@ -48,7 +49,7 @@ func NewSigningKeys(c control.Client, k control.Keys, now func() time.Time, log 
 	return ks, ks.take(k)
 }
 
-// take makes the cluster's keys this node's.
+// take installs the cluster's keys, unless the cache already has the same or newer ones.
 func (ks *SigningKeys) take(k control.Keys) error {
 	if len(k.Seed) != ed25519.SeedSize || k.Kid == "" || len(k.Mac) < 32 {
 		return fmt.Errorf("node: the cluster's keys are incomplete")
@@ -61,10 +62,10 @@ func (ks *SigningKeys) take(k control.Keys) error {
 		next := &keySet{kid: k.Kid, private: ed25519.NewKeyFromSeed(k.Seed), past: k.Past, mac: k.Mac}
 		if old != nil {
 			if k.Made.Before(old.signs.Add(-RotationDelay)) {
-				return nil // read before another goroutine read what came after it
+				return nil // another goroutine has installed newer keys
 			}
 			next.signs = k.Made.Add(RotationDelay)
-			signing := old.signing(ks.now()) // not always old: the rotation before may be as young
+			signing := old.signing(ks.now()) // not old itself if its RotationDelay is still running
 			next.before = &keySet{kid: signing.kid, private: signing.private}
 		}
 		if ks.set.CompareAndSwap(old, next) {
@@ -73,7 +74,7 @@ func (ks *SigningKeys) take(k control.Keys) error {
 	}
 }
 
-// Run takes rotations over until ctx ends.
+// Run polls for key rotations until ctx ends.
 func (ks *SigningKeys) Run(ctx context.Context) {
 	t := time.NewTicker(keysEvery)
 	defer t.Stop()

@@ -34,7 +34,7 @@ type Service struct {
 	askAfter atomic.Int64 // in Unix milliseconds; see leaderPause
 
 	mu     sync.Mutex
-	copies map[domain.ID]*listCopy // held: mu
+	copies map[domain.ID]*listCopy // guarded by mu
 }
 
 var (
@@ -53,9 +53,9 @@ type listCopy struct {
 	writing sync.Mutex // keeps this node's changes from competing with each other
 
 	mu      sync.RWMutex
-	list    hashlist.List          // held: mu
-	version uint64                 // held: mu
-	log     []control.HashLogEntry // held: mu; since the last snapshot that this node knows
+	list    hashlist.List          // guarded by mu
+	version uint64                 // guarded by mu
+	log     []control.HashLogEntry // guarded by mu; since the last snapshot that this node knows
 }
 
 func (s *Service) copyOf(l *domain.HashList) *listCopy {

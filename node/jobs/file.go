@@ -16,7 +16,7 @@ type File struct {
 	now   func() time.Time
 
 	mu    sync.Mutex
-	table control.JobTable // held: mu; replaced, never changed
+	table control.JobTable // guarded by mu; replaced, never modified
 }
 
 // NewFile returns a store with the given content. write must replace the file atomically and durably. Content that

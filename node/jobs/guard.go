@@ -151,8 +151,8 @@ type attempt struct {
 	jobs  []domain.Job
 
 	mu         sync.Mutex
-	position   uint64    // held: mu; the furthest that is stored
-	quietUntil time.Time // held: mu
+	position   uint64    // guarded by mu; the furthest position stored
+	quietUntil time.Time // guarded by mu
 }
 
 func (g *Guard) attempt(ctx context.Context, jobs ...domain.Job) *attempt {

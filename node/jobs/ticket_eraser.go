@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-// eraseTickets removes the words of deleted accounts from their tickets.
+// eraseTickets removes the text that deleted accounts wrote from their tickets.
 func (r *Runner) eraseTickets(ctx context.Context) (more bool, err error) {
 	accounts, err := r.Query.DeletedAccounts()
 	if err != nil || len(accounts) == 0 {

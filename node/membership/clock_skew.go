@@ -15,7 +15,8 @@ type wrongClock struct {
 	told  bool
 }
 
-// Check takes how far clocks are ahead. A report that was late looks like a clock that is behind, until the next one.
+// Check takes each node's clock offset. It warns only about skew that lasts longer than aliveFor, because a delayed
+// report looks like a slow clock until the next report arrives.
 func (w ClockMonitor) Check(log *slog.Logger, clocks map[string]time.Duration, now time.Time) {
 	for node, ahead := range clocks {
 		switch was, known := w[node]; {

@@ -17,7 +17,7 @@ type shardKey struct {
 	index   int
 }
 
-// knownMap is a map and what is asked of it all the time. Nobody changes one.
+// knownMap is an immutable cluster map, with indexes for frequent lookups.
 type knownMap struct {
 	domain.ClusterMap
 	address map[string]string
@@ -43,7 +43,7 @@ func (m *Map) Set(c domain.ClusterMap) {
 	m.known.Store(k)
 }
 
-// Version is the map's; 0: none is known.
+// Version returns the map's version, or 0 if no map is known.
 func (m *Map) Version() uint64 {
 	if k := m.known.Load(); k != nil {
 		return k.Version
@@ -71,7 +71,7 @@ func (m *Map) Names() (Names []string) {
 	return Names
 }
 
-// Holders returns the nodes that hold replicas of a shard, voters first. Nobody changes the slice.
+// Holders returns the nodes that hold replicas of a shard, voters first. The caller must not modify the slice.
 func (m *Map) Holders(service string, index int) []string {
 	k := m.known.Load()
 	if k == nil {
@@ -90,7 +90,7 @@ func (m *Map) Resolve(node string) (string, bool) {
 	return a, ok && a != ""
 }
 
-// Format is the cluster's, as far as this node knows.
+// Format returns the cluster format as known to this node.
 func (m *Map) Format() int {
 	if k := m.known.Load(); k != nil {
 		return k.Format
@@ -98,7 +98,7 @@ func (m *Map) Format() int {
 	return domain.FirstFormat
 }
 
-// Recovery is the number of the last recovery that this node knows.
+// Recovery returns the number of the latest recovery that this node knows of.
 func (m *Map) Recovery() uint64 {
 	if k := m.known.Load(); k != nil {
 		return k.Recovery

@@ -9,18 +9,19 @@ import (
 	"ticketing/domain"
 )
 
-// aliveFor is how long a report is believed. A node that is silent for longer counts as dead for placement only.
+// aliveFor is how long a heartbeat report stays valid. A node that is silent for longer counts as dead, but only for
+// placement.
 const aliveFor = 4 * time.Second
 
 // Reports are the latest heartbeat reports of all nodes, on the leader of the control service. A new leader starts with
 // none.
 type Reports struct {
-	mu    sync.Mutex
-	now   func() time.Time
-	all   func() []string // the members; nil: not known
-	since time.Time       // when this node began to lead control; zero: it does not
-	last  map[string]heard
-	words []DiskFailure // of nodes that a leader before this one has heard
+	mu         sync.Mutex
+	now        func() time.Time
+	all        func() []string // returns the members, or nil if they are unknown
+	since      time.Time       // when this node became the control leader; zero if it is not
+	last       map[string]heard
+	remembered []DiskFailure // as last received from the control leader
 }
 
 // NewReports returns an empty set. members lists the nodes that are expected to report.
@@ -28,8 +29,8 @@ func NewReports(now func() time.Time, members func() []string) *Reports {
 	return &Reports{now: now, all: members}
 }
 
-// DiskFailure is what a node said about its disk. Every node keeps them, because a node that dies of its disk may have
-// led, or may make another one lead, who has not heard it.
+// DiskFailure is a node's report of a stalled disk. Every node keeps a copy, because the failure may cause a change of
+// control leader, and the new leader would never get the report from the failed node.
 type DiskFailure struct {
 	Node        string    `cbor:"1,keyasint"`
 	Incarnation uint64    `cbor:"2,keyasint"`
@@ -42,7 +43,7 @@ type heard struct {
 	report domain.NodeReport
 }
 
-// Lead says whether this node leads control; who begins to has heard nothing yet.
+// Lead records whether this node is the control leader. A change of leadership discards all reports.
 func (r *Reports) Lead(leading bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -54,7 +55,8 @@ func (r *Reports) Lead(leading bool) {
 	}
 }
 
-// warm reports whether this node has heard of everybody who is alive: it has led control for long enough, or all members have reported. held: mu
+// warm reports whether every live node has had a chance to report: this node has led for longer than aliveFor, or all
+// members have reported. r.mu must be held.
 func (r *Reports) warm() bool {
 	if r.since.IsZero() {
 		return false
@@ -69,7 +71,7 @@ func (r *Reports) warm() bool {
 	return len(all) > 0 && !slices.ContainsFunc(all, func(node string) bool { return r.last[node].at.IsZero() })
 }
 
-// Add notes a report.
+// Add records a report. It does nothing unless this node is the control leader.
 func (r *Reports) Add(report domain.NodeReport) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -78,7 +80,7 @@ func (r *Reports) Add(report domain.NodeReport) {
 	}
 }
 
-// Amend replaces what a node said last about one of its groups. That the node is alive is known from its own reports only.
+// Amend replaces the state of one Raft group in a node's latest report. It does not count as a heartbeat.
 func (r *Reports) Amend(node string, g domain.GroupReport) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -89,12 +91,12 @@ func (r *Reports) Amend(node string, g domain.GroupReport) {
 	if !ok || i < 0 {
 		return
 	}
-	h.report.Groups = slices.Clone(h.report.Groups) // others read the one before
+	h.report.Groups = slices.Clone(h.report.Groups) // copy on write: readers share the old slice
 	h.report.Groups[i] = g
 	r.last[node] = h
 }
 
-// Alive reports whether a node was heard of lately; known is false while this node cannot tell.
+// Alive reports whether a node has reported recently. known is false until this node has led for long enough to tell.
 func (r *Reports) Alive(node string) (Alive, known bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -103,7 +105,7 @@ func (r *Reports) Alive(node string) (Alive, known bool) {
 	return Alive, Alive || r.warm()
 }
 
-// Fresh returns the reports that are believed, by node; ok is false while this node has not listened for long enough.
+// Fresh returns the unexpired reports by node. ok is false until every live node has had a chance to report.
 func (r *Reports) Fresh() (live map[string]domain.NodeReport, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -116,14 +118,15 @@ func (r *Reports) Fresh() (live map[string]domain.NodeReport, ok bool) {
 	return live, r.warm()
 }
 
-// sick returns what nodes said last whose disk did not answer. held: mu
-func (r *Reports) sick() (all []DiskFailure) {
+// diskFailures returns the disk failures in the latest reports, and the remembered ones of nodes that have not reported
+// to this leader. r.mu must be held.
+func (r *Reports) diskFailures() (all []DiskFailure) {
 	for node, h := range r.last {
 		if h.report.DiskError != "" {
 			all = append(all, DiskFailure{node, h.report.Incarnation, h.at, h.report.DiskError})
 		}
 	}
-	for _, w := range r.words {
+	for _, w := range r.remembered {
 		if _, ok := r.last[w.Node]; !ok {
 			all = append(all, w)
 		}
@@ -131,26 +134,26 @@ func (r *Reports) sick() (all []DiskFailure) {
 	return all
 }
 
-// DiskFailures returns what others are to remember if this node leads no longer.
+// DiskFailures returns the disk failures that all nodes must remember, in case they become the control leader.
 func (r *Reports) DiskFailures() []DiskFailure {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.sick()
+	return r.diskFailures()
 }
 
-// RememberDiskFailures keeps what control's leader has told.
-func (r *Reports) RememberDiskFailures(words []DiskFailure) {
+// RememberDiskFailures stores the disk failures that the control leader has sent.
+func (r *Reports) RememberDiskFailures(remembered []DiskFailure) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.words = words
+	r.remembered = remembered
 }
 
-// Latest returns what every node said last.
+// Latest returns every node's latest report, including expired ones.
 func (r *Reports) Latest() map[string]placement.Heard {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	out := map[string]placement.Heard{}
-	for _, w := range r.sick() {
+	for _, w := range r.diskFailures() {
 		said := domain.NodeReport{Node: w.Node, Incarnation: w.Incarnation, DiskError: w.DiskError}
 		out[w.Node] = placement.Heard{Report: said, At: w.At.UTC()}
 	}
@@ -167,7 +170,7 @@ type Leader struct {
 	Node    string `cbor:"3,keyasint"`
 }
 
-// Leaders returns who leads, by the reports.
+// Leaders returns the shard leaders according to the unexpired reports.
 func (r *Reports) Leaders() (out []Leader) {
 	live, _ := r.Fresh()
 	for node, report := range live {
@@ -180,7 +183,7 @@ func (r *Reports) Leaders() (out []Leader) {
 	return out
 }
 
-// Unwritable returns the nodes that store nothing more because they are full, or silent while another one is full.
+// Unwritable returns the nodes that are full or unreachable. It returns nil unless at least one live node is full.
 func (r *Reports) Unwritable() (nodes []string) {
 	full := false
 	for node, h := range r.Latest() {

@@ -35,7 +35,7 @@ type lane struct {
 	turn   uint64              // the number of calls so far
 }
 
-// lane returns an endpoint's lane, and creates it if needed. held: mu
+// lane returns an endpoint's lane, and creates it if needed. t.mu must be held.
 func (t *term) lane(name string) *lane {
 	if t.lanes[name] == nil {
 		t.lanes[name] = &lane{name: name, retries: map[domain.ID]backoff{}, shares: map[domain.ID]share{}}
@@ -80,7 +80,7 @@ func (l *lane) failure(r *moderation.ModelRequest, now time.Time) string {
 	return ""
 }
 
-// refill replaces a lane's backlog, fails the requests that cannot be sent, and starts calls. held: mu
+// refill replaces a lane's backlog, fails the requests that cannot be sent, and starts calls. t.mu must be held.
 func (t *term) refill(l *lane, requests []moderation.ModelRequest) {
 	type batch struct {
 		shard int
@@ -105,7 +105,7 @@ func (t *term) refill(l *lane, requests []moderation.ModelRequest) {
 	t.startCalls(l)
 }
 
-// start runs work in a goroutine, and keeps other goroutines away from its requests. held: mu
+// start runs work in a goroutine, and keeps other goroutines away from its requests. t.mu must be held.
 func (t *term) start(decisions []domain.ID, work func()) {
 	for _, id := range decisions {
 		t.active[id] = true
@@ -120,7 +120,7 @@ func (t *term) start(decisions []domain.ID, work func()) {
 	})
 }
 
-// startCalls takes requests from the backlog while the limits allow it. held: mu
+// startCalls takes requests from the backlog while the limits allow it. t.mu must be held.
 func (t *term) startCalls(l *lane) {
 	now := t.Now()
 	for l.endpoint != nil && t.ctx.Err() == nil && !l.pause.waiting(now) {
@@ -218,7 +218,7 @@ func (t *term) complete(l *lane, e *moderation.StoredModelEndpoint, r *moderatio
 	return c.answer.Verdict != "" && details(cmp.Or(c.endpointErr, c.textErr)).Kind != modelclient.RateLimited
 }
 
-// observe updates the status, the breaker and the backoffs after a call. held: mu
+// observe updates the status, the breaker and the backoffs after a call. t.mu must be held.
 func (t *term) observe(l *lane, r *moderation.ModelRequest, c *call) {
 	now := t.Now()
 	if c.answer.Failure == "" {

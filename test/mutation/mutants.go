@@ -167,7 +167,7 @@ var mutants = []mutant{
 	{"9", "A node keeps running under an outdated incarnation", "node/cluster_map.go",
 		"self.Incarnation > n.record.Incarnation:", "false:", "./node", "TestBelongs"},
 	{"14", "An empty data directory bootstraps a cluster by itself", "node/node.go",
-		"case foundsItself(n.cfg):", "case true:", "./test/contract", "TestNoClusterByItself"},
+		"case autoBootstraps(n.cfg):", "case true:", "./test/contract", "TestNoClusterByItself"},
 	{"14", "A former cluster member bootstraps a second cluster", "node/config_check.go",
 		"cfg.Dev && !cfg.Clustered()", "cfg.Dev", "./node", "TestNoSecondCluster"},
 	{"15", "The last good version does not evaluate an item that the active version failed on", "plugins/host/judge.go",
