@@ -46,10 +46,6 @@ func (l *lagMonitor) look(n *Node, now time.Time) {
 // Behind implements gateway.Health.
 func (n *Node) Behind() bool { return n.lag.behind.Load() || n.store.Hangs() }
 
-// AwaitReadModel returns once the read model has finished the change in progress. Test servers call it before each
-// request.
-func (n *Node) AwaitReadModel() { n.query.AwaitChange() }
-
 // dismissListeners ends the event streams while the disk is stalled, until running ends. This node receives no changes
 // during a stall, so clients should reconnect to another one.
 func (n *Node) dismissListeners(running context.Context) {

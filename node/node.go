@@ -197,6 +197,7 @@ type Node struct {
 	running      sync.WaitGroup
 	revoked      *credentials.Revocations
 	caught       chan struct{} // closed when caughtUp first succeeds
+	idleWaits    sync.RWMutex  // read-locked by WaitIdle, so that Close can wait for it
 	closing      sync.Once
 	closeErr     error
 }

@@ -24,6 +24,8 @@ func (n *Node) Close(ctx context.Context) error {
 		n.handOver()
 		n.stop() // stops the background goroutines
 		n.running.Wait()
+		n.idleWaits.Lock()
+		defer n.idleWaits.Unlock()
 		if n.query != nil {
 			errs = append(errs, n.query.Close())
 		}

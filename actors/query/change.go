@@ -139,13 +139,6 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 	return err
 }
 
-// AwaitChange returns once the change in progress, if any, is visible everywhere. An item's new state can be read a
-// moment before the lists, the totals and the search index have it.
-func (p *Projection) AwaitChange() {
-	p.write.Lock()
-	defer p.write.Unlock()
-}
-
 // Load takes a part of a consistent view of a producer's state, as events that carry whole items. Items that are not
 // later than what is known change nothing. The cursor stays: Loaded moves it.
 func (p *Projection) Load(s Source, events []domain.Event) error {

@@ -23,11 +23,14 @@ type Revocations struct {
 	// whole holds, for each log, the start time of the last poll that reached the end of the leader's log. It is in
 	// nanoseconds after began, or 0 if there was no such poll.
 	whole []atomic.Int64
+	// applied holds, for each log, the cursor up to which the gateway has the revocations. It is nil while pending.
+	applied []atomic.Pointer[shard.Cursor]
 }
 
 // NewRevocations returns the state for a users service with that many shards.
 func NewRevocations(shards int) *Revocations {
-	r := &Revocations{began: time.Now(), whole: make([]atomic.Int64, shards)}
+	r := &Revocations{began: time.Now(), whole: make([]atomic.Int64, shards),
+		applied: make([]atomic.Pointer[shard.Cursor], shards)}
 	r.pending.Store(int64(shards))
 	return r
 }
@@ -86,6 +89,7 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 	r.pending.Add(-1)
 	wait := time.Duration(0) // the first poll returns at once, so that the log is current sooner
 	for ctx.Err() == nil {
+		r.applied[index].Store(new(at))
 		asked := time.Since(r.began)
 		evs, upto, whole, err := f.Logs.PollNewest(ctx, users.Name, index, c, at, wait)
 		wait = 0
@@ -104,6 +108,21 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 			backOff(ctx)
 		}
 	}
+}
+
+// Applied reports whether the gateway knows every revocation that the logs contain now.
+func (r *Revocations) Applied(ctx context.Context, logs EventLogs) bool {
+	for i := range r.applied {
+		at := r.applied[i].Load()
+		if at == nil {
+			return false
+		}
+		c := shard.Consumer{Service: RevocationConsumer, Shard: i, Want: Revokes}
+		if evs, _, _, err := logs.PollNewest(ctx, users.Name, i, c, *at, 0); err != nil || len(evs) > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // load applies the recent revocations, and returns how far it has read. It retries until it succeeds or ctx ends.

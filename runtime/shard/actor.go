@@ -127,6 +127,7 @@ type Actor struct {
 	parked   atomic.Int64        // number of dead letters
 	pullers  sync.WaitGroup      // also tracks the actor's other goroutines
 	Stats    Stats
+	passed   sync.Map // from logID to the latest passedRange
 	lead     atomic.Bool
 	gainErr  atomic.Pointer[error] // why the shard does not lead although its replica does, or nil
 	yielded  time.Time             // time of the last leadership transfer after Gain failed

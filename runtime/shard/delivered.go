@@ -14,6 +14,33 @@ func (a *Actor) Delivered(ctx context.Context) (bool, error) {
 
 // DeliveredFrom is like [Actor.Delivered], but reads the logs from source.
 func (a *Actor) DeliveredFrom(ctx context.Context, source Source) (bool, error) {
+	return a.delivered(ctx, source, func(_ *Subscription, _ int, stored Cursor) Cursor { return stored })
+}
+
+// Processed is [Actor.Delivered], except that a leader does not wait for its cursors to move past events that had no
+// effect. That commit is deferred by lazyTime.
+func (a *Actor) Processed(ctx context.Context) (bool, error) {
+	return a.delivered(ctx, a.cfg.Source, func(sub *Subscription, producer int, stored Cursor) Cursor {
+		v, _ := a.passed.Load(logID{sub.Producer, producer})
+		if r, ok := v.(passedRange); ok && r.from == stored && a.Leading() {
+			return r.upto
+		}
+		return stored
+	})
+}
+
+// logID names the event log of one producer shard.
+type logID struct {
+	service string
+	shard   int
+}
+
+// A passedRange is a part of a log whose events had no effect. It is obsolete once the stored cursor has left from.
+type passedRange struct{ from, upto Cursor }
+
+// delivered reports whether no subscribed log has a wanted event after the cursor that start returns for it.
+func (a *Actor) delivered(ctx context.Context, source Source,
+	start func(sub *Subscription, producer int, stored Cursor) Cursor) (bool, error) {
 	spec := a.cfg.Spec()
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 	for i := range spec.Subscriptions {
@@ -22,7 +49,7 @@ func (a *Actor) DeliveredFrom(ctx context.Context, source Source) (bool, error) 
 			Want: func(ev *domain.Event) bool { return sub.wants(ev, a.cfg.Index, a.cfg.Shards) }}
 		for producer := range sub.producers(a.cfg.Shards) {
 			at := v.cursor(sub.Producer, producer)
-			evs, _, err := source.Poll(ctx, sub.Producer, producer, consumer, at, at.Seq, 0)
+			evs, _, err := source.Poll(ctx, sub.Producer, producer, consumer, start(sub, producer, at), at.Seq, 0)
 			if err != nil || len(evs) > 0 {
 				return false, err
 			}

@@ -157,6 +157,7 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 	}
 	if p.passed = out.passed; p.passed {
 		p.durable, p.seen = out.cursor, upto // the first part of a split delivery has moved the cursor
+		p.a.passed.Store(logID{p.sub.Producer, p.shard}, passedRange{p.durable, p.seen})
 		return nil
 	}
 	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()

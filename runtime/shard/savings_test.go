@@ -48,6 +48,10 @@ func TestEventsWithoutEffectShareAnEntry(t *testing.T) {
 			return ok
 		}
 		say(strings.Repeat("dull ", 20))
+		synctest.Wait()
+		if processed, err := w.actors["tally"].Processed(t.Context()); !processed || delivered() {
+			t.Errorf("before the cursor follows: processed %t, delivered %t, %v", processed, delivered(), err)
+		}
 		eventually(t, "the cursor follows", delivered)
 		synctest.Wait()
 		if n := w.actors["tally"].Stats.Entries.Load(); n != 1 || heard.Load() != 20 {

@@ -32,6 +32,8 @@ type Site struct {
 	URL      string
 	Operator *client.Client
 	Node     *node.Node
+
+	barrier *barrier
 }
 
 // Start starts a server that ends with the test.
@@ -65,8 +67,9 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 	if err != nil {
 		tb.Fatal(err)
 	}
+	b := &barrier{tb: tb, node: n}
 	if _, isTest := tb.(*testing.T); isTest { // benchmarks measure the real latency
-		ln = orderedListener{ln, n}
+		ln = barrierListener{ln, b}
 	}
 	done := make(chan error, 1)
 	go func() { done <- n.Serve(ln) }()
@@ -78,7 +81,7 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 			tb.Error(err)
 		}
 	})
-	s := &Site{URL: "http://" + ln.Addr().String(), Node: n}
+	s := &Site{URL: "http://" + ln.Addr().String(), Node: n, barrier: b}
 	s.Operator = s.Client("", "")
 	if err := s.Operator.SignIn(tb.Context(), OperatorEmail, OperatorPassword); err != nil {
 		tb.Fatal(err)
