@@ -3,6 +3,9 @@
 // A client acts as one user of one server, or anonymously. [Client.SignIn] obtains tokens, which the client refreshes
 // automatically. Every write carries an Idempotency-Key, so the client can safely retry it with the same key when the
 // server is busy or asks it to wait. Retries stop when the context ends. Error responses are returned as [*Error].
+//
+// A client reads its own writes: it sends the positions of its recent writes with every read. To read another client's
+// write, pass that write's [Meta].Position in a [Page].
 package client
 
 import (
@@ -63,6 +66,7 @@ type Client struct {
 	format  domain.TextFormat
 	space   string
 	agent   string
+	writes  recentWrites
 
 	renewing sync.Mutex // one renewal at a time: a refresh token works once
 	mu       sync.Mutex
@@ -189,6 +193,9 @@ func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Re
 	set("Idempotency-Key", r.key)
 	set("If-Match", r.match)
 	set("Position", r.position)
+	if r.position == "" && r.method == http.MethodGet {
+		c.writes.send(req.Header, time.Now())
+	}
 	if r.stale {
 		set("Allow-Stale", "1")
 	}
@@ -212,6 +219,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 		return reply{}, c.unanswered(err)
 	}
 	defer resp.Body.Close()
+	c.writes.record(resp.Header, time.Now())
 	rep := reply{resp.StatusCode, resp.Header}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxReply))
 	if err != nil {
@@ -320,7 +328,7 @@ func refusal(resp *http.Response, body []byte) error {
 type Page struct {
 	Limit    int    // 1 to 100; 0: the server's default
 	Cursor   string // Next of the page before
-	Position string // Meta.Position of a write that the list shall show
+	Position string // Meta.Position of a write to wait for; empty means this client's recent writes
 
 	// What follows is for lists of posts and of comments; servers of before it do not heed it.
 	Newest bool        // comments, newest first

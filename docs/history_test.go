@@ -9,7 +9,7 @@ import (
 
 var (
 	formatNumber = regexp.MustCompile(`(?i)\bformats?(\]\([^)]*\))?\s+(is\s+|to\s+)?\d`)
-	releaseHash  = regexp.MustCompile(`\b(c03cc67|916abab|bfddd1e)|(?i:release|commit)\s+[0-9a-f]{7,40}\b`)
+	releaseHash  = regexp.MustCompile(`\b(c03cc67|916abab|bfddd1e|c476376)|(?i:release|commit)\s+[0-9a-f]{7,40}\b`)
 )
 
 // TestOnlyUpgradesNamesVersions keeps the pages about the current product. A new server has every feature, so cluster

@@ -363,6 +363,7 @@ func (n *Node) answerFeeds() {
 	answer(n, callPoll, f.poll)
 	answer(n, callAck, f.ack)
 	answer(n, callLog, f.bounds)
+	answer(n, callEffects, n.effects)
 	n.peers.Handle(exportPurpose, f.export)
 }
 

@@ -114,6 +114,7 @@ type Options struct {
 	deliverOnly bool
 
 	wrapModeration func(shard.Spec) shard.Spec // for tests: makes the service behave like another release's
+	beforeProject  func()                      // for tests: runs before the read model applies events
 }
 
 // Node is a running node.
@@ -449,6 +450,6 @@ func (n *Node) Services() gateway.Services {
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
 		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
-		ImageDecoder: n.imageDecoder,
+		ImageDecoder: n.imageDecoder, Positions: newPositionWaiter(n),
 	}
 }

@@ -28,6 +28,7 @@ const (
 	callReachOut
 	callAwaitAudit
 	callCancel
+	callEffects
 )
 
 type nothing struct{}

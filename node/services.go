@@ -94,7 +94,7 @@ var projected = []string{users.Name, posts.Name, comments.Name, tickets.Name}
 // follow starts the local event consumers, which are not replicated: the read model, the raid detector and the session
 // revocations. It also starts the cleanup jobs.
 func (n *Node) follow(running context.Context) {
-	p := projection{n.query, n.opts.Trace, n.throttle}
+	p := projection{n.query, n.opts.Trace, n.throttle, n.opts.beforeProject}
 	for _, service := range projected {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() { shard.Follow(running, p, queryName, feeds{n}, service, i, n.log) })
@@ -199,6 +199,7 @@ type projection struct {
 	*query.Projection
 	trace    *trace.Tracer
 	throttle *backpressure.Throttle
+	before   func() // may be nil
 }
 
 func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
@@ -207,6 +208,9 @@ func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
 }
 
 func (p projection) Apply(producer string, index int, from shard.Cursor, evs []domain.Event, to shard.Cursor) error {
+	if p.before != nil {
+		p.before()
+	}
 	if done := p.trace.Delivered(producer, queryName, false, evs); done != nil {
 		defer done()
 	}

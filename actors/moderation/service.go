@@ -85,14 +85,15 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opAdvanceReevaluation, advanceReevaluationCursor),
 		}, s.qualityHandlers(), s.erasureHandlers(), s.investigationHandlers(), imageHandlers()),
 		Subscriptions: []shard.Subscription{{
-			Producer: "posts", Route: shard.ByAuthor,
+			// New content is pending until the rules have run, so its author's reads do not wait for them.
+			Producer: "posts", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvPostCreated},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvPostCreated: shard.On(s.postCreated),
 				domain.EvPostEdited:  shard.On(s.postEdited),
 				domain.EvPostDeleted: shard.On(s.postDeleted),
 			},
 		}, {
-			Producer: "comments", Route: shard.ByAuthor,
+			Producer: "comments", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvCommentCreated},
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvCommentCreated: shard.On(s.commentCreated),
 				domain.EvCommentEdited:  shard.On(s.commentEdited),

@@ -16,6 +16,9 @@
 const RETRY_STATUSES = [429, 502, 503, 504]
 const MAX_RETRY_AFTER_SECONDS = 60
 const SIGNATURE_TOLERANCE_SECONDS = 300
+const MAX_POSITIONS = 64
+// Without a limit, a position in a log that was lost would delay every later read.
+const POSITION_LIFETIME_MS = 60_000
 
 /** The base class of this package's errors. */
 export class TicketingError extends Error {
@@ -49,10 +52,35 @@ export class ApiError extends TicketingError {
 	}
 }
 
-/** Calls one space of a server. Methods throw {@link ApiError} or {@link ConnectionError}. */
+/** Keeps the newest position of each event log. */
+class RecentWrites {
+	/** @type {Map<string, {epoch: bigint, number: bigint, expiry: number}>} */
+	#logs = new Map()
+
+	/** @param {string} header The Position header of a response. */
+	record(header) {
+		const now = Date.now()
+		for (const match of header.matchAll(/([a-z]+\/\d+)@(\d+):(\d+)/g)) {
+			const log = match[1], epoch = BigInt(match[2]), number = BigInt(match[3])
+			const old = this.#logs.get(log)
+			if (old && old.expiry > now && (old.epoch === epoch ? old.number > number : old.epoch > epoch)) continue
+			this.#logs.delete(log) // so that the newest comes last
+			this.#logs.set(log, { epoch, number, expiry: now + POSITION_LIFETIME_MS })
+		}
+	}
+
+	/** Returns the Position header for a read. */
+	header() {
+		const current = [...this.#logs].filter(([, p]) => p.expiry > Date.now()).slice(-MAX_POSITIONS)
+		return current.map(([log, p]) => `${log}@${p.epoch}:${p.number}`).join(",")
+	}
+}
+
+/** Calls one space of a server, and reads its own writes. Methods throw {@link ApiError} or {@link ConnectionError}. */
 export class Client {
 	#options
 	#space
+	#writes = new RecentWrites()
 
 	/** @param {ClientOptions} options */
 	constructor({ url, key, space, timeoutMs = 30_000, maxRetries = 2 }) {
@@ -240,11 +268,16 @@ export class Client {
 	async #send(method, path, body, retries = this.#options.maxRetries) {
 		const headers = new Headers({ Authorization: `Bearer ${this.#options.key}` })
 		if (method !== "GET") headers.set("Idempotency-Key", crypto.randomUUID())
+		const position = method === "GET" && this.#writes.header()
+		if (position) headers.set("Position", position)
 		if (body) headers.set("Content-Type", "application/json")
 		const request = { method, headers, body: JSON.stringify(body) }
 		for (let attempt = 0; ; attempt++) {
 			const result = await attemptRequest(this.#options.url + path, request, this.#options.timeoutMs)
-			if (!(result instanceof Error)) return result
+			if (!(result instanceof Error)) {
+				this.#writes.record(result.position)
+				return result
+			}
 			const seconds = retryDelay(result, attempt)
 			if (attempt >= retries || seconds > MAX_RETRY_AFTER_SECONDS) throw result
 			await new Promise((resolve) => setTimeout(resolve, seconds * 1000))
@@ -262,7 +295,8 @@ async function attemptRequest(url, request, timeoutMs) {
 		const response = await fetch(url, { ...request, redirect: "manual", signal: AbortSignal.timeout(timeoutMs) })
 		const text = await response.text()
 		if (response.ok) {
-			return { status: response.status, body: [202, 204].includes(response.status) ? undefined : JSON.parse(text) }
+			const body = [202, 204].includes(response.status) ? undefined : JSON.parse(text)
+			return { status: response.status, body, position: response.headers.get("Position") ?? "" }
 		}
 		const isProblem = response.headers.get("Content-Type")?.startsWith("application/problem+json")
 		return new ApiError(response, isProblem ? JSON.parse(text) : {})

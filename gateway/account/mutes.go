@@ -20,9 +20,6 @@ func (g *Handlers) MutedAuthors(c *edge.Call) ([]domain.Author, error) {
 
 // ListMutes lists the accounts that the caller has muted.
 func (g *Handlers) ListMutes(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	authors, err := g.MutedAuthors(c)
 	if err != nil {
 		return err

@@ -277,9 +277,6 @@ type accountView struct {
 }
 
 func (g *Handlers) AccountPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	return g.showAccount(c, http.StatusOK, c.Who.Name, nil)
 }
 

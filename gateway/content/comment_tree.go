@@ -42,9 +42,6 @@ func queryID(c *edge.Call, name string) (domain.ID, error) {
 
 // Tree reads a page of a post's comment tree. It takes the cursor from ?cursor=, and seals the cursors of the page.
 func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (domain.TreePage, error) {
-	if err := c.AwaitPosition(); err != nil {
-		return domain.TreePage{}, err
-	}
 	scope := "tree/" + post.String()
 	page, err := c.Page(scope)
 	if err != nil {

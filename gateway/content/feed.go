@@ -65,9 +65,6 @@ func (f *feedCache) put(version uint64, k feedKey, page *feedPage) {
 }
 
 func (g *Handlers) ListFeed(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	choice, scope, err := c.Choice()
 	if err != nil {
 		return err
@@ -159,9 +156,6 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 
 // thread reads a post with a page of its comments.
 func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next string, err error) {
-	if err := c.AwaitPosition(); err != nil {
-		return t, "", err
-	}
 	choice, scope := domain.Page{}, ""
 	if !c.Route.Page {
 		if choice, scope, err = c.SortedChoice(); err != nil {

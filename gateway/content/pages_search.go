@@ -108,9 +108,6 @@ func (s *searchView) Kept() url.Values {
 func (s *searchView) Narrow() bool { return len(s.Kept()) > 0 }
 
 func (g *Handlers) SearchPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	s, err := searchOf(c)
 	if err != nil {
 		return err

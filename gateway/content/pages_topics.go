@@ -88,9 +88,6 @@ func (g *Handlers) pageScope(c *edge.Call) (domain.Scope, []spaceLabel, error) {
 
 // FeedPage shows the topic list of the home page or of one space.
 func (g *Handlers) FeedPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	active, err := g.orderOf(c)
 	if err != nil {
 		return err

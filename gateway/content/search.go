@@ -95,9 +95,6 @@ func (g *Handlers) searchScope(c *edge.Call, s *search) (*domain.Scope, error) {
 
 // Search answers items: each is {"post": …} or {"comment": …}.
 func (g *Handlers) Search(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	s, err := searchOf(c)
 	if err != nil {
 		return err

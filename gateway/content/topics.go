@@ -17,9 +17,6 @@ func spaceScope(c *edge.Call) domain.Scope {
 // forumScope covers the default space and every other space that the caller can read and that has topics. It also
 // returns those other spaces, sorted by slug.
 func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain.Space, err error) {
-	if err := awaitUnlessLate(c); err != nil { // the caller's last write may be a space's first topic
-		return scope, nil, err
-	}
 	self := c.Self().Viewer()
 	var roles map[string]domain.Roles
 	if g.AnySpace() {
@@ -43,19 +40,8 @@ func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain
 	return scope, spaces, nil
 }
 
-// awaitUnlessLate waits for the caller's last write, unless an earlier wait of this request has timed out.
-func awaitUnlessLate(c *edge.Call) error {
-	if c.Late {
-		return nil
-	}
-	return c.AwaitPosition()
-}
-
 // topics reads the page of a topic list that ?tag=, ?cursor= and ?limit= select, and seals its cursor.
 func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain.TopicPage, error) {
-	if err := awaitUnlessLate(c); err != nil {
-		return domain.TopicPage{}, err
-	}
 	tag, err := tagFilter(c)
 	if err != nil {
 		return domain.TopicPage{}, err

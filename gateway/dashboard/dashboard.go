@@ -12,9 +12,6 @@ import (
 
 // OwnPosts lists the caller's posts, each with its status and the reason.
 func (g *Handlers) OwnPosts(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	only, err := c.Status()
 	if err != nil {
 		return err
@@ -37,9 +34,6 @@ func (g *Handlers) OwnPosts(c *edge.Call) error {
 
 // OwnComments lists the caller's comments, each with its status and the reason.
 func (g *Handlers) OwnComments(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	only, err := c.Status()
 	if err != nil {
 		return err
@@ -88,9 +82,6 @@ func noticeOf(n *domain.Notice) api.Notice {
 
 // Notices lists what happened to what is the caller's.
 func (g *Handlers) Notices(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	const scope = "notices"
 	page, err := c.Page(scope)
 	if err != nil {

@@ -54,9 +54,6 @@ func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
 
 func (g *Handlers) DashboardPage(c *edge.Call) error {
 	const op = "gateway.dashboardPage"
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	first := domain.Page{Limit: dashboardLength}
 	posts, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, first)
 	if err != nil {
@@ -84,9 +81,6 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 }
 
 func (g *Handlers) NoticesPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	page, err := c.Page("my-notices")
 	if err != nil {
 		return err
@@ -158,9 +152,6 @@ func only(c *edge.Call) (domain.Status, string, error) {
 
 // ownPage shows a list of one's own things; read fills it in.
 func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.Context, domain.Status, domain.Page, *ownList) (string, error)) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	status, text, err := only(c)
 	if err != nil {
 		return err

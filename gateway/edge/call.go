@@ -41,7 +41,7 @@ type Call struct {
 	cancel   context.CancelFunc
 	span     trace.Span // nil if the request is not traced
 	stale    bool       // stale reads are allowed
-	Late     bool       // query has not seen the request's position in time
+	Late     bool       // the wait for the request's position failed
 	// staleUsed reports whether a stale read occurred. It is nil before the first service call, or if stale is false.
 	staleUsed func() bool
 	tagged    bool      // the response already has an ETag
@@ -49,13 +49,17 @@ type Call struct {
 	few       [3]string // initial backing array of read
 
 	audit *auditDraft // nil: the request is not recorded in the audit log
+
+	written  domain.Positions  // of all commands that the request has sent
+	position domain.Position   // see [Call.SetPosition]
+	missed   []domain.Position // the positions that the request waited for, if the wait failed
 }
 
 // Context returns the context for service calls, which has the route's timeout. The embedded RequestCtx is unsuitable:
 // fasthttp reuses it, and cancels it only when the server stops.
 func (c *Call) Context() context.Context {
 	if c.ctx == nil {
-		parent := context.Background()
+		parent := domain.WithPositions(context.Background(), &c.written)
 		if c.span != nil {
 			parent = trace.ContextWithSpan(parent, c.span)
 		}
@@ -268,25 +272,9 @@ func (c *Call) Send(status int, b []byte) {
 
 var (
 	TypeJSON    = []byte("application/json")
-	hdrPosition = []byte("Position")
 	HdrETag     = []byte("ETag")
 	hdrLocation = []byte("Location")
 )
-
-// SetPosition says how far query must be to show what was just written: a page's answer is a redirect, and the browser
-// brings the position along to where it leads.
-func (c *Call) SetPosition(p domain.Position) {
-	if p.Service == "" {
-		return
-	}
-	var buf [64]byte
-	b := appendPosition(buf[:0], p)
-	if c.Route.Page {
-		c.Edge.WriteCookie(c, c.Edge.hostCookie(positionCookie), string(b), positionAge)
-	} else {
-		c.Response.Header.SetCanonical(hdrPosition, b)
-	}
-}
 
 // SetETag sets the ETag to a resource's version, which clients can send back in If-Match.
 func (c *Call) SetETag(version uint64) {

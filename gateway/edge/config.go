@@ -71,6 +71,8 @@ type Services struct {
 	Imports    domain.ImportService
 	Scorer     Scorer // nil: the Perspective API is unavailable
 
+	Positions PositionWaiter // nil: reads wait only for Query
+
 	Investigations domain.InvestigationService
 
 	ImageDecoder domain.ImageDecoder

@@ -176,20 +176,6 @@ func FuzzCursor(f *testing.F) {
 	})
 }
 
-func FuzzPosition(f *testing.F) {
-	for _, s := range []string{"posts/1@2:3", "posts/0@0:0", "a/1023@18446744073709551615:1", "", "/@:", "posts/01@2:3"} {
-		f.Add([]byte(s))
-	}
-	f.Fuzz(func(t *testing.T, b []byte) {
-		p, err := parsePosition(b)
-		if err != nil {
-			clientsFault(t, err)
-		} else if string(appendPosition(nil, p)) != string(b) {
-			t.Errorf("%q reads as %+v", b, p)
-		}
-	})
-}
-
 func FuzzIdempotencyKey(f *testing.F) {
 	for _, s := range []string{"12345678", `"12345678"`, "", `""""""""`, "a b c d e f"} {
 		f.Add(s)

@@ -4,119 +4,145 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"strconv"
 	"time"
 
 	"ticketing/domain"
 )
 
 const (
-	positionWait   = 2 * time.Second // how long a read waits for the position that it names
+	positionWait   = 2 * time.Second // the longest that a request waits for its position
 	positionCookie = "position"
-	positionAge    = 10 // seconds that a page remembers what was written
+	positionAge    = 10 // the cookie's lifetime, in seconds
+
+	// A cookie cannot contain the comma that separates positions in the header.
+	headerSeparator, cookieSeparator = ',', '|'
 )
 
-// Show waits, bounded, until this node shows what was written at a position. In vain is no fault: the page is then a little old.
-func (c *Call) Show(p domain.Position) {
-	ctx, cancel := context.WithTimeout(c.Context(), positionWait)
-	defer cancel()
-	_ = c.Edge.Services.Query.Wait(ctx, p)
+var hdrPosition = []byte("Position")
+
+// PositionWaiter provides read-your-writes consistency.
+type PositionWaiter interface {
+	// WaitForEffects returns when this node shows the writes at the positions, and their effects in other services.
+	// It returns Unavailable if ctx ends first.
+	WaitForEffects(ctx context.Context, written []domain.Position) error
 }
 
-// errNothingNewer answers a live part of a page that would be older than what the page was told of: 204.
+// errNothingNewer becomes a 204, which tells a page to keep the fragment that it wanted to refresh.
 var errNothingNewer = errors.New("gateway: the change is not visible on this node yet")
 
-// AwaitPosition waits, bounded, until this node has seen what the request's Position header names, or a page's cookie.
-// In vain is no fault: the answer is then as fresh as it can be, and says that it may be old. A part of a page that is
-// read again because of an event waits for that, too, and is better left as it is than taken from a node that lags.
-func (c *Call) AwaitPosition() error {
+var errPosition = domain.Errorf(domain.BadRequest,
+	"The Position header must be an event ID, or list up to %d positions of the form service/shard@epoch:seq.",
+	domain.MaxPositions)
+
+// awaitPosition delays a read until this node shows the writes in its Position header or cookie. After a timeout, the
+// request is served anyway and marked as stale. API writes do not wait.
+func (c *Call) awaitPosition() error {
+	if !c.Route.Page && !c.Route.ReadModel && c.Route.Method != "GET" {
+		return nil
+	}
+	// Each header line is a list. Clients send several lines, because earlier releases accept only one position in each.
+	value := bytes.Join(c.Request.Header.PeekAll("Position"), []byte{headerSeparator})
 	if !c.Route.Page {
-		return c.await(c.Request.Header.PeekBytes(hdrPosition))
+		return c.await(value, headerSeparator)
 	}
-	h := c.Request.Header.PeekBytes(hdrPosition)
-	if len(h) == 0 {
-		h, _ = OneCookie(&c.Request.Header, c.Edge.hostCookie(positionCookie))
+	if len(value) > 0 {
+		_ = c.await(value, headerSeparator) // a page ignores a malformed value, which its reader cannot correct
+	} else if c.Route.Access != Open { // assets need not wait
+		value, _ = OneCookie(&c.Request.Header, c.Edge.hostCookie(positionCookie))
+		_ = c.await(value, cookieSeparator)
 	}
-	_ = c.await(h) // nobody typed it
-	if event := c.Request.Header.Peek("Last-Event-ID"); len(event) > 0 && c.await(event) == nil && c.Late {
+	event := c.Request.Header.Peek("Last-Event-ID")
+	if len(event) > 0 && c.await(event, headerSeparator) == nil && c.Late {
 		return errNothingNewer
 	}
 	return nil
 }
 
-// await waits for a position, or for all that a stream had told at an event.
-func (c *Call) await(h []byte) error {
-	if len(h) == 0 {
+// await waits for a list of positions, or for an event ID. It sets Late if the wait fails.
+func (c *Call) await(value []byte, separator byte) error {
+	if len(value) == 0 {
 		return nil
 	}
 	wait := positionWait
 	if c.stale && c.Edge.Behind() {
 		wait = staleWait
 	}
-	ctx, cancel := context.WithTimeout(c.Context(), wait)
+	ctx, cancel := context.WithTimeout(context.Background(), wait)
 	defer cancel()
-	err := c.Edge.shown(ctx, h)
+	var positions []domain.Position
+	var err error
+	if bytes.IndexByte(value, '/') < 0 { // only a position has a slash
+		err = c.Edge.Services.Query.WaitShown(ctx, string(value))
+	} else if positions, err = domain.ParsePositions(string(value), string(separator)); err == nil {
+		err = c.Edge.waitForEffects(ctx, positions)
+	}
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Invalid, domain.BadRequest:
-		return err
+		return errPosition
 	default:
-		c.Late = true
+		c.Late, c.missed = true, positions
 	}
 	return nil
 }
 
-// shown returns when this node shows what a Position header names. Only a position has a slash.
-func (g *Edge) shown(ctx context.Context, h []byte) error {
-	if bytes.IndexByte(h, '/') < 0 {
-		err := g.Services.Query.WaitShown(ctx, string(h))
-		if domain.KindOf(err) == domain.BadRequest {
-			return errPosition
-		}
-		return err
+func (g *Edge) waitForEffects(ctx context.Context, positions []domain.Position) error {
+	if g.Services.Positions != nil {
+		return g.Services.Positions.WaitForEffects(ctx, positions)
 	}
-	p, err := parsePosition(h)
-	if err != nil {
-		return err
-	}
-	return g.Services.Query.Wait(ctx, p)
-}
-
-var errPosition = domain.Errorf(domain.BadRequest,
-	"The Position header must have the form service/shard@epoch:seq, or be an event ID.")
-
-// appendPosition writes the header's form: service/shard@epoch:seq, such as "comments/3@7:1042".
-func appendPosition(b []byte, p domain.Position) []byte {
-	b = append(b, p.Service...)
-	b = append(b, '/')
-	b = strconv.AppendInt(b, int64(p.Shard), 10)
-	b = append(b, '@')
-	b = strconv.AppendUint(b, p.Epoch, 10)
-	b = append(b, ':')
-	return strconv.AppendUint(b, p.Seq, 10)
-}
-
-// parsePosition reads what appendPosition writes, in its one spelling.
-func parsePosition(h []byte) (domain.Position, error) {
-	service, rest, ok1 := bytes.Cut(h, []byte{'/'})
-	shard, rest, ok2 := bytes.Cut(rest, []byte{'@'})
-	epoch, seq, ok3 := bytes.Cut(rest, []byte{':'})
-	if !ok1 || !ok2 || !ok3 || len(service) == 0 || len(service) > 16 || len(h) > 80 {
-		return domain.Position{}, errPosition
-	}
-	for _, c := range service {
-		if c < 'a' || c > 'z' {
-			return domain.Position{}, errPosition
+	for _, p := range positions {
+		if err := g.Services.Query.Wait(ctx, p); err != nil {
+			return err
 		}
 	}
-	p := domain.Position{Service: string(service)}
-	n, err1 := strconv.ParseUint(string(shard), 10, 16)
-	p.Shard = int(n)
-	var err2, err3 error
-	p.Epoch, err2 = strconv.ParseUint(string(epoch), 10, 64)
-	p.Seq, err3 = strconv.ParseUint(string(seq), 10, 64)
-	if err1 != nil || err2 != nil || err3 != nil || p.Shard >= domain.Slots || string(appendPosition(nil, p)) != string(h) {
-		return domain.Position{}, errPosition
+	return nil
+}
+
+// Show waits until this node shows a write of this request, for a handler that reads it back. It gives up silently
+// after two seconds.
+func (c *Call) Show(positions ...domain.Position) {
+	ctx, cancel := context.WithTimeout(c.Context(), positionWait)
+	defer cancel()
+	_ = c.Edge.waitForEffects(ctx, positions)
+}
+
+// SetPosition names the request's main write. The pipeline collects the positions of all commands by itself, but can
+// send only this one before format 8.
+func (c *Call) SetPosition(p domain.Position) {
+	if p.Service != "" {
+		c.position = p
+		c.written.Add(p)
 	}
-	return p, nil
+}
+
+// sendPosition returns the positions of the request's writes: in the Position header, or for a page in a cookie that
+// the browser sends with its next requests.
+func (c *Call) sendPosition() {
+	redirects := c.Response.StatusCode()/100 == 3 // such as the return from an identity provider
+	if c.position.Service == "" && (c.Route.Method == "GET" && !redirects || c.Route.ExternalAPI) {
+		return
+	}
+	positions := c.written.List()
+	switch {
+	case len(positions) == 0 || !c.Edge.Knows(domain.Format8):
+		if c.position.Service == "" {
+			return
+		}
+		positions = []domain.Position{c.position}
+	case len(c.missed) > 0: // the new cookie replaces one whose writes are not visible yet
+		for _, p := range c.missed {
+			c.written.Add(p)
+		}
+		positions = c.written.List()
+	}
+	if excess := len(positions) - domain.MaxPositions; excess > 0 {
+		c.Show(positions[:excess]...)
+		positions = positions[excess:]
+	}
+	if c.Route.Page {
+		value := domain.FormatPositions(positions, string(cookieSeparator))
+		c.Edge.WriteCookie(c, c.Edge.hostCookie(positionCookie), value, positionAge)
+	} else {
+		c.Response.Header.SetBytesK(hdrPosition, domain.FormatPositions(positions, string(headerSeparator)))
+	}
 }

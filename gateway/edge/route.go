@@ -132,6 +132,9 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 		}
 		if err := g.run(c); err != nil {
 			g.fail(c, err)
+			if c.Late { // a 404 may be as stale as a list
+				c.markStale()
+			}
 		}
 		if !rt.DeprecatedSince.IsZero() {
 			deprecate(ctx, rt.DeprecatedSince)
@@ -169,7 +172,10 @@ func (g *Edge) run(c *Call) error {
 func (g *Edge) dispatch(c *Call) error {
 	suspect := forgeable(c)
 	// Authentication errors are returned after the rate limit, so that failures are charged to the client's address.
-	err := c.askStale()
+	err := c.readAllowStale()
+	if err == nil {
+		err = c.awaitPosition() // first, because the caller's roles and the request's space may depend on the write
+	}
 	if err == nil {
 		err = g.authenticate(c)
 	}
@@ -200,6 +206,7 @@ func (g *Edge) dispatch(c *Call) error {
 		return err
 	}
 	c.markStale()
+	c.sendPosition()
 	g.markSent(c)
 	c.finish()
 	return nil

@@ -144,8 +144,8 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	case ended, c.PredatesSpace(id.Session, id.scope):
 		return nil, domain.CodeSessionEnded.Errorf("")
 	case expired:
-		return g.outlived(c, u, id)
-	case changed || !c.hears(id.User):
+		return g.handleExpired(c, u, id)
+	case changed || !c.knowsRevocations(id.User):
 		us, err := g.Services.Users.Session(c.Context(), id.User, id.Session)
 		if err != nil {
 			return nil, domain.Wrap("gateway.identify", err)

@@ -8,10 +8,10 @@ import (
 )
 
 const (
-	// staleLife is how long after its end a token still lets somebody read, while nobody can be reached who would renew it. Until then an
-	// end of the session that was decided elsewhere may not be known here.
+	// staleLife is how long an expired token still permits reads while no leader can renew it. During that time, this
+	// node may not know that the session was revoked.
 	staleLife = time.Hour
-	// staleWait is how long a reader who takes old answers waits for a position, on a node that knows that it is behind.
+	// staleWait replaces positionWait for a caller that accepts stale data, on a node that knows that it is behind.
 	staleWait = 100 * time.Millisecond
 )
 
@@ -20,12 +20,14 @@ var (
 	valStale = []byte("1")
 )
 
-// readable reports whether old answers may be asked for: where something is read that needs somebody's word, and is not too precious for it.
-func (r *Route) readable() bool { return r.Method == "GET" && r.Access != Open && !r.RecentAuth }
+// allowsStale reports whether the route can serve stale data: it is a read that checks credentials, and does not
+// require recent authentication.
+func (r *Route) allowsStale() bool { return r.Method == "GET" && r.Access != Open && !r.RecentAuth }
 
-// askStale finds out whether the caller takes old answers. Programs say so; pages always do, because they tell it to the reader.
-func (c *Call) askStale() error {
-	if !c.Route.readable() {
+// readAllowStale determines whether the caller accepts stale data. API clients send Allow-Stale. Pages always accept
+// it, because they show a notice.
+func (c *Call) readAllowStale() error {
+	if !c.Route.allowsStale() {
 		return nil
 	}
 	if c.Route.Page {
@@ -43,7 +45,7 @@ func (c *Call) askStale() error {
 	return nil
 }
 
-// allowStale lets what is asked under the context be answered by this node's own copy, if the caller takes that.
+// allowStale lets queries fall back to this node's replicas, if the caller accepts stale data.
 func (c *Call) allowStale(ctx context.Context) context.Context {
 	if c.stale {
 		ctx, c.staleUsed = domain.AllowStale(ctx)
@@ -51,23 +53,23 @@ func (c *Call) allowStale(ctx context.Context) context.Context {
 	return ctx
 }
 
-// IsStale reports whether what was read so far may be old: because nobody who certainly has the newest state could be reached, or because it
-// is from this node's own copy, which is behind, or lacks what the caller wants to see.
+// IsStale reports whether the data read so far may be out of date: no leader was reachable, the read model is behind,
+// or the wait for the request's position failed.
 func (c *Call) IsStale() bool {
 	return c.Late || c.staleUsed != nil && c.staleUsed() || (c.Route.ReadModel || c.Route.Page) && c.Edge.Behind()
 }
 
-// markStale says in the reply that it may be old.
+// markStale sets the Stale header if the response may be out of date.
 func (c *Call) markStale() {
 	if c.IsStale() {
 		c.Response.Header.SetCanonical(hdrStale, valStale)
 	}
 }
 
-// Behind reports whether this node's own copies may be old.
+// Behind reports whether this node's replicas and read model may be out of date.
 func (g *Edge) Behind() bool { return g.health != nil && g.health.Behind() }
 
-// Format is the cluster's format as far as this node knows it, 0 if it does not.
+// Format returns the cluster format, or 0 if this node does not know it.
 func (g *Edge) Format() int {
 	if g.health == nil {
 		return 0
@@ -75,11 +77,10 @@ func (g *Edge) Format() int {
 	return g.health.Format()
 }
 
-// Knows reports whether all programs of the cluster know what a format came with.
+// Knows reports whether the cluster format is at least the given one.
 func (g *Edge) Knows(format int) bool { return g.health == nil || g.health.Format() >= format }
 
-// Needs returns why something has to wait while the programs of the cluster are exchanged, nil if all know the format.
-// Operators read what they can do about it.
+// Needs returns an error unless the cluster has reached a format. For operators, the error explains how to upgrade.
 func (c *Call) Needs(format int) error {
 	switch {
 	case c.Edge.Knows(format):
@@ -91,7 +92,7 @@ func (c *Call) Needs(format int) error {
 		"This feature is unavailable while the site is being updated. Try again in a few hours.")
 }
 
-// Takes returns why a text of a format has to wait while the programs of the cluster are exchanged, nil if all know it.
+// Takes returns an error if the cluster format does not support a text format yet.
 func (c *Call) Takes(f domain.TextFormat) error {
 	if f == domain.PlainText {
 		return nil
@@ -99,7 +100,7 @@ func (c *Call) Takes(f domain.TextFormat) error {
 	return c.Needs(domain.MarkdownFormat)
 }
 
-// Writes is the format of what people write into the pages.
+// Writes returns the text format of content that is written on the pages.
 func (c *Call) Writes() domain.TextFormat {
 	if c.Edge.Knows(domain.MarkdownFormat) {
 		return domain.Markdown
@@ -107,39 +108,39 @@ func (c *Call) Writes() domain.TextFormat {
 	return domain.PlainText
 }
 
-// hears reports whether this gateway knows enough of a user's sessions and roles to answer: what happened until some seconds ago, or what is as old
-// as the answer may be.
-func (c *Call) hears(user domain.ID) bool {
+// knowsRevocations reports whether this gateway's copy of a user's revoked sessions and roles is recent enough: at most
+// a few seconds old, or as old as the response is allowed to be.
+func (c *Call) knowsRevocations(user domain.ID) bool {
 	h := c.Edge.health
 	return h == nil || h.HearsOf(user) || (c.stale || c.Route.ReadModel) && h.Behind()
 }
 
-// standIn identifies who asks by the record of the session, when its token is too old and cannot be renewed at the moment. It is for reading
-// only; and never for long if the record is an old one.
-func (g *Edge) standIn(c *Call, u Use, id *Identity) (*Identity, error) {
+// identifyBySession authenticates a read from the session record, when the token has expired and cannot be renewed. A
+// stale record is accepted only within staleLife.
+func (g *Edge) identifyBySession(c *Call, u Use, id *Identity) (*Identity, error) {
 	us, err := g.Services.Users.Session(c.Context(), id.User, id.Session)
 	if err != nil {
-		return nil, domain.Wrap("gateway.standIn", err)
+		return nil, domain.Wrap("gateway.identifyBySession", err)
 	}
 	old := c.staleUsed()
 	switch {
 	case !us.Session.Alive(c.At),
 		old && c.At.Sub(id.Expires) > staleLife,
-		!old && u != ForBrowser: // whoever answered that would also have answered its program's request for a new token
+		!old && u != ForBrowser: // the leader is reachable, so the client can refresh its token
 		return nil, domain.CodeTokenExpired.Errorf("")
 	}
 	return identityOf(us, g.Now()), nil
 }
 
-// outlived decides about a token that is good but for its age. A cookie is renewed from the session's record; a bearer token is its
-// program's to renew.
-func (g *Edge) outlived(c *Call, u Use, id *Identity) (*Identity, error) {
+// handleExpired handles a token that is valid except for its age. A cookie is renewed from the session record, whereas
+// a bearer token must be refreshed by its client.
+func (g *Edge) handleExpired(c *Call, u Use, id *Identity) (*Identity, error) {
 	if u != ForBrowser {
-		return g.standIn(c, u, id)
+		return g.identifyBySession(c, u, id)
 	}
 	fresh, err := g.renew(c, id)
 	if c.stale && domain.KindOf(err) == domain.Unavailable {
-		if old, err := g.standIn(c, u, id); err == nil {
+		if old, err := g.identifyBySession(c, u, id); err == nil {
 			return old, nil
 		}
 	}

@@ -41,7 +41,7 @@ func (g *Handlers) withThread(change func(*edge.Call, *domain.Post) error) func(
 
 // GetPages lists the pages that show a thread, and its merges.
 func (g *Handlers) GetPages(c *edge.Call) error {
-	return g.withThread(func(c *edge.Call, _ *domain.Post) error { return c.AwaitPosition() })(c)
+	return g.withThread(func(*edge.Call, *domain.Post) error { return nil })(c)
 }
 
 // AddPage makes another page show a thread.

@@ -24,9 +24,6 @@ type linksView struct {
 // LinksPage shows the pages and the merges of a thread.
 func (g *Handlers) LinksPage(c *edge.Call) error {
 	post, err := g.moderatedThread(c)
-	if err == nil {
-		err = c.AwaitPosition()
-	}
 	if err != nil {
 		return err
 	}

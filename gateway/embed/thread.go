@@ -67,9 +67,6 @@ func (g *Handlers) language(c *edge.Call) (*translation.Language, error) {
 func (g *Handlers) tree(c *edge.Call, p page) (tree domain.TreePage, post *domain.FeedPost, err error) {
 	request, err := content.TreeRequest(c)
 	if err == nil {
-		err = c.AwaitPosition()
-	}
-	if err == nil {
 		post, err = g.threadOf(c, p)
 	}
 	if err != nil || post == nil || !post.Post.Visible() {

@@ -12,9 +12,6 @@ import (
 // GetFollow reports whether the caller follows a thread.
 func (g *Handlers) GetFollow(c *edge.Call) error {
 	post, err := c.ID("post")
-	if err == nil {
-		err = c.AwaitPosition()
-	}
 	if err != nil {
 		return err
 	}
@@ -44,9 +41,6 @@ func changeFollow(c *edge.Call, change func(post domain.ID) error) error {
 
 // ListFollows lists the threads that the caller follows.
 func (g *Handlers) ListFollows(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	follows, err := FollowedThreads(c)
 	if err != nil {
 		return err

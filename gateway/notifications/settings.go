@@ -128,9 +128,6 @@ type settingView struct{ Name, Label, Mode string }
 
 // SettingsPage shows the caller's email settings and followed threads.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
 		return domain.Wrap("gateway.SettingsPage", err)

@@ -19,7 +19,6 @@ paths:
         '201':
           description: The created comment.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -48,7 +47,6 @@ paths:
         - {$ref: '#/components/parameters/AuthorOf'}
         - {$ref: '#/components/parameters/Ids'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -102,7 +100,6 @@ paths:
         '200':
           description: The updated comment.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:

@@ -18,6 +18,7 @@ type Route struct {
 	KeyScope     string // the scope that an API key needs; empty if keys are refused
 	BodyLimit    int    // in bytes
 	RecentAuth   bool   // a browser session must have authenticated recently
+	ReadModel    bool   // only reads, whatever its method
 }
 
 // standardErrors names the component of each error response that can be derived.
@@ -38,6 +39,9 @@ func (d *Document) derive(routes []Route) error {
 		statuses, err := d.errorStatuses(r, item, op)
 		if err == nil {
 			err = addSecurity(op, r)
+		}
+		if err == nil {
+			err = d.addPosition(op, r)
 		}
 		if err != nil {
 			return fmt.Errorf("%s %s: %w", r.Method, r.Path, err)
@@ -83,6 +87,32 @@ func addSecurity(op *yaml.Node, r Route) error {
 		return err
 	}
 	return merge(op, derived.Content[0], "operation")
+}
+
+// addPosition adds the Position header to the parameters of a read, or to the successful responses of a write.
+func (d *Document) addPosition(op *yaml.Node, r Route) (err error) {
+	if r.Method == "GET" && !r.Open || r.ReadModel {
+		parameters := append(children(member(op, "parameters")), reference("parameters/Position"))
+		set(op, "parameters", &yaml.Node{Kind: yaml.SequenceNode, Content: parameters})
+	}
+	if r.Method == "GET" || r.ReadModel {
+		return nil
+	}
+	for pair := range slices.Chunk(children(member(op, "responses")), 2) {
+		status, response := pair[0].Value, pair[1]
+		if !strings.HasPrefix(status, "2") {
+			continue
+		}
+		if ref := member(response, "$ref"); ref != nil {
+			if response, err = d.find(ref.Value); err != nil {
+				return err
+			}
+		}
+		headers := &yaml.Node{Kind: yaml.MappingNode, Content: children(member(response, "headers"))}
+		set(headers, "Position", reference("headers/Position"))
+		set(unalias(response), "headers", headers)
+	}
+	return nil
 }
 
 // errorStatuses returns the error responses that follow from an operation's route, body and parameters.

@@ -31,7 +31,6 @@ paths:
           description: With `0`, the response omits `strings` and `reportReasons`.
           schema: {type: string, enum: ['0', '1']}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200': &threadResponse
@@ -94,7 +93,6 @@ paths:
         '201':
           description: The created comment.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -235,7 +233,6 @@ paths:
       description: |
         Returns the pages that show the thread, and its merges.
       parameters:
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -330,8 +327,6 @@ components:
   responses:
     ThreadPages:
       description: The pages and merges of the thread.
-      headers:
-        Position: {$ref: '#/components/headers/Position'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/ThreadPages'}

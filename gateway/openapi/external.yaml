@@ -80,7 +80,6 @@ paths:
         - {$ref: '#/components/parameters/ExternalAuthorId'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -129,7 +128,6 @@ paths:
         '201':
           description: The ticket that has the report.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:
@@ -157,7 +155,6 @@ paths:
         '201':
           description: The ticket of the appeal.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
           content:
             application/json:

@@ -114,8 +114,6 @@ paths:
       responses:
         '200':
           description: The updated account.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -136,8 +134,6 @@ paths:
       responses:
         '204':
           description: You have no profile picture.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/picture:
     parameters: [{$ref: '#/components/parameters/UserId'}]
@@ -151,8 +147,6 @@ paths:
       responses:
         '204':
           description: The user has no profile picture.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/pictures/{image}/approve:
     parameters:
@@ -166,8 +160,6 @@ paths:
       responses:
         '204':
           description: The picture is published.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/pictures/{image}/reject:
     parameters:
@@ -181,8 +173,6 @@ paths:
       responses:
         '204':
           description: The picture is deleted.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
 components:
   schemas:

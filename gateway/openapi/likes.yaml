@@ -45,8 +45,6 @@ components:
   responses:
     Likes:
       description: The like count after the change.
-      headers:
-        Position: {$ref: '#/components/headers/Position'}
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Likes'}

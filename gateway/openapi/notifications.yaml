@@ -48,7 +48,6 @@ paths:
       description: |
         Returns the threads that you follow and can still read, newest follow first.
       parameters:
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -69,7 +68,6 @@ paths:
         Returns whether you follow the thread.
       parameters:
         - {$ref: '#/components/parameters/PostId'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -94,8 +92,6 @@ paths:
       responses:
         '204':
           description: You follow the thread.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
     delete:
@@ -110,8 +106,6 @@ paths:
       responses:
         '204':
           description: You do not follow the thread.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
   /api/spaces/{space}/follow:
@@ -132,8 +126,6 @@ paths:
       responses:
         '204':
           description: You follow the space.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
     delete:
@@ -153,8 +145,6 @@ paths:
       responses:
         '204':
           description: You do not follow the space.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
         '413': {$ref: '#/components/responses/TooLarge'}
   /api/posts/{post}/mentions:

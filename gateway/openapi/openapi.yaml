@@ -64,9 +64,10 @@ info:
     moderation decision by the rules does not count as a conflict. A request without `If-Match` returns 428. Send `If-Match: *` to skip
     the check.
 
-    **Position (read-your-writes).** The response to a write includes a `Position` header with the write's position in the event log.
-    If you send that header with a list request, the server waits up to two seconds for the list to include the write. If the wait times
-    out, the response has `Stale: 1`. Even then, a thread includes the latest version of its post.
+    **Position (read-your-writes).** The response to a write has a `Position` header. If you send that value with a read, to any node,
+    the server waits up to two seconds until it can show the write and its effects, such as the removal of a post after a decision. If
+    the wait times out, the response has `Stale: 1`. Even then, a thread includes the latest version of its post. A new post or comment
+    is pending until the rules have run, and its position does not cover their verdict.
 
     ## Stale reads
     If the nodes with the latest state are unreachable, for example after a cluster loses a majority of its nodes, reads return 503. Send
@@ -200,7 +201,7 @@ components:
     Position:
       name: Position
       in: header
-      description: The `Position` of a write that the response should include, or the ID of a live event. The server waits up to two seconds for it; see **Position**. An empty value is ignored.
+      description: The `Position` of a write that the response should include, or the ID of a live event. Separate the positions of several writes with commas. The server waits up to two seconds for it; see **Position**. An empty value is ignored.
       schema: {type: string, maxLength: 8192}
       example: comments/3@1:1042
     AllowStale:
@@ -230,7 +231,7 @@ components:
       schema: {type: string, minLength: 8, maxLength: 64, pattern: '^[A-Za-z0-9._-]+$'}
       example: 0000000000s8c7v3fm2x4k9t1w
     Position:
-      description: The position of this write in the event log. Send it with a list request to read your own write.
+      description: The position of this write. Send it with a read to see the write and its effects. Omitted if the request wrote nothing.
       schema: {$ref: '#/components/schemas/Position'}
       example: comments/3@1:1042
     Stale:
@@ -493,9 +494,9 @@ components:
       description: The author's locale at the time of writing, as a BCP 47 language tag. Visible to the author and moderators.
     Position:
       type: string
-      description: A position in the event log, in the form `service/shard@epoch:number`.
-      maxLength: 80
-      pattern: '^[a-z]{1,16}/(0|[1-9][0-9]{0,3})@(0|[1-9][0-9]{0,19}):(0|[1-9][0-9]{0,19})$'
+      description: Up to 64 positions in event logs, separated by commas. Each has the form `service/shard@epoch:number`.
+      maxLength: 4096
+      pattern: '^([a-z]{1,16}/(0|[1-9][0-9]{0,3})@(0|[1-9][0-9]{0,19}):(0|[1-9][0-9]{0,19})(,|$))+$'
       examples: ['comments/3@1:1042']
     IfMatch:
       type: string

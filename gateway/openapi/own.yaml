@@ -12,7 +12,6 @@ paths:
           schema: {$ref: '#/components/schemas/Status'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -37,7 +36,6 @@ paths:
           schema: {$ref: '#/components/schemas/Status'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -58,7 +56,6 @@ paths:
       parameters:
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -96,8 +93,6 @@ paths:
       responses:
         '204':
           description: The notifications were marked as read.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
   /api/events:
     get:
       operationId: streamEvents

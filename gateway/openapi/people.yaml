@@ -6,7 +6,7 @@ paths:
       summary: List users
       description: |
         Returns accounts, newest first. Only operators can view and search email addresses.
-      parameters: [{$ref: '#/components/parameters/PeopleText'}, {$ref: '#/components/parameters/PeopleWho'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}, {$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/PeopleText'}, {$ref: '#/components/parameters/PeopleWho'}, {$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}, {$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: A page of accounts.
@@ -149,7 +149,6 @@ paths:
           description: The ticket for the report.
           headers:
             Location: {$ref: '#/components/headers/Location'}
-            Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PersonReported'}

@@ -18,7 +18,6 @@ paths:
         '201':
           description: The created post.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             Location: {$ref: '#/components/headers/Location'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
@@ -45,7 +44,6 @@ paths:
         - {$ref: '#/components/parameters/AuthorOf'}
         - {$ref: '#/components/parameters/Ids'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
@@ -88,7 +86,6 @@ paths:
         '200':
           description: The updated post.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -158,8 +155,6 @@ components:
           example: {items: [*post], next: x1Yb0nVf7q2sKc3dMDAwMQ}
     Deleted:
       description: The resource was deleted.
-      headers:
-        Position: {$ref: '#/components/headers/Position'}
   schemas:
     NewPost:
       type: object

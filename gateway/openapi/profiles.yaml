@@ -14,7 +14,6 @@ paths:
           description: The user's handle, in any case.
           schema: {$ref: '#/components/schemas/Handle'}
           example: ann
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -51,8 +50,6 @@ paths:
       responses:
         '200':
           description: The updated account.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -83,8 +80,6 @@ paths:
       responses:
         '200':
           description: The updated account.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -108,8 +103,6 @@ paths:
       responses:
         '204':
           description: The user has no bio.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/users/me/mutes:
     get:
@@ -118,7 +111,6 @@ paths:
       summary: List muted users
       description: Returns all users that you have muted, oldest first. Nobody else can see this list.
       parameters:
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -143,8 +135,6 @@ paths:
       responses:
         '204':
           description: The user is muted.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
     delete:
       operationId: unmuteUser
@@ -157,8 +147,6 @@ paths:
       responses:
         '204':
           description: The user is not muted.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
         '409': {$ref: '#/components/responses/Conflict'}
 components:
   parameters:

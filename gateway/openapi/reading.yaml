@@ -20,7 +20,6 @@ paths:
         - {$ref: '#/components/parameters/AuthorOf'}
         - {$ref: '#/components/parameters/Ids'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
@@ -40,7 +39,6 @@ paths:
         - {$ref: '#/components/parameters/AuthorOf'}
         - {$ref: '#/components/parameters/Ids'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -114,7 +112,6 @@ paths:
           example: '2026-12-31T18:00:00Z'
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:

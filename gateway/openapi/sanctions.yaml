@@ -192,7 +192,6 @@ paths:
           description: The sanction, with the ID of the new ticket in `appeal`.
           headers:
             Location: {$ref: '#/components/headers/Location'}
-            Position: {$ref: '#/components/headers/Position'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}

@@ -18,7 +18,6 @@ paths:
           description: |
             The response format. `csv` has one row per period. `moderators.csv` has one row per moderator per period.
           schema: {type: string, enum: [json, csv, moderators.csv], default: json}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:

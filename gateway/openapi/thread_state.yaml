@@ -68,7 +68,6 @@ components:
     ChangedThread:
       description: The post after the change.
       headers:
-        Position: {$ref: '#/components/headers/Position'}
         ETag: {$ref: '#/components/headers/ETag'}
       content:
         application/json:

@@ -31,7 +31,6 @@ paths:
         '201':
           description: The ticket.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
             Location: {$ref: '#/components/headers/Location'}
           content:
@@ -90,7 +89,6 @@ paths:
             have no due time, so with `state=closed` it is the same as `newest`.
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
@@ -164,7 +162,6 @@ paths:
         '200':
           description: The closed ticket.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -224,7 +221,6 @@ paths:
         '200':
           description: The reopened ticket, claimed by you for 15 minutes.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -236,7 +232,7 @@ paths:
       operationId: countTickets
       tags: [Tickets]
       summary: Count open tickets
-      parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}, {$ref: '#/components/parameters/InSpace'}]
       responses:
         '200':
           description: The number of open tickets.
@@ -262,7 +258,6 @@ paths:
         '200':
           description: The ticket, claimed by you for 15 minutes.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -281,7 +276,6 @@ paths:
         '200':
           description: The ticket.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -309,7 +303,6 @@ paths:
         '200':
           description: The ticket.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -334,7 +327,6 @@ paths:
         '200':
           description: The ticket.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -362,7 +354,6 @@ paths:
         '201':
           description: The new ticket for the appeal.
           headers:
-            Position: {$ref: '#/components/headers/Position'}
             ETag: {$ref: '#/components/headers/ETag'}
             Location: {$ref: '#/components/headers/Location'}
           content:
@@ -376,7 +367,7 @@ paths:
       operationId: getHistory
       tags: [Tickets]
       summary: Get an author's history
-      parameters: [{$ref: '#/components/parameters/Position'}, {$ref: '#/components/parameters/AllowStale'}]
+      parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
           description: The author's moderation history.

@@ -23,7 +23,6 @@ paths:
           schema: {type: string}
           example: touring
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
         - {$ref: '#/components/parameters/InSpace'}
       responses:
@@ -65,8 +64,6 @@ paths:
       responses:
         '204':
           description: The threads were marked as read.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
   /api/feed/{post}/tree:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:
@@ -94,7 +91,6 @@ paths:
           description: Return only this comment and its replies. Ignored with `cursor` or `comment`.
           schema: {$ref: '#/components/schemas/Id'}
         - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/Position'}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -137,8 +133,6 @@ paths:
       responses:
         '204':
           description: The thread was marked as read.
-          headers:
-            Position: {$ref: '#/components/headers/Position'}
 components:
   schemas:
     Topic:

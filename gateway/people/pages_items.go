@@ -29,9 +29,6 @@ func (g *Handlers) ItemsPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	only, err := c.Status()
 	if err != nil {
 		return edge.NotFound()

@@ -122,9 +122,6 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err != nil {
 		return err
 	}
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	u, err := g.Services.Users.User(c.Context(), id)
 	if err != nil {
 		return domain.Wrap(op, err)

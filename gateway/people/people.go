@@ -51,9 +51,6 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 
 // find lists people as the request asks.
 func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, who string, err error) {
-	if err = c.AwaitPosition(); err != nil {
-		return found, p, who, err
-	}
 	f, who, err := filter(c)
 	if err != nil {
 		return found, p, who, err

@@ -45,9 +45,6 @@ func heldItems(c *edge.Call, author domain.ID) (all []heldItem, err error) {
 
 // readProfile reads the profile of the handle in the path.
 func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
-	if err := c.AwaitPosition(); err != nil {
-		return p, err
-	}
 	u, err := g.visibleUser(c)
 	if err != nil {
 		return p, err

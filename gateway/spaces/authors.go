@@ -30,7 +30,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	c.Many = domain.MaxLimit
 	scope := "authors/" + ids.Author().ID.String()
 	page, err := c.Page(scope)
-	if err = cmp.Or(err, c.AwaitPosition()); err != nil {
+	if err != nil {
 		return err
 	}
 	out := api.ExternalAuthor{ID: ids.Writer, Sanctions: []api.Sanction{}, Items: []api.ExternalItem{},

@@ -61,9 +61,6 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	if out.By = cmp.Or(out.By, byDay); out.By != byDay && out.By != byWeek {
 		return out, domain.InvalidField("by", "The by parameter must be day or week.")
 	}
-	if err := c.AwaitPosition(); err != nil {
-		return out, err
-	}
 	at := begins(out.By, c.At)
 	found, err := g.Services.Query.StatisticsIn(c.Context(), c.Slug(), at[0])
 	if err != nil {

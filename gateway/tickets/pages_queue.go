@@ -147,9 +147,6 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 
 // queueFilter reads which tickets a page of the queue is about.
 func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilter, error) {
-	if err := c.AwaitPosition(); err != nil {
-		return web.QueueFilter{}, domain.TicketFilter{}, err
-	}
 	f, filter, err := g.FilterOf(c)
 	if err != nil {
 		return f, filter, err

@@ -17,9 +17,6 @@ type ticketList struct {
 }
 
 func (g *Handlers) TicketsPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	filter := domain.TicketFilter{Opener: c.Who.User}
 	state, err := c.Query("state")
 	if err != nil {

@@ -14,9 +14,6 @@ import (
 // ListTickets shows people the tickets of the spaces that they moderate, those that they opened or joined, and those
 // about their own held items.
 func (g *Handlers) ListTickets(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	moderated, err := c.Narrowed(edge.Moderator)
 	if err != nil {
 		return err
@@ -139,9 +136,6 @@ func beginning(h domain.SearchHit) (text, author string) {
 
 // CountTickets counts the open tickets by kind.
 func (g *Handlers) CountTickets(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	moderated, err := c.Narrowed(edge.Moderator)
 	if err != nil {
 		return err

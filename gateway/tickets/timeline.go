@@ -104,9 +104,6 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	if _, err := g.Services.Users.User(c.Context(), id); err != nil {
 		return domain.Wrap("gateway.authorHistory", err)
 	}

@@ -133,9 +133,6 @@ func Waiting(t domain.Totals) (n int) {
 
 // TallyPage answers the numbers of the navigation alone, for pages that are open while they change.
 func (g *Web) TallyPage(c *edge.Call) error {
-	if err := c.AwaitPosition(); err != nil {
-		return err
-	}
 	return g.Render(c, http.StatusOK, "tally.html", View{countIn: string(c.QueryArgs().Peek("space"))})
 }
 

@@ -110,6 +110,12 @@ func (r *Revocations) Follow(ctx context.Context, f Feed, index int) {
 	}
 }
 
+// Includes reports whether the gateway knows every revocation up to a position in a users log.
+func (r *Revocations) Includes(ctx context.Context, logs shard.Source, p domain.Position) bool {
+	at := r.applied[p.Shard].Load()
+	return at != nil && !shard.Pending(ctx, logs, Revokes, *at, p)
+}
+
 // Applied reports whether the gateway knows every revocation that the logs contain now.
 func (r *Revocations) Applied(ctx context.Context, logs EventLogs) bool {
 	for i := range r.applied {

@@ -93,7 +93,7 @@ func (f *emailFeed) follow(ctx context.Context) error {
 }
 
 func (f *emailFeed) position(c shard.Cursor) domain.Position {
-	return domain.Position{Service: f.service, Shard: f.index, Epoch: c.Epoch, Seq: c.Seq}
+	return c.In(f.service, f.index)
 }
 
 // resume returns the saved position. Without one for this log, as after an upgrade or a restore, it skips everything

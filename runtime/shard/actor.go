@@ -127,7 +127,6 @@ type Actor struct {
 	parked   atomic.Int64        // number of dead letters
 	pullers  sync.WaitGroup      // also tracks the actor's other goroutines
 	Stats    Stats
-	passed   sync.Map // from logID to the latest passedRange
 	lead     atomic.Bool
 	gainErr  atomic.Pointer[error] // why the shard does not lead although its replica does, or nil
 	yielded  time.Time             // time of the last leadership transfer after Gain failed
@@ -135,7 +134,8 @@ type Actor struct {
 	readers  func() map[uint16]*Handler
 	codec    func() Codec // for readers
 	leadOnce sync.Once
-	led      chan struct{} // closed when the shard leads for the first time
+	feeds    atomic.Pointer[[]*puller] // nil unless the shard leads
+	led      chan struct{}             // closed when the shard leads for the first time
 }
 
 // Messages that the actor sends to itself.

@@ -16,6 +16,8 @@ type delivery struct {
 	events []domain.Event
 	park   uint64 // sequence number of the event that becomes a dead letter if it fails again, or 0
 	lazy   bool   // the cursor need not advance if the events have no effect
+
+	emitted bool // a tracked event has emitted events, in any part of the delivery
 }
 
 // delivered is the reply to a delivery: the committed cursor, and the event that failed, if any.
@@ -24,6 +26,7 @@ type delivered struct {
 	failed uint64
 	frozen bool // nothing was delivered, because the shard is frozen
 	passed bool // the last events had no effect, so the cursor was not moved past them
+	quiet  bool // no tracked event emitted any
 	err    error
 }
 
@@ -66,7 +69,9 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 			d.events = d.events[i:]
 			break
 		}
+		before := len(b.events)
 		err := a.event(b, d.sub, ev)
+		d.emitted = d.emitted || len(b.events) > before && d.sub.tracks(ev)
 		if err != nil && ev.Seq == d.park {
 			a.park(b, d, ev, err)
 			err = nil
@@ -86,7 +91,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 		d.from = reach
 		return true
 	}
-	out.cursor = reach
+	out.cursor, out.quiet = reach, !d.emitted
 	b.answer(r, Reply{Value: out})
 	return false
 }

@@ -21,22 +21,12 @@ func (a *Actor) DeliveredFrom(ctx context.Context, source Source) (bool, error) 
 // effect. That commit is deferred by lazyTime.
 func (a *Actor) Processed(ctx context.Context) (bool, error) {
 	return a.delivered(ctx, a.cfg.Source, func(sub *Subscription, producer int, stored Cursor) Cursor {
-		v, _ := a.passed.Load(logID{sub.Producer, producer})
-		if r, ok := v.(passedRange); ok && r.from == stored && a.Leading() {
-			return r.upto
+		if p, _ := a.pullerOf(sub.Producer, producer); p != nil {
+			return p.progress.Load().seen
 		}
 		return stored
 	})
 }
-
-// logID names the event log of one producer shard.
-type logID struct {
-	service string
-	shard   int
-}
-
-// A passedRange is a part of a log whose events had no effect. It is obsolete once the stored cursor has left from.
-type passedRange struct{ from, upto Cursor }
 
 // delivered reports whether no subscribed log has a wanted event after the cursor that start returns for it.
 func (a *Actor) delivered(ctx context.Context, source Source,

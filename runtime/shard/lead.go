@@ -156,6 +156,7 @@ func (a *Actor) stepDown() {
 	a.leading = false
 	a.Feed().setComplete(false)
 	a.lead.Store(false)
+	a.feeds.Store(nil)
 	a.lag.Store(nil)
 	a.parked.Store(0)
 	a.stop()

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"ticketing/domain"
@@ -42,6 +43,8 @@ var ErrNoLog = errors.New("shard: no replica of the log is reachable")
 
 // pull starts a puller for every producer shard that this shard subscribes to. The pullers stop when ctx is done.
 func (a *Actor) pull(ctx context.Context) {
+	var all []*puller
+	head := a.storedHead() // an earlier leader's effects may be anywhere before it
 	for i := range a.spec.Subscriptions {
 		sub := &a.spec.Subscriptions[i]
 		for shard := range sub.producers(a.cfg.Shards) {
@@ -51,11 +54,14 @@ func (a *Actor) pull(ctx context.Context) {
 			}}
 			v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 			p.durable = v.cursor(sub.Producer, shard)
-			p.seen = p.durable
+			p.seen, p.effects = p.durable, head
+			p.publish()
+			all = append(all, p)
 			a.pullers.Add(1)
 			go func() { defer a.pullers.Done(); p.run(ctx) }()
 		}
 	}
+	a.feeds.Store(&all)
 }
 
 // A puller reads one producer shard's log into one consumer shard.
@@ -66,6 +72,8 @@ type puller struct {
 	consumer Consumer
 	durable  Cursor // committed
 	seen     Cursor // scanned
+	effects  Cursor // see [progress]
+	progress atomic.Pointer[progress]
 	flushed  time.Time
 	passed   bool // events between durable and seen were delivered, and had no effect
 	acked    time.Time
@@ -99,9 +107,12 @@ func (p *puller) run(ctx context.Context) {
 		default:
 			p.seen = upto
 		}
+		p.publish()
 		p.watch(err)
 	}
 }
+
+func (p *puller) publish() { p.progress.Store(&progress{p.seen, p.effects}) }
 
 // watch logs once when the feed has been failing for stuckAfter, and again when it recovers.
 func (p *puller) watch(err error) {
@@ -155,9 +166,11 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		v := View{shard: p.a.shard, db: p.a.log.DB(), fatal: p.a.fatal}
 		out.cursor = v.cursor(p.sub.Producer, p.shard)
 	}
+	if !out.quiet {
+		p.effects = p.a.storedHead()
+	}
 	if p.passed = out.passed; p.passed {
 		p.durable, p.seen = out.cursor, upto // the first part of a split delivery has moved the cursor
-		p.a.passed.Store(logID{p.sub.Producer, p.shard}, passedRange{p.durable, p.seen})
 		return nil
 	}
 	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()

@@ -122,6 +122,8 @@ type Subscription struct {
 	Shards int
 	// Wants, if set, further filters events by their headers.
 	Wants func(ev *domain.Event) bool
+	// Background lists the event types whose effects readers do not wait for. See [Actor.Effects].
+	Background []domain.EventType
 }
 
 // producers returns the producer's number of shards, given the consumer's.

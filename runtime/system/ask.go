@@ -239,7 +239,9 @@ func Command[R any](ctx context.Context, s *System, service string, slot domain.
 	} else if auditor := domain.AuditorFrom(ctx); auditor != nil {
 		m.Audit = auditor.Record(m.ID)
 	}
-	return ask[R](ctx, s, service, slot, code, c)
+	reply, position, err := ask[R](ctx, s, service, slot, code, c)
+	domain.RecordPosition(ctx, position)
+	return reply, position, err
 }
 
 // Query sends the query q, which must be a pointer, to a service. With [domain.AllowStale] in ctx, it falls back to the

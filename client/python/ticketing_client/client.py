@@ -14,19 +14,24 @@ import httpx2
 
 from . import types
 from .errors import ApiConnectionError, ApiError, api_error
+from .positions import RecentWrites
 
 RETRY_STATUSES = (429, 502, 503, 504)
 MAX_RETRY_AFTER_SECONDS = 60
 
 
 class Client:
-    """Calls one space of a server. Threads can share a client. Methods raise ApiError or ApiConnectionError."""
+    """Calls one space of a server, and reads its own writes.
+
+    Threads can share a client. Methods raise ApiError or ApiConnectionError.
+    """
 
     def __init__(self, url: str, *, key: str, space: str, timeout: float = 30, max_retries: int = 2) -> None:
         """Take the server's URL, an API key, and the slug of the key's space. The timeout is in seconds."""
         self._http = httpx2.Client(base_url=url, headers={"Authorization": f"Bearer {key}"}, timeout=timeout)
         self._slug, self._space = space, f"/api/spaces/{quote(space, safe='')}"
         self._max_retries = max_retries
+        self._writes = RecentWrites()
 
     def close(self) -> None:
         """Close the client's connections."""
@@ -128,10 +133,10 @@ class Client:
 
     def _send(self, method: str, path: str, body: object = None, *, retry: bool = True) -> Any:
         """Send a request until it succeeds or must not be retried. All attempts share an idempotency key."""
-        headers = {} if method == "GET" else {"Idempotency-Key": str(uuid.uuid4())}
+        headers = self._writes.headers() if method == "GET" else [("Idempotency-Key", str(uuid.uuid4()))]
         content = None
         if body is not None:
-            headers["Content-Type"] = "application/json"
+            headers.append(("Content-Type", "application/json"))
             content = json.dumps(body)  # with escapes, because half of an emoji has no UTF-8 encoding
         request = self._http.build_request(method, path, headers=headers, content=content)
         for attempt in itertools.count():
@@ -149,6 +154,7 @@ class Client:
             response = self._http.send(request)
             if not response.is_success:
                 raise api_error(response)
+            self._writes.record(response.headers.get("Position", ""))
             return response.status_code == 204 if request.method == "DELETE" else response.json()
         except (httpx2.RequestError, ValueError) as cause:
             raise ApiConnectionError(f"No usable response from {self._http.base_url}: {cause!r}") from cause

@@ -15,6 +15,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -33,6 +34,7 @@ func inRepository(path string) string { return must(filepath.Abs(filepath.Join("
 //   - /lossy drops the connection after the server has answered a request for the first time, and then answers 503 once
 //   - /down always answers 502 with HTML
 //   - /future adds a field and an action that no client knows
+//   - /positions returns a deletion's id as its Position, and a read's sorted positions as the item's id
 func proxy(t *testing.T, server string) string {
 	forward := &httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) { r.SetURL(must(url.Parse(server))) }}
 	var mu sync.Mutex
@@ -64,6 +66,16 @@ func proxy(t *testing.T, server string) string {
 		response := httptest.NewRecorder()
 		forward.ServeHTTP(response, r)
 		must(w.Write(bytes.Replace(response.Body.Bytes(), []byte(`"allow"`), []byte(`"celebrate","mood":1`), 1)))
+	})
+	handle("/positions", func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodDelete {
+			w.Header().Set("Position", r.FormValue("id"))
+			w.WriteHeader(http.StatusNoContent)
+			return
+		}
+		sent := strings.Split(strings.Join(r.Header.Values("Position"), ","), ",")
+		slices.Sort(sent)
+		must(io.WriteString(w, `{"id":"`+strings.Join(sent, " ")+`"}`))
 	})
 	s := httptest.NewServer(mux)
 	t.Cleanup(s.Close)

@@ -40,6 +40,14 @@ test("the life of an item", async () => {
 	await assert.rejects(client.getItem({ id: "x", author }), { status: 404 })
 })
 
+test("reads send the newest position of each log", async () => {
+	const client = connect({ url: PROXY + "/positions" })
+	for (const id of ["tickets/1@1:9", "moderation/0@1:5,tickets/1@1:10", "tickets/1@1:2"]) {
+		await client.deleteItem({ id, author: "bo" })
+	}
+	assert.equal((await client.getItem({ id: "", author: "bo" })).id, "moderation/0@1:5 tickets/1@1:10")
+})
+
 test("images", async () => {
 	const file = await readFile("photo.jpg")
 	const avatar = { id: "avatar", author: { id: "eve" } }
@@ -49,15 +57,13 @@ test("images", async () => {
 	assert.equal((await client.judge({ ...avatar, images: [{ pdq, quality }] })).images?.[0].pdq, pdq)
 })
 
-test("batches and pages", { timeout: 60_000 }, async (t) => {
+test("batches and pages", async () => {
 	const hook = (await client.createWebhook({ events: ["item.decided", "item.held"] })).id
 	const items = Array.from({ length: 131 }, (_, i) => item(String(i), i ? "Hi" : "", "ada"))
 	const verdicts = await client.judgeBatch(items, { partial: true })
 	assert.deepEqual(verdicts.filter((v) => v.error).map((v) => v.id), ["0"])
 	assert.deepEqual((await all(client.authorHistory("ada"))).map((page) => page.items.length), [100, 30])
-	let entries
-	do entries = await all(client.events(hook))
-	while (entries.length < 130 && !t.signal.aborted)
+	const entries = await all(client.events(hook))
 	assert.ok(entries.every((entry, i) => entry.number === i + 1))
 	assert.equal((await all(client.events(hook, { after: entries.length - 2 })))[0].number, entries.length - 1)
 	assert.ok(entries.some(({ event }) => event.type === "item.decided" && event.data.item.author === "ada"))

@@ -37,6 +37,12 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(ApiError, "^404 "):
             client.get_item("x", author=author)
 
+    def test_reads_send_the_newest_position_of_each_log(self) -> None:
+        client = self.connect(PROXY + "/positions")
+        for position in ["tickets/1@1:9", "moderation/0@1:5,tickets/1@1:10", "tickets/1@1:2"]:
+            client.delete_item(position, author="bo")
+        self.assertEqual(client.get_item("", author="bo")["id"], "moderation/0@1:5 tickets/1@1:10")
+
     def test_images(self) -> None:
         client, file = self.connect(), Path("photo.jpg").read_bytes()
         avatar: types.ModerationRequest = {"id": "avatar", "author": {"id": "eve"}}
@@ -51,9 +57,7 @@ class ClientTest(unittest.TestCase):
         verdicts = client.judge_batch([item(str(i), "Hi" if i else "", "ada") for i in range(131)], partial=True)
         self.assertEqual([v["id"] for v in verdicts if "error" in v], ["0"])
         self.assertEqual([len(page["items"]) for page in client.author_history("ada")], [100, 30])
-        deadline = time.monotonic() + 60
-        while len(entries := list(client.events(hook))) < 130:
-            self.assertLess(time.monotonic(), deadline)
+        entries = list(client.events(hook))
         self.assertEqual([e["number"] for e in entries], list(range(1, 131)))
         self.assertEqual([e["number"] for e in client.events(hook, after=128)], [129, 130])
         event = entries[0]["event"]
