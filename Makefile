@@ -123,7 +123,7 @@ corpus:
 ## spam: retrain and evaluate the spam model (1 min); takes DATA and REPOS, like make corpus
 spam: corpus
 	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
-	$(GO) run ./plugins/spamtrainer/train bin/corpus.csv.gz bin/wordfreq-3.1.1-py3-none-any.whl
+	$(GO) run ./plugins/trainer/spam/train bin/corpus.csv.gz bin/wordfreq-3.1.1-py3-none-any.whl
 
 ## model: retrain the local model and write its card (30 min on 2 cores); takes DATA and REPOS, and needs micromamba
 model: corpus
@@ -138,7 +138,7 @@ engine: deps
 toxicity:
 	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
 	git show 916abab:plugins/rules/toxicity/toxicity.wasm > bin/toxicity-released.wasm
-	$(GO) run ./plugins/trainer/toxicity $(DATA) bin/wordfreq-3.1.1-py3-none-any.whl bin/toxicity-released.wasm \
+	$(GO) run ./plugins/trainer/toxicity/train $(DATA) bin/wordfreq-3.1.1-py3-none-any.whl bin/toxicity-released.wasm \
 		plugins/rules/toxicity
 
 # These packages drive real processes, browsers and proxies. The race detector does not see into those.

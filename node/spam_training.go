@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/ruleconfig"
-	"ticketing/plugins/spamtrainer"
+	"ticketing/plugins/trainer/spam"
 )
 
 // Limits of one training run.
@@ -49,7 +49,7 @@ func (s *spamTraining) TrainSpam(ctx context.Context) (out edge.TrainedSpam, err
 		return out, err
 	}
 	active := domain.Rule{Name: rule.Name, Active: rule.Active, Config: rule.Config, Limits: rule.Limits}
-	result, err := spamtrainer.Retrain(ctx, s.node.host, active, out.Config, set.examples)
+	result, err := spam.Retrain(ctx, s.node.host, active, out.Config, set.examples)
 	if err != nil {
 		return out, err
 	}
@@ -63,13 +63,13 @@ func (s *spamTraining) activeRule(ctx context.Context) (rule domain.Rule, traine
 	if err != nil {
 		return rule, trainedUntil, err
 	}
-	i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == spamtrainer.Rule && !r.Active.IsZero() })
+	i := slices.IndexFunc(set.Rules, func(r domain.Rule) bool { return r.Name == spam.Rule && !r.Active.IsZero() })
 	if i < 0 {
 		return rule, trainedUntil, domain.Errorf(domain.Conflict, "The spam rule is off. Turn it on before you train it.")
 	}
 	versions, err := s.node.rules.Plugins(ctx)
 	for _, v := range versions {
-		if v.Name == spamtrainer.Rule && v.Digest == set.Rules[i].Active && !v.Builtin {
+		if v.Name == spam.Rule && v.Digest == set.Rules[i].Active && !v.Builtin {
 			trainedUntil = v.UploadedAt
 		}
 	}
@@ -86,10 +86,10 @@ func withSpamModel(config []byte) ([]byte, error) {
 	if p := points(config); p != "" && p != "0" {
 		return config, nil
 	}
-	return ruleconfig.Set(config, "points.model", []byte(points(spamtrainer.Builtin().Config)))
+	return ruleconfig.Set(config, "points.model", []byte(points(spam.Builtin().Config)))
 }
 
-func trainingReport(r *spamtrainer.Result, unused int) api.Training {
+func trainingReport(r *spam.Result, unused int) api.Training {
 	report := api.Training{Spam: r.Spam, Legitimate: r.Legitimate, Unused: unused, Before: r.Before, After: r.After,
 		Better: r.Better()}
 	report.Gains.Samples, report.Losses.Samples = []api.TrainingSample{}, []api.TrainingSample{}
@@ -115,7 +115,7 @@ type trainingSet struct {
 	node         *Node
 	trainedUntil time.Time
 	seen         map[revisionID]bool
-	examples     []spamtrainer.Example
+	examples     []spam.Example
 	unused       int
 }
 
@@ -167,11 +167,11 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 	if err != nil || first < 0 {
 		return err
 	}
-	review := spamtrainer.Review{Rejected: rejected, Reason: t.Note, Rules: decisions[first].Rules}
+	review := spam.Review{Rejected: rejected, Reason: t.Note, Rules: decisions[first].Rules}
 	if review.Reason == "" && !t.Opener.IsZero() {
 		review.Reason = t.Text
 	}
-	spam, ok := review.Label(s.node.site.Site().Choices())
+	isSpam, ok := review.Label(s.node.site.Site().Choices())
 	if !ok {
 		s.unused++
 		return nil
@@ -179,7 +179,7 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 	item, err := s.node.moderation.Seen(ctx, decisions[first].ID)
 	if err == nil && !item.Roles.Moderates() {
 		s.examples = append(s.examples,
-			spamtrainer.Example{Item: &item, Spam: spam, Known: t.ClosedAt.Before(s.trainedUntil)})
+			spam.Example{Item: &item, Spam: isSpam, Known: t.ClosedAt.Before(s.trainedUntil)})
 	}
 	if domain.KindOf(err) == domain.NotFound { // the content was deleted
 		return nil

@@ -12,7 +12,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/plugins/rules"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 // trained is the rule that can learn.
@@ -45,7 +45,7 @@ func (a *app) pluginTrain() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			taught, err := trainer.Teach(ctx, base.Module, config, slices.Concat(decided, suggested))
+			taught, err := toxicity.Teach(ctx, base.Module, config, slices.Concat(decided, suggested))
 			if err != nil {
 				return err
 			}
@@ -82,7 +82,7 @@ func trainable(c *cobra.Command, args []string) error {
 }
 
 // decidedLessons reads what moderators decided, newest first.
-func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []trainer.Lesson, err error) {
+func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []toxicity.Lesson, err error) {
 	seen := a.progress(-1, "reading", "decisions")
 	defer seen.done()
 	for page := (client.Page{Limit: domain.MaxLimit}); ; {
@@ -114,7 +114,7 @@ func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []tra
 // suggestedLessons reads what people elsewhere said of texts about which nobody has decided here, newest first: the
 // last word about a text counts.
 func suggestedLessons(ctx context.Context, api *client.Client,
-	decided []trainer.Lesson) (all []trainer.Lesson, err error) {
+	decided []toxicity.Lesson) (all []toxicity.Lesson, err error) {
 	known := make(map[string]bool, len(decided))
 	for _, l := range decided {
 		known[l.Text] = true
@@ -126,7 +126,7 @@ func suggestedLessons(ctx context.Context, api *client.Client,
 		}
 		for _, s := range l.Items {
 			if !known[s.Text] {
-				all = append(all, trainer.Lesson{Text: s.Text, Bad: s.Bad()})
+				all = append(all, toxicity.Lesson{Text: s.Text, Bad: s.Bad()})
 			}
 		}
 		if page.Cursor = l.Next; page.Cursor == "" {
@@ -138,7 +138,7 @@ func suggestedLessons(ctx context.Context, api *client.Client,
 
 // lessonOf is what a ticket teaches. A text that was edited since is another one, and what another rule held says
 // nothing about this one when it is rejected.
-func lessonOf(c *client.Case) (l trainer.Lesson, ok bool) {
+func lessonOf(c *client.Case) (l toxicity.Lesson, ok bool) {
 	l.Bad = c.Outcome == domain.OutcomeReject
 	switch item := c.Item; {
 	case item == nil:
@@ -166,7 +166,7 @@ type offer struct {
 	shadow, asJSON     bool
 }
 
-func (a *app) offer(ctx context.Context, api *client.Client, t *trainer.Taught, o offer) error {
+func (a *app) offer(ctx context.Context, api *client.Client, t *toxicity.Taught, o offer) error {
 	if o.shadow && t.Helps() {
 		v, _, err := api.Upload(ctx, trained, t.Module)
 		if err != nil {

@@ -78,8 +78,8 @@ func ofRelease(ctx context.Context) (bool, error) {
 // sources returns the sources below the root of the repository.
 func sources(root string) (found []string, err error) {
 	for _, pattern := range []string{
-		"plugins/rules/*/*.c", "test/testutil/hosttest/testdata/*.c", "test/conformance/c/*.c", "plugins/trainer/c/*.c",
-		"plugins/meter/testdata/*.c", "bench/peers/guests/*.c",
+		"plugins/rules/*/*.c", "test/testutil/hosttest/testdata/*.c", "test/conformance/c/*.c",
+		"plugins/trainer/toxicity/c/*.c", "plugins/meter/testdata/*.c", "bench/peers/guests/*.c",
 	} {
 		files, err := filepath.Glob(filepath.Join(root, pattern))
 		if err != nil {

@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 	"ticketing/test/testutil/hosttest"
 )
 
@@ -116,7 +116,8 @@ func TestToxicityDeclaresItsLanguages(t *testing.T) {
 	var schema struct {
 		Languages []string `json:"x-languages"`
 	}
-	if err != nil || json.Unmarshal(m.Config, &schema) != nil || !slices.Equal(schema.Languages, trainer.Languages[:]) {
+	if err != nil || json.Unmarshal(m.Config, &schema) != nil ||
+		!slices.Equal(schema.Languages, toxicity.Languages[:]) {
 		t.Errorf("%v: %v", schema.Languages, err)
 	}
 }

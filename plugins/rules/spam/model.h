@@ -1,7 +1,7 @@
 /* model.h: logistic regression on hashed features, which estimates how likely a text is to be spam.
  *
  * The features are words, pairs of words, and runs of three to five bytes, or of up to eight outside ASCII. Each
- * counts once, so that repetition does not multiply a small weight. plugins/spamtrainer computes the same features and
+ * counts once, so that repetition does not multiply a small weight. plugins/trainer/spam has the same features and
  * writes the weights to model.bin; FuzzScoresMatchTheRule keeps the two in step.
  */
 #ifndef MODEL_H

@@ -11,7 +11,7 @@
 
 extern const model learnt;
 
-/* The groups of languages, in the order of a slot's levels. It must match plugins/trainer/toxicity/vocabulary.go. */
+/* The groups of languages, in the order of a slot's levels. It must match vocabulary.go in the trainer. */
 static const char *const language_groups[] = {
 	"en", "de", "pt", "es ca", "fr", "it ro", "nl", "sv da nb no", "pl cs sk sl hr sr bs", "tr", "id ms", "fi hu vi",
 };

@@ -1,6 +1,6 @@
 /* toxicity: scores how likely people find a text rude, hateful, obscene or threatening, and acts above thresholds.
  *
- * The scores come from model.bin, a small neural network that plugins/trainer trains. See model.h and README.md.
+ * The scores come from model.bin, a small neural network that plugins/trainer/toxicity trains. See README.md.
  */
 #pragma clang attribute push(__attribute__((target("simd128"))), apply_to = function)
 

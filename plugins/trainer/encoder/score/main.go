@@ -25,8 +25,8 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/localmodel"
 	"ticketing/plugins/rules"
-	"ticketing/plugins/spamtrainer"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/spam"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 func main() {
@@ -91,10 +91,10 @@ func runRules(ctx context.Context, texts []string, results []result) error {
 		items[i] = &domain.Item{Kind: domain.KindComment, Rev: 1, Text: text}
 	}
 	all := rules.Builtin()
-	spam := spamtrainer.Builtin()
-	toxicity := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "toxicity" })]
-	bySpam, spamErr := spamtrainer.Run(ctx, spam.Module, spam.Config, items)
-	byToxicity, toxicityErr := trainer.Judge(ctx, toxicity.Module, toxicity.Config, texts)
+	spamRule := spam.Builtin()
+	toxicityRule := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "toxicity" })]
+	bySpam, spamErr := spam.Run(ctx, spamRule.Module, spamRule.Config, items)
+	byToxicity, toxicityErr := toxicity.Judge(ctx, toxicityRule.Module, toxicityRule.Config, texts)
 	if err := errors.Join(spamErr, toxicityErr); err != nil {
 		return err
 	}

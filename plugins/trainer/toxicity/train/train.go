@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 const (
@@ -22,7 +22,7 @@ const foreignFalsePositives = 0.02
 
 // train returns the model, and the module with that model.
 func train(ctx context.Context, d dataset, wheel string, module []byte) ([]byte, []byte, error) {
-	t, err := trainer.New(ctx)
+	t, err := toxicity.New(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -45,9 +45,9 @@ func train(ctx context.Context, d dataset, wheel string, module []byte) ([]byte,
 }
 
 // fit trains the teachers and then the model, on the examples and the synthetic sentences.
-func fit(ctx context.Context, t *trainer.Trainer, examples []example) error {
+func fit(ctx context.Context, t *toxicity.Trainer, examples []example) error {
 	words := commonWords(examples)
-	for _, language := range trainer.Languages {
+	for _, language := range toxicity.Languages {
 		synthetic, g, err := synthesize(language, words)
 		if err == nil && language == "en" {
 			err = t.Name(ctx, groupNames(g)...)
@@ -76,7 +76,7 @@ func fit(ctx context.Context, t *trainer.Trainer, examples []example) error {
 
 // calibrate aligns the scores with the Perspective API's, and then sets the toxicity threshold of each other language
 // on its validation data.
-func calibrate(ctx context.Context, t *trainer.Trainer, d dataset) error {
+func calibrate(ctx context.Context, t *toxicity.Trainer, d dataset) error {
 	ids, err := add(ctx, t, d.perspective)
 	if err != nil {
 		return err
@@ -84,14 +84,14 @@ func calibrate(ctx context.Context, t *trainer.Trainer, d dataset) error {
 	if err := t.Compare(ctx, ids[0]); err != nil {
 		return err
 	}
-	for i := 1; i < len(trainer.Languages); i++ {
+	for i := 1; i < len(toxicity.Languages); i++ {
 		ids, err := add(ctx, t, slices.DeleteFunc(slices.Clone(d.validation), func(e example) bool {
-			return e.language() != trainer.Languages[i] || e.labels[toxicity] != 0
+			return e.language() != toxicity.Languages[i] || e.labels[toxicityLabel] != 0
 		}))
 		if err != nil {
 			return err
 		}
-		to := trainer.Threshold{Language: i, Label: toxicity, Score: holdScore, Share: foreignFalsePositives}
+		to := toxicity.Threshold{Language: i, Label: toxicityLabel, Score: holdScore, Share: foreignFalsePositives}
 		if err := t.Calibrate(ctx, ids, to); err != nil {
 			return err
 		}
@@ -100,7 +100,7 @@ func calibrate(ctx context.Context, t *trainer.Trainer, d dataset) error {
 }
 
 // add adds examples to the trainer, and returns their IDs. There must be at least one.
-func add(ctx context.Context, t *trainer.Trainer, examples []example) (ids []int, err error) {
+func add(ctx context.Context, t *toxicity.Trainer, examples []example) (ids []int, err error) {
 	if len(examples) == 0 {
 		return nil, fmt.Errorf("the data lacks examples for training or calibration")
 	}

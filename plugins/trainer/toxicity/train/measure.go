@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 // holdScore is the score from which the rule holds by default.
@@ -30,7 +30,7 @@ func (r rule) evaluate(ctx context.Context, examples []example) (results, error)
 	for i, e := range examples {
 		texts[i] = e.text
 	}
-	outcomes, err := trainer.Judge(ctx, r.module, r.config, texts)
+	outcomes, err := toxicity.Judge(ctx, r.module, r.config, texts)
 	all := make(results, len(outcomes))
 	for i, o := range outcomes {
 		all[i] = result{examples[i], o}

@@ -1,4 +1,4 @@
-package trainer_test
+package toxicity_test
 
 import (
 	"crypto/sha256"
@@ -8,18 +8,19 @@ import (
 	"testing"
 
 	"ticketing/plugins/rules"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 // lesson adds a few hundred texts: those about rain are bad.
-func lesson(t *testing.T, tr *trainer.Trainer) (ids []int) {
+func lesson(t *testing.T, tr *toxicity.Trainer) (ids []int) {
 	t.Helper()
 	for i := range 600 {
 		text, bad := fmt.Sprintf("Walk %c: the sun was out and we liked it", 'a'+i%26), float32(0)
 		if i%3 == 0 {
 			text, bad = fmt.Sprintf("Walk %c: there was rain and we liked it", 'a'+i%26), 1
 		}
-		id, err := tr.Add(t.Context(), text, trainer.Labels{bad, trainer.Unknown, bad, trainer.Unknown, 0, trainer.Unknown})
+		id, err := tr.Add(t.Context(), text,
+			toxicity.Labels{bad, toxicity.Unknown, bad, toxicity.Unknown, 0, toxicity.Unknown})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -28,9 +29,9 @@ func lesson(t *testing.T, tr *trainer.Trainer) (ids []int) {
 	return ids
 }
 
-func start(t *testing.T) *trainer.Trainer {
+func start(t *testing.T) *toxicity.Trainer {
 	t.Helper()
-	tr, err := trainer.New(t.Context())
+	tr, err := toxicity.New(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

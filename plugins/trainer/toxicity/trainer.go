@@ -1,8 +1,8 @@
-// Package trainer trains the model of the toxicity rule from labeled text.
+// Package toxicity trains the model of the toxicity rule from labeled text.
 //
 // The training code is a WebAssembly module, built from c/trainer.c, that shares the rule's tokenizer. Training and
 // scoring therefore see the same words, and the same data produces an identical model on every CPU.
-package trainer
+package toxicity
 
 import (
 	"context"

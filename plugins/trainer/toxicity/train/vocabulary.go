@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 	"ticketing/plugins/trainer/wordfreq"
 )
 
@@ -35,7 +35,7 @@ func (f frequencies) priority() float64 { return max(slices.Max(f[:]), 4*f[0], 2
 
 // enterVocabulary fills the vocabulary for language detection from the wheel of the Python package wordfreq, and from
 // the training data, which has more slang and abuse.
-func enterVocabulary(ctx context.Context, t *trainer.Trainer, wheel string, train []example) error {
+func enterVocabulary(ctx context.Context, t *toxicity.Trainer, wheel string, train []example) error {
 	archive, err := zip.OpenReader(wheel)
 	if err != nil {
 		return fmt.Errorf("%s: %w", wheel, err)
@@ -68,7 +68,7 @@ func enterVocabulary(ctx context.Context, t *trainer.Trainer, wheel string, trai
 }
 
 // merge raises the frequencies of a group to those of a word list.
-func merge(ctx context.Context, t *trainer.Trainer, all map[uint32]frequencies, group int,
+func merge(ctx context.Context, t *toxicity.Trainer, all map[uint32]frequencies, group int,
 	list map[string]float64) error {
 	for word, frequency := range list {
 		hash, err := t.Hash(ctx, word)

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 func gzipped(text string) []byte {
@@ -52,7 +52,7 @@ func TestLoadHoldsOutATenth(t *testing.T) {
 }
 
 func TestTemplatesExpandCompletely(t *testing.T) {
-	for _, language := range trainer.Languages {
+	for _, language := range toxicity.Languages {
 		all, _, err := synthesize(language, []string{"word"})
 		if err != nil || len(all) < 1000 {
 			t.Fatalf("%s: %d sentences: %v", language, len(all), err)
@@ -69,9 +69,9 @@ func TestAUC(t *testing.T) {
 	var all results
 	for _, r := range [][2]float32{{1, 9}, {1, 5}, {0, 5}, {0, 1}, {unknown, 7}} {
 		outcome := domain.RuleOutcome{LabelScores: []uint16{uint16(r[1])}}
-		all = append(all, result{example{labels: trainer.Labels{r[0]}}, outcome})
+		all = append(all, result{example{labels: toxicity.Labels{r[0]}}, outcome})
 	}
-	if got := all.AUC(toxicity); got != "0.875" {
+	if got := all.AUC(toxicityLabel); got != "0.875" {
 		t.Errorf("AUC %s", got)
 	}
 }

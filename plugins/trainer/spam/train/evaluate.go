@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/plugins/spamtrainer"
+	"ticketing/plugins/trainer/spam"
 )
 
 const (
@@ -31,7 +31,7 @@ func tally(ctx context.Context, module, config []byte, comments []comment,
 	for i, c := range comments {
 		items[i] = &domain.Item{Kind: domain.KindComment, Rev: 1, Text: c.text}
 	}
-	outcomes, err := spamtrainer.Run(ctx, module, config, items)
+	outcomes, err := spam.Run(ctx, module, config, items)
 	for i := range outcomes {
 		count(comments[i], outcomes[i].Catches())
 	}
@@ -60,7 +60,7 @@ func (e *evaluation) printValidation(ctx context.Context) error {
 type result struct{ site, ordinary domain.Confusion }
 
 // printNewSites treats each video in turn as a new site: the model and the phrase lists know only the other videos.
-func (e *evaluation) printNewSites(ctx context.Context, background []spamtrainer.Sample) error {
+func (e *evaluation) printNewSites(ctx context.Context, background []spam.Sample) error {
 	var shipped, retrained result
 	for i, site := range e.videos {
 		others := slices.Concat(slices.Delete(slices.Clone(e.videos), i, i+1)...)
@@ -83,16 +83,16 @@ func (e *evaluation) printNewSites(ctx context.Context, background []spamtrainer
 }
 
 // measureRetrained adapts the model to random comments of the site, and measures it on the rest.
-func (e *evaluation) measureRetrained(ctx context.Context, r *result, base *spamtrainer.Model, config []byte,
+func (e *evaluation) measureRetrained(ctx context.Context, r *result, base *spam.Model, config []byte,
 	site []comment) error {
 	site, random := slices.Clone(site), rand.New(rand.NewPCG(1, 0))
 	for range draws {
 		random.Shuffle(len(site), func(i, j int) { site[i], site[j] = site[j], site[i] })
-		model, err := spamtrainer.Load(base.Bytes())
+		model, err := spam.Load(base.Bytes())
 		if err != nil {
 			return err
 		}
-		var decided []spamtrainer.Sample
+		var decided []spam.Sample
 		for _, c := range site[:siteDecisions] {
 			decided = append(decided, c.sample(1))
 		}
@@ -103,7 +103,7 @@ func (e *evaluation) measureRetrained(ctx context.Context, r *result, base *spam
 	return nil
 }
 
-func (e *evaluation) measure(ctx context.Context, r *result, model *spamtrainer.Model, config []byte,
+func (e *evaluation) measure(ctx context.Context, r *result, model *spam.Model, config []byte,
 	site []comment) error {
 	module, err := model.Embed(e.module)
 	if err != nil {
@@ -135,8 +135,8 @@ func withoutPhrasesOf(config []byte, site, others []comment) ([]byte, error) {
 	if err := json.Unmarshal(config, &parsed); err != nil {
 		return nil, err
 	}
-	spam := slices.DeleteFunc(slices.Clone(site), func(c comment) bool { return !c.spam })
-	inSite, inOthers := lowercase(spam), lowercase(others)
+	siteSpam := slices.DeleteFunc(slices.Clone(site), func(c comment) bool { return !c.spam })
+	inSite, inOthers := lowercase(siteSpam), lowercase(others)
 	sets, _ := parsed["match"].([]any)
 	for _, set := range sets {
 		members, _ := set.(map[string]any)

@@ -1,10 +1,10 @@
-// Package spamtrainer trains the model of the built-in spam rule: logistic regression on hashed words, word pairs and
+// Package spam trains the model of the built-in spam rule: logistic regression on hashed words, word pairs and
 // byte n-grams. The command in the train folder builds the model that ships with the rule, and [Retrain] adapts that
 // model to a site's moderator decisions. Training is deterministic.
 //
 // A model is stored as in plugins/rules/spam/model.h: 16 bytes of magic, a little-endian int32 bias and 131,072 int8
 // weights, both in units of 1/32. It contains no text.
-package spamtrainer
+package spam
 
 import (
 	"bytes"

@@ -1,6 +1,6 @@
 // Command train builds the model of the built-in spam rule, and evaluates it. Run it in the repository's root:
 //
-//	go run ./plugins/spamtrainer/train CORPUS WORDFREQ
+//	go run ./plugins/trainer/spam/train CORPUS WORDFREQ
 //
 // CORPUS is the output of plugins/trainer/corpus, and WORDFREQ is the wheel of the Python package wordfreq. The command
 // writes model.bin, embeds it in spam.wasm, and prints the results on the validation data.
@@ -14,7 +14,7 @@ import (
 	"os"
 	"slices"
 
-	"ticketing/plugins/spamtrainer"
+	"ticketing/plugins/trainer/spam"
 )
 
 const ruleDir = "plugins/rules/spam/"
@@ -68,7 +68,7 @@ func run(ctx context.Context, data, wheel string) error {
 }
 
 // background returns the samples that every model is trained on.
-func (c *corpus) background() (all []spamtrainer.Sample) {
+func (c *corpus) background() (all []spam.Sample) {
 	for i, one := range c.ordinary {
 		if i%linkEvery == 0 && !one.spam {
 			one.text = withLink(one.text, i/linkEvery)
@@ -83,7 +83,7 @@ func (c *corpus) background() (all []spamtrainer.Sample) {
 
 // thinned returns n samples of each comment, each with a random half of its features. That keeps the model from telling
 // the few labeled comments apart by their rare features.
-func thinned(comments []comment, n int) (all []spamtrainer.Sample) {
+func thinned(comments []comment, n int) (all []spam.Sample) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for _, one := range comments {
 		whole := one.sample(1)
@@ -98,12 +98,12 @@ func thinned(comments []comment, n int) (all []spamtrainer.Sample) {
 	return all
 }
 
-func (c comment) sample(weight float64) spamtrainer.Sample {
-	return spamtrainer.Sample{Features: spamtrainer.Features("", c.text), Spam: c.spam, Weight: weight}
+func (c comment) sample(weight float64) spam.Sample {
+	return spam.Sample{Features: spam.Features("", c.text), Spam: c.spam, Weight: weight}
 }
 
-func train(background []spamtrainer.Sample, labeled []comment) *spamtrainer.Model {
-	model := spamtrainer.NewModel(bias)
+func train(background []spam.Sample, labeled []comment) *spam.Model {
+	model := spam.NewModel(bias)
 	model.Train(slices.Concat(background, thinned(labeled, 2*copies)), epochs, learningRate)
 	model.Shift(shift)
 	return model

@@ -1,6 +1,6 @@
-// Command toxicity trains the model of the built-in toxicity rule:
+// Command train trains the model of the built-in toxicity rule:
 //
-//	toxicity [-card] DATA WORDFREQ PREVIOUS RULE
+//	go run ./plugins/trainer/toxicity/train [-card] DATA WORDFREQ PREVIOUS RULE
 //
 // DATA contains train.csv.gz, extra-train.csv.gz and perspective-scores.csv. WORDFREQ is the wheel of the Python
 // package wordfreq, PREVIOUS is the module of the last release, and RULE is the rule's directory. The command writes
@@ -20,12 +20,12 @@ func main() {
 	cardOnly := flag.Bool("card", false, "keep the model, and only write its card")
 	flag.Parse()
 	if flag.NArg() != 4 {
-		fmt.Fprintln(os.Stderr, "usage: toxicity [-card] DATA WORDFREQ PREVIOUS RULE")
+		fmt.Fprintln(os.Stderr, "usage: train [-card] DATA WORDFREQ PREVIOUS RULE")
 		os.Exit(2)
 	}
 	j := job{data: flag.Arg(0), wheel: flag.Arg(1), previous: flag.Arg(2), rule: flag.Arg(3), cardOnly: *cardOnly}
 	if err := j.run(context.Background()); err != nil {
-		fmt.Fprintln(os.Stderr, "toxicity:", err)
+		fmt.Fprintln(os.Stderr, "train:", err)
 		os.Exit(1)
 	}
 }

@@ -1,4 +1,4 @@
-package spamtrainer
+package spam
 
 import (
 	"path"

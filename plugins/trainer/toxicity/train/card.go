@@ -12,7 +12,7 @@ import (
 	"strings"
 	"text/template"
 
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 //go:embed card.md
@@ -49,7 +49,7 @@ func newCard(ctx context.Context, d dataset, current rule, previous []byte) (car
 	return card{len(d.train), len(d.validation), now, old, compared}, errors.Join(err1, err2, err3)
 }
 
-func (card) Labels() []string { return trainer.Names[:] }
+func (card) Labels() []string { return toxicity.Names[:] }
 
 func (card) Groups() []string { return slices.Sorted(maps.Keys(identityGroups)) }
 

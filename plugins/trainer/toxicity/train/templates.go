@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 // The files in templates generate synthetic training sentences, one file per language. A line is a comment, a list or
@@ -24,11 +24,11 @@ import (
 //go:embed templates/*.txt
 var templateFiles embed.FS
 
-const unknown = trainer.Unknown
+const unknown = toxicity.Unknown
 
-// templateLabels maps the kinds of template to labels, in the order of [trainer.Names]. English hate teaches only
+// templateLabels maps the kinds of template to labels, in the order of [toxicity.Names]. English hate teaches only
 // identity_attack: if it also teaches toxicity, that label fires on counter-speech.
-var templateLabels = map[string]trainer.Labels{
+var templateLabels = map[string]toxicity.Labels{
 	"harmless": {},
 	"swearing": {unknown, 0, 0, 1, 0, 0},
 	"hate":     {unknown, unknown, unknown, unknown, unknown, 1},
@@ -97,7 +97,7 @@ func synthesize(language string, words []string) (all []example, g grammar, err 
 // commonWords returns the words of at least four letters that are frequent in harmless Reddit comments.
 func commonWords(examples []example) (words []string) {
 	harmless := slices.DeleteFunc(slices.Clone(examples), func(e example) bool {
-		return e.source != "reddit" || e.labels != trainer.Labels{}
+		return e.source != "reddit" || e.labels != toxicity.Labels{}
 	})
 	for word, frequency := range countWords(harmless, "en") {
 		if frequency > 3e-5 && len(word) >= 4 && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" {

@@ -14,12 +14,12 @@ import (
 	"slices"
 	"strconv"
 
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
-// Positions in [trainer.Labels].
+// Positions in [toxicity.Labels].
 const (
-	toxicity = iota
+	toxicityLabel = iota
 	severeToxicity
 	insult
 	profanity
@@ -31,7 +31,7 @@ const (
 type example struct {
 	fold         int // 0 to 9
 	source, text string
-	labels       trainer.Labels
+	labels       toxicity.Labels
 }
 
 const validationFold, testFold = 8, 9
@@ -62,8 +62,8 @@ func load(dir string) (d dataset, err error) {
 		e := &extra[i]
 		sum := sha256.Sum256([]byte(e.text))
 		e.fold = int(binary.BigEndian.Uint32(sum[:]) % 10)
-		if e.labels[toxicity] == 0 { // a text that is not toxic may still swear
-			e.labels = trainer.Labels{profanity: unknown}
+		if e.labels[toxicityLabel] == 0 { // a text that is not toxic may still swear
+			e.labels = toxicity.Labels{profanity: unknown}
 		}
 	}
 	for _, e := range append(base, extra...) {
@@ -118,10 +118,10 @@ func read(path string) ([]example, error) {
 
 func parse(head, row []string) (e example, err error) {
 	for i := range e.labels {
-		e.labels[i] = trainer.Unknown
+		e.labels[i] = toxicity.Unknown
 	}
 	for i, name := range head {
-		switch label := slices.Index(trainer.Names[:], name); {
+		switch label := slices.Index(toxicity.Names[:], name); {
 		case name == "fold":
 			if e.fold, err = strconv.Atoi(row[i]); err != nil {
 				return e, err

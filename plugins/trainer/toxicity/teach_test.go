@@ -1,4 +1,4 @@
-package trainer_test
+package toxicity_test
 
 import (
 	"fmt"
@@ -8,7 +8,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/rules"
-	"ticketing/plugins/trainer"
+	"ticketing/plugins/trainer/toxicity"
 )
 
 // shipped returns the module and the configuration that the rule comes with.
@@ -21,15 +21,15 @@ func shipped(t *testing.T) rules.Rule {
 // TestTeach: what offends at one place is learnt there, and the rest of what the rule knows stays.
 func TestTeach(t *testing.T) {
 	rule := shipped(t)
-	var lessons []trainer.Lesson
+	var lessons []toxicity.Lesson
 	for i := range 200 {
 		text := fmt.Sprintf("Go back to the bunny farm, carrot %c%c.", 'a'+i%26, 'a'+i/26)
 		if i%4 > 0 {
 			text = fmt.Sprintf("That was round %c%c, and a good one for our side.", 'a'+i%26, 'a'+i/26)
 		}
-		lessons = append(lessons, trainer.Lesson{Text: text, Bad: i%4 == 0})
+		lessons = append(lessons, toxicity.Lesson{Text: text, Bad: i%4 == 0})
 	}
-	taught, err := trainer.Teach(t.Context(), rule.Module, rule.Config, lessons)
+	taught, err := toxicity.Teach(t.Context(), rule.Module, rule.Config, lessons)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func TestTeach(t *testing.T) {
 		t.Errorf("learnt from %d; before %+v, after %+v", taught.Learnt, taught.Before, taught.After)
 	}
 	texts := []string{"You are a pathetic idiot.", "My neighbour is a nurse and works nights.", "The weather was fine."}
-	outcomes, err := trainer.Judge(t.Context(), taught.Module, rule.Config, texts)
+	outcomes, err := toxicity.Judge(t.Context(), taught.Module, rule.Config, texts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -47,7 +47,7 @@ func TestTeach(t *testing.T) {
 			t.Errorf("%q: %+v", texts[i], outcomes[i])
 		}
 	}
-	again, err := trainer.Teach(t.Context(), rule.Module, rule.Config, lessons)
+	again, err := toxicity.Teach(t.Context(), rule.Module, rule.Config, lessons)
 	if err != nil || !slices.Equal(again.Module, taught.Module) {
 		t.Errorf("the same lessons give another module: %v", err)
 	}
@@ -55,21 +55,21 @@ func TestTeach(t *testing.T) {
 
 // A site that still runs the released module trains the embedded one with its own configuration.
 func TestTeachWithReleasedConfig(t *testing.T) {
-	var lessons []trainer.Lesson
+	var lessons []toxicity.Lesson
 	for i := range 100 {
 		suffix := fmt.Sprintf(" %c%c.", 'a'+i%26, 'a'+i/26)
-		lessons = append(lessons, trainer.Lesson{Text: "Geh zurück auf den Ponyhof, du Möhre" + suffix, Bad: true},
-			trainer.Lesson{Text: "Das war eine gute Runde für uns" + suffix})
+		lessons = append(lessons, toxicity.Lesson{Text: "Geh zurück auf den Ponyhof, du Möhre" + suffix, Bad: true},
+			toxicity.Lesson{Text: "Das war eine gute Runde für uns" + suffix})
 	}
 	config := []byte(`{"hold": {"toxicity": 80, "threat": 80}, "languages": ["en", "de"], "judge_staff": true}`)
-	taught, err := trainer.Teach(t.Context(), shipped(t).Module, config, lessons)
+	taught, err := toxicity.Teach(t.Context(), shipped(t).Module, config, lessons)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if taught.After.FalseNegative != 0 || taught.After.FalsePositive != 0 {
 		t.Errorf("before %+v, after %+v", taught.Before, taught.After)
 	}
-	outcomes, err := trainer.Judge(t.Context(), taught.Module, config, []string{"Le train est encore en retard."})
+	outcomes, err := toxicity.Judge(t.Context(), taught.Module, config, []string{"Le train est encore en retard."})
 	if err != nil || !slices.Contains(outcomes[0].Labels, domain.LabelUnsupportedLanguage) {
 		t.Errorf("fine-tuning lost the language detection: %+v, %v", outcomes, err)
 	}
@@ -78,11 +78,13 @@ func TestTeachWithReleasedConfig(t *testing.T) {
 // TestTeachNeedsBoth: there must be enough texts of both kinds; copies count once.
 func TestTeachNeedsBoth(t *testing.T) {
 	rule := shipped(t)
-	var lessons []trainer.Lesson
+	var lessons []toxicity.Lesson
 	for i := range 100 {
-		lessons = append(lessons, trainer.Lesson{Text: fmt.Sprint("text ", i), Bad: false}, trainer.Lesson{Text: "the same", Bad: true})
+		lessons = append(lessons, toxicity.Lesson{Text: fmt.Sprint("text ", i), Bad: false},
+			toxicity.Lesson{Text: "the same", Bad: true})
 	}
-	if _, err := trainer.Teach(t.Context(), rule.Module, rule.Config, lessons); err == nil || !strings.Contains(err.Error(), "100 approved and 1 rejected examples") {
+	if _, err := toxicity.Teach(t.Context(), rule.Module, rule.Config, lessons); err == nil ||
+		!strings.Contains(err.Error(), "100 approved and 1 rejected examples") {
 		t.Errorf("%v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package spamtrainer
+package spam
 
 import (
 	"bytes"
@@ -48,7 +48,7 @@ func FuzzScoresMatchTheRule(f *testing.F) {
 }
 
 func TestModuleContainsTheModelFile(t *testing.T) {
-	file, err := os.ReadFile("../rules/spam/model.bin")
+	file, err := os.ReadFile("../../rules/spam/model.bin")
 	if err != nil {
 		t.Fatal(err)
 	}
