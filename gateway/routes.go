@@ -20,7 +20,9 @@ import (
 	"ticketing/gateway/images"
 	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
+	"ticketing/gateway/investigations"
 	"ticketing/gateway/models"
+	"ticketing/gateway/moderation"
 	"ticketing/gateway/notifications"
 	"ticketing/gateway/people"
 	"ticketing/gateway/perspective"
@@ -46,7 +48,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 	posts, nodes := content.New(w), cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
-	embedded, moderation := embed.New(w, posts), spaces.New(w)
+	embedded, moderationAPI, ruleBuilder := embed.New(w, posts), moderation.New(w), builder.New(w)
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),
@@ -56,10 +58,11 @@ func (g *Gateway) newHandlers() []edge.Route {
 		nodes.Routes(),
 		plugins.Routes(),
 		posts.Routes(),
-		adapters.New(moderation).Routes(),
+		adapters.New(moderationAPI).Routes(),
 		audit.New(w).Routes(),
 		branding.New(w).Routes(),
-		builder.New(w).Routes(),
+		ruleBuilder.Routes(),
+		investigations.New(w, ruleBuilder).Routes(),
 		dashboard.New(w, g.account).Routes(),
 		editor.New(w, plugins).Routes(),
 		embedded.Routes(),
@@ -75,7 +78,8 @@ func (g *Gateway) newHandlers() []edge.Route {
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
 		settings.New(w, embedded.WidgetSeen).Routes(),
-		moderation.Routes(),
+		spaces.New(w).Routes(),
+		moderationAPI.Routes(),
 		sso.New(w, g.account).Routes(),
 		statistics.New(w).Routes(),
 		syndication.New(w).Routes(),

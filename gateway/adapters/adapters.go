@@ -13,18 +13,19 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/spaces"
+	"ticketing/gateway/moderation"
 )
 
 // Handlers serve the adapters' routes.
-type Handlers struct{ moderation *spaces.Handlers }
+type Handlers struct{ moderation *moderation.Handlers }
 
 // New returns handlers that translate to the given Moderation API.
-func New(moderation *spaces.Handlers) *Handlers { return &Handlers{moderation} }
+func New(m *moderation.Handlers) *Handlers { return &Handlers{m} }
 
 // evaluate returns one verdict for each item. Other protocols accept texts that the Moderation API refuses, so an empty
 // item is allowed without evaluation, and a long text is evaluated in parts. The images go with the first part.
-func (g *Handlers) evaluate(c *edge.Call, items []api.Judged, authors spaces.Authorship) ([]api.Verdict, error) {
+func (g *Handlers) evaluate(c *edge.Call, items []api.Judged,
+	authors moderation.Authorship) ([]api.Verdict, error) {
 	parts, owners := make([]api.Judged, 0, len(items)), make([]int, 0, len(items))
 	for i, item := range items {
 		texts := split(item.Text, domain.MaxBody)

@@ -12,7 +12,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/spaces"
+	"ticketing/gateway/moderation"
 )
 
 // matrixOptions are in the path, because the module's base URL is the only setting that reaches us.
@@ -83,7 +83,7 @@ func (g *Handlers) checkEvent(c *edge.Call, options matrixOptions) error {
 	if err != nil { // an error response would deliver the message unchecked
 		return refuse(c, &api.Verdict{Reason: "Its formatting is too complex to check."})
 	}
-	verdicts, err := g.evaluate(c, []api.Judged{e.item(c, text, options)}, spaces.AgeUnknown)
+	verdicts, err := g.evaluate(c, []api.Judged{e.item(c, text, options)}, moderation.AgeUnknown)
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/spaces"
+	"ticketing/gateway/moderation"
 )
 
 // categories are OpenAI's, each with the toxicity labels whose highest score stands for it. A label with the category's
@@ -53,7 +53,7 @@ func (g *Handlers) Moderations(c *edge.Call) error {
 	for i := range items {
 		items[i].ID, items[i].Author = id+"/"+strconv.Itoa(i), author
 	}
-	verdicts, err := g.evaluate(c, items, spaces.Anonymous)
+	verdicts, err := g.evaluate(c, items, moderation.Anonymous)
 	if err != nil {
 		return asInputError(err)
 	}

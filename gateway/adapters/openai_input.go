@@ -10,7 +10,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
-	"ticketing/gateway/spaces"
+	"ticketing/gateway/moderation"
 )
 
 // maxInputs leaves room in one batch for the extra parts of long texts, of which a request body holds fewer than 100.
@@ -32,7 +32,7 @@ func readInput(c *edge.Call) ([]api.Judged, error) {
 		Input input `json:"input"`
 	}
 	in, err := &body.Input, c.ExternalJSON(&body)
-	if err := spaces.CheckTextSize(c, err, in.imageBytes, edge.AnalyzeLimit); err != nil {
+	if err := moderation.CheckTextSize(c, err, in.imageBytes, edge.AnalyzeLimit); err != nil {
 		return nil, err
 	}
 	if in.texts == nil {
@@ -108,7 +108,7 @@ func (in *input) readElement(d *jsontext.Decoder, kind jsontext.Kind) error {
 		Type  string  `json:"type"`
 		Text  *string `json:"text"`
 		Image struct {
-			URL spaces.EncodedFile `json:"url"`
+			URL moderation.EncodedFile `json:"url"`
 		} `json:"image_url"`
 	}
 	switch err := json.UnmarshalDecode(d, &part); {
@@ -123,7 +123,7 @@ func (in *input) readElement(d *jsontext.Decoder, kind jsontext.Kind) error {
 	return nil
 }
 
-func (in *input) addImage(url *spaces.EncodedFile) error {
+func (in *input) addImage(url *moderation.EncodedFile) error {
 	switch {
 	case !url.DataURL:
 		return errImageURL

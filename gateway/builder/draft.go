@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/gateway/conditionform"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
 )
@@ -29,7 +30,7 @@ type draft struct {
 	Priority, Expires          string
 	QueuePriority              string
 	Exempt                     []string
-	When                       *condition
+	When                       *conditionform.Condition
 
 	// The tests are stored as changes, so that tests which another moderator adds in the meantime are kept.
 	Marks   map[string]bool // by decision ID: whether the rule should match
@@ -40,7 +41,7 @@ type draft struct {
 
 func draftOf(r *conditions.Rule) *draft {
 	d := &draft{Name: r.Name, Label: r.Label, Note: r.Note, Message: r.Message, Action: cmp.Or(r.Action, conditions.Hold),
-		Priority: strconv.Itoa(r.Priority), Exempt: r.Exempt, When: conditionOf(&r.When), Marks: map[string]bool{}}
+		Priority: strconv.Itoa(r.Priority), Exempt: r.Exempt, When: conditionform.Of(&r.When), Marks: map[string]bool{}}
 	d.QueuePriority = r.QueuePriority
 	if !r.Expires.IsZero() {
 		d.Expires = r.Expires.UTC().Format(web.FormTime)
@@ -57,20 +58,20 @@ func parseDraft(form url.Values) (*draft, error) {
 	for name := range form {
 		if id, ok := strings.CutPrefix(name, markPrefix); ok {
 			if _, err := domain.ParseID(id); err != nil {
-				return nil, errBadForm
+				return nil, conditionform.ErrBadForm
 			}
 			d.Marks[id] = get(name) == "match"
 		}
 	}
 	if max(len(d.Marks), len(d.Removed), len(d.Exempt)) > 2*conditions.MaxTests {
-		return nil, errBadForm
+		return nil, conditionform.ErrBadForm
 	}
 	if key, ok := strings.CutPrefix(get("do"), "untest:"); ok {
 		delete(d.Marks, key)
 		d.Removed = append(d.Removed, key)
 	}
 	var err error
-	d.When, err = parseConditions(form)
+	d.When, err = conditionform.Parse(form)
 	return d, err
 }
 
@@ -114,7 +115,7 @@ func withTest(all []conditions.Test, decision string, match bool) []conditions.T
 func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	var faults domain.Fields
 	r = conditions.Rule{Name: d.Name, Action: d.Action, Label: d.Label, Note: d.Note, Message: d.Message,
-		When: d.When.node("", nil), Tests: d.tests(stored)}
+		When: d.When.Node(), Tests: d.tests(stored)}
 	if d.Action == conditions.Allow {
 		r.Exempt, r.Message = d.Exempt, ""
 	}
@@ -124,9 +125,9 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	if d.Name == "" {
 		faults.Add("name", "Enter a name for the rule.")
 	}
-	d.When.walk(func(c *condition) {
+	d.When.Walk(func(c *conditionform.Condition) {
 		switch {
-		case c.Mode == "" && c.blank():
+		case c.Mode == "" && c.Blank():
 			faults.Add(c.Name("value"), "Enter a value for this condition, or remove it.")
 		case c.Mode != "" && len(c.Children) == 0:
 			faults.Add(c.Name("mode"), "Add at least one condition.")
@@ -149,27 +150,16 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 
 // explain turns a validation error about the rule at an index into an error about the draft's form field.
 func (d *draft) explain(err error, index int) error {
-	var invalid *conditions.Error
-	if !errors.As(err, &invalid) {
+	invalid, ok := errors.AsType[*conditions.Error](err)
+	if !ok {
 		return err
 	}
-	path, own := strings.CutPrefix(invalid.Path, "rules["+strconv.Itoa(index)+"].")
-	if own && slices.Contains([]string{"name", "label", "note", "message", "priority", "expires"}, path) {
-		return domain.InvalidField(path, "This value cannot be used: %s.", invalid.Problem)
+	rule := "rules[" + strconv.Itoa(index) + "]."
+	field, own := strings.CutPrefix(invalid.Path, rule)
+	if own && slices.Contains([]string{"name", "label", "note", "message", "priority", "expires"}, field) {
+		return domain.InvalidField(field, "This value cannot be used: %s.", invalid.Problem)
 	}
-	paths, longest := map[string]*condition{}, ""
-	d.When.node("when", paths)
-	for p := range paths {
-		if own && strings.HasPrefix(path, p) && len(p) > len(longest) {
-			longest = p
-		}
-	}
-	if c := paths[longest]; c != nil && c.Mode == "" {
-		return domain.InvalidField(c.Name("value"), "This value cannot be used: %s.", invalid.Problem)
-	} else if c != nil {
-		return domain.InvalidField(c.Name("mode"), "These conditions cannot be used: %s.", invalid.Problem)
-	}
-	return domain.Errorf(domain.Invalid, "The rule cannot be saved: %s.", invalid.Problem)
+	return d.When.Explain(invalid, rule+"when")
 }
 
 // apply puts the draft into a rule set. It fails with Conflict if another moderator has changed the same rule.

@@ -3,10 +3,10 @@ package builder
 import (
 	"errors"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"ticketing/domain"
+	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
@@ -15,98 +15,20 @@ import (
 // editorView is the data of the editor and of its parts.
 type editorView struct {
 	*draft
-	Query string // keeps links in the space
-	// DraftPath is where the buttons of the conditions submit the form.
-	DraftPath string
-	Session   string // identifies this editor, so that its newer previews cancel its older ones
-	Focus     string // the form field that gets the focus
-	Preview   *previewView
-	Theirs    *RuleView // the version that another moderator saved in the meantime
-	Off       bool      // the stored rule is turned off
-	Staff     bool      // the rules also run on content by staff
+	*conditionform.Form
+	Session string // identifies this editor, so that its newer previews cancel its older ones
+	Preview *previewView
+	Theirs  *RuleView // the version that another moderator saved in the meantime
+	Off     bool      // the stored rule is turned off
+	Staff   bool      // the rules also run on content by staff
 
 	set        *ruleSet
-	faults     *web.Faults
-	lists      []domain.NamedList
 	Exemptable []string // other rules and plugins
 }
 
-// A conditionView gives the template of one condition access to the editor.
-type conditionView struct {
-	*condition
-	Editor *editorView
-}
-
-// View pairs a condition with the editor.
-func (v *editorView) View(c *condition) conditionView { return conditionView{c, v} }
-
-// Fault returns what is wrong with one of the condition's form fields.
-func (v conditionView) Fault(part string) string { return v.Editor.faults.Of(v.Name(part)) }
-
-// Modes returns the ways in which a group can combine its conditions.
-func (conditionView) Modes() []string { return []string{modeAll, modeAny, modeNone, modeNotAll} }
-
-// Units returns the units of an account's age.
-func (conditionView) Units() []string { return []string{"minutes", "hours", "days"} }
-
-// Hint returns the placeholder of the leaf's text field.
-func (v conditionView) Hint() string {
-	switch v.Op.Value {
-	case conditions.Domains:
-		return "Domains, separated by commas"
-	case conditions.Identifiers:
-		return "Handles or IDs, separated by commas"
-	case conditions.HashLists:
-		return "Names of image lists, separated by commas"
-	case conditions.Patterns:
-		return "One expression per line"
-	case conditions.Languages:
-		return "Language codes, such as en, de"
-	}
-	return "Words, separated by commas"
-}
-
-// An option is a checkbox.
-type option struct {
-	Value   string
-	Checked bool
-}
-
-func options(offered, checked []string) (all []option) {
-	index := map[string]int{}
-	for i, value := range slices.Concat(offered, checked) {
-		if _, seen := index[value]; !seen {
-			index[value], all = len(all), append(all, option{Value: value})
-		}
-		all[index[value]].Checked = i >= len(offered)
-	}
-	return all
-}
-
-// Options returns the choices or the named lists that the leaf can pick from.
-func (v conditionView) Options() []option {
-	names := slices.Clone(v.Field.Choices)
-	for _, l := range v.Editor.lists {
-		if v.Op.Value == conditions.WordList && l.Kind == domain.ListWords ||
-			v.Op.Value == conditions.DomainList && l.Kind == domain.ListDomains {
-			names = append(names, l.Name)
-		}
-	}
-	return options(names, v.Picked)
-}
-
 // Exemptions returns the rules and plugins that an allow rule can exempt from.
-func (v *editorView) Exemptions() []option { return options(v.Exemptable, v.Exempt) }
-
-// FieldGroups returns the catalog of fields by heading.
-func (v *editorView) FieldGroups() (groups [][]conditions.Field) {
-	for _, f := range conditions.Fields() {
-		if len(groups) == 0 || groups[len(groups)-1][0].Group != f.Group {
-			groups = append(groups, nil)
-		}
-		groups[len(groups)-1] = append(groups[len(groups)-1], f)
-	}
-	return groups
+func (v *editorView) Exemptions() []conditionform.Option {
+	return conditionform.Options(v.Exemptable, v.Exempt)
 }
 
 // Actions returns the choices under "Then", the most common first.
@@ -121,16 +43,16 @@ func (v *editorView) HasAdvanced() bool {
 }
 
 func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView, error) {
+	form, err := conditionform.New(c, g.Services.RuleEditor, Path+"/draft")
+	if err != nil {
+		return nil, domain.Wrap("builder.newEditor", err)
+	}
 	stored := set.find(d.Original)
-	v := &editorView{draft: d, set: set, Query: web.InSpace(c.Slug()), Staff: set.JudgeStaff, DraftPath: Path + "/draft",
-		Off: stored != nil && stored.Disabled, Preview: newPreview(d, d.tests(stored))}
-	v.Preview.Loading = !d.When.blank()
+	v := &editorView{draft: d, Form: form, set: set, Staff: set.JudgeStaff, Off: stored != nil && stored.Disabled,
+		Preview: newPreview(d, d.tests(stored))}
+	v.Preview.Loading = !d.When.Blank()
 	if v.Session = strconv.FormatUint(edge.Entropy(), 36); c.Sent != nil {
 		v.Session = c.Sent.Get("session")
-	}
-	var err error
-	if v.lists, err = g.Services.RuleEditor.NamedLists(c.Context(), c.Slug()); err != nil {
-		return nil, domain.Wrap("builder.newEditor", err)
 	}
 	for _, r := range set.Rules {
 		if r.Name != d.Original && r.Action != conditions.Allow {
@@ -151,7 +73,7 @@ func (g *Handlers) showEditor(c *edge.Call, status int, v *editorView) error {
 	if v.Original == "" {
 		title = "New rule"
 	}
-	return g.render(c, status, "builder_edit.html", web.View{Title: title, Faults: v.faults, Data: v})
+	return g.render(c, status, "builder_edit.html", web.View{Title: title, Faults: v.Faults, Data: v})
 }
 
 // EditorPage opens a stored rule (?rule=), or a new one: empty, from a template (?template=), from a ticket
@@ -181,7 +103,11 @@ func (g *Handlers) openDraft(c *edge.Call, set *ruleSet) (*draft, error) {
 	case err != nil:
 		return nil, err
 	case when != "":
-		return draftOfWhen([]byte(when))
+		n, err := conditionform.ParseJSON([]byte(when))
+		if err != nil {
+			return nil, err
+		}
+		return draftOf(&conditions.Rule{When: n}), nil
 	case ticket != "":
 		return g.draftFromTicket(c, ticket)
 	case name == "":
@@ -220,7 +146,7 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v.Focus = v.When.edit(c.Sent.Get("do"))
+	v.Focus = v.When.Edit(c.Sent.Get("do"))
 	part := string(c.Request.Header.Peek("HX-Target"))
 	if part == "conditions" {
 		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
@@ -273,7 +199,7 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 		v.Base, v.Theirs = fingerprint(conflict.theirs), newRuleView(c, c.Slug(), &conflict.theirs)
 	}
 	return g.ShowAgain(c, v.explain(err, index), func(status int, f *web.Faults) error {
-		v.faults = f
+		v.Faults = f
 		return g.showEditor(c, status, v)
 	})
 }

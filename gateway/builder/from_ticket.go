@@ -26,33 +26,43 @@ var link = regexp.MustCompile(`(?i)(?:https?://(?:[^\s/@]*@)?|\bwww\.)([\pL\pN.-
 
 // draftFromTicket suggests a rule that matches the ticket's content, which becomes the rule's first test.
 func (g *Handlers) draftFromTicket(c *edge.Call, ticket string) (*draft, error) {
-	const op = "builder.draftFromTicket"
-	id, err := edge.OptionalID(ticket)
+	when, decision, err := g.SuggestConditions(c, ticket)
 	if err != nil {
 		return nil, err
+	}
+	d := draftOf(&conditions.Rule{When: when})
+	d.Marks[decision.String()] = true
+	return d, nil
+}
+
+// SuggestConditions returns conditions that match a ticket's content, and the ID of a decision about that content.
+// It is NotFound if the caller cannot handle the ticket.
+func (g *Handlers) SuggestConditions(c *edge.Call, ticket string) (when conditions.Node, decision domain.ID, _ error) {
+	const op = "builder.SuggestConditions"
+	id, err := edge.OptionalID(ticket)
+	if err != nil {
+		return when, decision, err
 	}
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
 	if err != nil {
-		return nil, domain.Wrap(op, err)
+		return when, decision, domain.Wrap(op, err)
 	}
 	if t.Subject.IsZero() || !t.HandledBy(c.Who.Principal()) {
-		return nil, edge.NotFound()
+		return when, decision, edge.NotFound()
 	}
 	decisions, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
 	if err != nil {
-		return nil, domain.Wrap(op, err)
+		return when, decision, domain.Wrap(op, err)
 	}
 	i := slices.IndexFunc(decisions, func(d domain.Decision) bool { return d.Rev == t.Rev })
 	if i < 0 {
-		return nil, edge.NotFound()
+		return when, decision, edge.NotFound()
 	}
 	item, err := g.contentOf(c, decisions[i].ID)
 	if err != nil {
-		return nil, err
+		return when, decision, err
 	}
-	d := draftOf(&conditions.Rule{When: suggest(&item)})
-	d.Marks[decisions[i].ID.String()] = true
-	return d, nil
+	return suggest(&item), decisions[i].ID, nil
 }
 
 // suggest returns conditions on an item's link domains, or else on its longest words, and on a new author's age.

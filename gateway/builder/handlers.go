@@ -1,10 +1,9 @@
 // Package builder serves the rule builder, in which moderators write the rules of the conditions plugin as sentences,
-// and the preview of what those rules would have matched. It also serves investigations, which search past content with
-// the same conditions and act on the results (investigate_*.go).
+// and the preview of what those rules would have matched.
 //
-// The editor keeps no state on the server. Every request carries the whole draft as form fields (draft.go,
-// condition_form.go), so the editor works without JavaScript and on any node. With JavaScript, htmx replaces only the
-// conditions and the preview.
+// The editor keeps no state on the server. Every request carries the whole draft as form fields (draft.go and
+// package conditionform), so the editor works without JavaScript and on any node. With JavaScript, htmx replaces only
+// the conditions and the preview.
 package builder
 
 import (

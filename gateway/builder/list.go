@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
@@ -19,7 +20,7 @@ var errNoRule = domain.Errorf(domain.NotFound, "This rule does not exist. It may
 type RuleView struct {
 	*conditions.Rule
 	Then    action
-	If      *condition
+	If      *conditionform.Condition
 	Expired bool
 	Link    string // to its editor
 	Names   bool   // it can stop a display name
@@ -28,7 +29,7 @@ type RuleView struct {
 
 func newRuleView(c *edge.Call, space string, r *conditions.Rule) *RuleView {
 	then := actions[max(0, slices.IndexFunc(actions, func(a action) bool { return a.Name == r.Action }))]
-	return &RuleView{Rule: r, Then: then, If: conditionOf(&r.When),
+	return &RuleView{Rule: r, Then: then, If: conditionform.Of(&r.When),
 		Expired: !r.Expires.IsZero() && !c.At.Before(r.Expires), Link: editorLink(space, "rule", r.Name),
 		Names: space == domain.FirstSpace && r.StopsNames()}
 }
@@ -128,7 +129,7 @@ func (g *Handlers) ListForm(c *edge.Call) error {
 		notice = "noted"
 		err = g.update(c, func(set *ruleSet) error { set.JudgeStaff = f.Get("staff") == "on"; return nil })
 	default:
-		return errBadForm
+		return conditionform.ErrBadForm
 	}
 	if err == nil {
 		return web.SeeNotice(c, next, notice)

@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
+	"ticketing/gateway/conditionform"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
@@ -109,11 +110,11 @@ func newPreview(d *draft, tests []conditions.Test) *previewView {
 func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.PreviewRequest) (*previewView, error) {
 	tests := d.tests(set.find(d.Original))
 	v := newPreview(d, tests)
-	if d.When.blank() {
+	if d.When.Blank() {
 		return v, nil
 	}
 	config := &conditions.Config{JudgeStaff: set.JudgeStaff,
-		Rules: []conditions.Rule{{Name: "draft", When: d.When.node("", nil)}}}
+		Rules: []conditions.Rule{{Name: "draft", When: d.When.Node()}}}
 	if err := config.Validate(); err != nil {
 		return v, d.explain(err, 0)
 	}
@@ -127,7 +128,7 @@ func (g *Handlers) evaluate(c *edge.Call, d *draft, set *ruleSet, r domain.Previ
 	if d.Action != conditions.Hold && d.Action != conditions.Reject {
 		result.Names = nil
 	}
-	v.show(&result, newHighlighter(d.When))
+	v.show(&result, conditionform.NewHighlighter(d.When))
 	return v, nil
 }
 
@@ -140,7 +141,7 @@ func previewTest(s *conditions.Sample) (t domain.PreviewTest) {
 	return t
 }
 
-func (v *previewView) show(result *domain.RulePreview, h highlighter) {
+func (v *previewView) show(result *domain.RulePreview, h conditionform.Highlighter) {
 	v.Result = result
 	for i, content := range result.Tests {
 		t := &v.Tests[i]
@@ -151,7 +152,7 @@ func (v *previewView) show(result *domain.RulePreview, h highlighter) {
 		}
 	}
 	for i := range result.Samples {
-		s := sampleView{PreviewSample: &result.Samples[i], Pieces: h.pieces(result.Samples[i].Text)}
+		s := sampleView{PreviewSample: &result.Samples[i], Pieces: h.Pieces(result.Samples[i].Text)}
 		if at := slices.IndexFunc(v.Tests, func(t testView) bool { return t.Key == s.Decision.String() }); at >= 0 {
 			s.Mark, v.Tests[at].Carry = v.Tests[at].Mark(), false
 		}

@@ -1,19 +1,11 @@
-// Package spaces handles spaces, their members and the Moderation API, which evaluates external content and returns the
-// decision in the response. A space's discussions, tickets and rules use the same handlers as those of the default
-// space.
+// Package spaces serves spaces and their members, settings, presets and trials. A space's discussions, tickets and
+// rules use the same handlers as those of the default space, and package moderation serves its Moderation API.
 package spaces
 
-import (
-	"sync/atomic"
+import "ticketing/gateway/web"
 
-	"ticketing/gateway/web"
-)
-
-// Handlers answer requests. Which request a handler answers stands in the routes of package gateway.
-type Handlers struct {
-	*web.Web
-	owed atomic.Int64 // bytes of the texts that are judged after their callers have had an answer
-}
+// Handlers serve the API and the pages that manage spaces.
+type Handlers struct{ *web.Web }
 
 // New returns the handlers.
-func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
+func New(w *web.Web) *Handlers { return &Handlers{w} }

@@ -60,6 +60,8 @@ func sentences(t *testing.T) (all heard) {
 		all.addSources(t, dir)
 	}
 	all.addSources(t, "gateway/builder")
+	all.addSources(t, "gateway/conditionform")
+	all.addSources(t, "gateway/investigations")
 	all.addSources(t, "gateway/explanations")
 	all.addSources(t, "gateway/sanctions")
 	all.addSources(t, "gateway/notifications")
@@ -183,7 +185,7 @@ func allSources(t *testing.T) string {
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
 		"plugins/rules/*/*.c", "plugins/rules/*/config.json", "node/backpressure/*.go",
-		"internal/conditions/catalog.go", "node/rollout/preview.go"} {
+		"internal/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
 		}

@@ -1,0 +1,32 @@
+package builder
+
+import (
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// An action is a [conditions.Action] as the builder presents it.
+type action struct {
+	Name         conditions.Action
+	Label, About string
+}
+
+var actions = []action{
+	{conditions.Hold, "Hold for review", "Hidden until a moderator approves it."},
+	{conditions.Reject, "Reject", "Not published. The author can appeal."},
+	{conditions.Review, "Publish and queue", "Visible at once, and reviewed afterward."},
+	{conditions.Flag, "Label only", "Published, with a label on the decision."},
+	{conditions.Allow, "Allow", "Exempt from other rules."},
+}
+
+// ageText describes an account's age, given in milliseconds, in whole minutes, hours or days.
+func ageText(millis int64) string {
+	switch minutes := int(millis / 60_000); {
+	case minutes < 60:
+		return web.Count(minutes, "minute", "minutes")
+	case minutes < 48*60:
+		return web.Count(minutes/60, "hour", "hours")
+	default:
+		return web.Count(minutes/(24*60), "day", "days")
+	}
+}

@@ -1,0 +1,108 @@
+// Package conditionform is the form in which moderators edit a tree of conditions. The rule builder and the Investigate
+// page both embed it, and render it with the "builder conditions" template.
+//
+// A [Condition] holds values as they were typed, so that an invalid form can be shown again unchanged. [Of] and
+// [Condition.Node] convert from and to the stored [conditions.Node], and the round trip preserves every valid tree.
+// The form keeps no state on the server: each request carries the whole tree, which [Parse] reads.
+package conditionform
+
+import (
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// A Form is the template data that all conditions on a page share.
+type Form struct {
+	Query     string // keeps links in the space
+	DraftPath string // where the buttons of the conditions submit the form
+	Focus     string // the form field that gets the focus
+	Faults    *web.Faults
+
+	lists []domain.NamedList
+}
+
+// New returns a form that offers the named lists of the request's space.
+func New(c *edge.Call, editor domain.RuleEditor, draftPath string) (*Form, error) {
+	lists, err := editor.NamedLists(c.Context(), c.Slug())
+	return &Form{Query: web.InSpace(c.Slug()), DraftPath: draftPath, lists: lists}, err
+}
+
+// A conditionView gives the template of one condition access to the form.
+type conditionView struct {
+	*Condition
+	Editor *Form
+}
+
+// View pairs a condition with the form.
+func (f *Form) View(c *Condition) conditionView { return conditionView{c, f} }
+
+// Fault returns what is wrong with one of the condition's form fields.
+func (v conditionView) Fault(part string) string { return v.Editor.Faults.Of(v.Name(part)) }
+
+// Modes returns the ways in which a group can combine its conditions.
+func (conditionView) Modes() []string { return []string{ModeAll, ModeAny, ModeNone, ModeNotAll} }
+
+// Units returns the units of an account's age.
+func (conditionView) Units() []string { return []string{"minutes", "hours", "days"} }
+
+// Hint returns the placeholder of the leaf's text field.
+func (v conditionView) Hint() string {
+	switch v.Op.Value {
+	case conditions.Domains:
+		return "Domains, separated by commas"
+	case conditions.Identifiers:
+		return "Handles or IDs, separated by commas"
+	case conditions.HashLists:
+		return "Names of image lists, separated by commas"
+	case conditions.Patterns:
+		return "One expression per line"
+	case conditions.Languages:
+		return "Language codes, such as en, de"
+	}
+	return "Words, separated by commas"
+}
+
+// An option is a checkbox.
+type Option struct {
+	Value   string
+	Checked bool
+}
+
+// Options returns a checkbox for each value that is offered or checked, without duplicates.
+func Options(offered, checked []string) (all []Option) {
+	index := map[string]int{}
+	for i, value := range slices.Concat(offered, checked) {
+		if _, seen := index[value]; !seen {
+			index[value], all = len(all), append(all, Option{Value: value})
+		}
+		all[index[value]].Checked = i >= len(offered)
+	}
+	return all
+}
+
+// Options returns the choices or the named lists that the leaf can pick from.
+func (v conditionView) Options() []Option {
+	names := slices.Clone(v.Field.Choices)
+	for _, l := range v.Editor.lists {
+		if v.Op.Value == conditions.WordList && l.Kind == domain.ListWords ||
+			v.Op.Value == conditions.DomainList && l.Kind == domain.ListDomains {
+			names = append(names, l.Name)
+		}
+	}
+	return Options(names, v.Picked)
+}
+
+// FieldGroups returns the catalog of fields by heading.
+func (*Form) FieldGroups() (groups [][]conditions.Field) {
+	for _, f := range conditions.Fields() {
+		if len(groups) == 0 || groups[len(groups)-1][0].Group != f.Group {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], f)
+	}
+	return groups
+}

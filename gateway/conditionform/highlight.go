@@ -1,0 +1,67 @@
+package conditionform
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+	"ticketing/internal/text/words"
+)
+
+// maxHighlightedParts bounds the regular expression that a highlighter compiles.
+const maxHighlightedParts = 200
+
+// A Highlighter marks the words and domains that conditions look for in the content that they match.
+type Highlighter struct {
+	words *words.Marker
+	parts *regexp.Regexp // of the operators that also match inside a word; may be nil
+}
+
+// NewHighlighter returns a highlighter for a tree of conditions.
+func NewHighlighter(root *Condition) Highlighter {
+	var whole []words.Entry
+	var parts []string
+	var collect func(*Condition)
+	collect = func(c *Condition) {
+		if c.Mode == ModeAll || c.Mode == ModeAny { // the others match what is absent
+			for _, child := range c.Children {
+				collect(child)
+			}
+		}
+		if c.Mode != "" || !slices.Contains([]string{conditions.FieldContent, conditions.FieldText, conditions.FieldTitle,
+			conditions.FieldLinkDomain, conditions.FieldLinkURL}, c.Field.Name) {
+			return
+		}
+		for _, entry := range c.entries() {
+			switch c.Op.Name {
+			case conditions.OpContainsWord, conditions.OpInDomains:
+				whole = append(whole, words.Entry{Spelled: entry, Domain: c.Op.Name == conditions.OpInDomains})
+			case conditions.OpContains, conditions.OpStartsWith, conditions.OpEndsWith, conditions.OpEquals:
+				parts = append(parts, regexp.QuoteMeta(entry))
+			}
+		}
+	}
+	collect(root)
+	h := Highlighter{words: words.NewMarker(whole)}
+	if len(parts) > 0 { // without highlights, the page is still correct
+		h.parts, _ = regexp.Compile("(?i)" + strings.Join(parts[:min(len(parts), maxHighlightedParts)], "|"))
+	}
+	return h
+}
+
+// Pieces splits a text into marked and unmarked parts.
+func (h Highlighter) Pieces(text string) (out []web.Piece) {
+	for _, p := range web.Marked(text, h.words) {
+		done := 0
+		if !p.Mark && h.parts != nil {
+			for _, at := range h.parts.FindAllStringIndex(p.Text, -1) {
+				out = append(out, web.Piece{Text: p.Text[done:at[0]]}, web.Piece{Text: p.Text[at[0]:at[1]], Mark: true})
+				done = at[1]
+			}
+		}
+		out = append(out, web.Piece{Text: p.Text[done:], Mark: p.Mark})
+	}
+	return out
+}

@@ -1,0 +1,127 @@
+package investigations
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/url"
+	"strings"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/builder"
+	"ticketing/gateway/conditionform"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+const (
+	investigatePath = "/moderation/investigate"
+	// maxAddress bounds a search's URL in bytes. The headers of a request may carry it three times.
+	maxAddress = 4_000
+)
+
+// An address is a search as the Investigate page's URL has it, so that it can be shared.
+type address struct {
+	api.InvestigationFilter
+	space string
+}
+
+// parseAddress reads a search from query parameters or form fields.
+func parseAddress(c *edge.Call, get func(name string) string) (address, error) {
+	var faults domain.Fields
+	a := address{space: c.Slug(), InvestigationFilter: api.InvestigationFilter{When: json.RawMessage(get("when")),
+		Words: strings.TrimSpace(get("words")), Rule: get("rule"), AllSpaces: get("all") != "",
+		ExceptStaff: get("members") != ""}}
+	if status := get("status"); status != "" && a.Status.UnmarshalText([]byte(status)) != nil {
+		faults.Add("status", "Choose a status from the list.")
+	}
+	timestamp := func(name string) time.Time {
+		for _, layout := range [...]string{time.RFC3339, web.FormTime} {
+			if t, err := time.Parse(layout, get(name)); err == nil {
+				return t
+			}
+		}
+		if get(name) != "" {
+			faults.Add(name, "Enter a date and a time, or leave this field empty.")
+		}
+		return time.Time{}
+	}
+	a.From, a.To = timestamp("from"), timestamp("to")
+	return a, faults.Err()
+}
+
+// queryAddress is parseAddress for the query string.
+func queryAddress(c *edge.Call) (address, error) {
+	var bad error
+	a, err := parseAddress(c, func(name string) string {
+		value, err := c.Query(name)
+		bad = cmp.Or(bad, err)
+		return value
+	})
+	return a, cmp.Or(bad, err)
+}
+
+// addressOf returns the search that a bulk action has acted on.
+func addressOf(q *domain.Investigation) address {
+	return address{space: q.Space, InvestigationFilter: api.InvestigationFilter{When: q.When, Status: q.Status,
+		Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff}}
+}
+
+func (a address) empty() bool { return len(a.When) == 0 && a.Words == "" }
+
+// Fields is the inverse of parseAddress.
+func (a address) Fields() url.Values {
+	q := url.Values{}
+	add := func(name, value string, set bool) {
+		if set && value != "" {
+			q.Set(name, value)
+		}
+	}
+	add("when", string(a.When), true)
+	add("words", a.Words, true)
+	add("rule", a.Rule, true)
+	add("status", a.Status.String(), a.Status != 0)
+	add("from", a.From.UTC().Format(time.RFC3339Nano), !a.From.IsZero())
+	add("to", a.To.UTC().Format(time.RFC3339Nano), !a.To.IsZero())
+	add("all", "1", a.AllSpaces)
+	add("members", "1", a.ExceptStaff)
+	return q
+}
+
+// URL returns the search's address, with pairs of further parameters.
+func (a address) URL(more ...string) string {
+	return linkIn(a.space, investigatePath, a.Fields(), more...)
+}
+
+func linkIn(space, path string, q url.Values, more ...string) string {
+	for i := 0; i < len(more); i += 2 {
+		q.Set(more[i], more[i+1])
+	}
+	if space != domain.FirstSpace {
+		q.Set("space", space)
+	}
+	return strings.TrimSuffix(path+"?"+q.Encode(), "?")
+}
+
+// RuleURL opens the rule builder with the search's words and conditions.
+func (a address) RuleURL() string {
+	when, _ := conditionsOf(&a.InvestigationFilter) // the search has run, so they are valid
+	return linkIn(a.space, builder.Path+"/edit", url.Values{"when": {string(encodeWhen(when))}})
+}
+
+// with returns the search narrowed by a leaf.
+func (a address) with(field, op, value string) address {
+	n := conditions.Node{All: []conditions.Node{}}
+	if len(a.When) > 0 {
+		n, _ = conditionform.ParseJSON(a.When)
+	}
+	a.When = encodeWhen(narrowed(n, field, op, value))
+	return a
+}
+
+func encodeWhen(n conditions.Node) json.RawMessage {
+	text, _ := json.Marshal(n) // decoded values can always be encoded
+	return text
+}

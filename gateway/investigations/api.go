@@ -1,0 +1,232 @@
+package investigations
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/valyala/fasthttp"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/conditionform"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+const (
+	maxSearchWords = 20
+	maxSearchName  = 200 // bytes in a search's key, and in the name of its rule
+)
+
+// searchTerm finds a quoted phrase or a word.
+var searchTerm = regexp.MustCompile(`["“”„]([^"“”„]*)["“”„]|[^\s\p{Z}"“”„]+`)
+
+// conditionsOf returns a filter's conditions together with those for its words. They are valid.
+func conditionsOf(f *api.InvestigationFilter) (n conditions.Node, err error) {
+	if len(f.When) > 0 {
+		if n, err = conditionform.ParseJSON(f.When); err != nil {
+			return n, err
+		}
+	}
+	terms := searchTerm.FindAllStringSubmatch(f.Words, maxSearchWords+1)
+	switch {
+	case len(terms) > maxSearchWords:
+		return n, domain.InvalidField("words", "Enter at most %d words.", maxSearchWords)
+	case len(terms) == 0 && len(f.When) == 0:
+		return n, domain.InvalidField("when", "Enter words or conditions to search for.")
+	case len(f.When) == 0:
+		n.All = []conditions.Node{}
+	}
+	for _, term := range terms {
+		n = narrowed(n, conditions.FieldContent, conditions.OpContainsWord, cmp.Or(term[1], term[0]))
+	}
+	if e, ok := web.AsError(conditionform.Validate(n)); ok && len(e.Fields) > 0 {
+		return n, domain.InvalidField("words", "%s", e.Fields[0].Message)
+	}
+	return n, nil
+}
+
+// narrowed returns a condition that also requires a field to match a value.
+func narrowed(n conditions.Node, field, op, value string) conditions.Node {
+	if n.All == nil {
+		n = conditions.Node{All: []conditions.Node{n}}
+	}
+	leaf := conditions.Node{Field: field, Op: op, Value: []string{value}}
+	return conditions.Node{All: append(slices.Clip(n.All), leaf)}
+}
+
+// investigationOf checks a filter, and resolves it in the request's space.
+func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investigation, err error) {
+	q = domain.Investigation{Space: c.Slug(), Status: f.Status, Rule: f.Rule, From: f.From, To: f.To,
+		ExceptStaff: f.ExceptStaff}
+	when, err := conditionsOf(f)
+	switch {
+	case err != nil:
+		return q, err
+	case !f.To.IsZero() && !f.From.Before(f.To):
+		return q, domain.InvalidField("to", "The end of the time range must be after its start.")
+	case len(f.Rule) > maxSearchName+4*conditions.MaxName:
+		return q, domain.InvalidField("rule", "No rule has such a long name.")
+	}
+	if q.When, err = json.Marshal(when); err == nil && f.AllSpaces {
+		var reach edge.Reach
+		reach, err = c.Reach(edge.Moderator)
+		q.AllSpaces = reach.All
+		q.OtherSpaces = slices.DeleteFunc(reach.Spaces, func(slug string) bool { return slug == q.Space })
+	}
+	return q, cmp.Or(err, c.Needs(domain.Format7))
+}
+
+func searchKey(c *edge.Call, key string) string {
+	if key == "" {
+		return ""
+	}
+	return c.Who.User.String() + key
+}
+
+func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.InvestigationResult, err error) {
+	s := domain.InvestigationSearch{Limit: cmp.Or(in.Limit, domain.DefaultInvestigationItems), Before: in.Before,
+		Quick: in.Quick, Key: searchKey(c, in.Key)}
+	if s.Limit < 1 || s.Limit > domain.MaxInvestigationItems {
+		return r, domain.InvalidField("limit", "The limit must be from 1 to %d.", domain.MaxInvestigationItems)
+	} else if len(in.Key) > maxSearchName {
+		return r, domain.InvalidField("key", "The key can have at most %d bytes.", maxSearchName)
+	}
+	if s.Investigation, err = investigationOf(c, &in.InvestigationFilter); err == nil {
+		r, err = g.Services.Investigations.Investigate(c.Context(), s)
+	}
+	return r, domain.Wrap("investigations.search", conditionform.FieldError(err))
+}
+
+func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.BulkAction, err error) {
+	a = domain.BulkAction{Action: in.Action, IncludeReviewed: in.IncludeReviewed, Reason: strings.TrimSpace(in.Reason)}
+	switch {
+	case in.Action != domain.BulkReview && in.Action != domain.BulkRemove:
+		return a, domain.InvalidField("action", "The action must be review or remove.")
+	case in.Action == domain.BulkReview && in.Policy+a.Reason != "":
+		return a, domain.InvalidField("policy", "Only a removal has a policy and a reason.")
+	}
+	if a.Search, err = investigationOf(c, &in.InvestigationFilter); err != nil {
+		return a, err
+	}
+	return g.submitBulk(c, a, in.Policy)
+}
+
+// submitBulk completes an action with its policy and its ID, and starts it.
+func (g *Handlers) submitBulk(c *edge.Call, a domain.BulkAction, policy string) (_ domain.BulkAction, err error) {
+	a.Policy, err = c.Cite(c.Slug(), policy, &a.Reason)
+	meta, metaErr := c.Meta()
+	if err = cmp.Or(err, domain.CheckReason(a.Reason), metaErr); err != nil {
+		return a, err
+	}
+	a.ID = c.NewID(0, meta)
+	a, err = g.Services.Investigations.StartBulkAction(c.Context(),
+		domain.StartBulkAction{Meta: meta, By: c.Who.Principal(), Action: a})
+	return a, domain.Wrap("investigations.submitBulk", conditionform.FieldError(err))
+}
+
+// findBulk returns the bulk action in the path. One of another space is NotFound.
+func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
+	id, err := c.ID("id")
+	if err != nil || !g.Knows(domain.Format7) {
+		return a, edge.NotFound()
+	}
+	a, err = g.Services.Investigations.BulkAction(c.Context(), id)
+	if domain.KindOf(err) == domain.NotFound || err == nil && a.Search.Space != c.Slug() {
+		return domain.BulkAction{}, edge.NotFound()
+	}
+	return a, domain.Wrap("investigations.findBulk", err)
+}
+
+func (g *Handlers) listBulks(c *edge.Call) ([]domain.BulkAction, error) {
+	if !g.Knows(domain.Format7) {
+		return nil, nil
+	}
+	all, err := g.Services.Investigations.BulkActions(c.Context(), c.Slug())
+	return all, domain.Wrap("investigations.listBulks", err)
+}
+
+func (g *Handlers) undoBulk(c *edge.Call) (domain.BulkAction, error) {
+	a, err := g.findBulk(c)
+	if err != nil {
+		return a, err
+	}
+	meta, err := c.Meta()
+	if err == nil && a.State != domain.RecallUndone { // a repetition gets no second audit entry
+		a, err = g.Services.Investigations.UndoBulkAction(c.Context(),
+			domain.UndoBulkAction{Meta: meta, By: c.Who.Principal(), ID: a.ID})
+	}
+	return a, domain.Wrap("investigations.undoBulk", err)
+}
+
+func respond(c *edge.Call, body any, err error) error {
+	if err != nil {
+		return err
+	}
+	return c.Reply(http.StatusOK, body)
+}
+
+// Search searches stored content.
+func (g *Handlers) Search(c *edge.Call) error {
+	var in api.InvestigationSearch
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	r, err := g.search(c, &in)
+	return respond(c, &r, err)
+}
+
+// CancelSearch cancels one of the caller's searches.
+func (g *Handlers) CancelSearch(c *edge.Call) error {
+	var in api.SearchCancellation
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	if in.Key == "" {
+		return domain.InvalidField("key", "Provide the key of the search.")
+	}
+	g.Services.Investigations.CancelInvestigation(searchKey(c, in.Key))
+	c.SetStatusCode(http.StatusNoContent)
+	return nil
+}
+
+// StartBulkAction holds or removes all results of a search.
+func (g *Handlers) StartBulkAction(c *edge.Call) error {
+	var in api.NewBulkAction
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
+	a, err := g.startBulk(c, &in)
+	return respondStarted(c, &a, err)
+}
+
+func respondStarted(c *edge.Call, a *domain.BulkAction, err error) error {
+	if err != nil {
+		return err
+	}
+	c.Response.Header.Set(fasthttp.HeaderLocation, "/api/investigations/actions/"+a.ID.String()+web.InSpace(c.Slug()))
+	return c.Reply(http.StatusCreated, a)
+}
+
+// BulkActions lists the latest bulk actions.
+func (g *Handlers) BulkActions(c *edge.Call) error {
+	all, err := g.listBulks(c)
+	return respond(c, api.List[domain.BulkAction]{Items: edge.OrEmpty(all)}, err)
+}
+
+// BulkAction returns a bulk action with its progress.
+func (g *Handlers) BulkAction(c *edge.Call) error {
+	a, err := g.findBulk(c)
+	return respond(c, &a, err)
+}
+
+// UndoBulkAction undoes a bulk action.
+func (g *Handlers) UndoBulkAction(c *edge.Call) error {
+	a, err := g.undoBulk(c)
+	return respond(c, &a, err)
+}

@@ -1,0 +1,223 @@
+package investigations
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/conditionform"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+const (
+	resultsPerPage = 25
+	// pageSearchKey lets each of a moderator's searches on the page cancel the one before.
+	pageSearchKey = "\x00page"
+)
+
+// investigateView is the data of the Investigate page. Its form has the same conditions as the rule builder.
+type investigateView struct {
+	*conditionform.Form
+	When       *conditionform.Condition
+	Search     address
+	ManySpaces bool // the moderator can widen the search
+	Results    *resultsView
+	Actions    []domain.BulkAction // listed while there is no search
+}
+
+// Statuses returns the choices of the status filter.
+func (*investigateView) Statuses() []domain.Status {
+	return []domain.Status{domain.Approved, domain.Held, domain.Rejected}
+}
+
+// HasFilters reports whether one of the collapsed fields is in use.
+func (v *investigateView) HasFilters() bool {
+	s := &v.Search
+	return s.Status != 0 || s.Rule != "" || !s.From.IsZero() || !s.To.IsZero() || s.ExceptStaff
+}
+
+func (g *Handlers) newInvestigateView(c *edge.Call, a address,
+	when *conditionform.Condition) (*investigateView, error) {
+	if when == nil {
+		when = &conditionform.Condition{Mode: conditionform.ModeAll}
+	}
+	var form *conditionform.Form
+	reach, err := c.Reach(edge.Moderator)
+	if err == nil {
+		form, err = conditionform.New(c, g.Services.RuleEditor, investigatePath)
+	}
+	v := &investigateView{Form: form, When: when, Search: a,
+		ManySpaces: reach.All && g.AnySpace() || len(reach.Spaces) > 1}
+	return v, domain.Wrap("investigations.newInvestigateView", err)
+}
+
+// showSearch renders the Investigate page, with the faults of a request that was refused.
+func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) error {
+	show := func(status int, faults *web.Faults) error {
+		v.Faults = faults
+		return g.render(c, status, "investigate.html", web.View{Title: "Investigate", Faults: faults, Data: v})
+	}
+	if refused != nil {
+		return g.ShowAgain(c, refused, show)
+	}
+	return show(http.StatusOK, nil)
+}
+
+// InvestigatePage runs the search in its URL. The page comes with quick results, and then loads the complete ones
+// (?full=1) unless the moderator stops that (?stop=1). With ?ticket=, it starts a search for similar content.
+func (g *Handlers) InvestigatePage(c *edge.Call) error {
+	if ticket, err := c.Query("ticket"); err != nil || ticket != "" {
+		return g.searchLikeTicket(c, ticket, err)
+	}
+	a, refused := queryAddress(c)
+	var when *conditionform.Condition
+	if len(a.When) > 0 {
+		n, err := conditionform.ParseJSON(a.When)
+		if refused = cmp.Or(refused, err); err == nil {
+			when = conditionform.Of(&n)
+		}
+	}
+	v, err := g.newInvestigateView(c, a, when)
+	switch {
+	case err != nil:
+		return err
+	case refused != nil:
+	case a.empty():
+		v.Search.AllSpaces = c.Slug() == domain.FirstSpace
+		if v.Actions, err = g.listBulks(c); err != nil {
+			return err
+		}
+	default:
+		v.Results, refused = g.results(c, a)
+	}
+	return g.showSearch(c, v, refused)
+}
+
+// searchLikeTicket searches for the domains, or else the longest words, of a ticket's content.
+func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) error {
+	if err != nil {
+		return err
+	}
+	suggested, _, err := g.builder.SuggestConditions(c, ticket)
+	if err != nil {
+		return err
+	}
+	when := conditionform.Of(&suggested)
+	when.Children = slices.DeleteFunc(when.Children, func(one *conditionform.Condition) bool {
+		return one.Field.Name == conditions.FieldAge
+	})
+	a := address{space: c.Slug()}
+	if !when.Blank() {
+		a.When = encodeWhen(when.Node())
+	}
+	return c.SeeOther(a.URL())
+}
+
+// SearchForm applies a button of the conditions, or else redirects to the URL of the search. The rule builder submits
+// its own form here, to apply a draft to past content.
+func (g *Handlers) SearchForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	when, err := conditionform.Parse(form.Values)
+	if err != nil {
+		return err
+	}
+	a, refused := parseAddress(c, form.Get)
+	if past := form.Get("past"); past != "" { // a rule of the server runs in all spaces
+		a.AllSpaces, a.ExceptStaff = c.Slug() == domain.FirstSpace && g.AnySpace(), past == "members"
+	}
+	v, err := g.newInvestigateView(c, a, when)
+	if err != nil {
+		return err
+	}
+	if v.Focus = when.Edit(form.Get("do")); string(c.Request.Header.Peek("HX-Target")) == "conditions" {
+		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
+	}
+	if form.Get("do") != "" || refused != nil {
+		return g.showSearch(c, v, refused)
+	}
+	if a.When = nil; !when.Blank() {
+		a.When, refused = encodeWhen(when.Node()), when.Validate()
+	}
+	switch {
+	case refused != nil:
+	case a.empty():
+		refused = domain.InvalidField("words", "Enter words or conditions to search for.")
+	case len(a.URL()) > maxAddress:
+		refused = domain.Errorf(domain.Invalid, "This search is too long for a URL. Move its entries into a list.")
+	default:
+		return c.SeeOther(a.URL())
+	}
+	return g.showSearch(c, v, refused)
+}
+
+// BulkForm starts a bulk action on the results that the page showed.
+func (g *Handlers) BulkForm(c *edge.Call) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	a, err := parseAddress(c, form.Get)
+	if err != nil {
+		return err
+	}
+	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
+		Action: domain.BulkKind(form.Get("bulk")), IncludeReviewed: form.Get("reviewed") != "",
+		Policy: form.Get("policy"), Reason: form.Get("reason")})
+	if err != nil {
+		return err
+	}
+	return seeBulk(c, &started)
+}
+
+func seeBulk(c *edge.Call, a *domain.BulkAction) error {
+	return c.SeeOther(investigatePath + "/actions/" + a.ID.String() + web.InSpace(a.Search.Space))
+}
+
+// bulkView is the page of a bulk action.
+type bulkView struct {
+	domain.BulkAction
+	Address              address
+	When                 *conditionform.Condition
+	BlockURL             string // replaces Address and When if the action blocks an image
+	ByName, UndoneByName string
+}
+
+// Kept is the number of items that the undo has left as they are.
+func (v *bulkView) Kept() uint64 { return v.Counts.Changed - v.Counts.Reverted }
+
+// BulkPage shows the progress of a bulk action.
+func (g *Handlers) BulkPage(c *edge.Call) error {
+	a, err := g.findBulk(c)
+	if err != nil {
+		return err
+	}
+	called := g.Called(c)
+	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
+	if image := a.Search.Image; image != nil {
+		v.BlockURL = web.BlockImageURL(a.Search.Space, new(api.ImageHashesOf(image.ImageHashes)))
+	} else if n, err := conditionform.ParseJSON(a.Search.When); err == nil {
+		v.When = conditionform.Of(&n)
+	} else {
+		return err
+	}
+	return g.render(c, http.StatusOK, "investigate_action.html", web.View{Title: "Bulk action", Data: v})
+}
+
+// UndoBulkForm undoes a bulk action.
+func (g *Handlers) UndoBulkForm(c *edge.Call) error {
+	if _, err := c.Form(); err != nil {
+		return err
+	}
+	a, err := g.undoBulk(c)
+	if err != nil {
+		return err
+	}
+	return seeBulk(c, &a)
+}

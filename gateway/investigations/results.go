@@ -1,0 +1,155 @@
+package investigations
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/conditionform"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+	"ticketing/internal/conditions"
+)
+
+// resultsView is the part of the Investigate page below the form.
+type resultsView struct {
+	domain.InvestigationResult
+	Search address
+	// Shown is the search up to the time of the page, so that a bulk action covers what its preview has counted.
+	Shown    address
+	Older    bool   // this is a later page, which has only the list
+	FullURL  string // loads the complete results; empty if these are final
+	Stopped  bool   // the moderator has stopped loading them
+	CanAct   bool
+	Matches  []matchView
+	Columns  []column
+	Most     uint64 // the count of the highest column
+	Facets   []facetView
+	Policies []domain.Policy
+}
+
+// A matchView is content in the list.
+type matchView struct {
+	*domain.InvestigationMatch
+	Pieces []web.Piece
+}
+
+// URL returns the content's page, which external content may lack.
+func (m matchView) URL() string {
+	if m.Kind == domain.KindText {
+		return m.Link
+	}
+	return domain.ItemPath(m.Kind, m.Subject, m.Post)
+}
+
+// A column is a period in the chart, which is 100 high and has 10 of its width for each column.
+type column struct {
+	domain.InvestigationPeriod
+	X, Y, Height int
+	URL          string
+}
+
+// Width is that of the chart.
+func (v *resultsView) Width() int { return 10 * len(v.Timeline) }
+
+// End is the end of the last period.
+func (v *resultsView) End() time.Time { return v.Timeline[len(v.Timeline)-1].To }
+
+// A facetView lists frequent values. Each links to the search that it narrows.
+type facetView struct {
+	Kind   string
+	Values []facetLink
+}
+
+type facetLink struct {
+	domain.InvestigationFacet
+	URL string
+}
+
+// NextURL returns the next page, or "".
+func (v *resultsView) NextURL() string {
+	if v.Next.IsZero() {
+		return ""
+	}
+	return v.Search.URL("before", v.Next.String())
+}
+
+func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
+	before, err1 := c.Query("before")
+	full, err2 := c.Query("full")
+	stop, err3 := c.Query("stop")
+	cursor, err4 := edge.OptionalID(before)
+	if err := cmp.Or(err1, err2, err3, err4); err != nil {
+		return nil, err
+	}
+	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: a.InvestigationFilter, Limit: resultsPerPage,
+		Before: cursor, Quick: full == "", Key: pageSearchKey})
+	if err != nil {
+		return nil, err
+	}
+	v := &resultsView{InvestigationResult: r, Search: a, Shown: a, Older: before != "", Stopped: stop != "",
+		CanAct: !a.AllSpaces || a.space == domain.FirstSpace, Policies: g.Policies(c.Slug()).Policies}
+	if a.To.IsZero() || a.To.After(c.At) {
+		v.Shown.To = c.At
+	}
+	switch {
+	case full != "" || r.Coverage.Complete:
+	case !v.Older:
+		v.FullURL = a.URL("full", "1")
+	case r.Next.IsZero():
+		v.FullURL = a.URL("full", "1", "before", before)
+	}
+	when, _ := conditionsOf(&a.InvestigationFilter) // the search has checked them
+	h := conditionform.NewHighlighter(conditionform.Of(&when))
+	for i := range r.Items {
+		v.Matches = append(v.Matches, matchView{&r.Items[i], h.Pieces(r.Items[i].Text)})
+	}
+	v.drawChart()
+	v.listFacets()
+	return v, nil
+}
+
+func (v *resultsView) drawChart() {
+	for _, p := range v.Timeline {
+		v.Most = max(v.Most, p.Count)
+	}
+	for i, p := range v.Timeline {
+		if p.Count == 0 {
+			continue
+		}
+		within, height := v.Search, max(int(100*p.Count/v.Most), 2)
+		if within.From.Before(p.From) {
+			within.From = p.From
+		}
+		if within.To.IsZero() || within.To.After(p.To) {
+			within.To = p.To
+		}
+		v.Columns = append(v.Columns, column{p, 10 * i, 100 - height, height, within.URL()})
+	}
+}
+
+func (v *resultsView) listFacets() {
+	add := func(kind string, values []domain.InvestigationFacet, narrow func(a *address, value string)) {
+		facet := facetView{Kind: kind}
+		for _, value := range values {
+			a := v.Search
+			narrow(&a, value.Value)
+			facet.Values = append(facet.Values, facetLink{value, a.URL()})
+		}
+		v.Facets = append(v.Facets, facet)
+	}
+	add("authors", v.Authors, func(a *address, id string) {
+		*a = a.with(conditions.FieldAuthorID, conditions.OpEquals, id)
+	})
+	add("domains", v.Domains, func(a *address, name string) {
+		*a = a.with(conditions.FieldLinkDomain, conditions.OpInDomains, name)
+	})
+	add("rules", v.Rules, func(a *address, name string) { a.Rule = name })
+	add("statuses", v.Statuses, func(a *address, status string) { _ = a.Status.UnmarshalText([]byte(status)) })
+	if v.Search.AllSpaces {
+		add("spaces", v.Spaces, func(a *address, slug string) { a.space, a.AllSpaces = slug, false })
+	}
+	v.Facets = slices.DeleteFunc(v.Facets, func(f facetView) bool { return len(f.Values) == 0 })
+}

@@ -1,0 +1,55 @@
+package moderation
+
+import (
+	"cmp"
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// DecideItem records what a moderator of the caller's own system decided about a stored item.
+func (g *Handlers) DecideItem(c *edge.Call) error {
+	var in api.ExternalDecision
+	if err := cmp.Or(c.Needs(domain.Format7), c.LenientJSON(&in)); err != nil {
+		return err
+	}
+	cmd, err := decisionOf(c, &in)
+	if err != nil {
+		return err
+	}
+	if err := c.ChargeSpace(1); err != nil {
+		return err
+	}
+	c.AuditDetail("outcome", in.Decision)
+	decided, err := g.Services.CallerDecisions.RecordCallerDecision(c.Context(), cmd)
+	if err != nil {
+		return domain.Wrap("moderation.DecideItem", err)
+	}
+	out := g.verdict(&decided, &domain.JudgeText{})
+	out.ID = in.ID
+	return c.Reply(http.StatusOK, &out)
+}
+
+// decisionOf validates a decision, and returns its command.
+func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCallerDecision, err error) {
+	cmd = domain.RecordCallerDecision{By: c.Who.Principal(), Rev: in.Revision,
+		IDs: domain.OutsideText{Space: c.Slug(), Key: in.ID, Writer: in.Author.ID}}
+	var f domain.Fields
+	if domain.ValidateExternalID(&f, "id", in.ID); in.Author.ID != "" {
+		domain.ValidateExternalID(&f, "author.id", in.Author.ID)
+	}
+	switch in.Decision {
+	case domain.OutcomeApprove:
+		cmd.Status = domain.Approved
+	case domain.OutcomeReject:
+		cmd.Status, cmd.Reason = domain.Rejected, in.Reason
+	default:
+		f.Add("decision", "The decision must be approve or reject.")
+	}
+	if err = cmp.Or(f.Err(), domain.CheckReason(in.Reason)); err == nil {
+		cmd.Meta, err = c.Meta()
+	}
+	return cmd, err
+}

@@ -1,0 +1,46 @@
+package moderation
+
+import (
+	"cmp"
+	"strings"
+	"unicode/utf8"
+
+	"ticketing/domain"
+	"ticketing/internal/text/hypertext"
+)
+
+const formatHTML = "html"
+
+// maxHTML is the most bytes of HTML, including markup, that one text can have.
+const maxHTML = 200_000
+
+// readFormat replaces an item's texts by the plain text that they have in a format. It adds every fault to f.
+func readFormat(f *domain.Fields, format string, t *domain.OutsideText) {
+	switch format {
+	case "", domain.PlainText.String():
+	case formatHTML:
+		t.Text, t.ParentText = readHTML(f, "text", t.Text), readHTML(f, "parent.text", t.ParentText)
+	default:
+		f.Add("format", "The format must be text or html.")
+	}
+}
+
+// readHTML refuses HTML that rules cannot read in full, because a shortened text would hide the rest from them.
+func readHTML(f *domain.Fields, field, source string) string {
+	if len(source) > maxHTML {
+		f.Say(domain.CodeTooLong, field, "HTML must be at most %d bytes.", maxHTML)
+		return ""
+	}
+	text, err := hypertext.ForRules(source)
+	if err != nil {
+		f.Add(field, "The HTML has too many nested or unclosed elements.")
+	} else if utf8.RuneCountInString(text) > domain.MaxBody {
+		f.Say(domain.CodeTooLong, field, "The text and link targets of the HTML must be at most %d characters.",
+			domain.MaxBody)
+	}
+	// Markup without any text, such as <hr>, still needs a verdict and something for moderators to see.
+	return cmp.Or(withoutControls(text), (&domain.Item{Text: source}).Excerpt(domain.MaxTitle))
+}
+
+// authorURL returns an author's website on one line.
+func authorURL(sent string) string { return strings.Join(strings.Fields(withoutControls(sent)), " ") }

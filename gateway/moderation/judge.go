@@ -1,0 +1,122 @@
+package moderation
+
+import (
+	"errors"
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// verdictSize is about how many bytes one has in JSON.
+const verdictSize = 512
+
+// AroundJudge parses the request for [Handlers.Judge], and serves it within its timeout.
+func (g *Handlers) AroundJudge(c *edge.Call, serve func(*edge.Call) error) error {
+	return g.admitInTime(c, readOne(c), serve)
+}
+
+// AroundJudgeMany does the same for [Handlers.JudgeMany].
+func (g *Handlers) AroundJudgeMany(c *edge.Call, serve func(*edge.Call) error) error {
+	return g.admitInTime(c, readBatch(c), serve)
+}
+
+// Judge answers with what the rules say about one text.
+func (g *Handlers) Judge(c *edge.Call) error {
+	meta, err := c.Meta()
+	if err != nil {
+		return err
+	}
+	return g.judge(c, meta)
+}
+
+// JudgeMany does the same for many texts, each of which has its own verdict.
+func (g *Handlers) JudgeMany(c *edge.Call) error { return g.judge(c, c.FreshMeta()) }
+
+// judge asks for verdicts. Past the caller's time they are what the caller chose, if they did.
+func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
+	r := c.UserValue(requestKey{}).(*request)
+	if r.admitted = true; r.err != nil {
+		return r.err
+	}
+	if r.enterTrial(c.Space); len(r.texts) == 0 {
+		r.respond(c, nil)
+		return nil
+	}
+	out, err := g.verdicts(c, meta, r)
+	if errors.Is(err, errTimeUp) {
+		return r.timedOut(c)
+	}
+	r.admitted = !errors.Is(err, errImagesLate) // nothing is evaluated yet, as after a late authentication
+	if err == nil {
+		r.respond(c, out)
+	}
+	return err
+}
+
+// verdicts evaluates the valid items of a request, of which there is at least one.
+func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.Verdict, error) {
+	if err := c.ChargeSpace(len(r.texts)); err != nil {
+		return nil, err
+	}
+	if err := g.checkImages(c, r); err != nil || len(r.texts) == 0 {
+		return nil, err
+	}
+	decided, err := g.decide(c, meta, r)
+	if r.trial && err == nil {
+		repeatIncumbents(r, decided)
+	}
+	switch {
+	case errors.Is(err, errTimeUp):
+		return nil, err
+	case err != nil:
+		return nil, domain.Wrap("moderation.judge", err)
+	case !r.batch && decided[0].Conflict:
+		return nil, revisionReused(&decided[0])
+	}
+	if g.Services.LocalModel != nil {
+		g.Services.LocalModel.CompleteChecks(c.Context(), r.texts, decided)
+	}
+	out := make([]api.Verdict, len(decided))
+	for i := range out {
+		out[i] = g.verdict(&decided[i], &r.texts[i])
+		if check := r.valid[i].check; check != nil && !decided[i].Conflict {
+			out[i].Images = g.describeImages(c.Context(), check)
+		}
+	}
+	return g.withHits(c, r, decided, out), nil
+}
+
+// repeatIncumbents gives every item of a trial the action that this request sent, even if the item was stored with
+// another one or reuses a revision. Only the verdict of an item that was enforced or reviewed before stays.
+func repeatIncumbents(r *request, decided []domain.Verdict) {
+	for i, v := range decided {
+		if v.Trial || v.Conflict {
+			decided[i] = domain.Verdict{Decision: v.Decision, Action: r.texts[i].Trial.Action(), Trial: true,
+				Superseded: v.Superseded}
+		}
+	}
+}
+
+// respond sends the verdicts of the valid items, and in a batch the errors of the others in their places.
+func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
+	body := make([]byte, 0, verdictSize*len(r.items))
+	if !r.batch {
+		c.SendLine(200, edge.AppendVerdict(body, &verdicts[0]))
+		return
+	}
+	all := make([]api.Verdict, len(r.items))
+	for i := range all {
+		if err := r.items[i].err; err != nil {
+			all[i] = failed(err)
+			if sent := r.items[i].Incumbent.Action; r.trial && slices.Contains(actions, sent) {
+				all[i].Action, all[i].Trial = sent, true
+			}
+		} else {
+			all[i], verdicts = verdicts[0], verdicts[1:]
+		}
+		all[i].ID = r.items[i].ID
+	}
+	c.SendLine(200, edge.AppendVerdicts(body, all))
+}

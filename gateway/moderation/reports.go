@@ -1,0 +1,126 @@
+package moderation
+
+import (
+	"cmp"
+	"net/http"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// ReportItem opens a ticket for a report of external content, or adds the report to the item's open ticket.
+func (g *Handlers) ReportItem(c *edge.Call) error {
+	var in api.ExternalReport
+	if err := cmp.Or(c.Needs(domain.Format6), c.LenientJSON(&in)); err != nil {
+		return err
+	}
+	cmd, err := reportOf(c, &in)
+	if err != nil {
+		return err
+	}
+	item, err := g.reportedItem(c, &in)
+	if err != nil {
+		return domain.Wrap("moderation.ReportItem", err)
+	}
+	d := item.Current()
+	cmd.ID, cmd.Outside = c.NewID(d.Author.Slot(), cmd.Meta), item.Text.Brief()
+	cmd.Subject, cmd.Rev, cmd.Author = d.Subject, d.Rev, d.Author
+	cmd.Report.Unpublished = d.Status != domain.Approved
+	opened, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
+	if err != nil {
+		return domain.Wrap("moderation.ReportItem", err)
+	}
+	return sendTicket(c, &opened)
+}
+
+// reportOf validates a report, and returns its command without the item.
+func reportOf(c *edge.Call, in *api.ExternalReport) (cmd domain.OpenTicket, err error) {
+	var f domain.Fields
+	domain.ValidateExternalID(&f, "id", in.ID)
+	domain.ValidateExternalID(&f, "author.id", in.Author.ID)
+	domain.ValidateExternalID(&f, "reporter.id", in.Reporter.ID)
+	if len([]rune(in.Reporter.Name)) > domain.MaxSpaceName {
+		f.Say(domain.CodeTooLong, "reporter.name", "The name must be at most %d characters.", domain.MaxSpaceName)
+	}
+	reporter := domain.OutsideText{Space: c.Slug(), Writer: in.Reporter.ID}
+	cmd = domain.OpenTicket{Kind: domain.TicketReport, Item: domain.KindText, Space: c.Slug(), Text: in.Reason,
+		By: domain.Principal{ID: reporter.Author().ID, Name: withoutControls(cmp.Or(in.Reporter.Name, in.Reporter.ID))}}
+	cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text)
+	if err = cmp.Or(f.Err(), err, domain.CheckTicketText("reason", cmd.Text)); err == nil {
+		cmd.Meta, err = c.Meta()
+	}
+	if err == nil {
+		err = c.ChargeSpace(1)
+	}
+	return cmd, err
+}
+
+// reportedItem returns the revision that a report is about, and stores it first if the report supplies it.
+func (g *Handlers) reportedItem(c *edge.Call, in *api.ExternalReport) (it domain.ExternalItem, err error) {
+	ids := domain.OutsideText{Space: c.Slug(), Writer: in.Author.ID, Key: in.ID}
+	it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
+	if domain.KindOf(err) == domain.NotFound {
+		if in.Text == "" {
+			return it, domain.Errorf(domain.NotFound, "This item is not stored. Send its text with the report.")
+		}
+		if err := g.storeReported(c, in); err != nil {
+			return it, err
+		}
+		it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
+	}
+	if domain.KindOf(err) == domain.NotFound || err == nil && !it.Text.HasContent() {
+		err = errContentGone()
+	}
+	return it, err
+}
+
+func errContentGone() error {
+	return domain.Errorf(domain.NotFound, "This item was deleted, or its retention period is over.")
+}
+
+func (g *Handlers) storeReported(c *edge.Call, in *api.ExternalReport) error {
+	text, err := textOf(c.Slug(), &item{Revision: in.Revision,
+		Author: writer{Writer: api.Writer{ID: in.Author.ID, Name: in.Author.Name}},
+		Judged: api.Judged{ID: in.ID, Title: in.Title, Text: in.Text, Language: in.Language, Link: in.Link,
+			Parent: in.Parent}})
+	if err != nil {
+		return err
+	}
+	return g.Services.External.StorePublished(c.Context(), c.FreshMeta(), text)
+}
+
+// AppealItem appeals against the rejection of external content, on its author's behalf.
+func (g *Handlers) AppealItem(c *edge.Call) error {
+	var in api.ExternalAppeal
+	if err := cmp.Or(c.Needs(domain.Format6), c.LenientJSON(&in)); err != nil {
+		return err
+	}
+	var f domain.Fields
+	domain.ValidateExternalID(&f, "id", in.ID)
+	domain.ValidateExternalID(&f, "author.id", in.Author.ID)
+	if err := f.Err(); err != nil {
+		return err
+	}
+	ids := domain.OutsideText{Space: c.Slug(), Writer: in.Author.ID, Key: in.ID}
+	item, err := g.Services.External.ExternalItem(c.Context(), ids, nil)
+	switch {
+	case err != nil:
+		return domain.Wrap("moderation.AppealItem", err)
+	case !item.Text.HasContent():
+		return errContentGone()
+	case item.Current().Status != domain.Rejected:
+		return domain.Errorf(domain.Conflict, "Only a rejected item can be appealed.")
+	}
+	opened, err := g.appeal(c, &domain.KeptText{Text: item.Text, Decision: *item.Current()}, "reason", in.Reason)
+	if err != nil {
+		return err
+	}
+	return sendTicket(c, &opened)
+}
+
+func sendTicket(c *edge.Call, opened *domain.TicketChange) error {
+	c.SetPosition(opened.Position)
+	c.SetLocation("/api/tickets/", opened.Ticket.ID)
+	return c.Reply(http.StatusCreated, externalTicket(&domain.TicketCase{Ticket: opened.Ticket}, domain.ID{}))
+}

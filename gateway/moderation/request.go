@@ -1,0 +1,196 @@
+package moderation
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/internal/text/locale"
+	"ticketing/internal/text/topic"
+)
+
+// MaxBatch is how many texts one request can have.
+const MaxBatch = 1_000
+
+// actions are those that an answer has.
+var actions = []string{"allow", "flag", "hold", "reject"}
+
+// item is api.Judged with a revision that tells 0 from a missing field.
+type item struct {
+	api.Judged
+	Revision *uint32 `json:"revision"`
+	Author   writer  `json:"author"`
+
+	Images []sentImage `json:"images"`
+
+	err   error       // why the item is invalid
+	check *imageCheck // nil until its images are checked
+}
+
+// A request is the body of a Moderation API call. It is parsed before authentication, because it holds the timeout.
+type request struct {
+	batch   bool
+	partial bool // an invalid item does not fail the batch
+	items   []item
+	valid   []*item
+	texts   []domain.JudgeText // one for each valid item
+	err     error              // why the whole request is invalid
+
+	deadline time.Time // zero: the caller set none
+	trial    bool      // the space is in a trial, which is known only once the caller is admitted
+	admitted bool      // the caller is authorized, and the handler has run to its end
+}
+
+// requestKey is the key of the request among the user values of a call.
+type requestKey struct{}
+
+func readOne(c *edge.Call) *request {
+	r := &request{items: make([]item, 1)}
+	err := c.LenientJSON(&r.items[0])
+	if r.err = CheckTextSize(c, err, imageBytes(r.items), edge.TextLimit); r.err == nil {
+		r.validate(c)
+		r.err = r.items[0].err
+	}
+	return r
+}
+
+// readBatch parses a batch. One invalid item makes the request invalid, unless the caller accepts a partial result.
+func readBatch(c *edge.Call) *request {
+	var in struct {
+		Items   []item `json:"items"`
+		Partial bool   `json:"partial"`
+	}
+	err := c.LenientJSON(&in)
+	if err := CheckTextSize(c, err, imageBytes(in.Items), edge.ImportLimit); err != nil {
+		return &request{err: err}
+	}
+	if n := len(in.Items); n == 0 || n > MaxBatch {
+		return &request{err: domain.InvalidField("items", "Send 1 to %d items.", MaxBatch)}
+	}
+	r := &request{batch: true, partial: in.Partial, items: in.Items}
+	r.validate(c)
+	if i := slices.IndexFunc(r.items, func(it item) bool { return it.err != nil }); i >= 0 && !in.Partial {
+		r.err = numbered(r.items[i].err, i)
+	}
+	return r
+}
+
+func (r *request) validate(c *edge.Call) {
+	space, _ := c.UserValue("space").(string)
+	space = strings.Clone(space) // the path's text is reused after the request
+	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
+	for i := range r.items {
+		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
+			it := &r.items[i]
+			it.Author.Handle, it.Author.URL, it.CreatedAt = "", "", time.Time{}
+		}
+		text, err := textOf(space, &r.items[i])
+		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
+			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
+		}
+		if err == nil && text.Text.Images != nil && !c.Edge.Knows(domain.Format7) {
+			err = domain.InvalidField("images", "Images require a completed cluster upgrade.")
+		}
+		if r.items[i].err = err; err == nil {
+			markOnTopic(c, &text)
+			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
+		}
+	}
+}
+
+// markOnTopic sets [domain.Signals.OnTopicLink]. The parent stands for the thread.
+func markOnTopic(c *edge.Call, t *domain.JudgeText) {
+	parent, text := t.Text.ParentText, t.Text.Text
+	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) && c.Edge.Knows(domain.Format7) {
+		t.Signals = cmp.Or(t.Signals, new(domain.Signals))
+		t.Signals.OnTopicLink = true
+	}
+}
+
+// keeps reports whether an item is to be stored.
+func (r *request) keeps() bool {
+	return slices.ContainsFunc(r.valid, func(it *item) bool { return it.Keep })
+}
+
+// enterTrial enters the items into the space's trial, if it has one. An item with the incumbent's verdict is stored,
+// because it may need a review.
+func (r *request) enterTrial(space *domain.Space) {
+	if r.trial = space != nil && space.Trial; !r.trial {
+		return
+	}
+	for i, in := range r.valid {
+		t := &r.texts[i]
+		t.Trial.Trial = space.TrialID()
+		if t.Trial.Incumbent.UnmarshalText([]byte(in.Incumbent.Action)) == nil {
+			t.Keep, in.Keep = true, true
+		}
+	}
+}
+
+// numbered says in which of many texts the faults are.
+func numbered(err error, i int) error {
+	e := (*domain.Error)(nil)
+	if !errors.As(err, &e) {
+		return err
+	}
+	var f domain.Fields
+	for _, one := range e.Fields {
+		f.Say(one.Code, "items."+strconv.Itoa(i)+"."+one.Field, "%s", one.Message)
+	}
+	return f.Err()
+}
+
+// textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
+func textOf(space string, in *item) (t domain.JudgeText, err error) {
+	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind, CreatedAt: in.CreatedAt,
+		Text: domain.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,
+			Title: withoutControls(in.Title), Text: withoutControls(in.Text), Name: withoutControls(in.Author.Name),
+			ParentText: withoutControls(in.Parent.Text), WriterURL: authorURL(in.Author.URL)}}
+	if in.Revision != nil {
+		t.Rev = *in.Revision
+	}
+	for _, name := range in.Author.Roles {
+		roles, _ := domain.ParseSpaceRole(name) // other systems have roles that mean nothing to rules
+		t.Roles |= roles
+	}
+	var f domain.Fields
+	if t.Locale, err = locale.Parse(in.Language); err != nil {
+		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
+	}
+	t.Signals, t.Text.Images = in.Author.signals(&f), readImages(&f, in.Images)
+	readFormat(&f, in.Format, &t.Text)
+	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
+		f.Add("createdAt", "The time must not be before 1970.")
+	}
+	if a := in.Incumbent.Action; a != "" && !slices.Contains(actions, a) {
+		f.Add("incumbent.action", "The action must be allow, flag, hold or reject.")
+	}
+	if in.Kind != 0 && !in.Kind.Judged() {
+		f.Add("kind", "The kind must be post or comment.")
+	}
+	if in.TimeoutMs < 0 || in.TimeoutMs > int(longest/time.Millisecond) {
+		f.Add("timeoutMs", "The timeout must be between 0 and %d milliseconds.", longest/time.Millisecond)
+	}
+	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
+		f.Add("onTimeout", "The action must be allow, flag, hold or reject.")
+	}
+	return t, cmp.Or(f.Err(), t.Text.Validate())
+}
+
+// withoutControls replaces each control character other than white space by a zero-width space. Readers see neither,
+// but rules skip only the latter, so a control character cannot split a listed word. Code point offsets do not change.
+func withoutControls(s string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsControl(r) && !unicode.IsSpace(r) {
+			return '\u200b'
+		}
+		return r
+	}, s)
+}

@@ -1,0 +1,145 @@
+package moderation
+
+import (
+	"context"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// longest bounds the timeout that a caller may choose, and afterwards how long a text that is to be kept is tried.
+const (
+	longest    = 10 * time.Second
+	afterwards = 30 * time.Second
+)
+
+// Nobody waits for texts whose time is up, so nothing else slows their sender down. They may take so many bytes of a
+// node, where each counts for some more than it has.
+const (
+	mostOwed = 64 << 20
+	eachOwed = 4 << 10
+)
+
+var (
+	errTimeUp = domain.Errorf(domain.Unavailable, "The rules did not finish within timeoutMs.")
+	errOwed   = domain.Errorf(domain.Unavailable,
+		"The request timed out, and too many items are already queued for background evaluation. Retry the request.")
+)
+
+// patience is the shortest time that a text names: there is one answer for all. One that says only what it wants when
+// the time is up has the usual time. It is 0 if none says either.
+func patience(in []item, usual time.Duration) (least time.Duration) {
+	for i := range in {
+		d := time.Duration(in[i].TimeoutMs) * time.Millisecond
+		if d == 0 && in[i].OnTimeout != "" {
+			d = usual
+		}
+		if d > 0 && (least == 0 || d < least) {
+			least = d
+		}
+	}
+	return least
+}
+
+// admitInTime runs authentication and the handler under the request's own timeout. If the caller cannot be
+// authenticated in time, the response is its own onTimeout action, which reveals nothing about keys or spaces. The
+// request is then served once more in the background, so that items with keep are stored if the caller is authorized.
+func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) error) error {
+	c.SetUserValue(requestKey{}, r)
+	wait := min(patience(r.items, c.Route.Timeout), max(longest, c.Route.Timeout))
+	if wait == 0 {
+		return serve(c)
+	}
+	r.deadline = c.Time().Add(wait)
+	c.SetDeadline(r.deadline)
+	err := serve(c)
+	switch {
+	case r.admitted || domain.KindOf(err) != domain.Unavailable:
+		return err
+	case r.err != nil:
+		return r.err
+	}
+	err = r.timedOut(c) // before the retry, which modifies the items
+	if r.keeps() {
+		retry, untimed := c.Detach(), *r
+		untimed.deadline = time.Time{}
+		retry.SetUserValue(requestKey{}, &untimed)
+		if !g.owe(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(afterwards, serve) }) {
+			return errOwed
+		}
+	}
+	return err
+}
+
+// timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none. In a
+// trial, the response does not depend on the rules.
+func (r *request) timedOut(c *edge.Call) error {
+	out := make([]api.Verdict, len(r.valid))
+	for i, in := range r.valid {
+		switch {
+		case r.trial:
+			out[i] = api.Verdict{Action: r.texts[i].Trial.Action().String(), TimedOut: true, Trial: true}
+		case in.OnTimeout == "":
+			return errTimeUp
+		default:
+			out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
+		}
+	}
+	r.respond(c, out)
+	return nil
+}
+
+// decide waits for the decisions, but no longer than the caller does, whose time began with the request. After
+// errTimeUp what is to be kept is judged all the same, and its decision follows as an event.
+func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.Verdict, error) {
+	if r.deadline.IsZero() {
+		return g.Services.Moderation.Judge(c.Context(), meta, r.texts)
+	}
+	ctx, cancel := context.WithDeadline(context.WithoutCancel(c.Context()), r.deadline.Add(afterwards))
+	var all []domain.Verdict
+	done := make(chan error, 1)
+	go func() {
+		defer cancel()
+		var err error
+		all, err = g.Services.Moderation.Judge(ctx, meta, r.texts)
+		done <- err
+	}()
+	select {
+	case err := <-done:
+		return all, err
+	case <-c.Context().Done():
+	}
+	switch {
+	case !r.keeps():
+		cancel()
+	case !g.owe(r, imageBytes(r.items), func() error { return <-done }):
+		cancel()
+		return nil, errOwed
+	}
+	return nil, errTimeUp
+}
+
+// owe runs finish in the background and counts the request's texts, and extra bytes, until it returns. It reports
+// whether there was room for them; if not, finish is not called.
+func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
+	size := int64(extra)
+	for i := range r.texts {
+		size += int64(eachOwed + len(r.texts[i].Text.Text) + len(r.texts[i].Text.ParentText))
+	}
+	if g.owed.Add(size) > mostOwed {
+		g.owed.Add(-size)
+		return false
+	}
+	space, first, count := r.texts[0].Text.Space, r.texts[0].Text.Key, len(r.texts)
+	go func() {
+		defer g.owed.Add(-size)
+		// A caller without valid credentials must not be able to fill the log.
+		if err := finish(); err != nil && domain.KindOf(err) != domain.Unauthorized {
+			g.Log.Warn("background evaluation of timed-out items failed; the client must resubmit them",
+				"space", space, "texts", count, "first", first, "error", err)
+		}
+	}()
+	return true
+}
