@@ -10,7 +10,8 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/node/rollout"
+	"ticketing/node/explanations"
+	"ticketing/node/workers"
 )
 
 // Every node explains the decisions of all shards, whichever node leads them.
@@ -46,17 +47,17 @@ func TestRequestsAreCanceledFromAnotherNode(t *testing.T) {
 		Text: domain.OutsideText{Key: "1", Writer: "ada", Text: "Oh well, kys then"}}})
 	f.check(err)
 	resting, done := make(chan struct{}, 1), make(chan error)
-	explanations := rollout.NewExplanations(rollout.NewPreviews(nodes[1].rules,
-		func(ctx context.Context, _ time.Duration) {
-			if ctx.Err() == nil {
-				resting <- struct{}{}
-				<-ctx.Done()
-			}
-		}))
+	pool := workers.NewPool(workers.Clock{Now: nodes[1].opts.Now, Pause: func(ctx context.Context, _ time.Duration) {
+		if ctx.Err() == nil {
+			resting <- struct{}{}
+			<-ctx.Done()
+		}
+	}}, workers.Interactive())
+	service := explanations.New(nodes[1].moderation, pool, &nodes[1].cancelable)
 	go func() {
 		var err error
 		for err == nil { // until the explanations have used up their share of the CPU
-			_, err = explanations.Explain(t.Context(), domain.ExplainRequest{Decision: verdicts[0].Decision, Key: "mine"})
+			_, err = service.Explain(t.Context(), domain.ExplainRequest{Decision: verdicts[0].Decision, Key: "mine"})
 		}
 		done <- err
 	}()

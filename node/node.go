@@ -55,12 +55,16 @@ import (
 	"ticketing/internal/webhook"
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
+	"ticketing/node/explanations"
 	"ticketing/node/hashlists"
 	"ticketing/node/images"
+	"ticketing/node/investigations"
 	"ticketing/node/jobs"
 	"ticketing/node/membership"
 	"ticketing/node/models"
 	"ticketing/node/rollout"
+	"ticketing/node/tuner"
+	"ticketing/node/workers"
 	"ticketing/plugins/compile"
 	"ticketing/plugins/host"
 	"ticketing/plugins/scorer"
@@ -179,9 +183,10 @@ type Node struct {
 	backtests    *rollout.Backtests
 	spamTraining *spamTraining
 	previews     *rollout.Previews
-	explanations *rollout.Explanations
-	tuner        *rollout.Tuner
-	searches     *rollout.Investigations
+	explanations *explanations.Service
+	tuner        *tuner.Tuner
+	searches     *investigations.Service
+	cancelable   workers.Requests
 	searchIndex  *moderation.SearchIndex
 	scripts      *rollout.Scripts
 	scorer       *scorer.Scorer

@@ -26,8 +26,6 @@ func (n *Node) openRules() error {
 	n.rules = rollout.New(n.rolloutOptions())
 	n.backtests, n.scorer = rollout.NewBacktests(n.rules, n.name, n.opts.rest), newScorer(n)
 	n.spamTraining = &spamTraining{node: n}
-	n.previews = rollout.NewPreviews(n.rules, n.opts.rest)
-	n.explanations = rollout.NewExplanations(n.previews)
 	n.scripts = rollout.NewScripts(n.rules, n.host, n.opts.Examples)
 	return nil
 }
@@ -52,8 +50,7 @@ func (n *Node) rolloutOptions() rollout.Options {
 	return rollout.Options{Control: n.control, Moderation: n.moderation, Engine: n.host, Console: n.host,
 		Policy: n.rulePolicy(), ModuleSize: n.cfg.RulesModuleSize << 10, Shards: n.cfg.Shards,
 		Log: n.log, Now: n.opts.Now, Leads: n.leadsControl, Format: n.members.Format, Jobs: n.jobs,
-		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll, CancelOthers: n.cancelOnAll,
-		User: func(ctx context.Context, id domain.ID) (domain.User, error) { return n.lists.User(ctx, id) }}
+		PrepareOthers: n.prepareOthers, Usage: n.usageOfAll, Logs: n.logsOfAll, Accounts: n.readAccount}
 }
 
 const (
@@ -129,7 +126,7 @@ func (n *Node) cancelOnAll(key string) {
 }
 
 func (n *Node) cancelRequests(_ context.Context, _, key string) ([]nothing, error) {
-	n.rules.CancelRequests(key)
+	n.cancelable.CancelLocal(key)
 	return nil, nil
 }
 

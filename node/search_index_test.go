@@ -14,7 +14,8 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/internal/text/words"
-	"ticketing/node/rollout"
+	"ticketing/node/investigations"
+	"ticketing/node/workers"
 )
 
 func updateIndex(f *forum, index *moderation.SearchIndex) {
@@ -45,10 +46,10 @@ func TestSearchIndexChangesNoResult(t *testing.T) {
 		f.check(second(f.moderation.Judge(ctx, domain.Meta{At: at}, texts)))
 	}
 	wait := func() time.Time { clock.by.Add(int64(time.Minute)); return clock.now() }
-	searches := func(size int) (*rollout.Investigations, *moderation.SearchIndex) {
+	searches := func(size int) (*investigations.Service, *moderation.SearchIndex) {
 		index := n.moderation.NewSearchIndex(size)
-		previews := rollout.NewPreviews(n.rules, func(context.Context, time.Duration) {})
-		return rollout.NewInvestigations(previews, n.spaces, index, n.hashLists), index
+		noPause := workers.Clock{Now: n.opts.Now, Pause: func(context.Context, time.Duration) {}}
+		return n.newInvestigations(workers.NewPool(noPause, workers.Interactive()), index), index
 	}
 	plain, _ := searches(0)
 	indexed, whole := searches(1 << 20)
@@ -62,7 +63,7 @@ func TestSearchIndexChangesNoResult(t *testing.T) {
 			}
 			want, err := plain.Investigate(ctx, s)
 			f.check(err)
-			for _, v := range []*rollout.Investigations{indexed, partly} {
+			for _, v := range []*investigations.Service{indexed, partly} {
 				if got, err := v.Investigate(ctx, s); err != nil || !reflect.DeepEqual(got, want) {
 					t.Errorf("%s, %q: %d of %+v, want %d of %+v (%v)", when, word, got.Matched, got.Coverage,
 						want.Matched, want.Coverage, err)

@@ -11,7 +11,6 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/node/credentials"
-	"ticketing/node/jobs"
 	"ticketing/node/rollout"
 )
 
@@ -138,9 +137,7 @@ func (n *Node) startServices(ctx, running context.Context) error {
 	n.apiKeys = credentials.NewAPIKeys(n.control, n.members.Format, n.opts.Now, n.log,
 		func(key domain.ID) { n.gateway.RoleChanged(key) })
 	n.spaces = rollout.NewSpaces(n.rules)
-	n.tuner = rollout.NewTuner(n.spaces, n.opts.rest)
-	n.searchIndex = n.moderation.NewSearchIndex(jobs.SearchIndexSize())
-	n.searches = rollout.NewInvestigations(n.previews, n.spaces, n.searchIndex, n.hashLists)
+	n.startAnalysis()
 	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	// Install the built-in rules before the first item can arrive, because an empty rule set holds everything for
 	// review. A cluster with other members already has them.

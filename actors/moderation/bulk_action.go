@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// A bulk action is a job like a recall, and shares its table. A node drives it (node/rollout/bulk_actions.go): it scans
+// A bulk action is a job like a recall, and shares its table. A node drives it (node/investigations): it scans
 // for matches, and has each shard change them in small batches (bulk_items.go). Every step is idempotent, so any node
 // can continue from the stored cursor.
 

@@ -16,13 +16,14 @@ import (
 )
 
 const (
-	claimEvery = time.Second // between two looks for a backtest to run
-	saveEvery  = time.Second // between two saves of where to go on, at least
-	sayEvery   = time.Second // between two words on how far it is, to which the answer is whether it is over
+	claimEvery  = time.Second // how often the queue is polled
+	saveEvery   = time.Second // the minimum interval between checkpoints
+	reportEvery = time.Second // how often a run reports progress, and learns whether it was canceled
 )
 
-// Backtests runs candidates over what is stored: the node that leads control runs one at a time. Where to go on is saved at the end of
-// slots; after a restart, or on another leader, it goes on there, with the memories of rules that begin anew in each slot.
+// Backtests evaluates candidate rules on stored content. The leader of control runs one backtest at a time, and
+// checkpoints at slot boundaries. Rule state starts empty in each slot, so resuming from a checkpoint, after a restart
+// or on a new leader, gives the same result.
 type Backtests struct {
 	control    control.Client
 	moderation moderation.Client
@@ -30,12 +31,12 @@ type Backtests struct {
 	rules      *Controller
 	policy     control.Policy
 	leads      func() bool // whether this node leads control
-	format     func() int  // the cluster's
+	format     func() int  // returns the cluster format
 	log        *slog.Logger
 	now        func() time.Time
 	pause      func(context.Context, time.Duration)
-	name       string        // of this process, as a runner
-	asked      chan struct{} // somebody has asked for a backtest; has room for one
+	name       string        // identifies this process in claims
+	asked      chan struct{} // signals a new backtest; capacity 1
 }
 
 var _ domain.BacktestService = (*Backtests)(nil)
@@ -47,8 +48,8 @@ func NewBacktests(c *Controller, node string, pause func(context.Context, time.D
 		asked: make(chan struct{}, 1)}
 }
 
-// StartBacktest implements domain.BacktestService. Without a configuration the candidate has the rule's present one, or else the one that
-// a built-in rule comes with, and without kinds the rule's.
+// StartBacktest implements domain.BacktestService. The configuration defaults to the rule's current one, or else to
+// that of the built-in rule. The kinds default to the rule's.
 func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (domain.Backtest, error) {
 	const op = "node.StartBacktest"
 	if !c.By.Operates(c.Space) {
@@ -86,8 +87,8 @@ func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (
 	return t, nil
 }
 
-// complete gives a backtest the configuration and the kinds that nobody named, and says where the configuration comes from. The rule may not be
-// there yet.
+// complete fills in a backtest's default configuration and kinds, and records where the configuration came from. The
+// rule need not exist yet.
 func complete(c *domain.StartBacktest, r domain.Rule) {
 	switch own := rules.ConfigOf(c.Digest); {
 	case c.Config != nil:
@@ -127,7 +128,8 @@ func (b *Backtests) CancelBacktest(ctx context.Context, by domain.Principal, id 
 	return b.control.CancelBacktest(ctx, by, id)
 }
 
-// OpenCandidate opens the candidate: one rule, which judges what it is given, under the rule's limits, and fails as the default policy says.
+// OpenCandidate loads the candidate as a single rule that evaluates every item, with the rule's limits and the default
+// failure policy.
 func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (domain.Judge, error) {
 	rule := domain.Rule{Name: t.Rule, Active: t.Digest, Version: t.Version, Config: t.Config}
 	versions, err := b.rules.Plugins(ctx)
@@ -136,7 +138,7 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 	}
 	for i := range versions {
 		if v := &versions[i]; v.Name == t.Rule && v.Digest == t.Digest {
-			if err := b.policy.Testable(v); err != nil { // it may have been asked for before the server was told so, or the key removed since
+			if err := b.policy.Testable(v); err != nil { // the signature policy or the keys may have changed
 				return nil, err
 			}
 			rule.Trusted = v.Builtin
@@ -161,7 +163,7 @@ func (b *Backtests) OpenCandidate(ctx context.Context, t *domain.Backtest) (doma
 	return b.engine.Open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}})
 }
 
-// Run runs what is queued while this node leads control, until ctx ends.
+// Run runs the queued backtests while this node leads control, until ctx ends.
 func (b *Backtests) Run(ctx context.Context) {
 	look := time.NewTicker(claimEvery)
 	defer look.Stop()
@@ -169,7 +171,7 @@ func (b *Backtests) Run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-look.C: // another node may have been asked, or have led until now
+		case <-look.C: // the backtest may have been queued through another node
 		case <-b.asked:
 		}
 		if !b.leads() || !b.control.BacktestsWait() {
@@ -182,12 +184,12 @@ func (b *Backtests) Run(ctx context.Context) {
 		if err != nil && ctx.Err() == nil {
 			b.log.Warn("backtest interrupted", "backtest", t.ID, "error", err)
 		} else if ok {
-			b.look() // there may be another one
+			b.look() // more may be queued
 		}
 	}
 }
 
-// look makes the run look for a backtest at once.
+// look wakes Run, so that it checks the queue at once.
 func (b *Backtests) look() {
 	select {
 	case b.asked <- struct{}{}:
@@ -195,7 +197,7 @@ func (b *Backtests) look() {
 	}
 }
 
-// errOver ends a run whose backtest has been cancelled, or is another node's now.
+// errOver ends a run whose backtest was canceled, or claimed by another node.
 var errOver = errors.New("the backtest is no longer running on this node")
 
 // guarded runs a backtest, or fails it if it was interrupted too often.
@@ -205,11 +207,11 @@ func (b *Backtests) guarded(ctx context.Context, t *domain.Backtest) error {
 		func(cause string) error { return b.fail(ctx, t, cause+" Start a new backtest to try again.") })
 }
 
-// work runs one backtest to its end. What may pass (a shard without a leader, a lost leadership) leaves it as it is saved, to be claimed
-// again; a fault of the candidate or of what is stored ends it as failed.
+// work runs one backtest to completion. After a transient error, such as a lost leadership, the backtest stays at its
+// checkpoint to be claimed again. An error in the candidate or in the stored data fails it.
 func (b *Backtests) work(ctx context.Context, t *domain.Backtest, progress func(uint64)) (err error) {
 	defer func() {
-		if p := recover(); p != nil { // of ours: the node lives
+		if p := recover(); p != nil { // a bug in a run must not crash the node
 			b.log.Error("backtest panicked", "backtest", t.ID, "panic", p, "stack", string(debug.Stack()))
 			err = b.fail(ctx, t, "It hit a fault of the server.")
 		}
@@ -235,7 +237,7 @@ func (b *Backtests) work(ctx context.Context, t *domain.Backtest, progress func(
 	return err
 }
 
-// message is an error for people.
+// message returns an error's text for users.
 func message(err error) string {
 	if e := new(domain.Error); errors.As(err, &e) && e.Msg != "" {
 		return e.Msg

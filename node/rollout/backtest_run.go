@@ -10,33 +10,34 @@ import (
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/node/workers"
 	"ticketing/plugins/backtest"
 )
 
 // backtestRun is a backtest that this node runs.
 type backtestRun struct {
 	*Backtests
-	t          *domain.Backtest // Done counts what was looked at in the slot in hand as well
+	t          *domain.Backtest // Done includes the examined items of the current slot
 	run        *backtest.Run
 	truth      backtest.Truth
 	fillHandle func(*domain.Item)
-	slot       domain.Slot // in hand
-	pace       pace
-	since      time.Time // what was done since then is not in pace yet
+	slot       domain.Slot // the current slot
+	pace       workers.Pace
+	since      time.Time // the time since then has not been accounted for in pace
 	saved      time.Time
-	said       time.Time
+	reported   time.Time
 
 	progress func(position uint64) // see [domain.JobWork]
 }
 
-// resume prepares a run, which goes on where the one before was saved.
+// resume prepares a run that continues from the backtest's last checkpoint.
 func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain.Judge) (*backtestRun, error) {
 	now := b.now()
-	r := &backtestRun{Backtests: b, t: t, pace: pace{share: t.CPU}, since: now, saved: now, said: now,
-		fillHandle: b.rules.handleFiller(ctx, t.Config)}
+	r := &backtestRun{Backtests: b, t: t, pace: workers.Pace{Share: t.CPU}, since: now, saved: now, reported: now,
+		fillHandle: b.rules.accounts.HandleFiller(ctx, t.Config)}
 	var ok bool
 	if r.slot, t.Done, ok = parseProgress(t.Progress); !ok {
-		t.Report = nil // nothing was saved, or in another form
+		t.Report = nil // there is no checkpoint, or it has an unknown encoding
 	}
 	r.run = backtest.New(judge, domain.SpaceRuleName(t.Space, t.Rule), t.Report)
 	if t.Labels > 0 {
@@ -49,7 +50,7 @@ func (b *Backtests) resume(ctx context.Context, t *domain.Backtest, judge domain
 	return r, nil
 }
 
-// progress is where a run goes on: at the beginning of a slot, with what was looked at before it.
+// progress encodes a checkpoint: the next slot, and the number of items that were examined before it.
 func progress(slot domain.Slot, done uint64) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint16(nil, uint16(slot)), done)
 }
@@ -61,7 +62,7 @@ func parseProgress(b []byte) (slot domain.Slot, done uint64, ok bool) {
 	return domain.Slot(binary.BigEndian.Uint16(b)), binary.BigEndian.Uint64(b[2:]), true
 }
 
-// all judges the slots that are left.
+// all evaluates the remaining slots.
 func (r *backtestRun) all(ctx context.Context) error {
 	if r.t.Total == 0 && r.t.Space == domain.FirstSpace { // a space must not learn how much the others post
 		n, err := r.moderation.CountEvidence(ctx, r.t.From, r.t.To)
@@ -91,7 +92,7 @@ func (r *backtestRun) all(ctx context.Context) error {
 	return r.save(ctx, domain.BacktestDone)
 }
 
-// oneSlot judges a slot, page by page.
+// oneSlot evaluates the current slot, page by page.
 func (r *backtestRun) oneSlot(ctx context.Context) error {
 	q := moderation.Query{Slot: r.slot, From: r.t.From, To: r.t.To, Kinds: r.t.Kinds,
 		Rule: domain.SpaceRuleName(r.t.Space, r.t.Rule), Outcomes: r.t.Rule == domain.ConditionsRule}
@@ -106,14 +107,14 @@ func (r *backtestRun) oneSlot(ctx context.Context) error {
 		for i := range page.Cases {
 			r.judge(&page.Cases[i])
 			r.t.Done++
-			if err := r.breathe(ctx); err != nil {
+			if err := r.throttle(ctx); err != nil {
 				return err
 			}
 		}
 		r.run.Miss(page.Missing)
 		r.run.Skip(page.Unseen)
 		r.t.Done += page.Looked - uint64(len(page.Cases))
-		if err := r.breathe(ctx); err != nil {
+		if err := r.throttle(ctx); err != nil {
 			return err
 		}
 		if q.After = page.Next; q.After.IsZero() {
@@ -138,72 +139,56 @@ func (r *backtestRun) judge(c *moderation.Case) {
 	r.run.Judge(&one)
 }
 
-// breathe comes after each item: it rests for as long as the share of a core asks for, and tells once a second how far it is.
-func (r *backtestRun) breathe(ctx context.Context) error {
-	r.pace.worked(r.lap())
+// throttle is called after each item. It pauses to stay within the CPU share, and reports progress once per second.
+func (r *backtestRun) throttle(ctx context.Context) error {
+	r.pace.Worked(r.lap())
 	for {
-		if r.now().Sub(r.said) >= sayEvery {
-			if err := r.say(ctx); err != nil {
+		if r.now().Sub(r.reported) >= reportEvery {
+			if err := r.reportProgress(ctx); err != nil {
 				return err
 			}
 		}
-		if err := ctx.Err(); err != nil || r.pace.owed < minRest {
+		if err := ctx.Err(); err != nil || r.pace.Due() == 0 {
 			return err
 		}
-		r.pause(ctx, min(r.pace.owed, sayEvery))
-		r.pace.rested(r.lap())
+		r.pause(ctx, min(r.pace.Due(), reportEvery))
+		r.pace.Rested(r.lap())
 	}
 }
 
-// lap returns the time since the last one.
+// lap returns the time since the previous lap.
 func (r *backtestRun) lap() time.Duration {
 	last := r.since
 	r.since = r.now()
 	return r.since.Sub(last)
 }
 
-// say tells how far the run is, and leaves where to go on as it was saved.
-func (r *backtestRun) say(ctx context.Context) error {
+// reportProgress reports progress without moving the checkpoint.
+func (r *backtestRun) reportProgress(ctx context.Context) error {
 	if !r.leads() {
 		return errOver
 	}
 	return r.put(ctx, control.BacktestSave{State: domain.BacktestRunning})
 }
 
-// save keeps what the slots so far came to.
+// save stores a checkpoint with the report on the completed slots.
 func (r *backtestRun) save(ctx context.Context, state domain.BacktestState) error {
 	report := r.run.Report()
 	err := r.put(ctx, control.BacktestSave{State: state, Report: &report, Progress: progress(r.slot, r.t.Done)})
-	if r.saved = r.said; err == nil {
+	if r.saved = r.reported; err == nil {
 		r.progress(uint64(r.slot))
 	}
 	return err
 }
 
-// put hands a save to control. It is errOver if the backtest has been cancelled.
+// put sends an update to control. It returns errOver if the backtest was canceled.
 func (r *backtestRun) put(ctx context.Context, s control.BacktestSave) error {
 	s.Backtest, s.Runner, s.Done, s.Total = r.t.ID, r.name, r.t.Done, r.t.Total
 	got, err := r.control.SaveBacktest(ctx, s)
-	r.said = r.now()
-	r.since = r.said // waiting for the answer is neither work nor rest
+	r.reported = r.now()
+	r.since = r.reported // waiting for the response is neither work nor rest
 	if err == nil && got != s.State {
 		err = errOver
 	}
 	return err
 }
-
-// Bounds of a pace.
-const (
-	minRest   = 10 * time.Millisecond  // a shorter one is not worth it
-	maxCredit = 100 * time.Millisecond // of rest that was longer than it had to be: a machine that slept has not saved up
-)
-
-// pace keeps who works within a share of a core: for each second of work it owes rest.
-type pace struct {
-	share float64       // above 0, at most 1
-	owed  time.Duration // below 0: it has rested too long, as sleepers do
-}
-
-func (p *pace) worked(d time.Duration) { p.owed += time.Duration(float64(d) * (1 - p.share) / p.share) }
-
-func (p *pace) rested(d time.Duration) { p.owed = max(p.owed-d, -maxCredit) }

@@ -14,8 +14,8 @@ const ScoringRule = "toxicity"
 // suggestionPage is how many suggestions are read at a time.
 const suggestionPage = 100
 
-// suggested judges the texts that people elsewhere have labelled, when the candidate is one for the rule that scores such texts: nothing was
-// decided about them here, so they are compared with their labels alone.
+// suggested evaluates the texts for which Perspective API clients have suggested scores, if the candidate is for the
+// scoring rule. These texts have no decisions, so the verdicts are compared only with their labels.
 func (r *backtestRun) suggested(ctx context.Context) error {
 	if r.t.Rule != ScoringRule || r.t.Space != domain.FirstSpace ||
 		len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment) {
@@ -38,7 +38,7 @@ func (r *backtestRun) suggested(ctx context.Context) error {
 			}
 			r.run.Judge(&backtest.Case{Item: &domain.Item{Kind: domain.KindComment, ID: s.ID, Rev: 1, Text: s.Text, Locale: s.Language, At: s.At}, Label: label})
 			r.t.Done++
-			if err := r.breathe(ctx); err != nil {
+			if err := r.throttle(ctx); err != nil {
 				return err
 			}
 		}

@@ -9,8 +9,8 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// seed registers the built-in rules, and activates those that judge from the start in a cluster that never had rules. In a cluster that is being upgraded
-// it waits, until the format is raised.
+// seed registers the built-in rules. In a cluster that has never had rules, it also activates those that are on by
+// default. During a rolling upgrade, it waits until the cluster format is raised.
 func (m *Controller) seed(ctx context.Context) error {
 	format := m.format()
 	if due := m.seedAgain.Load(); m.seeded.Load() && (due == 0 || int64(format) < due) || m.platform() != nil {
@@ -28,7 +28,7 @@ func (m *Controller) seed(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		for _, b := range builtin[min(int(set.Generation), len(builtin)):] { // a crash may have left a part done
+		for _, b := range builtin[min(int(set.Generation), len(builtin)):] { // resumes after a crash
 			c := domain.SetRule{By: System, Name: b.Name, Active: b.Digest, Config: b.Config, IfMatch: domain.AnyMatch}
 			if _, err := m.SetRule(ctx, c); err != nil {
 				return fmt.Errorf("built-in rule %s: %w", b.Name, err)
@@ -56,9 +56,9 @@ func supportedBuiltin(format int) (supported []rules.Rule, next int) {
 	return supported, next
 }
 
-// RegisterBuiltin uploads a built-in rule, and once in a cluster's life lets its module take the place of the one that an earlier program came with: what was
-// mended in it is mended for everybody. What operators have chosen stays: another module, a configuration of their own, that the rule is retired, and
-// whatever they do about the new version, such as going back to the one before.
+// RegisterBuiltin uploads a built-in rule. If the rule runs the built-in module of an earlier release, the new module
+// replaces it, so that every server gets the fixes. This happens once per module and cluster, and preserves the
+// operators' choices: a custom module or configuration, a retired rule, and a later rollback.
 func (m *Controller) RegisterBuiltin(ctx context.Context, b rules.Rule) error {
 	v, _, err := m.Upload(ctx, domain.UploadPlugin{By: System, Name: b.Name, Module: b.Module, Builtin: true})
 	if err != nil {
@@ -77,7 +77,7 @@ func (m *Controller) RegisterBuiltin(ctx context.Context, b rules.Rule) error {
 	})
 }
 
-// renew makes a rule judge by a built-in version.
+// renew switches a rule to a built-in version.
 func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v domain.PluginVersion) error {
 	c := domain.SetRule{By: System, Name: r.Name, Active: v.Digest, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true, Why: "the server's program came with it"}
@@ -88,14 +88,14 @@ func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v 
 	switch domain.KindOf(err) {
 	case domain.OK:
 		m.log.Info("built-in rule switched to the version bundled with this release", "rule", r.Name, "version", v.Version, "before", r.Version)
-	case domain.Invalid: // its operators have to look at their configuration
+	case domain.Invalid: // an operator must fix the configuration
 		m.log.Warn("built-in rule keeps its current version; the version bundled with this release cannot be used", "rule", r.Name, "version", v.Version, "error", err)
 		return nil
 	}
 	return err
 }
 
-// presetLimits lets a built-in rule begin to judge with the limits that it comes with, unless somebody has set others.
+// presetLimits gives a built-in rule its default limits when it is activated, unless the change sets limits.
 func presetLimits(set *domain.RuleSet, c *domain.SetRule) {
 	judges := func(r domain.Rule) bool { return r.Name == c.Name && !r.Active.IsZero() }
 	if c.Limits == (domain.RuleLimits{}) && !slices.ContainsFunc(set.Rules, judges) {

@@ -10,10 +10,11 @@ import (
 	"ticketing/domain"
 )
 
-// canaries are the statistics as they were when this node began to watch each canary. Those of the active version go on from before, and a new
-// leader begins anew: a canary is promoted later for it, never sooner.
+// canaries holds a baseline for each canary: the statistics at the time when this node began to watch it. The counters
+// are cumulative, so the comparison uses their growth since the baseline. Baselines are not replicated, so a change of
+// leader can delay a promotion, but never advance it.
 type canaries struct {
-	base map[string]baseline // by rule; touched by the leader's loop alone
+	base map[string]baseline // by rule; only the leader's loop uses it
 }
 
 type baseline struct {
@@ -58,7 +59,8 @@ func (m *Controller) watchCanaries(ctx context.Context) error {
 	return err
 }
 
-// begin makes present statistics the ones to begin from. A version that judged nothing before it became a canary has all of them by that.
+// begin returns the baseline for a canary that this node starts to watch. If the version evaluated nothing before it
+// became a canary, all of its statistics count.
 func (b baseline) begin(now time.Time) baseline {
 	if b.canary.Since.Before(b.candidate.Since) && b.canary.Judged > 0 {
 		b.since = now
@@ -68,8 +70,8 @@ func (b baseline) begin(now time.Time) baseline {
 	return b
 }
 
-// stands reports whether a baseline is still the one of a rule. Shards forget what a version was counted for before it became a candidate when
-// they take the rule: what was left of it until then is no baseline any more.
+// stands reports whether a baseline is still valid for a rule. A shard resets a version's statistics when the version
+// becomes a candidate, which invalidates a baseline from before the reset.
 func (b *baseline) stands(r *domain.Rule, canary *domain.VersionStats) bool {
 	return b.active == r.Active && r.Canary.Same(&b.candidate) && (b.canary.Judged == 0 || !canary.Since.After(b.canary.Since))
 }
@@ -83,7 +85,7 @@ func statsOf(all []domain.VersionStats, d domain.Digest, role domain.VersionStat
 	return domain.VersionStats{}
 }
 
-// minus returns what was counted since. Statistics that were lost with a leader's last second count as none.
+// minus returns the growth from b to a. A counter that shrank, because a leader lost its last updates, yields zero.
 func minus(a, b domain.VersionStats) domain.VersionStats {
 	less := func(x, y uint64) uint64 { return x - min(x, y) }
 	a.Judged, a.Failed, a.Fuel, a.Micros = less(a.Judged, b.Judged), less(a.Failed, b.Failed), less(a.Fuel, b.Fuel), less(a.Micros, b.Micros)
@@ -93,18 +95,18 @@ func minus(a, b domain.VersionStats) domain.VersionStats {
 	return a
 }
 
-// canaryVerdict is what becomes of a canary.
+// canaryVerdict is the decision about a canary.
 type canaryVerdict uint8
 
 const (
 	canaryWaits canaryVerdict = iota
 	canaryPromoted
 	canaryRolledBack
-	canaryGivenUp // it is put into quarantine, as by a node's breaker, which may be about to
+	canaryGivenUp // it is quarantined, as if a circuit breaker had opened
 )
 
-// weigh decides about a canary by what it and the active version answered in the same time. Failures count at once; what it costs and what
-// it catches are compared when both have judged enough to tell.
+// weigh compares a canary with the active version over the same period. Failures count at once. Cost and catch rate are
+// compared only when both versions have enough samples.
 func weigh(c *domain.Candidate, age time.Duration, canary, active domain.VersionStats) (canaryVerdict, string) {
 	items, wait := uint64(c.MinJudged), time.Duration(c.MinSeconds)*time.Second
 	if items == 0 {
@@ -138,8 +140,8 @@ func weigh(c *domain.Candidate, age time.Duration, canary, active domain.Version
 	return canaryPromoted, told
 }
 
-// enough is how much the active version must have judged beside a canary to be compared with it: as much as the canary, or what a large
-// canary leaves to it; a canary of all authors leaves nothing.
+// enough returns how many items the active version must have evaluated for a comparison: as many as the canary, or
+// proportionally fewer if the canary gets most authors. A canary for all authors needs none.
 func enough(items uint64, canary uint32) uint64 {
 	if canary == 0 {
 		return items
@@ -160,7 +162,8 @@ func caught(s *domain.VersionStats) float64 {
 	return share(s.Actions[domain.ActionHold]+s.Actions[domain.ActionReject], s.Judged)
 }
 
-// costRatio compares the cost of a call: by fuel, which is the same everywhere, or by time if one of them is not metered.
+// costRatio compares the cost per call: by fuel, which is the same on every machine, or by time if a version is not
+// metered.
 func costRatio(canary, active *domain.VersionStats) float64 {
 	a, b := share(canary.Fuel, canary.Judged), share(active.Fuel, active.Judged)
 	if a == 0 || b == 0 {
@@ -172,9 +175,9 @@ func costRatio(canary, active *domain.VersionStats) float64 {
 	return a / b
 }
 
-// endCanary promotes a canary, takes it away or gives it up, as the server. A rule that somebody has changed meanwhile is looked at anew. A canary that is older
-// than what judges is one because an operator said that it is meant: no change of a rule makes it so otherwise. So its promotion does not need to
-// be told again.
+// endCanary promotes, rolls back or quarantines a canary as [System]. If the rule has changed concurrently, the next
+// round decides again. A promotion may be a downgrade: an older version can become a canary only with an operator's
+// confirmation, so none is needed here.
 func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerdict, why string) error {
 	if v == canaryGivenUp {
 		trip := domain.RuleTrip{Rule: r.Name, Digest: r.Canary.Digest, Role: string(domain.VersionCanary), Cause: why,

@@ -10,7 +10,7 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// judged makes statistics: items judged, failures, items caught, fuel of a call.
+// judged returns statistics from the numbers of items, failures and catches, and the fuel per call.
 func judged(n, failed, caught, fuel uint64) domain.VersionStats {
 	s := domain.VersionStats{Judged: n, Failed: failed, Fuel: n * fuel}
 	s.Actions[domain.ActionReject], s.Actions[domain.ActionNone] = caught, n-caught
@@ -90,7 +90,7 @@ func TestCanaryBaseline(t *testing.T) {
 	}
 }
 
-// A canary that fails goes into quarantine, whether its statistics or a breaker tell first.
+// A failing canary is quarantined, whether its statistics or a circuit breaker detect that first.
 func TestCanaryIsGivenUp(t *testing.T) {
 	c := OpenController(t)
 	for _, module := range [][]byte{hosttest.ApproveAll, hosttest.Boom} {

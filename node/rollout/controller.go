@@ -1,6 +1,11 @@
-// Package rollout takes a plugin version from upload to production: it validates and compiles the module, prepares it on
-// every node, activates it on the moderation shards, watches canaries, quarantines versions that fail, upgrades the
-// built-in rules and runs backtests. The control service stores the state; this package drives the changes.
+// Package rollout takes a plugin version from upload to production. It validates and compiles the module, prepares it
+// on every node, activates it on the moderation shards, watches canaries, quarantines versions that fail and upgrades
+// the built-in rules. It also tries candidates before activation, in previews, backtests and script trials.
+//
+// The control service is the source of truth, and each change gives the server's rule set a new generation. A change
+// has three phases: prepare the set on the live nodes, commit it in control, and distribute it to the moderation
+// shards. A set that cannot be prepared is not committed. Distribution is idempotent, and the leader of control repeats
+// it in a reconciliation loop, so a crash after the commit only delays the change.
 package rollout
 
 import (
@@ -15,13 +20,14 @@ import (
 	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/node/replay"
 )
 
 // reconcileEvery is how often the moderation shards' generations are compared with control's.
 const reconcileEvery = 2 * time.Second
 
-// Controller brings rule sets from the control service to the moderation shards. It validates and prepares a rule set
-// before it is committed, and then moves every shard to the new generation.
+// Controller rolls out rule sets from the control service to the moderation shards. It validates and prepares a rule
+// set before the commit, and then moves every shard to the new generation.
 type Controller struct {
 	control    control.Client
 	moderation moderation.Client
@@ -30,30 +36,27 @@ type Controller struct {
 	moduleSize int // bytes of an uploaded module
 	shards     int
 	log        *slog.Logger
-	others     func(ctx context.Context, set domain.RuleSet) // lets the other nodes prepare a set; returns when they have, or after a while
+	others     func(ctx context.Context, set domain.RuleSet) // see Options.PrepareOthers
 	leads      func() bool                                   // whether this node leads control
-	format     func() int                                    // the cluster's, as far as this node knows
+	format     func() int                                    // see Options.Format
 	now        func() time.Time
 	console    domain.RuleConsole // of this node
 	usage      func(ctx context.Context) []domain.RuleUsage
 	logs       func(ctx context.Context, rule string, limit int) []domain.RuleLog
-	user       func(ctx context.Context, id domain.ID) (domain.User, error)
-	mu         sync.Mutex // one change at a time on this node; between nodes control decides
+	accounts   replay.Accounts
+	mu         sync.Mutex // serializes this node's changes; control orders those of different nodes
 	jobs       domain.JobGuard
 	uploads    uploads
 	trips      trips
 	canaries   canaries
-	seeded     atomic.Bool  // the built-in rules are there
+	seeded     atomic.Bool  // the built-in rules are registered
 	seedAgain  atomic.Int64 // the cluster format that a postponed built-in rule waits for; 0: none
-	late       uint64       // the generation in which what waited for rules in quarantine was judged
-
-	requests     cancelable
-	cancelOthers func(key string)
+	late       uint64       // the last generation for which reevaluateHeld has finished
 
 	readyMu    sync.Mutex
 	generation uint64 // of the newest committed set that is prepared here
-	failed     uint64 // a newer one that could not be; 0: none
-	failure    string // why
+	failed     uint64 // a newer generation that could not be prepared, or 0
+	failure    string // the error for that generation
 }
 
 var _ domain.PluginService = (*Controller)(nil)
@@ -65,6 +68,7 @@ type Options struct {
 	Engine     domain.RuleEngine
 	Console    domain.RuleConsole
 	Jobs       domain.JobGuard
+	Accounts   replay.Accounts
 	Policy     control.Policy
 	ModuleSize int // limit for an uploaded module, in bytes
 	Shards     int
@@ -75,27 +79,22 @@ type Options struct {
 
 	// PrepareOthers asks the other nodes to prepare a rule set, and returns when they have or after a timeout.
 	PrepareOthers func(ctx context.Context, set domain.RuleSet)
-	// CancelOthers calls [Controller.CancelRequests] on the other nodes. It may be nil.
-	CancelOthers func(key string)
 	// Usage and Logs collect from all nodes.
 	Usage func(ctx context.Context) []domain.RuleUsage
 	Logs  func(ctx context.Context, rule string, limit int) []domain.RuleLog
-	// User reads an account from the read model.
-	User func(ctx context.Context, id domain.ID) (domain.User, error)
 }
 
 // New returns a controller. Its background work starts with [Controller.Run] and [Controller.RunQuarantine].
 func New(o Options) *Controller {
 	return &Controller{control: o.Control, moderation: o.Moderation, engine: o.Engine, console: o.Console,
 		policy: o.Policy, moduleSize: o.ModuleSize, shards: o.Shards, log: o.Log, now: o.Now, leads: o.Leads,
-		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, user: o.User, jobs: o.Jobs,
-		cancelOthers: o.CancelOthers}
+		format: o.Format, others: o.PrepareOthers, usage: o.Usage, logs: o.Logs, accounts: o.Accounts, jobs: o.Jobs}
 }
 
 // System is the principal of changes that the server makes on its own.
 var System = domain.Principal{Name: "system", Roles: domain.RoleUser | domain.RoleOperator}
 
-// distribute moves every moderation shard to a set that is committed.
+// distribute moves every moderation shard to a committed rule set.
 func (m *Controller) distribute(ctx context.Context, set domain.RuleSet) error {
 	var wg sync.WaitGroup
 	errs := make([]error, m.shards)
@@ -111,8 +110,8 @@ func (m *Controller) distribute(ctx context.Context, set domain.RuleSet) error {
 	return nil
 }
 
-// Reconcile moves shards that lag behind control, such as after a crash between a change's commit and its distribution, and ends what only
-// waited for that, or for a time.
+// Reconcile updates shards that lag behind control, as after a crash between a change's commit and its distribution. It
+// then commits the transitions that were waiting for those shards or for a deadline, such as the end of a suspension.
 func (m *Controller) Reconcile(ctx context.Context) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -146,7 +145,7 @@ func (m *Controller) Reconcile(ctx context.Context) error {
 	return m.spread(ctx, settled)
 }
 
-// prepareChanged prepares the set that is going to replace another one here and on all nodes that are alive, unless it is the same.
+// prepareChanged validates the next rule set and prepares it on all live nodes, unless its generation is unchanged.
 func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSet) error {
 	if next.Generation == set.Generation {
 		return nil
@@ -164,7 +163,7 @@ func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSe
 	return nil
 }
 
-// spread moves all shards to a committed set, if one is behind it.
+// spread distributes a committed rule set if any shard has an older generation.
 func (m *Controller) spread(ctx context.Context, set domain.RuleSet) error {
 	behind := false
 	for i := range m.shards {
@@ -177,10 +176,10 @@ func (m *Controller) spread(ctx context.Context, set domain.RuleSet) error {
 	if !behind {
 		return nil
 	}
-	return errors.Join(m.engine.Prepare(ctx, set), m.distribute(ctx, set)) // this node may lead control, and no shard that judges
+	return errors.Join(m.engine.Prepare(ctx, set), m.distribute(ctx, set)) // control's leader may lead no shard
 }
 
-// Establish registers the built-in rules, and brings every shard to the present set.
+// Establish registers the built-in rules, and brings every shard to the current rule set.
 func (m *Controller) Establish(ctx context.Context) error {
 	if err := m.seed(ctx); err != nil {
 		return err
@@ -194,14 +193,15 @@ func (m *Controller) Establish(ctx context.Context) error {
 	return nil
 }
 
-// Run prepares what control has committed, and reconciles, until ctx ends.
+// Run prepares newly committed rule sets until ctx ends. On the leader of control, it also runs the reconciliation loop
+// and resumes interrupted uploads.
 func (m *Controller) Run(ctx context.Context) {
 	t := time.NewTicker(reconcileEvery)
 	defer t.Stop()
 	led, all := false, false
 	var side sync.WaitGroup
 	defer side.Wait()
-	var busy atomic.Bool // with uploads: compiling and probing take longer than anything else here may wait
+	var busy atomic.Bool // uploads are resumed in the background, because compiling would block the loop
 	for {
 		select {
 		case <-ctx.Done():
@@ -230,7 +230,7 @@ func (m *Controller) Run(ctx context.Context) {
 	}
 }
 
-// lead does what control's leader does about the rules, now and then. What fails is tried again.
+// lead runs one round of the leader's periodic tasks. A task that fails is retried in the next round.
 func (m *Controller) lead(ctx context.Context) {
 	for _, job := range []struct {
 		what string
@@ -240,13 +240,13 @@ func (m *Controller) lead(ctx context.Context) {
 		{"failed to register built-in rules", m.seed},
 		{"failed to remove unsigned versions from rules", m.withdraw},
 		{"failed to check canaries", m.watchCanaries},
-		{"failed to re-evaluate content held by quarantined rules", m.judgeLate},
+		{"failed to re-evaluate content held by quarantined rules", m.reevaluateHeld},
 		{"failed to clean up abandoned uploads", m.sweepUploads},
 	} {
 		err := job.do(ctx)
 		switch {
 		case err == nil || ctx.Err() != nil:
-		case domain.KindOf(err) == domain.Unavailable: // a shard has no leader, which others say
+		case domain.KindOf(err) == domain.Unavailable: // a shard has no leader, which is logged elsewhere
 			m.log.Debug(job.what, "error", err)
 		default:
 			m.log.Error(job.what, "error", err)
@@ -254,7 +254,8 @@ func (m *Controller) lead(ctx context.Context) {
 	}
 }
 
-// PrepareKnown prepares the rule set that this node knows of, if it has not. What fails is tried again, and reported.
+// PrepareKnown prepares the rule set in the local replica of control, unless that is already done. A failure is logged
+// once per generation, and the next call retries.
 func (m *Controller) PrepareKnown(ctx context.Context) {
 	set, err := m.control.Known()
 	news := true
@@ -267,7 +268,7 @@ func (m *Controller) PrepareKnown(ctx context.Context) {
 	}
 }
 
-// note keeps what became of preparing a generation, and reports whether it is not the failure that was noted before.
+// note records the result of preparing a generation. It reports false for a repeated failure or an old generation.
 func (m *Controller) note(generation uint64, err error) (news bool) {
 	m.readyMu.Lock()
 	defer m.readyMu.Unlock()
@@ -289,7 +290,7 @@ func (m *Controller) Prepared() (generation uint64, failure string) {
 	return m.generation, m.failure
 }
 
-// platform returns why nothing can be done yet that programs of the first format do not know, nil if it can.
+// platform returns an error while the cluster still has the first format, which lacks the plugin lifecycle.
 func (m *Controller) platform() error {
 	return domain.NeedsFormat(m.format(), domain.PlatformFormat)
 }

@@ -15,7 +15,7 @@ import (
 // import package node.
 var OpenController func(t *testing.T) *Controller
 
-// gatedEngine compiles when it is let.
+// gatedEngine blocks in Compile until the context ends.
 type gatedEngine struct {
 	domain.RuleEngine
 	entered chan struct{}
@@ -27,7 +27,7 @@ func (e *gatedEngine) Compile(ctx context.Context, d domain.Digest) error {
 	return ctx.Err()
 }
 
-// While an interrupted upload is compiled, the leader goes on with everything else, and its loop ends with the node.
+// Compiling an interrupted upload does not block the leader's loop, and ends with the node.
 func TestTakingUpHoldsNothingUp(t *testing.T) {
 	c := OpenController(t)
 	d := domain.DigestOf(hosttest.HoldAll)
@@ -69,7 +69,7 @@ func TestTakingUpHoldsNothingUp(t *testing.T) {
 	run.Wait()
 }
 
-// A generation that cannot be prepared is tried again every two seconds, and is in the log once.
+// A generation that cannot be prepared is retried every two seconds, but logged only once.
 func TestFailedPreparationIsNewsOnce(t *testing.T) {
 	var m Controller
 	for i, tc := range []struct {

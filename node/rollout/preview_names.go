@@ -39,13 +39,13 @@ func stopsNames(rule *domain.Rule) bool {
 // names evaluates the collected names as if their authors chose them when they signed up.
 func (r *previewRun) names(ctx context.Context, rule domain.Rule) (*domain.NamePreview, error) {
 	rule.ForNames = true
-	judge, err := r.previews.rules.console.Consult(ctx, rule)
+	judge, err := r.console.Consult(ctx, rule)
 	if err != nil {
 		return nil, err
 	}
 	defer judge.Close()
 	try := func(item *domain.Item) (domain.RuleOutcome, error) {
-		return judge.Judge(item, memstate.New()).Outcomes[0], r.wait(ctx)
+		return judge.Judge(item, memstate.New()).Outcomes[0], r.Wait(ctx)
 	}
 	result := &domain.NamePreview{Evaluated: uint64(len(r.authors.users)), Samples: []string{}}
 	for _, u := range r.authors.users {

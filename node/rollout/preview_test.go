@@ -6,20 +6,24 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/node/workers"
 )
 
 func TestPreviewsAreSupersededAndBounded(t *testing.T) {
-	paused := make(chan struct{})
-	p := NewPreviews(OpenController(t), func(ctx context.Context, _ time.Duration) {
-		paused <- struct{}{}
-		<-ctx.Done()
-	})
-	for range cap(p.workers) - 1 {
-		<-p.workers
+	paused, now := make(chan struct{}), time.Now()
+	pool := workers.NewPool(workers.Clock{Now: func() time.Time { return now },
+		Pause: func(ctx context.Context, _ time.Duration) {
+			paused <- struct{}{}
+			<-ctx.Done()
+		}}, workers.Limits{Workers: 1, Share: 0.5})
+	p := NewPreviews(OpenController(t), pool, new(workers.Requests))
+	work := func(*workers.Throttle) error {
+		now = now.Add(time.Hour) // the next preview must pause before it does anything
+		return nil
 	}
-	worker := <-p.workers
-	worker.owed = time.Hour // the next preview must pause before it does anything
-	p.workers <- worker
+	if err := pool.Run(t.Context(), work); err != nil {
+		t.Fatal(err)
+	}
 
 	request := domain.PreviewRequest{Key: "editor", Config: []byte(`{"any":[{"links":1}]}`)}
 	first := make(chan error)
@@ -28,18 +32,16 @@ func TestPreviewsAreSupersededAndBounded(t *testing.T) {
 		first <- err
 	}()
 	<-paused
-	for len(p.queue) < cap(p.queue) {
-		p.queue <- struct{}{}
-	}
 	if _, err := p.PreviewRules(t.Context(), domain.PreviewRequest{}); domain.KindOf(err) != domain.Limited {
 		t.Errorf("with a full queue: %v", err)
 	}
-	_, release := p.rules.requests.supersede(t.Context(), requestKey("preview", request.Key))
+	_, release := p.requests.Supersede(t.Context(), workers.Key("preview", request.Key))
+	defer release()
 	if err := <-first; domain.KindOf(err) != domain.Conflict {
 		t.Errorf("the superseded preview returned %v", err)
 	}
-	if release(); p.rules.requests.count() != 0 || len(p.workers) != 1 {
-		t.Errorf("%d keys and %d idle workers remain", p.rules.requests.count(), len(p.workers))
+	if err := pool.Run(t.Context(), work); err != nil {
+		t.Errorf("the superseded preview kept its worker: %v", err)
 	}
 }
 
@@ -56,18 +58,11 @@ func (e slowEditor) DraftConditions(ctx context.Context, space string, config []
 
 func TestSlowLoadingDoesNotTruncateThePreview(t *testing.T) {
 	c, now := OpenController(t), time.Now()
-	p := NewPreviews(c, func(context.Context, time.Duration) {})
-	p.rules = &Controller{moderation: c.moderation, console: c.console, now: func() time.Time { return now }}
+	clock := workers.Clock{Now: func() time.Time { return now }, Pause: func(context.Context, time.Duration) {}}
+	p := NewPreviews(c, workers.NewPool(clock, workers.Interactive()), new(workers.Requests))
 	p.editor = slowEditor{p.editor, func() { now = now.Add(2 * previewTimeout) }}
 	got, err := p.PreviewRules(t.Context(), domain.PreviewRequest{Config: []byte(`{"any":[{"links":1}]}`)})
 	if err != nil || got.Truncated {
 		t.Errorf("%+v, %v", got, err)
 	}
-}
-
-func (c *cancelable) count() (n int) {
-	for range c.running.Range {
-		n++
-	}
-	return n
 }

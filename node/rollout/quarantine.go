@@ -9,22 +9,23 @@ import (
 	"ticketing/domain"
 )
 
-// tripPatience is how long a node tries to tell control of a version that failed too often; after that the breaker counts anew.
-const tripPatience = time.Minute
+// tripTimeout is how long a node tries to report an open circuit breaker to control. After that, the breaker must open
+// again.
+const tripTimeout = time.Minute
 
-// trips are the versions that breakers of this node gave up and control does not know of yet: one entry for each, so they are bounded by
-// what the rules use.
+// trips queues the openings of this node's circuit breakers until control has recorded them. It has one entry per
+// version and role, so the rule set bounds its size.
 type trips struct {
 	mu   sync.Mutex
 	open map[domain.RuleTrip]time.Time // by the trip without its cause; held: mu
 	why  map[domain.RuleTrip]string    // held: mu
-	wake chan struct{}                 // has room for one; held: mu
+	wake chan struct{}                 // capacity 1; held: mu
 }
 
 // Trip reports that a circuit breaker on this node has opened for a version. It does not block.
 func (m *Controller) Trip(trip domain.RuleTrip) { m.trips.add(trip) }
 
-// add takes a trip. It does not block: whoever calls it is judging.
+// add queues a trip. It must not block, because the caller is evaluating an item.
 func (t *trips) add(trip domain.RuleTrip) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -54,7 +55,7 @@ func (t *trips) woken() <-chan struct{} {
 	return t.wake
 }
 
-// pending returns what control is to be told.
+// pending returns the trips to report to control.
 func (t *trips) pending() (all []control.Quarantine) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -74,10 +75,11 @@ func (t *trips) done(trip domain.RuleTrip) {
 	delete(t.why, trip)
 }
 
-// tripRetry is how long a node waits before it tells control again.
+// tripRetry is how long a node waits before it reports a trip again.
 const tripRetry = 500 * time.Millisecond
 
-// RunQuarantine brings failures to control until ctx ends, and the rules without the version to the shards. Control decides whether it is new.
+// RunQuarantine reports trips to control, and distributes the resulting rule sets, until ctx ends. Control ignores
+// duplicates.
 func (m *Controller) RunQuarantine(ctx context.Context) {
 	woken := m.trips.woken()
 	retry := time.NewTicker(tripRetry)
@@ -91,7 +93,7 @@ func (m *Controller) RunQuarantine(ctx context.Context) {
 		}
 		for _, q := range m.trips.pending() {
 			err := m.Quarantine(ctx, q)
-			if err == nil || m.now().Sub(q.At) > tripPatience {
+			if err == nil || m.now().Sub(q.At) > tripTimeout {
 				m.trips.done(q.Trip)
 			}
 			if err != nil && ctx.Err() == nil {
@@ -101,9 +103,10 @@ func (m *Controller) RunQuarantine(ctx context.Context) {
 	}
 }
 
-// judgeLate has every shard judge what was held or rejected only because rules were in quarantine, once for each generation: in it some may judge
-// again. While a cluster is upgraded an older program may lead a shard, which cannot: then it is tried until another one does.
-func (m *Controller) judgeLate(ctx context.Context) error {
+// reevaluateHeld makes every shard re-evaluate the content that was held or rejected only because a rule was
+// quarantined. It runs once per generation, since any generation may restore a rule. During a rolling upgrade, a
+// shard's leader may lack the command, so the next round retries.
+func (m *Controller) reevaluateHeld(ctx context.Context) error {
 	set, err := m.control.RuleSet(ctx)
 	if err != nil || set.Generation == m.late {
 		return err
@@ -118,8 +121,8 @@ func (m *Controller) judgeLate(ctx context.Context) error {
 	return nil
 }
 
-// Quarantine puts a version into quarantine. It does not wait for a change that an operator is about: that one is prepared again upon this. What
-// does not reach a shard now is brought to it by the leader.
+// Quarantine quarantines a version. It does not wait for an operator's change in progress, which is prepared again on
+// the new generation. Reconciliation updates the shards that the distribution misses.
 func (m *Controller) Quarantine(ctx context.Context, q control.Quarantine) error {
 	if m.platform() != nil { // items still get the last good version's verdict, or the failure policy's
 		m.log.Warn("cannot quarantine a failing plugin version until the cluster format is upgraded", "rule", q.Trip.Rule,

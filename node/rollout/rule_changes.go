@@ -9,7 +9,7 @@ import (
 	"ticketing/plugins/preset"
 )
 
-// setAttempts bounds how often a change is prepared again because others changed other rules meanwhile.
+// setAttempts bounds how often a change is prepared again after a concurrent change to another rule.
 const setAttempts = 5
 
 // Plugins implements domain.PluginService.
@@ -60,14 +60,14 @@ func (m *Controller) commitChange(ctx context.Context,
 		if err != nil || next.Generation == 0 {
 			return next, err
 		}
-		if err := m.distribute(ctx, next); err != nil { // it is committed, and reconcile brings it to whoever lacks it
+		if err := m.distribute(ctx, next); err != nil { // the change is committed, so Reconcile retries
 			m.log.Warn("rule set committed, but not yet distributed to all shards", "generation", next.Generation, "error", err)
 		}
 		return next, nil
 	}
 }
 
-// trySet prepares a change and commits it. raced says that the set it was prepared upon is not the present one any more.
+// trySet prepares a change and commits it. raced reports that the rule set has changed since the preparation.
 func (m *Controller) trySet(ctx context.Context, c domain.SetRule,
 	commit commitFunc) (next domain.RuleSet, raced bool, err error) {
 	set, err := m.control.RuleSet(ctx)
@@ -90,10 +90,10 @@ func (m *Controller) trySet(ctx context.Context, c domain.SetRule,
 	}
 	c.Prepared = set.Generation
 	next, err = commit(ctx, c)
-	return next, domain.KindOf(err) == domain.Conflict, err // what else is Conflict was found above
+	return next, domain.KindOf(err) == domain.Conflict, err // other conflicts were ruled out above
 }
 
-// changed returns what control would make of a rule set by a change.
+// changed returns the rule set that control would commit for a change.
 func (m *Controller) changed(ctx context.Context, set domain.RuleSet, c *domain.SetRule) (domain.RuleSet,
 	error) {
 	versions, err := m.control.Versions(ctx)
@@ -109,7 +109,7 @@ func (m *Controller) changed(ctx context.Context, set domain.RuleSet, c *domain.
 	})
 }
 
-// checkLimits refuses limits that the engine would cut. Those that a rule has from before stay with it.
+// checkLimits refuses limits that the engine would lower. A rule may keep the limits that it already has.
 func (m *Controller) checkLimits(set *domain.RuleSet, c *domain.SetRule) error {
 	if slices.ContainsFunc(set.Rules, func(r domain.Rule) bool { return r.Name == c.Name && r.Limits == c.Limits }) {
 		return nil
@@ -149,7 +149,7 @@ func (m *Controller) Resume(ctx context.Context, c domain.ResumeVersion) (domain
 	return set, domain.Wrap(op, m.distribute(ctx, set))
 }
 
-// Sign implements domain.PluginService. A version that only waited for a signature is taken on.
+// Sign implements domain.PluginService. The upload of a version that was waiting for a signature continues.
 func (m *Controller) Sign(ctx context.Context, c domain.SignVersion) (domain.PluginVersion, error) {
 	if err := m.platform(); err != nil {
 		return domain.PluginVersion{}, domain.Wrap("node.Sign", err)
@@ -172,7 +172,8 @@ func (m *Controller) Signers(ctx context.Context) ([]domain.SignerKey, error) {
 	return m.control.Signers(ctx)
 }
 
-// SetSigner implements domain.PluginService. When it returns, no rule that asks for signatures judges by what only a removed key had signed.
+// SetSigner implements domain.PluginService. When it returns, no rule that requires signatures runs a version that only
+// a removed key had signed.
 func (m *Controller) SetSigner(ctx context.Context, c domain.SetSigner) ([]domain.SignerKey, error) {
 	if err := m.platform(); err != nil {
 		return nil, domain.Wrap("node.SetSigner", err)
@@ -181,7 +182,7 @@ func (m *Controller) SetSigner(ctx context.Context, c domain.SetSigner) ([]domai
 	if err != nil || !c.Remove {
 		return keys, err
 	}
-	if err := m.withdraw(ctx); err != nil { // the key is removed, and control's leader tries again
+	if err := m.withdraw(ctx); err != nil { // the key is removed, and the leader of control retries
 		m.log.Warn("signing key removed, but versions signed only by that key are not yet removed from rules", "key", c.Key.ID(), "error", err)
 	}
 	return keys, nil

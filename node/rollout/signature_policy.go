@@ -10,19 +10,20 @@ import (
 	"ticketing/domain"
 )
 
-// Why a version is given up that the server or its rule does not take, and what one waits for.
+// The reasons for which an unsigned version is quarantined or waits.
 const (
 	serverAsks      = "it has no signature of a known key, and this server takes only signed versions"
 	ruleAsks        = "it has no signature of a known key, and the rule takes only signed versions"
 	AwaitsSignature = "It waits for the signature of a known key, as this server takes only signed versions."
 )
 
-// waits reports whether a version stays as it is until it is signed. Its manifest, which is signed too, is known by then.
+// waits reports whether a version's upload is paused until it is signed. It pauses after admission, because the
+// signature also covers the manifest.
 func (m *Controller) waits(v *domain.PluginVersion) bool {
 	return v.State == domain.VersionAdmitted && m.policy.Lacks(v)
 }
 
-// explain makes a version say what is not in the registry: what it waits for, and which limits it does not get as it asks.
+// explain adds the derived fields to a version: what it is waiting for, and which requested limits it does not get.
 func (m *Controller) explain(v *domain.PluginVersion) {
 	if m.waits(v) {
 		v.Reason = AwaitsSignature
@@ -30,9 +31,9 @@ func (m *Controller) explain(v *domain.PluginVersion) {
 	v.Gaps = v.Manifest.Limits.Beyond(m.console.Effective(domain.Rule{}, v.Manifest))
 }
 
-// withdraw takes versions without a signature from the rules that the server or the rule itself lets use only signed ones: they may have come
-// there before it did, or their key may have been removed. What becomes of a rule is as if they failed too often, but that they stay in quarantine
-// until they are signed.
+// withdraw quarantines the unsigned versions in rules that require signatures. Such a version may predate the
+// requirement, or its key may have been removed. The rule falls back as it does when a circuit breaker opens, but the
+// version stays quarantined until it is signed.
 func (m *Controller) withdraw(ctx context.Context) error {
 	set, err := m.control.RuleSet(ctx)
 	if err != nil || !slices.ContainsFunc(set.Rules, func(r domain.Rule) bool { return m.policy.Asks(&r) }) {
@@ -48,7 +49,7 @@ func (m *Controller) withdraw(ctx context.Context) error {
 			if i < 0 || m.policy.Trusts(&r, &versions[i]) {
 				continue
 			}
-			if e := m.platform(); e != nil { // there are no signatures before
+			if e := m.platform(); e != nil { // the first format has no signatures
 				return e
 			}
 			trip := domain.RuleTrip{Rule: r.Name, Digest: used.digest, Role: string(used.as), Cause: ruleAsks}
@@ -61,13 +62,14 @@ func (m *Controller) withdraw(ctx context.Context) error {
 	return err
 }
 
-// A use is a version that a rule uses, and as what.
+// A use is a version and its role in a rule.
 type use struct {
 	digest domain.Digest
 	as     domain.VersionState
 }
 
-// uses lists the versions that may judge by a rule, with what the active one is replaced by before it: an unsigned one is no good.
+// uses lists the versions that a rule may run. The standby comes first, so that an unsigned standby is withdrawn before
+// it could replace the active version.
 func uses(r *domain.Rule) (all []use) {
 	if !r.Active.IsZero() && !r.Previous.IsZero() && !r.Barred {
 		all = append(all, use{r.Previous, domain.VersionStandby})

@@ -11,7 +11,7 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// spaceRules is the server's plugins, with the rule set of one space in the place of the server's.
+// spaceRules is the plugin service for one space: it has the server's plugin versions, and the space's own rule set.
 type spaceRules struct {
 	*Controller
 	spaces Spaces
@@ -23,7 +23,8 @@ func (s spaceRules) RuleSet(ctx context.Context) (domain.RuleSet, error) {
 	return s.control.SpaceRules(ctx, s.slug)
 }
 
-// Plugins implements domain.PluginService: the versions that a space may use or does, with what they are to it.
+// Plugins implements domain.PluginService. It returns the versions that the space uses or may use, each with its state
+// in that space.
 func (s spaceRules) Plugins(ctx context.Context) (all []domain.PluginVersion, err error) {
 	set, err := s.RuleSet(ctx)
 	if err != nil {
@@ -82,7 +83,7 @@ func (s spaceRules) apply(ctx context.Context, c domain.SetRule, commit commitFu
 	return set, err
 }
 
-// starts reports why a space could not run a set in which one rule has changed.
+// starts checks that a space can load a rule set in which one rule has changed.
 func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, name string) error {
 	var active, shadows []domain.Rule
 	var trial domain.RuleSet
@@ -111,7 +112,7 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 	}
 	defer j.Close()
 	for _, r := range trial.Rules {
-		r.Name = name // as the space's own set has it
+		r.Name = name // without the space's prefix
 		err = s.runInlineTests(ctx, before, &domain.RuleSet{Rules: []domain.Rule{r}})
 	}
 	return err
@@ -128,14 +129,14 @@ func spaceLimits(r *domain.Rule) domain.RuleLimits {
 var errSpaceLists = domain.Errorf(domain.Invalid,
 	"The stored lists of a space must total at most %d bytes. Remove some entries.", domain.MaxSpaceLists)
 
-// affords refuses rules whose long lists are more than a space's share: they take the memory of every node, and a shard
-// waits while they are made ready.
+// affords refuses rules whose stored lists exceed a space's quota. Lists take memory on every node, and a shard blocks
+// while they are compiled.
 func (s spaceRules) affords(ctx context.Context, rules ...domain.Rule) error {
 	size := 0
 	for i := range rules {
 		for _, d := range host.LongLists(rules[i].Config) {
 			text, err := s.List(ctx, d)
-			if err != nil && domain.KindOf(err) != domain.NotFound { // that is said when the rule is loaded
+			if err != nil && domain.KindOf(err) != domain.NotFound { // loading reports a missing list
 				return err
 			}
 			if size += len(text); size > domain.MaxSpaceLists {

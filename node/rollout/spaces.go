@@ -12,13 +12,13 @@ import (
 	"ticketing/domain"
 )
 
-// How often control's leader looks after the spaces.
+// The intervals of the periodic tasks that the leader of control runs for spaces.
 const (
-	restEvery   = time.Minute // rules that have judged nothing for so long give their memory back
+	restEvery   = time.Minute // rules that have been idle this long are unloaded
 	expireEvery = time.Hour
 )
 
-// Spaces brings what control knows of spaces to the gateway, and to the shards of moderation.
+// Spaces serves the control service's spaces to the gateway, and distributes them to the moderation shards.
 type Spaces struct {
 	*control.Directory
 	rules *Controller
@@ -41,14 +41,15 @@ func (s Spaces) ChangeSpace(ctx context.Context, c domain.ChangeSpace) (domain.S
 // Rules implements domain.SpaceService.
 func (s Spaces) Rules(slug string) domain.PluginService { return spaceRules{s.rules, s, slug} }
 
-// spreadNow has a change count for the next text. It is committed: run brings it to a shard that does not answer now.
+// spreadNow makes a committed change apply to the next item. If a shard does not respond, Run retries later.
 func (s Spaces) spreadNow(ctx context.Context) {
 	if err := s.Distribute(ctx); err != nil {
 		s.rules.log.Warn("space change committed, but not yet distributed to all shards", "error", err)
 	}
 }
 
-// Distribute brings every shard of moderation the spaces that it lacks, and which versions may not judge.
+// Distribute sends every moderation shard the spaces that have changed since its last update, and the versions that
+// must not run because they are quarantined or unsigned.
 func (s Spaces) Distribute(ctx context.Context) error {
 	m := s.rules
 	versions, err := m.control.Versions(ctx)
@@ -95,13 +96,13 @@ func (s Spaces) rest(ctx context.Context) error {
 }
 
 func (s Spaces) expire(ctx context.Context) error {
-	if err := s.Distribute(ctx); err != nil { // nothing goes by a time of retention that was made longer since
+	if err := s.Distribute(ctx); err != nil { // a shard must not purge by an outdated retention period
 		return err
 	}
 	return s.rules.moderation.Expire(ctx, s.rules.now())
 }
 
-// Run follows the spaces, and looks after them while this node leads control, until ctx ends.
+// Run keeps the directory of spaces current until ctx ends. On the leader of control, it also runs the periodic tasks.
 func (s Spaces) Run(ctx context.Context) {
 	var wg sync.WaitGroup
 	wg.Go(func() { s.Follow(ctx) })
@@ -111,7 +112,7 @@ func (s Spaces) Run(ctx context.Context) {
 	wg.Wait()
 }
 
-// repeat does a job as soon as this node leads, and from then on every so often; one that fails, soon again.
+// repeat runs a task when this node becomes the leader, and then at an interval. It retries a failure sooner.
 func (s Spaces) repeat(ctx context.Context, every time.Duration, failure string, do func(context.Context) error) {
 	for wait := reconcileEvery; ; {
 		select {
@@ -125,7 +126,7 @@ func (s Spaces) repeat(ctx context.Context, every time.Duration, failure string,
 		switch err := do(ctx); {
 		case err == nil:
 			wait = every
-		case ctx.Err() == nil && domain.KindOf(err) != domain.Unavailable: // others say that a shard has no leader
+		case ctx.Err() == nil && domain.KindOf(err) != domain.Unavailable: // a missing leader is logged elsewhere
 			s.rules.log.Error(failure, "error", err)
 		}
 	}

@@ -14,10 +14,10 @@ import (
 	"ticketing/plugins/golden"
 )
 
-// takeUpAfter is how long a version may stay between two steps of its way before somebody else takes it up.
-const takeUpAfter = 30 * time.Second
+// resumeAfter is how long an upload may make no progress before the leader resumes it.
+const resumeAfter = 30 * time.Second
 
-// uploads are the versions that this node takes through their steps at the moment.
+// uploads tracks the versions that this node is processing.
 type uploads struct {
 	mu   sync.Mutex
 	busy map[domain.Digest]int // held: mu
@@ -46,8 +46,8 @@ func (u *uploads) has(d domain.Digest) bool {
 	return u.busy[d] > 0
 }
 
-// Upload implements domain.PluginService. What is larger than this node takes, or what the static checks refuse, is not stored at all. How large a
-// module may be is asked here alone: what was stored is used on every node, however it is set.
+// Upload implements domain.PluginService. A module that is too large or fails the static checks is not stored. Only the
+// receiving node checks the size, so a stored module runs on every node, whatever its own limit.
 func (m *Controller) Upload(ctx context.Context, c domain.UploadPlugin) (domain.PluginVersion, bool, error) {
 	const op = "node.Upload"
 	if !c.By.Roles.Has(domain.RoleOperator) {
@@ -84,8 +84,9 @@ func (m *Controller) checkSize(module []byte) error {
 	return nil
 }
 
-// advance takes a version through the steps to probed or rejected, as far as it is not there. Each step is committed before the next one
-// begins, so that it goes on from there after a crash. A fault of ours, such as a node that stops, rejects nothing.
+// advance moves a version through its remaining states, until it is probed or rejected. Each state is committed before
+// the next step begins, so an upload resumes there after a crash. An internal error, such as a shutdown, never rejects
+// a version.
 func (m *Controller) advance(ctx context.Context, v domain.PluginVersion) (domain.PluginVersion, error) {
 	for {
 		do := map[domain.VersionState]func(context.Context, *control.Step) error{
@@ -133,7 +134,7 @@ func (m *Controller) probe(ctx context.Context, s *control.Step) (err error) {
 	return err
 }
 
-// because says in one line what is wrong with a module.
+// because describes in one line what is wrong with a module.
 func because(err error) string {
 	e := new(domain.Error)
 	if !errors.As(err, &e) {
@@ -143,11 +144,12 @@ func because(err error) string {
 	for _, f := range e.Fields {
 		faults = append(faults, f.Message)
 	}
-	return cmp.Or(strings.Join(faults, " "), e.Msg, err.Error()) // what is not classified has no sentence
+	return cmp.Or(strings.Join(faults, " "), e.Msg, err.Error()) // an unclassified error has no Msg
 }
 
-// ResumeUploads takes the versions up whose way somebody began and did not end, because a node was stopped or the operator lost patience. A new
-// leader takes up all: whoever was at it may be gone. Two that are at the same version do no harm.
+// ResumeUploads finishes the uploads that were interrupted, such as by a shutdown or a canceled request. A new leader
+// resumes all of them at once, because their nodes may be gone. The steps are idempotent, so two nodes may process the
+// same version.
 func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
 	if m.platform() != nil {
 		return nil
@@ -162,7 +164,7 @@ func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
 		default:
 			continue
 		}
-		if m.waits(&v) || m.uploads.has(v.Digest) || !all && m.now().Sub(v.ChangedAt) < takeUpAfter {
+		if m.waits(&v) || m.uploads.has(v.Digest) || !all && m.now().Sub(v.ChangedAt) < resumeAfter {
 			continue
 		}
 		err = errors.Join(err, m.resumeUpload(ctx, v))
@@ -188,7 +190,7 @@ func (m *Controller) resumeUpload(ctx context.Context, v domain.PluginVersion) e
 	return err
 }
 
-// sweepUploads takes parts of modules away that were never registered.
+// sweepUploads deletes the chunks of modules that were never registered.
 func (m *Controller) sweepUploads(ctx context.Context) error {
 	if m.platform() != nil {
 		return nil

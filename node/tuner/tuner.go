@@ -1,62 +1,78 @@
-package rollout
+// Package tuner tunes rule thresholds to a review budget. It works out what the current rules would do with recent
+// content, and hands that history to package tuning, which searches for the thresholds. A run changes nothing, and
+// reads snapshots of the local replicas on the node that received the request.
+package tuner
 
 import (
 	"context"
 	"time"
 
+	"ticketing/actors/control"
 	"ticketing/actors/moderation"
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/internal/tuning"
+	"ticketing/node/replay"
+	"ticketing/node/workers"
 )
 
 const (
-	tuningShare    = 0.25             // of one core, for all runs on a node together
-	tuningQueue    = 4                // runs that may wait for the worker
 	tuningTimeout  = 30 * time.Second // after this, a run uses the history that it has read so far
 	maxTuningItems = 500_000          // of 24 bytes each
 	// maxBackfill is the age beyond which content was backfilled, and is not part of the daily traffic.
 	maxBackfill = time.Hour
 )
 
-// Tuner tunes thresholds to a review budget, on the node that received the request. It reads snapshots of the local
-// replicas, as previews do, but has a worker of its own so that previews do not wait for it.
-type Tuner struct {
-	runs   *Previews
-	spaces Spaces
+// Options are what a [Tuner] needs from its node.
+type Options struct {
+	Control    control.Client
+	Moderation moderation.Client
+	Spaces     Spaces
+	Console    domain.RuleConsole
+	Accounts   replay.Accounts
+	Format     func() int // returns the cluster format, as far as this node knows it
+	Requests   *workers.Requests
+	// Pool should have the [Limits] and no other users, so that previews never wait for a run.
+	Pool *workers.Pool
 }
 
-// NewTuner returns a node's tuner. A run calls pause to stay within its share of the CPU.
-func NewTuner(spaces Spaces, pause func(context.Context, time.Duration)) *Tuner {
-	runs := NewPreviews(spaces.rules, pause)
-	runs.queue, runs.workers = make(chan struct{}, 1+tuningQueue), make(chan *pace, 1)
-	runs.workers <- &pace{share: tuningShare}
-	return &Tuner{runs, spaces}
+// Spaces lists all spaces.
+type Spaces interface {
+	Spaces(ctx context.Context) ([]domain.Space, error)
 }
 
-func tuningKey(by domain.ID, space string) string { return requestKey("tuning", by.String()+space) }
+// Limits returns the size of a tuner's pool: one run at a time, on a quarter of a core.
+func Limits() workers.Limits { return workers.Limits{Workers: 1, Share: 0.25, Queue: 4} }
+
+// Tuner runs tuning requests on one node.
+type Tuner struct{ opts Options }
+
+// New returns a node's tuner.
+func New(o Options) *Tuner { return &Tuner{o} }
+
+func tuningKey(by domain.ID, space string) string { return workers.Key("tuning", by.String()+space) }
 
 // CancelTuning cancels an account's runs in a space, on all nodes.
 func (t *Tuner) CancelTuning(by domain.ID, space string) {
-	t.spaces.rules.cancelEverywhere(tuningKey(by, space))
+	t.opts.Requests.Cancel(tuningKey(by, space))
 }
 
 // Tune tunes a space's own rules on its content of the last days, or the server's rules on all content. It changes
 // nothing, and cancels the account's previous run in that space.
 func (t *Tuner) Tune(ctx context.Context, by domain.ID, space string, q api.TuningQuery) (api.Tuning, error) {
-	ctx, release := t.spaces.rules.requests.supersede(ctx, tuningKey(by, space))
+	ctx, release := t.opts.Requests.Supersede(ctx, tuningKey(by, space))
 	defer release()
 	result, err := t.schedule(ctx, space, q)
-	return result, domain.Wrap("rollout.Tune", interrupted(ctx, "tuning run", err))
+	return result, domain.Wrap("tuner.Tune", workers.Interrupted(ctx, "tuning run", err))
 }
 
 func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (result api.Tuning, err error) {
-	if err := domain.NeedsFormat(t.runs.rules.format(), domain.Format7); err != nil {
+	if err := domain.NeedsFormat(t.opts.Format(), domain.Format7); err != nil {
 		return result, err
 	}
-	deadline := t.runs.rules.now().Add(tuningTimeout)
-	err = t.runs.withWorker(ctx, func(pace *throttle) (err error) {
-		if least := pace.since.Add(tuningTimeout / 2); deadline.Before(least) { // it has waited for another run
+	deadline := t.opts.Pool.Now().Add(tuningTimeout)
+	err = t.opts.Pool.Run(ctx, func(pace *workers.Throttle) (err error) {
+		if least := pace.Time().Add(tuningTimeout / 2); deadline.Before(least) { // it has waited for another run
 			deadline = least
 		}
 		result, err = t.run(ctx, space, q, pace, deadline)
@@ -69,17 +85,17 @@ func (t *Tuner) schedule(ctx context.Context, space string, q api.TuningQuery) (
 	return result, err
 }
 
-func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *throttle,
+func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *workers.Throttle,
 	deadline time.Time) (none api.Tuning, _ error) {
-	rules, err := loadCurrentRules(ctx, t.spaces, space)
+	rules, err := t.loadCurrentRules(ctx, space)
 	if err != nil {
 		return none, err
 	}
 	defer rules.close()
-	h := tuning.History{Dials: rules.dials, To: t.runs.rules.now().UTC().Truncate(time.Millisecond)}
+	h := tuning.History{Dials: rules.dials, To: t.opts.Pool.Now().UTC().Truncate(time.Millisecond)}
 	from := h.To.AddDate(0, 0, -q.Days)
 	filter := moderation.RecentFilter{Space: space, Judgments: true, Since: from}
-	for c, err := range t.runs.rules.moderation.RecentCases(ctx, filter) {
+	for c, err := range t.opts.Moderation.RecentCases(ctx, filter) {
 		if err != nil {
 			return none, err
 		}
@@ -94,10 +110,10 @@ func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *
 			}
 			h.Items = append(h.Items, item)
 		}
-		if err := pace.wait(ctx); err != nil {
+		if err := pace.Wait(ctx); err != nil {
 			return none, err
 		}
-		if h.Truncated = len(h.Items) == maxTuningItems || pace.since.After(deadline); h.Truncated {
+		if h.Truncated = len(h.Items) == maxTuningItems || pace.Time().After(deadline); h.Truncated {
 			break
 		}
 	}

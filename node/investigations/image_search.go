@@ -1,4 +1,4 @@
-package rollout
+package investigations
 
 import (
 	"cmp"
@@ -11,9 +11,9 @@ import (
 )
 
 // newImageMatcher returns the matcher of a search for an image. The scan compares the hashes, so no rule is loaded.
-func (v *Investigations) newImageMatcher(q *domain.Investigation) *matcher {
-	return &matcher{search: q, scan: v.index.NewScan(moderation.ScanFilter{Search: *q}), judge: matchAll{},
-		state: memstate.New(), fillHandle: func(*domain.Item) {}, spaces: v.spaces,
+func (v *Service) newImageMatcher(q *domain.Investigation) *matcher {
+	return &matcher{search: q, scan: v.opts.Index.NewScan(moderation.ScanFilter{Search: *q}), judge: matchAll{},
+		state: memstate.New(), fillHandle: func(*domain.Item) {}, spaces: v.opts.Spaces,
 		deleted: map[string]bool{domain.FirstSpace: false}}
 }
 

@@ -1,4 +1,7 @@
-package rollout
+// Package explanations finds out why the rules stopped an item, and which causes moderators overturn most often. It
+// reconstructs a decision with the rule versions and the input of that time, and lets package explain replay variants
+// of the item. Nothing is stored, and the work runs on the node that received the request.
+package explanations
 
 import (
 	"context"
@@ -7,6 +10,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/node/workers"
 	"ticketing/plugins/explain"
 )
 
@@ -17,26 +21,28 @@ const (
 	overturnedTimeout     = 7 * time.Second // including the scan
 )
 
-// Explanations explains decisions on the node that received the request, within the CPU share of a preview.
-type Explanations struct {
+// Service explains decisions on one node.
+type Service struct {
 	moderation moderation.Client
+	requests   *workers.Requests
 	// Single explanations have workers of their own, so that a ticket's page never waits for a scan.
-	single, scans *Previews
+	single, scans *workers.Pool
 }
 
-var _ domain.ExplanationService = (*Explanations)(nil)
+var _ domain.ExplanationService = (*Service)(nil)
 
-// NewExplanations returns a node's explanation service. Its scans share the workers of the previews.
-func NewExplanations(p *Previews) *Explanations {
-	return &Explanations{moderation: p.rules.moderation, single: NewPreviews(p.rules, p.pause), scans: p}
+// New returns a node's explanation service. Reports on overturned decisions run in the given pool.
+func New(m moderation.Client, scans *workers.Pool, requests *workers.Requests) *Service {
+	return &Service{moderation: m, requests: requests, scans: scans,
+		single: workers.NewPool(scans.Clock, workers.Interactive())}
 }
 
 // Explain implements domain.ExplanationService.
-func (x *Explanations) Explain(ctx context.Context, q domain.ExplainRequest) (e domain.Explanation, _ error) {
-	const op = "rollout.Explain"
-	ctx, release := x.single.rules.requests.register(ctx, requestKey("explanation", q.Key))
+func (x *Service) Explain(ctx context.Context, q domain.ExplainRequest) (e domain.Explanation, _ error) {
+	const op = "explanations.Explain"
+	ctx, release := x.requests.Register(ctx, workers.Key("explanation", q.Key))
 	defer release()
-	err := x.single.withWorker(ctx, func(t *throttle) error {
+	err := x.single.Run(ctx, func(t *workers.Throttle) error {
 		r, err := x.moderation.Reconstruct(ctx, q.Decision)
 		if err != nil {
 			return err
@@ -47,15 +53,16 @@ func (x *Explanations) Explain(ctx context.Context, q domain.ExplainRequest) (e 
 		e, err = explainWithin(ctx, r, t)
 		return err
 	})
-	return e, domain.Wrap(op, interrupted(ctx, "explanation", err))
+	return e, domain.Wrap(op, workers.Interrupted(ctx, "explanation", err))
 }
 
 // CancelExplanation implements domain.ExplanationService.
-func (x *Explanations) CancelExplanation(key string) {
-	x.single.rules.cancelEverywhere(requestKey("explanation", key))
+func (x *Service) CancelExplanation(key string) {
+	x.requests.Cancel(workers.Key("explanation", key))
 }
 
-func explainWithin(ctx context.Context, r *moderation.Reconstruction, t *throttle) (e domain.Explanation, _ error) {
+func explainWithin(ctx context.Context, r *moderation.Reconstruction,
+	t *workers.Throttle) (e domain.Explanation, _ error) {
 	d := &r.Decision
 	switch {
 	case r.Note != "":
@@ -69,10 +76,10 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction, t *throttl
 		if err := r.Open(ctx); err != nil {
 			return e, err
 		}
-		t.account() // opening may have compiled a plugin, which must not use up the search's time
-		deadline := t.since.Add(explainTimeout)
+		t.Account() // opening may have compiled a plugin, which must not use up the search's time
+		deadline := t.Time().Add(explainTimeout)
 		e = explain.Explain(explain.Subject{Item: &r.Item, Evaluate: r.Evaluate,
-			Continue: func() bool { return t.wait(ctx) == nil && t.since.Before(deadline) }})
+			Continue: func() bool { return t.Wait(ctx) == nil && t.Time().Before(deadline) }})
 		e.NotReplayed, e.StoredModel = r.NotReplayed, r.Item.ModelAnswer() != nil
 	}
 	e.Decision, e.Space, e.Status = d.ID, d.Space, d.Status
@@ -80,13 +87,13 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction, t *throttl
 }
 
 // Overturned implements domain.ExplanationService.
-func (x *Explanations) Overturned(ctx context.Context, space string) (report domain.OverturnedReport, _ error) {
-	err := x.scans.withWorker(ctx, func(t *throttle) error {
-		deadline := t.since.Add(overturnedTimeout)
+func (x *Service) Overturned(ctx context.Context, space string) (report domain.OverturnedReport, _ error) {
+	err := x.scans.Run(ctx, func(t *workers.Throttle) error {
+		deadline := t.Time().Add(overturnedTimeout)
 		revisions, err := x.findOverturned(ctx, space, &report, t)
 		var tally explain.Tally
 		for i := 0; err == nil && i < len(revisions); i++ {
-			if t.since.After(deadline) {
+			if t.Time().After(deadline) {
 				report.Truncated = true
 				break
 			}
@@ -98,22 +105,22 @@ func (x *Explanations) Overturned(ctx context.Context, space string) (report dom
 		report.Causes = tally.Ranking()
 		return err
 	})
-	return report, domain.Wrap("rollout.Overturned", interrupted(ctx, "report", err))
+	return report, domain.Wrap("explanations.Overturned", workers.Interrupted(ctx, "report", err))
 }
 
 // findOverturned returns the first decisions about the recent revisions that were stopped and then approved by a
 // moderator, newest first.
-func (x *Explanations) findOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
-	t *throttle) (found []domain.Decision, _ error) {
-	deadline := t.since.Add(overturnedScanTimeout)
+func (x *Service) findOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
+	t *workers.Throttle) (found []domain.Decision, _ error) {
+	deadline := t.Time().Add(overturnedScanTimeout)
 	for c, err := range x.moderation.RecentCases(ctx, moderation.RecentFilter{Space: space}) {
 		if err == nil {
-			err = t.wait(ctx)
+			err = t.Wait(ctx)
 		}
 		if err != nil {
 			return nil, err
 		}
-		if report.Truncated = len(found) == domain.MaxOverturned || t.since.After(deadline); report.Truncated {
+		if report.Truncated = len(found) == domain.MaxOverturned || t.Time().After(deadline); report.Truncated {
 			break
 		}
 		if c == nil {
@@ -128,8 +135,8 @@ func (x *Explanations) findOverturned(ctx context.Context, space string, report 
 }
 
 // tally explains the decision that stopped a revision, and reports whether it was one of a rule.
-func (x *Explanations) tally(ctx context.Context, rev *domain.Decision, tally *explain.Tally,
-	t *throttle) (counted bool, _ error) {
+func (x *Service) tally(ctx context.Context, rev *domain.Decision, tally *explain.Tally,
+	t *workers.Throttle) (counted bool, _ error) {
 	all, err := x.moderation.Decisions(ctx, rev.Author, rev.Subject)
 	d := domain.LastStoppedByRules(all, rev.Rev)
 	if err != nil || d == nil {

@@ -1,4 +1,4 @@
-package rollout
+package investigations
 
 import (
 	"context"
@@ -6,12 +6,13 @@ import (
 	"errors"
 	"runtime"
 	"slices"
-	"sync/atomic"
 	"time"
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/internal/conditions"
+	"ticketing/node/replay"
+	"ticketing/node/workers"
 	"ticketing/plugins/memstate"
 )
 
@@ -30,52 +31,29 @@ const (
 
 var endOfTime = domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1)
 
-// Investigations searches stored content with the conditions plugin, and runs bulk actions on the results. It borrows
-// the workers of previews one page at a time, so searches take turns, and together stay within the same share of the
-// CPU.
-type Investigations struct {
-	previews   *Previews
-	moderation moderation.Client
-	index      *moderation.SearchIndex
-	spaces     Spaces
-	hashLists  domain.HashListService
-	stepping   chan struct{} // full during a step of a bulk action, so that a request and the job do not repeat it
-	lastPage   atomic.Int64  // when the last page ended, in Unix nanoseconds
-}
-
-var _ domain.InvestigationService = (*Investigations)(nil)
-
-// NewInvestigations returns a node's investigation service.
-func NewInvestigations(p *Previews, spaces Spaces, index *moderation.SearchIndex,
-	hashLists domain.HashListService) *Investigations {
-	return &Investigations{previews: p, moderation: p.rules.moderation, index: index, spaces: spaces,
-		hashLists: hashLists, stepping: make(chan struct{}, 1)}
-}
-
 // CancelInvestigation implements domain.InvestigationService.
-func (v *Investigations) CancelInvestigation(key string) {
-	v.previews.rules.cancelEverywhere(requestKey("search", key))
+func (v *Service) CancelInvestigation(key string) {
+	v.opts.Requests.Cancel(workers.Key("search", key))
 }
 
 // Investigate implements domain.InvestigationService.
-func (v *Investigations) Investigate(ctx context.Context,
+func (v *Service) Investigate(ctx context.Context,
 	s domain.InvestigationSearch) (result domain.InvestigationResult, err error) {
-	ctx, release := v.previews.rules.requests.supersede(ctx, requestKey("search", s.Key))
+	ctx, release := v.opts.Requests.Supersede(ctx, workers.Key("search", s.Key))
 	defer release()
-	select {
-	case v.previews.queue <- struct{}{}:
-		defer func() { <-v.previews.queue }()
-	default:
+	leave, ok := v.opts.Pool.Admit()
+	if !ok {
 		return result, &domain.Error{Kind: domain.Limited, RetryAfter: time.Second,
 			Msg: "Too many searches are running. Try again in a moment."}
 	}
+	defer leave()
 	result, err = v.search(ctx, &s)
-	return result, domain.Wrap("rollout.Investigate", interrupted(ctx, "search", err))
+	return result, domain.Wrap("investigations.Investigate", workers.Interrupted(ctx, "search", err))
 }
 
 // draft returns the rule that evaluates an investigation's conditions.
-func (v *Investigations) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.previews.rules.format(), domain.Format7); err != nil || q.Image != nil {
+func (v *Service) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
+	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil || q.Image != nil {
 		return domain.Rule{}, err
 	}
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
@@ -86,13 +64,13 @@ func (v *Investigations) draft(ctx context.Context, q *domain.Investigation) (do
 	if err != nil {
 		return domain.Rule{}, err
 	}
-	rule, err := v.previews.editor.DraftConditions(ctx, q.Space, text)
+	rule, err := v.opts.Drafts.DraftConditions(ctx, q.Space, text)
 	rule.Scope = nil
 	return rule, err
 }
 
 // search always continues in the bucket that has the newest unexamined content.
-func (v *Investigations) search(ctx context.Context,
+func (v *Service) search(ctx context.Context,
 	s *domain.InvestigationSearch) (none domain.InvestigationResult, _ error) {
 	rule, err := v.draft(ctx, &s.Investigation)
 	if err != nil {
@@ -106,7 +84,7 @@ func (v *Investigations) search(ctx context.Context,
 		return none, err
 	}
 	defer m.judge.Close()
-	now := v.previews.rules.now
+	now := v.opts.Pool.Now
 	deadline := now().Add(searchTime)
 	if s.Quick {
 		deadline = now().Add(quickSearchTime)
@@ -117,9 +95,9 @@ func (v *Investigations) search(ctx context.Context,
 		if next.newest.IsZero() || !first && now().After(deadline) {
 			return sum.result(next.newest), nil
 		}
-		err := v.work(ctx, func(t *throttle) error {
+		err := v.work(ctx, func(t *workers.Throttle) error {
 			if first || !s.Quick { // a quick search leaves its CPU debt to the next search
-				if err := t.wait(ctx); err != nil {
+				if err := t.Wait(ctx); err != nil {
 					return err
 				}
 			}
@@ -150,18 +128,14 @@ func newBuckets() (all []*bucket) {
 }
 
 // work runs one page on a worker, and charges the worker for its time.
-func (v *Investigations) work(ctx context.Context, page func(*throttle) error) error {
-	select {
-	case worker := <-v.previews.workers:
-		defer func() { v.previews.workers <- worker }()
-		t := throttle{pace: worker, previews: v.previews, since: v.previews.rules.now()}
-		worker.rested(max(t.since.Sub(time.Unix(0, v.lastPage.Load())), 0)) // idle time pays the debt of a quick search
-		defer func() { v.lastPage.Store(t.since.UnixNano()) }()
-		defer t.account()
-		return page(&t)
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+func (v *Service) work(ctx context.Context, page func(*workers.Throttle) error) error {
+	return v.opts.Pool.Borrow(ctx, func(t *workers.Throttle) error {
+		t.Credit(max(t.Time().Sub(time.Unix(0, v.lastPage.Load())), 0)) // idle time pays the debt of a quick search
+		err := page(t)
+		t.Account()
+		v.lastPage.Store(t.Time().UnixNano())
+		return err
+	})
 }
 
 // A matcher finds the matches in the pages of one scan.
@@ -176,7 +150,7 @@ type matcher struct {
 }
 
 // newMatcher loads a draft. The caller closes the judge.
-func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
+func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
 	if q.Image != nil {
 		return v.newImageMatcher(q), nil
 	}
@@ -184,16 +158,16 @@ func (v *Investigations) newMatcher(ctx context.Context, q *domain.Investigation
 	if err != nil {
 		return nil, err
 	}
-	judge, err := v.previews.rules.console.Consult(ctx, rule)
+	judge, err := v.opts.Console.Consult(ctx, rule)
 	if err != nil {
 		return nil, err
 	}
 	model := []string{conditions.FieldModelVerdict, conditions.FieldModelScore, conditions.FieldModelLabelScore}
 	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
-		Outcomes: readsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
+		Outcomes: replay.ReadsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
 		Reports:  config.Uses(conditions.FieldReports), Rules: scoredRules(config)}
-	return &matcher{search: q, scan: v.index.NewScan(filter), judge: judge, state: memstate.New(),
-		fillHandle: v.previews.rules.handleFiller(ctx, rule.Config), spaces: v.spaces,
+	return &matcher{search: q, scan: v.opts.Index.NewScan(filter), judge: judge, state: memstate.New(),
+		fillHandle: v.opts.Accounts.HandleFiller(ctx, rule.Config), spaces: v.opts.Spaces,
 		deleted: map[string]bool{domain.FirstSpace: false}}, nil
 }
 

@@ -1,4 +1,4 @@
-package rollout
+package investigations
 
 import (
 	"context"
@@ -11,16 +11,16 @@ import (
 // changeBlockList lists an action's image in the first step of the action, and unlists it in the first step of the
 // undo. Both calls are idempotent, and the list ignores an addition that arrives after its undo, so any node may repeat
 // the step. If the list refuses the change, for example because it is full, the action records that and continues.
-func (v *Investigations) changeBlockList(ctx context.Context, j *moderation.BulkJob) error {
+func (v *Service) changeBlockList(ctx context.Context, j *moderation.BulkJob) error {
 	a := &j.Action
 	if a.Search.Image == nil || j.Cursor != (moderation.BulkCursor{}) {
 		return nil
 	}
-	change, by := v.hashLists.BlockImage, a.By
+	change, by := v.opts.HashLists.BlockImage, a.By
 	if a.State == domain.RecallUndoing {
-		change, by = v.hashLists.UnblockImage, a.UndoneBy
+		change, by = v.opts.HashLists.UnblockImage, a.UndoneBy
 	}
-	err := change(ctx, domain.BlockImage{Meta: domain.Meta{At: v.previews.rules.now()}, Space: a.Search.Space,
+	err := change(ctx, domain.BlockImage{Meta: domain.Meta{At: v.opts.Pool.Now()}, Space: a.Search.Space,
 		By:     domain.Principal{ID: by, Roles: domain.RoleUser | domain.RoleModerator, Space: a.Search.Space},
 		Action: a.ID, Image: a.Search.Image.Image()})
 	switch domain.KindOf(err) {

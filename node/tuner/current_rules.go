@@ -1,4 +1,4 @@
-package rollout
+package tuner
 
 import (
 	"cmp"
@@ -11,6 +11,7 @@ import (
 	"ticketing/internal/conditions"
 	"ticketing/internal/tuning"
 	"ticketing/plugins/memstate"
+	"ticketing/plugins/rules"
 )
 
 // minEvaluated is the number of items that a rule must have evaluated before it is called ineffective.
@@ -19,7 +20,7 @@ const minEvaluated = 100
 // A currentRule is an active rule, with what it has done in a tuning run.
 type currentRule struct {
 	domain.Rule
-	id       string // as decisions name it
+	id       string // the name under which decisions record it
 	own      bool   // of the rule set that is tuned, and not inherited
 	config   domain.Digest
 	stateful bool // its verdicts depend on earlier items, so it cannot be evaluated again
@@ -36,8 +37,8 @@ type currentRule struct {
 
 type ruleEffect struct{ evaluated, matched, changed int }
 
-// currentRules tells what today's rules would do with past content. It uses the stored outcomes, and evaluates an item
-// again only for a rule whose version or configuration has changed since.
+// currentRules predicts what the current rules would do with past content. It uses the stored outcomes, and evaluates
+// an item again only for a rule whose version or configuration has changed since.
 type currentRules struct {
 	console domain.RuleConsole
 	space   string
@@ -47,12 +48,11 @@ type currentRules struct {
 	state   *memstate.State
 }
 
-func loadCurrentRules(ctx context.Context, spaces Spaces, space string) (*currentRules, error) {
-	m := spaces.rules
-	r := &currentRules{console: m.console, space: space, without: map[string][]string{}, state: memstate.New()}
-	server, serverErr := m.RuleSet(ctx)
-	versions, versionsErr := m.control.Versions(ctx)
-	all, spacesErr := spaces.Spaces(ctx)
+func (t *Tuner) loadCurrentRules(ctx context.Context, space string) (*currentRules, error) {
+	r := &currentRules{console: t.opts.Console, space: space, without: map[string][]string{}, state: memstate.New()}
+	server, serverErr := t.opts.Control.RuleSet(ctx)
+	versions, versionsErr := t.opts.Control.Versions(ctx)
+	all, spacesErr := t.opts.Spaces.Spaces(ctx)
 	if err := cmp.Or(serverErr, versionsErr, spacesErr); err != nil {
 		return nil, err
 	}
@@ -63,17 +63,17 @@ func loadCurrentRules(ctx context.Context, spaces Spaces, space string) (*curren
 		r.add(rule, domain.FirstSpace, versions)
 	}
 	if space != domain.FirstSpace {
-		own, err := m.control.SpaceRules(ctx, space)
+		own, err := t.opts.Control.SpaceRules(ctx, space)
 		if err != nil {
 			return nil, err
 		}
 		for _, rule := range own.Rules {
-			rule.Limits = spaceLimits(&rule)
+			rule.Limits = rules.LimitsOf(rule.Active) // a space sets no limits, but built-in versions have theirs
 			r.add(rule, space, versions)
 		}
 	}
 	for _, rule := range r.rules {
-		rule.handle = m.handleFiller(ctx, rule.Config)
+		rule.handle = t.opts.Accounts.HandleFiller(ctx, rule.Config)
 	}
 	return r, nil
 }
@@ -96,13 +96,21 @@ func (r *currentRules) add(rule domain.Rule, owner string, versions []domain.Plu
 		}
 	}
 	if rule.Name == conditions.Plugin {
-		for _, named := range decodeConditions(rule.Name, rule.Config).Rules {
-			if c.builder = true; !named.Disabled && actsOnArrival(&named) {
-				c.named[named.Name] = &ruleEffect{}
-			}
-		}
+		c.addBuilderRules()
 	}
 	r.rules = append(r.rules, c)
+}
+
+func (c *currentRule) addBuilderRules() {
+	config, err := conditions.Decode(c.Config)
+	if err != nil { // the plugin is then reported as a whole
+		return
+	}
+	for _, named := range config.Rules {
+		if c.builder = true; !named.Disabled && actsOnArrival(&named) {
+			c.named[named.Name] = &ruleEffect{}
+		}
+	}
 }
 
 // actsOnArrival reports whether a rule's effect shows in first decisions. Reports and model answers come later.

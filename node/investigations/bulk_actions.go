@@ -1,4 +1,4 @@
-package rollout
+package investigations
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/node/workers"
 )
 
 const (
@@ -23,9 +24,9 @@ const (
 )
 
 // StartBulkAction implements domain.InvestigationService.
-func (v *Investigations) StartBulkAction(ctx context.Context,
+func (v *Service) StartBulkAction(ctx context.Context,
 	c domain.StartBulkAction) (a domain.BulkAction, err error) {
-	const op = "rollout.StartBulkAction"
+	const op = "investigations.StartBulkAction"
 	if err = c.Action.Authorize(c.By); err == nil {
 		c.Rule, err = v.draft(ctx, &c.Action.Search)
 	}
@@ -35,26 +36,26 @@ func (v *Investigations) StartBulkAction(ctx context.Context,
 	m, err := v.newMatcher(ctx, &c.Action.Search, c.Rule) // an action that cannot load its rule would never end
 	if err == nil {
 		m.judge.Close()
-		a, err = v.moderation.StartBulkAction(ctx, c)
+		a, err = v.opts.Moderation.StartBulkAction(ctx, c)
 	}
 	if err != nil {
 		return a, domain.Wrap(op, err)
 	}
-	return v.hurry(ctx, a), nil
+	return v.runBriefly(ctx, a), nil
 }
 
 // UndoBulkAction implements domain.InvestigationService.
-func (v *Investigations) UndoBulkAction(ctx context.Context, c domain.UndoBulkAction) (domain.BulkAction, error) {
-	a, err := v.moderation.UndoBulkAction(ctx, c)
+func (v *Service) UndoBulkAction(ctx context.Context, c domain.UndoBulkAction) (domain.BulkAction, error) {
+	a, err := v.opts.Moderation.UndoBulkAction(ctx, c)
 	if err != nil {
-		return a, domain.Wrap("rollout.UndoBulkAction", err)
+		return a, domain.Wrap("investigations.UndoBulkAction", err)
 	}
-	return v.hurry(ctx, a), nil
+	return v.runBriefly(ctx, a), nil
 }
 
-// hurry works on an action for up to bulkWait, and returns its state. The background job does the rest, and repeats
-// a step that failed.
-func (v *Investigations) hurry(ctx context.Context, a domain.BulkAction) domain.BulkAction {
+// runBriefly works on an action for up to bulkWait, and returns its state. The background job does the rest, and
+// repeats a step that failed.
+func (v *Service) runBriefly(ctx context.Context, a domain.BulkAction) domain.BulkAction {
 	ctx, cancel := context.WithTimeout(domain.WithoutAudit(ctx), bulkWait)
 	defer cancel()
 	for {
@@ -69,32 +70,32 @@ func (v *Investigations) hurry(ctx context.Context, a domain.BulkAction) domain.
 }
 
 // BulkAction implements domain.InvestigationService.
-func (v *Investigations) BulkAction(ctx context.Context, id domain.ID) (domain.BulkAction, error) {
-	j, err := v.moderation.BulkJob(ctx, id)
-	return j.Action, domain.Wrap("rollout.BulkAction", err)
+func (v *Service) BulkAction(ctx context.Context, id domain.ID) (domain.BulkAction, error) {
+	j, err := v.opts.Moderation.BulkJob(ctx, id)
+	return j.Action, domain.Wrap("investigations.BulkAction", err)
 }
 
 // BulkActions implements domain.InvestigationService.
-func (v *Investigations) BulkActions(ctx context.Context, space string) ([]domain.BulkAction, error) {
-	all, err := v.moderation.BulkActions(ctx, space)
-	return all, domain.Wrap("rollout.BulkActions", err)
+func (v *Service) BulkActions(ctx context.Context, space string) ([]domain.BulkAction, error) {
+	all, err := v.opts.Moderation.BulkActions(ctx, space)
+	return all, domain.Wrap("investigations.BulkActions", err)
 }
 
 // StepBulkActions advances every active action by one step, and reports whether there was any. run runs each step, and
 // may return [domain.ErrJobStopped] to pass over the action. Several nodes may call StepBulkActions at once.
-func (v *Investigations) StepBulkActions(ctx context.Context,
+func (v *Service) StepBulkActions(ctx context.Context,
 	run func(domain.Job, func() error) error) (busy bool, err error) {
-	active, err := v.moderation.ActiveBulkActions(ctx)
+	active, err := v.opts.Moderation.ActiveBulkActions(ctx)
 	for _, id := range active {
 		if _, e := v.step(ctx, id, run); !errors.Is(e, domain.ErrJobStopped) {
 			busy, err = true, errors.Join(err, e)
 		}
 	}
-	return busy, domain.Wrap("rollout.StepBulkActions", err)
+	return busy, domain.Wrap("investigations.StepBulkActions", err)
 }
 
 // step advances an action if it is active, and returns its state before that.
-func (v *Investigations) step(ctx context.Context, id domain.ID,
+func (v *Service) step(ctx context.Context, id domain.ID,
 	run func(domain.Job, func() error) error) (domain.BulkAction, error) {
 	select {
 	case v.stepping <- struct{}{}:
@@ -102,7 +103,7 @@ func (v *Investigations) step(ctx context.Context, id domain.ID,
 	case <-ctx.Done():
 		return domain.BulkAction{}, ctx.Err()
 	}
-	j, err := v.moderation.BulkJob(ctx, id)
+	j, err := v.opts.Moderation.BulkJob(ctx, id)
 	if err != nil || !j.Action.State.Active() {
 		return j.Action, err
 	}
@@ -118,26 +119,26 @@ func (v *Investigations) step(ctx context.Context, id domain.ID,
 		}
 		to, items, err := phase(ctx, &j)
 		if err == nil {
-			err = v.moderation.AdvanceBulkAction(ctx, &j, to)
+			err = v.opts.Moderation.AdvanceBulkAction(ctx, &j, to)
 		}
 		if done >= bulkBurst {
-			v.previews.pause(ctx, time.Duration(items)*bulkPause)
+			v.opts.Pool.Pause(ctx, time.Duration(items)*bulkPause)
 		}
 		return err
 	})
 }
 
-// stepGoesOn returns the condition of a step's loop.
-func (v *Investigations) stepGoesOn() func(at moderation.BulkCursor, items int) bool {
-	deadline, first := v.previews.rules.now().Add(bulkStepTime), true
+// stepContinues returns the condition of a step's loop.
+func (v *Service) stepContinues() func(at moderation.BulkCursor, items int) bool {
+	deadline, first := v.opts.Pool.Now().Add(bulkStepTime), true
 	return func(at moderation.BulkCursor, items int) bool {
-		inTime := first || v.previews.rules.now().Before(deadline)
+		inTime := first || v.opts.Pool.Now().Before(deadline)
 		first = false
 		return inTime && at.Bucket < moderation.ScanBuckets && items < bulkStepItems
 	}
 }
 
-func (v *Investigations) apply(ctx context.Context,
+func (v *Service) apply(ctx context.Context,
 	j *moderation.BulkJob) (at moderation.BulkCursor, items int, err error) {
 	a := &j.Action
 	m, err := v.newMatcher(ctx, &a.Search, j.Rule)
@@ -145,11 +146,11 @@ func (v *Investigations) apply(ctx context.Context,
 		return at, 0, err
 	}
 	defer m.judge.Close()
-	goesOn := v.stepGoesOn()
-	for at = j.Cursor; err == nil && goesOn(at, items); {
+	continues := v.stepContinues()
+	for at = j.Cursor; err == nil && continues(at, items); {
 		var page matchPage
-		err = v.work(ctx, func(t *throttle) (err error) {
-			if err = t.wait(ctx); err == nil {
+		err = v.work(ctx, func(t *workers.Throttle) (err error) {
+			if err = t.Wait(ctx); err == nil {
 				page, err = m.next(ctx, j.HeadsAt(at), moderation.MaxScanRows)
 			}
 			return err
@@ -160,7 +161,7 @@ func (v *Investigations) apply(ctx context.Context,
 				due = append(due, one.Decision)
 			}
 		}
-		changed, applyErr := v.moderation.ApplyBulkAction(ctx, *a, due)
+		changed, applyErr := v.opts.Moderation.ApplyBulkAction(ctx, *a, due)
 		items, err = items+changed, errors.Join(err, applyErr)
 		if at.Heads = page.Heads; at.Heads.Newest().IsZero() {
 			at.Bucket++
@@ -169,12 +170,12 @@ func (v *Investigations) apply(ctx context.Context,
 	return at, items, err
 }
 
-func (v *Investigations) revert(ctx context.Context,
+func (v *Service) revert(ctx context.Context,
 	j *moderation.BulkJob) (at moderation.BulkCursor, items int, err error) {
-	goesOn := v.stepGoesOn()
-	for at = j.Cursor; err == nil && goesOn(at, items); {
+	continues := v.stepContinues()
+	for at = j.Cursor; err == nil && continues(at, items); {
 		var done moderation.BulkReverted
-		done, err = v.moderation.RevertBulkAction(ctx, j.Action.ID, at.Bucket)
+		done, err = v.opts.Moderation.RevertBulkAction(ctx, j.Action.ID, at.Bucket)
 		at.Bucket, items = done.Bucket, items+done.Rows
 	}
 	return at, items, err

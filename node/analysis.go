@@ -1,0 +1,43 @@
+package node
+
+import (
+	"context"
+
+	"ticketing/actors/moderation"
+	"ticketing/domain"
+	"ticketing/node/explanations"
+	"ticketing/node/investigations"
+	"ticketing/node/jobs"
+	"ticketing/node/rollout"
+	"ticketing/node/tuner"
+	"ticketing/node/workers"
+)
+
+// startAnalysis creates the services that evaluate stored content again. Previews, searches and reports on overturned
+// decisions share one pool of workers.
+func (n *Node) startAnalysis() {
+	clock := workers.Clock{Now: n.opts.Now, Pause: n.opts.rest}
+	shared := workers.NewPool(clock, workers.Interactive())
+	n.cancelable.Broadcast = n.cancelOnAll
+	n.searchIndex = n.moderation.NewSearchIndex(jobs.SearchIndexSize())
+	n.previews = rollout.NewPreviews(n.rules, shared, &n.cancelable)
+	n.explanations = explanations.New(n.moderation, shared, &n.cancelable)
+	n.searches = n.newInvestigations(shared, n.searchIndex)
+	n.tuner = n.newTuner(workers.NewPool(clock, tuner.Limits()))
+}
+
+func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchIndex) *investigations.Service {
+	return investigations.New(investigations.Options{Moderation: n.moderation, Index: index,
+		Drafts: rollout.NewEditor(n.spaces), Spaces: n.spaces, Console: n.host, HashLists: n.hashLists,
+		Accounts: n.readAccount, Format: n.members.Format, Pool: pool, Requests: &n.cancelable})
+}
+
+func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {
+	return tuner.New(tuner.Options{Control: n.control, Moderation: n.moderation, Spaces: n.spaces, Console: n.host,
+		Accounts: n.readAccount, Format: n.members.Format, Pool: pool, Requests: &n.cancelable})
+}
+
+// readAccount reads an account from the read model, which opens after the rules.
+func (n *Node) readAccount(ctx context.Context, id domain.ID) (domain.User, error) {
+	return n.lists.User(ctx, id)
+}
