@@ -135,6 +135,9 @@ type RecordDecision struct {
 	Editor   domain.ID     `json:"editor,omitzero"`   // the moderator who wrote the revision
 	Sanction domain.ID     `json:"sanction,omitzero"` // that rejected or removed the revision, by its exported ID
 	Grounds  RecordGrounds `json:"grounds,omitzero"`
+
+	// ReasonCode is the name of a [domain.ReasonCode]. It is set only if an import would misread Reason without it.
+	ReasonCode string `json:"reasonCode,omitempty"`
 }
 
 // RecordOutcome is the verdict of a rule that flagged, held or rejected content.

@@ -50,20 +50,10 @@ func DeniedAppealReason(original, note string) string {
 	return strings.TrimSpace(original + " " + AppealDenied + " " + note)
 }
 
-// AppealDenied reports whether the decision upholds a rejection after an appeal.
-func (d *Decision) AppealDenied() bool {
-	return d.Status == Rejected && strings.Contains(d.Reason, AppealDenied)
-}
-
-// AppealDenied reports whether the current revision stays rejected after an appeal.
-func (c Content) AppealDenied() bool {
-	return c.Status == Rejected && strings.Contains(c.Reason, AppealDenied)
-}
-
 // ReasonBeforeAppeal returns a rejection's reason without what [DeniedAppealReason] has added.
 func ReasonBeforeAppeal(reason string) string {
-	original, _, _ := strings.Cut(reason, AppealDenied)
-	return strings.TrimSpace(original)
+	original, _, _ := CutAppealDenied(reason)
+	return original
 }
 
 // Contests reports whether an appeal covers the current decision about its revision: it is still open, is against that

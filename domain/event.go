@@ -82,6 +82,8 @@ type (
 		ReviewedAt time.Time `cbor:"3,keyasint,omitzero"`
 		// Tags are those of the revision, including any that the rules have added.
 		Tags Tags `cbor:"200,keyasint,omitempty"`
+		// StoredCode is that of the post's [Content].
+		StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	}
 	// CommentCreated says of a comment what PostCreated says of a post.
 	CommentCreated struct {
@@ -123,6 +125,8 @@ type (
 		Reason string `cbor:"7,keyasint,omitempty"`
 		// ReviewedAt is the comment's after the decision.
 		ReviewedAt time.Time `cbor:"8,keyasint,omitzero"`
+		// StoredCode is that of the comment's [Content].
+		StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	}
 )
 

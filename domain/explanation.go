@@ -90,7 +90,7 @@ type Explanation struct {
 
 // StoppedByRules reports whether this is an automatic decision for which a rule held, rejected or queued the item.
 func (d *Decision) StoppedByRules() bool {
-	if !d.By.IsZero() || d.InTrial() {
+	if d.ByPerson() || d.InTrial() {
 		return false
 	}
 	o := d.Deciding()

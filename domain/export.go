@@ -19,7 +19,7 @@ type Restored struct {
 	ShownTitle string `cbor:"7,keyasint,omitempty"`
 	ShownText  string `cbor:"8,keyasint,omitempty"`
 	// Decisions are ordered by revision. Rev, Status, Reason, Rules, By and At are set, and from [Format7] on also
-	// Editor, Policy, Basis, Sanction and the Ticket of a ban's removal.
+	// Editor, Policy, Basis, Sanction and the Ticket of a ban's removal. [Format8] adds StoredCode.
 	Decisions []Decision `cbor:"9,keyasint,omitempty"`
 
 	// The remaining fields need [Format7].
@@ -48,6 +48,9 @@ func (r *Restored) apply(c *Content) {
 	}
 	state := r.state(c.Status)
 	c.Rev, c.ShownRev, c.Reason, c.Removed = state.Rev, state.ShownRev, r.Reason, r.Removed
+	if n := len(r.Decisions) - 1; n >= 0 && r.Decisions[n].Rev == r.Rev && r.Decisions[n].Status == c.Status {
+		c.StoredCode = r.Decisions[n].StoredCode
+	}
 	c.EditedAt, c.PublishedAt = r.EditedAt, r.PublishedAt
 	c.Amendment, c.ShownAmended = cmp.Or(r.Amendment, c.Amendment), r.ShownAmended
 	c.Mentions, c.ShownImages = cmp.Or(r.Mentions, c.Mentions), r.ShownImages

@@ -116,7 +116,8 @@ func (d *Decision) Redact(es Erasures) bool {
 
 // RemoveReasons removes everything that can quote the content, and reports whether there was anything.
 func (d *Decision) RemoveReasons() (removed bool) {
-	removed, d.Reason = d.Reason != "", ""
+	removed = d.Reason != ""
+	d.ClearReason()
 	for i := range d.Rules {
 		o := &d.Rules[i]
 		removed = removed || o.Detail != "" || o.Matches != nil

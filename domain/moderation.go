@@ -187,7 +187,7 @@ type RuleOutcome struct {
 // FailedQuarantined is the failure of a rule of which no version may judge: it was not asked.
 const FailedQuarantined = "quarantined"
 
-// Failures of a rule of a space that was not asked.
+// Failures of a space's rule that did not run. They are stored and compared as codes, so they must not be reworded.
 const (
 	FailedShare   = "the space has used up its share of fuel"
 	FailedLoading = "it cannot be loaded"
@@ -265,6 +265,8 @@ type Decision struct {
 	Trial TrialActions `cbor:"210,keyasint,omitzero" json:"trial,omitzero"`
 	// Caller reports that a moderator of the caller's own system decided. By is the account that reported it.
 	Caller bool `cbor:"211,keyasint,omitempty" json:"caller,omitzero"`
+	// StoredCode exists from [Format8] on. Use [Decision.ReasonCode] and [Decision.SetReason].
+	StoredCode ReasonCode `cbor:"240,keyasint,omitempty" json:"-"`
 	// What Author and By are called, in answers of the API. Nothing stores it.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
@@ -303,9 +305,9 @@ func TakenDown(all []Decision, before uint32) *Decision {
 	for i := range all {
 		switch d := &all[i]; {
 		case d.Rev >= before:
-		case d.Editor != nil, !d.By.IsZero() && d.Status == Rejected:
+		case d.Editor != nil, d.ByPerson() && d.Status == Rejected:
 			stand = append(stand, d)
-		case !d.By.IsZero() && d.Status == Approved:
+		case d.ByPerson() && d.Status == Approved:
 			stand = slices.DeleteFunc(stand, func(s *Decision) bool {
 				if s.Editor != nil {
 					return s.Rev < d.Rev

@@ -96,6 +96,8 @@ type Content struct {
 	Space string `cbor:"20,keyasint,omitempty"`
 	// ImportUndone marks an item that was deleted by undoing its import, so that a later import may create it again.
 	ImportUndone bool `cbor:"55,keyasint,omitempty"`
+	// StoredCode is the code of Reason, from [Format8] on.
+	StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	// Likes is the number of likes. The read model fills it in; it is zero in the posts and comments services' replies.
 	Likes uint32 `cbor:"26,keyasint,omitempty"`
 	// Liked reports whether the viewer likes the item. The gateway fills it in for threads and single items.
@@ -114,7 +116,7 @@ func (c *Content) Publish() {
 	if c.ShownRev == 0 && !c.Removed && c.PublishedAt.IsZero() {
 		c.PublishedAt = c.ReviewedAt
 	}
-	c.Reason, c.ShownRev, c.Removed, c.ShownImages = "", c.Rev, false, nil
+	c.Reason, c.StoredCode, c.ShownRev, c.Removed, c.ShownImages = "", ReasonNone, c.Rev, false, nil
 }
 
 // AppearedAt returns since when the item stands where everybody can see it.
@@ -152,7 +154,7 @@ func (c *Content) Edit(at time.Time) {
 	c.Moved++
 	c.Written = c.Moved
 	c.Status, c.Reason, c.EditedAt, c.Told, c.Roles = Pending, "", at, time.Time{}, 0
-	c.Removed, c.Amendment = false, nil
+	c.StoredCode, c.Removed, c.Amendment = ReasonNone, false, nil
 }
 
 // Amend begins a new revision by a moderator. a has what the item says now; where that is another moderator's, the author's own words are kept. The
@@ -179,7 +181,7 @@ func (c *Content) publish() {
 		// its "edited" mark with the earliest time that the edit can have.
 		c.EditedAt = c.AppearedAt()
 	}
-	c.Rev, c.Status, c.Reason, c.Locale, c.Amendment = c.ShownRev, Approved, "", "", nil
+	c.Rev, c.Status, c.Reason, c.StoredCode, c.Locale, c.Amendment = c.ShownRev, Approved, "", ReasonNone, "", nil
 	if c.ShownAmended {
 		c.Amendment = new(Amendment)
 	}
@@ -188,7 +190,7 @@ func (c *Content) publish() {
 // Decide takes over a decision that the item awaits.
 func (c *Content) Decide(d *Decision, at time.Time) {
 	c.ReviewedAt = c.Reviewed(d.Status, at)
-	c.Status, c.Reason, c.Told = d.Status, d.Reason, d.Told
+	c.Status, c.Reason, c.StoredCode, c.Told = d.Status, d.Reason, d.StoredCode, d.Told
 	switch {
 	case d.Status == Approved:
 		c.Publish()
@@ -198,16 +200,19 @@ func (c *Content) Decide(d *Decision, at time.Time) {
 	c.Moved++
 }
 
-// Remove rejects the item as a whole, on the word of a moderator, and reports whether that changes anything.
+// Remove rejects all revisions of the item for a moderator, and reports whether that changes anything. The caller sets
+// StoredCode.
 func (c *Content) Remove(reason string, at time.Time) bool {
 	if c.Status == Rejected && c.ShownRev == 0 && !c.Told.IsZero() { // a person has said so already
 		return false
 	}
-	if reason == "" && c.Status == Rejected {
+	if reason == "" && c.AppealDenied() {
 		reason = ReasonBeforeAppeal(c.Reason)
+	} else if reason == "" && c.Status == Rejected {
+		reason = c.Reason
 	}
 	c.Removed = c.Removed || c.ShownRev != 0
-	c.Status, c.Reason, c.ShownRev, c.ReviewedAt = Rejected, reason, 0, at
+	c.Status, c.Reason, c.StoredCode, c.ShownRev, c.ReviewedAt = Rejected, reason, ReasonNone, 0, at
 	c.Moved++
 	return true
 }
@@ -403,7 +408,7 @@ const broughtReason = "It was rejected before it was moved here."
 
 // Keep gives a new item the standing that it had.
 func (c *Content) Keep(s *Standing) {
-	c.Status, c.Deleted = s.Status, s.Deleted
+	c.Status, c.Deleted, c.StoredCode = s.Status, s.Deleted, ReasonNone
 	switch {
 	case s.Deleted:
 	case s.Status == Approved:

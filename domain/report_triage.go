@@ -118,5 +118,5 @@ type ReportTally struct {
 	Hide bool `cbor:"3,keyasint,omitempty"`
 }
 
-// HiddenByReportsReason is the reason of the decision that hides content after enough trusted reports.
+// HiddenByReportsReason is the message of [ReasonHiddenByReports].
 const HiddenByReportsReason = "It was reported by trusted members, so it is hidden until a moderator has reviewed it."

@@ -45,12 +45,6 @@ type DecisionBasis struct {
 	Bulk bool `cbor:"9,keyasint,omitempty"`
 }
 
-// Automated reports whether no moderator has looked at the revision for this decision. By may be set nevertheless: it
-// then names the moderator whose ban, bulk action or decision about a raid the server has applied.
-func (d *Decision) Automated() bool {
-	return d.By.IsZero() || d.Basis.Unseen || d.Basis.Bulk || !d.Sanction.IsZero()
-}
-
 // A Statement is the statement of reasons for one restriction, with the facts that Article 17 of the EU Digital
 // Services Act lists. It is for the author, so it names no reporter, no moderator and no rule configuration.
 type Statement struct {
@@ -91,9 +85,9 @@ func (d *Decision) Statement() *Statement {
 		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
 		Policy: d.Policy, Locale: d.Basis.Locale, AutomatedDecision: automatic, AppealDenied: d.AppealDenied(),
 		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0, External: d.Kind == KindText,
-		Bulk: d.Basis.Bulk}
+		Bulk: d.Origin() == OriginBulk}
 	switch {
-	case !d.Sanction.IsZero():
+	case d.AboutAuthor():
 		s.Source, s.AutomatedDetection = SourceSanction, false
 	case d.Reports > 0:
 		s.Source = SourceReport

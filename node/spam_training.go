@@ -163,7 +163,7 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 	}
 	s.seen[id] = true
 	decisions, err := s.node.moderation.Decisions(ctx, author, id.subject)
-	first := slices.IndexFunc(decisions, func(d domain.Decision) bool { return d.Rev == id.rev && d.By.IsZero() })
+	first := slices.IndexFunc(decisions, func(d domain.Decision) bool { return d.Rev == id.rev && !d.ByPerson() })
 	if err != nil || first < 0 {
 		return err
 	}

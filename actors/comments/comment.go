@@ -217,6 +217,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 	if !c.Remove(cmd.Reason, tx.At()) {
 		return domain.CommentChange{Comment: *c}, nil
 	}
+	c.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
 	c.ClearShown()
 	r := domain.NewRemoval(cmd, c.Author.ID, c.Rev, tx.At())
 	setAside(tx, &before, r.Ticket)
@@ -256,8 +257,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		tx.Emit(&domain.CommentEdited{Comment: c})
 		return nil
 	}
-	tx.Emit(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev, Moved: c.Moved, Status: c.Status, Reason: c.Reason,
-		ReviewedAt: c.ReviewedAt})
+	tx.Emit(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev, Moved: c.Moved,
+		Status: c.Status, Reason: c.Reason, StoredCode: c.StoredCode, ReviewedAt: c.ReviewedAt})
 	return nil
 }
 

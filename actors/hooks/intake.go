@@ -34,10 +34,9 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	if e.Action == domain.ActionHold {
 		e.Type = domain.HookItemHeld
 	}
-	// Receivers take published content down when a moderator orders it, which includes bulk actions and bans.
-	e.Human = !d.By.IsZero() && !d.Basis.Unseen
+	e.Human = d.Ordered()
 	e.ID, e.Decision, e.Undone = eventID(ev, e.Type), d.ID, m.Undone
-	e.Caller = d.Caller && !m.Undone
+	e.Caller = d.Origin() == domain.OriginCaller && !m.Undone
 	if tx.Format() >= domain.Format6 {
 		e.Statement = d.Statement()
 	}

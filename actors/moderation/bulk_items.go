@@ -15,7 +15,6 @@ const bulkBatch = 32
 
 // What authors read if the moderator gives no reason.
 const (
-	bulkHeldReason    = "It matched a moderator's search, so a moderator will look at it."
 	bulkRemovedReason = "It matched a moderator's search for content that breaks our rules."
 	bulkImageReason   = "It contains a copy of an image that a moderator has removed."
 )
@@ -78,13 +77,17 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (changed int, err error) {
 // bulkDecision returns the decision that follows last. It is never a strike, because nobody has read the content.
 func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, item *domain.Item) domain.Decision {
 	d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: last.Rev, Author: last.Author, Space: item.Space,
-		Post: item.Post, Status: domain.Held, Reason: bulkHeldReason, By: a.By, Ticket: a.ID, At: tx.Now(),
+		Post: item.Post, Status: domain.Rejected, By: a.By, Ticket: a.ID, At: tx.Now(),
 		Basis: domain.DecisionBasis{Source: domain.SourceOwnInitiative, Detected: true, Bulk: true, Locale: item.Locale}}
 	switch {
 	case a.BlocksImage:
-		d.Status, d.Reason, d.Policy = domain.Rejected, cmp.Or(a.Reason, bulkImageReason), a.Policy
+		d.Policy = a.Policy
+		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkImageReason))
 	case a.Action == domain.BulkRemove:
-		d.Status, d.Reason, d.Policy = domain.Rejected, cmp.Or(a.Reason, bulkRemovedReason), a.Policy
+		d.Policy = a.Policy
+		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkRemovedReason))
+	default:
+		hold(tx.Format(), &d, domain.ReasonBulkHold, item.Post)
 	}
 	if last.At.After(d.At) { // another node's clock is ahead
 		d.At = last.At
@@ -155,8 +158,10 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID) bool {
 	}
 	h := historyOfItem(tx, &e.Item)
 	own := h.of(e.Item.Rev)
-	i := slices.IndexFunc(own, func(d domain.Decision) bool { return d.Basis.Bulk && d.Ticket == action })
-	individual := func(d domain.Decision) bool { return !d.Basis.Bulk && d.Sanction.IsZero() }
+	i := slices.IndexFunc(own, func(d domain.Decision) bool {
+		return d.Origin() == domain.OriginBulk && d.Ticket == action
+	})
+	individual := func(d domain.Decision) bool { return !d.Sweeping() }
 	if _, ok := matchOf(&tx.View, first, &e, h); !ok || i < 1 || slices.ContainsFunc(own[i+1:], individual) {
 		return false
 	}

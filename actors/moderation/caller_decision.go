@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
 
 	"ticketing/domain"
@@ -63,14 +62,13 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	var reports storedReports
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
 	if it.Decisions[0].InTrial() && !reports.Open {
-		d.Reason = c.Reason
+		d.SetReason(tx.Format(), domain.ReasonOther, c.Reason)
 		enter(tx, d)
 		return d
 	}
 	d.Ticket = domain.NewID(d.Author.Slot(), d.At, domain.Hash64([]byte("caller"), last.ID[:]))
 	if d.Status == domain.Rejected {
-		d.Reason = cmp.Or(c.Reason, standingReason(tx, d))
-		citeRejection(tx, d, &domain.Ticket{})
+		reject(tx, d, &domain.Ticket{Note: c.Reason}, "")
 	}
 	enter(tx, d)
 	leaveRaids(tx, []domain.Decision{*last}, d.Rev+1)

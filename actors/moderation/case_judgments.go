@@ -27,9 +27,9 @@ func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
 			first = false
 		case automatic(k):
 			c.Was, first = d, d.ID == evidence
-		case d.Model != nil && d.Reports == 0 && d.Recall.IsZero():
+		case d.Origin() == domain.OriginModel && d.Reports == 0:
 			c.Was = d
-		case d.Automated() || !d.Recall.IsZero() || c.Was.Raid:
+		case d.Automated() || c.Was.Raid:
 		case d.By != sample.Reviewer || c.Was.Status == domain.Held:
 			j.Human = d.Status
 		}

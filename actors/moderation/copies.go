@@ -12,9 +12,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// removedCopyReason is why an author's copy of removed content is held.
-const removedCopyReason = "It repeats earlier content by the same author that a moderator removed or rejected."
-
 // maxFingerprints is how many fingerprints are kept for an author. The oldest is dropped first.
 const maxFingerprints = 100
 
@@ -122,7 +119,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 		if f.Hash != hash {
 			continue
 		}
-		if d := lastDecision(&tx.View, item.Author.ID, f.Subject, f.Rev); !d.By.IsZero() && !d.At.Before(latest.At) {
+		if d := lastDecision(&tx.View, item.Author.ID, f.Subject, f.Rev); d.ByPerson() && !d.At.Before(latest.At) {
 			latest = d
 		}
 	}

@@ -74,7 +74,7 @@ func newLenientWorld(t *testing.T) *world {
 
 func (w *world) wantStatus(what string, d domain.Decision, want domain.Status) {
 	w.t.Helper()
-	if d.Status != want || want == domain.Held && d.Reason != removedCopyReason {
+	if d.Status != want || want == domain.Held && d.Reason != holdMessages[domain.ReasonRemovedCopy] {
 		w.t.Errorf("%s: %v %q, want %v", what, d.Status, d.Reason, want)
 	}
 }

@@ -60,7 +60,7 @@ func TestDecisionLog(t *testing.T) {
 	w.emit("comments", &domain.CommentDeleted{Comment: domain.Comment{ID: want[0].Subject,
 		Author: domain.Author{ID: want[0].Author}}})
 	eventually(t, "it is gone", func() bool { return w.replay(want[0].ID).Note != "" })
-	want[0].Reason, want[0].Rules[0].Detail = "", "" // reasons can quote the deleted comment
+	want[0].Reason, want[0].StoredCode, want[0].Rules[0].Detail = "", 0, "" // reasons can quote the deleted comment
 	slices.Reverse(want)
 	for _, limit := range []int{1, 4, 15, 100} {
 		if got := w.log(domain.DecisionFilter{}, limit); !reflect.DeepEqual(got, want) {

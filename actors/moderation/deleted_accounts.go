@@ -10,8 +10,6 @@ import (
 // The published content of a deleted account stays. Everything else can never be published, because the author could no
 // longer edit or delete it. Every path that publishes asks staysUnpublished first.
 
-const deletedAccountReason = "The author has deleted their account."
-
 func accountDeleted(v *shard.View, author domain.ID) bool {
 	var names struct { // of storedNames, which every evaluation reads anyway, so it is cached
 		Removed bool `cbor:"2,keyasint,omitempty"`

@@ -200,7 +200,7 @@ func (s *service) evaluate(tx *shard.Tx, judge domain.Judge, item *domain.Item) 
 	judged := s.hear(&tx.View, judge, item, &memory)
 	memory.sweep(item.At)
 	s.adjust(tx, item, &judged)
-	d := conclude(item, judged.Outcomes)
+	d := conclude(tx.Format(), item, judged.Outcomes)
 	d.At = tx.At()
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
 	return judged, d
@@ -233,36 +233,26 @@ func decisionID(slot domain.Slot, subject domain.ID, rev uint32, number uint16, 
 	return domain.NewID(slot, at, domain.Hash64(subject[:], binary.BigEndian.AppendUint16(n, number)))
 }
 
-const undecidedReason = "No rule could decide, so a moderator will."
-
-// conclude combines the rules' answers: the strictest action counts, and when no rule answered a human decides.
-func conclude(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
+// conclude combines the rules' outcomes: the strictest action counts, and if every rule abstained, a moderator decides.
+// format is the cluster's.
+func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Rules: outcomes,
 		Space: item.Space}
 	switch worst := d.Deciding(); {
 	case worst == nil:
-		d.Status, d.Reason = domain.Held, undecidedReason
+		hold(format, d, domain.ReasonUndecided, item.Post)
 	case worst.Effect() == domain.ActionReject:
-		d.Status, d.Reason = domain.Rejected, reason(worst, "It breaks the rule ")
+		code, text := outcomeReason(worst, "It breaks the rule ")
+		d.Status, d.Post = domain.Rejected, item.Post
+		d.SetReason(format, code, text)
 	case worst.Effect() == domain.ActionHold:
-		d.Status, d.Reason = domain.Held, reason(worst, "A moderator will look at it because of the rule ")
+		code, text := outcomeReason(worst, "A moderator will look at it because of the rule ")
+		d.Status, d.Post = domain.Held, item.Post
+		d.SetReason(format, code, text)
 	default:
 		d.Status, d.Review = domain.Approved, wantsReview(outcomes)
 	}
-	if d.Status != domain.Approved {
-		d.Post = item.Post
-	}
 	return d
-}
-
-func reason(o *domain.RuleOutcome, otherwise string) string {
-	switch {
-	case o.Failure != "":
-		return "It could not be checked automatically."
-	case o.Detail != "":
-		return o.Detail
-	}
-	return otherwise + o.Rule + "."
 }
 
 func count(c *domain.Counts, s domain.Status) {

@@ -179,16 +179,18 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 		if d.Model != nil && d.Model.Failure == "" {
 			item.EnsureSignals().Model = d.Model
 		}
-		if automatic(k) || d.Model != nil && d.Reports == 0 {
+		if completesFirst(k, &d) {
 			if c.Was = d; r.Outcomes {
 				c.Was = domain.Decision{}
 				r.view.Get(k, &c.Was)
 			}
 		}
-		if d.Sanction.IsZero() { // a ban removes content that nobody has reviewed
-			c.Status, c.Human = d.Status, !d.By.IsZero() && !d.Basis.Bulk
+		if !d.AboutAuthor() { // a ban removes content that nobody has reviewed
+			c.Status, c.Human = d.Status, d.HumanLabel()
 		}
-		repeat = repeat || d.ID == id && (!d.Recall.IsZero() || d.Reports > 0 || d.Model != nil && !automatic(k))
+		if origin := d.Origin(); d.ID == id {
+			repeat = origin == domain.OriginRecall || d.Reports > 0 || origin == domain.OriginModel && !automatic(k)
+		}
 		return true
 	})
 	return repeat
@@ -196,6 +198,11 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 
 // automatic reports whether a decision's key is that of the rules' decision.
 func automatic(k shard.Key) bool { return numberOf(k) == 0 }
+
+// completesFirst reports whether a decision is a revision's first, or adds a model's answer to it.
+func completesFirst(k shard.Key, d *domain.Decision) bool {
+	return automatic(k) || d.Origin() == domain.OriginModel && d.Reports == 0
+}
 
 // unseen counts the decisions of rules in the slot that were asked for, of which no evidence was ever kept. A
 // decision and its evidence are written at once and never deleted, so where there are as many of the one as of
@@ -239,7 +246,8 @@ func (r *pageReader) failed(k shard.Key, err error) bool {
 	return r.err != nil
 }
 
-// read reads of a stored decision what a [Case] has of it, and who made it.
+// read decodes the part of a stored decision that a [Case] needs. Its origin is [domain.OriginModerator] also for a
+// caller's or a raid's decision, which are labels of the same kind.
 func (r *pageReader) read(d *domain.Decision, val []byte) error {
 	w := wire.NewReader(val)
 	var versions [16]byte

@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"encoding/binary"
 	"slices"
 
@@ -76,8 +75,7 @@ func decisionOf(tx *shard.Tx, t *domain.Ticket) (d domain.Decision, ok bool) {
 		d.Status = domain.Approved
 		return d, !staysUnpublished(&tx.View, &last)
 	case domain.OutcomeReject:
-		d.Status, d.Reason = domain.Rejected, rejectionReason(tx, &d, t)
-		citeRejection(tx, &d, t)
+		reject(tx, &d, t, noReason)
 		return d, true
 	}
 	return d, false
@@ -113,11 +111,11 @@ func news(tx *shard.Tx, t *domain.Ticket) bool {
 	return true
 }
 
-// removed records that a moderator has taken an item down without a ticket. One is made of it, so that they can take
-// that back and somebody else looks at an appeal.
+// removed records that a moderator has removed an item without a ticket. The event creates a closed ticket, so that
+// the moderator can undo the removal and another moderator decides an appeal.
 func (s *service) removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
-	d.Status, d.Reason, d.By, d.Ticket = domain.Rejected, cmp.Or(r.Reason, standingReason(tx, d)), r.By.ID, r.Ticket
-	citeRejection(tx, d, &domain.Ticket{DecidedPolicy: r.Policy})
+	d.By, d.Ticket = r.By.ID, r.Ticket
+	reject(tx, d, &domain.Ticket{Note: r.Reason, DecidedPolicy: r.Policy}, "")
 	before := standing(tx, d.Author, d.Subject)
 	if enter(tx, d) {
 		rememberPublished(tx, d, before)
@@ -137,8 +135,8 @@ func decide(tx *shard.Tx, d domain.Decision, about *domain.OutsideText) {
 	}
 }
 
-// enter records a person's decision behind the others about the revision, unless somebody has decided by another ticket
-// after them. A bulk action does not count, because it may have overtaken the event of the decision.
+// enter appends a person's decision to the others about the revision, unless a later decision prevails. It reports
+// whether it did.
 func enter(tx *shard.Tx, d *domain.Decision) bool {
 	number, late := uint16(1), false // behind the last one: where one was taken back is a gap
 	key := decisionKey(d.Author, d.Subject, d.Rev, 0)
@@ -146,7 +144,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 		var one domain.Decision
 		decode(&one)
 		dropModelRequest(tx, one.ID)
-		number, late = numberOf(k)+1, !one.By.IsZero() && !one.Basis.Bulk && one.At.After(d.At)
+		number, late = numberOf(k)+1, one.Prevails() && one.At.After(d.At)
 		notePublished(tx, d, &one)
 		noteRestorable(tx, d, &one)
 		return true

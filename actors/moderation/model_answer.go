@@ -11,9 +11,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// modelHoldReason is what the author reads. It never includes the model's own words.
-const modelHoldReason = "An automatic check flagged it, so a moderator will look at it."
-
 type finishCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Decisions   []domain.ID        `cbor:"2,keyasint"`
@@ -62,10 +59,10 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 			held.Exempt = true
 		}
 	}
-	d := concludeWithAnswer(p, j.Outcomes, o, &answer)
+	d := concludeWithAnswer(tx.Format(), p, j.Outcomes, o, &answer)
 	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
 	switch {
-	case old.Reason == modelWaitReason: // raid detection has passed it, but a removal or a lockdown may be new
+	case old.ReasonCode() == domain.ReasonModelWait: // it is no raid, but a removal or a lockdown may be new
 		await(tx, d, item)
 		s.applyLockdown(tx, d, item, sanctionOn(tx, item))
 	case old.Status == domain.Held:
@@ -86,16 +83,29 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 
 // concludeWithAnswer adds an answer's own outcome to those of the rules. Rules that read the answer cannot release
 // content with unchecked images either.
-func concludeWithAnswer(p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
+func concludeWithAnswer(format int, p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
 	a *domain.ModelAnswer) *domain.Decision {
 	old, item := &p.decision, &p.evidence.Item
-	d := conclude(item, append(rules, own))
+	d := conclude(format, item, append(rules, own))
 	if a.UncheckedImages == 0 || d.Status != domain.Approved || old.Status != domain.Held ||
-		old.Reason == modelWaitReason {
+		old.ReasonCode() == domain.ReasonModelWait {
+		explainModelHold(format, d, a)
 		return d
 	}
 	own.Action, own.Detail = domain.ActionHold, old.Reason
-	return conclude(item, append(rules, own))
+	if d = conclude(format, item, append(rules, own)); own.Failure == "" {
+		d.SetReason(format, old.ReasonCode(), old.Reason)
+	}
+	return d
+}
+
+// explainModelHold gives d the reason that follows from an answer, if the answer is what holds the content.
+func explainModelHold(format int, d *domain.Decision, a *domain.ModelAnswer) {
+	if o := d.Deciding(); a != nil && a.Verdict == domain.ModelViolation && d.Status == domain.Held && o != nil &&
+		o.Rule == domain.ModelRule {
+		code, text := holdReason(a)
+		d.SetReason(format, code, text)
+	}
 }
 
 // announceAnswer emits a decision unless the content is published and stays as it is.
@@ -118,7 +128,10 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 
 // leavePending turns the event of a first decision into one that leaves the content pending. It opens no ticket and
 // sends no notification, but it takes the content out of the backlog that would slow down posting.
-func leavePending(e *domain.Moderated) { e.Decision.Status, e.Decision.Reason = domain.Pending, "" }
+func leavePending(e *domain.Moderated) {
+	e.Decision.Status = domain.Pending
+	e.Decision.ClearReason()
+}
 
 // earlierOutcomes returns a copy of the plugins' outcomes in a request's decision, with one entry of Reads for each.
 func earlierOutcomes(p *pendingRequest) (j domain.Judgement) {
@@ -193,7 +206,7 @@ func releases(a *domain.ModelAnswer) bool {
 }
 
 // holdReason names the most specific violation that the local model found. Other models' labels are not ours to quote.
-func holdReason(a *domain.ModelAnswer) string {
+func holdReason(a *domain.ModelAnswer) (domain.ReasonCode, string) {
 	for _, r := range [...]struct{ label, reason string }{
 		{"threat", "It reads as threatening."},
 		{"identity_attack", "It reads as an attack on people for what they are."},
@@ -203,10 +216,10 @@ func holdReason(a *domain.ModelAnswer) string {
 	} {
 		found := slices.ContainsFunc(a.Labels, func(l domain.Scored) bool { return l.Name == r.label })
 		if found && a.Model == domain.LocalModelName {
-			return r.reason
+			return domain.ReasonFinding, r.reason
 		}
 	}
-	return modelHoldReason
+	return domain.ReasonModelFlag, holdMessages[domain.ReasonModelFlag]
 }
 
 // modelOutcome is everything that an answer does by itself. It never rejects.
@@ -218,7 +231,8 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	switch a.Verdict {
 	case domain.ModelViolation:
 		if r.Hold {
-			o.Action, o.Detail = domain.ActionHold, holdReason(a)
+			o.Action = domain.ActionHold
+			_, o.Detail = holdReason(a)
 		}
 	case domain.ModelClean:
 		if releases(a) {
@@ -233,11 +247,12 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 }
 
 // applyQueueFull records in a first decision that its request found no room.
-func applyQueueFull(d *domain.Decision, item *domain.Item, r *ModelRequest) {
+func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
 	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
 		Failure: domain.ModelFailedQueueFull}
-	c := conclude(item, append(d.Rules, modelOutcome(r, d.Model)))
-	d.Rules, d.Status, d.Reason, d.Post, d.Review = c.Rules, c.Status, c.Reason, c.Post, c.Review
+	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
+	d.Rules, d.Status, d.Post, d.Review = c.Rules, c.Status, c.Post, c.Review
+	d.SetReason(tx.Format(), c.ReasonCode(), c.Reason)
 }
 
 func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {

@@ -158,7 +158,7 @@ func TestModelDoesNotReleaseAnEditOfRemovedContent(t *testing.T) {
 	w.remove(d, "No.")
 	edit := w.edit(d, "rude")
 	w.answer(edit, clean)
-	if last := w.wantDecisions(edit, 4, domain.Held); last.Reason != takenDownReason {
+	if last := w.wantDecisions(edit, 4, domain.Held); last.Reason != holdMessages[domain.ReasonTakenDown] {
 		t.Errorf("the reason is %q", last.Reason)
 	}
 }

@@ -30,7 +30,7 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 			for i := range outcomes {
 				outcomes[i].Exempt = outcomes[i].Exempt || slices.Contains(held, outcomes[i].Rule)
 			}
-			released := conclude(item, outcomes)
+			released := conclude(tx.Format(), item, outcomes)
 			released.ID, released.Kind = d.ID, d.Kind
 			if s.applyLockdown(tx, released, item, sanction); released.Status == domain.Approved {
 				check.Released = new(released.Verdict())
@@ -50,7 +50,8 @@ func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.Model
 	case v.ModelCheck.Released != nil && releases(a):
 		v = *v.ModelCheck.Released
 	case o.Action == domain.ActionHold && v.Action < domain.ActionHold:
-		v.Action, v.Reason = domain.ActionHold, reason(&o, "")
+		v.Action = domain.ActionHold
+		_, v.Reason = outcomeReason(&o, "")
 	}
 	v.AddLabels(a.Labels)
 	v.ModelCheck, v.ModelResult = nil, a.Result()

@@ -209,7 +209,7 @@ func shownBehindEdit(v *shard.View, d *domain.Decision) bool {
 	v.ScanFrom(shard.KeyOf(tableDecision, d.Author, d.Subject[:]), keyOf(d), func(_ shard.Key, decode func(any)) bool {
 		var later domain.Decision
 		if decode(&later); later.ID != d.ID {
-			shown = shown && later.Rev > d.Rev && later.Status != domain.Approved && later.By.IsZero()
+			shown = shown && later.Rev > d.Rev && later.Status != domain.Approved && !later.ByPerson()
 		}
 		return shown
 	})

@@ -11,9 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// modelWaitReason is the reason of a decision that only waits for an external model.
-const modelWaitReason = "It needs a further check before it is published."
-
 // RoutesVersion orders the copies of the routing settings. A recovery starts a new epoch, and can set Version back.
 type RoutesVersion struct {
 	Epoch   uint64 `cbor:"1,keyasint,omitempty"`
@@ -129,11 +126,11 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 		r := route.request(tx, d, trigger, d.Author)
 		r.Waiting = d.Status == domain.Held || route.HideWhileWaiting
 		if !s.enqueue(tx, route, r) {
-			applyQueueFull(d, item, r)
+			applyQueueFull(tx, d, item, r)
 			return false
 		}
 		if r.Waiting && d.Status == domain.Approved {
-			d.Status, d.Reason, d.Post, d.Review = domain.Held, modelWaitReason, item.Post, false
+			hold(tx.Format(), d, domain.ReasonModelWait, item.Post)
 		}
 		return r.Waiting
 	}

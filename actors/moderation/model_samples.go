@@ -31,7 +31,7 @@ func reviewedDecisions(v *shard.View, q *reviewedQuery) (found []reviewedDecisio
 	for _, id := range lastIDs(v, newest, maxReviewedScan, tablePerson) {
 		var key shard.Key
 		var human, first domain.Decision
-		if !v.Get(personKey(id), &key) || !v.Get(key, &human) || !human.Sanction.IsZero() || human.Basis.Bulk ||
+		if !v.Get(personKey(id), &key) || !v.Get(key, &human) || human.Sweeping() ||
 			lastDecision(v, human.Author, human.Subject, human.Rev).ID != id ||
 			!v.Get(decisionKey(human.Author, human.Subject, human.Rev, 0), &first) || !q.Spaces.Covers(first.Space) {
 			continue
@@ -72,7 +72,7 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		}
 		sample := domain.ReviewedSample{Decision: d.Automatic, Item: r.Evidence.Item, Rules: r.Decision.Status,
 			Human: d.Status}
-		if r.Decision.Reason == modelWaitReason {
+		if r.Decision.ReasonCode() == domain.ReasonModelWait {
 			sample.Rules = domain.Approved
 		}
 		samples = append(samples, sample)

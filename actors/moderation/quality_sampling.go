@@ -158,7 +158,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot())) || tx.Has(key) {
 		return false
 	}
-	if !d.By.IsZero() || d.Rev != 1 {
+	if d.ByPerson() || d.Rev != 1 {
 		scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
 			if x.involve(one.By); one.Editor != nil {
 				x.involve(one.Editor.ID)

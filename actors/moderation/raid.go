@@ -10,13 +10,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Reasons that authors read.
-const (
-	lockdownReason     = "For a limited time, a moderator reviews all content from new accounts before it is published."
-	guestReason        = "A moderator reviews comments from guests before they are published."
-	raidReason         = "Several new accounts posted similar content within a short time, so it needs a review first."
-	raidRejectedReason = "It was part of a raid: several new accounts posted similar content within a short time."
-)
+// raidRejectedReason is what authors read if the moderator gives no reason.
+const raidRejectedReason = "It was part of a raid: several new accounts posted similar content within a short time."
 
 // maxRaidDelay is the age beyond which external content is a backfill. Raid detection counts by arrival, so it would
 // take the similar comments of several years for a raid.
@@ -90,7 +85,7 @@ func withQuotesMarked(item *domain.Item) *domain.Item {
 }
 
 // apply holds a copy of a raid, and emits the fingerprint. It runs after every other change to the decision, so that
-// raidReason means that nothing else keeps the revision from being published.
+// ReasonRaid means that nothing else keeps the revision from being published.
 func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	c := r.candidate
 	if c == nil {
@@ -98,7 +93,7 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	}
 	c.Copy.Decision, c.Rejected = d.ID, d.Status == domain.Rejected
 	if c.Held = r.hold && !c.Rejected; c.Held {
-		holdForRaid(d, &c.Copy)
+		holdForRaid(tx, d, &c.Copy)
 	}
 	if tx.Format() < domain.Format7 {
 		c = raid.WithoutRoles(c)
@@ -106,9 +101,9 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	tx.Emit(c)
 }
 
-func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
+func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 	if d.Raid = true; d.Status == domain.Approved {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, raidReason, c.Post, false
+		hold(tx.Format(), d, domain.ReasonRaid, c.Post)
 	}
 }
 
@@ -117,16 +112,16 @@ func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
 func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
 	publishable := d.Status == domain.Approved || d.Status == domain.Held && onlyUnasked(d) != nil
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, lockdownReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}
 	if publishable && d.Editor == nil && item.HasNewcomerUpload() {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, domain.ImageHeldReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonImageReview, item.Post)
 	}
 	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, guestReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonGuest, item.Post)
 	}
 	if publishable && d.Editor == nil {
-		applyPremoderation(d, item, sanction)
+		applyPremoderation(tx, d, item, sanction)
 	}
 }
 

@@ -97,7 +97,7 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 		case d.Rev < c.Rev:
 		case d.Rev > c.Rev:
 			h.superseded, h.replaced = true, h.replaced || d.Status == domain.Approved
-		case d.By.IsZero():
+		case !d.ByPerson():
 			h.automatic, h.key = *d, k
 		case d.Ticket != ticket:
 			h.reviewed = true
@@ -110,7 +110,7 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 func (h *copyHistory) hold(tx *shard.Tx, c *domain.RaidCopy, text *domain.OutsideText) {
 	if d := h.automatic; !d.Raid {
 		d.Basis.Published = wasPublished(&d)
-		holdForRaid(&d, c)
+		holdForRaid(tx, &d, c)
 		if !h.superseded {
 			tx.Delete(unaskedKey(c.Author, c.Subject))
 		}
@@ -139,8 +139,9 @@ func (h *copyHistory) separate(tx *shard.Tx, text *domain.OutsideText) {
 // release restores the rules' decision about a copy. If they held it, it gets a ticket of its own.
 func (h *copyHistory) release(tx *shard.Tx, text *domain.OutsideText) {
 	if d := h.automatic; d.Raid {
-		if d.Raid = false; d.Reason == raidReason {
-			d.Status, d.Reason, d.Review = domain.Approved, "", wantsReview(d.Rules)
+		if d.Raid = false; d.ReasonCode() == domain.ReasonRaid {
+			d.Status, d.Review = domain.Approved, wantsReview(d.Rules)
+			d.ClearReason()
 		}
 		h.replace(tx, d, text)
 	}

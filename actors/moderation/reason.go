@@ -2,15 +2,57 @@ package moderation
 
 import (
 	"cmp"
-	"slices"
-	"strings"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
+// holdMessages are what the authors of held content read. They can be reworded: see [domain.Decision.SetReason].
+var holdMessages = map[domain.ReasonCode]string{
+	domain.ReasonUndecided:      "No rule could decide, so a moderator will.",
+	domain.ReasonTakenDown:      "A moderator took an earlier version down, so a person has to check this one first.",
+	domain.ReasonAmended:        "A moderator edited an earlier version, so a person has to check this one first.",
+	domain.ReasonRemovedCopy:    "It repeats earlier content by the same author that a moderator removed or rejected.",
+	domain.ReasonDeletedAccount: "The author has deleted their account.",
+	domain.ReasonHiddenText: "Part of the text was hidden when it was approved, " +
+		"so a moderator has to check it again.",
+	domain.ReasonReported:        "It was reported, so a moderator will look at it.",
+	domain.ReasonHiddenByReports: domain.HiddenByReportsReason,
+	domain.ReasonBulkHold:        "It matched a moderator's search, so a moderator will look at it.",
+	domain.ReasonGuest:           "A moderator reviews comments from guests before they are published.",
+	domain.ReasonPremoderation:   "A moderator reviews your content before it is published.",
+	domain.ReasonImageReview:     domain.ImageHeldReason,
+	domain.ReasonModelWait:       "It needs a further check before it is published.",
+	domain.ReasonModelFlag:       "An automatic check flagged it, so a moderator will look at it.",
+	domain.ReasonLockdown: "For a limited time, a moderator reviews all content from new accounts " +
+		"before it is published.",
+	domain.ReasonRaid: "Several new accounts posted similar content within a short time, " +
+		"so it needs a review first.",
+}
+
 // noReason is what an author reads if neither the moderator nor an earlier decision gives a reason.
 const noReason = "The moderator did not give a reason."
+
+// hold turns d into a hold with the message of a code. post is the item's post, if it is a comment.
+func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID) {
+	d.Status, d.Post, d.Review = domain.Held, post, false
+	d.SetReason(format, code, holdMessages[code])
+}
+
+// outcomeReason returns the reason for the deciding outcome. If the rule has no message, its name follows otherwise.
+func outcomeReason(o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, string) {
+	switch {
+	case o.Failure != "":
+		return domain.ReasonOther, "It could not be checked automatically."
+	case o.Detail == "":
+		return domain.ReasonOther, otherwise + o.Rule + "."
+	case o.HiddenFromAuthor():
+		return domain.ReasonImageReview, holdMessages[domain.ReasonImageReview]
+	case o.Rule == domain.ModelRule: // the code follows from the answer: see explainModelHold
+		return domain.ReasonOther, o.Detail
+	}
+	return o.DetailCode(), o.Detail
+}
 
 // lastDecision returns the decision that counts for a revision, or the zero value if there is none.
 func lastDecision(v *shard.View, author, subject domain.ID, rev uint32) (d domain.Decision) {
@@ -23,22 +65,35 @@ func lastDecision(v *shard.View, author, subject domain.ID, rev uint32) (d domai
 	return d
 }
 
-// standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what a rule
-// found when it held the revision. A reason that only announces the review would be wrong after it.
-func standingReason(tx *shard.Tx, d *domain.Decision) string {
-	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
-	found := slices.ContainsFunc(last.Rules, func(o domain.RuleOutcome) bool { return o.Detail == last.Reason }) &&
-		!strings.Contains(last.Reason, "moderator will") && last.Reason != domain.ImageHeldReason
-	if last.Status == domain.Rejected || last.Status == domain.Held && (found || last.Reason == removedCopyReason) {
-		return domain.ReasonBeforeAppeal(last.Reason)
-	}
-	return ""
+// standingReason returns the reason that a rejection without a note keeps: that of an earlier rejection, or what was
+// found when the revision was held. A reason that only announces the review would be wrong after it. A denied appeal
+// leaves the reason from before it standing.
+func standingReason(tx *shard.Tx, d *domain.Decision) (text string) {
+	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
+		if one.Rev != d.Rev {
+			return
+		}
+		switch code := one.ReasonCode(); {
+		case code == domain.ReasonAppealDenied:
+		case one.Status == domain.Rejected,
+			one.Status == domain.Held && (code == domain.ReasonFinding || code == domain.ReasonRemovedCopy):
+			text = one.Reason
+		default:
+			text = ""
+		}
+	})
+	return text
 }
 
-// rejectionReason returns the reason of the decision d, by which a ticket rejects a revision.
-func rejectionReason(tx *shard.Tx, d *domain.Decision, t *domain.Ticket) string {
+// reject turns d into a moderator's rejection by a ticket, with its reason and its grounds. otherwise is the reason if
+// the ticket has no note and no reason is standing.
+func reject(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, otherwise string) {
+	standing := standingReason(tx, d)
+	d.Status = domain.Rejected
 	if t.Kind == domain.TicketAppeal {
-		return domain.DeniedAppealReason(standingReason(tx, d), t.Note)
+		d.SetReason(tx.Format(), domain.ReasonAppealDenied, domain.DeniedAppealReason(standing, t.Note))
+	} else {
+		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(t.Note, standing, otherwise))
 	}
-	return cmp.Or(t.Note, standingReason(tx, d), noReason)
+	citeRejection(tx, d, t, standing)
 }

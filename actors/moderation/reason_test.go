@@ -41,3 +41,79 @@ func TestEmptyNoteKeepsTheReason(t *testing.T) {
 		}
 	}
 }
+
+// reword changes every hold message until the test ends. It must run before the test starts a world.
+func reword(t *testing.T) {
+	released := holdMessages
+	t.Cleanup(func() { holdMessages = released })
+	holdMessages = map[domain.ReasonCode]string{}
+	for code := range released {
+		holdMessages[code] = "Reworded: " + code.String()
+	}
+}
+
+// A release with new messages handles old and new decisions alike, before and after the upgrade of the cluster.
+func TestRewordedMessagesChangeNoHandling(t *testing.T) {
+	released := holdMessages
+	reword(t)
+	for _, formats := range [][2]int64{{domain.Format7, domain.Format7}, {domain.Format7, domain.Format8},
+		{domain.Format8, domain.Format8}} {
+		w := newLenientWorld(t)
+		w.format.Store(formats[0])
+		wantHold := func(d domain.Decision, code domain.ReasonCode) domain.Decision {
+			t.Helper()
+			text, stored := holdMessages[code], code
+			if w.format.Load() < domain.Format8 { // older nodes recognize the hold by its text
+				text, stored = released[code], domain.ReasonNone
+			}
+			if d.Status != domain.Held || d.ReasonCode() != code || d.Reason != text || d.StoredCode != stored {
+				t.Errorf("formats %v: %v %q, stored as %q, want %q", formats, d.Status, d.Reason, d.StoredCode, code)
+			}
+			return d
+		}
+		ann := w.author(0)
+		first, other := w.comment(ann, homeAddress), w.comment(w.author(1), "Hello.")
+		w.remove(first, "Private.")
+		copied := wantHold(w.comment(ann, homeAddress), domain.ReasonRemovedCopy)
+		report, _ := w.review(other, domain.TicketReport, domain.OutcomeReject, "")
+		edit := wantHold(w.edit(other, "Hello again."), domain.ReasonTakenDown)
+		w.undo(report) // now only the reason of the hold says that the next edit needs a review
+
+		w.format.Store(formats[1])
+		edit = wantHold(w.edit(edit, "Hello once more."), domain.ReasonTakenDown)
+		for held, want := range map[*domain.Decision]string{&copied: copied.Reason, &edit: noReason} {
+			if _, d := w.review(*held, domain.TicketHeld, domain.OutcomeReject, ""); d.Reason != want {
+				t.Errorf("formats %v: the rejection has the reason %q, want %q", formats, d.Reason, want)
+			}
+		}
+	}
+}
+
+func TestNoteIsNotMistakenForADeniedAppeal(t *testing.T) {
+	w := newLenientWorld(t)
+	note := "You posted this last time too. " + domain.AppealDenied + " Please stop."
+	d := w.remove(w.comment(w.author(0), "Hello."), note)
+	if s, err := w.Statement(t.Context(), d.ID); err != nil || s.AppealDenied {
+		t.Errorf("the note counts as a denied appeal: %+v, %v", s, err)
+	}
+	_, d = w.review(d, domain.TicketAppeal, domain.OutcomeReject, "Sorry.")
+	if !d.AppealDenied() || d.Reason != domain.DeniedAppealReason(note, "Sorry.") {
+		t.Errorf("after the appeal: %v %q", d.ReasonCode(), d.Reason)
+	}
+	if _, d = w.review(d, domain.TicketReport, domain.OutcomeReject, ""); d.AppealDenied() || d.Reason != note {
+		t.Errorf("after a report: %v %q", d.ReasonCode(), d.Reason)
+	}
+}
+
+// The rules return a built-in sentence, which must not have the effects of the built-in hold.
+func TestRuleIsNotMistakenForABuiltInHold(t *testing.T) {
+	for _, format := range []int{domain.Format7, domain.Format8} {
+		for code, text := range holdMessages {
+			d := conclude(format, &domain.Item{},
+				[]domain.RuleOutcome{{Rule: "r", Action: domain.ActionHold, Detail: text}})
+			if d.ReasonCode() == code || d.Reason != text {
+				t.Errorf("format %d: a rule's %q has the code %q", format, d.Reason, d.ReasonCode())
+			}
+		}
+	}
+}

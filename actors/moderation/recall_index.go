@@ -118,14 +118,14 @@ type revisionState struct {
 
 func (r *revisionState) add(k shard.Key, d *domain.Decision) {
 	r.rev, r.decisions = d.Rev, append(r.decisions, d.ID)
-	if r.reviewed = !d.By.IsZero(); !r.reviewed {
+	if r.reviewed = d.ByPerson(); !r.reviewed {
 		r.automatic = *d
 	}
-	if d.Sanction.IsZero() {
-		r.released = d.Status == domain.Approved && (d.By.IsZero() || d.Basis.Bulk)
+	if !d.AboutAuthor() {
+		r.released = d.Status == domain.Approved && !d.HumanLabel()
 	}
-	if automatic(k) || d.Model != nil && d.Reports == 0 {
-		r.sanctioned = !d.Sanction.IsZero()
+	if completesFirst(k, d) {
+		r.sanctioned = d.AboutAuthor()
 	}
 }
 
@@ -135,7 +135,7 @@ func (r *revisionState) appendRows(rows []shard.Row, v *shard.View) []shard.Row 
 	if !caught || r.released || r.sanctioned {
 		return rows
 	}
-	row := stoppedRow{Reviewed: r.reviewed, Edited: r.edited, Recalled: !d.Recall.IsZero()}
+	row := stoppedRow{Reviewed: r.reviewed, Edited: r.edited, Recalled: d.Origin() == domain.OriginRecall}
 	if e := new(evidenceHeader); !row.Recalled && v.Get(evidenceKey(d.ID), e) && !e.Gone {
 		return appendStoppedRows(rows, d, d.ID, e.Item.Space, row)
 	}

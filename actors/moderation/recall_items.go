@@ -93,7 +93,8 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 		return nil, nil, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
 	keepStatefulVerdicts(&judged, old, e.Reads, recalled)
-	d = conclude(&e.Item, judged.Outcomes)
+	d = conclude(tx.Format(), &e.Item, judged.Outcomes)
+	explainModelHold(tx.Format(), d, old.Model)
 	d.Kind, d.Generation, d.Editor = old.Kind, generation, old.Editor
 	s.holdUnlessSafe(tx, d, &e.Item)
 	failed := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() && o.Failure != "" })
@@ -101,7 +102,7 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	case d.Status == domain.Rejected || failed || removedByBan(tx, &e.Item):
 		d.Status = old.Status
 	case old.Status == domain.Rejected && raidMatchOf(tx, d, &e.Item) != 0:
-		holdForRaid(d, &domain.RaidCopy{Post: e.Item.Post})
+		holdForRaid(tx, d, &domain.RaidCopy{Post: e.Item.Post})
 		d.Raid = old.Basis.RaidMatch != 0 // otherwise its raid is not known, and it gets a ticket of its own
 	}
 	return d, judged.Reads, nil

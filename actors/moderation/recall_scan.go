@@ -105,14 +105,14 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 		case d.Rev > item.Rev:
 			it.Edited = true
 		case d.Rev < item.Rev:
-		case d.By.IsZero():
+		case !d.ByPerson():
 			last, it.Reviewed = d, false
 		default:
 			it.Reviewed = true
 		}
 	}
 	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
-	inRange := inTimeRange(f, last.ID) || !last.Recall.IsZero() // then the original decision is in range
+	inRange := inTimeRange(f, last.ID) || last.Origin() == domain.OriginRecall // then the original is in range
 	return it, len(it.Outcomes) > 0 && inRange && !last.InTrial()
 }
 

@@ -124,7 +124,7 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 			o.Exempt = true
 		}
 	}
-	return conclude(&v.Item, j.Outcomes)
+	return conclude(domain.Format8, &v.Item, j.Outcomes) // the result is never stored
 }
 
 // Close frees the rules' instances.

@@ -41,9 +41,9 @@ func (s *service) holdUnlessSafe(tx *shard.Tx, d *domain.Decision, item *domain.
 	switch {
 	case d.Status != domain.Approved:
 	case raidMatchOf(tx, d, item) == domain.RaidMatchText:
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, raidReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonRaid, item.Post)
 	case tx.Get(reevaluatedKey(d.Author, d.Subject, d.Rev), &r) && r.Decision.IsZero():
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, undecidedReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonUndecided, item.Post)
 	}
 }
 

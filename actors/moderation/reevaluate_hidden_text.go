@@ -29,8 +29,6 @@ const (
 	tableReevaluationCursor = 'H' // slot 0 → []byte
 )
 
-const hiddenTextReason = "Part of the text was hidden when it was approved, so a moderator has to check it again."
-
 // reevaluation records that a revision needs no further re-evaluation.
 type reevaluation struct {
 	Decision domain.ID `cbor:"1,keyasint,omitzero"` // that was appended; zero: none
@@ -98,19 +96,19 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	if outOfFuel(judged.Outcomes) {
 		return r, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
-	d := conclude(item, judged.Outcomes)
+	d := conclude(tx.Format(), item, judged.Outcomes)
 	d.Generation = generation
 	switch {
 	case d.Status == domain.Approved:
 		return r, nil
 	case superseded: // it is shown in place of a newer revision, and a ticket can only be about that one
 		d.Status = domain.Rejected
-	case !approval.By.IsZero(): // rules do not overrule a moderator, but this one has not seen everything
-		d.Status, d.Reason = domain.Held, hiddenTextReason
+	case approval.ByPerson(): // rules do not overrule a moderator, but this one has not seen everything
+		hold(tx.Format(), d, domain.ReasonHiddenText, d.Post)
 	}
 	s.cite(tx, d, item)
 	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
-	if approval.By.IsZero() && approval.Editor == nil {
+	if !approval.ByPerson() && approval.Editor == nil {
 		recount(tx, d, domain.Approved)
 	}
 	tx.Emit(&domain.Moderated{Decision: *d})

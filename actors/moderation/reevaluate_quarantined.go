@@ -25,8 +25,12 @@ func unaskedKey(author, subject domain.ID) shard.Key {
 
 // onlyUnasked returns the rules in quarantine, if nothing else keeps the item from being published.
 func onlyUnasked(d *domain.Decision) (rules []string) {
-	if d.Status == domain.Approved || d.Raid || d.Reason == lockdownReason || d.Reason == modelWaitReason ||
-		d.Reason == guestReason || d.Reason == premoderationReason || d.Reason == domain.ImageHeldReason {
+	if d.Status == domain.Approved || d.Raid {
+		return nil
+	}
+	switch d.ReasonCode() {
+	case domain.ReasonLockdown, domain.ReasonModelWait, domain.ReasonGuest, domain.ReasonPremoderation,
+		domain.ReasonImageReview:
 		return nil
 	}
 	for i := range d.Rules {
@@ -111,7 +115,7 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 	}
 	applyExemptions(&judged)
 	s.applyFallbacks(tx, &e.Item, judged.Outcomes)
-	next := conclude(&e.Item, judged.Outcomes)
+	next := conclude(tx.Format(), &e.Item, judged.Outcomes)
 	next.ID, next.Kind, next.Generation, next.At, next.Editor = d.ID, d.Kind, generation, tx.Now(), d.Editor
 	s.holdUnlessSafe(tx, next, &e.Item)
 	next.Ticket, next.Told = d.ID, tx.Now() // an item that was decided listens only to what names a ticket

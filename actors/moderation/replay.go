@@ -65,11 +65,11 @@ func (c Client) record(ctx context.Context, id domain.ID) (Record, error) {
 // why says why a decision cannot be replayed, "" if it can.
 func why(r *Record) string {
 	switch {
-	case r.Decision.Basis.Bulk:
+	case r.Decision.Origin() == domain.OriginBulk:
 		return "A bulk action made this decision, so there is nothing to replay."
-	case !r.Decision.By.IsZero():
+	case r.Decision.ByPerson():
 		return "This decision was made in human review, so there is nothing to replay."
-	case !r.Decision.Sanction.IsZero():
+	case r.Decision.AboutAuthor():
 		return "The author was muted or banned, so the rules did not run."
 	case r.Gone:
 		return "The item was deleted, including the input to the rules."

@@ -7,9 +7,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// reportedReason is what the author reads if the rule's own message is about something other than the reports.
-const reportedReason = "It was reported, so a moderator will look at it."
-
 // storedReports describes an item's latest report ticket.
 type storedReports struct {
 	Count uint32 `cbor:"1,keyasint"` // of distinct reporters
@@ -37,7 +34,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 		return nil
 	}
 	last := &all[len(all)-1]
-	unreviewed := last.Status == domain.Approved && last.By.IsZero() && last.Editor == nil && !last.InTrial()
+	unreviewed := last.Status == domain.Approved && !last.ByPerson() && last.Editor == nil && !last.InTrial()
 	e, ok := storedInput(&tx.View, last.ID)
 	if ok { // else a moderator decided, the item was deleted, or it is older than evidence
 		storeReports(tx, t)
@@ -58,7 +55,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e *storedEvidence) {
 	dropModelRequest(tx, published.ID) // the answer must not publish it again
 	d := *published
-	d.Status, d.Reason, d.Post, d.Review = domain.Held, domain.HiddenByReportsReason, t.Post, false
+	hold(tx.Format(), &d, domain.ReasonHiddenByReports, t.Post)
 	d.Reports, d.Policy, d.Basis.Locale = uint32(len(t.Reporters)), t.Policy, e.Item.Locale
 	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.brief())
 }
@@ -105,10 +102,10 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 		return err
 	}
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
-	d := conclude(&e.Item, caused.Outcomes)
+	d := conclude(tx.Format(), &e.Item, caused.Outcomes)
 	d.Kind, d.Generation, d.Reports = kind, generation, reports
 	if !stricter {
-		d.Status, d.Reason = domain.Held, reportedReason
+		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}
 	s.cite(tx, d, &e.Item)
 	appendDecision(tx, d, e, caused.Reads)

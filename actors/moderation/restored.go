@@ -93,7 +93,7 @@ func putHistory(tx *shard.Tx, item *domain.Item, history []domain.Decision) {
 		} else {
 			tx.Put(personKey(d.ID), key)
 		}
-		if d.Rev == item.Rev && number > 0 && d.Status == domain.Rejected && !d.By.IsZero() {
+		if d.Rev == item.Rev && number > 0 && d.Status == domain.Rejected && d.ByPerson() {
 			rememberRemoved(tx, d, d.Rev)
 		}
 	}

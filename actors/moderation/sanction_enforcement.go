@@ -7,9 +7,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// premoderationReason is what a pre-moderated author reads.
-const premoderationReason = "A moderator reviews your content before it is published."
-
 // A restrictedFilter is a Bloom filter of the authors in one slot who have ever had more than a warning. A filter is
 // read far more often than an author's own record, so it is usually in the read cache. With 100,000 restricted authors
 // on the server, it lets about 3% of the others through.
@@ -58,10 +55,12 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 		return nil
 	}
 	s, _ := findSanction(&tx.View, active.ID)
-	return &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
-		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected, Reason: s.Explanation(),
+	d := &domain.Decision{ID: decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, tx.At()), Kind: kind,
+		Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Status: domain.Rejected,
 		At: tx.At(), Post: item.Post, Space: item.Space, Sanction: s.ID,
 		Basis: domain.DecisionBasis{Locale: item.Locale}}
+	d.SetReason(tx.Format(), domain.ReasonOther, s.Explanation())
+	return d
 }
 
 // rejectSanctionedItem rejects a post or comment that was accepted before the gateway knew of its author's sanction. It
@@ -103,8 +102,8 @@ func rejectSanctionedText(tx *shard.Tx, item *domain.Item, c *domain.JudgeText, 
 
 // applyPremoderation holds a revision that would otherwise be published, if its author is pre-moderated. A mute or ban
 // has the same effect on older content that is evaluated again.
-func applyPremoderation(d *domain.Decision, item *domain.Item, active *domain.Sanction) {
+func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item, active *domain.Sanction) {
 	if active != nil && active.Kind >= domain.SanctionPremoderate {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, premoderationReason, item.Post, false
+		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)
 	}
 }

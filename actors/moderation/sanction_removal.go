@@ -128,10 +128,12 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 		return false
 	}
 	for _, rev := range revs {
-		decide(tx, domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: rev, Author: s.Author,
-			Status: domain.Rejected, Reason: s.Reason, Policy: s.Policy, By: s.By, Ticket: s.ID, Sanction: s.ID,
+		d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: rev, Author: s.Author,
+			Status: domain.Rejected, Policy: s.Policy, By: s.By, Ticket: s.ID, Sanction: s.ID,
 			At: tx.Now(), Post: e.Item.Post, Space: last.Space,
-			Basis: domain.DecisionBasis{Locale: e.Item.Locale}}, e.brief())
+			Basis: domain.DecisionBasis{Locale: e.Item.Locale}}
+		d.SetReason(tx.Format(), domain.ReasonBanRemoval, s.Reason)
+		decide(tx, d, e.brief())
 	}
 	return len(revs) > 0
 }

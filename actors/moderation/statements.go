@@ -42,7 +42,8 @@ func (s *service) citeFirst(tx *shard.Tx, d *domain.Decision, item *domain.Item)
 
 // citeRejection records the grounds of a moderator's rejection by a ticket. Without a policy or a message, it keeps the
 // policy along with the reason of the hold that it confirms. A denied appeal keeps the policy, and adds no strike.
-func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket) {
+// standing is the result of standingReason.
+func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing string) {
 	if tx.Format() < domain.Format6 {
 		return
 	}
@@ -51,7 +52,7 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket) {
 	if t.Kind == domain.TicketAppeal {
 		d.Policy, d.Basis.Strike = cmp.Or(last.Policy, d.Policy), last.Basis.Strike
 	} else {
-		if d.Policy.IsZero() && d.Reason == last.Reason {
+		if d.Policy.IsZero() && t.Note == "" && standing != "" && !last.AppealDenied() {
 			d.Policy = last.Policy
 		}
 		d.Basis.Strike = d.Policy.Weight > 0

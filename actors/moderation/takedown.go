@@ -5,16 +5,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Reasons for holding an edit because of what a moderator did to an earlier revision.
-const (
-	takenDownReason = "A moderator took an earlier version down, so a person has to check this one first."
-	amendedReason   = "A moderator edited an earlier version, so a person has to check this one first."
-)
-
 // beforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or else nil.
 func beforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Decision) {
 	first := d.Rev == 0 || d.Rev == 1 && d.Kind != domain.KindText // external content may count from 0
-	if first || d.Status != domain.Approved || !d.By.IsZero() || d.InTrial() {
+	if first || d.Status != domain.Approved || d.ByPerson() || d.InTrial() {
 		return nil
 	}
 	scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
@@ -25,27 +19,27 @@ func beforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Deci
 	return earlier
 }
 
-// reviewReason returns why an edit that the rules have approved needs a review, or "". Rules cannot know what a
-// moderator objected to, so they never publish the author's later edits. A moderator's own edit needs a review only if
-// it would publish removed or unreviewed content.
-func reviewReason(d *domain.Decision, earlier []domain.Decision) string {
+// reviewReason returns why an edit that the rules have approved needs a review, if it does. Rules cannot know what
+// a moderator objected to, so they never publish the author's later edits. A moderator's own edit needs a review only
+// if it would publish removed or unreviewed content.
+func reviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCode {
 	if len(earlier) == 0 {
-		return ""
+		return domain.ReasonNone
 	}
 	last, taken := &earlier[len(earlier)-1], domain.TakenDown(earlier, d.Rev)
-	switch {
-	case last.Status == domain.Held && last.Reason == takenDownReason: // also if that was undone since
-		return takenDownReason
-	case last.Status == domain.Held && (last.Reason == domain.HiddenByReportsReason || last.Reason == bulkHeldReason):
-		return last.Reason // an edit must not undo the hiding
+	switch code := last.ReasonCode(); {
+	case last.Status == domain.Held && code == domain.ReasonTakenDown: // also if that was undone since
+		return code
+	case last.Status == domain.Held && (code == domain.ReasonHiddenByReports || code == domain.ReasonBulkHold):
+		return code // an edit must not undo the hiding
 	case taken == nil:
-		return ""
+		return domain.ReasonNone
 	case taken.Editor == nil && (d.Editor == nil || taken == last):
-		return takenDownReason
+		return domain.ReasonTakenDown
 	case d.Editor == nil:
-		return amendedReason
+		return domain.ReasonAmended
 	}
-	return ""
+	return domain.ReasonNone
 }
 
 // await turns a new approval into a hold if it would publish content that a moderator has removed, an edit or a copy of
@@ -54,13 +48,13 @@ func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	earlier := beforeApprovedEdit(tx, d)
 	reason := reviewReason(d, earlier)
 	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
-		reason = deletedAccountReason // also for a moderator's edit
+		reason = domain.ReasonDeletedAccount // also for a moderator's edit
 	}
-	if reason == "" && d.Status == domain.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
-		reason = removedCopyReason
+	if reason == domain.ReasonNone && d.Status == domain.Approved && d.Editor == nil && repeatsRemoved(tx, item) {
+		reason = domain.ReasonRemovedCopy
 	}
-	if reason != "" {
-		d.Status, d.Reason, d.Post, d.Review = domain.Held, reason, item.Post, false
+	if reason != domain.ReasonNone {
+		hold(tx.Format(), d, reason, item.Post)
 	}
 }
 
@@ -70,10 +64,10 @@ func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 func settle(tx *shard.Tx, author, subject domain.ID) {
 	for _, d := range standing(tx, author, subject) {
 		reason := reviewReason(&d, beforeApprovedEdit(tx, &d))
-		if reason == "" {
+		if reason == domain.ReasonNone {
 			continue
 		}
-		d.Status, d.Reason, d.Review = domain.Held, reason, false
+		hold(tx.Format(), &d, reason, d.Post)
 		d.Ticket, d.Told = d.ID, tx.Now()
 		tx.Put(keyOf(&d), &d)
 		recount(tx, &d, domain.Approved)

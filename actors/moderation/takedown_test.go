@@ -62,18 +62,18 @@ var byMia = &domain.Amendment{By: domain.Author{ID: domain.NewID(3, noon, 3), Na
 func TestAPersonsRejectionStands(t *testing.T) {
 	h := newHistory(t)
 	h.say(domain.TicketReport, 1, domain.OutcomeReject, 1, "1 approved", "1 rejected")
-	h.write(2, nil, takenDownReason)
+	h.write(2, nil, holdMessages[domain.ReasonTakenDown])
 	h.say(domain.TicketReport, 1, "", 2, "1 approved", "2 held")
-	h.write(3, nil, takenDownReason)
+	h.write(3, nil, holdMessages[domain.ReasonTakenDown])
 	h.say(domain.TicketReport, 1, domain.OutcomeReject, 3, "1 approved", "1 rejected", "2 held", "3 held")
-	h.write(4, byMia, takenDownReason)
+	h.write(4, byMia, holdMessages[domain.ReasonTakenDown])
 	h.say(domain.TicketHeld, 4, domain.OutcomeApprove, 1,
 		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved")
 	h.write(5, byMia, "") // what everybody reads can be mended at once
-	h.write(6, nil, amendedReason)
+	h.write(6, nil, holdMessages[domain.ReasonAmended])
 	h.say(domain.TicketHeld, 6, domain.OutcomeApprove, 1,
 		"1 approved", "1 rejected", "2 held", "3 held", "4 held", "4 approved", "5 approved", "6 held", "6 approved")
-	h.write(7, nil, takenDownReason)
+	h.write(7, nil, holdMessages[domain.ReasonTakenDown])
 }
 
 // Who wins an appeal edits as before, also where the report had rejected several revisions.
@@ -92,8 +92,8 @@ func TestAModeratorsEditStands(t *testing.T) {
 	h.write(2, byMia, "")
 	h.write(3, byMia, "")
 	h.say(domain.TicketReport, 3, domain.OutcomeApprove, 1, "1 approved", "2 approved", "3 approved", "3 approved")
-	h.write(4, nil, amendedReason)
-	h.write(5, nil, amendedReason)
+	h.write(4, nil, holdMessages[domain.ReasonAmended])
+	h.write(5, nil, holdMessages[domain.ReasonAmended])
 	h.say(domain.TicketHeld, 5, domain.OutcomeApprove, 1,
 		"1 approved", "2 approved", "3 approved", "3 approved", "4 held", "5 held", "5 approved")
 	h.write(6, nil, "")

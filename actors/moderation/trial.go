@@ -59,7 +59,8 @@ func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c
 	}
 	rules := automaticJudgments(d)
 	d.Trial = domain.TrialActions{Rules: d.Verdict().Action, Incumbent: c.Trial.Action()}
-	d.Status, d.Reason, d.Review = d.Trial.Incumbent.Status(), "", false
+	d.Status, d.Review = d.Trial.Incumbent.Status(), false
+	d.ClearReason()
 	key := qualityKey(rowTrial, bucketOf(d.Author), d.Space) // by which the rule statistics see the commit
 	if c.Keep {
 		key = decisionKey(d.Author, d.Subject, d.Rev, 0)

@@ -15,7 +15,7 @@ func trialLabels(v *shard.View, q *slotRange) (labels []domain.Decision, err err
 	for _, id := range lastIDs(v, newest, maxReviewedScan, tablePerson) {
 		var key shard.Key
 		var d domain.Decision
-		if v.Get(personKey(id), &key) && v.Get(key, &d) && d.Caller && d.Ticket.IsZero() {
+		if v.Get(personKey(id), &key) && v.Get(key, &d) && d.Origin() == domain.OriginCaller && d.Ticket.IsZero() {
 			labels = append(labels, d)
 		}
 	}

@@ -165,6 +165,7 @@ func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChan
 	if !p.Remove(c.Reason, tx.At()) {
 		return domain.PostChange{Post: *p}, nil
 	}
+	p.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
 	p.ClearShown()
 	r := domain.NewRemoval(c, p.Author.ID, p.Rev, tx.At())
 	setAside(tx, &before, r.Ticket)
@@ -204,7 +205,8 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		tx.Emit(&domain.PostEdited{Post: p})
 		return nil
 	}
-	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, ReviewedAt: p.ReviewedAt, Tags: p.Tags})
+	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, StoredCode: p.StoredCode, ReviewedAt: p.ReviewedAt,
+		Tags: p.Tags})
 	return nil
 }
 

@@ -20,10 +20,12 @@ import (
 // Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
 // text a version has, and only the rules what its author may do.
 //
-// A comment with images has version 2, and the CBOR of its commentImages as a text after the locale.
+// A comment with images has version 2, and the CBOR of its commentImages as a text after the locale. If the status
+// has the bit statusHasCode, which needs [domain.Format8], the reason code follows the author as a uvarint.
 const (
 	commentVersion           = 1
 	commentVersionWithImages = 2
+	statusHasCode            = 1 << 7
 )
 
 // Flags of a comment's value.
@@ -85,8 +87,7 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if images != (commentImages{}) {
 		version = commentVersionWithImages
 	}
-	b = append(b, version, flags, byte(c.Status))
-	b = append(b, c.Author.ID[:]...)
+	b = appendHead(append(b, version, flags), c)
 	b = binary.AppendUvarint(b, uint64(c.Rev))
 	b = binary.AppendUvarint(b, uint64(c.ShownRev))
 	b = binary.AppendUvarint(b, c.Moved)
@@ -133,6 +134,15 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 		b = appendMentions(b, c.Mentions)
 	}
 	return b
+}
+
+// appendHead appends the status, the author and the reason code.
+func appendHead(b []byte, c *domain.Comment) []byte {
+	if c.StoredCode == domain.ReasonNone {
+		return append(append(b, byte(c.Status)), c.Author.ID[:]...)
+	}
+	b = append(append(b, byte(c.Status)|statusHasCode), c.Author.ID[:]...)
+	return binary.AppendUvarint(b, uint64(c.StoredCode))
 }
 
 func rareFlags(c *domain.Comment) (flags byte) {
@@ -186,8 +196,11 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 		return domain.Comment{}, err
 	}
 	c := domain.Comment{ID: id, Post: post}
-	c.Author.ID, c.Status, c.Deleted = author, domain.Status(v[2]), flags&flagDeleted != 0
+	c.Author.ID, c.Status, c.Deleted = author, domain.Status(v[2]&^statusHasCode), flags&flagDeleted != 0
 	r := reader{b: v[commentAuthor+16:]}
+	if v[2]&statusHasCode != 0 {
+		c.StoredCode = domain.ReasonCode(r.uvarint())
+	}
 	c.Rev, c.ShownRev, c.Moved = uint32(r.uvarint()), uint32(r.uvarint()), r.uvarint()
 	c.CreatedAt = r.time()
 	if flags&flagEdited != 0 {

@@ -43,7 +43,8 @@ func (c *change) moderateComment(d *domain.CommentModerated) error {
 	if err != nil || d.Moved <= s.now.Moved {
 		return err
 	}
-	clearShown, err := moderated(&s.now.Content, decided{d.Rev, d.Moved, d.Status, d.Reason, d.ReviewedAt})
+	clearShown, err := moderated(&s.now.Content,
+		decided{d.Rev, d.Moved, d.Status, d.Reason, d.StoredCode, d.ReviewedAt})
 	if clearShown {
 		s.now.ShownText = ""
 	}
@@ -185,7 +186,8 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 		return nil
 	}
 	now := *s.now
-	clearShown, err := moderated(&now.Content, decided{d.Ref.Rev, d.Ref.Moved, d.Ref.Status, d.Reason, d.ReviewedAt})
+	clearShown, err := moderated(&now.Content,
+		decided{d.Ref.Rev, d.Ref.Moved, d.Ref.Status, d.Reason, d.StoredCode, d.ReviewedAt})
 	if err != nil {
 		return err
 	}

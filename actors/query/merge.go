@@ -37,6 +37,7 @@ type decided struct {
 	moved    uint64
 	status   domain.Status
 	reason   string
+	code     domain.ReasonCode
 	reviewed time.Time
 }
 
@@ -50,7 +51,7 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	if c.Deleted || d.rev < c.Rev {
 		return false, nil // the owner decides only about the present revision; nothing to show or hide
 	}
-	c.Status, c.Reason, c.ReviewedAt = d.status, d.reason, d.reviewed
+	c.Status, c.Reason, c.StoredCode, c.ReviewedAt = d.status, d.reason, d.code, d.reviewed
 	switch {
 	case d.status == domain.Approved:
 		c.Publish()
@@ -64,12 +65,12 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 // withdraw leaves of a deleted post what keeps late events from reviving it.
 func withdrawPost(p *domain.Post) {
 	p.Title, p.Body, p.Tags, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", 0, nil
-	p.Images = nil
+	p.Images, p.StoredCode = nil, domain.ReasonNone
 	p.ClearShown()
 }
 
 func withdrawComment(c *domain.Comment) {
-	c.Text, c.Reason, c.ShownRev, c.Amendment, c.Images = "", "", 0, nil, nil
+	c.Text, c.Reason, c.StoredCode, c.ShownRev, c.Amendment, c.Images = "", "", domain.ReasonNone, 0, nil, nil
 	c.ClearShown()
 }
 

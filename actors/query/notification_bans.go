@@ -64,7 +64,7 @@ func (in *inbox) followsFromBan(n *domain.Notice) bool {
 	}
 	soonAfter := func(t time.Time) bool { return !c.ReviewedAt.Before(t) && c.ReviewedAt.Sub(t) <= banRemovalTime }
 	return slices.ContainsFunc(in.bans, func(s *domain.Sanction) bool {
-		removed := n.Kind == domain.NoticeRejected && c.Reason == s.Reason && soonAfter(s.CreatedAt)
+		removed := n.Kind == domain.NoticeRejected && c.RemovedByBan(s) && soonAfter(s.CreatedAt)
 		restored := n.Kind == domain.NoticeApproved && s.Removal.State >= domain.ContentRestoring &&
 			soonAfter(s.LiftedAt) && !c.AppearedAt().After(s.CreatedAt) && !c.EditedAt.After(s.CreatedAt)
 		return s.Covers(c.Space) && (removed || restored)

@@ -96,7 +96,7 @@ func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
 	t.Policy = d.Policy
 	if p := d.RulePriority(); p != 0 {
 		setRank(tx, t, domain.TicketRank{Priority: p, Cause: domain.CauseRule})
-	} else if d.Reports > 0 || d.Reason == domain.HiddenByReportsReason { // published until it was reported
+	} else if d.Reports > 0 || d.ReasonCode() == domain.ReasonHiddenByReports { // published until it was reported
 		setRank(tx, t, domain.TicketRank{Priority: domain.PriorityNormal, Cause: domain.CauseReporters})
 	}
 }

@@ -41,7 +41,7 @@ func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
 		return false
 	}
 	note := "A rule is holding this because of the reports."
-	if d.Reason == domain.HiddenByReportsReason {
+	if d.ReasonCode() == domain.ReasonHiddenByReports {
 		note = "This is hidden because trusted members reported it. Keeping it publishes it again."
 	}
 	addNote(tx, &t, note)

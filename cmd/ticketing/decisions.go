@@ -92,7 +92,7 @@ func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []
 
 // decider names who or what brought a decision about: the human, or the rules with the strongest action.
 func decider(d domain.Decision) string {
-	if !d.By.IsZero() {
+	if d.ByPerson() {
 		return "human " + d.By.String()
 	}
 	worst := domain.ActionNone

@@ -165,7 +165,7 @@ func (a *app) compare(ctx context.Context, api *client.Client, im *upload.Upload
 // automatic returns the rules' decision about the first revision.
 func automatic(all []domain.Decision) (domain.Decision, bool) {
 	for _, d := range all {
-		if d.By.IsZero() && d.Rev == 1 {
+		if !d.ByPerson() && d.Rev == 1 {
 			return d, true
 		}
 	}

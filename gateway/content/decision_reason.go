@@ -44,7 +44,7 @@ func (g *Handlers) whyNot(c *edge.Call, author, subject domain.ID, content *doma
 
 // judgeOf finds whose answer counted: the first of the strictest.
 func judgeOf(d *domain.Decision) *judgedBy {
-	if !d.By.IsZero() {
+	if d.ByPerson() {
 		return &judgedBy{Person: true}
 	}
 	worst := d.Deciding()

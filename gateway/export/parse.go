@@ -103,6 +103,7 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 				"There can be up to %d decisions, each with a status, in the order of their revisions.", maxDecisions)
 		}
 		one, invalid := parseDecision(&d)
+		one.StoredCode = domain.ParseReasonCode(d.ReasonCode) // restoreHistory adapts it to the cluster's format
 		last, err, h.Decisions = d.Revision, cmp.Or(err, invalid), append(h.Decisions, one)
 	}
 	return h, err

@@ -88,6 +88,12 @@ func decisionRecord(d *domain.Decision) api.RecordDecision {
 			r.Rules = append(r.Rules, api.RecordOutcome{Rule: o.Rule, Action: action, Score: o.Score, Labels: o.Labels})
 		}
 	}
+	imported, _ := parseDecision(&r)
+	code, implied := d.ReasonCode(), imported.ReasonCode()
+	// A finding needs no code unless it reads like a built-in reason: an export leaves out the rules' messages.
+	if code != implied && (code != domain.ReasonFinding || implied != domain.ReasonOther) {
+		r.ReasonCode = code.String()
+	}
 	return r
 }
 

@@ -16,6 +16,14 @@ func (r *restorer) author(id domain.ID) (domain.Author, error) {
 // restoreHistory completes the history of an author's post or comment. It leaves out what the cluster cannot store yet.
 func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space string,
 	result *api.RecordResult) (domain.Author, error) {
+	format := domain.Format7
+	if r.g.Knows(domain.Format8) {
+		format = domain.Format8
+	}
+	for i := range h.Decisions {
+		d := &h.Decisions[i]
+		d.SetReason(format, d.ReasonCode(), d.Reason)
+	}
 	u, err := r.users.get(r.ctx, rec.Author)
 	if err == nil && r.format7 {
 		h.Mentions, err = r.bindMentions(rec)

@@ -170,7 +170,7 @@ func (r *restorer) linkDecisions(h *domain.Restored, author *domain.User, space 
 		if err == nil && !d.Sanction.IsZero() {
 			d.Sanction, _, err = r.findSanction(d.Sanction, author.ID, space)
 		}
-		if !d.Sanction.IsZero() && !d.By.IsZero() { // undoing the ban finds its removals by this
+		if d.Origin() == domain.OriginBan { // undoing the ban finds its removals by this
 			d.Ticket = d.Sanction
 		}
 	}

@@ -44,7 +44,7 @@ func toVersion1(r *api.Record) bool {
 	r.Images, r.PublishedImages, r.Picture, r.ImageUploads = nil, nil, nil, false
 	for i := range r.Decisions {
 		d := &r.Decisions[i]
-		d.Editor, d.Sanction, d.Grounds = domain.ID{}, domain.ID{}, api.RecordGrounds{}
+		d.Editor, d.Sanction, d.Grounds, d.ReasonCode = domain.ID{}, domain.ID{}, api.RecordGrounds{}, ""
 	}
 	return slices.Contains(version1Types, r.Type)
 }

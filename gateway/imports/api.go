@@ -86,12 +86,18 @@ func (g *Handlers) Get(c *edge.Call) error {
 }
 
 func (g *Handlers) find(c *edge.Call) (domain.Import, error) {
+	im, err := g.findStored(c)
+	im.State = im.StateAt(c.At)
+	return im, err
+}
+
+// findStored is find with the stored state, which tells a failed import from a failed undo.
+func (g *Handlers) findStored(c *edge.Call) (domain.Import, error) {
 	id, err := c.ID("id")
 	if err != nil || !g.Knows(domain.Format6) {
 		return domain.Import{}, edge.NotFound()
 	}
 	im, err := g.Services.Imports.Import(c.Context(), id)
-	im.State = im.StateAt(c.At)
 	return im, domain.Wrap("imports.find", err)
 }
 

@@ -111,12 +111,9 @@ func (j *job) claim() error {
 	return err
 }
 
-// undoStopped starts the Error of an import whose undo has failed.
-const undoStopped = "The undo was stopped. "
-
 func (j *job) fail(cause string) error {
 	what := map[domain.ImportState]string{domain.ImportPreviewing: "The preview was stopped. ",
-		domain.ImportRunning: "The import was stopped. ", domain.ImportUndoing: undoStopped}[j.record.State]
+		domain.ImportRunning: "The import was stopped. ", domain.ImportUndoing: "The undo was stopped. "}[j.record.State]
 	if err := j.claim(); err != nil {
 		return err
 	}

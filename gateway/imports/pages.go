@@ -186,10 +186,8 @@ type importPage struct {
 	Mapping      *importer.Mapping
 	Fields       []string
 	MissingSites []missingSite
+	UndoFailed   bool
 }
-
-// UndoFailed reports whether the job that failed was an undo.
-func (p *importPage) UndoFailed() bool { return strings.HasPrefix(p.Error, undoStopped) }
 
 // Column returns the columns that the preview used for a field.
 func (p *importPage) Column(field string) string {
@@ -207,9 +205,11 @@ func (g *Handlers) ImportPage(c *edge.Call) error { return g.showImport(c, http.
 
 func (g *Handlers) showImport(c *edge.Call, status int, faults *web.Faults) (err error) {
 	page := importPage{Fields: importer.CSVFields()}
-	if page.Import, err = g.find(c); err != nil {
+	if page.Import, err = g.findStored(c); err != nil {
 		return err
 	}
+	page.UndoFailed = page.State == domain.ImportUndone && page.Error != ""
+	page.State = page.StateAt(c.At)
 	values, err := formValues(&page.Import)
 	if err == nil {
 		page.optionsForm, err = newOptionsForm(c, values)

@@ -260,6 +260,11 @@ components:
         revision: {type: integer, description: The revision that the decision is about.}
         status: {$ref: '#/components/schemas/Status'}
         reason: {type: string, description: The reason given to the author.}
+        reasonCode:
+          type: string
+          description: >-
+            What the reason means, such as `appeal_denied`. It is present only if an import would misread the reason's
+            text. An import ignores a code that it does not know.
         by: {$ref: '#/components/schemas/OptionalId'}
         at: {$ref: '#/components/schemas/Time'}
         editor: {$ref: '#/components/schemas/OptionalId'}

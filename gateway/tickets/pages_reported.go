@@ -44,7 +44,7 @@ type takenView struct {
 // revision returns an item's revision as the rules saw it, nil if that is no longer kept.
 func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decision) (*domain.Item, error) {
 	for i := range decisions {
-		if d := &decisions[i]; d.Rev == rev && d.By.IsZero() {
+		if d := &decisions[i]; d.Rev == rev && !d.ByPerson() {
 			seen, err := g.Services.Moderation.Seen(c.Context(), d.ID)
 			if domain.KindOf(err) == domain.NotFound {
 				break

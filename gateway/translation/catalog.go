@@ -175,10 +175,9 @@ func (l *Language) Reason(text string) string {
 	if l == nil || text == "" {
 		return text
 	}
-	if original, note, denied := strings.Cut(text, domain.AppealDenied); denied {
-		sentence, _ := l.find(&l.reasons, domain.AppealDenied)
-		return strings.TrimSpace(l.Reason(strings.TrimSpace(original)) + " " + sentence + " " +
-			l.Reason(strings.TrimSpace(note)))
+	if original, denial, note := domain.CutAppealDenied(text); denial != "" {
+		sentence, _ := l.find(&l.reasons, denial)
+		return strings.TrimSpace(l.Reason(original) + " " + sentence + " " + l.Reason(note))
 	}
 	if said, ok := l.find(&l.reasons, text); ok {
 		return said

@@ -33,6 +33,7 @@ var forPrograms = []string{
 
 // unsaid are sentences for programs in files that have others for people.
 var unsaid = []string{
+	"No rule could decide about it, so a person will.", // only in decisions of release c03cc67
 	"A support ticket must not have a subject.",
 	"Only a report can cite a policy.",
 	"This access token is restricted to a different space.",

@@ -11,7 +11,8 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// What a call can fail by, besides what an import says.
+// Failures of a call, besides those that a host function reports. Replays compare them with stored outcomes, so they
+// must not be reworded.
 const (
 	failedLate   = "deadline"
 	failedFuel   = "fuel"
