@@ -18,6 +18,7 @@ func next(t *testing.T, name string, number byte) rules.Rule {
 	for _, b := range rules.Builtin() {
 		if b.Name == name {
 			b.Module = append(bytes.Clone(b.Module), 0, 3, 1, 'x', number)
+			b.Digest = domain.DigestOf(b.Module)
 			b.Former = append(slices.Clone(b.Former), domain.DigestOf(b.Config))
 			b.Config = append(bytes.Clone(b.Config), ' ')
 			return b

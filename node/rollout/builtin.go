@@ -60,7 +60,7 @@ func supportedBuiltin(format int) (supported []rules.Rule, next int) {
 // replaces it, so that every server gets the fixes. This happens once per module and cluster, and preserves the
 // operators' choices: a custom module or configuration, a retired rule, and a later rollback.
 func (m *Controller) RegisterBuiltin(ctx context.Context, b rules.Rule) error {
-	v, _, err := m.Upload(ctx, domain.UploadPlugin{By: System, Name: b.Name, Module: b.Module, Builtin: true})
+	v, err := m.uploadBuiltin(ctx, b)
 	if err != nil {
 		return err
 	}
@@ -75,6 +75,22 @@ func (m *Controller) RegisterBuiltin(ctx context.Context, b rules.Rule) error {
 		}
 		return m.renew(ctx, &set.Rules[i], b, v)
 	})
+}
+
+// uploadBuiltin returns the stored version of a built-in rule. It uploads the module only if no runnable version has
+// it, which saves sending several megabytes through Raft at every start.
+func (m *Controller) uploadBuiltin(ctx context.Context, b rules.Rule) (domain.PluginVersion, error) {
+	versions, err := m.control.Versions(ctx)
+	if err != nil {
+		return domain.PluginVersion{}, err
+	}
+	for _, v := range versions {
+		if v.Name == b.Name && v.Digest == b.Digest && v.State.Runnable() {
+			return v, nil
+		}
+	}
+	v, _, err := m.Upload(ctx, domain.UploadPlugin{By: System, Name: b.Name, Module: b.Module, Builtin: true})
+	return v, err
 }
 
 // renew switches a rule to a built-in version.
