@@ -96,6 +96,8 @@ type Options struct {
 	Compile []string
 	// CodeCache is a directory for the machine code of modules that are compiled in this process. It may be empty.
 	CodeCache string
+	// GoldenCache lets the nodes of a test process share golden test results. It is nil in a server.
+	GoldenCache *host.GoldenCache
 	// PasswordMemory lets tests make password hashes cheap. See gateway.Config.
 	PasswordMemory uint32
 	// Listener is the listener that will be passed to Serve. If it is set, health checks are served during startup.

@@ -20,7 +20,7 @@ func (n *Node) openRules() error {
 		return err
 	}
 	n.host = host.New(moduleSource{n.control}, host.Options{Log: n.log, Node: n.name, Compiler: compiler,
-		Usual: n.opts.limits, CodeCache: n.opts.CodeCache, Format: n.members.Format,
+		Usual: n.opts.limits, CodeCache: n.opts.CodeCache, GoldenCache: n.opts.GoldenCache, Format: n.members.Format,
 		Tripped: func(trip domain.RuleTrip) { n.rules.Trip(trip) }})
 	n.moderation = moderation.NewClient(n.sys, n.host)
 	n.rules = rollout.New(n.rolloutOptions())

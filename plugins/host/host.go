@@ -22,6 +22,8 @@ type Options struct {
 	Compiler *compile.Compiler // compiles apart from this process; nil: modules are compiled here
 	// CodeCache is a directory in which hosts without a Compiler share machine code. It may be empty.
 	CodeCache string
+	// GoldenCache lets the hosts of a test process share golden test results. It is nil in a server.
+	GoldenCache *GoldenCache
 	// told when a version fails too often, on the judge's goroutine: it must not wait; nil: nobody
 	Tripped func(domain.RuleTrip)
 	// Format returns the cluster format, which selects the version of text matching; nil: the newest

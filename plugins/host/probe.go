@@ -25,6 +25,10 @@ func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault
 // probe returns which golden tests of a module do not pass.
 func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
 	by words.Version) (faults []domain.GoldenFault, err error) {
+	key := goldenKey{d, by, h.opts.Usual, h.opts.Most}
+	if h.opts.GoldenCache.has(key) {
+		return nil, nil
+	}
 	trials, err := h.golden(ctx, d, wasm, by)
 	if err != nil {
 		return nil, err
@@ -33,6 +37,9 @@ func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
 		if f := trials[i].Fault; f != nil {
 			faults = append(faults, *f)
 		}
+	}
+	if len(faults) == 0 {
+		h.opts.GoldenCache.add(key)
 	}
 	return faults, nil
 }
