@@ -15,7 +15,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/actors/control"
-	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node/credentials"
 	"ticketing/test/testutil/cleanup"
@@ -29,9 +28,10 @@ func (l *later) now() time.Time { return time.Now().Add(time.Duration(l.by.Load(
 // open starts a node in memory.
 func open(t *testing.T, fs vfs.FS, clock *later) *Node {
 	t.Helper()
-	cfg := config.Default()
-	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, "/data", 1, 4, 1
-	n, err := Open(t.Context(), cfg, Options{compiler: compiler(), FS: fs, Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }, Now: clock.now})
+	copyTemplate(t, fs, 1)
+	opts := quietOptions(t, fs)
+	opts.Now = clock.now
+	n, err := Open(t.Context(), smallConfig(1), opts)
 	if err != nil {
 		t.Fatal(err)
 	}

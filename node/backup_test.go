@@ -16,15 +16,15 @@ import (
 
 	"ticketing/config"
 	"ticketing/domain"
-	"ticketing/gateway"
+	"ticketing/gateway/account"
 	"ticketing/node/backup"
 	"ticketing/test/testutil/cleanup"
 )
 
 func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
 	t.Helper()
-	cfg := smallConfig(shards)
-	n, err := Open(t.Context(), cfg, quietOptions(t, fs))
+	copyTemplate(t, fs, shards)
+	n, err := Open(t.Context(), smallConfig(shards), quietOptions(t, fs))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,8 @@ func smallConfig(shards int) config.Config {
 }
 
 func quietOptions(t *testing.T, fs vfs.FS) Options {
-	return Options{compiler: compiler(), FS: fs, Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
+	return Options{compiler: compiler(), GoldenCache: &goldenCache, PasswordMemory: passwordMemory, FS: fs,
+		Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
 }
 
 // town is a node that people write on.
@@ -62,7 +63,9 @@ type town struct {
 }
 
 // townHash is of everybody's password: each hash takes as long as a hundred comments.
-var townHash = sync.OnceValue(func() string { return gateway.HashPassword("correct horse battery") })
+var townHash = sync.OnceValue(func() string {
+	return account.HashPasswordWith("correct horse battery", passwordMemory)
+})
 
 func newTown(t *testing.T, n *Node) *town {
 	w := &town{Node: n, t: t, acked: map[domain.ID]domain.ID{}}

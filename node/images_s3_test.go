@@ -4,7 +4,6 @@ package node
 
 import (
 	"context"
-	"log/slog"
 	"math/rand/v2"
 	"path/filepath"
 	"slices"
@@ -73,7 +72,7 @@ func testClusterWithBucket(t *testing.T, b bucketPrefix) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	opts := Options{compiler: compiler(), Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
+	opts := quietOptions(t, nil)
 	first := memberOf(t, ca, "n1", nil, opts, b.configure)
 	s := siteOn(t, first, nil)
 	kept, deleted := s.postImage(0, ""), s.postImage(1, "")

@@ -6,10 +6,17 @@ import (
 	"testing"
 
 	"ticketing/plugins/compile"
+	"ticketing/plugins/host"
 )
 
 // compiled is the directory in which the nodes of all tests share what was compiled: a test that opens a hundred nodes compiles each rule once.
 var compiled string
+
+// goldenCache is shared by the nodes of all tests.
+var goldenCache host.GoldenCache
+
+// passwordMemory, in KiB, makes password hashes cheap.
+const passwordMemory = 2048
 
 // TestMain lets the test binary compile modules as the program does.
 func TestMain(m *testing.M) {

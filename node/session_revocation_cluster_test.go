@@ -5,7 +5,6 @@
 package node
 
 import (
-	"log/slog"
 	"testing"
 
 	"ticketing/actors/query"
@@ -30,7 +29,7 @@ func TestStartsCaughtUp(t *testing.T) {
 		}
 		heads[s] = query.Cursor(b.Head)
 	}
-	back, err := Open(t.Context(), away.cfg, Options{compiler: compiler(), Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }})
+	back, err := Open(t.Context(), away.cfg, quietOptions(t, nil))
 	if err != nil {
 		t.Fatal(err)
 	}

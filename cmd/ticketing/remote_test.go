@@ -12,21 +12,14 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/testserver"
 )
 
 // server opens a node in this process, and puts its URL and an operator's token into the environment.
 func server(t *testing.T) *local {
 	t.Helper()
-	a := &app{out: os.Stdout, err: os.Stderr}
-	l, err := a.openLocal(t.Context(), "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := l.close(); err != nil {
-			t.Errorf("closing: %v", err)
-		}
-	})
+	s := testserver.Start(t)
+	l := &local{url: s.URL, api: s.Operator, node: s.Node}
 	t.Setenv("TICKETING_URL", l.url)
 	t.Setenv("TICKETING_TOKEN", l.api.Token())
 	return l
@@ -245,7 +238,7 @@ func TestPlugins(t *testing.T) {
 	succeed(t, "", "plugin", "retire", "blocklist", "--why", "not needed")
 	succeed(t, "", "plugin", "rollback", "blocklist")
 	history := succeed(t, "", "plugin", "history", "blocklist")
-	for _, want := range []string{"not needed", "rolled back", "Local operator"} {
+	for _, want := range []string{"not needed", "rolled back", "Operator"} {
 		if !strings.Contains(history, want) {
 			t.Errorf("no %q in %s", want, history)
 		}

@@ -14,7 +14,9 @@ import (
 	"ticketing/config"
 	"ticketing/examples/plugins"
 	"ticketing/node"
+	"ticketing/plugins/host"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/ramdir"
 )
 
 // The first operator's credentials.
@@ -36,7 +38,8 @@ type Site struct {
 	barrier *barrier
 }
 
-// Start starts a server that ends with the test.
+// Start starts a server that ends with the test. Its data directory is a copy of a template, so servers share their
+// cluster ID, signing keys and operator. A test that needs a first start sets Data to a directory of its own.
 func Start(tb testing.TB, changes ...func(*config.Config)) *Site {
 	tb.Helper()
 	return StartWithClock(tb, time.Now, changes...)
@@ -55,15 +58,7 @@ func StartWithClock(tb testing.TB, now func() time.Time, changes ...func(*config
 // StartOn is [StartWithClock] for a server that accepts connections from ln.
 func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...func(*config.Config)) *Site {
 	tb.Helper()
-	cfg := config.Default()
-	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, tb.TempDir(), 1, 4, 1
-	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
-	cfg.OperatorEmail, cfg.OperatorPassword = OperatorEmail, OperatorPassword
-	for _, change := range changes {
-		change(&cfg)
-	}
-	n, err := node.Open(tb.Context(), cfg, node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS,
-		Fatal: func(err error) { tb.Error(err) }, Now: now, CodeCache: codeCache(), PasswordMemory: passwordMemory})
+	n, err := node.Open(tb.Context(), configure(tb, now(), changes), options(tb, now))
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -87,6 +82,39 @@ func StartOn(tb testing.TB, ln net.Listener, now func() time.Time, changes ...fu
 		tb.Fatal(err)
 	}
 	return s
+}
+
+// configure returns a server's configuration, and fills its data directory from a template where that is possible.
+func configure(tb testing.TB, now time.Time, changes []func(*config.Config)) config.Config {
+	_, isTest := tb.(*testing.T)
+	dir := tb.TempDir() // benchmarks measure a real disk
+	if isTest {
+		dir = ramdir.New(tb)
+	}
+	cfg := defaultConfig(dir)
+	for _, change := range changes {
+		change(&cfg)
+	}
+	if isTest && cfg.Data == dir && fitsTemplate(cfg, now) {
+		Must(0, os.CopyFS(dir, template(tb, cfg.Shards)))
+	}
+	return cfg
+}
+
+func defaultConfig(dir string) config.Config {
+	cfg := config.Default()
+	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, dir, 1, 4, 1
+	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
+	cfg.OperatorEmail, cfg.OperatorPassword = OperatorEmail, OperatorPassword
+	return cfg
+}
+
+// goldenCache is shared by all servers of the process.
+var goldenCache host.GoldenCache
+
+func options(tb testing.TB, now func() time.Time) node.Options {
+	return node.Options{Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { tb.Error(err) }, Now: now,
+		Examples: plugins.FS, CodeCache: codeCache(), GoldenCache: &goldenCache, PasswordMemory: passwordMemory}
 }
 
 // codeCache returns the directory in which the servers of all tests share the machine code of their rules, because
