@@ -166,10 +166,12 @@ any      = "$$(echo '$(1)' | tr ' ' '|')"
 WAZEVO  := github.com/tetratelabs/wazero/internal/engine/wazevo
 # With cgo, Pebble would compile a C library for zstd. The tag selects the Go one, which the packaged binary uses too.
 RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflags=$(WAZEVO)/$(p)=-race=false)
+# .ci/run replaces go test with a wrapper that records durations.
+GOTEST  ?= $(GO) test
 # CI does not use cached test results.
-TEST     = $(GO) test -vet=off -timeout 30m $(if $(CI),-count=1)
+TEST     = $(GOTEST) -vet=off -timeout 30m $(if $(CI),-count=1)
 PARTS   := test-processes test-tools test-race
-TESTS   := test test-integration test-peers race faults chaos mutants $(PARTS)
+TESTS   := test test-full test-integration test-peers race faults chaos mutants $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -180,8 +182,12 @@ $(TESTS) check: export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
 # Tests collect garbage as rarely as the server does.
 $(TESTS): export GOGC = 220
 
-## test: run the unit and in-process tests; needs only Go
+## test: run the unit and in-process tests, with samples of the exhaustive ones unless CI is set; needs only Go
 test:
+	$(TEST) $(if $(CI),,-short) $(UNIT)
+
+## test-full: run the unit and in-process tests in full
+test-full:
 	$(TEST) $(UNIT)
 
 ## test-integration: install the tools, then run the tests with processes, browsers, proxies and the race detector
@@ -217,7 +223,7 @@ test-peers: deps
 	for install in .ci/peers/*/install; do $$install || exit; done
 	$(TEST) -p 1 -tags peers ./test/peers/...
 
-## race: run everything that make test runs with the race detector
+## race: run everything that make test-full runs with the race detector
 race:
 	CGO_ENABLED=1 $(TEST) $(RACE) $(UNIT)
 

@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/openapi"
+	"ticketing/test/testutil/shortrun"
 )
 
 // generator makes values that a schema allows, and with some luck others.
@@ -167,7 +168,7 @@ var slowOrEndless = []string{"signUp", "signIn", "createToken", "setPassword", "
 func FuzzRequests(f *testing.F) {
 	m := loadModel(f)
 	w := newWorld(f)
-	for seed := range uint64(400) {
+	for seed := range uint64(shortrun.Size(400, 50)) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, seed uint64) {

@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/system"
+	"ticketing/test/testutil/shortrun"
 )
 
 // The program before and the one after it, which has a service more. Its format brings it.
@@ -93,6 +94,7 @@ func shardsOf(t *testing.T, n *Node, service string) (voted int) {
 // A program that has a service more than the data: it serves as the one before did, which may come back, and backs up and restores. When the format is
 // raised the service is there, with all that was written before, and the old program is refused.
 func TestNewServiceJoinsOldData(t *testing.T) {
+	shortrun.Skip(t, "restarts a node eight times")
 	fs := vfs.NewMem()
 	w := newTown(t, before.open(t, fs))
 	closeNode(t, w.Node)

@@ -15,7 +15,7 @@ import (
 // on with what it knew.
 func TestKeysOnAllNodes(t *testing.T) {
 	t.Parallel()
-	nodes := three(t)
+	nodes := openThree(t)
 	by := domain.Principal{ID: domain.ID{0, 1}, Roles: domain.RoleOperator}
 	meta := func() domain.Meta {
 		at := time.Now().UTC()

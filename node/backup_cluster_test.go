@@ -18,12 +18,16 @@ import (
 	"ticketing/config"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/ramdir"
+	"ticketing/test/testutil/shortrun"
 )
 
 // member opens a node of a cluster on loopback, with files of its own.
 func member(t *testing.T, ca *peer.Authority, name string, first *Node, log *slog.Logger) *Node {
 	t.Helper()
-	return memberOf(t, ca, name, first, Options{compiler: compiler(), Log: log, Fatal: func(err error) { t.Error(err) }})
+	opts := quietOptions(t, nil)
+	opts.Log = log
+	return memberOf(t, ca, name, first, opts)
 }
 
 // memberOf is member with its own options and settings.
@@ -34,7 +38,7 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 		t.Fatal(err)
 	}
 	cfg := smallConfig(2)
-	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(t.TempDir(), name), name, ln.Addr().String()
+	cfg.Data, cfg.NodeID, cfg.ClusterListen = filepath.Join(ramdir.New(t), name), name, ln.Addr().String()
 	for _, change := range configure {
 		change(&cfg)
 	}
@@ -68,8 +72,15 @@ func memberOf(t *testing.T, ca *peer.Authority, name string, first *Node, opts O
 	return n
 }
 
-// three opens a cluster of three nodes. It returns when all of them vote in every shard, so a test may stop any one.
+// three is openThree for a test that a short run skips.
 func three(t *testing.T) []*Node {
+	t.Helper()
+	shortrun.Skip(t, "starts three nodes")
+	return openThree(t)
+}
+
+// openThree opens a cluster of three nodes. It returns when all of them vote in every shard, so a test may stop any.
+func openThree(t *testing.T) []*Node {
 	t.Helper()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
@@ -85,7 +96,7 @@ func three(t *testing.T) []*Node {
 // TestBackupOfCluster: a backup by a node that leads only some of the shards, and has replicas of others, while people write on another one.
 func TestBackupOfCluster(t *testing.T) {
 	t.Parallel()
-	nodes := three(t)
+	nodes := openThree(t)
 	first := nodes[0]
 	eventually(t, "several nodes lead something", func() bool {
 		leads := map[string]bool{}

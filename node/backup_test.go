@@ -19,6 +19,7 @@ import (
 	"ticketing/gateway/account"
 	"ticketing/node/backup"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/shortrun"
 )
 
 func openShards(t *testing.T, fs vfs.FS, shards int) *Node {
@@ -302,6 +303,9 @@ func TestBackup(t *testing.T) {
 		{"merge", 4, 1, "b.tar.zst", ""},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
+			if tc.name == "merge" {
+				shortrun.Skip(t, "backs up a busy node with four shards")
+			}
 			w := newTown(t, openShards(t, vfs.NewMem(), tc.from))
 			stop := w.busy(7)
 			eventually(t, "people write", func() bool { acked, _ := w.written(); return len(acked) > 300 })

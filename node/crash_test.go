@@ -16,6 +16,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/storetest"
 )
 
@@ -38,6 +39,9 @@ func TestRestoreCrash(t *testing.T) {
 		watched.left = append(watched.left, fs.CrashClone(vfs.CrashCloneCfg{}))
 		refused, whole, fresh := 0, 0, 0
 		for i, left := range slices.Backward(watched.left) {
+			if i < len(watched.left)-1 && shortrun.Omits(i, 8) {
+				continue
+			}
 			if fresh > 3 && i%10 != 0 && os.Getenv("CHAOS_SEEDS") == "" {
 				continue // most moments are before the restore begins to write; make chaos looks at all
 			}
@@ -65,7 +69,7 @@ func TestRestoreCrash(t *testing.T) {
 			closeNode(t, n)
 		}
 		t.Logf("%d shards: %d crashes left a directory that is refused, %d a whole one", shards, refused, whole)
-		if refused < 5 || whole == 0 {
+		if refused < shortrun.Size(5, 0) || whole == 0 {
 			t.Errorf("%d crashes came in the middle, %d at the end", refused, whole)
 		}
 	}
@@ -91,7 +95,7 @@ func TestRecoverCrash(t *testing.T) {
 	}
 	told := 0
 	for i, left := range watched.left {
-		if i%7 != 0 {
+		if i%7 != 0 || shortrun.Omits(i/7, 4) {
 			continue
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
@@ -109,7 +113,7 @@ func TestRecoverCrash(t *testing.T) {
 		settled(t, n, people, acked, keyed)
 		closeNode(t, n)
 	}
-	if len(watched.left) < 10 || told == 0 {
+	if len(watched.left) < 10 || told < shortrun.Size(1, 0) {
 		t.Errorf("%d crashes, %d in the middle", len(watched.left), told)
 	}
 }
@@ -129,6 +133,9 @@ func TestNewServiceCrash(t *testing.T) {
 	closeNode(t, n)
 	met := map[int]int{}
 	for i, fs := range left {
+		if shortrun.Omits(len(left)-1-i, 8) {
+			continue
+		}
 		n := after.open(t, fs)
 		met[n.members.Format()]++
 		raised(t, n, after.newest)
@@ -139,7 +146,7 @@ func TestNewServiceCrash(t *testing.T) {
 		closeNode(t, n)
 	}
 	t.Logf("%d crashes: formats %v", len(left), met)
-	if len(left) < 3 || met[after.newest] < 2 {
+	if len(left) < 3 || met[after.newest] < shortrun.Size(2, 1) {
 		t.Errorf("%d crashes, by the format that was reached: %v", len(left), met)
 	}
 }

@@ -19,6 +19,7 @@ import (
 	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/shortrun"
 )
 
 // The node that runs an erasure stops after it has erased the decisions, and before it has erased the tickets, the
@@ -70,6 +71,7 @@ func TestErasureSurvivesFailover(t *testing.T) {
 
 // Content is stored and erased while nodes of two releases run. After the upgrade, a node stops during the backfill.
 func TestErasureIndexInARollingUpgrade(t *testing.T) {
+	shortrun.Skip(t, "upgrades three nodes")
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {

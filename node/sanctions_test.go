@@ -10,6 +10,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/node/backup"
+	"ticketing/test/testutil/shortrun"
 )
 
 // spammerTexts returns n stored items of one external author. Most are held, because they exceed the rate limit.
@@ -79,6 +80,7 @@ func (f *forum) openTicketCount() (n int) {
 }
 
 func TestBanSurvivesResharding(t *testing.T) {
+	shortrun.Skip(t, "restores into several shard counts")
 	t.Parallel()
 	const items = 300
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))

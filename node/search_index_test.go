@@ -16,6 +16,7 @@ import (
 	"ticketing/internal/text/words"
 	"ticketing/node/investigations"
 	"ticketing/node/workers"
+	"ticketing/test/testutil/shortrun"
 )
 
 func updateIndex(f *forum, index *moderation.SearchIndex) {
@@ -30,6 +31,7 @@ func updateIndex(f *forum, index *moderation.SearchIndex) {
 
 // The index must never change a result: whether it is complete, full, behind or out of date.
 func TestSearchIndexChangesNoResult(t *testing.T) {
+	shortrun.Skip(t, "compares many random searches")
 	t.Parallel()
 	clock, ctx, r := new(later), t.Context(), rand.New(rand.NewPCG(7, 9))
 	n := open(t, vfs.NewMem(), clock)

@@ -15,7 +15,7 @@ import (
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
 func TestSiteIsTheSameEverywhere(t *testing.T) {
 	t.Parallel()
-	nodes := three(t)
+	nodes := openThree(t)
 	name := "Elbe Cyclists"
 	change := domain.ChangeSite{By: rollout.System, Name: &name, IfMatch: domain.AnyMatch}
 	s, err := nodes[1].site.ChangeSite(t.Context(), change)

@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // A receiver that is gone for long costs a bounded number of events, and says so; what is sent again has what is kept.
 func TestSpoolIsBounded(t *testing.T) {
+	shortrun.Skip(t, "spools 100,000 events")
 	d := newDesk(t)
 	w := d.hook()
 	const more = 100

@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
+	"ticketing/test/testutil/shortrun"
 )
 
 // scanned returns what the scan finds in the slots of all authors, and its summary.
@@ -87,7 +88,7 @@ func (w *indexWorld) compareFilters() {
 
 // The backfill indexes the results of the first steps, and the handlers those of the others.
 func TestRecallIndexEqualsTheScan(t *testing.T) {
-	for seed := range uint64(3) {
+	for seed := range uint64(shortrun.Size(3, 1)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := newIndexWorld(t, seed)
 			w.create()

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 func liked(item, user domain.ID, count uint32) *domain.LikeChanged {
@@ -67,7 +68,7 @@ func TestLikeHintsAreCoalesced(t *testing.T) {
 // The services' logs are independent, so every interleaving must give the same counts and the same orphans.
 func TestLikesInAnyOrder(t *testing.T) {
 	state := domain.ThreadState{PinnedAt: began, Lock: domain.LockManual}
-	for seed := range uint64(24) {
+	for seed := range uint64(shortrun.Size(24, 3)) {
 		logs := map[Source][]domain.EventData{
 			fromPosts: {&domain.PostCreated{Post: thePost("title", content(1, 1, domain.Approved, 1))},
 				&domain.PostEdited{Post: thePost("edited", content(2, 2, domain.Approved, 2))}},

@@ -7,13 +7,14 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/storetest"
 )
 
 // TestRebuild: whatever happened, the answers are right, and the same after rebuilding from the
 // producers' state at any time.
 func TestRebuild(t *testing.T) {
-	for seed := range uint64(24) {
+	for seed := range uint64(shortrun.Size(24, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(seed)
@@ -47,7 +48,7 @@ func TestRebuild(t *testing.T) {
 
 // TestCrash: whatever a crash leaves is a consistent prefix, and applying the rest gives the same answers.
 func TestCrash(t *testing.T) {
-	for seed := range uint64(16) {
+	for seed := range uint64(shortrun.Size(16, 2)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(1000 + seed)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // mergeWorld changes a few posts, their comments and their merges at random.
@@ -88,7 +89,7 @@ func describeThreads(t *testing.T, p *Projection) (out string) {
 }
 
 func TestMergedThreadsEqualARebuild(t *testing.T) {
-	for seed := range uint64(12) {
+	for seed := range uint64(shortrun.Size(12, 2)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			w := mergeWorld{rng: rand.New(rand.NewPCG(seed, 6)), now: began,
 				merges: map[domain.ID]domain.ThreadMerged{}}

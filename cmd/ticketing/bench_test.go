@@ -6,10 +6,12 @@ import (
 	"testing"
 
 	"ticketing/bench"
+	"ticketing/test/testutil/shortrun"
 )
 
 // The second run finds the stored comments of the first, without those that the first one measured.
 func TestBenchReusesData(t *testing.T) {
+	shortrun.Skip(t, "starts four server processes")
 	t.Setenv("TICKETING_TEST_AS_PROGRAM", "1") // for the server that the benchmark starts
 	data := filepath.Join(t.TempDir(), "data")
 	run := func() bench.Report {
@@ -29,6 +31,7 @@ func TestBenchReusesData(t *testing.T) {
 }
 
 func TestBenchComparesErasureRecallAndDisk(t *testing.T) {
+	shortrun.Skip(t, "benchmarks two server processes")
 	t.Setenv("TICKETING_TEST_AS_PROGRAM", "1")
 	self, err := os.Executable()
 	if err != nil {

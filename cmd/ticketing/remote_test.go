@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -323,6 +324,7 @@ func TestDemo(t *testing.T) {
 }
 
 func TestBench(t *testing.T) {
+	shortrun.Skip(t, "runs every benchmark phase against a server process")
 	t.Setenv("TICKETING_TEST_AS_PROGRAM", "1") // for the server that the benchmark starts
 	report := filepath.Join(t.TempDir(), "report.json")
 	out := succeed(t, "", "bench", "--connections", "4", "--users", "2", "--posts", "2", "--duration", "1s",

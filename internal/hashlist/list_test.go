@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 func randomValue(r *rand.Rand) (v value) {
@@ -123,7 +124,7 @@ func (m listModel) step(r *rand.Rand, l *List) Change {
 }
 
 func TestListFollowsItsModel(t *testing.T) {
-	for seed := range uint64(200) {
+	for seed := range uint64(shortrun.Size(200, 25)) {
 		r, l, model := rand.New(rand.NewPCG(seed, 0)), new(List), listModel{{}: {}}
 		for step := range 60 {
 			change := model.step(r, l)

@@ -13,6 +13,7 @@ import (
 	"github.com/tetratelabs/wazero"
 
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/shortrun"
 )
 
 // hard is code of which compiling is mostly one kind of work, in functions as large as they may be.
@@ -92,6 +93,7 @@ func processor(b *testing.B) time.Duration {
 // TestEffort: what people write is far from what is allowed, and a larger module may have more code,
 // but no other kind of code.
 func TestEffort(t *testing.T) {
+	shortrun.Skip(t, "compiles large modules")
 	for name, wasm := range guests(t) {
 		m, err := meter.Inspect(wasm, meter.Limits{})
 		if err != nil || m.Compile > 100*time.Millisecond {

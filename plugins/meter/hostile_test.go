@@ -26,6 +26,7 @@ import (
 
 	"ticketing/plugins/meter"
 	"ticketing/test/testutil/doctable"
+	"ticketing/test/testutil/shortrun"
 )
 
 var update = flag.Bool("update", false, "rewrite the tables of the documentation")
@@ -356,6 +357,7 @@ func mutate(rng *rand.Rand, wasm []byte) []byte {
 // TestMutants: of 10,000 damaged modules each is refused, by the meter or the engine, or runs within its fuel, and does
 // what it does without the meter; and the meter makes no module valid that was not.
 func TestMutants(t *testing.T) {
+	shortrun.Skip(t, "runs 10,000 damaged modules")
 	var seeds [][]byte
 	for _, b := range bombs() {
 		seeds = append(seeds, b.wasm)

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"path/filepath"
 	"testing"
+
+	"ticketing/test/testutil/shortrun"
 )
 
 // refusedValid says which valid modules of the specification's tests are refused, all of them for what the
@@ -27,6 +29,7 @@ var refusedValid = map[string]map[string]int{
 // TestSpecification runs the specification's tests with and without the meter: all modules behave the same, and those
 // that are refused are those that use a refused feature.
 func TestSpecification(t *testing.T) {
+	shortrun.Skip(t, "runs the whole WebAssembly test suite")
 	for _, suite := range []struct {
 		version string
 		least   int // outcomes

@@ -3,6 +3,8 @@ package model
 import (
 	"slices"
 	"testing"
+
+	"ticketing/test/testutil/shortrun"
 )
 
 // playScript runs a sequence of named actions, to reach a state that is rare in random sequences.
@@ -24,6 +26,7 @@ func playScript(t *testing.T, script []string, end []uint64, reached func(*world
 }
 
 func TestImageSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
 	const post, blockIt = "post an image", "block an image"
 	script := slices.Repeat([]string{post, post, post, "review held content", post, blockIt, post, post,
 		"undo a bulk action", post, "edit images", "upload an image", "set a picture", "delete"}, 2)
@@ -33,6 +36,7 @@ func TestImageSequence(t *testing.T) {
 }
 
 func TestLockedMergeSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
 	repeat := func(action string, n int) []string { return slices.Repeat([]string{action}, n) }
 	script := slices.Concat(repeat("post", 7), repeat("comment", 12), repeat("merge", 8), repeat("lock", 3))
 	playScript(t, script, nil, func(w *world) bool {

@@ -16,6 +16,7 @@ import (
 	"pgregory.net/rapid"
 
 	"ticketing/test/cluster"
+	"ticketing/test/testutil/shortrun"
 )
 
 var (
@@ -140,6 +141,7 @@ func firstFailure(t *testing.T, sequences [][]uint64) *shrinker {
 }
 
 func TestSequences(t *testing.T) {
+	shortrun.Skip(t, "plays random sequences with full crawls")
 	t.Parallel()
 	if *replay != "" {
 		var seeds []uint64

@@ -22,6 +22,7 @@ import (
 	"ticketing/domain"
 	"ticketing/node"
 	"ticketing/node/backup"
+	"ticketing/test/testutil/shortrun"
 )
 
 // tarOf is a backup of a small cluster as the tar that a node sends, with its keys if there is a courier.
@@ -116,7 +117,7 @@ func TestDamage(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for range 12 {
+		for range shortrun.Size(12, 2) {
 			bad := bytes.Clone(good)
 			what := "a bit was flipped"
 			switch r.IntN(4) {
@@ -175,7 +176,7 @@ func TestDamagedFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i := range 150 {
+	for i := range shortrun.Size(150, 20) {
 		bad := bytes.Clone(good)
 		if i%3 == 0 {
 			bad = bad[:r.IntN(len(bad))]
@@ -224,7 +225,7 @@ func TestReceive(t *testing.T) {
 	}
 	end := len(sent) - 1024 // of the last file
 	r := rand.New(rand.NewPCG(5, 0))
-	for range 20 {
+	for range shortrun.Size(20, 3) {
 		if try(sent[:r.IntN(end-1024)], courier) == nil {
 			t.Error("a part was taken for the whole")
 		}

@@ -10,6 +10,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/test/testutil/poll"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -29,6 +30,7 @@ func flooded(t *testing.T) *testserver.Site {
 }
 
 func TestLargePreviewIsAnEstimate(t *testing.T) {
+	shortrun.Skip(t, "moderates 8,000 items")
 	s := flooded(t)
 	held := must(s.Operator.RecallCandidates(t.Context(), time.Time{}, time.Time{})).Items[0]
 	path := fmt.Sprintf("/moderation/recall?rule=conditions&digest=%s&config=%s", held.Digest, held.Config)

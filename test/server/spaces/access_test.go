@@ -17,6 +17,7 @@ import (
 	"ticketing/client"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden file")
@@ -157,12 +158,16 @@ func TestAccess(t *testing.T) {
 	for _, c := range s.callers {
 		fmt.Fprint(w, "\t", c.name)
 	}
+	sampled, n := shortrun.Enabled() && !*update, 0
 	for line := range strings.Lines(string(must(os.ReadFile("../../../gateway/testdata/access.txt")))) {
 		f := strings.Fields(line)
 		method, pattern, access, where, scope := f[1], f[2], f[3], f[6], f[7]
 		staff := access == "moderator" || access == "operator"
 		if access == "open" && where == "server" || where == "server" && !staff && method != http.MethodGet {
 			continue // they are about the caller's own account: package gateway tries them
+		}
+		if n++; sampled && shortrun.Omits(n, 8) {
+			continue
 		}
 		fmt.Fprint(w, "\n", method, " ", pattern)
 		for i := range s.callers {
@@ -182,12 +187,16 @@ func TestAccess(t *testing.T) {
 		must(0, os.WriteFile(accessFile, table.Bytes(), 0o644))
 	}
 	written := string(must(os.ReadFile(accessFile)))
+	unpadded := regexp.MustCompile(` +`).ReplaceAllString // a sample has narrower columns
+	rows := unpadded(written, " ")
 	for line := range strings.Lines(table.String()) {
-		if !strings.Contains(written, line) {
+		if !strings.Contains(rows, unpadded(line, " ")) {
 			t.Errorf("%s does not say: %s", accessFile, line)
 		}
 	}
-	s.equal("bytes of "+accessFile, len(written), table.Len())
+	if !sampled {
+		s.equal("bytes of "+accessFile, len(written), table.Len())
+	}
 }
 
 // elsewhere has an operator of golf name their own space, or none, beside what is not theirs.
