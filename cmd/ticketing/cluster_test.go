@@ -3,6 +3,7 @@ package main
 import (
 	"crypto/tls"
 	"encoding/json"
+	"log/slog"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -18,6 +19,7 @@ import (
 	"ticketing/internal/freeport"
 	"ticketing/node"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/testserver"
 )
 
 // authorityIn makes a cluster with an authority, and returns the authority's directory.
@@ -94,7 +96,7 @@ func TestClusterInit(t *testing.T) {
 	// The data directory belongs to the cluster of the certificate.
 	a := &app{out: os.Stdout, err: os.Stderr}
 	c.Shards = 0
-	n, err := node.Open(t.Context(), c, node.Options{Log: a.logger(c), Fatal: func(err error) { t.Error(err) }})
+	n, err := node.Open(t.Context(), c, testOptions(t, a.logger(c)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -193,7 +195,7 @@ func TestClusterInitExisting(t *testing.T) {
 	a := &app{out: os.Stdout, err: os.Stderr}
 	open := func(c config.Config) *node.Node {
 		t.Helper()
-		n, err := node.Open(t.Context(), c, node.Options{Log: a.logger(c), Fatal: func(err error) { t.Error(err) }})
+		n, err := node.Open(t.Context(), c, testOptions(t, a.logger(c)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -527,4 +529,10 @@ func TestClusterWaits(t *testing.T) {
 			}
 		})
 	}
+}
+
+func testOptions(t *testing.T, log *slog.Logger) node.Options {
+	opts := node.Options{Log: log, Fatal: func(err error) { t.Error(err) }}
+	testserver.Tune(&opts)
+	return opts
 }

@@ -37,5 +37,8 @@ func (a *app) nodeOptions(cfg config.Config) node.Options {
 	if self, err := os.Executable(); err == nil { // else modules are compiled in this process
 		opts.Compile = []string{self, a.compile().Name()}
 	}
+	if a.tuneNode != nil {
+		a.tuneNode(&opts)
+	}
 	return opts
 }

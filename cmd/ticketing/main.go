@@ -21,19 +21,22 @@ func main() { os.Exit(run(os.Args[1:], os.Stdin, os.Stdout, os.Stderr)) }
 
 // run executes one command line and returns the exit code. Errors are one line on stderr.
 func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
-	stdout, stderr = escapingWriter{stdout}, escapingWriter{stderr}
-	a := &app{in: stdin, out: stdout, err: stderr}
+	return (&app{in: stdin, out: stdout, err: stderr}).execute(args)
+}
+
+func (a *app) execute(args []string) int {
+	a.out, a.err = escapingWriter{a.out}, escapingWriter{a.err}
 	root := a.root()
 	root.SetArgs(args)
-	root.SetIn(stdin)
-	root.SetOut(stdout)
-	root.SetErr(stderr)
+	root.SetIn(a.in)
+	root.SetOut(a.out)
+	root.SetErr(a.err)
 	err := root.ExecuteContext(context.Background())
 	if err == nil {
 		return 0
 	}
 	if !errors.Is(err, errReported) {
-		fmt.Fprintln(stderr, "ticketing: "+oneLine(err))
+		fmt.Fprintln(a.err, "ticketing: "+oneLine(err))
 	}
 	if errors.As(err, new(errInterrupted)) {
 		return exitInterrupted
@@ -69,6 +72,8 @@ type app struct {
 	in       io.Reader
 	out, err io.Writer
 	ending   sync.Mutex // locked for good by what ends the process
+
+	tuneNode func(*node.Options) // nil except in tests
 }
 
 // errReported ends a command with exit code 1 whose faults were printed already.

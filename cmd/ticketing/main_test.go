@@ -14,6 +14,7 @@ import (
 
 	"ticketing/config"
 	"ticketing/internal/freeport"
+	"ticketing/test/testutil/testserver"
 )
 
 // TestMain lets the test binary stand in for the program, for commands that start themselves.
@@ -29,7 +30,8 @@ func TestMain(m *testing.M) {
 func command(t *testing.T, stdin string, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, errs bytes.Buffer
-	code = run(args, strings.NewReader(stdin), &out, &errs)
+	a := &app{in: strings.NewReader(stdin), out: &out, err: &errs, tuneNode: testserver.Tune}
+	code = a.execute(args)
 	return code, out.String(), errs.String()
 }
 

@@ -23,6 +23,7 @@ import (
 	"ticketing/node"
 	"ticketing/node/backup"
 	"ticketing/test/testutil/shortrun"
+	"ticketing/test/testutil/testserver"
 )
 
 // tarOf is a backup of a small cluster as the tar that a node sends, with its keys if there is a courier.
@@ -30,8 +31,9 @@ func tarOf(t *testing.T, courier *backup.Courier) []byte {
 	t.Helper()
 	cfg := config.Default()
 	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, "/data", 2, 4, 1
-	n, err := node.Open(t.Context(), cfg, node.Options{FS: vfs.NewMem(), Log: slog.New(slog.DiscardHandler),
-		Fatal: func(err error) { t.Error(err) }})
+	opts := node.Options{FS: vfs.NewMem(), Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { t.Error(err) }}
+	testserver.Tune(&opts)
+	n, err := node.Open(t.Context(), cfg, opts)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -113,8 +113,15 @@ func defaultConfig(dir string) config.Config {
 var goldenCache host.GoldenCache
 
 func options(tb testing.TB, now func() time.Time) node.Options {
-	return node.Options{Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { tb.Error(err) }, Now: now,
-		Examples: plugins.FS, CodeCache: codeCache(), GoldenCache: &goldenCache, PasswordMemory: passwordMemory}
+	opts := node.Options{Log: slog.New(slog.DiscardHandler), Fatal: func(err error) { tb.Error(err) }, Now: now,
+		Examples: plugins.FS}
+	Tune(&opts)
+	return opts
+}
+
+// Tune makes a node cheap to start: it shares compiled rules and golden test results, and hashes passwords quickly.
+func Tune(opts *node.Options) {
+	opts.Compile, opts.CodeCache, opts.GoldenCache, opts.PasswordMemory = nil, codeCache(), &goldenCache, passwordMemory
 }
 
 // codeCache returns the directory in which the servers of all tests share the machine code of their rules, because
