@@ -7,16 +7,29 @@ SEQUENCES ?= 200
 CHAOS ?= 300
 KILLS ?= 20
 BENCH ?= --duration 15s
+PREFIX ?= /usr/local
 
-# With -trimpath, all checkouts share one build cache.
-export GOFLAGS := $(shell $(GO) env GOFLAGS) -trimpath
+# All targets compile with the same flags, and so share the build cache, which -trimpath extends to all checkouts.
+# Debug information would take a quarter of the compiler's time. For a debugger, use go build ./cmd/ticketing.
+export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=-dwarf=false
+# Like the packaged binary, everything is built without cgo, unless the race detector needs it.
+export CGO_ENABLED = 0
 
 .PHONY: run cluster demo check lint-api vulncheck bench bench-peers
-.PHONY: rules spam toxicity build deps fuzz same screenshots package
+.PHONY: rules spam toxicity build install deps fuzz same screenshots package
 
 ## build: build bin/ticketing
 build:
-	$(GO) build -o bin/ticketing ./cmd/ticketing
+	@test -e bin/ticketing || echo "The first build takes several minutes. Later builds reuse its work."
+	GOGC=400 $(GO) build -ldflags='-s -w' -o bin/ticketing ./cmd/ticketing
+
+## install: build the binary, and copy it to /usr/local/bin, or to the bin directory of PREFIX=…
+# Under sudo, Go is often not on the PATH and its caches are empty, so the binary that make build has left is used.
+install: $(if $(and $(SUDO_USER),$(wildcard bin/ticketing)),,build)
+	@mkdir -p "$(DESTDIR)$(PREFIX)/bin" 2>/dev/null && test -w "$(DESTDIR)$(PREFIX)/bin" || { \
+		echo 'Cannot write to $(DESTDIR)$(PREFIX)/bin. Run "sudo make install" or "make install PREFIX=$$HOME/.local".' >&2; \
+		exit 1; }
+	install -m 0755 bin/ticketing "$(DESTDIR)$(PREFIX)/bin/ticketing"
 
 ## run: start a development server on http://127.0.0.1:8080
 run: build
@@ -175,10 +188,6 @@ TESTS   := test test-full test-integration test-peers race faults chaos mutants 
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
-# Like the packaged binary, tests are built without cgo, unless the race detector needs it.
-$(TESTS) check: export CGO_ENABLED = 0
-# Debug information takes a quarter of the compiler's time. The linters use the same flags to share the build cache.
-$(TESTS) check: export GOFLAGS := $(GOFLAGS) -gcflags=ticketing/...=-dwarf=false
 # Tests collect garbage as rarely as the server does.
 $(TESTS): export GOGC = 220
 
