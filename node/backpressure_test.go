@@ -37,11 +37,10 @@ func newBackpressureFixture(t *testing.T) *backpressureFixture {
 	f.must(err)
 	f.author, f.thread = domain.Author{ID: u.ID, Name: u.Name}, f.newID()
 	f.must(f.post(f.thread, domain.FirstSpace))
-	eventually(t, "the post takes comments", func() bool {
-		made, err := f.reply(domain.Meta{})
-		f.first = made.ID
-		return err == nil
-	})
+	waitIdle(t, f.Node)
+	made, err := f.reply(domain.Meta{})
+	f.must(err)
+	f.first = made.ID
 	f.awaitMetric("ticketing_backlog_writes 0")
 	return f
 }

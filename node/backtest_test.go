@@ -20,10 +20,11 @@ import (
 // testator is who asks for backtests.
 var testator = domain.Principal{Name: "olga", Roles: domain.RoleUser | domain.RoleOperator}
 
-// write makes people say things, some of them advertising, and waits until all is decided. It returns how much.
+// write creates n comments, of which every third is spam, and returns the number of decided posts and comments.
 func (w *town) write(n int) (decided uint64) {
 	w.t.Helper()
 	r := rand.New(rand.NewPCG(7, 8))
+	waitIdle(w.t, w.Node) // so that the comments service knows the posts
 	var last domain.CreateComment
 	for i := range n {
 		u := w.users[i%len(w.users)]
@@ -34,17 +35,22 @@ func (w *town) write(n int) (decided uint64) {
 		post := w.posts[r.IntN(len(w.posts))]
 		last = domain.CreateComment{Meta: meta(r), Post: post, Author: domain.Author{ID: u.ID, Name: u.Name}, Text: text}
 		last.ID = domain.NewID(post.Slot(), last.At, r.Uint64())
-		eventually(w.t, "the post is known", func() bool {
-			_, err := w.Services().Comments.CreateComment(w.t.Context(), last)
-			if err != nil && domain.KindOf(err) != domain.NotFound {
-				w.t.Fatal(err)
-			}
-			return err == nil
-		})
+		if _, err := w.Services().Comments.CreateComment(w.t.Context(), last); err != nil {
+			w.t.Fatal(err)
+		}
 	}
 	want := uint64(n + len(w.posts))
-	eventually(w.t, "everything is decided", func() bool { return evidence(w.t, w.Node) == want })
+	wantDecided(w.t, w.Node, want)
 	return want
+}
+
+// wantDecided checks the number of decisions that have evidence, once the node is idle.
+func wantDecided(t *testing.T, n *Node, want uint64) {
+	t.Helper()
+	waitIdle(t, n)
+	if got := evidence(t, n); got != want {
+		t.Fatalf("%d items are decided, want %d", got, want)
+	}
 }
 
 // ended waits until a backtest is over.

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -204,7 +203,7 @@ func settled(t *testing.T, n *Node, people []domain.User, acked map[domain.ID]do
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 60*time.Second)
 	defer cancel()
-	if err := errors.Join(n.deliverAll(ctx, func(backup.Progress) {}), n.caughtUp(ctx)); err != nil {
+	if err := n.WaitIdle(ctx); err != nil {
 		t.Fatal(err)
 	}
 	s := n.Services()

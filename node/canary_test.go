@@ -1,7 +1,6 @@
 package node
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -12,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/node/backup"
 	"ticketing/node/rollout"
 	"ticketing/test/testutil/hosttest"
 )
@@ -20,16 +18,13 @@ import (
 // say makes everybody say something.
 func (w *town) say(r *rand.Rand, text string) {
 	w.t.Helper()
+	waitIdle(w.t, w.Node) // so that the comments service knows the posts
 	for _, u := range w.users {
 		m, post := meta(r), w.posts[r.IntN(len(w.posts))]
 		c := domain.CreateComment{Meta: m, ID: domain.NewID(post.Slot(), m.At, r.Uint64()), Post: post, Author: domain.Author{ID: u.ID, Name: u.Name}, Text: text}
-		eventually(w.t, "the post is known", func() bool {
-			_, err := w.Services().Comments.CreateComment(w.t.Context(), c)
-			if err != nil && domain.KindOf(err) != domain.NotFound {
-				w.t.Fatal(err)
-			}
-			return err == nil
-		})
+		if _, err := w.Services().Comments.CreateComment(w.t.Context(), c); err != nil {
+			w.t.Fatal(err)
+		}
 	}
 }
 
@@ -141,13 +136,7 @@ func TestCanaryEnds(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	eventually(t, "everything is decided", func() bool {
-		got, err := n.moderation.CountEvidence(t.Context(), time.Time{}, time.Time{})
-		return err == nil && got == uint64(len(w.posts)+said)
-	})
-	if err := errors.Join(n.deliverAll(t.Context(), func(backup.Progress) {}), n.caughtUp(t.Context())); err != nil {
-		t.Fatal(err)
-	}
+	wantDecided(t, n, uint64(len(w.posts)+said))
 	for _, u := range w.users {
 		decidedOnce(t, n, u)
 	}

@@ -39,7 +39,7 @@ func TestDrainKeepsStatistics(t *testing.T) {
 	}
 	stop()
 	acked, _ := w.written()
-	eventually(t, "everything is decided", func() bool { return evidence(t, nodes[0]) == uint64(len(acked)) })
+	wantDecided(t, nodes[0], uint64(len(acked)))
 	if got := counted(t, nodes[0]); got != uint64(len(acked)) {
 		t.Errorf("%d judgements are counted, of %d", got, len(acked))
 	}

@@ -78,7 +78,7 @@ func TestDeletedSpaceTakesOnlyItsOwnImages(t *testing.T) {
 	s.postImage(0, "old")
 	s.storeItem(domain.OutsideText{Space: "old", Key: "1", Writer: "kim"}, 1)
 	moved, elsewhere, picture := s.postImage(0, "old"), s.postImage(0, ""), s.setPicture(0)
-	s.deliver()
+	waitIdle(t, s.Node)
 	services := s.Services()
 	s.must(second(services.Posts.MovePost(t.Context(),
 		domain.MovePost{Meta: s.meta(), By: jobs.Operator, ID: moved.Use.Subject, From: "old", To: "new"})))

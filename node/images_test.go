@@ -10,7 +10,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/node/backup"
 	"ticketing/node/images"
 )
 
@@ -76,12 +75,6 @@ func (s *imageSite) postImage(user int, space string) domain.ImageUpload {
 	return upload
 }
 
-// deliver waits until a standalone node has delivered all events.
-func (s *imageSite) deliver() {
-	s.t.Helper()
-	s.must(s.deliverAll(s.t.Context(), func(backup.Progress) {}))
-}
-
 // wantImages checks that a node has the records of uploads, and all their files.
 func wantImages(t *testing.T, n *Node, uploads ...domain.ImageUpload) {
 	t.Helper()
@@ -108,7 +101,7 @@ func localImageFiles(n *Node) (files int) {
 // wantOnly waits until the cleanup is idle and the data directory has the files of exactly these uploads.
 func (s *imageSite) wantOnly(uploads ...domain.ImageUpload) {
 	s.t.Helper()
-	s.deliver()
+	waitIdle(s.t, s.Node)
 	eventually(s.t, "the cleanup is idle", func() bool { return len(s.images.Due(s.opts.Now())) == 0 })
 	if got, want := localImageFiles(s.Node), len(uploads)*domain.ImageSizes; got != want {
 		s.t.Fatalf("%d files are left, want %d", got, want)

@@ -45,10 +45,10 @@ func TestModelChecksTheRevisionThatReadersSee(t *testing.T) {
 	resume := f.stall()
 	harmless, taunt := f.submit(1, "Good morning")[0], f.submit(1, "You like "+fakemodel.Trigger)[0]
 	for _, id := range []domain.ID{harmless, taunt} {
-		f.await(id, domain.Approved)
+		f.wantStatus(id, domain.Approved)
 		f.check(second(f.Services().Comments.EditComment(t.Context(), domain.EditComment{Meta: meta(f.random), ID: id,
 			By: domain.Principal{ID: f.users[0].ID}, Text: "See bit.ly/x", IfMatch: domain.AnyMatch})))
-		f.await(id, domain.Held)
+		f.wantStatus(id, domain.Held)
 	}
 	resume()
 	eventually(t, "the harmless revision has its answer", func() bool { return len(f.decisions(harmless)) == 3 })
@@ -72,11 +72,14 @@ func TestModelDoesNotReleaseARaid(t *testing.T) {
 	for i := range domain.RaidTextAuthors {
 		c := f.draft(raidCopy(i))
 		f.check(second(f.Services().Comments.CreateComment(t.Context(), c)))
-		eventually(t, "the rules have decided", func() bool { return len(f.decisions(c.ID)) > 0 })
+		waitIdle(t, f.Node)
+		if len(f.decisions(c.ID)) == 0 {
+			t.Fatalf("copy %d has no decision", i)
+		}
 		ids = append(ids, c.ID)
 	}
 	for _, id := range ids {
-		f.await(id, domain.Held)
+		f.wantStatus(id, domain.Held)
 	}
 	resume()
 	eventually(t, "the requests of the first copies are dropped", func() bool {

@@ -31,11 +31,11 @@ type modelForum struct {
 
 func newModelForum(t *testing.T, n *Node, change func(*domain.ModelSettings)) *modelForum {
 	f := &modelForum{newForum(t, n), fakemodel.Start(t)}
+	waitIdle(t, n)
 	for _, id := range f.posts { // so that none of them is sent
-		eventually(t, "the post is published", func() bool {
-			post, err := f.Services().Posts.Post(t.Context(), id)
-			return err == nil && post.Status == domain.Approved
-		})
+		if post, err := f.Services().Posts.Post(t.Context(), id); err != nil || post.Status != domain.Approved {
+			t.Fatalf("the post is %v: %v", post.Status, err)
+		}
 	}
 	s := domain.DefaultModelSettings()
 	s.Enabled, s.Format, s.URL, s.Policy = true, domain.ModelFormatChat, f.fake.URL, "No taunts."
@@ -92,8 +92,11 @@ func (f *modelForum) submit(n int, text string) (ids []domain.ID) {
 		f.check(err)
 		ids = append(ids, made.ID)
 	}
+	waitIdle(f.t, f.Node)
 	for _, id := range ids {
-		eventually(f.t, "the rules have decided", func() bool { return len(f.decisions(id)) > 0 })
+		if len(f.decisions(id)) == 0 {
+			f.t.Fatalf("comment %v has no decision", id)
+		}
 	}
 	return ids
 }
@@ -104,7 +107,7 @@ func (f *modelForum) finished(ids []domain.ID, want domain.Status) map[string]in
 	results := map[string]int{}
 	for _, id := range ids {
 		eventually(f.t, "the request is finished", func() bool { return len(f.decisions(id)) > 1 })
-		f.await(id, want)
+		f.wantStatus(id, want)
 		all := f.decisions(id)
 		if len(all) != 2 || all[1].Model == nil {
 			f.t.Fatalf("the decisions are %+v", all)

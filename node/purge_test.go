@@ -49,16 +49,13 @@ func TestDeletedMeansDeleted(t *testing.T) {
 	c.ID = domain.NewID(domain.SlotOf(u.ID[:]), c.At, r.Uint64())
 	_, err := n.Services().Posts.CreatePost(t.Context(), c)
 	b.must(err)
-	eventually(t, "the post is judged", func() bool {
-		p, err := n.Services().Posts.Post(t.Context(), c.ID)
-		return err == nil && p.Status != domain.Pending
-	})
+	waitIdle(t, n)
+	if p, err := n.Services().Posts.Post(t.Context(), c.ID); err != nil || p.Status == domain.Pending {
+		t.Fatalf("the post is %v: %v", p.Status, err)
+	}
 	m := domain.CreateComment{Meta: b.meta(), Author: c.Author, Post: c.ID, Text: mark}
 	m.ID = domain.NewID(c.ID.Slot(), m.At, r.Uint64())
-	eventually(t, "comments know the post", func() bool {
-		m.Meta = b.meta()
-		return second(n.Services().Comments.CreateComment(t.Context(), m)) == nil
-	})
+	b.must(second(n.Services().Comments.CreateComment(t.Context(), m)))
 	gone := domain.DeleteItem{Meta: b.meta(), ID: m.ID, By: domain.Principal{ID: u.ID, Roles: u.Roles},
 		IfMatch: domain.AnyMatch}
 	b.must(second(n.Services().Comments.DeleteComment(t.Context(), gone)))

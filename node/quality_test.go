@@ -14,11 +14,11 @@ import (
 // sampleComments samples everything from now on, and writes n comments.
 func (f *raidedForum) sampleComments(n int) {
 	f.t.Helper()
+	waitIdle(f.t, f.Node)
 	for _, id := range f.posts {
-		eventually(f.t, "the earlier posts are decided", func() bool {
-			p, err := f.Services().Posts.Post(f.t.Context(), id)
-			return err == nil && p.Status != domain.Pending
-		})
+		if p, err := f.Services().Posts.Post(f.t.Context(), id); err != nil || p.Status == domain.Pending {
+			f.t.Fatalf("an earlier post is %v: %v", p.Status, err)
+		}
 	}
 	all := domain.QualityRates{Allowed: domain.QualityFullRate, Stopped: domain.QualityFullRate}
 	f.check(f.changeSite(domain.ChangeSite{Quality: &domain.QualityChange{Rates: all}}))

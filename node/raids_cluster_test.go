@@ -53,8 +53,8 @@ func TestRaidSurvivesTheLossOfANode(t *testing.T) {
 		}
 	}
 	raiders.Wait()
-	for _, id := range ids {
-		f.await(id, domain.Held)
+	for _, id := range ids { // the barrier does not cover the raid detectors, which learn of other nodes' copies later
+		eventually(t, "the copy is held", func() bool { return f.stored(id).Status == domain.Held })
 	}
 	eventually(t, "one ticket has all copies", func() bool {
 		open := f.openTickets()
@@ -62,6 +62,6 @@ func TestRaidSurvivesTheLossOfANode(t *testing.T) {
 	})
 	f.check(f.decide(f.moderator, f.openTickets()[0].ID, domain.OutcomeReject))
 	for _, id := range ids {
-		f.await(id, domain.Rejected)
+		f.wantStatus(id, domain.Rejected)
 	}
 }

@@ -84,7 +84,8 @@ func TestRepeatingTheThreadIsNoRaid(t *testing.T) {
 	}
 
 	f.openThread(time.Hour, raidText) // a raider's own post is no excuse
-	f.expect(domain.Held, f.sendAll(raidText, "> "+raidText, raidText, raidText)...)
+	// The post is the first copy. The raid hides it too, so it would refuse a fourth comment.
+	f.expect(domain.Held, f.sendAll(raidText, "> "+raidText, raidText)...)
 }
 
 func TestSharedDomainHidesNothingAndAddsNoStrike(t *testing.T) {

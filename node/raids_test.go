@@ -11,7 +11,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/node/backup"
 	"ticketing/node/rollout"
 )
 
@@ -57,7 +56,10 @@ func (f *raidedForum) send(c domain.CreateComment) domain.ID {
 	f.t.Helper()
 	_, err := f.Services().Comments.CreateComment(f.t.Context(), c)
 	f.check(err)
-	eventually(f.t, "the comment is decided", func() bool { return f.stored(c.ID).Status != domain.Pending })
+	waitIdle(f.t, f.Node)
+	if f.stored(c.ID).Status == domain.Pending {
+		f.t.Fatal("the comment is still pending")
+	}
 	return c.ID
 }
 
@@ -70,11 +72,10 @@ func (f *raidedForum) copies(from, to int) (ids []domain.ID) {
 	return ids
 }
 
-// expect waits until a standalone node has delivered all events, and checks the status of some comments.
+// expect checks the status of some comments, once the node is idle.
 func (f *raidedForum) expect(want domain.Status, ids ...domain.ID) {
 	f.t.Helper()
-	f.check(f.deliverAll(f.t.Context(), func(backup.Progress) {}))
-	f.check(f.caughtUp(f.t.Context()))
+	waitIdle(f.t, f.Node)
 	for i, id := range ids {
 		if c := f.stored(id); c.Status != want || c.Visible() != (want == domain.Approved) {
 			f.t.Fatalf("comment %d is %v (%s), want %v", i, c.Status, c.Reason, want)

@@ -64,18 +64,15 @@ func TestSurgeOpensOneTicket(t *testing.T) {
 		f.check(f.moderation.CheckSurges(t.Context()))
 		return f.judgeMany(1, "An apple") == domain.ActionHold
 	})
-	var tickets []domain.Ticket
+	waitIdle(t, f.Node)
 	filter := domain.TicketFilter{Kind: domain.TicketRule, NoRules: true} // as moderators list them
-	eventually(t, "moderators have a ticket", func() bool {
-		page, err := f.Services().Query.Tickets(t.Context(), filter, domain.Page{Limit: 10})
-		f.check(err)
-		tickets = page.Tickets
-		return len(tickets) > 0
-	})
+	page, err := f.Services().Query.Tickets(t.Context(), filter, domain.Page{Limit: 10})
+	f.check(err)
+	tickets := page.Tickets
 	if len(tickets) != 1 || tickets[0].Rule != "blocklist" {
 		t.Fatalf("the tickets are %+v", tickets)
 	}
-	_, err := f.Services().Tickets.DecideTicket(t.Context(), domain.DecideTicket{Meta: domain.Meta{At: clock.now()},
+	_, err = f.Services().Tickets.DecideTicket(t.Context(), domain.DecideTicket{Meta: domain.Meta{At: clock.now()},
 		ID: tickets[0].ID, By: domain.Principal{ID: domain.ID{0, 2}, Roles: domain.RoleModerator},
 		Outcome: domain.OutcomeAnswered, IfMatch: domain.AnyMatch})
 	f.check(err)

@@ -39,7 +39,10 @@ func TestReevaluationAfterRollingUpgrade(t *testing.T) {
 		f.check(err)
 		return p.Visible()
 	}
-	eventually(t, "the post is approved", visible)
+	waitIdle(t, f.Node)
+	if !visible() {
+		t.Fatal("the post was not approved")
+	}
 	eventually(t, "every shard has three voters", func() bool { return allVote(f.Node) })
 
 	for i := range nodes {

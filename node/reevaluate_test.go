@@ -83,7 +83,7 @@ func (f *forum) write(user int, source string, imported *domain.Standing, want d
 		ID: domain.NewID(f.thread.Slot(), m.At, f.random.Uint64()), Known: &known, Text: source,
 		Author: domain.Author{ID: u.ID, Name: u.Name}, Format: domain.Markdown, Standing: imported})
 	f.check(err)
-	f.await(made.ID, want)
+	f.wantStatus(made.ID, want)
 	return made.ID
 }
 
@@ -94,31 +94,30 @@ func (f *forum) stored(id domain.ID) domain.Comment {
 	return c
 }
 
-func (f *forum) await(id domain.ID, want domain.Status) {
+// wantStatus checks the status of a comment, once the node is idle.
+func (f *forum) wantStatus(id domain.ID, want domain.Status) {
 	f.t.Helper()
-	eventually(f.t, "the comment is "+want.String(), func() bool { return f.stored(id).Status == want })
+	waitIdle(f.t, f.Node)
+	if c := f.stored(id); c.Status != want {
+		f.t.Fatalf("the comment is %v (%s), want %v", c.Status, c.Reason, want)
+	}
 }
 
 // review decides the open ticket about a comment.
 func (f *forum) review(id domain.ID, outcome string, want domain.Status) {
 	f.t.Helper()
-	var ticket domain.ID
-	eventually(f.t, "there is a ticket", func() bool {
-		open, err := f.lists.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen},
-			domain.Page{Limit: 20})
-		f.check(err)
-		for _, t := range open.Tickets {
-			if t.Subject == id {
-				ticket = t.ID
-			}
-		}
-		return !ticket.IsZero()
-	})
-	moderator := domain.Principal{ID: f.posts[1], Name: "Mod", Roles: domain.RoleUser | domain.RoleModerator}
-	_, err := f.Services().Tickets.DecideTicket(f.t.Context(), domain.DecideTicket{Meta: meta(f.random), By: moderator,
-		ID: ticket, Outcome: outcome, IfMatch: domain.AnyMatch})
+	waitIdle(f.t, f.Node)
+	open, err := f.lists.Tickets(f.t.Context(), domain.TicketFilter{State: domain.TicketOpen}, domain.Page{Limit: 20})
 	f.check(err)
-	f.await(id, want)
+	i := slices.IndexFunc(open.Tickets, func(t domain.Ticket) bool { return t.Subject == id })
+	if i < 0 {
+		f.t.Fatal("the comment has no open ticket")
+	}
+	moderator := domain.Principal{ID: f.posts[1], Name: "Mod", Roles: domain.RoleUser | domain.RoleModerator}
+	_, err = f.Services().Tickets.DecideTicket(f.t.Context(), domain.DecideTicket{Meta: meta(f.random), By: moderator,
+		ID: open.Tickets[i].ID, Outcome: outcome, IfMatch: domain.AnyMatch})
+	f.check(err)
+	f.wantStatus(id, want)
 }
 
 func (f *forum) decisions(ids ...domain.ID) (all []domain.Decision) {
@@ -178,7 +177,7 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 	_, err = f.Services().Comments.EditComment(t.Context(), domain.EditComment{Meta: meta(f.random), ID: edited,
 		By: domain.Principal{ID: f.users[5].ID}, Text: "See bit.ly/x", IfMatch: domain.AnyMatch})
 	f.check(err)
-	f.await(edited, domain.Held)
+	f.wantStatus(edited, domain.Held)
 	all := []domain.ID{harmless, abusive, approved, rejected, edited}
 	before := f.decisions(all...)
 
@@ -239,7 +238,9 @@ func TestReevaluationResumes(t *testing.T) {
 		imported := &domain.Standing{By: f.users[0].ID, Status: domain.Approved}
 		abusive = append(abusive, f.write(1, "Lovely weather.\n\n    kys", imported, domain.Approved))
 	}
-	eventually(t, "moderation has the imports", func() bool { return len(f.decisions(abusive...)) == len(abusive) })
+	if got := len(f.decisions(abusive...)); got != len(abusive) {
+		t.Fatalf("moderation has %d of %d imports", got, len(abusive))
+	}
 	stalled := quietOptions(t, fs)
 	stalled.wrapModeration = func(spec shard.Spec) shard.Spec {
 		const opReevaluate = 80

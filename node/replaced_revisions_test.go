@@ -34,19 +34,24 @@ func TestDeletionErasesTheRevisionThatAnEditReplaced(t *testing.T) {
 	f.edit(comment, "More at"+heldLink)
 	f.check(second(f.Services().Posts.EditPost(t.Context(), domain.EditPost{Meta: meta(f.random), By: author,
 		ID: post.ID, Title: post.Title, Body: "See" + heldLink, IfMatch: domain.AnyMatch})))
-	eventually(t, "both edits are held", func() bool { return len(f.openTickets()) == 2 })
+	waitIdle(t, f.Node)
+	if open := f.openTickets(); len(open) != 2 {
+		t.Fatalf("%d edits are held, want 2", len(open))
+	}
 	for _, ticket := range f.openTickets() {
 		f.check(f.decide(f.moderator, ticket.ID, domain.OutcomeApprove))
 	}
-	eventually(t, "both earlier revisions are saved", func() bool {
-		return f.hasReplacedRevision(posts.Name, post.ID) && f.hasReplacedRevision(comments.Name, comment)
-	})
+	waitIdle(t, f.Node)
+	if !f.hasReplacedRevision(posts.Name, post.ID) || !f.hasReplacedRevision(comments.Name, comment) {
+		t.Fatal("an earlier revision was not saved")
+	}
 
 	f.check(second(f.Services().Comments.DeleteComment(t.Context(), domain.DeleteItem{Meta: meta(f.random),
 		By: f.writerOf(comment), ID: comment, IfMatch: domain.AnyMatch})))
 	f.check(second(f.Services().Posts.DeletePost(t.Context(), domain.DeleteItem{Meta: meta(f.random), By: author,
 		ID: post.ID, IfMatch: domain.AnyMatch})))
-	eventually(t, "both earlier revisions are erased", func() bool {
-		return !f.hasReplacedRevision(posts.Name, post.ID) && !f.hasReplacedRevision(comments.Name, comment)
-	})
+	waitIdle(t, f.Node)
+	if f.hasReplacedRevision(posts.Name, post.ID) || f.hasReplacedRevision(comments.Name, comment) {
+		t.Error("an earlier revision was not erased")
+	}
 }

@@ -26,8 +26,11 @@ func TestSanctionsSurviveTheirShardsLeader(t *testing.T) {
 		active, err := n.lists.AccountSanctions(t.Context(), account, time.Now())
 		return err == nil && len(active) == 1
 	}
+	waitIdle(t, nodes...)
 	for _, n := range nodes {
-		eventually(t, "the node knows the mute", func() bool { return enforced(n) })
+		if !enforced(n) {
+			t.Fatalf("%s does not know the mute", n.name)
+		}
 	}
 
 	ban := f.banSpammer()

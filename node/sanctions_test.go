@@ -9,7 +9,6 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/node/backup"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -145,7 +144,7 @@ func TestSuspensionBecomesABanAfterTheUpgrade(t *testing.T) {
 	user, until := signUpJohns(t, []*Node{n}, 1)[0].ID, time.Now().Add(time.Hour).Truncate(time.Millisecond)
 	b.must(second(n.users.Suspend(t.Context(), domain.Suspend{By: ruleOperator, User: user, Until: until,
 		Reason: "Spam."})))
-	b.must(n.deliverAll(t.Context(), func(backup.Progress) {}))
+	waitIdle(t, n)
 	closeNode(t, n)
 	n = program{newest: domain.Format6}.open(t, fs)
 	_, err := n.Services().Sanctions.ApplySanction(t.Context(), domain.ApplySanction{Sanction: domain.Sanction{

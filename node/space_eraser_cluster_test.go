@@ -40,7 +40,10 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 		threads = append(threads, post.ID)
 		retry("a post", func(ctx context.Context) error { _, err := services.Posts.CreatePost(ctx, post); return err })
 	}
-	eventually(t, "the tickets", func() bool { return ticketsIn(nodes[0], "blog") == len(threads) })
+	waitIdle(t, nodes[0])
+	if got := ticketsIn(nodes[0], "blog"); got != len(threads) {
+		t.Fatalf("%d tickets, want %d", got, len(threads))
+	}
 	retry("the export", func(ctx context.Context) error {
 		return services.SpaceDeletion.MarkExported(ctx, "blog", now)
 	})

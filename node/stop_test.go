@@ -66,7 +66,7 @@ func TestStopFlushesStatistics(t *testing.T) {
 	}
 	cleanup.Add(t, func() { closeNode(t, n) })
 	decided += uint64(len(after) - len(before))
-	eventually(t, "everything is decided", func() bool { return evidence(t, n) == decided })
+	wantDecided(t, n, decided)
 	if got := counted(t, n); got != decided {
 		t.Errorf("%d judgements are counted, of %d", got, decided)
 	}

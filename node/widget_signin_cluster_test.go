@@ -65,5 +65,8 @@ func TestWidgetSignInAcrossNodes(t *testing.T) {
 	}
 	b.Fetch("", "POST", "/api/embed/signout", `{"refreshToken":"`+refresh+`"}`)
 	b.Server = servers[0]
-	eventually(t, "the first node refuses the token", func() bool { return mentions() == 401 })
+	waitIdle(t, nodes[0])
+	if status := mentions(); status != 401 {
+		t.Errorf("revoked access token on the first node: %d", status)
+	}
 }
