@@ -4,10 +4,10 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,25 +39,19 @@ func wait(t *testing.T, what string, cond func() bool) {
 	poll.Until(t, what, cond)
 }
 
-// decide waits for a held text of a space, and decides about it.
+// decide closes an open ticket about external content in a space.
 func decide(t *testing.T, s *testserver.Site, space, outcome string) {
 	t.Helper()
-	wait(t, "a moderator decides", func() bool {
-		open, err := s.Operator.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, k := range open.Items {
-			if k.Outside != nil && k.Outside.Space == space {
-				_, err := s.Operator.Decide(t.Context(), k.ID, "", outcome, "No advertising.")
-				if e, ok := errors.AsType[*client.Error](err); err != nil && !(ok && e.Code == domain.CodeTicketClosed) {
-					t.Fatal(err)
-				}
-				return err == nil // the list may still have a ticket that was just closed
-			}
-		}
-		return false
+	open, err := s.Operator.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
+	i := slices.IndexFunc(open.Items, func(k client.Ticket) bool {
+		return k.Outside != nil && k.Outside.Space == space
 	})
+	if i < 0 {
+		t.Fatalf("no open ticket in %s: %v", space, err)
+	}
+	if _, err := s.Operator.Decide(t.Context(), open.Items[i].ID, "", outcome, "No advertising."); err != nil {
+		t.Fatal(err)
+	}
 }
 
 func sign(secret, body string) string {

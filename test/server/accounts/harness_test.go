@@ -3,9 +3,9 @@ package accounts_test
 import (
 	"crypto/rand"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"regexp"
-	"strings"
 	"testing"
 	"time"
 
@@ -150,13 +150,18 @@ func (s *server) until(what string, holds func() bool) {
 	poll.Until(s.t, what, holds)
 }
 
-// publish creates a post, waits until everybody sees it, and returns its ID.
+// equal compares two values as fmt prints them.
+func (s *server) equal(what string, got, want any) {
+	s.t.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		s.t.Errorf("%s: got %v, want %v", what, got, want)
+	}
+}
+
+// publish creates a post, checks that everybody sees it, and returns its ID.
 func (s *server) publish(u user, title string) string {
 	s.t.Helper()
 	id := s.do(u.token, "POST", "/api/posts", object{"title": title, "body": title}).want(201).Field("id")
-	// A read by ID falls back to the posts service, so it can succeed before the lists have the post.
-	s.until("the feed lists the post", func() bool {
-		return strings.Contains(s.do("", "GET", "/api/feed", nil).Body, id)
-	})
+	s.do("", "GET", "/api/feed", nil).has(id)
 	return id
 }

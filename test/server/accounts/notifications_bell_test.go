@@ -24,11 +24,9 @@ func (f *forum) open(m member, path string, headers ...string) string {
 	return string(must(io.ReadAll(resp.Body)))
 }
 
-func (f *forum) awaitUnread(m member, want int) {
+func (f *forum) wantUnread(m member, want int) {
 	f.t.Helper()
-	poll.Until(f.t, "the unread count is right", func() bool {
-		return must(m.Notices(f.ctx, client.Page{})).Unread == want
-	})
+	f.equal("unread notifications", must(m.Notices(f.ctx, client.Page{})).Unread, want)
 }
 
 func TestBellClears(t *testing.T) {
@@ -44,12 +42,12 @@ func TestBellClears(t *testing.T) {
 	f.notices(f.ann, "reply", "reply")
 
 	f.open(f.ann, "/posts/"+other.String())
-	f.awaitUnread(f.ann, 1)
+	f.wantUnread(f.ann, 1)
 	page := f.open(f.ann, list, "Sec-Fetch-Site", "same-origin")
 	if strings.Contains(page, button) || strings.Count(page, `<li class="new">`) != 1 {
 		t.Errorf("the list must label one entry as new, and have no button:\n%s", page)
 	}
-	f.awaitUnread(f.ann, 0)
+	f.wantUnread(f.ann, 0)
 }
 
 func TestHeldContentNotifiesUntilDecided(t *testing.T) {
@@ -57,19 +55,17 @@ func TestHeldContentNotifiesUntilDecided(t *testing.T) {
 	f := newForum(t)
 	operator := member{Client: f.Operator}
 	f.comment(f.ann, f.post, top, "Before the follow."+held)
-	poll.Until(t, "the ticket is open", func() bool {
-		return len(must(f.Operator.Tickets(f.ctx, client.TicketFilter{}, client.Page{})).Items) == 1
-	})
+	f.equal("tickets", len(must(f.Operator.Tickets(f.ctx, client.TicketFilter{}, client.Page{})).Items), 1)
 	f.skipped.Add(int64(time.Second))
 	f.followSpace(operator, "-")
 	f.followSpace(f.bob, "-")
 	comment := f.comment(f.ann, f.post, top, "After the follow."+held)
-	f.awaitUnread(operator, 1)
+	f.wantUnread(operator, 1)
 	ticket := f.notices(operator, "review")[0].Subject
 	f.contains(f.open(operator, "/dashboard/notices"), "/queue/"+ticket.String(), "A comment is waiting for review")
 	f.notices(f.bob)
 	f.decide(comment, "reject", "No short links.")
-	f.awaitUnread(operator, 0)
+	f.wantUnread(operator, 0)
 	f.notices(operator)
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 )
 
 var top domain.ID // the parent of a top-level comment
@@ -100,9 +99,8 @@ func TestPrivateSpacesAndMutes(t *testing.T) {
 		must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: m.email, Role: "member"}))
 	}
 	must(0, dee.Mute(f.ctx, f.bob.id))
-	poll.Until(t, "the mute has arrived", func() bool {
-		return must(f.Node.Services().Profiles.Mutes(f.ctx, dee.id)).Has(f.bob.id)
-	})
+	f.WaitIdle()
+	f.equal("bob is muted", must(f.Node.Services().Profiles.Mutes(f.ctx, dee.id)).Has(f.bob.id), true)
 	private := f.publishPost(f.in("club", f.bob), "Plans", "For @ann, @cy and @dee.")
 	f.follow(dee, private.ID)
 	f.comment(f.bob, private.ID, top, "More plans.")
@@ -163,7 +161,7 @@ func TestImportsSendNothing(t *testing.T) {
 		{Type: "user", Key: "u", Name: "Old", Email: "old@example.org"},
 		{Type: "comment", Key: "c", Author: "u", PostID: f.post, Text: "Imported, @bob."},
 	}))
-	f.await(f.post, results[1].ID, domain.Approved)
+	f.wantStatus(f.post, results[1].ID, domain.Approved)
 	f.expect()
 	f.notices(f.bob)
 	if u := must(f.Node.Services().Users.User(f.ctx, results[0].ID)); u.Emails.Enabled() != 0 {
@@ -177,8 +175,8 @@ func TestUrgentTicketsReachTheirStaff(t *testing.T) {
 	mod, op, other := f.member("Mia"), f.member("Otto"), f.member("Zoe")
 	must(f.Operator.SetRoles(f.ctx, mod.id, "moderator"))
 	must(f.Operator.SetRoles(f.ctx, op.id, "operator"))
-	f.awaitUser(mod, func(u domain.User) bool { return u.Roles.Moderates() })
-	f.awaitUser(op, func(u domain.User) bool { return u.Roles.Moderates() })
+	f.wantUser(mod, func(u domain.User) bool { return u.Roles.Moderates() })
+	f.wantUser(op, func(u domain.User) bool { return u.Roles.Moderates() })
 	must(f.Operator.CreateSpace(f.ctx, "club", "Club"))
 	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: other.email, Role: "moderator"}))
 

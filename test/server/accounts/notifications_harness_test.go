@@ -81,21 +81,22 @@ func (f *forum) unverified(name string) (member, string) {
 func (f *forum) member(name string) member {
 	m, token := f.unverified(name)
 	must(m.ConfirmVerification(f.ctx, token))
-	f.awaitUser(m, func(u domain.User) bool { return u.Verified })
+	f.wantUser(m, func(u domain.User) bool { return u.Verified })
 	return m
 }
 
-func (f *forum) awaitUser(m member, cond func(domain.User) bool) {
-	poll.Until(f.t, "the read model has the account", func() bool {
-		u, err := f.Node.Services().Query.User(f.ctx, m.id)
-		return err == nil && cond(u)
-	})
+func (f *forum) wantUser(m member, cond func(domain.User) bool) {
+	f.t.Helper()
+	f.WaitIdle()
+	if u, err := f.Node.Services().Query.User(f.ctx, m.id); err != nil || !cond(u) {
+		f.t.Fatalf("the read model has the account %+v: %v", u, err)
+	}
 }
 
 func (f *forum) set(m member, to client.EmailSettings) {
 	must(m.ChangeEmailSettings(f.ctx, to))
 	want := must(f.Node.Services().Users.User(f.ctx, m.id)).Emails
-	f.awaitUser(m, func(u domain.User) bool { return u.Emails == want })
+	f.wantUser(m, func(u domain.User) bool { return u.Emails == want })
 }
 
 func (f *forum) follow(m member, post domain.ID) {
@@ -111,15 +112,22 @@ func (f *forum) in(space string, m member) member {
 	return m
 }
 
-// await waits until the read model has a post or comment in a status.
-func (f *forum) await(post, id domain.ID, want domain.Status) {
+// status returns the status of a post or comment in the read model, once the server is idle.
+func (f *forum) status(post, id domain.ID) domain.Status {
+	f.WaitIdle()
+	page := must(f.Node.Services().Query.Thread(f.ctx, domain.Viewer{Moderates: true}, post,
+		domain.Page{IDs: []domain.ID{id}}))
+	if id == post {
+		return page.Post.Post.Status
+	}
+	return page.Comments[0].Status
+}
+
+func (f *forum) wantStatus(post, id domain.ID, want domain.Status) {
 	f.t.Helper()
-	poll.Until(f.t, "the item is "+want.String(), func() bool {
-		page, err := f.Node.Services().Query.Thread(f.ctx, domain.Viewer{Moderates: true}, post,
-			domain.Page{IDs: []domain.ID{id}})
-		return err == nil && id == post && page.Post.Post.Status == want ||
-			len(page.Comments) == 1 && page.Comments[0].Status == want
-	})
+	if got := f.status(post, id); got != want {
+		f.t.Fatalf("the item is %v, want %v", got, want)
+	}
 }
 
 func statusOf(text string) domain.Status {
@@ -131,34 +139,34 @@ func statusOf(text string) domain.Status {
 
 func (f *forum) publishPost(by member, title, body string) client.Post {
 	p := must(by.CreatePost(f.ctx, "", title, body))
-	f.await(p.ID, p.ID, statusOf(body))
+	f.wantStatus(p.ID, p.ID, statusOf(body))
 	return p
 }
 
-// comment writes a comment, and waits for its decision.
+// comment writes a comment, and checks its status.
 func (f *forum) comment(by member, post, parent domain.ID, text string) domain.ID {
 	f.t.Helper()
 	id := must(by.CreateComment(f.ctx, "", post, parent, text)).ID
-	f.await(post, id, statusOf(text))
+	f.wantStatus(post, id, statusOf(text))
 	return id
 }
 
 func (f *forum) edit(by member, id domain.ID, text string) {
 	f.t.Helper()
-	must(by.Comments(f.ctx, f.post, client.Page{Position: must(by.EditComment(f.ctx, f.post, id, "*", text)).Position}))
-	f.await(f.post, id, statusOf(text))
+	must(by.EditComment(f.ctx, f.post, id, "*", text))
+	f.wantStatus(f.post, id, statusOf(text))
 }
 
 // decide closes the open ticket about an item.
 func (f *forum) decide(subject domain.ID, outcome, note string) {
-	poll.Until(f.t, "the ticket is open", func() bool {
-		for _, t := range must(f.Operator.Tickets(f.ctx, client.TicketFilter{}, client.Page{})).Items {
-			if t.Subject == subject && t.State == domain.TicketOpen {
-				return must(f.Operator.Decide(f.ctx, t.ID, "*", outcome, note)).ID == t.ID
-			}
+	f.t.Helper()
+	for _, t := range must(f.Operator.Tickets(f.ctx, client.TicketFilter{}, client.Page{})).Items {
+		if t.Subject == subject && t.State == domain.TicketOpen {
+			f.equal("the decided ticket", must(f.Operator.Decide(f.ctx, t.ID, "*", outcome, note)).ID, t.ID)
+			return
 		}
-		return false
-	})
+	}
+	f.t.Fatal("the item has no open ticket")
 }
 
 // expect checks the notification emails since the last call, each given as "recipient: first line", and returns them in

@@ -26,12 +26,12 @@ func TestEmailsAndWebhooksHaveNoImages(t *testing.T) {
 	image := must(f.bob.UploadImage(f.ctx, testimage.JPEG(testimage.Photo(1, 640, 480)))).ID
 	id := must(f.bob.CreateCommentWithImages(f.ctx, "", client.NewComment{Post: f.post,
 		Images: []client.AttachmentRef{{ID: image}}})).ID
-	f.await(f.post, id, domain.Held)
+	f.wantStatus(f.post, id, domain.Held)
 	f.decide(id, "approve", "")
-	f.await(f.post, id, domain.Approved)
+	f.wantStatus(f.post, id, domain.Approved)
 	mails := f.expect("ann: Bob replied to you · Bicycles", "bob: Your comment was published")
 	must(f.Operator.BlockImage(f.ctx, client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: image}}))
-	f.await(f.post, id, domain.Rejected)
+	poll.Until(t, "the bulk action removes the comment", func() bool { return f.status(f.post, id) == domain.Rejected })
 	mails = append(mails, f.expect("bob: Your comment was removed")...)
 	f.contains(mails[2].Text, "a copy of an image that a moderator has removed")
 

@@ -14,7 +14,7 @@ func TestMentionsStayWithTheirAccount(t *testing.T) {
 	cy, page := f.member("Cy"), "/posts/"+f.post.String()
 	rename := func(m member, handle string) {
 		must(m.SetHandle(f.ctx, handle))
-		f.awaitUser(m, func(u domain.User) bool { return u.Handle == handle })
+		f.wantUser(m, func(u domain.User) bool { return u.Handle == handle })
 	}
 	id := f.comment(f.ann, f.post, top, "Ask ＠Bob/@cy.")
 	f.expect("bob: Ann mentioned you · Bicycles", "cy: Ann mentioned you · Bicycles")
@@ -25,7 +25,7 @@ func TestMentionsStayWithTheirAccount(t *testing.T) {
 	must(f.Node.Services().Comments.CreateComment(f.ctx, domain.CreateComment{ID: legacy, Post: f.post,
 		Text: "Hello @cy and @bOb", Author: domain.Author{ID: f.ann.id, Name: "Ann"},
 		Mentions: &domain.Mentions{List: []domain.Mention{{User: cy.id}, {User: f.bob.id}}}}))
-	f.await(f.post, legacy, domain.Approved)
+	f.wantStatus(f.post, legacy, domain.Approved)
 	f.expect("bob: Ann mentioned you · Bicycles", "cy: Ann mentioned you · Bicycles")
 	rename(f.bob, "robert")
 	f.contains(f.get(member{}, page), `href="/u/robert">＠Bob</a>`, `href="/u/robert">@bOb</a>`)
@@ -40,6 +40,6 @@ func TestMentionsStayWithTheirAccount(t *testing.T) {
 
 	must(0, cy.SignIn(f.ctx, cy.email, password))
 	must(0, cy.RemoveMe(f.ctx, password))
-	f.awaitUser(cy, func(u domain.User) bool { return u.Removed })
+	f.wantUser(cy, func(u domain.User) bool { return u.Removed })
 	f.equal("a link to a deleted account", strings.Contains(f.get(member{}, page), `href="/u/cy"`), false)
 }

@@ -19,7 +19,7 @@ func TestImportedChangesSendNoEmail(t *testing.T) {
 		reply.Origin = &api.RecordOrigin{Version: api.ExportVersion,
 			ExportedAt: f.now().Add(time.Duration(i) * time.Second)}
 		must(f.Operator.ImportRecords(f.ctx, domain.ID{}, []api.Record{reply}))
-		f.await(f.post, reply.ID, status)
+		f.wantStatus(f.post, reply.ID, status)
 	}
 	f.expect()
 }

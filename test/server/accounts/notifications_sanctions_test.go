@@ -5,6 +5,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/poll"
 )
 
 func TestABanSendsOneEmail(t *testing.T) {
@@ -12,8 +13,9 @@ func TestABanSendsOneEmail(t *testing.T) {
 	f := newForum(t)
 	first, second := f.publishPost(f.bob, "Tires", "Wide ones."), f.publishPost(f.bob, "Saddles", "Soft ones.")
 	await := func(want domain.Status) {
-		f.await(first.ID, first.ID, want)
-		f.await(second.ID, second.ID, want)
+		poll.Until(t, "both posts are "+want.String(), func() bool {
+			return f.status(first.ID, first.ID) == want && f.status(second.ID, second.ID) == want
+		})
 	}
 	ban := must(f.Operator.CreateSanction(f.ctx, "", client.NewSanction{User: f.bob.id, Kind: "ban",
 		Reason: "Too many offers.", RemoveContent: true}))

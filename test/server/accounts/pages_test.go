@@ -62,9 +62,7 @@ func TestSuspendedUsersSeeNoDeadControls(t *testing.T) {
 	ann, bob := s.signUp("ann@example.org"), s.signUp("bob@example.org")
 	post, quiet := s.publish(ann, "Gardens"), s.publish(ann, "Trains")
 	s.do(ann.token, "POST", "/api/posts/"+post+"/comments", object{"text": "Wide tires."}).want(201)
-	s.until("the comment is shown", func() bool {
-		return strings.Contains(s.do("", "GET", "/posts/"+post, nil).Body, "Wide tires.")
-	})
+	s.do("", "GET", "/posts/"+post, nil).has("Wide tires.")
 	s.join("empty", ann)
 	dead := regexp.MustCompile(`href="[^"]*(/new|/edit|\?reply=)|action="/account/name"|Write the first|Be the first`)
 	for u, paths := range map[user][]string{
@@ -87,11 +85,9 @@ func TestDeletedUserIsTranslated(t *testing.T) {
 	ann := s.signUp("ann@example.org")
 	post, own := s.publish(ann, "Gardens"), s.publish(user{token: s.Operator.Token()}, "Trains")
 	s.do(ann.token, "POST", "/api/posts/"+own+"/comments", object{"text": "A reply."}).want(201)
-	s.until("the reply is announced", func() bool {
-		return must(s.Operator.Notices(t.Context(), client.Page{})).Unread == 1
-	})
+	s.equal("unread notifications", must(s.Operator.Notices(t.Context(), client.Page{})).Unread, 1)
 	s.remove(ann)
-	s.until("the name is gone", func() bool { return strings.Contains(s.do("", "GET", "/", nil).Body, "deleted user") })
+	s.do("", "GET", "/", nil).has("deleted user")
 	for _, path := range []string{"/", "/posts/" + post, "/search?q=gardens", "/account", "/dashboard",
 		"/posts/" + own, "/people/" + ann.id,
 		"/people/" + ann.id + "/posts",

@@ -2,7 +2,6 @@ package accounts_test
 
 import (
 	"encoding/json"
-	"fmt"
 	"strings"
 	"testing"
 
@@ -28,7 +27,7 @@ func (s *server) named(name string) user {
 	s.do("", "POST", "/api/users/signup", object{"email": email, "password": password, "name": name,
 		"tokens": true}).want(201).has(`"handle":"` + name + `"`)
 	u := s.signIn(object{"email": email, "password": password})
-	s.until("the profile exists", func() bool { return s.do(u.token, "GET", "/api/profiles/"+name, nil).Status == 200 })
+	s.do(u.token, "GET", "/api/profiles/"+name, nil).want(200)
 	return u
 }
 
@@ -101,11 +100,10 @@ func TestProfileShowsOnlyReadableContent(t *testing.T) {
 	for _, u := range []user{ann, spy} {
 		s.do(u.token, "POST", "/api/posts", object{"title": "Zugzwang", "body": u.email, "space": "chess"}).want(201)
 	}
-	s.until("the content is decided", func() bool {
-		p := s.profile(lurker, "ann")
-		return p.PostCount == 2 && p.CommentCount == 1 && s.profile(lurker, "spy").PostCount == 1 &&
-			strings.Contains(s.do(ann.token, "GET", "/api/users/me/comments", nil).Body, `"held"`)
-	})
+	s.equal("ann's posts", s.profile(lurker, "ann").PostCount, 2)
+	s.equal("ann's comments", s.profile(lurker, "ann").CommentCount, 1)
+	s.equal("the spy's posts", s.profile(lurker, "spy").PostCount, 1)
+	s.do(ann.token, "GET", "/api/users/me/comments", nil).has(`"held"`)
 	s.do(lurker.token, "GET", "/u/ann", nil).want(200).has("Zugzwang", "Moderator of", "!bit.ly")
 	s.do(spy.token, "POST", "/api/spaces/chess/leave", nil)
 
@@ -123,7 +121,7 @@ func TestProfileShowsOnlyReadableContent(t *testing.T) {
 	s.profile(ann, "lurker")
 
 	s.do(ann.token, "DELETE", "/api/posts/"+public, nil, "If-Match", "*")
-	s.until("the comment is gone with its post", func() bool { return s.profile(ann, "ann").CommentCount == 0 })
+	s.equal("comments after the post's deletion", s.profile(ann, "ann").CommentCount, 0)
 }
 
 func TestModeratorBadgeIsCurrent(t *testing.T) {
@@ -134,13 +132,11 @@ func TestModeratorBadgeIsCurrent(t *testing.T) {
 	s.do(ann.token, "POST", "/api/posts", object{"title": "Zugzwang", "body": "?", "space": "chess"}).want(201)
 	expect := func(inDefault, inChess bool) {
 		t.Helper()
-		s.until(fmt.Sprint("the badges are ", inDefault, inChess), func() bool {
-			shows := func(path string, badge bool) bool {
-				body := s.do(ann.token, "GET", path, nil).Body
-				return strings.Contains(body, `"approved"`) && strings.Contains(body, `"moderator":true`) == badge
-			}
-			return shows("/api/feed", inDefault) && shows("/api/feed?space=chess", inChess)
-		})
+		for path, badge := range map[string]bool{"/api/feed": inDefault, "/api/feed?space=chess": inChess} {
+			feed := s.do(ann.token, "GET", path, nil)
+			feed.has(`"approved"`)
+			s.equal("the badge in "+path, strings.Contains(feed.Body, `"moderator":true`), badge)
+		}
 	}
 	expect(false, false)
 	for _, role := range []string{"moderator", "member"} {
@@ -154,15 +150,14 @@ func TestModeratorBadgeIsCurrent(t *testing.T) {
 func TestMutes(t *testing.T) {
 	s := newServer(t)
 	ann, bob := s.named("ann"), s.named("bob")
-	muted := func(want int) func() bool {
-		return func() bool {
-			return len(must(s.Node.Services().Profiles.Mutes(t.Context(), must(domain.ParseID(ann.id))))) == want
-		}
+	mutes := func() int {
+		s.WaitIdle()
+		return len(must(s.Node.Services().Profiles.Mutes(t.Context(), must(domain.ParseID(ann.id)))))
 	}
 	s.do(ann.token, "PUT", "/api/users/me/mutes/"+ann.id, nil).want(409)
 	s.do(ann.token, "PUT", "/api/users/me/mutes/"+bob.id, nil).want(204)
 	s.do(ann.token, "POST", "/account/mutes", "muted=1&next=/u/bob&user="+bob.id).want(303)
-	s.until("bob is muted once", muted(1))
+	s.equal("mutes after muting twice", mutes(), 1)
 	for _, path := range []string{"/api/users/me/mutes", "/api/users/me/export", "/account"} {
 		s.do(ann.token, "GET", path, nil).want(200).has(bob.id)
 		s.do(bob.token, "GET", path, nil).want(200).has("!" + ann.id)
@@ -172,13 +167,13 @@ func TestMutes(t *testing.T) {
 		t.Error("the profile does not show the mute to ann alone")
 	}
 	s.do(ann.token, "DELETE", "/api/users/me/mutes/"+bob.id, nil).want(204)
-	s.until("bob is unmuted", muted(0))
+	s.equal("mutes after unmuting", mutes(), 0)
 	s.do(ann.token, "PUT", "/api/users/me/mutes/"+bob.id, nil).want(204)
-	s.until("bob is muted again", muted(1))
+	s.equal("mutes after muting again", mutes(), 1)
 
 	post := s.publish(ann, "Gardens")
 	s.remove(ann)
-	s.until("the list is erased", muted(0))
+	s.equal("mutes of a deleted account", mutes(), 0)
 	s.do("", "GET", "/api/feed/"+post, nil).want(200).has("!handle")
 	s.do("", "GET", "/u/ann", nil).want(404)
 	s.setHandle(bob, "ann").want(400).has("taken")

@@ -110,14 +110,11 @@ func TestStaffPolicyWithAuthenticatorApp(t *testing.T) {
 func TestStaffPolicyEndsEventStreams(t *testing.T) {
 	s := newServer(t)
 	mod, ann := s.moderator("mod@example.org"), s.signUp("ann@example.org")
-	var stream *http.Response
 	req := must(http.NewRequestWithContext(t.Context(), "GET", s.URL+"/api/events", nil))
 	req.Header.Set("Authorization", "Bearer "+mod.token)
-	s.until("the stream is open", func() bool { // the role change closes streams until its event has arrived
-		stream = must(http.DefaultClient.Do(req))
-		t.Cleanup(func() { stream.Body.Close() })
-		return stream.StatusCode == 200
-	})
+	stream := must(http.DefaultClient.Do(req))
+	t.Cleanup(func() { stream.Body.Close() })
+	s.equal("the stream's status", stream.StatusCode, 200)
 	s.requireStaffMFA()
 	s.do(ann.token, "POST", "/api/tickets", object{"kind": "support", "text": "Please help."}).want(201)
 	if heard := string(must(io.ReadAll(stream.Body))); !strings.Contains(heard, `"reason":"roles"`) ||

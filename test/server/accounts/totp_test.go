@@ -167,6 +167,7 @@ func TestCodesWorkOnce(t *testing.T) {
 	for _, code := range []string{s.nextCode(e), strings.ToUpper(e.recovery[0])} {
 		var accepted atomic.Int32
 		var all sync.WaitGroup
+		enable := s.DisableBarrier()
 		for range 3 {
 			all.Go(func() {
 				if s.token(e, code).Status == 200 {
@@ -177,6 +178,7 @@ func TestCodesWorkOnce(t *testing.T) {
 		if all.Wait(); accepted.Load() != 1 {
 			t.Errorf("%s was accepted %d times", code, accepted.Load())
 		}
+		enable()
 	}
 	s.emailed(e.email, "One of your recovery codes was used")
 

@@ -55,11 +55,8 @@ func TestExportHasOwnTicketTexts(t *testing.T) {
 	notes := "/api/tickets/" + help + "/notes"
 	s.do(s.Operator.Token(), "POST", notes, object{"text": "Internal note"})
 	s.do(cy.token, "POST", notes, object{"text": "Cy adds", "visible": true})
-	var export string
-	s.until("the tickets are listed", func() bool {
-		export = s.do(cy.token, "GET", "/api/users/me/export", nil).want(200).Body
-		return strings.Count(export, `"state":"open"`) == 3
-	})
+	export := s.do(cy.token, "GET", "/api/users/me/export", nil).want(200).Body
+	s.equal("open tickets", strings.Count(export, `"state":"open"`), 3)
 	for text, want := range map[string]bool{"Cy on the post": true, "Cy on the person": true, "Cy asks": true,
 		"Cy adds": true, "Bob on": false, "Internal note": false} {
 		if strings.Contains(export, text) != want {
@@ -74,17 +71,11 @@ func TestUnreadCountMatchesList(t *testing.T) {
 	s.join("chess", ann, bob)
 	private := s.do(ann.token, "POST", "/api/posts", object{"title": "Openings", "body": "Which?", "space": "chess"})
 	post := private.want(201).Field("id")
-	s.until("the post is published", func() bool {
-		return s.do(bob.token, "GET", "/api/feed/"+post,
-			nil).Status == 200
-	})
+	s.do(bob.token, "GET", "/api/feed/"+post, nil).want(200)
 	c := must(client.New(s.URL, client.Options{Token: ann.token}))
 	for i, post := range []string{s.publish(ann, "Gardens"), post} {
 		s.do(bob.token, "POST", "/api/posts/"+post+"/comments", object{"text": "About " + post}).want(201)
-		s.until("the reply is counted", func() bool {
-			return must(c.Notices(t.Context(),
-				client.Page{})).Unread == i+1
-		})
+		s.equal("unread notifications", must(c.Notices(t.Context(), client.Page{})).Unread, i+1)
 	}
 	must(0, c.LeaveSpace(t.Context(), "chess"))
 	if got := must(c.Notices(t.Context(), client.Page{Limit: 1})); got.Unread != 1 || len(got.Items) != 1 {

@@ -7,7 +7,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/widgetauth"
 )
 
@@ -27,13 +26,13 @@ func TestGuestStartsAThreadFromTheSite(t *testing.T) {
 	s.equal("a comment from the site", post(guest, blog, "comments", comment).Status, 201)
 
 	var thread client.EmbedThread
-	poll.Until(t, "the guest sees the held comment without a preflight", func() bool {
-		r := s.request(s.visitor, "POST", "/api/embed/thread?space=blog&url="+url.QueryEscape(blog+"/a"),
-			"access_token="+tokens.AccessToken, "Origin", blog)
-		s.equal(r.Body, r.Header.Values("Access-Control-Allow-Origin"), []string{blog})
-		must(0, json.Unmarshal([]byte(r.Body), &thread))
-		return len(thread.Rows) == 1 && thread.Rows[0].Comment.Status == domain.Held
-	})
+	r := s.request(s.visitor, "POST", "/api/embed/thread?space=blog&url="+url.QueryEscape(blog+"/a"),
+		"access_token="+tokens.AccessToken, "Origin", blog)
+	s.equal(r.Body, r.Header.Values("Access-Control-Allow-Origin"), []string{blog})
+	must(0, json.Unmarshal([]byte(r.Body), &thread))
+	if len(thread.Rows) != 1 || thread.Rows[0].Comment.Status != domain.Held {
+		t.Fatalf("the guest does not see the held comment without a preflight: %s", r.Body)
+	}
 	s.equal("a guest's title", must(s.visitor.Post(s.ctx, thread.Thread.ID)).Title, "blog.example")
 	s.shows(at("/a"))
 }

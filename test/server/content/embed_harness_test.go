@@ -9,7 +9,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 	"ticketing/test/testutil/widgetauth"
 )
@@ -61,21 +60,22 @@ func (s *embedSite) comment(by *client.Client, page client.EmbedPage, text strin
 func (s *embedSite) send(by *client.Client, in client.NewEmbedComment) (m client.Comment) {
 	s.t.Helper()
 	id := must(by.CommentOnPage(s.ctx, in)).ID
-	poll.Until(s.t, "the comment is decided", func() bool {
-		thread, published := s.thread(by, in.EmbedPage), 0
-		for _, row := range thread.Rows {
-			if row.Comment == nil {
-				continue
-			}
-			if row.Comment.ID == id {
-				m = *row.Comment
-			}
-			if row.Comment.Status == domain.Approved {
-				published++
-			}
+	thread, published := s.thread(by, in.EmbedPage), 0
+	for _, row := range thread.Rows {
+		if row.Comment == nil {
+			continue
 		}
-		return m.Status > domain.Pending && thread.Thread.CommentCount == published
-	})
+		if row.Comment.ID == id {
+			m = *row.Comment
+		}
+		if row.Comment.Status == domain.Approved {
+			published++
+		}
+	}
+	if m.Status <= domain.Pending {
+		s.t.Fatalf("the thread lacks the decided comment: %+v", m)
+	}
+	s.equal("the comment count", thread.Thread.CommentCount, published)
 	return m
 }
 
@@ -98,9 +98,7 @@ func (s *embedSite) texts(page client.EmbedPage) (texts []string) {
 
 func (s *embedSite) shows(page client.EmbedPage, want ...string) {
 	s.t.Helper()
-	poll.Until(s.t, fmt.Sprintf("%+v shows %q", page, want), func() bool {
-		return fmt.Sprint(s.texts(page)) == fmt.Sprint(want)
-	})
+	s.equal(fmt.Sprintf("the comments on %+v", page), s.texts(page), want)
 }
 
 // request sends a form, and follows no redirect. headers are pairs of names and values.

@@ -110,8 +110,7 @@ func (s *embedSite) undo(id domain.ID) {
 		func() bool { return must(s.operator.ImportByID(s.ctx, id)).State == domain.ImportUndone })
 }
 
-func (s *embedSite) awaitCount(page client.EmbedPage, want int) {
+func (s *embedSite) wantCount(page client.EmbedPage, want int) {
 	s.t.Helper()
-	poll.Until(s.t, fmt.Sprintf("%+v has %d comments", page, want),
-		func() bool { return must(s.visitor.EmbedCounts(s.ctx, page))[0] == want })
+	s.equal(fmt.Sprintf("the count of %+v", page), must(s.visitor.EmbedCounts(s.ctx, page))[0], want)
 }

@@ -10,7 +10,6 @@ import (
 	"ticketing/internal/importer/upload"
 	"ticketing/internal/pageurl"
 	"ticketing/test/testutil/pagevectors"
-	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/widgetauth"
 )
 
@@ -73,17 +72,17 @@ func keepsThreadsClosed(s *embedSite, ada *client.Client, format string) {
 	s.equal("locked threads", first.Locked, 0)
 	o.IgnoreClosed = false
 	s.previewAndImport(format, file, o, "merged 0, locked 2")
-	s.awaitClosed(ada, at(dir+"/a"))
-	s.awaitClosed(ada, at(dir+"/c"))
+	s.wantClosed(ada, at(dir+"/a"))
+	s.wantClosed(ada, at(dir+"/c"))
 	s.equal("an open thread", s.thread(ada, at(dir+"/b")).Closed, "")
 
 	must(s.operator.UnlockPost(s.ctx, s.thread(ada, at(dir+"/a")).Thread.ID))
 	s.previewAndImport(format, file, o, "merged 0, locked 0")
 }
 
-func (s *embedSite) awaitClosed(member *client.Client, page client.EmbedPage) {
+func (s *embedSite) wantClosed(member *client.Client, page client.EmbedPage) {
 	s.t.Helper()
-	poll.Until(s.t, page.URL+" is closed", func() bool { return s.thread(member, page).Closed != "" })
+	s.equal(page.URL+" is closed", s.thread(member, page).Closed != "", true)
 	s.equal("a comment on "+page.URL,
 		statusOf(member.CommentOnPage(s.ctx, client.NewEmbedComment{EmbedPage: page, Text: "Hello"})), 403)
 }
@@ -97,14 +96,14 @@ func keepsEmptyPagesClosed(s *embedSite, ada *client.Client) {
 			sourceThread{blog + dir + "/a?ref=x", "", "", true}, sourceThread{blog + dir + "/a", "", "one", false},
 		), upload.Options{Source: dir}, "merged 0, locked 1")
 		s.equal("posts", []any{summary.Posts, summary.Skipped}, "[{2 0 0} map[pages without comments:3]]")
-		s.awaitClosed(ada, at(dir))
+		s.wantClosed(ada, at(dir))
 		s.shows(at(dir+"/a"), "one")
 		s.equal("a page with a closed duplicate", s.thread(ada, at(dir+"/a")).Closed, "")
 		for _, topic := range must(s.visitor.Topics(s.ctx, client.Page{Limit: 100})).Items {
 			s.equal("an empty page is listed", strings.Contains(fmt.Sprint(topic), "Unlisted"), false)
 		}
 		s.undo(summary.Import)
-		poll.Until(s.t, "the undo reopens the page", func() bool { return s.thread(ada, at(dir)).Closed == "" })
+		s.equal("closed after the undo", s.thread(ada, at(dir)).Closed, "")
 	}
 }
 
@@ -134,11 +133,11 @@ func undoKeepsMergedComments(s *embedSite, ada *client.Client) {
 		ParentID: s.thread(ada, at("/visited")).Rows[1].Comment.ID})
 
 	s.undo(first.Import)
-	s.awaitCount(at("/visited"), 2)
+	s.wantCount(at("/visited"), 2)
 	s.shows(at("/new"), "Another source")
 	s.undo(second.Import)
 	again := s.importFile("csv", file, upload.Options{Source: "first"})
-	s.awaitCount(at("/visited"), 4)
+	s.wantCount(at("/visited"), 4)
 	s.shows(at("/new"), "three", "four")
 	s.undo(again.Import)
 	s.shows(at("/new"))
@@ -230,7 +229,7 @@ func importsEverySpelling(s *embedSite, _ *client.Client) {
 		summary := s.importFile(format, exportOf(format, threads...), upload.Options{Source: "vectors"})
 		s.equal(format+": threads without a page", summary.UnshownThreads, "[]")
 		for _, spellings := range pages {
-			s.awaitCount(client.EmbedPage{URL: spellings[0]}, (i+1)*len(spellings))
+			s.wantCount(client.EmbedPage{URL: spellings[0]}, (i+1)*len(spellings))
 		}
 	}
 }

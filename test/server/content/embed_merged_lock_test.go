@@ -5,7 +5,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 )
 
 func TestLocksSurviveAnImport(t *testing.T) {
@@ -16,7 +15,7 @@ func TestLocksSurviveAnImport(t *testing.T) {
 		results := must(s.operator.Import(s.ctx, []client.Row{{Type: "user", Key: "u", Name: "Old"},
 			{Type: "post", Key: path, Author: "u", Title: "Archive", Link: blog + path, Status: "approved"},
 			{Type: "comment", Key: path + "c", Post: path, Author: "u", Text: "From the archive", Status: "approved"}}))
-		poll.Until(t, "the import is merged", func() bool { return len(s.texts(at(path))) == 2 })
+		s.equal("comments after the import", len(s.texts(at(path))), 2)
 		return results[1].ID
 	}
 	write := func(path string, parent domain.ID) int {
@@ -32,9 +31,7 @@ func TestLocksSurviveAnImport(t *testing.T) {
 	s.equal("comments afterwards", []int{write("/locked", domain.ID{}), write("/locked", first.ID)}, "[0 0]")
 
 	topic := must(s.operator.CreatePost(s.ctx, "", "A question", "About the <article>")).ID
-	poll.Until(t, "the topic is merged", func() bool {
-		return statusOf(s.operator.MergeThread(s.ctx, topic, imported)) == 0
-	})
+	must(s.operator.MergeThread(s.ctx, topic, imported))
 	merged := s.thread(s.visitor, at("/locked")).MergedPosts
 	s.equal("opening posts", []any{len(merged), merged[0].HTML}, "[1 <p>About the &lt;article&gt;</p>]")
 

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"ticketing/client"
-	"ticketing/test/testutil/poll"
 )
 
 func TestMutedViewerGetsTheAppealLink(t *testing.T) {
@@ -15,7 +14,7 @@ func TestMutedViewerGetsTheAppealLink(t *testing.T) {
 	s.equal("the link before the mute", before.SanctionURL, "")
 	mute := must(s.operator.CreateSanction(s.ctx, "blog",
 		client.NewSanction{User: before.Author.ID, Kind: "mute", Reason: "Insults."}))
-	poll.Until(t, "the mute shows", func() bool { return s.thread(ada, page).Closed != "" })
+	s.equal("the mute shows", s.thread(ada, page).Closed != "", true)
 	path := "/sanctions/" + mute.ID.String()
 	s.equal("the link", s.thread(ada, page).Viewer.SanctionURL, s.URL+path)
 	s.contains(s.request(ada, "GET", path, "").Body, "Insults.", path+"/appeal")

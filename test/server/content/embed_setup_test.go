@@ -61,8 +61,7 @@ func TestSetupAttachesEarlierImports(t *testing.T) {
 		must(s.Operator.CreateComment(s.ctx, "", id, domain.ID{}, fmt.Sprint("Old comment ", i)))
 	}
 	must(s.Operator.CreatePost(s.ctx, "", "Not imported", "https://old.example/b"))
-	poll.Until(t, "the threads are listed",
-		func() bool { return len(must(s.Operator.Feed(s.ctx, client.Page{})).Items) == 5 })
+	s.equal("listed threads", len(must(s.Operator.Feed(s.ctx, client.Page{})).Items), 5)
 
 	setup := s.request(s.operator, "POST", "/admin/embed", "site=https://old.example").Header.Get("Location")
 	s.equal("the space", setup, "/admin/embed?space=-")

@@ -9,7 +9,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/widgetauth"
 )
 
@@ -27,6 +26,7 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 	}
 	made := make([]client.Comment, 8)
 	var wg sync.WaitGroup
+	enable := s.DisableBarrier()
 	for i := range made {
 		wg.Go(func() {
 			made[i] = must(ada.CommentOnPage(s.ctx,
@@ -35,14 +35,14 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 		})
 	}
 	wg.Wait()
+	enable()
 	for _, m := range made {
 		s.equal("the thread of a concurrent comment", m.PostID, made[0].PostID)
 	}
-	var posts []client.Post
-	poll.Until(t, "the thread is listed", func() bool {
-		posts = must(s.operator.Feed(s.ctx, client.Page{})).Items
-		return len(posts) > 0
-	})
+	posts := must(s.operator.Feed(s.ctx, client.Page{})).Items
+	if len(posts) == 0 {
+		t.Fatal("the thread is not listed")
+	}
 	s.equal("threads", []any{len(posts), posts[0].Title, posts[0].Author.Name}, []any{1, "Hello", "blog.example"})
 	s.equal("the commenter deleting it", statusOf(ada.DeletePost(s.ctx, posts[0].ID, "*")), 403)
 
@@ -56,7 +56,7 @@ func TestFirstCommentCreatesOneThread(t *testing.T) {
 		}
 	}
 	must(s.operator.RemovePost(s.ctx, posts[0].ID, "*", "Off topic."))
-	poll.Until(t, "the removed thread is closed", func() bool { return s.thread(ada, page).Closed != "" })
+	s.equal("the removed thread is closed", s.thread(ada, page).Closed != "", true)
 	s.equal("a comment there", statusOf(ada.CommentOnPage(s.ctx, client.NewEmbedComment{EmbedPage: page, Text: "Hi"})),
 		403)
 }
@@ -108,11 +108,9 @@ func TestLaterCommentCompletesTheTitle(t *testing.T) {
 		post := must(s.Node.Services().Posts.Post(s.ctx, m.PostID))
 		s.equal(fmt.Sprint("step ", i), []any{post.Title, post.Visible(), post.EditedAt.IsZero()},
 			[]any{step.want, true, true})
-		poll.Until(t, "the thread is listed", func() bool { return s.thread(s.visitor, at(step.path)).Thread != nil })
+		s.equal("the thread is listed", s.thread(s.visitor, at(step.path)).Thread != nil, true)
 	}
-	poll.Until(t, "lists have the title", func() bool {
-		return strings.Contains(fmt.Sprint(must(s.visitor.Topics(s.ctx, client.Page{})).Items), "Compost")
-	})
+	s.contains(fmt.Sprint(must(s.visitor.Topics(s.ctx, client.Page{})).Items), "Compost")
 }
 
 func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
@@ -142,7 +140,8 @@ func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
 		"public, max-age=60")
 
 	appealIs := func(want string) {
-		poll.Until(t, "the appeal is "+want, func() bool { return s.thread(ada, page).Rows[2].Appeal == want })
+		t.Helper()
+		s.equal("the appeal", s.thread(ada, page).Rows[2].Appeal, want)
 	}
 	must(s.operator.RemoveComment(s.ctx, held.PostID, held.ID, "*", "Spam."))
 	appealIs("available")
@@ -151,7 +150,7 @@ func TestThreadShowsEachViewerTheirOwn(t *testing.T) {
 	s.equal(appeal.Body, appeal.Status, 201)
 	appealIs("open")
 	must(s.operator.LockPost(s.ctx, shown.PostID))
-	poll.Until(t, "the lock shows", func() bool { return s.thread(ada, page).Closed != "" })
+	s.equal("the lock shows", s.thread(ada, page).Closed != "", true)
 
 	must(s.Operator.ChangeSpace(s.ctx, "blog", domain.SpaceChange{Public: new(false)}))
 	for _, route := range []string{"thread", "counts", "fragment"} {

@@ -43,7 +43,7 @@ func (c *community) movedTo(s *exportSite) *community {
 
 func (c *community) post(by *client.Client, title string) domain.ID {
 	id := must(by.CreatePost(c.ctx, "", title, "A thread called "+title)).ID
-	c.until("the post", func() bool { return must(by.Post(c.ctx, id)).Status == domain.Approved })
+	c.equal("the post's status", must(by.Post(c.ctx, id)).Status, domain.Approved)
 	return id
 }
 
@@ -63,12 +63,12 @@ func (c *community) person(name string) client.Person {
 	return must(c.Operator.Person(c.ctx, c.id(name)))
 }
 
-// remove takes a comment down as a violation of the policy "rudeness", and waits for the strike.
+// remove takes a comment down as a violation of the policy "rudeness", and checks the strike.
 func (c *community) remove(id domain.ID) {
 	author := c.comment(id).Author.ID
 	before := c.points(author)
 	must(c.op.RemoveComment(c.ctx, c.thread, id, "*", "Be kind."))
-	c.until("the strike", func() bool { return c.points(author) > before })
+	c.equal("the removal is a strike", c.points(author) > before, true)
 }
 
 func (c *community) points(user domain.ID) (points int) {

@@ -1,6 +1,7 @@
 package content_test
 
 import (
+	"slices"
 	"testing"
 
 	"ticketing/client"
@@ -16,15 +17,17 @@ func TestHeldContentOfADeletedAccountGetsNoTicket(t *testing.T) {
 	}
 	must(ann.CreatePost(from.ctx, "", "A link", "There is more at bit.ly/abc"))
 	kept := must(bob.CreatePost(from.ctx, "", "Another link", "See bit.ly/def for the rest"))
-	from.until("both are held", func() bool { return len(open(from)) == 2 })
+	from.equal("open tickets", len(open(from)), 2)
 	must(0, ann.RemoveMe(from.ctx, password))
 
 	to.restore(from.export(from.Operator, ""), nil)
 	// The server has one shard, so this post's ticket comes after those of the import.
 	last := must(to.signUp("Cyd").CreatePost(to.ctx, "", "A third link", "It is all at bit.ly/ghi"))
-	to.until("only the living authors have tickets", func() bool {
-		all := open(to)
-		return len(all) == 2 && (all[0].Subject == kept.ID && all[1].Subject == last.ID ||
-			all[0].Subject == last.ID && all[1].Subject == kept.ID)
-	})
+	var subjects []domain.ID
+	for _, ticket := range open(to) {
+		subjects = append(subjects, ticket.Subject)
+	}
+	if len(subjects) != 2 || !slices.Contains(subjects, kept.ID) || !slices.Contains(subjects, last.ID) {
+		t.Errorf("tickets about %v, want only %v and %v", subjects, kept.ID, last.ID)
+	}
 }

@@ -14,22 +14,22 @@ func TestExportKeepsTheGroundsOfAutomatedDecisions(t *testing.T) {
 	from := newExportSite(t)
 	ann := from.signUp("Ann")
 	id := must(ann.CreatePost(from.ctx, "", "Touring", "Which bicycle?")).ID
-	await := func(status domain.Status) {
-		from.until("the decision", func() bool { return must(ann.Post(from.ctx, id)).Status == status })
+	wantStatus := func(status domain.Status) {
+		t.Helper()
+		from.equal("the post's status", must(ann.Post(from.ctx, id)).Status, status)
 	}
-	await(domain.Approved)
+	wantStatus(domain.Approved)
 	must(from.Operator.StartBulkAction(from.ctx, client.NewBulkAction{Action: domain.BulkRemove,
 		InvestigationFilter: client.InvestigationFilter{Words: "bicycle"}}))
-	await(domain.Rejected)
+	wantStatus(domain.Rejected)
 
 	for _, ground := range []string{`"bulk":true`, `"unseen":true`} {
 		to := newExportSite(t)
 		to.restore(strings.Replace(from.export(from.Operator, ""), `"bulk":true`, ground, 1), nil)
-		var decisions []domain.Decision
-		to.until("the history is imported", func() bool {
-			decisions, _ = to.Operator.Decisions(to.ctx, id)
-			return len(decisions) == 2
-		})
+		decisions := must(to.Operator.Decisions(to.ctx, id))
+		if len(decisions) != 2 {
+			t.Fatalf("%d decisions were imported, want 2", len(decisions))
+		}
 		statement := must(to.Operator.Statement(to.ctx, decisions[1].ID))
 		if !statement.AutomatedDecision {
 			t.Errorf("with %s, the statement says: %s", ground, statement.Text.Automation)

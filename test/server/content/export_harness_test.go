@@ -3,6 +3,7 @@ package content_test
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"io"
 	"regexp"
 	"slices"
@@ -44,6 +45,14 @@ func (s *exportSite) until(what string, done func() bool) {
 	poll.Until(s.t, what, done)
 }
 
+// equal compares two values as fmt prints them.
+func (s *exportSite) equal(what string, got, want any) {
+	s.t.Helper()
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		s.t.Errorf("%s: got %v, want %v", what, got, want)
+	}
+}
+
 // in returns a user's client for a space.
 func (s *exportSite) in(space string, c *client.Client) *client.Client {
 	return must(client.New(s.URL, client.Options{Token: c.Token(), Space: space}))
@@ -81,12 +90,10 @@ func (s *exportSite) restore(text string, space *string) (created int) {
 	return created
 }
 
-// decided waits for the rules' decision about a comment.
+// decided returns a comment with the rules' decision.
 func (s *exportSite) decided(by *client.Client, c client.Comment) client.Comment {
-	s.until("the decision", func() bool {
-		c = must(by.Comment(s.ctx, c.PostID, c.ID))
-		return c.Status != domain.Pending
-	})
+	c = must(by.Comment(s.ctx, c.PostID, c.ID))
+	s.equal("the comment is decided", c.Status != domain.Pending, true)
 	return c
 }
 
@@ -118,14 +125,11 @@ func (s *exportSite) fillBlog() (ann *client.Client, thread domain.ID) {
 	must(ann.PinPost(s.ctx, thread))
 	must(ann.LockPost(s.ctx, thread))
 	for id, want := range map[domain.ID]int{removed.ID: 2, thread: 1, other.PostID: 1} {
-		s.until("all decisions", func() bool { return len(must(op.Decisions(s.ctx, id))) == want })
+		s.equal("decisions", len(must(op.Decisions(s.ctx, id))), want)
 	}
-	// A decision reaches its post or comment asynchronously.
-	s.until("the decisions are applied", func() bool {
-		return must(op.Comment(s.ctx, thread, removed.ID)).Status == domain.Rejected &&
-			must(op.Post(s.ctx, thread)).Status == domain.Approved &&
-			must(op.Post(s.ctx, other.PostID)).Status == domain.Approved
-	})
+	s.equal("the removed comment", must(op.Comment(s.ctx, thread, removed.ID)).Status, domain.Rejected)
+	s.equal("the thread", must(op.Post(s.ctx, thread)).Status, domain.Approved)
+	s.equal("the other thread", must(op.Post(s.ctx, other.PostID)).Status, domain.Approved)
 	return ann, thread
 }
 

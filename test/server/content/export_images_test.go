@@ -45,29 +45,27 @@ func newGallery(t *testing.T) *gallery {
 	must(g.Operator.ChangeSite(g.ctx, client.AnyVersion, client.SiteChange{ImageUploads: new(true)}))
 	g.bob = g.signUp("Bob")
 	post := must(g.Operator.CreatePostWithImages(g.ctx, "", "Gardens", "", g.upload(g.Operator, 1))).ID
-	g.until("the post", func() bool { return must(g.Operator.Post(g.ctx, post)).Status == domain.Approved })
+	g.equal("the post's status", must(g.Operator.Post(g.ctx, post)).Status, domain.Approved)
 	g.comment = g.decided(g.bob, must(g.bob.CreateCommentWithImages(g.ctx, "",
 		client.NewComment{Post: post, Images: []client.AttachmentRef{g.upload(g.bob, 2)}})))
-	g.until("the ticket", func() bool { return len(openTickets(g.exportSite)) == 1 })
+	g.equal("open tickets", len(openTickets(g.exportSite)), 1)
 	must(g.Operator.Decide(g.ctx, openTickets(g.exportSite)[0].ID, "*", domain.OutcomeApprove, ""))
-	g.until("the approval", func() bool {
-		g.comment = must(g.bob.Comment(g.ctx, post, g.comment.ID))
-		return g.comment.Status == domain.Approved
-	})
+	g.comment = must(g.bob.Comment(g.ctx, post, g.comment.ID))
+	g.equal("the comment's status", g.comment.Status, domain.Approved)
 	g.decided(g.Operator, must(g.Operator.CreateComment(g.ctx, "", post, g.comment.ID, "What a fine fern.")))
 	g.setPicture(g.comment.Author.ID, 3)
 	return g
 }
 
-// addHeldImage edits the comment, which a newcomer's image holds for review, and waits until the read model has that.
+// addHeldImage edits the comment, which a newcomer's image holds for review, and checks that the read model has that.
 func (g *gallery) addHeldImage(seed uint64) {
 	kept := client.AttachmentRef{ID: g.comment.Images.All()[0].ID, Alt: "A fern"}
 	g.comment = g.decided(g.bob, must(g.bob.SetCommentImages(g.ctx, g.comment.PostID, g.comment.ID, g.comment.ETag, kept,
 		g.upload(g.bob, seed))))
-	g.until("the edit is listed", func() bool {
-		return slices.ContainsFunc(must(g.bob.MyComments(g.ctx, domain.Held, client.Page{})).Items,
-			func(c client.Comment) bool { return c.ID == g.comment.ID && c.Version >= g.comment.Version })
-	})
+	held := must(g.bob.MyComments(g.ctx, domain.Held, client.Page{})).Items
+	g.equal("the edit is listed", slices.ContainsFunc(held, func(c client.Comment) bool {
+		return c.ID == g.comment.ID && c.Version >= g.comment.Version
+	}), true)
 }
 
 // photosIn returns the uploads of an export by the seed of their photo, and checks that each has its file once.

@@ -285,18 +285,15 @@ func TestFinalMoveAfterTrial(t *testing.T) {
 	}
 }
 
-// decide closes the ticket about a held comment, and waits until the comment has its status.
+// decide closes the ticket about a held comment, and checks that the comment is no longer held.
 func (c *community) decide(comment domain.ID, outcome string) {
-	c.until("the ticket", func() bool {
-		for _, ticket := range openTickets(c.exportSite) {
-			if ticket.Subject == comment {
-				must(c.op.Decide(c.ctx, ticket.ID, "*", outcome, ""))
-				return true
-			}
-		}
-		return false
-	})
-	c.until("the decision", func() bool { return c.comment(comment).Status != domain.Held })
+	open := openTickets(c.exportSite)
+	i := slices.IndexFunc(open, func(t client.Ticket) bool { return t.Subject == comment })
+	if i < 0 {
+		c.t.Fatal("the comment has no open ticket")
+	}
+	must(c.op.Decide(c.ctx, open[i].ID, "*", outcome, ""))
+	c.equal("the comment is decided", c.comment(comment).Status != domain.Held, true)
 }
 
 // Release bfddd1e7 wrote both files, before and after it removed one comment and deleted another.

@@ -13,7 +13,7 @@ func TestImportFindsAMovedThread(t *testing.T) {
 	s := newExportSite(t)
 	ann := s.signUp("Ann")
 	post := must(ann.CreatePost(s.ctx, "", "Touring", "Which bicycle?"))
-	s.until("the post is published", func() bool { _, err := s.Client("", "").Post(s.ctx, post.ID); return err == nil })
+	must(s.Client("", "").Post(s.ctx, post.ID))
 	s.decided(ann, must(ann.CreateComment(s.ctx, "", post.ID, domain.ID{}, "A steel one")))
 	file := s.export(s.Operator, "")
 	must(s.Operator.CreateSpace(s.ctx, "staff", "Staff"))
@@ -35,12 +35,9 @@ func TestExportKeepsBios(t *testing.T) {
 	from, to := newExportSite(t), newExportSite(t)
 	ann := from.signUp("Ann")
 	must(ann.SetBio(from.ctx, "I ride a steel bicycle."))
-	from.until("the export has the bio", func() bool { return strings.Contains(from.export(from.Operator, ""), "steel") })
+	from.equal("the export has the bio", strings.Contains(from.export(from.Operator, ""), "steel"), true)
 
 	to.restore(from.export(from.Operator, ""), nil)
-	to.until("the profile has the bio", func() bool {
-		profile, _ := to.Operator.Profile(to.ctx, "the-ann")
-		return profile.Bio == "I ride a steel bicycle."
-	})
+	to.equal("the bio", must(to.Operator.Profile(to.ctx, "the-ann")).Bio, "I ride a steel bicycle.")
 	wantText(t, from.page("/api/export?version=1"), false, "steel")
 }

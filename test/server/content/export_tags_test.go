@@ -11,13 +11,14 @@ func TestExportKeepsTags(t *testing.T) {
 	from, to := newExportSite(t), newExportSite(t)
 	ann := from.signUp("Ann")
 	id := must(ann.CreateTaggedPost(from.ctx, "", "Touring", "Which bicycle?", "help")).ID
-	await := func(status domain.Status) {
-		from.until("the decision", func() bool { return must(ann.Post(from.ctx, id)).Status == status })
+	wantStatus := func(status domain.Status) {
+		t.Helper()
+		from.equal("the post's status", must(ann.Post(from.ctx, id)).Status, status)
 	}
-	await(domain.Approved)
+	wantStatus(domain.Approved)
 	from.Do(t, ann.Token(), "PATCH", "/api/posts/"+id.String(), `{"body":"`+heldText+`","tags":["links"]}`,
 		"If-Match", "*")
-	await(domain.Held)
+	wantStatus(domain.Held)
 
 	to.restore(from.export(from.Operator, ""), nil)
 	held, published := must(to.Operator.Post(to.ctx, id)), must(to.Client("", "").Post(to.ctx, id))

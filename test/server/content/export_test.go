@@ -51,11 +51,11 @@ func TestRoundTrip(t *testing.T) {
 		to.wantExport("blog", export)
 		wantThread(t, to, "blog")
 		must(to.Operator.Post(to.ctx, thread)) // links to the thread keep working
-		to.until("tickets for the held comments", func() bool { return len(openTickets(to)) == 2 })
+		to.equal("tickets for the held comments", len(openTickets(to)), 2)
 		for _, ticket := range openTickets(to) {
 			must(to.Operator.Decide(to.ctx, ticket.ID, "*", domain.OutcomeApprove, ""))
 		}
-		to.until("their approval", func() bool { return !strings.Contains(fmt.Sprint(statuses(to)), "held") })
+		to.equal("held after the approvals", strings.Contains(fmt.Sprint(statuses(to)), "held"), false)
 		if to.restore(export, nil); statuses(to)["approved"] != 5 {
 			t.Errorf("an import overrode moderators: %v", statuses(to))
 		}
@@ -232,7 +232,7 @@ func wantNothingInherited(t *testing.T, s *exportSite, kept domain.ID) {
 	if lockdown := must(op.Lockdown(s.ctx)); lockdown.Active {
 		t.Errorf("%+v", lockdown)
 	}
-	s.until("the default space's ticket", func() bool { return len(openTickets(s)) == 1 })
+	s.equal("the default space's tickets", len(openTickets(s)), 1)
 	if len(must(s.Operator.Decisions(s.ctx, kept))) != 1 {
 		t.Error("another space lost a decision")
 	}

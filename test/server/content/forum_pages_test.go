@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -33,24 +32,16 @@ func (f forumPages) member(name string) *client.Client {
 	return f.Member(f.t, name, "").Client
 }
 
-// await returns a page once it has all of the texts.
-func (f forumPages) await(token, path string, texts ...string) string {
+// shows returns a page, which must have all of the texts.
+func (f forumPages) shows(token, path string, texts ...string) string {
 	f.t.Helper()
-	for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(2*time.Minute); ; <-tick {
-		_, body := page(f.t, token, "GET", f.URL+path)
-		missing := ""
-		for _, text := range texts {
-			if !strings.Contains(body, text) {
-				missing = text
-			}
-		}
-		if missing == "" {
-			return body
-		}
-		if time.Now().After(end) {
-			f.t.Fatalf("%s lacks %q:\n%s", path, missing, body)
+	_, body := page(f.t, token, "GET", f.URL+path)
+	for _, text := range texts {
+		if !strings.Contains(body, text) {
+			f.t.Fatalf("%s lacks %q:\n%s", path, text, body)
 		}
 	}
+	return body
 }
 
 // submit sends a form, and returns the status of the final response.
@@ -65,20 +56,20 @@ func TestThreadPage(t *testing.T) {
 	post, err := ada.CreatePost(ctx, "", "Gardens", "What grows in the shade?")
 	f.check(nil, err)
 	path := "/posts/" + post.ID.String()
-	f.await(bob.Token(), "/", "Gardens", ">New<")
-	f.await(bob.Token(), path, `href="/u/ada"`, "@ada")
+	f.shows(bob.Token(), "/", "Gardens", ">New<")
+	f.shows(bob.Token(), path, `href="/u/ada"`, "@ada")
 
 	question, err := f.Operator.CreateComment(ctx, "", post.ID, domain.ID{}, "How much shade is there?")
 	f.check(nil, err)
-	f.await("", path, "How much shade", ">Moderator<")
+	f.shows("", path, "How much shade", ">Moderator<")
 	answer, err := ada.CreateComment(ctx, "", post.ID, question.ID, "Most of the day.")
 	f.check(nil, err)
-	f.await(bob.Token(), "/", "2 unread", "?comment="+question.ID.String())
-	f.await(bob.Token(), path+"?background=1", `id="unread"`) // a hidden tab marks nothing as read
-	f.await(bob.Token(), path, `id="unread"`, ">Author<", "1 reply")
-	f.await("", path+"?comment="+answer.ID.String(), `id="c-`+answer.ID.String()+`" tabindex="-1" autofocus`)
+	f.shows(bob.Token(), "/", "2 unread", "?comment="+question.ID.String())
+	f.shows(bob.Token(), path+"?background=1", `id="unread"`) // a hidden tab marks nothing as read
+	f.shows(bob.Token(), path, `id="unread"`, ">Author<", "1 reply")
+	f.shows("", path+"?comment="+answer.ID.String(), `id="c-`+answer.ID.String()+`" tabindex="-1" autofocus`)
 
-	inPlace := f.await(bob.Token(), path+"?reply="+question.ID.String(), `id="reply"`)
+	inPlace := f.shows(bob.Token(), path+"?reply="+question.ID.String(), `id="reply"`)
 	if strings.Index(inPlace, `id="reply"`) > strings.Index(inPlace, "Most of the day.") {
 		t.Error("the composer is not directly under the comment")
 	}
@@ -97,20 +88,21 @@ func TestThreadPage(t *testing.T) {
 			t.Errorf("POST %s with %s: status %d, want %d", step.path, step.form, got, step.want)
 		}
 	}
-	f.await("", "/", `aria-label="Pinned"`, `aria-label="Locked"`, "What grows in the shade?")
-	locked := f.await(bob.Token(), path, "does not accept new comments", "<b>1</b>",
+	f.shows("", "/", `aria-label="Pinned"`, `aria-label="Locked"`, "What grows in the shade?")
+	locked := f.shows(bob.Token(), path, "does not accept new comments", "<b>1</b>",
 		`aria-pressed="true" data-icon="heart"`, `aria-pressed="true" class="plain" data-icon="bell"`)
 	if strings.Contains(locked, "?reply=") || strings.Contains(locked, "<textarea") {
 		t.Error("a member is offered to reply in a locked thread")
 	}
-	if other := f.await(ada.Token(), path, "<b>1</b>"); strings.Contains(other, `aria-pressed="true" data-icon="heart"`) {
+	other := f.shows(ada.Token(), path, "<b>1</b>")
+	if strings.Contains(other, `aria-pressed="true" data-icon="heart"`) {
 		t.Error("the cache shows one member's like as another's")
 	}
 
 	if got := f.submit(bob.Token(), "/account/mutes", "muted=1&next=/&user="+answer.Author.ID.String()); got != 200 {
 		t.Fatalf("muting: status %d", got)
 	}
-	f.await(bob.Token(), path, `<details class="muted">`)
+	f.shows(bob.Token(), path, `<details class="muted">`)
 }
 
 func TestHomeAndSearchCoverReadableSpaces(t *testing.T) {
@@ -125,15 +117,15 @@ func TestHomeAndSearchCoverReadableSpaces(t *testing.T) {
 	f.check(f.Operator.CreatePost(ctx, "", "Default ferns", "Ferns at home."))
 	outsider := f.member("Ada").Token()
 	for path, ferns := range map[string]string{"/": "ferns", "/search?q=ferns": "<mark>ferns</mark>"} {
-		f.await(operator, path, "Open "+ferns, "Garden club", "Hidden "+ferns, "Secret board", "Default "+ferns)
+		f.shows(operator, path, "Open "+ferns, "Garden club", "Hidden "+ferns, "Secret board", "Default "+ferns)
 		for _, token := range []string{"", outsider} {
-			body := f.await(token, path, "Open "+ferns, "Garden club", "Default "+ferns)
+			body := f.shows(token, path, "Open "+ferns, "Garden club", "Default "+ferns)
 			if strings.Contains(body, "Hidden") || strings.Contains(body, "Secret") {
 				t.Errorf("%s shows a private space to an outsider", path)
 			}
 		}
 	}
-	if body := f.await("", "/spaces/garden", "Open ferns"); strings.Contains(body, "Default ferns") {
+	if body := f.shows("", "/spaces/garden", "Open ferns"); strings.Contains(body, "Default ferns") {
 		t.Error("a space lists the topics of another")
 	}
 }
@@ -169,7 +161,7 @@ func TestFirstPageLoadIsUnder70KB(t *testing.T) {
 		f.check(f.Operator.CreateComment(ctx, "", post.ID, domain.ID{}, text))
 	}
 	thread := "/posts/" + post.ID.String()
-	f.await(operator, thread, "Comment 49 ")
+	f.shows(operator, thread, "Comment 49 ")
 	for _, path := range []string{"/", thread} {
 		body, total := f.transferred(operator, path)
 		assets := regexp.MustCompile(`/assets/[^"]+`).FindAllString(body, -1)

@@ -88,9 +88,7 @@ func TestCommentFormCountsOnce(t *testing.T) {
 		send(b, page, thread+"/comments", nil, photo(1)).Want(200, `alt="Image without a description"`)
 	}
 	f.equal("comments", len(must(f.ann.Comments(t.Context(), f.post, client.Page{})).Items), 1)
-	f.until("the dashboard has a link with a text", func() bool {
-		return strings.Contains(b.Do("GET", "/dashboard", "").Body, ">An image without a description.</a>")
-	})
+	f.contains(b.Do("GET", "/dashboard", "").Body, ">An image without a description.</a>")
 
 	page = b.Do("GET", thread, "")
 	send(b, page, thread+"/comments", url.Values{"text": {"Too large."}}, make([]byte, domain.MaxImageBytes+1)).

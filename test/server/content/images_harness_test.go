@@ -2,10 +2,10 @@ package content_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"image"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -13,6 +13,7 @@ import (
 	"ticketing/api"
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testimage"
 	"ticketing/test/testutil/testserver"
 )
@@ -56,20 +57,19 @@ func (f *forum) allowUploads(on bool) {
 func (f *forum) publishPost(c *client.Client, images ...client.AttachmentRef) domain.ID {
 	f.t.Helper()
 	id := must(c.CreatePostWithImages(f.t.Context(), "", "Show your garden", "Mine has ferns.", images...)).ID
-	f.until("the post is published", func() bool { return must(c.Post(f.t.Context(), id)).Status == domain.Approved })
+	f.equal("the post's status", must(c.Post(f.t.Context(), id)).Status, domain.Approved)
 	return id
 }
 
 func (f *forum) until(what string, done func() bool) {
 	f.t.Helper()
-	tick, deadline := time.NewTicker(10*time.Millisecond), time.After(time.Minute)
-	defer tick.Stop()
-	for !done() {
-		select {
-		case <-tick.C:
-		case <-deadline:
-			f.t.Fatalf("timed out waiting until %s", what)
-		}
+	poll.Until(f.t, what, done)
+}
+
+func (f *forum) contains(page, text string) {
+	f.t.Helper()
+	if !strings.Contains(page, text) {
+		f.t.Errorf("%q is missing from:\n%s", text, page)
 	}
 }
 
@@ -87,10 +87,8 @@ func (f *forum) comment(c *client.Client, images ...client.AttachmentRef) client
 
 func (f *forum) decided(m client.Comment) client.Comment {
 	f.t.Helper()
-	f.until("the rules have decided", func() bool {
-		m = must(f.Operator.Comment(f.t.Context(), m.PostID, m.ID))
-		return m.Status != domain.Pending
-	})
+	m = must(f.Operator.Comment(f.t.Context(), m.PostID, m.ID))
+	f.equal("the comment is decided", m.Status != domain.Pending, true)
 	return m
 }
 
@@ -99,23 +97,19 @@ func (f *forum) approve(m client.Comment) {
 	f.t.Helper()
 	ticket := f.openTicket()
 	f.Do(f.t, f.Operator.Token(), "POST", "/api/tickets/"+ticket+"/decide", `{"outcome":"approve"}`).Want(200)
-	f.until("the comment is approved", func() bool {
-		return must(f.Operator.Comment(f.t.Context(), m.PostID, m.ID)).Status == domain.Approved
-	})
+	f.equal("the comment's status", must(f.Operator.Comment(f.t.Context(), m.PostID, m.ID)).Status, domain.Approved)
 }
 
-// openTicket waits until the review queue has one ticket, and returns its ID.
+// openTicket returns the ID of the only open ticket.
 func (f *forum) openTicket() (id string) {
 	f.t.Helper()
-	f.until("a ticket is open", func() bool {
-		var open struct{ Items []struct{ ID, State string } }
-		must(0, json.Unmarshal([]byte(f.Do(f.t, f.Operator.Token(), "GET", "/api/tickets?state=open", "").Body), &open))
-		if len(open.Items) != 1 {
-			return false
-		}
-		id = open.Items[0].ID
-		return f.Do(f.t, f.Operator.Token(), "GET", "/api/tickets/"+id, "").Field("state") == "open"
-	})
+	filter := client.TicketFilter{State: domain.TicketOpen}
+	open := must(f.Operator.Tickets(f.t.Context(), filter, client.Page{})).Items
+	if len(open) != 1 {
+		f.t.Fatalf("%d tickets are open, want 1", len(open))
+	}
+	f.equal("the ticket's state", must(f.Operator.Ticket(f.t.Context(), open[0].ID)).State, domain.TicketOpen)
+	id = open[0].ID.String()
 	return id
 }
 

@@ -33,12 +33,8 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 	f.equal("the thumbnail", sizeOf(must(f.bob.DownloadImage(t.Context(), image.ID, domain.ImageThumbnail))),
 		[2]int{308, 640})
 	const tag = `width="231" height="480" loading="lazy" alt="A &#34;tall&#34; &lt;fern&gt;"`
-	f.until("the thread shows the image", func() bool {
-		return strings.Contains(f.Do(t, "", "GET", "/posts/"+post.String(), "").Body, tag)
-	})
-	f.until("search finds the description", func() bool {
-		return strings.Contains(f.Do(t, "", "GET", "/search?q=tall", "").Body, "<mark>tall</mark>")
-	})
+	f.contains(f.Do(t, "", "GET", "/posts/"+post.String(), "").Body, tag)
+	f.contains(f.Do(t, "", "GET", "/search?q=tall", "").Body, "<mark>tall</mark>")
 }
 
 func TestImageIsAsVisibleAsItsComment(t *testing.T) {
@@ -75,7 +71,7 @@ func TestImageFollowsItsThread(t *testing.T) {
 		`{"email":"`+f.ann.Email+`","role":"member"}`).Want(200)
 
 	f.Do(t, f.Operator.Token(), "PUT", "/api/posts/"+f.post.String()+"/space", `{"space":"club"}`).Want(200)
-	f.until("the comment has moved", func() bool { return f.Do(t, "", "GET", signed, "").Status == 404 })
+	f.Do(t, "", "GET", signed, "").Want(404)
 	f.wantViewers("in a private space", inComment.ID, "ann", "operator")
 	f.equal("an outsider asks for a signed URL", refusal(f.bob.SignImage(t.Context(), inComment.ID))[:3], 404)
 	signed = must(f.ann.SignImage(t.Context(), inComment.ID)).URL

@@ -38,14 +38,13 @@ func TestWidgetGetsSignedURLs(t *testing.T) {
 
 	page := "?space=blog&url=" + url.QueryEscape(blog+"/one")
 	shown := func(status domain.Status) (m api.Comment, link string) {
-		f.until("the widget shows the comment", func() bool {
-			var thread api.EmbedThread
-			must(0, json.Unmarshal([]byte(b.Fetch(token, "GET", "/api/embed/thread"+page, "").Want(200).Body), &thread))
-			if len(thread.Rows) == 1 {
-				m = *thread.Rows[0].Comment
-			}
-			return m.Status == status
-		})
+		t.Helper()
+		var thread api.EmbedThread
+		must(0, json.Unmarshal([]byte(b.Fetch(token, "GET", "/api/embed/thread"+page, "").Want(200).Body), &thread))
+		if len(thread.Rows) != 1 || thread.Rows[0].Comment.Status != status {
+			t.Fatalf("the widget shows %+v, want one comment that is %v", thread.Rows, status)
+		}
+		m = *thread.Rows[0].Comment
 		link = m.Images.All()[0].ThumbnailURL
 		r := widgetauth.Send(t, b.Client, "GET", link, "").Want(200)
 		f.equal("another site can show it", r.Header.Get("Cross-Origin-Resource-Policy"), "cross-origin")

@@ -14,9 +14,10 @@ func TestSearchPageHighlightsMatches(t *testing.T) {
 	body := "> A quoted opening.\n\n" + strings.Repeat("The path goes on through the wood. ", 20) + "Then <b>**Ferns**</b> grow."
 	f.submit(f.Operator.Token(), "/new", url.Values{"title": {"A fern & a walk"}, "body": {body}}.Encode())
 
-	page := f.await("", "/search?q=fern", "A <mark>fern</mark> &amp; a walk", "&lt;b&gt;<mark>Ferns</mark>&lt;/b&gt; grow.")
+	page := f.shows("", "/search?q=fern", "A <mark>fern</mark> &amp; a walk",
+		"&lt;b&gt;<mark>Ferns</mark>&lt;/b&gt; grow.")
 	if !strings.Contains(page, `href="/search?kind=post&amp;q=fern"`) {
 		t.Error("the filter links lose the query")
 	}
-	f.await("", "/search?q=quoted", `dir="auto">A <mark>quoted</mark> opening. The path`)
+	f.shows("", "/search?q=quoted", `dir="auto">A <mark>quoted</mark> opening. The path`)
 }

@@ -3,7 +3,6 @@ package content_test
 import (
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -27,38 +26,32 @@ func TestCachedCommentsFollowChangesAndViewers(t *testing.T) {
 	check(nil, author.SignIn(ctx, "ada@example.org", password))
 	post, err := s.Operator.CreatePost(ctx, "", "Gardens", "What grows in the shade?")
 	check(nil, err)
-	// await waits until a viewer's page has one text, and checks that it no longer has another.
-	await := func(token, want, gone string) {
+	shows := func(token, want, gone string) {
 		t.Helper()
-		for tick, end := time.Tick(10*time.Millisecond), time.Now().Add(time.Minute); ; <-tick {
-			_, body := page(t, token, "GET", s.URL+"/posts/"+post.ID.String())
-			if strings.Contains(body, want) && !strings.Contains(body, gone) {
-				return
-			}
-			if time.Now().After(end) {
-				t.Fatalf("want %q and no %q in\n%s", want, gone, body)
-			}
+		_, body := page(t, token, "GET", s.URL+"/posts/"+post.ID.String())
+		if !strings.Contains(body, want) || strings.Contains(body, gone) {
+			t.Fatalf("want %q and no %q in\n%s", want, gone, body)
 		}
 	}
-	await("", "What grows", "Ferns")
+	shows("", "What grows", "Ferns")
 	comment, err := author.CreateComment(ctx, "", post.ID, domain.ID{}, "Ferns do <b>well</b> there.")
 	check(nil, err)
 	controls := "/comments/" + comment.ID.String() + "/delete\">"
 
-	await("", "Ferns do &lt;b&gt;well", "<b>")
-	await(author.Token(), controls+"Delete", controls+"Remove")
-	await(s.Operator.Token(), controls+"Remove", controls+"Delete")
-	await("", "Ferns", controls)
+	shows("", "Ferns do &lt;b&gt;well", "<b>")
+	shows(author.Token(), controls+"Delete", controls+"Remove")
+	shows(s.Operator.Token(), controls+"Remove", controls+"Delete")
+	shows("", "Ferns", controls)
 
 	check(author.EditComment(ctx, post.ID, comment.ID, "*", "Hostas do well there."))
-	await("", "Hostas", "Ferns")
+	shows("", "Hostas", "Ferns")
 	check(author.SetName(ctx, "Grace"))
-	await("", ">Grace<", ">Ada<")
+	shows("", ">Grace<", ">Ada<")
 	check(s.Operator.RemoveComment(ctx, post.ID, comment.ID, "*", "Off topic."))
-	await("", "What grows", "Hostas")
+	shows("", "What grows", "Hostas")
 
 	check(author.CreateComment(ctx, "", post.ID, domain.ID{}, "Mosses thrive as well."))
-	await("", "Mosses", "Hostas")
+	shows("", "Mosses", "Hostas")
 	check(nil, author.RemoveMe(ctx, password))
-	await("", "What grows", ">Grace<")
+	shows("", "What grows", ">Grace<")
 }

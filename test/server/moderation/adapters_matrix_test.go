@@ -125,11 +125,10 @@ func TestMatrixKeepsMessages(t *testing.T) {
 	t.Parallel()
 	s := newAdapterSite(t, "chat")
 	s.equal("delivered", s.delivers("/with/keep,pass-held", event("@ada:example.org", text(insult))), true)
-	var tickets []client.Ticket
-	poll.Until(t, "the held message has a ticket", func() bool {
-		tickets = must(s.Operator.Tickets(t.Context(), client.TicketFilter{}, client.Page{})).Items
-		return len(tickets) == 1
-	})
+	tickets := must(s.Operator.Tickets(t.Context(), client.TicketFilter{}, client.Page{})).Items
+	if len(tickets) != 1 {
+		t.Fatalf("%d tickets, want one for the held message", len(tickets))
+	}
 	item := tickets[0].Outside
 	s.equal("the ticket", []string{item.Author.ID, item.Text, item.Link},
 		[]string{"@ada:example.org", insult, "https://matrix.to/#/%21room:example.org/" + item.ID})

@@ -38,7 +38,7 @@ func TestConditionsOnHandleAndID(t *testing.T) {
 	}
 	post := func(by *client.Client, text string) domain.ID {
 		id := must(by.CreatePost(s.ctx, "", text, text)).ID
-		s.eventually("the post is decided", func() bool { return len(must(s.Operator.Decisions(s.ctx, id))) > 0 })
+		s.equal("the post is decided", len(must(s.Operator.Decisions(s.ctx, id))) > 0, true)
 		return must(s.Operator.Decisions(s.ctx, id))[0].ID
 	}
 	external := func(id, handle string) domain.ID {

@@ -61,7 +61,7 @@ func (s *bulkSite) postImage(file []byte, alt string) (client.Post, client.Ticke
 
 func (s *bulkSite) approve(p client.Post, ticket client.Ticket) {
 	must(s.moe.Decide(s.ctx, ticket.ID, "*", "approve", ""))
-	s.becomes(p, domain.Approved)
+	s.wantStatus(p, domain.Approved)
 	s.queue(0)
 }
 
@@ -90,7 +90,7 @@ func TestBlockImageAndItsUndo(t *testing.T) {
 
 	a := s.finished(s.moe.BlockImage(s.ctx, client.NewImageBlock{ImageToBlock: image, Near: []string{near["mirrored"]}}))
 	s.equal("the action", []any{a.BlocksImage, a.Counts.Changed, a.ListFailure}, "[true 4 ]")
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 	s.equal("statuses", s.shared("chess"),
 		"map[hash:rejected mirrored:rejected other:approved served:rejected smaller:approved]")
 	s.equal("later copies", []string{s.check("chess", scam), s.check("chess", served), s.check("chess", smaller),
@@ -100,7 +100,7 @@ func TestBlockImageAndItsUndo(t *testing.T) {
 
 	again := s.finished(s.moe.BlockImage(s.ctx, client.NewImageBlock{ImageToBlock: image}))
 	s.equal("the undo", s.undo(a).Reverted, 4)
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 	s.equal("after it", []any{s.shared("chess"), s.check("chess", scam)}, []any{before, "reject"})
 	s.undo(again)
 	s.equal("after undoing both blocks", []string{s.check("chess", scam), s.check("chess", smaller)}, "[allow allow]")
@@ -121,9 +121,9 @@ func TestBlockImageOfThePublishedRevision(t *testing.T) {
 	s.equal("before the block", visible(), true)
 
 	a := s.finished(s.moe.BlockImage(s.ctx, client.NewImageBlock{ImageToBlock: image}))
-	s.eventually("the image is hidden", func() bool { return !visible() })
+	s.equal("visible after the block", visible(), false)
 	s.undo(a)
-	s.eventually("the image is back", visible)
+	s.equal("visible after the undo", visible(), true)
 }
 
 func TestBlockImageRefusesBadRequests(t *testing.T) {
@@ -179,7 +179,9 @@ func TestBlockImageFormKeepsTheSelection(t *testing.T) {
 
 	refused.Set("reason", "This is a scam.")
 	send("POST", refused, http.StatusOK)
-	s.becomes(post, domain.Rejected)
+	s.eventually("the bulk action has removed the post", func() bool {
+		return must(s.ada.Post(s.ctx, post.ID)).Status == domain.Rejected
+	})
 	s.queue(0)
 	s.equal("the author's message", must(s.ada.Post(s.ctx, post.ID)).Reason, "This is a scam.")
 	s.equal("changed", s.finished(must(s.moe.BulkActions(s.ctx))[0], nil).Counts.Changed, 2)
@@ -215,7 +217,7 @@ func TestStaffPagesSendOnlyBlurredImages(t *testing.T) {
 	s.Do(t, s.ada.Token(), "GET", "/posts/"+post.ID.String(), "").Want(200, api.ImagePath(image.ID, domain.ImageThumbnail))
 
 	s.finished(s.moe.BlockImage(s.ctx, client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: image.ID}}))
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 	appeal := must(s.ada.Appeal(s.ctx, domain.KindPost, post.ID, "It is mine."))
 	s.wantBlurred(image.ID, "/queue/"+appeal.ID.String(), "/posts/"+post.ID.String())
 	for _, path := range []string{"/api/tickets", "/api/tickets/" + appeal.ID.String(), "/tickets/" + appeal.ID.String()} {
@@ -232,11 +234,10 @@ func TestStaffPagesSendOnlyBlurredImages(t *testing.T) {
 		}
 	}
 	s.share("golf", "other", client.JudgedImage{Data: other})
-	var samples []client.QualitySample
-	s.eventually("there is a sample", func() bool {
-		samples = must(s.Client(s.Operator.Token(), "golf").QualitySamples(s.ctx, client.Page{})).Items
-		return len(samples) == 1
-	})
+	samples := must(s.Client(s.Operator.Token(), "golf").QualitySamples(s.ctx, client.Page{})).Items
+	if len(samples) != 1 {
+		t.Fatalf("%d samples, want 1", len(samples))
+	}
 	blind := samples[0].Images.All()[0]
 	s.equal("a sample's hashes", blind.Hashes, "<nil>")
 	s.wantBlurred(blind.ID, "/quality/"+samples[0].ID.String()+"?space=golf")

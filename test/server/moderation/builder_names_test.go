@@ -65,7 +65,7 @@ func TestPreviewShowsTheNamesThatARuleWouldStop(t *testing.T) {
 		must(user.SetName(s.ctx, name))
 		must(0, user.SignIn(s.ctx, fmt.Sprint("user", i, "@example.org"), "a long passphrase"))
 		post := must(user.CreatePost(s.ctx, "", "Hello", "Hello from "+name))
-		s.eventually("the post is decided", func() bool { return len(must(s.Operator.Decisions(s.ctx, post.ID))) > 0 })
+		s.equal("the post is decided", len(must(s.Operator.Decisions(s.ctx, post.ID))) > 0, true)
 	}
 	const edit, draft = "/moderation/rules/edit", "/moderation/rules/draft"
 	p := s.open(s.Operator, edit).submit(draft, "c1-field", "text", "c1-op", "matches", "c1-text", "^[^a-z]+$")

@@ -8,7 +8,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 )
 
 // storeBy sends a text to the Moderation API in chess, from an account that is an hour old. It returns the decision.
@@ -30,12 +29,14 @@ func (s *site) activate(name string, module []byte) {
 	must(s.Operator.SetRule(s.ctx, name, "", client.RuleChange{Active: v.Digest.String()}))
 }
 
-// openTickets waits for a number of open tickets.
+// openTickets returns the open tickets, of which there must be n.
 func (s *site) openTickets(moderator *client.Client, n int) (open []client.Ticket) {
-	poll.Until(s.t, "the tickets are open", func() bool {
-		open = must(moderator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items
-		return len(open) == n
-	})
+	s.t.Helper()
+	s.WaitIdle() // benchmarks have no barrier
+	open = must(moderator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items
+	if len(open) != n {
+		s.t.Fatalf("%d tickets are open, want %d", len(open), n)
+	}
 	return open
 }
 

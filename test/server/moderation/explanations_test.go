@@ -118,9 +118,7 @@ func TestOnlyTheSpacesStaffSeeAnExplanation(t *testing.T) {
 	mia, ada := s.user("mia", "chess", "moderator"), s.user("ada", "chess", "member")
 	gil := s.user("gil", "golf", "moderator")
 	post := must(ada.CreatePost(s.ctx, "", "Endgames", "What do you think of this one?"))
-	poll.Until(t, "the post is published", func() bool {
-		return must(ada.Post(s.ctx, post.ID)).Status == domain.Approved
-	})
+	s.equal("the post's status", must(ada.Post(s.ctx, post.ID)).Status, domain.Approved)
 	comment := must(ada.CreateComment(s.ctx, "", post.ID, domain.ID{}, "Oh well, kys then"))
 	ticket := s.openTickets(mia, 1)[0].ID.String()
 	id := must(mia.Decisions(s.ctx, comment.ID))[0].ID.String()

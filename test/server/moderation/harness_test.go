@@ -94,14 +94,14 @@ func (s *site) store(space string, texts ...string) (verdicts []client.Verdict) 
 	return verdicts
 }
 
-// ticket waits for a space's only open ticket.
+// ticket returns a space's only open ticket.
 func (s *site) ticket(space string) client.Ticket {
-	var open []client.Ticket
-	s.eventually("there is a ticket", func() bool {
-		filter := client.TicketFilter{State: domain.TicketOpen}
-		open = must(s.Client(s.Operator.Token(), space).Tickets(s.ctx, filter, client.Page{})).Items
-		return len(open) == 1
-	})
+	s.t.Helper()
+	filter := client.TicketFilter{State: domain.TicketOpen}
+	open := must(s.Client(s.Operator.Token(), space).Tickets(s.ctx, filter, client.Page{})).Items
+	if len(open) != 1 {
+		s.t.Fatalf("%d tickets are open, want 1", len(open))
+	}
 	return open[0]
 }
 

@@ -216,21 +216,21 @@ func (s *bulkSite) statuses() map[string]domain.Status {
 
 func (s *bulkSite) queue(n int) (open []client.Ticket) {
 	s.t.Helper()
-	s.eventually(fmt.Sprint(n, " tickets are open"), func() bool {
-		open = must(s.moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items
-		return len(open) == n
-	})
+	open = must(s.moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items
+	if len(open) != n {
+		s.t.Fatalf("%d tickets are open, want %d", len(open), n)
+	}
 	return open
 }
 
-func (s *bulkSite) becomes(p client.Post, want domain.Status) {
+func (s *bulkSite) wantStatus(p client.Post, want domain.Status) {
 	s.t.Helper()
-	s.eventually("the post is "+want.String(), func() bool { return must(s.ada.Post(s.ctx, p.ID)).Status == want })
+	s.equal("the post's status", must(s.ada.Post(s.ctx, p.ID)).Status, want)
 }
 
 func (s *bulkSite) post(text string) client.Post {
 	p := must(s.ada.CreatePost(s.ctx, "", "About my game", text))
-	s.becomes(p, domain.Approved)
+	s.wantStatus(p, domain.Approved)
 	return p
 }
 
@@ -253,14 +253,13 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	before := s.queue(2)
 	hook := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{}))
 	hears := func(action string, undone bool) {
-		s.eventually("the webhook hears "+action, func() bool {
-			all := must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{Limit: 100})).Items
-			return slices.ContainsFunc(all, func(e client.WebhookEntry) bool {
-				d := e.Event.Data
-				return d.Item != nil && d.Item.ID == "published" && d.Action == action && d.Undone == undone &&
-					(d.By == "moderator") != undone
-			})
-		})
+		t.Helper()
+		all := must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{Limit: 100})).Items
+		s.equal("the webhook has "+action, slices.ContainsFunc(all, func(e client.WebhookEntry) bool {
+			d := e.Event.Data
+			return d.Item != nil && d.Item.ID == "published" && d.Action == action && d.Undone == undone &&
+				(d.By == "moderator") != undone
+		}), true)
 	}
 
 	s.equal("the preview", s.find(s.moe, client.InvestigationFilter{Words: "prizes"}).Remove, "{3 1}")
@@ -269,7 +268,7 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	s.equal("the statuses", s.statuses(), "map[held:rejected published:rejected reviewed:approved]")
 	s.equal("another space", s.find(s.Client(s.Operator.Token(), "golf"), client.InvestigationFilter{Words: "prizes"}).
 		Remove, "{1 0}")
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 	s.queue(0)
 	hears("reject", false)
 	decisions := must(s.moe.Decisions(s.ctx, post.ID))
@@ -286,33 +285,29 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	s.equal("the undo", s.undo(a), "{3 3}")
 	s.equal("the undo again", s.undo(a), "{3 3}")
 	s.equal("the statuses", s.statuses(), "map[held:held published:approved reviewed:approved]")
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 	for _, open := range s.queue(2) {
 		reopened := slices.ContainsFunc(before, func(t client.Ticket) bool { return t.ID == open.ID })
 		s.equal("the ticket is an earlier one", reopened, true)
 	}
 	hears("allow", true)
 	var logged []string
-	s.eventually("the undo is in the audit log", func() bool {
-		logged = nil
-		for _, e := range must(s.Operator.AuditLog(s.ctx, client.AuditFilter{}, client.Page{})).Items {
-			if e.Target.ID == a.ID.String() {
-				logged = append(logged, e.Action)
-			}
+	for _, e := range must(s.Operator.AuditLog(s.ctx, client.AuditFilter{}, client.Page{})).Items {
+		if e.Target.ID == a.ID.String() {
+			logged = append(logged, e.Action)
 		}
-		return len(logged) >= 2
-	})
+	}
 	s.equal("the audit log", logged, "[bulk.undo bulk.start]")
 
 	a = s.act(domain.BulkRemove, func(n *client.NewBulkAction) { n.IncludeReviewed = true })
 	s.equal("with human decisions", s.statuses()["reviewed"], domain.Rejected)
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 	appeal := must(s.ada.Appeal(s.ctx, domain.KindPost, post.ID, "It is a real tournament"))
 	s.equal("one's own action", statusOf(s.moe.Decide(s.ctx, appeal.ID, "*", domain.OutcomeReject, "")), 403)
 	must(s.Operator.Decide(s.ctx, appeal.ID, "*", domain.OutcomeReject, ""))
-	s.eventually("the appeal is denied", func() bool { return len(must(s.moe.Decisions(s.ctx, post.ID))) == 3 })
+	s.equal("decisions after the denied appeal", len(must(s.moe.Decisions(s.ctx, post.ID))), 3)
 	s.equal("an undo after an appeal", s.undo(a), "{4 3}")
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 }
 
 func TestBulkReviewAndStackedUndos(t *testing.T) {
@@ -322,12 +317,12 @@ func TestBulkReviewAndStackedUndos(t *testing.T) {
 	s.say("chess", "kim", "a", "Win prizes now")
 	s.say("chess", "lee", "b", "The club's prizes are books")
 	review := s.act(domain.BulkReview)
-	s.becomes(post, domain.Held)
+	s.wantStatus(post, domain.Held)
 	s.queue(3)
 	s.approveLine("lee", "b")
 	s.queue(2)
 	s.equal("the undo", s.undo(review), "{3 2}")
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 	s.queue(0)
 
 	for _, reviewFirst := range []bool{true, false} {
@@ -345,7 +340,7 @@ func TestBulkReviewAndStackedUndos(t *testing.T) {
 			s.undo(review)
 		}
 		s.equal("after both undos", s.statuses(), "map[a:approved b:approved]")
-		s.becomes(post, domain.Approved)
+		s.wantStatus(post, domain.Approved)
 		s.queue(0)
 	}
 
@@ -355,12 +350,12 @@ func TestBulkReviewAndStackedUndos(t *testing.T) {
 	for _, ticket := range s.queue(2) {
 		must(s.moe.Decide(s.ctx, ticket.ID, "*", domain.OutcomeApprove, ""))
 	}
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 
 	s.act(domain.BulkReview, func(n *client.NewBulkAction) { n.IncludeReviewed = true })
-	s.becomes(post, domain.Held)
+	s.wantStatus(post, domain.Held)
 	must(s.ada.EditPost(s.ctx, post.ID, "*", "About my game", "Bigger prizes for everybody"))
-	s.becomes(post, domain.Held) // an edit does not end the review
+	s.wantStatus(post, domain.Held) // an edit does not end the review
 }
 
 func TestBulkActionsRespectTrialsBansAndEdits(t *testing.T) {
@@ -368,7 +363,7 @@ func TestBulkActionsRespectTrialsBansAndEdits(t *testing.T) {
 	s := newBulkSite(t)
 	post := s.post("Big prizes for everybody")
 	must(s.ada.EditPost(s.ctx, post.ID, "*", "About my game", "Now about a rook"))
-	s.becomes(post, domain.Held)
+	s.wantStatus(post, domain.Held)
 	s.say("chess", "kim", "banned", "Win prizes now")
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Trial: new(true)}))
 	s.eventually("the trial has begun", func() bool {
@@ -377,10 +372,9 @@ func TestBulkActionsRespectTrialsBansAndEdits(t *testing.T) {
 	s.say("chess", "lee", "trial", "More prizes")
 	bob := s.user("bob", "chess", "member")
 	visible := func(want bool) {
-		s.eventually(fmt.Sprint("the earlier revision is visible: ", want), func() bool {
-			_, err := bob.Post(s.ctx, post.ID)
-			return (err == nil) == want
-		})
+		t.Helper()
+		_, err := bob.Post(s.ctx, post.ID)
+		s.equal("the earlier revision is visible", err == nil, want)
 	}
 
 	a := s.act(domain.BulkRemove)

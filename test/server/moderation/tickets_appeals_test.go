@@ -7,7 +7,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 )
 
 func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
@@ -32,23 +31,23 @@ func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
 		}
 		return s.settled(appeal, nil)
 	}
-	awaitDecisions := func(n int) (all []domain.Decision) {
+	wantDecisions := func(n int) (all []domain.Decision) {
 		t.Helper()
-		poll.Until(t, "the decision is applied", func() bool {
-			all = must(s.Operator.Decisions(s.ctx, comment))
-			return len(all) == n && s.await(comment, all[n-1].Status).Reason == all[n-1].Reason
-		})
+		all = must(s.Operator.Decisions(s.ctx, comment))
+		if len(all) != n || s.wantStatus(comment, all[n-1].Status).Reason != all[n-1].Reason {
+			t.Fatalf("the decisions are %+v, want %d of which the comment shows the last", all, n)
+		}
 		return all
 	}
 
 	s.decide(appealOnce("the rule's rejection").ID, domain.OutcomeApprove)
-	awaitDecisions(2)
+	wantDecisions(2)
 	etag := must(mod.Comment(s.ctx, s.thread, comment)).ETag
 	report := s.report(bob, comment, "Rude.")
 	must(mod.RemoveComment(s.ctx, s.thread, comment, etag, "Off topic."))
-	awaitDecisions(3)
+	wantDecisions(3)
 	s.decide(appealOnce("the removal").ID, domain.OutcomeReject)
-	all := awaitDecisions(4)
+	all := wantDecisions(4)
 
 	if _, err := ann.Appeal(s.ctx, domain.KindComment, comment, "Again."); statusOf(nil, err) != http.StatusConflict {
 		t.Errorf("appealing a denied appeal: %v", err)

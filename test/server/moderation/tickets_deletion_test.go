@@ -46,7 +46,7 @@ func TestDeletionErasesCopies(t *testing.T) {
 		comment := s.comment(ann, "You are a worthless idiot and a moron", domain.Held)
 		held := s.queue(1)[0]
 		s.decide(held.ID, domain.OutcomeReject)
-		s.await(comment, domain.Rejected)
+		s.wantStatus(comment, domain.Rejected)
 		paths := []string{events, "/api/decisions", "/api/decisions?subject=" + comment.String(), "/api/tickets",
 			"/api/tickets/" + held.ID.String(), "/queue/" + held.ID.String()}
 		s.awaitErased(map[string][]string{"moron": paths}, func() {
@@ -128,10 +128,9 @@ func TestNamesInPrivateSpacesCannotBeLookedUp(t *testing.T) {
 	}
 	for _, path := range []string{"/api/users/names?ids=" + id.String(), "/people/" + id.String() + "/report",
 		"/search?author=" + id.String()} {
-		poll.Until(t, "a colleague sees the name at "+path, func() bool {
-			_, body := s.get(colleague, path)
-			return strings.Contains(body, "Ingeborg")
-		})
+		if _, body := s.get(colleague, path); !strings.Contains(body, "Ingeborg") {
+			t.Errorf("a colleague does not see the name at %s", path)
+		}
 		if _, body := s.get(outsider, path); strings.Contains(body, "Ingeborg") {
 			t.Errorf("an outsider sees the name at %s", path)
 		}

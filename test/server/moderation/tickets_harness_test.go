@@ -12,7 +12,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -37,10 +36,8 @@ func newQueueSite(t testing.TB) *queueSite {
 	s.Site = testserver.StartWithClock(t, func() time.Time { return time.Now().Add(time.Duration(s.ahead.Load())) })
 	s.members = map[string]*client.Client{queueOperator: s.Operator}
 	s.thread = must(s.Operator.CreatePost(s.ctx, "", "Neighborhood news", "What is going on?")).ID
-	poll.Until(t, "the thread is published", func() bool {
-		_, err := s.Node.Services().Query.Thread(s.ctx, domain.Viewer{}, s.thread, domain.Page{})
-		return err == nil
-	})
+	s.WaitIdle()
+	must(s.Node.Services().Query.Thread(s.ctx, domain.Viewer{}, s.thread, domain.Page{})) // it is published
 	return s
 }
 
@@ -60,11 +57,11 @@ func (s *queueSite) advance(d time.Duration) {
 	}
 }
 
-// comment posts a comment, and waits for its decision.
+// comment posts a comment, and checks its status.
 func (s *queueSite) comment(by *client.Client, text string, want domain.Status) domain.ID {
 	s.t.Helper()
 	id := must(by.CreateComment(s.ctx, "", s.thread, domain.ID{}, text)).ID
-	s.await(id, want)
+	s.wantStatus(id, want)
 	return id
 }
 
@@ -74,24 +71,22 @@ func (s *queueSite) published() domain.ID {
 	return s.comment(s.Operator, fmt.Sprint("Thanks for the update, number ", s.written), domain.Approved)
 }
 
-func (s *queueSite) await(id domain.ID, want domain.Status) (found domain.Comment) {
+func (s *queueSite) wantStatus(id domain.ID, want domain.Status) (found domain.Comment) {
 	s.t.Helper()
-	poll.Until(s.t, "the comment is "+want.String(), func() bool {
-		page, _ := s.Node.Services().Query.Thread(s.ctx, domain.Viewer{Moderates: true}, s.thread,
-			domain.Page{IDs: []domain.ID{id}})
-		for _, found = range page.Comments {
-			return found.Status == want
-		}
-		return false
-	})
+	s.WaitIdle()
+	page := must(s.Node.Services().Query.Thread(s.ctx, domain.Viewer{Moderates: true}, s.thread,
+		domain.Page{IDs: []domain.ID{id}}))
+	if len(page.Comments) != 1 || page.Comments[0].Status != want {
+		s.t.Fatalf("the thread has %+v, want a comment that is %v", page.Comments, want)
+	}
+	found = page.Comments[0]
 	return found
 }
 
-// settled waits until the read model has a change, and returns the ticket as moderators see it.
+// settled returns a changed ticket as moderators see it.
 func (s *queueSite) settled(t client.Ticket, err error) client.Ticket {
 	s.t.Helper()
-	must(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{Position: must(t, err).Position}))
-	return must(s.Operator.Ticket(s.ctx, t.ID)).Ticket
+	return must(s.Operator.Ticket(s.ctx, must(t, err).ID)).Ticket
 }
 
 func (s *queueSite) report(by *client.Client, comment domain.ID, text string) client.Ticket {
@@ -104,17 +99,16 @@ func (s *queueSite) decide(ticket domain.ID, outcome string) {
 	s.settled(s.Operator.Decide(s.ctx, ticket, "", outcome, ""))
 }
 
-// queue waits for n open tickets, and returns them by priority, reading all pages.
+// queue returns the open tickets by priority, reading all pages. There must be n.
 func (s *queueSite) queue(n int) (all []client.Ticket) {
 	s.t.Helper()
-	poll.Until(s.t, fmt.Sprint(n, " tickets are open"), func() bool {
-		all = nil
-		for page, more := (client.Page{Limit: 10}), true; more; more = page.Cursor != "" {
-			found := must(s.Operator.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, page))
-			all, page.Cursor = append(all, found.Items...), found.Next
-		}
-		return len(all) == n
-	})
+	for page, more := (client.Page{Limit: 10}), true; more; more = page.Cursor != "" {
+		found := must(s.Operator.Tickets(s.ctx, client.TicketFilter{ByPriority: true}, page))
+		all, page.Cursor = append(all, found.Items...), found.Next
+	}
+	if len(all) != n {
+		s.t.Fatalf("%d tickets are open, want %d", len(all), n)
+	}
 	return all
 }
 

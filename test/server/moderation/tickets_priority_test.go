@@ -10,7 +10,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/test/testutil/poll"
 )
 
 func expectDue(t *testing.T, got client.Ticket, priority domain.TicketPriority, cause domain.PriorityCause) {
@@ -96,11 +95,12 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 	s.report(trusted[0], target, "Rude.")
 	s.report(trusted[1], target, "Rude.")
 	s.decide(genuine.ID, domain.OutcomeReject)
-	s.await(genuine.Subject, domain.Rejected) // so moderation has also handled the earlier reports
-	s.await(target, domain.Approved)
+	s.wantStatus(genuine.Subject, domain.Rejected)
+	s.wantStatus(target, domain.Approved)
 
 	ticket := s.report(trusted[2], target, "Rude.")
-	if hidden := s.await(target, domain.Held); hidden.Reason != domain.HiddenByReportsReason || hidden.ShownRev != 0 {
+	hidden := s.wantStatus(target, domain.Held)
+	if hidden.Reason != domain.HiddenByReportsReason || hidden.ShownRev != 0 {
 		t.Errorf("the comment is %+v", hidden.Content)
 	}
 	notices := must(author.Notices(s.ctx, client.Page{})).Items
@@ -112,7 +112,7 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 		t.Error("the decision no longer replays")
 	}
 	s.decide(ticket.ID, domain.OutcomeApprove)
-	s.await(target, domain.Approved)
+	s.wantStatus(target, domain.Approved)
 	s.queue(0)
 
 	edited := s.comment(author, "The old park was fine as it was.", domain.Approved)
@@ -120,10 +120,10 @@ func TestOnlyTrustedReportsHideContent(t *testing.T) {
 		ticket = s.report(by, edited, "Rude.")
 	}
 	expectDue(t, ticket, domain.PriorityUrgent, domain.CauseReporters)
-	s.await(edited, domain.Held)
+	s.wantStatus(edited, domain.Held)
 	must(author.EditComment(s.ctx, s.thread, edited, "*", "The old park was fine, really."))
 	s.queue(2)
-	if m := s.await(edited, domain.Held); m.ShownRev != 0 {
+	if m := s.wantStatus(edited, domain.Held); m.ShownRev != 0 {
 		t.Errorf("an edit published hidden content: %+v", m.Content)
 	}
 }
@@ -173,14 +173,15 @@ func TestExternalReportersEarnTrustPerSpace(t *testing.T) {
 	expectDue(t, report("game", "1", "privacy", "a"), domain.PriorityNormal, domain.CausePolicy) // already removed
 
 	hidden := report("game", "6", "Rude.", "a", "b", "c")
-	await := func(action string) {
-		poll.Until(t, "the item's action is "+action, func() bool {
-			return must(s.Operator.ExternalItem(s.ctx, "game", "kim", "6")).Action == action
-		})
+	wantAction := func(action string) {
+		t.Helper()
+		if got := must(s.Operator.ExternalItem(s.ctx, "game", "kim", "6")).Action; got != action {
+			t.Fatalf("the item's action is %s, want %s", got, action)
+		}
 	}
-	await("hold")
+	wantAction("hold")
 	s.decide(hidden.ID, domain.OutcomeApprove)
-	await("allow")
+	wantAction("allow")
 }
 
 func TestRulesSetThePriority(t *testing.T) {

@@ -75,9 +75,7 @@ func newStage(t *testing.T) *stage {
 	s.ownRule("chess", "blocklist", `{"match":[{"words":["`+secret+`ed"]}]}`)
 	post := s.post(s.author, "chess", "About "+secret)
 	comment := must(s.author.CreateComment(s.ctx, "", post.ID, domain.ID{}, "More on "+secret))
-	s.until("the comment is shown", func() bool {
-		return must(s.author.Thread(s.ctx, post.ID, client.Page{})).Post.CommentCount == 1
-	})
+	s.equal("comments", must(s.author.Thread(s.ctx, post.ID, client.Page{})).Post.CommentCount, 1)
 	ticket := must(s.author.Report(s.ctx, domain.KindPost, post.ID, secret))
 	s.ticket(func(t client.Ticket) bool { return t.ID == ticket.ID })
 	s.things = map[string]string{"{space}": "chess", "{post}": post.ID.String(), "{comment}": comment.ID.String(),

@@ -71,10 +71,7 @@ func TestAdminNavigation(t *testing.T) {
 	s := newSite(t)
 	operator, sam := s.Operator.Token(), s.person("sam", "")
 	must(s.Operator.SetRoles(s.ctx, sam.id, "moderator"))
-	s.until("sam is a moderator", func() bool {
-		status, _ := s.request(sam.Token(), "GET", "/people", "")
-		return status == 200
-	})
+	s.expect(sam.Token(), "GET", "/people", "", 200)
 	ola, mia := s.person("ola", "operator", "chess").Token(), s.person("mia", "moderator", "chess").Token()
 	tom := s.person("max", "moderator", "chess", "golf").Token()
 	for _, tc := range []struct{ who, token, start, want string }{

@@ -42,15 +42,9 @@ func (s *site) watchAudit() *auditWatch {
 func (w *auditWatch) adds(want ...string) {
 	w.t.Helper()
 	var got []string
-	for range 60 { // each read waits a while for records that are on their way
-		got = nil
-		for _, e := range w.auditEntries(w.Operator, client.AuditFilter{})[w.seen:] {
-			got = append(got, fmt.Sprintf("%s via:%s by:%s in:%s; %s:%s person:%s %v", e.Action, e.Via, e.Actor.Name,
-				e.Space, e.Target.Type, e.Target.ID, e.Person, e.Details))
-		}
-		if len(got) >= len(want) {
-			break
-		}
+	for _, e := range w.auditEntries(w.Operator, client.AuditFilter{})[w.seen:] {
+		got = append(got, fmt.Sprintf("%s via:%s by:%s in:%s; %s:%s person:%s %v", e.Action, e.Via, e.Actor.Name,
+			e.Space, e.Target.Type, e.Target.ID, e.Person, e.Details))
 	}
 	w.seen += len(got)
 	left := slices.Clone(got)
@@ -150,10 +144,7 @@ func auditTickets(w *auditWatch, ada person) {
 		"ticket.decide in:chess outcome:reject ticket:"+a, "ticket.decide in:; ticket:"+b)
 	w.send("bulk-decision", "POST", "/api/tickets/decide", bulk)
 	for _, id := range []string{a, b} {
-		w.until("the decision can be undone", func() bool {
-			status, _ := w.request(w.Operator.Token(), "POST", "/api/tickets/"+id+"/undo", "{}")
-			return status == http.StatusOK
-		})
+		w.Do(w.t, w.Operator.Token(), "POST", "/api/tickets/"+id+"/undo", "{}").Want(http.StatusOK)
 		w.adds("ticket.undo ticket:" + id)
 	}
 	must(ada.Message(w.ctx, must(ada.Ask(w.ctx, "Help?")).ID, "Anyone?"))
@@ -254,9 +245,7 @@ func TestAuditSearch(t *testing.T) {
 	mia := s.person("mia", "moderator", "chess")
 	must(ola.ChangeSpace(s.ctx, "chess", domain.SpaceChange{Name: new("<b>Knights</b>")}))
 	must(s.Operator.SetRoles(s.ctx, mia.id, "moderator"))
-	s.until("all actions are recorded", func() bool {
-		return len(s.auditEntries(s.Operator, client.AuditFilter{})) == 8
-	})
+	s.equal("audit entries", len(s.auditEntries(s.Operator, client.AuditFilter{})), 8)
 	now := time.Now()
 	for _, tc := range []struct {
 		who    *client.Client
@@ -301,9 +290,7 @@ func TestAuditErasure(t *testing.T) {
 	g.say("player-1", "m1", shortened)
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Space == "golf" })
 	must(s.Operator.Claim(s.ctx, ticket.ID))
-	s.until("all actions are recorded", func() bool {
-		return len(s.auditEntries(s.Operator, client.AuditFilter{})) == actions+5
-	})
+	s.equal("audit entries", len(s.auditEntries(s.Operator, client.AuditFilter{})), actions+5)
 	_, before := s.auditExport(auditlog.Trust{})
 	trust := auditlog.Trust{Key: before.Signed.Key, Earlier: &before.Checkpoint}
 	erases := func(texts ...string) {

@@ -10,17 +10,13 @@ import (
 	"ticketing/domain"
 )
 
-// decidedEvents waits until a webhook has n item.decided events that moderators caused, and describes them.
-func (g game) decidedEvents(hook domain.ID, n int) (events []string) {
-	g.until("the events arrive", func() bool {
-		events = nil
-		for _, e := range must(g.api.WebhookEvents(g.ctx, hook, 0, client.Page{Limit: 100})).Items {
-			if d := e.Event.Data; e.Event.Type == domain.HookItemDecided && d.By == "moderator" {
-				events = append(events, fmt.Sprint(d.Item.ID, " ", d.Action, " ", d.Caller))
-			}
+// decidedEvents describes a webhook's item.decided events that moderators caused.
+func (g game) decidedEvents(hook domain.ID) (events []string) {
+	for _, e := range must(g.api.WebhookEvents(g.ctx, hook, 0, client.Page{Limit: 100})).Items {
+		if d := e.Event.Data; e.Event.Type == domain.HookItemDecided && d.By == "moderator" {
+			events = append(events, fmt.Sprint(d.Item.ID, " ", d.Action, " ", d.Caller))
 		}
-		return len(events) >= n
-	})
+	}
 	slices.Sort(events)
 	return events
 }
@@ -50,15 +46,13 @@ func TestCallerDecision(t *testing.T) {
 	s.ticketsAre(domain.TicketClosed, client.Ticket{ID: appeal.ID})
 	ours := g.decide(s.ticketFor(domain.TicketHeld, "ours").ID, "cy", "ours", "reject", "reject")
 	s.equal("an echo of our decision", must(decide("ours", "reject")).Decision, ours.Decision)
-	s.equal("the events", g.decidedEvents(hook, 4),
+	s.equal("the events", g.decidedEvents(hook),
 		"[held allow true ours reject false published allow true published reject true]")
-	s.until("the statistics count four decisions", func() bool {
-		var n uint64
-		for _, day := range must(g.as(s.Operator.Token(), "chess").Statistics(s.ctx, "day")).Periods {
-			n += day.Decided
-		}
-		return n == 4
-	})
+	var n uint64
+	for _, day := range must(g.as(s.Operator.Token(), "chess").Statistics(s.ctx, "day")).Periods {
+		n += day.Decided
+	}
+	s.equal("decisions in the statistics", n, 4)
 	record := must(g.api.ExternalItem(s.ctx, "chess", "bo", "published")).Tickets[0].ID
 	s.expect(s.Operator.Token(), "GET", "/queue/"+record.String(), "", 200, "Decided in another system")
 

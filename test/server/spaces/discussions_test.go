@@ -28,7 +28,7 @@ func TestDiscussions(t *testing.T) {
 	old, _ := s.post(ada, "chess", "Opening moves"), s.post(bob, "chess", "Endgames")
 	chess, nobody := s.as(bob.Token(), "chess"), s.as("", "")
 	reply := must(bob.CreateComment(s.ctx, "", old.ID, domain.ID{}, "Try the Sicilian."))
-	s.until("Ada hears of it", func() bool { return len(must(ada.Notices(s.ctx, client.Page{})).Items) == 1 })
+	s.equal("Ada's notifications", len(must(ada.Notices(s.ctx, client.Page{})).Items), 1)
 
 	s.equal("spaces", []string{first.Space, golf.Space, reply.Space}, []string{"", "golf", "chess"})
 	s.equal("newest", titles(chess.Feed(s.ctx, client.Page{})), []string{"Endgames", "Opening moves"})
@@ -104,7 +104,7 @@ func TestQueue(t *testing.T) {
 	}
 	s.equal("decided together", decided, []bool{true, false, true, false})
 	post := must(moe.Ticket(s.ctx, ids[2])).Subject
-	s.until("it is rejected", func() bool { return must(ada.Post(s.ctx, post)).Status == domain.Rejected })
+	s.equal("the post's status", must(ada.Post(s.ctx, post)).Status, domain.Rejected)
 	s.equal("the appeal's space", must(ada.Appeal(s.ctx, domain.KindPost, post, "Please.")).Space, "chess")
 	log := must(s.as(moe.Token(), "chess").DecisionLog(s.ctx, domain.DecisionFilter{}, client.Page{}))
 	s.equal("decisions of the space", len(log.Items), 2)
@@ -139,13 +139,9 @@ func TestEvents(t *testing.T) {
 		s.equal("heard of "+id.String(), strings.Contains(heard, id.String()), id == post.ID)
 	}
 	var told []string
-	s.until("the webhook has both", func() bool {
-		told = nil
-		for _, e := range must(ola.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
-			told = append(told, e.Event.Type+" in "+e.Event.Data.Item.Space)
-		}
-		return len(told) >= 2
-	})
+	for _, e := range must(ola.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
+		told = append(told, e.Event.Type+" in "+e.Event.Data.Item.Space)
+	}
 	s.equal("events", told, []string{"item.decided in chess", "item.held in chess"})
 
 	req.URL.Path = "/api/webhooks/" + hook.ID.String() + "/stream"

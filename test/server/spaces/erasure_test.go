@@ -132,7 +132,7 @@ func testErasureOfStrikesAndSanctions(t *testing.T, g game) {
 	ticket := must(g.report("kimberly", "1", "ada", "Spam.", ""))
 	g.request(g.Operator.Token(), "POST", "/api/tickets/"+ticket.ID.String()+"/decide",
 		`{"outcome":"reject","policy":"spam"}`)
-	g.until("there is a strike", func() bool { return standing() == "1 strikes" })
+	g.equal("the standing", standing(), "1 strikes")
 	g.equal("statement", must(g.api.ExternalItem(g.ctx, g.space, "kimberly", "1")).Statement.Policy.ID, "spam")
 	g.until("the item is deleted", func() bool { return g.erased("items?author=kimberly&id=1") })
 	g.equal("after the deletion", standing(), "1 strikes")

@@ -38,14 +38,12 @@ func (g game) appeal(author, id, reason string) (client.ExternalTicket, error) {
 		client.ExternalAppeal{ID: id, Author: client.ExternalPerson{ID: author}, Reason: reason})
 }
 
-// decide closes a ticket, and waits until the item has the resulting action.
+// decide closes a ticket, and checks that the item has the resulting action.
 func (g game) decide(ticket domain.ID, author, id, outcome, action string) (item client.ExternalItem) {
 	g.t.Helper()
 	must(g.Operator.Decide(g.ctx, ticket, "", outcome, "Be kind."))
-	g.until("the item is decided", func() bool {
-		item = must(g.api.ExternalItem(g.ctx, g.space, author, id))
-		return item.Action == action && item.By == "moderator"
-	})
+	item = must(g.api.ExternalItem(g.ctx, g.space, author, id))
+	g.equal("the decided item", []string{item.Action, item.By}, []string{action, "moderator"})
 	return item
 }
 
@@ -87,11 +85,8 @@ func testReportAndAppeal(t *testing.T, g game) {
 	g.equal("second appeal", statusOf(g.appeal(author, id, "Please!")), http.StatusConflict)
 	must(g.Operator.Note(g.ctx, appeal.ID, "An internal remark."))
 	must(g.Operator.Message(g.ctx, appeal.ID, "Which game was it?"))
-	var page string
-	g.until("the appeal page has the message", func() bool {
-		_, page = g.request("", "GET", strings.TrimPrefix(item.Appeal, g.URL), "")
-		return strings.Contains(page, "Which game was it?")
-	})
+	_, page := g.request("", "GET", strings.TrimPrefix(item.Appeal, g.URL), "")
+	g.contains("the appeal page", page, "Which game was it?")
 	if !strings.Contains(page, "The "+g.space+" game") || strings.Contains(page, "internal remark") {
 		t.Errorf("the appeal page: %s", page)
 	}
@@ -100,10 +95,10 @@ func testReportAndAppeal(t *testing.T, g game) {
 		t.Errorf("messages: %v", messages)
 	}
 	for reporter, reason := range map[string]string{"ada": "This is rude.", "bo": "I agree."} {
-		g.until("the export of "+reporter+" has their report", func() bool {
-			export, _ := g.api.ExternalAuthor(g.ctx, g.space, reporter, client.Page{})
-			return len(export.Tickets) == 1 && export.Tickets[0].Reason == reason && len(export.Items) == 0
-		})
+		export := must(g.api.ExternalAuthor(g.ctx, g.space, reporter, client.Page{}))
+		if len(export.Tickets) != 1 || export.Tickets[0].Reason != reason || len(export.Items) != 0 {
+			t.Errorf("the export of %s is %+v, want only their report", reporter, export)
+		}
 	}
 }
 

@@ -15,16 +15,14 @@ func TestRevisionOneAfterZeroIsAnEdit(t *testing.T) {
 	s.judge("judge", stored("a", `"revision":0,"text":"A gambit."`))
 	s.ticketFor(domain.TicketHeld, "a")
 	s.judge("judge", stored("a", `"revision":1,"text":"Hello."`))
-	s.until("the ticket is superseded", func() bool {
-		open := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{}))
-		return len(open.Items) == 0
-	})
+	open := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{}))
+	s.equal("open tickets after the edit", len(open.Items), 0)
 
 	item := stored("b", `"revision":0,"text":"A gambit."`)
 	s.judge("judge", item)
 	ticket := s.ticketFor(domain.TicketHeld, "b")
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", ""))
-	s.until("it is rejected", func() bool { return s.judge("judge", item).Action == "reject" })
+	s.equal("the action", s.judge("judge", item).Action, "reject")
 	s.equal("after a rejection", s.judge("judge", stored("b", `"revision":1,"text":"Hello."`)).Action, "hold")
 
 	// The repeat rule holds the third copy of a text, and ignores edits.

@@ -11,12 +11,10 @@ import (
 	"ticketing/test/testutil/widgetauth"
 )
 
-// decided waits for the decision about a comment, as its author sees it.
+// decided returns a decided comment, as its author sees it.
 func (s *site) decided(b *widgetauth.Browser, token, path string) (r widgetauth.Response) {
-	s.until("the comment is decided", func() bool {
-		r = s.responds("own comment", b.Fetch(token, "GET", path, ""), 200)
-		return r.Field("status") != "pending"
-	})
+	r = s.responds("own comment", b.Fetch(token, "GET", path, ""), 200)
+	s.equal("the comment is decided", r.Field("status") != "pending", true)
 	return r
 }
 
@@ -29,10 +27,7 @@ func TestGuestComments(t *testing.T) {
 	s.responds("guests are off", s.embedding("", domain.GuestsOff).Exchange("guestName", "Gil"), 403)
 	s.responds("private space", s.embedding("chess", domain.GuestsHeld).Exchange("guestName", "Gil"), 403)
 	b := s.embedding("", domain.GuestsHeld)
-	s.until("the name is listed", func() bool {
-		_, text := s.request(s.Operator.Token(), "GET", "/api/users", "")
-		return strings.Contains(text, "Ada Lovelace")
-	})
+	s.expect(s.Operator.Token(), "GET", "/api/users", "", 200, "Ada Lovelace")
 	for _, name := range []string{"Ada Lovelace", "ada lovelace", "\u0410da Lovelace", "Ada_Love1ace", "ada", "@gil",
 		"Moderator", " ", "a\nb", strings.Repeat("x", 61)} {
 		s.contains(name, s.responds(name, b.Exchange("guestName", name), 400).Body, `"field":"guestName"`)
@@ -49,16 +44,14 @@ func TestGuestComments(t *testing.T) {
 	s.equal("status", own.Field("status"), "held")
 	s.contains("reason", own.Field("reason"), "comments from guests")
 	tree := "/api/feed/" + post.ID.String() + "/tree"
-	s.until("the guest sees it in the thread, marked and without a handle", func() bool {
-		return strings.Contains(b.Fetch(gil, "GET", tree, "").Body, `"name":"Gil","guest":true`)
-	})
+	s.contains("the guest's view of the thread", b.Fetch(gil, "GET", tree, "").Body, `"name":"Gil","guest":true`)
 	for _, other := range []string{"", namesake} {
 		s.responds("held comment of another guest", b.Fetch(other, "GET", path, ""), 404)
 		s.equal("in their thread", strings.Contains(b.Fetch(other, "GET", tree, "").Body, "helpful"), false)
 	}
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject.String() == own.Field("id") })
 	must(s.Operator.Decide(s.ctx, ticket.ID, "*", "approve", ""))
-	s.until("it is published", func() bool { return b.Fetch("", "GET", path, "").Status == 200 })
+	s.responds("the published comment", b.Fetch("", "GET", path, ""), 200)
 	s.responds("edit", b.Fetch(gil, "PATCH", path, `{"text":"Something else entirely."}`), 200)
 	s.equal("status of the edit", s.decided(b, gil, path).Field("status"), "held")
 

@@ -70,32 +70,32 @@ func (s *site) post(by person, space, text string) (p client.Post) {
 	s.t.Helper()
 	c := s.as(by.Token(), space)
 	id := must(c.CreatePost(s.ctx, "", text, text)).ID
-	s.until("the post is decided", func() bool {
-		found := must(c.Feed(s.ctx, client.Page{IDs: []domain.ID{id}})).Items
-		if len(found) == 1 {
-			p = found[0]
-		}
-		return p.Status > domain.Pending
-	})
+	s.WaitIdle() // also where the barrier is off, as in benchmarks
+	found := must(c.Feed(s.ctx, client.Page{IDs: []domain.ID{id}})).Items
+	if len(found) != 1 || found[0].Status == domain.Pending {
+		s.t.Fatalf("the feed has %+v, want the decided post", found)
+	}
+	p = found[0]
 	return p
 }
 
 // shortened is a text that the server's rules hold.
 const shortened = "There is more about it at bit.ly/abc"
 
-// ticket waits for the open ticket about something.
+// ticket returns the first open ticket that matches.
 func (s *site) ticket(about func(client.Ticket) bool) (t client.Ticket) {
 	s.t.Helper()
-	s.until("there is a ticket", func() bool {
-		all := must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen},
-			client.Page{Limit: 100})).Items
-		i := slices.IndexFunc(all, about)
-		if i >= 0 {
-			t = all[i]
-		}
-		return i >= 0
-	})
+	all := s.openTickets()
+	i := slices.IndexFunc(all, about)
+	if i < 0 {
+		s.t.Fatalf("none of the %d open tickets matches", len(all))
+	}
+	t = all[i]
 	return t
+}
+
+func (s *site) openTickets() []client.Ticket {
+	return must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{Limit: 100})).Items
 }
 
 // held writes a post that waits for a moderator, and returns its ticket.

@@ -186,6 +186,7 @@ func TestImagesAfterTimeout(t *testing.T) {
 	file := testimage.JPEG(testimage.Photo(1, 1600, 1200))
 	r := s.judge("judge", stored("a", `"text":"A gambit.","timeoutMs":1,"onTimeout":"flag",`+withImages(asFile(file))))
 	s.equal("the fallback", r.Action, "flag")
+	s.until("the item is evaluated in the background", func() bool { return len(s.openTickets()) > 0 })
 	s.equal("the ticket's image", s.ticketFor(domain.TicketHeld, "a").Outside.Images[0].Width, 1600)
 }
 

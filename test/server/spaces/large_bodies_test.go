@@ -117,6 +117,7 @@ func TestMoreLargeBodiesThanTheBudget(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	key, body := s.key("chess", "judge").Key, paddedItem(9<<20)
+	s.DisableBarrier()
 	var all sync.WaitGroup
 	for range 12 {
 		all.Go(func() { s.equal("status", s.send(key, bytes.NewReader(body), len(body)), 200) })

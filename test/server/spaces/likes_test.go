@@ -15,12 +15,12 @@ import (
 func (s *site) comment(by person, post domain.ID, text string) (c client.Comment) {
 	s.t.Helper()
 	id := must(by.CreateComment(s.ctx, "", post, domain.ID{}, text)).ID
-	s.until("the comment is decided", func() bool {
-		if found := must(by.Comments(s.ctx, post, client.Page{IDs: []domain.ID{id}})).Items; len(found) == 1 {
-			c = found[0]
-		}
-		return c.Status > domain.Pending
-	})
+	s.WaitIdle() // also where the barrier is off, as in benchmarks
+	found := must(by.Comments(s.ctx, post, client.Page{IDs: []domain.ID{id}})).Items
+	if len(found) != 1 || found[0].Status == domain.Pending {
+		s.t.Fatalf("the thread has %+v, want the decided comment", found)
+	}
+	c = found[0]
 	return c
 }
 
@@ -126,9 +126,7 @@ func TestOnlyPublishedContentCanBeLiked(t *testing.T) {
 	must(ada.LikeComment(s.ctx, post.ID, comment.ID))
 	must(bob.LikeComment(s.ctx, post.ID, comment.ID))
 	must(s.Operator.RemovePost(s.ctx, post.ID, "*", "Off topic."))
-	s.until("a removed post's comments cannot be liked", func() bool {
-		return statusOf(bob.LikeComment(s.ctx, post.ID, comment.ID)) == 404
-	})
+	s.equal("a like in a removed post", statusOf(bob.LikeComment(s.ctx, post.ID, comment.ID)), 404)
 	s.equal("the count of hidden content", must(bob.UnlikeComment(s.ctx, post.ID, comment.ID)).Likes, 0)
 
 	must(bob.LikePost(s.ctx, other.ID))

@@ -45,23 +45,18 @@ func TestPinAndLock(t *testing.T) {
 	must(moe.EditComment(s.ctx, post.ID, comment.ID, "*", "A mild reply"))
 	must(moe.EditPost(s.ctx, post.ID, "*", "A mild opening", "A mild opening"))
 	must(ada.DeleteComment(s.ctx, post.ID, comment.ID, "*"))
-	s.until("the feed has the edited post in its old place, still pinned and locked", func() bool {
-		feed := must(s.as(ada.Token(), "chess").Feed(s.ctx, client.Page{Position: locked.Position})).Items
-		return feed[0].ID == newer.ID && feed[1].Title == "A mild opening" && feed[1].Pinned && feed[1].Locked
-	})
+	feed := must(s.as(ada.Token(), "chess").Feed(s.ctx, client.Page{Position: locked.Position})).Items
+	s.equal("the first post", feed[0].ID, newer.ID)
+	s.equal("the edited post", []any{feed[1].Title, feed[1].Pinned, feed[1].Locked}, "[A mild opening true true]")
 
 	must(moe.UnpinPost(s.ctx, post.ID))
 	open := must(moe.UnlockPost(s.ctx, post.ID))
 	s.equal("the reopened post", []any{open.Pinned, open.Locked}, []any{false, false})
 	must(ada.CreateComment(s.ctx, "", post.ID, domain.ID{}, "Thank you"))
 	var events []string
-	s.until("the webhook has the events", func() bool {
-		events = nil
-		for _, e := range must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
-			events = append(events, e.Event.Type)
-		}
-		return len(events) >= 3
-	})
+	for _, e := range must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
+		events = append(events, e.Event.Type)
+	}
 	s.equal("webhook events", events, []string{"thread.pinned", "thread.locked", "thread.unlocked"})
 }
 

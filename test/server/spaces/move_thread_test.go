@@ -43,11 +43,10 @@ func TestMoveThread(t *testing.T) {
 	}
 
 	s.openTicketAbout(gus.Client, held.ID)
-	s.until("the ticket and the decisions have moved", func() bool {
-		return statusOf(cid.Ticket(s.ctx, ticket.ID)) == 404 && statusOf(gus.Ticket(s.ctx, ticket.ID)) == 0 &&
-			must(s.Operator.Decisions(s.ctx, comment.ID))[0].Space == "golf" &&
-			must(s.Operator.Decisions(s.ctx, post.ID))[0].Space == "golf"
-	})
+	s.equal("the ticket in the old space", statusOf(cid.Ticket(s.ctx, ticket.ID)), 404)
+	s.equal("the ticket in the new space", statusOf(gus.Ticket(s.ctx, ticket.ID)), 0)
+	s.equal("the comment's decision", must(s.Operator.Decisions(s.ctx, comment.ID))[0].Space, "golf")
+	s.equal("the post's decision", must(s.Operator.Decisions(s.ctx, post.ID))[0].Space, "golf")
 	s.equal("the old moderator", statusOf(cid.Post(s.ctx, post.ID)), 404)
 	s.equal("the new moderator", must(gus.EditComment(s.ctx, post.ID, comment.ID, "*", "Still wrists")).Space, "golf")
 	s.equal("the rules", []any{s.comment(ada, post.ID, "Back in the bunker").Status,
@@ -61,7 +60,7 @@ func TestMoveThread(t *testing.T) {
 	s.until("the old space is erased", func() bool { return statusOf(s.Operator.CreateSpace(s.ctx, "chess", "New")) == 0 })
 	s.equal("the decisions", len(must(s.Operator.Decisions(s.ctx, held.ID))), 1)
 	must(gus.Decide(s.ctx, ticket.ID, "*", "approve", ""))
-	s.until("the held comment is published", func() bool { return must(ada.Post(s.ctx, post.ID)).CommentCount == 3 })
+	s.equal("comments after the approval", must(ada.Post(s.ctx, post.ID)).CommentCount, 3)
 }
 
 func TestMoveIsRefused(t *testing.T) {
@@ -96,9 +95,7 @@ func TestNewPostHasASpacePicker(t *testing.T) {
 	s.expect(ada.Token(), "POST", "/new", "space=chess&title=&body=My+text", 400, `value="chess" selected`, "My text")
 	s.expect(ada.Token(), "POST", "/new", "space=golf&title=Hello&body=My+text", 400, "Space not found", "My text")
 	s.expect(ada.Token(), "POST", "/new", "space=chess&title=Hello&body=My+text", 303)
-	s.until("the post is in its space", func() bool {
-		return titlesOf(s.as(ada.Token(), "chess").Topics(s.ctx, client.Page{})) != nil
-	})
+	s.equal("the space's topics", titlesOf(s.as(ada.Token(), "chess").Topics(s.ctx, client.Page{})), "[Hello]")
 
 	s.expect(s.Operator.Token(), "PATCH", "/api/site", `{"staffThreads":true}`, 200)
 	s.until("only the space is offered", func() bool { return !offers(ada, "/new", `<option value="">`) })
@@ -117,7 +114,7 @@ func TestUndoingABanRestoresMovedContent(t *testing.T) {
 	ban := must(s.Operator.CreateSanction(s.ctx, "chess", order))
 	s.awaitContent(ban.ID, "removed")
 	must(s.Operator.MovePost(s.ctx, post.ID, "golf"))
-	s.until("the decisions have moved", func() bool { return must(s.Operator.Decisions(s.ctx, comment.ID))[0].Space == "golf" })
+	s.equal("the decision's space", must(s.Operator.Decisions(s.ctx, comment.ID))[0].Space, "golf")
 
 	must(s.Operator.UndoSanction(s.ctx, ban.ID))
 	_, restored := s.awaitContent(ban.ID, "restored")

@@ -24,10 +24,10 @@ func TestOnTopicCommentsMayCiteSources(t *testing.T) {
 	s.replays(must(s.Operator.Decisions(s.ctx, cited.ID))[0].ID)
 
 	must(bob.EditComment(s.ctx, post.ID, cited.ID, "*", offTopic))
-	s.commentBecomes(bob, cited, domain.Held)
+	s.commentIs(bob, cited, domain.Held)
 	dee := s.person("dee", "member", "chess")
 	edited := s.comment(dee, post.ID, "Try the Alapin.")
-	s.commentBecomes(dee, must(dee.EditComment(s.ctx, post.ID, edited.ID, "*", answer)), domain.Approved)
+	s.commentIs(dee, must(dee.EditComment(s.ctx, post.ID, edited.ID, "*", answer)), domain.Approved)
 }
 
 func TestOnTopicExternalContentMayCiteSources(t *testing.T) {

@@ -18,20 +18,17 @@ func (s *site) removeFor(by person, space, policy, text string) client.Post {
 	p := s.post(by, space, text)
 	report := must(s.Operator.ReportViolation(s.ctx, domain.KindPost, p.ID, policy, ""))
 	must(s.Operator.RejectViolation(s.ctx, report.ID, "", policy, ""))
-	s.until("the post is removed", func() bool { return must(by.Post(s.ctx, p.ID)).Status == domain.Rejected })
+	s.equal("the removed post", must(by.Post(s.ctx, p.ID)).Status, domain.Rejected)
 	return p
 }
 
-// pointsBecome waits until an author has the given points, written as "space:points ...".
-func (s *site) pointsBecome(author domain.ID, want string) {
-	s.t.Helper()
-	s.until("the points are "+want, func() bool {
-		var got []string
-		for _, r := range must(s.Operator.Strikes(s.ctx, author)) {
-			got = append(got, fmt.Sprintf("%s:%d", r.Space, r.Points))
-		}
-		return strings.Join(got, " ") == want
-	})
+// points returns an author's strike points in each space, such as "chess:3 golf:1".
+func (s *site) points(author domain.ID) string {
+	var all []string
+	for _, r := range must(s.Operator.Strikes(s.ctx, author)) {
+		all = append(all, fmt.Sprintf("%s:%d", r.Space, r.Points))
+	}
+	return strings.Join(all, " ")
 }
 
 func versionsOf(policies []domain.Policy) (all []string) {
@@ -108,7 +105,7 @@ func TestStrikesAndStatements(t *testing.T) {
 	must(mod.Decide(s.ctx, report.ID, "", domain.OutcomeReject, reason))
 	s.pageShows(mod.Token(), "en", "/queue/"+report.ID.String(), "Mute for 24 hours")
 	s.removeFor(ann, "golf", "spam", "Come and see the clubs that I sell")
-	s.pointsBecome(ann.id, "chess:3 golf:1")
+	s.equal("the points", s.points(ann.id), "chess:3 golf:1")
 	s.equal("spaces that a moderator sees", len(must(golfMod.Strikes(s.ctx, ann.id))), 1)
 	s.equal("another member's strikes", statusOf(bob.Strikes(s.ctx, ann.id)), 403)
 	s.pageShows(ann.Token(), "en", "/account/standing", "The chess club", "3 points", "Private information")
@@ -143,7 +140,7 @@ func TestStrikesAndStatements(t *testing.T) {
 	s.equal("after a denied appeal", []any{after.Points, after.Strikes[0].ExpiresAt}, []any{3, before.ExpiresAt})
 	must(s.Operator.Undo(s.ctx, appeal.ID))
 	must(s.Operator.Decide(s.ctx, appeal.ID, "", domain.OutcomeApprove, ""))
-	s.pointsBecome(ann.id, "golf:1")
+	s.equal("the points", s.points(ann.id), "golf:1")
 	s.equal("reversed", must(ann.Statement(s.ctx, st.ID)).Reversed, true)
 }
 
@@ -190,7 +187,7 @@ func TestAutomaticSanctionFollowsItsStrikes(t *testing.T) {
 
 	appeal := must(ann.Appeal(s.ctx, domain.KindPost, first.ID, "It was friendly."))
 	must(staff.Decide(s.ctx, appeal.ID, "", domain.OutcomeApprove, ""))
-	s.pointsBecome(ann.id, "chess:1")
+	s.equal("the points", s.points(ann.id), "chess:1")
 	s.equal("lifted with the strike", sanctions(ann)[0].LiftedAt.IsZero(), false)
 
 	s.removeFor(staff, "chess", "privacy", "A moderator's remark about the clock")
@@ -224,15 +221,13 @@ func TestRuleRejectionsAreNoStrikesByDefault(t *testing.T) {
 	must(chess.ChangeStrikeSettings(s.ctx, client.StrikeSettingsChange{CountRules: new(true)}))
 	say("3", "The engine says so")
 	s.equal("a line after a counted rejection", say("4", "Well played").Action, "reject")
-	s.pointsBecome(kim, "chess:1") // the ban's own rejection is no strike
-	s.until("the events have statements in German", func() bool {
-		_, events := s.request(key, "GET", "/api/webhooks/"+hook.ID.String()+"/events", "")
-		return strings.Contains(events, "Dein Inhalt wurde abgelehnt") && strings.Contains(events, "Du bist gesperrt")
-	})
+	s.equal("the points", s.points(kim), "chess:1") // the ban's own rejection is no strike
+	_, events := s.request(key, "GET", "/api/webhooks/"+hook.ID.String()+"/events", "")
+	s.contains("the event log", events, "Dein Inhalt wurde abgelehnt", "Du bist gesperrt")
 
 	status, _ := s.request(key, "DELETE", "/api/spaces/chess/authors?id=kim", "")
 	s.equal("erasure", status/100, 2)
-	s.pointsBecome(kim, "")
+	s.until("the strikes are erased", func() bool { return s.points(kim) == "" })
 }
 
 func TestRecallAndExpiryEndStrikes(t *testing.T) {
@@ -254,7 +249,7 @@ func TestRecallAndExpiryEndStrikes(t *testing.T) {
 	found := must(chess.RecallCandidates(s.ctx, time.Time{}, time.Time{})).Items[0]
 	s.awaitRecall(chess, must(chess.StartRecall(s.ctx,
 		domain.RecallFilter{Rule: "conditions", Digest: found.Digest, Config: found.Config})))
-	s.pointsBecome(ann.id, "")
+	s.equal("the points", s.points(ann.id), "")
 	ban := must(services.Sanctions.SanctionsOf(s.ctx, ann.id))
 	s.equal("the ban is lifted", len(ban) == 1 && !ban[0].LiftedAt.IsZero(), true)
 }
@@ -268,16 +263,15 @@ func TestRemovalsAndTranslatedReportsCitePolicies(t *testing.T) {
 		must(bob.Report(s.ctx, domain.KindPost, p.ID, "Das ist Werbung.\n\nSchon wieder.")).Policy.ID, "spam")
 	s.equal("an unknown policy", statusOf(bob.ReportViolation(s.ctx, domain.KindPost, p.ID, "nothing", "")), 400)
 
-	s.until("moderation knows of the report", func() bool {
-		return must(s.Node.Services().Moderation.RecordIn(s.ctx, "chess", ann.id, nil)).Counts.Reports == 1
-	})
+	s.WaitIdle()
+	s.equal("reports", must(s.Node.Services().Moderation.RecordIn(s.ctx, "chess", ann.id, nil)).Counts.Reports, 1)
 	s.Do(t, s.Operator.Token(), "DELETE", "/api/posts/"+p.ID.String()+"?policy=harassment", "", "If-Match", "*").Want(204)
-	s.pointsBecome(ann.id, "chess:2")
+	s.equal("the points", s.points(ann.id), "chess:2")
 	st := must(ann.Statement(s.ctx, p.ID))
 	s.equal("its statement", []any{st.Restriction, st.Text.Reason}, "[removed This is hurtful to somebody.]")
 	s.equal("its source, with a report open", st.Source, domain.SourceReport)
 
 	removal := must(s.Node.Services().Moderation.Decisions(s.ctx, ann.id, p.ID))[1].Ticket
-	s.until("the removal is undone", func() bool { return statusOf(s.Operator.Undo(s.ctx, removal)) == 0 })
-	s.pointsBecome(ann.id, "")
+	must(s.Operator.Undo(s.ctx, removal))
+	s.equal("the points", s.points(ann.id), "")
 }

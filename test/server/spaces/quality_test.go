@@ -12,19 +12,18 @@ import (
 
 var sampleEverything = client.QualityRates{AllowedPercent: 100, StoppedPercent: 100, ModeratorPercent: 100}
 
-// samplesBecome waits until a reviewer's open samples have these texts, and returns their IDs in the same order.
-func (s *site) samplesBecome(reviewer *client.Client, texts ...string) (ids []domain.ID) {
+// samplesAre checks that a reviewer's open samples have these texts, and returns their IDs in the same order.
+func (s *site) samplesAre(reviewer *client.Client, texts ...string) (ids []domain.ID) {
 	s.t.Helper()
-	s.until(fmt.Sprintf("the samples are %q", texts), func() bool {
-		page := must(reviewer.QualitySamples(s.ctx, client.Page{}))
-		ids = nil
-		for _, text := range texts {
-			if i := slices.IndexFunc(page.Items, func(x client.QualitySample) bool { return x.Text == text }); i >= 0 {
-				ids = append(ids, page.Items[i].ID)
-			}
+	page := must(reviewer.QualitySamples(s.ctx, client.Page{}))
+	for _, text := range texts {
+		i := slices.IndexFunc(page.Items, func(x client.QualitySample) bool { return x.Text == text })
+		if i < 0 {
+			s.t.Fatalf("no sample has the text %q", text)
 		}
-		return len(ids) == len(texts) && page.Open == len(texts)
-	})
+		ids = append(ids, page.Items[i].ID)
+	}
+	s.equal("open samples", page.Open, len(texts))
 	return ids
 }
 
@@ -51,8 +50,8 @@ func TestQualitySettings(t *testing.T) {
 
 	s.post(ann, "chess", "Written where the rate is zero")
 	s.post(ann, "golf", "Written under the default rate")
-	id := s.samplesBecome(golf, "Written under the default rate")[0]
-	s.samplesBecome(chess)
+	id := s.samplesAre(golf, "Written under the default rate")[0]
+	s.samplesAre(chess)
 	s.equal("another space's sample", statusOf(chess.QualitySample(s.ctx, id)), 404)
 	s.equal("reviewing it", statusOf(chess.ReviewQualitySample(s.ctx, id, "approve")), 404)
 	s.equal("its statistics", must(chess.QualityStatistics(s.ctx, 0)).Sampled, 0)
@@ -76,10 +75,10 @@ func TestSecondReviewIsBlind(t *testing.T) {
 	reply := must(ann.CreateComment(s.ctx, "", post.ID, parent.ID, held))
 	s.comment(ann, post.ID, rejected)
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == reply.ID })
-	s.samplesBecome(first, thread, held, rejected)
+	s.samplesAre(first, thread, held, rejected)
 	must(moe.Decide(s.ctx, ticket.ID, "", domain.OutcomeApprove, ""))
-	s.samplesBecome(first, thread, rejected)
-	ids := s.samplesBecome(second, question, held, rejected)
+	s.samplesAre(first, thread, rejected)
+	ids := s.samplesAre(second, question, held, rejected)
 	s.equal("their own content", statusOf(first.ReviewQualitySample(s.ctx, ids[0], "approve")), 404)
 	s.equal("their own decision", statusOf(first.ReviewQualitySample(s.ctx, ids[1], "approve")), 404)
 
@@ -109,9 +108,8 @@ func TestSecondReviewIsBlind(t *testing.T) {
 	must(second.ReviewQualitySample(s.ctx, ids[0], "reject"))
 	must(second.ReviewQualitySample(s.ctx, ids[2], "reject"))
 	s.equal("a second reviewer", statusOf(first.ReviewQualitySample(s.ctx, ids[2], "reject")), 404)
-	s.until("the queue is empty", func() bool {
-		return len(must(moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items) == 0
-	})
+	open := must(moe.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items
+	s.equal("open tickets", len(open), 0)
 
 	stats := must(first.QualityStatistics(s.ctx, 0))
 	s.equal("counts", []int{stats.Sampled, stats.Reviewed, stats.Open}, "[4 3 1]")
@@ -122,9 +120,7 @@ func TestSecondReviewIsBlind(t *testing.T) {
 		"Too few to tell")
 
 	must(moe.Undo(s.ctx, ticket.ID))
-	s.until("the undone decision no longer counts", func() bool {
-		return must(first.QualityStatistics(s.ctx, 0)).Agreement.Share == nil
-	})
+	s.equal("agreement after the undo", must(first.QualityStatistics(s.ctx, 0)).Agreement.Share, nil)
 }
 
 func TestDisagreementLeadsToATicket(t *testing.T) {
@@ -135,7 +131,7 @@ func TestDisagreementLeadsToATicket(t *testing.T) {
 	must(s.Operator.SetQualityRates(s.ctx, sampleEverything))
 	const missed, harmless = "Nobody wants you in this club", "I am such a patzer"
 	posts := []client.Post{s.post(ann, "chess", missed), s.post(ann, "chess", harmless)}
-	ids := s.samplesBecome(reviewer, missed, harmless)
+	ids := s.samplesAre(reviewer, missed, harmless)
 	for i, outcome := range []string{domain.OutcomeReject, domain.OutcomeApprove} {
 		path := "/quality/" + ids[i].String()
 		s.pageSays(mia, "POST", path+"?space=chess", "outcome="+outcome, 303)
@@ -143,14 +139,13 @@ func TestDisagreementLeadsToATicket(t *testing.T) {
 		s.equal("after the answer", must(mia.Post(s.ctx, posts[i].ID)).Status, posts[i].Status)
 		s.pageSays(mia, "POST", path+"/ticket?space=chess", "", 303)
 		must(mia.Decide(s.ctx, s.ticketAbout(posts[i]).ID, "", outcome, ""))
-		s.becomes(posts[i], posts[1-i].Status)
+		s.wantStatus(posts[i], posts[1-i].Status)
 		s.equal("correctable again", must(reviewer.QualitySample(s.ctx, ids[i])).Result.Correctable, false)
 	}
 	stats := must(reviewer.QualityStatistics(s.ctx, 0))
 	s.equal("corrections count as agreement", stats.Agreement.Share != nil || stats.Open > 0, false)
-	s.until("the audit log has the rates, two reviews and two corrections", func() bool {
-		return len(s.auditEntries(s.Operator, client.AuditFilter{Action: "quality"})) == 5
-	})
+	s.equal("audit entries for the rates, two reviews and two corrections",
+		len(s.auditEntries(s.Operator, client.AuditFilter{Action: "quality"})), 5)
 	correction := s.auditEntries(s.Operator, client.AuditFilter{Action: "quality.correct"})[0]
 	s.equal("the affected person", correction.Person, posts[0].Author.ID)
 }
@@ -167,7 +162,7 @@ func TestDeletedContentLeavesTheSamples(t *testing.T) {
 	s.judge("judge", stored("2", `"text":"An author to erase"`))
 	s.judge("judge", stored("2", `"text":"An author to erase"`))
 	s.judge("judge", `{"id":"3","author":{"id":"kim"},"text":"A text that is not stored"}`)
-	ids := s.samplesBecome(reviewer, "An item to delete", "An author to erase", "A thread to delete",
+	ids := s.samplesAre(reviewer, "An item to delete", "An author to erase", "A thread to delete",
 		"A comment in that thread")
 	must(reviewer.ReviewQualitySample(s.ctx, ids[0], "reject"))
 	ticket := must(reviewer.CorrectQualitySample(s.ctx, ids[0]))
@@ -176,6 +171,6 @@ func TestDeletedContentLeavesTheSamples(t *testing.T) {
 	must(0, s.Operator.DeleteExternalItem(s.ctx, "chess", "by-1", "1"))
 	must(0, s.Operator.EraseExternalAuthor(s.ctx, "chess", "by-2"))
 	must(ann.DeletePost(s.ctx, post.ID, "*"))
-	s.samplesBecome(reviewer)
 	s.until("no sample is left", func() bool { return must(reviewer.QualityStatistics(s.ctx, 0)).Sampled == 0 })
+	s.samplesAre(reviewer)
 }

@@ -39,15 +39,11 @@ func TestRaidOfExternalContent(t *testing.T) {
 	}
 	actions := func(want string) {
 		t.Helper()
-		s.until("every copy has the action "+want, func() bool {
-			for _, v := range must(s.Operator.JudgeMany(s.ctx, "chess", raid)) {
-				if v.Action != want {
-					return false
-				}
-			}
-			return true
-		})
+		for _, v := range must(s.Operator.JudgeMany(s.ctx, "chess", raid)) {
+			s.equal("the action of a copy", v.Action, want)
+		}
 	}
+	must(s.Operator.JudgeMany(s.ctx, "chess", raid)) // allows the first copies, until there are enough for a raid
 	actions("hold")
 	s.equal("unknown age", must(s.Operator.Judge(s.ctx, "chess", line("old", text))).Action, "allow")
 	s.equal("another space", must(s.Operator.Judge(s.ctx, "golf", raid[0])).Action, "allow")

@@ -24,7 +24,7 @@ func (s *site) awaitRecall(c *client.Client, r domain.Recall) domain.RecallCount
 func (s *site) ticketsAre(want domain.TicketState, tickets ...client.Ticket) {
 	s.t.Helper()
 	for _, t := range tickets {
-		s.until(want.String(), func() bool { return must(s.Operator.Ticket(s.ctx, t.ID)).State == want })
+		s.equal("the ticket's state", must(s.Operator.Ticket(s.ctx, t.ID)).State, want)
 	}
 }
 
@@ -36,20 +36,19 @@ func TestRecallInASpace(t *testing.T) {
 	rejected, held := s.post(ada, "chess", "On apples"), s.post(ada, "chess", "Some pears")
 	edited := s.post(ada, "chess", "Ripe plums")
 	must(ada.EditPost(s.ctx, edited.ID, must(ada.Post(s.ctx, edited.ID)).ETag, "Never again", "Sour apples"))
-	s.becomes(edited, domain.Rejected)
+	s.wantStatus(edited, domain.Rejected)
 	tickets := []client.Ticket{s.ticketAbout(held), must(ada.Appeal(s.ctx, domain.KindPost, rejected.ID, "Why?"))}
 	text := line("1", "Green apples")
 	text.Keep = true
 	must(s.Operator.Judge(s.ctx, "chess", text))
 	hook := must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{}))
 	hears := func(action string, undone bool) {
-		s.until("the webhook hears "+action, func() bool {
-			all := must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{Limit: 100})).Items
-			return slices.ContainsFunc(all, func(e client.WebhookEntry) bool {
-				d := e.Event.Data
-				return d.Item != nil && d.Item.ID == "1" && d.Action == action && d.Undone == undone
-			})
-		})
+		t.Helper()
+		all := must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{Limit: 100})).Items
+		s.equal("the webhook has "+action, slices.ContainsFunc(all, func(e client.WebhookEntry) bool {
+			d := e.Event.Data
+			return d.Item != nil && d.Item.ID == "1" && d.Action == action && d.Undone == undone
+		}), true)
 	}
 
 	s.conditions("chess", onWord("cherries", "reject"))
@@ -64,19 +63,17 @@ func TestRecallInASpace(t *testing.T) {
 	r := must(moe.StartRecall(s.ctx, f))
 	s.equal("the recall", s.awaitRecall(moe, r), domain.RecallCounts{Published: 4})
 	for _, p := range []client.Post{rejected, held, edited} {
-		s.becomes(p, domain.Approved)
+		s.wantStatus(p, domain.Approved)
 		s.replays(s.lastDecision(p).ID)
 	}
 	s.ticketsAre(domain.TicketClosed, tickets...)
 	hears("allow", false)
-	s.until("the author is notified", func() bool {
-		return strings.Count(s.page(ada.Token(), "/api/users/me/notices"), `"kind":"approved"`) == 3
-	})
+	s.equal("notifications", strings.Count(s.page(ada.Token(), "/api/users/me/notices"), `"kind":"approved"`), 3)
 
 	s.equal("the undo", s.awaitRecall(moe, must(moe.UndoRecall(s.ctx, r.ID))).Reverted, 4)
-	s.becomes(rejected, domain.Rejected)
-	s.becomes(held, domain.Held)
-	s.becomes(edited, domain.Rejected)
+	s.wantStatus(rejected, domain.Rejected)
+	s.wantStatus(held, domain.Held)
+	s.wantStatus(edited, domain.Rejected)
 	s.ticketsAre(domain.TicketOpen, tickets...)
 	hears("reject", true)
 	s.equal("the published revision", must(s.person("bob", "member", "chess").Post(s.ctx, edited.ID)).Title,
@@ -104,7 +101,7 @@ func TestRecallPages(t *testing.T) {
 	p, appealed := s.post(ada, "", "On <b>apples</b>"), s.post(ada, "", "Sour apples again")
 	ticket := must(ada.Appeal(s.ctx, domain.KindPost, appealed.ID, "Why?"))
 	s.request(op, http.MethodPost, "/queue/"+ticket.ID.String()+"/decide", "outcome=approve")
-	s.becomes(appealed, domain.Approved)
+	s.wantStatus(appealed, domain.Approved)
 	rejection := must(s.Operator.Decisions(s.ctx, appealed.ID))[0].ID.String()
 	shows("/queue/"+ticket.ID.String(), "Add to the rule’s tests", rejection)
 	shows("/moderation/recall", "still in use", "1 rejected", "name=apples")

@@ -13,37 +13,38 @@ import (
 // blatantSpam is a text that the server's rules reject.
 const blatantSpam = "Check out my channel http://spam.example and SUBSCRIBE!!!"
 
-// pageShows waits until a page, in a language, has all the given texts, and returns it.
-func (s *site) pageShows(token, language, path string, texts ...string) (page string) {
+// pageShows returns a page, which must have all of the texts.
+func (s *site) pageShows(token, language, path string, texts ...string) string {
 	s.t.Helper()
-	s.until(fmt.Sprintf("%s shows %q", path, texts[0]), func() bool {
-		page = s.Do(s.t, token, "GET", path, "", "Accept-Language", language).Body
-		return strings.Contains(page, texts[0])
-	})
-	for _, text := range texts[1:] {
-		if !strings.Contains(page, text) {
-			s.t.Errorf("%s lacks %q", path, text)
-		}
-	}
+	page := s.Do(s.t, token, "GET", path, "", "Accept-Language", language).Body
+	s.contains(path, page, texts...)
 	return page
 }
 
-// commentBecomes waits until a comment has a status, and returns it.
-func (s *site) commentBecomes(by person, m client.Comment, want domain.Status) client.Comment {
+// awaitPanel is pageShows for the operator and a part of a page that the server leaves out when it is slow.
+func (s *site) awaitPanel(path string, texts ...string) (page string) {
 	s.t.Helper()
-	s.until("the comment is "+want.String(), func() bool {
-		m = must(by.Comment(s.ctx, m.PostID, m.ID))
-		return m.Status == want
+	s.until(fmt.Sprintf("%s shows %q", path, texts[0]), func() bool {
+		page = s.Do(s.t, s.Operator.Token(), "GET", path, "").Body
+		return strings.Contains(page, texts[0])
 	})
+	s.contains(path, page, texts...)
+	return page
+}
+
+// commentIs checks that a comment has a status, and returns it.
+func (s *site) commentIs(by person, m client.Comment, want domain.Status) client.Comment {
+	s.t.Helper()
+	m = must(by.Comment(s.ctx, m.PostID, m.ID))
+	s.equal("the comment's status", m.Status, want)
 	return m
 }
 
-// removeComment removes a comment, and waits until moderation knows. A later post or ticket reaches moderation through
-// another log, and could overtake the removal.
+// removeComment removes a comment, and checks that moderation has recorded that.
 func (s *site) removeComment(m client.Comment, reason string) {
 	s.t.Helper()
 	must(s.Operator.RemoveComment(s.ctx, m.PostID, m.ID, m.ETag, reason))
-	s.until("the removal is recorded", func() bool { return len(must(s.Operator.Decisions(s.ctx, m.ID))) == 2 })
+	s.equal("decisions after the removal", len(must(s.Operator.Decisions(s.ctx, m.ID))), 2)
 }
 
 func TestHumanReview(t *testing.T) {
@@ -52,7 +53,7 @@ func TestHumanReview(t *testing.T) {
 	ada := s.person("ada", "")
 	thread := s.post(ada, "", "Sunday ride")
 	say := func(text string, want domain.Status) client.Comment {
-		return s.commentBecomes(ada, must(ada.CreateComment(s.ctx, "", thread.ID, domain.ID{}, text)), want)
+		return s.commentIs(ada, must(ada.CreateComment(s.ctx, "", thread.ID, domain.ID{}, text)), want)
 	}
 	for name, check := range map[string]func(*site){
 		"unchanged text":    func(s *site) { savesUnchangedText(s, ada, thread, say("See you.", domain.Approved)) },
@@ -126,12 +127,12 @@ func holdsRemovedCopy(s *site, ada person, m client.Comment) {
 		s.t.Fatalf("the copy is %v", again.Status)
 	}
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == again.ID })
-	s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "that a moderator removed or rejected")
+	s.awaitPanel("/queue/"+ticket.ID.String(), "that a moderator removed or rejected")
 }
 
 func explainsTicket(s *site, m client.Comment) {
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == m.ID })
-	page := s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.ID.String(), "It reads as", "<mark>Id1ot</mark>")
+	page := s.awaitPanel("/queue/"+ticket.ID.String(), "It reads as", "<mark>Id1ot</mark>")
 	inRow := strings.Count(page, `<span class="grounds" dir="auto">It reads as`)
 	s.equal("how often the reason appears in the queue", inRow, 1)
 	s.equal("how often the reason appears in the ticket", strings.Count(page, "It reads as")-inRow, 1)

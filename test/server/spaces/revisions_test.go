@@ -50,7 +50,7 @@ func moderatedSite(t *testing.T) *site {
 	return s
 }
 
-// ticketFor waits for the open ticket of a kind about an external item.
+// ticketFor returns the open ticket of a kind about an external item.
 func (s *site) ticketFor(kind domain.TicketKind, id string) client.Ticket {
 	s.t.Helper()
 	return s.ticket(func(t client.Ticket) bool { return t.Kind == kind && t.Outside != nil && t.Outside.ID == id })
@@ -102,13 +102,9 @@ func TestLateRevisionIsSuperseded(t *testing.T) {
 	s.ticketFor(domain.TicketHeld, "last")
 	s.equal("tickets", len(must(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{})).Items), 1)
 	var events string
-	s.until("the last event arrives", func() bool {
-		events = ""
-		for _, e := range must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
-			events += fmt.Sprint(e.Event.Subject, e.Event.Data.Item.Revision, e.Event.Data.Action, " ")
-		}
-		return strings.Contains(events, "last")
-	})
+	for _, e := range must(s.Operator.WebhookEvents(s.ctx, hook.ID, 0, client.Page{})).Items {
+		events += fmt.Sprint(e.Event.Subject, e.Event.Data.Item.Revision, e.Event.Data.Action, " ")
+	}
 	s.equal("events", events, "a3allow last1hold ")
 }
 
@@ -118,8 +114,8 @@ func TestRepeatAfterHumanReview(t *testing.T) {
 	automatic := s.judge("judge", item)
 	ticket := s.ticketFor(domain.TicketHeld, "a")
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", "reject", "Not here."))
-	var r result
-	s.until("the rejection is returned", func() bool { r = s.judge("judge", item); return r.Action == "reject" })
+	r := s.judge("judge", item)
+	s.equal("after the rejection", r.Action, "reject")
 	s.equal("rejected", []any{r.Reason, r.By, r.Decision != automatic.Decision}, "[Not here. moderator true]")
 
 	page := r.Appeal[strings.Index(r.Appeal, domain.AppealsPath):]
@@ -137,7 +133,7 @@ func TestRepeatAfterHumanReview(t *testing.T) {
 		"[true false]")
 
 	must(s.person("mia", "moderator", "chess").Decide(s.ctx, appeal.ID, "", "approve", ""))
-	s.until("the approval is returned", func() bool { return s.judge("judge", item).Action == "allow" })
+	s.equal("after the approval", s.judge("judge", item).Action, "allow")
 }
 
 func TestGoClientCountsFromZero(t *testing.T) {

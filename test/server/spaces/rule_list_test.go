@@ -26,9 +26,7 @@ func TestOneListOfRules(t *testing.T) {
 	s.equal("after the switch", s.redirect(op, s.target(page, "/moderation/rules?back="), off), "/plugins")
 	s.pageShows(op, "en", "/plugins", "Turn on Casino links")
 	s.pageShows(op, "en", "/spaces/chess/rules", "Off on the server")
-	s.until("the audit log has the change", func() bool {
-		return len(s.auditEntries(s.Operator, client.AuditFilter{Action: "rule.change"})) == 3
-	})
+	s.equal("audit entries", len(s.auditEntries(s.Operator, client.AuditFilter{Action: "rule.change"})), 3)
 	s.pageShows(op, "en", "/admin/audit", "turned off the rule", "<bdi>Casino links</bdi>")
 
 	s.pageShows(op, "en", "/moderation/lists", "Blocked words and domains", "/plugins/blocklist/lists?list=")

@@ -100,7 +100,7 @@ func TestTextsOfOtherSystems(t *testing.T) {
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Outside.ID == "kept" })
 	s.equal("context", ticket.Outside.Parent, text.Parent)
 	must(game.Decide(s.ctx, ticket.ID, "", "reject", "No."))
-	s.until("it is recorded", func() bool { return len(must(game.Ticket(s.ctx, ticket.ID)).Decisions) == 2 })
+	s.equal("the ticket's decisions", len(must(game.Ticket(s.ctx, ticket.ID)).Decisions), 2)
 	text.Revision, text.Text = 2, "Good game."
 	s.equal("a person's decision stands", must(game.Judge(s.ctx, "chess", text)).Action, "hold")
 
@@ -108,7 +108,9 @@ func TestTextsOfOtherSystems(t *testing.T) {
 		texts[i].Keep, texts[i].TimeoutMs, texts[i].OnTimeout = true, 1, "allow"
 	}
 	must(game.JudgeMany(s.ctx, "chess", texts))
-	s.until("all that are held wait", func() bool { return must(game.CountTickets(s.ctx)).Open["held"] == 101 })
+	s.until("all items are evaluated in the background", func() bool {
+		return must(game.CountTickets(s.ctx)).Open["held"] == 101
+	})
 
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{TextsPerMinute: new(2)}))
 	s.equal("more than a minute's", statusOf(game.JudgeMany(s.ctx, "chess", texts[:3])), 400)

@@ -33,10 +33,10 @@ func TestBanAndUndoTakeTwoClicksEachInBrowser(t *testing.T) {
 		chromedp.SendKeys("#f-email", "moe@example.org"), chromedp.SendKeys("#f-password", password+"\r")))
 
 	twoClicks("#ban-spammer", "removed")
-	s.becomes(post, domain.Rejected)
+	s.wantStatus(post, domain.Rejected)
 	s.ticketsAre(domain.TicketClosed, ticket)
 
 	twoClicks("#undo", "restored")
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 	s.ticketsAre(domain.TicketOpen, ticket)
 }

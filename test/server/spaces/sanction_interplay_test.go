@@ -50,7 +50,7 @@ func testUndoLeavesWhatAnotherBanRemoves(_ *testing.T, g game) {
 	must(g.Operator.UndoSanction(g.ctx, everywhere.ID))
 	g.awaitContent(everywhere.ID, "restored")
 	g.equal("after the second undo", g.lastDecision(post).Status, domain.Approved)
-	g.becomes(post, domain.Approved)
+	g.wantStatus(post, domain.Approved)
 }
 
 func testOperatorCannotLiftOwnSanctionByAppeal(_ *testing.T, g game) {
@@ -65,7 +65,7 @@ func testOperatorCannotLiftOwnSanctionByAppeal(_ *testing.T, g game) {
 		}
 		g.equal("the appellant's view", statusOf(muted.Ticket(g.ctx, appeal)), 0)
 		g.equal("another operator", statusOf(g.Operator.Decide(g.ctx, appeal, "*", "approve", "")), 0)
-		g.until("the mute is lifted", func() bool { return must(g.api.Sanction(g.ctx, mute.ID)).State == "lifted" })
+		g.equal("the mute", must(g.api.Sanction(g.ctx, mute.ID)).State, "lifted")
 	}
 }
 
@@ -82,7 +82,7 @@ func testPeerCannotDecideAnAppeal(_ *testing.T, g game) {
 	g.pageSays(moe, "POST", "/queue/"+id+"/decide", "outcome=approve", http.StatusForbidden, refusal)
 	g.pageSays(moe, "GET", "/queue/"+id, "", http.StatusOK, refusal)
 	must(otto.Decide(g.ctx, appeal, "*", "approve", ""))
-	g.until("the mute is lifted", func() bool { return must(g.api.Sanction(g.ctx, mute.ID)).State == "lifted" })
+	g.equal("the mute", must(g.api.Sanction(g.ctx, mute.ID)).State, "lifted")
 }
 
 // The statement names the ban's policy in the author's language, and someone else decides the appeal.
@@ -92,7 +92,7 @@ func testItemRemovedByABan(_ *testing.T, g game) {
 	must(g.api.Judge(g.ctx, g.space, line))
 	hook := must(g.api.CreateWebhook(g.ctx, client.NewWebhook{})).ID
 	g.awaitContent(must(g.api.CreateSanction(g.ctx, g.space, banWithRemoval(domain.ID{}, "kim"))).ID, "removed")
-	g.equal("a moderator's events", g.decidedEvents(hook, 1), "[1 reject false]")
+	g.equal("a moderator's events", g.decidedEvents(hook), "[1 reject false]")
 	st := must(g.api.ExternalItem(g.ctx, g.space, "kim", "1")).Statement
 	g.equal("the statement", []any{st.Restriction, st.Language, st.Policy.ID}, "[removed de spam]")
 	g.equal("nobody has read it", []any{st.AutomatedDecision, must(g.api.Judge(g.ctx, g.space, line)).By}, "[true ]")
@@ -133,8 +133,8 @@ func testExportHasAppealsAgainstSanctions(_ *testing.T, g game) {
 	mute := must(g.api.CreateSanction(g.ctx, g.space,
 		client.NewSanction{Author: client.SanctionedAuthor{ID: "kim"}, Kind: "mute", Reason: "Insults."}))
 	must(g.api.AppealSanction(g.ctx, mute.ID, "It was a quote."))
-	g.until("the export has the appeal", func() bool {
-		tickets := must(g.api.ExternalAuthor(g.ctx, g.space, "kim", client.Page{})).Tickets
-		return len(tickets) == 1 && tickets[0].Sanction == mute.ID && tickets[0].Reason == "It was a quote."
-	})
+	tickets := must(g.api.ExternalAuthor(g.ctx, g.space, "kim", client.Page{})).Tickets
+	if len(tickets) != 1 || tickets[0].Sanction != mute.ID || tickets[0].Reason != "It was a quote." {
+		g.t.Errorf("the export has %+v, want the appeal", tickets)
+	}
 }

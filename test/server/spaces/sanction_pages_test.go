@@ -44,7 +44,7 @@ func TestBanOfASpammerNotifiesOnce(t *testing.T) {
 	posts := []client.Post{s.post(spammer, "chess", "Cheap boards"), s.post(spammer, "chess", "Cheap clocks")}
 	earlier := s.post(spammer, "chess", "Cheap pawns")
 	must(moe.RemovePost(s.ctx, earlier.ID, "*", "Off topic."))
-	s.until("the removal is recorded", func() bool { return !s.lastDecision(earlier).By.IsZero() })
+	s.equal("the author of the removal", s.lastDecision(earlier).By, moe.id)
 	path := "/queue/" + must(ada.Report(s.ctx, domain.KindPost, posts[0].ID, "Spam.")).ID.String()
 
 	s.submitSanctionForm(moe, path+"/sanctions", hiddenFields(s.page(moe.Token(), path), `id="ban-spammer"`))

@@ -50,7 +50,7 @@ func TestBanRemovesContentAndUndoRestoresIt(t *testing.T) {
 	elsewhere, held := s.post(spammer, "golf", "Cheap clubs"), s.post(spammer, "chess", shortened)
 	must(spammer.EditPost(s.ctx, edited.ID, "*", "Cheaper clocks", shortened+" too"))
 	must(moe.RemovePost(s.ctx, removed.ID, "*", "Spam."))
-	s.until("the removal is recorded", func() bool { return !s.lastDecision(removed).By.IsZero() })
+	s.equal("the author of the removal", s.lastDecision(removed).By, moe.id)
 	tickets := []client.Ticket{s.ticketAbout(held), s.ticketAbout(edited),
 		must(ada.Report(s.ctx, domain.KindPost, published.ID, "Spam.")),
 		must(spammer.Appeal(s.ctx, domain.KindPost, removed.ID, "Why?"))}
@@ -66,7 +66,7 @@ func TestBanRemovesContentAndUndoRestoresIt(t *testing.T) {
 	s.equal("the ban", []any{n, ban.Ticket == tickets[0].ID, ban.Policy, ban.Until.IsZero()}, "[4 true spam true]")
 	s.awaitShown(ada, published, "")
 	s.awaitShown(ada, edited, "")
-	s.becomes(held, domain.Rejected)
+	s.wantStatus(held, domain.Rejected)
 	s.ticketsAre(domain.TicketClosed, append(tickets, aboutDeleted)...)
 	s.ticketsAre(domain.TicketOpen, inGolf)
 	s.awaitShown(ada, elsewhere, "Cheap clubs")
@@ -74,19 +74,19 @@ func TestBanRemovesContentAndUndoRestoresIt(t *testing.T) {
 	s.equal("a second time", status, http.StatusConflict)
 
 	must(spammer.DeletePost(s.ctx, deleted.ID, "*"))
-	s.until("moderation knows of the deletion", func() bool {
-		_, err := s.Node.Services().Moderation.Seen(s.ctx, must(s.Node.Services().Moderation.Decisions(s.ctx,
-			spammer.id, deleted.ID))[0].ID)
-		return err != nil
-	})
+	s.WaitIdle()
+	decision := must(s.Node.Services().Moderation.Decisions(s.ctx, spammer.id, deleted.ID))[0]
+	if _, err := s.Node.Services().Moderation.Seen(s.ctx, decision.ID); err == nil {
+		t.Fatal("moderation still has the deleted post")
+	}
 	s.submitSanctionForm(moe, "/moderation/sanctions/"+ban.ID.String()+"/undo", nil)
 	_, n = s.awaitContent(ban.ID, "restored")
 	s.equal("restored", n, 3)
 	s.awaitShown(ada, published, "Cheap boards")
 	s.awaitShown(ada, edited, "Cheap clocks")
-	s.becomes(edited, domain.Held)
-	s.becomes(held, domain.Held)
-	s.becomes(removed, domain.Rejected)
+	s.wantStatus(edited, domain.Held)
+	s.wantStatus(held, domain.Held)
+	s.wantStatus(removed, domain.Rejected)
 	s.ticketsAre(domain.TicketOpen, tickets...)
 	s.ticketsAre(domain.TicketClosed, aboutDeleted)
 	s.equal("a new post", s.post(spammer, "chess", "Cheap boards").Status, domain.Approved)
@@ -114,7 +114,7 @@ func TestAppealAgainstASanction(t *testing.T) {
 	s.submitSanctionForm(person{Client: s.Operator}, "/queue/"+appeal.ID.String()+"/decide",
 		url.Values{"outcome": {"approve"}})
 	s.awaitContent(ban.ID, "restored")
-	s.becomes(post, domain.Approved)
+	s.wantStatus(post, domain.Approved)
 	s.until("the suspension ends", func() bool { return !suspended() })
 	s.equal("the result", strings.Contains(s.page(ada.Token(), "/tickets/"+appeal.ID.String()),
 		"sanction was lifted"), true)
@@ -128,7 +128,7 @@ func TestAppealAgainstASanction(t *testing.T) {
 	s.equal("the review", strings.Contains(s.page(mia.Token(), "/queue/"+ticket.String()), "It was a quote."), true)
 	s.equal("their own decision", statusOf(moe.Decide(s.ctx, ticket, "*", "approve", "")), 403)
 	must(mia.Decide(s.ctx, ticket, "*", "approve", ""))
-	s.until("the mute is lifted", func() bool { return must(moe.Sanction(s.ctx, mute.ID)).State == "lifted" })
+	s.equal("the mute", must(moe.Sanction(s.ctx, mute.ID)).State, "lifted")
 }
 
 func TestSanctionForm(t *testing.T) {
@@ -136,7 +136,7 @@ func TestSanctionForm(t *testing.T) {
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess", "golf"), s.person("moe", "moderator", "chess")
 	path := "/moderation/sanctions/new?user=" + ada.id.String()
-	s.until("the read model has the user", func() bool { return s.Do(t, moe.Token(), "GET", path, "").Status == 200 })
+	s.Do(t, moe.Token(), "GET", path, "").Want(200)
 	page := s.page(moe.Token(), path)
 	offered := slices.DeleteFunc([]string{"space:chess", "space:golf", "server"}, func(scope string) bool {
 		return !strings.Contains(page, `<option value="`+scope+`"`)

@@ -30,14 +30,12 @@ func (s *site) sanctionsIn(c *client.Client, space string, f client.SanctionFilt
 
 func (s *site) sanctionEvent(hook domain.ID, kind string) (e client.WebhookEntry) {
 	s.t.Helper()
-	s.until("the webhook has "+kind, func() bool {
-		all := must(s.Operator.WebhookEvents(s.ctx, hook, 0, client.Page{Limit: 100})).Items
-		i := slices.IndexFunc(all, func(e client.WebhookEntry) bool { return e.Event.Type == kind })
-		if i >= 0 {
-			e = all[i]
-		}
-		return i >= 0
-	})
+	all := must(s.Operator.WebhookEvents(s.ctx, hook, 0, client.Page{Limit: 100})).Items
+	i := slices.IndexFunc(all, func(e client.WebhookEntry) bool { return e.Event.Type == kind })
+	if i < 0 {
+		s.t.Fatalf("the webhook has no %s event", kind)
+	}
+	e = all[i]
 	return e
 }
 
@@ -79,7 +77,7 @@ func TestMutedExternalAuthor(t *testing.T) {
 	s.equal("afterward", must(game.Judge(s.ctx, "chess", kimsLine("6", "Sorry", false))).Action, "allow")
 	s.equal("the event", s.sanctionEvent(hook.ID, "sanction.lifted").Event.Data.Sanction.ID, mute.ID)
 	s.equal("the history", s.sanctionsIn(game, "chess", client.SanctionFilter{Author: "kim"}), "[mute lifted]")
-	s.until("the list is empty", func() bool { return s.sanctionsIn(game, "chess", client.SanctionFilter{}) == nil })
+	s.equal("active sanctions", s.sanctionsIn(game, "chess", client.SanctionFilter{}), "[]")
 
 	must(game.CreateSanction(s.ctx, "chess", client.NewSanction{Author: *mute.Author, Kind: "premoderate",
 		Reason: "Hm."}))

@@ -24,6 +24,12 @@ func onWord(word, action string, more ...string) string {
 		`"when":{"field":"text","op":"containsWord","value":["` + word + `"]}}`
 }
 
+func (s *site) wantStatus(p client.Post, want domain.Status) {
+	s.t.Helper()
+	s.equal("the status of "+p.Title, must(s.Operator.Post(s.ctx, p.ID)).Status, want)
+}
+
+// becomes waits until a background job has given a post a status.
 func (s *site) becomes(p client.Post, want domain.Status) {
 	s.t.Helper()
 	s.until(p.Title+" is "+want.String(), func() bool { return must(s.Operator.Post(s.ctx, p.ID)).Status == want })
@@ -101,28 +107,29 @@ func TestReportsTriggerRules(t *testing.T) {
 		}
 		return ticket
 	}
-	awaitNote := func(ticket client.Ticket) {
-		s.until("the hold is noted", func() bool { return must(s.Operator.Ticket(s.ctx, ticket.ID)).Notes == 1 })
+	wantNote := func(ticket client.Ticket) {
+		t.Helper()
+		s.equal("the ticket's notes", must(s.Operator.Ticket(s.ctx, ticket.ID)).Notes, 1)
 	}
 	old, kept, ignored := s.post(ada, "", "On apples"), s.post(ada, "", "Some pears"), s.post(ada, "", "Ripe plums")
 	s.conditions("", onWord("apples", "reject"), `{"name":"reported","when":{"field":"reports","op":"gte","value":2}}`)
 	report(old, bob, bob)
 	ticket := report(kept, bob, cat)
-	s.becomes(kept, domain.Held)
+	s.wantStatus(kept, domain.Held)
 	s.equal("a rule that ignores reports", len(must(s.Operator.Decisions(s.ctx, old.ID))), 1)
 	d := s.lastDecision(kept)
 	s.equal("reports", d.Reports, 2)
 	s.replays(d.ID)
-	awaitNote(ticket)
+	wantNote(ticket)
 	s.equal("the author's counts", must(s.Operator.History(s.ctx, ada.id)).Rules,
 		domain.Counts{Approved: 2, Held: 1, Reports: 2})
 
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeApprove, ""))
-	s.becomes(kept, domain.Approved)
+	s.wantStatus(kept, domain.Approved)
 	report(kept, bob, cat)
 	ticket = report(ignored, bob, cat)
-	s.becomes(ignored, domain.Held)
-	awaitNote(ticket)
+	s.wantStatus(ignored, domain.Held)
+	wantNote(ticket)
 	s.equal("decisions after a moderator's", len(must(s.Operator.Decisions(s.ctx, kept.ID))), 3)
 
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeAnswered, ""))
@@ -131,9 +138,9 @@ func TestReportsTriggerRules(t *testing.T) {
 	s.equal("held tickets", len(held), 1)
 
 	report(old, cat) // the rule about apples is stricter, but only the count may act
-	s.becomes(old, domain.Held)
+	s.wantStatus(old, domain.Held)
 	must(ada.EditPost(s.ctx, old.ID, must(ada.Post(s.ctx, old.ID)).ETag, "Other", "Quite different words"))
-	s.becomes(old, domain.Held)
+	s.wantStatus(old, domain.Held)
 }
 
 func TestPublishAndQueue(t *testing.T) {
@@ -153,7 +160,8 @@ func TestPublishAndQueue(t *testing.T) {
 	s.equal("reports in the statistics", reports(), 0)
 	s.equal("the author's view", statusOf(ada.Ticket(s.ctx, ticket.ID)), http.StatusNotFound)
 	s.equal("a user's report", must(bob.Report(s.ctx, domain.KindPost, p.ID, "Rude.")).ID, ticket.ID)
-	s.until("the statistics count the report", func() bool { return reports() == 1 })
+	s.WaitIdle()
+	s.equal("reports after a user's report", reports(), 1)
 	const note = "for moderators only"
 	page := s.page(s.Operator.Token(), "/queue/"+ticket.ID.String())
 	s.equal("the note on the moderator's page", strings.Contains(page, note), true)
@@ -162,7 +170,7 @@ func TestPublishAndQueue(t *testing.T) {
 		s.equal("the note in "+path, strings.Contains(s.page(who.Token(), path), note), false)
 	}
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeReject, ""))
-	s.becomes(p, domain.Rejected)
+	s.wantStatus(p, domain.Rejected)
 	s.equal("reports", must(s.Operator.History(s.ctx, ada.id)).Rules.Reports, 1)
 
 	text := line("1", "More apples")
@@ -172,7 +180,7 @@ func TestPublishAndQueue(t *testing.T) {
 	must(s.Operator.Judge(s.ctx, "chess", text))
 	ticket = s.ticket(func(t client.Ticket) bool { return t.Outside != nil && t.Outside.Text == text.Text })
 	must(s.Operator.Decide(s.ctx, ticket.ID, "", domain.OutcomeReject, ""))
-	s.until("it is rejected", func() bool { return must(s.Operator.Judge(s.ctx, "chess", text)).Action == "reject" })
+	s.equal("after the rejection", must(s.Operator.Judge(s.ctx, "chess", text)).Action, "reject")
 }
 
 func TestAllowExemptsFromOtherRules(t *testing.T) {

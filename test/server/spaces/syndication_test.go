@@ -47,27 +47,24 @@ func entryTitles(f *gofeed.Feed) (titles []string) {
 	return titles
 }
 
-// decidedComment writes a comment and waits until the read model has its status.
+// decidedComment writes a comment and checks its status in the read model.
 func (s *site) decidedComment(by person, post domain.ID, text string, want domain.Status) client.Comment {
 	s.t.Helper()
 	c := must(by.CreateComment(s.ctx, "", post, domain.ID{}, text))
-	s.awaitCommentStatus(by, c, want)
+	s.wantCommentStatus(by, c, want)
 	return c
 }
 
-func (s *site) awaitCommentStatus(by person, c client.Comment, want domain.Status) {
+func (s *site) wantCommentStatus(by person, c client.Comment, want domain.Status) {
 	s.t.Helper()
-	s.until("the comment is "+want.String(), func() bool {
-		return slices.ContainsFunc(must(by.Comments(s.ctx, c.PostID, client.Page{})).Items,
-			func(got client.Comment) bool { return got.ID == c.ID && got.Status == want })
-	})
+	listed := slices.ContainsFunc(must(by.Comments(s.ctx, c.PostID, client.Page{})).Items,
+		func(got client.Comment) bool { return got.ID == c.ID && got.Status == want })
+	s.equal("the comment is listed as "+want.String(), listed, true)
 }
 
-func (s *site) awaitPostStatus(by person, id domain.ID, want domain.Status) {
+func (s *site) wantPostStatus(by person, id domain.ID, want domain.Status) {
 	s.t.Helper()
-	s.until("the post is "+want.String(), func() bool {
-		return must(by.Thread(s.ctx, id, client.Page{})).Post.Status == want
-	})
+	s.equal("the post's status", must(by.Thread(s.ctx, id, client.Page{})).Post.Status, want)
 }
 
 func TestFeeds(t *testing.T) {
@@ -97,7 +94,7 @@ func TestFeeds(t *testing.T) {
 	etag := s.download("", "/feed.atom").Header.Get("ETag")
 	s.equal("an unchanged feed", s.download("", "/feed.atom", "If-None-Match", etag).Status, 304)
 	must(ada.EditPost(s.ctx, first.ID, "*", "Coffee for two", "Coffee instead"))
-	s.until("the edit is in the feed", func() bool { return s.atom("/feed.atom").Items[1].Title == "Coffee for two" })
+	s.equal("the edited title", s.atom("/feed.atom").Items[1].Title, "Coffee for two")
 	s.equal("the ID after an edit", s.atom("/feed.atom").Items[1].GUID, post.GUID)
 	s.equal("a changed feed", s.download("", "/feed.atom", "If-None-Match", etag).Status, 200)
 }
@@ -136,18 +133,18 @@ func (s *site) hideContent(ada person) (public domain.ID, hidden []domain.ID) {
 	s.decidedComment(ada, public, secret+" "+shortened, domain.Held)
 	removed := s.decidedComment(ada, public, "A remark on "+secret, domain.Approved)
 	must(s.Operator.RemoveComment(s.ctx, public, removed.ID, "*", "No."))
-	s.awaitCommentStatus(ada, removed, domain.Rejected)
+	s.wantCommentStatus(ada, removed, domain.Rejected)
 	edited := s.decidedComment(ada, public, "Bring an umbrella", domain.Approved)
 	must(ada.EditComment(s.ctx, public, edited.ID, "*", shortened+" "+secret))
-	s.awaitCommentStatus(ada, edited, domain.Held)
+	s.wantCommentStatus(ada, edited, domain.Held)
 	must(ada.EditPost(s.ctx, public, "*", secret, "Edited: "+secret+" "+shortened))
-	s.awaitPostStatus(ada, public, domain.Held)
+	s.wantPostStatus(ada, public, domain.Held)
 
 	rejected, takenDown := s.held(ada, "golf"), s.post(ada, "", "Once public: "+secret).ID
 	must(s.Operator.Decide(s.ctx, rejected.ID, "*", "reject", "No."))
-	s.awaitPostStatus(ada, rejected.Subject, domain.Rejected)
+	s.wantPostStatus(ada, rejected.Subject, domain.Rejected)
 	must(s.Operator.RemovePost(s.ctx, takenDown, "*", "No."))
-	s.awaitPostStatus(ada, takenDown, domain.Rejected)
+	s.wantPostStatus(ada, takenDown, domain.Rejected)
 	return public, []domain.ID{rejected.Subject, takenDown, s.post(ada, "", secret+"? "+shortened).ID,
 		s.post(ada, "chess", "Members discuss "+secret).ID}
 }

@@ -14,17 +14,16 @@ func (s *site) setRules(space string, rules ...string) {
 		client.ConditionsChange{Config: []byte(`{"rules":[` + strings.Join(rules, ",") + `]}`)}))
 }
 
-// decidedPost waits until the read model has the decision about a new revision.
+// decidedPost returns a post from the read model, with the decision about its new revision.
 func (s *site) decidedPost(written client.Post) (p client.Post) {
 	s.t.Helper()
 	operator := s.as(s.Operator.Token(), written.Space)
-	s.until("the revision is decided", func() bool {
-		// Unlike a thread, the feed does not fall back to the posts service.
-		if found := must(operator.Feed(s.ctx, client.Page{IDs: []domain.ID{written.ID}})).Items; len(found) == 1 {
-			p = found[0]
-		}
-		return p.Version > written.Version
-	})
+	// Unlike a thread, the feed does not fall back to the posts service.
+	found := must(operator.Feed(s.ctx, client.Page{IDs: []domain.ID{written.ID}})).Items
+	if len(found) != 1 || found[0].Version <= written.Version {
+		s.t.Fatalf("the feed has %+v, want the decided revision", found)
+	}
+	p = found[0]
 	return p
 }
 
@@ -63,7 +62,7 @@ func TestTaggedTopics(t *testing.T) {
 	s.equal("the old tag", titlesOf(chess.TaggedTopics(s.ctx, "help", all)), "[]")
 	s.equal("the new tag", titlesOf(chess.TaggedTopics(s.ctx, "solved", all)), "[First]")
 	must(ada.DeletePost(s.ctx, first.ID, "*"))
-	s.until("the deleted post is unlisted", func() bool { return titlesOf(ada.TaggedTopics(s.ctx, "solved", all)) == nil })
+	s.equal("after the deletion", titlesOf(ada.TaggedTopics(s.ctx, "solved", all)), "[]")
 }
 
 func TestRulesReadAndSetTags(t *testing.T) {
@@ -94,24 +93,20 @@ func TestRulesReadAndSetTags(t *testing.T) {
 
 	ticket := s.openTicketAbout(s.Operator, post.ID)
 	must(s.Operator.Decide(s.ctx, ticket.ID, "*", "approve", ""))
-	s.until("the tag is published", func() bool {
-		return titlesOf(bob.TaggedTopics(s.ctx, "cheat-codes", client.Page{})) != nil
-	})
+	s.equal("the tag is published", titlesOf(bob.TaggedTopics(s.ctx, "cheat-codes", client.Page{})) != nil, true)
 	must(s.Operator.Undo(s.ctx, ticket.ID))
-	s.until("the undo restores the tags", func() bool { return must(bob.Post(s.ctx, post.ID)).Tags == "help openings" })
+	s.equal("the tags after the undo", must(bob.Post(s.ctx, post.ID)).Tags, "help openings")
 	s.equal("a moderator overrules the rule", s.decidedPost(must(s.Operator.SetTags(s.ctx, post.ID, "*"))).Tags, "")
 }
 
-// openTicketAbout waits until a moderator's queue has a ticket about an item.
+// openTicketAbout returns the ticket about an item from a moderator's queue.
 func (s *site) openTicketAbout(by *client.Client, item domain.ID) (found client.Ticket) {
 	s.t.Helper()
-	s.until("the ticket is in the queue", func() bool {
-		for _, found = range must(by.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items {
-			if found.Subject == item {
-				return true
-			}
+	for _, found = range must(by.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items {
+		if found.Subject == item {
+			return found
 		}
-		return false
-	})
+	}
+	s.t.Fatal("the item has no open ticket")
 	return found
 }

@@ -42,9 +42,7 @@ func TestEveryListShowsLocksByAge(t *testing.T) {
 	ada := s.person("ada", "member", "chess")
 	s.oldPost(ada, "chess")
 	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{AutoLockDays: new(9)}))
-	s.until("the read model has the account", func() bool {
-		return s.download(ada.Token(), "/api/profiles/ada").Status == 200
-	})
+	s.equal("the profile", s.download(ada.Token(), "/api/profiles/ada").Status, 200)
 	for _, path := range []string{"/api/users/me/posts", "/api/profiles/ada", "/api/topics",
 		"/api/search?spaces=all&q=news"} {
 		s.contains(path, s.download(ada.Token(), path).Body, `"locked":true`)

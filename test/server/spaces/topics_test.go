@@ -74,9 +74,7 @@ func TestCommentTreeAndReadMarkers(t *testing.T) {
 	s.until("the clock has advanced", func() bool { return time.Since(first.CreatedAt) > 2*time.Millisecond })
 	second := must(ada.CreateComment(s.ctx, "", post, domain.ID{}, "Or the French."))
 	reply := must(ada.CreateComment(s.ctx, "", post, first.ID, "The Najdorf, to be precise."))
-	s.until("all are published", func() bool {
-		return must(bob.CommentTree(s.ctx, post, client.Page{})).Post.CommentCount == 3
-	})
+	s.equal("comments", must(bob.CommentTree(s.ctx, post, client.Page{})).Post.CommentCount, 3)
 	deleted := must(ada.DeleteComment(s.ctx, post, first.ID, "*"))
 
 	tree := must(bob.CommentTree(s.ctx, post, client.Page{Limit: 1, Position: deleted.Position}))

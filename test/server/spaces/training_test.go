@@ -18,9 +18,7 @@ func (s *site) decideAbout(n int, format, outcome, note string) {
 		t := s.ticket(func(t client.Ticket) bool { return t.Outside != nil && t.Outside.ID == item.ID })
 		must(s.Operator.Decide(s.ctx, t.ID, "", outcome, note))
 	}
-	s.until("the tickets are closed", func() bool {
-		return len(must(s.Operator.Tickets(s.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items) == 0
-	})
+	s.equal("open tickets", len(s.openTickets()), 0)
 }
 
 func TestTrainSpam(t *testing.T) {

@@ -87,7 +87,7 @@ func TestTrialEnforcesNothing(t *testing.T) {
 	s.equal("a new item", g.say("new", "new", "Another gambit.").Action, "hold")
 	s.ticketFor(domain.TicketHeld, "new")
 	g.decide(report.ID, "rejected", "rejected", "reject", "reject")
-	g.decidedEvents(hook, 1)
+	g.equal("a moderator's events", len(g.decidedEvents(hook)), 1)
 	s.equal("the events", strings.Count(strings.Join(g.hookEvents(hook), ","), "item."), 3) // held, reported, decided
 	s.equal("the tickets", len(must(s.Operator.Tickets(s.ctx, client.TicketFilter{}, client.Page{})).Items), 2)
 	s.equal("the report afterward", []any{g.trial().Active, g.trial().Items}, "[false 4]")
@@ -111,10 +111,7 @@ func TestJudgeKeySwitchesTrial(t *testing.T) {
 	s.equal("the trial after refused changes", g.trial().Active, true)
 	s.expect(key.Key, "PATCH", "/api/spaces/chess", `{"trial":false}`, 200)
 	s.equal("the ended trial", g.trial().Active, false)
-	s.until("the audit log names the key", func() bool {
-		log := s.Do(t, s.Operator.Token(), "GET", "/api/audit?space=chess&action=space.change", "").Want(200).Body
-		return strings.Contains(log, key.ID.String())
-	})
+	s.expect(s.Operator.Token(), "GET", "/api/audit?space=chess&action=space.change", "", 200, key.ID.String())
 }
 
 func TestTrialPrivacy(t *testing.T) {
@@ -128,7 +125,7 @@ func TestTrialPrivacy(t *testing.T) {
 	for _, id := range []string{"deleted", "erased", "expired"} {
 		g.try(id, "A patzer, soon "+id, "allow")
 	}
-	sample := s.samplesBecome(reviewer, "A patzer, soon deleted", "A patzer, soon erased", "A patzer, soon expired")[0]
+	sample := s.samplesAre(reviewer, "A patzer, soon deleted", "A patzer, soon erased", "A patzer, soon expired")[0]
 	s.expect(s.Operator.Token(), "POST", "/quality/"+sample.String()+"?space=chess", "outcome=reject", 303)
 	s.equal("a correction", statusOf(reviewer.CorrectQualitySample(s.ctx, sample)), 409)
 	g.reviewSamples(2, func(string) bool { return true })

@@ -162,9 +162,7 @@ func TestTuningPredictsTheQueue(t *testing.T) {
 	must(0, s.Operator.StartTuningShadows(s.ctx, got.Changes)) // again, without effect
 	held, _ := s.send(days[2])
 	s.equal("the queue beside the shadows", len(held), heldBefore)
-	s.until("each change has an audit entry", func() bool {
-		return len(s.auditEntries(s.Operator, client.AuditFilter{Action: "rule"})) == len(got.Changes)
-	})
+	s.equal("audit entries", len(s.auditEntries(s.Operator, client.AuditFilter{Action: "rule"})), len(got.Changes))
 
 	for _, c := range got.Changes {
 		must(s.Operator.Promote(s.ctx, c.Rule, client.Promotion{To: "active"}))

@@ -53,9 +53,7 @@ func TestUndoingTheApprovalAndTheRemovalOfAnEditShowsTheEarlierRevision(t *testi
 		s.pageShows("", "", thread, field+second)
 		removal := must(bob.Report(s.ctx, kind, id, "Not for this site")).ID
 		must(s.Operator.Decide(s.ctx, removal, "", "reject", ""))
-		s.until("the edit is removed", func() bool {
-			return !strings.Contains(s.Do(t, "", "GET", thread, "").Body, second)
-		})
+		s.equal("the removed edit is shown", strings.Contains(s.Do(t, "", "GET", thread, "").Body, second), false)
 
 		order := []domain.ID{removal, approval}
 		if i >= 2 {

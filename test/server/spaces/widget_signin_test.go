@@ -84,7 +84,7 @@ func TestWidgetSignIn(t *testing.T) {
 	must(0, ada.SetPassword(s.ctx, password, "another long passphrase"))
 	s.responds("code after a password change", b.Exchange("code", pending), 401)
 	s.responds("refresh after a password change", b.Exchange("refreshToken", refresh), 401)
-	s.until("the access token is refused", func() bool { return b.Fetch(access, "POST", comments, `{}`).Status == 401 })
+	s.responds("access token after a password change", b.Fetch(access, "POST", comments, `{}`), 401)
 }
 
 func TestWidgetSignUp(t *testing.T) {
