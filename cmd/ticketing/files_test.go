@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -46,7 +45,7 @@ func TestImportOfCorrectedTexts(t *testing.T) {
 		if s.Posts.Changed != i%2 || s.Comments.Changed != i%2 {
 			t.Fatalf("file %d: %+v", i, s)
 		}
-		for _, hit := range found(t, l, word, func(hits []client.Hit) bool { return len(hits) == 2 }) {
+		for _, hit := range found(t, l, word, 2) {
 			if hit.Post != nil && !hit.Post.EditedAt.IsZero() || hit.Comment != nil && !hit.Comment.EditedAt.IsZero() {
 				t.Errorf("readers hear of an edit: %+v, %+v", hit.Post, hit.Comment)
 			}
@@ -74,17 +73,17 @@ func TestImportOfMendedFile(t *testing.T) {
 		t.Fatalf("mended: %+v", s)
 	}
 	var by [4]client.Comment // by the number in their texts
-	found(t, l, "peas", func(hits []client.Hit) bool {
-		markdown := false
-		for _, hit := range hits {
-			if c := hit.Comment; c != nil {
-				by[c.Text[5]-'0'] = *c
-			} else {
-				markdown = hit.Post.Format == domain.Markdown
-			}
+	markdown := false
+	for _, hit := range found(t, l, "peas", 4) {
+		if c := hit.Comment; c != nil {
+			by[c.Text[5]-'0'] = *c
+		} else {
+			markdown = hit.Post.Format == domain.Markdown
 		}
-		return len(hits) == 4 && by[2].ParentID == by[1].ID && by[3].Format == domain.Markdown && markdown
-	})
+	}
+	if by[2].ParentID != by[1].ID || by[3].Format != domain.Markdown || !markdown {
+		t.Fatalf("the comments are %+v, and the post is Markdown: %t", by, markdown)
+	}
 	circle := strings.Replace(mended, `"key":"a",`, `"key":"a","parentId":"`+by[2].ID.String()+`",`, 1)
 	for _, again := range []string{mended, circle} {
 		if s := decode[upload.Summary](t, succeed(t, again, "import", "jsonl", "-", "--json")); s.Comments.Changed > 0 {
@@ -97,19 +96,15 @@ func TestImportOfMendedFile(t *testing.T) {
 func TestImportJudgesNoPages(t *testing.T) {
 	l := server(t)
 	succeed(t, "link,text,status\nhttps://garden.example/peas,Peas climb.,spam\n", "import", "csv", "-", "--judge")
-	found(t, l, "climb", func(hits []client.Hit) bool { return len(hits) == 1 })
+	found(t, l, "climb", 1)
 }
 
-// found searches until the hits are as wanted.
-func found(t *testing.T, l *local, text string, wanted func([]client.Hit) bool) []client.Hit {
+// found returns the hits of a search, of which there must be n.
+func found(t *testing.T, l *local, text string, n int) []client.Hit {
 	t.Helper()
-	for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
-		hits, err := l.api.Search(t.Context(), text, client.Page{})
-		if err != nil || time.Now().After(end) {
-			t.Fatalf("%s: %+v, %v", text, hits, err)
-		}
-		if wanted(hits.Items) {
-			return hits.Items
-		}
+	hits, err := l.api.Search(t.Context(), text, client.Page{})
+	if err != nil || len(hits.Items) != n {
+		t.Fatalf("%s: %+v, want %d hits: %v", text, hits, n, err)
 	}
+	return hits.Items
 }

@@ -10,9 +10,10 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
+	"ticketing/test/testutil/testserver"
 )
 
-// poll waits until the read model satisfies a condition.
+// poll repeats a read until a background job or a model has made its result satisfy a condition.
 func poll[T any](t *testing.T, read func() (T, error), done func(T) bool) T {
 	t.Helper()
 	for end, tick := time.Now().Add(2*time.Minute), time.Tick(10*time.Millisecond); ; <-tick {
@@ -26,43 +27,42 @@ func poll[T any](t *testing.T, read func() (T, error), done func(T) bool) T {
 	}
 }
 
-// published waits until the post with a title shows n comments to visitors, and returns them in order.
-func published(t *testing.T, l *local, title string, n int) []client.Comment {
+// published returns the comments that visitors see under the post with a title, in order. There must be n.
+func published(t *testing.T, l *local, title string, n int) (all []client.Comment) {
 	t.Helper()
-	visitor, err := client.New(l.url, client.Options{})
-	if err != nil {
-		t.Fatal(err)
+	visitor := testserver.Must(client.New(l.url, client.Options{}))
+	feed := testserver.Must(visitor.Feed(t.Context(), client.Page{Limit: 100})).Items
+	i := slices.IndexFunc(feed, func(p client.Post) bool { return p.Title == title })
+	for page, more := (client.Page{Limit: 100}), i >= 0; more; more = page.Cursor != "" {
+		list := testserver.Must(visitor.Comments(t.Context(), feed[i].ID, page))
+		all, page.Cursor = append(all, list.Items...), list.Next
 	}
-	return poll(t, func() (all []client.Comment, err error) {
-		feed, err := visitor.Feed(t.Context(), client.Page{Limit: 100})
-		i := slices.IndexFunc(feed.Items, func(p client.Post) bool { return p.Title == title })
-		for page := (client.Page{Limit: 100}); i >= 0 && err == nil; {
-			var list client.List[client.Comment]
-			list, err = visitor.Comments(t.Context(), feed.Items[i].ID, page)
-			if all, page.Cursor = append(all, list.Items...), list.Next; list.Next == "" {
-				break
-			}
-		}
-		return all, err
-	}, func(all []client.Comment) bool { return len(all) == n })
+	if len(all) != n {
+		t.Fatalf("%s shows %d comments, want %d", title, len(all), n)
+	}
+	return all
 }
 
-// wantComments waits until a post shows these comments. The names of authors arrive separately from the comments.
+// wantComments checks the comments that a post shows, each given as "author: text".
 func wantComments(t *testing.T, l *local, title string, want ...string) {
 	t.Helper()
-	poll(t, func() (got []string, _ error) {
-		for _, c := range published(t, l, title, len(want)) {
-			got = append(got, c.Author.Name+": "+c.Text)
-		}
-		return got, nil
-	}, func(got []string) bool { return slices.Equal(got, want) })
+	var got []string
+	for _, c := range published(t, l, title, len(want)) {
+		got = append(got, c.Author.Name+": "+c.Text)
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("%s shows %q, want %q", title, got, want)
+	}
 }
 
+// openTickets returns the open tickets, of which there must be n.
 func openTickets(t *testing.T, l *local, n int) []client.Ticket {
 	t.Helper()
-	return poll(t, func() (client.List[client.Ticket], error) {
-		return l.api.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
-	}, func(list client.List[client.Ticket]) bool { return len(list.Items) == n }).Items
+	open, err := l.api.Tickets(t.Context(), client.TicketFilter{State: domain.TicketOpen}, client.Page{})
+	if err != nil || len(open.Items) != n {
+		t.Fatalf("%d tickets are open, want %d: %v", len(open.Items), n, err)
+	}
+	return open.Items
 }
 
 // runImport imports standard input and checks the exit code.
@@ -247,10 +247,10 @@ func testImportErasure(t *testing.T, l *local) {
 	// The stored comments identify the account, even under an address that it did not have when it was deleted.
 	wantNoChange(t, runImport(t, 0, "csv", strings.ReplaceAll(file, "ida@", "ida.before@")))
 	wantNoChange(t, runImport(t, 0, "csv", strings.ReplaceAll(file, "two", "two (edited)")))
-	poll(t, func() ([]client.Comment, error) { return published(t, l, "Erased", 2), nil },
-		func(c []client.Comment) bool {
-			return c[0].Author.Name == domain.RemovedName && c[0].Text == "two" && c[1].Text == "redacted"
-		})
+	c = published(t, l, "Erased", 2)
+	if c[0].Author.Name != domain.RemovedName || c[0].Text != "two" || c[1].Text != "redacted" {
+		t.Errorf("the remaining comments are %+v", c)
+	}
 }
 
 const claimedPassword = "a long walk in the hills"

@@ -121,13 +121,11 @@ func testUndoAndCorrect(t *testing.T, l *local) {
 	_, out, _ := command(t, "", "import", "list")
 	wantText(t, out, wrong.Import.String(), "undone", "2 comments, 1 post, 3 users")
 
-	// The undo's events precede this deletion, so they would be in the log once the deletion is.
+	// Only this deletion belongs in the webhook's log.
 	runImport(t, 0, "csv", strings.Replace(file, "approved", "deleted", 1), "--source", "fix", "--column", "date=when")
-	events := poll(t, func() (client.List[client.WebhookEntry], error) {
-		return l.api.WebhookEvents(t.Context(), log.ID, 0, client.Page{})
-	}, func(list client.List[client.WebhookEntry]) bool { return len(list.Items) > 0 })
-	if len(events.Items) != 1 || events.Items[0].Event.Subject != first.ID.String() {
-		t.Errorf("the undo sent webhooks: %+v", events.Items)
+	events, err := l.api.WebhookEvents(t.Context(), log.ID, 0, client.Page{})
+	if err != nil || len(events.Items) != 1 || events.Items[0].Event.Subject != first.ID.String() {
+		t.Errorf("the undo sent webhooks: %+v, %v", events.Items, err)
 	}
 }
 
@@ -146,17 +144,17 @@ func testUndoKeepsOthers(t *testing.T, l *local) {
 		"Deleted 3 comments, 1 post, 2 users")
 	wantComments(t, l, "Earlier", "Eve: old")
 	shows := func(texts ...string) {
-		poll(t, func() (client.List[client.Comment], error) {
-			return l.api.Comments(t.Context(), question.PostID, client.Page{})
-		}, func(list client.List[client.Comment]) bool {
-			var got []string
-			for _, c := range list.Items {
-				if c.Text != "" {
-					got = append(got, c.Text)
-				}
+		t.Helper()
+		list, err := l.api.Comments(t.Context(), question.PostID, client.Page{})
+		var got []string
+		for _, c := range list.Items {
+			if c.Text != "" {
+				got = append(got, c.Text)
 			}
-			return slices.Equal(got, texts)
-		})
+		}
+		if err != nil || !slices.Equal(got, texts) {
+			t.Errorf("the thread shows %q, want %q: %v", got, texts, err)
+		}
 	}
 	shows(reply.Text)
 
@@ -191,10 +189,11 @@ func testImportIntoSpaces(t *testing.T, l *local) {
 			if s.Posts.New != 1 || s.Comments.New != 1 {
 				t.Fatalf("%s: %+v", slug, s)
 			}
-			poll(t, func() ([]int, error) {
-				return in.EmbedCounts(t.Context(), client.EmbedPage{URL: "https://blog.example/7"},
-					client.EmbedPage{URL: "https://blog.example/moved", Key: "post-7"})
-			}, func(counts []int) bool { return slices.Equal(counts, []int{1, 1}) })
+			counts, err := in.EmbedCounts(t.Context(), client.EmbedPage{URL: "https://blog.example/7"},
+				client.EmbedPage{URL: "https://blog.example/moved", Key: "post-7"})
+			if err != nil || !slices.Equal(counts, []int{1, 1}) {
+				t.Fatalf("%s: the counts are %v: %v", slug, counts, err)
+			}
 			if round > 0 || slug == "blog" {
 				break
 			}
