@@ -30,7 +30,7 @@ func TestRestoreCrash(t *testing.T) {
 	w.backup(path, "")
 	people := w.users
 	closeNode(t, w.Node)
-	for shards, every := range map[int]int{2: 3, 1: 40} {
+	for shards, every := range shortrun.Size(map[int]int{2: 3, 1: 40}, map[int]int{2: 3}) {
 		fs := storetest.NewDisk()
 		watched := &watchedFS{FS: fs, mem: fs, every: every}
 		if _, err := Restore(t.Context(), smallConfig(0), path, Restoration{Shards: shards}, quietOptions(t, watched)); err != nil {

@@ -22,6 +22,7 @@ import (
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
 	"ticketing/test/compat/fixtures"
+	"ticketing/test/testutil/shortrun"
 )
 
 // eachErasureIndex calls fn with the keys and values of a node's erasure indexes, without shard and kind.
@@ -200,6 +201,7 @@ func (s *erasureScenario) parkLetter() {
 }
 
 func TestErasureIndexOfReleasedData(t *testing.T) {
+	shortrun.Skip(t, "opens and upgrades released data")
 	t.Parallel()
 	var items []client.JudgedText
 	for i := range 6 {

@@ -7,10 +7,12 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
+	"ticketing/test/testutil/shortrun"
 )
 
 // A restore rebuilds the read model from the shards' state, so this also covers a rebuild.
 func TestLikesAndLocksSurviveResharding(t *testing.T) {
+	shortrun.Skip(t, "restores a backup with another shard count")
 	t.Parallel()
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))
 	comment := f.say(0, "A remark about gardens", domain.Approved)

@@ -9,6 +9,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // sampleComments samples everything from now on, and writes n comments.
@@ -43,6 +44,7 @@ func (f *raidedForum) reviewSample(id domain.ID) error {
 }
 
 func TestQualitySamplesSurviveResharding(t *testing.T) {
+	shortrun.Skip(t, "restores a backup with another shard count")
 	t.Parallel()
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))
 	f.sampleComments(12)

@@ -79,7 +79,7 @@ func (f *forum) openTicketCount() (n int) {
 }
 
 func TestBanSurvivesResharding(t *testing.T) {
-	shortrun.Skip(t, "restores into several shard counts")
+	shortrun.Skip(t, "restores a backup with another shard count")
 	t.Parallel()
 	const items = 300
 	f := newRaidedForum(t, openShards(t, vfs.NewMem(), 4))

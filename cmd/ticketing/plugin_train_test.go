@@ -14,6 +14,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/internal/importer/upload"
+	"ticketing/test/testutil/shortrun"
 )
 
 // judged imports comments of a game's community, reports all, and lets a moderator reject those that bad selects.
@@ -75,6 +76,7 @@ func suggested(t *testing.T, l *local, text string, toxicity float64) {
 
 // TestPluginTrain: the rule learns from decisions what offends here, and what came of it judges as a shadow at most.
 func TestPluginTrain(t *testing.T) {
+	shortrun.Skip(t, "trains a model")
 	l := server(t)
 	out := filepath.Join(t.TempDir(), "learnt.wasm")
 	if line := fail(t, "", "plugin", "train", "toxicity", "--out", out); !strings.Contains(line, "found 0 approved and 0 rejected examples; training needs at least 40 of each") {

@@ -22,6 +22,7 @@ import (
 	"ticketing/plugins/rules"
 	"ticketing/test/conformance"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 // A session is a guest with one configuration, and the items that it judges one after the other, with one memory.
@@ -227,6 +228,7 @@ func (s session) run(t *testing.T, h *host.Host, module []byte) (tr trace) {
 // TestTheMeterChangesNothing: with the answers of the real host every guest gives the same verdicts, labels, details,
 // log lines, values and counters with the meter in it and without, and its fuel is the same on two hosts.
 func TestTheMeterChangesNothing(t *testing.T) {
+	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	for _, s := range subjects(t) {
 		t.Run(s.name, func(t *testing.T) {
 			metered, _, err := host.Metered(s.module)

@@ -11,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 // What ends a hostile module.
@@ -183,6 +184,7 @@ func (m hostile) meets(t *testing.T) (end, reads string) {
 // items on which it fails are held, the other rule judges on, and when it has failed or worn an instance out for five
 // authors, the version is given up.
 func TestHostile(t *testing.T) {
+	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	table := hostileTable("hostile", "Module", "Stopped by", "Error message or failure")
 	for _, m := range hostiles(t) {
 		t.Run(m.does, func(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/abi"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 const goManifest = `{"name": "go", "abi": "ticketing/1", "fields": ["title", "text"], "capabilities": ["wasi", "log", "time"], "limits": {"memoryPages": 512, "fuel": 50000000}}`
@@ -74,6 +75,7 @@ func TestStockGoGuest(t *testing.T) {
 
 // Without the words for it there is no time and no log.
 func TestWASIGivesWhatTheManifestNames(t *testing.T) {
+	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	module := goGuest(t, strings.Replace(goManifest, `, "log", "time"`, "", 1))
 	h := newHost(t, module)
 	j := openIn(t, h, ruleSet(1, uploaded("go", module, "")))
@@ -90,6 +92,7 @@ func TestWASIGivesWhatTheManifestNames(t *testing.T) {
 
 // Fuel is not a verdict: the collector of stock Go runs now and then, and such a rule passes.
 func TestGoldenLetsFuelDiffer(t *testing.T) {
+	shortrun.Skip(t, "compiles a guest with the Go runtime")
 	got := trials(t, hosttest.GoGuest(t), `{"name": "go", "abi": "ticketing/1", "fields": ["title", "text"], "capabilities": ["wasi", "time", "log"],
 		"limits": {"memoryPages": 512}, "golden": [
 		{"name": "garbage", "item": {"title": "garbage", "text": "spam", "repeat": 200}, "want": {"action": "hold"}},

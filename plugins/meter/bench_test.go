@@ -19,6 +19,7 @@ import (
 
 	"ticketing/plugins/abi"
 	"ticketing/plugins/meter"
+	"ticketing/test/testutil/shortrun"
 )
 
 // text is 200 bytes without any of the words that rules look for.
@@ -56,12 +57,14 @@ func works(t testing.TB) []work {
 		{"calls", wasm, "calls", put(15)},
 	}
 	all := guests(t)
-	list = append(list, work{"go", goGuest(t), "words", func(t testing.TB, m api.Module) []uint64 {
-		if _, err := m.ExportedFunction("_initialize").Call(t.Context()); err != nil {
-			t.Fatal(err)
-		}
-		return put(200)(t, m)
-	}})
+	if !shortrun.Enabled() { // compiling Go's runtime four times takes longer than all other guests together
+		list = append(list, work{"go", goGuest(t), "words", func(t testing.TB, m api.Module) []uint64 {
+			if _, err := m.ExportedFunction("_initialize").Call(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+			return put(200)(t, m)
+		}})
+	}
 	for _, name := range []string{"spam.wasm", "blocklist.wasm", "links.wasm", "repeat.wasm", "velocity.wasm"} {
 		list = append(list, work{name, all[name], abi.ExportEval, putFrame})
 	}

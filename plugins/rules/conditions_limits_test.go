@@ -12,6 +12,7 @@ import (
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 // largestConfig returns a configuration at all limits in which every leaf is evaluated and every rule matches. Its
@@ -81,6 +82,7 @@ func patientHost(t testing.TB) ruleHost {
 
 // The largest configurations stay within the default fuel, host calls and output, which is all that a space's rule has.
 func TestConditionsWorstCase(t *testing.T) {
+	shortrun.Skip(t, "evaluates the most expensive configurations")
 	h := patientHost(t)
 	for _, tc := range worstCases {
 		j := h.open(t, builtinRule("conditions", largestConfig(t, tc.part, tc.patterns)))

@@ -14,7 +14,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/conditions"
-	"ticketing/test/testutil/shortrun"
 )
 
 // A generator makes random rules and samples from a vocabulary that is small enough for them to match often.
@@ -251,7 +250,7 @@ func occurrences(text, entry string, wholeWord bool) (starts []int) {
 
 func TestConditionsAgreeWithReference(t *testing.T) {
 	h, seen := newRuleHost(t), map[int]int{}
-	for seed := range uint64(shortrun.Size(100, 12)) {
+	for seed := range uint64(100) {
 		g, config := generator{rand.New(rand.NewPCG(seed, 0))}, conditions.Config{JudgeStaff: true}
 		for i := range 8 {
 			config.Rules = append(config.Rules, conditions.Rule{Name: strconv.Itoa(i), When: g.node(g.IntN(4))})
@@ -312,7 +311,7 @@ func TestConditionsAgreeWithVersion1(t *testing.T) {
 	h, verdict := newRuleHost(t, v1), func(o domain.RuleOutcome) string {
 		return fmt.Sprint(o.Failure, o.Action, o.Score, o.Severe, o.Code, o.Labels, o.Detail, o.Review, o.Matches)
 	}
-	for seed := range uint64(shortrun.Size(60, 8)) {
+	for seed := range uint64(60) {
 		g := generator{rand.New(rand.NewPCG(seed, 1))}
 		config := g.legacyConfig()
 		parsed, err := conditions.Parse(config)

@@ -11,6 +11,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/plugins/memstate"
+	"ticketing/test/testutil/shortrun"
 )
 
 // TestVelocityCannotBeFilled: whatever one author sends, others of the slot are counted as before, and
@@ -52,6 +53,7 @@ func TestVelocityCannotBeFilled(t *testing.T) {
 // TestVelocityHoldsWhatItCannotCount: a memory that many have filled opens no door, and closes again
 // when the windows have ended.
 func TestVelocityHoldsWhatItCannotCount(t *testing.T) {
+	shortrun.Skip(t, "fills the state of a rule")
 	const config = `{"author": [{"items": 1, "seconds": 60, "action": "flag"}], "text": [{"items": 1, "seconds": 60, "action": "reject"}]}`
 	j, state, at := open(t, "velocity", config), memstate.New(), newItem("").At
 	judge := func(author uint64, text string) domain.RuleOutcome {

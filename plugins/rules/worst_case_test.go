@@ -13,6 +13,7 @@ import (
 	"ticketing/domain"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
+	"ticketing/test/testutil/shortrun"
 )
 
 // usualFuel is what a rule has for an item unless it comes with more.
@@ -30,6 +31,7 @@ var dearOnce = []string{"é.co,😀ﷺ語😀 😀", "＄ａ１！", "＠ба.a�
 // bricks, and keeps each change that uses more fuel. No text may use more than an eighth of the rule's limit, or come
 // near the default limit, which applies if an operator has removed the rule's own.
 func FuzzDearestText(f *testing.F) {
+	shortrun.Skip(f, "searches for the most expensive text of each rule")
 	for seed := range uint64(2) {
 		f.Add(seed)
 	}

@@ -14,6 +14,7 @@ import (
 	"ticketing/test/conformance"
 	"ticketing/test/testutil/doctable"
 	"ticketing/test/testutil/hosttest"
+	"ticketing/test/testutil/shortrun"
 )
 
 var update = flag.Bool("update", false, "rewrite the table of the documentation")
@@ -106,6 +107,9 @@ func testGuests(t *testing.T, langs []string, more func(t *testing.T, lang strin
 	answers := map[string][]uint32{}
 	for _, lang := range langs {
 		t.Run(lang, func(t *testing.T) {
+			if lang == "go" {
+				shortrun.Skip(t, "compiles a guest with the Go runtime")
+			}
 			g := newGuest(t, conformance.Module(t, lang))
 			all = append(all, g)
 			if _, err := g.host.Check(g.module); err != nil {

@@ -16,6 +16,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/examples/data"
+	"ticketing/test/testutil/shortrun"
 )
 
 func (g game) setTrial(on bool) {
@@ -156,6 +157,7 @@ func TestTrialPrivacy(t *testing.T) {
 
 // A full backlog holds a sample of the whole trial, and not its first items.
 func TestTrialWithAFullBacklog(t *testing.T) {
+	shortrun.Skip(t, "moderates 2,000 items")
 	t.Parallel()
 	g := newSite(t, func(c *config.Config) { c.Shards = 1 }).game("chess")
 	g.setTrial(true)
@@ -178,6 +180,7 @@ func TestTrialWithAFullBacklog(t *testing.T) {
 var wordFilter = regexp.MustCompile(`(?i)subscribe|money|free|http`)
 
 func TestTrialOverTheSampleComments(t *testing.T) {
+	shortrun.Skip(t, "moderates all sample comments")
 	t.Parallel()
 	s := newSite(t, func(c *config.Config) { c.Shards = 2 })
 	g := s.game("chess")

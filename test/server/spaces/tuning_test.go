@@ -20,6 +20,7 @@ import (
 	"ticketing/domain"
 	"ticketing/examples/data"
 	"ticketing/internal/importer/youtube"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -133,6 +134,7 @@ func (s *tuningSite) submit(page, field string) {
 
 // The default rules see three days of sample comments, are tuned, and then see a fourth day.
 func TestTuningPredictsTheQueue(t *testing.T) {
+	shortrun.Skip(t, "moderates all sample comments")
 	t.Parallel()
 	const daily, budget = 390, 170
 	s := newTuningSite(t)
