@@ -7,6 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/runtime/wire"
 )
 
 func (f *raidedForum) deleteAccount(user int) {
@@ -116,7 +117,7 @@ func TestTicketOfAnAccountThatWasDeletedBeforeFormat7(t *testing.T) {
 	held := f.say(0, "More at"+heldLink, domain.Held)
 	f.deleteAccount(0)
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, domain.Format7)
+	raised(t, f.Node, wire.Formats().Newest)
 	id := f.openTickets()[0].ID
 	f.check(f.decide(f.moderator, id, domain.OutcomeApprove))
 	f.expect(domain.Held, held)

@@ -21,6 +21,7 @@ import (
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
+	"ticketing/runtime/wire"
 	"ticketing/test/compat/fixtures"
 	"ticketing/test/testutil/shortrun"
 )
@@ -143,7 +144,7 @@ func TestErasureIndexFindsEveryCopy(t *testing.T) {
 	s.run(60)
 	early := s.items[0]
 	s.erase(early.Author.ID, early.ID) // in format 6, which keeps only the item's scoped ID
-	raised(t, n, domain.Format7)
+	raised(t, n, wire.Formats().Newest)
 	s.run(30)
 	awaitErasureIndexes(t, n)
 	s.run(60)
@@ -224,7 +225,7 @@ func TestErasureIndexOfReleasedData(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(func() { closeNode(t, n) })
-		raised(t, n, domain.Format7)
+		raised(t, n, wire.Formats().Newest)
 		places := wantIndexToFindAll(t, n, erasuresOf(items))
 		const text = "Free skins"
 		if !places["tickets table-t"] || !strings.Contains(backupOf(t, n), text) {

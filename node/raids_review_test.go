@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
+	"ticketing/runtime/wire"
 )
 
 var (
@@ -215,7 +216,7 @@ func TestRaidsBeforeFormat7(t *testing.T) {
 	open := f.onlyRaid(1)
 
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, domain.Format7)
+	raised(t, f.Node, wire.Formats().Newest)
 	f.rejectAsSpam(open.ID)
 	f.expect(domain.Rejected, append(first, later...)...)
 }

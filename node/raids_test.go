@@ -12,6 +12,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
+	"ticketing/runtime/wire"
 )
 
 const (
@@ -336,7 +337,7 @@ func TestRaidDetectionAfterRestartAndUpgrade(t *testing.T) {
 		t.Error("format 5 stored a lockdown")
 	}
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, domain.Format7)
+	raised(t, f.Node, wire.Formats().Newest)
 	ids := f.copies(5, 8)
 	f.expect(domain.Approved, ids...)
 

@@ -16,6 +16,7 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
+	"ticketing/runtime/wire"
 	"ticketing/test/testutil/cleanup"
 )
 
@@ -202,7 +203,7 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 	f.checkHistory(before, after)
 
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, domain.Format7)
+	raised(t, f.Node, wire.Formats().Newest)
 	f.awaitReevaluation()
 	if again := f.decisions(all...); !reflect.DeepEqual(again, after) {
 		t.Errorf("the second scan has changed the decisions to %+v", again)
@@ -250,7 +251,7 @@ func TestReevaluationResumes(t *testing.T) {
 		return spec
 	}
 	page := f.restart(stalled)
-	raised(t, f.Node, domain.Format7)
+	raised(t, f.Node, wire.Formats().Newest)
 	const scanComments, scanDone = 1, 2 // the first byte of the stored cursor
 	storedPhase := func(phase byte) func() bool {
 		return func() bool {
