@@ -179,22 +179,21 @@ func TestAccess(t *testing.T) {
 		}
 	}
 	s.elsewhere()
+	if sampled {
+		return // some statuses in the file depend on what the omitted routes change
+	}
 	fmt.Fprintln(w)
 	must(0, w.Flush())
 	if *update {
 		must(0, os.WriteFile(accessFile, table.Bytes(), 0o644))
 	}
 	written := string(must(os.ReadFile(accessFile)))
-	unpadded := regexp.MustCompile(` +`).ReplaceAllString // a sample has narrower columns
-	rows := unpadded(written, " ")
 	for line := range strings.Lines(table.String()) {
-		if !strings.Contains(rows, unpadded(line, " ")) {
+		if !strings.Contains(written, line) {
 			t.Errorf("%s does not say: %s", accessFile, line)
 		}
 	}
-	if !sampled {
-		s.equal("bytes of "+accessFile, len(written), table.Len())
-	}
+	s.equal("bytes of "+accessFile, len(written), table.Len())
 }
 
 // elsewhere has an operator of golf name their own space, or none, beside what is not theirs.
