@@ -15,6 +15,7 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // keyedMeta returns the metadata of a request with an idempotency key.
@@ -131,6 +132,7 @@ func (f *backpressureFixture) wantRefusedOverHTTP() {
 
 // While moderation is frozen, posting continues up to the limit. Then only new content in that space is refused.
 func TestBacklogLimit(t *testing.T) {
+	shortrun.Skip(t, "fills the backlog")
 	t.Parallel()
 	f, ctx := newBackpressureFixture(t), t.Context()
 	f.must(f.keyedWrites("before")...)

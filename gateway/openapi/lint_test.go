@@ -9,6 +9,8 @@ import (
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"go.yaml.in/yaml/v3"
+
+	"ticketing/test/testutil/shortrun"
 )
 
 // externalAPI matches the routes of other products' APIs, which the description omits.
@@ -44,6 +46,7 @@ func loaded(t *testing.T) (*Document, *Model) {
 
 // The document is what OpenAPI 3.1 calls one.
 func TestDocumentIsOpenAPI(t *testing.T) {
+	shortrun.Skip(t, "validates the whole description against OpenAPI's schema")
 	d, _ := loaded(t)
 	doc, err := openapi3.NewLoader().LoadFromData(d.JSON())
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testimage"
 )
 
@@ -54,6 +55,7 @@ func TestBombsAreRefusedBeforeDecoding(t *testing.T) {
 }
 
 func TestMemoryEstimate(t *testing.T) {
+	shortrun.Skip(t, "decodes large images")
 	photo := testimage.Photo(1, 1200, 900)
 	noise, deep := image.NewNRGBA(photo.Rect), image.NewNRGBA64(photo.Rect)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix)
