@@ -132,8 +132,8 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 		}
 		if err := g.run(c); err != nil {
 			g.fail(c, err)
-			if c.Late { // a 404 may be as stale as a list
-				c.markStale()
+			if s := ctx.Response.StatusCode(); c.Late && (s == fasthttp.StatusForbidden || s == fasthttp.StatusNotFound) {
+				c.markStale() // the missing write may be the reason
 			}
 		}
 		if !rt.DeprecatedSince.IsZero() {

@@ -43,7 +43,6 @@ paths:
         '200':
           description: All data stored about the user.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition: {$ref: '#/components/headers/ContentDisposition'}
           content:
             application/json:

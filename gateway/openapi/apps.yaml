@@ -9,8 +9,6 @@ paths:
       responses:
         '200':
           description: The apps.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AppList'}

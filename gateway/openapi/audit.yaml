@@ -44,8 +44,6 @@ paths:
       responses:
         '200':
           description: A page of entries.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuditEntryList'}
@@ -72,8 +70,6 @@ paths:
       responses:
         '200':
           description: The checkpoint.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuditCheckpoint'}
@@ -95,7 +91,6 @@ paths:
         '200':
           description: The export.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: The suggested file name.
               schema: {type: string}

@@ -63,8 +63,6 @@ paths:
       responses:
         '200':
           description: The backtests.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BacktestList'}
@@ -84,8 +82,6 @@ paths:
       responses:
         '200':
           description: The backtest.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Backtest'}
@@ -148,8 +144,6 @@ paths:
       responses:
         '200':
           description: The event stream.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}

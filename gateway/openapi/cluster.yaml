@@ -12,8 +12,6 @@ paths:
       responses:
         '200':
           description: The cluster status.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Cluster'}
@@ -81,8 +79,6 @@ paths:
       responses:
         '200':
           description: The dead letters.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LetterList'}

@@ -51,8 +51,6 @@ paths:
       responses:
         '200':
           description: A page of comments.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CommentList'}
@@ -73,7 +71,6 @@ paths:
         '200':
           description: The comment.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:

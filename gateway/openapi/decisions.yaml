@@ -43,8 +43,6 @@ paths:
       responses:
         '200':
           description: The decisions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/DecisionList'}
@@ -91,8 +89,6 @@ paths:
       responses:
         '200':
           description: The decision, with its stored and replayed outcomes.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Replay'}

@@ -1,6 +1,7 @@
 package openapi
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -38,15 +39,12 @@ func (d *Document) derive(routes []Route) error {
 		}
 		statuses, err := d.errorStatuses(r, item, op)
 		if err == nil {
-			err = addSecurity(op, r)
-		}
-		if err == nil {
-			err = d.addPosition(op, r)
+			set(op, "responses", withStandardResponses(member(op, "responses"), statuses))
+			err = errors.Join(addSecurity(op, r), d.addPosition(op, r))
 		}
 		if err != nil {
 			return fmt.Errorf("%s %s: %w", r.Method, r.Path, err)
 		}
-		set(op, "responses", withStandardResponses(member(op, "responses"), statuses))
 	}
 	if shared := member(member(d.root, "components"), "responses"); shared != nil {
 		for i := 1; i < len(shared.Content); i += 2 {
@@ -89,18 +87,25 @@ func addSecurity(op *yaml.Node, r Route) error {
 	return merge(op, derived.Content[0], "operation")
 }
 
-// addPosition adds the Position header to the parameters of a read, or to the successful responses of a write.
-func (d *Document) addPosition(op *yaml.Node, r Route) (err error) {
-	if r.Method == "GET" && !r.Open || r.ReadModel {
-		parameters := append(children(member(op, "parameters")), reference("parameters/Position"))
-		set(op, "parameters", &yaml.Node{Kind: yaml.SequenceNode, Content: parameters})
-	}
-	if r.Method == "GET" || r.ReadModel {
+// addPosition describes read-your-writes consistency. A write returns a position. A read takes one, and if its wait
+// fails, a refusal can be stale too.
+func (d *Document) addPosition(op *yaml.Node, r Route) error {
+	switch {
+	case r.Method != "GET" && !r.ReadModel:
+		return d.addHeader(op, "Position", "200", "201", "202", "204")
+	case r.Open:
 		return nil
 	}
-	for pair := range slices.Chunk(children(member(op, "responses")), 2) {
-		status, response := pair[0].Value, pair[1]
-		if !strings.HasPrefix(status, "2") {
+	parameters := append(children(member(op, "parameters")), reference("parameters/Position"))
+	set(op, "parameters", &yaml.Node{Kind: yaml.SequenceNode, Content: parameters})
+	return d.addHeader(op, "Stale", "200", "304", "403", "404")
+}
+
+// addHeader adds a header to an operation's responses with the statuses, or to the components that they refer to.
+func (d *Document) addHeader(op *yaml.Node, name string, statuses ...string) (err error) {
+	for _, status := range statuses {
+		response := member(member(op, "responses"), status)
+		if response == nil {
 			continue
 		}
 		if ref := member(response, "$ref"); ref != nil {
@@ -109,7 +114,7 @@ func (d *Document) addPosition(op *yaml.Node, r Route) (err error) {
 			}
 		}
 		headers := &yaml.Node{Kind: yaml.MappingNode, Content: children(member(response, "headers"))}
-		set(headers, "Position", reference("headers/Position"))
+		set(headers, name, reference("headers/"+name))
 		set(unalias(response), "headers", headers)
 	}
 	return nil

@@ -126,8 +126,6 @@ paths:
       responses:
         '200':
           description: The counts.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmbedCounts'}
@@ -154,7 +152,6 @@ paths:
         '200':
           description: The fragment.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             X-Robots-Tag: {description: Always `noindex`., schema: {type: string}}
           content:
             text/html:
@@ -175,8 +172,6 @@ paths:
       responses:
         '200':
           description: The settings.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmbedSettings'}
@@ -237,8 +232,6 @@ paths:
       responses:
         '200':
           description: The pages and merges of the thread.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ThreadPages'}

@@ -24,8 +24,6 @@ paths:
       responses:
         '200':
           description: The explanation.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Explanation'}
@@ -65,8 +63,6 @@ paths:
       responses:
         '200':
           description: The report.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OverturnedReport'}

@@ -15,7 +15,6 @@ paths:
       responses:
         '200':
           description: The item.
-          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalItem'}
@@ -84,7 +83,6 @@ paths:
       responses:
         '200':
           description: A page of the author's history.
-          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ExternalAuthor'}

@@ -13,8 +13,6 @@ paths:
       responses:
         '200':
           description: The lists.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HashLists'}
@@ -35,7 +33,6 @@ paths:
           description: The list.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HashList'}
@@ -112,7 +109,6 @@ paths:
           description: The hashes.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: Suggests a file name.
               schema: {type: string}

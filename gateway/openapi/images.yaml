@@ -49,8 +49,6 @@ paths:
       responses:
         '200':
           description: The image, without its description.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Attachment'}
@@ -86,7 +84,6 @@ paths:
           description: The file. Browsers can cache it for five minutes.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             image/jpeg:
               schema: {$ref: '#/components/schemas/ImageFile'}

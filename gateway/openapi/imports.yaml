@@ -81,8 +81,6 @@ paths:
       responses:
         '200':
           description: The imports.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Imports'}
@@ -101,8 +99,6 @@ paths:
       responses:
         '200':
           description: The import.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Import'}
@@ -136,8 +132,6 @@ paths:
       responses:
         '200':
           description: The counts.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ImportUndoPlan'}

@@ -114,8 +114,6 @@ paths:
       responses:
         '200':
           description: The bulk actions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BulkActionList'}
@@ -136,8 +134,6 @@ paths:
       responses:
         '200':
           description: The bulk action.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/BulkAction'}

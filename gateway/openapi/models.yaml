@@ -11,8 +11,6 @@ paths:
       responses:
         '200':
           description: The endpoints.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelEndpointList'}
@@ -72,7 +70,6 @@ paths:
           description: The endpoint.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ModelEndpoint'}

@@ -11,8 +11,6 @@ paths:
       responses:
         '200':
           description: Your email settings.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/EmailSettings'}
@@ -52,8 +50,6 @@ paths:
       responses:
         '200':
           description: The followed threads.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FollowList'}
@@ -72,8 +68,6 @@ paths:
       responses:
         '200':
           description: The follow state.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/FollowState'}
@@ -166,8 +160,6 @@ paths:
       responses:
         '200':
           description: The suggestions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MentionSuggestions'}
@@ -191,8 +183,6 @@ paths:
       responses:
         '200':
           description: The suggestions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MentionSuggestions'}

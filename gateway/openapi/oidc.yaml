@@ -9,8 +9,6 @@ paths:
       responses:
         '200':
           description: The settings.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/OIDCSettings'}
@@ -109,8 +107,6 @@ paths:
       responses:
         '200':
           description: The identities.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LinkedIdentityList'}

@@ -8,8 +8,6 @@ paths:
       responses:
         '200':
           description: The counts.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Stats'}

@@ -16,8 +16,6 @@ paths:
       responses:
         '200':
           description: A page of posts in any status, including the moderation reason.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PostList'}
@@ -40,8 +38,6 @@ paths:
       responses:
         '200':
           description: A page of comments in any status, including the moderation reason.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CommentList'}
@@ -60,8 +56,6 @@ paths:
       responses:
         '200':
           description: A page of notifications.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NoticeList'}
@@ -119,8 +113,6 @@ paths:
       responses:
         '200':
           description: The event stream.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}

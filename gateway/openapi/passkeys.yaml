@@ -36,8 +36,6 @@ paths:
       responses:
         '200':
           description: The passkeys.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PasskeyList'}
@@ -88,8 +86,6 @@ paths:
       responses:
         '200':
           description: The policy.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SecurityPolicy'}

@@ -11,7 +11,6 @@ paths:
         '200':
           description: A page of accounts.
           headers: 
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PersonList'}
@@ -31,7 +30,6 @@ paths:
         '200':
           description: The account.
           headers: 
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Person'}

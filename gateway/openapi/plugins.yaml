@@ -10,8 +10,6 @@ paths:
       responses:
         '200':
           description: All plugin versions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersionList'}
@@ -78,8 +76,6 @@ paths:
       responses:
         '200':
           description: The plugin's versions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PluginVersionList'}
@@ -97,8 +93,6 @@ paths:
       responses:
         '200':
           description: The history entries.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VersionChangeList'}
@@ -164,8 +158,6 @@ paths:
       responses:
         '200':
           description: Resource usage by version and node.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleUsageList'}
@@ -180,8 +172,6 @@ paths:
       responses:
         '200':
           description: The trusted signing keys.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SignerList'}

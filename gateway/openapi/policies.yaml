@@ -13,8 +13,6 @@ paths:
       responses:
         '200':
           description: The policies.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PolicySet'}
@@ -103,8 +101,6 @@ paths:
       responses:
         '200':
           description: The versions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/PolicyVersions'}
@@ -161,8 +157,6 @@ paths:
       responses:
         '200':
           description: The strikes.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/StrikeRecords'}
@@ -203,8 +197,6 @@ paths:
       responses:
         '200':
           description: The statement.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Statement'}

@@ -11,8 +11,6 @@ paths:
       responses:
         '200':
           description: The presets.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RulePresetList'}

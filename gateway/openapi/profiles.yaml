@@ -18,8 +18,6 @@ paths:
       responses:
         '200':
           description: The profile.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/UserProfile'}
@@ -115,8 +113,6 @@ paths:
       responses:
         '200':
           description: The muted users.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/MuteList'}

@@ -9,8 +9,6 @@ paths:
       responses:
         '200':
           description: The API keys.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/KeyList'}

@@ -12,8 +12,6 @@ paths:
       responses:
         '200':
           description: The rates that apply in the space.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualitySettings'}
@@ -83,8 +81,6 @@ paths:
       responses:
         '200':
           description: A page of samples.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualitySamples'}
@@ -107,8 +103,6 @@ paths:
       responses:
         '200':
           description: The sample.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualitySample'}
@@ -191,8 +185,6 @@ paths:
       responses:
         '200':
           description: The statistics.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/QualityStatistics'}

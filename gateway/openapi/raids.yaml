@@ -9,8 +9,6 @@ paths:
       responses:
         '200':
           description: The state of the lockdown.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Lockdown'}
@@ -60,8 +58,6 @@ paths:
       responses:
         '200':
           description: The settings and thresholds.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RaidDetection'}

@@ -43,8 +43,6 @@ paths:
       responses:
         '200':
           description: The post and a page of its comments, oldest first by default.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Thread'}
@@ -117,8 +115,6 @@ paths:
       responses:
         '200':
           description: A page of search results.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/HitList'}

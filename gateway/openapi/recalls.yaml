@@ -15,8 +15,6 @@ paths:
       responses:
         '200':
           description: The candidates.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecallCandidates'}
@@ -117,8 +115,6 @@ paths:
       responses:
         '200':
           description: The recalls.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RecallList'}
@@ -139,8 +135,6 @@ paths:
       responses:
         '200':
           description: The recall.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Recall'}

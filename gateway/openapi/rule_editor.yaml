@@ -15,7 +15,6 @@ paths:
           description: The rule. Its ETag is `"0"` if it was never saved.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Conditions'}
@@ -69,8 +68,6 @@ paths:
       responses:
         '200':
           description: The revisions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleRevisionList'}
@@ -112,8 +109,6 @@ paths:
       responses:
         '200':
           description: The lists.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NamedLists'}
@@ -141,7 +136,6 @@ paths:
           description: The list.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/NamedList'}

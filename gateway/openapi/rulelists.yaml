@@ -26,7 +26,6 @@ paths:
           description: The lists, in the order in which they appear in the configuration.
           headers:
             ETag: {$ref: '#/components/headers/ETag'}
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleLists'}

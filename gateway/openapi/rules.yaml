@@ -9,8 +9,6 @@ paths:
       responses:
         '200':
           description: The rules in the current generation.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleSet'}
@@ -137,8 +135,6 @@ paths:
       responses:
         '200':
           description: The statistics.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/VersionStatsList'}
@@ -156,8 +152,6 @@ paths:
       responses:
         '200':
           description: The log lines.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RuleLogList'}

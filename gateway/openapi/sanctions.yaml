@@ -55,8 +55,6 @@ paths:
       responses:
         '200':
           description: A page of sanctions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}
@@ -104,8 +102,6 @@ paths:
       responses:
         '200':
           description: A page of sanctions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}
@@ -125,8 +121,6 @@ paths:
       responses:
         '200':
           description: The sanction.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Sanction'}
@@ -209,8 +203,6 @@ paths:
       responses:
         '200':
           description: Your sanctions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SanctionList'}

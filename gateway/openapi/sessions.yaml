@@ -11,8 +11,6 @@ paths:
       responses:
         '200':
           description: The sessions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SessionList'}

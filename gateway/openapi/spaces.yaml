@@ -10,8 +10,6 @@ paths:
         '200':
           description: |
             Public spaces and the spaces that you belong to, sorted by slug. Server-wide moderators see all spaces.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceList'}
@@ -50,8 +48,6 @@ paths:
       responses:
         '200':
           description: The space.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Space'}
@@ -114,8 +110,6 @@ paths:
       responses:
         '200':
           description: A page of members.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SpaceMemberList'}

@@ -24,7 +24,6 @@ paths:
         '200':
           description: The statistics.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             Content-Disposition:
               description: The suggested file name. Sent only for CSV responses.
               schema: {type: string}

@@ -14,8 +14,6 @@ paths:
       responses:
         '200':
           description: The suggestions.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/SuggestionList'}

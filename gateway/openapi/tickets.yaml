@@ -94,8 +94,6 @@ paths:
       responses:
         '200':
           description: A page of tickets.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketList'}
@@ -117,7 +115,6 @@ paths:
         '200':
           description: The ticket.
           headers:
-            Stale: {$ref: '#/components/headers/Stale'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:
@@ -236,8 +233,6 @@ paths:
       responses:
         '200':
           description: The number of open tickets.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TicketQueue'}
@@ -371,8 +366,6 @@ paths:
       responses:
         '200':
           description: The author's moderation history.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/History'}

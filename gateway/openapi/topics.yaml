@@ -28,8 +28,6 @@ paths:
       responses:
         '200':
           description: A page of topics.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TopicList'}
@@ -95,8 +93,6 @@ paths:
       responses:
         '200':
           description: The post and a page of its comment tree.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CommentTree'}

@@ -13,7 +13,6 @@ paths:
       responses:
         '200':
           description: The report.
-          headers: {Stale: {$ref: '#/components/headers/Stale'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/TrialReport'}

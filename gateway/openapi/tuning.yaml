@@ -26,8 +26,6 @@ paths:
       responses:
         '200':
           description: The result.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Tuning'}

@@ -56,8 +56,6 @@ paths:
       responses:
         '200':
           description: The display names, in the order of the requested IDs.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AuthorList'}
@@ -112,8 +110,6 @@ paths:
       responses:
         '200':
           description: The authenticated user, or null if the request is not authenticated.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CurrentUser'}
@@ -127,8 +123,6 @@ paths:
       responses:
         '200':
           description: The authenticated user.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/User'}
@@ -188,8 +182,6 @@ paths:
       responses:
         '200':
           description: The CSRF token.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/CSRFToken'}

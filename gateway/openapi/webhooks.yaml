@@ -11,8 +11,6 @@ paths:
       responses:
         '200':
           description: The list of webhooks.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookList'}
@@ -56,8 +54,6 @@ paths:
       responses:
         '200':
           description: The webhook.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Webhook'}
@@ -175,8 +171,6 @@ paths:
       responses:
         '200':
           description: A page of events.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/WebhookEntryList'}
@@ -202,8 +196,6 @@ paths:
       responses:
         '200':
           description: The event stream.
-          headers:
-            Stale: {$ref: '#/components/headers/Stale'}
           content:
             text/event-stream:
               schema: {$ref: '#/components/schemas/EventStream'}

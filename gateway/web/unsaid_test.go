@@ -4,7 +4,7 @@ package web
 var forPrograms = []string{
 	"domain/sso_app.go", "domain/backtest.go", "domain/cluster.go", "domain/error_code.go", "domain/error.go",
 	"domain/event.go", "domain/text_format.go", "domain/id.go", "domain/backtest_label.go",
-	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/rule.go",
+	"domain/plugin_manifest.go", "domain/moderation.go", "domain/plugin.go", "domain/position.go", "domain/rule.go",
 	"domain/api_key_scope.go", "domain/space.go", "domain/external_content.go", "domain/ticket.go",
 	"domain/policy.go", "domain/policy_set.go", "domain/strike.go", "gateway/tickets/policies.go",
 	"gateway/sanctions/api.go", "domain/webhook.go", "domain/model_endpoint.go",
