@@ -15,7 +15,7 @@ import (
 	"ticketing/plugins/trainer/toxicity"
 )
 
-//go:embed card.md
+//go:embed card.md.tmpl
 var cardText string
 
 // identityGroups are the groups in the model card, with the words that mention them.
@@ -35,7 +35,7 @@ var identityGroups = map[string]string{
 	"Disabled people":        "disabled|disability|disabilities|autistic|autism|deaf|wheelchair",
 }
 
-// A card is the data for card.md.
+// A card is the data for card.md.tmpl.
 type card struct {
 	Train, Validation int
 	New, Old          results // the test data, by this model and by the previous release with its default configuration
