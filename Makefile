@@ -183,6 +183,8 @@ RACE    := -race -tags pebblegozstd $(foreach p,frontend ssa backend/...,-gcflag
 GOTEST  ?= $(GO) test
 # CI does not use cached test results.
 TEST     = $(GOTEST) -vet=off -timeout 30m $(if $(CI),-count=1)
+# Some packages mostly wait for timers, so one more runs than there are cores.
+JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
 TESTS   := test test-full test-integration test-peers race faults chaos mutants $(PARTS)
 .PHONY: $(TESTS)
@@ -193,11 +195,11 @@ $(TESTS): export GOGC = 220
 
 ## test: run the unit and in-process tests, with samples of the exhaustive ones unless CI is set; needs only Go
 test:
-	$(TEST) $(if $(CI),,-short) $(UNIT)
+	$(TEST) -p $(JOBS) $(if $(CI),,-short) $(UNIT)
 
 ## test-full: run the unit and in-process tests in full
 test-full:
-	$(TEST) $(UNIT)
+	$(TEST) -p $(JOBS) $(UNIT)
 
 ## test-integration: install the tools, then run the tests with processes, browsers, proxies and the race detector
 test-integration: deps

@@ -303,7 +303,10 @@ func TestExamples(t *testing.T) {
 	for i := range m.Operations {
 		op := &m.Operations[i]
 		for _, b := range bodies(t, op) {
-			t.Run(strings.TrimSuffix(op.ID+" "+b[0], " "), func(t *testing.T) { runExample(t, op, b[0], b[1]) })
+			t.Run(strings.TrimSuffix(op.ID+" "+b[0], " "), func(t *testing.T) {
+				t.Parallel()
+				runExample(t, op, b[0], b[1])
+			})
 		}
 	}
 }

@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/test/testutil/shortrun"
 )
 
 // A key that is made on one node works on all, until it is ended on any; a node that cannot ask the others does not go
 // on with what it knew.
 func TestKeysOnAllNodes(t *testing.T) {
+	shortrun.Skip(t, "three nodes, whose caches expire in real time")
 	t.Parallel()
 	nodes := openThree(t)
 	by := domain.Principal{ID: domain.ID{0, 1}, Roles: domain.RoleOperator}

@@ -10,10 +10,12 @@ import (
 	"ticketing/domain"
 	"ticketing/node/rollout"
 	"ticketing/test/testutil/cleanup"
+	"ticketing/test/testutil/shortrun"
 )
 
 // What an operator says about the site on one node, all others show, also one that was stopped meanwhile.
 func TestSiteIsTheSameEverywhere(t *testing.T) {
+	shortrun.Skip(t, "three nodes")
 	t.Parallel()
 	nodes := openThree(t)
 	name := "Elbe Cyclists"

@@ -19,6 +19,7 @@ import (
 	"ticketing/internal/freeport"
 	"ticketing/node"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/shortrun"
 	"ticketing/test/testutil/testserver"
 )
 
@@ -433,6 +434,7 @@ func TestLateCertificateIsNotWaitedFor(t *testing.T) {
 // Without a majority a command ends within seconds, and says what is the matter; who has a token from before
 // sees what the node knows.
 func TestWithoutMajority(t *testing.T) {
+	shortrun.Skip(t, "requests time out in real time")
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case "/readyz":

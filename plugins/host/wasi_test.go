@@ -29,6 +29,7 @@ func goGuest(t testing.TB, manifest string) []byte {
 
 // A rule in stock Go runs, and the world around it is empty.
 func TestStockGoGuest(t *testing.T) {
+	shortrun.Skip(t, "it compiles Go's standard library to WebAssembly")
 	module := goGuest(t, goManifest)
 	h := newHost(t, module)
 	j := openIn(t, h, ruleSet(1, uploaded("go", module, "")))

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"ticketing/test/testutil/shortrun"
 )
 
 // TestGrow: a group of one voter with a transport leads at once, grows to three, and goes on without its first node.
@@ -58,6 +60,7 @@ func TestGrow(t *testing.T) {
 
 // TestHandOver: a leader that closes hands leadership over, and reports that it lost it.
 func TestHandOver(t *testing.T) {
+	shortrun.Skip(t, "many leadership transfers in real time")
 	c := newCluster(t, 1)
 	// longer than the test waits
 	c.config = func(conf *Config) { conf.Heartbeat, conf.Single = time.Minute, conf.Node == "n0" }
