@@ -51,6 +51,9 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	if err != nil {
 		return err
 	}
+	if g.Config.SignUpStrict {
+		c.OmitPosition()
+	}
 	other, err := g.Services.Users.Credentials(c.Context(), email)
 	switch {
 	case domain.KindOf(err) == domain.NotFound:
@@ -58,7 +61,7 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 		return domain.Wrap(op, err)
 	case !g.Config.SignUpStrict:
 		return domain.CodeTaken.Field("email", "This email address is already in use.")
-	default: // nobody learns here whether there is such an account; its owner does
+	default: // only the account's owner learns that the address is taken
 		g.greet(c, other.User.Email, domain.User{})
 		return nil
 	}

@@ -127,6 +127,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 		}
 	}
 	if g.Config.SignUpStrict {
+		c.OmitPosition()
 		return domain.Credentials{}, nil
 	}
 	known := domain.Credentials{User: u, PasswordHash: hash}

@@ -53,6 +53,7 @@ type Call struct {
 	written  domain.Positions  // of all commands that the request has sent
 	position domain.Position   // see [Call.SetPosition]
 	missed   []domain.Position // the positions that the request waited for, if the wait failed
+	discreet bool              // see [Call.OmitPosition]
 }
 
 // Context returns the context for service calls, which has the route's timeout. The embedded RequestCtx is unsuitable:

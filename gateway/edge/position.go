@@ -115,9 +115,15 @@ func (c *Call) SetPosition(p domain.Position) {
 	}
 }
 
+// OmitPosition keeps the position out of a response that must not reveal whether the request changed anything.
+func (c *Call) OmitPosition() { c.discreet = true }
+
 // sendPosition returns the positions of the request's writes: in the Position header, or for a page in a cookie that
 // the browser sends with its next requests.
 func (c *Call) sendPosition() {
+	if c.discreet || c.Response.StatusCode() >= 400 { // a form that is shown again, like any refusal, has none
+		return
+	}
 	redirects := c.Response.StatusCode()/100 == 3 // such as the return from an identity provider
 	if c.position.Service == "" && (c.Route.Method == "GET" && !redirects || c.Route.ExternalAPI) {
 		return

@@ -60,7 +60,7 @@ func TestGrow(t *testing.T) {
 
 // TestHandOver: a leader that closes hands leadership over, and reports that it lost it.
 func TestHandOver(t *testing.T) {
-	shortrun.Skip(t, "many leadership transfers in real time")
+	shortrun.Skip(t, "it waits for Raft timers in real time")
 	c := newCluster(t, 1)
 	// longer than the test waits
 	c.config = func(conf *Config) { conf.Heartbeat, conf.Single = time.Minute, conf.Node == "n0" }
