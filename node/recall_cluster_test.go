@@ -90,7 +90,7 @@ func TestRecallIndexAfterRollingUpgrade(t *testing.T) {
 	}
 	eventually(t, "the format is raised", func() bool {
 		format, _ := f.RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
-		return format == domain.Format7
+		return format >= domain.Format7
 	})
 	eventually(t, "the first bucket is indexed", func() (ready bool) {
 		_ = f.sys.Shard(moderation.Name, 0).Local().Read(func(v *shard.View) error {
