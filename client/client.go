@@ -112,6 +112,7 @@ type request struct {
 	position     string
 	anonymous    bool // without a token
 	stale        bool // an old answer is better than none
+	reads        bool // a POST that only reads
 	repeatable   bool // sending it twice changes nothing more
 	large        bool // the server is asked whether it takes the body before that is sent: otherwise its refusal could be lost
 }
@@ -193,7 +194,7 @@ func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Re
 	set("Idempotency-Key", r.key)
 	set("If-Match", r.match)
 	set("Position", r.position)
-	if r.position == "" && r.method == http.MethodGet {
+	if r.position == "" && (r.method == http.MethodGet || r.reads) {
 		c.writes.send(req.Header, time.Now())
 	}
 	if r.stale {

@@ -19,7 +19,8 @@ const bulkActionsPath = "/api/investigations/actions"
 
 // Investigate searches the stored content of [Options.Space], in any status.
 func (c *Client) Investigate(ctx context.Context, s InvestigationSearch) (r domain.InvestigationResult, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/investigations/search", repeatable: true}, s, &r)
+	search := request{method: http.MethodPost, path: "/api/investigations/search", repeatable: true, reads: true}
+	_, err = c.send(ctx, search, s, &r)
 	return r, err
 }
 

@@ -106,8 +106,8 @@ func (w *positionWaiter) confirm(ctx context.Context, p domain.Position) error {
 	return nil
 }
 
-// refreshControl updates this node's settings and spaces. Some commands of the control service emit no event, so it
-// waits for the leader's Raft index instead of a position.
+// refreshControl updates this node's settings, spaces and API keys. Some commands of the control service emit no event,
+// so it waits for the leader's Raft index instead of a position.
 func (w *positionWaiter) refreshControl(ctx context.Context) error {
 	sh := w.n.sys.Shard(control.Name, 0)
 	var index uint64
@@ -120,12 +120,16 @@ func (w *positionWaiter) refreshControl(ctx context.Context) error {
 		local := sh.Local()
 		return index > 0 && local != nil && local.Applied() >= index
 	})
-	if err == nil && index > w.control.Load() {
-		w.n.readMap()
-		w.n.readSite()
-		w.control.Store(index)
+	if err != nil || index <= w.control.Load() {
+		return err
 	}
-	return err
+	w.n.readMap()
+	w.n.readSite()
+	if err := w.n.apiKeys.Refresh(ctx); err != nil {
+		return err
+	}
+	w.control.Store(index)
+	return nil
 }
 
 // unvisited returns the positions whose effects still have to be followed, and adds them to visited.

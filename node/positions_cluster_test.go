@@ -5,6 +5,7 @@
 package node
 
 import (
+	"net/http"
 	"slices"
 	"testing"
 	"time"
@@ -15,6 +16,7 @@ import (
 	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/runtime/peer"
+	"ticketing/test/testutil/widgetauth"
 )
 
 func TestReadYourWritesOnThreeNodes(t *testing.T) {
@@ -31,6 +33,18 @@ func TestReadYourWritesOnThreeNodes(t *testing.T) {
 	}
 	s := newPositionStory(t, roundRobin(t, servers...))
 	s.run()
+
+	// A write waits too, and a position covers API keys, which nodes otherwise cache for seconds.
+	key := orPanic(s.operator.CreateKey(t.Context(), client.NewKey{Name: "Bot", Scopes: []string{"write"}}))
+	direct := &http.Client{Transport: insecureTransport()}
+	write := func(server, position string) widgetauth.Response {
+		return widgetauth.Send(t, direct, "POST", server+"/api/posts", `{}`, "Content-Type", "application/json",
+			"Authorization", "Bearer "+key.Key, "Position", position)
+	}
+	write(servers[2], "malformed").Want(400, "Enter a title.")
+	revoked := widgetauth.Send(t, direct, "DELETE", servers[0]+"/api/keys/"+key.ID.String(), "",
+		"Authorization", "Bearer "+s.operator.Token()).Want(204)
+	write(servers[2], revoked.Header.Get("Position")).Want(401)
 
 	// The effects are followed through a new leader.
 	post := orPanic(s.operator.Feed(t.Context(), client.Page{})).Items[0].ID

@@ -86,12 +86,16 @@ func (f *freshTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return nil, fmt.Errorf("%s stays stale", r.URL)
 }
 
+// insecureTransport accepts the self-signed certificates of nodes that have joined a cluster.
+func insecureTransport() *freshTransport {
+	return &freshTransport{http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}}
+}
+
 // roundRobin returns the URL of a load balancer that sends each request to the next server.
 func roundRobin(t *testing.T, servers ...string) string {
 	var next atomic.Int64
 	s := httptest.NewServer(&httputil.ReverseProxy{
-		// Nodes that have joined a cluster have self-signed certificates.
-		Transport: &freshTransport{http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}},
+		Transport: insecureTransport(),
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.SetURL(orPanic(url.Parse(servers[int(next.Add(1))%len(servers)])))
 		}})

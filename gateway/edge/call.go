@@ -52,7 +52,7 @@ type Call struct {
 
 	written  domain.Positions  // of all commands that the request has sent
 	position domain.Position   // see [Call.SetPosition]
-	missed   []domain.Position // the positions that the request waited for, if the wait failed
+	received []domain.Position // the positions that the request waited for
 	discreet bool              // see [Call.OmitPosition]
 }
 

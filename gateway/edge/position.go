@@ -34,16 +34,20 @@ var errPosition = domain.Errorf(domain.BadRequest,
 	"The Position header must be an event ID, or list up to %d positions of the form service/shard@epoch:seq.",
 	domain.MaxPositions)
 
-// awaitPosition delays a read until this node shows the writes in its Position header or cookie. After a timeout, the
-// request is served anyway and marked as stale. API writes do not wait.
+// Reads reports whether the route only reads, whatever its method.
+func (r *Route) Reads() bool { return r.Method == "GET" || r.ReadModel || r.Class == Reads }
+
+// awaitPosition delays a request until this node shows the writes in its Position header or cookie. After a timeout,
+// the request is served anyway, and a read is marked as stale.
 func (c *Call) awaitPosition() error {
-	if !c.Route.Page && !c.Route.ReadModel && c.Route.Method != "GET" {
-		return nil
-	}
-	// Each header line is a list. Clients send several lines, because earlier releases accept only one position in each.
+	// Each header line is a list. Clients send several, because earlier releases accept only one position in each.
 	value := bytes.Join(c.Request.Header.PeekAll("Position"), []byte{headerSeparator})
 	if !c.Route.Page {
-		return c.await(value, headerSeparator)
+		if err := c.await(value, headerSeparator); c.Route.Reads() {
+			return err
+		}
+		c.Late = false // writes have always ignored a position that they cannot use
+		return nil
 	}
 	if len(value) > 0 {
 		_ = c.await(value, headerSeparator) // a page ignores a malformed value, which its reader cannot correct
@@ -74,14 +78,14 @@ func (c *Call) await(value []byte, separator byte) error {
 	if bytes.IndexByte(value, '/') < 0 { // only a position has a slash
 		err = c.Edge.Services.Query.WaitShown(ctx, string(value))
 	} else if positions, err = domain.ParsePositions(string(value), string(separator)); err == nil {
-		err = c.Edge.waitForEffects(ctx, positions)
+		c.received, err = positions, c.Edge.waitForEffects(ctx, positions)
 	}
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Invalid, domain.BadRequest:
 		return errPosition
 	default:
-		c.Late, c.missed = true, positions
+		c.Late = true
 	}
 	return nil
 }
@@ -135,8 +139,8 @@ func (c *Call) sendPosition() {
 			return
 		}
 		positions = []domain.Position{c.position}
-	case len(c.missed) > 0: // the new cookie replaces one whose writes are not visible yet
-		for _, p := range c.missed {
+	case c.Route.Page: // the new cookie replaces the old one, whose writes another node may still lack
+		for _, p := range c.received {
 			c.written.Add(p)
 		}
 		positions = c.written.List()

@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"bytes"
 	"context"
 	"time"
 
@@ -63,6 +64,9 @@ func (c *Call) IsStale() bool {
 func (c *Call) markStale() {
 	if c.IsStale() {
 		c.Response.Header.SetCanonical(hdrStale, valStale)
+	}
+	if c.Late && bytes.Contains(c.Response.Header.PeekBytes(HdrCache), []byte("max-age")) {
+		c.Response.Header.SetBytesK(HdrCache, "no-store") // a cache would keep hiding the caller's write
 	}
 }
 

@@ -19,7 +19,7 @@ type Route struct {
 	KeyScope     string // the scope that an API key needs; empty if keys are refused
 	BodyLimit    int    // in bytes
 	RecentAuth   bool   // a browser session must have authenticated recently
-	ReadModel    bool   // only reads, whatever its method
+	Reads        bool   // only reads, whatever its method
 }
 
 // standardErrors names the component of each error response that can be derived.
@@ -91,7 +91,7 @@ func addSecurity(op *yaml.Node, r Route) error {
 // fails, a refusal can be stale too.
 func (d *Document) addPosition(op *yaml.Node, r Route) error {
 	switch {
-	case r.Method != "GET" && !r.ReadModel:
+	case r.Method != "GET" && !r.Reads:
 		return d.addHeader(op, "Position", "200", "201", "202", "204")
 	case r.Open:
 		return nil

@@ -7,10 +7,12 @@ paths:
       description: |
         Returns the site name, the site-wide announcement, the community guidelines, the privacy policy and the preset reasons
         offered in forms. An expired announcement is omitted.
+      parameters: [{$ref: '#/components/parameters/Position'}]
       responses:
         '200':
           description: The site settings.
           headers:
+            Stale: {$ref: '#/components/headers/Stale'}
             ETag: {$ref: '#/components/headers/ETag'}
           content:
             application/json:

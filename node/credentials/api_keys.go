@@ -161,6 +161,9 @@ func (p *APIKeys) reportUsage(ctx context.Context) {
 	}
 }
 
+// Refresh reloads the cache, so that it includes every change that was acknowledged before the call.
+func (p *APIKeys) Refresh(ctx context.Context) error { return p.changed(ctx, nil) }
+
 // changed reloads the cache after a successful change, so that the change takes effect on this node immediately.
 func (p *APIKeys) changed(ctx context.Context, err error) error {
 	if err == nil {

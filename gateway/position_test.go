@@ -1,0 +1,21 @@
+package gateway
+
+import (
+	"strings"
+	"testing"
+
+	"ticketing/domain"
+)
+
+func TestLateResponseIsNotCached(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.signedIn("op", domain.RoleOperator).do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
+	const path, laterEvent = "/api/embed/counts?url=https://blog.example/hello", "1000"
+	for position, want := range map[string]string{"": "max-age=60", laterEvent: "no-store"} {
+		a := s.anonymous().do("GET", path, "", "Position", position).want(200).stale(position != "")
+		if got := a.Header.Get("Cache-Control"); !strings.Contains(got, want) {
+			t.Errorf("position %q: Cache-Control is %q, want %s", position, got, want)
+		}
+	}
+}
