@@ -39,7 +39,7 @@ export class ApiError extends TicketingError {
     /** The number of seconds after which the request may succeed. */
     retryAfter: number | undefined;
 }
-/** Calls one space of a server. Methods throw {@link ApiError} or {@link ConnectionError}. */
+/** Calls one space of a server, and reads its own writes. Methods throw {@link ApiError} or {@link ConnectionError}. */
 export class Client {
     /** @param {ClientOptions} options */
     constructor({ url, key, space, timeoutMs, maxRetries }: ClientOptions);
