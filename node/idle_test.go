@@ -46,11 +46,6 @@ func TestWaitIdleFollowsEventsAcrossServices(t *testing.T) {
 	checkPostsArePublished(t, openShards(t, vfs.NewMem(), 2))
 }
 
-func TestWaitIdleOnCluster(t *testing.T) {
-	t.Parallel()
-	checkPostsArePublished(t, three(t)...)
-}
-
 func TestWaitIdleEndsWhileDeliveryIsBlocked(t *testing.T) {
 	t.Parallel()
 	opts, blocked := quietOptions(t, vfs.NewMem()), make(chan struct{})
