@@ -7,7 +7,8 @@ import (
 )
 
 func TestPositionsKeepTheNewestOfEachLog(t *testing.T) {
-	added, err := ParsePositions("posts/1@1:9, users/1@1:3,,posts/1@1:10,posts/0@1:2,posts/1@1:4,users/1@2:1,hooks/0@1:0", ",")
+	added, err := ParsePositions(
+		"posts/1@1:9, users/1@1:3,,posts/1@1:10,posts/0@1:2,posts/1@1:4,users/1@2:1,hooks/0@1:0", ",")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -28,8 +29,8 @@ func TestPositionsKeepTheNewestOfEachLog(t *testing.T) {
 }
 
 func TestMalformedPositions(t *testing.T) {
-	for _, list := range []string{"x", "/@:", "posts/01@2:3", "posts/-1@2:3", "posts/1024@2:3", "Posts/1@2:3", "p0st/1@2:3",
-		"posts/1@2", "posts/1@2:3:4", "posts/1@2:18446744073709551616", "posts/1@2:3,x",
+	for _, list := range []string{"x", "/@:", "posts/01@2:3", "posts/-1@2:3", "posts/1024@2:3", "Posts/1@2:3",
+		"p0st/1@2:3", "posts/1@2", "posts/1@2:3:4", "posts/1@2:18446744073709551616", "posts/1@2:3,x",
 		strings.Repeat("posts/1@2:3,", MaxPositions+1)} {
 		if _, err := ParsePositions(list, ","); KindOf(err) != BadRequest {
 			t.Errorf("%.40q: %v", list, err)

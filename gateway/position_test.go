@@ -10,7 +10,8 @@ import (
 func TestLateResponseIsNotCached(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	s.signedIn("op", domain.RoleOperator).do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
+	op := s.signedIn("op", domain.RoleOperator)
+	op.do("PUT", "/api/embed/settings", `{"origins":["https://blog.example"]}`).want(200)
 	const path, laterEvent = "/api/embed/counts?url=https://blog.example/hello", "1000"
 	for position, want := range map[string]string{"": "max-age=60", laterEvent: "no-store"} {
 		a := s.anonymous().do("GET", path, "", "Position", position).want(200).stale(position != "")

@@ -13,7 +13,8 @@ func TestStrictSignUpReturnsNoPosition(t *testing.T) {
 	t.Parallel()
 	for _, strict := range []bool{false, true} {
 		s := testserver.Start(t, func(c *config.Config) {
-			c.SignUpStrict, c.SMTPURL, c.SMTPFrom = strict, "smtp://"+mailtest.New(t, mailtest.Plain).Addr, "a@example.org"
+			c.SignUpStrict = strict
+			c.SMTPURL, c.SMTPFrom = "smtp://"+mailtest.New(t, mailtest.Plain).Addr, "a@example.org"
 		})
 		for path, body := range map[string]string{
 			"/api/users/signup":   `{"email":"ann@example.org","password":"` + testserver.Password + `","name":"Ann"}`,
