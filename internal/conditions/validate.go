@@ -21,7 +21,15 @@ type validator struct {
 
 // Validate returns the first problem of a configuration, as an [*Error]. It does not require that NamedLists is
 // complete; see [Config.CheckLists]. The plugin's schema validates the conditions of version 1.
-func (c *Config) Validate() error { return new(validator).config(c) }
+func (c *Config) Validate() error {
+	if err := c.CheckPatternCost(); err != nil {
+		return err
+	}
+	return c.ValidateStored()
+}
+
+// ValidateStored is Validate without [Config.CheckPatternCost], which a stored configuration need not pass.
+func (c *Config) ValidateStored() error { return new(validator).config(c) }
 
 // NeedsFormat7 reports whether a valid configuration has something that releases before cluster format 7 refuse.
 func (c *Config) NeedsFormat7() bool {

@@ -32,8 +32,9 @@ func ruleOf(set *domain.RuleSet, name string) domain.Rule {
 	return domain.Rule{Name: name}
 }
 
-// checkConditions refuses a new configuration for a rule if a node of an earlier release could not load it, or if it
-// has a flaw that neither the rule nor its history has. Loading reports all other problems.
+// checkConditions refuses a new configuration for a rule if a node of an earlier release could not load it, if it
+// takes too long to parse, or if it has a flaw that neither the rule nor its history has. Loading reports all other
+// problems.
 func (m *Controller) checkConditions(ctx context.Context, space string, rule *domain.Rule, c domain.Candidate) error {
 	earlier := [][]byte{rule.Config, rule.PrevConf}
 	for _, old := range running(rule) {
@@ -43,6 +44,9 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 		return nil
 	}
 	config := decodeConditions(rule.Name, c.Config)
+	if err := config.CheckPatternCost(); err != nil {
+		return conditions.AsInvalid(err)
+	}
 	if len(config.Rules)+len(config.Regex) == 0 || config.Validate() != nil {
 		return nil
 	}

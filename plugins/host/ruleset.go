@@ -165,7 +165,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 	if c.config, err = DecodeRules(config); err != nil {
 		return err
 	}
-	if err := c.config.Validate(); err != nil {
+	if err := c.config.ValidateStored(); err != nil {
 		return err
 	}
 	if err := c.config.CheckLists(); err != nil {
