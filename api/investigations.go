@@ -11,7 +11,8 @@ import (
 type InvestigationFilter struct {
 	// When is a condition tree, as in a rule of the conditions plugin.
 	When json.RawMessage `json:"when,omitempty"`
-	// Words are whole words or "quoted phrases" that the title or the text must all contain.
+	// Words are whole words or "quoted phrases" that the content must all contain. As in a search, accents, plural
+	// endings and punctuation are ignored. A word that ends with * also matches longer words.
 	Words  string        `json:"words,omitempty"`
 	Status domain.Status `json:"status,omitzero"`
 	Rule   string        `json:"rule,omitempty"` // one of [domain.InvestigationMatch.Rules]

@@ -20,7 +20,7 @@ type Investigation struct {
 	Space       string   `cbor:"1,keyasint,omitempty" json:"space,omitempty"`
 	OtherSpaces []string `cbor:"2,keyasint,omitempty" json:"-"`
 	AllSpaces   bool     `cbor:"3,keyasint,omitempty" json:"allSpaces,omitzero"`
-	// When is a valid condition tree of the conditions plugin.
+	// When is a valid condition tree of the conditions plugin. It may be empty if there are Words.
 	When   json.RawMessage `cbor:"4,keyasint,omitempty" json:"when,omitempty"`
 	Status Status          `cbor:"5,keyasint,omitempty" json:"status,omitzero"` // zero means any
 	Rule   string          `cbor:"6,keyasint,omitempty" json:"rule,omitempty"`  // one of [InvestigationMatch.Rules]
@@ -31,6 +31,8 @@ type Investigation struct {
 	ExceptStaff bool `cbor:"9,keyasint,omitempty" json:"exceptStaff,omitzero"`
 	// Image replaces When. A bulk action with an image also adds it to the space's hash list.
 	Image *ImageSearch `cbor:"260,keyasint,omitempty" json:"-"`
+	// Words is a search query that the content must match too. Before [Format8], the words are conditions in When.
+	Words string `cbor:"240,keyasint,omitempty" json:"words,omitempty"`
 }
 
 // Covers reports whether a space is searched.

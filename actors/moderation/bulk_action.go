@@ -157,7 +157,7 @@ func listBulks(v *shard.View, space *string) (all []domain.BulkAction, err error
 	ids := idsUnder(v, recallKey(0, rowBulkSpace, []byte(*space), []byte{0}))
 	for _, id := range slices.Backward(ids[max(len(ids)-maxBulksListed, 0):]) {
 		if j, err := findBulk(v, &byID{id}); err == nil {
-			j.Action.Search.When, j.Action.Search.Image = nil, nil
+			j.Action.Search.When, j.Action.Search.Words, j.Action.Search.Image = nil, "", nil
 			all = append(all, j.Action)
 		}
 	}

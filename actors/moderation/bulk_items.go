@@ -178,7 +178,7 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID) bool {
 
 // ApplyBulkAction applies an action to matches of one page, and returns how many it has changed.
 func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID) (changed int, _ error) {
-	a.Search.When, a.Search.Image = nil, nil
+	a.Search.When, a.Search.Words, a.Search.Image = nil, "", nil
 	for batch := range slices.Chunk(matches, bulkBatch) {
 		cmd := &bulkItems{Action: a, Decisions: batch}
 		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)

@@ -63,7 +63,7 @@ func NewestFirst(a, b domain.ID) int { return newestFirst(a, b) }
 
 // A ScanFilter selects candidates.
 type ScanFilter struct {
-	Search domain.Investigation `cbor:"1,keyasint"` // only its spaces, its times, ExceptStaff and Image apply
+	Search domain.Investigation `cbor:"1,keyasint"` // When, Status and Rule do not apply
 	Text   words.Prefilter      `cbor:"2,keyasint,omitempty"`
 	// Outcomes loads the results of rules and of external models, and Reports the number of reports. Both are slower.
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
@@ -110,6 +110,8 @@ type candidateReader struct {
 	folded words.Folded
 	rules  []domain.RuleOutcome // reused for each decision
 
+	words      *words.WordQuery
+	wordFilter words.Prefilter
 	index      *SearchIndex
 	signatures words.SignatureFilter
 }
@@ -117,10 +119,12 @@ type candidateReader struct {
 func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 	r := candidateReader{filter: &q.Filter, out: ScanPage{Heads: q.Heads}, pageReader: pageReader{view: v,
 		evidence: v.Scanner(nil), decisions: v.Scanner(nil), names: map[domain.ID]storedNames{}}}
-	r.index, r.signatures = q.index, q.Filter.Text.ForSignatures()
+	r.words = words.NewWordQuery(q.Filter.Search.Words)
+	r.wordFilter = r.words.Prefilter()
+	r.index, r.signatures = q.index, slices.Concat(r.wordFilter, q.Filter.Text).ForSignatures()
 	defer r.evidence.Close()
 	defer r.decisions.Close()
-	if len(q.Filter.Text) == 0 { // then nearly every row is a candidate
+	if len(r.signatures) == 0 { // then nearly every row is a candidate
 		r.out.Candidates = make([]Candidate, 0, min(q.Rows, scanCandidates))
 	}
 	var open []*domain.ID
@@ -189,10 +193,8 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.count(p.at.UnixMilli()); q.Image != nil && !p.hasImages {
 		return
 	}
-	if len(r.filter.Text) > 0 {
-		if r.folder.Fold(&r.folded, p.content()); !r.filter.Text.Passes(r.folded.Text) {
-			return
-		}
+	if len(r.signatures) > 0 && !r.textPasses(p.content()) {
+		return
 	}
 	var e storedEvidence
 	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() ||
@@ -207,6 +209,14 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	}
 	r.out.Candidates = append(r.out.Candidates, Candidate{Decision: id, Item: e.Item})
 	r.size += len(p.title) + len(p.text)
+}
+
+// textPasses reports whether a text has the search's words, and may meet its conditions.
+func (r *candidateReader) textPasses(text string) bool {
+	if r.folder.Fold(&r.folded, text); !r.filter.Text.Passes(r.folded.Text) {
+		return false
+	}
+	return len(r.wordFilter) == 0 || r.wordFilter.Passes(words.WithoutAccents(r.folded.Text)) && r.words.In(text)
 }
 
 func (r *candidateReader) namesOf(author domain.ID) storedNames {

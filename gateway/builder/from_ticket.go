@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/internal/conditions"
 	"ticketing/internal/text/lists"
+	"ticketing/internal/text/words"
 )
 
 const (
@@ -96,17 +96,15 @@ func domainsOf(text string) (all []string) {
 
 // wordConditions returns a condition for each of the longest words, which tend to be the most specific.
 func wordConditions(text string) (all []conditions.Node) {
-	words := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool {
-		return !unicode.In(r, unicode.Letter, unicode.Mark, unicode.Digit)
-	})
-	slices.SortFunc(words, func(a, b string) int {
+	longest := words.Split(strings.ToLower(text))
+	slices.SortFunc(longest, func(a, b string) int {
 		if len(a) != len(b) {
 			return len(b) - len(a)
 		}
 		return strings.Compare(a, b)
 	})
-	words = slices.Compact(words)
-	for _, word := range words[:min(len(words), suggestedWords)] {
+	longest = slices.Compact(longest)
+	for _, word := range longest[:min(len(longest), suggestedWords)] {
 		op := conditions.OpContainsWord
 		if chars := []rune(word); len(chars) > longestWord {
 			op, word = conditions.OpContains, string(chars[:longestWord])

@@ -17,6 +17,7 @@ const maxHighlightedParts = 200
 type Highlighter struct {
 	words *words.Marker
 	parts *regexp.Regexp // of the operators that also match inside a word; may be nil
+	query *words.WordQuery
 }
 
 // NewHighlighter returns a highlighter for a tree of conditions.
@@ -44,24 +45,26 @@ func NewHighlighter(root *Condition) Highlighter {
 		}
 	}
 	collect(root)
-	h := Highlighter{words: words.NewMarker(whole)}
+	h := Highlighter{words: words.NewMarker(whole)}.WithWords("")
 	if len(parts) > 0 { // without highlights, the page is still correct
 		h.parts, _ = regexp.Compile("(?i)" + strings.Join(parts[:min(len(parts), maxHighlightedParts)], "|"))
 	}
 	return h
 }
 
+// WithWords returns a highlighter that also marks the matches of a search query.
+func (h Highlighter) WithWords(query string) Highlighter {
+	h.query = words.NewWordQuery(query)
+	return h
+}
+
 // Pieces splits a text into marked and unmarked parts.
-func (h Highlighter) Pieces(text string) (out []web.Piece) {
-	for _, p := range web.Marked(text, h.words) {
-		done := 0
-		if !p.Mark && h.parts != nil {
-			for _, at := range h.parts.FindAllStringIndex(p.Text, -1) {
-				out = append(out, web.Piece{Text: p.Text[done:at[0]]}, web.Piece{Text: p.Text[at[0]:at[1]], Mark: true})
-				done = at[1]
-			}
+func (h Highlighter) Pieces(text string) []web.Piece {
+	found := append(words.Places(text, h.words), h.query.Places(text)...)
+	if h.parts != nil {
+		for _, at := range h.parts.FindAllStringIndex(text, -1) {
+			found = append(found, words.Place{From: at[0], To: at[1]})
 		}
-		out = append(out, web.Piece{Text: p.Text[done:], Mark: p.Mark})
 	}
-	return out
+	return web.SplitAt(text, words.Joined(found))
 }

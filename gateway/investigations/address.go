@@ -14,6 +14,7 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
+	"ticketing/internal/text/words"
 )
 
 const (
@@ -65,8 +66,8 @@ func queryAddress(c *edge.Call) (address, error) {
 
 // addressOf returns the search that a bulk action has acted on.
 func addressOf(q *domain.Investigation) address {
-	return address{space: q.Space, InvestigationFilter: api.InvestigationFilter{When: q.When, Status: q.Status,
-		Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff}}
+	return address{space: q.Space, InvestigationFilter: api.InvestigationFilter{When: q.When, Words: q.Words,
+		Status: q.Status, Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff}}
 }
 
 func (a address) empty() bool { return len(a.When) == 0 && a.Words == "" }
@@ -109,6 +110,14 @@ func linkIn(space, path string, q url.Values, more ...string) string {
 func (a address) RuleURL() string {
 	when, _ := conditionsOf(&a.InvestigationFilter) // the search has run, so they are valid
 	return linkIn(a.space, builder.Path+"/edit", url.Values{"when": {string(encodeWhen(when))}})
+}
+
+// PrefixURL returns the search in which the words also match longer words, or "" if they do already.
+func (a address) PrefixURL() string {
+	if a.Words = words.PrefixQuery(a.Words); a.Words == "" {
+		return ""
+	}
+	return a.URL()
 }
 
 // with returns the search narrowed by a leaf.

@@ -2,9 +2,7 @@ package investigations
 
 import (
 	"cmp"
-	"encoding/json"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,24 +14,27 @@ import (
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/conditions"
+	"ticketing/internal/text/words"
 )
 
 const (
 	maxSearchWords = 20
+	maxSearchBytes = 16 << 10
 	maxSearchName  = 200 // bytes in a search's key, and in the name of its rule
 )
 
-// searchTerm finds a quoted phrase or a word.
-var searchTerm = regexp.MustCompile(`["“”„]([^"“”„]*)["“”„]|[^\s\p{Z}"“”„]+`)
-
-// conditionsOf returns a filter's conditions together with those for its words. They are valid.
+// conditionsOf checks a filter, and returns the conditions of a rule that comes closest to it. Unlike the search, that
+// rule needs the words as they are spelled.
 func conditionsOf(f *api.InvestigationFilter) (n conditions.Node, err error) {
 	if len(f.When) > 0 {
 		if n, err = conditionform.ParseJSON(f.When); err != nil {
 			return n, err
 		}
 	}
-	terms := searchTerm.FindAllStringSubmatch(f.Words, maxSearchWords+1)
+	if len(f.Words) > maxSearchBytes {
+		return n, domain.InvalidField("words", "The search query must be at most %d bytes.", maxSearchBytes)
+	}
+	terms := words.SplitQuery(f.Words)
 	switch {
 	case len(terms) > maxSearchWords:
 		return n, domain.InvalidField("words", "Enter at most %d words.", maxSearchWords)
@@ -43,7 +44,11 @@ func conditionsOf(f *api.InvestigationFilter) (n conditions.Node, err error) {
 		n.All = []conditions.Node{}
 	}
 	for _, term := range terms {
-		n = narrowed(n, conditions.FieldContent, conditions.OpContainsWord, cmp.Or(term[1], term[0]))
+		if words.Unspaced(term) {
+			n = narrowed(n, conditions.FieldContent, conditions.OpContains, strings.TrimSuffix(term, "*"))
+		} else {
+			n = narrowed(n, conditions.FieldContent, conditions.OpContainsWord, term)
+		}
 	}
 	if e, ok := web.AsError(conditionform.Validate(n)); ok && len(e.Fields) > 0 {
 		return n, domain.InvalidField("words", "%s", e.Fields[0].Message)
@@ -73,7 +78,13 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 	case len(f.Rule) > maxSearchName+4*conditions.MaxName:
 		return q, domain.InvalidField("rule", "No rule has such a long name.")
 	}
-	if q.When, err = json.Marshal(when); err == nil && f.AllSpaces {
+	if !c.Edge.Knows(domain.Format8) {
+		q.When = encodeWhen(when)
+	} else if q.Words = f.Words; len(f.When) > 0 {
+		when, _ = conditionform.ParseJSON(f.When) // checked above
+		q.When = encodeWhen(when)
+	}
+	if f.AllSpaces {
 		var reach edge.Reach
 		reach, err = c.Reach(edge.Moderator)
 		q.AllSpaces = reach.All

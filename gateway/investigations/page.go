@@ -202,7 +202,7 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
 	if image := a.Search.Image; image != nil {
 		v.BlockURL = web.BlockImageURL(a.Search.Space, new(api.ImageHashesOf(image.ImageHashes)))
-	} else if n, err := conditionform.ParseJSON(a.Search.When); err == nil {
+	} else if n, err := conditionsOf(&v.Address.InvestigationFilter); err == nil {
 		v.When = conditionform.Of(&n)
 	} else {
 		return err

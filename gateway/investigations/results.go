@@ -102,7 +102,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 		v.FullURL = a.URL("full", "1", "before", before)
 	}
 	when, _ := conditionsOf(&a.InvestigationFilter) // the search has checked them
-	h := conditionform.NewHighlighter(conditionform.Of(&when))
+	h := conditionform.NewHighlighter(conditionform.Of(&when)).WithWords(a.Words)
 	for i := range r.Items {
 		v.Matches = append(v.Matches, matchView{&r.Items[i], h.Pieces(r.Items[i].Text)})
 	}

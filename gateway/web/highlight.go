@@ -159,11 +159,11 @@ func (m *Marks) texts(ctx context.Context, list any) (all []string, err error) {
 
 // Marked splits a text so that each match of the rules is a marked piece.
 func Marked(text string, by ...*words.Marker) []Piece {
-	return splitAt(text, words.Places(text, by...))
+	return SplitAt(text, words.Places(text, by...))
 }
 
-// splitAt splits a text into the given ranges, which it marks, and the rest.
-func splitAt(text string, places []words.Place) (out []Piece) {
+// SplitAt splits a text into the given ranges, which it marks, and the rest.
+func SplitAt(text string, places []words.Place) (out []Piece) {
 	done := 0
 	for _, p := range places {
 		if p.From > done {

@@ -16,7 +16,7 @@ func NewHighlighter(query string) Highlighter {
 }
 
 // Whole splits a text so that each match is a marked piece.
-func (h Highlighter) Whole(text string) []Piece { return splitAt(text, h.query.Places(text)) }
+func (h Highlighter) Whole(text string) []Piece { return SplitAt(text, h.query.Places(text)) }
 
 // Excerpt is a highlighted [Excerpt] that includes the first match, on one line and without quote markers.
 func (h Highlighter) Excerpt(text string) []Piece {

@@ -2,31 +2,10 @@ package investigations
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
-	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/plugins/memstate"
 )
-
-// newImageMatcher returns the matcher of a search for an image. The scan compares the hashes, so no rule is loaded.
-func (v *Service) newImageMatcher(q *domain.Investigation) *matcher {
-	return &matcher{search: q, scan: v.opts.Index.NewScan(moderation.ScanFilter{Search: *q}), judge: matchAll{},
-		state: memstate.New(), fillHandle: func(*domain.Item) {}, spaces: v.opts.Spaces,
-		deleted: map[string]bool{domain.FirstSpace: false}}
-}
-
-// matchAll is a judge that matches every candidate.
-type matchAll struct{}
-
-func (matchAll) Judge(*domain.Item, domain.RuleState) domain.Judgement {
-	return domain.Judgement{Outcomes: []domain.RuleOutcome{{Action: domain.ActionHold}}}
-}
-
-func (j matchAll) Next(context.Context, domain.RuleSet) (domain.Judge, error) { return j, nil }
-
-func (matchAll) Close() {}
 
 // groupCopies counts a match of a search for an image. Content with an exact copy is removed in any case, so its other
 // images do not count.

@@ -53,7 +53,7 @@ func (v *Service) Investigate(ctx context.Context,
 
 // draft returns the rule that evaluates an investigation's conditions.
 func (v *Service) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil || q.Image != nil {
+	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil || len(q.When) == 0 {
 		return domain.Rule{}, err
 	}
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}
@@ -151,25 +151,37 @@ type matcher struct {
 
 // newMatcher loads a draft. The caller closes the judge.
 func (v *Service) newMatcher(ctx context.Context, q *domain.Investigation, rule domain.Rule) (*matcher, error) {
-	if q.Image != nil {
-		return v.newImageMatcher(q), nil
+	m := &matcher{search: q, judge: matchAll{}, state: memstate.New(), fillHandle: func(*domain.Item) {},
+		spaces: v.opts.Spaces, deleted: map[string]bool{domain.FirstSpace: false}}
+	if len(q.When) == 0 { // the scan itself compares words and images
+		m.scan = v.opts.Index.NewScan(moderation.ScanFilter{Search: *q})
+		return m, nil
 	}
 	config, err := conditions.Decode(rule.Config)
 	if err != nil {
 		return nil, err
 	}
-	judge, err := v.opts.Console.Consult(ctx, rule)
-	if err != nil {
+	if m.judge, err = v.opts.Console.Consult(ctx, rule); err != nil {
 		return nil, err
 	}
 	model := []string{conditions.FieldModelVerdict, conditions.FieldModelScore, conditions.FieldModelLabelScore}
 	filter := moderation.ScanFilter{Search: *q, Text: config.Rules[0].When.Prefilter(),
 		Outcomes: replay.ReadsOutcomes(rule.Config) || slices.ContainsFunc(model, config.Uses),
 		Reports:  config.Uses(conditions.FieldReports), Rules: scoredRules(config)}
-	return &matcher{search: q, scan: v.opts.Index.NewScan(filter), judge: judge, state: memstate.New(),
-		fillHandle: v.opts.Accounts.HandleFiller(ctx, rule.Config), spaces: v.opts.Spaces,
-		deleted: map[string]bool{domain.FirstSpace: false}}, nil
+	m.scan, m.fillHandle = v.opts.Index.NewScan(filter), v.opts.Accounts.HandleFiller(ctx, rule.Config)
+	return m, nil
 }
+
+// matchAll is a judge that matches every candidate.
+type matchAll struct{}
+
+func (matchAll) Judge(*domain.Item, domain.RuleState) domain.Judgement {
+	return domain.Judgement{Outcomes: []domain.RuleOutcome{{Action: domain.ActionHold}}}
+}
+
+func (j matchAll) Next(context.Context, domain.RuleSet) (domain.Judge, error) { return j, nil }
+
+func (matchAll) Close() {}
 
 // scoredRules returns the plugins whose scores a config reads, or nil if it reads labels, which any plugin may set.
 func scoredRules(config *conditions.Config) (names []string) {

@@ -81,7 +81,7 @@ func Places(text string, markers ...*Marker) []Place {
 	for i, p := range found {
 		found[i] = Place{int(at[p.From]), int(at[p.To])}
 	}
-	return joined(found)
+	return Joined(found)
 }
 
 // places appends where a finder finds something in a folded text.
@@ -111,8 +111,8 @@ func wordEnd(text []byte, at int32) int32 {
 	return at
 }
 
-// joined makes one of places that overlap or touch.
-func joined(places []Place) []Place {
+// Joined sorts places, and merges those that overlap or touch.
+func Joined(places []Place) []Place {
 	slices.SortFunc(places, func(a, b Place) int { return cmp.Or(a.From-b.From, b.To-a.To) })
 	out := places[:0]
 	for _, p := range places {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // A Prefilter rules out texts that a search cannot match, at a fraction of the search's cost. A text passes if it
@@ -16,7 +17,24 @@ type Needle []string
 // NeedleOf returns the needle of an entry. It is empty, and so in every text, if the entry has no letters or digits.
 func NeedleOf(entry string) Needle {
 	var f Folder
-	return strings.FieldsFunc(string(f.Append(nil, entry)), func(r rune) bool { return !IsLetter(r) })
+	return strings.FieldsFunc(string(f.Append(nil, entry)), isNoLetter)
+}
+
+func isNoLetter(r rune) bool { return !IsLetter(r) }
+
+// WithoutAccents removes the accents that a search ignores from a folded text. It overwrites the text, which never grows.
+func WithoutAccents(folded []byte) []byte {
+	out := folded[:0]
+	for i := 0; i < len(folded); {
+		if c := folded[i]; c < utf8.RuneSelf {
+			out, i = append(out, c), i+1
+		} else if r, n := utf8.DecodeRune(folded[i:]); n == 1 { // invalid UTF-8
+			out, i = append(out, c), i+1
+		} else {
+			out, i = appendBase(out, r), i+n
+		}
+	}
+	return out
 }
 
 // Passes reports whether a text, folded by the newest version, may match.

@@ -1,8 +1,10 @@
 package words
 
 import (
+	"iter"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // A Query is what somebody looks for: words, each of which may be the beginning of one, and phrases in quotes, whose
@@ -31,36 +33,41 @@ type Term struct {
 	Begins bool
 }
 
-// quotes are what people put phrases in.
-const quotes = "\"“”„‟«»＂"
+// canBePrefix reports whether the unit is long enough to match the start of longer words.
+func (u unit) canBePrefix() bool { return !u.single && Beginning(u.text) != "" }
 
-// NewQuery reads what somebody typed. A query without words finds nothing.
-// The version must be that of the index.
+const (
+	quotationMarks = "\"“”„‟«»‹›＂「」『』〝〞〟"
+	termSeparators = ",;/|、，"
+)
+
+// NewQuery parses a query. One without words finds nothing. The version must be that of the index.
 func NewQuery(v Version, text string) *Query {
 	q := &Query{version: v}
 	u := Units{folder: NewFolder(v)}
-	quoted, from := false, 0
-	for i, r := range text + "\"" {
-		if !strings.ContainsRune(quotes, r) {
-			continue
+	for part, quoted := range queryParts(text) {
+		if units := unitsOf(&u, part); len(units) > 0 {
+			q.phrases = append(q.phrases, phrase{units, !quoted || strings.HasSuffix(part, "*")})
 		}
-		if i > from {
-			q.read(&u, text[from:i], quoted)
-		}
-		quoted, from = !quoted, i+len(string(r))
 	}
 	return q
 }
 
-// read adds a part of the text: a phrase, or words.
-func (q *Query) read(u *Units, text string, quoted bool) {
-	parts := []string{text}
-	if !quoted {
-		parts = strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune(" \t\r\n,;/|\u3000、，", r) })
-	}
-	for _, part := range parts {
-		if units := unitsOf(u, part); len(units) > 0 {
-			q.phrases = append(q.phrases, phrase{units, !quoted})
+// queryParts yields the words and the phrases of a query, and whether each was in quotation marks.
+func queryParts(text string) iter.Seq2[string, bool] {
+	separates := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(termSeparators, r) }
+	return func(yield func(string, bool) bool) {
+		quoted, from := false, 0
+		for i, r := range text + `"` {
+			if !strings.ContainsRune(quotationMarks, r) {
+				continue
+			}
+			for part := range strings.FieldsFuncSeq(text[from:i], func(r rune) bool { return !quoted && separates(r) }) {
+				if !yield(part, quoted) {
+					return
+				}
+			}
+			quoted, from = !quoted, i+len(string(r))
 		}
 	}
 }
@@ -125,7 +132,7 @@ func (q *Query) Places(text string) (found []Place) {
 			}
 		}
 	}
-	return joined(found)
+	return Joined(found)
 }
 
 // in reports whether the phrase is somewhere in a text.
@@ -150,7 +157,7 @@ func (p phrase) match(text []unit) int {
 		case len(text) == 0:
 			return 0
 		case text[0].text == u.text && (i == 0 || !u.next || text[0].next):
-		case i == len(p.units)-1 && p.open && !u.single && Beginning(u.text) != "" && strings.HasPrefix(text[0].text, u.text):
+		case i == len(p.units)-1 && p.open && u.canBePrefix() && strings.HasPrefix(text[0].text, u.text):
 		default:
 			return 0
 		}

@@ -6,8 +6,8 @@ import "unicode/utf8"
 // 7% of the signatures, and a word of five letters in 0.03%.
 const signatureBits = 6
 
-// A Signature is a Bloom filter of the byte trigrams within the words of a folded text. All bits of a trigram are in the
-// same element, so a lookup reads memory once.
+// A Signature is a Bloom filter of the byte trigrams within the words of a folded text [WithoutAccents]. All bits of a
+// trigram are in the same element, so a lookup reads memory once.
 type Signature []uint64
 
 // A trigram is the hash of three bytes.
@@ -37,9 +37,9 @@ type Signer struct {
 	seen     []uint64
 }
 
-// Append appends the signature of a folded text. It is empty if the text has no trigram.
+// Append appends the signature of a folded text, which it overwrites. The signature is empty without a trigram.
 func (s *Signer) Append(dst []uint64, folded []byte) []uint64 {
-	s.trigrams = appendTrigrams(s.trigrams[:0], folded)
+	s.trigrams = appendTrigrams(s.trigrams[:0], WithoutAccents(folded))
 	start := len(dst)
 	dst = append(dst, make([]uint64, (s.distinct()*signatureBits+63)/64)...)
 	for _, t := range s.trigrams {
@@ -70,7 +70,7 @@ func (p Prefilter) ForSignatures() SignatureFilter {
 		f[i] = make([][]trigram, len(clause))
 		for k, needle := range clause {
 			for _, word := range needle {
-				f[i][k] = appendTrigrams(f[i][k], word)
+				f[i][k] = appendTrigrams(f[i][k], WithoutAccents([]byte(word)))
 			}
 		}
 	}

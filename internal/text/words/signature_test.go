@@ -2,6 +2,7 @@ package words
 
 import (
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -15,7 +16,7 @@ func FuzzSignaturePassesWhatThePrefilterPasses(f *testing.F) {
 		p := Prefilter{{NeedleOf("unrelated"), NeedleOf(entry)}}
 		for _, text := range []string{text, text + entry + text} {
 			folded := new(Folder).Append(nil, text)
-			signature := new(Signer).Append([]uint64{1}, folded)[1:]
+			signature := new(Signer).Append([]uint64{1}, slices.Clone(folded))[1:]
 			if p.Passes(folded) && !p.ForSignatures().Passes(signature) {
 				t.Errorf("the signature of %q is ruled out for %q", text, entry)
 			}

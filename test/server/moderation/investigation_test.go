@@ -400,6 +400,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	p := s.open(s.moe, path).expect(200, "Searches all stored")
 	p.submit(path).expect(400, "Enter words or conditions")
 	p.submit(path, "words", "lessons").expect(200, "1 match", "Searched the whole history")
+	p.submit(path, "words", "less").expect(200, "0 matches", "Include longer words")
 	p = p.submit(path, "do", "add:0").submit(path, "c1-text", "rook").expect(200, "1 match", "<b>at</b>")
 	p.submit(path, "c1-op", "matches", "c1-text", "(").expect(400, "This value cannot be used")
 	s.open(s.moe, path+"&when=nonsense").expect(400, "valid JSON")
