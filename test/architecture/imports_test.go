@@ -42,7 +42,7 @@ var arrows = map[string][]string{
 	"internal/manual":          {},
 	"internal/namecheck":       {"domain"},
 	"internal/mail":            {"domain"},
-	"internal/localmodel":      {"domain", "internal/text/langdetect"},
+	"internal/localmodel":      {"domain", "internal/text/langdetect", "internal/outbound"},
 	"internal/modelclient":     {"internal/outbound", "internal/localmodel"},
 	"internal/oidcclient":      {"domain"},
 	"internal/outbound":        {},
