@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"strings"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
@@ -19,18 +20,24 @@ func (a *app) modelDownload() *cobra.Command {
 		Short: "Download the multilingual model that runs inside the server (480 MB; 130 MB remain)",
 		RunE: func(c *cobra.Command, args []string) error {
 			dir := args[0]
-			if localmodel.Verify(dir) != nil {
-				from := localmodel.Download{Hub: cmp.Or(hub, os.Getenv("HF_ENDPOINT"), localmodel.DefaultHub),
-					Progress: a.downloadProgress}
-				if err := localmodel.Install(c.Context(), dir, from); err != nil {
-					return err
-				}
+			from := localmodel.Download{Hub: cmp.Or(hub, os.Getenv("HF_ENDPOINT"), localmodel.DefaultHub),
+				Token: strings.TrimSpace(os.Getenv("HF_TOKEN")), Progress: a.downloadProgress, Waiting: a.downloadWaits}
+			if err := localmodel.Install(c.Context(), dir, from); err != nil {
+				return err
 			}
 			_, err := fmt.Fprintf(a.out, "the model is ready; to use it: ticketing serve --models.local %s\n", dir)
 			return err
 		}}
 	c.Flags().StringVar(&hub, "hub", "", "URL of a Hugging Face mirror; default: $HF_ENDPOINT, or "+localmodel.DefaultHub)
 	return c
+}
+
+// downloadWaits prints why the download pauses. On a terminal, it first ends the line of the progress bar.
+func (a *app) downloadWaits(message string) {
+	if _, ok := terminal(a.err); ok {
+		fmt.Fprintln(a.err)
+	}
+	fmt.Fprintln(a.err, message)
 }
 
 // downloadProgress draws a progress bar on a terminal, and otherwise prints one line.

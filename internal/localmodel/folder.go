@@ -62,8 +62,15 @@ func (p pinnedFile) verify(dir string) error {
 
 // Verify checks that a folder has this binary's model. The error says what is wrong, and how to repair it.
 func Verify(dir string) error {
+	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
+		return fmt.Errorf("the model in %s is not usable: %w; if the folder exists, move it into the data directory, "+
+			"because systemd hides home directories and a container sees only its volumes; "+
+			"otherwise run: ticketing model download %[1]s", dir, errors.Unwrap(err))
+	}
 	for _, p := range []pinnedFile{tokenizerFile, {name: weightsFile, sha256: strings.TrimSpace(weightsDigest)}} {
-		if err := p.verify(dir); err != nil {
+		if err := p.verify(dir); errors.Is(err, fs.ErrPermission) {
+			return fmt.Errorf("the model in %s is not usable: %w; let the server's user read the folder", dir, err)
+		} else if err != nil {
 			return fmt.Errorf("the model in %s is not usable: %w; run: ticketing model download %[1]s", dir, err)
 		}
 	}

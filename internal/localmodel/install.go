@@ -2,13 +2,11 @@ package localmodel
 
 import (
 	"context"
-	"errors"
-	"fmt"
-	"io"
-	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 )
 
 // The base model on Hugging Face.
@@ -18,34 +16,64 @@ const (
 	baseRevision = "e8f8c211226b894fcb81acc59f3b34ba3efd5f42"
 )
 
-const noticeFile = "README.txt"
+const (
+	noticeFile = "README.txt"
+	// workFolder holds an unfinished download. Earlier releases added a random suffix to this name.
+	workFolder = ".download"
+)
 
 const notice = "This folder holds ticketing's model " + Name + ". Start the server with --models.local FOLDER.\n\n" +
 	"It is a fine-tuned and quantized version of " + BaseModel + ",\n" +
 	"by the Sentence Transformers project, under the Apache License 2.0:\n" +
 	"https://www.apache.org/licenses/LICENSE-2.0\n"
 
-// A Download says where the base model comes from.
-type Download struct {
-	Hub string // such as [DefaultHub]
-	// Progress returns a writer that gets a copy of a file's bytes as they arrive.
-	Progress func(name string, size int64) io.Writer
-}
-
 // Install downloads the base model, applies the adapter, and writes the result to a folder, which it creates if needed.
+// It downloads nothing if the folder already has this binary's model, and resumes a download that was interrupted.
 // Files get their names only when they are complete, so a running server keeps the ones that it has open.
 func Install(ctx context.Context, dir string, from Download) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	work, err := os.MkdirTemp(dir, ".download-")
+	folder, err := os.Open(dir)
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(work)
+	defer folder.Close()
+	for first := true; !tryLock(folder); first = false {
+		if first {
+			from.notify("waiting for another download into " + dir)
+		}
+		if err := from.sleep(ctx, time.Second); err != nil {
+			return err
+		}
+	}
+
+	// Cleaning up is optional: a folder with a valid model can be read-only.
+	names, _ := folder.Readdirnames(0)
+	for _, name := range names {
+		if strings.HasPrefix(name, workFolder+"-") {
+			_ = os.RemoveAll(filepath.Join(dir, name))
+		}
+	}
+	work := filepath.Join(dir, workFolder)
+	if Verify(dir) != nil {
+		if err := build(ctx, dir, work, from); err != nil {
+			_ = os.Remove(work) // only if it has nothing to resume
+			return err
+		}
+	}
+	_ = os.RemoveAll(work)
+	return nil
+}
+
+// build creates the model's files in work, and moves them to dir.
+func build(ctx context.Context, dir, work string, from Download) error {
+	if err := os.MkdirAll(work, 0o755); err != nil {
+		return err
+	}
 	for _, file := range []pinnedFile{tokenizerFile, baseFile} {
 		if err := from.fetch(ctx, work, file); err != nil {
-			return fmt.Errorf("downloading %s of %s from %s: %w", file.name, BaseModel, from.Hub, err)
+			return err
 		}
 	}
 	if err := Convert(filepath.Join(work, baseFile.name), filepath.Join(work, weightsFile)); err != nil {
@@ -62,27 +90,19 @@ func Install(ctx context.Context, dir string, from Download) error {
 	return Verify(dir)
 }
 
-func (d Download) fetch(ctx context.Context, dir string, file pinnedFile) error {
-	url := strings.Join([]string{strings.TrimRight(d.Hub, "/"), BaseModel, "resolve", baseRevision, file.name}, "/")
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
-	if err != nil {
-		return err
+// Installed reports whether [Install] has written a path, even if it was interrupted. That is true of one of the
+// model's files, and of a folder that has nothing else, at any depth. An empty folder counts if it is named "model".
+func Installed(path string) bool {
+	switch name := filepath.Base(path); {
+	case name == workFolder || strings.HasPrefix(name, workFolder+"-"):
+		return true
+	case name == noticeFile || name == tokenizerFile.name || name == weightsFile:
+		return fileSize(filepath.Join(filepath.Dir(path), weightsFile)) > 0
 	}
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		return err
+	entries, err := os.ReadDir(path)
+	entries = slices.DeleteFunc(entries, func(e os.DirEntry) bool { return e.Name() == "lost+found" })
+	if err != nil || len(entries) == 0 {
+		return err == nil && filepath.Base(path) == "model"
 	}
-	defer res.Body.Close()
-	if res.StatusCode != http.StatusOK {
-		return fmt.Errorf("the server responded with status %d", res.StatusCode)
-	}
-	f, err := os.Create(filepath.Join(dir, file.name))
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(io.MultiWriter(f, d.Progress(file.name, file.size)), io.LimitReader(res.Body, file.size))
-	if err := errors.Join(err, f.Close()); err != nil {
-		return err
-	}
-	return file.verify(dir)
+	return !slices.ContainsFunc(entries, func(e os.DirEntry) bool { return !Installed(filepath.Join(path, e.Name())) })
 }

@@ -18,8 +18,8 @@ import (
 func installed(tb testing.TB) string {
 	cache, err := os.UserCacheDir()
 	dir := filepath.Join(cache, "ticketing-tests", "model")
-	if err == nil && Verify(dir) != nil {
-		err = Install(tb.Context(), dir, Download{cmp.Or(os.Getenv("HF_ENDPOINT"), DefaultHub), noProgress})
+	if err == nil {
+		err = Install(tb.Context(), dir, Download{Hub: cmp.Or(os.Getenv("HF_ENDPOINT"), DefaultHub)})
 	}
 	if err != nil {
 		tb.Fatal(err)
