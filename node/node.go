@@ -366,7 +366,7 @@ func (n *Node) storeOptions(cfg config.Config) store.Options {
 	}
 	return store.Options{FS: n.opts.FS, Dir: cfg.Data, Services: names, Cache: int64(cfg.Cache) << 20,
 		MemTable: uint64(cfg.MemTable) << 20, Patience: cfg.DiskTimeout, Fatal: n.opts.Fatal, Logger: n.log,
-		MaxMemory: n.opts.Memory.maxStorage()}
+		MaxMemory: n.opts.Memory.maxStorage(), Ignore: localmodel.Installed}
 }
 
 // Serve serves HTTP on the listener until Close.

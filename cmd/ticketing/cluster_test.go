@@ -3,6 +3,7 @@ package main
 import (
 	"crypto/tls"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"net/http"
 	"net/http/httptest"
@@ -107,6 +108,29 @@ func TestClusterInit(t *testing.T) {
 }
 
 // What is there already stays as it is, and a failure leaves nothing behind.
+func TestClusterInitAcceptsTheModel(t *testing.T) {
+	data := filepath.Join(t.TempDir(), "data")
+	put := func(name string) string {
+		path := filepath.Join(data, "model", name)
+		err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte("x"), 0o644))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	put("weights.bin")
+	put("tokenizer.json")
+	other := put("notes.txt")
+	wantAll(t, fail(t, "", "cluster", "init", "--data", data), "contains model and is not a ticketing data directory")
+	if err := os.Remove(other); err != nil {
+		t.Fatal(err)
+	}
+	wantAll(t, succeed(t, "", "cluster", "init", "--data", data), "created a cluster")
+	if got := mode(t, data); got != 0o700 {
+		t.Errorf("the data directory has mode %v", got)
+	}
+}
+
 func TestClusterInitOverwritesNothing(t *testing.T) {
 	at := t.TempDir()
 	dir, data := filepath.Join(at, "keys"), filepath.Join(at, "data")

@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -81,23 +82,24 @@ func lockDir(fs vfs.FS, dir string) (io.Closer, error) {
 }
 
 // checkDir rejects a non-empty directory that is not a data directory.
-func checkDir(fs vfs.FS, dir string) error {
-	names, err := fs.List(dir)
-	if err != nil {
+func checkDir(fs vfs.FS, o Options) error {
+	names, err := fs.List(o.Dir)
+	if err != nil || slices.Contains(names, logName) {
 		return err
 	}
-	foreign := ""
+	names = slices.DeleteFunc(names, func(name string) bool {
+		return name == lockName || name == logName+newSuffix || name == reserveName || name == "lost+found"
+	})
 	for _, name := range names {
-		switch name {
-		case logName:
-			return nil
-		case lockName, logName + newSuffix, reserveName, "lost+found":
-		default:
-			foreign = name
+		if o.Ignore == nil || !o.Ignore(fs.PathJoin(o.Dir, name)) {
+			return fmt.Errorf("%s contains %s and is not a ticketing data directory; choose an empty directory",
+				o.Dir, name)
 		}
 	}
-	if foreign != "" {
-		return fmt.Errorf("%s contains %s and is not a ticketing data directory; choose an empty directory", dir, foreign)
+	if len(names) > 0 {
+		// The command that wrote the ignored files may have created the directory, and made it readable by everyone.
+		// Only the owner can change that, and a volume that belongs to someone else keeps the mode that they chose.
+		_ = os.Chmod(o.Dir, 0o700)
 	}
 	return nil
 }

@@ -37,6 +37,8 @@ type Options struct {
 	// MaxMemory bounds the block cache and all memtables together, in bytes. Cache and MemTable are reduced to fit. 0
 	// is no bound.
 	MaxMemory int64
+	// Ignore, if set, reports whether a path in Dir may exist before the databases are created.
+	Ignore func(path string) bool
 }
 
 // A Node holds a node's open databases. It is safe for concurrent use.
@@ -107,7 +109,7 @@ func (n *Node) open() (err error) {
 	if n.lock, err = lockDir(n.fs, n.opts.Dir); err != nil {
 		return err
 	}
-	if err := checkDir(n.fs, n.opts.Dir); err != nil {
+	if err := checkDir(n.fs, n.opts); err != nil {
 		return err
 	}
 	n.space.open(n.opts.FS, n.opts.Dir, n.opts.MemTable)
