@@ -47,6 +47,12 @@ func (t *proxyTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	return t.direct.RoundTrip(req)
 }
 
+// CloseIdleConnections is called by the method of [http.Client] with the same name.
+func (t *proxyTransport) CloseIdleConnections() {
+	t.direct.CloseIdleConnections()
+	t.proxied.CloseIdleConnections()
+}
+
 // A tunnel connects through a proxy with HTTP CONNECT. The proxy itself may have any address, because the machine's
 // administrator chose it.
 type tunnel struct {

@@ -29,9 +29,9 @@ const (
 	maxErrorText  = 300              // bytes of a sentence about a failure
 )
 
-// newClient returns an address-guarded client with the timeout of a delivery.
+// newClient returns an address-guarded client with the timeout of a delivery. It follows the proxy variables.
 func newClient(allow []netip.Prefix) *http.Client {
-	client := outbound.NewClient("webhooks.allow", allow)
+	client := outbound.NewProxyAwareClient("webhooks.allow", allow)
 	client.Timeout = answerTimeout
 	return client
 }
