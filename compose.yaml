@@ -15,6 +15,21 @@
 #   export TICKETING_PASSWORD=…  # the operator's password
 #   docker compose run --rm -e TICKETING_PASSWORD admin cluster status --wait --url https://n1:8441 --ca /data/tls/ca.pem --email …
 #
+# A cluster refuses image uploads until it has a bucket. Put its settings into the file .env, which Compose reads, and
+# start the cluster again:
+#
+#   TICKETING_S3_ENDPOINT=https://s3.eu-central-1.amazonaws.com
+#   TICKETING_S3_REGION=eu-central-1
+#   TICKETING_S3_BUCKET=example-forum-images
+#   TICKETING_S3_ACCESS_KEY=…
+#   TICKETING_S3_SECRET_KEY=…
+#
+# Optionally, give every node the local model, and start the cluster again. Repeat the first two commands on upgrades:
+#
+#   docker compose run --rm admin model download /data/model
+#   for n in n2 n3; do rm -rf data/compose/$n/model && cp -r data/compose/n1/model data/compose/$n/; done
+#   echo TICKETING_MODELS_LOCAL=/data/model >> .env
+#
 # Optionally, run Prometheus at http://localhost:9090 with the alerts in deploy/prometheus:
 #
 #   (umask 077; openssl rand -hex 16 > data/compose/keys/ticketing.token)
@@ -40,6 +55,14 @@ x-node: &node
     TICKETING_PUBLIC_URL: https://localhost:8441    # the same on all nodes; behind a load balancer, use its URL
     TICKETING_ADMIN: "${METRICS_TOKEN:+:9090}"
     TICKETING_METRICS_TOKEN: "${METRICS_TOKEN:-}"
+    # These are set only if your shell or .env sets them.
+    TICKETING_S3_ENDPOINT:
+    TICKETING_S3_REGION:
+    TICKETING_S3_BUCKET:
+    TICKETING_S3_PREFIX:
+    TICKETING_S3_ACCESS_KEY:
+    TICKETING_S3_SECRET_KEY:
+    TICKETING_MODELS_LOCAL:
   restart: unless-stopped
   stop_grace_period: 30s
   ulimits:

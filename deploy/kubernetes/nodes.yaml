@@ -13,6 +13,15 @@
 #
 # keys/ holds the cluster's CA key, which you need to add nodes. Move it to a safe place, and delete unused/.
 #
+# A cluster refuses image uploads until it has a bucket. Store its settings, and restart the pods if they are running:
+#
+#   kubectl create secret generic ticketing-s3 --from-literal=TICKETING_S3_{ACCESS_KEY=…,SECRET_KEY=…} \
+#       --from-literal=TICKETING_S3_{ENDPOINT=https://s3.eu-central-1.amazonaws.com,REGION=eu-central-1,BUCKET=…}
+#
+# To turn on the local model, uncomment the marked lines below:
+#
+#   sed -i 's/^#model //' nodes.yaml
+#
 # Deploy, and repeat after every change:
 #
 #   kubectl apply -f nodes.yaml
@@ -69,11 +78,14 @@ spec:
           labelSelector: {matchLabels: {app: ticketing}}
       containers:
         - name: ticketing
-          image: registry.example.org/ticketing
+          image: &image registry.example.org/ticketing
           args: [serve, --config, "/config/$(POD).yaml", --data, /data/node,
                  --tls.cert, /tls/tls.crt, --tls.key, /tls/tls.key,
                  --public.url, "https://forum.example.org"]    # use the Service's port, not the pod's
-          env: [{name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}]
+          env:
+            - {name: POD, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+#model             - {name: TICKETING_MODELS_LOCAL, value: /data/model}
+          envFrom: [{secretRef: {name: ticketing-s3, optional: true}}]
           resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           # Probes do not verify the certificate, and these endpoints accept any Host header.
@@ -86,6 +98,14 @@ spec:
             - {name: config, mountPath: /config}
             - {name: tls, mountPath: /tls}
             - {name: tmp, mountPath: /tmp}    # for imports and config check
+#model       initContainers:
+#model         - name: model    # downloads only if the volume lacks this image's model
+#model           image: *image
+#model           args: [model, download, /data/model]
+#model           resources: {requests: {cpu: "1", memory: 1Gi}, limits: {memory: 2Gi}}
+#model           securityContext:
+#model             {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+#model           volumeMounts: [{name: data, mountPath: /data}]
       volumes:
         - {name: tmp, emptyDir: {}}
         - {name: config, secret: {secretName: ticketing}}

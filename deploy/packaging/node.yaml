@@ -1,2 +1,14 @@
 # Settings for this node. "ticketing serve --help" lists them, and "ticketing config check --config FILE" validates them.
 data: /var/lib/ticketing
+
+# The local model. First run: runuser -u ticketing -- ticketing model download /var/lib/ticketing/model
+#models:
+#  local: /var/lib/ticketing/model
+
+# A bucket for images. A single node does not need one, but a cluster does.
+#s3:
+#  endpoint: https://s3.eu-central-1.amazonaws.com
+#  region: eu-central-1
+#  bucket: example-forum-images
+#  access_key: ...
+#  secret_key: ...
