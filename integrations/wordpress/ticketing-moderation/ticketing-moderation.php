@@ -2,7 +2,7 @@
 /**
  * Plugin Name:       Ticketing Moderation
  * Description:       Checks comments with your own ticketing server, and keeps its review queue in sync with WordPress.
- * Version:           1.0.0
+ * Version:           1.1.0
  * Requires at least: 6.1
  * Requires PHP:      7.4
  * License:           Apache-2.0
@@ -25,22 +25,24 @@ require_once __DIR__ . '/includes/class-authors.php';
 require_once __DIR__ . '/includes/class-client.php';
 require_once __DIR__ . '/includes/class-comment-column.php';
 require_once __DIR__ . '/includes/class-connection.php';
+require_once __DIR__ . '/includes/class-coverage.php';
 require_once __DIR__ . '/includes/class-decisions.php';
 require_once __DIR__ . '/includes/class-item.php';
 require_once __DIR__ . '/includes/class-moderation-api.php';
 require_once __DIR__ . '/includes/class-outbox.php';
 require_once __DIR__ . '/includes/class-privacy.php';
 require_once __DIR__ . '/includes/class-settings-page.php';
+require_once __DIR__ . '/includes/class-site.php';
 require_once __DIR__ . '/includes/class-submissions.php';
 require_once __DIR__ . '/includes/class-sync.php';
 
 /**
- * Registers the hooks. The plugin leaves comments alone until it is connected to a server.
+ * Registers the hooks. The plugin leaves comments alone until it is connected to a server, and on a copy of a site.
  */
 function start(): void {
 	$connection = Connection::load();
 	$sync       = null;
-	if ( null !== $connection ) {
+	if ( null !== $connection && ! $connection->site->is_copy() ) {
 		$api       = new Moderation_Api( $connection );
 		$decisions = new Decisions();
 		$outbox    = new Outbox( $connection, $api, $decisions );

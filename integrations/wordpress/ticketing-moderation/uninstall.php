@@ -24,11 +24,9 @@ function uninstall_site(): void {
 		$connection->disconnect();
 	}
 	Sync::unschedule();
-	foreach ( array_merge( Outbox::erasures( PHP_INT_MAX ), array( Authors::SECRET ) ) as $option ) {
+	Connection::forget_items();
+	foreach ( Site::OPTIONS as $option ) {
 		delete_option( $option );
-	}
-	foreach ( Item::META_KEYS as $key ) {
-		delete_metadata( 'comment', 0, $key, '', true );
 	}
 }
 

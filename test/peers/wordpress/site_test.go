@@ -64,10 +64,8 @@ func startSite(t *testing.T, mockURL string) *site {
 	if _, err := os.Stat(s.root); err != nil {
 		t.Fatalf("run .ci/peers/wordpress/install first: %v", err)
 	}
-	ln := must(net.Listen("tcp", "127.0.0.1:0"))
-	must(0, ln.Close())
-	s.url = "http://" + ln.Addr().String()
-	s.env = append(os.Environ(), "SITE_DIR="+s.dir, "SITE_URL="+s.url, "MOCK_URL="+mockURL,
+	s.url = freeURL()
+	s.env = append(os.Environ(), "SITE_DIR="+s.dir, "SITE_DATABASE=site", "SITE_URL="+s.url, "MOCK_URL="+mockURL,
 		"WORDPRESS_CONFIG="+must(filepath.Abs("testdata/config.php")))
 	content := filepath.Join(s.dir, "wp-content")
 	must(0, os.CopyFS(content, os.DirFS(filepath.Join(s.root, "wp-content"))))
@@ -78,14 +76,25 @@ func startSite(t *testing.T, mockURL string) *site {
 	s.run(`define('WP_INSTALLING', true); require '` + s.root + `/wp-load.php';
 		require_once ABSPATH . 'wp-admin/includes/upgrade.php';
 		wp_install('Garden', 'admin', 'admin@example.org', true, '', '` + adminPassword + `');`)
-	s.start("tcp", ln.Addr().String(), "php", "-S", ln.Addr().String(), "-t", s.root)
 	t.Cleanup(s.checkLog)
+	s.serve()
+	return s
+}
 
+func freeURL() string {
+	ln := must(net.Listen("tcp", "127.0.0.1:0"))
+	must(0, ln.Close())
+	return "http://" + ln.Addr().String()
+}
+
+// serve starts the web server, and signs in the administrator.
+func (s *site) serve() {
+	address := strings.TrimPrefix(s.url, "http://")
+	s.start("tcp", address, "php", "-S", address, "-t", s.root)
 	s.admin = &http.Client{Jar: must(cookiejar.New(nil))}
 	s.visitors = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	s.post(s.admin, "/wp-login.php", url.Values{"log": {"admin"}, "pwd": {adminPassword},
 		"redirect_to": {s.url + "/wp-admin/profile.php"}}).Want(200, "Profile")
-	return s
 }
 
 func (s *site) startDatabase() {

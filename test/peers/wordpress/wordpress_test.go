@@ -78,6 +78,32 @@ func TestBulkActionsReachWordPress(t *testing.T) {
 	s.equal("decisions sent back", s.proxy.count("/items/decision"), 0)
 }
 
+func TestDecisionsWhileThePostIsInTheTrash(t *testing.T) {
+	s := connected(t)
+	rejected, approved := s.comment("Ada", "Ask me about watches."), s.comment("Bo", shortened)
+	unapproved, edited := s.comment("Cy", "Roses need sun."), s.comment("Di", "Tulips need cold.")
+	s.moderate(unapproved, "unapprove")
+	s.moderate(unapproved, "approve")
+	s.moderate(unapproved, "unapprove")
+	s.php(`wp_trash_post(1);`)
+	for _, text := range []string{banned, "Tulips need water."} {
+		s.php(`wp_update_comment(['comment_ID' => %s, 'comment_content' => '%s']);`, edited, text)
+	}
+	must(s.op.StartBulkAction(t.Context(), client.NewBulkAction{
+		InvestigationFilter: client.InvestigationFilter{Words: "watches"}, Action: domain.BulkRemove}))
+	s.decide(approved, "approve")
+	poll.Until(t, "both decisions arrive", func() bool {
+		return s.php(`do_action('ticketing_sync');
+			echo Ticketing\Item::load(%s)->action, Ticketing\Item::load(%s)->action;`, rejected, approved) == "rejectallow"
+	})
+	s.wantStatus("a comment of the trashed post", edited, "post-trashed")
+	sent := s.proxy.count("/items/decision")
+	s.php(`wp_set_current_user(1); wp_untrash_post(1);`)
+	s.equal("the restored comments",
+		[]string{s.status(rejected), s.status(approved), s.status(unapproved), s.status(edited)}, "[spam 1 0 spam]")
+	s.equal("decisions sent back", s.proxy.count("/items/decision"), sent)
+}
+
 func TestEveryKindOfComment(t *testing.T) {
 	s := connected(t)
 	rest := s.restComment("Ada", `A backslash \ and <em>one</em> quote '`)
@@ -221,7 +247,7 @@ func TestBadSettings(t *testing.T) {
 
 	s.php(`require_once ABSPATH . 'wp-admin/includes/plugin.php'; $p = 'ticketing-moderation/ticketing-moderation.php';
 		deactivate_plugins($p);`)
-	s.php(`require_once ABSPATH . 'wp-admin/includes/plugin.php'; uninstall_plugin('ticketing-moderation/ticketing-moderation.php');`)
+	s.php(uninstall)
 	s.equal("webhooks after uninstalling", len(must(s.op.Webhooks(t.Context()))), 0)
 	s.equal("data after uninstalling", s.php(`echo wp_next_scheduled('ticketing_sync'),
 		$wpdb->get_var("SELECT option_name FROM $wpdb->options WHERE option_name LIKE 'ticketing%%'"),

@@ -43,6 +43,10 @@ final class Authors {
 			// A trackback can claim any URL, so the sender's address is part of its identity.
 			return self::id( 'site', (string) wp_parse_url( $comment->comment_author_url, PHP_URL_HOST ) . ' ' . $comment->comment_author_IP );
 		}
+		if ( '' !== $comment->comment_author_url && ! in_array( $comment->comment_type, array( '', 'comment', 'review' ), true ) ) {
+			// One server of another network relays the reactions of all its users.
+			return self::id( 'site', $comment->comment_author_url . ' ' . $comment->comment_author_IP );
+		}
 		return self::id( 'anonymous', $comment->comment_author_IP );
 	}
 

@@ -73,6 +73,9 @@ final class Comment_Column {
 		if ( $item->trial ) {
 			return __( 'Recorded for the trial', 'ticketing-moderation' );
 		}
+		if ( $item->unverified && 'allow' === $item->action ) {
+			return __( 'Held as the first trackback from its site', 'ticketing-moderation' );
+		}
 		$summaries = array(
 			'allow'  => __( 'Allowed', 'ticketing-moderation' ),
 			'flag'   => __( 'Allowed and flagged', 'ticketing-moderation' ),

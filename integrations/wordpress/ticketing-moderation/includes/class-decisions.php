@@ -27,6 +27,7 @@ final class Decisions {
 	 */
 	public function register(): void {
 		add_action( 'transition_comment_status', array( $this, 'observe' ), 20, 3 );
+		add_action( 'untrashed_post_comments', array( $this, 'apply_deferred' ) );
 	}
 
 	/**
@@ -37,6 +38,10 @@ final class Decisions {
 	public function apply( Item $item ): void {
 		$comment = get_comment( $item->comment_id );
 		$status  = $item->status();
+		if ( $comment instanceof WP_Comment && 'post-trashed' === $comment->comment_approved ) {
+			$item->deferred = true;
+			$item->save();
+		}
 
 		// Other statuses are left alone. Trash already is a rejection, and "post-trashed" belongs to the post.
 		$movable = Item::is_rejected( $status ) ? array( '0', '1' ) : array( '0', '1', 'spam', 'trash' );
@@ -52,6 +57,23 @@ final class Decisions {
 			wp_set_comment_status( $comment, '1' === $status ? 'approve' : 'hold' );
 			// An approval adds this hook for the rest of the request, where it would notify about unrelated comments.
 			remove_action( 'wp_set_comment_status', 'wp_new_comment_notify_postauthor' );
+		}
+	}
+
+	/**
+	 * Applies the verdicts that arrived while a post was in the trash. WordPress has just restored the earlier statuses.
+	 *
+	 * @param int|string $post_id The post's ID.
+	 */
+	public function apply_deferred( $post_id ): void {
+		foreach ( Item::find( array( 'post_id' => (int) $post_id ) ) as $item ) {
+			// Version 1.0 did not mark the verdicts that it skipped.
+			$missed = 'reject' === $item->action && '' === $item->unsent && 'approved' === wp_get_comment_status( $item->comment_id );
+			if ( $item->deferred || $missed ) {
+				$item->deferred = false;
+				$item->save();
+				$this->apply( $item );
+			}
 		}
 	}
 
@@ -103,6 +125,7 @@ final class Decisions {
 	public function record( Item $item, string $status ): void {
 		$item->site_status = $status;
 		$item->unsent      = '';
+		$item->unverified  = false;
 		if ( '1' === $status ) {
 			$item->unsent = 'approve';
 		} elseif ( Item::is_rejected( $status ) ) {

@@ -113,6 +113,20 @@ final class Item {
 	public string $unsent = '';
 
 	/**
+	 * Whether the comment is a site's first trackback, which waits for a moderator even if the rules allow it.
+	 *
+	 * @var bool
+	 */
+	public bool $unverified = false;
+
+	/**
+	 * Whether the verdict changed while the post was in the trash, so that the comment's status does not reflect it yet.
+	 *
+	 * @var bool
+	 */
+	public bool $deferred = false;
+
+	/**
 	 * Returns an item without a revision.
 	 *
 	 * @param WP_Comment $comment The comment, which need not be inserted yet.
@@ -212,6 +226,7 @@ final class Item {
 		$this->site_status = $site_status;
 		$this->incumbent   = $incumbent;
 		$this->unsent      = '';
+		$this->unverified  = false;
 		$this->set_verdict( array( 'trial' => $trial ) );
 	}
 
@@ -237,7 +252,7 @@ final class Item {
 		if ( $allowed && $this->by_moderator ) {
 			return '1';
 		}
-		if ( $allowed || $this->trial || self::is_rejected( $this->site_status ) ) {
+		if ( ( $allowed && ! $this->unverified ) || $this->trial || self::is_rejected( $this->site_status ) ) {
 			return $this->site_status;
 		}
 		return 'reject' === $this->action ? 'spam' : '0';

@@ -149,7 +149,7 @@ final class Moderation_Api {
 	 * @throws Api_Error If the request fails.
 	 */
 	public function in_trial(): bool {
-		$spaces = (array) ( $this->connection->client->request( 'GET', '/spaces' )['items'] ?? array() );
+		$spaces = (array) ( $this->connection->request( 'GET', '/spaces' )['items'] ?? array() );
 		return ! empty( array_column( $spaces, 'trial', 'slug' )[ $this->connection->space ] );
 	}
 
@@ -176,7 +176,7 @@ final class Moderation_Api {
 			'space'  => $this->connection->space,
 			'events' => array( 'item.decided', 'item.held' ),
 		);
-		return (string) ( $this->connection->client->request( 'POST', '/webhooks', $fields )['id'] ?? '' );
+		return (string) ( $this->connection->request( 'POST', '/webhooks', $fields )['id'] ?? '' );
 	}
 
 	/**
@@ -186,7 +186,7 @@ final class Moderation_Api {
 	 * @throws Api_Error If the request fails.
 	 */
 	public function has_webhook( string $id ): bool {
-		$webhooks = (array) ( $this->connection->client->request( 'GET', '/webhooks' )['items'] ?? array() );
+		$webhooks = (array) ( $this->connection->request( 'GET', '/webhooks' )['items'] ?? array() );
 		return ( array_column( $webhooks, 'space', 'id' )[ $id ] ?? null ) === $this->connection->space;
 	}
 
@@ -203,7 +203,7 @@ final class Moderation_Api {
 			'after' => $after,
 			'limit' => self::PAGE_SIZE,
 		);
-		return $this->connection->client->request( 'GET', '/webhooks/' . rawurlencode( $webhook ) . '/events', $query )['items'] ?? array();
+		return $this->connection->request( 'GET', '/webhooks/' . rawurlencode( $webhook ) . '/events', $query )['items'] ?? array();
 	}
 
 	/**
@@ -220,7 +220,7 @@ final class Moderation_Api {
 			'keep'      => true,
 			'kind'      => 'comment',
 			'format'    => 'html',
-			'text'      => wpautop( $comment->comment_content ),
+			'text'      => self::text( $comment ),
 			'createdAt' => self::timestamp( $comment->comment_date_gmt ),
 			'link'      => (string) get_permalink( (int) $comment->comment_post_ID ),
 			'incumbent' => array( 'action' => $item->incumbent ),
@@ -247,6 +247,20 @@ final class Moderation_Api {
 			unset( $fields['createdAt'] );
 		}
 		return $fields;
+	}
+
+	/**
+	 * Returns the HTML that the rules read. Readers of a comment without words, such as a rating, see only its author, so
+	 * the name or the website takes the place of the words.
+	 *
+	 * @param WP_Comment $comment The comment.
+	 */
+	private static function text( WP_Comment $comment ): string {
+		$html = $comment->comment_content;
+		if ( 1 === preg_match( '/^[\s\p{Z}\p{C}]*$/u', self::plain_text( $html, strlen( $html ) ) ) ) {
+			$html .= "\n\n" . esc_html( '' === trim( $comment->comment_author ) ? $comment->comment_author_url : $comment->comment_author );
+		}
+		return wpautop( $html );
 	}
 
 	/**
@@ -299,6 +313,6 @@ final class Moderation_Api {
 	 * @throws Api_Error If the request fails.
 	 */
 	private function request( string $method, string $path, array $fields ): array {
-		return $this->connection->client->request( $method, '/spaces/' . rawurlencode( $this->connection->space ) . $path, $fields );
+		return $this->connection->request( $method, '/spaces/' . rawurlencode( $this->connection->space ) . $path, $fields );
 	}
 }

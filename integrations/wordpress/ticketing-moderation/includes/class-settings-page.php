@@ -31,6 +31,13 @@ final class Settings_Page {
 	private ?Sync $sync;
 
 	/**
+	 * The current site.
+	 *
+	 * @var Site
+	 */
+	private Site $site;
+
+	/**
 	 * The URL from a submitted form that is shown again.
 	 *
 	 * @var string|null
@@ -46,6 +53,7 @@ final class Settings_Page {
 	public function __construct( ?Connection $connection, ?Sync $sync ) {
 		$this->connection = $connection;
 		$this->sync       = $sync;
+		$this->site       = new Site();
 	}
 
 	/**
@@ -102,6 +110,13 @@ final class Settings_Page {
 		} elseif ( 'disconnect' === $action && null !== $this->connection ) {
 			$this->connection->disconnect();
 			Sync::unschedule();
+		} elseif ( 'moved' === $action ) {
+			$this->site->set_known( array( $this->site->name ) );
+		} elseif ( 'alias' === $action ) {
+			$this->site->set_known( array_merge( $this->site->known(), array( $this->site->name ) ) );
+		} elseif ( 'copy' === $action && $this->site->is_paused() ) {
+			$this->site->mark_as_copy();
+			Sync::unschedule();
 		}
 		wp_safe_redirect( self::url() );
 		exit;
@@ -115,7 +130,11 @@ final class Settings_Page {
 		if ( null === $screen || ! in_array( $screen->id, array( 'dashboard', 'plugins', 'edit-comments' ), true ) || ! current_user_can( self::CAPABILITY ) ) {
 			return;
 		}
-		if ( null === $this->connection ) {
+		if ( $this->site->is_copy() ) {
+			$text = __( 'Ticketing Moderation is off, because this site is a copy.', 'ticketing-moderation' );
+		} elseif ( $this->site->is_paused() ) {
+			$text = __( 'Ticketing Moderation is paused, and does not check comments until you say whether this site has moved or is a copy.', 'ticketing-moderation' );
+		} elseif ( null === $this->connection ) {
 			$text = __( 'Ticketing Moderation is not connected to a server, so it does not check comments.', 'ticketing-moderation' );
 		} elseif ( '' !== $this->connection->error() ) {
 			/* translators: %s: An error message. */
@@ -131,14 +150,67 @@ final class Settings_Page {
 	 */
 	public function render(): void {
 		printf( '<div class="wrap"><h1>%s</h1>', esc_html( get_admin_page_title() ) );
-		if ( null === $this->connection ) {
+		if ( $this->site->is_paused() ) {
+			$this->render_question();
+		} elseif ( null === $this->connection ) {
 			printf( '<p>%s</p>', esc_html__( 'In the admin area of your ticketing server, open Integrations → WordPress. That page gives you both values.', 'ticketing-moderation' ) );
 		} else {
 			self::render_status( $this->connection );
 			printf( '<h2>%s</h2>', esc_html__( 'Change the server or the key', 'ticketing-moderation' ) );
 		}
-		$this->render_connection_form();
+		if ( $this->site->is_copy() ) {
+			printf( '<h2>%s</h2><p>%s</p>', esc_html__( 'Connect this copy', 'ticketing-moderation' ), esc_html__( 'Create an API key for another space. This copy then forgets the verdicts of the original site.', 'ticketing-moderation' ) );
+		}
+		if ( ! $this->site->is_undecided() ) {
+			$this->render_connection_form();
+		}
 		echo '</div>';
+	}
+
+	/**
+	 * Asks whether the site has moved or is a copy. A copy can correct its answer.
+	 */
+	private function render_question(): void {
+		$known   = implode( ', ', $this->site->known() );
+		$answers = array(
+			'copy'  => array( __( 'This site is a copy', 'ticketing-moderation' ), __( 'For a staging or test site. The plugin is off here, and the original site keeps the connection.', 'ticketing-moderation' ) ),
+			'moved' => array( __( 'This is the live site now', 'ticketing-moderation' ), __( 'After a move. This site takes over the connection, and sends the comments, decisions and deletions that are waiting.', 'ticketing-moderation' ) ),
+			'alias' => array( __( 'Both are the same site', 'ticketing-moderation' ), __( 'For one database with several addresses, such as a domain for each language.', 'ticketing-moderation' ) ),
+		);
+		if ( '' === $known ) {
+			unset( $answers['alias'] );
+		}
+		if ( $this->site->is_copy() ) {
+			unset( $answers['copy'] );
+			self::render_message( 'info', __( 'The plugin is off, because this site is a copy. It sends nothing, and leaves comments alone.', 'ticketing-moderation' ) );
+		} else {
+			self::render_message( 'warning', __( 'Paused. Has this site moved, or is it a copy? Until you answer, nothing is sent to the server, and new comments wait.', 'ticketing-moderation' ) );
+		}
+		self::render_table(
+			array(
+				array( __( 'Connected site', 'ticketing-moderation' ), '' === $known ? __( 'Not recorded', 'ticketing-moderation' ) : $known ),
+				array( __( 'This site', 'ticketing-moderation' ), $this->site->name ),
+			)
+		);
+		printf( '<form method="post" action="%s"><input type="hidden" name="_wpnonce" value="%s">', esc_url( self::url() ), esc_attr( wp_create_nonce( self::SLUG ) ) );
+		foreach ( $answers as $action => list( $label, $hint ) ) {
+			printf( '<p><button class="button" name="ticketing_action" value="%1$s" aria-describedby="ticketing-%1$s">%2$s</button><br><span class="description" id="ticketing-%1$s">%3$s</span></p>', esc_attr( $action ), esc_html( $label ), esc_html( $hint ) );
+		}
+		echo '</form>';
+	}
+
+	/**
+	 * Prints a table of facts, followed by the size of the outbox.
+	 *
+	 * @param list<array{string, string}> $rows The labels and values, as plain text.
+	 */
+	private static function render_table( array $rows ): void {
+		$rows[] = array( __( 'Waiting to be sent', 'ticketing-moderation' ), number_format_i18n( Outbox::size() ) );
+		echo '<table class="form-table">';
+		foreach ( $rows as list( $label, $value ) ) {
+			printf( '<tr><th scope="row">%s</th><td>%s</td></tr>', esc_html( $label ), esc_html( $value ) );
+		}
+		echo '</table>';
 	}
 
 	/**
@@ -195,14 +267,9 @@ final class Settings_Page {
 			array( __( 'Space', 'ticketing-moderation' ), $connection->space ),
 			/* translators: %s: A duration, such as "2 mins". */
 			array( __( 'Last sync', 'ticketing-moderation' ), sprintf( __( '%s ago', 'ticketing-moderation' ), human_time_diff( $connection->synced_at() ) ) ),
-			array( __( 'Waiting to be sent', 'ticketing-moderation' ), number_format_i18n( Outbox::size() ) ),
 		);
-		echo '<table class="form-table">';
-		foreach ( $rows as list( $label, $value ) ) {
-			printf( '<tr><th scope="row">%s</th><td>%s</td></tr>', esc_html( $label ), esc_html( $value ) );
-		}
+		self::render_table( $rows );
 		?>
-		</table>
 		<form method="post" action="<?php echo esc_url( self::url() ); ?>">
 			<input type="hidden" name="_wpnonce" value="<?php echo esc_attr( wp_create_nonce( self::SLUG ) ); ?>">
 			<p>
@@ -246,7 +313,7 @@ final class Settings_Page {
 	/**
 	 * Prints a message box.
 	 *
-	 * @param string $type 'success', 'info' or 'error'.
+	 * @param string $type 'success', 'info', 'warning' or 'error'.
 	 * @param string $text The message, as plain text.
 	 */
 	private static function render_message( string $type, string $text ): void {

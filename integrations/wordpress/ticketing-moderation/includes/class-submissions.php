@@ -81,7 +81,7 @@ final class Submissions {
 	 */
 	public function filter_status( $approved, array $data ) {
 		$comment = self::comment_from( (array) wp_unslash( $data ) );
-		if ( $approved instanceof WP_Error || ! self::covers( $comment ) ) {
+		if ( $approved instanceof WP_Error || ! Coverage::includes( $comment ) ) {
 			return $approved;
 		}
 		$item = $this->item_for( $comment, is_string( $approved ) ? $approved : (string) (int) $approved );
@@ -144,6 +144,11 @@ final class Submissions {
 		if ( self::checked_fields( $comment ) === self::checked_fields( $before ) ) {
 			return $data;
 		}
+		$trashed = 'post-trashed' === $comment->comment_approved;
+		if ( $trashed ) { // The status that counts is the one that WordPress will restore.
+			$statuses                  = (array) get_post_meta( (int) $comment->comment_post_ID, '_wp_trash_meta_comments_status', true );
+			$comment->comment_approved = (string) ( $statuses[ (int) $comment->comment_ID ] ?? '0' );
+		}
 		$item = Item::load( (int) $comment->comment_ID );
 		if ( Decisions::is_moderator( $comment ) ) {
 			if ( null !== $item ) {
@@ -153,18 +158,22 @@ final class Submissions {
 			}
 			return $data;
 		}
-		if ( ! self::covers( $comment ) ) {
+		if ( ! Coverage::includes( $comment ) ) {
 			return $data;
 		}
 
 		// A comment that is pending only because it is unchecked keeps its claim to be published.
 		$waiting = null !== $item && '' === $item->action && $comment->comment_approved === $item->status();
 		$status  = $waiting ? $item->site_status : $comment->comment_approved;
+		if ( null !== $item && $item->deferred ) {
+			$status = '' === $item->action ? $item->site_status : $item->status();
+		}
 		$item  ??= Item::create( $comment );
 		$item->revise( $status, self::incumbent( $comment, $status ), $this->connection->in_trial() );
 		$this->check( $item, $comment );
+		$item->deferred = $trashed;
 		$item->save();
-		if ( $item->status() !== $comment->comment_approved ) {
+		if ( ! $trashed && $item->status() !== $comment->comment_approved ) {
 			$data['comment_approved'] = $item->status();
 			$this->decisions->expect( $item->comment_id, $item->status() );
 		}
@@ -184,6 +193,7 @@ final class Submissions {
 			$item = Item::create( $comment );
 		}
 		$item->revise( $status, self::incumbent( $comment, $status ), $this->connection->in_trial() );
+		$item->unverified      = Coverage::is_first_trackback( $comment );
 		$this->unsaved[ $key ] = $item;
 		return $item;
 	}
@@ -204,26 +214,6 @@ final class Submissions {
 		} catch ( Api_Error $error ) {
 			$this->connection->record_error( $error );
 		}
-	}
-
-	/**
-	 * Reports whether a comment is checked. Like WordPress, the plugin trusts moderators and the post's author.
-	 *
-	 * @param WP_Comment $comment The comment.
-	 */
-	private static function covers( WP_Comment $comment ): bool {
-		$user    = (int) $comment->user_id;
-		$trusted = current_user_can( 'moderate_comments' ) || ( $user > 0 &&
-			( user_can( $user, 'moderate_comments' ) || (int) get_post_field( 'post_author', (int) $comment->comment_post_ID ) === $user ) );
-		$public  = in_array( $comment->comment_type, array( '', 'comment', 'pingback', 'trackback', 'review' ), true );
-
-		/**
-		 * Filters whether a comment is sent to the ticketing server.
-		 *
-		 * @param bool       $check   Whether to check the comment.
-		 * @param WP_Comment $comment The comment. A new one has no ID yet.
-		 */
-		return (bool) apply_filters( 'ticketing_check_comment', $public && ! $trusted && '' !== trim( $comment->comment_content ), $comment );
 	}
 
 	/**

@@ -149,7 +149,7 @@ final class Sync {
 				throw $error;
 			}
 			$this->connection->set_feed( $this->api->create_webhook() );
-			foreach ( Item::find( array( 'status' => 'hold' ) ) as $item ) {
+			foreach ( Item::find( array( 'status' => array( 'hold', 'post-trashed' ) ) ) as $item ) {
 				$this->update( $item );
 			}
 		}
