@@ -31,6 +31,14 @@ type ImageFile struct {
 // ImageFiles are the files of an upload, by [ImageSize].
 type ImageFiles [ImageSizes]ImageFile
 
+// Bytes returns the size of all files.
+func (f *ImageFiles) Bytes() (n int64) {
+	for i := range f {
+		n += int64(f[i].Bytes)
+	}
+	return n
+}
+
 // ImageDecoder decodes images in a pool that is bounded by pixels. A file that cannot be decoded, or that exceeds a
 // limit, is Invalid or TooLarge, with a message that names the cause. A full pool is Unavailable.
 type ImageDecoder interface {
@@ -63,6 +71,9 @@ type ImageUpload struct {
 const (
 	UnattachedImageLife = 24 * time.Hour // after which an upload that belongs to nothing is deleted
 	DailyImageUploads   = 100            // for each owner
+	DailyImageBytes     = 100 << 20      // of an owner's stored files, from [Format8] on
+	// MaxUnpublishedImageBytes limits the stored files of an owner's unattached, held and rejected uploads.
+	MaxUnpublishedImageBytes = 50 << 20
 )
 
 // SaveImage stores an image.
@@ -73,7 +84,7 @@ type SaveImage struct {
 	Image Image      `cbor:"4,keyasint"` // the service sets Image.Upload
 	Files ImageFiles `cbor:"5,keyasint"`
 	Use   ImageUse   `cbor:"6,keyasint,omitzero"` // attaches it at once
-	// Import exempts the upload from DailyImageUploads.
+	// Import exempts the upload from the owner's limits.
 	Import bool `cbor:"7,keyasint,omitempty"`
 }
 
@@ -98,7 +109,8 @@ type DeleteImages struct {
 type ImageService interface {
 	// CanStoreImages returns an error that tells the operator what is missing, such as a cluster's bucket.
 	CanStoreImages() error
-	// SaveImage writes the files durably, and then commits the record. It is Limited past DailyImageUploads.
+	// SaveImage writes the files durably, and then commits the record. It is Limited past one of the
+	// owner's limits, and Unavailable with [CodeFull] if the files would leave too little disk space.
 	SaveImage(ctx context.Context, c SaveImage) (ImageUpload, error)
 	// AttachImages attaches all uploads or none, and returns them in order. Repeating it for the same use changes
 	// nothing. An upload that is gone, is another owner's or has another use is Invalid.

@@ -72,6 +72,15 @@ func reviewReplacedPictures(tx *shard.Tx, u *domain.User) {
 	}
 }
 
+// discardUnattachedImages deletes the uploads in a ban's scope that belong to nothing, and that no moderator can see.
+func discardUnattachedImages(tx *shard.Tx, ban *domain.Sanction) {
+	for _, r := range ownedImages(&tx.View, itemPrefix(ban.Author, domain.ID{})) {
+		if !r.Upload.Use.Profile && ban.Covers(r.Upload.Space) {
+			discardImage(tx, r)
+		}
+	}
+}
+
 // eraseOwnerImages deletes all uploads of a deleted account or an erased external author.
 func eraseOwnerImages(tx *shard.Tx, owner domain.ID) {
 	discardImages(tx, ownedPrefix(owner))

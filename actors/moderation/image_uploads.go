@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -41,29 +40,6 @@ func imageHandlers() []shard.Handler {
 		shard.Essential(shard.Command(opPauseImageDeletion, pauseImageDeletion)),
 		shard.Query(opImageBacklog, imageBacklog),
 	}
-}
-
-// uploadQuota counts an owner's uploads in the 24 hours from the first one.
-type uploadQuota struct {
-	Since time.Time `cbor:"1,keyasint"`
-	Count int       `cbor:"2,keyasint"`
-	Space string    `cbor:"3,keyasint,omitempty"` // of the last upload, so that the row is deleted with that space
-}
-
-func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
-	var q uploadQuota
-	tx.Get(quotaKey(c.Owner), &q)
-	left := q.Since.Add(24 * time.Hour).Sub(c.At)
-	if left <= 0 {
-		q = uploadQuota{Since: c.At}
-	}
-	if q.Count >= domain.DailyImageUploads {
-		return &domain.Error{Kind: domain.Limited, RetryAfter: left,
-			Msg: fmt.Sprintf("You can upload at most %d images a day. Try again later.", domain.DailyImageUploads)}
-	}
-	q.Count, q.Space = q.Count+1, c.Space
-	tx.Put(quotaKey(c.Owner), &q)
-	return nil
 }
 
 // NewUpload returns the upload that a command describes, without the data of its files.
@@ -130,10 +106,7 @@ func abortImage(tx *shard.Tx, c *uploadCommand) (none struct{}, err error) {
 	if !tx.Get(uploadKey(c.Upload), &r) || r.State != ImageWriting {
 		return none, nil
 	}
-	if q := new(uploadQuota); tx.Get(quotaKey(r.Upload.Owner), q) && q.Count > 0 {
-		q.Count--
-		tx.Put(quotaKey(r.Upload.Owner), q)
-	}
+	refundQuota(tx, &r.Upload)
 	discardImage(tx, &r)
 	return none, nil
 }

@@ -164,6 +164,9 @@ func saveSanction(tx *shard.Tx, s *domain.Sanction, change domain.SanctionChange
 		s.Version++
 		tx.Put(sanctionKey(rowSanction, s.ID), s)
 	}
+	if change == domain.SanctionCreated && s.Kind == domain.SanctionBan && s.Active(tx.At()) {
+		discardUnattachedImages(tx, s)
+	}
 	tx.Emit(&domain.SanctionChanged{Sanction: *s, Change: change})
 }
 
