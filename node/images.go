@@ -21,6 +21,8 @@ var (
 	imageBytes    = imageMetric("upload_bytes_total", "Bytes of the image files that this node has stored.")
 	imagesDeleted = imageMetric("deletions_total", "Images whose files this node has deleted.")
 	imagesDamaged = imageMetric("damaged_reads_total", "Reads that found an image file missing or corrupt.")
+	imagesRefused = imageMetric("disk_refusals_total", "Uploads that were refused because disk space was low.")
+	imageVersions = imageMetric("retained_versions_total", "Deleted files of which the bucket keeps a version.")
 	imageFailures = imageMetric("store_failures_total", "Failed operations on the bucket or the image directory.",
 		"operation")
 	imageBacklog = imageMetric("cleanup_lag_seconds",
@@ -35,7 +37,8 @@ func (c collector) images(out chan<- prometheus.Metric) {
 	s := c.n.images
 	for desc, n := range map[*prometheus.Desc]uint64{imagesStored: s.Stats.Stored.Load(),
 		imageBytes: s.Stats.StoredBytes.Load(), imagesDeleted: s.Stats.Deleted.Load(),
-		imagesDamaged: s.Stats.Damaged.Load()} {
+		imagesDamaged: s.Stats.Damaged.Load(), imagesRefused: s.Stats.DiskRefusals.Load(),
+		imageVersions: s.Stats.Retained.Load()} {
 		out <- prometheus.MustNewConstMetric(desc, prometheus.CounterValue, float64(n))
 	}
 	for operation, n := range s.Failures() {

@@ -19,6 +19,8 @@ const storeTimeout = 5 * time.Second
 // errImagesLate means that the caller's timeout expired before the items could be sent to the rules.
 var errImagesLate = domain.Errorf(domain.Unavailable, "The images were not checked within timeoutMs.")
 
+var errStoreLate = domain.Errorf(domain.Unavailable, "The image store did not respond in time.")
+
 // An imageCheck turns the images of one item into facts. It shares nothing that the request modifies, so it may outlive
 // a timeout.
 type imageCheck struct {
@@ -80,6 +82,7 @@ func (g *Handlers) runImageChecks(ctx context.Context, checks []*imageCheck, par
 		}
 	}()
 	var outage error // of the file store, for which later items do not wait again
+	failed := false  // the previous copy could not be stored
 	for _, check := range checks {
 		if check.store {
 			check.storageErr = outage
@@ -87,9 +90,14 @@ func (g *Handlers) runImageChecks(ctx context.Context, checks []*imageCheck, par
 		if err := g.runImageCheck(ctx, check); err != nil || check.err != nil && !partial {
 			return err
 		}
-		if domain.KindOf(check.storageErr) == domain.Unavailable {
+		if !check.store {
+			continue
+		}
+		unavailable := domain.KindOf(check.storageErr) == domain.Unavailable
+		if unavailable && failed || check.storageErr == errStoreLate {
 			outage = check.storageErr
 		}
+		failed = unavailable
 	}
 	return nil
 }
@@ -181,7 +189,7 @@ func (g *Handlers) storeImage(ctx context.Context, check *imageCheck, i int, fil
 	if err == nil {
 		check.images[i].Upload = upload.Image.Upload
 	} else if ctx.Err() != nil {
-		err = domain.Errorf(domain.Unavailable, "The image store did not respond in time.")
+		err = errStoreLate
 	}
 	return err
 }
@@ -208,8 +216,11 @@ func (g *Handlers) describeImages(ctx context.Context, check *imageCheck) []api.
 }
 
 func storageMessage(err error) string {
-	if domain.KindOf(err) == domain.Limited {
-		return "The author has reached the daily limit of stored images."
+	switch e, _ := errors.AsType[*domain.Error](err); {
+	case domain.KindOf(err) == domain.Limited:
+		return "The author has reached the daily limit of stored images, or the limit of unpublished images."
+	case e != nil && e.Code == domain.CodeFull:
+		return "The server has too little disk space for images."
 	}
 	return "The image store is unavailable."
 }

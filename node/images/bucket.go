@@ -2,6 +2,7 @@ package images
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -9,10 +10,12 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"strings"
 	"time"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/s3utils"
 
 	"ticketing/config"
 )
@@ -43,9 +46,14 @@ func newBucket(cfg config.Config) (*bucket, error) {
 	if err != nil {
 		return nil, err
 	}
-	client, err := minio.New(endpoint.Host, &minio.Options{Secure: secure, Region: cfg.S3Region, Transport: transport,
-		Creds: credentials.NewStaticV4(cfg.S3AccessKey, cfg.S3SecretKey, ""), MaxRetries: bucketAttempts})
-	return &bucket{client, transport, cfg.S3Bucket, cfg.S3Prefix}, err
+	client, err := minio.New(endpoint.Host, &minio.Options{Secure: secure, Region: cfg.S3Region,
+		MaxRetries: bucketAttempts, Transport: versionReader{transport},
+		Creds: credentials.NewStaticV4(cfg.S3AccessKey, cfg.S3SecretKey, "")})
+	if err != nil {
+		return nil, err
+	}
+	keepHost(client, endpoint, cfg)
+	return &bucket{client, transport, cfg.S3Bucket, cfg.S3Prefix}, nil
 }
 
 func (b *bucket) put(ctx context.Context, key string, data []byte) error {
@@ -75,13 +83,20 @@ func (b *bucket) get(ctx context.Context, key string) ([]byte, error) {
 	return data.Bytes(), err
 }
 
-// remove succeeds for a missing object.
-func (b *bucket) remove(ctx context.Context, key string) error {
-	ctx, cancel := context.WithTimeout(ctx, bucketTimeout)
-	defer cancel()
-	err := b.client.RemoveObject(ctx, b.name, path.Join(b.prefix, key), minio.RemoveObjectOptions{})
-	if minio.ToErrorResponse(err).Code == minio.NoSuchKey { // Google Cloud Storage
-		return nil
+// keepHost stops the client library from replacing an AWS endpoint with one from its own table, which prefers dual-stack
+// hosts and sends regions that it does not know to us-east-1.
+func keepHost(client *minio.Client, endpoint *url.URL, cfg config.Config) {
+	client.SetS3EnableDualstack(strings.Contains(endpoint.Host, ".dualstack."))
+	region := s3utils.GetRegionFromURL(*endpoint)
+	if region != "" && region == cmp.Or(cfg.S3Region, region) && strings.HasPrefix(endpoint.Host, "s3.") &&
+		!strings.Contains(cfg.S3Bucket, ".") {
+		client.SetS3TransferAccelerate(endpoint.Host) // this only sets the host, and refuses bucket names with dots
 	}
-	return err
+}
+
+// refused reports whether the bucket has responded that it will not carry out a request, so that a retry cannot help.
+func refused(err error) bool {
+	status := minio.ToErrorResponse(err).StatusCode
+	return status == http.StatusNotImplemented ||
+		status/100 == 4 && status != http.StatusRequestTimeout && status != http.StatusTooManyRequests
 }

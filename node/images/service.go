@@ -9,11 +9,13 @@ import (
 	"fmt"
 	"io/fs"
 	"log/slog"
+	"path"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/minio/minio-go/v7/pkg/s3utils"
 	"golang.org/x/sync/errgroup"
 
 	"ticketing/actors/moderation"
@@ -42,6 +44,7 @@ type Service struct {
 	moving sync.RWMutex // keeps deletions from overtaking the move of a file
 
 	reads, writes, deletes breaker
+	diskLow                atomic.Bool // the last upload was refused for lack of disk space
 
 	Stats Stats
 }
@@ -49,6 +52,8 @@ type Service struct {
 // Stats count since the node started.
 type Stats struct {
 	Stored, StoredBytes, Deleted, Damaged atomic.Uint64
+	DiskRefusals                          atomic.Uint64 // uploads
+	Retained                              atomic.Uint64 // deleted files of which the bucket keeps a version
 }
 
 var _ domain.ImageService = (*Service)(nil)
@@ -60,6 +65,10 @@ func New(o Options) (s *Service, err error) {
 	if o.Config.S3Bucket != "" {
 		if s.bucket, err = newBucket(o.Config); err != nil {
 			return nil, fmt.Errorf("s3.endpoint: %w", err)
+		}
+		if s3utils.IsGoogleEndpoint(*s.bucket.client.EndpointURL()) { // its responses do not reveal the setting
+			o.Log.Warn("Google Cloud Storage keeps deleted images unless soft delete and versioning are off",
+				"bucket", o.Config.S3Bucket)
 		}
 	}
 	return s, nil
@@ -96,12 +105,15 @@ func (s *Service) SaveImage(ctx context.Context, c domain.SaveImage) (domain.Ima
 	c.At = s.opts.Now().UTC().Truncate(time.Millisecond) // the write lease starts now, not with the request
 	id := domain.NewID(c.Owner.Slot(), c.At, binary.BigEndian.Uint64(entropy[:]))
 	c.Image.Upload = id
-	size := 0
 	for i := range c.Files {
 		f := &c.Files[i]
-		f.Bytes, f.SHA256, size = uint32(len(f.Data)), sha256.Sum256(f.Data), size+len(f.Data)
+		f.Bytes, f.SHA256 = uint32(len(f.Data)), sha256.Sum256(f.Data)
 	}
-	err := s.writes.do(ctx, func() error { return s.write(ctx, &c) })
+	size := c.Files.Bytes()
+	err := s.checkDiskSpace(size)
+	if err == nil {
+		err = s.writes.do(ctx, id, func() error { return s.write(ctx, &c) })
+	}
 	if err == nil {
 		err = s.Commit(ctx, id, c.At)
 	}
@@ -209,7 +221,7 @@ func (s *Service) get(ctx context.Context, f File) (data []byte, err error) {
 	if err != nil {
 		return nil, err
 	}
-	err = s.reads.do(ctx, func() (err error) {
+	err = s.reads.do(ctx, f.Upload, func() (err error) {
 		data, err = s.bucket.get(ctx, key)
 		return err
 	})
@@ -220,11 +232,17 @@ func (s *Service) get(ctx context.Context, f File) (data []byte, err error) {
 func (s *Service) remove(ctx context.Context, f File) error {
 	if s.bucket != nil {
 		key, err := s.key(ctx, f.String())
-		if err == nil {
-			err = s.bucket.remove(ctx, key)
-		}
 		if err != nil {
 			return err
+		}
+		retained, err := s.bucket.remove(ctx, key)
+		if err != nil {
+			return err
+		}
+		if retained {
+			s.Stats.Retained.Add(1)
+			s.opts.Log.Warn("the bucket keeps a version of a deleted image; allow s3:DeleteObjectVersion and turn off "+
+				"object lock", "key", path.Join(s.bucket.prefix, key))
 		}
 	}
 	return s.opts.Directory.Delete(f)
@@ -234,7 +252,7 @@ func (s *Service) remove(ctx context.Context, f File) error {
 func (s *Service) DeleteFiles(ctx context.Context, upload domain.ID) error {
 	s.moving.RLock()
 	defer s.moving.RUnlock()
-	err := s.deletes.do(ctx, func() (err error) {
+	err := s.deletes.do(ctx, upload, func() (err error) {
 		for size := domain.ImageSize(0); size < domain.ImageSizes && err == nil; size++ {
 			err = s.remove(ctx, File{upload, size})
 		}

@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -228,4 +229,23 @@ func TestVerdictsDoNotNeedTheImageStore(t *testing.T) {
 		s.equal("stored", []any{r.Items[i].Action, image.Stored, image.StorageError},
 			[]any{action, false, "The image store is unavailable."})
 	}
+}
+
+func TestOneFailedCopyDoesNotAffectTheBatch(t *testing.T) {
+	t.Parallel()
+	var writes atomic.Int32
+	bucket := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPut && writes.Add(1) == 1 {
+			w.WriteHeader(http.StatusForbidden)
+		}
+	}))
+	t.Cleanup(bucket.Close)
+	s := newSite(t, func(c *config.Config) {
+		c.S3Endpoint, c.S3Bucket, c.S3AccessKey, c.S3SecretKey = bucket.URL, "images", "access", "secret"
+		c.S3Region = "test"
+	})
+	must(s.Operator.ChangeSpace(s.ctx, "chess", domain.SpaceChange{ImageUploads: new(true)}))
+	photo := withImages(asFile(photoFile(1)))
+	r := s.judge("judge/batch", batch(stored("a", photo), stored("b", photo)))
+	s.equal("stored", []bool{r.Items[0].Images[0].Stored, r.Items[1].Images[0].Stored}, "[false true]")
 }
