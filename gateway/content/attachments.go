@@ -168,9 +168,9 @@ func (g *Handlers) attachEdited(c *edge.Call, item editedItem, refs *api.Attachm
 type ViewerIn func(space string) (domain.Viewer, error)
 
 // CheckImage returns NotFound unless the viewer may see an upload of a post or comment. Readers see the images of the
-// published revision. The author and moderators see those of every revision. The space is the item's; exists is false
-// if its creation has failed.
-func (g *Handlers) CheckImage(c *edge.Call, upload *domain.ImageUpload, in ViewerIn) (space string, exists bool,
+// published revision. The author and moderators see those of every revision. It returns the item, and exists is
+// false if the item's creation has failed.
+func (g *Handlers) CheckImage(c *edge.Call, upload *domain.ImageUpload, in ViewerIn) (_ *domain.Content, exists bool,
 	err error) {
 	var item editedItem
 	if upload.Use.Kind == domain.KindPost {
@@ -183,11 +183,11 @@ func (g *Handlers) CheckImage(c *edge.Call, upload *domain.ImageUpload, in Viewe
 		item = editedComment(&m)
 	}
 	if err != nil {
-		return "", !item.use.Subject.IsZero() || domain.KindOf(err) != domain.NotFound, err
+		return nil, !item.use.Subject.IsZero() || domain.KindOf(err) != domain.NotFound, err
 	}
 	viewer, err := in(item.Space)
 	if err == nil && !viewer.Sees(item.author) && !item.Images.Has(upload.Image.Upload) {
 		err = edge.NotFound()
 	}
-	return item.Space, true, err
+	return item.Content, true, err
 }

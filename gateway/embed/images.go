@@ -14,7 +14,7 @@ func (g *Handlers) linkImages(c *edge.Call, images *api.Attachments, item *domai
 		image := &(*images)[i]
 		switch published := item.Visible() && (item.ShownRev == item.Rev || item.ShownImages.Has(image.ID)); {
 		case !published:
-			c.SignImage(image, item.Space, edge.ImageAuthors)
+			c.SignImage(image, item.Space, edge.UnpublishedAudience(item, image.ID))
 		case c.Space != nil && !c.Space.Public:
 			c.SignImage(image, item.Space, edge.ImageReaders)
 		}

@@ -11,7 +11,8 @@ paths:
         The body is a JPEG, PNG, GIF or WebP file of at most 10 MB and 25 megapixels. The format is detected from the
         content, and the media type of each format is accepted too. The server turns the image upright, scales it down
         to 2,048 pixels, encodes it again without its metadata, and keeps only the first frame of an animation. Each
-        user can store 100 images per day. The URLs in the response are signed, as in `GET /api/images/{id}`.
+        user can store 100 images or 100 MB per day, and have 50 MB of unpublished images.
+        The URLs in the response are signed, as in `GET /api/images/{id}`.
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -44,7 +45,8 @@ paths:
       summary: Get signed URLs for an image
       description: |
         Returns URLs that work without credentials for 15 to 30 minutes. Use them in `<img>` elements for images that
-        are not public. The URLs of a published image stop working when it is removed.
+        are not public. The URLs of a published image stop working when it is removed. No URL works without
+        credentials for a blocked image, or for an unpublished image of a banned author.
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':

@@ -32,9 +32,14 @@ func (g *Web) Avatar(c *edge.Call) error {
 		return err
 	}
 	c.Response.Header.SetCanonical(edge.HdrCache, valForEver)
+	WriteAvatar(c, id, name)
+	return nil
+}
+
+// WriteAvatar makes an account's initial the body of the response.
+func WriteAvatar(c *edge.Call, id domain.ID, name string) {
 	c.Response.Header.Set("Cross-Origin-Resource-Policy", "cross-origin")
 	c.SetContentType("image/svg+xml")
 	// A letter or digit needs no escaping.
 	c.SetBody(fmt.Appendf(nil, avatarSVG, AvatarPalette[AvatarColor(id)], AvatarInitial(name)))
-	return nil
 }

@@ -95,6 +95,8 @@ func TestSignedURLs(t *testing.T) {
 	readers := must(f.ann.SignImage(t.Context(), image.ID)).URL
 	must(f.Operator.RemoveComment(t.Context(), f.post, m.ID, "*", "Off topic."))
 	f.Do(t, "", "GET", readers, "").Want(404)
+	f.equal("a URL from before the removal", f.Do(t, "", "GET", authors, "").Status, 404)
+	authors = must(f.ann.SignImage(t.Context(), image.ID)).URL
 	f.Do(t, "", "GET", authors, "").Want(200)
 	f.advance(31 * time.Minute)
 	f.Do(t, "", "GET", authors, "").Want(404)
