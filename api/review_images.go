@@ -98,6 +98,9 @@ func BlindImagesOf(images []domain.Image) (all []ReviewImage) {
 type ImageToBlock struct {
 	ID     domain.ID    `json:"id,omitzero"`
 	Hashes *ImageHashes `json:"hashes,omitzero"`
+	// Everywhere selects all spaces, including future ones, instead of the request's. It needs a moderator of the whole
+	// server, for whom it is the default in a request that names no space.
+	Everywhere *bool `json:"everywhere,omitzero"`
 }
 
 // An ImageBlockPreview lists the content that blocking an image can remove.

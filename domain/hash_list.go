@@ -18,6 +18,12 @@ const (
 // even if that is the default space, whose other lists are server-wide.
 const BlockList = "blocked-images"
 
+// ServerBlockList is the name of the server-wide hash list of the images that are blocked in all spaces.
+const ServerBlockList = "blocked-images-everywhere"
+
+// IsBlockList reports whether blocking an image adds to the hash list with this name.
+func IsBlockList(name string) bool { return name == BlockList || name == ServerBlockList }
+
 // A HashType is the algorithm of an [ImageHash].
 type HashType uint8
 
@@ -141,8 +147,8 @@ func (c *SaveHashList) Validate() error {
 	if c.Restricted && c.Action != HashListReject {
 		f.Add("action", "A restricted list refuses every match, so its action must be reject.")
 	}
-	if c.Restricted && c.Name == BlockList {
-		f.Add("restricted", "Moderators add to the list %s, so it cannot be restricted.", BlockList)
+	if c.Restricted && IsBlockList(c.Name) {
+		f.Add("restricted", "Moderators add to the list %s, so it cannot be restricted.", c.Name)
 	}
 	return f.Err()
 }
@@ -190,6 +196,8 @@ type BlockImage struct {
 	Space  string
 	Action ID    // identifies the addition
 	Image  Image // not needed to take it back
+	// Everywhere selects the [ServerBlockList]. Space must be the default space.
+	Everywhere bool
 }
 
 // HashListService manages hash lists. When a change has returned, the next [ImageMatcher.MatchImages] on any node sees

@@ -29,7 +29,8 @@ type Investigation struct {
 	To   time.Time `cbor:"8,keyasint,omitzero" json:"to,omitzero"`
 	// ExceptStaff leaves out content by moderators and operators, as rules do by default.
 	ExceptStaff bool `cbor:"9,keyasint,omitempty" json:"exceptStaff,omitzero"`
-	// Image replaces When. A bulk action with an image also adds it to the space's hash list.
+	// Image replaces When. A bulk action with an image also adds it to the space's [BlockList] or, with AllSpaces, to
+	// the [ServerBlockList].
 	Image *ImageSearch `cbor:"260,keyasint,omitempty" json:"-"`
 	// Words is a search query that the content must match too. Before [Format8], the words are conditions in When.
 	Words string `cbor:"240,keyasint,omitempty" json:"words,omitempty"`

@@ -17,8 +17,8 @@ type Memory struct {
 	// GCPercent is how far the heap may grow between collections, relative to the live heap without the databases' block
 	// cache and memtables. 0 leaves GOGC alone.
 	GCPercent int
-	// Limit is a soft limit on the Go heap, in bytes; 0 is none. The databases, images, uploads and password
-	// hashes each get a share of it.
+	// Limit is a soft limit on the Go heap, in bytes; 0 is none. The databases, images, hash lists, uploads and
+	// password hashes each get a share of it.
 	Limit int64
 	// IncludesStorage makes the databases count toward Limit even if they allocate outside the Go heap.
 	IncludesStorage bool
@@ -35,6 +35,9 @@ func (m Memory) maxStorage() int64 {
 	}
 	return 0
 }
+
+// maxHashLists is what the image hash lists may take, in bytes; 0 is no limit. A change briefly needs as much again.
+func (m Memory) maxHashLists() int64 { return max((m.Limit-baseHeap)/4, m.Limit/8) }
 
 // imageDecoder returns a decoder that may use a third of the limit.
 func (m Memory) imageDecoder() *imaging.Decoder {

@@ -280,7 +280,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 	n.running.Go(func() { n.watchDisk(n.life) })
 	n.running.Go(func() { n.manageMemory(n.life) })
 	n.control = control.NewClient(n.sys)
-	n.hashLists = hashlists.New(n.control, n.Format, n.log)
+	n.hashLists = hashlists.New(n.control, n.Format, n.opts.Memory.maxHashLists(), n.log)
 	if n.images, err = n.newImages(); err != nil {
 		return n, err
 	}

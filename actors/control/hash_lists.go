@@ -20,6 +20,7 @@ const (
 	opCommitHashes
 	opHashLog
 	opHashPart
+	opAllHashLists // never sent to another node
 )
 
 // Tables of hash lists. Every key starts with the space and a zero byte.
@@ -33,11 +34,19 @@ func (s *service) hashListHandlers() []shard.Handler {
 	return []shard.Handler{shard.Query(opHashLists, hashLists), shard.Query(opHashList, hashList),
 		shard.Command(opSaveHashList, s.saveHashList), shard.Command(opDeleteHashList, deleteHashList),
 		shard.Command(opPutHashPart, putHashPart), shard.Command(opCommitHashes, commitHashes),
-		shard.Query(opHashLog, hashLog), shard.Query(opHashPart, hashPart)}
+		shard.Query(opHashLog, hashLog), shard.Query(opHashPart, hashPart), shard.Query(opAllHashLists, allHashLists)}
 }
 
-func ownHashLists(v *shard.View, space string) (all []domain.HashList) {
-	v.Scan(at(tableHashList, []byte(space), []byte{0}), func(_ shard.Key, decode func(any)) bool {
+func ownHashLists(v *shard.View, space string) []domain.HashList {
+	return scanHashLists(v, at(tableHashList, []byte(space), []byte{0}))
+}
+
+func allHashLists(v *shard.View, _ *struct{}) ([]domain.HashList, error) {
+	return scanHashLists(v, at(tableHashList)), nil
+}
+
+func scanHashLists(v *shard.View, prefix shard.Key) (all []domain.HashList) {
+	v.Scan(prefix, func(_ shard.Key, decode func(any)) bool {
 		var l domain.HashList
 		decode(&l)
 		all = append(all, l)
@@ -103,7 +112,7 @@ func (s *service) saveHashList(tx *shard.Tx, c *saveHashList) (l domain.HashList
 		return l, nil
 	case found:
 		next.ID = l.ID
-	case c.Name != domain.BlockList && len(ownHashLists(&tx.View, c.Space)) >= domain.MaxNamedLists:
+	case !domain.IsBlockList(c.Name) && len(ownHashLists(&tx.View, c.Space)) >= domain.MaxNamedLists:
 		return l, domain.InvalidField("name", "The limit of %d lists has been reached. Delete unused lists first.",
 			domain.MaxNamedLists)
 	case c.Space != domain.FirstSpace:
@@ -142,6 +151,11 @@ func (c Client) HashLists(ctx context.Context, space string) ([]domain.HashList,
 // LocalHashLists is HashLists from this node's replica, which may lag. ok is false if the node has none.
 func (c Client) LocalHashLists(space string) (lists []domain.HashList, ok bool) {
 	return nearby[[]domain.HashList](&Directory{sys: c.sys}, opHashLists, &bySlug{space})
+}
+
+// AllLocalHashLists is LocalHashLists for the server and all spaces.
+func (c Client) AllLocalHashLists() (lists []domain.HashList, ok bool) {
+	return nearby[[]domain.HashList](&Directory{sys: c.sys}, opAllHashLists, &struct{}{})
 }
 
 // HashList returns one of the lists that apply to a space, with its versions.

@@ -130,15 +130,26 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 
 // submitBulk completes an action with its policy and its ID, and starts it.
 func (g *Handlers) submitBulk(c *edge.Call, a domain.BulkAction, policy string) (_ domain.BulkAction, err error) {
-	a.Policy, err = c.Cite(c.Slug(), policy, &a.Reason)
+	a.Policy, err = c.Cite(a.Search.Space, policy, &a.Reason)
 	meta, metaErr := c.Meta()
 	if err = cmp.Or(err, domain.CheckReason(a.Reason), metaErr); err != nil {
 		return a, err
 	}
 	a.ID = c.NewID(0, meta)
 	a, err = g.Services.Investigations.StartBulkAction(c.Context(),
-		domain.StartBulkAction{Meta: meta, By: c.Who.Principal(), Action: a})
+		domain.StartBulkAction{Meta: meta, By: actor(c, &a), Action: a})
 	return a, domain.Wrap("investigations.submitBulk", conditionform.FieldError(err))
+}
+
+// blocksEverywhere reports whether an action belongs to the server, from whichever space it was started.
+func blocksEverywhere(a *domain.BulkAction) bool { return a.BlocksImage && a.Search.AllSpaces }
+
+// actor returns the caller with the roles that count for an action.
+func actor(c *edge.Call, a *domain.BulkAction) domain.Principal {
+	if blocksEverywhere(a) {
+		return c.Self().Principal()
+	}
+	return c.Who.Principal()
 }
 
 // findBulk returns the bulk action in the path. One of another space is NotFound.
@@ -148,7 +159,8 @@ func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 		return a, edge.NotFound()
 	}
 	a, err = g.Services.Investigations.BulkAction(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || err == nil && a.Search.Space != c.Slug() {
+	here := a.Search.Space == c.Slug() || blocksEverywhere(&a) && moderatesServer(c)
+	if domain.KindOf(err) == domain.NotFound || err == nil && !here {
 		return domain.BulkAction{}, edge.NotFound()
 	}
 	return a, domain.Wrap("investigations.findBulk", err)
@@ -170,7 +182,7 @@ func (g *Handlers) undoBulk(c *edge.Call) (domain.BulkAction, error) {
 	meta, err := c.Meta()
 	if err == nil && a.State != domain.RecallUndone { // a repetition gets no second audit entry
 		a, err = g.Services.Investigations.UndoBulkAction(c.Context(),
-			domain.UndoBulkAction{Meta: meta, By: c.Who.Principal(), ID: a.ID})
+			domain.UndoBulkAction{Meta: meta, By: actor(c, &a), ID: a.ID})
 	}
 	return a, domain.Wrap("investigations.undoBulk", err)
 }
@@ -220,7 +232,8 @@ func respondStarted(c *edge.Call, a *domain.BulkAction, err error) error {
 	if err != nil {
 		return err
 	}
-	c.Response.Header.Set(fasthttp.HeaderLocation, "/api/investigations/actions/"+a.ID.String()+web.InSpace(c.Slug()))
+	c.Response.Header.Set(fasthttp.HeaderLocation, "/api/investigations/actions/"+a.ID.String()+
+		web.InSpace(a.Search.Space))
 	return c.Reply(http.StatusCreated, a)
 }
 

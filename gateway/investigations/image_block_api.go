@@ -35,11 +35,33 @@ func parseHashes(in *api.ImageHashes) (domain.ImageHashes, error) {
 	return h, f.Err()
 }
 
-// imageSearch returns the search for an image's exact copies in the request's space.
+// moderatesServer reports whether the caller moderates all spaces.
+func moderatesServer(c *edge.Call) bool {
+	reach, err := c.Reach(edge.Moderator)
+	return err == nil && reach.All
+}
+
+// canBlockEverywhere needs Format8, because a node of an earlier release would list the image in the default space only.
+func (g *Handlers) canBlockEverywhere(c *edge.Call) bool {
+	return moderatesServer(c) && g.Knows(domain.Format8)
+}
+
+// imageSearch returns the search for an image's exact copies, in the request's space or in all spaces.
 func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Investigation, err error) {
 	q = domain.Investigation{Space: c.Slug(), Image: new(domain.ImageSearch)}
-	switch err = c.Needs(domain.Format7); {
+	if in.Everywhere != nil {
+		q.AllSpaces = *in.Everywhere
+	} else {
+		q.AllSpaces = len(c.QueryArgs().Peek("space")) == 0 && g.canBlockEverywhere(c)
+	}
+	format := domain.Format7
+	if q.AllSpaces {
+		q.Space, format = domain.FirstSpace, domain.Format8
+	}
+	switch err = c.Needs(format); {
 	case err != nil:
+	case q.AllSpaces && !moderatesServer(c):
+		err = domain.Errorf(domain.Forbidden, "Only a moderator of the whole server can block an image everywhere.")
 	case in.ID.IsZero() == (in.Hashes == nil):
 		err = domain.InvalidField("id", "Provide either the ID of a stored image or its hashes.")
 	case in.Hashes != nil:

@@ -1,6 +1,7 @@
 package investigations
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
@@ -12,7 +13,11 @@ import (
 
 // blockView is the page that previews and confirms the block of an image.
 type blockView struct {
-	Action   string // the page's own URL
+	Action     string // the form's URL
+	Everywhere bool
+	// EverywhereURL and SpaceURL show the page for each scope. They are empty if the caller has no choice.
+	EverywhereURL, SpaceURL string
+
 	Exact    *copiesView
 	Near     []copiesView
 	More     bool
@@ -28,17 +33,45 @@ type copiesView struct {
 	Checked bool
 }
 
+// imageInURL reads the image and the scope of a block. The links on images name their space, so here the default of
+// server staff is everywhere even with a space.
+func (g *Handlers) imageInURL(c *edge.Call) (in api.ImageToBlock, err error) {
+	scope, scopeErr := c.Query("scope")
+	if !slices.Contains([]string{"", "space", "everywhere"}, scope) {
+		return in, domain.InvalidField("scope", "The scope must be space or everywhere.")
+	}
+	in.Everywhere = new(scope == "everywhere" || scope == "" && g.canBlockEverywhere(c))
+	in.Hashes, err = web.ImageHashesIn(c)
+	return in, cmp.Or(scopeErr, err)
+}
+
+// blockURL reverses imageInURL.
+func blockURL(space string, in *api.ImageToBlock) string {
+	if *in.Everywhere {
+		return web.BlockImageURL(space, in.Hashes) + "&scope=everywhere"
+	}
+	return web.BlockImageURL(space, in.Hashes) + "&scope=space"
+}
+
 func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
-	hashes, err := web.ImageHashesIn(c)
+	in, err := g.imageInURL(c)
 	if err != nil {
 		return err
 	}
-	p, err := g.previewBlock(c, &api.ImageToBlock{Hashes: hashes}, pageSearchKey)
+	p, err := g.previewBlock(c, &in, pageSearchKey)
 	if err != nil {
 		return err
 	}
-	v := &blockView{Action: web.BlockImageURL(c.Slug(), hashes), More: p.More, Complete: p.Coverage.Complete,
-		Policies: g.Policies(c.Slug()).Policies, Form: sent}
+	space := c.Slug()
+	if *in.Everywhere { // the policies and the audit entry are the server's
+		space = domain.FirstSpace
+	}
+	v := &blockView{Action: blockURL(space, &in), Everywhere: *in.Everywhere, More: p.More,
+		Complete: p.Coverage.Complete, Policies: g.Policies(space).Policies, Form: sent}
+	if g.canBlockEverywhere(c) && g.AnySpace() {
+		v.EverywhereURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(true)})
+		v.SpaceURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(false)})
+	}
 	for i := range p.Copies {
 		group := &p.Copies[i]
 		one := copiesView{group, []web.StaffImage{{ReviewImage: group.Image}},
@@ -65,7 +98,7 @@ func (g *Handlers) BlockImageForm(c *edge.Call) error {
 		return err
 	}
 	in := api.NewImageBlock{Near: form.Values["near"], Policy: form.Get("policy"), Reason: form.Get("reason")}
-	if in.Hashes, err = web.ImageHashesIn(c); err != nil {
+	if in.ImageToBlock, err = g.imageInURL(c); err != nil {
 		return err
 	}
 	started, err := g.startBlock(c, &in)

@@ -201,7 +201,8 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	called := g.Called(c)
 	v := &bulkView{BulkAction: a, Address: addressOf(&a.Search), ByName: called(a.By), UndoneByName: called(a.UndoneBy)}
 	if image := a.Search.Image; image != nil {
-		v.BlockURL = web.BlockImageURL(a.Search.Space, new(api.ImageHashesOf(image.ImageHashes)))
+		v.BlockURL = blockURL(a.Search.Space, &api.ImageToBlock{Hashes: new(api.ImageHashesOf(image.ImageHashes)),
+			Everywhere: &a.Search.AllSpaces})
 	} else if n, err := conditionsOf(&v.Address.InvestigationFilter); err == nil {
 		v.When = conditionform.Of(&n)
 	} else {

@@ -6,8 +6,8 @@ paths:
       summary: Find the stored copies of an image
       description: |
         Lists the posts, comments and stored external content of a space that blocking an image can remove: its exact
-        copies, and its near matches in any orientation. Content that is already rejected is left out. Requires cluster
-        format 7.
+        copies, and its near matches in any orientation. Content that is already rejected is left out. With `everywhere`,
+        all spaces are searched. Requires cluster format 7.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:
@@ -33,7 +33,8 @@ paths:
       description: |
         Adds an image's hashes to the space's list `blocked-images`, and removes its exact copies and the near matches
         in `near`, even if a moderator has approved them. This is a bulk action: undo it to restore the content and to
-        unlist the hashes. Requires cluster format 7.
+        unlist the hashes. With `everywhere`, the list is the server-wide `blocked-images-everywhere`, and the action
+        belongs to the default space. Requires cluster format 7.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -106,6 +107,11 @@ components:
       properties:
         id: &imageId {$ref: '#/components/schemas/Id', description: A stored image in a space that you moderate.}
         hashes: {$ref: '#/components/schemas/ImageHashes'}
+        everywhere: &everywhere
+          type: boolean
+          description: |
+            Selects all spaces, including future ones. Requires a moderator of the whole server, for whom it is the
+            default in a request without `space`, and cluster format 8.
     ImageBlockPreview:
       type: object
       required: [copies, more, coverage]
@@ -131,6 +137,7 @@ components:
       properties:
         id: *imageId
         hashes: {$ref: '#/components/schemas/ImageHashes'}
+        everywhere: *everywhere
         near: {type: array, items: {type: string}, description: The fingerprints of the near matches to remove.}
         policy: {type: string, description: The ID of the policy that the removals cite.}
         reason: {type: string, description: The message to the authors.}

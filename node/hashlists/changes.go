@@ -114,13 +114,16 @@ func (s *Service) UnblockImage(ctx context.Context, c domain.BlockImage) error {
 
 func (s *Service) changeBlockList(ctx context.Context, c *domain.BlockImage,
 	plan func(*hashlist.List) hashlist.Change) error {
-	target := &domain.ChangeHashes{Meta: c.Meta, By: c.By, Space: c.Space, Name: domain.BlockList,
-		IfMatch: domain.AnyMatch}
+	name, description := domain.BlockList, "Images that moderators blocked"
+	if c.Everywhere {
+		name, description = domain.ServerBlockList, "Images that moderators blocked in all spaces"
+	}
+	target := &domain.ChangeHashes{Meta: c.Meta, By: c.By, Space: c.Space, Name: name, IfMatch: domain.AnyMatch}
 	if _, err := s.change(ctx, target, plan); domain.KindOf(err) != domain.NotFound {
 		return err
 	}
 	_, created := s.SaveHashList(ctx, domain.SaveHashList{Meta: domain.Meta{At: c.At}, By: c.By, Space: c.Space,
-		Name: domain.BlockList, HashListSettings: domain.HashListSettings{Description: "Images that moderators blocked"}})
+		Name: name, HashListSettings: domain.HashListSettings{Description: description}})
 	_, err := s.change(ctx, target, plan) // also if another request has just created the list
 	if domain.KindOf(err) == domain.NotFound {
 		return cmp.Or(created, err)
@@ -174,6 +177,13 @@ func (s *Service) commit(ctx context.Context, c *domain.ChangeHashes, l *domain.
 		return out, control.ErrHashListMoved
 	case err != nil || change.Size() == 0:
 		return out, err
+	}
+	if change.Add.Len() > 0 && s.maxBytes > 0 { // a block adds only three hashes, and must work with full lists
+		s.growing.Lock()
+		defer s.growing.Unlock()
+		if err := s.checkMemory(l, out.Added-out.Removed); err != nil {
+			return out, err
+		}
 	}
 	meta := domain.Meta{At: c.At}
 	if !c.ID.IsZero() { // each attempt is another command, and repeating a change has no effect anyway

@@ -31,6 +31,10 @@ type Service struct {
 	format  func() int
 	log     *slog.Logger
 
+	maxBytes int64       // of all lists; 0 is no limit
+	growing  sync.Mutex  // keeps imports into different lists from passing the check of maxBytes together
+	warned   atomic.Bool // that the lists exceed maxBytes
+
 	askAfter atomic.Int64 // in Unix milliseconds; see leaderPause
 
 	mu     sync.Mutex
@@ -42,9 +46,10 @@ var (
 	_ domain.HashListService = (*Service)(nil)
 )
 
-// New returns a service without copies. format returns the cluster format.
-func New(c control.Client, format func() int, log *slog.Logger) *Service {
-	return &Service{control: c, format: format, log: log, copies: map[domain.ID]*listCopy{}}
+// New returns a service without copies. format returns the cluster format. maxBytes is the lists' share of the memory
+// limit, or 0.
+func New(c control.Client, format func() int, maxBytes int64, log *slog.Logger) *Service {
+	return &Service{control: c, format: format, maxBytes: maxBytes, log: log, copies: map[domain.ID]*listCopy{}}
 }
 
 // A listCopy is the content of a list at one version.
@@ -86,8 +91,11 @@ func (s *Service) read(ctx context.Context, l *domain.HashList, fn func(*listCop
 func (s *Service) catchUp(ctx context.Context, l *domain.HashList, c *listCopy) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	defer c.list.BuildIndex()
-	return s.follow(ctx, l, c, l.Version)
+	err := s.follow(ctx, l, c, l.Version)
+	if s.mayIndex(l, c.list.Len()) {
+		c.list.BuildIndex()
+	}
+	return err
 }
 
 // follow applies the log to a copy up to a version. A compaction may take the copy beyond that version.

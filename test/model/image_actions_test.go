@@ -27,9 +27,13 @@ func (s *step) uploadImage() {
 	s.say(p, "uploads %v", s.newUpload(p, forum))
 }
 
+func (u *upload) unattachedOf(p *person) bool {
+	return u.owner == p && u.item == nil && !u.isPicture && !u.discarded
+}
+
 // attach gives a revision one image: an earlier upload of its author, or a new one. It returns the JSON for that.
 func (s *step) attach(it *item, r *revision) []object {
-	i := slices.IndexFunc(s.uploads, func(u *upload) bool { return u.owner == it.author && u.item == nil && !u.isPicture })
+	i := slices.IndexFunc(s.uploads, func(u *upload) bool { return u.unattachedOf(it.author) })
 	if i < 0 {
 		i = len(s.uploads)
 		s.newUpload(it.author, it.space)
@@ -148,12 +152,12 @@ func (s *step) sendBlock(p *person, image *upload) string {
 		if link == nil {
 			fail("form", "%s finds no link that blocks %v", p.name, image)
 		}
-		return createdID(s.submit(p, html.UnescapeString(link[1]), "/moderation/investigate/image"))
+		return createdID(s.submit(p, html.UnescapeString(link[1])+"&scope=space", "/moderation/investigate/image"))
 	}
 	var preview struct {
 		Copies []struct{ Fingerprint string }
 	}
-	body, near := object{"id": image.id}, []string{}
+	body, near := object{"id": image.id, "everywhere": false}, []string{}
 	must(0, json.Unmarshal([]byte(s.call(p, "POST", inSpace("/api/image-blocks/preview", image.item.space), body).Body),
 		&preview))
 	for _, group := range preview.Copies {

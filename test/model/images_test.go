@@ -49,6 +49,7 @@ type upload struct {
 	alt       *marker
 	isPicture bool
 	imported  bool // its file was encoded once more
+	discarded bool // by a ban, before it was attached
 }
 
 // A block is the bulk action that has listed a photo in a space.
@@ -93,7 +94,17 @@ func (u *upload) shownTo(p *person) bool {
 }
 
 func (u *upload) erased() bool {
-	return u.owner.deleted || u.item != nil && u.item.deleted || u.isPicture && u != u.owner.picture
+	return u.owner.deleted || u.discarded || u.item != nil && u.item.deleted || u.isPicture && u != u.owner.picture
+}
+
+// hiddenFrom reports whether a block or a ban hides an upload from a person who could otherwise see it.
+func (m *model) hiddenFrom(u *upload, p *person) bool {
+	if u.item == nil {
+		return u.isPicture && m.sanctioned(u.owner, forum, "ban") && !p.is(u.owner) && !p.moderates(forum)
+	}
+	return !p.is(u.owner) && !p.moderates(u.item.space) && slices.ContainsFunc(m.blocks, func(b block) bool {
+		return !b.done && b.space == u.item.space && b.photo == u.photo
+	})
 }
 
 // dueTo reports whether a person must get the upload.
@@ -114,9 +125,9 @@ func (w *world) checkImages(items []*item) {
 	for _, u := range filter(w.uploads, func(u *upload) bool { return u.item == nil || slices.Contains(items, u.item) }) {
 		for _, p := range w.people {
 			w.eventually("images", func() error {
-				r := w.get(p, "/images/"+u.id+"/full")
+				r, hidden := w.get(p, "/images/"+u.id+"/full"), w.hiddenFrom(u, p)
 				switch served := r.Status == 200; {
-				case served && (u.erased() || !u.shownTo(p)), !served && u.dueTo(p):
+				case served && (u.erased() || !u.shownTo(p) || hidden), !served && u.dueTo(p) && !hidden:
 					return fmt.Errorf("%s gets %d for %v of %v", p.name, r.Status, u, u.item)
 				case served && (!u.imported && r.Body != u.served() || strings.Contains(r.Body, testimage.Location)):
 					return fmt.Errorf("%s gets another file for %v of %v", p.name, u, u.item)

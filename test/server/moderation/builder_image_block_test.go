@@ -2,8 +2,10 @@ package moderation_test
 
 import (
 	"fmt"
+	"html"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -104,6 +106,58 @@ func TestBlockImageAndItsUndo(t *testing.T) {
 	s.equal("after it", []any{s.shared("chess"), s.check("chess", scam)}, []any{before, "reject"})
 	s.undo(again)
 	s.equal("after undoing both blocks", []string{s.check("chess", scam), s.check("chess", smaller)}, "[allow allow]")
+}
+
+func TestServerStaffBlockAnImageEverywhere(t *testing.T) {
+	t.Parallel()
+	s := newImageSite(t)
+	scam, mirrored, _, _ := imageFiles()
+	post, ticket := s.postImage(scam, "")
+	s.share("golf", "copy", client.JudgedImage{Data: scam})
+	staff, image := s.Operator.Token(), fmt.Sprintf(`{"id":%q`, ticket.Images[0].ID)
+	// wantBlock checks the effect of the space's latest action, and undoes it.
+	wantBlock := func(how, space, want string) {
+		t.Helper()
+		c := s.Client(staff, space)
+		id := must(c.BulkActions(s.ctx))[0].ID
+		idle := func() bool { return !must(c.BulkAction(s.ctx, id)).State.Active() }
+		s.eventually("the block ends", idle)
+		s.equal(how, []any{s.check("chess", scam), s.check("golf", scam), s.check("golf", mirrored),
+			s.shared("golf")["copy"]}, want)
+		must(c.UndoBulkAction(s.ctx, id))
+		s.eventually("the undo ends", idle)
+		s.equal(how+", undone", []any{s.check("chess", scam), s.check("golf", scam), s.shared("golf")["copy"]},
+			"[allow allow approved]")
+	}
+	const everywhere, inChess = "[reject reject hold rejected]", "[reject allow allow approved]"
+
+	s.Do(t, staff, "POST", "/api/image-blocks", image+"}").Want(201)
+	wantBlock("the API's default", "", everywhere)
+	s.Do(t, staff, "POST", "/api/image-blocks?space=chess", image+"}").Want(201)
+	wantBlock("the API in a space", "chess", inChess)
+	s.Do(t, staff, "POST", "/api/image-blocks", image+`,"everywhere":false}`).Want(201)
+	wantBlock("the API in the default space", "", "[allow allow allow approved]")
+	id := s.Do(t, staff, "POST", "/api/image-blocks?space=chess", image+`,"everywhere":true}`).Want(201).Field("id")
+	s.wantStatus(post, domain.Rejected)
+	s.Do(t, staff, "GET", "/api/investigations/actions/"+id+"?space=chess", "").Want(200)
+	s.Do(t, s.moe.Token(), "POST", "/api/investigations/actions/"+id+"/undo?space=chess", "").Want(404)
+	wantBlock("the API from a space", "", everywhere)
+
+	page := web.BlockImageURL("chess", ticket.Images[0].Hashes)
+	for _, tc := range []struct{ token, query, space, want string }{
+		{staff, "", "", everywhere}, {staff, "&scope=space", "chess", inChess}, {s.moe.Token(), "", "chess", inChess},
+	} {
+		shown := s.Follow(t, tc.token, "GET", page+tc.query, "").Want(200)
+		_, form := shown.Form("image-block")
+		action := regexp.MustCompile(`id="image-block"[^>]* action="([^"]+)"`).FindStringSubmatch(shown.Body)[1]
+		s.Follow(t, tc.token, "POST", html.UnescapeString(action), form.Encode()).Want(200)
+		wantBlock("the page", tc.space, tc.want)
+	}
+	s.Do(t, s.moe.Token(), "GET", page+"&scope=everywhere", "").Want(403)
+	s.Do(t, staff, "GET", page+"&scope=all", "").Want(400)
+	for _, path := range []string{"/api/image-blocks", "/api/image-blocks/preview"} {
+		s.Do(t, s.moe.Token(), "POST", path+"?space=chess", image+`,"everywhere":true}`).Want(403, "whole server")
+	}
 }
 
 // Readers see the first revision while an edit that replaces its image waits for review.
