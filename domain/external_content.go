@@ -55,6 +55,8 @@ type JudgeText struct {
 	// NewUntilEstablished replaces Since where the protocol has no account age: the account counts as just created until
 	// it has [EstablishedAfter] approved items. It needs [Format7].
 	NewUntilEstablished bool `cbor:"31,keyasint,omitempty"`
+	// Chat is set for an event of a federated chat. It needs [Format8].
+	Chat *ChatEvent `cbor:"460,keyasint,omitempty"`
 }
 
 // KeptText is a text of another system with what counts about it now.

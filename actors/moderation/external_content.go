@@ -49,13 +49,14 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, err
 // evaluated once.
 func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	c *domain.JudgeText) (v domain.Verdict, micros int) {
-	item := c.Item(tx.At())
-	key := countsKey(item.Space, item.Author.ID)
-	if c.NewUntilEstablished {
-		if tx.Get(key, &item.Counts); item.Counts.Approved < domain.EstablishedAfter {
-			item.AuthorAge = 0
-		}
+	if c.Chat != nil {
+		c = s.withObjectionableNames(tx, judge, c)
 	}
+	item := itemForRules(tx, c)
+	if c.Chat != nil && !c.Text.HasContent() {
+		return sanctionsVerdict(tx, c, item), 0
+	}
+	key := countsKey(item.Space, item.Author.ID)
 	var stored revisions
 	if c.Keep && beingErased(&tx.View, item.Author.ID, item.ID) { // as if it were stored first, and then erased
 		c = new(*c)
@@ -76,7 +77,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		v.Superseded = superseded
 		return v, microsOf(d)
 	}
-	check, sanction := raidCheck{}, sanctionOn(tx, item)
+	check, sanction := raidCheck{}, sanctionOnText(tx, c, item)
 	if v, ok := rejectSanctionedText(tx, item, c, sanction, superseded); ok {
 		return v, 0
 	}
@@ -86,6 +87,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	beforeRules := tx.Mark()
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = domain.KindText, generation
+	applyChatHold(tx, d, c)
 	if s.applyLockdown(tx, d, item, sanction); c.Keep {
 		await(tx, d, item)
 		check.apply(tx, d)
@@ -117,6 +119,17 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		v.ModelCheck = s.modelCheck(tx, d, item, sanction)
 	}
 	return v, microsOf(d)
+}
+
+// itemForRules returns external content as rules see it.
+func itemForRules(tx *shard.Tx, c *domain.JudgeText) *domain.Item {
+	item := c.Item(tx.At())
+	if c.NewUntilEstablished {
+		if tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts); item.Counts.Approved < domain.EstablishedAfter {
+			item.AuthorAge = 0
+		}
+	}
+	return item
 }
 
 // microsOf returns the wall time that the rules took for a decision.
