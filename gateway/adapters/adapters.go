@@ -22,24 +22,20 @@ type Handlers struct{ moderation *moderation.Handlers }
 // New returns handlers that translate to the given Moderation API.
 func New(m *moderation.Handlers) *Handlers { return &Handlers{m} }
 
-// evaluate returns one verdict for each item. Other protocols accept texts that the Moderation API refuses, so an empty
-// item is allowed without evaluation, and a long text is evaluated in parts. The images go with the first part.
-func (g *Handlers) evaluate(c *edge.Call, items []api.Judged,
+// evaluate returns one verdict for each item. Other protocols accept texts that the Moderation API refuses, so an item
+// is evaluated in [partsOf], and is allowed if it has none.
+func (g *Handlers) evaluate(c *edge.Call, meta domain.Meta, items []moderation.Item,
 	authors moderation.Authorship) ([]api.Verdict, error) {
-	parts, owners := make([]api.Judged, 0, len(items)), make([]int, 0, len(items))
+	parts, owners := make([]moderation.Item, 0, len(items)), make([]int, 0, len(items))
 	for i, item := range items {
-		texts := split(item.Text, domain.MaxBody)
-		if len(texts) == 0 && len(item.Images) > 0 {
-			texts = []string{""}
-		}
-		for n, text := range texts {
-			if item.Text = text; n > 0 {
-				item.ID, item.Images = items[i].ID+"#"+strconv.Itoa(n+1), nil
+		for n, part := range partsOf(item) {
+			if n > 0 {
+				part.ID, part.Images = item.ID+"#"+strconv.Itoa(n+1), nil
 			}
-			parts, owners = append(parts, item), append(owners, i)
+			parts, owners = append(parts, part), append(owners, i)
 		}
 	}
-	verdicts, err := g.moderation.Evaluate(c, parts, authors)
+	verdicts, err := g.moderation.Evaluate(c, meta, parts, authors)
 	if err != nil {
 		return nil, err
 	}
@@ -52,6 +48,33 @@ func (g *Handlers) evaluate(c *edge.Call, items []api.Judged,
 		}
 	}
 	return out, nil
+}
+
+// partsOf cuts an item into parts that rules can read whole. An empty item has none, unless it is a chat event.
+func partsOf(item moderation.Item) (parts []moderation.Item) {
+	add := func(text string, chat *domain.ChatEvent) {
+		item.Text, item.Chat = text, chat
+		parts = append(parts, item)
+	}
+	texts, chat := split(item.Text, domain.MaxBody), item.Chat
+	var names, addresses []string
+	if chat != nil && len(item.Text)+len(chat.Names)+len(chat.Addresses)+len("\n\n") > domain.MaxBody {
+		names, addresses = split(chat.Names, domain.MaxBody), split(chat.Addresses, domain.MaxBody)
+		chat = &domain.ChatEvent{Hold: chat.Hold}
+	}
+	if len(texts) == 0 && (len(item.Images) > 0 || chat != nil) {
+		texts = []string{""}
+	}
+	for _, text := range texts {
+		add(text, chat)
+	}
+	for _, s := range names {
+		add("", &domain.ChatEvent{Names: s})
+	}
+	for _, s := range addresses {
+		add("", &domain.ChatEvent{Addresses: s})
+	}
+	return parts
 }
 
 // count returns how many values at the start of a list equal v.

@@ -1,13 +1,13 @@
 package adapters
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
 	"strings"
-	"time"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -19,18 +19,29 @@ import (
 type matrixOptions struct {
 	keep     bool // store messages, so that tickets, strikes and raid detection apply
 	passHeld bool // deliver the messages that the rules hold
+
+	maxMentions int // users that one message may mention
 }
 
-func readMatrixOptions(c *edge.Call) (o matrixOptions, err error) {
+const defaultMaxMentions = 20
+
+func readMatrixOptions(c *edge.Call) (matrixOptions, error) {
+	o := matrixOptions{maxMentions: defaultMaxMentions}
 	list, _ := c.UserValue("options").(string)
-	for name := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' }) {
-		switch name {
-		case "keep":
+	for option := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == ',' }) {
+		switch name, value, _ := strings.Cut(option, "="); {
+		case option == "keep":
 			o.keep = true
-		case "pass-held":
+		case option == "pass-held":
 			o.passHeld = true
+		case name == "max-mentions":
+			var err error
+			if o.maxMentions, err = strconv.Atoi(value); err != nil || o.maxMentions < 1 {
+				return o, domain.Errorf(domain.Invalid, "In the base URL, max-mentions must be a positive number.")
+			}
 		default:
-			return o, domain.Errorf(domain.Invalid, "The base URL has an unknown option. Use keep, pass-held or both.")
+			return o, domain.Errorf(domain.Invalid,
+				"The base URL has an unknown option. Use keep, pass-held or max-mentions=N.")
 		}
 	}
 	return o, nil
@@ -79,28 +90,57 @@ func (g *Handlers) checkEvent(c *edge.Call, options matrixOptions) error {
 	if e.Type == "" || e.Sender == "" {
 		return domain.CodeRequired.Field("event", "Send an event with a type and a sender.")
 	}
-	text, err := e.text()
-	if err != nil { // an error response would deliver the message unchecked
-		return refuse(c, &api.Verdict{Reason: "Its formatting is too complex to check."})
+	if e.alwaysAllowed() {
+		return allow(c)
 	}
-	verdicts, err := g.evaluate(c, []api.Judged{e.item(c, text, options)}, moderation.AgeUnknown)
+	v, err := g.verdictOn(c, e, options)
 	if err != nil {
 		return err
 	}
-	if v := &verdicts[0]; stops(v) && !(options.passHeld && v.Action == domain.ActionHold.String()) {
-		return refuse(c, v)
+	if stops(&v) && !(options.passHeld && v.Action == domain.ActionHold.String()) {
+		return refuse(c, &v)
 	}
 	return allow(c)
 }
 
-func (e *matrixEvent) item(c *edge.Call, text string, options matrixOptions) api.Judged {
-	item := api.Judged{ID: shortID(e.ID), Text: text, Author: api.Writer{ID: shortID(e.Sender)}, Keep: options.keep}
-	if item.ID == "" {
-		item.ID = domain.NewID(0, c.At, edge.Entropy()).String()
+func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions) (api.Verdict, error) {
+	if e.ID == "" {
+		e.ID = domain.NewID(0, c.At, edge.Entropy()).String()
 	}
-	// After an outage, other homeservers send their backlog at once, which must not count as a flood.
-	if ms := e.SentAt.value; ms > 0 && ms < c.At.UnixMilli() {
-		item.CreatedAt = time.UnixMilli(ms)
+	r, err := e.read()
+	if err != nil { // an error response would deliver the message unchecked
+		return api.Verdict{Action: domain.ActionReject.String(), Reason: "Its formatting is too complex to check."}, nil
+	}
+	item := e.item(c, r, options)
+	hold := item.Chat.Hold
+	if !c.Edge.Knows(domain.Format8) {
+		item.Text, item.Chat = strings.TrimSpace(item.Text+"\n"+item.Chat.Names), nil
+	}
+	verdicts, err := g.evaluate(c, metaFor(c, &item), []moderation.Item{item}, moderation.AgeUnknown)
+	if err == nil && verdicts[0].Error != nil { // the event is stored, but its text has expired or differs
+		item.Keep = false
+		verdicts, err = g.evaluate(c, metaFor(c, &item), []moderation.Item{item}, moderation.AgeUnknown)
+	}
+	if err != nil {
+		return api.Verdict{}, err
+	}
+	if v := &verdicts[0]; hold != "" && !stops(v) && !v.Trial { // the event has no text, or a model has released it
+		v.Action, v.Reason = domain.ActionHold.String(), hold
+	}
+	return verdicts[0], nil
+}
+
+func (e *matrixEvent) item(c *edge.Call, r *reading, options matrixOptions) moderation.Item {
+	item := moderation.Item{Edit: e.isEdit(),
+		Chat: &domain.ChatEvent{Names: r.names.lines(), Addresses: r.addresses.lines()},
+		// With its own time, the backlog that a homeserver sends after an outage does not count as a flood.
+		Judged: api.Judged{ID: shortID(e.ID), Text: r.text, Author: api.Writer{ID: shortID(e.Sender)},
+			Keep: options.keep, CreatedAt: e.createdAt(c.At)}}
+	if len(r.users) > 0 {
+		item.Author.Attributes = map[string]any{"mentions": len(r.users)}
+	}
+	if len(r.users) > options.maxMentions {
+		item.Chat.Hold = fmt.Sprintf("It mentions too many users. The limit is %d.", options.maxMentions)
 	}
 	if link := "https://matrix.to/#/"; options.keep {
 		if link += url.PathEscape(e.Room) + "/" + url.PathEscape(e.ID); len(link) <= domain.MaxOutsideURL {
@@ -110,16 +150,15 @@ func (e *matrixEvent) item(c *edge.Call, text string, options matrixOptions) api
 	return item
 }
 
-// refuse stops a message, and tells its sender why.
-func refuse(c *edge.Call, v *api.Verdict) error {
-	message := "Your message was not sent. " + cmp.Or(v.Reason, "It breaks this server's rules.")
-	if v.Appeal != "" {
-		message += " You can appeal at " + v.Appeal
+// metaFor makes a stateless check idempotent, because Synapse can ask about one event several times, and rules would
+// count it as a repetition. A stored item is recognized by its ID, and an event without text is not counted.
+func metaFor(c *edge.Call, item *moderation.Item) domain.Meta {
+	if item.Keep || item.Text == "" || c.Space == nil {
+		return c.FreshMeta()
 	}
-	return c.Reply(http.StatusForbidden, struct {
-		Code    string `json:"errcode"`
-		Message string `json:"error"`
-	}{"M_FORBIDDEN", message})
+	check := fmt.Appendf(nil, "%d %q %q %v %+v", c.Space.TrialID(), item.Author.ID, item.ID, item.Author.Attributes,
+		item.Chat)
+	return domain.Meta{At: c.At, ID: domain.DerivedCommandID("matrix", c.Space.ID[:], check, []byte(item.Text))}
 }
 
 // shortID shortens a Matrix ID, which can have 255 bytes, to what the Moderation API takes. It leaves room for the

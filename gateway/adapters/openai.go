@@ -50,10 +50,12 @@ func (g *Handlers) Moderations(c *edge.Call) error {
 	}
 	id := domain.NewID(0, c.At, edge.Entropy()).String()
 	author := api.Writer{ID: "(anonymous " + strconv.FormatUint(edge.Entropy()%placeholders, 10) + ")"}
+	checks := make([]moderation.Item, len(items))
 	for i := range items {
 		items[i].ID, items[i].Author = id+"/"+strconv.Itoa(i), author
+		checks[i].Judged = items[i]
 	}
-	verdicts, err := g.evaluate(c, items, moderation.Anonymous)
+	verdicts, err := g.evaluate(c, c.FreshMeta(), checks, moderation.Anonymous)
 	if err != nil {
 		return asInputError(err)
 	}

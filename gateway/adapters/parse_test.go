@@ -54,18 +54,54 @@ func FuzzInput(f *testing.F) {
 
 // No content of an event is an error, because the module would deliver the event unchecked.
 func FuzzMatrixContent(f *testing.F) {
-	f.Add([]byte(`{"body":"> <@a> b\n\nc","formatted_body":"<mx-reply>b</mx-reply>c","m.relates_to":{"m.in_reply_to":{}}}`))
+	f.Add([]byte(`{"body":"> <@a> b\n\nc","formatted_body":"<mx-reply>b</mx-reply>c",` +
+		`"m.relates_to":{"m.in_reply_to":{"event_id":"$1"}}}`))
 	f.Add([]byte(`{"body":[],"m.new_content":{"body":1,"formatted_body":"<a href=\"x\">"},"m.relates_to":{"key":0}}`))
+	f.Add([]byte(`{"body":"[@a:b.c](https://matrix.to/#/%40a:b.c) é](mxc://b/c) matrix:r/a:b/e/c?via=d"}`))
+	f.Add([]byte(`{"m.poll":{"question":{"m.text":"a"},"answers":[0,{"m.text":[1,{}]}]},"itemtypes":[{}]}`))
 	f.Fuzz(func(t *testing.T, content []byte) {
 		if v := jsontext.Value(content); v.Kind() != '{' || !v.IsValid() {
 			return
 		}
 		var e matrixEvent
-		if err := json.Unmarshal(fmt.Appendf(nil, `{"content":%s}`, content), &e); err != nil {
+		if err := json.Unmarshal(fmt.Appendf(nil, `{"type":"m.room.message","content":%s}`, content), &e); err != nil {
 			t.Errorf("%s: %v", content, err)
 		}
-		if text, _ := e.text(); !utf8.ValidString(text) {
-			t.Errorf("%s: %q", content, text)
+		if r, _ := e.read(); !utf8.ValidString(r.text + r.names.lines() + r.addresses.lines()) {
+			t.Errorf("%s: %+v", content, r)
 		}
 	})
+}
+
+// A web link stays whole, whichever references and punctuation surround it.
+func TestReferencesHideNoLink(t *testing.T) {
+	piece := rapid.SampledFrom([]string{"@a:b.org", "#a:b.org", "!a:b.org", "https://matrix.to/#/@a:b.org",
+		"https://matrix.to/#/!a:b.org/$e?via=b.org", "matrix:u/a:b.org", "mxc://b.org/a", "[a](matrix:r/a:b.org)",
+		"[", "](", ")", "@", "#a:", "?via=", "/", ".", ":", "%", " ", "é"})
+	rapid.Check(t, func(t *rapid.T) {
+		const link = "https://evil.example/path"
+		around := func(name string) string { return strings.Join(rapid.SliceOfN(piece, 0, 4).Draw(t, name), "") }
+		text := around("before") + link + around("after")
+		if read := new(reading).withoutReferences(text); !strings.Contains(read, "://evil.example/path") {
+			t.Fatalf("%q is read as %q", text, read)
+		}
+	})
+}
+
+func TestRefusalsPromiseNoReview(t *testing.T) {
+	for reason, want := range map[string]string{
+		"A moderator will check it first: it contains several links.":    "It contains several links.",
+		"A moderator will check it first.":                               "",
+		"A moderator will look at it because of the rule casino.":        "",
+		"An automatic check flagged it, so a moderator will look at it.": "An automatic check flagged it.",
+		"Several new accounts posted similar content within a short time, so it needs a review first.": "Several new " +
+			"accounts posted similar content within a short time.",
+		"It needs a further check before it is published.":               "",
+		"No links to example.com, please. Your message is under review.": "No links to example.com, please.",
+		"It looks like spam: it contains a link.":                        "It looks like spam: it contains a link.",
+	} {
+		if got := withoutPromise(reason); got != want {
+			t.Errorf("%q: %q, want %q", reason, got, want)
+		}
+	}
 }

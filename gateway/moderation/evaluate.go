@@ -1,6 +1,9 @@
 package moderation
 
 import (
+	"github.com/go-json-experiment/json"
+	"github.com/go-json-experiment/json/jsontext"
+
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -16,19 +19,22 @@ const (
 	AgeUnknown
 )
 
+// An Item is an item of the Moderation API, with what only adapters can say about it.
+type Item struct {
+	api.Judged
+	Edit bool              // it replaces earlier content, so rules do not take it for a repetition
+	Chat *domain.ChatEvent // needs [domain.Format8]
+}
+
 // Evaluate is a batch request of the Moderation API, for handlers that speak another protocol. The caller must be
 // authorized in the call's space. It takes up to [MaxBatch] items, and returns one verdict for each.
-func (g *Handlers) Evaluate(c *edge.Call, items []api.Judged, authors Authorship) ([]api.Verdict, error) {
+func (g *Handlers) Evaluate(c *edge.Call, meta domain.Meta, items []Item, authors Authorship) ([]api.Verdict, error) {
 	if err := c.Needs(domain.Format7); err != nil || len(items) == 0 {
 		return nil, err
 	}
 	r := &request{batch: true, items: make([]item, len(items))}
 	for i := range items {
-		r.items[i] = item{Judged: items[i], Author: writer{Writer: items[i].Author}}
-		for _, image := range items[i].Images {
-			file := EncodedFile{File: image.Data, Size: len(image.Data)}
-			r.items[i].Images = append(r.items[i].Images, sentImage{image, file})
-		}
+		r.items[i] = items[i].parsed()
 	}
 	c.SetUserValue("space", c.Slug()) // as in the path of the Moderation API
 	r.validate(c)
@@ -39,5 +45,27 @@ func (g *Handlers) Evaluate(c *edge.Call, items []api.Judged, authors Authorship
 		r.texts[i].Anonymous, r.texts[i].NewUntilEstablished = authors == Anonymous, authors == AgeUnknown
 	}
 	r.enterTrial(c.Space)
-	return g.verdicts(c, c.FreshMeta(), r)
+	return g.verdicts(c, meta, r)
+}
+
+// parsed returns the item as if it had been read from a request.
+func (in *Item) parsed() item {
+	out := item{Judged: in.Judged, Author: writer{Writer: in.Author}}
+	if in.Edit {
+		out.Revision = new(uint32(2))
+	}
+	if c := in.Chat; c != nil {
+		out.chat = &domain.ChatEvent{Names: withoutControls(c.Names), Addresses: withoutControls(c.Addresses),
+			Hold: c.Hold}
+	}
+	for _, image := range in.Images {
+		out.Images = append(out.Images, sentImage{image, EncodedFile{File: image.Data, Size: len(image.Data)}})
+	}
+	if len(in.Author.Attributes) > 0 {
+		out.Author.Attributes = map[string]jsontext.Value{}
+	}
+	for name, value := range in.Author.Attributes {
+		out.Author.Attributes[name], _ = json.Marshal(value) // a string, a number or a boolean
+	}
+	return out
 }

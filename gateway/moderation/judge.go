@@ -57,8 +57,10 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 
 // verdicts evaluates the valid items of a request, of which there is at least one.
 func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.Verdict, error) {
-	if err := c.ChargeSpace(len(r.texts)); err != nil {
-		return nil, err
+	if n := r.charged(); n > 0 {
+		if err := c.ChargeSpace(n); err != nil {
+			return nil, err
+		}
 	}
 	if err := g.checkImages(c, r); err != nil || len(r.texts) == 0 {
 		return nil, err

@@ -32,6 +32,8 @@ type item struct {
 
 	err   error       // why the item is invalid
 	check *imageCheck // nil until its images are checked
+
+	chat *domain.ChatEvent // only from an adapter
 }
 
 // A request is the body of a Moderation API call. It is parsed before authentication, because it holds the timeout.
@@ -114,6 +116,16 @@ func markOnTopic(c *edge.Call, t *domain.JudgeText) {
 	}
 }
 
+// charged returns how many items count toward the space's quota. A chat event that no rule reads does not.
+func (r *request) charged() (n int) {
+	for i := range r.texts {
+		if t := &r.texts[i]; t.Chat == nil || t.Text.HasContent() || t.Chat.Names != "" {
+			n++
+		}
+	}
+	return n
+}
+
 // keeps reports whether an item is to be stored.
 func (r *request) keeps() bool {
 	return slices.ContainsFunc(r.valid, func(it *item) bool { return it.Keep })
@@ -180,6 +192,9 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	}
 	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
 		f.Add("onTimeout", "The action must be allow, flag, hold or reject.")
+	}
+	if t.Chat = in.chat; t.Chat != nil && !t.Text.HasContent() {
+		return t, f.Err()
 	}
 	return t, cmp.Or(f.Err(), t.Text.Validate())
 }

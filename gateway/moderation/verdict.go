@@ -26,7 +26,7 @@ func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict 
 	if d.Human {
 		v.By = "moderator"
 	}
-	if in.Keep && d.Action == domain.ActionReject && !d.Superseded && !d.Trial {
+	if in.Keep && d.Action == domain.ActionReject && !d.Superseded && !d.Trial && in.Text.HasContent() {
 		v.Appeal = g.Home() + domain.AppealPath(g.Keys.Secret(), d.Decision)
 	}
 	return v

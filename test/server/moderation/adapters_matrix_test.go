@@ -43,7 +43,8 @@ func TestMatrixCallbacks(t *testing.T) {
 		"with/keep,pass-held/ping":  `200 {"id":"abc","status":"ok"}`,
 		"user_may_join_room":        "200 {}",
 		"a_callback_of_the_future":  "200 {}",
-		"with/keep,everything/ping": "400 Bad Request: The base URL has an unknown option. Use keep, pass-held or both.",
+		"with/keep,everything/ping": "400 Bad Request: The base URL has an unknown option. Use keep, pass-held or max-mentions=N.",
+		"with/max-mentions=x/ping":  "400 Bad Request: In the base URL, max-mentions must be a positive number.",
 	} {
 		status, body := s.post(s.key, "/api/spaces/app/matrix/"+path, `{"id":"abc"}`)
 		s.equal(path, fmt.Sprint(status, " ", body), want)
