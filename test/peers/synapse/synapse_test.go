@@ -14,9 +14,11 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
+	matrix "ticketing/test/testutil/matrixevents"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/testserver"
 )
@@ -33,8 +35,17 @@ trusted_key_servers: []
 federation_domain_whitelist: []
 enable_registration: true
 enable_registration_without_verification: true
+bcrypt_rounds: 4
+app_service_config_files: [bridge.yaml]
 rc_message: {per_second: 1000, burst_count: 1000}
 `
+
+// bridgeYAML registers an application service that can act as any user, and receives nothing.
+const (
+	bridgeToken = "bridge"
+	bridgeYAML  = `{id: bridge, url: null, as_token: bridge, hs_token: unused, sender_localpart: bridge,
+  namespaces: {users: [{regex: "@.*", exclusive: false}]}}`
+)
 
 func must[T any](v T, err error) T { return testserver.Must(v, err) }
 
@@ -60,6 +71,7 @@ func start(t *testing.T, baseURL, key string) *homeserver {
 	dir, port := t.TempDir(), ln.Addr().(*net.TCPAddr).Port
 	config := fmt.Sprintf(homeserverYAML, port) + moduleSettings(baseURL, key)
 	must(0, os.WriteFile(filepath.Join(dir, "homeserver.yaml"), []byte(config), 0o600))
+	must(0, os.WriteFile(filepath.Join(dir, "bridge.yaml"), []byte(bridgeYAML), 0o600))
 	log := must(os.Create(filepath.Join(dir, "log")))
 	cmd := exec.CommandContext(t.Context(), must(filepath.Abs("../../../.ci/peers/synapse/env/bin/python")),
 		"-m", "synapse.app.homeserver", "-c", "homeserver.yaml")
@@ -95,15 +107,15 @@ func (h *homeserver) call(method, path, body string) (members map[string]string)
 }
 
 // send returns the event ID of a delivered message, or else the error that its sender sees.
-func (h *homeserver) send(content string) string {
+func (h *homeserver) send(eventType, content string) string {
 	h.sent++
-	r := h.call("PUT", fmt.Sprintf("/rooms/%s/send/m.room.message/%d", h.room, h.sent), content)
+	r := h.call("PUT", fmt.Sprintf("/rooms/%s/send/%s/%d", h.room, eventType, h.sent), content)
 	return strings.TrimSpace(r["event_id"] + r["errcode"] + " " + r["error"])
 }
 
 func (h *homeserver) expect(content, prefix string) (result string) {
 	h.t.Helper()
-	if result = h.send(content); !strings.HasPrefix(result, prefix) {
+	if result = h.send("m.room.message", content); !strings.HasPrefix(result, prefix) {
 		h.t.Errorf("%s: %q, want %q", content, result, prefix)
 	}
 	return result
@@ -155,4 +167,51 @@ func TestReviewAfterDelivery(t *testing.T) {
 		return len(all) == 1 && all[0].Outside.ID == id && all[0].Outside.Author.ID == "@ada:example.org"
 	})
 	h.expect(`{"msgtype":"m.text","body":"Check out my channel https://example.com and subscribe!"}`, refused)
+}
+
+func TestClientEvents(t *testing.T) {
+	t.Parallel()
+	s, key := newServer(t)
+	h := start(t, s.URL+"/api/spaces/chat/matrix/with/max-mentions=20", key.Key)
+	first := h.expect(`{"msgtype":"m.text","body":"Good morning!"}`, delivered)
+	for prefix, events := range map[string]map[string]matrix.Event{
+		delivered: matrix.Ordinary(first), refused: matrix.Abusive(first)} {
+		for name, e := range events {
+			// An erasure resets the sender's counters, so that each event is a newcomer's first.
+			r := s.Do(t, s.Operator.Token(), "DELETE", "/api/spaces/chat/authors?id=@ada:example.org", "")
+			if r.Status != http.StatusNoContent {
+				t.Fatal(r.Status, r.Body)
+			}
+			if got := h.send(e.Type, e.JSON()); !strings.HasPrefix(got, prefix) || strings.Contains(got, "moderator") {
+				t.Errorf("%s: %q, want %q", name, got, prefix)
+			}
+		}
+	}
+}
+
+func TestSanctions(t *testing.T) {
+	t.Parallel()
+	s, key := newServer(t)
+	h := start(t, s.URL+"/api/spaces/chat/matrix", key.Key)
+	first := h.expect(`{"msgtype":"m.text","body":"Good morning!"}`, delivered)
+	if r := s.Do(t, s.Operator.Token(), "POST", "/api/spaces/chat/sanctions",
+		`{"author":{"id":"@ada:example.org"},"kind":"mute","reason":"Take a break."}`); r.Status != http.StatusCreated {
+		t.Fatal(r.Status, r.Body)
+	}
+	for name, e := range matrix.Ordinary(first) {
+		if got := h.send(e.Type, e.JSON()); !strings.HasPrefix(got, refused+"You are muted.") {
+			t.Errorf("%s: %q", name, got)
+		}
+	}
+	// Only an application service can set an event's time. Synapse passes it on as it does for a fetched event.
+	member := h.token
+	h.token = bridgeToken
+	old := fmt.Sprintf("/rooms/%s/send/m.room.message/old?user_id=@ada:example.org&ts=%d", h.room,
+		time.Now().AddDate(-1, 0, 0).UnixMilli())
+	if r := h.call("PUT", old, `{"msgtype":"m.text","body":"Happy new year!"}`); r["event_id"] == "" {
+		t.Errorf("a message from before the mute: %v", r)
+	}
+	h.token = member
+	h.call("PUT", "/rooms/"+h.room+"/redact/"+first+"/1", `{}`)
+	h.call("POST", "/rooms/"+h.room+"/leave", `{}`)
 }
