@@ -62,7 +62,7 @@ func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySa
 	if out.ThreadTitle = post.Title; err == nil && !s.Item.Parent.IsZero() {
 		var parent domain.Comment
 		if parent, err = g.Services.Comments.Comment(c.Context(), s.Item.Parent); !parent.Deleted {
-			out.ParentText = markdown.Plain(parent.Format, parent.Text)
+			out.ParentText = markdown.Readable(parent.Format, parent.Text)
 		}
 	}
 	if domain.KindOf(err) == domain.NotFound { // the comment can be reviewed without its context

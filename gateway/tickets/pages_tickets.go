@@ -135,7 +135,7 @@ func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemK
 		if shown, ok := p.Public(); ok && kind == domain.TicketReport {
 			p = shown
 		}
-		return &subjectView{Link: "/posts/" + p.ID.String(), Title: p.Title, Text: markdown.Plain(p.Format, p.Body),
+		return &subjectView{Link: "/posts/" + p.ID.String(), Title: p.Title, Text: markdown.Readable(p.Format, p.Body),
 			Author: p.Author, Content: p.Content}, nil
 	}
 	m, err := g.content.Comment(c, id)
@@ -145,7 +145,7 @@ func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemK
 	if shown, ok := m.Public(); ok && kind == domain.TicketReport {
 		m = shown
 	}
-	return &subjectView{web.LinkToComment(m.Post, m.ID), m.Post, m.Parent, "", markdown.Plain(m.Format, m.Text),
+	return &subjectView{web.LinkToComment(m.Post, m.ID), m.Post, m.Parent, "", markdown.Readable(m.Format, m.Text),
 		m.Author, m.Content, false}, nil
 }
 

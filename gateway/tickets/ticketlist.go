@@ -129,7 +129,7 @@ func beginning(h domain.SearchHit) (text, author string) {
 	case h.Post != nil:
 		return web.Excerpt(h.Post.Title), h.Post.Author.Name
 	case h.Comment != nil:
-		return web.Excerpt(markdown.Plain(h.Comment.Format, h.Comment.Text)), h.Comment.Author.Name
+		return web.Excerpt(markdown.Readable(h.Comment.Format, h.Comment.Text)), h.Comment.Author.Name
 	}
 	return "", ""
 }

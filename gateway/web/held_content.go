@@ -16,10 +16,10 @@ const rowTextBytes = 1500
 func HeldText(item domain.SearchHit) (text string, revision uint32) {
 	var images *domain.Images
 	if p := item.Post; p != nil {
-		text, revision = strings.TrimSuffix(p.Title+" — "+markdown.Plain(p.Format, p.Body), " — "), p.Rev
+		text, revision = strings.TrimSuffix(p.Title+" — "+markdown.Readable(p.Format, p.Body), " — "), p.Rev
 		images = p.Images
 	} else if m := item.Comment; m != nil {
-		text, revision, images = markdown.Plain(m.Format, m.Text), m.Rev, m.Images
+		text, revision, images = markdown.Readable(m.Format, m.Text), m.Rev, m.Images
 	}
 	if len(images.All()) > 0 {
 		return Excerpt(strings.TrimSpace(text + images.AltText())), 0

@@ -35,7 +35,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"field":       newField,
 		"written":     NewWritten,
 		"fragments":   func([]Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
-		"plain":       markdown.Plain,
+		"plain":       markdown.Readable,
 		"key":         func(i int) int { return i + 1 },
 		"newskey":     newsKey,
 		"address":     AddressText,

@@ -19,12 +19,22 @@ import (
 	"ticketing/domain"
 )
 
-// Plain returns a text of either format as people read it, without marks.
+// Plain returns a text of either format without markup, for rules and search. Stored decisions depend on the result, so
+// it must not change. To show a text to people, use [Readable].
 func Plain(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return text
 	}
 	return Text(text)
+}
+
+// Readable is [Plain] with the markup that carries meaning: struck text stays between "~~", and table cells between
+// "|". It is for emails, notifications and excerpts.
+func Readable(f domain.TextFormat, text string) string {
+	if f != domain.Markdown {
+		return text
+	}
+	return (&writer{readable: true}).render(theParser(), text)
 }
 
 // theParser is safe for concurrent use.

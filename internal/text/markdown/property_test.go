@@ -8,6 +8,8 @@ import (
 	"testing"
 	"unicode"
 	"unicode/utf8"
+
+	"ticketing/domain"
 )
 
 // Fragments of generated documents. Each @ becomes a word that occurs nowhere else.
@@ -70,6 +72,18 @@ func TestEveryWordIsRenderedAndEvaluated(t *testing.T) {
 			if !strings.Contains(legacy, word) && !MayHaveHiddenText(source) {
 				t.Fatalf("seed %d, document %d: the filter misses %s in %q", seed, i, word, source)
 			}
+		}
+	}
+}
+
+func TestReadableOnlyAddsDelimiters(t *testing.T) {
+	const seed = 3
+	r, bare := rand.New(rand.NewPCG(seed, 0)), regexp.MustCompile(`[\s~|\\>-]`)
+	for i := range 1000 {
+		source, _ := generate(r)
+		got := Readable(domain.Markdown, source)
+		if bare.ReplaceAllString(got, "") != bare.ReplaceAllString(Text(source), "") {
+			t.Fatalf("seed %d, document %d: %q became %q", seed, i, source, got)
 		}
 	}
 }

@@ -143,3 +143,16 @@ func TestWords(t *testing.T) {
 		}
 	}
 }
+
+func TestReadableKeepsStrikethroughAndCells(t *testing.T) {
+	for source, want := range map[string][2]string{ // Readable and Text
+		"It is ~~not~~ **off**, 3~5": {"It is ~~not~~ off, 3~5", "It is not off, 3~5"},
+		"> ~~a *b*~~\n\n1. ~~c~~":    {"> ~~a b~~\n1. ~~c~~", "> a b\n1. c"},
+		"a|b|c\n-|-|-\n||~~x~~|\n`y\\|`||z\n\nd|e": {"| a | b | c |\n| | ~~x~~ |\n| y\\| | | z |\nd|e",
+			"a b c\nx\ny| z\nd|e"},
+	} {
+		if got := [2]string{Readable(domain.Markdown, source), Text(source)}; got != want {
+			t.Errorf("%q: got %q, want %q", source, got, want)
+		}
+	}
+}

@@ -19,11 +19,11 @@ import (
 func Text(source string) string { return renderText(theParser(), source) }
 
 // Words returns only the prose of a Markdown text, on one line: no list or quote markers, link targets, link titles or
-// info strings. It is for previews. Rules and moderators need [Text].
+// info strings. It marks struck text and table cells like [Readable]. It is for previews, and rules need [Text].
 func Words(source string) string { return renderWords(theParser(), source) }
 
 func renderWords(p parser.Parser, source string) string {
-	return strings.Join(strings.Fields((&writer{bare: true}).render(p, source)), " ")
+	return strings.Join(strings.Fields((&writer{bare: true, readable: true}).render(p, source)), " ")
 }
 
 func renderText(p parser.Parser, source string) string { return new(writer).render(p, source) }
@@ -46,6 +46,8 @@ func (w *writer) render(p parser.Parser, source string) string {
 
 type writer struct {
 	bare     bool // see Words
+	readable bool // see Readable
+	inCell   bool // of a table, and readable is set
 	source   []byte
 	out      strings.Builder
 	newlines int      // to write before the next text
@@ -68,6 +70,9 @@ func (w *writer) say(s string) {
 	if !w.bare {
 		w.out.WriteString(cmp.Or(w.numbers, w.mark))
 	}
+	if w.inCell {
+		s = strings.ReplaceAll(s, "|", `\|`)
+	}
 	w.out.WriteString(s)
 	w.newlines, w.space, w.numbers, w.mark = 0, false, "", ""
 }
@@ -81,6 +86,9 @@ func (w *writer) apart(n ast.Node) {
 }
 
 func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
+	if w.readable {
+		w.delimit(n, entering)
+	}
 	if !entering {
 		if !w.bare {
 			w.leave(n)
@@ -116,6 +124,20 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		}
 	}
 	return ast.WalkContinue, nil
+}
+
+// delimit writes the markup around struck text and table cells.
+func (w *writer) delimit(n ast.Node, entering bool) {
+	switch n.(type) {
+	case *gfm.Strikethrough:
+		w.say("~~")
+	case *gfm.TableCell:
+		if w.inCell = false; !entering || n.PreviousSibling() == nil {
+			w.space = !entering
+			w.say("|")
+		}
+		w.inCell = entering
+	}
 }
 
 func (w *writer) leave(n ast.Node) {
