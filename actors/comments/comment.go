@@ -24,7 +24,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 	post, known := s.post(tx, c.Post, c.Known)
-	if !known || !c.OpenTo(post) {
+	if !known || !c.OpenTo(post) || c.Merged && isAbandoned(tx, c.Post) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody
@@ -151,7 +151,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 		return domain.CommentChange{}, domain.Wrap(op, err)
 	}
 	var post domain.PostRef
-	if !cmd.Merged && tx.Get(postKey(c.Post), &post) && post.Deleted {
+	if tx.Get(postKey(c.Post), &post) && post.Deleted && (!cmd.Merged || isAbandoned(tx, c.Post)) {
 		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text && c.Images.Equal(images) {

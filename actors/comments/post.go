@@ -36,33 +36,14 @@ func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited
 	return err
 }
 
-// mostGone bounds of how many comments one event says that they are gone with their post.
-const mostGone = 5_000
-
 func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDeleted) error {
 	if !e.Merged {
-		withdrawComments(tx, e.Post.ID)
+		withdrawComments(tx, e.Post.ID, nil)
 	}
 	if tx.Has(threadKey(e.Post.ID)) {
 		tx.Delete(threadKey(e.Post.ID))
 	}
 	return learn(tx, e.Post.Ref())
-}
-
-// withdrawComments tells moderation that the comments of a deleted post need no decision. The comments stay stored, and
-// their authors keep them: the events have version 0, so the read model ignores them.
-func withdrawComments(tx *shard.Tx, post domain.ID) {
-	left := mostGone
-	tx.Scan(shard.KeyAt(tableComment, post.Slot()), func(_ shard.Key, decode func(any)) bool {
-		var c domain.Comment
-		if decode(&c); c.Post == post && !c.Deleted {
-			left--
-			tx.Emit(&domain.CommentDeleted{Comment: domain.Comment{ID: c.ID, Post: c.Post,
-				Author: domain.Author{ID: c.Author.ID}, Content: domain.Content{CreatedAt: c.CreatedAt,
-					Deleted: true, Space: c.Space}}})
-		}
-		return left > 0
-	})
 }
 
 func (s *service) postModerated(tx *shard.Tx, _ *domain.Event, e *domain.PostModerated) error {

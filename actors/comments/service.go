@@ -34,6 +34,7 @@ func New() shard.Spec {
 			shard.Query(opComment, s.comment),
 			shard.Query(opSurveyImport, surveyImport),
 			shard.Command(opUndoImport, undoImport),
+			shard.Command(opWithdrawMerged, withdrawMerged),
 			shard.Command(opSetLike, s.setLike),
 			shard.Command(opChangeThread, s.changeThread),
 			shard.Query(opItemState, s.itemState),
@@ -49,7 +50,10 @@ func New() shard.Spec {
 			},
 		}, {
 			Producer: "moderation", Route: shard.BySubject,
-			On: map[domain.EventType]shard.EventHandler{domain.EvModerated: shard.On(s.decided)},
+			On: map[domain.EventType]shard.EventHandler{
+				domain.EvModerated: shard.On(s.decided),
+				domain.EvWithdrawn: shard.On(continueWithdrawal),
+			},
 		}},
 		Export: export,
 	}
@@ -64,6 +68,9 @@ const (
 	tableTaken   = 't' // comment id → takedown
 
 	tableReplaced = 'r' // comment id → takedown; since format 7
+
+	tableAbandoned = 'w' // id of a merged post whose comments were withdrawn → true; since format 8
+	tableBatchEnd  = 'x' // id of the last comment in a batch of withdrawals → post id; since format 8
 )
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }

@@ -10,6 +10,9 @@ import (
 
 // ticketOpened handles an appeal, or the first report of an item.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
+	if closeIfWithdrawn(tx, &e.Ticket) {
+		return nil
+	}
 	if !e.Ticket.Sanction.IsZero() {
 		sanctionAppealed(tx, &e.Ticket)
 	}
@@ -25,6 +28,9 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOp
 
 // ticketChanged handles further reports.
 func (s *service) ticketChanged(tx *shard.Tx, _ *domain.Event, e *domain.TicketChanged) error {
+	if closeIfWithdrawn(tx, &e.Ticket) {
+		return nil
+	}
 	if !e.Reported {
 		trackReports(tx, &e.Ticket)
 		return nil
@@ -62,7 +68,21 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	trackReports(tx, t)
 	requeueUndecided(tx, t)
 	withdrawUnpublished(tx, t.Author, t.Subject, t.ID)
+	closeIfWithdrawn(tx, t)
 	return nil
+}
+
+// closeIfWithdrawn closes a ticket that was opened or reopened after its post or comment was deleted, and reports
+// whether it did. The event has no revision, so webhooks are not told of the deletion again.
+func closeIfWithdrawn(tx *shard.Tx, t *domain.Ticket) bool {
+	if t.State != domain.TicketOpen || t.Item != domain.KindPost && t.Item != domain.KindComment || t.Raid != nil {
+		return false
+	}
+	e, _ := firstEvidence(&tx.View, &domain.Decision{Author: t.Author, Subject: t.Subject, Rev: t.Rev})
+	if e.Gone {
+		tx.Emit(&domain.Withdrawn{Kind: t.Item, Subject: t.Subject, Author: t.Author})
+	}
+	return e.Gone
 }
 
 // decisionOf returns the decision that a ticket's outcome stands for, if there is one.

@@ -92,6 +92,8 @@ type Projection struct {
 	orphaned       chan struct{} // see LikesOrphaned
 	accountDeleted chan struct{} // see AccountDeleted
 
+	mergedPostDeleted chan struct{} // see MergedPostDeleted
+
 	mu       sync.RWMutex // what follows is changed only by a committed change
 	closed   bool
 	feeds    map[Source]*feed
@@ -147,6 +149,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		o(&p.limits)
 	}
 	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
+	p.mergedPostDeleted = make(chan struct{}, 1)
 	p.orphaned, p.accountDeleted = make(chan struct{}, 1), make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,

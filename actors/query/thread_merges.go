@@ -145,7 +145,9 @@ func (c *change) resolveMerges(pending []domain.ID) error {
 		if err != nil {
 			return err
 		}
-		posts[id] = s.now
+		if posts[id] = s.now; s.now != nil && s.now.Deleted {
+			c.p.signalMergedPostDeleted()
+		}
 		pending = append(pending, c.p.merges.requested[id].into, c.mergeOf(id).into)
 		pending = slices.AppendSeq(pending, maps.Keys(c.p.merges.sources[id]))
 	}

@@ -96,6 +96,7 @@ func (r *Runner) StartCleanup(ctx context.Context) {
 	// The next two run on every node, because erasing twice has no effect.
 	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})
 	r.start(ctx, Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets})
+	r.start(ctx, r.commentWithdrawal())
 	r.start(ctx, r.spaceErasure())
 	r.start(ctx, Job{Name: "external content erasure", Every: deletionPoll, Wake: r.erasureBegun, Retry: deletionPoll,
 		Step: r.eraseExternal})

@@ -125,10 +125,14 @@ func (it *item) public() bool { return it.published() && it.root().published() }
 // orphaned reports whether a comment's thread was deleted.
 func (it *item) orphaned() bool { return it.root().deleted }
 
-// withdrawn reports whether an orphaned item needs no decision. The comments of a merged post stay in the queue even
-// while its target is gone, because restoring the target brings them back.
+// withdrawn reports whether an orphaned item needs no decision. The comments of a merged post stay in the queue until
+// all its targets are deleted, because restoring a removed target brings them back.
 func (it *item) withdrawn() bool {
-	return it.orphaned() && (it.root().into == nil || it.root().page != "")
+	target := it.root().into
+	for target != nil && target.deleted {
+		target = target.into
+	}
+	return it.orphaned() && (target == nil || it.root().page != "")
 }
 
 // decidable reports whether a moderator's decision can still publish the item.
