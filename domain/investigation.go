@@ -161,6 +161,8 @@ const (
 type BulkCounts struct {
 	Changed  uint64 `cbor:"1,keyasint,omitempty" json:"changed"`
 	Reverted uint64 `cbor:"2,keyasint,omitempty" json:"reverted"` // by the undo
+	// Skipped counts those that the undo has left, because they are now in a space that its caller does not moderate.
+	Skipped uint64 `cbor:"3,keyasint,omitempty" json:"skipped,omitzero"`
 }
 
 // A BulkAction holds or removes all results of an investigation that were stored before it started. Its decisions
@@ -215,11 +217,19 @@ type StartBulkAction struct {
 	Rule Rule `cbor:"4,keyasint"`
 }
 
+// CanUndo reports whether an undo has anything to do: none has begun, or the last one has skipped content.
+func (a *BulkAction) CanUndo() bool {
+	return a.UndoneAt.IsZero() || a.State == RecallUndone && a.Counts.Skipped > 0
+}
+
 // UndoBulkAction stops a bulk action and takes its decisions back, except where a moderator has decided since.
 type UndoBulkAction struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
+	// Spaces lists the spaces that the caller moderates, and is nil for a moderator of the server. From [Format8] on,
+	// content that has moved to any other space is skipped.
+	Spaces *[]string `cbor:"4,keyasint,omitempty"`
 }
 
 // InvestigationService searches stored content and acts on the results. It needs [Format7]. The commands check
@@ -231,7 +241,7 @@ type InvestigationService interface {
 	// CancelInvestigation cancels the search with a key, on whichever node it runs.
 	CancelInvestigation(key string)
 	// StartBulkAction returns when the action is done or after about two seconds, and so does UndoBulkAction, which
-	// changes nothing when it is repeated.
+	// changes only skipped content when it is repeated.
 	StartBulkAction(ctx context.Context, c StartBulkAction) (BulkAction, error)
 	UndoBulkAction(ctx context.Context, c UndoBulkAction) (BulkAction, error)
 	// BulkAction returns an action, or NotFound.

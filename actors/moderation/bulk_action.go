@@ -21,6 +21,8 @@ const (
 	rowBulkSpace  = 'S' // slot 0, space, 0, action id → true
 	rowBulkActive = 'A' // slot 0, action id → its space
 	rowBulkCounts = 'C' // first slot of the bucket, action id → BulkCounts of the bucket
+	// first slot of the bucket, action id, the undo that may take it back(4), decision id → true
+	rowBulkSkipped = 'K'
 )
 
 const (
@@ -33,12 +35,16 @@ type BulkJob struct {
 	Action domain.BulkAction `cbor:"1,keyasint"`
 	Rule   domain.Rule       `cbor:"2,keyasint"` // dropped when the scan is over
 	Cursor BulkCursor        `cbor:"3,keyasint"`
+	// UndoSpaces limits the current undo to some spaces, unless it is empty.
+	UndoSpaces []string `cbor:"4,keyasint,omitempty"`
 }
 
 // A BulkCursor is where a phase of a bulk action continues. Bucket is [ScanBuckets] at the end.
 type BulkCursor struct {
 	Bucket int       `cbor:"1,keyasint,omitempty"`
 	Heads  ScanHeads `cbor:"2,keyasint"` // zero at the start of a bucket, and in the undo
+	// Repeat counts the earlier undos. Each further one handles what the previous one has skipped.
+	Repeat uint32 `cbor:"3,keyasint,omitempty"`
 }
 
 func (s *service) investigationHandlers() []shard.Handler {
@@ -99,11 +105,18 @@ func undoBulk(tx *shard.Tx, c *domain.UndoBulkAction) (none domain.BulkAction, e
 	if err = cmp.Or(err, a.Authorize(c.By)); err != nil {
 		return none, err
 	}
-	if a.UndoneAt.IsZero() {
-		a.State, a.Progress, a.UndoneBy, a.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
-		j.Cursor = BulkCursor{}
-		putBulk(tx, &j)
+	if !a.CanUndo() {
+		return *a, nil
 	}
+	if !a.UndoneAt.IsZero() {
+		j.Cursor.Repeat++
+	}
+	j.Cursor, j.UndoSpaces = BulkCursor{Repeat: j.Cursor.Repeat}, nil
+	if c.Spaces != nil && tx.Format() >= domain.Format8 {
+		j.UndoSpaces = *c.Spaces
+	}
+	a.State, a.Progress, a.UndoneBy, a.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
+	putBulk(tx, &j)
 	return *a, nil
 }
 
@@ -214,8 +227,7 @@ func (c Client) AdvanceBulkAction(ctx context.Context, j *BulkJob, to BulkCursor
 		if err != nil {
 			return err
 		}
-		step.Counts.Changed += n.Changed
-		step.Counts.Reverted += n.Reverted
+		addBulkCounts(&step.Counts, n)
 	}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opAdvanceBulk, step)
 	return err

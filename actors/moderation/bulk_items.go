@@ -3,6 +3,7 @@ package moderation
 import (
 	"cmp"
 	"context"
+	"encoding/binary"
 	"slices"
 
 	"ticketing/domain"
@@ -31,6 +32,16 @@ type bulkBuckets struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Action      domain.ID   `cbor:"2,keyasint"`
 	First       domain.Slot `cbor:"3,keyasint"`
+	Spaces      []string    `cbor:"4,keyasint,omitempty"` // see BulkJob.UndoSpaces
+	Repeat      uint32      `cbor:"5,keyasint,omitempty"` // see BulkCursor
+}
+
+// undoRows returns the prefix of the rows that an undo handles in a bucket. For repeat, see [BulkCursor].
+func undoRows(bucket domain.Slot, action domain.ID, repeat uint32) shard.Key {
+	if repeat == 0 {
+		return recallKey(bucket, rowItem, action[:])
+	}
+	return recallKey(bucket, rowBulkSkipped, action[:], binary.BigEndian.AppendUint32(nil, repeat))
 }
 
 func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {
@@ -103,14 +114,19 @@ func countBulk(tx *shard.Tx, bucket domain.Slot, action domain.ID, more domain.B
 	var n domain.BulkCounts
 	key := recallKey(bucket, rowBulkCounts, action[:])
 	tx.Get(key, &n)
-	tx.Put(key, &domain.BulkCounts{Changed: n.Changed + more.Changed, Reverted: n.Reverted + more.Reverted})
+	addBulkCounts(&n, more)
+	tx.Put(key, &n)
+}
+
+func addBulkCounts(sum *domain.BulkCounts, n domain.BulkCounts) {
+	sum.Changed, sum.Reverted, sum.Skipped = sum.Changed+n.Changed, sum.Reverted+n.Reverted, sum.Skipped+n.Skipped
 }
 
 func (s *service) bulkCounts(v *shard.View, q *bulkBuckets) (sum domain.BulkCounts, err error) {
 	for _, bucket := range s.buckets(q.First) {
 		var n domain.BulkCounts
 		v.Get(recallKey(bucket, rowBulkCounts, q.Action[:]), &n)
-		sum.Changed, sum.Reverted = sum.Changed+n.Changed, sum.Reverted+n.Reverted
+		addBulkCounts(&sum, n)
 	}
 	return sum, nil
 }
@@ -129,17 +145,11 @@ func (s *service) revertBulk(tx *shard.Tx, c *bulkBuckets) (out BulkReverted, er
 		}
 		tx.Put(recallKey(bucket, rowFence, c.Action[:]), true)
 		var keys []shard.Key
-		tx.Scan(recallKey(bucket, rowItem, c.Action[:]), func(k shard.Key, _ func(any)) bool {
+		tx.Scan(undoRows(bucket, c.Action, c.Repeat), func(k shard.Key, _ func(any)) bool {
 			keys = append(keys, k)
 			return out.Rows+len(keys) < bulkBatch
 		})
-		var n domain.BulkCounts
-		for _, k := range keys {
-			if tx.Delete(k); revertBulkItem(tx, c.Action, domain.ID(k[len(k)-len(domain.ID{}):])) {
-				n.Reverted++
-			}
-		}
-		countBulk(tx, bucket, c.Action, n)
+		countBulk(tx, bucket, c.Action, revertBulkRows(tx, c, bucket, keys))
 		if out.Bucket, out.Rows = int(bucket/jobSlots), out.Rows+len(keys); out.Rows == bulkBatch {
 			break
 		}
@@ -148,21 +158,38 @@ func (s *service) revertBulk(tx *shard.Tx, c *bulkBuckets) (out BulkReverted, er
 	return out, nil
 }
 
-// revertBulkItem deletes an action's decision about the revision of a first decision, and reports whether it did. The
-// decision stays if a moderator has decided since, or if the content was deleted or replaced. If a ban or another bulk
-// action followed, the status remains theirs until they are undone too.
-func revertBulkItem(tx *shard.Tx, action, first domain.ID) bool {
-	e, ok := storedInput(&tx.View, first)
-	if !ok {
-		return false
+// revertBulkRows handles some rows of an undo, and returns the change of the counts. Content in a space that the undo
+// does not cover gets a row for the next undo.
+func revertBulkRows(tx *shard.Tx, c *bulkBuckets, bucket domain.Slot, rows []shard.Key) (n domain.BulkCounts) {
+	for _, row := range rows {
+		tx.Delete(row)
+		first := domain.ID(row[len(row)-len(domain.ID{}):])
+		switch e, ok := storedInput(&tx.View, first); {
+		case !ok:
+		case len(c.Spaces) > 0 && !slices.Contains(c.Spaces, e.Item.Space):
+			tx.Put(append(undoRows(bucket, c.Action, c.Repeat+1), first[:]...), true)
+			n.Skipped++
+		case revertBulkItem(tx, c.Action, first, &e):
+			n.Reverted++
+		}
 	}
+	if c.Repeat > 0 {
+		n.Skipped -= uint64(len(rows)) // wraps around, so adding it subtracts the rows that were counted before
+	}
+	return n
+}
+
+// revertBulkItem deletes an action's decision about the revision of a first decision, and reports whether it did. The
+// decision stays if a moderator has decided since, or if the content was replaced. If a ban or another bulk action
+// followed, the status remains theirs until they are undone too.
+func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bool {
 	h := historyOfItem(tx, &e.Item)
 	own := h.of(e.Item.Rev)
 	i := slices.IndexFunc(own, func(d domain.Decision) bool {
 		return d.Origin() == domain.OriginBulk && d.Ticket == action
 	})
 	individual := func(d domain.Decision) bool { return !d.Sweeping() }
-	if _, ok := matchOf(&tx.View, first, &e, h); !ok || i < 1 || slices.ContainsFunc(own[i+1:], individual) {
+	if _, ok := matchOf(&tx.View, first, e, h); !ok || i < 1 || slices.ContainsFunc(own[i+1:], individual) {
 		return false
 	}
 	tx.Delete(keyOf(&own[i]))
@@ -190,8 +217,9 @@ func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matche
 }
 
 // RevertBulkAction undoes one batch of an action, from a bucket on.
-func (c Client) RevertBulkAction(ctx context.Context, action domain.ID, bucket int) (BulkReverted, error) {
-	cmd := &bulkBuckets{Action: action, First: domain.Slot(bucket * jobSlots)}
+func (c Client) RevertBulkAction(ctx context.Context, j *BulkJob, bucket int) (BulkReverted, error) {
+	cmd := &bulkBuckets{Action: j.Action.ID, First: domain.Slot(bucket * jobSlots), Spaces: j.UndoSpaces,
+		Repeat: j.Cursor.Repeat}
 	out, _, err := system.Command[BulkReverted](ctx, c.sys, Name, cmd.First, opRevertBulk, cmd)
 	return out, err
 }

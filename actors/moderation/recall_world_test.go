@@ -210,7 +210,7 @@ func (w *indexWorld) removeInBulk() {
 		ok(w.ApplyBulkAction(w.t.Context(), action, []domain.ID{d.ID}))
 	}
 	if w.random.IntN(2) == 0 {
-		ok(w.RevertBulkAction(w.t.Context(), action.ID, int(c.Author.ID.Slot()/shard.BucketSlots)))
+		ok(w.RevertBulkAction(w.t.Context(), &BulkJob{Action: action}, int(c.Author.ID.Slot()/shard.BucketSlots)))
 	}
 }
 

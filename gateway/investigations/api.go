@@ -179,10 +179,19 @@ func (g *Handlers) undoBulk(c *edge.Call) (domain.BulkAction, error) {
 	if err != nil {
 		return a, err
 	}
-	meta, err := c.Meta()
-	if err == nil && a.State != domain.RecallUndone { // a repetition gets no second audit entry
-		a, err = g.Services.Investigations.UndoBulkAction(c.Context(),
-			domain.UndoBulkAction{Meta: meta, By: actor(c, &a), ID: a.ID})
+	if a.State == domain.RecallUndone && !a.CanUndo() { // a repetition gets no second audit entry
+		return a, nil
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return a, err
+	}
+	cmd := domain.UndoBulkAction{By: actor(c, &a), ID: a.ID}
+	if !moderated.All {
+		cmd.Spaces = &moderated.Spaces
+	}
+	if cmd.Meta, err = c.Meta(); err == nil {
+		a, err = g.Services.Investigations.UndoBulkAction(c.Context(), cmd)
 	}
 	return a, domain.Wrap("investigations.undoBulk", err)
 }

@@ -189,8 +189,8 @@ type bulkView struct {
 	ByName, UndoneByName string
 }
 
-// Kept is the number of items that the undo has left as they are.
-func (v *bulkView) Kept() uint64 { return v.Counts.Changed - v.Counts.Reverted }
+// Kept is the number of items that the undo has left, because they have changed since.
+func (v *bulkView) Kept() uint64 { return v.Counts.Changed - v.Counts.Reverted - v.Counts.Skipped }
 
 // BulkPage shows the progress of a bulk action.
 func (g *Handlers) BulkPage(c *edge.Call) error {

@@ -316,6 +316,11 @@ components:
       properties:
         changed: {type: integer, description: The items that were held or removed.}
         reverted: {type: integer, description: The items whose decision the undo has taken back.}
+        skipped:
+          type: integer
+          description: |
+            The items that the undo has left, because they are now in a space that its caller does not moderate. A
+            moderator of both spaces can restore them by repeating the undo.
     BulkActionList:
       type: object
       required: [items]

@@ -175,7 +175,7 @@ func (v *Service) revert(ctx context.Context,
 	continues := v.stepContinues()
 	for at = j.Cursor; err == nil && continues(at, items); {
 		var done moderation.BulkReverted
-		done, err = v.opts.Moderation.RevertBulkAction(ctx, j.Action.ID, at.Bucket)
+		done, err = v.opts.Moderation.RevertBulkAction(ctx, j, at.Bucket)
 		at.Bucket, items = done.Bucket, items+done.Rows
 	}
 	return at, items, err
