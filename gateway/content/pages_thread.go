@@ -30,8 +30,8 @@ type threadView struct {
 
 	CanFollow, Following bool
 
-	Parent   *domain.Comment // the comment that the composer replies to
-	Text     string          // in the composer
+	Parent   *threadComment // the comment that the composer replies to
+	Text     string         // in the composer
 	Format   domain.TextFormat
 	Preview  *web.Written
 	Images   imageFields
@@ -194,7 +194,7 @@ func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
 	}
 	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
 	if !parent.IsZero() && i >= 0 && t.CanReply {
-		t.Parent, t.split = &t.Thread[i].Comment, i+1
+		t.Parent, t.split = &t.Thread[i], i+1
 	}
 }
 

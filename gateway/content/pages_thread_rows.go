@@ -58,7 +58,7 @@ func amendedOf(c *domain.Content, k controls) *amended {
 		return nil
 	}
 	a := &amended{Amendment: *c.Amendment}
-	a.Text = markdown.Plain(c.Format, a.Text)
+	a.Text = markdown.Readable(c.Format, a.Text)
 	if !k.Mine {
 		a.Editor = a.By.Name
 	}
@@ -138,6 +138,9 @@ type threadComment struct {
 
 // Amended is for the template.
 func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.controls) }
+
+// Withheld reports whether the comment is held or rejected, so that others see a placeholder above its replies.
+func (t *threadComment) Withheld() bool { return !t.Visible() && t.Status != domain.Pending }
 
 // Permalink is for the template.
 func (t *threadComment) Permalink() string { return web.LinkToComment(t.Post, t.ID) }

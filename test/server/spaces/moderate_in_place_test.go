@@ -76,3 +76,18 @@ func TestDecideOnProfile(t *testing.T) {
 	s.equal("after approving", s.redirect(moe.Token(), decide, url.Values{"outcome": {"approve"}}), "/u/ann")
 	s.ticketsAre(domain.TicketClosed, ticket)
 }
+
+func TestReplyFormSaysThatTheCommentIsHeld(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, moe := s.person("Ann", "member", "chess"), s.person("Moe", "moderator", "chess")
+	post := s.post(ann, "chess", "An opening")
+	for text, held := range map[string]bool{shortened: true, "A quiet reply": false} {
+		id := s.comment(ann, post.ID, text).ID.String()
+		page, template, _ := strings.Cut(s.page(moe.Token(), "/posts/"+post.ID.String()+"?reply="+id), "<template>")
+		const note = "replying does not publish it"
+		s.equal("the note", strings.Contains(page, note), held)
+		s.equal("the note in the script's form",
+			strings.Contains(template, note) && strings.Contains(page, id+`" data-withheld`), held)
+	}
+}
