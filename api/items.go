@@ -28,7 +28,9 @@ type Post struct {
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 	Likes             int  `json:"likes"`
 	// Liked reports whether the caller likes the post. It is set in threads and for a single post.
-	Liked        bool `json:"liked,omitzero"`
+	Liked bool `json:"liked,omitzero"`
+	// Inaccessible marks the caller's own post in a space that they cannot read. Space is then empty.
+	Inaccessible bool `json:"inaccessible,omitzero"`
 	Pinned       bool `json:"pinned,omitzero"`
 	Locked       bool `json:"locked,omitzero"` // by a moderator or by age
 	CommentCount int  `json:"commentCount"`
@@ -63,7 +65,8 @@ type Comment struct {
 	// EditedByModerator is as in [Post].
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 	Likes             int  `json:"likes"`
-	Liked             bool `json:"liked,omitzero"` // as in [Post]
+	Liked             bool `json:"liked,omitzero"`        // as in [Post]
+	Inaccessible      bool `json:"inaccessible,omitzero"` // as in [Post]
 }
 
 // Thread is a post with a page of its comments, oldest first.
@@ -90,7 +93,7 @@ type Hit struct {
 
 // Notice says what happened to something of the user's.
 type Notice struct {
-	// Kind is held, rejected, approved, edited, reply, mention, thread, merged, answered, decided or sanction.
+	// Kind is held, rejected, approved, edited, reply, mention, thread, merged, moved, answered, decided or sanction.
 	Kind        string         `json:"kind"`
 	At          time.Time      `json:"at"`
 	Read        bool           `json:"read"`
@@ -103,6 +106,10 @@ type Notice struct {
 	Outcome     string         `json:"outcome,omitempty"` // of a ticket
 	Before      *Words         `json:"before,omitzero"`   // what you had written, if a moderator has changed it
 	Title       string         `json:"title,omitempty"`   // of the thread of another user's comment, or of a merge
+	// Space is the slug of a moved topic's space, or "-" for the default space. It is empty if Inaccessible is set.
+	Space string `json:"space,omitempty"`
+	// Inaccessible means that the subject is in a space that the caller cannot read.
+	Inaccessible bool `json:"inaccessible,omitzero"`
 }
 
 // Words are the texts of a post or a comment, which has no title.

@@ -69,6 +69,8 @@ type EventData struct {
 	Caller bool `json:"caller,omitzero"`
 
 	Statement *Statement `json:"statement,omitzero"` // of reasons, for a restriction
+
+	Move domain.ThreadMove `json:"move,omitzero"`
 }
 
 // EventItem is the text that an event is about.
@@ -104,7 +106,8 @@ type EventRule struct {
 func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEvent {
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
-	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller}
+	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller,
+		Move: e.Move}
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}

@@ -24,6 +24,8 @@ type EmailNotification struct {
 	Author     ID              `cbor:"5,keyasint,omitzero"` // who caused it, for flood limits; zero: moderation
 	// Version tells apart several notifications about one subject: the time of a decision, in Unix milliseconds.
 	Version int64 `cbor:"6,keyasint,omitempty"`
+	// Move says that the notification is about the move of a post at the time in Version. It needs [Format8].
+	Move bool `cbor:"7,keyasint,omitempty"`
 }
 
 // AddressedNotification is a notification with its recipient.

@@ -105,6 +105,7 @@ var events = [...]eventInfo{
 	EvSiteChanged:      event[SiteChanged]("SiteChanged"),
 	EvThreadChanged:    event[ThreadChanged]("ThreadChanged"),
 	EvThreadMerged:     event[ThreadMerged]("ThreadMerged"),
+	EvThreadMoved:      event[ThreadMoved]("ThreadMoved"),
 	EvThreadRead:       event[ThreadRead]("ThreadRead"),
 	EvTicketChanged:    event[TicketChanged]("TicketChanged"),
 	EvTicketDecided:    event[TicketDecided]("TicketDecided"),

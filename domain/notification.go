@@ -28,10 +28,11 @@ const (
 	NoticeMerged                         // a moderator has merged a topic of theirs into another
 	NoticeSpace                          // a space that they follow has a new post or comment
 	NoticeReview                         // content is held for review in a space that they follow and moderate
+	NoticeMoved                          // a moderator has moved a topic of theirs to another space
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space", "review"}
+	"mention", "thread", "sanction", "merged", "space", "review", "moved"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -60,6 +61,9 @@ type Notice struct {
 	Title   string // of the thread, for a merge or another user's comment; empty unless the post is published
 
 	Sanction *Sanction
+
+	// SpaceName is the name of a moved topic's space, if the user can read it. The gateway fills it in.
+	SpaceName string
 }
 
 // NoticePage is a page of notices, newest first.

@@ -102,6 +102,8 @@ type Content struct {
 	Likes uint32 `cbor:"26,keyasint,omitempty"`
 	// Liked reports whether the viewer likes the item. The gateway fills it in for threads and single items.
 	Liked bool `cbor:"-"`
+	// Inaccessible marks the viewer's own content in a space that they cannot read. See [Post.ForOutsider].
+	Inaccessible bool `cbor:"-"`
 	// Mentions are the people whom the item notifies, from Format6 on; see [Content.Mention].
 	Mentions *Mentions `cbor:"35,keyasint,omitempty"`
 	// Baseline is set for content from an export, from Format7 on. See [Content.Reimport].
@@ -266,7 +268,8 @@ type Post struct {
 	Tags      Tags `cbor:"200,keyasint,omitempty"`
 	ShownTags Tags `cbor:"201,keyasint,omitempty"`
 	// Relocated says that the post has been moved, so its comments may be stored with another space.
-	Relocated bool `cbor:"202,keyasint,omitempty"`
+	Relocated  bool       `cbor:"202,keyasint,omitempty"`
+	Relocation Relocation `cbor:"248,keyasint,omitzero"`
 }
 
 // Public returns the post as everybody sees it, and whether they do.

@@ -1,5 +1,11 @@
 package domain
 
+import (
+	"slices"
+	"strings"
+	"time"
+)
+
 // MaxMovedComments is the size of the largest thread that can be moved. One Raft entry has an event for each comment.
 const MaxMovedComments = 10_000
 
@@ -11,6 +17,42 @@ type MovePost struct {
 	ID   ID        `cbor:"3,keyasint"`
 	From string    `cbor:"4,keyasint,omitempty"`
 	To   string    `cbor:"5,keyasint,omitempty"`
+}
+
+// Relocation describes the moves of a post, from [Format8] on.
+type Relocation struct {
+	At     time.Time `cbor:"1,keyasint"`           // of the last move
+	Notify bool      `cbor:"2,keyasint,omitempty"` // the author is notified of the last move
+	Former string    `cbor:"3,keyasint,omitempty"` // the slugs of all earlier spaces, each followed by a comma
+}
+
+// Left reports whether the post has ever been moved out of a space.
+func (r Relocation) Left(space string) bool {
+	return slices.Contains(strings.SplitAfter(r.Former, ","), space+",")
+}
+
+// Record adds a move out of a space.
+func (r *Relocation) Record(from string, at time.Time) {
+	if r.At = at; !r.Left(from) {
+		r.Former += from + ","
+	}
+}
+
+// EvThreadMoved is emitted by the posts service from [Format8] on. Moderation relays it to the hooks service.
+const EvThreadMoved EventType = 471
+
+// ThreadMoved announces a move to the author and to webhooks. It follows the [PostEdited] that has the new space.
+type ThreadMoved struct {
+	Post   ID     `cbor:"1,keyasint"`
+	Author ID     `cbor:"2,keyasint"`
+	Rev    uint32 `cbor:"3,keyasint"`
+	From   string `cbor:"4,keyasint,omitempty"`
+	To     string `cbor:"5,keyasint,omitempty"`
+}
+
+// Header implements [EventData].
+func (e ThreadMoved) Header() (EventType, ID, ID, uint32) {
+	return EvThreadMoved, e.Post, e.Author, e.Rev
 }
 
 // EvItemMoved is emitted by the comments service for each comment of a moved thread. Moderation relays it to the tickets

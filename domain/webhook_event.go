@@ -28,6 +28,9 @@ const (
 	HookThreadUnpinned = "thread.unpinned"
 )
 
+// HookThreadMoved says that a moderator moved a thread to another space, from Format8 on.
+const HookThreadMoved = "thread.moved"
+
 // HookAuthorErased says that an external author was erased, from Format6 on.
 const HookAuthorErased = "author.erased"
 
@@ -38,11 +41,14 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 // WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
 func WebhookEventTypes() []string {
 	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
-		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted)
+		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted, HookThreadMoved)
 }
 
 // WebhookEventFormat returns the cluster format that introduced an event type.
 func WebhookEventFormat(event string) int {
+	if event == HookThreadMoved {
+		return Format8
+	}
 	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") ||
 		strings.HasPrefix(event, "sanction.") {
 		return Format6
@@ -88,6 +94,14 @@ type WebhookEvent struct {
 	// Outside says what another system calls the item and its author. Its texts are empty.
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
 	Space   string       `cbor:"21,keyasint,omitempty"` // of the item
+	Move    ThreadMove   `cbor:"248,keyasint,omitzero"`
+}
+
+// ThreadMove names the spaces of a move by their slugs, with "-" for the default space. A space's webhook gets only its
+// own, because the other space may be private.
+type ThreadMove struct {
+	From string `cbor:"1,keyasint,omitempty" json:"from,omitempty"`
+	To   string `cbor:"2,keyasint,omitempty" json:"to,omitempty"`
 }
 
 // Scored is a label with how sure a rule was of it, 0 to [FullScore].

@@ -57,6 +57,7 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
 
 				domain.EvThreadChanged: shard.On(s.threadChanged),
+				domain.EvThreadMoved:   shard.On(s.threadMoved),
 
 				domain.EvExternalErased:  shard.On(s.externalErased),
 				domain.EvErasureBarrier:  shard.PassBarrier,

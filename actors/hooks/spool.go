@@ -10,15 +10,19 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// tell puts an event into the spools of all webhooks that want it: the server's, and those of the space that it is
-// about.
+// tell queues an event for the subscribed webhooks of the server and of the event's space.
 func (s *service) tell(tx *shard.Tx, e *domain.WebhookEvent) {
-	var all, near []interest
-	tx.Get(interestsKey(""), &all)
+	s.enqueue(tx, "", e)
 	if e.Space != domain.FirstSpace {
-		tx.Get(interestsKey(e.Space), &near)
+		s.enqueue(tx, e.Space, e)
 	}
-	for _, i := range append(all, near...) {
+}
+
+// enqueue queues an event for the subscribed webhooks of one space, or of the server if space is empty.
+func (s *service) enqueue(tx *shard.Tx, space string, e *domain.WebhookEvent) {
+	var subscribers []interest
+	tx.Get(interestsKey(space), &subscribers)
+	for _, i := range subscribers {
 		if i.in(e.Type) {
 			s.add(tx, i.ID, e, i.Kept)
 		}

@@ -1,6 +1,8 @@
 package hooks
 
 import (
+	"cmp"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -19,5 +21,19 @@ func (s *service) threadChanged(tx *shard.Tx, ev *domain.Event, c *domain.Thread
 	event := threadEvents[c.Action]
 	s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, event), Type: event, At: ev.At, Kind: domain.KindPost,
 		Subject: c.Post, Rev: c.Rev, Author: c.Author, Space: c.Space})
+	return nil
+}
+
+// threadMoved reports a move to the webhooks of the server and of both spaces. Neither space learns the other's slug.
+func (s *service) threadMoved(tx *shard.Tx, ev *domain.Event, m *domain.ThreadMoved) error {
+	e := domain.WebhookEvent{ID: eventID(ev, domain.HookThreadMoved), Type: domain.HookThreadMoved, At: ev.At,
+		Kind: domain.KindPost, Subject: m.Post, Rev: m.Rev, Author: m.Author, Space: m.To,
+		Move: domain.ThreadMove{From: cmp.Or(m.From, "-"), To: cmp.Or(m.To, "-")}}
+	s.enqueue(tx, "", &e)
+	for _, side := range []domain.ThreadMove{{From: m.From}, {To: m.To}} {
+		if e.Space, e.Move = cmp.Or(side.From, side.To), side; e.Space != domain.FirstSpace {
+			s.enqueue(tx, e.Space, &e)
+		}
+	}
 	return nil
 }

@@ -91,6 +91,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvPostCreated: shard.On(s.postCreated),
 				domain.EvPostEdited:  shard.On(s.postEdited),
 				domain.EvPostDeleted: shard.On(s.postDeleted),
+				domain.EvThreadMoved: shard.On(forwardToHooks[*domain.ThreadMoved]),
 			},
 		}, {
 			Producer: "comments", Route: shard.ByAuthor, Background: []domain.EventType{domain.EvCommentCreated},
@@ -99,7 +100,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvCommentEdited:  shard.On(s.commentEdited),
 				domain.EvCommentDeleted: shard.On(s.commentDeleted),
 				domain.EvItemMoved:      shard.On(itemMoved),
-				domain.EvThreadChanged:  shard.On(forwardThreadChange),
+				domain.EvThreadChanged:  shard.On(forwardToHooks[*domain.ThreadChanged]),
 			},
 		}, {
 			Producer: "users", Route: shard.ByAuthor,

@@ -5,8 +5,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// forwardThreadChange passes a lock or pin on to the hooks service, which reads all events about content from this log.
-func forwardThreadChange(tx *shard.Tx, _ *domain.Event, e *domain.ThreadChanged) error {
+// forwardToHooks passes a lock, pin or move to the hooks service, which reads all events about content from this log.
+func forwardToHooks[E domain.EventData](tx *shard.Tx, _ *domain.Event, e E) error {
 	tx.Emit(e)
 	return nil
 }

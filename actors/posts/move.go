@@ -25,17 +25,22 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 		return domain.PostChange{Post: p}, nil
 	case p.Space != c.From:
 		return domain.PostChange{}, domain.Errorf(domain.Conflict, "This thread has just been moved to another space.")
-	case p.StandsForPage():
-		return domain.PostChange{}, domain.Errorf(domain.Conflict,
-			"This thread holds the comments of a page on another site, so it cannot be moved.")
 	case isMerged(tx, p.ID):
 		return domain.PostChange{}, domain.Errorf(domain.Conflict,
 			"This thread is merged with another one. Undo the merge before you move it.")
 	}
 	p.Space, p.Relocated = c.To, true
 	p.Moved++
+	announced := tx.Format() >= domain.Format8
+	if announced {
+		p.Relocation.Record(c.From, tx.At())
+		p.Relocation.Notify = p.Author.ID != c.By.ID && !p.Embedded
+	}
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: p, SpaceChanged: true})
+	if announced {
+		tx.Emit(&domain.ThreadMoved{Post: p.ID, Author: p.Author.ID, Rev: p.Rev, From: c.From, To: c.To})
+	}
 	return domain.PostChange{Post: p}, nil
 }
 

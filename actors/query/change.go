@@ -51,6 +51,7 @@ type commentState struct {
 type postState struct {
 	before     standing
 	tagsBefore domain.Tags  // the published ones
+	moveBefore int64        // see moveNotice
 	now        *domain.Post // nil: unknown; replaced, not modified
 	dirty      bool
 }
@@ -227,7 +228,7 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
-	case *domain.AuditRecorded, *domain.ItemMoved:
+	case *domain.AuditRecorded, *domain.ItemMoved, *domain.ThreadMoved:
 		return nil
 	case *domain.ThreadRead:
 		return c.putReadMarker(d)

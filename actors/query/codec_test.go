@@ -54,6 +54,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	// the codec says why it leaves them out
 	comment.Told, comment.ShownTold, comment.Roles, comment.Written = time.Time{}, time.Time{}, 0, 0
 	comment.Liked = false        // depends on the viewer
+	comment.Inaccessible = false // likewise
 	comment.ImportUndone = false // only imports need it, and they ask the comments service
 	comment.Baseline = nil       // likewise
 	keepStored(&comment.Author, &comment.Amendment.By)
@@ -64,7 +65,7 @@ func TestEveryFieldIsKept(t *testing.T) {
 	compareFields(t, reflect.ValueOf(got), reflect.ValueOf(comment))
 
 	post := fields.Filled[domain.Post]()
-	post.Liked = false
+	post.Liked, post.Inaccessible = false, false
 	keepStored(&post.Author, &post.Amendment.By)
 	var again domain.Post
 	if err := wire.Unmarshal(wire.Marshal(&post), &again); err != nil {

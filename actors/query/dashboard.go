@@ -76,6 +76,10 @@ func (c *change) listPost(b *pebble.Batch, s *postState, now standing) error {
 	if err := c.noticeMentions(b, mention, s.before, now, s.now.Author.ID); err != nil {
 		return err
 	}
+	moved := note{user: s.now.Author.ID, class: classMove, subject: s.now.ID}
+	if err := c.notice(b, moved, s.moveBefore, moveNotice(s.now)); err != nil {
+		return err
+	}
 	return c.noticeItem(b, note{s.now.Author.ID, classPost, s.now.ID, domain.ID{}}, s.before, now)
 }
 

@@ -189,7 +189,7 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
 		Space: s.now.Space}, user: author})
-	if s.before.told() != now.told() {
+	if s.before.told() != now.told() || s.moveBefore != moveNotice(s.now) {
 		add(noticeHint(author))
 	}
 }

@@ -143,7 +143,7 @@ func (c *change) post(id domain.ID) (*postState, error) {
 		}
 		s = &postState{now: have}
 		if have != nil {
-			s.before, s.tagsBefore = standingOf(&have.Content), publishedTags(have)
+			s.before, s.tagsBefore, s.moveBefore = standingOf(&have.Content), publishedTags(have), moveNotice(have)
 		}
 		c.posts[id] = s
 	}

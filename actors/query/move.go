@@ -38,3 +38,11 @@ func (c *change) spaceOfComment(m *domain.Comment) (string, error) {
 
 // leaves reports whether a change takes an item out of the space that it was listed in.
 func (s standing) leaves(now string) bool { return s.present && s.space != now }
+
+// moveNotice returns the time in ms of the notification that a post's author has about its last move, or 0.
+func moveNotice(p *domain.Post) int64 {
+	if p.Deleted || !p.Relocation.Notify {
+		return 0
+	}
+	return p.Relocation.At.UnixMilli()
+}

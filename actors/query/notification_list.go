@@ -247,9 +247,15 @@ func (in *inbox) isNews(author domain.ID, c *domain.Content) bool {
 func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 	switch ref.class {
 	case classPost, classComment:
-		if n, err = in.decision(ref); in.followsFromBan(&n) {
+		if n, err = in.own(ref); in.followsFromBan(&n) {
 			n.Kind = 0
 		}
+		in.restrict(&n)
+	case classMove:
+		if n, err = in.own(ref); n.Post != nil {
+			n.Kind = domain.NoticeMoved
+		}
+		in.restrict(&n)
 	case classReply:
 		n, err = in.published(ref, domain.NoticeReply)
 	case classMention:
@@ -281,9 +287,19 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 	return n, n.Kind != 0, err
 }
 
-// decision loads the user's own post or comment.
-func (in *inbox) decision(ref noticeRef) (n domain.Notice, err error) {
-	if ref.class == classPost {
+// restrict reduces the user's own post or comment to what they may know of it, if they cannot read its space.
+func (in *inbox) restrict(n *domain.Notice) {
+	switch {
+	case n.Post != nil && !in.canRead(n.Post.Space):
+		*n.Post = n.Post.ForOutsider()
+	case n.Comment != nil && !in.canRead(n.Comment.Space):
+		*n.Comment = n.Comment.ForOutsider()
+	}
+}
+
+// own loads the user's own post or comment, with the outcome of its moderation.
+func (in *inbox) own(ref noticeRef) (n domain.Notice, err error) {
+	if ref.class != classComment {
 		have, err := in.p.post(ref.at.id)
 		if err != nil || have == nil {
 			return n, err

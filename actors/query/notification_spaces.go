@@ -59,11 +59,12 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 		if post == nil || !post.Visible() {
 			continue
 		}
-		if at := placeOf(post.AppearedAt(), root); at.ms >= since && !root.Timeless() &&
+		from := max(since, post.Relocation.At.UnixMilli()) // what appeared before a move is no news in this space
+		if at := placeOf(post.AppearedAt(), root); at.ms >= from && !root.Timeless() &&
 			in.isNews(post.Author.ID, &post.Content) {
 			refs = append(refs, noticeRef{at: at, class: classSpace})
 		}
-		if refs, err = in.appendComments(refs, classSpace, root, since); err != nil {
+		if refs, err = in.appendComments(refs, classSpace, root, from); err != nil {
 			return nil, err
 		}
 	}

@@ -14,6 +14,7 @@ const (
 	classTicket  = 't' // a ticket of the user's
 	classMention = 'm' // a post or comment that mentions the user
 	classMerge   = 'g' // a topic of the user's that was merged
+	classMove    = 'v' // a topic of the user's that was moved
 	classThread  = 'f' // a comment in a followed thread; never stored
 	classSpace   = 'a' // a post or comment in a followed space; never stored
 	classReview  = 'h' // a ticket for held content in a followed space; never stored

@@ -100,6 +100,13 @@ export interface components {
             /** @description The ID of the author. For external content, this is the ID in the external system. */
             author: string;
         };
+        /** @description The spaces of a `thread.moved` event. The webhook of a space gets only the field that names its space. */
+        EventMove: {
+            /** @description The slug of the old space, or `-` for the default space. */
+            from?: string;
+            /** @description The slug of the new space, or `-` for the default space. */
+            to?: string;
+        };
         EventRule: {
             name: string;
             version: string;
@@ -298,11 +305,12 @@ export interface components {
         /** @description Something other than a decision happened to content. */
         ItemEvent: components["schemas"]["EventEnvelope"] & {
             /** @enum {string} */
-            type: "item.appealed" | "item.reported" | "item.edited" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned";
+            type: "item.appealed" | "item.reported" | "item.edited" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "thread.moved";
             data: components["schemas"]["ItemEventData"];
         };
         ItemEventData: {
             item: components["schemas"]["EventItem"];
+            move?: components["schemas"]["EventMove"];
             decision?: components["schemas"]["Id"];
             /** @description An explanation that you can show to the author. */
             reason?: string;
@@ -734,6 +742,7 @@ export interface components {
          *       receives this type only if its `events` list includes it.
          *     * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
          *       webhooks receive these types under the same condition as `item.deleted`.
+         *     * `thread.moved`: A moderator moved a thread to another space. The same condition applies to older webhooks.
          *     * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
          *     * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
          *     * `sanction.lifted`: A sanction was lifted before its end.
@@ -743,7 +752,7 @@ export interface components {
          *     * `rule.quarantined`: A plugin version was quarantined.
          * @enum {string}
          */
-        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | (string & {});
+        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | "thread.moved" | (string & {});
         WebhookList: {
             items: components["schemas"]["Webhook"][];
         };
@@ -771,6 +780,7 @@ export type EventAccount = components['schemas']['EventAccount'];
 export type EventAuthor = components['schemas']['EventAuthor'];
 export type EventEnvelope = components['schemas']['EventEnvelope'];
 export type EventItem = components['schemas']['EventItem'];
+export type EventMove = components['schemas']['EventMove'];
 export type EventRule = components['schemas']['EventRule'];
 export type EventSanction = components['schemas']['EventSanction'];
 export type ExternalAppeal = components['schemas']['ExternalAppeal'];

@@ -264,8 +264,8 @@ func (g *Handlers) DeleteComment(c *edge.Call) error {
 		return err
 	}
 	m, err := g.comment(c)
-	// Authors may delete what they said in a thread that is gone, and a repeated command gets its answer again.
-	if err != nil && (m.Author.ID != c.Who.User || domain.KindOf(err) != domain.NotFound) {
+	// Authors may delete their comments in a thread that is gone or closed to them, and a retry gets the same response.
+	if err != nil && (m.Author.ID != c.Who.User || domain.KindOf(err) != domain.NotFound && !c.Outsider) {
 		return err
 	}
 	why, err := c.Query("reason")

@@ -134,7 +134,7 @@ func (g *Handlers) checkMovable(c *edge.Call, post *domain.Post) error {
 	}
 	if len(links) > 0 {
 		return domain.Errorf(domain.Conflict,
-			"This thread holds the comments of a page on another site, so it cannot be moved.")
+			"This thread holds the comments of a page on another site. Unlink the page before you move it.")
 	}
 	listed, err := g.Services.Query.Feed(c.Context(), c.Viewer(),
 		domain.Page{Space: post.Space, IDs: []domain.ID{post.ID}})

@@ -22,13 +22,21 @@ type removal struct {
 
 func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removal, error) {
 	p, err := g.ownPost(c)
-	return p, &removal{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, "/posts/" + p.ID.String(), p.Moved, ""}, err
+	back := "/posts/" + p.ID.String()
+	if c.Outsider && isMine(c.Viewer(), p.Author.ID) && !p.Deleted {
+		p, back, err = p.ForOutsider(), "/dashboard/posts", nil
+	}
+	return p, &removal{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, back, p.Moved, ""}, err
 }
 
 func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removal, error) {
 	m, err := g.ownComment(c)
-	return m, &removal{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Plain(m.Format, m.Text),
-		web.LinkToComment(m.Post, m.ID), m.Moved, ""}, err
+	back := web.LinkToComment(m.Post, m.ID)
+	if c.Outsider && isMine(c.Viewer(), m.Author.ID) && !m.Deleted {
+		m, back, err = m.ForOutsider(), "/dashboard/comments", nil
+	}
+	return m, &removal{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Readable(m.Format, m.Text),
+		back, m.Moved, ""}, err
 }
 
 func (g *Handlers) DeletePostPage(c *edge.Call) error {
@@ -80,7 +88,7 @@ func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, er
 
 func (g *Handlers) RemovePost(c *edge.Call) error {
 	p, r, err := g.postRemoval(c)
-	if err != nil && !p.Deleted { // the form may come a second time
+	if err != nil && (!p.Deleted || c.Outsider && !r.Mine) { // the form may come a second time
 		return err
 	}
 	cmd, err := removing(c, r, p.ID)
@@ -93,6 +101,9 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
+	if c.Outsider {
+		return web.SeeNotice(c, "/dashboard/posts", "deleted")
+	}
 	if r.Mine {
 		return web.SeeNotice(c, web.LinkToSpace(c.Slug()), "deleted")
 	}
@@ -101,7 +112,7 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 
 func (g *Handlers) RemoveComment(c *edge.Call) error {
 	m, r, err := g.commentRemoval(c)
-	if err != nil && !m.Deleted {
+	if err != nil && (!m.Deleted || c.Outsider && !r.Mine) {
 		return err
 	}
 	cmd, err := removing(c, r, m.ID)
@@ -114,6 +125,9 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRemoval(c, status, r, f) })
 	}
 	c.SetPosition(done.Position)
+	if c.Outsider {
+		return web.SeeNotice(c, "/dashboard/comments", "deleted")
+	}
 	if r.Mine {
 		return web.SeeNotice(c, "/posts/"+m.Post.String(), "deleted")
 	}

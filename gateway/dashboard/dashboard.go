@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"cmp"
 	"time"
 
 	"ticketing/api"
@@ -21,12 +22,9 @@ func (g *Handlers) OwnPosts(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, only, page)
+	f, err := g.ownPosts(c, only, page)
 	if err != nil {
 		return domain.Wrap("gateway.ownPosts", err)
-	}
-	for i := range f.Posts {
-		c.ApplyAutoLock(&f.Posts[i].Post)
 	}
 	c.SendLine(200, edge.AppendFeed(make([]byte, 0, 1024), f.Posts, c.Next(scope, f.Next)))
 	return nil
@@ -43,7 +41,7 @@ func (g *Handlers) OwnComments(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, only, page)
+	f, err := g.ownComments(c, only, page)
 	if err != nil {
 		return domain.Wrap("gateway.ownComments", err)
 	}
@@ -60,17 +58,22 @@ func noticeOf(n *domain.Notice) api.Notice {
 		if n.Kind.FromOthers() {
 			v.By = &n.Post.Author
 		}
+		if v.Inaccessible = n.Post.Inaccessible; n.Kind == domain.NoticeMoved {
+			if v.Reason = ""; !v.Inaccessible {
+				v.Space = cmp.Or(n.Post.Space, edge.FirstSpaceName)
+			}
+		}
 		if a := n.Post.Amendment; a != nil && n.Kind == domain.NoticeEdited {
-			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Plain(n.Post.Format, a.Text)}
+			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Readable(n.Post.Format, a.Text)}
 		}
 	case n.Comment != nil:
 		v.SubjectKind, v.Subject, v.PostID = domain.KindComment.String(), n.Comment.ID, n.Comment.Post
-		v.Excerpt, v.Reason = web.Excerpt(markdown.Plain(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
-		if n.Kind.FromOthers() {
+		v.Excerpt, v.Reason = web.Excerpt(markdown.Readable(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
+		if v.Inaccessible = n.Comment.Inaccessible; n.Kind.FromOthers() {
 			v.By = &n.Comment.Author
 		}
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {
-			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Plain(n.Comment.Format, a.Text)}
+			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Readable(n.Comment.Format, a.Text)}
 		}
 	case n.Sanction != nil:
 		v.SubjectKind, v.Subject, v.Reason = "sanction", n.Sanction.ID, n.Sanction.Reason

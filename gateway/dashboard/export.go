@@ -141,12 +141,11 @@ func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *exported) e
 // exportItems adds what the user wrote.
 func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	err := eachPage(func(p domain.Page) (string, error) {
-		found, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, p)
+		found, err := g.ownPosts(c, 0, p)
 		for i := range found.Posts {
 			out.addImages(&found.Posts[i].Post.Content)
-			c.ApplyAutoLock(&found.Posts[i].Post)
 			p := edge.FeedPostOf(&found.Posts[i])
-			p.Body, p.Format = markdown.Plain(p.Format, p.Body), domain.PlainText
+			p.Body, p.Format = markdown.Readable(p.Format, p.Body), domain.PlainText
 			out.Posts = append(out.Posts, p)
 		}
 		return found.Next, err
@@ -155,11 +154,11 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 		return err
 	}
 	return eachPage(func(p domain.Page) (string, error) {
-		found, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, 0, p)
+		found, err := g.ownComments(c, 0, p)
 		for i := range found.Comments {
 			out.addImages(&found.Comments[i].Content)
 			m := edge.CommentOf(&found.Comments[i])
-			m.Text, m.Format = markdown.Plain(m.Format, m.Text), domain.PlainText
+			m.Text, m.Format = markdown.Readable(m.Format, m.Text), domain.PlainText
 			out.Comments = append(out.Comments, m)
 		}
 		return found.Next, err

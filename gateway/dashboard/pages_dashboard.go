@@ -1,7 +1,6 @@
 package dashboard
 
 import (
-	"context"
 	"net/http"
 	"slices"
 	"time"
@@ -55,11 +54,11 @@ func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
 func (g *Handlers) DashboardPage(c *edge.Call) error {
 	const op = "gateway.dashboardPage"
 	first := domain.Page{Limit: dashboardLength}
-	posts, err := g.Services.Query.OwnPosts(c.Context(), c.Who.User, 0, first)
+	posts, err := g.ownPosts(c, 0, first)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	comments, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, 0, first)
+	comments, err := g.ownComments(c, 0, first)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
@@ -151,7 +150,8 @@ func only(c *edge.Call) (domain.Status, string, error) {
 }
 
 // ownPage shows a list of one's own things; read fills it in.
-func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.Context, domain.Status, domain.Page, *ownList) (string, error)) error {
+func (g *Handlers) ownPage(c *edge.Call, path, title string,
+	read func(domain.Status, domain.Page, *ownList) (string, error)) error {
 	status, text, err := only(c)
 	if err != nil {
 		return err
@@ -162,7 +162,7 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.C
 		return err
 	}
 	out := ownList{Path: path, Status: text, Statuses: ownStatuses}
-	next, err := read(c.Context(), status, page, &out)
+	next, err := read(status, page, &out)
 	if err != nil {
 		return domain.Wrap("gateway.ownPage", err)
 	}
@@ -175,17 +175,19 @@ func (g *Handlers) ownPage(c *edge.Call, path, title string, read func(context.C
 }
 
 func (g *Handlers) OwnPostsPage(c *edge.Call) error {
-	return g.ownPage(c, "/dashboard/posts", "Your posts", func(ctx context.Context, s domain.Status, p domain.Page, out *ownList) (string, error) {
-		found, err := g.Services.Query.OwnPosts(ctx, c.Who.User, s, p)
-		out.Posts = found.Posts
-		return found.Next, err
-	})
+	return g.ownPage(c, "/dashboard/posts", "Your posts",
+		func(s domain.Status, p domain.Page, out *ownList) (string, error) {
+			found, err := g.ownPosts(c, s, p)
+			out.Posts = found.Posts
+			return found.Next, err
+		})
 }
 
 func (g *Handlers) OwnCommentsPage(c *edge.Call) error {
-	return g.ownPage(c, "/dashboard/comments", "Your comments", func(ctx context.Context, s domain.Status, p domain.Page, out *ownList) (string, error) {
-		found, err := g.Services.Query.OwnComments(ctx, c.Who.User, s, p)
-		out.Comments = found.Comments
-		return found.Next, err
-	})
+	return g.ownPage(c, "/dashboard/comments", "Your comments",
+		func(s domain.Status, p domain.Page, out *ownList) (string, error) {
+			found, err := g.ownComments(c, s, p)
+			out.Comments = found.Comments
+			return found.Next, err
+		})
 }

@@ -21,6 +21,9 @@ func (g *Edge) admit(c *Call) error {
 	}
 	err := g.locate(c)
 	switch closed := domain.KindOf(err) == domain.NotFound; {
+	case err != nil && !closed && g.leftTokenSpace(c):
+		c.Outsider = true
+		return nil
 	case err != nil && !closed:
 		return err
 	case closed && c.Who == nil && c.Route.Page: // the visitor may be a member
@@ -29,13 +32,29 @@ func (g *Edge) admit(c *Call) error {
 		return err
 	case a > User && !a.grants(c.Who.Roles):
 		return domain.Errorf(domain.Forbidden, "")
-	case closed && c.Route.Where == OfTicket, closed && c.Route.Where == OfPost && c.IsDelete():
+	case closed && c.Route.Where == OfTicket, closed && c.deletesInThread():
 		c.Outsider = true
 		return nil
 	case closed && c.Route.Where == OfPost:
 		return NotFound()
 	}
 	return err
+}
+
+// deletesInThread reports whether a request deletes something in a thread, or asks for the form that does.
+func (c *Call) deletesInThread() bool {
+	return c.Route.Where == OfPost && (c.IsDelete() || strings.HasSuffix(c.Route.Pattern, "/delete"))
+}
+
+// leftTokenSpace reports whether a restricted token deletes something in a thread that has moved out of its space.
+func (g *Edge) leftTokenSpace(c *Call) bool {
+	if c.Who == nil || c.Who.scope.IsZero() || !c.deletesInThread() {
+		return false
+	}
+	id, _ := c.ID("post")
+	post, err := g.Services.Posts.Post(c.Context(), id)
+	// A guest has written in one space only, so the moves from before format 8 need no record.
+	return err == nil && post.Space != c.Who.home && (post.Relocation.Left(c.Who.home) || post.Relocated && c.Who.Guest)
 }
 
 // locate resolves the request's space according to [Route.Where].

@@ -18,6 +18,7 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 		CreatedAt: p.CreatedAt.UTC(), EditedAt: p.EditedAt.UTC(), Version: p.Moved, EditedByModerator: p.Amendment != nil, CommentCount: int(comments),
 		Tags: p.Tags, Images: AttachmentsOf(&p.Author, p.Images),
 		Format: p.Format, Space: p.Space, Likes: int(p.Likes), Liked: p.Liked, Pinned: p.Pinned(), Locked: p.Locked(),
+		Inaccessible: p.Inaccessible,
 	}
 }
 
@@ -42,6 +43,7 @@ func CommentOf(c *domain.Comment) api.Comment {
 		ID: c.ID, PostID: c.Post, ParentID: c.Parent, Author: c.Author, Text: c.Text, Status: c.Status, Reason: c.Reason, Locale: c.Locale,
 		CreatedAt: c.CreatedAt.UTC(), EditedAt: c.EditedAt.UTC(), Version: c.Moved, EditedByModerator: c.Amendment != nil,
 		Format: c.Format, Space: c.Space, Likes: int(c.Likes), Liked: c.Liked, Images: AttachmentsOf(&c.Author, c.Images),
+		Inaccessible: c.Inaccessible,
 	}
 }
 
@@ -187,7 +189,7 @@ func appendPostFields(b []byte, p *api.Post) []byte {
 	b = appendFormat(b, p.Format)
 	b = appendState(b, p.Status, p.Reason, p.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, p.CreatedAt, p.EditedAt), p.Version), p.EditedByModerator)
-	b = appendLikes(b, p.Likes, p.Liked)
+	b = appendInaccessible(appendLikes(b, p.Likes, p.Liked), p.Inaccessible)
 	if p.Pinned {
 		b = append(b, `,"pinned":true`...)
 	}
@@ -213,6 +215,13 @@ func appendLikes(b []byte, likes int, liked bool) []byte {
 	return b
 }
 
+func appendInaccessible(b []byte, inaccessible bool) []byte {
+	if inaccessible {
+		b = append(b, `,"inaccessible":true`...)
+	}
+	return b
+}
+
 func appendComment(b []byte, c *api.Comment) []byte {
 	b = append(b, `{"id":`...)
 	b = appendSpace(appendID(b, c.ID), c.Space)
@@ -228,7 +237,7 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	b = appendFormat(appendImages(appendString(b, c.Text), c.Images), c.Format)
 	b = appendState(b, c.Status, c.Reason, c.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator)
-	return append(appendLikes(b, c.Likes, c.Liked), '}')
+	return append(appendInaccessible(appendLikes(b, c.Likes, c.Liked), c.Inaccessible), '}')
 }
 
 // appendHit omits a post's comment count, which search does not compute.

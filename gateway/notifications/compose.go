@@ -51,7 +51,7 @@ func (c *composer) digest(entries []*entry, truncated bool) {
 		c.body.WriteString("\n")
 	}
 	if truncated {
-		c.paragraph(c.language.Say("There is more than fits in this email:") + " " + c.home + "/dashboard/notices")
+		c.paragraph(c.language.Say("There is more than fits in this email:") + " " + c.home + noticesPath)
 	}
 }
 

@@ -42,7 +42,7 @@ func (d *dispatcher) event(ev *domain.Event) error {
 	case *domain.PostModerated:
 		return d.item(ev, ev.Subject)
 	case *domain.PostEdited:
-		if e.Restored == nil { // the server that exported a change has sent its emails
+		if e.Restored == nil && !e.SpaceChanged { // the server that exported a change has sent its emails
 			return d.item(ev, ev.Subject)
 		}
 	case *domain.CommentModerated:
@@ -53,6 +53,8 @@ func (d *dispatcher) event(ev *domain.Event) error {
 		}
 	case *domain.ThreadMerged:
 		return d.merged(e)
+	case *domain.ThreadMoved:
+		return d.moved(e)
 	case *domain.SanctionChanged:
 		return d.sanction(e)
 	case *domain.TicketOpened:

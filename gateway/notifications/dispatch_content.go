@@ -1,6 +1,10 @@
 package notifications
 
-import "ticketing/domain"
+import (
+	"time"
+
+	"ticketing/domain"
+)
 
 // item notifies people of the post or comment that an event is about. Imported content notifies nobody.
 func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
@@ -34,7 +38,7 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	if n.Author = ev.Author; !content.Visible() {
 		return nil
 	}
-	return d.published(ev, n, content, repliesTo)
+	return d.published(ev, n, content, repliesTo, thread.Post.Post.Relocation.At)
 }
 
 // addressees returns who is replied to or mentioned in the revision that an event has published.
@@ -53,12 +57,16 @@ func addressees(ev *domain.Event, c *domain.Content, repliesTo domain.ID) map[do
 }
 
 // published notifies an item's addressees and, if it is new, the followers of its thread and of its space. Each user
-// gets one notification with all reasons for it.
+// gets one notification with all reasons for it. An item that appeared before its thread was moved is no news to the
+// followers of the new space.
 func (d *dispatcher) published(ev *domain.Event, n domain.EmailNotification, c *domain.Content,
-	repliesTo domain.ID) error {
+	repliesTo domain.ID, movedAt time.Time) error {
 	users := addressees(ev, c, repliesTo)
 	if fresh(c.AppearedAt(), ev) {
-		err := d.addFollowers(users, domain.SpaceFollowID(c.Space), domain.EmailSpaces, c)
+		var err error
+		if !movedAt.After(c.AppearedAt()) {
+			err = d.addFollowers(users, domain.SpaceFollowID(c.Space), domain.EmailSpaces, c)
+		}
 		for _, post := range d.ThreadOf(n.Post).Posts() {
 			if err == nil && n.Kind == domain.KindComment {
 				err = d.addFollowers(users, post, domain.EmailThreads, c)

@@ -10,6 +10,9 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
+// noticesPath lists a user's notifications. Emails link to it in place of content that the user cannot read.
+const noticesPath = "/dashboard/notices"
+
 // entry is a notification as an email shows it.
 type entry struct {
 	headline string    // in English, until it is translated
@@ -64,6 +67,9 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 	if n.Kind == domain.KindTicket {
 		return g.ticketEntry(ctx, u, n)
 	}
+	if n.Move {
+		return g.moveEntry(ctx, u, n)
+	}
 	if n.Kind == domain.KindPost && n.Post != n.Subject {
 		return g.mergeEntry(ctx, u, n)
 	}
@@ -87,6 +93,11 @@ func (g *Handlers) contentEntry(ctx context.Context, u *domain.User, n *domain.E
 		return nil, err
 	}
 	if n.Categories == domain.EmailDecisions {
+		if _, reads, err := g.PrincipalIn(ctx, u, post.Space); err != nil {
+			return nil, err
+		} else if !reads {
+			path = noticesPath
+		}
 		e := decisionEntry(notice, n.Version, path)
 		return e, g.addStatement(ctx, u, n.Subject, e)
 	}
@@ -138,10 +149,10 @@ func (g *Handlers) addStatement(ctx context.Context, u *domain.User, item domain
 func (g *Handlers) conversationEntry(ctx context.Context, n *domain.EmailNotification, notice domain.Notice,
 	post *domain.Post, path string) (*entry, error) {
 	public, visible := post.Public()
-	author, text := &post.Author, markdown.Plain(public.Format, public.Body)
+	author, text := &post.Author, markdown.Readable(public.Format, public.Body)
 	if notice.Comment != nil {
 		m, published := notice.Comment.Public()
-		author, text, visible = &notice.Comment.Author, markdown.Plain(m.Format, m.Text), visible && published
+		author, text, visible = &notice.Comment.Author, markdown.Readable(m.Format, m.Text), visible && published
 	}
 	if !visible {
 		return nil, nil

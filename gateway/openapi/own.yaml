@@ -125,7 +125,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
@@ -134,6 +134,7 @@ components:
             * `mention`: a post or comment mentions you.
             * `thread`: a thread that you follow has new comments. The subject is the newest one.
             * `merged`: a moderator merged your topic into another. The subject is your post.
+            * `moved`: a moderator moved your topic to another space.
             * `answered`: a moderator replied to your ticket.
             * `decided`: your ticket was closed.
             * `sanction`: you were sanctioned, or the sanction was lifted. The subject is the sanction.
@@ -146,6 +147,8 @@ components:
         reason: {type: string}
         by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention` and `thread`.'}
         title: {type: string, description: 'The title of the thread, if the subject is a comment by another user or a merged topic.'}
+        space: {type: string, description: 'For `moved`, the slug of the new space if you can read it, or `-` for the default space.'}
+        inaccessible: {type: boolean, description: Whether the subject is in a space that you cannot read.}
         outcome: {$ref: '#/components/schemas/Outcome', description: 'The outcome, if the subject is a ticket.'}
         before: {$ref: '#/components/schemas/Words'}
     Words:

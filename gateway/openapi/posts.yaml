@@ -234,6 +234,7 @@ components:
         editedByModerator: {type: boolean, description: Whether the current text was edited by a moderator rather than the author.}
         likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the post's version.}
         liked: {type: boolean, description: 'Whether you like the post. Included, if true, in threads and for a single post.'}
+        inaccessible: {type: boolean, description: 'In lists of your own content, whether you cannot read its space. The post then has your own words, and no `space`.'}
         tags: {$ref: '#/components/schemas/Tags'}
         pinned: {type: boolean, description: Whether a moderator has pinned the post. Omitted if false.}
         locked: {type: boolean, description: 'Whether the thread is locked, by a moderator or by age. Omitted if false.'}

@@ -74,7 +74,7 @@ components:
         - type: object
           required: [type, data]
           properties:
-            type: {type: string, enum: [item.appealed, item.reported, item.edited, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned]}
+            type: {type: string, enum: [item.appealed, item.reported, item.edited, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, thread.moved]}
             data: {$ref: '#/components/schemas/ItemEventData'}
     AuthorEvent:
       description: An external author was erased.
@@ -141,6 +141,7 @@ components:
       required: [item]
       properties:
         item: {$ref: '#/components/schemas/EventItem'}
+        move: {$ref: '#/components/schemas/EventMove'}
         decision: {$ref: '#/components/schemas/Id'}
         reason: *reason
         link: *link

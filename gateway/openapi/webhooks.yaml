@@ -236,6 +236,7 @@ components:
           receives this type only if its `events` list includes it.
         * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
           webhooks receive these types under the same condition as `item.deleted`.
+        * `thread.moved`: A moderator moved a thread to another space. The same condition applies to older webhooks.
         * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
         * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
         * `sanction.lifted`: A sanction was lifted before its end.
@@ -243,7 +244,7 @@ components:
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted]
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted, thread.moved]
     NewWebhook:
       type: object
       properties:
@@ -335,6 +336,13 @@ components:
         caller: {type: boolean, description: 'Whether the system that sent the item reported this decision. If `true`, that system has nothing to apply.'}
         undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
+        move: {$ref: '#/components/schemas/EventMove'}
+    EventMove:
+      type: object
+      description: The spaces of a `thread.moved` event. The webhook of a space gets only the field that names its space.
+      properties:
+        from: {type: string, description: 'The slug of the old space, or `-` for the default space.'}
+        to: {type: string, description: 'The slug of the new space, or `-` for the default space.'}
     EventItem:
       type: object
       required: [id, kind, revision, author]

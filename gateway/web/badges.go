@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"context"
 	"net/http"
 	"strconv"
 
@@ -48,11 +50,23 @@ func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) 
 	found, err := g.Services.Query.ReadableNotices(ctx, c.Who.User, c.At.Add(-domain.NoticeAge), p,
 		c.SpaceReader())
 	for i := range found.Notices {
-		if n := &found.Notices[i]; n.Ticket != nil && n.Kind != domain.NoticeReview {
+		n := &found.Notices[i]
+		if n.Ticket != nil && n.Kind != domain.NoticeReview {
 			n.Ticket = new(domain.TicketCase{Ticket: *n.Ticket}.For(domain.Principal{ID: c.Who.User}).Ticket)
 		}
+		err = cmp.Or(err, g.NameSpace(ctx, n))
 	}
 	return found, domain.Wrap("gateway.NoticesOf", err)
+}
+
+// NameSpace sets the SpaceName of a notification about a move.
+func (g *Web) NameSpace(ctx context.Context, n *domain.Notice) error {
+	if n.Kind != domain.NoticeMoved || n.Post.Space == domain.FirstSpace {
+		return nil
+	}
+	space, err := g.Services.Spaces.Space(ctx, n.Post.Space)
+	n.SpaceName = space.Name
+	return err
 }
 
 // heldIn lists the spaces that the caller both follows and moderates. It omits those that it cannot look up.

@@ -186,6 +186,14 @@ func noticeWord(n domain.Notice) string {
 		return "A post is waiting for review"
 	case domain.NoticeMerged:
 		return "A moderator merged your topic into another"
+	case domain.NoticeMoved:
+		if c.Inaccessible {
+			return "A moderator moved your topic to a private space"
+		}
+		if n.SpaceName == "" {
+			return "A moderator moved your topic to the main forum"
+		}
+		return "A moderator moved your topic to the space " + domain.Isolated(n.SpaceName)
 	case domain.NoticeSanction:
 		return sanctionNotice(n.Sanction)
 	case domain.NoticeAnswered:

@@ -43,6 +43,7 @@ var eventWords = [...]string{
 	"External author erased",
 	"Sanction applied",
 	"Sanction lifted",
+	"Thread moved",
 }
 
 func formOf(url string, events []string) form {

@@ -29,7 +29,7 @@ func CausesEmail(ev *domain.Event) bool {
 	switch ev.Type {
 	case domain.EvPostModerated, domain.EvPostEdited, domain.EvCommentModerated, domain.EvCommentEdited,
 		domain.EvTicketOpened, domain.EvTicketChanged, domain.EvTicketDecided, domain.EvSanctionChanged,
-		domain.EvThreadMerged:
+		domain.EvThreadMerged, domain.EvThreadMoved:
 		return true
 	}
 	return false

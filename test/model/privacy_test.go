@@ -116,6 +116,9 @@ func (w *world) checkVisible(items []*item) {
 			}
 		}
 		for _, it := range filter(items, func(it *item) bool { return p.active() && it.author == p && !it.deleted }) {
+			if it.current.byModerator && !p.reads(it.space) { // they get their own words instead
+				continue
+			}
 			if it.post == nil {
 				w.expect(p, "/api/users/me/posts?limit=100", it.current.markers[0])
 			}

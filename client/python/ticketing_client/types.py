@@ -34,6 +34,15 @@ class EventAuthor(TypedDict):
     space: str
 
 
+EventMove = TypedDict(
+    "EventMove",
+    {
+        "from": NotRequired[str],
+        "to": NotRequired[str],
+    },
+)
+
+
 class EventRule(TypedDict):
     name: str
     version: str
@@ -360,6 +369,7 @@ WebhookEventType: TypeAlias = (
         "author.erased",
         "sanction.created",
         "sanction.lifted",
+        "thread.moved",
     ]
     | str
 )
@@ -375,6 +385,7 @@ The type of a webhook event:
   receives this type only if its `events` list includes it.
 * `thread.locked`, `thread.unlocked`, `thread.pinned`, `thread.unpinned`: A moderator changed a thread. Older
   webhooks receive these types under the same condition as `item.deleted`.
+* `thread.moved`: A moderator moved a thread to another space. The same condition applies to older webhooks.
 * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
 * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
 * `sanction.lifted`: A sanction was lifted before its end.
@@ -502,6 +513,7 @@ class ExternalTicket(TypedDict):
 
 class ItemEventData(TypedDict):
     item: EventItem
+    move: NotRequired[EventMove]
     decision: NotRequired[Id]
     reason: NotRequired[str]
     """An explanation that you can show to the author."""
@@ -814,6 +826,7 @@ class ItemEvent(EventEnvelope):
         "thread.unlocked",
         "thread.pinned",
         "thread.unpinned",
+        "thread.moved",
     ]
     data: ItemEventData
 

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"ticketing/client"
-	"ticketing/domain"
 )
 
 func TestMoveThread(t *testing.T) {
@@ -78,10 +77,6 @@ func TestMoveIsRefused(t *testing.T) {
 	must(moe.MergeThread(s.ctx, twin.ID, post.ID))
 	s.equal("a merged topic", statusOf(s.Operator.MovePost(s.ctx, twin.ID, "golf")), 409)
 	s.expect(s.Operator.Token(), "POST", form, "space=golf", 409, "Undo the merge", `value="golf" selected`)
-
-	page := must(s.Node.Services().Posts.CreatePost(s.ctx, domain.CreatePost{ID: domain.NewID(1, post.CreatedAt, 1),
-		Author: post.Author, Title: "A page", Body: "https://blog.example/a", Space: "chess", Embedded: true}))
-	s.expect(s.Operator.Token(), "POST", "/posts/"+page.ID.String()+"/move", "space=golf", 409, "a page on another site")
 }
 
 func TestNewPostHasASpacePicker(t *testing.T) {

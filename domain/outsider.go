@@ -1,0 +1,29 @@
+package domain
+
+// ForOutsider returns the post for an author who cannot read its space, because the thread was moved or they have left.
+// It has the author's own words and the post's status, but neither the space nor what others have done there.
+func (p Post) ForOutsider() Post {
+	own := Post{ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Content: p.forOutsider()}
+	if a := p.Amendment; a != nil {
+		own.Title, own.Body = a.Title, a.Text
+	} else if !p.Relocated {
+		own.Tags = p.Tags
+	}
+	return own
+}
+
+// ForOutsider is [Post.ForOutsider] for a comment.
+func (c Comment) ForOutsider() Comment {
+	if c.Content, c.ShownText = c.forOutsider(), ""; c.Amendment != nil {
+		c.Text = c.Amendment.Text
+	}
+	return c
+}
+
+func (c Content) forOutsider() Content {
+	c.Inaccessible, c.Space, c.Likes, c.ShownImages = true, "", 0, nil
+	if c.Amendment != nil {
+		c.Images = c.Amendment.Images
+	}
+	return c
+}
