@@ -9,6 +9,9 @@ const (
 	TuningUnreachable   = "unreachable"     // even the most lenient thresholds exceed the budget
 	TuningTooFewSamples = "too_few_samples" // of published content
 	TuningNoThresholds  = "no_thresholds"   // no active rule has thresholds that can be tuned
+	// TuningTooLittleHistory means that the usable part of a longer history is less than a day. The result then has no
+	// daily figures, and its queue sizes are 0.
+	TuningTooLittleHistory = "too_little_history"
 )
 
 // A TuningQuery has the parameters of a tuning run.
@@ -25,7 +28,8 @@ type Tuning struct {
 
 	Earlier TuningPeriod `json:"earlier"` // on which the thresholds are fitted
 	Later   TuningPeriod `json:"later"`
-	// Truncated reports that the run reached a limit, and covers only the newest part of the requested days.
+	// Truncated reports that the run reached a limit, and covers only the newest of the requested days. Ineffective is
+	// then empty.
 	Truncated bool `json:"truncated"`
 
 	CurrentQueue float64 `json:"currentQueue"`

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"strconv"
 	"testing"
 	"time"
 
@@ -59,5 +60,35 @@ func TestTuningIsThrottledAndCanBeCanceled(t *testing.T) {
 	}
 	if err := pool.Run(t.Context(), work); err != nil {
 		t.Errorf("the canceled run kept its worker: %v", err)
+	}
+}
+
+func TestTruncatedTuningCallsNoRuleIneffective(t *testing.T) {
+	t.Parallel()
+	n, err := Open(t.Context(), smallConfig(1), quietOptions(t, vfs.NewMem()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer closeNode(t, n)
+	texts := make([]domain.JudgeText, 300)
+	for i := range texts {
+		id := strconv.Itoa(i)
+		texts[i] = domain.JudgeText{Rev: 1, Keep: true, Text: domain.OutsideText{Key: id, Writer: id, Text: "A fine day."}}
+	}
+	if _, err := n.moderation.Judge(t.Context(), domain.Meta{At: time.Now()}, texts); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range []time.Duration{0, 150 * time.Millisecond} { // the second run times out after 200 items
+		now := time.Now().Add(time.Second)
+		clock := workers.Clock{Pause: func(context.Context, time.Duration) {}, Now: func() time.Time {
+			now = now.Add(step)
+			return now
+		}}
+		unthrottled := workers.NewPool(clock, workers.Limits{Workers: 1, Share: 1, Queue: 1})
+		got, err := n.newTuner(unthrottled).Tune(t.Context(), domain.ID{1}, "", api.TuningQuery{Budget: 10, Days: 28})
+		if items := got.Earlier.Items + got.Later.Items; err != nil || items < 100 || got.Truncated != (step > 0) ||
+			got.Truncated != (len(got.Ineffective) == 0) {
+			t.Errorf("with steps of %v: %+v, %v", step, got, err)
+		}
 	}
 }

@@ -273,6 +273,9 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if r == nil {
 		return nil
 	}
+	if b.State != domain.BacktestDone {
+		fmt.Fprintln(a.out, "The backtest did not finish, so these results cover only part of the decisions.")
+	}
 	fmt.Fprintf(a.out, "%d evaluated, %d failed, %d skipped (content deleted), %d skipped (no recorded inputs)",
 		r.Judged, r.Failed, r.Missing, r.Unseen)
 	if r.Judged > 0 {

@@ -79,14 +79,16 @@ components:
       properties:
         status:
           type: string
-          enum: [proposed, unchanged, unreachable, too_few_samples, no_thresholds]
+          enum: [proposed, unchanged, unreachable, too_few_samples, no_thresholds, too_little_history]
           description: |
             Only `proposed` has a `proposal` and `changes`. With `unchanged`, the current thresholds suit the budget.
-            With `unreachable`, even the most lenient ones exceed it. The last two have no `current` and no `curve`.
+            With `unreachable`, even the most lenient ones exceed it. The last three have no `current` and no
+            `curve`. With `too_little_history`, less than a day of a longer history is usable, so there are no daily
+            figures: `currentQueue` and `lowestQueue` are 0, and `later` describes that part.
         budget: {type: integer}
         earlier: {$ref: '#/components/schemas/TuningPeriod'}
         later: {$ref: '#/components/schemas/TuningPeriod'}
-        truncated: {type: boolean, description: Whether a limit cut off the oldest part of the history.}
+        truncated: {type: boolean, description: 'Whether a limit cut off the oldest part of the history. If so, `ineffective` is empty.'}
         currentQueue: {type: number, description: The items to review per day with the current thresholds.}
         lowestQueue: {type: number, description: The items to review per day with the most lenient thresholds.}
         current: {$ref: '#/components/schemas/TuningPoint'}
@@ -106,7 +108,7 @@ components:
       properties:
         from: {type: string, format: date-time}
         to: {type: string, format: date-time}
-        days: {type: number, description: The divisor of daily figures. A shorter history counts as one day.}
+        days: {type: number, description: The divisor of daily figures. A new server's first hours count as one day.}
         items: {type: integer}
         decisions: {type: integer, description: The items that the rules queued and a moderator then decided.}
         samples: {type: integer, description: The reviewed random samples of published content.}

@@ -42,7 +42,8 @@ type History struct {
 	Dials []*Dial // at most two
 	Items []Item
 	// From is zero if the server has nothing older than Items.
-	From, To  time.Time
+	From, To time.Time
+	// Truncated reports that the period has older revisions, which were not read.
 	Truncated bool
 }
 
@@ -97,34 +98,48 @@ func newPeriod(items []Item, from, to time.Time, days float64, required int) *pe
 
 const day = 24 * time.Hour
 
-// split sorts the history and divides it. The later period is about the last third, in whole weeks or days if there are
-// enough of them, because traffic has weekly and daily cycles.
-func (h *History) split() (earlier, later *period) {
+// usable sorts the history, and returns the part that stands for the daily traffic. If that is less than a day of a
+// longer history, ok is false.
+func (h *History) usable() (items []Item, from time.Time, ok bool) {
 	slices.SortStableFunc(h.Items, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
-	items, from := h.Items, h.From
+	if items, from = h.Items, h.From; len(items) == 0 {
+		return nil, h.To, !h.Truncated
+	}
+	if from.IsZero() || h.Truncated {
+		from = time.UnixMilli(items[0].At).UTC()
+	}
+	young := !h.Truncated && h.To.Sub(from) < day
+	if days := h.To.Sub(from).Truncate(day); h.Truncated && days > 0 { // part of a day would skew the average
+		from = h.To.Add(-days)
+		items = items[firstFrom(items, from):]
+	}
 	// Content from before sampling was turned on had no chance to be drawn, so no sample can stand for it.
 	if first := slices.IndexFunc(items, func(it Item) bool { return it.sampled() }); first > len(items)/10 {
-		items, from = items[first:], time.Time{}
+		items, from = items[first:], time.UnixMilli(items[first].At).UTC()
 	}
+	return items, from, young || h.To.Sub(from) >= day
+}
+
+// firstFrom returns the index of the first of the sorted items that is not before a time.
+func firstFrom(items []Item, from time.Time) int {
+	n, _ := slices.BinarySearchFunc(items, from.UnixMilli(), func(it Item, at int64) int { return cmp.Compare(it.At, at) })
+	return n
+}
+
+// split divides the usable items. The later period is about the last third, in whole weeks or days if there are enough
+// of them, because traffic has weekly and daily cycles.
+func (h *History) split(items []Item, from time.Time) (earlier, later *period) {
 	if len(items) == 0 {
 		return newPeriod(nil, h.To, h.To, 1, minEarlierSamples), newPeriod(nil, h.To, h.To, 1, minLaterSamples)
 	}
-	if from.IsZero() {
-		from = time.UnixMilli(items[0].At).UTC()
-	}
-	days := max(h.To.Sub(from), time.Second).Hours() / 24
+	days := max(h.To.Sub(from), day).Hours() / 24 // all traffic of a new server is also that of the last day
 	laterDays := math.Floor(days / 3)
 	if laterDays >= 7 {
 		laterDays = 7 * math.Floor(laterDays/7)
 	}
 	cut := h.To.Add(-time.Duration(laterDays) * day)
-	n, _ := slices.BinarySearchFunc(items, cut.UnixMilli(), func(it Item, at int64) int {
-		return cmp.Compare(it.At, at)
-	})
+	n := firstFrom(items, cut)
 	if laterDays == 0 { // too short to compare days, so both periods get the average volume
-		if !h.Truncated {
-			days = max(days, 1) // the traffic of a few minutes says little about a day
-		}
 		n = len(items) * 2 / 3
 		cut, laterDays = time.UnixMilli(items[n].At).UTC(), days*float64(len(items)-n)/float64(len(items))
 	}

@@ -23,7 +23,13 @@ const (
 // Tune proposes thresholds for a budget of items per day. It reorders the history's items. The caller fills in the
 // result's lists of rules.
 func Tune(h *History, budget int) api.Tuning {
-	earlier, later := h.split()
+	items, from, ok := h.usable()
+	if !ok {
+		return api.Tuning{Status: api.TuningTooLittleHistory, Budget: budget, Truncated: h.Truncated,
+			Earlier: newPeriod(nil, from, from, 0, minEarlierSamples).TuningPeriod,
+			Later:   newPeriod(items, from, h.To, round(h.To.Sub(from).Hours()/24), minLaterSamples).TuningPeriod}
+	}
+	earlier, later := h.split(items, from)
 	r := fitRisk(earlier)
 	report := newGrid(later, &r, h.Dials)
 	usual := earlier.withoutWave(report.current)

@@ -96,6 +96,31 @@ func TestHistoryStartsWithSampling(t *testing.T) {
 	}
 }
 
+func TestPartialHistory(t *testing.T) {
+	t.Parallel()
+	end := start.Add(historyDays * day)
+	truncated := func(read time.Duration) *History {
+		h := history(unchanged)
+		h.Items = slices.DeleteFunc(h.Items, func(it Item) bool { return it.At < end.Add(-read).UnixMilli() })
+		h.From, h.Truncated = time.Time{}, true
+		return h
+	}
+	for name, h := range map[string]*History{"nothing": truncated(-day), "minutes": truncated(20 * time.Minute),
+		"hours": truncated(23 * time.Hour),
+		"hours of sampling": history(func(it *Item) {
+			if it.At < end.Add(-12*time.Hour).UnixMilli() {
+				it.Rate, it.Review = 0, 0
+			}
+		})} {
+		if got := Tune(h, 20); got.Status != "too_little_history" || got.CurrentQueue+got.SuggestedPercent != 0 {
+			t.Errorf("%s: %+v", name, got)
+		}
+	}
+	if got := Tune(truncated(10*day+12*time.Hour), 20); got.Earlier.Days+got.Later.Days != 10 || got.CurrentQueue == 0 {
+		t.Errorf("ten days and a half: %+v", got)
+	}
+}
+
 func TestWeights(t *testing.T) {
 	t.Parallel()
 	const bad, good, tenth, half = domain.Rejected, domain.Approved, 100_000, 500_000

@@ -94,11 +94,11 @@ func (x *Service) Overturned(ctx context.Context, space string) (report domain.O
 		var tally explain.Tally
 		for i := 0; err == nil && i < len(revisions); i++ {
 			if t.Time().After(deadline) {
-				report.Truncated = true
+				report.Truncated, report.Examined, report.Since = true, revisions[i].newer, revisions[i].since
 				break
 			}
 			var counted bool
-			if counted, err = x.tally(ctx, &revisions[i], &tally, t); counted {
+			if counted, err = x.tally(ctx, &revisions[i].Decision, &tally, t); counted {
 				report.Overturned++
 			}
 		}
@@ -108,10 +108,17 @@ func (x *Service) Overturned(ctx context.Context, space string) (report domain.O
 	return report, domain.Wrap("explanations.Overturned", workers.Interrupted(ctx, "report", err))
 }
 
-// findOverturned returns the first decisions about the recent revisions that were stopped and then approved by a
+// An overturnedRevision has the coverage of a report that ends just before it.
+type overturnedRevision struct {
+	domain.Decision
+	newer uint64
+	since time.Time
+}
+
+// findOverturned returns the recent revisions that were stopped and then approved by a
 // moderator, newest first.
 func (x *Service) findOverturned(ctx context.Context, space string, report *domain.OverturnedReport,
-	t *workers.Throttle) (found []domain.Decision, _ error) {
+	t *workers.Throttle) (found []overturnedRevision, _ error) {
 	deadline := t.Time().Add(overturnedScanTimeout)
 	for c, err := range x.moderation.RecentCases(ctx, moderation.RecentFilter{Space: space}) {
 		if err == nil {
@@ -126,10 +133,11 @@ func (x *Service) findOverturned(ctx context.Context, space string, report *doma
 		if c == nil {
 			continue
 		}
-		report.Examined, report.Since = report.Examined+1, c.Was.ID.Time()
 		if c.Human && c.Status == domain.Approved && c.Was.Status != domain.Approved {
-			found = append(found, domain.Decision{Author: c.Was.Author, Subject: c.Was.Subject, Rev: c.Was.Rev})
+			revision := domain.Decision{Author: c.Was.Author, Subject: c.Was.Subject, Rev: c.Was.Rev}
+			found = append(found, overturnedRevision{revision, report.Examined, report.Since})
 		}
+		report.Examined, report.Since = report.Examined+1, c.Was.ID.Time()
 	}
 	return found, nil
 }
