@@ -124,4 +124,7 @@ type ImageMatch struct {
 type ImageMatcher interface {
 	// MatchImages replaces the Matches of each image with those in the server-wide lists and in the space's lists.
 	MatchImages(ctx context.Context, space string, images []Image) error
+	// MatchRestrictedNow adds the matches in those restricted lists that this node can read without waiting. It
+	// reports whether a restricted list may apply in the space.
+	MatchRestrictedNow(space string, images []Image) bool
 }

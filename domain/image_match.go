@@ -30,6 +30,19 @@ func (img *Image) IsRestricted() bool {
 	return slices.ContainsFunc(img.Matches, func(m ImageMatch) bool { return m.Restricted })
 }
 
+// AnyRestricted reports whether one of the images matches a restricted list.
+func AnyRestricted(images []Image) bool {
+	return slices.ContainsFunc(images, func(img Image) bool { return img.IsRestricted() })
+}
+
+// CheckApprovable returns a Conflict if content with these images must stay rejected.
+func CheckApprovable(images []Image) error {
+	if AnyRestricted(images) {
+		return Errorf(Conflict, "This content cannot be approved, because an image matches a restricted hash list.")
+	}
+	return nil
+}
+
 // ImageOutcome returns what an item's hash list matches do without any rule, and false if they do nothing. It depends
 // only on the item, so it replays from the evidence. The lists and distances are in Matches, which authors never see.
 func ImageOutcome(it *Item) (o RuleOutcome, ok bool) {

@@ -61,3 +61,33 @@ func TestTimeoutCoversAuthentication(t *testing.T) {
 		t.Errorf("%d items were evaluated, want the one that is kept and authorized", n)
 	}
 }
+
+type fullDisk struct{ domain.ModerationService }
+
+func (fullDisk) Judge(context.Context, domain.Meta, []domain.JudgeText) ([]domain.Verdict, error) {
+	return nil, domain.CodeFull.Errorf("The disk is full.")
+}
+
+func TestFallbackAppliesOnAFullDisk(t *testing.T) {
+	t.Parallel()
+	s := newSiteOf(t, newMemory())
+	op := s.signedIn("op", domain.RoleOperator)
+	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
+	s.g.edge.Services.Moderation = fullDisk{s.g.edge.Services.Moderation}
+
+	const judge, item = "/api/spaces/game/judge", `{"id":"7","text":"Hello.","author":{"id":"p4"}`
+	for _, fields := range []string{`,"timeoutMs":5000,"onTimeout":"flag"}`, `,"onTimeout":"flag"}`} {
+		if a := op.do("POST", judge, item+fields).want(200); a.str("action") != "flag" {
+			t.Errorf("%s: %s", fields, a.Body)
+		}
+	}
+	for _, fields := range []string{`}`, `,"timeoutMs":5000}`, `,"onTimeout":"flag","keep":true}`} {
+		if a := op.do("POST", judge, item+fields).want(503); a.str("code") != string(domain.CodeFull) {
+			t.Errorf("%s: %s", fields, a.Body)
+		}
+	}
+	op.do("PATCH", "/api/spaces/game", `{"trial":true}`).want(200)
+	if a := op.do("POST", judge, item+`,"timeoutMs":5000,"incumbent":{"action":"hold"}}`); a.str("action") != "hold" {
+		t.Errorf("in a trial: %s", a.Body)
+	}
+}

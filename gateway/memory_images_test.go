@@ -20,6 +20,8 @@ func (s memoryImages) CanStoreImages() error { return nil }
 
 func (s memoryImages) MatchImages(context.Context, string, []domain.Image) error { return nil }
 
+func (s memoryImages) MatchRestrictedNow(string, []domain.Image) bool { return false }
+
 func (s memoryImages) SaveImage(_ context.Context, c domain.SaveImage) (domain.ImageUpload, error) {
 	return once(s.m, c.Meta, func() (domain.ImageUpload, error) {
 		c.Image.Upload = domain.NewID(c.Owner.Slot(), c.At, edge.Entropy())

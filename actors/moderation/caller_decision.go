@@ -29,6 +29,9 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 	if !ok {
 		return v, errNoItem
 	}
+	if err := domain.CheckApprovable(it.Text.Images.All()); err != nil && c.Status == domain.Approved {
+		return v, err
+	}
 	d := it.Current()
 	if d.Automated() || d.Status != c.Status {
 		d = s.overrule(tx, c, &it)

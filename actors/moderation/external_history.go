@@ -1,6 +1,7 @@
 package moderation
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"time"
@@ -22,10 +23,13 @@ var errNoItem = domain.Errorf(domain.NotFound,
 type externalItemQuery struct {
 	IDs domain.OutsideText `cbor:"1,keyasint"`
 	Rev *uint32            `cbor:"2,keyasint,omitempty"`
+	// Author is zero in the queries of earlier releases, whose IDs always have a Writer.
+	Author domain.ID `cbor:"3,keyasint,omitzero"`
 }
 
 func externalItem(v *shard.View, q *externalItemQuery) (domain.ExternalItem, error) {
-	author, item := q.IDs.Author().ID, q.IDs.ItemID()
+	author := cmp.Or(q.Author, q.IDs.Author().ID)
+	item := q.IDs.ItemIDOf(author)
 	subject := storedSubject(v, author, item)
 	rev := newestRevision(v, author, subject)
 	if q.Rev != nil {
@@ -135,8 +139,12 @@ func storePublished(tx *shard.Tx, c *judgeTexts) (struct{}, error) {
 
 // ExternalItem implements the method of domain.ExternalContentService.
 func (c Client) ExternalItem(ctx context.Context, ids domain.OutsideText, rev *uint32) (domain.ExternalItem, error) {
-	q := &externalItemQuery{ids, rev}
-	return system.Query[domain.ExternalItem](ctx, c.sys, Name, ids.Author().ID.Slot(), opExternalItem, q)
+	author, err := c.authorOf(ctx, &ids)
+	if err != nil {
+		return domain.ExternalItem{}, err
+	}
+	q := &externalItemQuery{ids, rev, author}
+	return system.Query[domain.ExternalItem](ctx, c.sys, Name, author.Slot(), opExternalItem, q)
 }
 
 // ExternalHistory implements the method of domain.ExternalContentService.

@@ -22,6 +22,12 @@ func (g *Handlers) DecideItem(c *edge.Call) error {
 	if err := c.ChargeSpace(1); err != nil {
 		return err
 	}
+	if cmd.Status == domain.Approved {
+		item, err := g.Services.External.ExternalItem(c.Context(), cmd.IDs, cmd.Rev)
+		if err = cmp.Or(err, c.CheckApprovable(c.Slug(), item.Text.Images)); err != nil {
+			return domain.Wrap("moderation.DecideItem", err)
+		}
+	}
 	c.AuditDetail("outcome", in.Decision)
 	decided, err := g.Services.CallerDecisions.RecordCallerDecision(c.Context(), cmd)
 	if err != nil {

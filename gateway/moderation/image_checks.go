@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"runtime/debug"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"ticketing/api"
@@ -33,6 +34,8 @@ type imageCheck struct {
 	err    error // an Invalid file
 	// storageErr is why a copy is missing. The verdict does not depend on the file store.
 	storageErr error
+	// least is the result of [Handlers.leastAction] once the images are matched. A timeout reads it during the check.
+	least atomic.Uint32
 }
 
 // imageChecks returns a check for each valid item that has images.
@@ -40,8 +43,9 @@ func (g *Handlers) imageChecks(c *edge.Call, r *request) (all []*imageCheck) {
 	for i, in := range r.valid {
 		if t := &r.texts[i]; t.Text.Images != nil {
 			hasFiles := slices.ContainsFunc(in.Images, func(s sentImage) bool { return s.Data.Size > 0 })
-			all = append(all, &imageCheck{index: i, text: t.Text, rev: t.Rev, sent: in.Images,
-				store: t.Keep && hasFiles && g.ImageUploads(c.Space), images: slices.Clone(t.Text.Images.List)})
+			in.check = &imageCheck{index: i, text: t.Text, rev: t.Rev, sent: in.Images,
+				store: t.Keep && hasFiles && g.ImageUploads(c.Space), images: slices.Clone(t.Text.Images.List)}
+			all = append(all, in.check)
 		}
 	}
 	return all
@@ -105,7 +109,7 @@ func (g *Handlers) runImageChecks(ctx context.Context, checks []*imageCheck, par
 func (r *request) applyImageChecks(checks []*imageCheck) error {
 	for _, check := range slices.Backward(checks) {
 		i := check.index
-		switch r.valid[i].check, r.valid[i].err = check, check.err; {
+		switch r.valid[i].err = check.err; {
 		case check.err == nil:
 			r.texts[i].Text.Images = domain.NewImages(check.images)
 		case r.partial:
@@ -133,9 +137,11 @@ func (g *Handlers) runImageCheck(ctx context.Context, check *imageCheck) error {
 	if err := g.Services.ImageMatcher.MatchImages(ctx, check.text.Space, check.images); err != nil {
 		return err
 	}
-	if slices.ContainsFunc(check.images, func(image domain.Image) bool { return image.IsRestricted() }) {
-		check.store, check.storageErr, copies = false, nil, nil
+	least := domain.ActionAllow
+	if domain.AnyRestricted(check.images) {
+		least, check.store, check.storageErr, copies = domain.ActionReject, false, nil, nil
 	}
+	check.least.Store(uint32(least))
 	for i := range copies {
 		if check.sent[i].Data.Size > 0 && check.storageErr == nil {
 			check.storageErr = g.storeImage(ctx, check, i, copies[i])

@@ -34,23 +34,23 @@ func (g *Handlers) Judge(c *edge.Call) error {
 // JudgeMany does the same for many texts, each of which has its own verdict.
 func (g *Handlers) JudgeMany(c *edge.Call) error { return g.judge(c, c.FreshMeta()) }
 
-// judge asks for verdicts. Past the caller's time they are what the caller chose, if they did.
+// judge responds with the verdicts, or with the caller's fallback if there are none in time.
 func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	r := c.UserValue(requestKey{}).(*request)
-	if r.admitted = true; r.err != nil {
+	if r.authorized, r.admitted = true, true; r.err != nil {
 		return r.err
 	}
 	if r.enterTrial(c.Space); len(r.texts) == 0 {
-		r.respond(c, nil)
+		g.respond(c, r, nil)
 		return nil
 	}
 	out, err := g.verdicts(c, meta, r)
-	if errors.Is(err, errTimeUp) {
-		return r.timedOut(c)
+	if errors.Is(err, errTimeUp) || r.fallsBackAfter(err) {
+		return g.fallBack(c, r, err)
 	}
 	r.admitted = !errors.Is(err, errImagesLate) // nothing is evaluated yet, as after a late authentication
 	if err == nil {
-		r.respond(c, out)
+		g.respond(c, r, out)
 	}
 	return err
 }
@@ -65,9 +65,11 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 	if err := g.checkImages(c, r); err != nil || len(r.texts) == 0 {
 		return nil, err
 	}
+	r.leaveTrial()
 	decided, err := g.decide(c, meta, r)
-	if r.trial && err == nil {
-		repeatIncumbents(r, decided)
+	if err == nil {
+		r.rejectRestricted(decided)
+		r.repeatIncumbents(decided)
 	}
 	switch {
 	case errors.Is(err, errTimeUp):
@@ -92,9 +94,9 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 
 // repeatIncumbents gives every item of a trial the action that this request sent, even if the item was stored with
 // another one or reuses a revision. Only the verdict of an item that was enforced or reviewed before stays.
-func repeatIncumbents(r *request, decided []domain.Verdict) {
+func (r *request) repeatIncumbents(decided []domain.Verdict) {
 	for i, v := range decided {
-		if v.Trial || v.Conflict {
+		if r.texts[i].Trial.Trial != 0 && (v.Trial || v.Conflict) {
 			decided[i] = domain.Verdict{Decision: v.Decision, Action: r.texts[i].Trial.Action(), Trial: true,
 				Superseded: v.Superseded}
 		}
@@ -102,7 +104,7 @@ func repeatIncumbents(r *request, decided []domain.Verdict) {
 }
 
 // respond sends the verdicts of the valid items, and in a batch the errors of the others in their places.
-func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
+func (g *Handlers) respond(c *edge.Call, r *request, verdicts []api.Verdict) {
 	body := make([]byte, 0, verdictSize*len(r.items))
 	if !r.batch {
 		c.SendLine(200, edge.AppendVerdict(body, &verdicts[0]))
@@ -110,11 +112,12 @@ func (r *request) respond(c *edge.Call, verdicts []api.Verdict) {
 	}
 	all := make([]api.Verdict, len(r.items))
 	for i := range all {
-		if err := r.items[i].err; err != nil {
-			all[i] = failed(err)
-			if sent := r.items[i].Incumbent.Action; r.trial && slices.Contains(actions, sent) {
+		if in := &r.items[i]; in.err != nil {
+			all[i] = failed(in.err)
+			if sent := in.Incumbent.Action; r.trial && slices.Contains(actions, sent) {
 				all[i].Action, all[i].Trial = sent, true
 			}
+			raise(&all[i], g.leastAction(r, in))
 		} else {
 			all[i], verdicts = verdicts[0], verdicts[1:]
 		}

@@ -31,13 +31,14 @@ type item struct {
 	Images []sentImage `json:"images"`
 
 	err   error       // why the item is invalid
-	check *imageCheck // nil until its images are checked
+	check *imageCheck // nil until the check of its images starts
 
 	chat *domain.ChatEvent // only from an adapter
 }
 
 // A request is the body of a Moderation API call. It is parsed before authentication, because it holds the timeout.
 type request struct {
+	space   string
 	batch   bool
 	partial bool // an invalid item does not fail the batch
 	items   []item
@@ -45,9 +46,10 @@ type request struct {
 	texts   []domain.JudgeText // one for each valid item
 	err     error              // why the whole request is invalid
 
-	deadline time.Time // zero: the caller set none
-	trial    bool      // the space is in a trial, which is known only once the caller is admitted
-	admitted bool      // the caller is authorized, and the handler has run to its end
+	deadline   time.Time // zero: the caller set none
+	trial      bool      // the space is in a trial, which is known only once the caller is authorized
+	authorized bool      // the handler has started
+	admitted   bool      // the handler has run to its end
 }
 
 // requestKey is the key of the request among the user values of a call.
@@ -86,14 +88,14 @@ func readBatch(c *edge.Call) *request {
 
 func (r *request) validate(c *edge.Call) {
 	space, _ := c.UserValue("space").(string)
-	space = strings.Clone(space) // the path's text is reused after the request
+	r.space = strings.Clone(space) // the path's text is reused after the request
 	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
 		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
 			it := &r.items[i]
 			it.Author.Handle, it.Author.URL, it.CreatedAt = "", "", time.Time{}
 		}
-		text, err := textOf(space, &r.items[i])
+		text, err := textOf(r.space, &r.items[i])
 		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
 			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")
 		}
@@ -128,7 +130,7 @@ func (r *request) charged() (n int) {
 
 // keeps reports whether an item is to be stored.
 func (r *request) keeps() bool {
-	return slices.ContainsFunc(r.valid, func(it *item) bool { return it.Keep })
+	return slices.ContainsFunc(r.texts, func(t domain.JudgeText) bool { return t.Keep })
 }
 
 // enterTrial enters the items into the space's trial, if it has one. An item with the incumbent's verdict is stored,
@@ -141,7 +143,7 @@ func (r *request) enterTrial(space *domain.Space) {
 		t := &r.texts[i]
 		t.Trial.Trial = space.TrialID()
 		if t.Trial.Incumbent.UnmarshalText([]byte(in.Incumbent.Action)) == nil {
-			t.Keep, in.Keep = true, true
+			t.Keep = true
 		}
 	}
 }

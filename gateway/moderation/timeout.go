@@ -2,6 +2,8 @@ package moderation
 
 import (
 	"context"
+	"errors"
+	"slices"
 	"time"
 
 	"ticketing/api"
@@ -61,7 +63,7 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	case r.err != nil:
 		return r.err
 	}
-	err = r.timedOut(c) // before the retry, which modifies the items
+	err = g.fallBack(c, r, errTimeUp) // before the retry, which modifies the items
 	if r.keeps() {
 		retry, untimed := c.Detach(), *r
 		untimed.deadline = time.Time{}
@@ -73,21 +75,29 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	return err
 }
 
-// timedOut responds with the onTimeout action of every item, or returns errTimeUp if an item has none. In a
-// trial, the response does not depend on the rules.
-func (r *request) timedOut(c *edge.Call) error {
+// fallsBackAfter reports whether an error, such as a full disk, counts as a timeout. It does not if the caller wants an
+// item stored, because only the error tells the caller to send it again.
+func (r *request) fallsBackAfter(err error) bool {
+	return !r.deadline.IsZero() && domain.KindOf(err) == domain.Unavailable && !errors.Is(err, errImagesLate) &&
+		!slices.ContainsFunc(r.valid, func(in *item) bool { return in.Keep })
+}
+
+// fallBack responds with the onTimeout action of every item, or returns cause if an item needs one and has none. In a
+// trial, the incumbent's action takes its place.
+func (g *Handlers) fallBack(c *edge.Call, r *request, cause error) error {
 	out := make([]api.Verdict, len(r.valid))
 	for i, in := range r.valid {
-		switch {
-		case r.trial:
-			out[i] = api.Verdict{Action: r.texts[i].Trial.Action().String(), TimedOut: true, Trial: true}
-		case in.OnTimeout == "":
-			return errTimeUp
-		default:
-			out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
+		out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
+		if trial := r.texts[i].Trial; trial.Trial != 0 {
+			out[i].Action, out[i].Trial = trial.Action().String(), true
 		}
+		least := g.leastAction(r, in)
+		if out[i].Action == "" && least != domain.ActionReject {
+			return cause
+		}
+		raise(&out[i], least)
 	}
-	r.respond(c, out)
+	g.respond(c, r, out)
 	return nil
 }
 

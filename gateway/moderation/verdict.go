@@ -26,7 +26,8 @@ func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict 
 	if d.Human {
 		v.By = "moderator"
 	}
-	if in.Keep && d.Action == domain.ActionReject && !d.Superseded && !d.Trial && in.Text.HasContent() {
+	stored := in.Keep && in.Text.HasContent() && !d.Decision.IsZero()
+	if stored && d.Action == domain.ActionReject && !d.Superseded && !d.Trial {
 		v.Appeal = g.Home() + domain.AppealPath(g.Keys.Secret(), d.Decision)
 	}
 	return v

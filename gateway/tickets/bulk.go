@@ -66,7 +66,7 @@ func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
-		if err := c.CheckAppealRank(by.Roles, &t); err != nil {
+		if err := g.checkOutcome(c, &t, by, d.Outcome); err != nil {
 			return domain.TicketChange{}, err
 		}
 		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {

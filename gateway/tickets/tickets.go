@@ -163,16 +163,35 @@ func checkDecision(outcome, note string) error {
 
 // decide decides a ticket in the request's space.
 func (g *Handlers) decide(c *edge.Call, cmd domain.DecideTicket) (domain.TicketChange, error) {
-	if g.HasSanctions() {
-		t, err := g.Services.Tickets.Ticket(c.Context(), cmd.ID)
-		if err == nil {
-			err = c.CheckAppealRank(cmd.By.Roles, &t)
-		}
-		if err != nil {
-			return domain.TicketChange{}, err
-		}
+	t, err := g.Services.Tickets.Ticket(c.Context(), cmd.ID)
+	if err == nil {
+		err = g.checkOutcome(c, &t, cmd.By, cmd.Outcome)
+	}
+	if err != nil {
+		return domain.TicketChange{}, err
 	}
 	return g.Services.Tickets.DecideTicket(c.Context(), cmd)
+}
+
+// checkOutcome makes the checks of a decision for which the tickets service lacks the data.
+func (g *Handlers) checkOutcome(c *edge.Call, t *domain.Ticket, by domain.Principal, outcome string) error {
+	err := c.CheckAppealRank(by.Roles, t)
+	if err != nil || outcome != domain.OutcomeApprove || t.Subject.IsZero() || !t.HandledBy(by) {
+		return err
+	}
+	if t.Outside != nil {
+		return c.CheckApprovable(t.Space, t.Outside.Images)
+	} else if !t.Item.Judged() { // external content that was erased
+		return nil
+	}
+	_, content, err := g.item(c, t.Item, t.Subject)
+	switch {
+	case err == nil && content.Rev == t.Rev:
+		return c.CheckApprovable(t.Space, content.Images)
+	case domain.KindOf(err) == domain.NotFound:
+		return nil
+	}
+	return err
 }
 
 // DecideTicket needs no If-Match: deciding a ticket twice is a conflict anyway.

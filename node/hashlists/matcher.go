@@ -148,6 +148,21 @@ func (s *Service) MatchImages(ctx context.Context, space string, images []domain
 	})
 }
 
+// MatchRestrictedNow implements [domain.ImageMatcher].
+func (s *Service) MatchRestrictedNow(space string, images []domain.Image) (applies bool) {
+	lists, known := s.control.LocalHashLists(space)
+	for i := range lists {
+		if l := &lists[i]; l.Restricted {
+			applies = true
+			if c := s.copyOf(l); c.mu.TryRLock() {
+				c.match(l, images)
+				c.mu.RUnlock()
+			}
+		}
+	}
+	return applies || !known
+}
+
 func (c *listCopy) match(l *domain.HashList, images []domain.Image) {
 	for i := range images {
 		if m, found := c.list.Match(&images[i]); found {
