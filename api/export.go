@@ -57,6 +57,8 @@ type Record struct {
 	ImageUploads bool                  `json:"imageUploads,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
+	ForbidKeyTrials bool `json:"forbidKeyTrials,omitzero"`
+
 	Handle   string `json:"handle,omitempty"`
 	Bio      string `json:"bio,omitempty"`
 	Email    string `json:"email,omitempty"`

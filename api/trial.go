@@ -12,12 +12,13 @@ const (
 	TrialIncumbentStricter = "incumbent_stricter"
 )
 
-// A TrialReport compares a space's rules with the caller's current filter, the incumbent, in the current or last trial.
+// A TrialReport compares a space's rules with the caller's current filter, the incumbent, in one trial.
 // A filter stops an item by holding or rejecting it.
 type TrialReport struct {
+	ID        int64     `json:"id,omitzero"` // zero if the space has had no trial
 	Active    bool      `json:"active"`
 	StartedAt time.Time `json:"startedAt,omitzero"` // zero if the space has had no trial
-	EndedAt   time.Time `json:"endedAt,omitzero"`
+	EndedAt   time.Time `json:"endedAt,omitzero"`   // known only for the last trial
 
 	Items         int `json:"items"`         // revisions that were compared
 	Disagreements int `json:"disagreements"` // of those, the ones that only one filter stopped
@@ -27,7 +28,8 @@ type TrialReport struct {
 	Skipped       int `json:"skipped"`    // samples for which the backlog had no room
 
 	Conclusion string `json:"conclusion"`
-	// ItemsNeeded and ReviewsNeeded are what a conclusion still needs. Only reviews of disagreements count.
+	// ItemsNeeded and ReviewsNeeded are what a conclusion still needs. ReviewsNeeded is an upper bound for reviews in
+	// the offered order.
 	ItemsNeeded   int `json:"itemsNeeded"`
 	ReviewsNeeded int `json:"reviewsNeeded"`
 
@@ -38,6 +40,15 @@ type TrialReport struct {
 
 	// Groups are the items that the rules alone, the incumbent alone, both or neither stopped, in this order.
 	Groups []TrialGroup `json:"groups"`
+	// Earlier lists up to 20 trials before this one, the latest first. It omits those that compared no item.
+	Earlier []EarlierTrial `json:"earlier,omitempty"`
+}
+
+// An EarlierTrial names the report of a trial.
+type EarlierTrial struct {
+	ID        int64     `json:"id"`
+	StartedAt time.Time `json:"startedAt"`
+	Items     int       `json:"items"`
 }
 
 // A TrialGroup is the items that the same filters stopped.

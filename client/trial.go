@@ -2,6 +2,8 @@ package client
 
 import (
 	"context"
+	"net/url"
+	"strconv"
 
 	"ticketing/api"
 )
@@ -12,5 +14,11 @@ type TrialReport = api.TrialReport
 // Trial returns the report of a space's current or last trial. [Client.ChangeSpace] starts and ends a trial.
 func (c *Client) Trial(ctx context.Context, space string) (r TrialReport, err error) {
 	_, err = c.get(ctx, spacePath(space)+"/trial", nil, &r)
+	return r, err
+}
+
+// EarlierTrial returns the report of one of the trials in [TrialReport].Earlier.
+func (c *Client) EarlierTrial(ctx context.Context, space string, id int64) (r TrialReport, err error) {
+	_, err = c.get(ctx, spacePath(space)+"/trial", url.Values{"id": {strconv.FormatInt(id, 10)}}, &r)
 	return r, err
 }

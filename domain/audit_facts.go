@@ -215,7 +215,7 @@ func (c *ChangeSpace) auditFacts(ID) auditFacts {
 		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
 		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
 		"imageUploads", auditChange(c.To.ImageUploads),
-		"trial", auditChange(c.To.Trial)}}
+		"trial", auditChange(c.To.Trial), "forbidKeyTrials", auditChange(c.To.ForbidKeyTrials)}}
 }
 
 func (c *ChangeSite) auditFacts(ID) auditFacts {

@@ -24,6 +24,9 @@ func (p Purpose) check(f *Fields) {
 
 // Format returns the cluster format that storing the space needs.
 func (s *Space) Format() int {
+	if s.ForbidKeyTrials {
+		return Format8
+	}
 	if s.Purpose != "" || s.StaffThreads || s.Trial || s.ImageUploads {
 		return Format7
 	}

@@ -13,7 +13,8 @@ import (
 const (
 	// QualityFullRate is the rate that samples every decision. Rates are in parts per million.
 	QualityFullRate = 1_000_000
-	// MaxQualityBacklog limits a space's open samples. Each moderation shard has an equal part of it.
+	// MaxQualityBacklog limits a space's open samples, and from [Format8] on those of each group of a trial
+	// separately. Each moderation shard has an equal part of it.
 	MaxQualityBacklog = 1_000
 	// QualityOpenDays is how long a sample waits for a review.
 	QualityOpenDays = 14
@@ -164,7 +165,8 @@ type QualityCounts struct {
 // QualityService stores samples and their reviews. It requires [Format6]. A sample is NotFound for the content's
 // author, for the moderators who decided or edited it, and once someone else has reviewed it.
 type QualityService interface {
-	// QualitySamples lists open samples in a pseudorandom order that differs between reviewers.
+	// QualitySamples lists open samples in a pseudorandom order that differs between reviewers. Those that a trial
+	// needs for its conclusion come first.
 	QualitySamples(ctx context.Context, q QualityQuery, p Page) (QualityPage, error)
 	// QualitySample returns an open sample, or one that the reviewer has reviewed.
 	QualitySample(ctx context.Context, q QualityQuery, id ID) (QualitySample, error)

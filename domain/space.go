@@ -49,6 +49,8 @@ type Space struct {
 	Trial          bool      `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
 	TrialStartedAt time.Time `cbor:"211,keyasint,omitzero" json:"-"`
 	TrialEndedAt   time.Time `cbor:"212,keyasint,omitzero" json:"-"`
+	// ForbidKeyTrials keeps API keys from starting a trial. It needs [Format8].
+	ForbidKeyTrials bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
 	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
 	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
@@ -113,6 +115,8 @@ type SpaceChange struct {
 	StaffThreads  *bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	Trial         *bool    `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
 	ImageUploads  *bool    `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
+	// An API key cannot change ForbidKeyTrials.
+	ForbidKeyTrials *bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
@@ -128,6 +132,8 @@ type ChangeSpace struct {
 
 	Branding *BrandingChange `cbor:"25,keyasint,omitempty"`
 	Embed    *EmbedSettings  `cbor:"28,keyasint,omitempty"`
+	// ByKey reports that By is an API key. It is set from [Format8] on.
+	ByKey bool `cbor:"213,keyasint,omitempty"`
 }
 
 // Apply returns what the space becomes, or why it may not: Forbidden or Invalid.
@@ -138,7 +144,12 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 		return s, Errorf(Forbidden, "Only an operator of this space can change it.")
 	case (to.TextsPerMinute != nil || to.FuelPerSecond != nil || to.Without != nil) && !c.By.Operates(FirstSpace):
 		return s, Errorf(Forbidden, "Only a server operator can change limits or disable server-wide rules.")
+	case c.ByKey && to.ForbidKeyTrials != nil:
+		return s, CodePersonNeeded.Errorf("An API key cannot change whether API keys can start a trial.")
+	case c.ByKey && s.ForbidKeyTrials && !s.Trial && to.Trial != nil && *to.Trial:
+		return s, CodePersonNeeded.Errorf("This space does not let API keys start a trial. Ask an operator to start it.")
 	}
+	replace(&s.ForbidKeyTrials, to.ForbidKeyTrials)
 	replace(&s.Name, to.Name)
 	replace(&s.Link, to.Link)
 	c.Branding.apply(&s.Branding)

@@ -8,6 +8,9 @@ import (
 // TrialAgreementRate is the share of a trial's agreements that get a blind review, in parts per million.
 const TrialAgreementRate = 50_000
 
+// TrialReviews is the number of reviews of each kind of disagreement after which a trial concludes at the latest.
+const TrialReviews = 20
+
 // A TrialEntry enters external content into a trial, in which the rules run beside the caller's current filter, the
 // incumbent, and enforce nothing. Trials need [Format7].
 type TrialEntry struct {
@@ -73,6 +76,24 @@ func (s *Space) SetTrial(on bool, at time.Time) {
 	s.Trial = on
 }
 
+// EvTrialStarted is the type of [TrialStarted].
+const EvTrialStarted EventType = 109
+
+// TrialStarted says that an API key has started a trial. It needs [Format8].
+type TrialStarted struct {
+	Space string `cbor:"1,keyasint"`
+	Key   string `cbor:"2,keyasint"` // its name
+}
+
+// Header routes the event to slot 0, where tickets about rules are stored.
+func (TrialStarted) Header() (EventType, ID, ID, uint32) { return EvTrialStarted, ID{}, ID{}, 0 }
+
+// TrialTicketRule is the Rule of the ticket about a [TrialStarted]. It stands for all rules of the space.
+func TrialTicketRule(space string) string { return SpaceRuleName(space, "*") }
+
+// AboutTrial reports whether the ticket tells a space's operators that an API key has started a trial.
+func (t Ticket) AboutTrial() bool { return t.Kind == TicketRule && t.Rule == TrialTicketRule(t.Space) }
+
 // A TrialTally counts one group of a trial.
 type TrialTally struct {
 	Items      int `cbor:"1,keyasint,omitempty"`
@@ -112,6 +133,8 @@ type TrialResults struct {
 	Open   int         `cbor:"2,keyasint,omitempty"` // samples that wait for a review
 	// Examples has at most [MaxTrialExamples] for each group and outcome of the review.
 	Examples []TrialExample `cbor:"3,keyasint,omitempty"`
+	// Earlier has the number of compared items of each earlier trial that had any, by [Space.TrialID].
+	Earlier map[int64]int `cbor:"4,keyasint,omitempty"`
 }
 
 // MaxTrialExamples limits each kind of example in [TrialResults].
@@ -119,6 +142,7 @@ const MaxTrialExamples = 5
 
 // TrialService reads the results of trials. Their samples are reviewed through [QualityService].
 type TrialService interface {
-	// TrialResults returns the results of a space's current or last trial.
+	// TrialResults returns the results of the trial that began at the space's TrialStartedAt. From [Format8] on, they
+	// outlast later trials.
 	TrialResults(ctx context.Context, space *Space, now time.Time) (TrialResults, error)
 }

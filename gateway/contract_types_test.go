@@ -127,7 +127,7 @@ var describedTypes = map[string]any{
 	"ExternalTicket.messages": api.ExternalMessage{}, "ExternalAuthor": api.ExternalAuthor{},
 	"ExternalDecision": api.ExternalDecision{}, "Incumbent": api.Incumbent{}, "Decision.trial": domain.TrialActions{},
 	"TrialReport": api.TrialReport{}, "TrialGroup": api.TrialGroup{}, "TrialEstimate": api.TrialEstimate{},
-	"TrialExample":   api.TrialExample{},
+	"TrialExample": api.TrialExample{}, "EarlierTrial": api.EarlierTrial{},
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
 

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	goclient "ticketing/client"
@@ -57,6 +58,10 @@ func (p *goProgram) useExternalContent(space string) {
 	p.ok(err)
 	_, err = p.DecideExternal(p.ctx, space, goclient.ExternalDecision{ID: "1", Decision: "reject"})
 	p.ok(err)
+	_, err = p.EarlierTrial(p.ctx, space, 1)
+	if e, ok := errors.AsType[*goclient.Error](err); !ok || e.Status != 404 {
+		p.t.Errorf("an unknown trial: %v", err)
+	}
 	_, err = p.Trial(p.ctx, space)
 	p.ok(err)
 	p.ok(p.DeleteExternalItem(p.ctx, space, kim.ID, "1"))

@@ -108,6 +108,7 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 
 func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space, error) {
 	space, err := s.space(&tx.View, &bySlug{c.Slug})
+	wasInTrial := space.Trial
 	if err == nil {
 		space, err = c.Apply(space)
 	}
@@ -128,6 +129,9 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 	}
 	if err := storeLogo(tx, space.Slug, c.Branding); err != nil {
 		return space, err
+	}
+	if c.ByKey && space.Trial && !wasInTrial {
+		tx.Emit(&domain.TrialStarted{Space: space.Slug, Key: c.By.Name})
 	}
 	putSpace(tx, &space)
 	return space, nil

@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -71,28 +70,6 @@ func (x *storedSample) load(v *shard.View) domain.QualitySample {
 	return out
 }
 
-// reviewOrder shuffles samples for one reviewer. The order thus says nothing about the decisions, and two reviewers
-// rarely work on the same sample.
-func reviewOrder(reviewer, a, b domain.ID) int {
-	return cmp.Or(cmp.Compare(domain.Hash64(reviewer[:], a[:]), domain.Hash64(reviewer[:], b[:])),
-		slices.Compare(a[:], b[:]))
-}
-
-func (s *service) openSamples(v *shard.View, q *qualityQuery) (p domain.QualityPage, err error) {
-	ids, reviewer := s.backlog(v, q.Query.Space, q.Slot), q.Query.Reviewer
-	slices.SortFunc(ids, func(a, b domain.ID) int { return reviewOrder(reviewer, a, b) })
-	for _, id := range ids {
-		x, ok := sampleFor(v, &q.Query, id)
-		if !ok {
-			continue
-		}
-		if p.Open++; len(p.Samples) < q.Limit && (q.ID.IsZero() || reviewOrder(reviewer, id, q.ID) > 0) {
-			p.Samples = append(p.Samples, x.load(v))
-		}
-	}
-	return p, nil
-}
-
 func oneSample(v *shard.View, q *qualityQuery) (domain.QualitySample, error) {
 	x, ok := sampleFor(v, &q.Query, q.ID)
 	if !ok {
@@ -150,34 +127,11 @@ func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.Quality
 			return true
 		})
 	}
-	c.Full = s.backlogFull(s.backlog(v, q.Query.Space, q.Slot))
+	c.Full = s.backlogFull(s.backlog(v, q.Query.Space, q.Slot, nil))
 	return c, nil
 }
 
 var _ domain.QualityService = Client{}
-
-// QualitySamples implements domain.QualityService.
-func (c Client) QualitySamples(ctx context.Context, q domain.QualityQuery,
-	p domain.Page) (out domain.QualityPage, err error) {
-	const op = "moderation.QualitySamples"
-	var after domain.ID
-	if err := after.UnmarshalText([]byte(p.After)); err != nil {
-		return out, domain.Wrap(op, err)
-	}
-	for i := range c.sys.Shards(Name) {
-		query := &qualityQuery{Query: q, Slot: c.first(i), ID: after, Limit: p.Limit + 1}
-		part, err := aside[domain.QualityPage](ctx, c, query.Slot, opQualitySamples, query)
-		if err != nil {
-			return out, domain.Wrap(op, err)
-		}
-		out.Samples, out.Open = append(out.Samples, part.Samples...), out.Open+part.Open
-	}
-	slices.SortFunc(out.Samples, func(a, b domain.QualitySample) int { return reviewOrder(q.Reviewer, a.ID, b.ID) })
-	if len(out.Samples) > p.Limit {
-		out.Samples, out.Next = out.Samples[:p.Limit], out.Samples[p.Limit-1].ID.String()
-	}
-	return out, nil
-}
 
 // QualitySample implements domain.QualityService.
 func (c Client) QualitySample(ctx context.Context, q domain.QualityQuery, id domain.ID) (domain.QualitySample, error) {

@@ -19,7 +19,7 @@ const (
 	tableQuality = 'Z'
 
 	rowQualitySample  = 's' // bucket, slug, 0, sample id → storedSample
-	rowQualityBacklog = 'b' // bucket, slug, 0 → the IDs of the open samples
+	rowQualityBacklog = 'b' // bucket, slug, 0, see backlogOf → the IDs of open samples
 )
 
 type storedSample struct {
@@ -154,8 +154,8 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) bool {
 	x.Space, x.Author, x.Subject, x.Rev, x.At = d.Space, d.Author, d.Subject, d.Rev, tx.Now()
 	id := x.id()
-	key := sampleKey(x.Space, id)
-	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot())) || tx.Has(key) {
+	key, backlog := sampleKey(x.Space, id), backlogOf(tx, x)
+	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot(), backlog)) || tx.Has(key) {
 		return false
 	}
 	if d.ByPerson() || d.Rev != 1 {
@@ -166,7 +166,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 		})
 	}
 	var open []domain.ID
-	backlogKey := qualityKey(rowQualityBacklog, id.Slot(), x.Space)
+	backlogKey := append(qualityKey(rowQualityBacklog, id.Slot(), x.Space), backlog...)
 	tx.Get(backlogKey, &open)
 	tx.Put(backlogKey, append(open, id))
 	tx.Put(key, x)
@@ -182,14 +182,34 @@ func (s *service) buckets(slot domain.Slot) (all []domain.Slot) {
 	return all
 }
 
-// backlog returns a space's open samples in the shard that has a slot. Some may have expired since the last cleanup.
-func (s *service) backlog(v *shard.View, space string, slot domain.Slot) (all []domain.ID) {
+// backlogOf names the backlog for a new sample. From Format8 on, each group of each trial has its own, so that neither
+// a larger group nor a later trial crowds out its samples. All other samples share the backlog nil.
+func backlogOf(tx *shard.Tx, x *storedSample) []byte {
+	if x.Trial == 0 || tx.Format() < domain.Format8 {
+		return nil
+	}
+	return append(binary.BigEndian.AppendUint64(nil, uint64(x.Trial)), byte(x.Actions.Group()))
+}
+
+// backlog returns the samples of one of a space's backlogs in the shard that has a slot. Some may have expired since
+// the last cleanup.
+func (s *service) backlog(v *shard.View, space string, slot domain.Slot, name []byte) (all []domain.ID) {
 	for _, bucket := range s.buckets(slot) {
 		var open []domain.ID
-		v.Get(qualityKey(rowQualityBacklog, bucket, space), &open)
+		v.Get(append(qualityKey(rowQualityBacklog, bucket, space), name...), &open)
 		all = append(all, open...)
 	}
 	return all
+}
+
+// scanBacklogs visits a bucket's part of each of a space's backlogs.
+func scanBacklogs(v *shard.View, space string, bucket domain.Slot, visit func(key shard.Key, open []domain.ID)) {
+	v.Scan(qualityKey(rowQualityBacklog, bucket, space), func(key shard.Key, decode func(any)) bool {
+		var open []domain.ID
+		decode(&open)
+		visit(key, open)
+		return true
+	})
 }
 
 func (s *service) backlogFull(open []domain.ID) bool {
@@ -197,15 +217,17 @@ func (s *service) backlogFull(open []domain.ID) bool {
 }
 
 func leaveBacklog(tx *shard.Tx, space string, id domain.ID) {
-	var open []domain.ID
-	key := qualityKey(rowQualityBacklog, id.Slot(), space)
-	tx.Get(key, &open)
-	switch i := slices.Index(open, id); {
-	case i < 0:
-	case len(open) == 1:
+	var key shard.Key
+	var rest []domain.ID
+	scanBacklogs(&tx.View, space, id.Slot(), func(k shard.Key, open []domain.ID) {
+		if i := slices.Index(open, id); i >= 0 {
+			key, rest = slices.Clone(k), slices.Delete(open, i, i+1)
+		}
+	})
+	if len(rest) > 0 {
+		tx.Put(key, rest)
+	} else if key != nil {
 		tx.Delete(key)
-	default:
-		tx.Put(key, slices.Delete(open, i, i+1))
 	}
 }
 

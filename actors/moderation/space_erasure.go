@@ -38,7 +38,7 @@ func inSpace(slug string, k shard.Key, decode func(any)) bool {
 	case tableKept, tableItemIndex:
 		return bytes.HasPrefix(rest, []byte(slug+"\x00"))
 	case tableQuality:
-		return rest[0] == rowTrial && string(rest[1:]) == slug+"\x00"
+		return rest[0] == rowTrial && bytes.HasPrefix(rest[1:], []byte(slug+"\x00"))
 	case tableSpace, tableSpaceRules:
 		return string(rest) == slug
 	case tableSanction:

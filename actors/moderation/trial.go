@@ -3,6 +3,7 @@ package moderation
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"slices"
 	"time"
 
@@ -23,20 +24,28 @@ const (
 )
 
 const (
-	rowTrial          = 't' // in tableQuality: bucket, slug, 0 → storedTrial
+	rowTrial          = 't' // in tableQuality: bucket, slug, 0, and from Format8 on the trial (8) → storedTrial
 	trialExcerptBytes = 300
 )
 
-// storedTrial is one bucket's part of a space's latest trial.
+// storedTrial is one bucket's part of a trial. A trial that ran during the upgrade to Format8 has two.
 type storedTrial struct {
 	Trial  int64              `cbor:"1,keyasint"`
 	Counts domain.TrialCounts `cbor:"2,keyasint"`
 }
 
-// countTrial changes the counts of a trial, unless a later one has replaced them.
+func trialKey(tx *shard.Tx, space string, author domain.ID, trial int64) shard.Key {
+	key := qualityKey(rowTrial, bucketOf(author), space)
+	if tx.Format() < domain.Format8 {
+		return key
+	}
+	return binary.BigEndian.AppendUint64(key, uint64(trial))
+}
+
+// countTrial changes the counts of a trial. Before Format8, a later trial replaces them.
 func countTrial(tx *shard.Tx, space string, author domain.ID, trial int64, change func(*domain.TrialCounts)) {
 	var t storedTrial
-	key := qualityKey(rowTrial, bucketOf(author), space)
+	key := trialKey(tx, space, author, trial)
 	if tx.Get(key, &t); t.Trial > trial {
 		return
 	} else if t.Trial < trial {
@@ -44,6 +53,18 @@ func countTrial(tx *shard.Tx, space string, author domain.ID, trial int64, chang
 	}
 	change(&t.Counts)
 	tx.Put(key, &t)
+}
+
+// scanTrials visits the parts of a space's trials in the shard that has a slot.
+func (s *service) scanTrials(v *shard.View, space string, slot domain.Slot, visit func(*storedTrial)) {
+	for _, bucket := range s.buckets(slot) {
+		v.Scan(qualityKey(rowTrial, bucket, space), func(_ shard.Key, decode func(any)) bool {
+			var t storedTrial
+			decode(&t)
+			visit(&t)
+			return true
+		})
+	}
 }
 
 // tryText evaluates a new revision in a trial, and stores it if the command says so.
@@ -61,7 +82,7 @@ func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c
 	d.Trial = domain.TrialActions{Rules: d.Verdict().Action, Incumbent: c.Trial.Action()}
 	d.Status, d.Review = d.Trial.Incumbent.Status(), false
 	d.ClearReason()
-	key := qualityKey(rowTrial, bucketOf(d.Author), d.Space) // by which the rule statistics see the commit
+	key := trialKey(tx, d.Space, d.Author, c.Trial.Trial) // by which the rule statistics see the commit
 	if c.Keep {
 		key = decisionKey(d.Author, d.Subject, d.Rev, 0)
 		tx.Put(key, d)
@@ -85,22 +106,24 @@ func (s *service) compare(tx *shard.Tx, d *domain.Decision, x *storedSample, cou
 	// The hash needs no secret key: an author gains nothing by avoiding a sample that has no effect on the content.
 	selected := group.Disagreement() || new(domain.QualitySampling).Selects(d.ID, domain.TrialAgreementRate)
 	if selected && !s.addSample(tx, d, x) {
-		if counts.Skipped++; s.makeRoom(tx, d.Space, x.id()) {
+		if counts.Skipped++; s.makeRoom(tx, x) {
 			s.addSample(tx, d, x)
 		}
 	}
 }
 
-// makeRoom deletes the open trial sample with the highest hash in its ID, if that is higher than the new sample's. A full
-// backlog thus holds a random sample of the whole trial, and not just its beginning.
-func (s *service) makeRoom(tx *shard.Tx, space string, id domain.ID) bool {
-	byHash := func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
-	higher := slices.DeleteFunc(s.backlog(&tx.View, space, id.Slot()),
+// makeRoom deletes the open sample of the same trial and group with the highest hash in its ID, if that is higher than
+// the new sample's. A full backlog thus holds a random sample of the whole trial, and not just its beginning.
+func (s *service) makeRoom(tx *shard.Tx, x *storedSample) bool {
+	id, byHash := x.id(), func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
+	higher := slices.DeleteFunc(s.backlog(&tx.View, x.Space, id.Slot(), backlogOf(tx, x)),
 		func(open domain.ID) bool { return byHash(open, id) <= 0 })
 	slices.SortFunc(higher, byHash)
 	for _, open := range slices.Backward(higher) {
-		if x := new(storedSample); tx.Get(sampleKey(space, open), x) && x.Trial != 0 {
-			deleteSample(tx, space, open)
+		other := new(storedSample)
+		if tx.Get(sampleKey(x.Space, open), other) && other.Trial == x.Trial &&
+			other.Actions.Group() == x.Actions.Group() {
+			deleteSample(tx, x.Space, open)
 			return true
 		}
 	}
@@ -138,12 +161,18 @@ type trialQuery struct {
 }
 
 func (s *service) trialResults(v *shard.View, q *trialQuery) (r domain.TrialResults, err error) {
-	for _, bucket := range s.buckets(q.Slot) {
-		var t storedTrial
-		if !v.Get(qualityKey(rowTrial, bucket, q.Space), &t) || t.Trial != q.Trial {
-			continue
+	r.Earlier = map[int64]int{}
+	s.scanTrials(v, q.Space, q.Slot, func(t *storedTrial) {
+		if t.Trial == q.Trial {
+			r.Counts.Add(&t.Counts)
 		}
-		r.Counts.Add(&t.Counts)
+		for _, group := range t.Counts.Groups {
+			if t.Trial < q.Trial && group.Items > 0 {
+				r.Earlier[t.Trial] += group.Items
+			}
+		}
+	})
+	for _, bucket := range s.buckets(q.Slot) {
 		v.Scan(qualityKey(rowQualitySample, bucket, q.Space), func(_ shard.Key, decode func(any)) bool {
 			var x storedSample
 			switch decode(&x); {
@@ -182,6 +211,7 @@ var _ domain.TrialService = Client{}
 // TrialResults implements domain.TrialService.
 func (c Client) TrialResults(ctx context.Context, space *domain.Space,
 	now time.Time) (all domain.TrialResults, err error) {
+	all.Earlier = map[int64]int{}
 	for i := range c.sys.Shards(Name) {
 		q := &trialQuery{Slot: c.first(i), Space: space.Slug, Trial: space.TrialID(), At: now}
 		part, err := aside[domain.TrialResults](ctx, c, q.Slot, opTrialResults, q)
@@ -190,6 +220,9 @@ func (c Client) TrialResults(ctx context.Context, space *domain.Space,
 		}
 		all.Counts.Add(&part.Counts)
 		all.Open += part.Open
+		for trial, items := range part.Earlier {
+			all.Earlier[trial] += items
+		}
 		for _, e := range part.Examples {
 			if wantsExample(all.Examples, &e) {
 				all.Examples = append(all.Examples, e)

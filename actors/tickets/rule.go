@@ -43,6 +43,16 @@ func (s *service) ruleSurged(tx *shard.Tx, ev *domain.Event, e *domain.RuleSurge
 	return nil
 }
 
+// trialStarted opens a ticket that only an operator can close. It stays open when the trial ends, so that a key cannot
+// hide a short trial.
+func trialStarted(tx *shard.Tx, ev *domain.Event, e *domain.TrialStarted) error {
+	const format = "The API key “%s” started a trial in the space %s. During a trial, the rules and sanctions are " +
+		"not enforced on external content."
+	reportRule(tx, ev, &domain.Ticket{Rule: domain.TrialTicketRule(e.Space), Text: fmt.Sprintf(format, e.Key, e.Space),
+		Space: e.Space, Automatic: true}, "trial")
+	return nil
+}
+
 // reportRule opens t, or adds its text to the open ticket about the same rule.
 func reportRule(tx *shard.Tx, ev *domain.Event, t *domain.Ticket, cause string) {
 	if open, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(t.Rule)); ok {

@@ -69,6 +69,7 @@ func New(raids *raid.Detector) shard.Spec {
 			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvPluginChanged: shard.On(s.pluginChanged),
+				domain.EvTrialStarted:  shard.On(trialStarted),
 			},
 		}},
 		Export: export,

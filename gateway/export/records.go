@@ -18,7 +18,7 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
 		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
 		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
-		r.ImageUploads = space.ImageUploads
+		r.ImageUploads, r.ForbidKeyTrials = space.ImageUploads, space.ForbidKeyTrials
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed

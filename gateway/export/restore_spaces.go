@@ -40,6 +40,7 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
 			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads,
 			ImageUploads: rec.ImageUploads && r.format7}
+		space.ForbidKeyTrials = rec.ForbidKeyTrials && r.g.Knows(domain.Format8)
 		space.SetTrial(rec.Trial, r.at) // otherwise the move would start to enforce the rules
 		space, err = services.Spaces.CreateSpace(r.ctx, domain.CreateSpace{Meta: r.meta(r.at), By: r.by, Space: space})
 	}

@@ -35,7 +35,7 @@ func toVersion1(r *api.Record) bool {
 	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
 	r.Tags, r.Bio, r.Text = "", "", textWithout(r.Images, r.Text)
 	if r.Type == api.RecordSpace {
-		r.ID, r.Purpose, r.StaffThreads, r.Trial = domain.ID{}, "", false, false
+		r.ID, r.Purpose, r.StaffThreads, r.Trial, r.ForbidKeyTrials = domain.ID{}, "", false, false, false
 	}
 	if r.Published != nil {
 		r.Published.EditedByModerator, r.Published.Tags = false, ""

@@ -9,6 +9,8 @@ func urgency(t *domain.Ticket) string {
 	case t.State != domain.TicketOpen:
 	case !t.EscalatedAt.IsZero():
 		return "A moderator escalated a ticket"
+	case t.AboutTrial():
+		return "An API key started a trial"
 	case t.Raid != nil:
 		return "A raid was detected"
 	case t.Rank().Priority != domain.PriorityUrgent:
@@ -30,9 +32,9 @@ func awaitsReview(t *domain.Ticket) bool {
 	return t.Kind == domain.TicketHeld && t.State == domain.TicketOpen && !t.Subject.Timeless()
 }
 
-// handles reports whether a ticket is for someone. Escalated tickets are for operators.
+// handles reports whether a ticket is for someone. Escalated tickets and those about a trial are for operators.
 func handles(who domain.Principal, t *domain.Ticket) bool {
-	if !t.EscalatedAt.IsZero() {
+	if !t.EscalatedAt.IsZero() || t.AboutTrial() {
 		return who.Operates(t.Space)
 	}
 	return t.HandledBy(who) && who.ID != t.Author

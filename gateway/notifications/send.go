@@ -196,7 +196,9 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 	case !reads || !handles(who, &t):
 		return nil, err
 	case n.Categories&domain.EmailTickets != 0 && urgency(&t) != "" && urgentVersion(&t) == n.Version:
-		e.headline = urgency(&t)
+		if e.headline = urgency(&t); t.AboutTrial() {
+			e.reason = t.Text
+		}
 	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(&t):
 		return nil, nil
 	default:

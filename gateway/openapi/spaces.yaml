@@ -265,6 +265,7 @@ components:
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
+        forbidKeyTrials: {type: boolean, description: 'Whether API keys are forbidden to start a trial. A key cannot change this.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}
@@ -460,6 +461,7 @@ components:
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
+        forbidKeyTrials: {type: boolean, description: 'Whether API keys are forbidden to start a trial. A key cannot change this.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
         fuelPerSecond: {type: integer, format: int64, minimum: 0, maximum: 10000000000, description: The total fuel per second that the space's own rules can use. 0 means the default budget.}
         without: {type: array, items: {type: string}, description: The server-wide rules that are disabled in this space.}

@@ -9,6 +9,10 @@ paths:
         a trial, update the space's `trial` field. A filter stops an item by holding or rejecting it.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
+        - name: id
+          in: query
+          description: The ID of an earlier trial, from `earlier`.
+          schema: {type: integer, format: int64, minimum: 1}
         - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
@@ -23,9 +27,10 @@ components:
       type: object
       required: [active, items, disagreements, reviewed, open, uncompared, skipped, conclusion, itemsNeeded, reviewsNeeded, groups]
       properties:
+        id: {type: integer, format: int64, description: Omitted if the space has had no trial.}
         active: {type: boolean, description: Whether the trial is running.}
         startedAt: {$ref: '#/components/schemas/Time', description: Omitted if the space has had no trial.}
-        endedAt: {$ref: '#/components/schemas/Time'}
+        endedAt: {$ref: '#/components/schemas/Time', description: Omitted for a running trial and for an earlier one.}
         items: {type: integer, minimum: 0, description: The number of revisions that were compared.}
         disagreements: {type: integer, minimum: 0, description: The number of those that only one filter stopped.}
         reviewed: {type: integer, minimum: 0, description: The number of blind reviews.}
@@ -37,12 +42,23 @@ components:
           enum: [too_little_data, no_clear_difference, rules_better, incumbent_better, rules_stricter, incumbent_stricter]
           description: A stricter filter catches more violations, but also stops more good items.
         itemsNeeded: {type: integer, minimum: 0, description: The number of further items that a conclusion needs.}
-        reviewsNeeded: {type: integer, minimum: 0, description: The number of further reviews of disagreements that a conclusion needs.}
+        reviewsNeeded: {type: integer, minimum: 0, description: 'The most reviews that a conclusion still needs, if they are made in the offered order.'}
         moreViolationsCaught: {$ref: '#/components/schemas/TrialEstimate', description: 'How many more violations the rules would have stopped than the incumbent. Negative for fewer. Omitted until each kind of disagreement has a review.'}
         moreGoodItemsStopped: {$ref: '#/components/schemas/TrialEstimate', description: The same for acceptable items.}
         groups:
           type: array
           items: {$ref: '#/components/schemas/TrialGroup'}
+        earlier:
+          type: array
+          description: 'Up to 20 trials before this one, the latest first. Trials that compared no item are left out.'
+          items: {$ref: '#/components/schemas/EarlierTrial'}
+    EarlierTrial:
+      type: object
+      required: [id, startedAt, items]
+      properties:
+        id: {type: integer, format: int64}
+        startedAt: {$ref: '#/components/schemas/Time'}
+        items: {type: integer, minimum: 1, description: The number of revisions that were compared.}
     TrialGroup:
       type: object
       description: The items that the same filters stopped. Its estimates are omitted if it has items and no review.

@@ -22,6 +22,7 @@ type settingsView struct {
 
 	CanAutoLock        bool // the cluster format has locks
 	CanRestrictThreads bool
+	CanForbidKeyTrials bool
 }
 
 // Without reports whether a rule of the server is switched off in the form.
@@ -39,6 +40,9 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	}
 	if s.ImageUploads {
 		form.Set("imageUploads", "on")
+	}
+	if !s.ForbidKeyTrials {
+		form.Set("keyTrials", "on")
 	}
 	if s.AutoLockDays == domain.NeverAutoLock {
 		form.Set("neverAutoLock", "1")
@@ -61,6 +65,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
 	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
+	v.CanForbidKeyTrials = g.Knows(domain.Format8)
 	for _, r := range set.Rules {
 		if !r.Idle() || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
@@ -90,6 +95,9 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 	}
 	if f.Values.Has("imageUploads") {
 		to.ImageUploads = new(f.Get("imageUploads") == "on")
+	}
+	if f.Values.Has("keyTrials") {
+		to.ForbidKeyTrials = new(f.Get("keyTrials") != "on")
 	}
 	if f.Get("neverAutoLock") != "" {
 		to.AutoLockDays = new(domain.NeverAutoLock)

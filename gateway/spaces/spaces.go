@@ -16,7 +16,8 @@ func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	out := make([]api.Space, len(all))
 	for i, s := range all {
 		if !roles[s.Slug].Moderates() && !c.Self().Viewer().Moderates {
-			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without, s.Trial = domain.ID{}, 0, 0, nil, false
+			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = domain.ID{}, 0, 0, nil
+			s.Trial, s.ForbidKeyTrials = false, false
 		}
 		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
 	}
@@ -124,7 +125,14 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if err := c.CheckImageSetting(cmd.To.ImageUploads, c.Space); err != nil {
 		return s, err
 	}
-	cmd.By = c.Who.Principal()
+	if cmd.To.ForbidKeyTrials != nil && !g.Knows(domain.Format8) {
+		return s, c.Needs(domain.Format8)
+	}
+	scopes, err := c.KeyScopes()
+	if err != nil {
+		return s, err
+	}
+	cmd.By, cmd.ByKey = c.Who.Principal(), scopes != 0 && g.Knows(domain.Format8)
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}

@@ -1,7 +1,10 @@
 package spaces
 
 import (
+	"cmp"
 	"net/http"
+	"strconv"
+	"time"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -9,12 +12,35 @@ import (
 	"ticketing/gateway/web"
 )
 
-// trial returns the report of the space's current or last trial.
+// selectTrial returns the space as it was after the trial in ?id=, or else as it is.
+func selectTrial(c *edge.Call) (*domain.Space, error) {
+	text, err := c.Query("id")
+	if text == "" {
+		return c.Space, err
+	}
+	switch id, err := strconv.ParseInt(text, 10, 64); {
+	case err != nil || id <= 0:
+		return nil, domain.InvalidField("id", "The ID of a trial must be a positive whole number.")
+	case id > c.Space.TrialID():
+		return nil, errNoTrial
+	case id < c.Space.TrialID():
+		return &domain.Space{Slug: c.Space.Slug, TrialStartedAt: time.UnixMilli(id)}, nil
+	}
+	return c.Space, nil
+}
+
+var errNoTrial = domain.Errorf(domain.NotFound, "Trial not found.")
+
+// trial returns the report of the selected trial.
 func (g *Handlers) trial(c *edge.Call) (api.TrialReport, error) {
 	var results domain.TrialResults
-	scopes, err := c.KeyScopes()
-	if err == nil && c.Space.TrialID() != 0 {
-		results, err = g.Services.Trials.TrialResults(c.Context(), c.Space, c.At)
+	scopes, keyErr := c.KeyScopes()
+	space, err := selectTrial(c)
+	if err = cmp.Or(keyErr, err); err == nil && space.TrialID() != 0 {
+		results, err = g.Services.Trials.TrialResults(c.Context(), space, c.At)
+	}
+	if err == nil && space != c.Space && results.Counts == (domain.TrialCounts{}) {
+		err = errNoTrial
 	}
 	if err != nil {
 		return api.TrialReport{}, domain.Wrap("spaces.trial", err)
@@ -23,11 +49,12 @@ func (g *Handlers) trial(c *edge.Call) (api.TrialReport, error) {
 		results.Examples = nil
 	}
 	r := trialReport(&results)
-	r.Active, r.StartedAt, r.EndedAt = c.Space.Trial, c.Space.TrialStartedAt.UTC(), c.Space.TrialEndedAt.UTC()
+	r.ID, r.Active = space.TrialID(), space.Trial
+	r.StartedAt, r.EndedAt = space.TrialStartedAt.UTC(), space.TrialEndedAt.UTC()
 	return r, nil
 }
 
-// GetTrial responds with the report of the space's current or last trial.
+// GetTrial responds with the report of the space's current or last trial, or of the one in ?id=.
 func (g *Handlers) GetTrial(c *edge.Call) error {
 	r, err := g.trial(c)
 	if err != nil {
@@ -41,6 +68,8 @@ type trialView struct {
 	Caught, Stopped trialDifference
 	Examples        []trialExampleList
 	Available       bool // the cluster has trials
+	KeepsReports    bool // a new trial does not replace this one's report
+	IsEarlier       bool
 }
 
 // A trialDifference is an estimate without its sign, so that the page can say "more" or "fewer".
@@ -96,7 +125,7 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.Faults) error {
 	}
 	v := trialView{TrialReport: r, Caught: differenceOf(&r, r.MoreViolationsCaught),
 		Stopped: differenceOf(&r, r.MoreGoodItemsStopped), Examples: exampleLists(r.Groups),
-		Available: g.Knows(domain.Format7)}
+		Available: g.Knows(domain.Format7), KeepsReports: g.Knows(domain.Format8), IsEarlier: r.ID != c.Space.TrialID()}
 	return g.Render(c, status, "trial.html", web.View{Title: "Trial", Faults: f, Assets: []string{"trial.css"}, Data: &v})
 }
 

@@ -1,17 +1,19 @@
 package spaces
 
 import (
+	"maps"
 	"math"
+	"slices"
+	"time"
 
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/internal/estimate"
 )
 
-// A conclusion needs minTrialItems, and minTrialReviews of each kind of disagreement, or all if there are fewer.
 const (
-	minTrialItems   = 100
-	minTrialReviews = 20
+	minTrialItems    = 100 // for a conclusion
+	maxEarlierTrials = 20  // in one report
 )
 
 var trialGroups = []struct {
@@ -37,7 +39,8 @@ func estimateGroup(t domain.TrialTally) (e groupEstimate) {
 func trialReport(results *domain.TrialResults) api.TrialReport {
 	counts := &results.Counts
 	r := api.TrialReport{Open: results.Open, Uncompared: counts.Uncompared, Skipped: counts.Skipped,
-		Conclusion: api.TrialTooLittleData}
+		Conclusion: api.TrialTooLittleData, Earlier: earlierTrials(results.Earlier)}
+	reviewed := 0 // disagreements
 	var estimates [len(counts.Groups)]groupEstimate
 	for _, g := range trialGroups {
 		t := counts.Groups[g.group]
@@ -49,8 +52,8 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 		}
 		r.Groups, r.Items, r.Reviewed = append(r.Groups, out), r.Items+t.Items, r.Reviewed+t.Reviewed
 		if g.group.Disagreement() {
-			r.Disagreements += t.Items
-			r.ReviewsNeeded += max(min(t.Items, minTrialReviews)-t.Reviewed, 0)
+			r.Disagreements, reviewed = r.Disagreements+t.Items, reviewed+t.Reviewed
+			r.ReviewsNeeded += max(min(t.Items, domain.TrialReviews)-t.Reviewed, 0)
 		}
 	}
 	r.ItemsNeeded = max(minTrialItems-r.Items, 0)
@@ -58,6 +61,9 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 	if ours, theirs := estimates[domain.StoppedByRules], estimates[domain.StoppedByIncumbent]; ours.known && theirs.known {
 		r.MoreViolationsCaught = wholeItems(ours.violations.Minus(theirs.violations))
 		r.MoreGoodItemsStopped = wholeItems(ours.good.Minus(theirs.good))
+		if reviewed >= domain.TrialReviews && isSettled(ours, theirs) { // fewer would give very rough differences
+			r.ReviewsNeeded = 0
+		}
 		if r.ItemsNeeded+r.ReviewsNeeded == 0 {
 			r.Conclusion = conclusion(ours, theirs)
 		}
@@ -79,6 +85,25 @@ func conclusion(ours, theirs groupEstimate) string {
 		return api.TrialIncumbentBetter
 	}
 	return api.TrialNoClearDifference
+}
+
+// isSettled reports whether the conclusion is the same at all bounds of the intervals, so that further reviews are
+// unlikely to change it.
+func isSettled(ours, theirs groupEstimate) bool {
+	bounds := func(e groupEstimate) [2]groupEstimate {
+		exactly := func(n float64) estimate.Interval { return estimate.Interval{Value: n, Low: n, High: n} }
+		return [2]groupEstimate{{violations: exactly(e.violations.Low), good: exactly(e.good.High)},
+			{violations: exactly(e.violations.High), good: exactly(e.good.Low)}}
+	}
+	want := conclusion(ours, theirs)
+	for _, a := range bounds(ours) {
+		for _, b := range bounds(theirs) {
+			if conclusion(a, b) != want {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 // better reports whether a filter is clearly ahead in one respect, and cannot be behind by as much in the other.
@@ -103,4 +128,12 @@ func trialExamples(all []domain.TrialExample, group domain.TrialGroup) (examples
 		}
 	}
 	return examples
+}
+
+func earlierTrials(items map[int64]int) (latest []api.EarlierTrial) {
+	ids := slices.Sorted(maps.Keys(items))
+	for _, id := range slices.Backward(ids[max(len(ids)-maxEarlierTrials, 0):]) {
+		latest = append(latest, api.EarlierTrial{ID: id, StartedAt: time.UnixMilli(id).UTC(), Items: items[id]})
+	}
+	return latest
 }

@@ -142,3 +142,45 @@ func TestTrialConclusions(t *testing.T) {
 		})
 	}
 }
+
+func TestTrialConcludesOnceTheIntervalsAllow(t *testing.T) {
+	for _, tc := range []struct {
+		rules, incumbent domain.TrialTally
+		want             string
+	}{
+		{domain.TrialTally{Items: 485, Reviewed: 38, Violations: 27}, domain.TrialTally{Items: 20, Reviewed: 2},
+			api.TrialRulesStricter},
+		{domain.TrialTally{Items: 12, Reviewed: 11}, domain.TrialTally{Items: 12, Reviewed: 11}, api.TrialNoClearDifference},
+		// The rules are clearly ahead, but may yet turn out to stop more good items.
+		{domain.TrialTally{Items: 485, Reviewed: 12, Violations: 12}, domain.TrialTally{Items: 20, Reviewed: 12},
+			api.TrialTooLittleData},
+	} {
+		groups := [...]domain.TrialTally{{Items: 1_000}, tc.rules, tc.incumbent, {}}
+		r := trialReport(&domain.TrialResults{Counts: domain.TrialCounts{Groups: groups}})
+		if r.Conclusion != tc.want || (r.ReviewsNeeded > 0) != (tc.want == api.TrialTooLittleData) {
+			t.Errorf("%v: %s, and %d reviews are needed", groups, r.Conclusion, r.ReviewsNeeded)
+		}
+	}
+}
+
+// Stopping at the first conclusion must not make one of two equally good filters look better.
+func TestEarlyConclusionsAreRarelyWrong(t *testing.T) {
+	t.Parallel()
+	const seed, runs, items = 1, 300, 200
+	r, wrong := rand.New(rand.NewPCG(seed, 0)), 0
+	for range runs {
+		var results domain.TrialResults
+		groups := results.Counts.Groups[domain.StoppedByRules : domain.StoppedByIncumbent+1]
+		groups[0].Items, groups[1].Items = items, items
+		for n := 0; trialReport(&results).Conclusion == api.TrialTooLittleData; n++ {
+			groups[n%2].Reviewed++
+			groups[n%2].Violations += r.IntN(2)
+		}
+		if trialReport(&results).Conclusion != api.TrialNoClearDifference {
+			wrong++
+		}
+	}
+	if t.Logf("%d of %d conclusions are wrong", wrong, runs); wrong > runs*6/100 {
+		t.Errorf("seed %d: too many", seed)
+	}
+}

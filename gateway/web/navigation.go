@@ -25,6 +25,7 @@ const (
 	pluginsPage  = "/plugins"
 	builderPage  = "/moderation/rules"
 	spacesPage   = "/admin/spaces"
+	trialPage    = "/spaces/{space}/trial"
 	personIcon   = "M8 7.5a2.75 2.75 0 1 0 0-5.5 2.75 2.75 0 0 0 0 5.5zM2.5 14c.4-2.7 2.5-4 5.5-4s5.1 1.3 5.5 4z"
 )
 
@@ -66,7 +67,7 @@ var adminSections = []navEntry{
 			{label: "Overturned", pages: []string{"/moderation/overturned"}},
 			{label: "Quality sampling", pages: []string{"/admin/quality"}},
 			{label: "Review budget", pages: []string{"/admin/tuning"}},
-			{label: "Trial", pages: []string{"/spaces/{space}/trial"}},
+			{label: "Trial", pages: []string{trialPage}},
 		}},
 	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",
 		tabs: []navEntry{
@@ -94,9 +95,10 @@ type navLink struct {
 // adminNav is the navigation of a page in the admin area.
 type adminNav struct {
 	Sections []navLink
-	Tabs     []navLink // of the current section
-	Space    spaceView // the selected space; its slug is empty if there is none
-	Switch   bool      // the viewer moderates more than the selected space
+	Tabs     []navLink   // of the current section
+	Space    spaceView   // the selected space; its slug is empty if there is none
+	Switch   bool        // the viewer moderates more than the selected space
+	Trials   []spaceView // the spaces whose trial the page announces
 	call     *edge.Call
 }
 
@@ -148,7 +150,24 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 			nav.Tabs = nav.links(section.tabs, current)
 		}
 	}
+	nav.Trials = trialsOn(c, current, nav.Space.Slug, moderated)
 	return nav
+}
+
+// trialsOn returns the spaces in a trial that a page announces: the selected space on all of its pages, and without a
+// selection every moderated space on the pages that suggest that rules are enforced.
+func trialsOn(c *edge.Call, page, selected string, moderated edge.Reach) (trials []spaceView) {
+	serverWide := []string{overviewPage, queuePage, pluginsPage, builderPage, spacesPage, "/site"}
+	if page == trialPage || selected == "" && !slices.Contains(serverWide, page) {
+		return nil
+	}
+	all, _ := c.Spaces() // no page fails because its navigation is incomplete
+	for i := range all {
+		if s := &all[i]; s.Trial && moderated.Has(s.Slug) && (selected == "" || selected == s.Slug) {
+			trials = append(trials, spaceView{Slug: s.Slug, Name: s.Name})
+		}
+	}
+	return trials
 }
 
 // links returns the entries that the viewer may open.

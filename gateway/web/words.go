@@ -306,6 +306,9 @@ func TicketTitle(t *domain.Ticket) string {
 		}
 		return "Appealed " + itemWord(t.Item)
 	case domain.TicketRule:
+		if t.AboutTrial() {
+			return "An API key started a trial"
+		}
 		if t.Automatic {
 			return "Rule " + t.Rule + " rejects more than usual"
 		}

@@ -190,3 +190,17 @@ func TestUrgentTicketsReachTheirStaff(t *testing.T) {
 	f.decide(f.post, "approve", "")
 	f.expect("bob: A moderator reviewed the post and decided to keep it. Thank you for your report.")
 }
+
+func TestOperatorsLearnThatAKeyStartedATrial(t *testing.T) {
+	t.Parallel()
+	f := newForum(t)
+	must(f.Operator.CreateSpace(f.ctx, "club", "Club"))
+	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: f.ann.email, Role: "operator"}))
+	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: f.bob.email, Role: "moderator"}))
+	key := must(f.Operator.CreateKey(f.ctx, client.NewKey{Name: "Robot", Space: "club", Scopes: []string{"judge"}}))
+	for _, on := range []bool{true, false} {
+		must(f.Client(key.Key, "").ChangeSpace(f.ctx, "club", domain.SpaceChange{Trial: &on}))
+	}
+	mails := f.expect("ann: An API key started a trial", "operator: An API key started a trial")
+	f.contains(mails[0].Text, "“Robot” started a trial in the space club")
+}

@@ -177,7 +177,7 @@ func TestTrialWithAFullBacklog(t *testing.T) {
 }
 
 // wordFilter stands for a site's current filter.
-var wordFilter = regexp.MustCompile(`(?i)subscribe|money|free|http`)
+var wordFilter = regexp.MustCompile(`(?i)subscribe|free|http`)
 
 func TestTrialOverTheSampleComments(t *testing.T) {
 	shortrun.Skip(t, "moderates all sample comments")
@@ -210,8 +210,19 @@ func TestTrialOverTheSampleComments(t *testing.T) {
 	}
 	s.equal("before any review", []any{g.trial().Items, g.trial().Conclusion}, []any{len(items), api.TrialTooLittleData})
 
-	g.reviewSamples(domain.MaxQualityBacklog, func(text string) bool { return labels[text] })
-	r := g.trial()
+	violation, r := func(text string) bool { return labels[text] }, g.trial()
+	asked := r.ReviewsNeeded
+	for ; r.Conclusion == api.TrialTooLittleData && r.Reviewed < asked; r = g.trial() {
+		g.reviewSamples(1, violation)
+	}
+	if r.Conclusion == api.TrialTooLittleData {
+		t.Fatalf("%d reviews are still needed after the %d that it asked for", r.ReviewsNeeded, asked)
+	}
+	t.Logf("%s after %d of %d reviews: %v, %v", r.Conclusion, r.Reviewed, asked, *r.MoreViolationsCaught,
+		*r.MoreGoodItemsStopped)
+
+	g.reviewSamples(domain.MaxQualityBacklog, violation)
+	r = g.trial()
 	t.Logf("%s: %d disagreements, %d reviews, %v, %v", r.Conclusion, r.Disagreements, r.Reviewed,
 		*r.MoreViolationsCaught, *r.MoreGoodItemsStopped)
 	s.equal("more violations caught", *r.MoreViolationsCaught,
