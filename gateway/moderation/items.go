@@ -64,7 +64,7 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 	t, d := &it.Text, it.Current()
 	decided := d.Verdict()
 	decided.Superseded = it.Superseded
-	v := g.verdict(&decided, &domain.JudgeText{Keep: t.HasContent(), Locale: it.Locale})
+	v := g.verdict(&decided, &domain.JudgeText{Keep: true, Text: *t, Locale: it.Locale})
 	out := api.ExternalItem{ID: t.Key, Revision: d.Rev, Author: api.Writer{ID: t.Writer, Name: t.Name}, Title: t.Title,
 		Text: t.Text, Language: it.Locale, Link: t.Link, Parent: api.Answered{ID: t.ParentKey, Text: t.ParentText},
 		Action: v.Action, Labels: v.Labels, Reason: v.Reason, Decision: d.ID, By: v.By, Appeal: v.Appeal,
