@@ -12,6 +12,8 @@ type RecordEdit struct {
 	Reason string    `json:"reason,omitempty"`
 	Title  string    `json:"title,omitempty"` // what the author had written
 	Text   string    `json:"text,omitempty"`
+
+	Tags domain.Tags `json:"tags,omitzero"`
 }
 
 // RecordMention says which user an @handle in a text stands for.

@@ -93,7 +93,8 @@ type Hit struct {
 
 // Notice says what happened to something of the user's.
 type Notice struct {
-	// Kind is held, rejected, approved, edited, reply, mention, thread, merged, moved, answered, decided or sanction.
+	// Kind is held, rejected, approved, edited, reply, mention, thread, merged, moved, answered, decided, sanction or
+	// profile.
 	Kind        string         `json:"kind"`
 	At          time.Time      `json:"at"`
 	Read        bool           `json:"read"`

@@ -81,6 +81,7 @@ const (
 	ActRoles     = "roles" // the text names them
 	ActNamed     = "named" // the text is the name before
 	ActPicture   = "picture-removed"
+	ActBio       = "bio-removed"
 	ActHandover  = "password-link"
 	ActSignedOut = "signed-out"
 )

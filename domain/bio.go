@@ -21,6 +21,7 @@ func CheckBio(bio string) error {
 }
 
 // SetBio changes the text on a user's profile. Unless By is that user, it must be a moderator, and Bio must be empty.
+// From [Format8] on, a bio that a moderator has removed is Invalid.
 type SetBio struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`

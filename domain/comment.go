@@ -23,7 +23,7 @@ func (c Comment) Public() (Comment, bool) {
 		return Comment{}, false
 	}
 	if c.ShownRev != c.Rev {
-		c.Text = c.ShownText
+		c.SetPublicFields(c.ShownFields())
 	}
 	c.publish()
 	c.ClearShown()
@@ -31,7 +31,7 @@ func (c Comment) Public() (Comment, bool) {
 }
 
 // ClearShown drops the text and images of an earlier published revision.
-func (c *Comment) ClearShown() { c.ShownText, c.ShownImages = "", nil }
+func (c *Comment) ClearShown() { c.SetShownFields(PublicFields{}) }
 
 // PostRef is what comments knows of a post.
 type PostRef struct {

@@ -18,13 +18,28 @@ func (s *Images) Has(upload ID) bool {
 
 // AltText returns the alt texts, each preceded by a blank line. The receiver may be nil.
 func (s *Images) AltText() string {
-	var b strings.Builder
+	if alts := s.altTexts(); len(alts) > 0 {
+		return "\n\n" + strings.Join(alts, "\n\n")
+	}
+	return ""
+}
+
+func (s *Images) altTexts() (all []string) {
 	for i := range s.All() {
 		if alt := s.List[i].Alt; alt != "" {
-			b.WriteString("\n\n" + alt)
+			all = append(all, alt)
 		}
 	}
-	return b.String()
+	return all
+}
+
+// withoutAltTexts returns a copy, because caches share the original.
+func (s *Images) withoutAltTexts() *Images {
+	list := slices.Clone(s.All())
+	for i := range list {
+		list[i].Alt = ""
+	}
+	return NewImages(list)
 }
 
 // CheckFormat returns an error if there are images and the cluster format cannot store them.

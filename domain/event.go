@@ -68,6 +68,8 @@ type (
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 		// SpaceChanged says that the post was moved, and that nothing else has changed. See [MovePost].
 		SpaceChanged bool `cbor:"200,keyasint,omitempty"`
+		// TagsChanged says that a moderator has changed the tags, and nothing else. See [EditPost].
+		TagsChanged bool `cbor:"230,keyasint,omitempty"`
 	}
 	// PostDeleted says that the post was withdrawn.
 	PostDeleted struct {

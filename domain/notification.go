@@ -29,10 +29,11 @@ const (
 	NoticeSpace                          // a space that they follow has a new post or comment
 	NoticeReview                         // content is held for review in a space that they follow and moderate
 	NoticeMoved                          // a moderator has moved a topic of theirs to another space
+	NoticeProfile                        // a moderator has removed a part of their profile
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space", "review", "moved"}
+	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -64,6 +65,9 @@ type Notice struct {
 
 	// SpaceName is the name of a moved topic's space, if the user can read it. The gateway fills it in.
 	SpaceName string
+	// User and Part are set for NoticeProfile. Part is "name", "bio" or "picture".
+	User ID
+	Part string
 }
 
 // NoticePage is a page of notices, newest first.

@@ -137,6 +137,8 @@ type Amendment struct {
 	Text   string `cbor:"4,keyasint,omitempty"`
 	// Images are those that the author had attached.
 	Images *Images `cbor:"250,keyasint,omitempty"`
+	// Tags are those that the post had, from [Format8] on.
+	Tags Tags `cbor:"200,keyasint,omitempty"`
 }
 
 // Matches reports whether whoever read a version of the item, which is what Moved was, has read its present text: decisions change none.
@@ -159,11 +161,11 @@ func (c *Content) Edit(at time.Time) {
 	c.StoredCode, c.Removed, c.Amendment = ReasonNone, false, nil
 }
 
-// Amend begins a new revision by a moderator. a has what the item says now; where that is another moderator's, the author's own words are kept. The
-// author is told when it is decided.
+// Amend begins a new revision by a moderator. a has the item's current fields; if another moderator wrote those, the
+// author's own are kept instead. The author is notified when the revision is decided.
 func (c *Content) Amend(a Amendment, at time.Time) {
 	if a.Images = c.Images; c.Amendment != nil {
-		a.Title, a.Text, a.Images = c.Amendment.Title, c.Amendment.Text, c.Amendment.Images
+		a.SetPublicFields(c.Amendment.PublicFields())
 	}
 	c.Edit(at)
 	c.Amendment, c.ReviewedAt = &a, at
@@ -171,9 +173,6 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 
 // publish leaves what everybody may know.
 func (c *Content) publish() {
-	if c.ShownRev != c.Rev {
-		c.Images, c.ShownImages = c.ShownImages, nil
-	}
 	if c.ShownRev == c.Rev {
 		c.ShownAmended = c.Amendment != nil
 	} else if c.ShownRev == 1 {
@@ -270,6 +269,8 @@ type Post struct {
 	// Relocated says that the post has been moved, so its comments may be stored with another space.
 	Relocated  bool       `cbor:"202,keyasint,omitempty"`
 	Relocation Relocation `cbor:"248,keyasint,omitzero"`
+	// Retagged says that a moderator has changed the tags of Rev in place, so rules add none to it. It needs [Format8].
+	Retagged bool `cbor:"203,keyasint,omitempty"`
 }
 
 // Public returns the post as everybody sees it, and whether they do.
@@ -278,7 +279,7 @@ func (p Post) Public() (Post, bool) {
 		return Post{}, false
 	}
 	if p.ShownRev != p.Rev {
-		p.Title, p.Body, p.Tags = p.ShownTitle, p.ShownBody, p.ShownTags
+		p.SetPublicFields(p.ShownFields())
 	}
 	p.publish()
 	p.ClearShown()
@@ -286,7 +287,7 @@ func (p Post) Public() (Post, bool) {
 }
 
 // ClearShown drops the texts and images of an earlier published revision.
-func (p *Post) ClearShown() { p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = "", "", "", nil }
+func (p *Post) ClearShown() { p.SetShownFields(PublicFields{}) }
 
 // CheckPost reports what is wrong with a post's texts, as Invalid.
 func CheckPost(title, body string) error { return CheckPostWithImages(title, body, nil) }
@@ -364,9 +365,10 @@ type Created struct {
 	Kept bool `cbor:"7,keyasint,omitempty"`
 }
 
-// EditPost replaces a post's texts by a new revision. IfMatch is the Content.Moved that was read: see [Content.Matches].
-// Texts that the post has already change nothing, whatever was read. If a moderator changes what somebody else wrote, everybody learns that, and the
-// author the Reason.
+// EditPost replaces a post's fields by a new revision. IfMatch is the Content.Moved that was read: see
+// [Content.Matches]. An edit that changes nothing succeeds, whatever was read. If a moderator edits somebody else's
+// post, it is marked as such, and the author gets the Reason. From [Format8] on, a moderator's change of only the tags
+// makes no revision, so the post keeps its status.
 type EditPost struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`

@@ -153,6 +153,22 @@ func (d *Decision) ReasonCode() ReasonCode {
 	return ReasonOther
 }
 
+// Message returns the rule's own message, with each word only once in a list of quoted words. Rules read a tag with
+// hyphens in two spellings, and quote both.
+func (o *RuleOutcome) Message() string {
+	start, end := strings.Index(o.Detail, `: "`), strings.LastIndex(o.Detail, `"`)
+	if start += len(`: "`); start < len(`: "`) || end < start {
+		return o.Detail
+	}
+	var quoted []string
+	for word := range strings.SplitSeq(o.Detail[start:end], `", "`) {
+		if !slices.Contains(quoted, word) {
+			quoted = append(quoted, word)
+		}
+	}
+	return o.Detail[:start] + strings.Join(quoted, `", "`) + o.Detail[end:]
+}
+
 // DetailCode returns the code of a rule's own message. A message that announces a review is not a finding, because it
 // would be wrong after the review. Plugins return no code, so they mark such a message with the words "moderator will".
 func (o *RuleOutcome) DetailCode() ReasonCode {

@@ -17,19 +17,40 @@ func TestParseTags(t *testing.T) {
 		{"a,b,c,d,e,f,g,h,a", "a b c d e f g h", OK},
 		{"a,b,c,d,e,f,g,h,i", "", Invalid},
 		{strings.Repeat("é", MaxTag+1), "", Invalid},
-		{"example.org", "", Invalid},
+		{"Node.js,.NET,v1.2,help.", "node.js .net v1.2 help", OK},
+		{"il·lusió,ශ්\u200dරී,コーヒー・紅茶,l’été,བོད་ཡིག", "il·lusió ශ්\u200dරී コーヒー・紅茶 l'été བོད་ཡིག", OK},
+		{"help,he\u200dlp,sci–fi", "help sci-fi", OK},
+		{"#red #dark blue,c# jobs", "red dark-blue c#-jobs", OK},
+		{"ΟΔΟΣ,οδος,Straße,STRASSE", "οδος straße", OK},
+		{"..a", "", Invalid},
+		{"a/b", "", Invalid},
 		{"<b>", "", Invalid},
 		{"a\x00b", "", Invalid},
 		{"\u3164", "", Invalid}, // an invisible letter
 	} {
 		got, err := ParseTags(strings.Split(tc.in, ",")...)
-		if got != tc.want || KindOf(err) != tc.kind || got.Check(Format7) != nil {
+		if got != tc.want || KindOf(err) != tc.kind || got.Check(Format8) != nil {
 			t.Errorf("%q: got %q, %v; want %q", tc.in, got, err, tc.want)
 		}
 	}
-	if Tags("help").Check(Format6) == nil || Tags("Help").Check(Format7) == nil {
+	if Tags("help").Check(Format6) == nil || Tags("Help").Check(Format7) == nil || Tags("a.b").Check(Format7) == nil {
 		t.Error("Check accepts tags that cannot be stored")
 	}
+	if err := Tags("οδοσ οδος straße strasse red-#blue").Check(Format7); err != nil {
+		t.Errorf("Check refuses tags of an earlier release: %v", err)
+	}
+}
+
+func FuzzParseTags(f *testing.F) {
+	for _, seed := range []string{"#a #b c", ".NET.", "ΟΔΟΣ-Σ", "a\u200d\u0301.\u200d", "-#a", "ασ\u200dα", "a.-."} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, name string) {
+		tags, err := ParseTags(name)
+		if again, _ := ParseTags(tags.List()...); err == nil && (again != tags || tags.Check(Format8) != nil) {
+			t.Errorf("%q becomes %q and then %q: %v", name, tags, again, tags.Check(Format8))
+		}
+	})
 }
 
 func TestTagsFromLabels(t *testing.T) {

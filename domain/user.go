@@ -91,6 +91,15 @@ type User struct {
 	PendingPicture PendingPicture `cbor:"251,keyasint,omitzero"`
 	// PictureRefused is set after a moderator removed or rejected a picture, so that the next one needs approval.
 	PictureRefused bool `cbor:"252,keyasint,omitempty"`
+	// Removals is set from [Format8] on.
+	Removals ProfileRemovals `cbor:"230,keyasint,omitzero"`
+}
+
+// ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.
+type ProfileRemovals struct {
+	Name    time.Time `cbor:"1,keyasint,omitzero"`
+	Bio     time.Time `cbor:"2,keyasint,omitzero"`
+	Picture time.Time `cbor:"3,keyasint,omitzero"`
 }
 
 // NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without

@@ -192,7 +192,7 @@ func (s *Sample) validate(path string) error {
 	case slices.ContainsFunc(slices.Collect(maps.Values(s.Labels)), outOfRange):
 		return errorAt(path+".labels", "a score must be from 0 to 100")
 	}
-	if err := s.Tags.Check(domain.Format7); err != nil {
+	if err := s.Tags.Check(domain.Format8); err != nil {
 		return errorAt(path+".tags", "must be up to %d tags as a post has them, such as \"bug-report\"", domain.MaxTags)
 	}
 	return s.Model.validate(path + ".model")

@@ -1,0 +1,181 @@
+package domain
+
+import (
+	"slices"
+	"strings"
+)
+
+// PublicFields are the parts of a post, a comment or a profile that a member writes and others read. Rules, staff
+// pages, comparisons of edits, search, erasure and export all work on this type. A new field needs a row in
+// publicFields, and a place in the methods below that read and set the fields of each kind of item.
+type PublicFields struct {
+	Title  string
+	Text   string // in the item's [TextFormat]
+	Tags   Tags
+	Images *Images
+	Bio    string
+}
+
+// The names of the public fields.
+const (
+	FieldTitle  = "title"
+	FieldText   = "text"
+	FieldTags   = "tags"
+	FieldImages = "images" // its values are the alt texts
+	FieldBio    = "bio"
+)
+
+// A PublicField describes one of the [PublicFields].
+type PublicField struct {
+	Name  string
+	Label string // for pages, in English
+
+	values func(PublicFields) []string
+	// forRules returns what the field adds to the text that rules read. It is nil if rules get the field separately.
+	forRules func(PublicFields) string
+	// equal is nil if the values are all that the field has.
+	equal func(a, b PublicFields) bool
+}
+
+// publicFields is in the order of pages and of the text that rules read.
+var publicFields = [...]PublicField{
+	{Name: FieldTitle, Label: "Title", values: func(f PublicFields) []string { return ifSet(f.Title) }},
+	{Name: FieldText, Label: "Text", values: func(f PublicFields) []string { return ifSet(f.Text) },
+		forRules: func(f PublicFields) string { return f.Text }},
+	{Name: FieldTags, Label: "Tags", values: func(f PublicFields) []string { return f.Tags.List() },
+		forRules: func(f PublicFields) string { return f.Tags.ruleLine() }},
+	{Name: FieldImages, Label: "Images", values: func(f PublicFields) []string { return f.Images.altTexts() },
+		forRules: func(f PublicFields) string { return f.Images.AltText() },
+		equal:    func(a, b PublicFields) bool { return a.Images.Equal(b.Images) }},
+	{Name: FieldBio, Label: "Bio", values: func(f PublicFields) []string { return ifSet(f.Bio) },
+		forRules: func(f PublicFields) string { return f.Bio }},
+}
+
+func ifSet(value string) []string {
+	if value == "" {
+		return nil
+	}
+	return []string{value}
+}
+
+// AllPublicFields describes every public field, in the order in which pages show them.
+func AllPublicFields() []PublicField { return slices.Clone(publicFields[:]) }
+
+// Values returns the field's texts, none of which is empty.
+func (p PublicField) Values(f PublicFields) []string { return p.values(f) }
+
+// Values returns the texts of all fields.
+func (f PublicFields) Values() (all []string) {
+	for i := range publicFields {
+		all = append(all, publicFields[i].values(f)...)
+	}
+	return all
+}
+
+// Changed returns the fields that differ from those of another revision.
+func (f PublicFields) Changed(other PublicFields) (changed []PublicField) {
+	for _, p := range publicFields {
+		if !slices.Equal(p.values(f), p.values(other)) || p.equal != nil && !p.equal(f, other) {
+			changed = append(changed, p)
+		}
+	}
+	return changed
+}
+
+// OnlyTagsChanged reports whether the tags, and nothing else, differ from those of another revision.
+func (f PublicFields) OnlyTagsChanged(other PublicFields) bool {
+	changed := f.Changed(other)
+	return len(changed) == 1 && changed[0].Name == FieldTags
+}
+
+// RuleText returns the text that rules read, which has every field but the title. The caller converts Markdown first.
+func (f PublicFields) RuleText() string {
+	if f.Images != nil { // there may be no text before the alt texts
+		return strings.TrimLeft(f.joined(), "\n")
+	}
+	return f.joined()
+}
+
+func (f PublicFields) joined() (text string) {
+	for i := range publicFields {
+		if part := publicFields[i].forRules; part != nil {
+			text += part(f)
+		}
+	}
+	return text
+}
+
+// SetPublicFields gives the item the fields of a revision, as rules see them.
+func (it *Item) SetPublicFields(f PublicFields) {
+	if it.Title, it.Text, it.Tags = f.Title, f.RuleText(), f.Tags; f.Images != nil {
+		it.EnsureSignals().Images = f.Images.List
+	}
+}
+
+// PublicFields separates the fields that [Item.SetPublicFields] has joined. If the text does not end with the other
+// fields, as with external content that has an author's website, it stays whole.
+func (it *Item) PublicFields() PublicFields {
+	f := PublicFields{Title: it.Title, Tags: it.Tags, Images: NewImages(it.Images())}
+	if others := f.joined(); it.Text != f.RuleText() {
+		f.Text = strings.TrimSuffix(it.Text, others)
+	}
+	if it.Author.Name == RemovedName {
+		f.Images = f.Images.withoutAltTexts()
+	}
+	return f
+}
+
+// PublicFields returns the fields of the newest revision.
+func (p *Post) PublicFields() PublicFields {
+	return PublicFields{Title: p.Title, Text: p.Body, Tags: p.Tags, Images: p.Images}
+}
+
+// SetPublicFields replaces the fields of the newest revision.
+func (p *Post) SetPublicFields(f PublicFields) {
+	p.Title, p.Body, p.Tags, p.Images = f.Title, f.Text, f.Tags, f.Images
+}
+
+// ShownFields returns the fields of ShownRev while a newer revision is not approved.
+func (p *Post) ShownFields() PublicFields {
+	return PublicFields{Title: p.ShownTitle, Text: p.ShownBody, Tags: p.ShownTags, Images: p.ShownImages}
+}
+
+// SetShownFields replaces what [Post.ShownFields] returns.
+func (p *Post) SetShownFields(f PublicFields) {
+	p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = f.Title, f.Text, f.Tags, f.Images
+}
+
+// PublicFields returns the fields of the newest revision.
+func (c *Comment) PublicFields() PublicFields { return PublicFields{Text: c.Text, Images: c.Images} }
+
+// SetPublicFields replaces the fields of the newest revision.
+func (c *Comment) SetPublicFields(f PublicFields) { c.Text, c.Images = f.Text, f.Images }
+
+// ShownFields returns the fields of ShownRev while a newer revision is not approved.
+func (c *Comment) ShownFields() PublicFields {
+	return PublicFields{Text: c.ShownText, Images: c.ShownImages}
+}
+
+// SetShownFields replaces what [Comment.ShownFields] returns.
+func (c *Comment) SetShownFields(f PublicFields) { c.ShownText, c.ShownImages = f.Text, f.Images }
+
+// PublicFields returns what the author had written.
+func (a *Amendment) PublicFields() PublicFields {
+	return PublicFields{Title: a.Title, Text: a.Text, Tags: a.Tags, Images: a.Images}
+}
+
+// SetPublicFields records what the author had written.
+func (a *Amendment) SetPublicFields(f PublicFields) {
+	a.Title, a.Text, a.Tags, a.Images = f.Title, f.Text, f.Tags, f.Images
+}
+
+// PublicFields returns the fields of the user's profile.
+func (u *User) PublicFields() PublicFields { return PublicFields{Bio: u.Bio} }
+
+// HideErased removes the alt texts if the author, as the read model names them, has deleted their account. The images
+// were deleted with it, while its published texts stay.
+func (c *Content) HideErased(author Author) {
+	if author.Name == RemovedName {
+		c.Images, c.ShownImages = c.Images.withoutAltTexts(), c.ShownImages.withoutAltTexts()
+	}
+}
