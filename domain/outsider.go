@@ -6,7 +6,7 @@ func (p Post) ForOutsider() Post {
 	own := Post{ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Content: p.forOutsider()}
 	if a := p.Amendment; a != nil {
 		own.Title, own.Body = a.Title, a.Text
-	} else if !p.Relocated {
+	} else if !p.Relocated && !p.Retagged {
 		own.Tags = p.Tags
 	}
 	return own

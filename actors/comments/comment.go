@@ -154,7 +154,8 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	if tx.Get(postKey(c.Post), &post) && post.Deleted && (!cmd.Merged || isAbandoned(tx, c.Post)) {
 		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
-	if (err == nil || domain.KindOf(err) == domain.Precondition) && c.Text == cmd.Text && c.Images.Equal(images) {
+	before, edit := c.PublicFields(), domain.PublicFields{Text: cmd.Text, Images: images}
+	if (err == nil || domain.KindOf(err) == domain.Precondition) && len(edit.Changed(before)) == 0 {
 		return domain.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
 	}
 	if err == nil && !cmd.Merged && !cmd.By.Moderates(c.Space) {
@@ -164,14 +165,16 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 		return domain.CommentChange{}, err
 	}
 	if c.ShownRev == c.Rev {
-		c.ShownText = c.Text
+		c.SetShownFields(before)
 	}
 	if c.Author.ID != cmd.By.ID && tx.Format() >= domain.RemovalFormat {
-		c.Amend(domain.Amendment{By: domain.Author{ID: cmd.By.ID, Name: cmd.By.Name}, Reason: cmd.Reason, Text: c.Text}, tx.At())
+		a := domain.Amendment{By: domain.Author{ID: cmd.By.ID, Name: cmd.By.Name}, Reason: cmd.Reason}
+		a.SetPublicFields(before)
+		c.Amend(a, tx.At())
 	} else {
 		c.Edit(tx.At())
 	}
-	c.Text, c.Images = cmd.Text, images
+	c.SetPublicFields(edit)
 	c.Roles = cmd.By.Roles
 	c.Mention(cmd.Mentions, tx.At())
 	tx.Put(key(c.ID), &c)
@@ -199,8 +202,9 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 
 // erase turns a comment into a tombstone.
 func erase(tx *shard.Tx, c *domain.Comment) {
-	c.Deleted, c.ShownRev, c.Text, c.ShownText, c.Locale, c.Amendment = true, 0, "", "", "", nil
-	c.Author.Name, c.Mentions, c.Images, c.ShownImages = "", nil, nil, nil
+	c.Deleted, c.ShownRev, c.Locale, c.Amendment, c.Author.Name, c.Mentions = true, 0, "", nil, "", nil
+	c.SetPublicFields(domain.PublicFields{})
+	c.ClearShown()
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
 	tx.Delete(replacedKey(tx, c.ID))

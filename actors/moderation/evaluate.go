@@ -51,6 +51,9 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 	if e.SpaceChanged {
 		return itemMoved(tx, ev, &domain.ItemMoved{Subject: e.Post.ID, Author: e.Post.Author.ID, Space: e.Post.Space})
 	}
+	if e.TagsChanged { // there is no new revision
+		return nil
+	}
 	if e.Removal != nil {
 		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
@@ -242,11 +245,11 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 	case worst == nil:
 		hold(format, d, domain.ReasonUndecided, item.Post)
 	case worst.Effect() == domain.ActionReject:
-		code, text := outcomeReason(worst, "It breaks the rule ")
+		code, text := outcomeReason(format, worst, "It breaks the rule ")
 		d.Status, d.Post = domain.Rejected, item.Post
 		d.SetReason(format, code, text)
 	case worst.Effect() == domain.ActionHold:
-		code, text := outcomeReason(worst, "A moderator will look at it because of the rule ")
+		code, text := outcomeReason(format, worst, "A moderator will look at it because of the rule ")
 		d.Status, d.Post = domain.Held, item.Post
 		d.SetReason(format, code, text)
 	default:

@@ -1,48 +1,28 @@
 package moderation
 
 import (
-	"strings"
 	"time"
 
 	"ticketing/domain"
 	"ticketing/internal/text/markdown"
 )
 
-// Rules get texts as people read them, and where links lead: marks neither hide a word nor add one.
-
 func postItem(p *domain.Post, at time.Time) *domain.Item {
-	text := markdown.ForRules(p.Format, p.Body) + tagLine(p.Tags)
-	return withImages(p.Images, &domain.Item{Kind: domain.KindPost, ID: p.ID, Rev: p.Rev, Title: p.Title, Tags: p.Tags,
-		Text: text, Author: p.Author, AuthorAge: age(p.Author.ID, at), At: at,
-		Locale: p.Locale, Roles: p.Roles, Space: p.Space, Markdown: markdownSource(p.Format, p.Body)})
-}
-
-// tagLine returns what a post's tags add to its text. A tag with hyphens is repeated with spaces, to match listed phrases.
-func tagLine(tags domain.Tags) string {
-	if tags == "" {
-		return ""
-	}
-	list := tags.List()
-	for _, tag := range list {
-		if strings.Contains(tag, "-") {
-			list = append(list, strings.ReplaceAll(tag, "-", " "))
-		}
-	}
-	return "\n\n" + strings.Join(list, ", ")
+	return newItem(&domain.Item{Kind: domain.KindPost, ID: p.ID, Author: p.Author, At: at}, &p.Content, p.PublicFields())
 }
 
 func commentItem(c *domain.Comment, at time.Time) *domain.Item {
-	return withImages(c.Images, &domain.Item{Kind: domain.KindComment, ID: c.ID, Rev: c.Rev, Post: c.Post, Parent: c.Parent,
-		Text: markdown.ForRules(c.Format, c.Text), Author: c.Author, AuthorAge: age(c.Author.ID, at), At: at,
-		Locale: c.Locale, Roles: c.Roles, Space: c.Space, Markdown: markdownSource(c.Format, c.Text)})
+	item := &domain.Item{Kind: domain.KindComment, ID: c.ID, Post: c.Post, Parent: c.Parent, Author: c.Author, At: at}
+	return newItem(item, &c.Content, c.PublicFields())
 }
 
-// withImages adds the facts about a revision's images to its item, and their alt texts to the text that rules read.
-func withImages(images *domain.Images, item *domain.Item) *domain.Item {
-	if images != nil {
-		item.EnsureSignals().Images = images.List
-		item.Text = strings.TrimLeft(item.Text+images.AltText(), "\n")
-	}
+// newItem completes an item with a revision. Rules get its text as people read it, along with where links lead, so
+// markup neither hides a word nor adds one.
+func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domain.Item {
+	item.Rev, item.Locale, item.Roles, item.Space = c.Rev, c.Locale, c.Roles, c.Space
+	item.AuthorAge, item.Markdown = age(item.Author.ID, item.At), markdownSource(c.Format, f.Text)
+	f.Text = markdown.ForRules(c.Format, f.Text)
+	item.SetPublicFields(f)
 	return item
 }
 

@@ -51,7 +51,7 @@ func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.Model
 		v = *v.ModelCheck.Released
 	case o.Action == domain.ActionHold && v.Action < domain.ActionHold:
 		v.Action = domain.ActionHold
-		_, v.Reason = outcomeReason(&o, "")
+		_, v.Reason = outcomeReason(domain.Format8, &o, "")
 	}
 	v.AddLabels(a.Labels)
 	v.ModelCheck, v.ModelResult = nil, a.Result()

@@ -40,7 +40,7 @@ func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID
 }
 
 // outcomeReason returns the reason for the deciding outcome. If the rule has no message, its name follows otherwise.
-func outcomeReason(o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, string) {
+func outcomeReason(format int, o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, string) {
 	switch {
 	case o.Failure != "":
 		return domain.ReasonOther, "It could not be checked automatically."
@@ -50,8 +50,10 @@ func outcomeReason(o *domain.RuleOutcome, otherwise string) (domain.ReasonCode, 
 		return domain.ReasonImageReview, holdMessages[domain.ReasonImageReview]
 	case o.Rule == domain.ModelRule: // the code follows from the answer: see explainModelHold
 		return domain.ReasonOther, o.Detail
+	case format < domain.Format8: // the code is not stored, and is recognized by the rule's exact words
+		return o.DetailCode(), o.Detail
 	}
-	return o.DetailCode(), o.Detail
+	return o.DetailCode(), o.Message()
 }
 
 // lastDecision returns the decision that counts for a revision, or the zero value if there is none.

@@ -66,9 +66,13 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 	}
 	var first domain.Decision
 	var e storedEvidence
-	text := markdown.ForRules(domain.Markdown, c.Source)
-	if !tx.Get(decisionKey(c.Author, c.Subject, c.Rev, 0), &first) || !tx.Get(evidenceKey(first.ID), &e) || e.Gone ||
-		e.Item.Text == text {
+	if !tx.Get(decisionKey(c.Author, c.Subject, c.Rev, 0), &first) || !tx.Get(evidenceKey(first.ID), &e) || e.Gone {
+		return false, nil
+	}
+	fields := e.Item.PublicFields()
+	fields.Text = markdown.ForRules(domain.Markdown, c.Source)
+	text := fields.RuleText()
+	if e.Item.Text == text {
 		return false, nil
 	}
 	superseded := i < len(all)-1

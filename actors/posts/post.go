@@ -37,11 +37,11 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if !c.Dated.IsZero() {
 		at = c.Dated
 	}
-	p := domain.Post{ID: c.ID, Author: c.Author, Title: c.Title, Body: c.Body,
+	p := domain.Post{ID: c.ID, Author: c.Author, Embedded: c.Embedded,
 		Content: domain.Content{Rev: 1, Status: domain.Pending, CreatedAt: at, Moved: 1, Locale: c.Locale,
 			Roles: c.Roles, Format: c.Format, Space: c.Space}}
 	p.Mention(c.Mentions, at)
-	p.Embedded, p.Tags, p.Images = c.Embedded, c.Tags, domain.NewImages(c.Images.All())
+	p.SetPublicFields(fieldsOf(c))
 	made := domain.PostCreated{Email: c.Email}
 	if s := c.Standing; s != nil {
 		if err := domain.NeedsFormat(tx.Format(), domain.StandingFormat); err != nil {
@@ -56,6 +56,10 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	importlog.Add(tx, c.ImportID, p.ID)
 	tx.Emit(&made)
 	return domain.Created{ID: p.ID, CreatedAt: at, Status: p.Status}, nil
+}
+
+func fieldsOf(c *domain.CreatePost) domain.PublicFields {
+	return domain.PublicFields{Title: c.Title, Text: c.Body, Tags: c.Tags, Images: domain.NewImages(c.Images.All())}
 }
 
 // again answers an import that meets its post, and brings it up to date.
@@ -97,27 +101,24 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (doma
 func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, error) {
 	const op = "posts.edit"
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
-	tags, images := *cmp.Or(c.Tags, &p.Tags), p.EditedImages(c.Images)
-	if err := cmp.Or(domain.CheckPostWithImages(c.Title, c.Body, images), domain.CheckReason(c.Reason)); err != nil {
+	before := p.PublicFields()
+	f := domain.PublicFields{Title: c.Title, Text: c.Body, Tags: *cmp.Or(c.Tags, &p.Tags),
+		Images: p.EditedImages(c.Images)}
+	if err := cmp.Or(domain.CheckPostWithImages(f.Title, f.Text, f.Images), domain.CheckReason(c.Reason)); err != nil {
 		return domain.PostChange{}, domain.Wrap(op, err)
 	}
-	same := p.Title == c.Title && p.Body == c.Body && p.Tags == tags && p.Images.Equal(images)
-	if (err == nil || domain.KindOf(err) == domain.Precondition) && same {
+	if (err == nil || domain.KindOf(err) == domain.Precondition) && len(f.Changed(before)) == 0 {
 		return domain.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
-	if err = cmp.Or(err, tags.Check(tx.Format()), images.CheckFormat(tx.Format())); err != nil {
+	if err = cmp.Or(err, f.Tags.Check(tx.Format()), f.Images.CheckFormat(tx.Format())); err != nil {
 		return domain.PostChange{}, err
 	}
-	if p.ShownRev == p.Rev {
-		p.ShownTitle, p.ShownBody, p.ShownTags = p.Title, p.Body, p.Tags
+	if p.Author.ID != c.By.ID && tx.Format() >= domain.Format8 && f.OnlyTagsChanged(before) {
+		retag(tx, &p, f.Tags)
+		return domain.PostChange{Post: p}, nil
 	}
-	if p.Author.ID != c.By.ID && tx.Format() >= domain.RemovalFormat {
-		a := domain.Amendment{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Title: p.Title, Text: p.Body}
-		p.Amend(a, tx.At())
-	} else {
-		p.Edit(tx.At())
-	}
-	p.Title, p.Body, p.Tags, p.Images = c.Title, c.Body, tags, images
+	beginRevision(tx, &p, c)
+	p.SetPublicFields(f)
 	p.Roles = c.By.Roles
 	p.Mention(c.Mentions, tx.At())
 	tx.Put(key(p.ID), p)
@@ -127,6 +128,35 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	}
 	tx.Emit(edited)
 	return domain.PostChange{Post: p}, nil
+}
+
+// beginRevision keeps the published fields visible and, for a moderator's edit, records the author's own.
+func beginRevision(tx *shard.Tx, p *domain.Post, c *domain.EditPost) {
+	if p.Retagged = false; p.ShownRev == p.Rev {
+		p.SetShownFields(p.PublicFields())
+	}
+	if p.Author.ID == c.By.ID || tx.Format() < domain.RemovalFormat {
+		p.Edit(tx.At())
+		return
+	}
+	a := domain.Amendment{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason}
+	if a.SetPublicFields(p.PublicFields()); tx.Format() < domain.Format8 {
+		a.Tags = ""
+	}
+	p.Amend(a, tx.At())
+}
+
+// retag changes the tags of somebody else's post for a moderator. It makes no revision, so no rule runs, and every
+// decision and ticket stands. An earlier revision that is still published gets only the moderator's own changes, and
+// none of the author's unapproved tags.
+func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
+	if p.ShownRev != 0 && p.ShownRev != p.Rev {
+		p.ShownTags = p.ShownTags.WithChange(p.Tags, tags)
+	}
+	p.Moved++
+	p.Tags, p.Retagged, p.Written = tags, true, p.Moved // a form that was opened earlier must not restore the old tags
+	tx.Put(key(p.ID), p)
+	tx.Emit(&domain.PostEdited{Post: *p, TagsChanged: true})
 }
 
 // delete withdraws the post, or removes somebody else's. The record stays, so that late decisions and events meet it.
@@ -145,8 +175,8 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 // erase turns a post into a tombstone.
 func erase(tx *shard.Tx, p *domain.Post) {
 	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
-	p.Mentions, p.Images = nil, nil
-	p.Title, p.Body, p.Tags, p.Locale = "", "", "", ""
+	p.Mentions, p.Locale = nil, ""
+	p.SetPublicFields(domain.PublicFields{})
 	p.ClearShown()
 	p.Moved++
 	tx.Delete(takenKey(p.ID))
@@ -214,8 +244,9 @@ func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 	if d.Status != domain.Approved && p.ShownRev == p.Rev {
 		setAside(tx, p, d.Ticket)
 	}
-	if p.Amendment == nil && tx.Format() >= domain.Format7 { // a moderator's choice of tags is final
-		p.Tags = p.Tags.WithLabels(d.Rules)
+	byModerator := p.Amendment != nil || p.Retagged // their choice of tags is final
+	if tags := p.Tags.WithLabels(d.Rules); !byModerator && tags.Check(tx.Format()) == nil {
+		p.Tags = tags
 	}
 	p.Decide(d, tx.At())
 	if p.ShownRev == p.Rev {

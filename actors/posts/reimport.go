@@ -9,6 +9,9 @@ import (
 func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Created {
 	s := c.Standing
 	outcome := have.Reimport(s)
+	if outcome == domain.RestoreUnchanged && retaggedAtSource(have, c) {
+		outcome = domain.RestoreUpdated
+	}
 	switch {
 	case outcome != domain.RestoreUpdated:
 	case s.Deleted:
@@ -16,13 +19,21 @@ func reimport(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) domain.Crea
 		erase(tx, have)
 	default:
 		have.Update(s)
-		have.Title, have.Body, have.Tags, have.Images = c.Title, c.Body, c.Tags, c.Images
+		have.SetPublicFields(fieldsOf(c))
 		restoreShown(have, s.Restored)
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.PostEdited{Post: *have, By: s.By, Restored: s.Restored})
 	}
 	return domain.Created{ID: have.ID, CreatedAt: have.CreatedAt, Status: have.Status, Existed: true,
 		Changed: outcome == domain.RestoreUpdated, Kept: outcome == domain.RestoreKept}
+}
+
+// retaggedAtSource reports whether a later export has other tags for the same revision, and nothing has changed here.
+func retaggedAtSource(have *domain.Post, c *domain.CreatePost) bool {
+	r := c.Standing.Restored
+	hasTags := r.Digest != 0 // the first version of the export format has neither
+	return hasTags && !have.Deleted && have.LastChangedByImport() && r.ExportedAt.After(have.Baseline.ExportedAt) &&
+		r.Rev == have.Rev && (c.Tags != have.Tags || r.ShownTags != have.ShownTags)
 }
 
 // restoreShown sets the texts of the earlier published revision from an export. r is nil for other imports.

@@ -20,6 +20,10 @@ type takedown struct {
 	Images *domain.Images `cbor:"250,keyasint,omitempty"`
 }
 
+func (t *takedown) fields() domain.PublicFields {
+	return domain.PublicFields{Title: t.Title, Text: t.Body, Tags: t.Tags, Images: t.Images}
+}
+
 func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 
 // replacedKey is the row of a text that an approved edit replaced. It is separate from takenKey, so that removing the
@@ -53,7 +57,7 @@ func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	if p.Deleted || p.ShownRev != 0 || t.Rev == p.Rev {
 		return false
 	}
-	p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = t.Title, t.Body, t.Tags, t.Images
+	p.SetShownFields(t.fields())
 	p.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
@@ -74,7 +78,7 @@ func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	case p.ShownRev == p.Rev:
 		t, ok := takeReplaced(tx, p, cause)
 		if ok {
-			p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = t.Title, t.Body, t.Tags, t.Images
+			p.SetShownFields(t.fields())
 			p.Restore(t.Rev, t.Amended, e.Decision.Told)
 		}
 		return ok

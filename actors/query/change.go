@@ -52,6 +52,7 @@ type postState struct {
 	before     standing
 	tagsBefore domain.Tags  // the published ones
 	moveBefore int64        // see moveNotice
+	retagged   bool         // the tags of a revision have changed in place, so search has to index it again
 	now        *domain.Post // nil: unknown; replaced, not modified
 	dirty      bool
 }

@@ -78,7 +78,7 @@ func (c *change) writeUsers(b *pebble.Batch) error {
 		if err := b.Set(idKey(kindUser, id), wire.Marshal(s.now), nil); err != nil {
 			return err
 		}
-		if err := c.listNames(b, id, s.before, s.now); err != nil {
+		if err := errors.Join(c.listNames(b, id, s.before, s.now), c.noticeProfile(b, s)); err != nil {
 			return err
 		}
 	}
@@ -94,7 +94,11 @@ func (c *change) writePosts(b *pebble.Batch) error {
 		if err := c.countItem(domain.KindPost, &s.now.Content, s.before); err != nil {
 			return err
 		}
-		c.document(document{at: placeOf(s.now.CreatedAt, id)}, s.before, now)
+		indexed := s.before
+		if s.retagged {
+			indexed = standing{}
+		}
+		c.document(document{at: placeOf(s.now.CreatedAt, id)}, indexed, now)
 		c.shows = c.shows || now.present || s.before.present
 		if err := c.listPost(b, s, now); err != nil {
 			return err

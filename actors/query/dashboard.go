@@ -186,8 +186,9 @@ func (p *Projection) OwnComments(ctx context.Context, author domain.ID, only dom
 			}
 			taken, end := g.take(at, ok && !m.Deleted && (only == 0 || m.Status == only))
 			if taken {
+				err = p.byline(&m.Author, &m.Content)
 				page.Comments = append(page.Comments, m)
-				return true, p.byline(&page.Comments[len(page.Comments)-1].Author, m.Space)
+				return true, err
 			}
 			return !end, nil
 		})
@@ -276,5 +277,5 @@ func (p *Projection) ownItem(author domain.ID, at place, post []byte) (domain.Se
 	if !ok || m.Deleted {
 		return domain.SearchHit{}, 0, nil
 	}
-	return domain.SearchHit{Comment: &m}, m.Status, p.byline(&m.Author, m.Space)
+	return domain.SearchHit{Comment: &m}, m.Status, p.byline(&m.Author, &m.Content)
 }

@@ -75,7 +75,7 @@
 //	x segment(4) chunk(2)      a segment's documents, newest first: document…
 //	y author(16) kind(1) place an author's post or comment: post(16) for a comment
 //	z author(16) kind(1) status(1) place  an author's rejected and held items: same value as y
-//	~ tag 0 slug 0 place       a space's published posts with a tag: same value as f
+//	~ tag 0 slug 0 place       a space's published posts with a tag, by its key: same value as f
 //
 // # Spaces
 //

@@ -288,7 +288,7 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 	}
 	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
 	out := domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}
-	err = errors.Join(p.byline(&out.Post.Author, post.Space), p.addMerged(&out))
+	err = errors.Join(p.byline(&out.Post.Author, &out.Post.Content), p.addMerged(&out))
 	return out, true, err
 }
 

@@ -163,6 +163,7 @@ func (c *change) putPost(in *domain.Post) error {
 	if now.Deleted {
 		withdrawPost(&now)
 	}
+	s.retagged = s.retagged || s.now != nil && s.now.Rev == now.Rev && s.now.Tags != now.Tags
 	moved := now.Relocated && (s.now == nil || s.now.Space != now.Space)
 	if s.now, s.dirty = &now, true; moved {
 		return c.moveComments(now.ID, now.Space)
@@ -195,7 +196,7 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 		now.ClearShown()
 	}
 	if d.Ref.Rev == now.Rev {
-		now.Tags = d.Tags
+		s.retagged, now.Tags = s.retagged || now.Tags != d.Tags, d.Tags
 	}
 	if now.Deleted = now.Deleted || d.Ref.Deleted; now.Deleted {
 		withdrawPost(&now)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/internal/text/markdown"
 )
 
 // standing is what counts and indexes depend on.
@@ -62,30 +61,15 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	return false, nil
 }
 
-// withdraw leaves of a deleted post what keeps late events from reviving it.
+// withdrawPost leaves of a deleted post only what keeps late events from reviving it.
 func withdrawPost(p *domain.Post) {
-	p.Title, p.Body, p.Tags, p.Reason, p.ShownRev, p.Amendment = "", "", "", "", 0, nil
-	p.Images, p.StoredCode = nil, domain.ReasonNone
+	p.Reason, p.StoredCode, p.ShownRev, p.Amendment = "", domain.ReasonNone, 0, nil
+	p.SetPublicFields(domain.PublicFields{})
 	p.ClearShown()
 }
 
 func withdrawComment(c *domain.Comment) {
-	c.Text, c.Reason, c.StoredCode, c.ShownRev, c.Amendment, c.Images = "", "", domain.ReasonNone, 0, nil, nil
+	c.Reason, c.StoredCode, c.ShownRev, c.Amendment = "", domain.ReasonNone, 0, nil
+	c.SetPublicFields(domain.PublicFields{})
 	c.ClearShown()
-}
-
-// shownPost is the text of a post that everybody sees and search finds.
-func shownPost(p *domain.Post) (title, body string) {
-	if p.ShownRev != p.Rev {
-		return p.ShownTitle, markdown.Plain(p.Format, p.ShownBody) + p.ShownImages.AltText()
-	}
-	return p.Title, markdown.Plain(p.Format, p.Body) + p.Images.AltText()
-}
-
-// shownComment is the text of a comment that everybody sees and search finds.
-func shownComment(c *domain.Comment) string {
-	if c.ShownRev != c.Rev {
-		return markdown.Plain(c.Format, c.ShownText) + c.ShownImages.AltText()
-	}
-	return markdown.Plain(c.Format, c.Text) + c.Images.AltText()
 }

@@ -266,6 +266,8 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.published(ref, domain.NoticeSpace)
 	case classMerge:
 		n, err = in.merged(ref)
+	case className, classBio, classPicture:
+		n = domain.Notice{Kind: domain.NoticeProfile, User: in.user, Part: profileParts[ref.class]}
 	case classSanction:
 		if n.Sanction, err = in.p.sanction(ref.at.id); n.Sanction != nil {
 			n.Kind = domain.NoticeSanction
@@ -305,14 +307,14 @@ func (in *inbox) own(ref noticeRef) (n domain.Notice, err error) {
 			return n, err
 		}
 		n.Post, n.Kind = new(*have), have.Outcome()
-		return n, in.p.byline(&n.Post.Author, have.Space)
+		return n, in.p.byline(&n.Post.Author, &n.Post.Content)
 	}
 	m, ok, err := in.p.comment(ref.post, ref.at.id)
 	if err != nil || !ok {
 		return n, err
 	}
 	n.Comment, n.Kind = &m, m.Outcome()
-	return n, in.p.byline(&m.Author, m.Space)
+	return n, in.p.byline(&m.Author, &m.Content)
 }
 
 // merged loads the user's own topic, while it is merged into a thread that they can read.
@@ -339,7 +341,7 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 	if stored != nil {
 		post, visible = stored.Public()
 	}
-	author, space := &post.Author, post.Space
+	author, content := &post.Author, &post.Content
 	if ref.post.IsZero() {
 		n.Post = &post
 	} else {
@@ -348,12 +350,12 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 			return n, err
 		}
 		m, _ = m.Public()
-		n.Comment, n.Title, author, space = &m, post.Title, &m.Author, m.Space
+		n.Comment, n.Title, author, content = &m, post.Title, &m.Author, &m.Content
 	}
 	// The recipient of a reply already takes part in the thread, which may be their own unpublished post.
-	if !visible && kind != domain.NoticeReply || in.mutes.Has(author.ID) || !in.canRead(space) {
+	if !visible && kind != domain.NoticeReply || in.mutes.Has(author.ID) || !in.canRead(content.Space) {
 		return n, nil
 	}
 	n.Kind = kind
-	return n, in.p.byline(author, space)
+	return n, in.p.byline(author, content)
 }

@@ -97,7 +97,7 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 		if space = stored.Space; err != nil || !found || !shown {
 			return item, space, err
 		}
-		if err := p.byline(&public.Author, space); err != nil {
+		if err := p.byline(&public.Author, &public.Content); err != nil {
 			return item, space, err
 		}
 		item.Comment, post = &public, p.MergedInto(post)
@@ -111,7 +111,7 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 		return domain.ActivityItem{}, stored.Space, nil
 	}
 	item.Post = &public
-	return item, stored.Space, p.byline(&public.Author, stored.Space)
+	return item, stored.Space, p.byline(&public.Author, &public.Content)
 }
 
 // UserByHandle implements domain.ProfileQuery.

@@ -19,8 +19,9 @@ var _ domain.QueryService = (*Projection)(nil)
 // format is the version of everything in the DB.
 // format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
 // activity; format 4 made its search terms with words.V2; format 5 had no likes, pins, participants or read markers;
-// format 6 did not list deleted accounts, and ordered merged threads by the activity of their root alone.
-const format = 7
+// format 6 did not list deleted accounts, and ordered merged threads by the activity of their root alone; format 7
+// listed tags by their spelling instead of their key.
+const format = 8
 
 // Bounds of what is kept in memory; see doc.go.
 const (

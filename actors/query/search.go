@@ -58,10 +58,10 @@ func (p *Projection) indexAgain(d document) error {
 func (p *Projection) indexPost(d document, post *domain.Post) {
 	switch {
 	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
-		p.index.add(d, post.Space, post.Author.ID, post.Title, searchText(&post.Content, post.Body), string(post.Tags))
+		p.index.add(d, post.Space, post.Author.ID, searchTexts(post.Format, post.PublicFields())...)
 	case d.rev == post.ShownRev && post.Visible():
-		title, body := shownPost(post)
-		p.index.add(d, post.Space, post.Author.ID, title, body, string(publishedTags(post)))
+		shown, _ := post.Public()
+		p.index.add(d, post.Space, post.Author.ID, searchTexts(post.Format, shown.PublicFields())...)
 	}
 }
 
@@ -69,15 +69,17 @@ func (p *Projection) indexPost(d document, post *domain.Post) {
 func (p *Projection) indexComment(d document, c *domain.Comment) {
 	switch {
 	case d.rev == c.Rev|stoppedRev && standingOf(&c.Content).stopped():
-		p.index.add(d, c.Space, c.Author.ID, searchText(&c.Content, c.Text))
+		p.index.add(d, c.Space, c.Author.ID, searchTexts(c.Format, c.PublicFields())...)
 	case d.rev == c.ShownRev && c.Visible():
-		p.index.add(d, c.Space, c.Author.ID, shownComment(c))
+		shown, _ := c.Public()
+		p.index.add(d, c.Space, c.Author.ID, searchTexts(c.Format, shown.PublicFields())...)
 	}
 }
 
-// searchText returns the text of the current revision without markup, followed by the alt texts of its images.
-func searchText(c *domain.Content, text string) string {
-	return markdown.Plain(c.Format, text) + c.Images.AltText()
+// searchTexts returns the texts in which search finds a revision.
+func searchTexts(format domain.TextFormat, f domain.PublicFields) []string {
+	f.Text = markdown.Plain(format, f.Text)
+	return f.Values()
 }
 
 func (p *Projection) commentAt(post domain.ID, at place) (c domain.Comment, ok bool, err error) {

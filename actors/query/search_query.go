@@ -201,11 +201,12 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		} else {
 			ok = have.Status == h.Status
 		}
-		body := searchText(&shown.Content, shown.Body)
-		if !ok || h.Kind == domain.KindComment || !h.wants(shown.Author.ID, shown.Title, body, string(shown.Tags)) {
+		if !ok || h.Kind == domain.KindComment {
 			return hit, false, nil
 		}
-		return domain.SearchHit{Post: &shown}, true, p.byline(&shown.Author, shown.Space)
+		err = p.byline(&shown.Author, &shown.Content)
+		ok = h.wants(shown.Author.ID, searchTexts(shown.Format, shown.PublicFields())...)
+		return domain.SearchHit{Post: &shown}, ok, err
 	}
 	c, ok, err := p.commentAt(d.post, d.at)
 	if err != nil || !ok {
@@ -217,10 +218,11 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 	} else {
 		ok = !c.Deleted && c.Status == h.Status
 	}
-	if !ok || h.Kind == domain.KindPost || !h.wants(c.Author.ID, searchText(&c.Content, c.Text)) {
+	if !ok || h.Kind == domain.KindPost {
 		return hit, false, nil
 	}
-	return domain.SearchHit{Comment: &c}, true, p.byline(&c.Author, c.Space)
+	err = p.byline(&c.Author, &c.Content)
+	return domain.SearchHit{Comment: &c}, h.wants(c.Author.ID, searchTexts(c.Format, c.PublicFields())...), err
 }
 
 // wants reports whether an author and what they wrote are what is looked for.

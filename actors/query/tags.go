@@ -12,7 +12,7 @@ const kindTagged = '~'
 
 // taggedPrefix starts the keys of a space's published posts with a tag.
 func taggedPrefix(tag, space string) []byte {
-	return slices.Concat([]byte{kindTagged}, []byte(tag), []byte{0}, []byte(space), []byte{0})
+	return slices.Concat([]byte{kindTagged}, []byte(domain.TagKey(tag)), []byte{0}, []byte(space), []byte{0})
 }
 
 // publishedTags returns the tags that everybody sees.

@@ -92,7 +92,7 @@ func (p *Projection) theseComments(v domain.Viewer, post domain.ID, ids []domain
 		if !ok || c.Deleted {
 			continue
 		}
-		if err := p.byline(&c.Author, c.Space); err != nil {
+		if err := p.byline(&c.Author, &c.Content); err != nil {
 			return nil, err
 		}
 		list = append(list, c)
@@ -134,7 +134,7 @@ func (p *Projection) comments(stored *merged, g *threadPager) ([]domain.Comment,
 		if !g.viewer.Sees(author) {
 			c, _ = c.Public()
 		}
-		if err := p.byline(&c.Author, c.Space); err != nil {
+		if err := p.byline(&c.Author, &c.Content); err != nil {
 			return nil, err
 		}
 		list = append(list, c)

@@ -212,7 +212,7 @@ func (p *Projection) participantsOf(post *domain.FeedPost) (participants []domai
 	}
 	participants = slices.Concat([]domain.Author{post.Post.Author}, recent.authors)
 	for i := 1; i < len(participants) && err == nil; i++ {
-		err = p.byline(&participants[i], post.Post.Space)
+		err = p.byline(&participants[i], &domain.Content{Space: post.Post.Space})
 	}
 	return participants, err
 }

@@ -127,7 +127,7 @@ func (r *commentReader) read(at place, out *domain.Comment) bool {
 	}
 	if seen {
 		*out = c
-		err = r.p.byline(&out.Author, out.Space)
+		err = r.p.byline(&out.Author, &out.Content)
 	}
 	r.err = err
 	return seen

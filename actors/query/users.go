@@ -37,12 +37,14 @@ func (p *Projection) name(a *domain.Author) error {
 	return nil
 }
 
-// byline is name for the author of content in a space, whose own moderators also get the badge.
-func (p *Projection) byline(a *domain.Author, space string) error {
+// byline is name for the author of content. It gives the badge to the moderators of the content's space too, and hides
+// what was erased with a deleted account.
+func (p *Projection) byline(a *domain.Author, c *domain.Content) error {
 	err := p.name(a)
-	if !a.Moderator && space != domain.FirstSpace && p.limits.roles != nil {
-		a.Moderator = p.limits.roles.Moderates(space, a.ID)
+	if !a.Moderator && c.Space != domain.FirstSpace && p.limits.roles != nil {
+		a.Moderator = p.limits.roles.Moderates(c.Space, a.ID)
 	}
+	c.HideErased(*a)
 	return err
 }
 

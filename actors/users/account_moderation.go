@@ -3,6 +3,7 @@ package users
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -26,6 +27,13 @@ func note(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEnt
 	e.At, e.By = tx.At(), domain.Author{ID: by.ID, Name: by.Name}
 	log = append(log, e)
 	tx.Put(logKey(user), log[max(0, len(log)-domain.MaxAccountEntries):])
+}
+
+// noteRemoval sets one of an account's [domain.ProfileRemovals], which notifies its owner.
+func noteRemoval(tx *shard.Tx, at *time.Time) {
+	if tx.Format() >= domain.Format8 {
+		*at = tx.At()
+	}
 }
 
 func (s *service) accountLog(v *shard.View, q *byID) ([]domain.AccountEntry, error) {
@@ -103,7 +111,9 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 	}
 	if a.User.Name != c.Name {
 		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActNamed, Text: a.User.Name})
-		a.User.Renamed = c.Name != a.User.Wish.Name
+		if a.User.Renamed = c.Name != a.User.Wish.Name; a.User.Renamed && c.By.ID != c.User {
+			noteRemoval(tx, &a.User.Removals.Name)
+		}
 	}
 	a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
 	save(tx, &a)

@@ -167,6 +167,8 @@ type account struct {
 	Foreign string `cbor:"4,keyasint,omitempty"`
 	// FormerHandles are oldest first.
 	FormerHandles []formerHandle `cbor:"5,keyasint,omitempty"`
+	// RemovedBios has the bioHash of each bio that a moderator has removed, oldest first, from Format8 on.
+	RemovedBios []uint64 `cbor:"230,keyasint,omitempty"`
 }
 
 func accountKey(id domain.ID) shard.Key { return shard.KeyOf(tableAccount, id) }
