@@ -1,6 +1,7 @@
 package account
 
 import (
+	"context"
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/binary"
@@ -28,10 +29,18 @@ func SuspensionOf(u *domain.User, now time.Time) *api.Suspension {
 	return &api.Suspension{Until: u.Suspension.Until.UTC(), Reason: u.Suspension.Reason}
 }
 
-// userOf shows who asks from the token alone: the ID carries the account's time.
-func userOf(id *edge.Identity) api.User {
-	return api.User{ID: id.User, Email: id.Email, Name: id.Name, Roles: id.Roles.Names(), CreatedAt: id.User.Time(),
-		Verified: id.Verified, Handle: id.Handle}
+// self returns the caller's account, with the identity and the roles of their token. If the users service does not
+// respond, the profile comes from the read model.
+func (g *Handlers) self(c *edge.Call) api.User {
+	id := c.Who
+	u, err := g.Services.Users.User(c.Context(), id.User)
+	if err != nil {
+		u, _ = g.Services.Query.User(context.WithoutCancel(c.Context()), id.User) // the token has the required fields
+	}
+	out := UserOf(u, c.At)
+	out.ID, out.Email, out.Name, out.Handle = id.User, id.Email, id.Name, id.Handle
+	out.Roles, out.Verified, out.CreatedAt = id.Roles.Names(), id.Verified, id.User.Time()
+	return out
 }
 
 type credentials struct {
@@ -305,14 +314,14 @@ func (g *Handlers) CurrentUser(c *edge.Call) error {
 		CurrentUser *api.User `json:"currentUser"`
 	}
 	if c.Who != nil {
-		v := userOf(c.Who)
+		v := g.self(c)
 		out.CurrentUser = &v
 	}
 	return c.Reply(200, &out)
 }
 
 func (g *Handlers) Me(c *edge.Call) error {
-	u := userOf(c.Who)
+	u := g.self(c)
 	u.StaffRightsWithheld = c.StaffRightsWithheld()
 	return c.Reply(200, u)
 }

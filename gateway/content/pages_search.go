@@ -27,6 +27,7 @@ type searchResult struct {
 	*domain.Content
 	Author           domain.Author
 	URL, Title, Text string // a comment has the title of its post
+	Tags             domain.Tags
 	In               spaceLabel
 	IsComment        bool
 }
@@ -37,7 +38,7 @@ func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces [
 	for i, hit := range hits {
 		if p, m := hit.Post, hit.Comment; p != nil {
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
-				Text: p.Body}
+				Text: p.Body, Tags: p.Tags}
 		} else {
 			if _, known := titles[m.Post]; !known { // after an error, the result has no title
 				root := g.ThreadOf(m.Post).Root

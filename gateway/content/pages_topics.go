@@ -101,7 +101,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		return err
 	}
 	cursor, _ := c.Query("cursor")
-	tag, _ := tagFilter(c) // topics has checked both
+	tag, _, _ := tagFilter(c) // topics has checked both
 	out := topicsView{Rows: make([]web.Fragment, len(page.Topics)), Spaces: spaces, Active: active, Tag: tag,
 		Sample: g.sampleOffer(c, len(page.Topics) == 0 && cursor == "" && tag == "")}
 	if out.MayStart, err = mayStartThread(c); err != nil {

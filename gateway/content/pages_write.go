@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"slices"
+	"strings"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -30,12 +31,17 @@ type writing struct {
 	HasTags  bool         // the form has the field
 	Tags     string       // as typed
 	Spaces   *spacePicker // nil unless the author has a choice
+
+	// These are for a moderator who edits somebody else's content.
+	Unpublished bool // the revision is not approved
+	CanRetag    bool // changing only the tags makes no revision
 }
 
 // showWriting shows the form for a new post, or for an edit.
 func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
 	w.Images.CanUpload, w.Images.Blurred = w.Images.CanUpload && w.Author == "", w.Author != ""
 	w.Mentions, w.HasTags = g.mentionsURL(c), !w.Comment && g.Knows(domain.Format7)
+	w.CanRetag = w.HasTags && w.Author != "" && g.Knows(domain.Format8)
 	return g.Render(c, status, "write.html",
 		web.View{Title: title, Tab: "feed", Faults: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
 			Data: w})
@@ -177,7 +183,7 @@ func (g *Handlers) EditPostPage(c *edge.Call) error {
 	}
 	return g.showEditPost(c, http.StatusOK, &writing{Title: p.Title, Text: p.Body, Version: p.Moved,
 		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format,
-		Images: newImageFields(c, refsOf(p.Images))}, nil)
+		Images: newImageFields(c, refsOf(p.Images)), Unpublished: p.Status != domain.Approved}, nil)
 }
 
 func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Faults) error {
@@ -208,7 +214,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 		return err
 	}
 	w := writing{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
-		Format: p.Format, Tags: f.Get("tags")}
+		Format: p.Format, Tags: f.Get("tags"), Unpublished: p.Status != domain.Approved}
 	meta, images, err := w.readEdit(c, f, p.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditPost(c, http.StatusOK, &w, nil)
@@ -228,7 +234,14 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *writing, meta domain.Meta,
 	images *api.AttachmentRefs) (changed domain.PostChange, err error) {
 	tags, err := parseTags(splitTags(w.Tags))
-	if err = cmp.Or(domain.CheckPostWithImages(w.Title, w.Text, images.Images()), w.checkReason(), err); err != nil {
+	if w.Text == strings.ReplaceAll(p.Body, "\r\n", "\n") { // a form cannot keep the line endings
+		w.Text = p.Body
+	}
+	edit := domain.PublicFields{Title: w.Title, Text: w.Text, Tags: tags, Images: images.Images()}
+	if !edit.OnlyTagsChanged(p.PublicFields()) || !g.Knows(domain.Format8) {
+		err = cmp.Or(w.checkReason(), err)
+	}
+	if err = cmp.Or(domain.CheckPostWithImages(edit.Title, edit.Text, edit.Images), err); err != nil {
 		return changed, err
 	}
 	cmd := domain.EditPost{Meta: meta, By: c.Who.Principal(), ID: p.ID, Title: w.Title, Body: w.Text,
@@ -268,7 +281,7 @@ func (g *Handlers) EditCommentPage(c *edge.Call) error {
 		return err
 	}
 	return g.showEditComment(c, http.StatusOK, &writing{Text: m.Text, Version: m.Moved, Author: otherAuthor(c, m.Author),
-		Format: m.Format, Images: newImageFields(c, refsOf(m.Images))}, nil)
+		Format: m.Format, Images: newImageFields(c, refsOf(m.Images)), Unpublished: m.Status != domain.Approved}, nil)
 }
 
 func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.Faults) error {
@@ -295,7 +308,7 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 		return err
 	}
 	w := writing{Text: f.Get("text"), Author: otherAuthor(c, m.Author), Reason: f.Get("reason"),
-		Format: m.Format}
+		Format: m.Format, Unpublished: m.Status != domain.Approved}
 	meta, images, err := w.readEdit(c, f, m.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
 		return g.showEditComment(c, http.StatusOK, &w, nil)

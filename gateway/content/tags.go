@@ -41,15 +41,16 @@ func editedTags(names *[]string) (*domain.Tags, error) {
 	return &tags, err
 }
 
-// tagFilter returns the normalized tag that ?tag= names, or "" if there is none.
-func tagFilter(c *edge.Call) (string, error) {
+// tagFilter returns the normalized tag that ?tag= names, or "" if there is none. If no post can have such a tag, it
+// returns the beginning of the name, and possible is false.
+func tagFilter(c *edge.Call) (tag string, possible bool, err error) {
 	name, err := c.Query("tag")
 	if err != nil || name == "" {
-		return "", err
+		return "", true, err
 	}
-	tag, _ := parseTags([]string{name})
-	if tag == "" {
-		return "", domain.InvalidField("tag", "This is not a valid tag.")
+	if tags, _ := parseTags([]string{name}); len(tags.List()) == 1 {
+		return string(tags), true, nil
 	}
-	return string(tag), nil
+	runes := []rune(name)
+	return string(runes[:min(len(runes), domain.MaxTag+1)]), false, nil
 }

@@ -42,8 +42,8 @@ func (g *Handlers) forumScope(c *edge.Call) (scope domain.Scope, spaces []domain
 
 // topics reads the page of a topic list that ?tag=, ?cursor= and ?limit= select, and seals its cursor.
 func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain.TopicPage, error) {
-	tag, err := tagFilter(c)
-	if err != nil {
+	tag, possible, err := tagFilter(c)
+	if err != nil || !possible {
 		return domain.TopicPage{}, err
 	}
 	list := "topics/" + c.Slug() + "/" + feedScope(active)

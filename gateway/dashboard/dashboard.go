@@ -75,6 +75,8 @@ func noticeOf(n *domain.Notice) api.Notice {
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {
 			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Readable(n.Comment.Format, a.Text)}
 		}
+	case n.Kind == domain.NoticeProfile:
+		v.SubjectKind, v.Subject = n.Part, n.User
 	case n.Sanction != nil:
 		v.SubjectKind, v.Subject, v.Reason = "sanction", n.Sanction.ID, n.Sanction.Reason
 	case n.Ticket != nil:

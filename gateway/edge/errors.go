@@ -123,7 +123,11 @@ func (g *Edge) fail(c *Call, err error) {
 		c.Response.Header.Set("WWW-Authenticate", challenge(e.Code))
 	}
 	if c.Route.Page {
-		g.ErrorPage(c, status, e.Msg)
+		detail := e.Msg
+		if len(e.Fields) > 0 { // Msg does not name the cause
+			detail = e.Fields[0].Message
+		}
+		g.ErrorPage(c, status, detail)
 		return
 	}
 	writeProblem(c.RequestCtx, status, e)

@@ -5,6 +5,7 @@ package explanations
 import (
 	"context"
 	"net/http"
+	"slices"
 	"time"
 
 	"ticketing/domain"
@@ -123,7 +124,16 @@ func (w writer) panelOf(c *edge.Call, d *domain.Decision) *Panel {
 
 type explanationView struct {
 	*Panel
-	Item *domain.Item // nil if there is nothing to explain
+	Item   *domain.Item // nil if there is nothing to explain
+	Fields web.StaffFields
+}
+
+// markedFields returns an item's fields with the matches of a decision's rules. The page can do without the marks.
+func (g *Handlers) markedFields(c *edge.Call, item *domain.Item, decision domain.ID) web.StaffFields {
+	all, _ := g.Services.Moderation.Decisions(c.Context(), item.Author.ID, item.ID)
+	all = slices.DeleteFunc(all, func(d domain.Decision) bool { return d.ID != decision })
+	markers, _ := g.MarkersOf(c.Context(), all...)
+	return web.NewStaffFields(item.Space, item.PublicFields(), markers...)
 }
 
 // ExplanationPage shows a decision's content with its explanation.
@@ -141,7 +151,7 @@ func (g *Handlers) ExplanationPage(c *edge.Call) error {
 		} else if err != nil {
 			return domain.Wrap("explanations.ExplanationPage", err)
 		} else {
-			v.Item = &item
+			v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)
 		}
 	}
 	return g.Render(c, http.StatusOK, "explanation.html", web.View{Title: "Explanation", Tab: "plugins", Data: v})

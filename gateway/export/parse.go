@@ -79,7 +79,7 @@ func parseStanding(r *api.Record) (s *domain.Standing, format domain.TextFormat,
 func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error) {
 	h := &domain.Restored{Rev: max(r.Revision, 1), Reason: r.Reason, EditedAt: r.EditedAt, PublishedAt: r.PublishedAt,
 		Removed: r.Removed}
-	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format7), checkImages(r))
+	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format8), checkImages(r))
 	if p := r.Published; p != nil {
 		h.ShownRev, h.ShownTitle, h.ShownText, h.ShownAmended = p.Revision, p.Title, p.Text, p.EditedByModerator
 		if p.Revision == 0 || p.Revision >= h.Rev || status == domain.Approved {
@@ -88,11 +88,12 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 		}
 		h.ShownTags = p.Tags
 		err = cmp.Or(err, checkTexts(r.Type, p.Title, textWithout(r.PublishedImages, p.Text)),
-			p.Tags.Check(domain.Format7))
+			p.Tags.Check(domain.Format8))
 	}
 	if e := r.ModeratorEdit; e != nil {
-		h.Amendment = &domain.Amendment{By: domain.Author{ID: e.By}, Reason: e.Reason, Title: e.Title, Text: e.Text}
-		if err = cmp.Or(err, domain.CheckReason(e.Reason)); e.Title+e.Text != "" {
+		h.Amendment = &domain.Amendment{By: domain.Author{ID: e.By}, Reason: e.Reason, Title: e.Title, Text: e.Text,
+			Tags: e.Tags}
+		if err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check(domain.Format8)); e.Title+e.Text != "" {
 			err = cmp.Or(err, checkTexts(r.Type, e.Title, e.Text))
 		}
 	}

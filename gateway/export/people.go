@@ -44,7 +44,7 @@ func (e *exporter) user(id domain.ID) (domain.User, error) {
 
 func (e *exporter) writeUser(u *domain.User) error {
 	r := userRecord(u, e.emails)
-	r.Bio = u.Bio
+	setFields(r, u.PublicFields())
 	if e.serverOperator && !u.Removed {
 		r.Restrictions = &domain.AccountRestrictions{Disabled: u.Disabled, Renamed: u.Renamed}
 	}

@@ -41,38 +41,40 @@ func userRecord(u *domain.User, withEmail bool) *api.Record {
 }
 
 func postRecord(p *domain.Post) *api.Record {
-	r := contentRecord(&p.Content, p.ShownTitle, p.ShownBody)
-	r.Type, r.ID, r.Space, r.Author, r.Title, r.Text = api.RecordPost, p.ID, p.Space, p.Author.ID, p.Title, p.Body
+	r := contentRecord(&p.Content, p.PublicFields(), p.ShownFields())
+	r.Type, r.ID, r.Space, r.Author = api.RecordPost, p.ID, p.Space, p.Author.ID
 	r.PinnedAt, r.Lock, r.Embedded = p.PinnedAt, lockNames[p.Lock], p.Embedded
-	if r.Tags = p.Tags; r.Published != nil {
-		r.Published.Tags = p.ShownTags
-	}
 	return r
 }
 
 func commentRecord(c *domain.Comment) *api.Record {
 	r := &api.Record{Status: statusDeleted, CreatedAt: c.CreatedAt}
 	if !c.Deleted {
-		r = contentRecord(&c.Content, "", c.ShownText)
-		r.Author, r.Text = c.Author.ID, c.Text
+		r = contentRecord(&c.Content, c.PublicFields(), c.ShownFields())
+		r.Author = c.Author.ID
 	}
 	r.Type, r.ID, r.Post, r.Parent = api.RecordComment, c.ID, c.Post, c.Parent
 	return r
 }
 
-func contentRecord(c *domain.Content, shownTitle, shownText string) *api.Record {
+func setFields(r *api.Record, f domain.PublicFields) {
+	r.Title, r.Text, r.Tags, r.Images, r.Bio = f.Title, f.Text, f.Tags, api.RecordImagesOf(f.Images), f.Bio
+}
+
+func contentRecord(c *domain.Content, newest, shown domain.PublicFields) *api.Record {
 	r := &api.Record{Status: c.Status.String(), Reason: c.Reason, Removed: c.Removed, Revision: c.Rev, Locale: c.Locale,
-		CreatedAt: c.CreatedAt, EditedAt: c.EditedAt, PublishedAt: c.PublishedAt, Images: api.RecordImagesOf(c.Images)}
+		CreatedAt: c.CreatedAt, EditedAt: c.EditedAt, PublishedAt: c.PublishedAt}
+	setFields(r, newest)
 	if c.Format == domain.Markdown {
 		r.Format = c.Format.String()
 	}
 	if c.ShownRev != 0 && c.ShownRev != c.Rev {
-		r.Published = &api.PublishedRevision{Revision: c.ShownRev, Title: shownTitle, Text: shownText,
-			EditedByModerator: c.ShownAmended}
-		r.PublishedImages = api.RecordImagesOf(c.ShownImages)
+		r.Published = &api.PublishedRevision{Revision: c.ShownRev, Title: shown.Title, Text: shown.Text,
+			Tags: shown.Tags, EditedByModerator: c.ShownAmended}
+		r.PublishedImages = api.RecordImagesOf(shown.Images)
 	}
 	if a := c.Amendment; a != nil {
-		r.ModeratorEdit = &api.RecordEdit{By: a.By.ID, Reason: a.Reason, Title: a.Title, Text: a.Text}
+		r.ModeratorEdit = &api.RecordEdit{By: a.By.ID, Reason: a.Reason, Title: a.Title, Text: a.Text, Tags: a.Tags}
 	}
 	return r
 }

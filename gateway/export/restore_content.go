@@ -19,6 +19,8 @@ func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space str
 	format := domain.Format7
 	if r.g.Knows(domain.Format8) {
 		format = domain.Format8
+	} else if h.Amendment != nil {
+		h.Amendment.Tags = ""
 	}
 	for i := range h.Decisions {
 		d := &h.Decisions[i]

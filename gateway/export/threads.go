@@ -204,6 +204,11 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 			early[id], chain, id = true, append(chain, &parent), parent.Parent
 		}
 		for _, c := range slices.Backward(chain) {
+			if c.Images != nil || c.ShownImages != nil {
+				author, lookupErr := e.user(c.Author.ID)
+				c.HideErased(author.Author())
+				err = cmp.Or(err, lookupErr)
+			}
 			r := commentRecord(c)
 			records, err = append(records, r), cmp.Or(err, e.addMentions(r, &c.Content))
 		}

@@ -177,6 +177,7 @@ components:
             reason: {type: string, description: The reason given to the author.}
             title: {type: string, description: The author's own title.}
             text: {type: string, description: The author's own text.}
+            tags: {type: array, items: {type: string}, description: The tags before the edit.}
         sanction:
           type: object
           description: The terms of a sanction.

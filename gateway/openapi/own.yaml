@@ -125,7 +125,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
@@ -138,9 +138,10 @@ components:
             * `answered`: a moderator replied to your ticket.
             * `decided`: your ticket was closed.
             * `sanction`: you were sanctioned, or the sanction was lifted. The subject is the sanction.
+            * `profile`: a moderator removed your `name`, `bio` or `picture`, as `subjectKind` says.
         at: {$ref: '#/components/schemas/Time'}
         read: {type: boolean}
-        subjectKind: {type: string, enum: [post, comment, ticket, text, sanction]}
+        subjectKind: {type: string, enum: [post, comment, ticket, text, sanction, name, bio, picture]}
         subject: {$ref: '#/components/schemas/Id', description: 'The ID of the post, comment or ticket. For `reply`, the ID of the reply.'}
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}

@@ -182,8 +182,9 @@ components:
       type: [array, 'null']
       items: {type: string}
       description: |
-        Up to 8 tags of up to 30 characters, with letters, digits, hyphens, `+` and `#`. The server converts them to
-        lowercase, replaces spaces with hyphens and drops duplicates. In an edit, an empty array removes all tags.
+        Up to 8 tags of up to 30 characters, with letters, digits, hyphens, dots, `+` and `#`. The server converts them
+        to lowercase, replaces spaces with hyphens and drops duplicates. In an edit, an empty array removes all tags. If
+        a moderator changes only the tags of another user's post, the post keeps its status and is not marked as edited.
     Tags:
       type: array
       maxItems: 8

@@ -29,7 +29,7 @@ func (g *Handlers) RemoveBio(c *edge.Call) error {
 	return nil
 }
 
-// RemoveBioForm is RemoveBio for the profile page.
+// RemoveBioForm is RemoveBio for pages.
 func (g *Handlers) RemoveBioForm(c *edge.Call) error {
 	if _, err := c.Form(); err != nil {
 		return err
@@ -38,5 +38,5 @@ func (g *Handlers) RemoveBioForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return web.SeeNotice(c, "/u/"+u.Handle, "bio-removed")
+	return web.SeeNotice(c, g.Back(c, "/u/"+u.Handle), "bio-removed")
 }

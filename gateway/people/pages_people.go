@@ -77,6 +77,7 @@ type personView struct {
 	Linked    []api.LinkedIdentity // shown to operators
 	Partial   bool                 // something of it cannot be read at the moment
 
+	Profile                 *web.ProfileReview
 	Picture, PendingPicture *web.PictureReview // nil if there is none, or if the viewer cannot manage the account
 }
 
@@ -132,6 +133,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
 	}
+	out.Profile = web.ProfileReviewOf(c, &u, "/people/"+id.String())
 	if out.Manages {
 		out.Picture = g.PictureReviewOf(c, id, u.Picture)
 		out.PendingPicture = g.PictureReviewOf(c, id, u.PendingPicture.Upload)

@@ -116,6 +116,8 @@ type chosenTicket struct {
 	queueTicket
 	Item *subjectView // nil: it is gone, or there never was one
 	Why  string       // why it is left out, or was not changed
+
+	Fields web.StaffFields // of Item
 }
 
 // bulkView is the page before many tickets are decided, and the one after it.
@@ -137,6 +139,11 @@ func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	out := chosenTicket{queueTicket: g.inQueue(c, &t)}
 	if !t.Subject.IsZero() {
 		out.Item, err = g.subject(c, &t)
+	}
+	if out.Item != nil { // the page can do without the marks
+		decisions, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
+		markers, _ := g.MarkersOf(c.Context(), decisions...)
+		out.Fields = web.NewStaffFields(t.Space, out.Item.PublicFields, markers...)
 	}
 	switch {
 	case err != nil:

@@ -29,6 +29,9 @@ func (v *reviewView) sayOnce() {
 		once(&d.Reason)
 		d.Rules = slices.Clone(d.Rules)
 		for k := range d.Rules {
+			if o := &d.Rules[k]; !said[o.Detail] {
+				o.Detail = o.Message()
+			}
 			once(&d.Rules[k].Detail)
 		}
 	}

@@ -13,8 +13,8 @@ func (g *Handlers) outside(c *edge.Call, t *domain.Ticket) (*subjectView, error)
 	if m.Deleted {
 		return nil, nil
 	}
-	v := &subjectView{Link: t.Outside.Link, Title: t.Outside.Title, Text: t.Outside.Text, Author: m.Author,
-		Content: m.Content, Outside: true}
+	v := &subjectView{Link: t.Outside.Link, Author: m.Author, Content: m.Content, Outside: true,
+		PublicFields: domain.PublicFields{Title: t.Outside.Title, Text: t.Outside.Text, Images: m.Images}}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
 	if err != nil {
 		return nil, domain.Wrap("gateway.outside", err)
@@ -24,7 +24,7 @@ func (g *Handlers) outside(c *edge.Call, t *domain.Ticket) (*subjectView, error)
 		return nil, err
 	}
 	if seen != nil {
-		v.Text = seen.Text
+		v.Text = seen.PublicFields().Text
 	}
 	return v, nil
 }

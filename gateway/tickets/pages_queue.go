@@ -51,6 +51,8 @@ type queueView struct {
 	One            *reviewView
 	Wisher         *api.Person        // who asks for another name by that ticket
 	PendingPicture *web.PictureReview // the profile picture that the ticket is about
+	Profile        *web.ProfileReview // of a reported user
+	Picture        *web.PictureReview // likewise
 	links          func(*web.View)    // to other parts of the list
 }
 
@@ -64,10 +66,9 @@ type reviewView struct {
 	Copies    *raidView
 	Thread    *domain.Post    // where a comment stands
 	Parent    *domain.Comment // what it answers
-	Reported  *domain.Item    // what was reported, if its author has changed it since
-	Taken     *takenView      // what a person took down before this
-	ItemTitle []web.Piece
-	ItemText  []web.Piece
+	Fields    web.StaffFields // of Item
+	Reported  *earlierVersion
+	Previous  *earlierVersion
 	Decisions []domain.Decision
 	History   *domain.AuthorItems
 	Earlier   []domain.Ticket // about other texts of an author who has no account here
@@ -216,6 +217,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
 	q.Wisher, q.PendingPicture = g.wisher(c, &one.Ticket), g.pendingPicture(c, &one.Ticket)
+	g.addReportedProfile(c, &q)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
@@ -236,6 +238,18 @@ func (g *Handlers) explanation(c *edge.Call, v *reviewView) *explanations.Panel 
 		return nil
 	}
 	return explanations.PanelOf(g.Web, c, d)
+}
+
+// addReportedProfile adds the profile of the user whom the open ticket reports.
+func (g *Handlers) addReportedProfile(c *edge.Call, q *queueView) {
+	t := &q.One.Ticket
+	if t.Kind != domain.TicketReport || !t.Subject.IsZero() || !c.Self().Roles.Moderates() {
+		return
+	}
+	if u, err := g.Services.Query.User(c.Context(), t.Author); err == nil {
+		q.Profile = web.ProfileReviewOf(c, &u, "/queue/"+t.ID.String()+q.Filter.Query())
+		q.Picture = g.PictureReviewOf(c, u.ID, u.Picture)
+	}
 }
 
 // pendingPicture returns the profile picture that a ticket is about, if the caller can decide on it.
@@ -311,25 +325,18 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Item == nil {
 		return out, nil
 	}
-	if out.Reported, err = g.reportedText(c, t, out.Item, out.Decisions); err != nil {
+	if out.Reported, err = g.reportedVersion(c, out); err != nil {
 		return nil, err
 	}
-	if out.Taken, err = g.takenText(c, t, out.Decisions); err != nil {
+	if out.Previous, err = g.previousVersion(c, out); err != nil {
 		return nil, err
 	}
 	if err := g.surroundings(c, t, out); err != nil {
 		return nil, err
 	}
-	var said []domain.Objector
-	for i := range out.Decisions {
-		said = append(said, out.Decisions[i].Verdict().Objectors...)
-	}
-	listed, err := g.Looked(c.Context(), said)
-	if err != nil {
-		return nil, domain.Wrap(op, err)
-	}
-	out.ItemTitle, out.ItemText = web.Marked(out.Item.Title, listed...), web.Marked(out.Item.Text, listed...)
-	return out, nil
+	markers, err := g.MarkersOf(c.Context(), out.Decisions...)
+	out.Fields = web.NewStaffFields(t.Space, out.Item.PublicFields, markers...)
+	return out, domain.Wrap(op, err)
 }
 
 // aboutAuthor reads what is known of an item's author in its space.

@@ -1,45 +1,11 @@
 package tickets
 
 import (
-	"slices"
 	"strconv"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
-
-// reportedText returns what somebody reported if everybody sees another text by now; nil if not, or if the old one is no longer kept.
-func (g *Handlers) reportedText(c *edge.Call, t *domain.Ticket, now *subjectView, decisions []domain.Decision) (*domain.Item, error) {
-	if t.Kind != domain.TicketReport || now.Content.Rev <= t.Rev {
-		return nil, nil
-	}
-	return g.revision(c, t.Rev, decisions)
-}
-
-// takenText returns the text that a person took down or edited before the one that waits; nil if nobody did, or it is
-// no longer kept.
-func (g *Handlers) takenText(c *edge.Call, t *domain.Ticket, decisions []domain.Decision) (*takenView, error) {
-	d := domain.TakenDown(decisions, t.Rev)
-	if t.Kind != domain.TicketHeld || d == nil {
-		return nil, nil
-	}
-	rev, edited := d.Rev, d.Editor != nil
-	amended := func(o domain.Decision) bool { return o.Rev == rev && o.Editor != nil }
-	for edited && slices.ContainsFunc(decisions, amended) {
-		rev-- // to the author's own words
-	}
-	item, err := g.revision(c, rev, decisions)
-	if item == nil {
-		return nil, err
-	}
-	return &takenView{item, edited}, err
-}
-
-// takenView is a text that a person has objected to.
-type takenView struct {
-	*domain.Item
-	Edited bool // and not taken down
-}
 
 // revision returns an item's revision as the rules saw it, nil if that is no longer kept.
 func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decision) (*domain.Item, error) {

@@ -105,11 +105,12 @@ type subjectView struct {
 	Link    string
 	Post    domain.ID // of a comment
 	Parent  domain.ID // which a comment answers
-	Title   string
-	Text    string
 	Author  domain.Author
 	Content domain.Content
 	Outside bool // it lives in another system, and Link is where
+
+	domain.PublicFields                     // without Markdown
+	shown               domain.PublicFields // of the published revision, while a newer one is not approved
 }
 
 // subject reads the item of a ticket, nil if it is gone or not for the viewer.
@@ -135,8 +136,10 @@ func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemK
 		if shown, ok := p.Public(); ok && kind == domain.TicketReport {
 			p = shown
 		}
-		return &subjectView{Link: "/posts/" + p.ID.String(), Title: p.Title, Text: markdown.Readable(p.Format, p.Body),
-			Author: p.Author, Content: p.Content}, nil
+		p.HideErased(p.Author)
+		return &subjectView{Link: "/posts/" + p.ID.String(), Author: p.Author, Content: p.Content,
+			PublicFields: markdown.ReadableFields(p.Format, p.PublicFields()),
+			shown:        markdown.ReadableFields(p.Format, p.ShownFields())}, nil
 	}
 	m, err := g.content.Comment(c, id)
 	if err != nil {
@@ -145,8 +148,10 @@ func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemK
 	if shown, ok := m.Public(); ok && kind == domain.TicketReport {
 		m = shown
 	}
-	return &subjectView{web.LinkToComment(m.Post, m.ID), m.Post, m.Parent, "", markdown.Readable(m.Format, m.Text),
-		m.Author, m.Content, false}, nil
+	m.HideErased(m.Author)
+	return &subjectView{Link: web.LinkToComment(m.Post, m.ID), Post: m.Post, Parent: m.Parent, Author: m.Author,
+		Content: m.Content, PublicFields: markdown.ReadableFields(m.Format, m.PublicFields()),
+		shown: markdown.ReadableFields(m.Format, m.ShownFields())}, nil
 }
 
 func (g *Handlers) MessageForm(c *edge.Call) error {

@@ -27,12 +27,11 @@ type raidView struct {
 
 // copyView is a copy as the rules saw it.
 type copyView struct {
-	Subject     domain.ID
-	Title, Text string
-	Images      []domain.Image
-	Author      domain.Author
-	At          time.Time
-	Link        string // empty for external content
+	Subject domain.ID
+	Fields  domain.PublicFields
+	Author  domain.Author
+	At      time.Time
+	Link    string // empty for external content
 }
 
 // raid reads the page of copies that ?copies= selects.
@@ -69,8 +68,7 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 	if domain.KindOf(err) == domain.NotFound {
 		return copyView{}, nil
 	}
-	v := copyView{Subject: one.Subject, Title: item.Title, Text: item.Text, Images: item.Images(), Author: item.Author,
-		At: item.At}
+	v := copyView{Subject: one.Subject, Fields: item.PublicFields(), Author: item.Author, At: item.At}
 	if one.Kind != domain.KindText {
 		v.Author.Name = cmp.Or(g.nameOf(c, one.Author), v.Author.Name)
 		v.Link = domain.ItemPath(one.Kind, one.Subject, one.Post)

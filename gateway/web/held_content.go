@@ -14,17 +14,21 @@ const rowTextBytes = 1500
 // decide. The revision is 0 if the text is shortened or there are images, because nobody should approve content that
 // they have not seen.
 func HeldText(item domain.SearchHit) (text string, revision uint32) {
-	var images *domain.Images
+	var f domain.PublicFields
 	if p := item.Post; p != nil {
-		text, revision = strings.TrimSuffix(p.Title+" — "+markdown.Readable(p.Format, p.Body), " — "), p.Rev
-		images = p.Images
+		f, revision = markdown.ReadableFields(p.Format, p.PublicFields()), p.Rev
 	} else if m := item.Comment; m != nil {
-		text, revision, images = markdown.Readable(m.Format, m.Text), m.Rev, m.Images
+		f, revision = markdown.ReadableFields(m.Format, m.PublicFields()), m.Rev
 	}
-	if len(images.All()) > 0 {
-		return Excerpt(strings.TrimSpace(text + images.AltText())), 0
+	var parts []string
+	for _, field := range domain.AllPublicFields() {
+		if values := field.Values(f); len(values) > 0 && field.Name == domain.FieldTags {
+			parts = append(parts, "#"+strings.Join(values, " #"))
+		} else {
+			parts = append(parts, values...)
+		}
 	}
-	if len(text) > rowTextBytes {
+	if text = strings.Join(parts, " — "); len(f.Images.All()) > 0 || len(text) > rowTextBytes {
 		return Excerpt(text), 0
 	}
 	return text, revision

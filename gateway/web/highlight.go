@@ -65,6 +65,15 @@ func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words
 	return all, nil
 }
 
+// MarkersOf returns what the rules looked for that objected in some decisions.
+func (g *Web) MarkersOf(ctx context.Context, decisions ...domain.Decision) ([]*words.Marker, error) {
+	var rules []domain.Objector
+	for i := range decisions {
+		rules = append(rules, decisions[i].Verdict().Objectors...)
+	}
+	return g.Looked(ctx, rules)
+}
+
 // markerOf returns what a rule of the server or of a space looks for today, nil if there is none of the name.
 func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) {
 	rules := g.Services.Plugins
@@ -162,10 +171,13 @@ func Marked(text string, by ...*words.Marker) []Piece {
 	return SplitAt(text, words.Places(text, by...))
 }
 
-// SplitAt splits a text into the given ranges, which it marks, and the rest.
+// SplitAt splits a text into the given ranges, which it marks, and the rest. The ranges are sorted, and may overlap.
 func SplitAt(text string, places []words.Place) (out []Piece) {
 	done := 0
 	for _, p := range places {
+		if p.From = max(p.From, done); p.From >= p.To {
+			continue
+		}
 		if p.From > done {
 			out = append(out, Piece{Text: text[done:p.From]})
 		}

@@ -20,6 +20,8 @@ type StaffImage struct {
 	api.ReviewImage
 	Number   int    // its position in the item, from 1
 	BlockURL string // empty if the page does not offer to block it
+	// MarkedAlt is Alt with the matches of rules, on pages that know them.
+	MarkedAlt []Piece
 }
 
 // Size returns the size of the file as it was sent.
@@ -48,12 +50,14 @@ func staffImagesOf(space string, images []api.ReviewImage) (all []StaffImage) {
 
 // TicketImages returns the images of the revision that a ticket is about. A report is about what readers see.
 func TicketImages(t *domain.Ticket, item domain.SearchHit) []domain.Image {
-	var content *domain.Content
+	var content domain.Content
 	switch {
 	case item.Post != nil:
-		content = &item.Post.Content
+		content = item.Post.Content
+		content.HideErased(item.Post.Author)
 	case item.Comment != nil:
-		content = &item.Comment.Content
+		content = item.Comment.Content
+		content.HideErased(item.Comment.Author)
 	default:
 		return nil
 	}

@@ -50,6 +50,9 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"stateword":   stateWord,
 		"thumbnails":  Thumbnails,
 		"staffimages": StaffImages,
+		"stafffields": NewStaffFields,
+		"shortfields": shortStaffFields,
+		"plainfields": markdown.ReadableFields,
 		"blindimages": func(images []api.ReviewImage) []StaffImage { return staffImagesOf("", images) },
 		"size":        func(s []domain.Sample) uint64 { return uint64(len(s)) },
 	}

@@ -132,6 +132,8 @@ func actWord(e domain.AccountEntry) string {
 		return "changed the name from “" + e.Text + "”"
 	case domain.ActPicture:
 		return "removed the profile picture"
+	case domain.ActBio:
+		return "removed the bio"
 	case domain.ActHandover:
 		return "created a password reset link"
 	case domain.ActFactorsReset:
@@ -140,6 +142,16 @@ func actWord(e domain.AccountEntry) string {
 		return "signed the user out everywhere"
 	}
 	return e.Act
+}
+
+func profileNotice(part string) string {
+	switch part {
+	case "name":
+		return "A moderator changed your name"
+	case "picture":
+		return "A moderator removed your profile picture"
+	}
+	return "A moderator removed your bio"
 }
 
 // noticeWord says what a notice tells.
@@ -194,6 +206,8 @@ func noticeWord(n domain.Notice) string {
 			return "A moderator moved your topic to the main forum"
 		}
 		return "A moderator moved your topic to the space " + domain.Isolated(n.SpaceName)
+	case domain.NoticeProfile:
+		return profileNotice(n.Part)
 	case domain.NoticeSanction:
 		return sanctionNotice(n.Sanction)
 	case domain.NoticeAnswered:

@@ -95,7 +95,7 @@ func wordsOfTimelines() (all []string) {
 	}
 	for _, act := range []string{domain.ActSuspended, domain.ActRestored, domain.ActDisabled,
 		domain.ActEnabled, domain.ActRoles, domain.ActNamed, domain.ActHandover, domain.ActSignedOut,
-		domain.ActFactorsReset, domain.ActPicture} {
+		domain.ActFactorsReset, domain.ActPicture, domain.ActBio} {
 		did := actWord(domain.AccountEntry{Act: act, Text: "{1}"})
 		all = append(all, strings.Replace(did, WhenText(time.Time{}), "{1}", 1))
 	}

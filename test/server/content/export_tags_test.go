@@ -25,5 +25,8 @@ func TestExportKeepsTags(t *testing.T) {
 	if held.Tags != "links" || published.Tags != "help" {
 		t.Errorf("the held revision has %q, and the published one %q", held.Tags, published.Tags)
 	}
+	must(from.Operator.SetTags(from.ctx, id, "*", "links", "node.js"))
+	to.restore(from.export(from.Operator, ""), nil)
+	to.equal("a moderator's later tags", must(to.Client("", "").Post(to.ctx, id)).Tags, "help node.js")
 	wantText(t, from.page("/api/export?version=1"), false, `"tags"`)
 }

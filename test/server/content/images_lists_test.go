@@ -60,4 +60,10 @@ func TestDeletedAccountLeavesNoBrokenImages(t *testing.T) {
 		return strings.Contains(f.Do(t, "", "GET", "/posts/"+f.post.String(), "").Body, "Images were deleted")
 	})
 	f.equal("images", len(must(f.bob.Comments(t.Context(), f.post, client.Page{})).Items[0].Images.All()), 0)
+	for _, path := range []string{"/search?q=photo", "/api/search?q=photo", "/search?author=" + f.ann.ID.String(),
+		"/api/export", "/people/" + f.ann.ID.String() + "/comments"} {
+		page := f.Do(t, f.Operator.Token(), "GET", path, "").Body
+		f.equal(path+" has the alt text", strings.Contains(strings.ReplaceAll(page, "</mark>", ""), "Photo 1"), false)
+	}
+	f.contains(f.Do(t, "", "GET", "/api/search?q=photo", "").Body, `"items":[]`)
 }

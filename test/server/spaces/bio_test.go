@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 
 	"ticketing/domain"
 )
@@ -27,7 +28,24 @@ func TestBio(t *testing.T) {
 	s.equal("a space's moderator", statusOf(nil, bob.RemoveBio(s.ctx, ann.id)), 403)
 	s.equal("the bio", must(ann.Profile(s.ctx, "ann")).Bio, "I play <b>chess</b>.")
 
+	s.expect(ann.Token(), "GET", "/api/users/me", "", 200, `"bio":"I play`)
+
 	s.pageShows(s.Operator.Token(), "en", "/u/ann", "Remove bio")
-	must(0, s.Operator.RemoveBio(s.ctx, ann.id))
+	report := s.Do(t, bob.Token(), "POST", "/api/users/"+ann.id.String()+"/report", `{"text":"The bio."}`)
+	ticket, account := "/queue/"+report.Field("ticket"), "/people/"+ann.id.String()
+	for _, path := range []string{ticket, account} {
+		s.pageShows(s.Operator.Token(), "en", path, "I play &lt;b&gt;chess", "Remove bio")
+	}
+	s.equal("after the removal", s.redirect(s.Operator.Token(), account+"/bio?back="+ticket, nil), ticket)
+	s.pageShows(ann.Token(), "en", "/dashboard", "A moderator removed your bio")
+	s.expect(ann.Token(), "GET", "/api/users/me/notices", "", 200, `"kind":"profile"`, `"unread":1`)
+	for _, bio := range []string{"I play <b>chess</b>.", "i  PLAY <b>chess</b>!"} {
+		s.equal("saving again "+bio, statusOf(ann.SetBio(s.ctx, bio)), 400)
+	}
 	s.equal("the removed bio", must(s.Operator.Profile(s.ctx, "ann")).Bio, "")
+	must(ann.SetBio(s.ctx, "I play go."))
+
+	ban := `{"until":"` + time.Now().Add(time.Hour).Format(time.RFC3339) + `","reason":"Spam."}`
+	s.expect(s.Operator.Token(), "POST", "/api/users/"+ann.id.String()+"/suspend", ban, 200)
+	s.expect(ann.Token(), "GET", "/api/users/me", "", 200, `"suspension"`)
 }

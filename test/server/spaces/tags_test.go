@@ -1,6 +1,7 @@
 package spaces_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -47,18 +48,22 @@ func TestTaggedTopics(t *testing.T) {
 	s.equal("without the private space", titlesOf(visitor.TaggedTopics(s.ctx, "help", all)), "[Second]")
 	next := must(ada.TaggedTopics(s.ctx, "help", client.Page{Limit: 1})).Next
 	s.equal("the second page", titlesOf(ada.TaggedTopics(s.ctx, "help", client.Page{Cursor: next})), "[First]")
-	s.equal("a bad filter", statusOf(ada.TaggedTopics(s.ctx, "<b>", all)), 400)
+	s.expect(ada.Token(), "GET", "/api/topics?tag=%3Cb%3E", "", 200, `"items":[]`)
+	s.expect(ada.Token(), "GET", "/?tag=a/b", "", 200, "No discussion has this tag.")
+	s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "Third", "A third text", "Straße")))
+	s.equal("another case", titlesOf(ada.TaggedTopics(s.ctx, "STRASSE", all)), "[Third]")
+	s.expect(ada.Token(), "GET", "/search?kind=tag", "", 400, "The kind must be post or comment.")
 	s.equal("a bad tag", statusOf(ada.SetTags(s.ctx, first.ID, "*", "<b>")), 400)
 
 	path := "/posts/" + first.ID.String()
 	s.expect(ada.Token(), "GET", path, "", 200, `href="/?tag=end-games"`)
 	s.expect(ada.Token(), "GET", "/?tag=end-games", "", 200, ">First<", `href="/?tag=help"`)
 	s.expect(ada.Token(), "GET", path+"/edit", "", 200, `value="end-games, help"`)
-	s.expect(ada.Token(), "POST", "/new", "title=Kept&body=Kept+too&tags=a.b,+ok", 400, "Kept too", `value="a.b, ok"`)
+	s.expect(ada.Token(), "POST", "/new", "title=Kept&body=Kept+too&tags=a/b,+ok", 400, "Kept too", `value="a/b, ok"`)
 
 	edited := s.decidedPost(must(ada.EditPost(s.ctx, first.ID, "*", "First", "A longer text")))
 	s.equal("an edit without tags", edited.Tags, "end-games help")
-	s.decidedPost(must(moe.SetTags(s.ctx, first.ID, "*", "solved")))
+	must(moe.SetTags(s.ctx, first.ID, "*", "solved"))
 	s.equal("the old tag", titlesOf(chess.TaggedTopics(s.ctx, "help", all)), "[]")
 	s.equal("the new tag", titlesOf(chess.TaggedTopics(s.ctx, "solved", all)), "[First]")
 	must(ada.DeletePost(s.ctx, first.ID, "*"))
@@ -96,7 +101,76 @@ func TestRulesReadAndSetTags(t *testing.T) {
 	s.equal("the tag is published", titlesOf(bob.TaggedTopics(s.ctx, "cheat-codes", client.Page{})) != nil, true)
 	must(s.Operator.Undo(s.ctx, ticket.ID))
 	s.equal("the tags after the undo", must(bob.Post(s.ctx, post.ID)).Tags, "help openings")
-	s.equal("a moderator overrules the rule", s.decidedPost(must(s.Operator.SetTags(s.ctx, post.ID, "*"))).Tags, "")
+	s.equal("a moderator overrules the rule", must(s.Operator.SetTags(s.ctx, post.ID, "*")).Tags, "")
+}
+
+func TestStaffPagesShowTags(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada, operator := s.person("ada", "member"), s.Operator.Token()
+	insult := s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "Weekend plans", "A walk.", "you-worthless-idiot")))
+	s.equal("quotations in the reason", strings.Count(insult.Reason, "idiot"), 1)
+	ticket := s.openTicketAbout(s.Operator, insult.ID).ID.String()
+	decision := must(s.Operator.Decisions(s.ctx, insult.ID))[0].ID
+	s.equal("the replay", must(s.Operator.Replay(s.ctx, decision)).Same, true)
+	for _, path := range []string{"/queue/" + ticket, "/queue/bulk?outcome=approve&id=" + ticket,
+		"/decisions/" + decision.String() + "/explanation"} {
+		s.pageShows(operator, "en", path, "-<mark>idiot</mark></bdi>")
+	}
+	for _, path := range []string{"/queue", "/u/ada", "/people/" + ada.id.String() + "/posts"} {
+		s.pageShows(operator, "en", path, "you-worthless-idiot")
+	}
+
+	s.setRules("", `{"name":"words","when":{"field":"content","op":"containsWord","value":"cheat codes"}}`)
+	post := s.decidedPost(must(ada.CreateTaggedPost(s.ctx, "", "Openings", "Which is best?", "help")))
+	must(ada.SetTags(s.ctx, post.ID, "*", "cheat codes"))
+	s.pageShows(operator, "en", "/queue/"+s.openTicketAbout(s.Operator, post.ID).ID.String(), "Published version",
+		"<bdi>help</bdi>", "cheat-codes", `Changed:</span> <span class="badge plain">Tags</span></p>`)
+
+	must(s.Operator.EditPost(s.ctx, insult.ID, "*", "Weekend plans", "A long walk."))
+	must(s.Operator.SetTags(s.ctx, insult.ID, "*"))
+	s.pageShows(operator, "en", "/posts/"+insult.ID.String(), "Original text", "you-worthless-idiot")
+}
+
+func TestModeratorChangesOnlyTags(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada, visitor := s.person("ada", "member"), s.as("", "")
+	retag := func(p client.Post, tags ...string) client.Post {
+		must(s.Operator.SetTags(s.ctx, p.ID, "*", tags...))
+		return must(ada.Post(s.ctx, p.ID))
+	}
+	ticket := s.held(ada, "")
+	held := retag(client.Post{ID: ticket.Subject}, "links")
+	s.equal("a held post", []any{held.Status, held.Tags, held.EditedByModerator}, "[held links false]")
+	s.equal("its ticket", must(s.Operator.Ticket(s.ctx, ticket.ID)).State, domain.TicketOpen)
+	s.Do(t, s.Operator.Token(), "POST", "/api/tickets/"+ticket.ID.String()+"/decide", `{"outcome":"reject"}`)
+	form := "/posts/" + held.ID.String() + "/edit"
+	page := s.Do(t, s.Operator.Token(), "GET", form, "")
+	s.contains(form, page.Body, "Saving an edit can publish it.")
+	_, fields := page.Form(form)
+	fields.Set("title", shortened)
+	fields.Set("body", shortened)
+	fields.Set("tags", "spam")
+	s.expect(s.Operator.Token(), "POST", form, fields.Encode(), 303) // without a reason
+	rejected := must(ada.Post(s.ctx, held.ID))
+	s.equal("a rejected post", []any{rejected.Status, rejected.Tags}, "[rejected spam]")
+
+	bob := s.person("bob", "member")
+	post := s.decidedPost(must(bob.CreateTaggedPost(s.ctx, "", "Openings", "Wich is best?", "help")))
+	sorted := retag(post, "help", "theory")
+	s.equal("a published post", []any{sorted.Status, sorted.EditedByModerator, sorted.EditedAt.IsZero()},
+		"[approved false true]")
+	s.expect("", "GET", "/api/search?q=theory", "", 200, post.ID.String())
+	s.equal("a stale edit", statusOf(bob.SetTags(s.ctx, post.ID, fmt.Sprintf(`"%d"`, post.Version), "help")), 412)
+	fixed := s.decidedPost(must(bob.EditPost(s.ctx, post.ID, "*", "Openings", "Which is best?")))
+	s.equal("the author's next edit", fixed.Status, domain.Approved)
+
+	s.Do(t, bob.Token(), "PATCH", "/api/posts/"+post.ID.String(),
+		`{"body":"`+shortened+`","tags":["help","theory","unreviewed"]}`, "If-Match", "*")
+	retag(post, "theory", "unreviewed", "openings")
+	s.equal("the published tags", must(visitor.Post(s.ctx, post.ID)).Tags, "theory openings")
+	s.expect("", "GET", "/api/search?q=unreviewed", "", 200, `"items":[]`)
 }
 
 // openTicketAbout returns the ticket about an item from a moderator's queue.
