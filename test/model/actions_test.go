@@ -53,6 +53,9 @@ var actions = []*action{
 	{"undo a decision", 6, (*step).undoDecision, []string{"POST /api/tickets/{id}/undo"}},
 	{"remove", 3, (*step).remove, onItems("DELETE", "/api", "")},
 	{"edit as a moderator", 2, (*step).moderatorEdit, onItems("PATCH", "/api", "")},
+	{"change tags", 2, (*step).retag, []string{"PATCH /api/posts/{post}"}},
+	{"review a profile", 1, (*step).reviewProfile, []string{"POST /api/users/{id}/report",
+		"POST /api/tickets/{id}/decide"}},
 
 	{"lock", 5, (*step).lock, []string{"PUT /api/posts/{post}/lock", "DELETE /api/posts/{post}/lock",
 		"POST /posts/{post}/lock"}},

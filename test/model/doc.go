@@ -8,6 +8,7 @@
 //   - Restrictions: every write that the model forbids is refused.
 //   - Privacy and erasure: no response, email or webhook event has a marker that its reader may not see, and readers
 //     find the markers that they should.
+//   - Review: wherever a moderator can approve content, they see each of its declared public fields.
 //   - Images: a file is served to exactly those who may see its item, and no email or webhook event refers to it.
 //   - Counts: totals, unread markers and badges agree with their lists.
 //

@@ -39,7 +39,9 @@ func (s *step) attach(it *item, r *revision) []object {
 		s.newUpload(it.author, it.space)
 	}
 	u := s.uploads[i]
-	u.item, u.alt = it, s.marker("the alt text of an image", u.shownTo)
+	u.item, u.alt = it, s.marker("the alt text of an image", func(p *person) bool {
+		return u.shownTo(p) && (!u.owner.deleted || p.moderates(it.space)) // staff can read what the rules saw
+	})
 	u.alt.erased = func() bool { return it.deleted }
 	s.setImages(it, r, []*upload{u})
 	return []object{{"id": u.id, "alt": u.alt.word}}

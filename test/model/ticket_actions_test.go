@@ -160,6 +160,7 @@ func (s *step) review() {
 		next = state.approvedBy
 	}
 	s.say(p, "decides to %s %v", outcome, it)
+	s.checkReviewable(p, s.heldTickets[it], it, it.current)
 	s.sendDecision(p, s.heldTickets[it], outcome, s.reason(it))
 	s.recordDecision(p, s.heldTickets[it], it, next(it.state, p))
 }
@@ -174,6 +175,11 @@ func (s *step) decide() {
 		return
 	}
 	s.say(p, "decides to %s %v, in a ticket of kind %s", outcome, it, t.kind)
+	if t.kind == "report" {
+		s.checkReviewable(p, t.id, it, it.shown)
+	} else {
+		s.checkReviewable(p, t.id, it, it.current)
+	}
 	s.sendDecision(p, t.id, outcome, s.reason(it))
 	next := it.state
 	unpublished := t.reported == it.current && it.shown != it.current // by the undo of a recall
