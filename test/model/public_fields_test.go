@@ -76,17 +76,18 @@ func (s *step) retag() {
 }
 
 func TestReviewSequence(t *testing.T) {
-	const review = "review held content"
-	script := slices.Concat(slices.Repeat([]string{"post", "post an image", "edit", "change tags", review}, 4),
+	script := slices.Concat(slices.Repeat([]string{"post an image", "post", "edit"}, 6),
+		slices.Repeat([]string{"change tags", "review held content"}, 4),
 		[]string{"write a bio", "review a profile", "report", "decide a ticket"})
 	playScript(t, script, nil, func(w *world) bool {
-		reviewed := func(match func(*item) bool) bool {
-			return slices.ContainsFunc(w.decisions, func(u *undoable) bool {
-				return slices.ContainsFunc(w.items, func(it *item) bool { return u.after[it] > 0 && match(it) })
-			})
+		var tags, images bool
+		for _, u := range w.decisions {
+			for it, before := range u.before {
+				held := before.status == "held"
+				tags, images = tags || held && it.post == nil, images || held && len(before.current.images) > 0
+			}
 		}
-		return reviewed(func(it *item) bool { return it.post == nil }) &&
-			reviewed(func(it *item) bool { return len(it.current.images) > 0 })
+		return tags && images
 	})
 }
 
