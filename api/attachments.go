@@ -68,7 +68,10 @@ func ImagePath(upload domain.ID, size domain.ImageSize) string {
 
 // AttachmentOf describes an upload.
 func AttachmentOf(image *domain.Image) Attachment {
-	width, height := FitImage(int(image.Width), int(image.Height), FullImageSide)
+	width, height := int(image.CopyWidth), int(image.CopyHeight)
+	if width == 0 {
+		width, height = FitImage(int(image.Width), int(image.Height), FullImageSide)
+	}
 	return Attachment{ID: image.Upload, Alt: image.Alt, Width: width, Height: height, Animated: image.Animated,
 		URL: ImagePath(image.Upload, domain.ImageFull), ThumbnailURL: ImagePath(image.Upload, domain.ImageThumbnail)}
 }
@@ -87,7 +90,7 @@ func AttachmentsOf(images *domain.Images) *Attachments {
 
 // The longest sides of the files that the server stores, in pixels.
 const (
-	FullImageSide = 2048
+	FullImageSide = 2048 // in earlier releases; now the limit is the area of a square of this size
 	ThumbnailSide = 640
 )
 

@@ -64,7 +64,8 @@ type Image struct {
 	CopySHA256 Digest `cbor:"4,keyasint,omitzero"`  // of the copy that the server serves
 	PDQ        PDQ    `cbor:"5,keyasint,omitzero"`  // of the upright image
 	Quality    uint8  `cbor:"6,keyasint,omitempty"` // of PDQ, from 0 to 100
-	// Variants are the hashes of the seven other rotations and mirror images, and of a transparent image on black.
+	// Variants are the hashes of the seven other rotations and mirror images, of a transparent image on black and
+	// without its alpha channel, and of the palette indexes or inks that ThreatExchange hashes.
 	Variants []PDQ `cbor:"7,keyasint,omitempty"`
 
 	// These describe the file as it was sent, turned upright. They are zero if a caller sent only hashes.
@@ -73,6 +74,10 @@ type Image struct {
 	Bytes    uint32 `cbor:"10,keyasint,omitempty"`
 	Format   string `cbor:"11,keyasint,omitempty"` // jpeg, png, gif or webp
 	Animated bool   `cbor:"12,keyasint,omitempty"` // only the first frame was hashed
+
+	// These are the size of the copy that the server serves. They are zero for an upload from before [Format8].
+	CopyWidth  uint32 `cbor:"140,keyasint,omitempty"`
+	CopyHeight uint32 `cbor:"141,keyasint,omitempty"`
 
 	// Matches has the closest entry of each hash list that matched when the item was written.
 	Matches []ImageMatch `cbor:"13,keyasint,omitempty"`

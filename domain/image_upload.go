@@ -9,7 +9,7 @@ import (
 type ImageSize uint8
 
 const (
-	ImageFull      ImageSize = iota // at most 2,048 pixels on a side
+	ImageFull      ImageSize = iota // at most the area of 2,048 × 2,048 pixels
 	ImageThumbnail                  // for threads and profile pictures
 	ImageBlurred                    // a few pixels, for the review queue
 )

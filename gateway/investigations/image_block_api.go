@@ -10,8 +10,9 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// maxVariants is the number of further hashes of a transparent image: eight orientations on two backgrounds.
-const maxVariants = 15
+// maxVariants is the number of further hashes of a transparent image with a palette: eight orientations on white, on
+// black and without the alpha channel, and the hash of its indexes.
+const maxVariants = 24
 
 func parseDigest(f *domain.Fields, field, digits string) (d domain.Digest) {
 	if digits != "" && d.UnmarshalText([]byte("sha256:"+digits)) != nil {

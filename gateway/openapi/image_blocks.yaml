@@ -76,7 +76,7 @@ components:
         copySha256: {type: string, description: The hash of the copy that the server serves.}
         pdq: {type: string, description: The PDQ hash. It counts only with a `quality` of at least 50.}
         quality: {type: integer, description: 'The quality of the PDQ hash, from 0 to 100.'}
-        variants: {type: array, items: {type: string}, description: The PDQ hashes of the other orientations.}
+        variants: {type: array, items: {type: string}, description: The PDQ hashes of the other orientations and readings of the image.}
     ReviewImage:
       type: object
       description: An image as staff see it. Its size and format are omitted if the caller sent only hashes.

@@ -10,7 +10,7 @@ paths:
 
         The body is a JPEG, PNG, GIF or WebP file of at most 10 MB and 25 megapixels. The format is detected from the
         content, and the media type of each format is accepted too. The server turns the image upright, scales it down
-        to 2,048 pixels, encodes it again without its metadata, and keeps only the first frame of an animation. Each
+        to 4 megapixels, encodes it again without its metadata, and keeps only the first frame of an animation. Each
         user can store 100 images or 100 MB per day, and have 50 MB of unpublished images.
         The URLs in the response are signed, as in `GET /api/images/{id}`.
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
@@ -67,7 +67,7 @@ paths:
       - name: size
         in: path
         required: true
-        description: '`full` has at most 2,048 pixels on a side, `thumbnail` 640, and `blurred` 12.'
+        description: '`full` has at most the area of 2,048 × 2,048 pixels. `thumbnail` has at most 640 pixels on a side, and `blurred` 12.'
         schema: {type: string, enum: [full, thumbnail, blurred]}
         example: thumbnail
     get:

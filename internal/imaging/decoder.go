@@ -3,16 +3,15 @@
 package imaging
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
+	"image"
 	"image/jpeg"
 	"io"
 	"runtime"
 
 	"ticketing/domain"
-	"ticketing/internal/pdq"
 )
 
 // maxScans bounds the CPU time of a progressive JPEG, in which a few bytes can cause a pass over all pixels. Encoders
@@ -89,7 +88,7 @@ func open(file []byte) (*source, error) {
 	if err != nil {
 		return nil, err
 	}
-	c, err := recovering(f.config, bytes.NewReader(file))
+	c, err := recovering(func() (image.Config, error) { return f.config(file) })
 	if err != nil {
 		return nil, f.refusal(err)
 	}
@@ -101,8 +100,6 @@ func open(file []byte) (*source, error) {
 		return nil, domain.Errorf(domain.TooLarge,
 			"The image has %d × %d pixels. The limit is %d megapixels, and %d pixels on a side.",
 			c.Width, c.Height, domain.MaxImagePixels/1_000_000, domain.MaxImageSide)
-	case s.meta.animated && f.name == "webp":
-		return nil, domain.Errorf(domain.Invalid, "Animated WebP files are not supported. Use a still image or a GIF.")
 	case s.meta.scans > maxScans:
 		return nil, f.refusal(jpeg.UnsupportedError("too many scans"))
 	case s.meta.miscounted:
@@ -124,20 +121,14 @@ func (s *source) decodingBytes() int64 {
 // encodingBytes returns an upper bound of what the copies allocate: their pixels, and the encoders' output.
 func (s *source) encodingBytes() int64 {
 	const compressors = 6 << 20
-	bytesPerPixel := 13 // if the copy is a PNG of noise
-	if s.format.name == "jpeg" {
-		bytesPerPixel = 8
-	}
-	pixels := 0
-	for _, side := range []int{fullSide, thumbnailSide} {
-		width, height := fitted(s.width, s.height, side)
-		pixels += width * height
-	}
-	return int64(bytesPerPixel*pixels) + compressors
+	full := withinArea(image.Pt(s.width, s.height), fullArea)
+	thumbnail := withinSide(full, thumbnailSide)
+	outputs := 2*outputBytes(full, maxFullBytes) + outputBytes(thumbnail, maxThumbnailBytes)
+	return int64(4*(full.X*full.Y+thumbnail.X*thumbnail.Y)+outputs) + compressors
 }
 
 func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {
-	m, err := recovering(s.format.decode, contextReader{ctx, bytes.NewReader(s.file)})
+	m, err := recovering(func() (image.Image, error) { return s.format.decode(ctx, s.file) })
 	switch {
 	case ctx.Err() != nil:
 		return domain.Image{}, errBusy()
@@ -157,33 +148,14 @@ func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.
 	return facts, nil
 }
 
-// setHashes hashes a transparent image on white and on black, because a picture can be invisible on either. The main
-// hash is the one on white, unless only the other one is usable.
-func setHashes(facts *domain.Image, r *raster) {
-	main, other := r.hash(white), pdq.Result{}
-	if !r.opaque {
-		other = r.hash(black)
-	}
-	if main.Quality < domain.PDQMinQuality && other.Quality >= domain.PDQMinQuality {
-		main, other = other, main
-	}
-	facts.PDQ, facts.Quality = main.Hashes[0], main.Quality
-	if main.Quality >= domain.PDQMinQuality {
-		facts.Variants = main.Hashes[1:]
-	}
-	if other.Quality >= domain.PDQMinQuality {
-		facts.Variants = append(facts.Variants, other.Hashes[:]...)
-	}
-}
-
 // recovering turns a decoder's panic into an error.
-func recovering[T any](decode func(io.Reader) (T, error), r io.Reader) (_ T, err error) {
+func recovering[T any](decode func() (T, error)) (_ T, err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			err = fmt.Errorf("decoder panicked: %v", p)
 		}
 	}()
-	return decode(r)
+	return decode()
 }
 
 // A contextReader stops a decoder when its request has ended.

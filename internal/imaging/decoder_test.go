@@ -102,11 +102,11 @@ func TestCopiesHaveNoMetadata(t *testing.T) {
 
 func TestSizesOfCopies(t *testing.T) {
 	for size, want := range map[image.Point]string{
-		{3000, 1001}: "[jpeg 2048×683 jpeg 640×213 png 12×4]", // a pasted photo
+		{3000, 1001}: "[jpeg 3000×1001 jpeg 640×214 png 12×4]", // a pasted photo
 		{500, 400}:   "[png 500×400 png 500×400 png 12×10]",
 		{16, 16}:     "[png 16×16 png 16×16 png 3×3]",
 		{1, 1}:       "[png 1×1 png 1×1 png 1×1]",
-		{2, 16384}:   "[png 1×2048 png 1×640 png 1×12]",
+		{2, 16384}:   "[png 2×16384 png 1×640 png 1×12]",
 	} {
 		_, files := convert(t, testimage.PNG(testimage.Photo(1, size.X, size.Y)))
 		var got []string
@@ -122,12 +122,12 @@ func TestSizesOfCopies(t *testing.T) {
 
 // A scaler that skips pixels turns fine stripes into black or white.
 func TestShrinkingAverages(t *testing.T) {
-	m := image.NewGray(image.Rect(0, 0, 4096, 64))
+	m := image.NewGray(image.Rect(0, 0, 1280, 64))
 	for i := range m.Pix {
 		m.Pix[i] = uint8(i % 2 * 254)
 	}
 	_, files := convert(t, testimage.PNG(m))
-	for i, v := range pixelsOf(t, files[domain.ImageFull]).Pix {
+	for i, v := range pixelsOf(t, files[domain.ImageThumbnail]).Pix {
 		if i%4 != 3 && v != 127 {
 			t.Fatalf("byte %d is %d", i, v)
 		}
@@ -154,7 +154,6 @@ func TestAnimations(t *testing.T) {
 	if !inspect(t, testimage.WithChunk(testimage.PNG(fixturePhoto()), "acTL", []byte{0, 0, 0, 1, 0, 0, 0, 0})).Animated {
 		t.Error("an APNG is not animated")
 	}
-	wantRefusal(t, readFile(t, "testdata/animated.webp"), domain.Invalid, "Animated WebP")
 }
 
 func TestGIFFrameSmallerThanItsCanvas(t *testing.T) {
@@ -209,7 +208,9 @@ func TestBlankImageHasNoUsableHash(t *testing.T) {
 func TestRefusals(t *testing.T) {
 	jpeg, png := testimage.JPEG(fixturePhoto()), testimage.PNG(fixturePhoto())
 	webp, gif := readFile(t, "testdata/lossy.webp"), readFile(t, "testdata/animated.gif")
-	scan := jpeg[bytes.Index(jpeg, []byte{0xff, markerScan}) : len(jpeg)-2]
+	progressive := testimage.Progressive(8, 8)
+	scan := string(progressive[bytes.Index(progressive, []byte{0xff, markerScan}) : len(progressive)-2])
+	manyScans := strings.Replace(string(progressive), scan, strings.Repeat(scan, maxScans+1), 1)
 	damaged := slices.Clone(png)
 	damaged[len(png)/2]++
 	for name, tc := range map[string]struct{ file, want string }{
@@ -220,13 +221,12 @@ func TestRefusals(t *testing.T) {
 		"MP4":                {"\x00\x00\x00\x18ftypmp42\x00\x00\x00\x00mp42isom", "Video files"},
 		"SVG":                {`<?xml version="1.0"?><svg xmlns="http://www.w3.org/2000/svg"/>`, "SVG files"},
 		"half a JPEG":        {string(jpeg[:len(jpeg)/2]), "JPEG file is incomplete"},
-		"no end marker":      {string(jpeg[:len(jpeg)-2]), "JPEG file is incomplete"},
 		"half a PNG":         {string(png[:len(png)/2]), "PNG file is incomplete"},
 		"half a WebP":        {string(webp[:len(webp)/2]), "WebP file is incomplete"},
 		"part of a GIF":      {string(gif[:len(gif)/4]), "GIF file is incomplete"},
 		"damaged PNG":        {string(damaged), "PNG file is damaged"},
 		"arithmetic coding":  {strings.Replace(string(jpeg), "\xff\xc0", "\xff\xc9", 1), "Save it again"},
-		"too many scans":     {string(jpeg[:len(jpeg)-2]) + strings.Repeat(string(scan), maxScans) + "\xff\xd9", "Save it again"},
+		"too many scans":     {manyScans, "Save it again"},
 		"frame above canvas": {string(extendedWebP(webp, 8, 8)), "WebP file is damaged"},
 		"no pixels":          {"GIF89a\x00\x00\x00\x00\x00\x00\x00;", "no pixels"},
 	} {

@@ -2,19 +2,18 @@ package imaging
 
 import (
 	"bytes"
-	"compress/zlib"
 	"encoding/binary"
-	"io"
 )
 
 // metadata is what a file says besides its pixels. The parsers ignore whatever is malformed: it is the decoder's job
 // to refuse a damaged file.
 type metadata struct {
-	orientation int    // the EXIF value from 1 to 8, or 0
-	profile     []byte // an ICC profile for RGB, of at most maxProfile bytes
-	animated    bool
-	lossy       bool
-	scans       int // of a JPEG
+	orientation  int      // the EXIF value from 1 to 8, or 0
+	profile      []byte   // for the copies: an ICC profile for RGB, of at most maxProfile bytes
+	profileParts [][]byte // of the profile in a JPEG or WebP file
+	animated     bool
+	lossy        bool
+	scans        int // of a JPEG
 	// miscounted says that a JPEG has restart markers in a scan of only its luma, while the chroma is subsampled. The
 	// decoder expects them after whole MCUs instead of single blocks, and can return a garbled picture.
 	miscounted bool
@@ -24,101 +23,19 @@ type metadata struct {
 	extraBytes    int64
 }
 
-const (
-	pngSignature      = "\x89PNG\r\n\x1a\n"
-	exifPrefix        = "Exif\x00\x00"
-	jpegProfilePrefix = "ICC_PROFILE\x00"
-	maxProfile        = 60 << 10 // fits into one JPEG segment
-)
+const exifPrefix = "Exif\x00\x00"
 
-func pngMetadata(file []byte) (m metadata) {
-	for data := file[len(pngSignature):]; len(data) >= 12; {
-		size := uint64(binary.BigEndian.Uint32(data))
-		if size+12 > uint64(len(data)) {
-			break
-		}
-		switch body := data[8 : 8+size]; string(data[4:8]) {
-		case "IHDR":
-			if len(body) == 13 { // 16-bit channels and interlacing each double the memory
-				m.bytesPerPixel = max(m.bytesPerPixel, 4*float64(1+body[8]/16)*float64(1+body[12]&1))
-			}
-		case "acTL":
-			m.animated = true // even a single frame can differ from the default image
-		case "eXIf":
-			m.readEXIF(body)
-		case "iCCP":
-			if _, compressed, ok := bytes.Cut(body, []byte{0, 0}); ok && m.profile == nil {
-				m.profile = compressed
-			}
-		case "IEND":
-			data = data[:size+12]
-		}
-		data = data[size+12:]
+// joinProfile returns up to limit bytes of the embedded profile.
+func (m *metadata) joinProfile(limit int) []byte {
+	size := 0
+	for _, part := range m.profileParts {
+		size += len(part)
 	}
-	m.readProfile(inflate(m.profile))
-	return m
-}
-
-// inflate returns at most maxProfile bytes, and nil for damaged data.
-func inflate(compressed []byte) []byte {
-	z, err := zlib.NewReader(bytes.NewReader(compressed))
-	if err != nil {
-		return nil
+	profile := make([]byte, 0, min(size, limit))
+	for _, part := range m.profileParts {
+		profile = append(profile, part[:min(len(part), limit-len(profile))]...)
 	}
-	data, err := io.ReadAll(io.LimitReader(z, maxProfile))
-	if err != nil {
-		return nil
-	}
-	return data
-}
-
-func webpMetadata(file []byte) metadata {
-	const maxHuffmanBytes = 2600 * 56 << 10 // groups of trees, which a small file can demand
-	m, compressed := metadata{bytesPerPixel: 2}, int64(0)
-	for data := file[12:]; len(data) >= 8; {
-		size := uint64(binary.LittleEndian.Uint32(data[4:]))
-		body := data[8:min(8+size, uint64(len(data)))]
-		switch string(data[:4]) {
-		case "VP8 ":
-			m.lossy, compressed = true, max(compressed, int64(size)) // allocated before it is read
-		case "VP8L", "ALPH": // the pixels, a packed copy, and the images of the transforms
-			m.bytesPerPixel, m.extraBytes = 10, maxHuffmanBytes
-		case "ANIM", "ANMF":
-			m.animated = true
-		case "EXIF":
-			m.readEXIF(body)
-		case "ICCP":
-			m.readProfile(body)
-		}
-		data = data[min(8+size+size&1, uint64(len(data))):]
-	}
-	m.extraBytes += compressed
-	return m
-}
-
-// gifMetadata looks for a second frame without decoding any.
-func gifMetadata(file []byte) metadata {
-	m := metadata{bytesPerPixel: 6} // the frame, its deinterlaced copy, and a canvas if the frame does not fill it
-	colorTable := func(flags byte) int { return int(flags>>7) * 3 << (flags&7 + 1) }
-	if len(file) < 13 {
-		return m
-	}
-	for at, frames := 13+colorTable(file[10]), 0; at+10 < len(file) && !m.animated; at++ {
-		switch file[at] {
-		case '!': // an extension and its label
-			at += 2
-		case ',': // a frame's descriptor, its colors and its code size
-			frames++
-			m.animated = frames > 1
-			at += 10 + colorTable(file[at+9]) + 1
-		default:
-			return m
-		}
-		for at < len(file) && file[at] != 0 {
-			at += 1 + int(file[at])
-		}
-	}
-	return m
+	return profile
 }
 
 // readEXIF takes the orientation from the first directory of a TIFF structure. The first value in a file counts.
@@ -147,17 +64,5 @@ func (m *metadata) readEXIF(data []byte) {
 			m.orientation = int(value)
 			return
 		}
-	}
-}
-
-// readProfile keeps a complete ICC profile for RGB, without any bytes that follow it.
-func (m *metadata) readProfile(data []byte) {
-	const headerSize = 128
-	m.profile = nil
-	if len(data) < headerSize || string(data[16:20]) != "RGB " || string(data[36:40]) != "acsp" {
-		return
-	}
-	if size := binary.BigEndian.Uint32(data); size >= headerSize && size <= uint32(min(len(data), maxProfile)) {
-		m.profile = data[:size]
 	}
 }

@@ -2,7 +2,6 @@ package imaging
 
 import (
 	"bytes"
-	"compress/zlib"
 	"encoding/binary"
 	"path/filepath"
 	"slices"
@@ -29,11 +28,8 @@ func withMetadata(t testing.TB, exif, profile []byte) [][]byte {
 	jpeg := testimage.WithSegment(testimage.JPEG(photo), markerAPP1, append([]byte(exifPrefix), exif...))
 	jpeg = testimage.WithSegment(jpeg, markerAPP2, append([]byte(jpegProfilePrefix+"\x02\x02"), profile[half:]...))
 	jpeg = testimage.WithSegment(jpeg, markerAPP2, append([]byte(jpegProfilePrefix+"\x01\x02"), profile[:half]...))
-	compressed := bytes.NewBufferString("name\x00\x00")
-	z := zlib.NewWriter(compressed)
-	_, _ = z.Write(profile)
-	_ = z.Close()
-	png := testimage.WithChunk(testimage.WithChunk(testimage.PNG(photo), "eXIf", exif), "iCCP", compressed.Bytes())
+	compressed := append([]byte("name\x00\x00"), deflated(profile)...)
+	png := testimage.WithChunk(testimage.WithChunk(testimage.PNG(photo), "eXIf", exif), "iCCP", compressed)
 	webp := extendedWebP(readFile(t, "testdata/black-white.webp"), 32, 16, riffChunk("ICCP", profile), riffChunk("EXIF", exif))
 	return [][]byte{jpeg, png, webp}
 }
@@ -93,8 +89,9 @@ func TestOnlySmallRGBProfilesAreCopied(t *testing.T) {
 
 func seedFiles(t testing.TB) [][]byte {
 	files := withMetadata(t, testimage.EXIF(6), iccProfile("RGB ", nil))
-	files = append(files, testimage.Progressive(20, 20))
-	for _, pattern := range []string{"testdata/*.webp", "testdata/*.gif"} {
+	files = append(files, testimage.Progressive(20, 20), withInkProfile(t, inkProfile()),
+		testimage.WithChunk(testimage.PNG(palettedPhoto()), "gAMA", []byte{0, 1, 0, 0}))
+	for _, pattern := range []string{"testdata/*.webp", "testdata/*.gif", "testdata/*.jpg"} {
 		paths, _ := filepath.Glob(pattern)
 		for _, path := range paths {
 			files = append(files, readFile(t, path))
@@ -109,6 +106,7 @@ func checkMetadata(t *testing.T, file []byte) {
 		return
 	}
 	m := f.metadata(slices.Clip(file))
+	_, _ = f.config(slices.Clip(file)) // must not panic
 	if m.orientation < 0 || m.orientation > 8 || len(m.profile) > maxProfile || !(m.bytesPerPixel >= 0) || m.extraBytes < 0 {
 		t.Errorf("%+v", m)
 	}

@@ -3,9 +3,6 @@ package imaging
 import (
 	"image"
 	"image/color"
-	"slices"
-
-	"ticketing/internal/pdq"
 )
 
 // A raster reads the rows of a decoded image as they appear after its EXIF orientation is applied. It never copies the
@@ -15,7 +12,7 @@ type raster struct {
 	orientation   int
 	width, height int // upright
 	opaque        bool
-	palette       [256][4]uint8 // premultiplied
+	palette       [256][4]uint8
 }
 
 func newRaster(m image.Image, orientation int) *raster {
@@ -28,7 +25,7 @@ func newRaster(m image.Image, orientation int) *raster {
 	}
 	if p, ok := m.(*image.Paletted); ok {
 		for i, c := range p.Palette {
-			r.palette[i] = premultiplied(c)
+			r.palette[i] = channelsOf(c)
 		}
 	}
 	return r
@@ -65,6 +62,14 @@ func (p path) offsets(stride, pixelSize int) (at, step int) {
 
 // colors writes an upright row as premultiplied RGBA.
 func (r *raster) colors(row int, out [][4]uint8) {
+	r.channels(row, out)
+	if _, premultiplied := r.image.(*image.RGBA); !premultiplied && !r.opaque {
+		premultiply(out)
+	}
+}
+
+// channels writes an upright row as RGBA, which is premultiplied only if the image is an [image.RGBA].
+func (r *raster) channels(row int, out [][4]uint8) {
 	p := r.path(row)
 	switch m := r.image.(type) {
 	case *image.YCbCr:
@@ -75,18 +80,14 @@ func (r *raster) colors(row int, out [][4]uint8) {
 		for x := range out {
 			out[x][3] = m.A[at+x*step]
 		}
-		premultiply(out)
 	case *image.RGBA:
 		read32(m.Pix, m.Stride, p, out)
 	case *image.NRGBA:
-		if read32(m.Pix, m.Stride, p, out); !r.opaque {
-			premultiply(out)
-		}
+		read32(m.Pix, m.Stride, p, out)
 	case *image.RGBA64:
 		read64(m.Pix, m.Stride, p, out)
 	case *image.NRGBA64:
 		read64(m.Pix, m.Stride, p, out)
-		premultiply(out)
 	case *image.CMYK:
 		read32(m.Pix, m.Stride, p, out)
 		for x, c := range out {
@@ -104,7 +105,7 @@ func (r *raster) colors(row int, out [][4]uint8) {
 		readGray(m.Pix, m.Stride, 2, p, out)
 	default:
 		for x := range out {
-			out[x] = premultiplied(m.At(p.x+x*p.dx, p.y+x*p.dy))
+			out[x] = channelsOf(m.At(p.x+x*p.dx, p.y+x*p.dy))
 		}
 	}
 }
@@ -162,73 +163,7 @@ func premultiply(row [][4]uint8) {
 	}
 }
 
-func premultiplied(c color.Color) [4]uint8 {
-	r, g, b, a := c.RGBA()
-	return [4]uint8{uint8(r >> 8), uint8(g >> 8), uint8(b >> 8), uint8(a >> 8)}
-}
-
-// The backgrounds on which a transparent image is hashed.
-const (
-	black = 0
-	white = 255
-)
-
-// hash computes the PDQ hashes of the upright image on a background.
-func (r *raster) hash(background uint8) pdq.Result {
-	switch m := r.image.(type) {
-	case *image.YCbCr: // JPEG defines Y with the same coefficients as PDQ
-		return r.hashPlane(m.Y, m.YStride)
-	case *image.Gray:
-		return r.hashPlane(m.Pix, m.Stride)
-	}
-	colors := make([][4]uint8, r.width)
-	return pdq.Hash(r.width, r.height, func(row int, luma []float32) {
-		r.colors(row, colors)
-		for x := range colors[:len(luma)] {
-			c := &colors[x]
-			behind := ^c[3] & background
-			luma[x] = pdq.Luma(c[0]+behind, c[1]+behind, c[2]+behind)
-		}
-	})
-}
-
-func (r *raster) hashPlane(plane []uint8, stride int) pdq.Result {
-	var levels [256]float32 // a lookup is faster than a conversion
-	for i := range levels {
-		levels[i] = float32(i)
-	}
-	strip := columnStrip{left: -1}
-	return pdq.Hash(r.width, r.height, func(row int, luma []float32) {
-		p, from, fromStride := r.path(row), plane, stride
-		if p.dy != 0 {
-			strip.load(plane, stride, r.width, p.x)
-			p.x, from, fromStride = p.x-strip.left, strip.pix, stripWidth
-		}
-		at, step := p.offsets(fromStride, 1)
-		for x := range luma {
-			luma[x] = levels[from[at]]
-			at += step
-		}
-	})
-}
-
-const stripWidth = 32
-
-// A columnStrip is a compact copy of neighboring columns. The rows of a sideways photo are stored as columns, and
-// reading those in place would touch another memory page for each pixel.
-type columnStrip struct {
-	pix  []uint8
-	left int
-}
-
-// load copies the strip that contains a column, unless it is the current one.
-func (s *columnStrip) load(plane []uint8, stride, height, column int) {
-	left := column / stripWidth * stripWidth
-	if left == s.left {
-		return
-	}
-	s.left, s.pix = left, slices.Grow(s.pix[:0], height*stripWidth)[:height*stripWidth]
-	for y := range height {
-		copy(s.pix[y*stripWidth:][:stripWidth], plane[y*stride+left:])
-	}
+func channelsOf(c color.Color) [4]uint8 {
+	n := color.NRGBAModel.Convert(c).(color.NRGBA)
+	return [4]uint8{n.R, n.G, n.B, n.A}
 }

@@ -102,7 +102,7 @@ func TestHashesEqualPdqhash(t *testing.T) {
 
 // Lossless files must have the same hash as with Pillow's decoders. Meta accepts 10 bits between other decoders.
 func TestFilesSavedByPillow(t *testing.T) {
-	refused := map[string]string{"animated.webp": "Animated WebP", "still.avif": "AVIF", "still.tiff": "TIFF",
+	refused := map[string]string{"still.avif": "AVIF", "still.tiff": "TIFF",
 		"still.bmp": "BMP", "still.pdf": "PDF", "progressive-restarts.jpg": "Save it again"}
 	var paths []string
 	for _, path := range savedByPillow(t, testimage.Photo(1, 523, 389)) {
@@ -133,10 +133,28 @@ func TestFilesSavedByPillow(t *testing.T) {
 	}
 }
 
+// A partner's list has either ThreatExchange's hash of a file, or that of pdqhash after a conversion to RGB.
+func TestPartnersHashesMatch(t *testing.T) {
+	paths := slices.DeleteFunc(savedByPillow(t, testimage.Photo(1, 523, 389)), func(path string) bool {
+		_, err := open(readFile(t, path))
+		return err != nil || slices.Contains([]string{"black-white.webp", "gray16.png"}, filepath.Base(path))
+	})
+	var hashes [][]domain.PDQ
+	python(t, &hashes, append([]string{"partners"}, paths...)...)
+	for i, path := range paths {
+		facts := inspect(t, readFile(t, path))
+		for _, hash := range hashes[i] {
+			if d := distance(hash, facts); d > domain.PDQMatchDistance {
+				t.Errorf("%s: %d bits from %s", filepath.Base(path), d, hash)
+			}
+		}
+	}
+}
+
 func TestMemoryEstimateOfPillowFiles(t *testing.T) {
 	for _, path := range savedByPillow(t, testimage.Photo(1, 1500, 1100), "gray16.png", "interlaced.gif",
 		"lossless.webp", "lossy.webp", "transparent.webp", "444.jpg", "rgb.jpg", "cmyk.jpg", "progressive.jpg",
-		"progressive-444.jpg", "progressive-cmyk.jpg") {
+		"progressive-444.jpg", "progressive-cmyk.jpg", "cut-out.gif", "animated.webp") {
 		t.Run(filepath.Base(path), func(t *testing.T) { wantEstimateHolds(t, readFile(t, path)) })
 	}
 }

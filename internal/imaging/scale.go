@@ -1,20 +1,32 @@
 package imaging
 
-import "image"
+import (
+	"image"
+	"math"
+)
 
-// fitted shrinks a size to at most limit pixels on a side, and keeps its proportions.
-func fitted(width, height, limit int) (int, int) {
-	longest := max(width, height)
+// withinSide shrinks a size to at most limit pixels on a side, and keeps its proportions.
+func withinSide(size image.Point, limit int) image.Point {
+	longest := max(size.X, size.Y)
 	if longest <= limit {
-		return width, height
+		return size
 	}
-	return max(1, (width*limit+longest/2)/longest), max(1, (height*limit+longest/2)/longest)
+	return image.Pt(max(1, (size.X*limit+longest/2)/longest), max(1, (size.Y*limit+longest/2)/longest))
 }
 
-// fit returns the upright image, shrunk to at most limit pixels on a side. Each pixel is the average of the area that
-// it covers, so that no source pixel is skipped.
-func (r *raster) fit(limit int) *image.RGBA {
-	width, height := fitted(r.width, r.height, limit)
+// withinArea shrinks a size to at most limit pixels in all, and keeps its proportions.
+func withinArea(size image.Point, limit int) image.Point {
+	if size.X*size.Y <= limit {
+		return size
+	}
+	side := func(this, other int) int { return int(math.Sqrt(float64(limit) * float64(this) / float64(other))) }
+	return image.Pt(side(size.X, size.Y), side(size.Y, size.X))
+}
+
+// shrink returns the upright image at a size that is at most its own. Each pixel is the average of the area that it
+// covers, so that no source pixel is skipped.
+func (r *raster) shrink(size image.Point) *image.RGBA {
+	width, height := size.X, size.Y
 	out := image.NewRGBA(image.Rect(0, 0, width, height))
 	colors, sums := make([][4]uint8, r.width), make([][4]uint32, r.width)
 	// On a common scale, a source row is height units tall, and an output row is r.height units tall.

@@ -2,9 +2,10 @@
 
     images.py save PICTURE FOLDER NAME...   writes PICTURE in the named variants, or in all
     images.py hash FILE...                  prints each file's upright size, quality and eight hashes as JSON
+    images.py partners FILE...              prints the hashes that other tools would list for each file, as JSON
     images.py time FILE                     prints the CPU seconds of hashing the decoded file
 
-The WebP and GIF files in this folder are the variants of those names, of testimage.Photo(1, 96, 64) as a PNG.
+The image files in this folder are the variants of those names, of testimage.Photo(1, 96, 64) as a PNG.
 """
 
 import json
@@ -20,6 +21,7 @@ from PIL import Image, ImageCms, ImageOps
 
 Variant = Callable[[Image.Image, Path], None]
 ORIENTATION = 0x0112
+MIN_QUALITY = 50
 
 
 def saved(mode: str = "RGB", **options: Any) -> Variant:
@@ -36,6 +38,18 @@ def transparent(mode: str = "RGBA", **options: Any) -> Variant:
     def save(picture: Image.Image, path: Path) -> None:
         picture.putalpha(255)
         picture.paste((0, 0, 0, 0), (0, 0, picture.width // 4, picture.height // 4))
+        picture.convert(mode).save(path, **options)
+
+    return save
+
+
+def cut_out(mode: str = "RGBA", **options: Any) -> Variant:
+    """Hide the left half, and keep its colors."""
+
+    def save(picture: Image.Image, path: Path) -> None:
+        mask = Image.new("L", picture.size, 255)
+        mask.paste(0, (0, 0, picture.width // 2, picture.height))
+        picture.putalpha(mask)
         picture.convert(mode).save(path, **options)
 
     return save
@@ -67,6 +81,12 @@ VARIANTS: dict[str, Variant] = {
     "transparent.png": transparent(),
     "transparent-gray.png": transparent("LA"),
     "transparent-palette.png": transparent("P"),
+    "cut-out.png": cut_out(),
+    "cut-out-gray.png": cut_out("LA"),
+    "cut-out-palette.png": cut_out("P"),
+    "cut-out.gif": cut_out(),
+    "cut-out.webp": cut_out(quality=90, method=0, exact=True),
+    "cut-out-lossless.webp": cut_out(lossless=True, method=0, exact=True),
     "animated.png": with_second_frame(),
     "still.gif": saved("P", interlace=False),
     "interlaced.gif": saved("P", interlace=True),
@@ -112,11 +132,25 @@ def pixels(path: str) -> np.ndarray:
     return np.asarray(Image.alpha_composite(Image.new("RGBA", image.size, "white"), image.convert("RGBA")))[:, :, :3]
 
 
+def digits(bits: np.ndarray) -> str:
+    return np.packbits(bits.astype(np.uint8)).tobytes().hex()
+
+
+def partners(path: str) -> list[str]:
+    """Hash a file after a conversion to RGB, and with the samples as they are, which ThreatExchange does."""
+    image = Image.open(path)
+    readings = [np.asarray(image.convert("RGB"))]
+    if image.mode in ("P", "CMYK", "RGBA"):
+        samples = np.asarray(image)
+        readings.append(np.dstack([samples] * 3) if image.mode == "P" else samples)
+    return [digits(bits) for bits, quality in map(pdqhash.compute, readings) if quality >= MIN_QUALITY]
+
+
 def describe(path: str) -> dict[str, object]:
     rgb = pixels(path)
     vector, quality = pdqhash.compute(rgb)
     variants, _ = pdqhash.compute_dihedral(rgb)
-    hashes = [np.packbits(bits.astype(np.uint8)).tobytes().hex() for bits in (vector, *variants[1:])]
+    hashes = [digits(bits) for bits in (vector, *variants[1:])]
     return {"width": rgb.shape[1], "height": rgb.shape[0], "quality": quality, "hashes": hashes}
 
 
@@ -126,6 +160,8 @@ def main(command: str, *args: str) -> None:
             VARIANTS[name](Image.open(args[0]).convert("RGB"), Path(args[1], name))
     elif command == "hash":
         print(json.dumps([describe(path) for path in args]))
+    elif command == "partners":
+        print(json.dumps([partners(path) for path in args]))
     else:
         rgb, seconds = np.ascontiguousarray(pixels(args[0])), []
         for _ in range(3):

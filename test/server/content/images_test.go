@@ -19,8 +19,8 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 
 	shown := must(f.bob.Post(t.Context(), post)).Images.All()[0]
 	r := f.Do(t, "", "GET", shown.URL, "").Want(200)
-	f.equal("the size of the file", sizeOf([]byte(r.Body)), [2]int{984, 2048})
-	f.equal("the size in the API", [2]int{shown.Width, shown.Height}, [2]int{984, 2048})
+	f.equal("the size of the file", sizeOf([]byte(r.Body)), [2]int{1201, 2500})
+	f.equal("the size in the API", [2]int{shown.Width, shown.Height}, [2]int{1201, 2500})
 	f.equal("the location is in the file", strings.Contains(r.Body, testimage.Location), false)
 	for name, want := range map[string]string{"Content-Type": "image/jpeg", "X-Content-Type-Options": "nosniff",
 		"Cache-Control": "private, max-age=300"} {
@@ -31,8 +31,8 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 	f.Do(t, "", "GET", "/images/"+image.ID.String()+"/original", "").Want(404)
 
 	f.equal("the thumbnail", sizeOf(must(f.bob.DownloadImage(t.Context(), image.ID, domain.ImageThumbnail))),
-		[2]int{308, 640})
-	const tag = `width="231" height="480" loading="lazy" alt="A &#34;tall&#34; &lt;fern&gt;"`
+		[2]int{307, 640})
+	const tag = `width="230" height="480" loading="lazy" alt="A &#34;tall&#34; &lt;fern&gt;"`
 	f.contains(f.Do(t, "", "GET", "/posts/"+post.String(), "").Body, tag)
 	f.contains(f.Do(t, "", "GET", "/search?q=tall", "").Body, "<mark>tall</mark>")
 }
