@@ -47,6 +47,8 @@ type ChangedHashes struct {
 	Ignored int        `json:"ignored"` // valid lines that describe nothing to match
 	Invalid int        `json:"invalid"` // lines that were skipped
 	Refused []ListNote `json:"refused,omitempty"`
+	// Unconfirmed counts the ignored lines that have ThreatExchange's category INVESTIGATION_SEED or DISPUTED.
+	Unconfirmed int `json:"unconfirmed,omitzero"`
 }
 
 // RecordHashes are the settings and some hashes of a list in an export. A long list has several records.

@@ -31,6 +31,8 @@ type HashChange struct {
 	Type domain.HashType // of the lines in File that have no type
 	Skip bool            // skip the invalid lines in File instead of failing
 	ETag string          // if set, the list must have this version
+	// Unconfirmed includes the lines in File that have ThreatExchange's category INVESTIGATION_SEED or DISPUTED.
+	Unconfirmed bool
 }
 
 func hashListPath(name string) string { return "/api/hash-lists/" + url.PathEscape(name) }
@@ -71,6 +73,9 @@ func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChang
 	}
 	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))}, "type": {change.Type.String()},
 		"skip": {strconv.FormatBool(change.Skip)}}
+	if change.Unconfirmed {
+		query.Set("unconfirmed", "true")
+	}
 	_, err = c.call(ctx, request{method: http.MethodPost, path: hashListPath(name) + "/hashes", query: query,
 		media: "application/octet-stream", body: change.File, match: change.ETag, repeatable: true, large: true}, &out)
 	return out, err

@@ -84,11 +84,12 @@ func (a *app) hashListCreate() *cobra.Command {
 // A hashEdit is a run of hash-list add, remove or replace.
 type hashEdit struct {
 	*app
-	server *client.Client
-	list   string
-	mode   domain.HashMode
-	bare   string
-	skip   bool
+	server      *client.Client
+	list        string
+	mode        domain.HashMode
+	bare        string
+	skip        bool
+	unconfirmed bool
 
 	hashes []domain.ImageHash
 	images [][]byte
@@ -114,12 +115,20 @@ func (a *app) hashListChange(mode domain.HashMode, short string) *cobra.Command 
 	c.Long = short + ". The file - is standard input. Repeating an interrupted command is safe."
 	c.Flags().StringVar(&e.bare, "type", "pdq", "type of the hashes that have none: pdq or sha256")
 	c.Flags().BoolVar(&e.skip, "skip", false, "skip invalid lines instead of failing")
+	if e.unconfirmed = mode == domain.RemoveHashes; !e.unconfirmed {
+		c.Flags().BoolVar(&e.unconfirmed, "unconfirmed", false,
+			"include the hashes of ThreatExchange's categories INVESTIGATION_SEED and DISPUTED")
+	}
 	return c
 }
 
 func (a *app) printChangedHashes(c *client.ChangedHashes) error {
 	_, err := fmt.Fprintf(a.out, "%s version %d: %d added, %d removed, %d in the list; %s skipped\n", c.List.Name,
 		c.List.Version, c.Added, c.Removed, c.List.Count, plural(c.Ignored+c.Invalid, "line"))
+	if err == nil && c.Unconfirmed > 0 {
+		_, err = fmt.Fprintf(a.out, "Unconfirmed or disputed hashes skipped: %d. Pass --unconfirmed to include them.\n",
+			c.Unconfirmed)
+	}
 	return err
 }
 
@@ -147,12 +156,13 @@ func (e *hashEdit) read(path string) error {
 	if err != nil {
 		return err
 	}
-	f, err := hashlist.Parse(text, bare)
+	f, err := hashlist.Parse(text, hashlist.Options{Bare: bare, Unconfirmed: e.unconfirmed})
 	if err == nil && !e.skip {
 		err = f.Check("file")
 	}
 	e.hashes = append(e.hashes, f.Hashes...)
 	e.total.Ignored, e.total.Invalid = e.total.Ignored+f.Ignored, e.total.Invalid+f.Invalid
+	e.total.Unconfirmed += f.Unconfirmed
 	return err
 }
 
@@ -188,7 +198,7 @@ func (e *hashEdit) replace(ctx context.Context) error {
 		return err
 	}
 	defer body.Close()
-	stored, err := hashlist.Parse(body, domain.HashPDQ)
+	stored, err := hashlist.Parse(body, hashlist.Options{})
 	if err != nil {
 		return err
 	}

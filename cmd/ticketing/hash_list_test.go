@@ -39,6 +39,10 @@ func TestHashListCommands(t *testing.T) {
 	says(numberedHashes(4, n), "", "export", "scams")
 	says("2 in the list", "", "restore", "scams", "2")
 	says("0 in the list", "", "remove", "scams", photo)
+	disputed := strings.TrimSpace(numberedHashes(1, 1)) + " DISPUTED"
+	says("skipped: 1. Pass --unconfirmed", disputed, "add", "scams", "-")
+	says("1 added", disputed, "add", "scams", "-", "--unconfirmed")
+	says("1 removed", disputed, "remove", "scams", "-")
 	says("hold", "", "list")
 	says("", "", "delete", "scams")
 	fail(t, "", "hash-list", "export", "scams")

@@ -51,7 +51,7 @@ func (r *restorer) hashList(rec *api.Record) (result api.RecordResult, err error
 	if rec.HashList == nil {
 		return result, domain.InvalidField("hashList", "The record has no hashList.")
 	}
-	file, err := hashlist.Parse(strings.NewReader(strings.Join(rec.HashList.Hashes, "\n")), domain.HashPDQ)
+	file, err := hashlist.Parse(strings.NewReader(strings.Join(rec.HashList.Hashes, "\n")), hashlist.Options{})
 	if err != nil {
 		return result, domain.InvalidField("hashList", "The hashes could not be read: %v.", err)
 	} else if err := file.Check("hashList"); err != nil {

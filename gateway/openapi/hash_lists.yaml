@@ -142,6 +142,11 @@ paths:
           description: Whether to skip invalid lines instead of failing the request.
           schema: {type: boolean, default: false}
           example: false
+        - name: unconfirmed
+          in: query
+          description: Whether to include the hashes of ThreatExchange's categories `INVESTIGATION_SEED` and `DISPUTED`. The mode `remove` always does.
+          schema: {type: boolean, default: false}
+          example: false
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:
@@ -257,6 +262,7 @@ components:
         list: {$ref: '#/components/schemas/HashList'}
         added: {type: integer, minimum: 0}
         removed: {type: integer, minimum: 0}
-        ignored: {type: integer, minimum: 0, description: 'The number of lines with another signal type, a quality below 50, or the category `NEGATIVE_CLASS`.'}
+        ignored: {type: integer, minimum: 0, description: 'The number of lines with another signal type, a quality below 50, the category `NEGATIVE_CLASS`, or an unconfirmed hash.'}
+        unconfirmed: {type: integer, minimum: 0, description: The number of ignored lines that the parameter `unconfirmed` would include.}
         invalid: {type: integer, minimum: 0, description: The number of invalid lines that were skipped.}
         refused: {type: array, items: {$ref: '#/components/schemas/ListNote'}, description: The first 100 invalid lines.}

@@ -185,32 +185,38 @@ func (g *Handlers) ExportHashes(c *edge.Call) error {
 
 // A hashChange is a request to change the hashes of the list in the path.
 type hashChange struct {
-	mode, bare string // as the caller wrote them
-	skip       bool
-	field      string // that errors about the file name
-	file       []byte // a list or an image
-	match      uint64
+	mode, bare        string // as the caller wrote them
+	skip, unconfirmed bool
+	field             string // that errors about the file name
+	file              []byte // a list or an image
+	match             uint64
 }
 
 // ChangeHashes adds, removes or replaces the hashes of a list.
 func (g *Handlers) ChangeHashes(c *edge.Call) error {
 	mode, errMode := c.Query("mode")
 	bare, errType := c.Query("type")
-	skip, errSkip := c.Query("skip")
+	skip, errSkip := queryFlag(c, "skip")
+	unconfirmed, errUnconfirmed := queryFlag(c, "unconfirmed")
 	match, errMatch := c.IfMatchOrAny()
 	file, errBody := hashesBody(c)
-	if skip != "" && skip != "true" && skip != "false" {
-		errSkip = domain.InvalidField("skip", "The value must be true or false.")
-	}
-	if err := cmp.Or(errMode, errType, errSkip, errMatch, errBody); err != nil {
+	if err := cmp.Or(errMode, errType, errSkip, errUnconfirmed, errMatch, errBody); err != nil {
 		return err
 	}
-	out, err := g.changeHashes(c, &hashChange{mode, bare, skip == "true", "hashes", file, match})
+	out, err := g.changeHashes(c, &hashChange{mode, bare, skip, unconfirmed, "hashes", file, match})
 	if err != nil {
 		return err
 	}
 	c.SetETag(out.List.Version)
 	return c.Reply(http.StatusOK, &out)
+}
+
+func queryFlag(c *edge.Call, name string) (bool, error) {
+	value, err := c.Query(name)
+	if value != "" && value != "true" && value != "false" {
+		err = domain.InvalidField(name, "The value must be true or false.")
+	}
+	return value == "true", err
 }
 
 // hashesBody returns the file that a request sends as its body, or as lines in JSON.
@@ -244,7 +250,7 @@ func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHa
 		return out, domain.InvalidField(in.field, "Nothing was saved, because no line contains an image hash.")
 	}
 	out, err = g.applyHashes(c, cmd)
-	out.Ignored, out.Invalid = file.Ignored, file.Invalid
+	out.Ignored, out.Unconfirmed, out.Invalid = file.Ignored, file.Unconfirmed, file.Invalid
 	for _, p := range file.Problems {
 		out.Refused = append(out.Refused, api.ListNote(p))
 	}
@@ -267,7 +273,8 @@ func (g *Handlers) readHashes(c *edge.Call, in *hashChange) (f hashlist.File, er
 	text, err := textfile.Open(bytes.NewReader(in.file), "")
 	limited := &io.LimitedReader{R: text, N: maxHashText + 1}
 	if err == nil {
-		f, err = hashlist.Parse(limited, bare)
+		unconfirmed := in.unconfirmed || in.mode == string(domain.RemoveHashes)
+		f, err = hashlist.Parse(limited, hashlist.Options{Bare: bare, Unconfirmed: unconfirmed})
 	}
 	if limited.N == 0 {
 		err = fmt.Errorf("it has more than %d MiB of text", maxHashText>>20)

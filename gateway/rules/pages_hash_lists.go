@@ -28,15 +28,16 @@ func (p *hashListsPage) Skipped() int { return p.Changed.Ignored + p.Changed.Inv
 
 // hashListForm holds the fields of the forms, to show them again after an error.
 type hashListForm struct {
-	Name, Description, Action string
-	Hashes, Mode, Type        string
-	Restricted, Skip, HadFile bool
+	Name, Description, Action              string
+	Hashes, Mode, Type                     string
+	Restricted, Skip, Unconfirmed, HadFile bool
 }
 
 func readHashListForm(f *edge.Form) hashListForm {
 	return hashListForm{Name: strings.TrimSpace(f.Get("name")), Description: strings.TrimSpace(f.Get("description")),
 		Action: f.Get("action"), Hashes: f.Get("hashes"), Mode: f.Get("mode"), Type: f.Get("type"),
-		Restricted: f.Get("restricted") != "", Skip: f.Get("skip") != "", HadFile: f.FileName != ""}
+		Restricted: f.Get("restricted") != "", Skip: f.Get("skip") != "", Unconfirmed: f.Get("unconfirmed") != "",
+		HadFile: f.FileName != ""}
 }
 
 func (g *Handlers) saveHashListForm(c *edge.Call, in *hashListForm, match uint64) error {
@@ -125,7 +126,7 @@ func (g *Handlers) HashListForm(c *edge.Call) error {
 
 func (g *Handlers) changeHashesForm(c *edge.Call, f *edge.Form, in *hashListForm,
 	match uint64) (api.ChangedHashes, error) {
-	change := &hashChange{in.Mode, in.Type, in.Skip, "hashes", []byte(in.Hashes), domain.AnyMatch}
+	change := &hashChange{in.Mode, in.Type, in.Skip, in.Unconfirmed, "hashes", []byte(in.Hashes), domain.AnyMatch}
 	typed := strings.TrimSpace(in.Hashes) != ""
 	switch {
 	case typed == in.HadFile:

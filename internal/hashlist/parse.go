@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"ticketing/domain"
@@ -15,7 +14,6 @@ import (
 )
 
 const (
-	maxLine     = 64 << 10 // bytes
 	maxProblems = 100
 	maxQuoted   = 80 // characters of an invalid line
 )
@@ -23,11 +21,12 @@ const (
 // A File is the result of [Parse].
 type File struct {
 	Hashes []domain.ImageHash // in the order of the lines, with duplicates
-	// Ignored counts the valid lines that must not be listed: other signal types, PDQ hashes of low quality, and hashes
-	// that ThreatExchange marks as harmless.
-	Ignored  int
-	Invalid  int
-	Problems []Problem // of the first 100 invalid lines
+	// Ignored counts the valid lines that must not be listed: other signal types, PDQ hashes of low quality, hashes that
+	// ThreatExchange marks as harmless, and those that Unconfirmed counts.
+	Ignored     int
+	Unconfirmed int // see [Options]
+	Invalid     int
+	Problems    []Problem // of the first 100 invalid lines
 }
 
 // A Problem says why a line is invalid.
@@ -44,96 +43,150 @@ func ParseType(name string) (domain.HashType, error) {
 	return 0, domain.InvalidField("type", "The type must be pdq or sha256.")
 }
 
-func typeOf(name string) (domain.HashType, bool) {
-	if strings.EqualFold(name, domain.HashSHA256.String()) {
-		return domain.HashSHA256, true
-	}
-	return domain.HashPDQ, strings.EqualFold(name, domain.HashPDQ.String())
+// Options say how [Parse] reads a list.
+type Options struct {
+	Bare domain.HashType // of the hashes that have no type
+	// Unconfirmed includes the hashes of ThreatExchange's categories INVESTIGATION_SEED and DISPUTED.
+	Unconfirmed bool
 }
 
-// otherSignals are the signal types of ThreatExchange that describe no still image.
-var otherSignals = []string{"video_md5", "vpdq", "video_tmk_pdqf", "url", "url_md5", "raw_text", "trend_query", "pdq_ocr"}
-
-// Parse reads a list in UTF-8, with one hash per line. A hash without a type has the type bare. The formats
-// are:
+// Parse reads a list with one hash per line, in UTF-8 or any encoding that extends ASCII. The formats are:
 //
-//	pdq HEX, sha256 HEX, or HEX     ThreatExchange's file source and its commands; the rest of a line is ignored
-//	pdq,HEX,collab,category,tags    the CSV of "threatexchange dataset", with its header
-//	HEX,quality,file                pdq-photo-hasher
+//	pdq HEX, sha256 HEX, or HEX     ThreatExchange's file source and its commands
+//	pdq,HEX,collab,category,tags    the CSV of "threatexchange dataset"
+//	HEX,quality,file                pdq-photo-hasher, also with its detailed output
 //
-// Blank lines and lines that start with # are skipped.
-func Parse(r io.Reader, bare domain.HashType) (f File, err error) {
-	lines := bufio.NewScanner(textfile.UTF8(r))
-	lines.Buffer(nil, maxLine)
-	number := 1
-	for ; lines.Scan(); number++ {
-		line := strings.TrimSpace(lines.Text())
-		if line == "" || line[0] == '#' || strings.HasPrefix(line, "signal_type,") {
-			continue
-		}
-		switch h, err := parseLine(line, bare); err {
-		case nil:
-			f.Hashes = append(f.Hashes, h)
-		case errIgnored:
-			f.Ignored++
+// A table can have commas, semicolons, tabs or bars, quoted fields, a title and a header. If the header names a column
+// of hashes, the columns can be in any order. Empty rows and lines that start with # are skipped.
+func Parse(r io.Reader, o Options) (File, error) {
+	p := parser{options: o}
+	records := textfile.NewMixedRecords(r, p.chooseSeparator)
+	for {
+		p.text = ""
+		cells, line, err := records.Read()
+		switch {
+		case errors.Is(err, io.EOF):
+			return p.File, nil
+		case errors.Is(err, textfile.ErrQuote), errors.Is(err, textfile.ErrLarge):
+			p.started = true
+			p.refuse(line, err)
+		case err != nil:
+			return File{}, err
 		default:
-			if f.Invalid++; f.Invalid <= maxProblems {
-				f.Problems = append(f.Problems, Problem{number, fmt.Sprintf("%.*s", maxQuoted, line), err.Error()})
-			}
+			p.readRow(cells, line)
 		}
 	}
-	if errors.Is(lines.Err(), bufio.ErrTooLong) {
-		return File{}, fmt.Errorf("line %d is longer than %d KiB", number, maxLine>>10)
-	}
-	return f, lines.Err()
 }
 
-var (
-	errIgnored = errors.New("ignored")
-	errNoHash  = errors.New("expected 64 hexadecimal digits, optionally after pdq or sha256")
-	errZero    = errors.New("a hash of zeros describes no image")
-)
+type parser struct {
+	File
+	options Options
+	header  *header
+	// started says that the file has left its preamble: the lines before the first hash, which are invalid unless they
+	// turn out to be the title or the header of a table.
+	started bool
+	isTable bool // there was a header, or a row with several cells
 
-func parseLine(line string, bare domain.HashType) (h domain.ImageHash, err error) {
-	digits, rest := cutField(line)
-	if slices.Contains(otherSignals, digits) {
-		return h, errIgnored
+	text, separator string // of the current record's first line
+}
+
+// chooseSeparator returns "" for a line that is no table row.
+func (p *parser) chooseSeparator(line string) string {
+	p.text, p.separator = strings.TrimSpace(line), ""
+	rest := p.text
+	if strings.HasPrefix(rest, `"`) { // a quoted cell can contain any separator
+		_, rest, _ = strings.Cut(rest[1:], `"`)
 	}
-	var typed bool
-	if h.Type, typed = typeOf(digits); typed {
-		digits, rest = cutField(rest)
-	} else {
-		h.Type = bare
-	}
-	if len(digits) != 2*len(h.Value) {
-		return h, errNoHash
-	}
-	if _, err := hex.Decode(h.Value[:], []byte(digits)); err != nil {
-		return h, errNoHash
-	}
+	first := strings.IndexAny(rest, ",;\t|")
 	switch {
-	case strings.Contains(rest, "NEGATIVE_CLASS"), !typed && bare == domain.HashPDQ && hasLowQuality(rest):
-		return h, errIgnored
-	case h.Value == value{}:
-		return h, errZero
+	case strings.HasPrefix(p.text, "#"):
+	case p.header != nil && p.header.separator != "" && strings.Contains(line, p.header.separator):
+		p.separator = p.header.separator
+	case first >= 0 && !isSignalText(rest[:first]):
+		p.separator = rest[first : first+1]
+	case len(rest) < len(p.text):
+		p.separator = ","
 	}
-	return h, nil
+	return p.separator
 }
 
-// cutField splits off the first field of a line. The rest starts with its separator.
-func cutField(s string) (field, rest string) {
-	const separators = " \t,:"
-	s = strings.TrimLeft(s, separators)
-	if i := strings.IndexAny(s, separators); i >= 0 {
-		return s[:i], s[i:]
-	}
-	return s, ""
+// isSignalText reports whether a line starts like "url https://…" or "HEX file", whose remainder is free text.
+func isSignalText(start string) bool {
+	first, _, spaced := strings.Cut(strings.TrimSpace(start), " ")
+	return spaced && (len(first) == hexDigits || otherType.MatchString(first))
 }
 
-func hasLowQuality(afterHash string) bool {
-	field, _ := cutField(afterHash)
-	quality, err := strconv.Atoi(field)
-	return strings.HasPrefix(afterHash, ",") && err == nil && quality < domain.PDQMinQuality
+func (p *parser) readRow(cells []string, line int) {
+	filled := false
+	for i := range cells {
+		cells[i] = unquoted(cells[i])
+		filled = filled || cells[i] != ""
+	}
+	if !filled || strings.HasPrefix(cells[0], "#") && (p.separator == "" || !hexRun.MatchString(p.text)) {
+		return
+	}
+	p.isTable = p.isTable || len(cells) > 1
+	entries := []entry{positionalEntry(cells)}
+	if p.header != nil && p.header.separator == p.separator && p.separator != "" {
+		entries = p.header.entries(cells)
+	} else if p.header != nil && entries[0].kind == "" {
+		entries[0].kind = p.header.hashes[0].kind
+	}
+	for i := range entries {
+		h, err := entries[i].hash(p.options)
+		if (err == errNoHash || err == errIgnored) && p.readHeading(cells, line, err) {
+			return
+		}
+		p.endPreamble()
+		p.count(h, line, err)
+	}
+}
+
+// readHeading reports whether a row without a usable hash is a header, or may be a title.
+func (p *parser) readHeading(cells []string, line int, err error) bool {
+	_, typed := typeOf(cells[0])
+	if p.started && (typed || err == errIgnored) || hexRun.MatchString(p.text) {
+		return false
+	}
+	if h := readHeader(cells, p.separator); h != nil {
+		p.header, p.isTable = h, true
+		p.endPreamble()
+		return true
+	}
+	if hasQuality := len(cells) > 1 && qualityOf(cells[1]) <= 100; p.started || typed || hasQuality || err == errIgnored {
+		return false
+	}
+	p.refuse(line, err)
+	return true
+}
+
+// endPreamble forgives the lines so far if a table follows them.
+func (p *parser) endPreamble() {
+	if !p.started && p.isTable {
+		p.Invalid, p.Problems = 0, nil
+	}
+	p.started = true
+}
+
+func (p *parser) count(h domain.ImageHash, line int, err error) {
+	switch err {
+	case nil:
+		p.Hashes = append(p.Hashes, h)
+	case errUnconfirmed:
+		p.Ignored++
+		p.Unconfirmed++
+	case errIgnored:
+		p.Ignored++
+	default:
+		p.refuse(line, err)
+	}
+}
+
+func (p *parser) refuse(line int, why error) {
+	if p.Invalid++; p.Invalid <= maxProblems {
+		text := strings.ToValidUTF8(fmt.Sprintf("%.*s", maxQuoted, p.text), "\ufffd")
+		p.Problems = append(p.Problems, Problem{line, text, why.Error()})
+	}
 }
 
 // Check returns Invalid for a field if the file has invalid lines.

@@ -11,62 +11,120 @@ import (
 
 const digits = "db2a507aa754ca9595bd692b966eacc0118a6354d4a5adcdeb181a63eb863e3c"
 
-// parseCases has lines, with H for the digits, and what each means.
+// parseCases has files, with @ for the digits, and what their lines mean.
 var parseCases = map[string]string{
-	"H":                              "pdq",
-	"  PDQ\tH\r":                     "pdq",
-	"pdq  H":                         "pdq",
-	"sha256 H":                       "sha256",
-	"sha256:H":                       "sha256",
-	"pdq H 'Samples' POSITIVE_CLASS": "pdq",
-	"pdq,H,Samples,POSITIVE_CLASS,a": "pdq",
-	"H,100,photo.jpg":                "pdq",
-	"H 12.jpg":                       "pdq",
-	"H,49,wall.jpg":                  "ignored",
-	"pdq,H,Samples,NEGATIVE_CLASS,":  "ignored",
-	"video_md5 0123":                 "ignored",
-	"# H":                            "",
-	"signal_type,signal_str,collab,category,tags": "",
-	"H0":                    "invalid",
-	"md5 H":                 "invalid",
-	"pdq":                   "invalid",
-	digits[1:] + "g":        "invalid",
-	strings.Repeat("0", 64): "invalid",
+	"@":                              "pdq",
+	"  PDQ\t@\r":                     "pdq",
+	"pdq  @":                         "pdq",
+	"sha256 @":                       "sha256",
+	"sha256:@":                       "sha256",
+	"@ 12.jpg":                       "pdq",
+	"@  caf\xe9,\"a.jpg\n@":          "pdq pdq",
+	"# @,\"":                         "",
+	"@0":                             "invalid",
+	"pqd @":                          "invalid",
+	"@\npdq":                         "pdq invalid",
+	"not a hash\n@":                  "pdq invalid",
+	"cat_photo,@":                    "invalid",
+	digits[1:] + "g":                 "invalid",
+	digits[1:] + ",100,a.png\n@,100": "pdq invalid",
+	strings.Repeat("0", 64):          "invalid",
+
+	// Qualities
+	"@,100,photo.jpg":                       "pdq",
+	"@,49,wall.jpg":                         "ignored",
+	"@,30.0,a.png":                          "ignored",
+	"@;30,5;a.png":                          "ignored",
+	"@\t30\ta.png":                          "ignored",
+	"@, 30, a.png":                          "ignored",
+	"@,12 cats.jpg":                         "pdq",
+	"sha256,@,30":                           "sha256",
+	"hash=@,norm=128,quality=30,filename=a": "ignored",
+	"hash=@,norm=12,quality=90,filename=a":  "pdq",
+
+	// ThreatExchange
+	"pdq @ 'My disputed ads' POSITIVE_CLASS a,b": "pdq",
+	"pdq,@,7,POSITIVE_CLASS,disputed":            "pdq",
+	"pdq,@,Samples,NEGATIVE_CLASS,":              "ignored",
+	"pdq,@,Samples,negative_class,":              "ignored",
+	"pdq,@,Samples,DISPUTED,":                    "ignored unconfirmed",
+	"pdq @ 'Samples' INVESTIGATION_SEED":         "ignored unconfirmed",
+	"video_md5 0123":                             "ignored",
+	"video_sha256 @":                             "ignored",
+	"text_tlsh T1@":                              "ignored",
+	"custom,@,Samples,POSITIVE_CLASS,":           "ignored",
+	"custom 0123456789abcdef":                    "ignored",
+	"raw_text Well,\"no\n@\nraw_text way\"":      "pdq ignored ignored",
+	"raw_text,\"One,\n@\nthree\",a,DISPUTED,\n@": "pdq ignored",
+
+	"signal_type,signal_str,collab,category,tags\nclip,x,a,,\nraw_text,hash,a,,": "ignored ignored",
+	"signal_type,signal_str,collab,category,tags\npdq,@,a,,\nsha256 @":           "pdq sha256",
+
+	// Spreadsheets
+	`"@","100","a, b.png"`: "pdq",
+	`"pdq";"@"`:            "pdq",
+	`"sha256 @"`:           "sha256",
+	`="@",100`:             "pdq",
+	"'@":                   "pdq",
+	",,\n;;\n@,,":          "pdq",
+	",@,100":               "pdq",
+	"PDQ hash\n@":          "pdq",
+	"SHA-256\n@":           "sha256",
+	"sep=;\nPrüfsumme;Qualität\n@;100\n@;9":                "pdq ignored",
+	"Partners, May\n\nFile;Quality;Hash\na, b;90;@\nc;9;@": "pdq ignored",
+	"url,pdq,sha256\nhttps://a.example,@,@\n,,@":           "pdq sha256 sha256",
+	"id|Hash|Type\n1|@|SHA256\n2|@|photo\n3||":             "sha256 invalid invalid",
+	"hash,id\n@,1\nhash,id\n@,2":                           "pdq pdq",
+	"none,100\n@,100":                                      "pdq invalid",
+	"a,b\nc,d":                                             "invalid invalid",
+	"@,\"open\n@":                                          "pdq invalid",
 }
 
 func TestParse(t *testing.T) {
-	for line, want := range parseCases {
-		f, err := Parse(strings.NewReader(strings.Replace(line, "H", digits, 1)+"\n"), domain.HashPDQ)
-		got := strings.Repeat("ignored", f.Ignored) + strings.Repeat("invalid", f.Invalid)
+	for text, want := range parseCases {
+		f, err := Parse(strings.NewReader(strings.ReplaceAll(text, "@", digits)+"\n"), Options{})
+		got := ""
 		for _, h := range f.Hashes {
-			got += strings.TrimSuffix(h.String(), " "+digits)
+			got += strings.TrimSuffix(h.String(), digits)
 		}
-		if got != want || err != nil {
-			t.Errorf("%q: %q and %v, want %q", line, got, err, want)
+		got += strings.Repeat("ignored ", f.Ignored) + strings.Repeat("unconfirmed ", f.Unconfirmed) +
+			strings.Repeat("invalid ", f.Invalid)
+		if strings.TrimSpace(got) != want || err != nil {
+			t.Errorf("%q: %q and %v, want %q", text, got, err, want)
 		}
 	}
 }
 
 func TestParseOtherFiles(t *testing.T) {
-	if f, err := Parse(strings.NewReader(digits+"  photo.jpg"), domain.HashSHA256); len(f.Hashes) != 1 ||
+	parse := func(text string, o Options) File {
+		f, err := Parse(strings.NewReader(text), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return f
+	}
+	if f := parse(digits+"  photo.jpg", Options{Bare: domain.HashSHA256}); len(f.Hashes) != 1 ||
 		f.Hashes[0].String() != "sha256 "+digits {
-		t.Errorf("sha256sum's output: %+v, %v", f, err)
+		t.Errorf("sha256sum's output: %+v", f)
 	}
-	if _, err := Parse(strings.NewReader("\n"+strings.Repeat("x", maxLine+1)), 0); err == nil ||
-		!strings.Contains(err.Error(), "line 2") {
-		t.Errorf("a long line: %v", err)
+	if f := parse("pdq "+digits+" DISPUTED", Options{Unconfirmed: true}); len(f.Hashes) != 1 {
+		t.Errorf("an unconfirmed hash on request: %+v", f)
 	}
-	if f, _ := Parse(strings.NewReader(strings.Repeat("x\n", 500)), 0); f.Invalid != 500 || len(f.Problems) != maxProblems {
+	frames := strings.Repeat(digits+",100,0.0;", 20_000)
+	if f := parse("vpdq "+frames+"\nvpdq,\""+frames+"\"\n"+digits, Options{}); len(f.Hashes) != 1 || f.Ignored != 2 {
+		t.Errorf("long videos: %+v", f)
+	}
+	if f := parse(strings.Repeat("x\n", 500), Options{}); f.Invalid != 500 || len(f.Problems) != maxProblems {
 		t.Errorf("%d invalid lines with %d problems", f.Invalid, len(f.Problems))
 	}
 }
 
 func FuzzParse(f *testing.F) {
 	for line := range parseCases {
-		f.Add([]byte(strings.Replace(line, "H", digits, 1)))
+		f.Add([]byte(strings.ReplaceAll(line, "@", digits)))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		first, err := Parse(bytes.NewReader(text), domain.HashPDQ)
+		first, err := Parse(bytes.NewReader(text), Options{})
 		if err != nil {
 			return
 		}
@@ -75,7 +133,8 @@ func FuzzParse(f *testing.F) {
 		}
 		var written bytes.Buffer
 		_ = Write(&written, first.Hashes)
-		if second, err := Parse(&written, domain.HashSHA256); err != nil || !slices.Equal(second.Hashes, first.Hashes) {
+		second, err := Parse(&written, Options{Bare: domain.HashSHA256})
+		if err != nil || !slices.Equal(second.Hashes, first.Hashes) {
 			t.Fatalf("read %v back as %+v, %v", first.Hashes, second, err)
 		}
 	})

@@ -35,7 +35,9 @@ var wordStart = regexp.MustCompile(`^\w`)
 type Records struct {
 	in    *bufio.Reader
 	comma string
-	line  int // number of the last line returned by nextLine
+	// choose returns the separator of the record that starts with a line. It is nil if comma is fixed.
+	choose func(line string) string
+	line   int // number of the last line returned by nextLine
 
 	// buf has the lines of the current record from start to next, followed by lines that have to be read again.
 	buf         []byte
@@ -47,6 +49,12 @@ type Records struct {
 // NewRecords returns a reader of CSV with the given separator.
 func NewRecords(r io.Reader, comma rune) *Records {
 	return &Records{in: bufio.NewReader(r), comma: string(comma)}
+}
+
+// NewMixedRecords returns a reader that asks for the separator of each record, given its first line. If there is none,
+// the line is the record's only field, with any quotes.
+func NewMixedRecords(r io.Reader, separator func(line string) string) *Records {
+	return &Records{in: bufio.NewReader(r), choose: separator}
 }
 
 // Read returns the next record and the line on which it starts, or io.EOF.
@@ -105,6 +113,11 @@ func (r *Records) fill() error {
 
 // split returns the fields of the record that starts with a line.
 func (r *Records) split(rest string) (fields []string, err error) {
+	if r.choose != nil {
+		if r.comma = r.choose(rest); r.comma == "" {
+			return []string{rest}, nil
+		}
+	}
 	for more := true; more; {
 		if len(fields) == MaxColumns {
 			return nil, errWide

@@ -149,3 +149,23 @@ func TestExplainAndReplayAMatch(t *testing.T) {
 	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/replay", "", 200, "Blocked images")
 	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "An image matches the hash list")
 }
+
+func TestUnconfirmedHashesAreAChoice(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	must(s.Operator.SaveHashList(s.ctx, "scams", "", client.HashListSettings{}))
+	change := func(c client.HashChange) []int {
+		out := must(s.Operator.ChangeHashes(s.ctx, "scams", c))
+		return []int{out.Added, out.Removed, out.Ignored, out.Unconfirmed}
+	}
+	file := hashFile("add", "pdq,"+hashA+",Samples,POSITIVE_CLASS,", "pdq,"+hashB+",Samples,DISPUTED,")
+	s.equal("by default", change(file), "[1 0 1 1]")
+	file.Unconfirmed = true
+	s.equal("on request", change(file), "[1 0 0 0]")
+	file.Mode, file.Unconfirmed = domain.RemoveHashes, false
+	s.equal("a removal", change(file), "[0 2 0 0]")
+
+	const page, form = "/moderation/hash-lists/scams", "version=1&mode=add&hashes=pdq+"
+	s.expect(s.Operator.Token(), "POST", page, form+hashC+"+DISPUTED", 200, "added: 0", "skipped lines: 1")
+	s.expect(s.Operator.Token(), "POST", page, form+hashC+"+DISPUTED&unconfirmed=1", 200, "added: 1")
+}
