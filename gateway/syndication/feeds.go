@@ -2,10 +2,13 @@ package syndication
 
 import (
 	"cmp"
+	"fmt"
+	"html"
 	"slices"
 	"strings"
 	"time"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -124,7 +127,7 @@ func postPath(id domain.ID) string { return "/posts/" + id.String() }
 func (g *Handlers) postEntry(p *domain.Post) entry {
 	return entry{ID: atomID(entryKind, p.ID), Title: p.Title, Author: p.Author.Name,
 		Published: p.AppearedAt().UTC(), Updated: p.ModifiedAt().UTC(), Link: pageLink(g.Home() + postPath(p.ID)),
-		Content: content{"html", g.ContentHTML(p.Format, p.Body)}}
+		Content: g.entryContent(p.Format, p.Body, web.Thumbnails(p.Author, p.Images))}
 }
 
 func (g *Handlers) commentEntry(t *domain.ThreadPage, m *domain.Comment) entry {
@@ -137,7 +140,21 @@ func (g *Handlers) commentEntry(t *domain.ThreadPage, m *domain.Comment) entry {
 		Published: m.AppearedAt().UTC(), Updated: m.ModifiedAt().UTC(),
 		Link:      pageLink(g.Home() + postPath(p.ID) + "?comment=" + m.ID.String() + "#c-" + m.ID.String()),
 		InReplyTo: &parent{atomID(entryKind, cmp.Or(m.Parent, answers))},
-		Content:   content{"html", g.ContentHTML(m.Format, m.Text)}}
+		Content:   g.entryContent(m.Format, m.Text, web.Thumbnails(m.Author, m.Images))}
+}
+
+// entryContent returns a text followed by thumbnails that link to their images.
+func (g *Handlers) entryContent(format domain.TextFormat, text string, images []api.Attachment) content {
+	var b strings.Builder
+	if text != "" {
+		b.WriteString(g.ContentHTML(format, text))
+	}
+	home := html.EscapeString(g.Home()) // many feed readers ignore xml:base
+	for _, image := range images {
+		fmt.Fprintf(&b, `<p><a href="%s"><img src="%s" width="%d" height="%d" alt="%s"></a></p>`, home+image.URL,
+			home+image.ThumbnailURL, image.Width, image.Height, html.EscapeString(image.Alt))
+	}
+	return content{"html", b.String()}
 }
 
 // sendFeed completes and sends the feed of the page at a path.

@@ -12,6 +12,7 @@ import (
 	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
+	"ticketing/test/testutil/testimage"
 	"ticketing/test/testutil/widgetauth"
 )
 
@@ -196,4 +197,32 @@ func TestOpenWebShowsOnlyPublicContent(t *testing.T) {
 	forbidden = append(forbidden, "golf", public.String())
 	clean("the feed after the space became private", s.download("", "/feed.atom").Body)
 	clean("the sitemap after the space became private", s.download("", "/sitemap.xml").Body)
+}
+
+func TestFeedsShowPublishedImages(t *testing.T) {
+	t.Parallel()
+	s := newPublicSite(t)
+	must(s.Operator.ChangeSite(s.ctx, client.AnyVersion, client.SiteChange{ImageUploads: new(true)}))
+	upload := func(by *client.Client, seed uint64) client.AttachmentRef {
+		file := testimage.JPEG(testimage.Photo(seed, 96, 64))
+		return client.AttachmentRef{ID: must(by.UploadImage(s.ctx, file)).ID, Alt: `A "fern"`}
+	}
+	tag := func(ref client.AttachmentRef) string {
+		url := publicURL + "/images/" + ref.ID.String()
+		return `<p><a href="` + url + `/full"><img src="` + url +
+			`/thumbnail" width="96" height="64" alt="A &#34;fern&#34;"/></a></p>`
+	}
+	first, second := upload(s.Operator, 1), upload(s.Operator, 2)
+	post := must(s.Operator.CreatePostWithImages(s.ctx, "", "My garden", "It has ferns.", first))
+	must(s.Operator.CreateCommentWithImages(s.ctx, "",
+		client.NewComment{Post: post.ID, Images: []client.AttachmentRef{second}}))
+	ada := s.person("ada", "")
+	held := s.decidedComment(ada, post.ID, "Mine are taller.", domain.Approved)
+	must(ada.SetCommentImages(s.ctx, post.ID, held.ID, "*", upload(ada.Client, 3)))
+
+	entries := s.atom("/posts/" + post.ID.String() + "/feed.atom").Items
+	s.equal("a newcomer's held edit shows an image", strings.Contains(entries[0].Content, "<img"), false)
+	s.equal("a comment without text", entries[1].Content, tag(second))
+	s.contains("the post", entries[2].Content, "It has ferns.", tag(first))
+	s.contains("the site's feed", s.atom("/feed.atom").Items[0].Content, tag(first))
 }
