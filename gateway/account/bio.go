@@ -101,7 +101,8 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) erro
 		form.Name, form.Bio = c.Sent.Get("name"), c.Sent.Get("bio")
 	}
 	return g.Render(c, status, "edit_profile.html",
-		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Assets: []string{"profile.css"}, Data: form})
+		web.View{Title: "Edit profile", Tab: "dashboard", Faults: f, Data: form,
+			Assets: []string{"profile.css", "picture_form.js"}})
 }
 
 // EditProfileForm saves the caller's display name and bio, and shows their profile.

@@ -1,6 +1,8 @@
 package images
 
 import (
+	"strconv"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -17,6 +19,8 @@ func (g *Handlers) PictureForm(c *edge.Call) error {
 	u, err := g.setPicture(c, f.File)
 	switch {
 	case err != nil:
+		// The page has the same status for every refusal, but picture_form.js must convert only unreadable files.
+		c.Response.Header.Set("Image-Status", strconv.Itoa(edge.StatusFor(domain.KindOf(err))))
 		return g.ShowAgain(c, edge.ImageFault("file", err), func(status int, faults *web.Faults) error {
 			return g.account.ShowEditProfile(c, status, faults)
 		})

@@ -24,6 +24,9 @@ type StaffImage struct {
 	MarkedAlt []Piece
 }
 
+// IsLong reports whether the image is taller than a phone's screen, and so unreadable if it must fit into the window.
+func (s StaffImage) IsLong() bool { return 2*s.Height > 5*s.Width }
+
 // Size returns the size of the file as it was sent.
 func (s StaffImage) Size() string {
 	if s.Bytes < 1_000_000 {

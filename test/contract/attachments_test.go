@@ -173,4 +173,13 @@ func TestImagesInWidget(t *testing.T) {
 		r.click("", "Save")
 		r.until(shown, "Sungold,480")
 	})
+	r.step("convert", func(r *reader) {
+		r.choose("", "Edit")
+		r.expect(transfer(`all(".edit textarea")[0]`, "drop", "restarts.jpg", unsupportedJPEG(t)))
+		r.expect(transfer(`all(".edit textarea")[0]`, "drop", "strip.png", stripPNG()))
+		r.click("", "Save")
+		r.until(shown, "Sungold,480,Image without a description,96,Image without a description,1")
+		r.expect(`all(".images img").every(i => i.offsetHeight <= 482)`)
+		d.inspectDressed("widget-converted")
+	})
 }

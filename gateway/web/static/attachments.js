@@ -3,8 +3,7 @@
 (() => {
   "use strict";
 
-  const maxImages = 4, maxBytes = 10 << 20, maxPixels = 25e6, servedSide = 2048;
-  const formats = ["image/jpeg", "image/png", "image/gif", "image/webp"];
+  const maxImages = 4;
 
   /** @typedef {{id: string, alt?: string}} Upload */
 
@@ -15,29 +14,6 @@
    * @returns {HTMLElementTagNameMap[T]}
    */
   const create = (tag, properties) => Object.assign(document.createElement(tag), properties);
-
-  /**
-   * Converts an image that the server would refuse for its format or size, if the browser can decode it. Other files
-   * stay as they are, so that their exact hashes match.
-   * @param {File} file
-   * @returns {Promise<Blob>}
-   */
-  async function prepare(file) {
-    const bitmap = await createImageBitmap(file).catch(() => null);
-    if (!bitmap) return file;
-    try {
-      const {width, height} = bitmap, scale = Math.min(1, servedSide / Math.max(width, height));
-      if (formats.includes(file.type) && file.size <= maxBytes && width * height <= maxPixels) return file;
-      const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
-      const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
-      Object.assign(context, {fillStyle: "#fff", imageSmoothingQuality: "high"});
-      context.fillRect(0, 0, canvas.width, canvas.height);
-      context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
-      return await canvas.convertToBlob({type: "image/jpeg", quality: 0.92});
-    } finally {
-      bitmap.close();
-    }
-  }
 
   /** The images of one form. */
   class Attachments {
@@ -54,6 +30,8 @@
     constructor(form, box) {
       this.form = form;
       this.box = box;
+      /** @type {Promise<typeof import("./image_upload.js")>} */
+      this.uploader = import(box.dataset.uploader ?? "");
       this.list = /** @type {HTMLUListElement} */ (box.querySelector("ul"));
       const shown = this.uploads(), action = new URL(form.action);
       this.original = JSON.stringify(shown);
@@ -169,9 +147,12 @@
     async upload(file, placeholder) {
       const space = this.form.elements.namedItem("space") ? this.value("space") || "-" : this.box.dataset.space;
       const headers = {"Content-Type": "application/octet-stream", "X-CSRF-Token": this.value("csrf_token")};
-      const result = await prepare(file)
-        .then((body) => fetch("/api/images?space=" + space, {method: "POST", headers, body}))
-        .then((response) => response.json()).catch(() => ({}));
+      const send = async (/** @type {Blob} */ body) => {
+        const response = await fetch("/api/images?space=" + space, {method: "POST", headers, body});
+        const json = await response.json().catch(() => ({}));
+        return response.ok ? json : Promise.reject({status: response.status, detail: json.detail});
+      };
+      const result = await this.uploader.then(({uploadImage}) => uploadImage(file, send)).catch((error) => error);
       if (result.id) {
         placeholder.replaceWith(this.row(result));
         this.saveDraft();

@@ -1,10 +1,11 @@
 // Shows the images of comments, and attaches images to drafts.
+import {uploadImage} from "../../web/static/image_upload.js";
 import {button, fill, h, icon} from "./dom.js";
 import {explain, urlOf} from "./http.js";
 
 /** @typedef {import("./thread.js").Thread} Thread */
 
-const maxImages = 4, maxBytes = 10 << 20, maxPixels = 25e6, servedSide = 2048, shownWidth = 640, shownHeight = 480;
+const maxImages = 4, shownWidth = 640, shownHeight = 480;
 
 /**
  * Creates a thumbnail. If its signed URL has expired, it asks for a new one.
@@ -38,28 +39,6 @@ export const gallery = (thread, images) => images && h("div", {class: "images"},
   return h("a", {href: image.url, target: "_blank", rel: "noopener noreferrer", title: image.alt, click},
     thumbnail(thread, image, image.alt || thread.text.get("noAlt")));
 }));
-
-/**
- * Converts an image that the server would refuse for its format or size, if the browser can decode it.
- * @param {File} file
- * @returns {Promise<Blob>}
- */
-async function prepare(file) {
-  const bitmap = await createImageBitmap(file).catch(() => null);
-  if (!bitmap) return file;
-  try {
-    const {width, height} = bitmap, scale = Math.min(1, servedSide / Math.max(width, height));
-    if (/jpeg|png|gif|webp/.test(file.type) && file.size <= maxBytes && width * height <= maxPixels) return file;
-    const canvas = new OffscreenCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
-    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext("2d"));
-    Object.assign(context, {fillStyle: "#fff", imageSmoothingQuality: "high"});
-    context.fillRect(0, 0, canvas.width, canvas.height);
-    context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
-    return await canvas.convertToBlob({type: "image/jpeg", quality: 0.92});
-  } finally {
-    bitmap.close();
-  }
-}
 
 /** The images of a draft. Files are uploaded as soon as they are chosen, pasted or dropped. */
 export class ImagePicker {
@@ -149,7 +128,7 @@ export class ImagePicker {
   async #upload(file, placeholder) {
     const {api, text} = this.thread;
     try {
-      const image = await api.upload(await prepare(file));
+      const image = await uploadImage(file, (body) => api.upload(body));
       if (!placeholder.parentNode) return true; // the draft was discarded
       this.draft.images.push(image);
       this.draft.changed();
