@@ -243,7 +243,16 @@ func respondStarted(c *edge.Call, a *domain.BulkAction, err error) error {
 	}
 	c.Response.Header.Set(fasthttp.HeaderLocation, "/api/investigations/actions/"+a.ID.String()+
 		web.InSpace(a.Search.Space))
-	return c.Reply(http.StatusCreated, a)
+	return c.Reply(http.StatusCreated, withWordConditions(a))
+}
+
+// withWordConditions adds an action's words to its conditions for a response, where clients expect to find them.
+func withWordConditions(a *domain.BulkAction) *domain.BulkAction {
+	if search := addressOf(&a.Search); search.Words != "" {
+		when, _ := conditionsOf(&search.InvestigationFilter) // the action has started, so they are valid
+		a.Search.When = encodeWhen(when)
+	}
+	return a
 }
 
 // BulkActions lists the latest bulk actions.
@@ -255,11 +264,11 @@ func (g *Handlers) BulkActions(c *edge.Call) error {
 // BulkAction returns a bulk action with its progress.
 func (g *Handlers) BulkAction(c *edge.Call) error {
 	a, err := g.findBulk(c)
-	return respond(c, &a, err)
+	return respond(c, withWordConditions(&a), err)
 }
 
 // UndoBulkAction undoes a bulk action.
 func (g *Handlers) UndoBulkAction(c *edge.Call) error {
 	a, err := g.undoBulk(c)
-	return respond(c, &a, err)
+	return respond(c, withWordConditions(&a), err)
 }

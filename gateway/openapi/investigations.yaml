@@ -175,7 +175,11 @@ components:
       description: A search. It needs `when` or `words`, and content must pass all fields that are set.
       properties:
         when: &when {type: object, description: 'A condition tree, as in a rule of the `conditions` plugin.'}
-        words: &words {type: string, description: Whole words or quoted phrases that the title or the text must all contain.}
+        words: &words
+          type: string
+          description: >-
+            Whole words or quoted phrases that the content must all contain. Accents, punctuation and plural endings are
+            ignored. A word that ends with `*` also matches longer words.
         status: &status {type: string, enum: [pending, approved, rejected, held], description: The current status.}
         rule: &rule {type: string, description: 'A plugin or a named rule that flagged, held or rejected the content.'}
         from: &from {type: string, format: date-time, description: Only content written at or after this time.}
@@ -281,11 +285,12 @@ components:
         reason: &reason {type: string, description: The message of a removal to the authors.}
     Investigation:
       type: object
-      description: The search of a bulk action. Its words have become conditions.
+      description: The search of a bulk action. `when` also has the words, as the conditions of a rule.
       properties:
         space: {type: string, description: Omitted for the default space.}
         allSpaces: *allSpaces
         when: *when
+        words: *words
         status: *status
         rule: *rule
         from: *from

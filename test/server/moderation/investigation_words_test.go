@@ -36,7 +36,9 @@ func TestSearchAndInvestigateFindTheSameContent(t *testing.T) {
 
 	remove := func(f client.InvestigationFilter) uint64 {
 		n := client.NewBulkAction{InvestigationFilter: f, Action: domain.BulkRemove}
-		return (&bulkSite{site: s, moe: moe}).finished(moe.StartBulkAction(s.ctx, n)).Counts.Changed
+		a := (&bulkSite{site: s, moe: moe}).finished(moe.StartBulkAction(s.ctx, n))
+		s.equal("the words are among the conditions", strings.Contains(string(a.Search.When), f.Words), true)
+		return a.Counts.Changed
 	}
 	s.equal("the start of a word", remove(client.InvestigationFilter{Words: "caf"}), 0)
 	s.equal("a word without its accent", remove(client.InvestigationFilter{Words: "cafe"}), 1)
