@@ -10,7 +10,8 @@ import (
 
 // ticketOpened handles an appeal, or the first report of an item.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
-	if closeIfWithdrawn(tx, &e.Ticket) {
+	// An automatic ticket comes from this log, so the event of a later deletion reaches the tickets service after it.
+	if !e.Ticket.Automatic && closeIfWithdrawn(tx, &e.Ticket) {
 		return nil
 	}
 	if !e.Ticket.Sanction.IsZero() {
