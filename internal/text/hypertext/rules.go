@@ -22,20 +22,22 @@ var (
 	// unrendered are the elements whose content browsers usually do not show.
 	unrendered = strings.Fields(`audio canvas datalist iframe noembed noframes noscript object rp rt script style
 		template title video`)
-	textAttributes = strings.Fields("aria-label label placeholder srcdoc title value")
+	textAttributes = strings.Fields("aria-label data-mx-spoiler label placeholder srcdoc start title value")
 	urlAttributes  = strings.Fields("action background cite data formaction href poster src srcset")
 
 	invisibleStyle = regexp.MustCompile(`(?i)display\s*:\s*none|visibility\s*:\s*hidden|` +
 		`(font-size|opacity)\s*:\s*0+[a-z%]*\s*(;|!|$)`)
 	webURL    = regexp.MustCompile(`(?i)^(?:(https?:)[/\\]*|[/\\]{2,})([^/\\?#]*)(.*)`)
 	urlScheme = regexp.MustCompile(`(?i)^[a-z][a-z0-9+.-]*:`)
+	// latexMarkup matches the LaTeX that can split a word without separating its letters.
+	latexMarkup = regexp.MustCompile(`\\(?:text|math)[a-z]*\{([^{}]*)\}|\{\}`)
 )
 
 // ForRules returns the plain text that rules evaluate for an HTML fragment. It starts with the text as a browser shows
 // it, so markup inside a word does not split the word. These follow, each on a line of its own:
 //
 //   - every line that has hidden text, with that text, because a sanitizer may remove only the markup that hides it
-//   - the text in attributes, such as alt and title
+//   - the text in attributes, such as alt and title, and those that Matrix clients show
 //   - the targets of links and images, unless they are relative or already in the text
 //
 // Unlike [Convert], it follows the HTML standard in what counts as a tag, and never drops text.
@@ -112,6 +114,14 @@ func (r *reader) attributes(n *html.Node) {
 			fallthrough
 		case a.Key == "alt" || slices.Contains(textAttributes, a.Key):
 			r.notes = append(r.notes, a.Val)
+		case a.Key == "data-mx-maths":
+			r.notes = append(r.notes, a.Val, latexMarkup.ReplaceAllString(a.Val, "$1"))
+		case a.Key == "class" && n.DataAtom == atom.Code: // a code block can be labeled with its language
+			for class := range strings.FieldsSeq(a.Val) {
+				if language, ok := strings.CutPrefix(class, "language-"); ok {
+					r.notes = append(r.notes, language)
+				}
+			}
 		case slices.Contains(urlAttributes, a.Key):
 			r.targets = append(r.targets, linkTarget(a.Val))
 		}

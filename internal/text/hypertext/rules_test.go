@@ -29,6 +29,12 @@ var readings = map[string]string{
 	`id<img alt="io">t`:                        "idt\nio\nidiot",
 	`<abbr title="an idiot">he</abbr>`:         "he\nan idiot",
 
+	`<span data-mx-spoiler="an idiot">he</span>`:  "he\nan idiot",
+	`<span data-mx-spoiler>he</span>`:             "he",
+	`<div data-mx-maths="\text{id}i{}ot">x</div>`: "x\n\\text{id}i{}ot\nidiot",
+	`<code class="wide language-idiot">x</code>`:  "x\nidiot",
+	`<ol start="1488"><li>x</ol>`:                 "x\n1488",
+
 	`<a href="https://a.example/?x&amp;y">here</a>`:         "here\nhttps://a.example/?x&y",
 	`<a href="https://a.example/">https://a.example/</a>`:   "https://a.example/",
 	`<a href="https://a.example">https://a.example.org</a>`: "https://a.example.org\nhttps://a.example",
