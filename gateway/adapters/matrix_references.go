@@ -26,7 +26,7 @@ var (
 		`(/\$[\w+/=-]+(?::` + serverName + `)?)?(?:\?` + parameter + `(?:&` + parameter + `)*)?$`)
 	contentURI = regexp.MustCompile(`^mxc://` + serverName + `/[\w-]+$`)
 	// continuesURL matches what follows a domain in a web address, but not an ID.
-	continuesURL = regexp.MustCompile(`^(?:/[^\s@#]|[?#@]\w)`)
+	continuesURL = regexp.MustCompile(`^(?:/\S|[?#@]\w)`)
 	// generatedPart matches a local part that a program has made up, as a bridge does of a phone number.
 	generatedPart = regexp.MustCompile(`(?:\d\D*){5}`)
 	partSeparator = regexp.MustCompile(`[:/]|[?&]\w+=`)
@@ -128,24 +128,57 @@ func (r *reading) withoutReferences(text string) string {
 	}
 	var out []byte
 	done := 0
-	for _, m := range candidate.FindAllStringSubmatchIndex(text, -1) {
-		start, end, parse := m[0], m[1], parseID
+	for _, f := range findReferences(text) {
+		r.note(f.reference)
+		if out, done = append(out, text[done:f.start]...), f.end; bytes.HasSuffix(out, []byte("](")) &&
+			strings.HasPrefix(text[f.end:], ")") {
+			out, done = withoutBrackets(out, text[f.end+1:]), f.end+1
+			continue
+		}
+		if f.joined {
+			out = append(out, ' ') // two labels must not form a word or a domain
+		}
+		out = append(out, r.label(f.reference)...)
+	}
+	return string(out) + text[done:]
+}
+
+// A foundReference is a reference and its place in a text.
+type foundReference struct {
+	reference
+	start, end int
+	joined     bool // to the previous one
+}
+
+// findReferences returns the references that are not part of a word or a web address. It accepts or rejects a run such
+// as "@ann:example.org/@bob:example.org" as a whole, so that a link cannot hide at either end of it.
+func findReferences(text string) (found []foundReference) {
+	matches := candidate.FindAllStringSubmatchIndex(text, -1)
+	var run []foundReference
+	valid := true
+	for i, m := range matches {
+		parse := parseID
 		if m[2] >= 0 {
 			parse = parseURI
 		}
-		ref, ok := parse(text[start:end])
-		if !ok || start > 0 && continuesWord(text[start-1]) || continuesURL.MatchString(text[end:]) {
+		ref, ok := parse(text[m[0]:m[1]])
+		run, valid = append(run, foundReference{ref, m[0], m[1], len(run) > 0}), valid && ok
+		if i+1 < len(matches) && matches[i+1][2] < 0 && joinsIDs(text, m[1], matches[i+1][0]) {
 			continue
 		}
-		r.note(ref)
-		if out, done = append(out, text[done:start]...), end; bytes.HasSuffix(out, []byte("](")) &&
-			strings.HasPrefix(text[end:], ")") {
-			out, done = withoutBrackets(out, text[end+1:]), end+1
-		} else {
-			out = append(out, r.label(ref)...)
+		start := run[0].start
+		if valid && (start == 0 || !continuesWord(text[start-1])) && !continuesURL.MatchString(text[m[1]:]) {
+			found = append(found, run...)
 		}
+		run, valid = run[:0], true
 	}
-	return string(out) + text[done:]
+	return found
+}
+
+// joinsIDs reports whether text[from:to] is only punctuation, and makes its neighbors look like one web address.
+func joinsIDs(text string, from, to int) bool {
+	return !strings.ContainsFunc(text[from:to], func(c rune) bool { return c <= ' ' || !separatesWords(c) }) &&
+		(continuesWord(text[to-1]) || continuesURL.MatchString(text[from:]))
 }
 
 // continuesWord reports whether a byte joins what follows it to a word or a web address.

@@ -1,6 +1,7 @@
 package adapters
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -86,6 +87,31 @@ func TestReferencesHideNoLink(t *testing.T) {
 			t.Fatalf("%q is read as %q", text, read)
 		}
 	})
+}
+
+func TestAdjacentReferences(t *testing.T) {
+	for text, want := range map[string]string{ // empty if the text stays as it is
+		"@ann:b.org/@bob:b.org":                "ann/ bob",
+		"@ann:b.org.@io:b.org":                 "ann. io",
+		"@ann:b.org...@bob:b.org...":           "ann... bob...",
+		"@ann:b.org@bob:b.org&@ann:b.org":      "ann bob& ann",
+		"@ann:b.org/#help:b.org":               "ann/ #help",
+		"[Ann](matrix:u/ann:b.org)/@bob:b.org": "Ann / bob",
+		"@ann:b.org,@a:evil.example/path":      "ann,@a:evil.example/path",
+
+		"@a:evil.example/@channel":            "",
+		"@a:evil.example/#offer":              "",
+		"@a:evil.example/@bob:b.org/path":     "",
+		"@a:evil.example/@bob:b.org?offer":    "",
+		"@a:evil.example/mxc://b.org/offer":   "",
+		"@ann:b.org/@a:www.evil.example":      "",
+		"evil.example/@ann:b.org/@bob:b.org":  "",
+		"https://@ann:b.org@bob:evil.example": "",
+	} {
+		if got := new(reading).withoutReferences(text); got != cmp.Or(want, text) {
+			t.Errorf("%q is read as %q", text, got)
+		}
+	}
 }
 
 func TestRefusalsPromiseNoReview(t *testing.T) {

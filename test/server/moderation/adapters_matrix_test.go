@@ -60,6 +60,7 @@ func TestMatrixMessages(t *testing.T) {
 	const (
 		page    = "https://example.com/schedule"
 		mention = `<a href="https://matrix.to/#/@bo:example.org">Bo</a> `
+		latex   = `\frac{a}{b} \text{ km}`
 		reply   = `,"m.relates_to":{"m.in_reply_to":{"event_id":"$1"}}}`
 	)
 	quoting := formatted("> <@bo:example.org> "+insult+"\n\nPlease stop.", "<mx-reply>"+insult+"</mx-reply>Please stop.")
@@ -77,6 +78,10 @@ func TestMatrixMessages(t *testing.T) {
 		"link only in body":  {formatted(shortLink, "There is more about it at bit ly abc"), false},
 		"a link counts once": {formatted("The [schedule]("+page+") is **ready**, if you need it.", `The <a href="`+page+`">schedule</a> is <b>ready</b>, if you need it.`), true},
 		"mentions":           {formatted("Bo Bo Bo hello", strings.Repeat(mention, 3)+"hello"), true},
+		"adjacent mentions":  {text("@ann:example.org/@bob:example.org"), true},
+		"spoiler's reason":   {formatted("Hello", `<span data-mx-spoiler="kys">Hello</span>`), false},
+		"word in a formula":  {formatted("x", `<div data-mx-maths="\text{kys}">x</div>`), false},
+		"harmless formula":   {formatted("It is $"+latex+"$", `It is <span data-mx-maths="`+latex+`">`+latex), true},
 		"edit":               {`{"body":"* Hello","m.new_content":` + text(insult) + `}`, false},
 		"formatted edit":     {`{"body":"* Hello","m.new_content":` + formatted("Hello", "k<i>y</i>s") + `}`, false},
 		"reply fallback":     {strings.TrimSuffix(quoting, "}") + reply, true},
