@@ -128,6 +128,8 @@ type RecallCounts struct {
 	Published int `cbor:"1,keyasint,omitempty" json:"published"`
 	Queued    int `cbor:"2,keyasint,omitempty" json:"queued"`
 	Reverted  int `cbor:"3,keyasint,omitempty" json:"reverted"` // by the undo
+	// Skipped counts those that the undo has left, because they are now in a space that its caller does not moderate.
+	Skipped int `cbor:"4,keyasint,omitempty" json:"skipped,omitzero"`
 }
 
 // A Recall evaluates the content that a rule stopped under the current rules, and releases what they allow.
@@ -143,6 +145,11 @@ type Recall struct {
 	UndoneAt time.Time    `cbor:"9,keyasint,omitzero" json:"undoneAt,omitzero"`
 }
 
+// CanUndo reports whether an undo has anything to do: none has begun, or the last one has skipped content.
+func (r *Recall) CanUndo() bool {
+	return r.UndoneAt.IsZero() || r.State == RecallUndone && r.Counts.Skipped > 0
+}
+
 // StartRecall starts a recall. ID must be in slot 0. A filter without To ends at the command's time.
 type StartRecall struct {
 	Meta   `cbor:"1,keyasint"`
@@ -156,6 +163,8 @@ type UndoRecall struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
+	// Spaces limits the undo in the same way as [UndoBulkAction.Spaces].
+	Spaces *[]string `cbor:"4,keyasint,omitempty"`
 }
 
 // RecallService recalls rules. It needs [Format6]. The commands check [RecallFilter.Authorize]; for the queries,
@@ -167,7 +176,7 @@ type RecallService interface {
 	PreviewRecall(ctx context.Context, f RecallFilter) (RecallPreview, error)
 	// StartRecall returns at once. It is Conflict while another recall of the same space is active.
 	StartRecall(ctx context.Context, c StartRecall) (Recall, error)
-	// UndoRecall returns at once. Repeating it changes nothing.
+	// UndoRecall returns at once. Repeating it changes only skipped content.
 	UndoRecall(ctx context.Context, c UndoRecall) (Recall, error)
 	// Recall returns a recall, or NotFound.
 	Recall(ctx context.Context, id ID) (Recall, error)

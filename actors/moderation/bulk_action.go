@@ -15,14 +15,12 @@ import (
 // for matches, and has each shard change them in small batches (bulk_items.go). Every step is idempotent, so any node
 // can continue from the stored cursor.
 
-// More kinds of rows in tableRecall. A bulk action also has rows of the kinds rowItem and rowFence.
+// More kinds of rows in tableRecall. A bulk action also has rows of the kinds rowItem, rowFence and rowSkipped.
 const (
 	rowBulk       = 'b' // slot 0, action id → BulkJob
 	rowBulkSpace  = 'S' // slot 0, space, 0, action id → true
 	rowBulkActive = 'A' // slot 0, action id → its space
 	rowBulkCounts = 'C' // first slot of the bucket, action id → BulkCounts of the bucket
-	// first slot of the bucket, action id, the undo that may take it back(4), decision id → true
-	rowBulkSkipped = 'K'
 )
 
 const (

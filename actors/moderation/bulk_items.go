@@ -36,12 +36,13 @@ type bulkBuckets struct {
 	Repeat      uint32      `cbor:"5,keyasint,omitempty"` // see BulkCursor
 }
 
-// undoRows returns the prefix of the rows that an undo handles in a bucket. For repeat, see [BulkCursor].
-func undoRows(bucket domain.Slot, action domain.ID, repeat uint32) shard.Key {
+// undoRows returns the prefix of the rows that an undo of a bulk action or a recall handles in a slot. repeat is the
+// number of earlier undos.
+func undoRows(slot domain.Slot, job domain.ID, repeat uint32) shard.Key {
 	if repeat == 0 {
-		return recallKey(bucket, rowItem, action[:])
+		return recallKey(slot, rowItem, job[:])
 	}
-	return recallKey(bucket, rowBulkSkipped, action[:], binary.BigEndian.AppendUint32(nil, repeat))
+	return recallKey(slot, rowSkipped, job[:], binary.BigEndian.AppendUint32(nil, repeat))
 }
 
 func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {

@@ -37,6 +37,8 @@ const (
 	rowItem   = 'i' // slot, recall id, id of a decision that it made → true
 	rowCounts = 'c' // slot, recall id → RecallCounts of the slot
 	rowFence  = 'f' // first slot of the shard, recall id → true: the undo has begun here
+	// slot, recall id, the undo that may take it back(4), decision id → true
+	rowSkipped = 'K'
 )
 
 const maxRecallsListed = 100
@@ -48,6 +50,14 @@ func recallKey(slot domain.Slot, row byte, rest ...[]byte) shard.Key {
 type storedRecall struct {
 	Recall domain.Recall `cbor:"1,keyasint"`
 	Cursor scanCursor    `cbor:"2,keyasint"` // where the current phase continues
+	Undo   undoScope     `cbor:"3,keyasint,omitzero"`
+}
+
+// An undoScope selects the content that one undo of a recall handles.
+type undoScope struct {
+	Spaces []string `cbor:"1,keyasint,omitempty"` // empty means all
+	// Repeat counts the earlier undos. Each further one handles what the previous one has skipped.
+	Repeat uint32 `cbor:"2,keyasint,omitempty"`
 }
 
 func (s *service) recallHandlers() []shard.Handler {
@@ -99,11 +109,18 @@ func undoRecall(tx *shard.Tx, c *domain.UndoRecall) (none domain.Recall, err err
 	if err = cmp.Or(err, r.Filter.Authorize(c.By)); err != nil {
 		return none, err
 	}
-	if r.UndoneAt.IsZero() {
-		r.State, r.Progress, r.UndoneBy, r.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
-		stored.Cursor = scanCursor{}
-		putRecall(tx, &stored)
+	if !r.CanUndo() {
+		return *r, nil
 	}
+	if !r.UndoneAt.IsZero() {
+		stored.Undo.Repeat++
+	}
+	stored.Cursor, stored.Undo.Spaces = scanCursor{}, nil
+	if c.Spaces != nil && tx.Format() >= domain.Format8 {
+		stored.Undo.Spaces = *c.Spaces
+	}
+	r.State, r.Progress, r.UndoneBy, r.UndoneAt = domain.RecallUndoing, 0, c.By.ID, tx.At()
+	putRecall(tx, &stored)
 	return *r, nil
 }
 
@@ -115,12 +132,13 @@ type recallProgress struct {
 	From        scanCursor          `cbor:"4,keyasint"`
 	To          scanCursor          `cbor:"5,keyasint"`
 	Counts      domain.RecallCounts `cbor:"6,keyasint"`
+	Repeat      uint32              `cbor:"7,keyasint,omitempty"` // see undoScope
 }
 
 func advanceRecall(tx *shard.Tx, c *recallProgress) (struct{}, error) {
 	stored, err := findRecall(&tx.View, &byID{c.Recall})
 	r := &stored.Recall
-	if err != nil || r.State != c.State || stored.Cursor != c.From {
+	if err != nil || r.State != c.State || stored.Cursor != c.From || stored.Undo.Repeat != c.Repeat {
 		return struct{}{}, err
 	}
 	stored.Cursor, r.Progress, r.Counts = c.To, c.To.percent(), c.Counts

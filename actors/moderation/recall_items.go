@@ -187,6 +187,7 @@ type recallRange struct {
 	Recall      domain.ID   `cbor:"2,keyasint"`
 	First       domain.Slot `cbor:"3,keyasint"`
 	End         domain.Slot `cbor:"4,keyasint"` // exclusive
+	Undo        undoScope   `cbor:"5,keyasint,omitzero"`
 }
 
 func recallCounts(v *shard.View, q *recallRange) (sum domain.RecallCounts, err error) {
@@ -205,6 +206,7 @@ func recallCounts(v *shard.View, q *recallRange) (sum domain.RecallCounts, err e
 
 func addRecallCounts(sum *domain.RecallCounts, n domain.RecallCounts) {
 	sum.Published, sum.Queued, sum.Reverted = sum.Published+n.Published, sum.Queued+n.Queued, sum.Reverted+n.Reverted
+	sum.Skipped += n.Skipped
 }
 
 // revertItems undoes a batch of a recall's decisions, and returns the slot in which to continue. It also fences off
@@ -213,7 +215,7 @@ func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, e
 	tx.Put(recallKey(s.home(c.First), rowFence, c.Recall[:]), true)
 	var keys []shard.Key
 	for slot = c.First; slot < c.End; slot++ {
-		tx.Scan(recallKey(slot, rowItem, c.Recall[:]), func(k shard.Key, _ func(any)) bool {
+		tx.Scan(undoRows(slot, c.Recall, c.Undo.Repeat), func(k shard.Key, _ func(any)) bool {
 			keys = append(keys, k)
 			return len(keys) < recallBatch
 		})
@@ -223,11 +225,25 @@ func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, e
 	}
 	for _, k := range keys {
 		tx.Delete(k)
-		if d, e, ok := latestInput(&tx.View, domain.ID(k[len(k)-len(domain.ID{}):])); ok {
-			revert(tx, &d, &e)
-		}
+		revertOrSkip(tx, c, domain.ID(k[len(k)-len(domain.ID{}):]))
 	}
 	return slot, nil
+}
+
+// revertOrSkip takes back one decision of a recall. Content in a space that the undo does not cover gets a row for the
+// next undo.
+func revertOrSkip(tx *shard.Tx, c *recallRange, id domain.ID) {
+	if c.Undo.Repeat > 0 {
+		updateRecallCounts(tx, id.Slot(), c.Recall, func(n *domain.RecallCounts) { n.Skipped-- })
+	}
+	switch d, e, ok := latestInput(&tx.View, id); {
+	case !ok:
+	case len(c.Undo.Spaces) > 0 && !slices.Contains(c.Undo.Spaces, d.Space):
+		tx.Put(append(undoRows(id.Slot(), c.Recall, c.Undo.Repeat+1), id[:]...), true)
+		updateRecallCounts(tx, id.Slot(), c.Recall, func(n *domain.RecallCounts) { n.Skipped++ })
+	default:
+		revert(tx, &d, &e)
+	}
 }
 
 // revert deletes a recall's decision, as undoing a ticket deletes a moderator's, and announces the one before it.

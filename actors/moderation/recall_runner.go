@@ -32,9 +32,10 @@ func (c Client) StepRecallsWith(ctx context.Context, run func(domain.Job, func()
 
 func (c Client) stepRecall(ctx context.Context, stored *storedRecall) (err error) {
 	r := &stored.Recall
-	step := &recallProgress{Recall: r.ID, State: r.State, From: stored.Cursor}
+	step := &recallProgress{Recall: r.ID, State: r.State, From: stored.Cursor, Repeat: stored.Undo.Repeat}
 	if r.State == domain.RecallUndoing {
 		cmd := c.restOfShard(r.ID, step.From.Slot)
+		cmd.Undo = stored.Undo
 		step.To.Slot, _, err = system.Command[domain.Slot](ctx, c.sys, Name, cmd.First, opRevertItems, cmd)
 	} else {
 		step.To, err = c.recallPage(ctx, r, step.From)

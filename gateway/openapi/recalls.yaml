@@ -266,6 +266,12 @@ components:
         published: {type: integer, minimum: 0, description: 'Items that were published.'}
         queued: {type: integer, minimum: 0, description: 'Rejected items that were sent to the review queue.'}
         reverted: {type: integer, minimum: 0, description: 'Items that the undo restored.'}
+        skipped:
+          type: integer
+          minimum: 0
+          description: |
+            Items that the undo has left, because they are now in a space that its caller does not moderate. A moderator
+            of both spaces can repeat the undo for them.
     RecallList:
       type: object
       description: A list of recalls.

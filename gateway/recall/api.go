@@ -138,10 +138,16 @@ func (g *Handlers) undo(c *edge.Call) (domain.Recall, error) {
 	if err != nil {
 		return r, err
 	}
-	meta, err := c.Meta()
-	if err == nil {
-		r, err = g.Services.Moderation.UndoRecall(c.Context(),
-			domain.UndoRecall{Meta: meta, By: c.Who.Principal(), ID: r.ID})
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return r, err
+	}
+	cmd := domain.UndoRecall{By: c.Who.Principal(), ID: r.ID}
+	if !moderated.All {
+		cmd.Spaces = &moderated.Spaces
+	}
+	if cmd.Meta, err = c.Meta(); err == nil {
+		r, err = g.Services.Moderation.UndoRecall(c.Context(), cmd)
 	}
 	return r, domain.Wrap("recall.undo", err)
 }

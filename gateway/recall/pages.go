@@ -216,8 +216,10 @@ type progressPage struct {
 	ByName, UndoneByName string
 }
 
-// Kept is the number of items that the undo left as they are.
-func (p *progressPage) Kept() int { return p.Counts.Published + p.Counts.Queued - p.Counts.Reverted }
+// Kept is the number of items that the undo has left, because they have changed since.
+func (p *progressPage) Kept() int {
+	return p.Counts.Published + p.Counts.Queued - p.Counts.Reverted - p.Counts.Skipped
+}
 
 // ProgressPage shows a recall.
 func (g *Handlers) ProgressPage(c *edge.Call) error {

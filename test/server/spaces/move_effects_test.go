@@ -123,3 +123,39 @@ func TestBulkUndoSkipsOtherSpaces(t *testing.T) {
 			strings.Contains(page, "changed since")}, []bool{skipped, skipped, false})
 	}
 }
+
+func TestRecallUndoSkipsOtherSpaces(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ada := s.person("ada", "member", "chess", "golf")
+	cid, moe := s.person("cid", "moderator", "chess"), s.person("moe", "moderator", "chess", "golf")
+	s.conditions("chess", onWord("apples", "reject"))
+	var posts []client.Post
+	for _, title := range []string{"Green apples", "On apples and pears", "Where apples grow"} {
+		posts = append(posts, s.post(ada, "chess", title))
+	}
+	s.conditions("chess", onWord("cherries", "reject"))
+	chess := s.as(cid.Token(), "chess")
+	recall := must(chess.StartRecall(s.ctx, domain.RecallFilter{Rule: "conditions"}))
+	s.awaitRecall(chess, recall)
+	must(s.Operator.MovePost(s.ctx, posts[1].ID, "golf"))
+	must(s.Operator.MovePost(s.ctx, posts[2].ID, "-"))
+	for _, step := range []struct{ token, counts, statuses string }{
+		{cid.Token(), "{3 0 1 2}", "[rejected approved approved]"},
+		{s.key("chess", "rules").Key, "{3 0 1 2}", "[rejected approved approved]"},
+		{moe.Token(), "{3 0 2 1}", "[rejected rejected approved]"},
+		{s.Operator.Token(), "{3 0 3 0}", "[rejected rejected rejected]"},
+	} {
+		undo := must(s.as(step.token, "chess").UndoRecall(s.ctx, recall.ID))
+		s.equal("the counts", s.awaitRecall(chess, undo), step.counts)
+		var statuses []domain.Status
+		for _, p := range posts {
+			statuses = append(statuses, must(ada.Post(s.ctx, p.ID)).Status)
+		}
+		s.equal("the posts", statuses, step.statuses)
+		page := s.page(cid.Token(), "/moderation/recall/"+recall.ID.String()+"?space=chess")
+		skipped := strings.Contains(step.statuses, "approved")
+		s.equal("the page", []bool{strings.Contains(page, "and skipped"), strings.Contains(page, "Undo recall"),
+			strings.Contains(page, "changed since")}, []bool{skipped, skipped, false})
+	}
+}
