@@ -172,6 +172,25 @@ func (a *Amendment) SetPublicFields(f PublicFields) {
 // PublicFields returns the fields of the user's profile.
 func (u *User) PublicFields() PublicFields { return PublicFields{Bio: u.Bio} }
 
+// A ReportedVersion identifies the public fields that a reporter saw. It names the revision, and has a copy of the
+// fields that can change without a new revision.
+type ReportedVersion struct {
+	Rev  uint32 `cbor:"1,keyasint,omitempty"` // 0 for a profile
+	Tags Tags   `cbor:"2,keyasint,omitempty"`
+	Bio  string `cbor:"3,keyasint,omitempty"`
+}
+
+// AsReported returns what a report records of the fields of a revision.
+func (f PublicFields) AsReported(rev uint32) *ReportedVersion {
+	return &ReportedVersion{Rev: rev, Tags: f.Tags, Bio: f.Bio}
+}
+
+// PublicFields returns the reported fields, given those of revision Rev.
+func (v ReportedVersion) PublicFields(revision PublicFields) PublicFields {
+	revision.Tags, revision.Bio = v.Tags, v.Bio
+	return revision
+}
+
 // HideErased removes the alt texts if the author, as the read model names them, has deleted their account. The images
 // were deleted with it, while its published texts stay.
 func (c *Content) HideErased(author Author) {

@@ -209,6 +209,8 @@ type OpenTicket struct {
 	Sanction ID `cbor:"150,keyasint,omitzero"`
 	// OriginBy is the moderator who decided Origin.
 	OriginBy ID `cbor:"25,keyasint,omitzero"`
+	// Reported is the version that a report is about. It is stored from [Format8] on.
+	Reported *ReportedVersion `cbor:"26,keyasint,omitempty"`
 }
 
 // DecideTicket closes a ticket. Approve and reject also decide about the item's revision; answer only closes.

@@ -52,6 +52,7 @@ func (c TicketCase) For(p Principal) TicketCase {
 	if staff && !t.reports(p.ID) {
 		return c
 	}
+	c.Reported = nil
 	if c.Timeline = timelineFor(c.Timeline, p.ID); !staff {
 		c.Copies = nil
 		t.removeStaffFields(p.ID)

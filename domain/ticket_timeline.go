@@ -73,6 +73,8 @@ type TicketCase struct {
 	Ticket   Ticket        `cbor:"1,keyasint"`
 	Timeline []TicketEntry `cbor:"2,keyasint"`
 	Copies   []RaidCopy    `cbor:"14,keyasint,omitempty"` // of a raid, oldest first
+	// Reported lists the distinct versions that were reported, oldest first. It is only for staff.
+	Reported []ReportedVersion `cbor:"15,keyasint,omitempty"`
 }
 
 // ClaimTicket takes a ticket for [TicketLease], or renews the lease. Somebody else's live lease is Conflict and says whose.

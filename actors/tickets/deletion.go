@@ -45,6 +45,9 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 	if t.Opener == c.Account {
 		t.Text = ""
 	}
+	if t.Author == c.Account {
+		tx.Delete(reportedKey(&t)) // of a report that raced with the deletion
+	}
 	if t.ClaimedBy.ID == c.Account {
 		unclaim(&t)
 		touched = true

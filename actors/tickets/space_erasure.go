@@ -46,7 +46,7 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 
 // eraseRows deletes a ticket's timeline and the rows that lead to the ticket.
 func eraseRows(tx *shard.Tx, t *domain.Ticket) {
-	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID)}
+	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID), reportedKey(t)}
 	if !t.Subject.IsZero() {
 		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled, tableBanned} {
 			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))

@@ -30,9 +30,11 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 	case domain.TicketSupport:
 	case domain.TicketReport:
 		if joined, ok := s.join(tx, c); ok {
+			keepReportedVersion(tx, &joined, c.Reported)
 			return domain.TicketChange{Ticket: joined}, nil
 		}
 		about(tx, &t, c)
+		keepReportedVersion(tx, &t, c.Reported)
 		t.Reporters = []domain.ID{c.By.ID}
 		s.rankFirstReport(tx, &t, c)
 	case domain.TicketAppeal:
@@ -291,6 +293,7 @@ func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) 
 			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 		}
 	}
+	eraseReportedVersions(tx, e)
 	if e.HadReasons {
 		removeRuleReasons(tx, e)
 	}

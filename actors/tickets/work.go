@@ -134,6 +134,9 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 		c.Timeline = append(c.Timeline, e)
 		return true
 	})
+	if c.Ticket.Kind == domain.TicketReport {
+		v.Get(reportedKey(&c.Ticket), &c.Reported)
+	}
 	if c.Ticket.Raid != nil {
 		c.Copies = raidCopies(v, q.ID, domain.MaxRaidCopies)
 		slices.SortFunc(c.Copies, func(a, b domain.RaidCopy) int { return a.Decision.Time().Compare(b.Decision.Time()) })

@@ -20,18 +20,19 @@ func (g *Handlers) reportable(c *edge.Call, id domain.ID) (domain.User, error) {
 	return u, c.RequireName(&u)
 }
 
-// report tells moderators about a person, such as about their name. Further reports join the open one.
+// report opens a ticket about a user's name or profile, or joins the open one.
 func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string) (domain.TicketChange,
 	error) {
 	const op = "gateway.reportPerson"
 	if err := domain.CheckTicketText("text", text); err != nil {
 		return domain.TicketChange{}, err
 	}
-	if _, err := g.reportable(c, id); err != nil {
+	u, err := g.reportable(c, id)
+	if err != nil {
 		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
 	t, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: m, By: c.Who.Principal(),
-		ID:   c.NewID(id.Slot(), m),
+		ID: c.NewID(id.Slot(), m), Reported: u.PublicFields().AsReported(0),
 		Kind: domain.TicketReport, Author: id, Text: text, Policy: c.CitedBy(domain.FirstSpace, text)})
 	if err == nil {
 		c.SetPosition(t.Position)

@@ -20,16 +20,47 @@ func compare(now *subjectView, earlier domain.PublicFields) *earlierVersion {
 	return &earlierVersion{StaffFields: web.NewStaffFields(now.Content.Space, earlier), Changed: now.Changed(earlier)}
 }
 
-// reportedVersion returns the revision that was reported, if it has been replaced since and is still stored.
-func (g *Handlers) reportedVersion(c *edge.Call, v *reviewView) (*earlierVersion, error) {
-	if v.Kind != domain.TicketReport || v.Item.Content.Rev <= v.Rev {
+// reportedVersions returns the reported versions of an item that have been replaced since and are still stored.
+func (g *Handlers) reportedVersions(c *edge.Call, v *reviewView) (all []*earlierVersion, err error) {
+	if v.Kind != domain.TicketReport {
 		return nil, nil
 	}
-	item, err := g.revision(c, v.Rev, v.Decisions)
-	if item == nil {
-		return nil, err
+	// Rules, integrations and earlier releases record only the ticket's revision.
+	versions, onlyRevision := v.reported, len(v.reported) == 0 || v.reported[0].Rev != v.Rev
+	if onlyRevision {
+		versions = slices.Concat([]domain.ReportedVersion{{Rev: v.Rev}}, versions)
 	}
-	return compare(v.Item, item.PublicFields()), err
+	for i, version := range versions {
+		fields, replaced := v.Item.PublicFields, version.Rev < v.Item.Content.Rev
+		if replaced {
+			item, err := g.revision(c, version.Rev, v.Decisions)
+			if err != nil {
+				return nil, err
+			} else if item == nil {
+				continue
+			}
+			fields = item.PublicFields()
+		}
+		if i > 0 || !onlyRevision {
+			fields = version.PublicFields(fields)
+		}
+		if earlier := compare(v.Item, fields); replaced || len(earlier.Changed) > 0 {
+			all = append(all, earlier)
+		}
+	}
+	return all, nil
+}
+
+// reportedProfiles returns the reported versions of a profile that differ from the current one.
+func reportedProfiles(now domain.PublicFields, versions []domain.ReportedVersion) (all []*earlierVersion) {
+	for _, version := range versions {
+		fields := version.PublicFields(domain.PublicFields{})
+		if changed := now.Changed(fields); len(changed) > 0 && len(fields.Values()) > 0 {
+			shown := web.NewStaffFields(domain.FirstSpace, fields)
+			all = append(all, &earlierVersion{StaffFields: shown, Changed: changed})
+		}
+	}
+	return all
 }
 
 // previousVersion returns the revision to compare an edit with: one that a moderator has removed or edited, or else the

@@ -67,7 +67,8 @@ type reviewView struct {
 	Thread    *domain.Post    // where a comment stands
 	Parent    *domain.Comment // what it answers
 	Fields    web.StaffFields // of Item
-	Reported  *earlierVersion
+	reported  []domain.ReportedVersion
+	Reported  []*earlierVersion // those of reported that differ from the current version
 	Previous  *earlierVersion
 	Decisions []domain.Decision
 	History   *domain.AuthorItems
@@ -249,6 +250,7 @@ func (g *Handlers) addReportedProfile(c *edge.Call, q *queueView) {
 	if u, err := g.Services.Query.User(c.Context(), t.Author); err == nil {
 		q.Profile = web.ProfileReviewOf(c, &u, "/queue/"+t.ID.String()+q.Filter.Query())
 		q.Picture = g.PictureReviewOf(c, u.ID, u.Picture)
+		q.One.Reported = reportedProfiles(u.PublicFields(), q.One.reported)
 	}
 }
 
@@ -289,7 +291,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if t.MemberView {
 		return nil, edge.NotFound()
 	}
-	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline}
+	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported}
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	for _, e := range tc.Timeline {
@@ -325,7 +327,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Item == nil {
 		return out, nil
 	}
-	if out.Reported, err = g.reportedVersion(c, out); err != nil {
+	if out.Reported, err = g.reportedVersions(c, out); err != nil {
 		return nil, err
 	}
 	if out.Previous, err = g.previousVersion(c, out); err != nil {

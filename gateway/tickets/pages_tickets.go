@@ -327,7 +327,7 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 		return g.lodge(c, cmd)
 	}
 	if r.Kind == domain.TicketReport {
-		cmd.Policy = c.CitedBy(cmd.Space, cmd.Text)
+		cmd.Policy, cmd.Reported = c.CitedBy(cmd.Space, cmd.Text), r.Item.AsReported(cmd.Rev)
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)

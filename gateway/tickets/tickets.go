@@ -135,6 +135,7 @@ func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID
 		return edge.NotFound()
 	}
 	cmd.Author, cmd.Rev, cmd.Post, cmd.Space = item.Author.ID, item.Content.Rev, item.Post, item.Content.Space
+	cmd.Reported = item.AsReported(cmd.Rev)
 	return nil
 }
 

@@ -1,0 +1,43 @@
+package tickets
+
+import (
+	"testing"
+
+	"ticketing/domain"
+)
+
+func TestReportedVersionsAreErased(t *testing.T) {
+	for name, tc := range map[string]struct {
+		subject domain.ID
+		gone    domain.Withdrawn
+	}{
+		"post":                  {text, domain.Withdrawn{Kind: domain.KindPost, Subject: text, Author: ada.ID}},
+		"account's post":        {text, domain.Withdrawn{Author: ada.ID, AccountDeleted: true}},
+		"account's own profile": {domain.ID{}, domain.Withdrawn{Author: ada.ID, AccountDeleted: true}},
+	} {
+		d := newDesk(t)
+		id, reporter := domain.NewID(ada.ID.Slot(), d.at, 77), domain.Principal{ID: domain.NewID(1, d.at, 78)}
+		reportIn := func(format int, rev uint32) {
+			d.format.Store(int64(format))
+			d.do(domain.OK, opOpen, &domain.OpenTicket{Meta: d.meta(), By: reporter, ID: id, Kind: domain.TicketReport,
+				Subject: tc.subject, Author: ada.ID, Text: "Rude.", Reported: &domain.ReportedVersion{Rev: rev}})
+		}
+		has := func(when string, want int) {
+			v, err := d.ask(Name, opCase, &byID{id})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if c := v.(domain.TicketCase); len(c.Reported) != want || c.For(reporter).Reported != nil {
+				t.Errorf("%s, %s: %v", name, when, c.Reported)
+			}
+		}
+		reportIn(domain.Format7, 1)
+		has("before the upgrade", 0)
+		for rev := range uint32(maxReportedVersions + 2) {
+			reportIn(domain.Format8, rev)
+		}
+		has("after many reports", maxReportedVersions)
+		d.gone(tc.gone)
+		has("after the deletion", 0)
+	}
+}
