@@ -10,9 +10,10 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// maxVariants is the number of further hashes of a transparent image with a palette: eight orientations on white, on
-// black and without the alpha channel, and the hash of its indexes.
-const maxVariants = 24
+// maxVariants is the largest number of hashes besides the main one. A transparent image with a palette has eight
+// orientations on white, on black and without the alpha channel, and the hash of its indexes. An animated PNG can have
+// those of its first frame and of its default image.
+const maxVariants = 2*(3*8+1) - 1
 
 func parseDigest(f *domain.Fields, field, digits string) (d domain.Digest) {
 	if digits != "" && d.UnmarshalText([]byte("sha256:"+digits)) != nil {

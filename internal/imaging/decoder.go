@@ -127,18 +127,32 @@ func (s *source) encodingBytes() int64 {
 	return int64(4*(full.X*full.Y+thumbnail.X*thumbnail.Y)+outputs) + compressors
 }
 
-func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {
-	m, err := recovering(func() (image.Image, error) { return s.format.decode(ctx, s.file) })
+func (s *source) raster(ctx context.Context, decode decodeFunc) (*raster, error) {
+	m, err := recovering(func() (image.Image, error) { return decode(ctx, s.file) })
 	switch {
 	case ctx.Err() != nil:
-		return domain.Image{}, errBusy()
+		return nil, errBusy()
 	case err != nil:
-		return domain.Image{}, s.format.refusal(err)
+		return nil, s.format.refusal(err)
 	}
-	r := newRaster(onCanvas(m, s.width, s.height), s.meta.orientation)
+	return newRaster(onCanvas(m, s.width, s.height), s.meta.orientation), nil
+}
+
+func (s *source) process(ctx context.Context, files *domain.ImageFiles) (domain.Image, error) {
+	r, err := s.raster(ctx, s.format.decode)
+	if err != nil {
+		return domain.Image{}, err
+	}
 	facts := domain.Image{SHA256: sha256.Sum256(s.file), Width: uint32(r.width), Height: uint32(r.height),
 		Bytes: uint32(len(s.file)), Format: s.format.name, Animated: s.meta.animated}
-	setHashes(&facts, r)
+	addHashes(&facts, r)
+	if s.meta.hiddenDefault {
+		hidden, err := s.raster(ctx, decodeDefaultPNG)
+		if err != nil {
+			return domain.Image{}, err
+		}
+		addHashes(&facts, hidden)
+	}
 	if files != nil {
 		if *files, err = encodeSizes(r, &s.meta); err != nil {
 			return domain.Image{}, domain.Wrap("imaging.encode", err)

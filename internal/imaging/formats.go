@@ -17,9 +17,11 @@ type format struct {
 	name, title string
 	config      func(file []byte) (image.Config, error)
 	// decode needs a file that config has accepted. Like a browser, it ignores faults that leave the pixels whole.
-	decode   func(ctx context.Context, file []byte) (image.Image, error)
+	decode   decodeFunc
 	metadata func(file []byte) metadata
 }
+
+type decodeFunc func(ctx context.Context, file []byte) (image.Image, error)
 
 // detect identifies the format by the file's first bytes.
 func detect(file []byte) (format, error) {

@@ -8,13 +8,16 @@ import (
 	"ticketing/internal/pdq"
 )
 
-// setHashes computes the hashes under which a list may have an image.
+// addHashes adds the hashes under which a list may have an image.
 //
 // A transparent image is hashed on white and on black, because a picture can be invisible on either, and without its
-// alpha channel, as other hashers read it. The first of these that has enough quality is the main hash.
-func setHashes(facts *domain.Image, r *raster) {
+// alpha channel, as other hashers read it. The file's first hash that has enough quality is the main hash.
+func addHashes(facts *domain.Image, r *raster) {
 	results := []pdq.Result{r.hash(white)}
-	facts.PDQ, facts.Quality = results[0].Hashes[0], results[0].Quality
+	hasMain := facts.Quality >= domain.PDQMinQuality
+	if !hasMain {
+		facts.PDQ, facts.Quality = results[0].Hashes[0], results[0].Quality
+	}
 	if !r.opaque {
 		results = append(results, r.hash(black))
 		if colors := r.hashWithoutAlpha(); !slices.Contains(results, colors) {
@@ -32,7 +35,10 @@ func setHashes(facts *domain.Image, r *raster) {
 	if raw := r.hashSamples(); raw.Quality >= domain.PDQMinQuality && !slices.Contains(all, raw.Hashes[0]) {
 		all = append(all, raw.Hashes[0]) // it identifies this file, so other orientations are of no use
 	}
-	facts.PDQ, facts.Quality, facts.Variants = all[0], results[0].Quality, all[1:]
+	if !hasMain {
+		facts.PDQ, facts.Quality, all = all[0], results[0].Quality, all[1:]
+	}
+	facts.Variants = append(facts.Variants, all...)
 }
 
 // hashSamples hashes an image as ThreatExchange's Python hasher does. That takes palette indexes for gray levels, and

@@ -63,6 +63,7 @@ func TestMemoryEstimate(t *testing.T) {
 	for name, file := range map[string][]byte{"JPEG": testimage.PhonePhoto(photo), "noise": testimage.PNG(noise),
 		"16 bits": testimage.PNG(deep), "wide": testimage.PNG(testimage.Photo(1, domain.MaxImageSide, 8)),
 		"noisy JPEG": testimage.JPEG(noise), "tiny": testimage.PNG(testimage.Photo(1, 8, 8)),
+		"animated":    animatedPNG(photo, photo.SubImage(photo.Rect.Inset(1))),
 		"progressive": testimage.Progressive(2400, 1800)} {
 		t.Run(name, func(t *testing.T) { wantEstimateHolds(t, file) })
 	}

@@ -14,6 +14,8 @@ type metadata struct {
 	animated     bool
 	lossy        bool
 	scans        int // of a JPEG
+	// hiddenDefault says that an animated PNG has a default image that is none of its frames.
+	hiddenDefault bool
 	// miscounted says that a JPEG has restart markers in a scan of only its luma, while the chroma is subsampled. The
 	// decoder expects them after whole MCUs instead of single blocks, and can return a garbled picture.
 	miscounted bool

@@ -89,6 +89,7 @@ func TestOnlySmallRGBProfilesAreCopied(t *testing.T) {
 
 func seedFiles(t testing.TB) [][]byte {
 	files := withMetadata(t, testimage.EXIF(6), iccProfile("RGB ", nil))
+	files = append(files, animatedPNG(testimage.Photo(1, 8, 8), testimage.Photo(2, 6, 8), testimage.Photo(3, 8, 8)))
 	files = append(files, testimage.Progressive(20, 20), withInkProfile(t, inkProfile()),
 		testimage.WithChunk(testimage.PNG(palettedPhoto()), "gAMA", []byte{0, 1, 0, 0}))
 	for _, pattern := range []string{"testdata/*.webp", "testdata/*.gif", "testdata/*.jpg"} {

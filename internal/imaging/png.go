@@ -72,6 +72,9 @@ func pngMetadata(file []byte) (m metadata) {
 			}
 		}
 	}
+	if control, _ := firstPNGFrame(file); control != nil {
+		m.hiddenDefault, m.bytesPerPixel = true, 2*m.bytesPerPixel+4 // both images, and the frame's canvas
+	}
 	m.profile = colors.profile()
 	return m
 }
@@ -103,10 +106,21 @@ func pngConfig(file []byte) (image.Config, error) {
 	return png.DecodeConfig(bytes.NewReader(pngHeader(file)))
 }
 
-// decodePNG gives the decoder a new file with exactly the image's rows, so that faults in other chunks and after the
-// last row do not matter.
+// decodePNG decodes the image that browsers show first.
 func decodePNG(ctx context.Context, file []byte) (image.Image, error) {
-	header, data := pngHeader(file), &pngData{rest: file[len(pngSignature):]}
+	if control, rest := firstPNGFrame(file); control != nil {
+		return decodePNGFrame(ctx, file, control, rest)
+	}
+	return decodeDefaultPNG(ctx, file)
+}
+
+func decodeDefaultPNG(ctx context.Context, file []byte) (image.Image, error) {
+	return decodePNGData(ctx, pngHeader(file), &pngData{rest: file[len(pngSignature):]})
+}
+
+// decodePNGData gives the decoder a new file with exactly the image's rows, so that faults in other chunks and after
+// the last row do not matter.
+func decodePNGData(ctx context.Context, header []byte, data *pngData) (image.Image, error) {
 	z, err := zlib.NewReader(data)
 	if err != nil {
 		return nil, err
@@ -133,20 +147,28 @@ func pngRowBytes(header []byte) (total int64) {
 	return total
 }
 
-// pngData reads the bodies of a file's IDAT chunks.
+// pngData reads the bodies of a file's IDAT chunks, or of a frame's fdAT chunks.
 type pngData struct {
 	body, rest []byte
+	ofFrame    bool
 	suspect    bool // a chunk had a wrong checksum
 }
 
 func (d *pngData) Read(p []byte) (int, error) {
 	for len(d.body) == 0 {
 		var c pngChunk
-		if c, d.rest = nextChunk(d.rest); c == nil {
+		switch c, d.rest = nextChunk(d.rest); {
+		case c == nil, d.ofFrame && string(c.kind()) == "fcTL":
+			d.rest = nil
 			return 0, io.EOF
-		} else if string(c.kind()) == "IDAT" {
-			d.body, d.suspect = c.body(), d.suspect || !c.cutOff() && !c.intact()
+		case d.ofFrame && string(c.kind()) == "fdAT":
+			d.body = c.body()[min(4, len(c.body())):] // after the sequence number
+		case !d.ofFrame && string(c.kind()) == "IDAT":
+			d.body = c.body()
+		default:
+			continue
 		}
+		d.suspect = d.suspect || !c.cutOff() && !c.intact()
 	}
 	n := copy(p, d.body)
 	d.body = d.body[n:]

@@ -17,6 +17,7 @@ type webpFile struct {
 	meta          metadata
 	canvas, frame image.Rectangle // empty in the simple format
 	hasAlpha      bool
+	hasFrames     bool   // according to the header; otherwise, decoders ignore ANMF chunks
 	alpha, pixels []byte // chunks with their headers; nil if they are missing or cut off
 }
 
@@ -41,11 +42,12 @@ func readWebP(file []byte) (w webpFile) {
 }
 
 func (w *webpFile) readChunks(data []byte) {
-	const alphaFlag, frameHeaderSize = 0x10, 16
+	const animationFlag, alphaFlag, frameHeaderSize = 0x02, 0x10, 16
 	for len(data) >= 8 {
 		size := int64(binary.LittleEndian.Uint32(data[4:]))
-		if hasAt(data, 0, "ANMF") && !w.meta.animated && len(data) >= 8+frameHeaderSize {
-			w.meta.animated, w.hasAlpha = true, true
+		needsFrame := w.hasFrames && (!w.meta.animated || w.pixels == nil) // browsers skip a frame without pixels
+		if hasAt(data, 0, "ANMF") && needsFrame && len(data) >= 8+frameHeaderSize {
+			w.meta.animated, w.hasAlpha, w.alpha, w.pixels = true, true, nil, nil
 			w.frame = webpBounds(data[8+6:]).Add(webpPoint(data[8:]).Mul(2))
 			data = data[8+frameHeaderSize:] // the frame's own chunks
 			continue
@@ -56,6 +58,7 @@ func (w *webpFile) readChunks(data []byte) {
 		case "VP8X":
 			if len(body) >= 10 && w.canvas.Empty() && w.pixels == nil {
 				w.canvas, w.frame, w.hasAlpha = webpBounds(body[4:]), webpBounds(body[4:]), body[0]&alphaFlag != 0
+				w.hasFrames = body[0]&animationFlag != 0
 			}
 		case "ALPH":
 			if w.hasAlpha && w.pixels == nil {
