@@ -35,7 +35,8 @@ const (
 var (
 	accessNames = [...]string{edge.Open: "open", edge.Anyone: "anyone", edge.User: "user", edge.Moderator: "moderator", edge.Operator: "operator"}
 	whereNames  = [...]string{edge.OnServer: "server", edge.InPath: "path", edge.InQuery: "query", edge.OfPost: "post",
-		edge.OfTicket: "ticket", edge.OfKey: "key", edge.OfWebhook: "webhook", edge.Anywhere: "any"}
+		edge.OfTicket: "ticket", edge.OfKey: "key", edge.OfWebhook: "webhook", edge.OfBulkAction: "action",
+		edge.Anywhere: "any"}
 	classNames = [...]string{edge.Reads: "reads", edge.Writes: "writes", edge.Auth: "auth",
 		edge.SignUps: "sign-ups", edge.Resets: "resets", edge.Uploads: "uploads", edge.Unlimited: "unlimited",
 		edge.ImageReads: "images"}

@@ -72,6 +72,8 @@ func (g *Edge) locate(c *Call) (err error) {
 		slug, err = g.spaceOfPost(c)
 	case OfTicket, OfKey, OfWebhook:
 		slug, err = g.spaceOfResource(c)
+	case OfBulkAction:
+		slug, err = g.spaceOfBulkAction(c)
 	}
 	if domain.KindOf(err) == domain.NotFound && (c.Who == nil || c.Who.home == "") {
 		return nil // the handler reports which resource is missing
@@ -93,6 +95,20 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 	}
 	p, err := g.Services.Posts.Post(c.Context(), id)
 	return p.Space, err
+}
+
+// spaceOfBulkAction returns the space of the bulk action in the path, unless the request or its API key names a space.
+func (g *Edge) spaceOfBulkAction(c *Call) (string, error) {
+	slug, err := c.named()
+	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() || !g.Knows(domain.Format7) {
+		return slug, err
+	}
+	id, err := c.ID("id")
+	if err != nil {
+		return "", err
+	}
+	a, err := g.Services.Investigations.BulkAction(c.Context(), id)
+	return a.Search.Space, err
 }
 
 // spaceOfResource returns the space of a ticket, API key or webhook. It skips the lookup, and returns the default

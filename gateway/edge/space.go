@@ -22,6 +22,7 @@ const (
 	OfTicket              // the space of {id}; likewise OfKey and OfWebhook
 	OfKey
 	OfWebhook
+	OfBulkAction // like InQuery, but the default is the space of {id}
 	// Anywhere admits a caller who has the route's Access in any space. Space roles count only when the handler
 	// requests them with [Call.Choose], [Call.In] or [Call.Reach].
 	Anywhere
