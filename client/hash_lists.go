@@ -28,7 +28,7 @@ type HashChange struct {
 	Hashes []domain.ImageHash
 	// File is a list with one hash per line, or an image, of at most 10 MiB.
 	File []byte
-	Type domain.HashType // of the lines in File that have no type
+	Type domain.HashType // of the lines in File that have no type; the default is PDQ, except for sha256sum's output
 	Skip bool            // skip the invalid lines in File instead of failing
 	ETag string          // if set, the list must have this version
 	// Unconfirmed includes the lines in File that have ThreatExchange's category INVESTIGATION_SEED or DISPUTED.
@@ -63,21 +63,28 @@ func (c *Client) DeleteHashList(ctx context.Context, name, etag string) error {
 }
 
 // ChangeHashes adds, removes or replaces hashes in one step. The change is active on every node when it returns.
+// Replacing with neither Hashes nor a File clears the list, but replacing with an empty File is an error.
 func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChange) (out ChangedHashes, err error) {
-	if change.File == nil {
+	media := "application/octet-stream"
+	if change.File == nil && len(change.Hashes) == 0 {
+		media, change.File = "application/json", []byte(`{"hashes":[]}`)
+	} else if change.File == nil {
 		var text bytes.Buffer
 		for _, h := range change.Hashes {
 			text.WriteString(h.String() + "\n")
 		}
 		change.File = text.Bytes()
 	}
-	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))}, "type": {change.Type.String()},
+	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))},
 		"skip": {strconv.FormatBool(change.Skip)}}
+	if change.Type != domain.HashPDQ {
+		query.Set("type", change.Type.String())
+	}
 	if change.Unconfirmed {
 		query.Set("unconfirmed", "true")
 	}
 	_, err = c.call(ctx, request{method: http.MethodPost, path: hashListPath(name) + "/hashes", query: query,
-		media: "application/octet-stream", body: change.File, match: change.ETag, repeatable: true, large: true}, &out)
+		media: media, body: change.File, match: change.ETag, repeatable: true, large: true}, &out)
 	return out, err
 }
 

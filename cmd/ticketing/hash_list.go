@@ -113,7 +113,13 @@ func (a *app) hashListChange(mode domain.HashMode, short string) *cobra.Command 
 			return err
 		})
 	c.Long = short + ". The file - is standard input. Repeating an interrupted command is safe."
-	c.Flags().StringVar(&e.bare, "type", "pdq", "type of the hashes that have none: pdq or sha256")
+	c.Flags().StringVar(&e.bare, "type", "pdq",
+		"type of the hashes that have none: pdq or sha256; without this flag, the output of sha256sum is detected")
+	c.PreRun = func(c *cobra.Command, _ []string) {
+		if !c.Flags().Changed("type") {
+			e.bare = ""
+		}
+	}
 	c.Flags().BoolVar(&e.skip, "skip", false, "skip invalid lines instead of failing")
 	if e.unconfirmed = mode == domain.RemoveHashes; !e.unconfirmed {
 		c.Flags().BoolVar(&e.unconfirmed, "unconfirmed", false,

@@ -126,6 +126,8 @@ paths:
 
         The body is JSON, a list file, or an image, which is hashed and not stored. It can have 10 MiB, which is enough
         for 100,000 hashes. Send a longer list in several requests.
+
+        The mode `replace` refuses a file without hashes. To clear a list, send `{"hashes": []}` as JSON.
       parameters:
         - name: mode
           in: query
@@ -134,7 +136,7 @@ paths:
           example: add
         - name: type
           in: query
-          description: The type of the hashes that have none.
+          description: The type of the hashes that have none. Without this parameter, lines in the format of `sha256sum` are SHA-256 digests.
           schema: {type: string, enum: [pdq, sha256], default: pdq}
           example: pdq
         - name: skip

@@ -190,6 +190,7 @@ type hashChange struct {
 	field             string // that errors about the file name
 	file              []byte // a list or an image
 	match             uint64
+	clears            bool // the caller has sent an empty JSON array, which a failed download does not produce
 }
 
 // ChangeHashes adds, removes or replaces the hashes of a list.
@@ -199,11 +200,11 @@ func (g *Handlers) ChangeHashes(c *edge.Call) error {
 	skip, errSkip := queryFlag(c, "skip")
 	unconfirmed, errUnconfirmed := queryFlag(c, "unconfirmed")
 	match, errMatch := c.IfMatchOrAny()
-	file, errBody := hashesBody(c)
+	file, clears, errBody := hashesBody(c)
 	if err := cmp.Or(errMode, errType, errSkip, errUnconfirmed, errMatch, errBody); err != nil {
 		return err
 	}
-	out, err := g.changeHashes(c, &hashChange{mode, bare, skip, unconfirmed, "hashes", file, match})
+	out, err := g.changeHashes(c, &hashChange{mode, bare, skip, unconfirmed, "hashes", file, match, clears})
 	if err != nil {
 		return err
 	}
@@ -220,19 +221,19 @@ func queryFlag(c *edge.Call, name string) (bool, error) {
 }
 
 // hashesBody returns the file that a request sends as its body, or as lines in JSON.
-func hashesBody(c *edge.Call) ([]byte, error) {
+func hashesBody(c *edge.Call) (file []byte, emptyArray bool, err error) {
 	if file, err := c.Body("text/plain", "text/csv", "application/octet-stream", "image/jpeg", "image/png", "image/gif",
 		"image/webp"); domain.KindOf(err) != domain.Unsupported {
-		return file, err
+		return file, false, err
 	}
 	var in api.Hashes
 	if err := c.JSON(&in); err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	if in.Hashes == nil {
-		return nil, domain.InvalidField("hashes", "The hashes are required. Send [] for none.")
+		return nil, false, domain.InvalidField("hashes", "The hashes are required. Send [] for none.")
 	}
-	return []byte(strings.Join(in.Hashes, "\n")), nil
+	return []byte(strings.Join(in.Hashes, "\n")), len(in.Hashes) == 0, nil
 }
 
 func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHashes, err error) {
@@ -246,8 +247,8 @@ func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHa
 		return out, err
 	case !in.skip && file.Invalid > 0:
 		return out, file.Check(in.field)
-	case cmd.Mode == domain.ReplaceHashes && len(file.Hashes) == 0 && len(bytes.TrimSpace(in.file)) > 0:
-		return out, domain.InvalidField(in.field, "Nothing was saved, because no line contains an image hash.")
+	case cmd.Mode == domain.ReplaceHashes && len(file.Hashes) == 0 && !in.clears:
+		return out, errNoHashes(c, in.field)
 	}
 	out, err = g.applyHashes(c, cmd)
 	out.Ignored, out.Unconfirmed, out.Invalid = file.Ignored, file.Unconfirmed, file.Invalid
@@ -255,6 +256,14 @@ func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHa
 		out.Refused = append(out.Refused, api.ListNote(p))
 	}
 	return out, err
+}
+
+func errNoHashes(c *edge.Call, field string) error {
+	if c.Route.Page {
+		return domain.InvalidField(field, "Nothing was saved, because no line contains an image hash.")
+	}
+	return domain.InvalidField(field,
+		`Nothing was saved, because no line contains an image hash. To clear the list, send {"hashes": []} as JSON.`)
 }
 
 // maxHashText limits a list that was sent compressed.

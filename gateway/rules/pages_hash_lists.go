@@ -126,7 +126,8 @@ func (g *Handlers) HashListForm(c *edge.Call) error {
 
 func (g *Handlers) changeHashesForm(c *edge.Call, f *edge.Form, in *hashListForm,
 	match uint64) (api.ChangedHashes, error) {
-	change := &hashChange{in.Mode, in.Type, in.Skip, in.Unconfirmed, "hashes", []byte(in.Hashes), domain.AnyMatch}
+	change := &hashChange{mode: in.Mode, bare: in.Type, skip: in.Skip, unconfirmed: in.Unconfirmed, field: "hashes",
+		file: []byte(in.Hashes), match: domain.AnyMatch}
 	typed := strings.TrimSpace(in.Hashes) != ""
 	switch {
 	case typed == in.HadFile:

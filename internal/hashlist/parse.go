@@ -35,17 +35,20 @@ type Problem struct {
 	Text, Why string
 }
 
-// ParseType reads the name of a hash type. The empty string is PDQ.
-func ParseType(name string) (domain.HashType, error) {
-	if t, ok := typeOf(name); ok || name == "" {
-		return t, nil
+// ParseType reads the name of a hash type. It returns nil for the empty string.
+func ParseType(name string) (*domain.HashType, error) {
+	if t, ok := typeOf(name); ok {
+		return &t, nil
+	} else if name == "" {
+		return nil, nil
 	}
-	return 0, domain.InvalidField("type", "The type must be pdq or sha256.")
+	return nil, domain.InvalidField("type", "The type must be pdq or sha256.")
 }
 
 // Options say how [Parse] reads a list.
 type Options struct {
-	Bare domain.HashType // of the hashes that have no type
+	// Bare is the type of the hashes that have none. Nil is SHA-256 for the lines of sha256sum, and PDQ for others.
+	Bare *domain.HashType
 	// Unconfirmed includes the hashes of ThreatExchange's categories INVESTIGATION_SEED and DISPUTED.
 	Unconfirmed bool
 }
@@ -55,6 +58,8 @@ type Options struct {
 //	pdq HEX, sha256 HEX, or HEX     ThreatExchange's file source and its commands
 //	pdq,HEX,collab,category,tags    the CSV of "threatexchange dataset"
 //	HEX,quality,file                pdq-photo-hasher, also with its detailed output
+//	HEX  file, HEX *file            sha256sum and shasum
+//	SHA256 (file) = HEX             the same with --tag, BSD's sha256, and OpenSSL
 //
 // A table can have commas, semicolons, tabs or bars, quoted fields, a title and a header. If the header names a column
 // of hashes, the columns can be in any order. Empty rows and lines that start with # are skipped.
@@ -88,11 +93,15 @@ type parser struct {
 	isTable bool // there was a header, or a row with several cells
 
 	text, separator string // of the current record's first line
+	checksum        *entry // if that line is from a checksum tool
 }
 
 // chooseSeparator returns "" for a line that is no table row.
 func (p *parser) chooseSeparator(line string) string {
 	p.text, p.separator = strings.TrimSpace(line), ""
+	if p.checksum = checksumEntry(p.text); p.checksum != nil { // a file's name can contain any separator
+		return ""
+	}
 	rest := p.text
 	if strings.HasPrefix(rest, `"`) { // a quoted cell can contain any separator
 		_, rest, _ = strings.Cut(rest[1:], `"`)
@@ -127,6 +136,9 @@ func (p *parser) readRow(cells []string, line int) {
 	}
 	p.isTable = p.isTable || len(cells) > 1
 	entries := []entry{positionalEntry(cells)}
+	if p.checksum != nil {
+		entries[0] = *p.checksum
+	}
 	if p.header != nil && p.header.separator == p.separator && p.separator != "" {
 		entries = p.header.entries(cells)
 	} else if p.header != nil && entries[0].kind == "" {

@@ -18,7 +18,8 @@ import (
 type entry struct {
 	kind, digits, quality string
 	category              category
-	declared              bool // the row has a column of signal types, so an unknown kind is no typo
+	declared              bool            // the row has a column of signal types, so an unknown kind is no typo
+	likely                domain.HashType // if neither the file nor the caller names a type
 }
 
 // A category is ThreatExchange's opinion of a signal. If a row seems to have several, the highest counts.
@@ -92,7 +93,7 @@ var (
 )
 
 func (e *entry) hash(o Options) (h domain.ImageHash, err error) {
-	if h.Type = o.Bare; e.kind != "" {
+	if h.Type = *cmp.Or(o.Bare, &e.likely); e.kind != "" {
 		var known bool
 		if h.Type, known = typeOf(e.kind); !known && e.isOtherSignal() {
 			return h, errIgnored
@@ -143,6 +144,30 @@ func splitWords(text string) (all []string) {
 // unquoted removes what keeps a spreadsheet from reading a cell as a number, as in 'HEX and ="HEX".
 func unquoted(cell string) string {
 	return strings.TrimFunc(cell, func(r rune) bool { return r == '=' || r == '"' || r == '\'' || unicode.IsSpace(r) })
+}
+
+var (
+	// untaggedChecksum matches a line of sha256sum, which starts with a backslash if the file's name has escapes.
+	untaggedChecksum = regexp.MustCompile(`^\\?([[:xdigit:]]{64}) [ *]`)
+	taggedChecksum   = regexp.MustCompile(`^\\?SHA(?:2?-)?256 ?\(.*\) ?= ([[:xdigit:]]{64})$`)
+	// annotation matches what is no file name after a hash: a comment, or a padded table's separator or quality.
+	annotation = regexp.MustCompile(`^(?:#\s|[\s,;|]|\d{1,3}\s\s)`)
+)
+
+// checksumEntry returns nil unless a line is the output of a tool that computes SHA-256 digests.
+func checksumEntry(line string) *entry {
+	if len(line) <= hexDigits+2 || !strings.Contains(line[hexDigits:hexDigits+2], " ") && !strings.Contains(line, "= ") {
+		return nil // spares most lines of a long list the patterns
+	}
+	if m := taggedChecksum.FindStringSubmatch(line); m != nil {
+		return &entry{kind: domain.HashSHA256.String(), digits: m[1]}
+	}
+	if m := untaggedChecksum.FindStringSubmatch(line); m != nil {
+		if name := line[len(m[0]):]; !annotation.MatchString(name) && categoryOf(name) == noCategory {
+			return &entry{digits: m[1], quality: name, likely: domain.HashSHA256} // only PDQ hashes have a quality
+		}
+	}
+	return nil
 }
 
 // positionalEntry reads a row without a header: an optional type, the hash, and then a quality or a category.

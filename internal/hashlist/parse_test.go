@@ -19,7 +19,7 @@ var parseCases = map[string]string{
 	"sha256 @":                       "sha256",
 	"sha256:@":                       "sha256",
 	"@ 12.jpg":                       "pdq",
-	"@  caf\xe9,\"a.jpg\n@":          "pdq pdq",
+	"@ caf\xe9,\"a.jpg\n@":           "pdq pdq",
 	"# @,\"":                         "",
 	"@0":                             "invalid",
 	"pqd @":                          "invalid",
@@ -29,6 +29,22 @@ var parseCases = map[string]string{
 	digits[1:] + "g":                 "invalid",
 	digits[1:] + ",100,a.png\n@,100": "pdq invalid",
 	strings.Repeat("0", 64):          "invalid",
+
+	// Checksum tools
+	"@  a.jpg":                    "sha256",
+	"@ *a.jpg\r":                  "sha256",
+	"@  -":                        "sha256",
+	"@  12 cats.jpg":              "sha256",
+	"@  caf\xe9,\"a.jpg\n@":       "sha256 pdq",
+	`\@  a\\b, c.jpg`:             "sha256",
+	"SHA256 (a, \"b (1).jpg) = @": "sha256",
+	"SHA2-256(a.jpg)= @":          "sha256",
+	"SHA256 (a.jpg) = @0":         "invalid",
+	"@  NEGATIVE_CLASS":           "ignored",
+	"@  # a comment":              "pdq",
+	"@  100  a.jpg":               "pdq",
+	"@  ,100,a.jpg":               "pdq",
+	"PDQ hash\n@  a.jpg":          "pdq",
 
 	// Qualities
 	"@,100,photo.jpg":                       "pdq",
@@ -103,9 +119,13 @@ func TestParseOtherFiles(t *testing.T) {
 		}
 		return f
 	}
-	if f := parse(digits+"  photo.jpg", Options{Bare: domain.HashSHA256}); len(f.Hashes) != 1 ||
+	if f := parse(digits+" photo.jpg", Options{Bare: new(domain.HashSHA256)}); len(f.Hashes) != 1 ||
 		f.Hashes[0].String() != "sha256 "+digits {
-		t.Errorf("sha256sum's output: %+v", f)
+		t.Errorf("the type sha256: %+v", f)
+	}
+	if f := parse(digits+"  photo.jpg", Options{Bare: new(domain.HashPDQ)}); len(f.Hashes) != 1 ||
+		f.Hashes[0].String() != "pdq "+digits {
+		t.Errorf("the type pdq: %+v", f)
 	}
 	if f := parse("pdq "+digits+" DISPUTED", Options{Unconfirmed: true}); len(f.Hashes) != 1 {
 		t.Errorf("an unconfirmed hash on request: %+v", f)
@@ -133,7 +153,7 @@ func FuzzParse(f *testing.F) {
 		}
 		var written bytes.Buffer
 		_ = Write(&written, first.Hashes)
-		second, err := Parse(&written, Options{Bare: domain.HashSHA256})
+		second, err := Parse(&written, Options{Bare: new(domain.HashSHA256)})
 		if err != nil || !slices.Equal(second.Hashes, first.Hashes) {
 			t.Fatalf("read %v back as %+v, %v", first.Hashes, second, err)
 		}

@@ -169,3 +169,56 @@ func TestUnconfirmedHashesAreAChoice(t *testing.T) {
 	s.expect(s.Operator.Token(), "POST", page, form+hashC+"+DISPUTED", 200, "added: 0", "skipped lines: 1")
 	s.expect(s.Operator.Token(), "POST", page, form+hashC+"+DISPUTED&unconfirmed=1", 200, "added: 1")
 }
+
+func TestChecksumsNeedNoType(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	must(s.Operator.SaveHashList(s.ctx, "scams", "", client.HashListSettings{}))
+	const path = "/api/hash-lists/scams/hashes"
+	token := s.Operator.Token()
+	must(s.Operator.ChangeHashes(s.ctx, "scams", hashFile("add", hashA+"  a.jpg")))
+	s.Do(t, token, "POST", path, hashB+" *b.jpg", "Content-Type", "text/plain").Want(200)
+	s.Do(t, token, "POST", path+"?type=pdq", hashC+"  c.jpg", "Content-Type", "text/plain").Want(200)
+	s.expect(token, "GET", path, "", 200, "sha256 "+hashA, "sha256 "+hashB, "pdq "+hashC)
+	s.expect(token, "GET", "/moderation/hash-lists/scams", "", 200, `name="type"><option value="">`)
+}
+
+func TestOnlyAnExplicitRequestClearsAHashList(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	must(s.Operator.SaveHashList(s.ctx, "licensed", "", client.HashListSettings{Restricted: true}))
+	must(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA)))
+	const path = "/api/hash-lists/licensed/hashes?mode=replace"
+	token := s.Operator.Token()
+	for _, media := range []string{"text/plain", "text/csv", "application/octet-stream"} {
+		for _, body := range []string{"", " \r\n", "# No hashes today"} {
+			s.Do(t, token, "POST", path, body, "Content-Type", media).Want(400, "To clear the list")
+		}
+	}
+	s.Do(t, token, "POST", path, `{"hashes":[""]}`).Want(400, "To clear the list")
+	s.equal("an empty file", statusOf(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("replace"))), 400)
+
+	s.Do(t, token, "POST", path, `{"hashes":[]}`).Want(200, `"removed":1`)
+	must(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA)))
+	cleared := must(s.Operator.ChangeHashes(s.ctx, "licensed", client.HashChange{Mode: "replace"}))
+	s.equal("the Go client", cleared.Removed, 1)
+}
+
+func TestImageBlockIsAddressedByItsID(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	moe, gil := s.person("moe", "moderator", "chess").Token(), s.person("gil", "moderator", "golf").Token()
+	member := s.person("max", "member", "chess").Token()
+	for _, token := range []string{moe, s.serverModerator().Token(), s.Operator.Token()} {
+		path := "/api/investigations/actions/" + s.Do(t, moe, "POST", "/api/image-blocks?space=chess",
+			`{"hashes":{"sha256":"`+hashA+`"}}`).Want(201).Field("id")
+		for _, other := range []string{gil, member} {
+			s.Do(t, other, "GET", path, "").Want(403)
+			s.Do(t, other, "POST", path+"/undo", "").Want(403)
+		}
+		s.Do(t, gil, "POST", path+"/undo?space=golf", "").Want(404)
+		s.Do(t, token, "GET", path, "").Want(200)
+		s.Do(t, token, "POST", path+"/undo", "").Want(200, `"undoneBy"`)
+	}
+	s.Do(t, s.Operator.Token(), "GET", "/api/audit?space=chess", "").Want(200, "bulk.undo")
+}
