@@ -87,6 +87,9 @@ func (c *Call) storeImage(ctx context.Context, file []byte, cmd domain.SaveImage
 		c.Edge.Audit(c, slog.LevelWarn, "restricted image refused", cmd.Owner, slog.String("space", cmd.Space))
 		return image, domain.Errorf(domain.Forbidden, "This image is not allowed here.")
 	}
+	if cmd.Use.Profile { // no decision stores a picture's matches
+		cmd.Image.Matches = matched[0].Matches
+	}
 	upload, err := services.Images.SaveImage(ctx, cmd)
 	upload.Image.Matches = matched[0].Matches
 	return upload.Image, err

@@ -3,6 +3,7 @@ package images
 import (
 	"context"
 	"net/http"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/account"
@@ -66,10 +67,38 @@ func (g *Handlers) decidePicture(c *edge.Call, action domain.PictureAction) erro
 		return err
 	}
 	upload, err := c.ID("image")
+	if err == nil && action == domain.PictureApprove {
+		err = g.checkNotBlocked(c, upload)
+	}
 	if err == nil {
 		_, err = g.changePicture(c, domain.ChangePicture{User: user, Action: action, Upload: upload})
 	}
 	return err
+}
+
+// checkNotBlocked returns a Conflict for a pending picture that would stay hidden after its approval.
+func (g *Handlers) checkNotBlocked(c *edge.Call, id domain.ID) error {
+	const op = "images.checkNotBlocked"
+	if g.Services.Images == nil || !g.Knows(domain.Format7) {
+		return nil
+	}
+	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
+	if domain.KindOf(err) == domain.NotFound || err == nil && !upload.Use.Profile {
+		return nil // the users service reports that it is not pending
+	} else if err != nil {
+		return domain.Wrap(op, err)
+	}
+	now := []domain.Image{upload.Image}
+	if err := g.Services.ImageMatcher.MatchImages(c.Context(), upload.Space, now); err != nil {
+		return domain.Wrap(op, err)
+	}
+	for _, m := range now[0].Matches {
+		if blockedSinceUpload(&upload.Image, m) {
+			return domain.Errorf(domain.Conflict,
+				"A similar image was blocked after this upload. To approve the picture, ask the user to send it again.")
+		}
+	}
+	return nil
 }
 
 func (g *Handlers) setPicture(c *edge.Call, file []byte) (domain.User, error) {
@@ -107,7 +136,8 @@ func (g *Handlers) needsReview(c *edge.Call, u *domain.User, image domain.Image)
 		return false, err
 	case verdicts[0].Action == domain.ActionReject:
 		return false, domain.Errorf(domain.Forbidden, "This image is not allowed here.")
-	case verdicts[0].Action == domain.ActionHold, u.PictureRefused, c.Restricted(domain.SanctionPremoderate):
+	case verdicts[0].Action == domain.ActionHold, u.PictureRefused, c.Restricted(domain.SanctionPremoderate),
+		slices.ContainsFunc(image.Matches, func(m domain.ImageMatch) bool { return m.Effect() == domain.ActionHold }):
 		return true, nil
 	}
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, func(string) bool { return true }, domain.MaxHistory)

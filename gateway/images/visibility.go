@@ -13,6 +13,7 @@ type image struct {
 	domain.ImageUpload
 	audience  edge.ImageAudience // that a signed URL needs, unless the image is published
 	pictureOf *domain.User       // set for a published profile picture
+	inReview  bool               // a ticket shows the image to the moderators, or is about to
 	byToken   bool               // the image is unpublished, and only the signed URL gives access to it
 }
 
@@ -46,10 +47,13 @@ func (g *Handlers) find(c *edge.Call, token string) (im image, err error) {
 func (g *Handlers) locate(c *edge.Call, im *image, in content.ViewerIn) error {
 	im.audience = edge.ImageAuthors
 	switch im.Use.Kind {
+	case domain.KindText:
+		im.inReview = true // only moderators can sign a URL
 	case domain.KindPost, domain.KindComment:
 		item, exists, err := g.content.CheckImage(c, &im.ImageUpload, in)
 		if err == nil {
 			im.Space, im.audience = item.Space, edge.UnpublishedAudience(item, im.Image.Upload)
+			im.inReview = im.audience == edge.ImageAuthors
 		}
 		if exists {
 			return err
@@ -63,6 +67,7 @@ func (g *Handlers) locate(c *edge.Call, im *image, in content.ViewerIn) error {
 			im.pictureOf = &owner
 			return nil
 		}
+		im.inReview = owner.PendingPicture.Upload == im.Image.Upload
 	}
 	viewer, err := in(im.Space)
 	reviewed := im.Use.Profile || im.Use.Kind == domain.KindText
@@ -96,8 +101,8 @@ func (g *Handlers) locateSigned(c *edge.Call, im *image, token string) error {
 }
 
 // checkLists applies the hash lists as they are now. An image that a list rejects stays visible to its author and the
-// moderators, for appeals, unless it is restricted or a profile picture. A block also rejects near matches, which the
-// list only holds, so no signed URL shows a rejected image that resembles a listed one.
+// moderators, for appeals, unless it is restricted or a profile picture. An image that a list holds has a signed
+// URL only while it is in review, so neither before it is attached nor after it is rejected.
 func (g *Handlers) checkLists(c *edge.Call, im *image) error {
 	images := []domain.Image{im.Image}
 	if err := g.Services.ImageMatcher.MatchImages(c.Context(), im.Space, images); err != nil {
@@ -107,12 +112,25 @@ func (g *Handlers) checkLists(c *edge.Call, im *image) error {
 		if m.Effect() == domain.ActionReject {
 			return m.Restricted || im.Use.Profile || !isAuthorOrModerator(c, im)
 		}
-		return m.Effect() == domain.ActionHold && im.byToken && im.audience == edge.ImageRejected
+		if im.pictureOf != nil && blockedSinceUpload(&im.Image, m) {
+			return !isAuthorOrModerator(c, im)
+		}
+		return m.Effect() == domain.ActionHold && im.byToken && !im.inReview
 	}
 	if slices.ContainsFunc(images[0].Matches, hides) {
 		return edge.NotFound()
 	}
 	return nil
+}
+
+// blockedSinceUpload reports whether a profile picture's match is with an image that was blocked after the picture was
+// uploaded. The picture's own Matches are those that its reviewer saw.
+func blockedSinceUpload(picture *domain.Image, m domain.ImageMatch) bool {
+	reviewed := func(then domain.ImageMatch) bool {
+		return then.List == m.List && then.Effect() == domain.ActionHold && then.Distance <= m.Distance
+	}
+	return domain.IsBlockList(m.List) && m.Effect() == domain.ActionHold &&
+		!slices.ContainsFunc(picture.Matches, reviewed)
 }
 
 // checkOwner hides the profile picture and the unpublished images of a banned owner from visitors.

@@ -155,7 +155,7 @@ paths:
       operationId: approvePicture
       tags: [People]
       summary: Approve a profile picture
-      description: Publishes a pending profile picture, and closes its ticket. Returns 409 if it is no longer pending.
+      description: Publishes a pending profile picture, and closes its ticket. Returns 409 if it is no longer pending, or if a similar image was blocked after its upload.
       responses:
         '204':
           description: The picture is published.

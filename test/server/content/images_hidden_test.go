@@ -55,6 +55,56 @@ func TestVisitorsGetNoBlockedImage(t *testing.T) {
 	f.wantViewers("listed after its publication", published.ID, "ann", "operator")
 }
 
+// blockPhoto blocks a published photo, and returns the action.
+func (f *forum) blockPhoto(seed int) domain.ID {
+	image := f.upload(f.Operator, seed)
+	f.comment(f.Operator, image)
+	block := client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: image.ID}}
+	return must(f.Operator.BlockImage(f.t.Context(), block)).ID
+}
+
+func mirroredPhoto(seed uint64) []byte {
+	return testimage.JPEG(testimage.Mirror(testimage.Photo(seed, 800, 600)))
+}
+
+func TestNearMatchHasASignedURLOnlyDuringItsReview(t *testing.T) {
+	f := newForum(t)
+	ctx := t.Context()
+	earlier := must(f.ann.UploadImage(ctx, mirroredPhoto(1)))
+	f.blockPhoto(1)
+	later := must(f.ann.UploadImage(ctx, mirroredPhoto(1)))
+	for _, url := range []string{earlier.URL, later.URL, must(f.ann.SignImage(ctx, later.ID)).ThumbnailURL} {
+		f.equal("an unattached near match", f.Do(t, "", "GET", url, "").Status, 404)
+	}
+	f.wantViewers("unattached", later.ID, "ann")
+	f.comment(f.ann.Client, client.AttachmentRef{ID: later.ID})
+	f.wantSigned("held", later.ID, 200)
+	f.wantSigned("a pending picture", must(f.ann.SetPicture(ctx, mirroredPhoto(1))).PendingPicture, 200)
+}
+
+func TestBlockHidesPicturesThatResembleTheImage(t *testing.T) {
+	f := newForum(t)
+	ctx := t.Context()
+	publish := func() domain.ID {
+		picture := must(f.ann.SetPicture(ctx, mirroredPhoto(1))).PendingPicture
+		must(0, f.Operator.ApprovePicture(ctx, f.ann.ID, picture))
+		return picture
+	}
+	picture, pending := publish(), must(f.bob.SetPicture(ctx, mirroredPhoto(1))).PendingPicture
+	block := f.blockPhoto(1)
+	f.wantViewers("approved before the block", picture, "ann", "operator")
+	f.wantSigned("approved before the block", picture, 404)
+	f.equal("approving an earlier picture", refusal(0, f.Operator.ApprovePicture(ctx, f.bob.ID, pending))[:3], 409)
+	must(f.Operator.UndoBulkAction(ctx, block))
+	f.until("the undo ends", func() bool { return !must(f.Operator.BulkAction(ctx, block)).State.Active() })
+	f.wantViewers("after the undo", picture, everyone...)
+
+	f.blockPhoto(1)
+	picture = publish()
+	f.blockPhoto(2)
+	f.wantViewers("approved after the block", picture, everyone...)
+}
+
 func TestVisitorsGetOnlyThePublishedImagesOfABannedMember(t *testing.T) {
 	f := newForum(t)
 	ctx := t.Context()
