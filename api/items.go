@@ -67,7 +67,19 @@ type Comment struct {
 	Likes             int  `json:"likes"`
 	Liked             bool `json:"liked,omitzero"`        // as in [Post]
 	Inaccessible      bool `json:"inaccessible,omitzero"` // as in [Post]
+	// ThreadStatus is set in the caller's own comments and in tickets.
+	ThreadStatus ThreadStatus `json:"threadStatus,omitempty"`
 }
+
+// ThreadStatus says why the public cannot see a thread, whatever the status of its comments. It is empty if they can.
+type ThreadStatus string
+
+// The values of [ThreadStatus].
+const (
+	ThreadDeleted     ThreadStatus = "deleted"
+	ThreadRemoved     ThreadStatus = "removed"     // by a moderator
+	ThreadUnpublished ThreadStatus = "unpublished" // its post is pending, held or rejected
+)
 
 // Thread is a post with a page of its comments, oldest first.
 type Thread struct {
@@ -111,6 +123,8 @@ type Notice struct {
 	Space string `json:"space,omitempty"`
 	// Inaccessible means that the subject is in a space that the caller cannot read.
 	Inaccessible bool `json:"inaccessible,omitzero"`
+	// ThreadStatus is that of a comment's thread.
+	ThreadStatus ThreadStatus `json:"threadStatus,omitempty"`
 }
 
 // Words are the texts of a post or a comment, which has no title.

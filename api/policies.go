@@ -46,6 +46,9 @@ type Statement struct {
 	AutomatedDecision  bool `json:"automatedDecision"`
 	Reversed           bool `json:"reversed,omitzero"`
 
+	// Inaccessible means that the caller cannot read the space. Space is then empty.
+	Inaccessible bool `json:"inaccessible,omitzero"`
+
 	URL      string        `json:"url,omitempty"` // where the author reads the statement and can appeal
 	Language string        `json:"language"`      // of Text
 	Text     StatementText `json:"text"`

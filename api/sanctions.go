@@ -48,6 +48,9 @@ type Sanction struct {
 	Appeal     domain.ID           `json:"appeal,omitzero"` // the ticket
 	Content    *SanctionContent    `json:"content,omitempty"`
 
+	// Inaccessible means that the caller cannot read the space. Space is then empty.
+	Inaccessible bool `json:"inaccessible,omitzero"`
+
 	// Only moderators see the following.
 	By       domain.ID `json:"by,omitzero"`
 	LiftedBy domain.ID `json:"liftedBy,omitzero"`

@@ -231,6 +231,7 @@ func TestTypesAreDescribed(t *testing.T) {
 		"AttachmentRefs":      "is a list of AttachmentRef",
 		"ReviewImages":        "is a list of ReviewImage",
 		"TuningQuery":         "is in the query",
+		"ThreadStatus":        "is a string",
 		"Thresholds":          "is a map in TuningPoint and TuningChange",
 	}
 	for _, v := range describedTypes {

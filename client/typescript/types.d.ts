@@ -493,6 +493,8 @@ export interface components {
             user?: components["schemas"]["Id"];
             /** @description The space in which the sanction applies. Omitted for the default space. */
             space?: string;
+            /** @description Whether you cannot read the space. `space` is then omitted. */
+            inaccessible?: boolean;
             /** @description Whether the sanction applies in all spaces. */
             serverWide?: boolean;
             reason?: string;
@@ -560,6 +562,8 @@ export interface components {
              */
             restriction: "held" | "rejected" | "hidden" | "removed" | "warn" | "premoderate" | "mute" | "ban" | (string & {});
             space?: string;
+            /** @description Whether you cannot read the space. `space` is then omitted. */
+            inaccessible?: boolean;
             /** @description Whether a sanction applies in all spaces. */
             serverWide?: boolean;
             kind?: components["schemas"]["ItemKind"];
@@ -614,7 +618,7 @@ export interface components {
         };
         /** @description An author's unexpired strikes in one space, newest first. */
         StrikeRecord: {
-            /** @description Absent for the default space. */
+            /** @description Absent for the default space, and for one that you cannot read. */
             space?: string;
             points: number;
             strikes: components["schemas"]["Strike"][];

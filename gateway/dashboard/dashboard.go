@@ -41,17 +41,20 @@ func (g *Handlers) OwnComments(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	f, err := g.ownComments(c, only, page)
+	own, next, err := g.ownComments(c, only, page)
 	if err != nil {
 		return domain.Wrap("gateway.ownComments", err)
 	}
-	c.SendLine(200, edge.AppendComments(make([]byte, 0, 1024), f.Comments, nil, c.Next(scope, f.Next)))
-	return nil
+	out := api.CommentList{Items: make([]api.Comment, len(own)), Next: c.Next(scope, next)}
+	for i := range own {
+		out.Items[i] = own[i].toAPI()
+	}
+	return c.Reply(200, &out)
 }
 
-// noticeOf is a notice as the API shows it.
-func noticeOf(n *domain.Notice) api.Notice {
-	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read, Title: n.Title}
+// noticeOf converts a notification to the API type.
+func noticeOf(n *web.NoticeView) api.Notice {
+	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read, Title: n.Title, ThreadStatus: n.ThreadStatus}
 	switch {
 	case n.Post != nil:
 		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = domain.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
@@ -97,8 +100,8 @@ func (g *Handlers) Notices(c *edge.Call) error {
 		return domain.Wrap("gateway.notices", err)
 	}
 	out := api.Notices{List: api.List[api.Notice]{Items: make([]api.Notice, len(f.Notices)), Next: c.Next(scope, f.Next)}, Unread: f.Unread}
-	for i := range f.Notices {
-		out.Items[i] = noticeOf(&f.Notices[i])
+	for i, n := range web.NoticeViews(c, f.Notices) {
+		out.Items[i] = noticeOf(&n)
 	}
 	return c.Reply(200, &out)
 }

@@ -154,14 +154,14 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 		return err
 	}
 	return eachPage(func(p domain.Page) (string, error) {
-		found, err := g.ownComments(c, 0, p)
-		for i := range found.Comments {
-			out.addImages(&found.Comments[i].Content)
-			m := edge.CommentOf(&found.Comments[i])
+		own, next, err := g.ownComments(c, 0, p)
+		for i := range own {
+			out.addImages(&own[i].Content)
+			m := own[i].toAPI()
 			m.Text, m.Format = markdown.Readable(m.Format, m.Text), domain.PlainText
 			out.Comments = append(out.Comments, m)
 		}
-		return found.Next, err
+		return next, err
 	})
 }
 

@@ -1,6 +1,7 @@
 package dashboard
 
 import (
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -19,14 +20,34 @@ func (g *Handlers) ownPosts(c *edge.Call, only domain.Status, p domain.Page) (do
 	return found, err
 }
 
-// ownComments is ownPosts for comments.
-func (g *Handlers) ownComments(c *edge.Call, only domain.Status, p domain.Page) (domain.CommentPage, error) {
+// ownComment is one of the caller's comments.
+type ownComment struct {
+	domain.Comment
+	ThreadStatus api.ThreadStatus
+}
+
+// Reachable reports whether the comment's thread is one that its author can open.
+func (m ownComment) Reachable() bool { return !m.Inaccessible && m.ThreadStatus == "" }
+
+func (m ownComment) toAPI() api.Comment {
+	out := edge.CommentOf(&m.Comment)
+	out.ThreadStatus = m.ThreadStatus
+	return out
+}
+
+// ownComments is ownPosts for comments. Those of a deleted thread are neither published nor waiting for a review, so
+// only the unfiltered list has them.
+func (g *Handlers) ownComments(c *edge.Call, only domain.Status, p domain.Page) (own []ownComment, next string,
+	err error) {
 	found, err := g.Services.Query.OwnComments(c.Context(), c.Who.User, only, p)
 	canRead := c.SpaceReader()
-	for i, comment := range found.Comments {
+	for _, comment := range found.Comments {
 		if !canRead(comment.Space) {
-			found.Comments[i] = comment.ForOutsider()
+			comment = comment.ForOutsider()
+		}
+		if thread := c.ThreadStatus(comment.Post); only == 0 || thread != api.ThreadDeleted {
+			own = append(own, ownComment{comment, thread})
 		}
 	}
-	return found, err
+	return own, found.Next, err
 }

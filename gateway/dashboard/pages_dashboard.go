@@ -17,9 +17,9 @@ const dashboardLength = 5
 // dashboard is what the page of one's own things shows.
 type dashboard struct {
 	Posts    []domain.FeedPost
-	Comments []domain.Comment
+	Comments []ownComment
 	Tickets  []web.OwnTicket
-	Notices  []domain.Notice
+	Notices  []web.NoticeView
 	Unread   int
 	Verified bool
 	CanMail  bool
@@ -58,7 +58,7 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	comments, err := g.ownComments(c, 0, first)
+	comments, _, err := g.ownComments(c, 0, first)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
@@ -70,8 +70,8 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := dashboard{Posts: posts.Posts, Comments: comments.Comments, Tickets: web.OwnTickets(c, &tickets),
-		Notices: notices.Notices, Unread: notices.Unread,
+	out := dashboard{Posts: posts.Posts, Comments: comments, Tickets: web.OwnTickets(c, &tickets),
+		Notices: web.NoticeViews(c, notices.Notices), Unread: notices.Unread,
 		Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}
 	if out.Waits, err = g.waiting(c); err != nil {
 		return err
@@ -92,7 +92,8 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 		g.markListRead(c, found.Notices[0].At) == nil {
 		found.Unread = 0 // the entries keep their "new" label on this page
 	}
-	v := web.View{Title: "Notifications", Tab: "dashboard", Data: &found}
+	v := web.View{Title: "Notifications", Tab: "dashboard",
+		Data: &dashboard{Notices: web.NoticeViews(c, found.Notices), Unread: found.Unread}}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }
@@ -131,7 +132,7 @@ type ownList struct {
 	Status   string // which are shown, "" for all
 	Statuses []string
 	Posts    []domain.FeedPost
-	Comments []domain.Comment
+	Comments []ownComment
 }
 
 var ownStatuses = []string{"pending", "approved", "held", "rejected"}
@@ -185,9 +186,8 @@ func (g *Handlers) OwnPostsPage(c *edge.Call) error {
 
 func (g *Handlers) OwnCommentsPage(c *edge.Call) error {
 	return g.ownPage(c, "/dashboard/comments", "Your comments",
-		func(s domain.Status, p domain.Page, out *ownList) (string, error) {
-			found, err := g.ownComments(c, s, p)
-			out.Comments = found.Comments
-			return found.Next, err
+		func(s domain.Status, p domain.Page, out *ownList) (next string, err error) {
+			out.Comments, next, err = g.ownComments(c, s, p)
+			return next, err
 		})
 }

@@ -21,7 +21,7 @@ func (g *Edge) admit(c *Call) error {
 	}
 	err := g.locate(c)
 	switch closed := domain.KindOf(err) == domain.NotFound; {
-	case err != nil && !closed && g.leftTokenSpace(c):
+	case err != nil && !closed && c.deletesOutsideTokenSpace():
 		c.Outsider = true
 		return nil
 	case err != nil && !closed:
@@ -46,15 +46,10 @@ func (c *Call) deletesInThread() bool {
 	return c.Route.Where == OfPost && (c.IsDelete() || strings.HasSuffix(c.Route.Pattern, "/delete"))
 }
 
-// leftTokenSpace reports whether a restricted token deletes something in a thread that has moved out of its space.
-func (g *Edge) leftTokenSpace(c *Call) bool {
-	if c.Who == nil || c.Who.scope.IsZero() || !c.deletesInThread() {
-		return false
-	}
-	id, _ := c.ID("post")
-	post, err := g.Services.Posts.Post(c.Context(), id)
-	// A guest has written in one space only, so the moves from before format 8 need no record.
-	return err == nil && post.Space != c.Who.home && (post.Relocation.Left(c.Who.home) || post.Relocated && c.Who.Guest)
+// deletesOutsideTokenSpace reports whether a restricted token deletes something in a thread that has left its space.
+func (c *Call) deletesOutsideTokenSpace() bool {
+	post, _ := c.ID("post")
+	return c.deletesInThread() && c.leftTokenSpace(post)
 }
 
 // locate resolves the request's space according to [Route.Where].

@@ -237,7 +237,11 @@ func appendComment(b []byte, c *api.Comment) []byte {
 	b = appendFormat(appendImages(appendString(b, c.Text), c.Images), c.Format)
 	b = appendState(b, c.Status, c.Reason, c.Locale)
 	b = appendAmended(appendVersion(appendTimes(b, c.CreatedAt, c.EditedAt), c.Version), c.EditedByModerator)
-	return append(appendInaccessible(appendLikes(b, c.Likes, c.Liked), c.Inaccessible), '}')
+	b = appendInaccessible(appendLikes(b, c.Likes, c.Liked), c.Inaccessible)
+	if c.ThreadStatus != "" {
+		b = appendString(append(b, `,"threadStatus":`...), string(c.ThreadStatus))
+	}
+	return append(b, '}')
 }
 
 // appendHit omits a post's comment count, which search does not compute.

@@ -64,7 +64,7 @@ func TestEncodersWritePages(t *testing.T) {
 	p, c := FeedPostOf(&thread.Post), CommentOf(&comment)
 	for _, v := range []reflect.Value{reflect.ValueOf(p), reflect.ValueOf(c)} {
 		for i := range v.NumField() {
-			if f := v.Type().Field(i); !f.Anonymous && v.Field(i).IsZero() {
+			if f := v.Type().Field(i); !f.Anonymous && v.Field(i).IsZero() && f.Name != "ThreadStatus" { // of the post
 				t.Errorf("%v.%s comes from nowhere", v.Type(), f.Name)
 			}
 		}

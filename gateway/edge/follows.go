@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"ticketing/api"
 	"ticketing/domain"
 )
 
@@ -72,12 +73,8 @@ func (c *Call) changeFollows(cmd domain.ChangeFollows) (err error) {
 // effort: the next follow finds what an error hid.
 func (c *Call) deletedFollows() (deleted []domain.ID) {
 	follows, _ := c.Follows()
-	query := c.Edge.Services.Query
 	for _, f := range follows {
-		_, known, _ := query.SpaceOf(f.Post)
-		root := c.Edge.ThreadOf(f.Post).Root
-		_, err := query.Thread(c.Context(), domain.Viewer{Moderates: true}, root, domain.Page{Limit: 1})
-		if known && domain.KindOf(err) == domain.NotFound {
+		if c.ThreadStatus(f.Post) == api.ThreadDeleted {
 			deleted = append(deleted, f.Post)
 		}
 	}

@@ -37,8 +37,7 @@ func (c *Call) SpaceReader() func(space string) bool {
 	readable := map[string]bool{}
 	return func(space string) bool {
 		if _, known := readable[space]; !known {
-			_, closed := c.In(space)
-			readable[space] = closed == nil
+			readable[space] = c.CanRead(space)
 		}
 		return readable[space]
 	}

@@ -32,7 +32,7 @@ func (c *Call) OwnSanctions() ([]api.Sanction, error) {
 	all, err := c.Edge.Services.Sanctions.SanctionsOf(c.Context(), c.Who.User)
 	own := make([]api.Sanction, len(all))
 	for i := range all {
-		own[i] = api.SanctionOf(&all[i], c.At).ForAuthor()
+		own[i] = c.OwnSanction(&all[i])
 	}
 	return own, domain.Wrap("gateway.OwnSanctions", err)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"ticketing/api"
 	"ticketing/domain"
 )
 
@@ -20,7 +21,7 @@ func (c *Call) Case(id domain.ID) (domain.TicketCase, error) {
 	if err != nil || !found.Ticket.VisibleTo(reader) {
 		return domain.TicketCase{}, cmp.Or(err, NotFound())
 	}
-	return c.withCurrentNames(found).For(reader), nil
+	return c.filterCase(found, reader), nil
 }
 
 // Tickets lists the tickets that match a filter and are visible to the caller, with only what the caller may read.
@@ -50,8 +51,9 @@ func (c *Call) listTickets(f domain.TicketFilter, p domain.Page,
 			if !keep(t, readers[t.Space]) {
 				continue
 			}
-			if out.Tickets = append(out.Tickets, c.FilterTicket(t, readers[t.Space])); i < len(found.Items) {
-				out.Items = append(out.Items, found.Items[i])
+			t = c.FilterTicket(t, readers[t.Space])
+			if out.Tickets = append(out.Tickets, t); i < len(found.Items) {
+				out.Items = append(out.Items, c.TicketItem(&t, found.Items[i]))
 			}
 		}
 		out.Next, p.After = found.Next, found.Next
@@ -67,7 +69,37 @@ func (c *Call) FilterTicket(t domain.Ticket, reader domain.Principal) domain.Tic
 		found, _ := c.Edge.Services.Tickets.Case(c.Context(), t.ID)
 		whole.Timeline = found.Timeline
 	}
-	return c.withCurrentNames(whole).For(reader).Ticket
+	return c.filterCase(whole, reader).Ticket
+}
+
+func (c *Call) filterCase(whole domain.TicketCase, reader domain.Principal) domain.TicketCase {
+	seen := c.withCurrentNames(whole).For(reader)
+	if t := &seen.Ticket; t.MemberView {
+		c.HideSpaces(&t.Space, &t.Policy.Space, &t.DecidedPolicy.Space)
+	}
+	return seen
+}
+
+// TicketItem restricts the item of a filtered ticket by its space and thread. It returns nothing for a comment of a
+// deleted thread, or if a member can no longer reach another user's content. The caller still selects the revision.
+func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.SearchHit {
+	if !t.Item.Judged() || t.Outside != nil || !t.MemberView && t.State == domain.TicketOpen {
+		return item
+	}
+	var thread api.ThreadStatus
+	if item.Comment != nil {
+		thread = c.ThreadStatus(item.Comment.Post)
+	}
+	switch {
+	case thread == api.ThreadDeleted:
+	case !t.MemberView:
+		return item
+	case t.Author == c.Who.User:
+		return c.OwnItem(item)
+	case thread == "" && c.CanRead(item.Space()):
+		return item
+	}
+	return domain.SearchHit{}
 }
 
 // ReportsAboutCaller returns the open reports that the caller cannot see because they are about them, in some spaces or

@@ -6,6 +6,7 @@ import (
 
 	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 	"ticketing/internal/text/markdown"
 )
@@ -93,12 +94,16 @@ func (g *Handlers) contentEntry(ctx context.Context, u *domain.User, n *domain.E
 		return nil, err
 	}
 	if n.Categories == domain.EmailDecisions {
+		view := web.NoticeView{Notice: notice}
+		if notice.Comment != nil {
+			view.ThreadStatus = edge.ThreadStatusOf(&post)
+		}
 		if _, reads, err := g.PrincipalIn(ctx, u, post.Space); err != nil {
 			return nil, err
-		} else if !reads {
+		} else if !reads || view.ThreadStatus != "" {
 			path = noticesPath
 		}
-		e := decisionEntry(notice, n.Version, path)
+		e := decisionEntry(view, n.Version, path)
 		return e, g.addStatement(ctx, u, n.Subject, e)
 	}
 	if ok, err := g.admits(ctx, u, n, post.Space); !ok {
@@ -114,7 +119,7 @@ func (g *Handlers) contentEntry(ctx context.Context, u *domain.User, n *domain.E
 }
 
 // decisionEntry quotes nothing, because the content may be one that must not be published.
-func decisionEntry(notice domain.Notice, version int64, path string) *entry {
+func decisionEntry(notice web.NoticeView, version int64, path string) *entry {
 	var c *domain.Content
 	if notice.Comment != nil {
 		c = &notice.Comment.Content
@@ -126,7 +131,7 @@ func decisionEntry(notice domain.Notice, version int64, path string) *entry {
 	if notice.Kind == 0 || c.ReviewedAt.UnixMilli() != version || routineEdit {
 		return nil
 	}
-	e := &entry{headline: web.NoticeText(notice), reason: c.Reason, path: path}
+	e := &entry{headline: notice.Headline(), reason: c.Reason, path: path}
 	if notice.Kind == domain.NoticeEdited {
 		e.reason = c.Amendment.Reason
 	}

@@ -171,7 +171,14 @@ components:
         likes: {type: integer, minimum: 0, description: The number of likes. It is not part of the comment's version.}
         liked: {type: boolean, description: 'Whether you like the comment. Included, if true, in threads and for a single comment.'}
         inaccessible: {type: boolean, description: 'In lists of your own content, whether you cannot read its space. The comment then has your own words, and no `space`.'}
+        threadStatus: {$ref: '#/components/schemas/ThreadStatus'}
         space: {type: string, description: The slug of the comment's space. Omitted for the default space.}
+    ThreadStatus:
+      type: string
+      enum: [deleted, removed, unpublished]
+      description: |
+        Why the public cannot see a comment's thread, whatever the comment's own status. Set in your own comments, in
+        notifications and in tickets. Omitted if the thread is published.
     CommentList:
       type: object
       required: [items]

@@ -150,6 +150,7 @@ components:
         title: {type: string, description: 'The title of the thread, if the subject is a comment by another user or a merged topic.'}
         space: {type: string, description: 'For `moved`, the slug of the new space if you can read it, or `-` for the default space.'}
         inaccessible: {type: boolean, description: Whether the subject is in a space that you cannot read.}
+        threadStatus: {$ref: '#/components/schemas/ThreadStatus'}
         outcome: {$ref: '#/components/schemas/Outcome', description: 'The outcome, if the subject is a ticket.'}
         before: {$ref: '#/components/schemas/Words'}
     Words:

@@ -352,7 +352,7 @@ components:
       description: An author's unexpired strikes in one space, newest first.
       required: [points, strikes]
       properties:
-        space: {type: string, description: Absent for the default space.}
+        space: {type: string, description: 'Absent for the default space, and for one that you cannot read.'}
         points: {type: integer, minimum: 0}
         strikes: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/Strike'}}
     StrikeRecords:
@@ -372,6 +372,7 @@ components:
           enum: [held, rejected, hidden, removed, warn, premoderate, mute, ban]
           description: '`hidden` and `removed` are `held` and `rejected` for content that was already published.'
         space: {type: string}
+        inaccessible: {type: boolean, description: Whether you cannot read the space. `space` is then omitted.}
         serverWide: {type: boolean, description: Whether a sanction applies in all spaces.}
         kind: {$ref: '#/components/schemas/ItemKind'}
         subject: {$ref: '#/components/schemas/Id'}

@@ -268,6 +268,7 @@ components:
         author: {$ref: '#/components/schemas/SanctionedAuthor'}
         user: {$ref: '#/components/schemas/Id', description: 'The account, unless the author is external.'}
         space: {type: string, description: The space in which the sanction applies. Omitted for the default space.}
+        inaccessible: {type: boolean, description: Whether you cannot read the space. `space` is then omitted.}
         serverWide: {type: boolean, description: Whether the sanction applies in all spaces.}
         reason: {type: string}
         policy: {type: string, description: The ID of the policy that the reason cites.}

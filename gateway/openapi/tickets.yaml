@@ -466,7 +466,7 @@ components:
         overdue: {type: boolean, description: The ticket is open and past its due time. Visible only to moderators.}
         origin: {$ref: '#/components/schemas/Id', description: 'For an appeal, the ID of the ticket whose outcome is being appealed. Visible only to moderators.'}
         notes: {type: integer, minimum: 1, description: The number of notes and messages on the ticket. Visible only to moderators.}
-        space: {type: string, description: The slug of the ticket's space. Omitted for the default space.}
+        space: {type: string, description: "The slug of the ticket's space. Omitted for the default space, and for one that you cannot read."}
     TicketList:
       type: object
       required: [items]

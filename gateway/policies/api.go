@@ -183,6 +183,12 @@ func (g *Handlers) Strikes(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	for i := range records {
+		c.HideSpaces(&records[i].Space)
+		for j := range records[i].Strikes {
+			c.HideSpaces(&records[i].Strikes[j].Policy.Space)
+		}
+	}
 	return c.Reply(http.StatusOK, struct {
 		Items []domain.StrikeRecord `json:"items"`
 	}{edge.OrEmpty(records)})
@@ -199,5 +205,9 @@ func (g *Handlers) Statement(c *edge.Call) error {
 		return err
 	}
 	s.Locale = cmp.Or(language, s.Locale)
-	return c.Reply(http.StatusOK, g.StatementJSON(s))
+	space := s.Space
+	c.HideSpaces(&s.Space, &s.Policy.Space)
+	out := g.StatementJSON(s)
+	out.Inaccessible = s.Space != space
+	return c.Reply(http.StatusOK, out)
 }

@@ -1,6 +1,7 @@
 package policies
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
@@ -69,14 +70,19 @@ func (g *Handlers) StatementPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	page := statementPage{SpaceName: g.spaceName(c, s.Space)}
+	page := statementPage{SpaceName: g.SpaceName(c, s.Space)}
 	if page.StatementView, err = g.StatementView(c, s); err != nil {
 		return err
 	}
+	own, thread := s.Author == c.Who.User, api.ThreadStatus("")
 	if s.Kind.Judged() {
-		page.Content = domain.ItemPath(s.Kind, s.Subject, s.Post)
+		thread = c.ThreadStatus(cmp.Or(s.Post, s.Subject))
+		hidden := own && s.Kind == domain.KindComment && thread != ""
+		if thread != api.ThreadDeleted && !hidden && c.CanRead(s.Space) {
+			page.Content = domain.ItemPath(s.Kind, s.Subject, s.Post)
+		}
 	}
-	if s.Author == c.Who.User && !s.Reversed && !s.AppealDenied {
+	if own && !s.Reversed && !s.AppealDenied && thread != api.ThreadDeleted {
 		page.Appeal = appealURL(s)
 	}
 	return g.Render(c, http.StatusOK, "statement.html", web.View{Title: "Statement of reasons", Data: &page})
@@ -92,17 +98,6 @@ func appealURL(s *domain.Statement) string {
 		return "/appeal?post=" + s.Post.String() + "&comment=" + s.Subject.String()
 	}
 	return "/appeal?post=" + s.Subject.String()
-}
-
-// spaceName returns the name of a space, its slug if that cannot be read, and "" for the default space.
-func (g *Handlers) spaceName(c *edge.Call, slug string) string {
-	if slug == domain.FirstSpace {
-		return ""
-	}
-	if space, err := g.Services.Spaces.Space(c.Context(), slug); err == nil {
-		return space.Name
-	}
-	return slug
 }
 
 type standingPage struct {
@@ -125,12 +120,12 @@ func (g *Handlers) StandingPage(c *edge.Call) error {
 	for i := range sanctions {
 		if sanctions[i].Active(c.At) {
 			s := g.StatementIn(sanctions[i].Statement(), g.LanguageOf(c))
-			s.Space = g.spaceName(c, s.Space)
+			s.Space = g.SpaceName(c, s.Space)
 			page.Sanctions = append(page.Sanctions, s)
 		}
 	}
 	for i := range page.Records {
-		page.Records[i].Space = g.spaceName(c, page.Records[i].Space)
+		page.Records[i].Space = g.SpaceName(c, page.Records[i].Space)
 	}
 	return g.Render(c, http.StatusOK, "standing.html", web.View{Title: "Account standing", Data: &page})
 }

@@ -111,7 +111,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 	}
 	out := api.SanctionOf(&s, c.At)
 	if !staff {
-		out = out.ForAuthor()
+		out = c.OwnSanction(&s)
 	}
 	return c.Reply(http.StatusOK, out)
 }
@@ -146,5 +146,5 @@ func (g *Handlers) Appeal(c *edge.Call) error {
 	}
 	s.Appeal = made.Ticket.ID
 	c.SetLocation("/api/tickets/", s.Appeal)
-	return c.Reply(http.StatusCreated, api.SanctionOf(&s, c.At).ForAuthor())
+	return c.Reply(http.StatusCreated, c.OwnSanction(&s))
 }

@@ -34,7 +34,8 @@ type queueTicket struct {
 	RuleName string // of the builder rule that held the item
 	Revision uint32 // that the row shows, if the ticket can be decided from the list
 
-	ImageCount int
+	ImageCount   int
+	ThreadStatus api.ThreadStatus // of a comment, in the list
 }
 
 // queueView is what the queue shows: the list, and one ticket beside it.
@@ -117,6 +118,9 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		if i < len(found.Items) {
 			t.Begins, t.Writer = beginning(found.Items[i])
 			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
+			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
+				t.ThreadStatus = c.ThreadStatus(m.Post)
+			}
 			if open == nil {
 				t.setDecidable(found.Items[i])
 			}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
@@ -50,6 +51,7 @@ type ticketPageView struct {
 	Item     *subjectView
 	Text     string // what the form holds
 	Writes   bool   // the viewer may write to the moderators
+	Hidden   bool   // the item exists, but the viewer may not see it
 }
 
 // WriteLabel is for the form with which they do. A closed question opens again.
@@ -88,6 +90,12 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 		if out.Item, err = g.subject(c, &tc.Ticket); err != nil {
 			return err
 		}
+		if out.Item == nil && tc.Ticket.Item.Judged() && tc.Ticket.Outside == nil {
+			_, _, err := g.existingItem(c, tc.Ticket.Item, tc.Ticket.Subject)
+			if out.Hidden = err == nil; !out.Hidden && domain.KindOf(err) != domain.NotFound {
+				return domain.Wrap("gateway.showTicket", err)
+			}
+		}
 	}
 	return g.Render(c, status, "ticket.html", web.View{Title: web.TicketTitle(&tc.Ticket), Tab: "tickets", Faults: f, Data: &out})
 }
@@ -109,6 +117,8 @@ type subjectView struct {
 	Content domain.Content
 	Outside bool // it lives in another system, and Link is where
 
+	ThreadStatus api.ThreadStatus // of a comment
+
 	domain.PublicFields                     // without Markdown
 	shown               domain.PublicFields // of the published revision, while a newer one is not approved
 }
@@ -125,33 +135,47 @@ func (g *Handlers) subject(c *edge.Call, t *domain.Ticket) (*subjectView, error)
 	return v, err
 }
 
-// about reads what a ticket of a kind is about, or would be. A report is about what everybody sees, as long as they see something, also if the
-// viewer may see a newer text.
-func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemKind, id domain.ID) (*subjectView, error) {
-	if item == domain.KindPost {
-		p, err := g.content.Post(c, id)
-		if err != nil {
-			return nil, err
+// about reads the item of a ticket of a kind, which may not be open yet. A report is about the published revision if
+// there is one, even if the viewer may see a newer one.
+func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemKind,
+	id domain.ID) (*subjectView, error) {
+	hit, err := g.visibleItem(c, item, id)
+	if domain.KindOf(err) == domain.NotFound && kind != domain.TicketReport { // authors keep their words everywhere
+		if hit, _, err = g.existingItem(c, item, id); err == nil && authorOf(hit) != c.Who.User {
+			err = edge.NotFound()
 		}
+		hit = c.OwnItem(hit)
+	}
+	if err != nil {
+		return nil, domain.Wrap("gateway.about", err)
+	}
+	if p := hit.Post; p != nil {
 		if shown, ok := p.Public(); ok && kind == domain.TicketReport {
-			p = shown
+			p = &shown
 		}
 		p.HideErased(p.Author)
 		return &subjectView{Link: "/posts/" + p.ID.String(), Author: p.Author, Content: p.Content,
 			PublicFields: markdown.ReadableFields(p.Format, p.PublicFields()),
 			shown:        markdown.ReadableFields(p.Format, p.ShownFields())}, nil
 	}
-	m, err := g.content.Comment(c, id)
-	if err != nil {
-		return nil, domain.Wrap("gateway.about", err)
-	}
+	m := hit.Comment
 	if shown, ok := m.Public(); ok && kind == domain.TicketReport {
-		m = shown
+		m = &shown
 	}
 	m.HideErased(m.Author)
 	return &subjectView{Link: web.LinkToComment(m.Post, m.ID), Post: m.Post, Parent: m.Parent, Author: m.Author,
 		Content: m.Content, PublicFields: markdown.ReadableFields(m.Format, m.PublicFields()),
-		shown: markdown.ReadableFields(m.Format, m.ShownFields())}, nil
+		shown: markdown.ReadableFields(m.Format, m.ShownFields()), ThreadStatus: c.ThreadStatus(m.Post)}, nil
+}
+
+// visibleItem reads a post or comment as the caller sees it in its thread.
+func (g *Handlers) visibleItem(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, error) {
+	if kind == domain.KindPost {
+		p, err := g.content.Post(c, id)
+		return domain.SearchHit{Post: &p}, err
+	}
+	m, err := g.content.Comment(c, id)
+	return domain.SearchHit{Comment: &m}, err
 }
 
 func (g *Handlers) MessageForm(c *edge.Call) error {
@@ -227,7 +251,9 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 	if item == domain.KindComment && out.Item.Post != out.Post {
 		return out, edge.NotFound()
 	}
-	out.Back = out.Item.Link
+	if out.Back = out.Item.Link; out.Item.Content.Inaccessible || out.Item.ThreadStatus != "" {
+		out.Back = "/dashboard/" + item.String() + "s"
+	}
 	return out, nil
 }
 

@@ -1,6 +1,7 @@
 package tickets
 
 import (
+	"cmp"
 	"slices"
 
 	"ticketing/domain"
@@ -160,28 +161,28 @@ func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
 	return g.sendTicket(c, 201, made)
 }
 
-// lodge opens an appeal against the last decision about an item of the caller's own.
+// lodge opens an appeal against the last decision about the caller's own item. It goes to the moderators of the item's
+// current space, even if the caller cannot read that space.
 func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.TicketChange, err error) {
 	const op = "gateway.lodge"
-	hit, content, err := g.item(c, cmd.Item, cmd.Subject)
+	hit, content, err := g.existingItem(c, cmd.Item, cmd.Subject)
 	if err != nil {
 		return none, domain.Wrap(op, err)
 	}
-	switch {
-	case hit.Post != nil:
-		cmd.Author = hit.Post.Author.ID
-	case !cmd.Post.IsZero() && cmd.Post != hit.Comment.Post:
-		return none, edge.NotFound()
-	default:
-		cmd.Author, cmd.Post = hit.Comment.Author.ID, hit.Comment.Post
+	if hit.Comment != nil {
+		if !cmd.Post.IsZero() && cmd.Post != hit.Comment.Post {
+			return none, edge.NotFound()
+		}
+		cmd.Post = hit.Comment.Post
 	}
-	who, err := c.In(content.Space)
-	switch cmd.Space = content.Space; {
-	case err != nil:
+	cmd.Author, cmd.Space = authorOf(hit), content.Space
+	viewer, err := c.ViewerIn(cmd.Space)
+	switch own := cmd.Author == c.Who.User; {
+	case err != nil && !(own && c.OutOfReach(cmp.Or(cmd.Post, cmd.Subject), cmd.Space, err)):
 		return none, err
-	case content.Deleted || !who.Viewer().Sees(cmd.Author) && !content.Visible():
+	case !own && !viewer.Sees(cmd.Author) && !content.Visible():
 		return none, edge.NotFound()
-	case cmd.Author != c.Who.User:
+	case !own:
 		return none, domain.CodeNotAuthor.Errorf("Only the author can appeal.")
 	case content.Status != domain.Rejected:
 		return none, domain.CodeNothingToAppeal.Errorf("You can only appeal content that was rejected or removed.")

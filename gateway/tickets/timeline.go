@@ -51,28 +51,34 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// addItem adds the item that a ticket is about, as it is now, and what was decided about it. A deleted item is left out.
+// addItem adds the current state of a ticket's item, unless it is deleted, and the decisions about it.
 func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error {
 	hit, content, err := g.itemOf(c, t)
 	if err != nil {
 		return err
 	}
-	if !content.Deleted && t.Outside == nil {
-		item := edge.HitOf(hit)
-		out.Item = &item
-		if hit.Comment != nil {
-			out.PostID = hit.Comment.Post
+	if hit = c.TicketItem(t, hit); !content.Deleted && hit != (domain.SearchHit{}) {
+		if t.Outside == nil {
+			out.Item = new(edge.HitOf(hit))
 		}
-	}
-	if !content.Deleted && !t.MemberView {
-		out.Images = api.ReviewImagesOf(web.TicketImages(t, hit))
+		if t.Outside == nil && hit.Comment != nil {
+			out.PostID, out.Item.Comment.ThreadStatus = hit.Comment.Post, c.ThreadStatus(hit.Comment.Post)
+		}
+		if !t.MemberView {
+			out.Images = api.ReviewImagesOf(web.TicketImages(t, hit))
+		}
 	}
 	if out.Decisions, err = g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject); err != nil {
 		return err
 	}
 	if t.MemberView {
-		for i := range out.Decisions {
-			out.Decisions[i] = out.Decisions[i].ForAuthor()
+		outsider := !c.CanRead(content.Space)
+		for i, d := range out.Decisions {
+			if d = d.ForAuthor(); outsider { // the results name the space's rules, and can quote a moderator's edit
+				d.Rules = nil
+			}
+			c.HideSpaces(&d.Space, &d.Policy.Space)
+			out.Decisions[i] = d
 		}
 	}
 	return nil
@@ -97,6 +103,16 @@ func (g *Handlers) item(c *edge.Call, kind domain.ItemKind, id domain.ID) (domai
 	m, err := g.Services.Comments.Comment(c.Context(), id)
 	g.Byline(c, &m.Author, m.Space)
 	return domain.SearchHit{Comment: &m}, m.Content, err
+}
+
+// existingItem is item, except that deleted content and the comments of a deleted thread are NotFound.
+func (g *Handlers) existingItem(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, domain.Content,
+	error) {
+	hit, content, err := g.item(c, kind, id)
+	if err == nil && (content.Deleted || hit.Comment != nil && c.ThreadStatus(hit.Comment.Post) == api.ThreadDeleted) {
+		err = edge.NotFound()
+	}
+	return hit, content, err
 }
 
 func (g *Handlers) AuthorHistory(c *edge.Call) error {
@@ -140,6 +156,13 @@ func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.H
 		out.Recent = append(out.Recent, p)
 	}
 	return out, nil
+}
+
+func authorOf(h domain.SearchHit) domain.ID {
+	if h.Post != nil {
+		return h.Post.Author.ID
+	}
+	return h.Comment.Author.ID
 }
 
 func subjectOf(h domain.SearchHit) domain.ID {

@@ -39,16 +39,12 @@ func (g *Web) SanctionViews(c *edge.Call, all ...domain.Sanction) (views []Sanct
 	for i := range all {
 		s := &all[i]
 		v := SanctionView{Sanction: api.SanctionOf(s, c.At), Name: s.ExternalID, ByName: called(s.By),
-			LiftedByName: called(s.LiftedBy)}
+			LiftedByName: called(s.LiftedBy), SpaceName: g.SpaceName(c, s.Space)}
 		if !s.External {
 			v.Name = called(s.Author)
 		}
 		if v.Name == "" {
 			v.Name = domain.RemovedName
-		}
-		if s.Space != domain.FirstSpace {
-			space, _ := g.Services.Spaces.Space(c.Context(), s.Space) // a deleted space has no name
-			v.SpaceName = space.Name
 		}
 		views = append(views, v)
 	}

@@ -43,6 +43,22 @@ func (g *Web) StatementIn(s *domain.Statement, tag string) *api.Statement {
 	return out
 }
 
+// SpaceName returns the name of a space, or a placeholder if the caller cannot read it. It returns "" for the default
+// space, and the slug for a deleted one.
+func (g *Web) SpaceName(c *edge.Call, slug string) string {
+	if slug == domain.FirstSpace {
+		return ""
+	}
+	space, err := g.Services.Spaces.Space(c.Context(), slug)
+	switch {
+	case domain.KindOf(err) == domain.NotFound:
+		return slug
+	case err != nil || !c.CanRead(slug):
+		return g.editionOf(c).Language.Say("A private space")
+	}
+	return space.Name
+}
+
 // StatementView is a statement of reasons on a page, in the page's language.
 type StatementView struct {
 	domain.Statement

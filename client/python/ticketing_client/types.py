@@ -317,7 +317,7 @@ class StrikeRecord(TypedDict):
     """An author's unexpired strikes in one space, newest first."""
 
     space: NotRequired[str]
-    """Absent for the default space."""
+    """Absent for the default space, and for one that you cannot read."""
     points: int
     strikes: list[Strike]
 
@@ -585,6 +585,8 @@ class Sanction(TypedDict):
     """The account, unless the author is external."""
     space: NotRequired[str]
     """The space in which the sanction applies. Omitted for the default space."""
+    inaccessible: NotRequired[bool]
+    """Whether you cannot read the space. `space` is then omitted."""
     serverWide: NotRequired[bool]
     """Whether the sanction applies in all spaces."""
     reason: NotRequired[str]
@@ -628,6 +630,8 @@ class Statement(TypedDict):
     )
     """`hidden` and `removed` are `held` and `rejected` for content that was already published."""
     space: NotRequired[str]
+    inaccessible: NotRequired[bool]
+    """Whether you cannot read the space. `space` is then omitted."""
     serverWide: NotRequired[bool]
     """Whether a sanction applies in all spaces."""
     kind: NotRequired[ItemKind]

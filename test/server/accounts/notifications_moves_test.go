@@ -61,6 +61,17 @@ func TestMoveNotifiesTheAuthor(t *testing.T) {
 	f.notices(f.ann, "edited")
 }
 
+func TestApprovalEmailNamesARemovedThread(t *testing.T) {
+	t.Parallel()
+	f := newForum(t)
+	must(f.bob.CreateComment(f.ctx, "", f.post, top, "There is more about it at bit.ly/abc"))
+	held := must(f.Operator.Tickets(f.ctx, client.TicketFilter{State: domain.TicketOpen}, client.Page{})).Items[0]
+	must(f.Operator.RemovePost(f.ctx, f.post, "*", "Off topic"))
+	f.expect("ann: Your post was removed")
+	must(f.Operator.Decide(f.ctx, held.ID, "*", "approve", ""))
+	f.contains(f.expect("bob: Your comment was approved, but its thread was removed")[0].Text, "/dashboard/notices")
+}
+
 func TestTextForPeopleKeepsItsMeaning(t *testing.T) {
 	t.Parallel()
 	f := newForum(t)

@@ -1,0 +1,59 @@
+package web
+
+import (
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// threadStatusText says why nobody can see the comments of a thread, or is empty if the thread is published.
+func threadStatusText(s api.ThreadStatus) string {
+	switch s {
+	case api.ThreadDeleted:
+		return "The thread was deleted."
+	case api.ThreadRemoved:
+		return "The thread was removed."
+	case api.ThreadUnpublished:
+		return "The thread is not published."
+	}
+	return ""
+}
+
+// NoticeView is a notification with the status of its thread, if it is about a comment.
+type NoticeView struct {
+	domain.Notice
+	ThreadStatus api.ThreadStatus
+}
+
+// NoticeViews adds the status of their threads to notifications. A reply in a deleted thread loses its text and images.
+func NoticeViews(c *edge.Call, notices []domain.Notice) []NoticeView {
+	views := make([]NoticeView, len(notices))
+	for i, n := range notices {
+		v := &views[i]
+		if v.Notice = n; n.Comment == nil {
+			continue
+		}
+		if v.ThreadStatus = c.ThreadStatus(n.Comment.Post); v.ThreadStatus == api.ThreadDeleted && n.Kind.FromOthers() {
+			v.Comment = new(*n.Comment)
+			v.Comment.SetPublicFields(domain.PublicFields{})
+		}
+	}
+	return views
+}
+
+// Headline returns the notification's headline in English. It promises no review or publication that the thread's
+// status rules out.
+func (n NoticeView) Headline() string {
+	switch approved := n.Kind == domain.NoticeApproved; {
+	case n.ThreadStatus == api.ThreadDeleted && (approved || n.Kind == domain.NoticeHeld):
+		return "The thread of your comment was deleted"
+	case n.ThreadStatus == api.ThreadRemoved && approved:
+		return "Your comment was approved, but its thread was removed"
+	case n.ThreadStatus == api.ThreadUnpublished && approved:
+		return "Your comment was approved, but its thread is not published"
+	}
+	return noticeWord(n.Notice)
+}
+
+// HeadlineHasStatus reports whether the headline already names the thread's status.
+func (n NoticeView) HeadlineHasStatus() bool { return n.Headline() != noticeWord(n.Notice) }
