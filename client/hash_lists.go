@@ -75,8 +75,10 @@ func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChang
 		}
 		change.File = text.Bytes()
 	}
-	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))},
-		"skip": {strconv.FormatBool(change.Skip)}}
+	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))}}
+	if change.Skip && len(change.File) > 0 {
+		query.Set("skip", "true")
+	}
 	if change.Type != domain.HashPDQ {
 		query.Set("type", change.Type.String())
 	}

@@ -190,7 +190,7 @@ type hashChange struct {
 	field             string // that errors about the file name
 	file              []byte // a list or an image
 	match             uint64
-	clears            bool // the caller has sent an empty JSON array, which a failed download does not produce
+	clears            bool // the caller has asked for no hashes, in a way that a failed download does not
 }
 
 // ChangeHashes adds, removes or replaces the hashes of a list.
@@ -204,6 +204,9 @@ func (g *Handlers) ChangeHashes(c *edge.Call) error {
 	if err := cmp.Or(errMode, errType, errSkip, errUnconfirmed, errMatch, errBody); err != nil {
 		return err
 	}
+	// Earlier Go clients clear a list with an empty body. They always send both parameters, even with their defaults.
+	clears = clears || len(file) == 0 && bare != "" && string(c.QueryArgs().Peek("skip")) != "" &&
+		string(c.Request.Header.ContentType()) == "application/octet-stream"
 	out, err := g.changeHashes(c, &hashChange{mode, bare, skip, unconfirmed, "hashes", file, match, clears})
 	if err != nil {
 		return err

@@ -200,6 +200,9 @@ func TestOnlyAnExplicitRequestClearsAHashList(t *testing.T) {
 
 	s.Do(t, token, "POST", path, `{"hashes":[]}`).Want(200, `"removed":1`)
 	must(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA)))
+	s.Do(t, token, "POST", path+"&skip=false&type=pdq", "", "Content-Type", "application/octet-stream").
+		Want(200, `"removed":1`) // as the released Go client sends it
+	must(s.Operator.ChangeHashes(s.ctx, "licensed", hashFile("add", hashA)))
 	cleared := must(s.Operator.ChangeHashes(s.ctx, "licensed", client.HashChange{Mode: "replace"}))
 	s.equal("the Go client", cleared.Removed, 1)
 }
