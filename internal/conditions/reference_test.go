@@ -54,6 +54,7 @@ func limits() doctable.Table {
 	add("Regular expressions in all rules", conditions.MaxPatterns)
 	add("Bytes in a regular expression", conditions.MaxPattern)
 	add("Size of all regular expressions", conditions.MaxPatternSize)
+	add("Characters in the ranges, such as `[а-я]`, of all regular expressions with `(?i)`", conditions.MaxFoldedRunes)
 	add("Characters in a name", conditions.MaxName)
 	add("Characters in a note", conditions.MaxNote)
 	add("Bytes in a message", conditions.MaxMessage)
