@@ -25,6 +25,7 @@ var comparesReasons = []string{
 	"domain/policy.go", "domain/policy_set.go", "gateway/web/reasons.go",
 	"actors/moderation/sanction_restore.go", // detects a change
 	"domain/verdict.go",                     // looks for quotation marks
+	"gateway/tickets/explain.go",            // omits repeated sentences from a page
 }
 
 // TestReasonTextsAreNotCompared goes by names, not types, so it catches only direct comparisons.
