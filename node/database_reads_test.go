@@ -47,16 +47,27 @@ func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 		}
 		return all
 	}
-	before, after := round(), round()
-	for service, now := range after {
-		was, allowed := before[service], uint64(perRound/5) // for periodic work
-		lookups, scans := now.lookups-was.lookups, now.scans-was.scans
-		if service == moderation.Name { // once per entry, the statistics check that the previous one was committed
-			lookups -= min(lookups, now.entries-was.entries)
+	// Work that runs once after a start can fall into a round, but a read for each comment shows in all of them.
+	var excess []string
+	for before, tries := round(), 3; tries > 0; tries-- {
+		after := round()
+		excess = nil
+		for service, now := range after {
+			was, allowed := before[service], uint64(perRound/5) // for periodic work
+			lookups, scans := now.lookups-was.lookups, now.scans-was.scans
+			if service == moderation.Name { // once per entry, the statistics check that the previous one was committed
+				lookups -= min(lookups, now.entries-was.entries)
+			}
+			if lookups > allowed || scans > allowed {
+				excess = append(excess, fmt.Sprintf("%s: %d lookups and %d scans", service, lookups, scans))
+			}
 		}
-		if lookups > allowed || scans > allowed {
-			t.Errorf("%s: %d lookups and %d scans for %d comments", service, lookups, scans, perRound)
+		if before = after; excess == nil {
+			break
 		}
+	}
+	if excess != nil {
+		t.Errorf("for %d comments: %v", perRound, excess)
 	}
 	if err := w.caughtUp(t.Context()); err != nil {
 		t.Fatal(err)

@@ -10,8 +10,8 @@ import (
 
 // ticketOpened handles an appeal, or the first report of an item.
 func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOpened) error {
-	// An automatic ticket comes from this log, so the event of a later deletion reaches the tickets service after it.
-	if !e.Ticket.Automatic && closeIfWithdrawn(tx, &e.Ticket) {
+	// A ticket that this log has caused is closed by the event of a later deletion, which follows in the same log.
+	if ours := e.Ticket.Automatic || e.Ticket.Kind == domain.TicketHeld; !ours && closeIfWithdrawn(tx, &e.Ticket) {
 		return nil
 	}
 	if !e.Ticket.Sanction.IsZero() {
