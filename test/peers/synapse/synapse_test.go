@@ -177,6 +177,9 @@ func TestClientEvents(t *testing.T) {
 	for prefix, events := range map[string]map[string]matrix.Event{
 		delivered: matrix.Ordinary(first), refused: matrix.Abusive(first)} {
 		for name, e := range events {
+			if _, malformed := e.Content["m.mentions"].(string); malformed { // Synapse itself refuses that from a client
+				delete(e.Content, "m.mentions")
+			}
 			// An erasure resets the sender's counters, so that each event is a newcomer's first.
 			r := s.Do(t, s.Operator.Token(), "DELETE", "/api/spaces/chat/authors?id=@ada:example.org", "")
 			if r.Status != http.StatusNoContent {
