@@ -1,0 +1,109 @@
+package tickets
+
+import (
+	"cmp"
+	"net/url"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// act applies a form of the queue to a ticket, and redirects.
+func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID) (domain.TicketChange, error), done string, onward bool) error {
+	id, f, err := c.ItemForm()
+	if err != nil {
+		return err
+	}
+	meta, err := c.Meta()
+	var changed domain.TicketChange
+	if err == nil {
+		changed, err = do(meta, f, id)
+	}
+	if err != nil {
+		err = domain.Wrap("gateway.act", err)
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showReview(c, status, f, fs) })
+	}
+	c.SetPosition(changed.Position)
+	filter, _, err := g.FilterOf(c)
+	if err != nil {
+		return err
+	}
+	if changed.Ticket.Undoable(c.Who.Principal(), c.At) {
+		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the notice offers to take it back
+	}
+	if changed.Ticket.Removal() { // taken back in the thread, where it was made
+		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
+	}
+	if back := g.Back(c, ""); back != "" {
+		return web.SeeNotice(c, back, done)
+	}
+	if onward && !g.offersTest(c, &changed.Ticket) && !g.offersSanction(c, &changed.Ticket) {
+		return web.SeeNotice(c, withAfter("/queue/next"+filter.Query(), id), done)
+	}
+	return web.SeeNotice(c, "/queue/"+id.String()+filter.Query(), done)
+}
+
+func withAfter(path string, id domain.ID) string {
+	u, err := url.Parse(path)
+	if err != nil {
+		return path
+	}
+	q := u.Query()
+	q.Set("after", id.String())
+	u.RawQuery = q.Encode()
+	return u.String()
+}
+
+func (g *Handlers) ClaimForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Who.Principal(), ID: id})
+	}, "claimed", false)
+}
+
+func (g *Handlers) ReleaseForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Who.Principal(), ID: id})
+	}, "released", true)
+}
+
+func (g *Handlers) DecideForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // the last word of a conversation
+		if f.Get("outcome") == domain.OutcomeApprove {       // the reported policy is preselected
+			note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
+		}
+		if err := checkDecision(f.Get("outcome"), note); err != nil {
+			return domain.TicketChange{}, err
+		}
+		revision := cmp.Or(f.Get("revision"), string(c.QueryArgs().Peek("revision"))) // buttons that share a form
+		if err := g.unread(c, revision, id); err != nil {
+			return domain.TicketChange{}, err
+		}
+		return g.decide(c, domain.DecideTicket{
+			Meta: m, By: c.Who.Principal(), ID: id, Outcome: f.Get("outcome"), Note: note, IfMatch: domain.AnyMatch,
+			Policy: c.CitedBy(c.Slug(), note),
+		})
+	}, "decided", true)
+}
+
+func (g *Handlers) UndoForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.undo(c, m, id)
+	}, "undone", false)
+}
+
+func (g *Handlers) EscalateForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text")})
+	}, "escalated", true)
+}
+
+func (g *Handlers) NoteForm(c *edge.Call) error {
+	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+		return g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
+			Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
+		})
+	}, "noted", false)
+}
