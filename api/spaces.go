@@ -80,6 +80,8 @@ type Writer struct {
 	URL       string    `json:"url,omitempty"`      // the author's website, which rules read with the text
 	CreatedAt time.Time `json:"createdAt,omitzero"` // of the account
 	Roles     []string  `json:"roles,omitempty"`    // rules know moderator and operator
+	// Established says that the author is a known member, whom rules must not treat as a newcomer.
+	Established bool `json:"established,omitzero"`
 	// Attributes are facts about the author for rules to test. Values are strings, numbers or booleans.
 	Attributes map[string]any `json:"attributes,omitempty"`
 }

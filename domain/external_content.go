@@ -130,6 +130,9 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	}
 	if c.Signals != nil {
 		*it.EnsureSignals() = *c.Signals
+		if c.Signals.Established {
+			it.AuthorAge = max(age, NewcomerAge).Milliseconds()
+		}
 	}
 	if t.Images != nil {
 		it.EnsureSignals().Images = t.Images.List

@@ -16,6 +16,8 @@ type ExternalItem struct {
 	Handle     string            `cbor:"60,keyasint,omitempty"` // of the author
 	// WrittenAt is the revision's own time, as rules saw it.
 	WrittenAt time.Time `cbor:"210,keyasint,omitzero"`
+	// Established is [Signals.Established].
+	Established bool `cbor:"291,keyasint,omitempty"`
 }
 
 // Current returns the decision that counts.

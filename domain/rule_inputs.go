@@ -10,6 +10,16 @@ type StateWithOutcomes struct {
 	Outcomes []RuleOutcome
 }
 
+// RuleCounts returns the author's counts as rules see them: with [Signals.Established], at least [EstablishedAfter]
+// items are approved. The stored counts never include them.
+func (it *Item) RuleCounts() Counts {
+	counts := it.Counts
+	if it.Signals != nil && it.Signals.Established {
+		counts.Approved = max(counts.Approved, EstablishedAfter)
+	}
+	return counts
+}
+
 // AuthorAgeKnown is false for external content that came without the time at which its author's account was created.
 // AuthorAge is then one year.
 func (it *Item) AuthorAgeKnown() bool {

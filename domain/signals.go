@@ -31,6 +31,9 @@ type Signals struct {
 	// OnTopicLink says that a comment has a link, and shares words with the post that started its thread, or with the
 	// parent that a caller passed to the Moderation API. It exists from [Format7] on.
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
+	// Established says that a caller of the Moderation API knows the author. Rules then see an account that is at least
+	// [NewcomerAge] old, and [Item.RuleCounts]. It exists from [Format8] on.
+	Established bool `cbor:"291,keyasint,omitempty"`
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.

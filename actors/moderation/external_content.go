@@ -125,7 +125,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 func itemForRules(tx *shard.Tx, c *domain.JudgeText) *domain.Item {
 	item := c.Item(tx.At())
 	if c.NewUntilEstablished {
-		if tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts); item.Counts.Approved < domain.EstablishedAfter {
+		tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+		if item.RuleCounts().Approved < domain.EstablishedAfter {
 			item.AuthorAge = 0
 		}
 	}

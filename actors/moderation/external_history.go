@@ -73,8 +73,8 @@ func loadRevision(v *shard.View, author, subject domain.ID, rev uint32) (it doma
 	if e.Outside != nil {
 		it.Text = e.Outside.WithContent(&e.Item)
 	}
-	if e.Item.Signals != nil {
-		it.Attributes, it.Handle = e.Item.Signals.Attributes, e.Item.Signals.Handle
+	if s := e.Item.Signals; s != nil {
+		it.Attributes, it.Handle, it.Established = s.Attributes, s.Handle, s.Established
 	}
 	it.Locale, it.WrittenAt = e.Item.Locale, e.Item.At
 	return it, true

@@ -178,7 +178,7 @@ func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 		return domain.ModelTriggerImage
 	case r.UnsupportedLanguage && slices.ContainsFunc(d.Rules, unsupported):
 		return domain.ModelTriggerLanguage
-	case r.Newcomers && (item.Counts.Approved < domain.ModelNewcomerItems || anonymous(d.Space, d.Author)):
+	case r.Newcomers && (item.RuleCounts().Approved < domain.ModelNewcomerItems || anonymous(d.Space, d.Author)):
 		return domain.ModelTriggerNewcomer
 	case int(sample) < r.SamplePercent:
 		return domain.ModelTriggerSample

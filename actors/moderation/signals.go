@@ -72,6 +72,8 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			w.Decode(&s.Images)
 		case 290:
 			s.OnTopicLink = w.Bool()
+		case 291:
+			s.Established = w.Bool()
 		default:
 			w.Skip()
 		}

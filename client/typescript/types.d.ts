@@ -279,8 +279,13 @@ export interface components {
             handle?: string;
             /** @description The author's website. Rules read it as the last line of the text. */
             url?: string;
-            /** @description When the author's account was created. If omitted, the author is treated as an established user. */
+            /** @description When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items. */
             createdAt?: string;
+            /**
+             * @description Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
+             *     that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
+             */
+            established?: boolean;
             /** @description The author's roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles. */
             roles?: string[];
             /**

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -20,7 +21,8 @@ type matrixOptions struct {
 	keep     bool // store messages, so that tickets, strikes and raid detection apply
 	passHeld bool // deliver the messages that the rules hold
 
-	maxMentions int // users that one message may mention
+	maxMentions int      // users that one message may mention
+	established []string // homeservers whose users are not newcomers
 }
 
 const defaultMaxMentions = 20
@@ -39,9 +41,11 @@ func readMatrixOptions(c *edge.Call) (matrixOptions, error) {
 			if o.maxMentions, err = strconv.Atoi(value); err != nil || o.maxMentions < 1 {
 				return o, domain.Errorf(domain.Invalid, "In the base URL, max-mentions must be a positive number.")
 			}
+		case name == "established" && value != "":
+			o.established = append(o.established, value)
 		default:
 			return o, domain.Errorf(domain.Invalid,
-				"The base URL has an unknown option. Use keep, pass-held or max-mentions=N.")
+				"The base URL has an unknown option. Use keep, pass-held, max-mentions=N or established=HOMESERVER.")
 		}
 	}
 	return o, nil
@@ -136,6 +140,8 @@ func (e *matrixEvent) item(c *edge.Call, r *reading, options matrixOptions) mode
 		// With its own time, the backlog that a homeserver sends after an outage does not count as a flood.
 		Judged: api.Judged{ID: shortID(e.ID), Text: r.text, Author: api.Writer{ID: shortID(e.Sender)},
 			Keep: options.keep, CreatedAt: e.createdAt(c.At)}}
+	_, homeserver, _ := strings.Cut(e.Sender, ":")
+	item.Author.Established = slices.Contains(options.established, homeserver)
 	if len(r.users) > 0 {
 		item.Author.Attributes = map[string]any{"mentions": len(r.users)}
 	}
@@ -158,6 +164,9 @@ func metaFor(c *edge.Call, item *moderation.Item) domain.Meta {
 	}
 	check := fmt.Appendf(nil, "%d %q %q %v %+v", c.Space.TrialID(), item.Author.ID, item.ID, item.Author.Attributes,
 		item.Chat)
+	if item.Author.Established {
+		check = append(check, " established"...)
+	}
 	return domain.Meta{At: c.At, ID: domain.DerivedCommandID("matrix", c.Space.ID[:], check, []byte(item.Text))}
 }
 

@@ -24,7 +24,7 @@ func appendTest(text string, item *domain.Item, want domain.Action) (string, err
 	}
 	test := domain.GoldenCase{Name: testName(item), Want: domain.GoldenWant{Action: &want},
 		Item: domain.GoldenItem{Title: item.Title, Text: item.Text, Author: item.Author.Name, AuthorAge: item.AuthorAge,
-			Counts: item.Counts, Locale: item.Locale}}
+			Counts: item.RuleCounts(), Locale: item.Locale}}
 	if images := domain.RuleImagesOf(item.Images()); images != nil {
 		test.Item.Images = &images
 	}

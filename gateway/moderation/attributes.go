@@ -18,18 +18,17 @@ type writer struct {
 	Attributes map[string]jsontext.Value `json:"attributes"`
 }
 
-// signals returns the author's handle and attributes as rules see them, or nil if there are none. It adds every fault
-// to f.
+// signals returns what the caller states about the author, or nil if there is nothing. It adds every fault to f.
 func (w *writer) signals(f *domain.Fields) *domain.Signals {
 	handle, attributes := withoutControls(strings.TrimPrefix(strings.TrimSpace(w.Handle), "@")), w.attributes(f)
 	if utf8.RuneCountInString(handle) > domain.MaxExternalHandle {
 		f.Say(domain.CodeTooLong, "author.handle", "The handle must be at most %d characters.",
 			domain.MaxExternalHandle)
 	}
-	if handle == "" && attributes == nil {
+	if handle == "" && attributes == nil && !w.Established {
 		return nil
 	}
-	return &domain.Signals{Handle: handle, Attributes: attributes}
+	return &domain.Signals{Handle: handle, Attributes: attributes, Established: w.Established}
 }
 
 func (w *writer) attributes(f *domain.Fields) map[string]string {

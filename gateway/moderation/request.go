@@ -95,6 +95,9 @@ func (r *request) validate(c *edge.Call) {
 			it := &r.items[i]
 			it.Author.Handle, it.Author.URL, it.CreatedAt = "", "", time.Time{}
 		}
+		if author := &r.items[i].Author; author.Established {
+			author.Established = c.Edge.Knows(domain.Format8) // likewise
+		}
 		text, err := textOf(r.space, &r.items[i])
 		if err == nil && text.Signals != nil && !c.Edge.Knows(domain.Format6) {
 			err = domain.InvalidField("author.attributes", "Attributes require a completed cluster upgrade.")

@@ -298,7 +298,12 @@ components:
         name: {type: string, maxLength: 100}
         handle: {type: string, maxLength: 100, description: 'The author''s unique user name, for rules to test. A leading `@` is removed.'}
         url: {type: string, maxLength: 2000, description: 'The author''s website. Rules read it as the last line of the text.'}
-        createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the author is treated as an established user.'}
+        createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items.'}
+        established:
+          type: boolean
+          description: |
+            Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
+            that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
         roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
         attributes:
           type: object

@@ -67,7 +67,7 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 		Title: item.Title, Text: item.Text, IsEdit: item.RuleRevision() > 1, IsReply: !item.Parent.IsZero(),
 		Reports: signals.Reports, SimilarAuthors: signals.SimilarAuthors, DomainAuthors: signals.DomainAuthors,
 		Author: SampleAuthor{AgeHours: min(float64(max(item.AuthorAge, 0))/millisPerHour, maxCount),
-			AgeUnknown: !item.AuthorAgeKnown(), Approved: item.Counts.Approved, Rejected: item.Counts.Rejected,
+			AgeUnknown: !item.AuthorAgeKnown(), Approved: item.RuleCounts().Approved, Rejected: item.Counts.Rejected,
 			EmailVerified: signals.EmailVerified},
 	}
 	if item.Kind == domain.KindPost {

@@ -93,7 +93,7 @@ func (s *search) least(e edit, others []edit) edit {
 	case domain.ChangeAge:
 		fails, with = s.Item.AuthorAge/time.Minute.Milliseconds(), olderThan
 	case domain.ChangeApproved:
-		fails, with = int64(s.Item.Counts.Approved), approved
+		fails, with = int64(s.Item.RuleCounts().Approved), approved
 	default:
 		return e
 	}

@@ -112,7 +112,7 @@ func (v *view) show(item *domain.Item) {
 	v.text(abi.FieldTitle, item.Title)
 	v.id(abi.FieldAuthor, &item.Author.ID)
 	v.number(abi.FieldAuthorAge, uint64(max(item.AuthorAge, 0)))
-	v.number(abi.FieldApproved, uint64(item.Counts.Approved))
+	v.number(abi.FieldApproved, uint64(item.RuleCounts().Approved))
 	v.number(abi.FieldRejected, uint64(item.Counts.Rejected))
 	v.number(abi.FieldHeld, uint64(item.Counts.Held))
 	v.number(abi.FieldReports, uint64(item.Counts.Reports))

@@ -107,7 +107,13 @@ class ItemAuthor(TypedDict):
     url: NotRequired[str]
     """The author's website. Rules read it as the last line of the text."""
     createdAt: NotRequired[str]
-    """When the author's account was created. If omitted, the author is treated as an established user."""
+    """When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items."""
+    established: NotRequired[bool]
+    """
+    Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
+    that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
+
+    """
     roles: NotRequired[list[str]]
     """The author's roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles."""
     attributes: NotRequired[dict[str, str | float | bool | None]]

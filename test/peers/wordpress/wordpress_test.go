@@ -64,6 +64,27 @@ func TestDecisionsReachTheOtherSide(t *testing.T) {
 	s.equal("requests with an email address", s.proxy.count("mail.example"), 0)
 }
 
+func TestRegularsAreEstablished(t *testing.T) {
+	s := connected(t)
+	for _, tc := range []struct {
+		name                           string
+		comments, days, approved, user int
+		want                           bool
+	}{
+		{"Regular", 3, 8, 1, 0, true},
+		{"Rare", 2, 8, 1, 0, false},
+		{"Recent", 3, 6, 1, 0, false},
+		{"Unapproved", 3, 8, 0, 0, false},
+		{"Impostor", 3, 8, 1, 1, false},
+	} {
+		s.php(`global $wpdb; for ($i = 0; $i < %d; $i++) $wpdb->insert($wpdb->comments, ['comment_post_ID' => 1,
+			'comment_author' => 'A', 'comment_author_email' => '%s', 'comment_content' => "Earlier $i",
+			'comment_date' => $at = gmdate('Y-m-d H:i:s', time() - %d * DAY_IN_SECONDS), 'comment_date_gmt' => $at,
+			'comment_approved' => %d, 'user_id' => %d]);`, tc.comments, emailOf(tc.name), tc.days, tc.approved, tc.user)
+		s.equal(tc.name, s.stored(s.comment(tc.name, "Roses need sun, says "+tc.name)).Author.Established, tc.want)
+	}
+}
+
 func TestBulkActionsReachWordPress(t *testing.T) {
 	s := connected(t)
 	other, id := s.comment("Ada", "Roses need sun."), s.comment("Bo", "Ask me about watches.")

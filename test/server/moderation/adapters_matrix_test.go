@@ -43,7 +43,7 @@ func TestMatrixCallbacks(t *testing.T) {
 		"with/keep,pass-held/ping":  `200 {"id":"abc","status":"ok"}`,
 		"user_may_join_room":        "200 {}",
 		"a_callback_of_the_future":  "200 {}",
-		"with/keep,everything/ping": "400 Bad Request: The base URL has an unknown option. Use keep, pass-held or max-mentions=N.",
+		"with/keep,everything/ping": "400 Bad Request: The base URL has an unknown option. Use keep, pass-held, max-mentions=N or established=HOMESERVER.",
 		"with/max-mentions=x/ping":  "400 Bad Request: In the base URL, max-mentions must be a positive number.",
 	} {
 		status, body := s.post(s.key, "/api/spaces/app/matrix/"+path, `{"id":"abc"}`)
@@ -162,4 +162,9 @@ func TestMatrixNewcomers(t *testing.T) {
 		return !s.delivers("", event(fmt.Sprint("@new", newcomer, ":example.org"), text(harmless)))
 	})
 	s.equal("a regular in a lockdown", s.delivers("", event(regular, text(harmless))), true)
+	for sender, want := range map[string]bool{"@a:home.example": true, "@b:partner.example:8448": true,
+		"@home.example:example.org": false, "@c:not-home.example": false} {
+		const options = "/with/established=home.example,established=partner.example:8448"
+		s.equal(sender, s.delivers(options, event(sender, text(harmless))), want)
+	}
 }

@@ -21,6 +21,11 @@ final class Authors {
 	public const SECRET = 'ticketing_secret';
 
 	/**
+	 * How many approved comments, each at least a week old, make an author established.
+	 */
+	private const ESTABLISHED_AFTER = 3;
+
+	/**
 	 * Creates the hash key, unless there is one.
 	 */
 	public static function create_secret(): void {
@@ -90,6 +95,31 @@ final class Authors {
 		);
 		$first = current( (array) get_comments( $query ) );
 		return $first instanceof WP_Comment ? min( $first->comment_date_gmt, $comment->comment_date_gmt ) : $comment->comment_date_gmt;
+	}
+
+	/**
+	 * Reports whether the site knows a comment's author: as a user who can publish posts, or from earlier comments.
+	 *
+	 * @param WP_Comment $comment The comment.
+	 */
+	public static function is_established( WP_Comment $comment ): bool {
+		$user = (int) $comment->user_id;
+		if ( $user > 0 && user_can( $user, 'publish_posts' ) ) {
+			return true;
+		}
+		if ( 0 === $user && '' === $comment->comment_author_email ) {
+			return false;
+		}
+		// Anyone can type an address, so a guest gets no credit for the comments of a registered user.
+		$query = array(
+			'author__in'   => array( $user ),
+			'author_email' => $user > 0 ? '' : $comment->comment_author_email,
+			'status'       => 'approve',
+			'date_query'   => array( array( 'before' => '1 week ago' ) ),
+			'fields'       => 'ids',
+			'number'       => self::ESTABLISHED_AFTER,
+		);
+		return count( (array) get_comments( $query ) ) >= self::ESTABLISHED_AFTER;
 	}
 
 	/**

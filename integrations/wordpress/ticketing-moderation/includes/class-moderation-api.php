@@ -226,10 +226,11 @@ final class Moderation_Api {
 			'incumbent' => array( 'action' => $item->incumbent ),
 			'author'    => array_filter(
 				array(
-					'id'        => $item->author,
-					'name'      => self::plain_text( $comment->comment_author, self::MAX_NAME ),
-					'url'       => wp_specialchars_decode( $comment->comment_author_url, ENT_QUOTES ),
-					'createdAt' => self::timestamp( Authors::first_seen( $comment ) ),
+					'id'          => $item->author,
+					'name'        => self::plain_text( $comment->comment_author, self::MAX_NAME ),
+					'url'         => wp_specialchars_decode( $comment->comment_author_url, ENT_QUOTES ),
+					'createdAt'   => self::timestamp( Authors::first_seen( $comment ) ),
+					'established' => Authors::is_established( $comment ),
 				)
 			),
 		);
