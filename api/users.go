@@ -23,6 +23,8 @@ type User struct {
 	WantedName string `json:"wantedName,omitempty"`
 	// Bio is the text on the user's profile.
 	Bio string `json:"bio,omitempty"`
+	// PendingBio is held for review. Until a moderator approves it, the profile shows Bio.
+	PendingBio string `json:"pendingBio,omitempty"`
 	// Picture is the upload that everyone sees, and PendingPicture the one that waits for a moderator. See [ImagePath].
 	Picture        domain.ID `json:"picture,omitzero"`
 	PendingPicture domain.ID `json:"pendingPicture,omitzero"`

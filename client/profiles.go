@@ -30,7 +30,8 @@ func (c *Client) SetHandle(ctx context.Context, handle string) (User, error) {
 	return c.user(ctx, r, api.HandleChange{Handle: handle})
 }
 
-// SetBio changes the text on the user's profile. An empty bio removes it.
+// SetBio changes the text on the user's profile. An empty bio removes it. If a moderator must approve
+// the bio, it is the result's PendingBio.
 func (c *Client) SetBio(ctx context.Context, bio string) (User, error) {
 	return c.user(ctx, request{method: http.MethodPut, path: "/api/users/me/bio", keyed: true}, api.BioChange{Bio: bio})
 }

@@ -27,6 +27,19 @@ type SetBio struct {
 	By   Principal `cbor:"2,keyasint"`
 	User ID        `cbor:"3,keyasint"`
 	Bio  string    `cbor:"4,keyasint,omitempty"`
+	// Ticket, if set, holds Bio for review because of Reason, and keeps the published bio. It needs [Format8].
+	Ticket ID     `cbor:"5,keyasint,omitzero"`
+	Reason string `cbor:"6,keyasint,omitempty"`
+}
+
+// BioReview is the review of a bio that was held, from [Format8] on. Its ticket has the kind [TicketHeld], the item
+// [KindBio], no subject, and the bio as its text. A background job opens the ticket and applies its outcome.
+type BioReview struct {
+	Ticket ID     `cbor:"1,keyasint"`
+	Reason string `cbor:"2,keyasint,omitempty"` // for moderators
+	// Pending is the bio while the ticket is open. Only its author and moderators can read it.
+	Pending string `cbor:"3,keyasint,omitempty"`
+	Applied uint64 `cbor:"4,keyasint,omitempty"` // the last [Ticket.Moved] that the account reflects
 }
 
 // BioService changes bios. It needs [Format7]. The caller runs the rules on the text.

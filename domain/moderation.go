@@ -15,9 +15,10 @@ const (
 	KindComment
 	KindTicket
 	KindText // a text of another system, see [OutsideText]
+	KindBio  // only as the Item of a held ticket; see [BioReview]
 )
 
-var itemKindNames = [...]string{"", "post", "comment", "ticket", "text"}
+var itemKindNames = [...]string{"", "post", "comment", "ticket", "text", "bio"}
 
 func (k ItemKind) String() string {
 	if int(k) < len(itemKindNames) {

@@ -118,7 +118,8 @@ func (c Content) Outcome() NoticeKind {
 // of an appeal reaches its author as [Content.Outcome].
 func (t Ticket) Notice() (NoticeKind, time.Time) {
 	switch {
-	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport || !t.Sanction.IsZero()):
+	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport || !t.Sanction.IsZero()),
+		t.Item == KindBio && !t.DecidedBy.IsZero():
 		return NoticeDecided, t.ClosedAt
 	case t.State == TicketOpen && !t.AnsweredAt.IsZero():
 		return NoticeAnswered, t.AnsweredAt

@@ -93,6 +93,8 @@ type User struct {
 	PictureRefused bool `cbor:"252,keyasint,omitempty"`
 	// Removals is set from [Format8] on.
 	Removals ProfileRemovals `cbor:"230,keyasint,omitzero"`
+	// BioReview is zero unless the latest bio was held.
+	BioReview BioReview `cbor:"231,keyasint,omitzero"`
 }
 
 // ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.

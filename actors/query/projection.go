@@ -92,6 +92,7 @@ type Projection struct {
 
 	orphaned       chan struct{} // see LikesOrphaned
 	accountDeleted chan struct{} // see AccountDeleted
+	bioChanged     chan struct{} // see BioChanged
 
 	mergedPostDeleted chan struct{} // see MergedPostDeleted
 
@@ -151,7 +152,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	}
 	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
 	p.mergedPostDeleted = make(chan struct{}, 1)
-	p.orphaned, p.accountDeleted = make(chan struct{}, 1), make(chan struct{}, 1)
+	p.orphaned, p.accountDeleted, p.bioChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
 		p.openWindows, p.openTopics, p.openMerges, p.openSanctions, p.openSearch} {

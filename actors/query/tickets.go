@@ -23,6 +23,7 @@ const (
 	escalatedTickets   = 6
 	queuedTickets      = 7 // see queue.go
 	deletedAccounts    = 8 // see deleted_accounts.go
+	bioChanges         = 9 // see bio_reviews.go
 )
 
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }

@@ -35,6 +35,9 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 		return done, nil
 	}
 	touched := editEntries(tx, t.ID, func(e *domain.TicketEntry) {
+		if t.Item == domain.KindBio && t.Author == c.Account && e.Kind == domain.EntryNote && !e.Staff {
+			e.Text = "" // the rule's reason can quote the bio
+		}
 		if e.By.ID != c.Account {
 			return
 		}

@@ -46,6 +46,7 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Query(opSpaceTickets, s.spaceTickets),
 			shard.Command(opEraseTickets, s.eraseTickets),
 			shard.Command(opEraseAccount, eraseAccount),
+			shard.Command(opSyncBio, syncBio),
 			shard.Query(opExternalTickets, s.externalTickets),
 			shard.BackfillHandler(),
 		},
@@ -92,10 +93,10 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 	return shard.KeyAt(tableOpen, author.Slot(), []byte{byte(kind)}, subject[:])
 }
 
-// aboutKey is where an open ticket is found by what it is about; nil for a request for help or a raid.
+// aboutKey is where an open ticket is found by what it is about; nil if it has no such index entry.
 func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
-	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero():
+	case t.Kind == domain.TicketSupport, t.Item == domain.KindBio, t.Raid != nil, !t.Sanction.IsZero():
 		return nil
 	case t.Kind == domain.TicketRule:
 		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))

@@ -13,7 +13,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opSetBio = 640
+const (
+	opSetBio = iota + 640
+	opApplyBioTicket
+)
 
 // maxRemovedBios is how many removed bios an account cannot use again. The oldest is forgotten first.
 const maxRemovedBios = 20
@@ -33,20 +36,74 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, err
 	}
-	if a.User.Bio == c.Bio {
-		return a.User, nil
-	}
-	if c.Bio != "" && slices.Contains(a.RemovedBios, bioHash(c.User, c.Bio)) {
+	u := &a.User
+	switch {
+	case u.Bio == c.Bio && u.BioReview.Pending == "":
+		return *u, nil
+	case u.Bio == c.Bio:
+		u.BioReview = domain.BioReview{}
+	case c.Bio != "" && slices.Contains(a.RemovedBios, bioHash(c.User, c.Bio)):
 		return domain.User{}, domain.InvalidField("bio", "A moderator removed this bio. Write a different one.")
+	case !c.Ticket.IsZero():
+		u.BioReview = domain.BioReview{Ticket: c.Ticket, Reason: c.Reason, Pending: c.Bio}
+	default:
+		if c.By.ID != c.User && tx.Format() >= domain.Format8 {
+			a.blockBio(u.Bio)
+			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
+			noteRemoval(tx, &u.Removals.Bio)
+		}
+		u.Bio, u.BioReview, a.BioApproval = c.Bio, domain.BioReview{}, bioApproval{}
 	}
-	if c.By.ID != c.User && tx.Format() >= domain.Format8 {
-		a.RemovedBios = append(a.RemovedBios[max(0, len(a.RemovedBios)+1-maxRemovedBios):], bioHash(c.User, a.User.Bio))
-		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
-		noteRemoval(tx, &a.User.Removals.Bio)
-	}
-	a.User.Bio = c.Bio
 	save(tx, &a)
-	return a.User, nil
+	return *u, nil
+}
+
+func (a *account) blockBio(bio string) {
+	a.RemovedBios = append(a.RemovedBios[max(0, len(a.RemovedBios)+1-maxRemovedBios):], bioHash(a.User.ID, bio))
+}
+
+// bioApproval is the decision that published the current bio. It can be undone even while a newer bio is held.
+type bioApproval struct {
+	Ticket   domain.ID `cbor:"1,keyasint"`
+	Moved    uint64    `cbor:"2,keyasint"`
+	Replaced string    `cbor:"3,keyasint,omitempty"`
+}
+
+type bioTicket struct {
+	domain.Meta `cbor:"1,keyasint"`
+	Ticket      domain.Ticket `cbor:"2,keyasint"`
+}
+
+func applyBioTicket(tx *shard.Tx, c *bioTicket) (done struct{}, err error) {
+	t := &c.Ticket
+	a, err := find(&tx.View, t.Author)
+	if err != nil {
+		return done, err
+	}
+	u, before := &a.User, a.User
+	if last := a.BioApproval; t.ID == last.Ticket && t.Moved > last.Moved && t.Outcome != domain.OutcomeApprove &&
+		u.Bio == t.Text {
+		u.Bio, a.BioApproval = last.Replaced, bioApproval{}
+	}
+	if review := &u.BioReview; t.ID == review.Ticket && t.Moved > review.Applied {
+		review.Applied, review.Pending = t.Moved, ""
+		hash := bioHash(u.ID, t.Text)
+		a.RemovedBios = slices.DeleteFunc(a.RemovedBios, func(h uint64) bool { return h == hash })
+		switch {
+		case t.State == domain.TicketOpen:
+			review.Pending = t.Text
+		case t.Outcome == domain.OutcomeReject:
+			a.blockBio(t.Text)
+		case t.Outcome == domain.OutcomeApprove && t.ID == a.BioApproval.Ticket:
+			a.BioApproval.Moved = t.Moved
+		case t.Outcome == domain.OutcomeApprove:
+			u.Bio, a.BioApproval = t.Text, bioApproval{t.ID, t.Moved, u.Bio}
+		}
+	}
+	if *u != before {
+		save(tx, &a)
+	}
+	return done, nil
 }
 
 // bioHash identifies a bio, ignoring case, spacing, punctuation and symbols. Symbols count if it has nothing else.
@@ -65,4 +122,10 @@ func bioHash(user domain.ID, bio string) uint64 {
 // SetBio implements domain.BioService.
 func (c Client) SetBio(ctx context.Context, cmd domain.SetBio) (domain.User, domain.Position, error) {
 	return system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opSetBio, &cmd)
+}
+
+// ApplyBioTicket makes an account reflect the ticket about its held bio. A repeated or outdated state has no effect.
+func (c Client) ApplyBioTicket(ctx context.Context, t domain.Ticket) error {
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, t.Author.Slot(), opApplyBioTicket, &bioTicket{Ticket: t})
+	return err
 }

@@ -86,6 +86,7 @@ func New() shard.Spec {
 			shard.Command(opSaveHandleSweep, s.saveHandleSweep),
 			shard.Command(opSetMute, s.setMute),
 			shard.Command(opSetBio, setBio),
+			shard.Command(opApplyBioTicket, applyBioTicket),
 			shard.Command(opChangePicture, changePicture),
 			shard.Command(opStartDeviceGrant, startDeviceGrant),
 			shard.Command(opDecideDeviceGrant, decideDeviceGrant),
@@ -168,7 +169,8 @@ type account struct {
 	// FormerHandles are oldest first.
 	FormerHandles []formerHandle `cbor:"5,keyasint,omitempty"`
 	// RemovedBios has the bioHash of each bio that a moderator has removed, oldest first, from Format8 on.
-	RemovedBios []uint64 `cbor:"230,keyasint,omitempty"`
+	RemovedBios []uint64    `cbor:"230,keyasint,omitempty"`
+	BioApproval bioApproval `cbor:"231,keyasint,omitzero"`
 }
 
 func accountKey(id domain.ID) shard.Key { return shard.KeyOf(tableAccount, id) }

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"net/http"
 	"strings"
 
@@ -11,15 +12,15 @@ import (
 )
 
 // WriteBio stores a bio on the caller's behalf, without running the rules.
-func (g *Handlers) WriteBio(c *edge.Call, meta domain.Meta, user domain.ID, bio string) (domain.User, error) {
+func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error) {
 	if g.Services.Bios == nil {
 		return domain.User{}, edge.NotFound()
 	}
 	if err := c.Needs(domain.Format7); err != nil {
 		return domain.User{}, err
 	}
-	u, pos, err := g.Services.Bios.SetBio(c.Context(),
-		domain.SetBio{Meta: meta, By: c.Who.Principal(), User: user, Bio: bio})
+	cmd.By = c.Who.Principal()
+	u, pos, err := g.Services.Bios.SetBio(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap("account.WriteBio", err)
 	}
@@ -28,32 +29,38 @@ func (g *Handlers) WriteBio(c *edge.Call, meta domain.Meta, user domain.ID, bio 
 	return u, nil
 }
 
-// checkBio runs the rules on a bio. A bio cannot wait for review, so one that a rule would hold is refused.
-func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) error {
-	if err := domain.CheckBio(bio); err != nil || bio == "" {
-		return err
+// checkBio runs the rules on a new bio. It returns why a moderator must review it, or Invalid if a rule rejects it.
+func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held string, err error) {
+	if err := domain.CheckBio(bio); err != nil || bio == "" || bio == u.Bio {
+		return "", err
 	}
-	if c.Restricted(domain.SanctionPremoderate) {
-		return domain.InvalidField("bio", "You cannot change your bio while your posts need approval.")
+	if held, err = g.judgeProfileField(c, u, "bio", bio); held == "" && c.Restricted(domain.SanctionPremoderate) {
+		held = "This account’s content needs approval."
 	}
-	held, err := g.judgeProfileField(c, u, "bio", bio)
-	if held != "" {
-		return domain.InvalidField("bio", "This bio cannot be used here. %s", held)
+	if err == nil && held != "" && !g.Knows(domain.Format8) {
+		err = domain.InvalidField("bio", "This bio cannot be used here. %s", held)
 	}
-	return err
+	return held, err
 }
 
-// setBio changes the caller's bio.
+// latestBio returns the bio that a user has saved last, which may be held.
+func latestBio(u *domain.User) string { return cmp.Or(u.BioReview.Pending, u.Bio) }
+
+// setBio changes the caller's bio, or submits it for review.
 func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.User, error) {
 	bio = strings.TrimSpace(strings.ReplaceAll(bio, "\r\n", "\n"))
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
-	if err != nil || u.Bio == bio {
+	if err != nil || latestBio(&u) == bio {
 		return u, domain.Wrap("account.setBio", err)
 	}
-	if err := g.checkBio(c, u, bio); err != nil {
+	cmd := domain.SetBio{Meta: meta, User: u.ID, Bio: bio}
+	if cmd.Reason, err = g.checkBio(c, u, bio); err != nil {
 		return u, err
 	}
-	return g.WriteBio(c, meta, u.ID, bio)
+	if cmd.Reason != "" {
+		cmd.Ticket = c.NewID(u.ID.Slot(), meta)
+	}
+	return g.WriteBio(c, cmd)
 }
 
 // SetBio changes the caller's bio.
@@ -76,7 +83,7 @@ func (g *Handlers) SetBio(c *edge.Call) error {
 // profileForm is the data of the Edit profile page.
 type profileForm struct {
 	Name, Handle, Bio string
-	HasBio            bool
+	HasBio, BioHeld   bool
 
 	Picture, PendingPicture domain.ID
 	CanUpload               bool
@@ -94,9 +101,9 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) erro
 	if err != nil && !sent { // what was typed must not be lost
 		return domain.Wrap("account.ShowEditProfile", err)
 	}
-	form := profileForm{Name: u.Name, Handle: c.Who.Handle, Bio: u.Bio, Picture: u.Picture,
+	form := profileForm{Name: u.Name, Handle: c.Who.Handle, Bio: latestBio(&u), Picture: u.Picture,
 		PendingPicture: u.PendingPicture.Upload, CanUpload: c.OffersImageUploads(nil),
-		HasBio: g.Services.Bios != nil && g.Knows(domain.Format7)}
+		HasBio: g.Services.Bios != nil && g.Knows(domain.Format7), BioHeld: u.BioReview.Pending != ""}
 	if sent {
 		form.Name, form.Bio = c.Sent.Get("name"), c.Sent.Get("bio")
 	}
@@ -124,6 +131,8 @@ func (g *Handlers) EditProfileForm(c *edge.Call) error {
 		})
 	case renames && u.Wish.Name != "":
 		return web.SeeNotice(c, "/account", "name-waits")
+	case u.BioReview.Pending != "":
+		return web.SeeNotice(c, "/account/profile", "profile-saved")
 	case u.Handle == "":
 		return web.SeeNotice(c, "/account", "profile-saved")
 	}

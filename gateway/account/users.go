@@ -18,7 +18,7 @@ import (
 func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
 		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio,
-		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload}
+		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, PendingBio: u.BioReview.Pending}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.

@@ -66,8 +66,9 @@ paths:
       tags: [Account]
       summary: Change your bio
       description: |
-        Sets the plain text on your profile. An empty bio removes it. The server's rules evaluate the text first, and a
-        bio that they would hold or reject is refused. Requires cluster format 7.
+        Sets the plain text on your profile. An empty bio removes it. The server's rules evaluate the text first. A bio
+        that they reject is refused. A bio that they hold becomes `pendingBio` and gets a ticket, and your profile keeps
+        the previous one until a moderator approves it. Requires cluster format 7. Before format 8, a held bio is refused.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true

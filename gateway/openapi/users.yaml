@@ -398,6 +398,7 @@ components:
         suspension: {$ref: '#/components/schemas/Suspension'}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
         picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
+        pendingBio: {type: string, description: A bio that is waiting for moderator review.}
         pendingPicture: {$ref: '#/components/schemas/Id', description: 'A profile picture that is waiting for moderator review.'}
     Handle:
       type: string

@@ -17,7 +17,7 @@ func (g *Handlers) removeBio(c *edge.Call) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, err
 	}
-	return g.account.WriteBio(c, meta, id, "")
+	return g.account.WriteBio(c, domain.SetBio{Meta: meta, User: id})
 }
 
 // RemoveBio deletes the bio of the user in the path.

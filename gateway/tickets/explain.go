@@ -19,7 +19,7 @@ func (v *reviewView) sayOnce() {
 		said[*reason] = true
 	}
 	for i := range v.Timeline {
-		if e := &v.Timeline[i]; e.Kind == domain.EntryOpened && v.Kind == domain.TicketHeld {
+		if e := &v.Timeline[i]; e.Kind == domain.EntryOpened && v.Kind == domain.TicketHeld && e.By.ID.IsZero() {
 			said[e.Text], e.Text = true, "" // Reasons shows it above the item
 		}
 	}

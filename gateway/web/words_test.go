@@ -78,6 +78,9 @@ func wordsOfTickets() (all []string) {
 	}
 	for _, outcome := range []string{domain.OutcomeApprove, domain.OutcomeReject} {
 		all = append(all, decidedNotice(outcome, 1), strings.Replace(decidedNotice(outcome, 2), "2", "{1}", 1))
+		bio := domain.Ticket{Kind: domain.TicketHeld, Item: domain.KindBio}
+		v := verdictOf(bio.Kind, bio.Item, outcome)
+		all = append(all, TicketTitle(&bio), v.button, v.notice, "{1} "+v.done)
 	}
 	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketHeld, Raid: &domain.Raid{}}))
 	return append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport}))

@@ -87,13 +87,14 @@ func (r *Runner) startOnLeader(ctx context.Context, j Job) {
 	})
 }
 
-// StartCleanup starts the jobs that complete sanctions and deletions.
+// StartCleanup starts the jobs that complete sanctions, deletions and reviews of bios.
 func (r *Runner) StartCleanup(ctx context.Context) {
 	r.erasureBegun, r.imagesErased = make(chan struct{}, 1), make(chan struct{}, 1)
 	r.startImageJobs(ctx)
 	r.startOnLeader(ctx, r.suspensionSync())
 	r.startOnLeader(ctx, r.sampleErasure())
-	// The next two run on every node, because erasing twice has no effect.
+	// The next three run on every node, because they are idempotent.
+	r.start(ctx, Job{Name: "bio reviews", Wake: r.Query.BioChanged(), Retry: eraseRetry, Step: r.syncBios})
 	r.start(ctx, Job{Name: "like erasure", Wake: r.Query.LikesOrphaned(), Retry: eraseRetry, Step: r.eraseLikes})
 	r.start(ctx, Job{Name: "ticket erasure", Wake: r.Query.AccountDeleted(), Retry: eraseRetry, Step: r.eraseTickets})
 	r.start(ctx, r.commentWithdrawal())

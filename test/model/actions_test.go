@@ -37,6 +37,8 @@ var actions = []*action{
 	{"ignore", 1, (*step).ignore, []string{"PUT /api/users/me/mutes/{id}", "DELETE /api/users/me/mutes/{id}"}},
 	{"rename", 1, (*step).rename, []string{"PATCH /api/users/me", "POST /account/name"}},
 	{"write a bio", 2, (*step).writeBio, []string{"PUT /api/users/me/bio", "POST /account/profile"}},
+	{"review a held bio", 1, (*step).reviewBio, []string{"PUT /api/users/me/bio", "POST /api/tickets/{id}/decide",
+		"POST /api/tickets/{id}/undo"}},
 	{"remove a bio", 1, (*step).removeBio, []string{"DELETE /api/users/{id}/bio", "POST /people/{id}/bio"}},
 	{"set a picture", 2, (*step).setPicture, []string{"PUT /api/users/me/picture"}},
 	{"remove a picture", 1, (*step).removePicture, []string{"DELETE /api/users/me/picture",

@@ -78,7 +78,8 @@ func (s *step) retag() {
 func TestReviewSequence(t *testing.T) {
 	script := slices.Concat(slices.Repeat([]string{"post an image", "post", "edit"}, 6),
 		slices.Repeat([]string{"change tags", "review held content"}, 4),
-		[]string{"write a bio", "review a profile", "report", "decide a ticket"})
+		[]string{"write a bio", "review a profile", "report", "decide a ticket"},
+		slices.Repeat([]string{"review a held bio"}, 3))
 	playScript(t, script, nil, func(w *world) bool {
 		var tags, images bool
 		for _, u := range w.decisions {
@@ -101,6 +102,8 @@ var notPublicFields = []string{
 	"Email", "Emails",
 	// Names have their own checks and their own review.
 	"Author", "Name", "Handle", "Wish",
+	// A held bio becomes Bio when it is approved.
+	"BioReview",
 }
 
 // fillStrings sets each string in a value to its path, and returns the paths.

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/client"
 	"ticketing/domain"
 )
 
@@ -15,7 +16,7 @@ func TestBio(t *testing.T) {
 	ann, bob := s.person("Ann", "member", "chess"), s.person("Bob", "moderator", "chess")
 	s.post(ann, domain.FirstSpace, "Hello")
 	s.equal("the rule", s.Do(t, s.Operator.Token(), "PUT", "/api/conditions", `{"config": {"rules": [
-		{"name": "Casinos", "action": "hold", "when": {"field": "text", "op": "containsWord", "value": ["casino"]}}]}}`).Status, 200)
+		{"name": "Casinos", "action": "reject", "when": {"field": "text", "op": "containsWord", "value": ["casino"]}}]}}`).Status, 200)
 
 	s.pageShows(ann.Token(), "en", "/account/profile", `name="bio"`)
 	s.equal("after saving", s.redirect(ann.Token(), "/account/profile",
@@ -48,4 +49,63 @@ func TestBio(t *testing.T) {
 	ban := `{"until":"` + time.Now().Add(time.Hour).Format(time.RFC3339) + `","reason":"Spam."}`
 	s.expect(s.Operator.Token(), "POST", "/api/users/"+ann.id.String()+"/suspend", ban, 200)
 	s.expect(ann.Token(), "GET", "/api/users/me", "", 200, `"suspension"`)
+}
+
+func TestHeldBio(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	ann, bob := s.person("Ann", "member", "chess"), s.person("Bob", "moderator", "chess")
+	s.post(ann, domain.FirstSpace, "Hello")
+	s.expect(s.Operator.Token(), "PUT", "/api/conditions", `{"config": {"rules": [
+		{"name": "Shops", "action": "hold", "when": {"field": "text", "op": "containsWord", "value": ["shop"]}}]}}`, 200)
+	const old, first, second = "I play chess.", "I run a <b>shop</b>.", "My shop is closed."
+	want := func(published, pending string) (ticket domain.ID) {
+		t.Helper()
+		s.until("the bio is "+published+" and the held one "+pending, func() bool {
+			me, open := must(ann.Me(s.ctx)), ""
+			for _, one := range s.openTickets() {
+				ticket, open = one.ID, open+one.Text
+			}
+			return me.Bio == published && me.PendingBio == pending && open == pending
+		})
+		s.equal("the public bio", must(bob.Profile(s.ctx, "ann")).Bio, published)
+		return ticket
+	}
+	must(ann.SetBio(s.ctx, old))
+	s.pageShows(ann.Token(), "en", s.redirect(ann.Token(), "/account/profile", url.Values{"name": {"Ann"}, "bio": {first}}),
+		"held for review", "&lt;b&gt;shop")
+	ticket := want(old, first)
+	s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.String(), "&lt;b&gt;shop", `value="approve"`)
+	s.equal("a space's moderator", statusOf(bob.Ticket(s.ctx, ticket)), 404)
+	s.equal("the author decides", statusOf(ann.Decide(s.ctx, ticket, "*", "approve", "")), 403)
+	s.expect(ann.Token(), "GET", "/api/users/me/export", "", 200, `"pendingBio"`)
+
+	must(s.Operator.Decide(s.ctx, ticket, "*", "reject", "No advertising."))
+	want(old, "")
+	s.pageShows(ann.Token(), "en", "/dashboard", "The bio was rejected.", "No advertising.")
+	s.equal("the rejected bio again", statusOf(ann.SetBio(s.ctx, first)), 400)
+	must(s.Operator.Undo(s.ctx, ticket))
+	want(old, first)
+	must(s.Operator.Decide(s.ctx, ticket, "*", "approve", ""))
+	want(first, "")
+	s.pageShows(ann.Token(), "en", "/dashboard", "The bio was approved.")
+
+	must(ann.SetBio(s.ctx, second))
+	want(first, second)
+	must(s.Operator.Undo(s.ctx, ticket))
+	replaced := want(old, second)
+	must(ann.SetBio(s.ctx, first))
+	want(old, first)
+	s.equal("approving a replaced bio", statusOf(s.Operator.Decide(s.ctx, replaced, "*", "approve", "")), 409)
+	must(ann.SetBio(s.ctx, old))
+	want(old, "")
+	s.equal("notifications without a decision", must(ann.Notices(s.ctx, client.Page{})).Unread, 0)
+
+	must(ann.SetBio(s.ctx, second))
+	want(old, second)
+	must(0, ann.RemoveMe(s.ctx, password))
+	s.until("the tickets are closed and erased", func() bool {
+		_, all := s.request(s.Operator.Token(), "GET", "/api/tickets?state=closed", "")
+		return strings.Count(all, `"bio"`) == 4 && !strings.Contains(all, "shop")
+	})
 }

@@ -1,0 +1,29 @@
+package jobs
+
+import (
+	"context"
+	"time"
+
+	"ticketing/actors/tickets"
+	"ticketing/domain"
+)
+
+// syncBios opens and closes the tickets of held bios, and applies their outcomes to the accounts.
+func (r *Runner) syncBios(ctx context.Context) (more bool, err error) {
+	queue := tickets.NewClient(r.System)
+	return false, r.Query.DrainBioChanges(func(user, ticket domain.ID) error {
+		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
+		defer cancel()
+		u, err := r.Users.User(ctx, user)
+		if u.Removed || domain.KindOf(err) == domain.NotFound { // the ticket may have opened after the erasure
+			return queue.EraseAccount(ctx, ticket, user)
+		} else if err != nil {
+			return err
+		}
+		t, err := queue.SyncBio(ctx, ticket, &u)
+		if err != nil || t.Item != domain.KindBio {
+			return err
+		}
+		return r.Users.ApplyBioTicket(ctx, t)
+	})
+}
