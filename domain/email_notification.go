@@ -33,6 +33,8 @@ type AddressedNotification struct {
 	EmailNotification `cbor:"1,keyasint"`
 	User              ID   `cbor:"2,keyasint"`
 	Daily             bool `cbor:"3,keyasint,omitempty"` // the user wants it in the digest
+	// Delay postpones an immediate email. Releases before [Format8] ignore it.
+	Delay time.Duration `cbor:"4,keyasint,omitempty"`
 }
 
 // QueueNotifications adds notifications to the email queue, or to their recipients' digests. Repeating a notification

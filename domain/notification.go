@@ -30,10 +30,11 @@ const (
 	NoticeReview                         // content is held for review in a space that they follow and moderate
 	NoticeMoved                          // a moderator has moved a topic of theirs to another space
 	NoticeProfile                        // a moderator has removed a part of their profile
+	NoticePromoted                       // they have become a moderator
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile"}
+	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile", "promoted"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -63,9 +64,10 @@ type Notice struct {
 
 	Sanction *Sanction
 
-	// SpaceName is the name of a moved topic's space, if the user can read it. The gateway fills it in.
-	SpaceName string
-	// User and Part are set for NoticeProfile. Part is "name", "bio" or "picture".
+	// Space is the slug for NoticePromoted. SpaceName names it, or a moved topic's space if the user can read that. The
+	// gateway fills it in.
+	Space, SpaceName string
+	// User is set for NoticePromoted and NoticeProfile, and Part for the latter: "name", "bio" or "picture".
 	User ID
 	Part string
 }

@@ -95,6 +95,7 @@ type User struct {
 	Removals ProfileRemovals `cbor:"230,keyasint,omitzero"`
 	// BioReview is zero unless the latest bio was held.
 	BioReview BioReview `cbor:"231,keyasint,omitzero"`
+	Promotion Promotion `cbor:"232,keyasint,omitzero"`
 }
 
 // ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.

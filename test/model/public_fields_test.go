@@ -95,7 +95,7 @@ func TestReviewSequence(t *testing.T) {
 // notPublicFields are the strings in posts, comments and accounts that are not [domain.PublicFields].
 var notPublicFields = []string{
 	// The server or a moderator writes these.
-	"Reason", "Space", "Relocation", "Locale", "Suspension", "Mentions", "Amendment.By", "Amendment.Reason",
+	"Reason", "Space", "Promotion", "Relocation", "Locale", "Suspension", "Mentions", "Amendment.By", "Amendment.Reason",
 	"Images.List.Format", "Images.List.Matches", "ShownImages.List.Format", "ShownImages.List.Matches",
 	"Amendment.Images.List.Format", "Amendment.Images.List.Matches",
 	// Only the owner and operators read these.
