@@ -117,7 +117,7 @@ var arrows = map[string][]string{
 	"gateway/people":    handlers("gateway/account"),
 	"gateway/policies":  handlers(),
 	"gateway/sanctions": handlers(),
-	"gateway/quality":   handlers("internal/text/markdown"),
+	"gateway/quality":   handlers("gateway/explanations", "gateway/statistics", "internal/text/markdown"),
 	"gateway/recall":    handlers(),
 	"gateway/rules": handlers("gateway/builder", "gateway/cluster", "internal/importer/labels", "internal/text/lists",
 		"internal/text/locale", "internal/ruleconfig", "internal/schemaform", "internal/textfile",
