@@ -46,8 +46,9 @@ func TestBacktestPages(t *testing.T) {
 	if strings.Contains(page, "data-backtest") || strings.Contains(page, "Cancel") {
 		t.Error("it has ended, and goes on")
 	}
-	if list := string(w.op.do("GET", "/plugins", "").want(200).Body); !strings.Contains(list, path) || !strings.Contains(list, "/replay") {
-		t.Error("the plugins' page does not lead to backtests and replays")
+	if list := string(w.op.do("GET", "/plugins", "").want(200).Body); !strings.Contains(list, path) ||
+		!strings.Contains(string(w.op.do("GET", "/decisions", "").Body), "/replay") {
+		t.Error("Rules and Decisions do not lead to backtests and replays")
 	}
 	w.m.backtests.goOn(b.id("id"), func(t *domain.Backtest) { t.Labels, t.Report.Labels = 5, domain.Confusion{TruePositive: 1} })
 	page = string(w.op.do("GET", path, "").want(200).Body)

@@ -56,7 +56,8 @@ func (c *console) change(name string, pairs ...string) answer {
 func TestPluginsWithoutDecisions(t *testing.T) {
 	c := newConsole(t)
 	c.m.old = true
-	c.page("/plugins", "/plugins/links", "Recent decisions are temporarily unavailable.")
+	c.page("/plugins", "/plugins/links")
+	c.page("/admin", "This list is temporarily unavailable.")
 }
 
 // A version's whole way by forms: shadow, canary, promotion, roll-back, retirement; each page says what will happen, and the plugin's page

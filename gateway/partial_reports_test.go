@@ -36,7 +36,7 @@ func TestPartialReportsRuleNothingOut(t *testing.T) {
 	})
 	for _, tc := range []struct{ path, want, wrong string }{
 		{"/admin/tuning?budget=20", "before it had read a whole day", "per day, now"},
-		{"/moderation/overturned", "The report is incomplete", "No overturned decisions"},
+		{"/moderation/quality", "The report is incomplete", "No overturned decisions"},
 		{"/plugins/backtests/" + b.str("id"), "cover only part of the decisions", "This version would not"},
 	} {
 		page := string(w.op.do("GET", tc.path, "").want(200).Body)

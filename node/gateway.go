@@ -25,7 +25,7 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 		PasswordMemory: n.opts.PasswordMemory, MemoryLimit: n.opts.Memory.Limit,
 		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
 		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
-		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA}
+		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA, Clustered: n.cfg.Clustered()}
 	if c.IdleTimeout, c.HSTSAge = n.cfg.Idle, n.cfg.HSTS; c.HSTSAge == 0 {
 		c.HSTSAge = -1
 	}

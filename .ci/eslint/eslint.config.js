@@ -6,8 +6,7 @@ export default [
 	{ ignores: ["**/vendor/", "**/testdata/", "**/.venv/", "**/*.min.js", ".ci/"] },
 	js.configs.recommended,
 	{ linterOptions: { reportUnusedDisableDirectives: "error" } },
-	// uPlot is vendor/uplot.min.js, which the pages with charts load before.
-	{ files: ["**/*.js"], languageOptions: { sourceType: "script", globals: { ...globals.browser, uPlot: "readonly" } } },
+	{ files: ["**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
 	// Plugin scripts and their runtime are modules. tsc checks their globals.
 	{ files: ["**/rule.js", "plugins/javascript/*.js"], languageOptions: { sourceType: "module" } },
 	// The comment widget is bundled from modules. gateway/widget/src/types.d.ts describes its two globals.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 
 	"ticketing/api"
@@ -28,6 +29,10 @@ type entryView struct {
 	Link string // to the target's page, if it has one
 	// Name is the current name of the account or API key that the action affected, if there is one.
 	Name string
+	// Ticket is the target, if it is a ticket that the viewer may read, and Excerpt is the start of its content.
+	Ticket  *domain.Ticket
+	Excerpt string
+	Repeats int // earlier second reviews by the same person that this row also stands for
 }
 
 // Shorten abbreviates a detail that is a digest.
@@ -94,12 +99,37 @@ func (g *Handlers) Page(c *edge.Call) error {
 	}
 	nameOf := g.Called(c)
 	for _, e := range r.entries {
+		if n := len(out.Entries) - 1; n >= 0 && !out.Filtered() && out.Entries[n].repeatedBy(&e) {
+			out.Entries[n].Repeats++
+			continue
+		}
 		target, _ := domain.ParseID(e.Target.ID) // zero for a name
-		out.Entries = append(out.Entries, entryView{e, out.link(e.Target), nameOf(cmp.Or(e.Person, target))})
+		row := entryView{AuditEntry: e, Link: out.link(e.Target), Name: nameOf(cmp.Or(e.Person, target))}
+		if e.Target.Type == "ticket" && !target.IsZero() {
+			row.Ticket, row.Excerpt = g.ticketOf(c, target)
+		}
+		out.Entries = append(out.Entries, row)
 	}
 	if out.Server && !values.Has("space") {
 		out.Signed, _ = g.checkpoint(c) // without a leader, the page shows the entries but no checkpoint
 	}
 	web.Links(c, &view, out.With("cursor", ""), r.page, r.next)
 	return g.Render(c, http.StatusOK, "audit.html", view)
+}
+
+func (e *entryView) repeatedBy(next *api.AuditEntry) bool {
+	return e.Action == "quality.review" && next.Action == e.Action && next.Actor.ID == e.Actor.ID && next.Space == e.Space
+}
+
+// ticketOf looks up a ticket and its content. The log stores neither, so deleted content also disappears from this page.
+func (g *Handlers) ticketOf(c *edge.Call, id domain.ID) (_ *domain.Ticket, excerpt string) {
+	t, err := g.Services.Tickets.Ticket(c.Context(), id)
+	if operated, _ := c.Reach(edge.Operator); err != nil || t.Erased || !operated.Has(t.Space) || t.Author == c.Who.User {
+		return nil, "" // staff do not learn about reports against themselves
+	}
+	all, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the row can do without the text
+	if i := slices.IndexFunc(all, func(d domain.Decision) bool { return d.Rev == t.Rev }); i >= 0 {
+		excerpt = g.DecisionRows(c, all[i])[0].Excerpt
+	}
+	return &t, excerpt
 }

@@ -2,8 +2,10 @@ package audit
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
 
+	"ticketing/domain"
 	"ticketing/gateway/web"
 )
 
@@ -69,7 +71,7 @@ var sentences = map[string]string{
 	"quality.configure":     "changed the quality sampling rates",
 	"quality.correct":       "corrected the decision on the sample %s",
 	"quality.inherit":       "switched to the server’s quality sampling rates",
-	"quality.review":        "reviewed the sample %s",
+	"quality.review":        "reviewed a sample",
 	"recall.start":          "started the recall %s",
 	"recall.undo":           "undid the recall %s",
 	"rule.change":           "changed the rule %s",
@@ -151,6 +153,9 @@ func (e entryView) Sentence() sentence {
 	if text := builderSentences[e.Details["change"]]; text != "" && e.Action == "rule.change" {
 		return sentence{Before: text, Target: e.Details["name"]}
 	}
+	if e.Repeats > 0 {
+		return sentence{Before: fmt.Sprintf("reviewed %d samples", e.Repeats+1)}
+	}
 	// A newer node can record an action that this one does not know.
 	text := cmp.Or(sentences[e.Action], "performed the action "+e.Action)
 	before, after, named := strings.Cut(text, " %s")
@@ -158,7 +163,12 @@ func (e entryView) Sentence() sentence {
 		return sentence{Before: text}
 	}
 	target := e.Target.ID
-	if e.Name != "" && (e.Person.IsZero() || namesPerson(e.Action)) {
+	if t := e.Ticket; t != nil {
+		target, before = ticketSubject(t), before+" about the"
+		if e.Action == "ticket.decide" {
+			before = outcomeVerb(t, e.Details["outcome"]) + " the"
+		}
+	} else if e.Name != "" && (e.Person.IsZero() || namesPerson(e.Action)) {
 		target = e.Name
 	} else if e.Target.Type == "rule" || e.Target.Type == "plugin" {
 		target = web.RuleTitle(target)
@@ -166,6 +176,32 @@ func (e entryView) Sentence() sentence {
 		target = "" // the ID is the sanction's, not the user's
 	}
 	return sentence{before, target, after}
+}
+
+// ticketSubject names what a ticket is about.
+func ticketSubject(t *domain.Ticket) string {
+	switch {
+	case t.Kind == domain.TicketAppeal:
+		return "appeal"
+	case t.Kind == domain.TicketRule:
+		return "alert about a rule"
+	case t.Item == domain.KindText:
+		return "external content"
+	case t.Item != 0:
+		return t.Item.String()
+	}
+	return strings.ToLower(web.TicketTitle(t))
+}
+
+// outcomeVerb says what a decision did. The outcome is the entry's, because the ticket may have been decided again.
+func outcomeVerb(t *domain.Ticket, outcome string) string {
+	verbs := map[string]string{"approve": "approved", "reject": "rejected", "answered": "answered"}
+	if t.Kind == domain.TicketReport && t.Item == 0 {
+		verbs["approve"], verbs["reject"] = "cleared", "upheld the report against"
+	} else if t.Kind == domain.TicketReport {
+		verbs["approve"], verbs["reject"] = "kept", "removed"
+	}
+	return cmp.Or(verbs[outcome], "decided")
 }
 
 // namesPerson reports whether an action's sentence names the affected person, as opposed to a thing of theirs.

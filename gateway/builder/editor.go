@@ -111,7 +111,11 @@ func (g *Handlers) openDraft(c *edge.Call, set *ruleSet) (*draft, error) {
 	case ticket != "":
 		return g.draftFromTicket(c, ticket)
 	case name == "":
-		return g.draftFromTemplate(c, template)
+		d, err := g.draftFromTemplate(c, template)
+		if err != nil || set.find(d.Name) == nil {
+			return d, err
+		}
+		name = d.Name // the template is in use, and a second rule could not have the same name
 	}
 	r := set.find(name)
 	if r == nil {

@@ -246,6 +246,8 @@ type Config struct {
 
 	// StaffSecondFactor requires a second factor for staff, whatever the site's settings say.
 	StaffSecondFactor bool
+	// Clustered reports that the node can have peers. The admin navigation lists the Cluster page only then.
+	Clustered bool
 }
 
 // AnalyzeKey is a key for the Perspective API.

@@ -19,8 +19,8 @@ type Handlers struct{ *web.Web }
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{w} }
 
-// reportTimeout leaves room for a report's own time limit, and for waiting behind a preview.
-const reportTimeout = 20 * time.Second
+// ReportTimeout leaves room for a report's own time limit, and for waiting behind a preview.
+const ReportTimeout = 20 * time.Second
 
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
@@ -30,12 +30,10 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "DELETE", Pattern: "/api/decisions/{id}/explanation", Handler: g.Cancel, Access: edge.Moderator,
 			Where: edge.Anywhere, Scope: domain.ScopeModerate, Audit: edge.NotAudited, Class: edge.Reads},
 		{Method: "GET", Pattern: "/api/overturned-decisions", Handler: g.Overturned, Access: edge.Moderator,
-			Where: edge.InQuery, Scope: domain.ScopeModerate, Timeout: reportTimeout},
+			Where: edge.InQuery, Scope: domain.ScopeModerate, Timeout: ReportTimeout},
 
 		{Method: "GET", Pattern: "/decisions/{id}/explanation", Handler: g.ExplanationPage, Page: true,
 			Access: edge.Moderator, Where: edge.Anywhere},
-		{Method: "GET", Pattern: "/moderation/overturned", Handler: g.OverturnedPage, Page: true,
-			Access: edge.Moderator, Where: edge.InQuery, Timeout: reportTimeout},
 	}
 }
 

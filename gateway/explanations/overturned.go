@@ -21,7 +21,8 @@ func (g *Handlers) Overturned(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &report)
 }
 
-type overturnedView struct {
+// OverturnedView is the section of the Quality page about overturned decisions.
+type OverturnedView struct {
 	domain.OverturnedReport
 	Groups [2][]causeView // words and links, and all other causes
 }
@@ -38,17 +39,17 @@ type causeView struct {
 // Phrases splits the condition into the phrases that the template translates.
 func (v causeView) Phrases() []string { return conditions.Phrases(v.Condition) }
 
-// OverturnedPage ranks the causes of overturned decisions, and offers an exception for each.
-func (g *Handlers) OverturnedPage(c *edge.Call) error {
+// OverturnedSection ranks the causes of overturned decisions, and offers an exception for each.
+func (g *Handlers) OverturnedSection(c *edge.Call) (*OverturnedView, error) {
 	report, err := g.Services.Explanations.Overturned(c.Context(), c.Slug())
 	if err != nil {
-		return domain.Wrap("explanations.OverturnedPage", err)
+		return nil, domain.Wrap("explanations.OverturnedSection", err)
 	}
 	moderated, err := c.Reach(edge.Moderator)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	v, w := &overturnedView{OverturnedReport: report}, pageWriter(g.Web, c)
+	v, w := &OverturnedView{OverturnedReport: report}, pageWriter(g.Web, c)
 	for _, cause := range report.Causes {
 		row, group := newCauseView(c, &cause, moderated), 1
 		if cause.Kind == domain.ChangeWords || cause.Kind == domain.ChangeLink {
@@ -58,8 +59,7 @@ func (g *Handlers) OverturnedPage(c *edge.Call) error {
 		}
 		v.Groups[group] = append(v.Groups[group], row)
 	}
-	return g.Render(c, http.StatusOK, "overturned.html",
-		web.View{Title: "Overturned decisions", Tab: "plugins", Data: v})
+	return v, nil
 }
 
 func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.Reach) causeView {

@@ -47,7 +47,7 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	for i := range found.People {
 		out.People = append(out.People, personOf(c, &found.People[i]))
 	}
-	v := web.View{Title: "People", Tab: "people", Data: &out}
+	v := web.View{Title: "People", Tab: who, Data: &out}
 	web.Links(c, &v, "/people"+out.Query(who), page, found.Next)
 	return g.Render(c, http.StatusOK, "people.html", v)
 }

@@ -3,6 +3,8 @@ package quality
 import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/explanations"
+	"ticketing/gateway/web"
 )
 
 // Routes returns the routes that this package serves.
@@ -22,6 +24,10 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: "/api/quality/samples/{id}/ticket", Handler: g.Correct, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "quality.correct"},
 
+		{Method: "GET", Pattern: web.QualityPage, Handler: g.SummaryPage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Timeout: explanations.ReportTimeout},
+		{Method: "GET", Pattern: "/moderation/overturned", Handler: g.RedirectToSummary, Page: true,
+			Access: edge.Moderator, Where: edge.InQuery},
 		{Method: "GET", Pattern: "/quality", Handler: g.Page, Page: true, Access: edge.Moderator, Where: edge.InQuery},
 		{Method: "GET", Pattern: "/quality/{id}", Handler: g.SamplePage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
@@ -29,9 +35,9 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Audit: "quality.review"},
 		{Method: "POST", Pattern: "/quality/{id}/ticket", Handler: g.CorrectForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "quality.correct"},
-		{Method: "GET", Pattern: "/admin/quality", Handler: g.SettingsPage, Page: true, Access: edge.Operator,
+		{Method: "GET", Pattern: "/admin/quality", Handler: g.RedirectToSummary, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/admin/quality", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
-			Where: edge.InQuery, Audit: "quality.configure"},
+			Where: edge.InQuery, Audit: "quality.configure", Timeout: explanations.ReportTimeout},
 	}
 }

@@ -95,12 +95,6 @@ func (g *Handlers) DeleteSettings(c *edge.Call) error {
 	return err
 }
 
-// settingsPage has the rates as they were typed.
-type settingsPage struct {
-	Allowed, Stopped, Moderator string
-	Inherited, Available        bool
-}
-
 func percentText(percent float64) string { return strconv.FormatFloat(percent, 'f', -1, 64) }
 
 // parsePercent accepts a decimal comma and a percent sign. Anything else becomes -1, which ratesOf refuses.
@@ -112,25 +106,13 @@ func parsePercent(text string) float64 {
 	return percent
 }
 
-// SettingsPage shows the form of the rates.
-func (g *Handlers) SettingsPage(c *edge.Call) error {
-	s := settingsOf(g.Site(), c.Slug())
-	return g.showSettings(c, http.StatusOK, settingsPage{Allowed: percentText(s.AllowedPercent),
-		Stopped: percentText(s.StoppedPercent), Moderator: percentText(s.ModeratorPercent)}, nil)
-}
-
-func (g *Handlers) showSettings(c *edge.Call, status int, page settingsPage, f *web.Faults) error {
-	page.Inherited, page.Available = settingsOf(g.Site(), c.Slug()).Inherited, g.available(c) == nil
-	return g.Render(c, status, "quality_settings.html", web.View{Title: "Quality sampling", Faults: f, Data: &page})
-}
-
 // SettingsForm saves the rates, or returns a space to the server's.
 func (g *Handlers) SettingsForm(c *edge.Call) error {
 	f, err := c.Form()
 	if err != nil {
 		return err
 	}
-	page := settingsPage{Allowed: f.Get("allowedPercent"), Stopped: f.Get("stoppedPercent"),
+	page := ratesForm{Allowed: f.Get("allowedPercent"), Stopped: f.Get("stoppedPercent"),
 		Moderator: f.Get("moderatorPercent")}
 	in := &api.QualityRates{AllowedPercent: parsePercent(page.Allowed), StoppedPercent: parsePercent(page.Stopped),
 		ModeratorPercent: parsePercent(page.Moderator)}
@@ -139,7 +121,7 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 		in = nil
 	}
 	if _, err := g.change(c, in); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSettings(c, status, page, f) })
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSummary(c, status, page, f) })
 	}
-	return web.SeeNotice(c, "/admin/quality"+web.InSpace(c.Slug()), "noted")
+	return web.SeeNotice(c, web.QualityPage+web.InSpace(c.Slug()), "noted")
 }

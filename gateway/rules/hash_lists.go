@@ -31,7 +31,7 @@ func (g *Handlers) hashListRoutes() []edge.Route {
 		{Method: "POST", Pattern: list + "/restore", Handler: g.RestoreHashList, Audit: "hash_list.restore",
 			Timeout: slow},
 
-		{Method: "GET", Pattern: hashListsPath, Handler: g.HashListsPage, Page: true},
+		{Method: "GET", Pattern: hashListsPath, Handler: g.AllListsPage, Page: true},
 		{Method: "POST", Pattern: hashListsPath, Handler: g.CreateHashListForm, Page: true, Audit: "hash_list.save"},
 		{Method: "GET", Pattern: page, Handler: g.HashListPage, Page: true},
 		{Method: "POST", Pattern: page, Handler: g.HashListForm, Page: true, Audit: "hash_list.change",

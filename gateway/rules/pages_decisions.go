@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"net/http"
 	"net/url"
 
@@ -17,31 +16,10 @@ const decisionsLength = 50
 type decisionsView struct {
 	Filter    domain.DecisionFilter
 	Statuses  []domain.Status
-	Decisions []decisionRow
+	Decisions []web.DecisionRow
 }
 
-// decisionRow is a decision with the content that it is about.
-type decisionRow struct {
-	domain.Decision
-	Excerpt string // empty if the content was deleted, or a moderator decided
-	Link    string // empty for external content
-
-	ImageCount int
-}
-
-func (g *Handlers) decisionRows(c *edge.Call, all []domain.Decision) []decisionRow {
-	g.nameDecisions(c, all)
-	rows := make([]decisionRow, len(all))
-	for i, d := range all {
-		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID) // the row can do without the text
-		rows[i] = decisionRow{Decision: d, Excerpt: cmp.Or(item.Title, item.Text), ImageCount: len(item.Images())}
-		if post := cmp.Or(d.Post, item.Post); d.Kind == domain.KindPost || d.Kind == domain.KindComment && !post.IsZero() {
-			rows[i].Link = domain.ItemPath(d.Kind, d.Subject, post)
-		}
-	}
-	return rows
-}
-
+// DecisionsPage lists decisions, newest first.
 func (g *Handlers) DecisionsPage(c *edge.Call) error {
 	c.Many = decisionsLength
 	log, err := decisionLogOf(c)
@@ -53,7 +31,7 @@ func (g *Handlers) DecisionsPage(c *edge.Call) error {
 		return domain.Wrap("gateway.decisionsPage", err)
 	}
 	v := web.View{Title: "Decisions", Tab: "plugins", Wide: true, Data: &decisionsView{log.Filter,
-		[]domain.Status{domain.Approved, domain.Held, domain.Rejected}, g.decisionRows(c, found.Decisions)}}
+		[]domain.Status{domain.Approved, domain.Held, domain.Rejected}, g.DecisionRows(c, found.Decisions...)}}
 	web.Links(c, &v, "/decisions"+log.query(), log.page, c.Next(log.scope, found.Next))
 	return g.Render(c, http.StatusOK, "decisions.html", v)
 }

@@ -13,13 +13,11 @@ import (
 
 const hashListsPath = "/moderation/hash-lists"
 
-// hashListsPage is the index of hash lists, or one list.
+// hashListsPage shows one list.
 type hashListsPage struct {
-	All      []api.HashList
 	List     api.HashList
 	Form     hashListForm
 	ReadOnly bool
-	Operator bool               // may create a restricted list
 	Changed  *api.ChangedHashes // by the form that was just sent
 }
 
@@ -49,20 +47,6 @@ func (g *Handlers) saveHashListForm(c *edge.Call, in *hashListForm, match uint64
 	return err
 }
 
-// HashListsPage shows the lists that apply to the space, and a form for a new one.
-func (g *Handlers) HashListsPage(c *edge.Call) error {
-	return g.showHashLists(c, http.StatusOK, hashListForm{}, nil)
-}
-
-func (g *Handlers) showHashLists(c *edge.Call, status int, in hashListForm, f *web.Faults) error {
-	all, err := g.hashLists(c)
-	if err != nil {
-		return err
-	}
-	return g.Render(c, status, "hash_lists.html", web.View{Title: "Image lists", Tab: "plugins", Faults: f,
-		Data: &hashListsPage{All: all, Form: in, Operator: c.Who.Principal().Operates(c.Slug())}})
-}
-
 // CreateHashListForm creates an empty list.
 func (g *Handlers) CreateHashListForm(c *edge.Call) error {
 	f, err := c.Form()
@@ -71,7 +55,7 @@ func (g *Handlers) CreateHashListForm(c *edge.Call) error {
 	}
 	in := readHashListForm(f)
 	if err := g.saveHashListForm(c, &in, 0); err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showHashLists(c, status, in, fs) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAllLists(c, status, f, fs) })
 	}
 	return web.SeeNotice(c, hashListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
 }

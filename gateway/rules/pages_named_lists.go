@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -34,27 +35,40 @@ func readListForm(f *edge.Form, faults *web.Faults) namedListForm {
 		CanSkip: f.Get("skip") != "" || faults.Of("entries") != "" || faults.Of("file") != ""}
 }
 
-// namedListsPage is the index of lists, or one list.
+// namedListsPage shows one list.
 type namedListsPage struct {
-	All      []api.NamedList
-	Plugins  []pluginCard // with lists of their own, for an operator
 	List     api.NamedList
 	Form     namedListForm
 	ReadOnly bool // a server-wide list, seen from a space
 	Warnings []lists.Note
 }
 
-// NamedListsPage shows the lists that the space's rules may use, and a form for a new one.
-func (g *Handlers) NamedListsPage(c *edge.Call) error {
-	return g.showNamedLists(c, http.StatusOK, &edge.Form{}, nil)
+// allListsPage is the index of word, domain and image lists.
+type allListsPage struct {
+	Words     []api.NamedList
+	Images    []api.HashList
+	Plugins   []pluginCard // with lists of their own, for an operator
+	ForImages bool         // Form is a hashListForm, and not a namedListForm
+	Form      any
+	List      api.HashList // always empty; the forms share their fields with the pages of a list
+	Operator  bool         // may create a restricted list
 }
 
-func (g *Handlers) showNamedLists(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
-	all, err := g.namedLists(c)
-	if err != nil {
+// AllListsPage shows the lists that apply in the space, and a form for a new one of the kind that the path selects.
+func (g *Handlers) AllListsPage(c *edge.Call) error {
+	return g.showAllLists(c, http.StatusOK, &edge.Form{}, nil)
+}
+
+func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
+	words, wordsErr := g.namedLists(c)
+	images, err := g.hashLists(c)
+	if err = cmp.Or(wordsErr, err); err != nil {
 		return err
 	}
-	p := namedListsPage{All: all, Form: readListForm(sent, f)}
+	p := allListsPage{Words: words, Images: images, Form: readListForm(sent, f), Operator: c.Operates()}
+	if p.ForImages = c.Route.Pattern == hashListsPath; p.ForImages {
+		p.Form = readHashListForm(sent)
+	}
 	if c.MayOpen("/plugins/{name}/lists", c.Slug()) {
 		if p.Plugins, _, err = g.pluginCards(c); err != nil {
 			return err
@@ -77,7 +91,7 @@ func (g *Handlers) CreateListForm(c *edge.Call) error {
 		_, err = g.saveNamedList(c, cmd, entries)
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showNamedLists(c, status, f, fs) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showAllLists(c, status, f, fs) })
 	}
 	return web.SeeNotice(c, namedListsPath+"/"+in.Name+web.InSpace(c.Slug()), "list-saved")
 }

@@ -1,19 +1,16 @@
 package rules
 
 import (
+	"cmp"
 	"net/http"
 	"slices"
 
-	"github.com/go-json-experiment/json"
 	"github.com/go-json-experiment/json/jsontext"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
-
-// recentLength is how many decisions the page of the plugins shows.
-const recentLength = 50
 
 // pluginCard is a plugin: its versions, and the rule by which it judges, if there is one.
 type pluginCard struct {
@@ -24,44 +21,36 @@ type pluginCard struct {
 	space    string // of the rule
 }
 
-// pluginsView is what the page of the plugins shows.
-type pluginsView struct {
+// rulesPage lists the rules of the server or of a space.
+type rulesPage struct {
 	Cards     []ruleCard
 	Built     []builderCard
-	Recent    []decisionRow
-	Unread    bool   // the recent decisions could not be read
-	Chart     string // counts of the recent decisions, for the script
-	Name      string // what the form for uploads holds
-	Proven    bool   // the password was given lately enough to change the rules
+	Name      string // in the upload form
+	Proven    bool   // the viewer signed in recently enough to change rules
 	Here      string
 	Backtests []domain.Backtest
+	AnyOn     bool   // the space has an active rule of its own
+	Trial     string // text to test
+	Tried     []triedRule
 }
 
+// PluginsPage lists the rules that apply on the server, or in the request's space.
 func (g *Handlers) PluginsPage(c *edge.Call) error { return g.showPlugins(c, http.StatusOK, "", nil) }
 
 func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Faults) error {
-	cards, err := g.ruleCards(c)
-	if err != nil {
-		return err
-	}
-	recent, err := g.Services.Moderation.DecisionLog(c.Context(), domain.DecisionFilter{}, domain.Page{Limit: recentLength})
-	unread := domain.KindOf(err) == domain.Unavailable // a shard's leader may run a release without the log
-	if err != nil && !unread {
+	cards, cardsErr := g.ruleCards(c)
+	backtests, err := g.backtests(c, recentBacktests)
+	if err = cmp.Or(cardsErr, err); err != nil {
 		return domain.Wrap("gateway.showPlugins", err)
 	}
-	chart, err := chartOf(recent.Decisions)
-	if err != nil {
+	p := rulesPage{Name: name, Proven: c.Proven(), Here: "/plugins", Backtests: backtests}
+	if c.Space == nil {
+		p.Cards, p.Built = splitBuilderCards(c, cards)
+	} else if err := g.addSpaceRules(c, &p, cards); err != nil {
 		return err
 	}
-	tests, err := g.backtests(c, recentBacktests)
-	if err != nil {
-		return domain.Wrap("gateway.showPlugins", err)
-	}
-	cards, built := splitBuilderCards(c, cards)
-	out := pluginsView{cards, built, g.decisionRows(c, recent.Decisions), unread, chart, name, c.Proven(),
-		"/plugins", tests}
-	return g.Render(c, status, "plugins.html", web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f,
-		Charts: chart != "", Data: &out})
+	return g.Render(c, status, "plugins.html",
+		web.View{Title: "Rules", Assets: []string{"rules.css"}, Faults: f, Data: &p})
 }
 
 // pluginCards lists the plugins by name, with their rules in the request's space.
@@ -108,63 +97,6 @@ func readable(conf []byte) string {
 		return string(conf)
 	}
 	return string(v)
-}
-
-// chartSteps are how much time a step of a chart may stand for, in seconds; maxSteps is how many fit.
-var chartSteps = [...]int64{1, 10, 60, 300, 900, 3600, 6 * 3600, 24 * 3600, 7 * 24 * 3600}
-
-const maxSteps = 60
-
-// chartOf counts decisions by steps of time: the steps' beginnings in seconds, how many were approved, held and rejected, and how often a
-// rule failed. Empty if all of them are within one second: a point is no chart. The last step's counts stand twice, at its beginning and its end.
-func chartOf(recent []domain.Decision) (string, error) {
-	if len(recent) == 0 {
-		return "", nil
-	}
-	first, last := recent[0].At.Unix(), recent[0].At.Unix()
-	for i := range recent {
-		first, last = min(first, recent[i].At.Unix()), max(last, recent[i].At.Unix())
-	}
-	step := chartSteps[0]
-	for _, step = range chartSteps {
-		if last/step-first/step < maxSteps {
-			break
-		}
-	}
-	from := max(first/step, last/step-maxSteps+1) // what is older than the longest chart is left out
-	steps := int(last/step-from) + 1
-	if steps < 2 {
-		return "", nil
-	}
-	var data [5][]int64
-	for k := range data {
-		data[k] = make([]int64, steps+1)
-	}
-	for i := range recent {
-		if at := int(recent[i].At.Unix()/step - from); at >= 0 {
-			switch recent[i].Status {
-			case domain.Approved:
-				data[1][at]++
-			case domain.Held:
-				data[2][at]++
-			case domain.Rejected:
-				data[3][at]++
-			}
-			for _, o := range recent[i].Rules {
-				if o.Failure != "" {
-					data[4][at]++
-				}
-			}
-		}
-	}
-	for i := range data[0] {
-		data[0][i] = (from + int64(i)) * step
-	}
-	for k := 1; k < len(data); k++ {
-		data[k][steps] = data[k][steps-1]
-	}
-	b, err := json.Marshal(data)
-	return string(b), domain.Wrap("gateway.chartOf", err)
 }
 
 func (g *Handlers) UploadForm(c *edge.Call) error {

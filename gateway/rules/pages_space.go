@@ -2,7 +2,6 @@ package rules
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
 	"ticketing/domain"
@@ -11,35 +10,20 @@ import (
 	"ticketing/gateway/web"
 )
 
-// spacePage shows each rule's effective state in a space.
-type spacePage struct {
-	Cards     []ruleCard
-	Built     []builderCard
-	AnyOn     bool   // the space has an active rule of its own
-	Trial     string // text to test
-	Tried     []triedRule
-	Backtests []domain.Backtest
-	Proven    bool
-	Here      string
-}
-
 // triedRule is the verdict of one of the space's rules on the text to test.
 type triedRule struct {
 	playground
 	Rule string
 }
 
-// SpacePage lists the rules that apply in a space. With ?text=, it also tests the space's own rules.
-func (g *Handlers) SpacePage(c *edge.Call) error {
-	cards, cardsErr := g.ruleCards(c)
+// addSpaceRules adds each rule with its effective state in a space. With ?text=, it also tests the space's own rules.
+func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) error {
 	server, serverErr := g.Services.Plugins.RuleSet(c.Context())
-	backtests, backtestsErr := g.backtests(c, recentBacktests)
 	trial, err := c.Query("text")
-	if err := cmp.Or(cardsErr, serverErr, backtestsErr, err); err != nil {
-		return domain.Wrap("gateway.SpacePage", err)
+	if err := cmp.Or(serverErr, err); err != nil {
+		return domain.Wrap("gateway.addSpaceRules", err)
 	}
-	p := spacePage{Trial: trial, Backtests: backtests, Proven: c.Proven(),
-		Here: web.LinkToSpace(c.Slug()) + "/rules"}
+	p.Trial, p.Here = trial, web.LinkToSpace(c.Slug())+"/rules"
 	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
 		if r != nil && !r.Active.IsZero() {
@@ -63,8 +47,7 @@ func (g *Handlers) SpacePage(c *edge.Call) error {
 			p.Built = append(p.Built, card)
 		}
 	}
-	return g.Render(c, http.StatusOK, "space_rules.html",
-		web.View{Title: "Rules", Tab: "plugins", Assets: []string{"rules.css"}, Data: &p})
+	return nil
 }
 
 // SpaceForm adds a rule to a space, changes it, or takes it away. It serves the forms of release 916abab, and shows a

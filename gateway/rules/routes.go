@@ -146,7 +146,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/plugins/{name}/history", Handler: g.RestoreForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.restore", Timeout: edge.ImportExpiry},
-		{Method: "GET", Pattern: "/moderation/lists", Handler: g.NamedListsPage, Page: true, Access: edge.Moderator,
+		{Method: "GET", Pattern: "/moderation/lists", Handler: g.AllListsPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
 		{Method: "POST", Pattern: "/moderation/lists", Handler: g.CreateListForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "list.save", Limit: edge.ListLimit + edge.FormOverhead,
@@ -182,7 +182,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Access: edge.Operator, Where: edge.InQuery, Audit: edge.NotAudited},
 		{Method: "GET", Pattern: "/decisions", Handler: g.DecisionsPage, Page: true, Access: edge.Operator},
 		{Method: "GET", Pattern: "/decisions/{id}/replay", Handler: g.ReplayPage, Page: true, Access: edge.Operator},
-		{Method: "GET", Pattern: "/spaces/{space}/rules", Handler: g.SpacePage, Page: true, Access: edge.Operator},
+		{Method: "GET", Pattern: "/spaces/{space}/rules", Handler: g.PluginsPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/spaces/{space}/rules", Handler: g.SpaceForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit, Timeout: edge.ImportExpiry},
 	}

@@ -21,7 +21,7 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v := web.View{Title: "Sanctions", Data: g.SanctionViews(c, found.Sanctions...)}
+	v := web.View{Title: "Active sanctions", Tab: "sanctions", Data: g.SanctionViews(c, found.Sanctions...)}
 	web.Links(c, &v, listPath+web.InSpace(c.Slug()), page, found.Next)
 	return g.Render(c, http.StatusOK, "sanctions.html", v)
 }

@@ -56,14 +56,16 @@ func (g *Handlers) ChecklistForm(c *edge.Call) error {
 	return c.SeeOther("/admin")
 }
 
-// checklist derives the setup steps for the server's purpose from its state. It leaves out a step whose state cannot be
+// checklist derives the setup steps of the server or space from its state. It leaves out a step whose state cannot be
 // read, so that the page still opens during an outage.
 func (g *Handlers) checklist(c *edge.Call, rules []domain.Rule) *checklist {
 	var list checklist
-	switch g.Site().Purpose {
-	case domain.PurposeComments:
+	switch purpose := g.Site().Purpose; {
+	case c.Space != nil:
+		g.addSpaceSteps(c, &list, rules)
+	case purpose == domain.PurposeComments:
 		g.addCommentsSteps(c, &list)
-	case domain.PurposeModeration:
+	case purpose == domain.PurposeModeration:
 		g.addModerationSteps(c, &list, rules)
 	default:
 		g.addForumSteps(c, &list, rules)
@@ -72,6 +74,7 @@ func (g *Handlers) checklist(c *edge.Call, rules []domain.Rule) *checklist {
 }
 
 func (g *Handlers) addCommentsSteps(c *edge.Call, list *checklist) {
+	list.add("name", g.Site().Name != "")
 	if spaces, err := c.Spaces(); err == nil {
 		seen := false
 		for _, space := range append(spaces, domain.Space{Embed: g.EmbedSettings(nil)}) {

@@ -1,64 +1,89 @@
 package settings
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
+// The overview shows latestShown items, which it finds among the last latestScanned decisions.
+const latestShown, latestScanned = 8, 100
+
 // overview is the data of the admin area's start page.
 type overview struct {
-	Totals    domain.Totals
-	Rules     *ruleCounts // nil if the rule set cannot be read
-	Setup     *checklist  // nil once it is complete or dismissed
+	Escalated uint64
+	Paused    []domain.Rule // quarantined, with no fallback version
+	Lockdown  bool
+	Stopped   []domain.StoppedJob
+	Latest    []web.DecisionRow
+	Unread    bool       // the latest content could not be read
+	Setup     *checklist // nil once it is complete or dismissed
 	Dismissed bool
 	Purpose   domain.Purpose
 	CanChoose bool // the cluster format can store a purpose
-	Stopped   []domain.StoppedJob
 }
 
-type ruleCounts struct{ Active, Quarantined int }
-
-// OverviewPage is the start page of the admin area. Everyone but the server's operators is redirected to the queue, and
-// so is a request for a space.
+// OverviewPage is the start page for the operators of the server or of a space. It redirects moderators to the queue.
 func (g *Handlers) OverviewPage(c *edge.Call) error {
 	space, err := c.Query("space")
 	if err != nil {
 		return err
 	}
-	if space != "" || !c.Operates() {
+	if space != "" && c.Choose(space) != nil || !c.Operates() {
 		return c.SeeOther("/queue" + web.QueueFilter{Space: space}.Query())
 	}
-	page := overview{Dismissed: g.Keeps(c, checklistCookie) != "", Purpose: g.Site().Purpose,
-		CanChoose: g.Knows(domain.Format7)}
-	if page.Totals, err = g.Services.Query.Totals(c.Context()); err != nil {
+	page, reach := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At)}, edge.Reach{Spaces: []string{c.Slug()}}
+	if c.Space == nil {
+		reach, page.Dismissed = edge.Reach{All: true}, g.Keeps(c, checklistCookie) != ""
+		page.Purpose, page.CanChoose = g.Site().Purpose, g.Knows(domain.Format7)
+		if g.Services.Jobs != nil {
+			page.Stopped = g.Services.Jobs.StoppedJobs()
+		}
+	}
+	totals, err := g.QueueTotals(c, reach)
+	if err != nil {
 		return domain.Wrap("settings.OverviewPage", err)
 	}
-	if g.Services.Jobs != nil {
-		page.Stopped = g.Services.Jobs.StoppedJobs()
-	}
-	var rules []domain.Rule
-	if set, err := g.Services.Plugins.RuleSet(c.Context()); err == nil {
-		rules, page.Rules = set.Rules, countRules(set.Rules)
-	}
-	if !page.Dismissed && c.Request.Header.Peek("HX-Request") == nil { // live updates use only the figures
-		if list := g.checklist(c, rules); list.Done < len(list.Steps) {
+	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
+	page.Escalated = totals.Escalated
+	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
+	if c.Request.Header.Peek("HX-Request") == nil { // live updates use only what needs attention
+		if list := g.checklist(c, set.Rules); !page.Dismissed && list.Done < len(list.Steps) {
 			page.Setup = list
 		}
+		page.Latest, err = g.latestContent(c)
+		page.Unread = err != nil
 	}
 	return g.Render(c, http.StatusOK, "overview.html", web.View{Title: "Overview", Data: &page})
 }
 
-func countRules(rules []domain.Rule) *ruleCounts {
-	var n ruleCounts
-	for i := range rules {
-		if !rules[i].SuspendedUntil.IsZero() {
-			n.Quarantined++
-		} else if !rules[i].Active.IsZero() {
-			n.Active++
+// latestContent returns the newest content that the rules have evaluated, each item once and with its current status.
+func (g *Handlers) latestContent(c *edge.Call) (rows []web.DecisionRow, _ error) {
+	log, err := g.Services.Moderation.DecisionLog(c.Context(), domain.DecisionFilter{Space: c.Slug()},
+		domain.Page{Limit: latestScanned})
+	current := make(map[domain.ID]domain.Status)
+	for _, d := range log.Decisions {
+		d.Status = cmp.Or(current[d.Subject], d.Status)
+		current[d.Subject] = d.Status
+		listed := slices.ContainsFunc(rows, func(r web.DecisionRow) bool { return r.Subject == d.Subject })
+		if listed || d.ByPerson() || d.InTrial() || len(rows) == latestShown {
+			continue
+		}
+		if row := g.DecisionRows(c, d)[0]; row.Excerpt != "" || row.ImageCount > 0 {
+			rows = append(rows, row)
 		}
 	}
-	return &n
+	return rows, err
+}
+
+// WelcomePage introduces the admin area to a new moderator.
+func (g *Handlers) WelcomePage(c *edge.Call) error {
+	if _, err := c.Narrowed(edge.Moderator); err != nil {
+		return err
+	}
+	return g.Render(c, http.StatusOK, "welcome.html", web.View{Title: "Moderator basics"})
 }

@@ -26,6 +26,8 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: "/admin", Handler: g.OverviewPage, Page: true, Access: edge.Moderator,
 			Where: edge.Anywhere},
+		{Method: "GET", Pattern: "/admin/welcome", Handler: g.WelcomePage, Page: true, Access: edge.Moderator,
+			Where: edge.Anywhere},
 		{Method: "POST", Pattern: "/admin/checklist", Handler: g.ChecklistForm, Page: true, Access: edge.Operator,
 			Audit: "settings.change"},
 		{Method: "GET", Pattern: "/spaces/{space}/checklist", Handler: g.SpaceChecklistPage, Page: true,

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"net/http"
 	"slices"
 
 	"ticketing/domain"
@@ -9,17 +8,18 @@ import (
 	"ticketing/gateway/web"
 )
 
-// SpaceChecklistPage shows the setup steps for a space's purpose. The embed setup has the steps for comments on a site.
+// SpaceChecklistPage redirects to the space's overview, which has the checklist.
 func (g *Handlers) SpaceChecklistPage(c *edge.Call) error {
-	if c.Space == nil {
-		return c.SeeOther("/admin")
-	}
+	return c.SeeOther("/admin" + web.InSpace(c.Slug()))
+}
+
+// addSpaceSteps adds the steps for a space's purpose. The embed setup has the steps for comments on a site.
+func (g *Handlers) addSpaceSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	if c.Space.Purpose == domain.PurposeComments {
-		return c.SeeOther("/admin/embed" + web.InSpace(c.Slug()))
+		return
 	}
-	var list checklist
 	if c.Space.Purpose == domain.PurposeModeration {
-		g.addSpaceAPISteps(c, &list)
+		g.addSpaceAPISteps(c, list)
 	} else if totals, err := g.Services.Query.TotalsIn(c.Context(), c.Slug()); err == nil {
 		list.add("thread", totals.Posts[domain.Approved.String()] > 0)
 	}
@@ -27,10 +27,7 @@ func (g *Handlers) SpaceChecklistPage(c *edge.Call) error {
 		list.add("moderator", slices.ContainsFunc(members,
 			func(m domain.Membership) bool { return m.Roles.Moderates() && m.User != c.Who.User }))
 	}
-	if set, err := c.Rules().RuleSet(c.Context()); err == nil {
-		list.add("rule", slices.ContainsFunc(set.Rules, isCustomRule))
-	}
-	return g.Render(c, http.StatusOK, "space_checklist.html", web.View{Title: "Set up this space", Data: &list})
+	list.add("rule", slices.ContainsFunc(rules, isCustomRule))
 }
 
 func (g *Handlers) addSpaceAPISteps(c *edge.Call, list *checklist) {

@@ -65,7 +65,7 @@ func firstSetupPage(in *api.NewSpace) string {
 	if in.Purpose == domain.PurposeComments {
 		return "/admin/embed" + web.InSpace(in.Slug)
 	}
-	return web.LinkToSpace(in.Slug) + "/checklist"
+	return "/admin" + web.InSpace(in.Slug)
 }
 
 // LeaveForm takes whoever sends it out of a space.

@@ -17,7 +17,6 @@ type view struct {
 	Charts     []chart
 	Rows       []row           // the latest first
 	Moderators []api.Moderator // over all periods
-	Quality    *qualityView
 }
 
 // row is a period for people.
@@ -68,9 +67,6 @@ func (g *Handlers) Page(c *edge.Call) error {
 		return err
 	}
 	v := view{Statistics: s, Charts: charts(&s)}
-	if v.Quality, err = g.qualitySection(c); err != nil {
-		return err
-	}
 	sums := map[domain.ID]api.Moderator{}
 	for i := len(s.Periods) - 1; i >= 0; i-- {
 		p := &s.Periods[i]
@@ -85,8 +81,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 		v.Moderators = append(v.Moderators, m)
 	}
 	sortModerators(v.Moderators)
-	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Tab: "statistics", Wide: true,
-		Assets: []string{"quality.css"}, Data: &v})
+	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Wide: true, Data: &v})
 }
 
 // lengthText is one of the steps in words.

@@ -49,23 +49,23 @@ func (g *Handlers) Quality(c *edge.Call) error {
 	return c.Reply(http.StatusOK, &s)
 }
 
-// qualityView is the quality section of the statistics page.
-type qualityView struct {
+// QualityView is the section of the Quality page about second reviews.
+type QualityView struct {
 	api.QualityStatistics
 	On          bool // the space has a rate
 	Unavailable bool
 	Periods     []int
 }
 
-// qualitySection returns nil before the cluster has quality sampling. The rest of the page comes from this node's read
-// model, so the page is also shown while a moderation shard has no leader.
-func (g *Handlers) qualitySection(c *edge.Call) (*qualityView, error) {
+// QualitySection returns nil before the cluster has quality sampling. A moderation shard without a leader
+// makes only this section unavailable.
+func (g *Handlers) QualitySection(c *edge.Call) (*QualityView, error) {
 	if g.Services.Quality == nil || !g.Knows(domain.Format6) {
 		return nil, nil
 	}
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	s, err := g.quality(c)
-	v := &qualityView{QualityStatistics: s, On: rates != domain.QualityRates{},
+	v := &QualityView{QualityStatistics: s, On: rates != domain.QualityRates{},
 		Periods: []int{7, defaultQualityDays, domain.QualityKeptDays}}
 	if v.Unavailable = domain.KindOf(err) == domain.Unavailable; v.Unavailable {
 		err = nil

@@ -117,8 +117,8 @@ func withoutContent(served string) string {
 
 // pageAssets selects the style sheets and scripts of a page. It is a cache key.
 type pageAssets struct {
-	Admin, Charts, SignedIn, Staff bool
-	extra                          string // View.Assets, separated by spaces
+	Admin, SignedIn, Staff bool
+	extra                  string // View.Assets, separated by spaces
 }
 
 // Extra is for the template.
@@ -127,7 +127,7 @@ func (p pageAssets) Extra() []string { return strings.Fields(p.extra) }
 // AssetTags returns the tags that load a page's style sheets and scripts.
 func (v *View) AssetTags() []Fragment {
 	withoutImages := v.Tab == "feed" && !slices.Contains(v.Assets, "attachments.css")
-	p := pageAssets{v.Admin != nil, v.Charts, v.Who != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
+	p := pageAssets{v.Admin != nil, v.Who != nil, v.staff && !withoutImages, strings.Join(v.Assets, " ")}
 	return []Fragment{{Template: "assets", Data: p, Key: p}}
 }
 

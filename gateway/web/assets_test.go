@@ -36,7 +36,7 @@ func TestVendoredFiles(t *testing.T) {
 		}
 		recorded++
 	}
-	if recorded != 5 {
+	if recorded != 3 {
 		t.Errorf("%d files", recorded)
 	}
 }

@@ -101,13 +101,13 @@ var onlyEnglish = map[string]bool{
 	"appearance.html": true, "audit.html": true, "plugin_training.html": true, "space_presets.html": true,
 	"plugin.html": true, "plugin_agreement.html": true, "plugin_change.html": true, "plugin_cost.html": true,
 	"import.html": true, "import_undo.html": true, "imports.html": true,
-	"admin_policies.html": true, "policy_edit.html": true, "quality_settings.html": true, "security.html": true,
+	"admin_policies.html": true, "policy_edit.html": true, "security.html": true,
 	"sso.html": true, "sso_apps.html": true, "sso_edit.html": true, "sso_test.html": true,
 	"model_edit.html": true, "model_trial.html": true, "models.html": true,
 	"rule_cards.html": true, "rule_settings.html": true, "script_editor.html": true, "script_new.html": true,
 	"plugin_history.html": true, "plugin_lists.html": true, "plugin_logs.html": true, "plugin_resume.html": true,
 	"plugin_try.html": true, "plugins.html": true, "programs.html": true, "replay.html": true, "webhook.html": true,
-	"webhooks.html": true, "space_rules.html": true, "space_settings.html": true, "space_export.html": true,
+	"webhooks.html": true, "space_settings.html": true, "space_export.html": true,
 }
 
 // isStaffPage reports whether a template file belongs to the moderation or admin pages.

@@ -14,9 +14,10 @@ type navEntry struct {
 	icon  string // SVG path data for a 16×16 view box
 	// pages are route patterns. The entry links to the first one that the viewer may open, and is the current entry on
 	// all of them and on the routes below them.
-	pages      []string
-	tabs       []navEntry // if set, the section links to its first tab that the viewer may open
-	serverWide bool       // hidden while a space is selected
+	pages    []string
+	tabs     []navEntry // if set, the section links to its first tab that the viewer may open
+	pinned   bool       // stays visible while the menu of a narrow screen is closed
+	advanced bool       // listed under Advanced
 }
 
 const (
@@ -26,78 +27,71 @@ const (
 	builderPage  = "/moderation/rules"
 	spacesPage   = "/admin/spaces"
 	trialPage    = "/spaces/{space}/trial"
-	personIcon   = "M8 7.5a2.75 2.75 0 1 0 0-5.5 2.75 2.75 0 0 0 0 5.5zM2.5 14c.4-2.7 2.5-4 5.5-4s5.1 1.3 5.5 4z"
+	contentPage  = "/moderation/investigate"
+	embedPage    = "/admin/embed"
+	importsPage  = "/admin/imports"
+	clusterPage  = "/cluster"
+	welcomePage  = "/admin/welcome"
+
+	// QualityPage is the path of the page about the accuracy of rules and moderators.
+	QualityPage = "/moderation/quality"
 )
 
 // adminSections is the sidebar. Who sees an entry follows from the route table; see [edge.Call.MayOpen].
 var adminSections = []navEntry{
-	{label: "Overview", pages: []string{overviewPage}, serverWide: true, icon: "M2 7l6-5 6 5v7h-4v-4H6v4H2z"},
-	{label: "Queue", icon: "M2 9l2-6h8l2 6v4H2zM2 9h3.5l1 1.5h3l1-1.5H14",
-		tabs: []navEntry{
-			{label: "Queue", pages: []string{queuePage}},
-			{label: "Investigate", pages: []string{"/moderation/investigate"}},
-			{label: "Second review", pages: []string{"/quality"}},
-			{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
-		}},
-	{label: "People", pages: []string{"/people"}, icon: personIcon},
-	{label: "Members", pages: []string{"/spaces/{space}/members"}, icon: personIcon},
-	{label: "Sanctions", pages: []string{sanctionsPage}, icon: "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zM3.8 3.8l8.4 8.4"},
-	{label: "Rules", icon: "M8 1.5l5.5 2V8c0 3-2.3 5.3-5.5 6.5C4.8 13.3 2.5 11 2.5 8V3.5z",
-		tabs: []navEntry{
-			{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
-			{label: "Policies", pages: []string{"/admin/policies"}},
-			{label: "Lists", pages: []string{"/moderation/lists"}},
-			{label: "Image lists", pages: []string{"/moderation/hash-lists"}},
-			{label: "External models", pages: []string{"/moderation/models"}},
-			{label: "Recall", pages: []string{"/moderation/recall"}},
-		}},
-	{label: "Integrations", icon: "M6 1.5v3m4-3v3M3.5 4.5h9V7a4.5 4.5 0 0 1-9 0zM8 11.5v3",
-		tabs: []navEntry{
-			{label: "API keys", pages: []string{"/programs"}},
-			{label: "Single sign-on", pages: []string{"/admin/sso", "/programs/apps"}},
-			{label: "Embed comments", pages: []string{"/admin/embed"}},
-			{label: "WordPress", pages: []string{"/admin/wordpress"}},
-			{label: "Webhooks", pages: []string{"/webhooks"}},
-		}},
-	{label: "Spaces", pages: []string{spacesPage, "/spaces"}, serverWide: true,
-		icon: "M2 2h4.5v4.5H2zM9.5 2H14v4.5H9.5zM2 9.5h4.5V14H2zM9.5 9.5H14V14H9.5z"},
-	{label: "Statistics", icon: "M2 14h12M4 11V8m4 3V2.5M12 11V5.5",
-		tabs: []navEntry{
-			{label: "Statistics", pages: []string{"/statistics"}},
-			{label: "Overturned", pages: []string{"/moderation/overturned"}},
-			{label: "Quality sampling", pages: []string{"/admin/quality"}},
-			{label: "Review budget", pages: []string{"/admin/tuning"}},
-			{label: "Trial", pages: []string{trialPage}},
-		}},
-	{label: "Audit log", icon: "M3.5 1.5h9v13h-9zM6 5h4M6 8h4M6 11h2",
-		tabs: []navEntry{
-			{label: "Audit log", pages: []string{"/admin/audit"}},
-			{label: "Decisions", pages: []string{"/decisions"}},
-		}},
-	{label: "Cluster", pages: []string{"/cluster"}, icon: "M2 2.5h12v4H2zM2 9.5h12v4H2zM4.5 4.5H5m-.5 7H5"},
-	{label: "Settings", icon: "M2 4.5h12M2 11.5h12M10.5 2.5v4m-5 3v4",
-		tabs: []navEntry{
-			{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
-			{label: "Checklist", pages: []string{"/spaces/{space}/checklist"}},
-			{label: "Appearance", pages: []string{"/appearance"}},
-			{label: "Security", pages: []string{"/admin/security"}},
-			{label: "Imports", pages: []string{"/admin/imports"}},
-		}},
+	{label: "Overview", pages: []string{overviewPage}, icon: "M2 7l6-5 6 5v7h-4v-4H6v4H2z"},
+	{label: "Queue", icon: icons["inbox"], pinned: true, tabs: []navEntry{
+		{label: "Queue", pages: []string{queuePage}},
+		{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
+	}},
+	{label: "Content", icon: icons["search"], pinned: true, tabs: []navEntry{
+		{label: "Search", pages: []string{contentPage}},
+		{label: "Decisions", pages: []string{"/decisions"}},
+		{label: "Restore", pages: []string{"/moderation/recall"}},
+	}},
+	{label: "People", icon: icons["user"], pages: []string{"/people", "/spaces/{space}/members", sanctionsPage}},
+	{label: "Rules", icon: icons["shield"], tabs: []navEntry{
+		{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
+		{label: "Lists", pages: []string{"/moderation/lists", "/moderation/hash-lists"}},
+		{label: "Policies", pages: []string{"/admin/policies"}},
+	}},
+	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
+		{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
+		{label: "Appearance", pages: []string{"/appearance"}},
+		{label: "Embed comments", pages: []string{embedPage}},
+		{label: "Imports", pages: []string{importsPage}},
+		{label: "Security", pages: []string{"/admin/security"}},
+	}},
+	{label: "Statistics", advanced: true, pages: []string{"/statistics"}},
+	{label: "Quality", advanced: true, pages: []string{QualityPage, "/quality", "/admin/quality", "/admin/tuning",
+		trialPage}},
+	{label: "Integrations", advanced: true, tabs: []navEntry{
+		{label: "API keys", pages: []string{"/programs"}},
+		{label: "Single sign-on", pages: []string{"/admin/sso", "/programs/apps"}},
+		{label: "WordPress", pages: []string{"/admin/wordpress"}},
+		{label: "Webhooks", pages: []string{"/webhooks"}},
+		{label: "External models", pages: []string{"/moderation/models"}},
+	}},
+	{label: "Spaces", advanced: true, pages: []string{spacesPage, "/spaces"}},
+	{label: "Audit log", advanced: true, pages: []string{"/admin/audit"}},
+	{label: "Cluster", advanced: true, pages: []string{clusterPage}},
 }
 
 // navLink is an entry that the viewer may open.
 type navLink struct {
 	Label, Icon, URL string
-	Current          bool
+	Current, Pinned  bool
 	Queue            bool // shows the number of open tickets
 }
 
 // adminNav is the navigation of a page in the admin area.
 type adminNav struct {
 	Sections []navLink
+	Advanced []navLink
+	Expanded bool        // the current section is under Advanced
 	Tabs     []navLink   // of the current section
 	Space    spaceView   // the selected space; its slug is empty if there is none
-	Switch   bool        // the viewer moderates more than the selected space
+	Switch   bool        // the viewer has other spaces to choose from
 	Trials   []spaceView // the spaces whose trial the page announces
 	call     *edge.Call
 }
@@ -106,6 +100,9 @@ type adminNav struct {
 func (v *View) CanOpen(pattern string) bool {
 	return v.Admin != nil && v.Admin.call.MayOpen(pattern, v.Admin.Space.Slug)
 }
+
+// HasSanctions reports whether the cluster format has sanctions.
+func (n *adminNav) HasSanctions() bool { return n.call.Edge.HasSanctions() }
 
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
 func inAdminArea(c *edge.Call, moderated edge.Reach) bool {
@@ -130,40 +127,58 @@ func selectedSpace(c *edge.Call, moderated edge.Reach) string {
 
 // adminNavOf builds the navigation for a request in the admin area.
 func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
-	nav := &adminNav{Switch: len(moderated.Spaces) != 1, call: c}
-	if slug := selectedSpace(c, moderated); slug != "" && g.AnySpace() {
-		if s, err := g.Services.Spaces.Space(c.Context(), slug); err == nil {
-			nav.Space = spaceView{Slug: s.Slug, Name: s.Name, Public: s.Public}
-		}
+	spaces, _ := c.Spaces() // no page fails because its navigation is incomplete
+	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !moderated.Has(s.Slug) })
+	slug, current := selectedSpace(c, moderated), currentPage(c.Route.Pattern)
+	// A server for one blog or app keeps that site in a space, which its owner need not notice in everyday work.
+	oneSite := moderated.All && len(spaces) == 1 && g.Site().Purpose.StaffThreads()
+	if oneSite && slices.Contains([]string{overviewPage, queuePage, contentPage, embedPage, importsPage}, current) {
+		slug = ""
 	}
-	operator, current := c.Self().Roles.Has(domain.RoleOperator), currentPage(c.Route.Pattern)
+	nav := &adminNav{Switch: len(spaces) > 1 || moderated.All && slug != "", Trials: trialsOn(current, slug, spaces),
+		call: c}
+	if i := slices.IndexFunc(spaces, func(s domain.Space) bool { return s.Slug == slug }); i >= 0 {
+		nav.Space = spaceView{Slug: slug, Name: spaces[i].Name, Public: spaces[i].Public}
+	}
 	for _, section := range adminSections {
 		link := nav.link(&section, current)
-		if link.URL == "" || !operator && (link.URL == overviewPage || link.URL == spacesPage && !g.AnySpace()) {
+		if link.URL == "" || !link.Current && !g.sectionApplies(c, section.allPages()[0], slug) {
 			continue
 		}
-		if slices.Contains(section.pages, sanctionsPage) && !g.HasSanctions() {
-			continue
+		if section.advanced {
+			nav.Advanced = append(nav.Advanced, link)
+		} else {
+			nav.Sections = append(nav.Sections, link)
 		}
-		nav.Sections = append(nav.Sections, link)
 		if link.Current {
-			nav.Tabs = nav.links(section.tabs, current)
+			nav.Tabs, nav.Expanded = nav.links(section.tabs, current), section.advanced
 		}
 	}
-	nav.Trials = trialsOn(c, current, nav.Space.Slug, moderated)
 	return nav
+}
+
+// sectionApplies reports whether a section that the viewer may open has anything to show in the selected space.
+func (g *Web) sectionApplies(c *edge.Call, page, slug string) bool {
+	switch page {
+	case overviewPage:
+		return c.MayOpen("/site", slug) || c.MayOpen("/spaces/{space}/settings", slug)
+	case spacesPage:
+		return slug == "" && (g.AnySpace() || c.MayOpen("/site", slug))
+	case clusterPage:
+		return g.Config.Clustered
+	}
+	return true
 }
 
 // trialsOn returns the spaces in a trial that a page announces: the selected space on all of its pages, and without a
 // selection every moderated space on the pages that suggest that rules are enforced.
-func trialsOn(c *edge.Call, page, selected string, moderated edge.Reach) (trials []spaceView) {
+func trialsOn(page, selected string, moderated []domain.Space) (trials []spaceView) {
 	serverWide := []string{overviewPage, queuePage, pluginsPage, builderPage, spacesPage, "/site"}
 	if page == trialPage || selected == "" && !slices.Contains(serverWide, page) {
 		return nil
 	}
-	all, _ := c.Spaces() // no page fails because its navigation is incomplete
-	for i := range all {
-		if s := &all[i]; s.Trial && moderated.Has(s.Slug) && (selected == "" || selected == s.Slug) {
+	for i := range moderated {
+		if s := &moderated[i]; s.Trial && (selected == "" || selected == s.Slug) {
 			trials = append(trials, spaceView{Slug: s.Slug, Name: s.Name})
 		}
 	}
@@ -184,11 +199,11 @@ func (n *adminNav) links(entries []navEntry, current string) (links []navLink) {
 func (n *adminNav) link(e *navEntry, current string) navLink {
 	pages := e.allPages()
 	link := navLink{Label: e.label, Icon: e.icon, Current: slices.Contains(pages, current),
-		Queue: pages[0] == queuePage}
+		Pinned: e.pinned, Queue: pages[0] == queuePage}
 	slug := n.Space.Slug
 	i := slices.IndexFunc(pages, func(page string) bool { return n.call.MayOpen(page, slug) })
 	switch {
-	case i < 0 || e.serverWide && slug != "":
+	case i < 0:
 	case strings.Contains(pages[i], "{space}"):
 		link.URL = strings.Replace(pages[i], "{space}", slug, 1)
 	default:
@@ -207,6 +222,9 @@ func (e *navEntry) allPages() []string {
 
 // currentPage returns the longest navigation page that a route pattern equals or lies below.
 func currentPage(pattern string) (longest string) {
+	if pattern == welcomePage {
+		return queuePage
+	}
 	for i := range adminSections {
 		for _, page := range adminSections[i].allPages() {
 			if len(page) > len(longest) && strings.HasPrefix(pattern+"/", page+"/") {

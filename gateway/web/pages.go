@@ -70,7 +70,6 @@ type View struct {
 	Undone  []domain.ID // the tickets that it is about
 	Stale   bool        // what is on it may be old
 	Wide    bool        // uses the whole width
-	Charts  bool        // loads the script for charts
 	Assets  []string    // names of further style sheets and scripts in the static directory
 	Admin   *adminNav   // nil outside the admin area
 	Faults  *Faults

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"strings"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -20,6 +22,11 @@ func (s spaceView) Home() string { return LinkToSpace(s.Slug) }
 
 // Query is what keeps a link in it.
 func (s spaceView) Query() string { return InSpace(s.Slug) }
+
+// BlockWordURL opens the space's rule for blocked words in the rule builder.
+func (s spaceView) BlockWordURL() string {
+	return builderPage + "/edit?template=words" + strings.Replace(s.Query(), "?", "&", 1)
+}
 
 // LinkToSpace is the page of a space's discussions.
 func LinkToSpace(slug string) string {

@@ -66,3 +66,37 @@ func TestAdminAreaInBrowser(t *testing.T) {
 		t.Error("the rule is still on")
 	}
 }
+
+// On a phone, an owner finds the queue and Content, blocks two words, and bans a spammer from the overview.
+func TestOwnerOnAPhone(t *testing.T) {
+	t.Parallel()
+	s := serve(t, t.TempDir())
+	ada, post := thread(t, s, "ada")
+	b := s.open(t)
+	b.dress(390, "light")
+	b.signIn(operatorEmail, operatorPassword)
+	b.goes(`header a[href="/admin"]`, "/admin")
+	b.goes(`.sidebar a[href="/queue"]`, "/queue*")
+	b.goes(`.sidebar a[href="/moderation/investigate"]`, "/moderation/investigate")
+	for _, word := range []string{"turnip", "radish"} {
+		b.click(".drawer summary")
+		b.goes(`.sidebar a[href="/plugins"]`, "/plugins")
+		b.goes(`main a[href$="template=words"]`, "/moderation/rules/edit?*")
+		b.run(chromedp.SendKeys(chromedp.CSS(`textarea[aria-label="Values"]`), "\n"+word+"\n"))
+		b.picture("block-" + word)
+		b.goes("#save", "/moderation/rules")
+	}
+	for _, text := range []string{"I grew a turnip.", "Have a radish."} {
+		if c, _ := decided(t, ada, post, text); c.str("status") != "rejected" {
+			t.Errorf("%q is %s", text, c.str("status"))
+		}
+	}
+	b.click(".drawer summary")
+	b.goes(`.sidebar a[href="/admin"]`, "/admin")
+	b.goes(`main li:first-child a[href^="/people/"]`, "/people/*")
+	b.goes(`.headline a[href*="spammer"]`, "/moderation/sanctions/new?*")
+	b.goes("main button.danger", "/people/*")
+	b.shows("main", "in force")
+	b.picture("banned")
+	b.calm()
+}

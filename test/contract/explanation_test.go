@@ -26,9 +26,9 @@ func TestExplanationInBrowser(t *testing.T) {
 	b.goes(`form.decide [value=approve]`, "/queue*")
 	until(t, ada, comments+"/"+held, "approved")
 
-	b.visit("/moderation/overturned")
+	b.visit("/moderation/quality")
 	b.shows("main", "bit.ly")
-	b.press("main details summary")
+	b.press("details.examples summary")
 	b.review("overturned")
 	b.goes(`main a[href*="/exception"]`, "/moderation/rules/exception?*")
 	b.shows("#preview-result", "Moderators approved 1 of those.")

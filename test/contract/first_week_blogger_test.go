@@ -43,7 +43,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.goes(`header a[href="/admin"]`, "/admin")
 	b.click(`[name="purpose"][value="comments"]`)
 	b.goes(`[aria-labelledby="o-purpose"] button`, "/admin")
-	b.shows(".setup", "1 of 4 steps")
+	b.shows(".setup", "1 of 5 steps")
 	b.picture("comments-checklist")
 
 	b.goes(`.setup a[href="/admin/embed"]`, "/admin/embed")
@@ -51,6 +51,9 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.goes(`[aria-labelledby="l-sites"] button`, "/admin/embed?space=*")
 	_, space, _ := strings.Cut(b.at(), "space=")
 	space, _, _ = strings.Cut(space, "#")
+	if b.is(`!!document.querySelector(".sidebar .scope")`) {
+		t.Error("the only site has a space switcher")
+	}
 	snippet.Store(ask[string](b, `document.querySelector("#f-snippet").value`))
 
 	b.goes(`[aria-labelledby="l-import"] a`, "/admin/imports?space=*")
@@ -64,6 +67,11 @@ func TestBloggersFirstWeek(t *testing.T) {
 	})
 	b.picture("imported-comments")
 
+	b.visit("/admin")
+	b.goes(`.setup a[href^="/site#f-name"]`, "/site*")
+	b.fill("name", "Garden notes")
+	b.click(`form[action="/site"] > button`)
+	b.shows(".brand", "Garden notes")
 	b.visit("/admin")
 	b.shows("h1", "Overview")
 	if b.is(`!!document.querySelector(".setup")`) {

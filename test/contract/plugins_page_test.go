@@ -55,6 +55,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		upload := func(file string) {
 			t.Helper()
 			b.visit("/plugins")
+			b.click(".advanced > summary")
 			b.fill("name", name)
 			b.choose("#f-file", file)
 			b.run(chromedp.Click(chromedp.CSS("#upload button"), chromedp.NodeVisible))

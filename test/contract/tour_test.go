@@ -53,10 +53,10 @@ func tour(w *world) []visitor {
 			{"people", "/people"}, {"person", "/people/" + w.person}, {"person-comments", "/people/" + w.person + "/comments"},
 			{"statistics", "/statistics"}, {"statistics-by-week", "/statistics?by=week"}, {"site", "/site"},
 			{"security", "/admin/security"},
-			{"second-review", "/quality"}, {"quality-sampling", "/admin/quality"},
+			{"second-review", "/quality"}, {"quality", "/moderation/quality"}, {"welcome", "/admin/welcome"},
 			{"review-result", "/quality/" + w.sample + "?space=my-game"}, {"review-sample", "/quality?space=my-game"},
 			{"trial", "/spaces/my-shop/trial"}, {"trial-off", "/spaces/my-game/trial"},
-			{"quality-statistics", "/statistics?space=my-game"},
+			{"quality-statistics", "/moderation/quality?space=my-game"},
 			{"imports", "/admin/imports"}, {"import", "/admin/imports/" + w.imported},
 			{"import-undo", "/admin/imports/" + w.imported + "/undo"},
 			{"appearance", "/appearance"}, {"space-appearance", "/appearance?space=my-game"},
@@ -86,7 +86,7 @@ func tour(w *world) []visitor {
 			{"block-unknown-image", "/moderation/investigate/image?sha256=" + strings.Repeat("5a", 32)},
 			{"missing-image", "/queue/images/" + w.held},
 			{"recall-progress", "/moderation/recall/" + w.recall},
-			{"explanation", "/decisions/" + w.decision + "/explanation"}, {"overturned", "/moderation/overturned"},
+			{"explanation", "/decisions/" + w.decision + "/explanation"},
 			{"exception", "/moderation/rules/exception?from=spam&words=gardens"},
 			{"replay", "/decisions/" + w.decision + "/replay"},
 			{"spaces", "/spaces"}, {"space", "/spaces/my-game"}, {"space-members", "/spaces/my-game/members"},
@@ -95,7 +95,7 @@ func tour(w *world) []visitor {
 			{"hash-lists", "/moderation/hash-lists"}, {"hash-list", "/moderation/hash-lists/scam-images"},
 			{"space-rules", "/spaces/my-game/rules?text=gold"}, {"space-settings", "/spaces/my-game/settings"},
 			{"space-export", "/spaces/my-game/settings/export"},
-			{"programs", "/programs"}, {"sso-apps", "/programs/apps"}, {"space-checklist", "/spaces/my-game/checklist"},
+			{"programs", "/programs"}, {"sso-apps", "/programs/apps"}, {"space-overview", "/admin?space=my-game"},
 			{"cluster", "/cluster"}, {"drain", "/cluster/n1/drain"},
 			{"webhooks", "/webhooks"}, {"webhook", "/webhooks/" + w.hook}}},
 	}
@@ -170,7 +170,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
 			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
-			"/queue/next", "/tally"}
+			"/admin/quality", "/moderation/overturned", "/spaces/{space}/checklist", "/queue/next", "/tally"}
 		if f := strings.Fields(row); f[0] == "page" && f[1] == "GET" && !slices.Contains(parts, f[2]) {
 			missing[f[2]] = true
 		}

@@ -77,42 +77,6 @@
   function ready(root) {
     backtests(root);
     leases();
-    charts(root);
-  }
-
-  /**
-   * Formats the ticks of a time axis on one line, as precisely as their distance requires.
-   * @param {unknown} _plot
-   * @param {number[]} ticks Unix times in seconds.
-   */
-  function timeLabels(_plot, ticks) {
-    const step = ticks[1] - ticks[0], day = 24 * 3600;
-    const format = new Intl.DateTimeFormat("en-GB", step >= day - 3600 ? {day: "numeric", month: "short"}
-      : {weekday: step >= 3600 ? "short" : undefined, hour: "2-digit", minute: "2-digit",
-        second: step < 60 ? "2-digit" : undefined});
-    return ticks.map((tick) => format.format(tick * 1000));
-  }
-
-  // Draws the charts, whose data are also in the tables beside them.
-  function charts(root) {
-    if (!window.uPlot) return;
-    for (const e of root.querySelectorAll("[data-chart]")) {
-      const data = JSON.parse(e.dataset.chart);
-      delete e.dataset.chart;
-      const ink = getComputedStyle(body).color;
-      const line = getComputedStyle(document.documentElement).getPropertyValue("--line");
-      const axis = {stroke: ink, font: `12px ${getComputedStyle(body).fontFamily}`, grid: {stroke: line, width: 1}, ticks: {stroke: line, width: 1}};
-      const paths = uPlot.paths.stepped({align: 1}), points = {show: false};
-      const plot = new uPlot({
-        width: e.clientWidth - 32, height: 220, cursor: {show: false}, legend: {live: false},
-        scales: {y: {range: (_, low, high) => [0, Math.max(4, high)]}},
-        axes: [{...axis, space: 100, size: 30, values: timeLabels}, {...axis, size: 36, incrs: [1, 2, 5, 10, 20, 50]}],
-        series: [{label: "Time"}, {label: "Approved", stroke: "#2f8f4e", width: 2, paths, points, fill: "#2f8f4e33"},
-          {label: "Held", stroke: "#b7791f", width: 2, paths, points}, {label: "Rejected", stroke: "#c9372c", width: 2, paths, points},
-          {label: "Rule failed", stroke: "#8b6fd6", width: 2, dash: [4, 4], paths, points}],
-      }, data, e);
-      addEventListener("resize", () => plot.setSize({width: e.clientWidth - 32, height: 220}));
-    }
   }
 
   // What htmx does, and what to say about it.

@@ -34,9 +34,9 @@ func TestChecklistFollowsThePurpose(t *testing.T) {
 	s.equal("an unknown purpose", s.request(s.operator, "POST", "/admin/checklist", "purpose=shop").Status, 400)
 
 	s.request(s.operator, "POST", "/admin/checklist", "purpose=comments")
-	s.contains(overview(), "1 of 4 steps", "Paste the snippet", "/admin/imports?space=blog")
+	s.contains(overview(), "1 of 5 steps", "Name your site", "Paste the snippet", "/admin/imports?space=blog")
 	s.request(s.visitor, "GET", "/api/embed/thread?space=blog&url="+blog+"/a", "", "Origin", blog)
-	s.contains(overview(), "2 of 4 steps")
+	s.contains(overview(), "2 of 5 steps")
 	member := s.Member(t, "ada", "").Client
 	s.equal("a member's thread", statusOf(member.CreatePost(s.ctx, "", "Used car", "For sale")), 403)
 

@@ -197,7 +197,7 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 	}
 	s.Do(t, gil.Token(), http.MethodGet, "/api/overturned-decisions?space=chess", "").Want(http.StatusForbidden)
 
-	list := s.Do(t, mia.Token(), http.MethodGet, "/moderation/overturned?space=chess", "").
+	list := s.Do(t, mia.Token(), http.MethodGet, "/moderation/quality?space=chess", "").
 		Want(http.StatusOK, "2 mistakes", "This is a server-wide rule.")
 	follow := func(label string) string {
 		return html.UnescapeString(regexp.MustCompile(`href="([^"]*)">` + label).FindStringSubmatch(list.Body)[1])

@@ -76,23 +76,24 @@ func TestAdminNavigation(t *testing.T) {
 	tom := s.person("max", "moderator", "chess", "golf").Token()
 	for _, tc := range []struct{ who, token, start, want string }{
 		{"operator", operator, "/admin",
-			"Overview Queue People Sanctions Rules Integrations Spaces Statistics Audit log Cluster Settings"},
+			"Overview Queue Content People Rules Settings Statistics Quality Integrations Spaces Audit log"},
 		{"operator in a space", operator, "/queue?space=golf",
-			"Queue Members Sanctions Rules Integrations Statistics Audit log Settings"},
-		{"moderator", sam.Token(), "/queue", "Queue People Sanctions Rules Spaces Statistics"},
+			"Overview Queue Content People Rules Settings Statistics Quality Integrations Audit log"},
+		{"moderator", sam.Token(), "/queue", "Queue Content People Rules Statistics Quality Spaces"},
 		{"space operator", ola, "/queue",
-			"Queue Members Sanctions Rules Integrations Statistics Audit log Settings"},
-		{"space moderator", mia, "/queue", "Queue Members Sanctions Rules Statistics"},
+			"Overview Queue Content People Rules Settings Statistics Quality Integrations Audit log"},
+		{"space moderator", mia, "/queue", "Queue Content People Rules Statistics Quality"},
 		{"moderator of two spaces", tom, "/queue", "Queue Spaces"},
-		{"the same in one of them", tom, "/queue?space=golf", "Queue Members Sanctions Rules Statistics"},
+		{"the same in one of them", tom, "/queue?space=golf", "Queue Content People Rules Statistics Quality"},
 	} {
 		s.equal(tc.who, s.crawlNavigation(tc.token, tc.start), tc.want)
+		s.expect(tc.token, "GET", "/admin/welcome", "", 200, "Open the queue")
 	}
-	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys Single sign-on Embed comments WordPress Webhooks*]")
+	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys Single sign-on WordPress Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
-	s.contains("a space moderator's tabs", tabs, "Rules*", "Recall")
-	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Investigate Second review Lockdown]")
-	s.equal("the logs' tabs", s.navigation(operator, "/decisions").tabs, "[Audit log Decisions*]")
+	s.contains("a space moderator's tabs", tabs, "Rules*", "Lists")
+	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Lockdown]")
+	s.equal("the tabs of Content", s.navigation(operator, "/decisions").tabs, "[Search Decisions* Restore]")
 	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Rules*")
 
 	member := s.person("ada", "member", "chess")
@@ -108,10 +109,44 @@ func TestAdminNavigation(t *testing.T) {
 			t.Errorf("%s shows the admin area to a member", path)
 		}
 	}
-	for token, path := range map[string]string{mia: "/admin", sam.Token(): "/admin", operator: "/admin?space=chess"} {
+	for token, path := range map[string]string{mia: "/admin", sam.Token(): "/admin", tom: "/admin?space=chess",
+		ola: "/admin?space=golf"} {
 		status, _ := s.request(token, "GET", path, "")
 		s.equal(path+" redirects to the queue", status, 303)
 	}
+}
+
+func TestMergedPagesRedirect(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	for from, to := range map[string]string{"/admin/quality": "/moderation/quality",
+		"/moderation/overturned?space=golf": "/moderation/quality?space=golf",
+		"/spaces/golf/checklist":            "/admin?space=golf"} {
+		s.equal(from, s.Do(t, s.Operator.Token(), "GET", from, "").Header.Get("Location"), to)
+	}
+}
+
+// The overview and the audit log quote content only while it exists, and only to the staff of its current space.
+func TestOverviewAndAuditLogQuoteContent(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	op, ola := s.Operator.Token(), s.person("ola", "operator", "chess").Token()
+	ada := s.person("ada", "member", "chess", "golf")
+	ticket := s.held(ada, "chess")
+	s.pageShows(ola, "en", "/admin?space=chess", "Needs attention", "badge held")
+	must(s.Operator.Decide(s.ctx, ticket.ID, "*", "approve", ""))
+	page := s.pageShows(ola, "en", "/admin?space=chess", "Nothing is waiting")
+	s.equal("still shown as held", strings.Contains(page, "badge held"), false)
+	s.pageShows(ola, "en", "/admin/audit", "approved the <a", "<bdi>post</bdi>")
+	quotes := func(token, query string) int {
+		return strings.Count(s.page(token, "/admin"+query)+s.page(token, "/admin/audit"+query), shortened)
+	}
+	s.equal("in the space", quotes(ola, "?space=chess"), 2)
+	must(s.Operator.MovePost(s.ctx, ticket.Subject, "golf"))
+	s.equal("after a move", quotes(ola, "?space=chess"), 0)
+	s.equal("for the server's operator", quotes(op, ""), 2)
+	must(ada.DeletePost(s.ctx, ticket.Subject, "*"))
+	s.equal("after deletion", quotes(op, ""), 0)
 }
 
 // digest returns the digest of a built-in plugin.

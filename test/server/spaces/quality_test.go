@@ -33,7 +33,12 @@ func TestQualitySettings(t *testing.T) {
 	olga, ann := s.person("Olga", "operator", "chess"), s.person("Ann", "member", "chess", "golf")
 	chess, golf := s.as(olga.Token(), "chess"), s.as(s.Operator.Token(), "golf")
 	s.post(ann, "golf", "Written while sampling is off")
-	s.pageSays(olga, "GET", "/statistics?space=chess", "", 200, "Quality sampling is off", "/admin/quality?space=chess")
+	s.pageSays(olga, "GET", "/moderation/quality?space=chess", "", 200, "Quality sampling is off", "/admin/quality?space=chess")
+	moe := s.person("Moe", "moderator", "chess")
+	for _, path := range []string{"/quality?space=chess", "/moderation/quality?space=chess"} {
+		page := s.pageSays(moe, "GET", path, "", 200, "An operator can turn it on")
+		s.equal("a moderator's form for the rates", strings.Contains(page, "allowedPercent"), false)
+	}
 
 	s.equal("the server's rates, by a space's operator", statusOf(olga.SetQualityRates(s.ctx, sampleEverything)), 403)
 	for _, bad := range []client.QualityRates{{StoppedPercent: 5}, {ModeratorPercent: 101}, {ModeratorPercent: -1},
@@ -116,8 +121,9 @@ func TestSecondReviewIsBlind(t *testing.T) {
 	s.equal("precision", *stats.Overall.Precision, "{0.5 0.0945 0.9055 2 false}")
 	s.equal("recall, with a miss that stands for two samples", stats.Overall.Recall.Value, 0.3333)
 	s.equal("agreement", []any{stats.Moderators[0].Moderator.Name, stats.Agreement.Share.Value}, "[Moe 1]")
-	s.pageShows(moe.Token(), "en", "/statistics?space=chess", "Samples reviewed: 3 of 4", "Blocked words and domains (chess)",
-		"Too few to tell")
+	s.pageShows(moe.Token(), "en", "/moderation/quality?space=chess", "Samples reviewed: 3 of 4",
+		"Blocked words and domains (chess)", "Too few to tell")
+	s.pageShows(s.Operator.Token(), "en", "/admin/audit", "reviewed 3 samples")
 
 	must(moe.Undo(s.ctx, ticket.ID))
 	s.equal("agreement after the undo", must(first.QualityStatistics(s.ctx, 0)).Agreement.Share, nil)
