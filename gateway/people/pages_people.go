@@ -146,7 +146,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err := g.addWork(c, &out); err != nil {
 		return domain.Wrap(op, err)
 	}
-	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Tab: "people", Faults: f,
+	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Faults: f,
 		Data: &out})
 }
 

@@ -103,7 +103,7 @@ func (p *previewPage) Going(status string) []domain.RecallSample {
 }
 
 func (g *Handlers) render(c *edge.Call, status int, template string, faults *web.Faults, data any) error {
-	return g.Render(c, status, template, web.View{Title: "Restore what a rule stopped", Tab: "plugins", Faults: faults, Data: data,
+	return g.Render(c, status, template, web.View{Title: "Restore what a rule stopped", Faults: faults, Data: data,
 		Assets: []string{"recall.css"}})
 }
 

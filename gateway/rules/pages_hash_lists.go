@@ -74,7 +74,7 @@ func (g *Handlers) showHashList(c *edge.Call, status int, p *hashListsPage, f *w
 	if p.Form.Action == "" {
 		p.Form.Description, p.Form.Action = l.Description, l.Action.String()
 	}
-	return g.Render(c, status, "hash_list.html", web.View{Title: l.Name, Quoted: true, Tab: "plugins", Faults: f, Data: p})
+	return g.Render(c, status, "hash_list.html", web.View{Title: l.Name, Quoted: true, Faults: f, Data: p})
 }
 
 // HashListForm changes the hashes or the settings of a list, restores one of its versions, or deletes it.

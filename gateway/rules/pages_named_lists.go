@@ -75,7 +75,7 @@ func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *we
 		}
 		p.Plugins = slices.DeleteFunc(p.Plugins, func(card pluginCard) bool { return !card.HasLists() })
 	}
-	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Tab: "plugins", Faults: f, Data: &p})
+	return g.Render(c, status, "named_lists.html", web.View{Title: "Lists", Faults: f, Data: &p})
 }
 
 // CreateListForm creates a list.
@@ -151,7 +151,7 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	}
 	p.Form.Kind = l.Kind
 	return g.Render(c, status, "named_list.html",
-		web.View{Title: l.Name, Quoted: true, Tab: "plugins", Faults: f, Data: &p})
+		web.View{Title: l.Name, Quoted: true, Faults: f, Data: &p})
 }
 
 // NamedListForm saves a list, restores one of its versions, or deletes it.
