@@ -15,7 +15,7 @@ const latestShown, latestScanned = 8, 100
 
 // overview is the data of the admin area's start page.
 type overview struct {
-	Escalated uint64
+	Totals    domain.Totals
 	Paused    []domain.Rule // quarantined, with no fallback version
 	Lockdown  bool
 	Stopped   []domain.StoppedJob
@@ -44,12 +44,10 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 			page.Stopped = g.Services.Jobs.StoppedJobs()
 		}
 	}
-	totals, err := g.QueueTotals(c, reach)
-	if err != nil {
+	if page.Totals, err = g.QueueTotals(c, reach); err != nil {
 		return domain.Wrap("settings.OverviewPage", err)
 	}
 	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
-	page.Escalated = totals.Escalated
 	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
 	if c.Request.Header.Peek("HX-Request") == nil { // live updates use only what needs attention
 		if list := g.checklist(c, set.Rules); !page.Dismissed && list.Done < len(list.Steps) {
