@@ -100,6 +100,7 @@ func TestPluginsInBrowser(t *testing.T) {
 		b.goes("main form button", "/plugins/"+name)
 		b.shows("h1", "active: v1")
 		b.visit("/plugins/links") // a built-in rule of which nothing has judged yet
+		b.click(".advanced > summary")
 		b.goes("a[href$='#p-rule']", "/plugins/links?*")
 		b.shows("#h-config", "the default of the built-in rule")
 		if !scripts { // it is of use as it comes
