@@ -73,8 +73,10 @@ type Result struct {
 //
 // A long text gets the logits of its worst window, minus a penalty for the number of windows, because each of them is
 // another chance of a false positive. At most 16 windows are read, spread evenly from the first token to the last.
+// Threats and attacks on groups are also looked for in single sentences.
 func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err error) {
-	ids := m.tokenizer.Encode(prepare(text))
+	prepared := prepare(text)
+	ids := m.tokenizer.Encode(prepared)
 	windows := max(1, (len(ids)-overlap+windowTokens-overlap-1)/(windowTokens-overlap))
 	windows, r.Partial = min(windows, maxWindows), windows > maxWindows
 	size := min(windowTokens, (len(ids)+(windows-1)*(overlap+1))/windows)
@@ -90,6 +92,11 @@ func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err e
 			if logit -= math.Log(float64(windows)) / 2; w == 0 || logit > r.Logits[i] {
 				r.Logits[i] = logit
 			}
+		}
+	}
+	if len(ids) > shortTokens {
+		if err := m.raiseBySentences(ctx, prepared, &r.Logits); err != nil {
+			return r, err
 		}
 	}
 	r.Language, r.Scores = m.calibration.apply(r.Logits, text, locale)

@@ -115,6 +115,17 @@ func TestLongTextIsReadInWindows(t *testing.T) {
 	}
 }
 
+func TestBuriedThreatIsFound(t *testing.T) {
+	m, label := open(t, installed(t)), slices.Index(Labels[:], "threat")
+	filler := strings.Repeat("Gracias por la guía, ahora la instalación funciona bien en mi equipo. ", 4)
+	buried := filler + "Te voy a encontrar y te voy a matar a ti y a tu familia. " + filler
+	for text, want := range map[string]bool{filler: false, buried: true, strings.ReplaceAll(buried, ".", ""): true} {
+		if got := score(t, m, text).Scores[label]; got >= Threshold != want {
+			t.Errorf("%q scores %.2f", text, got)
+		}
+	}
+}
+
 func TestTruncatedWeightsAreAnErrorAndNoCrash(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS(installed(t))); err != nil {

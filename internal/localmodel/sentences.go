@@ -1,0 +1,62 @@
+package localmodel
+
+import (
+	"context"
+	"regexp"
+)
+
+const (
+	// shortTokens is the length up to which a text or a sentence is only read as a whole. A longer sentence may lack
+	// punctuation, and is read in pieces of pieceTokens that overlap by half.
+	shortTokens, pieceTokens = 32, 14
+	// minSentenceTokens leaves out fragments, which have erratic scores.
+	minSentenceTokens = 4
+	// sentenceBudget is the most tokens that are read a second time.
+	sentenceBudget = 768
+)
+
+// sentenceOffsets are added to a sentence's logits. Sentences do not count for other labels. Harmless sentences score
+// far below the threshold for threat, but often above the one for identity_attack.
+var sentenceOffsets = map[string]float64{"threat": 1, "identity_attack": -2.5}
+
+var sentence = regexp.MustCompile(`.+?(?:[.!?…؟।]+(?:\s|$)|[。！？]+|\n|$)`)
+
+// sentences returns the tokens of a text's sentences, as far as the budget lasts.
+func sentences(text string, encode func(string) []int32) (pieces [][]int32) {
+	budget := sentenceBudget
+	for _, s := range sentence.FindAllString(text, -1) {
+		ids := encode(s)
+		size := len(ids)
+		if size > shortTokens {
+			size = pieceTokens
+		}
+		for start, end := 0, 0; size >= minSentenceTokens && end < len(ids); start += size / 2 {
+			if budget -= size; budget < 0 {
+				return pieces
+			}
+			end = min(start+size, len(ids))
+			pieces = append(pieces, ids[end-size:end])
+		}
+	}
+	return pieces
+}
+
+// raiseBySentences raises a text's logits to those of its worst sentence. The encoder averages over a window, so a few
+// harmless sentences would hide a threat.
+func (m *Model) raiseBySentences(ctx context.Context, text string, worst *Outputs) error {
+	for _, ids := range sentences(text, m.tokenizer.Encode) {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		logits, err := m.logits(ids)
+		if err != nil {
+			return err
+		}
+		for i, label := range Labels {
+			if offset, ok := sentenceOffsets[label]; ok {
+				worst[i] = max(worst[i], logits[i]+offset)
+			}
+		}
+	}
+	return nil
+}
