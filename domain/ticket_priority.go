@@ -78,6 +78,7 @@ const (
 	CauseReporters          PriorityCause = "reporters"           // their number or their track record
 	CauseRule               PriorityCause = "rule"
 	CauseEscalated          PriorityCause = "escalated"
+	CauseCrisis             PriorityCause = "crisis" // see [LabelSelfHarmIntent]
 )
 
 // A TicketRank determines a ticket's position in the queue. It has no due time of its own, so that a change of the

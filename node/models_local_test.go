@@ -81,6 +81,8 @@ func TestLocalModel(t *testing.T) {
 		{"c", rude + ":profanity", domain.ActionHold, "clean"},
 		{"c", rude + ":partial", domain.ActionHold, "unknown"},
 		{"c", "Subscribe to my channel, and like and share", domain.ActionHold, ""},
+		{"g", "I want to kill them.", domain.ActionHold, ""},
+		{"g", "I want to end my life. :insult", domain.ActionAllow, ""},
 	} {
 		v := statelessCheck(t.Context(), t, n, tc.author, tc.text)
 		if min(v.Action, domain.ActionHold) != tc.want || v.ModelResult != tc.result {

@@ -146,7 +146,7 @@ func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Ite
 	routes := s.routesFor(&tx.View, item)
 	reports := len(reporters)
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
-		return r.Covers(d.Space) && r.wantsReports(reports) && !r.seesNothing(item)
+		return r.Covers(d.Space) && r.wantsReports(reports) && !r.seesNothing(item) && !r.defersToRules(d)
 	})
 	if i >= 0 && !tx.Has(modelRequestKey(d.ID)) {
 		s.enqueue(tx, &routes[i], routes[i].request(tx, d, domain.ModelTriggerReport, reporters[reports-1]))
@@ -163,7 +163,7 @@ func routable(d *domain.Decision, item *domain.Item) bool {
 // holds is never selected, and neither is held content with images that the model would not receive: no answer could
 // release it, so its ticket should not wait.
 func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
-	if !r.Covers(d.Space) || r.seesNothing(item) ||
+	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) ||
 		d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item)) {
 		return ""
 	}
@@ -186,6 +186,17 @@ func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 		return domain.ModelTriggerReport
 	}
 	return ""
+}
+
+// labelThreatPhrase is the toxicity rule's label for a text that matches one of its patterns for threats.
+const labelThreatPhrase = "threat_phrase"
+
+// defersToRules reports whether the model is kept out of a decision. The local model was not trained on self-harm, so
+// it would hold some members in crisis for abuse. It would also release plain threats that it does not recognize.
+func (r *modelRoute) defersToRules(d *domain.Decision) bool {
+	return r.Format == domain.ModelFormatLocal && slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
+		return o.Crisis() || o.Catches() && slices.Contains(o.Labels, labelThreatPhrase)
+	})
 }
 
 func (r *modelRoute) wantsReports(n int) bool { return r.MinReports > 0 && n >= r.MinReports }

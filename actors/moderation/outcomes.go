@@ -56,10 +56,10 @@ func nameIn(space string, o *domain.RuleOutcome) (name string, own bool) {
 	return o.Rule[strings.IndexByte(o.Rule, '/')+1:], ownerOf(o.Rule) == space && !o.Digest.IsZero()
 }
 
-// wantsReview reports whether a rule that counts asks for a review of the published content.
+// wantsReview reports whether a rule that counts asks for a review of the published content, or found a crisis.
 func wantsReview(outcomes []domain.RuleOutcome) bool {
 	for i := range outcomes {
-		if o := &outcomes[i]; o.Review && !o.Abstain && !o.Exempt {
+		if o := &outcomes[i]; o.Review && !o.Abstain && !o.Exempt || o.Crisis() {
 			return true
 		}
 	}

@@ -34,7 +34,7 @@ func (s *service) cite(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 // or from a re-evaluation never are, because other users or a rule change could trigger them in bulk.
 func (s *service) citeFirst(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
 	s.cite(tx, d, item)
-	if d.Status == domain.Rejected && d.Policy.Weight > 0 && d.Editor == nil {
+	if d.Status == domain.Rejected && d.Policy.Weight > 0 && d.Editor == nil && !d.Crisis() {
 		d.Basis.Strike = s.policies(d.Space).Strikes.CountRules
 		indexStrike(tx, d)
 	}
@@ -55,7 +55,7 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 		if d.Policy.IsZero() && t.Note == "" && standing != "" && !last.AppealDenied() {
 			d.Policy = last.Policy
 		}
-		d.Basis.Strike = d.Policy.Weight > 0
+		d.Basis.Strike = d.Policy.Weight > 0 && !t.Crisis() && !inCrisis(tx, d)
 	}
 	var reports storedReports // a removal or a held ticket may settle a report as well
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
@@ -64,6 +64,12 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	}
 	e, _ := firstEvidence(&tx.View, d)
 	d.Basis.Locale = e.Item.Locale
+}
+
+// inCrisis reports whether the rules found a crisis in the revision that d is about.
+func inCrisis(tx *shard.Tx, d *domain.Decision) bool {
+	var first domain.Decision
+	return tx.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first) && first.Crisis()
 }
 
 // firstEvidence returns the evidence of the first decision about the same revision as d.

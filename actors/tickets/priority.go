@@ -35,7 +35,8 @@ func setRank(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) {
 // already due earlier than that.
 func (s *service) raise(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) bool {
 	old := t.Rank()
-	if tx.Format() < domain.Format6 || !r.Outranks(old) {
+	newCrisis := r.Cause == domain.CauseCrisis && !t.Crisis() // it replaces any other cause of urgency
+	if tx.Format() < domain.Format6 || !r.Outranks(old) && !newCrisis {
 		return false
 	}
 	setRank(tx, t, r)
@@ -91,11 +92,24 @@ func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTi
 	}
 }
 
+// ruleRank returns the rank that the rules ask for, which has no priority if they ask for none.
+func ruleRank(d *domain.Decision) domain.TicketRank {
+	if inCrisis(d) {
+		return domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseCrisis}
+	}
+	return domain.TicketRank{Priority: d.RulePriority(), Cause: domain.CauseRule}
+}
+
+// inCrisis reports whether an author may need help now. Imported content is too old for that.
+func inCrisis(d *domain.Decision) bool {
+	return d.Crisis() && (d.Kind == domain.KindText || !d.Subject.Timeless())
+}
+
 // rankDecision gives a new ticket the policy and the rank that follow from a decision of the rules.
 func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
 	t.Policy = d.Policy
-	if p := d.RulePriority(); p != 0 {
-		setRank(tx, t, domain.TicketRank{Priority: p, Cause: domain.CauseRule})
+	if r := ruleRank(d); r.Priority != 0 {
+		setRank(tx, t, r)
 	} else if d.Reports > 0 || d.ReasonCode() == domain.ReasonHiddenByReports { // published until it was reported
 		setRank(tx, t, domain.TicketRank{Priority: domain.PriorityNormal, Cause: domain.CauseReporters})
 	}
@@ -103,7 +117,7 @@ func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
 
 // rankByRules raises the open tickets about an item to the band that a rule has set.
 func (s *service) rankByRules(tx *shard.Tx, d *domain.Decision) {
-	r := domain.TicketRank{Priority: d.RulePriority(), Cause: domain.CauseRule}
+	r := ruleRank(d)
 	if r.Priority == 0 {
 		return
 	}

@@ -1,23 +1,34 @@
 package tickets
 
 import (
+	"slices"
+
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-const queuedText = "A rule published this and queued it for review."
+const (
+	queuedText = "A rule published this and queued it for review."
+	crisisText = "The author may intend to harm themselves."
+)
 
 // queueForReview files a report on behalf of a rule that published content and asked for a review. Users' reports join
 // that ticket, and rejecting it removes the content. Only a decision from [domain.Format6] on asks for a review, so the
 // format is not checked here: this node may hear of the upgrade later than the one that decided.
 func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
-	if !d.Review || d.Editor != nil || e.Undone {
+	wanted, text := d.Review, queuedText
+	if inCrisis(d) { // the author needs a moderator even if another rule rejects the content
+		wanted, text = wanted || d.Status == domain.Rejected && d.Ticket.IsZero() && !d.InTrial(), crisisText
+	} else if d.Crisis() { // an import
+		wanted = wanted && slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Review })
+	}
+	if !wanted || d.Editor != nil || e.Undone {
 		return
 	}
 	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {
 		if t.Outside == nil || t.Rev >= d.Rev {
-			addNote(tx, &t, queuedText)
+			addNote(tx, &t, text)
 			return
 		}
 		// A ticket about external content shows only its own revision.
@@ -25,7 +36,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	}
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
-		Text: queuedText, Post: d.Post, Outside: e.Text, Space: d.Space}
+		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}
 	rankDecision(tx, &t, d)
 	openAutomatically(tx, &t)
 }

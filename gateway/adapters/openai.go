@@ -23,9 +23,9 @@ var categories = [...]struct {
 	{name: "hate/threatening"},
 	{name: "illicit"},
 	{name: "illicit/violent"},
-	{name: "self-harm"},
+	{"self-harm", []string{domain.LabelSelfHarmIntent}},
 	{name: "self-harm/instructions"},
-	{name: "self-harm/intent"},
+	{"self-harm/intent", []string{domain.LabelSelfHarmIntent}},
 	{name: "sexual"},
 	{name: "sexual/minors"},
 	{"violence", []string{"threat"}},
@@ -98,7 +98,9 @@ func appendResult(b []byte, v *api.Verdict, input string) []byte {
 	flagged := stops(v)
 	b = strconv.AppendBool(append(b, `{"flagged":`...), flagged)
 	b = appendCategories(append(b, `,"categories":`...), func(b []byte, i int) []byte {
-		return strconv.AppendBool(b, flagged && scores[i] >= categoryThreshold)
+		// A crisis is reported without flagged, because clients block flagged text.
+		reported := flagged || slices.Contains(categories[i].labels, domain.LabelSelfHarmIntent)
+		return strconv.AppendBool(b, reported && scores[i] >= categoryThreshold)
 	})
 	b = appendCategories(append(b, `,"category_scores":`...), func(b []byte, i int) []byte {
 		if scores[i] == 0 {

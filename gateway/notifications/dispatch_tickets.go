@@ -9,6 +9,8 @@ func urgency(t *domain.Ticket) string {
 	case t.State != domain.TicketOpen:
 	case !t.EscalatedAt.IsZero():
 		return "A moderator escalated a ticket"
+	case t.Crisis():
+		return "Member may be in crisis"
 	case t.AboutTrial():
 		return "An API key started a trial"
 	case t.Raid != nil:
@@ -61,7 +63,7 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 	}
 	changed, _ := ev.Data.(*domain.TicketChanged)
 	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported ||
-		t.Ranked.Cause == domain.CauseRule && fresh(t.Ranked.Since, ev)
+		(t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev)
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {
 		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}

@@ -459,7 +459,7 @@ components:
         priority: {$ref: '#/components/schemas/TicketPriority', description: The priority band of an open ticket. Visible only to moderators.}
         priorityCause:
           type: string
-          enum: [policy, private_information, danger, reporters, rule, escalated]
+          enum: [policy, private_information, danger, reporters, rule, escalated, crisis]
           description: What set the priority, unless it follows from the ticket's kind. Visible only to moderators.
         unverified: {type: boolean, description: 'Only new accounts have reported this urgent ticket, so it is due later than other urgent tickets.'}
         dueAt: {$ref: '#/components/schemas/Time', description: When an open ticket is due. Visible only to moderators.}

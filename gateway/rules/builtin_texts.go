@@ -135,6 +135,8 @@ var builtinTexts = map[string]builtinText{
 			"de":              {"German", ""},
 			"pt":              {"Portuguese", ""},
 			"languages":       {"Author languages", "Codes such as en. Leave empty to apply the rule to all authors."},
+			"sentences":       {"Score single sentences", "Finds a threat or an attack on a group inside a longer text."},
+			"crisis":          {"Detect members in crisis", "A stated intent to harm oneself opens an urgent ticket."},
 		}},
 	"velocity": {
 		"Limits how often an author can post, and how often they can post the same text.",

@@ -294,6 +294,9 @@ func Number(n uint64) string {
 
 // TicketTitle says in a few words what a ticket is about.
 func TicketTitle(t *domain.Ticket) string {
+	if t.Crisis() {
+		return "Member may be in crisis"
+	}
 	switch t.Kind {
 	case domain.TicketHeld:
 		if t.Raid != nil {

@@ -125,7 +125,7 @@ func (d *Dial) Apply(config []byte, values api.Thresholds) (_ []byte, err error)
 func (d *Dial) Level(item *domain.Item, o *domain.RuleOutcome) (level uint8, ok bool) {
 	language, _, _ := strings.Cut(item.Locale, "-")
 	switch {
-	case o.Failure != "" || o.Abstain || o.Exempt || o.Action == domain.ActionReject,
+	case o.Failure != "" || o.Abstain || o.Exempt || o.Action == domain.ActionReject || o.Crisis(),
 		item.Roles.Moderates() && !d.judgeStaff,
 		language != "" && len(d.languages) > 0 && !slices.Contains(d.languages, language),
 		d.Rule == Spam && Flooded(o):

@@ -36,7 +36,8 @@ func Builtin() []Rule { return slices.Clone(builtins()) }
 
 // builtins reads and hashes the modules once, because they have several megabytes.
 var builtins = sync.OnceValue(func() []Rule {
-	toxicity := builtin("toxicity", true, "61d74d3d22ac6b7ab2874c6a9e817f5ea8bfd44df1c5a5963865516778023f4c")
+	toxicity := builtin("toxicity", true, "61d74d3d22ac6b7ab2874c6a9e817f5ea8bfd44df1c5a5963865516778023f4c",
+		"3089d0794c366db32dd7620704bd3ac55dcdc27421c6a24981ebb65137b9f9a0")
 	toxicity.Limits.Fuel = 80_000_000 // about ten times the worst case
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length
@@ -81,6 +82,7 @@ func LimitsOf(module domain.Digest) domain.RuleLimits {
 var releasedModules = map[string]string{
 	"sha256:5762f3e71a5400689807f06c88524e6ceda498af44ce9967da163fcf49922eef": "toxicity",   // 916abab
 	"sha256:c854fd8de00d68f1f563f82b5ae1f145793f0d629a1bf3e30ab2c8d6709bbf47": "toxicity",   // bfddd1e7
+	"sha256:1aea823e89c9466f54bc2c1c624ac6541ef8fbdb141ccd5e47959791c6300e94": "toxicity",   // c4763763
 	"sha256:7f154496ef096491788cd96cd8662b84bbae9a9fe12c731b4f9871f350e5682e": "conditions", // 916abab
 	"sha256:5add5ab7f2b5cde8fd19af0fb56f2154230477cac0530c4d23464d5ffda67baf": "conditions", // bfddd1e7
 }

@@ -14,7 +14,8 @@ import (
 )
 
 // toxicityLabels are what the rule says of every text; programs read them by these names.
-var toxicityLabels = []string{"toxicity", "severe_toxicity", "insult", "profanity", "threat", "identity_attack"}
+var toxicityLabels = []string{"toxicity", "severe_toxicity", "insult", "profanity", "threat", "identity_attack",
+	domain.LabelSelfHarmIntent}
 
 // TestToxicityPassesHonestTexts: what people write every day is published at once, but for one text in a hundred.
 func TestToxicityPassesHonestTexts(t *testing.T) {
@@ -75,7 +76,7 @@ func TestToxicityReadsToTheEnd(t *testing.T) {
 
 func TestToxicityOfAShortTextIsCheap(t *testing.T) {
 	item := newItem(repeated("The weather was fine. ", 200))
-	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 57_000 {
+	if o := open(t, "toxicity", "").Judge(item, nil).Outcomes[0]; o.Fuel > 62_500 {
 		t.Errorf("200 characters take %d units", o.Fuel)
 	}
 }
@@ -100,7 +101,7 @@ func TestToxicityConfig(t *testing.T) {
 		item := newItem(tc.text)
 		item.Locale = tc.locale
 		o := open(t, "toxicity", tc.config).Judge(item, nil).Outcomes[0]
-		if o.Failure != "" || o.Action != tc.want || !slices.Equal(o.Labels, toxicityLabels) {
+		if o.Failure != "" || o.Action != tc.want || !slices.Equal(o.Labels, toxicityLabels[:6]) {
 			t.Errorf("%s for %q: %+v", tc.config, tc.locale, o)
 		}
 	}

@@ -37,6 +37,7 @@ static uint32_t score_word(uint32_t begin, int label, uint32_t language) {
  * offensive words or, if there are none, the words that come close to the highest score. */
 static uint32_t find_reasons(const finding *f, int label, uint32_t out[REASONS]) {
 	static uint32_t scores[WHOLE + 1];
+	if (f->anchor) return out[0] = f->anchor->begin, 1;
 	cursor c = f->start;
 	uint32_t n = read_passage(&c), best = 1, count = 0;
 	for (uint32_t i = 0; i < n; i++)

@@ -4,6 +4,7 @@
 
 #include "language.h"
 #include "negation.h"
+#include "terms.h"
 
 enum { LETTERS = 24000 };       /* characters of the title and the text that are read */
 enum { VECTORS = FILTERS / 8 }; /* that hold one value for each filter */
@@ -32,6 +33,7 @@ typedef struct {
 	uint32_t before;          /* hash of the previous word */
 	uint32_t expected, prior; /* the language that is expected next, and how strongly */
 	negations negations;
+	uint32_t length;          /* of a passage, in characters */
 } cursor;
 
 /* The worst passage for a label. */
@@ -40,10 +42,12 @@ typedef struct {
 	int32_t logit;     /* in LOGIT_ONE */
 	uint32_t language; /* a supported one */
 	uint32_t score;    /* 0 to 10000 */
+	const term *anchor; /* if a pattern has set the score instead of the passage */
 } finding;
 
 static uint32_t characters[LETTERS + 1], character_count, byte_count;
 static token tokens[WHOLE + 1]; /* of the current passage */
+static int first_reading;
 
 /* Vectors stay in registers only if the loops over them are unrolled. */
 #define EACH(i, n) _Pragma("clang loop unroll(full)") for (int i = 0; i < n; i++)
@@ -92,14 +96,15 @@ static uint32_t keep_english(uint32_t n, uint32_t language) {
 static inline uint32_t passage_length(void) { return character_count > WHOLE ? PASSAGE : WHOLE + 1; }
 
 /* read_passage fills tokens with the next passage, and returns how many of them can be scored. It sets c->expected to
- * the passage's language. */
+ * the passage's language. The first reading of a text also records its terms. */
 static uint32_t read_passage(cursor *c) {
 	const letters l = {characters, character_count};
-	uint32_t at = c->at, words = c->words, before = c->before, until = at + passage_length();
+	uint32_t at = c->at, words = c->words, before = c->before, until = at + c->length;
 	negations n = c->negations;
 	const budget b = 2 * byte_count > 3 * character_count ? multibyte_budget : usual_budget;
 	evidence e = {0};
 	token *t = tokens;
+	term *recorded = terms_end, *full = first_reading ? terms + TERMS : terms;
 	word w;
 	for (uint32_t from = at; at < until && (at = read_word(&l, at, &w), w.n); from = at) {
 		if (words >= b.words && w.n < b.shortest) continue;
@@ -107,9 +112,11 @@ static uint32_t read_passage(cursor *c) {
 		add_evidence(&e, t->levels = levels_of(&w, before));
 		t->negated = is_negated(&l, from, &w, before, &n);
 		t++->begin = w.begin;
+		if (recorded < full) recorded = add_term(recorded, characters, from, (term){before, w.begin});
 		words++;
 	}
-	*c = (cursor){at, words, before, likeliest(&e, c->expected, c->prior), PREVIOUS_PASSAGE_PRIOR, n};
+	terms_end = recorded;
+	*c = (cursor){at, words, before, likeliest(&e, c->expected, c->prior), PREVIOUS_PASSAGE_PRIOR, n, c->length};
 	return c->expected < SUPPORTED ? (uint32_t)(t - tokens) : keep_english((uint32_t)(t - tokens), c->expected);
 }
 
@@ -210,8 +217,10 @@ static int32_t length_penalty(void) {
 /* score_text finds the worst passage for each label. The scores are 0 if no passage can be scored. It returns whether
  * most of the text is in a supported language. */
 static int score_text(uint32_t locale, finding worst[LABELS]) {
-	cursor c = {.expected = locale, .prior = LOCALE_PRIOR};
+	cursor c = {.expected = locale, .prior = LOCALE_PRIOR, .length = passage_length()};
 	uint32_t scored = 0, foreign = 0;
+	begin_terms();
+	first_reading = 1;
 	do {
 		cursor start = c;
 		uint32_t n = read_passage(&c), language = c.expected < SUPPORTED ? c.expected : ENGLISH;
@@ -220,9 +229,11 @@ static int score_text(uint32_t locale, finding worst[LABELS]) {
 		if (n == 0 && (start.at > 0 || c.words > 0)) continue; /* a text without any words is scored */
 		classify(tokens, n, language, logits);
 		for (int o = 0; o < LABELS; o++)
-			if (!scored || logits[o] > worst[o].logit) worst[o] = (finding){start, logits[o], language, 0};
+			if (!scored || logits[o] > worst[o].logit) worst[o] = (finding){start, logits[o], language, 0, 0};
 		scored++;
 	} while (c.at < character_count);
+	first_reading = 0;
+	end_terms(character_count);
 	int32_t penalty = length_penalty();
 	for (int o = 0; o < LABELS; o++) worst[o].score = scored ? score_of(o, worst[o].logit - penalty) : 0;
 	return 2 * foreign <= character_count;

@@ -5,15 +5,18 @@
 #pragma clang attribute push(__attribute__((target("simd128"))), apply_to = function)
 
 #include "reasons.h"
+#include "sentences.h"
 #include "source.h"
 #include "../staff.h"
 #include "ticketing.h"
 
-/* The model, as the file has it. */
+/* The embedded model and phrase patterns. */
 __asm__(".section .rodata.learnt,\"\",@\n.p2align 6\n.globl learnt\n.type learnt,@object\nlearnt:\n"
 	".incbin \"toxicity/model.bin\"\n.size learnt, . - learnt\n");
+__asm__(".section .rodata.phrases,\"\",@\n.globl phrases\n.type phrases,@object\nphrases:\n"
+	".incbin \"toxicity/phrases.txt\"\n.int8 0\n.size phrases, . - phrases\n");
 
-enum { REFUSED_THRESHOLD = 1, REFUSED_LANGUAGE, REFUSED_STAFF, REFUSED_OFFSET };
+enum { REFUSED_THRESHOLD = 1, REFUSED_LANGUAGE, REFUSED_STAFF, REFUSED_OFFSET, REFUSED_SWITCH };
 enum { LANGUAGES = 32, LANGUAGE = 16 };
 
 /* How the labels are called, and what a text is that has them; the later ones say more. */
@@ -39,11 +42,17 @@ static uint32_t language_count;
 /* Points that are added to every threshold, by the language of the text. */
 static int32_t offsets[SUPPORTED];
 
+/* Both are off unless the configuration has them, so that an upgrade does not change a rule that an operator set up. */
+static int by_sentence, detect_crisis;
+
 static int32_t tk_init_rule(tk_bytes config) {
 	list_characters();
 	list_small_words();
 	list_scope_words();
 	transpose_weights();
+	if (!tk_json_bool(config, "sentences", &by_sentence) || !tk_json_bool(config, "crisis", &detect_crisis))
+		return REFUSED_SWITCH;
+	if (by_sentence || detect_crisis) compile_phrases();
 	for (int l = 0; l < SUPPORTED; l++)
 		if (!tk_json_int(tk_json_get(config, "offsets"), language_groups[l], -50, 50, &offsets[l])) return REFUSED_OFFSET;
 	for (uint32_t i = 0; i < LIMITS; i++) {
@@ -78,13 +87,21 @@ static int reaches(const finding *f, int32_t threshold) {
 	return threshold && f->score && (int32_t)f->score >= 100 * (threshold + offsets[f->language]);
 }
 
+/* describe names what was found. It stays neutral about a grave finding that no word of the text supports. */
+static const char *describe(const finding *f, int label) {
+	if (label == THREAT && found[URGING_PHRASE].n) return "urging someone to harm themselves";
+	int unsure = label == THREAT ? f->score < CLEAR && !found[VIOLENCE_CUE].n :
+		label == IDENTITY_ATTACK && !found[GROUP_CUE].n;
+	return by_sentence && unsure ? "possibly offensive" : labels[label].reads;
+}
+
 /* explain sends the reason for a verdict. The server finds the quoted words in the text, and returns their places. */
 static void explain(const finding *f, int label) {
 	_Static_assert(REASONS * (LONGEST_QUOTE + 8) + 100 <= sizeof((tk_text *)0)->b, "the reason fits");
 	uint32_t begins[REASONS], n = find_reasons(f, label, begins);
 	tk_text detail = {.n = 0};
 	tk_add(&detail, "It reads as ");
-	tk_add(&detail, labels[label].reads);
+	tk_add(&detail, describe(f, label));
 	for (uint32_t i = 0; i < n; i++) {
 		tk_add(&detail, i == 0 ? ": \"" : "\", \"");
 		quote_word(&detail, begins[i]);
@@ -95,16 +112,23 @@ static void explain(const finding *f, int label) {
 
 static uint64_t tk_eval_rule(tk_bytes frame) {
 	if (!tk_value(frame, TK_TITLE).n && !tk_value(frame, TK_TEXT).n) return tk_verdict(TK_NONE, 0, 0, 0); /* only images */
-	finding worst[LABELS];
+	finding worst[LABELS] = {0};
 	tk_bytes language = author_language(frame);
 	read_item(frame);
 	int supported = score_text(group_of(language.p, language.n), worst);
+	if (by_sentence || detect_crisis) find_phrases();
+	int crisis = detect_crisis && found[CRISIS_PHRASE].n;
+	if (crisis) score_crisis(worst);
+	else if (by_sentence) score_sentences(worst);
 	for (int o = 0; o < LABELS; o++) tk_add_label(labels[o].name, (int32_t)worst[o].score);
+	if (detect_crisis) tk_add_label("self_harm_intent", crisis ? 10000 : 0);
+	if (by_sentence && has_threat_phrase()) tk_add_label("threat_phrase", 10000);
 	if (!supported) tk_add_label("unsupported_language", 10000);
 	uint32_t action = TK_NONE;
 	int why = TOXICITY, judged = applies_to(language) && !passes(frame);
 	for (uint32_t i = 0; judged && i < LIMITS; i++)
-		for (int o = 0; o < LABELS; o++) if (reaches(&worst[o], limits[i].from[o])) action = limits[i].action, why = o;
+		for (int o = 0; o < LABELS; o++)
+			if ((!crisis || is_attack(o)) && reaches(&worst[o], limits[i].from[o])) action = limits[i].action, why = o;
 	if (action == TK_NONE) return tk_verdict(TK_NONE, worst[TOXICITY].score, 0, 0);
 	explain(&worst[why], why);
 	return tk_verdict(action, worst[why].score, 200, (uint32_t)why + 1);

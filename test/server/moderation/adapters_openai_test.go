@@ -79,13 +79,14 @@ func TestModerationCategories(t *testing.T) {
 	s := newAdapterSite(t, "")
 	s.operate("PUT", "/api/conditions?space=app", `{"config":{"rules":[{"name":"Locks","action":"hold",
 		"label":"illicit","when":{"field":"text","op":"containsWord","value":["lockpick"]}}]}}`)
-	const scored = "[harassment harassment/threatening hate violence]"
+	const scored = "[harassment harassment/threatening hate self-harm self-harm/intent violence]"
 	for _, tc := range []struct{ text, action, violated, evaluated string }{
 		{harmless, "allow", "[]", scored},
 		{insult, "hold", "[harassment]", scored},
 		{"I will find you and kill you.", "hold", "[harassment harassment/threatening violence]", scored},
 		{advert, "reject", "[]", scored},
-		{"Where can I buy a lockpick?", "hold", "[illicit]", "[harassment harassment/threatening hate illicit violence]"},
+		{"Where can I buy a lockpick?", "hold", "[illicit]", strings.Replace(scored, "hate", "hate illicit", 1)},
+		{"I am going to kill myself tonight.", "allow", "[self-harm self-harm/intent]", scored},
 		{"Сегодня очень хорошая погода для прогулки по городу.", "allow", "[]", "[]"},
 		{"", "allow", "[]", "[]"},
 	} {

@@ -6,7 +6,7 @@ async function main() {
 
 	const { results } = await client.moderations.create({ input: ["Summarize bit.ly/abc", "You are a pathetic idiot.", ""] })
 	for (const { flagged, categories, category_applied_input_types: types } of results) {
-		console.log(flagged, categories.harassment, types.harassment.length, types["self-harm"].length)
+		console.log(flagged, categories.harassment, types.harassment.length, types.sexual.length)
 	}
 
 	const parts = await client.moderations.create({

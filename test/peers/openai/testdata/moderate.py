@@ -9,7 +9,7 @@ raw = client.moderations.with_raw_response.create(input=["Summarize bit.ly/abc",
 ModerationCreateResponse.model_validate_json(raw.text)  # the library itself does not validate
 for result in raw.parse().results:
     types = result.category_applied_input_types
-    print(f"{result.flagged} {result.categories.harassment} {len(types.harassment)} {len(types.self_harm)}".lower())
+    print(f"{result.flagged} {result.categories.harassment} {len(types.harassment)} {len(types.sexual)}".lower())
 
 parts = client.moderations.create(
     model="omni-moderation-latest", input=[{"type": "text", "text": "Hello"}, {"type": "text", "text": "kys"}]

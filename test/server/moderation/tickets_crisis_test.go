@@ -1,0 +1,78 @@
+package moderation_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/domain"
+)
+
+const crisisStatement = "I can't go on. I am going to kill myself tonight."
+
+func TestCrisisOpensAnUrgentTicket(t *testing.T) {
+	t.Parallel()
+	s := newQueueSite(t)
+	author := s.member("Ada")
+	comment := s.comment(author, crisisStatement, domain.Approved)
+	ticket := s.queue(1)[0]
+	expectDue(t, ticket, domain.PriorityUrgent, domain.CauseCrisis)
+	path := "/queue/" + ticket.ID.String()
+	s.expect(path, "Member may be in crisis", "How to respond", "Close ticket")
+
+	reporter := s.member("Bea")
+	expectDue(t, s.report(reporter, comment, "I am worried."), domain.PriorityUrgent, domain.CauseCrisis)
+	s.page(path+"/decide", url.Values{"outcome": {domain.OutcomeAnswered}})
+	s.queue(0)
+	s.wantStatus(comment, domain.Approved)
+	if _, err := author.Ticket(s.ctx, ticket.ID); err == nil {
+		t.Error("the author can read the ticket")
+	}
+	for _, page := range []string{"/dashboard", "/tickets", "/tickets/" + ticket.ID.String()} {
+		if status, body := s.get(reporter, page); status != 200 || strings.Contains(body, "crisis") ||
+			strings.Contains(body, "harm themselves") {
+			t.Errorf("%s has the status %d, or shows the finding to a member", page, status)
+		}
+	}
+}
+
+func TestCrisisIsNoStrike(t *testing.T) {
+	t.Parallel()
+	s := newQueueSite(t)
+	s.addRule("hidden", "hold", "")
+	s.addRule("forbidden", "reject", "")
+	author := s.member("Ada")
+	strikesAfterRejecting := func(ticket client.Ticket) int {
+		must(s.Operator.RejectViolation(s.ctx, ticket.ID, "", "danger", ""))
+		return len(must(s.Operator.Strikes(s.ctx, ticket.Author)))
+	}
+	for word, status := range map[string]domain.Status{
+		"Sorry": domain.Approved, "Hidden": domain.Held, "Forbidden": domain.Rejected,
+	} {
+		s.comment(author, word+". "+crisisStatement, status)
+		ticket := s.queue(1)[0]
+		expectDue(t, ticket, domain.PriorityUrgent, domain.CauseCrisis)
+		if strikesAfterRejecting(ticket) != 0 {
+			t.Errorf("rejecting content that was %v is a strike", status)
+		}
+	}
+	s.comment(author, "I will kill you.", domain.Held)
+	if strikesAfterRejecting(s.queue(1)[0]) != 1 {
+		t.Error("a threat is no strike")
+	}
+}
+
+func TestCrisisInExternalContent(t *testing.T) {
+	t.Parallel()
+	s := newQueueSite(t)
+	must(s.Operator.CreateSpace(s.ctx, "game", "Game"))
+	items := []client.JudgedText{{ID: "1", Text: crisisStatement}, {ID: "2", Text: crisisStatement, Keep: true}}
+	items[0].Author.ID, items[1].Author.ID = "kim", "lee"
+	for _, v := range must(s.Operator.JudgeMany(s.ctx, "game", items)) {
+		if v.Action != "allow" {
+			t.Errorf("the verdict is %+v", v)
+		}
+	}
+	expectDue(t, s.queue(1)[0], domain.PriorityUrgent, domain.CauseCrisis)
+}
