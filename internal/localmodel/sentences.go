@@ -6,9 +6,10 @@ import (
 )
 
 const (
-	// shortTokens is the length up to which a text or a sentence is only read as a whole. A longer sentence may lack
-	// punctuation, and is read in pieces of pieceTokens that overlap by half.
-	shortTokens, pieceTokens = 32, 14
+	// shortTokens is the length up to which a text is only read as a whole, so that a quotation keeps its context.
+	shortTokens = 48
+	// A sentence of more than maxSentenceTokens may lack punctuation, and is read in pieces that overlap by half.
+	maxSentenceTokens, pieceTokens = 32, 14
 	// minSentenceTokens leaves out fragments, which have erratic scores.
 	minSentenceTokens = 4
 	// sentenceBudget is the most tokens that are read a second time.
@@ -27,7 +28,7 @@ func sentences(text string, encode func(string) []int32) (pieces [][]int32) {
 	for _, s := range sentence.FindAllString(text, -1) {
 		ids := encode(s)
 		size := len(ids)
-		if size > shortTokens {
+		if size > maxSentenceTokens {
 			size = pieceTokens
 		}
 		for start, end := 0, 0; size >= minSentenceTokens && end < len(ids); start += size / 2 {

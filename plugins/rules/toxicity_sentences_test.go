@@ -44,7 +44,7 @@ func TestToxicityFaults(t *testing.T) {
 		{"hate beside jargon", "Get rid of the white spaces and of all the Jews.", "an attack on people"},
 		{"negated hate", buried("Immigrants do not deserve to be treated like dirt."), published},
 		{"mention of a group", buried("My neighbor is a Muslim nurse."), published},
-		{"no group is named", "They are vermin and should all be deported.", "possibly offensive"},
+		{"no group is named", "We should get rid of all these Elbonians.", "possibly offensive"},
 		{"urging self-harm", "Go hang yourself, nobody would miss you", "urging someone to harm themselves"},
 		{"buried urging", buried("Do us a favor and jump off a bridge."), "urging someone"},
 		{"warning of self-harm", buried("Please don't go hang yourself."), published},
