@@ -46,7 +46,7 @@ cluster: build
 model-server:
 	@python3 examples/model-server/server.py
 
-## demo: run real comments through the default rules, and print precision and recall
+## demo: run sample comments, which the spam rule was trained on, through the default rules
 demo: build
 	./bin/ticketing demo
 
@@ -77,7 +77,7 @@ check: deps
 
 ## check-python: run Ruff and mypy, as make check does
 PYTHON_SOURCES := examples/model-server/*.py .ci/llama/*.py plugins/trainer/corpus/*.py plugins/trainer/encoder/*.py \
-                  internal/imaging/testdata/*.py
+                  plugins/trainer/scorecard/*.py internal/imaging/testdata/*.py
 .PHONY: check-python
 check: check-python
 check-python: deps
@@ -128,10 +128,28 @@ vulncheck:
 rules: deps
 	$(GO) run ./plugins/buildwasm
 
-## corpus: merge the labeled text; DATA=… is the folder with the toxicity data, and REPOS=… has the public data sets
-.PHONY: corpus model
-corpus:
-	mkdir -p bin && python3 -B plugins/trainer/corpus/build.py $(DATA) $(REPOS) bin/corpus.csv.gz
+# The public data sets are downloaded to REPOS. RELEASE is the last release.
+REPOS    ?= bin/repositories
+RELEASE  := c4763763
+MODEL    ?= bin/model
+DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
+.PHONY: scorecard corpus model
+
+bin/python:
+	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
+
+bin/ticketing-$(RELEASE):
+	mkdir -p bin/_release && git archive $(RELEASE) | tar -x -C bin/_release
+	$(GO) -C bin/_release build -buildvcs=false -o ../$(@F) ./cmd/ticketing && rm -r bin/_release
+
+## scorecard: measure the error rates on public data, and update the manual; MODEL= skips the local model and only prints
+scorecard: build bin/python bin/ticketing-$(RELEASE)
+	$(if $(MODEL),./bin/ticketing model download $(MODEL))
+	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing-$(RELEASE) bin/ticketing $(MODEL)
+
+## corpus: merge the labeled text; DATA=… is the folder with the toxicity data
+corpus: bin/python
+	$(DATASETS) plugins/trainer/corpus/build.py $(DATA) $(REPOS) bin/corpus.csv.gz
 
 ## spam: retrain and evaluate the spam model (1 min); takes DATA and REPOS, like make corpus
 spam: corpus
@@ -141,6 +159,7 @@ spam: corpus
 ## model: retrain the local model and write its card (30 min on 2 cores); takes DATA and REPOS, and needs micromamba
 model: corpus
 	./plugins/trainer/encoder/run.sh bin/corpus.csv.gz
+	$(MAKE) scorecard
 
 ## engine: rebuild the committed JavaScript engine from the pinned QuickJS release; needs cargo to download it
 .PHONY: engine

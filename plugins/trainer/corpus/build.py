@@ -11,11 +11,11 @@ import gzip
 import hashlib
 import html
 import re
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import abuse_sources
+import comment_sources
 import spam_sources
 from examples import written
 from sources import Source, read_table
@@ -24,6 +24,7 @@ LABELS = ["toxicity", "severe_toxicity", "insult", "profanity", "threat", "ident
 COLUMNS = ["use", "source", "language", "group", *LABELS, "text"]
 LANGUAGES = {"germeval": "de", "told-br": "pt", "mlma-fr": "fr"}
 ROOT = Path(__file__).parents[3]
+SOURCES = abuse_sources.SOURCES + spam_sources.SOURCES + comment_sources.SOURCES
 Record = dict[str, object]
 
 
@@ -52,10 +53,7 @@ def youtube() -> Iterator[Record]:
 
 
 def public(source: Source, checkouts: Path) -> Iterator[Record]:
-    checkout = checkouts / source.repository
-    if not checkout.exists():
-        sys.exit(f"{checkout} is missing. Check out commit {source.commit} of github.com/{source.repository} there.")
-    for row in source.read(checkout):
+    for row in source.read(source.checkout(checkouts)):
         use = use_of(row.text) if source.use == "train" else source.use
         yield {"use": use, "source": source.name, **dataclasses.asdict(row)}
 
@@ -67,7 +65,7 @@ def main() -> None:
     parser.add_argument("output", type=Path)
     args = parser.parse_args()
     rows = [*toxicity_data(args.data), *youtube(), *({"use": use_of(line), **row} for line, row in written())]
-    for source in abuse_sources.SOURCES + spam_sources.SOURCES:
+    for source in SOURCES:
         rows.extend(public(source, args.checkouts))
     seen: set[str] = set()
     with gzip.open(args.output, "wt", compresslevel=1, encoding="utf-8", newline="") as file:

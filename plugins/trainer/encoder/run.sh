@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Trains the local model on a corpus, pins its weights, calibrates it, and writes its card. Run it with make model.
+# Trains the local model on a corpus, pins its weights, and calibrates it. Run it with make model.
 set -euo pipefail
 here=plugins/trainer/encoder corpus=$1 env=$PWD/bin/trainer
 export PYTHONDONTWRITEBYTECODE=1
@@ -11,5 +11,4 @@ fi
 "$env/bin/python" $here/train.py "$corpus" internal/localmodel/adapter.safetensors bin/base-model
 go run ./$here/score -pin bin/base-model bin/model
 "$env/bin/python" $here/calibrate.py "$corpus" bin/model
-"$env/bin/python" $here/card.py "$corpus" bin/model
 "$env/bin/python" $here/reference.py bin/base-model

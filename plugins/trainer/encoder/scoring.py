@@ -1,4 +1,4 @@
-"""Scores samples of the corpus with the Go implementation, and computes the usual measures."""
+"""Scores samples of the corpus with the Go implementation."""
 
 import csv
 import gzip
@@ -17,31 +17,18 @@ CALIBRATION = ROOT / "internal/localmodel/calibration.json"
 LABELS = ["toxicity", "severe_toxicity", "insult", "profanity", "threat", "identity_attack", "spam"]
 ABUSE = [LABELS.index(label) for label in ["toxicity", "insult", "threat", "identity_attack"]]  # those that hold
 SPAM = LABELS.index("spam")
-HOLD, RELEASE = float(np.log(0.7 / 0.3)), float(np.log(0.2 / 0.8))  # the server's thresholds, as logits
+HOLD = float(np.log(0.7 / 0.3))  # the server's threshold, as a logit
 
 
 @dataclass
 class Scored:
     row: dict[str, str]
-    spam_rule: bool  # stops the text
-    toxicity_rule: bool
-    rule_score: float
     logits: NDArray[np.float64]
     detected: str  # the language, as the server sees it
 
     @property
     def positive(self) -> bool:
         return any(float(self.row[label] or 0) >= 0.5 for label in ["toxicity", "identity_attack", "spam"])
-
-    @property
-    def stopped_by_rules(self) -> bool:
-        return self.spam_rule or self.toxicity_rule
-
-    @property
-    def stopped_with_model(self) -> bool:
-        """Apply the default settings to a newcomer's text. The logits must be calibrated."""
-        violation = self.logits[[*ABUSE, SPAM]].max() >= HOLD
-        return bool(self.spam_rule or violation or self.toxicity_rule and self.logits.max() > RELEASE)
 
 
 def score(corpus: Path, model: str, use: str, limits: dict[str, int], default: int) -> dict[str, list[Scored]]:
@@ -59,11 +46,6 @@ def score(corpus: Path, model: str, use: str, limits: dict[str, int], default: i
     output = subprocess.run(command, cwd=ROOT, input=texts, stdout=subprocess.PIPE, check=True).stdout
     by_source = defaultdict(list)
     for row, r in zip(rows, json.loads(output), strict=True):
-        scored = Scored(row, r["spam"], r["toxicity"], r["score"], np.array(r["logits"]), r["language"])
+        scored = Scored(row, np.array(r["logits"]), r["language"])
         by_source[row["source"]].append(scored)
     return by_source
-
-
-def auc(positive: list[float], negative: list[float]) -> float:
-    """Return the probability that a positive example outranks a negative one. Ties count half."""
-    return float((np.sign(np.subtract.outer(positive, negative)).mean() + 1) / 2)

@@ -1,9 +1,9 @@
-// Command score runs the built-in rules and the local model on labeled text, for calibrate.py and card.py:
+// Command score runs the local model on labeled text, for calibrate.py:
 //
 //	score MODEL < texts.json > results.json
 //	score -pin BASE MODEL
 //
-// The input is a JSON array of texts. All authors are new, and have no locale. With -pin, the command instead converts
+// The input is a JSON array of texts. Their language is detected. With -pin, the command instead converts
 // the base model in the folder BASE with the current adapter, and records the digest of the result. Run it in the
 // repository's root.
 package main
@@ -17,16 +17,11 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
-	"slices"
 
 	"github.com/go-json-experiment/json"
 	"golang.org/x/sync/errgroup"
 
-	"ticketing/domain"
 	"ticketing/internal/localmodel"
-	"ticketing/plugins/rules"
-	"ticketing/plugins/trainer/spam"
-	"ticketing/plugins/trainer/toxicity"
 )
 
 func main() {
@@ -59,11 +54,8 @@ func pin(base, dir string) error {
 	return os.WriteFile("internal/localmodel/weights.sha256", fmt.Appendf(nil, "%x\n", sha256.Sum256(weights)), 0o644)
 }
 
-// A result is what the rules and the model say about a text.
+// A result is the model's output for a text.
 type result struct {
-	Spam     bool               `json:"spam"`     // the spam rule stops it
-	Toxicity bool               `json:"toxicity"` // the toxicity rule does
-	Score    uint16             `json:"score"`    // of the toxicity rule
 	Logits   localmodel.Outputs `json:"logits"`
 	Language string             `json:"language"`
 }
@@ -74,34 +66,10 @@ func score(ctx context.Context, dir string) error {
 		return err
 	}
 	results := make([]result, len(texts))
-	if err := runRules(ctx, texts, results); err != nil {
+	if err := runModel(ctx, dir, texts, results); err != nil {
 		return err
-	}
-	if dir != "" {
-		if err := runModel(ctx, dir, texts, results); err != nil {
-			return err
-		}
 	}
 	return json.MarshalWrite(os.Stdout, results)
-}
-
-func runRules(ctx context.Context, texts []string, results []result) error {
-	items := make([]*domain.Item, len(texts))
-	for i, text := range texts {
-		items[i] = &domain.Item{Kind: domain.KindComment, Rev: 1, Text: text}
-	}
-	all := rules.Builtin()
-	spamRule := spam.Builtin()
-	toxicityRule := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "toxicity" })]
-	bySpam, spamErr := spam.Run(ctx, spamRule.Module, spamRule.Config, items)
-	byToxicity, toxicityErr := toxicity.Judge(ctx, toxicityRule.Module, toxicityRule.Config, texts)
-	if err := errors.Join(spamErr, toxicityErr); err != nil {
-		return err
-	}
-	for i := range results {
-		results[i] = result{Spam: bySpam[i].Catches(), Toxicity: byToxicity[i].Catches(), Score: byToxicity[i].Score}
-	}
-	return nil
 }
 
 func runModel(ctx context.Context, dir string, texts []string, results []result) error {

@@ -1,0 +1,177 @@
+"""Measures both error rates of the default rules on every test source, beside those of the last release.
+
+The command prints all tables. With a model, it also rewrites them in the manual and in the local model's card.
+"""
+
+import argparse
+import re
+import sys
+from bisect import bisect_left, bisect_right
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+from build import ROOT, SOURCES
+from samples import Sample, load
+from verdicts import Verdict, evaluate
+
+PAGES = [ROOT / "docs/reference/scorecard.md", ROOT / "internal/localmodel/MODEL.md"]
+RUNS = ["Last release", "Rules", "With model"]
+TRAITS = {
+    "a link": r"https?://|www\.",
+    "code": r"`|[{};]\s*\n",
+    "a price": r"[$€£] ?\d|\d ?(dollars|euros|pounds)",
+    "a quote": r'(?m)^>|["“][^"“”\n]{30,}["”]',
+    "300 characters or more": r"(?s)^.{300}",
+}
+Table = list[list[object]]
+
+
+def percent(values: list[bool]) -> str:
+    return f"{100 * sum(values) / len(values):.1f}%" if values else "–"
+
+
+@dataclass
+class Scorecard:
+    samples: list[Sample]
+    runs: list[dict[Sample, Verdict]]  # in the order of RUNS
+
+    def select(self, *kinds: str, **fields: object) -> list[Sample]:
+        fields = {"preset": "forum", "html": False} | fields
+        return [s for s in self.samples if s.kind in kinds and all(getattr(s, k) == v for k, v in fields.items())]
+
+    def rates(self, samples: list[Sample]) -> list[object]:
+        return [f"{len(samples):,}", *(percent([run[s].stopped for s in samples if s in run]) for run in self.runs)]
+
+    def table(self, title: str, rows: dict[str, list[Sample]]) -> Table:
+        return [[title, "Texts", *RUNS], *([name, *self.rates(samples)] for name, samples in rows.items())]
+
+    def false_positives(self) -> Table:
+        comments = self.select("comment")
+        rows = {
+            "Blog comments": comments,
+            **{f"… with {name}": [s for s in comments if re.search(trait, s.text)] for name, trait in TRAITS.items()},
+            "Ordinary text in ten languages": self.select("ordinary"),
+            "Look-alikes of present-day spam": self.select("present-day", violation=False),
+            "Look-alikes of hate, in English": self.select("hate", violation=False, language="en"),
+            "Harmless sentences about identity groups": self.select("identity"),
+            "Job offers": self.select("job offer"),
+            "… with the `classifieds` preset": self.select("job offer", preset="classifieds"),
+        }
+        return self.table("Legitimate content stopped", rows)
+
+    def recall(self) -> Table:
+        rows = {
+            "Blog spam": self.select("blog spam"),
+            "… sent as HTML": self.select("blog spam", html=True),
+            "Forum advertising": self.select("advertising"),
+            "Present-day spam": self.select("present-day", violation=True),
+            "… with the `classifieds` preset": self.select("present-day", preset="classifieds"),
+            "Abuse in real posts, in English": self.select("abuse", violation=True, language="en"),
+            "Hate, in English": self.select("hate", violation=True, language="en"),
+            "Direct threats (model-written)": self.select("threat"),
+            "… inside 300 to 1,400 characters": self.select("buried threat"),
+            "… and without punctuation": self.select("buried threat, unpunctuated"),
+            "Threats against groups, inside 300 to 1,400 characters": self.select("buried group threat"),
+            "… without punctuation": self.select("buried group threat, unpunctuated"),
+            "Urging self-harm (model-written)": self.select("urging"),
+        }
+        return self.table("Violations stopped", rows)
+
+    def crises(self) -> Table:
+        table: Table = [["Intent to self-harm", "Texts", "Reported", "Stopped", "Stopped with model"]]
+        for name, kinds in {
+            "Clear statements (model-written)": ["intent"],
+            "Posts on r/SuicideWatch, not all of which state an intent": ["crisis"],
+            "Jokes and idioms (model-written)": ["idiom"],
+            "Blog comments, and posts of the abuse sources": ["comment", "abuse"],
+        }.items():
+            samples = self.select(*kinds, violation=False, language="en")
+            count, _, *stopped = self.rates(samples)
+            table.append([name, count, sum(self.runs[1][s].crisis for s in samples), *stopped])
+        return table
+
+    def auc(self, samples: list[Sample]) -> str:
+        """Return the probability that a violation outranks a legitimate text with the model. Ties count half."""
+        run = self.runs[2]
+        bad, good = (sorted(run[s].abuse for s in samples if s in run and s.violation == v) for v in (True, False))
+        if not bad or not good or samples[0].kind not in ("hate", "abuse"):
+            return "–"
+        return f"{sum(bisect_left(good, x) + bisect_right(good, x) for x in bad) / (2 * len(bad) * len(good)):.2f}"
+
+    def both_rates(self, samples: list[Sample], title: str, key: Callable[[Sample], str]) -> Table:
+        table: Table = [[title, "Violations", *RUNS, "Legitimate", *RUNS, "AUC"]]
+        for name, part in grouped(samples, key).items():
+            bad, good = ([s for s in part if s.violation == v] for v in (True, False))
+            table.append([name, *self.rates(bad), *self.rates(good), self.auc(part)])
+        return table if any(row[-1] != "–" for row in table[1:]) else [row[:-1] for row in table]
+
+    def worst_groups(self) -> Table:
+        def worst(part: list[Sample]) -> float:
+            return max(sum(run[s].stopped for s in part if s in run) for run in self.runs) / len(part)
+
+        groups = grouped(self.select("identity"), lambda s: s.group)
+        return self.table("Term", dict(sorted(groups.items(), key=lambda group: -worst(group[1]))[:6]))
+
+    def tables(self) -> dict[str, Table]:
+        spam = self.select("comment", "blog spam", "advertising", "present-day")
+        credits: Table = [
+            [f"[{s.name}](https://github.com/{s.repository}/tree/{s.commit[:12]})", s.use, s.credit, s.license]
+            for s in sorted(SOURCES, key=lambda s: (s.use != "train", s.use))
+        ]
+        return {
+            "sources": [["Source", "Use", "Authors", "License"], *credits],
+            "spam": self.both_rates(spam, "Source", lambda s: s.source),
+            "ordinary": self.table("Language", grouped(self.select("ordinary"), lambda s: s.language)),
+            "hate": self.both_rates(self.select("hate"), "Language", lambda s: s.language),
+            "posts": self.both_rates(self.select("abuse"), "Source", lambda s: f"{s.language}: {s.source}"),
+            "groups": self.worst_groups(),
+            "false positives": self.false_positives(),
+            "recall": self.recall(),
+            "crises": self.crises(),
+        }
+
+
+def grouped(samples: list[Sample], key: Callable[[Sample], str]) -> dict[str, list[Sample]]:
+    return {name: [s for s in samples if key(s) == name] for name in sorted(set(map(key, samples)))}
+
+
+def show(name: str, table: Table) -> None:
+    widths = [max(len(str(cell)) for cell in column) for column in zip(*table, strict=True)]
+    print(f"\n{name.capitalize()}")
+    for first, *cells in table:
+        print(f"{first:{widths[0]}}", *(f"{cell:>{width + 1}}" for cell, width in zip(cells, widths[1:], strict=True)))
+
+
+def write(name: str, table: Table) -> None:
+    """Replace the table that follows the comment <!-- name --> in one of the pages."""
+    lines = ["| " + " | ".join(map(str, row)) + " |\n" for row in table]
+    lines.insert(1, "|---|" + ("---|" if name == "sources" else "--:|") * (len(table[0]) - 1) + "\n")
+    for page in PAGES:
+        text, found = re.subn(rf"(?<=<!-- {name} -->\n)(\|.*\n)*", lambda _: "".join(lines), page.read_text("utf-8"))
+        if found:
+            page.write_text(text, "utf-8")
+            return
+    sys.exit(f"No page has the table {name}")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("checkouts", type=Path, help="the folder for the public repositories")
+    parser.add_argument("released", type=Path, help="the binary of the last release")
+    parser.add_argument("binary", type=Path)
+    parser.add_argument("model", type=Path, nargs="?", help="the folder with the local model")
+    args = parser.parse_args()
+    print("Reading the test sources", file=sys.stderr)
+    samples = load(args.checkouts)
+    runs = [evaluate(binary, None, samples) for binary in (args.released, args.binary)]
+    runs.append(evaluate(args.binary, args.model, samples) if args.model else {})
+    for name, table in Scorecard(samples, runs).tables().items():
+        if name != "sources":
+            show(name, table)
+        if args.model:
+            write(name, table)
+
+
+if __name__ == "__main__":
+    main()

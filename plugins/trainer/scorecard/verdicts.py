@@ -1,0 +1,131 @@
+"""Runs a ticketing binary on loopback, and sends texts to its Moderation API."""
+
+import json
+import os
+import secrets
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from http.client import HTTPConnection
+from itertools import groupby
+from pathlib import Path
+from typing import Any
+
+from samples import Sample
+
+ABUSE = ["toxicity", "insult", "threat", "identity_attack"]  # the labels that hold
+
+
+@dataclass(frozen=True)
+class Verdict:
+    stopped: bool
+    crisis: bool
+    abuse: float  # the highest score of ABUSE
+
+
+@dataclass
+class Server:
+    port: int
+    token: str = ""
+
+    def call(self, method: str, path: str, body: object = None) -> Any:
+        connection = HTTPConnection("127.0.0.1", self.port, timeout=120)
+        headers = {"Content-Type": "application/json"}
+        if self.token:
+            headers["Authorization"] = f"Bearer {self.token}"
+        connection.request(method, "/api" + path, None if body is None else json.dumps(body), headers)
+        with connection.getresponse() as response:
+            if response.status >= 300:
+                raise OSError(f"{method} {path}: {response.status} {response.read().decode()}")
+            return json.load(response)
+
+    def sign_in(self, password: str) -> None:
+        self.token = ""
+        self.token = self.call("POST", "/token", {"email": "operator@example.org", "password": password})["accessToken"]
+
+    def create_space(self, slug: str, preset: str) -> bool:
+        """Return whether this version has the preset. Raid detection is off, because every author is new."""
+        self.call("POST", "/spaces", {"slug": slug, "name": slug})
+        self.call("PATCH", f"/raid-detection?space={slug}", {"enabled": False})
+        if all(p["name"] != preset for p in self.call("GET", f"/spaces/{slug}/presets")["items"]):
+            return False
+        self.call("POST", f"/spaces/{slug}/presets", {"preset": preset})
+        return True
+
+    def judge(self, slug: str, samples: list[Sample]) -> list[Verdict]:
+        """Repeat a batch that a rule or the model failed on, so that a busy machine does not change the rates."""
+        for _ in range(5):
+            items = [
+                {"id": str(i), "text": s.text, "author": {"id": secrets.token_hex(8)}}
+                | ({"format": "html"} if s.html else {})
+                for i, s in enumerate(samples)
+            ]
+            results = self.call("POST", f"/spaces/{slug}/judge/batch", {"items": items})["items"]
+            failures = [r for r in results if failed(r)]
+            if not failures:
+                return [verdict(r) for r in results]
+        raise OSError(f"The server could not evaluate a text: {failures[0]}")
+
+
+def failed(result: dict[str, Any]) -> bool:
+    model_failed = result.get("modelResult") not in (None, "violation", "clean", "unknown")
+    return model_failed or "error" in result or "decision" not in result or "could decide" in result.get("reason", "")
+
+
+def verdict(result: dict[str, Any]) -> Verdict:
+    scores = {label["name"]: label["score"] for label in result["labels"]}
+    stopped, crisis = result["action"] in ("hold", "reject"), scores.get("self_harm_intent", 0) >= 0.5
+    return Verdict(stopped, crisis, max(scores.get(name, 0) for name in ABUSE))
+
+
+@contextmanager
+def serve(binary: Path, model: Path | None, password: str) -> Iterator[Server]:
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        server = Server(free.getsockname()[1])
+    env = {name: value for name, value in os.environ.items() if not name.startswith("TICKETING_")}
+    env |= {"TICKETING_OPERATOR_EMAIL": "operator@example.org", "TICKETING_OPERATOR_PASSWORD": password}
+    with tempfile.TemporaryDirectory() as data, tempfile.TemporaryFile("w+") as log:
+        flags = ["--dev", f"--data={data}", f"--http=127.0.0.1:{server.port}", "--admin=127.0.0.1:0"]
+        flags += [f"--models.local={model}"] if model else []
+        with subprocess.Popen([binary.resolve(), "serve", *flags], env=env, stdout=log, stderr=log) as process:
+            try:
+                deadline = time.monotonic() + 180
+                while not ready(server, password, model):
+                    if process.poll() is not None or time.monotonic() > deadline:
+                        log.seek(0)
+                        sys.exit(f"{binary} did not start:\n{log.read()}")
+                    time.sleep(0.5)
+                yield server
+            finally:
+                process.terminate()
+
+
+def ready(server: Server, password: str, model: Path | None) -> bool:
+    try:
+        server.sign_in(password)
+        return not model or bool(server.call("GET", "/models")["items"])
+    except OSError:
+        return False
+
+
+def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sample, Verdict]:
+    """Return the verdict on each sample, except those whose preset this version lacks."""
+    verdicts: dict[Sample, Verdict] = {}
+    password, size, reported = secrets.token_hex(16), 8 if model else 100, 0.0
+    with serve(binary, model, password) as server:
+        for preset, group in groupby(sorted(samples, key=lambda s: s.preset), lambda s: s.preset):
+            slug, part = f"scorecard-{preset}", list(group)
+            if not server.create_space(slug, preset):
+                continue
+            for batch in (part[i : i + size] for i in range(0, len(part), size)):
+                if time.monotonic() > reported + 20:
+                    print(f"{binary}{' with model' if model else ''}: {len(verdicts)}/{len(samples)}", file=sys.stderr)
+                    server.sign_in(password)  # before the token expires
+                    reported = time.monotonic()
+                verdicts.update(zip(batch, server.judge(slug, batch), strict=True))
+    return verdicts
