@@ -20,6 +20,9 @@ import (
 // decideTimeout bounds how long the demo waits without anything being decided.
 const decideTimeout = 60 * time.Second
 
+const trainingNotice = `The spam rule was trained on the four embedded files, so its results on them are much better than
+on a real site. For error rates on unseen comments, see docs/reference/scorecard.md.`
+
 func (a *app) demo() *cobra.Command {
 	var dir string
 	var asJSON bool
@@ -31,7 +34,7 @@ labels in the CLASS column. A rejected or held comment counts as caught.
 
 Without arguments, the demo uses four files that are embedded in the binary.
 
-` + data.Credit}
+` + trainingNotice + "\n\n" + data.Credit}
 	c.Flags().StringVar(&dir, "data", "", "data directory to keep after the demo (default: a temporary directory)")
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, files []string) (err error) {
@@ -65,11 +68,13 @@ func (a *app) runDemo(ctx context.Context, files commentFiles, dir string, asJSO
 		return err
 	}
 	if asJSON {
+		fmt.Fprintln(a.err, trainingNotice)
 		return a.json(s)
 	}
 	if err := a.printScores(s, len(videos)); err != nil {
 		return err
 	}
+	fmt.Fprintf(a.out, "\n%s\n", trainingNotice)
 	if dir != "" {
 		fmt.Fprintf(a.out, "\nTo browse the results: ticketing serve --dev --data %s\n", dir)
 	}
