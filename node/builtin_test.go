@@ -63,7 +63,11 @@ func TestBuiltinRulesAreRenewed(t *testing.T) {
 	}
 	own := []byte(`{"hold": 77}`)
 	set(domain.SetRule{Name: "spam", Active: first, Config: own, OnFailure: domain.FailAllow, Scope: []domain.ItemKind{domain.KindPost}})
+	if r := register(next(t, "spam", 3)); r.Active != first || !bytes.Equal(r.Config, own) {
+		t.Errorf("a custom configuration got another model: %+v", r)
+	}
 	spam = next(t, "spam", 2)
+	spam.Calibrated = false
 	if r := register(spam); r.Active != domain.DigestOf(spam.Module) || !bytes.Equal(r.Config, own) || r.OnFailure != domain.FailAllow || len(r.Scope) != 1 {
 		t.Errorf("its configuration was their own: %+v", r)
 	}

@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -99,6 +100,10 @@ func (m *Controller) renew(ctx context.Context, r *domain.Rule, b rules.Rule, v 
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true, Why: "the server's program came with it"}
 	if b.CameWith(r.Config) {
 		c.Config = b.Config
+	} else if b.Calibrated && !bytes.Equal(r.Config, b.Config) {
+		m.log.Info("built-in rule keeps its version, because it has a custom configuration", "rule", r.Name,
+			"version", r.Version, "available", v.Version)
+		return nil
 	}
 	_, err := m.SetRule(ctx, c)
 	switch domain.KindOf(err) {

@@ -21,6 +21,9 @@ type Rule struct {
 	Former []domain.Digest   // of configurations that earlier programs came with
 	Limits domain.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
 	Format int               // the cluster format from which on every node can run the module; zero: any
+	// Calibrated means that settings suit only the version they were chosen for, because each version has another model.
+	// An upgrade therefore leaves a rule with a custom configuration on its version.
+	Calibrated bool
 }
 
 // CameWith reports whether a configuration is one that an earlier program came with: nobody has chosen it.
@@ -39,6 +42,12 @@ var builtins = sync.OnceValue(func() []Rule {
 	toxicity := builtin("toxicity", true, "61d74d3d22ac6b7ab2874c6a9e817f5ea8bfd44df1c5a5963865516778023f4c",
 		"3089d0794c366db32dd7620704bd3ac55dcdc27421c6a24981ebb65137b9f9a0")
 	toxicity.Limits.Fuel = 80_000_000 // about ten times the worst case
+	spam := builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711",
+		"44a1c8b30acd1e08f2d71a136b4f3a55596a200c038a993d143f42f77ecb8dc6",
+		"a05e86192f2fc86c16d90f60082beb4f4ec81c4862917e5ce3e977052f231ae4",
+		"db17020a7845280582e09e4c412efa0af85db9461aadda784ed4b96052fa16db",
+		"13c0ee1bdb7f7585921b9829ca50f460eede101f0ecb89dcbbd2c917e6963f52")
+	spam.Calibrated = true
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length
 	conditions.Format = domain.Format7
@@ -46,10 +55,7 @@ var builtins = sync.OnceValue(func() []Rule {
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
 			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",
 			"a002c853c727c4ae9494aeb45d3431e952dc675bdf1fc818e3a8bf21258a28e9"),
-		builtin("spam", true, "21a19d9394b435f6fa55213ac923beb2357345ea5aa533d33e9516ab57115711",
-			"44a1c8b30acd1e08f2d71a136b4f3a55596a200c038a993d143f42f77ecb8dc6",
-			"a05e86192f2fc86c16d90f60082beb4f4ec81c4862917e5ce3e977052f231ae4",
-			"db17020a7845280582e09e4c412efa0af85db9461aadda784ed4b96052fa16db"),
+		spam,
 		toxicity,
 		builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468"),
 		builtin("repeat", false), builtin("velocity", false), conditions,

@@ -6,7 +6,7 @@
 #ifndef EVIDENCE_H
 #define EVIDENCE_H
 
-#include "shape.h"
+#include "blocks.h"
 
 enum { REACH = 256 }; /* bytes that are read from a phrase on, in each direction; bounds the fuel */
 

@@ -7,10 +7,11 @@
 #ifndef MODEL_H
 #define MODEL_H
 
-#include "ticketing.h"
+#include "document.h"
 
 enum { FEATURE_BITS = 17, WEIGHT_ONE = 32 };
 enum { MODEL_INPUT = 1024 }; /* bytes that are read of the title and of the text; bounds the fuel */
+enum { SCORED_LINKS = 8 };
 
 extern const struct {
 	char magic[16]; /* lets the trainer find the model in the module */
@@ -81,15 +82,42 @@ static features add_features(features f, tk_bytes text) {
 	return f;
 }
 
-/* spam_probability returns 0 to 10000. WebAssembly floating point is exact, so every node computes the same. */
-static int32_t spam_probability(tk_bytes title, tk_bytes text) {
-	__builtin_memset(counted, 0, sizeof counted);
-	features f = add_features(add_features((features){0}, title), text);
+/* probability_of returns 0 to 10000. WebAssembly floating point is exact, so every node computes the same. */
+static int32_t probability_of(features f) {
 	if (f.count == 0) return 0;
 	double logit = (model.bias + f.sum / __builtin_sqrt(__builtin_sqrt(f.count))) / WEIGHT_ONE;
 	double odds = 1 + (logit < -16 ? -16 : logit > 16 ? 16 : logit) / 256;
 	for (int i = 0; i < 8; i++) odds *= odds; /* approximates exp(logit) */
 	return (int32_t)(10000 * (odds / (1 + odds)));
+}
+
+static inline int32_t higher(int32_t a, int32_t b) { return a > b ? a : b; }
+
+/* add_code adds the features of the first MODEL_INPUT bytes of a document's code. */
+static features add_code(features f, const document *d) {
+	uint32_t left = MODEL_INPUT;
+	for (const span *s = d->code; s < d->code + d->code_count && left; s++) {
+		uint32_t n = (uint32_t)(s->end - s->start) < left ? (uint32_t)(s->end - s->start) : left;
+		f = add_features(f, (tk_bytes){s->start, n});
+		left -= n;
+	}
+	return f;
+}
+
+/* spam_probability returns the highest probability of the prose alone, with one link's host, or with the code. Links and
+ * code can therefore add evidence, but cannot dilute it. */
+static int32_t spam_probability(const document *title, const document *text, const tk_bytes *hosts, uint32_t count) {
+	static uint32_t in_prose[sizeof counted / sizeof *counted];
+	__builtin_memset(counted, 0, sizeof counted);
+	features prose = add_features(add_features((features){0}, title->prose), text->prose);
+	int32_t highest = probability_of(prose);
+	if (count) __builtin_memcpy(in_prose, counted, sizeof counted);
+	for (uint32_t i = 0; i < count && i < SCORED_LINKS; i++) {
+		highest = higher(highest, probability_of(add_features(prose, hosts[i])));
+		__builtin_memcpy(counted, in_prose, sizeof counted);
+	}
+	if (!title->code_count && !text->code_count) return highest;
+	return higher(highest, probability_of(add_code(add_code(prose, title), text)));
 }
 
 #endif

@@ -13,6 +13,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 )
 
 const (
@@ -38,8 +39,9 @@ type Sample struct {
 }
 
 // Features returns the distinct hashed features of a title and a text, as add_features in model.h computes them.
+// They include those of links and code, which the rule scores separately.
 func Features(title, text string) []uint32 {
-	all := appendFeatures(appendFeatures(nil, title), text)
+	all := appendFeatures(appendFeatures(nil, strings.Map(narrow, title)), strings.Map(narrow, text))
 	slices.Sort(all)
 	return slices.Compact(all)
 }
@@ -75,6 +77,14 @@ func appendFeatures(all []uint32, text string) []uint32 {
 		previous, word = word, 0
 	}
 	return all
+}
+
+// narrow replaces a full-width form with its ASCII character.
+func narrow(r rune) rune {
+	if '！' <= r && r <= '～' {
+		return r - '！' + '!'
+	}
+	return r
 }
 
 func fold(c byte) byte {

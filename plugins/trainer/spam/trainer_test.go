@@ -19,7 +19,7 @@ func comment(text string) *domain.Item {
 // FuzzScoresMatchTheRule checks that the trainer and the rule compute the same features.
 func FuzzScoresMatchTheRule(f *testing.F) {
 	for _, text := range []string{"", "!", "Follow my page", "it's sooooo GOOD,  earn $1,000!!!", "ПОДПИШИСЬ Яя 😀 ’ 加微信 é",
-		"check my new mix", strings.Repeat("x ", 500) + strings.Repeat("subscribe to my channel ", 9)} {
+		"check my ｎｅｗ，mix", strings.Repeat("x ", 500) + strings.Repeat("subscribe to my channel ", 9)} {
 		f.Add("", text)
 		f.Add(text[:min(len(text), 8)], "visit my page")
 	}
@@ -32,10 +32,12 @@ func FuzzScoresMatchTheRule(f *testing.F) {
 	f.Cleanup(h.Close)
 	rule := domain.Rule{Name: Rule, Active: domain.DigestOf(module), Config: []byte(`{"points": {"model": 100, "link": 0,
 		"more_links": 0, "links_only": 0, "contact": 0, "shouting": 0, "repetition": 0}}`)}
+	prose := strings.NewReplacer(".", "", ":", "", "`", "", "．", "", "：", "", "｀", "") // without links and code
 	f.Fuzz(func(t *testing.T, title, text string) {
-		item := comment(strings.ToValidUTF8(text[:min(len(text), 4000)], ""))
+		title, text = prose.Replace(title), prose.Replace(text)
+		item := comment(strings.ToValidUTF8(text[:min(len(text), 1800)], ""))
 		item.Text += strings.Repeat(".", 40) // the model has less weight in a shorter text
-		item.Kind, item.Title = domain.KindPost, strings.ToValidUTF8(title[:min(len(title), 2000)], "")
+		item.Kind, item.Title = domain.KindPost, strings.ToValidUTF8(title[:min(len(title), 1800)], "")
 		got, err := runOn(t.Context(), h, rule, []*domain.Item{item})
 		if err != nil {
 			t.Fatal(err)

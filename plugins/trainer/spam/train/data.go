@@ -27,6 +27,7 @@ type comment struct {
 type corpus struct {
 	videos     [][]comment // the YouTube Spam Collection, one slice per file
 	ordinary   []comment   // real comments for training, of which few are spam
+	forum      []comment   // real forum comments for training, many with links
 	written    []comment   // model-written spam and look-alikes, for training
 	mustPass   []comment   // legitimate messages that the rule's tests require to pass
 	validation []comment   // spam and legitimate comments that are never used for training
@@ -146,7 +147,7 @@ var ordinarySources = []string{"reddit", "wikipedia", "wikipedia-context", "news
 // read reads the output of plugins/trainer/corpus. Ordinary training text includes toxic comments, so that the model
 // does not mistake abuse for spam. A quarter of the large sources is enough. The test rows are left to the model card.
 func (c *corpus) read(path string) error {
-	rows, err := readCSV(path, "use", "source", "toxicity", "spam", "text")
+	rows, err := readCSV(path, "use", "source", "toxicity", "spam", "text", "group")
 	for _, row := range rows {
 		use, one := row[0], comment{source: row[1], text: row[4], spam: row[3] == "1" || row[3] == "1.0"}
 		harmless, hash := row[2] == "" || strings.Trim(row[2], "0.") == "", domain.Hash64([]byte(one.text))
@@ -159,7 +160,9 @@ func (c *corpus) read(path string) error {
 		case use != "train" || one.source == "judol" && hash%3 != 0: // one kind of spam must not dominate
 		case one.source == "written-spam":
 			c.written = append(c.written, one)
-		case hash%4 == 0 || slices.Contains([]string{"written-abuse", "irc", "taiga"}, one.source):
+		case row[5] == "comment":
+			c.forum = append(c.forum, one)
+		case hash%4 == 0 || slices.Contains([]string{"written-abuse", "irc", "taiga", "stack-overflow"}, one.source):
 			c.ordinary = append(c.ordinary, one)
 		}
 	}

@@ -25,9 +25,10 @@ const (
 	shift        = -1.5 // after training, because whole texts score higher than the thinned ones
 	epochs       = 2
 	learningRate = 0.1
-	copies       = 12 // of a model-written example; a YouTube comment or a line in this folder gets twice as many
-	linkEvery    = 12 // one in this many ordinary comments gets a link
-	pleaseEvery  = 48 // and one in this many a "please"
+	copies       = 12   // of a model-written example; a YouTube comment or a line in this folder gets twice as many
+	rounds       = 1500 // of generated examples
+	linkEvery    = 12   // one in this many ordinary comments gets a link
+	pleaseEvery  = 48   // and one in this many a "please"
 )
 
 func main() {
@@ -62,7 +63,7 @@ func run(ctx context.Context, data, wheel string) error {
 		return err
 	}
 	fmt.Printf("Trained on %d YouTube, %d model-written and %d ordinary comments.\n\n", len(slices.Concat(videos...)),
-		len(c.written)+len(writtenForRule())+len(c.mustPass), len(c.ordinary))
+		len(c.written)+len(writtenForRule())+len(c.mustPass), len(c.ordinary)+len(c.forum))
 	e := evaluation{corpus: &c, module: module, config: config}
 	return errors.Join(e.printValidation(ctx), e.printNewSites(ctx, background))
 }
@@ -78,7 +79,8 @@ func (c *corpus) background() (all []spam.Sample) {
 		}
 		all = append(all, one.sample(1))
 	}
-	return slices.Concat(all, thinned(c.written, copies), thinned(slices.Concat(writtenForRule(), c.mustPass), 2*copies))
+	return slices.Concat(all, thinned(c.forum, 1), thinned(generated(c.forum, rounds), 2),
+		thinned(c.written, copies), thinned(slices.Concat(writtenForRule(), c.mustPass), 2*copies))
 }
 
 // thinned returns n samples of each comment, each with a random half of its features. That keeps the model from telling

@@ -1,0 +1,52 @@
+/* message.h: the labels, the reason code and the message to the author. */
+#ifndef MESSAGE_H
+#define MESSAGE_H
+
+#include "ticketing.h"
+
+/* Signals. The reason code is the lowest one that was found, counted from 1. */
+enum { PROMOTION, LINK, LINKS_ONLY, CONTACT, MONEY, PLEA, SHOUTING, REPETITION, RATE, MODEL, MARKUP, SIGNALS };
+
+static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
+	[PROMOTION] = {"promotion", "asks people to visit, watch or follow something"},
+	[LINK] = {"link", "contains a link"},
+	[LINKS_ONLY] = {"mostly-links", "has no text beside links"},
+	[CONTACT] = {"contact", "gives contact details"},
+	[MONEY] = {"money", "mentions money or gifts"},
+	[PLEA] = {"plea", "begs for attention"},
+	[SHOUTING] = {"shouting", "is mostly in capitals"},
+	[REPETITION] = {"repetition", "repeats itself"},
+	[RATE] = {"rate", "is one of many sent in a short time"},
+	[MODEL] = {"spam-like", "resembles known spam"},
+	[MARKUP] = {"link-markup", "formats a link as spam often does"},
+};
+
+/* Sets of signals, with one bit for each. */
+typedef struct {
+	uint32_t certain;
+	uint32_t suggested; /* by a phrase that does not prove the signal's clause, as "Facebook" suggests promotion */
+} findings;
+
+/* report sends the labels and the message, and returns the reason code. Unless the content is rejected, only an explicit
+ * phrase justifies calling it advertising. */
+static uint32_t report(findings f, uint32_t links, uint32_t action) {
+	const char *clauses[SIGNALS + 1];
+	uint32_t n = 0, all = f.certain | f.suggested;
+	int explicit = (f.certain & (1u << PROMOTION | 1u << PLEA)) != 0;
+	if (f.suggested & ~f.certain && !explicit) clauses[n++] = "has wording that is common in spam";
+	for (uint32_t i = 0; i < SIGNALS; i++) {
+		if (all >> i & 1) tk_add_label(signal_texts[i].label, 10000);
+		if (f.certain >> i & 1) clauses[n++] = i == LINK && links > 1 ? "contains several links" : signal_texts[i].clause;
+	}
+	tk_text t = {.n = 0};
+	if (explicit || action == TK_REJECT) tk_add(&t, "It looks like advertising: it ");
+	else tk_add(&t, all == 1u << RATE ? "It " : "A moderator will check it first: it ");
+	for (uint32_t i = 0; i < n; i++) {
+		tk_add(&t, clauses[i]);
+		tk_add(&t, i + 1 == n ? "." : i + 2 == n ? " and " : ", ");
+	}
+	tk_send_detail(&t);
+	return (uint32_t)__builtin_ctz(all) + 1;
+}
+
+#endif

@@ -1,0 +1,71 @@
+/* style.h: measures the length, capitals and repetition of prose. */
+#ifndef STYLE_H
+#define STYLE_H
+
+#include "blocks.h"
+
+enum { WORDS = 600 }; /* that are checked for repetition; bounds the fuel */
+enum { WORDS_IN_ROW = 4 };
+
+typedef struct {
+	uint32_t solid, letters, upper; /* bytes other than spaces; ASCII letters; capitals among them */
+	int has_words;
+	int handles; /* an @name after the first block, where replies have theirs */
+	int repeats; /* a word four times in a row, or a character eight times */
+} style;
+
+typedef struct { const uint8_t *p; uint32_t n, times, all; } words;
+
+static inline VECTORS v128_t lower(v128_t v) {
+	return wasm_v128_or(v, wasm_v128_and(among(v, 'A', 26), wasm_i8x16_splat(32)));
+}
+
+/* same reports whether n bytes at a and at b are the same word, whatever the case. */
+static inline VECTORS int same(const uint8_t *a, const uint8_t *b, uint32_t n) {
+	for (;; a += HALF, b += HALF, n -= HALF) {
+		uint32_t differ = bits(wasm_i8x16_ne(lower(wasm_v128_load(a)), lower(wasm_v128_load(b))));
+		if (n <= HALF) return (differ & ((1u << n) - 1)) == 0;
+		if (differ) return 0;
+	}
+}
+
+/* word_ends notes a word, and reports whether it has stood there so often that it is repetition. */
+static inline VECTORS int word_ends(words *w, const uint8_t *p, const uint8_t *end) {
+	uint32_t n = (uint32_t)(end - p);
+	w->times = n == w->n && same(p, w->p, n) ? w->times + 1 : 1;
+	w->p = p;
+	w->n = n;
+	w->all++;
+	return w->times == WORDS_IN_ROW;
+}
+
+/* repeats_byte reports whether an ASCII character occurs eight times in a row. carry continues a run from the last block. */
+static inline VECTORS int repeats_byte(const uint8_t *p, const marks *m, uint32_t *carry) {
+	block v = load(p), next = load(p + 1);
+	uint64_t same = bits(wasm_i8x16_eq(v.a, next.a)) | bits(wasm_i8x16_eq(v.b, next.b)) << HALF;
+	same = (same & ~m->space & (m->dial | m->letter | ~m->name)) << 6 | *carry;
+	*carry = (uint32_t)(same >> BLOCK) & 63;
+	same &= same >> 1 & same >> 2;
+	return (same & same >> 3 & same >> 4) != 0;
+}
+
+/* measure adds the style of a text to s. */
+static VECTORS void measure(tk_bytes text, style *s) {
+	const uint8_t *word = text.p;
+	words w = {word, 0, 0, 0};
+	uint32_t was_name = 0, carry = 0;
+	for (const uint8_t *p = text.p; p <= text.p + text.n; p += BLOCK) { /* the last word ends after the text */
+		marks m = see(p);
+		if (s->solid && m.at) s->handles |= (m.at & see(p - 1).space & see(p + 1).letter) != 0;
+		s->repeats = s->repeats || repeats_byte(p, &m, &carry);
+		for (uint32_t ends = (m.name << 1 | was_name) & ~m.name; ends && !s->repeats && w.all < WORDS; ends &= ends - 1)
+			s->repeats = word_ends(&w, behind(~m.name & ((ends & -ends) - 1), p, word), p + __builtin_ctz(ends));
+		s->has_words |= m.name != 0;
+		s->solid += BLOCK - (uint32_t)__builtin_popcount(m.space);
+		s->letters += (uint32_t)__builtin_popcount(m.letter);
+		s->upper += (uint32_t)__builtin_popcount(from(load(p), 'A', 26));
+		word = behind(~m.name, p, word), was_name = m.name >> (BLOCK - 1);
+	}
+}
+
+#endif
