@@ -45,6 +45,8 @@ func TestDecisionsReachTheOtherSide(t *testing.T) {
 	s.sync()
 	s.equal("decisions sent back", s.proxy.count("/items/decision"), 0)
 
+	s.wantStatus("typed link markup", s.comment("Ed", `Quiet river. <a href="https://a.example.com/">sheds</a>`), pending)
+
 	theirs := s.comment("Di", "<a href='https://bit.ly/xyz'>My own garden</a> has the same soil.")
 	s.ticket(theirs, domain.TicketOpen)
 	s.moderate(theirs, "approve")

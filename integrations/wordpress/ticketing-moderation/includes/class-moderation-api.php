@@ -261,7 +261,23 @@ final class Moderation_Api {
 		if ( 1 === preg_match( '/^[\s\p{Z}\p{C}]*$/u', self::plain_text( $html, strlen( $html ) ) ) ) {
 			$html .= "\n\n" . esc_html( '' === trim( $comment->comment_author ) ? $comment->comment_author_url : $comment->comment_author );
 		}
-		return wpautop( $html );
+		return wpautop( self::reveal_link_markup( $html ) );
+	}
+
+	/**
+	 * Moves the targets of labeled links to the end, as visible tags. WordPress's comment form is plain text, so a
+	 * typed tag is a sign of spam, which the rules cannot see in rendered HTML.
+	 *
+	 * @param string $html The comment's content.
+	 */
+	private static function reveal_link_markup( string $html ): string {
+		$link = '~<a href=(["\'])(https?://[\w.-]+(?:[/?#][^\s"\'<>]*)?)\1(?![^<>]*>https?:)~i';
+		preg_match_all( $link, $html, $found );
+		$html = preg_replace( $link, '<a', $html ) ?? $html;
+		foreach ( $found[2] as $target ) {
+			$html .= "\n\n" . esc_html( '<a href="' . $target . '">' );
+		}
+		return $html;
 	}
 
 	/**
