@@ -2,7 +2,7 @@ package api
 
 // RulePreset is a set of rule settings for a kind of community, and what applying it to a space would change.
 type RulePreset struct {
-	Name        string       `json:"name"` // forum, chat, strict or prompts
+	Name        string       `json:"name"` // forum, chat, strict, prompts or classifieds
 	Title       string       `json:"title"`
 	Description string       `json:"description"`
 	InEffect    bool         `json:"inEffect"` // the space's rules have the preset's settings

@@ -12,7 +12,7 @@ type NewSpace struct {
 	Name   string `json:"name"`
 	Link   string `json:"link,omitempty"`
 	Public bool   `json:"public,omitzero"`
-	Preset string `json:"preset,omitempty"` // forum, chat, strict or prompts; empty is forum
+	Preset string `json:"preset,omitempty"` // forum, chat, strict, prompts or classifieds; empty is forum
 	// Purpose selects the defaults: for comments and moderation, only staff start threads.
 	Purpose domain.Purpose `json:"purpose,omitempty"`
 }

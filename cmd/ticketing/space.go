@@ -32,7 +32,8 @@ func (a *app) spaceCreate() *cobra.Command {
 			s, err := api.CreateSpaceWith(ctx, client.NewSpace{Slug: args[0], Name: args[len(args)-1], Preset: preset})
 			return a.printSpace(s, err, asJSON)
 		})
-	c.Flags().StringVar(&preset, "preset", "", "rule settings to start with: forum (default), chat, strict or prompts")
+	c.Flags().StringVar(&preset, "preset", "",
+		"rule settings to start with: forum (default), chat, strict, prompts or classifieds")
 	return c
 }
 

@@ -12,7 +12,7 @@ import (
 )
 
 func (a *app) spacePreset() *cobra.Command {
-	return a.pluginCommand("preset SLUG [forum|chat|strict|prompts]",
+	return a.pluginCommand("preset SLUG [forum|chat|strict|prompts|classifieds]",
 		"Apply a preset to a space's rules, or show what each preset would change", between(1, 2),
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
 			if len(args) == 1 {

@@ -18,7 +18,7 @@ func TestSpacePreset(t *testing.T) {
 			t.Errorf("%s: %s", tc.command, got)
 		}
 	}
-	if line := fail(t, "", "space", "preset", "lobby", "lax"); !strings.Contains(line, "forum, chat, strict or prompts") {
+	if line := fail(t, "", "space", "preset", "lobby", "lax"); !strings.Contains(line, "forum, chat, strict, prompts or classifieds") {
 		t.Errorf("%q", line)
 	}
 }

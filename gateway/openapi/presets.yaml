@@ -53,7 +53,7 @@ components:
       additionalProperties: false
       required: [preset]
       properties:
-        preset: {type: string, enum: [forum, chat, strict, prompts]}
+        preset: {type: string, enum: [forum, chat, strict, prompts, classifieds]}
     RulePresetList:
       type: object
       required: [items]
@@ -65,7 +65,7 @@ components:
       type: object
       required: [name, title, description, inEffect, steps]
       properties:
-        name: {type: string, description: 'One of `forum`, `chat`, `strict` and `prompts`.'}
+        name: {type: string, description: 'One of `forum`, `chat`, `strict`, `prompts` and `classifieds`.'}
         title: {type: string}
         description: {type: string}
         inEffect: {type: boolean, description: Whether the space's rules have the preset's settings.}

@@ -287,7 +287,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 100}
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
-        preset: {type: string, enum: [forum, chat, strict, prompts], description: 'The rule settings to start with. The default is `forum`.'}
+        preset: {type: string, enum: [forum, chat, strict, prompts, classifieds], description: 'The rule settings to start with. The default is `forum`.'}
     ItemAuthor:
       type: object
       additionalProperties: false

@@ -164,6 +164,9 @@ func (r *ruleState) target(settings map[string]string) (digest domain.Digest, co
 	if config = r.own.Config; len(config) == 0 {
 		config = defaults.Config
 	}
+	if on(&r.server) { // the space's version may be too old for some of the server's other settings
+		defaults.Config = r.server.Config
+	}
 	for i := 0; err == nil && i < len(r.paths); i++ {
 		config, err = set(config, r.paths[i], cmp.Or(settings[r.paths[i]], valueAt(defaults.Config, r.paths[i])))
 	}

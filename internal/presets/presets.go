@@ -31,7 +31,8 @@ type managedRule struct {
 
 var managed = []managedRule{
 	{name: "toxicity", paths: []string{"flag", "hold"}},
-	{name: "spam", paths: []string{"rate", "points.link", "points.contact", "points.shouting", "points.repetition"}},
+	{name: "spam", paths: []string{"rate", "points.link", "points.contact", "points.shouting", "points.repetition",
+		"allow_ads"}},
 	{name: "velocity", paths: []string{"author", "text"}, optional: true},
 	{name: "repeat", paths: []string{"copies", "seconds"}, optional: true},
 }
@@ -40,7 +41,7 @@ var managed = []managedRule{
 const Default = "forum"
 
 // All returns the presets in the order in which pages show them.
-func All() []Preset { return []Preset{forum, chat, strict, prompts} }
+func All() []Preset { return []Preset{forum, chat, strict, prompts, classifieds} }
 
 var forum = Preset{Name: Default, Title: "Forum",
 	Description: "For discussions and comment sections. Uses the server-wide settings, which by default hold insults, " +
@@ -67,11 +68,16 @@ var strict = Preset{Name: "strict", Title: "Strict",
 		"repeat": {"copies": "1"},
 	}}
 
+var classifieds = Preset{Name: "classifieds", Title: "Classifieds", lenient: true,
+	Description: "For small ads and job offers. Publishes offers with prices, links and contact details. Holds likely " +
+		"scams, insults, threats and hate.",
+	settings: map[string]map[string]string{"spam": {"allow_ads": "true"}}}
+
 // Find returns the preset with a name. An unknown name is Invalid.
 func Find(name string) (Preset, error) {
 	all := All()
 	if i := slices.IndexFunc(all, func(p Preset) bool { return p.Name == name }); i >= 0 {
 		return all[i], nil
 	}
-	return Preset{}, domain.InvalidField("preset", "The preset must be forum, chat, strict or prompts.")
+	return Preset{}, domain.InvalidField("preset", "The preset must be forum, chat, strict, prompts or classifieds.")
 }

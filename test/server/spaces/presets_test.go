@@ -70,6 +70,19 @@ func TestPresets(t *testing.T) {
 	s.equal("an unknown preset", statusOf(s.Operator.ApplyPreset(s.ctx, "chess", "lax")), 400)
 }
 
+func TestClassifiedsPreset(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	const ad = "Two office chairs, 30 euros each. Check out my other listing for the matching desk."
+	const scam = "Earn $500 a day from home, no experience needed. Message me on WhatsApp to start."
+	for _, tc := range []struct{ preset, ad string }{{"classifieds", "allow"}, {"forum", "hold"}} {
+		must(s.Operator.ApplyPreset(s.ctx, "chess", tc.preset))
+		s.equal("in effect", s.presetsInEffect("chess"), []string{tc.preset})
+		s.equal("an ad in "+tc.preset, must(s.Operator.Judge(s.ctx, "chess", line("a", ad))).Action, tc.ad)
+		s.equal("a scam in "+tc.preset, must(s.Operator.Judge(s.ctx, "chess", line("b", scam))).Action, "hold")
+	}
+}
+
 func TestPresetAtCreation(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
