@@ -22,6 +22,10 @@ type InvestigationFilter struct {
 	// AllSpaces adds every other space that the caller moderates.
 	AllSpaces   bool `json:"allSpaces,omitzero"`
 	ExceptStaff bool `json:"exceptStaff,omitzero"`
+	// Only limits the matches to these, and Except spares their items. Each lists up to [domain.MaxInvestigationItems]
+	// values of [domain.InvestigationMatch.Decision]. An empty Only that is not nil is refused.
+	Only   []domain.ID `json:"only,omitzero"`
+	Except []domain.ID `json:"except,omitempty"`
 }
 
 // An InvestigationSearch is the body of a search.
@@ -50,4 +54,6 @@ type NewBulkAction struct {
 	// Policy is the ID of the policy that a removal cites, and Reason is its message to the authors.
 	Policy string `json:"policy,omitempty"`
 	Reason string `json:"reason,omitempty"`
+	// BanAuthors also bans the authors of a removal's matches, except staff and the authors of spared results.
+	BanAuthors bool `json:"banAuthors,omitzero"`
 }

@@ -34,6 +34,13 @@ type Investigation struct {
 	Image *ImageSearch `cbor:"260,keyasint,omitempty" json:"-"`
 	// Words is a search query that the content must match too. Before [Format8], the words are conditions in When.
 	Words string `cbor:"240,keyasint,omitempty" json:"words,omitempty"`
+
+	// Only and Except select among the matches by [InvestigationMatch.Decision], from [Format8] on.
+	Only   []ID `cbor:"241,keyasint,omitempty" json:"only,omitempty"`
+	Except []ID `cbor:"242,keyasint,omitempty" json:"except,omitempty"`
+	// The service resolves Except to its items and authors, so that an edit or a deletion cannot end their protection.
+	SparedItems   []ID `cbor:"243,keyasint,omitempty" json:"-"`
+	SparedAuthors []ID `cbor:"244,keyasint,omitempty" json:"-"`
 }
 
 // Covers reports whether a space is searched.
@@ -41,9 +48,10 @@ func (q *Investigation) Covers(space string) bool {
 	return q.AllSpaces || space == q.Space || slices.Contains(q.OtherSpaces, space)
 }
 
-// Admits reports whether a match passes the filters that depend on its decisions.
+// Admits reports whether a match is selected, and passes the filters that depend on its decisions.
 func (q *Investigation) Admits(m *InvestigationMatch) bool {
-	return (q.Status == 0 || q.Status == m.Status) && (q.Rule == "" || slices.Contains(m.Rules, q.Rule))
+	return (q.Status == 0 || q.Status == m.Status) && (q.Rule == "" || slices.Contains(m.Rules, q.Rule)) &&
+		(len(q.Only) == 0 || slices.Contains(q.Only, m.Decision)) && !slices.Contains(q.SparedItems, m.Subject)
 }
 
 // Changes reports whether a bulk action on the results would change a match, if it includes human decisions. Rejected
@@ -163,6 +171,9 @@ type BulkCounts struct {
 	Reverted uint64 `cbor:"2,keyasint,omitempty" json:"reverted"` // by the undo
 	// Skipped counts those that the undo has left, because they are now in a space that its caller does not moderate.
 	Skipped uint64 `cbor:"3,keyasint,omitempty" json:"skipped,omitzero"`
+	// Banned counts the action's bans, and Unbanned those that the undo has lifted.
+	Banned   uint64 `cbor:"4,keyasint,omitempty" json:"banned,omitzero"`
+	Unbanned uint64 `cbor:"5,keyasint,omitempty" json:"unbanned,omitzero"`
 }
 
 // A BulkAction holds or removes all results of an investigation that were stored before it started. Its decisions
@@ -175,6 +186,9 @@ type BulkAction struct {
 	IncludeReviewed bool      `cbor:"4,keyasint,omitempty" json:"includeReviewed"`
 	Policy          PolicyRef `cbor:"5,keyasint,omitzero" json:"policy,omitzero"`
 	Reason          string    `cbor:"6,keyasint,omitempty" json:"reason,omitempty"` // for the authors
+	// BanAuthors also bans the authors of a removal's matches, except staff and Search.SparedAuthors. Accounts are
+	// banned from the action's space or, if that is the default space, from the server. It needs [Format8].
+	BanAuthors bool `cbor:"14,keyasint,omitempty" json:"banAuthors,omitzero"`
 
 	State    RecallState `cbor:"7,keyasint" json:"state"`              // the phases are those of a recall
 	Progress int         `cbor:"8,keyasint,omitempty" json:"progress"` // of the current phase, in percent
@@ -205,10 +219,10 @@ func (a *BulkAction) Authorize(p Principal) error {
 func (a BulkAction) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "bulk", target: a.ID.String(), details: []string{"action", string(a.Action),
 		"policy", a.Policy.ID, "includeReviewed", auditValue(a.IncludeReviewed),
-		"allSpaces", auditValue(a.Search.AllSpaces)}}
+		"allSpaces", auditValue(a.Search.AllSpaces), "banAuthors", auditValue(a.BanAuthors)}}
 }
 
-// StartBulkAction starts a bulk action. The caller sets its ID, which must be in slot 0, and the fields up to Reason.
+// StartBulkAction starts a bulk action. The caller sets the fields before State. The ID must be in slot 0.
 type StartBulkAction struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal  `cbor:"2,keyasint"`
@@ -222,7 +236,8 @@ func (a *BulkAction) CanUndo() bool {
 	return a.UndoneAt.IsZero() || a.State == RecallUndone && a.Counts.Skipped > 0
 }
 
-// UndoBulkAction stops a bulk action and takes its decisions back, except where a moderator has decided since.
+// UndoBulkAction stops a bulk action and takes its decisions back, except where a moderator has decided since. It
+// lifts the action's own bans, and no other sanction.
 type UndoBulkAction struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`

@@ -29,7 +29,7 @@ func (n *Node) startAnalysis() {
 func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchIndex) *investigations.Service {
 	return investigations.New(investigations.Options{Moderation: n.moderation, Index: index,
 		Drafts: rollout.NewEditor(n.spaces), Spaces: n.spaces, Console: n.host, HashLists: n.hashLists,
-		Accounts: n.readAccount, Format: n.members.Format, Pool: pool, Requests: &n.cancelable})
+		Accounts: n.readAccount, Users: n.users, Format: n.members.Format, Pool: pool, Requests: &n.cancelable})
 }
 
 func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {

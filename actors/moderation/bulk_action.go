@@ -64,7 +64,7 @@ func (s *service) investigationHandlers() []shard.Handler {
 
 func putBulk(tx *shard.Tx, j *BulkJob) {
 	if j.Action.State != domain.RecallRunning {
-		j.Rule = domain.Rule{}
+		j.Rule, j.Action.Search.SparedItems, j.Action.Search.SparedAuthors = domain.Rule{}, nil, nil
 	}
 	id := j.Action.ID[:]
 	tx.Put(recallKey(0, rowBulk, id), j)
@@ -163,12 +163,13 @@ func idsUnder(v *shard.View, prefix shard.Key) (ids []domain.ID) {
 	return ids
 }
 
-// listBulks leaves out the conditions, which can be large.
+// listBulks leaves out the conditions and the selection, which can be large.
 func listBulks(v *shard.View, space *string) (all []domain.BulkAction, err error) {
 	ids := idsUnder(v, recallKey(0, rowBulkSpace, []byte(*space), []byte{0}))
 	for _, id := range slices.Backward(ids[max(len(ids)-maxBulksListed, 0):]) {
 		if j, err := findBulk(v, &byID{id}); err == nil {
-			j.Action.Search.When, j.Action.Search.Words, j.Action.Search.Image = nil, "", nil
+			q := &j.Action.Search
+			q.When, q.Words, q.Only, q.Except = nil, "", nil, nil
 			all = append(all, j.Action)
 		}
 	}

@@ -18,6 +18,7 @@ const bulkBatch = 32
 const (
 	bulkRemovedReason = "It matched a moderator's search for content that breaks our rules."
 	bulkImageReason   = "It contains a copy of an image that a moderator has removed."
+	bulkBanReason     = "A moderator's search found content of yours that breaks our rules."
 )
 
 // bulkItems applies an action to revisions of one bucket, which are named by their first decisions.
@@ -25,6 +26,7 @@ type bulkItems struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Action      domain.BulkAction `cbor:"2,keyasint"`
 	Decisions   []domain.ID       `cbor:"3,keyasint"`
+	Bans        []domain.ID       `cbor:"4,keyasint,omitempty"` // those of Decisions whose authors may be banned
 }
 
 // bulkBuckets names an action's rows from a bucket, given by its first slot, to the end of that bucket's shard.
@@ -34,6 +36,7 @@ type bulkBuckets struct {
 	First       domain.Slot `cbor:"3,keyasint"`
 	Spaces      []string    `cbor:"4,keyasint,omitempty"` // see BulkJob.UndoSpaces
 	Repeat      uint32      `cbor:"5,keyasint,omitempty"` // see BulkCursor
+	By          domain.ID   `cbor:"6,keyasint,omitzero"`  // the moderator who lifts the action's bans
 }
 
 // undoRows returns the prefix of the rows that an undo of a bulk action or a recall handles in a slot. repeat is the
@@ -50,13 +53,14 @@ func historyOfItem(tx *shard.Tx, item *domain.Item) (h itemHistory) {
 	return h
 }
 
-// applyBulk checks each revision again, because it may have changed since the scan. It returns how many it changed.
-func applyBulk(tx *shard.Tx, c *bulkItems) (changed int, err error) {
+// applyBulk checks each revision again, because it may have changed since the scan. It returns the number of changes.
+func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 	a, bucket := &c.Action, bucketOf(c.Decisions[0])
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil ||
 		tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
 		return 0, err
 	}
+	var n domain.BulkCounts
 	for _, id := range c.Decisions {
 		row := recallKey(bucket, rowItem, a.ID[:], id[:])
 		e, ok := storedInput(&tx.View, id)
@@ -65,13 +69,17 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (changed int, err error) {
 		}
 		h := historyOfItem(tx, &e.Item)
 		m, ok := matchOf(&tx.View, id, &e, h)
-		if !ok || m.Reviewed && !a.IncludeReviewed || !a.Search.Changes(a.Action, &m) ||
-			m.Status == domain.Rejected && removedByBan(tx, &e.Item) {
+		if !ok || m.Trial || !a.Search.Admits(&m) {
 			continue
 		}
 		own := h.of(m.Rev)
 		last := &own[len(own)-1]
-		if m.Reviewed && last.At.After(a.At) { // the moderator who started the action cannot have meant to include it
+		// The moderator who started the action cannot have meant to overrule a later decision.
+		protected := m.Reviewed && !a.IncludeReviewed || m.Reviewed && last.At.After(a.At)
+		if slices.Contains(c.Bans, id) && (!protected || m.Status == domain.Rejected) && banInBulk(tx, a, &e) {
+			n.Banned++
+		}
+		if protected || !a.Search.Changes(a.Action, &m) || m.Status == domain.Rejected && removedByBan(tx, &e.Item) {
 			continue
 		}
 		d := bulkDecision(tx, a, last, &e.Item)
@@ -79,11 +87,37 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (changed int, err error) {
 			announce(tx, domain.Moderated{Decision: d, Text: e.brief(), BulkAction: a.ID})
 			liftUnfoundedSanctions(tx, d.Author, d.Space)
 			tx.Put(row, true)
-			changed++
+			n.Changed++
 		}
 	}
-	countBulk(tx, bucket, a.ID, domain.BulkCounts{Changed: uint64(changed)})
-	return changed, nil
+	countBulk(tx, bucket, a.ID, n)
+	return int(n.Changed + n.Banned), nil
+}
+
+// banInBulk bans an item's author unless they are protected or permanently banned, and reports whether it did. The ban
+// gets an undo row like a decision. Its ID is derived from the action, so a repeated step cannot renew a lifted ban.
+func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
+	author := e.Item.Author.ID
+	ban := domain.Sanction{ID: domain.NewID(author.Slot(), a.At, domain.Hash64(a.ID[:], author[:])),
+		Kind: domain.SanctionBan, Author: author, Space: a.Search.Space, ServerWide: a.Search.Space == domain.FirstSpace,
+		Reason: cmp.Or(a.Reason, bulkBanReason), Policy: a.Policy, By: a.By,
+		Basis: domain.DecisionBasis{Detected: true, Locale: e.Item.Locale}}
+	if e.Outside != nil {
+		ban.External, ban.ExternalID, ban.Space, ban.ServerWide = true, e.Outside.Writer, e.Item.Space, false
+	}
+	covers := func(s domain.Sanction) bool {
+		return s.Kind == ban.Kind && s.Until.IsZero() && s.Covers(ban.Space) && (s.ServerWide || !ban.ServerWide)
+	}
+	row := recallKey(bucketOf(author), rowItem, a.ID[:], ban.ID[:])
+	if tx.Has(row) || e.Item.Roles.Moderates() || slices.Contains(a.Search.SparedAuthors, author) ||
+		slices.ContainsFunc(activeSanctions(&tx.View, author), covers) {
+		return false
+	}
+	_, err := imposeSanction(tx, ban) // fails if the author has too many sanctions; the removal stands
+	if err == nil {
+		tx.Put(row, true)
+	}
+	return err == nil
 }
 
 // bulkDecision returns the decision that follows last. It is never a strike, because nobody has read the content.
@@ -121,6 +155,7 @@ func countBulk(tx *shard.Tx, bucket domain.Slot, action domain.ID, more domain.B
 
 func addBulkCounts(sum *domain.BulkCounts, n domain.BulkCounts) {
 	sum.Changed, sum.Reverted, sum.Skipped = sum.Changed+n.Changed, sum.Reverted+n.Reverted, sum.Skipped+n.Skipped
+	sum.Banned, sum.Unbanned = sum.Banned+n.Banned, sum.Unbanned+n.Unbanned
 }
 
 func (s *service) bulkCounts(v *shard.View, q *bulkBuckets) (sum domain.BulkCounts, err error) {
@@ -166,7 +201,11 @@ func revertBulkRows(tx *shard.Tx, c *bulkBuckets, bucket domain.Slot, rows []sha
 		tx.Delete(row)
 		first := domain.ID(row[len(row)-len(domain.ID{}):])
 		switch e, ok := storedInput(&tx.View, first); {
-		case !ok:
+		case !ok: // the row of a ban, or of erased content
+			if ban, err := findSanction(&tx.View, first); err == nil && ban.Active(tx.At()) {
+				endSanction(tx, &ban, c.By, false)
+				n.Unbanned++
+			}
 		case len(c.Spaces) > 0 && !slices.Contains(c.Spaces, e.Item.Space):
 			tx.Put(append(undoRows(bucket, c.Action, c.Repeat+1), first[:]...), true)
 			n.Skipped++
@@ -204,11 +243,13 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 	return true
 }
 
-// ApplyBulkAction applies an action to matches of one page, and returns how many it has changed.
-func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID) (changed int, _ error) {
+// ApplyBulkAction applies an action to matches of one page, and returns the number of changes. bans lists the
+// matches whose authors may be banned.
+func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID,
+	bans ...domain.ID) (changed int, _ error) {
 	a.Search.When, a.Search.Words, a.Search.Image = nil, "", nil
 	for batch := range slices.Chunk(matches, bulkBatch) {
-		cmd := &bulkItems{Action: a, Decisions: batch}
+		cmd := &bulkItems{Action: a, Decisions: batch, Bans: bans}
 		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)
 		if changed += n; err != nil {
 			return changed, err
@@ -221,6 +262,9 @@ func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matche
 func (c Client) RevertBulkAction(ctx context.Context, j *BulkJob, bucket int) (BulkReverted, error) {
 	cmd := &bulkBuckets{Action: j.Action.ID, First: domain.Slot(bucket * jobSlots), Spaces: j.UndoSpaces,
 		Repeat: j.Cursor.Repeat}
+	if j.Action.BanAuthors {
+		cmd.By = j.Action.UndoneBy
+	}
 	out, _, err := system.Command[BulkReverted](ctx, c.sys, Name, cmd.First, opRevertBulk, cmd)
 	return out, err
 }

@@ -122,7 +122,7 @@ func (w writer) panelOf(c *edge.Call, d *domain.Decision) *Panel {
 
 type explanationView struct {
 	*Panel
-	Item   *domain.Item // nil if there is nothing to explain
+	Item   *domain.Item // nil if the content is not stored
 	Fields web.StaffFields
 }
 
@@ -142,15 +142,15 @@ func (g *Handlers) ExplanationPage(c *edge.Call) error {
 	}
 	w := pageWriter(g.Web, c)
 	v := &explanationView{Panel: w.panel(&e)}
-	if e.Note == "" {
-		item, err := g.Services.Moderation.Seen(c.Context(), e.Decision)
-		if domain.KindOf(err) == domain.NotFound { // deleted in the meantime, so the sentences must not quote it
-			v.Panel = w.panel(&domain.Explanation{Decision: e.Decision, Note: "This content was deleted."})
-		} else if err != nil {
-			return domain.Wrap("explanations.ExplanationPage", err)
-		} else {
-			v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)
-		}
+	switch item, err := g.Services.Moderation.Seen(c.Context(), e.Decision); {
+	case err == nil && e.Note == "":
+		v.Item, v.Fields = &item, g.markedFields(c, &item, e.Decision)
+	case err == nil: // without marks, which would reveal the rules' verdict in a trial
+		v.Item, v.Fields = &item, web.NewStaffFields(item.Space, item.PublicFields())
+	case domain.KindOf(err) != domain.NotFound:
+		return domain.Wrap("explanations.ExplanationPage", err)
+	case e.Note == "": // deleted in the meantime, so the sentences must not quote it
+		v.Panel = w.panel(&domain.Explanation{Decision: e.Decision, Note: "This content was deleted."})
 	}
 	return g.Render(c, http.StatusOK, "explanation.html", web.View{Title: "Explanation", Tab: "plugins", Data: v})
 }

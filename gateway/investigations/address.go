@@ -3,6 +3,7 @@ package investigations
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"net/url"
 	"strings"
 	"time"
@@ -50,7 +51,21 @@ func parseAddress(c *edge.Call, get func(name string) string) (address, error) {
 		return time.Time{}
 	}
 	a.From, a.To = timestamp("from"), timestamp("to")
+	a.Only, a.Except = parseIDs(&faults, get("only")), parseIDs(&faults, get("except"))
 	return a, faults.Err()
+}
+
+// parseIDs reads IDs that are separated by spaces.
+func parseIDs(faults *domain.Fields, list string) (ids []domain.ID) {
+	for text := range strings.FieldsSeq(list) {
+		id, err := domain.ParseID(text)
+		if err != nil {
+			faults.Add("words", "The selection in this link is not valid. Search again.")
+			return nil
+		}
+		ids = append(ids, id)
+	}
+	return ids
 }
 
 // queryAddress is parseAddress for the query string.
@@ -67,7 +82,8 @@ func queryAddress(c *edge.Call) (address, error) {
 // addressOf returns the search that a bulk action has acted on.
 func addressOf(q *domain.Investigation) address {
 	return address{space: q.Space, InvestigationFilter: api.InvestigationFilter{When: q.When, Words: q.Words,
-		Status: q.Status, Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff}}
+		Status: q.Status, Rule: q.Rule, From: q.From, To: q.To, AllSpaces: q.AllSpaces, ExceptStaff: q.ExceptStaff,
+		Only: q.Only, Except: q.Except}}
 }
 
 func (a address) empty() bool { return len(a.When) == 0 && a.Words == "" }
@@ -88,6 +104,8 @@ func (a address) Fields() url.Values {
 	add("to", a.To.UTC().Format(time.RFC3339Nano), !a.To.IsZero())
 	add("all", "1", a.AllSpaces)
 	add("members", "1", a.ExceptStaff)
+	add("only", strings.Trim(fmt.Sprint(a.Only), "[]"), true)
+	add("except", strings.Trim(fmt.Sprint(a.Except), "[]"), true)
 	return q
 }
 

@@ -21,6 +21,8 @@ const (
 	maxSearchWords = 20
 	maxSearchBytes = 16 << 10
 	maxSearchName  = 200 // bytes in a search's key, and in the name of its rule
+
+	nothingSelected = "Select at least one result."
 )
 
 // conditionsOf checks a filter, and returns the conditions of a rule that comes closest to it. Unlike the search, that
@@ -68,7 +70,7 @@ func narrowed(n conditions.Node, field, op, value string) conditions.Node {
 // investigationOf checks a filter, and resolves it in the request's space.
 func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investigation, err error) {
 	q = domain.Investigation{Space: c.Slug(), Status: f.Status, Rule: f.Rule, From: f.From, To: f.To,
-		ExceptStaff: f.ExceptStaff}
+		ExceptStaff: f.ExceptStaff, Only: f.Only, Except: f.Except}
 	when, err := conditionsOf(f)
 	switch {
 	case err != nil:
@@ -77,6 +79,12 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		return q, domain.InvalidField("to", "The end of the time range must be after its start.")
 	case len(f.Rule) > maxSearchName+4*conditions.MaxName:
 		return q, domain.InvalidField("rule", "No rule has such a long name.")
+	case f.Only != nil && len(f.Only) == 0:
+		return q, domain.InvalidField("only", nothingSelected)
+	case max(len(f.Only), len(f.Except)) > domain.MaxInvestigationItems:
+		return q, domain.Errorf(domain.Invalid, "You can select or spare at most %d results.", domain.MaxInvestigationItems)
+	case len(f.Only)+len(f.Except) > 0 && !c.Edge.Knows(domain.Format8):
+		return q, c.Needs(domain.Format8)
 	}
 	if !c.Edge.Knows(domain.Format8) {
 		q.When = encodeWhen(when)
@@ -115,12 +123,22 @@ func (g *Handlers) search(c *edge.Call, in *api.InvestigationSearch) (r domain.I
 }
 
 func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.BulkAction, err error) {
-	a = domain.BulkAction{Action: in.Action, IncludeReviewed: in.IncludeReviewed, Reason: strings.TrimSpace(in.Reason)}
+	a = domain.BulkAction{Action: in.Action, IncludeReviewed: in.IncludeReviewed, Reason: strings.TrimSpace(in.Reason),
+		BanAuthors: in.BanAuthors}
 	switch {
 	case in.Action != domain.BulkReview && in.Action != domain.BulkRemove:
 		return a, domain.InvalidField("action", "The action must be review or remove.")
 	case in.Action == domain.BulkReview && in.Policy+a.Reason != "":
 		return a, domain.InvalidField("policy", "Only a removal has a policy and a reason.")
+	case !in.BanAuthors:
+	case in.Action != domain.BulkRemove:
+		return a, domain.InvalidField("banAuthors", "Only a removal can ban authors.")
+	case a.Reason != "" && !domain.Shows(a.Reason):
+		return a, domain.InvalidField("reason", "The message has no visible characters.")
+	case c.Slug() == domain.FirstSpace && !moderatesServer(c):
+		return a, domain.Errorf(domain.Forbidden, "")
+	case !g.Knows(domain.Format8):
+		return a, c.Needs(domain.Format8)
 	}
 	if a.Search, err = investigationOf(c, &in.InvestigationFilter); err != nil {
 		return a, err
@@ -166,11 +184,11 @@ func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 	return a, domain.Wrap("investigations.findBulk", err)
 }
 
-func (g *Handlers) listBulks(c *edge.Call) ([]domain.BulkAction, error) {
+func (g *Handlers) listBulks(c *edge.Call, space string) ([]domain.BulkAction, error) {
 	if !g.Knows(domain.Format7) {
 		return nil, nil
 	}
-	all, err := g.Services.Investigations.BulkActions(c.Context(), c.Slug())
+	all, err := g.Services.Investigations.BulkActions(c.Context(), space)
 	return all, domain.Wrap("investigations.listBulks", err)
 }
 
@@ -257,7 +275,7 @@ func withWordConditions(a *domain.BulkAction) *domain.BulkAction {
 
 // BulkActions lists the latest bulk actions.
 func (g *Handlers) BulkActions(c *edge.Call) error {
-	all, err := g.listBulks(c)
+	all, err := g.listBulks(c, c.Slug())
 	return respond(c, api.List[domain.BulkAction]{Items: edge.OrEmpty(all)}, err)
 }
 

@@ -15,6 +15,7 @@ import (
 
 const (
 	resultsPerPage = 25
+	actionsListed  = 100
 	// pageSearchKey lets each of a moderator's searches on the page cancel the one before.
 	pageSearchKey = "\x00page"
 )
@@ -59,7 +60,7 @@ func (g *Handlers) newInvestigateView(c *edge.Call, a address,
 func (g *Handlers) showSearch(c *edge.Call, v *investigateView, refused error) error {
 	show := func(status int, faults *web.Faults) error {
 		v.Faults = faults
-		return g.render(c, status, "investigate.html", web.View{Title: "Investigate", Faults: faults, Data: v})
+		return g.render(c, status, "investigate.html", web.View{Title: "Content", Faults: faults, Data: v})
 	}
 	if refused != nil {
 		return g.ShowAgain(c, refused, show)
@@ -74,6 +75,13 @@ func (g *Handlers) InvestigatePage(c *edge.Call) error {
 		return g.searchLikeTicket(c, ticket, err)
 	}
 	a, refused := queryAddress(c)
+	if refused == nil && c.QueryArgs().Has("confirm") {
+		return g.confirmBulk(c, a)
+	}
+	return g.showResults(c, a, refused)
+}
+
+func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 	var when *conditionform.Condition
 	if len(a.When) > 0 {
 		n, err := conditionform.ParseJSON(a.When)
@@ -88,13 +96,28 @@ func (g *Handlers) InvestigatePage(c *edge.Call) error {
 	case refused != nil:
 	case a.empty():
 		v.Search.AllSpaces = c.Slug() == domain.FirstSpace
-		if v.Actions, err = g.listBulks(c); err != nil {
+		if v.Actions, err = g.earlierActions(c); err != nil {
 			return err
 		}
 	default:
 		v.Results, refused = g.results(c, a)
 	}
 	return g.showSearch(c, v, refused)
+}
+
+// earlierActions lists the latest bulk actions of all spaces that the caller moderates, newest first.
+func (g *Handlers) earlierActions(c *edge.Call) (all []domain.BulkAction, _ error) {
+	moderated, reachErr := c.Reach(edge.Moderator)
+	spaces, err := c.Spaces()
+	for _, space := range append(spaces, domain.Space{}) {
+		if err == nil && moderated.Has(space.Slug) {
+			var some []domain.BulkAction
+			some, err = g.listBulks(c, space.Slug)
+			all = append(all, some...)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b domain.BulkAction) int { return b.At.Compare(a.At) })
+	return all[:min(len(all), actionsListed)], cmp.Or(reachErr, err)
 }
 
 // searchLikeTicket searches for the domains, or else the longest words, of a ticket's content.
@@ -114,7 +137,7 @@ func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) erro
 	if !when.Blank() {
 		a.When = encodeWhen(when.Node())
 	}
-	return c.SeeOther(a.URL())
+	return c.SeeOther(a.URL() + "#results")
 }
 
 // SearchForm applies a button of the conditions, or else redirects to the URL of the search. The rule builder submits
@@ -123,6 +146,9 @@ func (g *Handlers) SearchForm(c *edge.Call) error {
 	form, err := c.Form()
 	if err != nil {
 		return err
+	}
+	if form.Values["shown"] != nil {
+		return g.submitSelection(c, form)
 	}
 	when, err := conditionform.Parse(form.Values)
 	if err != nil {
@@ -152,7 +178,7 @@ func (g *Handlers) SearchForm(c *edge.Call) error {
 	case len(a.URL()) > maxAddress:
 		refused = domain.Errorf(domain.Invalid, "This search is too long for a URL. Move its entries into a list.")
 	default:
-		return c.SeeOther(a.URL())
+		return c.SeeOther(a.URL() + "#results")
 	}
 	return g.showSearch(c, v, refused)
 }
@@ -169,7 +195,7 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 	}
 	started, err := g.startBulk(c, &api.NewBulkAction{InvestigationFilter: a.InvestigationFilter,
 		Action: domain.BulkKind(form.Get("bulk")), IncludeReviewed: form.Get("reviewed") != "",
-		Policy: form.Get("policy"), Reason: form.Get("reason")})
+		Policy: form.Get("policy"), Reason: form.Get("reason"), BanAuthors: form.Get("ban") != ""})
 	if err != nil {
 		return err
 	}

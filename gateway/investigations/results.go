@@ -16,18 +16,16 @@ import (
 // resultsView is the part of the Investigate page below the form.
 type resultsView struct {
 	domain.InvestigationResult
-	Search address
-	// Shown is the search up to the time of the page, so that a bulk action covers what its preview has counted.
-	Shown    address
-	Older    bool   // this is a later page, which has only the list
-	FullURL  string // loads the complete results; empty if these are final
-	Stopped  bool   // the moderator has stopped loading them
-	CanAct   bool
-	Matches  []matchView
-	Columns  []column
-	Most     uint64 // the count of the highest column
-	Facets   []facetView
-	Policies []domain.Policy
+	Search  address
+	At      time.Time // of the search
+	Older   bool      // this is a later page, which has only the list
+	FullURL string    // loads the complete results; empty if these are final
+	Stopped bool      // the moderator has stopped loading them
+	CanAct  bool
+	Matches []matchView
+	Columns []column
+	Most    uint64 // the count of the highest column
+	Facets  []facetView
 }
 
 // A matchView is content in the list.
@@ -36,10 +34,10 @@ type matchView struct {
 	Pieces []web.Piece
 }
 
-// URL returns the content's page, which external content may lack.
+// URL returns the content's page. For external content, that is the page of its decision.
 func (m matchView) URL() string {
 	if m.Kind == domain.KindText {
-		return m.Link
+		return "/decisions/" + m.Decision.String() + "/explanation"
 	}
 	return domain.ItemPath(m.Kind, m.Subject, m.Post)
 }
@@ -68,14 +66,6 @@ type facetLink struct {
 	URL string
 }
 
-// NextURL returns the next page, or "".
-func (v *resultsView) NextURL() string {
-	if v.Next.IsZero() {
-		return ""
-	}
-	return v.Search.URL("before", v.Next.String())
-}
-
 func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	before, err1 := c.Query("before")
 	full, err2 := c.Query("full")
@@ -84,16 +74,15 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
 		return nil, err
 	}
-	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: a.InvestigationFilter, Limit: resultsPerPage,
+	all := a.InvestigationFilter
+	all.Only, all.Except = nil, nil // the list has the unselected results too
+	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: all, Limit: resultsPerPage,
 		Before: cursor, Quick: full == "", Key: pageSearchKey})
 	if err != nil {
 		return nil, err
 	}
-	v := &resultsView{InvestigationResult: r, Search: a, Shown: a, Older: before != "", Stopped: stop != "",
-		CanAct: !a.AllSpaces || a.space == domain.FirstSpace, Policies: g.Policies(c.Slug()).Policies}
-	if a.To.IsZero() || a.To.After(c.At) {
-		v.Shown.To = c.At
-	}
+	v := &resultsView{InvestigationResult: r, Search: a, At: c.At, Older: before != "", Stopped: stop != "",
+		CanAct: !a.AllSpaces || a.space == domain.FirstSpace}
 	switch {
 	case full != "" || r.Coverage.Complete:
 	case !v.Older:

@@ -147,7 +147,7 @@ paths:
       description: |
         Stops the action if it is still running, and restores the earlier decisions and their tickets. Content that was
         replaced, deleted or decided by a moderator since stays as it is. The response comes when the undo is done, or
-        after about two seconds. Repeating the request has no effect.
+        after about two seconds. Repeating the request has no effect. The undo also lifts the action's own bans.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -186,6 +186,16 @@ components:
         to: &to {type: string, format: date-time, description: Only content written before this time.}
         allSpaces: &allSpaces {type: boolean, description: Also covers every other space that the caller moderates.}
         exceptStaff: &exceptStaff {type: boolean, description: Leaves out content by moderators and operators.}
+        only: &only
+          type: array
+          maxItems: 500
+          items: {$ref: '#/components/schemas/Id'}
+          description: Limits the matches to those with these values of `decisionId`. An empty list is refused.
+        except: &except
+          type: array
+          maxItems: 500
+          items: {$ref: '#/components/schemas/Id'}
+          description: Spares all revisions of the matches with these values of `decisionId`. An unknown ID is refused.
         limit: {type: integer, minimum: 1, maximum: 500, default: 100, description: The size of the page.}
         before: {$ref: '#/components/schemas/Id', description: The `next` of the previous page. The counts then describe only the remaining content.}
         quick: {type: boolean, description: Returns what is found in about a tenth of a second.}
@@ -280,6 +290,13 @@ components:
         to: *to
         allSpaces: *allSpaces
         exceptStaff: *exceptStaff
+        only: *only
+        except: *except
+        banAuthors: &banAuthors
+          type: boolean
+          description: |
+            With `remove`, also bans the authors of the matches permanently, except staff and the authors of results in
+            `except`. Accounts are banned from the request's space or, without one, from the server.
         includeReviewed: &includeReviewed {type: boolean, description: Also changes content whose status a moderator has set.}
         policy: {type: string, description: The ID of the policy that a removal cites.}
         reason: &reason {type: string, description: The message of a removal to the authors.}
@@ -296,6 +313,8 @@ components:
         from: *from
         to: *to
         exceptStaff: *exceptStaff
+        only: *only
+        except: *except
     BulkAction:
       type: object
       required: [id, action, search, includeReviewed, state, progress, counts, by, at]
@@ -306,6 +325,7 @@ components:
         includeReviewed: *includeReviewed
         policy: {$ref: '#/components/schemas/PolicyRef'}
         reason: *reason
+        banAuthors: *banAuthors
         state: {type: string, enum: [running, done, undoing, undone], description: The phase.}
         progress: {type: integer, description: 'Of the current phase, in percent.'}
         counts: {$ref: '#/components/schemas/BulkCounts'}
@@ -321,6 +341,8 @@ components:
       properties:
         changed: {type: integer, description: The items that were held or removed.}
         reverted: {type: integer, description: The items whose decision the undo has taken back.}
+        banned: {type: integer, description: The authors who were banned. An existing permanent ban is not repeated.}
+        unbanned: {type: integer, description: The bans that the undo has lifted.}
         skipped:
           type: integer
           description: |

@@ -155,14 +155,12 @@ func (v *Service) apply(ctx context.Context,
 			}
 			return err
 		})
-		var due []domain.ID
-		for i := range page.matches {
-			if one := &page.matches[i]; err == nil && a.Search.Changes(a.Action, one) {
-				due = append(due, one.Decision)
-			}
+		if err != nil {
+			break
 		}
-		changed, applyErr := v.opts.Moderation.ApplyBulkAction(ctx, *a, due)
-		items, err = items+changed, errors.Join(err, applyErr)
+		var changed int
+		changed, err = v.applyPage(ctx, a, page.matches)
+		items += changed
 		if at.Heads = page.Heads; at.Heads.Newest().IsZero() {
 			at.Bucket++
 		}

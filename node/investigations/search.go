@@ -1,6 +1,7 @@
 package investigations
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -51,9 +52,10 @@ func (v *Service) Investigate(ctx context.Context,
 	return result, domain.Wrap("investigations.Investigate", workers.Interrupted(ctx, "search", err))
 }
 
-// draft returns the rule that evaluates an investigation's conditions.
+// draft resolves an investigation's spared results, and returns the rule that evaluates its conditions.
 func (v *Service) draft(ctx context.Context, q *domain.Investigation) (domain.Rule, error) {
-	if err := domain.NeedsFormat(v.opts.Format(), domain.Format7); err != nil || len(q.When) == 0 {
+	err := cmp.Or(domain.NeedsFormat(v.opts.Format(), domain.Format7), v.resolveSpared(ctx, q))
+	if err != nil || len(q.When) == 0 {
 		return domain.Rule{}, err
 	}
 	config := conditions.Config{JudgeStaff: true, Rules: []conditions.Rule{{Name: "search"}}}

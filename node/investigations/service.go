@@ -27,7 +27,8 @@ type Options struct {
 	Console    domain.RuleConsole
 	HashLists  domain.HashListService
 	Accounts   replay.Accounts
-	Format     func() int // returns the cluster format, as far as this node knows it
+	Users      moderation.Accounts // unlike Accounts, never stale
+	Format     func() int          // returns the cluster format, as far as this node knows it
 	Pool       *workers.Pool
 	Requests   *workers.Requests
 }
@@ -37,9 +38,10 @@ type Drafts interface {
 	DraftConditions(ctx context.Context, space string, config []byte) (domain.Rule, error)
 }
 
-// Spaces finds a space by its slug. A deleted space is NotFound.
+// Spaces finds a space by its slug, and a user's roles by space. A deleted space is NotFound.
 type Spaces interface {
 	Space(ctx context.Context, slug string) (domain.Space, error)
+	RolesOf(ctx context.Context, user domain.ID) (map[string]domain.Roles, error)
 }
 
 // Service runs investigations on one node.

@@ -3,6 +3,7 @@ package contract
 import (
 	"flag"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 )
@@ -34,8 +35,8 @@ func fillChat(t *testing.T, op *client) (reported map[string]any) {
 	return reported
 }
 
-// From one reported chat line, a moderator finds the 200 others with the same domain, removes them, saves the search as
-// a rule, and undoes the removal.
+// From one reported chat line, a moderator finds the 200 others with the same domain, spares one on each of two pages,
+// removes the rest and bans their authors, saves the search as a rule, and undoes the action.
 func TestInvestigateInBrowser(t *testing.T) {
 	t.Parallel()
 	s := serveWith(t, t.TempDir(), append(operatorEnv(), "TICKETING_LIMITS=0"))
@@ -72,17 +73,22 @@ func TestInvestigateInBrowser(t *testing.T) {
 	b.press("#f-c2-remove")
 	wait(t, "the condition is removed", func() bool { return b.is(`!document.getElementById("f-c2-remove")`) })
 	b.goes("#search", "/moderation/investigate?*")
-	b.shows("#bulk-remove", "Items that will change: 201")
-	b.idle()
-	b.click("#bulk-remove summary")
-	b.shows("dialog.confirm", "Remove the matches?")
-	b.picture("investigate-remove")
-	b.goes("dialog.confirm button.danger", "/moderation/investigate/actions/*")
+	b.shows("#bulk-remove", "Remove")
+	b.press("#matches [name=id]")
+	b.goes("#older", "/moderation/investigate?*")
+	b.shows("#bulk-remove", "Remove")
+	b.press("#matches [name=id]")
+	b.goes("#bulk-remove", "/moderation/investigate?*")
+	b.shows("#bulk", "Items that will change: 199")
+	review("investigate-remove")
+	b.click("#f-ban")
+	b.goes("#bulk button", "/moderation/investigate/actions/*")
 	action := b.at()
 	b.shows("#progress", "finished")
-	b.shows("#changed", "201")
+	b.shows("#changed", "199")
+	b.shows("#banned", "38")
 	review("investigate-action")
-	if got := statuses(); got != "[map[count:201 value:rejected]]" {
+	if got := statuses(); !strings.HasPrefix(got, "[map[count:199 value:rejected]") {
 		t.Errorf("after the removal, the statuses are %s", got)
 	}
 
@@ -94,7 +100,8 @@ func TestInvestigateInBrowser(t *testing.T) {
 	b.visit(action)
 	b.click("#bulk-undo summary")
 	b.click("dialog.confirm button.danger")
-	b.shows("#reverted", "201")
+	b.shows("#reverted", "199")
+	b.shows("#unbanned", "38")
 	took := time.Since(start) - inspecting
 	t.Logf("the story took %v with %d lines", took, *chatLines)
 	if got := statuses(); got != before {

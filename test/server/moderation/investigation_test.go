@@ -264,7 +264,7 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 
 	s.equal("the preview", s.find(s.moe, client.InvestigationFilter{Words: "prizes"}).Remove, "{3 1}")
 	a := s.act(domain.BulkRemove, func(n *client.NewBulkAction) { n.Policy = "spam" })
-	s.equal("the counts", a.Counts, "{3 0 0}")
+	s.equal("the counts", a.Counts, "{3 0 0 0 0}")
 	s.equal("the statuses", s.statuses(), "map[held:rejected published:rejected reviewed:approved]")
 	s.equal("another space", s.find(s.Client(s.Operator.Token(), "golf"), client.InvestigationFilter{Words: "prizes"}).
 		Remove, "{1 0}")
@@ -279,11 +279,11 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	s.equal("strikes", must(s.Operator.Strikes(s.ctx, decisions[0].Author)), "[]")
 	s.equal("a rule's preview", must(s.moe.PreviewConditions(s.ctx, wordRule("prizes"))).MatchCounts,
 		domain.MatchCounts{Matched: 4, Approved: 1, Published: 1})
-	s.equal("the same action again", s.act(domain.BulkRemove).Counts, "{0 0 0}")
+	s.equal("the same action again", s.act(domain.BulkRemove).Counts, "{0 0 0 0 0}")
 	s.equal("from another space", statusOf(s.Client(s.Operator.Token(), "golf").UndoBulkAction(s.ctx, a.ID)), 404)
 
-	s.equal("the undo", s.undo(a), "{3 3 0}")
-	s.equal("the undo again", s.undo(a), "{3 3 0}")
+	s.equal("the undo", s.undo(a), "{3 3 0 0 0}")
+	s.equal("the undo again", s.undo(a), "{3 3 0 0 0}")
 	s.equal("the statuses", s.statuses(), "map[held:held published:approved reviewed:approved]")
 	s.wantStatus(post, domain.Approved)
 	for _, open := range s.queue(2) {
@@ -306,7 +306,7 @@ func TestBulkRemovalAndItsUndo(t *testing.T) {
 	s.equal("one's own action", statusOf(s.moe.Decide(s.ctx, appeal.ID, "*", domain.OutcomeReject, "")), 403)
 	must(s.Operator.Decide(s.ctx, appeal.ID, "*", domain.OutcomeReject, ""))
 	s.equal("decisions after the denied appeal", len(must(s.moe.Decisions(s.ctx, post.ID))), 3)
-	s.equal("an undo after an appeal", s.undo(a), "{4 3 0}")
+	s.equal("an undo after an appeal", s.undo(a), "{4 3 0 0 0}")
 	s.wantStatus(post, domain.Rejected)
 }
 
@@ -321,7 +321,7 @@ func TestBulkReviewAndStackedUndos(t *testing.T) {
 	s.queue(3)
 	s.approveLine("lee", "b")
 	s.queue(2)
-	s.equal("the undo", s.undo(review), "{3 2 0}")
+	s.equal("the undo", s.undo(review), "{3 2 0 0 0}")
 	s.wantStatus(post, domain.Approved)
 	s.queue(0)
 
@@ -382,7 +382,7 @@ func TestBulkActionsRespectTrialsBansAndEdits(t *testing.T) {
 	visible(false)
 	ban := must(s.moe.CreateSanction(s.ctx, "chess", client.NewSanction{Kind: "ban", Reason: "Spam",
 		Author: client.SanctionedAuthor{ID: "kim"}, RemoveContent: true}))
-	s.equal("the undo", s.undo(a), "{2 2 0}")
+	s.equal("the undo", s.undo(a), "{2 2 0 0 0}")
 	visible(true)
 	s.equal("under the ban", s.statuses()["banned"], domain.Rejected)
 	must(s.moe.UndoSanction(s.ctx, ban.ID))
@@ -404,8 +404,7 @@ func TestInvestigateWithoutScripts(t *testing.T) {
 	p = p.submit(path, "do", "add:0").submit(path, "c1-text", "rook").expect(200, "1 match", "<b>at</b>")
 	p.submit(path, "c1-op", "matches", "c1-text", "(").expect(400, "This value cannot be used")
 	s.open(s.moe, path+"&when=nonsense").expect(400, "valid JSON")
-	s.open(s.moe, path+"&ticket="+ticket).expect(200, "2 matches", "KIM", "prizes.example 1",
-		"Items that will change: 2")
+	s.open(s.moe, path+"&ticket="+ticket).expect(200, "2 matches", "KIM", "prizes.example 1")
 
 	link := "&when=" + url.QueryEscape(casinoLinks)
 	editor := s.open(s.moe, "/moderation/rules/edit?space=chess"+link).expect(200, "Apply to past content")

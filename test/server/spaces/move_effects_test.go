@@ -106,10 +106,10 @@ func TestBulkUndoSkipsOtherSpaces(t *testing.T) {
 	must(s.Operator.MovePost(s.ctx, comments[1].PostID, "golf"))
 	must(s.Operator.MovePost(s.ctx, comments[2].PostID, "-"))
 	for _, step := range []struct{ token, counts, statuses string }{
-		{cid.Token(), "{3 1 2}", "[approved rejected rejected]"},
-		{cid.Token(), "{3 1 2}", "[approved rejected rejected]"},
-		{moe.Token(), "{3 2 1}", "[approved approved rejected]"},
-		{s.Operator.Token(), "{3 3 0}", "[approved approved approved]"},
+		{cid.Token(), "{3 1 2 0 0}", "[approved rejected rejected]"},
+		{cid.Token(), "{3 1 2 0 0}", "[approved rejected rejected]"},
+		{moe.Token(), "{3 2 1 0 0}", "[approved approved rejected]"},
+		{s.Operator.Token(), "{3 3 0 0 0}", "[approved approved approved]"},
 	} {
 		s.equal("the counts", finished(s.as(step.token, "chess").UndoBulkAction(s.ctx, action.ID)).Counts, step.counts)
 		var statuses []domain.Status

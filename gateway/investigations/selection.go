@@ -1,0 +1,74 @@
+package investigations
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// Selects reports whether a result's checkbox is checked.
+func (a address) Selects(id domain.ID) bool {
+	return !slices.Contains(a.Except, id) && (len(a.Only) == 0 || slices.Contains(a.Only, id))
+}
+
+// submitSelection moves the checkboxes of one page of results into the search's URL, so that the selection survives
+// paging without scripts. It redirects to the next page or to the confirmation.
+func (g *Handlers) submitSelection(c *edge.Call, form *edge.Form) error {
+	var faults domain.Fields
+	a, err := parseAddress(c, form.Get)
+	shown, checked := parseIDs(&faults, form.Get("shown")), parseIDs(&faults, strings.Join(form.Values["id"], " "))
+	without := func(ids, others []domain.ID) []domain.ID {
+		return slices.DeleteFunc(slices.Clone(ids), func(id domain.ID) bool { return slices.Contains(others, id) })
+	}
+	a.Except = append(without(a.Except, shown), without(shown, checked)...)
+	if a.Only = append(without(a.Only, shown), checked...); form.Values["rest"] != nil {
+		a.Only = nil
+	}
+	switch err = cmp.Or(err, faults.Err()); {
+	case err != nil:
+	case len(a.Only) == 0 && form.Values["rest"] == nil:
+		err = domain.Errorf(domain.Invalid, nothingSelected)
+	case len(a.URL()) > maxAddress:
+		err = domain.Errorf(domain.Invalid, "This selection is too long for a URL. Narrow the search instead.")
+	case form.Values["before"] != nil:
+		return c.SeeOther(a.URL("before", form.Get("before")) + "#results")
+	default:
+		return c.SeeOther(a.URL("confirm", form.Get("bulk"), "at", form.Get("at")))
+	}
+	return g.showResults(c, a, err)
+}
+
+// confirmView is the confirmation of a bulk action.
+type confirmView struct {
+	domain.InvestigationResult
+	Search   address
+	Back     string
+	Removes  bool
+	Preview  domain.BulkPreview
+	Policies []domain.Policy
+}
+
+// confirmBulk counts what an action would change. It leaves out content written after the results were shown (?at=).
+func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
+	v := &confirmView{Search: a, Back: a.URL(), Policies: g.Policies(c.Slug()).Policies,
+		Removes: domain.BulkKind(c.QueryArgs().Peek("confirm")) == domain.BulkRemove}
+	shownAt, _ := time.Parse(time.RFC3339, string(c.QueryArgs().Peek("at")))
+	if shownAt = cmp.Or(shownAt, c.At); a.To.IsZero() || a.To.After(shownAt) {
+		v.Search.To = shownAt
+	}
+	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: v.Search.InvestigationFilter, Key: pageSearchKey})
+	if err != nil {
+		return g.showResults(c, a, err)
+	}
+	if v.InvestigationResult, v.Preview = r, r.Review; v.Removes {
+		v.Preview = r.Remove
+	}
+	return g.render(c, http.StatusOK, "investigate_confirm.html", web.View{Title: "Bulk action", Data: v})
+}
