@@ -27,7 +27,7 @@ func (p *goProgram) useExplanations() {
 	report, err := p.OverturnedDecisions(p.ctx)
 	p.ok(err)
 	e, err := p.Explanation(p.ctx, report.Causes[0].Examples[0].Decision)
-	if p.ok(err); e.Sentences[0] != "Held only because of the word “casino”." {
+	if p.ok(err); e.Sentences[0] != "Caught by Spam filter. It would have passed without the word “casino”." {
 		p.t.Errorf("%+v", e)
 	}
 	p.ok(p.CancelExplanation(p.ctx, e.Decision))

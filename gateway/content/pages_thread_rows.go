@@ -23,6 +23,7 @@ type controls struct {
 	Why                 *judgedBy // who held or rejected it; only for the author
 	Appeal              domain.ID // the viewer's appeal, if there is one
 	Ticket              domain.ID // the open ticket of a held item; only for moderators
+	Cause               web.Cause // of Ticket
 	CanBan              bool      // the viewer can ban the author
 }
 
@@ -141,6 +142,11 @@ func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.cont
 
 // Withheld reports whether the comment is held or rejected, so that others see a placeholder above its replies.
 func (t *threadComment) Withheld() bool { return !t.Visible() && t.Status != domain.Pending }
+
+// Collapsed reports whether the comment is rejected content that the viewer sees only as a moderator.
+func (t *threadComment) Collapsed() bool {
+	return !t.Mine && t.Status == domain.Rejected && !t.Visible()
+}
 
 // Permalink is for the template.
 func (t *threadComment) Permalink() string { return web.LinkToComment(t.Post, t.ID) }

@@ -73,7 +73,7 @@ func (w writer) sentences(e *domain.Explanation) (all []string) {
 				w.rule(e, r.Rule), r.Failure))
 		}
 		if r.Rule == domain.ImageRule {
-			all = append(all, w.say("An image matches the hash list {1}.", w.rule(e, r.Rule)))
+			all = append(all, w.say("An image looks like one on the list {1}.", w.rule(e, r.Rule)))
 		} else if r.Unexplained && !slices.Contains(e.NotReplayed, r.Rule) {
 			all = append(all, w.say("The rule {1} stopped every variant that was tried.", w.rule(e, r.Rule)))
 		}
@@ -106,6 +106,9 @@ func (w writer) conclusion(e *domain.Explanation) (all []string) {
 			w.say("With all of these changed, it would have passed the rules."))
 	case first.Kind == domain.ChangeAge || first.Kind == domain.ChangeApproved:
 		all = append(all, w.say(only, w.say(factNames[first.Kind])), w.alternative(first))
+	case first.Kind == domain.ChangeWords: // often one word of a phrase, so it must not read like a banned word
+		all = append(all, w.say("Caught by {1}. It would have passed without {2}.", w.ruleNames(e, first.Rules),
+			w.cause(first)))
 	default:
 		all = append(all, w.say(only, w.cause(first)))
 	}

@@ -8,10 +8,28 @@ import (
 	"ticketing/domain"
 )
 
+// readTimeline finds the reasons that the cause does not cover, and the notes that a moderator should not miss.
+func (v *reviewView) readTimeline() {
+	for _, e := range v.Timeline {
+		switch e.Kind {
+		case domain.EntryOpened, domain.EntryJoined:
+			if e.Text != "" && (e.Kind == domain.EntryJoined || v.Cause.IsZero()) {
+				v.Reasons = append(v.Reasons, e)
+			}
+		case domain.EntryNote, domain.EntryMessage, domain.EntryEscalated:
+			if v.Ticket.Item == domain.KindBio && v.Cause.IsZero() { // the first note has the rule's reason
+				v.Cause.Text = e.Text
+			} else {
+				v.HasNotes = true
+			}
+		}
+	}
+}
+
 // sayOnce blanks the reasons that the review page would repeat. A hold's reason is in the ticket, its timeline, the
 // decision and the rule's outcome; the page keeps the first.
 func (v *reviewView) sayOnce() {
-	said := map[string]bool{}
+	said := map[string]bool{v.Cause.Text: true}
 	once := func(reason *string) {
 		if said[*reason] {
 			*reason = ""
@@ -19,8 +37,8 @@ func (v *reviewView) sayOnce() {
 		said[*reason] = true
 	}
 	for i := range v.Timeline {
-		if e := &v.Timeline[i]; e.Kind == domain.EntryOpened && v.Kind == domain.TicketHeld && e.By.ID.IsZero() {
-			said[e.Text], e.Text = true, "" // Reasons shows it above the item
+		if e := &v.Timeline[i]; e.Kind == domain.EntryOpened && v.Kind == domain.TicketHeld {
+			e.Text = "" // shown above the decision
 		}
 	}
 	v.Decisions = slices.Clone(v.Decisions)

@@ -33,13 +33,18 @@ func findings(t *domain.Ticket, decisions []domain.Decision, viewer domain.Princ
 				space = d.Space
 			}
 			editable := o.Rule == domain.SpaceRuleName(space, domain.ConditionsRule) && viewer.Moderates(space)
-			for i := 0; i < len(o.Matches) && !o.Exempt; i++ {
+			for i := 0; i < len(o.Matches) && !o.Exempt && o.Rule != domain.ImageRule; i++ {
 				all = append(all, finding{o.Matches[i], d.ID, web.InSpace(space),
 					upheld(t) && editable && i == 0 && d.Rev == t.Rev && o.Effect() == domain.ActionReject})
 			}
 		}
 	}
 	return all
+}
+
+// OffersTest reports whether a finding offers to add the content to its rule's tests.
+func (v *reviewView) OffersTest() bool {
+	return slices.ContainsFunc(v.Findings, func(f finding) bool { return f.Testable })
 }
 
 func upheld(t *domain.Ticket) bool {
@@ -53,5 +58,5 @@ func (g *Handlers) offersTest(c *edge.Call, t *domain.Ticket) bool {
 		return false
 	}
 	decisions, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the offer is optional
-	return slices.ContainsFunc(findings(t, decisions, c.Who.Principal()), func(f finding) bool { return f.Testable })
+	return (&reviewView{Findings: findings(t, decisions, c.Who.Principal())}).OffersTest()
 }

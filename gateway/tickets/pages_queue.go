@@ -29,7 +29,7 @@ type queueTicket struct {
 	Begins string // how the item or the question begins, in the list
 	Writer string // and who wrote it, or is reported
 
-	RuleName string // of the builder rule that held the item
+	Cause    web.Cause
 	Revision uint32 // that the row shows, if the ticket can be decided from the list
 
 	ImageCount   int
@@ -45,6 +45,7 @@ type queueView struct {
 	Totals         domain.Totals
 	Urgent         int
 	Overdue        int
+	AnyMine        bool              // the viewer has claimed a listed ticket
 	Spaces         []queueSpace      // to switch between; nil if there is only one
 	Locked         []domain.Lockdown // the active lockdowns of the listed spaces
 	One            *reviewView
@@ -79,6 +80,7 @@ type reviewView struct {
 	Next      string // where a decision leads
 	Note      string // what the form of the decision holds
 	Said      string // and that of a note or an answer
+	HasNotes  bool   // the timeline has notes or messages, so it starts expanded
 	Talks     bool   // the opener reads messages
 	Undo      bool   // whoever looks has decided it, and may take that back
 	Barred    string // why whoever looks may not decide it
@@ -130,7 +132,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		} else if t.Subject.IsZero() {
 			t.Begins, t.Writer = web.Excerpt(t.Text), g.nameOf(c, cmp.Or(t.Author, t.Opener))
 		}
-		t.RuleName = g.holdingRule(c, &t.Ticket)
+		t.Cause, out.AnyMine = g.CauseOf(c, &t.Ticket), out.AnyMine || t.Mine
 		out.Tickets = append(out.Tickets, t)
 	}
 	out.links = func(v *web.View) {
@@ -296,11 +298,8 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported}
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
-	for _, e := range tc.Timeline {
-		if (e.Kind == domain.EntryOpened || e.Kind == domain.EntryJoined) && e.Text != "" {
-			out.Reasons = append(out.Reasons, e)
-		}
-	}
+	out.Cause = g.CauseOf(c, t)
+	out.readTimeline()
 	if out.Barred, err = g.barred(c, t); err != nil {
 		return nil, err
 	}
@@ -404,6 +403,3 @@ func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView)
 	}
 	return nil
 }
-
-// Left returns for how long a claim still holds.
-func (t queueTicket) Left(now time.Time) time.Duration { return t.ClaimedUntil.Sub(now) }

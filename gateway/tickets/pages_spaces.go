@@ -20,8 +20,8 @@ type queueSpace struct {
 	Waiting int
 }
 
-// queueSpaces lists the spaces that the caller moderates, if they are several: the chosen one, and those in which most
-// waits.
+// queueSpaces lists the spaces that the caller moderates, if they are several: the chosen one, and those with the
+// most open tickets.
 func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, err error) {
 	const op = "gateway.queueSpaces"
 	moderated, err := c.Reach(edge.Moderator)
@@ -40,10 +40,12 @@ func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, e
 		if err != nil {
 			return nil, domain.Wrap(op, err)
 		}
-		out = append(out, queueSpace{cmp.Or(s.Slug, edge.FirstSpaceName), s.Name, web.Waiting(totals)})
+		if slug, n := cmp.Or(s.Slug, edge.FirstSpaceName), web.Waiting(totals); n > 0 || slug == chosen {
+			out = append(out, queueSpace{slug, s.Name, n})
+		}
 	}
 	rank := func(s queueSpace) int {
-		if s.Slug == chosen || s.Slug == edge.FirstSpaceName {
+		if s.Slug == chosen {
 			return math.MaxInt
 		}
 		return s.Waiting

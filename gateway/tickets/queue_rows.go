@@ -2,7 +2,6 @@ package tickets
 
 import (
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
 
@@ -15,16 +14,4 @@ func (t *queueTicket) setDecidable(item domain.SearchHit) {
 	if text, revision := web.HeldText(item); text != "" {
 		t.Begins, t.Revision = text, revision
 	}
-}
-
-// holdingRule returns the name of the first builder rule that matched a held item, or "".
-func (g *Handlers) holdingRule(c *edge.Call, t *domain.Ticket) string {
-	if t.Kind != domain.TicketHeld || t.Subject.IsZero() {
-		return ""
-	}
-	decisions, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject) // the row falls back to the reason
-	if all := findings(t, decisions, c.Who.Principal()); len(all) > 0 {
-		return all[0].Name
-	}
-	return ""
 }

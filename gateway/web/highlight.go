@@ -120,15 +120,19 @@ func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 func (m *Marks) entriesOf(ctx context.Context, config []byte) (all []words.Entry, err error) {
 	var conf struct {
 		Match []struct {
-			Words     any  `json:"words"`
-			Domains   any  `json:"domains"`
-			Disguised bool `json:"disguised"`
+			Words     any    `json:"words"`
+			Domains   any    `json:"domains"`
+			Disguised bool   `json:"disguised"`
+			Signal    string `json:"signal"`
 		} `json:"match"`
 	}
 	if json.Unmarshal(config, &conf) != nil {
 		return nil, nil
 	}
 	for _, set := range conf.Match {
+		if set.Signal == "known-site" || set.Signal == "ordinary" { // the spam filter counts these in the author's favor
+			continue
+		}
 		found, ferr := m.texts(ctx, set.Words)
 		for _, w := range found {
 			all = append(all, words.Entry{Spelled: w, Disguised: set.Disguised})

@@ -138,8 +138,8 @@
   // With Shift, all tickets from the last one that was clicked are chosen, or none of them.
   let clicked;
   document.addEventListener("click", (e) => {
-    if (!e.target.matches("#waiting [name=id]")) return;
-    const boxes = [...document.querySelectorAll("#waiting [name=id]")];
+    if (!e.target.matches(":is(#waiting, #matches) [name=id]")) return;
+    const boxes = [...e.target.form.querySelectorAll("[name=id]")];
     const ends = [boxes.indexOf(clicked), boxes.indexOf(e.target)].sort((a, b) => a - b);
     if (e.shiftKey && ends[0] >= 0) for (const box of boxes.slice(ends[0], ends[1] + 1)) box.checked = e.target.checked;
     clicked = e.target;
@@ -169,10 +169,13 @@
     if (e.key === "j") step(1);
     else if (e.key === "k") step(-1);
     else if (e.key === "?") help();
-    else if (/^[1-9]$/.test(e.key) && $("#f-usual")?.options[e.key]) $("#f-usual").selectedIndex = e.key;
-    else if (actions.test(e.key)) {
+    else if (/^[1-9]$/.test(e.key) && $("#f-usual")?.options[e.key]) {
+      $("#f-usual").selectedIndex = e.key;
+      $("#message")?.setAttribute("open", "");
+    } else if (actions.test(e.key)) {
       const target = pressed(e.key);
       if (!target || e.repeat) return;
+      target.closest(".fold")?.setAttribute("open", "");
       target.click();
       if (e.key === "e") setTimeout(() => $("#f-why")?.focus());
     } else return;
@@ -260,7 +263,7 @@
         body.dataset.live = "leads";
         spread("connected", true);
         // A new stream does not report what was missed, such as a decision that followed the page's rendering.
-        if (again || $("#thread .badge.pending")) spread("reset", {});
+        if (again || $("#thread .badge.pending, #notice:has(form) ~ #thread")) spread("reset", {});
         again = false;
       });
       source.addEventListener("error", () => {

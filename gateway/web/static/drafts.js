@@ -61,6 +61,7 @@
   function offer(field, text, button, act) {
     const note = document.createElement("small"), does = document.createElement("button");
     note.className = "kept";
+    field.closest("#message")?.setAttribute("open", ""); // a restored message must not be sent unseen
     does.type = "button";
     does.className = "quiet";
     does.textContent = button;

@@ -284,7 +284,8 @@ func TestStaffPagesSendOnlyBlurredImages(t *testing.T) {
 	for _, held := range s.queue(2) {
 		if held.Outside != nil {
 			s.wantBlurred(held.Images[0].ID, "/queue/"+held.ID.String())
-			s.Do(t, s.moe.Token(), "GET", "/queue/"+held.ID.String(), "").Want(200, "Near match", domain.BlockList)
+			s.Do(t, s.moe.Token(), "GET", "/queue/"+held.ID.String(), "").Want(200, "Near match", domain.BlockList,
+				"Looks like an image that <bdi>moe</bdi> blocked on")
 		}
 	}
 	s.share("golf", "other", client.JudgedImage{Data: other})

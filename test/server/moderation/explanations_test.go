@@ -35,9 +35,12 @@ func TestExplainsBuiltInAndBuilderRules(t *testing.T) {
 	const because = "Held only because of the link “https://sho.example/a1”. A link to example.com would have passed " +
 		"the rules. An account older than 1 day would have passed the rules."
 	s.explains(link, because)
-	s.explains(s.storeBy("b", "今天天气很好，欢迎来我们的赌场玩。"), "Rejected only because of the word “赌场”.")
-	s.explains(s.storeBy("c", "That gambit is sound."), "Queued for review only because of the word “gambit”.")
-	s.explains(s.storeBy("d", "The referee is an idiot."), "Rejected only because of the word “idiot”.")
+	s.explains(s.storeBy("b", "今天天气很好，欢迎来我们的赌场玩。"),
+		"Caught by Casinos. It would have passed without the word “赌场”.")
+	s.explains(s.storeBy("c", "That gambit is sound."),
+		"Caught by Openings. It would have passed without the word “gambit”.")
+	s.explains(s.storeBy("d", "The referee is an idiot."),
+		"Caught by Toxicity, Rude. It would have passed without the word “idiot”.")
 	s.explains(s.storeBy("e", "今天的赌场 is where I saw a gambit, and a kys sign"), "Rejected because of the word “赌场” "+
 		"(Casinos) and the word “kys” (Blocked words and domains, Toxicity). "+
 		"With these removed, it would have passed the rules.")
@@ -70,11 +73,12 @@ func TestExplainsAnyPlugin(t *testing.T) {
 	s.storeBy("b", text)
 	s.storeBy("b", text)
 	s.explains(s.storeBy("b", text), "Held only because of earlier activity, such as repeated or rapid posting.")
-	s.explains(s.storeBy("c", "Oh well, kys then"), "Held only because of the word “kys”.")
+	s.explains(s.storeBy("c", "Oh well, kys then"),
+		"Caught by Blocked words and domains. It would have passed without the word “kys”.")
 
 	s.activate("fragile", hosttest.Boom)
 	s.explains(s.storeBy("d", "boom goes the bishop"), "The rule “Fragile” failed (trap: unreachable), "+
-		"so its failure policy applied. Held only because of the word “boom”.")
+		"so its failure policy applied. Caught by Fragile. It would have passed without the word “boom”.")
 	s.activate("holder", hosttest.HoldAll)
 	s.explains(s.storeBy("e", "just kys"), "The rule “Holder” stopped every variant that was tried. "+
 		"The other rules stopped it because of the word “kys” (Blocked words and domains, Toxicity).")
@@ -127,7 +131,7 @@ func TestOnlyTheSpacesStaffSeeAnExplanation(t *testing.T) {
 		t.Helper()
 		return s.Do(t, token, http.MethodGet, path, "").Want(status, texts...).Body
 	}
-	const sentence = "Held only because of the word"
+	const sentence = "It would have passed without the word"
 	for _, path := range []string{api, api + "?space=chess", page} {
 		get(mia.Token(), path, http.StatusOK, sentence)
 	}
@@ -209,8 +213,9 @@ func TestOverturnedDecisionsLeadToAnException(t *testing.T) {
 		Want(http.StatusOK, "<strong>2</strong> of the last 5", "Moderators approved 2 of those.")
 	s.Do(t, mia.Token(), http.MethodPost, "/moderation/rules/edit?space=chess", form.Encode()).Want(http.StatusSeeOther)
 	s.explains(s.storeBy("f", "Casino Royale is long"), "No rule stopped this content.")
-	s.explains(s.storeBy("g", "The casino is open"), "Held only because of the word “casino”. "+
-		"An account older than 1 day would have passed the rules.")
+	s.explains(s.storeBy("g", "The casino is open"),
+		"Caught by Gambling. It would have passed without the word “casino”. "+
+			"An account older than 1 day would have passed the rules.")
 
 	must(0, s.Operator.EraseExternalAuthor(s.ctx, "chess", "c"))
 	poll.Until(t, "the erased content is left out", overturned(3))

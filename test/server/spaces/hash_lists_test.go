@@ -145,9 +145,9 @@ func TestExplainAndReplayAMatch(t *testing.T) {
 	held := s.judge("judge", stored("a", withImages(`{"pdq":"aa`+hashA[2:]+`","quality":100}`)))
 	s.equal("a server-wide list, in a space", held.Action, "hold")
 	ticket := s.ticket(func(client.Ticket) bool { return true })
-	s.expect(s.Operator.Token(), "GET", "/queue/"+ticket.ID.String(), "", 200, "list scams, at a distance of 4")
+	s.expect(s.Operator.Token(), "GET", "/queue/"+ticket.ID.String(), "", 200, "an image on the list <bdi>scams")
 	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/replay", "", 200, "Blocked images")
-	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "An image matches the hash list")
+	s.expect(s.Operator.Token(), "GET", "/decisions/"+held.Decision+"/explanation", "", 200, "one on the list")
 }
 
 func TestUnconfirmedHashesAreAChoice(t *testing.T) {

@@ -37,7 +37,7 @@ func TestDecideInThreadAndQueueRow(t *testing.T) {
 	s.equal("after undoing", s.redirect(moe.Token(), "/queue/"+ticket.ID.String()+"/undo?back="+thread, url.Values{"id": {ticket.ID.String()}}), thread)
 	s.ticketsAre(domain.TicketOpen, ticket)
 
-	decide = s.target(s.pageShows(moe.Token(), "en", "/queue?space=chess", `class="verdict"`), "/decide")
+	decide = s.target(s.pageShows(moe.Token(), "en", "/queue?space=chess", `class="buttons verdict"`), "/decide")
 	s.equal("after rejecting", s.redirect(moe.Token(), decide, url.Values{"outcome": {"reject"}}), "/queue?space=chess")
 	s.ticketsAre(domain.TicketClosed, ticket)
 }

@@ -133,7 +133,7 @@ func holdsRemovedCopy(s *site, ada person, m client.Comment) {
 func explainsTicket(s *site, m client.Comment) {
 	ticket := s.ticket(func(t client.Ticket) bool { return t.Subject == m.ID })
 	page := s.awaitPanel("/queue/"+ticket.ID.String(), "It reads as", "<mark>Id1ot</mark>")
-	inRow := strings.Count(page, `<span class="grounds" dir="auto">It reads as`)
+	inRow := strings.Count(page, `<span class="grounds"><strong><bdi>Toxicity</bdi>:</strong> <bdi>It reads as`)
 	s.equal("how often the reason appears in the queue", inRow, 1)
 	s.equal("how often the reason appears in the ticket", strings.Count(page, "It reads as")-inRow, 1)
 	s.equal("a label with its score", regexp.MustCompile(`Insult \d+%`).MatchString(page), true)

@@ -1,0 +1,90 @@
+package web
+
+import (
+	"path"
+	"slices"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// A Cause is the data of the template "cause": one sentence that tells a moderator why content is in the queue. It
+// reveals the rules, so authors must never see it. It is part of the keys of cached fragments, and must stay comparable.
+type Cause struct {
+	Text   string // the reason that the author reads; empty if the other fields replace it
+	Rule   string // the ID of the deciding rule
+	Name   string // of the deciding builder rule or image list
+	Phrase string // that the spam filter found
+
+	BlockedBy string // the moderator who blocked a matching image
+	BlockedAt time.Time
+}
+
+// IsZero reports whether there is no cause to show.
+func (c Cause) IsZero() bool { return c == Cause{} }
+
+// CauseOf returns the cause of a ticket that the server opened about content, and otherwise the zero Cause. After a
+// failed read, the cause is less specific.
+func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
+	if t.Subject.IsZero() || t.Kind != domain.TicketHeld && !t.Automatic {
+		return Cause{}
+	}
+	all, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
+	for _, d := range slices.Backward(all) {
+		switch {
+		case d.Rev != t.Rev || d.Status != domain.Held && !d.Review:
+			continue
+		case d.StoppedByRules() && d.Deciding() != nil && d.Deciding().Effect() >= domain.ActionFlag && !t.Crisis():
+			return g.ruleCause(c, &d, t.Text)
+		case d.ReasonCode() == domain.ReasonImageReview:
+			return Cause{Text: "Images from new members need approval."}
+		case d.ReasonCode() == domain.ReasonPremoderation:
+			return Cause{Text: "Everything that this author posts needs approval."}
+		}
+		break
+	}
+	return Cause{Text: t.Text}
+}
+
+func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
+	o := d.Deciding()
+	cause := Cause{Rule: o.Rule, Text: reason}
+	if len(o.Matches) > 0 {
+		cause.Name = o.Matches[0].Name
+	}
+	switch path.Base(o.Rule) { // the other rules' messages already say what they found
+	case domain.ImageRule:
+		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID)
+		block := g.blockOf(c, item.Images(), cause.Name)
+		cause.Text, cause.BlockedBy, cause.BlockedAt = "", g.Called(c)(block.By), block.At
+	case "spam":
+		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID)
+		markers, _ := g.MarkersOf(c.Context(), domain.Decision{Status: d.Status, Rules: []domain.RuleOutcome{*o}})
+		for _, piece := range Marked(item.Title+"\n"+item.Text, markers...) {
+			if piece.Mark && len(piece.Text) > len(cause.Phrase) {
+				cause.Text, cause.Phrase = "", piece.Text
+			}
+		}
+	}
+	return cause
+}
+
+// blockOf returns the recent bulk action that put one of the images on a list, or the zero action.
+func (g *Web) blockOf(c *edge.Call, images []domain.Image, list string) domain.BulkAction {
+	for _, img := range images {
+		i := slices.IndexFunc(img.Matches, func(m domain.ImageMatch) bool { return m.List == list })
+		if i < 0 {
+			continue
+		}
+		actions, _ := g.Services.Investigations.BulkActions(c.Context(), img.Matches[i].Space)
+		for _, a := range actions {
+			if a.Search.Image != nil && a.UndoneAt.IsZero() {
+				if _, _, ok := a.Search.Image.Compare(&img); ok {
+					return a
+				}
+			}
+		}
+	}
+	return domain.BulkAction{}
+}
