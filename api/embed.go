@@ -58,6 +58,8 @@ type EmbedViewer struct {
 	CanUpload bool `json:"canUpload,omitzero"`
 	// SanctionURL is the page on which the user can appeal the mute or ban that stops them from commenting.
 	SanctionURL string `json:"sanctionUrl,omitempty"`
+	// ConfirmURL is set if the user gets no emails about replies until they confirm their address on that page.
+	ConfirmURL string `json:"confirmUrl,omitempty"`
 }
 
 // EmbedRow is a row of a comment tree. The additional fields are set only in rows with a comment.

@@ -126,6 +126,8 @@ func TestSecurityMails(t *testing.T) {
 	sign(ann) // it is known by now
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/users/"+u.String()+"/roles", `{"roles":["moderator"]}`).want(200)
+	expect("You are now a moderator")
+	op.do("POST", "/api/users/"+u.String()+"/roles", `{"roles":["user"]}`).want(200)
 	expect("Your roles have changed")
 	op.do("POST", "/api/users/"+u.String()+"/suspend", `{"until":"2026-12-24T12:00:00Z","reason":"Insults."}`).want(200)
 	expect("You were banned")

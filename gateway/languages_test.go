@@ -80,7 +80,7 @@ func TestMailsInGerman(t *testing.T) {
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn, "Accept-Language", "de").want(201)
 	m := mails.Next()
 	subject, err := new(mime.WordDecoder).DecodeHeader(m.Header.Get("Subject"))
-	if err != nil || subject != "E-Mail-Adresse bestätigen" || !strings.HasPrefix(m.Text, "Willkommen!\n\n") ||
+	if err != nil || subject != "E-Mail-Adresse bestätigen" || !strings.HasPrefix(m.Text, "Willkommen bei tickets.") ||
 		!strings.Contains(m.Text, "Er gilt einen Tag:\n\nhttps://") {
 		t.Errorf("%q: %s", subject, m.Text)
 	}
@@ -94,9 +94,9 @@ func TestMailsInGerman(t *testing.T) {
 func TestMemberLanguages(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct{ tag, regional, password, welcome, widget string }{
-		{"es", "es-MX", "Contraseña", "¡Te damos la bienvenida!", "{1} comentarios"},
-		{"fr", "fr-CA", "Mot de passe", "Bienvenue\u00a0!", "{1} commentaires"},
-		{"pt", "pt-BR", "Senha", "Boas-vindas!", "{1} comentários"},
+		{"es", "es-MX", "Contraseña", "¡Te damos la bienvenida a tickets.", "{1} comentarios"},
+		{"fr", "fr-CA", "Mot de passe", "Bienvenue sur tickets.", "{1} commentaires"},
+		{"pt", "pt-BR", "Senha", "Boas-vindas a tickets.", "{1} comentários"},
 	} {
 		t.Run(tc.tag, func(t *testing.T) {
 			t.Parallel()

@@ -78,7 +78,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		recall.New(w).Routes(),
 		sanctions.New(w).Routes(),
 		settings.New(w, embedded.WidgetSeen).Routes(),
-		spaces.New(w).Routes(),
+		spaces.New(w, g.account).Routes(),
 		moderationAPI.Routes(),
 		sso.New(w, g.account).Routes(),
 		statistics.New(w).Routes(),

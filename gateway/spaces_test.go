@@ -93,6 +93,7 @@ func TestSpacesAndMail(t *testing.T) {
 	for slug, role := range map[string]string{"chess": "operator", "golf": "moderator"} {
 		op.do("POST", "/api/spaces", `{"slug":"`+slug+`","name":"A club"}`).want(201)
 		op.do("POST", "/api/spaces/"+slug+"/members", `{"email":"ann@example.org","role":"`+role+`"}`).want(200)
+		mails.Next() // the welcome
 	}
 	id := domain.ID{0, 7}
 	s.g.TellWebhookOff(t.Context(), &domain.Webhook{ID: domain.ID{0, 6}, Space: "golf"})

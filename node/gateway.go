@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -22,7 +23,8 @@ import (
 func (n *Node) gatewayConfig() (gateway.Config, error) {
 	c := gateway.Config{Dev: n.cfg.Dev, HTTP: n.cfg.Address(), Hosts: n.cfg.Hosts, MaxConns: n.cfg.Connections, Now: n.opts.Now,
 		Access: n.cfg.Access, Limits: n.cfg.Limits, Tracer: n.opts.Trace.Tracer(),
-		PasswordMemory: n.opts.PasswordMemory, MemoryLimit: n.opts.Memory.Limit,
+		ReplyEmailDelay: cmp.Or(n.opts.ReplyEmailDelay, 5*time.Second),
+		PasswordMemory:  n.opts.PasswordMemory, MemoryLimit: n.opts.Memory.Limit,
 		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
 		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
 		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA, Clustered: n.cfg.Clustered()}

@@ -100,6 +100,8 @@ type Options struct {
 	GoldenCache *host.GoldenCache
 	// PasswordMemory lets tests make password hashes cheap. See gateway.Config.
 	PasswordMemory uint32
+	// ReplyEmailDelay replaces the default of five seconds, in which an open page can mark a reply as read.
+	ReplyEmailDelay time.Duration
 	// Listener is the listener that will be passed to Serve. If it is set, health checks are served during startup.
 	Listener net.Listener
 	Memory   Memory
@@ -434,8 +436,9 @@ func (n *Node) Services() gateway.Services {
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
-		Pictures: n.users,
-		Audit:    n.auditLog(), Images: n.images,
+		Promotions: n.users,
+		Pictures:   n.users,
+		Audit:      n.auditLog(), Images: n.images,
 		Forum: n.lists, ReadMarkers: n.users, Factors: n.users, DeviceGrants: n.users,
 		Pages: n.lists, PageLinks: posts.NewClient(n.sys),
 		Passkeys: n.users, Logos: n.spaces, Sitemap: n.lists,

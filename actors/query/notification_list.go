@@ -268,6 +268,10 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.merged(ref)
 	case className, classBio, classPicture:
 		n = domain.Notice{Kind: domain.NoticeProfile, User: in.user, Part: profileParts[ref.class]}
+	case classPromotion:
+		var u domain.User
+		_, err = in.p.read(idKey(kindUser, in.user), &u)
+		n = domain.Notice{Kind: domain.NoticePromoted, User: in.user, Space: u.Promotion.Space}
 	case classSanction:
 		if n.Sanction, err = in.p.sanction(ref.at.id); n.Sanction != nil {
 			n.Kind = domain.NoticeSanction

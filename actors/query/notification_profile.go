@@ -9,27 +9,28 @@ import (
 	"ticketing/domain"
 )
 
-// Classes of notifications about a part of the user's profile that a moderator has removed.
+// Classes of notifications about a part of the user's profile that a moderator has removed, and about a promotion.
 const (
-	className    = 'N'
-	classBio     = 'B'
-	classPicture = 'P'
+	className      = 'N'
+	classBio       = 'B'
+	classPicture   = 'P'
+	classPromotion = 'M'
 )
 
 var profileParts = map[byte]string{className: "name", classBio: domain.FieldBio, classPicture: "picture"}
 
-// noticeProfile keeps one notification about the latest removal of each part of a profile.
+// noticeProfile keeps one notification about the latest removal of each part of a profile, and the latest promotion.
 func (c *change) noticeProfile(b *pebble.Batch, s *userState) error {
-	var before domain.ProfileRemovals
+	var before domain.User
 	if s.before != nil {
-		before = s.before.Removals
+		before = *s.before
 	}
 	move := func(class byte, from, to time.Time) error {
 		subject := domain.ID{class} // keeps the keys of simultaneous removals apart
 		return c.notice(b, note{user: s.now.ID, class: class, subject: subject},
 			max(from.UnixMilli(), 0), max(to.UnixMilli(), 0))
 	}
-	now := s.now.Removals
-	return errors.Join(move(className, before.Name, now.Name), move(classBio, before.Bio, now.Bio),
-		move(classPicture, before.Picture, now.Picture))
+	was, now := before.Removals, s.now.Removals
+	return errors.Join(move(className, was.Name, now.Name), move(classBio, was.Bio, now.Bio),
+		move(classPicture, was.Picture, now.Picture), move(classPromotion, before.Promotion.At, s.now.Promotion.At))
 }

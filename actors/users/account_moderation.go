@@ -36,6 +36,20 @@ func noteRemoval(tx *shard.Tx, at *time.Time) {
 	}
 }
 
+const opNotePromotion = 642
+
+func notePromotion(tx *shard.Tx, c *domain.NotePromotion) (domain.User, error) {
+	a, err := member(&tx.View, c.User)
+	if err != nil || c.Revoked && a.User.Promotion.Space != c.Space {
+		return a.User, err
+	}
+	if a.User.Promotion = (domain.Promotion{}); !c.Revoked {
+		a.User.Promotion = domain.Promotion{At: tx.At(), Space: c.Space}
+	}
+	save(tx, &a)
+	return a.User, nil
+}
+
 func (s *service) accountLog(v *shard.View, q *byID) ([]domain.AccountEntry, error) {
 	if _, err := find(v, q.ID); err != nil {
 		return nil, err

@@ -202,6 +202,12 @@ func (c Client) GiveName(ctx context.Context, cmd domain.GiveName) (domain.User,
 	return c.replaceModeratedHandle(ctx, r)
 }
 
+// NotePromotion implements domain.PromotionService.
+func (c Client) NotePromotion(ctx context.Context, cmd domain.NotePromotion) (domain.User, error) {
+	u, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opNotePromotion, &cmd)
+	return u, err
+}
+
 // WishName implements domain.UserService.
 func (c Client) WishName(ctx context.Context, cmd domain.WishName) (domain.User, error) {
 	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opWishName, &cmd)

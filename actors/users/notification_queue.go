@@ -90,7 +90,7 @@ func queueNotification(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	if n.Daily || !chargeFloodLimits(tx, n) {
 		return addToDigest(tx, n)
 	}
-	putMail(tx, newMail(tx, domain.NotificationMail, n, tx.At()))
+	putMail(tx, newMail(tx, domain.NotificationMail, n, tx.At().Add(n.Delay)))
 	return true
 }
 

@@ -55,6 +55,7 @@ func New() shard.Spec {
 			shard.Query(opCredentials, s.credentials),
 			shard.Query(opUser, s.user),
 			shard.Command(opSetRoles, s.setRoles),
+			shard.Command(opNotePromotion, notePromotion),
 			shard.Command(opStartSession, committed(s.startSession)),
 			shard.Query(opFactors, describeFactors),
 			shard.Command(opBeginTOTP, committed(beginTOTP)),

@@ -5,6 +5,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,6 +26,7 @@ const (
 	rescuedMail   = "rescue notice"
 	guessingMail  = "incorrect codes notice"
 	rolesMail     = "roles notice"
+	promotedMail  = "promotion notice"
 	suspendedMail = "suspension notice"
 	webhookMail   = "webhook notice"
 )
@@ -47,7 +49,7 @@ var mailTexts = map[string]mailText{
 		"\n\nIf you did not request this, you can ignore this email. Your password will not change.\n",
 		true, domain.ProveReset},
 	verifyMail: {"Confirm your email address", verifyPath,
-		"Welcome!\n\nTo confirm your email address, open this link within LIFE:\n\n",
+		"Welcome to SITE!\n\nTo confirm your email address, open this link within LIFE:\n\n",
 		"\n\nIf you did not sign up, you can ignore this email.\n", true, domain.ProveVerify},
 	takenMail: {"You already have an account", resetPath,
 		"Someone tried to sign up with this email address, but you already have an account.\n\n" +
@@ -85,6 +87,8 @@ var mailTexts = map[string]mailText{
 	rolesMail: {"Your roles have changed", accountPath,
 		"An operator changed your roles on this site. Your roles are now: ROLES.\n\n" +
 			"View your account:\n\n", "\n", false, 0},
+	promotedMail: {"You are now a moderator", "/admin/welcome",
+		"You can now moderate SITE. This page explains the basics:\n\n", "\n", false, 0},
 	suspendedMail: {"You were banned", standingPath,
 		"A moderator banned you until UNTIL. You can still sign in and read, but you cannot post.\n\n" +
 			"Reason: REASON\n\nRead the statement of reasons, and how to appeal:\n\n", "\n", false, 0},
@@ -119,7 +123,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		link = g.link(text.path, token)
 	}
 	l := g.Speech(m.Language)
-	words := append([]string{"LIFE", l.Say(lifeText(left))}, m.Words...)
+	words := slices.Concat(m.Words, []string{"LIFE", l.Say(lifeText(left)), "SITE", g.SenderName()}) // the first value wins
 	body := l.Letter(text.before, words) + link + l.Letter(text.after, nil)
 	if g.Services.Mail == nil {
 		g.Log.Info("email is not configured; logging the link instead", "subject", text.subject, "link", link)
@@ -127,9 +131,9 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	}
 	subject := l.Say(text.subject)
 	if site := g.Site().Name; site != "" {
-		subject, body = "["+site+"] "+subject, body+"\n-- \n"+site+"\n"
+		subject = "[" + site + "] " + subject
 	}
-	return g.Services.Mail.SendOnce(ctx, to, subject, body, begin)
+	return g.Services.Mail.SendOnce(ctx, to, subject, body+"\n-- \n"+g.SenderName()+"\n", begin)
 }
 
 // proveMail returns the token of a mail's link, and makes it known to the users service if that is still to be done.

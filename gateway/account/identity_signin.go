@@ -62,7 +62,7 @@ func (g *Handlers) UpdateIdentity(c *edge.Call, before domain.User, identity dom
 		return u, domain.Wrap("gateway.UpdateIdentity", err)
 	}
 	if g.RoleChanged(u.ID); u.Roles != before.Roles {
-		g.tell(u, rolesMail, "ROLES", strings.Join(u.Roles.Names(), ", "))
+		g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 		g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("provider", identity.Provider),
 			slog.Any("roles", u.Roles.Names()))
 	}
@@ -78,8 +78,10 @@ func (g *Handlers) mapMemberships(c *edge.Call, user domain.ID, provider string,
 	if g.Services.MembershipMapper == nil || !g.AnySpace() {
 		return nil
 	}
-	return domain.Wrap("gateway.mapMemberships", g.Services.MembershipMapper.MapMemberships(c.Context(),
-		domain.MapMemberships{Meta: c.FreshMeta(), User: user, Provider: provider, Roles: roles}))
+	return domain.Wrap("gateway.mapMemberships", g.ChangeMemberships(c, user, func() error {
+		return g.Services.MembershipMapper.MapMemberships(c.Context(),
+			domain.MapMemberships{Meta: c.FreshMeta(), User: user, Provider: provider, Roles: roles})
+	}))
 }
 
 // ShowSignInError shows the sign-in page with the reason why a sign-in at a provider failed.

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"log/slog"
 
 	"ticketing/domain"
@@ -148,7 +149,7 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 		return nil
 	}
 	g.Outbox.add(domain.Mail{Kind: verifyMail, To: email, User: user, Until: g.Now().Add(domain.VerifyLife),
-		Language: g.LanguageOf(c)})
+		Language: g.LanguageOf(c), Words: []string{"SITE", cmp.Or(g.popUpHost(c, authorizePath), g.SenderName())}})
 	return nil
 }
 

@@ -16,11 +16,12 @@ const (
 	standingPath = "/account/standing"
 )
 
-// tell mails somebody what happened to their account. words are those of the text that stand for something, each with
-// what it is. An address that nobody has confirmed may be a stranger's, who is left alone.
+// tell emails a user about their account. words are pairs of a placeholder and its value. An unconfirmed address may be
+// a stranger's, so it gets nothing.
 func (g *Handlers) tell(u domain.User, kind string, words ...string) {
 	if u.Verified && u.Email != "" && g.CanMail() {
-		g.Outbox.add(domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife)})
+		g.Outbox.add(domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife),
+			Language: u.Emails.Language})
 	}
 }
 

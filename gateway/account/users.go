@@ -6,7 +6,6 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
-	"strings"
 	"time"
 
 	"ticketing/api"
@@ -368,9 +367,7 @@ func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, er
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}
-	if u.Roles != before.Roles {
-		g.tell(u, rolesMail, "ROLES", strings.Join(u.Roles.Names(), ", "))
-	}
+	g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("by", c.Who.User.String()), slog.Any("roles", u.Roles.Names()))
 	return u, nil

@@ -80,6 +80,11 @@ func noticeOf(n *web.NoticeView) api.Notice {
 		}
 	case n.Kind == domain.NoticeProfile:
 		v.SubjectKind, v.Subject = n.Part, n.User
+	case n.Kind == domain.NoticePromoted:
+		v.SubjectKind, v.Subject, v.Space = "user", n.User, n.Space
+	case n.Kind == domain.NoticeReview:
+		v.SubjectKind, v.Subject = domain.KindTicket.String(), n.Ticket.ID
+		v.By, v.Excerpt, v.Reason = &n.Held.Author, n.Held.Excerpt, n.Held.Reason
 	case n.Sanction != nil:
 		v.SubjectKind, v.Subject, v.Reason = "sanction", n.Sanction.ID, n.Sanction.Reason
 	case n.Ticket != nil:

@@ -137,7 +137,8 @@ type Services struct {
 	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
 	ProfileEdits domain.ProfileService
 	Pictures     domain.PictureService
-	Bios         domain.BioService // nil: profiles have no bio
+	Bios         domain.BioService       // nil: profiles have no bio
+	Promotions   domain.PromotionService // nil: new moderators get only an email
 }
 
 // Raids changes raid tickets.
@@ -227,22 +228,23 @@ type Config struct {
 	Proxies        []netip.Prefix // trusted to set X-Forwarded-For and X-Forwarded-Proto
 	// Limits scales the rate limits; the default is 1. A negative value, which is the default with Dev, disables them
 	// all except the backoff after wrong passwords.
-	Limits         float64
-	Access         bool             // log every request
-	Tracer         trace.Tracer     // creates request spans; nil disables tracing
-	MaxConns       int              // default 10,000; capped by the open file limit
-	PublicURL      string           // base of absolute links, such as "https://example.org"; see [PublicURL]
-	PasswordMin    int              // minimum length of a new password in characters; default 8
-	PasswordMemory uint32           // argon2id memory for new hashes in KiB; default 19 MiB; lower it only in tests
-	MemoryLimit    int64            // of the process in bytes; bounds uploads and password hashing; 0 is unlimited
-	Language       string           // of pages if no requested language is available; default "en"
-	SignUpStrict   bool             // sign-up does not reveal whether an email address is taken
-	ModuleSize     int              // maximum size of an uploaded module in bytes; default 4 MiB
-	AnalyzeKeys    []AnalyzeKey     // for the Perspective API; if empty and with Dev, local clients need no key
-	OIDC           OIDCConfig       // single sign-on
-	AnalyzeKeep    bool             // store the scores that Perspective API clients suggest
-	ProgramIdle    time.Duration    // idle timeout of an API client's session; default 30 days
-	Now            func() time.Time // default time.Now
+	Limits          float64
+	Access          bool             // log every request
+	Tracer          trace.Tracer     // creates request spans; nil disables tracing
+	MaxConns        int              // default 10,000; capped by the open file limit
+	PublicURL       string           // base of absolute links, such as "https://example.org"; see [PublicURL]
+	PasswordMin     int              // minimum length of a new password in characters; default 8
+	ReplyEmailDelay time.Duration    // how long an email waits for its recipient to read the reply instead
+	PasswordMemory  uint32           // argon2id memory for new hashes in KiB; default 19 MiB; lower it only in tests
+	MemoryLimit     int64            // of the process in bytes; bounds uploads and password hashing; 0 is unlimited
+	Language        string           // of pages if no requested language is available; default "en"
+	SignUpStrict    bool             // sign-up does not reveal whether an email address is taken
+	ModuleSize      int              // maximum size of an uploaded module in bytes; default 4 MiB
+	AnalyzeKeys     []AnalyzeKey     // for the Perspective API; if empty and with Dev, local clients need no key
+	OIDC            OIDCConfig       // single sign-on
+	AnalyzeKeep     bool             // store the scores that Perspective API clients suggest
+	ProgramIdle     time.Duration    // idle timeout of an API client's session; default 30 days
+	Now             func() time.Time // default time.Now
 
 	// StaffSecondFactor requires a second factor for staff, whatever the site's settings say.
 	StaffSecondFactor bool

@@ -38,6 +38,10 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 			CanUpload: c.OffersImageUploads(c.Space)}
 		g.Byline(c, &out.Viewer.Author, c.Slug()) // a widget's token does not carry the user's roles
 		out.Viewer.Avatar = g.avatar(out.Viewer.Author)
+		if u, _ := g.Services.Query.User(c.Context(), c.Who.User); g.Services.Mail != nil && !u.Verified &&
+			u.Emails.Enabled()&domain.EmailReplies != 0 && !strings.HasSuffix(u.Email, ".invalid") {
+			out.Viewer.ConfirmURL = g.Home() + "/account"
+		}
 	}
 	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
 		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead

@@ -1,6 +1,7 @@
 package notifications
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 
@@ -18,6 +19,7 @@ const (
 type composer struct {
 	language                *translation.Language
 	home, site, unsubscribe string
+	tag                     string // before the subject; may be empty
 	body                    strings.Builder
 }
 
@@ -28,17 +30,16 @@ func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage
 		out.Subject = c.language.Say("Your daily digest")
 		c.digest(entries, m.Truncated)
 	case first.thread.IsZero():
-		out.Subject = c.language.Say(first.headline)
+		out.Subject = line(c.language.Say(first.headline), first.title)
 		c.entry(first, maxQuote)
 	default: // some mail clients group only emails that have the same subject
 		out.Subject, out.Thread = "Re: "+plain(first.title), first.thread
 		c.entry(first, maxQuote)
 	}
-	c.body.WriteString("-- \n")
-	if c.site != "" {
-		out.Subject = "[" + c.site + "] " + out.Subject
-		c.body.WriteString(c.site + "\n")
+	if c.tag != "" {
+		out.Subject = "[" + plain(c.tag) + "] " + out.Subject
 	}
+	c.body.WriteString("-- \n" + c.site + "\n")
 	c.body.WriteString(c.language.Say("Unsubscribe") + ": " + c.unsubscribe + "\n")
 	c.body.WriteString(c.language.Say("Notification settings") + ": " + c.home + settingsPath + "\n")
 	out.Text = c.body.String()
@@ -56,13 +57,12 @@ func (c *composer) digest(entries []*entry, truncated bool) {
 }
 
 func (c *composer) entry(e *entry, limit int) {
-	headline := plain(c.language.Say(e.headline))
-	if e.title != "" {
-		headline += " · " + plain(e.title)
-	}
-	c.paragraph(headline)
+	c.paragraph(line(c.language.Say(e.headline), e.author, e.title, e.space))
 	if e.text != "" {
 		c.paragraph(quote(e.text, limit))
+	}
+	if e.text != "" && e.reason != "" { // tells the two quotes apart
+		c.body.WriteString(c.language.Say("Reason") + ":\n")
 	}
 	if e.reason != "" {
 		c.paragraph(quote(c.language.Reason(e.reason), limit))
@@ -84,6 +84,11 @@ func (c *composer) entry(e *entry, limit int) {
 }
 
 func (c *composer) paragraph(text string) { c.body.WriteString(text + "\n\n") }
+
+// line joins the parts that are not empty.
+func line(parts ...string) string {
+	return plain(strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " · "))
+}
 
 // quote prefixes every line of a user's text, so that no part of it can pass for the site's own words.
 func quote(text string, limit int) string {

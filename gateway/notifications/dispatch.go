@@ -76,9 +76,11 @@ func (d *dispatcher) notify(user domain.ID, n domain.EmailNotification, space st
 	if ok, err := d.admits(d.ctx, &u, &n, space); !ok {
 		return err
 	}
-	d.batch = append(d.batch,
-		domain.AddressedNotification{EmailNotification: n, User: user, Daily: u.Emails.Immediate&n.Categories == 0})
-	if len(d.batch) < batchSize {
+	to := domain.AddressedNotification{EmailNotification: n, User: user, Daily: u.Emails.Immediate&n.Categories == 0}
+	if n.Categories&(domain.EmailDecisions|staffCategories) == 0 {
+		to.Delay = d.Config.ReplyEmailDelay
+	}
+	if d.batch = append(d.batch, to); len(d.batch) < batchSize {
 		return nil
 	}
 	return d.flush()
@@ -92,6 +94,7 @@ func (d *dispatcher) flush() error {
 		Notifications: d.batch}
 	d.batch = nil
 	defer d.outbox.Wake()
+	defer time.AfterFunc(d.Config.ReplyEmailDelay, d.outbox.Wake)
 	return d.Services.NotificationQueue.QueueNotifications(d.ctx, cmd)
 }
 

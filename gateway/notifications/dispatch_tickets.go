@@ -31,7 +31,8 @@ const heldVersion = 1
 
 // awaitsReview reports whether a ticket is about content that is still held and was not imported.
 func awaitsReview(t *domain.Ticket) bool {
-	return t.Kind == domain.TicketHeld && t.State == domain.TicketOpen && !t.Subject.Timeless()
+	return t.Kind == domain.TicketHeld && t.State == domain.TicketOpen &&
+		(!t.Subject.Timeless() || t.Item == domain.KindBio)
 }
 
 // handles reports whether a ticket is for someone. Escalated tickets and those about a trial are for operators.

@@ -34,8 +34,7 @@ func (g *Handlers) moveEntry(ctx context.Context, u *domain.User, n *domain.Emai
 	if post.Status == domain.Approved { // emails do not quote unpublished content
 		e.title = post.Title
 	}
-	notice := domain.Notice{Kind: domain.NoticeMoved, Post: &post}
-	err = g.NameSpace(ctx, &notice)
-	e.headline = web.NoticeText(notice)
-	return e, err
+	e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeMoved, Post: &post,
+		SpaceName: g.NameOfSpace(ctx, post.Space)})
+	return e, nil
 }

@@ -3,6 +3,7 @@ package notifications
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -18,7 +19,9 @@ const noticesPath = "/dashboard/notices"
 type entry struct {
 	headline string    // in English, until it is translated
 	title    string    // of the thread, if the recipient may read it
-	text     string    // of another user's post or comment
+	space    string    // its name, likewise
+	author   string    // unless the headline has the name
+	text     string    // of the post or comment
 	reason   string    // of a moderation decision
 	path     string    // or the absolute URL of a comment on the page that embeds it
 	thread   domain.ID // zero unless the entry is part of a conversation
@@ -53,8 +56,11 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if m.Kind == domain.DigestMail { // unsubscribing must also stop the next digest
 		categories |= u.Emails.Daily
 	}
-	c := composer{language: g.Speech(u.Emails.Language), home: g.Home(), site: g.Site().Name,
+	c := composer{language: g.Speech(u.Emails.Language), home: g.Home(), site: g.SenderName(), tag: g.Site().Name,
 		unsubscribe: g.Home() + g.unsubscribePath(subscription{u.ID, categories})}
+	if m.Kind != domain.DigestMail {
+		c.tag = cmp.Or(c.tag, entries[0].space)
+	}
 	message := c.compose(m, entries)
 	message.To = u.Email
 	return g.mailer.SendMessage(ctx, message, begin)
@@ -62,152 +68,165 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 
 // entry returns nil if the notification no longer applies, or the user may no longer see its subject.
 func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
-	if n.Kind == 0 {
+	switch {
+	case n.Kind == 0:
 		return g.sanctionEntry(ctx, u, n)
-	}
-	if n.Kind == domain.KindTicket {
+	case n.Kind == domain.KindTicket:
 		return g.ticketEntry(ctx, u, n)
-	}
-	if n.Move {
+	case n.Move:
 		return g.moveEntry(ctx, u, n)
-	}
-	if n.Kind == domain.KindPost && n.Post != n.Subject {
+	case n.Kind == domain.KindPost && n.Post != n.Subject:
 		return g.mergeEntry(ctx, u, n)
 	}
-	return g.contentEntry(ctx, u, n)
+	s, err := g.subjectOf(ctx, n)
+	switch {
+	case err != nil || s.root.Deleted || s.decision.By == u.ID || s.decision.Editor != nil && s.decision.Editor.ID == u.ID:
+		return nil, err // nobody is emailed about their own action
+	case n.Categories == domain.EmailDecisions:
+		return g.decisionEntry(ctx, u, n, s)
+	}
+	return g.conversationEntry(ctx, u, n, s)
 }
 
-func (g *Handlers) contentEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
-	var post domain.Post
-	notice, path := domain.Notice{Post: &post}, "/posts/"+n.Post.String()
+// subject is the post or comment that a notification is about.
+type subject struct {
+	web.NoticeView
+	entry    // with the published title and text only
+	root     domain.Post
+	content  *domain.Content
+	by       *domain.Author
+	decision domain.Decision // the latest; zero if the content was published at once
+}
+
+func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (s *subject, err error) {
+	s = &subject{entry: entry{path: "/posts/" + n.Post.String()}}
+	s.Post, s.content, s.by = &s.root, &s.root.Content, &s.root.Author
 	if n.Kind == domain.KindComment {
-		comment, err := g.Services.Comments.Comment(ctx, n.Subject)
+		m, err := g.Services.Comments.Comment(ctx, n.Subject)
 		if err != nil {
 			return nil, err
 		}
-		n.Post = g.ThreadOf(comment.Post).Root // it may have been merged or separated since
-		notice = domain.Notice{Comment: &comment}
-		path = cmp.Or(g.HostPageURL(ctx, &comment), web.LinkToComment(n.Post, n.Subject))
+		n.Post = g.ThreadOf(m.Post).Root // it may have been merged or separated since
+		s.Post, s.Comment, s.content, s.by = nil, &m, &m.Content, &m.Author
+		s.path = cmp.Or(g.HostPageURL(ctx, &m), web.LinkToComment(n.Post, n.Subject))
 	}
-	post, err := g.Services.Posts.Post(ctx, n.Post)
-	if err != nil || post.Deleted {
+	if s.root, err = g.Services.Posts.Post(ctx, n.Post); err != nil {
 		return nil, err
 	}
-	if n.Categories == domain.EmailDecisions {
-		view := web.NoticeView{Notice: notice}
-		if notice.Comment != nil {
-			view.ThreadStatus = edge.ThreadStatusOf(&post)
-		}
-		if _, reads, err := g.PrincipalIn(ctx, u, post.Space); err != nil {
-			return nil, err
-		} else if !reads || view.ThreadStatus != "" {
-			path = noticesPath
-		}
-		e := decisionEntry(view, n.Version, path)
-		return e, g.addStatement(ctx, u, n.Subject, e)
+	public, _ := s.root.Public()
+	s.title, s.space, s.text = public.Title, g.NameOfSpace(ctx, s.root.Space), markdown.Readable(public.Format, public.Body)
+	if s.Comment != nil {
+		m, _ := s.Comment.Public()
+		s.text, s.ThreadStatus = markdown.Readable(m.Format, m.Text), edge.ThreadStatusOf(&s.root)
 	}
-	if ok, err := g.admits(ctx, u, n, post.Space); !ok {
+	if s.content.ReviewedAt.IsZero() {
+		return s, nil
+	}
+	all, err := g.Services.Moderation.Decisions(ctx, s.by.ID, n.Subject)
+	if len(all) > 0 {
+		s.decision = all[len(all)-1]
+	}
+	return s, err
+}
+
+// decisionEntry tells an author the outcome. It never quotes rejected content, which may be abusive.
+func (g *Handlers) decisionEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification,
+	s *subject) (*entry, error) {
+	c := s.content
+	s.Kind = c.Outcome()
+	routineEdit := s.Kind == domain.NoticeApproved && c.Told.IsZero() && !c.PublishedAt.Equal(c.ReviewedAt)
+	if s.Kind == 0 || c.ReviewedAt.UnixMilli() != n.Version || routineEdit {
+		return nil, nil
+	}
+	_, reads, err := g.PrincipalIn(ctx, u, s.root.Space)
+	if !reads || s.ThreadStatus != "" {
+		s.entry = entry{path: noticesPath}
+	}
+	if s.headline, s.reason = s.Headline(), c.Reason; s.Kind == domain.NoticeEdited {
+		s.reason = c.Amendment.Reason
+	} else if s.Kind != domain.NoticeApproved {
+		s.text = ""
+	}
+	if s.decision.Status == domain.Rejected && g.Services.Strikes != nil {
+		s.statement = g.StatementIn(s.decision.Statement(), u.Emails.Language)
+	}
+	return &s.entry, err
+}
+
+// conversationEntry quotes the published revision of another user's post or comment, unless the user has read it.
+func (g *Handlers) conversationEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification,
+	s *subject) (*entry, error) {
+	if ok, err := g.admits(ctx, u, n, s.root.Space); !ok || !s.root.Visible() || !s.content.Visible() {
 		return nil, err
 	}
 	if n.Categories&^followCategories == 0 {
-		followed, err := g.followed(ctx, u.ID, n.Post, post.Space)
+		followed, err := g.followed(ctx, u.ID, n.Post, s.root.Space)
 		if n.Categories &= followed; n.Categories == 0 {
 			return nil, err
 		}
 	}
-	return g.conversationEntry(ctx, n, notice, &post, path)
-}
-
-// decisionEntry quotes nothing, because the content may be one that must not be published.
-func decisionEntry(notice web.NoticeView, version int64, path string) *entry {
-	var c *domain.Content
-	if notice.Comment != nil {
-		c = &notice.Comment.Content
-	} else {
-		c = &notice.Post.Content
-	}
-	notice.Kind = c.Outcome()
-	routineEdit := notice.Kind == domain.NoticeApproved && c.Told.IsZero() && !c.PublishedAt.Equal(c.ReviewedAt)
-	if notice.Kind == 0 || c.ReviewedAt.UnixMilli() != version || routineEdit {
-		return nil
-	}
-	e := &entry{headline: notice.Headline(), reason: c.Reason, path: path}
-	if notice.Kind == domain.NoticeEdited {
-		e.reason = c.Amendment.Reason
-	}
-	return e
-}
-
-// addStatement adds the statement of reasons to an entry, if the item's last decision is a rejection. e may be nil.
-func (g *Handlers) addStatement(ctx context.Context, u *domain.User, item domain.ID, e *entry) error {
-	if e == nil || g.Services.Strikes == nil {
-		return nil
-	}
-	all, err := g.Services.Moderation.Decisions(ctx, u.ID, item)
-	if n := len(all); n > 0 && all[n-1].Status == domain.Rejected {
-		e.statement = g.StatementIn(all[n-1].Statement(), u.Emails.Language)
-	}
-	return err
-}
-
-// conversationEntry quotes the published revision of another user's post or comment.
-func (g *Handlers) conversationEntry(ctx context.Context, n *domain.EmailNotification, notice domain.Notice,
-	post *domain.Post, path string) (*entry, error) {
-	public, visible := post.Public()
-	author, text := &post.Author, markdown.Readable(public.Format, public.Body)
-	if notice.Comment != nil {
-		m, published := notice.Comment.Public()
-		author, text, visible = &notice.Comment.Author, markdown.Readable(m.Format, m.Text), visible && published
-	}
-	if !visible {
-		return nil, nil
-	}
-	current, err := g.Services.Query.User(ctx, n.Author)
-	if err == nil {
-		author.Name = current.Name
-	} else if domain.KindOf(err) != domain.NotFound {
+	markers, err := g.Services.Forum.ReadMarkers(ctx, u.ID)
+	mentionedByEdit := n.Categories&domain.EmailMentions != 0 && s.content.ShownRev > 1 // markers ignore edits
+	if err != nil || !mentionedByEdit && slices.ContainsFunc(markers, s.coveredBy) {
 		return nil, err
 	}
-	switch {
+	current, err := g.Services.Query.User(ctx, n.Author)
+	switch s.by.Name = cmp.Or(current.Name, s.by.Name); {
 	case n.Categories&domain.EmailReplies != 0:
-		notice.Kind = domain.NoticeReply
+		s.Kind = domain.NoticeReply
 	case n.Categories&domain.EmailMentions != 0:
-		notice.Kind = domain.NoticeMention
+		s.Kind = domain.NoticeMention
 	case n.Categories == domain.EmailSpaces:
-		notice.Kind = domain.NoticeSpace
+		s.Kind = domain.NoticeSpace
 	default:
-		notice.Kind = domain.NoticeThread
+		s.Kind = domain.NoticeThread
 	}
-	return &entry{headline: web.NoticeText(notice), title: public.Title, text: text, path: path, thread: n.Post}, nil
+	s.headline, s.thread = s.Headline(), n.Post
+	return &s.entry, ignoreNotFound(err)
 }
 
-// ticketEntry links to a ticket, without the content that the ticket is about.
+// coveredBy reports whether a read marker includes the subject. The posts of a merged thread keep their own markers.
+func (s *subject) coveredBy(m domain.ThreadRead) bool {
+	id, post := s.root.ID, s.root.ID
+	if s.Comment != nil {
+		id, post = s.Comment.ID, s.Comment.Post
+	}
+	return (m.Post == post || m.Post.IsZero()) && m.UpTo.UnixMilli() >= s.content.AppearedAt().UnixMilli() ||
+		slices.ContainsFunc(m.Seen.All(), func(seen domain.SeenComment) bool { return seen.ID == id })
+}
+
+// ticketEntry links to a ticket. Only its handlers learn what it is about.
 func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.EmailNotification) (*entry, error) {
-	t, err := g.Services.Tickets.Ticket(ctx, n.Subject)
+	found, err := g.Services.Tickets.Case(ctx, n.Subject)
 	if err != nil {
 		return nil, err
 	}
+	t := &found.Ticket
 	if n.Categories == domain.EmailDecisions {
 		kind, at := t.Notice()
 		if kind == 0 || at.UnixMilli() != n.Version {
 			return nil, nil
 		}
-		return &entry{headline: web.NoticeText(domain.Notice{Kind: kind, Ticket: &t}),
-			path: "/tickets/" + t.ID.String()}, nil
+		return &entry{headline: web.NoticeText(domain.Notice{Kind: kind, Ticket: t}), path: "/tickets/" + t.ID.String()}, nil
 	}
 	who, reads, err := g.PrincipalIn(ctx, u, t.Space)
-	e := &entry{path: "/queue/" + t.ID.String()}
-	switch {
-	case !reads || !handles(who, &t):
+	if !reads || !handles(who, t) || slices.ContainsFunc(found.Timeline, func(e domain.TicketEntry) bool {
+		return e.Kind == domain.EntryEscalated && e.By.ID == u.ID
+	}) {
 		return nil, err
-	case n.Categories&domain.EmailTickets != 0 && urgency(&t) != "" && urgentVersion(&t) == n.Version:
-		if e.headline = urgency(&t); t.AboutTrial() {
+	}
+	about := web.Summarize(ctx, g.Edge, t)
+	e := &entry{title: about.Title, space: g.NameOfSpace(ctx, t.Space), author: about.Author.Name, text: about.Excerpt,
+		reason: about.Reason, path: "/queue/" + t.ID.String()}
+	switch {
+	case n.Categories&domain.EmailTickets != 0 && urgency(t) != "" && urgentVersion(t) == n.Version:
+		if e.headline = urgency(t); t.AboutTrial() {
 			e.reason = t.Text
 		}
-	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(&t):
+	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(t):
 		return nil, nil
 	default:
-		e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: &t})
+		e.headline = web.NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: t})
 	}
 	return e, nil
 }

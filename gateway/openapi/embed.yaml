@@ -398,6 +398,7 @@ components:
         avatar: {type: string, description: 'The URL of the user''s avatar.'}
         suspended: {type: boolean, description: 'The user cannot comment.'}
         canUpload: {type: boolean, description: Whether the user can attach images.}
+        confirmUrl: {type: string, description: Set if the user gets no emails about replies until they confirm their address on this page.}
         sanctionUrl:
           type: string
           description: The page on which the user can appeal the mute or ban that stops them from commenting.

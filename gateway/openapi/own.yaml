@@ -125,7 +125,7 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile, promoted]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
@@ -139,14 +139,16 @@ components:
             * `decided`: your ticket was closed.
             * `sanction`: you were sanctioned, or the sanction was lifted. The subject is the sanction.
             * `profile`: a moderator removed your `name`, `bio` or `picture`, as `subjectKind` says.
+            * `review`: content is held in a space that you follow and moderate. Text that may be abusive has no `excerpt`.
+            * `promoted`: you became a moderator of `space`, or of the server if that is absent.
         at: {$ref: '#/components/schemas/Time'}
         read: {type: boolean}
-        subjectKind: {type: string, enum: [post, comment, ticket, text, sanction, name, bio, picture]}
+        subjectKind: {type: string, enum: [post, comment, ticket, text, sanction, name, bio, picture, user]}
         subject: {$ref: '#/components/schemas/Id', description: 'The ID of the post, comment or ticket. For `reply`, the ID of the reply.'}
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}
         reason: {type: string}
-        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention` and `thread`.'}
+        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention`, `thread` and `review`.'}
         title: {type: string, description: 'The title of the thread, if the subject is a comment by another user or a merged topic.'}
         space: {type: string, description: 'For `moved`, the slug of the new space if you can read it, or `-` for the default space.'}
         inaccessible: {type: boolean, description: Whether the subject is in a space that you cannot read.}

@@ -2,10 +2,16 @@
 // rules use the same handlers as those of the default space, and package moderation serves its Moderation API.
 package spaces
 
-import "ticketing/gateway/web"
+import (
+	"ticketing/gateway/account"
+	"ticketing/gateway/web"
+)
 
 // Handlers serve the API and the pages that manage spaces.
-type Handlers struct{ *web.Web }
+type Handlers struct {
+	*web.Web
+	account *account.Handlers
+}
 
 // New returns the handlers.
-func New(w *web.Web) *Handlers { return &Handlers{w} }
+func New(w *web.Web, a *account.Handlers) *Handlers { return &Handlers{w, a} }

@@ -104,7 +104,11 @@ func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	if err := g.checkKeyMembership(c, user, roles); err != nil {
 		return m, err
 	}
-	if m, err = g.Services.Spaces.SetMembership(c.Context(), cmd); err != nil {
+	err = g.account.ChangeMemberships(c, user, func() (err error) {
+		m, err = g.Services.Spaces.SetMembership(c.Context(), cmd)
+		return err
+	})
+	if err != nil {
 		return m, domain.Wrap("spaces.setRoles", err)
 	}
 	g.Audit(c, slog.LevelInfo, "membership changed", user, slog.String("by", c.Who.User.String()),

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 	"strconv"
@@ -54,19 +53,23 @@ func (g *Web) NoticesOf(c *edge.Call, p domain.Page) (domain.NoticePage, error) 
 		if n.Ticket != nil && n.Kind != domain.NoticeReview {
 			n.Ticket = new(domain.TicketCase{Ticket: *n.Ticket}.For(domain.Principal{ID: c.Who.User}).Ticket)
 		}
-		err = cmp.Or(err, g.NameSpace(ctx, n))
+		if n.Kind == domain.NoticeMoved {
+			n.Space = n.Post.Space
+		}
+		n.SpaceName = g.SpaceName(c, n.Space)
 	}
 	return found, domain.Wrap("gateway.NoticesOf", err)
 }
 
-// NameSpace sets the SpaceName of a notification about a move.
-func (g *Web) NameSpace(ctx context.Context, n *domain.Notice) error {
-	if n.Kind != domain.NoticeMoved || n.Post.Space == domain.FirstSpace {
-		return nil
+// NameOfSpace returns the name of a space, or its slug if the lookup fails. Unlike [Web.SpaceName], it does not check
+// who may know the name.
+func (g *Web) NameOfSpace(ctx context.Context, slug string) string {
+	if slug != domain.FirstSpace {
+		if space, err := g.Services.Spaces.Space(ctx, slug); err == nil {
+			return space.Name
+		}
 	}
-	space, err := g.Services.Spaces.Space(ctx, n.Post.Space)
-	n.SpaceName = space.Name
-	return err
+	return slug
 }
 
 // heldIn lists the spaces that the caller both follows and moderates. It omits those that it cannot look up.
@@ -82,19 +85,6 @@ func heldIn(c *edge.Call) (spaces []string) {
 		}
 	}
 	return spaces
-}
-
-// NoticeText returns the headline of a notification, in English.
-func NoticeText(n domain.Notice) string { return noticeWord(n) }
-
-// noticeAuthor returns who wrote the post or comment that a notification is about.
-func noticeAuthor(n domain.Notice) (a domain.Author) {
-	if n.Comment != nil {
-		return n.Comment.Author
-	} else if n.Post != nil {
-		return n.Post.Author
-	}
-	return a
 }
 
 // QueueTotals returns the totals of some spaces without the open tickets that the caller cannot see: reports about the

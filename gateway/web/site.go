@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"strconv"
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -29,6 +30,12 @@ func (g *Web) Site() *domain.Site {
 		return &domain.Site{}
 	}
 	return g.Services.Site.Site()
+}
+
+// SenderName names the site in emails: as its operator does, or else by its host.
+func (g *Web) SenderName() string {
+	_, host, _ := strings.Cut(g.Home(), "://")
+	return cmp.Or(g.Site().Name, host)
 }
 
 // siteOf is what the page that answers a request shows of the site.

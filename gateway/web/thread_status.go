@@ -23,6 +23,7 @@ func threadStatusText(s api.ThreadStatus) string {
 type NoticeView struct {
 	domain.Notice
 	ThreadStatus api.ThreadStatus
+	Held         TicketSummary // for [domain.NoticeReview]
 }
 
 // NoticeViews adds the status of their threads to notifications. A reply in a deleted thread loses its text and images.
@@ -30,6 +31,10 @@ func NoticeViews(c *edge.Call, notices []domain.Notice) []NoticeView {
 	views := make([]NoticeView, len(notices))
 	for i, n := range notices {
 		v := &views[i]
+		if n.Kind == domain.NoticeReview {
+			v.Held = Summarize(c.Context(), c.Edge, n.Ticket)
+			n.Title = v.Held.Title
+		}
 		if v.Notice = n; n.Comment == nil {
 			continue
 		}
@@ -52,8 +57,8 @@ func (n NoticeView) Headline() string {
 	case n.ThreadStatus == api.ThreadUnpublished && approved:
 		return "Your comment was approved, but its thread is not published"
 	}
-	return noticeWord(n.Notice)
+	return NoticeText(n.Notice)
 }
 
 // HeadlineHasStatus reports whether the headline already names the thread's status.
-func (n NoticeView) HeadlineHasStatus() bool { return n.Headline() != noticeWord(n.Notice) }
+func (n NoticeView) HeadlineHasStatus() bool { return n.Headline() != NoticeText(n.Notice) }

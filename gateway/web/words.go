@@ -154,13 +154,13 @@ func profileNotice(part string) string {
 	return "A moderator removed your bio"
 }
 
-// noticeWord says what a notice tells.
-func noticeWord(n domain.Notice) string {
-	what, c := "post", new(domain.Content)
+// NoticeText returns the headline of a notification, in English.
+func NoticeText(n domain.Notice) string {
+	what, c, who := "post", new(domain.Content), ""
 	if n.Post != nil {
-		c = &n.Post.Content
+		c, who = &n.Post.Content, domain.Isolated(n.Post.Author.Name)
 	} else if n.Comment != nil {
-		what, c = "comment", &n.Comment.Content
+		what, c, who = "comment", &n.Comment.Content, domain.Isolated(n.Comment.Author.Name)
 	}
 	switch n.Kind {
 	case domain.NoticeHeld:
@@ -178,24 +178,20 @@ func noticeWord(n domain.Notice) string {
 	case domain.NoticeEdited:
 		return "A moderator edited your " + what
 	case domain.NoticeReply:
-		if n.Comment != nil {
-			return domain.Isolated(n.Comment.Author.Name) + " replied to you"
-		}
-		return "Someone replied to you"
+		return who + " replied to you"
 	case domain.NoticeMention:
-		return domain.Isolated(noticeAuthor(n).Name) + " mentioned you"
+		return who + " mentioned you"
 	case domain.NoticeThread:
-		return domain.Isolated(noticeAuthor(n).Name) + " commented in a thread you follow"
+		return who + " commented in a thread you follow"
 	case domain.NoticeSpace:
 		if n.Comment != nil {
-			return domain.Isolated(noticeAuthor(n).Name) + " commented in a space you follow"
+			return who + " commented in a space you follow"
 		}
-		return domain.Isolated(noticeAuthor(n).Name) + " posted in a space you follow"
+		return who + " posted in a space you follow"
 	case domain.NoticeReview:
-		if n.Ticket != nil && n.Ticket.Item == domain.KindComment {
-			return "A comment is waiting for review"
-		}
-		return "A post is waiting for review"
+		return "A " + n.Ticket.Item.String() + " is waiting for review"
+	case domain.NoticePromoted:
+		return "You are now a moderator"
 	case domain.NoticeMerged:
 		return "A moderator merged your topic into another"
 	case domain.NoticeMoved:

@@ -107,14 +107,17 @@ func wordsOfTimelines() (all []string) {
 }
 
 func wordsOfNotices() (all []string) {
+	for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindBio} {
+		all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: &domain.Ticket{Item: item}}))
+	}
 	for kind := domain.NoticeHeld; kind <= domain.NoticeEdited; kind++ {
 		for _, removed := range []bool{false, true} {
 			c, by := domain.Content{Removed: removed}, domain.Author{Name: "{1}"}
 			about := domain.Ticket{Kind: domain.TicketSupport, State: domain.TicketClosed}
-			n := domain.Notice{Kind: kind, Post: &domain.Post{Content: c}, Ticket: &about}
-			all = append(all, noticeWord(n))
+			n := domain.Notice{Kind: kind, Post: &domain.Post{Content: c, Author: by}, Ticket: &about}
+			all = append(all, NoticeText(n))
 			n.Post, n.Comment = nil, &domain.Comment{Content: c, Author: by}
-			all = append(all, noticeWord(n))
+			all = append(all, NoticeText(n))
 		}
 	}
 	return all

@@ -90,6 +90,7 @@ var english = map[string]string{
 	"signIn":          "Sign in",
 	"signInToComment": "Sign in to comment",
 	"signOut":         "Sign out",
+	"confirm":         "Confirm your email address to get emails about replies.",
 
 	"addImages":     "Add images",
 	"removeImage":   "Remove image",

@@ -97,6 +97,9 @@ func TestBloggersFirstWeek(t *testing.T) {
 	if link == nil || mail.To != operatorEmail {
 		t.Fatalf("no link to the ticket for the blogger: %+v", mail)
 	}
+	if !strings.Contains(mail.Text, "· Robin ·") || !strings.Contains(mail.Text, "> "+held) {
+		t.Errorf("the email does not say what it is about: %s", mail.Text)
+	}
 	b.visit(link[1])
 	b.visit(link[1]) // opening the link decides nothing
 	b.shows("main", held)

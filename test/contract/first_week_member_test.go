@@ -55,9 +55,13 @@ func TestMemberReadsReplyAndBellClears(t *testing.T) {
 	ann.visit(nextLink("/verify"))
 	ann.goes("main form button", "/dashboard")
 	thread := post(ann, "Which bicycle?", "Two weeks, mostly on gravel.")
-	ann.visit("/account")
 
 	other.signIn(operatorEmail, operatorPassword)
+	other.visit(thread)
+	other.fill("text", "How much luggage?")
+	other.run(chromedp.Click(chromedp.CSS("#reply .buttons button"), chromedp.NodeVisible))
+	ann.shows("#thread", "How much luggage?") // so she gets no email about it
+	ann.visit("/account")
 	other.visit(thread)
 	other.fill("text", "One with wide tires.")
 	other.run(chromedp.Click(chromedp.CSS("#reply .buttons button"), chromedp.NodeVisible))

@@ -39,6 +39,7 @@ func TestReplyEmailInBrowser(t *testing.T) {
 	ann.fill("body", "Two weeks, mostly on gravel.")
 	ann.goes("main form .buttons button", "/posts/*")
 	thread, _, _ := strings.Cut(ann.at(), "?")
+	ann.visit("/account") // a reply that she reads is not emailed
 
 	other.signIn(operatorEmail, operatorPassword)
 	wait(t, "the post is published", func() bool {

@@ -8,7 +8,7 @@ import {parseMarkup} from "./markup.js";
 export class Layout {
   #heading = h("h2", {tabindex: -1, part: "heading"});
   #account = h("div", {class: "account"});
-  #closed = h("div");
+  #note = h("div");
   #topics = h("div");
   #sort = h("div", {class: "sort", role: "group"});
   #arrivals = h("div", {class: "arrivals", role: "status"});
@@ -34,9 +34,10 @@ export class Layout {
     render(this.#account, [data.viewer, thread.access], () => this.#accountOf(data));
     const closed = data.viewer?.suspended ? text.get("suspended") : data.closed;
     // Guests and the site's own accounts cannot sign in to the server's pages.
-    const appeal = !data.viewer?.author.guest && !thread.session.tokens?.subject && data.viewer?.sanctionUrl;
-    render(this.#closed, [closed, appeal], () => [closed && h("p", {class: "note"}, icon("lock"), closed,
-      appeal && h("a", {href: appeal, target: "_blank", rel: "noopener"}, text.get("appeal")))]);
+    const member = data.viewer?.author.guest || thread.session.tokens?.subject ? undefined : data.viewer;
+    const href = closed ? member?.sanctionUrl : member?.confirmUrl;
+    render(this.#note, [closed, href], () => [(closed || href) && h("p", {class: "note"}, closed && icon("lock"), closed,
+      href && h("a", {href, target: "_blank", rel: "noopener"}, closed ? text.get("appeal") : text.get("confirm")))]);
     render(this.#topics, [data.mergedPosts], () => (data.mergedPosts ?? []).map(({post, html}) =>
       h("article", {class: "topic"}, h("h3", {dir: "auto"}, post.title), h("bdi", {}, post.author.name),
         h("div", {class: "text", dir: "auto"}, parseMarkup(html), gallery(thread, post.images)))));
@@ -89,7 +90,7 @@ export class Layout {
       h("button", {type: "button", value, click: () => thread.open({sort: value})}, label)));
     this.element.lang = language;
     for (const [name, color] of Object.entries(palette ?? {})) this.element.style.setProperty(`--site-${name}`, color);
-    fill(this.element, h("header", {}, this.#heading, this.#account), this.#closed, composer.element, this.#topics,
+    fill(this.element, h("header", {}, this.#heading, this.#account), this.#note, composer.element, this.#topics,
       this.#sort, this.#arrivals, this.#before, thread.tree.list, h("footer", {}, this.#after), this.#problem,
       this.#announcement);
     return composer;

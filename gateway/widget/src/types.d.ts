@@ -65,7 +65,8 @@ interface ThreadData {
   previous?: string;
   next?: string;
   closed?: string;
-  viewer?: {author: Author; avatar: string; suspended?: boolean; canUpload?: boolean; sanctionUrl?: string};
+  viewer?: {author: Author; avatar: string; suspended?: boolean; canUpload?: boolean; sanctionUrl?: string;
+    confirmUrl?: string};
   siteName: string;
   guests?: string;
   palette?: {fill: string; lightText: string; darkText: string};

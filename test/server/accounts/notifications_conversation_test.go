@@ -81,8 +81,8 @@ func TestUnpublishedContentNotifiesNobody(t *testing.T) {
 
 	f.decide(approved, "approve", "")
 	f.decide(rejected, "reject", "No short links.")
-	mails := f.expect("ann: Bob replied to you · Bicycles", "bob: Your comment was published",
-		"bob: Your comment was rejected", "cy: Bob mentioned you · Bicycles")
+	mails := f.expect("ann: Bob replied to you · Bicycles", "bob: Your comment was published · Bicycles",
+		"bob: Your comment was rejected · Bicycles", "cy: Bob mentioned you · Bicycles")
 	if f.contains(mails[2].Text, "No short links."); strings.Contains(mails[2].Text, "secret") {
 		t.Errorf("the email quotes rejected content:\n%s", mails[2].Text)
 	}
@@ -104,7 +104,7 @@ func TestPrivateSpacesAndMutes(t *testing.T) {
 	private := f.publishPost(f.in("club", f.bob), "Plans", "For @ann, @cy and @dee.")
 	f.follow(dee, private.ID)
 	f.comment(f.bob, private.ID, top, "More plans.")
-	f.expect("ann: Bob mentioned you · Plans")
+	f.expect("ann: Bob mentioned you · Plans · Club")
 	f.notices(f.ann, "mention")
 	f.notices(cy)
 	f.notices(dee)
@@ -183,10 +183,11 @@ func TestUrgentTicketsReachTheirStaff(t *testing.T) {
 	must(f.bob.Ask(f.ctx, "This can wait."))
 	must(f.bob.ReportUser(f.ctx, f.ann.id, "This name is silly."))
 	ticket := must(f.bob.Report(f.ctx, domain.KindPost, f.post, "This shows my home address."))
-	mails := f.expect("mia: A report is urgent", "operator: A report is urgent", "otto: A report is urgent")
+	const urgent, escalated = "A report is urgent · Ann", "A moderator escalated a ticket · Ann"
+	mails := f.expect("mia: "+urgent, "operator: "+urgent, "otto: "+urgent)
 	f.contains(mails[0].Text, f.URL+"/queue/"+ticket.ID.String())
 	must(f.in("", mod).Escalate(f.ctx, ticket.ID, "Not sure."))
-	f.expect("operator: A moderator escalated a ticket", "otto: A moderator escalated a ticket")
+	f.expect("operator: "+escalated, "otto: "+escalated)
 	f.decide(f.post, "approve", "")
 	f.expect("bob: A moderator reviewed the post and decided to keep it. Thank you for your report.")
 }
@@ -201,6 +202,6 @@ func TestOperatorsLearnThatAKeyStartedATrial(t *testing.T) {
 	for _, on := range []bool{true, false} {
 		must(f.Client(key.Key, "").ChangeSpace(f.ctx, "club", domain.SpaceChange{Trial: &on}))
 	}
-	mails := f.expect("ann: An API key started a trial", "operator: An API key started a trial")
+	mails := f.expect("ann: An API key started a trial · Club", "operator: An API key started a trial · Club")
 	f.contains(mails[0].Text, "“Robot” started a trial in the space club")
 }

@@ -76,6 +76,6 @@ func TestHeldContentEmailsAreLimited(t *testing.T) {
 	for i := range 7 {
 		f.comment(ann, post, top, fmt.Sprint("Link ", i, ".", held))
 	}
-	const want = "bob: A comment is waiting for review"
+	const want = "bob: A comment is waiting for review · Ann · Links · Club"
 	f.contains(f.expect(want, want, want, want, want)[0].Text, "/queue/")
 }

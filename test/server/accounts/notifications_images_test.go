@@ -29,10 +29,10 @@ func TestEmailsAndWebhooksHaveNoImages(t *testing.T) {
 	f.wantStatus(f.post, id, domain.Held)
 	f.decide(id, "approve", "")
 	f.wantStatus(f.post, id, domain.Approved)
-	mails := f.expect("ann: Bob replied to you · Bicycles", "bob: Your comment was published")
+	mails := f.expect("ann: Bob replied to you · Bicycles", "bob: Your comment was published · Bicycles")
 	must(f.Operator.BlockImage(f.ctx, client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: image}}))
 	poll.Until(t, "the bulk action removes the comment", func() bool { return f.status(f.post, id) == domain.Rejected })
-	mails = append(mails, f.expect("bob: Your comment was removed")...)
+	mails = append(mails, f.expect("bob: Your comment was removed · Bicycles")...)
 	f.contains(mails[2].Text, "a copy of an image that a moderator has removed")
 
 	var sent string

@@ -122,6 +122,7 @@ func options(tb testing.TB, now func() time.Time) node.Options {
 // Tune makes a node cheap to start: it shares compiled rules and golden test results, and hashes passwords quickly.
 func Tune(opts *node.Options) {
 	opts.Compile, opts.CodeCache, opts.GoldenCache, opts.PasswordMemory = nil, codeCache(), &goldenCache, passwordMemory
+	opts.ReplyEmailDelay = time.Nanosecond
 }
 
 // codeCache returns the directory in which the servers of all tests share the machine code of their rules, because

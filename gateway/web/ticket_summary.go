@@ -1,0 +1,65 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"path"
+	"regexp"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/internal/text/markdown"
+)
+
+// TicketSummary is what an email or a notification tells a moderator about a ticket's content. It has no images.
+type TicketSummary struct {
+	Author                 domain.Author
+	Title, Excerpt, Reason string
+}
+
+// Summarize describes a ticket to someone who handles it. It quotes only held text that no rule suspects of abuse, and
+// leaves out what it cannot read.
+func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSummary) {
+	if u, err := g.Services.Query.User(ctx, t.Author); err == nil {
+		s.Author = domain.Author{ID: u.ID, Name: u.Name}
+	}
+	if !t.Item.Judged() || t.Subject.IsZero() {
+		return s
+	}
+	post, _ := g.Services.Posts.Post(ctx, g.ThreadOf(cmp.Or(t.Post, t.Subject)).Root)
+	if public, ok := post.Public(); ok && t.Item == domain.KindComment {
+		s.Title = public.Title
+	}
+	if t.Kind != domain.TicketHeld {
+		return s
+	}
+	decisions, err := g.Services.Moderation.Decisions(ctx, t.Author, t.Subject)
+	if err != nil || slices.ContainsFunc(decisions, func(d domain.Decision) bool {
+		return d.Status == domain.Rejected || d.Basis.Bulk || slices.ContainsFunc(d.Rules, suspectsAbuse)
+	}) {
+		s.Reason = "The text is not shown, because it may be offensive."
+		return s
+	}
+	if s.Reason = t.Text; post.ID == t.Subject && post.Rev == t.Rev {
+		s.Title, s.Excerpt = post.Title, Excerpt(markdown.Readable(post.Format, post.Body))
+	} else if m, err := g.Services.Comments.Comment(ctx, t.Subject); err == nil && m.Rev == t.Rev {
+		s.Excerpt = Excerpt(markdown.Readable(m.Format, m.Text))
+	}
+	return s
+}
+
+// neutralCondition matches the conditions of the rule builder that say nothing about the wording.
+var neutralCondition = regexp.MustCompile(`^(Account age|Author's (approved|role)|Number of (links|images)|A link's)`)
+
+// suspectsAbuse reports whether a rule objected to anything but spam, links, flooding or the author's being new.
+func suspectsAbuse(o domain.RuleOutcome) bool {
+	if o.Action < domain.ActionFlag || slices.Equal(o.Labels, []string{"link-shortener"}) ||
+		slices.Contains([]string{"spam", "links", "repeat", "velocity"}, path.Base(o.Rule)) {
+		return false
+	}
+	return len(o.Matches) == 0 || slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool {
+		return len(m.Conditions) == 0 ||
+			slices.ContainsFunc(m.Conditions, func(c string) bool { return !neutralCondition.MatchString(c) })
+	})
+}
