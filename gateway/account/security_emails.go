@@ -50,41 +50,19 @@ func (g *Handlers) TellSuspended(u domain.User) {
 	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
 }
 
-// TellWebhookOff mails the operators of the server, and those of its space, that a webhook is off.
+// TellWebhookOff emails the operators of the server, and those of its space, that a webhook was disabled.
 func (g *Handlers) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
-	page := domain.Page{Limit: domain.MaxLimit}
-	found, err := g.Services.Query.People(ctx, domain.PeopleFilter{Role: domain.RoleOperator}, page)
-	near, nearErr := g.operatorsIn(ctx, w.Space)
-	if err := cmp.Or(err, nearErr); err != nil {
-		g.Log.Warn("operators are not told of a webhook that is off", "webhook", w.ID, "error", err)
-	}
-	for _, u := range append(found.People, near...) {
-		g.tell(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason, "WEBHOOK", w.ID.String())
-	}
-}
-
-// operatorsIn lists the operators of a space who are not the server's.
-func (g *Handlers) operatorsIn(ctx context.Context, space string) (all []domain.User, err error) {
-	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
-		members, err := g.Services.Spaces.Members(ctx, space, after, domain.MaxLimit)
-		if err != nil {
-			return all, err
+	staff, failed := g.StaffOf(ctx, w.Space)
+	for id, roles := range staff {
+		if roles.Has(domain.RoleOperator) {
+			u, err := g.Services.Query.User(ctx, id)
+			failed = cmp.Or(failed, err)
+			g.tell(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason, "WEBHOOK", w.ID.String())
 		}
-		for _, m := range members {
-			if after = m.User; !m.Roles.Has(domain.RoleOperator) {
-				continue
-			}
-			u, err := g.Services.Users.User(ctx, m.User)
-			if err != nil {
-				return all, err
-			}
-			if !u.Roles.Has(domain.RoleOperator) {
-				all = append(all, u)
-			}
-		}
-		more = len(members) == domain.MaxLimit
 	}
-	return all, nil
+	if failed != nil {
+		g.Log.Warn("failed to notify operators of a disabled webhook", "webhook", w.ID, "error", failed)
+	}
 }
 
 // settling is how long a new account's owner is still busy signing in for the first time, here and on the phone.

@@ -18,6 +18,35 @@ func (g *Edge) PrincipalIn(ctx context.Context, u *domain.User, space string) (p
 	return who.Principal(), true, nil
 }
 
+// StaffOf returns the roles of the moderators and operators of the server and of a space.
+func (g *Edge) StaffOf(ctx context.Context, space string) (map[domain.ID]domain.Roles, error) {
+	staff := map[domain.ID]domain.Roles{}
+	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
+	for page, more := (domain.Page{Limit: domain.MaxLimit}), true; more; more = page.After != "" {
+		found, err := g.Services.Query.People(ctx, filter, page)
+		if err != nil {
+			return nil, err
+		}
+		for _, u := range found.People {
+			staff[u.ID] = u.Roles
+		}
+		page.After = found.Next
+	}
+	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
+		members, err := g.Services.Spaces.Members(ctx, space, after, domain.MaxLimit)
+		if err != nil && domain.KindOf(err) != domain.NotFound {
+			return staff, err
+		}
+		for _, m := range members {
+			if after = m.User; m.Roles.Moderates() {
+				staff[m.User] |= m.Roles
+			}
+		}
+		more = len(members) == domain.MaxLimit
+	}
+	return staff, nil
+}
+
 // MessageMailer is a [Mailer] that can send notification emails. With any other Mailer, the gateway sends none.
 type MessageMailer interface {
 	// SendMessage is [Mailer.SendOnce] with headers for threading and unsubscribing.

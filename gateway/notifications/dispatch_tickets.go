@@ -78,40 +78,11 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 	case !urgent:
 		return nil
 	}
-	staff, err := d.staff(t.Space)
+	staff, err := d.StaffOf(d.ctx, t.Space)
 	for user, roles := range staff {
 		if err == nil && handles(domain.Principal{ID: user, Roles: roles}, t) {
 			err = d.notify(user, n, t.Space)
 		}
 	}
 	return err
-}
-
-// staff returns the roles of the moderators and operators of the server and of a space.
-func (d *dispatcher) staff(space string) (map[domain.ID]domain.Roles, error) {
-	staff := map[domain.ID]domain.Roles{}
-	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
-	for page, more := (domain.Page{Limit: domain.MaxLimit}), true; more; more = page.After != "" {
-		found, err := d.Services.Query.People(d.ctx, filter, page)
-		if err != nil {
-			return nil, err
-		}
-		for _, u := range found.People {
-			staff[u.ID] = u.Roles
-		}
-		page.After = found.Next
-	}
-	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
-		members, err := d.Services.Spaces.Members(d.ctx, space, after, domain.MaxLimit)
-		if err != nil {
-			return staff, ignoreNotFound(err)
-		}
-		for _, m := range members {
-			if after = m.User; m.Roles.Moderates() {
-				staff[m.User] |= m.Roles
-			}
-		}
-		more = len(members) == domain.MaxLimit
-	}
-	return staff, nil
 }

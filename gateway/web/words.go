@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -25,21 +26,10 @@ func brief(s string) string {
 	return s
 }
 
-func kindWord(kind string) string {
-	switch kind {
-	case "held":
-		return "Held"
-	case "report":
-		return "Reports"
-	case "support":
-		return "Support"
-	case "appeal":
-		return "Appeals"
-	case "rule":
-		return "Rules"
-	}
-	return kind
-}
+var kindWords = map[string]string{"held": "Held", "report": "Reports", "support": "Support", "appeal": "Appeals",
+	"rule": "Rules"}
+
+func kindWord(kind string) string { return cmp.Or(kindWords[kind], kind) }
 
 // itemWord names a kind of item. The API calls external content "text".
 func itemWord(kind domain.ItemKind) string {
@@ -115,44 +105,32 @@ func entryWord(e domain.TicketEntry) string {
 	return who
 }
 
-// actWord says what somebody did to an account, after their name.
+var actWords = map[string]string{
+	domain.ActRestored:     "lifted the ban",
+	domain.ActDisabled:     "disabled the account",
+	domain.ActEnabled:      "enabled the account",
+	domain.ActPicture:      "removed the profile picture",
+	domain.ActBio:          "removed the bio",
+	domain.ActHandover:     "created a password reset link",
+	domain.ActFactorsReset: "reset two-factor authentication",
+	domain.ActSignedOut:    "signed the user out everywhere",
+}
+
+// actWord describes an entry of an account's log, after the name of the person who acted.
 func actWord(e domain.AccountEntry) string {
 	switch e.Act {
 	case domain.ActSuspended:
 		return "banned the account until " + WhenText(e.Until)
-	case domain.ActRestored:
-		return "lifted the ban"
-	case domain.ActDisabled:
-		return "disabled the account"
-	case domain.ActEnabled:
-		return "enabled the account"
 	case domain.ActRoles:
 		return "changed the roles to: " + e.Text
 	case domain.ActNamed:
 		return "changed the name from “" + e.Text + "”"
-	case domain.ActPicture:
-		return "removed the profile picture"
-	case domain.ActBio:
-		return "removed the bio"
-	case domain.ActHandover:
-		return "created a password reset link"
-	case domain.ActFactorsReset:
-		return "reset two-factor authentication"
-	case domain.ActSignedOut:
-		return "signed the user out everywhere"
 	}
-	return e.Act
+	return cmp.Or(actWords[e.Act], e.Act)
 }
 
-func profileNotice(part string) string {
-	switch part {
-	case "name":
-		return "A moderator changed your name"
-	case "picture":
-		return "A moderator removed your profile picture"
-	}
-	return "A moderator removed your bio"
-}
+var profileNotices = map[string]string{"name": "A moderator changed your name", "bio": "A moderator removed your bio",
+	"picture": "A moderator removed your profile picture"}
 
 // NoticeText returns the headline of a notification, in English.
 func NoticeText(n domain.Notice) string {
@@ -203,7 +181,7 @@ func NoticeText(n domain.Notice) string {
 		}
 		return "A moderator moved your topic to the space " + domain.Isolated(n.SpaceName)
 	case domain.NoticeProfile:
-		return profileNotice(n.Part)
+		return profileNotices[n.Part]
 	case domain.NoticeSanction:
 		return sanctionNotice(n.Sanction)
 	case domain.NoticeAnswered:
