@@ -60,7 +60,7 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 			continue
 		}
 		from := max(since, post.Relocation.At.UnixMilli()) // what appeared before a move is no news in this space
-		if at := placeOf(post.AppearedAt(), root); at.ms >= from && !root.Timeless() &&
+		if at := placeOf(post.AppearedAt(), root); at.ms >= from && !root.Timeless() && !post.Embedded &&
 			in.isNews(post.Author.ID, &post.Content) {
 			refs = append(refs, noticeRef{at: at, class: classSpace})
 		}

@@ -35,7 +35,7 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 			return err
 		}
 	}
-	if n.Author = ev.Author; !content.Visible() {
+	if n.Author = ev.Author; !content.Visible() || n.Kind == domain.KindPost && thread.Post.Post.Embedded {
 		return nil
 	}
 	return d.published(ev, n, content, repliesTo, thread.Post.Post.Relocation.At)

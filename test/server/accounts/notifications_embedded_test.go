@@ -2,6 +2,7 @@ package accounts_test
 
 import (
 	"testing"
+	"time"
 
 	"ticketing/client"
 	"ticketing/domain"
@@ -20,4 +21,17 @@ func TestEmailsLinkToThePageThatEmbedsTheThread(t *testing.T) {
 	id = f.comment(f.bob, f.post, top, "And mudguards.")
 	mails = f.expect("ann: Bob replied to you · Bicycles")
 	f.contains(mails[0].Text, "\nhttps://blog.example/app/?ticketing-comment="+id.String()+"#/bicycles")
+}
+
+func TestAPagesFirstCommentNotifiesOnce(t *testing.T) {
+	t.Parallel()
+	f := newForum(t)
+	must(f.Operator.SetEmbedSettings(f.ctx, domain.EmbedSettings{Origins: []string{"https://blog.example"}}))
+	f.skipped.Add(int64(time.Second))
+	f.followSpace(f.ann, "-")
+	f.set(f.ann, client.EmailSettings{Spaces: "immediate"})
+	f.Do(t, f.bob.Token(), "POST", "/api/embed/comments", `{"url":"https://blog.example/a","title":"Tents","text":"Light."}`)
+	f.notices(f.ann, "space")
+	f.expect("ann: Bob commented in a space you follow · Tents",
+		"ann: "+must(f.Operator.Me(f.ctx)).Name+" commented in a space you follow · Markers")
 }
