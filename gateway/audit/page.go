@@ -90,6 +90,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 	if !out.Available {
 		return g.Render(c, http.StatusOK, "audit.html", view)
 	}
+	c.Many = domain.MaxLimit // many entries can share a row
 	r, err := g.search(c, values)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error {

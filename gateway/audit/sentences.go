@@ -174,6 +174,9 @@ func (e entryView) Sentence() sentence {
 		target = web.RuleTitle(target)
 	} else if strings.HasPrefix(e.Action, "sanction.") {
 		target = "" // the ID is the sanction's, not the user's
+	} else if _, err := domain.ParseID(target); err == nil && !namesPerson(e.Action) {
+		last := strings.LastIndexByte(before, ' ') // an ID says nothing, so the noun before it is the link
+		before, target = before[:last], before[last+1:]
 	}
 	return sentence{before, target, after}
 }

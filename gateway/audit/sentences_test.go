@@ -48,6 +48,7 @@ func TestSentence(t *testing.T) {
 		{"sanction.create", "id", "ada", person, sentence{"sanctioned the user", "ada", ""}},
 		{"sanction.create", "id", "", person, sentence{"sanctioned the user", "", ""}},
 		{"ticket.separate", "id", "ada", person, sentence{"separated the ticket", "id", " from its group"}},
+		{"import.start", person.String(), "", domain.ID{}, sentence{"started the", "import", ""}},
 		{"backup.create", "", "", domain.ID{}, sentence{"created a backup", "", ""}},
 		{"future.action", "id", "", domain.ID{}, sentence{"performed the action future.action", "", ""}},
 	} {
