@@ -222,8 +222,8 @@ func (e *navEntry) allPages() []string {
 
 // currentPage returns the longest navigation page that a route pattern equals or lies below.
 func currentPage(pattern string) (longest string) {
-	if pattern == welcomePage {
-		return queuePage
+	if pattern == welcomePage { // not part of the overview
+		return ""
 	}
 	for i := range adminSections {
 		for _, page := range adminSections[i].allPages() {

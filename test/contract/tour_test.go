@@ -68,7 +68,7 @@ func tour(w *world) []visitor {
 			{"plugins", "/plugins"}, {"plugin", "/plugins/spam"}, {"agreement", "/plugins/spam/agreement"},
 			{"cost", "/plugins/spam/cost"}, {"history", "/plugins/spam/history"}, {"log", "/plugins/spam/logs"},
 			{"training", "/plugins/spam/train"}, {"presets", "/spaces/my-game/rules/presets"},
-			{"review-budget", "/admin/tuning?budget=20"},
+			{"plain-rule", "/plugins/toxicity"}, {"review-budget", "/admin/tuning?budget=20"},
 			{"playground", "/plugins/spam/try"}, {"lists", "/plugins/blocklist/lists?text=see+bit.ly%2Fx"},
 			{"conditions", "/plugins/conditions/conditions"}, {"rule-builder", "/moderation/rules?space=my-game"},
 			{"rule-from-ticket", "/moderation/rules/edit?ticket=" + w.held},
