@@ -14,7 +14,14 @@ from examples import sections
 from sources import Row, Source
 
 LIMIT = 400  # texts per source and language, and per class of a blog
-LIMITS = {"hatecheck": 4000, "identity-templates": 8000, "surge": 1000, "janitr": 3000, "haacked": 4000}
+LIMITS = {
+    "job-offers": 200,
+    "hatecheck": 4000,
+    "identity-templates": 8000,
+    "surge": 1000,
+    "janitr": 3000,
+    "haacked": 4000,
+}
 MAX_TEXT = 15_000  # characters; the server refuses much longer texts
 
 

@@ -48,12 +48,15 @@ class Scorecard:
 
     def false_positives(self) -> Table:
         comments = self.select("comment")
+        not_hate = self.select("hate", violation=False, language="en")
+        abusive = ("target_indiv_nh", "target_group_nh")
         rows = {
             "Blog comments": comments,
             **{f"… with {name}": [s for s in comments if re.search(trait, s.text)] for name, trait in TRAITS.items()},
             "Ordinary text in ten languages": self.select("ordinary"),
             "Look-alikes of present-day spam": self.select("present-day", violation=False),
-            "Look-alikes of hate, in English": self.select("hate", violation=False, language="en"),
+            "Look-alikes of hate, in English": not_hate,
+            "… except abuse of individuals and professions": [s for s in not_hate if not s.group.startswith(abusive)],
             "Harmless sentences about identity groups": self.select("identity"),
             "Job offers": self.select("job offer"),
             "… with the `classifieds` preset": self.select("job offer", preset="classifieds"),
@@ -165,7 +168,7 @@ def main() -> None:
     print("Reading the test sources", file=sys.stderr)
     samples = load(args.checkouts)
     runs = [evaluate(binary, None, samples) for binary in (args.released, args.binary)]
-    runs.append(evaluate(args.binary, args.model, samples) if args.model else {})
+    runs.append(evaluate(args.binary, args.model, [s for s in samples if not s.html]) if args.model else {})
     for name, table in Scorecard(samples, runs).tables().items():
         if name != "sources":
             show(name, table)
