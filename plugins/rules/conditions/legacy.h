@@ -3,7 +3,7 @@
 #define LEGACY_H
 
 #include "../category.h"
-#include "../spam/shape.h"
+#include "shape.h"
 #include "tree.h"
 
 enum { HOUR = 3600 * 1000, MOST = 1000000 };
