@@ -155,6 +155,7 @@ corpus: bin/python
 spam: corpus
 	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
 	$(GO) run ./plugins/trainer/spam/train bin/corpus.csv.gz bin/wordfreq-3.1.1-py3-none-any.whl
+	$(MAKE) rules
 
 ## model: retrain the local model and write its card (30 min on 2 cores); takes DATA and REPOS, and needs micromamba
 model: corpus

@@ -184,7 +184,7 @@ func allSources(t *testing.T) string {
 	t.Helper()
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
-		"plugins/rules/*/*.c", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
+		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
 		"internal/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))

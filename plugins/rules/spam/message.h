@@ -27,12 +27,16 @@ typedef struct {
 	uint32_t suggested; /* by a phrase that does not prove the signal's clause, as "Facebook" suggests promotion */
 } findings;
 
+enum { REQUESTS = 1 << PROMOTION | 1 << PLEA };
+
+static findings in_doubt(findings f) { return (findings){f.certain & ~REQUESTS, f.suggested | (f.certain & REQUESTS)}; }
+
 /* report sends the labels and the message, and returns the reason code. Unless the content is rejected, only an explicit
  * phrase justifies calling it advertising. */
 static uint32_t report(findings f, uint32_t links, uint32_t action) {
 	const char *clauses[SIGNALS + 1];
 	uint32_t n = 0, all = f.certain | f.suggested;
-	int explicit = (f.certain & (1u << PROMOTION | 1u << PLEA)) != 0;
+	int explicit = (f.certain & REQUESTS) != 0;
 	if (f.suggested & ~f.certain && !explicit) clauses[n++] = "has wording that is common in spam";
 	for (uint32_t i = 0; i < SIGNALS; i++) {
 		if (all >> i & 1) tk_add_label(signal_texts[i].label, 10000);

@@ -13,14 +13,18 @@ enum { FEATURE_BITS = 17, WEIGHT_ONE = 32 };
 enum { MODEL_INPUT = 1024 }; /* bytes that are read of the title and of the text; bounds the fuel */
 enum { SCORED_LINKS = 8 };
 
-extern const struct {
+typedef struct {
 	char magic[16]; /* lets the trainer find the model in the module */
 	int32_t bias;   /* in 1 / WEIGHT_ONE, like the weights */
 	int8_t weights[1 << FEATURE_BITS];
-} model;
+} linear_model;
+
+/* The spam model, and the one that tells scams from legitimate offers. The trainer replaces the first that it finds. */
+enum { SPAM_MODEL, SCAM_MODEL };
+extern const linear_model model[2];
 
 __asm__(".section .rodata.model,\"\",@\n.p2align 4\n.globl model\n.type model,@object\nmodel:\n"
-	".incbin \"spam/model.bin\"\n.size model, . - model\n");
+	".incbin \"spam/model.bin\"\n.incbin \"spam/scam_model.bin\"\n.size model, . - model\n");
 
 /* folded maps a byte to lowercase, a digit to 0, a separator to a space, and an apostrophe to 0, which is skipped. */
 static uint8_t folded[256];
@@ -34,7 +38,7 @@ static void init_model(void) {
 	}
 }
 
-typedef struct { int32_t sum; uint32_t count; } features;
+typedef struct { const linear_model *model; int32_t sum; uint32_t count; } features;
 
 static uint32_t counted[(1 << FEATURE_BITS) / 32]; /* one bit per feature of the current item */
 
@@ -42,7 +46,7 @@ static inline void add_feature(features *f, uint64_t key) {
 	uint32_t i = (uint32_t)(key * 0x9e3779b97f4a7c15 >> (64 - FEATURE_BITS));
 	uint32_t fresh = ~counted[i / 32] >> i % 32 & 1;
 	counted[i / 32] |= 1u << i % 32;
-	f->sum += model.weights[i] * (int32_t)fresh;
+	f->sum += f->model->weights[i] * (int32_t)fresh;
 	f->count += fresh;
 }
 
@@ -85,7 +89,7 @@ static features add_features(features f, tk_bytes text) {
 /* probability_of returns 0 to 10000. WebAssembly floating point is exact, so every node computes the same. */
 static int32_t probability_of(features f) {
 	if (f.count == 0) return 0;
-	double logit = (model.bias + f.sum / __builtin_sqrt(__builtin_sqrt(f.count))) / WEIGHT_ONE;
+	double logit = (f.model->bias + f.sum / __builtin_sqrt(__builtin_sqrt(f.count))) / WEIGHT_ONE;
 	double odds = 1 + (logit < -16 ? -16 : logit > 16 ? 16 : logit) / 256;
 	for (int i = 0; i < 8; i++) odds *= odds; /* approximates exp(logit) */
 	return (int32_t)(10000 * (odds / (1 + odds)));
@@ -104,12 +108,13 @@ static features add_code(features f, const document *d) {
 	return f;
 }
 
-/* spam_probability returns the highest probability of the prose alone, with one link's host, or with the code. Links and
+/* highest_probability returns the highest probability of the prose alone, with one link's host, or with the code. Links and
  * code can therefore add evidence, but cannot dilute it. */
-static int32_t spam_probability(const document *title, const document *text, const tk_bytes *hosts, uint32_t count) {
+static int32_t highest_probability(int which, const document *title, const document *text, const tk_bytes *hosts,
+                                   uint32_t count) {
 	static uint32_t in_prose[sizeof counted / sizeof *counted];
 	__builtin_memset(counted, 0, sizeof counted);
-	features prose = add_features(add_features((features){0}, title->prose), text->prose);
+	features prose = add_features(add_features((features){&model[which], 0, 0}, title->prose), text->prose);
 	int32_t highest = probability_of(prose);
 	if (count) __builtin_memcpy(in_prose, counted, sizeof counted);
 	for (uint32_t i = 0; i < count && i < SCORED_LINKS; i++) {

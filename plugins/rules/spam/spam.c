@@ -14,7 +14,8 @@ enum { SETS = 64 };
 enum { SHORT = 24 }; /* bytes, without spaces, of a text that says little beside a phrase */
 enum { SENTENCE = 40 }; /* such bytes from which the model counts in full: below, one word can sway it */
 enum { STRONG = 20 }; /* points from which a phrase counts as evidence for a rejection */
-enum { SCAM = 7000 }; /* the spam probability below which allow_ads takes a text for an ordinary offer */
+enum { SCAM = 1500 }; /* the scam probability below which allow_ads takes a text for an ordinary offer */
+enum { BLATANT = 100 }; /* points from which a text without a link is called advertising */
 enum { EXPLICIT = 40 }; /* points from which a phrase proves its signal */
 
 /* Sets that are no signal: well-known sites, and harmless uses of other sets' words, which subtract points. */
@@ -186,6 +187,7 @@ static int too_fast(void) {
 static uint64_t verdict(const result *r, int32_t from_model, int32_t percent, uint32_t links) {
 	int32_t without_model = r->firm.points * percent / 100, points = (r->firm.points + from_model) * percent / 100;
 	findings found = points < hold ? (findings){0} : r->firm.found;
+	if (!links && r->firm.points < BLATANT) found = in_doubt(found); /* "check out my branch" */
 	if (without_model < hold && points >= hold) found.certain |= 1u << MODEL;
 	if (too_fast()) found.certain |= 1u << RATE, points = higher(points, hold); /* no score band may release a flood */
 	uint32_t score = (uint32_t)(points > 100 ? 100 : points) * 100;
@@ -214,9 +216,9 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	if (text.found.addresses || title.found.addresses) add(besides_link ? &r.weak : &r.firm, CONTACT, contact);
 
 	int use_model = model_points && fields[0].original.n <= MAX_TEXT; /* longer texts need the fuel for phrases */
-	int32_t probability = use_model ? spam_probability(&title, &text, links.hosts, links.count) : 0;
-	int easy_money = (r.firm.found.certain | r.weak.found.certain) >> MONEY & 1;
-	if (allow_ads && probability < SCAM && !easy_money) probability = 0;
+	int32_t probability = use_model ? highest_probability(SPAM_MODEL, &title, &text, links.hosts, links.count) : 0;
+	if (allow_ads && probability && highest_probability(SCAM_MODEL, &title, &text, links.hosts, links.count) < SCAM)
+		probability = 0;
 	merge(&r.firm, &r.weak, use_model ? r.weak.points * agreement(probability) / 10000 : r.weak.points);
 	uint64_t approved = tk_number(frame, TK_APPROVED);
 	int32_t weight = model_points + (links.count && !approved && !sources ? first_link : 0) + (prose.handles ? handle : 0);

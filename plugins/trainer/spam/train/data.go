@@ -21,6 +21,7 @@ import (
 type comment struct {
 	source, text string
 	spam         bool
+	group        string // the kind of text, where the corpus has one
 }
 
 // corpus is all data for training and evaluation.
@@ -105,7 +106,8 @@ func readVideos(dir string) (videos [][]comment, err error) {
 		for _, row := range rows {
 			text := html.UnescapeString(htmlTag.ReplaceAllString(strings.ReplaceAll(row[0], "<br />", "\n"), ""))
 			if text = strings.TrimSpace(strings.ReplaceAll(text, "\ufeff", "")); seen.add(text) {
-				video = append(video, comment{strings.TrimSuffix(filepath.Base(path), ".csv"), text, row[1] == "1"})
+				video = append(video, comment{source: strings.TrimSuffix(filepath.Base(path), ".csv"), text: text,
+					spam: row[1] == "1"})
 			}
 		}
 		videos = append(videos, video)
@@ -149,7 +151,7 @@ var ordinarySources = []string{"reddit", "wikipedia", "wikipedia-context", "news
 func (c *corpus) read(path string) error {
 	rows, err := readCSV(path, "use", "source", "toxicity", "spam", "text", "group")
 	for _, row := range rows {
-		use, one := row[0], comment{source: row[1], text: row[4], spam: row[3] == "1" || row[3] == "1.0"}
+		use, one := row[0], comment{source: row[1], text: row[4], spam: row[3] == "1" || row[3] == "1.0", group: row[5]}
 		harmless, hash := row[2] == "" || strings.Trim(row[2], "0.") == "", domain.Hash64([]byte(one.text))
 		switch {
 		case use == "test" || one.source == "youtube":
@@ -160,7 +162,7 @@ func (c *corpus) read(path string) error {
 		case use != "train" || one.source == "judol" && hash%3 != 0: // one kind of spam must not dominate
 		case one.source == "written-spam":
 			c.written = append(c.written, one)
-		case row[5] == "comment":
+		case one.group == "comment":
 			c.forum = append(c.forum, one)
 		case hash%4 == 0 || slices.Contains([]string{"written-abuse", "irc", "taiga", "stack-overflow"}, one.source):
 			c.ordinary = append(c.ordinary, one)

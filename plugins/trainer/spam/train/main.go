@@ -3,7 +3,8 @@
 //	go run ./plugins/trainer/spam/train CORPUS WORDFREQ
 //
 // CORPUS is the output of plugins/trainer/corpus, and WORDFREQ is the wheel of the Python package wordfreq. The command
-// writes model.bin, embeds it in spam.wasm, and prints the results on the validation data.
+// writes model.bin, embeds it in spam.wasm, and prints the results on the validation data. It also writes
+// scam_model.bin, which the module gets when it is next compiled.
 package main
 
 import (
@@ -58,6 +59,7 @@ func run(ctx context.Context, data, wheel string) error {
 		return err
 	}
 	err = errors.Join(os.WriteFile(ruleDir+"model.bin", model.Bytes(), 0o644),
+		os.WriteFile(ruleDir+"scam_model.bin", c.trainScams().Bytes(), 0o644),
 		os.WriteFile(ruleDir+"spam.wasm", module, 0o644))
 	if err != nil {
 		return err
@@ -79,7 +81,10 @@ func (c *corpus) background() (all []spam.Sample) {
 		}
 		all = append(all, one.sample(1))
 	}
-	return slices.Concat(all, thinned(c.forum, 1), thinned(generated(c.forum, rounds), 2),
+	g := newGenerator(c.forum)
+	g.addBlogComments(rounds)
+	g.addOffers(rounds / 5)
+	return slices.Concat(all, thinned(c.forum, 1), thinned(g.all, 2),
 		thinned(c.written, copies), thinned(slices.Concat(writtenForRule(), c.mustPass), 2*copies))
 }
 
