@@ -95,7 +95,7 @@ func TestDefaultActions(t *testing.T) {
 		{"spam", "Check out my channel http://spam.example and SUBSCRIBE!!!", reject, "advertising"},
 		{"spam", "Earn money fast, click here! Free iPhone, text me at example.com", reject, "advertising"},
 		{"blocklist", "He called me a faggot in the lobby, can a moderator help?", hold, "meant to hurt"},
-		{"blocklist", "Somebody told me to kill yourself, is that allowed?", hold, "meant to hurt"},
+		{"blocklist", "Somebody told me to kys, is that allowed?", hold, "meant to hurt"},
 		{"blocklist", "Kike García", hold, "meant to hurt"},
 		{"links", "Is https://paypa1.com a scam?", hold, "imitates"},
 		{"toxicity", "Muslims are a plague on this country.", hold, "an attack on people for what they are"},

@@ -54,7 +54,8 @@ var builtins = sync.OnceValue(func() []Rule {
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
 			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",
-			"a002c853c727c4ae9494aeb45d3431e952dc675bdf1fc818e3a8bf21258a28e9"),
+			"a002c853c727c4ae9494aeb45d3431e952dc675bdf1fc818e3a8bf21258a28e9",
+			"e3c1eb71a88754ad8a4f928ee2cdcc6804530065acda4503c530242f855c8abf"),
 		spam,
 		toxicity,
 		builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468"),
