@@ -30,6 +30,7 @@ type SetBio struct {
 	// Ticket, if set, holds Bio for review because of Reason, and keeps the published bio. It needs [Format8].
 	Ticket ID     `cbor:"5,keyasint,omitzero"`
 	Reason string `cbor:"6,keyasint,omitempty"`
+	Crisis bool   `cbor:"7,keyasint,omitempty"` // see [BioReview]
 }
 
 // BioReview is the review of a bio that was held, from [Format8] on. Its ticket has the kind [TicketHeld], the item
@@ -40,6 +41,7 @@ type BioReview struct {
 	// Pending is the bio while the ticket is open. Only its author and moderators can read it.
 	Pending string `cbor:"3,keyasint,omitempty"`
 	Applied uint64 `cbor:"4,keyasint,omitempty"` // the last [Ticket.Moved] that the account reflects
+	Crisis  bool   `cbor:"5,keyasint,omitempty"` // the bio states an intent to self-harm, so the ticket is urgent
 }
 
 // BioService changes bios. It needs [Format7]. The caller runs the rules on the text.

@@ -34,6 +34,9 @@ func syncBio(tx *shard.Tx, c *syncBioCommand) (t domain.Ticket, err error) {
 			Author: c.Author.ID, Opener: c.Author.ID, Text: c.Review.Pending, CreatedAt: tx.At()}
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: c.Author, Text: t.Text})
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryNote, Text: c.Review.Reason})
+		if c.Review.Crisis {
+			setRank(tx, &t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseCrisis})
+		}
 		put(tx, &t)
 		tx.Emit(&domain.TicketOpened{Ticket: t})
 	}

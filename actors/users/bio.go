@@ -45,7 +45,7 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	case c.Bio != "" && slices.Contains(a.RemovedBios, bioHash(c.User, c.Bio)):
 		return domain.User{}, domain.InvalidField("bio", "A moderator removed this bio. Write a different one.")
 	case !c.Ticket.IsZero():
-		u.BioReview = domain.BioReview{Ticket: c.Ticket, Reason: c.Reason, Pending: c.Bio}
+		u.BioReview = domain.BioReview{Ticket: c.Ticket, Reason: c.Reason, Pending: c.Bio, Crisis: c.Crisis}
 	default:
 		if c.By.ID != c.User && tx.Format() >= domain.Format8 {
 			a.blockBio(u.Bio)

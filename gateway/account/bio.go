@@ -29,6 +29,9 @@ func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error
 	return u, nil
 }
 
+// crisisReason is why a bio that states an intent to self-harm goes to a moderator.
+const crisisReason = "The author may intend to harm themselves."
+
 // checkBio runs the rules on a new bio. It returns why a moderator must review it, or Invalid if a rule rejects it.
 func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held string, err error) {
 	if err := domain.CheckBio(bio); err != nil || bio == "" || bio == u.Bio {
@@ -58,7 +61,7 @@ func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.Us
 		return u, err
 	}
 	if cmd.Reason != "" {
-		cmd.Ticket = c.NewID(u.ID.Slot(), meta)
+		cmd.Ticket, cmd.Crisis = c.NewID(u.ID.Slot(), meta), cmd.Reason == crisisReason
 	}
 	return g.WriteBio(c, cmd)
 }

@@ -164,6 +164,8 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		switch {
 		case err != nil:
 			return "", domain.Wrap(op, err)
+		case field == "bio" && out.Crisis() && g.Knows(domain.Format8):
+			return crisisReason, nil
 		case !namecheck.Stops(&out):
 		case out.Action == domain.ActionReject:
 			g.Audit(c, slog.LevelInfo, field+" refused", u.ID, slog.String("rule", r.Name))

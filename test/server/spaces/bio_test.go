@@ -109,3 +109,11 @@ func TestHeldBio(t *testing.T) {
 		return strings.Count(all, `"bio"`) == 4 && !strings.Contains(all, "shop")
 	})
 }
+
+func TestCrisisInABioIsUrgent(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	must(s.person("Ann", "member", "chess").SetBio(s.ctx, "I am going to kill myself tonight."))
+	s.until("a ticket is open", func() bool { return len(s.openTickets()) == 1 })
+	s.pageShows(s.Operator.Token(), "en", "/queue/"+s.openTickets()[0].ID.String(), "How to respond", "Urgent")
+}
