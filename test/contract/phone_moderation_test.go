@@ -14,7 +14,7 @@ func (b *tab) inView(selector string) {
 		quoted(selector)))
 }
 
-// On a phone, the cause, the decision and Undo need no scrolling, and no step needs scripts.
+// On a phone, the cause, the decision and Undo need no scrolling, and a bulk removal needs no scripts.
 func TestModerateOnAPhone(t *testing.T) {
 	t.Parallel()
 	s := serveWith(t, t.TempDir(), append(operatorEnv(), "TICKETING_LIMITS=0"))
@@ -62,6 +62,11 @@ func TestModerateOnAPhone(t *testing.T) {
 	b.shows("#c-"+held+" .muted:not([open]) > summary", "Show comment")
 	b.inView("#notice button")
 	look("thread")
+	b.visit(fmt.Sprint("/queue/", openTicket(t, s.operator(), long)["id"]))
+	b.confirms("#ban-spammer summary", "/moderation/sanctions/*")
+	b.inView("#undo summary")
+	b.confirms("#undo summary", "/moderation/sanctions/*")
+	until(t, ada, comments+"/"+innocent, "approved")
 	b.calm()
 
 	b.without()
