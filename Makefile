@@ -260,7 +260,7 @@ race:
 
 ## screenshots: save every page, light and dark, narrow and wide, in docs/images; git tracks those that the docs use
 screenshots: deps build
-	$(GO) test -count=1 -run 'TestEveryPageIsAccessible|TestSampleContentInBrowser|TestRuleBuilderInBrowser' ./test/contract -args -images $(CURDIR)/docs/images
+	$(GO) test -count=1 -run 'TestEveryPageIsAccessible|TestManualPictures|TestBloggersFirstWeek|TestRuleBuilderInBrowser' ./test/contract -args -images $(CURDIR)/docs/images
 
 ## bench: run the benchmarks and the load generator
 bench: build

@@ -35,8 +35,8 @@ const (
 	RecordHashList    = "hashList"
 )
 
-// A Record is one line of an export. Type determines which fields are set; docs/guides/exporting.md lists them. A
-// record comes after all records that it refers to.
+// A Record is one line of an export. Type determines which fields are set; docs/reference/import-export.md lists them.
+// A record comes after all records that it refers to.
 type Record struct {
 	Type string    `json:"type"`
 	ID   domain.ID `json:"id,omitzero"`

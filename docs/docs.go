@@ -8,8 +8,7 @@ import "embed"
 // many more in the same directory.
 //
 //go:embed README.md guides/*.md operations/*.md reference/*.md internals/*.md
-//go:embed images/agreement-light-1280.png images/builder-editor-light-1280.png images/cost-light-1280.png
-//go:embed images/plugins-light-1280.png images/sample-review-light-1280.png
-//go:embed images/comments-checklist.png images/imported-comments.png images/moderate-in-thread.png
-//go:embed images/notifications.png images/sample-loaded-light-1280.png
+//go:embed images/comments-checklist.png images/imported-comments.png images/investigate.png
+//go:embed images/moderate-in-thread.png images/notifications.png images/reply.png
+//go:embed images/rule-builder.png images/ticket.png images/topics.png
 var Files embed.FS

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"io/fs"
 	"regexp"
 	"strings"
@@ -46,6 +47,29 @@ func TestManual(t *testing.T) {
 	}
 	for _, path := range []string{"guides/nothing", "guides/forum.md", "images/nothing.png"} {
 		c.do("GET", "/docs/manual/"+path, "", "Accept", "text/html").want(404)
+	}
+}
+
+// releasedGuides are the guides that a release has served, and that other sites may therefore link to.
+const releasedGuides = `
+	admin-area api-keys audit-log backtests building-rules clients embed explanations exporting external-models
+	forum getting-started image-hash-lists images importing investigating local-model managing-rules matrix
+	moderating moderation-api notifications openai-moderation openid-connect passkeys perspective-api policies
+	quality-sampling queue-priorities raids recall review-budget sanctions script-editor sharing-plugins
+	signing-plugins single-sign-on spaces training-the-spam-filter trial two-factor-authentication users webhooks
+	word-lists wordpress writing-plugins`
+
+func TestManualKeepsReleasedURLs(t *testing.T) {
+	t.Parallel()
+	c := newSite(t).anonymous()
+	for name := range strings.FieldsSeq(releasedGuides) {
+		url := "/docs/manual/guides/" + name
+		url = cmp.Or(c.do("GET", url, "").Header.Get("Location"), url)
+		path, anchor, _ := strings.Cut(url, "#")
+		page := string(c.do("GET", path, "").want(200).Body)
+		if anchor != "" && !strings.Contains(page, ` id="`+anchor+`"`) {
+			t.Errorf("%s redirects to %s, which has no such heading", name, url)
+		}
 	}
 }
 

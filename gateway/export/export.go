@@ -1,5 +1,5 @@
 // Package export streams the content of a space or of the whole server as JSON Lines, and imports those records again.
-// docs/guides/exporting.md describes the format.
+// docs/reference/import-export.md describes the format.
 package export
 
 import (

@@ -85,7 +85,7 @@ components:
         dryRun: {type: boolean, description: 'Store nothing, and predict the results of users, posts and comments.'}
     Record:
       type: object
-      description: One line of an export. The guide Exporting lists the fields of each type.
+      description: One line of an export. The manual's page "Import and export formats" lists the fields of each type.
       properties:
         type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList` or `end`.'}
         id: {$ref: '#/components/schemas/OptionalId'}

@@ -21,6 +21,20 @@ var loadManual = sync.OnceValues(func() (*manual.Manual, error) {
 // valOneDay is the Cache-Control value of the manual's images, which keep their names across releases.
 var valOneDay = []byte("public, max-age=86400")
 
+// movedGuides maps the names of guides that were merged into other pages to their new locations.
+var movedGuides = map[string]string{
+	"backtests":        "guides/managing-rules#backtests",
+	"explanations":     "guides/moderating#find-out-why-a-comment-was-held",
+	"notifications":    "reference/notifications",
+	"passkeys":         "guides/two-factor-authentication",
+	"quality-sampling": "guides/quality#review-random-samples",
+	"queue-priorities": "reference/moderation#queue-priorities",
+	"review-budget":    "guides/quality#tune-to-a-review-budget",
+	"sanctions":        "guides/users#warn-mute-or-ban-someone",
+	"script-editor":    "guides/writing-plugins#write-a-script-in-the-browser",
+	"signing-plugins":  "guides/sharing-plugins#sign-a-plugin",
+}
+
 // manualView is the data of manual.html.
 type manualView struct {
 	Groups  []manual.Group
@@ -50,10 +64,13 @@ func (g *Web) ManualIndex(c *edge.Call) error {
 	return g.renderManual(c, "Search the manual", view)
 }
 
-// ManualPage shows a page of the manual.
+// ManualPage shows a page of the manual, or redirects to the page that replaced it.
 func (g *Web) ManualPage(c *edge.Call) error {
 	section, _ := c.UserValue("section").(string)
 	page, _ := c.UserValue("page").(string)
+	if target, moved := movedGuides[page]; moved && section == "guides" {
+		return c.SeeOther(manual.Root + "/" + target)
+	}
 	return g.showManualPage(c, manual.Root+"/"+section+"/"+page)
 }
 

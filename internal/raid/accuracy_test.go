@@ -173,7 +173,7 @@ func measure(t *testing.T, file string) (e errorRates) {
 	return e
 }
 
-// TestErrorRates measures the figures in docs/guides/raids.md.
+// TestErrorRates measures the figures in docs/internals/methods.md.
 func TestErrorRates(t *testing.T) {
 	for file, limit := range map[string]errorRates{
 		"tuning_1.txt": {raidsMissed: 1},

@@ -42,8 +42,9 @@ func readCorpus(t *testing.T) (harmless, toxic map[string][]string) {
 	return harmless, toxic
 }
 
-// TestCorpus measures the figures for real comments in docs/guides/raids.md. For each source, different newcomers post
-// 2,000 harmless texts at once. Then each of 100 long toxic texts is posted as a raid, amid ten times as many others.
+// TestCorpus measures the figures for real comments in docs/internals/methods.md. For each source, different newcomers
+// post 2,000 harmless texts at once. Then each of 100 long toxic texts is posted as a raid, amid ten times as many
+// others.
 func TestCorpus(t *testing.T) {
 	if *corpus == "" {
 		t.Skip("needs -corpus")

@@ -127,8 +127,8 @@ func TestRaidInAnyScript(t *testing.T) {
 	}
 }
 
-// TestSampleComments measures the figures in docs/guides/raids.md. Every comment comes from a different newcomer, and
-// all are posted at once.
+// TestSampleComments measures the figures in docs/internals/methods.md. Every comment comes from a different newcomer,
+// and all are posted at once.
 func TestSampleComments(t *testing.T) {
 	legitimate, s := comments(t, false), newStream()
 	for _, text := range legitimate {

@@ -100,6 +100,7 @@ func TestRuleBuilderInBrowser(t *testing.T) {
 	b.shows("#tests", "passes")
 	b.typeInto("#f-name", "Casino links from new accounts")
 	b.review("builder-editor")
+	b.illustrate("rule-builder", ".panel:has(#conditions, #preview-result, #f-name)")
 	b.goes("#save", "/moderation/rules")
 	b.shows("#rules", "2 days")
 	b.review("builder-rules")

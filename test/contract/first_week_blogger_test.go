@@ -44,7 +44,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	b.click(`[name="purpose"][value="comments"]`)
 	b.goes(`[aria-labelledby="o-purpose"] button`, "/admin")
 	b.shows(".setup", "1 of 5 steps")
-	b.picture("comments-checklist")
+	b.illustrate("comments-checklist", ".setup")
 
 	b.goes(`.setup a[href="/admin/embed"]`, "/admin/embed")
 	b.fill("site", site.origin)
@@ -65,7 +65,7 @@ func TestBloggersFirstWeek(t *testing.T) {
 	wait(t, "the page shows imported comments", func() bool {
 		return b.is(`!!document.querySelector("ticketing-comments").shadowRoot?.querySelector("article")`)
 	})
-	b.picture("imported-comments")
+	b.illustrate("imported-comments", "main")
 
 	b.visit("/admin")
 	b.goes(`.setup a[href^="/site#f-name"]`, "/site*")

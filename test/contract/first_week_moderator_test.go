@@ -51,7 +51,6 @@ func TestModeratorBansSpammerFromThread(t *testing.T) {
 	moderator.visit(thread)
 	moderator.shows(".thread", spam)
 	moderator.click(`[id^="c-"] .menu summary`)
-	moderator.picture("moderate-in-thread")
 	moderator.goes(`[id^="c-"] a[href*="spammer=1"]`, "/moderation/sanctions/new*")
 	moderator.shows("main form", "Bargains")
 	moderator.shows("main form", "0 posts, 1 comment")

@@ -21,10 +21,10 @@ import (
 var guides = []string{
 	"README.md",
 	"docs/guides/getting-started.md",
-	"docs/guides/moderating.md",
-	"docs/guides/users.md",
+	"docs/reference/forum-api.md",
 	"docs/guides/spaces.md",
 	"docs/guides/moderation-api.md",
+	"docs/reference/moderation-api.md",
 	"docs/guides/trial.md",
 	"docs/guides/openai-moderation.md",
 	"docs/guides/matrix.md",

@@ -1,6 +1,6 @@
 // Command mutation runs the mutation tests: it breaks each invariant in turn and checks that a test fails. Mutants are
 // compiled through an overlay, so no source file changes. Run it with `make mutants`. Arguments select the mutants
-// whose table row or test package contains one of them. docs/internals/mutation-tests.md lists the mutants.
+// whose table row or test package contains one of them. docs/internals/mutation-tests.md explains the method.
 package main
 
 import (

@@ -2,7 +2,7 @@
 //
 // The library whatlanggo names the language, from the script and from trigram profiles. Trigrams say little about a
 // few words, and alone they mistake many short English comments for another language. A text that consists mostly of
-// common English words therefore never reaches the library, which also keeps English cheap. docs/guides/perspective-api.md has
+// common English words therefore never reaches the library, which also keeps English cheap. README.md has
 // the error rates.
 package langdetect
 
