@@ -78,19 +78,7 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	return nil
 }
 
-func (g *Handlers) ConfirmEmail(c *edge.Call) error {
-	var in struct {
-		Token string `json:"token"`
-	}
-	if err := c.JSON(&in); err != nil {
-		return err
-	}
-	u, err := g.moveEmail(c, in.Token)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, UserOf(u, c.At))
-}
+func (g *Handlers) ConfirmEmail(c *edge.Call) error { return redeemToken(c, g.moveEmail) }
 
 // moveEmail gives an account the address that a token was mailed to. The one before hears of it, and can undo it.
 func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
@@ -114,20 +102,7 @@ func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
 	return r.User, nil
 }
 
-func (g *Handlers) RestoreEmail(c *edge.Call) error {
-	var in struct {
-		Token    string `json:"token"`
-		Password string `json:"password"`
-	}
-	if err := c.JSON(&in); err != nil {
-		return err
-	}
-	u, err := g.restoreEmail(c, in.Token, in.Password)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, UserOf(u, c.At))
-}
+func (g *Handlers) RestoreEmail(c *edge.Call) error { return redeemPasswordToken(c, g.restoreEmail) }
 
 // restoreEmail gives an account back to the owner of the address that it had, with a new password.
 func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.User, error) {

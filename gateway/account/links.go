@@ -73,7 +73,10 @@ func (g *Handlers) askReset(c *edge.Call, address string) error {
 	return nil
 }
 
-func (g *Handlers) ConfirmReset(c *edge.Call) error {
+func (g *Handlers) ConfirmReset(c *edge.Call) error { return redeemPasswordToken(c, g.resetPassword) }
+
+// redeemPasswordToken passes the request's emailed token and new password to redeem, and responds with the user.
+func redeemPasswordToken(c *edge.Call, redeem func(*edge.Call, string, string) (domain.User, error)) error {
 	var in struct {
 		Token    string `json:"token"`
 		Password string `json:"password"`
@@ -81,7 +84,7 @@ func (g *Handlers) ConfirmReset(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	u, err := g.resetPassword(c, in.Token, in.Password)
+	u, err := redeem(c, in.Token, in.Password)
 	if err != nil {
 		return err
 	}
@@ -153,14 +156,17 @@ func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) 
 	return nil
 }
 
-func (g *Handlers) ConfirmVerify(c *edge.Call) error {
+func (g *Handlers) ConfirmVerify(c *edge.Call) error { return redeemToken(c, g.verifyEmail) }
+
+// redeemToken passes the request's emailed token to redeem, and responds with the user.
+func redeemToken(c *edge.Call, redeem func(*edge.Call, string) (domain.User, error)) error {
 	var in struct {
 		Token string `json:"token"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	u, err := g.verifyEmail(c, in.Token)
+	u, err := redeem(c, in.Token)
 	if err != nil {
 		return err
 	}

@@ -325,11 +325,7 @@ func (g *Handlers) accountForm(c *edge.Call, name string, err error, done string
 }
 
 func (g *Handlers) NameForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	f, meta, err := web.CommandForm(c)
 	if err != nil {
 		return err
 	}

@@ -94,11 +94,7 @@ func chosen(names []string) []scopeBox {
 
 // KeyForm makes a key, and shows its text on the page itself: it is nowhere else.
 func (g *Handlers) KeyForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	f, meta, err := web.CommandForm(c)
 	if err != nil {
 		return err
 	}
@@ -139,11 +135,7 @@ func (g *Handlers) EndKeyForm(c *edge.Call) error {
 
 // AppForm lets an app sign its users in, and shows what it needs for that.
 func (g *Handlers) AppForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	f, meta, err := web.CommandForm(c)
 	if err != nil {
 		return err
 	}
@@ -176,11 +168,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 
 // act does what a button asks for, and answers.
 func (g *Handlers) act(c *edge.Call, do func(meta domain.Meta, id domain.ID) error) error {
-	id, _, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, _, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}

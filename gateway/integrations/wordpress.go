@@ -53,11 +53,7 @@ func (g *Handlers) WordPressPlugin(c *edge.Call) error {
 
 // WordPressForm creates the plugin's API key and shows it once. Unless a space is selected, the site gets its own.
 func (g *Handlers) WordPressForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	f, meta, err := web.CommandForm(c)
 	if err != nil {
 		return err
 	}

@@ -9,11 +9,7 @@ import (
 )
 
 func (g *Handlers) removeBio(c *edge.Call) (domain.User, error) {
-	id, err := c.ID("id")
-	if err != nil {
-		return domain.User{}, err
-	}
-	meta, err := c.Meta()
+	id, meta, err := c.Command(nil)
 	if err != nil {
 		return domain.User{}, err
 	}

@@ -3,6 +3,7 @@ package people
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
@@ -104,12 +105,7 @@ func (p *personView) Wisher() *api.Person { return &p.Person }
 
 // Has reports whether the person has a role.
 func (p *personView) Has(role string) bool {
-	for _, r := range p.Roles {
-		if r == role {
-			return true
-		}
-	}
-	return false
+	return slices.Contains(p.Roles, role)
 }
 
 func (g *Handlers) PersonPage(c *edge.Call) error {
@@ -168,7 +164,7 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	}
 	var subjects []domain.ID
 	for _, h := range out.Items.Recent {
-		subjects = append(subjects, subjectOf(h))
+		subjects = append(subjects, web.ItemID(h))
 	}
 	out.Record, err = g.Services.Moderation.Record(c.Context(), out.ID, subjects)
 	if err = out.read(err); err != nil {
@@ -191,21 +187,10 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	return out.read(err)
 }
 
-func subjectOf(h domain.SearchHit) domain.ID {
-	if h.Post != nil {
-		return h.Post.ID
-	}
-	return h.Comment.ID
-}
-
 // act does what a form of a person's page asks for, and shows the page again.
 func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain.Meta,
 	id domain.ID) error) error {
-	id, f, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}

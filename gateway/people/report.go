@@ -80,11 +80,7 @@ func (g *Handlers) showReport(c *edge.Call, status int, text string, f *web.Faul
 }
 
 func (g *Handlers) ReportForm(c *edge.Call) error {
-	id, f, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}

@@ -82,10 +82,7 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 
 func (g *Handlers) backtestFrom(c *edge.Call, name string, f *edge.Form) (b domain.Backtest, err error) {
 	in := backtestInput{Rule: name}
-	if in.Digest, err = formDigest(f, "active"); err != nil {
-		return b, err
-	}
-	if in.Config, err = formConfig(f); err != nil {
+	if in.Digest, in.Config, err = formVersionConfig(f, "active"); err != nil {
 		return b, err
 	}
 	if in.Labels, err = formLabels(f); err != nil {

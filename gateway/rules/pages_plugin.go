@@ -259,6 +259,14 @@ func staleRule(err error, set *domain.RuleSet) error {
 		set.Generation, web.WhenText(set.At))
 }
 
+// formVersionConfig reads the version in the named field, and its config.
+func formVersionConfig(f *edge.Form, name string) (d domain.Digest, config jsontext.Value, err error) {
+	if d, err = formDigest(f, name); err == nil {
+		config, err = formConfig(f)
+	}
+	return d, config, err
+}
+
 // formConfig reads a config from a form; nothing stands for none.
 func formConfig(f *edge.Form) (jsontext.Value, error) {
 	config := jsontext.Value(strings.TrimSpace(f.Get("config")))
@@ -338,10 +346,7 @@ func (g *Handlers) sendChange(c *edge.Call, cmd domain.SetRule) error {
 // fillRule reads the form of a rule.
 func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	var in ruleInput
-	if in.Active, err = formDigest(f, "active"); err != nil {
-		return err
-	}
-	if in.Config, err = formConfig(f); err != nil {
+	if in.Active, in.Config, err = formVersionConfig(f, "active"); err != nil {
 		return err
 	}
 	if err := in.check(); err != nil {

@@ -178,11 +178,7 @@ func fillShadow(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) (err error) {
 
 // formCandidate reads a version and a config; without one it has the rule's.
 func formCandidate(f *edge.Form, r *domain.Rule) (*domain.Candidate, error) {
-	d, err := formDigest(f, "digest")
-	if err != nil {
-		return nil, err
-	}
-	config, err := formConfig(f)
+	d, config, err := formVersionConfig(f, "digest")
 	if err != nil {
 		return nil, err
 	}

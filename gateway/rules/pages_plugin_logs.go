@@ -12,8 +12,7 @@ import (
 // ruleLines is what the page of a rule's log shows.
 type ruleLines struct {
 	pluginTop
-	Level  string // the mildest that is shown; empty: all
-	Levels []string
+	Level  string           // the mildest that is shown; empty: all
 	Lines  []domain.RuleLog // newest first
 	Kept   int              // before they were narrowed
 	Hidden int              // lines that are left out until they are asked for
@@ -33,7 +32,7 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := ruleLines{pluginTop: top, Levels: logLevels}
+	out := ruleLines{pluginTop: top}
 	if out.Level, err = c.Query("level"); err != nil {
 		return err
 	}

@@ -127,10 +127,7 @@ func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
 func trialOf(f *edge.Form) (*tryInput, error) {
 	in, sampleErr := sampleInput(f)
 	var err error
-	if in.Digest, err = formDigest(f, "digest"); err != nil {
-		return nil, err
-	}
-	if in.Config, err = formConfig(f); err != nil {
+	if in.Digest, in.Config, err = formVersionConfig(f, "digest"); err != nil {
 		return nil, err
 	}
 	return in, sampleErr

@@ -272,17 +272,9 @@ type reasonInput struct {
 
 // RetireRule takes a rule out of service but keeps its entry, so that a rollback brings it back.
 func (g *Handlers) RetireRule(c *edge.Call) error {
-	name, err := c.PathName()
+	r, err := g.rule(c)
 	if err != nil {
 		return err
-	}
-	set, err := c.Rules().RuleSet(c.Context())
-	if err != nil {
-		return domain.Wrap("gateway.retireRule", err)
-	}
-	r := web.FindRule(&set, name)
-	if r == nil {
-		return edge.NotFound()
 	}
 	match, err := c.IfMatch()
 	if err != nil {

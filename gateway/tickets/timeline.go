@@ -139,7 +139,7 @@ func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.H
 	}
 	var subjects []domain.ID
 	for _, h := range items.Recent {
-		subjects = append(subjects, subjectOf(h))
+		subjects = append(subjects, web.ItemID(h))
 	}
 	r, err := g.Services.Moderation.RecordIn(c.Context(), space, author, subjects)
 	if err != nil {
@@ -149,7 +149,7 @@ func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.H
 	for _, h := range items.Recent {
 		p := api.Past{Item: edge.HitOf(h)}
 		for i := range r.Decisions {
-			if r.Decisions[i].Subject == subjectOf(h) {
+			if r.Decisions[i].Subject == web.ItemID(h) {
 				p.Decision = &r.Decisions[i]
 			}
 		}
@@ -163,11 +163,4 @@ func authorOf(h domain.SearchHit) domain.ID {
 		return h.Post.Author.ID
 	}
 	return h.Comment.Author.ID
-}
-
-func subjectOf(h domain.SearchHit) domain.ID {
-	if h.Post != nil {
-		return h.Post.ID
-	}
-	return h.Comment.ID
 }

@@ -33,3 +33,11 @@ func HeldText(item domain.SearchHit) (text string, revision uint32) {
 	}
 	return text, revision
 }
+
+// ItemID returns the ID of a post or comment.
+func ItemID(item domain.SearchHit) domain.ID {
+	if item.Post != nil {
+		return item.Post.ID
+	}
+	return item.Comment.ID
+}

@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/base64"
 	"errors"
 	"math/rand/v2"
@@ -261,10 +262,7 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 	if detail == "" {
 		detail = edge.Details[status]
 	}
-	title := titles[status]
-	if title == "" {
-		title = "Request failed"
-	}
+	title := cmp.Or(titles[status], "Request failed")
 	err := g.Render(c, status, "error.html", View{Title: title, Data: struct {
 		Status            int
 		Detail, RequestID string
@@ -326,6 +324,22 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 func AsError(err error) (e *domain.Error, ok bool) {
 	ok = errors.As(err, &e)
 	return e, ok
+}
+
+// CommandForm parses a form, and returns it with the metadata of the command that it submits.
+func CommandForm(c *edge.Call) (f *edge.Form, meta domain.Meta, err error) {
+	if f, err = c.Form(); err == nil {
+		meta, err = c.Meta()
+	}
+	return f, meta, err
+}
+
+// ItemCommandForm is [CommandForm] for a form about the item {id}.
+func ItemCommandForm(c *edge.Call) (id domain.ID, f *edge.Form, meta domain.Meta, err error) {
+	if id, f, err = c.ItemForm(); err == nil {
+		meta, err = c.Meta()
+	}
+	return id, f, meta, err
 }
 
 // ShowAgain shows a form once more if the error is about what was entered, and passes every other error on.

@@ -2,6 +2,7 @@ package web
 
 import (
 	"html/template"
+	"maps"
 	"path"
 	"strconv"
 	"strings"
@@ -56,9 +57,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"blindimages": func(images []api.ReviewImage) []StaffImage { return staffImagesOf("", images) },
 		"size":        func(s []domain.Sample) uint64 { return uint64(len(s)) },
 	}
-	for name, f := range spoken(l) {
-		all[name] = f
-	}
+	maps.Copy(all, spoken(l))
 	t, err := template.New("").Funcs(all).ParseFS(embedded, "templates/*/*.html")
 	return t, domain.Wrap("gateway.loadPages", err)
 }

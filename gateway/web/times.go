@@ -9,10 +9,8 @@ import (
 // WhenText is a time in full. Scripts put it into the reader's zone.
 func WhenText(t time.Time) string { return t.UTC().Format(translation.InFull) }
 
-// AgoText says when something was, as people do. It is right in every zone; times.js, which knows the reader's, also
+// agoText says when something was, as people do. It is right in every zone; times.js, which knows the reader's, also
 // says "yesterday" and keeps it current.
-func AgoText(t, now time.Time) string { return agoText(nil, t, now) }
-
 func agoText(l *translation.Language, t, now time.Time) string {
 	const day = 24 * time.Hour
 	t, now = t.UTC(), now.UTC()

@@ -34,7 +34,7 @@ const said = () => [...document.querySelectorAll("time")].flatMap((t) => [t.text
 </script>`, noon.UnixMilli())
 	for _, c := range agos {
 		at := noon.Add(-c.before)
-		fmt.Fprintf(page, `<time datetime="%s">%s</time>`, at.Format(time.RFC3339), html.EscapeString(AgoText(at, noon)))
+		fmt.Fprintf(page, `<time datetime="%s">%s</time>`, at.Format(time.RFC3339), html.EscapeString(agoText(nil, at, noon)))
 	}
 	fmt.Fprintf(page, `<time class="exact" datetime="%s"></time><script>%s</script>`, noon.Format(time.RFC3339), script)
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {

@@ -30,7 +30,7 @@ var agos = []struct {
 
 func TestAgoText(t *testing.T) {
 	for _, c := range agos {
-		if got := AgoText(noon.Add(-c.before), noon); got != c.text {
+		if got := agoText(nil, noon.Add(-c.before), noon); got != c.text {
 			t.Errorf("%v ago is %q, not %q", c.before, got, c.text)
 		}
 	}

@@ -172,15 +172,11 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 
 // CreateForm makes a webhook. Its secret is on the page that answers, and nowhere else.
 func (g *Handlers) CreateForm(c *edge.Call) error {
-	f, err := c.Form()
+	f, meta, err := web.CommandForm(c)
 	if err != nil {
 		return err
 	}
 	url, events, space := f.Get("url"), f.Values["event"], f.Get("space")
-	meta, err := c.Meta()
-	if err != nil {
-		return err
-	}
 	w, err := g.create(c, &api.NewWebhook{URL: &url, Events: &events, Space: space}, meta)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
@@ -202,11 +198,7 @@ func (g *Handlers) act(
 	done string,
 	do func(f *edge.Form, m domain.Meta, id domain.ID) error,
 ) error {
-	id, f, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}
@@ -221,11 +213,7 @@ func (g *Handlers) act(
 
 // ChangeForm changes the address and the events.
 func (g *Handlers) ChangeForm(c *edge.Call) error {
-	id, f, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}
@@ -257,11 +245,7 @@ func (g *Handlers) SwitchForm(c *edge.Call) error {
 
 // RotateForm shows the new secret on the page itself: it is nowhere else.
 func (g *Handlers) RotateForm(c *edge.Call) error {
-	id, _, err := c.ItemForm()
-	if err != nil {
-		return err
-	}
-	meta, err := c.Meta()
+	id, _, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-// Times as people say them, kept current, and in full in the reader's zone for whoever points at them. Without this file they are what AgoText
+// Times as people say them, kept current, and in full in the reader's zone for whoever points at them. Without this file they are what agoText
 // said when the page was made, and in full in UTC.
 (() => {
   "use strict";
