@@ -174,7 +174,7 @@ func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
 	row("Held", of(func(s *api.RuleStats) uint64 { return s.Actions["hold"] }))
 	row("Rejected", of(func(s *api.RuleStats) uint64 { return s.Actions["reject"] }))
 	row("Failed", of(func(s *api.RuleStats) uint64 { return s.Failed }))
-	row("Fuel per item", func(s *api.RuleStats) string {
+	row("Work per item", func(s *api.RuleStats) string {
 		return averageOf(s.Judged, web.Number(web.Each(s.Fuel, s.Judged)))
 	})
 	row("Microseconds per item", func(s *api.RuleStats) string {

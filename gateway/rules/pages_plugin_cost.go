@@ -91,17 +91,19 @@ func costSums(all []domain.RuleUsage, name string) (own, rules []costSum) {
 	return own, rules
 }
 
+var roleLabels = map[string]string{"shadow": "being tested", "canary": "gradual rollout"}
+
 // costCharts draws what each version of a rule costs for an item, and what all rules take of a core.
 func costCharts(all []domain.RuleUsage, name string) []costChart {
 	own, rules := costSums(all, name)
 	if len(own) == 0 {
 		return nil
 	}
-	fuel, micros, cores := costChart{ID: "fuel", Title: "Fuel per item"}, costChart{ID: "micros",
+	fuel, micros, cores := costChart{ID: "fuel", Title: "Work per item"}, costChart{ID: "micros",
 		Title: "Microseconds per item"},
 		costChart{ID: "cores", Title: "CPU usage by rule (share of one core)"}
 	for _, s := range own {
-		label := s.version + ", " + s.role
+		label := s.version + ", " + cmp.Or(roleLabels[s.role], s.role)
 		fuel.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
 			amount: web.PerCall(s.fuel, s.calls),
 			Value:  averageOf(s.calls, web.Number(web.Each(s.fuel, s.calls))+" units")})

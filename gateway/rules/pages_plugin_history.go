@@ -2,6 +2,7 @@ package rules
 
 import (
 	"bytes"
+	"fmt"
 	"net/http"
 	"slices"
 	"strconv"
@@ -65,6 +66,9 @@ func revisionViews(all []domain.RuleRevision, called func(domain.ID) string, say
 	for i := range all {
 		r, before := &all[i], &domain.RuleRevision{OnFailure: all[i].OnFailure, Scope: all[i].Scope}
 		v := revisionView{RuleRevision: *r, ByName: called(r.By), Oldest: i == len(all)-1}
+		if number, ok := strings.CutPrefix(v.Why, "rolled back to generation "); ok { // stored in the API's terms
+			v.Why = fmt.Sprintf("rolled back to revision %s", number)
+		}
 		if !v.Oldest {
 			before = &all[i+1]
 			v.Events = eventsOf(before, r)
@@ -89,8 +93,8 @@ func eventsOf(before, after *domain.RuleRevision) (events []string) {
 		}
 	}
 	note(!before.Digest.IsZero(), !after.Digest.IsZero(), "Switched on", "Switched off")
-	note(before.Shadow != nil, after.Shadow != nil, "Shadow started", "Shadow ended")
-	note(before.Canary != nil, after.Canary != nil, "Canary started", "Canary ended")
+	note(before.Shadow != nil, after.Shadow != nil, "Test started", "Test ended")
+	note(before.Canary != nil, after.Canary != nil, "Gradual rollout started", "Gradual rollout ended")
 	return events
 }
 

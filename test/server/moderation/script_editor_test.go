@@ -45,8 +45,8 @@ func testFlow(t *testing.T, p *scriptPage) {
 	if again.project() != p.project() {
 		t.Errorf("the stored version has\n%+v\nwant\n%+v", again.project(), p.project())
 	}
-	again.press("shadow").shows(200, "shadow: v1")
-	again.press("shadow").shows(200, "shadow: v1") // as after a lost response
+	again.press("shadow").shows(200, "testing v1")
+	again.press("shadow").shows(200, "testing v1") // as after a lost response
 	p.hasVersions("scripts", 1)
 	rule := must(p.site.Operator.Rule(t.Context(), "scripts"))
 	if rule.Shadow == nil || !strings.Contains(string(rule.Shadow.Config), "least") {
@@ -113,19 +113,19 @@ func testTemplates(t *testing.T, p *scriptPage) {
 func testConcurrentChanges(t *testing.T, p *scriptPage) {
 	p.write("shared", shouting).press("save").shows(200, "This rule is off")
 	opened := p.open(draftPath + "?plugin=shared")
-	opened.set("script", shouting.Script+"// theirs").press("shadow").shows(200, "shadow: v2")
+	opened.set("script", shouting.Script+"// theirs").press("shadow").shows(200, "testing v2")
 
 	ours := opened.set("script", shouting.Script+"// ours", "idempotency_key", "second-operator")
 	refused := ours.press("shadow").shows(http.StatusPreconditionFailed, "Changes in v2", "// theirs", "replaces v2")
 	p.hasVersions("shared", 2)
-	refused.press("shadow").shows(200, "shadow: v3")
+	refused.press("shadow").shows(200, "testing v3")
 
 	// Someone starts a shadow of an older version, so there is no new version to notice.
 	opened = p.open(draftPath + "?plugin=shared")
 	first := p.hasVersions("shared", 3)[0].Digest.String()
 	p.open(draftPath+"?plugin=shared&version="+first).shows(200, "The newest version is v3.").press("shadow")
 	opened.press("shadow").shows(http.StatusPreconditionFailed, "v1 has become the shadow").
-		press("shadow").shows(200, "shadow: v3")
+		press("shadow").shows(200, "testing v3")
 }
 
 // A downloaded project builds with the command line's code, and the pushed module opens in the editor unchanged.

@@ -208,7 +208,7 @@ func TestShadowAndHistoryInASpace(t *testing.T) {
 	must(ola.Promote(s.ctx, "blocklist", client.Promotion{}))
 	s.equal("promoted", []string{action("chess", "Another blunder."), action("chess", "A patzer.")}, "[reject allow]")
 	s.expect(ola.Token(), "GET", "/plugins/blocklist/history?space=chess", "", 200,
-		"Shadow started", "Added:</span> blunder")
+		"Test started", "Added:</span> blunder")
 	s.equal("steps", len(must(ola.PluginHistory(s.ctx, "blocklist", 10))), 4)
 	must(ola.RestoreRule(s.ctx, "blocklist", "", client.RuleRestore{Generation: 1}))
 	s.equal("restored", action("chess", "A patzer."), "reject")
