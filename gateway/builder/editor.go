@@ -192,6 +192,8 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 			err := v.apply(set, enabled)
 			if index = set.index(v.Name); err == nil && set.Rules[index].Disabled {
 				notice = "builder-draft"
+			} else if !set.JudgeStaff {
+				notice = "builder-members"
 			}
 			return err
 		})

@@ -2,6 +2,7 @@ package investigations
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"slices"
 
@@ -93,14 +94,15 @@ func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 	switch {
 	case err != nil:
 		return err
-	case refused != nil:
+	case refused != nil && !errors.Is(refused, errNothingSelected):
 	case a.empty():
 		v.Search.AllSpaces = c.Slug() == domain.FirstSpace
 		if v.Actions, err = g.earlierActions(c); err != nil {
 			return err
 		}
 	default:
-		v.Results, refused = g.results(c, a)
+		v.Results, err = g.results(c, a)
+		refused = cmp.Or(err, refused)
 	}
 	return g.showSearch(c, v, refused)
 }

@@ -13,6 +13,9 @@ import (
 	"ticketing/gateway/web"
 )
 
+// errNothingSelected is shown above the results, so that the moderator can correct the selection.
+var errNothingSelected = domain.Errorf(domain.Invalid, nothingSelected)
+
 // Selects reports whether a result's checkbox is checked.
 func (a address) Selects(id domain.ID) bool {
 	return !slices.Contains(a.Except, id) && (len(a.Only) == 0 || slices.Contains(a.Only, id))
@@ -34,7 +37,7 @@ func (g *Handlers) submitSelection(c *edge.Call, form *edge.Form) error {
 	switch err = cmp.Or(err, faults.Err()); {
 	case err != nil:
 	case len(a.Only) == 0 && form.Values["rest"] == nil:
-		err = domain.Errorf(domain.Invalid, nothingSelected)
+		err = errNothingSelected
 	case len(a.URL()) > maxAddress:
 		err = domain.Errorf(domain.Invalid, "This selection is too long for a URL. Narrow the search instead.")
 	case form.Values["before"] != nil:
@@ -64,6 +67,11 @@ func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
 		v.Search.To = shownAt
 	}
 	r, err := g.search(c, &api.InvestigationSearch{InvestigationFilter: v.Search.InvestigationFilter, Key: pageSearchKey})
+	if domain.KindOf(err) == domain.Invalid {
+		a.Except = nil // a spared result may have been erased, and would fail every later search
+	} else if err == nil && r.Matched == 0 && r.Coverage.Complete {
+		err = errNothingSelected
+	}
 	if err != nil {
 		return g.showResults(c, a, err)
 	}

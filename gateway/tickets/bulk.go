@@ -260,12 +260,12 @@ func (g *Handlers) UndoAllForm(c *edge.Call) error {
 // showChanged leads back to the queue, which says what was done. If some tickets were not changed, it shows them with the reason.
 func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, errs []error) error {
 	if !slices.ContainsFunc(errs, func(err error) bool { return err != nil }) {
-		if out.Outcome == "" {
-			return web.SeeNotice(c, "/queue?mine=1", "undone-all")
-		}
 		f, _, err := g.FilterOf(c)
 		if err != nil {
 			return err
+		}
+		if out.Outcome == "" {
+			return web.SeeNotice(c, "/queue"+f.Query(), "undone-all")
 		}
 		return web.SeeNotice(c, "/queue"+f.Query(), web.Decided(out.Outcome, ids))
 	}

@@ -3,6 +3,7 @@ package web
 import (
 	"path"
 	"slices"
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -23,6 +24,14 @@ type Cause struct {
 
 // IsZero reports whether there is no cause to show.
 func (c Cause) IsZero() bool { return c == Cause{} }
+
+// Finding returns Text without the announcement of a review, which is meant for the author.
+func (c Cause) Finding() string {
+	if c.Text == "A moderator will check it first." {
+		return "It meets a condition of this site."
+	}
+	return strings.Replace(c.Text, "A moderator will check it first: it ", "Flagged because it ", 1)
+}
 
 // CauseOf returns the cause of a ticket that the server opened about content, and otherwise the zero Cause. After a
 // failed read, the cause is less specific.

@@ -66,6 +66,7 @@ var notices = map[string]string{
 	"leaving":         "The node is leaving the cluster. Its replicas are being moved one at a time.",
 	"given-up":        "The node was force removed. Its replicas are being rebuilt from the other nodes.",
 	"builder-on":      "The rule is on. It applies to new posts and comments.",
+	"builder-members": "The rule is on. It applies to new posts and comments. Moderators and operators are exempt.",
 	"builder-off":     "The rule is off.",
 	"builder-draft":   "The rule was saved. It stays off until you turn it on.",
 	"builder-delete":  "The rule was deleted. You can restore it from the history.",
@@ -101,7 +102,7 @@ var notices = map[string]string{
 	"passkey-added":    "The passkey was added.",
 	"passkey-removed":  "The passkey was removed. You can also delete it from your device or password manager.",
 	"password-removed": "Your password was removed.",
-	"sanction-applied": "The sanction is in force.",
+	"sanction-applied": "The sanction is now active.",
 	SpammerBanned:      "The author was banned, and their content is being removed.",
 	"profile-saved":    "Your profile was saved.",
 	"picture-saved":    "Your profile picture was changed.",
@@ -169,6 +170,8 @@ func (g *Web) takeNotice(c *edge.Call, v *View) {
 		v.Undo = "/queue/" + v.Undone[0].String() + "/undo" + backHere(c)
 	case n == 1:
 		v.Undo = "/queue/" + v.Undone[0].String() + "/undo" + f.Query()
+		shown, onTicket := strings.CutPrefix(string(c.Path()), "/queue/")
+		v.AboutPrevious = onTicket && shown != v.Undone[0].String()
 	default:
 		v.Undo = "/queue/undo" + f.Query()
 	}

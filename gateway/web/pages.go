@@ -97,6 +97,8 @@ type View struct {
 
 	staff   bool   // the viewer moderates some space
 	countIn string // the space whose open tickets Tally counts; empty for all that the viewer moderates
+
+	AboutPrevious bool // Notice is about the ticket before the one on this page
 }
 
 // CanPost is false for a muted or banned visitor, who gets no controls for writing. Anonymous visitors get them,

@@ -115,7 +115,7 @@ func TestRuleBuilderInBrowser(t *testing.T) {
 
 	b.goes("#rules h2 a", "/moderation/rules/edit*")
 	b.keepsTypingDuringUpdate()
-	b.goes(".save a", "/moderation/rules")
+	b.goes(".save > a", "/moderation/rules")
 	b.confirms("#rules summary", "/moderation/rules")
 	becomes("The film was shot in https://old-casino.example", "approved")
 	b.calm()

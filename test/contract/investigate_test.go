@@ -75,6 +75,11 @@ func TestInvestigateInBrowser(t *testing.T) {
 	b.goes("#search", "/moderation/investigate?*")
 	b.shows("#bulk-remove", "Remove")
 	b.press("#matches [name=id]")
+	b.goes("#facet-domains a", "/moderation/investigate?*")
+	b.shows("#bulk-remove", "Remove")
+	if b.is(`document.querySelector("#matches [name=id]").checked`) {
+		t.Error("a facet checked the spared result again")
+	}
 	b.goes("#older", "/moderation/investigate?*")
 	b.shows("#bulk-remove", "Remove")
 	b.press("#matches [name=id]")

@@ -139,7 +139,7 @@ func TestQueueTogether(t *testing.T) {
 	all(1, "rejected")
 	until(t, ada, paths[0], "held")
 	b.run(chromedp.KeyEvent("u"))
-	b.arrives("/queue?mine=1")
+	b.arrives("/queue?kind=held")
 	b.shows("#notice", "decisions were undone")
 	all(0, "held")
 	b.calm()

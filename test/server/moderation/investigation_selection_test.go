@@ -3,6 +3,7 @@ package moderation_test
 import (
 	"fmt"
 	"net/http"
+	"net/url"
 	"slices"
 	"testing"
 
@@ -91,4 +92,36 @@ func TestBulkBanLeavesOutStaffAndEditedSparedResults(t *testing.T) {
 	s.wantStatus(edited, domain.Approved)
 	must(s.Operator.UndoBulkAction(s.ctx, a.ID))
 	awaitSuspension(false)
+}
+
+func TestSparedResultsSurviveAnotherSearch(t *testing.T) {
+	t.Parallel()
+	s := newBulkSite(t)
+	const path = "/moderation/investigate?space=chess"
+	spared := s.say("chess", "kim", "1", "Those prizes are a scam").Decision.String()
+	p := s.open(s.moe, path+"&words=prizes&except="+spared).submit(path, "words", "priz*").expect(200, "1 match")
+	s.equal("the spared results", p.form.Get("except"), spared)
+}
+
+func TestEmptySelectionReturnsToTheResults(t *testing.T) {
+	t.Parallel()
+	s := newBulkSite(t)
+	const path = "/moderation/investigate?space=chess"
+	id := s.say("chess", "kim", "1", "Win prizes now").Decision.String()
+	p, form := s.open(s.moe, path), url.Values{"words": {"prizes"}, "shown": {id}, "rest": {""}, "bulk": {"remove"}}
+	p.load(http.MethodPost, path, form).expect(400, "Select at least one result.", "1 match")
+	form.Set("id", id)
+	p.load(http.MethodPost, path, form).expect(200, "Items that will change: 1")
+}
+
+func TestQueueUndoKeepsTheFilter(t *testing.T) {
+	t.Parallel()
+	s := newBulkSite(t)
+	s.say("chess", "kim", "1", "My rook is gone")
+	s.say("chess", "lee", "2", "Never trade a rook for a pawn")
+	id := s.queue(2)[0].ID.String()
+	s.Follow(t, s.moe.Token(), http.MethodPost, "/queue/"+id+"/decide?kind=held", "outcome=approve").
+		Want(http.StatusOK, "It meets a condition of this site.")
+	s.Follow(t, s.moe.Token(), http.MethodPost, "/queue/undo?kind=held", "id="+id).
+		Want(http.StatusOK, `name="kind" value="held"`)
 }

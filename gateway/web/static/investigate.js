@@ -1,0 +1,27 @@
+// @ts-check
+// Copies the unchecked results into the search form and into the links that refine the search, so that they stay
+// unchecked on the next page.
+(() => {
+  "use strict";
+
+  function keepSpared() {
+    const field = document.getElementById("spared");
+    if (!(field instanceof HTMLInputElement)) return;
+    const spared = new Set(field.value.split(" ").filter(Boolean));
+    for (const box of document.getElementById("matches")?.querySelectorAll("input") ?? []) {
+      if (box.name !== "id") continue;
+      if (box.checked) spared.delete(box.value);
+      else spared.add(box.value);
+    }
+    field.value = [...spared].join(" ");
+    for (const link of document.querySelectorAll('#results a[href^="/moderation/investigate?"]')) {
+      const url = new URL(link.getAttribute("href") ?? "", location.href);
+      if (field.value) url.searchParams.set("except", field.value);
+      else url.searchParams.delete("except");
+      link.setAttribute("href", url.pathname + url.search + url.hash);
+    }
+  }
+
+  // Browsers restore checkboxes after Back without a change event. Enter and Space also cause a click.
+  document.addEventListener("click", keepSpared);
+})();
