@@ -22,7 +22,7 @@ func (p *goProgram) usePresetsAndTraining() {
 	applied, applyErr := p.ApplyPreset(p.ctx, "lobby", "forum")
 	training, err := p.TrainSpam(p.ctx, goclient.NewTraining{Shadow: true})
 	p.ok(createErr, listErr, applyErr, err)
-	if len(presets) != 4 || applied.Name != "forum" || training.Losses.Count != 1 || training.Shadow != "" {
+	if len(presets) != 5 || applied.Name != "forum" || training.Losses.Count != 1 || training.Shadow != "" {
 		p.t.Errorf("%+v, %+v, %+v", presets, applied, training)
 	}
 }
