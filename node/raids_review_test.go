@@ -16,7 +16,7 @@ import (
 var (
 	spamPolicy = domain.PolicyRef{ID: "spam", Version: 1, Name: "Spam", Weight: 1}
 	// remarks have nothing in common.
-	remarks = strings.Split("Snow blocks our pass.|Night buses, please.|The ferry is slow.|Cheaper student tickets.|"+
+	remarks = strings.Split("Snow blocks our pass.|Night buses, please.|The ferry is slow.|The timetable is wrong.|"+
 		"Trams need bike racks.|Cleaner stations matter.|Longer platforms help.|Drivers deserve raises.", "|")
 )
 

@@ -12,11 +12,14 @@ const (
 	sources  = " https://a.example/alapin https://b.example/games https://c.example/theory"
 	answer   = "Against the Sicilian, beginners do well with the Alapin. The main lines are explained here:" + sources
 	offTopic = "For tomatoes in a cold climate, a sheltered wall works well. The details are explained here:" + sources
+
+	countLinks = `{"hold": 30, "allow_sources": true, "points": {"link": 19, "more_links": 10}}`
 )
 
 func TestOnTopicCommentsMayCiteSources(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
+	s.ownRule("chess", "spam", countLinks)
 	post := s.post(s.person("ada", "member", "chess"), "chess", question)
 	bob, cy := s.person("bob", "member", "chess"), s.person("cy", "member", "chess")
 	cited, other := s.comment(bob, post.ID, answer), s.comment(cy, post.ID, offTopic)
@@ -33,6 +36,7 @@ func TestOnTopicCommentsMayCiteSources(t *testing.T) {
 func TestOnTopicExternalContentMayCiteSources(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
+	s.ownRule("chess", "spam", countLinks)
 	var actions []string
 	for _, check := range []client.JudgedText{line("1", answer), line("2", offTopic), line("3", answer)} {
 		if check.ID != "3" {

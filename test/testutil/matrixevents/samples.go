@@ -74,6 +74,7 @@ func FileNames() []string {
 // Abusive returns events that the chat preset refuses from a new sender, although they resemble ordinary ones.
 func Abusive(earlier string) map[string]Event {
 	const links = "a.com b.com c.com"
+	const hint = " has the referral code" // is stopped only beside a link
 	hidden := func(html string) Event { return HTML("Hello", html).ReplyingTo(earlier) }
 	return map[string]Event{
 		"an insult with a mention":  Pills("%s you are a pathetic idiot.", "@alice:matrix.org"),
@@ -87,8 +88,8 @@ func Abusive(earlier string) map[string]Event {
 		"a mention as a link":       HTML("@ann:example.org", `<a href="https://bit.ly/abc">@ann:example.org</a>`),
 		"a listed server":           Text("Ask @ann:tinyurl.com"),
 		"a listed server in via":    Text("https://matrix.to/#/#help:example.org?via=tinyurl.com"),
-		"IDs with paths":            Text("@a:one.com/buy #b:two.com/buy @c:three.com/buy"),
-		"IDs with www":              Text("@a:www.one.com @b:www.two.com @c:www.three.com"),
+		"IDs with paths":            Text("@a:one.com/buy #b:two.com/buy @c:three.com/buy" + hint),
+		"IDs with www":              Text("@a:www.one.com @b:www.two.com @c:www.three.com" + hint),
 		"IDs after links":           Text("one.com@a:b.org two.com#a:b.org https://three.com/@a:b.org"),
 		"a false matrix.to":         Text("https://matrix.to.example.com/#/@ann:example.org"),
 		"a link in a permalink":     Text("https://matrix.to/#/@ann:example.org/https://example.com"),
@@ -104,7 +105,7 @@ func Abusive(earlier string) map[string]Event {
 		"a listed word as a name":   File("m.file", "kill-yourself.pdf"),
 		"a listed domain as a name": File("m.image", "tinyurl.com.jpg"),
 		"a link as a name":          File("m.image", "https://example.com/buy.jpg"),
-		"links in a name":           File("m.image", links+" now.jpg"),
+		"links in a name":           File("m.image", links+hint+".jpg"),
 		"an advert as a name":       File("m.image", "Check out my channel, and subscribe.jpg"),
 		"an advert without a name":  File("m.image", advert),
 		"an advert as a caption":    File("m.image", advert).With("filename", "image.png"),
