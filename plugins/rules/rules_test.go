@@ -223,7 +223,7 @@ func TestSpamSignals(t *testing.T) {
 		{"write to ann.lee@example.org and we shall see what comes", domain.ActionNone, "", ""},
 		{"check out my shop, or write to ann.lee@mail.example.org", domain.ActionHold, "promotion,contact", ""},
 		{"visit us, or call me: +44 7935 454150", domain.ActionHold, "promotion,contact",
-			"A moderator will check it first: it has wording that is common in spam and gives contact details."},
+			"Flagged because it has wording that is common in spam and gives contact details."},
 		{"VISIT US, IT IS ALL AT EXAMPLE.COM for those who want to know it", domain.ActionHold, "promotion,link", ""},
 		{"Subscribe to my channel", domain.ActionHold, "promotion", ""},
 		{"Work from home and earn money: example.com", domain.ActionHold, "link,money", ""},

@@ -127,7 +127,7 @@ func TestUnsureSpamMessagesAreNeutral(t *testing.T) {
 		"Can you check out my branch and run the tests?",
 		"My trading mentor doubled my savings in nine days, ask me how", `See <a href="https://example.com">this</a>`} {
 		o := j.Judge(newItem(text), nil).Outcomes[0]
-		if !strings.HasPrefix(o.Detail, "A moderator will check it first: it ") || strings.Contains(o.Detail, "asks") {
+		if !strings.HasPrefix(o.Detail, "Flagged because it ") || strings.Contains(o.Detail, "asks") {
 			t.Errorf("%q: %q", text, o.Detail)
 		}
 	}

@@ -27,6 +27,8 @@ typedef struct {
 	uint32_t suggested; /* by a phrase that does not prove the signal's clause, as "Facebook" suggests promotion */
 } findings;
 
+/* These signals alone get a message that only announces the review, and is no reason for a later rejection. */
+enum { HARMLESS = 1 << LINK | 1 << LINKS_ONLY | 1 << CONTACT | 1 << RATE };
 enum { REQUESTS = 1 << PROMOTION | 1 << PLEA };
 
 static findings in_doubt(findings f) { return (findings){f.certain & ~REQUESTS, f.suggested | (f.certain & REQUESTS)}; }
@@ -44,6 +46,7 @@ static uint32_t report(findings f, uint32_t links, uint32_t action) {
 	}
 	tk_text t = {.n = 0};
 	if (explicit || action == TK_REJECT) tk_add(&t, "It looks like advertising: it ");
+	else if (all & ~HARMLESS) tk_add(&t, "Flagged because it ");
 	else tk_add(&t, all == 1u << RATE ? "It " : "A moderator will check it first: it ");
 	for (uint32_t i = 0; i < n; i++) {
 		tk_add(&t, clauses[i]);
