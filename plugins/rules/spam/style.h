@@ -5,6 +5,7 @@
 #include "blocks.h"
 
 enum { WORDS = 600 }; /* that are checked for repetition; bounds the fuel */
+enum { MEASURED = 4 << 10 }; /* bytes; bounds the fuel too */
 enum { WORDS_IN_ROW = 4 };
 
 typedef struct {
@@ -51,12 +52,14 @@ static inline VECTORS int repeats_byte(const uint8_t *p, const marks *m, uint32_
 
 /* measure adds the style of a text to s. */
 static VECTORS void measure(tk_bytes text, style *s) {
+	if (text.n > MEASURED) text.n = MEASURED;
 	const uint8_t *word = text.p;
 	words w = {word, 0, 0, 0};
 	uint32_t was_name = 0, carry = 0;
 	for (const uint8_t *p = text.p; p <= text.p + text.n; p += BLOCK) { /* the last word ends after the text */
 		marks m = see(p);
-		if (s->solid && m.at) s->handles |= (m.at & see(p - 1).space & see(p + 1).letter) != 0;
+		uint32_t before_letter = m.letter >> 1 | (uint32_t)is_letter(p[BLOCK]) << (BLOCK - 1);
+		if (s->solid) s->handles |= (m.at & (m.space << 1 | is_space(p[-1])) & before_letter) != 0;
 		s->repeats = s->repeats || repeats_byte(p, &m, &carry);
 		for (uint32_t ends = (m.name << 1 | was_name) & ~m.name; ends && !s->repeats && w.all < WORDS; ends &= ends - 1)
 			s->repeats = word_ends(&w, behind(~m.name & ((ends & -ends) - 1), p, word), p + __builtin_ctz(ends));
