@@ -29,19 +29,16 @@ func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error
 	return u, nil
 }
 
-// crisisReason is why a bio that states an intent to self-harm goes to a moderator.
-const crisisReason = "The author may intend to harm themselves."
-
 // checkBio runs the rules on a new bio. It returns why a moderator must review it, or Invalid if a rule rejects it.
-func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held string, err error) {
+func (g *Handlers) checkBio(c *edge.Call, u domain.User, bio string) (held profileHold, err error) {
 	if err := domain.CheckBio(bio); err != nil || bio == "" || bio == u.Bio {
-		return "", err
+		return held, err
 	}
-	if held, err = g.judgeProfileField(c, u, "bio", bio); held == "" && c.Restricted(domain.SanctionPremoderate) {
-		held = "This account’s content needs approval."
+	if held, err = g.judgeProfileField(c, u, "bio", bio); held.why == "" && c.Restricted(domain.SanctionPremoderate) {
+		held.why = "This account’s content needs approval."
 	}
-	if err == nil && held != "" && !g.Knows(domain.Format8) {
-		err = domain.InvalidField("bio", "This bio cannot be used here. %s", held)
+	if err == nil && held.why != "" && !g.Knows(domain.Format8) {
+		err = domain.InvalidField("bio", "This bio cannot be used here. %s", held.why)
 	}
 	return held, err
 }
@@ -57,11 +54,12 @@ func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.Us
 		return u, domain.Wrap("account.setBio", err)
 	}
 	cmd := domain.SetBio{Meta: meta, User: u.ID, Bio: bio}
-	if cmd.Reason, err = g.checkBio(c, u, bio); err != nil {
+	held, err := g.checkBio(c, u, bio)
+	if err != nil {
 		return u, err
 	}
-	if cmd.Reason != "" {
-		cmd.Ticket, cmd.Crisis = c.NewID(u.ID.Slot(), meta), cmd.Reason == crisisReason
+	if held.why != "" {
+		cmd.Ticket, cmd.Reason, cmd.Crisis = c.NewID(u.ID.Slot(), meta), held.why, held.crisis
 	}
 	return g.WriteBio(c, cmd)
 }

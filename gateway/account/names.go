@@ -135,19 +135,20 @@ func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 // judgeName evaluates a name with the server's rules, except those that are limited to one kind of content. It returns
 // Invalid if a rule rejects the name. why is set if a moderator must approve it, as always after a name was reset.
 func (g *Handlers) judgeName(c *edge.Call, u domain.User, name string) (why string, err error) {
-	why, err = g.judgeProfileField(c, u, "name", name)
+	held, err := g.judgeProfileField(c, u, "name", name)
+	why = held.why
 	if err == nil && u.Renamed && !u.Roles.Moderates() {
 		why = "A moderator removed the previous name, so a person has to check this one first."
 	}
 	return why, err
 }
 
-// judgeProfileField evaluates a name or a bio. It returns Invalid if a rule rejects the text, and why if one holds it.
-func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text string) (why string, err error) {
+// judgeProfileField evaluates a name or a bio. It returns Invalid if a rule rejects the text.
+func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text string) (held profileHold, err error) {
 	const op = "gateway.judgeProfileField"
 	set, err := g.Services.Plugins.RuleSet(c.Context())
 	if err != nil {
-		return "", domain.Wrap(op, err)
+		return held, domain.Wrap(op, err)
 	}
 	for _, r := range set.Rules {
 		if !namecheck.Covers(&r) || !r.SuspendedUntil.IsZero() {
@@ -163,23 +164,29 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		}, &u, text, c.At)
 		switch {
 		case err != nil:
-			return "", domain.Wrap(op, err)
+			return held, domain.Wrap(op, err)
 		case field == "bio" && out.Crisis() && g.Knows(domain.Format8):
-			return crisisReason, nil
+			return profileHold{"The author may intend to harm themselves.", true}, nil
 		case !namecheck.Stops(&out):
 		case out.Action == domain.ActionReject:
 			g.Audit(c, slog.LevelInfo, field+" refused", u.ID, slog.String("rule", r.Name))
 			if field == "bio" {
-				return "", domain.InvalidField(field, "This bio cannot be used here. %s", out.Detail)
+				return held, domain.InvalidField(field, "This bio cannot be used here. %s", out.Detail)
 			}
-			return "", domain.InvalidField(field, "This name cannot be used here. %s", out.Detail)
-		case why == "":
-			if why = out.Detail; why == "" {
-				why = "The rule " + r.Name + " asks for a moderator to check it."
+			return held, domain.InvalidField(field, "This name cannot be used here. %s", out.Detail)
+		case held.why == "":
+			if held.why = out.Detail; held.why == "" {
+				held.why = "The rule " + r.Name + " asks for a moderator to check it."
 			}
 		}
 	}
-	return why, nil
+	return held, nil
+}
+
+// A profileHold says why a name or a bio needs a review. It is zero if none is needed.
+type profileHold struct {
+	why    string
+	crisis bool
 }
 
 // errNoWish keeps the words of the cluster's own errors from people who can do nothing about them.
