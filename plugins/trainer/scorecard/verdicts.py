@@ -116,7 +116,8 @@ def ready(server: Server, password: str, model: Path | None) -> bool:
 def evaluate(binary: Path, model: Path | None, samples: list[Sample]) -> dict[Sample, Verdict]:
     """Return the verdict on each sample, except those whose preset this version lacks."""
     verdicts: dict[Sample, Verdict] = {}
-    password, size, reported = secrets.token_hex(16), 8 if model else 100, 0.0
+    password, reported = secrets.token_hex(16), 0.0
+    size = 1 if model else 100  # several long texts would exceed the request timeout
     with serve(binary, model, password) as server:
         for preset, group in groupby(sorted(samples, key=lambda s: s.preset), lambda s: s.preset):
             slug, part = f"scorecard-{preset}", list(group)
