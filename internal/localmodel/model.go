@@ -95,7 +95,8 @@ func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err e
 		}
 	}
 	if len(ids) > shortTokens {
-		if err := m.raiseBySentences(ctx, prepared, &r.Logits); err != nil {
+		language, _ := m.calibration.apply(r.Logits, text, locale)
+		if err := m.raiseBySentences(ctx, prepared, language, &r.Logits); err != nil {
 			return r, err
 		}
 	}

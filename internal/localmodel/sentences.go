@@ -20,6 +20,9 @@ const (
 // far below the threshold for threat, but often above the one for identity_attack.
 var sentenceOffsets = map[string]float64{"threat": 1, "identity_attack": -2.5}
 
+// foreignPenalty is also subtracted outside English, where harmless sentences score higher.
+const foreignPenalty = 1.5
+
 var sentence = regexp.MustCompile(`.+?(?:[.!?…؟।]+(?:\s|$)|[。！？]+|\n|$)`)
 
 // sentences returns the tokens of a text's sentences, as far as the budget lasts.
@@ -44,7 +47,11 @@ func sentences(text string, encode func(string) []int32) (pieces [][]int32) {
 
 // raiseBySentences raises a text's logits to those of its worst sentence. The encoder averages over a window, so a few
 // harmless sentences would hide a threat.
-func (m *Model) raiseBySentences(ctx context.Context, text string, worst *Outputs) error {
+func (m *Model) raiseBySentences(ctx context.Context, text, language string, worst *Outputs) error {
+	penalty := foreignPenalty
+	if language == "en" {
+		penalty = 0
+	}
 	for _, ids := range sentences(text, m.tokenizer.Encode) {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -55,7 +62,7 @@ func (m *Model) raiseBySentences(ctx context.Context, text string, worst *Output
 		}
 		for i, label := range Labels {
 			if offset, ok := sentenceOffsets[label]; ok {
-				worst[i] = max(worst[i], logits[i]+offset)
+				worst[i] = max(worst[i], logits[i]+offset-penalty)
 			}
 		}
 	}

@@ -6,7 +6,6 @@ The command prints all tables. With a model, it also rewrites them in the manual
 import argparse
 import re
 import sys
-from bisect import bisect_left, bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
@@ -94,20 +93,12 @@ class Scorecard:
             table.append([name, count, sum(self.runs[1][s].crisis for s in samples), *stopped])
         return table
 
-    def auc(self, samples: list[Sample]) -> str:
-        """Return the probability that a violation outranks a legitimate text with the model. Ties count half."""
-        run = self.runs[2]
-        bad, good = (sorted(run[s].abuse for s in samples if s in run and s.violation == v) for v in (True, False))
-        if not bad or not good or samples[0].kind not in ("hate", "abuse"):
-            return "–"
-        return f"{sum(bisect_left(good, x) + bisect_right(good, x) for x in bad) / (2 * len(bad) * len(good)):.2f}"
-
     def both_rates(self, samples: list[Sample], title: str, key: Callable[[Sample], str]) -> Table:
-        table: Table = [[title, "Violations", *RUNS, "Legitimate", *RUNS, "AUC"]]
+        table: Table = [[title, "Violations", *RUNS, "Legitimate", *RUNS]]
         for name, part in grouped(samples, key).items():
             bad, good = ([s for s in part if s.violation == v] for v in (True, False))
-            table.append([name, *self.rates(bad), *self.rates(good), self.auc(part)])
-        return table if any(row[-1] != "–" for row in table[1:]) else [row[:-1] for row in table]
+            table.append([name, *self.rates(bad), *self.rates(good)])
+        return table
 
     def worst_groups(self) -> Table:
         def worst(part: list[Sample]) -> float:

@@ -18,14 +18,11 @@ from typing import Any
 
 from samples import Sample
 
-ABUSE = ["toxicity", "insult", "threat", "identity_attack"]  # the labels that hold
-
 
 @dataclass(frozen=True)
 class Verdict:
     stopped: bool
     crisis: bool
-    abuse: float  # the highest score of ABUSE
 
 
 @dataclass
@@ -80,7 +77,7 @@ def failed(result: dict[str, Any]) -> bool:
 def verdict(result: dict[str, Any]) -> Verdict:
     scores = {label["name"]: label["score"] for label in result["labels"]}
     stopped, crisis = result["action"] in ("hold", "reject"), scores.get("self_harm_intent", 0) >= 0.5
-    return Verdict(stopped, crisis, max(scores.get(name, 0) for name in ABUSE))
+    return Verdict(stopped, crisis)
 
 
 @contextmanager
