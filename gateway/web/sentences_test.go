@@ -185,7 +185,7 @@ func allSources(t *testing.T) string {
 	var all strings.Builder
 	for _, pattern := range []string{"domain/*.go", "actors/*/*.go", "gateway/*/*.go", "gateway/web/static/*.js",
 		"plugins/rules/*/*.[ch]", "plugins/rules/*/config.json", "node/backpressure/*.go", "node/images/disk_space.go",
-		"test/compat/testdata/c4763763/guests/spam.wasm", // a configured rule keeps this version and its messages
+		"test/compat/testdata/916abab/guests/spam.wasm", // a configured rule keeps its version and its messages
 		"internal/conditions/catalog.go", "node/rollout/preview.go", "node/workers/pool.go", "node/explanations/*.go"} {
 		for _, f := range sourceFiles(t, pattern) {
 			all.WriteString(source(t, f))
