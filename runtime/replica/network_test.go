@@ -464,9 +464,14 @@ func TestReachOut(t *testing.T) {
 	}
 	term := a.raft.CurrentTerm()
 	b.ReachOut()
-	if n := dialed(); n != idleConns {
-		t.Errorf("it has %d connections, want %d", n, idleConns)
+	if dialed() == 0 {
+		t.Error("the replica has no connection")
 	}
+	// A request that starts after another has finished reuses its connection, so one call may not fill the pool.
+	eventually(t, "the pool is full", func() bool {
+		b.ReachOut()
+		return dialed() == idleConns
+	})
 	if err := a.Verify(); err != nil || a.raft.CurrentTerm() != term {
 		t.Errorf("the leader of term %d is in term %d: %v", term, a.raft.CurrentTerm(), err)
 	}
