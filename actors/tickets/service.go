@@ -96,8 +96,10 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 // aboutKey is where an open ticket is found by what it is about; nil if it has no such index entry.
 func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
-	case t.Kind == domain.TicketSupport, t.Item == domain.KindBio, t.Raid != nil, !t.Sanction.IsZero():
+	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero():
 		return nil
+	case t.Item == domain.KindBio: // it has no subject, but a ban must find it
+		return openKey(t.Author, t.Kind, t.ID)
 	case t.Kind == domain.TicketRule:
 		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
 	}

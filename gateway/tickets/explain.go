@@ -17,11 +17,7 @@ func (v *reviewView) readTimeline() {
 				v.Reasons = append(v.Reasons, e)
 			}
 		case domain.EntryNote, domain.EntryMessage, domain.EntryEscalated:
-			if v.Ticket.Item == domain.KindBio && v.Cause.IsZero() { // the first note has the rule's reason
-				v.Cause.Text = e.Text
-			} else {
-				v.HasNotes = true
-			}
+			v.HasNotes = v.HasNotes || v.Ticket.Item != domain.KindBio || e.Text != v.Cause.Text
 		}
 	}
 }

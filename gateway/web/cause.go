@@ -36,6 +36,14 @@ func (c Cause) Finding() string {
 // CauseOf returns the cause of a ticket that the server opened about content, and otherwise the zero Cause. After a
 // failed read, the cause is less specific.
 func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
+	if t.Item == domain.KindBio {
+		found, _ := g.Services.Tickets.Case(c.Context(), t.ID)
+		for _, e := range found.Timeline {
+			if e.Kind == domain.EntryNote { // the first note has the rule's reason
+				return Cause{Text: e.Text}
+			}
+		}
+	}
 	if t.Subject.IsZero() || t.Kind != domain.TicketHeld && !t.Automatic {
 		return Cause{}
 	}

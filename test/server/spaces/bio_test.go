@@ -76,6 +76,7 @@ func TestHeldBio(t *testing.T) {
 		"held for review", "&lt;b&gt;shop")
 	ticket := want(old, first)
 	s.pageShows(s.Operator.Token(), "en", "/queue/"+ticket.String(), "&lt;b&gt;shop", `value="approve"`)
+	s.pageShows(s.Operator.Token(), "en", "/queue", `<span class="grounds"><bdi>It meets a condition of this site.`)
 	s.equal("a space's moderator", statusOf(bob.Ticket(s.ctx, ticket)), 404)
 	s.equal("the author decides", statusOf(ann.Decide(s.ctx, ticket, "*", "approve", "")), 403)
 	s.expect(ann.Token(), "GET", "/api/users/me/export", "", 200, `"pendingBio"`)
@@ -102,7 +103,14 @@ func TestHeldBio(t *testing.T) {
 	s.equal("notifications without a decision", must(ann.Notices(s.ctx, client.Page{})).Unread, 0)
 
 	must(ann.SetBio(s.ctx, second))
-	want(old, second)
+	ticket = want(old, second)
+	ban := s.Do(t, s.Operator.Token(), "POST", "/api/sanctions",
+		`{"user": "`+ann.id.String()+`", "kind": "ban", "reason": "Spam.", "removeContent": true}`).Field("id")
+	s.until("the ban has rejected the bio", func() bool {
+		return len(s.openTickets()) == 0 && must(ann.Me(s.ctx)).PendingBio == ""
+	})
+	s.expect(s.Operator.Token(), "POST", "/api/sanctions/"+ban+"/undo", "", 200)
+	s.equal("the ticket after the ban is undone", want(old, second), ticket)
 	must(0, ann.RemoveMe(s.ctx, password))
 	s.until("the tickets are closed and erased", func() bool {
 		_, all := s.request(s.Operator.Token(), "GET", "/api/tickets?state=closed", "")
