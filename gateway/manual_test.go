@@ -71,6 +71,9 @@ func TestManualKeepsReleasedURLs(t *testing.T) {
 			t.Errorf("%s redirects to %s, which has no such heading", name, url)
 		}
 	}
+	for name := range strings.FieldsSeq("agreement builder-editor cost plugins sample-loaded sample-review") {
+		c.do("GET", "/docs/manual/images/"+name+"-light-1280.png", "").want(200) // follows the redirect
+	}
 }
 
 func TestManualSearch(t *testing.T) {

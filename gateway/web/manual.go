@@ -35,6 +35,16 @@ var movedGuides = map[string]string{
 	"signing-plugins":  "guides/sharing-plugins#sign-a-plugin",
 }
 
+// movedImages maps the images of earlier releases to the current image or page about the same subject.
+var movedImages = map[string]string{
+	"agreement-light-1280.png":      "guides/managing-rules",
+	"builder-editor-light-1280.png": "images/rule-builder.png",
+	"cost-light-1280.png":           "guides/managing-rules",
+	"plugins-light-1280.png":        "guides/managing-rules",
+	"sample-loaded-light-1280.png":  "images/topics.png",
+	"sample-review-light-1280.png":  "images/ticket.png",
+}
+
 // manualView is the data of manual.html.
 type manualView struct {
 	Groups  []manual.Group
@@ -74,9 +84,12 @@ func (g *Web) ManualPage(c *edge.Call) error {
 	return g.showManualPage(c, manual.Root+"/"+section+"/"+page)
 }
 
-// ManualImage serves an image of the manual.
+// ManualImage serves an image of the manual, or redirects to its replacement.
 func (g *Web) ManualImage(c *edge.Call) error {
 	name, _ := c.UserValue("file").(string)
+	if target, moved := movedImages[name]; moved {
+		return c.SeeOther(manual.Root + "/" + target)
+	}
 	image, err := docs.Files.ReadFile("images/" + name)
 	if err != nil {
 		return edge.NotFound()
