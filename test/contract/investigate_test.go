@@ -74,6 +74,10 @@ func TestInvestigateInBrowser(t *testing.T) {
 	wait(t, "the condition is removed", func() bool { return b.is(`!document.getElementById("f-c2-remove")`) })
 	b.goes("#search", "/moderation/investigate?*")
 	b.shows("#bulk-remove", "Remove")
+	if b.press("[data-select=none]"); !b.is(`!document.querySelector("#selection :checked")`) {
+		t.Error("Select none left something selected")
+	}
+	b.press("[data-select=all]")
 	b.press("#matches [name=id]")
 	b.goes("#facet-domains a", "/moderation/investigate?*")
 	b.shows("#bulk-remove", "Remove")

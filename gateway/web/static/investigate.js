@@ -22,6 +22,14 @@
     }
   }
 
+  // "Select none" also leaves out the matches on other pages.
+  document.addEventListener("click", ({target}) => {
+    if (!(target instanceof HTMLButtonElement && target.dataset.select)) return;
+    for (const box of target.form?.querySelectorAll("input") ?? []) {
+      if (box.name === "id" || box.name === "rest") box.checked = target.dataset.select === "all";
+    }
+  });
+
   // Browsers restore checkboxes after Back without a change event. Enter and Space also cause a click.
   document.addEventListener("click", keepSpared);
 })();
