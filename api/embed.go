@@ -1,6 +1,10 @@
 package api
 
-import "ticketing/domain"
+import (
+	"time"
+
+	"ticketing/domain"
+)
 
 // EmbedPage identifies a page of a site that embeds comments. A key takes precedence over the URLs, and the canonical
 // URL over the page's own, provided that it is on one of the space's sites.
@@ -70,6 +74,9 @@ type EmbedRow struct {
 	Muted  bool   `json:"muted,omitzero"`   // the viewer has muted the author
 	// Appeal is set on the viewer's own rejected comments: available, open or closed.
 	Appeal string `json:"appeal,omitempty"`
+	// ReadUpTo is set if the viewer may not have read the comment. A [ThreadReadMarker] with this time marks only the
+	// comments that it lists.
+	ReadUpTo time.Time `json:"readUpTo,omitzero"`
 }
 
 // NewEmbedComment is a comment on a page. The first one creates the page's thread.

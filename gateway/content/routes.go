@@ -54,7 +54,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 		{Method: "GET", Pattern: "/api/feed/{post}/tree", Handler: g.GetTree, Access: edge.Anyone,
 			Scope: domain.ScopeRead, Widget: edge.WidgetGuests, ReadModel: true},
 		{Method: "POST", Pattern: "/api/feed/{post}/read", Handler: g.ReadThread, Access: edge.User,
-			Scope: domain.ScopeWrite},
+			Scope: domain.ScopeWrite, Widget: edge.WidgetMembers},
 		{Method: "GET", Pattern: "/api/topics", Handler: g.ListTopics, Access: edge.Anyone, Where: edge.InQuery,
 			Scope: domain.ScopeRead, ReadModel: true},
 		{Method: "POST", Pattern: "/api/topics/read", Handler: g.ReadAllThreads, Access: edge.User,

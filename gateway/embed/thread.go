@@ -3,6 +3,7 @@ package embed
 import (
 	"cmp"
 	"strings"
+	"time"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -49,6 +50,9 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	}
 	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
 		return err
+	}
+	if !tree.PageReadUpTo.IsZero() && !c.Who.Guest {
+		setReadUpTo(out.Rows, &tree, c.Who.User)
 	}
 	if err := g.addStrings(c, &out, language); err != nil {
 		return err
@@ -128,6 +132,21 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 		}
 	}
 	return out, g.addAppeals(c, out, rows)
+}
+
+// setReadUpTo gives the viewer's first unread comment, and later comments by others, a time before all of them.
+func setReadUpTo(out []api.EmbedRow, tree *domain.TreePage, viewer domain.ID) {
+	upTo := tree.PageReadUpTo // already early enough if the first unread comment is on another page
+	for i := range tree.Rows {
+		if m := &tree.Rows[i].Comment; m.ID == tree.Unread.First && m.Visible() {
+			upTo = time.UnixMilli(min(upTo.UnixMilli(), m.AppearedAt().UnixMilli()-1)).UTC()
+		}
+	}
+	for i := range tree.Rows {
+		if m := &tree.Rows[i].Comment; m.Visible() && m.Author.ID != viewer && m.AppearedAt().After(upTo) {
+			out[i].ReadUpTo = upTo
+		}
+	}
 }
 
 // addAppeals sets the appeal state of the viewer's own rejected comments.

@@ -416,6 +416,11 @@ components:
         html: {type: string, description: 'The sanitized text, with absolute links.'}
         avatar: {type: string, description: 'The URL of the author''s avatar.'}
         muted: {type: boolean, description: 'You have muted the author.'}
+        readUpTo:
+          type: string
+          format: date-time
+          description: Set if you may not have read the comment. To mark only this comment as read, send this time and
+            its ID to `POST /api/feed/{post}/read`.
         appeal: {type: string, enum: [available, open, closed], description: Set on your own rejected comments.}
     EmbedCounts:
       type: object

@@ -37,7 +37,7 @@ func TestWidgetInChromium(t *testing.T) {
 	t.Parallel()
 	b := startBlog(t)
 	b.importDisqus()
-	b.signUp("ann")
+	ann := b.signUp("ann")
 	d := newChromiumDriver(b.open(t))
 	r := b.reader(t, d)
 	if !r.thirdPartyCookies() {
@@ -54,6 +54,7 @@ func TestWidgetInChromium(t *testing.T) {
 	r.step("keyboard, themes and axe", func(r *reader) { isAccessible(r, d.tab) })
 	r.step("user text", showsUserTextAsText)
 	r.step("live updates", updatesLive)
+	r.step("read markers", func(r *reader) { marksVisibleCommentsRead(r, ann) })
 	r.step("paging, branches and permalinks", pagesThroughThread)
 	r.step("client-side navigation", followsNavigation)
 	r.step("hash routes", followsHashRoutes)
@@ -65,6 +66,27 @@ func TestWidgetInChromium(t *testing.T) {
 	r.step("lock, private space and other origin", explainsRefusals)
 	r.step("guest", func(r *reader) { commentsAsGuest(r, d.tab) })
 	r.step("server down", keepsDraftWhileDown)
+}
+
+// marksVisibleCommentsRead checks the read marker, which decides whether an email about a reply is still sent.
+func marksVisibleCommentsRead(r *reader, ann *client) {
+	b := r.blog
+	first := b.publish(b.staff, "/reading/", "", "Sow in March.")
+	b.publish(b.staff, "/reading/", "", "A calendar:\n\n"+strings.Repeat("* Weed the beds.\n", 150))
+	last := b.publish(b.staff, "/reading/", "", "Harvest in August.")
+	firstUnread := func(want any) {
+		wait(r.t, fmt.Sprint("the first unread comment is ", want), func() bool {
+			tree := ann.must(r.t, 200, "GET", "/api/feed/"+first.str("postId")+"/tree", nil)
+			unread, _ := tree.body["unread"].(map[string]any)
+			return unread["firstCommentId"] == want
+		})
+	}
+	r.visit("/reading/")
+	r.sees("Sign out")
+	r.eval(`(article("Sow in").scrollIntoView(), true)`)
+	firstUnread(last.str("id"))
+	r.eval(`(article("Harvest in").scrollIntoView(), true)`)
+	firstUnread(nil)
 }
 
 func readsImportedComments(r *reader) {

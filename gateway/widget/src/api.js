@@ -103,6 +103,14 @@ export class API {
   }
 
   /**
+   * @param {string} post
+   * @param {{upTo: string, commentIds: string[]}} json
+   */
+  markRead(post, json) {
+    return this.#send(urlOf(`/api/feed/${post}/read`), {method: "POST", json});
+  }
+
+  /**
    * @param {"report" | "appeal"} kind
    * @param {CommentData} comment
    * @param {string} text

@@ -63,6 +63,7 @@ export class CommentView {
       shown ? [parseMarkup(row.html ?? ""), gallery(this.thread, shown.images)] : []);
     render(this.#status, [shown?.status, shown?.reason, row.appeal], () => shown ? this.#statusOf(shown) : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
+    if (row.readUpTo) this.thread.unread.observe(this.article);
     this.setLikes({});
     this.form?.update();
   }

@@ -4,6 +4,7 @@ import {statusOf} from "./http.js";
 import {Layout} from "./layout.js";
 import {followEvents} from "./live.js";
 import {linkedComment} from "./page.js";
+import {readObserver} from "./reading.js";
 import {Strings, languageOf} from "./strings.js";
 import {Tree} from "./tree.js";
 
@@ -22,6 +23,7 @@ export class Thread {
   cursors = {};
   /** @type {Map<string, CommentRow>} new comments that wait for the reader's click, so that nothing moves */
   arrivals = new Map();
+  unread = readObserver(this);
   /** @type {Params[]} the pages and branches on screen */
   #loaded = [];
   /** @type {Params | undefined} */
@@ -188,6 +190,7 @@ export class Thread {
     this.#loaded = [this.#lastPage = params];
     this.#openedAt = Date.now();
     this.arrivals.clear();
+    this.unread.disconnect();
     this.tree.clear();
     this.#addPage(data, "next");
     const target = this.tree.views.get(params.comment ?? "");

@@ -51,6 +51,7 @@ interface Row {
   html?: string;
   avatar?: string;
   muted?: boolean;
+  readUpTo?: string;
   appeal?: "available" | "open" | "closed";
 }
 
