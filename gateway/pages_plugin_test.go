@@ -260,7 +260,7 @@ func TestResumePage(t *testing.T) {
 	c.page("/plugins/links", "quarantined", "change/resume?version=")
 	c.rule().Active, c.rule().SuspendedUntil = v.Digest, v.Until
 	c.page("/plugins/links", "has no fallback version", "all content is held for review",
-		"Not running.", "quarantined: ")
+		"Paused after repeated errors.", "quarantined: ")
 	c.page("/plugins/links/change/resume", "will resume evaluating content immediately")
 	path := "/plugins/links/change/resume"
 	c.page(path+"?version="+v.Digest.String(), "5 failures in 60 s: &lt;trap&gt;", "quarantined 2 times", "twice as long")
@@ -333,7 +333,7 @@ func TestPlaygroundPage(t *testing.T) {
 	}
 	config := `{"match":[{"words":["hold it"]}]}`
 	c.says(try("text", "please hold it <b>", "config", config, "author", "Eve", "days", "2", "held", "3").want(200),
-		"Verdict of v2", `<span class="badge hold">hold</span>`, "It says so.", "please <mark>hold it</mark> &lt;b&gt;", "Seen an item of Eve, 172800000 ms old, 3 held.", "<code>says</code>", "100 units",
+		"Result of v2", `<span class="badge hold">hold</span>`, "It says so.", "please <mark>hold it</mark> &lt;b&gt;", "Seen an item of Eve, 172800000 ms old, 3 held.", "<code>says</code>", "100 units",
 		"&#34;words&#34;", `value="Eve"`)
 	c.says(try("text", "fine").want(200), "no objection")
 	c.says(try("text", "x", "config", "[1]").want(400), "The config must be a JSON object.")

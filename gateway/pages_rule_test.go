@@ -61,7 +61,7 @@ func TestNewRuleBeginsAsShadow(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 	}
-	c.page("/plugins/fresh", "Evaluates all content, without effect")
+	c.page("/plugins/fresh", "A shadow is a test that only records")
 }
 
 // A slip in a long config is found.

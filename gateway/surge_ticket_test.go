@@ -27,7 +27,7 @@ func TestModeratorsSeeTheTicketOfASurge(t *testing.T) {
 		t.Error("the badge does not count the ticket")
 	}
 	page := string(moderator.do("GET", path, "").want(200).Body)
-	for _, want := range []string{"Rule spam rejects more than usual", "Edit the rules", "Recall a rule"} {
+	for _, want := range []string{"Rule spam rejects more than usual", "Edit the rules", "Restore stopped content"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)
 		}

@@ -41,7 +41,7 @@ var ruleChanges = []ruleChange{
 				"Decisions made by " + q.Rule.Canary.Version + " remain in effect."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Canary = nil; return nil }},
-	{Path: "promote", Title: "Promote the candidate", Button: "Promote", notice: "promoted", refuses: noCandidate,
+	{Path: "promote", Title: "Make the tested version active", Button: "Make active", notice: "promoted", refuses: noCandidate,
 		says: promoteSays, fill: fillPromotion},
 	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refuses: noPrevious, says: rollbackSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},

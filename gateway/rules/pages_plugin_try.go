@@ -81,7 +81,7 @@ func (g *Handlers) newPlayground(c *edge.Call) (*playground, error) {
 }
 
 func (g *Handlers) showTry(c *edge.Call, status int, p *playground, f *web.Faults) error {
-	return g.Render(c, status, "plugin_try.html", web.View{Title: "Playground: " + p.Name, Tab: "plugins", Wide: true, Faults: f, Data: p})
+	return g.Render(c, status, "plugin_try.html", web.View{Title: "Try " + p.Name, Tab: "plugins", Wide: true, Faults: f, Data: p})
 }
 
 // TryForm tries a text, and shows what came of it above the form.

@@ -134,7 +134,7 @@ func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
 }
 
 func (g *Handlers) showLockdown(c *edge.Call, status int, v *lockdownView, f *web.Faults) error {
-	return g.Render(c, status, "lockdown.html", web.View{Title: "Lockdown", Tab: "plugins", Faults: f, Data: v})
+	return g.Render(c, status, "lockdown.html", web.View{Title: "Spam waves", Tab: "plugins", Faults: f, Data: v})
 }
 
 // LockdownPage shows the lockdown switch, and the settings of raid detection.

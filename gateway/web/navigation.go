@@ -42,7 +42,7 @@ var adminSections = []navEntry{
 	{label: "Overview", pages: []string{overviewPage}, icon: "M2 7l6-5 6 5v7h-4v-4H6v4H2z"},
 	{label: "Queue", icon: icons["inbox"], pinned: true, tabs: []navEntry{
 		{label: "Queue", pages: []string{queuePage}},
-		{label: "Lockdown", pages: []string{"/moderation/lockdown"}},
+		{label: "Spam waves", pages: []string{"/moderation/lockdown"}},
 	}},
 	{label: "Content", icon: icons["search"], pinned: true, tabs: []navEntry{
 		{label: "Search", pages: []string{contentPage}},

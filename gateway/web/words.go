@@ -83,7 +83,7 @@ func entryWord(e domain.TicketEntry) string {
 	case domain.EntryJoined:
 		return who + " also reported this"
 	case domain.EntryClaimed:
-		return who + " claimed this ticket"
+		return who + " reserved this ticket"
 	case domain.EntryReleased:
 		return who + " released this ticket"
 	case domain.EntryNote:
@@ -274,7 +274,7 @@ func TicketTitle(t *domain.Ticket) string {
 	switch t.Kind {
 	case domain.TicketHeld:
 		if t.Raid != nil {
-			return "Raid"
+			return "Spam wave"
 		}
 		return "Held " + itemWord(t.Item)
 	case domain.TicketReport:

@@ -120,8 +120,9 @@ func TestCandidatesInBrowser(t *testing.T) {
 	b.visit(here + "/try?version=" + digest)
 	b.fill("text", "Subscribe to my channel <b>")
 	b.goes("main form button", here+"/try")
-	b.shows("#t-result", "Verdict of v2")
+	b.shows("#t-result", "Result of v2")
 	b.shows("#result mark", "Subscribe to")
+	b.press("#result summary")
 	b.shows("#result", "units")
 	if !b.is(`document.querySelector("#result b") === null`) {
 		t.Error("the text is markup")

@@ -225,7 +225,7 @@ func TestPagesWithoutScripts(t *testing.T) {
 	op.shows("mark", "subscribe to")
 	op.click(".main .menu summary")
 	op.goes(`[data-key=c]`, "/queue/"+ticket+"?kind=appeal")
-	op.shows("#lease", "claimed by you until")
+	op.shows("#lease", "reserved by you until")
 	op.click("#activity > summary")
 	op.fill("text", "Looks fine to me.")
 	op.goes(`form[action*="/notes"] button`, "/queue/"+ticket+"?kind=appeal")

@@ -18,7 +18,7 @@
   function leases() {
     for (const e of document.querySelectorAll("[data-until]")) {
       const left = Math.ceil((new Date(e.dataset.until) - Date.now()) / 60000);
-      e.textContent = left > 0 ? `${left} min left` : "claim has expired";
+      e.textContent = left > 0 ? `${left} min left` : "reservation has expired";
     }
   }
   setInterval(leases, 15000);

@@ -41,7 +41,7 @@ func TestTrainSpam(t *testing.T) {
 	s.equal("the report", []any{r.Spam, r.Legitimate, r.Unused, r.Better, r.Gains.Count, r.Losses.Count},
 		"[12 12 2 true 12 0]")
 	_, page = s.request(token, "POST", "/plugins/spam/train", "")
-	s.contains("the report", page, "The new model is better", "Gains: 12", "&lt;gambit&gt;", "Start as a shadow")
+	s.contains("the report", page, "The new filter is better", "Gains: 12", "&lt;gambit&gt;", "Test without effect")
 	s.equal("the rule after a report", s.rule("spam").ETag, before.ETag)
 
 	status, _ = s.request(token, "POST", "/plugins/spam/train", "shadow=1")

@@ -160,7 +160,7 @@ func TestTuningPredictsTheQueue(t *testing.T) {
 	s.equal("the periods", []any{got.Earlier.Items, got.Later.Items, got.Later.Days}, []any{2 * daily, daily, 1})
 	s.equal("the current queue", got.Current.Queue, heldBefore)
 	s.submit(s.pageShows(s.Operator.Token(), "en", path, "would shorten the queue", "<polyline"), "changes")
-	s.pageShows(s.Operator.Token(), "en", "/admin/tuning", "Running as a shadow", "/plugins/spam/change/promote")
+	s.pageShows(s.Operator.Token(), "en", "/admin/tuning", "New thresholds are being tested", "/plugins/spam/change/promote")
 	must(0, s.Operator.StartTuningShadows(s.ctx, got.Changes)) // again, without effect
 	held, _ := s.send(days[2])
 	s.equal("the queue beside the shadows", len(held), heldBefore)
