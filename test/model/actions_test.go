@@ -72,7 +72,9 @@ var actions = []*action{
 	{"recall", 1, (*step).recall, []string{"PUT /api/conditions", "POST /api/recalls"}},
 	{"undo a recall", 3, (*step).undoRecall, []string{"POST /api/recalls/{id}/undo"}},
 	{"investigate", 1, (*step).investigate, []string{"POST /api/investigations/search"}},
-	{"act in bulk", 2, (*step).actInBulk, []string{"POST /api/investigations/actions"}},
+	{"act in bulk", 2, (*step).actInBulk, bulkRoutes},
+	{"ban by one result", 0, func(s *step) { s.applyBulk("ban", "only") }, bulkRoutes}, // weight 0: only in scripts
+	{"spare one result", 0, func(s *step) { s.applyBulk("ban", "except") }, bulkRoutes},
 	{"block an image", 3, (*step).blockImage, []string{"POST /api/image-blocks/preview", "POST /api/image-blocks",
 		"POST /moderation/investigate/image"}},
 	{"undo a bulk action", 3, (*step).undoBulk, []string{"POST /api/investigations/actions/{id}/undo"}},

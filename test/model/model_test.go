@@ -214,6 +214,7 @@ type undoable struct {
 	after   map[*item]int // item.changes
 	tickets []*ticket     // that it closed
 	done    bool
+	ban     *sanction // that a bulk action imposed
 }
 
 func newUndoable(k key, id string, by *person) *undoable {

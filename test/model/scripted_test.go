@@ -2,6 +2,7 @@ package model
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"ticketing/test/testutil/shortrun"
@@ -49,5 +50,16 @@ func TestSampleSequence(t *testing.T) {
 	script := slices.Concat(write, []string{"try thresholds"}, write, slices.Repeat([]string{"delete"}, 8))
 	playScript(t, script, []uint64{aDay}, func(w *world) bool {
 		return slices.ContainsFunc(w.items, func(it *item) bool { return it.deleted })
+	})
+}
+
+func TestBulkSelectionSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
+	const undo = "undo a bulk action"
+	script := append(slices.Repeat([]string{"post", "comment", "comment"}, 5),
+		"spare one result", undo, "ban by one result", undo)
+	playScript(t, script, nil, func(w *world) bool {
+		log := strings.Join(w.log, "\n") // the final export and import clears w.bulks
+		return strings.Count(log, "bans: true") == 2 && strings.Count(log, "undoes the bulk action") == 2
 	})
 }

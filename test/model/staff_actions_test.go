@@ -74,12 +74,16 @@ func (s *step) sanction() {
 	}
 	n.id = createdID(s.call(n.by, "POST", path, object{"user": n.target.id, "kind": n.kind, "reason": reason.word,
 		"removeContent": removes}))
+	if s.addSanction(n); removes {
+		s.removeContent(n)
+	}
+}
+
+func (s *step) addSanction(n *sanction) {
 	for _, u := range s.uploads { // unattached uploads are in the default space
 		u.discarded = u.discarded || n.kind == "ban" && n.serverWide && u.unattachedOf(n.target)
 	}
-	if s.sanctions = append(s.sanctions, n); removes {
-		s.removeContent(n)
-	}
+	s.sanctions = append(s.sanctions, n)
 }
 
 // removeContent rejects the published and held content of a banned author.
