@@ -137,7 +137,7 @@ func Waiting(t domain.Totals) (n int) {
 
 // TallyPage answers the numbers of the navigation alone, for pages that are open while they change.
 func (g *Web) TallyPage(c *edge.Call) error {
-	return g.Render(c, http.StatusOK, "tally.html", View{countIn: string(c.QueryArgs().Peek("space"))})
+	return g.Render(c, http.StatusOK, "badges", View{countIn: string(c.QueryArgs().Peek("space"))})
 }
 
 // few is a number that needs little room.

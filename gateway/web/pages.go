@@ -173,7 +173,7 @@ func nextKey(c *edge.Call, status int) string {
 	return formKey()
 }
 
-// Render answers with a page.
+// Render responds with a template. A file, such as "queue.html", gets the page layout. A defined block is sent alone.
 func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if c.Who != nil {
 		roles := c.Self().Roles
@@ -222,8 +222,14 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	b := pageBuffers.Get().(*bytes.Buffer)
 	defer pageBuffers.Put(b)
 	b.Reset()
-	if err := g.execute(b, in, name, &v); err != nil {
-		return domain.Wrap("gateway.render", err)
+	parts := []string{name}
+	if strings.HasSuffix(name, ".html") {
+		parts = []string{"page start", name, "page end"}
+	}
+	for _, part := range parts {
+		if err := g.execute(b, in, part, &v); err != nil {
+			return domain.Wrap("gateway.render", err)
+		}
 	}
 	c.Response.Header.SetCanonical(edge.HdrCSP, valPageCSP)
 	c.SetStatusCode(status)
