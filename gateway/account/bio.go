@@ -114,11 +114,7 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.Faults) erro
 }
 
 // EditProfileForm saves the caller's display name and bio, and shows their profile.
-func (g *Handlers) EditProfileForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) EditProfileForm(c *edge.Call, f *edge.Form) error {
 	form := profileForm{Name: f.Get("name"), Bio: f.Get("bio")}
 	u, err := g.setBio(c, c.FreshMeta(), form.Bio) // both changes are idempotent, so the form's key is not used
 	renames := err == nil && form.Name != u.Name

@@ -173,11 +173,7 @@ func (g *Handlers) pendingGrant(c *edge.Call, code string) (domain.DeviceGrant, 
 }
 
 // DeviceForm approves or denies a grant.
-func (g *Handlers) DeviceForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 	grant, err := g.pendingGrant(c, f.Get("code"))
 	if err != nil {
 		return g.askUserCodeAgain(c, f.Get("code"), err)

@@ -128,12 +128,8 @@ func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.Us
 	return r.User, nil
 }
 
-func (g *Handlers) MoveForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	err = g.askMove(c, credentials{Email: f.Get("email"), Password: f.Get("proof")}, "proof")
+func (g *Handlers) MoveForm(c *edge.Call, f *edge.Form) error {
+	err := g.askMove(c, credentials{Email: f.Get("email"), Password: f.Get("proof")}, "proof")
 	return g.accountForm(c, c.Who.Name, err, "moving")
 }
 

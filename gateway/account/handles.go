@@ -77,11 +77,7 @@ func (g *Handlers) SetHandle(c *edge.Call) error {
 }
 
 // HandleForm is SetHandle for the account page.
-func (g *Handlers) HandleForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) HandleForm(c *edge.Call, f *edge.Form) error {
 	if _, err := g.setHandle(c, typedHandle(f)); err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
 			return g.renderAccount(c, status, accountView{Name: c.Who.Name, TypedHandle: f.Get("handle")}, faults)

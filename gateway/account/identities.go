@@ -74,11 +74,7 @@ func CanStepUpAt(p *edge.OIDCProvider, u *domain.User) bool {
 }
 
 // ResumeForm shows a preserved form again, after the user has reauthenticated at a provider in another tab.
-func (g *Handlers) ResumeForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ResumeForm(c *edge.Call, f *edge.Form) error {
 	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	if c.Who == nil || c.Use != edge.ForBrowser {
 		return g.showSignIn(c, http.StatusOK, entrance{Next: page.Next, Kept: page.Kept}, nil)
@@ -132,11 +128,7 @@ func (g *Handlers) UnlinkIdentity(c *edge.Call) error {
 }
 
 // UnlinkForm is UnlinkIdentity for the account page.
-func (g *Handlers) UnlinkForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) UnlinkForm(c *edge.Call, f *edge.Form) error {
 	return g.accountForm(c, c.Who.Name, g.unlink(c, f.Get("identity")), "identity-unlinked")
 }
 

@@ -68,11 +68,7 @@ func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faul
 	return g.Render(c, status, "login.html", v)
 }
 
-func (g *Handlers) SignInForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SignInForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	known, err := g.prove(c, credentials{Email: in.Email, Password: f.Get("password")})
 	if err == nil {
@@ -100,11 +96,7 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faul
 	return g.Render(c, status, "signup.html", v)
 }
 
-func (g *Handlers) SignUpForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	in.Handle, account.Handle = f.Get("handle"), typedHandle(f)
@@ -178,11 +170,7 @@ func (g *Handlers) showReset(c *edge.Call, status int, in entrance, f *web.Fault
 		PopUp: g.popUpHost(c, in.Next)})
 }
 
-func (g *Handlers) ResetForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Token: f.Get("token"), Next: g.SafeNext(f.Get("next"))}
 	if in.Token == "" {
 		if err := g.askReset(c, in.Email); err != nil {
@@ -210,11 +198,7 @@ func (g *Handlers) showVerify(c *edge.Call, status int, in entrance, f *web.Faul
 	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your email address", Faults: f, Data: &in})
 }
 
-func (g *Handlers) VerifyForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Token: f.Get("token")}
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showVerify(c, status, in, f) })
@@ -237,11 +221,7 @@ func (g *Handlers) showSetup(c *edge.Call, status int, in entrance, f *web.Fault
 	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator account", Faults: f, Data: &in})
 }
 
-func (g *Handlers) SetupForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SetupForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Token: f.Get("token")}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	if _, err := g.claimSetup(c, in.Token, account); err != nil {
@@ -336,12 +316,8 @@ func (g *Handlers) NameForm(c *edge.Call) error {
 	return g.accountForm(c, f.Get("name"), err, "name")
 }
 
-func (g *Handlers) PasswordForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	_, _, err = g.changePassword(c, f.Get("current"), f.Get("new"))
+func (g *Handlers) PasswordForm(c *edge.Call, f *edge.Form) error {
+	_, _, err := g.changePassword(c, f.Get("current"), f.Get("new"))
 	return g.accountForm(c, c.Who.Name, err, "password")
 }
 
@@ -350,11 +326,7 @@ func (g *Handlers) SendLinkForm(c *edge.Call) error {
 }
 
 // EndSessionForm ends one session of the user's own, or all, or all others.
-func (g *Handlers) EndSessionForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) EndSessionForm(c *edge.Call, f *edge.Form) (err error) {
 	switch which := f.Get("session"); which {
 	case "others":
 		err = g.revokeOthers(c)
@@ -372,11 +344,7 @@ func (g *Handlers) EndSessionForm(c *edge.Call) error {
 	return g.accountForm(c, c.Who.Name, err, "ended")
 }
 
-func (g *Handlers) RemoveAccountForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) RemoveAccountForm(c *edge.Call, f *edge.Form) error {
 	if err := g.removeOwnAccount(c, deletionProof{ownerProof: ownerProof{Password: f.Get("password")}}); err != nil {
 		return g.accountForm(c, c.Who.Name, err, "")
 	}

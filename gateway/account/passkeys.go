@@ -167,12 +167,8 @@ func (g *Handlers) RenamePasskey(c *edge.Call) error {
 }
 
 // RenamePasskeyForm changes a passkey's name.
-func (g *Handlers) RenamePasskeyForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
-	_, err = g.renamePasskey(c, f.Get("name"))
+func (g *Handlers) RenamePasskeyForm(c *edge.Call, f *edge.Form) error {
+	_, err := g.renamePasskey(c, f.Get("name"))
 	if e, ok := web.AsError(err); ok && len(e.Fields) > 0 { // the page's field "name" is the display name
 		err = domain.InvalidField("", "%s", e.Fields[0].Message)
 	}

@@ -193,11 +193,7 @@ func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults 
 }
 
 // ReauthenticateForm serves all forms of the step-up page.
-func (g *Handlers) ReauthenticateForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ReauthenticateForm(c *edge.Call, f *edge.Form) (err error) {
 	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	if c.Who == nil || c.Use != edge.ForBrowser {
 		return g.showSignIn(c, http.StatusUnauthorized, entrance{Next: page.Next, Kept: page.Kept}, nil)

@@ -153,11 +153,7 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 
 // AuthorizeForm returns to the embedding page, with a code if the user has confirmed. The code is in the fragment,
 // which appears in neither the site's logs nor Referer headers.
-func (g *Handlers) AuthorizeForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) AuthorizeForm(c *edge.Call, f *edge.Form) error {
 	a, err := authorizationOf(c, f.Get("request"))
 	if err != nil {
 		return err

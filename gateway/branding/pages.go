@@ -37,11 +37,7 @@ func (g *Handlers) show(c *edge.Call, status int, f *web.Faults) error {
 func settingsPath(c *edge.Call) string { return "/appearance" + web.InSpace(c.Slug()) }
 
 // SettingsForm handles all forms of the settings page.
-func (g *Handlers) SettingsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 	switch {
 	case f.Get("remove") == "logo":
 		err = g.removeLogo(c)

@@ -22,7 +22,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/accents/{file}", Handler: g.Stylesheet, Page: true, Access: edge.Open},
 		{Method: "GET", Pattern: "/appearance", Handler: g.SettingsPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/appearance", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/appearance", Form: g.SettingsForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, Audit: "branding.change", Limit: edge.RuleLimit,
 			TooLarge: "The logo must be at most 1 MB."},
 	}

@@ -108,11 +108,7 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 //   - on, off, delete: for the rule in the field name
 //   - test: adds the content of a decision to that rule's tests, with the fields decision and match
 //   - staff: sets whether the rules run on content by moderators and operators, with the field staff
-func (g *Handlers) ListForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ListForm(c *edge.Call, f *edge.Form) (err error) {
 	do, name, next := f.Get("do"), f.Get("name"), g.Back(c, Path+web.InSpace(c.Slug()))
 	notice := "builder-" + do
 	if do != "staff" {

@@ -13,7 +13,7 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: "/moderation/rules", Handler: g.ListPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/moderation/rules", Handler: g.ListForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: "/moderation/rules", Form: g.ListForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "rule.change", Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/moderation/rules/edit", Handler: g.EditorPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},

@@ -106,11 +106,7 @@ func (g *Handlers) MarkAllReadForm(c *edge.Call) error {
 }
 
 // PreviewForm renders the Markdown in a composer. The response is an HTML fragment.
-func (g *Handlers) PreviewForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) PreviewForm(c *edge.Call, f *edge.Form) error {
 	if utf8.RuneCountInString(f.Get("text")) > domain.MaxBody {
 		return domain.Errorf(domain.TooLarge, "")
 	}

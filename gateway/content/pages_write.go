@@ -102,11 +102,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 	return g.showWriting(c, status, "Start a discussion", &w, f)
 }
 
-func (g *Handlers) NewPost(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 	in := postInput{Title: f.Get("title"), Body: f.Get("body"), Format: c.Writes(), Space: f.Get("space"),
 		Tags: splitTags(f.Get("tags"))}
 	if len(f.Images) > 0 && c.Choose(in.Space) != nil { // publish reports why

@@ -99,11 +99,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 }
 
 // ReadNoticesForm marks all notices up to the one that the reader has seen last.
-func (g *Handlers) ReadNoticesForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ReadNoticesForm(c *edge.Call, f *edge.Form) error {
 	upTo, err := time.Parse(time.RFC3339Nano, f.Get("upTo"))
 	if err != nil {
 		return domain.Errorf(domain.BadRequest, "The form is incomplete. Reload the page and try again.")

@@ -23,6 +23,6 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/dashboard/posts", Handler: g.OwnPostsPage, Page: true, Access: edge.User},
 		{Method: "GET", Pattern: "/dashboard/comments", Handler: g.OwnCommentsPage, Page: true, Access: edge.User},
 		{Method: "GET", Pattern: "/dashboard/notices", Handler: g.NoticesPage, Page: true, Access: edge.User},
-		{Method: "POST", Pattern: "/dashboard/notices", Handler: g.ReadNoticesForm, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/dashboard/notices", Form: g.ReadNoticesForm, Page: true, Access: edge.User},
 	}
 }

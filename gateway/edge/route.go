@@ -33,7 +33,8 @@ type Route struct {
 	Method  string
 	Pattern string
 	Handler func(*Call) error
-	Page    bool // for browsers: request bodies are forms, and errors are HTML instead of problem+json
+	Form    func(*Call, *Form) error // instead of Handler: is called with the parsed form
+	Page    bool                     // for browsers: request bodies are forms, and errors are HTML instead of problem+json
 
 	Access Access        // who may call it
 	Where  Where         // the space in which the caller's roles count; {space} or {post} in Pattern sets it
@@ -95,6 +96,17 @@ func (r Route) withDefaults() Route {
 		r.Where = OfPost
 	}
 	return r
+}
+
+func (r *Route) handle(c *Call) error {
+	if r.Form == nil {
+		return r.Handler(c)
+	}
+	f, err := c.Form()
+	if err != nil {
+		return err
+	}
+	return r.Form(c, f)
 }
 
 // noRoute returns the handler for requests that match no route.
@@ -202,7 +214,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := c.beginAudit(); err != nil {
 		return err
 	}
-	if err := c.Route.Handler(c); err != nil {
+	if err := c.Route.handle(c); err != nil {
 		return err
 	}
 	c.markStale()

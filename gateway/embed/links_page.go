@@ -49,11 +49,7 @@ func (g *Handlers) showLinks(c *edge.Call, status int, post *domain.Post, f *web
 }
 
 // LinksForm handles all forms of [Handlers.LinksPage].
-func (g *Handlers) LinksForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) LinksForm(c *edge.Call, f *edge.Form) error {
 	post, err := g.moderatedThread(c)
 	if err != nil {
 		return err

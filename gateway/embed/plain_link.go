@@ -47,11 +47,7 @@ func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, f *web.Fau
 }
 
 // FirstCommentForm creates a page's thread with its first comment.
-func (g *Handlers) FirstCommentForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 	p, err := g.requestedPage(c)
 	if err != nil {
 		return err

@@ -39,10 +39,10 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: "/embed/thread", Handler: g.ThreadPage, Page: true, Access: edge.Anyone,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/embed/thread", Handler: g.FirstCommentForm, Page: true, Access: edge.User,
+		{Method: "POST", Pattern: "/embed/thread", Form: g.FirstCommentForm, Page: true, Access: edge.User,
 			Where: edge.InQuery, Publishes: true},
 		{Method: "GET", Pattern: "/posts/{post}/pages", Handler: g.LinksPage, Page: true, Access: edge.Moderator},
-		{Method: "POST", Pattern: "/posts/{post}/pages", Handler: g.LinksForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: "/posts/{post}/pages", Form: g.LinksForm, Page: true, Access: edge.Moderator,
 			Audit: "thread.link"},
 		{Method: "GET", Pattern: "/admin/embed", Handler: g.SetupPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},

@@ -11,11 +11,7 @@ import (
 const editProfilePath = "/account/profile"
 
 // PictureForm uploads the caller's profile picture.
-func (g *Handlers) PictureForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) PictureForm(c *edge.Call, f *edge.Form) error {
 	u, err := g.setPicture(c, f.File)
 	switch {
 	case err != nil:

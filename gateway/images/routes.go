@@ -43,7 +43,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: "/api/users/{id}/pictures/{image}/reject", Handler: g.RejectPicture,
 			Access: edge.Moderator, Scope: domain.ScopeModerate, Audit: "user.reject_picture"},
 
-		{Method: "POST", Pattern: "/account/picture", Handler: g.PictureForm, Page: true, Access: edge.User,
+		{Method: "POST", Pattern: "/account/picture", Form: g.PictureForm, Page: true, Access: edge.User,
 			Publishes: true, Images: true, Limit: edge.ImageUploadLimit},
 		{Method: "POST", Pattern: "/account/picture/remove", Handler: g.RemoveOwnPictureForm, Page: true,
 			Access: edge.User},

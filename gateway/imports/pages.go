@@ -145,11 +145,7 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) (err e
 }
 
 // UploadForm stores a file and starts its preview.
-func (g *Handlers) UploadForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	im, err := g.upload(c, f)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showList(c, status, faults) })
@@ -272,10 +268,7 @@ func (g *Handlers) showUndo(c *edge.Call, status int, faults *web.Faults) error 
 }
 
 // UndoForm starts to undo an import.
-func (g *Handlers) UndoForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) UndoForm(c *edge.Call, _ *edge.Form) error {
 	im, err := g.change(c, domain.ChangeImport{Action: domain.ImportUndo})
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, faults *web.Faults) error { return g.showUndo(c, status, faults) })

@@ -19,7 +19,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Audit: "import.undo"},
 
 		{Method: "GET", Pattern: "/admin/imports", Handler: g.ListPage, Page: true, Access: edge.Operator},
-		{Method: "POST", Pattern: "/admin/imports", Handler: g.UploadForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/imports", Form: g.UploadForm, Page: true, Access: edge.Operator,
 			Audit: "import.start", Limit: domain.MaxImportUpload + edge.FormOverhead, TooLarge: FileTooLarge,
 			Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: "/admin/imports/{id}", Handler: g.ImportPage, Page: true, Access: edge.Operator},
@@ -27,7 +27,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Audit: "import.confirm"},
 		{Method: "GET", Pattern: "/admin/imports/{id}/undo", Handler: g.UndoPage, Page: true, Access: edge.Operator,
 			Timeout: edge.ImportExpiry},
-		{Method: "POST", Pattern: "/admin/imports/{id}/undo", Handler: g.UndoForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/imports/{id}/undo", Form: g.UndoForm, Page: true, Access: edge.Operator,
 			Audit: "import.undo"},
 	}
 }

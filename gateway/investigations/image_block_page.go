@@ -92,11 +92,7 @@ func (g *Handlers) BlockImagePage(c *edge.Call) error {
 }
 
 // BlockImageForm blocks the image, and removes the near matches that are still selected.
-func (g *Handlers) BlockImageForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) BlockImageForm(c *edge.Call, form *edge.Form) (err error) {
 	in := api.NewImageBlock{Near: form.Values["near"], Policy: form.Get("policy"), Reason: form.Get("reason")}
 	if in.ImageToBlock, err = g.imageInURL(c); err != nil {
 		return err

@@ -144,11 +144,7 @@ func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) erro
 
 // SearchForm applies a button of the conditions, or else redirects to the URL of the search. The rule builder submits
 // its own form here, to apply a draft to past content.
-func (g *Handlers) SearchForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SearchForm(c *edge.Call, form *edge.Form) error {
 	if form.Values["shown"] != nil {
 		return g.submitSelection(c, form)
 	}
@@ -186,11 +182,7 @@ func (g *Handlers) SearchForm(c *edge.Call) error {
 }
 
 // BulkForm starts a bulk action on the results that the page showed.
-func (g *Handlers) BulkForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) BulkForm(c *edge.Call, form *edge.Form) error {
 	a, err := parseAddress(c, form.Get)
 	if err != nil {
 		return err
@@ -240,10 +232,7 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 }
 
 // UndoBulkForm undoes a bulk action.
-func (g *Handlers) UndoBulkForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) UndoBulkForm(c *edge.Call, _ *edge.Form) error {
 	a, err := g.undoBulk(c)
 	if err != nil {
 		return err

@@ -30,17 +30,17 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: investigatePath, Handler: g.InvestigatePage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Timeout: edge.ImportExpiry},
-		{Method: "POST", Pattern: investigatePath, Handler: g.SearchForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: investigatePath, Form: g.SearchForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: edge.NotAudited, Class: edge.Reads, Limit: edge.RuleLimit},
-		{Method: "POST", Pattern: investigatePath + "/actions", Handler: g.BulkForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: investigatePath + "/actions", Form: g.BulkForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "bulk.start", Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: investigatePath + "/actions/{id}", Handler: g.BulkPage, Page: true,
 			Access: edge.Moderator, Where: edge.InQuery},
-		{Method: "POST", Pattern: investigatePath + "/actions/{id}/undo", Handler: g.UndoBulkForm, Page: true,
+		{Method: "POST", Pattern: investigatePath + "/actions/{id}/undo", Form: g.UndoBulkForm, Page: true,
 			Access: edge.Moderator, Where: edge.InQuery, Audit: "bulk.undo"},
 		{Method: "GET", Pattern: web.BlockImagePath, Handler: g.BlockImagePage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Timeout: edge.ImportExpiry},
-		{Method: "POST", Pattern: web.BlockImagePath, Handler: g.BlockImageForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: web.BlockImagePath, Form: g.BlockImageForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "bulk.block_image", Timeout: edge.ImportExpiry},
 	}
 }

@@ -23,11 +23,7 @@ func changeSpaceFollow(c *edge.Call, change func(slug string) error) error {
 }
 
 // FollowSpaceForm follows or unfollows a space, and returns to its topic list.
-func (g *Handlers) FollowSpaceForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) FollowSpaceForm(c *edge.Call, form *edge.Form) error {
 	slug, change := form.Get("space"), c.UnfollowSpace
 	if form.Get("on") == "1" {
 		change = c.FollowSpace

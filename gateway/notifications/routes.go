@@ -24,10 +24,10 @@ func (g *Handlers) Routes() []edge.Route {
 			Widget: edge.WidgetMembers, ReadModel: true},
 
 		{Method: "GET", Pattern: "/account/notifications", Handler: g.SettingsPage, Page: true, Access: edge.User},
-		{Method: "POST", Pattern: "/account/notifications", Handler: g.SettingsForm, Page: true, Access: edge.User},
-		{Method: "POST", Pattern: "/account/notifications/unfollow", Handler: g.UnfollowForm, Page: true,
+		{Method: "POST", Pattern: "/account/notifications", Form: g.SettingsForm, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/account/notifications/unfollow", Form: g.UnfollowForm, Page: true,
 			Access: edge.User},
-		{Method: "POST", Pattern: "/account/notifications/space", Handler: g.FollowSpaceForm, Page: true,
+		{Method: "POST", Pattern: "/account/notifications/space", Form: g.FollowSpaceForm, Page: true,
 			Access: edge.User},
 		{Method: "GET", Pattern: "/unsubscribe", Handler: g.UnsubscribePage, Page: true, Access: edge.Anyone},
 		{Method: "POST", Pattern: "/unsubscribe", Handler: g.Unsubscribe, Page: true, Access: edge.Open,

@@ -152,11 +152,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 }
 
 // SettingsForm saves the email settings. Emails use the language in which the form was shown.
-func (g *Handlers) SettingsForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SettingsForm(c *edge.Call, form *edge.Form) error {
 	in := api.EmailSettings{Language: g.LanguageOf(c)}
 	for _, f := range settingsIn(&in) {
 		*f.Mode = form.Get(f.Name)
@@ -168,11 +164,7 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 }
 
 // UnfollowForm removes a thread from the list on the settings page.
-func (g *Handlers) UnfollowForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) UnfollowForm(c *edge.Call, form *edge.Form) error {
 	post, err := domain.ParseID(form.Get("post"))
 	if err == nil {
 		err = c.Unfollow(post)

@@ -26,10 +26,7 @@ func (g *Handlers) RemoveBio(c *edge.Call) error {
 }
 
 // RemoveBioForm is RemoveBio for pages.
-func (g *Handlers) RemoveBioForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) RemoveBioForm(c *edge.Call, _ *edge.Form) error {
 	u, err := g.removeBio(c)
 	if err != nil {
 		return err

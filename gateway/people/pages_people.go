@@ -203,11 +203,7 @@ func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain
 }
 
 // SuspendForm suspends somebody for some days, or with none ends the suspension.
-func (g *Handlers) SuspendForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 	done := "suspended"
 	if f.Get("days") == "" {
 		done = "unsuspended"
@@ -272,11 +268,7 @@ func (g *Handlers) SessionsForm(c *edge.Call) error {
 }
 
 // DisableForm closes an account, or opens it again.
-func (g *Handlers) DisableForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) DisableForm(c *edge.Call, f *edge.Form) error {
 	done, disabled := "disabled", f.Get("disabled") != ""
 	if !disabled {
 		done = "enabled"

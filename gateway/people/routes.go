@@ -35,11 +35,11 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/people/{id}/{list}", Handler: g.ItemsPage, Page: true, Access: edge.Moderator},
 		{Method: "GET", Pattern: "/people/{id}/report", Handler: g.ReportPage, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/people/{id}/report", Handler: g.ReportForm, Page: true, Access: edge.User},
-		{Method: "POST", Pattern: "/people/{id}/suspend", Handler: g.SuspendForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: "/people/{id}/suspend", Form: g.SuspendForm, Page: true, Access: edge.Moderator,
 			Audit: "user.suspend"},
 		{Method: "POST", Pattern: "/people/{id}/name", Handler: g.NameForm, Page: true, Access: edge.Moderator,
 			Audit: "user.rename"},
-		{Method: "POST", Pattern: "/people/{id}/bio", Handler: g.RemoveBioForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: "/people/{id}/bio", Form: g.RemoveBioForm, Page: true, Access: edge.Moderator,
 			Audit: "user.remove_bio"},
 		{Method: "POST", Pattern: "/people/{id}/roles", Handler: g.RolesForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "user.roles"},
@@ -49,7 +49,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Access: edge.Operator, RecentAuth: true, Audit: "user.reset_factors"},
 		{Method: "POST", Pattern: "/people/{id}/sessions", Handler: g.SessionsForm, Page: true, Access: edge.Operator,
 			Audit: "user.sign_out"},
-		{Method: "POST", Pattern: "/people/{id}/disable", Handler: g.DisableForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/people/{id}/disable", Form: g.DisableForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "user.disable"},
 	}
 }

@@ -37,7 +37,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Audit: "quality.correct"},
 		{Method: "GET", Pattern: "/admin/quality", Handler: g.RedirectToSummary, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/admin/quality", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/quality", Form: g.SettingsForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, Audit: "quality.configure", Timeout: explanations.ReportTimeout},
 	}
 }

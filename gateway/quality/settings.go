@@ -107,11 +107,7 @@ func parsePercent(text string) float64 {
 }
 
 // SettingsForm saves the rates, or returns a space to the server's.
-func (g *Handlers) SettingsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	page := ratesForm{Allowed: f.Get("allowedPercent"), Stopped: f.Get("stoppedPercent"),
 		Moderator: f.Get("moderatorPercent")}
 	in := &api.QualityRates{AllowedPercent: parsePercent(page.Allowed), StoppedPercent: parsePercent(page.Stopped),

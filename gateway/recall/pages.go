@@ -194,11 +194,7 @@ func seeRecall(c *edge.Call, r *domain.Recall) error {
 }
 
 // StartForm starts the recall that was previewed.
-func (g *Handlers) StartForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) StartForm(c *edge.Call, form *edge.Form) error {
 	f, err := parseFilter(c, form.Get)
 	if err != nil {
 		return err
@@ -232,10 +228,7 @@ func (g *Handlers) ProgressPage(c *edge.Call) error {
 }
 
 // UndoForm starts to undo a recall.
-func (g *Handlers) UndoForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) UndoForm(c *edge.Call, _ *edge.Form) error {
 	r, err := g.undo(c)
 	if err != nil {
 		return err

@@ -23,11 +23,11 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: "/moderation/recall", Handler: g.Page, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/moderation/recall", Handler: g.StartForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: "/moderation/recall", Form: g.StartForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "recall.start"},
 		{Method: "GET", Pattern: "/moderation/recall/{id}", Handler: g.ProgressPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/moderation/recall/{id}/undo", Handler: g.UndoForm, Page: true,
+		{Method: "POST", Pattern: "/moderation/recall/{id}/undo", Form: g.UndoForm, Page: true,
 			Access: edge.Moderator, Where: edge.InQuery, Audit: "recall.undo"},
 	}
 }

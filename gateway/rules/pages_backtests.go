@@ -121,10 +121,7 @@ func formLabels(f *edge.Form) ([]api.Label, error) {
 	return all, nil
 }
 
-func (g *Handlers) CancelBacktestForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) CancelBacktestForm(c *edge.Call, _ *edge.Form) error {
 	b, err := g.stopBacktest(c)
 	if err != nil {
 		return err

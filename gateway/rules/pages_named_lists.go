@@ -79,11 +79,7 @@ func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *we
 }
 
 // CreateListForm creates a list.
-func (g *Handlers) CreateListForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) CreateListForm(c *edge.Call, f *edge.Form) error {
 	in := readListForm(f, nil)
 	entries, err := in.entries(c, f, nil)
 	if err == nil {

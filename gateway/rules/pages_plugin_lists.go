@@ -155,11 +155,7 @@ func (g *Handlers) ListFile(c *edge.Call) error {
 }
 
 // ListsForm changes a list: it saves the whole one, or adds to it.
-func (g *Handlers) ListsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 	done, err := g.saveList(c, f)
 	if err == nil {
 		name, _ := c.UserValue("name").(string)

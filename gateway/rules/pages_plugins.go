@@ -99,11 +99,7 @@ func readable(conf []byte) string {
 	return string(v)
 }
 
-func (g *Handlers) UploadForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("name")
 	existed, err := g.takeModule(c, name, f.File)
 	if err != nil {

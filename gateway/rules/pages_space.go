@@ -52,11 +52,7 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 
 // SpaceForm adds a rule to a space, changes it, or takes it away. It serves the forms of release 916abab, and shows a
 // refused one on the plugin's page.
-func (g *Handlers) SpaceForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SpaceForm(c *edge.Call, f *edge.Form) error {
 	cmd, err := g.spaceChange(c, f)
 	if err == nil {
 		_, err = g.change(c, cmd)

@@ -81,11 +81,7 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fa
 }
 
 // TuningForm starts the shadows of the proposal that the page showed.
-func (g *Handlers) TuningForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) TuningForm(c *edge.Call, f *edge.Form) (err error) {
 	var changes []api.TuningChange
 	if err = edge.DecodeJSON([]byte(f.Get("changes")), &changes); err == nil {
 		err = g.startShadows(c, changes)
@@ -97,10 +93,7 @@ func (g *Handlers) TuningForm(c *edge.Call) error {
 }
 
 // CancelTuningForm cancels the caller's run, and shows the empty form.
-func (g *Handlers) CancelTuningForm(c *edge.Call) error {
-	if _, err := c.Form(); err != nil {
-		return err
-	}
+func (g *Handlers) CancelTuningForm(c *edge.Call, _ *edge.Form) error {
 	g.Services.Tuner.CancelTuning(c.Who.User, c.Slug())
 	return c.SeeOther(tuningPath + web.InSpace(c.Slug()))
 }

@@ -20,11 +20,7 @@ var conditionLists = [...]string{"match", "regex", "any"}
 
 // ConditionsForm adds, replaces or removes one such condition, and activates the rule. It serves the form of release
 // 916abab, which no page shows any more, and works under every cluster format.
-func (g *Handlers) ConditionsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ConditionsForm(c *edge.Call, f *edge.Form) error {
 	p, err := g.pluginTop(c, "conditions")
 	if err != nil {
 		return err

@@ -36,11 +36,7 @@ func (l *checklist) add(name string, done bool) {
 }
 
 // ChecklistForm sets the server's purpose, or hides or shows the setup checklist in this browser.
-func (g *Handlers) ChecklistForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ChecklistForm(c *edge.Call, f *edge.Form) error {
 	if purpose := domain.Purpose(f.Get("purpose")); purpose != "" {
 		if _, err := g.change(c, domain.ChangeSite{Meta: c.FreshMeta(), Purpose: &purpose,
 			StaffThreads: new(purpose.StaffThreads()), IfMatch: domain.AnyMatch}); err != nil {

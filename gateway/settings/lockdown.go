@@ -143,11 +143,7 @@ func (g *Handlers) LockdownPage(c *edge.Call) error {
 }
 
 // LockdownForm starts or ends a lockdown.
-func (g *Handlers) LockdownForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) LockdownForm(c *edge.Call, f *edge.Form) (err error) {
 	notice := "lockdown-on"
 	if f.Get("end") != "" {
 		notice = "lockdown-off"
@@ -165,11 +161,7 @@ func (g *Handlers) LockdownForm(c *edge.Call) error {
 }
 
 // RaidDetectionForm changes the settings of raid detection.
-func (g *Handlers) RaidDetectionForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) RaidDetectionForm(c *edge.Call, f *edge.Form) error {
 	v := g.lockdownView(c)
 	v.Detection.Enabled, v.Domains = f.Get("enabled") != "", f.Get("trustedDomains")
 	to := api.RaidDetectionChange{Enabled: &v.Detection.Enabled, TrustedDomains: &[]string{v.Domains}}

@@ -66,11 +66,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 }
 
 // SettingsForm changes the site.
-func (g *Handlers) SettingsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	version, err := edge.FormVersion(f)
 	if err != nil {
 		return err
@@ -174,21 +170,13 @@ func (g *Handlers) showText(c *edge.Call, title, text string) error {
 }
 
 // PutAwayForm hides the announcement in this browser, and leads back to where it was.
-func (g *Handlers) PutAwayForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) PutAwayForm(c *edge.Call, f *edge.Form) error {
 	g.PutAway(c, f.Get("since"))
 	return g.back(c, f)
 }
 
 // LanguageForm keeps somebody's choice of a language in this browser, and leads back to where it was made.
-func (g *Handlers) LanguageForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) LanguageForm(c *edge.Call, f *edge.Form) error {
 	if !g.Choose(c, f.Get("language")) {
 		return edge.NotFound()
 	}

@@ -81,11 +81,7 @@ func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.Faults) error {
 }
 
 // SecurityForm turns the staff policy on or off.
-func (g *Handlers) SecurityForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SecurityForm(c *edge.Call, f *edge.Form) error {
 	if err := g.changeSecurity(c, domain.ChangeSite{StaffSecondFactor: new(f.Get("staffMfa") != "")}); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSecurity(c, status, f) })
 	}

@@ -64,11 +64,7 @@ func (g *Handlers) showExport(c *edge.Call, status int, confirm string, f *web.F
 }
 
 // DeleteForm deletes a space.
-func (g *Handlers) DeleteForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) DeleteForm(c *edge.Call, f *edge.Form) error {
 	confirm := strings.TrimSpace(f.Get("confirm"))
 	if err := g.delete(c, confirm); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {

@@ -47,11 +47,7 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fa
 }
 
 // CreateForm makes a space.
-func (g *Handlers) CreateForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) CreateForm(c *edge.Call, f *edge.Form) error {
 	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
 		Public: f.Get("public") != "", Preset: f.Get("preset"), Purpose: domain.Purpose(f.Get("purpose"))}
 	if _, err := g.create(c, &in); err != nil {
@@ -102,11 +98,7 @@ func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, 
 }
 
 // MemberForm lets somebody in, gives them another role, or takes them out.
-func (g *Handlers) MemberForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
 	in, done := api.NewSpaceMember{Email: f.Get("email"), Role: f.Get("role")}, "noted"
 	if in.ID, err = f.ID("id"); err != nil {
 		return err

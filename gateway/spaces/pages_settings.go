@@ -75,11 +75,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 }
 
 // SettingsForm changes a space.
-func (g *Handlers) SettingsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 	var faults domain.Fields
 	number := func(name string) int {
 		n, err := strconv.Atoi(cmp.Or(strings.TrimSpace(f.Get(name)), "0"))

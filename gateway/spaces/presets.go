@@ -148,11 +148,7 @@ func (g *Handlers) showPresets(c *edge.Call, status int, f *web.Faults) error {
 func presetsURL(c *edge.Call) string { return web.LinkToSpace(c.Slug()) + "/rules/presets" }
 
 // PresetForm applies a preset, unless the space's rules have changed since the page was shown.
-func (g *Handlers) PresetForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) PresetForm(c *edge.Call, f *edge.Form) error {
 	space := *c.Space
 	match, err := edge.FormVersion(f)
 	if err == nil {

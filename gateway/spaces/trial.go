@@ -130,11 +130,7 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.Faults) error {
 }
 
 // TrialForm starts or ends a trial.
-func (g *Handlers) TrialForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) TrialForm(c *edge.Call, f *edge.Form) (err error) {
 	if state := f.Get("trial"); state != "on" && state != "off" {
 		err = domain.InvalidField("trial", "Choose whether to start or to end the trial.")
 	} else {

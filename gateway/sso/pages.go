@@ -51,11 +51,7 @@ func (g *Handlers) showList(c *edge.Call, status int, faults *web.Faults) error 
 }
 
 // PasswordsForm turns password sign-in on or off.
-func (g *Handlers) PasswordsForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) PasswordsForm(c *edge.Call, f *edge.Form) error {
 	if err := g.setPasswordSignIn(c, new(f.Get("on") != "")); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showList(c, status, f) })
 	}

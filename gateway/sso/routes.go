@@ -24,7 +24,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: "/oidc/{provider}/link", Handler: g.LinkForm, Page: true, Access: edge.User,
 			RecentAuth: true, Timeout: RequestTimeout},
 		{Method: "GET", Pattern: "/admin/sso", Handler: g.ListPage, Page: true, Access: edge.Operator},
-		{Method: "POST", Pattern: "/admin/sso", Handler: g.PasswordsForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/sso", Form: g.PasswordsForm, Page: true, Access: edge.Operator,
 			RecentAuth: true, Audit: "sso.configure"},
 		{Method: "GET", Pattern: "/admin/sso/edit", Handler: g.EditorPage, Page: true, Access: edge.Operator},
 		{Method: "POST", Pattern: "/admin/sso/edit", Handler: g.SaveForm, Page: true, Access: edge.Operator,

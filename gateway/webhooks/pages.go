@@ -228,11 +228,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 }
 
 // SwitchForm switches a webhook on or off.
-func (g *Handlers) SwitchForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) SwitchForm(c *edge.Call, f *edge.Form) error {
 	on, done := f.Get("on") != "", "hook-off"
 	if on {
 		done = "hook-on"

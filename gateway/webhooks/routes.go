@@ -37,7 +37,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.OfWebhook},
 		{Method: "POST", Pattern: "/webhooks/{id}", Handler: g.ChangeForm, Page: true, Access: edge.Operator,
 			Where: edge.OfWebhook, RecentAuth: true, Audit: "webhook.change"},
-		{Method: "POST", Pattern: "/webhooks/{id}/switch", Handler: g.SwitchForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/webhooks/{id}/switch", Form: g.SwitchForm, Page: true, Access: edge.Operator,
 			Where: edge.OfWebhook, RecentAuth: true, Audit: "webhook.change"},
 		{Method: "POST", Pattern: "/webhooks/{id}/secret", Handler: g.RotateForm, Page: true, Access: edge.Operator,
 			Where: edge.OfWebhook, RecentAuth: true, Audit: "webhook.rotate_secret"},
