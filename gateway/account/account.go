@@ -77,10 +77,7 @@ func (g *Handlers) replyNewSession(c *edge.Call, us domain.UserSession, refresh 
 		return c.Reply(200, UserOf(us.User, c.At))
 	}
 	view, err := g.programView(us, refresh)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &view)
+	return c.Respond(&view, err)
 }
 
 // changePassword replaces the password and every session: the one that asks goes on under a new cookie, or for a program

@@ -76,10 +76,7 @@ func (g *Handlers) AuthorizeDevice(c *edge.Call) error {
 	err := g.Services.DeviceGrants.StartDeviceGrant(c.Context(), domain.StartDeviceGrant{Meta: c.FreshMeta(),
 		Grant: domain.DeviceGrant{UserCode: code, Hash: hash[:], Expires: c.At.Add(domain.DeviceGrantLife),
 			Agent: from.Agent, Address: from.Address}})
-	if err != nil {
-		return domain.Wrap("gateway.AuthorizeDevice", err)
-	}
-	return c.Reply(http.StatusOK, &out)
+	return c.Respond(&out, domain.Wrap("gateway.AuthorizeDevice", err))
 }
 
 func (g *Handlers) deviceGrant(c *edge.Call, userCode string) (domain.DeviceGrant, error) {

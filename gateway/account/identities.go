@@ -111,10 +111,7 @@ func (g *Handlers) IdentitiesOf(c *edge.Call, user domain.ID) ([]api.LinkedIdent
 // ListIdentities returns the caller's linked identities.
 func (g *Handlers) ListIdentities(c *edge.Call) error {
 	linked, err := g.IdentitiesOf(c, c.Who.User)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, api.List[api.LinkedIdentity]{Items: linked})
+	return c.Respond(api.List[api.LinkedIdentity]{Items: linked}, err)
 }
 
 // UnlinkIdentity removes one of the caller's identities.

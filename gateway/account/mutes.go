@@ -37,11 +37,7 @@ func (g *Handlers) changeMute(c *edge.Call, cmd domain.SetMute) (err error) {
 	if cmd.Target, cmd.Meta, err = c.Command(nil); err != nil {
 		return err
 	}
-	if err := g.setMute(c, cmd); err != nil {
-		return err
-	}
-	c.SetStatusCode(204)
-	return nil
+	return c.NoContent(g.setMute(c, cmd))
 }
 
 // MuteForm mutes or unmutes an account, and returns to the page that the form is on.

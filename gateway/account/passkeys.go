@@ -48,10 +48,7 @@ func (g *Handlers) PasskeysOf(c *edge.Call) ([]api.Passkey, error) {
 // ListPasskeys returns the caller's passkeys.
 func (g *Handlers) ListPasskeys(c *edge.Call) error {
 	views, err := g.PasskeysOf(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, api.List[api.Passkey]{Items: views})
+	return c.Respond(api.List[api.Passkey]{Items: views}, err)
 }
 
 // NewPasskeyPage offers to register a passkey. It checks everything that it can beforehand, because a passkey that is
@@ -195,7 +192,7 @@ func (g *Handlers) removePasskey(c *edge.Call) error {
 }
 
 // RemovePasskey deletes a passkey.
-func (g *Handlers) RemovePasskey(c *edge.Call) error { return noContent(c, g.removePasskey(c)) }
+func (g *Handlers) RemovePasskey(c *edge.Call) error { return c.NoContent(g.removePasskey(c)) }
 
 // RemovePasskeyForm deletes a passkey.
 func (g *Handlers) RemovePasskeyForm(c *edge.Call) error {
@@ -219,16 +216,9 @@ func (g *Handlers) removePassword(c *edge.Call) error {
 }
 
 // RemovePassword makes the account passwordless.
-func (g *Handlers) RemovePassword(c *edge.Call) error { return noContent(c, g.removePassword(c)) }
+func (g *Handlers) RemovePassword(c *edge.Call) error { return c.NoContent(g.removePassword(c)) }
 
 // RemovePasswordForm makes the account passwordless.
 func (g *Handlers) RemovePasswordForm(c *edge.Call) error {
 	return g.accountForm(c, c.Who.Name, g.removePassword(c), "password-removed")
-}
-
-func noContent(c *edge.Call, err error) error {
-	if err == nil {
-		c.SetStatusCode(http.StatusNoContent)
-	}
-	return err
 }

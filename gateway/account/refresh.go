@@ -100,10 +100,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	default:
 		view, err = g.continueProgram(c, in.RefreshToken)
 	}
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &view)
+	return c.Respond(&view, err)
 }
 
 // admitProgram opens a session for a program whose user proves who they are.

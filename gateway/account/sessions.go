@@ -28,10 +28,7 @@ func (g *Handlers) SessionsOf(c *edge.Call) ([]api.Session, error) {
 
 func (g *Handlers) ListSessions(c *edge.Call) error {
 	views, err := g.SessionsOf(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, api.List[api.Session]{Items: views})
+	return c.Respond(api.List[api.Session]{Items: views}, err)
 }
 
 func (g *Handlers) EndSession(c *edge.Call) error {
@@ -39,11 +36,7 @@ func (g *Handlers) EndSession(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.revokeOne(c, id); err != nil {
-		return err
-	}
-	c.SetStatusCode(204)
-	return nil
+	return c.NoContent(g.revokeOne(c, id))
 }
 
 // revokeOne ends one of the user's own sessions; anything else is NotFound.

@@ -149,11 +149,7 @@ func (g *Handlers) RemoveTOTP(c *edge.Call) error {
 	if err := g.checkFactorProof(c); err != nil {
 		return err
 	}
-	if err := g.removeTOTP(c); err != nil {
-		return err
-	}
-	c.SetStatusCode(204)
-	return nil
+	return c.NoContent(g.removeTOTP(c))
 }
 
 func (g *Handlers) removeTOTP(c *edge.Call) error {

@@ -50,10 +50,7 @@ func (g *Handlers) WidgetToken(c *edge.Call) error {
 	default:
 		tokens, err = g.continueProgram(c, in.RefreshToken) // the session keeps its own scope
 	}
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &tokens)
+	return c.Respond(&tokens, err)
 }
 
 func countGiven(values ...string) int {

@@ -151,10 +151,7 @@ func (g *Handlers) Checkpoint(c *edge.Call) error {
 	}
 	g.Services.Audit.AwaitAudit(c.Context())
 	signed, err := g.checkpoint(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &signed)
+	return c.Respond(&signed, err)
 }
 
 // Export streams the whole log with a signed checkpoint.

@@ -61,11 +61,7 @@ func (g *Handlers) PutLogo(c *edge.Call) error {
 
 // DeleteLogo removes the logo.
 func (g *Handlers) DeleteLogo(c *edge.Call) error {
-	if err := g.removeLogo(c); err != nil {
-		return err
-	}
-	c.SetStatusCode(http.StatusNoContent)
-	return nil
+	return c.NoContent(g.removeLogo(c))
 }
 
 func (g *Handlers) setAccent(c *edge.Call, text string) error {

@@ -2,7 +2,6 @@ package builder
 
 import (
 	"bytes"
-	"net/http"
 	"slices"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -30,10 +29,7 @@ func (g *Handlers) Preview(c *edge.Call) error {
 		return domain.InvalidField("config", "The config is invalid: %v.", err)
 	}
 	result, err := g.preview(c, config, domain.PreviewRequest{})
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &result)
+	return c.Respond(&result, err)
 }
 
 // preview runs a valid config in the request's space.

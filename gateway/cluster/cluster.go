@@ -43,10 +43,7 @@ func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
 
 func (g *Handlers) GetCluster(c *edge.Call) error {
 	s, err := g.ClusterStatus(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &s)
+	return c.Respond(&s, err)
 }
 
 func (g *Handlers) DrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberDraining) }

@@ -236,8 +236,5 @@ func (g *Handlers) ListComments(c *edge.Call) error {
 
 func (g *Handlers) Stats(c *edge.Call) error {
 	t, err := c.TotalsIn(edge.Reach{All: c.Space == nil, Spaces: []string{c.Slug()}})
-	if err != nil {
-		return domain.Wrap("gateway.stats", err)
-	}
-	return c.Reply(200, &t)
+	return c.Respond(&t, domain.Wrap("gateway.stats", err))
 }

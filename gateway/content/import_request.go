@@ -78,10 +78,7 @@ func (g *Handlers) serveImport(c *edge.Call, target ImportTarget) error {
 		g.Audit(c, slog.LevelInfo, "rows imported", c.Who.User, slog.Int("created", out.Created),
 			slog.Int("failed", out.Failed))
 	}
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &out)
+	return c.Respond(&out, err)
 }
 
 // readImportTarget reads the space, mapUrl and import parameters.

@@ -240,6 +240,22 @@ func (c *Call) Next(scope, after string) string {
 	return c.Edge.Cursors.seal(scope, c.Viewer(), after)
 }
 
+// Respond returns err if it is set, and otherwise responds with 200 and v as JSON.
+func (c *Call) Respond(v any, err error) error {
+	if err != nil {
+		return err
+	}
+	return c.Reply(200, v)
+}
+
+// NoContent returns err if it is set, and otherwise responds with 204.
+func (c *Call) NoContent(err error) error {
+	if err == nil {
+		c.SetStatusCode(204)
+	}
+	return err
+}
+
 // Reply marshals v as the JSON response. Hot routes use the Append functions instead.
 func (c *Call) Reply(status int, v any) error {
 	b, err := json.Marshal(v, replies)

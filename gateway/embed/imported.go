@@ -32,10 +32,7 @@ func (g *Handlers) AttachImported(c *edge.Call) error {
 		return err
 	}
 	attached, err := g.attach(c, c.Slug(), pages)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, api.AttachedThreads{Attached: attached})
+	return c.Respond(api.AttachedThreads{Attached: attached}, err)
 }
 
 // importedThreads returns a space's imported threads on some sites by address.

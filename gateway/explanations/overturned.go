@@ -2,7 +2,6 @@ package explanations
 
 import (
 	"cmp"
-	"net/http"
 	"strings"
 
 	"ticketing/domain"
@@ -15,10 +14,7 @@ import (
 // Overturned answers GET /api/overturned-decisions.
 func (g *Handlers) Overturned(c *edge.Call) error {
 	report, err := g.Services.Explanations.Overturned(c.Context(), c.Slug())
-	if err != nil {
-		return domain.Wrap("explanations.Overturned", err)
-	}
-	return c.Reply(http.StatusOK, &report)
+	return c.Respond(&report, domain.Wrap("explanations.Overturned", err))
 }
 
 // OverturnedView is the section of the Quality page about overturned decisions.

@@ -25,7 +25,7 @@ func (g *Handlers) SetPicture(c *edge.Call) error {
 
 // RemoveOwnPicture removes the caller's published and pending profile pictures.
 func (g *Handlers) RemoveOwnPicture(c *edge.Call) error {
-	return noContent(c, g.removePicture(c, c.Who.User))
+	return c.NoContent(g.removePicture(c, c.Who.User))
 }
 
 // RemovePicture removes the profile pictures of the user in the path.
@@ -34,24 +34,17 @@ func (g *Handlers) RemovePicture(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return noContent(c, g.removePicture(c, user))
+	return c.NoContent(g.removePicture(c, user))
 }
 
 // ApprovePicture publishes the pending profile picture in the path.
 func (g *Handlers) ApprovePicture(c *edge.Call) error {
-	return noContent(c, g.decidePicture(c, domain.PictureApprove))
+	return c.NoContent(g.decidePicture(c, domain.PictureApprove))
 }
 
 // RejectPicture deletes the pending profile picture in the path.
 func (g *Handlers) RejectPicture(c *edge.Call) error {
-	return noContent(c, g.decidePicture(c, domain.PictureReject))
-}
-
-func noContent(c *edge.Call, err error) error {
-	if err == nil {
-		c.SetStatusCode(http.StatusNoContent)
-	}
-	return err
+	return c.NoContent(g.decidePicture(c, domain.PictureReject))
 }
 
 func (g *Handlers) removePicture(c *edge.Call, user domain.ID) error {

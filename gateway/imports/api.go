@@ -79,10 +79,7 @@ func (g *Handlers) list(c *edge.Call) ([]domain.Import, error) {
 // Get returns one import.
 func (g *Handlers) Get(c *edge.Call) error {
 	im, err := g.find(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &im)
+	return c.Respond(&im, err)
 }
 
 func (g *Handlers) find(c *edge.Call) (domain.Import, error) {
@@ -118,10 +115,7 @@ func (g *Handlers) Undo(c *edge.Call) error { return g.reply(c, domain.ImportUnd
 
 func (g *Handlers) reply(c *edge.Call, action domain.ImportAction) error {
 	im, err := g.change(c, domain.ChangeImport{Action: action})
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &im)
+	return c.Respond(&im, err)
 }
 
 // change applies an action to the import in the path.
@@ -146,10 +140,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeImport) (domain.Import,
 // PlanUndo says what undoing an import would do.
 func (g *Handlers) PlanUndo(c *edge.Call) error {
 	_, plan, err := g.plan(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &plan)
+	return c.Respond(&plan, err)
 }
 
 func (g *Handlers) plan(c *edge.Call) (im domain.Import, plan domain.ImportUndoPlan, err error) {

@@ -157,11 +157,7 @@ func (g *Handlers) EndKey(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.endKey(c, meta, id); err != nil {
-		return err
-	}
-	c.SetStatusCode(204)
-	return nil
+	return c.NoContent(g.endKey(c, meta, id))
 }
 
 func (g *Handlers) endKey(c *edge.Call, meta domain.Meta, id domain.ID) error {

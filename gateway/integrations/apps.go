@@ -117,11 +117,7 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.endApp(c, meta, id); err != nil {
-		return err
-	}
-	c.SetStatusCode(204)
-	return nil
+	return c.NoContent(g.endApp(c, meta, id))
 }
 
 func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {

@@ -214,13 +214,6 @@ func (g *Handlers) undoBulk(c *edge.Call) (domain.BulkAction, error) {
 	return a, domain.Wrap("investigations.undoBulk", err)
 }
 
-func respond(c *edge.Call, body any, err error) error {
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, body)
-}
-
 // Search searches stored content.
 func (g *Handlers) Search(c *edge.Call) error {
 	var in api.InvestigationSearch
@@ -228,7 +221,7 @@ func (g *Handlers) Search(c *edge.Call) error {
 		return err
 	}
 	r, err := g.search(c, &in)
-	return respond(c, &r, err)
+	return c.Respond(&r, err)
 }
 
 // CancelSearch cancels one of the caller's searches.
@@ -276,17 +269,17 @@ func withWordConditions(a *domain.BulkAction) *domain.BulkAction {
 // BulkActions lists the latest bulk actions.
 func (g *Handlers) BulkActions(c *edge.Call) error {
 	all, err := g.listBulks(c, c.Slug())
-	return respond(c, api.List[domain.BulkAction]{Items: edge.OrEmpty(all)}, err)
+	return c.Respond(api.List[domain.BulkAction]{Items: edge.OrEmpty(all)}, err)
 }
 
 // BulkAction returns a bulk action with its progress.
 func (g *Handlers) BulkAction(c *edge.Call) error {
 	a, err := g.findBulk(c)
-	return respond(c, withWordConditions(&a), err)
+	return c.Respond(withWordConditions(&a), err)
 }
 
 // UndoBulkAction undoes a bulk action.
 func (g *Handlers) UndoBulkAction(c *edge.Call) error {
 	a, err := g.undoBulk(c)
-	return respond(c, withWordConditions(&a), err)
+	return c.Respond(withWordConditions(&a), err)
 }

@@ -132,7 +132,7 @@ func (g *Handlers) PreviewImageBlock(c *edge.Call) error {
 		return err
 	}
 	p, err := g.previewBlock(c, &in, "")
-	return respond(c, &p, err)
+	return c.Respond(&p, err)
 }
 
 // BlockImage removes the copies of an image and lists its hashes.

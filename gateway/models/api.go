@@ -52,10 +52,7 @@ func reply(c *edge.Call, status int, e *domain.ModelEndpoint) error {
 // List returns all endpoints.
 func (g *Handlers) List(c *edge.Call) error {
 	all, err := g.endpoints(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, api.List[domain.ModelEndpoint]{Items: all})
+	return c.Respond(api.List[domain.ModelEndpoint]{Items: all}, err)
 }
 
 // Get returns one endpoint.
@@ -149,10 +146,7 @@ func (g *Handlers) Test(c *edge.Call) error {
 		}
 	}
 	answer, err := g.test(c, draft, in.Text, in.Locale)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &answer)
+	return c.Respond(&answer, err)
 }
 
 // Trial runs one step of a policy trial.
@@ -166,8 +160,5 @@ func (g *Handlers) Trial(c *edge.Call) error {
 		return err
 	}
 	result, err := g.stepTrial(c, draft, cmp.Or(in.Size, defaultTrialSize), in.Cursor)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &result)
+	return c.Respond(&result, err)
 }

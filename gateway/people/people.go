@@ -224,10 +224,7 @@ func (g *Handlers) Link(c *edge.Call) error {
 		return err
 	}
 	link, err := g.account.NewPasswordLink(c, id)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &link)
+	return c.Respond(&link, err)
 }
 
 // EndSessions signs a user out everywhere.

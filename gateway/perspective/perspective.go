@@ -72,10 +72,7 @@ func (g *Handlers) answer(c *edge.Call, handle func(*edge.Call, *request) (any, 
 		edge.GoogleError(c.RequestCtx, http.StatusBadRequest, f.message, f.detail)
 		return nil
 	}
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, out)
+	return c.Respond(out, err)
 }
 
 func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {

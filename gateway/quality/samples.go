@@ -185,10 +185,7 @@ func (g *Handlers) List(c *edge.Call) error {
 // Get returns one sample.
 func (g *Handlers) Get(c *edge.Call) error {
 	_, shown, err := g.sample(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &shown)
+	return c.Respond(&shown, err)
 }
 
 // Review answers a sample.
@@ -198,10 +195,7 @@ func (g *Handlers) Review(c *edge.Call) error {
 		return err
 	}
 	shown, err := g.review(c, in.Outcome)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &shown)
+	return c.Respond(&shown, err)
 }
 
 // Correct opens a ticket after a disagreement.

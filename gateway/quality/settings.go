@@ -80,10 +80,7 @@ func (g *Handlers) PutSettings(c *edge.Call) error {
 		return err
 	}
 	s, err := g.change(c, &in)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, s)
+	return c.Respond(s, err)
 }
 
 // DeleteSettings returns a space to the server's rates, or sets those to 0.

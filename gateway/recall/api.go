@@ -152,13 +152,6 @@ func (g *Handlers) undo(c *edge.Call) (domain.Recall, error) {
 	return r, domain.Wrap("recall.undo", err)
 }
 
-func respond(c *edge.Call, body any, err error) error {
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, body)
-}
-
 // Candidates lists the rule versions that held or rejected content in a time range.
 func (g *Handlers) Candidates(c *edge.Call) error {
 	f, err := queryFilter(c)
@@ -166,7 +159,7 @@ func (g *Handlers) Candidates(c *edge.Call) error {
 		return err
 	}
 	all, err := g.candidates(c, &f)
-	return respond(c, &all, err)
+	return c.Respond(&all, err)
 }
 
 // Preview says what a recall would do.
@@ -176,7 +169,7 @@ func (g *Handlers) Preview(c *edge.Call) error {
 		return err
 	}
 	p, err := g.preview(c, &f)
-	return respond(c, &p, err)
+	return c.Respond(&p, err)
 }
 
 // Start starts a recall.
@@ -196,17 +189,17 @@ func (g *Handlers) Start(c *edge.Call) error {
 // List lists the latest recalls.
 func (g *Handlers) List(c *edge.Call) error {
 	all, err := g.list(c)
-	return respond(c, api.List[domain.Recall]{Items: edge.OrEmpty(all)}, err)
+	return c.Respond(api.List[domain.Recall]{Items: edge.OrEmpty(all)}, err)
 }
 
 // Get returns a recall with its progress.
 func (g *Handlers) Get(c *edge.Call) error {
 	r, err := g.find(c)
-	return respond(c, &r, err)
+	return c.Respond(&r, err)
 }
 
 // Undo starts to undo a recall.
 func (g *Handlers) Undo(c *edge.Call) error {
 	r, err := g.undo(c)
-	return respond(c, &r, err)
+	return c.Respond(&r, err)
 }

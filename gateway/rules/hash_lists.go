@@ -81,10 +81,7 @@ func (g *Handlers) hashList(c *edge.Call) (l domain.HashList, err error) {
 // ListHashLists returns the lists that apply to the request's space.
 func (g *Handlers) ListHashLists(c *edge.Call) error {
 	all, err := g.hashLists(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, api.List[api.HashList]{Items: all})
+	return c.Respond(api.List[api.HashList]{Items: all}, err)
 }
 
 // GetHashList returns a list with its versions.

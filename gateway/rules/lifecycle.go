@@ -28,10 +28,7 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 		return err
 	}
 	steps, err := g.versionSteps(c, name, limit)
-	if err != nil {
-		return domain.Wrap("gateway.pluginHistory", err)
-	}
-	return c.Reply(200, api.List[api.VersionChange]{Items: steps})
+	return c.Respond(api.List[api.VersionChange]{Items: steps}, domain.Wrap("gateway.pluginHistory", err))
 }
 
 // versionSteps returns the newest steps in the lives of a plugin's versions, newest first.
@@ -65,10 +62,7 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 	}
 	v, err := g.Services.Plugins.Sign(c.Context(), domain.SignVersion{Meta: meta, By: c.Who.Principal(), Name: name, Digest: in.Digest,
 		Signature: domain.Signature{Key: in.Key, Sig: in.Signature}})
-	if err != nil {
-		return domain.Wrap("gateway.signVersion", err)
-	}
-	return c.Reply(200, &v)
+	return c.Respond(&v, domain.Wrap("gateway.signVersion", err))
 }
 
 // ResumeVersion ends a version's quarantine, and answers the version as it is then.
@@ -302,10 +296,7 @@ func (g *Handlers) TryRule(c *edge.Call) error {
 		return err
 	}
 	out, err := g.try(c, name, &in)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, out)
+	return c.Respond(out, err)
 }
 
 // try judges a text by a version: the one that is named, or else the active one. A plugin without a rule can be tried, too.

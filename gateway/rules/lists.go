@@ -122,10 +122,7 @@ func (g *Handlers) ChangeRuleList(c *edge.Call) error {
 		return err
 	}
 	out, err := g.changeList(c, &in, match)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, out)
+	return c.Respond(out, err)
 }
 
 // changeList does what a program or a page asks for.

@@ -77,10 +77,7 @@ func (g *Handlers) requestedList(c *edge.Call) (out api.NamedList, err error) {
 // ListNamedLists returns the lists that the rules of the request's space may use, without their entries.
 func (g *Handlers) ListNamedLists(c *edge.Call) error {
 	all, err := g.namedLists(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, api.List[api.NamedList]{Items: all})
+	return c.Respond(api.List[api.NamedList]{Items: all}, err)
 }
 
 // GetNamedList returns a list with its entries, its versions and the rules that use it.

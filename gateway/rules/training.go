@@ -22,10 +22,7 @@ func (g *Handlers) TrainSpam(c *edge.Call) error {
 		return err
 	}
 	report, err := g.train(c, in)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, report)
+	return c.Respond(report, err)
 }
 
 func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error) {

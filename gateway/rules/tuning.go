@@ -41,10 +41,7 @@ func (g *Handlers) tune(c *edge.Call) (none api.Tuning, _ error) {
 // Tune proposes hold thresholds for a review budget.
 func (g *Handlers) Tune(c *edge.Call) error {
 	t, err := g.tune(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &t)
+	return c.Respond(&t, err)
 }
 
 // CancelTuning cancels the caller's run, if there is one.
@@ -60,11 +57,7 @@ func (g *Handlers) StartTuningShadows(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := g.startShadows(c, in.Changes); err != nil {
-		return err
-	}
-	c.SetStatusCode(http.StatusNoContent)
-	return nil
+	return c.NoContent(g.startShadows(c, in.Changes))
 }
 
 // startShadows checks all changes before it applies the first. Each rule is a command of its own. A rule that already

@@ -17,11 +17,7 @@ func (g *Handlers) Delete(c *edge.Call) error {
 	if err == nil {
 		err = g.delete(c, confirm)
 	}
-	if err != nil {
-		return err
-	}
-	c.SetStatusCode(http.StatusNoContent)
-	return nil
+	return c.NoContent(err)
 }
 
 func (g *Handlers) delete(c *edge.Call, confirm string) error {

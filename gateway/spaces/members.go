@@ -40,10 +40,7 @@ func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page do
 // ListMembers answers a page of them.
 func (g *Handlers) ListMembers(c *edge.Call) error {
 	out, _, err := g.members(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &out)
+	return c.Respond(&out, err)
 }
 
 // SetMember lets an account in, or gives it another role.
@@ -53,10 +50,7 @@ func (g *Handlers) SetMember(c *edge.Call) error {
 		return err
 	}
 	m, err := g.setMember(c, &in)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, &m)
+	return c.Respond(&m, err)
 }
 
 func (g *Handlers) setMember(c *edge.Call, in *api.NewSpaceMember) (api.SpaceMember, error) {

@@ -64,10 +64,7 @@ func (g *Handlers) ApplyPreset(c *edge.Call) error {
 	}
 	space := *c.Space
 	out, err := g.applyPreset(c, &space, in.Preset, domain.AnyMatch)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &out)
+	return c.Respond(&out, err)
 }
 
 // applyPreset changes the space's rules one by one, and updates space. A server-wide rule is disabled last, so the

@@ -43,10 +43,7 @@ func list(c *edge.Call) ([]api.Space, error) {
 // List answers the spaces that are there for the caller, by slug.
 func (g *Handlers) List(c *edge.Call) error {
 	all, err := list(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(200, api.List[api.Space]{Items: all})
+	return c.Respond(api.List[api.Space]{Items: all}, err)
 }
 
 // Get answers one.

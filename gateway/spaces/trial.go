@@ -57,10 +57,7 @@ func (g *Handlers) trial(c *edge.Call) (api.TrialReport, error) {
 // GetTrial responds with the report of the space's current or last trial, or of the one in ?id=.
 func (g *Handlers) GetTrial(c *edge.Call) error {
 	r, err := g.trial(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &r)
+	return c.Respond(&r, err)
 }
 
 type trialView struct {

@@ -2,7 +2,6 @@ package statistics
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 	"strconv"
 
@@ -43,10 +42,7 @@ func (g *Handlers) quality(c *edge.Call) (s api.QualityStatistics, err error) {
 // Quality returns the precision and recall of the rules, and the agreement between moderators.
 func (g *Handlers) Quality(c *edge.Call) error {
 	s, err := g.quality(c)
-	if err != nil {
-		return err
-	}
-	return c.Reply(http.StatusOK, &s)
+	return c.Respond(&s, err)
 }
 
 // QualityView is the section of the Quality page about second reviews.
