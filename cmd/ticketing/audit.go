@@ -96,15 +96,9 @@ Keep both outside the server, and pass them to ticketing audit verify later.`
 }
 
 func (a *app) auditExport() *cobra.Command {
-	var r remote
 	c := &cobra.Command{Use: "export", Short: "Write the whole audit log to standard output as JSON Lines",
 		Args: between(0, 0), Example: "  ticketing audit export > audit.jsonl"}
-	r.flags(c)
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		server, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, server *client.Client, _ []string) error {
 		body, err := server.ExportAudit(c.Context())
 		if err != nil {
 			return err
@@ -119,8 +113,7 @@ func (a *app) auditExport() *cobra.Command {
 			_, err = fmt.Fprintf(a.err, "exported %s\n", auditEntries(report.Size))
 		}
 		return err
-	}
-	return c
+	})
 }
 
 func auditEntries(n int64) string {

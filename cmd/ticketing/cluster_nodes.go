@@ -14,19 +14,13 @@ import (
 )
 
 func (a *app) clusterDrain() *cobra.Command {
-	var r remote
 	var w waiting
 	c := &cobra.Command{Use: "drain NODE", Short: "Move shard leadership off a node before maintenance",
 		Args: between(1, 1),
 		Long: `Move shard leadership off a node before maintenance. The node keeps its replicas. It stays drained
 until it restarts or you run "ticketing cluster undrain".`}
-	r.flags(c)
 	w.flags(c, "until the node leads no shards")
-	c.RunE = func(c *cobra.Command, args []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		if err := api.Drain(c.Context(), args[0]); err != nil {
 			return err
 		}
@@ -34,36 +28,27 @@ until it restarts or you run "ticketing cluster undrain".`}
 			if err := a.wait(c.Context(), api, w, drained(args[0])); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(a.out, "%s is drained and leads no shards\n", args[0])
+			_, err := fmt.Fprintf(a.out, "%s is drained and leads no shards\n", args[0])
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "%s is transferring leadership of its shards\n", args[0])
+		_, err := fmt.Fprintf(a.out, "%s is transferring leadership of its shards\n", args[0])
 		return err
-	}
-	return c
+	})
 }
 
 func (a *app) clusterUndrain() *cobra.Command {
-	var r remote
 	c := &cobra.Command{Use: "undrain NODE", Short: "Return a drained node to service, or cancel its removal",
 		Args: between(1, 1)}
-	r.flags(c)
-	c.RunE = func(c *cobra.Command, args []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		if err := api.Undrain(c.Context(), args[0]); err != nil {
 			return err
 		}
-		_, err = fmt.Fprintf(a.out, "%s is up\n", args[0])
+		_, err := fmt.Fprintf(a.out, "%s is up\n", args[0])
 		return err
-	}
-	return c
+	})
 }
 
 func (a *app) clusterUpgrade() *cobra.Command {
-	var r remote
 	c := &cobra.Command{Use: "upgrade", Short: "Finalize an upgrade after all nodes run the new release",
 		Args: between(0, 0),
 		Long: `Finalize an upgrade by raising the cluster format to the newest one that all nodes support.
@@ -71,24 +56,17 @@ func (a *app) clusterUpgrade() *cobra.Command {
 Until you run this command, the cluster stores and sends only data that the previous release
 understands, so you can downgrade any node. Afterward, the cluster refuses nodes that run an older
 release. If no newer format is available, nothing changes.`}
-	r.flags(c)
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
 		format, err := api.RaiseFormat(c.Context())
 		if err != nil {
 			return err
 		}
 		_, err = fmt.Fprintf(a.out, "the cluster format is %d\n", format)
 		return err
-	}
-	return c
+	})
 }
 
 func (a *app) clusterRemove() *cobra.Command {
-	var r remote
 	var w waiting
 	var dead bool
 	c := &cobra.Command{Use: "remove NODE", Short: "Remove a node from the cluster", Args: between(1, 1),
@@ -97,14 +75,9 @@ you can stop it. Until the removal is complete, "ticketing cluster undrain" canc
 
 Use --dead for a node that is permanently lost. Its replicas are abandoned instead of moved. The
 cluster refuses --dead while the node is alive.`}
-	r.flags(c)
 	w.flags(c, "until the node is removed from the cluster")
 	c.Flags().BoolVar(&dead, "dead", false, "the node is permanently lost; abandon its replicas")
-	c.RunE = func(c *cobra.Command, args []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		remove := api.RemoveNode
 		if dead {
 			remove = api.RemoveDeadNode
@@ -116,14 +89,13 @@ cluster refuses --dead while the node is alive.`}
 			if err := a.wait(c.Context(), api, w, gone(args[0])); err != nil {
 				return err
 			}
-			_, err = fmt.Fprintf(a.out, "%s was removed from the cluster\n", args[0])
+			_, err := fmt.Fprintf(a.out, "%s was removed from the cluster\n", args[0])
 			return err
 		}
-		_, err = fmt.Fprintf(a.out,
+		_, err := fmt.Fprintf(a.out,
 			"%s is leaving the cluster; run ticketing cluster status to see the progress\n", args[0])
 		return err
-	}
-	return c
+	})
 }
 
 // waiting is whether and how long a command waits for what it has brought about.

@@ -15,7 +15,6 @@ import (
 )
 
 func (a *app) export() *cobra.Command {
-	var r remote
 	var o client.ExportOptions
 	c := &cobra.Command{Use: "export", Short: "Write a space or the whole server to standard output as JSON Lines",
 		Args: between(0, 0),
@@ -25,24 +24,18 @@ output as JSON Lines. Read the file back with ticketing import jsonl, on this or
 The export contains unpublished content and, for server operators, email addresses. It never
 contains passwords or other secrets. If the export is incomplete, the command fails.`,
 		Example: "  ticketing export --space blog > blog.jsonl"}
-	r.flags(c)
 	c.Flags().StringVar(&o.Space, "space", "", "slug of the space to export, or - for the default space (default: all)")
 	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false, "leave out email addresses, email settings, follows and mutes")
 	c.Flags().IntVar(&o.Version, "format-version", api.ExportVersion,
 		"version of the file's format; 1 is for earlier releases, and has no sanctions or other decisions about people")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		server, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, server *client.Client, _ []string) error {
 		body, err := server.ExportContent(c.Context(), o)
 		if err != nil {
 			return err
 		}
 		defer body.Close()
 		return a.copyExport(body)
-	}
-	return c
+	})
 }
 
 func (a *app) copyExport(body io.Reader) error {

@@ -93,16 +93,10 @@ func importCounts(c domain.ImportCounts) string {
 }
 
 func (a *app) importList() *cobra.Command {
-	var r remote
 	var asJSON bool
 	c := &cobra.Command{Use: "list", Short: "List imports, newest first", Args: between(0, 0)}
-	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
 		all, err := api.Imports(c.Context())
 		if err != nil {
 			return err
@@ -116,8 +110,7 @@ func (a *app) importList() *cobra.Command {
 				string(im.State), cmp.Or(im.Space, "-"), printable(im.Name), importCounts(im.Created)})
 		}
 		return a.table([]string{"ID", "STARTED (UTC)", "STATE", "SPACE", "NAME", "CREATED"}, rows)
-	}
-	return c
+	})
 }
 
 type undoCommand struct {

@@ -22,16 +22,7 @@ func (a *app) model() *cobra.Command {
 func modelCommand(use, short string, args cobra.PositionalArgs,
 	run func(c *cobra.Command, api *client.Client, args []string) error,
 ) *cobra.Command {
-	var r remote
-	c := &cobra.Command{Use: use, Short: short, Args: args, RunE: func(c *cobra.Command, args []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
-		return run(c, api, args)
-	}}
-	r.flags(c)
-	return c
+	return withServer(&cobra.Command{Use: use, Short: short, Args: args}, run)
 }
 
 func modelState(e *domain.ModelEndpoint) string {

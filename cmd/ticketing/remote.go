@@ -110,3 +110,17 @@ func (r *remote) open(o client.Options) (c *client.Client, err error) {
 	}
 	return client.New(r.url, o)
 }
+
+// withServer adds the connection flags to a command, and makes it call run with a connected client.
+func withServer(c *cobra.Command, run func(*cobra.Command, *client.Client, []string) error) *cobra.Command {
+	var r remote
+	r.flags(c)
+	c.RunE = func(c *cobra.Command, args []string) error {
+		api, err := r.connect(c.Context())
+		if err != nil {
+			return err
+		}
+		return run(c, api, args)
+	}
+	return c
+}

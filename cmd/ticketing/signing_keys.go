@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+
+	"ticketing/client"
 )
 
 func (a *app) keys() *cobra.Command {
@@ -11,18 +13,12 @@ func (a *app) keys() *cobra.Command {
 }
 
 func (a *app) keysRotate() *cobra.Command {
-	var r remote
 	var asJSON bool
 	c := &cobra.Command{Use: "rotate", Short: "Rotate the session signing key; existing tokens remain valid until " +
 		"they expire",
 		Args: between(0, 0)}
-	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
-	c.RunE = func(c *cobra.Command, _ []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {
 		kid, err := api.RotateKeys(c.Context())
 		if err != nil {
 			return err
@@ -32,6 +28,5 @@ func (a *app) keysRotate() *cobra.Command {
 		}
 		_, err = fmt.Fprintf(a.out, "the new signing key is %s\n", kid)
 		return err
-	}
-	return c
+	})
 }

@@ -15,26 +15,19 @@ import (
 )
 
 func (a *app) userResetFactors() *cobra.Command {
-	var r remote
 	c := &cobra.Command{Use: "reset-factors EMAIL|ID", Args: between(1, 1),
-		Short: "Turn off another user's two-factor authentication and sign them out",
-		RunE: func(c *cobra.Command, args []string) error {
-			server, err := r.connect(c.Context())
-			if err != nil {
-				return err
-			}
-			id, err := findUser(c.Context(), server, args[0])
-			if err != nil {
-				return err
-			}
-			if err := server.ResetFactors(c.Context(), id); err != nil {
-				return err
-			}
-			_, err = fmt.Fprintf(a.out, "removed the second factors of %s and ended their sessions\n", args[0])
+		Short: "Turn off another user's two-factor authentication and sign them out"}
+	return withServer(c, func(c *cobra.Command, server *client.Client, args []string) error {
+		id, err := findUser(c.Context(), server, args[0])
+		if err != nil {
 			return err
-		}}
-	r.flags(c)
-	return c
+		}
+		if err := server.ResetFactors(c.Context(), id); err != nil {
+			return err
+		}
+		_, err = fmt.Fprintf(a.out, "removed the second factors of %s and ended their sessions\n", args[0])
+		return err
+	})
 }
 
 // findUser resolves an ID or an exact email address.

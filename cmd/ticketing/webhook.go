@@ -89,28 +89,21 @@ var eventsHelp = "comma-separated event types (default: all): " + strings.Join(
 func (a *app) webhookCreate() *cobra.Command {
 	var events []string
 	var space string
-	var r remote
 	c := &cobra.Command{
 		Use:   "create [URL]",
 		Short: "Create a webhook and print its signing secret; without a URL, events are stored for polling",
 		Args:  between(0, 1),
 	}
-	r.flags(c)
 	c.Flags().StringVar(&space, "space", "", "slug of a space; send only events about that space's content")
 	c.Flags().StringSliceVar(&events, "events", nil, eventsHelp)
-	c.RunE = func(c *cobra.Command, args []string) error {
-		api, err := r.connect(c.Context())
-		if err != nil {
-			return err
-		}
+	return withServer(c, func(c *cobra.Command, api *client.Client, args []string) error {
 		n := client.NewWebhook{Events: &events, Space: space}
 		if len(args) > 0 {
 			n.URL = &args[0]
 		}
 		w, err := api.CreateWebhook(c.Context(), n)
 		return a.showSecret(w, err)
-	}
-	return c
+	})
 }
 
 // showSecret prints what is not shown again.
