@@ -14,13 +14,14 @@ import (
 	"ticketing/gateway"
 	"ticketing/gateway/web"
 	"ticketing/internal/localmodel"
+	"ticketing/node/clusterconfig"
 )
 
 // Check validates a config against the files that it refers to: certificates must match their keys, the cluster and the
 // node, and the data directory must belong to this node. Check changes nothing, so the node may be running.
 func Check(cfg config.Config) error {
 	n := &Node{cfg: cfg, opts: Options{FS: vfs.Default, Now: time.Now}, log: slog.New(slog.DiscardHandler)}
-	cluster, err := clusterIDOf(cfg)
+	cluster, err := clusterconfig.ClusterOf(cfg)
 	if err != nil {
 		return err
 	}

@@ -60,22 +60,6 @@ func (n *Node) peerFiles() (ca, cert, key string, err error) {
 	return ca, cert, key, err
 }
 
-// clusterIDOf returns the cluster ID in the config's CA certificate, or "" for a standalone node.
-func clusterIDOf(cfg config.Config) (string, error) {
-	if !cfg.Clustered() {
-		return "", nil
-	}
-	ca, err := config.ReadPEM(cfg.ClusterCA)
-	if err != nil {
-		return "", fmt.Errorf("cluster.ca: %w", err)
-	}
-	cluster, err := peer.ClusterOf(ca)
-	if err != nil {
-		return "", fmt.Errorf("cluster.ca: %w", err)
-	}
-	return cluster, nil
-}
-
 // join tries the addresses in cluster.join in turn, until one admits this node, one refuses it, or ctx ends.
 func (n *Node) join(ctx context.Context) (domain.Joined, error) {
 	arg := wire.Marshal(joinRequest{Address: n.cfg.Advertised(), Version: n.opts.Version, Formats: n.formats(), Token: n.cfg.ClusterToken, Shards: n.cfg.Shards})

@@ -54,6 +54,7 @@ import (
 	"ticketing/internal/trace"
 	"ticketing/internal/webhook"
 	"ticketing/node/backpressure"
+	"ticketing/node/clusterconfig"
 	"ticketing/node/credentials"
 	"ticketing/node/explanations"
 	"ticketing/node/hashlists"
@@ -318,7 +319,7 @@ func Open(ctx context.Context, cfg config.Config, opts Options) (n *Node, err er
 // identify determines this node's cluster and name from its data directory. With an empty directory, it joins or
 // creates a cluster.
 func (n *Node) identify(ctx context.Context) error {
-	cluster, err := clusterIDOf(n.cfg)
+	cluster, err := clusterconfig.ClusterOf(n.cfg)
 	if err != nil {
 		return err
 	}

@@ -20,6 +20,7 @@ import (
 	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node/backup"
+	"ticketing/node/clusterconfig"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 )
@@ -128,7 +129,7 @@ func (t *restore) read(ctx context.Context, path string) (err error) {
 // begin opens the store, sets the Restoring marker, and deletes the remains of an earlier attempt.
 func (t *restore) begin() (err error) {
 	n := t.n
-	cluster, err := clusterIDOf(n.cfg)
+	cluster, err := clusterconfig.ClusterOf(n.cfg)
 	if err != nil {
 		return err
 	}
