@@ -166,7 +166,7 @@ func retireSays(q *ruleQuestion) []string {
 	says := []string{q.Rule.Version + " will stop evaluating content, and no other version replaces it. Its past " +
 		"decisions remain in effect."}
 	if q.Rule.Shadow != nil || q.Rule.Canary != nil {
-		says = append(says, "Any shadow or canary also stops.")
+		says = append(says, "The test of its new version also stops.")
 	}
 	return append(says, "You can turn the rule on again at any time.")
 }
