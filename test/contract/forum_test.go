@@ -101,7 +101,7 @@ func TestThreadActionsWithoutScripts(t *testing.T) {
 	b.shows(".branch:not([open]) > summary", "1 reply")
 	b.goes("#c-"+comment+" > article [data-icon=heart]", path+"?comment="+comment)
 	b.shows("li:target > article [aria-pressed=true]", "1")
-	b.goes("aside [data-icon=bell]", path)
+	b.goes("aside [data-icon=star]", path)
 	b.shows("aside [aria-pressed=true]", "Follow")
 	for _, action := range []string{"pin", "lock"} {
 		b.click(".opening .menu summary")

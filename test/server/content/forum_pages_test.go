@@ -90,7 +90,7 @@ func TestThreadPage(t *testing.T) {
 	}
 	f.shows("", "/", `aria-label="Pinned"`, `aria-label="Locked"`, "What grows in the shade?")
 	locked := f.shows(bob.Token(), path, "does not accept new comments", "<b>1</b>",
-		`aria-pressed="true" data-icon="heart"`, `aria-pressed="true" class="plain" data-icon="bell"`)
+		`aria-pressed="true" data-icon="heart"`, `aria-pressed="true" class="plain" data-icon="star"`)
 	if strings.Contains(locked, "?reply=") || strings.Contains(locked, "<textarea") {
 		t.Error("a member is offered to reply in a locked thread")
 	}
