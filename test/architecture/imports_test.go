@@ -113,6 +113,7 @@ var arrows = map[string][]string{
 	"gateway/export": handlers("internal/hashlist",
 		"gateway/account", "gateway/content", "gateway/notifications", "internal/pageurl",
 		"internal/text/locale", "internal/text/markdown"),
+	"gateway/learning":  handlers(),
 	"gateway/models":    handlers(),
 	"gateway/people":    handlers("gateway/account"),
 	"gateway/policies":  handlers(),
@@ -161,6 +162,7 @@ var arrows = map[string][]string{
 	"node/explanations": {"domain", "actors/moderation", "plugins/explain", "node/workers"},
 	"node/investigations": {"domain", "actors/moderation", "plugins", "internal/conditions", "node/replay",
 		"node/workers"},
+	"node/learner": {"domain", "actors/control", "actors/moderation", "plugins", "node/workers"},
 	"node/tuner": {"domain", "api", "actors/control", "actors/moderation", "plugins", "internal/conditions",
 		"internal/tuning", "node/replay", "node/workers"},
 
