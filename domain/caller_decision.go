@@ -12,6 +12,8 @@ type RecordCallerDecision struct {
 	Rev    *uint32     `cbor:"4,keyasint,omitempty"` // nil: the newest stored revision
 	Status Status      `cbor:"5,keyasint"`           // Approved or Rejected
 	Reason string      `cbor:"6,keyasint,omitempty"` // of a rejection
+	// Policy is what a rejection cites. It needs [Format8].
+	Policy PolicyRef `cbor:"7,keyasint,omitzero"`
 }
 
 // CallerDecisionService records the decisions of other systems' moderators.

@@ -110,6 +110,7 @@ var events = [...]eventInfo{
 	EvTicketChanged:    event[TicketChanged]("TicketChanged"),
 	EvTicketDecided:    event[TicketDecided]("TicketDecided"),
 	EvTicketOpened:     event[TicketOpened]("TicketOpened"),
+	EvLearningChanged:  event[LearningChanged]("LearningChanged"),
 	EvTrialStarted:     event[TrialStarted]("TrialStarted"),
 	EvUserChanged:      event[UserChanged]("UserChanged"),
 	EvUserSignedUp:     event[UserSignedUp]("UserSignedUp"),

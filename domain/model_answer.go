@@ -61,6 +61,9 @@ type ModelAnswer struct {
 	// other images. An answer with unchecked images never releases content.
 	CheckedImages   uint8 `cbor:"260,keyasint,omitempty" json:"checkedImages,omitzero"`
 	UncheckedImages uint8 `cbor:"261,keyasint,omitempty" json:"uncheckedImages,omitzero"`
+	// Embedding is the local model's vector for the text, as signed bytes, if [LearnedRule] has asked for it. Like
+	// Rationale, it is stored only with the evidence.
+	Embedding []byte `cbor:"300,keyasint,omitempty" json:"-"`
 }
 
 // Result returns the answer's key in [ModelStatus.Results].

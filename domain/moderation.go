@@ -2,6 +2,7 @@ package domain
 
 import (
 	"context"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -284,10 +285,14 @@ func (d Decision) ForAuthor() Decision {
 	return d
 }
 
-// Deciding returns the first of the strictest outcomes, or nil if every rule abstained.
+// Deciding returns the first of the strictest outcomes, or nil if every rule abstained. A learned hold goes before one
+// of the spam rule, because the space's own policy is the more specific reason.
 func (d *Decision) Deciding() (strictest *RuleOutcome) {
 	for i := range d.Rules {
-		if o := &d.Rules[i]; !o.Abstain && (strictest == nil || o.Effect() > strictest.Effect()) {
+		switch o := &d.Rules[i]; {
+		case o.Abstain:
+		case strictest == nil, o.Effect() > strictest.Effect(),
+			o.Catches() && o.Failure == "" && o.Learned() && path.Base(strictest.Rule) == "spam" && strictest.Releasable():
 			strictest = o
 		}
 	}

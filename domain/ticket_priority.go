@@ -103,6 +103,8 @@ func (t Ticket) Rank() TicketRank {
 	switch {
 	case t.Ranked.Priority != 0:
 		return t.Ranked
+	case t.LearnedPolicy() != "":
+		r.Priority = PriorityLow
 	case t.Kind == TicketRule:
 		r.Priority = PriorityUrgent
 	case t.Kind == TicketHeld:

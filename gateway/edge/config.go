@@ -92,6 +92,7 @@ type Services struct {
 
 	SpamTrainer SpamTrainer
 	Tuner       Tuner
+	Learning    domain.LearningService
 	Factors     domain.FactorService // nil: there are no second factors
 	Forum       domain.ForumQuery
 	ReadMarkers domain.ReadMarkerService

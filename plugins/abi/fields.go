@@ -22,7 +22,10 @@ const IdentityFields Fields = 1<<FieldAuthorHandle | 1<<FieldAuthorID
 // ImageFields also require cluster format 7, and a manifest that declares them.
 const ImageFields Fields = 1 << FieldImages
 
-// KnownFields are the fields of all cluster formats.
+// EmbeddingFields require cluster format 8, and a manifest that declares them.
+const EmbeddingFields Fields = 1 << FieldEmbedding
+
+// KnownFields are the fields of the cluster formats up to 7.
 const KnownFields = AllFields | ExtendedFields | IdentityFields | ImageFields
 
 // SearchedFields are those in which words can be found.
@@ -37,7 +40,7 @@ var fieldWords = [...]string{
 	FieldEmailVerified: "email_verified", FieldEmailDomain: "email_domain", FieldItemReports: "item_reports",
 	FieldSimilarAuthors: "similar_authors", FieldDomainAuthors: "domain_authors", FieldLanguage: "language",
 	FieldAttributes: "attributes", FieldAuthorHandle: "author_handle", FieldAuthorID: "author_id",
-	FieldImages: "images",
+	FieldImages: "images", FieldEmbedding: "embedding",
 }
 
 func (id FieldID) String() string {
@@ -65,7 +68,7 @@ func FieldsOf(words []string) (Fields, error) {
 }
 
 // Has reports whether a field is in the set.
-func (f Fields) Has(id FieldID) bool { return (f&KnownFields)>>id&1 != 0 }
+func (f Fields) Has(id FieldID) bool { return (f&(KnownFields|EmbeddingFields))>>id&1 != 0 }
 
 // Words returns the manifest's words for the set, in the order of the fields' numbers.
 func (f Fields) Words() []string {

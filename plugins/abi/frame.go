@@ -67,6 +67,9 @@ const (
 // FieldImages is the only one of the [ImageFields]. It is never in a frame.
 const FieldImages = FieldAuthorID + 1
 
+// FieldEmbedding is the only one of the [EmbeddingFields]. It is never in a frame.
+const FieldEmbedding = FieldImages + 1
+
 // FieldSlots is greater than the number of any field, now and in the future.
 const FieldSlots = 32
 
