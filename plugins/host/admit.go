@@ -41,6 +41,8 @@ func formatOf(m *domain.Manifest) int {
 	fields, _ := abi.FieldsOf(m.Fields)
 	can, _ := abi.CapabilitiesOf(m.Capabilities)
 	switch {
+	case fields&abi.EmbeddingFields != 0:
+		return domain.Format8
 	case fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return domain.Format7
 	case fields&abi.ExtendedFields != 0 || can&abi.ExtendedCapabilities != 0:

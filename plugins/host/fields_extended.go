@@ -17,6 +17,8 @@ const languageSample = 2 << 10
 // errors for their numbers as in earlier releases, so that its decisions replay.
 func (a *admitted) knownFields() abi.Fields {
 	switch {
+	case a.fields&abi.EmbeddingFields != 0:
+		return abi.KnownFields | abi.EmbeddingFields
 	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return abi.KnownFields
 	case a.fields&abi.ExtendedFields != 0:
@@ -69,6 +71,8 @@ func (c *call) computedField(id abi.FieldID) *abi.Field {
 	} else if images := c.view.item.Images(); id == abi.FieldImages && len(images) > 0 {
 		value, _ = marshal(domain.RuleImagesOf(images)) // none of its types can fail
 		c.charge(costNorm * len(value))
+	} else if a := c.view.item.ModelAnswer(); id == abi.FieldEmbedding && a != nil {
+		value = a.Embedding
 	} else if id == abi.FieldLanguage {
 		value = []byte(c.language())
 	}

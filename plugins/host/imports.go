@@ -157,7 +157,8 @@ func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
 		return nil, abi.Denied
 	}
 	f := c.view.field(id)
-	if id == uint32(abi.FieldLanguage) || id == uint32(abi.FieldAttributes) || id == uint32(abi.FieldImages) {
+	switch abi.FieldID(id) {
+	case abi.FieldLanguage, abi.FieldAttributes, abi.FieldImages, abi.FieldEmbedding:
 		f = c.computedField(abi.FieldID(id))
 	}
 	if f == nil {

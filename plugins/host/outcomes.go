@@ -1,6 +1,7 @@
 package host
 
 import (
+	"path"
 	"slices"
 
 	"github.com/tetratelabs/wazero/api"
@@ -24,18 +25,21 @@ func (c *contender) readsOutcomes() bool {
 	})
 }
 
-// runReadersLast moves the rules that read outcomes behind the others.
+// runReadersLast moves the rules that read outcomes behind the others. Learned models are the first of those, so that
+// other rules can test their scores.
 func (j *judge) runReadersLast() {
-	var others, readers []judgeRule
-	for _, r := range j.rules {
-		if slices.ContainsFunc([]*contender{r.active, r.canary, r.previous, r.shadow}, (*contender).readsOutcomes) {
-			readers = append(readers, r)
-		} else {
-			others = append(others, r)
-			j.reordered = len(readers) > 0
+	turn := func(r judgeRule) int {
+		switch {
+		case path.Base(r.rule.Name) == domain.LearnedRule:
+			return 1
+		case slices.ContainsFunc([]*contender{r.active, r.canary, r.previous, r.shadow}, (*contender).readsOutcomes):
+			return 2
 		}
+		return 0
 	}
-	j.rules = append(others, readers...)
+	byTurn := func(a, b judgeRule) int { return turn(a) - turn(b) }
+	j.reordered = !slices.IsSortedFunc(j.rules, byTurn)
+	slices.SortStableFunc(j.rules, byTurn)
 }
 
 // restoreOrder sorts the outcomes back into the order of the rule set, which breaks ties between them.

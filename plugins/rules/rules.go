@@ -51,6 +51,8 @@ var builtins = sync.OnceValue(func() []Rule {
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length
 	conditions.Format = domain.Format7
+	learned := builtin(domain.LearnedRule, false)
+	learned.Format = domain.Format8
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",
 			"4f1f9503ec772c7ceed96a43b8fde2f7deb9d990a7eb323bcf39f41cd91534b3",
@@ -59,9 +61,14 @@ var builtins = sync.OnceValue(func() []Rule {
 		spam,
 		toxicity,
 		builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468"),
-		builtin("repeat", false), builtin("velocity", false), conditions,
+		builtin("repeat", false), builtin("velocity", false), conditions, learned,
 	}
 })
+
+// Named returns a built-in rule. It panics if there is none of that name.
+func Named(name string) Rule {
+	return builtins()[slices.IndexFunc(builtins(), func(r Rule) bool { return r.Name == name })]
+}
 
 // ConfigOf returns the default configuration of a built-in module, and nil for other modules.
 func ConfigOf(module domain.Digest) []byte {

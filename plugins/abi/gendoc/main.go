@@ -46,7 +46,7 @@ func Document(path string) ([]byte, error) {
 	}
 	fmt.Fprintf(&b, "\nThe functions of `%s` require the capability `%s`.\n", abi.WASIModule,
 		strings.Join(abi.Needs(abi.WASIModule, "").Words(), " "))
-	fields := abi.KnownFields
+	fields := abi.KnownFields | abi.EmbeddingFields
 	b.WriteString("\n## Field and capability names\n\n" + list("fields", fields.Words()) +
 		list("capabilities", (abi.AllCapabilities|abi.ExtendedCapabilities).Words()))
 	b.WriteString("\n## Limits\n\n| Limit | Value |\n|---|--:|\n")

@@ -24,7 +24,9 @@ enum {
 	TK_LANGUAGE, TK_ATTRIBUTES,
 	/* From cluster format 7 on. */
 	TK_AUTHOR_HANDLE, TK_AUTHOR_ID,
-	TK_IMAGES /* never in the frame: read this JSON array with tk_field, and walk it with tk_json_next */
+	TK_IMAGES, /* never in the frame: read this JSON array with tk_field, and walk it with tk_json_next */
+	/* From cluster format 8 on. */
+	TK_EMBEDDING /* never in the frame */
 };
 
 enum { TK_KIND_POST = 1, TK_KIND_COMMENT, TK_KIND_TICKET }; /* the last is reserved: rules do not judge tickets */

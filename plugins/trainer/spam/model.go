@@ -11,6 +11,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"math"
+	"math/bits"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -19,16 +20,20 @@ import (
 const (
 	magic       = "spam model 2...."
 	featureBits = 17
-	numFeatures = 1 << featureBits
-	modelSize   = len(magic) + 4 + numFeatures
+	modelSize   = len(magic) + 4 + NumFeatures
 	weightOne   = 32
-	maxInput    = 1024 // bytes that are read of the title and of the text
+)
+
+// Sizes of the features.
+const (
+	NumFeatures = 1 << featureBits
+	MaxInput    = 1024 // bytes that are read of the title and of the text
 )
 
 // A Model estimates how likely a text is to be spam.
 type Model struct {
 	bias    float64
-	weights [numFeatures]float64
+	weights [NumFeatures]float64
 }
 
 // A Sample is the features of a labeled text.
@@ -38,18 +43,32 @@ type Sample struct {
 	Weight   float64 // in the loss
 }
 
-// Features returns the distinct hashed features of a title and a text, as add_features in model.h computes them.
+// Features returns the distinct hashed features of a title and a text, as add_features in features.h computes them.
 // They include those of links and code, which the rule scores separately.
 func Features(title, text string) []uint32 {
-	all := appendFeatures(appendFeatures(nil, strings.Map(narrow, title)), strings.Map(narrow, text))
-	slices.Sort(all)
-	return slices.Compact(all)
+	return RawFeatures(strings.Map(narrow, title), strings.Map(narrow, text))
+}
+
+// RawFeatures is [Features] for a rule that leaves full-width characters as they are. The result is sorted.
+func RawFeatures(title, text string) []uint32 {
+	var set [NumFeatures / 64]uint64
+	all := appendFeatures(appendFeatures(make([]uint32, 0, 4*MaxInput), title), text)
+	for _, f := range all {
+		set[f/64] |= 1 << (f % 64)
+	}
+	all = all[:0]
+	for i, word := range &set {
+		for ; word != 0; word &= word - 1 {
+			all = append(all, uint32(64*i+bits.TrailingZeros64(word)))
+		}
+	}
+	return slices.Clone(all)
 }
 
 func appendFeatures(all []uint32, text string) []uint32 {
 	hash := func(key uint64) uint32 { return uint32(key * 0x9e3779b97f4a7c15 >> (64 - featureBits)) }
 	var recent, word, previous uint64 = ' ', 0, 0
-	for _, b := range []byte(text[:min(len(text), maxInput)] + " ") {
+	for _, b := range []byte(text[:min(len(text), MaxInput)] + " ") {
 		c := fold(b)
 		if c == 0 || c == byte(recent) && (c == ' ' || c == byte(recent>>8)) {
 			continue
@@ -127,7 +146,7 @@ func NewModel(bias float64) *Model { return &Model{bias: bias} }
 func (m *Model) Train(samples []Sample, epochs int, rate float64) {
 	const damping = 0.05 // keeps the first update of a weight proportional to its gradient
 	samples, random := slices.Clone(samples), rand.New(rand.NewPCG(1, 0))
-	squares := make([]float64, numFeatures) // sums of squared gradients
+	squares := make([]float64, NumFeatures) // sums of squared gradients
 	for range epochs {
 		random.Shuffle(len(samples), func(i, j int) { samples[i], samples[j] = samples[j], samples[i] })
 		for _, s := range samples {

@@ -77,25 +77,28 @@ func Retrain(ctx context.Context, engine domain.RuleEngine, active domain.Rule, 
 }
 
 // Builtin returns the rule as it ships with this binary.
-func Builtin() rules.Rule {
-	all := rules.Builtin()
-	return all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == Rule })]
-}
+func Builtin() rules.Rule { return rules.Named(Rule) }
 
 // distinct drops examples with the same features as an earlier one, and returns the samples of the rest.
 func distinct(all []Example) (examples []Example, samples []Sample) {
 	seen := map[uint64]bool{}
 	for _, e := range all {
-		features, hash := Features(e.Item.Title, e.Item.Text), uint64(0)
-		for _, f := range features {
-			hash = (hash + uint64(f)) * 0x100000001b3
-		}
+		features := Features(e.Item.Title, e.Item.Text)
+		hash := HashFeatures(features)
 		if len(features) > 0 && !seen[hash] {
 			seen[hash] = true
 			examples, samples = append(examples, e), append(samples, Sample{Features: features, Spam: e.Spam})
 		}
 	}
 	return examples, samples
+}
+
+// HashFeatures is equal for texts that a model cannot tell apart.
+func HashFeatures(features []uint32) (hash uint64) {
+	for _, f := range features {
+		hash = (hash + uint64(f)) * 0x100000001b3
+	}
+	return hash
 }
 
 func countSpam(samples []Sample) (n int) {

@@ -1,0 +1,159 @@
+package learning
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/plugins/trainer/spam"
+)
+
+// A Label is what moderators have said about an example.
+type Label uint8
+
+// The labels.
+const (
+	Unreviewed Label = iota
+	Harmless
+	Violation
+)
+
+// An Example is one revision. Create it with [NewExample].
+type Example struct {
+	ID        domain.ID
+	Item      *domain.Item
+	Label     Label
+	Recent    bool // it is among the space's latest content, on which the threshold is set
+	Published bool // the rules published it
+
+	// What the policy's built-in rule makes of it today.
+	Score      uint16
+	Stopped    bool
+	Releasable bool
+
+	features []uint32
+	hash     uint64
+}
+
+// NewExample extracts an item's features.
+func NewExample(id domain.ID, item *domain.Item) *Example {
+	features := spam.RawFeatures(item.Title, item.Text)
+	return &Example{ID: id, Item: item, features: features, hash: spam.HashFeatures(features)}
+}
+
+// AddOutcome records an outcome of the built-in rule. A space can run both the server's copy and its own.
+func (e *Example) AddOutcome(o *domain.RuleOutcome) {
+	if e.Score = max(e.Score, o.Score); o.Catches() {
+		e.Releasable = o.Releasable() && len(e.Item.Text) <= spam.MaxInput && (e.Releasable || !e.Stopped)
+		e.Stopped = true
+	}
+}
+
+// stoppedWith reports whether the built-in rule and a model with this margin together stop the example.
+func (e *Example) stoppedWith(margin float64) bool { return margin > 0 || e.Stopped && !e.Releasable }
+
+func (e *Example) row() row {
+	return row{earlier: math.Sqrt(float64(e.Score) / domain.FullScore), features: e.features,
+		value: 1 / math.Sqrt(float64(len(e.features)+smoothing))}
+}
+
+// distinct keeps one example of each text, so that a flood counts once and no model is tested on a text that it has
+// seen. Labels go before none, and earlier examples before later ones. The result is ordered by label, and otherwise
+// pseudorandomly.
+func distinct(all []*Example) (out []*Example) {
+	seen := map[uint64]*Example{}
+	for _, e := range all {
+		if first := seen[e.hash]; first == nil || first.Label == Unreviewed && e.Label != Unreviewed {
+			seen[e.hash] = e
+		}
+	}
+	for _, e := range seen {
+		if len(e.features) > 0 {
+			out = append(out, e)
+		}
+	}
+	slices.SortFunc(out, func(a, b *Example) int { return cmp.Or(cmp.Compare(a.Label, b.Label), cmp.Compare(a.hash, b.hash)) })
+	return out
+}
+
+func count(examples []*Example, label Label) (n int) {
+	for _, e := range examples {
+		if e.Label == label {
+			n++
+		}
+	}
+	return n
+}
+
+// samplesOf returns a sample for each example, with a weight of 0 if it is not learned from. Moderators mostly see
+// violations, so published, unreviewed content counts as harmless. It weighs at most three times as much as the labels.
+func samplesOf(examples []*Example) []sample {
+	background := 0
+	for _, e := range examples {
+		if e.Label == Unreviewed && e.Published {
+			background++
+		}
+	}
+	labels, samples := len(examples)-count(examples, Unreviewed), make([]sample, len(examples))
+	for i, e := range examples {
+		switch samples[i].row = e.row(); {
+		case e.Label == Violation:
+			samples[i].target, samples[i].weight = 1, 1
+		case e.Label == Harmless:
+			samples[i].weight = 1
+		case e.Published:
+			samples[i].weight = min(1, 3*float64(labels)/float64(background))
+		}
+	}
+	return samples
+}
+
+// A vocabulary has the statistics of a space's n-grams.
+type vocabulary struct {
+	frequency []float64 // the number of examples with each feature
+	variance  linear    // of the prior; it grows with the square of the inverse document frequency
+}
+
+func vocabularyOf(examples []*Example) *vocabulary {
+	const textVariance = 40 // of the score of an average text
+	v := &vocabulary{make([]float64, spam.NumFeatures), linear{4, 2, make([]float64, spam.NumFeatures)}}
+	for _, e := range examples {
+		for _, f := range e.features {
+			v.frequency[f]++
+		}
+	}
+	var sum, total float64
+	for f, n := range v.frequency {
+		if n > 0 {
+			idf := math.Log(float64(len(examples)+2) / (n + 1))
+			v.variance.weights[f], sum, total = idf*idf, sum+n*idf*idf, total+n
+		}
+	}
+	for f := range v.variance.weights {
+		v.variance.weights[f] *= textVariance * total / sum
+	}
+	return v
+}
+
+// prune keeps the weights that move the scores most, so that five models fit into the rule's configuration. A feature
+// of a single text is never kept.
+func (v *vocabulary) prune(l *linear) {
+	const maxWeights = 4000
+	effect := func(f int) float64 { return l.weights[f] * l.weights[f] * (v.frequency[f] - 1) }
+	var effects []float64
+	for f := range l.weights {
+		if e := effect(f); e > 0 {
+			effects = append(effects, e)
+		}
+	}
+	least := 0.0
+	if slices.Sort(effects); len(effects) > maxWeights {
+		least = effects[len(effects)-maxWeights-1]
+	}
+	for f := range l.weights {
+		if effect(f) <= least {
+			l.weights[f] = 0
+		}
+	}
+}
