@@ -9,6 +9,9 @@ const LocalModelName = "multilingual-1"
 // ModelTriggerNewcomer is the [ModelAnswer.Trigger] of content whose author has few approved items.
 const ModelTriggerNewcomer = "newcomer"
 
+// ModelTriggerLearning is the [ModelAnswer.Trigger] of content whose embedding a learned model needed.
+const ModelTriggerLearning = "learning"
+
 // ModelNewcomerItems is the number of approved items from which an author is no newcomer to a model.
 const ModelNewcomerItems = 3
 

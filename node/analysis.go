@@ -8,6 +8,7 @@ import (
 	"ticketing/node/explanations"
 	"ticketing/node/investigations"
 	"ticketing/node/jobs"
+	"ticketing/node/learner"
 	"ticketing/node/rollout"
 	"ticketing/node/tuner"
 	"ticketing/node/workers"
@@ -24,6 +25,13 @@ func (n *Node) startAnalysis() {
 	n.explanations = explanations.New(n.moderation, shared, &n.cancelable)
 	n.searches = n.newInvestigations(shared, n.searchIndex)
 	n.tuner = n.newTuner(workers.NewPool(clock, tuner.Limits()))
+	n.learner = learner.New(learner.Options{Control: n.control, Moderation: n.moderation, Spaces: n.spaces,
+		Rules: n.rules, Console: n.host, Site: n.site.Site, Format: n.members.Format, System: rollout.System,
+		Embedder: n.embedder, Training: workers.NewPool(clock, learner.Limits()), Interactive: shared})
+}
+
+func (n *Node) embedder(ctx context.Context, space string) func(*domain.Item) ([]byte, error) {
+	return n.models.Service.Embedder(ctx, space)
 }
 
 func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchIndex) *investigations.Service {

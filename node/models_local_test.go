@@ -19,7 +19,12 @@ import (
 // test/contract uses the real model.
 type scriptedModel struct{}
 
-func (scriptedModel) Score(ctx context.Context, text, _ string) (r localmodel.Result, err error) {
+// Embed tells texts with an exclamation mark from others, which n-grams cannot.
+func (scriptedModel) Embed(text string) ([]byte, error) {
+	return slices.Repeat([]byte{byte(20 * min(strings.Count(text, "!"), 1))}, 384), nil
+}
+
+func (m scriptedModel) Score(ctx context.Context, text, _ string) (r localmodel.Result, err error) {
 	if text == "stall" {
 		<-ctx.Done()
 	}
@@ -28,6 +33,7 @@ func (scriptedModel) Score(ctx context.Context, text, _ string) (r localmodel.Re
 			r.Scores[i] = 0.9
 		}
 	}
+	r.Embedding, _ = m.Embed(text)
 	r.Partial = strings.Contains(text, ":partial")
 	return r, ctx.Err()
 }

@@ -61,6 +61,7 @@ import (
 	"ticketing/node/images"
 	"ticketing/node/investigations"
 	"ticketing/node/jobs"
+	"ticketing/node/learner"
 	"ticketing/node/membership"
 	"ticketing/node/models"
 	"ticketing/node/rollout"
@@ -190,6 +191,7 @@ type Node struct {
 	previews     *rollout.Previews
 	explanations *explanations.Service
 	tuner        *tuner.Tuner
+	learner      *learner.Learner
 	searches     *investigations.Service
 	cancelable   workers.Requests
 	searchIndex  *moderation.SearchIndex
@@ -459,7 +461,8 @@ func (n *Node) Services() gateway.Services {
 		HashLists: n.hashLists, ImageMatcher: n.hashLists,
 		Policies: n.site, Strikes: n.moderation, Quality: n.moderation,
 		CallerDecisions: n.moderation, Trials: n.moderation, Tuner: n.tuner, Investigations: n.searches,
-		Raids: tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
+		Learning: n.learner,
+		Raids:    tickets.NewClient(n.sys), Models: n.models.Service, LocalModel: n.models.Service, Scripts: n.scripts,
 		SpamTrainer: n.spamTraining, ThreadState: comments.NewClient(n.sys), Likes: n.lists,
 		ImageDecoder: n.imageDecoder, Positions: newPositionWaiter(n),
 	}

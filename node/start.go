@@ -186,6 +186,10 @@ func (n *Node) startServices(ctx, running context.Context) error {
 		n.background.StartEmails(running)
 	}
 	n.background.StartImports(running)
+	n.background.StartLearning(running, func(ctx context.Context) error {
+		n.readSite() // outdated policies would cost a new policy its model
+		return n.learner.Step(ctx)
+	})
 	n.running.Go(func() { n.apiKeys.Run(running) })
 	if n.cfg.Clustered() {
 		n.running.Go(func() { n.dismissListeners(running) })

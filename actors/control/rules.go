@@ -210,6 +210,9 @@ func check(c *domain.SetRule) error {
 		}
 	}
 	config("config", c.Config)
+	if c.Name == domain.LearnedRule && c.OnFailure == domain.FailReject {
+		f.Add("onFailure", "Learned policies never reject content. Choose hold or allow.")
+	}
 	if len(c.Why) > domain.MaxWhy {
 		f.Add("why", "The reason must be at most %d bytes.", domain.MaxWhy)
 	}

@@ -95,6 +95,8 @@ func New(p Policy) shard.Spec {
 			shard.Command(opExtend, s.extend),
 			shard.Command(opMapMemberships, s.mapMemberships),
 			shard.Command(opPutList, s.putList),
+			shard.Command(opChangeLearning, changeLearning),
+			shard.Query(opLearning, learningRecord),
 			shard.Command(opChangeSite, s.changeSite),
 		}...),
 		Redact: redact,

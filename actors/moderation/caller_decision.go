@@ -33,7 +33,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 		return v, err
 	}
 	d := it.Current()
-	if d.Automated() || d.Status != c.Status {
+	if d.Automated() || d.Status != c.Status || !c.Policy.IsZero() && c.Policy.ID != d.Policy.ID {
 		d = s.overrule(tx, c, &it)
 	}
 	v = d.Verdict()
@@ -66,17 +66,19 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
 	if it.Decisions[0].InTrial() && !reports.Open {
 		d.SetReason(tx.Format(), domain.ReasonOther, c.Reason)
+		d.Policy = c.Policy
 		enter(tx, d)
 		return d
 	}
 	d.Ticket = domain.NewID(d.Author.Slot(), d.At, domain.Hash64([]byte("caller"), last.ID[:]))
 	if d.Status == domain.Rejected {
-		reject(tx, d, &domain.Ticket{Note: c.Reason}, "")
+		reject(tx, d, &domain.Ticket{Note: c.Reason, DecidedPolicy: c.Policy}, "")
 	}
 	enter(tx, d)
 	leaveRaids(tx, []domain.Decision{*last}, d.Rev+1)
 	announce(tx, domain.Moderated{Decision: *d, Text: it.Text.Brief(),
-		Removal: &domain.Removal{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Ticket: d.Ticket, Reason: c.Reason}})
+		Removal: &domain.Removal{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Ticket: d.Ticket, Reason: c.Reason,
+			Policy: c.Policy}})
 	liftUnfoundedSanctions(tx, d.Author, d.Space)
 	s.strikeAdded(tx, d)
 	s.sampleHuman(tx, d)

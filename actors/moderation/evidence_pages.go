@@ -60,6 +60,7 @@ type Case struct {
 	Human    bool            `cbor:"4,keyasint,omitempty"` // because a person said so
 
 	Judgments *domain.QualityJudgments `cbor:"30,keyasint,omitempty"` // see RecentFilter.Judgments
+	History   []domain.Decision        `cbor:"31,keyasint,omitempty"` // see RecentFilter.History
 }
 
 // size is about what the case takes in bytes.

@@ -47,6 +47,9 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	old, item := &p.decision, &p.evidence.Item
 	answer.Trigger, answer.Refused = p.Trigger, answer.Refused && tx.Format() >= domain.Format7
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
+	if !wantsEmbedding(old) && (item.ModelAnswer() == nil || item.ModelAnswer().Embedding == nil) {
+		answer.Embedding = nil
+	}
 	j, generation := earlierOutcomes(p), old.Generation
 	if answer.Failure == "" {
 		if generation, err = s.evaluateWithAnswer(tx, p, &answer, &j); err != nil {
@@ -256,7 +259,7 @@ func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *Mode
 }
 
 func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {
-	a.Rationale = ""
+	a.Rationale, a.Embedding = "", nil
 	return &a
 }
 
@@ -297,6 +300,8 @@ func readModelAnswer(w *wire.Reader) *domain.ModelAnswer {
 			a.CheckedImages = uint8(w.Uint())
 		case 261:
 			a.UncheckedImages = uint8(w.Uint())
+		case 300:
+			w.Decode(&a.Embedding)
 		default:
 			w.Skip()
 		}

@@ -134,13 +134,35 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 		}
 		return r.Waiting
 	}
-	return false
+	return s.requestEmbedding(tx, d, routes)
+}
+
+func wantsEmbedding(d *domain.Decision) bool {
+	return slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
+		return o.Code == domain.CodeWantsEmbedding && o.Learned() && !o.Exempt
+	})
+}
+
+// requestEmbedding asks the local model on behalf of a learned model, if that could still change the decision. The
+// answer has no effect of its own, and without one the decision stands.
+func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []modelRoute) (waiting bool) {
+	i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.Format == domain.ModelFormatLocal && r.Covers(d.Space) })
+	if i < 0 || !wantsEmbedding(d) || d.Crisis() {
+		return false
+	}
+	final := func(o domain.RuleOutcome) bool { return o.Catches() && !o.Learned() && !o.Releasable() }
+	if d.Status == domain.Held && (!d.StoppedByRules() || slices.ContainsFunc(d.Rules, final)) {
+		return false
+	}
+	r := routes[i].request(tx, d, domain.ModelTriggerLearning, d.Author)
+	r.Hold, r.HoldOnFailure, r.HoldOnRefusal, r.Release, r.Waiting = false, false, false, nil, d.Status == domain.Held
+	return s.enqueue(tx, &routes[i], r) && r.Waiting
 }
 
 // routeReport queues a request for a published revision that has been reported and has no answer yet. A failure never
 // holds such content, or a single report could take anything down while the endpoint is unavailable.
 func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Item, reporters []domain.ID) {
-	if item.ModelAnswer() != nil {
+	if a := item.ModelAnswer(); a != nil && a.Trigger != domain.ModelTriggerLearning {
 		return
 	}
 	routes := s.routesFor(&tx.View, item)

@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"slices"
 	"strings"
 
 	"ticketing/domain"
@@ -17,19 +16,16 @@ func (s *service) adjust(tx *shard.Tx, item *domain.Item, j *domain.Judgement) {
 	}
 }
 
-// applyExemptions marks the outcomes from which another rule exempts the item. A rule can only name rules of its own
-// rule set, so a space cannot switch off the server's rules. An exempted rule exempts from nothing.
+// applyExemptions marks the outcomes from which another rule exempts the item.
 func applyExemptions(j *domain.Judgement) {
 	changed := false
 	for i := range j.Outcomes {
 		by := &j.Outcomes[i]
-		if len(by.Exempts) == 0 || by.Exempt || by.Abstain || by.Failure != "" {
+		if len(by.Exempts) == 0 {
 			continue
 		}
 		for k := range j.Outcomes {
-			o := &j.Outcomes[k]
-			name, own := nameIn(ownerOf(by.Rule), o)
-			if k != i && own && slices.Contains(by.Exempts, name) {
+			if o := &j.Outcomes[k]; !o.Digest.IsZero() && by.ExemptsFrom(o) {
 				o.Exempt, changed = true, true
 			}
 		}

@@ -37,6 +37,11 @@ type RecentFilter struct {
 	// Judgments selects each revision's first decision, with complete outcomes and with Case.Judgments. It requires
 	// [domain.Format7].
 	Judgments bool `cbor:"30,keyasint,omitempty"`
+	// History selects each revision's first decision with Case.History, and makes [domain.FirstSpace] mean the default
+	// space alone. It requires [domain.Format8].
+	History bool `cbor:"31,keyasint,omitempty"`
+	// Until, if set, is where the scan starts.
+	Until time.Time `cbor:"-"`
 	// Since, if set, replaces maxRecentScan: the scan reads no further page once it has passed that time.
 	Since time.Time `cbor:"-"`
 }
@@ -56,7 +61,8 @@ type recentQuery struct {
 	End    domain.Slot  `cbor:"3,keyasint"` // exclusive
 	Before domain.ID    `cbor:"4,keyasint"` // exclusive; its slot is ignored
 	// Only, if set, asks for the case of this decision instead of a page.
-	Only  domain.ID `cbor:"5,keyasint,omitzero"`
+	Only  domain.ID   `cbor:"5,keyasint,omitzero"`
+	Also  []domain.ID `cbor:"6,keyasint,omitempty"` // more like Only, from [domain.Format8] on
 	local bool
 }
 
@@ -104,6 +110,9 @@ func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
 	}
 	if !q.Only.IsZero() {
 		r.add(q.Only)
+		for _, id := range q.Also {
+			r.add(id)
+		}
 		return r.page, r.err
 	}
 	for slot, before := q.First, q.Before; slot < q.End; slot++ {
@@ -138,12 +147,15 @@ func (r *recentReader) advance(before domain.ID) {
 
 // includes reports whether stored evidence is in a selected space.
 func (r *recentReader) includes(evidence []byte) bool {
-	if r.filter.Space == domain.FirstSpace {
+	if r.filter.Space == domain.FirstSpace && !r.filter.History {
 		return true // [pageReader.one] leaves out the spaces in which the rule does not run
 	}
 	const itemKey, spaceKey = 1, 14
 	w := wire.NewReader(evidence)
-	return seekField(&w, itemKey) && seekField(&w, spaceKey) && string(w.Text()) == r.filter.Space
+	if !seekField(&w, itemKey) || !seekField(&w, spaceKey) {
+		return r.filter.Space == domain.FirstSpace
+	}
+	return string(w.Text()) == r.filter.Space
 }
 
 // seekField moves a reader from the start of a map to the value of a key, and reports whether the map has that key.
@@ -166,12 +178,14 @@ func (r *recentReader) add(decision domain.ID) {
 		}
 		return false
 	})
-	if len(r.page.Cases) > before && r.filter.Judgments && !r.addJudgments(&r.page.Cases[before], decision) {
+	if len(r.page.Cases) == before {
+		return
+	}
+	c := &r.page.Cases[before]
+	if r.filter.Judgments && !r.addJudgments(c, decision) || r.filter.History && !r.addHistory(c, decision) {
 		r.page.Cases = r.page.Cases[:before]
 	}
-	if len(r.page.Cases) > before {
-		r.page.Cases[before].Was.ID = decision // a revision that was evaluated again has several decisions with evidence
-	}
+	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence
 }
 
 // recentCursor is the position of a scan in one shard.
@@ -197,7 +211,7 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 		cursors := make([]*recentCursor, n)
 		for i := range cursors {
 			cursors[i] = &recentCursor{query: recentQuery{Filter: f, First: slotOf(i, n), End: slotOf(i+1, n),
-				Before: domain.NewID(0, time.UnixMilli(1<<48-1), 1<<64-1)}}
+				Before: idAfter(f.Until)}}
 		}
 		for examined := uint64(0); ; {
 			next := slices.MinFunc(cursors, func(a, b *recentCursor) int { return newestFirst(a.position(), b.position()) })

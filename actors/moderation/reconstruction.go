@@ -82,13 +82,16 @@ func (r *Reconstruction) openProbe(ctx context.Context, i int) error {
 	return err
 }
 
-// turn orders the rules: the server's before a space's, and within both those that read other outcomes last.
+// turn orders the rules as they ran: the server's before a space's, and within both, learned models after the plain
+// rules and before the other rules that read outcomes.
 func (r *Reconstruction) turn(i int) (n int) {
 	if ownerOf(r.Decision.Rules[i].Rule) != domain.FirstSpace {
-		n = 2
+		n = 3
 	}
-	if r.probes[i] != nil && r.probes[i].ReadsOutcomes() {
+	if r.Decision.Rules[i].Learned() {
 		n++
+	} else if r.probes[i] != nil && r.probes[i].ReadsOutcomes() {
+		n += 2
 	}
 	return n
 }

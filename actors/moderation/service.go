@@ -77,6 +77,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 			shard.Command(opCallerDecision, s.callerDecision),
 			shard.Query(opTrialResults, s.trialResults),
 			shard.Query(opTrialLabels, trialLabels),
+			shard.Query(opReviews, reviews),
 			shard.Query(opStrikes, s.strikes),
 			shard.Query(opSpaceKeys, s.spaceKeys),
 			shard.Command(opEraseKeys, s.eraseKeys),

@@ -126,7 +126,9 @@ type scope struct {
 }
 
 // Asks implements domain.RuleScope.
-func (s scope) Asks(rule string) bool { return !slices.Contains(s.without, rule) }
+func (s scope) Asks(rule string) bool {
+	return domain.RunsInSpaces(rule) && !slices.Contains(s.without, rule)
+}
 
 // first returns a slot of a shard.
 func (c Client) first(index int) domain.Slot { return slotOf(index, len(c.sys.Shards(Name))) }

@@ -69,8 +69,9 @@ func New(raids *raid.Detector) shard.Spec {
 		}, {
 			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
 			On: map[domain.EventType]shard.EventHandler{
-				domain.EvPluginChanged: shard.On(s.pluginChanged),
-				domain.EvTrialStarted:  shard.On(trialStarted),
+				domain.EvPluginChanged:   shard.On(s.pluginChanged),
+				domain.EvLearningChanged: shard.On(learningChanged),
+				domain.EvTrialStarted:    shard.On(trialStarted),
 			},
 		}},
 		Export: export,

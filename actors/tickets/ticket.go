@@ -170,7 +170,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 		return domain.TicketChange{}, err
 	}
 	switch {
-	case t.AboutTrial() && !c.By.Operates(t.Space):
+	case (t.AboutTrial() || t.LearnedPolicy() != "") && !c.By.Operates(t.Space):
 		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only an operator can close a ticket about a trial.")
 	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
 	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) &&

@@ -63,10 +63,11 @@ func (m *Model) Close() error { return m.table.Close() }
 
 // A Result is the model's assessment of a text.
 type Result struct {
-	Logits   Outputs // before calibration
-	Scores   Outputs // from 0 to 1
-	Language string  // as detected
-	Partial  bool    // the text is so long that parts of it were skipped
+	Logits    Outputs // before calibration
+	Scores    Outputs // from 0 to 1
+	Language  string  // as detected
+	Partial   bool    // the text is so long that parts of it were skipped
+	Embedding []byte  // see [Model.Embed]
 }
 
 // Score assesses a text. The locale helps to identify the language of a short text, and may be empty.
@@ -77,18 +78,20 @@ type Result struct {
 func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err error) {
 	prepared := prepare(text)
 	ids := m.tokenizer.Encode(prepared)
-	windows := max(1, (len(ids)-overlap+windowTokens-overlap-1)/(windowTokens-overlap))
-	windows, r.Partial = min(windows, maxWindows), windows > maxWindows
-	size := min(windowTokens, (len(ids)+(windows-1)*(overlap+1))/windows)
+	windows, size, partial := windowsOf(len(ids))
+	r.Partial = partial
 	for w := range windows {
 		if err := ctx.Err(); err != nil {
 			return r, err
 		}
-		logits, err := m.logits(ids[w*(len(ids)-size)/max(windows-1, 1):][:size])
+		mean, err := m.mean(ids[w*(len(ids)-size)/max(windows-1, 1):][:size])
 		if err != nil {
 			return r, err
 		}
-		for i, logit := range logits {
+		if w == 0 {
+			r.Embedding = quantizeEmbedding(&mean)
+		}
+		for i, logit := range m.head(&mean) {
 			if logit -= math.Log(float64(windows)) / 2; w == 0 || logit > r.Logits[i] {
 				r.Logits[i] = logit
 			}
@@ -104,6 +107,33 @@ func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err e
 	return r, nil
 }
 
+// windowsOf returns the number and the size of the windows in which a text is read, and whether they leave gaps.
+func windowsOf(tokens int) (n, size int, partial bool) {
+	n = max(1, (tokens-overlap+windowTokens-overlap-1)/(windowTokens-overlap))
+	n, partial = min(n, maxWindows), n > maxWindows
+	return n, min(windowTokens, (tokens+(n-1)*(overlap+1))/n), partial
+}
+
+// Embed returns the last layer's mean over a text's first window, as 384 signed bytes. Learned models depend on it.
+func (m *Model) Embed(text string) ([]byte, error) {
+	ids := m.tokenizer.Encode(prepare(text))
+	_, size, _ := windowsOf(len(ids))
+	mean, err := m.mean(ids[:size])
+	return quantizeEmbedding(&mean), err
+}
+
+func quantizeEmbedding(mean *[encoder.Width]float32) []byte {
+	const length = 500 // of the result; few components of such a vector exceed a byte
+	squares, out := 1e-9, make([]byte, len(mean))
+	for _, v := range mean {
+		squares += float64(v * v)
+	}
+	for i, v := range mean {
+		out[i] = byte(int8(min(max(math.Round(float64(v)*length/math.Sqrt(squares)), -127), 127)))
+	}
+	return out
+}
+
 var (
 	link    = regexp.MustCompile(`(https?://|www\.)[^\s\p{Z}]+`)
 	mention = regexp.MustCompile(`\B@\w+`)
@@ -114,12 +144,20 @@ func prepare(text string) string {
 	return mention.ReplaceAllString(link.ReplaceAllString(strings.ToLower(text), " http "), "@user")
 }
 
-func (m *Model) logits(ids []int32) (logits Outputs, err error) {
+func (m *Model) logits(ids []int32) (Outputs, error) {
+	mean, err := m.mean(ids)
+	return m.head(&mean), err
+}
+
+func (m *Model) mean(ids []int32) (mean [encoder.Width]float32, err error) {
 	x, err := m.embed(append(append([]int32{tokenizer.Begin}, ids...), tokenizer.End))
 	if err != nil {
-		return logits, err
+		return mean, err
 	}
-	mean := m.network.Mean(x)
+	return m.network.Mean(x), nil
+}
+
+func (m *Model) head(mean *[encoder.Width]float32) (logits Outputs) {
 	for i := range logits {
 		sum := m.network.bias[i]
 		for j, v := range mean {
@@ -127,7 +165,7 @@ func (m *Model) logits(ids []int32) (logits Outputs, err error) {
 		}
 		logits[i] = float64(sum)
 	}
-	return logits, nil
+	return logits
 }
 
 // embed reads the tokens' rows. If someone truncates the mapped file, that is an error instead of a crash.

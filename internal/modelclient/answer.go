@@ -39,6 +39,7 @@ type Answer struct {
 	Billable bool
 	// CheckedImages counts the images to which the model applied every category that counts.
 	CheckedImages int
+	Embedding     []byte // only from the local model
 }
 
 // Label is a violated category. Name consists of lowercase letters, digits and underscores.

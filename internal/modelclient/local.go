@@ -16,6 +16,7 @@ const maxWaiting = 128
 // A Scorer is a [localmodel.Model].
 type Scorer interface {
 	Score(ctx context.Context, text, locale string) (localmodel.Result, error)
+	Embed(text string) ([]byte, error)
 }
 
 // A LocalModel limits a model to half of the CPUs, which leaves the rest to requests and Raft.
@@ -58,6 +59,9 @@ func (m *LocalModel) Score(ctx context.Context, text Text) (r localmodel.Result,
 	return r, failure(ServerError, "The local model failed: %v.", err)
 }
 
+// Embed returns the embedding of a text at once. The caller limits its own use of the CPU.
+func (m *LocalModel) Embed(text string) ([]byte, error) { return m.scorer.Embed(text) }
+
 // classifyLocally sets the answer's score from all labels, whichever count: a text that a rule holds for swearing must
 // not be released only because swearing is no violation here.
 func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (Answer, error) {
@@ -82,6 +86,6 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 	if r.Partial && answer.Outcome == Clean {
 		answer = unknown("The text is too long to read in full. The parts that were read have no violation.")
 	}
-	answer.Model, answer.Billable = localmodel.Name, true
+	answer.Model, answer.Billable, answer.Embedding = localmodel.Name, true, r.Embedding
 	return answer, nil
 }

@@ -11,8 +11,11 @@ import (
 // A Try evaluates an item with one rule, without side effects.
 type Try func(*domain.Item) (domain.RuleOutcome, error)
 
-// Covers reports whether a rule is active and not limited to one kind of content.
-func Covers(r *domain.Rule) bool { return r.Applies(domain.KindPost) && r.Applies(domain.KindComment) }
+// Covers reports whether a rule is active and not limited to one kind of content. Learned models know only posts
+// and comments.
+func Covers(r *domain.Rule) bool {
+	return r.Applies(domain.KindPost) && r.Applies(domain.KindComment) && r.Name != domain.LearnedRule
+}
 
 // Stops reports whether an outcome holds or rejects.
 func Stops(o *domain.RuleOutcome) bool { return !o.Abstain && o.Action >= domain.ActionHold }

@@ -40,7 +40,7 @@ func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret stri
 	}
 	a := domain.ModelAnswer{Endpoint: e.Name, Model: got.Model, Policy: e.PolicyDigest(), Verdict: domain.ModelUnknown,
 		Score: scaled(got.Score), Rationale: got.Rationale, Millis: uint32(time.Since(began).Milliseconds()),
-		Refused: got.Refused, CheckedImages: uint8(max(got.CheckedImages-in.animated, 0))}
+		Refused: got.Refused, CheckedImages: uint8(max(got.CheckedImages-in.animated, 0)), Embedding: got.Embedding}
 	switch got.Outcome {
 	case modelclient.Violation:
 		a.Verdict = domain.ModelViolation

@@ -144,6 +144,14 @@ func (s *Service) LocalSettings(ctx context.Context) (settings *domain.ModelSett
 	return nil, nil
 }
 
+// Embedder returns a function that computes an item's embedding, or nil unless the local model is on in a space.
+func (s *Service) Embedder(ctx context.Context, space string) func(*domain.Item) ([]byte, error) {
+	if settings, _ := s.LocalSettings(ctx); settings == nil || !settings.Covers(space) {
+		return nil
+	}
+	return func(item *domain.Item) ([]byte, error) { return s.Client.Local.Embed(textInput(item).Text.Body) }
+}
+
 // ScoreLocally implements edge.LocalModel.
 func (s *Service) ScoreLocally(ctx context.Context, settings *domain.ModelSettings, language string,
 	texts []string) (all []domain.RuleOutcome, failed string) {

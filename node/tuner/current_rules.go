@@ -57,7 +57,7 @@ func (t *Tuner) loadCurrentRules(ctx context.Context, space string) (*currentRul
 		return nil, err
 	}
 	for _, s := range all {
-		r.without[s.Slug] = s.Without
+		r.without[s.Slug] = append(slices.Clone(s.Without), domain.LearnedRule)
 	}
 	for _, rule := range server.Rules {
 		r.add(rule, domain.FirstSpace, versions)

@@ -5,7 +5,6 @@ package backtest
 import (
 	"bytes"
 	"cmp"
-	"path"
 	"slices"
 	"strings"
 
@@ -121,6 +120,7 @@ func (r *Run) Judge(c *Case) {
 		return
 	}
 	o := &j.Outcomes[0]
+	o.Rule = r.rule
 	p := &r.report
 	p.Judged++
 	p.Fuel, p.MaxFuel, p.Micros = p.Fuel+o.Fuel, max(p.MaxFuel, o.Fuel), p.Micros+uint64(o.Micros)
@@ -128,20 +128,10 @@ func (r *Run) Judge(c *Case) {
 		p.Failed++ // it has not answered: there is nothing to compare
 		return
 	}
-	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return exempts(by.Rule, &by, r.rule) }) {
+	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return by.ExemptsFrom(o) }) {
 		o.Action, o.Exempt = domain.ActionNone, true
 	}
 	r.compare(c, o)
-}
-
-// exempts reports whether the outcome o of the rule named by exempts an item from another rule of the same rule set.
-func exempts(by string, o *domain.RuleOutcome, rule string) bool {
-	if len(o.Exempts) == 0 || o.Exempt || o.Abstain || o.Failure != "" || by == rule {
-		return false
-	}
-	byOwner, _ := path.Split(by)
-	owner, name := path.Split(rule)
-	return owner == byOwner && slices.Contains(o.Exempts, name)
 }
 
 // inputs returns the stored outcomes that the candidate may read: those of other rules, and for a server-wide rule not
@@ -185,7 +175,7 @@ func (r *Run) compare(c *Case, o *domain.RuleOutcome) {
 func (r *Run) releases(c *Case, candidate *domain.RuleOutcome) (released bool) {
 	for i := range c.Rules {
 		if o := &c.Rules[i]; o.Catches() {
-			if o.Rule != r.rule && !exempts(r.rule, candidate, o.Rule) {
+			if o.Rule != r.rule && !candidate.ExemptsFrom(o) {
 				return false
 			}
 			released = true
@@ -198,11 +188,11 @@ func (r *Run) releases(c *Case, candidate *domain.RuleOutcome) (released bool) {
 func (r *Run) endsExemption(c *Case, candidate *domain.RuleOutcome) bool {
 	for i := range c.Rules {
 		o := &c.Rules[i]
-		if !o.Exempt || o.Action < domain.ActionHold || o.Rule == r.rule || exempts(r.rule, candidate, o.Rule) {
+		if !o.Exempt || o.Action < domain.ActionHold || o.Rule == r.rule || candidate.ExemptsFrom(o) {
 			continue
 		}
 		if !slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool {
-			return by.Rule != r.rule && exempts(by.Rule, &by, o.Rule)
+			return by.Rule != r.rule && by.ExemptsFrom(o)
 		}) {
 			return true
 		}
