@@ -171,7 +171,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	}
 	switch {
 	case (t.AboutTrial() || t.LearnedPolicy() != "") && !c.By.Operates(t.Space):
-		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only an operator can close a ticket about a trial.")
+		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only an operator can close this ticket.")
 	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
 	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) &&
 		(t.Item != 0 || t.Raid != nil || !t.Sanction.IsZero()):

@@ -112,12 +112,11 @@ func samplesOf(examples []*Example) []sample {
 // A vocabulary has the statistics of a space's n-grams.
 type vocabulary struct {
 	frequency []float64 // the number of examples with each feature
-	variance  linear    // of the prior; it grows with the square of the inverse document frequency
+	rarity    []float64 // the squared inverse document frequency, with a mean of 1 over all occurrences
 }
 
 func vocabularyOf(examples []*Example) *vocabulary {
-	const textVariance = 40 // of the score of an average text
-	v := &vocabulary{make([]float64, spam.NumFeatures), linear{4, 2, make([]float64, spam.NumFeatures)}}
+	v := &vocabulary{make([]float64, spam.NumFeatures), make([]float64, spam.NumFeatures)}
 	for _, e := range examples {
 		for _, f := range e.features {
 			v.frequency[f]++
@@ -127,19 +126,27 @@ func vocabularyOf(examples []*Example) *vocabulary {
 	for f, n := range v.frequency {
 		if n > 0 {
 			idf := math.Log(float64(len(examples)+2) / (n + 1))
-			v.variance.weights[f], sum, total = idf*idf, sum+n*idf*idf, total+n
+			v.rarity[f], sum, total = idf*idf, sum+n*idf*idf, total+n
 		}
 	}
-	for f := range v.variance.weights {
-		v.variance.weights[f] *= textVariance * total / sum
+	for f := range v.rarity {
+		v.rarity[f] *= total / sum
 	}
 	return v
 }
 
-// prune keeps the weights that move the scores most, so that five models fit into the rule's configuration. A feature
-// of a single text is never kept.
+// prior returns the variances of the weights, given that of the score of an average text.
+func (v *vocabulary) prior(variance float64) *linear {
+	l := &linear{4, 2, make([]float64, len(v.rarity))}
+	l.add(&linear{weights: v.rarity}, variance)
+	return l
+}
+
+// maxWeights lets five models fit into the rule's configuration.
+const maxWeights = 4000
+
+// prune keeps the weights that move the scores most. A feature of a single text is never kept.
 func (v *vocabulary) prune(l *linear) {
-	const maxWeights = 4000
 	effect := func(f int) float64 { return l.weights[f] * l.weights[f] * (v.frequency[f] - 1) }
 	var effects []float64
 	for f := range l.weights {

@@ -23,6 +23,8 @@ func Questions(examples []*Example, open func(*Example) bool, hint string, pause
 	if l == nil {
 		return nil, err
 	}
+	// The more violations outnumber the harmless examples, the lower the scores that are asked about.
+	skew := min(max(float64(count(examples, Violation)+3)/float64(count(examples, Harmless)+3), 0.5), 4)
 	scores := map[*Example]float64{}
 	examples = slices.DeleteFunc(examples, func(e *Example) bool {
 		scores[e] = l.score(e.row())
@@ -34,8 +36,9 @@ func Questions(examples []*Example, open func(*Example) bool, hint string, pause
 	}
 	var questions []*Example
 	typical, highest := scores[examples[len(examples)*2/3]], scores[examples[0]]
-	for _, position := range [lessonSize]float64{1, 0.5, 0.8, 0.35, 0.65} {
-		distance := func(e *Example) float64 { return math.Abs(scores[e] - typical - position*(highest-typical)) }
+	for _, position := range [lessonSize]float64{1, 0.4, 0.7, 0.25, 0.55} {
+		wanted := typical + math.Pow(position, skew)*(highest-typical)
+		distance := func(e *Example) float64 { return math.Abs(scores[e] - wanted) }
 		next := slices.MinFunc(examples, func(a, b *Example) int { return cmp.Compare(distance(a), distance(b)) })
 		questions = append(questions, next)
 		examples = slices.DeleteFunc(examples, func(e *Example) bool { return e == next })
@@ -51,11 +54,11 @@ func rankingModel(examples []*Example, hint string, pause func() error) (*linear
 	}
 	v := vocabularyOf(examples)
 	if hint == "" {
-		return fit(samplesOf(examples[max(count(examples, Unreviewed)-maxBackground, 0):]), 0, &v.variance, pause)
+		return fit(samplesOf(examples[max(count(examples, Unreviewed)-maxBackground, 0):]), 0, v.prior(stiff), pause)
 	}
 	l := &linear{weights: make([]float64, len(v.frequency))}
 	for _, f := range NewExample(domain.ID{}, &domain.Item{Text: hint}).features {
-		l.weights[f] = v.variance.weights[f]
+		l.weights[f] = v.rarity[f]
 	}
 	return l, nil
 }

@@ -68,7 +68,7 @@ func (r row) squared() row {
 // fit solves a logistic regression with a Gaussian prior, by dual coordinate ascent. The prior's mean is zero, except
 // for the slope. pause is called between passes, and its error ends the run.
 func fit(samples []sample, slope float64, variance *linear, pause func() error) (*linear, error) {
-	const passes = 12
+	const passes = 8
 	l := &linear{slope: slope, weights: make([]float64, len(variance.weights))}
 	duals, norms := make([]float64, len(samples)), make([]float64, len(samples))
 	for i := range samples {

@@ -1,13 +1,17 @@
 package learning
 
 import (
-	"math"
 	"slices"
 	"sort"
 )
 
-// scoresOf returns the scores of some examples, in ascending order.
-func scoresOf(examples []*Example, scores []float64, keep func(*Example) bool) (out []float64) {
+// scoresOf returns the sorted scores of the examples with a label.
+func scoresOf(examples []*Example, scores []float64, label Label) []float64 {
+	return sortedScores(examples, scores, func(e *Example) bool { return e.Label == label })
+}
+
+// sortedScores returns the scores of some examples, in ascending order.
+func sortedScores(examples []*Example, scores []float64, keep func(*Example) bool) (out []float64) {
 	for i, e := range examples {
 		if keep(e) {
 			out = append(out, scores[i])
@@ -19,7 +23,7 @@ func scoresOf(examples []*Example, scores []float64, keep func(*Example) bool) (
 
 // trafficOf returns the sorted scores of the recent content that is not known to be a violation.
 func trafficOf(examples []*Example, scores []float64) []float64 {
-	return scoresOf(examples, scores, func(e *Example) bool { return e.Recent && e.Label != Violation })
+	return sortedScores(examples, scores, func(e *Example) bool { return e.Recent && e.Label != Violation })
 }
 
 func quantile(sorted []float64, q float64) float64 {
@@ -32,21 +36,32 @@ func above(sorted []float64, t float64) []float64 {
 }
 
 // threshold returns the score above which at most a share of the harmless traffic is expected.
-func threshold(examples []*Example, scores []float64, share float64) float64 {
-	traffic := trafficOf(examples, scores)
-	violations := scoresOf(examples, scores, func(e *Example) bool { return e.Label == Violation })
-	hidden := hiddenViolations(examples, scores, violations, traffic)
-	budget := share * (float64(len(traffic)) - hidden)
+func (r *run) threshold(scores []float64) float64 {
+	traffic, violations := trafficOf(r.examples, scores), scoresOf(r.examples, scores, Violation)
+	budget := r.Share * (float64(len(traffic)) - r.hidden)
 	t := traffic[len(traffic)-1]
 	for i, score := range slices.Backward(traffic) {
 		recall := float64(len(above(violations, score))) / float64(len(violations))
-		if float64(len(traffic)-1-i)-hidden*recall <= budget {
+		if float64(len(traffic)-1-i)-r.hidden*recall <= budget {
 			t = score
 		}
 	}
+	t = skipApproved(t, violations, scoresOf(r.examples, scores, Harmless))
 	// Spend less of the budget where that loses almost nothing, so that related but harmless topics pass.
 	if found := above(violations, t); len(found) > 0 {
 		t += (quantile(found, 0.1) - t) * 0.33
+	}
+	return t
+}
+
+// skipApproved raises a threshold past the scores at which moderators approve more than three items in four. Otherwise
+// the whole budget would go to a topic that is reported often, because a few of those reports are upheld by mistake.
+func skipApproved(t float64, violations, approved []float64) float64 {
+	worth := func(t float64) int { return 3*len(above(violations, t)) - len(above(approved, t)) }
+	for _, score := range above(approved, t) {
+		if worth(score) > worth(t) {
+			t = score
+		}
 	}
 	return t
 }
@@ -55,7 +70,8 @@ func threshold(examples []*Example, scores []float64, share float64) float64 {
 // whole budget, and would push the threshold into their midst. Half of them should score above the median of the known
 // violations. That estimate counts only as far as nothing harmless scores so high: the median must be far from ordinary
 // traffic, and moderators must have approved little above it.
-func hiddenViolations(examples []*Example, scores, violations, traffic []float64) float64 {
+func hiddenViolations(examples []*Example, scores []float64) float64 {
+	traffic, violations := trafficOf(examples, scores), scoresOf(examples, scores, Violation)
 	median, ordinary := quantile(violations, 0.5), quantile(traffic, 0.5)
 	var high [Violation + 1]float64
 	for i, e := range examples {
@@ -64,64 +80,7 @@ func hiddenViolations(examples []*Example, scores, violations, traffic []float64
 		}
 	}
 	ramp := func(x, from, to float64) float64 { return min(max((x-from)/(to-from), 0), 1) }
-	deviations := (median - ordinary) / max(ordinary-quantile(traffic, 0.16), 0.1)
+	deviations := (median - ordinary) / max(ordinary-quantile(traffic, 0.16), 0.01)
 	upheld := high[Violation] / (high[Violation] + high[Harmless])
 	return min(2*high[Unreviewed], float64(len(traffic))/3) * ramp(deviations, 2, 5) * ramp(upheld, 0.5, 0.75)
-}
-
-// weightOf returns how many violations a known one stands for. Moderators see everything that the rules hold, but only
-// about a third of the violations that they publish, so the queue flatters the rules that filled it.
-func weightOf(e *Example) float64 {
-	switch {
-	case e.Label != Violation:
-		return 0
-	case e.Published:
-		return 3
-	}
-	return 1
-}
-
-func found(examples []*Example, margins []float64) (sum float64) {
-	for i, e := range examples {
-		if margins[i] > 0 {
-			sum += weightOf(e)
-		}
-	}
-	return sum
-}
-
-// passesGate reports whether the model finds more violations than the built-in rule would with as many holds, by more
-// than the standard error, and whether it tells moderators' rejections from their approvals better than chance.
-func passesGate(examples []*Example, margins []float64) bool {
-	builtin := make([]float64, len(examples))
-	for i, e := range examples {
-		builtin[i] = float64(e.Score) + float64(e.hash>>40)/(1<<24) // breaks ties at random
-	}
-	traffic := trafficOf(examples, builtin)
-	equal := traffic[max(len(traffic)-1-len(above(trafficOf(examples, margins), 0)), 0)]
-	var sum, squares float64
-	var held [Violation + 1]float64
-	for i, e := range examples {
-		ours, theirs := margins[i] > 0, builtin[i] > equal
-		if ours {
-			held[e.Label]++
-		}
-		if w := weightOf(e); ours != theirs {
-			sum, squares = sum+math.Copysign(w, margins[i]), squares+w*w
-		}
-	}
-	consistent := held[Violation] >= 8+4*held[Harmless] || rankSum(examples, margins) > 2
-	return sum > math.Sqrt(squares) && held[Violation] >= 5 && consistent
-}
-
-// rankSum returns the z-score of a Mann-Whitney test that violations score higher than approved content. A model can
-// learn from random decisions what the queue looks like, but not that.
-func rankSum(examples []*Example, scores []float64) float64 {
-	violations := scoresOf(examples, scores, func(e *Example) bool { return e.Label == Violation })
-	approved := scoresOf(examples, scores, func(e *Example) bool { return e.Label == Harmless })
-	m, n, u := float64(len(violations)), float64(len(approved)), 0.0
-	for _, score := range approved {
-		u += float64(len(above(violations, score)))
-	}
-	return (u - m*n/2) / math.Sqrt(max(m*n*(m+n+1)/12, 1))
 }

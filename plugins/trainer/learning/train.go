@@ -2,8 +2,6 @@ package learning
 
 import (
 	"fmt"
-	"math"
-	"slices"
 
 	"ticketing/domain"
 )
@@ -11,6 +9,9 @@ import (
 const (
 	folds       = 4
 	maxExamples = 5 // of each kind of change
+
+	// The prior variances of the score of an average text.
+	stiff, flexible = 4, 30
 )
 
 // Options are the settings of a training run.
@@ -49,31 +50,73 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 	return m, r, err
 }
 
+// A run is the training of one model. Each example has a sample with the same index.
+type run struct {
+	Options
+	examples []*Example
+	samples  []sample
+	words    *vocabulary
+	hidden   float64 // see hiddenViolations
+}
+
 // trainStages also returns the margin of each example, from a model that has not seen it.
+//
+// A stiff model goes first, and finds the unreviewed violations that must not count as harmless. It then competes with
+// a flexible one, which learns finer distinctions, but also more from wrong decisions.
 func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
-	const builtinSlope = 2 // the prior trusts the built-in rule somewhat
-	v := vocabularyOf(examples)
-	first, margins, err := crossValidate(samplesOf(examples), func(part []sample) (*linear, error) {
-		l, err := fit(part, builtinSlope, &v.variance, o.Pause)
-		if err == nil {
-			v.prune(l)
-		}
-		return l, err
-	})
+	r := run{Options: o, examples: examples, samples: samplesOf(examples), words: vocabularyOf(examples)}
+	first, margins, err := r.trainNgrams(stiff)
+	if err == nil && r.dropHidden(margins) {
+		first, margins, err = r.trainNgrams(stiff)
+	}
 	if err != nil {
 		return nil, nil, err
 	}
-	v.prune(first)
-	subtract(threshold(examples, margins, o.Share), first, margins)
+	if other, theirs, err := r.trainNgrams(flexible); err != nil {
+		return nil, nil, err
+	} else if benefit(examples, theirs) > benefit(examples, margins) {
+		first, margins = other, theirs
+	}
 	m := &Model{Ngrams: first.encode()}
 	if o.Embed == nil {
 		return m, margins, nil
 	}
-	second, refined, err := o.trainEmbedding(examples, margins)
-	if err == nil && found(examples, refined) > found(examples, margins) {
+	second, refined, err := r.trainEmbedding(margins)
+	if err == nil && benefit(examples, refined) > benefit(examples, margins) {
 		m.Embedding, margins = second, refined
 	}
 	return m, margins, err
+}
+
+func (r *run) trainNgrams(variance float64) (*linear, []float64, error) {
+	const builtinSlope = 2 // the prior trusts the built-in rule somewhat
+	prior := r.words.prior(variance)
+	l, margins, err := crossValidate(r.samples, func(part []sample) (*linear, error) {
+		l, err := fit(part, builtinSlope, prior, r.Pause)
+		if err == nil {
+			r.words.prune(l)
+		}
+		return l, err
+	})
+	if err == nil {
+		r.words.prune(l)
+		subtract(r.threshold(margins), l, margins)
+	}
+	return l, margins, err
+}
+
+// dropHidden stops learning from the unreviewed items that are probably violations, and reports whether there are any.
+func (r *run) dropHidden(scores []float64) bool {
+	if r.hidden = hiddenViolations(r.examples, scores); r.hidden < 1 {
+		return false
+	}
+	unreviewed := scoresOf(r.examples, scores, Unreviewed)
+	for i, e := range r.examples {
+		if e.Label == Unreviewed && float64(len(above(unreviewed, scores[i]))) < r.hidden {
+			r.samples[i].weight = 0
+		}
+	}
+	return true
 }
 
 // crossValidate trains one model without each fold. It returns their mean, and each sample's score from the model that
@@ -108,67 +151,6 @@ func subtract(threshold float64, l *linear, scores []float64) {
 	for i := range scores {
 		scores[i] -= threshold
 	}
-}
-
-func (o Options) embeddingRow(e *Example, margin float64) (row, error) {
-	vector, err := o.Embed(e.Item)
-	r := row{earlier: margin, dense: make([]float64, embeddingSize)}
-	for i, b := range vector {
-		r.dense[i] = float64(int8(b)) / embeddingOne
-	}
-	return r, err
-}
-
-// trainEmbedding trains a second stage for the quarter of the traffic with the highest margins. The local model is
-// thousands of times more expensive than the first stage, so the rest is spared.
-func (o Options) trainEmbedding(examples []*Example, margins []float64) (_ *Stage, refined []float64, err error) {
-	from := min(quantile(trafficOf(examples, margins), 0.75), 0)
-	var samples []sample
-	for i, s := range samplesOf(examples) {
-		if margins[i] >= from {
-			if s.row, err = o.embeddingRow(examples[i], margins[i]); err != nil {
-				return nil, nil, err
-			}
-			samples = append(samples, s)
-		}
-	}
-	means, variance := standardize(samples)
-	l, scores, err := crossValidate(samples, func(part []sample) (*linear, error) { return fit(part, 1, variance, o.Pause) })
-	if err != nil {
-		return nil, nil, err
-	}
-	refined, lowest := make([]float64, len(margins)), slices.Min(scores)
-	for i := range margins {
-		if refined[i] = lowest + margins[i] - from; margins[i] >= from { // the rest ranks below
-			refined[i], scores = scores[0], scores[1:]
-		}
-	}
-	subtract(threshold(examples, refined, o.Share), l, refined)
-	for i, mean := range means {
-		l.bias -= l.weights[i] * mean
-	}
-	stage := l.encode()
-	stage.From = millionths(from)
-	return &stage, refined, nil
-}
-
-// standardize centers the samples' vectors. It returns the means, and a prior under which all dimensions matter alike.
-func standardize(samples []sample) (means []float64, prior *linear) {
-	const textVariance = 6
-	means, prior = make([]float64, embeddingSize), &linear{4, 0.1, make([]float64, embeddingSize)}
-	n := float64(len(samples))
-	for i := range means {
-		for _, s := range samples {
-			means[i] += s.dense[i] / n
-		}
-		variance := 1e-4
-		for _, s := range samples {
-			s.dense[i] -= means[i]
-			variance += math.Pow(s.dense[i], 2) / n
-		}
-		prior.weights[i] = textVariance / variance / embeddingSize
-	}
-	return means, prior
 }
 
 // compare counts what the model would change, and keeps a pseudorandom sample of it.
