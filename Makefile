@@ -133,7 +133,7 @@ REPOS    ?= bin/repositories
 RELEASE  := c4763763
 MODEL    ?= bin/model
 DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
-.PHONY: scorecard corpus model
+.PHONY: scorecard learning corpus model
 
 bin/python:
 	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
@@ -146,6 +146,14 @@ bin/ticketing-$(RELEASE):
 scorecard: build bin/python bin/ticketing-$(RELEASE)
 	$(if $(MODEL),./bin/ticketing model download $(MODEL))
 	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing-$(RELEASE) bin/ticketing $(MODEL)
+
+## learning: measure the error rates and the cost of learned policies in simulations; MODEL= skips the local model
+SIMULATE := $(GO) test ./plugins/trainer/learning -timeout 0 -run '^$$' -sites $(CURDIR)/bin/sites
+learning: build bin/python
+	$(DATASETS) plugins/trainer/scorecard/learning_sites.py $(REPOS) bin/sites
+	$(SIMULATE) -bench 'Cost|Sites/^[a-z]+$$'
+	$(if $(MODEL),./bin/ticketing model download $(MODEL))
+	$(if $(MODEL),$(SIMULATE) -bench 'Sites/^[a-z]+$$/queue' -model $(abspath $(MODEL)))
 
 ## corpus: merge the labeled text; DATA=… is the folder with the toxicity data
 corpus: bin/python

@@ -11,10 +11,10 @@ import (
 func TestConditionsWaitsForFormat7(t *testing.T) {
 	isConditions := func(r rules.Rule) bool { return r.Name == "conditions" }
 	before, next := supportedBuiltin(domain.Format7 - 1)
-	if slices.ContainsFunc(before, isConditions) || len(before) != len(rules.Builtin())-1 || next != domain.Format7 {
+	if slices.ContainsFunc(before, isConditions) || len(before) != len(rules.Builtin())-2 || next != domain.Format7 {
 		t.Errorf("before format 7: %d rules, the next at format %d", len(before), next)
 	}
-	if all, next := supportedBuiltin(domain.Format7); len(all) != len(rules.Builtin()) || next != 0 {
+	if all, next := supportedBuiltin(domain.Format8); len(all) != len(rules.Builtin()) || next != 0 {
 		t.Errorf("at format 7: %d rules, the next at format %d", len(all), next)
 	}
 }

@@ -29,6 +29,7 @@ export enum Field {
   AuthorHandle = 25,
   AuthorId = 26,
   Images = 27,
+  Embedding = 28,
 }
 
 /** The type of an item. */

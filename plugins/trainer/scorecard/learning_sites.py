@@ -26,7 +26,9 @@ def main(checkouts: Path, output: Path) -> None:
         (output / f"{name}.json").write_text(json.dumps(site))
 
     def write_tone(name: str, labeled: list[tuple[bool, str]]) -> None:
-        write(name, "toxicity", [t for negative, t in labeled if not negative], [t for negative, t in labeled if negative])
+        write(
+            name, "toxicity", [t for negative, t in labeled if not negative], [t for negative, t in labeled if negative]
+        )
 
     output.mkdir(parents=True, exist_ok=True)
     for suffix, blogs in ("", ["haacked", "travisdowns", "mcallister"]), ("-dev", ["made-mistakes", "risner"]):
