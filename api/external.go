@@ -111,4 +111,6 @@ type ExternalDecision struct {
 	// Author is needed only if several authors have an item with this ID.
 	Author   ExternalPerson `json:"author,omitzero"`
 	Revision *uint32        `json:"revision,omitzero"` // nil: the newest stored one
+	// Policy is the ID of the policy that a rejection cites. An approval ignores it.
+	Policy string `json:"policy,omitempty"`
 }

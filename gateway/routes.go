@@ -21,6 +21,7 @@ import (
 	"ticketing/gateway/imports"
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/investigations"
+	"ticketing/gateway/learning"
 	"ticketing/gateway/models"
 	"ticketing/gateway/moderation"
 	"ticketing/gateway/notifications"
@@ -70,6 +71,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		export.New(w, posts).Routes(),
 		images.New(w, g.account, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
+		learning.New(w).Routes(),
 		models.New(w).Routes(),
 		people.New(w, g.account).Routes(),
 		perspective.New(g.edge).Routes(),

@@ -54,7 +54,11 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	default:
 		f.Add("decision", "The decision must be approve or reject.")
 	}
-	if err = cmp.Or(f.Err(), domain.CheckReason(in.Reason)); err == nil {
+	if cmd.Status == domain.Rejected && in.Policy != "" {
+		cmd.Policy, err = c.Cite(c.Slug(), in.Policy, &cmd.Reason)
+		err = cmp.Or(c.Needs(domain.Format8), err)
+	}
+	if err = cmp.Or(f.Err(), err, domain.CheckReason(cmp.Or(cmd.Reason, in.Reason))); err == nil {
 		cmd.Meta, err = c.Meta()
 	}
 	return cmd, err

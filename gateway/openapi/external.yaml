@@ -203,6 +203,7 @@ components:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
         decision: {type: string, enum: [approve, reject]}
         reason: {type: string, maxLength: 4000, description: 'The reason for a rejection. One that mentions spam makes the item a training example for the spam rule.'}
+        policy: {type: string, description: 'The ID of the policy that a rejection cites, so that the space can learn it. Ignored with an approval.'}
         author: {$ref: '#/components/schemas/ExternalPerson', description: Needed only if several authors have an item with this ID.}
         revision: {type: integer, minimum: 0, maximum: 4294967295, description: Defaults to the newest stored revision.}
     ExternalItem:
