@@ -122,6 +122,7 @@ func TestGoClient(t *testing.T) {
 	w.useSpaces(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).usePresetsAndTraining()
 	w.programOf(t, r, w.op).useTuning()
+	w.programOf(t, r, w.op).useLearning()
 	w.programOf(t, r, w.op).useExport()
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useSanctions(ann)

@@ -32,7 +32,7 @@ type entryView struct {
 	// Ticket is the target, if it is a ticket that the viewer may read, and Excerpt is the start of its content.
 	Ticket  *domain.Ticket
 	Excerpt string
-	Repeats int // earlier second reviews by the same person that this row also stands for
+	Repeats int // earlier second reviews or answers by the same person that this row also stands for
 }
 
 // Shorten abbreviates a detail that is a digest.
@@ -119,7 +119,8 @@ func (g *Handlers) Page(c *edge.Call) error {
 }
 
 func (e *entryView) repeatedBy(next *api.AuditEntry) bool {
-	return e.Action == "quality.review" && next.Action == e.Action && next.Actor.ID == e.Actor.ID && next.Space == e.Space
+	serial := e.Action == "quality.review" || e.Action == "learning.teach" && next.Target == e.Target
+	return serial && next.Action == e.Action && next.Actor.ID == e.Actor.ID && next.Space == e.Space
 }
 
 // ticketOf looks up a ticket and its content. The log stores neither, so deleted content also disappears from this page.

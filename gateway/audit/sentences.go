@@ -158,7 +158,7 @@ func (e entryView) Sentence() sentence {
 	if text := builderSentences[e.Details["change"]]; text != "" && e.Action == "rule.change" {
 		return sentence{Before: text, Target: e.Details["name"]}
 	}
-	if e.Repeats > 0 {
+	if e.Repeats > 0 && e.Action == "quality.review" {
 		return sentence{Before: fmt.Sprintf("reviewed %d samples", e.Repeats+1)}
 	}
 	// A newer node can record an action that this one does not know.

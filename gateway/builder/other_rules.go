@@ -36,7 +36,7 @@ func (g *Handlers) otherRules(c *edge.Call) (rules []otherRule, err error) {
 		}
 		for _, r := range server.Rules {
 			title := web.RuleTitle(r.Name)
-			if !r.Active.IsZero() && !slices.Contains(rules, otherRule{Title: title}) {
+			if !r.Active.IsZero() && domain.RunsInSpaces(r.Name) && !slices.Contains(rules, otherRule{Title: title}) {
 				rules = append(rules, otherRule{title, true, slices.Contains(c.Space.Without, r.Name)})
 			}
 		}

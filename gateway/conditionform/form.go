@@ -23,12 +23,13 @@ type Form struct {
 	Faults    *web.Faults
 
 	lists []domain.NamedList
+	call  *edge.Call
 }
 
 // New returns a form that offers the named lists of the request's space.
 func New(c *edge.Call, editor domain.RuleEditor, draftPath string) (*Form, error) {
 	lists, err := editor.NamedLists(c.Context(), c.Slug())
-	return &Form{Query: web.InSpace(c.Slug()), DraftPath: draftPath, lists: lists}, err
+	return &Form{Query: web.InSpace(c.Slug()), DraftPath: draftPath, lists: lists, call: c}, err
 }
 
 // A conditionView gives the template of one condition access to the form.
@@ -42,6 +43,21 @@ func (f *Form) View(c *Condition) conditionView { return conditionView{c, f} }
 
 // Fault returns what is wrong with one of the condition's form fields.
 func (v conditionView) Fault(part string) string { return v.Editor.Faults.Of(v.Name(part)) }
+
+// LearnedLabels suggests names for a condition on a label's score: the policies whose learned models are on.
+func (v conditionView) LearnedLabels() (labels []string) {
+	c := v.Editor.call
+	if v.Field.Name != conditions.FieldLabelScore || c.Edge.Services.Learning == nil {
+		return nil
+	}
+	all, _ := c.Edge.Services.Learning.LearningOverview(c.Context(), c.Slug()) // any name can still be typed
+	for _, l := range all {
+		if l.Active != nil {
+			labels = append(labels, l.Policy)
+		}
+	}
+	return labels
+}
 
 // Modes returns the ways in which a group can combine its conditions.
 func (conditionView) Modes() []string { return []string{ModeAll, ModeAny, ModeNone, ModeNotAll} }

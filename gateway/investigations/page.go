@@ -223,10 +223,10 @@ func (g *Handlers) BulkPage(c *edge.Call) error {
 	if image := a.Search.Image; image != nil {
 		v.BlockURL = blockURL(a.Search.Space, &api.ImageToBlock{Hashes: new(api.ImageHashesOf(image.ImageHashes)),
 			Everywhere: &a.Search.AllSpaces})
-	} else if n, err := conditionsOf(&v.Address.InvestigationFilter); err == nil {
-		v.When = conditionform.Of(&n)
-	} else {
+	} else if n, err := conditionsOf(&v.Address.InvestigationFilter); err != nil {
 		return err
+	} else if len(a.Search.Only) == 0 || string(encodeWhen(n)) != web.AllContent { // a list of items has no search
+		v.When = conditionform.Of(&n)
 	}
 	return g.render(c, http.StatusOK, "investigate_action.html", web.View{Title: "Bulk action", Data: v})
 }

@@ -26,6 +26,8 @@ type resultsView struct {
 	Columns []column
 	Most    uint64 // the count of the highest column
 	Facets  []facetView
+
+	CanTeach bool
 }
 
 // A matchView is content in the list.
@@ -83,6 +85,7 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 	}
 	v := &resultsView{InvestigationResult: r, Search: a, At: c.At, Older: before != "", Stopped: stop != "",
 		CanAct: !a.AllSpaces || a.space == domain.FirstSpace}
+	v.CanTeach = g.Services.Learning != nil && g.Knows(domain.Format8)
 	switch {
 	case full != "" || r.Coverage.Complete:
 	case !v.Older:

@@ -75,6 +75,9 @@ func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
 	if err != nil {
 		return g.showResults(c, a, err)
 	}
+	if string(c.QueryArgs().Peek("confirm")) == "teach" {
+		return g.confirmTeaching(c, &r, v.Back)
+	}
 	if v.InvestigationResult, v.Preview = r, r.Review; v.Removes {
 		v.Preview = r.Remove
 	}

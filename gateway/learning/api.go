@@ -160,17 +160,18 @@ func (g *Handlers) Lesson(c *edge.Call) error {
 // Answer records whether past items violate the policy.
 func (g *Handlers) Answer(c *edge.Call) error {
 	var in api.LearningAnswer
-	if err := c.JSON(&in); err != nil {
+	cmd, err := g.command(c)
+	if err := cmp.Or(c.JSON(&in), err); err != nil {
 		return err
 	}
-	if err := g.teach(c, in); err != nil {
+	if err := g.teach(c, cmd, in); err != nil {
 		return err
 	}
 	c.SetStatusCode(http.StatusNoContent)
 	return nil
 }
 
-func (g *Handlers) teach(c *edge.Call, in api.LearningAnswer) error {
+func (g *Handlers) teach(c *edge.Call, cmd domain.LearningCommand, in api.LearningAnswer) error {
 	var faults domain.Fields
 	if !slices.Contains([]string{domain.AnswerYes, domain.AnswerNo, domain.AnswerSkip}, in.Answer) {
 		faults.Add("answer", "The answer must be yes, no or skip.")
@@ -178,8 +179,8 @@ func (g *Handlers) teach(c *edge.Call, in api.LearningAnswer) error {
 	if n := len(in.Decisions); n == 0 || n > domain.MaxInvestigationItems {
 		faults.Add("decisionIds", "Select 1 to %d items.", domain.MaxInvestigationItems)
 	}
-	cmd, err := g.command(c)
-	if err = cmp.Or(err, faults.Err()); err == nil {
+	err := faults.Err()
+	if err == nil {
 		err = g.Services.Learning.Teach(c.Context(),
 			domain.Teach{LearningCommand: cmd, Decisions: in.Decisions, Answer: in.Answer})
 	}

@@ -3,10 +3,12 @@ package learning
 import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 )
 
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
+	const page = web.LearningPath + "/{policy}"
 	return []edge.Route{
 		{Method: "GET", Pattern: "/api/learning", Handler: g.List, Access: edge.Moderator, Where: edge.InQuery,
 			Scope: domain.ScopeRules},
@@ -26,5 +28,26 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Scope: domain.ScopeModerate, Audit: "learning.teach"},
 		{Method: "GET", Pattern: "/api/learning/{policy}/matches", Handler: g.Matches, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeModerate, Timeout: edge.ImportExpiry},
+
+		{Method: "GET", Pattern: web.LearningPath, Handler: g.ListPage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery},
+		{Method: "POST", Pattern: web.LearningPath, Handler: g.ExamplesForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: "learning.teach"},
+		{Method: "POST", Pattern: "/admin/policies/teach", Handler: g.NewPolicyForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, RecentAuth: true, Audit: "policy.save"},
+		{Method: "GET", Pattern: page, Handler: g.PolicyPage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Timeout: edge.ImportExpiry},
+		{Method: "GET", Pattern: page + "/teach", Handler: g.TeachPage, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: page + "/teach", Handler: g.AnswerForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: "learning.teach"},
+		{Method: "POST", Pattern: page + "/train", Handler: g.TrainForm, Page: true, Access: edge.Moderator,
+			Where: edge.InQuery, Audit: "learning.train", Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: page + "/activate", Handler: g.ActivateForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, Audit: "learning.activate", Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: page + "/deactivate", Handler: g.DeactivateForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, Audit: "learning.deactivate", Timeout: edge.ImportExpiry},
+		{Method: "POST", Pattern: page + "/settings", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
+			Where: edge.InQuery, Audit: "learning.configure", Timeout: edge.ImportExpiry},
 	}
 }

@@ -2,8 +2,8 @@ package notifications
 
 import "ticketing/domain"
 
-// urgency returns the headline of the email about a ticket in the urgent band, or "" for other tickets. The exception
-// is a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
+// urgency returns the headline of the email about a ticket in the urgent band, or "" for other tickets. The exceptions
+// are a learned policy, and a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
 func urgency(t *domain.Ticket) string {
 	switch {
 	case t.State != domain.TicketOpen:
@@ -13,6 +13,8 @@ func urgency(t *domain.Ticket) string {
 		return "Member may be in crisis"
 	case t.AboutTrial():
 		return "An API key started a trial"
+	case t.LearnedPolicy() != "":
+		return "A learned policy needs your decision"
 	case t.Raid != nil:
 		return "A raid was detected"
 	case t.Rank().Priority != domain.PriorityUrgent:
@@ -35,9 +37,12 @@ func awaitsReview(t *domain.Ticket) bool {
 		(!t.Subject.Timeless() || t.Item == domain.KindBio)
 }
 
-// handles reports whether a ticket is for someone. Escalated tickets and those about a trial are for operators.
+// informsOperators reports whether a ticket is a message from the server to the operators of its space.
+func informsOperators(t *domain.Ticket) bool { return t.AboutTrial() || t.LearnedPolicy() != "" }
+
+// handles reports whether a ticket is for someone. Escalated tickets are for operators.
 func handles(who domain.Principal, t *domain.Ticket) bool {
-	if !t.EscalatedAt.IsZero() || t.AboutTrial() {
+	if !t.EscalatedAt.IsZero() || informsOperators(t) {
 		return who.Operates(t.Space)
 	}
 	return t.HandledBy(who) && who.ID != t.Author

@@ -220,7 +220,7 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		reason: about.Reason, path: "/queue/" + t.ID.String()}
 	switch {
 	case n.Categories&domain.EmailTickets != 0 && urgency(t) != "" && urgentVersion(t) == n.Version:
-		if e.headline = urgency(t); t.AboutTrial() {
+		if e.headline = urgency(t); informsOperators(t) {
 			e.reason = t.Text
 		}
 	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(t):

@@ -14,11 +14,7 @@ paths:
           description: The state of each policy's model.
           content:
             application/json:
-              schema:
-                type: object
-                required: [items]
-                properties:
-                  items: {type: array, items: {$ref: '#/components/schemas/Learning'}}
+              schema: {$ref: '#/components/schemas/LearningList'}
               example: {items: [{policy: spam, settings: {share: 0.02, autoUpdate: false}, 'yes': 0, 'no': 0}]}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/learning/{policy}:
@@ -155,11 +151,7 @@ paths:
           description: The items' decision IDs.
           content:
             application/json:
-              schema:
-                type: object
-                required: [items]
-                properties:
-                  items: {type: array, items: {$ref: '#/components/schemas/Id'}}
+              schema: {$ref: '#/components/schemas/PastMatches'}
               example: {items: [04t038g89hy40b75xy2asam56g]}
         '409': {$ref: '#/components/responses/Conflict'}
 components:
@@ -274,3 +266,13 @@ components:
           description: From a lesson or from the results of an investigation.
           items: {$ref: '#/components/schemas/Id'}
         answer: {type: string, enum: ['yes', 'no', skip], description: '`yes` means that the items violate the policy.'}
+    LearningList:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Learning'}}
+    PastMatches:
+      type: object
+      required: [items]
+      properties:
+        items: {type: array, items: {$ref: '#/components/schemas/Id'}}

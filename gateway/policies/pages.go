@@ -40,6 +40,7 @@ type adminPage struct {
 	Policies   []domain.Policy
 	Inherited  bool
 	Available  bool // the cluster format has policies
+	Learns     bool // and learned models
 	Days       string
 	CountRules bool
 	Thresholds []thresholdRow
@@ -69,6 +70,7 @@ func (g *Handlers) AdminPage(c *edge.Call) error {
 func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.Faults) error {
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
+	page.Learns = g.Services.Learning != nil && g.Knows(domain.Format8)
 	if page.Available = g.Knows(domain.Format6); len(page.Thresholds) < domain.MaxStrikeThresholds {
 		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
 	}

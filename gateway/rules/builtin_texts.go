@@ -68,6 +68,7 @@ var commonFields = map[string]fieldText{
 }
 
 var builtinTexts = map[string]builtinText{
+	domain.LearnedRule: {description: "Learns what your moderators remove, and holds similar content for review."},
 	"blocklist": {
 		"Holds or rejects content that contains a word or links to a domain on one of your lists.",
 		map[string]fieldText{"match": {"Lists", "Each list has its own action and message."}}},

@@ -29,7 +29,9 @@ type pluginTop struct {
 }
 
 // CanOpen reports whether the viewer may open one of the plugin's pages, such as "/history", in the request's space.
-func (p *pluginTop) CanOpen(page string) bool { return p.call.MayOpen("/plugins/{name}"+page, p.space) }
+func (p *pluginTop) CanOpen(page string) bool {
+	return (page == "" || p.hasTab(page[1:])) && p.call.MayOpen("/plugins/{name}"+page, p.space)
+}
 
 // pluginTop reads the plugin that the path names, for one of its pages.
 func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
@@ -42,7 +44,7 @@ func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
 		return pluginTop{}, err
 	}
 	i := slices.IndexFunc(cards, func(p pluginCard) bool { return p.Name == name })
-	if i < 0 {
+	if i < 0 || !cards[i].hasTab(tab) {
 		return pluginTop{}, edge.NotFound()
 	}
 	out := pluginTop{pluginCard: cards[i], Tab: tab, Proven: c.Proven(), Here: "/plugins/" + name, set: set, call: c}
@@ -187,7 +189,13 @@ var (
 	ruleKinds = []string{"post", "comment"}
 )
 
-func (g *Handlers) PluginPage(c *edge.Call) error { return g.showPlugin(c, http.StatusOK, nil, nil) }
+// PluginPage shows a plugin's settings and versions.
+func (g *Handlers) PluginPage(c *edge.Call) error {
+	if c.UserValue("name") == domain.LearnedRule {
+		return c.SeeOther(web.LearningPath + web.InSpace(c.Slug()))
+	}
+	return g.showPlugin(c, http.StatusOK, nil, nil)
+}
 
 // pluginView reads what a plugin's page shows, with its forms in their initial state.
 func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {

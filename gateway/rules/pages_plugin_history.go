@@ -55,13 +55,14 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 			return err
 		}
 	}
-	if p.Revisions = revisionViews(all, g.Called(c), say); len(all) > 0 {
+	if p.Revisions = revisionViews(name, all, g.Called(c), say); len(all) > 0 {
 		p.ETag = all[0].Generation
 	}
 	return g.Render(c, status, page, view)
 }
 
-func revisionViews(all []domain.RuleRevision, called func(domain.ID) string, say func(string) string) []revisionView {
+func revisionViews(rule string, all []domain.RuleRevision, called func(domain.ID) string,
+	say func(string) string) []revisionView {
 	views := make([]revisionView, len(all))
 	for i := range all {
 		r, before := &all[i], &domain.RuleRevision{OnFailure: all[i].OnFailure, Scope: all[i].Scope}
@@ -73,9 +74,12 @@ func revisionViews(all []domain.RuleRevision, called func(domain.ID) string, say
 			before = &all[i+1]
 			v.Events = eventsOf(before, r)
 		}
-		v.Changes = append(settingChanges(before, r, say), ruleconfig.Diff(before.Config, r.Config, say)...)
-		if r.Shadow != nil && !r.Shadow.Same(before.Shadow) {
-			v.ShadowChanges = ruleconfig.Diff(r.Config, r.Shadow.Config, say)
+		v.Changes = settingChanges(before, r, say)
+		if rule != domain.LearnedRule { // a diff of weights is unreadable
+			v.Changes = append(v.Changes, ruleconfig.Diff(before.Config, r.Config, say)...)
+			if r.Shadow != nil && !r.Shadow.Same(before.Shadow) {
+				v.ShadowChanges = ruleconfig.Diff(r.Config, r.Shadow.Config, say)
+			}
 		}
 		v.Restorable = r.Digest != all[0].Digest || len(settingChanges(&all[0], r, say)) > 0 ||
 			!bytes.Equal(ruleconfig.WithPins(r.Config, nil), ruleconfig.WithPins(all[0].Config, nil))

@@ -26,7 +26,7 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 	p.Trial, p.Here = trial, web.LinkToSpace(c.Slug())+"/rules"
 	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
-		if r != nil && !r.Active.IsZero() {
+		if r != nil && !r.Active.IsZero() && domain.RunsInSpaces(r.Name) {
 			off := slices.Contains(c.Space.Without, r.Name)
 			cards[i].Inherited, cards[i].OffHere = !off, off
 			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)

@@ -16,7 +16,8 @@ const latestShown, latestScanned = 8, 100
 // overview is the data of the admin area's start page.
 type overview struct {
 	Totals    domain.Totals
-	Paused    []domain.Rule // quarantined, with no fallback version
+	Paused    []domain.Rule   // quarantined, with no fallback version
+	Learned   []domain.Ticket // open proposals and stop notices of learned models
 	Lockdown  bool
 	Stopped   []domain.StoppedJob
 	Latest    []web.DecisionRow
@@ -49,6 +50,11 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	}
 	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
 	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
+	if page.Totals.Open[domain.TicketRule.String()] > 0 {
+		open, _ := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketRule,
+			Spaces: reach.Spaces}, domain.Page{Limit: domain.MaxLimit})
+		page.Learned = slices.DeleteFunc(open.Tickets, func(t domain.Ticket) bool { return t.LearnedPolicy() == "" })
+	}
 	if c.Request.Header.Peek("HX-Request") == nil { // live updates use only what needs attention
 		if list := g.checklist(c, set.Rules); !page.Dismissed && list.Done < len(list.Steps) {
 			page.Setup = list

@@ -67,7 +67,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
 	v.CanForbidKeyTrials = g.Knows(domain.Format8)
 	for _, r := range set.Rules {
-		if !r.Idle() || v.Without(r.Name) {
+		if !r.Idle() && domain.RunsInSpaces(r.Name) || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
 		}
 	}

@@ -40,6 +40,7 @@ var adminGuides = map[string]string{
 	"/spaces/{space}/trial":    "guides/trial",
 	"/statistics":              "operations/site-settings#statistics",
 	"/webhooks":                "guides/webhooks",
+	LearningPath:               "guides/learning",
 	sanctionsPage:              "guides/users#warn-mute-or-ban-someone",
 }
 

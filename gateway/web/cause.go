@@ -18,6 +18,8 @@ type Cause struct {
 	Name   string // of the deciding builder rule or image list
 	Phrase string // that the spam filter found
 
+	Learned bool // a learned model decided, and Name is its policy
+
 	BlockedBy string // the moderator who blocked a matching image
 	BlockedAt time.Time
 }
@@ -68,7 +70,7 @@ func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {
 	o := d.Deciding()
 	cause := Cause{Rule: o.Rule, Text: reason}
 	if len(o.Matches) > 0 {
-		cause.Name = o.Matches[0].Name
+		cause.Name, cause.Learned = o.Matches[0].Name, o.Learned()
 	}
 	switch path.Base(o.Rule) { // the other rules' messages already say what they found
 	case domain.ImageRule:

@@ -53,7 +53,7 @@ var adminSections = []navEntry{
 	{label: "Rules", icon: icons["shield"], tabs: []navEntry{
 		{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
 		{label: "Lists", pages: []string{"/moderation/lists", "/moderation/hash-lists"}},
-		{label: "Policies", pages: []string{"/admin/policies"}},
+		{label: "Policies", pages: []string{"/admin/policies", LearningPath}},
 	}},
 	{label: "Settings", icon: icons["settings"], tabs: []navEntry{
 		{label: "General", pages: []string{"/site", "/spaces/{space}/settings"}},
@@ -131,8 +131,8 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !moderated.Has(s.Slug) })
 	slug, current := selectedSpace(c, moderated), currentPage(c.Route.Pattern)
 	// A server for one blog or app keeps that site in a space, which its owner need not notice in everyday work.
-	oneSite := moderated.All && len(spaces) == 1 && g.Site().Purpose.StaffThreads()
-	if oneSite && slices.Contains([]string{overviewPage, queuePage, contentPage, embedPage, importsPage}, current) {
+	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath}
+	if slug != "" && slices.Contains(everyday, current) && g.OnlySite(c) != "" {
 		slug = ""
 	}
 	nav := &adminNav{Switch: len(spaces) > 1 || moderated.All && slug != "", Trials: trialsOn(current, slug, spaces),

@@ -11,6 +11,7 @@ var ruleTitles = map[string]string{
 	"blocklist":           "Blocked words and domains",
 	domain.ConditionsRule: "Rule builder",
 	domain.ImageRule:      "Blocked images",
+	domain.LearnedRule:    "Learned policies",
 	"links":               "Suspicious links",
 	"repeat":              "Near-duplicates",
 	"spam":                "Spam filter",

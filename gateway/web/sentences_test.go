@@ -62,6 +62,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addSources(t, "gateway/builder")
 	all.addSources(t, "gateway/conditionform")
 	all.addSources(t, "gateway/investigations")
+	all.addSources(t, "gateway/learning")
 	all.addSources(t, "gateway/explanations")
 	all.addSources(t, "gateway/sanctions")
 	all.addSources(t, "gateway/notifications")
@@ -173,6 +174,7 @@ func shaped(where, format string) sentence {
 		n++
 		return "{" + strconv.Itoa(n) + "}"
 	})}
+	s.english = strings.ReplaceAll(s.english, "%%", "%")
 	if n > 0 {
 		s.shape = regexp.MustCompile("^" + verbs.ReplaceAllString(regexp.QuoteMeta(format), ".+") + "$")
 	}

@@ -32,6 +32,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"exact":       func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },
 		"fields":      strings.Fields,
 		"excerpt":     Excerpt,
+		"learning":    LearningURL,
 		"brief":       brief,
 		"field":       newField,
 		"written":     NewWritten,

@@ -300,6 +300,9 @@ func TicketTitle(t *domain.Ticket) string {
 		if t.AboutTrial() {
 			return "An API key started a trial"
 		}
+		if t.LearnedPolicy() != "" {
+			return "A learned policy needs your decision"
+		}
 		if t.Automatic {
 			return "Rule " + t.Rule + " rejects more than usual"
 		}

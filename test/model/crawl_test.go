@@ -12,7 +12,7 @@ import (
 // crawled without a change here.
 func (w *world) values(r route, name string, items []*item) []string {
 	ids := map[string][]string{"webhooks": {w.webhookID}, "space": {blog, club}, "name": {"conditions"},
-		"list": {"posts", "comments", "tickets"}}
+		"list": {"posts", "comments", "tickets"}, "policy": {taughtPolicy}}
 	for _, it := range items {
 		ids["statements"] = append(ids["statements"], it.id)
 		if id := w.heldTickets[it]; id != "" {
@@ -96,6 +96,8 @@ func (w *world) queries(r route, items []*item) []string {
 		}
 	}
 	add := func(path, query string) { all[path] = append(all[path], query) }
+	add("/api/learning/{policy}/lesson", "hint="+commonWord)
+	add("/moderation/learning/{policy}/teach", "hint="+commonWord)
 	add("/moderation/rules/exception", "from=spam&words=casino")
 	add("/moderation/investigate", "all=1&full=1&when="+url.QueryEscape(allContent))
 	for _, it := range items {

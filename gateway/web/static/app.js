@@ -154,7 +154,7 @@
     if (to && !to.hasAttribute("aria-current")) to.click();
   }
   // What a key presses: if tickets are chosen, a and r are about them.
-  const actions = /^[acrhenu]$/;
+  const actions = /^[acrhenuys]$/;
   const pressed = (key) => $(`#waiting form:has(:checked) [data-many="${key}"]`) || $(`[data-key="${key}"]`);
   // The help lists the keys that do something here.
   function help() {
@@ -164,7 +164,7 @@
     $("#keys")?.showModal();
   }
   document.addEventListener("keydown", (e) => {
-    if (!$(".queue, .bulk") || e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return;
+    if (!$(".queue, .bulk, .lesson") || e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return;
     if (/^(TEXTAREA|INPUT|SELECT)$/.test(e.target.tagName) && !e.target.matches("#waiting [name=id]") || $("dialog[open]")) return;
     if (e.key === "j") step(1);
     else if (e.key === "k") step(-1);

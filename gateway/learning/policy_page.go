@@ -1,0 +1,189 @@
+package learning
+
+import (
+	"cmp"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+const matchesShown = 50
+
+// stateView is the state of a model with the name of its policy.
+type stateView struct {
+	domain.Learning
+	Name string
+}
+
+// Proposed reports whether an operator can activate the latest training.
+func (v stateView) Proposed() bool {
+	return v.Latest != nil && v.Latest.Better && (v.Active == nil || v.Active.Version != v.Latest.Version)
+}
+
+// policyView is the page of one policy's model.
+type policyView struct {
+	stateView
+	Operates   bool
+	Percent    string // the share, as typed
+	Moderators []moderatorView
+	RecallURL  string
+	Matches    []domain.ID
+	Shown      []domain.LearningItem // the first of Matches
+}
+
+type moderatorView struct {
+	domain.ModeratorLabels
+	Name    string
+	Ignored bool
+}
+
+// changeView is one class of content in the result of a training.
+type changeView struct {
+	domain.LearningChange
+	Title string
+}
+
+// Changes returns the classes of content that the latest training was tested on.
+func (v *policyView) Changes() []changeView {
+	return []changeView{{v.Latest.Violations, "Removed, or answered with Yes"},
+		{v.Latest.Approved, "Approved, or answered with No"}, {v.Latest.Unreviewed, "Not reviewed"}}
+}
+
+// Upheld returns the percentage of the reviewed holds that moderators upheld.
+func (v *policyView) Upheld() int { return 100 * v.Active.Upheld / max(v.Active.Reviewed, 1) }
+
+// Needed returns the minimum number of the examples that the latest training lacked.
+func (v *policyView) Needed() int {
+	if v.Latest.Outcome == domain.LearningTooFewHarmless {
+		return domain.MinLearningHarmless
+	}
+	return domain.MinLearningViolations
+}
+
+// BulkFields returns the form fields of the bulk action that sends the matches to review. A Yes overrides an earlier
+// approval, so it includes reviewed content.
+func (v *policyView) BulkFields() map[string]string {
+	return map[string]string{"bulk": string(domain.BulkReview), "when": web.AllContent, "only": joinIDs(v.Matches),
+		"reviewed": "1"}
+}
+
+// PolicyPage shows what a policy's model has learned, and how it performs.
+func (g *Handlers) PolicyPage(c *edge.Call) error {
+	id, _ := c.UserValue("policy").(string)
+	if space := g.impliedSpace(c); space != "" && g.Policies(space).Find(id) != nil {
+		return c.SeeOther(web.LearningURL(space, id))
+	}
+	return g.showPolicy(c, http.StatusOK, &edge.Form{}, nil)
+}
+
+func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
+	p, err := g.policy(c)
+	if err != nil {
+		return err
+	}
+	service, key := g.Services.Learning, keyOf(c, p)
+	state, err := service.Learning(c.Context(), key)
+	if err != nil {
+		return domain.Wrap("learning.showPolicy", err)
+	}
+	v := &policyView{stateView: stateView{state, p.Name}, Operates: c.Operates(),
+		Percent:    cmp.Or(sent.Get("share"), strconv.FormatFloat(100*state.Settings.Share, 'g', 4, 64)),
+		Moderators: moderatorsOf(&state, g.Called(c))}
+	recall := url.Values{"rule": {domain.LearnedRule}, "name": {p.Name}, "space": {c.Slug()}}
+	if state.Active != nil {
+		recall.Set("from", state.Active.Since.Format(time.RFC3339))
+	}
+	v.RecallURL = "/moderation/recall?" + recall.Encode()
+	if state.Latest != nil { // failed reads must not keep an operator from turning the model off
+		v.Matches, _ = service.PastMatches(c.Context(), key)
+		first, _ := service.LessonOf(c.Context(), key, v.Matches[:min(len(v.Matches), matchesShown)])
+		v.Shown = first.Items
+	}
+	return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Faults: faults, Data: v})
+}
+
+// moderatorsOf lists the moderators who have provided labels or are ignored.
+func moderatorsOf(state *domain.Learning, nameOf func(domain.ID) string) (all []moderatorView) {
+	for _, m := range cmp.Or(state.Latest, &domain.LearningResult{}).Moderators {
+		all = append(all, moderatorView{m, nameOf(m.ID), slices.Contains(state.Settings.Ignore, m.ID)})
+	}
+	for _, id := range state.Settings.Ignore {
+		if !slices.ContainsFunc(all, func(m moderatorView) bool { return m.ID == id }) {
+			all = append(all, moderatorView{domain.ModeratorLabels{ID: id}, nameOf(id), true})
+		}
+	}
+	return all
+}
+
+// submit runs a form of the policy's page, and returns to that page.
+func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningCommand) error) error {
+	form, err := c.Form()
+	if err != nil {
+		return err
+	}
+	cmd, err := g.command(c)
+	if err == nil {
+		err = domain.Wrap("learning.submit", run(form, cmd))
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, form, f) })
+	}
+	return c.SeeOther(web.LearningURL(cmd.Space, cmd.Policy))
+}
+
+// followUp returns a further command of the same request, with its own ID and audit entry.
+func followUp(c *edge.Call, cmd domain.LearningCommand, action string) domain.LearningCommand {
+	c.AuditAction(action)
+	cmd.ID = domain.DerivedCommandID(action, cmd.ID[:])
+	return cmd
+}
+
+// TrainForm trains a candidate and shows the result.
+func (g *Handlers) TrainForm(c *edge.Call) error {
+	return g.submit(c, func(_ *edge.Form, cmd domain.LearningCommand) error {
+		_, err := g.Services.Learning.TrainModel(c.Context(), cmd)
+		return err
+	})
+}
+
+// ActivateForm turns on the candidate that the page showed, and saves whether to keep it up to date.
+func (g *Handlers) ActivateForm(c *edge.Call) error {
+	return g.submit(c, func(form *edge.Form, cmd domain.LearningCommand) error {
+		if err := g.Services.Learning.ActivateModel(c.Context(), cmd, form.Get("version")); err != nil {
+			return err
+		}
+		return g.configure(c, followUp(c, cmd, "learning.configure"),
+			api.LearningSettingsChange{AutoUpdate: new(form.Get("auto") != "")})
+	})
+}
+
+// DeactivateForm turns off a model.
+func (g *Handlers) DeactivateForm(c *edge.Call) error {
+	return g.submit(c, func(_ *edge.Form, cmd domain.LearningCommand) error {
+		return g.Services.Learning.DeactivateModel(c.Context(), cmd)
+	})
+}
+
+// SettingsForm saves the settings, and trains with them.
+func (g *Handlers) SettingsForm(c *edge.Call) error {
+	return g.submit(c, func(form *edge.Form, cmd domain.LearningCommand) error {
+		percent, _ := strconv.ParseFloat(strings.TrimSpace(form.Get("share")), 64) // validation refuses zero
+		ignore, err := parseIDs(strings.Join(form.Values["ignore"], " "))
+		if err == nil {
+			err = g.configure(c, cmd, api.LearningSettingsChange{Share: new(percent / 100), Ignore: &ignore,
+				AutoUpdate: new(form.Get("auto") != "")})
+		}
+		if err == nil {
+			_, err = g.Services.Learning.TrainModel(c.Context(), followUp(c, cmd, "learning.train"))
+		}
+		return err
+	})
+}

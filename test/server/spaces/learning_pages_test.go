@@ -1,0 +1,182 @@
+package spaces_test
+
+import (
+	"fmt"
+	"html"
+	"math/rand/v2"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+
+	"ticketing/client"
+	"ticketing/test/testutil/testserver"
+)
+
+// A pageReader uses the pages as a browser without scripts does.
+type pageReader struct {
+	*site
+	token, page string
+}
+
+func (r *pageReader) open(path string, texts ...string) { r.t.Helper(); r.load("GET", path, "", texts) }
+
+func (r *pageReader) load(method, path, body string, texts []string) {
+	r.t.Helper()
+	response := r.Follow(r.t, r.token, method, path, body)
+	if r.page = response.Body; response.Status != 200 {
+		r.t.Fatalf("%s %s: status %d: %s", method, path, response.Status, r.page)
+	}
+	r.contains(path, r.page, texts...)
+}
+
+// find returns the first group of a pattern in the page.
+func (r *pageReader) find(pattern string) string {
+	r.t.Helper()
+	m := regexp.MustCompile(pattern).FindStringSubmatch(r.page)
+	if m == nil {
+		r.t.Fatalf("the page lacks %s: %s", pattern, r.page)
+	}
+	return html.UnescapeString(m[1])
+}
+
+// submit sends the first form that contains a text, with its hidden fields and the given ones.
+func (r *pageReader) submit(containing, fields string, texts ...string) {
+	r.t.Helper()
+	hidden := regexp.MustCompile(`type="hidden" name="(\w+)" value="([^"]*)"`)
+	for _, form := range regexp.MustCompile(`(?s)<form[^>]* action="([^"]*)".*?</form>`).FindAllStringSubmatch(r.page, -1) {
+		if strings.Contains(form[0], containing) {
+			for _, f := range hidden.FindAllStringSubmatch(form[0], -1) {
+				fields += "&" + f[1] + "=" + url.QueryEscape(html.UnescapeString(f[2]))
+			}
+			r.load("POST", html.UnescapeString(form[1]), fields, texts)
+			return
+		}
+	}
+	r.t.Fatalf("no form contains %q: %s", containing, r.page)
+}
+
+// storeJobPosts stores n generated texts, of which every eighth is a job post with the word "hiring".
+func (s *site) storeJobPosts(space string, n int) {
+	random := rand.New(rand.NewPCG(1, 2))
+	chat := strings.Fields("the knight bishop endgame opening lost yesterday club draw pawn clock blunder study board " +
+		"my friend played castle queen tournament puzzle rook lovely slow")
+	job := strings.Fields("senior engineer remote position benefits developer team apply startup onsite backend equity")
+	var all []client.JudgedText
+	for i := range n {
+		words, text := chat, "Well,"
+		if i%8 == 0 {
+			words, text = job, "We are hiring:"
+		}
+		for _, j := range random.Perm(len(words))[:8] {
+			text += " " + words[j]
+		}
+		all = append(all, line(fmt.Sprint(i), text))
+		all[i].Keep = true
+	}
+	must(s.Operator.JudgeMany(s.ctx, space, all))
+}
+
+func TestTeachAPolicyWithoutScripts(t *testing.T) {
+	t.Parallel()
+	const page, item = "/moderation/learning/no-job-posts?space=chess", `id="item"[^>]*>([^<]*)`
+	s := newSite(t)
+	s.storeJobPosts("chess", 320)
+	moderator := s.person("mia", "moderator", "chess")
+	mia := &pageReader{site: s, token: moderator.Token()}
+	ola := &pageReader{site: s, token: s.person("ola", "operator", "chess").Token()}
+	ola.open("/plugins/learned-policies?space=chess")
+	ola.submit("Create and teach", "name=No+job+posts", "Find similar content")
+
+	mia.open("/moderation/learning/no-job-posts/teach?space=chess&hint=we+are+hiring")
+	first := mia.find(item)
+	mia.submit("Skip", "answer=no", "0 yes, 1 no")
+	mia.open(mia.find(`id="previous" href="([^"]*)`), first)
+	mia.submit("Skip", "answer=yes", "1 yes, 0 no")
+	for range 49 {
+		mia.submit("Skip", "answer="+map[bool]string{true: "yes", false: "no"}[strings.Contains(mia.find(item), "hiring")])
+	}
+	s.contains("after 50 answers", mia.page, "That should be enough")
+	mia.submit("Finish", "", "It would have found", "Only an operator")
+	matches := mia.find(`Send (\d+) past matches`)
+	mia.submit("past matches", "", `id="changed">`+matches+"<")
+	s.equal("offers a rule for all content", strings.Contains(mia.page, "Save as a rule"), false)
+	mia.submit("Undo", "", `id="reverted">`+matches+"<")
+
+	ola.open("/admin?space=chess", "A learned policy needs your decision", page)
+	ola.open("/queue?space=chess&kind=rule")
+	ola.open(ola.find(`href="(/queue/\w{26})`), "View the learned policy", page)
+	s.expect(ola.token, "POST", "/moderation/learning/no-job-posts/activate?space=chess", "version=old", 409, "Turn on")
+	ola.open(page)
+	ola.submit("Turn on", "auto=1", "On since", "kept up to date")
+	checkPagesOfALearnedHold(ola)
+	ola.open(page)
+	ola.open(ola.find(`id="recall" href="([^"]*)`), "remote backend developer")
+	ola.open(page)
+	ola.submit("Turn off", "", "Ready to turn on")
+	ola.submit("Save and train", "share=0.5&ignore="+moderator.id.String(), "Too few examples", `value="0.5"`)
+	ola.open("/admin/audit?space=chess", "taught the policy", "turned on the learned policy", "trained the policy",
+		"turned off the learned policy", "changed the learning settings")
+}
+
+func checkPagesOfALearnedHold(r *pageReader) {
+	post := line("new", "We are hiring a senior remote backend developer, apply to our startup team")
+	post.Keep = true
+	r.equal("the next job post", must(r.Operator.Judge(r.ctx, "chess", post)).Action, "hold")
+	r.open("/queue/next?space=chess&kind=held", "Resembles content that moderators removed", "No job posts")
+	r.open("/moderation/rules/edit?space=chess&when="+url.QueryEscape(`{"field":"labelScore.x","op":"gte","value":60}`),
+		`<option value="no-job-posts">`)
+	r.open("/spaces/chess/rules", "Learned policies")
+	r.equal("has a switch", strings.Contains(r.page, "learned-policies/switch"), false)
+	r.open("/plugins/learned-policies/history?space=chess", "Revision")
+	r.equal("shows a diff", strings.Contains(r.page, "<ins"), false)
+	r.expect(r.token, "GET", "/plugins/learned-policies/change/shadow?space=chess", "", 404)
+}
+
+func TestTeachFromASelectionInSeveralSpaces(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.storeJobPosts("chess", 24)
+	s.storeJobPosts("golf", 16)
+	r := &pageReader{site: s, token: s.Operator.Token()}
+	r.open("/moderation/investigate?words=hiring&all=1&full=1")
+	withoutOldest := strings.Fields(r.find(`name="shown" value="([^"]*)`))[:4]
+	r.submit("Teach a policy…", "bulk=teach&"+url.Values{"id": withoutOldest}.Encode(), "several spaces")
+	choice := r.page
+	r.submit("/moderation/learning?space=chess", "policy=off-topic", "2 yes, 0 no")
+	s.equal("the other space's answers", must(s.as(r.token, "golf").Learning(s.ctx, "off-topic")).Yes, 0)
+	r.page = choice
+	r.submit("/admin/policies/teach?space=golf", "name=Spam!", "2 yes, 0 no", "/spam-2/teach?space=golf")
+}
+
+func TestLearningPagesOpenInTheOnlySite(t *testing.T) {
+	t.Parallel()
+	s := &site{testserver.Start(t), t, t.Context()}
+	must(s.Operator.CreateSpace(s.ctx, "blog", "Blog"))
+	r := &pageReader{site: s, token: s.Operator.Token()}
+	r.open("/moderation/learning", "/spam/teach?space=-", "/moderation/learning?space=blog")
+	s.request(r.token, "POST", "/admin/checklist", "purpose=comments")
+	r.open("/moderation/learning?space=-", "/spam/teach?space=-")
+	r.open("/plugins/learned-policies", "/spam/teach?space=blog")
+	s.expect(r.token, "POST", "/admin/policies/teach?space=blog", "name=+", 400, "Enter a name")
+	r.submit("Create and teach", "name=No+job+posts")
+	r.open("/admin/policies")
+	r.open(r.find(`href="(/moderation/learning/no-job-posts[^"]*)`), "/no-job-posts/teach?space=blog")
+}
+
+func TestCallerDecisionCitesAPolicy(t *testing.T) {
+	t.Parallel()
+	s := newSite(t)
+	s.storeJobPosts("chess", 1)
+	for _, tc := range []struct {
+		fields, want string
+		status       int
+	}{
+		{`"decision":"reject","policy":"unknown"`, "no policy with the ID", 400},
+		{`"decision":"reject","policy":"off-topic"`, "topic", 200},
+		{`"decision":"approve","policy":"unknown"`, "allow", 200},
+	} {
+		s.expect(s.Operator.Token(), "POST", "/api/spaces/chess/items/decision", `{"id":"0",`+tc.fields+"}",
+			tc.status, tc.want)
+	}
+}
