@@ -151,6 +151,8 @@ export interface components {
             decision: "approve" | "reject";
             /** @description The reason for a rejection. One that mentions spam makes the item a training example for the spam rule. */
             reason?: string;
+            /** @description The ID of the policy that a rejection cites, so that the space can learn it. Ignored with an approval. */
+            policy?: string;
             /** @description Needed only if several authors have an item with this ID. */
             author?: components["schemas"]["ExternalPerson"];
             /** @description Defaults to the newest stored revision. */

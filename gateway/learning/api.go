@@ -49,6 +49,7 @@ func (g *Handlers) command(c *edge.Call) (cmd domain.LearningCommand, err error)
 	if err != nil {
 		return cmd, err
 	}
+	c.AuditTarget("learning", p.ID)
 	meta, err := c.Meta()
 	return domain.LearningCommand{Meta: meta, By: c.Who.Principal(), LearningKey: keyOf(c, p)}, err
 }

@@ -81,7 +81,6 @@ func (g *Handlers) startTeaching(c *edge.Call, policy, examples string) error {
 	cmd, err := g.command(c)
 	ids, idsErr := parseIDs(examples)
 	if err = cmp.Or(err, idsErr); err == nil && len(ids) > 0 {
-		c.AuditTarget("learning", policy)
 		err = g.teach(c, followUp(c, cmd, "learning.teach"), api.LearningAnswer{Decisions: ids, Answer: domain.AnswerYes})
 	}
 	if err != nil {

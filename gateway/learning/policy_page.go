@@ -35,6 +35,7 @@ type policyView struct {
 	Percent    string // the share, as typed
 	Moderators []moderatorView
 	RecallURL  string
+	Searched   bool // for Matches
 	Matches    []domain.ID
 	Shown      []domain.LearningItem // the first of Matches
 }
@@ -75,7 +76,7 @@ func (v *policyView) BulkFields() map[string]string {
 		"reviewed": "1"}
 }
 
-// PolicyPage shows what a policy's model has learned, and how it performs.
+// PolicyPage shows what a policy's model has learned, and how it performs. With ?matches, it also finds past matches.
 func (g *Handlers) PolicyPage(c *edge.Call) error {
 	id, _ := c.UserValue("policy").(string)
 	if space := g.impliedSpace(c); space != "" && g.Policies(space).Find(id) != nil {
@@ -102,8 +103,9 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 		recall.Set("from", state.Active.Since.Format(time.RFC3339))
 	}
 	v.RecallURL = "/moderation/recall?" + recall.Encode()
-	if state.Latest != nil { // failed reads must not keep an operator from turning the model off
-		v.Matches, _ = service.PastMatches(c.Context(), key)
+	if c.QueryArgs().Has("matches") { // the search is slow; if it fails, the page offers it again
+		v.Matches, err = service.PastMatches(c.Context(), key)
+		v.Searched = err == nil
 		first, _ := service.LessonOf(c.Context(), key, v.Matches[:min(len(v.Matches), matchesShown)])
 		v.Shown = first.Items
 	}
@@ -136,7 +138,11 @@ func (g *Handlers) submit(c *edge.Call, run func(*edge.Form, domain.LearningComm
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showPolicy(c, status, form, f) })
 	}
-	return c.SeeOther(web.LearningURL(cmd.Space, cmd.Policy))
+	page := web.LearningURL(cmd.Space, cmd.Policy)
+	if form.Get("past") != "" {
+		page += "&matches=1"
+	}
+	return c.SeeOther(page)
 }
 
 // followUp returns a further command of the same request, with its own ID and audit entry.

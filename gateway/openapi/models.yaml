@@ -303,7 +303,7 @@ components:
         endpoint: {type: string, description: The name of the endpoint.}
         model: {type: string, description: The model that answered.}
         policy: {$ref: '#/components/schemas/Digest', description: The digest of a chat model's policy.}
-        trigger: {type: string, enum: [score, language, newcomer, report, sample, image], description: The condition that selected the content.}
+        trigger: {type: string, enum: [score, language, newcomer, report, sample, image, learning], description: The condition that selected the content.}
         verdict: {type: string, enum: [violation, clean, unknown]}
         score: {type: integer, minimum: 0, maximum: 10000, description: The highest score. A chat model gives 0 or 10000.}
         labels: {type: array, items: {$ref: '#/components/schemas/ModelLabel'}, description: The violated categories.}

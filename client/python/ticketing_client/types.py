@@ -464,6 +464,8 @@ class ExternalDecision(TypedDict):
     decision: Literal["approve", "reject"]
     reason: NotRequired[str]
     """The reason for a rejection. One that mentions spam makes the item a training example for the spam rule."""
+    policy: NotRequired[str]
+    """The ID of the policy that a rejection cites, so that the space can learn it. Ignored with an approval."""
     author: NotRequired[ExternalPerson]
     """Needed only if several authors have an item with this ID."""
     revision: NotRequired[int]
