@@ -73,6 +73,9 @@ func (g *Handlers) ExamplesForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
+	if form.Get("policy") == "" {
+		return domain.Errorf(domain.Invalid, "Choose a policy to teach.")
+	}
 	return g.startTeaching(c, form.Get("policy"), form.Get("examples"))
 }
 

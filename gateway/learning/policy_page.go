@@ -98,11 +98,7 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 	v := &policyView{stateView: stateView{state, p.Name}, Operates: c.Operates(),
 		Percent:    cmp.Or(sent.Get("share"), strconv.FormatFloat(100*state.Settings.Share, 'g', 4, 64)),
 		Moderators: moderatorsOf(&state, g.Called(c))}
-	recall := url.Values{"rule": {domain.LearnedRule}, "name": {p.Name}, "space": {c.Slug()}}
-	if state.Active != nil {
-		recall.Set("from", state.Active.Since.Format(time.RFC3339))
-	}
-	v.RecallURL = "/moderation/recall?" + recall.Encode()
+	v.RecallURL = recallURL(c, v.stateView)
 	if c.QueryArgs().Has("matches") { // the search is slow; if it fails, the page offers it again
 		v.Matches, err = service.PastMatches(c.Context(), key)
 		v.Searched = err == nil
@@ -110,6 +106,18 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 		v.Shown = first.Items
 	}
 	return g.render(c, status, "learning_policy.html", web.View{Title: p.Name, Faults: faults, Data: v})
+}
+
+// recallURL links to the recall of a model's holds. It is empty if the space has never turned on a model.
+func recallURL(c *edge.Call, v stateView) string {
+	if set, err := c.Rules().RuleSet(c.Context()); err == nil && web.FindRule(&set, domain.LearnedRule) == nil {
+		return ""
+	}
+	query := url.Values{"rule": {domain.LearnedRule}, "name": {v.Name}, "space": {c.Slug()}}
+	if v.Active != nil {
+		query.Set("from", v.Active.Since.Format(time.RFC3339))
+	}
+	return "/moderation/recall?" + query.Encode()
 }
 
 // moderatorsOf lists the moderators who have provided labels or are ignored.

@@ -227,7 +227,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}
-	if one.Kind == domain.TicketReport && f == nil {
+	if (one.Kind == domain.TicketReport || one.Cause.Learned) && f == nil {
 		v.Policy = one.Policy.ID
 	}
 	q.links(&v)

@@ -172,8 +172,8 @@
     else if (/^[1-9]$/.test(e.key) && $("#f-usual")?.options[e.key]) {
       $("#f-usual").selectedIndex = e.key;
       $("#message")?.setAttribute("open", "");
-    } else if (actions.test(e.key)) {
-      const target = pressed(e.key);
+    } else if (actions.test($(".lesson") ? e.key.toLowerCase() : e.key)) {
+      const target = pressed(e.key.toLowerCase());
       if (!target || e.repeat) return;
       target.closest(".fold")?.setAttribute("open", "");
       target.click();

@@ -9,6 +9,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
+	"ticketing/test/testutil/topics"
 )
 
 var top domain.ID // the parent of a top-level comment
@@ -204,4 +205,26 @@ func TestOperatorsLearnThatAKeyStartedATrial(t *testing.T) {
 	}
 	mails := f.expect("ann: An API key started a trial · Club", "operator: An API key started a trial · Club")
 	f.contains(mails[0].Text, "“Robot” started a trial in the space club")
+}
+
+func TestOperatorsAreEmailedALearnedProposal(t *testing.T) {
+	t.Parallel()
+	f := newForum(t)
+	must(f.Operator.CreateSpace(f.ctx, "club", "Club"))
+	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: f.ann.email, Role: "operator"}))
+	must(f.Operator.SetSpaceMember(f.ctx, "club", client.NewSpaceMember{Email: f.bob.email, Role: "moderator"}))
+	const violations = 15
+	var items []client.JudgedText
+	for i, text := range append(topics.Jobs.Texts(1, violations), topics.Chess.Texts(1, 100)...) {
+		id := fmt.Sprint(i)
+		items = append(items, client.JudgedText{ID: id, Text: text, Author: client.Writer{ID: id}, Keep: true})
+	}
+	must(f.Operator.JudgeMany(f.ctx, "club", items))
+	for _, it := range items[:violations] {
+		rejection := client.ExternalDecision{ID: it.ID, Decision: "reject", Policy: "off-topic"}
+		must(f.Operator.DecideExternal(f.ctx, "club", rejection))
+	}
+	must(f.in("club", f.bob).TrainPolicy(f.ctx, "off-topic"))
+	const subject = "A learned policy needs your decision · Club"
+	f.contains(f.expect("ann: "+subject, "operator: "+subject)[0].Text, "Off topic")
 }

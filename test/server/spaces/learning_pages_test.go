@@ -3,7 +3,6 @@ package spaces_test
 import (
 	"fmt"
 	"html"
-	"math/rand/v2"
 	"net/url"
 	"regexp"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"ticketing/client"
 	"ticketing/test/testutil/testserver"
+	"ticketing/test/testutil/topics"
 )
 
 // A pageReader uses the pages as a browser without scripts does.
@@ -58,18 +58,11 @@ func (r *pageReader) submit(containing, fields string, texts ...string) {
 
 // storeJobPosts stores n generated texts, of which every eighth is a job post with the word "hiring".
 func (s *site) storeJobPosts(space string, n int) {
-	random := rand.New(rand.NewPCG(1, 2))
-	chat := strings.Fields("the knight bishop endgame opening lost yesterday club draw pawn clock blunder study board " +
-		"my friend played castle queen tournament puzzle rook lovely slow")
-	job := strings.Fields("senior engineer remote position benefits developer team apply startup onsite backend equity")
+	jobs := topics.Jobs.Texts(1, n)
 	var all []client.JudgedText
-	for i := range n {
-		words, text := chat, "Well,"
+	for i, text := range topics.Chess.Texts(1, n) {
 		if i%8 == 0 {
-			words, text = job, "We are hiring:"
-		}
-		for _, j := range random.Perm(len(words))[:8] {
-			text += " " + words[j]
+			text = "We are hiring: " + jobs[i]
 		}
 		all = append(all, line(fmt.Sprint(i), text))
 		all[i].Keep = true
@@ -123,7 +116,8 @@ func checkPagesOfALearnedHold(r *pageReader) {
 	post := line("new", "We are hiring a senior remote backend developer, apply to our startup team")
 	post.Keep = true
 	r.equal("the next job post", must(r.Operator.Judge(r.ctx, "chess", post)).Action, "hold")
-	r.open("/queue/next?space=chess&kind=held", "Resembles content that moderators removed", "No job posts")
+	r.open("/queue/next?space=chess&kind=held", "Resembles content that moderators removed",
+		`value="No job posts" selected`)
 	r.open("/moderation/rules/edit?space=chess&when="+url.QueryEscape(`{"field":"labelScore.x","op":"gte","value":60}`),
 		`<option value="no-job-posts">`)
 	r.open("/spaces/chess/rules", "Learned policies")
