@@ -1,10 +1,15 @@
 package learning
 
 import (
+	"time"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
 )
+
+// trainingTimeout leaves the local model time to embed the training data.
+const trainingTimeout = 5 * time.Minute
 
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
@@ -17,7 +22,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "PATCH", Pattern: "/api/learning/{policy}", Handler: g.Configure, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, Audit: "learning.configure"},
 		{Method: "POST", Pattern: "/api/learning/{policy}/train", Handler: g.Train, Access: edge.Moderator,
-			Where: edge.InQuery, Scope: domain.ScopeRules, Audit: "learning.train", Timeout: edge.ImportExpiry},
+			Where: edge.InQuery, Scope: domain.ScopeRules, Audit: "learning.train", Timeout: trainingTimeout},
 		{Method: "POST", Pattern: "/api/learning/{policy}/activate", Handler: g.Activate, Access: edge.Operator,
 			Where: edge.InQuery, Scope: domain.ScopeRules, Audit: "learning.activate", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/api/learning/{policy}/deactivate", Handler: g.Deactivate, Access: edge.Operator,
@@ -42,12 +47,12 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "POST", Pattern: page + "/teach", Handler: g.AnswerForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "learning.teach"},
 		{Method: "POST", Pattern: page + "/train", Handler: g.TrainForm, Page: true, Access: edge.Moderator,
-			Where: edge.InQuery, Audit: "learning.train", Timeout: edge.ImportExpiry},
+			Where: edge.InQuery, Audit: "learning.train", Timeout: trainingTimeout},
 		{Method: "POST", Pattern: page + "/activate", Handler: g.ActivateForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, Audit: "learning.activate", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: page + "/deactivate", Handler: g.DeactivateForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, Audit: "learning.deactivate", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: page + "/settings", Handler: g.SettingsForm, Page: true, Access: edge.Operator,
-			Where: edge.InQuery, Audit: "learning.configure", Timeout: edge.ImportExpiry},
+			Where: edge.InQuery, Audit: "learning.configure", Timeout: trainingTimeout},
 	}
 }

@@ -1,6 +1,10 @@
 package model
 
-import "encoding/json"
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+)
 
 const taughtPolicy = "off-topic"
 
@@ -24,4 +28,13 @@ func (s *step) teachPolicy() {
 		s.accepted(s.operator, "POST", path("/activate"), r)
 	}
 	s.call(s.operator, "POST", path("/deactivate"), nil)
+}
+
+// Content that moderators have answered about leaves the learning pages when it is deleted.
+func TestTeachingSequence(t *testing.T) {
+	script := slices.Concat([]string{"post", "post", "post", "comment", "comment", "comment"},
+		slices.Repeat([]string{"teach a policy"}, 5), slices.Repeat([]string{"delete"}, 4))
+	playScript(t, script, nil, func(w *world) bool {
+		return slices.ContainsFunc(w.items, func(it *item) bool { return it.deleted })
+	})
 }
