@@ -104,9 +104,8 @@ var describedTypes = map[string]any{
 	"LearningResult": domain.LearningResult{}, "LearningChange": domain.LearningChange{},
 	"ActiveModel": domain.ActiveModel{}, "LearningItem": domain.LearningItem{},
 	"LearningActivation": api.LearningActivation{}, "LearningAnswer": api.LearningAnswer{},
-	"LearningList": api.List[domain.Learning]{}, "PastMatches": api.List[domain.ID]{},
 	"ModeratorLabels": domain.ModeratorLabels{},
-	"Tuning": api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
+	"Tuning":          api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
 	"TuningEstimate": api.TuningEstimate{}, "TuningDrift": api.TuningDrift{}, "TuningChange": api.TuningChange{},
 	"TuningShadows": api.TuningShadows{}, "UntunedRule": api.UntunedRule{}, "IneffectiveRule": api.IneffectiveRule{},
 

@@ -16,6 +16,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/LearningList'}
               example: {items: [{policy: spam, settings: {share: 0.02, autoUpdate: false}, 'yes': 0, 'no': 0}]}
+        '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
   /api/learning/{policy}:
     parameters: [{$ref: '#/components/parameters/PolicyId'}, {$ref: '#/components/parameters/InSpace'}]
