@@ -9,6 +9,8 @@ typedef struct { uint32_t *end; } features;
 enum { MAX_MODELS = 5, EMBEDDING = 384, SMOOTHING = 20, WANTS_EMBEDDING = 1 };
 enum { SKIP = 63, ZERO = 32 }; /* digits: a gap that no weight follows, and the weight 0 */
 
+static const double RELEASE_MARGIN = -0.25;
+
 typedef struct { double bias, slope, unit; } line;
 
 typedef struct {
@@ -117,7 +119,7 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 		if (margin > 0) {
 			tk_explain(TK_EXPLAIN_MATCH, m->name, (int32_t)tk_strlen(m->name));
 			if (!held++) tk_detail(m->reason, (int32_t)tk_strlen(m->reason));
-		} else if (m->rule[0] && text.n <= MODEL_INPUT) { /* a violation could hide in the unread part */
+		} else if (m->rule[0] && margin < RELEASE_MARGIN && text.n <= MODEL_INPUT) { /* the rest is unread */
 			tk_exempt(m->rule, (int32_t)tk_strlen(m->rule));
 		}
 	}

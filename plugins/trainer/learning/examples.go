@@ -51,7 +51,9 @@ func (e *Example) AddOutcome(o *domain.RuleOutcome) {
 }
 
 // stoppedWith reports whether the built-in rule and a model with this margin together stop the example.
-func (e *Example) stoppedWith(margin float64) bool { return margin > 0 || e.Stopped && !e.Releasable }
+func (e *Example) stoppedWith(margin float64) bool {
+	return margin > 0 || e.Stopped && (!e.Releasable || margin >= releaseMargin)
+}
 
 func (e *Example) row() row {
 	return row{earlier: math.Sqrt(float64(e.Score) / domain.FullScore), features: e.features,
@@ -100,6 +102,8 @@ func samplesOf(examples []*Example) []sample {
 		switch samples[i].row = e.row(); {
 		case e.Label == Violation:
 			samples[i].target, samples[i].weight = 1, 1
+		case e.Label == Harmless && e.Published: // offsets the wrong rejections in a topic that is reported often
+			samples[i].weight = 3
 		case e.Label == Harmless:
 			samples[i].weight = 1
 		case e.Published:

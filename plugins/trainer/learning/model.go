@@ -50,7 +50,8 @@ const (
 	digits        = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 	skipDigit     = 63
 	zeroDigit     = 32
-	smoothing     = 20 // added to the number of features, so that a few words get no extreme score
+	smoothing     = 20    // added to the number of features, so that a few words get no extreme score
+	releaseMargin = -0.25 // below it, the model is sure enough to release a hold of the built-in rule
 	embeddingSize = 384
 	embeddingOne  = 128
 )

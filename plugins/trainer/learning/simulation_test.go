@@ -228,7 +228,7 @@ func BenchmarkSites(b *testing.B) {
 		b.Skip("needs -sites")
 	}
 	embed := localEmbeddings(b)
-	for _, name := range []string{"topic", "spam", "tone", "topic-dev", "spam-dev", "tone-dev"} {
+	for _, name := range []string{"topic", "spam", "tone", "topic-dev", "spam-dev", "scam-dev", "tone-dev"} {
 		b.Run(name, func(b *testing.B) {
 			s, decisions := readSite(b, name), []int{50, 100, 200, 300}
 			measure := func(scenario string, run func(*world) domain.LearningResult) {

@@ -47,8 +47,9 @@ func (r *run) threshold(scores []float64) float64 {
 		}
 	}
 	t = skipApproved(t, violations, scoresOf(r.examples, scores, Harmless))
-	// Spend less of the budget where that loses almost nothing, so that related but harmless topics pass.
-	if found := above(violations, t); len(found) > 0 {
+	// A distinct topic does not need the whole budget, which would go to related but harmless content. Spam and abuse do.
+	hasBuiltin := slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 })
+	if found := above(violations, t); !hasBuiltin && len(found) > len(violations)/2 {
 		t += (quantile(found, 0.1) - t) * 0.33
 	}
 	return t

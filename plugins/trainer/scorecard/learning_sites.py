@@ -36,6 +36,9 @@ def main(checkouts: Path, output: Path) -> None:
         write(f"topic{suffix}", "", comments, texts("job offer", f"job-offers{suffix}"))
         write(f"spam{suffix}", "spam", comments, texts("blog spam", *blogs))
 
+    scams = list(sources["janitr"].read(sources["janitr"].checkout(checkouts)))
+    write("scam-dev", "spam", [row.text for row in scams if not row.spam], [row.text for row in scams if row.spam])
+
     posts = sources["stack-overflow"].checkout(checkouts).glob("*/Senti4SD_Train_Test_Partitions/*.csv")
     fields = [line.split(";", 2) for file in sorted(posts) for line in read_lines(file)]
     write_tone("tone", [(f[1] == "negative", f[2].strip('"')) for f in fields if len(f) == 3])
