@@ -112,6 +112,7 @@ type request struct {
 	position     string
 	anonymous    bool // without a token
 	stale        bool // an old answer is better than none
+	slow         bool // only the context and the server limit its duration
 	reads        bool // a POST that only reads
 	repeatable   bool // sending it twice changes nothing more
 	large        bool // the server is asked whether it takes the body before that is sent: otherwise its refusal could be lost
@@ -215,7 +216,11 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	if err != nil {
 		return reply{}, err
 	}
-	resp, err := c.http.Do(req)
+	via := c.http
+	if r.slow {
+		via = c.stream
+	}
+	resp, err := via.Do(req)
 	if err != nil {
 		return reply{}, c.unanswered(err)
 	}

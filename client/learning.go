@@ -41,7 +41,7 @@ func (c *Client) ConfigureLearning(ctx context.Context, policy string,
 
 // TrainPolicy trains a candidate model and waits for it. Too little data is a result, not an error.
 func (c *Client) TrainPolicy(ctx context.Context, policy string) (r LearningResult, err error) {
-	_, err = c.send(ctx, request{method: http.MethodPost, path: learningPath(policy) + "/train"}, nil, &r)
+	_, err = c.send(ctx, request{method: http.MethodPost, path: learningPath(policy) + "/train", slow: true}, nil, &r)
 	return r, err
 }
 

@@ -207,7 +207,7 @@ func (v *visit) refresh(rule *learnedRule, active *learning.Model, s *subject) e
 
 // stop tells the operators first, so that a crash cannot turn a model off silently.
 func (v *visit) stop(rule *learnedRule, m *learning.Model, cause, why string) error {
-	notice := fmt.Sprintf("The learned filter for the policy “%s” was turned off, because %s. "+
+	notice := fmt.Sprintf("The learned policy “%s” was turned off, because %s. "+
 		"The other rules apply as before.", m.Name, why)
 	c := domain.LearningCommand{LearningKey: domain.LearningKey{Space: v.space, Policy: m.Policy}}
 	if err := v.save(v.ctx, c, control.ChangeLearning{Switched: true, Stopped: cause, Notice: notice}); err != nil {
