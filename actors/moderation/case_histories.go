@@ -86,7 +86,8 @@ type ReviewFilter struct {
 func (c Client) Reviews(ctx context.Context, f ReviewFilter, pause func() error) (all []Review, _ error) {
 	for i := range c.sys.Shards(Name) {
 		q := reviewQuery{logQuery{First: c.first(i), End: c.first(i + 1), Before: idAfter(f.Until)}, f.Since}
-		for n, enough := 0, len(all)+f.Limit; n < maxReviewScan && len(all) < enough && !q.Range.Before.IsZero(); n += logKeys {
+		enough := len(all) + f.Limit
+		for n := 0; n < maxReviewScan && len(all) < enough && !q.Range.Before.IsZero(); n += logKeys {
 			page, err := aside[reviewPage](ctx, c, q.Range.First, opReviews, new(q))
 			if err == nil {
 				err = pause()

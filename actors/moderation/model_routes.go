@@ -146,7 +146,9 @@ func wantsEmbedding(d *domain.Decision) bool {
 // requestEmbedding asks the local model on behalf of a learned model, if that could still change the decision. The
 // answer has no effect of its own, and without one the decision stands.
 func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []modelRoute) (waiting bool) {
-	i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.Format == domain.ModelFormatLocal && r.Covers(d.Space) })
+	i := slices.IndexFunc(routes, func(r modelRoute) bool {
+		return r.Format == domain.ModelFormatLocal && r.Covers(d.Space)
+	})
 	if i < 0 || !wantsEmbedding(d) || d.Crisis() {
 		return false
 	}

@@ -56,7 +56,8 @@ func trialStarted(tx *shard.Tx, ev *domain.Event, e *domain.TrialStarted) error 
 // learningChanged opens or closes the ticket that tells a space's operators about a learned model.
 func learningChanged(tx *shard.Tx, ev *domain.Event, e *domain.LearningChanged) error {
 	if e.Text != "" {
-		reportRule(tx, ev, &domain.Ticket{Rule: e.TicketRule(), Text: e.Text, Space: e.Space, Automatic: true}, "learning")
+		reportRule(tx, ev, &domain.Ticket{Rule: e.TicketRule(), Text: e.Text, Space: e.Space, Automatic: true},
+			"learning")
 	} else if open, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(e.TicketRule())); ok {
 		closeOpen(tx, &open, domain.OutcomeAnswered, "")
 	}

@@ -98,9 +98,11 @@ func (l *Learner) ActivateModel(ctx context.Context, c domain.LearningCommand, v
 	m := s.candidate()
 	switch {
 	case m == nil:
-		return domain.Errorf(domain.Conflict, "No training has improved on the current rules yet. Train the policy first.")
+		return domain.Errorf(domain.Conflict,
+			"No training has improved on the current rules yet. Train the policy first.")
 	case version != "" && version != m.Version:
-		return domain.Errorf(domain.Conflict, "The policy was trained again in the meantime. Check the new result first.")
+		return domain.Errorf(domain.Conflict,
+			"The policy was trained again in the meantime. Check the new result first.")
 	}
 	m.Since = l.opts.Training.Now().UTC().Truncate(time.Millisecond)
 	return l.switchModel(ctx, c, m, "turned on the model of "+c.Policy)

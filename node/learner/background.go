@@ -146,7 +146,8 @@ func (v *visit) maintain(k domain.LearningKey) error {
 	}
 	active := rule.model(k.Policy)
 	if active != nil {
-		if reviewed, upheld := v.trackRecord(active); reviewed >= minReviewed && float64(upheld) < minUpheld*float64(reviewed) {
+		reviewed, upheld := v.trackRecord(active)
+		if reviewed >= minReviewed && float64(upheld) < minUpheld*float64(reviewed) {
 			why := fmt.Sprintf("moderators approved %d of its last %d holds", reviewed-upheld, reviewed)
 			return v.stop(rule, active, domain.StoppedOverturned, why)
 		}

@@ -56,8 +56,8 @@ func (l *Learner) trainCandidate(h *history, s *subject,
 }
 
 func proposal(policy string, r *domain.LearningResult) string {
-	text := fmt.Sprintf("The server has learned the policy “%s” from your moderators. It would have found %d more of the "+
-		"%d violations that they identified, and held %d of the %d items that they approved.",
+	text := fmt.Sprintf("The server has learned the policy “%s” from your moderators. It would have found "+
+		"%d more of the %d violations that they identified, and held %d of the %d items that they approved.",
 		policy, r.Violations.Held, r.Violations.Total, r.Approved.Held, r.Approved.Total)
 	if r.Violations.Released+r.Approved.Released > 0 {
 		text += fmt.Sprintf(" It would have released %d of the violations and %d of the approved items.",

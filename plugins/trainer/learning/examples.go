@@ -75,7 +75,9 @@ func distinct(all []*Example) (out []*Example) {
 			out = append(out, e)
 		}
 	}
-	slices.SortFunc(out, func(a, b *Example) int { return cmp.Or(cmp.Compare(a.Label, b.Label), cmp.Compare(a.hash, b.hash)) })
+	slices.SortFunc(out, func(a, b *Example) int {
+		return cmp.Or(cmp.Compare(a.Label, b.Label), cmp.Compare(a.hash, b.hash))
+	})
 	return out
 }
 
@@ -142,7 +144,9 @@ func vocabularyOf(examples []*Example) *vocabulary {
 // prior returns the variances of the weights, given that of the score of an average text.
 func (v *vocabulary) prior(variance float64) *linear {
 	l := &linear{4, 2, make([]float64, len(v.rarity))}
-	l.add(&linear{weights: v.rarity}, variance)
+	for f, rarity := range v.rarity {
+		l.weights[f] = variance * rarity
+	}
 	return l
 }
 

@@ -50,13 +50,6 @@ func (l *linear) step(by float64, r row, variance *linear) {
 	}
 }
 
-func (l *linear) add(other *linear, times float64) {
-	l.bias, l.slope = l.bias+times*other.bias, l.slope+times*other.slope
-	for i, w := range other.weights {
-		l.weights[i] += times * w
-	}
-}
-
 func (r row) squared() row {
 	r.earlier, r.value, r.dense = r.earlier*r.earlier, r.value*r.value, slices.Clone(r.dense)
 	for i, v := range r.dense {

@@ -47,7 +47,7 @@ func (r *run) threshold(scores []float64) float64 {
 		}
 	}
 	t = skipApproved(t, violations, scoresOf(r.examples, scores, Harmless))
-	// A distinct topic does not need the whole budget, which would go to related but harmless content. Spam and abuse do.
+	// A distinct topic does not need the whole budget, which would go to related but harmless content.
 	hasBuiltin := slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 })
 	if found := above(violations, t); !hasBuiltin && len(found) > len(violations)/2 {
 		t += (quantile(found, 0.1) - t) * 0.33

@@ -99,7 +99,6 @@ func (r *run) trainNgrams(variance float64) (*linear, []float64, error) {
 		return l, err
 	})
 	if err == nil {
-		r.words.prune(l)
 		subtract(r.threshold(margins), l, margins)
 	}
 	return l, margins, err
@@ -119,11 +118,10 @@ func (r *run) dropHidden(scores []float64) bool {
 	return true
 }
 
-// crossValidate trains one model without each fold. It returns their mean, and each sample's score from the model that
-// has not seen it.
-func crossValidate(samples []sample, train func([]sample) (*linear, error)) (mean *linear, scores []float64, _ error) {
-	scores = make([]float64, len(samples))
-	for fold := range folds {
+// crossValidate returns a model of all samples, and each sample's score from a model without its fold.
+func crossValidate(samples []sample, train func([]sample) (*linear, error)) (*linear, []float64, error) {
+	scores := make([]float64, len(samples))
+	for fold := 0; ; fold++ {
 		var part []sample
 		for i, s := range samples {
 			if i%folds != fold && s.weight > 0 {
@@ -131,18 +129,13 @@ func crossValidate(samples []sample, train func([]sample) (*linear, error)) (mea
 			}
 		}
 		l, err := train(part)
-		if err != nil {
-			return nil, nil, err
+		if err != nil || fold == folds {
+			return l, scores, err
 		}
 		for i := fold; i < len(samples); i += folds {
 			scores[i] = l.score(samples[i].row)
 		}
-		if mean == nil {
-			mean = &linear{weights: make([]float64, len(l.weights))}
-		}
-		mean.add(l, 1.0/folds)
 	}
-	return mean, scores, nil
 }
 
 // subtract turns scores into margins.
@@ -155,8 +148,9 @@ func subtract(threshold float64, l *linear, scores []float64) {
 
 // compare counts what the model would change, and keeps a pseudorandom sample of it.
 func compare(r *domain.LearningResult, examples []*Example, margins []float64) {
+	changes := [...]*domain.LearningChange{Unreviewed: &r.Unreviewed, Harmless: &r.Approved, Violation: &r.Violations}
 	for i, e := range examples {
-		c := [...]*domain.LearningChange{Unreviewed: &r.Unreviewed, Harmless: &r.Approved, Violation: &r.Violations}[e.Label]
+		c := changes[e.Label]
 		n, items := &c.Held, &c.HeldItems
 		if e.Stopped {
 			n, items = &c.Released, &c.ReleasedItems
