@@ -68,11 +68,7 @@ func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *w
 }
 
 // ExamplesForm records a selection of search results as violations of a policy, and continues with teaching.
-func (g *Handlers) ExamplesForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) ExamplesForm(c *edge.Call, form *edge.Form) error {
 	if form.Get("policy") == "" {
 		return domain.Errorf(domain.Invalid, "Choose a policy to teach.")
 	}

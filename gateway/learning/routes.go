@@ -38,7 +38,7 @@ func (g *Handlers) Routes() []edge.Route {
 
 		{Method: "GET", Pattern: web.LearningPath, Handler: g.ListPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: web.LearningPath, Handler: g.ExamplesForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: web.LearningPath, Form: g.ExamplesForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "learning.teach"},
 		{Method: "POST", Pattern: "/admin/policies/teach", Handler: g.NewPolicyForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "policy.save"},
@@ -46,7 +46,7 @@ func (g *Handlers) Routes() []edge.Route {
 			Where: edge.InQuery, Timeout: edge.ImportExpiry},
 		{Method: "GET", Pattern: page + "/teach", Handler: g.TeachPage, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Timeout: edge.ImportExpiry},
-		{Method: "POST", Pattern: page + "/teach", Handler: g.AnswerForm, Page: true, Access: edge.Moderator,
+		{Method: "POST", Pattern: page + "/teach", Form: g.AnswerForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "learning.teach"},
 		{Method: "POST", Pattern: page + "/train", Handler: g.TrainForm, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery, Audit: "learning.train", Timeout: trainingTimeout},

@@ -93,11 +93,7 @@ func (g *Handlers) loadLesson(c *edge.Call, key domain.LearningKey, v *teachView
 }
 
 // AnswerForm records the answer about the first item of a lesson, and moves on to the next.
-func (g *Handlers) AnswerForm(c *edge.Call) error {
-	form, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) AnswerForm(c *edge.Call, form *edge.Form) error {
 	cmd, err := g.command(c)
 	ids, idsErr := parseIDs(form.Get("items"))
 	if err := cmp.Or(err, idsErr); err != nil {

@@ -90,11 +90,7 @@ func number(text string) int {
 }
 
 // AdminForm saves the strike settings, or returns a space to the server's policies.
-func (g *Handlers) AdminForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) AdminForm(c *edge.Call, f *edge.Form) error {
 	page := adminPage{Days: f.Get("days"), CountRules: f.Get("countRules") != ""}
 	settings := domain.StrikeSettings{Days: number(page.Days), CountRules: page.CountRules}
 	for i := range domain.MaxStrikeThresholds {
@@ -157,11 +153,7 @@ func (g *Handlers) showEdit(c *edge.Call, status int, page editPage, f *web.Faul
 }
 
 // EditForm saves or retires a policy.
-func (g *Handlers) EditForm(c *edge.Call) error {
-	f, err := c.Form()
-	if err != nil {
-		return err
-	}
+func (g *Handlers) EditForm(c *edge.Call, f *edge.Form) (err error) {
 	page := editPage{Points: f.Get("weight"), RuleNames: f.Get("rules")}
 	page.Policy = domain.Policy{Reason: f.Get("reason"), Description: f.Get("description"),
 		Rules: strings.Fields(strings.ReplaceAll(page.RuleNames, ",", " ")),

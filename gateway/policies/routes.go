@@ -34,11 +34,11 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "GET", Pattern: "/account/standing", Handler: g.StandingPage, Page: true, Access: edge.User},
 		{Method: "GET", Pattern: "/admin/policies", Handler: g.AdminPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/admin/policies", Handler: g.AdminForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/policies", Form: g.AdminForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "strikes.configure"},
 		{Method: "GET", Pattern: "/admin/policies/edit", Handler: g.EditPage, Page: true, Access: edge.Operator,
 			Where: edge.InQuery},
-		{Method: "POST", Pattern: "/admin/policies/edit", Handler: g.EditForm, Page: true, Access: edge.Operator,
+		{Method: "POST", Pattern: "/admin/policies/edit", Form: g.EditForm, Page: true, Access: edge.Operator,
 			Where: edge.InQuery, RecentAuth: true, Audit: "policy.save"},
 	}
 }
