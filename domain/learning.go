@@ -166,7 +166,8 @@ type LearningService interface {
 	// LearningOverview returns a state for each policy of a space, without example items and counts of reviews.
 	LearningOverview(ctx context.Context, space string) ([]Learning, error)
 	Learning(ctx context.Context, k LearningKey) (Learning, error)
-	// TrainModel waits for a new candidate, and changes no verdict. Too little data is a result, not an error.
+	// TrainModel waits for a new candidate. Too little data is a result, not an error. An active model learns nothing
+	// new, but loses the examples that were deleted or overturned since its training.
 	TrainModel(ctx context.Context, c LearningCommand) (LearningResult, error)
 
 	// ConfigureLearning, ActivateModel and DeactivateModel are for the space's operators.

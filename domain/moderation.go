@@ -291,8 +291,8 @@ func (d *Decision) Deciding() (strictest *RuleOutcome) {
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
 		case o.Abstain:
-		case strictest == nil, o.Effect() > strictest.Effect(),
-			o.Catches() && o.Failure == "" && o.Learned() && path.Base(strictest.Rule) == "spam" && strictest.Releasable():
+		case strictest == nil, o.Effect() > strictest.Effect(), o.Catches() && o.Failure == "" && o.Learned() &&
+			path.Base(strictest.Rule) == "spam" && strictest.Releasable():
 			strictest = o
 		}
 	}

@@ -325,7 +325,8 @@ func TestLearnedModelIsMaintained(t *testing.T) {
 	probe(domain.ActionAllow, topics.Cooking)
 	probe(domain.ActionHold, topics.Jobs)
 	s.erase(jobs[0])
-	if notice := s.after(clock, 6*day); !strings.Contains(notice, "too little") || s.state().Active != nil {
+	s.train()
+	if notice := s.after(clock, 0); !strings.Contains(notice, "too little") || s.state().Active != nil {
 		t.Errorf("without data, the notice is %q", notice)
 	}
 }

@@ -123,14 +123,12 @@ func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
 // bulkDecision returns the decision that follows last. It is never a strike, because nobody has read the content.
 func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, item *domain.Item) domain.Decision {
 	d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: last.Rev, Author: last.Author, Space: item.Space,
-		Post: item.Post, Status: domain.Rejected, By: a.By, Ticket: a.ID, At: tx.Now(),
+		Post: item.Post, Status: domain.Rejected, By: a.By, Ticket: a.ID, At: tx.Now(), Policy: a.Policy,
 		Basis: domain.DecisionBasis{Source: domain.SourceOwnInitiative, Detected: true, Bulk: true, Locale: item.Locale}}
 	switch {
 	case a.BlocksImage:
-		d.Policy = a.Policy
 		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkImageReason))
 	case a.Action == domain.BulkRemove:
-		d.Policy = a.Policy
 		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkRemovedReason))
 	default:
 		hold(tx.Format(), &d, domain.ReasonBulkHold, item.Post)

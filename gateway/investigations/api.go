@@ -128,7 +128,8 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 	switch {
 	case in.Action != domain.BulkReview && in.Action != domain.BulkRemove:
 		return a, domain.InvalidField("action", "The action must be review or remove.")
-	case in.Action == domain.BulkReview && in.Policy+a.Reason != "":
+	case in.Action == domain.BulkReview && (a.Reason != "" || in.Policy != "" && !c.Route.Page):
+		// The page of a learned policy names it, so that the tickets preselect it.
 		return a, domain.InvalidField("policy", "Only a removal has a policy and a reason.")
 	case !in.BanAuthors:
 	case in.Action != domain.BulkRemove:
@@ -149,6 +150,9 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 // submitBulk completes an action with its policy and its ID, and starts it.
 func (g *Handlers) submitBulk(c *edge.Call, a domain.BulkAction, policy string) (_ domain.BulkAction, err error) {
 	a.Policy, err = c.Cite(a.Search.Space, policy, &a.Reason)
+	if a.Action == domain.BulkReview {
+		a.Reason = ""
+	}
 	meta, metaErr := c.Meta()
 	if err = cmp.Or(err, domain.CheckReason(a.Reason), metaErr); err != nil {
 		return a, err

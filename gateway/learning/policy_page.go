@@ -73,7 +73,7 @@ func (v *policyView) Needed() int {
 // approval, so it includes reviewed content.
 func (v *policyView) BulkFields() map[string]string {
 	return map[string]string{"bulk": string(domain.BulkReview), "when": web.AllContent, "only": joinIDs(v.Matches),
-		"reviewed": "1"}
+		"reviewed": "1", "policy": v.Policy}
 }
 
 // PolicyPage shows what a policy's model has learned, and how it performs. With ?matches, it also finds past matches.

@@ -56,6 +56,8 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 			continue
 		case d.StoppedByRules() && d.Deciding() != nil && d.Deciding().Effect() >= domain.ActionFlag && !t.Crisis():
 			return g.ruleCause(c, &d, t.Text)
+		case d.ReasonCode() == domain.ReasonBulkHold && !d.Policy.IsZero(): // a past match
+			return Cause{Rule: domain.LearnedRule, Name: d.Policy.Name, Learned: true}
 		case d.ReasonCode() == domain.ReasonImageReview:
 			return Cause{Text: "Images from new members need approval."}
 		case d.ReasonCode() == domain.ReasonPremoderation:

@@ -98,6 +98,7 @@ func (l *Learner) plan(ctx context.Context, t *workers.Throttle) error {
 		w := s.due[space.Slug]
 		s.due[space.Slug] = work{w.reviewed, w.daily || daily}
 	}
+	clear(s.resting) // a retired policy must not keep holding content
 	if s.site = site; daily {
 		s.swept = now
 	}

@@ -24,7 +24,17 @@ func (l *Learner) TrainModel(ctx context.Context, c domain.LearningCommand) (r d
 		return r, err
 	}
 	err = l.opts.Training.Run(ctx, func(t *workers.Throttle) (err error) {
-		_, r, err = l.trainCandidate(l.newHistory(ctx, c.Space, t), s, c)
+		if _, r, err = l.trainCandidate(l.newHistory(ctx, c.Space, t), s, c); err != nil {
+			return err
+		}
+		v := visit{Learner: l, history: l.newHistory(domain.WithoutAudit(ctx), c.Space, t), pace: t}
+		rule, err := l.learnedRule(ctx, c.Space)
+		if active := rule.model(c.Policy); active != nil && active.Version != r.Version {
+			err = v.refresh(rule, active, s)
+		}
+		if domain.KindOf(err) == domain.Precondition { // someone has just replaced the model
+			return nil
+		}
 		return err
 	})
 	if domain.KindOf(err) == domain.Limited {

@@ -94,6 +94,8 @@ func TestTeachAPolicyWithoutScripts(t *testing.T) {
 	matches := mia.find(`Send (\d+) past matches`)
 	mia.submit("past matches", "", `id="changed">`+matches+"<")
 	s.equal("offers a rule for all content", strings.Contains(mia.page, "Save as a rule"), false)
+	ola.open("/queue?space=chess&kind=held")
+	ola.open(ola.find(`href="(/queue/\w{26})`), "Resembles content", `value="No job posts" selected`)
 	mia.submit("Undo", "", `id="reverted">`+matches+"<")
 
 	ola.open("/admin?space=chess", "A learned policy needs your decision", page)
