@@ -143,6 +143,8 @@ func (d *Document) errorStatuses(r Route, item, op *yaml.Node) ([]string, error)
 			}
 		}
 		switch name := text(member(p, "name")); {
+		case name == "space":
+			statuses = append(statuses, "404")
 		case name == "Idempotency-Key":
 			statuses = append(statuses, "422")
 		case name == "If-Match" && text(member(p, "required")) == "true":

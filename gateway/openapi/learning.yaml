@@ -50,6 +50,7 @@ paths:
       tags: [Policies]
       summary: Train a candidate model
       description: Trains on moderators' decisions and answers, and waits for the result. Too little data is not an error.
+        An active model learns nothing new, but loses its deleted and overturned examples.
       responses:
         '200':
           description: How the candidate compares with the policy's built-in rule, or with no rule.
