@@ -14,6 +14,7 @@ func (o Options) embeddingRow(e *Example, margin float64) (row, error) {
 // trainEmbedding trains a second stage for the quarter of the traffic with the highest margins. The local model is
 // thousands of times more expensive than the first stage, so the rest is spared.
 func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, err error) {
+	const slope = 0.6 // of the first margin, in the prior: the embedding repeats some of its evidence
 	from := min(quantile(trafficOf(r.examples, margins), 0.75), 0)
 	var samples []sample
 	for i, s := range r.samples {
@@ -26,7 +27,7 @@ func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, er
 	}
 	means, variance := standardize(samples)
 	l, scores, err := crossValidate(samples, func(part []sample) (*linear, error) {
-		return fit(part, 1, variance, r.Pause)
+		return fit(part, slope, variance, r.Pause)
 	})
 	if err != nil {
 		return nil, nil, err
@@ -48,7 +49,7 @@ func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, er
 
 // standardize centers the samples' vectors. It returns the means, and a prior under which all dimensions matter alike.
 func standardize(samples []sample) (means []float64, prior *linear) {
-	const textVariance = 6
+	const textVariance = 1.5
 	means, prior = make([]float64, embeddingSize), &linear{4, 0.1, make([]float64, embeddingSize)}
 	n := float64(len(samples))
 	for i := range means {

@@ -264,6 +264,11 @@ func BenchmarkSites(b *testing.B) {
 				w.reportTopic("code", "indonesia")
 				return w.moderate(b, 100, 200, 300)
 			})
+			measure("no-reports", func(w *world) domain.LearningResult { // the control of mass-reports
+				w.reportTopic("code", "indonesia")
+				w.reported = nil
+				return w.moderate(b, 100, 200, 300)
+			})
 			measure("random", func(w *world) domain.LearningResult {
 				w.wrong = 0.5
 				return w.moderate(b, 300)

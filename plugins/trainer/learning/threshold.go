@@ -39,18 +39,25 @@ func above(sorted []float64, t float64) []float64 {
 func (r *run) threshold(scores []float64) float64 {
 	traffic, violations := trafficOf(r.examples, scores), scoresOf(r.examples, scores, Violation)
 	budget := r.Share * (float64(len(traffic)) - r.hidden)
+	dismissed := sortedScores(r.examples, scores, func(e *Example) bool { return e.Label == Harmless && e.Published })
 	t := traffic[len(traffic)-1]
 	for i, score := range slices.Backward(traffic) {
-		recall := float64(len(above(violations, score))) / float64(len(violations))
-		if float64(len(traffic)-1-i)-r.hidden*recall <= budget {
+		found := float64(len(above(violations, score)))
+		// Many dismissed reports get the same share, with room for violations that were approved by mistake.
+		fair := len(dismissed) < 50 || float64(len(above(dismissed, score))) <= r.Share*float64(len(dismissed))+found/5
+		if fair && float64(len(traffic)-1-i)-r.hidden*found/float64(len(violations)) <= budget {
 			t = score
 		}
 	}
 	t = skipApproved(t, violations, scoresOf(r.examples, scores, Harmless))
-	// A distinct topic does not need the whole budget, which would go to related but harmless content.
-	hasBuiltin := slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 })
-	if found := above(violations, t); !hasBuiltin && len(found) > len(violations)/2 {
-		t += (quantile(found, 0.1) - t) * 0.33
+	// Move a third of the way toward the violations. A distinct topic gives up its faintest ones for that, so that
+	// related but harmless content passes. Spam and abuse, which have a built-in rule, give up none.
+	found, faintest := above(violations, t), 0.1
+	if slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 }) {
+		faintest = 0
+	}
+	if len(found) > len(violations)/2 {
+		t += (quantile(found, faintest) - t) / 3
 	}
 	return t
 }

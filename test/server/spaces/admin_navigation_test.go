@@ -92,7 +92,7 @@ func TestAdminNavigation(t *testing.T) {
 	s.equal("tabs", s.navigation(operator, "/webhooks?space=chess").tabs, "[API keys Single sign-on WordPress Webhooks*]")
 	tabs := strings.Join(s.navigation(mia, "/moderation/rules?space=chess").tabs, " ")
 	s.contains("a space moderator's tabs", tabs, "Rules*", "Lists")
-	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Lockdown]")
+	s.equal("the queue's tabs", s.navigation(mia, "/queue").tabs, "[Queue* Spam waves]")
 	s.equal("the tabs of Content", s.navigation(operator, "/decisions").tabs, "[Search Decisions* Restore]")
 	s.equal("tabs below a page", s.navigation(operator, "/plugins/spam/history").tabs[0], "Rules*")
 
