@@ -127,7 +127,7 @@
 //	matches   the closest entry of each hash list that matched, as an array of objects: list is the list's name, exact
 //	          is true for an equal SHA-256 digest, and distance is from 0 to 31 bits (0 for an exact match)
 //
-// The field embedding requires cluster format 8. It is present only after a learned policy has asked the local model.
+// The field embedding is present only after a learned policy has asked the local model.
 //
 //	28  embedding  bytes  384 signed bytes that represent the start of the content; never in the frame
 //

@@ -74,8 +74,7 @@ func longestItem(piece string) *domain.Item {
 // patientHost has the default limits, except for the deadlines, which a busy machine can miss.
 func patientHost(t testing.TB) ruleHost {
 	slow := domain.RuleLimits{WallMicros: 60_000_000, InitMicros: 60_000_000}
-	all := rules.Builtin()
-	h := ruleHost{host.New(hosttest.NewSource(all[len(all)-1].Module), host.Options{Usual: slow, Most: slow})}
+	h := ruleHost{host.New(hosttest.NewSource(rules.Named("conditions").Module), host.Options{Usual: slow, Most: slow})}
 	t.Cleanup(h.Close)
 	return h
 }

@@ -15,8 +15,7 @@ import (
 )
 
 func builtinRule(name, config string) domain.Rule {
-	all := rules.Builtin()
-	b := all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == name })]
+	b := rules.Named(name)
 	if config != "" {
 		b.Config = []byte(config)
 	}
@@ -241,14 +240,16 @@ func TestConditionsUnknownAccountAge(t *testing.T) {
 	}
 }
 
-func TestOnlyConditionsNeedsFormat7(t *testing.T) {
-	h := host.New(hosttest.NewSource(), host.Options{Format: func() int { return domain.Format6 }})
-	defer h.Close()
-	for _, b := range rules.Builtin() {
-		_, err := h.Check(b.Module)
-		if refused := domain.KindOf(err) == domain.Conflict; refused != (b.Format == domain.Format7) ||
-			refused != (b.Name == "conditions") {
-			t.Errorf("%s, for format %d: %v", b.Name, b.Format, err)
+// A built-in rule declares the oldest cluster format in which the host accepts its module.
+func TestBuiltinRulesDeclareTheirFormat(t *testing.T) {
+	for format := domain.Format6; format <= domain.Format8; format++ {
+		h := host.New(hosttest.NewSource(), host.Options{Format: func() int { return format }})
+		t.Cleanup(h.Close)
+		for _, b := range rules.Builtin() {
+			_, err := h.Check(b.Module)
+			if refused := domain.KindOf(err) == domain.Conflict; refused != (b.Format > format) {
+				t.Errorf("%s declares format %d, and in format %d: %v", b.Name, b.Format, format, err)
+			}
 		}
 	}
 }

@@ -41,8 +41,7 @@ var textCases = map[string]struct{ fixed, spared, match, pass []string }{
 // An upgrade changes how rules read a text, and the decisions from before it still replay.
 func TestConditionsReadTextAsPeopleDo(t *testing.T) {
 	format := domain.Format6
-	all := rules.Builtin()
-	source := hosttest.NewSource(all[len(all)-1].Module)
+	source := hosttest.NewSource(rules.Named("conditions").Module)
 	h := ruleHost{host.New(source, host.Options{Format: func() int { return format }})}
 	t.Cleanup(h.Close)
 	for leaf, tc := range textCases {

@@ -109,10 +109,9 @@ func TestToxicityOffsets(t *testing.T) {
 
 // The Perspective endpoint takes its languages from the manifest.
 func TestToxicityDeclaresItsLanguages(t *testing.T) {
-	all := rules.Builtin()
 	h := host.New(hosttest.NewSource(), host.Options{})
 	t.Cleanup(h.Close)
-	m, err := h.Check(all[slices.IndexFunc(all, func(r rules.Rule) bool { return r.Name == "toxicity" })].Module)
+	m, err := h.Check(rules.Named("toxicity").Module)
 	var schema struct {
 		Languages []string `json:"x-languages"`
 	}
