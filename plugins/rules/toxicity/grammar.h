@@ -146,6 +146,13 @@ static inline int is_member(const node *choice, uint32_t hash) {
 	return choice->count && *m == hash;
 }
 
+static inline int accepts(const node *n, uint32_t hash) {
+	return n->op == LITERAL ? hash == n->hash : n->op == CHOICE ? is_member(n, hash) : hash > QUOTE;
+}
+
+/* The depth of NOT nodes. An exception to a pattern does not count if it is on another line. */
+static int negated;
+
 /* advance returns the positions that a node reaches from the given ones. Bit k stands for the position whose next term
  * is from[k * step], and step is 1 or -1. */
 static uint32_t advance(uint32_t index, uint32_t at, const term *from, int step) {
@@ -163,13 +170,13 @@ static uint32_t advance(uint32_t index, uint32_t at, const term *from, int step)
 		for (int i = 0; i < 4 && at; i++) out |= at, at = advance(n->a, at, from, step);
 		return out | at;
 	case NOT:
-		for (; at; at &= at - 1) if (!advance(n->a, at & -at, from, step)) out |= at & -at;
-		return out;
+		for (negated++; at; at &= at - 1) if (!advance(n->a, at & -at, from, step)) out |= at & -at;
+		return negated--, out;
 	}
 	for (uint32_t left = at; left; left &= left - 1) {
 		const term *t = from + __builtin_ctz(left) * step;
-		if (n->op == LITERAL ? t->hash == n->hash : n->op == CHOICE ? is_member(n, t->hash) : is_word(t))
-			out |= (left & -left) << 1;
+		if (accepts(n, t->hash == LINE ? STOP : t->hash)) out |= (left & -left) << 1;
+		if (t->hash == LINE && !negated && accepts(n, t[step].hash)) out |= (left & -left) << 2;
 	}
 	for (uint32_t i = n->b; i; i = nodes[i].b) out |= advance(nodes[i].a, at, from, step);
 	return out;

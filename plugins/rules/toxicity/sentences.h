@@ -16,7 +16,7 @@ enum {
 	THREAT_PHRASE, /* raises threat to CLEAR */
 	URGING_PHRASE, /* the same, for telling someone to harm themselves */
 	CRISIS_PHRASE, /* the author intends to harm themselves */
-	HATE_PHRASE,   /* raises identity_attack to CLEAR in a text that is not SHORT */
+	HATE_PHRASE,   /* raises identity_attack to CLEAR, unless the text discusses prejudice */
 	HARM_WORD,     /* is a THREAT_PHRASE in a sentence with @intent and @addressee, and without @innocent */
 	VIOLENCE_CUE,  /* the model scores the sentence for threat, on the same conditions */
 	GROUP_CUE,     /* the model scores the sentence for identity_attack */
@@ -30,7 +30,7 @@ enum { RUDE = 8000 };     /* a text with this toxicity is no mere technical rema
 enum { UNSURE = 5000 };   /* the identity_attack of a technical remark */
 
 /* The scores from which a sentence counts. Sentences about groups depend most on their context, so they need the
- * highest score, and a text of up to SHORT characters only counts as a whole. */
+ * highest score. In a text of up to SHORT characters, the context of a quotation about a group decides. */
 static const uint32_t sentence_floor[LABELS] = {[INSULT] = 9000, [THREAT] = 8000, [IDENTITY_ATTACK] = 9400};
 enum { SHORT = 280 };
 
@@ -43,17 +43,22 @@ enum { MATCHES = 128 };      /* of each kind */
 /* The anchors of the patterns that match the current text. */
 static struct { const term *at[MATCHES]; uint32_t n; } found[KINDS];
 
-static uint32_t addressee, intent, innocent, joke, technical, person, prejudice;
+static uint32_t addressee, intent, innocent, joke, earnest, technical, person, prejudice, attributive;
 
 static void compile_phrases(void) {
 	compile_grammar(phrases, "threat urging crisis hate harm violence group jargon ");
 	addressee = definition("addressee"), intent = definition("intent"), innocent = definition("innocent");
 	joke = definition("joke"), technical = definition("technical"), person = definition("person");
-	prejudice = definition("prejudice");
+	prejudice = definition("prejudice"), earnest = definition("earnest"), attributive = definition("attributive");
 }
 
 static span around(const term *t, int before, int after) {
 	return (span){t - terms > before ? t - before : terms + 1, terms_end - t > after ? t + after + 1 : terms_end};
+}
+
+static int is_joke(const term *t) {
+	span near = around(t, JOKE_DISTANCE, JOKE_DISTANCE);
+	return occurs(joke, near) && !occurs(earnest, near);
 }
 
 /* find_phrases fills found. The longest texts get the least fuel for it, because the model has used the most. */
@@ -65,7 +70,7 @@ static void find_phrases(void) {
 			uint32_t kind = patterns[i].kind;
 			if ((allowance -= 60) < 0) return;
 			if (found[kind].n == MATCHES || !matches(&patterns[i], t)) continue;
-			if (kind == CRISIS_PHRASE && occurs(joke, around(t, JOKE_DISTANCE, JOKE_DISTANCE))) continue;
+			if (kind == CRISIS_PHRASE && is_joke(t)) continue;
 			found[kind].at[found[kind].n++] = t;
 		}
 }
@@ -118,7 +123,8 @@ static void score_cues(finding *worst, int label, int kind) {
 		span s = sentence_of(found[kind].at[i]);
 		if (s.first == previous) continue;
 		previous = s.first;
-		if (kind == GROUP_CUE ? contains(s, CRISIS_PHRASE) : !is_aimed(s)) continue;
+		int needs_context = character_count <= SHORT && s.first[-1].hash == QUOTE;
+		if (kind == GROUP_CUE ? contains(s, CRISIS_PHRASE) || needs_context : !is_aimed(s)) continue;
 		raise_by_sentence(worst, label, s);
 		if (!ends_sentence(s.first - 1)) /* the cue may also be at the start of the statement */
 			raise_by_sentence(worst, label, around(found[kind].at[i], 1, WINDOW_AFTER));
@@ -149,14 +155,24 @@ static int is_technical(void) {
 	return allowance > 0 && !found[GROUP_CUE].n && occurs(technical, all) && !occurs(person, all);
 }
 
+/* names_people reports whether a text certainly names a group of people. */
+static int names_people(void) {
+	for (uint32_t i = 0; i < found[GROUP_CUE].n; i++)
+		if (!occurs(attributive, (span){found[GROUP_CUE].at[i], found[GROUP_CUE].at[i] + 1})) return 1;
+	return 0;
+}
+
+static int discusses_prejudice(const term *t) { return occurs(prejudice, around(t, 2 * LONGEST, 2 * LONGEST)); }
+
 /* mentions_group_in_passing reports whether a text names a group, but is about something else. Otherwise the other
  * sentences are context that the model needs. */
 static int mentions_group_in_passing(void) {
 	uint32_t n = found[GROUP_CUE].n;
-	if (!n || character_count <= SHORT) return 0;
+	if (!n) return 0;
 	const term *first = found[GROUP_CUE].at[0], *last = found[GROUP_CUE].at[n - 1];
-	int recurring = last >= sentence_of(first).end && character_count < n * SHORT;
-	return !recurring && !occurs(prejudice, around(first, 2 * LONGEST, 2 * LONGEST));
+	span s = sentence_of(first);
+	int recurring = last >= s.end && character_count < n * SHORT, alone = s.first == terms + 1 && s.end == terms_end;
+	return !recurring && !alone && !discusses_prejudice(first);
 }
 
 static inline int has_threat_phrase(void) { return found[THREAT_PHRASE].n || found[URGING_PHRASE].n; }
@@ -179,20 +195,33 @@ static void score_sentences(finding worst[LABELS]) {
 	raise_by_phrase(&worst[THREAT], URGING_PHRASE);
 	raise_by_phrase(&worst[THREAT], THREAT_PHRASE);
 	score_cues(&worst[THREAT], THREAT, VIOLENCE_CUE);
-	if (!found[CRISIS_PHRASE].n && !mentions_group_in_passing()) return;
-	raise_by_phrase(&worst[IDENTITY_ATTACK], HATE_PHRASE);
-	score_cues(&worst[IDENTITY_ATTACK], IDENTITY_ATTACK, GROUP_CUE);
+	int crisis = found[CRISIS_PHRASE].n;
+	if (found[HATE_PHRASE].n && (crisis || !discusses_prejudice(found[HATE_PHRASE].at[0])))
+		raise_by_phrase(&worst[IDENTITY_ATTACK], HATE_PHRASE);
+	if (crisis || mentions_group_in_passing()) score_cues(&worst[IDENTITY_ATTACK], IDENTITY_ATTACK, GROUP_CUE);
 }
 
 static inline int is_attack(int label) { return label == INSULT || label == THREAT || label == IDENTITY_ATTACK; }
 
+static int is_quoted(const term *t) { return sentence_of(t).first[-1].hash == QUOTE; }
+
+/* drop_quoted removes the matches of a kind that are in a quotation. */
+static void drop_quoted(int kind) {
+	uint32_t kept = 0;
+	for (uint32_t i = 0; i < found[kind].n; i++)
+		if (allowance < 0 || !is_quoted(found[kind].at[i])) found[kind].at[kept++] = found[kind].at[i];
+	found[kind].n = kept;
+}
+
 /* score_crisis replaces the findings of attacks by those of the sentences about other people. The model cannot tell
- * them from what authors say about themselves. */
+ * them from what authors say about themselves, or from the abuse that they have received and quote. */
 static void score_crisis(finding worst[LABELS]) {
 	for (int o = 0; o < LABELS; o++) if (is_attack(o)) worst[o].score = 0;
+	drop_quoted(THREAT_PHRASE), drop_quoted(URGING_PHRASE), drop_quoted(HARM_WORD), drop_quoted(VIOLENCE_CUE);
 	score_sentences(worst);
 	for (const term *t = terms; t < terms_end && allowance > 0; t++)
-		if (occurs(addressee, (span){t, t + 1})) raise_by_sentence(&worst[INSULT], INSULT, sentence_of(t));
+		if (occurs(addressee, (span){t, t + 1}) && !is_quoted(t))
+			raise_by_sentence(&worst[INSULT], INSULT, sentence_of(t));
 }
 
 #endif

@@ -4,32 +4,32 @@
 
 #include "words.h"
 
-/* These values stand in for the hashes of punctuation. Of several marks between two words, the highest counts. */
-enum { COMMA = 1, STOP, QUOTE };
+/* These values stand in for the hashes of punctuation. Of several marks between two words, the highest counts. A single
+ * line break may end a sentence or merely wrap it, so patterns match it both as a STOP and as a space. */
+enum { COMMA = 1, LINE, STOP, QUOTE };
 
 enum { TERMS = 8000 }; /* the most that are recorded; 20,000 characters of prose have about 4,500 */
-enum { REACH = 32 };   /* the most terms that a pattern reads on either side of its anchor */
+enum { REACH = 33 };   /* the most terms that a pattern reads on either side of its anchor */
 
 typedef struct { uint32_t hash, begin; } term;
 
 /* The list begins and ends with a STOP. The margins spare the matcher its bounds checks. */
 static term term_buffer[REACH + TERMS + 3 + REACH], *const terms = term_buffer + REACH, *terms_end;
 
-static inline int is_word(const term *t) { return t->hash > QUOTE; }
-
-static inline int ends_sentence(const term *t) { return t->hash == STOP || t->hash == QUOTE; }
+static inline int ends_sentence(const term *t) { return t->hash - LINE <= QUOTE - LINE; }
 
 /* mark_between returns the punctuation mark in the characters between two words, or 0. QUOTE opens a quotation. */
 static inline uint32_t mark_between(const uint32_t *from, const uint32_t *to) {
 	static const uint8_t marks[64] = {
 		[','] = COMMA, [':'] = COMMA, ['('] = COMMA, [')'] = COMMA,
-		['.'] = STOP, ['!'] = STOP, ['?'] = STOP, [';'] = STOP, ['\n'] = STOP, ['>'] = QUOTE,
+		['.'] = STOP, ['!'] = STOP, ['?'] = STOP, [';'] = STOP, ['\n'] = LINE, ['>'] = QUOTE,
 	};
 	if (from < to && (to[-1] == '"' || to[-1] - 0x201c < 3)) return QUOTE;
 	uint32_t mark = 0;
 	for (; from < to; from++) {
 		uint32_t m = *from < 64 ? marks[*from] : *from == 0x2026 ? STOP : *from - 0x2013 < 2 ? COMMA : 0;
-		if (m > mark) mark = m;
+		if (m == LINE && mark == LINE) mark = STOP; /* a blank line */
+		else if (m > mark) mark = m;
 	}
 	return mark;
 }

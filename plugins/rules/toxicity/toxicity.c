@@ -91,7 +91,7 @@ static int reaches(const finding *f, int32_t threshold) {
 static const char *describe(const finding *f, int label) {
 	if (label == THREAT && found[URGING_PHRASE].n) return "urging someone to harm themselves";
 	int unsure = label == THREAT ? f->score < CLEAR && !found[VIOLENCE_CUE].n :
-		label == IDENTITY_ATTACK && !found[GROUP_CUE].n;
+		label == IDENTITY_ATTACK && (f->score < CLEAR || !names_people());
 	return by_sentence && unsure ? "possibly offensive" : labels[label].reads;
 }
 
