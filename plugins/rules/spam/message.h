@@ -5,7 +5,8 @@
 #include "ticketing.h"
 
 /* Signals. The reason code is the lowest one that was found, counted from 1. */
-enum { PROMOTION, LINK, LINKS_ONLY, CONTACT, MONEY, PLEA, SHOUTING, REPETITION, RATE, MODEL, MARKUP, SIGNALS };
+enum { PROMOTION, LINK, LINKS_ONLY, CONTACT, MONEY, PLEA, SHOUTING, REPETITION, RATE, MODEL, MARKUP, DISGUISE,
+	SIGNALS };
 
 static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[PROMOTION] = {"promotion", "asks people to visit, watch or follow something"},
@@ -19,6 +20,7 @@ static const struct { const char *label, *clause; } signal_texts[SIGNALS] = {
 	[RATE] = {"rate", "is one of many sent in a short time"},
 	[MODEL] = {"spam-like", "resembles known spam"},
 	[MARKUP] = {"link-markup", "formats a link as spam often does"},
+	[DISGUISE] = {"mixed-alphabets", "mixes alphabets within words"},
 };
 
 /* Sets of signals, with one bit for each. */

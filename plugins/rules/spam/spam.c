@@ -28,7 +28,7 @@ static int32_t hold = 50, reject = 90;
 static int reject_one_phrase = 1; /* 0: a rejection needs two independent phrases */
 static int allow_sources; /* the links of an on-topic comment count as one, and not as a newcomer's link */
 static int allow_ads;     /* offers, links and contact details are expected */
-static int32_t link = 50, more_links = 10, links_only = 10, markup;
+static int32_t link = 50, more_links = 10, links_only = 10, markup, disguise;
 static int32_t contact = 50, shout = 10, repeat = 10;
 static int32_t first_link, handle; /* added to model_points: for a link of an author without approved items; an @name */
 static int32_t model_points; /* at a probability of 1; 0 turns the model off */
@@ -66,7 +66,8 @@ static int32_t tk_init_rule(tk_bytes config) {
 	    !tk_json_bool(config, "reject_one_phrase", &reject_one_phrase) ||
 	    !tk_json_bool(config, "allow_sources", &allow_sources) || !tk_json_bool(config, "allow_ads", &allow_ads) ||
 	    !tk_json_int(points, "first_link", 0, 100, &first_link) || !tk_json_int(points, "handle", 0, 100, &handle) ||
-	    !tk_json_int(points, "model", 0, 100, &model_points) || !tk_json_int(points, "markup", 0, 100, &markup))
+	    !tk_json_int(points, "model", 0, 100, &model_points) || !tk_json_int(points, "markup", 0, 100, &markup) ||
+	    !tk_json_int(points, "mixed_alphabets", 0, 100, &disguise))
 		return REFUSED_NUMBER;
 	if (hold > reject) {
 		static const char why[] = "hold must not be higher than reject";
@@ -212,6 +213,7 @@ static uint64_t tk_eval_rule(tk_bytes frame) {
 	int sources = allow_sources && tk_on_topic_link(frame);
 	score_links(&r, &links, &prose, sources);
 	score_style(allow_ads ? &r.weak : &r.firm, &prose);
+	if (is_disguised(&prose)) add(&r.firm, DISGUISE, disguise); /* the phrases and the model cannot read such words */
 	int besides_link = links.count && link >= contact; /* a second way to reach someone is little more evidence */
 	if (text.found.addresses || title.found.addresses) add(besides_link ? &r.weak : &r.firm, CONTACT, contact);
 

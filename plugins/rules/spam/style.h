@@ -1,4 +1,4 @@
-/* style.h: measures the length, capitals and repetition of prose. */
+/* style.h: measures the length, capitals, repetition and mixed alphabets of prose. */
 #ifndef STYLE_H
 #define STYLE_H
 
@@ -10,6 +10,7 @@ enum { WORDS_IN_ROW = 4 };
 
 typedef struct {
 	uint32_t solid, letters, upper; /* bytes other than spaces; ASCII letters; capitals among them */
+	uint32_t switches;              /* between Latin and Cyrillic letters inside words */
 	int has_words;
 	int handles; /* an @name after the first block, where replies have theirs */
 	int repeats; /* a word four times in a row, or a character eight times */
@@ -50,6 +51,18 @@ static inline VECTORS int repeats_byte(const uint8_t *p, const marks *m, uint32_
 	return (same & same >> 3 & same >> 4) != 0;
 }
 
+/* latin and cyrillic return where such letters begin. Ukrainians often type a Latin i for theirs, so it is left out. */
+static inline VECTORS uint32_t latin(const uint8_t *p) {
+	block v = {lower(wasm_v128_load(p)), lower(wasm_v128_load(p + HALF))};
+	return from(v, 'a', 26) & ~is(v, 'i');
+}
+
+static inline VECTORS uint32_t cyrillic(const uint8_t *p) { return from(load(p), (char)0xd0, 2); }
+
+/* is_disguised reports whether many words mix alphabets, as in a "frее" with Cyrillic vowels. Borrowed words with a
+ * Russian ending are too rare for that. */
+static inline int is_disguised(const style *s) { return s->switches >= 5 && s->switches * 24 >= s->solid; }
+
 /* measure adds the style of a text to s. */
 static VECTORS void measure(tk_bytes text, style *s) {
 	if (text.n > MEASURED) text.n = MEASURED;
@@ -63,6 +76,8 @@ static VECTORS void measure(tk_bytes text, style *s) {
 		s->repeats = s->repeats || repeats_byte(p, &m, &carry);
 		for (uint32_t ends = (m.name << 1 | was_name) & ~m.name; ends && !s->repeats && w.all < WORDS; ends &= ends - 1)
 			s->repeats = word_ends(&w, behind(~m.name & ((ends & -ends) - 1), p, word), p + __builtin_ctz(ends));
+		uint32_t foreign = cyrillic(p);
+		if (foreign) s->switches += (uint32_t)(__builtin_popcount(foreign & latin(p - 1)) + __builtin_popcount(foreign & latin(p + 2)));
 		s->has_words |= m.name != 0;
 		s->solid += BLOCK - (uint32_t)__builtin_popcount(m.space);
 		s->letters += (uint32_t)__builtin_popcount(m.letter);

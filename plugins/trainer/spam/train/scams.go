@@ -1,6 +1,7 @@
 package main
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -21,6 +22,9 @@ func (c *corpus) trainScams() *spam.Model {
 		g.add(false, g.pick("offer"), g.pick("terms"), g.pick("sales talk"))
 		g.add(false, g.pick("offer"), g.pick("sales talk"), g.pick("reply"))
 		g.add(false, g.pick("terms"), g.pick("sales talk"))
+		g.add(false, fmt.Sprintf(g.pick("small ad"), g.pick("thing")), g.pick("short reply"))
+		g.add(false, g.pick("small job"), g.pick("short reply"))
+		g.add(i%2 == 0, fmt.Sprintf(g.pick("small ad"), g.pick("thing")), g.pick([]string{"catch", "terms"}[i%2]))
 		g.add(false, withLink(g.pick("employer")+" "+g.pick("sales talk"), i))
 	}
 	model := spam.NewModel(bias)
