@@ -86,6 +86,22 @@ func TestRulesSeeThroughAsterisks(t *testing.T) {
 	}
 }
 
+func TestRulesSeeWhereCodeIs(t *testing.T) {
+	for source, want := range map[string]string{
+		"Run `get https://a.example`.":   "Run `get https://a.example`.",
+		"a\n\n    b\n\nc":                "a\n```\nb\n```\nc",
+		"~~~go\nb\n~~~":                  "```\ngo\nb\n```",
+		"bad `word`":                     "bad word",
+		"bad`word https://a.example`":    "badword https://a.example",
+		"`https://spam.ex`**ample** now": "https://spam.example now",
+		"`https://spam`.example now":     "https://spam.example now",
+	} {
+		if got := ForRules(domain.Markdown, source); got != want {
+			t.Errorf("%q: rules get %q, want %q", source, got, want)
+		}
+	}
+}
+
 func TestAutolinksEnd(t *testing.T) {
 	const site = "https://a.example"
 	// The URL is in braces.

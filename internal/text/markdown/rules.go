@@ -15,11 +15,20 @@ const contextWords = 2
 // ForRules returns the text that rules evaluate: [Plain], followed by the passages in which asterisks split a word,
 // without the asterisks. Pages show "k*y*s" as it was typed, but a client that renders CommonMark shows "kys".
 //
-// The passages are left out where they would make the text longer than [domain.MaxBody], which the rules' limits are
+// Code blocks, and code spans that have a link and split no word, are between backticks, so that rules can tell them
+// from prose.
+//
+// Both additions are left out where they would make the text longer than [domain.MaxBody], which the rules' limits are
 // sized for.
 func ForRules(f domain.TextFormat, source string) string {
-	text := Plain(f, source)
-	if f != domain.Markdown || strings.Count(text, "*") < 2 {
+	if f != domain.Markdown {
+		return source
+	}
+	text := (&writer{markCode: true}).render(theParser(), source)
+	if utf8.RuneCountInString(text) > domain.MaxBody {
+		text = Text(source)
+	}
+	if strings.Count(text, "*") < 2 {
 		return text
 	}
 	words := strings.Fields(text)
@@ -42,6 +51,8 @@ func ForRules(f domain.TextFormat, source string) string {
 	}
 	return out.String()
 }
+
+func hasLink(text string) bool { return isURL(text) || strings.Contains(text, "www.") }
 
 func isURL(word string) bool { return strings.Contains(word, "://") }
 

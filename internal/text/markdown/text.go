@@ -47,6 +47,7 @@ func (w *writer) render(p parser.Parser, source string) string {
 type writer struct {
 	bare     bool // see Words
 	readable bool // see Readable
+	markCode bool // see ForRules
 	inCell   bool // of a table, and readable is set
 	source   []byte
 	out      strings.Builder
@@ -109,9 +110,7 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
 		w.code(n)
 	case *ast.CodeSpan:
-		for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-			w.say(strings.ReplaceAll(string(c.(*ast.Text).Segment.Value(w.source)), "\n", " "))
-		}
+		w.codeSpan(n)
 		return ast.WalkSkipChildren, nil
 	case *ast.AutoLink:
 		w.say(string(n.Label(w.source)))
@@ -160,7 +159,32 @@ func (w *writer) leave(n ast.Node) {
 	}
 }
 
+func (w *writer) codeSpan(n ast.Node) {
+	var b strings.Builder
+	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
+		b.Write(c.(*ast.Text).Segment.Value(w.source))
+	}
+	code := strings.ReplaceAll(b.String(), "\n", " ")
+	if w.markCode && hasLink(code) && w.standsAlone(n) {
+		code = "`" + code + "`"
+	}
+	w.say(code)
+}
+
+// standsAlone reports whether a code span has only punctuation between itself and the spaces around it. Otherwise
+// backticks could split a word or a domain.
+func (w *writer) standsAlone(span ast.Node) bool {
+	before := bytes.TrimRight(w.source[:span.FirstChild().(*ast.Text).Segment.Start], " ")
+	after := bytes.TrimLeft(w.source[span.LastChild().(*ast.Text).Segment.Stop:], " ")
+	before, after = bytes.TrimRight(before, "`("), bytes.TrimLeft(after, "`).,:;!?")
+	return (len(before) == 0 || before[len(before)-1] <= ' ') && (len(after) == 0 || after[0] <= ' ')
+}
+
 func (w *writer) code(n ast.Node) {
+	if w.markCode {
+		w.fence()
+		defer w.fence()
+	}
 	if w.newlines = 1; !w.bare {
 		w.say(string(infoString(n, w.source)))
 	}
@@ -170,6 +194,11 @@ func (w *writer) code(n ast.Node) {
 	}
 	w.newlines = 1
 	w.say(strings.Trim(string(lines), "\n"))
+}
+
+func (w *writer) fence() {
+	w.newlines = 1
+	w.say("```")
 }
 
 // literal is a piece of the source as it is shown: without the backslashes that keep marks from being some, and with
