@@ -11,7 +11,9 @@ func TestLearningPageExplainsEachState(t *testing.T) {
 	t.Parallel()
 	w, m := newWorld(t), newMemoryLearning()
 	w.g.edge.Services.Learning = m
-	outcome := func(name string) domain.Learning { return domain.Learning{Latest: &domain.LearningResult{Outcome: name}} }
+	outcome := func(name string) domain.Learning {
+		return domain.Learning{Latest: &domain.LearningResult{Outcome: name}}
+	}
 	better := &domain.LearningResult{Better: true, Version: "v2", Groups: []string{"Women", "Immigrants"},
 		Violations: domain.LearningChange{Total: 40, Held: 31},
 		Approved:   domain.LearningChange{Released: 1, ReleasedItems: []domain.LearningItem{{Text: "<b>fine"}}}}

@@ -89,6 +89,15 @@ func (s *subject) candidate() (m *learning.Model) {
 	return m
 }
 
+func (s *subject) errNoCandidate() error {
+	if s.Latest == nil || s.Latest.Outcome == domain.LearningNoGain {
+		return domain.Errorf(domain.Conflict, "No training has improved on the current rules yet. Train the policy first.")
+	}
+	return domain.Errorf(domain.Conflict,
+		"There are too few examples. It needs %d different violations and %d acceptable items.",
+		domain.MinLearningViolations, domain.MinLearningHarmless)
+}
+
 // ActivateModel implements [domain.LearningService].
 func (l *Learner) ActivateModel(ctx context.Context, c domain.LearningCommand, version string) error {
 	s, err := l.asOperator(ctx, &c)
@@ -98,8 +107,7 @@ func (l *Learner) ActivateModel(ctx context.Context, c domain.LearningCommand, v
 	m := s.candidate()
 	switch {
 	case m == nil:
-		return domain.Errorf(domain.Conflict,
-			"No training has improved on the current rules yet. Train the policy first.")
+		return s.errNoCandidate()
 	case version != "" && version != m.Version:
 		return domain.Errorf(domain.Conflict,
 			"The policy was trained again in the meantime. Check the new result first.")

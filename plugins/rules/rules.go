@@ -52,6 +52,7 @@ var builtins = sync.OnceValue(func() []Rule {
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length
 	conditions.Format = domain.Format7
 	learned := builtin(domain.LearnedRule, false)
+	learned.Limits.Fuel = 20_000_000 // about ten times the worst case
 	learned.Format = domain.Format8
 	return []Rule{
 		builtin("blocklist", true, "9f422e8b5df4150331d8d7660cff2e859b23ec96aa31f566121619df6c774c28",

@@ -4,14 +4,14 @@
 
 typedef struct { uint32_t *end; } features;
 
-#include "../features.h"
+#include "text.h"
 
 enum { MAX_MODELS = 5, EMBEDDING = 384, SMOOTHING = 20, WANTS_EMBEDDING = 1 };
 enum { SKIP = 63, ZERO = 32 }; /* digits: a gap that no weight follows, and the weight 0 */
 
 static const double RELEASE_MARGIN = -0.25;
 
-typedef struct { double bias, slope, unit; } line;
+typedef struct { double bias, slope, question, unit; } line;
 
 typedef struct {
 	char policy[41], rule[16], name[801], reason[801];
@@ -29,7 +29,7 @@ static inline void count_feature(features *f, uint32_t i, uint32_t fresh) {
 	f->end += fresh;
 }
 
-/* digit decodes a character of base64url.. */
+/* digit decodes a character of base64url. */
 static int32_t digit(uint8_t c) {
 	return c == '_' ? 63 : c >= 'a' ? c - 'a' + 26 : c >= 'A' ? c - 'A' : c >= '0' ? c - '0' + 52 : 62;
 }
@@ -41,7 +41,8 @@ static double millionths(tk_bytes json, const char *name) {
 }
 
 static line read_line(tk_bytes json) {
-	return (line){millionths(json, "bias"), millionths(json, "slope"), millionths(json, "unit")};
+	return (line){millionths(json, "bias"), millionths(json, "slope"), millionths(json, "question"),
+		millionths(json, "unit")};
 }
 
 /* read_weights returns 0 if a weight is outside the table. */
@@ -81,12 +82,12 @@ static int32_t tk_init_rule(tk_bytes config) {
 }
 
 /* margin_of returns the log-odds above the model's threshold, and sets *code if it lacks the embedding. */
-static double margin_of(const model *m, const uint32_t *found, uint32_t n, uint32_t *code) {
+static double margin_of(const model *m, const uint32_t *found, uint32_t n, double question, uint32_t *code) {
 	int32_t sum = 0, builtin = m->rule[0] ? tk_outcome(m->rule, (int32_t)tk_strlen(m->rule), "", 0) : 0;
 #pragma clang loop unroll_count(8)
 	for (uint32_t i = 0; i < n; i++) sum += m->weights[found[i]];
 	double margin = m->first.bias + m->first.slope * __builtin_sqrt((builtin < 0 ? 0 : builtin) / 1e4) +
-	                m->first.unit * sum / __builtin_sqrt(n + SMOOTHING);
+	                m->first.question * question + m->first.unit * sum / __builtin_sqrt(n + SMOOTHING);
 	if (!m->has_second || margin < m->from) return margin;
 	int8_t vector[EMBEDDING];
 	if (tk_field(TK_EMBEDDING, vector, EMBEDDING) != EMBEDDING) {
@@ -106,20 +107,23 @@ static int32_t score_of(double margin) {
 static uint64_t tk_eval_rule(tk_bytes frame) {
 	static uint32_t found[2 * 5 * (MODEL_INPUT + 1) + 1]; /* a byte ends at most five features */
 	if (tk_staff(frame)) return TK_ABSTAIN;
-	tk_bytes title = tk_value(frame, TK_TITLE), text = tk_value(frame, TK_TEXT);
+	static uint8_t buffers[2][MODEL_INPUT + 2];
+	tk_bytes whole = tk_value(frame, TK_TEXT);
+	tk_bytes title = readable(tk_value(frame, TK_TITLE), buffers[0]), text = readable(whole, buffers[1]);
 	__builtin_memset(counted, 0, sizeof counted);
 	uint32_t n = (uint32_t)(add_features(add_features((features){found}, title), text).end - found), code = 0;
 	if (!n) return TK_ABSTAIN;
+	double question = (double)(question_bytes(title) + question_bytes(text)) / (title.n + text.n);
 	int32_t highest = 0, held = 0;
 	for (const model *m = models; m < models + model_count; m++) {
-		double margin = margin_of(m, found, n, &code);
+		double margin = margin_of(m, found, n, question, &code);
 		int32_t score = score_of(margin);
 		tk_add_label(m->policy, score);
 		if (score > highest) highest = score;
 		if (margin > 0) {
 			tk_explain(TK_EXPLAIN_MATCH, m->name, (int32_t)tk_strlen(m->name));
 			if (!held++) tk_detail(m->reason, (int32_t)tk_strlen(m->reason));
-		} else if (m->rule[0] && margin < RELEASE_MARGIN && text.n <= MODEL_INPUT) { /* the rest is unread */
+		} else if (m->rule[0] && margin < RELEASE_MARGIN && whole.n <= MODEL_INPUT) { /* the rest is unread */
 			tk_exempt(m->rule, (int32_t)tk_strlen(m->rule));
 		}
 	}

@@ -26,6 +26,7 @@ type Example struct {
 	Label     Label
 	Recent    bool // it is among the space's latest content, on which the threshold is set
 	Published bool // the rules published it
+	Waiting   bool // it is held, and no moderator has decided yet
 
 	// What the policy's built-in rule makes of it today.
 	Score      uint16
@@ -33,13 +34,16 @@ type Example struct {
 	Releasable bool
 
 	features []uint32
+	question float64
 	hash     uint64
 }
 
 // NewExample extracts an item's features.
 func NewExample(id domain.ID, item *domain.Item) *Example {
-	features := spam.RawFeatures(item.Title, item.Text)
-	return &Example{ID: id, Item: item, features: features, hash: spam.HashFeatures(features)}
+	title, text := readable(item.Title), readable(item.Text)
+	features := spam.RawFeatures(title, text)
+	return &Example{ID: id, Item: item, features: features, question: questionShare(title, text),
+		hash: spam.HashFeatures(features)}
 }
 
 // AddOutcome records an outcome of the built-in rule. A space can run both the server's copy and its own.
@@ -56,7 +60,7 @@ func (e *Example) stoppedWith(margin float64) bool {
 }
 
 func (e *Example) row() row {
-	return row{earlier: math.Sqrt(float64(e.Score) / domain.FullScore), features: e.features,
+	return row{earlier: math.Sqrt(float64(e.Score) / domain.FullScore), question: e.question, features: e.features,
 		value: 1 / math.Sqrt(float64(len(e.features)+smoothing))}
 }
 
@@ -143,7 +147,7 @@ func vocabularyOf(examples []*Example) *vocabulary {
 
 // prior returns the variances of the weights, given that of the score of an average text.
 func (v *vocabulary) prior(variance float64) *linear {
-	l := &linear{4, 2, make([]float64, len(v.rarity))}
+	l := &linear{bias: 4, slope: 2, question: 5, weights: make([]float64, len(v.rarity))}
 	for f, rarity := range v.rarity {
 		l.weights[f] = variance * rarity
 	}

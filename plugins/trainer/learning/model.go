@@ -38,11 +38,12 @@ type Model struct {
 
 // A Stage is a linear function of an earlier score and of a vector. Its numbers are in millionths.
 type Stage struct {
-	Bias    int32  `json:"bias"`
-	Slope   int32  `json:"slope"`          // of the earlier score
-	Unit    int32  `json:"unit"`           // of the weights
-	From    int32  `json:"from,omitempty"` // the first stage's margin from which the second applies
-	Weights string `json:"weights"`
+	Bias     int32  `json:"bias"`
+	Slope    int32  `json:"slope"`              // of the earlier score
+	Question int32  `json:"question,omitempty"` // of the share of questions
+	Unit     int32  `json:"unit"`               // of the weights
+	From     int32  `json:"from,omitempty"`     // the first stage's margin from which the second applies
+	Weights  string `json:"weights"`
 }
 
 // These constants are also in the rule's source.
@@ -77,12 +78,13 @@ func (l *linear) encode() Stage {
 		}
 		text, gap = append(text, digits[gap], digits[q+zeroDigit]), 0
 	}
-	return Stage{Bias: millionths(l.bias), Slope: millionths(l.slope), Unit: millionths(unit), Weights: string(text)}
+	return Stage{Bias: millionths(l.bias), Slope: millionths(l.slope), Question: millionths(l.question),
+		Unit: millionths(unit), Weights: string(text)}
 }
 
 // decode reads the result of encode.
 func (s *Stage) decode(size int) *linear {
-	l := &linear{float64(s.Bias) / 1e6, float64(s.Slope) / 1e6, make([]float64, size)}
+	l := &linear{float64(s.Bias) / 1e6, float64(s.Slope) / 1e6, float64(s.Question) / 1e6, make([]float64, size)}
 	for i, at := 0, 0; i < len(s.Weights); i++ {
 		gap := strings.IndexByte(digits, s.Weights[i])
 		if at += gap; gap != skipDigit {

@@ -9,6 +9,7 @@ import (
 // A row is the input of a stage: an earlier score, and either a set of features with one value or a dense vector.
 type row struct {
 	earlier  float64
+	question float64 // the share of the text that is in questions
 	features []uint32
 	value    float64
 	dense    []float64
@@ -22,8 +23,8 @@ type sample struct {
 
 // linear is a stage before quantization, or the prior variances of one.
 type linear struct {
-	bias, slope float64
-	weights     []float64
+	bias, slope, question float64
+	weights               []float64
 }
 
 func (l *linear) score(r row) float64 {
@@ -35,13 +36,14 @@ func (l *linear) score(r row) float64 {
 	for i, v := range r.dense {
 		sum += l.weights[i] * v
 	}
-	return l.bias + l.slope*r.earlier + sum
+	return l.bias + l.slope*r.earlier + l.question*r.question + sum
 }
 
 // step adds a multiple of a row, scaled by the variances.
 func (l *linear) step(by float64, r row, variance *linear) {
 	l.bias += by * variance.bias
 	l.slope += by * variance.slope * r.earlier
+	l.question += by * variance.question * r.question
 	for _, f := range r.features {
 		l.weights[f] += by * r.value * variance.weights[f]
 	}
@@ -52,6 +54,7 @@ func (l *linear) step(by float64, r row, variance *linear) {
 
 func (r row) squared() row {
 	r.earlier, r.value, r.dense = r.earlier*r.earlier, r.value*r.value, slices.Clone(r.dense)
+	r.question *= r.question
 	for i, v := range r.dense {
 		r.dense[i] = v * v
 	}

@@ -21,9 +21,21 @@ func sortedScores(examples []*Example, scores []float64, keep func(*Example) boo
 	return out
 }
 
-// trafficOf returns the sorted scores of the recent content that is not known to be a violation.
+// trafficOf returns the sorted scores of the recent content that is not known to be a violation. Of the content that
+// waits for review, it has the lowest scores, in the proportion in which moderators approve holds. Otherwise a backlog
+// of correct holds would push the threshold above them.
 func trafficOf(examples []*Example, scores []float64) []float64 {
-	return sortedScores(examples, scores, func(e *Example) bool { return e.Recent && e.Label != Violation })
+	waits := func(e *Example) bool { return e.Waiting && e.Label == Unreviewed }
+	var decided [Violation + 1]int
+	for _, e := range examples {
+		if !e.Published {
+			decided[e.Label]++
+		}
+	}
+	waiting := sortedScores(examples, scores, func(e *Example) bool { return e.Recent && waits(e) })
+	waiting = waiting[:len(waiting)*decided[Harmless]/(decided[Harmless]+decided[Violation]+1)]
+	others := sortedScores(examples, scores, func(e *Example) bool { return e.Recent && e.Label != Violation && !waits(e) })
+	return slices.Sorted(slices.Values(append(others, waiting...)))
 }
 
 func quantile(sorted []float64, q float64) float64 {
@@ -83,7 +95,7 @@ func hiddenViolations(examples []*Example, scores []float64) float64 {
 	median, ordinary := quantile(violations, 0.5), quantile(traffic, 0.5)
 	var high [Violation + 1]float64
 	for i, e := range examples {
-		if scores[i] >= median && (e.Recent || e.Label != Unreviewed) {
+		if scores[i] >= median && (e.Recent && !e.Waiting || e.Label != Unreviewed) {
 			high[e.Label]++
 		}
 	}

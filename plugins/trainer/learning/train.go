@@ -61,18 +61,22 @@ type run struct {
 
 // trainStages also returns the margin of each example, from a model that has not seen it.
 //
-// A stiff model goes first, and finds the unreviewed violations that must not count as harmless. It then competes with
-// a flexible one, which learns finer distinctions, but also more from wrong decisions.
+// A stiff model goes first, and finds the unreviewed violations that must not count as harmless. Another then competes
+// with a flexible one, which learns finer distinctions, but also more from wrong decisions.
 func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
 	r := run{Options: o, examples: examples, samples: samplesOf(examples), words: vocabularyOf(examples)}
-	first, margins, err := r.trainNgrams(stiff)
-	if err == nil && r.dropHidden(margins) {
-		first, margins, err = r.trainNgrams(stiff)
-	}
+	probe := r.words.prior(stiff)
+	probe.question = 0 // it would spread ordinary scores, by which hiddenViolations measures
+	_, margins, err := r.trainNgrams(probe)
 	if err != nil {
 		return nil, nil, err
 	}
-	if other, theirs, err := r.trainNgrams(flexible); err != nil {
+	r.dropHidden(margins)
+	first, margins, err := r.trainNgrams(r.words.prior(stiff))
+	if err != nil {
+		return nil, nil, err
+	}
+	if other, theirs, err := r.trainNgrams(r.words.prior(flexible)); err != nil {
 		return nil, nil, err
 	} else if benefit(examples, theirs) > benefit(examples, margins) {
 		first, margins = other, theirs
@@ -88,9 +92,8 @@ func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
 	return m, margins, err
 }
 
-func (r *run) trainNgrams(variance float64) (*linear, []float64, error) {
+func (r *run) trainNgrams(prior *linear) (*linear, []float64, error) {
 	const builtinSlope = 2 // the prior trusts the built-in rule somewhat
-	prior := r.words.prior(variance)
 	l, margins, err := crossValidate(r.samples, func(part []sample) (*linear, error) {
 		l, err := fit(part, builtinSlope, prior, r.Pause)
 		if err == nil {
@@ -104,10 +107,10 @@ func (r *run) trainNgrams(variance float64) (*linear, []float64, error) {
 	return l, margins, err
 }
 
-// dropHidden stops learning from the unreviewed items that are probably violations, and reports whether there are any.
-func (r *run) dropHidden(scores []float64) bool {
+// dropHidden stops learning from the unreviewed items that are probably violations.
+func (r *run) dropHidden(scores []float64) {
 	if r.hidden = hiddenViolations(r.examples, scores); r.hidden < 1 {
-		return false
+		return
 	}
 	unreviewed := scoresOf(r.examples, scores, Unreviewed)
 	for i, e := range r.examples {
@@ -115,7 +118,6 @@ func (r *run) dropHidden(scores []float64) bool {
 			r.samples[i].weight = 0
 		}
 	}
-	return true
 }
 
 // crossValidate returns a model of all samples, and each sample's score from a model without its fold.

@@ -99,6 +99,36 @@ func TestOutcomes(t *testing.T) {
 	}
 }
 
+func TestHoldsThatWaitDoNotWeakenTheModel(t *testing.T) {
+	t.Parallel()
+	waiting := labeled(Unreviewed, topics.Jobs.Texts(2, 25)...)
+	for _, e := range waiting {
+		e.Published, e.Waiting = false, true
+	}
+	_, r := train(t, options(), labeled(Harmless, topics.Chess.Texts(1, 25)...),
+		labeled(Violation, topics.Jobs.Texts(1, 25)...), waiting)
+	if !r.Better || r.Violations.Held < 23 {
+		t.Errorf("got %+v", r)
+	}
+}
+
+func TestInvisiblePaddingAndQuestions(t *testing.T) {
+	t.Parallel()
+	m, _ := train(t, options(), labeled(Unreviewed, topics.Chess.Texts(1, 200)...),
+		labeled(Unreviewed, suffixed(topics.Chess.Texts(2, 100), "?")...), labeled(Violation, topics.Jobs.Texts(1, 25)...))
+	judge, job := open(t, ruleWith(*m)), topics.Jobs.Texts(2, 1)[0]
+	plain := judge.Judge(comment(job), nil).Outcomes[0]
+	for _, padding := range []string{"\u200b", " ", "\n", "\u3000"} {
+		o := judge.Judge(comment(strings.Repeat(padding, domain.MaxBody-len(job))+job), nil).Outcomes[0]
+		if !o.Catches() || o.Score != plain.Score {
+			t.Errorf("padding with %q turns %+v into %+v", padding, plain, o)
+		}
+	}
+	if o := judge.Judge(comment(strings.ReplaceAll(job, ".", "")+"?"), nil).Outcomes[0]; o.Score >= plain.Score {
+		t.Errorf("a question scores %d, and a statement %d", o.Score, plain.Score)
+	}
+}
+
 func TestWarnsOfHeldGroups(t *testing.T) {
 	t.Parallel()
 	for suffix, want := range map[string][]string{" Muslims": {"Muslims and Arabs"}, " spoiler": nil} {
@@ -123,7 +153,7 @@ func FuzzMarginsMatchTheRule(f *testing.F) {
 	m.Rule = spam.Rule
 	judge := open(f, builtinRule(spam.Rule), ruleWith(*m))
 	for _, text := range []string{topics.Jobs.Texts(3, 1)[0], topics.Jobs.Texts(3, 1)[0] + "!", "Привет, ＭＩＲ 世界 🙂",
-		"Subscribe to my channel", strings.Repeat("a b ", 2000)} {
+		"Is it\u200b\u00a0hard?\r\n\nSee a.example/?b ©？ " + strings.Repeat("世", 400), "Subscribe to my channel", strings.Repeat("a b ", 2000)} {
 		f.Add("hiring", text)
 	}
 	f.Fuzz(func(t *testing.T, title, text string) {
