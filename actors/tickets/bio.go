@@ -27,7 +27,7 @@ func (c Client) SyncBio(ctx context.Context, ticket domain.ID, u *domain.User) (
 
 func syncBio(tx *shard.Tx, c *syncBioCommand) (t domain.Ticket, err error) {
 	switch exists, current := tx.Get(key(c.Ticket), &t), c.Review.Ticket == c.Ticket; {
-	case !current && t.State == domain.TicketOpen:
+	case !current && t.State == domain.TicketOpen && !t.Crisis(): // in a crisis, the author still needs a moderator
 		closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 	case current && !exists && c.Review.Pending != "":
 		t = domain.Ticket{ID: c.Ticket, Kind: domain.TicketHeld, State: domain.TicketOpen, Item: domain.KindBio,

@@ -10,6 +10,9 @@ import (
 const (
 	queuedText = "A rule published this and queued it for review."
 	crisisText = "The author may intend to harm themselves."
+
+	crisisEditedText  = "The author may intend to harm themselves, and has since changed the text."
+	crisisDeletedText = "The author may intend to harm themselves. The text has since been deleted."
 )
 
 // queueForReview files a report on behalf of a rule that published content and asked for a review. Users' reports join
@@ -39,6 +42,24 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}
 	rankDecision(tx, &t, d)
 	openAutomatically(tx, &t)
+}
+
+// followUpCrisis opens another ticket if an edit or a deletion has closed one about a crisis, because the author still
+// needs a moderator. rev is the item's newest revision.
+func followUpCrisis(tx *shard.Tx, closed *domain.Ticket, rev uint32, text string) {
+	if !closed.Crisis() || closed.Outside != nil || closed.Text == crisisDeletedText {
+		return
+	}
+	t, open := openAbout(tx, closed.Author, domain.TicketReport, closed.Subject)
+	if !open {
+		t = domain.Ticket{ID: domain.NewID(closed.Author.Slot(), tx.At(), domain.Hash64([]byte("crisis"), closed.ID[:])),
+			Kind: domain.TicketReport, Automatic: true, Item: closed.Item, Subject: closed.Subject, Rev: rev,
+			Author: closed.Author, Text: text, Post: closed.Post, Space: closed.Space, Ranked: closed.Ranked}
+		openAutomatically(tx, &t)
+	} else if !t.Crisis() {
+		t.Ranked = closed.Ranked
+		changed(tx, &t)
+	}
 }
 
 // joinsReport notes a hold that reports caused in their open ticket, and reports whether that ticket can decide about

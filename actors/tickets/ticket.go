@@ -271,6 +271,9 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 		case !ok || t.ID == d.Ticket:
 		case t.Rev < d.Rev:
 			closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
+			if d.Editor == nil && !inCrisis(d) {
+				followUpCrisis(tx, &t, d.Rev, crisisEditedText)
+			}
 		case t.Rev == d.Rev && d.Late() && d.Status != domain.Held && kind == domain.TicketHeld:
 			closeOpen(tx, &t, domain.OutcomeSuperseded, "It could be checked automatically after all.")
 		case t.Rev == d.Rev && human && (kind == domain.TicketHeld || d.Status == domain.Approved):
@@ -282,15 +285,16 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 	return stays
 }
 
-// withdrawn closes the tickets about an item that is gone.
+// withdrawn closes the tickets about an item that is gone. Reports go first, because the follow-up of a crisis is one.
 func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) error {
 	if forgetBanned(tx, e.Author, e.Subject); e.Kind == domain.KindText {
 		expire(tx, e)
 		return nil
 	}
-	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport, domain.TicketAppeal} {
+	for _, kind := range []domain.TicketKind{domain.TicketReport, domain.TicketHeld, domain.TicketAppeal} {
 		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok {
 			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
+			followUpCrisis(tx, &t, t.Rev, crisisDeletedText)
 		}
 	}
 	eraseReportedVersions(tx, e)

@@ -76,3 +76,20 @@ func TestCrisisInExternalContent(t *testing.T) {
 	}
 	expectDue(t, s.queue(1)[0], domain.PriorityUrgent, domain.CauseCrisis)
 }
+
+func TestCrisisTicketOutlastsItsText(t *testing.T) {
+	t.Parallel()
+	s := newQueueSite(t)
+	s.addRule("hidden", "hold", "")
+	author := s.member("Ada")
+	comment := s.comment(author, "Hidden. "+crisisStatement, domain.Held)
+	must(author.EditComment(s.ctx, s.thread, comment, "*", "Never mind. Goodbye all."))
+	expectDue(t, s.queue(1)[0], domain.PriorityUrgent, domain.CauseCrisis)
+	must(author.DeleteComment(s.ctx, s.thread, comment, "*"))
+	ticket := s.queue(1)[0]
+	expectDue(t, ticket, domain.PriorityUrgent, domain.CauseCrisis)
+	path := "/queue/" + ticket.ID.String()
+	s.expect(path, "has since been deleted", "How to respond")
+	s.page(path+"/decide", url.Values{"outcome": {domain.OutcomeAnswered}})
+	s.queue(0)
+}
