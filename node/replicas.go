@@ -90,7 +90,7 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 	g.actor = shard.NewActor(shard.Config{Shard: shardID, Index: index, Shards: s.shards, Log: g.replica, Machine: machine, Spec: s.spec,
 		Source: n.newSource(), Consumers: n.consumers(s.name), Absent: n.absent, Retention: n.cfg.Retention, MaxQueue: n.cfg.Queue, Now: n.opts.Now,
 		Fatal: n.opts.Fatal, Logger: n.log, Leader: func(node string) { g.shard.SetLeader(node); n.triggerReport() },
-		Committed: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key),
+		Proposing: n.opts.Trace.Commits(s.name), Format: n.members.Format, Full: n.fullFor(g.key),
 		CommitDelay: commitDelay})
 	ref, err := g.shard.Spawn(g.actor)
 	if err != nil {

@@ -182,20 +182,27 @@ func (t *Tracer) Delivered(producer, consumer string, judges bool, evs []domain.
 	}
 }
 
-// Commits returns what makes spans for a service's entries: from the proposal until they are committed and applied, in
-// the trace of each event's cause. Nil if there are no traces.
-func (t *Tracer) Commits(service string) func(proposed time.Time, evs []domain.Event) {
+// Commits returns a function that starts a span for each traced event of an entry that a service proposes, and returns
+// what ends them. It returns nil without tracing. The parents are chosen before the proposal, because a consumer can
+// handle an event before the producer hears of its commit.
+func (t *Tracer) Commits(service string) func(evs []domain.Event) (committed func()) {
 	if t == nil {
 		return nil
 	}
 	name := "commit " + service
-	return func(proposed time.Time, evs []domain.Event) {
+	return func(evs []domain.Event) func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
+		var spans []trace.Span
 		for i := range evs {
 			if parent, ok := t.asked.at[evs[i].Subject]; ok {
 				_, span := t.tracer.Start(trace.ContextWithSpanContext(context.Background(), parent), name,
-					trace.WithTimestamp(proposed), trace.WithAttributes(attribute.Int("ticketing.entry.events", len(evs))))
+					trace.WithAttributes(attribute.Int("ticketing.entry.events", len(evs))))
+				spans = append(spans, span)
+			}
+		}
+		return func() {
+			for _, span := range spans {
 				span.End()
 			}
 		}

@@ -72,9 +72,9 @@ type Config struct {
 	// Leader, if set, is called with the leader's node (empty if unknown) whenever it may have changed. It must not
 	// block.
 	Leader func(node string)
-	// Committed, if set, is called for every committed entry that has events, with the time of its proposal. It must
-	// not block.
-	Committed func(proposed time.Time, events []domain.Event)
+	// Proposing, if set, is called before an entry with events is proposed. Its result, unless nil, is called once the
+	// entry is committed. Neither may block.
+	Proposing func(events []domain.Event) (committed func())
 	// Format, if set, returns the cluster format as far as this node knows. The default is the first format. Every
 	// member supports a format once it is active, so a stale result is safe.
 	Format func() int

@@ -22,7 +22,7 @@ type batch struct {
 	freeze    Freeze         // the freeze, including this batch's changes
 	events    []domain.Event // decoded, for consumers in this process
 	began     time.Time      // when the latest round of evaluation began
-	proposed  time.Time      // set only if Config.Committed is
+	committed func()         // see Config.Proposing
 	serial    uint64
 	format    int // the cluster format; 0 means the first
 	expiryRan bool

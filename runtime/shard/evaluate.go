@@ -113,8 +113,8 @@ func (a *Actor) submit(b *batch) {
 	}
 	a.expireReplies(b)
 	entry := b.entry()
-	if a.cfg.Committed != nil {
-		b.proposed = a.cfg.Now()
+	if a.cfg.Proposing != nil && len(b.events) > 0 {
+		b.committed = a.cfg.Proposing(b.events)
 	}
 	a.cfg.Machine.typed.Store(&typedEvents{&entry[0], b.events})
 	go func() {
@@ -261,8 +261,8 @@ func (a *Actor) settle(c committed) {
 		a.recent.commit(c.b, c.index)
 		a.Stats.Entries.Add(1)
 		a.Stats.Events.Add(uint64(len(c.b.events)))
-		if a.cfg.Committed != nil && len(c.b.events) > 0 {
-			a.cfg.Committed(c.b.proposed, c.b.events)
+		if c.b.committed != nil {
+			c.b.committed()
 		}
 	}
 	for _, w := range c.b.answers {
