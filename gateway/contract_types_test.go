@@ -103,7 +103,7 @@ var describedTypes = map[string]any{
 	"Learning": domain.Learning{}, "LearningSettings": api.LearningSettingsChange{}, "Lesson": domain.Lesson{},
 	"LearningResult": domain.LearningResult{}, "LearningChange": domain.LearningChange{},
 	"ActiveModel": domain.ActiveModel{}, "LearningItem": domain.LearningItem{},
-	"LearningActivation": api.LearningActivation{}, "LearningAnswer": api.LearningAnswer{},
+	"LearningActivation": api.LearningActivation{}, "LearningLabel": api.LearningAnswer{},
 	"ModeratorLabels": domain.ModeratorLabels{},
 	"Tuning":          api.Tuning{}, "TuningPeriod": api.TuningPeriod{}, "TuningPoint": api.TuningPoint{},
 	"TuningEstimate": api.TuningEstimate{}, "TuningDrift": api.TuningDrift{}, "TuningChange": api.TuningChange{},

@@ -132,7 +132,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {$ref: '#/components/schemas/LearningAnswer'}
+            schema: {$ref: '#/components/schemas/LearningLabel'}
             example: {decisionIds: [04t038g89hy40b75xy2asam56g], answer: 'yes'}
       responses:
         '204': {description: The answer was recorded.}
@@ -256,7 +256,7 @@ components:
       additionalProperties: false
       properties:
         version: {type: string, description: The version of the candidate that you have reviewed.}
-    LearningAnswer:
+    LearningLabel:
       type: object
       additionalProperties: false
       required: [decisionIds, answer]

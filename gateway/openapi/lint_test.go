@@ -57,6 +57,22 @@ func TestDocumentIsOpenAPI(t *testing.T) {
 	}
 }
 
+// Client generators name a type after each component, whatever its section.
+func TestComponentNamesAreUnique(t *testing.T) {
+	d, _ := loaded(t)
+	var doc struct{ Components map[string]map[string]any }
+	if err := yaml.Unmarshal(d.JSON(), &doc); err != nil {
+		t.Fatal(err)
+	}
+	for _, section := range []string{"responses", "parameters"} {
+		for name := range doc.Components[section] {
+			if doc.Components["schemas"][name] != nil {
+				t.Errorf("%s is among both the schemas and the %s", name, section)
+			}
+		}
+	}
+}
+
 var camelCase = regexp.MustCompile(`^[a-z]+([A-Z][A-Za-z]*)*$`)
 
 // Every operation can be understood by a stranger.
