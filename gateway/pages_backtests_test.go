@@ -57,7 +57,7 @@ func TestBacktestPages(t *testing.T) {
 	}
 	w.mod.do("GET", path, "").want(http.StatusForbidden)
 	w.op.do("GET", "/plugins/backtests/nonsense", "").want(http.StatusNotFound)
-	if page := string(w.op.do("GET", "/decisions/"+w.m.decisions[0].ID.String()+"/replay", "").want(200).Body); !strings.Contains(page, "bit for bit, with the same amount of work") {
+	if page := string(w.op.do("GET", "/decisions/"+w.m.decisions[0].ID.String()+"/replay", "").want(200).Body); !strings.Contains(page, "exactly, with the same amount of work") {
 		t.Errorf("%s", page)
 	}
 	w.m.replayed = func(r *domain.Replay) {
@@ -74,7 +74,7 @@ func TestBacktestPages(t *testing.T) {
 			}
 		}
 	}
-	shows("bit for bit. The amount of work differs", "700, replayed 701", "with a different amount of work")
+	shows("exactly. The amount of work differs", "700, replayed 701", "with a different amount of work")
 	w.m.replayed = func(r *domain.Replay) {
 		r.Rules, r.Same, r.SameFuel = []domain.RuleReplay{{Rule: "late", Outside: true, Note: "It took too long then."}}, false, false
 	}

@@ -5,25 +5,27 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// ticketsPerAuthor limits the open tickets that a thread reads for one author. Others are decided in the queue.
-const ticketsPerAuthor = 100
+// ticketsRead limits the open tickets that a thread reads for one author, and the space's newest reports. Others are
+// decided in the queue.
+const ticketsRead = 100
 
-// addModeration gives a moderator the controls to decide held content and to ban its authors.
+// addModeration gives a moderator the controls to decide held and reported content, and to ban its authors.
 func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 	if !c.Viewer().Moderates {
 		return nil
 	}
 	tickets, read := map[domain.ID]*domain.Ticket{}, map[domain.ID]bool{} // by item and by author
+	err = findOpenTickets(c, domain.TicketFilter{Kind: domain.TicketReport, Spaces: []string{t.Post.Space}}, tickets)
 	add := func(k *controls, id domain.ID, author domain.Author, item *domain.Content) {
 		k.CanBan = g.HasSanctions() && !k.Mine && !author.Moderator && author.Name != domain.RemovedName
-		if item.Status != domain.Held || err != nil {
-			return
+		held := item.Status == domain.Held
+		if held && !read[author.ID] && err == nil {
+			filter := domain.TicketFilter{Author: author.ID, Spaces: []string{item.Space}}
+			read[author.ID], err = true, findOpenTickets(c, filter, tickets)
 		}
-		if !read[author.ID] {
-			read[author.ID], err = true, findOpenTickets(c, item.Space, author.ID, tickets)
-		}
-		if open := tickets[id]; open != nil {
-			k.Ticket, k.Cause = open.ID, g.CauseOf(c, open)
+		open := tickets[id]
+		if open != nil && (held || item.Status == domain.Approved && open.Rev == item.Rev && !k.Mine && !open.Crisis()) {
+			k.Ticket, k.Cause, k.Reported = open.ID, g.CauseOf(c, open), !held
 		}
 	}
 	add(&t.controls, t.Post.ID, t.Post.Author, &t.Post.Content)
@@ -38,10 +40,10 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 	return err
 }
 
-// findOpenTickets adds the tickets that decide an author's held content to byItem.
-func findOpenTickets(c *edge.Call, space string, author domain.ID, byItem map[domain.ID]*domain.Ticket) error {
-	found, err := c.HandledTickets(domain.TicketFilter{State: domain.TicketOpen, Author: author, Spaces: []string{space}},
-		domain.Page{Limit: ticketsPerAuthor})
+// findOpenTickets adds the tickets that decide held or reported content to byItem.
+func findOpenTickets(c *edge.Call, filter domain.TicketFilter, byItem map[domain.ID]*domain.Ticket) error {
+	filter.State = domain.TicketOpen
+	found, err := c.HandledTickets(filter, domain.Page{Limit: ticketsRead})
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
 		if t.Kind == domain.TicketHeld || t.Kind == domain.TicketReport && byItem[t.Subject] == nil {

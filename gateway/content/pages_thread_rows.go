@@ -22,7 +22,8 @@ type controls struct {
 	Ours                bool      // the viewer is the author or a moderator
 	Why                 *judgedBy // who held or rejected it; only for the author
 	Appeal              domain.ID // the viewer's appeal, if there is one
-	Ticket              domain.ID // the open ticket of a held item; only for moderators
+	Ticket              domain.ID // the open ticket of a held or reported item; only for moderators
+	Reported            bool      // Ticket is a report about published content
 	Cause               web.Cause // of Ticket
 	CanBan              bool      // the viewer can ban the author
 }

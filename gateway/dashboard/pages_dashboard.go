@@ -93,7 +93,8 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 		found.Unread = 0 // the entries keep their "new" label on this page
 	}
 	v := web.View{Title: "Notifications", Tab: "dashboard",
-		Data: &dashboard{Notices: web.NoticeViews(c, found.Notices), Unread: found.Unread}}
+		Data: &dashboard{Notices: web.NoticeViews(c, found.Notices), Unread: found.Unread,
+			Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}}
 	web.Links(c, &v, "/dashboard/notices", page, c.Next("my-notices", found.Next))
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }

@@ -48,13 +48,17 @@ func (g *Handlers) newInvestigateView(c *edge.Call, a address,
 		when = &conditionform.Condition{Mode: conditionform.ModeAll}
 	}
 	var form *conditionform.Form
-	reach, err := c.Reach(edge.Moderator)
+	many, err := g.moderatesManySpaces(c)
 	if err == nil {
 		form, err = conditionform.New(c, g.Services.RuleEditor, investigatePath)
 	}
-	v := &investigateView{Form: form, When: when, Search: a,
-		ManySpaces: reach.All && g.AnySpace() || len(reach.Spaces) > 1}
+	v := &investigateView{Form: form, When: when, Search: a, ManySpaces: many}
 	return v, domain.Wrap("investigations.newInvestigateView", err)
+}
+
+func (g *Handlers) moderatesManySpaces(c *edge.Call) (bool, error) {
+	reach, err := c.Reach(edge.Moderator)
+	return reach.All && g.AnySpace() || len(reach.Spaces) > 1, err
 }
 
 // showSearch renders the Investigate page, with the faults of a request that was refused.
@@ -138,6 +142,9 @@ func (g *Handlers) searchLikeTicket(c *edge.Call, ticket string, err error) erro
 	a := address{space: c.Slug()}
 	if !when.Blank() {
 		a.When = encodeWhen(when.Node())
+	}
+	if a.AllSpaces, err = g.moderatesManySpaces(c); err != nil { // a campaign does not stay in one
+		return err
 	}
 	return c.SeeOther(a.URL() + "#results")
 }

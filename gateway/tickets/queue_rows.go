@@ -5,13 +5,14 @@ import (
 	"ticketing/gateway/web"
 )
 
-// setDecidable shows a held item's text in its row, and offers Approve and Reject there unless another moderator has
-// claimed the ticket.
+// setDecidable shows the text of a held or reported item in its row, and offers the decision there unless another
+// moderator has claimed the ticket. A crisis needs the guide on the ticket's page.
 func (t *queueTicket) setDecidable(item domain.SearchHit) {
-	if t.Kind != domain.TicketHeld || t.Raid != nil || t.Busy && !t.Mine {
+	reported := t.Kind == domain.TicketReport && !t.Crisis() && (item.Post != nil || item.Comment != nil)
+	if t.Kind != domain.TicketHeld && !reported || t.Raid != nil || t.Busy && !t.Mine {
 		return
 	}
-	if text, revision := web.HeldText(item); text != "" {
+	if text, revision := web.HeldText(item); text != "" && (!reported || revision == t.Rev) {
 		t.Begins, t.Revision = text, revision
 	}
 }

@@ -274,7 +274,7 @@ func TestQueueByKeyboard(t *testing.T) {
 	b.run(chromedp.KeyEvent("c"))
 	b.shows("#lease", "min left")
 	b.run(chromedp.KeyEvent("?"))
-	b.shows("#keys", "release")
+	b.shows("#keys", "leave it to others")
 	b.run(chromedp.KeyEvent(kb.Escape), chromedp.WaitNotVisible(chromedp.CSS("#keys")))
 	press("a", "/queue/"+tickets[1]) // approves, and goes on
 	press("u", "/queue/"+tickets[0]) // takes that back
