@@ -43,13 +43,12 @@ func (s standing) told() int64 {
 	return s.reviewed
 }
 
-// answered returns the time of the notification about a reply that was written at the given time, or 0 for none. It is
-// that of the first publication, so a reply that is restored after a removal does not become unread.
+// answered is when somebody is told of a reply that was written at the given time; 0: never.
 func (s standing) answered(written int64) int64 {
 	if !s.visible {
 		return 0
 	}
-	return max(written, s.appeared)
+	return max(written, s.reviewed)
 }
 
 func (c *change) noticeItem(b *pebble.Batch, n note, before, now standing) error {
