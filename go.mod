@@ -73,7 +73,11 @@ require (
 
 require pgregory.net/rapid v1.3.0
 
-require github.com/yuin/goldmark-emoji v1.0.6
+require (
+	github.com/alecthomas/chroma/v2 v2.27.0
+	github.com/blevesearch/snowballstem v0.9.0
+	github.com/yuin/goldmark-emoji v1.0.6
+)
 
 require (
 	cloud.google.com/go v0.123.0 // indirect
@@ -96,6 +100,7 @@ require (
 	github.com/cockroachdb/redact v1.1.5 // indirect
 	github.com/cockroachdb/swiss v0.0.0-20260820225851-333444432258 // indirect
 	github.com/cockroachdb/tokenbucket v0.0.0-20230807174530-cc333fc44b06 // indirect
+	github.com/dlclark/regexp2/v2 v2.2.1 // indirect
 	github.com/dustin/go-humanize v1.0.1 // indirect
 	github.com/emirpasic/gods v1.18.1 // indirect
 	github.com/fatih/color v1.19.0 // indirect
