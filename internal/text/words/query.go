@@ -15,8 +15,10 @@ type Query struct {
 }
 
 type phrase struct {
-	units []unit
-	open  bool // the last word may go on
+	units  []unit
+	open   bool // the last word may be a prefix
+	quoted bool
+	forms  *Forms // of the last word, or nil
 }
 
 type unit struct {
@@ -27,10 +29,11 @@ type unit struct {
 
 func (u unit) isPictograph() bool { return isPictograph(firstRune(u.text, 0)) }
 
-// A Term is one that every text has which a query finds; Begins says that others which begin with it will do.
+// A Term is an index term that every match of a query has.
 type Term struct {
 	Text   string
-	Begins bool
+	Begins bool   // Text is a prefix of the term
+	Forms  *Forms // if not nil, the term must also match these
 }
 
 // canBePrefix reports whether the unit is long enough to match the start of longer words.
@@ -47,7 +50,7 @@ func NewQuery(v Version, text string) *Query {
 	u := Units{folder: NewFolder(v)}
 	for part, quoted := range queryParts(text) {
 		if units := unitsOf(&u, part); len(units) > 0 {
-			q.phrases = append(q.phrases, phrase{units, !quoted || strings.HasSuffix(part, "*")})
+			q.phrases = append(q.phrases, phrase{units: units, open: !quoted || strings.HasSuffix(part, "*"), quoted: quoted})
 		}
 	}
 	return q
@@ -94,6 +97,8 @@ func (q *Query) Terms() (terms []Term) {
 				t.Text += p.units[i+1].text
 			case u.single && u.next:
 				continue // it is the second of a pair
+			case last && p.forms != nil:
+				t = Term{Text: p.forms.prefix, Begins: true, Forms: p.forms}
 			case u.single, last && p.open:
 				t.Begins = Beginning(u.text) != ""
 			}
@@ -158,6 +163,7 @@ func (p phrase) match(text []unit) int {
 			return 0
 		case text[0].text == u.text && (i == 0 || !u.next || text[0].next):
 		case i == len(p.units)-1 && p.open && u.canBePrefix() && strings.HasPrefix(text[0].text, u.text):
+		case i == len(p.units)-1 && p.forms.has(text[0].text):
 		default:
 			return 0
 		}

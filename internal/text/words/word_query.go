@@ -41,7 +41,7 @@ func NewWordQuery(text string) *WordQuery {
 	q := &WordQuery{}
 	var u Units
 	for _, term := range SplitQuery(text) {
-		q.terms = append(q.terms, queryTerm{phrase{unitsOf(&u, term), strings.HasSuffix(term, "*")},
+		q.terms = append(q.terms, queryTerm{phrase{units: unitsOf(&u, term), open: strings.HasSuffix(term, "*")},
 			NewMarker([]Entry{{Spelled: term}})})
 	}
 	return q
