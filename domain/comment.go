@@ -81,6 +81,8 @@ type CreateComment struct {
 	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
 	// OnTopicLink is as in [Signals].
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
+	// Quotes are verified by the caller.
+	Quotes QuoteSet `cbor:"490,keyasint,omitempty"`
 	// ImportID is the [Import] that creates the comment, from Format6 on. It may be zero.
 	ImportID ID `cbor:"54,keyasint,omitzero"`
 	// AutoLockAt is when the thread locks by age, or zero if it does not. See [Post.AutoLockAt].
@@ -119,6 +121,8 @@ type EditComment struct {
 	Email AuthorEmail `cbor:"12,keyasint,omitzero"`
 	// OnTopicLink is as in [Signals].
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
+	// Quotes are verified by the caller.
+	Quotes QuoteSet `cbor:"490,keyasint,omitempty"`
 	// AutoLockAt is as in [CreateComment].
 	AutoLockAt time.Time `cbor:"18,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
@@ -146,3 +150,13 @@ type CommentService interface {
 	// Comment returns the comment whole, deleted ones included: the caller decides what to show to whom.
 	Comment(ctx context.Context, id ID) (Comment, error)
 }
+
+// MaxQuotes is the number of a comment's quotes that can be verified.
+const MaxQuotes = 8
+
+// A QuoteSet selects among the first [MaxQuotes] top-level block quotes of a Markdown comment: those that repeat what
+// another user has published in the thread. Rules do not evaluate them. It needs [Format8].
+type QuoteSet uint8
+
+// Has reports whether the set has the quote with an index.
+func (s QuoteSet) Has(i int) bool { return s>>i&1 != 0 }

@@ -58,7 +58,8 @@ var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6",
 		"small", "var", "del", "table", "thead", "tbody", "tr", "th", "td")
 	p.AllowAttrs("align").Matching(bluemonday.CellAlign).OnElements("th", "td")
-	p.AllowAttrs("tabindex").Matching(regexp.MustCompile("^0$")).OnElements("table")
+	p.AllowAttrs("tabindex").Matching(regexp.MustCompile("^0$")).OnElements("table", "span")
+	p.AllowAttrs("class").Matching(regexp.MustCompile("^spoiler$")).OnElements("span")
 	p.AllowAttrs("dir").Globally()
 	p.AllowAttrs("start").Matching(bluemonday.Integer).OnElements("ol")
 	p.AllowAttrs("href", "title").OnElements("a")
@@ -89,6 +90,7 @@ func (ours) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindFencedCodeBlock, code)
 	r.Register(ast.KindCodeBlock, code)
 	r.Register(gfm.KindTable, renderTable)
+	r.Register(kindSpoiler, renderSpoiler)
 	r.Register(kindMention, renderMention)
 	r.Register(kindRefusedLink, childrenOnly)
 }

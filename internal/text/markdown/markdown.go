@@ -1,6 +1,6 @@
 // Package markdown renders posts and comments: plain text, in which URLs become links, and a subset of Markdown with
-// emphasis, strikethrough, lists, quotes, code, links, tables, emoji shortcodes and small headings. It has neither raw
-// HTML nor images, and a newline is a line break. Unsupported syntax stays as it was typed.
+// emphasis, strikethrough, spoilers, lists, quotes, code, links, tables, emoji shortcodes and small headings. It has
+// neither raw HTML nor images, and a newline is a line break. Unsupported syntax stays as it was typed.
 //
 // [HTML] and [Text] come from the same syntax tree, and both contain every word of the source, including link targets,
 // link titles and the info strings of code fences. API clients get the source, so no part of it may be hidden from the
@@ -28,8 +28,8 @@ func Plain(f domain.TextFormat, text string) string {
 	return Text(text)
 }
 
-// Readable is [Plain] with the markup that carries meaning: struck text stays between "~~", and table cells between
-// "|". It is for emails, notifications and excerpts.
+// Readable is [Plain] with the markup that carries meaning: struck text stays between "~~", spoilers between "||",
+// and table cells between "|". It is for emails, notifications and excerpts.
 func Readable(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return text
@@ -59,6 +59,7 @@ func newParser(l links, blocks ...util.PrioritizedValue) parser.Parser {
 			util.Prioritized(parser.NewAutoLinkParser(), 300),
 			util.Prioritized(emphasis{}, 500),
 			util.Prioritized(strikethrough{}, 500),
+			util.Prioritized(spoilers{}, 500),
 			util.Prioritized(addresses{}, 600),
 			util.Prioritized(emoji{}, 700),
 		),

@@ -20,13 +20,22 @@ const contextWords = 2
 //
 // Both additions are left out where they would make the text longer than [domain.MaxBody], which the rules' limits are
 // sized for.
-func ForRules(f domain.TextFormat, source string) string {
+func ForRules(f domain.TextFormat, source string) string { return ForRulesWithout(f, source, 0) }
+
+// ForRulesWithout is [ForRules] without some of the text's [Quotes].
+func ForRulesWithout(f domain.TextFormat, source string, quotes domain.QuoteSet) string {
 	if f != domain.Markdown {
 		return source
 	}
-	text := (&writer{markCode: true}).render(theParser(), source)
+	doc, in := parse(theParser(), source)
+	for i, quote := range blockQuotes(doc) {
+		if quotes.Has(i) {
+			doc.RemoveChild(doc, quote)
+		}
+	}
+	text := (&writer{markCode: true}).renderNode(doc, in)
 	if utf8.RuneCountInString(text) > domain.MaxBody {
-		text = Text(source)
+		text = new(writer).renderNode(doc, in)
 	}
 	if strings.Count(text, "*") < 2 {
 		return text

@@ -26,12 +26,17 @@ func (strikethrough) OnMatch(int) ast.Node { return gfm.NewStrikethrough() }
 
 // Parse implements [parser.InlineParser].
 func (s strikethrough) Parse(_ ast.Node, r text.Reader, pc parser.Context) ast.Node {
+	return parsePair(s, r, pc)
+}
+
+// parsePair parses a delimiter of exactly two characters.
+func parsePair(p parser.DelimiterProcessor, r text.Reader, pc parser.Context) ast.Node {
 	before := r.PrecendingCharacter()
-	if before == '~' {
+	line, at := r.PeekLine()
+	if before == rune(line[0]) {
 		return nil
 	}
-	line, at := r.PeekLine()
-	d := parser.ScanDelimiter(line, before, 2, s)
+	d := parser.ScanDelimiter(line, before, 2, p)
 	if d == nil || d.Length != 2 || spent(pc, emphasisKey) >= mostEmphasis {
 		return nil
 	}

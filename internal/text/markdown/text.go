@@ -11,6 +11,8 @@ import (
 	gfm "github.com/yuin/goldmark/extension/ast"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer/html"
+
+	"ticketing/domain"
 )
 
 // Text returns a Markdown text without markup, so a word that markup splits is whole. Quotes start with "> " and list
@@ -19,8 +21,29 @@ import (
 func Text(source string) string { return renderText(theParser(), source) }
 
 // Words returns only the prose of a Markdown text, on one line: no list or quote markers, link targets, link titles or
-// info strings. It marks struck text and table cells like [Readable]. It is for previews, and rules need [Text].
+// info strings, and no text of spoilers. It marks struck text and table cells like [Readable]. It is for previews, and
+// rules need [Text].
 func Words(source string) string { return renderWords(theParser(), source) }
+
+// Summary is [Words] for a text of either format.
+func Summary(f domain.TextFormat, text string) string {
+	if f != domain.Markdown {
+		return text
+	}
+	return Words(text)
+}
+
+// Answer is [Summary] without the text's quotes, unless it has nothing else.
+func Answer(f domain.TextFormat, text string) string {
+	if f != domain.Markdown || len(Quotes(text)) == 0 {
+		return Summary(f, text)
+	}
+	doc, in := parse(theParser(), text)
+	for _, quote := range blockQuotes(doc) {
+		doc.RemoveChild(doc, quote)
+	}
+	return strings.Join(strings.Fields((&writer{bare: true, readable: true}).renderNode(doc, in)), " ")
+}
 
 func renderWords(p parser.Parser, source string) string {
 	return strings.Join(strings.Fields((&writer{bare: true, readable: true}).render(p, source)), " ")
@@ -30,9 +53,13 @@ func renderText(p parser.Parser, source string) string { return new(writer).rend
 
 func (w *writer) render(p parser.Parser, source string) string {
 	doc, in := parse(p, source)
-	w.source = in
 	w.out.Grow(len(in))
-	if err := ast.Walk(doc, w.visit); err != nil {
+	return w.renderNode(doc, in)
+}
+
+func (w *writer) renderNode(n ast.Node, in []byte) string {
+	w.source = in
+	if err := ast.Walk(n, w.visit); err != nil {
 		panic(err) // visit returns none
 	}
 	for i, note := range w.notes {
@@ -87,6 +114,12 @@ func (w *writer) apart(n ast.Node) {
 }
 
 func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
+	if n.Kind() == kindSpoiler && w.bare && w.readable {
+		if entering {
+			w.say("▒▒▒▒")
+		}
+		return ast.WalkSkipChildren, nil
+	}
 	if w.readable {
 		w.delimit(n, entering)
 	}
@@ -125,11 +158,13 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 	return ast.WalkContinue, nil
 }
 
-// delimit writes the markup around struck text and table cells.
+// delimit writes the markup around struck text, spoilers and table cells.
 func (w *writer) delimit(n ast.Node, entering bool) {
 	switch n.(type) {
 	case *gfm.Strikethrough:
 		w.say("~~")
+	case *spoiler:
+		w.say("||")
 	case *gfm.TableCell:
 		if w.inCell = false; !entering || n.PreviousSibling() == nil {
 			w.space = !entering
