@@ -118,3 +118,8 @@ type ThreadMerge struct {
 type AttachedThreads struct {
 	Attached int `json:"attached"`
 }
+
+// EmbedPreview is the rendering of a comment that is being written.
+type EmbedPreview struct {
+	HTML string `json:"html"`
+}

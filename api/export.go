@@ -57,7 +57,10 @@ type Record struct {
 	ImageUploads bool                  `json:"imageUploads,omitzero"`
 	Embed        *domain.EmbedSettings `json:"embed,omitempty"`
 
-	ForbidKeyTrials bool `json:"forbidKeyTrials,omitzero"`
+	ForbidKeyTrials     bool   `json:"forbidKeyTrials,omitzero"`
+	InheritImageUploads bool   `json:"inheritImageUploads,omitzero"`
+	Description         string `json:"description,omitempty"`
+	Order               int    `json:"order,omitzero"`
 
 	Handle   string `json:"handle,omitempty"`
 	Bio      string `json:"bio,omitempty"`

@@ -55,6 +55,8 @@ type Preferences struct {
 	Emails  EmailSettings  `json:"emails"`
 	Follows []RecordFollow `json:"follows,omitempty"`
 	Mutes   []domain.ID    `json:"mutes,omitempty"`
+
+	Bookmarks domain.Bookmarks `json:"bookmarks,omitempty"`
 }
 
 // RecordFollow is a thread that a user follows.

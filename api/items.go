@@ -125,6 +125,8 @@ type Notice struct {
 	Inaccessible bool `json:"inaccessible,omitzero"`
 	// ThreadStatus is that of a comment's thread.
 	ThreadStatus ThreadStatus `json:"threadStatus,omitempty"`
+	// Likes is, for the kind like, the number of other users who like the subject. By is the latest of them.
+	Likes int `json:"likes,omitzero"`
 }
 
 // Words are the texts of a post or a comment, which has no title.

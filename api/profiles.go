@@ -36,3 +36,11 @@ type HandleChange struct {
 type BioChange struct {
 	Bio string `json:"bio"`
 }
+
+// Bookmark is a post or comment that the caller has saved. It has neither if they can no longer see the item.
+type Bookmark struct {
+	ID        domain.ID `json:"id"` // of the post or comment
+	CreatedAt time.Time `json:"createdAt"`
+	Post      *Post     `json:"post,omitzero"`
+	Comment   *Comment  `json:"comment,omitzero"`
+}

@@ -14,7 +14,8 @@ type NewSpace struct {
 	Public bool   `json:"public,omitzero"`
 	Preset string `json:"preset,omitempty"` // forum, chat, strict, prompts or classifieds; empty is forum
 	// Purpose selects the defaults: for comments and moderation, only staff start threads.
-	Purpose domain.Purpose `json:"purpose,omitempty"`
+	Purpose     domain.Purpose `json:"purpose,omitempty"`
+	Description string         `json:"description,omitempty"`
 }
 
 // Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.

@@ -69,7 +69,7 @@ func (c *Client) Thread(ctx context.Context, post domain.ID, p Page) (Thread, er
 	return t, err
 }
 
-// Find finds posts and comments that have a text, newest first. The other fields of the filter select all if they are
+// Find finds posts and comments that have a text, in the filter's order. Its other fields select all if they are
 // zero.
 func (c *Client) Find(ctx context.Context, f domain.SearchFilter, p Page) (List[Hit], error) {
 	q := url.Values{}
@@ -82,6 +82,8 @@ func (c *Client) Find(ctx context.Context, f domain.SearchFilter, p Page) (List[
 	set("author", f.Author.String(), !f.Author.IsZero())
 	set("kind", f.Kind.String(), f.Kind != 0)
 	set("status", f.Status.String(), f.Status != 0)
+	set("sort", "relevance", f.Order == domain.SearchRelevance)
+	set("sort", "similar", f.Order == domain.SearchSimilar)
 	set("since", f.Since.Format(time.RFC3339Nano), !f.Since.IsZero())
 	set("until", f.Until.Format(time.RFC3339Nano), !f.Until.IsZero())
 	return list[Hit](ctx, c, "/api/search", q, p)

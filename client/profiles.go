@@ -60,3 +60,25 @@ func (c *Client) Unmute(ctx context.Context, user domain.ID) error {
 	_, err := c.call(ctx, r, nil)
 	return err
 }
+
+// Bookmark is a post or comment that the user has saved.
+type Bookmark = api.Bookmark
+
+// Bookmarks lists the user's bookmarks, newest first.
+func (c *Client) Bookmarks(ctx context.Context, p Page) (List[Bookmark], error) {
+	return list[Bookmark](ctx, c, "/api/users/me/bookmarks", nil, p)
+}
+
+// AddBookmark saves a post or comment for the user.
+func (c *Client) AddBookmark(ctx context.Context, item domain.ID) error {
+	r := request{method: http.MethodPut, path: "/api/users/me/bookmarks/" + item.String(), keyed: true}
+	_, err := c.call(ctx, r, nil)
+	return err
+}
+
+// RemoveBookmark reverses [Client.AddBookmark].
+func (c *Client) RemoveBookmark(ctx context.Context, item domain.ID) error {
+	r := request{method: http.MethodDelete, path: "/api/users/me/bookmarks/" + item.String(), keyed: true}
+	_, err := c.call(ctx, r, nil)
+	return err
+}

@@ -214,7 +214,8 @@ func (c *ChangeSpace) auditFacts(ID) auditFacts {
 		"autoLockDays", auditChange(c.To.AutoLockDays), "textsPerMinute", auditChange(c.To.TextsPerMinute),
 		"fuelPerSecond", auditChange(c.To.FuelPerSecond), "without", auditChange(c.To.Without),
 		"purpose", auditChange(c.To.Purpose), "staffThreads", auditChange(c.To.StaffThreads),
-		"imageUploads", auditChange(c.To.ImageUploads),
+		"imageUploads", auditChange(c.To.ImageUploads), "inheritImageUploads", auditChange(c.To.InheritImageUploads),
+		"description", auditChanged(c.To.Description), "order", auditChange(c.To.Order),
 		"trial", auditChange(c.To.Trial), "forbidKeyTrials", auditChange(c.To.ForbidKeyTrials)}}
 }
 

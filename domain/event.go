@@ -94,7 +94,8 @@ type (
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 		// OnTopicLink is as in [Signals].
-		OnTopicLink bool `cbor:"290,keyasint,omitempty"`
+		OnTopicLink bool     `cbor:"290,keyasint,omitempty"`
+		Quotes      QuoteSet `cbor:"490,keyasint,omitempty"`
 		// Epoch is the epoch of the event log when the comment was created. It is zero before Format6.
 		Epoch uint64 `cbor:"3,keyasint,omitempty"`
 		// Restored is the history of content from an export.
@@ -108,7 +109,8 @@ type (
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 		// OnTopicLink is as in [Signals].
-		OnTopicLink bool `cbor:"290,keyasint,omitempty"`
+		OnTopicLink bool     `cbor:"290,keyasint,omitempty"`
+		Quotes      QuoteSet `cbor:"490,keyasint,omitempty"`
 		// Restored is the history from a later export of the item, from Format7 on.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}

@@ -85,6 +85,7 @@ var events = [...]eventInfo{
 	EvLikeChanged:      event[LikeChanged]("LikeChanged"),
 	EvLikesReset:       event[LikesReset]("LikesReset"),
 	EvModerated:        event[Moderated]("Moderated"),
+	EvBookmarksChanged: event[BookmarksChanged]("BookmarksChanged"),
 	EvMutesChanged:     event[MutesChanged]("MutesChanged"),
 	EvNoticesRead:      event[NoticesRead]("NoticesRead"),
 	EvPageLinked:       event[PageLinked]("PageLinked"),

@@ -84,13 +84,15 @@ type SetHandle struct {
 	Handle string `cbor:"3,keyasint"`
 }
 
-// ProfileService changes handles and mute lists. Its methods need [Format6].
+// ProfileService changes handles, mute lists and bookmarks. Its methods need [Format6].
 type ProfileService interface {
 	// SetHandle returns Invalid if the handle is malformed or taken, and Limited after [MaxHandleChanges] recent
 	// changes. The caller checks for reserved handles.
 	SetHandle(ctx context.Context, c SetHandle) (User, Position, error)
 	// SetMute is idempotent. It returns Conflict if the user has already muted [MaxMutes] accounts.
 	SetMute(ctx context.Context, c SetMute) (Position, error)
+	// SetBookmark is idempotent, and needs [Format8]. It returns Conflict if the user has [MaxBookmarks] already.
+	SetBookmark(ctx context.Context, c SetBookmark) (Position, error)
 }
 
 // Activity is the published content of an author in some spaces.
@@ -117,4 +119,6 @@ type ProfileQuery interface {
 	Activity(ctx context.Context, author ID, canRead func(space string) bool, limit int) (Activity, error)
 	// Mutes returns the accounts that a user has muted.
 	Mutes(ctx context.Context, user ID) (Mutes, error)
+	// Bookmarks includes those of items that the user can no longer see.
+	Bookmarks(ctx context.Context, user ID) (Bookmarks, error)
 }

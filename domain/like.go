@@ -11,6 +11,8 @@ type Like struct {
 	Item ID        `cbor:"2,keyasint"` // a comment on Post, or Post itself
 	User ID        `cbor:"3,keyasint"`
 	At   time.Time `cbor:"4,keyasint,omitzero"`
+	// Notifies is set by the comments service from [Format8] on, except in imports. Older likes stay anonymous.
+	Notifies bool `cbor:"490,keyasint,omitempty"`
 }
 
 // OfPost reports whether the like is of the post rather than of a comment.

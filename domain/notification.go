@@ -31,10 +31,11 @@ const (
 	NoticeMoved                          // a moderator has moved a topic of theirs to another space
 	NoticeProfile                        // a moderator has removed a part of their profile
 	NoticePromoted                       // they have become a moderator
+	NoticeLike                           // a post or comment of theirs was liked
 )
 
 var noticeKindNames = [...]string{"", "held", "rejected", "approved", "reply", "answered", "decided", "edited",
-	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile", "promoted"}
+	"mention", "thread", "sanction", "merged", "space", "review", "moved", "profile", "promoted", "like"}
 
 func (k NoticeKind) String() string {
 	if int(k) < len(noticeKindNames) {
@@ -70,6 +71,10 @@ type Notice struct {
 	// User is set for NoticePromoted and NoticeProfile, and Part for the latter: "name", "bio" or "picture".
 	User ID
 	Part string
+
+	// Liker is the latest of the users who like the item, and Likes their number. Neither includes its author.
+	Liker Author
+	Likes int
 }
 
 // NoticePage is a page of notices, newest first.

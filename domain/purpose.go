@@ -24,7 +24,7 @@ func (p Purpose) check(f *Fields) {
 
 // Format returns the cluster format that storing the space needs.
 func (s *Space) Format() int {
-	if s.ForbidKeyTrials {
+	if s.ForbidKeyTrials || s.InheritImageUploads || s.Description != "" || s.Order != 0 {
 		return Format8
 	}
 	if s.Purpose != "" || s.StaffThreads || s.Trial || s.ImageUploads {

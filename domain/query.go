@@ -107,7 +107,22 @@ type SearchFilter struct {
 	Since  time.Time // written then or later,
 	Until  time.Time // and before this
 	Space  string    // the one that is searched
+	Order  SearchOrder
+	// Language is the reader's, such as "de". It refines the word forms of the orders that match them.
+	Language string
 }
+
+// A SearchOrder selects the order of search results, and how words match.
+type SearchOrder uint8
+
+// The orders of a search.
+const (
+	SearchNewest SearchOrder = iota // newest first
+	// SearchRelevance also matches other forms of a word. Posts whose title matches come first.
+	SearchRelevance
+	// SearchSimilar treats the text as the title of a new post, and finds the posts whose titles share its keywords.
+	SearchSimilar
+)
 
 // TicketFilter selects tickets. Zero fields select all.
 type TicketFilter struct {

@@ -45,6 +45,8 @@ type RestorePreferences struct {
 	Mutes   Mutes           `cbor:"6,keyasint,omitempty"`
 	// Scope is the exported space for which Follows and Mutes are complete, or [AllSpaces].
 	Scope string `cbor:"7,keyasint,omitempty"`
+	// Bookmarks are complete for Scope too. They need [Format8].
+	Bookmarks Bookmarks `cbor:"490,keyasint,omitempty"`
 }
 
 // AllSpaces is the scope of an export of a whole server. It is no valid slug.

@@ -45,7 +45,7 @@ type Site struct {
 	// Purpose and StaffThreads are those of the default space; see [Space].
 	Purpose      Purpose `cbor:"60,keyasint,omitempty"`
 	StaffThreads bool    `cbor:"61,keyasint,omitempty"`
-	// ImageUploads is that of the default space, and also allows profile pictures.
+	// ImageUploads applies to the default space, to the spaces that inherit it, and to profile pictures.
 	ImageUploads bool `cbor:"220,keyasint,omitempty"`
 
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]

@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -15,7 +16,8 @@ const FirstSpace = ""
 const (
 	MaxSpaces        = 1_000
 	MaxSpaceName     = 100 // characters
-	MaxSpaceRules    = 10  // their configs have MaxRuleConfig bytes together
+	MaxSpaceOrder    = 10_000
+	MaxSpaceRules    = 10 // their configs have MaxRuleConfig bytes together
 	MaxSpaceKeys     = 20
 	MaxSpaceLists    = 1 << 20 // bytes of the long lists that its rules name, together
 	MaxRetentionDays = 3_650
@@ -44,6 +46,10 @@ type Space struct {
 	StaffThreads bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	// ImageUploads lets members upload images, and the Moderation API store them for review. It needs [Format7].
 	ImageUploads bool `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
+	// InheritImageUploads makes the site's setting apply instead. It needs [Format8], as do Description and Order.
+	InheritImageUploads bool   `cbor:"480,keyasint,omitempty" json:"inheritImageUploads,omitzero"`
+	Description         string `cbor:"481,keyasint,omitempty" json:"description,omitempty"`
+	Order               int    `cbor:"482,keyasint,omitempty" json:"order,omitzero"` // see [CompareSpaces]
 	// Trial makes the rules evaluate external content without enforcing anything. It needs [Format7], and is changed
 	// with [Space.SetTrial]. The times are those of the current or last trial.
 	Trial          bool      `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
@@ -69,7 +75,13 @@ type Space struct {
 	Recreated bool `cbor:"52,keyasint,omitempty" json:"-"`
 }
 
-// Validate reports every fault of what people say about a space.
+// CompareSpaces is the order in which pages list spaces: those with an Order first, lowest first, and then by name.
+func CompareSpaces(a, b Space) int {
+	return cmp.Or(cmp.Compare(cmp.Or(a.Order, MaxSpaceOrder+1), cmp.Or(b.Order, MaxSpaceOrder+1)),
+		cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)), cmp.Compare(a.Slug, b.Slug))
+}
+
+// Validate reports every invalid setting.
 func (s *Space) Validate() error {
 	var f Fields
 	if n := len(s.Slug); n == 0 || n > 63 || strings.Trim(s.Slug, "abcdefghijklmnopqrstuvwxyz0123456789-") != "" ||
@@ -77,6 +89,10 @@ func (s *Space) Validate() error {
 		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
 	}
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
+	checkWords(&f, "description", s.Description, MaxSiteDescription, false)
+	if s.Order < 0 || s.Order > MaxSpaceOrder {
+		f.Add("order", "The position must be 1 to %d, or 0 to sort the space by name.", MaxSpaceOrder)
+	}
 	checkLink(&f, s.Link)
 	s.Embed.check(&f)
 	s.Purpose.check(&f)
@@ -115,12 +131,21 @@ type SpaceChange struct {
 	StaffThreads  *bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
 	Trial         *bool    `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
 	ImageUploads  *bool    `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
+	// Setting ImageUploads alone turns InheritImageUploads off.
+	InheritImageUploads *bool   `cbor:"480,keyasint,omitempty" json:"inheritImageUploads,omitzero"`
+	Description         *string `cbor:"481,keyasint,omitempty" json:"description,omitzero"`
+	Order               *int    `cbor:"482,keyasint,omitempty" json:"order,omitzero"`
 	// An API key cannot change ForbidKeyTrials.
 	ForbidKeyTrials *bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
 	// What follows is for the server's operators.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
 	Without        *[]string `cbor:"7,keyasint" json:"without,omitzero"`
+}
+
+// NeedsFormat8 reports whether the change has a field that older formats lack.
+func (c *SpaceChange) NeedsFormat8() bool {
+	return c.ForbidKeyTrials != nil || c.InheritImageUploads != nil || c.Description != nil || c.Order != nil
 }
 
 // ChangeSpace changes a space, on the word of one of its operators.
@@ -157,7 +182,12 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.Public, to.Public)
 	replace(&s.Purpose, to.Purpose)
 	replace(&s.StaffThreads, to.StaffThreads)
-	replace(&s.ImageUploads, to.ImageUploads)
+	if to.ImageUploads != nil {
+		s.ImageUploads, s.InheritImageUploads = *to.ImageUploads, false
+	}
+	replace(&s.InheritImageUploads, to.InheritImageUploads)
+	replace(&s.Description, to.Description)
+	replace(&s.Order, to.Order)
 	replace(&s.RetentionDays, to.RetentionDays)
 	replace(&s.AutoLockDays, to.AutoLockDays)
 	replace(&s.TextsPerMinute, to.TextsPerMinute)

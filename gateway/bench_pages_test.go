@@ -44,3 +44,33 @@ func BenchmarkPages(b *testing.B) {
 		}
 	}
 }
+
+// BenchmarkHighlighting compares a thread in which every fifth comment has code with the same thread in a language that
+// is not highlighted.
+func BenchmarkHighlighting(b *testing.B) {
+	const code = "func sum%d(values []int) (total int) {\n\tfor _, v := range values { // all of them\n\t\ttotal += v * 2\n" +
+		"\t}\n\tlog.Printf(\"the sum is %%d\", total)\n\treturn total\n}\n"
+	for _, language := range []string{"text", "go"} {
+		g, m := benchGateway(b)
+		post, author := seedThread(m), domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
+		for i := range 10 {
+			id := domain.NewID(1, time.Now().Add(-time.Minute), uint64(2000+i))
+			m.CreateComment(b.Context(), domain.CreateComment{Meta: testMeta(time.Now().Add(-time.Minute)), ID: id,
+				Post: post, Author: author, Format: domain.Markdown,
+				Text: "Try this:\n```" + language + "\n" + fmt.Sprintf(code+code, i, i+10) + "```"})
+			m.judge(id, domain.Approved, "")
+		}
+		m.forum.freeze(b)
+		path := "GET /posts/" + post.String() + " HTTP/1.1\r\nHost: bench\r\n"
+		plain := request(b, path+"\r\n")
+		if g.edge.Handle(plain); strings.Contains(string(plain.Response.Body()), `<span class="k">`) != (language == "go") {
+			b.Fatal("the page has the wrong highlighting for", language)
+		}
+		ctx := request(b, path+"Accept-Encoding: gzip\r\n\r\n")
+		b.Run(language, func(b *testing.B) {
+			for b.Loop() {
+				benchRun(b, g, ctx, 200)
+			}
+		})
+	}
+}

@@ -37,6 +37,9 @@ var describedTypes = map[string]any{
 
 	"EmbedThread.mergedPosts": api.EmbedPost{},
 
+	"EmbedPreview": api.EmbedPreview{}, "Bookmark": api.Bookmark{}, "BookmarkList": api.List[api.Bookmark]{},
+	"ExportedBookmark": domain.Bookmark{},
+
 	"Likes":  api.Likes{},
 	"Thread": api.Thread{}, "Hit": api.Hit{}, "HitList": api.List[api.Hit]{},
 	"Notice": api.Notice{}, "Words": api.Words{}, "NoticeList": api.Notices{}, "Event": api.Event{}, "ImportRow": api.Row{}, "ImportResult": api.RowResult{},

@@ -18,7 +18,7 @@ import (
 
 // browsersOnly are the operations that the Go client has no use for.
 var browsersOnly = map[string]bool{"getEmbedThreadWithToken": true,
-	"signIn": true, "listPosts": true, "createWidgetToken": true}
+	"signIn": true, "listPosts": true, "createWidgetToken": true, "previewEmbedComment": true}
 
 // recorder stands between a client and a site and notes which operations are asked for.
 type recorder struct {

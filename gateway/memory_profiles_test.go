@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	goclient "ticketing/client"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -13,6 +14,7 @@ import (
 type memoryProfiles struct {
 	m     *memory
 	muted map[domain.ID]domain.Mutes
+	saved map[domain.ID]domain.Bookmarks
 }
 
 func (p memoryProfiles) SetHandle(_ context.Context, c domain.SetHandle) (domain.User, domain.Position, error) {
@@ -47,6 +49,23 @@ func (p memoryProfiles) SetMute(_ context.Context, c domain.SetMute) (domain.Pos
 		p.muted[c.User] = list
 		return domain.Position{Service: "users", Epoch: 1, Seq: 1}, nil
 	})
+}
+
+func (p memoryProfiles) SetBookmark(_ context.Context, c domain.SetBookmark) (domain.Position, error) {
+	return once(p.m, c.Meta, func() (domain.Position, error) {
+		list := slices.DeleteFunc(slices.Clone(p.saved[c.User]), func(b domain.Bookmark) bool { return b.Item == c.Item })
+		if c.Saved {
+			list = append(list, domain.Bookmark{Post: c.Post, Item: c.Item, At: c.At})
+		}
+		p.saved[c.User] = list
+		return domain.Position{Service: "users", Epoch: 1, Seq: 1}, nil
+	})
+}
+
+func (p memoryProfiles) Bookmarks(_ context.Context, user domain.ID) (domain.Bookmarks, error) {
+	p.m.mu.Lock()
+	defer p.m.mu.Unlock()
+	return p.saved[user], nil
 }
 
 func (p memoryProfiles) Mutes(_ context.Context, user domain.ID) (domain.Mutes, error) {
@@ -86,5 +105,11 @@ func (p *goProgram) useProfiles(other domain.ID) {
 	p.ok(handleErr, bioErr, profileErr, muteErr, listErr, p.Unmute(p.ctx, other))
 	if profile.Handle != "ann_lee" || profile.Bio != "I grow ferns." || len(muted) != 1 || muted[0].ID != other {
 		p.t.Errorf("%+v, %+v", profile, muted)
+	}
+	post, postErr := p.CreatePost(p.ctx, "", "Ferns", "Which ones like shade?")
+	addErr := p.AddBookmark(p.ctx, post.ID)
+	saved, listErr := p.Bookmarks(p.ctx, goclient.Page{})
+	if p.ok(postErr, addErr, listErr, p.RemoveBookmark(p.ctx, post.ID)); len(saved.Items) != 1 {
+		p.t.Errorf("bookmarks: %+v", saved)
 	}
 }

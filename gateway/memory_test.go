@@ -94,7 +94,7 @@ func newMemory() *memory {
 
 func (m *memory) services() edge.Services {
 	m.forum.m = m
-	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}}
+	profiles := memoryProfiles{m, map[domain.ID]domain.Mutes{}, map[domain.ID]domain.Bookmarks{}}
 	pages, images := &memoryPages{m: m}, memoryImages{m, map[domain.ID]domain.ImageUpload{}}
 	notifications := &memoryNotifications{m: m, follows: map[domain.ID][]domain.Follow{}}
 	return edge.Services{Users: m, Posts: m, Comments: m, Moderation: m, Tickets: m, Plugins: m, Query: m, Mail: m.mailer,

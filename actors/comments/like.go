@@ -12,16 +12,34 @@ import (
 // so that a snapshot tells consumers to discard the likes that they still have.
 func likeCountKey(post, item domain.ID) shard.Key { return shard.KeyOf(tableLike, post, item[:]) }
 
-func likeKey(l domain.Like) shard.Key { return shard.KeyOf(tableLike, l.Post, l.Item[:], l.User[:]) }
+// likeKey ends with an additional byte if the like notifies the item's author.
+func likeKey(l domain.Like) shard.Key {
+	if l.Notifies {
+		return shard.KeyOf(tableLike, l.Post, l.Item[:], l.User[:], []byte{1})
+	}
+	return shard.KeyOf(tableLike, l.Post, l.Item[:], l.User[:])
+}
+
+// findLike reports whether a like is stored, and returns it with its value of Notifies.
+func findLike(v *shard.View, l domain.Like) (_ domain.Like, found bool) {
+	if l.Notifies = true; v.Has(likeKey(l)) {
+		return l, true
+	}
+	l.Notifies = false
+	return l, v.Has(likeKey(l))
+}
 
 // setLike adds or removes a like. It leaves the item's record alone, so its version stays and no rule runs.
 func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.LikeResult{}, err
 	}
-	like := c.Like
 	exists, published := s.likeTarget(tx, c)
-	likeable, had := published || exists && c.Import, tx.Has(likeKey(like))
+	like, had := findLike(&tx.View, c.Like)
+	if !had {
+		like.Notifies = !c.Import && tx.Format() >= domain.Format8
+	}
+	likeable := published || exists && c.Import
 	if !likeable && (c.Liked || !had) {
 		if like.OfPost() {
 			return domain.LikeResult{}, domain.Errorf(domain.NotFound, "Post not found.")
@@ -80,7 +98,7 @@ func (e *likeExporter) event(k shard.Key, decode func(any)) domain.EventData {
 		decode(&e.count)
 		return &domain.LikesReset{Post: like.Post, Item: like.Item}
 	}
-	like.User = domain.ID(ids[32:])
+	like.User, like.Notifies = domain.ID(ids[32:]), len(ids) > 48
 	decode(&like.At)
 	return &domain.LikeChanged{Like: like, Liked: true, Likes: e.count}
 }

@@ -76,6 +76,7 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 	if e.By.IsZero() {
 		e.Email.AddTo(item)
 		markOnTopic(item, e.OnTopicLink)
+		omitQuotes(item, &e.Comment, e.Quotes)
 		if tx.InOrder() && item.ID.Time().Equal(tx.At()) { // the ID is as new as the event, so no import has used it
 			return s.judgeNew(tx, item, nil, undecided(tx, e))
 		}
@@ -101,6 +102,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 	}
 	item := commentItem(&e.Comment, writtenAt(&e.Comment.Content))
 	markOnTopic(item, e.OnTopicLink)
+	omitQuotes(item, &e.Comment, e.Quotes)
 	return s.judgeEdit(tx, item, e.Email, e.Comment.Amendment)
 }
 

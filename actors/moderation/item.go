@@ -26,6 +26,14 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 	return item
 }
 
+// omitQuotes removes a comment's verified quotes from the text that rules get.
+func omitQuotes(item *domain.Item, c *domain.Comment, quotes domain.QuoteSet) {
+	if f := c.PublicFields(); quotes != 0 {
+		f.Text = markdown.ForRulesWithout(c.Format, f.Text, quotes)
+		item.SetPublicFields(f)
+	}
+}
+
 func markdownSource(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return ""

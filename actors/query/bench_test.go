@@ -223,6 +223,10 @@ func BenchmarkRead(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+	ranked := func(text string, order domain.SearchOrder) error {
+		_, err := p.Find(ctx, domain.Viewer{}, domain.SearchFilter{Text: text, Order: order}, domain.Page{})
+		return err
+	}
 	for _, bc := range []struct {
 		name string
 		ask  func() error
@@ -245,6 +249,14 @@ func BenchmarkRead(b *testing.B) {
 			_, err := p.Search(ctx, strings.Join(strings.Fields(f.text())[:2], " "), domain.Page{})
 			return err
 		}},
+		{"search ranked common", func() error { return ranked("wo1", domain.SearchRelevance) }},
+		{"search ranked comments", func() error { return ranked("wo1k wo2s", domain.SearchRelevance) }},
+		{"search ranked forms", func() error { return ranked("woabed", domain.SearchRelevance) }},
+		{"search ranked rare", func() error { return ranked("wozzz wo8zz", domain.SearchRelevance) }},
+		{"search ranked others each time", func() error {
+			return ranked(strings.Join(strings.Fields(f.text())[:2], " "), domain.SearchRelevance)
+		}},
+		{"search similar", func() error { return ranked(f.text(), domain.SearchSimilar) }},
 		{"search phrase", func() error { _, err := p.Search(ctx, `"wo1 wo2"`, domain.Page{}); return err }},
 		{"search absent", func() error { _, err := p.Search(ctx, "nothing", domain.Page{}); return err }},
 	} {

@@ -35,6 +35,7 @@ type change struct {
 	markers map[domain.ID]map[domain.ID]*domain.ThreadRead // by user and post
 
 	sanctions map[domain.ID]*sanctionState
+	bookmarks []*domain.BookmarksChanged
 
 	links  map[domain.ID]*domain.PageLink // by page
 	merges mergeChanges
@@ -87,7 +88,7 @@ func (c *change) reset() {
 	clear(c.comments)
 	clear(c.posts)
 	clear(c.users)
-	c.mutes = nil
+	c.mutes, c.bookmarks = nil, nil
 	clear(c.sanctions)
 	c.links, c.merges = nil, mergeChanges{}
 	clear(c.tickets)
@@ -218,6 +219,9 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putSanction(&d.Sanction)
 	case *domain.MutesChanged:
 		c.mutes = append(c.mutes, d)
+		return nil
+	case *domain.BookmarksChanged:
+		c.bookmarks = append(c.bookmarks, d)
 		return nil
 	case *domain.UserChanged:
 		return c.putUser(&d.User)

@@ -29,9 +29,11 @@
 //	! 4 place                  server-wide ban that the account's suspension does not reflect yet
 //	! 5 user(16)               end time(8) of the account's suspension
 //	% 0 post(16)               a post's like count, pin and lock (CBOR)
-//	% 1 post item user         like, with 16 bytes for each ID: time(8)
-//	% 2 user post item         like, by user: time(8)
+//	% 1 post item user         like, with 16 bytes for each ID: time(8), and 1 if it notifies
+//	% 2 user post item         like, by user: the same value
 //	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
+//	% 4 post item              the latest like that is not by the item's author (CBOR)
+//	* user(16)                 the user's bookmarks (CBOR)
 //	+ p post(16) user(16)      follower of a thread: time(8) of the follow
 //	+ s id(16)                 the slug of a followed space, whose follows have this ID in place of a post
 //	+ u user(16)               the threads that a user follows: time(8) post(16)…
@@ -107,6 +109,9 @@
 // An in-memory Bloom filter for each segment tells whether the segment may contain a term or a prefix. Keys of kind l
 // list the documents that are indexed only in memory, so that Open can index them again. Segments are immutable, so
 // every hit is checked against the current item.
+//
+// The words of a published title are also indexed under their own prefix, so that ranked search finds old titles without
+// reading newer comments. Word forms are not indexed: a query scans the terms that begin like a word's stem.
 //
 // # Activity
 //

@@ -65,12 +65,23 @@ func (m *memIndex) add(d document, space string, author domain.ID, texts ...stri
 	m.key = append(append(m.key, markAuthor...), author[:]...)
 	m.post(n)
 	for _, t := range texts {
-		m.terms.Reset(t)
-		for w := m.terms.Term(); w != nil; w = m.terms.Term() {
-			if len(w) <= domain.MaxSearch { // nobody can ask for a longer one
-				m.key = append(m.key[:mark], w...)
-				m.post(n)
-			}
+		m.addWords(n, mark, t)
+	}
+}
+
+// addTitle indexes the title of the document that was added last.
+func (m *memIndex) addTitle(space, title string) {
+	m.key = append(append(m.key[:0], spaceMark(space)...), markTitle...)
+	m.addWords(uint32(len(m.docs)-1), len(m.key), title)
+}
+
+// addWords indexes the words of a text for the document n. The first mark bytes of m.key are their prefix.
+func (m *memIndex) addWords(n uint32, mark int, text string) {
+	m.terms.Reset(text)
+	for w := m.terms.Term(); w != nil; w = m.terms.Term() {
+		if len(w) <= domain.MaxSearch { // no query has a longer one
+			m.key = append(m.key[:mark], w...)
+			m.post(n)
 		}
 	}
 }
@@ -102,7 +113,7 @@ func (m *memIndex) having(t words.Term) []uint32 {
 	}
 	var lists [][]uint32
 	for _, w := range m.begins[beginning(t.Text)] {
-		if strings.HasPrefix(w, t.Text) {
+		if strings.HasPrefix(w, t.Text) && accepts(t, w) {
 			lists = append(lists, m.words[w].docs)
 		}
 	}

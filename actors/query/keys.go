@@ -134,6 +134,7 @@ const (
 	listTop          = 23 // comments in top order
 	listTopics       = 24
 	listActiveTopics = 25
+	listRanked       = 26
 )
 
 var afterText = base64.RawURLEncoding.Strict()

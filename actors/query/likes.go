@@ -17,6 +17,7 @@ const (
 	tableItemLikes
 	tableUserLikes
 	tableOrphanedLikes
+	tableLatestLikes
 )
 
 // likeKey returns a key of one of the tables, or a prefix of its keys.
@@ -43,14 +44,16 @@ type likeChanges struct {
 	extras map[domain.ID]*postExtras
 	// counted has the items whose like count has changed. Its value is the item's version if nothing else had changed
 	// before, and otherwise 0.
-	counted map[domain.ID]uint64
+	counted  map[domain.ID]uint64
+	notified []domain.ID // the authors whose like notifications have changed
 }
 
 // reset empties the changes.
 func (l *likeChanges) reset() {
 	if l.likes == nil {
-		*l = likeChanges{map[likeID]domain.LikeChanged{}, map[domain.ID]*postExtras{}, map[domain.ID]uint64{}}
+		*l = likeChanges{map[likeID]domain.LikeChanged{}, map[domain.ID]*postExtras{}, map[domain.ID]uint64{}, nil}
 	}
+	l.notified = l.notified[:0]
 	clear(l.likes)
 	clear(l.extras)
 	clear(l.counted)
@@ -166,6 +169,9 @@ func (c *change) writeLikes(b *pebble.Batch) error {
 	}
 	for id, e := range c.likes.likes {
 		at := appendMS(nil, e.Like.At.UnixMilli())
+		if e.Like.Notifies {
+			at = append(at, 1)
+		}
 		err := errors.Join(setOrDelete(b, likeKey(tableItemLikes, id.post, id.item, id.user), at, e.Liked),
 			setOrDelete(b, likeKey(tableUserLikes, id.user, id.post, id.item), at, e.Liked))
 		if err != nil {
@@ -180,11 +186,17 @@ func (c *change) writeLikes(b *pebble.Batch) error {
 			return err
 		}
 	}
-	return c.writePostExtras(b)
+	if err := c.writePostExtras(b); err != nil {
+		return err
+	}
+	return c.noticeLikes(b)
 }
 
 // likeHints adds one hint for each published item whose like count has changed.
 func (c *change) likeHints(add func(hint)) {
+	for _, author := range c.likes.notified {
+		add(noticeHint(author))
+	}
 	for id := range c.likes.counted {
 		h := domain.Hint{Kind: domain.HintLike, ID: id, Post: id}
 		root := id

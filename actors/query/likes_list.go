@@ -12,14 +12,14 @@ import (
 
 // readLike decodes a record of one of the lists of likes.
 func readLike(k, v []byte) (domain.Like, error) {
-	if len(k) != 2+3*len(domain.ID{}) || len(v) != 8 {
+	if len(k) != 2+3*len(domain.ID{}) || len(v) < 8 {
 		return domain.Like{}, errFormat
 	}
 	first, second, third, at := domain.ID(k[2:]), domain.ID(k[18:]), domain.ID(k[34:]), time.UnixMilli(readMS(v)).UTC()
 	if k[1] == tableUserLikes {
-		return domain.Like{User: first, Post: second, Item: third, At: at}, nil
+		return domain.Like{User: first, Post: second, Item: third, At: at, Notifies: len(v) > 8}, nil
 	}
-	return domain.Like{Post: first, Item: second, User: third, At: at}, nil
+	return domain.Like{Post: first, Item: second, User: third, At: at, Notifies: len(v) > 8}, nil
 }
 
 // likePage returns a page of the likes whose key has the prefix. The cursor is the first key of the page.

@@ -129,3 +129,19 @@ func TestSnapshotDropsRemovedLikes(t *testing.T) {
 		t.Errorf("%+v has likes %+v; Bob likes %v, %v", thread, likes(), bobs, err)
 	}
 }
+
+// A rebuild can get a post's likes before the post.
+func TestLikeNotificationOfALatePost(t *testing.T) {
+	p, like := openEmpty(t), liked(postID, bob.ID, 1)
+	like.Like.Notifies = true
+	push(t, p, fromComments, like, liked(postID, comID, 2))
+	push(t, p, fromPosts, &domain.PostCreated{Post: thePost("title", content(1, 1, domain.Approved, 1))})
+	page, err := p.Notices(t.Context(), ann.ID, began, domain.Page{})
+	if err != nil || len(page.Notices) != 1 || page.Notices[0].Liker.ID != bob.ID || page.Notices[0].Likes != 2 {
+		t.Fatalf("%+v, %v", page, err)
+	}
+	push(t, p, fromComments, &domain.LikeChanged{Like: like.Like, Likes: 1})
+	if n, err := p.Unread(t.Context(), ann.ID, began); n != 0 || err != nil {
+		t.Errorf("a like from before format 8 notifies: %d, %v", n, err)
+	}
+}

@@ -114,7 +114,7 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 		}
 		seen := true
 		if ref.class == classMention || ref.class == classThread || ref.class == classSpace || ref.class == classMerge ||
-			ref.class == classReply && len(in.mutes) > 0 || ref.ownItem() && len(in.bans) > 0 {
+			ref.class == classLike || ref.class == classReply && len(in.mutes) > 0 || ref.ownItem() && len(in.bans) > 0 {
 			if _, seen, err = in.resolve(ref); err != nil {
 				break
 			}
@@ -264,6 +264,8 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 		n, err = in.published(ref, domain.NoticeThread)
 	case classSpace:
 		n, err = in.published(ref, domain.NoticeSpace)
+	case classLike:
+		n, err = in.liked(ref)
 	case classMerge:
 		n, err = in.merged(ref)
 	case className, classBio, classPicture:

@@ -15,6 +15,7 @@ const (
 	classMention = 'm' // a post or comment that mentions the user
 	classMerge   = 'g' // a topic of the user's that was merged
 	classMove    = 'v' // a topic of the user's that was moved
+	classLike    = 'l' // a post or comment of the user's that others like
 	classThread  = 'f' // a comment in a followed thread; never stored
 	classSpace   = 'a' // a post or comment in a followed space; never stored
 	classReview  = 'h' // a ticket for held content in a followed space; never stored

@@ -19,6 +19,7 @@ const (
 	activeFormat     = 4 // and all later ones
 	variantsFormat   = 5 // the first whose search terms are those of words.V3
 	threadsFormat    = 7 // the first whose order of activity includes merged posts
+	titlesFormat     = 9 // the first with title terms
 )
 
 // OpenOlder makes a projection of a DB that an older program wrote, to answer until a new one is built: see [Relay].
@@ -45,7 +46,7 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
 		options = append(options, func(l *limits) { l.words = words.V2 })
 	}
-	options = append(options, func(l *limits) { l.rootActivity = was < threadsFormat })
+	options = append(options, func(l *limits) { l.rootActivity, l.noTitles = was < threadsFormat, was < titlesFormat })
 	if err := raw.indexQueue(); err != nil {
 		return nil, err
 	}

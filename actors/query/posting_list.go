@@ -75,6 +75,9 @@ func (s segment) find(it *pebble.Iterator, term words.Term) (numbers, bool) {
 		if string(word) != term.Text && (!term.Begins || !strings.HasPrefix(string(word), term.Text)) {
 			return false
 		}
+		if term.Forms != nil && !accepts(term, string(word)) {
+			return true
+		}
 		count, used := binary.Uvarint(list)
 		one := numbers{b: list[used:], left: count, at: unread}
 		switch found++; found {

@@ -20,8 +20,8 @@ var _ domain.QueryService = (*Projection)(nil)
 // format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
 // activity; format 4 made its search terms with words.V2; format 5 had no likes, pins, participants or read markers;
 // format 6 did not list deleted accounts, and ordered merged threads by the activity of their root alone; format 7
-// listed tags by their spelling instead of their key.
-const format = 8
+// listed tags by their spelling instead of their key; format 8 had no title terms, like notifications or bookmarks.
+const format = 9
 
 // Bounds of what is kept in memory; see doc.go.
 const (
@@ -121,6 +121,7 @@ type limits struct {
 	now   func() time.Time
 
 	rootActivity bool // the order of activity ignores merged posts, as in format 6
+	noTitles     bool // the segments have no title terms, as in format 8
 }
 
 // Option changes how a projection is opened.
@@ -139,7 +140,7 @@ func WithClock(now func() time.Time) Option { return func(l *limits) { l.now = n
 // emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
-		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil, time.Now, false},
+		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil, time.Now, false, false},
 		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[domain.Author](namesKept),
 		noticed: newCache[int](noticedKept), participants: newCache[recentAuthors](topicsKept),

@@ -62,6 +62,7 @@ func (p *Projection) indexPost(d document, post *domain.Post) {
 	case d.rev == post.ShownRev && post.Visible():
 		shown, _ := post.Public()
 		p.index.add(d, post.Space, post.Author.ID, searchTexts(post.Format, shown.PublicFields())...)
+		p.index.addTitle(post.Space, shown.Title)
 	}
 }
 

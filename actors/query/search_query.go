@@ -51,6 +51,9 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	if err != nil {
 		return page, err
 	}
+	if f.Order != domain.SearchNewest && !h.query.Empty() {
+		return p.findRanked(ctx, h, pg)
+	}
 	before, err := h.begin(pg)
 	if err != nil {
 		return page, err
@@ -68,6 +71,9 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 			hit, ok, err := p.hit(h, d)
 			if err != nil {
 				return page, err
+			}
+			if ok {
+				ok = h.wants(contentOf(hit))
 			}
 			taken, end := g.take(d.at, ok)
 			if end {
@@ -107,35 +113,42 @@ func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err e
 			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
 	h = &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
-	if f.Author.IsZero() && !h.query.Empty() {
+	if f.Order == domain.SearchSimilar {
+		h.query = words.Keywords(p.limits.words, f.Text, f.Language, maxKeywords)
+	} else if f.Author.IsZero() && !h.query.Empty() {
 		if h.named, err = p.named(h.query); err != nil {
 			return nil, err
 		}
 	}
-	for space := range spaces {
-		h.askIn(space)
+	if f.Order != domain.SearchNewest {
+		h.query = h.query.WithForms(f.Language)
+	}
+	h.asks = h.inSpaces("", h.query.Terms())
+	for _, id := range h.named {
+		h.asks = append(h.asks, h.inSpaces("", []words.Term{{Text: authorTerm(id)}})...)
 	}
 	return h, nil
 }
 
-// askIn adds the index terms that find the items of one space.
-func (h *hunt) askIn(space string) {
-	terms, mark := slices.Clone(h.query.Terms()), spaceMark(space)
-	if h.Status > domain.Approved {
-		mark += markStopped
+// inSpaces returns, for each searched space, the index terms of the items that have all the given ones. The field is
+// markTitle, or empty for all text.
+func (h *hunt) inSpaces(field string, wanted []words.Term) (asks [][]words.Term) {
+	for space := range h.spaces {
+		terms, mark := slices.Clone(wanted), spaceMark(space)
+		if h.Status > domain.Approved {
+			mark += markStopped
+		}
+		for i := range terms {
+			terms[i].Text = mark + field + terms[i].Text
+		}
+		if !h.Author.IsZero() {
+			terms = append(terms, words.Term{Text: mark + authorTerm(h.Author)})
+		}
+		if len(terms) > 0 {
+			asks = append(asks, terms)
+		}
 	}
-	for i := range terms {
-		terms[i].Text = mark + terms[i].Text
-	}
-	if !h.Author.IsZero() {
-		terms = append(terms, words.Term{Text: mark + authorTerm(h.Author)})
-	}
-	if len(terms) > 0 {
-		h.asks = append(h.asks, terms)
-	}
-	for _, id := range h.named {
-		h.asks = append(h.asks, []words.Term{{Text: mark + authorTerm(id)}})
-	}
+	return asks
 }
 
 // begin returns the place before which the page begins, nil for the newest item.
@@ -184,7 +197,7 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 	return found.docs, !found.full(), it.Close()
 }
 
-// hit checks a document against the item as it is now.
+// hit reads a document's current item. It returns false if the search does not cover that item, whatever its text.
 func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, err error) {
 	post := d.at.id
 	if !d.post.IsZero() {
@@ -205,8 +218,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 			return hit, false, nil
 		}
 		err = p.byline(&shown.Author, &shown.Content)
-		ok = h.wants(shown.Author.ID, searchTexts(shown.Format, shown.PublicFields())...)
-		return domain.SearchHit{Post: &shown}, ok, err
+		return domain.SearchHit{Post: &shown}, true, err
 	}
 	c, ok, err := p.commentAt(d.post, d.at)
 	if err != nil || !ok {
@@ -222,11 +234,19 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		return hit, false, nil
 	}
 	err = p.byline(&c.Author, &c.Content)
-	return domain.SearchHit{Comment: &c}, h.wants(c.Author.ID, searchTexts(c.Format, c.PublicFields())...), err
+	return domain.SearchHit{Comment: &c}, true, err
+}
+
+// contentOf returns a hit's author and its searchable texts.
+func contentOf(hit domain.SearchHit) (domain.ID, []string) {
+	if p := hit.Post; p != nil {
+		return p.Author.ID, searchTexts(p.Format, p.PublicFields())
+	}
+	return hit.Comment.Author.ID, searchTexts(hit.Comment.Format, hit.Comment.PublicFields())
 }
 
 // wants reports whether an author and what they wrote are what is looked for.
-func (h *hunt) wants(author domain.ID, texts ...string) bool {
+func (h *hunt) wants(author domain.ID, texts []string) bool {
 	if !h.Author.IsZero() {
 		return author == h.Author && (h.query.Empty() || h.query.In(texts...))
 	}

@@ -14,6 +14,7 @@ const (
 	markBegin   = "\x03" // before the first characters of a word, in filters and in memory
 	markLonger  = "\x04" // before some more of them, in filters
 	markSpace   = "\x05" // around the slug of a space, before everything of a text that is not in the first
+	markTitle   = "\x06" // before a second copy of the words of a published post's title
 )
 
 // longer is how many characters those are.
@@ -36,8 +37,17 @@ func cutMarks(term string) (marks, word string) {
 	if spaced {
 		_, word, _ = strings.Cut(word, markSpace)
 	}
-	word = strings.TrimPrefix(word, markStopped)
+	word = strings.TrimLeft(word, markStopped+markTitle)
 	return term[:len(term)-len(word)], word
+}
+
+// accepts reports whether an index term that begins with the text of a query's term matches it.
+func accepts(t words.Term, term string) bool {
+	if t.Forms == nil {
+		return true
+	}
+	_, word := cutMarks(term)
+	return t.Forms.Matches(word)
 }
 
 // beginning returns under what all words are filed that begin like a term, "" for terms that are found only whole.

@@ -223,6 +223,7 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 	deleteReadMarkers(tx, id)
 	tx.Delete(triedKey(id))
 	eraseMutes(tx, id)
+	eraseBookmarks(tx, id)
 	tx.Delete(foreignKey(id, a.Foreign))
 	tx.Delete(logKey(id))
 	eraseFollows(tx, id)

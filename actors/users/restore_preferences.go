@@ -17,6 +17,7 @@ type preferencesBaseline struct {
 	Follows    []scopedID           `cbor:"2,keyasint,omitempty"`
 	Mutes      []scopedID           `cbor:"3,keyasint,omitempty"`
 	ExportedAt map[string]time.Time `cbor:"4,keyasint,omitempty"` // by scope
+	Bookmarks  []scopedID           `cbor:"490,keyasint,omitempty"`
 }
 
 type scopedID struct {
@@ -73,7 +74,7 @@ func restorePreferences(tx *shard.Tx, c *domain.RestorePreferences) (outcome dom
 		base.ExportedAt = map[string]time.Time{}
 	}
 	base.ExportedAt[c.Scope] = at
-	outcome = max(outcome, mergeFollows(tx, c, &base), mergeMutes(tx, c, &base))
+	outcome = max(outcome, mergeFollows(tx, c, &base), mergeMutes(tx, c, &base), mergeBookmarks(tx, c, &base))
 	tx.Put(key, &base)
 	return outcome, domain.NeedsFormat(tx.Format(), domain.Format7)
 }

@@ -86,6 +86,7 @@ func New() shard.Spec {
 			shard.Query(opHandleSweep, s.handleSweep),
 			shard.Command(opSaveHandleSweep, s.saveHandleSweep),
 			shard.Command(opSetMute, s.setMute),
+			shard.Command(opSetBookmark, setBookmark),
 			shard.Command(opSetBio, setBio),
 			shard.Command(opApplyBioTicket, applyBioTicket),
 			shard.Command(opChangePicture, changePicture),
@@ -207,6 +208,10 @@ func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 		}
 		if k.Table() == tableMutes {
 			err = exportMutes(decode, emit)
+			return err == nil
+		}
+		if k.Table() == tableBookmarks {
+			err = exportBookmarks(decode, emit)
 			return err == nil
 		}
 		if k.Table() != tableAccount {

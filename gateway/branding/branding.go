@@ -19,6 +19,9 @@ import (
 type Handlers struct {
 	*web.Web
 	decoding sync.Mutex // one upload is decoded at a time, because each can take 50 MB
+
+	icon   []byte // see AppIcon; guarded by decoding
+	iconOf domain.Branding
 }
 
 // New returns the handlers.

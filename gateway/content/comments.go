@@ -82,6 +82,8 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 		Locale: in.Locale, Roles: c.Who.Principal().Roles, Format: in.Format, Email: authorEmail(c),
 		OnTopicLink: g.onTopicLink(c, post, in.Text),
 	}
+	cmd.Quotes = g.verifiedQuotes(c, &domain.Comment{Post: post, Parent: in.Parent, Author: cmd.Author,
+		Content: domain.Content{Format: in.Format}}, in.Text)
 	if cmd.AutoLockAt, cmd.Merged, err = g.admit(c, post); err != nil {
 		return domain.Created{}, err
 	}
@@ -247,7 +249,7 @@ func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.At
 		return changed, err
 	}
 	cmd.By, cmd.ID, cmd.Email = c.Who.Principal(), m.ID, authorEmail(c)
-	cmd.OnTopicLink = g.onTopicLink(c, m.Post, cmd.Text)
+	cmd.OnTopicLink, cmd.Quotes = g.onTopicLink(c, m.Post, cmd.Text), g.verifiedQuotes(c, m, cmd.Text)
 	if cmd.Images, err = g.attachEdited(c, item, images); err == nil {
 		changed, err = g.editComment(c, m.Post, cmd)
 	}

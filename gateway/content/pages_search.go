@@ -4,6 +4,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -70,6 +71,7 @@ var choices = []struct {
 	staff       bool // for moderators, or an author's own
 	options     [][2]string
 }{
+	{"sort", "Sort order", false, [][2]string{{"", "Best match"}, {"newest", "Newest"}}},
 	{"kind", "Type", false, [][2]string{{"", "All"}, {"post", "Posts"}, {"comment", "Comments"}}},
 	{"within", "Time", false, [][2]string{{"", "Any time"}, {"day", "Past day"}, {"week", "Past week"},
 		{"month", "Past month"}, {"year", "Past year"}}},
@@ -82,7 +84,7 @@ var days = map[string]int{"day": 1, "week": 7, "month": 30, "year": 365}
 // Choices lists what the reader can narrow the search by.
 func (s *searchView) Choices() (rows []choice) {
 	for _, c := range choices {
-		if c.staff && !s.Whole {
+		if c.staff && !s.Whole || c.name == "sort" && s.Text == "" {
 			continue
 		}
 		row := choice{Name: c.label}
@@ -109,7 +111,7 @@ func (s *searchView) Kept() url.Values {
 func (s *searchView) Narrow() bool { return len(s.Kept()) > 0 }
 
 func (g *Handlers) SearchPage(c *edge.Call) error {
-	s, err := searchOf(c)
+	s, err := g.searchOf(c, domain.SearchRelevance)
 	if err != nil {
 		return err
 	}
@@ -155,7 +157,28 @@ func (g *Handlers) findResults(c *edge.Call, out *searchView, v *web.View) error
 	if err != nil {
 		return domain.Wrap("gateway.searchPage", err)
 	}
-	out.Results, out.Highlight = g.searchResults(c, found.Hits, spaces), web.NewHighlighter(out.Text)
+	out.Results, out.Highlight = g.searchResults(c, found.Hits, spaces), web.NewHighlighter(out.SearchFilter)
 	web.Links(c, v, "/search?"+out.Encode(), page, c.Next(list, found.Next))
 	return nil
+}
+
+// maxSimilarTopics is the number of topics that are suggested for a new title.
+const maxSimilarTopics = 5
+
+// SimilarTopics responds with the HTML that the form for a new post shows below its title. The title is in a form, so
+// that an unpublished draft stays out of access logs.
+func (g *Handlers) SimilarTopics(c *edge.Call, f *edge.Form) error {
+	scope, spaces, err := g.forumScope(c)
+	if err != nil {
+		return err
+	}
+	title := f.Get("title")
+	filter := domain.SearchFilter{Text: strings.ToValidUTF8(title[:min(len(title), domain.MaxSearch)], ""),
+		Kind: domain.KindPost, Order: domain.SearchSimilar, Language: g.LanguageOf(c)}
+	found, err := g.Services.Forum.FindAcross(c.Context(), scope, filter, domain.Page{Limit: maxSimilarTopics})
+	if err != nil {
+		return domain.Wrap("gateway.SimilarTopics", err)
+	}
+	return g.Render(c, http.StatusOK, "similar topics",
+		web.View{Data: g.searchResults(c, found.Hits, spaceLabels(spaces))})
 }

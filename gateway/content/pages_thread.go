@@ -123,6 +123,9 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 		return err
 	}
 	out.setComposer(parent, sent)
+	if quoted, err := domain.ParseID(string(c.QueryArgs().Peek("quote"))); err == nil && sent == nil && c.Who != nil {
+		out.Text, _ = g.quote(c, quoted, "") // the composer stays empty if the item is gone
+	}
 	out.setLinks(c, &page)
 	if !c.QueryArgs().Has("background") { // a live update in a hidden tab
 		g.MarkRead(c, &page)
@@ -134,7 +137,7 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 
 // assets lists the page's style sheets and scripts. With uploads turned on, a live update can bring the first image.
 func (t *threadView) assets(c *edge.Call) []string {
-	assets := t.Images.assets(forumAssets(c, "composer.js"))
+	assets := t.Images.assets(append(forumAssets(c, "composer.js"), "code.js"))
 	if !t.Images.Shown() && (c.Edge.ImageUploads(c.Space) || hasImages(&t.Post.Content) ||
 		slices.ContainsFunc(t.merged, func(p openingPost) bool { return hasImages(&p.Post.Content) }) ||
 		slices.ContainsFunc(t.Thread, func(row threadComment) bool { return hasImages(&row.Content) })) {
@@ -158,7 +161,8 @@ func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
 func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
 	post, viewer := &page.Post.Post, c.Viewer()
 	shared := controls{SignedIn: c.Who != nil, Suspended: c.Restricted(domain.SanctionBan),
-		Interactive: g.Knows(domain.Format6),
+		Interactive: g.Knows(domain.Format6), Markdown: c.Writes() == domain.Markdown,
+		CanBookmark: c.Who != nil && g.Knows(domain.Format8),
 		CanReply:    !c.Restricted(domain.SanctionMute) && (viewer.Moderates || !post.Locked())}
 	t := &threadView{openingPost: g.newOpeningPost(c, post, shared),
 		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),

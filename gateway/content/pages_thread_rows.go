@@ -1,6 +1,7 @@
 package content
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -15,17 +16,19 @@ import (
 
 // controls describes what the viewer can do with a post or comment.
 type controls struct {
-	SignedIn, Suspended bool
-	Interactive         bool      // the cluster stores likes, pins and locks
-	CanReply            bool      // and edit: the viewer is not suspended, and no lock applies
-	Mine                bool      // the viewer is the author
-	Ours                bool      // the viewer is the author or a moderator
-	Why                 *judgedBy // who held or rejected it; only for the author
-	Appeal              domain.ID // the viewer's appeal, if there is one
-	Ticket              domain.ID // the open ticket of a held or reported item; only for moderators
-	Reported            bool      // Ticket is a report about published content
-	Cause               web.Cause // of Ticket
-	CanBan              bool      // the viewer can ban the author
+	SignedIn, Suspended     bool
+	Interactive             bool      // the cluster stores likes, pins and locks
+	CanReply                bool      // and edit: the viewer is not suspended, and no lock applies
+	Mine                    bool      // the viewer is the author
+	Ours                    bool      // the viewer is the author or a moderator
+	Why                     *judgedBy // who held or rejected it; only for the author
+	Appeal                  domain.ID // the viewer's appeal, if there is one
+	Ticket                  domain.ID // the open ticket of a held or reported item; only for moderators
+	Reported                bool      // Ticket is a report about published content
+	Cause                   web.Cause // of Ticket
+	CanBan                  bool      // the viewer can ban the author
+	Markdown                bool      // the cluster stores Markdown, which quotes need
+	CanBookmark, Bookmarked bool
 }
 
 // over returns the viewer's controls for an author's item.
@@ -48,6 +51,9 @@ type itemActions struct {
 	CommentID  domain.ID    // zero for a post
 	Moderated  *domain.Post // set if the viewer can pin and lock this post
 }
+
+// ItemID is for the template.
+func (a *itemActions) ItemID() domain.ID { return cmp.Or(a.CommentID, a.PostID) }
 
 // amended describes a moderator's edit to the item's author and to moderators.
 type amended struct {
@@ -195,13 +201,18 @@ func nest(rows []domain.TreeRow) (out []threadComment, open int) {
 // personalize sets what depends on the viewer in the rows of a thread.
 func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID) error {
 	mutes, err := c.Mutes()
+	saved, bookmarksErr := c.Bookmarks()
+	t.Bookmarked = saved.Has(t.Post.ID)
+	for i := range t.merged {
+		t.merged[i].Bookmarked = saved.Has(t.merged[i].Post.ID)
+	}
 	viewer, needsDivider := c.Viewer(), !fromScript(c) // a live update keeps the page's divider
 	for i := range t.Thread {
 		row := &t.Thread[i]
 		row.controls = shared.over(viewer, row.Author.ID)
 		row.ByPostAuthor = row.Author.ID == t.Post.Author.ID && row.Author.Name != domain.RemovedName
 		row.Focused = row.ID == focus && !focus.IsZero()
-		row.Muted = mutes.Has(row.Author.ID)
+		row.Muted, row.Bookmarked = mutes.Has(row.Author.ID), saved.Has(row.ID)
 		if row.Parent.IsZero() {
 			row.Topic = t.mergedTitle(row.Post)
 		}
@@ -209,7 +220,7 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 			row.FirstUnread, needsDivider = true, false
 		}
 	}
-	return err
+	return cmp.Or(err, bookmarksErr)
 }
 
 // mergedTitle returns the title of a merged topic, or "" if the page does not show its opening post.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"slices"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -18,6 +19,7 @@ type topicsView struct {
 	Unread   bool         // the home page has an unread topic
 	Sample   string       // see sampleOffer
 	Tag      string       // that all topics have; empty for the whole list
+	SortURL  string       // the list's URL, without the value of its last parameter, sort
 	MayStart bool         // the caller can start a thread
 
 	CanFollow, Following bool // the space
@@ -29,7 +31,9 @@ type spaceLabel struct {
 	Color      int // an index in web.AvatarPalette
 }
 
+// spaceLabels sorts spaces for display, and returns their labels.
 func spaceLabels(spaces []domain.Space) []spaceLabel {
+	slices.SortFunc(spaces, domain.CompareSpaces)
 	labels := make([]spaceLabel, len(spaces))
 	for i, s := range spaces {
 		labels[i] = spaceLabel{s.Slug, s.Name, web.AvatarColor(s.ID)}
@@ -77,9 +81,9 @@ func topicFragment(t *domain.Topic, in spaceLabel) web.Fragment {
 }
 
 // pageScope returns the spaces that a list covers: the request's space if it names one, and otherwise all that the
-// caller can read.
+// caller can read. An empty ?space= names the default space.
 func (g *Handlers) pageScope(c *edge.Call) (domain.Scope, []spaceLabel, error) {
-	if c.Space != nil {
+	if c.Space != nil || c.QueryArgs().Has("space") {
 		return spaceScope(c), nil, nil
 	}
 	scope, spaces, err := g.forumScope(c)
@@ -117,13 +121,16 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 		return err
 	}
 	out.CanFollow, out.Following = c.Who != nil && g.CanFollowSpaces(), edge.FollowsSpace(follows, c.Slug())
-	path := web.LinkToSpace(c.Slug())
-	if tag != "" {
-		path += "?tag=" + url.QueryEscape(tag)
-	} else if !active {
-		path += "?sort=newest"
-	}
 	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
+	path, join := web.LinkToSpace(c.Slug()), "?"
+	if c.Space == nil && c.QueryArgs().Has("space") {
+		path, join, v.Title, v.Tab, out.Unread = "/?space=", "&", "Main forum", "spaces", false
+	}
+	if out.SortURL = path + join + "sort="; tag != "" {
+		path += join + "tag=" + url.QueryEscape(tag)
+	} else if !active {
+		path = out.SortURL + "newest"
+	}
 	web.Links(c, &v, path, domain.Page{After: cursor}, page.Next)
 	return g.Render(c, http.StatusOK, "feed.html", v)
 }

@@ -61,6 +61,9 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Scope: domain.ScopeWrite},
 		{Method: "GET", Pattern: "/api/search", Handler: g.Search, Access: edge.Anyone, Where: edge.InQuery,
 			Scope: domain.ScopeRead, ReadModel: true},
+		{Method: "GET", Pattern: "/api/users/me/bookmarks", Handler: g.ListBookmarks, Access: edge.User, ReadModel: true},
+		{Method: "PUT", Pattern: "/api/users/me/bookmarks/{id}", Handler: g.AddBookmark, Access: edge.User},
+		{Method: "DELETE", Pattern: "/api/users/me/bookmarks/{id}", Handler: g.RemoveBookmark, Access: edge.User},
 		{Method: "GET", Pattern: "/api/stats", Handler: g.Stats, Access: edge.Moderator, Where: edge.InQuery,
 			Scope: domain.ScopeModerate, ReadModel: true},
 		{Method: "POST", Pattern: "/api/import/preview", Handler: g.PreviewRows, Access: edge.Operator,
@@ -92,6 +95,10 @@ func (g *Handlers) pageRoutes() []edge.Route {
 		{Method: "POST", Pattern: "/posts/{post}/delete", Handler: g.RemovePost, Page: true, Access: edge.User,
 			Audit: "post.remove"},
 		{Method: "POST", Pattern: "/preview", Form: g.PreviewForm, Page: true, Access: edge.User, Class: edge.Reads},
+		{Method: "POST", Pattern: "/new/similar", Form: g.SimilarTopics, Page: true, Access: edge.User, Class: edge.Reads},
+		{Method: "POST", Pattern: "/quote", Form: g.QuoteForm, Page: true, Access: edge.User, Class: edge.Reads},
+		{Method: "GET", Pattern: "/bookmarks", Handler: g.BookmarksPage, Page: true, Access: edge.User},
+		{Method: "POST", Pattern: "/bookmarks/{id}", Form: g.BookmarkForm, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/read", Handler: g.MarkAllReadForm, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/posts/{post}/like", Handler: g.LikePostForm, Page: true, Access: edge.User,
 			Publishes: true, AllowMuted: true},
@@ -115,6 +122,7 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Access: edge.User},
 		{Method: "POST", Pattern: "/posts/{post}/comments/{comment}/delete", Handler: g.RemoveComment, Page: true,
 			Access: edge.User, Audit: "comment.remove"},
+		{Method: "GET", Pattern: "/spaces", Handler: g.SpacesPage, Page: true, Access: edge.Anyone},
 		{Method: "GET", Pattern: "/spaces/{space}", Handler: g.FeedPage, Page: true, Access: edge.Anyone},
 	}
 }

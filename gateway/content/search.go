@@ -15,13 +15,16 @@ type search struct {
 	url.Values // of the address, without the page
 }
 
-// searchOf reads ?q=, author=, kind= and status=.
-func searchOf(c *edge.Call) (s search, err error) {
-	s.Values = url.Values{}
+var searchOrders = map[string]domain.SearchOrder{"newest": domain.SearchNewest, "relevance": domain.SearchRelevance,
+	"similar": domain.SearchSimilar}
+
+// searchOf reads ?q=, author=, kind=, status= and sort=.
+func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s search, err error) {
+	s.Values, s.Order, s.Language = url.Values{}, defaultOrder, g.LanguageOf(c)
 	if s.Space = c.Slug(); s.Space != domain.FirstSpace {
 		s.Set("space", s.Space)
 	}
-	for _, name := range []string{"q", "author", "kind", "status"} {
+	for _, name := range []string{"q", "author", "kind", "status", "sort"} {
 		value, err := c.Query(name)
 		if err != nil {
 			return s, err
@@ -44,6 +47,11 @@ func searchOf(c *edge.Call) (s search, err error) {
 			s.Kind = domain.KindPost
 			if value == "comment" {
 				s.Kind = domain.KindComment
+			}
+		case "sort":
+			var known bool
+			if s.Order, known = searchOrders[value]; !known {
+				return s, domain.InvalidField("sort", "Sort by newest, relevance or similar.")
 			}
 		case "status":
 			if s.Status.UnmarshalText([]byte(value)) != nil || s.Status == domain.Pending {
@@ -95,7 +103,7 @@ func (g *Handlers) searchScope(c *edge.Call, s *search) (*domain.Scope, error) {
 
 // Search answers items: each is {"post": …} or {"comment": …}.
 func (g *Handlers) Search(c *edge.Call) error {
-	s, err := searchOf(c)
+	s, err := g.searchOf(c, domain.SearchNewest)
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package content
 
 import (
 	"slices"
-	"strings"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -15,16 +14,13 @@ type spacePicker struct {
 }
 
 // pickSpaces lists the spaces that the caller can read and that offer accepts: the default space, which offer gets as
-// nil, and then the others by name.
+// nil, and then the others.
 func pickSpaces(c *edge.Call, offer func(*domain.Space) bool) (*spacePicker, error) {
 	spaces, err := c.Spaces()
 	if err != nil {
 		return nil, err
 	}
 	p := &spacePicker{Options: spaceLabels(slices.DeleteFunc(spaces, func(s domain.Space) bool { return !offer(&s) }))}
-	slices.SortStableFunc(p.Options, func(a, b spaceLabel) int {
-		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
-	})
 	if _, err := c.In(domain.FirstSpace); err == nil && offer(nil) {
 		p.Options = slices.Insert(p.Options, 0, spaceLabel{})
 	}

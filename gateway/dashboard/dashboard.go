@@ -90,6 +90,9 @@ func noticeOf(n *web.NoticeView) api.Notice {
 	case n.Ticket != nil:
 		v.SubjectKind, v.Subject, v.Outcome, v.Reason = domain.KindTicket.String(), n.Ticket.ID, n.Ticket.Outcome, n.Ticket.Note
 	}
+	if n.Kind == domain.NoticeLike {
+		v.By, v.Likes, v.Reason = &n.Liker, n.Likes, ""
+	}
 	return v
 }
 

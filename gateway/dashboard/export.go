@@ -24,6 +24,7 @@ type exported struct {
 
 	ReadMarkers []domain.ThreadRead `json:"readMarkers,omitempty"`
 	Muted       []domain.Author     `json:"muted,omitempty"`
+	Bookmarks   domain.Bookmarks    `json:"bookmarks,omitempty"`
 	Passkeys    []api.Passkey       `json:"passkeys,omitempty"`
 	Follows     []api.Follow        `json:"follows,omitempty"`
 	Emails      *api.EmailSettings  `json:"emailSettings"`
@@ -84,6 +85,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		return nil, err
 	}
 	if out.Muted, err = g.account.MutedAuthors(c); err != nil {
+		return nil, err
+	}
+	if out.Bookmarks, err = c.Bookmarks(); err != nil {
 		return nil, err
 	}
 	out.Emails = notifications.SettingsOf(u.Emails)

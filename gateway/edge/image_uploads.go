@@ -13,7 +13,7 @@ var imageUploads = quota{"image-uploads", 30, time.Minute}
 
 // ImageUploads reports whether a space stores images. Nil is the default space.
 func (g *Edge) ImageUploads(space *domain.Space) bool {
-	if space != nil && space.Slug != domain.FirstSpace {
+	if space != nil && space.Slug != domain.FirstSpace && !space.InheritImageUploads {
 		return space.ImageUploads
 	}
 	return g.Services.Site != nil && g.Services.Site.Site().ImageUploads

@@ -96,3 +96,11 @@ func (c *Call) ModeratedSpaces(user domain.ID) ([]domain.Space, error) {
 	spaces, err := c.Spaces()
 	return slices.DeleteFunc(spaces, func(s domain.Space) bool { return !roles[s.Slug].Moderates() }), err
 }
+
+// Bookmarks returns the caller's bookmarks.
+func (c *Call) Bookmarks() (domain.Bookmarks, error) {
+	if c.Who == nil || c.Edge.Services.Profiles == nil {
+		return nil, nil
+	}
+	return c.Edge.Services.Profiles.Bookmarks(c.Context(), c.Who.User)
+}

@@ -1,11 +1,16 @@
 package embed
 
 import (
+	"cmp"
 	"context"
 	"html"
+	"net/http"
 	"strings"
 
+	"ticketing/api"
 	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
 	"ticketing/internal/text/markdown"
 )
 
@@ -24,7 +29,7 @@ func (g *Handlers) render(ctx context.Context, m *domain.Content, text string) s
 	case g.Reevaluating():
 		return markdown.LegacyHTML(text)
 	}
-	return markdown.HTMLWithMentions(text, profiles)
+	return web.Decorate(markdown.HTMLWithMentions(text, profiles))
 }
 
 func renderPlainText(parts []markdown.Part) string {
@@ -38,4 +43,22 @@ func renderPlainText(parts []markdown.Part) string {
 		}
 	}
 	return "<p>" + b.String() + "</p>"
+}
+
+// Preview renders the Markdown in the widget's composer. Visitors can use it, because they write before they sign in.
+func (g *Handlers) Preview(c *edge.Call) error {
+	var in struct {
+		Text string `json:"text"`
+	}
+	if err := cmp.Or(g.checkOrigin(c), c.JSON(&in)); err != nil {
+		return err
+	}
+	if strings.TrimSpace(in.Text) == "" {
+		return c.Reply(http.StatusOK, &api.EmbedPreview{})
+	}
+	if err := domain.CheckComment(in.Text); err != nil {
+		return err
+	}
+	return c.Reply(http.StatusOK,
+		&api.EmbedPreview{HTML: g.render(c.Context(), &domain.Content{Format: domain.Markdown}, in.Text)})
 }

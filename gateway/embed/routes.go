@@ -20,6 +20,8 @@ func (g *Handlers) Routes() []edge.Route {
 			Around: g.AroundRead},
 		{Method: "POST", Pattern: "/api/embed/comments", Handler: g.CreateComment, Access: edge.User,
 			Where: edge.InQuery, Scope: domain.ScopeWrite, Widget: edge.WidgetGuests, Publishes: true},
+		{Method: "POST", Pattern: "/api/embed/preview", Handler: g.Preview, Access: edge.Anyone, Where: edge.InQuery,
+			Scope: domain.ScopeRead, Widget: edge.WidgetGuests, Class: edge.Reads},
 		{Method: "GET", Pattern: "/api/embed/settings", Handler: g.GetSettings, Access: edge.Operator,
 			Where: edge.InQuery},
 		{Method: "PUT", Pattern: "/api/embed/settings", Handler: g.PutSettings, Access: edge.Operator,

@@ -251,6 +251,14 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 			p.Follows = append(p.Follows, api.RecordFollow{Post: f.Post, Since: f.Since.UTC()})
 		}
 	}
+	saved, failed := e.g.Services.Profiles.Bookmarks(context.Background(), u.ID)
+	err = cmp.Or(err, failed)
+	for _, b := range saved {
+		space, known, failed := e.g.Services.Query.SpaceOf(b.Post)
+		if err = cmp.Or(err, failed); known && e.exported[space] != nil {
+			p.Bookmarks = append(p.Bookmarks, b)
+		}
+	}
 	mutes, failed := e.g.Services.Profiles.Mutes(context.Background(), u.ID)
 	if err = cmp.Or(err, failed); err != nil {
 		return err

@@ -18,7 +18,8 @@ func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
 		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
 		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
-		r.ImageUploads, r.ForbidKeyTrials = space.ImageUploads, space.ForbidKeyTrials
+		r.ForbidKeyTrials = space.ForbidKeyTrials
+		r.InheritImageUploads, r.Description, r.Order = space.InheritImageUploads, space.Description, space.Order
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed

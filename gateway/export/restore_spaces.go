@@ -40,7 +40,11 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 		space = domain.Space{Slug: rec.Space, Name: cmp.Or(rec.Name, rec.Space), Link: rec.URL, Public: rec.Public,
 			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads,
 			ImageUploads: rec.ImageUploads && r.format7}
-		space.ForbidKeyTrials = rec.ForbidKeyTrials && r.g.Knows(domain.Format8)
+		if r.g.Knows(domain.Format8) {
+			space.ForbidKeyTrials, space.Description, space.Order = rec.ForbidKeyTrials, rec.Description, rec.Order
+			// ImageUploads is the setting that was in effect. It stays in effect if this site's setting differs.
+			space.InheritImageUploads = rec.InheritImageUploads && rec.ImageUploads == r.g.ImageUploads(nil)
+		}
 		space.SetTrial(rec.Trial, r.at) // otherwise the move would start to enforce the rules
 		space, err = services.Spaces.CreateSpace(r.ctx, domain.CreateSpace{Meta: r.meta(r.at), By: r.by, Space: space})
 	}

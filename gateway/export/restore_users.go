@@ -238,12 +238,13 @@ func (r *restorer) deleteEarlierAuthor(rec *api.Record, earlier domain.ID, resul
 	return r.deleteAccount(account, result)
 }
 
-// preferences merges a user's email settings, follows and mutes.
+// preferences merges a user's email settings, follows, mutes and bookmarks.
 func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err error) {
 	p := rec.Preferences
-	if p == nil || len(p.Follows) > domain.MaxFollows || len(p.Mutes) > domain.MaxMutes {
-		return result, domain.InvalidField("preferences", "The preferences are required, with at most %d follows and "+
-			"%d mutes.", domain.MaxFollows, domain.MaxMutes)
+	if p == nil || len(p.Follows) > domain.MaxFollows || len(p.Mutes) > domain.MaxMutes ||
+		len(p.Bookmarks) > domain.MaxBookmarks {
+		return result, domain.InvalidField("preferences", "The preferences are required, with at most %d follows, "+
+			"%d mutes and %d bookmarks.", domain.MaxFollows, domain.MaxMutes, domain.MaxBookmarks)
 	}
 	origin := cmp.Or(rec.Origin, &api.RecordOrigin{})
 	cmd := domain.RestorePreferences{Meta: r.meta(r.at), By: r.by, Mutes: p.Mutes, Scope: rec.Space,
@@ -268,6 +269,11 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 			return result, err
 		} else if err == nil && !post.Deleted {
 			cmd.Follows = append(cmd.Follows, domain.Follow{Post: f.Post, Since: r.meta(f.Since).At})
+		}
+	}
+	for _, b := range p.Bookmarks {
+		if b.At = r.meta(b.At).At; !b.Post.IsZero() && !b.Item.IsZero() && r.g.Knows(domain.Format8) {
+			cmd.Bookmarks = append(cmd.Bookmarks, b)
 		}
 	}
 	outcome, err := r.g.Services.AccountRestorer.RestorePreferences(r.ctx, cmd)

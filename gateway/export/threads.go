@@ -30,8 +30,9 @@ func (e *exporter) writeSpaces() error {
 			server := edge.Derive(e.g.Keys.Secret(), "ticketing default space")
 			r.ID = domain.NewID(0, time.Time{}, domain.Hash64(server))
 			site := e.g.Site()
-			r.Purpose, r.StaffThreads, r.ImageUploads = site.Purpose, site.StaffThreads, site.ImageUploads
+			r.Purpose, r.StaffThreads = site.Purpose, site.StaffThreads
 		}
+		r.ImageUploads = e.g.ImageUploads(space)
 		if err := e.write(r); err != nil {
 			return err
 		}

@@ -36,6 +36,7 @@ func toVersion1(r *api.Record) bool {
 	r.Tags, r.Bio, r.Text = "", "", textWithout(r.Images, r.Text)
 	if r.Type == api.RecordSpace {
 		r.ID, r.Purpose, r.StaffThreads, r.Trial, r.ForbidKeyTrials = domain.ID{}, "", false, false, false
+		r.InheritImageUploads, r.Description, r.Order = false, "", 0
 	}
 	if r.Published != nil {
 		r.Published.EditedByModerator, r.Published.Tags = false, ""

@@ -289,6 +289,9 @@ components:
         sanctions:
           type: array
           items: {$ref: '#/components/schemas/Sanction'}
+        bookmarks:
+          type: array
+          items: {$ref: '#/components/schemas/ExportedBookmark'}
         muted:
           type: array
           items: {$ref: '#/components/schemas/Author'}

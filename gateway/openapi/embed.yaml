@@ -132,6 +132,32 @@ paths:
               example: {counts: [3, 0]}
         '304': {$ref: '#/components/responses/NotModified'}
         '404': {$ref: '#/components/responses/NotFound'}
+  /api/embed/preview:
+    post:
+      operationId: previewEmbedComment
+      tags: [Embedding]
+      summary: Preview a comment
+      description: Renders Markdown as the comment would be shown. It stores nothing, and runs no rules.
+      parameters:
+        - {$ref: '#/components/parameters/InSpace'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                text: {type: string, maxLength: 10000}
+            example: {text: 'A **bold** claim.'}
+      responses:
+        '200':
+          description: The rendered comment.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/EmbedPreview'}
+              example: {html: "<p>A <strong>bold</strong> claim.</p>\n"}
+        '404': {$ref: '#/components/responses/NotFound'}
   /api/embed/fragment:
     get:
       operationId: getEmbedFragment
@@ -422,6 +448,11 @@ components:
           description: Set if you may not have read the comment. To mark only this comment as read, send this time and
             its ID to `POST /api/feed/{post}/read`.
         appeal: {type: string, enum: [available, open, closed], description: Set on your own rejected comments.}
+    EmbedPreview:
+      type: object
+      required: [html]
+      properties:
+        html: {type: string, description: Sanitized HTML.}
     EmbedCounts:
       type: object
       required: [counts]

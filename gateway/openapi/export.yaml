@@ -102,6 +102,9 @@ components:
         forbidKeyTrials: {type: boolean, description: Whether API keys are forbidden to start a trial.}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: Whether the space stores images.}
+        inheritImageUploads: {type: boolean, description: Whether `imageUploads` follows the site's setting.}
+        description: {type: string, description: The description of a space.}
+        order: {type: integer, description: The position of a space in lists.}
         embed: {$ref: '#/components/schemas/EmbedSettings'}
         handle: {type: string, description: The user's handle.}
         email: {type: string, description: The user's email address.}
@@ -214,6 +217,7 @@ components:
                   post: {$ref: '#/components/schemas/Id'}
                   space: {type: string, description: 'The slug of a followed space, or `-` for the default space.'}
                   since: {$ref: '#/components/schemas/Time'}
+            bookmarks: {type: array, items: {$ref: '#/components/schemas/ExportedBookmark'}}
             mutes: {type: array, items: {$ref: '#/components/schemas/Id'}, description: The muted users.}
         policySet:
           type: object

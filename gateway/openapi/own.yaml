@@ -125,12 +125,13 @@ components:
       properties:
         kind:
           type: string
-          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile, promoted]
+          enum: [held, rejected, approved, edited, reply, mention, thread, answered, decided, sanction, merged, space, review, moved, profile, promoted, like]
           description: |
             The type of notification. Clients should tolerate types that they do not know.
             * `held`, `rejected`, `approved`: the moderation outcome for your post or comment.
             * `edited`: a moderator edited your post or comment.
             * `reply`: someone replied to you.
+            * `like`: others like your post or comment. There is one notification for each item.
             * `mention`: a post or comment mentions you.
             * `thread`: a thread that you follow has new comments. The subject is the newest one.
             * `merged`: a moderator merged your topic into another. The subject is your post.
@@ -148,7 +149,8 @@ components:
         postId: {$ref: '#/components/schemas/Id', description: 'The ID of the post, if the subject is a comment.'}
         excerpt: {type: string}
         reason: {type: string}
-        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention`, `thread` and `review`.'}
+        by: {allOf: [{$ref: '#/components/schemas/Author'}], description: 'The author of the subject, for `reply`, `mention`, `thread` and `review`. For `like`, the latest user who liked it.'}
+        likes: {type: integer, description: 'For `like`, the number of other users who like the subject.'}
         title: {type: string, description: 'The title of the thread, if the subject is a comment by another user or a merged topic.'}
         space: {type: string, description: 'For `moved`, the slug of the new space if you can read it, or `-` for the default space.'}
         inaccessible: {type: boolean, description: Whether the subject is in a space that you cannot read.}

@@ -145,8 +145,57 @@ paths:
         '204':
           description: The user is not muted.
         '409': {$ref: '#/components/responses/Conflict'}
+  /api/users/me/bookmarks:
+    get:
+      operationId: listBookmarks
+      tags: [Account]
+      summary: List bookmarks
+      description: Returns the posts and comments that you have saved, newest first. Nobody else can see this list.
+      parameters:
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/AllowStale'}
+      responses:
+        '200':
+          description: A page of bookmarks.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BookmarkList'}
+              example: {items: [{id: 0dgg38g8939c1s1xcqn6f6bfc4, createdAt: '2026-12-01T09:30:00Z'}]}
+  /api/users/me/bookmarks/{id}:
+    put:
+      operationId: addBookmark
+      tags: [Account]
+      summary: Bookmark a post or comment
+      description: You can have up to 500 bookmarks. Requires cluster format 8.
+      parameters:
+        - {$ref: '#/components/parameters/BookmarkedItem'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: The item is bookmarked.
+        '409': {$ref: '#/components/responses/Conflict'}
+    delete:
+      operationId: removeBookmark
+      tags: [Account]
+      summary: Remove a bookmark
+      description: Succeeds even if the item was not bookmarked.
+      parameters:
+        - {$ref: '#/components/parameters/BookmarkedItem'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204':
+          description: The item is not bookmarked.
+        '409': {$ref: '#/components/responses/Conflict'}
 components:
   parameters:
+    BookmarkedItem:
+      name: id
+      in: path
+      required: true
+      description: The ID of a post or comment.
+      schema: {$ref: '#/components/schemas/Id'}
+      example: 0dgg38g8939c1s1xcqn6f6bfc4
     MutedUser:
       name: id
       in: path
@@ -167,6 +216,31 @@ components:
       required: [bio]
       properties:
         bio: {type: string, maxLength: 300, description: Plain text.}
+    Bookmark:
+      type: object
+      description: A saved post or comment. It has neither `post` nor `comment` if you can no longer see the item.
+      required: [id, createdAt]
+      properties:
+        id: {$ref: '#/components/schemas/Id'}
+        createdAt: {$ref: '#/components/schemas/Time'}
+        post: {$ref: '#/components/schemas/Post'}
+        comment: {$ref: '#/components/schemas/Comment'}
+    BookmarkList:
+      type: object
+      required: [items]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Bookmark'}
+        next: {$ref: '#/components/schemas/Cursor'}
+    ExportedBookmark:
+      type: object
+      description: A bookmark of a comment, or of a post if `id` equals `postId`.
+      required: [postId, id, createdAt]
+      properties:
+        postId: {$ref: '#/components/schemas/Id'}
+        id: {$ref: '#/components/schemas/Id'}
+        createdAt: {$ref: '#/components/schemas/Time'}
     MuteList:
       type: object
       required: [items]

@@ -86,6 +86,12 @@ paths:
           schema: {type: string, minLength: 1, maxLength: 200}
           example: wide tyres
         - {$ref: '#/components/parameters/AuthorOf'}
+        - name: sort
+          in: query
+          description: |
+            `newest` is the default. `relevance` also matches other forms of a word, and returns the posts whose title
+            matches first. `similar` treats the query as a new title, and returns the posts whose titles share its keywords.
+          schema: {type: string, enum: [newest, relevance, similar]}
         - name: spaces
           in: query
           description: Set to `all` to search all spaces that you can read. Cannot be combined with `space`.

@@ -264,6 +264,9 @@ components:
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
+        inheritImageUploads: {type: boolean, description: 'Whether `imageUploads` follows the site''s setting. Setting `imageUploads` alone turns this off.'}
+        description: {type: string, maxLength: 200, description: What belongs in the space.}
+        order: {type: integer, minimum: 0, maximum: 10000, description: 'The position in which pages list the space. Spaces with 0 come last, by name.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         forbidKeyTrials: {type: boolean, description: 'Whether API keys are forbidden to start a trial. A key cannot change this.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}
@@ -287,6 +290,7 @@ components:
         name: {type: string, minLength: 1, maxLength: 100}
         link: {type: string, maxLength: 2000, description: The URL of the space's website.}
         public: {type: boolean, description: 'Whether everyone can read and take part in the space''s discussions. If `false`, only members can.'}
+        description: {type: string, maxLength: 200, description: What belongs in the space.}
         preset: {type: string, enum: [forum, chat, strict, prompts, classifieds], description: 'The rule settings to start with. The default is `forum`.'}
     ItemAuthor:
       type: object
@@ -465,6 +469,9 @@ components:
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images, and the Moderation API stores images for review.'}
+        inheritImageUploads: {type: boolean, description: 'Whether `imageUploads` follows the site''s setting. Setting `imageUploads` alone turns this off.'}
+        description: {type: string, maxLength: 200, description: What belongs in the space.}
+        order: {type: integer, minimum: 0, maximum: 10000, description: 'The position in which pages list the space. Spaces with 0 come last, by name.'}
         trial: {type: boolean, description: 'Whether the space is in a trial, in which the rules evaluate external content beside your current filter and enforce nothing.'}
         forbidKeyTrials: {type: boolean, description: 'Whether API keys are forbidden to start a trial. A key cannot change this.'}
         textsPerMinute: {type: integer, minimum: 0, description: The maximum number of new items that each node accepts per minute. 0 means unlimited.}

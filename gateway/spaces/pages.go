@@ -12,22 +12,12 @@ import (
 	"ticketing/gateway/web"
 )
 
-// listView is the page of all spaces.
+// listView is the data of the admin area's list of spaces.
 type listView struct {
 	Spaces []api.Space
 	New    api.NewSpace // what the form holds
 
 	CanChoose bool // the cluster format can store a purpose
-}
-
-// ListPage shows the spaces that are there for whoever looks.
-func (g *Handlers) ListPage(c *edge.Call) error {
-	all, err := list(c)
-	if err != nil {
-		return err
-	}
-	return g.Render(c, http.StatusOK, "spaces.html",
-		web.View{Title: "Spaces", Tab: "spaces", Data: &listView{Spaces: all}})
 }
 
 // AdminListPage lists the spaces that the caller moderates, with a form for operators to create one.

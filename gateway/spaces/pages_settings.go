@@ -22,7 +22,8 @@ type settingsView struct {
 
 	CanAutoLock        bool // the cluster format has locks
 	CanRestrictThreads bool
-	CanForbidKeyTrials bool
+	HasFormat8         bool
+	SiteAllowsImages   bool
 }
 
 // Without reports whether a rule of the server is switched off in the form.
@@ -31,14 +32,16 @@ func (v *settingsView) Without(rule string) bool { return slices.Contains(v.Form
 // SettingsPage shows what can be said about a space.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := c.Space
-	form := url.Values{"name": {s.Name}, "link": {s.Link}, "without": s.Without}
+	form := url.Values{"name": {s.Name}, "description": {s.Description}, "link": {s.Link}, "without": s.Without}
 	if s.Public {
 		form.Set("public", "1")
 	}
 	if s.StaffThreads {
 		form.Set("threads", "staff")
 	}
-	if s.ImageUploads {
+	if s.InheritImageUploads {
+		form.Set("imageUploads", "site")
+	} else if s.ImageUploads {
 		form.Set("imageUploads", "on")
 	}
 	if !s.ForbidKeyTrials {
@@ -49,7 +52,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 	} else if s.AutoLockDays != 0 {
 		form.Set("autoLockDays", strconv.Itoa(s.AutoLockDays))
 	}
-	for name, n := range map[string]int64{"retentionDays": int64(s.RetentionDays),
+	for name, n := range map[string]int64{"retentionDays": int64(s.RetentionDays), "order": int64(s.Order),
 		"textsPerMinute": int64(s.TextsPerMinute), "fuelPerSecond": s.FuelPerSecond} {
 		if n != 0 {
 			form.Set(name, strconv.FormatInt(n, 10))
@@ -65,7 +68,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
 	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
-	v.CanForbidKeyTrials = g.Knows(domain.Format8)
+	v.HasFormat8, v.SiteAllowsImages = g.Knows(domain.Format8), g.ImageUploads(nil)
 	for _, r := range set.Rules {
 		if !r.Idle() && domain.RunsInSpaces(r.Name) || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
@@ -89,7 +92,12 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 	if f.Values.Has("threads") {
 		to.StaffThreads = new(f.Get("threads") == "staff")
 	}
-	if f.Values.Has("imageUploads") {
+	if f.Values.Has("description") {
+		to.Description, to.Order = new(f.Get("description")), new(number("order"))
+	}
+	if f.Get("imageUploads") == "site" {
+		to.InheritImageUploads = new(true)
+	} else if f.Values.Has("imageUploads") {
 		to.ImageUploads = new(f.Get("imageUploads") == "on")
 	}
 	if f.Values.Has("keyTrials") {

@@ -38,7 +38,6 @@ func (g *Handlers) pageRoutes() []edge.Route {
 	return []edge.Route{
 		{Method: "GET", Pattern: "/admin/spaces", Handler: g.AdminListPage, Page: true, Access: edge.Moderator,
 			Where: edge.Anywhere},
-		{Method: "GET", Pattern: "/spaces", Handler: g.ListPage, Page: true, Access: edge.Anyone},
 		{Method: "POST", Pattern: "/spaces", Form: g.CreateForm, Page: true, Access: edge.Operator,
 			Audit: "space.create", Timeout: edge.ImportExpiry},
 		{Method: "POST", Pattern: "/spaces/{space}/leave", Handler: g.LeaveForm, Page: true, Access: edge.User},

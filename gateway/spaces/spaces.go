@@ -3,6 +3,7 @@ package spaces
 import (
 	"cmp"
 	"log/slog"
+	"strings"
 
 	"ticketing/api"
 	"ticketing/domain"
@@ -19,6 +20,7 @@ func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = domain.ID{}, 0, 0, nil
 			s.Trial, s.ForbidKeyTrials = false, false
 		}
+		s.ImageUploads = c.Edge.ImageUploads(&s)
 		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
 	}
 	return out, err
@@ -64,7 +66,9 @@ func (g *Handlers) Create(c *edge.Call) error {
 
 func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) {
 	s := domain.Space{Slug: in.Slug, Name: in.Name, Link: in.Link, Public: in.Public, Purpose: in.Purpose,
-		StaffThreads: in.Purpose.StaffThreads()}
+		StaffThreads: in.Purpose.StaffThreads(), Description: strings.TrimSpace(in.Description)}
+	// A tenant of the Moderation API does not start to store images because the forum does.
+	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.Knows(domain.Format8)
 	meta, err := c.Meta()
 	format, hasPreset := domain.SpaceFormat, in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
@@ -105,6 +109,9 @@ func (g *Handlers) Change(c *edge.Call) error {
 }
 
 func (g *Handlers) change(c *edge.Call, to domain.SpaceChange) (s domain.Space, err error) {
+	if to.Description != nil {
+		to.Description = new(strings.TrimSpace(*to.Description))
+	}
 	cmd := domain.ChangeSpace{Slug: c.Slug(), To: to}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return s, err
@@ -122,7 +129,7 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if err := c.CheckImageSetting(cmd.To.ImageUploads, c.Space); err != nil {
 		return s, err
 	}
-	if cmd.To.ForbidKeyTrials != nil && !g.Knows(domain.Format8) {
+	if cmd.To.NeedsFormat8() && !g.Knows(domain.Format8) {
 		return s, c.Needs(domain.Format8)
 	}
 	scopes, err := c.KeyScopes()

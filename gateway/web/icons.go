@@ -11,6 +11,7 @@ var icons = map[string]string{
 	"at":       "M10.5 8a2.5 2.5 0 1 0-5 0 2.5 2.5 0 0 0 5 0V5.5v3.2a1.75 1.75 0 0 0 3.5 0V8a6 6 0 1 0-3 5.2",
 	"bell":     "M4 6.3a4 4 0 0 1 8 0c0 3 1 4 1.5 4.9h-11C3 10.3 4 9.3 4 6.3zm2.5 7.2a1.8 1.8 0 0 0 3 0",
 	"bold":     "M4.5 8h4a2.5 2.5 0 0 0 0-5h-4v10h4.7a2.5 2.5 0 0 0 0-5z",
+	"bookmark": bookmarkPath,
 	"check":    "m3 8.5 3.2 3.2L13 4.8",
 	"code":     "M5.5 4.5 2 8l3.5 3.5m5-7L14 8l-3.5 3.5",
 	"comment":  "M3.5 2.8h9q1.5 0 1.5 1.5v5.2q0 1.5-1.5 1.5H8l-3.3 2.7V11H3.5Q2 11 2 9.5V4.3q0-1.5 1.5-1.5z",
@@ -39,6 +40,8 @@ var icons = map[string]string{
 	"user":     "M8 2.3a2.8 2.8 0 1 0 .01 0M2.8 13.7c.5-4.4 9.9-4.4 10.4 0",
 }
 
+const bookmarkPath = "M4 2.5h8v11l-4-3-4 3z"
+
 const heartPath = "M8 13.5C4.5 11.2 2 8.8 2 6a3.1 3.1 0 0 1 6-1.1A3.1 3.1 0 0 1 14 6c0 2.8-2.5 5.2-6 7.5z"
 
 // appendIconStyles appends a rule for each icon to a style sheet. The icons are CSS masks, so they take the color of
@@ -50,5 +53,6 @@ func appendIconStyles(css []byte) []byte {
 	for _, name := range slices.Sorted(maps.Keys(icons)) {
 		css = fmt.Appendf(css, rule, "[data-icon="+name+"]", "none", icons[name])
 	}
+	css = fmt.Appendf(css, rule, "[data-icon=bookmark][aria-pressed=true]", "red", bookmarkPath)
 	return fmt.Appendf(css, rule, "[data-icon=heart][aria-pressed=true]", "red", heartPath)
 }

@@ -22,7 +22,7 @@ import (
 // valPageCSP lets a page load its own style sheets, scripts and images, submit its own forms, and nothing else. No page
 // holds a script or a style of its own.
 var valPageCSP = []byte("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
-	"connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
+	"connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
 
 // Excerpt cuts a text at a word's end.
 func Excerpt(s string) string {

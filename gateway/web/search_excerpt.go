@@ -4,15 +4,20 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"ticketing/domain"
 	"ticketing/internal/text/words"
 )
 
 // Highlighter marks the matches of a search query in its results.
 type Highlighter struct{ query *words.Query }
 
-// NewHighlighter returns a highlighter for a query as it was typed.
-func NewHighlighter(query string) Highlighter {
-	return Highlighter{words.NewQuery(words.Newest, query)}
+// NewHighlighter returns a highlighter that matches words as the search does.
+func NewHighlighter(f domain.SearchFilter) Highlighter {
+	query := words.NewQuery(words.Newest, f.Text)
+	if f.Order != domain.SearchNewest {
+		query = query.WithForms(f.Language)
+	}
+	return Highlighter{query}
 }
 
 // Whole splits a text so that each match is a marked piece.

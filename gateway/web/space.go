@@ -10,6 +10,7 @@ import (
 // spaceView is the space that a page is in.
 type spaceView struct {
 	Slug, Name, Link    string // empty: the first
+	Description         string
 	Public              bool
 	Moderates, Operates bool   // whoever looks, there
 	Tab                 string // which link of the space's navigation the page belongs to
@@ -47,7 +48,7 @@ func InSpace(slug string) string {
 // place tells a page of its space. Tickets are worked through across spaces, so their pages are in none.
 func (g *Web) place(c *edge.Call, v *View) {
 	if s := c.Space; s != nil && c.Route.Where != edge.OfTicket {
-		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public,
+		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public, Description: s.Description,
 			Moderates: c.Viewer().Moderates, Operates: c.Operates(), Tab: v.Tab}
 		v.Tab = "spaces"
 	}

@@ -38,6 +38,8 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"written":     NewWritten,
 		"fragments":   func([]Fragment) template.HTML { return "" }, // replaced by fragmentCache.install
 		"plain":       markdown.Readable,
+		"summary":     markdown.Summary,
+		"answer":      markdown.Answer,
 		"key":         func(i int) int { return i + 1 },
 		"newskey":     newsKey,
 		"address":     AddressText,

@@ -25,7 +25,7 @@ func (w Written) Parts() []markdown.Part {
 func NewWritten(f domain.TextFormat, text string, renames ...Renames) Written {
 	r := cmp.Or(renames...)
 	if f == domain.Markdown {
-		return Written{HTML: template.HTML(markdown.HTMLWithMentions(text, r.ProfilePath))}
+		return Written{HTML: template.HTML(Decorate(markdown.HTMLWithMentions(text, r.ProfilePath)))}
 	}
 	return Written{Text: text, renames: r}
 }
@@ -33,6 +33,12 @@ func NewWritten(f domain.TextFormat, text string, renames ...Renames) Written {
 // legacyFuncs replace the template functions that show stored content while the cluster re-evaluates it. They leave out
 // the text that an earlier release did not evaluate. A moderator's ticket does not use them, and shows everything.
 func legacyFuncs() template.FuncMap {
+	plain := func(f domain.TextFormat, text string) string {
+		if f == domain.Markdown {
+			return markdown.LegacyText(text)
+		}
+		return text
+	}
 	return template.FuncMap{
 		"written": func(f domain.TextFormat, text string, renames ...Renames) Written {
 			if f == domain.Markdown {
@@ -40,12 +46,7 @@ func legacyFuncs() template.FuncMap {
 			}
 			return NewWritten(f, text, renames...)
 		},
-		"plain": func(f domain.TextFormat, text string) string {
-			if f == domain.Markdown {
-				return markdown.LegacyText(text)
-			}
-			return text
-		},
+		"plain": plain, "summary": plain, "answer": plain,
 	}
 }
 

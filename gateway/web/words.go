@@ -159,6 +159,14 @@ func NoticeText(n domain.Notice) string {
 		return who + " replied to you"
 	case domain.NoticeMention:
 		return who + " mentioned you"
+	case domain.NoticeLike:
+		liker := domain.Isolated(n.Liker.Name)
+		if n.Likes == 2 {
+			return liker + " and one other member liked your " + what
+		} else if n.Likes > 2 {
+			return liker + " and " + strconv.Itoa(n.Likes-1) + " others liked your " + what
+		}
+		return liker + " liked your " + what
 	case domain.NoticeThread:
 		return who + " commented in a thread you follow"
 	case domain.NoticeSpace:

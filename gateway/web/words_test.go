@@ -110,6 +110,12 @@ func wordsOfNotices() (all []string) {
 	for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindBio} {
 		all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: &domain.Ticket{Item: item}}))
 	}
+	for _, likes := range []int{1, 2, 3} {
+		like := domain.Notice{Kind: domain.NoticeLike, Liker: domain.Author{Name: "{1}"}, Likes: likes}
+		all = append(all, strings.Replace(NoticeText(like), "2", "{2}", 1))
+		like.Comment = &domain.Comment{}
+		all = append(all, strings.Replace(NoticeText(like), "2", "{2}", 1))
+	}
 	for kind := domain.NoticeHeld; kind <= domain.NoticeEdited; kind++ {
 		for _, removed := range []bool{false, true} {
 			c, by := domain.Content{Removed: removed}, domain.Author{Name: "{1}"}

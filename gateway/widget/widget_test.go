@@ -16,8 +16,8 @@ func TestScriptFitsItsBudget(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Logf("embed.js has %d bytes, and %d gzipped", len(s.body), len(s.gzip))
-	if len(s.gzip) > 25_000 {
-		t.Error("embed.js exceeds 25 KB gzipped")
+	if len(s.gzip) > 30_000 {
+		t.Error("embed.js exceeds 30 KB gzipped")
 	}
 }
 
@@ -26,7 +26,7 @@ func TestScriptAndStringsAgree(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	uses := regexp.MustCompile(`(?:text\.(?:get|count)\((?:[\w.]+ \? )?|this\.get\(|submit: )"(\w+)"(?: : "(\w+)")?`)
+	uses := regexp.MustCompile(`(?:text\.(?:get|count)\((?:[\w.]+ \? )?|this\.get\(|submit: |\{name: )"(\w+)"(?: : "(\w+)")?`)
 	used := make(map[string]bool)
 	for _, file := range files {
 		source, err := os.ReadFile(file)

@@ -86,7 +86,7 @@ func (w *world) queries(r route, items []*item) []string {
 		"/api/tuning": {"budget=5"}, "/admin/tuning": {"budget=5"},
 	}
 	for _, path := range []string{"/search", "/api/search"} {
-		for _, more := range []string{"", "&spaces=all", "&status=held", "&status=rejected"} {
+		for _, more := range []string{"", "&spaces=all", "&status=held", "&status=rejected", "&spaces=all&sort=relevance"} {
 			all[path] = append(all[path], "q="+commonWord+more)
 		}
 	}

@@ -173,6 +173,25 @@ func (s *step) like() {
 		s.call(p, method, "/api"+it.path()+"/like", nil)
 	}
 	it.likes[p] = !it.likes[p]
+	s.bookmarkAndQuote(p, method, on)
+}
+
+// bookmarkAndQuote tries every item, whether or not the person may see it. The crawl then checks their bookmarks.
+func (s *step) bookmarkAndQuote(p *person, method, on string) {
+	send := func(path, form string) string {
+		return s.do(p, "POST", path, form, "Content-Type", "application/x-www-form-urlencoded").Body
+	}
+	for i, it := range filter(s.items, func(it *item) bool { return it.id != "" }) {
+		if i%2 == 0 {
+			s.try(p, method, "/api/users/me/bookmarks/"+it.id, nil)
+		} else {
+			send("/bookmarks/"+it.id, "on="+on)
+		}
+		s.checkEverAllowed(p, "a quote", send("/quote", "id="+it.id))
+		if it.current != nil && len(it.current.markers) > 2 {
+			s.checkEverAllowed(p, "similar topics", send("/new/similar", "title="+it.current.markers[2].word))
+		}
+	}
 }
 
 func (s *step) thread() *item {

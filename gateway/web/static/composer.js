@@ -1,5 +1,5 @@
 // @ts-check
-// Adds a toolbar, a preview and mention suggestions to Markdown fields, and opens replies under their comment.
+// Adds a toolbar, a preview and suggestions to the forms for posts and comments, and opens replies and quotes in place.
 (() => {
   "use strict";
 
@@ -50,9 +50,26 @@
       return replace(field, from, end, value.slice(from, end).replace(/^/gm, prefix ?? ""));
     }
     const text = value.slice(start, end).trimEnd(); // a space before the closing mark would disable it
+    if (marks[0] === backtick && text.includes("\n")) {
+      const fence = backtick.repeat(3), lead = start && value[start - 1] !== "\n" ? "\n" : "";
+      replace(field, start, start + text.length, [lead + fence, text, fence, ""].join("\n"));
+      return field.setSelectionRange(start + lead.length + 3, start + lead.length + 3); // for the language
+    }
     const open = marks[0] === "@" && /\S/.test(value[start - 1] ?? "") ? " @" : marks[0];
     replace(field, start, start + text.length, open + text + marks[1]);
     field.setSelectionRange(start + open.length, start + open.length + text.length);
+  }
+
+  /**
+   * Posts values with the token of a field's form. It returns the response's text, or undefined after any error.
+   * @param {string} path
+   * @param {HTMLTextAreaElement | HTMLInputElement} field
+   * @param {Record<string, string>} values
+   */
+  async function ask(path, field, values) {
+    const body = new URLSearchParams({...values, csrf_token: field.form?.csrf_token.value});
+    const response = await fetch(path, {method: "POST", body, headers: {"HX-Request": "true"}}).catch(() => null);
+    return response?.ok ? response.text() : undefined;
   }
 
   /**
@@ -70,10 +87,9 @@
     const preview = create("div", {dir: "auto", role: "status"});
     preview.classList.add("preview", "text", "prose");
     field.after(preview);
-    const body = new URLSearchParams({text: field.value, csrf_token: field.form?.csrf_token.value});
-    const response = await fetch("/preview", {method: "POST", body, headers: {"HX-Request": "true"}}).catch(() => null);
-    if (!response?.ok) preview.textContent = "The preview could not be loaded. Your text is unchanged.";
-    else preview.innerHTML = await response.text() || "Nothing to preview yet.";
+    const html = await ask("/preview", field, {text: field.value});
+    if (html === undefined) preview.textContent = "The preview could not be loaded. Your text is unchanged.";
+    else preview.innerHTML = html || "Nothing to preview yet.";
   }
 
   /** @param {HTMLTextAreaElement} field */
@@ -221,6 +237,69 @@
     return composer;
   }
 
+  /**
+   * Appends a quote to the reply that is being written, or else to a new reply to the quoted item.
+   * @param {HTMLAnchorElement} link the item's Quote link
+   * @param {string} text the selection, or "" for the whole item
+   */
+  async function quote(link, text) {
+    const comment = link.closest("li[id^=c-]"), template = document.querySelector("template");
+    const own = comment?.querySelector(":scope > .composer");
+    const writing = [...document.querySelectorAll(".composer")].find((open) => open.querySelector("textarea")?.value);
+    const composer = writing ?? own ?? (comment && template ? newComposer(template, comment) : null);
+    const field = (composer ?? document.getElementById("reply"))?.querySelector("textarea");
+    link.closest("details.menu")?.removeAttribute("open");
+    if (field?.hidden) /** @type {HTMLElement | null} */ (field.form?.querySelector(".toolbar [aria-pressed]"))?.click();
+    field?.focus(); // before the request, while a phone still allows its keyboard to open
+    const markdown = field && await ask("/quote", field, {id: new URL(link.href).searchParams.get("quote") ?? "", text});
+    if (!field || !markdown) return location.assign(link.href);
+    const end = field.value.trimEnd().length;
+    replace(field, end, field.value.length, (end ? "\n\n" : "") + markdown);
+    field.form?.scrollIntoView({block: "nearest"});
+  }
+
+  /** Shows a Quote button below a selection that lies within one post or comment. */
+  function offerQuotes() {
+    const button = create("button", {type: "button", id: "quote-selection", textContent: "Quote", hidden: true});
+    button.dataset.icon = "quote";
+    button.onpointerdown = (e) => e.preventDefault(); // keeps the selection
+    document.querySelector("main")?.append(button);
+    document.addEventListener("selectionchange", () => {
+      const selection = getSelection(), range = selection?.rangeCount ? selection.getRangeAt(0).cloneRange() : null;
+      const start = range?.startContainer, element = start instanceof Element ? start : start?.parentElement;
+      const item = element?.closest("article"), body = element?.closest("article .text");
+      const link = item?.querySelector("a[data-icon=quote]");
+      let text = selection?.toString().trimEnd() ?? "";
+      if (range && body && !body.contains(range.endContainer)) { // as after a triple click on the last paragraph
+        range.setEndAfter(body);
+        if (text.length > range.toString().length) text = range.toString().trim();
+      }
+      button.hidden = !(text && body && link);
+      if (!range || button.hidden) return;
+      const box = range.getBoundingClientRect(), maxLeft = document.documentElement.clientWidth - button.offsetWidth - 8;
+      button.style.top = scrollY + box.bottom + 22 + "px"; // below a touch screen's selection handles
+      button.style.left = scrollX + Math.max(8, Math.min(box.left, maxLeft)) + "px";
+      button.onclick = () => quote(/** @type {HTMLAnchorElement} */ (link), text);
+    });
+  }
+
+  /**
+   * Lists existing topics below the title of a new one.
+   * @param {HTMLElement} list
+   */
+  function offerSimilarTopics(list) {
+    const field = /** @type {HTMLInputElement} */ (document.getElementById("f-title"));
+    let timer = 0;
+    const load = async () => {
+      const title = field.value, html = title.trim() && await ask("/new/similar", field, {title});
+      if (title === field.value) list.innerHTML = html?.trim() ?? "";
+    };
+    field.addEventListener("input", () => {
+      clearTimeout(timer);
+      timer = setTimeout(load, 400);
+    });
+  }
+
   document.addEventListener("click", (e) => {
     const link = /** @type {Element} */ (e.target).closest("a"), comment = link?.closest("li[id^=c-]");
     const template = document.querySelector("template");
@@ -232,6 +311,8 @@
       const composer = comment.querySelector(":scope > .composer") ?? newComposer(template, comment);
       composer.querySelector("textarea")?.focus({preventScroll: true});
       composer.scrollIntoView({block: "nearest"});
+    } else if (link.matches("article [data-icon=quote]")) {
+      quote(link, "");
     } else if (link.getAttribute("href") === "#reply") {
       document.getElementById("f-text")?.focus();
     } else return;
@@ -239,4 +320,7 @@
   });
 
   enhance(document);
+  const similar = document.getElementById("similar");
+  if (similar) offerSimilarTopics(similar);
+  if (document.getElementById("thread")) offerQuotes();
 })();

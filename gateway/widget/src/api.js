@@ -62,6 +62,15 @@ export class API {
   }
 
   /**
+   * @param {string} text Markdown
+   * @returns {Promise<string>} HTML
+   */
+  async preview(text) {
+    const url = urlOf("/api/embed/preview", {space: this.session.space});
+    return (await (await this.#send(url, {method: "POST", json: {text}})).json()).html;
+  }
+
+  /**
    * @param {CommentData} comment
    * @param {{text: string, images?: AttachmentRef[]}} json
    */

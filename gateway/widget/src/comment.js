@@ -60,7 +60,7 @@ export class CommentView {
       shown ? this.#bylineOf(shown) : [avatar(undefined),
         muted ? button("link", () => this.#unmute(), text.get("muted")) : text.get("unavailableComment")]);
     render(this.#body, [row.html, muted, comment?.images?.map(({id, alt}) => [id, alt])], () =>
-      shown ? [parseMarkup(row.html ?? ""), gallery(this.thread, shown.images)] : []);
+      shown ? [parseMarkup(row.html ?? "", text), gallery(this.thread, shown.images)] : []);
     render(this.#status, [shown?.status, shown?.reason, row.appeal], () => shown ? this.#statusOf(shown) : []);
     render(this.#actions, [shown?.status, canWrite, data?.viewer], () => shown ? this.#actionsOf(shown) : []);
     if (row.readUpTo) this.thread.unread.observe(this.article);

@@ -1,6 +1,7 @@
 // The forms that open below a comment.
 import {Composer} from "./composer.js";
 import {h} from "./dom.js";
+import {Editor} from "./editor.js";
 import {Draft, Form} from "./form.js";
 import {statusOf} from "./http.js";
 import {ImagePicker} from "./images.js";
@@ -29,6 +30,7 @@ export function editForm(view, comment) {
     }
   });
   draft.field.after(picker.element);
+  if (comment.format === "markdown") picker.element.before(new Editor(thread, draft.field).element);
   if (picker.allowed) form.buttons.prepend(picker.button);
   form.element.classList.add("edit");
   return form;

@@ -1,4 +1,5 @@
 import {button, h, render} from "./dom.js";
+import {Editor} from "./editor.js";
 import {Draft, Form} from "./form.js";
 import {ImagePicker} from "./images.js";
 
@@ -15,7 +16,9 @@ export class Composer extends Form {
     const label = parent ? text.get("replyTo", parent.comment.author.name) : text.get("write");
     const draft = new Draft(thread, parent ? `reply ${parent.comment.id}` : "comment", {label});
     const picker = new ImagePicker(thread, draft);
-    super(thread, [draft.field, picker.element], () => this.#send());
+    const editor = new Editor(thread, draft.field);
+    super(thread, [editor.element, picker.element], () => this.#send());
+    this.editor = editor;
     this.picker = picker;
     this.draft = draft;
     this.parent = parent;
@@ -53,6 +56,7 @@ export class Composer extends Form {
 
   #close() {
     this.draft.discard();
+    this.editor.edit();
     this.picker.reset();
     this.parent?.close();
   }

@@ -40,7 +40,7 @@ export class Layout {
       href && h("a", {href, target: "_blank", rel: "noopener"}, closed ? text.get("appeal") : text.get("confirm")))]);
     render(this.#topics, [data.mergedPosts], () => (data.mergedPosts ?? []).map(({post, html}) =>
       h("article", {class: "topic"}, h("h3", {dir: "auto"}, post.title), h("bdi", {}, post.author.name),
-        h("div", {class: "text", dir: "auto"}, parseMarkup(html), gallery(thread, post.images)))));
+        h("div", {class: "text", dir: "auto"}, parseMarkup(html, text), gallery(thread, post.images)))));
     composer.element.hidden = !!closed && composer.draft.isEmpty;
     composer.update();
     this.#sort.hidden = count < 2 || !!thread.branch;

@@ -27,6 +27,7 @@ interface CommentData {
   parentId?: string;
   author: Author;
   text: string;
+  format?: string;
   images?: Attachment[];
   status: "pending" | "approved" | "held" | "rejected";
   reason?: string;

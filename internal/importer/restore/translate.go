@@ -27,6 +27,13 @@ func (s *sender) translate(r api.Record) (api.Record, error) {
 		for i, f := range p.Follows {
 			p.Follows[i].Post = s.post(f.Post)
 		}
+		for i, b := range p.Bookmarks {
+			if post := s.post(b.Post); b.Item == b.Post {
+				p.Bookmarks[i].Post, p.Bookmarks[i].Item = post, post
+			} else if post != b.Post {
+				p.Bookmarks[i].Post, p.Bookmarks[i].Item = post, domain.RelocatedID(b.Item, post)
+			}
+		}
 	}
 	if s.origin.Version == 1 && !s.AddOnly {
 		r.Mentions = s.mentionsIn(r.Text)

@@ -92,6 +92,10 @@ func TestMoveKeepsDecisionsAboutPeople(t *testing.T) {
 		}
 		moved.want("the follows", must(before.Follows(old.ctx, "")),
 			func() any { return must(fan.Follows(moved.ctx, "")) })
+		moved.want("the bookmark", true, func() any {
+			saved := must(fan.Bookmarks(moved.ctx, client.Page{})).Items
+			return len(saved) == 1 && saved[0].Post != nil
+		})
 		moved.want("the mutes", 1, func() any { return len(must(fan.Mutes(moved.ctx))) })
 		moved.want("nothing unread", 0, func() any { return must(fan.Notices(moved.ctx, client.Page{})).Unread })
 	})
@@ -157,6 +161,7 @@ func (c *community) decideAboutPeople() {
 
 	must(fan.ChangeEmailSettings(ctx, client.EmailSettings{Mentions: api.EmailDaily, Decisions: api.EmailOff}))
 	must(fan.Follow(ctx, c.thread))
+	must(0, fan.AddBookmark(ctx, c.thread))
 	must(0, fan.Mute(ctx, c.id("Rude")))
 	c.decided(c.op, must(c.op.CreateComment(ctx, "", c.thread, c.comments["Fan"], "An old reply")))
 	c.say("Fan", heldText)

@@ -1,0 +1,187 @@
+package query
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+
+	"ticketing/domain"
+	"ticketing/internal/text/words"
+)
+
+// A ranked search sorts its matches in windows: the newest matches by score, then the next older ones, and so on. The
+// cost of a page therefore does not depend on the number of matches.
+const (
+	windowDocs  = 200
+	windowBytes = 128 << 10 // of text, after which a window ends early
+	maxWindows  = 10        // that one page reads
+
+	titleBoost  = 2 // for the query's words in the title of a post that needs its text to match
+	maxKeywords = 6 // of a new title
+)
+
+// A tier is a class of results. All of its results come before those of the next tier.
+type tier struct {
+	asks  [][]words.Term
+	score func(domain.SearchHit) (score float64, matches bool)
+}
+
+// A rankCursor is a position in a ranked search.
+type rankCursor struct {
+	tier   byte
+	before place // where the window begins
+	skip   byte  // results of the window that earlier pages had
+}
+
+func (c rankCursor) String() string {
+	return afterText.EncodeToString(c.before.append([]byte{listRanked, c.tier, c.skip}))
+}
+
+func parseRankCursor(text string) (rankCursor, error) {
+	b, err := afterText.DecodeString(text)
+	if err != nil || len(b) != 3+placeLen || b[0] != listRanked {
+		return rankCursor{}, errInvalidCursor()
+	}
+	return rankCursor{b[1], readPlace(b[3:]), b[2]}, nil
+}
+
+func (p *Projection) findRanked(ctx context.Context, h *hunt, pg domain.Page) (page domain.SearchPage, err error) {
+	page.Hits = []domain.SearchHit{}
+	start := place{ms: math.MaxInt64}
+	if !h.Until.IsZero() {
+		start.ms = h.Until.UnixMilli()
+	}
+	at, tiers, limit := rankCursor{before: start}, p.tiers(h), p.pager(pg).limit
+	if pg.After != "" {
+		if at, err = parseRankCursor(pg.After); err != nil {
+			return page, err
+		}
+	}
+	for range maxWindows {
+		if int(at.tier) >= len(tiers) {
+			break
+		}
+		if ctx.Err() != nil {
+			return page, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
+		}
+		w, err := p.rankWindow(h, tiers[at.tier], at.before)
+		if err != nil {
+			return page, err
+		}
+		rest := w.hits[min(int(at.skip), len(w.hits)):]
+		taken := min(len(rest), limit-len(page.Hits))
+		for _, r := range rest[:taken] {
+			page.Hits = append(page.Hits, r.hit)
+		}
+		if taken < len(rest) {
+			// The next page must rank the same window, also if newer matches have arrived.
+			at.before, at.skip = w.start, at.skip+byte(taken)
+			break
+		}
+		if at = (rankCursor{tier: at.tier, before: w.end}); w.last {
+			at = rankCursor{tier: at.tier + 1, before: start}
+		}
+	}
+	if int(at.tier) < len(tiers) {
+		page.Next = at.String()
+	}
+	return page, nil
+}
+
+type rankedHit struct {
+	hit   domain.SearchHit
+	score float64
+}
+
+// A rankedWindow has the matches between two places, best first. Equal scores are newest first.
+type rankedWindow struct {
+	hits       []rankedHit
+	start, end place
+	last       bool // the tier has no older matches
+}
+
+func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, err error) {
+	docs, all, err := p.candidates(t.asks, &before, windowDocs)
+	w.start, w.last = before, all
+	if len(docs) > 0 && docs[0].at.ms+1 < before.ms {
+		w.start = place{ms: docs[0].at.ms + 1}
+	}
+	size := 0
+	for _, d := range docs {
+		if tooOld := !h.Since.IsZero() && d.at.ms < h.Since.UnixMilli(); tooOld || size > windowBytes {
+			w.last = tooOld
+			break
+		}
+		hit, ok, err := p.hit(h, d)
+		if err != nil {
+			return w, err
+		}
+		if w.end = d.at; !ok {
+			continue
+		}
+		if hit.Post != nil {
+			size += len(hit.Post.Body)
+		} else {
+			size += len(hit.Comment.Text)
+		}
+		if score, ok := t.score(hit); ok {
+			w.hits = append(w.hits, rankedHit{hit, score})
+		}
+	}
+	slices.SortStableFunc(w.hits, func(a, b rankedHit) int { return cmp.Compare(b.score, a.score) })
+	return w, err
+}
+
+func (p *Projection) tiers(h *hunt) []tier {
+	parts, field := h.query.Parts(), markTitle
+	if p.limits.noTitles || h.Status > domain.Approved {
+		field = "" // the index has no title terms, so the titles of all matches are checked
+	}
+	title := func(hit domain.SearchHit) (float64, int) {
+		if hit.Post == nil {
+			return 0, 0
+		}
+		return h.query.Relevance(hit.Post.Title)
+	}
+	if h.Order == domain.SearchSimilar {
+		asks, needed := h.similarAsks(field, parts)
+		return []tier{{asks, func(hit domain.SearchHit) (float64, bool) {
+			score, matched := title(hit)
+			return float64(2*matched) + score, matched >= needed
+		}}}
+	}
+	texts := tier{h.asks, func(hit domain.SearchHit) (float64, bool) {
+		titleScore, inTitle := title(hit)
+		if inTitle == len(parts) && field == markTitle {
+			return 0, false // the first tier has it
+		}
+		author, texts := contentOf(hit)
+		score, matched := h.query.Relevance(texts...)
+		return score + titleBoost*titleScore, matched == len(parts) || slices.Contains(h.named, author)
+	}}
+	if field != markTitle || h.Kind == domain.KindComment {
+		return []tier{texts}
+	}
+	return []tier{{h.inSpaces(field, h.query.Terms()), func(hit domain.SearchHit) (float64, bool) {
+		score, matched := title(hit)
+		return score, matched == len(parts)
+	}}, texts}
+}
+
+// similarAsks returns the index terms of similar titles, and how many keywords those share: one of up to three, and
+// otherwise two.
+func (h *hunt) similarAsks(field string, keywords []*words.Query) (asks [][]words.Term, needed int) {
+	if len(keywords) <= 3 {
+		for _, k := range keywords {
+			asks = append(asks, h.inSpaces(field, k.Terms())...)
+		}
+		return asks, 1
+	}
+	for i, a := range keywords {
+		for _, b := range keywords[i+1:] {
+			asks = append(asks, h.inSpaces(field, append(a.Terms(), b.Terms()...))...)
+		}
+	}
+	return asks, 2
+}
