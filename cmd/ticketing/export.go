@@ -25,7 +25,8 @@ The export contains unpublished content and, for server operators, email address
 contains passwords or other secrets. If the export is incomplete, the command fails.`,
 		Example: "  ticketing export --space blog > blog.jsonl"}
 	c.Flags().StringVar(&o.Space, "space", "", "slug of the space to export, or - for the default space (default: all)")
-	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false, "leave out email addresses, email settings, follows, mutes and bookmarks")
+	c.Flags().BoolVar(&o.OmitEmails, "no-emails", false,
+		"leave out email addresses, email settings, follows, mutes and bookmarks")
 	c.Flags().IntVar(&o.Version, "format-version", api.ExportVersion,
 		"version of the file's format; 1 is for earlier releases, and has no sanctions or other decisions about people")
 	return withServer(c, func(c *cobra.Command, server *client.Client, _ []string) error {

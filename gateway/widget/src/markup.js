@@ -54,6 +54,8 @@ function createElement(tag, source) {
   }
   if (tag === "a") element.setAttribute("rel", "nofollow ugc noopener");
   if (source.includes(' tabindex="0"')) element.tabIndex = 0; // it can scroll, or is a spoiler
-  if (tag === "input") Object.assign(element, {type: "checkbox", disabled: true, checked: source.includes("disabled checked")});
+  if (tag === "input") {
+    Object.assign(element, {type: "checkbox", disabled: true, checked: source.includes("disabled checked")});
+  }
   return element;
 }

@@ -50,7 +50,8 @@ func NewQuery(v Version, text string) *Query {
 	u := Units{folder: NewFolder(v)}
 	for part, quoted := range queryParts(text) {
 		if units := unitsOf(&u, part); len(units) > 0 {
-			q.phrases = append(q.phrases, phrase{units: units, open: !quoted || strings.HasSuffix(part, "*"), quoted: quoted})
+			q.phrases = append(q.phrases,
+				phrase{units: units, open: !quoted || strings.HasSuffix(part, "*"), quoted: quoted})
 		}
 	}
 	return q
