@@ -193,9 +193,11 @@ func (s *positionStory) moves() {
 
 func (s *positionStory) settings() {
 	ctx := s.Context()
-	orPanic(s.operator.SignUp(ctx, "ben@example.org", "a long passphrase", "Ben"))
-	if people := orPanic(s.operator.People(ctx, client.PeopleFilter{}, client.Page{})).Items; len(people) != 3 {
-		s.Errorf("after a sign-up: %d people, want 3", len(people))
+	ben := orPanic(s.operator.SignUp(ctx, "ben@example.org", "a long passphrase", "Ben")).ID
+	// The author's sign-up is another client's write, so the list may still lack it.
+	people := orPanic(s.operator.People(ctx, client.PeopleFilter{}, client.Page{})).Items
+	if len(people) == 0 || people[0].ID != ben {
+		s.Errorf("after a sign-up, the people are %+v", people)
 	}
 	for _, name := range []string{"Garden", "Orchard"} {
 		orPanic(s.operator.ChangeSite(ctx, orPanic(s.operator.Site(ctx)).Version, client.SiteChange{Name: &name}))
