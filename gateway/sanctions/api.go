@@ -57,7 +57,7 @@ func (g *Handlers) List(c *edge.Call) error {
 	var found domain.SanctionPage
 	if author.IsZero() {
 		found, _, err = g.active(c)
-	} else {
+	} else if _, err = c.Page("sanctions of an author"); err == nil { // it has one page, so every cursor is refused
 		found.Sanctions, err = g.Services.Sanctions.SanctionsOf(c.Context(), author)
 		found.Sanctions = slices.DeleteFunc(found.Sanctions, func(s domain.Sanction) bool {
 			return c.Space != nil && s.Space != c.Slug()
