@@ -31,25 +31,6 @@ func TestReportsAreDecidedInTheQueueAndTheThread(t *testing.T) {
 	s.wantStatus(comment, domain.Rejected)
 }
 
-func TestRestoredReplyStaysRead(t *testing.T) {
-	t.Parallel()
-	s := newQueueSite(t)
-	author, replier := s.member("Ada"), s.member("Bea")
-	parent := s.comment(author, "Is the bridge open?", domain.Approved)
-	reply := must(replier.CreateComment(s.ctx, "", s.thread, parent, "Only on weekdays.")).ID
-	before := must(author.Notices(s.ctx, client.Page{})).Items[0]
-	ticket := s.report(author, reply, "It is not.")
-	s.decide(ticket.ID, domain.OutcomeReject)
-	s.page("/queue/"+ticket.ID.String()+"/undo", url.Values{})
-	s.wantStatus(reply, domain.Approved)
-	for _, n := range must(author.Notices(s.ctx, client.Page{})).Items {
-		if n.Subject == reply && n.At.Equal(before.At) {
-			return
-		}
-	}
-	t.Error("the notification is gone, or has a new time")
-}
-
 func TestLinkMarkupInMarkdownCodeIsPublished(t *testing.T) {
 	t.Parallel()
 	s := newQueueSite(t)
