@@ -137,7 +137,7 @@ func (g *Handlers) showPost(c *edge.Call, status int, sent *commentInput, f *web
 
 // assets lists the page's style sheets and scripts. With uploads turned on, a live update can bring the first image.
 func (t *threadView) assets(c *edge.Call) []string {
-	assets := t.Images.assets(append(forumAssets(c, "composer.js"), "code.js"))
+	assets := t.Images.assets(forumAssets(c, "composer.js"))
 	if !t.Images.Shown() && (c.Edge.ImageUploads(c.Space) || hasImages(&t.Post.Content) ||
 		slices.ContainsFunc(t.merged, func(p openingPost) bool { return hasImages(&p.Post.Content) }) ||
 		slices.ContainsFunc(t.Thread, func(row threadComment) bool { return hasImages(&row.Content) })) {

@@ -59,22 +59,46 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 		return nil, domain.Wrap("gateway.loadAssets", err)
 	}
 	for _, f := range files {
-		body, err := embedded.ReadFile("static/" + f)
+		body, err := assetBody(f, nil)
 		if err != nil {
 			return nil, domain.Wrap("gateway.loadAssets", err)
-		}
-		if body = minify(f, body); f == "components.css" {
-			body = appendAvatarStyles(appendIconStyles(body))
 		}
 		a.links[path.Base(f)] = a.add(path.Base(f), body)
 		for _, l := range languages {
 			if l.Speaks(f) {
-				a.links[inLanguage(f, l)] = a.add(f, []byte(translation.Script(string(body), l.Sayer(f))))
+				body, _ = assetBody(f, l) // it was read above
+				a.links[inLanguage(f, l)] = a.add(f, body)
 			}
 		}
 	}
 	return a, nil
 })
+
+// bundles lists the scripts that are served as one, because a response's headers are as large as a small script.
+var bundles = map[string][]string{"app.js": {"times.js", "app.js", "menu.js", "code.js"},
+	"drafts.js": {"drafts.js", "confirm.js"}}
+
+// assetBody returns what is served for a file, in a language or in English if that is nil.
+func assetBody(name string, l *translation.Language) (body []byte, err error) {
+	parts := bundles[name]
+	if parts == nil {
+		parts = []string{name}
+	}
+	for _, f := range parts {
+		part, err := embedded.ReadFile("static/" + f)
+		if err != nil {
+			return nil, err
+		}
+		if part = minify(f, part); l != nil && l.Speaks(f) {
+			part = []byte(translation.Script(string(part), l.Sayer(f)))
+		}
+		body = append(body, part...)
+	}
+	if name == "components.css" {
+		body = appendAvatarStyles(appendIconStyles(body))
+	}
+	return body, nil
+}
 
 // add serves a file, and returns its path. That does not tell the language: a node of another version answers with the
 // English one.

@@ -93,15 +93,7 @@ func Quotes(source string) (quotes []Quote) {
 	doc, in := parse(theParser(), source)
 	for _, n := range blockQuotes(doc) {
 		var q Quote
-		if last := n.LastChild(); last != nil && ast.IsParagraph(last) && last.LastChild() != nil {
-			link, isLink := last.LastChild().(*ast.Link)
-			if p := passageOf(last, in); isLink && len(p.other) == 1 {
-				if label := passageOf(link, in).prose; p.prose == attributionMark+label {
-					q.Author, q.Link = label, p.other[0]
-					n.RemoveChild(n, last)
-				}
-			}
-		}
+		q.Author, q.Link = cutAttribution(n, in)
 		q.passage = passageOf(n, in)
 		quotes = append(quotes, q)
 		doc.RemoveChild(doc, n)
@@ -110,6 +102,20 @@ func Quotes(source string) (quotes []Quote) {
 		return nil
 	}
 	return quotes
+}
+
+// cutAttribution removes a quote's last paragraph if that names its author and source, and returns them.
+func cutAttribution(quote ast.Node, in []byte) (author, link string) {
+	last := quote.LastChild()
+	if last == nil || !ast.IsParagraph(last) || last.LastChild() == nil || last.LastChild().Kind() != ast.KindLink {
+		return "", ""
+	}
+	p, label := passageOf(last, in), passageOf(last.LastChild(), in).prose
+	if len(p.other) != 1 || p.prose != attributionMark+label {
+		return "", ""
+	}
+	quote.RemoveChild(quote, last)
+	return label, p.other[0]
 }
 
 // PassageOf returns what a whole text of either format says.

@@ -94,7 +94,9 @@ func TestSelections(t *testing.T) {
 			t.Errorf("%q is quoted as %q, want %q as a verified quote", selected, got, want)
 		}
 	}
-	if got := Answer(domain.Markdown, "> Who was it?\n\n||The butler||, see [this](https://a.example)."); got != "▒▒▒▒, see this." {
-		t.Errorf("the excerpt is %q", got)
+	const reply = "> Who was it?\n>\n> — [Ann](https://f.example/1)\n\n||[The butler](https://a.example)||, sadly."
+	if a, b := Answer(domain.Markdown, reply), Summary(domain.Markdown, reply); a != "▒▒▒▒, sadly." ||
+		b != "> Who was it?\n"+a {
+		t.Errorf("the excerpts are %q and %q", a, b)
 	}
 }

@@ -25,12 +25,16 @@ func Text(source string) string { return renderText(theParser(), source) }
 // rules need [Text].
 func Words(source string) string { return renderWords(theParser(), source) }
 
-// Summary is [Words] for a text of either format.
+// Summary is [Readable] for excerpts that members see: without the text of spoilers, and the attributions of quotes.
 func Summary(f domain.TextFormat, text string) string {
 	if f != domain.Markdown {
 		return text
 	}
-	return Words(text)
+	doc, in := parse(theParser(), text)
+	for _, quote := range blockQuotes(doc) {
+		cutAttribution(quote, in)
+	}
+	return (&writer{readable: true, cover: true}).renderNode(doc, in)
 }
 
 // Answer is [Summary] without the text's quotes, unless it has nothing else.
@@ -42,11 +46,11 @@ func Answer(f domain.TextFormat, text string) string {
 	for _, quote := range blockQuotes(doc) {
 		doc.RemoveChild(doc, quote)
 	}
-	return strings.Join(strings.Fields((&writer{bare: true, readable: true}).renderNode(doc, in)), " ")
+	return (&writer{readable: true, cover: true}).renderNode(doc, in)
 }
 
 func renderWords(p parser.Parser, source string) string {
-	return strings.Join(strings.Fields((&writer{bare: true, readable: true}).render(p, source)), " ")
+	return strings.Join(strings.Fields((&writer{bare: true, readable: true, cover: true}).render(p, source)), " ")
 }
 
 func renderText(p parser.Parser, source string) string { return new(writer).render(p, source) }
@@ -74,6 +78,7 @@ func (w *writer) renderNode(n ast.Node, in []byte) string {
 type writer struct {
 	bare     bool // see Words
 	readable bool // see Readable
+	cover    bool // replace the text of spoilers
 	markCode bool // see ForRules
 	inCell   bool // of a table, and readable is set
 	source   []byte
@@ -114,7 +119,7 @@ func (w *writer) apart(n ast.Node) {
 }
 
 func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
-	if n.Kind() == kindSpoiler && w.bare && w.readable {
+	if n.Kind() == kindSpoiler && w.cover {
 		if entering {
 			w.say("▒▒▒▒")
 		}

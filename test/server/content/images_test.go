@@ -167,7 +167,9 @@ func TestTurningUploadsOff(t *testing.T) {
 	f.allowUploads(true)
 	f.Do(t, f.Operator.Token(), "POST", "/api/spaces", `{"slug":"club","name":"Club","public":true}`).Want(201)
 	inClub := f.Client(f.ann.Token(), "club")
-	f.equal("a new space", refusal(inClub.UploadImage(ctx, photo(4))), "403"+off)
+	must(inClub.UploadImage(ctx, photo(7))) // a new space follows the site's setting
+	must(f.Operator.ChangeSpace(ctx, "club", domain.SpaceChange{ImageUploads: new(false)}))
+	f.equal("a space that overrides it", refusal(inClub.UploadImage(ctx, photo(4))), "403"+off)
 	f.equal("another space's upload",
 		refusal(inClub.CreatePostWithImages(ctx, "", "Mine", "", f.upload(f.ann.Client, 5))), "400"+off)
 	must(f.Operator.ChangeSpace(ctx, "club", domain.SpaceChange{ImageUploads: new(true)}))
