@@ -35,6 +35,7 @@ func tour(w *world) []visitor {
 			{"delete-comment", "/posts/" + w.post + "/comments/" + w.own + "/delete"},
 			{"dashboard", "/dashboard"}, {"my-posts", "/dashboard/posts"}, {"my-comments", "/dashboard/comments"},
 			{"notification-settings", "/account/notifications"}, {"bad-unsubscribe", "/unsubscribe?token=x"},
+			{"bookmarks", "/bookmarks"}, {"quote", "/posts/" + w.post + "?quote=" + w.post},
 			{"notices", "/dashboard/notices"}, {"account", "/account"}, {"edit-profile", "/account/profile"},
 			{"profile", "/u/mira"}, {"totp", "/account/totp"}, {"device", "/device"},
 			{"policies", "/policies"}, {"policy-versions", "/policies/spam"}, {"standing", "/account/standing"},
@@ -171,6 +172,7 @@ func lacksNoPage(t *testing.T, toured []visitor) {
 			"/oidc/{provider}/link", // TestOIDCInChromium inspects these with a provider
 			"/feed.atom", "/spaces/{space}/feed.atom", "/posts/{post}/feed.atom", "/robots.txt", "/sitemap.xml",
 			"/sitemap-{part}", "/logos/{file}", "/accents/{file}", "/embed.js", "/avatars/{file}",
+			"/manifest.webmanifest", "/app-icon.png",
 			"/admin/audit/export", "/docs/manual/images/{file}", "/admin/wordpress/plugin.zip",
 			"/login/verify", // TestTwoFactorInBrowser inspects it in the middle of a sign-in
 			"/admin/quality", "/moderation/overturned", "/spaces/{space}/checklist", "/queue/next", "/tally"}

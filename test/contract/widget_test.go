@@ -31,6 +31,7 @@ func TestWidgetInFirefox(t *testing.T) {
 	r.step("live updates", updatesLive)
 	r.step("client-side navigation", followsNavigation)
 	r.step("hash routes", followsHashRoutes)
+	r.step("toolbar and preview", formatsAndPreviews)
 }
 
 func TestWidgetInChromium(t *testing.T) {
@@ -58,6 +59,7 @@ func TestWidgetInChromium(t *testing.T) {
 	r.step("paging, branches and permalinks", pagesThroughThread)
 	r.step("client-side navigation", followsNavigation)
 	r.step("hash routes", followsHashRoutes)
+	r.step("toolbar and preview", formatsAndPreviews)
 	r.step("canonical links", ignoresStaleCanonicalLinks)
 	r.step("expired token", refreshesToken)
 	r.step("redirect fallback", signsInByRedirect)
@@ -224,6 +226,15 @@ func showsUserTextAsText(r *reader) {
 	r.sees(text)
 	r.expect(`all(".text *").map(e => e.localName).join() === "p,p,code,a"`)
 	r.expect(`all(".text a")[0].href === "https://a.example/?a&b" && all(".text code")[0].textContent === "<i>&lt;"`)
+}
+
+func formatsAndPreviews(r *reader) {
+	r.visit("/formatting/")
+	r.write("Write a comment", "Loud")
+	r.eval(`(all("textarea")[0].select(), all("[aria-label=Bold]")[0].click())`)
+	r.expect(`all("textarea")[0].value === "**Loud**"`)
+	r.click("", "Preview")
+	r.until(`all(".preview strong")[0]?.textContent === "Loud"`)
 }
 
 func updatesLive(r *reader) {

@@ -35,7 +35,7 @@ function apply(field, {name, marks = ["", ""], prefix}) {
 
 /** A Markdown field with a toolbar and a preview. */
 export class Editor {
-  #preview = h("div", {class: "text preview", dir: "auto", role: "status", hidden: true});
+  #preview = h("div", {dir: "auto", role: "status", hidden: true});
   #thread;
   #field;
   #buttons;
@@ -86,6 +86,7 @@ export class Editor {
   #setPreviewing(previewing) {
     this.#field.hidden = previewing;
     this.#preview.hidden = !previewing;
+    this.#preview.className = previewing ? "text preview" : "";
     this.#toggle.ariaPressed = String(previewing);
     for (const tool of this.#buttons) tool.disabled = previewing;
     fill(this.#preview);
