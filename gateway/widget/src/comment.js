@@ -109,7 +109,7 @@ export class CommentView {
     this.say("");
     this.#setForm(build);
     /** @type {HTMLElement | null | undefined} */
-    const first = this.form?.element.querySelector("select, textarea, button");
+    const first = this.form?.element.querySelector("select, textarea, button:not(.toolbar *)");
     first?.focus();
   }
 
