@@ -36,7 +36,7 @@ func TestSecondReviewByKeyboard(t *testing.T) {
 	press("n", "#waiting li:nth-child(2).here")
 	press("a", "#notice .notice")
 	press("r", "#q-result")
-	press("c", "form.decide")
+	press("c", "form.decide .pinned")
 	s.ticket(func(t client.Ticket) bool { return t.Kind == domain.TicketReport })
 	s.equal("reviews", must(reviewer.QualityStatistics(s.ctx, 0)).Reviewed, 2)
 }
