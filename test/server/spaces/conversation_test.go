@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"image/png"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 
@@ -73,24 +74,29 @@ func TestLikesAreGroupedAndBookmarksPrivate(t *testing.T) {
 	ann, bob, cy := s.person("Ann", "member", "chess"), s.person("Bob", "member", "chess"), s.person("Cy", "member", "chess")
 	post := s.post(ann, "chess", "An opening.").ID
 	like := "/api/posts/" + post.String() + "/like"
-	wantNotices := func(want string) {
+	wantNotices := func(oneOf ...string) (got string) {
 		t.Helper()
-		s.until("the notifications are "+want, func() bool {
-			got := ""
+		s.until(fmt.Sprintf("the notifications are one of %q", oneOf), func() bool {
+			got = ""
 			for _, n := range must(ann.Notices(s.ctx, client.Page{})).Items {
 				got += fmt.Sprint(n.Kind, " ", n.By.Name, " ", n.Likes)
 			}
-			return got == want
+			return slices.Contains(oneOf, got)
 		})
+		return got
 	}
 	for _, p := range []person{bob, cy, ann} {
 		s.expect(p.Token(), "PUT", like, "", 200)
 	}
-	wantNotices("like Cy 2")
+	// Likes from the same millisecond have no order, so either member may be named.
+	named, other, otherName := cy, bob, "Bob"
+	if wantNotices("like Cy 2", "like Bob 2") == "like Bob 2" {
+		named, other, otherName = bob, cy, "Cy"
+	}
 	s.expect(ann.Token(), "GET", "/dashboard/notices", "", 200, "and one other member liked your post")
-	s.expect(cy.Token(), "DELETE", like, "", 200)
-	wantNotices("like Bob 1")
-	must(0, ann.Mute(s.ctx, bob.id))
+	s.expect(named.Token(), "DELETE", like, "", 200)
+	wantNotices("like " + otherName + " 1")
+	must(0, ann.Mute(s.ctx, other.id))
 	wantNotices("")
 
 	s.equal("an outsider's bookmark", statusOf(nil, s.person("Dee", "").AddBookmark(s.ctx, post)), 404)
