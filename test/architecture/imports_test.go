@@ -84,7 +84,7 @@ var arrows = map[string][]string{
 	"gateway/openapi":     {},
 	"gateway/certificate": {"internal/pemfile"},
 	"gateway/translation": {"domain"},
-	"gateway/edge":        {"domain", "api", "internal/text/locale", "internal/textfile"},
+	"gateway/edge":        {"domain", "api", "internal/altcha", "internal/text/locale", "internal/textfile"},
 	"gateway/perspective": {"domain", "api", "gateway/edge", "internal/text/langdetect"},
 	"gateway/web": {"domain", "api", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
 		"api", "internal/accent", "internal/pageurl", "docs", "internal/manual",
