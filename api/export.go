@@ -33,6 +33,7 @@ const (
 	RecordDeletedPost = "deletedPost"
 	RecordDeletedUser = "deletedUser"
 	RecordHashList    = "hashList"
+	RecordAuthorNote  = "authorNote"
 )
 
 // A Record is one line of an export. Type determines which fields are set; docs/reference/import-export.md lists them.
@@ -78,6 +79,8 @@ type Record struct {
 	Into    domain.ID `json:"into,omitzero"`
 	Author  domain.ID `json:"author,omitzero"`
 	User    domain.ID `json:"user,omitzero"`
+	// ExternalID replaces User in a note about an external author.
+	ExternalID string `json:"externalId,omitempty"`
 
 	Title    string      `json:"title,omitempty"`
 	Text     string      `json:"text,omitempty"`

@@ -72,6 +72,9 @@ type ExternalAuthor struct {
 	// Strikes and Sanctions are the same on every page. Sanctions has the active and the recent ones.
 	Strikes   domain.StrikeRecord `json:"strikes"`
 	Sanctions []Sanction          `json:"sanctions"`
+	// Notes and Links are the same on every page, too.
+	Notes []AuthorNote `json:"notes,omitempty"`
+	Links []LinkUse    `json:"links,omitempty"`
 
 	Items []ExternalItem `json:"items"`
 	// Tickets are the author's own reports and appeals, and the tickets of their held items.

@@ -14,6 +14,12 @@ type Site struct {
 	Privacy      string        `json:"privacy,omitempty"`
 	Reasons      []string      `json:"reasons"` // to choose from when something is reported, rejected or removed
 	Version      uint64        `json:"version"`
+	// SignUps says who may create an account.
+	SignUps domain.SignUpMode `json:"signups"`
+	// Only operators get the settings for linked authors.
+	MailboxLinks *bool `json:"mailboxLinks,omitempty"`
+	NetworkLinks *bool `json:"networkLinks,omitempty"`
+	HoldLinked   *bool `json:"holdLinked,omitempty"`
 	// Description is shown in search results, link previews and the site's feed.
 	Description string `json:"description,omitempty"`
 	// Queue has the review queue's settings. Only moderators get them.

@@ -85,6 +85,10 @@ type Writer struct {
 	Established bool `json:"established,omitzero"`
 	// Attributes are facts about the author for rules to test. Values are strings, numbers or booleans.
 	Attributes map[string]any `json:"attributes,omitempty"`
+	// IP, Email and LinkKeys link the author to others who share them. The server stores only keyed hashes.
+	IP       string   `json:"ip,omitempty"`
+	Email    string   `json:"email,omitempty"`
+	LinkKeys []string `json:"linkKeys,omitempty"`
 }
 
 // Answered is what such a text answers.

@@ -21,6 +21,8 @@ type User struct {
 	Suspension *Suspension `json:"suspension,omitempty"`
 	// WantedName waits for a moderator; until then the user has the name before.
 	WantedName string `json:"wantedName,omitempty"`
+	// Approval is pending or rejected while the user's sign-up is not approved.
+	Approval domain.Approval `json:"approval,omitempty"`
 	// Bio is the text on the user's profile.
 	Bio string `json:"bio,omitempty"`
 	// PendingBio is held for review. Until a moderator approves it, the profile shows Bio.
@@ -41,18 +43,19 @@ type Suspension struct {
 
 // Person is an account as moderators see it.
 type Person struct {
-	ID         domain.ID   `json:"id"`
-	Email      string      `json:"email,omitempty"` // for operators only
-	Name       string      `json:"name"`
-	Handle     string      `json:"handle,omitempty"`
-	Roles      []string    `json:"roles"`
-	CreatedAt  time.Time   `json:"createdAt"`
-	Verified   bool        `json:"verified"`
-	Disabled   bool        `json:"disabled,omitzero"`
-	TwoFactor  bool        `json:"twoFactor,omitzero"` // for operators only
-	Removed    bool        `json:"removed,omitzero"`   // by its owner
-	Suspension *Suspension `json:"suspension,omitempty"`
-	WantedName string      `json:"wantedName,omitempty"`
+	ID         domain.ID       `json:"id"`
+	Email      string          `json:"email,omitempty"` // for operators only
+	Name       string          `json:"name"`
+	Handle     string          `json:"handle,omitempty"`
+	Roles      []string        `json:"roles"`
+	CreatedAt  time.Time       `json:"createdAt"`
+	Verified   bool            `json:"verified"`
+	Disabled   bool            `json:"disabled,omitzero"`
+	TwoFactor  bool            `json:"twoFactor,omitzero"` // for operators only
+	Removed    bool            `json:"removed,omitzero"`   // by its owner
+	Suspension *Suspension     `json:"suspension,omitempty"`
+	WantedName string          `json:"wantedName,omitempty"`
+	Approval   domain.Approval `json:"approval,omitempty"` // as in [User]
 	// Picture and PendingPicture are as in [User].
 	Picture        domain.ID `json:"picture,omitzero"`
 	PendingPicture domain.ID `json:"pendingPicture,omitzero"`

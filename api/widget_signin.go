@@ -7,6 +7,7 @@ type WidgetGrant struct {
 	Verifier     string `json:"verifier,omitempty"`
 	Assertion    string `json:"assertion,omitempty"` // a JWT from a single sign-on app
 	GuestName    string `json:"guestName,omitempty"`
+	Solution     string `json:"altcha,omitempty"` // of a guest's challenge
 	RefreshToken string `json:"refreshToken,omitempty"`
 }
 

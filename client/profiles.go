@@ -20,8 +20,7 @@ func (c *Client) Profile(ctx context.Context, handle string) (p Profile, err err
 
 // SignUpWithHandle is [Client.SignUp] with a chosen handle instead of one derived from the name.
 func (c *Client) SignUpWithHandle(ctx context.Context, email, password, name, handle string) (User, error) {
-	in := map[string]string{"email": email, "password": password, "name": name, "handle": handle}
-	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/signup", keyed: true, anonymous: true}, in)
+	return c.SignUpWith(ctx, NewAccount{Email: email, Password: password, Name: name, Handle: handle})
 }
 
 // SetHandle changes the user's handle.

@@ -37,6 +37,10 @@ func (c *Client) CreateSanction(ctx context.Context, space string, in NewSanctio
 
 // Sanctions lists the sanctions in a space. With an empty space it lists those of the whole server.
 func (c *Client) Sanctions(ctx context.Context, space string, f SanctionFilter, p Page) (api.List[Sanction], error) {
+	return list[Sanction](ctx, c, sanctionsPath(space), f.query(), p)
+}
+
+func (f SanctionFilter) query() url.Values {
 	query := url.Values{}
 	if f.Author != "" {
 		query.Set("author", f.Author)
@@ -44,7 +48,7 @@ func (c *Client) Sanctions(ctx context.Context, space string, f SanctionFilter, 
 	if !f.User.IsZero() {
 		query.Set("user", f.User.String())
 	}
-	return list[Sanction](ctx, c, sanctionsPath(space), query, p)
+	return query
 }
 
 // OwnSanctions lists the caller's active and recent sanctions, newest first.

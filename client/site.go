@@ -37,6 +37,11 @@ type SiteChange struct {
 	Purpose      *domain.Purpose `json:"purpose,omitempty"`
 	StaffThreads *bool           `json:"staffThreads,omitempty"` // only staff start threads in the default space
 	ImageUploads *bool           `json:"imageUploads,omitempty"` // in the default space, and for profile pictures
+
+	SignUps      *domain.SignUpMode `json:"signups,omitempty"`
+	MailboxLinks *bool              `json:"mailboxLinks,omitempty"`
+	NetworkLinks *bool              `json:"networkLinks,omitempty"`
+	HoldLinked   *bool              `json:"holdLinked,omitempty"`
 }
 
 // Site reads what operators say about the site.

@@ -230,7 +230,9 @@ func (c *ChangeSite) auditFacts(ID) auditFacts {
 		"refusedDomains", auditChanged(c.RefusedDomains), "trustedDomains", auditChange(c.TrustedDomains),
 		"autoLockDays", auditChange(c.AutoLockDays), "raidDetection", auditChange(c.RaidDetection),
 		"purpose", auditChange(c.Purpose), "staffThreads", auditChange(c.StaffThreads),
-		"imageUploads", auditChange(c.ImageUploads)}}
+		"imageUploads", auditChange(c.ImageUploads), "signups", auditChange(c.SignUps.Mode),
+		"mailboxLinks", auditChange(c.SignUps.MailboxLinks), "networkLinks", auditChange(c.SignUps.NetworkLinks),
+		"holdLinked", auditChange(c.SignUps.HoldLinked)}}
 }
 
 func (c *ChangeImport) auditFacts(ID) auditFacts {
@@ -249,4 +251,20 @@ func (c *SetMember) auditFacts(ID) auditFacts {
 
 func (v *Verdict) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "decision", target: auditValue(v.Decision)}
+}
+
+func (c *ChangeInvitation) auditFacts(ID) auditFacts {
+	i := &c.Invitation
+	return auditFacts{noun: "invitation", verb: auditChoice(c.Revoke, "revoke", "create"), target: i.ID.String(),
+		details: []string{"maxUses", auditValue(i.MaxUses), "until", auditTime(i.ExpiresAt)}}
+}
+
+func (c *ChangeAuthorNote) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "author", verb: auditChoice(c.Delete, "delete_note", "note"),
+		target: c.Note.Author.String(), person: c.Note.Author}
+}
+
+func (c *MarkDistinct) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "author", verb: auditChoice(c.Undo, "relink", "unlink"), target: c.Author.String(),
+		person: c.Author}
 }

@@ -51,6 +51,8 @@ const (
 	CodeAccountDisabled Code = "account_disabled"
 	CodeSuspended       Code = "account_suspended"
 	CodeSanctioned      Code = "sanctioned"
+	CodeSignUpsClosed   Code = "signups_closed"
+	CodeNotApproved     Code = "not_approved"
 	CodeNotAuthor       Code = "not_the_author"
 	CodeThreadLocked    Code = "thread_locked"
 	CodeOwnCase         Code = "own_case"
@@ -129,6 +131,8 @@ var codes = [...]CodeMeaning{
 	{CodeAccountDisabled, Forbidden, "An operator has disabled the account."},
 	{CodeSuspended, Forbidden, "A moderator has suspended the user, who cannot post until the suspension ends."},
 	{CodeSanctioned, Forbidden, "The user is muted, or is banned from this space."},
+	{CodeSignUpsClosed, Forbidden, "Sign-ups are closed, or need a valid invitation."},
+	{CodeNotApproved, Forbidden, "The user's sign-up is waiting for approval, or was rejected."},
 	{CodeOtherOrigin, Forbidden, "The request comes from an origin that is not listed in the cors.origins setting."},
 	{CodeCSRFNeeded, Forbidden, "A request that uses the session cookie requires the X-CSRF-Token header."},
 	{CodeCSRFInvalid, Forbidden, "The X-CSRF-Token header does not match this session. Request a new token."},

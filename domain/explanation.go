@@ -33,9 +33,11 @@ const (
 	ChangeAttribute     ChangeKind = "attribute" // removes the author's attribute named Text
 	ChangeEdit          ChangeKind = "edit"      // makes an edit new content
 	ChangeReports       ChangeKind = "reports"
-	ChangeRaid          ChangeKind = "raid"    // no other new authors have posted the same text or domain
-	ChangeHistory       ChangeKind = "history" // the rules' counters and stored values are empty
-	ChangeModel         ChangeKind = "model"   // no external model has answered
+	ChangeRaid          ChangeKind = "raid"          // no other new authors have posted the same text or domain
+	ChangeLinked        ChangeKind = "linkedAuthors" // the author is linked to nobody
+	ChangeChallenge     ChangeKind = "challenge"     // the sign-up solved the challenge
+	ChangeHistory       ChangeKind = "history"       // the rules' counters and stored values are empty
+	ChangeModel         ChangeKind = "model"         // no external model has answered
 )
 
 // A Change is one difference between an item and a variant of it that was replayed.

@@ -56,6 +56,9 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
+	if c.SignUps != (SignUpChange{}) {
+		return Format8
+	}
 	if c.Purpose != nil || c.StaffThreads != nil || c.ImageUploads != nil {
 		return Format7
 	}

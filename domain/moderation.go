@@ -15,11 +15,12 @@ const (
 	KindPost ItemKind = iota + 1
 	KindComment
 	KindTicket
-	KindText // a text of another system, see [OutsideText]
-	KindBio  // only as the Item of a held ticket; see [BioReview]
+	KindText   // a text of another system, see [OutsideText]
+	KindBio    // only as the Item of a held ticket; see [BioReview]
+	KindSignUp // likewise; see [SignUpReview]
 )
 
-var itemKindNames = [...]string{"", "post", "comment", "ticket", "text", "bio"}
+var itemKindNames = [...]string{"", "post", "comment", "ticket", "text", "bio", "signup"}
 
 func (k ItemKind) String() string {
 	if int(k) < len(itemKindNames) {
@@ -27,6 +28,9 @@ func (k ItemKind) String() string {
 	}
 	return ""
 }
+
+// OfAccount reports whether a ticket about such an item is about an account, and therefore has no subject.
+func (k ItemKind) OfAccount() bool { return k == KindBio || k == KindSignUp }
 
 // Judged reports whether rules judge items of the kind. They do not judge tickets, which go to people and are published nowhere.
 func (k ItemKind) Judged() bool { return k == KindPost || k == KindComment }

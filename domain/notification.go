@@ -126,7 +126,7 @@ func (c Content) Outcome() NoticeKind {
 func (t Ticket) Notice() (NoticeKind, time.Time) {
 	switch {
 	case t.State == TicketClosed && (t.Kind == TicketReport || t.Kind == TicketSupport || !t.Sanction.IsZero()),
-		t.Item == KindBio && !t.DecidedBy.IsZero():
+		t.Item.OfAccount() && !t.DecidedBy.IsZero():
 		return NoticeDecided, t.ClosedAt
 	case t.State == TicketOpen && !t.AnsweredAt.IsZero():
 		return NoticeAnswered, t.AnsweredAt

@@ -36,6 +36,7 @@ const (
 	ReasonRaid            // only a raid keeps the content from being published
 	ReasonModelWait       // only a pending model request keeps the content from being published
 	ReasonModelFlag       // a model objected, and its labels are not shown to the author
+	ReasonLinked          // a newcomer is linked to an author with an active ban or mute
 )
 
 // The sentences of the releases that stored no code: c03cc67, 916abab, bfddd1e7 and c4763763. They identify the code of
@@ -73,6 +74,7 @@ var reasonCodes = [...]struct{ name, released string }{
 		"Several new accounts posted similar content within a short time, so it needs a review first."},
 	ReasonModelWait: {"model_wait", "It needs a further check before it is published."},
 	ReasonModelFlag: {"model_flag", "An automatic check flagged it, so a moderator will look at it."},
+	ReasonLinked:    {name: "linked"},
 }
 
 // String returns the code's name in exports, or "" for [ReasonNone] and for an unknown code.

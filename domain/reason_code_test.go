@@ -20,7 +20,8 @@ func TestRewordingKeepsTheCode(t *testing.T) {
 		var before, after Decision
 		before.Status, after.Status = Held, Held
 		before.SetReason(Format7, code, "Reworded.")
-		if before.ReasonCode() != code || before.StoredCode != 0 || before.Reason != reasonCodes[code].released {
+		released := reasonCodes[code].released // empty for the codes of features that need format 8
+		if released != "" && (before.ReasonCode() != code || before.StoredCode != 0 || before.Reason != released) {
 			t.Errorf("%v in format 7: %v %q, stored as %d", code, before.ReasonCode(), before.Reason, before.StoredCode)
 		}
 		after.SetReason(Format8, code, "Reworded.")

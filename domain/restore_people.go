@@ -16,6 +16,8 @@ type ExportedAccount struct {
 type AccountRestrictions struct {
 	Disabled bool `cbor:"1,keyasint,omitempty" json:"disabled,omitzero"`
 	Renamed  bool `cbor:"2,keyasint,omitempty" json:"renamed,omitzero"` // see [User]
+	// Unapproved marks a sign-up that is pending or was rejected. An import opens a new ticket for it.
+	Unapproved bool `cbor:"-" json:"unapproved,omitzero"`
 }
 
 // RestoreAccount merges an exported user into the account that an import has created for them. It changes no other

@@ -251,7 +251,8 @@ type SanctionPage struct {
 type SanctionQuery interface {
 	// ActiveSanctions lists sanctions by their end, the earliest first.
 	ActiveSanctions(ctx context.Context, f SanctionFilter, p Page) (SanctionPage, error)
-	// AccountSanctions returns an account's active sanctions. It reads only memory for accounts that have none.
+	// AccountSanctions returns the active sanctions of an account or an external author. It reads only memory for
+	// those who have none.
 	AccountSanctions(ctx context.Context, user ID, at time.Time) ([]Sanction, error)
 	// SanctionVersion returns the version of a sanction that the read model has, or 0.
 	SanctionVersion(ctx context.Context, id ID) (uint64, error)

@@ -34,6 +34,9 @@ type Signals struct {
 	// Established says that a caller of the Moderation API knows the author. Rules then see an account that is at least
 	// [NewcomerAge] old, and [Item.RuleCounts]. It exists from [Format8] on.
 	Established bool `cbor:"291,keyasint,omitempty"`
+	// Links and Challenge are set only for newcomers, from [Format8] on.
+	Links     LinkCounts `cbor:"500,keyasint,omitzero"`
+	Challenge Answer     `cbor:"501,keyasint,omitempty"` // see [Application]
 }
 
 // MaxExternalHandle is the most characters that the handle of a Moderation API author can have.
@@ -69,6 +72,9 @@ type AuthorEmail struct {
 	// HoldGuest is set in place of an address. See [Signals.HoldGuest].
 	HoldGuest bool   `cbor:"30,keyasint,omitempty"`
 	Handle    string `cbor:"60,keyasint,omitempty"` // see [Signals.Handle]
+
+	Links     LinkCounts `cbor:"500,keyasint,omitzero"`
+	Challenge Answer     `cbor:"501,keyasint,omitempty"`
 }
 
 // AuthorEmailOf describes a normalized address. Placeholder addresses under .invalid count as unknown.
@@ -84,6 +90,10 @@ func AuthorEmailOf(address string, verified bool) AuthorEmail {
 func (e AuthorEmail) AddTo(it *Item) {
 	if e.Handle != "" {
 		it.EnsureSignals().Handle = e.Handle
+	}
+	if e.Links.Counted || e.Challenge != 0 {
+		s := it.EnsureSignals()
+		s.Links, s.Challenge = e.Links, e.Challenge
 	}
 	if e.HoldGuest {
 		it.EnsureSignals().HoldGuest = true

@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -63,6 +64,8 @@ type Site struct {
 
 	// StaffSecondFactor makes staff roles count only in multi-factor sessions, from [Format6] on.
 	StaffSecondFactor bool `cbor:"110,keyasint,omitempty"`
+
+	SignUps SignUpSettings `cbor:"500,keyasint,omitzero"`
 }
 
 // An Announcement is what all pages show for a while.
@@ -186,6 +189,8 @@ type ChangeSite struct {
 	Lockdown *Lockdown `cbor:"23,keyasint,omitempty"`
 
 	StaffSecondFactor *bool `cbor:"110,keyasint,omitempty"`
+
+	SignUps SignUpChange `cbor:"500,keyasint,omitzero"`
 }
 
 // Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
@@ -215,7 +220,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	if c.RefusedDomains != nil {
 		s.RefusedDomains = slices.Clone(*c.RefusedDomains)
 	}
-	if err := c.Queue.apply(&s); err != nil {
+	if err := cmp.Or(c.Queue.apply(&s), c.SignUps.apply(&s.SignUps)); err != nil {
 		return s, err
 	}
 	if c.Announcement != nil {

@@ -89,6 +89,8 @@ type EnterByApp struct {
 	Name      string    `cbor:"5,keyasint,omitempty"` // what they are called here from now on; empty: as before
 	Assertion []byte    `cbor:"6,keyasint"`           // a hash that names it
 	Until     time.Time `cbor:"7,keyasint"`           // when it is no good any more by itself
+
+	Application Application `cbor:"500,keyasint,omitzero"` // of a new account
 }
 
 // SetAppEmail gives an account the address that its app has verified, in place of none, or of one that the app said

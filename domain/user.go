@@ -96,6 +96,9 @@ type User struct {
 	// BioReview is zero unless the latest bio was held.
 	BioReview BioReview `cbor:"231,keyasint,omitzero"`
 	Promotion Promotion `cbor:"232,keyasint,omitzero"`
+	// SignUpReview is zero unless the sign-up needed approval. It and Challenge are set from [Format8] on.
+	SignUpReview SignUpReview `cbor:"500,keyasint,omitzero"`
+	Challenge    Answer       `cbor:"501,keyasint,omitempty"` // see [Application]
 }
 
 // ProfileRemovals says when a moderator last removed each part of a profile. Its owner has a notification about each.
@@ -239,6 +242,8 @@ type SignUp struct {
 	Language string `cbor:"24,keyasint,omitempty"`
 	// Guest creates a guest's account, from [Format6] on.
 	Guest bool `cbor:"39,keyasint,omitempty"`
+
+	Application Application `cbor:"500,keyasint,omitzero"`
 }
 
 // Credentials is what sign-in needs; it never leaves the node that asked.

@@ -131,7 +131,14 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
-	case "createSpaceSanction", "listSpaceSanctions":
+	case "revokeInvitation":
+		w.real = strings.NewReplacer(exampleInvitation, w.op.do("POST", "/api/invitations", "{}").want(201).str("id"))
+	case "deleteAuthorNote":
+		note := w.op.do("POST", "/api/author-notes", `{"user":"`+w.author.user.String()+`","text":"x"}`).want(201)
+		w.real = strings.NewReplacer(exampleNote, note.str("id"))
+	case "markLinkedAuthor":
+		w.m.authors.linked, _ = domain.ParseID(exampleLinked)
+	case "createSpaceSanction", "listSpaceSanctions", "createSpaceAuthorNote", "listSpaceAuthorNotes":
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getSanction", "liftSanction", "undoSanction", "appealSanction":
 		w.real = strings.NewReplacer(exampleSanction, w.warnAuthor())

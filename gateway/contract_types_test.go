@@ -13,6 +13,7 @@ import (
 	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/openapi"
+	"ticketing/internal/altcha"
 	"ticketing/test/testutil/fields"
 )
 
@@ -138,6 +139,10 @@ var describedTypes = map[string]any{
 	"TrialExample": api.TrialExample{}, "EarlierTrial": api.EarlierTrial{},
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
+
+	"Invitation": api.Invitation{}, "NewInvitation": api.NewInvitation{}, "Challenge": altcha.Challenge{},
+	"Challenge.parameters": altcha.Parameters{}, "AuthorNote": api.AuthorNote{}, "NewAuthorNote": api.NewAuthorNote{},
+	"LinkUse": api.LinkUse{}, "LinkedAuthor": api.LinkedAuthor{}, "SamePerson": api.SamePerson{},
 
 	"Sanction": api.Sanction{}, "Sanction.content": api.SanctionContent{}, "NewSanction": api.NewSanction{},
 	"SanctionedAuthor": api.SanctionedAuthor{}, "SanctionAppeal": api.SanctionAppeal{},

@@ -18,7 +18,8 @@ import (
 
 // browsersOnly are the operations that the Go client has no use for.
 var browsersOnly = map[string]bool{"getEmbedThreadWithToken": true,
-	"signIn": true, "listPosts": true, "createWidgetToken": true, "previewEmbedComment": true}
+	"signIn": true, "listPosts": true, "createWidgetToken": true, "previewEmbedComment": true,
+	"getChallenge": true, "getGuestChallenge": true}
 
 // recorder stands between a client and a site and notes which operations are asked for.
 type recorder struct {
@@ -126,6 +127,7 @@ func TestGoClient(t *testing.T) {
 	w.programOf(t, r, w.op).useExport()
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useSanctions(ann)
+	w.useAuthors(w.programOf(t, r, w.op))
 	w.useEnd(ann)
 	for _, op := range k.model.Operations {
 		if !r.asked[op.ID] && !browsersOnly[op.ID] {

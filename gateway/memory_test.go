@@ -67,6 +67,7 @@ type memory struct {
 	models    memoryModels
 	recalls   []domain.Recall
 	sanctions memorySanctions
+	authors   memoryAuthors
 	scorer    edge.Scorer
 	suggested kept
 	programs  memoryPrograms
@@ -105,8 +106,9 @@ func (m *memory) services() edge.Services {
 		Sanctions: &m.sanctions, SanctionLists: &m.sanctions,
 		SpaceDeletion: &m.spaces, Exports: emptyExports{}, Likes: emptyExports{},
 		Investigations: &memoryInvestigations{}, Audit: fixedAudit{}, Quality: reviewedSamples{}, Tuner: memoryTuner{},
-		Learning: newMemoryLearning(),
-		Forum:    &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
+		Learning: newMemoryLearning(), SignUps: &m.authors, AuthorNotes: &m.authors, AuthorLinks: &m.authors,
+		LinkLists: &m.authors,
+		Forum:     &m.forum, ReadMarkers: &m.forum, Factors: memoryFactors{m}, DeviceGrants: memoryDeviceGrants{},
 		Previews: m, Explanations: m, HashLists: &memoryHashLists{},
 		Passkeys: memoryPasskeys{m: m}, ThreadState: memoryThreadState{}, SpamTrainer: memoryTrainer{}, Models: &m.models,
 		Profiles: profiles, ProfileEdits: profiles, Bios: profiles, Follows: notifications, Notifications: notifications,

@@ -7,6 +7,7 @@ import (
 	"ticketing/gateway/account"
 	"ticketing/gateway/adapters"
 	"ticketing/gateway/audit"
+	"ticketing/gateway/authors"
 	"ticketing/gateway/branding"
 	"ticketing/gateway/builder"
 	"ticketing/gateway/cluster"
@@ -61,6 +62,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		posts.Routes(),
 		adapters.New(moderationAPI).Routes(),
 		audit.New(w).Routes(),
+		authors.New(w).Routes(),
 		branding.New(w).Routes(),
 		ruleBuilder.Routes(),
 		investigations.New(w, ruleBuilder).Routes(),

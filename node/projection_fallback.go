@@ -25,6 +25,7 @@ type lists interface {
 	domain.ForumQuery
 	domain.ExportQuery
 	domain.SanctionQuery
+	domain.AuthorLinkQuery
 	jobs.Lists
 	domain.LikeQuery
 }

@@ -11,6 +11,9 @@ import (
 // redact leaves of the cluster's keys what a backup must have: the key that hashes e-mails to slots, without which no
 // account is found again. The others would let whoever reads a backup sign in as anybody.
 func redact(k shard.Key, value []byte) ([]byte, error) {
+	if k.Table() == tableNetworkKeys {
+		return wire.Marshal(&networkKeys{}), nil
+	}
 	if k.Table() != tableKeys {
 		return value, nil
 	}

@@ -97,6 +97,8 @@ func New(p Policy) shard.Spec {
 			shard.Command(opPutList, s.putList),
 			shard.Command(opChangeLearning, changeLearning),
 			shard.Query(opLearning, learningRecord),
+			shard.Command(opRotateNetworkKey, rotateNetworkKey),
+			shard.Query(opNetworkKeys, readNetworkKeys),
 			shard.Command(opChangeSite, s.changeSite),
 		}...),
 		Redact: redact,

@@ -48,10 +48,17 @@ type rotateKeys struct {
 	Seed        []byte           `cbor:"4,keyasint"`
 }
 
-// putKeys stores the cluster's first keys; there is no second time. The reply holds none of them.
+// putKeys stores the cluster's first keys. An upgraded or restored cluster already has some, so this is also where a new
+// server gets the settings that must not change on an existing one.
 func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
-	if !tx.Has(at(tableKeys)) {
-		tx.Put(at(tableKeys), &c.Keys)
+	if tx.Has(at(tableKeys)) {
+		return struct{}{}, nil
+	}
+	if tx.Put(at(tableKeys), &c.Keys); tx.Format() >= domain.Format8 {
+		site := ReadSite(&tx.View)
+		site.SignUps.NetworkLinks = true
+		tx.Put(at(tableSite), &site)
+		tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	}
 	return struct{}{}, nil
 }

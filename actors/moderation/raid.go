@@ -120,6 +120,9 @@ func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.I
 	if publishable && d.Editor == nil && item.Signals != nil && item.Signals.HoldGuest {
 		hold(tx.Format(), d, domain.ReasonGuest, item.Post)
 	}
+	if publishable && d.Editor == nil && item.HeldByLinks() {
+		hold(tx.Format(), d, domain.ReasonLinked, item.Post)
+	}
 	if publishable && d.Editor == nil {
 		applyPremoderation(tx, d, item, sanction)
 	}

@@ -20,6 +20,7 @@ var holdMessages = map[domain.ReasonCode]string{
 	domain.ReasonHiddenByReports: domain.HiddenByReportsReason,
 	domain.ReasonBulkHold:        "It matched a moderator's search, so a moderator will look at it.",
 	domain.ReasonGuest:           "A moderator reviews comments from guests before they are published.",
+	domain.ReasonLinked:          "A moderator reviews content from some new accounts before it is published.",
 	domain.ReasonPremoderation:   "A moderator reviews your content before it is published.",
 	domain.ReasonImageReview:     domain.ImageHeldReason,
 	domain.ReasonModelWait:       "It needs a further check before it is published.",

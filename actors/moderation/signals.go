@@ -74,6 +74,10 @@ func readSignals(w *wire.Reader) *domain.Signals {
 			s.OnTopicLink = w.Bool()
 		case 291:
 			s.Established = w.Bool()
+		case 500:
+			w.Decode(&s.Links)
+		case 501:
+			s.Challenge = domain.Answer(w.Uint())
 		default:
 			w.Skip()
 		}

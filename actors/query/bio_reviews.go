@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-// A held bio and its ticket belong to different services. The read model lists every change of either until this node
+// A held bio or sign-up and its ticket belong to different services. The read model lists every change of either until this node
 // has synchronized the two, so that the work survives a crash. A rebuild lists them all again, which is harmless.
 
 func (c *change) listBioChanges(b *pebble.Batch) (err error) {
@@ -32,13 +32,16 @@ func (c *change) listBioChanges(b *pebble.Batch) (err error) {
 		if s.before != nil {
 			before = s.before.BioReview.Ticket
 		}
+		if s.now != nil && s.before == nil {
+			list(id, s.now.SignUpReview.Ticket, submitted)
+		}
 		if s.now != nil && s.now.BioReview.Ticket != before {
 			list(id, before, replaced)
 			list(id, s.now.BioReview.Ticket, submitted)
 		}
 	}
 	for id, s := range c.tickets {
-		if s.now != nil && s.now.Item == domain.KindBio {
+		if s.now != nil && s.now.Item.OfAccount() {
 			list(s.now.Author, id, s.now.Moved)
 		}
 	}

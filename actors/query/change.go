@@ -37,6 +37,8 @@ type change struct {
 	sanctions map[domain.ID]*sanctionState
 	bookmarks []*domain.BookmarksChanged
 
+	authorLinks map[domain.ID]*domain.AuthorLinks
+
 	links  map[domain.ID]*domain.PageLink // by page
 	merges mergeChanges
 }
@@ -88,7 +90,7 @@ func (c *change) reset() {
 	clear(c.comments)
 	clear(c.posts)
 	clear(c.users)
-	c.mutes, c.bookmarks = nil, nil
+	c.mutes, c.bookmarks, c.authorLinks = nil, nil, nil
 	clear(c.sanctions)
 	c.links, c.merges = nil, mergeChanges{}
 	clear(c.tickets)
@@ -217,6 +219,8 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putUser(&d.User)
 	case *domain.SanctionChanged:
 		return c.putSanction(&d.Sanction)
+	case *domain.AuthorLinksChanged:
+		return c.putAuthorLinks(&d.Links)
 	case *domain.MutesChanged:
 		c.mutes = append(c.mutes, d)
 		return nil

@@ -23,8 +23,8 @@
 // ordered by time and then by ID.
 //
 //	! 0 sanction(16)           sanction (CBOR), which the tickets service relays from moderation
-//	! 1 user(16) place         an account's sanctions that were not lifted, by end time
-//	! 2 slug 0 place           the same for a space, and with external authors
+//	! 1 user(16) place         an author's sanctions that were not lifted, by end time
+//	! 2 slug 0 place           the same for a space
 //	! 3 place                  the same for the whole server
 //	! 4 place                  server-wide ban that the account's suspension does not reflect yet
 //	! 5 user(16)               end time(8) of the account's suspension
@@ -33,6 +33,9 @@
 //	% 2 user post item         like, by user: the same value
 //	% 3 post item user         like whose user, comment or post was deleted (see likes_orphaned.go): time(8)
 //	% 4 post item              the latest like that is not by the item's author (CBOR)
+//	& 0 author(16)             the author's links (CBOR)
+//	& 1 hash(16) author(16) slug  use of a link: its time(8), and since when the author is known (8). The value is
+//	                           empty for an account's current mailbox
 //	* user(16)                 the user's bookmarks (CBOR)
 //	+ p post(16) user(16)      follower of a thread: time(8) of the follow
 //	+ s id(16)                 the slug of a followed space, whose follows have this ID in place of a post

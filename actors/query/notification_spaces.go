@@ -77,7 +77,7 @@ func (in *inbox) appendHeld(refs []noticeRef, slug string, since int64) ([]notic
 		domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketHeld, Spaces: []string{slug}},
 		domain.Page{Limit: maxHeldNotices})
 	for _, t := range page.Tickets {
-		local := !t.Subject.Timeless() || t.Item == domain.KindBio
+		local := !t.Subject.Timeless() || t.Item.OfAccount()
 		if at := placeOf(t.CreatedAt, t.ID); at.ms >= since && t.Author != in.user && local {
 			refs = append(refs, noticeRef{at: at, class: classReview})
 		}

@@ -86,10 +86,7 @@ func sanctionListKeys(s *domain.Sanction) (keys [][]byte) {
 	if s.Space != domain.FirstSpace {
 		keys = append(keys, endOf(s).append(spaceSanctionsKey(s.Space)))
 	}
-	if !s.External {
-		keys = append(keys, endOf(s).append(sanctionKey(sanctionOfAccount, s.Author[:])))
-	}
-	return keys
+	return append(keys, endOf(s).append(sanctionKey(sanctionOfAccount, s.Author[:])))
 }
 
 // sanctionNotice returns when an account is notified of a sanction, in ms, or 0.
@@ -154,7 +151,7 @@ func (c *change) writeSanctions(b *pebble.Batch) (err error) {
 		}
 		err = errors.Join(err, c.notice(b, n, sanctionNotice(s.before), sanctionNotice(s.now)),
 			b.Set(sanctionKey(sanctionRecord, id[:]), wire.Marshal(s.now), nil))
-		if !s.now.External && s.now.Active(time.Time{}) { // before the commit: a superfluous entry only costs a read
+		if s.now.Active(time.Time{}) { // before the commit: a superfluous entry only costs a read
 			c.p.sanctioned.add(s.now.Author, endOf(s.now).ms)
 		}
 	}

@@ -29,7 +29,7 @@ const (
 
 // New returns what the service answers and listens to. raids is the node's raid detector.
 func New(raids *raid.Detector) shard.Spec {
-	s := &service{raids}
+	s := &service{raids: raids}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
@@ -47,6 +47,13 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Command(opEraseTickets, s.eraseTickets),
 			shard.Command(opEraseAccount, eraseAccount),
 			shard.Command(opSyncBio, syncBio),
+			shard.Command(opOpenSignUp, openSignUp),
+			shard.Command(opRecordLinks, recordLinks),
+			shard.Query(opAuthorLinks, authorLinks),
+			shard.Command(opMarkDistinct, markDistinct),
+			shard.Command(opEraseAuthor, eraseExternalAuthor),
+			shard.Command(opChangeAuthorNote, changeAuthorNote),
+			shard.Query(opAuthorNotes, authorNotes),
 			shard.Query(opExternalTickets, s.externalTickets),
 			shard.BackfillHandler(),
 		},
@@ -74,6 +81,7 @@ func New(raids *raid.Detector) shard.Spec {
 				domain.EvTrialStarted:    shard.On(trialStarted),
 			},
 		}},
+		Tidy:   s.tidy,
 		Export: export,
 		Eraser: eraser(),
 	}
@@ -99,7 +107,7 @@ func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
 	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero():
 		return nil
-	case t.Item == domain.KindBio: // it has no subject, but a ban must find it
+	case t.Item.OfAccount(): // it has no subject, but a ban must find it
 		return openKey(t.Author, t.Kind, t.ID)
 	case t.Kind == domain.TicketRule:
 		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
@@ -120,6 +128,12 @@ func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableSanction {
 			err = exportSanction(decode, emit)
+			return err == nil
+		}
+		if k.Table() == tableLinks {
+			var s storedLinks
+			decode(&s)
+			err = emit(linksEvent(s.AuthorLinks))
 			return err == nil
 		}
 		if k.Table() != tableTicket {

@@ -14,15 +14,24 @@ const (
 	opEraseTickets
 )
 
-// spaceTickets finds the next tickets of a deleted space.
+// spaceTickets finds the next tickets, notes and links of a deleted space.
 func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {
-		if k.Table() != tableTicket {
-			return false
+		switch k.Table() {
+		case tableTicket:
+			var t domain.Ticket
+			decode(&t)
+			return t.Space == q.Space
+		case tableNote:
+			var n domain.AuthorNote
+			decode(&n)
+			return n.Space == q.Space
+		case tableLinks:
+			var s storedLinks
+			decode(&s)
+			return s.dropSpace(q.Space)
 		}
-		var t domain.Ticket
-		decode(&t)
-		return t.Space == q.Space
+		return false
 	}), nil
 }
 
@@ -33,7 +42,12 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 	}
 	for _, k := range c.Keys {
 		var t domain.Ticket
-		if !tx.Get(k, &t) || t.Erased {
+		if k.Table() == tableNote {
+			tx.Delete(k)
+		} else if s := new(storedLinks); k.Table() == tableLinks && tx.Get(k, s) && s.dropSpace(c.Space) {
+			saveLinks(tx, s.AuthorLinks)
+		}
+		if k.Table() != tableTicket || !tx.Get(k, &t) || t.Erased {
 			continue
 		}
 		eraseRows(tx, &t)

@@ -9,7 +9,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-type service struct{ raids *raid.Detector }
+type service struct {
+	raids    *raid.Detector
+	nextSlot domain.Slot // of tidy
+}
 
 type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`

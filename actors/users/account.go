@@ -68,6 +68,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	}
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
 	u.Handle, u.Guest = c.Claimed, c.Guest
+	applyApplication(&u, c.Application)
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	if c.PasswordHash != "" || c.Identity != nil { // not an imported author or an API key
 		u.Emails = initialEmailSettings(tx, c.Language)

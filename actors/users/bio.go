@@ -69,12 +69,12 @@ type bioApproval struct {
 	Replaced string    `cbor:"3,keyasint,omitempty"`
 }
 
-type bioTicket struct {
+type accountTicket struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Ticket      domain.Ticket `cbor:"2,keyasint"`
 }
 
-func applyBioTicket(tx *shard.Tx, c *bioTicket) (done struct{}, err error) {
+func applyBioTicket(tx *shard.Tx, c *accountTicket) (done struct{}, err error) {
 	t := &c.Ticket
 	a, err := find(&tx.View, t.Author)
 	if err != nil {
@@ -126,6 +126,6 @@ func (c Client) SetBio(ctx context.Context, cmd domain.SetBio) (domain.User, dom
 
 // ApplyBioTicket makes an account reflect the ticket about its held bio. A repeated or outdated state has no effect.
 func (c Client) ApplyBioTicket(ctx context.Context, t domain.Ticket) error {
-	_, _, err := system.Command[struct{}](ctx, c.sys, Name, t.Author.Slot(), opApplyBioTicket, &bioTicket{Ticket: t})
+	_, _, err := system.Command[struct{}](ctx, c.sys, Name, t.Author.Slot(), opApplyBioTicket, &accountTicket{Ticket: t})
 	return err
 }

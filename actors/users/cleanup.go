@@ -53,6 +53,10 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		var until time.Time
 		decode(&until)
 		over = !tx.At().Before(until)
+	case tableQuota, tableInvitation:
+		var q quota
+		decode(&q)
+		over = !tx.At().Before(q.Until)
 	case tableHandle:
 		var c handleClaim
 		decode(&c)

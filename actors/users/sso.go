@@ -104,6 +104,7 @@ func (s *service) signUpByApp(tx *shard.Tx, c *enterCommand) (domain.User, error
 	}
 	u := domain.User{ID: c.ID, Email: c.Foreign, Name: c.Name, Roles: domain.RoleUser, CreatedAt: tx.At()}
 	u.Handle = c.Claimed
+	applyApplication(&u, c.Application)
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
 	u.Emails = initialEmailSettings(tx, "")
 	a, deleted := account{User: u, Foreign: c.Foreign}, deletedSSOKey(c.ID, c.Foreign)

@@ -97,6 +97,9 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 // removeAccount deletes an account whose owner has been authenticated.
 func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
 	cmd.Meta = c.FreshMeta()
+	if before, err := g.Services.Query.User(c.Context(), cmd.User); err == nil {
+		c.KeepMailboxLink(before.ID, before.Email)
+	}
 	u, err := g.Services.Users.RemoveUser(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("gateway.removeAccount", err)

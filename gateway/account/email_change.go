@@ -51,6 +51,9 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	if err != nil {
 		return err
 	}
+	if err := limitRequestedEmail(c, email); err != nil {
+		return err
+	}
 	if g.Config.SignUpStrict {
 		c.OmitPosition()
 	}
@@ -62,7 +65,7 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	case !g.Config.SignUpStrict:
 		return domain.CodeTaken.Field("email", "This email address is already in use.")
 	default: // only the account's owner learns that the address is taken
-		g.greet(c, other.User.Email, domain.User{})
+		g.greet(c, other.User.Email, domain.User{}, 0)
 		return nil
 	}
 	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Who.User,
@@ -94,6 +97,7 @@ func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
 		return r.User, domain.Wrap("gateway.moveEmail", err)
 	}
 	g.RoleChanged(user)
+	c.KeepMailboxLink(user, r.Before)
 	g.Audit(c, slog.LevelWarn, "address changed", user)
 	if r.Proved && g.CanMail() {
 		m.To = r.Before

@@ -18,12 +18,12 @@ import (
 // admitGuest creates an account that has only a name, and its one session. The account lets the guest see, edit and
 // appeal their comments, and lets moderators suspend the guest.
 func (g *Handlers) admitGuest(c *edge.Call, scope domain.SessionScope, space *domain.Space,
-	name string) (api.Token, error) {
+	in *api.WidgetGrant) (api.Token, error) {
 	const op = "gateway.admitGuest"
 	if err := g.CheckGuests(space); err != nil {
 		return api.Token{}, err
 	}
-	name, email := strings.TrimSpace(name), strings.ToLower(rand.Text())+"@guest.invalid"
+	name, email := strings.TrimSpace(in.GuestName), strings.ToLower(rand.Text())+"@guest.invalid"
 	id, err := g.Services.Users.UserID(c.Context(), email, c.At)
 	if err != nil {
 		return api.Token{}, domain.Wrap(op, err)
@@ -37,8 +37,12 @@ func (g *Handlers) admitGuest(c *edge.Call, scope domain.SessionScope, space *do
 	if err := g.ChargeGuestSignIn(c, scope.Space); err != nil {
 		return api.Token{}, err
 	}
-	u, err := g.Services.Users.SignUp(c.Context(),
-		domain.SignUp{Meta: c.FreshMeta(), ID: id, Email: email, Name: name, Roles: domain.RoleUser, Guest: true})
+	s := &edge.Spending{Call: c, Meta: c.FreshMeta()}
+	u, err := g.createAccount(s, applicant{Solution: in.Solution}, edge.ChallengeGuest,
+		func(a domain.Application) (domain.User, error) {
+			return g.Services.Users.SignUp(c.Context(), domain.SignUp{Meta: s.Meta, ID: id, Email: email, Name: name,
+				Roles: domain.RoleUser, Guest: true, Application: a})
+		})
 	if err != nil {
 		return api.Token{}, domain.Wrap(op, err)
 	}

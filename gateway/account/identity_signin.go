@@ -37,12 +37,18 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 	if cmd.Name, held, err = g.nameByApp(c, domain.User{ID: cmd.ID, Roles: cmd.Roles}, name); err != nil {
 		return domain.User{}, err
 	}
-	u, err := g.Services.Identities.SignUpWithIdentity(c.Context(), cmd, identity)
+	in := applicant{Invitation: g.Keeps(c, invitationCookie)}
+	u, err := g.createAccount(&edge.Spending{Call: c, Meta: cmd.Meta}, in, "",
+		func(a domain.Application) (domain.User, error) {
+			cmd.Application = a
+			return g.Services.Identities.SignUpWithIdentity(c.Context(), cmd, identity)
+		})
 	if err != nil {
 		return u, domain.Wrap(op, err)
 	}
+	recordSignUp(c, &u)
 	g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.String("provider", identity.Provider))
-	if email != "" && !u.Verified && g.CanMail() {
+	if email != "" && !u.Verified && g.CanMail() && mayGreet(c, email, 0) {
 		_ = g.sendVerification(c, u.ID, u.Email) // fails only if no email can be sent
 	}
 	if held != "" {
@@ -55,6 +61,9 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 // space. If granted is nil, the groups are unknown and the roles stay as they are.
 func (g *Handlers) UpdateIdentity(c *edge.Call, before domain.User, identity domain.LinkedIdentity,
 	granted map[string]domain.Roles) (domain.User, error) {
+	if before.SignUpReview.State != "" { // the roles follow at the first sign-in after the approval
+		granted = nil
+	}
 	identity.Roles = granted[""]
 	u, err := g.Services.Identities.UpdateIdentity(c.Context(),
 		domain.UpdateIdentity{Meta: c.FreshMeta(), User: before.ID, Identity: identity, KeepRoles: granted == nil})

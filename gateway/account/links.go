@@ -135,7 +135,7 @@ func (g *Handlers) checkReset(c *edge.Call, user domain.ID, proof []byte, passwo
 }
 
 func (g *Handlers) Verify(c *edge.Call) error {
-	if err := g.sendVerification(c, c.Who.User, c.Who.Email); err != nil {
+	if err := g.resendVerification(c); err != nil {
 		return err
 	}
 	return c.Reply(202, struct {
@@ -143,7 +143,16 @@ func (g *Handlers) Verify(c *edge.Call) error {
 	}{"If your email address is not verified yet, we have sent you a verification link."})
 }
 
-// sendVerification has the link mailed by which a user confirms the address. Without a mail system it is Unavailable.
+func (g *Handlers) resendVerification(c *edge.Call) error {
+	if g.CanMail() && !c.Who.Verified && HasMailbox(c.Who.Email) {
+		if err := limitRequestedEmail(c, c.Who.Email); err != nil {
+			return err
+		}
+	}
+	return g.sendVerification(c, c.Who.User, c.Who.Email)
+}
+
+// sendVerification emails the link that confirms a user's address. It is Unavailable if email is not configured.
 func (g *Handlers) sendVerification(c *edge.Call, user domain.ID, email string) error {
 	if !g.CanMail() {
 		return domain.Errorf(domain.Unavailable, "This site cannot send email right now.")

@@ -1,6 +1,7 @@
 package account
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"time"
@@ -25,6 +26,10 @@ type entrance struct {
 	Providers    []providerLink
 	PasswordsOff bool
 	Local        bool // show the password form even so
+
+	Invitation, Message string
+	NeedsApproval       bool
+	Refusal             string // why the visitor cannot sign up
 }
 
 // entering reads what both pages share. Who is signed in already goes on at once, unless the password is wanted again.
@@ -85,13 +90,30 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 	if there {
 		return c.SeeOther(in.Next)
 	}
+	if in.Invitation, err = c.Query("invitation"); err != nil {
+		return err
+	}
+	in.Invitation = cmp.Or(in.Invitation, g.Keeps(c, invitationCookie))
 	return g.showSignUp(c, http.StatusOK, in, nil)
 }
 
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
 	v.PopUp = g.popUpHost(c, in.Next)
-	in.HasHandles = g.HasProfiles() && v.PopUp == ""
+	in.HasHandles, v.Assets = g.HasProfiles() && v.PopUp == "", []string{"challenge.js"}
+	invitation, err := g.checkMode(c, in.Invitation)
+	invited := invitation.Uses < invitation.MaxUses
+	switch mode := g.SignUpSettings().Mode(); {
+	case err != nil && domain.KindOf(err) != domain.Forbidden:
+		return err
+	case invited:
+		in.Invitation = g.invitationToken(invitation.ID)
+		g.Keep(c, invitationCookie, in.Invitation, int(time.Hour/time.Second))
+	case mode.Restricted():
+		in.Refusal, v.Faults = edge.Sentence(cmp.Or(err, errBadInvitation)), nil
+	default:
+		in.Invitation, in.NeedsApproval = "", mode == domain.SignUpsApproval
+	}
 	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "signup.html", v)
 }
@@ -100,15 +122,23 @@ func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	in.Handle, account.Handle = f.Get("handle"), typedHandle(f)
+	in.Invitation, in.Message = f.Get("invitation"), f.Get("message")
+	account.applicant = applicant{Invitation: in.Invitation, Message: in.Message, Solution: f.Get("altcha")}
 	known, err := g.register(c, account)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSignUp(c, status, in, f) })
+	}
+	if in.Invitation != "" {
+		g.Keep(c, invitationCookie, "", -1)
 	}
 	if known.User.ID.IsZero() {
 		g.keepNext(c, in.Next)
 		return g.say(c, "Check your email", checkMailText)
 	}
 	g.WriteCookie(c, g.PreName(), "", -1)
+	if known.User.SignUpReview.State != "" { // every page says so
+		return c.SeeOther(in.Next)
+	}
 	return web.SeeNotice(c, in.Next, "welcome")
 }
 
@@ -322,7 +352,7 @@ func (g *Handlers) PasswordForm(c *edge.Call, f *edge.Form) error {
 }
 
 func (g *Handlers) SendLinkForm(c *edge.Call) error {
-	return g.accountForm(c, c.Who.Name, g.sendVerification(c, c.Who.User, c.Who.Email), "sent")
+	return g.accountForm(c, c.Who.Name, g.resendVerification(c), "sent")
 }
 
 // EndSessionForm ends one session of the user's own, or all, or all others.

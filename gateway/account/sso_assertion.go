@@ -227,6 +227,11 @@ func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (dom
 			return known.User, err
 		}
 	}
+	if isNew {
+		if cmd.Application, err = g.admit(&edge.Spending{Call: c}, applicant{}, ""); err != nil {
+			return known.User, err
+		}
+	}
 	u, err := g.Services.Users.EnterByApp(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap(op, err)
@@ -234,24 +239,24 @@ func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (dom
 	if isNew {
 		g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.String("app", app.ID.String()))
 	}
-	if err := g.joinAppSpace(c, app, u.ID); err != nil {
+	if err := g.joinAppSpace(c, app, &u); err != nil {
 		return u, domain.Wrap(op, err)
 	}
 	return g.completeByApp(c, app, said, u, why), nil
 }
 
-// joinAppSpace makes a user a member of the app's space, on behalf of the operator who created the app.
-func (g *Handlers) joinAppSpace(c *edge.Call, app *domain.App, user domain.ID) error {
-	if app.Space == "" {
+// joinAppSpace makes an approved user a member of the app's space, on behalf of the operator who created the app.
+func (g *Handlers) joinAppSpace(c *edge.Call, app *domain.App, u *domain.User) error {
+	if app.Space == "" || u.SignUpReview.State != "" {
 		return nil
 	}
-	roles, err := g.Services.Spaces.RolesOf(c.Context(), user)
+	roles, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)
 	if err != nil || roles[app.Space] != 0 {
 		return err
 	}
 	by := domain.Principal{ID: app.CreatedBy, Roles: domain.RoleOperator, Space: app.Space}
 	_, err = g.Services.Spaces.SetMembership(c.Context(),
-		domain.SetMembership{Meta: c.FreshMeta(), By: by, Space: app.Space, User: user, Roles: domain.RoleUser})
+		domain.SetMembership{Meta: c.FreshMeta(), By: by, Space: app.Space, User: u.ID, Roles: domain.RoleUser})
 	return err
 }
 

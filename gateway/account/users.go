@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"log/slog"
+	"strings"
 	"time"
 
 	"ticketing/api"
@@ -17,7 +18,8 @@ import (
 func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
 		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio,
-		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, PendingBio: u.BioReview.Pending}
+		Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, PendingBio: u.BioReview.Pending,
+		Approval: u.SignUpReview.State}
 }
 
 // SuspensionOf is what keeps a user from writing; nil if nothing does.
@@ -50,6 +52,7 @@ type credentials struct {
 // newAccount is what a sign-up says, in JSON or in a form.
 type newAccount struct {
 	credentials `json:",inline"`
+	applicant   `json:",inline"`
 	Name        string `json:"name"`
 	Handle      string `json:"handle"`
 	Tokens      bool   `json:"tokens"` // for a program: no cookie is set
@@ -83,12 +86,15 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 // checkMailText is the whole answer to a sign-up in strict mode.
 const checkMailText = "Check your email. We sent a link to this address."
 
-// register makes an account and opens a session for it in the browser, if there is one. In strict mode nobody learns here whether the
-// address was free: the user is zero, and the mailbox's owner gets a mail in both cases.
+// register creates an account, and starts a session unless the caller wants tokens. In strict mode, the result does not
+// reveal whether the address was free: the user is zero, and the mailbox's owner gets an email in both cases.
 func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, error) {
 	const op = "gateway.register"
 	if !g.PasswordSignIn() {
 		return domain.Credentials{}, errPasswordSignUp
+	}
+	if _, err := g.checkMode(c, in.Invitation); err != nil { // before anything is said about the address or the name
+		return domain.Credentials{}, err
 	}
 	email, err := g.checkSignUp(c, in, domain.RoleUser)
 	if err != nil {
@@ -116,16 +122,20 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if err != nil {
 		return domain.Credentials{}, err
 	}
-	u, err := g.Services.Users.SignUp(c.Context(), domain.SignUp{
-		Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser, Discreet: g.Config.SignUpStrict,
-		Handle: in.Handle, Language: g.LanguageOf(c),
-	})
+	cmd := domain.SignUp{Meta: meta, ID: id, Email: email, Name: name, PasswordHash: hash, Roles: domain.RoleUser,
+		Discreet: g.Config.SignUpStrict, Handle: in.Handle, Language: g.LanguageOf(c)}
+	u, err := g.createAccount(&edge.Spending{Call: c, Meta: meta}, in.applicant, edge.ChallengeSignUp,
+		func(a domain.Application) (domain.User, error) {
+			cmd.Application = a
+			return g.Services.Users.SignUp(c.Context(), cmd)
+		})
 	if domain.KindOf(err) == domain.Conflict {
 		return domain.Credentials{}, domain.CodeTaken.Field("email", "This email address is already in use.")
 	} else if err != nil {
 		return domain.Credentials{}, domain.Wrap(op, err)
 	}
-	g.greet(c, email, u)
+	recordSignUp(c, &u)
+	g.greet(c, email, u, cmd.Application.Challenge)
 	if why != "" && !u.ID.IsZero() {
 		if wished, err := g.wish(c, u, in.Name, why); err == nil {
 			u = wished
@@ -165,18 +175,19 @@ func (g *Handlers) repeatedSignUpHash(c *edge.Call, sent domain.Credentials, pas
 	return sent.PasswordHash
 }
 
-// greet mails a new user the link that confirms the address, and the owner of a taken address that somebody tried.
-func (g *Handlers) greet(c *edge.Call, email string, u domain.User) {
+// greet emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about the attempt.
+func (g *Handlers) greet(c *edge.Call, email string, u domain.User, challenge domain.Answer) {
+	mails := g.CanMail() && mayGreet(c, email, challenge)
 	if u.ID.IsZero() {
 		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", domain.ID{}, slog.String("account", g.Names.Of(email)))
-		if g.CanMail() {
+		if mails {
 			g.Outbox.add(domain.Mail{Kind: takenMail, To: email, Until: c.At.Add(noticeLife),
 				Language: g.LanguageOf(c)})
 		}
 		return
 	}
 	g.Audit(c, slog.LevelInfo, "signed up", u.ID)
-	if g.CanMail() {
+	if mails {
 		_ = g.sendVerification(c, u.ID, u.Email) // CanMail: never an error
 	}
 }
@@ -191,6 +202,7 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) 
 	}
 	normal, err := g.newAddress(in.Email)
 	add(err)
+	add(domain.Application{Message: strings.TrimSpace(in.Message)}.Check())
 	add(g.Passwords.check("password", in.Password, normal, in.Name, g.Site().Name))
 	if in.Name != "" {
 		if err := g.checkName(c.Context(), domain.ID{}, roles, in.Name); domain.KindOf(err) == domain.Invalid {

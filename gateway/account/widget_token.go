@@ -46,7 +46,7 @@ func (g *Handlers) WidgetToken(c *edge.Call) error {
 	case in.Assertion != "":
 		tokens, err = g.admitWidgetByApp(c, scope, in.Assertion)
 	case in.GuestName != "":
-		tokens, err = g.admitGuest(c, scope, space, in.GuestName)
+		tokens, err = g.admitGuest(c, scope, space, &in)
 	default:
 		tokens, err = g.continueProgram(c, in.RefreshToken) // the session keeps its own scope
 	}

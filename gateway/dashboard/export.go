@@ -38,6 +38,8 @@ type exported struct {
 
 	Sanctions []api.Sanction `json:"sanctions,omitempty"`
 
+	Links []api.LinkUse `json:"links,omitempty"`
+
 	images []api.RecordImage // see appendImages
 }
 
@@ -88,6 +90,9 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 		return nil, err
 	}
 	if out.Bookmarks, err = c.Bookmarks(); err != nil {
+		return nil, err
+	}
+	if out.Links, err = g.LinkUses(c, u.ID); err != nil {
 		return nil, err
 	}
 	out.Emails = notifications.SettingsOf(u.Emails)

@@ -140,6 +140,13 @@ type Services struct {
 	Pictures     domain.PictureService
 	Bios         domain.BioService       // nil: profiles have no bio
 	Promotions   domain.PromotionService // nil: new moderators get only an email
+
+	SignUps domain.SignUpService // nil: there are no invitations and no cluster-wide limits
+	// The next four are nil together.
+	AuthorNotes domain.AuthorNoteService
+	AuthorLinks domain.AuthorLinkService
+	LinkLists   domain.AuthorLinkQuery
+	NetworkKeys domain.NetworkKeySource
 }
 
 // Raids changes raid tickets.

@@ -37,6 +37,8 @@ type Edge struct {
 	Metrics  *Metrics
 	streams  *streams
 	CSRF     *CSRF
+	linkKey  []byte // hashes mailboxes and callers' keys
+	recorded *recordedLinks
 
 	// The following fields must be set before requests are served.
 	ErrorPage func(c *Call, status int, detail string) // renders an error page
@@ -70,6 +72,7 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) *Edge {
 		Config: c, Services: s, Keys: k, Log: log, Now: c.Now, health: h,
 		Tokens: newTokens(k, c.Now), marks: newMarks(c.Now), CSRF: newCSRF(secret), Cursors: newCursors(secret), Names: newLogNames(secret),
 		limits: newLimits(c.Limits, secret, c.Now), Metrics: newMetrics(), streams: newStreams(max(1, c.MaxConns/2)),
+		linkKey: Derive(secret, "ticketing author links 1"), recorded: newRecordedLinks(),
 		Timing: Timing{Heartbeat: 15 * time.Second, Recheck: time.Minute, Pause: 100 * time.Millisecond, Write: 10 * time.Second},
 	}
 	e.bodies = newLargeBodies(e.Config.MemoryLimit)

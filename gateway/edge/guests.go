@@ -13,9 +13,21 @@ var (
 	guestSpaceComments = quota{"guest-space", 300, time.Hour}   // per space, which protects its review queue
 )
 
+// GuestPolicy returns a space's policy for guests, as far as the sign-up mode permits it.
+func (g *Edge) GuestPolicy(space *domain.Space) domain.GuestPolicy {
+	switch policy, mode := g.EmbedSettings(space).Guests, g.SignUpSettings().Mode(); {
+	case mode.Restricted():
+		return domain.GuestsOff
+	case mode == domain.SignUpsApproval && policy == domain.GuestsAllowed:
+		return domain.GuestsHeld
+	default:
+		return policy
+	}
+}
+
 // CheckGuests refuses guests unless the space is public and allows them. A nil space is the default space.
 func (g *Edge) CheckGuests(space *domain.Space) error {
-	if g.EmbedSettings(space).Guests == domain.GuestsOff || space != nil && !space.Public {
+	if g.GuestPolicy(space) == domain.GuestsOff || space != nil && !space.Public {
 		return domain.Errorf(domain.Forbidden, "Guests cannot comment here. Sign in to continue.")
 	}
 	return nil

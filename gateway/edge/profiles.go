@@ -53,6 +53,9 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 	case self != nil && (self.User == u.ID || self.Roles.Moderates()):
 		return true, nil
 	}
+	if u.SignUpReview.State != "" {
+		return false, nil
+	}
 	canRead := c.SpaceReader()
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, canRead, 1)
 	if err != nil || len(activity.Recent) > 0 {

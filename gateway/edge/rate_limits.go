@@ -1,6 +1,7 @@
 package edge
 
 import (
+	"cmp"
 	"crypto/hmac"
 	"crypto/sha256"
 	"hash/maphash"
@@ -221,6 +222,14 @@ func (g *Edge) charge(c *Call) error {
 		k = addressKey(cl, g.clientAddr(c.RequestCtx))
 	}
 	q := l.of(cl)
+	if err := c.limited(q, l.take(k, q)); err != nil || cl != SignUps {
+		return err
+	}
+	if !g.clientAddr(c.RequestCtx).Is6() {
+		return nil
+	}
+	clear(k.who[6:]) // one IPv6 customer can have a /48
+	k.kind, q.burst = 'n', 4*q.burst
 	return c.limited(q, l.take(k, q))
 }
 
@@ -259,8 +268,8 @@ func (c *Call) limited(q quota, wait time.Duration) error {
 	return err
 }
 
-// LimitReset charges a password reset to a normalized email address, whether or not the account exists.
+// LimitReset charges a password reset to an email address and its aliases, whether or not the account exists.
 func (g *Edge) LimitReset(c *Call, email string) error {
 	q := g.limits.of(resetsOf)
-	return c.limited(q, g.limits.take(g.limits.accountKey(resetsOf, email), q))
+	return c.limited(q, g.limits.take(g.limits.accountKey(resetsOf, cmp.Or(domain.Mailbox(email), email)), q))
 }

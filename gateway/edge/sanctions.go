@@ -43,7 +43,19 @@ func (c *Call) Restricted(least domain.SanctionKind) bool {
 	return c.Suspended() || s != nil && s.Kind >= least
 }
 
-// CheckSanction refuses a request to a [Route.Publishes] route from a caller who is muted or banned in its space.
+// CheckApproval refuses a caller whose sign-up is not approved.
+func (c *Call) CheckApproval() error {
+	switch {
+	case c.Who == nil || c.Who.Approval == "":
+		return nil
+	case c.Who.Approval == domain.ApprovalPending:
+		return domain.CodeNotApproved.Errorf("Your account is waiting for a moderator’s approval.")
+	}
+	return domain.CodeNotApproved.Errorf("Your sign-up was not approved.")
+}
+
+// CheckSanction refuses a request to a [Route.Publishes] route from a caller who is muted or banned in its space, or
+// whose sign-up is not approved.
 // A handler that chooses the space itself calls it again afterwards.
 func (c *Call) CheckSanction() error {
 	s := c.Sanction()
@@ -52,10 +64,8 @@ func (c *Call) CheckSanction() error {
 		return domain.CodeSuspended.Errorf("%s", s.Explanation())
 	case c.Suspended():
 		return c.Edge.suspended(c)
-	case s == nil || s.Kind < domain.SanctionMute:
-		return nil
-	case s.Kind == domain.SanctionMute && c.Route.AllowMuted:
-		return nil
+	case s == nil || s.Kind < domain.SanctionMute, s.Kind == domain.SanctionMute && c.Route.AllowMuted:
+		return c.CheckApproval()
 	}
 	return domain.CodeSanctioned.Errorf("%s", s.Explanation())
 }
@@ -67,7 +77,7 @@ func (c *Call) sanctioned() bool {
 		return false
 	}
 	s := c.Sanction()
-	return c.Route.Where != Anywhere || c.Suspended() || s != nil && s.ServerWide
+	return c.Route.Where != Anywhere || c.Suspended() || s != nil && s.ServerWide || c.Who.Approval != ""
 }
 
 // refuseSanctioned reads a page's form first, so that the error page shows what the user has typed.

@@ -49,6 +49,8 @@ type claims struct {
 	Origin   string           `json:"origin,omitempty"`
 	Guest    bool             `json:"guest,omitempty"`
 	Methods  []string         `json:"amr,omitempty"` // the session's authentication methods
+
+	Approval domain.Approval `json:"approval,omitempty"`
 }
 
 // Identity is an authenticated caller. It is immutable, because the token cache shares it between requests.
@@ -70,6 +72,8 @@ type Identity struct {
 	byApp  bool          // signed in through an SSO app
 
 	Methods domain.AuthMethods // with which the session authenticated
+
+	Approval domain.Approval // of the sign-up; empty for members
 
 	Guest bool
 	// withheld means that the staff policy has removed server roles from Roles.
@@ -146,7 +150,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 		Handle: us.User.Handle,
 		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
 		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
-		ByApp: !us.Session.App.IsZero(), Methods: us.Session.Methods.Names(),
+		ByApp: !us.Session.App.IsZero(), Methods: us.Session.Methods.Names(), Approval: us.User.SignUpReview.State,
 	}
 	if us.User.Suspension.Active(now) {
 		said.Silent = jwt.NewNumericDate(us.User.Suspension.Until)
@@ -236,7 +240,7 @@ func (c *claims) identity() (*Identity, error) {
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
 		Expires: c.ExpiresAt.Time,
 	}
-	id.Handle, id.Methods = c.Handle, domain.ParseAuthMethods(c.Methods)
+	id.Handle, id.Methods, id.Approval = c.Handle, domain.ParseAuthMethods(c.Methods), c.Approval
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
 	if c.Proven != nil {
 		id.proven = c.Proven.Time
@@ -267,7 +271,7 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 // refresh updates a token's cached identity after its user has changed.
 func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
-	id.Handle, id.Methods = us.User.Handle, us.Session.Methods
+	id.Handle, id.Methods, id.Approval = us.User.Handle, us.Session.Methods, us.User.SignUpReview.State
 	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
 	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
 	t.remember(t.sum(u, token), &id)

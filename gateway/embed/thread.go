@@ -29,7 +29,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 		return err
 	}
 	out := api.EmbedThread{Sort: tree.Order.String(), BranchID: tree.Branch, Previous: tree.Previous, Next: tree.Next,
-		SiteName: cmp.Or(g.Site().Name, web.Product), Guests: g.EmbedSettings(c.Space).Guests,
+		SiteName: cmp.Or(g.Site().Name, web.Product), Guests: g.GuestPolicy(c.Space),
 		Palette: g.PaletteOf(c.Space), Language: language.Code(), MergedPosts: g.mergedPosts(c, tree.MergedPosts)}
 	if post != nil {
 		out.Thread, out.Closed = g.describe(post, language)
@@ -47,6 +47,9 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionMute {
 		out.Closed, out.Viewer.Suspended = language.Reason(s.Explanation()), false // the widget shows Closed instead
 		out.Viewer.SanctionURL = g.Home() + "/sanctions/" + s.ID.String()
+	}
+	if err := c.CheckApproval(); err != nil {
+		out.Closed = language.Reason(edge.Sentence(err))
 	}
 	if out.Rows, err = g.rows(c, tree.Rows, language); err != nil {
 		return err

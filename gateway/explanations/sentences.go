@@ -216,6 +216,8 @@ var factNames = map[domain.ChangeKind]string{
 	domain.ChangeEdit:          "the edit",
 	domain.ChangeReports:       "the reports about it",
 	domain.ChangeRaid:          "similar content by other new authors",
+	domain.ChangeLinked:        "the author’s links to other authors",
+	domain.ChangeChallenge:     "the unsolved sign-up challenge",
 	domain.ChangeHistory:       "earlier activity, such as repeated or rapid posting",
 	domain.ChangeModel:         "the model’s answer",
 }

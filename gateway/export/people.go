@@ -46,7 +46,8 @@ func (e *exporter) writeUser(u *domain.User) error {
 	r := userRecord(u, e.emails)
 	setFields(r, u.PublicFields())
 	if e.serverOperator && !u.Removed {
-		r.Restrictions = &domain.AccountRestrictions{Disabled: u.Disabled, Renamed: u.Renamed}
+		r.Restrictions = &domain.AccountRestrictions{Disabled: u.Disabled, Renamed: u.Renamed,
+			Unapproved: u.SignUpReview.State != ""}
 	}
 	e.users[u.ID] = true
 	err := e.write(r)

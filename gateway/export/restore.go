@@ -152,6 +152,8 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 		return r.comment(rec)
 	case api.RecordMember:
 		return r.member(rec)
+	case api.RecordAuthorNote:
+		return r.authorNote(rec)
 	case api.RecordPolicies:
 		return r.policies(rec)
 	case api.RecordEnd:

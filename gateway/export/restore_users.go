@@ -153,6 +153,10 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 	cmd := domain.SignUp{Meta: r.meta(rec.CreatedAt), Email: email, Name: rec.Name, Handle: rec.Handle,
 		Roles: domain.RoleUser, Existing: true, Verified: rec.Verified && email == rec.Email,
 		Guest: rec.Guest || rec.Deleted, ImportID: r.importID}
+	if limits := rec.Restrictions; limits != nil && limits.Unapproved {
+		cmd.Application.NeedsApproval = r.g.Knows(domain.Format8)
+		limits.Disabled = limits.Disabled || !cmd.Application.NeedsApproval
+	}
 	if cmd.ID, err = r.g.Services.Users.UserID(r.ctx, email, cmd.At); err != nil {
 		return u, false, err
 	}

@@ -39,7 +39,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	items.After, tickets.After, _ = strings.Cut(page.After, "/")
 	nextItems, itemsErr := g.addItems(c, &out, ids, items)
 	nextTickets, ticketsErr := g.addTickets(c, &out, ids, tickets)
-	if err := cmp.Or(itemsErr, ticketsErr, g.addStanding(c, &out, ids)); err != nil {
+	if err := cmp.Or(itemsErr, ticketsErr, g.addStanding(c, &out, ids), g.addNotesAndLinks(c, &out, ids)); err != nil {
 		return domain.Wrap("moderation.GetAuthor", err)
 	}
 	if nextItems != endOfList || nextTickets != endOfList {
@@ -59,7 +59,7 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 
 func isUnknown(a *api.ExternalAuthor) bool {
 	return a.Counts == (domain.Counts{}) && a.Next == "" &&
-		len(a.Strikes.Strikes)+len(a.Sanctions)+len(a.Items)+len(a.Tickets) == 0
+		len(a.Strikes.Strikes)+len(a.Sanctions)+len(a.Items)+len(a.Tickets)+len(a.Notes)+len(a.Links) == 0
 }
 
 // addStanding adds the author's strikes and sanctions.
@@ -75,6 +75,13 @@ func (g *Handlers) addStanding(c *edge.Call, out *api.ExternalAuthor, ids domain
 	for _, s := range sanctions {
 		s.ExternalID = ids.Writer // an erasure removes it
 		out.Sanctions = append(out.Sanctions, api.SanctionOf(&s, c.At))
+	}
+	return err
+}
+
+func (g *Handlers) addNotesAndLinks(c *edge.Call, out *api.ExternalAuthor, ids domain.OutsideText) (err error) {
+	if out.Notes, err = g.AuthorNotes(c, ids.Author().ID, edge.Reach{Spaces: []string{ids.Space}}); err == nil {
+		out.Links, err = g.LinkUses(c, ids.Author().ID)
 	}
 	return err
 }

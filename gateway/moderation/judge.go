@@ -66,6 +66,7 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 		return nil, err
 	}
 	r.leaveTrial()
+	defer r.linkAuthors(c)()
 	decided, err := g.decide(c, meta, r)
 	if err == nil {
 		r.rejectRestricted(decided)

@@ -33,6 +33,8 @@ type item struct {
 	err   error       // why the item is invalid
 	check *imageCheck // nil until the check of its images starts
 
+	sighting *edge.Sighting // nil if the author has no links
+
 	chat *domain.ChatEvent // only from an adapter
 }
 
@@ -182,6 +184,7 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
 	t.Signals, t.Text.Images = in.Author.signals(&f), readImages(&f, in.Images)
+	in.sighting = in.Author.sighting(&f)
 	readFormat(&f, in.Format, &t.Text)
 	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {
 		f.Add("createdAt", "The time must not be before 1970.")

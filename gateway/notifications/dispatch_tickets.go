@@ -34,7 +34,7 @@ const heldVersion = 1
 // awaitsReview reports whether a ticket is about content that is still held and was not imported.
 func awaitsReview(t *domain.Ticket) bool {
 	return t.Kind == domain.TicketHeld && t.State == domain.TicketOpen &&
-		(!t.Subject.Timeless() || t.Item == domain.KindBio)
+		(!t.Subject.Timeless() || t.Item.OfAccount())
 }
 
 // informsOperators reports whether a ticket is a message from the server to the operators of its space.

@@ -289,6 +289,7 @@ components:
         sanctions:
           type: array
           items: {$ref: '#/components/schemas/Sanction'}
+        links: {type: array, items: {$ref: '#/components/schemas/LinkUse'}}
         bookmarks:
           type: array
           items: {$ref: '#/components/schemas/ExportedBookmark'}

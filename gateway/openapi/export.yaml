@@ -87,7 +87,8 @@ components:
       type: object
       description: One line of an export. The manual's page "Import and export formats" lists the fields of each type.
       properties:
-        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList` or `end`.'}
+        type: {type: string, description: '`export`, `space`, `policies`, `user`, `sanction`, `member`, `post`, `comment`, `like`, `page`, `merge`, `deletedPost`, `deletedUser`, `strike`, `preferences`, `hashList`, `authorNote` or `end`.'}
+        externalId: {type: string, description: The external author whom a note is about.}
         id: {$ref: '#/components/schemas/OptionalId'}
         space: {type: string, description: The slug of the space. Omitted for the default space.}
         version: {type: integer, description: The version of the format.}
@@ -117,6 +118,7 @@ components:
           description: What staff have decided about the account. Omitted if the exporter could not see it.
           properties:
             disabled: {type: boolean, description: Whether nobody can sign in.}
+            unapproved: {type: boolean, description: Whether the sign-up is pending or was rejected.}
             renamed: {type: boolean, description: Whether a moderator has replaced the name.}
         hashList:
           type: object

@@ -266,6 +266,8 @@ components:
         counts: {$ref: '#/components/schemas/AuthorCounts'}
         strikes: {$ref: '#/components/schemas/StrikeRecord'}
         sanctions: {type: array, description: The active and the recent sanctions., items: {$ref: '#/components/schemas/Sanction'}}
+        notes: {type: array, items: {$ref: '#/components/schemas/AuthorNote'}}
+        links: {type: array, items: {$ref: '#/components/schemas/LinkUse'}}
         items: {type: array, description: The stored revisions., items: {$ref: '#/components/schemas/ExternalItem'}}
         tickets:
           type: array

@@ -183,6 +183,7 @@ components:
         twoFactor: {type: boolean, description: Whether the account has a second factor. Visible only to operators.}
         removed: {type: boolean, description: Whether the user has deleted the account.}
         suspension: {$ref: '#/components/schemas/Suspension'}
+        approval: {type: string, enum: [pending, rejected], description: Set while the sign-up is not approved. The account cannot post or report.}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
         picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
         pendingPicture: {$ref: '#/components/schemas/Id', description: 'A profile picture that is waiting for moderator review.'}

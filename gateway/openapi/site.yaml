@@ -22,6 +22,7 @@ paths:
                 announcement: {text: The forum is read-only on Sunday from 8 to 9., until: '2026-12-30T12:00:00Z', since: '2026-12-23T12:00:00Z'}
                 rules: Be kind to each other.
                 reasons: [This is hurtful to somebody., This is advertising.]
+                signups: open
                 version: 4
         '429': {$ref: '#/components/responses/RateLimited'}
     patch:
@@ -51,6 +52,7 @@ paths:
                 announcement: {text: The forum is read-only on Sunday from 8 to 9., until: '2026-12-30T12:00:00Z', since: '2026-12-23T12:00:00Z'}
                 rules: Be kind to each other.
                 reasons: [This is hurtful to somebody., This is advertising.]
+                signups: open
                 version: 4
         '409': {$ref: '#/components/responses/Conflict'}
 components:
@@ -58,7 +60,7 @@ components:
     Site:
       type: object
       description: The site settings, which operators manage.
-      required: [name, reasons, version]
+      required: [name, reasons, version, signups]
       properties:
         name: {type: string, description: The site name. Empty if no custom name is set.}
         description: {type: string, description: 'The text for search results, link previews and feeds.'}
@@ -74,6 +76,10 @@ components:
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}
+        signups: {$ref: '#/components/schemas/SignUpMode'}
+        mailboxLinks: {type: boolean, description: Whether authors with the same mailbox are linked. For operators only.}
+        networkLinks: {type: boolean, description: Whether authors on the same network are linked. For operators only.}
+        holdLinked: {type: boolean, description: Whether a newcomer who is linked to an active ban or mute is held. For operators only.}
         refusedDomains:
           type: array
           description: Email domains that are blocked for sign-ups and email changes. Returned only in the response to an update.
@@ -115,6 +121,10 @@ components:
         purpose: {type: string, enum: [forum, comments, moderation], description: 'What the default space is used for. It selects the setup checklist.'}
         staffThreads: {type: boolean, description: 'Whether only moderators and operators can start threads in the default space.'}
         imageUploads: {type: boolean, description: 'Whether members can upload images in the default space, and profile pictures.'}
+        signups: {$ref: '#/components/schemas/SignUpMode'}
+        mailboxLinks: {type: boolean, description: Whether authors with the same mailbox are linked. For operators only.}
+        networkLinks: {type: boolean, description: Whether authors on the same network are linked. For operators only.}
+        holdLinked: {type: boolean, description: Whether a newcomer who is linked to an active ban or mute is held. For operators only.}
         refusedDomains:
           type: array
           description: The email domains to block. Each entry includes its subdomains, and `.xyz` matches every domain that ends in `.xyz`.

@@ -303,6 +303,9 @@ components:
         handle: {type: string, maxLength: 100, description: 'The author''s unique user name, for rules to test. A leading `@` is removed.'}
         url: {type: string, maxLength: 2000, description: 'The author''s website. Rules read it as the last line of the text.'}
         createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items.'}
+        ip: {type: string, description: 'The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8.'}
+        email: {type: string, description: The author's email address.}
+        linkKeys: {type: array, maxItems: 4, items: {type: string, maxLength: 200}, description: 'Your own identifiers that authors can share, such as a device ID.'}
         established:
           type: boolean
           description: |

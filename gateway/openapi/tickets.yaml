@@ -426,7 +426,7 @@ components:
         id: {$ref: '#/components/schemas/Id'}
         kind: {$ref: '#/components/schemas/TicketKind'}
         state: {$ref: '#/components/schemas/TicketState'}
-        subjectKind: {type: string, enum: [post, comment, text, bio], description: The type of item that the ticket is about. `text` means external content. A held `bio` is in the field `text` and has no `subject`. Support tickets have no subject.}
+        subjectKind: {type: string, enum: [post, comment, text, bio, signup], description: The type of item that the ticket is about. `text` means external content. A held `bio` or the message of a `signup` is in the field `text` and has no `subject`. Support tickets have no subject.}
         subject: {$ref: '#/components/schemas/Id'}
         revision: {type: integer, minimum: 1, description: The revision of the subject.}
         images: {type: array, items: {$ref: '#/components/schemas/ReviewImage'}, description: 'The images of the subject, or of one copy of a raid. Moderators get them when they list or get tickets.'}

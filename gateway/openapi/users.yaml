@@ -7,6 +7,7 @@ paths:
       description: |
         Creates an account, signs the user in and sets the session cookie. API clients can send `"tokens": true` to receive tokens
         instead. All validation errors are reported together. A retry with the same `Idempotency-Key` returns the same account.
+        If sign-ups are closed, or need an invitation that the request lacks, the response is 403.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -367,6 +368,9 @@ components:
           description: Can contain any characters. Commonly used passwords are rejected.
         name: {type: [string, 'null'], maxLength: 60, description: 'The public display name. If omitted, the server generates a name.'}
         handle: {type: [string, 'null'], maxLength: 30, description: 'The handle. If omitted, the server derives one from the name.'}
+        invitation: {type: [string, 'null'], description: 'An invitation''s link, or its token.'}
+        message: {type: [string, 'null'], maxLength: 500, description: 'For the moderators, if sign-ups need approval.'}
+        altcha: {type: [string, 'null'], description: 'A solved challenge, as base64 of the JSON `{challenge, solution: {counter, derivedKey}}`.'}
         tokens: {type: [boolean, 'null'], description: Set to true to receive tokens in the response instead of a session cookie. Intended for API clients.}
     Credentials:
       type: object
@@ -396,6 +400,7 @@ components:
           description: Whether the user has staff roles that this session cannot use without a second factor. Returned only by `GET /api/users/me`.
         tokens: {$ref: '#/components/schemas/Token', description: Returned only by a sign-up request that sets `tokens` to true.}
         suspension: {$ref: '#/components/schemas/Suspension'}
+        approval: {type: string, enum: [pending, rejected], description: Set while the sign-up is not approved. The account cannot post or report.}
         wantedName: {type: string, description: A requested display name that is waiting for moderator review.}
         picture: {$ref: '#/components/schemas/Id', description: 'The profile picture, which is served at `/images/{id}/thumbnail`.'}
         pendingBio: {type: string, description: A bio that is waiting for moderator review.}

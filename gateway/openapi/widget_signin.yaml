@@ -68,6 +68,7 @@ components:
         code: {type: string, description: 'The code from the sign-in pop-up. It can be used once, within two minutes.'}
         verifier: {type: string, description: The PKCE code verifier that belongs to `code`.}
         assertion: {type: string, description: 'A JWT whose `aud` is the server''s URL followed by `/embed`. It can be used until it expires.'}
+        altcha: {type: string, description: The solution of a guest's challenge.}
         guestName: {type: string, description: 'The name of a new guest, if the space allows guest comments.'}
         refreshToken: {type: string, description: The most recent refresh token.}
     WidgetSignOut:

@@ -78,6 +78,7 @@ type personView struct {
 	Linked    []api.LinkedIdentity // shown to operators
 	Partial   bool                 // something of it cannot be read at the moment
 
+	AuthorPanel             *web.AuthorPanel
 	Profile                 *web.ProfileReview
 	Picture, PendingPicture *web.PictureReview // nil if there is none, or if the viewer cannot manage the account
 }
@@ -128,6 +129,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
+		out.AuthorPanel = g.AuthorPanelOf(c, id, domain.FirstSpace, out.Here+"/author")
 	}
 	out.Profile = web.ProfileReviewOf(c, &u, "/people/"+id.String())
 	if out.Manages {

@@ -14,7 +14,7 @@ import (
 // personOf is an account as the caller may see it: addresses are for operators.
 func personOf(c *edge.Call, u *domain.User) api.Person {
 	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
-		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload,
+		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, Approval: u.SignUpReview.State,
 		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
 	if c.Operates() {
 		p.Email, p.TwoFactor = u.Email, u.Methods.MultiFactor()

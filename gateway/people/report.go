@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"net/http"
 
 	"ticketing/domain"
@@ -24,7 +25,7 @@ func (g *Handlers) reportable(c *edge.Call, id domain.ID) (domain.User, error) {
 func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string) (domain.TicketChange,
 	error) {
 	const op = "gateway.reportPerson"
-	if err := domain.CheckTicketText("text", text); err != nil {
+	if err := cmp.Or(c.CheckApproval(), domain.CheckTicketText("text", text)); err != nil {
 		return domain.TicketChange{}, err
 	}
 	u, err := g.reportable(c, id)

@@ -29,6 +29,7 @@ type page struct {
 	CanAutoLock bool   // the cluster format has locks
 
 	CanRestrictThreads bool
+	CanRestrictSignUps bool
 }
 
 // length is for how long an announcement is shown.
@@ -56,7 +57,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
 	form.Lengths, form.QueueFields = lengths, g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
-	form.CanRestrictThreads = g.Knows(domain.Format7)
+	form.CanRestrictThreads, form.CanRestrictSignUps = g.Knows(domain.Format7), g.Knows(domain.Format8)
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if until := g.Site().Announcement.Until; !until.IsZero() {
@@ -84,6 +85,9 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	}
 	if f.Values.Has("imageUploads") {
 		form.ImageUploads, cmd.ImageUploads = f.Get("imageUploads") == "on", &form.ImageUploads
+	}
+	if f.Values.Has("signups") {
+		form.SignUps, cmd.SignUps = signUpChange(f)
 	}
 	if f.Values.Has("reasons") {
 		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
@@ -116,6 +120,13 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		})
 	}
 	return web.SeeNotice(c, "/site", "site")
+}
+
+func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {
+	mode := domain.SignUpMode(f.Get("signups"))
+	mailbox, network, hold := f.Get("mailboxLinks") != "", f.Get("networkLinks") != "", f.Get("holdLinked") != ""
+	return domain.SignUpSettings{StoredMode: mode, NoMailboxLinks: !mailbox, NetworkLinks: network, NoLinkHolds: !hold},
+		domain.SignUpChange{Mode: &mode, MailboxLinks: &mailbox, NetworkLinks: &network, HoldLinked: &hold}
 }
 
 // autoLockDays parses the age at which threads lock. An empty field turns locking off.

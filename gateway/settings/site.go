@@ -16,7 +16,7 @@ import (
 // siteOf is the site for programs.
 func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
-	out.Description = s.Description
+	out.Description, out.SignUps = s.Description, s.SignUps.Mode()
 	out.AutoLockDays = s.AutoLockDays
 	out.Purpose, out.StaffThreads, out.ImageUploads = s.Purpose, s.StaffThreads, s.ImageUploads
 	if a := &s.Announcement; a.Shown(c.At) {
@@ -24,6 +24,8 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	}
 	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
 		out.RefusedDomains = s.RefusedDomains
+		out.MailboxLinks, out.NetworkLinks = new(!s.SignUps.NoMailboxLinks), new(s.SignUps.NetworkLinks)
+		out.HoldLinked = new(!s.SignUps.NoLinkHolds)
 	}
 	if c.Who != nil && c.Who.Roles.Moderates() {
 		out.Queue = s.QueueSettings()
@@ -74,6 +76,8 @@ func (g *Handlers) Change(c *edge.Call) error {
 		ImageUploads *bool             `json:"imageUploads"`
 
 		Queue *domain.QueueSettingsChange `json:"queue"`
+
+		domain.SignUpChange `json:",inline"`
 	}
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -88,7 +92,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	}
 	cmd := domain.ChangeSite{Meta: meta, Name: in.Name, Rules: in.Rules, Privacy: in.Privacy, Reasons: in.Reasons,
 		Description: in.Description, AutoLockDays: in.AutoLockDays, Queue: in.Queue, IfMatch: match,
-		Purpose: in.Purpose, StaffThreads: in.StaffThreads, ImageUploads: in.ImageUploads}
+		Purpose: in.Purpose, StaffThreads: in.StaffThreads, ImageUploads: in.ImageUploads, SignUps: in.SignUpChange}
 	if a := in.Announcement; a != nil {
 		cmd.Announcement = &domain.Announcement{Text: a.Text, Until: a.Until.UTC()}
 	}

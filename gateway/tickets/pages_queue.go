@@ -38,7 +38,8 @@ type queueTicket struct {
 
 // queueView is what the queue shows: the list, and one ticket beside it.
 type queueView struct {
-	Sanctions *web.SanctionPanel // about the open ticket's author
+	Sanctions   *web.SanctionPanel // about the open ticket's author
+	AuthorPanel *web.AuthorPanel   // likewise
 
 	Filter         web.QueueFilter
 	Tickets        []queueTicket
@@ -86,6 +87,7 @@ type reviewView struct {
 	Barred    string // why whoever looks may not decide it
 
 	Explanation *explanations.Panel
+	Applicant   *applicantView // whose sign-up the ticket is about
 }
 
 // queue reads the list, which stands around the ticket that is open, if one is.
@@ -224,6 +226,8 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	q.Wisher, q.PendingPicture = g.wisher(c, &one.Ticket), g.pendingPicture(c, &one.Ticket)
 	g.addReportedProfile(c, &q)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
+	q.AuthorPanel = g.AuthorPanelOf(c, one.Author, one.Space, "/queue/"+one.ID.String()+"/author"+q.Filter.Query())
+	one.Applicant = g.applicant(c, &one.Ticket)
 	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}

@@ -353,6 +353,9 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 		return g.lodge(c, cmd)
 	}
 	if r.Kind == domain.TicketReport {
+		if err := c.CheckApproval(); err != nil {
+			return domain.TicketChange{}, err
+		}
 		cmd.Policy, cmd.Reported = c.CitedBy(cmd.Space, cmd.Text), r.Item.AsReported(cmd.Rev)
 	}
 	cmd.ID = c.NewID(slot, meta)

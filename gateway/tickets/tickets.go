@@ -97,7 +97,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		cmd.Kind, cmd.Space = domain.TicketSupport, c.Slug()
 	case "report":
 		cmd.Kind, cmd.Item, cmd.Subject = domain.TicketReport, in.SubjectKind, in.Subject
-		if err = g.reported(c, &cmd, in.PostID); err != nil {
+		if err = cmp.Or(c.CheckApproval(), g.reported(c, &cmd, in.PostID)); err != nil {
 			return err
 		}
 		if cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text); err != nil {

@@ -60,12 +60,33 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 			return Cause{Rule: domain.LearnedRule, Name: d.Policy.Name, Learned: true}
 		case d.ReasonCode() == domain.ReasonImageReview:
 			return Cause{Text: "Images from new members need approval."}
+		case d.ReasonCode() == domain.ReasonLinked:
+			return Cause{Text: linkedCause(g.linksBehind(c, d.ID))}
 		case d.ReasonCode() == domain.ReasonPremoderation:
 			return Cause{Text: "Everything that this author posts needs approval."}
 		}
 		break
 	}
 	return Cause{Text: t.Text}
+}
+
+func (g *Web) linksBehind(c *edge.Call, decision domain.ID) domain.LinkCounts {
+	if item, err := g.Services.Moderation.Seen(c.Context(), decision); err == nil && item.Signals != nil {
+		return item.Signals.Links
+	}
+	return domain.LinkCounts{}
+}
+
+func linkedCause(links domain.LinkCounts) string {
+	switch {
+	case links.MailboxBanned > 0:
+		return "This new author uses the same mailbox as a banned or muted author."
+	case links.KeyBanned > 0:
+		return "This new author has the same link key as a banned or muted author."
+	case links.NetworkBanned > 0:
+		return "This new author uses the same network as a banned or muted author."
+	}
+	return "This new author is linked to a banned or muted author."
 }
 
 func (g *Web) ruleCause(c *edge.Call, d *domain.Decision, reason string) Cause {

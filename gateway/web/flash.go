@@ -114,6 +114,10 @@ var notices = map[string]string{
 	"sanction-lifted":  "The sanction was lifted.",
 	"sanction-undone":  "The ban was undone.",
 
+	"invited":   "The invitation was created. Copy its link, and send it to the people whom you invite.",
+	"uninvited": "The invitation was revoked.",
+	"distinct":  "Saved. The link between these two authors no longer holds content.",
+
 	"identity-linked":   "The account was linked.",
 	"identity-unlinked": "The account was unlinked.",
 

@@ -49,7 +49,8 @@ var adminSections = []navEntry{
 		{label: "Decisions", pages: []string{"/decisions"}},
 		{label: "Restore", pages: []string{"/moderation/recall"}},
 	}},
-	{label: "People", icon: icons["user"], pages: []string{"/people", "/spaces/{space}/members", sanctionsPage}},
+	{label: "People", icon: icons["user"], pages: []string{"/people", "/spaces/{space}/members", sanctionsPage,
+		"/invitations"}},
 	{label: "Rules", icon: icons["shield"], tabs: []navEntry{
 		{label: "Rules", pages: []string{pluginsPage, "/spaces/{space}/rules", builderPage}},
 		{label: "Lists", pages: []string{"/moderation/lists", "/moderation/hash-lists"}},
@@ -103,6 +104,9 @@ func (v *View) CanOpen(pattern string) bool {
 
 // HasSanctions reports whether the cluster format has sanctions.
 func (n *adminNav) HasSanctions() bool { return n.call.Edge.HasSanctions() }
+
+// HasInvitations reports whether the cluster format has invitations.
+func (n *adminNav) HasInvitations() bool { return n.call.Edge.Knows(domain.Format8) }
 
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
 func inAdminArea(c *edge.Call, moderated edge.Reach) bool {

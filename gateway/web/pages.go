@@ -53,6 +53,8 @@ type visitor struct {
 
 	Sanction *domain.Sanction // that restricts them in the page's space
 	muted    bool
+
+	Unapproved string // says that their sign-up is not approved
 }
 
 // View is what every page knows.
@@ -185,7 +187,10 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		if s := c.Sanction(); s != nil && s.Kind >= domain.SanctionPremoderate {
 			v.Who.Sanction = s
 		}
-		v.Who.muted = c.Restricted(domain.SanctionMute)
+		if err := c.CheckApproval(); err != nil {
+			v.Who.Unapproved = edge.Sentence(err)
+		}
+		v.Who.muted = c.Restricted(domain.SanctionMute) || c.Who.Approval != ""
 	} else if edge.IsTarget(c.Route) {
 		v.Here = string(c.RequestURI())
 	}

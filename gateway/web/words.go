@@ -36,6 +36,9 @@ func itemWord(kind domain.ItemKind) string {
 	if kind == domain.KindText || kind == 0 { // a raid may have several kinds
 		return "content"
 	}
+	if kind == domain.KindSignUp {
+		return "sign-up"
+	}
 	return kind.String()
 }
 
@@ -175,7 +178,7 @@ func NoticeText(n domain.Notice) string {
 		}
 		return who + " posted in a space you follow"
 	case domain.NoticeReview:
-		return "A " + n.Ticket.Item.String() + " is waiting for review"
+		return "A " + itemWord(n.Ticket.Item) + " is waiting for review"
 	case domain.NoticePromoted:
 		return "You are now a moderator"
 	case domain.NoticeMerged:
@@ -283,6 +286,9 @@ func TicketTitle(t *domain.Ticket) string {
 	case domain.TicketHeld:
 		if t.Raid != nil {
 			return "Spam wave"
+		}
+		if t.Item == domain.KindSignUp {
+			return "Request to join"
 		}
 		return "Held " + itemWord(t.Item)
 	case domain.TicketReport:

@@ -78,9 +78,11 @@ func wordsOfTickets() (all []string) {
 	}
 	for _, outcome := range []string{domain.OutcomeApprove, domain.OutcomeReject} {
 		all = append(all, decidedNotice(outcome, 1), strings.Replace(decidedNotice(outcome, 2), "2", "{1}", 1))
-		bio := domain.Ticket{Kind: domain.TicketHeld, Item: domain.KindBio}
-		v := verdictOf(bio.Kind, bio.Item, outcome)
-		all = append(all, TicketTitle(&bio), v.button, v.notice, "{1} "+v.done)
+		for _, item := range []domain.ItemKind{domain.KindBio, domain.KindSignUp} {
+			held := domain.Ticket{Kind: domain.TicketHeld, Item: item}
+			v := verdictOf(held.Kind, held.Item, outcome)
+			all = append(all, TicketTitle(&held), v.button, v.notice, "{1} "+v.done)
+		}
 	}
 	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketHeld, Raid: &domain.Raid{}}))
 	all = append(all, TicketTitle(&domain.Ticket{Ranked: domain.TicketRank{Cause: domain.CauseCrisis}}))
@@ -107,7 +109,7 @@ func wordsOfTimelines() (all []string) {
 }
 
 func wordsOfNotices() (all []string) {
-	for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindBio} {
+	for _, item := range []domain.ItemKind{domain.KindPost, domain.KindComment, domain.KindBio, domain.KindSignUp} {
 		all = append(all, NoticeText(domain.Notice{Kind: domain.NoticeReview, Ticket: &domain.Ticket{Item: item}}))
 	}
 	for _, likes := range []int{1, 2, 3} {

@@ -39,6 +39,7 @@ type Sample struct {
 	Reports        uint32             `json:"reports,omitzero"`
 	SimilarAuthors uint32             `json:"similarAuthors,omitzero"`
 	DomainAuthors  uint32             `json:"domainAuthors,omitzero"`
+	Linked         *SampleLinks       `json:"linked,omitzero"`
 	Model          *SampleModel       `json:"model,omitzero"`
 }
 
@@ -55,6 +56,8 @@ type SampleAuthor struct {
 	EmailVerified *bool             `json:"emailVerified,omitzero"`
 	EmailDomain   string            `json:"emailDomain,omitzero"`
 	Attributes    map[string]string `json:"attributes,omitempty"`
+
+	ChallengePassed *bool `json:"challengePassed,omitzero"`
 }
 
 const millisPerHour = 3_600_000
@@ -83,6 +86,12 @@ func SampleOf(r *Rule, item *domain.Item, outcomes []domain.RuleOutcome) Sample 
 	}
 	if slices.ContainsFunc(catalog, func(f Field) bool { return isAboutImages(f.Name) && r.Uses(f.Name) }) {
 		s.Images = sampleImagesOf(item)
+	}
+	if r.usesLinkCounts() {
+		s.Linked = sampleLinksOf(signals.Links)
+	}
+	if r.Uses(FieldChallengePassed) && signals.Challenge != 0 {
+		s.Author.ChallengePassed = new(signals.Challenge == domain.Yes)
 	}
 	if r.Uses(FieldName) {
 		s.Author.Name = item.Author.Name
@@ -147,6 +156,9 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	}
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
+	}
+	if item.Signals.Links = s.Linked.counts(); a.ChallengePassed != nil {
+		item.Signals.Challenge = domain.AnswerOf(*a.ChallengePassed)
 	}
 	if a.AgeUnknown {
 		item.ForgetAuthorAge()

@@ -17,6 +17,7 @@ type validator struct {
 	names                                        []string // of all rules
 	leaves, groups, patterns, patternSize, tests int
 	format7                                      bool // something needs cluster format 7
+	format8                                      bool
 }
 
 // Validate returns the first problem of a configuration, as an [*Error]. It does not require that NamedLists is
@@ -35,6 +36,12 @@ func (c *Config) ValidateStored() error { return new(validator).config(c) }
 func (c *Config) NeedsFormat7() bool {
 	var v validator
 	return v.config(c) == nil && (v.format7 || v.patterns > format6Patterns || v.patternSize > format6PatternSize)
+}
+
+// NeedsFormat8 is [Config.NeedsFormat7] for cluster format 8.
+func (c *Config) NeedsFormat8() bool {
+	var v validator
+	return v.config(c) == nil && v.format8
 }
 
 func (v *validator) config(c *Config) error {
@@ -104,7 +111,12 @@ func (v *validator) rule(path string, r *Rule) error {
 	if err := checkMessage(path+".message", r); err != nil {
 		return err
 	}
+	if r.Action == Reject && r.usesLinkCounts() {
+		return errorAt(path+".action", "a rule about linked authors cannot reject, because they may be different "+
+			"people; hold the content instead")
+	}
 	for i := range r.Tests {
+		v.format8 = v.format8 || r.Tests[i].Item.Linked != nil || r.Tests[i].Item.Author.ChallengePassed != nil
 		at := index(path+".tests", i)
 		if v.tests++; v.tests > MaxTests {
 			return errorAt(at, "the rules have more than %d tests in total", MaxTests)

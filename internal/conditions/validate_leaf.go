@@ -34,6 +34,7 @@ func (v *validator) leaf(path string, n *Node) error {
 		return err
 	}
 	v.format7 = v.format7 || IsIdentifier(f.Name) || f.Name == FieldTags || isAboutImages(f.Name)
+	v.format8 = v.format8 || IsAboutNewcomer(f.Name)
 	op, ok := f.Operator(n.Op)
 	if !ok {
 		var names []string

@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-// syncBios opens and closes the tickets of held bios, and applies their outcomes to the accounts.
+// syncBios opens and closes the tickets of held bios and sign-ups, and applies their outcomes to the accounts.
 func (r *Runner) syncBios(ctx context.Context) (more bool, err error) {
 	queue := tickets.NewClient(r.System)
 	return false, r.Query.DrainBioChanges(func(user, ticket domain.ID) error {
@@ -19,6 +19,13 @@ func (r *Runner) syncBios(ctx context.Context) (more bool, err error) {
 			return queue.EraseAccount(ctx, ticket, user)
 		} else if err != nil {
 			return err
+		}
+		if ticket == u.SignUpReview.Ticket {
+			t, err := queue.OpenSignUp(ctx, &u)
+			if err != nil {
+				return err
+			}
+			return r.Users.ApplySignUpTicket(ctx, t)
 		}
 		t, err := queue.SyncBio(ctx, ticket, &u)
 		if err != nil || t.Item != domain.KindBio {

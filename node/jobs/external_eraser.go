@@ -95,6 +95,7 @@ func (r *Runner) erase(ctx context.Context, es domain.Erasures, progress func(ui
 		func() error { return eachErasure(ctx, es, r.Moderation.EraseDecisions) },
 		sweep(shard.StateScan, moderation.Name),
 		func() error { return system.Barrier(ctx, r.System, moderation.Name, tickets.Name, hooks.Name) },
+		func() error { return eachErasure(ctx, es, r.eraseNotesAndLinks) },
 		sweep(shard.StateScan, tickets.Name), sweep(shard.LogScan, tickets.Name),
 		func() error { return system.Barrier(ctx, r.System, tickets.Name, moderation.Name) },
 		sweep(shard.LogScan, moderation.Name),
@@ -112,6 +113,13 @@ func (r *Runner) erase(ctx context.Context, es domain.Erasures, progress func(ui
 		}
 	}
 	return nil
+}
+
+func (r *Runner) eraseNotesAndLinks(ctx context.Context, e *domain.Erasure) error {
+	if !e.Item.IsZero() || r.Format() < domain.Format8 {
+		return nil
+	}
+	return tickets.NewClient(r.System).EraseAuthor(ctx, e.Author)
 }
 
 // eachErasure calls fn for every erasure, some at a time, until one call fails.

@@ -57,6 +57,9 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 	if config.NeedsFormat7() && m.format() < domain.Format7 {
 		return domain.NeedsFormat(m.format(), domain.Format7)
 	}
+	if config.NeedsFormat8() && m.format() < domain.Format8 {
+		return domain.NeedsFormat(m.format(), domain.Format8)
+	}
 	env, err := m.environment(ctx, space, versions)
 	if err != nil || config.NewFlaw(env, decodeAll(rule.Name, earlier)...) == nil {
 		return err

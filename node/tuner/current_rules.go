@@ -235,7 +235,7 @@ func fateOf(d *domain.Decision) tuning.Fate {
 // heldWithoutRule reports whether something other than the rules held an item, such as a lockdown or pre-moderation.
 func heldWithoutRule(c *moderation.Case) bool {
 	d, signals := &c.Was, c.Evidence.Item.Signals
-	return signals != nil && signals.HoldGuest ||
+	return signals != nil && signals.HoldGuest || c.Evidence.Item.HeldByLinks() ||
 		d.Status == domain.Held && d.Reports == 0 && !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 			return o.Catches()
 		})

@@ -33,6 +33,12 @@ func factsOf(item *domain.Item) (all []edit) {
 	add(signals.SimilarAuthors+signals.DomainAuthors > 0, domain.ChangeRaid, func(v *domain.Variant) {
 		v.Signals.SimilarAuthors, v.Signals.DomainAuthors = 0, 0
 	})
+	unlinked := domain.LinkCounts{Counted: signals.Links.Counted, Household: signals.Links.Household,
+		NetworkKnown: signals.Links.NetworkKnown, NetworkEstablished: signals.Links.NetworkEstablished}
+	add(signals.Links != unlinked, domain.ChangeLinked, func(v *domain.Variant) { v.Signals.Links = unlinked })
+	add(signals.Challenge == domain.No, domain.ChangeChallenge, func(v *domain.Variant) {
+		v.Signals.Challenge = domain.Yes
+	})
 	add(item.RuleRevision() > 1, domain.ChangeEdit, func(v *domain.Variant) { v.Rev, v.FromZero = 1, false })
 	if item.AuthorAgeKnown() && item.AuthorAge < oldAccount*time.Minute.Milliseconds() {
 		all = append(all, olderThan(oldAccount))

@@ -7,9 +7,9 @@ import (
 	"ticketing/internal/conditions"
 )
 
-// imageSearch compiles a leaf about an item's images into the comparison of a number. True is 1.
-func imageSearch(n *conditions.Node, of subject) search {
-	s := search{kind: searchImages, field: of.field, entries: n.Strings(), op: conditions.OpEq, number: 1}
+// numberSearch compiles a leaf into the comparison of a number. True is 1.
+func numberSearch(kind searchKind, n *conditions.Node, of subject) search {
+	s := search{kind: kind, field: of.field, entries: n.Strings(), op: conditions.OpEq, number: 1}
 	if number, ok := n.Number(); ok {
 		s.op, s.number, s.entries = n.Op, number, []string{of.param}
 	} else if yes, ok := n.Bool(); ok && !yes {

@@ -152,6 +152,11 @@ func (c *call) run(s *search) (result truth, entry string) {
 		return truth(min(n, 1)), ""
 	case searchImages: // no entry is returned, because a rule's message could show it to the author
 		return c.searchImages(s), ""
+	case searchNewcomer:
+		if value := conditions.NewcomerValue(s.field, c.view.item.Signals); value >= 0 {
+			return s.compare(float64(value)), ""
+		}
+		return isUnknown, ""
 	case searchModelVerdict:
 		c.charge(costState)
 		return truth(c.input(func() int64 { return int64(c.view.hasModelVerdict(s.entries)) })), ""

@@ -40,10 +40,20 @@ var searchedFields = map[string]abi.Fields{
 	conditions.FieldImageSide:       abi.ImageFields,
 	conditions.FieldImageAnimated:   abi.ImageFields,
 
+	conditions.FieldMailboxBanned:      newcomerFields,
+	conditions.FieldNetworkBanned:      newcomerFields,
+	conditions.FieldKeyBanned:          newcomerFields,
+	conditions.FieldNetworkNewcomers:   newcomerFields,
+	conditions.FieldNetworkEstablished: newcomerFields,
+	conditions.FieldChallengePassed:    newcomerFields,
+
 	conditions.FieldModelVerdict:    0,
 	conditions.FieldModelScore:      0,
 	conditions.FieldModelLabelScore: 0,
 }
+
+// newcomerFields stands for the facts about newcomers, which have no field of their own in the ABI.
+const newcomerFields abi.Fields = 1 << abi.FieldAccountAge
 
 // A subject is a field whose strings are searched. All its searches share one scan.
 type subject struct {
@@ -61,7 +71,7 @@ type search struct {
 	alternative *search
 
 	entries       []string // languages, labels, verdicts, hash lists or sorted identifiers
-	field         string   // of an identifier or of images
+	field         string   // of an identifier, of images or about a newcomer
 	plugin, label string   // of a score
 	op            string
 	number        float64
@@ -81,6 +91,7 @@ const (
 	searchModelVerdict
 	searchIdentifier
 	searchImages
+	searchNewcomer
 )
 
 // A wordSet is one set of the rule set's finder.
@@ -150,7 +161,10 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 
 func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s search, err error) {
 	if searchedFields[of.field] == abi.ImageFields {
-		return imageSearch(n, of), nil
+		return numberSearch(searchImages, n, of), nil
+	}
+	if conditions.IsAboutNewcomer(of.field) {
+		return numberSearch(searchNewcomer, n, of), nil
 	}
 	number, isNumber := n.Number()
 	switch of.field {

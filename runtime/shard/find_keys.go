@@ -28,8 +28,9 @@ type FoundKeys struct {
 // EraseKeys is the command that erases the rows that a [SpaceScan] has found.
 type EraseKeys struct {
 	domain.Meta `cbor:"1,keyasint"`
-	Keys        []Key `cbor:"2,keyasint"`
-	Shard       int   `cbor:"3,keyasint,omitempty"`
+	Keys        []Key  `cbor:"2,keyasint"`
+	Shard       int    `cbor:"3,keyasint,omitempty"`
+	Space       string `cbor:"500,keyasint,omitempty"` // that is being erased; older releases do not set it
 }
 
 // FindKeys is one step of a scan of the shard's whole state, which begins at the key from.

@@ -26,7 +26,7 @@ func EraseSpace(ctx context.Context, s *System, service, slug string, ops EraseO
 				&shard.SpaceScan{Space: slug, From: found.Next})
 			if err == nil && len(found.Keys) > 0 {
 				_, _, err = Command[struct{}](step, s, service, slot, ops.Erase,
-					&shard.EraseKeys{Keys: found.Keys, Shard: i})
+					&shard.EraseKeys{Keys: found.Keys, Shard: i, Space: slug})
 			}
 			if cancel(); err != nil {
 				return erased, domain.Wrap(service+".EraseSpace", err)

@@ -65,6 +65,9 @@ func TestBehindAProxy(t *testing.T) {
 			}
 			proxy(t, run(dir, strings.NewReplacer(change...).Replace(text(t, "../../deploy/proxy/"+name)))...)
 			serves(t, s, address)
+			if name == "nginx.conf" { // the others drop the header of a client that they do not trust
+				linksAuthors(t, s, address)
+			}
 			s = restarts(t, s, address)
 		})
 	}

@@ -1,11 +1,15 @@
+import {startChallenge} from "../../web/static/altcha.js";
 import {button, h, render} from "./dom.js";
 import {Editor} from "./editor.js";
 import {Draft, Form} from "./form.js";
+import {urlOf} from "./http.js";
 import {ImagePicker} from "./images.js";
 
 /** The form for a new comment or a reply. Visitors can write first and sign in afterward. */
 export class Composer extends Form {
   #guestName;
+  /** @type {ReturnType<typeof startChallenge> | undefined} */
+  #solution;
 
   /**
    * @param {import("./thread.js").Thread} thread
@@ -24,7 +28,12 @@ export class Composer extends Form {
     this.parent = parent;
     const name = text.get("guestName");
     this.#guestName = h("input", {"aria-label": name, placeholder: name, autocomplete: "nickname", required: true});
+    for (const field of [this.#guestName, draft.field]) field.addEventListener("input", () => this.#startChallenge());
     this.update();
+  }
+
+  #startChallenge() {
+    if (this.thread.access === "open") this.#solution ??= startChallenge(urlOf("/api/embed/challenge"));
   }
 
   update() {
@@ -44,7 +53,10 @@ export class Composer extends Form {
   async #send() {
     const {thread, draft} = this;
     if (thread.access === "anonymous") return thread.signIn();
-    if (thread.access === "open") await thread.session.signIn({guestName: this.#guestName.value.trim()});
+    if (thread.access === "open") {
+      await thread.session.signIn({guestName: this.#guestName.value.trim(), altcha: await this.#solution?.()});
+      this.#solution = undefined;
+    }
     const title = thread.host.getAttribute("page-title") ?? document.title;
     const images = await this.picker.references();
     if (!images) return;

@@ -67,7 +67,7 @@ export class Session extends EventTarget {
     return this.tokens?.accessToken;
   }
 
-  /** @param {{code: string, verifier: string} | {guestName: string}} grant */
+  /** @param {{code: string, verifier: string} | {guestName: string, altcha?: string}} grant */
   signIn(grant) {
     return this.#exclusive(() => this.#exchange(grant, {id: randomKey()}));
   }

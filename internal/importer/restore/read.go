@@ -24,7 +24,8 @@ var ErrTruncated = errors.New("the export is incomplete: its last line is missin
 // phases lists the types of records so that each refers only to those of earlier phases, or to its parent comment.
 var phases = [][]string{{api.RecordSpace}, {api.RecordPolicies, api.RecordUser}, {api.RecordSanction}, {api.RecordPost},
 	{api.RecordComment}, {api.RecordMember, api.RecordLike, api.RecordPage}, {api.RecordMerge},
-	{api.RecordDeletedPost, api.RecordDeletedUser}, {api.RecordStrike, api.RecordPreferences, api.RecordHashList}}
+	{api.RecordDeletedPost, api.RecordDeletedUser}, {api.RecordStrike, api.RecordPreferences, api.RecordHashList,
+		api.RecordAuthorNote}}
 
 var recordTypes = slices.Concat(phases...)
 

@@ -13,7 +13,8 @@ import (
 
 // spaceTypes are the types of the records that name their space.
 var spaceTypes = []string{api.RecordSpace, api.RecordPolicies, api.RecordSanction, api.RecordMember, api.RecordPost,
-	api.RecordDeletedPost, api.RecordStrike, api.RecordPreferences, api.RecordHashList, api.RecordEnd}
+	api.RecordDeletedPost, api.RecordStrike, api.RecordPreferences, api.RecordHashList, api.RecordAuthorNote,
+	api.RecordEnd}
 
 // translate replaces the references in a record by those on the server, and adds its origin.
 func (s *sender) translate(r api.Record) (api.Record, error) {

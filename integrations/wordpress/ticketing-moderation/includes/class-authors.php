@@ -12,13 +12,18 @@ namespace Ticketing;
 use WP_Comment;
 
 /**
- * Identifies authors by a keyed hash, so that the server gets no email or IP addresses.
+ * Identifies authors by a keyed hash. The server gets email and IP addresses only if the site's owner agrees.
  */
 final class Authors {
 	/**
 	 * The option with the hash key. WordPress's salts are unsuitable, because rotating them would change every ID.
 	 */
 	public const SECRET = 'ticketing_secret';
+
+	/**
+	 * The option that lets the plugin send addresses.
+	 */
+	public const SHARE_ADDRESSES = 'ticketing_share_addresses';
 
 	/**
 	 * How many approved comments, each at least a week old, make an author established.
@@ -30,6 +35,29 @@ final class Authors {
 	 */
 	public static function create_secret(): void {
 		add_option( self::SECRET, wp_generate_password( 64, false ), '', false );
+	}
+
+	/**
+	 * Reports whether the owner has agreed to send addresses.
+	 */
+	public static function shares_addresses(): bool {
+		return '1' === get_option( self::SHARE_ADDRESSES );
+	}
+
+	/**
+	 * Returns the addresses by which the server links a comment's author to others, if they may be sent.
+	 *
+	 * @param WP_Comment $comment The comment.
+	 * @return array<string, string>
+	 */
+	public static function addresses( WP_Comment $comment ): array {
+		if ( ! self::shares_addresses() ) {
+			return array();
+		}
+		return array(
+			'ip'    => (string) rest_is_ip_address( $comment->comment_author_IP ),
+			'email' => (string) is_email( $comment->comment_author_email ),
+		);
 	}
 
 	/**

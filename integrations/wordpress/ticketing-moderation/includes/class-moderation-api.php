@@ -231,7 +231,7 @@ final class Moderation_Api {
 					'url'         => wp_specialchars_decode( $comment->comment_author_url, ENT_QUOTES ),
 					'createdAt'   => self::timestamp( Authors::first_seen( $comment ) ),
 					'established' => Authors::is_established( $comment ),
-				)
+				) + Authors::addresses( $comment )
 			),
 		);
 

@@ -54,7 +54,11 @@ final class Privacy {
 	 * Adds a section to the privacy policy guide.
 	 */
 	public static function suggest_policy(): void {
-		$text = __( 'When you leave a comment, we send its text, its time, your name, your website and the time of your registration or first comment to our moderation server. Automated rules there check it for spam and abuse, and may hold it for a moderator or reject it. The server recognizes you by a pseudonym, and does not receive your email address or IP address. It stores the comment and the decisions about it until we delete the comment, its retention period ends, or you ask us to erase your data.', 'ticketing-moderation' );
+		$text = __( 'When you leave a comment, we send its text, its time, your name, your website and the time of your registration or first comment to our moderation server. Automated rules there check it for spam and abuse, and may hold it for a moderator or reject it. The server recognizes you by a pseudonym. It stores the comment and the decisions about it until we delete the comment, its retention period ends, or you ask us to erase your data.', 'ticketing-moderation' );
+
+		$text .= ' ' . ( Authors::shares_addresses()
+			? __( 'The server also receives your email address and IP address, to recognize banned commenters who return. It keeps only keyed hashes of them, for 30 days. If you are banned, it keeps the hash of your email address until the ban ends.', 'ticketing-moderation' )
+			: __( 'The server does not receive your email address or IP address.', 'ticketing-moderation' ) );
 		wp_add_privacy_policy_content( __( 'Ticketing Moderation', 'ticketing-moderation' ), '<p>' . esc_html( $text ) . '</p>' );
 	}
 
@@ -155,6 +159,8 @@ final class Privacy {
 			'tickets'   => __( 'Moderation tickets', 'ticketing-moderation' ),
 			'strikes'   => __( 'Moderation strikes', 'ticketing-moderation' ),
 			'sanctions' => __( 'Moderation sanctions', 'ticketing-moderation' ),
+			'notes'     => __( 'Moderators’ notes', 'ticketing-moderation' ),
+			'links'     => __( 'Hashed addresses', 'ticketing-moderation' ),
 		);
 		$data   = array();
 		foreach ( $groups as $group => $label ) {

@@ -110,6 +110,8 @@ final class Settings_Page {
 		} elseif ( 'disconnect' === $action && null !== $this->connection ) {
 			$this->connection->disconnect();
 			Sync::unschedule();
+		} elseif ( 'addresses' === $action ) {
+			update_option( Authors::SHARE_ADDRESSES, '1' === self::field( 'ticketing_addresses' ) ? '1' : '0' );
 		} elseif ( 'moved' === $action ) {
 			$this->site->set_known( array( $this->site->name ) );
 		} elseif ( 'alias' === $action ) {
@@ -276,6 +278,12 @@ final class Settings_Page {
 				<a class="button" href="<?php echo esc_url( $connection->url . '/queue?space=' . rawurlencode( $connection->space ) ); ?>"><?php esc_html_e( 'Open the review queue', 'ticketing-moderation' ); ?></a>
 				<button class="button" name="ticketing_action" value="sync"><?php esc_html_e( 'Sync now', 'ticketing-moderation' ); ?></button>
 			</p>
+			<h2><?php esc_html_e( 'Banned commenters who return', 'ticketing-moderation' ); ?></h2>
+			<p>
+				<label><input type="checkbox" name="ticketing_addresses" value="1" aria-describedby="ticketing-addresses-hint" <?php checked( Authors::shares_addresses() ); ?>> <?php esc_html_e( 'Send each commenter’s IP address and email address', 'ticketing-moderation' ); ?></label>
+			</p>
+			<p class="description" id="ticketing-addresses-hint"><?php esc_html_e( 'The server keeps only keyed hashes, and holds comments from newcomers who share one with a banned author. Update your privacy policy first.', 'ticketing-moderation' ); ?></p>
+			<p><button class="button" name="ticketing_action" value="addresses"><?php esc_html_e( 'Save', 'ticketing-moderation' ); ?></button></p>
 		</form>
 		<?php
 	}

@@ -18,7 +18,7 @@ namespace Ticketing;
 final class Site {
 	private const KNOWN  = 'ticketing_site';
 	private const COPY   = 'ticketing_copy';
-	public const OPTIONS = array( self::KNOWN, self::COPY );
+	public const OPTIONS = array( self::KNOWN, self::COPY, Authors::SHARE_ADDRESSES );
 
 	/**
 	 * The name of the site that handles this request, such as "example.org/blog" or "test.example.org (staging)".

@@ -1,0 +1,209 @@
+package edge
+
+import (
+	"bytes"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"hash/maphash"
+	"net/netip"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"ticketing/domain"
+)
+
+// A Sighting is what one request reveals about its author. It must be hashed before it reaches a command or a log.
+type Sighting struct {
+	Author      domain.ID
+	ExternalID  string
+	Established bool
+	Since       time.Time // when the author joined; zero if unknown
+	Mailbox     string
+	Address     netip.Addr
+	// Forwarded says that the request names another client behind Address, which may thus be an unlisted proxy.
+	Forwarded bool
+	Keys      [domain.MaxLinkKeys]string
+}
+
+// HasAuthorLinks reports whether authors can have links and notes.
+func (g *Edge) HasAuthorLinks() bool { return g.Services.AuthorLinks != nil && g.Knows(domain.Format8) }
+
+// SignUpSettings returns the site's sign-up mode and its settings for links.
+func (g *Edge) SignUpSettings() domain.SignUpSettings {
+	if g.Services.Site == nil {
+		return domain.SignUpSettings{}
+	}
+	return g.Services.Site.Site().SignUps
+}
+
+// SightingOf returns the network from which an account sends the request. That of an API key is a server's.
+func (c *Call) SightingOf(user domain.ID) Sighting {
+	s := Sighting{Author: user, Since: user.Time()}
+	s.Established = c.At.Sub(s.Since) >= domain.NewcomerAge || c.Who != nil && c.Who.Roles.Moderates()
+	if !c.Edge.SignUpSettings().NetworkLinks || c.Who != nil && c.Who.key != (domain.Digest{}) {
+		return s
+	}
+	addr, header := c.Edge.clientAddr(c.RequestCtx), &c.Request.Header
+	if trusted(c.Edge.Config.Proxies, addr) || !isPublic(addr) {
+		return s
+	}
+	s.Address = addr
+	for _, name := range [...]string{"X-Forwarded-For", "X-Real-IP", "CF-Connecting-IP"} {
+		if first, _, _ := bytes.Cut(header.Peek(name), []byte{','}); len(first) > 0 {
+			hop, _ := parseHop(first)
+			s.Forwarded = s.Forwarded || hop != addr && !trusted(c.Edge.Config.Proxies, hop)
+		}
+	}
+	s.Forwarded = s.Forwarded || addr == peer(c.RequestCtx) && len(header.Peek("Forwarded")) > 0
+	return s
+}
+
+// ParseAddress reads an IP address, with or without a port.
+func ParseAddress(text string) (netip.Addr, error) { return parseHop([]byte(text)) }
+
+// isPublic is false for private, loopback and carrier-grade NAT addresses, which do not identify a network.
+func isPublic(a netip.Addr) bool {
+	carrierNAT := netip.PrefixFrom(netip.AddrFrom4([4]byte{100, 64}), 10)
+	return a.IsGlobalUnicast() && !a.IsPrivate() && !carrierNAT.Contains(a)
+}
+
+// restrict removes what must not become a link, and reports whether anything is left.
+func (s *Sighting) restrict(settings domain.SignUpSettings) bool {
+	if settings.NoMailboxLinks {
+		s.Mailbox = ""
+	}
+	if !settings.NetworkLinks || !isPublic(s.Address) {
+		s.Address = netip.Addr{}
+	} else if s.Address.Is6() { // one client usually controls a whole /64
+		s.Address = netip.PrefixFrom(s.Address, 64).Masked().Addr()
+	}
+	return s.Mailbox != "" || s.Address.IsValid() || s.Keys != [domain.MaxLinkKeys]string{}
+}
+
+// linksOf hashes a restricted sighting in the request's space. External authors are linked only within their space.
+func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
+	scope := ""
+	if s.ExternalID != "" {
+		scope = "/" + space
+	}
+	add := func(key []byte, kind domain.LinkKind, value string, unlisted bool) {
+		mac := hmac.New(sha256.New, key)
+		mac.Write([]byte(string(kind) + "\x00" + scope + "\x00" + value))
+		links = append(links, domain.AuthorLink{Kind: kind, Hash: [16]byte(mac.Sum(nil)), Space: space, At: c.At,
+			Unlisted: unlisted})
+	}
+	if s.Mailbox != "" {
+		add(c.Edge.linkKey, domain.LinkMailbox, s.Mailbox, false)
+	}
+	for _, key := range s.Keys {
+		if key != "" {
+			add(c.Edge.linkKey, domain.LinkKey, key, false)
+		}
+	}
+	if s.Address.IsValid() {
+		ctx, cancel := context.WithTimeout(context.Background(), recordWait)
+		defer cancel()
+		keys, _ := c.Edge.Services.NetworkKeys.NetworkKeys(ctx) // without them, the network is unknown
+		for i, key := range keys {
+			// Nobody is found by the address of a possible proxy, but a forged header still does not hide a ban.
+			add(key, domain.LinkNetwork, string(s.Address.AsSlice()), s.Forwarded || i > 0)
+		}
+	}
+	return links
+}
+
+const (
+	recordEvery   = 24 * time.Hour
+	recordTimeout = 3 * time.Second
+	// recordWait is how long a request waits for its links, so that an unavailable shard does not stop posting.
+	recordWait  = 500 * time.Millisecond
+	maxRecorded = 1 << 17
+)
+
+// recordedLinks remembers which sightings this node has stored today.
+type recordedLinks struct {
+	seed maphash.Seed
+	mu   sync.Mutex
+	at   map[uint64]int64 // in Unix seconds
+}
+
+func newRecordedLinks() *recordedLinks {
+	return &recordedLinks{seed: maphash.MakeSeed(), at: map[uint64]int64{}}
+}
+
+// claim reports whether a sighting is due to be stored, and if so notes that it is.
+func (r *recordedLinks) claim(key uint64, now time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if at, known := r.at[key]; known && now.Sub(time.Unix(at, 0)) < recordEvery {
+		return false
+	}
+	if len(r.at) >= maxRecorded {
+		clear(r.at)
+	}
+	r.at[key] = now.Unix()
+	return true
+}
+
+func (r *recordedLinks) forget(keys []uint64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	for _, key := range keys {
+		delete(r.at, key)
+	}
+}
+
+// RecordSightings starts to store the links of sightings in a space, at most daily for each. A failure is only logged.
+// The returned function waits briefly for the result.
+func (c *Call) RecordSightings(space string, all ...Sighting) (wait func()) {
+	g := c.Edge
+	var authors []domain.AuthorLinks
+	var claimed []uint64
+	for i := 0; i < len(all) && g.HasAuthorLinks(); i++ {
+		s := all[i]
+		if !s.restrict(g.SignUpSettings()) {
+			continue
+		}
+		facts := s
+		facts.Since = time.Time{} // equal times need not compare equal
+		key := maphash.Comparable(g.recorded.seed, facts) ^ maphash.String(g.recorded.seed, space)
+		if g.recorded.claim(key, c.At) {
+			claimed = append(claimed, key)
+			authors = append(authors, domain.AuthorLinks{Author: s.Author, ExternalID: s.ExternalID,
+				Since: s.since(c.At), Links: c.linksOf(&s, strings.Clone(space))})
+		}
+	}
+	if authors = slices.DeleteFunc(authors, func(a domain.AuthorLinks) bool { return a.Links == nil }); len(authors) == 0 {
+		g.recorded.forget(claimed)
+		return func() {}
+	}
+	ctx, done := context.WithTimeout(context.Background(), recordTimeout)
+	go func() {
+		defer done()
+		if err := g.Services.AuthorLinks.RecordLinks(ctx, authors); err != nil {
+			g.recorded.forget(claimed)
+			g.Log.Warn("failed to record links between authors", "error", err.Error())
+		}
+	}()
+	return func() {
+		select {
+		case <-ctx.Done():
+		case <-c.Context().Done():
+		case <-time.After(recordWait):
+		}
+	}
+}
+
+// since returns [domain.AuthorLinks.Since].
+func (s *Sighting) since(now time.Time) time.Time {
+	switch {
+	case s.Established:
+		return now.Add(-domain.NewcomerAge)
+	case s.Since.IsZero() || s.Since.After(now):
+		return now
+	}
+	return s.Since
+}

@@ -1,0 +1,106 @@
+package web
+
+import (
+	"slices"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+)
+
+// maxLinkedShown is how many linked authors a moderator sees.
+const maxLinkedShown = 20
+
+// AuthorNotes returns the notes about an author in some spaces, newest first. Nobody reads those about themselves.
+func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.Reach) (all []api.AuthorNote, err error) {
+	if !g.HasAuthorLinks() || author == c.Who.User {
+		return nil, nil
+	}
+	notes, err := g.Services.AuthorNotes.AuthorNotes(c.Context(), author.Slot(), author)
+	for _, n := range slices.Backward(notes) {
+		if spaces.Has(n.Space) {
+			all = append(all, g.AuthorNoteOf(c, &n))
+		}
+	}
+	return all, domain.Wrap("gateway.AuthorNotes", err)
+}
+
+// AuthorNoteOf adds the moderator's name to a note.
+func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
+	return api.AuthorNote{ID: n.ID, Space: n.Space, Text: n.Text, By: n.By, ByName: g.Called(c)(n.By),
+		CreatedAt: n.CreatedAt.UTC()}
+}
+
+// LinkUses returns an author's stored links, for an export of their data.
+func (g *Web) LinkUses(c *edge.Call, author domain.ID) (all []api.LinkUse, err error) {
+	if !g.HasAuthorLinks() {
+		return nil, nil
+	}
+	stored, err := g.Services.AuthorLinks.AuthorLinks(c.Context(), author)
+	for _, l := range stored.Links {
+		all = append(all, api.LinkUse{Kind: l.Kind, LastUsedAt: l.At.UTC()})
+	}
+	return slices.Compact(all), domain.Wrap("gateway.LinkUses", err)
+}
+
+// LinkedAuthors returns the authors who share an author's links in a space, the banned ones first. The moderators of a
+// space learn only of its own authors, and without a name of accounts that are banned from the whole site.
+func (g *Web) LinkedAuthors(c *edge.Call, author domain.ID, space string) (all []api.LinkedAuthor, err error) {
+	if !g.HasAuthorLinks() {
+		return nil, nil
+	}
+	linked, err := c.LinkedAuthors(author, space)
+	moderated, _ := c.Reach(edge.Moderator)
+	for i := 0; i < len(linked) && len(all) < maxLinkedShown && err == nil; i++ {
+		a := &linked[i]
+		out := api.LinkedAuthor{ID: a.ID, Kinds: a.Kinds, Distinct: a.Distinct}
+		if a.Ban != nil {
+			out.Sanction = a.Ban.Kind.String()
+		}
+		switch u, unknown := g.Services.Query.User(c.Context(), a.ID); {
+		case unknown != nil:
+			var stored domain.AuthorLinks
+			stored, err = g.Services.AuthorLinks.AuthorLinks(c.Context(), a.ID)
+			out.Name, out.External = stored.ExternalID, true
+		case moderated.All || a.Ban != nil && !a.Ban.ServerWide || g.wroteIn(c, space, a.ID):
+			out.Name, out.Unconfirmed = u.Name, a.Shares(domain.LinkMailbox) && !u.Verified && !u.Removed
+		case a.Ban == nil:
+			continue
+		}
+		all = append(all, out)
+	}
+	return all, domain.Wrap("gateway.LinkedAuthors", err)
+}
+
+func (g *Web) wroteIn(c *edge.Call, space string, user domain.ID) bool {
+	items, _ := g.Services.Query.AuthorItemsIn(c.Context(), space, user) // after a failure, the account stays hidden
+	return len(items.Recent) > 0
+}
+
+// AuthorPanel has the notes about an author and the authors who are linked to them, on a ticket or a person's page.
+type AuthorPanel struct {
+	Action         string // of its forms
+	Notes          []api.AuthorNote
+	Banned, Others []api.LinkedAuthor
+}
+
+// AuthorPanelOf returns nil if there is no panel, or if it cannot be read. The page is still useful without it.
+func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string) *AuthorPanel {
+	if !g.HasAuthorLinks() || author.IsZero() || author == c.Who.User {
+		return nil
+	}
+	spaces := edge.Reach{Spaces: []string{space}}
+	if moderated, _ := c.Reach(edge.Moderator); moderated.All {
+		spaces = moderated
+	}
+	notes, err := g.AuthorNotes(c, author, spaces)
+	linked, failed := g.LinkedAuthors(c, author, space)
+	if err != nil || failed != nil {
+		return nil
+	}
+	banned := 0
+	for banned < len(linked) && linked[banned].Sanction != "" {
+		banned++
+	}
+	return &AuthorPanel{action, notes, linked[:banned], linked[banned:]}
+}

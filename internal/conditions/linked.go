@@ -1,0 +1,91 @@
+package conditions
+
+import (
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+)
+
+// The fields that are known only for newcomers. They need cluster format 8.
+const (
+	FieldMailboxBanned      = "linked.mailboxBanned"
+	FieldNetworkBanned      = "linked.networkBanned"
+	FieldKeyBanned          = "linked.keyBanned"
+	FieldNetworkNewcomers   = "linked.networkNewcomers"
+	FieldNetworkEstablished = "linked.networkEstablished"
+	FieldChallengePassed    = "author.challengePassed"
+)
+
+func linkCount(name, label string) Field {
+	return Field{Name: name, Label: label, Operators: numberOps, Max: domain.MaxLinkCount, Whole: true}
+}
+
+func isLinkCount(field string) bool { return strings.HasPrefix(field, "linked.") }
+
+// IsAboutNewcomer reports whether [NewcomerValue] has a field's value.
+func IsAboutNewcomer(field string) bool { return isLinkCount(field) || field == FieldChallengePassed }
+
+// NewcomerValue returns the value of a field, with 1 for true, or -1 if it is unknown.
+func NewcomerValue(field string, s *domain.Signals) int {
+	if s == nil {
+		return -1
+	}
+	switch l := &s.Links; {
+	case field == FieldChallengePassed:
+		return int(s.Challenge) - 1
+	case field == FieldMailboxBanned && l.Counted:
+		return int(l.MailboxBanned)
+	case field == FieldKeyBanned && l.Counted:
+		return int(l.KeyBanned)
+	case field == FieldNetworkBanned && l.Household:
+		return int(l.NetworkBanned)
+	case field == FieldNetworkNewcomers && l.NetworkKnown:
+		return int(l.NetworkNewcomers)
+	case field == FieldNetworkEstablished && l.NetworkKnown:
+		return int(l.NetworkEstablished)
+	}
+	return -1
+}
+
+func (r *Rule) usesLinkCounts() bool {
+	return slices.ContainsFunc(catalog, func(f Field) bool { return isLinkCount(f.Name) && r.Uses(f.Name) })
+}
+
+// SampleLinks are the link counts of a [Sample]. A missing network count is unknown.
+type SampleLinks struct {
+	MailboxBanned      uint8  `json:"mailboxBanned,omitzero"`
+	KeyBanned          uint8  `json:"keyBanned,omitzero"`
+	NetworkBanned      *uint8 `json:"networkBanned,omitzero"`
+	NetworkNewcomers   *uint8 `json:"networkNewcomers,omitzero"`
+	NetworkEstablished *uint8 `json:"networkEstablished,omitzero"`
+}
+
+func sampleLinksOf(l domain.LinkCounts) *SampleLinks {
+	if !l.Counted {
+		return nil
+	}
+	s := &SampleLinks{MailboxBanned: l.MailboxBanned, KeyBanned: l.KeyBanned}
+	if l.Household {
+		s.NetworkBanned = &l.NetworkBanned
+	}
+	if l.NetworkKnown {
+		s.NetworkNewcomers, s.NetworkEstablished = &l.NetworkNewcomers, &l.NetworkEstablished
+	}
+	return s
+}
+
+func (s *SampleLinks) counts() (l domain.LinkCounts) {
+	if s == nil {
+		return l
+	}
+	l = domain.LinkCounts{Counted: true, Household: s.NetworkBanned != nil, MailboxBanned: s.MailboxBanned,
+		KeyBanned: s.KeyBanned}
+	for to, from := range map[*uint8]*uint8{&l.NetworkBanned: s.NetworkBanned, &l.NetworkNewcomers: s.NetworkNewcomers,
+		&l.NetworkEstablished: s.NetworkEstablished} {
+		if from != nil {
+			*to, l.NetworkKnown = *from, true
+		}
+	}
+	return l
+}
