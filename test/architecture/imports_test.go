@@ -68,9 +68,10 @@ var arrows = map[string][]string{
 	"runtime/peer":    {"domain", "config", "runtime/store", "internal/pemfile"},
 	"runtime/shard":   {"domain", "config", "runtime/store", "runtime/replica", "runtime/wire"},
 	"runtime/system":  {"domain", "config", "runtime/shard", "runtime/wire"},
-	"actors":          {"domain", "config", "runtime", "internal/raid", "internal/text/words", "internal/text/markdown"},
-	"actors/audit":    {"domain", "runtime", "internal/auditlog"},
-	"actors/control":  {"domain", "config", "runtime", "internal/ruleconfig"},
+	"actors": {"domain", "config", "runtime", "actors/totals", "internal/raid", "internal/text/words",
+		"internal/text/markdown"},
+	"actors/audit":   {"domain", "runtime", "internal/auditlog"},
+	"actors/control": {"domain", "config", "runtime", "internal/ruleconfig"},
 
 	"plugins": {"domain", "config", "internal/text/lists", "internal/text/locale", "internal/text/nearest",
 		"internal/textfile", "internal/text/words", "internal/conditions", "internal/text/langdetect"},
@@ -132,8 +133,9 @@ var arrows = map[string][]string{
 	"gateway/statistics": handlers("internal/estimate", "internal/textfile"),
 	"gateway/tickets": handlers("gateway/content", "gateway/explanations", "internal/conditions",
 		"internal/text/markdown"),
-	"gateway/webhooks": handlers(),
-	"gateway/widget":   {"domain", "gateway/edge", "gateway/translation"},
+	"gateway/legalnotices": handlers("gateway/account", "internal/text/markdown"),
+	"gateway/webhooks":     handlers(),
+	"gateway/widget":       {"domain", "gateway/edge", "gateway/translation"},
 
 	"internal/importer/restore": {"domain", "api", "internal/textfile", "internal/text/markdown"},
 
