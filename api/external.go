@@ -57,6 +57,8 @@ type ExternalTicket struct {
 	Reason string `json:"reason,omitempty"`
 	// Messages are the moderators' replies to an appeal.
 	Messages []ExternalMessage `json:"messages,omitempty"`
+	// Reference identifies the legal notice that the request has just sent.
+	Reference domain.ID `json:"reference,omitzero"`
 }
 
 // ExternalMessage is a moderator's message to an external author.
@@ -87,9 +89,11 @@ type ExternalReport struct {
 	ID       string         `json:"id"`
 	Author   ExternalPerson `json:"author"`
 	Revision *uint32        `json:"revision,omitzero"` // nil: the newest stored one, or else 1
-	Reporter ExternalPerson `json:"reporter"`
+	Reporter ExternalPerson `json:"reporter,omitzero"`
 	Reason   string         `json:"reason"`
 	Policy   string         `json:"policy,omitempty"` // the ID of the policy that the reporter chose
+	// Notice makes the report a legal notice, with Reason as its explanation. It then needs no Reporter.
+	Notice NoticeSender `json:"notice,omitzero"`
 
 	// The remaining fields are used only if the revision is not stored.
 	Text     string   `json:"text,omitempty"`

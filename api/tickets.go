@@ -62,6 +62,7 @@ type Case struct {
 	Decisions []domain.Decision `json:"decisions,omitempty"`
 	History   *History          `json:"authorHistory,omitzero"`
 	Copies    []RaidCopy        `json:"copies,omitempty"` // of a raid, oldest first
+	Notices   []LegalNotice     `json:"legalNotices,omitempty"`
 }
 
 // Entry is a line of a ticket's timeline.

@@ -70,7 +70,8 @@ type EventData struct {
 
 	Statement *Statement `json:"statement,omitzero"` // of reasons, for a restriction
 
-	Move domain.ThreadMove `json:"move,omitzero"`
+	Move   domain.ThreadMove   `json:"move,omitzero"`
+	Notice domain.NoticeResult `json:"notice,omitzero"`
 }
 
 // EventItem is the text that an event is about.
@@ -107,7 +108,7 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
 	d := EventData{Reason: e.Reason, Decision: e.Decision, Undone: e.Undone, Until: e.Until, Caller: e.Caller,
-		Move: e.Move}
+		Move: e.Move, Notice: e.Notice}
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}

@@ -224,6 +224,10 @@ func (c *ChangeSite) auditFacts(ID) auditFacts {
 		return auditFacts{noun: "lockdown", verb: auditChoice(l.Until.IsZero(), "end", "start"),
 			details: []string{"until", auditTime(l.Until)}}
 	}
+	if p := c.Publish; p != nil {
+		return auditFacts{noun: "transparency", verb: auditChoice(p.Withdraw, "withdraw", "publish"),
+			details: []string{"from", p.Report.From, "to", p.Report.To}}
+	}
 	return auditFacts{noun: "settings", details: []string{"name", auditChange(c.Name),
 		"description", auditChanged(c.Description), "announcement", auditChanged(c.Announcement),
 		"rules", auditChanged(c.Rules), "privacy", auditChanged(c.Privacy), "reasons", auditChanged(c.Reasons),
@@ -267,4 +271,8 @@ func (c *ChangeAuthorNote) auditFacts(ID) auditFacts {
 func (c *MarkDistinct) auditFacts(ID) auditFacts {
 	return auditFacts{noun: "author", verb: auditChoice(c.Undo, "relink", "unlink"), target: c.Author.String(),
 		person: c.Author}
+}
+
+func (c *ChangeNotice) auditFacts(ID) auditFacts {
+	return auditFacts{noun: "notice", verb: string(c.Action), target: c.Reference.String()}
 }

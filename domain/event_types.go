@@ -88,6 +88,7 @@ var events = [...]eventInfo{
 	EvModerated:          event[Moderated]("Moderated"),
 	EvBookmarksChanged:   event[BookmarksChanged]("BookmarksChanged"),
 	EvMutesChanged:       event[MutesChanged]("MutesChanged"),
+	EvNoticeDecided:      event[LegalNoticeDecided]("LegalNoticeDecided"),
 	EvNoticesRead:        event[NoticesRead]("NoticesRead"),
 	EvPageLinked:         event[PageLinked]("PageLinked"),
 	EvPluginChanged:      event[PluginChanged]("PluginChanged"),

@@ -56,7 +56,7 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.SignUps != (SignUpChange{}) {
+	if c.SignUps != (SignUpChange{}) || c.Publish != nil {
 		return Format8
 	}
 	if c.Purpose != nil || c.StaffThreads != nil || c.ImageUploads != nil {

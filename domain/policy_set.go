@@ -43,6 +43,16 @@ func (s *PolicySet) Find(id string) *Policy {
 	return s.first(func(p *Policy) bool { return p.ID == id })
 }
 
+// ForCategory returns the most severe policy in the category of a notice, or none.
+func (s *PolicySet) ForCategory(category string) (found PolicyRef) {
+	for i := range s.Policies {
+		if p := &s.Policies[i]; p.Category == category && p.Severity > found.Severity && category != PolicyCategoryOther {
+			found = p.PolicyRef
+		}
+	}
+	return found
+}
+
 func (s *PolicySet) first(match func(*Policy) bool) *Policy {
 	for i := range s.Policies {
 		if match(&s.Policies[i]) {

@@ -66,6 +66,9 @@ type Site struct {
 	StaffSecondFactor bool `cbor:"110,keyasint,omitempty"`
 
 	SignUps SignUpSettings `cbor:"500,keyasint,omitzero"`
+
+	// Reports are the published transparency reports. They are copies, because live counts would reveal single events.
+	Reports []TransparencyReport `cbor:"510,keyasint,omitempty"`
 }
 
 // An Announcement is what all pages show for a while.
@@ -190,7 +193,8 @@ type ChangeSite struct {
 
 	StaffSecondFactor *bool `cbor:"110,keyasint,omitempty"`
 
-	SignUps SignUpChange `cbor:"500,keyasint,omitzero"`
+	SignUps SignUpChange   `cbor:"500,keyasint,omitzero"`
+	Publish *PublishReport `cbor:"510,keyasint,omitempty"`
 }
 
 // Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
@@ -220,7 +224,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	if c.RefusedDomains != nil {
 		s.RefusedDomains = slices.Clone(*c.RefusedDomains)
 	}
-	if err := cmp.Or(c.Queue.apply(&s), c.SignUps.apply(&s.SignUps)); err != nil {
+	if err := cmp.Or(c.Queue.apply(&s), c.SignUps.apply(&s.SignUps), c.Publish.apply(&s)); err != nil {
 		return s, err
 	}
 	if c.Announcement != nil {

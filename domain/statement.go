@@ -16,6 +16,7 @@ const (
 // Values of [Statement.Source]. It is empty for decisions from before [Format6], which did not record it.
 const (
 	SourceReport        = "report"         // somebody reported the content
+	SourceNotice        = "notice"         // somebody sent a notice of illegal content
 	SourceOwnInitiative = "own_initiative" // a rule or a moderator found it
 	SourceStrikes       = "strikes"        // the author's strikes reached a threshold
 	SourceSanction      = "sanction"       // the author is muted or banned
@@ -89,7 +90,7 @@ func (d *Decision) Statement() *Statement {
 	switch {
 	case d.AboutAuthor():
 		s.Source, s.AutomatedDetection = SourceSanction, false
-	case d.Reports > 0:
+	case d.Reports > 0 && s.Source != SourceNotice:
 		s.Source = SourceReport
 	case automatic && s.Source == "":
 		s.Source = SourceOwnInitiative

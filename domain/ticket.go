@@ -143,6 +143,14 @@ type Ticket struct {
 	// Caller marks a closed ticket that only records the decision of a moderator in the caller's own system. It exists
 	// from [Format7] on.
 	Caller bool `cbor:"210,keyasint,omitempty"`
+	// Notices counts the legal notices that have joined a report, and NoticedAt is when the last one did.
+	Notices   uint32    `cbor:"510,keyasint,omitempty"`
+	NoticedAt time.Time `cbor:"511,keyasint,omitzero"`
+	// Unattached marks the report of a notice that leads to no published content. It has no Subject. It has the Author
+	// if that is known, so that they cannot read it.
+	Unattached bool `cbor:"512,keyasint,omitempty"`
+	// Counted reports that the monthly totals include the ticket.
+	Counted bool `cbor:"513,keyasint,omitempty"`
 	// Erased marks the tombstone of a ticket whose space was deleted. Nobody can read it.
 	Erased bool `cbor:"79,keyasint,omitempty"`
 	// [TicketCase.For] sets these two, and they are never stored. MemberView reports that the reader does not handle
@@ -155,7 +163,7 @@ func (t Ticket) Place() TicketPlace { return TicketPlace{t.CreatedAt, t.ID} }
 
 // Removal reports whether the ticket only records that a moderator removed content without a report.
 func (t Ticket) Removal() bool {
-	return t.Kind == TicketReport && t.Opener.IsZero() && !t.Automatic && !t.Withheld
+	return t.Kind == TicketReport && t.Opener.IsZero() && !t.Automatic && !t.Withheld && t.Notices == 0
 }
 
 // Claimed reports whether somebody's lease is alive at the given time.

@@ -52,7 +52,7 @@ func (c TicketCase) For(p Principal) TicketCase {
 	if staff && !t.reports(p.ID) {
 		return c
 	}
-	c.Reported = nil
+	c.Reported, c.Notices = nil, nil
 	if c.Timeline = timelineFor(c.Timeline, p.ID); !staff {
 		c.Copies = nil
 		t.removeStaffFields(p.ID)
@@ -60,6 +60,9 @@ func (c TicketCase) For(p Principal) TicketCase {
 	if t.Opener != p.ID && t.Kind != TicketHeld { // the text of a held ticket is the rule's reason
 		t.Withheld = !t.Removal()
 		t.Opener, t.Text = ID{}, ""
+	}
+	if !staff {
+		t.Notices, t.NoticedAt = 0, time.Time{}
 	}
 	if t.Reporters = nil; len(c.Timeline) > 0 && c.Timeline[0].By.ID == p.ID && t.Withheld {
 		t.Text = c.Timeline[0].Text
@@ -69,7 +72,7 @@ func (c TicketCase) For(p Principal) TicketCase {
 
 // removeStaffFields leaves what a member may know about a ticket, apart from its reports.
 func (t *Ticket) removeStaffFields(member ID) {
-	if t.Kind == TicketReport && (t.Opener != member || len(t.Reporters) > 1) { // any reporter may have cited it
+	if t.Kind == TicketReport && (t.Opener != member || len(t.Reporters) > 1 || t.Notices > 0) { // any reporter may have cited it
 		t.Policy = PolicyRef{}
 	}
 	t.DecidedBy, t.Origin, t.OriginBy, t.ClaimedBy = ID{}, ID{}, ID{}, Author{}

@@ -75,6 +75,8 @@ type TicketCase struct {
 	Copies   []RaidCopy    `cbor:"14,keyasint,omitempty"` // of a raid, oldest first
 	// Reported lists the distinct versions that were reported, oldest first. It is only for staff.
 	Reported []ReportedVersion `cbor:"15,keyasint,omitempty"`
+	// Notices lists the legal notices, oldest first. It is only for staff.
+	Notices []LegalNotice `cbor:"510,keyasint,omitempty"`
 }
 
 // ClaimTicket takes a ticket for [TicketLease], or renews the lease. Somebody else's live lease is Conflict and says whose.

@@ -41,12 +41,13 @@ var WebhookEvents = [...]string{HookItemDecided, HookItemHeld, HookItemAppealed,
 // WebhookEventTypes returns the types that a webhook can subscribe to. Test events need no subscription.
 func WebhookEventTypes() []string {
 	return append(WebhookEvents[:], HookItemDeleted, HookThreadLocked, HookThreadUnlocked, HookThreadPinned,
-		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted, HookThreadMoved)
+		HookThreadUnpinned, HookAuthorErased, HookSanctionCreated, HookSanctionLifted, HookThreadMoved,
+		HookNoticeDecided)
 }
 
 // WebhookEventFormat returns the cluster format that introduced an event type.
 func WebhookEventFormat(event string) int {
-	if event == HookThreadMoved {
+	if event == HookThreadMoved || event == HookNoticeDecided {
 		return Format8
 	}
 	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") ||
@@ -59,7 +60,7 @@ func WebhookEventFormat(event string) int {
 // IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
 func IsSpaceEvent(event string) bool {
 	return event == HookAuthorErased || strings.HasPrefix(event, "item.") || strings.HasPrefix(event, "thread.") ||
-		strings.HasPrefix(event, "sanction.")
+		strings.HasPrefix(event, "sanction.") || event == HookNoticeDecided
 }
 
 // WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.
@@ -95,6 +96,7 @@ type WebhookEvent struct {
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
 	Space   string       `cbor:"21,keyasint,omitempty"` // of the item
 	Move    ThreadMove   `cbor:"248,keyasint,omitzero"`
+	Notice  NoticeResult `cbor:"510,keyasint,omitzero"`
 }
 
 // ThreadMove names the spaces of a move by their slugs, with "-" for the default space. A space's webhook gets only its

@@ -131,6 +131,8 @@ func (w *world) as(op *openapi.Operation) *client {
 		w.op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
 	case "getImport", "finishImport", "planImportUndo", "undoImport":
 		w.real = strings.NewReplacer(exampleImport, w.op.do("POST", "/api/imports", `{"name":"a.csv"}`).want(201).str("id"))
+	case "withdrawTransparencyReport":
+		w.op.do("POST", "/api/transparency/published", `{"from":"2026-01","to":"2026-12"}`).want(201)
 	case "revokeInvitation":
 		w.real = strings.NewReplacer(exampleInvitation, w.op.do("POST", "/api/invitations", "{}").want(201).str("id"))
 	case "deleteAuthorNote":

@@ -140,6 +140,12 @@ var describedTypes = map[string]any{
 	"ExternalReport": api.ExternalReport{}, "ExternalAppeal": api.ExternalAppeal{},
 	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
 
+	"NewLegalNotice": api.NewLegalNotice{}, "NoticeSender": api.NoticeSender{}, "NoticeReceipt": api.NoticeReceipt{},
+	"LegalNotice": api.LegalNotice{}, "LegalNotice.replies[]": domain.LegalReply{}, "EventNotice": domain.NoticeResult{},
+	"PublishReport": api.PublishReport{}, "TransparencyReport": domain.TransparencyReport{},
+	"MedianTime": domain.MedianTime{}, "TransparencyMonth": domain.TransparencyMonth{},
+	"ErrorRates": domain.ErrorRates{}, "ErrorRate": domain.ErrorRate{},
+
 	"Invitation": api.Invitation{}, "NewInvitation": api.NewInvitation{}, "Challenge": altcha.Challenge{},
 	"Challenge.parameters": altcha.Parameters{}, "AuthorNote": api.AuthorNote{}, "NewAuthorNote": api.NewAuthorNote{},
 	"LinkUse": api.LinkUse{}, "LinkedAuthor": api.LinkedAuthor{}, "SamePerson": api.SamePerson{},

@@ -140,6 +140,11 @@ func (g *Gateway) QueueEmails(ctx context.Context, events []domain.Event) error 
 	return g.notify.Dispatch(ctx, events)
 }
 
+// QueueNoticeEmails queues the emails that the senders of a ticket's legal notices have yet to get. It can be repeated.
+func (g *Gateway) QueueNoticeEmails(ctx context.Context, ticket domain.ID) error {
+	return g.account.QueueNoticeEmails(ctx, ticket)
+}
+
 // RunImportJob runs one pending preview, import or undo to its end, and reports whether there was one. It keeps
 // temporary files in tempDir. One node at a time should call it.
 func (g *Gateway) RunImportJob(ctx context.Context, tempDir string) (bool, error) {

@@ -128,6 +128,7 @@ func TestGoClient(t *testing.T) {
 	w.usePrograms(w.programOf(t, r, w.op))
 	w.programOf(t, r, w.op).useSanctions(ann)
 	w.useAuthors(w.programOf(t, r, w.op))
+	w.programOf(t, r, w.op).useNotices()
 	w.useEnd(ann)
 	for _, op := range k.model.Operations {
 		if !r.asked[op.ID] && !browsersOnly[op.ID] {

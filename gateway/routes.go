@@ -23,6 +23,7 @@ import (
 	"ticketing/gateway/integrations"
 	"ticketing/gateway/investigations"
 	"ticketing/gateway/learning"
+	"ticketing/gateway/legalnotices"
 	"ticketing/gateway/models"
 	"ticketing/gateway/moderation"
 	"ticketing/gateway/notifications"
@@ -74,6 +75,7 @@ func (g *Gateway) newHandlers() []edge.Route {
 		images.New(w, g.account, posts).Routes(),
 		integrations.New(w, g.account).Routes(),
 		learning.New(w).Routes(),
+		legalnotices.New(w, g.account).Routes(),
 		models.New(w).Routes(),
 		people.New(w, g.account).Routes(),
 		perspective.New(g.edge).Routes(),

@@ -41,6 +41,7 @@ import (
 	"ticketing/actors/posts"
 	"ticketing/actors/query"
 	"ticketing/actors/tickets"
+	"ticketing/actors/totals"
 	"ticketing/actors/users"
 	"ticketing/config"
 	"ticketing/domain"
@@ -439,7 +440,8 @@ func (n *Node) Services() gateway.Services {
 		Comments: backpressure.Comments{CommentService: comments.NewClient(n.sys), Throttle: n.throttle,
 			SpaceOf: n.lists.SpaceOf},
 		Users: n.users, Moderation: n.moderation, Profiles: n.lists, ProfileEdits: n.users, Bios: n.users,
-		Promotions: n.users, SignUps: n.users,
+		Promotions: n.users, SignUps: n.users, Notices: tickets.NewClient(n.sys),
+		Totals:      totals.Source{System: n.sys, Services: []string{tickets.Name, moderation.Name}},
 		AuthorNotes: tickets.NewClient(n.sys), AuthorLinks: tickets.NewClient(n.sys), LinkLists: n.lists,
 		NetworkKeys: &control.NetworkKeyCache{Control: n.control, Now: n.opts.Now},
 		Pictures:    n.users,

@@ -41,6 +41,11 @@ func eraseEvent(tx *shard.Tx, k shard.Key) {
 	if !tx.Get(k, &e) || !tx.Get(spoolKey(webhook), &spool) {
 		return
 	}
+	if e.Type == domain.HookNoticeDecided { // the sender still needs the answer
+		tx.Put(k, &domain.WebhookEvent{ID: e.ID, Type: e.Type, At: e.At, Spooled: e.Spooled, Space: e.Space,
+			Notice: e.Notice, Undone: e.Undone})
+		return
+	}
 	tx.Put(k, &domain.WebhookEvent{Spooled: e.Spooled})
 	tx.Put(deliveryKey(webhook, numberIn(k)), &domain.Delivery{State: deliveryErased})
 	advance(&tx.View, webhook, &spool)

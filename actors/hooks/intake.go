@@ -63,6 +63,14 @@ func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) e
 	return nil
 }
 
+func (s *service) noticeDecided(tx *shard.Tx, ev *domain.Event, n *domain.LegalNoticeDecided) error {
+	d := &n.About
+	s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided, At: ev.At,
+		Kind: d.Item, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author, Outside: d.Text, Space: d.Space,
+		Notice: n.Result, Undone: n.Result.Outcome == ""})
+	return nil
+}
+
 // withdrawn reports that an author deleted a post or comment. The end of external content's retention is no deletion,
 // and events from before Format6 lack the revision and the space.
 func (s *service) withdrawn(tx *shard.Tx, ev *domain.Event, w *domain.Withdrawn) error {

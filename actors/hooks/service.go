@@ -56,6 +56,7 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvDisputed:    shard.On(s.disputed),
 				domain.EvWithdrawn:   shard.On(s.withdrawn),
 
+				domain.EvNoticeDecided: shard.On(s.noticeDecided),
 				domain.EvThreadChanged: shard.On(s.threadChanged),
 				domain.EvThreadMoved:   shard.On(s.threadMoved),
 

@@ -17,7 +17,8 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOp
 	if !e.Ticket.Sanction.IsZero() {
 		sanctionAppealed(tx, &e.Ticket)
 	}
-	if e.Ticket.Automatic {
+	if e.Ticket.Automatic || e.Ticket.Notices > 0 { // nobody has reported it
+		trackReports(tx, &e.Ticket)
 		return nil
 	}
 	dispute(tx, &e.Ticket)

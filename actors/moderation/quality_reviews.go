@@ -86,6 +86,7 @@ func reviewSample(tx *shard.Tx, c *domain.ReviewQualitySample) (none struct{}, e
 	case x.Reviewer.IsZero():
 		x.Reviewer, x.Judgments.Review = c.By.ID, c.Review
 		tx.Put(sampleKey(c.Space, c.ID), &x)
+		countSample(tx, &x)
 		if leaveBacklog(tx, c.Space, c.ID); x.Trial != 0 {
 			countTrialReview(tx, &x)
 		}

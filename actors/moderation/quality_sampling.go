@@ -3,9 +3,11 @@ package moderation
 import (
 	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 	"slices"
 	"time"
 
+	"ticketing/actors/totals"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
@@ -170,7 +172,16 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 	tx.Get(backlogKey, &open)
 	tx.Put(backlogKey, append(open, id))
 	tx.Put(key, x)
+	countSample(tx, x)
 	return true
+}
+
+// countSample adds a sample of an automatic decision to the monthly totals: once when it is drawn, and once when it is
+// reviewed. The name has the decision, the sampling rate and the review.
+func countSample(tx *shard.Tx, x *storedSample) {
+	if j := &x.Judgments; j.Automatic != 0 && x.Trial == 0 {
+		totals.Add(tx, x.Author.Slot(), totals.At(x.At, fmt.Sprintf("samples/%d %d %d", j.Automatic, j.Rate, j.Review)), 1)
+	}
 }
 
 // buckets returns the buckets of the shard that has a slot.

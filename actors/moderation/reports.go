@@ -11,6 +11,8 @@ import (
 type storedReports struct {
 	Count uint32 `cbor:"1,keyasint"` // of distinct reporters
 	Open  bool   `cbor:"2,keyasint,omitempty"`
+	// Notice reports that the ticket is open and has a legal notice.
+	Notice bool `cbor:"3,keyasint,omitempty"`
 }
 
 func reportsKey(author, subject domain.ID) shard.Key {
@@ -61,7 +63,8 @@ func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e 
 }
 
 func storeReports(tx *shard.Tx, t *domain.Ticket) {
-	tx.Put(reportsKey(t.Author, t.Subject), &storedReports{uint32(len(t.Reporters)), t.State == domain.TicketOpen})
+	open := t.State == domain.TicketOpen
+	tx.Put(reportsKey(t.Author, t.Subject), &storedReports{uint32(len(t.Reporters)), open, open && t.Notices > 0})
 	var author storedNames
 	if tx.Get(namesKey(t.Author), &author); !author.Reported {
 		author.Reported = true
@@ -69,11 +72,14 @@ func storeReports(tx *shard.Tx, t *domain.Ticket) {
 	}
 }
 
-// trackReports records that a report ticket was closed or reopened.
+// trackReports records that a report ticket was closed or reopened, or has received a legal notice.
 func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	var r storedReports
-	if t.Kind == domain.TicketReport && len(t.Reporters) > 0 && tx.Get(reportsKey(t.Author, t.Subject), &r) &&
-		r.Open != (t.State == domain.TicketOpen) {
+	if t.Kind != domain.TicketReport || t.Subject.IsZero() || len(t.Reporters) == 0 && t.Notices == 0 {
+		return
+	}
+	known, open := tx.Get(reportsKey(t.Author, t.Subject), &r), t.State == domain.TicketOpen
+	if known && r.Open != open || open && t.Notices > 0 && !r.Notice {
 		storeReports(tx, t)
 	}
 }

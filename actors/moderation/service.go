@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"ticketing/actors/totals"
 	"ticketing/domain"
 	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
@@ -51,6 +52,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 		Service: Name,
 		Handlers: slices.Concat(s.recallHandlers(), s.surgeHandlers(), s.modelHandlers(), s.sanctionHandlers(), []shard.Handler{
 			shard.BackfillHandler(),
+			totals.Handler(),
 			shard.Command(opTakeGeneration, s.takeGeneration),
 			shard.Query(opGeneration, s.generation),
 			shard.Query(opDecisions, s.explainedDecisions),
@@ -115,6 +117,7 @@ func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.L
 				domain.EvTicketChanged: unlessErased(shard.On(s.ticketChanged)),
 				domain.EvTicketDecided: unlessErased(shard.On(s.ticketDecided)),
 				domain.EvRaidChanged:   shard.On(s.raidChanged),
+				domain.EvNoticeDecided: shard.On(forwardToHooks[*domain.LegalNoticeDecided]),
 
 				domain.EvErasureBarrier:  shard.PassBarrier,
 				domain.EvSanctionChanged: shard.On(sanctionRelayed),

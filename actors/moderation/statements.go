@@ -59,7 +59,9 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	}
 	var reports storedReports // a removal or a held ticket may settle a report as well
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
-	if t.Kind == domain.TicketReport && len(t.Reporters) > 0 || reports.Open && t.Kind != domain.TicketAppeal {
+	if t.Notices > 0 || reports.Notice && t.Kind != domain.TicketAppeal {
+		d.Basis.Source = domain.SourceNotice
+	} else if t.Kind == domain.TicketReport && len(t.Reporters) > 0 || reports.Open && t.Kind != domain.TicketAppeal {
 		d.Basis.Source = domain.SourceReport
 	}
 	e, _ := firstEvidence(&tx.View, d)

@@ -10,8 +10,9 @@ import (
 	"ticketing/domain"
 )
 
-// A held bio or sign-up and its ticket belong to different services. The read model lists every change of either until this node
-// has synchronized the two, so that the work survives a crash. A rebuild lists them all again, which is harmless.
+// A held bio or sign-up and its ticket belong to different services. The read model lists every change of either until
+// this node has synchronized the two, so that the work survives a crash. A rebuild lists them all again, which is
+// harmless. A ticket with legal notices is listed without a user, until the emails to its senders are queued.
 
 func (c *change) listBioChanges(b *pebble.Batch) (err error) {
 	// The version keeps a change from being deleted together with an earlier one that is being synchronized.
@@ -43,6 +44,9 @@ func (c *change) listBioChanges(b *pebble.Batch) (err error) {
 	for id, s := range c.tickets {
 		if s.now != nil && s.now.Item.OfAccount() {
 			list(s.now.Author, id, s.now.Moved)
+		}
+		if s.now != nil && (s.now.Notices > 0 || s.before != nil && s.before.Notices > 0) { // a tombstone has none
+			list(domain.ID{}, id, s.now.Moved)
 		}
 	}
 	return err

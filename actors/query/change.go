@@ -237,7 +237,7 @@ func (c *change) event(ev *domain.Event) error {
 		return c.putTicket(&d.Ticket)
 	case *domain.TicketDecided:
 		return c.putTicket(&d.Ticket)
-	case *domain.AuditRecorded, *domain.ItemMoved, *domain.ThreadMoved:
+	case *domain.AuditRecorded, *domain.ItemMoved, *domain.ThreadMoved, *domain.LegalNoticeDecided:
 		return nil
 	case *domain.ThreadRead:
 		return c.putReadMarker(d)

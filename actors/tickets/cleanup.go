@@ -14,7 +14,7 @@ func (s *service) tidy(tx *shard.Tx) (more bool) {
 		return false
 	}
 	for rows := 0; s.nextSlot < domain.Slots && rows < tidyRows; s.nextSlot++ {
-		rows += expireLinks(tx, s.nextSlot)
+		rows += expireLinks(tx, s.nextSlot) + expireNotices(tx, s.nextSlot)
 	}
 	s.nextSlot %= domain.Slots
 	return s.nextSlot != 0

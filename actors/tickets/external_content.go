@@ -67,6 +67,7 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 	deleted := es.Covers(t.Author, t.Subject)
 	if deleted {
 		forgetBanned(tx, t.Author, t.Subject)
+		eraseExternalNotices(tx, &t)
 	}
 	if !t.Redact(es) {
 		return

@@ -41,7 +41,7 @@ func undoRecall(tx *shard.Tx, e *domain.Moderated) (done bool) {
 	const why = "The recall was undone."
 	d := &e.Decision
 	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok && t.Automatic && t.Rev == d.Rev &&
-		len(t.Reporters) == 0 {
+		len(t.Reporters) == 0 && t.Notices == 0 {
 		closeOpen(tx, &t, domain.OutcomeSuperseded, why)
 	}
 	if t, ok := openAbout(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev == d.Rev {

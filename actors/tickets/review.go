@@ -29,18 +29,18 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	if !wanted || d.Editor != nil || e.Undone {
 		return
 	}
-	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok {
-		if t.Outside == nil || t.Rev >= d.Rev {
-			addNote(tx, &t, text)
-			return
-		}
-		// A ticket about external content shows only its own revision.
-		closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
+	older, open := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	if open && (older.Outside == nil || older.Rev >= d.Rev) {
+		addNote(tx, &older, text)
+		return
 	}
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}
-	rankDecision(tx, &t, d)
+	if rankDecision(tx, &t, d); open { // a ticket about external content shows only its own revision
+		passNotices(tx, &older, &t)
+		closeOpen(tx, &older, domain.OutcomeSuperseded, "A newer version took its place.")
+	}
 	openAutomatically(tx, &t)
 }
 

@@ -25,6 +25,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, _ *domain.Event, e *domain.Sanct
 		return nil // a redelivered dead letter
 	}
 	tx.Put(sanctionKey(sanction.ID), sanction)
+	countSanction(tx, &known, sanction)
 	switch r := sanction.Removal; {
 	case r.State == domain.ContentRemoving:
 		out.MoreTickets = closeForBan(tx, sanction)

@@ -5,6 +5,7 @@ package tickets
 import (
 	"encoding/binary"
 
+	"ticketing/actors/totals"
 	"ticketing/domain"
 	"ticketing/internal/raid"
 	"ticketing/runtime/shard"
@@ -32,7 +33,7 @@ func New(raids *raid.Detector) shard.Spec {
 	s := &service{raids: raids}
 	return shard.Spec{
 		Service: Name,
-		Handlers: []shard.Handler{
+		Handlers: append(s.noticeHandlers(),
 			shard.Command(opOpen, s.open),
 			shard.Command(opDecide, s.decide),
 			shard.Query(opTicket, s.ticket),
@@ -56,7 +57,8 @@ func New(raids *raid.Detector) shard.Spec {
 			shard.Query(opAuthorNotes, authorNotes),
 			shard.Query(opExternalTickets, s.externalTickets),
 			shard.BackfillHandler(),
-		},
+			totals.Handler(),
+		),
 		Subscriptions: []shard.Subscription{{
 			Producer: "moderation", Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
@@ -105,7 +107,7 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 // aboutKey is where an open ticket is found by what it is about; nil if it has no such index entry.
 func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
-	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero():
+	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero(), t.Unattached:
 		return nil
 	case t.Item.OfAccount(): // it has no subject, but a ban must find it
 		return openKey(t.Author, t.Kind, t.ID)

@@ -62,11 +62,11 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 func eraseRows(tx *shard.Tx, t *domain.Ticket) {
 	prefixes := []shard.Key{shard.KeyOf(tableEntry, t.ID), shard.KeyOf(tableRaidCopy, t.ID), reportedKey(t)}
 	if !t.Subject.IsZero() {
-		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled, tableBanned} {
+		for _, table := range []byte{tableAppeal, tableOutside, tableRecalled, tableBanned, tableSubjectNotice} {
 			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))
 		}
 	}
-	if !t.Sanction.IsZero() {
+	if eraseExternalNotices(tx, t); !t.Sanction.IsZero() {
 		tx.Delete(appealKey(t.Author, t.Sanction, 0))
 	}
 	for _, prefix := range prefixes {

@@ -210,8 +210,14 @@ func closeOpen(tx *shard.Tx, t *domain.Ticket, outcome, why string) {
 	tx.Emit(&domain.TicketChanged{Ticket: *t})
 }
 
-// put writes a ticket that has changed.
+// put writes a changed ticket, and updates the monthly totals and the answers to its notices.
 func put(tx *shard.Tx, t *domain.Ticket) {
+	if t.Kind != domain.TicketHeld && tx.Format() >= domain.Format8 {
+		var before domain.Ticket
+		tx.Get(key(t.ID), &before)
+		countTicket(tx, &before, t)
+		answerNotices(tx, &before, t)
+	}
 	if t.Moved++; t.Moved == 1 && t.Outside != nil {
 		tx.Put(append(outsideKey(t.Author, t.Subject, t.Rev), t.ID[:]...), t.ID)
 	}
@@ -224,6 +230,8 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if decidedBeforeImport(tx, e) {
 		return nil
 	}
+	countDecision(tx, e)
+	defer correctNotices(tx, e) // after the tickets that the decision closes or reopens
 	d, done := byBan(tx, e)
 	if !e.BulkAction.IsZero() {
 		d, done = byBulkAction(tx, e)

@@ -137,6 +137,9 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 	if c.Ticket.Kind == domain.TicketReport {
 		v.Get(reportedKey(&c.Ticket), &c.Reported)
 	}
+	if c.Ticket.Notices > 0 {
+		c.Notices = noticesOf(v, q.ID)
+	}
 	if c.Ticket.Raid != nil {
 		c.Copies = raidCopies(v, q.ID, domain.MaxRaidCopies)
 		slices.SortFunc(c.Copies, func(a, b domain.RaidCopy) int { return a.Decision.Time().Compare(b.Decision.Time()) })

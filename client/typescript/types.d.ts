@@ -33,6 +33,15 @@ export interface components {
         AuthorEventData: {
             author: components["schemas"]["EventAuthor"];
         };
+        AuthorNote: {
+            id: components["schemas"]["Id"];
+            /** @description Omitted for the default space. */
+            space?: string;
+            text: string;
+            by?: components["schemas"]["Id"];
+            byName?: string;
+            createdAt: components["schemas"]["Time"];
+        };
         /** @description The cursor for the next page. Omitted on the last page. */
         Cursor: string;
         /** @description Content was approved, rejected or held. */
@@ -107,6 +116,12 @@ export interface components {
             /** @description The slug of the new space, or `-` for the default space. */
             to?: string;
         };
+        EventNotice: {
+            reference: components["schemas"]["Id"];
+            category: components["schemas"]["PolicyCategory"];
+            outcome?: components["schemas"]["NoticeOutcome"];
+            policy?: components["schemas"]["PolicyRef"];
+        };
         EventRule: {
             name: string;
             version: string;
@@ -138,6 +153,8 @@ export interface components {
             strikes: components["schemas"]["StrikeRecord"];
             /** @description The active and the recent sanctions. */
             sanctions: components["schemas"]["Sanction"][];
+            notes?: components["schemas"]["AuthorNote"][];
+            links?: components["schemas"]["LinkUse"][];
             /** @description The stored revisions. */
             items: components["schemas"]["ExternalItem"][];
             /** @description The author's own reports and appeals, and the tickets of their held items. */
@@ -203,14 +220,16 @@ export interface components {
             /** @description The name that moderators see. */
             name?: string;
         };
+        /** @description Either `reporter` or `notice` is required. */
         ExternalReport: {
             /** @description Your ID for the item. */
             id: string;
             author: components["schemas"]["ExternalPerson"];
             /** @description Defaults to the newest stored revision, or to 1. */
             revision?: number;
-            reporter: components["schemas"]["ExternalPerson"];
-            /** @description What the reporter says. Required without `policy`. */
+            reporter?: components["schemas"]["ExternalPerson"];
+            notice?: components["schemas"]["NoticeSender"];
+            /** @description What the reporter says, in up to 4,000 characters, or the explanation of a notice. Required without `policy`. */
             reason?: string;
             /** @description The ID of the policy that the reporter chose. */
             policy?: string;
@@ -237,6 +256,8 @@ export interface components {
             revision: number;
             /** @description The number of distinct reporters, up to 100. */
             reports?: number;
+            /** @description Identifies the legal notice that this request has sent. */
+            reference?: components["schemas"]["Id"];
             createdAt: components["schemas"]["Time"];
             /** @description What the author wrote in an appeal. In an author's history, also what they wrote in a report. */
             reason?: string;
@@ -283,6 +304,12 @@ export interface components {
             url?: string;
             /** @description When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items. */
             createdAt?: string;
+            /** @description The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8. */
+            ip?: string;
+            /** @description The author's email address. */
+            email?: string;
+            /** @description Your own identifiers that authors can share, such as a device ID. */
+            linkKeys?: string[];
             /**
              * @description Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
              *     that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
@@ -380,6 +407,16 @@ export interface components {
             /** @description A description, which the rules read after the text. */
             alt?: string;
         };
+        /**
+         * @description What two authors share.
+         * @enum {string}
+         */
+        LinkKind: "mailbox" | "network" | "key" | (string & {});
+        /** @description A stored link of an author. It identifies neither the address nor other authors. */
+        LinkUse: {
+            kind: components["schemas"]["LinkKind"];
+            lastUsedAt: components["schemas"]["Time"];
+        };
         ModerationBatch: {
             items: components["schemas"]["ModerationRequest"][];
             /** @description Whether an invalid item gets an `error` in its verdict instead of failing the whole request. */
@@ -435,6 +472,36 @@ export interface components {
             events?: components["schemas"]["WebhookEventType"][];
             /** @description Whether events are sent. */
             enabled?: boolean;
+        };
+        /** @description The outcome of a legal notice has changed. */
+        NoticeEvent: components["schemas"]["EventEnvelope"] & {
+            /** @enum {string} */
+            type: "notice.decided";
+            data: components["schemas"]["NoticeEventData"];
+        };
+        NoticeEventData: {
+            notice: components["schemas"]["EventNotice"];
+            item?: components["schemas"]["EventItem"];
+            /** @description Whether the decision was undone. The notice then has no `outcome`. */
+            undone?: boolean;
+            /** @description The URL of a page about the event's subject. */
+            link?: string;
+        };
+        /**
+         * @description `restored` means removed and published again, and `deleted` that the content was deleted before a decision.
+         *     `closed` means that no post or comment was decided about.
+         * @enum {string}
+         */
+        NoticeOutcome: "removed" | "kept" | "restored" | "deleted" | "closed" | (string & {});
+        /** @description Makes a report a legal notice. You answer the sender, with the outcome from the event `notice.decided`. */
+        NoticeSender: {
+            category?: components["schemas"]["PolicyCategory"];
+            /** @description Required unless the category is `protection_of_minors`. */
+            name?: string;
+            /** @description Required unless the category is `protection_of_minors`. */
+            email?: string;
+            /** @description Must be `true`. The sender believes that the notice is accurate and complete. */
+            goodFaith: boolean;
         };
         /**
          * @description A category of the EU's DSA Transparency Database, in lowercase and without `STATEMENT_CATEGORY_`.
@@ -583,7 +650,7 @@ export interface components {
              * @description What led to the restriction. Absent for moderators' decisions from before cluster format 6.
              * @enum {string}
              */
-            source?: "report" | "own_initiative" | "strikes" | "sanction" | (string & {});
+            source?: "report" | "own_initiative" | "strikes" | "sanction" | "notice" | (string & {});
             policy?: components["schemas"]["PolicyRef"];
             /** @description The points that the decision counts as a strike. */
             points?: number;
@@ -740,7 +807,7 @@ export interface components {
             next?: components["schemas"]["Cursor"];
         };
         /** @description A `CloudEvent`, with the fields that its `type` has. */
-        WebhookEvent: components["schemas"]["DecisionEvent"] | components["schemas"]["ItemEvent"] | components["schemas"]["AuthorEvent"] | components["schemas"]["SanctionEvent"] | components["schemas"]["AccountEvent"] | components["schemas"]["RuleEvent"] | components["schemas"]["TestEvent"];
+        WebhookEvent: components["schemas"]["DecisionEvent"] | components["schemas"]["ItemEvent"] | components["schemas"]["AuthorEvent"] | components["schemas"]["SanctionEvent"] | components["schemas"]["NoticeEvent"] | components["schemas"]["AccountEvent"] | components["schemas"]["RuleEvent"] | components["schemas"]["TestEvent"];
         /**
          * @description The type of a webhook event:
          *
@@ -757,13 +824,14 @@ export interface components {
          *     * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
          *     * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
          *     * `sanction.lifted`: A sanction was lifted before its end.
+         *     * `notice.decided`: The outcome of a legal notice has changed. The same condition applies to older webhooks.
          *     * `account.suspended`: An account was suspended.
          *     * `account.restored`: A suspension was lifted early.
          *     * `rule.changed`: A plugin version started or stopped running as a rule.
          *     * `rule.quarantined`: A plugin version was quarantined.
          * @enum {string}
          */
-        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | "thread.moved" | (string & {});
+        WebhookEventType: "item.decided" | "item.held" | "item.appealed" | "item.reported" | "item.edited" | "account.suspended" | "account.restored" | "rule.changed" | "rule.quarantined" | "item.deleted" | "thread.locked" | "thread.unlocked" | "thread.pinned" | "thread.unpinned" | "author.erased" | "sanction.created" | "sanction.lifted" | "thread.moved" | "notice.decided" | (string & {});
         WebhookList: {
             items: components["schemas"]["Webhook"][];
         };
@@ -783,6 +851,7 @@ export type AccountEventData = components['schemas']['AccountEventData'];
 export type AuthorCounts = components['schemas']['AuthorCounts'];
 export type AuthorEvent = components['schemas']['AuthorEvent'];
 export type AuthorEventData = components['schemas']['AuthorEventData'];
+export type AuthorNote = components['schemas']['AuthorNote'];
 export type Cursor = components['schemas']['Cursor'];
 export type DecisionEvent = components['schemas']['DecisionEvent'];
 export type DecisionEventData = components['schemas']['DecisionEventData'];
@@ -792,6 +861,7 @@ export type EventAuthor = components['schemas']['EventAuthor'];
 export type EventEnvelope = components['schemas']['EventEnvelope'];
 export type EventItem = components['schemas']['EventItem'];
 export type EventMove = components['schemas']['EventMove'];
+export type EventNotice = components['schemas']['EventNotice'];
 export type EventRule = components['schemas']['EventRule'];
 export type EventSanction = components['schemas']['EventSanction'];
 export type ExternalAppeal = components['schemas']['ExternalAppeal'];
@@ -814,9 +884,15 @@ export type ItemImageMatch = components['schemas']['ItemImageMatch'];
 export type ItemKind = components['schemas']['ItemKind'];
 export type ItemParent = components['schemas']['ItemParent'];
 export type JudgedImage = components['schemas']['JudgedImage'];
+export type LinkKind = components['schemas']['LinkKind'];
+export type LinkUse = components['schemas']['LinkUse'];
 export type ModerationBatch = components['schemas']['ModerationBatch'];
 export type ModerationRequest = components['schemas']['ModerationRequest'];
 export type NewWebhook = components['schemas']['NewWebhook'];
+export type NoticeEvent = components['schemas']['NoticeEvent'];
+export type NoticeEventData = components['schemas']['NoticeEventData'];
+export type NoticeOutcome = components['schemas']['NoticeOutcome'];
+export type NoticeSender = components['schemas']['NoticeSender'];
 export type PolicyCategory = components['schemas']['PolicyCategory'];
 export type PolicyRef = components['schemas']['PolicyRef'];
 export type Problem = components['schemas']['Problem'];

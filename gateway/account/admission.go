@@ -123,8 +123,10 @@ func (g *Handlers) Challenge(c *edge.Call) error {
 		return err
 	case purpose == "" || purpose == edge.ChallengeSignUp:
 		return c.SendChallenge(edge.ChallengeSignUp)
+	case purpose == edge.ChallengeNotice:
+		return c.SendChallenge(purpose)
 	}
-	return domain.InvalidField("purpose", "The purpose must be signup.")
+	return domain.InvalidField("purpose", "The purpose must be signup or notice.")
 }
 
 // GuestChallenge responds to the widget with a challenge for a new guest.

@@ -103,6 +103,9 @@ const leastLife = 5 * time.Minute
 // send makes a mail's text and link, and sends it, or with Dev and without a mail system shows the link. Every try has
 // the same link.
 func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
+	if m.Kind == receiptMail || m.Kind == answerMail {
+		return g.sendNoticeMail(ctx, m, begin)
+	}
 	text, ok := mailTexts[m.Kind]
 	if !ok { // of a newer program, which some node runs
 		return domain.Errorf(domain.Unavailable, "This release does not support this type of email.")
@@ -125,15 +128,22 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	l := g.Speech(m.Language)
 	words := slices.Concat(m.Words, []string{"LIFE", l.Say(lifeText(left)), "SITE", g.SenderName()}) // the first value wins
 	body := l.Letter(text.before, words) + link + l.Letter(text.after, nil)
+	return g.deliver(ctx, outgoing{to, l.Say(text.subject), body, link}, begin)
+}
+
+// outgoing is a translated email. Its body includes the link.
+type outgoing struct{ to, subject, body, link string }
+
+// deliver signs an email with the site's name and sends it. A development server without SMTP logs its link instead.
+func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) error {
 	if g.Services.Mail == nil {
-		g.Log.Info("email is not configured; logging the link instead", "subject", text.subject, "link", link)
+		g.Log.Info("email is not configured; logging the link instead", "subject", m.subject, "link", m.link)
 		return nil
 	}
-	subject := l.Say(text.subject)
 	if site := g.Site().Name; site != "" {
-		subject = "[" + site + "] " + subject
+		m.subject = "[" + site + "] " + m.subject
 	}
-	return g.Services.Mail.SendOnce(ctx, to, subject, body+"\n-- \n"+g.SenderName()+"\n", begin)
+	return g.Services.Mail.SendOnce(ctx, m.to, m.subject, m.body+"\n-- \n"+g.SenderName()+"\n", begin)
 }
 
 // proveMail returns the token of a mail's link, and makes it known to the users service if that is still to be done.

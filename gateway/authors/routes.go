@@ -35,7 +35,7 @@ func (g *Handlers) Routes() []edge.Route {
 		{Method: "DELETE", Pattern: "/api/author-notes/{id}", Handler: g.DeleteNote, Access: edge.Moderator,
 			Where: edge.Anywhere, Scope: domain.ScopeModerate, Audit: "author.delete_note"},
 		{Method: "GET", Pattern: "/api/tickets/{id}/linked-authors", Handler: g.ListLinked, Access: edge.Moderator,
-			Where: edge.OfTicket, Scope: domain.ScopeModerate, ReadModel: true},
+			Where: edge.OfTicket, Scope: domain.ScopeModerate},
 		{Method: "POST", Pattern: "/api/tickets/{id}/linked-authors", Handler: g.MarkLinked, Access: edge.Moderator,
 			Where: edge.OfTicket, Scope: domain.ScopeModerate, Audit: "author.unlink"},
 

@@ -13,6 +13,7 @@ import (
 const (
 	ChallengeSignUp = "signup"
 	ChallengeGuest  = "guest"
+	ChallengeNotice = "notice"
 )
 
 const (
@@ -104,6 +105,22 @@ func (c *Call) LimitUnsolvedEmail() bool {
 	g, q := c.Edge, unsolvedEmails
 	q.burst *= g.limits.scale
 	return g.limits.take(g.limits.accountKey(keyed, q.name), q) == 0
+}
+
+// LimitNotice charges a legal notice to the client's network, which may send more if it solves challenges.
+func (c *Call) LimitNotice(challenge domain.Answer) error {
+	g, q := c.Edge, quota{"legal-notices", 10, time.Hour}
+	k := addressKey(keyed, g.clientAddr(c.RequestCtx))
+	if k.kind = 'l'; challenge == domain.Yes {
+		k.kind, q.burst = 'L', 60
+	}
+	q.burst *= g.limits.scale
+	err := c.limited(q, g.limits.take(k, q))
+	if e, ok := errors.AsType[*domain.Error](err); ok {
+		e.Msg = "This notice was not sent, because too many came from your network. Try again in a few minutes, or " +
+			"contact the site's operator directly."
+	}
+	return err
 }
 
 // LimitMailbox reports whether an address and its aliases have had fewer than perDay emails of a kind, in the whole

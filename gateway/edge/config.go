@@ -141,7 +141,9 @@ type Services struct {
 	Bios         domain.BioService       // nil: profiles have no bio
 	Promotions   domain.PromotionService // nil: new moderators get only an email
 
-	SignUps domain.SignUpService // nil: there are no invitations and no cluster-wide limits
+	SignUps domain.SignUpService      // nil: there are no invitations and no cluster-wide limits
+	Notices domain.LegalNoticeService // nil: there are no legal notices
+	Totals  domain.TotalsSource       // nil: there are no transparency reports
 	// The next four are nil together.
 	AuthorNotes domain.AuthorNoteService
 	AuthorLinks domain.AuthorLinkService

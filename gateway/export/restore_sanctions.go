@@ -180,7 +180,7 @@ func (r *restorer) linkDecisions(h *domain.Restored, author *domain.User, space 
 func parseGrounds(g *api.RecordGrounds) (domain.PolicyRef, domain.DecisionBasis, error) {
 	basis := domain.DecisionBasis{Source: g.Source, Published: g.Published, Detected: g.Detected, Strike: g.Strike,
 		Bulk: g.Bulk, Unseen: g.Unseen}
-	sources := []string{"", domain.SourceReport, domain.SourceOwnInitiative, domain.SourceStrikes,
+	sources := []string{"", domain.SourceReport, domain.SourceNotice, domain.SourceOwnInitiative, domain.SourceStrikes,
 		domain.SourceSanction}
 	if !slices.Contains(sources, g.Source) {
 		return g.Policy, basis, domain.InvalidField("grounds.source",

@@ -15,6 +15,9 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 	if err := cmp.Or(c.Needs(domain.Format6), c.LenientJSON(&in)); err != nil {
 		return err
 	}
+	if in.Notice != (api.NoticeSender{}) {
+		return g.passNotice(c, &in)
+	}
 	cmd, err := reportOf(c, &in)
 	if err != nil {
 		return err
@@ -31,7 +34,34 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("moderation.ReportItem", err)
 	}
-	return sendTicket(c, &opened)
+	return sendTicket(c, &opened, domain.ID{})
+}
+
+// passNotice files a legal notice that the caller has received. The caller answers the sender.
+func (g *Handlers) passNotice(c *edge.Call, in *api.ExternalReport) error {
+	var f domain.Fields
+	domain.ValidateExternalID(&f, "id", in.ID)
+	domain.ValidateExternalID(&f, "author.id", in.Author.ID)
+	notices := []domain.LegalNotice{edge.NoticeOf(&f, in.Notice, in.Reason, "notice.", "reason")}
+	notices[0].External = true
+	meta, err := c.Meta()
+	if err = cmp.Or(c.NeedsNotices(), f.Err(), err); err == nil {
+		err = c.ChargeSpace(1)
+	}
+	if err != nil {
+		return err
+	}
+	item, err := g.reportedItem(c, in)
+	if err != nil {
+		return domain.Wrap("moderation.passNotice", err)
+	}
+	d := item.Current()
+	filed, err := c.FileNotices(meta, notices, []domain.NoticeTarget{{Found: true, Item: domain.KindText,
+		Subject: d.Subject, Rev: d.Rev, Author: d.Author, Space: c.Slug(), Outside: item.Text.Brief()}})
+	if err != nil {
+		return err
+	}
+	return sendTicket(c, &filed, notices[0].Reference)
 }
 
 // reportOf validates a report, and returns its command without the item.
@@ -116,11 +146,13 @@ func (g *Handlers) AppealItem(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return sendTicket(c, &opened)
+	return sendTicket(c, &opened, domain.ID{})
 }
 
-func sendTicket(c *edge.Call, opened *domain.TicketChange) error {
+func sendTicket(c *edge.Call, opened *domain.TicketChange, notice domain.ID) error {
 	c.SetPosition(opened.Position)
 	c.SetLocation("/api/tickets/", opened.Ticket.ID)
-	return c.Reply(http.StatusCreated, externalTicket(&domain.TicketCase{Ticket: opened.Ticket}, domain.ID{}))
+	out := externalTicket(&domain.TicketCase{Ticket: opened.Ticket}, domain.ID{})
+	out.Reference = notice
+	return c.Reply(http.StatusCreated, out)
 }

@@ -3,7 +3,7 @@ package notifications
 import "ticketing/domain"
 
 // urgency returns the headline of the email about a ticket in the urgent band, or "" for other tickets. The exceptions
-// are a learned policy, and a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
+// are a legal notice, a learned policy, and a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
 func urgency(t *domain.Ticket) string {
 	switch {
 	case t.State != domain.TicketOpen:
@@ -11,6 +11,8 @@ func urgency(t *domain.Ticket) string {
 		return "A moderator escalated a ticket"
 	case t.Crisis():
 		return "Member may be in crisis"
+	case t.Notices > 0:
+		return "A notice of illegal content needs a review"
 	case t.AboutTrial():
 		return "An API key started a trial"
 	case t.LearnedPolicy() != "":
@@ -68,7 +70,7 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		}
 	}
 	changed, _ := ev.Data.(*domain.TicketChanged)
-	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported ||
+	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported || t.Notices > 0 && fresh(t.NoticedAt, ev) ||
 		(t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev)
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {

@@ -38,6 +38,7 @@ paths:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {name: author, in: query, description: The ID of an external author in your system., schema: {type: string}, example: player-7}
         - {$ref: '#/components/parameters/SanctionedUser'}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The notes.
@@ -77,6 +78,7 @@ paths:
       description: Returns the notes from all spaces, newest first. Nobody gets the notes about themselves.
       parameters:
         - {name: user, in: query, required: true, description: The account's ID., schema: {$ref: '#/components/schemas/Id'}, example: 0d8g38g88vz00mpm4aw6ne0za4}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The notes.
@@ -106,6 +108,7 @@ paths:
         than 20 authors links none of them. Requires cluster format 8.
       parameters:
         - {$ref: '#/components/parameters/TicketId'}
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The linked authors.

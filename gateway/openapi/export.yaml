@@ -255,7 +255,7 @@ components:
       description: The facts behind a statement of reasons.
       properties:
         policy: {$ref: '#/components/schemas/PolicyRef'}
-        source: {type: string, description: '`report`, `own_initiative`, `strikes` or `sanction`.'}
+        source: {type: string, description: '`report`, `notice`, `own_initiative`, `strikes` or `sanction`.'}
         detected: {type: boolean, description: 'Whether a rule, a model or raid detection found the content.'}
         published: {type: boolean, description: Whether readers could see the revision before.}
         strike: {type: boolean, description: Whether the decision counts as a strike.}

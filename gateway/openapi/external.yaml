@@ -247,6 +247,7 @@ components:
         sanction: {$ref: '#/components/schemas/Id', description: 'In place of `item`, the sanction that an appeal is against.'}
         revision: {type: integer, minimum: 0}
         reports: {type: integer, minimum: 1, description: 'The number of distinct reporters, up to 100.'}
+        reference: {$ref: '#/components/schemas/Id', description: Identifies the legal notice that this request has sent.}
         createdAt: {$ref: '#/components/schemas/Time'}
         reason: {type: string, description: 'What the author wrote in an appeal. In an author''s history, also what they wrote in a report.'}
         messages:
@@ -285,13 +286,15 @@ components:
         reports: *authorCount
     ExternalReport:
       type: object
-      required: [id, author, reporter]
+      description: Either `reporter` or `notice` is required.
+      required: [id, author]
       properties:
         id: {type: string, minLength: 1, maxLength: 200, description: Your ID for the item.}
         author: {$ref: '#/components/schemas/ExternalPerson'}
         revision: {type: integer, minimum: 0, description: 'Defaults to the newest stored revision, or to 1.'}
         reporter: {$ref: '#/components/schemas/ExternalPerson'}
-        reason: {type: string, maxLength: 4000, description: What the reporter says. Required without `policy`.}
+        notice: {$ref: '#/components/schemas/NoticeSender'}
+        reason: {type: string, maxLength: 5000, description: 'What the reporter says, in up to 4,000 characters, or the explanation of a notice. Required without `policy`.'}
         policy: {type: string, description: The ID of the policy that the reporter chose.}
         text: {type: string, maxLength: 20000, description: 'The content. This field and the following ones are used only if the revision is not stored.'}
         title: {type: string}

@@ -381,7 +381,7 @@ components:
         until: {type: string, format: date-time, description: When a sanction ends. Absent if there is no end date.}
         source:
           type: string
-          enum: [report, own_initiative, strikes, sanction]
+          enum: [report, own_initiative, strikes, sanction, notice]
           description: What led to the restriction. Absent for moderators' decisions from before cluster format 6.
         policy: {$ref: '#/components/schemas/PolicyRef'}
         points: {type: integer, minimum: 1, description: The points that the decision counts as a strike.}

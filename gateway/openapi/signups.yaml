@@ -8,7 +8,7 @@ paths:
         Returns a proof-of-work challenge in version 2 of [ALTCHA](https://altcha.org)'s format. Send the challenge and
         its solution as `altcha`. A solution is optional, works once, and expires after an hour.
       parameters:
-        - {name: purpose, in: query, description: What the solution is for., schema: {type: string, enum: [signup], default: signup}}
+        - {name: purpose, in: query, description: What the solution is for., schema: {type: string, enum: [signup, notice], default: signup}}
       responses:
         '200': &challengeResponse
           description: The challenge.
@@ -68,6 +68,8 @@ paths:
       tags: [People]
       summary: List invitations
       description: Returns all invitations that have not expired, newest first.
+      parameters:
+        - {$ref: '#/components/parameters/AllowStale'}
       responses:
         '200':
           description: The invitations.

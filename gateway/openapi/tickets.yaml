@@ -556,6 +556,7 @@ components:
               type: array
               items: {$ref: '#/components/schemas/Decision'}
             authorHistory: {$ref: '#/components/schemas/History'}
+            legalNotices: {type: array, items: {$ref: '#/components/schemas/LegalNotice'}}
             copies:
               type: array
               description: The copies of a raid, oldest first.

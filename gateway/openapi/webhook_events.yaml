@@ -44,6 +44,7 @@ components:
         - {$ref: '#/components/schemas/ItemEvent'}
         - {$ref: '#/components/schemas/AuthorEvent'}
         - {$ref: '#/components/schemas/SanctionEvent'}
+        - {$ref: '#/components/schemas/NoticeEvent'}
         - {$ref: '#/components/schemas/AccountEvent'}
         - {$ref: '#/components/schemas/RuleEvent'}
         - {$ref: '#/components/schemas/TestEvent'}
@@ -94,6 +95,15 @@ components:
           properties:
             type: {type: string, enum: [sanction.created, sanction.lifted]}
             data: {$ref: '#/components/schemas/SanctionEventData'}
+    NoticeEvent:
+      description: The outcome of a legal notice has changed.
+      allOf:
+        - {$ref: '#/components/schemas/EventEnvelope'}
+        - type: object
+          required: [type, data]
+          properties:
+            type: {type: string, enum: [notice.decided]}
+            data: {$ref: '#/components/schemas/NoticeEventData'}
     AccountEvent:
       description: An account was banned from the server, or its ban was lifted.
       allOf:
@@ -144,6 +154,14 @@ components:
         move: {$ref: '#/components/schemas/EventMove'}
         decision: {$ref: '#/components/schemas/Id'}
         reason: *reason
+        link: *link
+    NoticeEventData:
+      type: object
+      required: [notice]
+      properties:
+        notice: {$ref: '#/components/schemas/EventNotice'}
+        item: {$ref: '#/components/schemas/EventItem'}
+        undone: {type: boolean, description: Whether the decision was undone. The notice then has no `outcome`.}
         link: *link
     AuthorEventData:
       type: object

@@ -240,11 +240,12 @@ components:
         * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
         * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
         * `sanction.lifted`: A sanction was lifted before its end.
+        * `notice.decided`: The outcome of a legal notice has changed. The same condition applies to older webhooks.
         * `account.suspended`: An account was suspended.
         * `account.restored`: A suspension was lifted early.
         * `rule.changed`: A plugin version started or stopped running as a rule.
         * `rule.quarantined`: A plugin version was quarantined.
-      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted, thread.moved]
+      enum: [item.decided, item.held, item.appealed, item.reported, item.edited, account.suspended, account.restored, rule.changed, rule.quarantined, item.deleted, thread.locked, thread.unlocked, thread.pinned, thread.unpinned, author.erased, sanction.created, sanction.lifted, thread.moved, notice.decided]
     NewWebhook:
       type: object
       properties:
@@ -337,6 +338,7 @@ components:
         undone: {type: boolean, description: 'Whether a moderator undid their decision. If `true`, the event describes the restored state.'}
         until: {$ref: '#/components/schemas/Time'}
         move: {$ref: '#/components/schemas/EventMove'}
+        notice: {$ref: '#/components/schemas/EventNotice'}
     EventMove:
       type: object
       description: The spaces of a `thread.moved` event. The webhook of a space gets only the field that names its space.

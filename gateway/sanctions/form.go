@@ -91,7 +91,9 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 	if s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID; t.Outside != nil {
 		s.External, s.ExternalID = true, t.Outside.Writer
 	}
-	if s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic; len(t.Reporters) > 0 {
+	if s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic; t.Notices > 0 {
+		s.Basis.Source = domain.SourceNotice
+	} else if len(t.Reporters) > 0 {
 		s.Basis.Source = domain.SourceReport
 	}
 	return nil

@@ -1,4 +1,5 @@
-// Package statistics serves daily and weekly statistics on new content, the review backlog and moderators' decisions.
+// Package statistics serves daily and weekly statistics on new content, the review backlog and moderators' decisions,
+// and transparency reports.
 package statistics
 
 import "ticketing/gateway/web"

@@ -29,6 +29,8 @@ type row struct {
 type chart struct {
 	ID, Title string
 	Series    []string // what is on top of each other, from below
+	By        string   // day, week or month
+	Rounded   bool     // see [domain.TransparencyReport]
 	Most      uint64
 	Columns   []column
 }
@@ -101,16 +103,11 @@ func lengthText(seconds int) string {
 // charts draws what there is to see at a glance.
 func charts(s *api.Statistics) []chart {
 	draw := func(id, title string, series []string, of func(p *api.Period) []uint64) chart {
-		c := chart{ID: id, Title: title, Series: series}
-		values := make([][]uint64, len(s.Periods))
+		starts, values := make([]time.Time, len(s.Periods)), make([][]uint64, len(s.Periods))
 		for i := range s.Periods {
-			values[i] = of(&s.Periods[i])
-			c.Most = max(c.Most, sum(values[i]))
+			starts[i], values[i] = s.Periods[i].From, of(&s.Periods[i])
 		}
-		for i, v := range values {
-			c.Columns = append(c.Columns, c.column(i, s.Periods[i].From, v))
-		}
-		return c
+		return chart{ID: id, Title: title, Series: series, By: s.By}.with(starts, values)
 	}
 	return []chart{
 		draw("written", "New content", []string{"comments", "posts"},
@@ -124,6 +121,20 @@ func charts(s *api.Statistics) []chart {
 		draw("waiting", "Backlog", []string{"tickets"},
 			func(p *api.Period) []uint64 { return []uint64{p.Waiting} }),
 	}
+}
+
+// with returns the chart with a column for each period.
+func (c chart) with(starts []time.Time, values [][]uint64) chart {
+	for _, v := range values {
+		c.Most = max(c.Most, sum(v))
+	}
+	if c.Rounded {
+		c.Most = (c.Most + smallCount - 1) / smallCount * smallCount
+	}
+	for i, v := range values {
+		c.Columns = append(c.Columns, c.column(i, starts[i], v))
+	}
+	return c
 }
 
 func sum(all []uint64) (n uint64) {

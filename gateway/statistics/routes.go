@@ -12,7 +12,17 @@ func (g *Handlers) Routes() []edge.Route {
 			Scope: domain.ScopeModerate, ReadModel: true},
 		{Method: "GET", Pattern: "/api/quality/statistics", Handler: g.Quality, Access: edge.Moderator,
 			Where: edge.InQuery, Scope: domain.ScopeModerate},
+		{Method: "GET", Pattern: "/api/transparency", Handler: g.Transparency, Access: edge.Operator,
+			Scope: domain.ScopeModerate},
+		{Method: "POST", Pattern: "/api/transparency/published", Handler: g.Publish, Access: edge.Operator,
+			Audit: "transparency.publish"},
+		{Method: "DELETE", Pattern: "/api/transparency/published/{period}", Handler: g.Withdraw, Access: edge.Operator,
+			Audit: "transparency.withdraw"},
 
+		{Method: "GET", Pattern: "/transparency", Handler: g.PublishedPage, Page: true, Access: edge.Anyone},
+		{Method: "GET", Pattern: "/statistics/transparency", Handler: g.PreviewPage, Page: true, Access: edge.Operator},
+		{Method: "POST", Pattern: "/statistics/transparency", Form: g.PublishForm, Page: true, Access: edge.Operator,
+			Audit: "transparency.publish"},
 		{Method: "GET", Pattern: "/statistics", Handler: g.Page, Page: true, Access: edge.Moderator,
 			Where: edge.InQuery},
 	}

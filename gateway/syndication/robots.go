@@ -13,6 +13,7 @@ Disallow: /login?
 Disallow: /signup?
 Disallow: /new
 Disallow: /report
+Disallow: /legal-notices
 Disallow: /ask
 Disallow: /*?reply=
 Disallow: /*&reply=

@@ -86,8 +86,9 @@ type reviewView struct {
 	Undo      bool   // whoever looks has decided it, and may take that back
 	Barred    string // why whoever looks may not decide it
 
-	Explanation *explanations.Panel
-	Applicant   *applicantView // whose sign-up the ticket is about
+	Explanation  *explanations.Panel
+	Applicant    *applicantView // whose sign-up the ticket is about
+	LegalNotices []domain.LegalNotice
 }
 
 // queue reads the list, which stands around the ticket that is open, if one is.
@@ -252,7 +253,7 @@ func (g *Handlers) explanation(c *edge.Call, v *reviewView) *explanations.Panel 
 // addReportedProfile adds the profile of the user whom the open ticket reports.
 func (g *Handlers) addReportedProfile(c *edge.Call, q *queueView) {
 	t := &q.One.Ticket
-	if t.Kind != domain.TicketReport || !t.Subject.IsZero() || !c.Self().Roles.Moderates() {
+	if t.Kind != domain.TicketReport || !t.Subject.IsZero() || t.Unattached || !c.Self().Roles.Moderates() {
 		return
 	}
 	if u, err := g.Services.Query.User(c.Context(), t.Author); err == nil {
@@ -299,7 +300,8 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if t.MemberView {
 		return nil, edge.NotFound()
 	}
-	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported}
+	out := &reviewView{queueTicket: g.inQueue(c, t), Timeline: tc.Timeline, reported: tc.Reported,
+		LegalNotices: tc.Notices}
 	out.Undo = t.Undoable(c.Who.Principal(), c.At)
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	out.Cause = g.CauseOf(c, t)

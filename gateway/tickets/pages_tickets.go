@@ -257,7 +257,17 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 	return out, nil
 }
 
-func (g *Handlers) ReportPage(c *edge.Call) error  { return g.raisePage(c, domain.TicketReport) }
+// ReportPage shows the form for a report. Signed-out readers get that for a legal notice, which links back here.
+func (g *Handlers) ReportPage(c *edge.Call) error {
+	switch {
+	case c.Who != nil:
+		return g.raisePage(c, domain.TicketReport)
+	case c.NeedsNotices() != nil:
+		return domain.Errorf(domain.Unauthorized, "")
+	}
+	return c.SeeOther("/legal-notices?" + c.QueryArgs().String())
+}
+
 func (g *Handlers) AppealPage(c *edge.Call) error  { return g.raisePage(c, domain.TicketAppeal) }
 func (g *Handlers) SupportPage(c *edge.Call) error { return g.raisePage(c, domain.TicketSupport) }
 func (g *Handlers) ReportForm(c *edge.Call) error {

@@ -51,7 +51,7 @@ func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
 		v.Concern = "Private information"
 	case v.PriorityCause == domain.CauseDanger:
 		v.Concern = "Threats or dangerous content"
-	case len(t.Reporters) > 0:
+	case len(t.Reporters) > 0 || t.Notices > 0:
 		v.Policy = t.Policy.Name
 	}
 	return v

@@ -8,7 +8,7 @@ import (
 // setDecidable shows the text of a held or reported item in its row, and offers the decision there unless another
 // moderator has claimed the ticket. A crisis needs the guide on the ticket's page.
 func (t *queueTicket) setDecidable(item domain.SearchHit) {
-	reported := t.Kind == domain.TicketReport && !t.Crisis() && (item.Post != nil || item.Comment != nil)
+	reported := t.Kind == domain.TicketReport && !t.Crisis() && t.Notices == 0 && (item.Post != nil || item.Comment != nil)
 	if t.Kind != domain.TicketHeld && !reported || t.Raid != nil || t.Busy && !t.Mine {
 		return
 	}

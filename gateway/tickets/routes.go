@@ -42,7 +42,7 @@ func (g *Handlers) apiRoutes() []edge.Route {
 
 func (g *Handlers) pageRoutes() []edge.Route {
 	return []edge.Route{
-		{Method: "GET", Pattern: "/report", Handler: g.ReportPage, Page: true, Access: edge.User},
+		{Method: "GET", Pattern: "/report", Handler: g.ReportPage, Page: true, Access: edge.Anyone, StrictCookie: true},
 		{Method: "POST", Pattern: "/report", Handler: g.ReportForm, Page: true, Access: edge.User},
 		{Method: "GET", Pattern: "/appeal", Handler: g.AppealPage, Page: true, Access: edge.User},
 		{Method: "POST", Pattern: "/appeal", Handler: g.AppealForm, Page: true, Access: edge.User},

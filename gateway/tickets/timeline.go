@@ -31,7 +31,7 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	t := &found.Ticket
 	v := domain.Viewer{ID: c.Who.User, Moderates: !t.MemberView}
 	out := api.Case{Ticket: TicketOf(t, c.At), Timeline: timelineOf(found.Timeline)}
-	out.TicketDue = g.dueFor(c, t)
+	out.TicketDue, out.Notices = g.dueFor(c, t), api.LegalNoticesOf(found.Notices)
 	if !t.Subject.IsZero() && v.Sees(t.Author) {
 		if err := g.addItem(c, &out, t); err != nil {
 			return domain.Wrap("gateway.getTicket", err)

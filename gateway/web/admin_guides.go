@@ -18,6 +18,7 @@ var adminGuides = map[string]string{
 	"/appearance":              "operations/site-settings#logo-and-accent-color",
 	"/cluster":                 "operations/clusters",
 	"/decisions":               "guides/managing-rules",
+	"/statistics/transparency": "guides/legal-notices#publish-a-transparency-report",
 	"/invitations":             "guides/sign-ups#invite-people",
 	"/moderation/hash-lists":   "guides/image-hash-lists",
 	"/moderation/lists":        "guides/word-lists",

@@ -63,7 +63,10 @@ var adminSections = []navEntry{
 		{label: "Imports", pages: []string{importsPage}},
 		{label: "Security", pages: []string{"/admin/security"}},
 	}},
-	{label: "Statistics", advanced: true, pages: []string{"/statistics"}},
+	{label: "Statistics", advanced: true, tabs: []navEntry{
+		{label: "Statistics", pages: []string{"/statistics"}},
+		{label: "Transparency report", pages: []string{"/statistics/transparency"}},
+	}},
 	{label: "Quality", advanced: true, pages: []string{QualityPage, "/quality", "/admin/quality", "/admin/tuning",
 		trialPage}},
 	{label: "Integrations", advanced: true, tabs: []navEntry{

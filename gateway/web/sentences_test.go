@@ -30,7 +30,7 @@ func (s sentence) group() string {
 		return translation.Reasons
 	case ext == "": // what templates count
 		return "everywhere"
-	case s.where == "gateway/account/emails.go":
+	case s.where == "gateway/account/emails.go" || s.where == "gateway/account/notice_emails.go":
 		return "mails"
 	case strings.HasPrefix(s.where, "gateway/web/"):
 		return "words"
@@ -63,6 +63,7 @@ func sentences(t *testing.T) (all heard) {
 	all.addSources(t, "gateway/conditionform")
 	all.addSources(t, "gateway/investigations")
 	all.addSources(t, "gateway/learning")
+	all.addSources(t, "gateway/legalnotices")
 	all.addSources(t, "gateway/explanations")
 	all.addSources(t, "gateway/sanctions")
 	all.addSources(t, "gateway/notifications")

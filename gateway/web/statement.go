@@ -98,7 +98,7 @@ func statementText(l *translation.Language, s *domain.Statement) api.StatementTe
 		Reason:      l.Reason(s.Reason),
 		Ground:      say(groundSentences(l, s)...),
 		Automation:  say(automationSentence(s)),
-		Redress:     say(appealSentence(s), otherRedress),
+		Redress:     say(appealSentence(s), OtherRedress),
 	}
 }
 
@@ -141,6 +141,7 @@ func durationSentence(s *domain.Statement) string {
 
 var sourceSentences = map[string]string{
 	domain.SourceReport:        "The decision followed a report.",
+	domain.SourceNotice:        "The decision followed a notice of illegal content.",
 	domain.SourceOwnInitiative: "The decision followed our own checks, not a report.",
 	domain.SourceStrikes:       "The decision followed repeated violations: your strikes reached a threshold.",
 	domain.SourceSanction:      "The decision followed from a mute or ban of your account.",
@@ -205,5 +206,6 @@ func appealSentence(s *domain.Statement) string {
 	return "You can appeal free of charge. A moderator will then review the decision."
 }
 
-const otherRedress = "Where the law provides for it, as in the EU, you can also turn to a certified out-of-court " +
+// OtherRedress names the remedies outside the site.
+const OtherRedress = "Where the law provides for it, as in the EU, you can also turn to a certified out-of-court " +
 	"dispute settlement body, or go to court."

@@ -31,6 +31,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"formtime":    func(t time.Time) string { return t.UTC().Format(FormTime) },
 		"exact":       func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) },
 		"fields":      strings.Fields,
+		"pair":        func(a, b any) [2]any { return [2]any{a, b} },
 		"excerpt":     Excerpt,
 		"learning":    LearningURL,
 		"brief":       brief,
@@ -68,7 +69,9 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 // spoken are the functions whose words differ from language to language.
 func spoken(l *translation.Language) template.FuncMap {
 	return template.FuncMap{
-		"number":   func(n uint64) string { return strings.ReplaceAll(Number(n), ",", l.Say(",")) },
+		"number":   func(n uint64) string { return figureText(l, false, n) },
+		"figure":   func(rounded bool, n uint64) string { return figureText(l, rounded, n) },
+		"category": func(id string) string { return l.Say(categoryName(id)) },
 		"period":   func(by string, from time.Time) string { return periodText(l, by, from) },
 		"when":     func(t time.Time) string { return l.Time(t, translation.InFull) },
 		"ago":      func(t time.Time) string { return agoText(l, t, time.Now()) },
@@ -90,6 +93,14 @@ func spoken(l *translation.Language) template.FuncMap {
 		"withalt":  func(images *domain.Images, text string) string { return withAltText(l, images, text) },
 		"agent":    func(agent string) string { return agentText(l, agent) },
 	}
+}
+
+// figureText formats a count. In a rounded report, a count from 1 to 4 is only a range.
+func figureText(l *translation.Language, rounded bool, n uint64) string {
+	if rounded && n > 0 && n < 5 {
+		return "1–4"
+	}
+	return strings.ReplaceAll(Number(n), ",", l.Say(","))
 }
 
 // personName translates the name of deleted accounts. Other names stay as they are.

@@ -31,7 +31,9 @@ func agoText(l *translation.Language, t, now time.Time) string {
 
 // periodText names a day, or a week by its first.
 func periodText(l *translation.Language, by string, from time.Time) string {
-	if by == "week" {
+	if by == "month" {
+		return l.Time(from, "Jan 2006")
+	} else if by == "week" {
 		return l.Time(from, "2 Jan 2006")
 	}
 	return l.Time(from, "Mon 2 Jan")

@@ -292,6 +292,9 @@ func TicketTitle(t *domain.Ticket) string {
 		}
 		return "Held " + itemWord(t.Item)
 	case domain.TicketReport:
+		if t.Notices > 0 {
+			return "Legal notice"
+		}
 		if t.Item == 0 {
 			return "Reported user"
 		}

@@ -84,6 +84,7 @@ func wordsOfTickets() (all []string) {
 			all = append(all, TicketTitle(&held), v.button, v.notice, "{1} "+v.done)
 		}
 	}
+	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport, Notices: 1}))
 	all = append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketHeld, Raid: &domain.Raid{}}))
 	all = append(all, TicketTitle(&domain.Ticket{Ranked: domain.TicketRank{Cause: domain.CauseCrisis}}))
 	return append(all, TicketTitle(&domain.Ticket{Kind: domain.TicketReport}))

@@ -44,6 +44,7 @@ var eventWords = [...]string{
 	"Sanction applied",
 	"Sanction lifted",
 	"Thread moved",
+	"Legal notice decided",
 }
 
 func formOf(url string, events []string) form {

@@ -71,6 +71,7 @@ var english = map[string]string{
 	"deleteQuestion": "Delete this comment? This cannot be undone.",
 	"deleted":        "The comment was deleted.",
 	"report":         "Report",
+	"reportIllegal":  "Report illegal content",
 	"reportHint":     "Moderators can see that you reported it. The author cannot.",
 	"selectReason":   "Select a reason…",
 	"details":        "Additional details",

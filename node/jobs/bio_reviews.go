@@ -8,12 +8,16 @@ import (
 	"ticketing/domain"
 )
 
-// syncBios opens and closes the tickets of held bios and sign-ups, and applies their outcomes to the accounts.
+// syncBios opens and closes the tickets of held bios and sign-ups, and applies their outcomes to the accounts. It
+// also queues the emails to the senders of legal notices.
 func (r *Runner) syncBios(ctx context.Context) (more bool, err error) {
 	queue := tickets.NewClient(r.System)
 	return false, r.Query.DrainBioChanges(func(user, ticket domain.ID) error {
 		ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 		defer cancel()
+		if user.IsZero() {
+			return r.Gateway.QueueNoticeEmails(ctx, ticket)
+		}
 		u, err := r.Users.User(ctx, user)
 		if u.Removed || domain.KindOf(err) == domain.NotFound { // the ticket may have opened after the erasure
 			return queue.EraseAccount(ctx, ticket, user)

@@ -74,6 +74,7 @@ type Feeds interface {
 type Gateway interface {
 	RunImportJob(ctx context.Context, tempDir string) (bool, error)
 	QueueEmails(ctx context.Context, events []domain.Event) error
+	QueueNoticeEmails(ctx context.Context, ticket domain.ID) error
 }
 
 func (r *Runner) start(ctx context.Context, j Job) { r.Go(func() { Run(ctx, r.Log, j) }) }

@@ -33,9 +33,9 @@ type blog struct {
 }
 
 // startBlog follows the example's README.
-func startBlog(t *testing.T) *blog {
+func startBlog(t *testing.T, env ...string) *blog {
 	t.Helper()
-	b := &blog{server: serve(t, t.TempDir())}
+	b := &blog{server: serveWith(t, t.TempDir(), append(operatorEnv(), env...))}
 	site := httptest.NewUnstartedServer(b)
 	b.origin = "http://" + strings.Replace(site.Listener.Addr().String(), "127.0.0.1", "localhost", 1)
 	site.Start()

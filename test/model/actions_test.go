@@ -47,6 +47,7 @@ var actions = []*action{
 	{"mark as read", 1, (*step).markRead, []string{"POST /api/topics/read", "POST /api/users/me/notices/read"}},
 
 	{"report", 10, (*step).report, []string{"POST /api/tickets", "POST /report"}},
+	{"send a legal notice", 5, (*step).sendNotice, []string{"POST /api/legal-notices"}},
 	{"appeal", 5, (*step).appeal, []string{"POST /api/tickets", "POST /appeal"}},
 	{"ask for support", 2, (*step).ask, []string{"POST /api/tickets", "POST /ask"}},
 	{"add a note", 4, (*step).note, []string{"POST /api/tickets/{id}/notes",

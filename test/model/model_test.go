@@ -266,6 +266,7 @@ type model struct {
 	markers   map[string]*marker
 	items     []*item
 	tickets   []*ticket
+	notices   []*notice
 	sanctions []*sanction
 	decisions []*undoable
 	recalls   []*undoable
@@ -276,6 +277,8 @@ type model struct {
 	external  []*externalItem
 	claims    map[string]*person // by ticket ID; an undo claims the ticket
 	pages     map[string]*item   // the post that stores a page's new comments
+
+	otherReports int // about profiles and external content
 }
 
 func filter[T any](all []T, keep func(T) bool) []T {

@@ -76,6 +76,7 @@ func (w *world) moveByExport() {
 		w.claimAccount(p)
 	}
 	w.tickets, w.external, w.recalls, w.bulks, w.imports = nil, nil, nil, nil, nil
+	w.notices = nil
 	clear(w.heldTickets)
 	for _, it := range filter(w.items, (*item).orphaned) {
 		it.deleted = true

@@ -54,6 +54,9 @@ func (w *world) checkResponse(p *person, url string) {
 func (w *world) checkMessages() {
 	for w.smtp.Waiting() > 0 {
 		mail := w.smtp.Next()
+		if i := slices.IndexFunc(w.notices, func(n *notice) bool { return n.sender.email == mail.To }); i >= 0 {
+			w.checkEverAllowed(w.notices[i].sender, "an email", mail.Header.Get("Subject")+"\n"+mail.Text) // no marker at all
+		}
 		for _, p := range filter(w.people, func(p *person) bool { return p.email == mail.To }) {
 			w.checkEverAllowed(p, "an email", mail.Header.Get("Subject")+"\n"+mail.Text)
 			w.checkNoImages("an email", mail.Text)

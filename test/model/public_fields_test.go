@@ -98,8 +98,8 @@ var notPublicFields = []string{
 	"Reason", "Space", "Promotion", "Relocation", "Locale", "Suspension", "Mentions", "Amendment.By", "Amendment.Reason",
 	"Images.List.Format", "Images.List.Matches", "ShownImages.List.Format", "ShownImages.List.Matches",
 	"Amendment.Images.List.Format", "Amendment.Images.List.Matches",
-	// Only the owner and operators read these.
-	"Email", "Emails",
+	// Only the owner and staff read these.
+	"Email", "Emails", "SignUpReview",
 	// Names have their own checks and their own review.
 	"Author", "Name", "Handle", "Wish",
 	// A held bio becomes Bio when it is approved.

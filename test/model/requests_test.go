@@ -108,6 +108,9 @@ func (w *world) accepted(p *person, method, path string, r response) response {
 		fail("refusal", "%s: %s %s: %d %.600s", p.name, method, path, r.Status, text)
 	}
 	route := w.routes.match(method, path)
+	if route == "POST /api/users/{id}/report" || route == "POST /api/spaces/{space}/reports" {
+		w.otherReports++
+	}
 	if w.action != nil && !slices.Contains(w.action.routes, route) {
 		fail("route list", "the action %q does not list %s", w.action.name, route)
 	}

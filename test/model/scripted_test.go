@@ -63,3 +63,11 @@ func TestBulkSelectionSequence(t *testing.T) {
 		return strings.Count(log, "bans: true") == 2 && strings.Count(log, "undoes the bulk action") == 2
 	})
 }
+
+func TestNoticeSequence(t *testing.T) {
+	shortrun.Skip(t, "plays a long sequence")
+	const send = "send a legal notice"
+	script := slices.Concat(slices.Repeat([]string{"post", "comment"}, 4), slices.Repeat([]string{send, send, "report",
+		"decide a ticket", "undo a decision", "remove", "delete", "sanction", "post"}, 2), []string{"delete an account"})
+	playScript(t, script, nil, func(w *world) bool { return strings.Count(strings.Join(w.log, "\n"), "sends a notice") == 4 })
+}

@@ -38,6 +38,8 @@ func (w *world) checkState() {
 	})
 	w.eventually("open tickets", w.compareTickets)
 	w.eventually("counts", w.compareTotals)
+	w.eventually("notices", w.compareNotices)
+	w.eventually("transparency", w.compareTransparency)
 }
 
 // checkStanding waits until a person has the sanctions and the membership that the model predicts.

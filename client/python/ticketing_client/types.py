@@ -97,6 +97,9 @@ class Incumbent(TypedDict):
     action: Literal["allow", "flag", "hold", "reject"]
 
 
+LinkKey: TypeAlias = str
+
+
 class ItemAuthor(TypedDict):
     """The author, as identified by the external system."""
 
@@ -108,6 +111,12 @@ class ItemAuthor(TypedDict):
     """The author's website. Rules read it as the last line of the text."""
     createdAt: NotRequired[str]
     """When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items."""
+    ip: NotRequired[str]
+    """The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8."""
+    email: NotRequired[str]
+    """The author's email address."""
+    linkKeys: NotRequired[list[LinkKey]]
+    """Your own identifiers that authors can share, such as a device ID."""
     established: NotRequired[bool]
     """
     Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
@@ -175,6 +184,10 @@ class JudgedImage(TypedDict):
     """A description, which the rules read after the text."""
 
 
+LinkKind: TypeAlias = Literal["mailbox", "network", "key"] | str
+"""What two authors share."""
+
+
 class ModerationRequest(TypedDict):
     id: str
     """The ID of the item in the external system."""
@@ -203,6 +216,16 @@ class ModerationRequest(TypedDict):
     kind: NotRequired[Literal["post", "comment"]]
     """The type of content. Defaults to `post` if the item has a title, and to `comment` otherwise."""
     parent: NotRequired[ItemParent]
+
+
+NoticeOutcome: TypeAlias = (
+    Literal["removed", "kept", "restored", "deleted", "closed"] | str
+)
+"""
+`restored` means removed and published again, and `deleted` that the content was deleted before a decision.
+`closed` means that no post or comment was decided about.
+
+"""
 
 
 PolicyCategory: TypeAlias = (
@@ -376,6 +399,7 @@ WebhookEventType: TypeAlias = (
         "sanction.created",
         "sanction.lifted",
         "thread.moved",
+        "notice.decided",
     ]
     | str
 )
@@ -395,6 +419,7 @@ The type of a webhook event:
 * `author.erased`: An external author was erased. Older webhooks receive this type under the same condition.
 * `sanction.created`: An author was sanctioned. No event is sent when the sanction expires at `until`.
 * `sanction.lifted`: A sanction was lifted before its end.
+* `notice.decided`: The outcome of a legal notice has changed. The same condition applies to older webhooks.
 * `account.suspended`: An account was suspended.
 * `account.restored`: A suspension was lifted early.
 * `rule.changed`: A plugin version started or stopped running as a rule.
@@ -410,6 +435,16 @@ class WebhookReplay(TypedDict):
 
 class AuthorEventData(TypedDict):
     author: EventAuthor
+
+
+class AuthorNote(TypedDict):
+    id: Id
+    space: NotRequired[str]
+    """Omitted for the default space."""
+    text: str
+    by: NotRequired[Id]
+    byName: NotRequired[str]
+    createdAt: Time
 
 
 class EventAccount(TypedDict):
@@ -439,6 +474,13 @@ class EventItem(TypedDict):
     postId: NotRequired[Id]
     author: str
     """The ID of the author. For external content, this is the ID in the external system."""
+
+
+class EventNotice(TypedDict):
+    reference: Id
+    category: PolicyCategory
+    outcome: NotRequired[NoticeOutcome]
+    policy: NotRequired[PolicyRef]
 
 
 class EventSanction(TypedDict):
@@ -472,25 +514,6 @@ class ExternalDecision(TypedDict):
     """Defaults to the newest stored revision."""
 
 
-class ExternalReport(TypedDict):
-    id: str
-    """Your ID for the item."""
-    author: ExternalPerson
-    revision: NotRequired[int]
-    """Defaults to the newest stored revision, or to 1."""
-    reporter: ExternalPerson
-    reason: NotRequired[str]
-    """What the reporter says. Required without `policy`."""
-    policy: NotRequired[str]
-    """The ID of the policy that the reporter chose."""
-    text: NotRequired[str]
-    """The content. This field and the following ones are used only if the revision is not stored."""
-    title: NotRequired[str]
-    language: NotRequired[str]
-    link: NotRequired[str]
-    parent: NotRequired[ItemParent]
-
-
 class Message(TypedDict):
     text: str
     at: Time
@@ -512,6 +535,8 @@ class ExternalTicket(TypedDict):
     revision: int
     reports: NotRequired[int]
     """The number of distinct reporters, up to 100."""
+    reference: NotRequired[Id]
+    """Identifies the legal notice that this request has sent."""
     createdAt: Time
     reason: NotRequired[str]
     """What the author wrote in an appeal. In an author's history, also what they wrote in a report."""
@@ -555,6 +580,13 @@ class ItemImage(TypedDict):
     """Why the server could not store a copy. The verdict is valid nonetheless."""
 
 
+class LinkUse(TypedDict):
+    """A stored link of an author. It identifies neither the address nor other authors."""
+
+    kind: LinkKind
+    lastUsedAt: Time
+
+
 class ModerationBatch(TypedDict):
     items: list[ModerationRequest]
     partial: NotRequired[bool]
@@ -574,6 +606,27 @@ class NewWebhook(TypedDict):
     """
     enabled: NotRequired[bool]
     """Whether events are sent."""
+
+
+class NoticeEventData(TypedDict):
+    notice: EventNotice
+    item: NotRequired[EventItem]
+    undone: NotRequired[bool]
+    """Whether the decision was undone. The notice then has no `outcome`."""
+    link: NotRequired[str]
+    """The URL of a page about the event's subject."""
+
+
+class NoticeSender(TypedDict):
+    """Makes a report a legal notice. You answer the sender, with the outcome from the event `notice.decided`."""
+
+    category: NotRequired[PolicyCategory]
+    name: NotRequired[str]
+    """Required unless the category is `protection_of_minors`."""
+    email: NotRequired[str]
+    """Required unless the category is `protection_of_minors`."""
+    goodFaith: bool
+    """Must be `true`. The sender believes that the notice is accurate and complete."""
 
 
 class RuleEventData(TypedDict):
@@ -649,7 +702,7 @@ class Statement(TypedDict):
     until: NotRequired[str]
     """When a sanction ends. Absent if there is no end date."""
     source: NotRequired[
-        Literal["report", "own_initiative", "strikes", "sanction"] | str
+        Literal["report", "own_initiative", "strikes", "sanction", "notice"] | str
     ]
     """What led to the restriction. Absent for moderators' decisions from before cluster format 6."""
     policy: NotRequired[PolicyRef]
@@ -826,6 +879,28 @@ class ExternalItem(TypedDict):
     """The newest 20 tickets about all revisions, oldest first. An author's history omits them."""
 
 
+class ExternalReport(TypedDict):
+    """Either `reporter` or `notice` is required."""
+
+    id: str
+    """Your ID for the item."""
+    author: ExternalPerson
+    revision: NotRequired[int]
+    """Defaults to the newest stored revision, or to 1."""
+    reporter: NotRequired[ExternalPerson]
+    notice: NotRequired[NoticeSender]
+    reason: NotRequired[str]
+    """What the reporter says, in up to 4,000 characters, or the explanation of a notice. Required without `policy`."""
+    policy: NotRequired[str]
+    """The ID of the policy that the reporter chose."""
+    text: NotRequired[str]
+    """The content. This field and the following ones are used only if the revision is not stored."""
+    title: NotRequired[str]
+    language: NotRequired[str]
+    link: NotRequired[str]
+    parent: NotRequired[ItemParent]
+
+
 class ItemEvent(EventEnvelope):
     """Something other than a decision happened to content."""
 
@@ -841,6 +916,13 @@ class ItemEvent(EventEnvelope):
         "thread.moved",
     ]
     data: ItemEventData
+
+
+class NoticeEvent(EventEnvelope):
+    """The outcome of a legal notice has changed."""
+
+    type: Literal["notice.decided"]
+    data: NoticeEventData
 
 
 class RuleEvent(EventEnvelope):
@@ -882,6 +964,8 @@ class ExternalAuthor(TypedDict):
     strikes: StrikeRecord
     sanctions: list[Sanction]
     """The active and the recent sanctions."""
+    notes: NotRequired[list[AuthorNote]]
+    links: NotRequired[list[LinkUse]]
     items: list[ExternalItem]
     """The stored revisions."""
     tickets: list[ExternalTicket]
@@ -901,6 +985,7 @@ WebhookEvent: TypeAlias = (
     | ItemEvent
     | AuthorEvent
     | SanctionEvent
+    | NoticeEvent
     | AccountEvent
     | RuleEvent
     | TestEvent

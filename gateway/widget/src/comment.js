@@ -1,7 +1,7 @@
 import {appealForm, deleteForm, editForm, replyForm, reportForm} from "./comment_forms.js";
 import {avatar, button, fill, h, icon, render} from "./dom.js";
 import {Draft} from "./form.js";
-import {explain} from "./http.js";
+import {explain, server} from "./http.js";
 import {gallery} from "./images.js";
 import {parseMarkup} from "./markup.js";
 import {menu} from "./menu.js";
@@ -142,6 +142,7 @@ export class CommentView {
   #actionsOf(comment) {
     const {thread, isOwn} = this, {text, canWrite} = thread, published = comment.status === "approved";
     const report = () => thread.isMember ? this.#open(reportForm) : thread.signIn();
+    const legalNotice = `${server}/legal-notices?url=${encodeURIComponent(permalink(thread.api.page, this.id))}`;
     return [
       published && this.#like,
       published && canWrite && button("ghost", () => this.#open(replyForm), icon("reply"), text.get("reply")),
@@ -150,6 +151,8 @@ export class CommentView {
         isOwn && canWrite && button("", () => this.#open(editForm), icon("edit"), text.get("edit")),
         isOwn && button("delete", () => this.#open(deleteForm), icon("trash"), text.get("delete")),
         !isOwn && published && button("", report, icon("flag"), text.get("report")),
+        !isOwn && published && h("a", {href: legalNotice, target: "_blank", rel: "noopener"},
+          icon("flag"), text.get("reportIllegal")),
         thread.data?.viewer?.author.moderator && thread.data.thread && h("a", {
           href: `${thread.data.thread.url}?comment=${this.id}#c-${this.id}`, target: "_blank", rel: "noopener",
         }, icon("shield"), text.get("moderate")),

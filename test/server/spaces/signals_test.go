@@ -73,7 +73,7 @@ func TestEmailSignalsAndAttributes(t *testing.T) {
 	must(0, ada.RemoveMe(s.ctx, password))
 	s.until("the email domain is erased", func() bool {
 		seen, err := s.Node.Services().Moderation.Seen(s.ctx, d.ID)
-		return err != nil || seen.Signals == nil
+		return err != nil || seen.Signals == nil || seen.Signals.EmailDomain == "" && seen.Signals.EmailVerified == nil
 	})
 
 	judge := func(attributes map[string]any) (client.Verdict, error) {

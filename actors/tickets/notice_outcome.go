@@ -1,0 +1,126 @@
+package tickets
+
+import (
+	"cmp"
+	"time"
+
+	"ticketing/domain"
+	"ticketing/runtime/shard"
+)
+
+// legalOutcome returns what a ticket's state means for its notices.
+func legalOutcome(t *domain.Ticket) domain.LegalOutcome {
+	switch {
+	case t.State == domain.TicketOpen:
+		return ""
+	case t.Outcome == domain.OutcomeReject && !t.Subject.IsZero():
+		return domain.LegalRemoved
+	case t.Outcome == domain.OutcomeApprove:
+		return domain.LegalKept
+	case (t.Outcome == domain.OutcomeWithdrawn || t.Erased) && !t.Unattached:
+		return domain.LegalDeleted
+	}
+	return domain.LegalClosed
+}
+
+// answerNotices runs on every write of a ticket, so no way of closing or reopening one leaves a sender without an
+// answer.
+func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
+	outcome := legalOutcome(t)
+	if before.Notices == 0 || outcome == legalOutcome(before) || t.Erased && before.State == domain.TicketClosed {
+		return
+	}
+	for _, n := range noticesOf(&tx.View, t.ID) {
+		if n.Ticket != t.ID { // it waits for another ticket by now
+			continue
+		}
+		if t.Outcome == domain.OutcomeAnswered && t.Note != "" && !n.Erased { // no author reads this message
+			n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: t.Note})
+		}
+		if n.DecidedAt = tx.At(); outcome == "" {
+			n.DecidedAt = time.Time{}
+		}
+		n.Outcome, n.Policy, n.Indirect = outcome, t.DecidedPolicy, t.DecidedBy.IsZero()
+		about := disputed(t)
+		about.Space = cmp.Or(t.Space, before.Space) // a tombstone has none
+		announceNotice(tx, &n, about)
+	}
+}
+
+func disputed(t *domain.Ticket) domain.Disputed {
+	d := domain.Disputed{Ticket: t.ID, Space: t.Space}
+	if !t.Unattached {
+		d.Item, d.Subject, d.Rev, d.Author, d.Post = t.Item, t.Subject, t.Rev, t.Author, t.Post
+	}
+	if o := t.Outside; o != nil {
+		d.Text = &domain.OutsideText{Space: o.Space, Key: o.Key, Writer: o.Writer}
+	}
+	return d
+}
+
+func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) {
+	n.Version, n.ChangedAt = n.Version+1, tx.At()
+	putNotice(tx, n)
+	tx.Emit(&domain.LegalNoticeDecided{About: about,
+		Result: domain.NoticeResult{Reference: n.Reference, Category: n.Category, Outcome: n.Outcome, Policy: n.Policy}})
+}
+
+// correctNotices changes the answers about an item when a later decision contradicts them, as after an appeal or the
+// undo of a removal. It reads nothing for the rules' decisions.
+func correctNotices(tx *shard.Tx, e *domain.Moderated) {
+	d := &e.Decision
+	if d.Ticket.IsZero() && !e.Undone || tx.Format() < domain.Format8 {
+		return
+	}
+	touched := map[domain.ID]bool{}
+	for _, n := range listNotices(&tx.View, shard.KeyOf(tableSubjectNotice, d.Author, d.Subject[:])) {
+		published := n.Outcome == domain.LegalKept || n.Outcome == domain.LegalRestored
+		switch {
+		case n.Ticket == d.Ticket || d.Rev < n.Rev || !e.Undone && d.At.Before(n.DecidedAt):
+			continue
+		case d.Status == domain.Approved && n.Outcome == domain.LegalRemoved:
+			n.Outcome, n.Policy = domain.LegalRestored, domain.PolicyRef{}
+		case d.Status == domain.Rejected && published && (d.Rev == n.Rev || d.Basis.Published):
+			n.Outcome, n.Policy = domain.LegalRemoved, d.Policy
+		default:
+			continue
+		}
+		var t domain.Ticket
+		tx.Get(key(n.Ticket), &t)
+		n.Indirect = true
+		if announceNotice(tx, &n, disputed(&t)); !touched[t.ID] {
+			touched[t.ID] = true
+			changed(tx, &t) // which starts the emails
+		}
+	}
+}
+
+// passNotices makes the notices of an open ticket wait for its successor, which the caller then writes.
+func passNotices(tx *shard.Tx, from, to *domain.Ticket) {
+	if from.Notices == 0 {
+		return
+	}
+	for _, n := range noticesOf(&tx.View, from.ID) {
+		if n.Ticket == from.ID {
+			n.Rev = to.Rev
+			addNotice(tx, to, &n)
+		}
+	}
+	if !to.Rank().Outranks(from.Rank()) {
+		to.Ranked = from.Rank()
+	}
+}
+
+// eraseExternalNotices erases the details of notices about erased external content, because they may quote it. Senders
+// of other notices still need their answer.
+func eraseExternalNotices(tx *shard.Tx, t *domain.Ticket) {
+	if t.Notices == 0 {
+		return
+	}
+	for _, n := range noticesOf(&tx.View, t.ID) {
+		if n.External && !n.Erased {
+			eraseDetails(&n)
+			putNotice(tx, &n)
+		}
+	}
+}

@@ -1,0 +1,49 @@
+package edge
+
+import (
+	"cmp"
+	"encoding/binary"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+)
+
+// NeedsNotices returns an error until the cluster can store legal notices.
+func (c *Call) NeedsNotices() error {
+	if c.Edge.Services.Notices == nil {
+		return NotFound()
+	}
+	return c.Needs(domain.Format8)
+}
+
+// NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.
+func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix, explanationField string) domain.LegalNotice {
+	n := domain.LegalNotice{Category: from.Category, Details: domain.NoticeDetails{Name: strings.TrimSpace(from.Name),
+		Email: strings.TrimSpace(from.Email), Explanation: strings.TrimSpace(explanation)}}
+	if domain.CheckNotice(f, &n, prefix, explanationField); !from.GoodFaith {
+		f.Say(domain.CodeRequired, prefix+"goodFaith", "Confirm that your notice is accurate and complete.")
+	}
+	return n
+}
+
+// FileNotices stores a submission's notices, which differ only in their URL, with one target each. It completes them in
+// place, and returns the last ticket. A retry with the same idempotency key finishes the first attempt.
+func (c *Call) FileNotices(meta domain.Meta, notices []domain.LegalNotice,
+	targets []domain.NoticeTarget) (last domain.TicketChange, err error) {
+	// The reference is public, so its slot must not depend on the content.
+	cmd := domain.RegisterNotice{Meta: meta, Reference: c.NewID(domain.Slot(domain.Hash64(meta.ID[:])%domain.Slots), meta)}
+	for i := range notices {
+		entropy := domain.Hash64(meta.ID[:], binary.BigEndian.AppendUint16(nil, uint16(i)))
+		cmd.Notices = append(cmd.Notices, domain.NewID(cmp.Or(targets[i].Author, cmd.Reference).Slot(), c.At, entropy))
+	}
+	service := c.Edge.Services.Notices
+	cmd, err = service.RegisterNotice(c.Context(), cmd)
+	for i := 0; i < len(notices) && err == nil; i++ {
+		n, target := &notices[i], targets[i]
+		n.ID, n.Reference, n.CreatedAt, n.First = cmd.Notices[i], cmd.Reference, c.At, i == 0
+		target.Policy = c.Edge.Services.Site.Site().Policies(target.Space).ForCategory(n.Category)
+		last, err = service.FileNotice(c.Context(), domain.FileNotice{Notice: *n, Target: target})
+	}
+	return last, domain.Wrap("gateway.FileNotices", err)
+}

@@ -1,0 +1,107 @@
+package legalnotices
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// Erase erases the sender's details from all notices with a reference.
+func (g *Handlers) Erase(c *edge.Call) error {
+	reference, err := c.ID("id")
+	if err = cmp.Or(err, c.NeedsNotices()); err != nil {
+		return err
+	}
+	return c.NoContent(g.erase(c, reference))
+}
+
+func (g *Handlers) erase(c *edge.Call, reference domain.ID) error {
+	all, err := g.Services.Notices.Submission(c.Context(), reference)
+	if err != nil {
+		return domain.Wrap("legalnotices.erase", err)
+	}
+	return g.changeAll(c, all, domain.EraseNotice)
+}
+
+// TicketForm replies to a sender, attaches their notice to other content, or erases their details.
+func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
+	id, err := c.ID("id")
+	if err != nil {
+		return err
+	}
+	found, err := c.Case(id)
+	i := slices.IndexFunc(found.Notices, func(n domain.LegalNotice) bool { return n.ID.String() == f.Get("notice") })
+	if err != nil || i < 0 {
+		return cmp.Or(err, edge.NotFound())
+	}
+	n, done := &found.Notices[i], "notice-replied"
+	cmd := domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: domain.NoticeAction(f.Get("action"))}
+	switch cmd.Action {
+	case domain.EraseNotice:
+		if done, err = "notice-erased", domain.Errorf(domain.Forbidden, ""); c.Self().Roles.Has(domain.RoleOperator) {
+			err = g.erase(c, n.Reference)
+		}
+	case domain.ReplyNotice:
+		cmd.Text = strings.TrimSpace(f.Get("text"))
+		if err = domain.CheckTicketText("text", cmd.Text); err == nil {
+			err = g.change(c, cmd)
+		}
+	case domain.AttachNotice:
+		done = "notice-attached"
+		id, err = g.attach(c, &found.Ticket, *n, strings.TrimSpace(f.Get("url")))
+	default:
+		err = edge.NotFound()
+	}
+	if err != nil {
+		return err
+	}
+	if id.IsZero() {
+		return web.SeeNotice(c, "/queue", done)
+	}
+	return web.SeeNotice(c, "/queue/"+id.String(), done)
+}
+
+func (g *Handlers) change(c *edge.Call, cmd domain.ChangeNotice) (err error) {
+	if cmd.Meta, err = c.Meta(); err != nil {
+		return err
+	}
+	pos, err := g.Services.Notices.ChangeNotice(c.Context(), cmd)
+	if err == nil {
+		c.SetPosition(pos)
+	}
+	return domain.Wrap("legalnotices.change", err)
+}
+
+// attach moves a waiting notice to the ticket of the content at a URL. It returns that ticket, unless the caller may not
+// read it. The copy is filed first, so a failure in between loses nothing, and a retry finds the same copy.
+func (g *Handlers) attach(c *edge.Call, from *domain.Ticket, n domain.LegalNotice, link string) (none domain.ID, _ error) {
+	to, err := g.resolve(c, link)
+	if err != nil {
+		return none, err
+	}
+	who, err := c.In(to.Space)
+	switch {
+	case n.Outcome != "" || n.Ticket != from.ID || n.External:
+		return none, domain.Errorf(domain.Conflict, "This notice has just changed. Reload the page.")
+	case !to.Found || err != nil || !who.Principal().Moderates(to.Space):
+		return none, domain.InvalidField("url", "This link leads to no published post, comment or profile that you moderate.")
+	case !from.Unattached && to.Subject == from.Subject && to.Author == from.Author:
+		return from.ID, nil
+	}
+	cmd := domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: domain.AttachNotice}
+	n.ID = domain.NewID(to.Author.Slot(), n.CreatedAt, domain.Hash64(n.ID[:], to.Author[:], to.Subject[:]))
+	n.Private, cmd.MovedTo = g.isPrivate(c, &to), n.ID
+	to.Policy = g.Policies(to.Space).ForCategory(n.Category)
+	filed, err := g.Services.Notices.FileNotice(domain.WithoutAudit(c.Context()), domain.FileNotice{Notice: n, Target: to})
+	if err == nil {
+		err = g.change(c, cmd)
+	}
+	if err != nil || !filed.Ticket.HandledBy(who.Principal()) {
+		return none, domain.Wrap("legalnotices.attach", err)
+	}
+	return filed.Ticket.ID, nil
+}

@@ -1,0 +1,123 @@
+package legalnotices
+
+import (
+	"cmp"
+	"crypto/hmac"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"ticketing/domain"
+	"ticketing/gateway/account"
+	"ticketing/gateway/edge"
+	"ticketing/gateway/web"
+)
+
+// statusView is a sender's page. It has nothing about the content, its author or other reports.
+type statusView struct {
+	domain.LegalNotice // the first one
+	Path               string
+	Links              []linkView
+	Redress            string
+	Emails             bool   // the sender will be emailed
+	Confirmation       string // the token from an email, while the address is unconfirmed
+	Objection          string // what the form holds
+}
+
+type linkView struct {
+	domain.LegalNotice
+	Status, Automation string
+}
+
+func (g *Handlers) submission(c *edge.Call) ([]domain.LegalNotice, error) {
+	signed, _ := c.UserValue("signed").(string)
+	reference, ok := domain.SignedNotice(g.Keys.Secret(), signed)
+	if !ok || c.NeedsNotices() != nil {
+		return nil, edge.NotFound()
+	}
+	all, err := g.Services.Notices.Submission(c.Context(), reference)
+	return all, domain.Wrap("legalnotices.submission", err)
+}
+
+func (g *Handlers) confirms(reference domain.ID, token string) bool {
+	return hmac.Equal([]byte(token), []byte(domain.NoticeConfirmation(g.Keys.Secret(), reference)))
+}
+
+// StatusPage shows the sender what has become of their notice.
+func (g *Handlers) StatusPage(c *edge.Call) error {
+	all, err := g.submission(c)
+	if err != nil {
+		return err
+	}
+	return g.showStatus(c, http.StatusOK, all, "", nil)
+}
+
+func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice, objection string, f *web.Faults) error {
+	v := statusView{LegalNotice: all[0], Path: domain.NoticePath(g.Keys.Secret(), all[0].Reference), Objection: objection}
+	for i := range all {
+		n := &all[i]
+		link := linkView{LegalNotice: *n, Status: account.LegalOutcomeText(n.Shown())}
+		if n.Outcome != "" {
+			link.Automation, v.Redress = account.LegalAutomationText(n), web.OtherRedress
+		}
+		if v.Links = append(v.Links, link); v.Erased && !n.Erased { // links expire separately
+			v.LegalNotice = *n
+		}
+	}
+	v.Emails = v.Details.Email != "" && g.Services.Mail != nil
+	if token := string(c.QueryArgs().Peek("confirm")); !v.Confirmed && !v.Erased && g.confirms(v.Reference, token) {
+		v.Confirmation = token // mail scanners open links, so confirming takes a POST
+	}
+	c.Response.Header.Set("X-Robots-Tag", "noindex")
+	return g.Render(c, status, "legal_notice_status.html", web.View{Title: "Your notice", Faults: f, Data: &v})
+}
+
+// StatusForm confirms the sender's address, or asks for a second review.
+func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
+	all, err := g.submission(c)
+	if err != nil {
+		return err
+	}
+	done, text := "verified", strings.TrimSpace(f.Get("text"))
+	if i, notNumber := strconv.Atoi(f.Get("link")); notNumber == nil && i >= 0 && i < len(all) {
+		done, err = "notice-objected", g.object(c, &all[i], text)
+	} else if g.confirms(all[0].Reference, f.Get("confirm")) {
+		err = g.changeAll(c, all, domain.ConfirmNotice)
+	} else {
+		return edge.NotFound()
+	}
+	if err != nil {
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showStatus(c, status, all, text, fs) })
+	}
+	return web.SeeNotice(c, domain.NoticePath(g.Keys.Secret(), all[0].Reference), done)
+}
+
+// changeAll applies an action to all notices of a submission, with one entry in the audit log.
+func (g *Handlers) changeAll(c *edge.Call, all []domain.LegalNotice, action domain.NoticeAction) (err error) {
+	ctx := c.Context()
+	for i := 0; i < len(all) && err == nil; i++ {
+		_, err = g.Services.Notices.ChangeNotice(ctx,
+			domain.ChangeNotice{Meta: c.FreshMeta(), ID: all[i].ID, Reference: all[i].Reference, Action: action})
+		ctx = domain.WithoutAudit(ctx)
+	}
+	return domain.Wrap("legalnotices.changeAll", err)
+}
+
+func (g *Handlers) object(c *edge.Call, n *domain.LegalNotice, text string) (err error) {
+	cmd := domain.ChangeNotice{ID: n.ID, Action: domain.ObjectNotice, Text: text}
+	cmd.Meta, err = c.Meta()
+	if err = cmp.Or(err, domain.CheckTicketText("text", text)); err != nil {
+		return err
+	}
+	t, err := g.Services.Tickets.Ticket(c.Context(), n.Ticket)
+	if err == nil && !t.Unattached {
+		cmd.Target, err = g.itemTarget(c, t.Item, cmp.Or(t.Subject, t.Author))
+	}
+	if err = unlessMissing(err); err != nil {
+		return err
+	}
+	cmd.Target.Author, cmd.Target.Policy = t.Author, t.Policy
+	cmd.Target.Space = cmp.Or(cmd.Target.Space, t.Space)
+	_, err = g.Services.Notices.ChangeNotice(c.Context(), cmd)
+	return domain.Wrap("legalnotices.object", err)
+}

@@ -1,0 +1,115 @@
+package legalnotices
+
+import (
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"ticketing/api"
+	"ticketing/domain"
+	"ticketing/gateway/edge"
+	"ticketing/internal/text/markdown"
+)
+
+// A location is what a URL names on this server. kind is empty if it names nothing.
+type location struct{ kind, name string }
+
+var (
+	// commentLink matches the links to a comment in a thread and in the widget, on any host.
+	commentLink = regexp.MustCompile(`(?:[?&](?:ticketing-)?comment=|#[\w-]*-|/comments/)([0-9a-z]{26})\b`)
+	pagePath    = regexp.MustCompile(`^(?:/api)?/(posts|people|u|images)/([^/]+)`)
+)
+
+// locate parses a URL without fetching it. IDs are unique, but a handle counts only on one of the given hosts.
+func locate(link string, hosts ...string) location {
+	if m := commentLink.FindStringSubmatch(link); m != nil {
+		return location{"comments", m[1]}
+	}
+	if !strings.Contains(link, "://") && !strings.HasPrefix(link, "/") {
+		link = "//" + link // some browsers hide the scheme
+	}
+	u, err := url.Parse(link)
+	if err != nil {
+		return location{}
+	}
+	m := pagePath.FindStringSubmatch(u.Path)
+	foreign := u.Host != "" && !slices.Contains(hosts, strings.ToLower(u.Host))
+	if m == nil || m[1] == "u" && foreign {
+		return location{}
+	}
+	return location{m[1], m[2]}
+}
+
+// resolve finds the content at a URL, whoever may see it. The caller must not reveal the result to a sender.
+func (g *Handlers) resolve(c *edge.Call, link string) (t domain.NoticeTarget, err error) {
+	_, home, _ := strings.Cut(g.Home(), "://")
+	at := locate(link, home, string(c.Host()))
+	id, malformed := domain.ParseID(at.name)
+	switch {
+	case at.kind == "u" && g.Services.Profiles != nil:
+		t, err = profileTarget(g.Services.Profiles.UserByHandle(c.Context(), at.name))
+	case malformed != nil:
+	case at.kind == "posts":
+		t, err = g.itemTarget(c, domain.KindPost, id)
+	case at.kind == "comments":
+		t, err = g.itemTarget(c, domain.KindComment, id)
+	case at.kind == "people":
+		t, err = g.itemTarget(c, 0, id)
+	case at.kind == "images" && g.Services.Images != nil:
+		var image domain.ImageUpload
+		if image, err = g.Services.Images.ImageUpload(c.Context(), id); image.Use.Profile {
+			t, err = g.itemTarget(c, 0, image.Owner)
+		} else if image.Use.Kind.Judged() {
+			t, err = g.itemTarget(c, image.Use.Kind, image.Use.Subject)
+		}
+	}
+	return t, unlessMissing(err)
+}
+
+func unlessMissing(err error) error {
+	if domain.KindOf(err) == domain.NotFound {
+		return nil
+	}
+	return domain.Wrap("legalnotices.resolve", err)
+}
+
+func profileTarget(u domain.User, err error) (domain.NoticeTarget, error) {
+	if err != nil || u.Removed {
+		return domain.NoticeTarget{}, err
+	}
+	return domain.NoticeTarget{Found: true, Author: u.ID, Reported: u.PublicFields().AsReported(0)}, nil
+}
+
+// itemTarget reads a post, a comment or, without a kind, a profile. Unpublished content is not Found, because keeping it
+// in a ticket would publish it.
+func (g *Handlers) itemTarget(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.NoticeTarget, error) {
+	t := domain.NoticeTarget{Item: kind, Subject: id}
+	switch kind {
+	case domain.KindPost:
+		p, err := g.Services.Posts.Post(c.Context(), id)
+		shown, ok := p.Public()
+		t.Author, t.Space, t.Rev, t.Found = p.Author.ID, p.Space, shown.Rev, ok && !p.Deleted && err == nil
+		t.Reported = markdown.ReadableFields(shown.Format, shown.PublicFields()).AsReported(t.Rev)
+		return t, err
+	case domain.KindComment:
+		m, err := g.Services.Comments.Comment(c.Context(), id)
+		shown, ok := m.Public()
+		t.Author, t.Space, t.Rev, t.Post = m.Author.ID, m.Space, shown.Rev, m.Post
+		t.Found = ok && !m.Deleted && err == nil && c.ThreadStatus(m.Post) != api.ThreadDeleted
+		t.Reported = markdown.ReadableFields(shown.Format, shown.PublicFields()).AsReported(t.Rev)
+		return t, err
+	}
+	return profileTarget(g.Services.Users.User(c.Context(), id))
+}
+
+// isPrivate reports whether a signed-out reader may be unable to see a target.
+func (g *Handlers) isPrivate(c *edge.Call, t *domain.NoticeTarget) bool {
+	if t.Subject.IsZero() || t.Item == domain.KindComment && c.ThreadStatus(t.Post) != "" {
+		return true
+	} else if t.Space == domain.FirstSpace {
+		return false
+	}
+	space, err := g.Services.Spaces.Space(c.Context(), t.Space)
+	return err != nil || !space.Public
+}
