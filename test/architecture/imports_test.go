@@ -90,7 +90,7 @@ var arrows = map[string][]string{
 	"gateway/web": {"domain", "api", "gateway/edge", "gateway/openapi", "gateway/translation", "internal/text/lists",
 		"api", "internal/accent", "internal/pageurl", "docs", "internal/manual",
 		"internal/text/words", "internal/text/markdown", "internal/text/highlight", "internal/schemaform"},
-	"gateway/account":     handlers("internal/namecheck", "internal/secretbox", "internal/text/words"),
+	"gateway/account":     handlers("gateway/translation", "internal/namecheck", "internal/secretbox", "internal/text/words"),
 	"gateway/adapters":    handlers("gateway/moderation", "internal/text/hypertext"),
 	"gateway/audit":       handlers("internal/auditlog"),
 	"gateway/branding":    handlers("internal/accent", "internal/logo"),
