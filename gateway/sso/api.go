@@ -1,6 +1,7 @@
 package sso
 
 import (
+	"cmp"
 	"log/slog"
 	"net/http"
 	"strconv"
@@ -117,7 +118,8 @@ func (g *Handlers) Get(c *edge.Call) error { return c.Reply(http.StatusOK, g.set
 // Change turns password sign-in on or off.
 func (g *Handlers) Change(c *edge.Call) error {
 	var in api.OIDCSettingsChange
-	if err := c.JSON(&in); err != nil {
+	_, err := c.IdempotencyKey() // a request that changes nothing does not read it
+	if err = cmp.Or(err, c.JSON(&in)); err != nil {
 		return err
 	}
 	if err := g.setPasswordSignIn(c, in.PasswordSignIn); err != nil {
