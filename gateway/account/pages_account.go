@@ -29,6 +29,7 @@ type entrance struct {
 
 	Invitation, Message string
 	NeedsApproval       bool
+	BadInvitation       bool   // the visitor came with an invitation that is not valid, and can apply without it
 	Refusal             string // why the visitor cannot sign up
 }
 
@@ -112,7 +113,8 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faul
 	case mode.Restricted():
 		in.Refusal, v.Faults = edge.Sentence(cmp.Or(err, errBadInvitation)), nil
 	default:
-		in.Invitation, in.NeedsApproval = "", mode == domain.SignUpsApproval
+		in.NeedsApproval = mode == domain.SignUpsApproval
+		in.Invitation, in.BadInvitation = "", in.Invitation != "" && in.NeedsApproval
 	}
 	g.offerProviders(c, &v, &in)
 	return g.Render(c, status, "signup.html", v)

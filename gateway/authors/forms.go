@@ -2,6 +2,7 @@ package authors
 
 import (
 	"cmp"
+	"strings"
 
 	"ticketing/api"
 	"ticketing/gateway/edge"
@@ -44,6 +45,8 @@ func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) er
 		err, notice = g.mark(c, s, api.SamePerson{ID: id}), "distinct"
 	case f.Get("same") != "":
 		err = g.mark(c, s, api.SamePerson{ID: id, SamePerson: true})
+	case strings.TrimSpace(f.Get("text")) == "":
+		notice = "empty-note"
 	default:
 		_, err = g.addNote(c, s, f.Get("text"))
 	}

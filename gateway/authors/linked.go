@@ -27,11 +27,14 @@ func (g *Handlers) authorOfTicket(c *edge.Call) (s subject, err error) {
 	return s, nil
 }
 
-// mark records for both authors whether they may be the same person.
+// mark records for both authors whether they may be the same person, in all spaces if the caller moderates them all.
 func (g *Handlers) mark(c *edge.Call, s subject, in api.SamePerson) error {
 	linked, err := g.LinkedAuthors(c, s.id, s.space)
 	if err != nil || !slices.ContainsFunc(linked, func(a api.LinkedAuthor) bool { return a.ID == in.ID }) {
 		return cmp.Or(err, domain.InvalidField("id", "This author is not linked to the ticket’s author."))
+	}
+	if moderated, _ := c.Reach(edge.Moderator); moderated.All {
+		s.space = domain.FirstSpace
 	}
 	for _, pair := range [][2]domain.ID{{s.id, in.ID}, {in.ID, s.id}} {
 		err := g.Services.AuthorLinks.MarkDistinct(c.Context(), domain.MarkDistinct{Meta: c.FreshMeta(), Author: pair[0],

@@ -163,7 +163,8 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 	shared := controls{SignedIn: c.Who != nil, Suspended: c.Restricted(domain.SanctionBan),
 		Interactive: g.Knows(domain.Format6), Markdown: c.Writes() == domain.Markdown,
 		CanBookmark: c.Who != nil && g.Knows(domain.Format8),
-		CanReply:    !c.Restricted(domain.SanctionMute) && (viewer.Moderates || !post.Locked())}
+		CanReply: !c.Restricted(domain.SanctionMute) && (c.Who == nil || c.Who.Approval == "") &&
+			(viewer.Moderates || !post.Locked())}
 	t := &threadView{openingPost: g.newOpeningPost(c, post, shared),
 		Comments: page.Post.Comments, ActiveAt: page.Post.ActiveAt, Order: page.Order, Format: c.Writes(),
 		CanFollow: c.Who != nil && g.CanFollow(), Mentions: g.mentionsURL(c), Images: newImageFields(c, nil)}

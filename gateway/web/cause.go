@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"ticketing/api"
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -46,6 +47,9 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 			}
 		}
 	}
+	if t.Item == domain.KindSignUp {
+		return g.applicantCause(c, t)
+	}
 	if t.Subject.IsZero() || t.Kind != domain.TicketHeld && !t.Automatic {
 		return Cause{}
 	}
@@ -68,6 +72,15 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 		break
 	}
 	return Cause{Text: t.Text}
+}
+
+// applicantCause warns of an applicant who is linked to an active ban.
+func (g *Web) applicantCause(c *edge.Call, t *domain.Ticket) Cause {
+	linked, _ := g.LinkedAuthors(c, t.Author, t.Space)
+	if slices.ContainsFunc(linked, func(a api.LinkedAuthor) bool { return a.Sanction != "" && !a.Distinct }) {
+		return Cause{Text: linkedCause(domain.LinkCounts{})}
+	}
+	return Cause{}
 }
 
 func (g *Web) linksBehind(c *edge.Call, decision domain.ID) domain.LinkCounts {

@@ -16,6 +16,7 @@ var notices = map[string]string{
 	"reported":         "Thank you. A moderator will review your report.",
 	"asked":            "Your request was sent. A moderator will reply here.",
 	"appealed":         "Your appeal was sent. A different moderator will review the decision.",
+	"empty-note":       "The note was empty, so nothing was saved.",
 	"noted":            "Saved.",
 	"escalated":        "The ticket was escalated to the operators.",
 	"reset":            "Your password was reset. You can now sign in.",

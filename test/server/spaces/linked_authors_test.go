@@ -268,3 +268,15 @@ func (s *site) commentInParallel(authors []visitor, path string) {
 	wg.Wait()
 	s.WaitIdle()
 }
+
+func TestSiteModeratorUnlinksInAllSpaces(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, behindProxy)
+	s.person("Max", "moderator", "chess")
+	sam, kim := s.visitor("sam@example.org", "192.0.2.1"), s.visitor("kim@example.org", "192.0.2.1")
+	must(s.Operator.SetSpaceMember(s.ctx, "chess", client.NewSpaceMember{Email: "kim@example.org", Role: "member"}))
+	s.ban("", sam.person)
+	ticket := s.ticketAbout(kim.writes("chess", domain.Held))
+	must(0, s.Operator.MarkLinkedAuthor(s.ctx, ticket.ID, client.SamePerson{ID: sam.id}))
+	kim.writes("", domain.Approved)
+}

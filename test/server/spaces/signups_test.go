@@ -70,6 +70,9 @@ func TestSignUpsWithApproval(t *testing.T) {
 	becomes(domain.ApprovalPending, 403)
 	s.expect(ann.Token(), "GET", "/", "", 200, "waiting for a moderator")
 	s.expect("", "GET", "/u/"+u.Handle, "", 404)
+	page := s.Do(t, ann.Token(), "GET", "/posts/"+post.ID.String(), "").Want(200)
+	s.equal("an applicant gets the comment form", strings.Contains(string(page.Body), "<textarea"), false)
+	s.expect("", "GET", "/signup?invitation=expired", "", 200, "no longer valid", "A moderator approves")
 
 	s.until("the ticket", func() bool { return len(s.openTickets()) == 1 })
 	ticket := s.openTickets()[0].ID
@@ -90,4 +93,15 @@ func TestSignUpsWithApproval(t *testing.T) {
 	guest, _ := widget.Tokens("guestName", "Kim")
 	comment := widget.Fetch(guest, "POST", commentsOf(post), `{"text":"Hello."}`).Want(201).Field("id")
 	s.ticket(func(t client.Ticket) bool { return t.Subject.String() == comment })
+}
+
+func TestApplicantLinkedToBan(t *testing.T) {
+	t.Parallel()
+	s := newSite(t, behindProxy)
+	s.ban("", s.visitor("sam@example.org", "192.0.2.1").person)
+	s.signUps(domain.SignUpsApproval)
+	must(s.as("", "").SignUpWith(s.ctx, client.NewAccount{Email: "sam+2@example.org", Password: password}))
+	s.until("the ticket", func() bool { return len(s.openTickets()) == 1 })
+	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "linked to a banned or muted author")
+	s.Do(t, s.Operator.Token(), "POST", "/queue/"+s.openTickets()[0].ID.String()+"/author", "text=+").Want(303)
 }
