@@ -5,6 +5,7 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/base64"
+	"regexp"
 	"slices"
 	"time"
 	"unicode/utf8"
@@ -51,10 +52,11 @@ type NoticeDetails struct {
 	Replies     []LegalReply `cbor:"6,keyasint,omitempty"`
 }
 
-// A LegalReply is a moderator's message to a sender.
+// A LegalReply is a moderator's message to a sender, or the sender's answer to one.
 type LegalReply struct {
-	At   time.Time `cbor:"1,keyasint" json:"at"`
-	Text string    `cbor:"2,keyasint" json:"text"`
+	At         time.Time `cbor:"1,keyasint" json:"at"`
+	Text       string    `cbor:"2,keyasint" json:"text"`
+	FromSender bool      `cbor:"3,keyasint,omitempty" json:"fromSender,omitzero"`
 }
 
 // A LegalNotice is a claim that the content at one URL is illegal. A submission with several URLs has one for each,
@@ -93,6 +95,9 @@ type LegalNotice struct {
 	Version   uint32    `cbor:"22,keyasint,omitempty"`
 	Emailed   uint32    `cbor:"23,keyasint,omitempty"`
 	ChangedAt time.Time `cbor:"24,keyasint,omitzero"`
+
+	// Concerns lists the authors of all content in the submission. None of them may read the notice.
+	Concerns []ID `cbor:"25,keyasint,omitempty"`
 }
 
 // Shown returns the outcome that the sender learns. The deletion of private content looks like a notice about nothing.
@@ -106,6 +111,12 @@ func (n *LegalNotice) Shown() LegalOutcome {
 // CanObject reports whether the sender can ask for a second review.
 func (n *LegalNotice) CanObject() bool {
 	return n.ObjectedAt.IsZero() && !n.Erased && slices.Contains([]LegalOutcome{LegalKept, LegalRestored, LegalClosed}, n.Shown())
+}
+
+// CanAnswer reports whether a moderator's message waits for the sender's answer.
+func (n *LegalNotice) CanAnswer() bool {
+	replies := n.Details.Replies
+	return n.Outcome == "" && len(replies) > 0 && !replies[len(replies)-1].FromSender
 }
 
 // NeedsEmail reports whether the sender has yet to be told of the latest change.
@@ -147,10 +158,13 @@ func CheckNoticeURLs(f *Fields, urls []string) {
 		f.Say(CodeTooLong, "urls", "Enter at most %d links. Send another notice for the rest.", MaxNoticeURLs)
 	case slices.ContainsFunc(urls, func(u string) bool { return utf8.RuneCountInString(u) > MaxNoticeURL }):
 		f.Say(CodeTooLong, "urls", "A link must be at most %d characters.", MaxNoticeURL)
-	case slices.ContainsFunc(urls, func(u string) bool { return !printable(u, false) }):
-		f.Add("urls", "This field must be valid UTF-8 without control characters.")
+	case slices.ContainsFunc(urls, func(u string) bool { return !printable(u, false) || !webAddress.MatchString(u) }):
+		f.Add("urls", "Enter links such as https://example.org/page, one per line.")
 	}
 }
+
+// webAddress also accepts a path, and an address without its scheme, which some browsers hide.
+var webAddress = regexp.MustCompile(`^(?i:https?://[^\s/]|/|[^\s/:.]+\.[^\s/])\S*$`)
 
 // NoticesPath begins the paths of the senders' pages.
 const NoticesPath = "/legal-notices/"
@@ -216,6 +230,7 @@ const (
 	ConfirmNotice NoticeAction = "confirm"
 	ObjectNotice  NoticeAction = "object" // asks for a second review of Target, with Text
 	ReplyNotice   NoticeAction = "reply"  // sends Text to the sender
+	AnswerNotice  NoticeAction = "answer" // sends Text to the moderators
 	AttachNotice  NoticeAction = "attach" // replaces the notice with MovedTo, which must be filed already
 	EraseNotice   NoticeAction = "erase"
 	NoticeEmailed NoticeAction = "emailed" // records that Version needs no further email

@@ -144,8 +144,9 @@ type Ticket struct {
 	// from [Format7] on.
 	Caller bool `cbor:"210,keyasint,omitempty"`
 	// Notices counts the legal notices that have joined a report, and NoticedAt is when the last one did.
-	Notices   uint32    `cbor:"510,keyasint,omitempty"`
-	NoticedAt time.Time `cbor:"511,keyasint,omitzero"`
+	Notices        uint32    `cbor:"510,keyasint,omitempty"`
+	NoticedAt      time.Time `cbor:"511,keyasint,omitzero"`
+	NoticeCategory string    `cbor:"514,keyasint,omitempty"` // of the last one
 	// Unattached marks the report of a notice that leads to no published content. It has no Subject. It has the Author
 	// if that is known, so that they cannot read it.
 	Unattached bool `cbor:"512,keyasint,omitempty"`

@@ -50,6 +50,8 @@ func (c TicketCase) For(p Principal) TicketCase {
 	t := &c.Ticket
 	staff := t.HandledBy(p)
 	if staff && !t.reports(p.ID) {
+		c.Notices = slices.DeleteFunc(slices.Clone(c.Notices),
+			func(n LegalNotice) bool { return slices.Contains(n.Concerns, p.ID) })
 		return c
 	}
 	c.Reported, c.Notices = nil, nil
@@ -62,7 +64,7 @@ func (c TicketCase) For(p Principal) TicketCase {
 		t.Opener, t.Text = ID{}, ""
 	}
 	if !staff {
-		t.Notices, t.NoticedAt = 0, time.Time{}
+		t.Notices, t.NoticedAt, t.NoticeCategory = 0, time.Time{}, ""
 	}
 	if t.Reporters = nil; len(c.Timeline) > 0 && c.Timeline[0].By.ID == p.ID && t.Withheld {
 		t.Text = c.Timeline[0].Text

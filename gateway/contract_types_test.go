@@ -141,7 +141,7 @@ var describedTypes = map[string]any{
 	"WebhookEventData.author": api.EventAuthor{}, "AuthorCounts": domain.Counts{},
 
 	"NewLegalNotice": api.NewLegalNotice{}, "NoticeSender": api.NoticeSender{}, "NoticeReceipt": api.NoticeReceipt{},
-	"LegalNotice": api.LegalNotice{}, "LegalNotice.replies[]": domain.LegalReply{}, "EventNotice": domain.NoticeResult{},
+	"LegalNotice": api.LegalNotice{}, "LegalNotice.replies": domain.LegalReply{}, "EventNotice": domain.NoticeResult{},
 	"PublishReport": api.PublishReport{}, "TransparencyReport": domain.TransparencyReport{},
 	"MedianTime": domain.MedianTime{}, "TransparencyMonth": domain.TransparencyMonth{},
 	"ErrorRates": domain.ErrorRates{}, "ErrorRate": domain.ErrorRate{},

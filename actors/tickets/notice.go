@@ -117,7 +117,7 @@ func noticeTicket(tx *shard.Tx, n *domain.LegalNotice, to *domain.NoticeTarget, 
 
 // addNotice makes a notice wait for a ticket, which the caller then writes.
 func addNotice(tx *shard.Tx, t *domain.Ticket, n *domain.LegalNotice) {
-	t.Notices, t.NoticedAt, n.Ticket = t.Notices+1, tx.At(), t.ID
+	t.Notices, t.NoticedAt, t.NoticeCategory, n.Ticket = t.Notices+1, tx.At(), n.Category, t.ID
 	tx.Put(shard.KeyOf(tableTicketNotice, t.ID, n.ID[:]), n.ID)
 	if !t.Subject.IsZero() {
 		tx.Put(shard.KeyOf(tableSubjectNotice, t.Author, t.Subject[:], n.ID[:]), n.ID)
@@ -146,11 +146,15 @@ func (s *service) rankNotice(tx *shard.Tx, t *domain.Ticket, n *domain.LegalNoti
 	}
 }
 
+func errNoticeChanged() error {
+	return domain.Errorf(domain.Conflict, "This notice has just changed. Reload the page.")
+}
+
 func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struct{}, err error) {
 	var n domain.LegalNotice
 	var t domain.Ticket
 	if !tx.Get(noticeKey(c.ID), &n) || !n.MovedTo.IsZero() && n.MovedTo != c.MovedTo {
-		return done, domain.Errorf(domain.Conflict, "This notice has just changed. Reload the page.")
+		return done, errNoticeChanged()
 	}
 	tx.Get(key(n.Ticket), &t)
 	switch c.Action {
@@ -169,6 +173,12 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text})
 		n.Version, n.ChangedAt = n.Version+1, tx.At()
 		defer changed(tx, &t) // which starts the email
+	case domain.AnswerNotice:
+		if !n.CanAnswer() {
+			return done, errNoticeChanged()
+		}
+		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text, FromSender: true})
+		defer changed(tx, &t)
 	case domain.AttachNotice:
 		n.MovedTo = c.MovedTo
 		eraseDetails(&n)
@@ -197,7 +207,9 @@ func noticeLeft(tx *shard.Tx, t *domain.Ticket) {
 	}
 }
 
-func eraseDetails(n *domain.LegalNotice) { n.Details, n.Erased = domain.NoticeDetails{}, true }
+func eraseDetails(n *domain.LegalNotice) {
+	n.Details, n.Concerns, n.Erased = domain.NoticeDetails{}, nil, true
+}
 
 // expireNotices erases the details of a slot's old notices, and returns the number of rows that it has read.
 func expireNotices(tx *shard.Tx, slot domain.Slot) (rows int) {

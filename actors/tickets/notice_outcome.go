@@ -13,7 +13,7 @@ func legalOutcome(t *domain.Ticket) domain.LegalOutcome {
 	switch {
 	case t.State == domain.TicketOpen:
 		return ""
-	case t.Outcome == domain.OutcomeReject && !t.Subject.IsZero():
+	case t.Outcome == domain.OutcomeReject:
 		return domain.LegalRemoved
 	case t.Outcome == domain.OutcomeApprove:
 		return domain.LegalKept

@@ -103,16 +103,16 @@ func countDecision(tx *shard.Tx, e *domain.Moderated) {
 		count("reversals/recalled")
 	case d.Status == domain.Approved || d.Status == domain.Pending || e.Imported || d.InTrial() || d.AppealDenied():
 	case d.Status == domain.Held:
-		if d.Automated() {
+		if !d.ByPerson() {
 			count("automated/held")
 		}
 	default:
 		s := d.Statement()
 		switch origin := d.Origin(); {
-		case d.Automated():
-			count("automated/rejected")
 		case origin == domain.OriginBan || origin == domain.OriginBulk:
 			count("human/bulk")
+		case d.Automated():
+			count("automated/rejected")
 		default:
 			count("human/" + s.Restriction)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/gateway/translation"
 	"ticketing/gateway/web"
 )
 
@@ -107,7 +108,7 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 			Limit: answersPerDay, Until: g.Now().Add(24 * time.Hour), Holder: domain.Hash64(m.ID[:])})
 	}
 	if err == nil && spent != domain.SpendRefused {
-		subject, paragraphs := answerText(n, i+1, len(all))
+		subject, paragraphs := answerText(g.Speech(n.Language), n, i+1, len(all))
 		err = g.mailSender(ctx, n, subject, begin, paragraphs...)
 	}
 	if err == nil { // if this fails, the next change of the ticket repeats the email
@@ -117,7 +118,7 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 	return err
 }
 
-func answerText(n *domain.LegalNotice, link, links int) (subject string, paragraphs []string) {
+func answerText(l *translation.Language, n *domain.LegalNotice, link, links int) (subject string, paragraphs []string) {
 	if links > 1 {
 		paragraphs = append(paragraphs, fmt.Sprintf("This email is about link %d of %d in your notice.", link, links))
 	}
@@ -129,7 +130,14 @@ func answerText(n *domain.LegalNotice, link, links int) (subject string, paragra
 			paragraphs = append(paragraphs, "A moderator withdrew the earlier decision.")
 		}
 	}
-	if paragraphs = append(paragraphs, LegalOutcomeText(n.Shown())); replied {
+	if paragraphs = append(paragraphs, LegalOutcomeText(n.Shown())); !n.Policy.IsZero() {
+		paragraphs = append(paragraphs, fmt.Sprintf("The decision is based on the policy “%s” (version %d).",
+			l.Say(n.Policy.Name), n.Policy.Version))
+	}
+	if n.Policy.Law != "" {
+		paragraphs = append(paragraphs, fmt.Sprintf("We consider this illegal under the following provision: %s.", n.Policy.Law))
+	}
+	if replied {
 		paragraphs = append(paragraphs, "A moderator has written to you. You can read the message on your notice's page.")
 	}
 	if n.CanObject() {

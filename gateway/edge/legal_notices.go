@@ -33,7 +33,11 @@ func (c *Call) FileNotices(meta domain.Meta, notices []domain.LegalNotice,
 	targets []domain.NoticeTarget) (last domain.TicketChange, err error) {
 	// The reference is public, so its slot must not depend on the content.
 	cmd := domain.RegisterNotice{Meta: meta, Reference: c.NewID(domain.Slot(domain.Hash64(meta.ID[:])%domain.Slots), meta)}
+	var authors []domain.ID
 	for i := range notices {
+		if t := &targets[i]; !t.Author.IsZero() && t.Outside == nil {
+			authors = append(authors, t.Author)
+		}
 		entropy := domain.Hash64(meta.ID[:], binary.BigEndian.AppendUint16(nil, uint16(i)))
 		cmd.Notices = append(cmd.Notices, domain.NewID(cmp.Or(targets[i].Author, cmd.Reference).Slot(), c.At, entropy))
 	}
@@ -41,7 +45,7 @@ func (c *Call) FileNotices(meta domain.Meta, notices []domain.LegalNotice,
 	cmd, err = service.RegisterNotice(c.Context(), cmd)
 	for i := 0; i < len(notices) && err == nil; i++ {
 		n, target := &notices[i], targets[i]
-		n.ID, n.Reference, n.CreatedAt, n.First = cmd.Notices[i], cmd.Reference, c.At, i == 0
+		n.ID, n.Reference, n.CreatedAt, n.First, n.Concerns = cmd.Notices[i], cmd.Reference, c.At, i == 0, authors
 		target.Policy = c.Edge.Services.Site.Site().Policies(target.Space).ForCategory(n.Category)
 		last, err = service.FileNotice(c.Context(), domain.FileNotice{Notice: *n, Target: target})
 	}

@@ -39,17 +39,13 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 		return cmp.Or(err, edge.NotFound())
 	}
 	n, done := &found.Notices[i], "notice-replied"
-	cmd := domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: domain.NoticeAction(f.Get("action"))}
-	switch cmd.Action {
+	switch domain.NoticeAction(f.Get("do")) {
 	case domain.EraseNotice:
 		if done, err = "notice-erased", domain.Errorf(domain.Forbidden, ""); c.Self().Roles.Has(domain.RoleOperator) {
 			err = g.erase(c, n.Reference)
 		}
 	case domain.ReplyNotice:
-		cmd.Text = strings.TrimSpace(f.Get("text"))
-		if err = domain.CheckTicketText("text", cmd.Text); err == nil {
-			err = g.change(c, cmd)
-		}
+		err = g.write(c, n, domain.ReplyNotice, strings.TrimSpace(f.Get("text")))
 	case domain.AttachNotice:
 		done = "notice-attached"
 		id, err = g.attach(c, &found.Ticket, *n, strings.TrimSpace(f.Get("url")))
@@ -65,12 +61,20 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, "/queue/"+id.String(), done)
 }
 
+// write adds a message to a notice.
+func (g *Handlers) write(c *edge.Call, n *domain.LegalNotice, action domain.NoticeAction, text string) error {
+	if err := domain.CheckTicketText("text", text); err != nil {
+		return err
+	}
+	return g.change(c, domain.ChangeNotice{ID: n.ID, Reference: n.Reference, Action: action, Text: text})
+}
+
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangeNotice) (err error) {
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return err
 	}
 	pos, err := g.Services.Notices.ChangeNotice(c.Context(), cmd)
-	if err == nil {
+	if err == nil && cmd.Action != domain.AnswerNotice { // a position would tell a sender the content's shard
 		c.SetPosition(pos)
 	}
 	return domain.Wrap("legalnotices.change", err)

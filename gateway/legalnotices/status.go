@@ -72,7 +72,7 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 	return g.Render(c, status, "legal_notice_status.html", web.View{Title: "Your notice", Faults: f, Data: &v})
 }
 
-// StatusForm confirms the sender's address, or asks for a second review.
+// StatusForm confirms the sender's address, answers a moderator, or asks for a second review.
 func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 	all, err := g.submission(c)
 	if err != nil {
@@ -80,7 +80,11 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 	}
 	done, text := "verified", strings.TrimSpace(f.Get("text"))
 	if i, notNumber := strconv.Atoi(f.Get("link")); notNumber == nil && i >= 0 && i < len(all) {
-		done, err = "notice-objected", g.object(c, &all[i], text)
+		if f.Get("do") == "answer" {
+			done, err = "notice-replied", g.write(c, &all[i], domain.AnswerNotice, text)
+		} else {
+			done, err = "notice-objected", g.object(c, &all[i], text)
+		}
 	} else if g.confirms(all[0].Reference, f.Get("confirm")) {
 		err = g.changeAll(c, all, domain.ConfirmNotice)
 	} else {

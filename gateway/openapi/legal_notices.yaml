@@ -29,7 +29,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/NoticeReceipt'}
               example:
-                reference: 06p038g88zm60p8em2bqvgmsnq
+                reference: 06p038g88zm60p8em2bqvgmsnr
                 url: https://forum.example.org/legal-notices/AawBogHRFDRlkOoLd9wpmZ2xg0fJcW1sT8vYkq3Lr5E
         '409': {$ref: '#/components/responses/Conflict'}
   /api/legal-notices/{id}/sender:
@@ -39,7 +39,7 @@ paths:
       summary: Erase the sender of a notice
       description: Erases the name, the address, the URLs and all text at once, instead of six months after the decision.
       parameters:
-        - {name: id, in: path, required: true, description: The notice's reference., schema: {$ref: '#/components/schemas/Id'}, example: 06p038g88zm60p8em2bqvgmsnq}
+        - {name: id, in: path, required: true, description: The notice's reference., schema: {$ref: '#/components/schemas/Id'}, example: 06p038g88zm60p8em2bqvgmsnr}
       responses:
         '204': {description: The details were erased.}
         '409': {$ref: '#/components/responses/Conflict'}
@@ -170,6 +170,7 @@ components:
             properties:
               at: {$ref: '#/components/schemas/Time'}
               text: {type: string}
+              fromSender: {type: boolean}
     EventNotice:
       type: object
       required: [reference, category]

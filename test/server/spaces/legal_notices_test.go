@@ -169,7 +169,12 @@ func TestNoticeIsAnsweredHoweverTheTicketCloses(t *testing.T) {
 		tc.end(by, p)
 		answered(n, tc.want)
 	}
-	n := s.notice("Kim", s.linkTo(s.post(person{Client: s.Operator}, "golf", "In a space that goes.")))
+	s.until("both removals are counted", func() bool { return fmt.Sprint(s.totals("human")) == "map[bulk:1 removed:1]" })
+	bob := s.person("bob", "")
+	n := s.notice("Lee", s.URL+"/people/"+bob.id.String())
+	must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: bob.id, Kind: "ban", Reason: "No.", RemoveContent: true}))
+	answered(n, "We removed")
+	n = s.notice("Kim", s.linkTo(s.post(person{Client: s.Operator}, "golf", "In a space that goes.")))
 	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "Legal notice")
 	s.expect(s.Operator.Token(), "GET", "/api/export?space=golf", "", 200)
 	must(0, s.Operator.DeleteSpace(s.ctx, "golf"))
@@ -210,6 +215,12 @@ func TestNoticeRevealsNothing(t *testing.T) {
 	ticket := s.ticketAbout(private).ID.String()
 	s.expect(moe.Token(), "GET", "/queue/"+ticket, "", 404)
 	s.expect(moe.Token(), "GET", "/api/tickets/"+ticket, "", 404)
+
+	other := s.post(s.person("ann", "member", "chess"), "chess", "I agree.")
+	s.notice("Lee", s.linkTo(other), s.linkTo(private))
+	ticket = s.ticketAbout(other).ID.String()
+	s.lacks(moe, []string{"/queue/" + ticket, "/api/tickets/" + ticket}, "Lee")
+	s.expect(s.Operator.Token(), "GET", "/api/tickets/"+ticket, "", 200, "Lee Sender")
 }
 
 func TestUnattachedNotice(t *testing.T) {
@@ -226,10 +237,12 @@ func TestUnattachedNotice(t *testing.T) {
 	act := func(form string, want int) {
 		s.expect(s.Operator.Token(), "POST", review+"/notice", "notice="+id+"&"+form, want)
 	}
-	act("action=reply&text=Which+comment", 303)
+	act("do=reply&text=Which+comment", 303)
 	n.reads("Which comment")
-	act("action=attach&url=https://blog.example/other", 400)
-	act("action=attach&url="+s.linkTo(p), 303)
+	s.equal("the sender's answer", n.submit("", "do", "answer", "link", "0", "text", "The last one."), 303)
+	s.expect(s.Operator.Token(), "GET", review, "", 200, "The last one.")
+	act("do=attach&url=https://blog.example/other", 400)
+	act("do=attach&url="+s.linkTo(p), 303)
 	s.equal("open tickets", len(s.openTickets()), 1)
 	must(s.Operator.Decide(s.ctx, s.ticketAbout(p).ID, "*", "reject", ""))
 	n.reads("We removed the content.", "Which comment")
@@ -261,7 +274,8 @@ func TestInvalidNotices(t *testing.T) {
 	s := newSite(t, func(c *config.Config) { c.Limits = 1 })
 	s.expect("", "POST", "/api/legal-notices", `{"urls":[" "],"category":"x","email":"kim"}`, 400,
 		`"urls"`, `"category"`, `"explanation"`, `"name"`, `"email"`, `"goodFaith"`)
-	const anonymous = `{"urls":["x"],"category":"protection_of_minors","explanation":"Look.","goodFaith":true}`
+	s.expect("", "POST", "/api/legal-notices", `{"urls":["hello world"]}`, 400, "Enter links such as")
+	const anonymous = `{"urls":["blog.example/a"],"category":"protection_of_minors","explanation":"Look.","goodFaith":true}`
 	for range 10 {
 		s.expect("", "POST", "/api/legal-notices", anonymous, 202)
 	}
