@@ -77,3 +77,38 @@ func TestNewCommentsDoNotReadTheDatabase(t *testing.T) {
 		t.Errorf("only %d comments were held, so this proves little: %v", len(held.Tickets), err)
 	}
 }
+
+// A new item needs one scan, which finds that it is new. Its first revision is no edit, whether it is 0 or 1.
+func TestNewStoredItemsNeedOneScan(t *testing.T) {
+	const items = 400
+	n, r := openShards(t, vfs.NewMem(), 2), rand.New(rand.NewPCG(2, 4))
+	awaitRecallIndex(t, n)
+	reads := func(service string) (lookups, scans uint64) {
+		for _, sh := range n.sys.Shards(service) {
+			lookups, scans = lookups+sh.Local().Stats.Lookups.Load(), scans+sh.Local().Stats.Scans.Load()
+		}
+		return lookups, scans
+	}
+	var excess error
+	for round := range 4 { // work that runs once after a start can fall into a round
+		moderationScans := func() uint64 { _, scans := reads(moderation.Name); return scans }
+		otherLookups := func() uint64 { a, _ := reads(tickets.Name); b, _ := reads(comments.Name); return a + b }
+		scans, lookups := moderationScans(), otherLookups()
+		texts := make([]domain.JudgeText, items)
+		for i := range texts {
+			texts[i] = domain.JudgeText{Keep: true, Rev: 1, Text: domain.OutsideText{Space: "game", Key: fmt.Sprint(round, i),
+				Writer: fmt.Sprint(i), Text: "Good game."}}
+		}
+		if _, err := n.Services().Moderation.Judge(t.Context(), meta(r), texts); err != nil {
+			t.Fatal(err)
+		}
+		if err := n.WaitIdle(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if scans, lookups = moderationScans()-scans, otherLookups()-lookups; scans < items*5/4 && lookups < items/4 {
+			return
+		}
+		excess = fmt.Errorf("%d items took %d scans, and %d lookups in other services", items, scans, lookups)
+	}
+	t.Error(excess)
+}

@@ -242,7 +242,7 @@ func (s *service) comment(v *shard.View, q *byID) (domain.Comment, error) {
 func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d := &e.Decision
 	var c domain.Comment
-	if !s.comments.Get(tx, key(d.Subject), &c) {
+	if d.Kind == domain.KindText || !s.comments.Get(tx, key(d.Subject), &c) {
 		return nil
 	}
 	if c.TakesBack(d) {

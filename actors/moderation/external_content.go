@@ -89,17 +89,22 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	d.Kind, d.Generation = domain.KindText, generation
 	applyChatHold(tx, d, c)
 	if s.applyLockdown(tx, d, item, sanction); c.Keep {
-		await(tx, d, item)
+		first := item.Rev <= 1 && stored == revisions{} // the item has no decision at all
+		if first {
+			awaitAfter(tx, d, item, nil)
+		} else {
+			await(tx, d, item)
+		}
 		check.apply(tx, d)
 		waiting := !superseded && s.routeToModel(tx, d, item)
 		s.citeFirst(tx, d, item)
-		putDecision(tx, d, item.Rev <= 1 && stored == revisions{}, func() {
+		putDecision(tx, d, first, func() {
 			tx.Put(key, d)
 			keepText(tx, d, item, judged.Reads, &c.Text)
 		})
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
 			e := textEvent(tx, d, &c.Text)
-			if waiting {
+			if e.First = first; waiting {
 				leavePending(e)
 			}
 			tx.Emit(e)
@@ -159,7 +164,13 @@ func textEvent(tx *shard.Tx, d *domain.Decision, text *domain.OutsideText) *doma
 	if rules := onlyUnasked(d); rules != nil {
 		tx.Put(unaskedKey(d.Author, d.Subject), &unasked{d.Rev, rules})
 	}
-	return &domain.Moderated{Decision: *d, Text: text.Brief()}
+	e := moderatedEvent(tx, d)
+	if d.Status == domain.Approved && !d.Review { // only a ticket shows the text
+		e.Text = &domain.OutsideText{Space: text.Space, Key: text.Key, Writer: text.Writer, Link: text.Link}
+	} else {
+		e.Text = text.Brief()
+	}
+	return e
 }
 
 // Judge implements domain.ModerationService.

@@ -45,7 +45,11 @@ func reviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCo
 // await turns a new approval into a hold if it would publish content that a moderator has removed, an edit or a copy of
 // such content, or what a deleted account has left unpublished.
 func await(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	earlier := beforeApprovedEdit(tx, d)
+	awaitAfter(tx, d, item, beforeApprovedEdit(tx, d))
+}
+
+// awaitAfter is await for a caller that knows the result of beforeApprovedEdit.
+func awaitAfter(tx *shard.Tx, d *domain.Decision, item *domain.Item, earlier []domain.Decision) {
 	reason := reviewReason(d, earlier)
 	if len(earlier) > 0 && staysUnpublished(&tx.View, &earlier[len(earlier)-1]) {
 		reason = domain.ReasonDeletedAccount // also for a moderator's edit
