@@ -54,7 +54,7 @@ demo: build
 deps:
 	@./.ci/deps
 
-## package: build a .deb and a .tar.gz for this machine's architecture, in dist
+## package: build a .deb and a .tar.gz in dist; ARCH=arm64 or ARCH=amd64 selects another architecture
 package:
 	mkdir -p dist && ./deploy/packaging/build.sh dist
 
@@ -65,6 +65,7 @@ TAGS := integration,chaos,netns,released,mutants,peers
 check: deps
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); echo "run gofmt"; exit 1; }
 	$(GO) vet -tags $(TAGS) ./... $(GOFUN)
+	GOARCH=arm64 $(GO) vet ./internal/localmodel/encoder
 	$(GO) tool staticcheck -tags $(TAGS) ./... $(GOFUN)
 	shellcheck $$(git grep -lE '^#!.*[/ ](ba)?sh$$')
 	.ci/eslint/node_modules/.bin/eslint --config .ci/eslint/eslint.config.js .
@@ -247,7 +248,20 @@ test-processes:
 race-build:
 	CGO_ENABLED=1 nice -n 19 $(GO) list $(RACE) -export -test $(SHARING) $(WHOLE) >/dev/null
 
-test-tools:
+## test-arm64: test the local model's arm64 kernels under emulation, with and without the dot product extension
+.PHONY: test-arm64 test-arm64-package
+test-arm64:
+	GOARCH=arm64 $(GO) test -vet=off -c -o bin/encoder-arm64.test ./internal/localmodel/encoder
+	qemu-aarch64 -cpu cortex-a72 bin/encoder-arm64.test -kernel multiplyNEON
+	qemu-aarch64 -cpu neoverse-n1 bin/encoder-arm64.test -kernel multiplyDot
+
+## test-arm64-package: build the arm64 package, and run its demo under emulation
+test-arm64-package: deps
+	rm -rf bin/arm64 && mkdir -p bin/arm64 && ARCH=arm64 ./deploy/packaging/build.sh bin/arm64
+	dpkg-deb --extract bin/arm64/*_arm64.deb bin/arm64
+	qemu-aarch64 bin/arm64/usr/bin/ticketing demo
+
+test-tools: test-arm64
 	./.ci/llama/install
 	$(TEST) $(TOOLED)
 	$(TEST) -tags integration -run "^($$(sed -nE 's/^func (Test\w+).*/\1/p' $(TAGGED) | paste -sd '|'))$$" \
