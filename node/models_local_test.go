@@ -24,7 +24,8 @@ func (scriptedModel) Embed(text string) ([]byte, error) {
 	return slices.Repeat([]byte{byte(20 * min(strings.Count(text, "!"), 1))}, 384), nil
 }
 
-func (m scriptedModel) Score(ctx context.Context, text, _ string) (r localmodel.Result, err error) {
+func (m scriptedModel) Score(ctx context.Context, q localmodel.Request) (r localmodel.Result, err error) {
+	text := q.Text
 	if text == "stall" {
 		<-ctx.Done()
 	}
@@ -33,7 +34,9 @@ func (m scriptedModel) Score(ctx context.Context, text, _ string) (r localmodel.
 			r.Scores[i] = 0.9
 		}
 	}
-	r.Embedding, _ = m.Embed(text)
+	if q.Embed {
+		r.Embedding, _ = m.Embed(text)
+	}
 	r.Partial = strings.Contains(text, ":partial")
 	return r, ctx.Err()
 }

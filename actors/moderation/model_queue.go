@@ -33,6 +33,8 @@ type ModelRequest struct {
 	// From [domain.Format7] on:
 	HoldOnRefusal bool      `cbor:"11,keyasint,omitempty"`
 	Sender        domain.ID `cbor:"12,keyasint,omitzero"` // the author, or the user whose report caused the request
+
+	Embed bool `cbor:"13,keyasint,omitempty"` // a learned model needs the embedding; from [domain.Format8] on
 }
 
 // Account identifies whose share of the queue, the calls and the budget a request uses. Requests without a Sender share

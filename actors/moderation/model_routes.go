@@ -251,7 +251,7 @@ func (r *modelRoute) heldByScore(d *domain.Decision) (rules []string) {
 
 func (r *modelRoute) request(tx *shard.Tx, d *domain.Decision, trigger string, sender domain.ID) *ModelRequest {
 	request := &ModelRequest{Decision: d.ID, Endpoint: r.Name, Space: d.Space, Trigger: trigger, At: tx.Now(),
-		Told: d.Told, Hold: r.Hold,
+		Told: d.Told, Hold: r.Hold, Embed: wantsEmbedding(d),
 		HoldOnFailure: r.OnFailure == domain.ModelFailureHold && trigger != domain.ModelTriggerReport}
 	if r.Release {
 		request.Release = r.heldByScore(d)

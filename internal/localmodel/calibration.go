@@ -27,21 +27,26 @@ type calibration struct {
 	Offsets map[string]Outputs `json:"offsets"`
 }
 
-func (c *calibration) apply(logits Outputs, text, locale string) (language string, scores Outputs) {
+func languageOf(text, locale string) string {
 	hint, _, _ := strings.Cut(strings.ToLower(locale), "-")
 	var expected []string
 	if slices.Contains(Languages(), hint) {
 		expected = []string{hint}
 	}
-	if language = langdetect.Detect(text, expected...); language == "" {
-		language = cmp.Or(hint, "en") // the text is too short to tell
+	return cmp.Or(langdetect.Detect(text, expected...), hint, "en") // the text may be too short to tell
+}
+
+func (c *calibration) offsetsOf(language string) Outputs {
+	if offsets, ok := c.Offsets[language]; ok {
+		return offsets
 	}
-	offsets, ok := c.Offsets[language]
-	if !ok {
-		offsets = c.Offsets[""]
-	}
+	return c.Offsets[""]
+}
+
+func (c *calibration) apply(logits Outputs, language string) (scores Outputs) {
+	offsets := c.offsetsOf(language)
 	for i, logit := range logits {
 		scores[i] = 1 / (1 + math.Exp(-logit-offsets[i]))
 	}
-	return language, scores
+	return scores
 }

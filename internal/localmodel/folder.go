@@ -88,7 +88,8 @@ func Open(dir string) (*Model, error) {
 		m.tokenizer, err = tokenizer.Parse(vocabulary)
 	}
 	path := filepath.Join(dir, weightsFile)
-	if err := errors.Join(err, m.network.read(path), json.Unmarshal(calibrationFile, &m.calibration)); err != nil {
+	_, malformed := binary.Decode(exitsFile, binary.LittleEndian, &m.exits)
+	if err := errors.Join(err, malformed, m.network.read(path), json.Unmarshal(calibrationFile, &m.calibration)); err != nil {
 		return nil, err
 	}
 	if m.table, err = mmap.Open(path); err != nil {

@@ -1,12 +1,13 @@
 // Package localmodel runs the multilingual model that scores abuse and spam inside the server. MODEL.md is its model
 // card.
 //
-// The binary has a low-rank adapter and the calibration. [Install] downloads the base model, merges the adapter into it
+// The binary has a low-rank adapter, the exits and the calibration. [Install] downloads the base model, merges the adapter into it
 // and writes a folder that [Open] reads: the base model's tokenizer.json, and weights.bin. That file has the token
 // table (a float32 scale and int8 values per token), the encoder's tensors and the output layer, all little-endian.
 package localmodel
 
 import (
+	"cmp"
 	"context"
 	"encoding/binary"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"math"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 
 	"golang.org/x/exp/mmap"
@@ -47,6 +49,7 @@ type Model struct {
 	table       *mmap.ReaderAt // weights.bin
 	network     *network
 	calibration *calibration
+	exits       [len(exitDepths)]exit
 }
 
 // A network is all weights except the token table.
@@ -67,43 +70,59 @@ type Result struct {
 	Scores    Outputs // from 0 to 1
 	Language  string  // as detected
 	Partial   bool    // the text is so long that parts of it were skipped
-	Embedding []byte  // see [Model.Embed]
+	Embedding []byte  // if it was requested; see [Model.Embed]
 }
 
-// Score assesses a text. The locale helps to identify the language of a short text, and may be empty.
+// A Request is a text to assess.
+type Request struct {
+	Text   string
+	Locale string // helps to identify the language of a short text; may be empty
+	// Threshold is the caller's, if it is below the default. Scores far below it are estimates; see exits.go.
+	Threshold float64
+	Exact     bool // runs all layers for every score
+	Embed     bool // asks for [Result.Embedding]
+}
+
+// Score assesses a text.
 //
 // A long text gets the logits of its worst window, minus a penalty for the number of windows, because each of them is
 // another chance of a false positive. At most 16 windows are read, spread evenly from the first token to the last.
 // Threats and attacks on groups are also looked for in single sentences.
-func (m *Model) Score(ctx context.Context, text, locale string) (r Result, err error) {
-	prepared := prepare(text)
+func (m *Model) Score(ctx context.Context, q Request) (r Result, err error) {
+	prepared := prepare(q.Text)
 	ids := m.tokenizer.Encode(prepared)
 	windows, size, partial := windowsOf(len(ids))
-	r.Partial = partial
+	r.Partial, r.Language = partial, languageOf(q.Text, q.Locale)
+	var g *gate
+	if !q.Exact {
+		g = new(m.gateFor(r.Language, min(cmp.Or(q.Threshold, Threshold), Threshold)))
+	}
 	for w := range windows {
 		if err := ctx.Err(); err != nil {
 			return r, err
 		}
-		mean, err := m.mean(ids[w*(len(ids)-size)/max(windows-1, 1):][:size])
+		windowGate, embeds := g, w == 0 && q.Embed
+		if embeds {
+			windowGate = nil
+		}
+		logits, mean, err := m.forward(ids[w*(len(ids)-size)/max(windows-1, 1):][:size], windowGate)
 		if err != nil {
 			return r, err
-		}
-		if w == 0 {
+		} else if embeds {
 			r.Embedding = quantizeEmbedding(&mean)
 		}
-		for i, logit := range m.head(&mean) {
+		for i, logit := range logits {
 			if logit -= math.Log(float64(windows)) / 2; w == 0 || logit > r.Logits[i] {
 				r.Logits[i] = logit
 			}
 		}
 	}
 	if len(ids) > shortTokens {
-		language, _ := m.calibration.apply(r.Logits, text, locale)
-		if err := m.raiseBySentences(ctx, prepared, language, &r.Logits); err != nil {
+		if err := m.raiseBySentences(ctx, prepared, g, &r); err != nil {
 			return r, err
 		}
 	}
-	r.Language, r.Scores = m.calibration.apply(r.Logits, text, locale)
+	r.Scores = m.calibration.apply(r.Logits, r.Language)
 	return r, nil
 }
 
@@ -118,7 +137,7 @@ func windowsOf(tokens int) (n, size int, partial bool) {
 func (m *Model) Embed(text string) ([]byte, error) {
 	ids := m.tokenizer.Encode(prepare(text))
 	_, size, _ := windowsOf(len(ids))
-	mean, err := m.mean(ids[:size])
+	_, mean, err := m.forward(ids[:size], nil)
 	return quantizeEmbedding(&mean), err
 }
 
@@ -144,19 +163,6 @@ func prepare(text string) string {
 	return mention.ReplaceAllString(link.ReplaceAllString(strings.ToLower(text), " http "), "@user")
 }
 
-func (m *Model) logits(ids []int32) (Outputs, error) {
-	mean, err := m.mean(ids)
-	return m.head(&mean), err
-}
-
-func (m *Model) mean(ids []int32) (mean [encoder.Width]float32, err error) {
-	x, err := m.embed(append(append([]int32{tokenizer.Begin}, ids...), tokenizer.End))
-	if err != nil {
-		return mean, err
-	}
-	return m.network.Mean(x), nil
-}
-
 func (m *Model) head(mean *[encoder.Width]float32) (logits Outputs) {
 	for i := range logits {
 		sum := m.network.bias[i]
@@ -168,7 +174,8 @@ func (m *Model) head(mean *[encoder.Width]float32) (logits Outputs) {
 	return logits
 }
 
-// embed reads the tokens' rows. If someone truncates the mapped file, that is an error instead of a crash.
+// embed reads the rows of the tokens, and of the special ones around them. If someone truncates the mapped file, that is
+// an error instead of a crash.
 func (m *Model) embed(ids []int32) (x []float32, err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
@@ -176,6 +183,7 @@ func (m *Model) embed(ids []int32) (x []float32, err error) {
 			err = fmt.Errorf("%s was changed while it was in use: %w", weightsFile, io.ErrUnexpectedEOF)
 		}
 	}()
+	ids = slices.Concat([]int32{tokenizer.Begin}, ids, []int32{tokenizer.End})
 	x = make([]float32, 0, len(ids)*encoder.Width)
 	var row [rowBytes]byte
 	for _, id := range ids {

@@ -37,7 +37,11 @@ func open(tb testing.TB, dir string) *Model {
 }
 
 func score(tb testing.TB, m *Model, text string) Result {
-	r, err := m.Score(tb.Context(), text, "")
+	return scoreWith(tb, m, Request{Text: text})
+}
+
+func scoreWith(tb testing.TB, m *Model, q Request) Result {
+	r, err := m.Score(tb.Context(), q)
 	if err != nil {
 		tb.Fatal(err)
 	}
@@ -79,17 +83,40 @@ func TestModelMatchesTheReference(t *testing.T) {
 		if got := m.tokenizer.Encode(c.Text); !slices.Equal(got, c.IDs) {
 			t.Errorf("%q: the tokens are %v, want %v", c.Text, got, c.IDs)
 		}
-		got := score(t, m, c.Text).Logits
+		got := scoreWith(t, m, Request{Text: c.Text, Exact: true}).Logits
 		if c.Logits != nil {
 			fromPyTorch = max(fromPyTorch, distance(got, *c.Logits))
 		}
 		if i%5 == 0 {
-			betweenKernels = max(betweenKernels, distance(got, score(t, portable, c.Text).Logits))
+			betweenKernels = max(betweenKernels, distance(got, scoreWith(t, portable, Request{Text: c.Text, Exact: true}).Logits))
 		}
 	}
 	t.Logf("scores differ by %.4f from PyTorch's, and by %.4f between the kernels", fromPyTorch, betweenKernels)
 	if !(fromPyTorch < 0.05 && betweenKernels < 0.005) {
 		t.Error("the differences exceed those in MODEL.md")
+	}
+}
+
+func TestExitsKeepVerdictsAndEmbeddings(t *testing.T) {
+	m, exited := open(t, installed(t)), map[float64]int{}
+	for _, c := range referenceCases(t) {
+		exact := scoreWith(t, m, Request{Text: c.Text, Exact: true})
+		for _, threshold := range []float64{Threshold, 0.3} {
+			early := scoreWith(t, m, Request{Text: c.Text, Threshold: threshold})
+			if early.Logits != exact.Logits {
+				exited[threshold]++
+			}
+			if slices.Max(early.Scores[:]) >= threshold != (slices.Max(exact.Scores[:]) >= threshold) {
+				t.Errorf("%q at %v: the scores are %.2f, want %.2f", c.Text, threshold, early.Scores, exact.Scores)
+			}
+		}
+		if want, err := m.Embed(c.Text); err != nil ||
+			!bytes.Equal(scoreWith(t, m, Request{Text: c.Text, Embed: true}).Embedding, want) {
+			t.Errorf("%q has another embedding: %v", c.Text, err)
+		}
+	}
+	if exited[0.3] == 0 || exited[0.3] >= exited[Threshold] {
+		t.Errorf("the texts that took an exit, by threshold: %v", exited)
 	}
 }
 
@@ -135,7 +162,7 @@ func TestTruncatedWeightsAreAnErrorAndNoCrash(t *testing.T) {
 	if err := os.Truncate(filepath.Join(dir, weightsFile), 100); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := m.Score(t.Context(), "Good morning", ""); err == nil {
+	if _, err := m.Score(t.Context(), Request{Text: "Good morning"}); err == nil {
 		t.Error("a text was scored")
 	}
 	if _, err := Open(dir); err == nil || !strings.Contains(err.Error(), "weights.bin is incomplete") {
@@ -143,11 +170,12 @@ func TestTruncatedWeightsAreAnErrorAndNoCrash(t *testing.T) {
 	}
 }
 
-// BenchmarkScore scores the reference texts in turn. plugins/trainer/encoder/benchmark.py runs it beside ONNX Runtime.
+// BenchmarkScore scores the reference texts in turn, with all layers. plugins/trainer/encoder/benchmark.py runs it
+// beside ONNX Runtime.
 func BenchmarkScore(b *testing.B) {
 	m := open(b, installed(b))
 	cases := slices.DeleteFunc(referenceCases(b), func(c referenceCase) bool { return c.Logits == nil })
 	for i := 0; b.Loop(); i++ {
-		score(b, m, cases[i%len(cases)].Text)
+		scoreWith(b, m, Request{Text: cases[i%len(cases)].Text, Exact: true})
 	}
 }

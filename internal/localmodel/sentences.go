@@ -2,6 +2,7 @@ package localmodel
 
 import (
 	"context"
+	"math"
 	"regexp"
 )
 
@@ -47,23 +48,33 @@ func sentences(text string, encode func(string) []int32) (pieces [][]int32) {
 
 // raiseBySentences raises a text's logits to those of its worst sentence. The encoder averages over a window, so a few
 // harmless sentences would hide a threat.
-func (m *Model) raiseBySentences(ctx context.Context, text, language string, worst *Outputs) error {
-	penalty := foreignPenalty
-	if language == "en" {
-		penalty = 0
+func (m *Model) raiseBySentences(ctx context.Context, text string, windows *gate, r *Result) error {
+	var shifts Outputs
+	for i, label := range Labels {
+		offset, counts := sentenceOffsets[label]
+		if shifts[i] = offset; !counts {
+			shifts[i] = math.Inf(-1)
+		} else if r.Language != "en" {
+			shifts[i] -= foreignPenalty
+		}
+	}
+	var g *gate
+	if windows != nil {
+		g = &gate{foreign: windows.foreign, sentence: 1}
+		for i, limit := range windows.limits {
+			g.limits[i] = limit - shifts[i]
+		}
 	}
 	for _, ids := range sentences(text, m.tokenizer.Encode) {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		logits, err := m.logits(ids)
+		logits, _, err := m.forward(ids, g)
 		if err != nil {
 			return err
 		}
-		for i, label := range Labels {
-			if offset, ok := sentenceOffsets[label]; ok {
-				worst[i] = max(worst[i], logits[i]+offset-penalty)
-			}
+		for i, logit := range logits {
+			r.Logits[i] = max(r.Logits[i], logit+shifts[i])
 		}
 	}
 	return nil

@@ -54,6 +54,7 @@ type Text struct {
 	Body     string
 	Language string // a BCP 47 tag, if known; only Perspective and Local use it
 	Images   []Image
+	Embed    bool // asks the local model for [Answer.Embedding]
 }
 
 // Client is safe for concurrent use.

@@ -15,7 +15,7 @@ const maxWaiting = 128
 
 // A Scorer is a [localmodel.Model].
 type Scorer interface {
-	Score(ctx context.Context, text, locale string) (localmodel.Result, error)
+	Score(ctx context.Context, q localmodel.Request) (localmodel.Result, error)
 	Embed(text string) ([]byte, error)
 }
 
@@ -32,7 +32,7 @@ func NewLocalModel(s Scorer) *LocalModel {
 }
 
 // Score waits for a turn and scores a text. Its errors are as for [Client.Classify]. m may be nil.
-func (m *LocalModel) Score(ctx context.Context, text Text) (r localmodel.Result, err error) {
+func (m *LocalModel) Score(ctx context.Context, q localmodel.Request) (r localmodel.Result, err error) {
 	if m == nil {
 		return r, failure(Unreachable, "This node has no local model. Start every node with --models.local, or "+
 			"disable the model.")
@@ -46,7 +46,7 @@ func (m *LocalModel) Score(ctx context.Context, text Text) (r localmodel.Result,
 	select {
 	case m.running <- struct{}{}:
 		defer func() { <-m.running }()
-		r, err = m.scorer.Score(ctx, text.Body, text.Language)
+		r, err = m.scorer.Score(ctx, q)
 	case <-ctx.Done():
 		err = ctx.Err()
 	}
@@ -70,7 +70,8 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 		ctx, cancel = context.WithTimeout(ctx, e.Timeout)
 		defer cancel()
 	}
-	r, err := c.Local.Score(ctx, text)
+	r, err := c.Local.Score(ctx,
+		localmodel.Request{Text: text.Body, Locale: text.Language, Threshold: e.Threshold, Embed: text.Embed})
 	if err != nil {
 		return Answer{}, err
 	}

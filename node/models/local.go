@@ -10,7 +10,6 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/internal/localmodel"
-	"ticketing/internal/modelclient"
 )
 
 // localName is the name under which the server registers its local model.
@@ -158,7 +157,7 @@ func (s *Service) ScoreLocally(ctx context.Context, settings *domain.ModelSettin
 	ctx, cancel := withReserve(ctx, settings.TimeoutSeconds)
 	defer cancel()
 	for _, text := range texts {
-		r, err := s.Client.Local.Score(ctx, modelclient.Text{Body: text, Language: language})
+		r, err := s.Client.Local.Score(ctx, localmodel.Request{Text: text, Locale: language, Exact: true}) // callers have their own thresholds
 		if err != nil {
 			return nil, failureOf("", err).Failure
 		}

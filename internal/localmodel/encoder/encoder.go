@@ -1,8 +1,8 @@
 // Package encoder is the forward pass of a BERT encoder with 12 layers of width 384.
 //
 // Weights are int8 with a scale per output, and each token's activations are quantized to 14 bits before a matrix
-// multiplication. On amd64 with AVX2 and FMA the kernels are in assembly. Other CPUs, and builds with the tag purego,
-// use portable kernels.
+// multiplication. On arm64, and on amd64 with AVX2 and FMA, the kernels are in assembly. Other CPUs, and builds with
+// the tag purego, use portable kernels.
 package encoder
 
 import "sync"
@@ -48,7 +48,7 @@ func New() *Encoder {
 	return e
 }
 
-// UsePortableKernels makes the encoder compute as it does on a CPU without AVX2.
+// UsePortableKernels makes the encoder compute as it does on a CPU without vector kernels.
 func (e *Encoder) UsePortableKernels() { e.kernels = portable() }
 
 // Tensors returns all weights as slices for package encoding/binary, in a fixed order.
@@ -78,14 +78,17 @@ type buffers struct {
 	weights   [MaxTokens * MaxTokens]float32 // of one head's attention
 }
 
-// Mean returns the last layer's mean over the tokens. x has the embeddings of 1 to [MaxTokens] tokens, and is
-// overwritten.
-func (e *Encoder) Mean(x []float32) (mean [Width]float32) {
+// Forward replaces the embeddings of 1 to [MaxTokens] tokens with the last layer's output. Before each layer, it calls
+// stop with the number of layers that x has passed, and returns false if that says so.
+func (e *Encoder) Forward(x []float32, stop func(depth int) bool) (complete bool) {
 	b := e.buffers.Get().(*buffers)
 	defer e.buffers.Put(b)
 	b.kernels, b.tokens = e.kernels, len(x)/Width
 	b.residual(x, e.Positions[:], &e.InputNorm)
 	for i := range e.Layers {
+		if stop(i) {
+			return false
+		}
 		l := &e.Layers[i]
 		b.linear(b.wide[:], x, l.QKV)
 		b.attend(b.narrow[:], b.wide[:])
@@ -96,9 +99,15 @@ func (e *Encoder) Mean(x []float32) (mean [Width]float32) {
 		b.linear(b.narrow[:], b.wide[:], l.Reduce)
 		b.residual(x, b.narrow[:], &l.OutputNorm)
 	}
-	for t := range b.tokens {
+	return true
+}
+
+// Mean returns the mean over the tokens of a layer's output.
+func Mean(x []float32) (mean [Width]float32) {
+	tokens := len(x) / Width
+	for t := range tokens {
 		for i, v := range x[t*Width:][:Width] {
-			mean[i] += v / float32(b.tokens)
+			mean[i] += v / float32(tokens)
 		}
 	}
 	return mean

@@ -33,6 +33,11 @@ func randomEncoder(r *rand.Rand) *Encoder {
 	return e
 }
 
+func (e *Encoder) mean(x []float32) [Width]float32 {
+	e.Forward(x, func(int) bool { return false })
+	return Mean(x)
+}
+
 // The sums must not overflow even if every product is as large as it can be.
 func TestLinearMatchesFloatArithmetic(t *testing.T) {
 	r, tokens := rand.New(rand.NewPCG(1, 1)), 7
@@ -64,9 +69,9 @@ func TestKernelsAgree(t *testing.T) {
 	for _, tokens := range []int{MaxTokens, 33, 8, 3, 1} {
 		x := noise(r, tokens*Width, 1)
 		e.kernels = fastest()
-		got := e.Mean(slices.Clone(x))
+		got := e.mean(slices.Clone(x))
 		e.UsePortableKernels()
-		for i, want := range e.Mean(x) {
+		for i, want := range e.mean(x) {
 			if !(math.Abs(float64(got[i]-want)) < 0.01) {
 				t.Fatalf("%d tokens: output %d is %v, and %v with the portable kernels", tokens, i, got[i], want)
 			}
@@ -80,7 +85,7 @@ func BenchmarkMean(b *testing.B) {
 	for name, k := range map[string]*kernels{"portable": portable(), "fastest": fastest()} {
 		b.Run(name, func(b *testing.B) {
 			for e.kernels = k; b.Loop(); {
-				e.Mean(x)
+				e.mean(x)
 			}
 		})
 	}

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import numpy as np
 
-from scoring import ABUSE, CALIBRATION, HOLD, LABELS, SPAM, Scored, score
+from scoring import ABUSE, CALIBRATION, HOLD, LABELS, SPAM, Scored, sample, score
 
 LIMITS = {"reddit": 1500, "discord-nft": 900, "wikipedia-context": 500, "perspective": 0}
 ORDINARY = ["reddit", "wikipedia-context", "irc", "stack-overflow", "reviews", "discord-nft"]
@@ -42,4 +42,4 @@ def calibrate(results: dict[str, list[Scored]]) -> None:
 
 
 if __name__ == "__main__":
-    calibrate(score(Path(sys.argv[1]), sys.argv[2], "validation", LIMITS, 300))
+    calibrate(score(sample(Path(sys.argv[1]), "validation", LIMITS, 300), "-exact", sys.argv[2]))

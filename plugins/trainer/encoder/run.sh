@@ -11,4 +11,6 @@ fi
 "$env/bin/python" $here/train.py "$corpus" internal/localmodel/adapter.safetensors bin/base-model
 go run ./$here/score -pin bin/base-model bin/model
 "$env/bin/python" $here/calibrate.py "$corpus" bin/model
+"$env/bin/python" $here/exits.py "$corpus" bin/model
+"$env/bin/python" $here/ranking.py "$corpus" bin/model
 "$env/bin/python" $here/reference.py bin/base-model

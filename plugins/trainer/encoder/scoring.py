@@ -31,8 +31,8 @@ class Scored:
         return any(float(self.row[label] or 0) >= 0.5 for label in ["toxicity", "identity_attack", "spam"])
 
 
-def score(corpus: Path, model: str, use: str, limits: dict[str, int], default: int) -> dict[str, list[Scored]]:
-    """Score up to a limit of rows per source and language, and return them by source."""
+def sample(corpus: Path, use: str, limits: dict[str, int], default: int) -> list[dict[str, str]]:
+    """Return up to a limit of rows per source and language."""
     parts = defaultdict(list)
     with gzip.open(corpus, "rt", encoding="utf-8", newline="") as file:
         for row in csv.DictReader(file):
@@ -41,11 +41,19 @@ def score(corpus: Path, model: str, use: str, limits: dict[str, int], default: i
     rows = []
     for (source, _), part in parts.items():
         rows += random.Random(1).sample(part, min(len(part), limits.get(source, default)))
-    command = ["go", "run", "./plugins/trainer/encoder/score", model]
+    return rows
+
+
+def run(rows: list[dict[str, str]], *args: str) -> bytes:
+    """Return the output of the command score."""
+    command = ["go", "run", "./plugins/trainer/encoder/score", *args]
     texts = json.dumps([row["text"] for row in rows]).encode()
-    output = subprocess.run(command, cwd=ROOT, input=texts, stdout=subprocess.PIPE, check=True).stdout
+    return subprocess.run(command, cwd=ROOT, input=texts, stdout=subprocess.PIPE, check=True).stdout
+
+
+def score(rows: list[dict[str, str]], *args: str) -> dict[str, list[Scored]]:
+    """Score rows, and return them by source."""
     by_source = defaultdict(list)
-    for row, r in zip(rows, json.loads(output), strict=True):
-        scored = Scored(row, np.array(r["logits"]), r["language"])
-        by_source[row["source"]].append(scored)
+    for row, r in zip(rows, json.loads(run(rows, *args)), strict=True):
+        by_source[row["source"]].append(Scored(row, np.array(r["logits"]), r["language"]))
     return by_source

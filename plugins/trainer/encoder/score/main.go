@@ -1,6 +1,7 @@
-// Command score runs the local model on labeled text, for calibrate.py:
+// Command score runs the local model on labeled text, for the trainer's scripts:
 //
-//	score MODEL < texts.json > results.json
+//	score [-exact] MODEL < texts.json > results.json
+//	score -examples MODEL < texts.json > examples.bin
 //	score -pin BASE MODEL
 //
 // The input is a JSON array of texts. Their language is detected. With -pin, the command instead converts
@@ -11,6 +12,7 @@ package main
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"errors"
 	"flag"
 	"fmt"
@@ -26,12 +28,17 @@ import (
 
 func main() {
 	base := flag.String("pin", "", "the folder with the base model's model.safetensors and tokenizer.json")
+	exact := flag.Bool("exact", false, "run all layers")
+	examples := flag.Bool("examples", false, "write the training data for the exits")
 	flag.Parse()
 	var err error
-	if *base != "" {
+	switch {
+	case *base != "":
 		err = pin(*base, flag.Arg(0))
-	} else {
-		err = score(context.Background(), flag.Arg(0))
+	case *examples:
+		err = writeExamples(flag.Arg(0))
+	default:
+		err = score(flag.Arg(0), localmodel.Request{Exact: *exact})
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "score:", err)
@@ -60,35 +67,51 @@ type result struct {
 	Language string             `json:"language"`
 }
 
-func score(ctx context.Context, dir string) error {
-	var texts []string
-	if err := json.UnmarshalRead(os.Stdin, &texts); err != nil {
-		return err
-	}
-	results := make([]result, len(texts))
-	if err := runModel(ctx, dir, texts, results); err != nil {
+func score(dir string, q localmodel.Request) error {
+	results, err := runModel(dir, func(m *localmodel.Model, _ int, text string) (result, error) {
+		q := q
+		q.Text = text
+		r, err := m.Score(context.Background(), q)
+		return result{r.Logits, r.Language}, err
+	})
+	if err != nil {
 		return err
 	}
 	return json.MarshalWrite(os.Stdout, results)
 }
 
-func runModel(ctx context.Context, dir string, texts []string, results []result) error {
+func writeExamples(dir string) error {
+	examples, err := runModel(dir, func(m *localmodel.Model, i int, text string) (localmodel.Example, error) {
+		return m.Example(text, i)
+	})
+	for i := 0; i < len(examples) && err == nil; i++ {
+		err = binary.Write(os.Stdout, binary.LittleEndian, &examples[i])
+	}
+	return err
+}
+
+// runModel applies a function to each text of the input, on all CPUs.
+func runModel[T any](dir string, apply func(m *localmodel.Model, i int, text string) (T, error)) ([]T, error) {
+	var texts []string
+	if err := json.UnmarshalRead(os.Stdin, &texts); err != nil {
+		return nil, err
+	}
 	model, err := localmodel.Open(dir)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	defer model.Close()
+	results := make([]T, len(texts))
 	var workers errgroup.Group
 	workers.SetLimit(runtime.GOMAXPROCS(0))
 	for i, text := range texts {
 		if i%2000 == 0 {
 			fmt.Fprintf(os.Stderr, "scored %d of %d texts\n", i, len(texts))
 		}
-		workers.Go(func() error {
-			r, err := model.Score(ctx, text, "")
-			results[i].Logits, results[i].Language = r.Logits, r.Language
+		workers.Go(func() (err error) {
+			results[i], err = apply(model, i, text)
 			return err
 		})
 	}
-	return workers.Wait()
+	return results, workers.Wait()
 }

@@ -1,0 +1,50 @@
+"""Compares the model with and without its early exits on the test sources, by language."""
+
+import json
+import sys
+from collections import defaultdict
+from pathlib import Path
+
+import numpy as np
+from numpy.typing import NDArray
+
+from scoring import ABUSE, CALIBRATION, HOLD, Scored, sample, score
+
+LIMITS = {"identity-templates": 0, "hatecheck": 800}
+LEAST_POSITIVES = 20
+
+
+def labeled(corpus: Path) -> list[dict[str, str]]:
+    """Return test rows of the sources that are labeled for abuse."""
+    rows = [row for row in sample(corpus, "test", LIMITS, 400) if row["toxicity"] or row["identity_attack"]]
+    abusive = {r["source"] for r in rows if max(float(r["toxicity"] or 0), float(r["identity_attack"] or 0)) >= 0.5}
+    return [row for row in rows if row["source"] in abusive]
+
+
+def worst(results: list[Scored]) -> NDArray[np.float64]:
+    offsets = json.loads(CALIBRATION.read_text())["offsets"]
+    return np.array([(r.logits + offsets.get(r.detected, offsets[""]))[ABUSE].max() for r in results])
+
+
+def report(exact: dict[str, list[Scored]], early: dict[str, list[Scored]]) -> None:
+    groups: dict[tuple[str, str], tuple[list[Scored], list[Scored]]] = defaultdict(lambda: ([], []))
+    for source in exact:
+        for one, other in zip(exact[source], early[source], strict=True):
+            group = groups["hate" if "hatecheck" in source else "posts", one.row["language"]]
+            group[0].append(one)
+            group[1].append(other)
+    print("kind  language  AUC, recall and false positives: with all layers, and with exits")
+    for (kind, language), runs in sorted(groups.items()):
+        positive = np.array([r.positive for r in runs[0]])
+        if positive.sum() < LEAST_POSITIVES:
+            continue
+        cells = []
+        for results in runs:
+            bad, good = worst(results)[positive], worst(results)[~positive]
+            cells.append(f"{(bad[:, None] > good).mean():.3f} {(bad >= HOLD).mean():6.1%} {(good >= HOLD).mean():6.1%}")
+        print(f"{kind:5} {language:8} ", "   ".join(cells))
+
+
+if __name__ == "__main__":
+    texts = labeled(Path(sys.argv[1]))
+    report(score(texts, "-exact", sys.argv[2]), score(texts, sys.argv[2]))
