@@ -31,6 +31,9 @@ const operatorEmail = "operator@example.org"
 
 // newFleet prepares servers whose data directories are in dir. password is the operator's.
 func newFleet(o Options, dir, password string) (f *fleet, err error) {
+	if o.Model != "" {
+		o.ServerArgs = append([]string{"--models.local=" + o.Model}, o.ServerArgs...)
+	}
 	f = &fleet{binary: o.Binary, extra: o.ServerArgs, dir: dir,
 		env: append(os.Environ(), "TICKETING_OPERATOR_EMAIL="+operatorEmail, "TICKETING_OPERATOR_PASSWORD="+password)}
 	if o.Nodes > 1 {

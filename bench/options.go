@@ -39,8 +39,10 @@ type Options struct {
 	Items int
 	// Upgrade makes [Compare] fill Data with the baseline only, and give the candidate an upgraded copy.
 	Upgrade bool
-	Texts   []string
-	Log     io.Writer // what is going on, a line each
+	// Model is the folder of a local model, which the servers then use. It makes "model" the default phase.
+	Model string
+	Texts []string
+	Log   io.Writer // what is going on, a line each
 }
 
 // Validate reports what is wrong.

@@ -77,6 +77,8 @@ func (b *bencher) phase(ctx context.Context, name string, rate float64) ([]Phase
 		return b.recall(ctx)
 	case name == phaseErasure:
 		return b.erasure(ctx)
+	case name == phaseModel:
+		return b.model(ctx)
 	case name == phaseDisk:
 		return b.disk(ctx)
 	case slices.Contains(apiPhases, name):

@@ -26,6 +26,7 @@ const (
 	phaseStored      = "stored"
 	phaseStoredBatch = "stored-batch"
 
+	phaseModel   = "model"
 	phaseDisk    = "disk"
 	phaseRestart = "restart"
 
@@ -45,7 +46,7 @@ var (
 
 // PhaseNames lists the phases in the order in which they run.
 func PhaseNames() []string {
-	return slices.Concat(itemPhases, forumPhases, apiPhases, restartingPhases)
+	return slices.Concat(itemPhases, forumPhases, apiPhases, []string{phaseModel}, restartingPhases)
 }
 
 // phases returns the selected phases, or the defaults.
@@ -55,6 +56,8 @@ func (o Options) phases() []string {
 	}
 	if len(o.Phases) > 0 {
 		return o.Phases
+	} else if o.Model != "" {
+		return []string{phaseModel}
 	}
 	selected := []string{phaseOpen, phaseFeed}
 	if o.Rate == 0 {
@@ -82,7 +85,9 @@ func (o Options) usesForum() bool {
 }
 
 // usesAPI reports whether the benchmark needs a space and an API key.
-func (o Options) usesAPI() bool { return o.selects(apiPhases...) || o.Items > 0 }
+func (o Options) usesAPI() bool {
+	return o.selects(apiPhases...) || o.selects(phaseModel) || o.Items > 0
+}
 
 func (o Options) validatePhases() error {
 	for _, name := range o.Phases {
@@ -99,6 +104,8 @@ func (o Options) validatePhases() error {
 		return errors.New("--phases: restart cannot be used with --url or --nodes")
 	case o.selects(phaseDisk) && (o.URL != "" || o.Nodes > 1):
 		return errors.New("--phases: disk cannot be used with --url or --nodes")
+	case o.selects(phaseModel) && o.Model == "", o.Model != "" && o.URL != "":
+		return errors.New("--phases: model needs --model, and cannot be used with --url")
 	case o.selects(itemPhases...) && o.Items == 0:
 		return errors.New("--phases: recall and erasure need --items")
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"ticketing/bench"
+	"ticketing/examples/data"
 )
 
 // benchOptions are the flags that are not the load's.
@@ -58,6 +59,7 @@ These phases run only if you select them:
   recall        Load the recall page and preview a recall, with --items stored.
   erasure       Delete up to 100 of the --items, one at a time.
   disk          Write comments, and measure their size after a full compaction. Not with --url or --nodes.
+  model         Send each comment once through the local model in --model, with one connection.
 
 With --rate, the default leaves out closed, light and page. The cost of a write phase includes draining
 its backlog.
@@ -65,7 +67,8 @@ its backlog.
 With --baseline, each run is a pair: the baseline and --binary are measured one after the other, on
 fresh servers and in alternating order. The table shows the median of the pairs' ratios.`,
 		Example: `  ticketing bench --duration 6s
-  ticketing bench --phases api
+  ticketing bench --texts ordinary --phases api
+  ticketing bench --texts ordinary --model ./model
   ticketing bench --data bench-data --prefill 1000000 --phases closed --duration 2m
   ticketing bench --baseline old/ticketing --runs 5 --phases closed,stateless,disk
   ticketing bench --baseline old/ticketing --data bench-items --upgrade --items 500000 --phases recall,erasure`}
@@ -99,8 +102,9 @@ fresh servers and in alternating order. The table shows the median of the pairs'
 	f.StringSliceVar(&o.Phases, "phases", nil, "comma-separated phases to run, from the lists above")
 	f.StringVar(&o.Data, "data", "", "directory that keeps prefilled data between runs; --prefill and --items top "+
 		"it up, and each run measures a copy")
-	f.StringVar(&b.texts, "texts", "examples/data/*.csv",
-		"glob of CSV files with the comments to send; the default files are embedded in the binary")
+	f.StringVar(&b.texts, "texts", "examples/data/*.csv", "glob of CSV files with the comments to send, or "+
+		`"ordinary" for 1,000 comments with little spam; those and the default files are embedded in the binary`)
+	f.StringVar(&o.Model, "model", "", "folder of the local model; measures it instead of the other phases")
 	f.StringVar(&b.json, "json", "", "write the report to this file as JSON; - prints JSON instead of the table")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.ServerArgs = args
@@ -121,7 +125,10 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 		return errors.New("--upgrade requires --baseline and --data")
 	}
 	files, err := samples()
-	if b.texts != "" {
+	if b.texts == "ordinary" {
+		files.names = []string{b.texts}
+		files.each = func(_ string, read func(io.Reader) error) error { return read(strings.NewReader(data.Ordinary)) }
+	} else if b.texts != "" {
 		files.each = a.eachFile
 		files.names, err = filepath.Glob(b.texts)
 	}
