@@ -69,7 +69,7 @@ paths:
                 months: [{month: 2026-12, notices: 10, reports: 40, automated: 210, human: 35}]
                 errorRates: {reviews: 120, wronglyStopped: {value: 0.08, low: 0.03, high: 0.17}}
             text/csv:
-              schema: {type: string}
+              schema: {$ref: '#/components/schemas/StatisticsTable'}
               example: |
                 from,to,section,name,value
                 2026-01,2026-12,notices,received,10

@@ -46,7 +46,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
 components:
   schemas:
-    StatisticsTable: {type: string, description: 'The statistics for each period, in CSV format.'}
+    StatisticsTable: {type: string, description: Statistics in CSV format.}
     Statistics:
       type: object
       description: Daily or weekly statistics, and the current review backlog.

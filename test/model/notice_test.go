@@ -49,7 +49,7 @@ func (s *step) sendNotice() {
 
 // compareNotices checks that each sender has an answer exactly while their ticket is closed, and sees nothing else.
 func (w *world) compareNotices() error {
-	for _, n := range w.notices {
+	for _, n := range filter(w.notices, func(n *notice) bool { return n.page != "" }) {
 		page := w.get(n.sender, n.page).Body
 		for _, m := range w.markersIn(page) {
 			if !slices.Contains(n.own, m) {

@@ -50,6 +50,9 @@ func (w *world) restoreBackup() {
 	restored := must(node.Restore(w.t.Context(), cfg, file, node.Restoration{},
 		node.Options{Log: slog.New(slog.DiscardHandler), Examples: plugins.FS}))
 	w.start(func(c *config.Config) { c.Data, c.Shards = data, restored.Shards })
+	for _, n := range w.notices { // the backup has no signing keys
+		n.page = ""
+	}
 	w.keepAccounts()
 	for _, p := range filter(w.people, (*person).active) {
 		w.signIn(p)
