@@ -1,6 +1,8 @@
 package content
 
 import (
+	"strings"
+
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -25,12 +27,15 @@ func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 	if seen.Established {
 		return account
 	}
-	// A widget's token has only the domain of the address, and the read model may not have a new account yet.
-	u, err := g.Services.Query.User(c.Context(), c.Who.User)
-	if err != nil {
-		u, _ = g.Services.Users.User(c.Context(), c.Who.User)
+	email := c.Who.Email
+	if strings.HasPrefix(email, "@") { // a widget's token has only the domain
+		u, err := g.Services.Query.User(c.Context(), c.Who.User)
+		if err != nil { // the read model may not have a new account yet
+			u, _ = g.Services.Users.User(c.Context(), c.Who.User)
+		}
+		email = u.Email
 	}
-	seen.Mailbox = domain.Mailbox(u.Email)
-	account.Links, account.Challenge = c.CountLinks(seen), u.Challenge
+	seen.Mailbox = domain.Mailbox(email)
+	account.Links, account.Challenge = c.CountLinks(seen), c.Who.Challenge
 	return account
 }

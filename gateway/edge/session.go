@@ -172,8 +172,8 @@ func (g *Edge) renew(c *Call, id *Identity) (*Identity, error) {
 
 func identityOf(us domain.UserSession, now time.Time) *Identity {
 	id := &Identity{
-		Handle: us.User.Handle,
-		User:   us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
+		Handle: us.User.Handle, Challenge: us.User.Challenge, Approval: us.User.SignUpReview.State,
+		User: us.User.ID, Session: us.Session.ID, Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles,
 		Verified: us.User.Verified, Suspended: us.User.Suspension.Until, proven: us.Session.Proven(), known: now, Expires: now.Add(TokenLife),
 		byApp: !us.Session.App.IsZero(), Methods: us.Session.Methods,
 	}

@@ -50,7 +50,8 @@ type claims struct {
 	Guest    bool             `json:"guest,omitempty"`
 	Methods  []string         `json:"amr,omitempty"` // the session's authentication methods
 
-	Approval domain.Approval `json:"approval,omitempty"`
+	Approval  domain.Approval `json:"approval,omitempty"`
+	Challenge domain.Answer   `json:"challenge,omitempty"`
 }
 
 // Identity is an authenticated caller. It is immutable, because the token cache shares it between requests.
@@ -73,7 +74,8 @@ type Identity struct {
 
 	Methods domain.AuthMethods // with which the session authenticated
 
-	Approval domain.Approval // of the sign-up; empty for members
+	Approval  domain.Approval // of the sign-up; empty for members
+	Challenge domain.Answer   // whether the sign-up solved the challenge, which never changes
 
 	Guest bool
 	// withheld means that the staff policy has removed server roles from Roles.
@@ -147,7 +149,7 @@ func (t *Tokens) Issue(u Use, us domain.UserSession) (string, error) {
 			IssuedAt: jwt.NewNumericDate(now), ExpiresAt: jwt.NewNumericDate(now.Add(TokenLife)),
 			ID: us.Session.ID.String() + "-" + strconv.FormatInt(now.UnixNano(), 36),
 		},
-		Handle: us.User.Handle,
+		Handle: us.User.Handle, Challenge: us.User.Challenge,
 		Client: issuer, ID: us.User.ID.String(), Email: us.User.Email, Name: us.User.Name, Roles: us.User.Roles.Names(),
 		Session: us.Session.ID.String(), Verified: us.User.Verified, Proven: jwt.NewNumericDate(us.Session.Proven()),
 		ByApp: !us.Session.App.IsZero(), Methods: us.Session.Methods.Names(), Approval: us.User.SignUpReview.State,
@@ -238,7 +240,7 @@ func (c *claims) identity() (*Identity, error) {
 	id := &Identity{
 		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified, byApp: c.ByApp,
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
-		Expires: c.ExpiresAt.Time,
+		Expires: c.ExpiresAt.Time, Challenge: c.Challenge,
 	}
 	id.Handle, id.Methods, id.Approval = c.Handle, domain.ParseAuthMethods(c.Methods), c.Approval
 	id.restrict(domain.SessionScope{Space: c.Space, Origin: c.Origin}, c.Guest)
