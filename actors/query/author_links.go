@@ -20,15 +20,14 @@ const kindAuthorLink = '&'
 // among a few aliases.
 const maxLinkMatches = 512
 
+// linkUsesKept bounds the links and their uses in the cache.
+const linkUsesKept = 20_000
+
 var _ domain.AuthorLinkQuery = (*Projection)(nil)
 
 func authorLinksKey(author domain.ID) []byte { return append([]byte{kindAuthorLink, 0}, author[:]...) }
 
 func linkPrefix(l domain.AuthorLink) []byte { return append([]byte{kindAuthorLink, 1}, l.Hash[:]...) }
-
-func linkUseKey(l domain.AuthorLink, author domain.ID) []byte {
-	return slices.Concat(linkPrefix(l), author[:], []byte(l.Space))
-}
 
 func (c *change) putAuthorLinks(a *domain.AuthorLinks) error {
 	if c.authorLinks == nil {
@@ -40,6 +39,10 @@ func (c *change) putAuthorLinks(a *domain.AuthorLinks) error {
 
 // writeAuthorLinks indexes the stored links, and the current mailboxes of accounts.
 func (c *change) writeAuthorLinks(b *pebble.Batch) (err error) {
+	key := func(l domain.AuthorLink, author domain.ID) []byte {
+		c.changedLinks = append(c.changedLinks, l.Hash)
+		return slices.Concat(linkPrefix(l), author[:], []byte(l.Space))
+	}
 	for id, s := range c.users {
 		var before string
 		if s.before != nil {
@@ -47,10 +50,10 @@ func (c *change) writeAuthorLinks(b *pebble.Batch) (err error) {
 		}
 		if now := domain.Mailbox(s.now.Email); now != before {
 			if before != "" {
-				err = errors.Join(err, b.Delete(linkUseKey(domain.CurrentMailboxLink(before), id), nil))
+				err = errors.Join(err, b.Delete(key(domain.CurrentMailboxLink(before), id), nil))
 			}
 			if now != "" {
-				err = errors.Join(err, b.Set(linkUseKey(domain.CurrentMailboxLink(now), id), nil, nil))
+				err = errors.Join(err, b.Set(key(domain.CurrentMailboxLink(now), id), nil, nil))
 			}
 		}
 	}
@@ -59,12 +62,12 @@ func (c *change) writeAuthorLinks(b *pebble.Batch) (err error) {
 		err = errors.Join(err, failed,
 			setOrDelete(b, authorLinksKey(id), wire.Marshal(now), len(now.Links)+len(now.Distinct) > 0))
 		for _, l := range before.Links {
-			err = errors.Join(err, b.Delete(linkUseKey(l, id), nil))
+			err = errors.Join(err, b.Delete(key(l, id), nil))
 		}
 		for _, l := range now.Links {
 			if !l.Unlisted {
 				times := appendMS(appendMS(nil, l.At.UnixMilli()), now.Since.UnixMilli())
-				err = errors.Join(err, b.Set(linkUseKey(l, id), times, nil))
+				err = errors.Join(err, b.Set(key(l, id), times, nil))
 			}
 		}
 	}
@@ -79,27 +82,39 @@ func (p *Projection) LinksOf(_ context.Context, author domain.ID) (a domain.Auth
 
 // LinkMatches implements domain.AuthorLinkQuery.
 func (p *Projection) LinkMatches(_ context.Context, links []domain.AuthorLink) (all []domain.LinkMatch, err error) {
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindAuthorLink, 1},
-		UpperBound: []byte{kindAuthorLink, 2}})
+	for _, l := range links {
+		uses, _, since := p.linkUses.get(l.Hash)
+		if uses == nil {
+			if uses, err = p.readLinkUses(l); err != nil {
+				return nil, domain.Wrap("query.LinkMatches", err)
+			}
+			p.linkUses.fill(l.Hash, uses, 1+len(uses), since)
+		}
+		all = append(all, uses...)
+	}
+	return all, nil
+}
+
+// readLinkUses returns an empty slice, not nil, for a link that nobody uses.
+func (p *Projection) readLinkUses(l domain.AuthorLink) ([]domain.LinkMatch, error) {
+	prefix, limit, uses := linkPrefix(l), maxLinkMatches, []domain.LinkMatch{}
+	if l.Kind == domain.LinkNetwork {
+		limit = domain.MaxLinkCount + 1 // one may be the author's own
+	}
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: []byte{kindAuthorLink, 2}})
 	if err != nil {
-		return nil, domain.Wrap("query.LinkMatches", err)
+		return nil, err
 	}
 	defer it.Close()
-	for _, l := range links {
-		prefix, left := linkPrefix(l), maxLinkMatches
-		if l.Kind == domain.LinkNetwork {
-			left = domain.MaxLinkCount + 1 // one may be the author's own
+	for ok := it.First(); ok && len(uses) < limit && bytes.HasPrefix(it.Key(), prefix); ok = it.Next() {
+		rest := it.Key()[len(prefix):]
+		m := domain.LinkMatch{Author: domain.ID(rest), Kind: l.Kind, Space: string(rest[len(domain.ID{}):])}
+		if times := it.Value(); len(times) > 0 {
+			m.At, m.Since = time.UnixMilli(readMS(times)), time.UnixMilli(readMS(times[8:]))
 		}
-		for ok := it.SeekGE(prefix); ok && left > 0 && bytes.HasPrefix(it.Key(), prefix); ok = it.Next() {
-			rest := it.Key()[len(prefix):]
-			m := domain.LinkMatch{Author: domain.ID(rest), Kind: l.Kind, Space: string(rest[len(domain.ID{}):])}
-			if times := it.Value(); len(times) > 0 {
-				m.At, m.Since = time.UnixMilli(readMS(times)), time.UnixMilli(readMS(times[8:]))
-			}
-			all, left = append(all, m), left-1
-		}
+		uses = append(uses, m)
 	}
-	return all, domain.Wrap("query.LinkMatches", it.Error())
+	return uses, it.Error()
 }
 
 // LinksOf implements domain.AuthorLinkQuery.

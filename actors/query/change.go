@@ -37,7 +37,8 @@ type change struct {
 	sanctions map[domain.ID]*sanctionState
 	bookmarks []*domain.BookmarksChanged
 
-	authorLinks map[domain.ID]*domain.AuthorLinks
+	authorLinks  map[domain.ID]*domain.AuthorLinks
+	changedLinks []domain.ID // their hashes
 
 	links  map[domain.ID]*domain.PageLink // by page
 	merges mergeChanges
@@ -90,7 +91,7 @@ func (c *change) reset() {
 	clear(c.comments)
 	clear(c.posts)
 	clear(c.users)
-	c.mutes, c.bookmarks, c.authorLinks = nil, nil, nil
+	c.mutes, c.bookmarks, c.authorLinks, c.changedLinks = nil, nil, nil, nil
 	clear(c.sanctions)
 	c.links, c.merges = nil, mergeChanges{}
 	clear(c.tickets)

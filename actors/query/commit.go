@@ -224,6 +224,9 @@ func (c *change) publish(published func()) {
 		p.names.put(id, s.now.Author(), 1)
 		p.people.put(s.now)
 	}
+	for _, hash := range c.changedLinks {
+		p.linkUses.put(hash, nil, 1)
+	}
 	for id, s := range c.posts {
 		if s.dirty {
 			p.posts.put(id, s.now, costOfPost(s.now))

@@ -84,6 +84,7 @@ type Projection struct {
 	outlines     outlineCache
 	merges       threadMerges
 	participants *cache[recentAuthors]
+	linkUses     *cache[[]domain.LinkMatch] // by the link's hash; nil: not known
 
 	sanctioned sanctionedAccounts
 
@@ -143,7 +144,8 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil, time.Now, false, false},
 		recent: newCache[*domain.Comment](recentBytes), posts: newCache[*domain.Post](postBytes),
 		counts: newCache[counts](countsKept), names: newCache[domain.Author](namesKept),
-		noticed: newCache[int](noticedKept), participants: newCache[recentAuthors](topicsKept),
+		linkUses: newCache[[]domain.LinkMatch](linkUsesKept),
+		noticed:  newCache[int](noticedKept), participants: newCache[recentAuthors](topicsKept),
 		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
 		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
 		days: map[ledgerDay][]uint64{},

@@ -8,8 +8,9 @@ import (
 	"testing"
 )
 
-func (s *server) asOperator(t *testing.T) *client {
-	c := s.client()
+func (s *server) asOperator(t *testing.T) *client { return signInOperator(t, s.client()) }
+
+func signInOperator(t *testing.T, c *client) *client {
 	c.token = c.must(t, 200, "POST", "/api/token",
 		map[string]string{"email": operatorEmail, "password": operatorPassword}).str("accessToken")
 	return c
@@ -83,15 +84,17 @@ func postBecomes(t *testing.T, c *client, want string, headers ...string) {
 // linksAuthors checks links behind a proxy that trusts the test as another proxy, and so passes on its addresses.
 func linksAuthors(t *testing.T, s *server, address string) {
 	t.Helper()
+	connect := func() *client { return &client{url: "https://localhost", http: secureClient(s.pool(), address)} }
 	join := func(email, from string) (c *client, id string) {
-		c = &client{url: "https://localhost", http: secureClient(s.pool(), address)}
+		c = connect()
 		r := c.must(t, http.StatusCreated, "POST", "/api/users/signup",
 			map[string]any{"email": email, "password": password, "tokens": true}, "X-Forwarded-For", from)
 		c.token = r.body["tokens"].(map[string]any)["accessToken"].(string)
 		return c, r.str("id")
 	}
 	_, sam := join("sam@example.org", "2001:db8::1")
-	s.asOperator(t).must(t, 201, "POST", "/api/sanctions", map[string]string{"user": sam, "kind": "ban", "reason": "Spam."})
+	signInOperator(t, connect()).must(t, 201, "POST", "/api/sanctions",
+		map[string]string{"user": sam, "kind": "ban", "reason": "Spam."})
 	for i, tc := range [][3]string{{"sam+%d@example.org", "198.51.100.1", "held"}, {"kim%d@example.org", "2001:db8::2", "held"},
 		{"lee%d@example.org", "198.51.100.2", "approved"}} {
 		c, _ := join(fmt.Sprintf(tc[0], i), tc[1])
