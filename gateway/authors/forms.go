@@ -45,10 +45,10 @@ func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) er
 		err, notice = g.mark(c, s, api.SamePerson{ID: id}), "distinct"
 	case f.Get("same") != "":
 		err = g.mark(c, s, api.SamePerson{ID: id, SamePerson: true})
-	case strings.TrimSpace(f.Get("text")) == "":
+	case strings.TrimSpace(f.Get("author-note")) == "":
 		notice = "empty-note"
 	default:
-		_, err = g.addNote(c, s, f.Get("text"))
+		_, err = g.addNote(c, s, f.Get("author-note"))
 	}
 	if err != nil {
 		return err

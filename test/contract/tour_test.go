@@ -108,7 +108,8 @@ func tour(w *world) []visitor {
 }
 
 // statuses of pages that are there to be refused.
-var refusals = map[string]int64{"not-found": 404, "forbidden": 403, "bad-unsubscribe": 400}
+var refusals = map[string]int64{"not-found": 404, "forbidden": 403, "bad-unsubscribe": 400, "bad-notice": 404,
+	"no-report": 404}
 
 // Every page, once light and wide and once dark and narrow: axe finds nothing, and nothing sticks out of the window.
 // With -images it looks at the other two combinations as well, and leaves pictures.

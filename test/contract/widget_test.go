@@ -162,7 +162,7 @@ func usesCommentActions(r *reader) {
 }
 
 func linksModeratorsToTheThread(r *reader) {
-	const link = `article("A white wall")?.querySelector(".menu a")`
+	const link = `article("A white wall")?.querySelector('.menu a[href*="/posts/"]')`
 	becomes := func(role string) {
 		r.blog.staff.must(r.t, 200, "POST", "/api/spaces/blog/members", map[string]string{"email": "ann@example.org", "role": role})
 		r.reload()

@@ -28,8 +28,8 @@ def worst(results: list[Scored]) -> NDArray[np.float64]:
 
 def report(exact: dict[str, list[Scored]], early: dict[str, list[Scored]]) -> None:
     groups: dict[tuple[str, str], tuple[list[Scored], list[Scored]]] = defaultdict(lambda: ([], []))
-    for source in exact:
-        for one, other in zip(exact[source], early[source], strict=True):
+    for source, scored in exact.items():
+        for one, other in zip(scored, early[source], strict=True):
             group = groups["hate" if "hatecheck" in source else "posts", one.row["language"]]
             group[0].append(one)
             group[1].append(other)

@@ -103,5 +103,5 @@ func TestApplicantLinkedToBan(t *testing.T) {
 	must(s.as("", "").SignUpWith(s.ctx, client.NewAccount{Email: "sam+2@example.org", Password: password}))
 	s.until("the ticket", func() bool { return len(s.openTickets()) == 1 })
 	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "linked to a banned or muted author")
-	s.Do(t, s.Operator.Token(), "POST", "/queue/"+s.openTickets()[0].ID.String()+"/author", "text=+").Want(303)
+	s.Do(t, s.Operator.Token(), "POST", "/queue/"+s.openTickets()[0].ID.String()+"/author", "author-note=+").Want(303)
 }
