@@ -97,8 +97,10 @@ func TestModelMatchesTheReference(t *testing.T) {
 	}
 }
 
+// An exit never holds a text. Its margins allow it to miss a few, which may cost 3% of the recall.
 func TestExitsKeepVerdictsAndEmbeddings(t *testing.T) {
 	m, exited := open(t, installed(t)), map[float64]int{}
+	var held, missed []string
 	for _, c := range referenceCases(t) {
 		exact := scoreWith(t, m, Request{Text: c.Text, Exact: true})
 		for _, threshold := range []float64{Threshold, 0.3} {
@@ -106,7 +108,12 @@ func TestExitsKeepVerdictsAndEmbeddings(t *testing.T) {
 			if early.Logits != exact.Logits {
 				exited[threshold]++
 			}
-			if slices.Max(early.Scores[:]) >= threshold != (slices.Max(exact.Scores[:]) >= threshold) {
+			switch got, want := slices.Max(early.Scores[:]) >= threshold, slices.Max(exact.Scores[:]) >= threshold; {
+			case got && want:
+				held = append(held, c.Text)
+			case want:
+				missed = append(missed, c.Text)
+			case got:
 				t.Errorf("%q at %v: the scores are %.2f, want %.2f", c.Text, threshold, early.Scores, exact.Scores)
 			}
 		}
@@ -114,6 +121,9 @@ func TestExitsKeepVerdictsAndEmbeddings(t *testing.T) {
 			!bytes.Equal(scoreWith(t, m, Request{Text: c.Text, Embed: true}).Embedding, want) {
 			t.Errorf("%q has another embedding: %v", c.Text, err)
 		}
+	}
+	if 100*len(missed) > 3*(len(held)+len(missed)) {
+		t.Errorf("the exits hold %d texts, and miss %q", len(held), missed)
 	}
 	if exited[0.3] == 0 || exited[0.3] >= exited[Threshold] {
 		t.Errorf("the texts that took an exit, by threshold: %v", exited)

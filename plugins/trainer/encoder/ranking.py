@@ -8,29 +8,32 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from scoring import ABUSE, CALIBRATION, HOLD, Scored, sample, score
+from scoring import ABUSE, CALIBRATION, HOLD, SPAM, Scored, sample, score
 
 LIMITS = {"identity-templates": 0, "hatecheck": 800}
 LEAST_POSITIVES = 20
 
 
 def labeled(corpus: Path) -> list[dict[str, str]]:
-    """Return test rows of the sources that are labeled for abuse."""
-    rows = [row for row in sample(corpus, "test", LIMITS, 400) if row["toxicity"] or row["identity_attack"]]
-    abusive = {r["source"] for r in rows if max(float(r["toxicity"] or 0), float(r["identity_attack"] or 0)) >= 0.5}
-    return [row for row in rows if row["source"] in abusive]
+    """Return test rows of the sources that have abuse or spam."""
+    rows, result = sample(corpus, "test", LIMITS, 400), []
+    for labels in [["toxicity", "identity_attack"], ["spam"]]:
+        sources = {row["source"] for row in rows if any(float(row[label] or 0) >= 0.5 for label in labels)}
+        result += [row | {"kind": labels[0]} for row in rows if row["source"] in sources and any(map(row.get, labels))]
+    return result
 
 
-def worst(results: list[Scored]) -> NDArray[np.float64]:
+def worst(results: list[Scored], labels: list[int]) -> NDArray[np.float64]:
     offsets = json.loads(CALIBRATION.read_text())["offsets"]
-    return np.array([(r.logits + offsets.get(r.detected, offsets[""]))[ABUSE].max() for r in results])
+    return np.array([(r.logits + offsets.get(r.detected, offsets[""]))[labels].max() for r in results])
 
 
 def report(exact: dict[str, list[Scored]], early: dict[str, list[Scored]]) -> None:
     groups: dict[tuple[str, str], tuple[list[Scored], list[Scored]]] = defaultdict(lambda: ([], []))
     for source, scored in exact.items():
         for one, other in zip(scored, early[source], strict=True):
-            group = groups["hate" if "hatecheck" in source else "posts", one.row["language"]]
+            kind = "spam" if one.row["kind"] == "spam" else "hate" if "hatecheck" in source else "posts"
+            group = groups[kind, one.row["language"]]
             group[0].append(one)
             group[1].append(other)
     print("kind  language  AUC, recall and false positives: with all layers, and with exits")
@@ -40,7 +43,8 @@ def report(exact: dict[str, list[Scored]], early: dict[str, list[Scored]]) -> No
             continue
         cells = []
         for results in runs:
-            bad, good = worst(results)[positive], worst(results)[~positive]
+            logits = worst(results, [SPAM] if kind == "spam" else ABUSE)
+            bad, good = logits[positive], logits[~positive]
             cells.append(f"{(bad[:, None] > good).mean():.3f} {(bad >= HOLD).mean():6.1%} {(good >= HOLD).mean():6.1%}")
         print(f"{kind:5} {language:8} ", "   ".join(cells))
 
