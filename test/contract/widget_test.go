@@ -200,7 +200,6 @@ func isAccessible(r *reader, page *tab) {
 	page.run(chromedp.KeyEvent(kb.Tab + kb.Enter + "Noted"))
 	r.expect(focused + `.value === "Noted"`)
 
-	r.click("Green ones", "More actions")
 	for i, view := range []view{{"dark", 390}, {"light", 1280}, {"light", 390}, {"dark", 1280}} {
 		name := fmt.Sprintf("widget-%s-%d", view.theme, view.width)
 		page.dress(view.width, view.theme)
@@ -211,6 +210,13 @@ func isAccessible(r *reader, page *tab) {
 	}
 	page.dress(1280, "light")
 	r.until(`!all(".root.dark").length`)
+
+	// An open menu covers parts of the next comment's controls, which axe would report as too small.
+	r.click("Green ones", "More actions")
+	r.eval(`all("article").forEach((a) => { a.inert = a !== article("Green ones") })`)
+	page.picture("widget-menu")
+	page.inspect("widget-menu")
+	r.eval(`all("article").forEach((a) => { a.inert = false })`)
 	r.click("Sungold", "Cancel")
 
 	// A site's own theme switch overrides the system setting.
