@@ -66,6 +66,16 @@ func TestDecisionsReachTheOtherSide(t *testing.T) {
 	s.equal("requests with an email address", s.proxy.count("mail.example"), 0)
 }
 
+func TestAddressesAreSentWithTheOwnersConsent(t *testing.T) {
+	s := connected(t)
+	sent := func() [2]int { return [2]int{s.proxy.count(emailOf("Ann")), s.proxy.count(`"ip":"127.0.0.1"`)} }
+	s.comment("Ann", "Roses need sun.")
+	s.equal("requests with each address", sent(), [2]int{0, 0})
+	s.php(`update_option('ticketing_share_addresses', '1');`)
+	s.wantStatus("a comment with addresses", s.comment("Ann", "They need water, too."), "1")
+	s.equal("requests with each address", sent(), [2]int{1, 1})
+}
+
 func TestRegularsAreEstablished(t *testing.T) {
 	s := connected(t)
 	for _, tc := range []struct {
