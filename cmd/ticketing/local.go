@@ -6,6 +6,8 @@ import (
 	"errors"
 	"net"
 	"os"
+	"os/exec"
+	"syscall"
 
 	"ticketing/client"
 	"ticketing/config"
@@ -23,8 +25,8 @@ type local struct {
 }
 
 // openLocal starts a node on a data directory; on a temporary one if dir is empty.
-func (a *app) openLocal(ctx context.Context, dir string) (l *local, err error) {
-	l = &local{served: make(chan error, 1)}
+func (a *app) openLocal(ctx context.Context, dir string) (_ *local, err error) {
+	l := &local{served: make(chan error, 1)}
 	defer func() {
 		if err != nil {
 			_ = l.close()
@@ -42,7 +44,12 @@ func (a *app) openLocal(ctx context.Context, dir string) (l *local, err error) {
 	}
 	cfg := config.Default()
 	cfg.Dev, cfg.Limits, cfg.Data, cfg.HTTP, cfg.Log = true, 0, dir, ln.Addr().String(), "error"
-	if l.node, err = node.Open(ctx, cfg, a.nodeOptions(cfg)); err != nil {
+	opts := a.nodeOptions(cfg)
+	// Under an emulator that the kernel does not know, this binary cannot start its compiler process.
+	if c := opts.Compile; c != nil && errors.Is(exec.CommandContext(ctx, c[0], c[1], os.DevNull).Run(), syscall.ENOEXEC) {
+		opts.Compile = nil
+	}
+	if l.node, err = node.Open(ctx, cfg, opts); err != nil {
 		return nil, errors.Join(err, ln.Close())
 	}
 	go func() { l.served <- l.node.Serve(ln) }()
