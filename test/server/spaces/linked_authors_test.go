@@ -241,6 +241,7 @@ func BenchmarkLinks(b *testing.B) {
 				must(0, a.SignIn(s.ctx, fmt.Sprintf("a%d@example.org", i), password))
 			}
 			path := commentsOf(s.post(person{Client: s.Operator}, "", "A thread"))
+			s.commentInParallel(authors, path) // warms up, and stores the links, which happens once a day
 			cpu := map[bool]time.Duration{}
 			for round := 0; b.Loop(); round++ {
 				for _, on := range []bool{round%2 == 0, round%2 == 1} {
