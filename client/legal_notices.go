@@ -26,11 +26,13 @@ func (c *Client) SendLegalNotice(ctx context.Context, in NewLegalNotice) (r Noti
 
 // EraseNoticeSender erases the contact details and the text of a notice.
 func (c *Client) EraseNoticeSender(ctx context.Context, reference domain.ID) error {
-	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/legal-notices/" + reference.String() + "/sender"}, nil)
+	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/legal-notices/" + reference.String() +
+		"/sender"}, nil)
 	return err
 }
 
-// TransparencyReport returns the exact totals for a range of months such as "2026-01". Empty ones select the last twelve.
+// TransparencyReport returns the exact totals for a range of months such as "2026-01". Empty ones select the last
+// twelve.
 func (c *Client) TransparencyReport(ctx context.Context, from, to string) (r TransparencyReport, err error) {
 	q := url.Values{}
 	for name, month := range map[string]string{"from": from, "to": to} {

@@ -110,7 +110,8 @@ func (n *LegalNotice) Shown() LegalOutcome {
 
 // CanObject reports whether the sender can ask for a second review.
 func (n *LegalNotice) CanObject() bool {
-	return n.ObjectedAt.IsZero() && !n.Erased && slices.Contains([]LegalOutcome{LegalKept, LegalRestored, LegalClosed}, n.Shown())
+	return n.ObjectedAt.IsZero() && !n.Erased &&
+		slices.Contains([]LegalOutcome{LegalKept, LegalRestored, LegalClosed}, n.Shown())
 }
 
 // CanAnswer reports whether a moderator's message waits for the sender's answer.

@@ -74,7 +74,8 @@ func (c TicketCase) For(p Principal) TicketCase {
 
 // removeStaffFields leaves what a member may know about a ticket, apart from its reports.
 func (t *Ticket) removeStaffFields(member ID) {
-	if t.Kind == TicketReport && (t.Opener != member || len(t.Reporters) > 1 || t.Notices > 0) { // any reporter may have cited it
+	if t.Kind == TicketReport && (t.Opener != member || len(t.Reporters) > 1 ||
+		t.Notices > 0) { // any reporter may have cited it
 		t.Policy = PolicyRef{}
 	}
 	t.DecidedBy, t.Origin, t.OriginBy, t.ClaimedBy = ID{}, ID{}, ID{}, Author{}

@@ -63,7 +63,8 @@ func (m *memoryAuthors) ChangeAuthorNote(_ context.Context, c domain.ChangeAutho
 	return c.Note.ID, nil
 }
 
-func (m *memoryAuthors) AuthorNotes(_ context.Context, slot domain.Slot, author domain.ID) ([]domain.AuthorNote, error) {
+func (m *memoryAuthors) AuthorNotes(_ context.Context, slot domain.Slot, author domain.ID) ([]domain.AuthorNote,
+	error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.DeleteFunc(slices.Clone(m.notes), func(n domain.AuthorNote) bool {

@@ -48,8 +48,8 @@ type rotateKeys struct {
 	Seed        []byte           `cbor:"4,keyasint"`
 }
 
-// putKeys stores the cluster's first keys. An upgraded or restored cluster already has some, so this is also where a new
-// server gets the settings that must not change on an existing one.
+// putKeys stores the cluster's first keys. An upgraded or restored cluster already has some, so this is also where a
+// new server gets the settings that must not change on an existing one.
 func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
 	if tx.Has(at(tableKeys)) {
 		return struct{}{}, nil

@@ -54,7 +54,8 @@ func noticesOf(v *shard.View, ticket domain.ID) []domain.LegalNotice {
 
 func registerNotice(tx *shard.Tx, c *domain.RegisterNotice) (domain.RegisterNotice, error) {
 	tx.Put(shard.KeyOf(tableSubmission, c.Reference), c.Notices)
-	return domain.RegisterNotice{Reference: c.Reference, Notices: c.Notices}, domain.NeedsFormat(tx.Format(), domain.Format8)
+	return domain.RegisterNotice{Reference: c.Reference, Notices: c.Notices}, domain.NeedsFormat(tx.Format(),
+		domain.Format8)
 }
 
 func (s *service) fileNotice(tx *shard.Tx, c *domain.FileNotice) (out domain.TicketChange, err error) {

@@ -68,8 +68,8 @@ func noticeMail(kind string, n *domain.LegalNotice, until time.Time) domain.Mail
 		Language: n.Language}
 }
 
-// QueueNoticeEmails queues an email for each of a ticket's notices that has changed since its last one. Every node calls
-// it, and the email's ID makes all calls but one a conflict.
+// QueueNoticeEmails queues an email for each of a ticket's notices that has changed since its last one. Every node
+// calls it, and the email's ID makes all calls but one a conflict.
 func (g *Handlers) QueueNoticeEmails(ctx context.Context, ticket domain.ID) error {
 	if !g.CanMail() {
 		return nil
@@ -135,7 +135,8 @@ func answerText(l *translation.Language, n *domain.LegalNotice, link, links int)
 			l.Say(n.Policy.Name), n.Policy.Version))
 	}
 	if n.Policy.Law != "" {
-		paragraphs = append(paragraphs, fmt.Sprintf("We consider this illegal under the following provision: %s.", n.Policy.Law))
+		paragraphs = append(paragraphs, fmt.Sprintf("We consider this illegal under the following provision: %s.",
+			n.Policy.Law))
 	}
 	if replied {
 		paragraphs = append(paragraphs, "A moderator has written to you. You can read the message on your notice's page.")
@@ -169,7 +170,8 @@ func (g *Handlers) mailSender(ctx context.Context, n *domain.LegalNotice, subjec
 	}
 	l, secret := g.Speech(n.Language), g.Keys.Secret()
 	words := []string{"SITE", g.SenderName(), "REFERENCE", n.Reference.String()}
-	link := g.Home() + domain.NoticePath(secret, n.Reference) + "?confirm=" + domain.NoticeConfirmation(secret, n.Reference)
+	link := g.Home() + domain.NoticePath(secret, n.Reference) + "?confirm=" + domain.NoticeConfirmation(secret,
+		n.Reference)
 	paragraphs = append(paragraphs, "Your reference is REFERENCE. Keep this private link to your notice's page:")
 	body := l.Letter(strings.Join(paragraphs, "\n\n")+"\n\n", words) + link +
 		l.Letter("\n\nIf you did not send this notice, you can ignore this email.\n", nil)

@@ -18,7 +18,8 @@ func (c *Call) NeedsNotices() error {
 }
 
 // NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.
-func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix, explanationField string) domain.LegalNotice {
+func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix,
+	explanationField string) domain.LegalNotice {
 	n := domain.LegalNotice{Category: from.Category, Details: domain.NoticeDetails{Name: strings.TrimSpace(from.Name),
 		Email: strings.TrimSpace(from.Email), Explanation: strings.TrimSpace(explanation)}}
 	if domain.CheckNotice(f, &n, prefix, explanationField); !from.GoodFaith {

@@ -54,9 +54,10 @@ func (r *restorer) authorNote(rec *api.Record) (result api.RecordResult, err err
 	}
 	_, missing := r.spaces.get(r.ctx, n.Space)
 	have, failed := r.g.Services.AuthorNotes.AuthorNotes(r.ctx, n.Author.Slot(), n.Author)
-	if err = cmp.Or(err, missing, failed); err != nil || u.Removed || slices.ContainsFunc(have, func(o domain.AuthorNote) bool {
-		return o.Space == n.Space && o.Text == n.Text && o.CreatedAt.Equal(n.CreatedAt)
-	}) {
+	if err = cmp.Or(err, missing, failed); err != nil || u.Removed ||
+		slices.ContainsFunc(have, func(o domain.AuthorNote) bool {
+			return o.Space == n.Space && o.Text == n.Text && o.CreatedAt.Equal(n.CreatedAt)
+		}) {
 		return result, err
 	}
 	n.ID = domain.NewID(n.Author.Slot(), n.CreatedAt, domain.Hash64(rec.ID[:], n.Author[:], []byte(n.Space)))

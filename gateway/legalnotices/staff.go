@@ -80,9 +80,10 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeNotice) (err error) {
 	return domain.Wrap("legalnotices.change", err)
 }
 
-// attach moves a waiting notice to the ticket of the content at a URL. It returns that ticket, unless the caller may not
-// read it. The copy is filed first, so a failure in between loses nothing, and a retry finds the same copy.
-func (g *Handlers) attach(c *edge.Call, from *domain.Ticket, n domain.LegalNotice, link string) (none domain.ID, _ error) {
+// attach moves a waiting notice to the ticket of the content at a URL. It returns that ticket, unless the caller may
+// not read it. The copy is filed first, so a failure in between loses nothing, and a retry finds the same copy.
+func (g *Handlers) attach(c *edge.Call, from *domain.Ticket, n domain.LegalNotice, link string) (none domain.ID,
+	_ error) {
 	to, err := g.resolve(c, link)
 	if err != nil {
 		return none, err

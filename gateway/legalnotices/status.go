@@ -52,7 +52,8 @@ func (g *Handlers) StatusPage(c *edge.Call) error {
 	return g.showStatus(c, http.StatusOK, all, "", nil)
 }
 
-func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice, objection string, f *web.Faults) error {
+func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice, objection string,
+	f *web.Faults) error {
 	v := statusView{LegalNotice: all[0], Path: domain.NoticePath(g.Keys.Secret(), all[0].Reference), Objection: objection}
 	for i := range all {
 		n := &all[i]

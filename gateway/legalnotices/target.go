@@ -41,7 +41,7 @@ func locate(link string, hosts ...string) location {
 	return location{m[1], m[2]}
 }
 
-// resolve finds the content at a URL, whoever may see it. The caller must not reveal the result to a sender.
+// resolve finds the content at a URL without checking access. The caller must not reveal the result to a sender.
 func (g *Handlers) resolve(c *edge.Call, link string) (t domain.NoticeTarget, err error) {
 	_, home, _ := strings.Cut(g.Home(), "://")
 	at := locate(link, home, string(c.Host()))
@@ -81,8 +81,8 @@ func profileTarget(u domain.User, err error) (domain.NoticeTarget, error) {
 	return domain.NoticeTarget{Found: true, Author: u.ID, Reported: u.PublicFields().AsReported(0)}, nil
 }
 
-// itemTarget reads a post, a comment or, without a kind, a profile. Unpublished content is not Found, because keeping it
-// in a ticket would publish it.
+// itemTarget reads a post, a comment or, without a kind, a profile. Unpublished content is not Found, because keeping
+// it in a ticket would publish it.
 func (g *Handlers) itemTarget(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.NoticeTarget, error) {
 	t := domain.NoticeTarget{Item: kind, Subject: id}
 	switch kind {

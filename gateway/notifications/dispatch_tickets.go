@@ -3,7 +3,8 @@ package notifications
 import "ticketing/domain"
 
 // urgency returns the headline of the email about a ticket in the urgent band, or "" for other tickets. The exceptions
-// are a legal notice, a learned policy, and a raid: its copies are hidden and can wait, but moderators may want to start a lockdown.
+// are a legal notice, a learned policy, and a raid: its copies are hidden and can wait, but moderators may want to
+// start a lockdown.
 func urgency(t *domain.Ticket) string {
 	switch {
 	case t.State != domain.TicketOpen:
@@ -70,7 +71,8 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		}
 	}
 	changed, _ := ev.Data.(*domain.TicketChanged)
-	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported || t.Notices > 0 && fresh(t.NoticedAt, ev) ||
+	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported || t.Notices > 0 &&
+		fresh(t.NoticedAt, ev) ||
 		(t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev)
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {

@@ -167,7 +167,8 @@ func round(r *domain.TransparencyReport) {
 	}
 	for i := range r.Months {
 		m := &r.Months[i]
-		m.Notices, m.Reports, m.Automated, m.Human = rounded(m.Notices), rounded(m.Reports), rounded(m.Automated), rounded(m.Human)
+		m.Notices, m.Reports, m.Automated, m.Human = rounded(m.Notices), rounded(m.Reports), rounded(m.Automated),
+			rounded(m.Human)
 	}
 	if since := r.CountingSince; !since.IsZero() { // the exact time is that of one event
 		r.CountingSince = time.Date(since.Year(), since.Month(), 1, 0, 0, 0, 0, time.UTC)
@@ -234,7 +235,8 @@ func (g *Handlers) withdraw(c *edge.Call, period string) error {
 	if err != nil || period == "" {
 		return edge.NotFound()
 	}
-	return g.changeReports(c, &domain.PublishReport{Report: domain.TransparencyReport{From: r.From, To: r.To}, Withdraw: true})
+	return g.changeReports(c, &domain.PublishReport{Report: domain.TransparencyReport{From: r.From, To: r.To},
+		Withdraw: true})
 }
 
 // published returns the report of a period, or the latest one.

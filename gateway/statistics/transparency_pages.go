@@ -168,7 +168,8 @@ func reportRows(r *domain.TransparencyReport) [][]string {
 	}
 	for _, m := range r.Months {
 		for i, n := range []uint64{m.Notices, m.Reports, m.Automated, m.Human} {
-			rows = append(rows, []string{m.Month, m.Month, "months", []string{"notices", "reports", "automated", "human"}[i], count(n)})
+			rows = append(rows, []string{m.Month, m.Month, "months", []string{"notices", "reports", "automated", "human"}[i],
+				count(n)})
 		}
 	}
 	return rows
@@ -201,7 +202,8 @@ func (g *Handlers) PreviewPage(c *edge.Call) error {
 	return g.showPreview(c, http.StatusOK, &r, note, nil)
 }
 
-func (g *Handlers) showPreview(c *edge.Call, status int, r *domain.TransparencyReport, note string, f *web.Faults) error {
+func (g *Handlers) showPreview(c *edge.Call, status int, r *domain.TransparencyReport, note string,
+	f *web.Faults) error {
 	round(r)
 	v := g.reportView(r)
 	v.Draft = note

@@ -89,7 +89,8 @@ func Open(dir string) (*Model, error) {
 	}
 	path := filepath.Join(dir, weightsFile)
 	_, malformed := binary.Decode(exitsFile, binary.LittleEndian, &m.exits)
-	if err := errors.Join(err, malformed, m.network.read(path), json.Unmarshal(calibrationFile, &m.calibration)); err != nil {
+	if err := errors.Join(err, malformed, m.network.read(path), json.Unmarshal(calibrationFile,
+		&m.calibration)); err != nil {
 		return nil, err
 	}
 	if m.table, err = mmap.Open(path); err != nil {

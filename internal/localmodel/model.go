@@ -1,9 +1,10 @@
 // Package localmodel runs the multilingual model that scores abuse and spam inside the server. MODEL.md is its model
 // card.
 //
-// The binary has a low-rank adapter, the exits and the calibration. [Install] downloads the base model, merges the adapter into it
-// and writes a folder that [Open] reads: the base model's tokenizer.json, and weights.bin. That file has the token
-// table (a float32 scale and int8 values per token), the encoder's tensors and the output layer, all little-endian.
+// The binary has a low-rank adapter, the exits and the calibration. [Install] downloads the base model, merges the
+// adapter into it and writes a folder that [Open] reads: the base model's tokenizer.json, and weights.bin. That file
+// has the token table (a float32 scale and int8 values per token), the encoder's tensors and the output layer, all
+// little-endian.
 package localmodel
 
 import (
@@ -174,8 +175,8 @@ func (m *Model) head(mean *[encoder.Width]float32) (logits Outputs) {
 	return logits
 }
 
-// embed reads the rows of the tokens, and of the special ones around them. If someone truncates the mapped file, that is
-// an error instead of a crash.
+// embed reads the rows of the tokens, and of the special ones around them. If someone truncates the mapped file, that
+// is an error instead of a crash.
 func (m *Model) embed(ids []int32) (x []float32, err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

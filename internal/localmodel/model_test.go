@@ -88,7 +88,8 @@ func TestModelMatchesTheReference(t *testing.T) {
 			fromPyTorch = max(fromPyTorch, distance(got, *c.Logits))
 		}
 		if i%5 == 0 {
-			betweenKernels = max(betweenKernels, distance(got, scoreWith(t, portable, Request{Text: c.Text, Exact: true}).Logits))
+			betweenKernels = max(betweenKernels, distance(got, scoreWith(t, portable, Request{Text: c.Text,
+				Exact: true}).Logits))
 		}
 	}
 	t.Logf("scores differ by %.4f from PyTorch's, and by %.4f between the kernels", fromPyTorch, betweenKernels)

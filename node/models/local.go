@@ -157,7 +157,8 @@ func (s *Service) ScoreLocally(ctx context.Context, settings *domain.ModelSettin
 	ctx, cancel := withReserve(ctx, settings.TimeoutSeconds)
 	defer cancel()
 	for _, text := range texts {
-		r, err := s.Client.Local.Score(ctx, localmodel.Request{Text: text, Locale: language, Exact: true}) // callers have their own thresholds
+		r, err := s.Client.Local.Score(ctx, localmodel.Request{Text: text, Locale: language,
+			Exact: true}) // callers have their own thresholds
 		if err != nil {
 			return nil, failureOf("", err).Failure
 		}

@@ -10,7 +10,8 @@ import (
 	"ticketing/test/testutil/mailtest"
 )
 
-// The node that took a decision is killed before the email is sent. The sender gets the answer from another, and the totals are exact.
+// The node that took a decision is killed before the email is sent. The sender gets the answer from another, and the
+// totals are exact.
 func TestNoticeIsAnsweredAcrossFailover(t *testing.T) {
 	beside(t)
 	mails := mailtest.New(t, mailtest.Plain)
@@ -25,8 +26,9 @@ func TestNoticeIsAnsweredAcrossFailover(t *testing.T) {
 			}
 		}
 	}
-	operator.must(t, other, http.StatusAccepted, "POST", "/api/legal-notices", map[string]any{"urls": []string{"https://blog.example/"},
-		"explanation": "Libel.", "name": "Kim", "email": "kim@example.org", "goodFaith": true})
+	operator.must(t, other, http.StatusAccepted, "POST", "/api/legal-notices",
+		map[string]any{"urls": []string{"https://blog.example/"},
+			"explanation": "Libel.", "name": "Kim", "email": "kim@example.org", "goodFaith": true})
 	awaitEmail("We received your notice")
 	var items []any
 	c.until("the ticket is listed", func() bool {
@@ -37,7 +39,10 @@ func TestNoticeIsAnsweredAcrossFailover(t *testing.T) {
 	operator.must(t, leader, http.StatusOK, "POST", fmt.Sprintf("/api/tickets/%s/decide", items[0].(map[string]any)["id"]),
 		map[string]string{"outcome": "answered"})
 	c.until("the first attempt fails", func() bool {
-		return slices.ContainsFunc(c.Nodes(), func(n *Node) bool { return strings.Contains(n.Log(), "email delivery failed") })
+		return slices.ContainsFunc(c.Nodes(), func(n *Node) bool {
+			return strings.Contains(n.Log(),
+				"email delivery failed")
+		})
 	})
 	leader.Kill()
 	awaitEmail("We closed your notice")

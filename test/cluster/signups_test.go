@@ -11,13 +11,15 @@ func TestInvitationsAndLinksAcrossFailover(t *testing.T) {
 	beside(t)
 	c := Start(t, Options{Shards: shards})
 	operator, anyone := c.Operator(), c.SignUp(c.anyLive(), "anyone")
-	operator.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/spaces", map[string]string{"slug": "game", "name": "Game"})
+	operator.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/spaces", map[string]string{"slug": "game",
+		"name": "Game"})
 	judge := func(n *Node, author string) string {
 		return operator.must(t, n, http.StatusOK, "POST", "/api/spaces/game/judge", map[string]any{"id": author,
 			"text": "Hello.", "author": map[string]string{"id": author, "ip": "203.0.113.5"}}).Str("action")
 	}
 	operator.must(t, c.anyLive(), http.StatusOK, "PATCH", "/api/site", map[string]string{"signups": "invitation"})
-	link := operator.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/invitations", map[string]int{"maxUses": 1}).Str("url")
+	link := operator.must(t, c.anyLive(), http.StatusCreated, "POST", "/api/invitations",
+		map[string]int{"maxUses": 1}).Str("url")
 	signUp := func(n *Node, name string, want int) {
 		t.Helper()
 		c.until("the node knows the mode", func() bool {

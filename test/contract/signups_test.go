@@ -26,7 +26,8 @@ func TestALTCHALibrarySolvesTheChallenge(t *testing.T) {
 	signUp := func(want int, email, key string) {
 		t.Helper()
 		s.client().must(t, want, "POST", "/api/users/signup",
-			map[string]string{"email": email, "password": password, "altcha": string(solution)}, "Idempotency-Key", "sign-up-"+key)
+			map[string]string{"email": email, "password": password, "altcha": string(solution)}, "Idempotency-Key",
+			"sign-up-"+key)
 	}
 	signUp(400, operatorEmail, "taken") // does not use the solution up
 	signUp(201, "ann@example.org", "ann")
@@ -95,7 +96,8 @@ func linksAuthors(t *testing.T, s *server, address string) {
 	_, sam := join("sam@example.org", "2001:db8::1")
 	signInOperator(t, connect()).must(t, 201, "POST", "/api/sanctions",
 		map[string]string{"user": sam, "kind": "ban", "reason": "Spam."})
-	for i, tc := range [][3]string{{"sam+%d@example.org", "198.51.100.1", "held"}, {"kim%d@example.org", "2001:db8::2", "held"},
+	for i, tc := range [][3]string{{"sam+%d@example.org", "198.51.100.1", "held"}, {"kim%d@example.org", "2001:db8::2",
+		"held"},
 		{"lee%d@example.org", "198.51.100.2", "approved"}} {
 		c, _ := join(fmt.Sprintf(tc[0], i), tc[1])
 		postBecomes(t, c, tc[2], "X-Forwarded-For", tc[1])

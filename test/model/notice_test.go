@@ -78,7 +78,8 @@ func (w *world) compareTransparency() error {
 		want["sanctions "+s.kind]++
 	}
 	notices := report.Totals["notices"]
-	notices["answered"] = notices["removed"] + notices["kept"] + notices["restored"] + notices["deleted"] + notices["closed"]
+	notices["answered"] = notices["removed"] + notices["kept"] + notices["restored"] + notices["deleted"] +
+		notices["closed"]
 	for _, name := range slices.Sorted(maps.Keys(want)) {
 		if section, row, _ := strings.Cut(name, " "); report.Totals[section][row] != want[name] {
 			return fmt.Errorf("the transparency report has %d %s, want %d", report.Totals[section][row], name, want[name])

@@ -69,5 +69,8 @@ func TestNoticeSequence(t *testing.T) {
 	const send = "send a legal notice"
 	script := slices.Concat(slices.Repeat([]string{"post", "comment"}, 4), slices.Repeat([]string{send, send, "report",
 		"decide a ticket", "undo a decision", "remove", "delete", "sanction", "post"}, 2), []string{"delete an account"})
-	playScript(t, script, nil, func(w *world) bool { return strings.Count(strings.Join(w.log, "\n"), "sends a notice") == 4 })
+	playScript(t, script, nil, func(w *world) bool {
+		return strings.Count(strings.Join(w.log, "\n"),
+			"sends a notice") == 4
+	})
 }

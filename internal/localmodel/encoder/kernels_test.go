@@ -15,7 +15,8 @@ var wantKernel = flag.String("kernel", "", "the matrix kernel that this CPU must
 
 // make test-arm64 runs this under emulation, once with and once without the dot product extension.
 func TestEachKernelMatchesThePortableOne(t *testing.T) {
-	if name := runtime.FuncForPC(reflect.ValueOf(fastest().multiply).Pointer()).Name(); !strings.Contains(name, *wantKernel) {
+	if name := runtime.FuncForPC(reflect.ValueOf(fastest().multiply).Pointer()).Name(); !strings.Contains(name,
+		*wantKernel) {
 		t.Fatalf("the matrix kernel is %s, want %s", name, *wantKernel)
 	}
 	for name, run := range map[string]func(*kernels, *rand.Rand, int) []float32{

@@ -16,8 +16,9 @@ func TestShortcutsOfTheFirstRevision(t *testing.T) {
 	hook := must(g.api.CreateWebhook(s.ctx, client.NewWebhook{}))
 	send := func(id string, revision int, text, action string) {
 		t.Helper()
-		s.expect(g.api.Token(), "POST", "/api/spaces/chess/judge", fmt.Sprintf(`{"id":%q,"revision":%d,"text":%q,"keep":true,`+
-			`"link":"https://game.example/1","author":{"id":"by-%[1]s"}}`, id, revision, text), 200, `"action":"`+action)
+		s.expect(g.api.Token(), "POST", "/api/spaces/chess/judge",
+			fmt.Sprintf(`{"id":%q,"revision":%d,"text":%q,"keep":true,`+
+				`"link":"https://game.example/1","author":{"id":"by-%[1]s"}}`, id, revision, text), 200, `"action":"`+action)
 	}
 
 	send("plain", 1, "Good game.", "allow")

@@ -126,7 +126,8 @@ func TestEverySenderGetsAnAnswer(t *testing.T) {
 	s.equal("notices", s.totals("notices"), "map[items:2 kept:1 received:2 removed:1]")
 	s.equal("second reviews", s.totals("secondReviews"), "map[granted:1 received:1]")
 
-	s.expect(ann.Token(), "POST", "/api/tickets", `{"kind":"appeal","postId":"`+p.ID.String()+`","text":"It is a museum."}`, 201)
+	s.expect(ann.Token(), "POST", "/api/tickets",
+		`{"kind":"appeal","postId":"`+p.ID.String()+`","text":"It is a museum."}`, 201)
 	must(moe.Decide(s.ctx, s.ticketAbout(p).ID, "*", "approve", ""))
 	both("published it again")
 	s.equal("appeals", s.totals("appeals"), "map[granted:1 received:1]")
@@ -157,7 +158,8 @@ func TestNoticeIsAnsweredHoweverTheTicketCloses(t *testing.T) {
 			s.Do(t, s.Operator.Token(), "DELETE", "/api/posts/"+p.ID.String(), "", "If-Match", "*")
 		}, "We removed"},
 		"banned": {func(by person, _ client.Post) {
-			must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: by.id, Kind: "ban", Reason: "No.", RemoveContent: true}))
+			must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: by.id, Kind: "ban", Reason: "No.",
+				RemoveContent: true}))
 		}, "We removed"},
 		"answered": {func(_ person, p client.Post) {
 			must(s.Operator.Decide(s.ctx, s.ticketAbout(p).ID, "*", "answered", "Which part?"))
@@ -172,7 +174,8 @@ func TestNoticeIsAnsweredHoweverTheTicketCloses(t *testing.T) {
 	s.until("both removals are counted", func() bool { return fmt.Sprint(s.totals("human")) == "map[bulk:1 removed:1]" })
 	bob := s.person("bob", "")
 	n := s.notice("Lee", s.URL+"/people/"+bob.id.String())
-	must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: bob.id, Kind: "ban", Reason: "No.", RemoveContent: true}))
+	must(s.Operator.CreateSanction(s.ctx, "", client.NewSanction{User: bob.id, Kind: "ban", Reason: "No.",
+		RemoveContent: true}))
 	answered(n, "We removed")
 	n = s.notice("Kim", s.linkTo(s.post(person{Client: s.Operator}, "golf", "In a space that goes.")))
 	s.expect(s.Operator.Token(), "GET", "/queue", "", 200, "Legal notice")
@@ -257,13 +260,17 @@ func TestNoticeDetailsExpire(t *testing.T) {
 	t.Parallel()
 	var ahead atomic.Int64
 	ahead.Store(-int64(domain.NoticeRetention + 2*time.Hour))
-	s := &site{testserver.StartWithClock(t, func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }), t, t.Context()}
+	s := &site{testserver.StartWithClock(t, func() time.Time { return time.Now().Add(time.Duration(ahead.Load())) }), t,
+		t.Context()}
 	decided := s.notice("Kim", "https://blog.example/")
 	must(s.Operator.Decide(s.ctx, s.openTickets()[0].ID, "*", "answered", ""))
 	waiting := s.notice("Lee", "https://blog.example/")
 	ahead.Store(0)
 	must(0, s.Operator.SignIn(s.ctx, testserver.OperatorEmail, testserver.OperatorPassword))
-	s.until("the details expire", func() bool { return strings.Contains(s.page("", decided.path()), "Your details were erased") })
+	s.until("the details expire", func() bool {
+		return strings.Contains(s.page("", decided.path()),
+			"Your details were erased")
+	})
 	waiting.reads("says Lee")
 	s.inBackup(false, "Kim Sender", "kim@senders.example", "says Kim")
 	s.equal("totals", s.totals("notices"), "map[closed:1 items:2 received:2]")
@@ -306,7 +313,10 @@ func TestCallerPassesNoticeOn(t *testing.T) {
 	must(s.Operator.Decide(s.ctx, kept.ID, "*", "approve", ""))
 	s.equal("events", events(), []string{kept.Reference.String() + " kept"})
 	s.Do(t, g.api.Token(), "DELETE", "/api/spaces/chess/authors?id=sam", "")
-	s.until("the answer after an erasure", func() bool { return slices.Contains(events(), erased.Reference.String()+" deleted") })
+	s.until("the answer after an erasure", func() bool {
+		return slices.Contains(events(),
+			erased.Reference.String()+" deleted")
+	})
 	s.inBackup(false, "Kim Sender")
 }
 
@@ -332,12 +342,14 @@ func TestTransparencyReport(t *testing.T) {
 	must(0, ann.RemoveMe(s.ctx, password))
 	r := must(s.Operator.TransparencyReport(s.ctx, "", ""))
 	rate := r.ErrorRates.WronglyStopped
-	s.equal("the error rate", []any{r.ErrorRates.Reviews, rate.Value, rate.Low < rate.Value && rate.Value < rate.High}, "[13 0.0833 true]")
+	s.equal("the error rate", []any{r.ErrorRates.Reviews, rate.Value, rate.Low < rate.Value &&
+		rate.Value < rate.High}, "[13 0.0833 true]")
 
 	s.expect("", "GET", "/transparency", "", 404)
 	s.expect(moe.Token(), "GET", "/api/transparency", "", 403)
 	s.expect(s.Operator.Token(), "GET", "/api/transparency?from=2026-13", "", 400, "such as 2026-01")
-	must(s.Operator.PublishTransparencyReport(s.ctx, client.PublishReport{From: r.From, To: r.To, Note: "No <b>orders</b>."}))
+	must(s.Operator.PublishTransparencyReport(s.ctx, client.PublishReport{From: r.From, To: r.To,
+		Note: "No <b>orders</b>."}))
 	s.expect("", "GET", "/transparency", "", 200, "No &lt;b&gt;orders", "1–4", "8.3%")
 	csv := s.page("", "/transparency?format=csv")
 	s.contains("the file", csv, "notices,received,<5\n", "automated,rejected,10\n", "errorRates,wronglyStopped,0.0833\n")

@@ -36,7 +36,7 @@ func (s *site) visitor(email, from string) visitor {
 	return visitor{person{c, must(domain.ParseID(r.Want(201).Field("id")))}, s, from}
 }
 
-// writes publishes a post that no rule objects to, and checks what becomes of it.
+// writes creates a post that matches no rule, and checks its status.
 func (v visitor) writes(space string, want domain.Status) client.Post {
 	s := v.s
 	s.t.Helper()
@@ -113,7 +113,8 @@ func TestSharedNetworksHoldNobody(t *testing.T) {
 
 	for i, from := range []string{"10.0.0.1", "100.64.0.1", "127.0.0.1", "192.0.2.1, 198.51.100.1"} {
 		s.ban("", s.visitor(fmt.Sprintf("bad%d@example.org", i), from).person)
-		s.visitor(fmt.Sprintf("good%d@example.org", i), strings.Replace(from, ".2.1,", ".2.2,", 1)).writes("", domain.Approved)
+		s.visitor(fmt.Sprintf("good%d@example.org", i), strings.Replace(from, ".2.1,", ".2.2,", 1)).writes("",
+			domain.Approved)
 	}
 
 	s.ban("", s.visitor("son@example.org", "192.0.2.50").person)
@@ -147,10 +148,12 @@ func TestLinksAndNotesStayInTheirSpace(t *testing.T) {
 		statusOf(mod.CreateAuthorNote(s.ctx, "chess", client.NewAuthorNote{User: golfer.id, Text: "Who?"})), 404)
 
 	export := string(must(io.ReadAll(must(s.as(s.Operator.Token(), "golf").ExportContent(s.ctx, client.ExportOptions{})))))
-	s.equal("the export's notes", []bool{strings.Contains(export, "Seen at golf"), strings.Contains(export, "Seen at chess")},
+	s.equal("the export's notes", []bool{strings.Contains(export, "Seen at golf"), strings.Contains(export,
+		"Seen at chess")},
 		"[true false]")
 	own := string(must(newcomer.Export(s.ctx)))
-	s.equal("the member's own data", []bool{strings.Contains(own, `"network"`), strings.Contains(own, "Seen at")}, "[true false]")
+	s.equal("the member's own data", []bool{strings.Contains(own, `"network"`), strings.Contains(own, "Seen at")},
+		"[true false]")
 
 	s.inBackup(true, "Seen at chess")
 	s.expect(newcomer.Token(), "DELETE", "/api/users/me", `{"password":"`+password+`"}`, 200)
@@ -165,7 +168,8 @@ func TestLinksOfExternalAuthors(t *testing.T) {
 		return must(s.Operator.Judge(s.ctx, space, client.JudgedText{ID: fmt.Sprint(days.Add(1)), Text: "Hello.", Keep: true,
 			Author: w}))
 	}
-	judge("chess", client.Writer{ID: "sam", IP: "198.51.100.77", Email: "s.am@gmail.com", LinkKeys: []string{"device-4711"}})
+	judge("chess", client.Writer{ID: "sam", IP: "198.51.100.77", Email: "s.am@gmail.com",
+		LinkKeys: []string{"device-4711"}})
 	must(s.Operator.CreateSanction(s.ctx, "chess",
 		client.NewSanction{Author: client.SanctionedAuthor{ID: "sam"}, Kind: "mute", Reason: "Spam."}))
 	for _, w := range []client.Writer{{ID: "a", IP: "[::ffff:198.51.100.77]:80"}, {ID: "b", Email: "Sam+1@googlemail.com"},
@@ -180,7 +184,8 @@ func TestLinksOfExternalAuthors(t *testing.T) {
 	})), "[sam[key]mute regular c[key]]")
 	for _, w := range []client.Writer{{IP: "1.2.3.4, 5.6.7.8"}, {Email: "sam"}, {LinkKeys: make([]string, 5)}} {
 		w.ID = "bad"
-		s.equal(fmt.Sprint(w), statusOf(s.Operator.Judge(s.ctx, "chess", client.JudgedText{ID: "1", Text: "Hi", Author: w})), 400)
+		s.equal(fmt.Sprint(w), statusOf(s.Operator.Judge(s.ctx, "chess", client.JudgedText{ID: "1", Text: "Hi",
+			Author: w})), 400)
 	}
 
 	const crowded = `{"name":"Crowded","action":"%s","when":{"field":"linked.networkNewcomers","op":"gte","value":1}}`
@@ -190,7 +195,8 @@ func TestLinksOfExternalAuthors(t *testing.T) {
 	v := judge("golf", client.Writer{ID: "d", IP: "198.51.100.77"})
 	s.equal("a rule on the counts", v.Action, "hold")
 
-	must(s.Operator.CreateAuthorNote(s.ctx, "golf", client.NewAuthorNote{Author: client.SanctionedAuthor{ID: "a"}, Text: "A cheat."}))
+	must(s.Operator.CreateAuthorNote(s.ctx, "golf", client.NewAuthorNote{Author: client.SanctionedAuthor{ID: "a"},
+		Text: "A cheat."}))
 	s.expect(s.Operator.Token(), "GET", "/api/spaces/golf/authors?id=a", "", 200, "A cheat.", `"kind":"network"`)
 	for _, author := range []string{"a", "regular a"} {
 		must(0, s.Operator.EraseExternalAuthor(s.ctx, "golf", author))

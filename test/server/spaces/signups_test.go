@@ -33,7 +33,8 @@ func TestInvitations(t *testing.T) {
 	s.equal("a taken address", s.join("ann", two.URL), 400)
 	_, token, _ := strings.Cut(two.URL, "=")
 	for range 2 { // the retry must not need a third use
-		s.Do(t, "", "POST", "/api/users/signup", `{"email":"bob@example.org","password":"`+password+`","invitation":"`+token+`"}`,
+		s.Do(t, "", "POST", "/api/users/signup",
+			`{"email":"bob@example.org","password":"`+password+`","invitation":"`+token+`"}`,
 			"Idempotency-Key", "bob-signs-up").Want(201)
 	}
 	s.equal("a third person", s.join("cy", two.URL), 403)
@@ -65,7 +66,8 @@ func TestSignUpsWithApproval(t *testing.T) {
 		t.Helper()
 		s.until("the approval is "+string(want), func() bool { return must(ann.Me(s.ctx)).Approval == want })
 		s.expect(ann.Token(), "POST", commentsOf(post), `{"text":"Hello."}`, status)
-		s.expect(ann.Token(), "POST", "/api/tickets", `{"kind":"report","postId":"`+post.ID.String()+`","text":"No."}`, status)
+		s.expect(ann.Token(), "POST", "/api/tickets", `{"kind":"report","postId":"`+post.ID.String()+`","text":"No."}`,
+			status)
 	}
 	becomes(domain.ApprovalPending, 403)
 	s.expect(ann.Token(), "GET", "/", "", 200, "waiting for a moderator")
