@@ -1,5 +1,4 @@
-/* features.h: the hashed features of a text, for linear models. The includer defines the type features first, and the
- * function count_feature.
+/* features.h: the hashed features of a text, for linear models.
  *
  * The features are words, pairs of words, and runs of three to five bytes, or of up to eight outside ASCII. Each
  * counts once, so that repetition does not multiply a small weight. plugins/trainer/spam has the same features;
@@ -12,6 +11,7 @@
 
 enum { FEATURE_BITS = 17 };
 enum { MODEL_INPUT = 1024 }; /* bytes that are read of the title and of the text; bounds the fuel */
+enum { BYTE_FEATURES = 5 };  /* the most features that a byte, or the end of a text, adds */
 
 /* folded maps a byte to lowercase, a digit to 0, a separator to a space, and an apostrophe to 0, which is skipped. */
 static uint8_t folded[256];
@@ -27,18 +27,17 @@ static void init_model(void) {
 
 static uint32_t counted[(1 << FEATURE_BITS) / 32]; /* one bit per feature of the current item */
 
-/* count_feature takes feature i. fresh is 1 at its first occurrence, and 0 afterward. */
-static inline void count_feature(features *f, uint32_t i, uint32_t fresh);
-
-static inline void add_feature(features *f, uint64_t key) {
+/* add_feature appends a feature to a list, unless it is already counted. It writes to the list's end in any case. */
+static inline void add_feature(uint32_t **end, uint64_t key) {
 	uint32_t i = (uint32_t)(key * 0x9e3779b97f4a7c15 >> (64 - FEATURE_BITS));
-	uint32_t fresh = ~counted[i / 32] >> i % 32 & 1;
+	**end = i;
+	*end += ~counted[i / 32] >> i % 32 & 1;
 	counted[i / 32] |= 1u << i % 32;
-	count_feature(f, i, fresh);
 }
 
-/* add_features counts the features of a text. Bytes that repeat more than twice in a row are skipped. */
-static features add_features(features f, tk_bytes text) {
+/* add_features appends the new features of a text to a list, and returns the list's end. Bytes that repeat more than
+ * twice in a row are skipped. */
+static uint32_t *add_features(uint32_t *end, tk_bytes text) {
 	uint32_t n = text.n < MODEL_INPUT ? text.n : MODEL_INPUT;
 	uint64_t recent = ' ', word = 0, previous = 0; /* recent: the last eight bytes; the others are hashes */
 	for (uint32_t i = 0; i <= n; i++) {
@@ -50,27 +49,27 @@ static features add_features(features f, tk_bytes text) {
 		}
 		recent = recent << 8 | c;
 		if (c < 0x80) {
-			add_feature(&f, recent << 40 >> 40);
-			add_feature(&f, (recent << 32 >> 32) + 1);
-			add_feature(&f, (recent << 24 >> 24) + 2);
+			add_feature(&end, recent << 40 >> 40);
+			add_feature(&end, (recent << 32 >> 32) + 1);
+			add_feature(&end, (recent << 24 >> 24) + 2);
 		} else if ((recent & 0xe0c0) == 0xc080) { /* the end of a character of two bytes */
-			add_feature(&f, recent << 16 >> 16);
-			add_feature(&f, recent + 1);
+			add_feature(&end, recent << 16 >> 16);
+			add_feature(&end, recent + 1);
 		} else if ((recent & 0xf0c0c0) == 0xe08080) { /* of three bytes, as in Chinese */
-			add_feature(&f, recent << 40 >> 40);
-			add_feature(&f, recent << 16 >> 16);
+			add_feature(&end, recent << 40 >> 40);
+			add_feature(&end, recent << 16 >> 16);
 		} else if ((recent & 0xf8c0c0c0) == 0xf0808080) { /* of four bytes: an emoji */
-			add_feature(&f, recent << 32 >> 32);
+			add_feature(&end, recent << 32 >> 32);
 		}
 		if (c != ' ') {
 			word = (word + c) * 0x100000001b3;
 			continue;
 		}
-		add_feature(&f, word);
-		add_feature(&f, previous * 31 + word + 1);
+		add_feature(&end, word);
+		add_feature(&end, previous * 31 + word + 1);
 		previous = word, word = 0;
 	}
-	return f;
+	return end;
 }
 
 #endif

@@ -1,10 +1,7 @@
 /* learned-policies: runs the linear models that plugins/trainer/learning has trained on a space's moderator decisions.
  * See README.md. WebAssembly floating point is exact, so every node computes the same scores. */
-#include "ticketing.h"
-
-typedef struct { uint32_t *end; } features;
-
 #include "text.h"
+#include "ticketing.h"
 
 enum { MAX_MODELS = 5, EMBEDDING = 384, SMOOTHING = 20, WANTS_EMBEDDING = 1 };
 enum { SKIP = 63, ZERO = 32 }; /* digits: a gap that no weight follows, and the weight 0 */
@@ -23,11 +20,6 @@ typedef struct {
 
 static model models[MAX_MODELS];
 static uint32_t model_count;
-
-static inline void count_feature(features *f, uint32_t i, uint32_t fresh) {
-	*f->end = i;
-	f->end += fresh;
-}
 
 /* digit decodes a character of base64url. */
 static int32_t digit(uint8_t c) {
@@ -105,13 +97,13 @@ static int32_t score_of(double margin) {
 }
 
 static uint64_t tk_eval_rule(tk_bytes frame) {
-	static uint32_t found[2 * 5 * (MODEL_INPUT + 1) + 1]; /* a byte ends at most five features */
+	static uint32_t found[2 * BYTE_FEATURES * (MODEL_INPUT + 1) + 1];
 	if (tk_staff(frame)) return TK_ABSTAIN;
 	static uint8_t buffers[2][MODEL_INPUT + 2];
 	tk_bytes whole = tk_value(frame, TK_TEXT);
 	tk_bytes title = readable(tk_value(frame, TK_TITLE), buffers[0]), text = readable(whole, buffers[1]);
 	__builtin_memset(counted, 0, sizeof counted);
-	uint32_t n = (uint32_t)(add_features(add_features((features){found}, title), text).end - found), code = 0;
+	uint32_t n = (uint32_t)(add_features(add_features(found, title), text) - found), code = 0;
 	if (!n) return TK_ABSTAIN;
 	double question = (double)(question_bytes(title) + question_bytes(text)) / (title.n + text.n);
 	int32_t highest = 0, held = 0;

@@ -121,7 +121,8 @@ static void parse(document *d, tk_bytes text, uint8_t *buffer, uint32_t limit) {
 static void mark_known(document *d, int32_t set, int32_t field) {
 	struct { uint32_t pattern, offset; } hits[MAX_LINKS];
 	link_span *link = d->found.links, *end = link + d->found.count;
-	int32_t n = link < end ? tk_match_all(set, field, hits, sizeof hits) : 0;
+	if (link == end || tk_match(set, field) < 0) return; /* tk_match shares one scan with the phrases */
+	int32_t n = tk_match_all(set, field, hits, sizeof hits);
 	for (int32_t i = 0; i < n && i < MAX_LINKS; i++) {
 		const uint8_t *p = position(d, hits[i].offset);
 		while (link < end && link->host_end <= p) link++;
