@@ -195,7 +195,9 @@ func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
 		return err
 	}
 	for i := range o.Runs {
-		fmt.Fprintf(o.Log, "run %d of %d\n", i+1, o.Runs)
+		if o.Runs > 1 {
+			fmt.Fprintf(o.Log, "run %d of %d\n", i+1, o.Runs)
+		}
 		phases, err := b.run(ctx)
 		if err != nil {
 			return err

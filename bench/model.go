@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"errors"
+	"fmt"
 	"time"
 
 	"ticketing/client"
@@ -11,6 +12,9 @@ import (
 // modelPatience bounds the wait for the local model, and the phase on a CPU that is too slow for all texts.
 const modelPatience = 5 * time.Minute
 
+// modelProgress is the interval between progress lines.
+const modelProgress = 5 * time.Second
+
 // model sends each text once as a stateless check. Every author is new, so the local model reads all of them.
 func (b *bencher) model(ctx context.Context) ([]Phase, error) {
 	if err := b.awaitModel(ctx); err != nil {
@@ -18,8 +22,18 @@ func (b *bencher) model(ctx context.Context) ([]Phase, error) {
 	}
 	check := apiLoad{name: "local model"}
 	l := &load{connections: 1, enough: int64(len(b.o.Texts)), until: time.Now().Add(modelPatience)}
-	ph, err := b.callAPI(ctx, check, l, b.judgeRequests(check))
-	return []Phase{b.logged(ph)}, err
+	request, logged := b.judgeRequests(check), time.Now()
+	ph, err := b.callAPI(ctx, check, l, func(to []byte, worker, n int) []byte {
+		if time.Since(logged) >= modelProgress {
+			fmt.Fprintf(b.o.Log, "  %d of %d comments\n", l.accepted.Load(), l.enough)
+			logged = time.Now()
+		}
+		return request(to, worker, n)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return []Phase{b.logged(ph)}, nil
 }
 
 func (b *bencher) awaitModel(ctx context.Context) error {

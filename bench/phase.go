@@ -56,7 +56,11 @@ func (b *bencher) run(ctx context.Context) (phases []Phase, err error) {
 		if !b.o.selects(name) || name == phaseRestart {
 			continue
 		}
-		fmt.Fprintf(b.o.Log, "phase %s, %v\n", name, b.o.Duration)
+		length := b.o.Duration.String()
+		if name == phaseModel {
+			length = plural(len(b.o.Texts), "comment")
+		}
+		fmt.Fprintf(b.o.Log, "phase %s, %s\n", name, length)
 		loads, err := b.phase(ctx, name, rate)
 		if err != nil {
 			return nil, err

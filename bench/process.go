@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -57,7 +58,7 @@ func (p *process) start(ctx context.Context) (time.Duration, error) {
 		return took, nil
 	case <-p.done:
 		p.cmd = nil
-		return 0, fmt.Errorf("the server exited: %s", p.log())
+		return 0, fmt.Errorf("the server exited: %s", cmp.Or(p.log(), p.binary+" printed nothing"))
 	case <-late.C:
 		return 0, fmt.Errorf("the server did not start listening within %v: %s", startTimeout, p.log())
 	case <-ctx.Done():

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -104,7 +105,7 @@ fresh servers and in alternating order. The table shows the median of the pairs'
 		"it up, and each run measures a copy")
 	f.StringVar(&b.texts, "texts", "examples/data/*.csv", "glob of CSV files with the comments to send, or "+
 		`"ordinary" for 1,000 comments with little spam; those and the default files are embedded in the binary`)
-	f.StringVar(&o.Model, "model", "", "folder of the local model; measures it instead of the other phases")
+	f.StringVar(&o.Model, "model", "", "folder of the local model; turns it on, and makes model the default phase")
 	f.StringVar(&b.json, "json", "", "write the report to this file as JSON; - prints JSON instead of the table")
 	c.RunE = func(c *cobra.Command, args []string) error {
 		o.ServerArgs = args
@@ -124,6 +125,9 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 	if o.Upgrade && b.baseline == "" {
 		return errors.New("--upgrade requires --baseline and --data")
 	}
+	if err := b.checkPaths(&o); err != nil {
+		return err
+	}
 	files, err := samples()
 	if b.texts == "ordinary" {
 		files.names = []string{b.texts}
@@ -133,12 +137,16 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 		files.names, err = filepath.Glob(b.texts)
 	}
 	if err != nil || len(files.names) == 0 {
-		return fmt.Errorf("--texts: no file matches %s", b.texts)
+		return fmt.Errorf(`--texts: no file matches %s; the built-in comments are called "ordinary"`, b.texts)
 	}
 	if o.Texts, err = bench.ReadTexts(files.names, files.each); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // nohup ignores it; otherwise the servers would outlive the terminal
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(ctx, signals...)
 	defer stop()
 	context.AfterFunc(ctx, stop)
 	if o.URL != "" {
@@ -151,6 +159,22 @@ func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (er
 		}
 	}
 	return a.reportBench(ctx, o, b)
+}
+
+// checkPaths reports missing files before the benchmark starts. A binary in the working directory takes precedence
+// over one in PATH.
+func (b *benchOptions) checkPaths(o *bench.Options) error {
+	for _, binary := range []*string{&b.baseline, &o.Binary} {
+		if info, err := os.Stat(*binary); err == nil && !info.IsDir() && filepath.Base(*binary) == *binary {
+			*binary = "./" + *binary
+		}
+	}
+	for flag, dir := range map[string]string{"--model": cmp.Or(o.Model, "."), "--json": filepath.Dir(b.json)} {
+		if _, err := os.Stat(dir); err != nil {
+			return fmt.Errorf("%s: %s: %w", flag, dir, cause(err))
+		}
+	}
+	return nil
 }
 
 // benchReport is the result of a benchmark or of a comparison.
@@ -175,11 +199,9 @@ func (a *app) reportBench(ctx context.Context, o bench.Options, b benchOptions) 
 		return a.json(r)
 	}
 	if b.json != "" {
-		if err := writeReport(b.json, r); err != nil {
-			return err
-		}
+		err = writeReport(b.json, r)
 	}
-	return r.Print(a.out)
+	return errors.Join(err, r.Print(a.out))
 }
 
 func writeReport(path string, r benchReport) error {

@@ -1,8 +1,13 @@
 package main
 
 import (
+	"bufio"
 	"os"
+	"os/exec"
+	"os/signal"
 	"path/filepath"
+	"strings"
+	"syscall"
 	"testing"
 
 	"ticketing/bench"
@@ -48,6 +53,55 @@ func TestBenchComparesErasureRecallAndDisk(t *testing.T) {
 		"disk after compaction: bytes per comment"} {
 		if !measured[want] {
 			t.Errorf("no ratio for %q in %+v", want, c.Ratios)
+		}
+	}
+}
+
+func TestBenchCleansUpWhenTheTerminalCloses(t *testing.T) {
+	shortrun.Skip(t, "starts two processes")
+	// A child process inherits an ignored signal, as under nohup, but not a handled one.
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+	temp := t.TempDir()
+	c := exec.Command(os.Args[0], "bench", "--phases", "stateless", "--connections", "1", "--duration", "1m",
+		"--warmup", "0s", "--", "--shards", "1")
+	c.Env = append(os.Environ(), "TICKETING_TEST_AS_PROGRAM=1", "TMPDIR="+temp)
+	c.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
+	log, err := c.StderrPipe()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := c.Start(); err != nil {
+		t.Fatal(err)
+	}
+	defer syscall.Kill(-c.Process.Pid, syscall.SIGKILL)
+	var last string
+	for lines := bufio.NewScanner(log); lines.Scan(); {
+		if last = lines.Text(); strings.HasPrefix(last, "phase ") {
+			_ = syscall.Kill(-c.Process.Pid, syscall.SIGHUP)
+		}
+	}
+	_ = c.Wait()
+	if left, _ := filepath.Glob(filepath.Join(temp, "ticketing-bench-*")); !strings.Contains(last, "interrupted") ||
+		len(left) > 0 {
+		t.Errorf("the last line is %q, and the directories %q are left", last, left)
+	}
+}
+
+func TestBenchChecksPathsFirst(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("old", []byte("#!/bin/sh\n"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	for args, want := range map[string]string{
+		"--baseline old":        "./old printed nothing",
+		"--json missing/r.json": "--json: missing: no such file",
+		"--model missing":       "--model: missing: no such file",
+		"--texts ordinray":      `"ordinary"`,
+	} {
+		if code, _, got := command(t, "", strings.Fields("bench "+args)...); code != 1 || !strings.Contains(got, want) {
+			t.Errorf("%s: got %q, want %q", args, got, want)
 		}
 	}
 }
