@@ -82,11 +82,19 @@ func (r *refusal) Error() string { return r.text }
 func (in *instance) init(c *call) (err error) {
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	v := c.loaded.version
-	if in.module, err = v.runtime.InstantiateModule(in.ctx, v.code, config); err != nil {
+	ctx := in.ctx
+	if v.usesHugePage() {
+		ctx = withAlignedMemory(ctx)
+	}
+	if in.module, err = v.runtime.InstantiateModule(ctx, v.code, config); err != nil {
 		in.module = nil
 		return err
 	}
 	in.memory, in.eval = in.module.Memory(), in.module.ExportedFunction(abi.ExportEval)
+	if v.usesHugePage() {
+		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
+		collapse(first)
+	}
 	if v.payload != nil {
 		in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
 	}

@@ -66,6 +66,7 @@ type Module struct {
 	Memory    *Memory // nil if it has none
 	Functions int     // that it defines
 	Globals   int
+	DataBytes int // in all data segments
 	// an estimate of what compiling it takes on one core, for code at its worst; usual code takes a third
 	Compile time.Duration
 	Start   bool // whether it had a start function, which a rewritten module exports as [StartExport]

@@ -266,7 +266,7 @@ func (p *parser) readData(s *reader) {
 		if flags != 1 {
 			p.constant(s)
 		}
-		if s.bytes(); !s.ok() {
+		if p.module.DataBytes += len(s.bytes()); !s.ok() {
 			return
 		}
 	}

@@ -1,0 +1,38 @@
+package host
+
+import (
+	"context"
+	"unsafe"
+
+	"github.com/tetratelabs/wazero/experimental"
+)
+
+// hugePage is the size of a transparent huge page on amd64, and on arm64 with pages of 4 KiB.
+const hugePage = 2 << 20
+
+// A module with this much data usually embeds a model, whose random lookups mostly miss the TLB. Its memory therefore
+// starts on a huge page. The data has already made that range resident.
+func (v *version) usesHugePage() bool { return v.module.DataBytes >= hugePage }
+
+// withAlignedMemory returns a context in which a new instance's memory starts at a multiple of hugePage.
+func withAlignedMemory(ctx context.Context) context.Context {
+	return experimental.WithMemoryAllocator(ctx, experimental.MemoryAllocatorFunc(
+		func(size, _ uint64) experimental.LinearMemory {
+			b := make([]byte, size+hugePage)
+			skip := -uintptr(unsafe.Pointer(&b[0])) % hugePage
+			return &linearMemory{b[skip:skip]}
+		}))
+}
+
+// linearMemory is in the Go heap, like wazero's own. It loses its alignment if it outgrows its capacity.
+type linearMemory struct{ b []byte }
+
+func (m *linearMemory) Reallocate(size uint64) []byte {
+	if more := int(size) - len(m.b); int(size) > cap(m.b) {
+		m.b = append(m.b, make([]byte, more)...)
+	}
+	m.b = m.b[:size]
+	return m.b
+}
+
+func (*linearMemory) Free() {}

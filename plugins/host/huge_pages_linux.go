@@ -1,0 +1,7 @@
+package host
+
+import "golang.org/x/sys/unix"
+
+// collapse asks the kernel to move an aligned range to huge pages. Unlike MADV_HUGEPAGE, it leaves no flag on the Go
+// heap. It fails before Linux 6.1 or without a free huge page, which only costs speed.
+func collapse(b []byte) { _ = unix.Madvise(b, unix.MADV_COLLAPSE) }
