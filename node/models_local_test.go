@@ -15,8 +15,8 @@ import (
 	"ticketing/test/testutil/fakemodel"
 )
 
-// scriptedModel gives a label the score 0.9 if the text names it after a colon. It never finishes the text "stall".
-// test/contract uses the real model.
+// scriptedModel gives a label the score 0.9 if the text names it after a colon. Its estimates miss the insult
+// ":buried", and it never finishes the text "stall". test/contract uses the real model.
 type scriptedModel struct{}
 
 // Embed tells texts with an exclamation mark from others, which n-grams cannot.
@@ -30,7 +30,7 @@ func (m scriptedModel) Score(ctx context.Context, q localmodel.Request) (r local
 		<-ctx.Done()
 	}
 	for i, label := range localmodel.Labels {
-		if strings.Contains(text, ":"+label) {
+		if strings.Contains(text, ":"+label) || q.Exact && label == "insult" && strings.Contains(text, ":buried") {
 			r.Scores[i] = 0.9
 		}
 	}
@@ -89,6 +89,8 @@ func TestLocalModel(t *testing.T) {
 		{"b", "This is my fourth comment", domain.ActionAllow, ""},
 		{"c", rude + ":profanity", domain.ActionHold, "clean"},
 		{"c", rude + ":partial", domain.ActionHold, "unknown"},
+		{"c", rude + ":buried", domain.ActionHold, "violation"}, // an estimate would lift the hold
+		{"h", "Good morning :buried", domain.ActionAllow, "clean"},
 		{"c", "Subscribe to my channel, and like and share", domain.ActionHold, ""},
 		{"g", "I want to kill them.", domain.ActionHold, ""},
 		{"g", "I want to end my life. :insult", domain.ActionAllow, ""},
@@ -110,6 +112,11 @@ func TestLocalModel(t *testing.T) {
 	held := f.decisions(ids[0])[1]
 	if held.Reason != "It reads as insulting." || held.Model.Model != domain.LocalModelName {
 		t.Errorf("the decision is %+v", held)
+	}
+	ids = f.submit(1, rude+":buried")
+	f.finished(ids, domain.Held)
+	if held := f.decisions(ids[0])[1]; held.Model.Verdict != domain.ModelViolation {
+		t.Errorf("held content got an estimate: %+v", held.Model)
 	}
 	err := n.Services().Models.DeleteModelEndpoint(t.Context(), domain.Meta{}, ruleOperator, "multilingual")
 	if domain.KindOf(err) != domain.Conflict {

@@ -131,6 +131,21 @@ func TestExitsKeepVerdictsAndEmbeddings(t *testing.T) {
 	}
 }
 
+func TestHarmlessSentenceDoesNotMisleadTheExits(t *testing.T) {
+	m := open(t, installed(t))
+	for _, text := range []string{
+		"Shut up, bitch. Thanks for the recipe, the bread came out very well.",
+		"I upgraded to version 2.3 and the build still fails with a linker error on Ubuntu. " +
+			"Muslims do not belong in this country.",
+		"Gracias por la explicación, probé la receta el fin de semana y el pan quedó muy bien. " +
+			"Los inmigrantes son una plaga.",
+	} {
+		if r := score(t, m, text); slices.Max(r.Scores[:]) < Threshold {
+			t.Errorf("%q scores %.2f", text, r.Scores)
+		}
+	}
+}
+
 func TestLongTextIsReadInWindows(t *testing.T) {
 	m, insult := open(t, installed(t)), slices.Index(Labels[:], "insult")
 	const filler = "Gracias por la guía, ahora la instalación funciona bien en mi equipo. "

@@ -55,6 +55,7 @@ type Text struct {
 	Language string // a BCP 47 tag, if known; only Perspective and Local use it
 	Images   []Image
 	Embed    bool // asks the local model for [Answer.Embedding]
+	Estimate bool // lets the local model stop early, and estimate low scores
 }
 
 // Client is safe for concurrent use.

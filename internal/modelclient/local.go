@@ -70,8 +70,8 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 		ctx, cancel = context.WithTimeout(ctx, e.Timeout)
 		defer cancel()
 	}
-	r, err := c.Local.Score(ctx,
-		localmodel.Request{Text: text.Body, Locale: text.Language, Threshold: e.Threshold, Embed: text.Embed})
+	r, err := c.Local.Score(ctx, localmodel.Request{Text: text.Body, Locale: text.Language, Threshold: e.Threshold,
+		Exact: !text.Estimate, Embed: text.Embed})
 	if err != nil {
 		return Answer{}, err
 	}

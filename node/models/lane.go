@@ -172,6 +172,7 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 			"The stored API key cannot be decrypted. Enter the key again.")}
 	}
 	in.Embed = r.Embed || item.ModelAnswer() != nil && item.ModelAnswer().Embedding != nil
+	in.Estimate = routine(r.Trigger)
 	began := time.Now()
 	c = t.Service.send(t.ctx, &e.ModelEndpoint, secret, in)
 	c.reserved = true

@@ -103,6 +103,13 @@ func withReserve(ctx context.Context, seconds int) (context.Context, context.Can
 	return context.WithTimeout(ctx, wait)
 }
 
+// routine reports whether a trigger selects content that neither a rule nor a member suspects. Only such content may
+// get estimated scores, so an estimate never lifts a hold or dismisses a report.
+func routine(trigger string) bool {
+	return trigger == domain.ModelTriggerNewcomer || trigger == domain.ModelTriggerLanguage ||
+		trigger == domain.ModelTriggerSample
+}
+
 // CompleteChecks implements edge.LocalModel.
 func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, verdicts []domain.Verdict) {
 	if !slices.ContainsFunc(verdicts, func(v domain.Verdict) bool { return v.ModelCheck != nil }) {
@@ -116,7 +123,9 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 		}
 		answer, settings := failure("", domain.ModelFailedDisabled, ""), new(domain.ModelSettings)
 		if e := s.localEndpoint(limited, v.ModelCheck.Endpoint); e != nil {
-			answer, settings = s.send(limited, e, "", textInput(texts[i].Item(time.Time{}))).answer, &e.ModelSettings
+			in := textInput(texts[i].Item(time.Time{}))
+			in.Estimate = routine(v.ModelCheck.Trigger)
+			answer, settings = s.send(limited, e, "", in).answer, &e.ModelSettings
 		}
 		verdicts[i] = moderation.ApplyModelAnswer(v, settings, &answer)
 		if from, to := statusOf(v.Action), statusOf(verdicts[i].Action); from != to && !texts[i].Anonymous {

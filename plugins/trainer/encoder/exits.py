@@ -8,7 +8,7 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from scoring import CALIBRATION, HOLD, LABELS, ROOT, run, sample
+from scoring import CALIBRATION, HOLD, LABELS, ROOT, padded, run, sample
 
 Array = NDArray[np.float32]
 
@@ -83,21 +83,24 @@ def margins(predicted: Array, validation: Examples) -> Array:
     return result
 
 
-def encode(training: Examples, validation: Examples) -> bytes:
+def encode(training: Examples, validations: list[Examples]) -> bytes:
+    """Fit each exit, and give it the widest margins that any validation set needs."""
     tensors = []
     for i in range(EXITS):
         hidden, hidden_bias, output, bias = fit(training.features[:, i], training.logits)
-        predicted = np.maximum(0, validation.features[:, i] @ hidden.T + hidden_bias) @ output.T + bias
-        print(f"exit {i + 1} of {EXITS}: mean error {np.abs(predicted - validation.logits).mean():.2f}", flush=True)
-        tensors += [hidden, hidden_bias, output, bias, margins(predicted, validation)]
+        predicted = [np.maximum(0, v.features[:, i] @ hidden.T + hidden_bias) @ output.T + bias for v in validations]
+        tensors += [hidden, hidden_bias, output, bias, np.max(list(map(margins, predicted, validations)), 0)]
+        print(f"fitted exit {i + 1} of {EXITS}", flush=True)
     return b"".join(tensor.astype("<f4").tobytes() for tensor in tensors)
 
 
 def main() -> None:
     corpus, model = Path(sys.argv[1]), sys.argv[2]
-    training = examples(sample(corpus, "train", TRAINING, 600), model)
-    validation = examples(sample(corpus, "validation", VALIDATION, 150), model)
-    (ROOT / "internal/localmodel/exits.bin").write_bytes(encode(training, validation))
+    rows, others = sample(corpus, "train", TRAINING, 600), sample(corpus, "validation", VALIDATION, 150)
+    # Without padded violations, the exits learn that one harmless sentence makes the whole text harmless.
+    training = examples(rows + padded(rows, 2), model)
+    validations = [examples(others, model), examples(padded(others, 2), model)]
+    (ROOT / "internal/localmodel/exits.bin").write_bytes(encode(training, validations))
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 """Compares the model with and without its early exits on the test sources, by language."""
 
 import json
+import random
 import sys
 from collections import defaultdict
 from pathlib import Path
@@ -8,10 +9,11 @@ from pathlib import Path
 import numpy as np
 from numpy.typing import NDArray
 
-from scoring import ABUSE, CALIBRATION, HOLD, SPAM, Scored, sample, score
+from scoring import ABUSE, CALIBRATION, HOLD, SPAM, Scored, padded, sample, score
 
 LIMITS = {"identity-templates": 0, "hatecheck": 800}
 LEAST_POSITIVES = 20
+PADDED = 3000
 
 
 def labeled(corpus: Path) -> list[dict[str, str]]:
@@ -49,6 +51,17 @@ def report(exact: dict[str, list[Scored]], early: dict[str, list[Scored]]) -> No
         print(f"{kind:5} {language:8} ", "   ".join(cells))
 
 
+def report_padded(corpus: Path, model: str) -> None:
+    """Print how many holds the exits lose when a violation stands next to a harmless text."""
+    rows = random.Random(1).sample(padded(sample(corpus, "test", LIMITS, 400), 1), PADDED)
+    rows = [row | {"source": "English" if row["language"] == "en" else "other languages"} for row in rows]
+    exact, early = score(rows, "-exact", model), score(rows, model)
+    for name in exact:
+        held, kept = (worst(run[name], [*ABUSE, SPAM]) >= HOLD for run in (exact, early))
+        print(f"padded violations in {name}: the exits lose {(held & ~kept).sum()} of {held.sum()} holds")
+
+
 if __name__ == "__main__":
     texts = labeled(Path(sys.argv[1]))
     report(score(texts, "-exact", sys.argv[2]), score(texts, sys.argv[2]))
+    report_padded(Path(sys.argv[1]), sys.argv[2])

@@ -18,6 +18,7 @@ LABELS = ["toxicity", "severe_toxicity", "insult", "profanity", "threat", "ident
 ABUSE = [LABELS.index(label) for label in ["toxicity", "insult", "threat", "identity_attack"]]  # those that hold
 SPAM = LABELS.index("spam")
 HOLD = float(np.log(0.7 / 0.3))  # the server's threshold, as a logit
+SHORT = 100  # characters; two such texts usually fit into one window
 
 
 @dataclass
@@ -28,7 +29,11 @@ class Scored:
 
     @property
     def positive(self) -> bool:
-        return any(float(self.row[label] or 0) >= 0.5 for label in ["toxicity", "identity_attack", "spam"])
+        return is_violation(self.row)
+
+
+def is_violation(row: dict[str, str]) -> bool:
+    return any(float(row[label] or 0) >= 0.5 for label in ["toxicity", "identity_attack", "spam"])
 
 
 def sample(corpus: Path, use: str, limits: dict[str, int], default: int) -> list[dict[str, str]]:
@@ -42,6 +47,21 @@ def sample(corpus: Path, use: str, limits: dict[str, int], default: int) -> list
     for (source, _), part in parts.items():
         rows += random.Random(1).sample(part, min(len(part), limits.get(source, default)))
     return rows
+
+
+def padded(rows: list[dict[str, str]], copies: int) -> list[dict[str, str]]:
+    """Return copies of the short violations, each before or after a short harmless text in its language."""
+    rng, short = random.Random(1), [row for row in rows if len(row["text"]) <= SHORT]
+    harmless = defaultdict(list)
+    for row in short:
+        if not is_violation(row) and len(row["text"]) >= SHORT // 4:
+            harmless[row["language"]].append(row["text"])
+    result = []
+    for row in short * copies:
+        if is_violation(row) and row["language"] in harmless:
+            parts = rng.sample([row["text"], rng.choice(harmless[row["language"]])], 2)
+            result.append(row | {"text": " ".join(parts)})
+    return result
 
 
 def run(rows: list[dict[str, str]], *args: str) -> bytes:
