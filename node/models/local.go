@@ -103,8 +103,8 @@ func withReserve(ctx context.Context, seconds int) (context.Context, context.Can
 	return context.WithTimeout(ctx, wait)
 }
 
-// routine reports whether a trigger selects content that neither a rule nor a member suspects. Only such content may
-// get estimated scores, so an estimate never lifts a hold or dismisses a report.
+// routine reports whether a trigger selects content without any sign of a violation. Only such content may get
+// estimated scores, so an estimate never lifts a hold.
 func routine(trigger string) bool {
 	return trigger == domain.ModelTriggerNewcomer || trigger == domain.ModelTriggerLanguage ||
 		trigger == domain.ModelTriggerSample
