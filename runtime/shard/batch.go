@@ -24,6 +24,7 @@ type batch struct {
 	began     time.Time      // when the latest round of evaluation began
 	committed func()         // see Config.Proposing
 	serial    uint64
+	written   writeFilter
 	format    int // the cluster format; 0 means the first
 	expiryRan bool
 
@@ -94,6 +95,7 @@ func (b *batch) set(w write) {
 		b.appendWrite(w.kind, w.key, w.val)
 		return
 	}
+	b.written.add(w.kind, w.key)
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
 		b.writes[i].val, b.writes[i].cache = w.val, w.cache

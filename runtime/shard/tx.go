@@ -122,8 +122,12 @@ func (v *View) Has(k Key) bool { return v.read(store.KindState, k, func([]byte) 
 
 // read finds the newest value of a key. It checks this command's writes, then the batch, and then the store.
 func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
-	for i := len(v.own) - 1; i >= 0; i-- {
-		if w := &v.own[i]; w.kind == kind && bytes.Equal(w.key, k) {
+	own := v.own
+	if !v.mayBeWritten(kind, k) {
+		own = nil
+	}
+	for i := len(own) - 1; i >= 0; i-- {
+		if w := &own[i]; w.kind == kind && bytes.Equal(w.key, k) {
 			if w.val != nil {
 				use(w.val)
 			}
@@ -247,7 +251,7 @@ func (v *View) walk(it *pebble.Iterator, kind store.Kind, prefix, from []byte, f
 
 // uncommitted returns the newest uncommitted write of every key under prefix, in order.
 func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
-	if v.batch == nil && len(v.own) == 0 {
+	if v.batch == nil && len(v.own) == 0 || !v.mayBeWritten(kind, prefix) {
 		return nil
 	}
 	newest := map[string]write{}
@@ -333,4 +337,7 @@ func (tx *Tx) set(kind store.Kind, key, val []byte) {
 	tx.add(write{kind: kind, key: key, val: val})
 }
 
-func (tx *Tx) add(w write) { tx.own = append(tx.own, w) }
+func (tx *Tx) add(w write) {
+	tx.batch.written.add(w.kind, w.key)
+	tx.own = append(tx.own, w)
+}
