@@ -15,6 +15,9 @@ const (
 	rowAllScoped  = 'u' // bucket → whether the bucket had no external content when the marker was written
 )
 
+// From [domain.Format8] on, a third row rules out most authors' fingerprints. It is built when it is first needed.
+const rowFingerprinted = 'f' // bucket → authorFilter of those who have had a row in tableRemoved
+
 func markerKey(row byte, author domain.ID) shard.Key {
 	return shard.KeyAt(tableErasure, bucketOf(author), []byte{row})
 }
@@ -46,6 +49,34 @@ func hasExternalDecisions(v *shard.View, bucket domain.Slot) bool {
 		}
 	}
 	return false
+}
+
+// mayBeFingerprinted reports whether an author can have fingerprints of removed content.
+func mayBeFingerprinted(tx *shard.Tx, author domain.ID) bool {
+	if tx.Format() < domain.Format8 { // an older release would not update the filter
+		return true
+	}
+	var f authorFilter
+	if key, bucket := markerKey(rowFingerprinted, author), bucketOf(author); !tx.Get(key, &f) {
+		for slot := bucket; slot < bucket+jobSlots; slot++ {
+			prefix := shard.KeyAt(tableRemoved, slot)
+			tx.Scan(prefix, func(k shard.Key, _ func(any)) bool {
+				f.add(domain.ID(k[len(prefix):]))
+				return true
+			})
+		}
+		tx.Put(key, &f)
+	}
+	return f.mayHave(author)
+}
+
+// markFingerprinted adds an author to the bucket's filter, if that has been built.
+func markFingerprinted(tx *shard.Tx, author domain.ID) {
+	var f authorFilter
+	if key := markerKey(rowFingerprinted, author); tx.Get(key, &f) && !f.mayHave(author) {
+		f.add(author)
+		tx.Put(key, &f)
+	}
 }
 
 func hasRows(v *shard.View, prefix shard.Key) (found bool) {

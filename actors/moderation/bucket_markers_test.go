@@ -53,3 +53,45 @@ func TestMarkersKeepUnscopedItems(t *testing.T) {
 		}
 	}
 }
+
+// removeText stores an item, and has a moderator remove it.
+func (w *world) removeText(text domain.JudgeText) {
+	w.t.Helper()
+	d, err := w.judgeOne(text)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	w.review(d, domain.TicketReport, domain.OutcomeReject, "")
+}
+
+func TestFingerprintFilterMissesNoRemoval(t *testing.T) {
+	for _, removedIn := range []int{domain.Format7, domain.Format8} { // before and after the filter is built
+		w := newLenientWorld(t)
+		w.format.Store(int64(removedIn))
+		w.removeText(outsideText("1", true))
+		w.format.Store(domain.Format8)
+		if d, err := w.judgeOne(outsideText("2", true)); err != nil || d.Status != domain.Held {
+			t.Errorf("the copy of a text that was removed in format %d is %v: %v", removedIn, d.Status, err)
+		}
+	}
+}
+
+func TestNewAuthorsNeedOneLookup(t *testing.T) {
+	w := newLenientWorld(t)
+	const items = 64
+	var lookups uint64
+	for n := range 60 { // the first rounds cache the rows of nearly all slots
+		texts := make([]domain.JudgeText, items)
+		for i := range texts {
+			texts[i] = outsideText("1", true)
+			texts[i].Text.Writer = fmt.Sprint(n, "-", i)
+		}
+		lookups, _ = w.reads()
+		if _, err := w.Client.Judge(t.Context(), domain.Meta{At: w.at}, texts); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if after, _ := w.reads(); after-lookups >= items*3/2 {
+		t.Errorf("%d items took %d lookups", items, after-lookups)
+	}
+}

@@ -71,6 +71,7 @@ func rememberRemoved(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	if f := (fingerprint{textHash(&seen.Item), d.Subject, d.Rev}); !slices.Contains(all, f) {
 		all = append(all, f)
 		tx.Put(removedKey(d.Author), all[max(0, len(all)-maxFingerprints):])
+		markFingerprinted(tx, d.Author)
 	}
 	if !author.Fingerprinted {
 		author.Fingerprinted = true
@@ -105,7 +106,10 @@ func forgetRemoved(tx *shard.Tx, author, subject domain.ID) {
 // repeatsRemoved reports whether an item repeats removed content of its author. If moderators decided about several
 // copies, the latest decision counts.
 func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
-	var author struct { // of storedNames, which every evaluation reads anyway, so it is cached
+	if item.ExternalAuthor != "" && !mayBeFingerprinted(tx, item.Author.ID) {
+		return false
+	}
+	var author struct { // of storedNames, which a post or a comment reads anyway, so it is cached
 		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 	}
 	if tx.Get(namesKey(item.Author.ID), &author); !author.Fingerprinted {

@@ -1,41 +1,26 @@
 package moderation
 
 import (
-	"encoding/binary"
-
 	"ticketing/domain"
 	"ticketing/runtime/shard"
 )
 
-// A restrictedFilter is a Bloom filter of the authors in one slot who have ever had more than a warning. A filter is
-// read far more often than an author's own record, so it is usually in the read cache. With 100,000 restricted authors
-// on the server, it lets about 3% of the others through.
-type restrictedFilter [128]byte
-
+// filterKey has the filter of the authors in one slot who have ever had more than a warning.
 func filterKey(author domain.ID) shard.Key {
 	return shard.KeyAt(tableSanction, author.Slot(), []byte{rowRestricted})
 }
 
-// filterBits returns an author's two bits. The end of an ID is random or a hash, whose lowest ten bits may be the slot.
-func filterBits(author domain.ID) [2]uint16 {
-	const size = uint16(8 * len(restrictedFilter{}))
-	return [2]uint16{binary.BigEndian.Uint16(author[10:]) % size, binary.BigEndian.Uint16(author[12:]) % size}
-}
-
 func markRestricted(tx *shard.Tx, author domain.ID) {
-	var f restrictedFilter
+	var f authorFilter
 	tx.Get(filterKey(author), &f)
-	for _, bit := range filterBits(author) {
-		f[bit/8] |= 1 << (bit % 8)
-	}
+	f.add(author)
 	tx.Put(filterKey(author), &f)
 }
 
 func mayBeRestricted(tx *shard.Tx, author domain.ID) bool {
-	var f restrictedFilter
+	var f authorFilter
 	tx.Get(filterKey(author), &f)
-	bits := filterBits(author)
-	return (f[bits[0]/8]>>(bits[0]%8))&(f[bits[1]/8]>>(bits[1]%8))&1 != 0
+	return f.mayHave(author)
 }
 
 // sanctionOn returns the summary of the strictest sanction that applies to an item now, or nil. It may miss a

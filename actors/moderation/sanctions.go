@@ -30,7 +30,7 @@ const (
 	rowSanction   = 's' // slot, sanction id → Sanction
 	rowSanctioned = 'a' // slot, author id → sanctionedAuthor
 	rowHistory    = 'h' // slot, author id, sanction id → true
-	rowRestricted = 'f' // slot → restrictedFilter
+	rowRestricted = 'f' // slot → authorFilter
 )
 
 // maxSanctionsListed is how many of an author's sanctions are listed, in addition to older active ones.

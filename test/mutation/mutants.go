@@ -320,6 +320,8 @@ var mutants = []mutant{
 		"./runtime/shard", "TestErasureIndexMatchesTheScan"},
 	{"26", "The erasure index lacks quotes", "runtime/shard/erasure_terms.go",
 		"terms = appendParentTerm(terms, rest)", "_ = rest", "./runtime/shard", "TestErasureIndexMatchesTheScan"},
+	{"13", "The filter of fingerprints misses a removal", "actors/moderation/copies.go",
+		"markFingerprinted(tx, d.Author)", "", "./actors/moderation", "TestFingerprintFilterMissesNoRemoval"},
 	{"26", "A bucket's marker hides an erasure that has begun", "actors/moderation/erasure.go",
 		"tx.Delete(markerKey(rowNoErasures, e.Author))", "", "./actors/moderation", "TestErasedContentStaysErased"},
 	{"26", "The erasure index keeps the rows of trimmed events", "runtime/shard/log_retention.go",
