@@ -11,11 +11,10 @@ import (
 // resolveMentions binds the handles in a text to their accounts, and lists the accounts to notify. Whether they may
 // read the text is checked when they are notified.
 func (g *Handlers) resolveMentions(ctx context.Context, author domain.ID, text string) (*domain.Mentions, error) {
-	linked := markdown.Handles(text, domain.MaxBoundHandles)
+	addressed, linked := markdown.MentionsAndHandles(text, domain.MaxBoundHandles)
 	if len(linked) == 0 || !g.Knows(domain.Format6) {
 		return nil, nil
 	}
-	addressed := markdown.Mentions(text, domain.MaxBoundHandles)
 	quoted := slices.DeleteFunc(linked, func(handle string) bool { return slices.Contains(addressed, handle) })
 	mentions := new(domain.Mentions)
 	for i, handle := range slices.Concat(addressed, quoted[:min(len(quoted), domain.MaxBoundHandles-len(addressed))]) {

@@ -16,29 +16,35 @@ import (
 // ignores code, links and email addresses, and also block quotes, because quoting a comment does not address the people
 // whom it mentions.
 func Mentions(source string, limit int) []string {
-	return findHandles(source, limit, func(m *mention) bool { return !quoted(m) })
+	addressed, _ := MentionsAndHandles(source, limit)
+	return addressed
 }
 
 // Handles is [Mentions], including the handles in block quotes. These are all the handles that become links.
 func Handles(source string, limit int) []string {
-	return findHandles(source, limit, func(*mention) bool { return true })
+	_, linked := MentionsAndHandles(source, limit)
+	return linked
 }
 
 // atSigns start a mention. Japanese and Chinese keyboards produce the full-width one.
 const atSigns = "@＠"
 
-func findHandles(source string, limit int, wanted func(*mention) bool) (handles []string) {
+// MentionsAndHandles returns the results of [Mentions] and [Handles], and parses the text once.
+func MentionsAndHandles(source string, limit int) (addressed, linked []string) {
 	if !hasAtSign(source) {
-		return nil
+		return nil, nil
 	}
 	doc, in := parse(theParser(), source)
 	for _, m := range markMentions(doc, in) {
 		handle := strings.ToLower(handleOf(m.Typed))
-		if len(handles) < limit && wanted(m) && !slices.Contains(handles, handle) {
-			handles = append(handles, handle)
+		if len(linked) < limit && !slices.Contains(linked, handle) {
+			linked = append(linked, handle)
+		}
+		if len(addressed) < limit && !quoted(m) && !slices.Contains(addressed, handle) {
+			addressed = append(addressed, handle)
 		}
 	}
-	return handles
+	return addressed, linked
 }
 
 func hasAtSign(s string) bool { return strings.Contains(s, "@") || strings.Contains(s, "＠") }
