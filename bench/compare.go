@@ -33,18 +33,26 @@ type Ratio struct {
 	format string
 }
 
+// relativeCPU divides the server's CPU time by the load generator's. The generator does the same work for both binaries
+// at the same moment, so this cancels changes in the machine's speed.
+var relativeCPU = row{"CPU relative to the generator", "%.1f",
+	func(f Figures) float64 { return ratio(f.ServerCores, f.ClientCores) }}
+
 // compared returns the figures of a phase that a comparison shows.
 func compared(phase Phase) []row {
 	if phase.Name == rulesAloneName { // it runs in this process, whichever binary is measured
 		return nil
 	}
-	if phase.Group != "" {
+	if phase.Group == groupAPI {
+		return append(slices.Clone(groupRows[groupAPI]), relativeCPU)
+	} else if phase.Group != "" {
 		return groupRows[phase.Group]
 	}
 	memory := row{"peak memory, MiB", "%.0f", func(f Figures) float64 { return f.ServerPeakRSS }}
 	all := []row{
 		{"requests per CPU-second", "%.0f", func(f Figures) float64 { return f.PerCPUSecond }},
 		{"CPU per request, µs", "%.0f", Figures.cost},
+		relativeCPU,
 		{"accepted/s", "%.0f", func(f Figures) float64 { return f.PerSecond }},
 		{"failed", "%.0f", func(f Figures) float64 { return f.Failed }},
 	}

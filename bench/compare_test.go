@@ -90,3 +90,15 @@ func TestForeignDataDirectoryIsRefused(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+func TestRelativeCPUCancelsASlowerMachine(t *testing.T) {
+	run := func(perItem, server, generator float64) []*Report {
+		return []*Report{{Medians: []Phase{{Name: "check", Group: groupAPI,
+			Figures: Figures{CPUPerItem: perItem, ServerCores: server, ClientCores: generator}}}}}
+	}
+	c := &Comparison{Baseline: run(100, 1.6, 0.4), Candidate: run(150, 0.8, 0.2)}
+	c.summarize()
+	if first, last := c.Ratios[0], c.Ratios[len(c.Ratios)-1]; first.Median != 1.5 || last.Median != 1 {
+		t.Errorf("got %+v", c.Ratios)
+	}
+}
