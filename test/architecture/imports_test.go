@@ -205,7 +205,7 @@ var foreign = map[string][]string{
 	"github.com/alecthomas/chroma":          {"internal/text/highlight"},
 	"github.com/blevesearch/snowballstem":   {"internal/text/words"},
 	"github.com/microcosm-cc/bluemonday":    {"internal/text/markdown"},
-	"github.com/KimMachineGun/automemlimit": {"cmd/ticketing"},
+	"github.com/KimMachineGun/automemlimit": {"cmd/ticketing", "node"},
 	"github.com/RadhiFadlillah/whatlanggo":  {"internal/text/langdetect"},
 	"github.com/knadh/koanf":                {"config"},
 	"github.com/cockroachdb/pebble": {"runtime", "actors/query", "node", "bench",
