@@ -2,6 +2,7 @@ package host
 
 import (
 	"context"
+	"runtime/debug"
 	"unsafe"
 
 	"github.com/tetratelabs/wazero/experimental"
@@ -10,9 +11,14 @@ import (
 // hugePage is the size of a transparent huge page on amd64, and on arm64 with pages of 4 KiB.
 const hugePage = 2 << 20
 
-// A module with this much data usually embeds a model, whose random lookups mostly miss the TLB. Its memory therefore
-// starts on a huge page. The data has already made that range resident.
-func (v *version) usesHugePage() bool { return v.module.DataBytes >= hugePage }
+// Alignment wastes a hugePage of the heap for each instance, which a server with less memory than this cannot spare.
+const minMemoryLimit = 1 << 30
+
+// usesHugePage reports whether an instance's memory starts on a huge page. A module with that much data usually embeds
+// a model, whose random lookups mostly miss the TLB.
+func (v *version) usesHugePage() bool {
+	return v.module.DataBytes >= hugePage && debug.SetMemoryLimit(-1) >= minMemoryLimit
+}
 
 // withAlignedMemory returns a context in which a new instance's memory starts at a multiple of hugePage.
 func withAlignedMemory(ctx context.Context) context.Context {

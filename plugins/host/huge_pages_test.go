@@ -2,6 +2,8 @@ package host
 
 import (
 	"bytes"
+	"math"
+	"runtime/debug"
 	"slices"
 	"testing"
 	"unsafe"
@@ -38,7 +40,18 @@ func TestAlignedMemoryKeepsItsContentWhenItGrows(t *testing.T) {
 }
 
 func TestOnlyModulesWithLargeDataUseHugePages(t *testing.T) {
-	var names []string
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64))
+	if names := withHugePages(t); !slices.Equal(names, []string{"toxicity"}) {
+		t.Errorf("got %v", names)
+	}
+	debug.SetMemoryLimit(minMemoryLimit - 1)
+	if names := withHugePages(t); names != nil {
+		t.Errorf("with little memory, got %v", names)
+	}
+}
+
+// withHugePages returns the built-in rules that use a huge page.
+func withHugePages(t *testing.T) (names []string) {
 	for _, r := range rules.Builtin() {
 		module, err := meter.Inspect(r.Module, meter.Limits{})
 		if err != nil {
@@ -48,7 +61,5 @@ func TestOnlyModulesWithLargeDataUseHugePages(t *testing.T) {
 			names = append(names, r.Name)
 		}
 	}
-	if !slices.Equal(names, []string{"toxicity"}) {
-		t.Errorf("got %v", names)
-	}
+	return names
 }

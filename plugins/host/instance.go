@@ -82,8 +82,8 @@ func (r *refusal) Error() string { return r.text }
 func (in *instance) init(c *call) (err error) {
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	v := c.loaded.version
-	ctx := in.ctx
-	if v.usesHugePage() {
+	ctx, huge := in.ctx, v.usesHugePage()
+	if huge {
 		ctx = withAlignedMemory(ctx)
 	}
 	if in.module, err = v.runtime.InstantiateModule(ctx, v.code, config); err != nil {
@@ -91,7 +91,7 @@ func (in *instance) init(c *call) (err error) {
 		return err
 	}
 	in.memory, in.eval = in.module.Memory(), in.module.ExportedFunction(abi.ExportEval)
-	if v.usesHugePage() {
+	if huge {
 		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
 		collapse(first)
 	}
