@@ -65,7 +65,7 @@ type Config struct {
 	// Access turns the access log on, a line for every request.
 	Access bool `koanf:"access"`
 	// Shards is the number of shards of every service: a power of two, 1…64, fixed when the cluster is created. 0: what the cluster has,
-	// and for a new one 4 on a machine with up to four cores, else 8.
+	// and for a new one 4 on a machine with up to four cores or little memory, else 8.
 	Shards int `koanf:"shards"`
 	// NodeID is this node's name in the cluster: 1 to 32 of a-z, 0-9 and -, a letter first. Only a node of a cluster needs one.
 	NodeID string `koanf:"node.id"`

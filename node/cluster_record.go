@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/KimMachineGun/automemlimit/memlimit"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/config"
@@ -61,9 +62,13 @@ func (r clusterRecord) control() string {
 }
 
 // defaultShards returns the shard count of a new cluster. A Raft entry costs as much as ten commands, so a small
-// machine does better with few shards, while more machines can use more shards.
-func defaultShards() int {
-	if runtime.GOMAXPROCS(0) <= 4 { // respects a container's CPU limit
+// machine does better with few shards, while more machines can use more shards. Each shard also has its own
+// instance of every rule, and eight of those do not fit into the smallest supported memory.
+func defaultShards(cfg config.Config) int {
+	const smallMemory = 512 << 20
+	cgroup, err := memlimit.FromCgroup()
+	small := cfg.Memory > 0 && int64(cfg.Memory)<<20 < smallMemory/2 || err == nil && cgroup < smallMemory
+	if small || runtime.GOMAXPROCS(0) <= 4 { // respects a container's CPU limit
 		return 4
 	}
 	return 8
@@ -121,7 +126,7 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 func newCluster(cfg config.Config, cluster string) clusterRecord {
 	r := clusterRecord{Format: formatVersion, Shards: cfg.Shards, Created: time.Now().UTC(), Creating: true, Cluster: cluster, Node: cfg.NodeID}
 	if r.Shards == 0 {
-		r.Shards = defaultShards()
+		r.Shards = defaultShards(cfg)
 	}
 	if r.Cluster == "" {
 		r.Cluster = newClusterID()

@@ -76,7 +76,8 @@ func configFlags(f *pflag.FlagSet) {
 	f.Float64("trace.ratio", d.TraceRatio, "fraction of requests to trace, 0 to 1")
 	f.Bool("access", d.Access, "log every request")
 	f.Int("shards", d.Shards,
-		"number of shards per service, fixed at cluster creation; 0 selects 4 on up to four CPU cores, otherwise 8")
+		"number of shards per service, fixed at cluster creation; 0 selects 4 on up to four CPU cores "+
+			"or with little memory, otherwise 8")
 	f.String("node.id", d.NodeID, "name of this node in the cluster, such as n1")
 	f.String("cluster.listen", d.ClusterListen,
 		"listen address for traffic between nodes, as host:port; omit it for a standalone node")
