@@ -76,6 +76,22 @@ func TestFingerprintFilterMissesNoRemoval(t *testing.T) {
 	}
 }
 
+// A node of an older release would not add its removals to the filter.
+func TestNoFingerprintFilterBeforeFormat8(t *testing.T) {
+	w, run := newErasureWorld(t)
+	author := new(outsideText("1", true)).Text.Author().ID
+	for _, format := range []int{domain.Format7, domain.Format8} {
+		w.format.Store(int64(format))
+		run(func(m *memory) {
+			possible := mayBeFingerprinted(m.tx, author)
+			built := m.tx.Has(markerKey(rowFingerprinted, author))
+			if want := format == domain.Format8; built != want || possible == want {
+				t.Errorf("format %d: the filter is built: %v; fingerprints are possible: %v", format, built, possible)
+			}
+		})
+	}
+}
+
 func TestNewAuthorsNeedOneLookup(t *testing.T) {
 	w := newLenientWorld(t)
 	const items = 64

@@ -34,8 +34,8 @@ func withAlignedMemory(ctx context.Context) context.Context {
 type linearMemory struct{ b []byte }
 
 func (m *linearMemory) Reallocate(size uint64) []byte {
-	if more := int(size) - len(m.b); int(size) > cap(m.b) {
-		m.b = append(m.b, make([]byte, more)...)
+	if int(size) > cap(m.b) {
+		m.b = append(m.b, make([]byte, int(size)-len(m.b))...)
 	}
 	m.b = m.b[:size]
 	return m.b

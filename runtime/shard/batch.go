@@ -95,7 +95,6 @@ func (b *batch) set(w write) {
 		b.appendWrite(w.kind, w.key, w.val)
 		return
 	}
-	b.written.add(w.kind, w.key)
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
 		b.writes[i].val, b.writes[i].cache = w.val, w.cache
