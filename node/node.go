@@ -125,6 +125,7 @@ type Options struct {
 	deliverOnly bool
 
 	wrapModeration func(shard.Spec) shard.Spec // for tests: makes the service behave like another release's
+	wrapComments   func(shard.Spec) shard.Spec // for tests: changes which events the service handles
 	beforeProject  func()                      // for tests: runs before the read model applies events
 }
 

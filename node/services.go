@@ -35,29 +35,34 @@ type serviceSpec struct {
 
 // services lists the replicated services that this binary knows, control first.
 func (n *Node) services() []serviceSpec {
-	judged := func() shard.Spec {
-		spec := moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log)
-		if n.opts.wrapModeration != nil {
-			return n.opts.wrapModeration(spec)
-		}
-		return spec
+	moderationSpec := func() shard.Spec {
+		return wrapSpec(moderation.New(n.opts.Trace.Engine(n.host), n.raids, n.cfg.Shards, n.log), n.opts.wrapModeration)
 	}
-	agreed := func() shard.Spec { return control.New(n.rulePolicy()) }
-	told := func() shard.Spec { return hooks.New(n.cfg.Shards, func() { n.webhooks.News() }) }
+	commentsSpec := func() shard.Spec { return wrapSpec(comments.New(), n.opts.wrapComments) }
+	controlSpec := func() shard.Spec { return control.New(n.rulePolicy()) }
+	hooksSpec := func() shard.Spec { return hooks.New(n.cfg.Shards, func() { n.webhooks.News() }) }
 	all := []serviceSpec{
-		{control.Name, 0, domain.FirstFormat, control.Shards, agreed},
+		{control.Name, 0, domain.FirstFormat, control.Shards, controlSpec},
 		{users.Name, 1, domain.FirstFormat, n.cfg.Shards, users.New},
 		{posts.Name, 2, domain.FirstFormat, n.cfg.Shards, posts.New},
-		{comments.Name, 3, domain.FirstFormat, n.cfg.Shards, comments.New},
-		{moderation.Name, 4, domain.FirstFormat, n.cfg.Shards, judged},
+		{comments.Name, 3, domain.FirstFormat, n.cfg.Shards, commentsSpec},
+		{moderation.Name, 4, domain.FirstFormat, n.cfg.Shards, moderationSpec},
 		{tickets.Name, 5, domain.FirstFormat, n.cfg.Shards, func() shard.Spec { return tickets.New(n.raids) }},
-		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, told},
+		{hooks.Name, 6, domain.WebhookFormat, hooks.Shards, hooksSpec},
 	}
 	all = append(all, auditSpec(all))
 	if n.opts.further != nil {
 		all = append(all, n.opts.further(n.cfg.Shards)...)
 	}
 	return all
+}
+
+// wrapSpec applies a test's changes to a service, if there are any.
+func wrapSpec(spec shard.Spec, wrap func(shard.Spec) shard.Spec) shard.Spec {
+	if wrap == nil {
+		return spec
+	}
+	return wrap(spec)
 }
 
 // furtherServices returns additional services, given the cluster's shard count.

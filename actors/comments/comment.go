@@ -17,14 +17,14 @@ type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`
 }
 
-// create checks a new comment against what is known of its post, and writes it together with its event.
+// create checks a new comment against the shard's copy of its post, and writes it together with its event.
 func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created, error) {
 	const op = "comments.create"
 	if err := c.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 	post, known := s.post(tx, c.Post, c.Known)
-	if !known || !c.OpenTo(post) || c.Merged && isAbandoned(tx, c.Post) {
+	if !known || !admits(post, c) || c.Merged && isAbandoned(tx, c.Post) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody

@@ -24,6 +24,16 @@ func (s *service) post(tx *shard.Tx, id domain.ID, brought *domain.PostRef) (pos
 	return post, known
 }
 
+// admits reports whether a post accepts a comment. Anyone may comment on a pending post, but the shard's copy is still
+// pending for a moment after the post was held or rejected. That status therefore counts only if the caller has just
+// read the post from the posts service.
+func admits(post domain.PostRef, c *domain.CreateComment) bool {
+	if post.Status == domain.Pending && c.Known == nil {
+		post.Status = domain.Held
+	}
+	return c.OpenTo(post)
+}
+
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	return learn(tx, e.Post.Ref())
 }

@@ -96,8 +96,8 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	return made, domain.Wrap("gateway.reply", item.explain(err))
 }
 
-// sendComment sends the command. A shard that has not heard of the post yet says NotFound: then posts is asked, and the
-// same command sent once more with what posts knows.
+// sendComment creates a comment. The shard returns NotFound if its copy of the post is missing or does not show that
+// the post is open. The copy may be stale, so the command is then retried with the post's current state.
 func (g *Handlers) sendComment(ctx context.Context, cmd domain.CreateComment) (domain.Created, error) {
 	made, err := g.Services.Comments.CreateComment(ctx, cmd)
 	if domain.KindOf(err) != domain.NotFound {
