@@ -148,6 +148,9 @@ func (b *bencher) apiPhase(ctx context.Context, phase string) (phases []Phase, e
 		a = apiLoads[phase]
 		request = b.judgeRequests(a)
 	}
+	if b.o.Model != "" && phase != phaseFloor {
+		a.name += " with the local model"
+	}
 	if err := b.tryRequest(ctx, request); err != nil {
 		return nil, fmt.Errorf("%s: %w", a.name, err)
 	}
