@@ -352,5 +352,19 @@ func TestLearnedModelUsesEmbeddings(t *testing.T) {
 		if err != nil || !replay.SameFuel || replay.Decision.Status != want {
 			t.Errorf("%q: the replay is %+v, %v", suffix, replay, err)
 		}
+		if want == domain.Held {
+			continue
+		}
+		// A report asks for the local model's own verdict, and the learned model must keep its embedding.
+		report(t, s.Node, stored.Decisions[1], &item.ids)
+		eventually(t, "the local model answers the report", func() bool {
+			stored, _ = s.Services().External.ExternalItem(t.Context(), item.ids, nil)
+			return len(stored.Decisions) == 3
+		})
+		for _, o := range stored.Decisions[2].Rules {
+			if o.Code == domain.CodeWantsEmbedding {
+				t.Errorf("after the report, %s has no embedding", o.Rule)
+			}
+		}
 	}
 }

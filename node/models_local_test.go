@@ -144,3 +144,36 @@ func TestLocalModel(t *testing.T) {
 		t.Errorf("without the model: %+v", v)
 	}
 }
+
+// report files a report about the first revision of the content of a decision.
+func report(t *testing.T, n *Node, d domain.Decision, external *domain.OutsideText) {
+	t.Helper()
+	_, err := n.Services().Tickets.OpenTicket(t.Context(), domain.OpenTicket{Kind: domain.TicketReport, Text: "Rude.",
+		ID: domain.NewID(d.Author.Slot(), time.Now(), 1), By: domain.Principal{ID: domain.ID{0, 1}}, Rev: 1,
+		Item: d.Kind, Subject: d.Subject, Author: d.Author, Space: d.Space, Outside: external})
+	if err != nil {
+		t.Fatal(err)
+	}
+	waitIdle(t, n)
+}
+
+func TestReportedContentGetsExactScores(t *testing.T) {
+	t.Parallel()
+	f := &modelForum{forum: newForum(t, openWithModel(t, vfs.NewMem()))}
+	ids := f.submit(1, "Good morning :buried")
+	f.finished(ids, domain.Approved) // the estimate misses the insult
+	report(t, f.Node, f.decisions(ids[0])[1], nil)
+	eventually(t, "the model answers again", func() bool { return len(f.decisions(ids[0])) == 3 })
+	f.wantStatus(ids[0], domain.Held)
+
+	id, author := f.submit(1, "Good evening")[0], domain.Principal{ID: f.users[0].ID}
+	f.finished([]domain.ID{id}, domain.Approved)
+	report(t, f.Node, f.decisions(id)[1], nil)
+	eventually(t, "the model answers again", func() bool { return len(f.decisions(id)) == 3 })
+	f.check(second(f.Services().Comments.EditComment(t.Context(), domain.EditComment{Meta: meta(f.random), By: author,
+		ID: id, Text: "Good night :buried", IfMatch: domain.AnyMatch})))
+	eventually(t, "the model answers about the edit", func() bool { return len(f.decisions(id)) == 5 })
+	if d := f.decisions(id)[4]; d.Status != domain.Held || d.Model.Trigger != domain.ModelTriggerNewcomer {
+		t.Errorf("a newcomer's edit of reported content is %v: %+v", d.Status, d.Model)
+	}
+}

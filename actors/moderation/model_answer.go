@@ -47,7 +47,9 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	old, item := &p.decision, &p.evidence.Item
 	answer.Trigger, answer.Refused = p.Trigger, answer.Refused && tx.Format() >= domain.Format7
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
-	if !wantsEmbedding(old) && (item.ModelAnswer() == nil || item.ModelAnswer().Embedding == nil) {
+	if earlier := item.ModelAnswer(); earlier != nil && earlier.Embedding != nil {
+		answer.Embedding = earlier.Embedding // learned models still read it
+	} else if !wantsEmbedding(old) {
 		answer.Embedding = nil
 	}
 	j, generation := earlierOutcomes(p), old.Generation

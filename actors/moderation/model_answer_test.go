@@ -193,6 +193,29 @@ func TestReportAsksTheModel(t *testing.T) {
 	w.wantDecisions(dismissed, 1, domain.Approved)
 }
 
+func TestReportRepeatsOnlyARequestThatAllowedAnEstimate(t *testing.T) {
+	for format, want := range map[string]string{
+		domain.ModelFormatLocal: domain.ModelTriggerReport, domain.ModelFormatChat: "",
+	} {
+		w := newModelWorld(t, func(s *domain.ModelSettings) { s.Format, s.Newcomers = format, true })
+		for text, want := range map[string]string{"hello": want, "unsure": ""} { // the latter is in a score band
+			d := w.comment(w.author(0), text)
+			w.answer(d, clean)
+			answered := w.wantDecisions(d, 2, domain.Approved)
+			if w.report(d, 1); w.trigger(answered) != want {
+				t.Fatalf("%s, %q: the trigger is %q, want %q", format, text, w.trigger(answered), want)
+			}
+			if want == "" {
+				continue
+			}
+			w.answer(answered, clean)
+			if w.report(d, 2); w.trigger(w.wantDecisions(d, 3, domain.Approved)) != "" {
+				t.Error("a second report repeats the request")
+			}
+		}
+	}
+}
+
 func TestRulesReadTheModelsAnswer(t *testing.T) {
 	const anyLabel = `{"name":"any","action":"reject","when":{"field":"labelScore.hate","op":"gte","value":50}}`
 	const modelLabel = `{"name":"model","action":"reject","when":{"all":[

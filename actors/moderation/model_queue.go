@@ -228,6 +228,9 @@ func (s *service) modelInput(v *shard.View, q *byID) (domain.Item, error) {
 	if images := item.Images(); len(images) > 0 {
 		input.Kind, input.Space, input.EnsureSignals().Images = item.Kind, item.Space, images
 	}
+	if reports := cmp.Or(p.reports, item.EnsureSignals().Reports); reports > 0 {
+		input.EnsureSignals().Reports = reports
+	}
 	return input, nil
 }
 

@@ -161,20 +161,30 @@ func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []mo
 	return s.enqueue(tx, &routes[i], r) && r.Waiting
 }
 
-// routeReport queues a request for a published revision that has been reported and has no answer yet. A failure never
-// holds such content, or a single report could take anything down while the endpoint is unavailable.
+// routeReport queues a request for a published revision that has been reported and has no final answer yet. A failure
+// never holds such content, or a single report could take anything down while the endpoint is unavailable.
 func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Item, reporters []domain.ID) {
-	if a := item.ModelAnswer(); a != nil && a.Trigger != domain.ModelTriggerLearning {
-		return
-	}
-	routes := s.routesFor(&tx.View, item)
-	reports := len(reporters)
+	routes, earlier, reports := s.routesFor(&tx.View, item), item.ModelAnswer(), len(reporters)
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
-		return r.Covers(d.Space) && r.wantsReports(reports) && !r.seesNothing(item) && !r.defersToRules(d)
+		return r.Covers(d.Space) && r.wantsReports(reports) && r.supersedes(earlier) && !r.seesNothing(item) &&
+			!r.defersToRules(d)
 	})
 	if i >= 0 && !tx.Has(modelRequestKey(d.ID)) {
 		s.enqueue(tx, &routes[i], routes[i].request(tx, d, domain.ModelTriggerReport, reporters[reports-1]))
 	}
+}
+
+// supersedes reports whether the model could add anything to an earlier answer, which may be nil.
+func (r *modelRoute) supersedes(a *domain.ModelAnswer) bool {
+	return a == nil || a.Trigger == domain.ModelTriggerLearning ||
+		r.Format == domain.ModelFormatLocal && a.Endpoint == r.Name && AllowsEstimate(a.Trigger)
+}
+
+// AllowsEstimate reports whether a trigger selects content without any sign of a violation. Only such content may get
+// estimated scores from the local model, so an estimate never lifts a hold.
+func AllowsEstimate(trigger string) bool {
+	return trigger == domain.ModelTriggerNewcomer || trigger == domain.ModelTriggerLanguage ||
+		trigger == domain.ModelTriggerSample
 }
 
 // routable reports whether a first decision may go to a model. Imports and what staff wrote never do.

@@ -171,8 +171,8 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 		return call{reserved: true, endpointErr: err, answer: failure(e.Name, domain.ModelFailedError,
 			"The stored API key cannot be decrypted. Enter the key again.")}
 	}
-	in.Embed = r.Embed || item.ModelAnswer() != nil && item.ModelAnswer().Embedding != nil
-	in.Estimate = routine(r.Trigger)
+	reported := item.Signals != nil && item.Signals.Reports > 0
+	in.Embed, in.Estimate = r.Embed, moderation.AllowsEstimate(r.Trigger) && !reported
 	began := time.Now()
 	c = t.Service.send(t.ctx, &e.ModelEndpoint, secret, in)
 	c.reserved = true

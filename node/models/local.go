@@ -103,13 +103,6 @@ func withReserve(ctx context.Context, seconds int) (context.Context, context.Can
 	return context.WithTimeout(ctx, wait)
 }
 
-// routine reports whether a trigger selects content without any sign of a violation. Only such content may get
-// estimated scores, so an estimate never lifts a hold.
-func routine(trigger string) bool {
-	return trigger == domain.ModelTriggerNewcomer || trigger == domain.ModelTriggerLanguage ||
-		trigger == domain.ModelTriggerSample
-}
-
 // CompleteChecks implements edge.LocalModel.
 func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, verdicts []domain.Verdict) {
 	if !slices.ContainsFunc(verdicts, func(v domain.Verdict) bool { return v.ModelCheck != nil }) {
@@ -124,7 +117,7 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 		answer, settings := failure("", domain.ModelFailedDisabled, ""), new(domain.ModelSettings)
 		if e := s.localEndpoint(limited, v.ModelCheck.Endpoint); e != nil {
 			in := textInput(texts[i].Item(time.Time{}))
-			in.Estimate = routine(v.ModelCheck.Trigger)
+			in.Estimate = moderation.AllowsEstimate(v.ModelCheck.Trigger)
 			answer, settings = s.send(limited, e, "", in).answer, &e.ModelSettings
 		}
 		verdicts[i] = moderation.ApplyModelAnswer(v, settings, &answer)
