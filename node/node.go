@@ -126,7 +126,7 @@ type Options struct {
 
 	wrapModeration func(shard.Spec) shard.Spec // for tests: makes the service behave like another release's
 	wrapComments   func(shard.Spec) shard.Spec // for tests: changes which events the service handles
-	beforeProject  func()                      // for tests: runs before the read model applies events
+	beforeProject  func(producer string)       // for tests: runs before the read model applies events
 }
 
 // Node is a running node.

@@ -10,7 +10,9 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"ticketing/actors/audit"
+	"ticketing/actors/comments"
 	"ticketing/actors/control"
+	"ticketing/actors/posts"
 	"ticketing/actors/users"
 	"ticketing/domain"
 )
@@ -170,6 +172,9 @@ func (w *positionWaiter) waitUntilShown(ctx context.Context, positions []domain.
 		if slices.Contains(projected, p.Service) {
 			err = w.n.lists.Wait(ctx, p)
 		}
+		if err == nil && p.Service == comments.Name && p.Seq > 0 {
+			err = w.waitForPosts(ctx, p.Shard)
+		}
 		if err == nil && p.Service == users.Name && w.n.sys.Shard(p.Service, p.Shard) != nil {
 			err = retryUntil(ctx, func() bool { return w.n.revoked.Includes(ctx, feeds{w.n}, p) })
 		}
@@ -178,6 +183,16 @@ func (w *positionWaiter) waitUntilShown(ctx context.Context, positions []domain.
 		}
 	}
 	return nil
+}
+
+// waitForPosts waits until the read model has the posts of a comments shard, without which it lists none of their
+// comments. A comment is in its post's slot, so both shards have the same index.
+func (w *positionWaiter) waitForPosts(ctx context.Context, index int) error {
+	b, err := w.n.boundsNow(ctx, posts.Name, index)
+	if err != nil {
+		return errNotVisible
+	}
+	return w.n.lists.Wait(ctx, b.Head.In(posts.Name, index))
 }
 
 type effectsRequest struct {

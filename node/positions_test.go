@@ -17,6 +17,7 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/actors/posts"
 	"ticketing/client"
 	"ticketing/config"
 	"ticketing/domain"
@@ -33,7 +34,7 @@ func withPositionOperator(cfg *config.Config) {
 
 // withLag returns options under which lag runs before the read model applies events, and before moderation takes one.
 func withLag(opts Options, lag func()) Options {
-	opts.PasswordMemory, opts.beforeProject = 2048, lag
+	opts.PasswordMemory, opts.beforeProject = 2048, func(string) { lag() }
 	opts.wrapModeration = func(spec shard.Spec) shard.Spec {
 		for _, sub := range spec.Subscriptions {
 			for kind, handle := range sub.On {
@@ -258,4 +259,37 @@ func TestReadThatCannotWaitIsStale(t *testing.T) {
 		}
 	}
 	read("/api/site", decided.Position+",x").Want(400, "The Position header must be")
+}
+
+// The read model applies each log by itself, so it can have a comment before it has the post.
+func TestPositionOfACommentIncludesItsPost(t *testing.T) {
+	t.Parallel()
+	var gate sync.RWMutex
+	cfg, opts := smallConfig(2), quietOptions(t, vfs.NewMem())
+	withPositionOperator(&cfg)
+	opts.PasswordMemory, opts.beforeProject = 2048, func(producer string) {
+		if producer == posts.Name {
+			gate.RLock()
+			defer gate.RUnlock()
+		}
+	}
+	n := orPanic(Open(t.Context(), cfg, opts))
+	cleanup.Add(t, func() { closeNode(t, n) })
+	server := serveForPositions(t, n)
+	s := newPositionStory(t, server)
+
+	gate.Lock()
+	unblock := sync.OnceFunc(gate.Unlock)
+	defer unblock()
+	post := orPanic(s.author.CreatePost(t.Context(), "", "Roses", "Some thoughts.")).ID
+	position := orPanic(s.author.CreateComment(t.Context(), "", post, domain.ID{}, "And one more.")).Position
+	read := func(c *http.Client) widgetauth.Response {
+		return widgetauth.Send(t, c, "GET", server+"/api/posts/"+post.String()+"/comments", "",
+			"Position", position, "Authorization", "Bearer "+s.author.Token())
+	}
+	if r := read(http.DefaultClient); r.Header.Get("Stale") != "1" {
+		t.Errorf("without the post, the response is not marked as stale: %s", r.Body)
+	}
+	unblock()
+	read(&http.Client{Transport: &freshTransport{}}).Want(200, "And one more.")
 }

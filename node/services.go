@@ -204,7 +204,7 @@ type projection struct {
 	*query.Projection
 	trace    *trace.Tracer
 	throttle *backpressure.Throttle
-	before   func() // may be nil
+	before   func(producer string) // may be nil
 }
 
 func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
@@ -214,7 +214,7 @@ func (p projection) Cursor(producer string, index int) (shard.Cursor, bool) {
 
 func (p projection) Apply(producer string, index int, from shard.Cursor, evs []domain.Event, to shard.Cursor) error {
 	if p.before != nil {
-		p.before()
+		p.before(producer)
 	}
 	if done := p.trace.Delivered(producer, queryName, false, evs); done != nil {
 		defer done()
