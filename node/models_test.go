@@ -31,7 +31,6 @@ type modelForum struct {
 
 func newModelForum(t *testing.T, n *Node, change func(*domain.ModelSettings)) *modelForum {
 	f := &modelForum{newForum(t, n), fakemodel.Start(t)}
-	waitIdle(t, n)
 	for _, id := range f.posts { // so that none of them is sent
 		if post, err := f.Services().Posts.Post(t.Context(), id); err != nil || post.Status != domain.Approved {
 			t.Fatalf("the post is %v: %v", post.Status, err)

@@ -58,6 +58,7 @@ type forum struct {
 func newForum(t *testing.T, n *Node) *forum {
 	f := &forum{town: newTown(t, n), random: rand.New(rand.NewPCG(1, 2))}
 	f.thread = f.posts[0]
+	waitIdle(t, n) // the posts have their decisions
 	return f
 }
 

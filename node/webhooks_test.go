@@ -93,6 +93,7 @@ func serve(t *testing.T, n *Node) string {
 func TestWebhooksArrive(t *testing.T) {
 	n := open(t, vfs.NewMem(), &later{})
 	site := serve(t, n)
+	waitIdle(t, n) // or the webhooks would get the events of installing the built-in rules
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
 	olga := b.signUp("olga@example.org", "h", domain.RoleOperator|domain.RoleUser)
 	by := domain.Principal{ID: olga.ID, Name: olga.Name, Roles: olga.Roles}
