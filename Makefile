@@ -215,7 +215,7 @@ TEST     = $(GOTEST) -vet=off -timeout 30m $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
-TESTS   := test test-full test-integration test-peers race faults chaos mutants $(PARTS)
+TESTS   := test test-full test-integration test-peers test-lag race faults chaos mutants $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
@@ -308,6 +308,10 @@ chaos: deps build faults
 ## faults: run the process tests at full size, including those under heavy load that CI leaves out
 faults: deps
 	$(TEST) -tags chaos -p 1 -parallel 3 $(PROCESSES)
+
+## test-lag: run the tests of whole servers while events arrive late, to find races between services
+test-lag: deps seaweedfs
+	GOFLAGS='$(GOFLAGS) -tags=chaos_lag' $(TEST) -count=1 -p 1 -parallel 4 ./node/... ./cmd/ticketing $(PROCESSES)
 
 ## mutants: run the mutation tests: each breaks an invariant, and a test must fail
 mutants:

@@ -5,6 +5,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"slices"
 	"sync"
 	"time"
@@ -189,6 +190,9 @@ func (f *Feed) Poll(ctx context.Context, c Consumer, after Cursor, durable uint6
 	var timeout <-chan time.Time
 	for {
 		evs, upto, w, err := f.next(c, after, durable)
+		if maxLag > 0 && len(evs) > 0 && rand.IntN(3) == 0 {
+			pause(ctx, rand.N[time.Duration](maxLag))
+		}
 		if err != nil || len(evs) > 0 {
 			return evs, upto, err
 		}

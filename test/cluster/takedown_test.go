@@ -64,9 +64,13 @@ func (c *Cluster) takeDown(t *testing.T, author *Client, post, why string, meanw
 		}
 		return strings.Contains(r.Raw, id) && strings.Contains(r.Raw, why)
 	})
-	decided, _ := op.must(t, c.anyLive(), http.StatusOK, "GET", "/api/decisions?kind=comment&subject="+id,
-		nil).Body["items"].([]any)
-	people := slices.DeleteFunc(decided, func(d any) bool { return d.(map[string]any)["by"] == nil })
+	var people []any
+	c.until("the removal is recorded as a decision", func() bool {
+		decided, _ := op.must(t, c.anyLive(), http.StatusOK, "GET", "/api/decisions?kind=comment&subject="+id,
+			nil).Body["items"].([]any)
+		people = slices.DeleteFunc(decided, func(d any) bool { return d.(map[string]any)["by"] == nil })
+		return len(people) > 0
+	})
 	if len(people) != 1 {
 		t.Errorf("people decided %d times: %v", len(people), people)
 	}
