@@ -21,7 +21,11 @@ type TicketSummary struct {
 // Summarize describes a ticket to someone who handles it. It quotes only held text that no rule suspects of abuse, and
 // leaves out what it cannot read.
 func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSummary) {
-	if u, err := g.Services.Query.User(ctx, t.Author); err == nil {
+	u, err := g.Services.Query.User(ctx, t.Author)
+	if err != nil && t.Item != domain.KindText { // a guest's account may be too new for the read model
+		u, err = g.Services.Users.User(ctx, t.Author)
+	}
+	if err == nil {
 		s.Author = domain.Author{ID: u.ID, Name: u.Name}
 	}
 	if !t.Item.Judged() || t.Subject.IsZero() {
