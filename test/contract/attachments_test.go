@@ -31,6 +31,8 @@ func (b *tab) inspectDressed(name string) {
 		b.dress(width, map[int64]string{360: "dark", 1280: "light"}[width])
 		b.waitFor("a widget follows the colors", `[...document.querySelectorAll("ticketing-comments")].every(w =>
 			!!w.shadowRoot.querySelector(".dark") === matchMedia("(prefers-color-scheme: dark)").matches)`)
+		b.waitFor("no widget is sending", `[...document.querySelectorAll("ticketing-comments")].every(w =>
+			!w.shadowRoot.querySelector('form[aria-busy="true"]'))`)
 		b.inspect(name)
 		b.picture(fmt.Sprint(name, "-", width))
 	}

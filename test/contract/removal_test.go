@@ -57,9 +57,9 @@ func TestRemovalByModerator(t *testing.T) {
 		ada.must(t, 204, "DELETE", path, nil, "If-Match", "*")
 		mia.must(t, 404, "GET", path, nil)
 	}
-	for _, ticket := range mia.must(t, 200, "GET", "/api/tickets?state=open", nil).items() {
-		t.Errorf("still open: %v", ticket)
-	}
+	wait(t, "no ticket is open", func() bool {
+		return len(mia.must(t, 200, "GET", "/api/tickets?state=open", nil).items()) == 0
+	})
 	unseen(t, ada, bob, mia, post)
 }
 

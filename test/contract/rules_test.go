@@ -209,6 +209,10 @@ func TestQueryIsRebuilt(t *testing.T) {
 		map[string]string{"text": "Check out my channel http://spam.example and SUBSCRIBE!!! subscribe subscribe"})
 	op := s.operator()
 	wait(t, "everything is decided", func() bool { return settled(t, op, 31) })
+	wait(t, "every held comment has a ticket", func() bool {
+		stats := op.must(t, 200, "GET", "/api/stats", nil).body
+		return stats["openTickets"].(map[string]any)["held"] == stats["comments"].(map[string]any)["held"]
+	})
 	paths := []string{"/api/feed", "/api/feed/" + post + "?limit=100", "/api/search?q=remark", "/api/stats",
 		"/api/tickets"}
 	before := map[string]string{}

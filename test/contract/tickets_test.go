@@ -40,7 +40,9 @@ func openTicket(t *testing.T, c *client, subject string) (ticket map[string]any)
 	t.Helper()
 	wait(t, "a ticket is open", func() bool {
 		for _, i := range c.must(t, 200, "GET", "/api/tickets?state=open&limit=100", nil).items() {
-			if i["subject"] == subject {
+			// The list can still show a ticket that was just closed.
+			if i["subject"] == subject &&
+				c.must(t, 200, "GET", fmt.Sprint("/api/tickets/", i["id"]), nil).str("state") == "open" {
 				ticket = i
 				return true
 			}
