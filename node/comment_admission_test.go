@@ -27,14 +27,16 @@ func TestCommentsFollowDecisionsThatAreStillInTransit(t *testing.T) {
 	}
 	opts.wrapModeration = func(spec shard.Spec) shard.Spec {
 		for _, sub := range spec.Subscriptions {
-			if evaluate := sub.On[domain.EvPostCreated]; evaluate != nil {
-				sub.On[domain.EvPostCreated] = shard.On(func(tx *shard.Tx, ev *domain.Event, e *domain.PostCreated) error {
-					if e.Post.Title == undecided {
-						return nil
-					}
-					return evaluate(tx, ev)
-				})
+			evaluate := sub.On[domain.EvPostCreated]
+			if evaluate == nil {
+				continue
 			}
+			sub.On[domain.EvPostCreated] = shard.On(func(tx *shard.Tx, ev *domain.Event, e *domain.PostCreated) error {
+				if e.Post.Title == undecided {
+					return nil
+				}
+				return evaluate(tx, ev)
+			})
 		}
 		return spec
 	}

@@ -62,6 +62,9 @@ func TestInvitationInBrowser(t *testing.T) {
 			b.without()
 		}
 		b.visit(link)
+		if name == "scripts" { // the form waits five seconds for the solution, which a busy machine can exceed
+			b.is(`(later => !!(window.setTimeout = (f, ms, arg) => later(f, 20 * ms, arg)))(setTimeout.bind(window))`)
+		}
 		b.fill("email", name+"@example.org")
 		b.fill("password", password)
 		b.goes("main form button", "/*")
