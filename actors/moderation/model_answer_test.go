@@ -216,6 +216,18 @@ func TestReportRepeatsOnlyARequestThatAllowedAnEstimate(t *testing.T) {
 	}
 }
 
+// The caller asks for exact scores if the input has reports.
+func TestQueuedRequestIncludesALaterReport(t *testing.T) {
+	w := newModelWorld(t, func(s *domain.ModelSettings) { s.Format, s.Newcomers = domain.ModelFormatLocal, true })
+	d := w.comment(w.author(0), "hello")
+	w.report(d, 1)
+	request := w.queue(d.Author).Oldest[0]
+	input := ok(w.ModelInput(t.Context(), &request))
+	if reports := input.EnsureSignals().Reports; request.Trigger != domain.ModelTriggerNewcomer || reports != 1 {
+		t.Errorf("the request has the trigger %q and %d reports", request.Trigger, reports)
+	}
+}
+
 func TestRulesReadTheModelsAnswer(t *testing.T) {
 	const anyLabel = `{"name":"any","action":"reject","when":{"field":"labelScore.hate","op":"gte","value":50}}`
 	const modelLabel = `{"name":"model","action":"reject","when":{"all":[
