@@ -215,7 +215,7 @@ func (b *bencher) measure(ctx context.Context, r *Report) (err error) {
 
 // warmUp writes comments, or sends stateless checks if only the Moderation API is measured.
 func (b *bencher) warmUp(ctx context.Context) (err error) {
-	if b.o.Warmup == 0 || b.o.Model != "" && !b.o.usesForum() { // a burst would overload the model
+	if b.o.Warmup == 0 || (b.o.Model != "" && !b.o.usesForum()) { // a burst would overload the model
 		return nil
 	}
 	fmt.Fprintf(b.o.Log, "warming up for %v\n", b.o.Warmup)

@@ -103,7 +103,8 @@ func Compare(ctx context.Context, o Options, baseline, command string) (*Compari
 			*side.reports = append(*side.reports, r)
 		}
 		slices.Reverse(sides)
-		if c.summarize(); pair < o.Runs {
+		c.summarize()
+		if pair < o.Runs {
 			_ = c.Print(o.Log) // only progress
 		}
 	}
@@ -129,7 +130,8 @@ func (c *Comparison) summarize() {
 			var before, after, ratios []float64
 			for pair := range c.Baseline {
 				b, a := row.value(c.Baseline[pair].Medians[i].Figures), row.value(c.Candidate[pair].Medians[i].Figures)
-				if before, after = append(before, b), append(after, a); b != 0 {
+				before, after = append(before, b), append(after, a)
+				if b != 0 {
 					ratios = append(ratios, a/b)
 				}
 			}

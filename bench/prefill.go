@@ -64,8 +64,8 @@ func (fx *fixture) save(dir string) error {
 
 // suffices reports whether the fixture's data has everything that a run needs.
 func (fx *fixture) suffices(o Options) bool {
-	return (!o.usesForum() || len(fx.Posts) > 0 && fx.Comments >= o.Prefill) &&
-		(!o.usesAPI() || fx.Space != "" && fx.Items >= o.Items)
+	return (!o.usesForum() || (len(fx.Posts) > 0 && fx.Comments >= o.Prefill)) &&
+		(!o.usesAPI() || (fx.Space != "" && fx.Items >= o.Items))
 }
 
 // topUp adds to the data in o.Data until it has o.Prefill comments and o.Items items. It continues after an

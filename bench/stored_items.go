@@ -101,7 +101,7 @@ func (b *bencher) recall(ctx context.Context) ([]Phase, error) {
 func (b *bencher) repeat(ctx context.Context, name string, limit int, d time.Duration, do func() error) (Phase, error) {
 	ph := Phase{Name: name, Group: groupStored, Connections: 1}
 	f, m, latencies := &ph.Figures, b.begin(), newRecorder()
-	for f.Accepted == 0 || int(f.Accepted) < limit && time.Since(m.start) < d {
+	for f.Accepted == 0 || (int(f.Accepted) < limit && time.Since(m.start) < d) {
 		start := time.Now()
 		if err := cmp.Or(ctx.Err(), do()); err != nil {
 			return ph, fmt.Errorf("%s: %w", name, err)

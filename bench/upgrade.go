@@ -50,7 +50,8 @@ func (b *bencher) awaitQuiet(ctx context.Context) error {
 		now := server.usage()
 		cores := (now.cpu - before.cpu).Seconds() / step
 		commands := (now.counters[metricCommands] - before.counters[metricCommands]) / step
-		if quiet += step; cores > quietCores || commands > quietCommands {
+		quiet += step
+		if cores > quietCores || commands > quietCommands {
 			quiet = 0
 		}
 		fmt.Fprintf(b.o.Log, "  %3.0f s: background work uses %.2f cores and %.0f commands/s\n",

@@ -78,7 +78,7 @@ type Client struct {
 // New makes a client of the server at a URL such as http://127.0.0.1:8080. It does not connect.
 func New(base string, o Options) (*Client, error) {
 	u, err := url.Parse(base)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
 		return nil, fmt.Errorf("%q is not a valid server URL, such as http://127.0.0.1:8080", base)
 	}
 	trust, err := trusting(o)

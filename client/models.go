@@ -67,7 +67,8 @@ func (c *Client) RunModelTrial(ctx context.Context, in NewModelTrial, progress f
 		if _, err := c.send(ctx, req, in, &step); err != nil {
 			return trial, err
 		}
-		if trial = step; progress != nil {
+		trial = step
+		if progress != nil {
 			progress(trial)
 		}
 		if trial.Next == "" {

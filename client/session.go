@@ -54,7 +54,7 @@ func (c *Client) SignOut(ctx context.Context) error {
 func (c *Client) renewable() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.tokens.Refresh != "" || c.email != "" && c.tokens.Access != ""
+	return c.tokens.Refresh != "" || (c.email != "" && c.tokens.Access != "")
 }
 
 // renew gets tokens in place of those that an attempt has used without success; nothing, if somebody else just did.

@@ -68,7 +68,7 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 	if _, err := c.ModelNetworks(); err != nil {
 		fault("models.allow: %v; use CIDR notation, such as 10.0.0.0/8", err)
 	}
-	if u, err := url.Parse(c.TraceEndpoint); c.TraceEndpoint != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "") {
+	if u, err := url.Parse(c.TraceEndpoint); c.TraceEndpoint != "" && (err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "") {
 		fault("trace.endpoint: %q is not an http or https URL", c.TraceEndpoint)
 	}
 	if !(c.TraceRatio >= 0 && c.TraceRatio <= 1) {

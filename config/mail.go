@@ -11,7 +11,7 @@ func (c Config) mailFaults() (faults []string) {
 	fault := func(s string) { faults = append(faults, s) }
 	if c.SMTPURL != "" {
 		u, err := url.Parse(c.SMTPURL)
-		if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
+		if err != nil || (u.Scheme != "smtp" && u.Scheme != "smtps") || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
 			fault("smtp.url: expected a URL such as smtp://user:password@host:587 or smtps://user:password@host:465")
 		}
 		if c.SMTPFrom == "" {
@@ -30,7 +30,7 @@ func (c Config) mailFaults() (faults []string) {
 	if c.PublicURL != "" {
 		u, err := url.Parse(c.PublicURL)
 		if err != nil || u.Host == "" || u.User != nil || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" ||
-			u.Scheme != "https" && !(u.Scheme == "http" && c.Dev) {
+			(u.Scheme != "https" && !(u.Scheme == "http" && c.Dev)) {
 			fault("public.url: expected a URL without a path, such as https://example.org")
 		}
 	}

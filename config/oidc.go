@@ -139,7 +139,8 @@ func parseProviderList(text string) (any, error) {
 	if yaml.Unmarshal([]byte(text), &root) != nil {
 		return nil, errNotProviders
 	}
-	if asTyped(&root); !root.IsZero() && root.Decode(&list) != nil {
+	asTyped(&root)
+	if !root.IsZero() && root.Decode(&list) != nil {
 		return nil, errNotProviders
 	}
 	return list, nil

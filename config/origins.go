@@ -13,7 +13,7 @@ func validOrigin(origin string) bool {
 	if err != nil || u.Host == "" || u.Scheme+"://"+u.Host != origin {
 		return origin == "*"
 	}
-	return u.Scheme != "http" && u.Scheme != "https" || u.Host == strings.ToLower(u.Host)
+	return (u.Scheme != "http" && u.Scheme != "https") || u.Host == strings.ToLower(u.Host)
 }
 
 // unmatchable says why no browser sends an origin that matches a valid entry, and returns "" if one may.

@@ -18,7 +18,7 @@ func (c Config) validateS3(fault func(format string, args ...any)) {
 		return
 	}
 	u, err := url.Parse(c.S3Endpoint)
-	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil ||
+	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil ||
 		strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" {
 		fault("s3.endpoint: expected a URL without a path or a bucket, such as https://s3.example.org")
 	}

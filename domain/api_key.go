@@ -66,7 +66,7 @@ func (k *APIKey) Over(at time.Time) bool { return !k.ExpiresAt.IsZero() && !at.B
 
 // Opens reports whether a text of this hash is the key's at a time.
 func (k *APIKey) Opens(hash Digest, at time.Time) bool {
-	return hash == k.Hash || hash == k.Former && at.Before(k.FormerEnd)
+	return hash == k.Hash || (hash == k.Former && at.Before(k.FormerEnd))
 }
 
 // KeyUse is when a program came with its key.

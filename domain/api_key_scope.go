@@ -56,7 +56,7 @@ next:
 // for the rules alone, and moderators' also to have texts judged.
 func (ss Scopes) Roles(need Scopes) Roles {
 	roles := RoleUser
-	if ss.Has(ScopeModerate) || need == ScopeJudge && ss.Has(ScopeJudge) {
+	if ss.Has(ScopeModerate) || (need == ScopeJudge && ss.Has(ScopeJudge)) {
 		roles |= RoleModerator
 	}
 	if need == ScopeRules && ss.Has(ScopeRules) {

@@ -106,7 +106,7 @@ func (c *CreateComment) Check() error {
 
 // OpenTo reports whether the post takes the comment. An import brings what stood below rejected posts, too.
 func (c *CreateComment) OpenTo(post PostRef) bool {
-	return c.Merged || c.Import && !post.Deleted || post.OpenTo(c.Author.ID, c.Roles)
+	return c.Merged || (c.Import && !post.Deleted) || post.OpenTo(c.Author.ID, c.Roles)
 }
 
 // EditComment replaces a comment's text by a new revision, as [EditPost] does a post's.

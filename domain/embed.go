@@ -37,7 +37,7 @@ func (s EmbedSettings) check(f *Fields) {
 	}
 	for _, origin := range s.Origins {
 		scheme, host, _ := strings.Cut(origin, "://")
-		if scheme != "http" && scheme != "https" || host == "" || len(host) > 260 ||
+		if (scheme != "http" && scheme != "https") || host == "" || len(host) > 260 ||
 			strings.Trim(host, "abcdefghijklmnopqrstuvwxyz0123456789-_.:[]") != "" {
 			f.Add("origins", "An origin consists of a scheme and a host, such as https://blog.example.")
 			break

@@ -96,7 +96,7 @@ func (d *Decision) StoppedByRules() bool {
 		return false
 	}
 	o := d.Deciding()
-	return d.Status == Approved && d.Review || d.Status != Approved && o != nil && o.Catches()
+	return (d.Status == Approved && d.Review) || (d.Status != Approved && o != nil && o.Catches())
 }
 
 // LastStoppedByRules returns the last of an item's decisions in which a rule stopped a revision, or nil.

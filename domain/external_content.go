@@ -106,7 +106,8 @@ func (t *OutsideText) HasContent() bool { return t.Text != "" || t.Images != nil
 
 // WithContent returns t with the title and the text of the item that [JudgeText.Item] made of it.
 func (t OutsideText) WithContent(item *Item) OutsideText {
-	if t.Title, t.Text = item.Title, ""; item.Text != t.ruleText() {
+	t.Title, t.Text = item.Title, ""
+	if item.Text != t.ruleText() {
 		t.Text = strings.TrimSuffix(item.Text, t.afterText())
 	}
 	return t
@@ -125,7 +126,7 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	it := &Item{Kind: KindComment, Rev: c.Rev, Title: t.Title, Text: t.ruleText(), Author: by,
 		AuthorAge: age.Milliseconds(), At: at, Locale: c.Locale, ID: externalItemID(t.Space, t.Key, by.ID),
 		Roles: c.Roles, Space: t.Space, ExternalAuthor: t.Writer}
-	if c.Kind == KindPost || c.Kind == 0 && t.Title != "" {
+	if c.Kind == KindPost || (c.Kind == 0 && t.Title != "") {
 		it.Kind = KindPost
 	}
 	if c.Signals != nil {
@@ -180,7 +181,8 @@ func checkExternalText(f *Fields, field, s string, limit int) {
 // code or read local data.
 func linkable(link string) bool {
 	scheme, _, found := strings.Cut(link, "://")
-	switch scheme = strings.ToLower(scheme); scheme {
+	scheme = strings.ToLower(scheme)
+	switch scheme {
 	case "", "javascript", "vbscript", "data", "blob", "file":
 		return false
 	}

@@ -19,7 +19,7 @@ const (
 
 // IsHandleByte reports whether b may occur in a handle.
 func IsHandleByte(b byte) bool {
-	return 'a' <= b && b <= 'z' || 'A' <= b && b <= 'Z' || '0' <= b && b <= '9' || isHandleSeparator(rune(b))
+	return ('a' <= b && b <= 'z') || ('A' <= b && b <= 'Z') || ('0' <= b && b <= '9') || isHandleSeparator(rune(b))
 }
 
 func isHandleSeparator(r rune) bool { return r == '_' || r == '-' }

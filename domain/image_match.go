@@ -17,7 +17,7 @@ const (
 // Effect returns what the match does without any rule.
 func (m *ImageMatch) Effect() Action {
 	switch {
-	case m.Restricted || m.Exact && m.Action == HashListReject:
+	case m.Restricted || (m.Exact && m.Action == HashListReject):
 		return ActionReject
 	case m.Action == HashListNone:
 		return ActionNone
@@ -58,7 +58,8 @@ func ImageOutcome(it *Item) (o RuleOutcome, ok bool) {
 			o.Matches = slices.Insert(o.Matches, at, RuleMatch{Name: m.List, Conditions: []string{m.sentence(i + 1)}})
 		}
 	}
-	switch o.Rule = ImageRule; o.Action {
+	o.Rule = ImageRule
+	switch o.Action {
 	case ActionReject:
 		o.Detail = ImageRejectedReason
 	case ActionHold:

@@ -68,7 +68,7 @@ type ImageSearch struct {
 func (s *ImageSearch) Selects(images []Image) bool {
 	for i := range images {
 		exact, _, ok := s.Compare(&images[i])
-		if exact || ok && (s.AnyNear || slices.Contains(s.Near, images[i].Fingerprint())) {
+		if exact || (ok && (s.AnyNear || slices.Contains(s.Near, images[i].Fingerprint()))) {
 			return true
 		}
 	}

@@ -80,7 +80,7 @@ type Import struct {
 
 // HasJob reports whether the server is previewing, running or undoing the import in the background.
 func (i *Import) HasJob() bool {
-	return i.State == ImportPreviewing || i.State == ImportUndoing || i.State == ImportRunning && i.Size > 0
+	return i.State == ImportPreviewing || i.State == ImportUndoing || (i.State == ImportRunning && i.Size > 0)
 }
 
 // StateAt returns the state to show at a time.

@@ -63,7 +63,7 @@ func (q *Investigation) Changes(action BulkKind, m *InvestigationMatch) bool {
 	case action == BulkRemove:
 		return m.Status != Rejected
 	}
-	return m.Status == Approved || q.Status == Rejected && !m.Sanctioned
+	return m.Status == Approved || (q.Status == Rejected && !m.Sanctioned)
 }
 
 // An InvestigationMatch is the newest revision of an item, or the earlier one that was published last.
@@ -209,7 +209,7 @@ func (a *BulkAction) Authorize(p Principal) error {
 	switch q := &a.Search; {
 	case !p.Moderates(q.Space):
 		return Errorf(Forbidden, "Only a moderator can act on search results.")
-	case len(q.OtherSpaces) > 0 || q.AllSpaces && q.Space != FirstSpace:
+	case len(q.OtherSpaces) > 0 || (q.AllSpaces && q.Space != FirstSpace):
 		return Errorf(Forbidden, "Choose one space before you act on the results.")
 	}
 	return nil
@@ -233,7 +233,7 @@ type StartBulkAction struct {
 
 // CanUndo reports whether an undo has anything to do: none has begun, or the last one has skipped content.
 func (a *BulkAction) CanUndo() bool {
-	return a.UndoneAt.IsZero() || a.State == RecallUndone && a.Counts.Skipped > 0
+	return a.UndoneAt.IsZero() || (a.State == RecallUndone && a.Counts.Skipped > 0)
 }
 
 // UndoBulkAction stops a bulk action and takes its decisions back, except where a moderator has decided since. It

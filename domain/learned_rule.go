@@ -22,7 +22,7 @@ func (o *RuleOutcome) Learned() bool { return path.Base(o.Rule) == LearnedRule }
 // Releasable reports whether the outcome is a hold that a learned model may release: an estimate of the spam or
 // toxicity rule, and not a flood, a threat or a member in crisis.
 func (o *RuleOutcome) Releasable() bool {
-	if name := path.Base(o.Rule); name != "spam" && name != "toxicity" || o.Action != ActionHold || o.Failure != "" {
+	if name := path.Base(o.Rule); (name != "spam" && name != "toxicity") || o.Action != ActionHold || o.Failure != "" {
 		return false
 	}
 	return !slices.ContainsFunc(o.Sure(), func(label string) bool {

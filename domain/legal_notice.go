@@ -140,7 +140,8 @@ func CheckNotice(f *Fields, n *LegalNotice, prefix, explanation string) {
 		checkWords(f, explanation, d.Explanation, MaxNoticeExplanation, true)
 	}
 	anonymous := n.Category == NoticeCategoryMinors
-	if checkWords(f, prefix+"name", d.Name, MaxNoticeName, false); d.Name == "" && !anonymous {
+	checkWords(f, prefix+"name", d.Name, MaxNoticeName, false)
+	if d.Name == "" && !anonymous {
 		f.Say(CodeRequired, prefix+"name", "Enter your name.")
 	}
 	if email, err := NormalizeEmail(d.Email); err == nil {

@@ -68,7 +68,7 @@ func (c *ChangeSite) Format() int {
 	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil || c.Queue != nil {
 		return Format6
 	}
-	if c.OIDC != nil || c.AutoLockDays != nil && *c.AutoLockDays != 0 {
+	if c.OIDC != nil || (c.AutoLockDays != nil && *c.AutoLockDays != 0) {
 		return Format6
 	}
 	return SiteFormat

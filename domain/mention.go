@@ -59,7 +59,8 @@ func (c *Content) Mention(now *Mentions, at time.Time) {
 			list = append(list, Mention{User: m.User, Rev: c.Rev, At: at})
 		}
 	}
-	if c.Mentions = nil; len(list)+len(handles) > 0 {
+	c.Mentions = nil
+	if len(list)+len(handles) > 0 {
 		c.Mentions = &Mentions{list, handles}
 	}
 }

@@ -137,7 +137,7 @@ func DefaultModelSettings() ModelSettings {
 
 // Covers reports whether content of a space may be sent to the endpoint.
 func (s *ModelSettings) Covers(space string) bool {
-	return s.AllSpaces || space == FirstSpace && s.DefaultSpace || slices.Contains(s.Spaces, space)
+	return s.AllSpaces || (space == FirstSpace && s.DefaultSpace) || slices.Contains(s.Spaces, space)
 }
 
 // PolicyDigest identifies the policy of a chat endpoint. It is zero for the other formats.
@@ -187,7 +187,7 @@ func (s *ModelSettings) checkRequest(f *Fields) {
 		}
 	case len(s.URL) > MaxWebhookURL:
 		f.Say(CodeTooLong, "url", "The URL must be at most %d bytes.", MaxWebhookURL)
-	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || !printable(s.URL, false):
+	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || !printable(s.URL, false):
 		f.Add("url", "The URL must start with https:// or http://.")
 	case u.User != nil || u.Query().Has("key"):
 		f.Add("url", "The URL must not contain a password or key. Enter it as the API key, which is stored encrypted.")

@@ -156,7 +156,7 @@ func validIssuer(issuer string) bool {
 		strings.ContainsAny(issuer, "?# ") {
 		return false
 	}
-	return u.Scheme == "https" || u.Scheme == "http" && isPrivateHost(u.Hostname())
+	return u.Scheme == "https" || (u.Scheme == "http" && isPrivateHost(u.Hostname()))
 }
 
 // isPrivateHost reports whether a host cannot be on the public internet.
@@ -216,7 +216,7 @@ func (p *OIDCProvider) RolesFor(groups []string) map[string]Roles {
 	granted := map[string]Roles{}
 	for _, m := range p.Roles {
 		if m.Group == OIDCAny || slices.ContainsFunc(groups, func(g string) bool {
-			return g == m.Group || ignoreCase && strings.EqualFold(g, m.Group)
+			return g == m.Group || (ignoreCase && strings.EqualFold(g, m.Group))
 		}) {
 			roles, _ := ParseSpaceRole(m.Role) // checked by Validate
 			if m.Space == "" {

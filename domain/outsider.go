@@ -14,7 +14,8 @@ func (p Post) ForOutsider() Post {
 
 // ForOutsider is [Post.ForOutsider] for a comment.
 func (c Comment) ForOutsider() Comment {
-	if c.Content, c.ShownText = c.forOutsider(), ""; c.Amendment != nil {
+	c.Content, c.ShownText = c.forOutsider(), ""
+	if c.Amendment != nil {
 		c.Text = c.Amendment.Text
 	}
 	return c

@@ -133,5 +133,5 @@ type PageLinkQuery interface {
 // Unlisted reports whether lists leave the post out: it was merged into another thread, or it belongs to a page that
 // has no published comment.
 func (p *FeedPost) Unlisted() bool {
-	return !p.MergedInto.IsZero() || p.Post.Embedded && p.Comments == 0
+	return !p.MergedInto.IsZero() || (p.Post.Embedded && p.Comments == 0)
 }

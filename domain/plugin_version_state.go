@@ -50,5 +50,5 @@ func (s VersionState) Known() bool {
 
 // Runnable reports whether a rule may use a version in this state: it has passed its golden tests and is not locked up.
 func (s VersionState) Runnable() bool {
-	return s.CanBecome(VersionActive) && s != VersionQuarantined || s == VersionActive
+	return (s.CanBecome(VersionActive) && s != VersionQuarantined) || s == VersionActive
 }

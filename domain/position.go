@@ -93,7 +93,7 @@ func (s *Positions) List() []Position {
 
 // Includes reports whether p is at or after q in the same log. A later epoch includes all earlier ones.
 func (p Position) Includes(q Position) bool {
-	return p.sameLog(q) && (p.Epoch > q.Epoch || p.Epoch == q.Epoch && p.Seq >= q.Seq)
+	return p.sameLog(q) && (p.Epoch > q.Epoch || (p.Epoch == q.Epoch && p.Seq >= q.Seq))
 }
 
 func (p Position) sameLog(q Position) bool { return p.Shard == q.Shard && p.Service == q.Service }

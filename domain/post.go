@@ -146,7 +146,7 @@ func (c Content) Matches(version uint64) bool {
 	if c.Rev > 1 && c.Written == 0 {
 		return version == AnyMatch || version == c.Moved
 	}
-	return version == AnyMatch || max(1, c.Written) <= version && version <= c.Moved
+	return version == AnyMatch || (max(1, c.Written) <= version && version <= c.Moved)
 }
 
 // Edit begins a new revision, which waits for a decision.
@@ -164,7 +164,8 @@ func (c *Content) Edit(at time.Time) {
 // Amend begins a new revision by a moderator. a has the item's current fields; if another moderator wrote those, the
 // author's own are kept instead. The author is notified when the revision is decided.
 func (c *Content) Amend(a Amendment, at time.Time) {
-	if a.Images = c.Images; c.Amendment != nil {
+	a.Images = c.Images
+	if c.Amendment != nil {
 		a.SetPublicFields(c.Amendment.PublicFields())
 	}
 	c.Edit(at)
@@ -431,7 +432,7 @@ func (c *Content) Keep(s *Standing) {
 func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
 		c.Told.IsZero()
-	return ours && (s == nil || s.Restored == nil) && (!same || s != nil && (s.Deleted || s.Status != c.Status))
+	return ours && (s == nil || s.Restored == nil) && (!same || (s != nil && (s.Deleted || s.Status != c.Status)))
 }
 
 // Correct begins the revision that an import brings, and returns who answers for it. Readers do not hear that it was

@@ -75,7 +75,7 @@ func (f PublicFields) Values() (all []string) {
 // Changed returns the fields that differ from those of another revision.
 func (f PublicFields) Changed(other PublicFields) (changed []PublicField) {
 	for _, p := range publicFields {
-		if !slices.Equal(p.values(f), p.values(other)) || p.equal != nil && !p.equal(f, other) {
+		if !slices.Equal(p.values(f), p.values(other)) || (p.equal != nil && !p.equal(f, other)) {
 			changed = append(changed, p)
 		}
 	}
@@ -107,7 +107,8 @@ func (f PublicFields) joined() (text string) {
 
 // SetPublicFields gives the item the fields of a revision, as rules see them.
 func (it *Item) SetPublicFields(f PublicFields) {
-	if it.Title, it.Text, it.Tags = f.Title, f.RuleText(), f.Tags; f.Images != nil {
+	it.Title, it.Text, it.Tags = f.Title, f.RuleText(), f.Tags
+	if f.Images != nil {
 		it.EnsureSignals().Images = f.Images.List
 	}
 }
@@ -116,7 +117,8 @@ func (it *Item) SetPublicFields(f PublicFields) {
 // fields, as with external content that has an author's website, it stays whole.
 func (it *Item) PublicFields() PublicFields {
 	f := PublicFields{Title: it.Title, Tags: it.Tags, Images: NewImages(it.Images())}
-	if others := f.joined(); it.Text != f.RuleText() {
+	others := f.joined()
+	if it.Text != f.RuleText() {
 		f.Text = strings.TrimSuffix(it.Text, others)
 	}
 	if it.Author.Name == RemovedName {

@@ -68,7 +68,7 @@ type QualityChange struct {
 
 // Apply returns a changed copy of the configuration. A nil change returns the configuration itself.
 func (c *QualityChange) Apply(q *QualitySampling) *QualitySampling {
-	if c == nil || q == nil && c.Inherit {
+	if c == nil || (q == nil && c.Inherit) {
 		return q
 	}
 	next := &QualitySampling{Key: c.Key, Spaces: map[string]QualityRates{}}
@@ -76,7 +76,8 @@ func (c *QualityChange) Apply(q *QualitySampling) *QualitySampling {
 		next.Key = q.Key
 		maps.Copy(next.Spaces, q.Spaces)
 	}
-	if next.Spaces[c.Space] = c.Rates; c.Inherit {
+	next.Spaces[c.Space] = c.Rates
+	if c.Inherit {
 		delete(next.Spaces, c.Space)
 	}
 	return next

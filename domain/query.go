@@ -19,7 +19,7 @@ type Viewer struct {
 }
 
 // Sees reports whether the viewer sees an item as its author or a moderator does: in every status, with the reason.
-func (v Viewer) Sees(author ID) bool { return v.Moderates || !v.ID.IsZero() && v.ID == author }
+func (v Viewer) Sees(author ID) bool { return v.Moderates || (!v.ID.IsZero() && v.ID == author) }
 
 // Page asks for a part of a list. After is the Next of the page before, empty for the first.
 type Page struct {

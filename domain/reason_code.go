@@ -159,7 +159,8 @@ func (d *Decision) ReasonCode() ReasonCode {
 // hyphens in two spellings, and quote both.
 func (o *RuleOutcome) Message() string {
 	start, end := strings.Index(o.Detail, `: "`), strings.LastIndex(o.Detail, `"`)
-	if start += len(`: "`); start < len(`: "`) || end < start {
+	start += len(`: "`)
+	if start < len(`: "`) || end < start {
 		return o.Detail
 	}
 	var quoted []string
@@ -193,7 +194,7 @@ func (c Content) AppealDenied() bool {
 // RemovedByBan reports whether the content has the reason of a ban's removal. A record from before [Format8] must have
 // the same text as ban.
 func (c *Content) RemovedByBan(ban *Sanction) bool {
-	return c.StoredCode == ReasonBanRemoval || c.StoredCode == ReasonNone && c.Reason == ban.Reason
+	return c.StoredCode == ReasonBanRemoval || (c.StoredCode == ReasonNone && c.Reason == ban.Reason)
 }
 
 // CutAppealDenied splits the result of [DeniedAppealReason] for display. denial is the sentence between the original

@@ -39,7 +39,7 @@ func (f *RecallFilter) Validate() error {
 // Authorize returns Forbidden unless a user may recall the rule. Operators may recall any rule, and moderators the one
 // that they can edit.
 func (f *RecallFilter) Authorize(p Principal) error {
-	if p.Operates(f.Space) || f.Rule == ConditionsRule && p.Moderates(f.Space) {
+	if p.Operates(f.Space) || (f.Rule == ConditionsRule && p.Moderates(f.Space)) {
 		return nil
 	}
 	return Errorf(Forbidden, "Only an operator can recall this rule.")
@@ -147,7 +147,7 @@ type Recall struct {
 
 // CanUndo reports whether an undo has anything to do: none has begun, or the last one has skipped content.
 func (r *Recall) CanUndo() bool {
-	return r.UndoneAt.IsZero() || r.State == RecallUndone && r.Counts.Skipped > 0
+	return r.UndoneAt.IsZero() || (r.State == RecallUndone && r.Counts.Skipped > 0)
 }
 
 // StartRecall starts a recall. ID must be in slot 0. A filter without To ends at the command's time.

@@ -69,7 +69,9 @@ func (c *Content) LastChangedByImport() bool { return c.Baseline != nil && c.Bas
 
 // FromImport reports whether the content came from an export, or came from any import and has not changed since. Only
 // an import stores a first version that is already decided.
-func (c *Content) FromImport() bool { return c.Baseline != nil || c.Moved == 1 && c.Status != Pending }
+func (c *Content) FromImport() bool {
+	return c.Baseline != nil || (c.Moved == 1 && c.Status != Pending)
+}
 
 // Reimport decides what an export does to content that exists already.
 func (c *Content) Reimport(s *Standing) RestoreOutcome {
@@ -104,7 +106,8 @@ func (c *Content) Update(s *Standing) {
 		c.Baseline = &ContentBaseline{ExportedAt: s.Restored.ExportedAt, Moved: c.Moved + 1} // the deletion's version
 		return
 	}
-	if c.Moved++; c.Rev != s.Restored.Rev {
+	c.Moved++
+	if c.Rev != s.Restored.Rev {
 		c.Written, c.Amendment = c.Moved, nil
 	}
 	c.Keep(s)

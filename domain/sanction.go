@@ -171,7 +171,7 @@ func StrictestSanction(all []Sanction, space string, at time.Time) (strictest *S
 	for i := range all {
 		s := &all[i]
 		if s.Active(at) && s.Covers(space) && (strictest == nil || s.Kind > strictest.Kind ||
-			s.Kind == strictest.Kind && s.SuspensionEnd().After(strictest.SuspensionEnd())) {
+			(s.Kind == strictest.Kind && s.SuspensionEnd().After(strictest.SuspensionEnd()))) {
 			strictest = s
 		}
 	}

@@ -78,14 +78,14 @@ type Statement struct {
 
 // Statement returns the statement of reasons for a decision, or nil if the decision restricts nothing.
 func (d *Decision) Statement() *Statement {
-	if d.Status != Rejected && d.Status != Held || d.InTrial() {
+	if (d.Status != Rejected && d.Status != Held) || d.InTrial() {
 		return nil
 	}
 	automatic := d.Automated()
 	s := &Statement{ID: d.ID, Restriction: d.restriction(), Author: d.Author, Space: d.Space, Kind: d.Kind,
 		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
 		Policy: d.Policy, Locale: d.Basis.Locale, AutomatedDecision: automatic, AppealDenied: d.AppealDenied(),
-		AutomatedDetection: d.Basis.Detected || automatic && d.Reports == 0, External: d.Kind == KindText,
+		AutomatedDetection: d.Basis.Detected || (automatic && d.Reports == 0), External: d.Kind == KindText,
 		Bulk: d.Origin() == OriginBulk}
 	switch {
 	case d.AboutAuthor():

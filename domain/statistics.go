@@ -57,7 +57,8 @@ func (f *Figures) Numbers() []uint64 {
 // SetNumbers takes what [Figures.Numbers] returned. What is missing is 0.
 func (f *Figures) SetNumbers(numbers []uint64) {
 	for i, n := range f.counters() {
-		if *n = 0; i < len(numbers) {
+		*n = 0
+		if i < len(numbers) {
 			*n = numbers[i]
 		}
 	}
@@ -86,7 +87,8 @@ func (f *Figures) Half() (step time.Duration, ok bool) {
 		all += n
 	}
 	for i, limit := range WaitSteps {
-		if sum += f.Waits[i]; all > 0 && 2*sum >= all {
+		sum += f.Waits[i]
+		if all > 0 && 2*sum >= all {
 			return limit, true
 		}
 	}

@@ -34,7 +34,8 @@ type Strike struct {
 // after this one.
 func (d *Decision) Overturned(later []Decision) bool {
 	for i := range later {
-		if rev := later[i].Rev; d.ByPerson() && !d.Ticket.IsZero() && later[i].Ticket == d.Ticket {
+		rev := later[i].Rev
+		if d.ByPerson() && !d.Ticket.IsZero() && later[i].Ticket == d.Ticket {
 			for i+1 < len(later) && later[i+1].Rev == rev {
 				i++
 			}

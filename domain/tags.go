@@ -98,7 +98,7 @@ func separatesTagWords(r rune) bool {
 func isTag(tag string) bool {
 	for i, r := range strings.TrimPrefix(tag, ".") { // as in .net
 		allowed := unicode.IsLetter(r) || unicode.IsDigit(r) ||
-			i > 0 && (unicode.IsMark(r) || strings.ContainsRune("-+#"+tagJoiners, r))
+			(i > 0 && (unicode.IsMark(r) || strings.ContainsRune("-+#"+tagJoiners, r)))
 		if !allowed || unicode.In(r, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point) {
 			return false
 		}

@@ -33,7 +33,8 @@ func (r Relocation) Left(space string) bool {
 
 // Record adds a move out of a space.
 func (r *Relocation) Record(from string, at time.Time) {
-	if r.At = at; !r.Left(from) {
+	r.At = at
+	if !r.Left(from) {
 		r.Former += from + ","
 	}
 }

@@ -38,10 +38,10 @@ func (t Ticket) CheckHandler(p Principal) error {
 // VisibleTo reports whether p may know of the ticket: the staff who handle it, the opener, the other reporters, and the
 // author of held content. [TicketCase.For] says how much of it they read.
 func (t Ticket) VisibleTo(p Principal) bool {
-	if t.Erased || t.Kind == TicketRule && !t.Automatic {
+	if t.Erased || (t.Kind == TicketRule && !t.Automatic) {
 		return t.HandledBy(p)
 	}
-	return t.HandledBy(p) || t.Opener == p.ID || t.Kind == TicketHeld && t.Author == p.ID ||
+	return t.HandledBy(p) || t.Opener == p.ID || (t.Kind == TicketHeld && t.Author == p.ID) ||
 		slices.Contains(t.Reporters, p.ID)
 }
 
@@ -55,7 +55,8 @@ func (c TicketCase) For(p Principal) TicketCase {
 		return c
 	}
 	c.Reported, c.Notices = nil, nil
-	if c.Timeline = timelineFor(c.Timeline, p.ID); !staff {
+	c.Timeline = timelineFor(c.Timeline, p.ID)
+	if !staff {
 		c.Copies = nil
 		t.removeStaffFields(p.ID)
 	}
@@ -66,7 +67,8 @@ func (c TicketCase) For(p Principal) TicketCase {
 	if !staff {
 		t.Notices, t.NoticedAt, t.NoticeCategory = 0, time.Time{}, ""
 	}
-	if t.Reporters = nil; len(c.Timeline) > 0 && c.Timeline[0].By.ID == p.ID && t.Withheld {
+	t.Reporters = nil
+	if len(c.Timeline) > 0 && c.Timeline[0].By.ID == p.ID && t.Withheld {
 		t.Text = c.Timeline[0].Text
 	}
 	return c

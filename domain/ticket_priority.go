@@ -93,7 +93,7 @@ type TicketRank struct {
 
 // Outranks reports whether r allows less time for a review than other does.
 func (r TicketRank) Outranks(other TicketRank) bool {
-	return r.Priority > other.Priority || r.Priority == other.Priority && other.Unverified && !r.Unverified
+	return r.Priority > other.Priority || (r.Priority == other.Priority && other.Unverified && !r.Unverified)
 }
 
 // Rank returns the ticket's rank. For a ticket from before [Format6], it is derived from the other fields. The read

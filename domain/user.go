@@ -213,7 +213,7 @@ func printable(s string, lines bool) bool {
 		return false
 	}
 	for _, r := range s {
-		if unicode.IsControl(r) && !(lines && (r == '\n' || r == '\t' || r == '\r')) || !lines && (r == '\u2028' || r == '\u2029') {
+		if (unicode.IsControl(r) && !(lines && (r == '\n' || r == '\t' || r == '\r'))) || (!lines && (r == '\u2028' || r == '\u2029')) {
 			return false
 		}
 	}

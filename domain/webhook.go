@@ -212,7 +212,7 @@ func CheckWebhookURL(address string) error {
 	switch {
 	case len(address) > MaxWebhookURL:
 		return CodeTooLong.Field("url", "The URL must be at most %d bytes.", MaxWebhookURL)
-	case err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || !printable(address, false):
+	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || !printable(address, false):
 		return InvalidField("url", "The URL must start with https:// or http://.")
 	case u.User != nil:
 		return InvalidField("url", "The URL must not contain a username or password. Deliveries are signed instead.")

@@ -67,7 +67,7 @@ func (r clusterRecord) control() string {
 func defaultShards(cfg config.Config) int {
 	const smallMemory = 512 << 20
 	cgroup, err := memlimit.FromCgroup()
-	small := cfg.Memory > 0 && int64(cfg.Memory)<<20 < smallMemory/2 || err == nil && cgroup < smallMemory
+	small := (cfg.Memory > 0 && int64(cfg.Memory)<<20 < smallMemory/2) || (err == nil && cgroup < smallMemory)
 	if small || runtime.GOMAXPROCS(0) <= 4 { // respects a container's CPU limit
 		return 4
 	}
@@ -107,7 +107,8 @@ func (r *clusterRecord) complete(cfg config.Config, cluster string) (changed boo
 		r.Node = soleNode // the name that its Raft groups already use
 	}
 	if r.Cluster == "" {
-		if r.Cluster = cluster; cluster == "" {
+		r.Cluster = cluster
+		if cluster == "" {
 			r.Cluster = newClusterID()
 		}
 	}

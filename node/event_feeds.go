@@ -33,7 +33,7 @@ func (f feeds) local(sh *system.Shard, after shard.Cursor) *shard.Actor {
 		return a
 	}
 	head := a.Feed().Head()
-	if a.Empty() || head.Seq < after.Seq || after.Epoch != 0 && head.Epoch != after.Epoch {
+	if a.Empty() || head.Seq < after.Seq || (after.Epoch != 0 && head.Epoch != after.Epoch) {
 		return nil
 	}
 	return a
@@ -319,7 +319,7 @@ func (f feeds) Bounds(ctx context.Context, producer string, index int, since tim
 		return b, nil
 	}
 	other, next, findErr := f.find(producer, index, shard.Cursor{})
-	if findErr != nil || other == nil && next == node {
+	if findErr != nil || (other == nil && next == node) {
 		return b, err
 	}
 	return f.boundsAt(ctx, other, next, q)

@@ -33,7 +33,8 @@ func (n *Node) WaitIdle(ctx context.Context) error {
 		if err == nil {
 			return n.caughtUp(ctx)
 		}
-		if n.pause(ctx, idleCheckEvery); ctx.Err() != nil {
+		n.pause(ctx, idleCheckEvery)
+		if ctx.Err() != nil {
 			return fmt.Errorf("%w: %w", err, ctx.Err())
 		}
 	}

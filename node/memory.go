@@ -76,7 +76,8 @@ func (n *Node) manageMemory(ctx context.Context) {
 	debug.SetGCPercent(m.GCPercent)
 	live, seen := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
 	for store.UsesGoHeap && ctx.Err() == nil {
-		if metrics.Read(live); live[0].Value.Uint64() != seen {
+		metrics.Read(live)
+		if live[0].Value.Uint64() != seen {
 			seen = live[0].Value.Uint64()
 			debug.SetGCPercent(m.gcPercent(seen, n.store.MemoryInUse()))
 		}

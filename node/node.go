@@ -396,7 +396,7 @@ func (n *Node) Ready() (bool, any) {
 			missing = append(missing, system.Name(p.Service, p.Shard))
 		}
 		sh := n.sys.Shard(p.Service, p.Shard)
-		if sh == nil || p.Founding() || sh.Leader() != "" && (sh.Leader() != n.name || sh.Local() != nil && sh.Local().Leading()) {
+		if sh == nil || p.Founding() || (sh.Leader() != "" && (sh.Leader() != n.name || (sh.Local() != nil && sh.Local().Leading()))) {
 			continue
 		}
 		leaderless = append(leaderless, system.Name(p.Service, p.Shard))

@@ -133,7 +133,8 @@ func (n *Node) runReports(running context.Context) {
 			var err error
 			r, err = call[reportReply](ctx, n, node, callReport, n.report()) // the next report is the retry
 			cancel()
-			if sh := n.sys.Shard(control.Name, 0); err != nil {
+			sh := n.sys.Shard(control.Name, 0)
+			if err != nil {
 				sh.Doubt(node)
 				out.look(running, n)
 			} else if out.rounds = 0; r.Leader != "" {

@@ -213,7 +213,7 @@ const effectsTimeout = 500 * time.Millisecond
 func (w *positionWaiter) ask(ctx context.Context, q effectsRequest) (reply effectsReply) {
 	sh := w.n.sys.Shard(q.Consumer, q.Shard)
 	node := feeds{w.n}.elsewhere(sh)
-	if local := sh.Local(); node == "" || local != nil && local.Leading() {
+	if local := sh.Local(); node == "" || (local != nil && local.Leading()) {
 		reply, _ = w.n.effects(ctx, "", q)
 		return reply
 	}

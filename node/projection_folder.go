@@ -18,7 +18,7 @@ func queryFolder() string { return queryName + "-" + strconv.Itoa(query.Format) 
 func (n *Node) otherQueries() ([]string, error) {
 	names, err := n.store.FS().List(n.cfg.Data)
 	names = slices.DeleteFunc(names, func(name string) bool {
-		return name != queryName && !strings.HasPrefix(name, queryName+"-") || name == queryFolder()
+		return (name != queryName && !strings.HasPrefix(name, queryName+"-")) || name == queryFolder()
 	})
 	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(b, a)) })
 	return names, err

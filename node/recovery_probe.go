@@ -46,7 +46,8 @@ func (n *Node) probeRecovery(ctx context.Context) error {
 	}
 	var first error
 	for range open {
-		if err := <-found; first == nil {
+		err := <-found
+		if first == nil {
 			first = err
 		}
 	}

@@ -59,7 +59,8 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 		o.rounds = 0
 		return
 	}
-	if o.rounds++; o.rounds >= evictAfter {
+	o.rounds++
+	if o.rounds >= evictAfter {
 		n.opts.Fatal(Evicted{fmt.Errorf("the cluster no longer recognizes this node: %w", last)})
 	}
 }

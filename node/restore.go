@@ -156,7 +156,8 @@ func (t *restore) begin() (err error) {
 	if cluster == "" && found {
 		cluster = was.Cluster
 	}
-	if left := n.imageDirectory(); was.Restoring {
+	left := n.imageDirectory()
+	if was.Restoring {
 		if err := left.Walk(left.Delete); err != nil {
 			return err
 		}
@@ -330,7 +331,8 @@ func (n *Node) deliverAll(ctx context.Context, progress func(backup.Progress)) e
 		if done == len(groups) && slices.Equal(before, heads(groups)) {
 			return nil
 		}
-		if n.pause(ctx, deliverEvery); ctx.Err() != nil {
+		n.pause(ctx, deliverEvery)
+		if ctx.Err() != nil {
 			return fmt.Errorf("%d of %d shards have processed all events: %w", done, len(groups), ctx.Err())
 		}
 	}

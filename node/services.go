@@ -169,7 +169,8 @@ func (n *Node) caughtUp(ctx context.Context) error {
 		return err
 	}
 	for !n.revoked.Loaded() {
-		if n.pause(ctx, 5*time.Millisecond); ctx.Err() != nil {
+		n.pause(ctx, 5*time.Millisecond)
+		if ctx.Err() != nil {
 			return errors.New("recent session revocations cannot be read")
 		}
 	}
@@ -187,7 +188,7 @@ func (n *Node) boundsNow(ctx context.Context, service string, i int) (b logBound
 	sh, began := n.sys.Shard(service, i), time.Now()
 	for led := began; ; n.pause(ctx, 10*time.Millisecond) {
 		b, err = feeds{n}.Bounds(ctx, service, i, time.Time{})
-		if err == nil && b.Whole != wholeNo || ctx.Err() != nil {
+		if (err == nil && b.Whole != wholeNo) || ctx.Err() != nil {
 			return b, err
 		}
 		if sh.Leader() != "" {

@@ -61,7 +61,7 @@ func (s *site) take(next domain.Site, changed map[string]*domain.PolicySet) {
 			maps.Copy(next.SpacePolicies, known.SpacePolicies)
 		}
 		maps.Copy(next.SpacePolicies, changed)
-		if known != nil && known.Moved >= next.Moved || s.known.CompareAndSwap(known, &next) {
+		if (known != nil && known.Moved >= next.Moved) || s.known.CompareAndSwap(known, &next) {
 			return
 		}
 	}
@@ -72,7 +72,7 @@ func (s *site) take(next domain.Site, changed map[string]*domain.PolicySet) {
 func (s *site) load(next *domain.Site) {
 	for {
 		known := s.known.Load()
-		if known != nil && known.Moved > next.Moved || s.known.CompareAndSwap(known, next) {
+		if (known != nil && known.Moved > next.Moved) || s.known.CompareAndSwap(known, next) {
 			return
 		}
 	}

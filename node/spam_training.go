@@ -98,7 +98,8 @@ func trainingReport(r *spam.Result, unused int) api.Training {
 		if c.Stopped == c.Spam {
 			to = &report.Gains
 		}
-		if to.Count++; to.Count <= maxTrainingSamples {
+		to.Count++
+		if to.Count <= maxTrainingSamples {
 			to.Samples = append(to.Samples, api.TrainingSample{Text: c.Item.Excerpt(trainingSampleBytes), Spam: c.Spam})
 		}
 	}
@@ -157,8 +158,8 @@ func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
 		id, author = revisionID{t.Raid.Example.Subject, t.Raid.Example.Rev}, t.Raid.Example.Author
 	}
 	rejected := t.Outcome == domain.OutcomeReject
-	if !rejected && t.Outcome != domain.OutcomeApprove || t.DecidedBy.IsZero() || id.subject.IsZero() || s.seen[id] ||
-		rejected && t.Kind == domain.TicketAppeal { // the original ticket has the reason
+	if (!rejected && t.Outcome != domain.OutcomeApprove) || t.DecidedBy.IsZero() || id.subject.IsZero() || s.seen[id] ||
+		(rejected && t.Kind == domain.TicketAppeal) { // the original ticket has the reason
 		return nil
 	}
 	s.seen[id] = true

@@ -117,7 +117,8 @@ func (n *Node) firstMap(ctx context.Context) error {
 				return writeCluster(n.opts.FS, n.cfg.Data, n.record)
 			}
 		}
-		if n.pause(ctx, 20*time.Millisecond); ctx.Err() != nil {
+		n.pause(ctx, 20*time.Millisecond)
+		if ctx.Err() != nil {
 			return errors.New("this node joined the cluster but is not receiving data; check that the other nodes can connect to " + n.cfg.Advertised())
 		}
 	}
@@ -239,7 +240,8 @@ func (n *Node) secrets(ctx context.Context) (k control.Keys, err error) {
 		if first { // quorumMonitor logs the unreachable nodes every minute
 			n.log.Warn("waiting for a majority of the cluster", "error", err)
 		}
-		if n.pause(ctx, time.Second); ctx.Err() != nil {
+		n.pause(ctx, time.Second)
+		if ctx.Err() != nil {
 			return k, err
 		}
 	}

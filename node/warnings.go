@@ -57,7 +57,8 @@ func (n *Node) publicURL(address string) (url, doubt string) {
 	}
 	c.TLS = new(tls.Config)
 	if len(c.Hosts) == 0 {
-		if c.Hosts = n.ownNames(); n.certificate != nil {
+		c.Hosts = n.ownNames()
+		if n.certificate != nil {
 			c.Hosts = n.certificate.Names()
 		}
 	}

@@ -58,7 +58,8 @@ func userChanged(tx *shard.Tx, ev *domain.Event, e *domain.UserChanged) error {
 // startErasure erases an owner's data from the entries up to a time.
 func startErasure(tx *shard.Tx, o owner, until time.Time) {
 	var earlier marker
-	if tx.Get(key(tableMarker, o), &earlier); until.After(earlier.At) {
+	tx.Get(key(tableMarker, o), &earlier)
+	if until.After(earlier.At) {
 		tx.Put(key(tableMarker, o), &marker{At: until, Expires: tx.Now().Add(erasureMemory)})
 	}
 	eraseSome(tx, &domain.AuditErasing{Owner: o, Before: readHead(&tx.View).Tree.Size, Until: until})

@@ -50,7 +50,8 @@ func search(v *shard.View, q *searchQuery) (page domain.AuditPage, err error) {
 			return false
 		}
 		found := e.matches(&q.Filter) && e.contains(words)
-		if examined++; examined > searchBatch || found && len(page.Entries) == q.Limit {
+		examined++
+		if examined > searchBatch || (found && len(page.Entries) == q.Limit) {
 			page.Before = index + 1
 			return false
 		}
@@ -63,7 +64,7 @@ func search(v *shard.View, q *searchQuery) (page domain.AuditPage, err error) {
 }
 
 func (e *storedEntry) matches(f *domain.AuditFilter) bool {
-	return (len(f.Spaces) == 0 || !e.SpaceDeleted && slices.Contains(f.Spaces, e.Space)) &&
+	return (len(f.Spaces) == 0 || (!e.SpaceDeleted && slices.Contains(f.Spaces, e.Space))) &&
 		(f.Actor.IsZero() || f.Actor == e.Actor) &&
 		(f.Action == "" || strings.HasPrefix(e.Action+".", f.Action+".")) &&
 		(f.Target == "" || f.Target == e.Target || f.Target == e.Person.String()) &&

@@ -152,7 +152,8 @@ func dropExpiredMarkers(tx *shard.Tx) (more bool) {
 	dropped := 0
 	tx.Scan(key(tableMarker), func(k shard.Key, decode func(any)) bool {
 		var m marker
-		if decode(&m); m.Expires.Before(tx.Now()) {
+		decode(&m)
+		if m.Expires.Before(tx.Now()) {
 			tx.Delete(k)
 			dropped++
 		}

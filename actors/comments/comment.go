@@ -24,7 +24,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 	post, known := s.post(tx, c.Post, c.Known)
-	if !known || !admits(post, c) || c.Merged && isAbandoned(tx, c.Post) {
+	if !known || !admits(post, c) || (c.Merged && isAbandoned(tx, c.Post)) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
 	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody
@@ -72,7 +72,8 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		_, n.ShownText = s.Restored.Shown()
 		made.By, made.Restored = s.By, s.Restored
 	}
-	if made.Comment = n; tx.Format() >= domain.Format6 {
+	made.Comment = n
+	if tx.Format() >= domain.Format6 {
 		made.Epoch = tx.Epoch()
 	}
 	s.comments.Put(tx, key(n.ID), &made.Comment)
@@ -119,8 +120,8 @@ func fitsBelow(tx *shard.Tx, m *domain.Comment, parent domain.ID) bool {
 
 // answerable reports whether an answer's author sees the comment, or is about to.
 func answerable(parent *domain.Comment, c *domain.CreateComment) bool {
-	return c.Import || !parent.Deleted && (parent.Visible() || parent.Status == domain.Pending ||
-		parent.Author.ID == c.Author.ID || c.Roles.Moderates())
+	return c.Import || (!parent.Deleted && (parent.Visible() || parent.Status == domain.Pending ||
+		parent.Author.ID == c.Author.ID || c.Roles.Moderates()))
 }
 
 // load finds a comment that the principal may change.

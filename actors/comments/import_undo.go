@@ -43,7 +43,8 @@ func surveyImport(v *shard.View, q *surveyQuery) (s ImportSurvey, err error) {
 			return true
 		}
 		var c domain.Comment
-		if decode(&c); !c.Deleted && (imported[c.Post] || imported[c.Parent]) {
+		decode(&c)
+		if !c.Deleted && (imported[c.Post] || imported[c.Parent]) {
 			s.Others[c.Post]++
 		}
 		return true

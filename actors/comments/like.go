@@ -22,7 +22,8 @@ func likeKey(l domain.Like) shard.Key {
 
 // findLike reports whether a like is stored, and returns it with its value of Notifies.
 func findLike(v *shard.View, l domain.Like) (_ domain.Like, found bool) {
-	if l.Notifies = true; v.Has(likeKey(l)) {
+	l.Notifies = true
+	if v.Has(likeKey(l)) {
 		return l, true
 	}
 	l.Notifies = false
@@ -39,7 +40,7 @@ func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, e
 	if !had {
 		like.Notifies = !c.Import && tx.Format() >= domain.Format8
 	}
-	likeable := published || exists && c.Import
+	likeable := published || (exists && c.Import)
 	if !likeable && (c.Liked || !had) {
 		if like.OfPost() {
 			return domain.LikeResult{}, domain.Errorf(domain.NotFound, "Post not found.")

@@ -27,7 +27,8 @@ func announceMove(tx *shard.Tx, id domain.ID) {
 	tx.Get(postKey(id), &post) // a command may have brought a later move already
 	tx.Scan(shard.KeyAt(tableComment, id.Slot()), func(_ shard.Key, decode func(any)) bool {
 		var c domain.Comment
-		if decode(&c); c.Post == id {
+		decode(&c)
+		if c.Post == id {
 			tx.Emit(&domain.ItemMoved{Subject: c.ID, Author: c.Author.ID, Space: post.Space})
 		}
 		return true

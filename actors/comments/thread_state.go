@@ -44,7 +44,7 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 
 func (s *service) itemState(v *shard.View, q *domain.Like) (state domain.ItemState, err error) {
 	moderated := v.Get(threadKey(q.Post), &state.Thread)
-	state.Touched = v.Get(likeCountKey(q.Post, q.Item), &state.Likes) || moderated && q.OfPost()
+	state.Touched = v.Get(likeCountKey(q.Post, q.Item), &state.Likes) || (moderated && q.OfPost())
 	if state.Likes > 0 {
 		_, state.Liked = findLike(v, *q)
 	}

@@ -26,13 +26,15 @@ func withdrawComments(tx *shard.Tx, post domain.ID, after shard.Key) {
 	}
 	tx.ScanFrom(all, after, func(k shard.Key, decode func(any)) bool {
 		var c domain.Comment
-		if decode(&c); c.Post != post || c.Deleted || bytes.Equal(k, after) {
+		decode(&c)
+		if c.Post != post || c.Deleted || bytes.Equal(k, after) {
 			return true
 		}
 		tx.Emit(&domain.CommentDeleted{Comment: domain.Comment{ID: c.ID, Post: c.Post,
 			Author:  domain.Author{ID: c.Author.ID},
 			Content: domain.Content{CreatedAt: c.CreatedAt, Deleted: true, Space: c.Space}}})
-		if left--; left == 0 && tx.Format() >= domain.Format8 {
+		left--
+		if left == 0 && tx.Format() >= domain.Format8 {
 			tx.Put(shard.KeyOf(tableBatchEnd, c.ID), post)
 		}
 		return left > 0

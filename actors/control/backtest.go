@@ -189,7 +189,7 @@ func (s *service) checkBacktestSpace(tx *shard.Tx, c *domain.StartBacktest) erro
 
 func checkBacktest(c *domain.StartBacktest) error {
 	var f domain.Fields
-	if math.IsNaN(c.CPU) || c.CPU != 0 && c.CPU < minCPU || c.CPU > 1 {
+	if math.IsNaN(c.CPU) || (c.CPU != 0 && c.CPU < minCPU) || c.CPU > 1 {
 		f.Add("cpu", "The CPU share must be between %v and 1 (one core).", minCPU)
 	}
 	if !c.From.IsZero() && !c.To.IsZero() && !c.From.Before(c.To) {
@@ -223,7 +223,7 @@ func (s *service) testable(tx *shard.Tx, c *domain.StartBacktest) (domain.Plugin
 		return domain.PluginVersion{}, domain.Errorf(domain.NotFound,
 			"Plugin %s has no version with this digest.", c.Rule)
 	}
-	if v := all[i]; v.State.Runnable() || v.State == domain.VersionAdmitted && v.ChangedAt.IsZero() {
+	if v := all[i]; v.State.Runnable() || (v.State == domain.VersionAdmitted && v.ChangedAt.IsZero()) {
 		return v, s.policy.Testable(&v)
 	}
 	return domain.PluginVersion{}, domain.Errorf(domain.Conflict,

@@ -105,7 +105,7 @@ func (c *SaveConditions) Change(set *domain.RuleSet, versions []domain.PluginVer
 	if err != nil {
 		return next, err
 	}
-	if r.Canary != nil || c.Shadow && r.Shadow != nil && r.Shadow.Digest != v.Digest && !builtin(versions, r.Shadow) {
+	if r.Canary != nil || (c.Shadow && r.Shadow != nil && r.Shadow.Digest != v.Digest && !builtin(versions, r.Shadow)) {
 		return next, domain.Errorf(domain.Conflict,
 			"An operator is testing another version of this rule. Ask them to finish or stop the test first.")
 	}

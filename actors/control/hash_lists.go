@@ -69,7 +69,7 @@ func hashLists(v *shard.View, q *bySlug) ([]domain.HashList, error) {
 
 func findHashList(v *shard.View, q scopedName) (l domain.HashList, ok bool) {
 	return l, v.Get(q.key(tableHashList), &l) ||
-		q.Name != domain.BlockList && v.Get(scopedName{Name: q.Name}.key(tableHashList), &l)
+		(q.Name != domain.BlockList && v.Get(scopedName{Name: q.Name}.key(tableHashList), &l))
 }
 
 func hashList(v *shard.View, q *scopedName) (domain.HashList, error) {

@@ -84,7 +84,7 @@ func putHashPart(tx *shard.Tx, c *putHashPartCommand) (domain.HashList, error) {
 	if err != nil {
 		return l, err
 	}
-	if c.Snapshot && !tx.Has(p.List.versionKey(p.Version)) || !c.Snapshot && p.Version != l.Version+1 {
+	if (c.Snapshot && !tx.Has(p.List.versionKey(p.Version))) || (!c.Snapshot && p.Version != l.Version+1) {
 		return l, ErrHashListMoved
 	}
 	tx.Put(p.key(), c.Bytes)
@@ -111,7 +111,8 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 	}
 	last := c.Position
 	for p := last; p.Number > 0; {
-		if p.Number--; !tx.Has(p.key()) {
+		p.Number--
+		if !tx.Has(p.key()) {
 			return l, ErrHashListMoved
 		}
 	}

@@ -144,7 +144,8 @@ func (t JobTable) update(id string, c *UpdateJobs, attempt JobAttempt) {
 		r.Attempts = others
 	}
 	r.UpdatedAt, r.Stopped = attempt.At, r.Stopped && len(r.Attempts) >= domain.MaxJobAttempts
-	if t[id] = r; len(r.Attempts) == 0 && r.Position == 0 {
+	t[id] = r
+	if len(r.Attempts) == 0 && r.Position == 0 {
 		delete(t, id)
 	}
 }

@@ -63,7 +63,8 @@ func (s *service) join(tx *shard.Tx, c *domain.JoinCluster) (domain.Joined, erro
 // suits checks what a node says of itself against the cluster.
 func suits(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
 	var f domain.Fields
-	if checkNode(&f, c.Node, c.Address); f.Err() != nil {
+	checkNode(&f, c.Node, c.Address)
+	if f.Err() != nil {
 		return f.Err()
 	}
 	if c.Shards != 0 && c.Shards != h.Shards {
@@ -155,7 +156,8 @@ func forgetTokens(tx *shard.Tx) {
 	var old []shard.Key
 	tx.Scan(at(tableToken), func(k shard.Key, decode func(any)) bool {
 		var used usedToken
-		if decode(&used); tx.At().Sub(used.At) > tokenMemory {
+		decode(&used)
+		if tx.At().Sub(used.At) > tokenMemory {
 			old = append(old, append(shard.Key(nil), k...))
 		}
 		return true
@@ -185,7 +187,8 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	if len(members(&tx.View)) == 1 {
 		address = cmp.Or(address, "none") // a node that is alone has none
 	}
-	if checkNode(&f, c.Node, address); f.Err() != nil {
+	checkNode(&f, c.Node, address)
+	if f.Err() != nil {
 		return none, f.Err()
 	}
 	if !c.Formats.Includes(h.Format) {

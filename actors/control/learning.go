@@ -83,7 +83,8 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 	tell := &domain.LearningChanged{LearningKey: c.LearningKey, Text: c.Notice}
 	switch {
 	case c.Switched:
-		if r.Stopped, r.ToldAt = c.Stopped, tx.At(); c.Stopped == domain.StoppedOverturned {
+		r.Stopped, r.ToldAt = c.Stopped, tx.At()
+		if c.Stopped == domain.StoppedOverturned {
 			r.Latest, r.Candidate = nil, nil
 		}
 		tx.Emit(tell)

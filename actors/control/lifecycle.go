@@ -95,7 +95,7 @@ func (s *service) quarantine(tx *shard.Tx, c *Quarantine) (domain.RuleSet, error
 	by := step{why: short(c.Trip.Cause), generation: set.Generation + 1, trip: &c.Trip}
 	judged := c.Trip.Role != string(domain.VersionStandby)
 	// it may still judge in another role, with another config
-	if judged && roles(&next)[p.Digest] == "" || !next.SuspendedUntil.IsZero() {
+	if (judged && roles(&next)[p.Digest] == "") || !next.SuspendedUntil.IsZero() {
 		lock(tx, &p, by.why)
 		if !next.SuspendedUntil.IsZero() {
 			next.SuspendedUntil = p.Until
@@ -147,7 +147,7 @@ func (s *service) without(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *
 	}
 	good, _, ok := lookup(&tx.View, set, r.Name, r.Previous)
 	same := good.Digest == p.Digest
-	if !ok || same && bytes.Equal(r.PrevConf, r.Config) || !good.State.Runnable() || !s.policy.Trusts(r, &good) {
+	if !ok || (same && bytes.Equal(r.PrevConf, r.Config)) || !good.State.Runnable() || !s.policy.Trusts(r, &good) {
 		next.SuspendedUntil = tx.At()
 		return next, nil
 	}

@@ -140,7 +140,8 @@ func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList)
 			return
 		}
 		retainList(tx, l.Digest)
-		switch moved += totalSize(configsOf(r.Config, r.Shadow)) + len(r.PrevConf); {
+		moved += totalSize(configsOf(r.Config, r.Shadow)) + len(r.PrevConf)
+		switch {
 		case space == domain.FirstSpace && c.Prepared != set.Generation:
 			err = errRuleSetChanged
 		case space == domain.FirstSpace:

@@ -71,7 +71,8 @@ func sweepLists(tx *shard.Tx) {
 	unused := map[domain.Digest]int{} // the size of each
 	tx.Scan(at(tableList), func(k shard.Key, decode func(any)) bool {
 		var l storedList
-		if decode(&l); !l.Pinned && tx.At().Sub(l.At) >= keepList {
+		decode(&l)
+		if !l.Pinned && tx.At().Sub(l.At) >= keepList {
 			unused[domain.Digest(k[len(k)-len(domain.Digest{}):])] = l.Size
 		}
 		return true

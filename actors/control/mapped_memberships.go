@@ -53,12 +53,14 @@ func membershipSweep() func(*shard.Tx) (more bool) {
 			from, next = next, nil
 		}
 		tx.ScanFrom(table, from, func(k shard.Key, decode func(any)) bool {
-			if left--; left < 0 {
+			left--
+			if left < 0 {
 				next = k
 				return false
 			}
 			var m domain.Membership
-			if decode(&m); m.Provider != "" && !tx.At().Before(m.MappedUntil) {
+			decode(&m)
+			if m.Provider != "" && !tx.At().Before(m.MappedUntil) {
 				space, _, _ := bytes.Cut(k[len(table):], []byte{0})
 				putMembership(tx, string(space), m.Mapped(m.Provider, 0))
 			}

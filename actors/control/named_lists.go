@@ -82,7 +82,8 @@ func (s *service) saveNamedList(tx *shard.Tx, c *saveNamedList) (out SavedList, 
 	l.ListVersion = domain.ListVersion{Version: l.Version + 1, Digest: c.Digest, Count: c.Count, By: c.By.ID, At: tx.At()}
 	l.Versions = slices.Insert(l.Versions[:min(len(l.Versions), domain.MaxNamedListVersions-1)], 0, l.ListVersion)
 	tx.Put(scopedName{c.Space, c.Name}.key(tableNamedList), &l)
-	if out.List = l; !changed {
+	out.List = l
+	if !changed {
 		return out, nil
 	}
 	if err := registerList(tx, c.Digest, storedList{By: c.By.ID, Size: c.Size}); err != nil {

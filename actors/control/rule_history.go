@@ -79,7 +79,7 @@ func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet
 	for _, k := range kept {
 		size += k.Size
 	}
-	for ; len(kept) > domain.MaxRuleRevisions || len(kept) > 2 && size > domain.MaxRuleHistory; kept = kept[1:] {
+	for ; len(kept) > domain.MaxRuleRevisions || (len(kept) > 2 && size > domain.MaxRuleHistory); kept = kept[1:] {
 		var old domain.RuleRevision // an earlier release may have recorded it without retaining its lists
 		tx.Get(rule.revisionKey(kept[0].Generation), &old)
 		retainListsOf(tx, configsOf(old.Config, old.Shadow, old.Canary))

@@ -143,7 +143,8 @@ func (p Policy) Change(set domain.RuleSet, c *domain.SetRule, at time.Time,
 
 // bar says whether the version before may judge what the active one fails on.
 func (p Policy) bar(r *domain.Rule, version Lookup) {
-	if r.Barred = false; r.Previous.IsZero() {
+	r.Barred = false
+	if r.Previous.IsZero() {
 		return
 	}
 	v, ok := version(r.Name, r.Previous)
@@ -253,7 +254,7 @@ func candidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Can
 
 // unless returns a copy of a candidate, nil if it has become what judges.
 func unless(c *domain.Candidate, r *domain.Rule) *domain.Candidate {
-	if c == nil || c.Digest == r.Active && bytes.Equal(c.Config, r.Config) {
+	if c == nil || (c.Digest == r.Active && bytes.Equal(c.Config, r.Config)) {
 		return nil
 	}
 	next := *c

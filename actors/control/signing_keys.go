@@ -54,7 +54,8 @@ func (s *service) putKeys(tx *shard.Tx, c *putKeys) (struct{}, error) {
 	if tx.Has(at(tableKeys)) {
 		return struct{}{}, nil
 	}
-	if tx.Put(at(tableKeys), &c.Keys); tx.Format() >= domain.Format8 {
+	tx.Put(at(tableKeys), &c.Keys)
+	if tx.Format() >= domain.Format8 {
 		site := ReadSite(&tx.View)
 		site.SignUps.NetworkLinks = true
 		tx.Put(at(tableSite), &site)

@@ -139,7 +139,8 @@ func dropDeletedSpaces(v *shard.View, roles map[string]domain.Roles) {
 func (s *service) spaceDeletions(v *shard.View, _ *nothing) (pending []SpaceDeletion, err error) {
 	v.Scan(at(tableSpaceDeletion), func(_ shard.Key, decode func(any)) bool {
 		var d SpaceDeletion
-		if decode(&d); !d.Erased {
+		decode(&d)
+		if !d.Erased {
 			pending = append(pending, d)
 		}
 		return true

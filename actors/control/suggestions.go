@@ -120,7 +120,8 @@ func (s *service) suggestions(v *shard.View, q *whichSuggestions) ([]domain.Sugg
 	all := []domain.Suggestion{}
 	v.ScanFrom(at(tableSuggestion), suggestionKey(q.After), func(_ shard.Key, decode func(any)) bool {
 		var one domain.Suggestion
-		if decode(&one); one.ID != q.After {
+		decode(&one)
+		if one.ID != q.After {
 			all = append(all, one)
 		}
 		return len(all) < q.Limit

@@ -142,7 +142,8 @@ func recordParts(tx *shard.Tx) {
 	tx.Scan(at(tableChunk), func(k shard.Key, _ func(any)) bool {
 		end := len(k) - 4
 		d := domain.Digest(k[end-len(domain.Digest{}) : end])
-		if parts[d]++; parts[d] == 1 {
+		parts[d]++
+		if parts[d] == 1 {
 			order = append(order, d)
 		}
 		return true

@@ -14,7 +14,7 @@ import (
 // aboutKey returns the key of an event's row in tableAbout, or nil if it needs none. event is the event's own key.
 func aboutKey(e *domain.WebhookEvent, event shard.Key) shard.Key {
 	about := cmp.Or(e.Sanction, e.Subject, e.Author)
-	if about.IsZero() || e.Outside != nil || e.Reason == "" && e.Sanction.IsZero() {
+	if about.IsZero() || e.Outside != nil || (e.Reason == "" && e.Sanction.IsZero()) {
 		return nil
 	}
 	return at(tableAbout, about[:], event[len(at(tableEvent)):])
@@ -37,7 +37,8 @@ func removeReason(tx *shard.Tx, k shard.Key) {
 	if !tx.Get(k, &e) {
 		return
 	}
-	if e.Reason = ""; e.Statement != nil {
+	e.Reason = ""
+	if e.Statement != nil {
 		e.Statement.Reason = ""
 	}
 	tx.Put(k, &e)

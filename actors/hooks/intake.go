@@ -18,7 +18,7 @@ func eventID(ev *domain.Event, what string) domain.ID {
 func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated) error {
 	d := &m.Decision
 	waitsForModel := d.Status == domain.Pending && d.Ticket.IsZero() && !m.Undone // the next event has the outcome
-	if waitsForModel || m.Imported || !tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space)) {
+	if waitsForModel || m.Imported || (!tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space))) {
 		return nil
 	}
 	e := domain.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,
@@ -108,7 +108,8 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 	default:
 		return nil
 	}
-	if e.ID = eventID(ev, e.Type); !c.Imported {
+	e.ID = eventID(ev, e.Type)
+	if !c.Imported {
 		s.tell(tx, &e)
 	}
 	return nil

@@ -57,7 +57,8 @@ func (s *service) add(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept b
 // drop gives up the first event that is not done, unless it had arrived out of turn.
 func drop(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	d := delivery(&tx.View, id, spool.Done+1, spool)
-	if spool.Done++; settled(&d) {
+	spool.Done++
+	if settled(&d) {
 		return
 	}
 	d.State, d.Next = domain.DeliveryDropped, time.Time{}
@@ -144,7 +145,8 @@ func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 	if r.Number <= w.Done || r.Number > w.Last || settled(&d) {
 		return d.State
 	}
-	if d.Tries++; d.Tries == 1 {
+	d.Tries++
+	if d.Tries == 1 {
 		d.Since = r.Attempt.At
 	}
 	d.Attempts = append(d.Attempts, r.Attempt)
@@ -179,7 +181,8 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
 		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
 	e.Number = s.add(tx, w.ID, &e.Event, w.URL == "")
-	if e.Delivery.State = domain.DeliveryWaiting; w.URL == "" {
+	e.Delivery.State = domain.DeliveryWaiting
+	if w.URL == "" {
 		e.Delivery.State = domain.DeliveryKept
 	}
 	return e, nil
@@ -226,7 +229,8 @@ func numberOf(v *shard.View, w *domain.Webhook, from uint64, id domain.ID) (n ui
 		var e struct {
 			ID domain.ID `cbor:"1,keyasint"`
 		}
-		if decode(&e); e.ID == id {
+		decode(&e)
+		if e.ID == id {
 			n = numberIn(k)
 		}
 		return n == 0

@@ -79,12 +79,14 @@ func (n *storedNames) name(e *storedEvidence) bool {
 // userChanged takes an author's names away when the account was removed. What was written stays, under the
 // name of all removed accounts.
 func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChanged) error {
-	if mirrorSuspension(tx, e.User.ID, e.User.Suspension); e.User.Removed {
+	mirrorSuspension(tx, e.User.ID, e.User.Suspension)
+	if e.User.Removed {
 		scrubSanctions(tx, e.User.ID, (*domain.Sanction).Suspends)
 	}
 	if e.User.Removed && tx.Format() >= domain.PlatformFormat {
 		known := accountDeleted(&tx.View, e.User.ID)
-		if tx.Put(namesKey(e.User.ID), &storedNames{Removed: true}); !known {
+		tx.Put(namesKey(e.User.ID), &storedNames{Removed: true})
+		if !known {
 			withdrawAccount(tx, e.User.ID)
 		}
 		tx.Delete(removedKey(e.User.ID))

@@ -57,7 +57,8 @@ func mayBeFingerprinted(tx *shard.Tx, author domain.ID) bool {
 		return true
 	}
 	var f authorFilter
-	if key, bucket := markerKey(rowFingerprinted, author), bucketOf(author); !tx.Get(key, &f) {
+	key, bucket := markerKey(rowFingerprinted, author), bucketOf(author)
+	if !tx.Get(key, &f) {
 		for slot := bucket; slot < bucket+jobSlots; slot++ {
 			prefix := shard.KeyAt(tableRemoved, slot)
 			tx.Scan(prefix, func(k shard.Key, _ func(any)) bool {

@@ -83,7 +83,8 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 	}
 	tx.Scan(recallKey(0, rowBulkActive), func(_ shard.Key, decode func(any)) bool {
 		var space string
-		if decode(&space); space == a.Search.Space {
+		decode(&space)
+		if space == a.Search.Space {
 			active++
 		}
 		return true

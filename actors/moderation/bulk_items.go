@@ -75,11 +75,11 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 		own := h.of(m.Rev)
 		last := &own[len(own)-1]
 		// The moderator who started the action cannot have meant to overrule a later decision.
-		protected := m.Reviewed && !a.IncludeReviewed || m.Reviewed && last.At.After(a.At)
+		protected := (m.Reviewed && !a.IncludeReviewed) || (m.Reviewed && last.At.After(a.At))
 		if slices.Contains(c.Bans, id) && (!protected || m.Status == domain.Rejected) && banInBulk(tx, a, &e) {
 			n.Banned++
 		}
-		if protected || !a.Search.Changes(a.Action, &m) || m.Status == domain.Rejected && removedByBan(tx, &e.Item) {
+		if protected || !a.Search.Changes(a.Action, &m) || (m.Status == domain.Rejected && removedByBan(tx, &e.Item)) {
 			continue
 		}
 		d := bulkDecision(tx, a, last, &e.Item)
@@ -184,7 +184,8 @@ func (s *service) revertBulk(tx *shard.Tx, c *bulkBuckets) (out BulkReverted, er
 			return out.Rows+len(keys) < bulkBatch
 		})
 		countBulk(tx, bucket, c.Action, revertBulkRows(tx, c, bucket, keys))
-		if out.Bucket, out.Rows = int(bucket/jobSlots), out.Rows+len(keys); out.Rows == bulkBatch {
+		out.Bucket, out.Rows = int(bucket/jobSlots), out.Rows+len(keys)
+		if out.Rows == bulkBatch {
 			break
 		}
 		out.Bucket++
@@ -249,7 +250,8 @@ func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matche
 	for batch := range slices.Chunk(matches, bulkBatch) {
 		cmd := &bulkItems{Action: a, Decisions: batch, Bans: bans}
 		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)
-		if changed += n; err != nil {
+		changed += n
+		if err != nil {
 			return changed, err
 		}
 	}

@@ -33,7 +33,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 		return v, err
 	}
 	d := it.Current()
-	if d.Automated() || d.Status != c.Status || !c.Policy.IsZero() && c.Policy.ID != d.Policy.ID {
+	if d.Automated() || d.Status != c.Status || (!c.Policy.IsZero() && c.Policy.ID != d.Policy.ID) {
 		d = s.overrule(tx, c, &it)
 	}
 	v = d.Verdict()

@@ -64,7 +64,7 @@ func sanctionOnText(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domai
 		return backdated && s.Removal.State == 0 // a ban that removes content covers the history too
 	})
 	then := domain.StrictestSanction(earlier, item.Space, tx.At())
-	if then != nil && then.Kind == current.Kind ||
+	if (then != nil && then.Kind == current.Kind) ||
 		author.Exempted.Add(1, 24*time.Hour, tx.At()) > domain.MaxEventsBeforeSanction {
 		return current
 	}

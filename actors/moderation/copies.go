@@ -112,7 +112,8 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 	var author struct { // of storedNames, which a post or a comment reads anyway, so it is cached
 		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 	}
-	if tx.Get(namesKey(item.Author.ID), &author); !author.Fingerprinted {
+	tx.Get(namesKey(item.Author.ID), &author)
+	if !author.Fingerprinted {
 		return false
 	}
 	var all []fingerprint

@@ -40,7 +40,8 @@ func versionsKey(hash [16]byte) shard.Key { return shard.KeyAt(tableVersions, 0,
 
 // loadVersions returns the versions of a decision that has the given number of outcomes.
 func loadVersions(v *shard.View, hash [16]byte, outcomes int) (versions []ruleVersion, err error) {
-	if v.Get(versionsKey(hash), &versions); len(versions) != outcomes {
+	v.Get(versionsKey(hash), &versions)
+	if len(versions) != outcomes {
 		return nil, fmt.Errorf("the list of rule versions %x has %d entries, expected %d", hash, len(versions), outcomes)
 	}
 	return versions, nil

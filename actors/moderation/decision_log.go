@@ -121,7 +121,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 			return out, domain.Wrap(op, err)
 		}
 		out.Decisions = append(out.Decisions, found...)
-		if q.Before, q.Limit = next, q.Limit-len(found); next.IsZero() || q.Limit == 0 {
+		q.Before, q.Limit = next, q.Limit-len(found)
+		if next.IsZero() || q.Limit == 0 {
 			break
 		}
 	}

@@ -28,7 +28,7 @@ func staysUnpublished(v *shard.View, d *domain.Decision) bool {
 // can still change their minds. before is the decision that it follows or replaces.
 func noteRestorable(tx *shard.Tx, d, before *domain.Decision) {
 	d.Basis.Restorable = d.Status != domain.Approved && tx.Format() >= domain.Format7 &&
-		(before.Basis.Restorable || before.Status == domain.Approved && accountDeleted(&tx.View, d.Author))
+		(before.Basis.Restorable || (before.Status == domain.Approved && accountDeleted(&tx.View, d.Author)))
 }
 
 // withdrawAccount withdraws the tickets about a deleted account's unpublished content.
@@ -42,7 +42,8 @@ func withdrawAccount(tx *shard.Tx, author domain.ID) {
 		var d struct { // of domain.Decision, which takes much longer to decode
 			Status domain.Status `cbor:"6,keyasint"`
 		}
-		if decode(&d); d.Status == domain.Held {
+		decode(&d)
+		if d.Status == domain.Held {
 			held = append(held, domain.ID(k[len(prefix):]))
 		}
 		return true

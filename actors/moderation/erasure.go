@@ -128,11 +128,13 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 func (j *erasureJob) eraseDecisions(tx *shard.Tx) (items []domain.Item) {
 	e := &j.Erasure
 	prefix, from, n := shard.KeyOf(tableDecision, e.Author), j.Next, 0
-	if j.Next = nil; !e.Item.IsZero() {
+	j.Next = nil
+	if !e.Item.IsZero() {
 		prefix = append(prefix, j.Event.Subject[:]...)
 	}
 	tx.ScanFrom(prefix, from, func(k shard.Key, decode func(any)) bool {
-		if n++; n > erasureChunk {
+		n++
+		if n > erasureChunk {
 			j.Next = k
 			return false
 		}

@@ -51,7 +51,8 @@ func (c Client) EraseDecisions(ctx context.Context, e *domain.Erasure) error {
 		some, err := system.Query[[]domain.ID](step, c.sys, Name, e.Author.Slot(), opErasedSubjects,
 			&bySubject{e.Author, after})
 		cancel()
-		if e.Subjects = append(e.Subjects, some...); len(some) < subjectsChunk {
+		e.Subjects = append(e.Subjects, some...)
+		if len(some) < subjectsChunk {
 			return err
 		}
 	}
@@ -68,7 +69,8 @@ func (c Client) repeatErasure(ctx context.Context, op uint16, e *domain.Erasure)
 		step, cancel := context.WithTimeout(ctx, erasureStepTimeout)
 		cmd := &erasureCommand{Erasure: domain.Erasure{Space: e.Space, Author: e.Author, Item: e.Item}}
 		more, _, err := system.Command[bool](step, c.sys, Name, e.Author.Slot(), op, cmd)
-		if cancel(); err != nil || !more {
+		cancel()
+		if err != nil || !more {
 			return domain.Wrap("moderation.erase", err)
 		}
 	}

@@ -78,7 +78,7 @@ func eraseRuleState(tx *shard.Tx, e *domain.Erasure, items []domain.Item) {
 	traces, rules := tracesOf(e, items), []byte(domain.SpaceRuleName(e.Space, ""))
 	contains := func(data []byte) bool {
 		return slices.ContainsFunc(traces, func(trace []byte) bool {
-			return bytes.Equal(data, trace) || len(trace) >= minTrace && bytes.Contains(data, trace)
+			return bytes.Equal(data, trace) || (len(trace) >= minTrace && bytes.Contains(data, trace))
 		})
 	}
 	for _, table := range []byte{tableCounter, tableValue} {
@@ -90,7 +90,7 @@ func eraseRuleState(tx *shard.Tx, e *domain.Erasure, items []domain.Item) {
 			} else {
 				key = key[4:] // after the namespace
 			}
-			if table == tableCounter && e.Item.IsZero() || contains(key) || contains(v.Value) {
+			if (table == tableCounter && e.Item.IsZero()) || contains(key) || contains(v.Value) {
 				tx.Delete(k) // the rule's next cleanup pass corrects its usage
 			}
 			return true
@@ -105,7 +105,8 @@ func tracesOf(e *domain.Erasure, items []domain.Item) (traces [][]byte) {
 		texts = append(texts, e.Author.String(), string(e.Author[:]))
 	}
 	for i := range items {
-		if texts = append(texts, items[i].Title, items[i].Text); e.Item.IsZero() {
+		texts = append(texts, items[i].Title, items[i].Text)
+		if e.Item.IsZero() {
 			texts = append(texts, items[i].Author.Name)
 		}
 	}

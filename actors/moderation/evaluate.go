@@ -87,7 +87,8 @@ func (s *service) commentCreated(tx *shard.Tx, _ *domain.Event, e *domain.Commen
 }
 
 func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.CommentEdited) error {
-	if m := &e.Comment; e.Removal != nil {
+	m := &e.Comment
+	if e.Removal != nil {
 		return s.removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
@@ -164,7 +165,8 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	// of others it does not matter: nobody is asked to look
 	late := !first && d.Status == domain.Held && overtaken(&tx.View, item.Author.ID, item.ID, key)
 	putDecision(tx, d, first, func() {
-		if tx.Put(key, d); tx.Format() >= domain.PlatformFormat { // an older release would keep it after a deletion
+		tx.Put(key, d)
+		if tx.Format() >= domain.PlatformFormat { // an older release would keep it after a deletion
 			keep(tx, d.ID, item, judged.Reads, nil)
 		}
 	})

@@ -71,7 +71,8 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 		if tx.Format() < domain.Format6 {
 			continue
 		}
-		if gone.Rev, gone.Space = ds[i].Rev, ds[i].Space; left != nil {
+		gone.Rev, gone.Space = ds[i].Rev, ds[i].Space
+		if left != nil {
 			gone.Post = left.Post
 		}
 	}
@@ -131,7 +132,8 @@ func (s *service) decision(v *shard.View, q *byID) (Record, error) {
 	key := shard.Key(nil)
 	if v.Get(evidenceKey(q.ID), &e) {
 		key = decisionKey(e.Item.Author.ID, e.Item.ID, e.Item.Rev, evidenceNumber(q.ID, &e.Item))
-		if r.Gone = e.Gone; !e.Gone {
+		r.Gone = e.Gone
+		if !e.Gone {
 			r.Nameless = !named(v, &e)
 			r.Evidence = &domain.Evidence{Item: e.Item, Reads: e.Reads}
 		}

@@ -146,7 +146,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 	names.addReports(r.view, &e.Item)
 	r.page.Cases = append(r.page.Cases, Case{Evidence: domain.Evidence{Item: e.Item}})
 	c := &r.page.Cases[len(r.page.Cases)-1]
-	if repeat := r.decided(c, domain.ID(k[3:])); repeat && !r.Repeats || !c.Was.Sanction.IsZero() {
+	if repeat := r.decided(c, domain.ID(k[3:])); (repeat && !r.Repeats) || !c.Was.Sanction.IsZero() {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
@@ -181,7 +181,8 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 			item.EnsureSignals().Model = d.Model
 		}
 		if completesFirst(k, &d) {
-			if c.Was = d; r.Outcomes {
+			c.Was = d
+			if r.Outcomes {
 				c.Was = domain.Decision{}
 				r.view.Get(k, &c.Was)
 			}
@@ -189,8 +190,9 @@ func (r *pageReader) decided(c *Case, id domain.ID) (repeat bool) {
 		if !d.AboutAuthor() { // a ban removes content that nobody has reviewed
 			c.Status, c.Human = d.Status, d.HumanLabel()
 		}
-		if origin := d.Origin(); d.ID == id {
-			repeat = origin == domain.OriginRecall || d.Reports > 0 || origin == domain.OriginModel && !automatic(k)
+		origin := d.Origin()
+		if d.ID == id {
+			repeat = origin == domain.OriginRecall || d.Reports > 0 || (origin == domain.OriginModel && !automatic(k))
 		}
 		return true
 	})
@@ -202,7 +204,7 @@ func automatic(k shard.Key) bool { return numberOf(k) == 0 }
 
 // completesFirst reports whether a decision is a revision's first, or adds a model's answer to it.
 func completesFirst(k shard.Key, d *domain.Decision) bool {
-	return automatic(k) || d.Origin() == domain.OriginModel && d.Reports == 0
+	return automatic(k) || (d.Origin() == domain.OriginModel && d.Reports == 0)
 }
 
 // unseen counts the decisions of rules in the slot that were asked for, of which no evidence was ever kept. A

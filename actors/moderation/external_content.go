@@ -88,7 +88,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	judged, d := s.ask(tx, judge, item)
 	d.Kind, d.Generation = domain.KindText, generation
 	applyChatHold(tx, d, c)
-	if s.applyLockdown(tx, d, item, sanction); c.Keep {
+	s.applyLockdown(tx, d, item, sanction)
+	if c.Keep {
 		first := item.Rev <= 1 && stored == revisions{} // the item has no decision at all
 		if first {
 			awaitAfter(tx, d, item, nil)
@@ -104,7 +105,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		})
 		if !superseded { // an outdated revision needs no ticket, and its event would follow that of the current one
 			e := textEvent(tx, d, &c.Text)
-			if e.First = first; waiting {
+			e.First = first
+			if waiting {
 				leavePending(e)
 			}
 			tx.Emit(e)
@@ -120,7 +122,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	}
 	s.stats.countExternal(tx, key, item, judged, c.Keep)
 	v = d.Verdict()
-	if v.Superseded = superseded; !c.Keep {
+	v.Superseded = superseded
+	if !c.Keep {
 		v.ModelCheck = s.modelCheck(tx, d, item, sanction)
 	}
 	return v, microsOf(d)

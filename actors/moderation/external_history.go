@@ -92,7 +92,8 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 	if v.Has(jobKey(q.Author, domain.ID{})) {
 		return h, nil
 	}
-	if v.Get(countsKey(q.Space, q.Author), &h.Counts); q.Limit == 0 {
+	v.Get(countsKey(q.Space, q.Author), &h.Counts)
+	if q.Limit == 0 {
 		return h, nil
 	}
 	prefix := shard.KeyAt(tableKept, q.Author.Slot(), []byte(q.Space), []byte{0})
@@ -100,7 +101,8 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 	defer keys.Close()
 	examined, size, last := 0, 0, q.Before
 	keys.Back(prefix, append(prefix[:len(prefix):len(prefix)], q.Before[:]...), func(k shard.Key) bool {
-		if examined++; examined > historyKeys || size > historyBytes || len(h.Items) == q.Limit {
+		examined++
+		if examined > historyKeys || size > historyBytes || len(h.Items) == q.Limit {
 			h.Next = last
 			return false
 		}
@@ -152,7 +154,8 @@ func (c Client) ExternalHistory(ctx context.Context, ids domain.OutsideText, aft
 	limit int) (h domain.ExternalHistory, err error) {
 	const attempts = 16 // to find an item among those of other authors; after that the page is empty
 	author := ids.Author().ID
-	if h.Next = after; after.IsZero() {
+	h.Next = after
+	if after.IsZero() {
 		h.Next = domain.NewID(author.Slot(), time.UnixMilli(1<<48-1), 1<<64-1)
 	}
 	for n := 0; n < attempts && err == nil && len(h.Items) == 0 && !h.Next.IsZero(); n++ {

@@ -27,7 +27,8 @@ func ruleSetKey() shard.Key    { return shard.KeyAt(tableRuleSet, 0) }
 // under a newer program, and a shard that leads nowhere for it could not be moved to better rules either.
 func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error) {
 	var have uint64
-	if tx.Get(generationKey(), &have); have >= c.Set.Generation {
+	tx.Get(generationKey(), &have)
+	if have >= c.Set.Generation {
 		return have, nil
 	}
 	const op = "moderation.takeGeneration"

@@ -59,7 +59,8 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	if !t.Sanction.IsZero() {
 		sanctionAppealed(tx, t)
 	}
-	if snoozeFallbacks(tx, t); t.Subject.IsZero() || !news(tx, t) {
+	snoozeFallbacks(tx, t)
+	if t.Subject.IsZero() || !news(tx, t) {
 		return nil
 	}
 	takeBack(tx, t)
@@ -77,7 +78,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 // closeIfWithdrawn closes a ticket that was opened or reopened after its post or comment was deleted, and reports
 // whether it did. The event has no revision, so webhooks are not told of the deletion again.
 func closeIfWithdrawn(tx *shard.Tx, t *domain.Ticket) bool {
-	if t.State != domain.TicketOpen || t.Item != domain.KindPost && t.Item != domain.KindComment || t.Raid != nil {
+	if t.State != domain.TicketOpen || (t.Item != domain.KindPost && t.Item != domain.KindComment) || t.Raid != nil {
 		return false
 	}
 	e, _ := firstEvidence(&tx.View, &domain.Decision{Author: t.Author, Subject: t.Subject, Rev: t.Rev})

@@ -115,7 +115,8 @@ func pauseImageDeletion(tx *shard.Tx, c *pauseImagesCommand) (none struct{}, err
 	tx.Put(imageKey(c.Slot, rowImagePause, []byte(c.Backup)), c.Until)
 	tx.Scan(imageKey(c.Slot, rowImagePause), func(k shard.Key, decode func(any)) bool {
 		var until time.Time
-		if decode(&until); !until.After(c.At) {
+		decode(&until)
+		if !until.After(c.At) {
 			tx.Delete(slices.Clone(k))
 		}
 		return true

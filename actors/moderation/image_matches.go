@@ -8,7 +8,8 @@ func addImageOutcome(j *domain.Judgement, item *domain.Item) {
 	if !ok {
 		return
 	}
-	if j.Outcomes = append(j.Outcomes, o); len(j.Reads) > 0 {
+	j.Outcomes = append(j.Outcomes, o)
+	if len(j.Reads) > 0 {
 		j.Reads = append(j.Reads, nil)
 	}
 }

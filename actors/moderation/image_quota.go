@@ -40,7 +40,8 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 			"You can have at most %d MB of unpublished images. Try again later, or delete held or rejected posts.",
 			domain.MaxUnpublishedImageBytes>>20)}
 	}
-	if q.Count, q.Space = q.Count+1, c.Space; tx.Format() >= domain.Format8 {
+	q.Count, q.Space = q.Count+1, c.Space
+	if tx.Format() >= domain.Format8 {
 		q.Bytes += size
 	}
 	tx.Put(quotaKey(c.Owner), &q)

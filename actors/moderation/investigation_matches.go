@@ -23,7 +23,7 @@ func (h itemHistory) of(rev uint32) itemHistory {
 // while an edit is held or rejected.
 func (h itemHistory) current(rev uint32) bool {
 	for i := len(h) - 1; i >= 0 && h[i].Rev >= rev; i-- {
-		if h[i].Status == domain.Approved || h[i].Rev == rev && i == len(h)-1 {
+		if h[i].Status == domain.Approved || (h[i].Rev == rev && i == len(h)-1) {
 			return h[i].Rev == rev
 		}
 	}
@@ -34,7 +34,7 @@ func (h itemHistory) current(rev uint32) bool {
 func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m domain.InvestigationMatch, ok bool) {
 	item, own := &e.Item, h.of(e.Item.Rev)
 	if len(own) == 0 || own[0].ID != id || !h.current(item.Rev) || staysUnpublished(v, &own[len(own)-1]) ||
-		e.Outside != nil && beingErased(v, item.Author.ID, e.Outside.ItemIDOf(item.Author.ID)) {
+		(e.Outside != nil && beingErased(v, item.Author.ID, e.Outside.ItemIDOf(item.Author.ID))) {
 		return m, false
 	}
 	last := &own[len(own)-1]
@@ -43,7 +43,7 @@ func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m d
 		Text: item.Excerpt(matchTextBytes), Status: last.Status, Rules: objectingRules(own), Trial: own[0].InTrial(),
 		Sanctioned: last.AboutAuthor(), Images: item.Images()}
 	imported := len(own) == 1 && last.Status == domain.Approved // then By is the importer, who has not read it
-	m.Reviewed = !last.Automated() && !imported || last.Editor != nil
+	m.Reviewed = (!last.Automated() && !imported) || last.Editor != nil
 	if e.Outside != nil {
 		m.ID, m.Link = e.Outside.Key, e.Outside.Link
 	}

@@ -96,7 +96,8 @@ func (p *decisionPeek) read(val []byte) error {
 		case 9:
 			p.rules = append(p.rules[:0], make([]domain.RuleOutcome, w.Array())...)
 			for i := range p.rules {
-				if start := w; !readPlainOutcome(&w, &p.rules[i]) {
+				start := w
+				if !readPlainOutcome(&w, &p.rules[i]) {
 					w, p.rules[i] = start, domain.RuleOutcome{}
 					w.Decode(&p.rules[i])
 				}

@@ -179,7 +179,8 @@ func (r *candidateReader) inRange(at int64) bool {
 }
 
 func (r *candidateReader) count(at int64) {
-	if r.out.Examined++; r.out.Examined == 1 || at < r.out.Oldest {
+	r.out.Examined++
+	if r.out.Examined == 1 || at < r.out.Oldest {
 		r.out.Oldest = at
 	}
 }
@@ -190,20 +191,22 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.failed(k, p.read(val)) || !q.Covers(string(p.space)) || !r.inRange(p.at.UnixMilli()) || !p.searchable(id) {
 		return
 	}
-	if r.count(p.at.UnixMilli()); q.Image != nil && !p.hasImages {
+	r.count(p.at.UnixMilli())
+	if q.Image != nil && !p.hasImages {
 		return
 	}
 	if len(r.signatures) > 0 && !r.textPasses(p.content()) {
 		return
 	}
 	var e storedEvidence
-	if r.failed(k, e.read(val)) || q.ExceptStaff && e.Item.Roles.Moderates() ||
-		q.Image != nil && !q.Image.Selects(e.Item.Images()) {
+	if r.failed(k, e.read(val)) || (q.ExceptStaff && e.Item.Roles.Moderates()) ||
+		(q.Image != nil && !q.Image.Selects(e.Item.Images())) {
 		return
 	}
 	if e.Item.ExternalAuthor == "" || r.filter.Reports { // external content keeps its author's name itself
 		names := r.namesOf(e.Item.Author.ID)
-		if names.name(&e); r.filter.Reports {
+		names.name(&e)
+		if r.filter.Reports {
 			names.addReports(r.view, &e.Item)
 		}
 	}
@@ -213,10 +216,11 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 
 // textPasses reports whether a text has the search's words, and may meet its conditions.
 func (r *candidateReader) textPasses(text string) bool {
-	if r.folder.Fold(&r.folded, text); !r.filter.Text.Passes(r.folded.Text) {
+	r.folder.Fold(&r.folded, text)
+	if !r.filter.Text.Passes(r.folded.Text) {
 		return false
 	}
-	return len(r.wordFilter) == 0 || r.wordFilter.Passes(words.WithoutAccents(r.folded.Text)) && r.words.In(text)
+	return len(r.wordFilter) == 0 || (r.wordFilter.Passes(words.WithoutAccents(r.folded.Text)) && r.words.In(text))
 }
 
 func (r *candidateReader) namesOf(author domain.ID) storedNames {
@@ -249,10 +253,11 @@ func (r *candidateReader) readOutcomes(c *Candidate, revision shard.Key) {
 		if r.failed(k, d.read(val)) || r.failed(k, r.restoreVersions(d.versions, d.rules)) {
 			return false
 		}
-		if r.rules = d.rules; d.model != nil && d.model.Failure == "" {
+		r.rules = d.rules
+		if d.model != nil && d.model.Failure == "" {
 			c.Item.EnsureSignals().Model = d.model
 		}
-		if automatic(k) || d.model != nil && d.reports == 0 {
+		if automatic(k) || (d.model != nil && d.reports == 0) {
 			c.Outcomes = slices.Clone(slices.DeleteFunc(d.rules, r.filter.ignores))
 		}
 		return true

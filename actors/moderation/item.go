@@ -28,7 +28,8 @@ func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domai
 
 // omitQuotes removes a comment's verified quotes from the text that rules get.
 func omitQuotes(item *domain.Item, c *domain.Comment, quotes domain.QuoteSet) {
-	if f := c.PublicFields(); quotes != 0 {
+	f := c.PublicFields()
+	if quotes != 0 {
 		f.Text = markdown.ForRulesWithout(c.Format, f.Text, quotes)
 		item.SetPublicFields(f)
 	}

@@ -98,7 +98,8 @@ func concludeWithAnswer(format int, p *pendingRequest, rules []domain.RuleOutcom
 		return d
 	}
 	own.Action, own.Detail = domain.ActionHold, old.Reason
-	if d = conclude(format, item, append(rules, own)); own.Failure == "" {
+	d = conclude(format, item, append(rules, own))
+	if own.Failure == "" {
 		d.SetReason(format, old.ReasonCode(), old.Reason)
 	}
 	return d
@@ -117,7 +118,7 @@ func explainModelHold(format int, d *domain.Decision, a *domain.ModelAnswer) {
 func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	old := &p.decision
 	unchanged := d.Verdict().Action == old.Verdict().Action && d.Review == old.Review
-	if !p.Waiting && unchanged || p.edited && d.Status == domain.Approved {
+	if (!p.Waiting && unchanged) || (p.edited && d.Status == domain.Approved) {
 		return
 	}
 	e := moderatedEvent(tx, d)
@@ -244,7 +245,8 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 			o.Exempts = r.Release
 		}
 	default:
-		if o.Failure = cmp.Or(a.Failure, "no usable answer"); r.HoldOnFailure || a.Refused && r.HoldOnRefusal {
+		o.Failure = cmp.Or(a.Failure, "no usable answer")
+		if r.HoldOnFailure || (a.Refused && r.HoldOnRefusal) {
 			o.Action = domain.ActionHold
 		}
 	}

@@ -32,7 +32,8 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 			}
 			released := conclude(tx.Format(), item, outcomes)
 			released.ID, released.Kind = d.ID, d.Kind
-			if s.applyLockdown(tx, released, item, sanction); released.Status == domain.Approved {
+			s.applyLockdown(tx, released, item, sanction)
+			if released.Status == domain.Approved {
 				check.Released = new(released.Verdict())
 			}
 		}

@@ -82,7 +82,8 @@ func (c *ModelConfig) Endpoint(name string) *StoredModelEndpoint {
 }
 
 func modelConfig(v *shard.View, _ *struct{}) (c ModelConfig, err error) {
-	if c.Epoch = v.Epoch(); !v.Get(modelVersionKey(), &c.Version) {
+	c.Epoch = v.Epoch()
+	if !v.Get(modelVersionKey(), &c.Version) {
 		return c, nil
 	}
 	var local []StoredModelEndpoint

@@ -64,7 +64,8 @@ func (x *modelIndex) changed(tx *shard.Tx) {
 // modelQueues returns the index of the shard that has a slot.
 func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelRequest {
 	x, changes := &s.index, uint64(0)
-	if v.Get(modelChangesKey(), &changes); x.queues != nil && x.changes == changes {
+	v.Get(modelChangesKey(), &changes)
+	if x.queues != nil && x.changes == changes {
 		return x.queues
 	}
 	queues, index := map[string][]ModelRequest{}, in.Shard(s.shards)
@@ -192,11 +193,12 @@ func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequ
 		p.decision, p.evidence, ok = s.standingInput(v, decision)
 		p.edited = !ok && p.decision.ID == decision && shownBehindEdit(v, &p.decision)
 	}
-	if !ok && !p.edited || !p.decision.Told.Equal(p.Told) {
+	if (!ok && !p.edited) || !p.decision.Told.Equal(p.Told) {
 		return nil
 	}
 	var reports storedReports
-	if v.Get(reportsKey(p.decision.Author, p.decision.Subject), &reports); reports.Open {
+	v.Get(reportsKey(p.decision.Author, p.decision.Subject), &reports)
+	if reports.Open {
 		p.reports = reports.Count
 	} else if p.Trigger == domain.ModelTriggerReport && !p.Waiting { // a moderator has closed the ticket
 		return nil
@@ -210,7 +212,8 @@ func shownBehindEdit(v *shard.View, d *domain.Decision) bool {
 	shown := d.Status == domain.Approved && d.Kind != domain.KindText
 	v.ScanFrom(shard.KeyOf(tableDecision, d.Author, d.Subject[:]), keyOf(d), func(_ shard.Key, decode func(any)) bool {
 		var later domain.Decision
-		if decode(&later); later.ID != d.ID {
+		decode(&later)
+		if later.ID != d.ID {
 			shown = shown && later.Rev > d.Rev && later.Status != domain.Approved && !later.ByPerson()
 		}
 		return shown

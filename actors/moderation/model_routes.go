@@ -89,7 +89,8 @@ type routesCommand struct {
 
 func (s *service) takeModelRoutes(tx *shard.Tx, c *routesCommand) (struct{}, error) {
 	var have modelRoutes
-	if tx.Get(modelRoutesKey(), &have); have.Before(&ModelConfig{Epoch: c.Routes.Epoch, Version: c.Routes.Version}) {
+	tx.Get(modelRoutesKey(), &have)
+	if have.Before(&ModelConfig{Epoch: c.Routes.Epoch, Version: c.Routes.Version}) {
 		tx.Put(modelRoutesKey(), &c.Routes)
 		s.routes = cachedRoutes{}
 	}
@@ -177,7 +178,7 @@ func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Ite
 // supersedes reports whether the model could add anything to an earlier answer, which may be nil.
 func (r *modelRoute) supersedes(a *domain.ModelAnswer) bool {
 	return a == nil || a.Trigger == domain.ModelTriggerLearning ||
-		r.Format == domain.ModelFormatLocal && a.Endpoint == r.Name && AllowsEstimate(a.Trigger)
+		(r.Format == domain.ModelFormatLocal && a.Endpoint == r.Name && AllowsEstimate(a.Trigger))
 }
 
 // AllowsEstimate reports whether a trigger selects content without any sign of a violation. Only such content may get
@@ -198,7 +199,7 @@ func routable(d *domain.Decision, item *domain.Item) bool {
 // release it, so its ticket should not wait.
 func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) ||
-		d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item)) {
+		(d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item))) {
 		return ""
 	}
 	unsupported := func(o domain.RuleOutcome) bool {
@@ -229,7 +230,7 @@ const labelThreatPhrase = "threat_phrase"
 // it would hold some members in crisis for abuse. It would also release plain threats that it does not recognize.
 func (r *modelRoute) defersToRules(d *domain.Decision) bool {
 	return r.Format == domain.ModelFormatLocal && slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
-		return o.Crisis() || o.Catches() && slices.Contains(o.Labels, labelThreatPhrase)
+		return o.Crisis() || (o.Catches() && slices.Contains(o.Labels, labelThreatPhrase))
 	})
 }
 

@@ -55,7 +55,7 @@ func nameIn(space string, o *domain.RuleOutcome) (name string, own bool) {
 // wantsReview reports whether a rule that counts asks for a review of the published content, or found a crisis.
 func wantsReview(outcomes []domain.RuleOutcome) bool {
 	for i := range outcomes {
-		if o := &outcomes[i]; o.Review && !o.Abstain && !o.Exempt || o.Crisis() {
+		if o := &outcomes[i]; (o.Review && !o.Abstain && !o.Exempt) || o.Crisis() {
 			return true
 		}
 	}

@@ -82,7 +82,8 @@ func (s *service) openSamples(v *shard.View, q *qualityQuery) (p openSamplesPart
 	open, reviewer := map[domain.ID]*storedSample{}, q.Query.Reviewer
 	for _, id := range ids {
 		if x, ok := sampleFor(v, &q.Query, id); ok {
-			if open[id] = &x; x.Actions.Group().Disagreement() {
+			open[id] = &x
+			if x.Actions.Group().Disagreement() {
 				p.Candidates = append(p.Candidates,
 					trialCandidate{Trial: x.Trial, Group: x.Actions.Group(), Sample: domain.QualitySample{ID: id}})
 			}
@@ -96,7 +97,8 @@ func (s *service) openSamples(v *shard.View, q *qualityQuery) (p openSamplesPart
 	slices.SortFunc(ids, func(a, b domain.ID) int { return reviewOrder(reviewer, a, b) })
 	for left := q.Limit; left > 0 && len(ids) > 0; ids = ids[1:] {
 		if id := ids[0]; open[id] != nil && (q.ID.IsZero() || reviewOrder(reviewer, id, q.ID) > 0) {
-			if p.Samples = append(p.Samples, open[id].load(v)); !isDrawn(p.Candidates, id) {
+			p.Samples = append(p.Samples, open[id].load(v))
+			if !isDrawn(p.Candidates, id) {
 				left--
 			}
 		}
@@ -124,7 +126,8 @@ func parseSamplePlace(text string) (p samplePlace, err error) {
 		return samplePlace{round: -1}, nil
 	}
 	id, round, inRound := strings.Cut(text, ".")
-	if p.round = lastRound; inRound {
+	p.round = lastRound
+	if inRound {
 		p.round, err = strconv.Atoi(round)
 	}
 	return p, cmp.Or(err, p.id.UnmarshalText([]byte(id)))

@@ -44,7 +44,7 @@ func sampleFor(v *shard.View, q *domain.QualityQuery, id domain.ID) (x storedSam
 		return x, false
 	}
 	impartial := q.Reviewer != x.Author && !slices.Contains(x.Involved, q.Reviewer)
-	return x, x.Reviewer == q.Reviewer || x.open(q.At) && impartial
+	return x, x.Reviewer == q.Reviewer || (x.open(q.At) && impartial)
 }
 
 // load adds the content to a sample, and the judgments only if it is reviewed.
@@ -87,7 +87,8 @@ func reviewSample(tx *shard.Tx, c *domain.ReviewQualitySample) (none struct{}, e
 		x.Reviewer, x.Judgments.Review = c.By.ID, c.Review
 		tx.Put(sampleKey(c.Space, c.ID), &x)
 		countSample(tx, &x)
-		if leaveBacklog(tx, c.Space, c.ID); x.Trial != 0 {
+		leaveBacklog(tx, c.Space, c.ID)
+		if x.Trial != 0 {
 			countTrialReview(tx, &x)
 		}
 	case x.Judgments.Review != c.Review:
@@ -112,7 +113,8 @@ func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.Quality
 	for _, bucket := range s.buckets(q.Slot) {
 		v.Scan(qualityKey(rowQualitySample, bucket, q.Query.Space), func(_ shard.Key, decode func(any)) bool {
 			var x storedSample
-			if decode(&x); x.open(q.Query.At) {
+			decode(&x)
+			if x.open(q.Query.At) {
 				c.Open++
 			}
 			if x.At.Before(q.Since) || x.Trial != 0 {

@@ -99,7 +99,8 @@ func automaticJudgments(d *domain.Decision) domain.QualityJudgments {
 		switch o := &d.Rules[i]; {
 		case o.Failure != "":
 		case o.Catches():
-			if j.StoppedBy = append(j.StoppedBy, o.Rule); len(o.Matches) > 0 {
+			j.StoppedBy = append(j.StoppedBy, o.Rule)
+			if len(o.Matches) > 0 {
 				j.Named[o.Rule] = o.Matches[0].Name
 			}
 		default:
@@ -140,7 +141,7 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	// A decision after the review may be a correction that the reviewer asked for, and then it is not independent of the
 	// review. The first decision about held content was due in any case.
 	independent := x.Reviewer.IsZero() ||
-		x.Reviewer != d.By && x.Judgments.Automatic == domain.Held && len(x.Involved) == 1
+		(x.Reviewer != d.By && x.Judgments.Automatic == domain.Held && len(x.Involved) == 1)
 	if !independent || !x.Decision.IsZero() || x.Trial != 0 {
 		return
 	}
@@ -162,7 +163,8 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 	}
 	if d.ByPerson() || d.Rev != 1 {
 		scanDecisions(tx, d.Author, d.Subject, func(_ shard.Key, one *domain.Decision) {
-			if x.involve(one.By); one.Editor != nil {
+			x.involve(one.By)
+			if one.Editor != nil {
 				x.involve(one.Editor.ID)
 			}
 		})
@@ -277,7 +279,8 @@ func (s *service) expireBucket(tx *shard.Tx) (more bool) {
 		tx.Scan(prefix, func(_ shard.Key, decode func(any)) bool {
 			var x storedSample
 			decode(&x)
-			if found = true; tx.Now().After(x.At.AddDate(0, 0, domain.QualityKeptDays)) {
+			found = true
+			if tx.Now().After(x.At.AddDate(0, 0, domain.QualityKeptDays)) {
 				deleteSample(tx, x.Space, x.id())
 			} else if x.Reviewer.IsZero() && !x.open(tx.Now()) {
 				leaveBacklog(tx, x.Space, x.id())

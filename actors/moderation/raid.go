@@ -39,7 +39,8 @@ func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKin
 	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
 		return raidCheck{}
 	}
-	if tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts); !item.ByNewcomer() {
+	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
+	if !item.ByNewcomer() {
 		return raidCheck{}
 	}
 	c := s.raids.Fingerprint(withQuotesMarked(item), parents...)
@@ -102,7 +103,8 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 }
 
 func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
-	if d.Raid = true; d.Status == domain.Approved {
+	d.Raid = true
+	if d.Status == domain.Approved {
 		hold(tx.Format(), d, domain.ReasonRaid, c.Post)
 	}
 }
@@ -110,7 +112,7 @@ func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
 // applyLockdown holds a newcomer's or a guest's revision that would otherwise be published, now or after a quarantine.
 // A newcomer's images are held also without a lockdown. sanction is the result of sanctionOn.
 func (s *service) applyLockdown(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
-	publishable := d.Status == domain.Approved || d.Status == domain.Held && onlyUnasked(d) != nil
+	publishable := d.Status == domain.Approved || (d.Status == domain.Held && onlyUnasked(d) != nil)
 	if publishable && d.Editor == nil && s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
 		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
 	}

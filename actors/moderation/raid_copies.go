@@ -67,7 +67,7 @@ func (h *copyHistory) applyOutcome(tx *shard.Tx, e *domain.RaidChanged, c *domai
 	takeBack(tx, &t)
 	// A shared domain must not hide a published copy, or one that only waits for a model or a quarantined rule.
 	pending := tx.Has(modelRequestKey(h.automatic.ID)) || onlyUnasked(&h.automatic) != nil
-	if e.DomainOnly && (h.automatic.Status == domain.Approved || pending && e.Outcome == "") {
+	if e.DomainOnly && (h.automatic.Status == domain.Approved || (pending && e.Outcome == "")) {
 		h.noteMatch(tx, e)
 	} else {
 		h.hold(tx, c, text) // also if it is superseded: readers see it while the edit waits
@@ -120,7 +120,8 @@ func (h *copyHistory) hold(tx *shard.Tx, c *domain.RaidCopy, text *domain.Outsid
 
 // noteMatch records in the automatic decision that the copy belongs to a raid, without changing its effect.
 func (h *copyHistory) noteMatch(tx *shard.Tx, e *domain.RaidChanged) {
-	if h.automatic.Basis.RaidMatch = domain.RaidMatchText; e.DomainOnly {
+	h.automatic.Basis.RaidMatch = domain.RaidMatchText
+	if e.DomainOnly {
 		h.automatic.Basis.RaidMatch = domain.RaidMatchDomain
 	}
 	if h.key != nil {
@@ -139,7 +140,8 @@ func (h *copyHistory) separate(tx *shard.Tx, text *domain.OutsideText) {
 // release restores the rules' decision about a copy. If they held it, it gets a ticket of its own.
 func (h *copyHistory) release(tx *shard.Tx, text *domain.OutsideText) {
 	if d := h.automatic; d.Raid {
-		if d.Raid = false; d.ReasonCode() == domain.ReasonRaid {
+		d.Raid = false
+		if d.ReasonCode() == domain.ReasonRaid {
 			d.Status, d.Review = domain.Approved, wantsReview(d.Rules)
 			d.ClearReason()
 		}

@@ -32,7 +32,8 @@ type stoppedRow struct {
 
 // describe sets the fields that depend on the status of a decision and on one of its outcomes.
 func (r *stoppedRow) describe(status domain.Status, o *domain.RuleOutcome) {
-	if r.Rejected, r.Named, r.Name = status != domain.Held, len(o.Matches) > 0, ""; r.Named {
+	r.Rejected, r.Named, r.Name = status != domain.Held, len(o.Matches) > 0, ""
+	if r.Named {
 		r.Name = o.Matches[0].Name
 	}
 }
@@ -95,7 +96,8 @@ func stoppedRowsOfItem(v *shard.View, item shard.Key) (rows []shard.Row) {
 	var r revisionState
 	v.Scan(item, func(k shard.Key, decode func(any)) bool {
 		var d domain.Decision
-		if decode(&d); len(r.decisions) > 0 && d.Rev != r.rev {
+		decode(&d)
+		if len(r.decisions) > 0 && d.Rev != r.rev {
 			r.edited = true
 			rows, r = r.appendRows(rows, v), revisionState{}
 		}

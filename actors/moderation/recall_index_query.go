@@ -43,7 +43,8 @@ func (s *service) queryStoppedIndex(v *shard.View, q *stoppedQuery, end domain.S
 	if q.Filter.Rule != "" {
 		r.rule = append(r.rule, 0)
 	}
-	if p.Next = q.From; q.Summarize {
+	p.Next = q.From
+	if q.Summarize {
 		p.Summary = &stoppedSummary{}
 	}
 	for read, full := 0, false; !full && r.err == nil && p.Next.Slot < end; {
@@ -70,7 +71,8 @@ func (r *stoppedReader) summarize(sum *stoppedSummary, slot domain.Slot) (rows i
 	var counts *domain.RecallCandidate
 	seen := map[repeat]bool{}
 	r.each(scanCursor{Slot: slot}, func(e *stoppedEntry) bool {
-		if rows++; e.repeats {
+		rows++
+		if e.repeats {
 			if seen[repeat{e.Decision, e.version}] {
 				return true
 			}
@@ -104,7 +106,8 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 		if !last.IsZero() && compareIDs(e.evidence, last) > 0 {
 			return false
 		}
-		if found, rows = append(found, *e), rows+1; !e.Reviewed && !e.Edited {
+		found, rows = append(found, *e), rows+1
+		if !e.Reviewed && !e.Edited {
 			open++
 		}
 		if rows == scanPageDecisions || open == scanPageMatches {
@@ -117,11 +120,12 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 			p.Items = append(p.Items, stoppedItem{Decision: e.Decision, Reviewed: e.Reviewed, Edited: e.Edited})
 		}
 	}
-	if p.Next.After = last; last.IsZero() {
+	p.Next.After = last
+	if last.IsZero() {
 		p.Next.Slot++
 	}
 	return !last.IsZero() ||
-		len(found) > 0 && (len(p.Items) >= scanPageDecisions || len(p.recallable()) >= scanPageMatches)
+		(len(found) > 0 && (len(p.Items) >= scanPageDecisions || len(p.recallable()) >= scanPageMatches))
 }
 
 func compareIDs(a, b domain.ID) int { return bytes.Compare(a[:], b[:]) }

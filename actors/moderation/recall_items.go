@@ -144,7 +144,7 @@ func keepStatefulVerdicts(now *domain.Judgement, old *domain.Decision, reads [][
 		case k < 0 && o.Digest.IsZero():
 			now.Outcomes, now.Reads = append(now.Outcomes, o), append(now.Reads, nil)
 		case k < 0 || len(readsOf(reads, i)) == 0:
-		case o.Rule != recalled || o.Digest == now.Outcomes[k].Digest && o.Config == now.Outcomes[k].Config:
+		case o.Rule != recalled || (o.Digest == now.Outcomes[k].Digest && o.Config == now.Outcomes[k].Config):
 			o.Exempt = now.Outcomes[k].Exempt
 			now.Outcomes[k], now.Reads[k] = o, reads[i]
 		}

@@ -66,7 +66,8 @@ func (c Client) indexedTotals(ctx context.Context, f *domain.RecallFilter) (*sto
 	var sum stoppedSummary
 	coverage, err := c.eachStoppedPage(ctx, stoppedQuery{Filter: *f, Summarize: true}, previewTime,
 		func(page *stoppedPage) error {
-			if sum.add(page); page.Summary == nil {
+			sum.add(page)
+			if page.Summary == nil {
 				return errNotIndexed
 			}
 			return nil
@@ -107,7 +108,8 @@ func (c Client) previewDecisions(ctx context.Context, f *domain.RecallFilter, de
 		} else if s.Now == domain.Approved {
 			count = &p.Publish
 		}
-		if *count++; *count <= previewSamples {
+		*count++
+		if *count <= previewSamples {
 			p.Samples = append(p.Samples, s)
 		}
 	}

@@ -86,7 +86,8 @@ func (s *service) scanEvidence(v *shard.View, q *stoppedQuery, end domain.Slot) 
 				p.Items = append(p.Items, item)
 			}
 		}
-		if looked, p.Next.After = looked+page.Looked, page.Next; page.Next.IsZero() {
+		looked, p.Next.After = looked+page.Looked, page.Next
+		if page.Next.IsZero() {
 			p.Next.Slot++
 		}
 	}
@@ -95,7 +96,7 @@ func (s *service) scanEvidence(v *shard.View, q *stoppedQuery, end domain.Slot) 
 
 func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (it stoppedItem, ok bool) {
 	item := &c.Evidence.Item
-	if c.Status == domain.Approved && !c.Human || f.Space != domain.FirstSpace && item.Space != f.Space {
+	if (c.Status == domain.Approved && !c.Human) || (f.Space != domain.FirstSpace && item.Space != f.Space) {
 		return it, false
 	}
 	var last domain.Decision

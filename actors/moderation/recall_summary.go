@@ -54,7 +54,8 @@ func countCandidate(c *domain.RecallCandidate, row *stoppedRow) {
 	if row.Rejected {
 		one.Held, one.Rejected = 0, 1
 	}
-	if addCandidate(c, &one); row.Named {
+	addCandidate(c, &one)
+	if row.Named {
 		c.Names[row.Name]++
 	}
 }

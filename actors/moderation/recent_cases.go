@@ -121,7 +121,8 @@ func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
 	}
 	for steps := 1; len(r.heads) > 0 && r.err == nil; steps++ {
 		head := heap.Pop(&r.heads).(slotHead)
-		if r.page.Looked += head.examined; head.included {
+		r.page.Looked += head.examined
+		if head.included {
 			r.add(head.id)
 		}
 		if steps == r.factor*recentPageSteps || r.size >= r.factor*recentPageBytes {
@@ -182,7 +183,7 @@ func (r *recentReader) add(decision domain.ID) {
 		return
 	}
 	c := &r.page.Cases[before]
-	if r.filter.Judgments && !r.addJudgments(c, decision) || r.filter.History && !r.addHistory(c, decision) {
+	if (r.filter.Judgments && !r.addJudgments(c, decision)) || (r.filter.History && !r.addHistory(c, decision)) {
 		r.page.Cases = r.page.Cases[:before]
 	}
 	c.Was.ID = decision // a revision that was evaluated again has several decisions with evidence

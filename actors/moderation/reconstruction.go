@@ -54,7 +54,7 @@ func (r *Reconstruction) Open(ctx context.Context) error {
 	for _, i := range r.order {
 		if p := r.probes[i]; p != nil {
 			now := p.Run(&domain.Variant{Item: r.Item}, earlier)
-			if now.Failure != stored[i].Failure || now.Failure == "" && !sameVerdict(&now, &stored[i]) {
+			if now.Failure != stored[i].Failure || (now.Failure == "" && !sameVerdict(&now, &stored[i])) {
 				p.Close()
 				r.probes[i] = nil
 			}
@@ -106,7 +106,8 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 		o := &j.Outcomes[i]
 		switch stored := *o; {
 		case r.probes[i] != nil:
-			if *o = r.probes[i].Run(v, earlier); o.Failure != "" {
+			*o = r.probes[i].Run(v, earlier)
+			if o.Failure != "" {
 				o.Action = domain.ActionHold // a decision records the failure policy only if it applied
 				if stored.Failure != "" {
 					o.Action = stored.Action

@@ -72,7 +72,8 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 	for slot := c.First; slot < c.End && !more; slot++ {
 		tx.Scan(shard.KeyAt(tableUnasked, slot), func(k shard.Key, decode func(any)) bool {
 			var u unasked
-			if decode(&u); slices.ContainsFunc(u.Rules, suspended) {
+			decode(&u)
+			if slices.ContainsFunc(u.Rules, suspended) {
 				return true
 			}
 			if more = len(keys) == againMost; !more {
@@ -106,7 +107,8 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 		o := &judged.Outcomes[i]
 		if n := slices.IndexFunc(d.Rules, func(old domain.RuleOutcome) bool { return old.Rule == o.Rule }); n >= 0 &&
 			memory.had[o.Rule] {
-			if *o = d.Rules[n]; n < len(e.Reads) {
+			*o = d.Rules[n]
+			if n < len(e.Reads) {
 				reads[i] = e.Reads[n]
 			}
 		} else if i < len(judged.Reads) {

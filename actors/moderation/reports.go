@@ -66,7 +66,8 @@ func storeReports(tx *shard.Tx, t *domain.Ticket) {
 	open := t.State == domain.TicketOpen
 	tx.Put(reportsKey(t.Author, t.Subject), &storedReports{uint32(len(t.Reporters)), open, open && t.Notices > 0})
 	var author storedNames
-	if tx.Get(namesKey(t.Author), &author); !author.Reported {
+	tx.Get(namesKey(t.Author), &author)
+	if !author.Reported {
 		author.Reported = true
 		tx.Put(namesKey(t.Author), &author)
 	}
@@ -75,11 +76,11 @@ func storeReports(tx *shard.Tx, t *domain.Ticket) {
 // trackReports records that a report ticket was closed or reopened, or has received a legal notice.
 func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	var r storedReports
-	if t.Kind != domain.TicketReport || t.Subject.IsZero() || len(t.Reporters) == 0 && t.Notices == 0 {
+	if t.Kind != domain.TicketReport || t.Subject.IsZero() || (len(t.Reporters) == 0 && t.Notices == 0) {
 		return
 	}
 	known, open := tx.Get(reportsKey(t.Author, t.Subject), &r), t.State == domain.TicketOpen
-	if known && r.Open != open || open && t.Notices > 0 && !r.Notice {
+	if (known && r.Open != open) || (open && t.Notices > 0 && !r.Notice) {
 		storeReports(tx, t)
 	}
 }

@@ -80,7 +80,8 @@ func putHistory(tx *shard.Tx, item *domain.Item, history []domain.Decision) {
 	var number uint16
 	for i := range history {
 		d := &history[i]
-		if number++; i == 0 || d.Rev != history[i-1].Rev {
+		number++
+		if i == 0 || d.Rev != history[i-1].Rev {
 			number = 0
 		}
 		d.Kind, d.Subject, d.Author, d.Space = item.Kind, item.ID, item.Author.ID, item.Space
@@ -120,7 +121,8 @@ func announceRestored(tx *shard.Tx, item *domain.Item, d domain.Decision, status
 func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome, error) {
 	d, number, known := &c.Decision, uint16(1), false
 	scanDecisions(tx, d.Author, d.Subject, func(k shard.Key, one *domain.Decision) {
-		if known = known || one.Basis.Strike; one.Rev == d.Rev {
+		known = known || one.Basis.Strike
+		if one.Rev == d.Rev {
 			number = numberOf(k) + 1
 		}
 	})

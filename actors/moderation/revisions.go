@@ -88,7 +88,8 @@ func currentDecision(tx *shard.Tx, item *domain.Item, rev uint32) (d domain.Deci
 	var automatic domain.ID
 	tx.Scan(first[:len(first)-2], func(k shard.Key, decode func(any)) bool {
 		d = domain.Decision{}
-		if decode(&d); numberOf(k) == 0 {
+		decode(&d)
+		if numberOf(k) == 0 {
 			automatic = d.ID
 		}
 		return true
@@ -114,7 +115,8 @@ func contentDigest(item *domain.Item) domain.Digest {
 		b = append(binary.AppendUvarint(b, uint64(len(field))), field...)
 	}
 	for _, image := range item.Images() { // Text ends with their alt texts
-		if b = append(b, image.SHA256[:]...); image.SHA256.IsZero() {
+		b = append(b, image.SHA256[:]...)
+		if image.SHA256.IsZero() {
 			b = append(append(b, image.PDQ[:]...), image.Quality)
 		}
 	}

@@ -128,7 +128,8 @@ func (m *memory) account(rule string, k shard.Key, c change) bool {
 	if bytes.Compare(k, u.After) <= 0 {
 		u.Seen += c.bytes
 	}
-	if u.Fresh += max(c.rows, 0); u.Fresh >= sweepAfter {
+	u.Fresh += max(c.rows, 0)
+	if u.Fresh >= sweepAfter {
 		m.look(due{rule, false})
 	}
 	m.tx.Put(usedKey(m.slot, rule), &u)

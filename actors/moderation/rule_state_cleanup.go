@@ -67,7 +67,8 @@ func (m *memory) pass(rule string, at time.Time) {
 	for _, k := range p.gone {
 		m.tx.Delete(k)
 	}
-	if u.Fresh = 0; !p.more {
+	u.Fresh = 0
+	if !p.more {
 		u = used{Bytes: u.Seen}
 	}
 	if u.Bytes == 0 && len(u.After) == 0 {

@@ -78,7 +78,7 @@ func (t *ruleStats) turn(v *shard.View) {
 	if v.Batch() == t.batch {
 		return
 	}
-	if t.last != nil && v.Has(t.last) || t.proof.holds(v) {
+	if (t.last != nil && v.Has(t.last)) || t.proof.holds(v) {
 		if t.flushed {
 			clear(t.kept)
 		}
@@ -130,7 +130,8 @@ func row(m map[statsID]*domain.VersionStats, id statsID) *domain.VersionStats {
 }
 
 func countOutcome(s *domain.VersionStats, o *domain.RuleOutcome, at time.Time) {
-	if s.Judged++; s.Since.IsZero() {
+	s.Judged++
+	if s.Since.IsZero() {
 		s.Since = at
 	}
 	s.Fuel, s.Micros, s.MaxFuel = s.Fuel+o.Fuel, s.Micros+uint64(o.Micros), max(s.MaxFuel, o.Fuel)
@@ -169,7 +170,7 @@ func blame(s *domain.VersionStats, cause string, n uint64) {
 // decided. It is empty if there is none.
 func rival(outcomes []domain.RuleOutcome, s *domain.ShadowOutcome) *domain.RuleOutcome {
 	i := slices.IndexFunc(outcomes, func(o domain.RuleOutcome) bool {
-		return o.Rule == s.Rule || s.Alone && o.Action == s.Actual
+		return o.Rule == s.Rule || (s.Alone && o.Action == s.Actual)
 	})
 	if i >= 0 {
 		return &outcomes[i]
@@ -217,7 +218,7 @@ func newest(have []domain.StatsSample, more ...domain.StatsSample) []domain.Stat
 
 // add adds what was counted later.
 func add(s, more *domain.VersionStats) {
-	if s.Since.IsZero() || !more.Since.IsZero() && more.Since.Before(s.Since) {
+	if s.Since.IsZero() || (!more.Since.IsZero() && more.Since.Before(s.Since)) {
 		s.Since = more.Since
 	}
 	s.Judged, s.Abstain, s.Failed = s.Judged+more.Judged, s.Abstain+more.Abstain, s.Failed+more.Failed
@@ -313,7 +314,7 @@ type flushStats struct {
 func (t *ruleStats) flushAll(tx *shard.Tx, c *flushStats) (struct{}, error) {
 	t.turn(&tx.View)
 	t.until = tx.Now().Add(handsOverFor)
-	if len(t.open) == 0 && (t.flushed || len(t.kept) == 0) || tx.Format() < domain.PlatformFormat {
+	if (len(t.open) == 0 && (t.flushed || len(t.kept) == 0)) || tx.Format() < domain.PlatformFormat {
 		return struct{}{}, nil
 	}
 	t.flush(tx, c.First)
@@ -340,7 +341,8 @@ func makeRoom(tx *shard.Tx, home domain.Slot, rule string) {
 	tx.Scan(shard.KeyAt(tableStats, home, []byte(rule), []byte{0}), func(k shard.Key, decode func(any)) bool {
 		var s storedStats
 		decode(&s)
-		if n++; oldest == nil || s.Last.Before(when) {
+		n++
+		if oldest == nil || s.Last.Before(when) {
 			oldest, when = bytes.Clone(k), s.Last
 		}
 		return true

@@ -46,7 +46,8 @@ func sampleRows(v *shard.View, q *Range) (rows []sampleRow, err error) {
 	for slot := q.First; slot < q.End; slot++ {
 		v.Scan(shard.KeyAt(tableStats, slot), func(k shard.Key, decode func(any)) bool {
 			var s storedStats
-			if decode(&s); len(s.Stats.Samples) > 0 {
+			decode(&s)
+			if len(s.Stats.Samples) > 0 {
 				rows = append(rows, sampleRow{append(shard.Key{byte(store.KindState)}, k...), s.Stats})
 			}
 			return true

@@ -101,7 +101,8 @@ func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn
 	shards := len(c.sys.Shards(Name))
 	byShard := map[int][]Sample{}
 	for _, s := range samples {
-		if n := s.Author.Slot().Shard(shards); !s.Author.IsZero() {
+		n := s.Author.Slot().Shard(shards)
+		if !s.Author.IsZero() {
 			byShard[n] = append(byShard[n], s)
 		}
 	}
@@ -125,7 +126,8 @@ func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn
 // deleted content. It requires format 6.
 func (c Client) LoadExcerpts(ctx context.Context, samples []Sample, bytes int) error {
 	return c.eachExcerpt(ctx, samples, bytes, func(s Sample, x *excerpt) {
-		if *s.Text = x.Text; x.Deleted {
+		*s.Text = x.Text
+		if x.Deleted {
 			*s.Text = deletedExcerpt
 			for _, reason := range s.Reasons {
 				*reason = ""

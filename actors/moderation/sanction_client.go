@@ -93,7 +93,7 @@ func (c Sanctions) suspend(ctx context.Context, changed *domain.Sanction, now ti
 	}
 	// A suspension that matches no ban is newer than the bans, so it is never shortened.
 	known := slices.ContainsFunc(bans, func(s domain.Sanction) bool { return s.SuspensionEnd().Equal(have) })
-	if cmd.Until.Equal(have) || !known && cmd.Until.Before(have) {
+	if cmd.Until.Equal(have) || (!known && cmd.Until.Before(have)) {
 		return nil
 	}
 	cmd.By = domain.Principal{Roles: domain.RoleOperator} // the gateway has checked the moderator's rights

@@ -115,7 +115,8 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	var revs []uint32
 	status, last := map[uint32]domain.Status{}, &item[len(item)-1]
 	for i := range item {
-		if status[item[i].Rev] = item[i].Status; item[i].Status == domain.Approved {
+		status[item[i].Rev] = item[i].Status
+		if item[i].Status == domain.Approved {
 			revs = []uint32{item[i].Rev} // it replaced the earlier ones, even if it was removed later
 		}
 	}

@@ -30,7 +30,8 @@ func mirrorSuspension(tx *shard.Tx, user domain.ID, now domain.Suspension) {
 	bans := serverBans(sanctionsOf(&tx.View, user))
 	// A moderator has set or ended the suspension directly, unless the change only follows a ban.
 	direct := now.Active(tx.At()) && banEnding(bans, now.Until, tx.At()) == nil
-	if previous := banEnding(bans, before, tx.At()); now.Until.IsZero() {
+	previous := banEnding(bans, before, tx.At())
+	if now.Until.IsZero() {
 		direct = previous != nil && previous.Active(tx.At()) && !previous.SuspensionStale
 	}
 	if !direct {

@@ -90,7 +90,8 @@ func checkRoom(tx *shard.Tx, s *domain.Sanction) error {
 		if !other.Active(tx.At()) || other.Space != s.Space || other.ServerWide != s.ServerWide {
 			continue
 		}
-		if n++; s.Removal.State != 0 && other.Removal.State != 0 {
+		n++
+		if s.Removal.State != 0 && other.Removal.State != 0 {
 			return domain.Errorf(domain.Conflict, "This author is already banned, and their content was removed.")
 		}
 	}

@@ -232,7 +232,8 @@ func (c *indexCursor) skip(head domain.ID) domain.ID {
 
 func successor(id domain.ID) domain.ID {
 	for i := len(id) - 1; i >= 0; i-- {
-		if id[i]++; id[i] != 0 {
+		id[i]++
+		if id[i] != 0 {
 			break
 		}
 	}

@@ -105,7 +105,7 @@ func (s *service) panelOf(v *shard.View, slug string, changed uint64) *spaceRule
 		p = &spaceRuleSet{}
 		s.panels[slug] = p
 	}
-	if p.changed != changed || p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter {
+	if p.changed != changed || (p.judge == nil && v.Now().Sub(p.opened) >= reopenAfter) {
 		old := *p
 		defer old.close() // after the next one has taken hold of what they share
 		p.changed, p.opened, p.rules, p.shadowed = changed, v.Now(), rulesOf(v, slug), nil

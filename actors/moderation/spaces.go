@@ -43,7 +43,8 @@ type TakeSpaces struct {
 }
 
 func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {
-	if tx.Get(spacesMarkKey(), &m); m.Changed != c.Since {
+	tx.Get(spacesMarkKey(), &m)
+	if m.Changed != c.Since {
 		return m, nil
 	}
 	s.stats.turn(&tx.View) // must precede the first write

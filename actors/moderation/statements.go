@@ -59,9 +59,9 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	}
 	var reports storedReports // a removal or a held ticket may settle a report as well
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
-	if t.Notices > 0 || reports.Notice && t.Kind != domain.TicketAppeal {
+	if t.Notices > 0 || (reports.Notice && t.Kind != domain.TicketAppeal) {
 		d.Basis.Source = domain.SourceNotice
-	} else if t.Kind == domain.TicketReport && len(t.Reporters) > 0 || reports.Open && t.Kind != domain.TicketAppeal {
+	} else if (t.Kind == domain.TicketReport && len(t.Reporters) > 0) || (reports.Open && t.Kind != domain.TicketAppeal) {
 		d.Basis.Source = domain.SourceReport
 	}
 	e, _ := firstEvidence(&tx.View, d)
@@ -102,7 +102,7 @@ func basisAfter(last *domain.Decision) domain.DecisionBasis {
 		Detected: last.Basis.Detected}
 	if last.Reports > 0 {
 		b.Source = domain.SourceReport
-	} else if o := last.Deciding(); last.Raid || last.Review || o != nil && o.Catches() && o.Failure == "" {
+	} else if o := last.Deciding(); last.Raid || last.Review || (o != nil && o.Catches() && o.Failure == "") {
 		b.Detected = true
 	}
 	return b
@@ -140,7 +140,8 @@ func (c Client) Statement(ctx context.Context, decision domain.ID) (domain.State
 	}
 	st := d.Statement()
 	for _, later := range all[i:] { // a rejection after an approval is a new restriction, with its own statement
-		if st.Reversed, st.AppealDenied = later.Status == domain.Approved, later.AppealDenied(); st.Reversed {
+		st.Reversed, st.AppealDenied = later.Status == domain.Approved, later.AppealDenied()
+		if st.Reversed {
 			break
 		}
 	}

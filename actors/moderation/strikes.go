@@ -79,7 +79,7 @@ func standingStrikes(v *shard.View, author domain.ID, space string, days int, at
 func strikeOf(all []domain.Decision, after time.Time) (heaviest domain.Strike, ok bool) {
 	for i := range all {
 		d := &all[i]
-		if !d.Basis.Strike || i+1 < len(all) && all[i+1].Rev == d.Rev {
+		if !d.Basis.Strike || (i+1 < len(all) && all[i+1].Rev == d.Rev) {
 			continue
 		}
 		first := i // a denied appeal repeats the strike, and must not extend it

@@ -147,7 +147,8 @@ type copyFallbacks struct {
 
 func takeFallbacks(tx *shard.Tx, c *copyFallbacks) (struct{}, error) {
 	var have fallbacks
-	if tx.Get(fallbacksKey(c.Home), &have); c.Fallbacks.replaces(&have) {
+	tx.Get(fallbacksKey(c.Home), &have)
+	if c.Fallbacks.replaces(&have) {
 		tx.Put(fallbacksKey(c.Home), &c.Fallbacks)
 	}
 	return struct{}{}, nil

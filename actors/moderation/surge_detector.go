@@ -149,7 +149,8 @@ func updateBaselines(tx *shard.Tx, t *traffic) {
 func (s *service) findSurge(tx *shard.Tx, rule configuredRule) *domain.RuleSurge {
 	var usual baseline
 	space := ownerOf(rule.Rule)
-	if tx.Get(baselineKey(space), &usual); usual.Evaluated < surgeBaseline {
+	tx.Get(baselineKey(space), &usual)
+	if usual.Evaluated < surgeBaseline {
 		return nil
 	}
 	share := max(surgeShare, surgeFactor*float64(usual.Rejected[rule.Rule])/float64(usual.Evaluated))

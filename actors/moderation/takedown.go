@@ -7,7 +7,7 @@ import (
 
 // beforeApprovedEdit returns the decisions about earlier revisions if d is the rules' approval of an edit, or else nil.
 func beforeApprovedEdit(tx *shard.Tx, d *domain.Decision) (earlier []domain.Decision) {
-	first := d.Rev == 0 || d.Rev == 1 && d.Kind != domain.KindText // external content may count from 0
+	first := d.Rev == 0 || (d.Rev == 1 && d.Kind != domain.KindText) // external content may count from 0
 	if first || d.Status != domain.Approved || d.ByPerson() || d.InTrial() {
 		return nil
 	}

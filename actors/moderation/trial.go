@@ -46,7 +46,8 @@ func trialKey(tx *shard.Tx, space string, author domain.ID, trial int64) shard.K
 func countTrial(tx *shard.Tx, space string, author domain.ID, trial int64, change func(*domain.TrialCounts)) {
 	var t storedTrial
 	key := trialKey(tx, space, author, trial)
-	if tx.Get(key, &t); t.Trial > trial {
+	tx.Get(key, &t)
+	if t.Trial > trial {
 		return
 	} else if t.Trial < trial {
 		t = storedTrial{Trial: trial}
@@ -106,7 +107,8 @@ func (s *service) compare(tx *shard.Tx, d *domain.Decision, x *storedSample, cou
 	// The hash needs no secret key: an author gains nothing by avoiding a sample that has no effect on the content.
 	selected := group.Disagreement() || new(domain.QualitySampling).Selects(d.ID, domain.TrialAgreementRate)
 	if selected && !s.addSample(tx, d, x) {
-		if counts.Skipped++; s.makeRoom(tx, x) {
+		counts.Skipped++
+		if s.makeRoom(tx, x) {
 			s.addSample(tx, d, x)
 		}
 	}
@@ -134,7 +136,8 @@ func (s *service) makeRoom(tx *shard.Tx, x *storedSample) bool {
 func countTrialReview(tx *shard.Tx, x *storedSample) {
 	countTrial(tx, x.Space, x.Author, x.Trial, func(counts *domain.TrialCounts) {
 		group := &counts.Groups[x.Actions.Group()]
-		if group.Reviewed++; x.Judgments.Review == domain.Rejected {
+		group.Reviewed++
+		if x.Judgments.Review == domain.Rejected {
 			group.Violations++
 		}
 	})
@@ -175,7 +178,8 @@ func (s *service) trialResults(v *shard.View, q *trialQuery) (r domain.TrialResu
 	for _, bucket := range s.buckets(q.Slot) {
 		v.Scan(qualityKey(rowQualitySample, bucket, q.Space), func(_ shard.Key, decode func(any)) bool {
 			var x storedSample
-			switch decode(&x); {
+			decode(&x)
+			switch {
 			case x.Trial != q.Trial:
 			case x.open(q.At):
 				r.Open++

@@ -34,7 +34,7 @@ func (s *service) linkPage(tx *shard.Tx, c *domain.LinkPage) (have domain.PageLi
 	}
 	page, link := c.Link.Name.ID(), c.Link
 	tx.Get(shard.KeyOf(tablePageLink, page), &have)
-	if have.Thread != c.Replaces && !have.Thread.IsZero() || have.Thread.IsZero() && link.Thread.IsZero() {
+	if (have.Thread != c.Replaces && !have.Thread.IsZero()) || (have.Thread.IsZero() && link.Thread.IsZero()) {
 		return have, nil
 	}
 	if c.Create != nil {
@@ -70,7 +70,8 @@ func (s *service) mergeThread(tx *shard.Tx, c *domain.MergeThread) (merged domai
 	case c.Thread == c.Into:
 		return merged, domain.InvalidField("into", "A thread cannot be merged into itself.")
 	}
-	if tx.Get(shard.KeyOf(tableMerge, c.Thread), &merged); merged.Into != c.Into {
+	tx.Get(shard.KeyOf(tableMerge, c.Thread), &merged)
+	if merged.Into != c.Into {
 		merged = domain.ThreadMerged{Thread: c.Thread, Into: c.Into}
 		if c.Notify && !c.Into.IsZero() && tx.Format() >= domain.Format7 {
 			merged.NotifiedAt = tx.At()

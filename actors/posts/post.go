@@ -132,7 +132,8 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 
 // beginRevision keeps the published fields visible and, for a moderator's edit, records the author's own.
 func beginRevision(tx *shard.Tx, p *domain.Post, c *domain.EditPost) {
-	if p.Retagged = false; p.ShownRev == p.Rev {
+	p.Retagged = false
+	if p.ShownRev == p.Rev {
 		p.SetShownFields(p.PublicFields())
 	}
 	if p.Author.ID == c.By.ID || tx.Format() < domain.RemovalFormat {
@@ -140,7 +141,8 @@ func beginRevision(tx *shard.Tx, p *domain.Post, c *domain.EditPost) {
 		return
 	}
 	a := domain.Amendment{By: domain.Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason}
-	if a.SetPublicFields(p.PublicFields()); tx.Format() < domain.Format8 {
+	a.SetPublicFields(p.PublicFields())
+	if tx.Format() < domain.Format8 {
 		a.Tags = ""
 	}
 	p.Amend(a, tx.At())

@@ -45,7 +45,7 @@ func (c *change) listBioChanges(b *pebble.Batch) (err error) {
 		if s.now != nil && s.now.Item.OfAccount() {
 			list(s.now.Author, id, s.now.Moved)
 		}
-		if s.now != nil && (s.now.Notices > 0 || s.before != nil && s.before.Notices > 0) { // a tombstone has none
+		if s.now != nil && (s.now.Notices > 0 || (s.before != nil && s.before.Notices > 0)) { // a tombstone has none
 			list(domain.ID{}, id, s.now.Moved)
 		}
 	}

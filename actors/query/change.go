@@ -121,7 +121,7 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 	if have, _ := p.Cursor(s); have != from {
 		return fmt.Errorf("%w: %s/%d is at %v, expected %v", ErrCursor, s.Service, s.Shard, have, from)
 	}
-	if to.Seq < from.Seq || to.Epoch != from.Epoch && from.Seq != 0 {
+	if to.Seq < from.Seq || (to.Epoch != from.Epoch && from.Seq != 0) {
 		return fmt.Errorf("%w: %s/%d cannot advance from %v to %v", ErrCursor, s.Service, s.Shard, from, to)
 	}
 	c := p.change

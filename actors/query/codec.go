@@ -183,7 +183,7 @@ func appendText(b []byte, s string) []byte {
 
 // commentHead reads what scans need of a comment's value.
 func commentHead(v []byte) (flags byte, author domain.ID, err error) {
-	if len(v) < commentAuthor+16 || v[0] != commentVersion && v[0] != commentVersionWithImages {
+	if len(v) < commentAuthor+16 || (v[0] != commentVersion && v[0] != commentVersionWithImages) {
 		return 0, domain.ID{}, errFormat
 	}
 	return v[1], domain.ID(v[commentAuthor : commentAuthor+16]), nil
@@ -227,7 +227,7 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	if flags&flagRare != 0 {
 		r.rare(&c)
 	}
-	if r.bad || images != "" && decodeImages(images, &c) != nil {
+	if r.bad || (images != "" && decodeImages(images, &c) != nil) {
 		return domain.Comment{}, errFormat
 	}
 	return c, nil

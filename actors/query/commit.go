@@ -117,7 +117,7 @@ func (c *change) writePosts(b *pebble.Batch) error {
 // listInFeed updates a post's entry in the feed of its space.
 func listInFeed(b *pebble.Batch, s *postState, now standing) error {
 	key := postsKey(kindFeed, placeOf(s.now.CreatedAt, s.now.ID))
-	if s.before.leaves(now.space) || s.before.present && !now.present {
+	if s.before.leaves(now.space) || (s.before.present && !now.present) {
 		if err := b.Delete(within(s.before.space, key), nil); err != nil {
 			return err
 		}
@@ -252,7 +252,7 @@ func (c *change) publish(published func()) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for id, s := range c.posts {
-		if s.dirty && (s.now.Space == domain.FirstSpace || s.before.present && s.before.space == domain.FirstSpace) {
+		if s.dirty && (s.now.Space == domain.FirstSpace || (s.before.present && s.before.space == domain.FirstSpace)) {
 			gone := s.now.Deleted || s.now.Space != domain.FirstSpace
 			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, gone)
 		}

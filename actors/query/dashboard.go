@@ -231,10 +231,12 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 			if err != nil || status == 0 {
 				return err == nil, err
 			}
-			if n++; space != "" && hit.Space() != space {
+			n++
+			if space != "" && hit.Space() != space {
 				return true, nil
 			}
-			if shown++; shown <= recentItems {
+			shown++
+			if shown <= recentItems {
 				recent = append(recent, recentItem{at, hit})
 			}
 			counts := a.Posts

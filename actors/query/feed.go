@@ -56,7 +56,7 @@ func (w *window) put(e feedEntry, remove bool) {
 		w.entries = slices.Delete(w.entries, i, i+1)
 	case ok:
 		w.entries[i] = e
-	case remove || i == 0 && !w.whole: // older than the window
+	case remove || (i == 0 && !w.whole): // older than the window
 	default:
 		w.entries = slices.Insert(w.entries, i, e)
 	}
@@ -132,7 +132,8 @@ func (g *pager) take(at place, seen bool) (taken, end bool) {
 	case seen:
 		g.taken++
 	default:
-		if g.scan--; g.scan < 0 {
+		g.scan--
+		if g.scan < 0 {
 			g.more, g.at = true, at
 			return false, true
 		}

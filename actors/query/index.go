@@ -151,7 +151,7 @@ func (m *memIndex) top(terms []words.Term, before *place, found *top) {
 	// The latest arrivals are mostly the newest, so going backwards fills found with what stays.
 	for i := len(lists[0]) - 1; i >= 0; i-- {
 		d := &m.docs[lists[0][i]]
-		if before != nil && !before.newer(d.at) || !found.wants(d.at) {
+		if (before != nil && !before.newer(d.at)) || !found.wants(d.at) {
 			continue
 		}
 		if inAll(lists[1:], lists[0][i]) {

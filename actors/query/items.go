@@ -18,7 +18,7 @@ func (c *change) putComment(in *domain.Comment) error {
 		return errData
 	}
 	s, err := c.comment(in.Post, placeOf(in.CreatedAt, in.ID))
-	if err != nil || s.known && in.Moved <= s.now.Moved {
+	if err != nil || (s.known && in.Moved <= s.now.Moved) {
 		return err
 	}
 	space, err := c.spaceOfComment(in)
@@ -156,16 +156,17 @@ func (c *change) putPost(in *domain.Post) error {
 		return errData
 	}
 	s, err := c.post(in.ID)
-	if err != nil || s.now != nil && in.Moved <= s.now.Moved {
+	if err != nil || (s.now != nil && in.Moved <= s.now.Moved) {
 		return err
 	}
 	now := *in
 	if now.Deleted {
 		withdrawPost(&now)
 	}
-	s.retagged = s.retagged || s.now != nil && s.now.Rev == now.Rev && s.now.Tags != now.Tags
+	s.retagged = s.retagged || (s.now != nil && s.now.Rev == now.Rev && s.now.Tags != now.Tags)
 	moved := now.Relocated && (s.now == nil || s.now.Space != now.Space)
-	if s.now, s.dirty = &now, true; moved {
+	s.now, s.dirty = &now, true
+	if moved {
 		return c.moveComments(now.ID, now.Space)
 	}
 	return nil

@@ -107,7 +107,8 @@ func logKey(n uint64) []byte { return binary.BigEndian.AppendUint64([]byte{kindL
 func after(prefix []byte) []byte {
 	end := bytes.Clone(prefix)
 	for i := len(end) - 1; i >= 0; i-- {
-		if end[i]++; end[i] != 0 {
+		end[i]++
+		if end[i] != 0 {
 			return end[:i+1]
 		}
 	}

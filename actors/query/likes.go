@@ -140,7 +140,7 @@ func (c *change) writePostExtras(b *pebble.Batch) error {
 		s.dirty = s.dirty || !sameState || s.now.Likes != extras.Likes
 	}
 	for id, s := range c.posts {
-		if s.now == nil || !s.dirty && !s.now.Deleted {
+		if s.now == nil || (!s.dirty && !s.now.Deleted) {
 			continue
 		}
 		if err := c.copyExtras(b, id, s); err != nil {

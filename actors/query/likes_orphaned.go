@@ -64,7 +64,7 @@ func (c *change) orphanNewLike(b *pebble.Batch, l domain.Like) error {
 		return err
 	}
 	withPost := post.now != nil && post.now.Deleted && (l.OfPost() || c.mergeOf(l.Post).into.IsZero())
-	if user.Removed || withPost || !l.OfPost() && c.comments[l.Item].now.Deleted {
+	if user.Removed || withPost || (!l.OfPost() && c.comments[l.Item].now.Deleted) {
 		return c.orphan(b, l)
 	}
 	return nil

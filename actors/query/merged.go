@@ -17,7 +17,8 @@ func (m *merged) add(db pebble.Reader, part *pebble.IterOptions) error {
 	if err != nil {
 		return err
 	}
-	if m.lists = append(m.lists, it); m.oldest {
+	m.lists = append(m.lists, it)
+	if m.oldest {
 		it.First()
 	} else {
 		it.Last()
@@ -34,10 +35,11 @@ func (m *merged) all(yield func(key, value []byte) bool) {
 				head = it
 			}
 		}
-		if head == nil || lastPlace(head.Key()) != last && !yield(head.Key(), head.Value()) {
+		if head == nil || (lastPlace(head.Key()) != last && !yield(head.Key(), head.Value())) {
 			return
 		}
-		if last = lastPlace(head.Key()); m.oldest {
+		last = lastPlace(head.Key())
+		if m.oldest {
 			head.Next()
 		} else {
 			head.Prev()

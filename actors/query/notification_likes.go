@@ -99,13 +99,15 @@ func (in *inbox) liked(ref noticeRef) (n domain.Notice, err error) {
 	if found, err := in.p.read(likeKey(tableLatestLikes, post, item), &latest); !found || in.mutes.Has(latest.User) {
 		return n, err
 	}
-	if ref.at.id = item; item == post {
+	ref.at.id = item
+	if item == post {
 		ref.post = domain.ID{}
 	}
 	if n, err = in.published(ref, domain.NoticeLike); err != nil || n.Kind == 0 {
 		return n, err
 	}
-	if n.Liker.ID = latest.User; n.Post != nil {
+	n.Liker.ID = latest.User
+	if n.Post != nil {
 		n.Likes = int(n.Post.Likes)
 	} else {
 		n.Likes = int(n.Comment.Likes)

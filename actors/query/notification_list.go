@@ -114,7 +114,7 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 		}
 		seen := true
 		if ref.class == classMention || ref.class == classThread || ref.class == classSpace || ref.class == classMerge ||
-			ref.class == classLike || ref.class == classReply && len(in.mutes) > 0 || ref.ownItem() && len(in.bans) > 0 {
+			ref.class == classLike || (ref.class == classReply && len(in.mutes) > 0) || (ref.ownItem() && len(in.bans) > 0) {
 			if _, seen, err = in.resolve(ref); err != nil {
 				break
 			}
@@ -171,7 +171,7 @@ func (in *inbox) applyReadMarkers(refs []noticeRef) error {
 		switch ref.class {
 		case classReply, classMention, classThread, classSpace:
 			m := u.marker(cmp.Or(ref.post, ref.at.id))
-			refs[i].read = ref.at.ms <= u.all || m.stored && m.covers(ref.at)
+			refs[i].read = ref.at.ms <= u.all || (m.stored && m.covers(ref.at))
 		}
 	}
 	return u.close()
@@ -218,7 +218,8 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 	scanned := 0
 	for key := range published.all {
 		ref := noticeRef{at: lastPlace(key), class: class, post: postOfKey(key)}
-		if scanned++; scanned > maxThreadScan || ref.at.ms < since {
+		scanned++
+		if scanned > maxThreadScan || ref.at.ms < since {
 			break
 		}
 		m, exists, err := in.p.comment(ref.post, ref.at.id)
@@ -359,7 +360,7 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 		n.Comment, n.Title, author, content = &m, post.Title, &m.Author, &m.Content
 	}
 	// The recipient of a reply already takes part in the thread, which may be their own unpublished post.
-	if !visible && kind != domain.NoticeReply || in.mutes.Has(author.ID) || !in.canRead(content.Space) {
+	if (!visible && kind != domain.NoticeReply) || in.mutes.Has(author.ID) || !in.canRead(content.Space) {
 		return n, nil
 	}
 	n.Kind = kind

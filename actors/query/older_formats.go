@@ -98,7 +98,8 @@ func (p *Projection) listLatest(post domain.ID) (ms int64, err error) {
 		if err != nil {
 			return never, err
 		}
-		if at := lastPlace(it.Key()); flags&flagVisible != 0 {
+		at := lastPlace(it.Key())
+		if flags&flagVisible != 0 {
 			return at.ms, p.db.Set(answeredKey(post, at), nil, pebble.NoSync)
 		}
 	}
@@ -112,7 +113,7 @@ func (h *hunt) askWholeWords() error {
 	for w := range strings.FieldsFuncSeq(norm.NFC.String(h.Text), between) {
 		terms = append(terms, words.Term{Text: strings.ToLower(w)})
 	}
-	if h.Status > domain.Approved || len(terms) == 0 && !h.Author.IsZero() {
+	if h.Status > domain.Approved || (len(terms) == 0 && !h.Author.IsZero()) {
 		return domain.Errorf(domain.Unavailable,
 			"The search index is being rebuilt. Until it is ready, you can only search published content by keyword.")
 	}

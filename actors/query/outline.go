@@ -205,7 +205,7 @@ func (o *outline) viewAs(v domain.Viewer) outlineView {
 	return view
 }
 
-func (v *outlineView) sees(n *node) bool { return n.visible || n.present && v.viewer.Sees(n.author) }
+func (v *outlineView) sees(n *node) bool { return n.visible || (n.present && v.viewer.Sees(n.author)) }
 
 // replies counts the descendants that the viewer sees.
 func (v *outlineView) replies(n *node) int {

@@ -80,7 +80,8 @@ func (s segment) find(it *pebble.Iterator, term words.Term) (numbers, bool) {
 		}
 		count, used := binary.Uvarint(list)
 		one := numbers{b: list[used:], left: count, at: unread}
-		switch found++; found {
+		found++
+		switch found {
 		case 1:
 			first = one
 			first.b = bytes.Clone(one.b)
@@ -120,7 +121,7 @@ func (s segment) words(it *pebble.Iterator, from []byte, do func(word, list []by
 
 // top adds the newest documents that have every term and are older than before to found.
 func (s segment) top(it *pebble.Iterator, terms []words.Term, before *place, found *top) error {
-	if before != nil && !before.newer(s.oldest) || !s.may(terms) {
+	if (before != nil && !before.newer(s.oldest)) || !s.may(terms) {
 		return nil
 	}
 	lists := make([]numbers, len(terms))
@@ -155,7 +156,7 @@ func (s segment) may(terms []words.Term) bool {
 	return !slices.ContainsFunc(terms, func(t words.Term) bool {
 		if t.Begins {
 			more := longerBeginning(t.Text)
-			return !s.filter.has(beginning(t.Text)) || more != "" && !s.filter.has(more)
+			return !s.filter.has(beginning(t.Text)) || (more != "" && !s.filter.has(more))
 		}
 		return !s.filter.has(t.Text)
 	})

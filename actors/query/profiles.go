@@ -63,7 +63,8 @@ func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(
 				a.Truncated = true
 				return false, nil
 			default:
-				if *count++; *count <= domain.DefaultLimit {
+				*count++
+				if *count <= domain.DefaultLimit {
 					a.Recent = append(a.Recent, item)
 				}
 			}
@@ -94,7 +95,8 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 	} else {
 		stored, found, err := p.commentAt(post, at)
 		public, shown := stored.Public()
-		if space = stored.Space; err != nil || !found || !shown {
+		space = stored.Space
+		if err != nil || !found || !shown {
 			return item, space, err
 		}
 		if err := p.byline(&public.Author, &public.Content); err != nil {

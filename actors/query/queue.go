@@ -75,7 +75,7 @@ func queueLists(f *domain.TicketFilter) (lists []queueList) {
 	}
 	for _, lane := range queueLanes() {
 		for _, kind := range domain.TicketKinds {
-			if f.Priority != 0 && f.Priority != lane.Priority || f.Kind != 0 && f.Kind != kind {
+			if (f.Priority != 0 && f.Priority != lane.Priority) || (f.Kind != 0 && f.Kind != kind) {
 				continue
 			}
 			for _, scope := range scopes {
@@ -105,7 +105,7 @@ func (r dueRange) compare(a, b place) int {
 }
 
 func (r dueRange) contains(at place) bool {
-	return !r.bounded || r.compare(at, r.from) > 0 || r.inclusive && at == r.from
+	return !r.bounded || r.compare(at, r.from) > 0 || (r.inclusive && at == r.from)
 }
 
 // walkQueue calls yield with the due positions of a list's tickets in a range, until it returns false.
@@ -132,7 +132,8 @@ func (p *Projection) walkQueue(it *pebble.Iterator, f *domain.TicketFilter, l qu
 			}
 		}
 		at := lastPlace(it.Key())
-		if at.ms += l.offset; r.contains(at) && !yield(at) {
+		at.ms += l.offset
+		if r.contains(at) && !yield(at) {
 			break
 		}
 	}
@@ -238,10 +239,11 @@ func (p *Projection) CountQueue(_ context.Context, f domain.TicketFilter, limit 
 	err := p.eachQueueList(queueLists(&f), func(it *pebble.Iterator, l queueList) error {
 		return p.walkQueue(it, &f, l, dueRange{}, func(at place) bool {
 			overdue := at.ms+l.priority.Lead().Milliseconds() < now
-			if n.Open[0], n.Open[l.priority] = n.Open[0]+1, n.Open[l.priority]+1; overdue {
+			n.Open[0], n.Open[l.priority] = n.Open[0]+1, n.Open[l.priority]+1
+			if overdue {
 				n.Overdue[0], n.Overdue[l.priority] = n.Overdue[0]+1, n.Overdue[l.priority]+1
 			}
-			return n.Open[l.priority] < limit || overdue && n.Overdue[l.priority] < limit
+			return n.Open[l.priority] < limit || (overdue && n.Overdue[l.priority] < limit)
 		})
 	})
 	return n, domain.Wrap("query.CountQueue", err)

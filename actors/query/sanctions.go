@@ -133,7 +133,7 @@ func (c *change) putSanction(s *domain.Sanction) error {
 func (c *change) writeSanctions(b *pebble.Batch) (err error) {
 	for id, s := range c.users {
 		suspended := !s.now.Suspension.Until.IsZero()
-		if suspended || s.before != nil && !s.before.Suspension.Until.IsZero() {
+		if suspended || (s.before != nil && !s.before.Suspension.Until.IsZero()) {
 			err = errors.Join(err, setOrDelete(b, sanctionKey(sanctionSuspended, id[:]),
 				appendMS(nil, s.now.Suspension.Until.UnixMilli()), suspended))
 		}

@@ -79,7 +79,8 @@ func (p *Projection) findRanked(ctx context.Context, h *hunt, pg domain.Page) (p
 			at.before, at.skip = w.start, at.skip+byte(taken)
 			break
 		}
-		if at = (rankCursor{tier: at.tier, before: w.end}); w.last {
+		at = (rankCursor{tier: at.tier, before: w.end})
+		if w.last {
 			at = rankCursor{tier: at.tier + 1, before: start}
 		}
 	}
@@ -117,7 +118,8 @@ func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, 
 		if err != nil {
 			return w, err
 		}
-		if w.end = d.at; !ok {
+		w.end = d.at
+		if !ok {
 			continue
 		}
 		if hit.Post != nil {

@@ -73,7 +73,7 @@ func (p *Projection) openStatistics() error {
 		}
 		return err
 	})
-	if err != nil || known && counted == len(p.feeds) {
+	if err != nil || (known && counted == len(p.feeds)) {
 		return err
 	}
 	return p.countAgain()

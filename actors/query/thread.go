@@ -109,7 +109,7 @@ type threadPager struct {
 
 // wants reports whether a comment belongs to the list.
 func (g *threadPager) wants(flags byte, author domain.ID) bool {
-	return (g.page.Author.IsZero() || g.page.Author == author) && (flags&flagVisible != 0 || g.viewer.Sees(author) && flags&flagDeleted == 0)
+	return (g.page.Author.IsZero() || g.page.Author == author) && (flags&flagVisible != 0 || (g.viewer.Sees(author) && flags&flagDeleted == 0))
 }
 
 func (p *Projection) comments(stored *merged, g *threadPager) ([]domain.Comment, error) {

@@ -145,7 +145,8 @@ func (c *change) resolveMerges(pending []domain.ID) error {
 		if err != nil {
 			return err
 		}
-		if posts[id] = s.now; s.now != nil && s.now.Deleted {
+		posts[id] = s.now
+		if s.now != nil && s.now.Deleted {
 			c.p.signalMergedPostDeleted()
 		}
 		pending = append(pending, c.p.merges.requested[id].into, c.mergeOf(id).into)
@@ -154,7 +155,7 @@ func (c *change) resolveMerges(pending []domain.ID) error {
 	c.merges.threads = resolveThreads(posts, func(id domain.ID) domain.ID { return c.mergeOf(id).into })
 	for id := range posts {
 		before, now := c.p.ThreadOf(id), c.threadOf(id)
-		if before.Root != now.Root || id == now.Root && !slices.Equal(before.Merged, now.Merged) {
+		if before.Root != now.Root || (id == now.Root && !slices.Equal(before.Merged, now.Merged)) {
 			c.merges.regrouped = append(c.merges.regrouped, id)
 		}
 	}
@@ -173,7 +174,8 @@ func (c *change) publishMerges() {
 	}
 	m.mu.Lock()
 	for id, t := range c.merges.threads {
-		if m.threads[id] = t; t == nil {
+		m.threads[id] = t
+		if t == nil {
 			delete(m.threads, id)
 		}
 	}
@@ -188,7 +190,8 @@ func (c *change) publishMerges() {
 
 func (m *threadMerges) request(post domain.ID, now merge) {
 	delete(m.sources[m.requested[post].into], post)
-	if m.requested[post] = now; now.into.IsZero() {
+	m.requested[post] = now
+	if now.into.IsZero() {
 		delete(m.requested, post)
 		return
 	}

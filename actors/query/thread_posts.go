@@ -63,7 +63,7 @@ func (p *Projection) countsOfAll(posts []domain.ID) (counts, error) {
 // openThread returns a post and the opening posts of the topics that were merged into it, as a viewer sees them.
 func (p *Projection) openThread(v domain.Viewer, id domain.ID) (head domain.FeedPost, topics []domain.Post, err error) {
 	head, found, err := p.feedPost(v, id)
-	if err != nil || !found || !head.MergedInto.IsZero() && !v.Moderates && p.ThreadOf(id).Removed {
+	if err != nil || !found || (!head.MergedInto.IsZero() && !v.Moderates && p.ThreadOf(id).Removed) {
 		return domain.FeedPost{}, nil, orNotFound(err, "Post not found.")
 	}
 	for _, id := range p.MergedFrom(id) {

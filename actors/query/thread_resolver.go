@@ -94,7 +94,7 @@ func (r *threadResolver) root(id domain.ID) domain.ID {
 	r.roots[id] = id
 	if next, merged := r.next[id]; merged {
 		root := r.posts[r.root(next)]
-		if root.Visible() || root.Removed && !root.Deleted && r.posts[id].StandsForPage() {
+		if root.Visible() || (root.Removed && !root.Deleted && r.posts[id].StandsForPage()) {
 			r.roots[id] = root.ID
 		}
 	}

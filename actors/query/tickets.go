@@ -61,15 +61,15 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
 	return !t.Erased && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
 		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
-		(f.Claimant.IsZero() || t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At)) &&
+		(f.Claimant.IsZero() || (t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At))) &&
 		(f.Priority == 0 || t.Rank().Priority == f.Priority) &&
 		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
-		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || !f.Own.IsZero() && belongs(t, f.Own))
+		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || (!f.Own.IsZero() && belongs(t, f.Own)))
 }
 
 // belongs reports whether a user finds a ticket among their own.
 func belongs(t *domain.Ticket, user domain.ID) bool {
-	return t.Opener == user || t.Kind == domain.TicketHeld && t.Author == user || slices.Contains(t.Reporters, user)
+	return t.Opener == user || (t.Kind == domain.TicketHeld && t.Author == user) || slices.Contains(t.Reporters, user)
 }
 
 // owners are the users who find a ticket among their own.

@@ -41,7 +41,8 @@ func (p *Projection) eachSpacePost(space string, list byte, before *place, visit
 	}
 	for i := range start {
 		if e := &start[i]; before == nil || before.newer(e.at) {
-			if before = &e.at; !visit(e) {
+			before = &e.at
+			if !visit(e) {
 				return nil
 			}
 		}
@@ -126,7 +127,8 @@ func (c *change) publishTopics() {
 			c.p.active.move(m)
 		}
 		t := c.p.topicsOf(m.space)
-		if t.version++; m.to != nil {
+		t.version++
+		if m.to != nil {
 			t.active = max(t.active, m.to.at.ms)
 		}
 	}

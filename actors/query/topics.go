@@ -182,7 +182,7 @@ func (p *Projection) readTopics(user domain.ID, places []place,
 		if err != nil {
 			return nil, err
 		}
-		if !ok || post.Unlisted() && !viewers[at.id].Moderates { // not ok: it was hidden just now
+		if !ok || (post.Unlisted() && !viewers[at.id].Moderates) { // not ok: it was hidden just now
 			continue
 		}
 		topic := domain.Topic{FeedPost: post, Unread: unread.stateOf(&post).UnreadState}
@@ -225,7 +225,8 @@ func (p *Projection) readRecentAuthors(post *domain.Post) (authors []domain.Auth
 	}
 	scanned := 0
 	for key, value := range published.all {
-		if scanned++; scanned > participantScan || len(authors) == domain.MaxParticipants-1 {
+		scanned++
+		if scanned > participantScan || len(authors) == domain.MaxParticipants-1 {
 			break
 		}
 		author := domain.Author{ID: readID(value)} // zero in a database of an older format

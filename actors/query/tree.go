@@ -149,7 +149,7 @@ func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page
 	err = p.readOutline(post, func(o *outline) {
 		view, ranked := outlineView{outline: o, viewer: v}, o.ranked(o.allByLikes.of(o.all), &cursor)
 		for _, n := range ranked.nodes[ranked.after(&cursor):] {
-			if !view.sees(n) || !pg.Author.IsZero() && n.author != pg.Author {
+			if !view.sees(n) || (!pg.Author.IsZero() && n.author != pg.Author) {
 				continue
 			}
 			if len(places) == limit {

@@ -106,14 +106,16 @@ func (u *unreadCounter) stateOf(post *domain.FeedPost) readState {
 	first := place{ms: math.MaxInt64}
 	for i, id := range u.p.postsUnder(post.Post.ID) {
 		m, counted := u.marker(id), 0
-		if r.upTo = min(r.upTo, m.upTo); i == 0 && !m.stored {
+		r.upTo = min(r.upTo, m.upTo)
+		if i == 0 && !m.stored {
 			r.New = post.Post.Visible() && post.Post.Author.ID != u.user && post.Post.AppearedAt().UnixMilli() > m.upTo
 		}
 		if post.Comments == 0 || post.ActiveAt.UnixMilli() <= m.upTo {
 			continue
 		}
 		for at := range u.unreadOn(id, m) {
-			if counted++; first.newer(at) {
+			counted++
+			if first.newer(at) {
 				first = at
 			}
 			if r.Comments+counted >= domain.MaxUnread {

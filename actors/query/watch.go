@@ -74,7 +74,8 @@ func (w *watch) Close() {
 	h := &w.p.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.watchers--; h.watchers == 0 {
+	h.watchers--
+	if h.watchers == 0 {
 		h.linger = ringHints
 	}
 }
@@ -137,7 +138,7 @@ func (w *watch) wants(n *hint) bool {
 	case domain.HintComment, domain.HintLike:
 		return n.Post == w.in.Post || w.p.MergedInto(n.Post) == w.in.Post
 	case domain.HintTicket:
-		return (n.user == v.ID || n.Staff) && !v.ID.IsZero() || n.user.IsZero() && v.Moderates
+		return ((n.user == v.ID || n.Staff) && !v.ID.IsZero()) || (n.user.IsZero() && v.Moderates)
 	}
 	return n.user == v.ID && !v.ID.IsZero()
 }

@@ -68,7 +68,8 @@ func recordLinks(tx *shard.Tx, c *recordLinksCommand) (done struct{}, err error)
 	}
 	for _, seen := range c.Authors {
 		a, _ := authorLinks(&tx.View, &byID{seen.Author})
-		if a.ExternalID = seen.ExternalID; a.Since.IsZero() || seen.Since.Before(a.Since) {
+		a.ExternalID = seen.ExternalID
+		if a.Since.IsZero() || seen.Since.Before(a.Since) {
 			a.Since = seen.Since
 		}
 		for _, link := range seen.Links {
@@ -88,7 +89,8 @@ func addLink(links []domain.AuthorLink, link domain.AuthorLink) []domain.AuthorL
 	n := 0
 	for i, l := range slices.Backward(links) {
 		if l.Kind == link.Kind {
-			if n++; n > maxLinksOfKind {
+			n++
+			if n > maxLinksOfKind {
 				return slices.Delete(links, i, i+1)
 			}
 		}
@@ -130,7 +132,8 @@ func expireLinks(tx *shard.Tx, slot domain.Slot) (rows int) {
 		s.Links = slices.DeleteFunc(s.Links, func(l domain.AuthorLink) bool {
 			return l.At.Before(cutoff) && (l.Kind != domain.LinkMailbox || !isBanned(tx, s.Author))
 		})
-		if rows++; len(s.Links) < before {
+		rows++
+		if len(s.Links) < before {
 			saveLinks(tx, s.AuthorLinks)
 		} else if before+len(s.Distinct) == 0 && s.ChangedAt.Before(cutoff) {
 			tx.Delete(k)
@@ -151,7 +154,8 @@ func eraseAuthor(tx *shard.Tx, author domain.ID) {
 		return
 	}
 	a, _ := authorLinks(&tx.View, &byID{author})
-	if a.ExternalID, a.Distinct = "", nil; !isBanned(tx, author) {
+	a.ExternalID, a.Distinct = "", nil
+	if !isBanned(tx, author) {
 		a.Links = nil
 	}
 	saveLinks(tx, a)

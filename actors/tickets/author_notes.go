@@ -48,7 +48,8 @@ type noteFilter struct {
 func authorNotes(v *shard.View, f *noteFilter) (notes []domain.AuthorNote, _ error) {
 	v.Scan(shard.KeyAt(tableNote, f.Slot), func(_ shard.Key, decode func(any)) bool {
 		var n domain.AuthorNote
-		if decode(&n); f.Author.IsZero() || n.Author == f.Author {
+		decode(&n)
+		if f.Author.IsZero() || n.Author == f.Author {
 			notes = append(notes, n)
 		}
 		return true

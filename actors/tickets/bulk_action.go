@@ -25,7 +25,7 @@ func byBulkAction(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done b
 	_, reported := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
 	waiting := *d
 	waiting.Ticket = waiting.ID
-	return &waiting, d.Status != domain.Held || held || reported && d.Reports > 0
+	return &waiting, d.Status != domain.Held || held || (reported && d.Reports > 0)
 }
 
 func undoBulkAction(tx *shard.Tx, e *domain.Moderated) {

@@ -28,7 +28,8 @@ func withdrawAppeals(tx *shard.Tx, author domain.ID) {
 		func(_ shard.Key, decode func(any)) bool {
 			var id domain.ID
 			var t domain.Ticket
-			if decode(&id); tx.Get(key(id), &t) && t.Author == author {
+			decode(&id)
+			if tx.Get(key(id), &t) && t.Author == author {
 				closeOpen(tx, &t, domain.OutcomeWithdrawn, accountDeletedText)
 			}
 			return true

@@ -41,7 +41,8 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 		if e.By.ID != c.Account {
 			return
 		}
-		if e.By.Name = domain.RemovedName; !e.Staff {
+		e.By.Name = domain.RemovedName
+		if !e.Staff {
 			e.Text = ""
 		}
 	})
@@ -88,7 +89,8 @@ func scanAbout(tx *shard.Tx, author, subject domain.ID, visit func(*domain.Ticke
 	from := key(domain.NewID(author.Slot(), subject.Time().Add(-maxClockSkew), 0))
 	tx.ScanFrom(shard.KeyAt(tableTicket, author.Slot()), from, func(_ shard.Key, decode func(any)) bool {
 		var t domain.Ticket
-		if decode(&t); t.Subject == subject {
+		decode(&t)
+		if t.Subject == subject {
 			visit(&t)
 		}
 		return true
@@ -104,7 +106,8 @@ func editEntries(tx *shard.Tx, ticket domain.ID, edit func(*domain.TicketEntry))
 		var e domain.TicketEntry
 		decode(&e)
 		before := e
-		if edit(&e); e != before {
+		edit(&e)
+		if e != before {
 			tx.Put(k, &e)
 			touched = true
 		}

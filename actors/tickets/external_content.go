@@ -76,7 +76,8 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		if es.CoversAuthor(e.By.ID) {
 			e.Text, e.By = "", domain.Author{ID: domain.ErasedReporter()}
 		} else if deleted {
-			if e.Text = ""; e.By.ID == t.Author {
+			e.Text = ""
+			if e.By.ID == t.Author {
 				e.By.Name = ""
 			}
 		}

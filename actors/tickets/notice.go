@@ -40,7 +40,8 @@ func listNotices(v *shard.View, prefix shard.Key) (all []domain.LegalNotice) {
 	v.Scan(prefix, func(_ shard.Key, decode func(any)) bool {
 		var id domain.ID
 		var n domain.LegalNotice
-		if decode(&id); v.Get(noticeKey(id), &n) && n.MovedTo.IsZero() {
+		decode(&id)
+		if v.Get(noticeKey(id), &n) && n.MovedTo.IsZero() {
 			all = append(all, n)
 		}
 		return true
@@ -95,7 +96,8 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	t.OriginBy, n.Rev = cmp.Or(objectedTo, t.OriginBy), t.Rev
 	s.rankNotice(tx, &t, n, to.Policy)
 	addNotice(tx, &t, n)
-	if put(tx, &t); joined {
+	put(tx, &t)
+	if joined {
 		tx.Emit(&domain.TicketChanged{Ticket: t})
 	} else {
 		tx.Emit(&domain.TicketOpened{Ticket: t})
@@ -154,7 +156,7 @@ func errNoticeChanged() error {
 func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struct{}, err error) {
 	var n domain.LegalNotice
 	var t domain.Ticket
-	if !tx.Get(noticeKey(c.ID), &n) || !n.MovedTo.IsZero() && n.MovedTo != c.MovedTo {
+	if !tx.Get(noticeKey(c.ID), &n) || (!n.MovedTo.IsZero() && n.MovedTo != c.MovedTo) {
 		return done, errNoticeChanged()
 	}
 	tx.Get(key(n.Ticket), &t)
@@ -217,7 +219,8 @@ func expireNotices(tx *shard.Tx, slot domain.Slot) (rows int) {
 	tx.Scan(shard.KeyAt(tableNotice, slot), func(_ shard.Key, decode func(any)) bool {
 		var n domain.LegalNotice
 		decode(&n)
-		if rows++; !n.Erased && n.Outcome != "" && tx.Now().Sub(n.ChangedAt) > domain.NoticeRetention {
+		rows++
+		if !n.Erased && n.Outcome != "" && tx.Now().Sub(n.ChangedAt) > domain.NoticeRetention {
 			eraseDetails(&n)
 			putNotice(tx, &n)
 		}

@@ -27,7 +27,7 @@ func legalOutcome(t *domain.Ticket) domain.LegalOutcome {
 // answer.
 func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
 	outcome := legalOutcome(t)
-	if before.Notices == 0 || outcome == legalOutcome(before) || t.Erased && before.State == domain.TicketClosed {
+	if before.Notices == 0 || outcome == legalOutcome(before) || (t.Erased && before.State == domain.TicketClosed) {
 		return
 	}
 	for _, n := range noticesOf(&tx.View, t.ID) {
@@ -37,7 +37,8 @@ func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
 		if t.Outcome == domain.OutcomeAnswered && t.Note != "" && !n.Erased { // no author reads this message
 			n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: t.Note})
 		}
-		if n.DecidedAt = tx.At(); outcome == "" {
+		n.DecidedAt = tx.At()
+		if outcome == "" {
 			n.DecidedAt = time.Time{}
 		}
 		n.Outcome, n.Policy, n.Indirect = outcome, t.DecidedPolicy, t.DecidedBy.IsZero()
@@ -69,14 +70,14 @@ func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) 
 // undo of a removal. It reads nothing for the rules' decisions.
 func correctNotices(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
-	if d.Ticket.IsZero() && !e.Undone || tx.Format() < domain.Format8 {
+	if (d.Ticket.IsZero() && !e.Undone) || tx.Format() < domain.Format8 {
 		return
 	}
 	touched := map[domain.ID]bool{}
 	for _, n := range listNotices(&tx.View, shard.KeyOf(tableSubjectNotice, d.Author, d.Subject[:])) {
 		published := n.Outcome == domain.LegalKept || n.Outcome == domain.LegalRestored
 		switch {
-		case n.Ticket == d.Ticket || d.Rev < n.Rev || !e.Undone && d.At.Before(n.DecidedAt):
+		case n.Ticket == d.Ticket || d.Rev < n.Rev || (!e.Undone && d.At.Before(n.DecidedAt)):
 			continue
 		case d.Status == domain.Approved && n.Outcome == domain.LegalRemoved:
 			n.Outcome, n.Policy = domain.LegalRestored, domain.PolicyRef{}
@@ -88,7 +89,8 @@ func correctNotices(tx *shard.Tx, e *domain.Moderated) {
 		var t domain.Ticket
 		tx.Get(key(n.Ticket), &t)
 		n.Indirect = true
-		if announceNotice(tx, &n, disputed(&t)); !touched[t.ID] {
+		announceNotice(tx, &n, disputed(&t))
+		if !touched[t.ID] {
 			touched[t.ID] = true
 			changed(tx, &t) // which starts the emails
 		}

@@ -36,7 +36,7 @@ func setRank(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) {
 func (s *service) raise(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) bool {
 	old := t.Rank()
 	newCrisis := r.Cause == domain.CauseCrisis && !t.Crisis() // it replaces any other cause of urgency
-	if tx.Format() < domain.Format6 || !r.Outranks(old) && !newCrisis {
+	if tx.Format() < domain.Format6 || (!r.Outranks(old) && !newCrisis) {
 		return false
 	}
 	setRank(tx, t, r)
@@ -72,7 +72,7 @@ func (s *service) rankReport(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicke
 // hasRoomFor reports whether a ticket can list another reporter.
 func hasRoomFor(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) bool {
 	trusted := c.Report.Standing == domain.ReporterTrusted && tx.Format() >= domain.Format6
-	return len(t.Reporters) < maxReporters || trusted && len(t.Reporters) < maxReporters+reservedReporters
+	return len(t.Reporters) < maxReporters || (trusted && len(t.Reporters) < maxReporters+reservedReporters)
 }
 
 // countReporter counts a further reporter. New and unreliable ones do not count, however many there are.
@@ -80,14 +80,16 @@ func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTi
 	if tx.Format() < domain.Format6 || c.Report.Standing < domain.ReporterEstablished {
 		return
 	}
-	if t.Tally.Established++; c.Report.Standing == domain.ReporterTrusted {
+	t.Tally.Established++
+	if c.Report.Standing == domain.ReporterTrusted {
 		t.Tally.Trusted++
 	}
-	if limit := s.settings().HideAfterReports; !t.Subject.IsZero() {
+	limit := s.settings().HideAfterReports
+	if !t.Subject.IsZero() {
 		t.Tally.Hide = limit > 0 && int(t.Tally.Trusted) >= limit
 	}
 	minor := c.Policy.Severity == domain.PolicyLow || c.Report.Unpublished
-	if t.Tally.Hide || !minor && t.Tally.Established+t.Tally.Trusted >= urgentWeight {
+	if t.Tally.Hide || (!minor && t.Tally.Established+t.Tally.Trusted >= urgentWeight) {
 		s.raise(tx, t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseReporters})
 	}
 }

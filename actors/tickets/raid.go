@@ -46,7 +46,7 @@ func (s *service) raidCandidate(tx *shard.Tx, _ *domain.Event, e *domain.RaidCan
 		return nil
 	}
 	m := s.raids.Add(e)
-	if !m.Raid || m.Domain != "" && tx.Format() < domain.Format7 { // release bfddd1e7 would hide the copies
+	if !m.Raid || (m.Domain != "" && tx.Format() < domain.Format7) { // release bfddd1e7 would hide the copies
 		return nil
 	}
 	s.noteRejected(tx, e.Space, &m)
@@ -170,7 +170,8 @@ func (s *service) joinRaid(tx *shard.Tx, t *domain.Ticket, joining []*domain.Rai
 			tx.Has(copyKey(before.ID, &c.Copy)) {
 			removeCopy(tx, &before, &c.Copy)
 		}
-		if all = append(all, c.Copy); c.Held {
+		all = append(all, c.Copy)
+		if c.Held {
 			held = append(held, c.Copy)
 		}
 	}
@@ -180,7 +181,8 @@ func (s *service) joinRaid(tx *shard.Tx, t *domain.Ticket, joining []*domain.Rai
 	case domain.OutcomeApprove: // so the rules' decisions stand
 		e.By, all = domain.ID{}, held
 	case domain.OutcomeReject: // so they are strikes only where other automatic rejections are
-		if e.Unseen = true; !s.raids.Site().Policies(t.Space).Strikes.CountRules {
+		e.Unseen = true
+		if !s.raids.Site().Policies(t.Space).Strikes.CountRules {
 			e.Policy.Weight = 0
 		}
 	}
@@ -274,7 +276,8 @@ func (s *service) raidCopyLeft(tx *shard.Tx, _ *domain.Event, e *domain.RaidCopy
 // removeCopy removes a copy from a raid ticket, and closes an open ticket that has no copies left.
 func removeCopy(tx *shard.Tx, t *domain.Ticket, c *domain.RaidCopy) {
 	tx.Delete(copyKey(t.ID, c))
-	if t.Raid.Copies--; t.Raid.Copies == 0 {
+	t.Raid.Copies--
+	if t.Raid.Copies == 0 {
 		t.Raid.Domain = "" // it came from the content
 	}
 	if t.Raid.Example.Subject == c.Subject {

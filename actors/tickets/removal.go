@@ -13,7 +13,8 @@ func removed(tx *shard.Tx, e *domain.Moderated) {
 	d, r := &e.Decision, e.Removal
 	outcome, why := domain.OutcomeReject, "A moderator removed it."
 	if d.Caller {
-		if why = decidedElsewhere; d.Status == domain.Approved {
+		why = decidedElsewhere
+		if d.Status == domain.Approved {
 			outcome = domain.OutcomeApprove
 		}
 	}

@@ -24,7 +24,8 @@ func keepReportedVersion(tx *shard.Tx, t *domain.Ticket, v *domain.ReportedVersi
 		return
 	}
 	var all []domain.ReportedVersion
-	if tx.Get(reportedKey(t), &all); !slices.Contains(all, *v) {
+	tx.Get(reportedKey(t), &all)
+	if !slices.Contains(all, *v) {
 		tx.Put(reportedKey(t), append(all[:min(len(all), maxReportedVersions-1)], *v))
 	}
 }

@@ -18,7 +18,8 @@ func expire(tx *shard.Tx, e *domain.Withdrawn) {
 		var id domain.ID
 		var t domain.Ticket
 		decode(&id)
-		if tx.Delete(k); !tx.Get(key(id), &t) {
+		tx.Delete(k)
+		if !tx.Get(key(id), &t) {
 			return true
 		}
 		t.Outside = &domain.OutsideText{Space: t.Outside.Space, Key: t.Outside.Key, Writer: t.Outside.Writer}

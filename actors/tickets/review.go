@@ -22,7 +22,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
 	wanted, text := d.Review, queuedText
 	if inCrisis(d) { // the author needs a moderator even if another rule rejects the content
-		wanted, text = wanted || d.Status == domain.Rejected && d.Ticket.IsZero() && !d.InTrial(), crisisText
+		wanted, text = wanted || (d.Status == domain.Rejected && d.Ticket.IsZero() && !d.InTrial()), crisisText
 	} else if d.Crisis() { // an import
 		wanted = wanted && slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Review })
 	}
@@ -37,7 +37,8 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}
-	if rankDecision(tx, &t, d); open { // a ticket about external content shows only its own revision
+	rankDecision(tx, &t, d)
+	if open { // a ticket about external content shows only its own revision
 		passNotices(tx, &older, &t)
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "A newer version took its place.")
 	}

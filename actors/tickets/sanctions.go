@@ -21,7 +21,8 @@ func (s *service) sanctionChanged(tx *shard.Tx, _ *domain.Event, e *domain.Sanct
 	var known domain.Sanction
 	out := &domain.SanctionChanged{Sanction: e.Sanction, Change: e.Change}
 	sanction := &out.Sanction
-	if tx.Get(sanctionKey(sanction.ID), &known); known.Version >= sanction.Version {
+	tx.Get(sanctionKey(sanction.ID), &known)
+	if known.Version >= sanction.Version {
 		return nil // a redelivered dead letter
 	}
 	tx.Put(sanctionKey(sanction.ID), sanction)
@@ -42,7 +43,8 @@ func closeForBan(tx *shard.Tx, ban *domain.Sanction) (more bool) {
 	tx.Scan(shard.KeyAt(tableOpen, ban.Author.Slot()), func(_ shard.Key, decode func(any)) bool {
 		var id domain.ID
 		var t domain.Ticket
-		if decode(&id); tx.Get(key(id), &t) && t.Author == ban.Author && ban.Covers(t.Space) {
+		decode(&id)
+		if tx.Get(key(id), &t) && t.Author == ban.Author && ban.Covers(t.Space) {
 			found = append(found, t)
 		}
 		return len(found) < banBatch
@@ -64,7 +66,8 @@ func reopenAfterBan(tx *shard.Tx, prefix shard.Key, ban domain.ID) (more bool) {
 	var keys []shard.Key
 	tx.Scan(prefix, func(k shard.Key, decode func(any)) bool {
 		var closedBy domain.ID
-		if decode(&closedBy); closedBy == ban {
+		decode(&closedBy)
+		if closedBy == ban {
 			keys = append(keys, k)
 		}
 		return len(keys) < banBatch
@@ -88,7 +91,7 @@ func forgetBanned(tx *shard.Tx, author, subject domain.ID) {
 // Otherwise it returns the decision to handle as usual: restored content that is held needs a ticket.
 func byBan(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done bool) {
 	d = &e.Decision
-	if d.Ticket.IsZero() || d.Late() || !e.Undone && d.Sanction != d.Ticket || !tx.Has(sanctionKey(d.Ticket)) {
+	if d.Ticket.IsZero() || d.Late() || (!e.Undone && d.Sanction != d.Ticket) || !tx.Has(sanctionKey(d.Ticket)) {
 		return d, false
 	}
 	if !e.Undone {
@@ -99,7 +102,7 @@ func byBan(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done bool) {
 	_, reported := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
 	again := *d
 	again.Ticket = again.ID
-	return &again, d.Status != domain.Held || held || reported && d.Reports > 0
+	return &again, d.Status != domain.Held || held || (reported && d.Reports > 0)
 }
 
 // appealSanction makes a ticket an appeal against a sanction, once for each sanction.

@@ -66,7 +66,8 @@ func eraseRows(tx *shard.Tx, t *domain.Ticket) {
 			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))
 		}
 	}
-	if eraseExternalNotices(tx, t); !t.Sanction.IsZero() {
+	eraseExternalNotices(tx, t)
+	if !t.Sanction.IsZero() {
 		tx.Delete(appealKey(t.Author, t.Sanction, 0))
 	}
 	for _, prefix := range prefixes {

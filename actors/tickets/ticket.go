@@ -82,7 +82,8 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
 	// The origin is no ticket in this slot if it is a raid, a ban or a bulk action.
-	if t.Origin = c.Origin; !c.Origin.IsZero() && (origin.ID.IsZero() || c.Origin.Slot() != c.Author.Slot()) {
+	t.Origin = c.Origin
+	if !c.Origin.IsZero() && (origin.ID.IsZero() || c.Origin.Slot() != c.Author.Slot()) {
 		t.OriginBy = c.OriginBy
 	}
 	tx.Put(once, t.ID)
@@ -108,7 +109,8 @@ func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool)
 	if !ok || slices.Contains(t.Reporters, c.By.ID) {
 		return t, ok
 	}
-	if s.rankReport(tx, &t, c); hasRoomFor(tx, &t, c) {
+	s.rankReport(tx, &t, c)
+	if hasRoomFor(tx, &t, c) {
 		s.countReporter(tx, &t, c)
 		t.Reporters = append(t.Reporters, c.By.ID)
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})
@@ -218,7 +220,8 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 		countTicket(tx, &before, t)
 		answerNotices(tx, &before, t)
 	}
-	if t.Moved++; t.Moved == 1 && t.Outside != nil {
+	t.Moved++
+	if t.Moved == 1 && t.Outside != nil {
 		tx.Put(append(outsideKey(t.Author, t.Subject, t.Rev), t.ID[:]...), t.ID)
 	}
 	tx.Put(key(t.ID), t)
@@ -237,7 +240,8 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		d, done = byBulkAction(tx, e)
 	}
 	s.rankByRules(tx, d)
-	if queueForReview(tx, e); done || recalled(tx, e) || joinsReport(tx, d) {
+	queueForReview(tx, e)
+	if done || recalled(tx, e) || joinsReport(tx, d) {
 		return nil
 	}
 	mergeIntoRaid(tx, d)
@@ -245,7 +249,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
 	stays := false
 	// External content may count its revisions from 0.
-	edit := d.Rev > 1 || d.Rev == 1 && d.Kind == domain.KindText
+	edit := d.Rev > 1 || (d.Rev == 1 && d.Kind == domain.KindText)
 	first := e.First && tx.InOrder() // the item has no held ticket yet
 	// most decisions are none of these, and find nothing to close
 	if !first && (human || edit || d.Status == domain.Held) {
@@ -298,7 +302,8 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 
 // withdrawn closes the tickets about an item that is gone. Reports go first, because the follow-up of a crisis is one.
 func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) error {
-	if forgetBanned(tx, e.Author, e.Subject); e.Kind == domain.KindText {
+	forgetBanned(tx, e.Author, e.Subject)
+	if e.Kind == domain.KindText {
 		expire(tx, e)
 		return nil
 	}

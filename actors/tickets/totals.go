@@ -57,7 +57,7 @@ func ticketTally(t *domain.Ticket) tally {
 // countTicket updates the totals for a report or an appeal. A tombstone leaves them unchanged, and a ticket that closed
 // before counting began stays out of them.
 func countTicket(tx *shard.Tx, before, t *domain.Ticket) {
-	countable := t.Kind == domain.TicketAppeal || t.Kind == domain.TicketReport && len(t.Reporters) > 0
+	countable := t.Kind == domain.TicketAppeal || (t.Kind == domain.TicketReport && len(t.Reporters) > 0)
 	closedEarlier := !before.Counted && before.State == domain.TicketClosed && t.State == domain.TicketClosed
 	if countable && !closedEarlier {
 		t.Counted = true
@@ -70,7 +70,8 @@ func noticeTally(n *domain.LegalNotice) tally {
 	if n.ID.IsZero() || !n.MovedTo.IsZero() {
 		return out
 	}
-	if out.add(n.CreatedAt, "notices/items"); n.First {
+	out.add(n.CreatedAt, "notices/items")
+	if n.First {
 		out.add(n.CreatedAt, "notices/received")
 		out.add(n.CreatedAt, "noticeCategories/"+n.Category)
 	}
@@ -127,7 +128,8 @@ func countSanction(tx *shard.Tx, known, s *domain.Sanction) {
 	switch {
 	case s.Erased:
 	case known.Version == 0 && s.ExportedAt.IsZero():
-		if count(s.CreatedAt, "sanctions/"+s.Kind.String(), 1); s.Automatic {
+		count(s.CreatedAt, "sanctions/"+s.Kind.String(), 1)
+		if s.Automatic {
 			count(s.CreatedAt, "sanctions/automatic", 1)
 		}
 	case known.LiftedAt.IsZero() && !s.LiftedAt.IsZero() && !s.LiftedElsewhere:

@@ -55,7 +55,8 @@ func read(v *shard.View, _ *struct{}) (all []domain.MonthlyCount, _ error) {
 				all = append(all, domain.MonthlyCount{Month: key[:n], Name: key[n:], Since: r.Since})
 			}
 			sum := &all[index[key]]
-			if sum.Count += r.Count; r.Since.Before(sum.Since) {
+			sum.Count += r.Count
+			if r.Since.Before(sum.Since) {
 				sum.Since = r.Since
 			}
 			return true

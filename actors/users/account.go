@@ -154,7 +154,7 @@ func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) 
 		return domain.User{}, err
 	}
 	a, err := member(&tx.View, c.User)
-	if err != nil || a.User.Name == c.Name && a.User.Wish.Name == "" {
+	if err != nil || (a.User.Name == c.Name && a.User.Wish.Name == "") {
 		return a.User, err
 	}
 	a.User.Renamed = a.User.Renamed && a.User.Name == c.Name
@@ -205,7 +205,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	if err != nil {
 		return domain.User{}, err
 	}
-	if proven := c.SSO && a.Foreign != "" || a.unchanged(c.PasswordHash); !proven {
+	if proven := (c.SSO && a.Foreign != "") || a.unchanged(c.PasswordHash); !proven {
 		return domain.User{}, errChanged
 	}
 	if a.User.Roles.Has(domain.RoleOperator) {

@@ -40,10 +40,11 @@ const opNotePromotion = 642
 
 func notePromotion(tx *shard.Tx, c *domain.NotePromotion) (domain.User, error) {
 	a, err := member(&tx.View, c.User)
-	if err != nil || c.Revoked && a.User.Promotion.Space != c.Space {
+	if err != nil || (c.Revoked && a.User.Promotion.Space != c.Space) {
 		return a.User, err
 	}
-	if a.User.Promotion = (domain.Promotion{}); !c.Revoked {
+	a.User.Promotion = (domain.Promotion{})
+	if !c.Revoked {
 		a.User.Promotion = domain.Promotion{At: tx.At(), Space: c.Space}
 	}
 	save(tx, &a)
@@ -120,7 +121,7 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 		return domain.User{}, err
 	}
 	a, err := managed(tx, c.By, c.User)
-	if err != nil || a.User.Name == c.Name && a.User.Wish.Name == "" {
+	if err != nil || (a.User.Name == c.Name && a.User.Wish.Name == "") {
 		return a.User, err
 	}
 	if a.User.Name != c.Name {

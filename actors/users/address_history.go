@@ -97,7 +97,7 @@ func (c Client) signUp(ctx context.Context, cmd domain.SignUp, identity *domain.
 	r, _, err := system.Command[signUpReply](ctx, c.sys, Name, cmd.ID.Slot(), opSignUp, &first)
 	// The first step stores nothing, so only the second can recognize a retry of the request that took the address.
 	maybeRetry := domain.KindOf(err) == domain.Conflict && cmd.Meta.ID.Derived()
-	if !maybeRetry && (err != nil || len(r.Previous) == 0 && r.NeedsHandle.IsZero()) {
+	if !maybeRetry && (err != nil || (len(r.Previous) == 0 && r.NeedsHandle.IsZero())) {
 		return r.User, err
 	}
 	if cmd.Existing && cmd.PasswordHash == "" {

@@ -51,7 +51,7 @@ func authenticate(tx *shard.Tx, c *domain.StartSession, a *account) (domain.Auth
 	}
 	// Two kinds of session are exempt, and neither has staff rights or can change sign-in methods. An SSO app
 	// authenticates the accounts that it has created. A widget session is approved by a live session.
-	exempt := !c.App.IsZero() && a.Foreign != "" || c.Code != nil && !c.Scope.IsZero()
+	exempt := (!c.App.IsZero() && a.Foreign != "") || (c.Code != nil && !c.Scope.IsZero())
 	if a.User.Methods.MultiFactor() && !methods.MultiFactor() && !exempt {
 		return 0, errSecondFactor
 	}

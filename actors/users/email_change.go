@@ -61,7 +61,7 @@ func held(tx *shard.Tx, slot domain.Slot, email string, user domain.ID) bool {
 // claimEmail lets an address lead to a user, unless it is somebody else's.
 func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	var owner domain.ID
-	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User || held(tx, c.Slot, c.Email, c.User) {
+	if (tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User) || held(tx, c.Slot, c.Email, c.User) {
 		return claimReply{}, errTaken
 	}
 	tx.Put(emailKey(c.Slot, c.Email), c.User)

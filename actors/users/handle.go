@@ -61,7 +61,7 @@ func (s *service) assignHandle(tx *shard.Tx, c *assignCommand) (domain.User, err
 		return domain.User{}, err
 	}
 	a, err := find(&tx.View, c.User)
-	if err != nil || a.User.Removed || a.User.Handle == c.Handle || c.Automatic && a.User.Handle != c.Old {
+	if err != nil || a.User.Removed || a.User.Handle == c.Handle || (c.Automatic && a.User.Handle != c.Old) {
 		return a.User, err
 	}
 	if err := checkHandleChanges(a.FormerHandles, tx.At()); err != nil && !c.Automatic {
@@ -96,7 +96,8 @@ func (c Client) claimChosen(ctx context.Context, who claimant, handle string) er
 
 func (c Client) claimForSignUp(ctx context.Context, cmd *domain.SignUp) (string, error) {
 	who := c.claimant(cmd.ID)
-	if who.discreet = cmd.Discreet; cmd.Handle != "" {
+	who.discreet = cmd.Discreet
+	if cmd.Handle != "" {
 		return cmd.Handle, c.claimChosen(ctx, who, cmd.Handle)
 	}
 	return c.claimDerived(ctx, who, cmd.Name, cmd.Roles)

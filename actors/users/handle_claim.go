@@ -59,7 +59,7 @@ func handleKey(h addressHash) shard.Key { return shard.KeyAt(tableHandle, h.slot
 func (s *service) claimHandle(tx *shard.Tx, c *claimCommand) (have handleClaim, _ error) {
 	free := !tx.Get(handleKey(c.Hash), &have) || have.expired(tx.At())
 	renewed := have.User == c.User && have.Expires.IsZero()
-	if free || renewed || have.User == c.Replace.User && have.At.Equal(c.Replace.At) {
+	if free || renewed || (have.User == c.Replace.User && have.At.Equal(c.Replace.At)) {
 		have = handleClaim{User: c.User, At: tx.At(), Discreet: c.Discreet}
 		tx.Put(handleKey(c.Hash), have)
 	}
@@ -106,7 +106,7 @@ func (c Client) claimExact(ctx context.Context, who claimant, handle string) (bo
 		return have.User == who.id, err
 	}
 	owner, err := c.handleState(ctx, have.User)
-	if domain.KindOf(err) == domain.NotFound && have.Discreet || err == nil && owner.holds(handle, who.at) {
+	if (domain.KindOf(err) == domain.NotFound && have.Discreet) || (err == nil && owner.holds(handle, who.at)) {
 		return false, nil
 	}
 	if err != nil && domain.KindOf(err) != domain.NotFound {

@@ -69,7 +69,7 @@ func handleStem(name string) string {
 		switch latin, ok := romanized[r]; {
 		case ok:
 			spelled.WriteString(latin)
-		case 'a' <= r && r <= 'z' || '0' <= r && r <= '9':
+		case ('a' <= r && r <= 'z') || ('0' <= r && r <= '9'):
 			spelled.WriteRune(r)
 		case !unicode.IsMark(r):
 			spelled.WriteByte(' ')

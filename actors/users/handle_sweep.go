@@ -52,11 +52,13 @@ func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard
 	}
 	looked := 0
 	v.ScanFrom(nil, q.From, func(k shard.Key, decode func(any)) bool {
-		if looked++; looked > sweepKeys || len(page.Items) == sweepAccounts {
+		looked++
+		if looked > sweepKeys || len(page.Items) == sweepAccounts {
 			page.Next = k
 		} else if k.Table() == tableAccount {
 			var a account
-			if decode(&a); !a.User.Removed && !a.User.Guest {
+			decode(&a)
+			if !a.User.Removed && !a.User.Guest {
 				page.Items = append(page.Items, a.User)
 			}
 		}
@@ -91,7 +93,8 @@ func (c Client) sweepPage(ctx context.Context, w handleSweep) (handleSweep, erro
 		return w, err
 	}
 	next := handleSweep{Epoch: w.Epoch, Next: page.Next}
-	if shards := len(c.sys.Shards(Name)); len(next.Next) == 0 {
+	shards := len(c.sys.Shards(Name))
+	if len(next.Next) == 0 {
 		next.Next = slotStart((w.slot().Shard(shards) + 1) * domain.Slots / shards)
 	}
 	if len(page.Items) > 0 || next.slot() == domain.Slots {

@@ -67,7 +67,8 @@ func updateIdentity(tx *shard.Tx, c *domain.UpdateIdentity) (domain.User, error)
 	}
 	a.Identities[i] = next
 	a.mapRoles(tx, next.Provider)
-	if tx.Put(accountKey(c.User), a); a.User.Roles != roles {
+	tx.Put(accountKey(c.User), a)
+	if a.User.Roles != roles {
 		tx.Emit(&domain.UserChanged{User: a.User})
 	}
 	return a.User, nil
@@ -132,7 +133,8 @@ func (a *account) mapRoles(tx *shard.Tx, provider string) {
 	if len(a.Identities) == 0 {
 		a.User.Methods &^= domain.AuthOIDC
 	}
-	if a.MappedRoles = granted &^ byHand; a.User.Roles != byHand|granted {
+	a.MappedRoles = granted &^ byHand
+	if a.User.Roles != byHand|granted {
 		a.User.Roles = byHand | granted
 		note(tx, a.User.ID, domain.Principal{Name: provider},
 			domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})

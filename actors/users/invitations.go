@@ -59,7 +59,8 @@ func invitations(v *shard.View, f *invitationFilter) (all []domain.Invitation, _
 	}
 	v.Scan(prefix, func(_ shard.Key, decode func(any)) bool {
 		var q quota
-		if decode(&q); f.At.Before(q.Until) {
+		decode(&q)
+		if f.At.Before(q.Until) {
 			q.Invitation.Uses = len(q.Holders)
 			all = append(all, *q.Invitation)
 		}

@@ -59,7 +59,7 @@ func emailHistoryExpired(tx *shard.Tx, k shard.Key) bool {
 func chargeFloodLimits(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	recipient := emailHistoryOf(tx, n.User)
 	fromAuthor := count(recipient.Received, func(e recentEmail) bool { return e.Author == n.Author })
-	if len(recipient.Received) >= maxPerRecipient || !n.Author.IsZero() && fromAuthor >= maxPerPair {
+	if len(recipient.Received) >= maxPerRecipient || (!n.Author.IsZero() && fromAuthor >= maxPerPair) {
 		return false
 	}
 	if !n.Author.IsZero() && n.Categories&^(domain.EmailThreads|domain.EmailSpaces) != 0 {

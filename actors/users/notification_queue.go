@@ -56,14 +56,16 @@ func queueKey(m *domain.Mail) shard.Key {
 
 func putMail(tx *shard.Tx, m *domain.Mail) {
 	key := queueKey(m)
-	if tx.Put(key, m); key.Table() == tableNotificationMail {
+	tx.Put(key, m)
+	if key.Table() == tableNotificationMail {
 		tx.Put(dueKey(m), struct{}{})
 	}
 }
 
 func deleteMail(tx *shard.Tx, m *domain.Mail) {
 	key := queueKey(m)
-	if tx.Delete(key); key.Table() == tableNotificationMail {
+	tx.Delete(key)
+	if key.Table() == tableNotificationMail {
 		tx.Delete(dueKey(m))
 	}
 }
@@ -122,7 +124,8 @@ func (s *service) dueNotifications(v *shard.View, q *byTime) (due []domain.Mail,
 // expireMail deletes a notification email that no node has sent, for example because SMTP is no longer configured.
 func expireMail(tx *shard.Tx, decode func(any)) {
 	var m domain.Mail
-	if decode(&m); tx.At().After(m.Until) {
+	decode(&m)
+	if tx.At().After(m.Until) {
 		deleteMail(tx, &m)
 	}
 }

@@ -54,7 +54,8 @@ func (s *service) startProof(tx *shard.Tx, c *domain.StartProof) (domain.User, e
 	}
 	life := domain.ResetLife
 	if c.Kind == domain.ProveVerify {
-		if life = domain.VerifyLife; a.User.Verified {
+		life = domain.VerifyLife
+		if a.User.Verified {
 			return domain.User{}, domain.CodeVerified.Errorf("This email address is already verified.")
 		}
 	}

@@ -77,7 +77,8 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 	next := have.advance(time.UnixMilli(max(upTo.UnixMilli(), all.UpTo.UnixMilli()+1)), seen)
 	tx.Put(readMarkerKey(c.User, c.Post), next)
 	tx.Emit(&domain.ThreadRead{User: c.User, Post: c.Post, UpTo: next.UpTo, Seen: next.Seen})
-	if all.Threads++; known {
+	all.Threads++
+	if known {
 		return struct{}{}, nil
 	}
 	tx.Put(readMarkerKey(c.User, domain.ID{}), all)

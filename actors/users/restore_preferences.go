@@ -55,7 +55,7 @@ func restorePreferences(tx *shard.Tx, c *domain.RestorePreferences) (outcome dom
 	base, key := preferencesBaseline{}, baselineKey(a.User.ID, rowPreferences)
 	tx.Get(key, &base)
 	at := c.Account.ExportedAt
-	if !imported && c.By.ID != a.User.ID || at.Before(base.ExportedAt[c.Scope]) ||
+	if (!imported && c.By.ID != a.User.ID) || at.Before(base.ExportedAt[c.Scope]) ||
 		at.Before(base.ExportedAt[domain.AllSpaces]) {
 		return outcome, nil
 	}
@@ -89,7 +89,8 @@ func mergeFollows(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesB
 	tx.Get(followsKey(c.Account.User), &list)
 	changed := &domain.FollowsChanged{User: c.Account.User}
 	list.Follows = slices.DeleteFunc(list.Follows, func(f domain.Follow) bool {
-		if delete(added, f.Post); removed[f.Post] {
+		delete(added, f.Post)
+		if removed[f.Post] {
 			changed.Removed = append(changed.Removed, f.Post)
 		}
 		return removed[f.Post]

@@ -12,7 +12,8 @@ const opApplySignUpTicket = 1000
 
 // applyApplication records how a new account has entered the site.
 func applyApplication(u *domain.User, a domain.Application) {
-	if u.Challenge = a.Challenge; a.NeedsApproval {
+	u.Challenge = a.Challenge
+	if a.NeedsApproval {
 		u.SignUpReview = domain.SignUpReview{State: domain.ApprovalPending, Message: a.Message,
 			Ticket: domain.NewID(u.ID.Slot(), u.CreatedAt, domain.Hash64([]byte("sign-up"), u.ID[:]))}
 	}

@@ -82,7 +82,7 @@ func alone[T string | []byte](text T, start, end int) bool {
 }
 
 func letter(c byte) bool {
-	return c >= '0' && c <= '9' || lowered(c) >= 'a' && lowered(c) <= 'z'
+	return (c >= '0' && c <= '9') || (lowered(c) >= 'a' && lowered(c) <= 'z')
 }
 
 func lowered(c byte) byte {

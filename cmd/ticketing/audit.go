@@ -34,7 +34,8 @@ func (a *app) auditList() *cobra.Command {
 	var actor string
 	c := a.pluginCommand("list [WORD...]", "List the latest staff actions", between(0, -1),
 		func(ctx context.Context, server *client.Client, args []string, asJSON bool) error {
-			if f.Text = strings.Join(args, " "); f.Actor.UnmarshalText([]byte(actor)) != nil {
+			f.Text = strings.Join(args, " ")
+			if f.Actor.UnmarshalText([]byte(actor)) != nil {
 				return fmt.Errorf("--actor: %q is not an ID", actor)
 			}
 			found, err := server.AuditLog(ctx, f, page)

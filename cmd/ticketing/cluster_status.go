@@ -91,7 +91,7 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 	for {
 		s, err := api.Cluster(ctx)
 		var refused *client.Error
-		if errors.As(err, &refused) && refused.Status < 500 || ctx.Err() != nil {
+		if (errors.As(err, &refused) && refused.Status < 500) || ctx.Err() != nil {
 			return err
 		}
 		text := new(strings.Builder)

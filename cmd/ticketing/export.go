@@ -50,7 +50,8 @@ func (a *app) copyExport(body io.Reader) error {
 			bar.add(1)
 		}
 	})
-	if bar.done(); err != nil {
+	bar.done()
+	if err != nil {
 		return err
 	}
 	a.warnOfVersion(contents)

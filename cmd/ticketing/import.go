@@ -99,7 +99,8 @@ func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
 	}
 	names := make([]string, len(files))
 	for i, name := range files {
-		if names[i] = filepath.Base(name); name == "-" {
+		names[i] = filepath.Base(name)
+		if name == "-" {
 			names[i] = "standard input"
 		}
 	}
@@ -109,7 +110,8 @@ func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
 		about: client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
 		warn:  func(err error) { fmt.Fprintln(a.err, "warning:", err) }}
 	s, err := send(to)
-	if s.Import = to.id; err == nil {
+	s.Import = to.id
+	if err == nil {
 		s.Import, err = to.finish(c.Context())
 	}
 	return s, err

@@ -98,11 +98,13 @@ func (a *app) sendExport(ctx context.Context, server *client.Client, records io.
 	began, bar := time.Now(), a.progress(int64(max(job.contents.Records, 1)), "importing", "records")
 	job.options.Progress = bar.add
 	result, err := restore.Send(ctx, send, records, job.options)
-	if bar.done(); ctx.Err() != nil {
+	bar.done()
+	if ctx.Err() != nil {
 		return nil, errInterrupted("interrupted; run the same command again to resume")
 	}
 	report := newExportReport(job.file, job.contents, &result, time.Since(began))
-	if report.DryRun = job.dryRun; job.dryRun {
+	report.DryRun = job.dryRun
+	if job.dryRun {
 		report.Results = nil // a dry run predicts only users, posts and comments
 	} else if err == nil {
 		report.Import, err = to.finish(ctx)

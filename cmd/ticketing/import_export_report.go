@@ -53,7 +53,8 @@ func (a *app) reportExport(r *exportReport, asJSON bool) error {
 	unlisted := r.warned
 	for _, w := range r.Warnings {
 		more := ""
-		if unlisted -= w.Count; w.Count > 1 {
+		unlisted -= w.Count
+		if w.Count > 1 {
 			more = fmt.Sprintf(" (%s)", plural(w.Count, "record"))
 		}
 		fmt.Fprintf(a.err, "%s:%d: warning: %s%s\n", r.file, w.Line, printable(w.Text), more)

@@ -151,7 +151,8 @@ func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID)
 	if err != nil {
 		return err
 	}
-	if u.printPlan(&im, &plan); u.dryRun {
+	u.printPlan(&im, &plan)
+	if u.dryRun {
 		return nil
 	}
 	if !u.yes && !confirm(u.in, u.err, "Undo this import?") {
@@ -165,7 +166,8 @@ func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID)
 		bar.add(max(0, im.Progress-shown))
 		shown = max(shown, im.Progress)
 	}
-	if bar.done(); err != nil {
+	bar.done()
+	if err != nil {
 		return err
 	}
 	if im.State == domain.ImportFailed {

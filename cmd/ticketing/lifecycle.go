@@ -29,7 +29,8 @@ func (a *app) candidate(ctx context.Context, api *client.Client, args []string, 
 	}
 	c := &client.Candidate{Digest: v.Digest.String()}
 	chosen, err := configFor(&v, config, configsOf(of, c.Digest)...)
-	if c.Config = chosen.Config; err == nil && config != "" && of.Active == c.Digest {
+	c.Config = chosen.Config
+	if err == nil && config != "" && of.Active == c.Digest {
 		a.warnOfLosses(of.Config, c.Config)
 	}
 	return c, chosen, err

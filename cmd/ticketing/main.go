@@ -117,7 +117,7 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 // negative hi means any number.
 func between(lo, hi int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
-		if len(args) < lo || hi >= 0 && len(args) > hi {
+		if len(args) < lo || (hi >= 0 && len(args) > hi) {
 			return fmt.Errorf("usage: %s", c.UseLine())
 		}
 		return nil

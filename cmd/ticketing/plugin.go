@@ -134,7 +134,8 @@ func (a *app) pluginActivate() *cobra.Command {
 				if chosen.Config, err = edit.apply(chosen.Config); err != nil {
 					return chosen, err
 				}
-				if before, after = nil, nil; change.Active == digest {
+				before, after = nil, nil
+				if change.Active == digest {
 					before, after = change.Config, chosen.Config
 				}
 				if len(limits) > 0 {
@@ -280,7 +281,7 @@ func versionNamed(ctx context.Context, api *client.Client, name, which string) (
 	}
 	prefix := "sha256:" + strings.TrimPrefix(which, "sha256:")
 	versions = slices.DeleteFunc(versions, func(v domain.PluginVersion) bool {
-		return v.Name != name || v.Version != which && (len(prefix) < 7+6 || !strings.HasPrefix(v.Digest.String(), prefix))
+		return v.Name != name || (v.Version != which && (len(prefix) < 7+6 || !strings.HasPrefix(v.Digest.String(), prefix)))
 	})
 	switch len(versions) {
 	case 0:

@@ -115,7 +115,8 @@ func (a *app) pluginTest() *cobra.Command {
 					started := a.progress(int64(rows), "evaluating", "examples")
 					p = &started
 				}
-				if p.set(done); done == rows {
+				p.set(done)
+				if done == rows {
 					p.done()
 				}
 			}
@@ -137,7 +138,7 @@ func (a *app) pluginTest() *cobra.Command {
 		} else {
 			err = a.printTest(&r, verbose)
 		}
-		if err == nil && (r.Failed > 0 || r.Data != nil && r.Data.Failed > 0) {
+		if err == nil && (r.Failed > 0 || (r.Data != nil && r.Data.Failed > 0)) {
 			err = errReported
 		}
 		return err

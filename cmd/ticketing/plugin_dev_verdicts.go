@@ -50,11 +50,13 @@ func (h verdictHistory) update(samples []authoring.Sample,
 		s := &samples[i]
 		key := sampleKey{s.Item, seen[s.Item]}
 		seen[s.Item]++
-		if next[key] = h[key]; i >= len(outcomes) {
+		next[key] = h[key]
+		if i >= len(outcomes) {
 			continue
 		}
 		was, is := h[key], &outcomes[i]
-		if next[key] = is; was == nil && is.Action != domain.ActionNone || was != nil && verdict(was) != verdict(is) {
+		next[key] = is
+		if (was == nil && is.Action != domain.ActionNone) || (was != nil && verdict(was) != verdict(is)) {
 			changes = append(changes, verdictChange{s, was, is})
 		}
 	}

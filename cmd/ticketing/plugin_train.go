@@ -73,7 +73,7 @@ than abuse. A quarter of the examples is held out to measure whether the new mod
 // trainable accepts the name of a rule that has a model.
 func trainable(c *cobra.Command, args []string) error {
 	switch {
-	case len(args) != 1 || args[0] != "spam" && args[0] != trained:
+	case len(args) != 1 || (args[0] != "spam" && args[0] != trained):
 		return errors.New("only the rules spam and toxicity can be trained")
 	case args[0] == "spam" && c.Flags().Changed("out"):
 		return errors.New("--out applies only to toxicity; use --shadow to keep a trained spam model")
@@ -91,7 +91,7 @@ func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []tox
 			return nil, err
 		}
 		for _, t := range l.Items {
-			if t.Outcome != domain.OutcomeApprove && t.Outcome != domain.OutcomeReject || t.DecidedBy.IsZero() {
+			if (t.Outcome != domain.OutcomeApprove && t.Outcome != domain.OutcomeReject) || t.DecidedBy.IsZero() {
 				continue
 			}
 			c, err := api.Ticket(ctx, t.ID)
@@ -101,7 +101,8 @@ func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []tox
 			if one, ok := lessonOf(&c); ok {
 				all = append(all, one)
 			}
-			if seen.add(1); len(all) == mostDecided {
+			seen.add(1)
+			if len(all) == mostDecided {
 				return all, nil
 			}
 		}

@@ -108,7 +108,8 @@ func (e *listEdit) changes(name string) (all []client.RuleListChange, err error)
 	}
 	if e.file != "" {
 		next := one
-		if next.Mode = "add"; e.replace {
+		next.Mode = "add"
+		if e.replace {
 			next.Mode = "replace"
 		}
 		if next.Entries, err = readLines(e.file); err != nil {

@@ -91,7 +91,7 @@ func (r *remote) account() string { return cmp.Or(r.email, os.Getenv("TICKETING_
 // resumable returns the session of ticketing login, unless the command says otherwise who asks; else nil.
 func (r *remote) resumable() *session {
 	email := r.account()
-	if r.bearer() != "" || email != "" && os.Getenv("TICKETING_PASSWORD") != "" {
+	if r.bearer() != "" || (email != "" && os.Getenv("TICKETING_PASSWORD") != "") {
 		return nil
 	}
 	if s := keptSession(r.url); s != nil && (email == "" || email == s.Email) {
@@ -103,7 +103,8 @@ func (r *remote) resumable() *session {
 // open returns a client that trusts the server's certificate.
 func (r *remote) open(o client.Options) (c *client.Client, err error) {
 	o.UserAgent = "ticketing CLI"
-	if o.Fingerprint, o.Space = r.fingerprint, r.space; r.ca != "" {
+	o.Fingerprint, o.Space = r.fingerprint, r.space
+	if r.ca != "" {
 		if o.CA, err = pemfile.Read(r.ca); err != nil {
 			return nil, err
 		}

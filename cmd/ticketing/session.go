@@ -72,7 +72,8 @@ func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) 
 		return client.Tokens{}
 	}
 	renewed := func(t client.Tokens) {
-		if s.Tokens = t; kept() == (client.Tokens{}) {
+		s.Tokens = t
+		if kept() == (client.Tokens{}) {
 			return
 		}
 		if err := s.save(); err != nil {

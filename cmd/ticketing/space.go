@@ -128,7 +128,8 @@ func (a *app) spaceMembers() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				if all, page.Cursor = append(all, found.Items...), found.Next; found.Next == "" {
+				all, page.Cursor = append(all, found.Items...), found.Next
+				if found.Next == "" {
 					return a.printSpaceMembers(all, asJSON)
 				}
 			}

@@ -31,7 +31,7 @@ func (w escapingWriter) Write(p []byte) (int, error) {
 // controlsTerminal reports whether r is a control character other than newline and tab, or a bidirectional embedding
 // or override.
 func controlsTerminal(r rune) bool {
-	return unicode.IsControl(r) && r != '\n' && r != '\t' || '\u202a' <= r && r <= '\u202e'
+	return (unicode.IsControl(r) && r != '\n' && r != '\t') || ('\u202a' <= r && r <= '\u202e')
 }
 
 // unescaped returns the stream behind an escapingWriter, for our own escape sequences and for binary data. Pass any

@@ -38,7 +38,8 @@ func (c *chat) serve(ctx context.Context, ln net.Listener) error {
 	}
 	go func() { // reconnects by itself, until the API key is revoked
 		handle := func(e client.WebhookEntry) error { c.handleEvent(ctx, e); return nil }
-		if err := c.api.FollowWebhook(ctx, hook.ID, 0, handle); ctx.Err() == nil {
+		err := c.api.FollowWebhook(ctx, hook.ID, 0, handle)
+		if ctx.Err() == nil {
 			log.Fatal("cannot read events: ", err)
 		}
 	}()
@@ -69,7 +70,8 @@ func (c *chat) webhook(ctx context.Context) (client.Webhook, error) {
 func (c *chat) talk(ctx context.Context, conn net.Conn) {
 	defer conn.Close()
 	lines := bufio.NewScanner(conn)
-	if fmt.Fprintln(conn, "What is your name?"); !lines.Scan() {
+	fmt.Fprintln(conn, "What is your name?")
+	if !lines.Scan() {
 		return
 	}
 	name := strings.ReplaceAll(strings.Join(strings.Fields(lines.Text()), "_"), "#", "_")

@@ -15,7 +15,7 @@ import (
 // ownCredentials returns the caller's credentials. The hash is empty if the account cannot sign in with a password.
 func (g *Handlers) ownCredentials(c *edge.Call) (domain.Credentials, error) {
 	known, err := g.Services.Users.Credentials(c.Context(), c.Who.Email)
-	if domain.KindOf(err) == domain.NotFound || err == nil && known.User.ID != c.Who.User {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && known.User.ID != c.Who.User) {
 		return domain.Credentials{}, nil
 	}
 	return known, domain.Wrap("gateway.ownCredentials", err)

@@ -80,7 +80,7 @@ func isFirst(low string) bool {
 	same, up, down := true, true, true
 	for i := 1; i < len(low); i++ {
 		same = same && low[i] == low[i-1]
-		up = up && (low[i] == low[i-1]+1 || low[i] == '0' && low[i-1] == '9')
+		up = up && (low[i] == low[i-1]+1 || (low[i] == '0' && low[i-1] == '9'))
 		down = down && low[i]+1 == low[i-1]
 	}
 	return same || up || down

@@ -74,7 +74,7 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 		return bySSO, errAssertionAlone
 	case proof.Assertion != "":
 		u, err := g.assertedUser(c, proof.Assertion)
-		if domain.KindOf(err) == domain.NotFound || err == nil && u.ID != c.Who.User {
+		if domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Who.User) {
 			err = errOtherSubject
 		}
 		return bySSO, err

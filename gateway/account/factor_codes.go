@@ -47,7 +47,8 @@ var (
 // corrects the case and the letters that are mistaken for digits.
 func normalizeCode(text string) string {
 	return strings.Map(func(r rune) rune {
-		switch r = unicode.ToLower(r); {
+		r = unicode.ToLower(r)
+		switch {
 		case unicode.IsSpace(r), unicode.In(r, unicode.Dash, unicode.Cf):
 			return -1
 		case r == 'o':

@@ -23,7 +23,7 @@ func (g *Handlers) checkHandle(c *edge.Call, u domain.User, handle string) error
 	}
 	words := handleSeparators.Replace(handle)
 	err := g.checkName(c.Context(), u.ID, u.Roles, words)
-	if domain.KindOf(err) == domain.Invalid || !u.Roles.Moderates() && domain.IsReservedHandle(handle) {
+	if domain.KindOf(err) == domain.Invalid || (!u.Roles.Moderates() && domain.IsReservedHandle(handle)) {
 		return domain.CodeReserved.Field("handle", "This handle is reserved. Choose another.")
 	} else if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (g *Handlers) setHandle(c *edge.Call, handle string) (domain.User, error) {
 		return domain.User{}, err
 	}
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
-	if err != nil || u.Handle == handle && handle != "" {
+	if err != nil || (u.Handle == handle && handle != "") {
 		return u, domain.Wrap(op, err)
 	}
 	if err := g.checkHandle(c, u, handle); err != nil {

@@ -70,7 +70,8 @@ func (g *Handlers) UpdateIdentity(c *edge.Call, before domain.User, identity dom
 	if err != nil {
 		return u, domain.Wrap("gateway.UpdateIdentity", err)
 	}
-	if g.RoleChanged(u.ID); u.Roles != before.Roles {
+	g.RoleChanged(u.ID)
+	if u.Roles != before.Roles {
 		g.notifyRoleChange(c, u.ID, domain.FirstSpace, before.Roles, u.Roles)
 		g.Audit(c, slog.LevelWarn, "roles changed", u.ID, slog.String("provider", identity.Provider),
 			slog.Any("roles", u.Roles.Names()))

@@ -32,7 +32,8 @@ func (g *Handlers) findInvitation(c *edge.Call, token string) (domain.Invitation
 	}
 	var id domain.ID
 	raw, _ := base64.RawURLEncoding.DecodeString(token)
-	if copy(id[:], raw); !hmac.Equal([]byte(token), []byte(g.invitationToken(id))) {
+	copy(id[:], raw)
+	if !hmac.Equal([]byte(token), []byte(g.invitationToken(id))) {
 		return domain.Invitation{}, edge.NotFound()
 	}
 	return g.Services.SignUps.Invitation(c.Context(), id)

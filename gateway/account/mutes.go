@@ -62,7 +62,8 @@ func (g *Handlers) setMute(c *edge.Call, cmd domain.SetMute) error {
 	if err := c.Needs(domain.Format6); err != nil {
 		return err
 	}
-	if cmd.User = c.Who.User; cmd.Muted {
+	cmd.User = c.Who.User
+	if cmd.Muted {
 		target, err := g.Services.Users.User(c.Context(), cmd.Target)
 		if err == nil {
 			err = c.RequireProfile(&target)

@@ -50,7 +50,7 @@ func LegalOutcomeText(outcome domain.LegalOutcome) string {
 
 // SendReceipt emails a receipt for a submission, unless its address or this node has reached a limit.
 func (g *Handlers) SendReceipt(c *edge.Call, n *domain.LegalNotice, challenge domain.Answer) {
-	if n.Details.Email == "" || !g.CanMail() || challenge != domain.Yes && !c.LimitUnsolvedEmail() {
+	if n.Details.Email == "" || !g.CanMail() || (challenge != domain.Yes && !c.LimitUnsolvedEmail()) {
 		return
 	}
 	// A retry of the request has the same reference, and so takes no second use.
@@ -126,11 +126,13 @@ func answerText(l *translation.Language, n *domain.LegalNotice, link, links int)
 	replies := n.Details.Replies
 	replied := len(replies) > 0 && replies[len(replies)-1].At.Equal(n.ChangedAt)
 	if n.Outcome == "" {
-		if subject = "Update on your notice"; !replied {
+		subject = "Update on your notice"
+		if !replied {
 			paragraphs = append(paragraphs, "A moderator withdrew the earlier decision.")
 		}
 	}
-	if paragraphs = append(paragraphs, LegalOutcomeText(n.Shown())); !n.Policy.IsZero() {
+	paragraphs = append(paragraphs, LegalOutcomeText(n.Shown()))
+	if !n.Policy.IsZero() {
 		paragraphs = append(paragraphs, fmt.Sprintf("The decision is based on the policy “%s” (version %d).",
 			l.Say(n.Policy.Name), n.Policy.Version))
 	}

@@ -158,7 +158,8 @@ func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 		time.AfterFunc(wait, func() { o.again(m) })
 		return
 	}
-	if o.held--; o.held == 0 && o.onEmpty != nil {
+	o.held--
+	if o.held == 0 && o.onEmpty != nil {
 		o.onEmpty()
 	}
 	o.rest()

@@ -191,7 +191,8 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if in.Next = g.SafeNext(next); in.Token == "" && !g.CanMail() {
+	in.Next = g.SafeNext(next)
+	if in.Token == "" && !g.CanMail() {
 		return g.say(c, "Reset your password", noMailText)
 	}
 	return g.showReset(c, http.StatusOK, in, nil)

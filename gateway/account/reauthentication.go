@@ -120,7 +120,8 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 	} else if us, err = g.Services.Users.StartSession(c.Context(), start); err == nil {
 		_ = g.End(c, c.Who) // the client needs its new tokens even if the old session has to expire by itself
 	}
-	if g.reportCode(c, known.User, code, err); err != nil {
+	g.reportCode(c, known.User, code, err)
+	if err != nil {
 		return us, refresh, asFieldError(domain.Wrap("gateway.stepUp", err))
 	}
 	g.Audit(c, slog.LevelInfo, "reauthenticated", us.User.ID, edge.SessionAttr(us.Session.ID))
@@ -133,7 +134,7 @@ func (g *Handlers) readProof(c *edge.Call, methods domain.AuthMethods, proof own
 	if c.Who.ByApp() {
 		return known, nil, errAppSession
 	}
-	if proof.Password != "" || proof.Code == "" && methods == 0 {
+	if proof.Password != "" || (proof.Code == "" && methods == 0) {
 		if known, err = g.ownCredentials(c); err == nil {
 			err = g.verifyPassword(c, "password", known.PasswordHash, proof.Password)
 		}

@@ -80,7 +80,8 @@ func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSe
 	}
 	fresh := !g.KnowsBrowser(c, in.Known.User.Email)
 	us, err = g.EnterWith(c, start)
-	if g.reportCode(c, in.Known.User, start.SecondFactor, err); err != nil {
+	g.reportCode(c, in.Known.User, start.SecondFactor, err)
+	if err != nil {
 		return us, err
 	}
 	if fresh {

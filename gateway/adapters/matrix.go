@@ -148,8 +148,10 @@ func (e *matrixEvent) item(c *edge.Call, r *reading, options matrixOptions) mode
 	if len(r.users) > options.maxMentions {
 		item.Chat.Hold = fmt.Sprintf("It mentions too many users. The limit is %d.", options.maxMentions)
 	}
-	if link := "https://matrix.to/#/"; options.keep {
-		if link += url.PathEscape(e.Room) + "/" + url.PathEscape(e.ID); len(link) <= domain.MaxOutsideURL {
+	link := "https://matrix.to/#/"
+	if options.keep {
+		link += url.PathEscape(e.Room) + "/" + url.PathEscape(e.ID)
+		if len(link) <= domain.MaxOutsideURL {
 			item.Link = link
 		}
 	}

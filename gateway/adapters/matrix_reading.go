@@ -92,8 +92,8 @@ func appendRendering(text, rendering string) string {
 		return link
 	})
 	words := func(s string) string { return " " + strings.Join(wordPattern.FindAllString(s, -1), " ") + " " }
-	if added := words(rendering); added == "  " || !linkPattern.MatchString(rendering) &&
-		strings.Contains(words(known), added) {
+	if added := words(rendering); added == "  " || (!linkPattern.MatchString(rendering) &&
+		strings.Contains(words(known), added)) {
 		return text
 	}
 	return text + "\n\n" + rendering

@@ -84,7 +84,8 @@ func (r *reading) label(ref reference) string {
 		strings.ContainsAny(name, "_-") || generatedPart.MatchString(name) {
 		return placeholder(ref.kind, ref.id)
 	}
-	if r.labeled.add(ref.id); r.labeled[ref.id] >= maxLabeledNames {
+	r.labeled.add(ref.id)
+	if r.labeled[ref.id] >= maxLabeledNames {
 		return placeholder(ref.kind, ref.id)
 	}
 	return strings.ReplaceAll(name, ".", "_")
@@ -130,7 +131,8 @@ func (r *reading) withoutReferences(text string) string {
 	done := 0
 	for _, f := range findReferences(text) {
 		r.note(f.reference)
-		if out, done = append(out, text[done:f.start]...), f.end; bytes.HasSuffix(out, []byte("](")) &&
+		out, done = append(out, text[done:f.start]...), f.end
+		if bytes.HasSuffix(out, []byte("](")) &&
 			strings.HasPrefix(text[f.end:], ")") {
 			out, done = withoutBrackets(out, text[f.end+1:]), f.end+1
 			continue
@@ -192,7 +194,8 @@ func withoutBrackets(out []byte, next string) []byte {
 	out = out[:len(out)-len("](")]
 	tail := max(len(out)-maxNameBytes, 0)
 	if i := tail + bytes.LastIndexByte(out[tail:], '['); i >= tail {
-		if out[i] = ' '; i == 0 || out[i-1] == ' ' {
+		out[i] = ' '
+		if i == 0 || out[i-1] == ' ' {
 			out = slices.Delete(out, i, i+1)
 		}
 	}

@@ -90,7 +90,7 @@ func appendResult(b []byte, v *api.Verdict, input string) []byte {
 			continue
 		}
 		for i := range categories {
-			if l.Name == categories[i].name || input == "text" && slices.Contains(categories[i].labels, l.Name) {
+			if l.Name == categories[i].name || (input == "text" && slices.Contains(categories[i].labels, l.Name)) {
 				scores[i], evaluated[i] = max(scores[i], l.Score), true
 			}
 		}

@@ -159,7 +159,8 @@ func (g *Handlers) Export(c *edge.Call) error {
 	if err := g.available(c); err != nil {
 		return err
 	}
-	if c.SetContentType("application/x-ndjson"); c.IsHead() {
+	c.SetContentType("application/x-ndjson")
+	if c.IsHead() {
 		return nil
 	}
 	g.Services.Audit.AwaitAudit(c.Context())

@@ -46,13 +46,14 @@ func (entryView) Shorten(value string) string {
 
 // Filtered reports whether a filter other than the space is set.
 func (v *pageView) Filtered() bool {
-	return len(v.Values) > 1 || len(v.Values) == 1 && !v.Values.Has("space")
+	return len(v.Values) > 1 || (len(v.Values) == 1 && !v.Values.Has("space"))
 }
 
 // With returns the page's address with one filter changed, or removed if the value is empty.
 func (v *pageView) With(name, value string) string {
 	values := maps.Clone(v.Values)
-	if values.Set(name, value); value == "" {
+	values.Set(name, value)
+	if value == "" {
 		values.Del(name)
 	}
 	return strings.TrimSuffix(pagePath+"?"+values.Encode(), "?")
@@ -119,7 +120,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 }
 
 func (e *entryView) repeatedBy(next *api.AuditEntry) bool {
-	serial := e.Action == "quality.review" || e.Action == "learning.teach" && next.Target == e.Target
+	serial := e.Action == "quality.review" || (e.Action == "learning.teach" && next.Target == e.Target)
 	return serial && next.Action == e.Action && next.Actor.ID == e.Actor.ID && next.Space == e.Space
 }
 

@@ -21,7 +21,8 @@ func (g *Handlers) authorOfTicket(c *edge.Call) (s subject, err error) {
 	if err != nil || t.MemberView || t.Author.IsZero() || t.Author == c.Who.User {
 		return s, cmp.Or(err, edge.NotFound())
 	}
-	if s = (subject{id: t.Author, space: t.Space}); t.Outside != nil {
+	s = (subject{id: t.Author, space: t.Space})
+	if t.Outside != nil {
 		s.externalID = t.Outside.Writer
 	}
 	return s, nil

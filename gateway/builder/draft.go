@@ -181,7 +181,8 @@ func (d *draft) apply(set *ruleSet, enabled *bool) error {
 	} else if now := fingerprint(*stored); now != d.Base && now != fingerprint(r) {
 		return &editConflict{*stored}
 	}
-	if r.Disabled = stored.Disabled; enabled != nil {
+	r.Disabled = stored.Disabled
+	if enabled != nil {
 		r.Disabled = !*enabled
 	}
 	set.rename(stored.Name, r.Name)

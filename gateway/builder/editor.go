@@ -39,7 +39,7 @@ func (v *editorView) Placeholders() []conditions.Placeholder { return conditions
 
 // HasAdvanced reports whether one of the less common settings is in use.
 func (v *editorView) HasAdvanced() bool {
-	return v.Label+v.Note+v.Expires != "" || v.Priority != "0" && v.Priority != ""
+	return v.Label+v.Note+v.Expires != "" || (v.Priority != "0" && v.Priority != "")
 }
 
 func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView, error) {
@@ -51,7 +51,8 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 	v := &editorView{draft: d, Form: form, set: set, Staff: set.JudgeStaff, Off: stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored))}
 	v.Preview.Loading = !d.When.Blank()
-	if v.Session = strconv.FormatUint(edge.Entropy(), 36); c.Sent != nil {
+	v.Session = strconv.FormatUint(edge.Entropy(), 36)
+	if c.Sent != nil {
 		v.Session = c.Sent.Get("session")
 	}
 	for _, r := range set.Rules {

@@ -172,7 +172,7 @@ func (g *Handlers) addTest(c *edge.Call, f *edge.Form) error {
 // contentOf returns what the rules saw in a decision. It is NotFound unless the request's rules cover its space.
 func (g *Handlers) contentOf(c *edge.Call, decision domain.ID) (domain.Item, error) {
 	item, err := g.Services.Moderation.Seen(c.Context(), decision)
-	if domain.KindOf(err) == domain.NotFound || err == nil && c.Space != nil && item.Space != c.Slug() {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && c.Space != nil && item.Space != c.Slug()) {
 		return domain.Item{}, edge.NotFound()
 	}
 	return item, domain.Wrap("builder.contentOf", err)

@@ -141,7 +141,8 @@ func (v *previewView) show(result *domain.RulePreview, h conditionform.Highlight
 	v.Result = result
 	for i, content := range result.Tests {
 		t := &v.Tests[i]
-		if t.Content = content; content != nil {
+		t.Content = content
+		if content != nil {
 			if t.Passes = t.Match == (content.Action != domain.ActionNone); !t.Passes {
 				v.Failing++
 			}
@@ -171,7 +172,7 @@ func (t testView) Mark() string {
 // problemOf returns the message of an error that the preview panel shows in place of a result.
 func problemOf(err error) (message string, ok bool) {
 	e, ok := web.AsError(err)
-	if !ok || e.Kind != domain.Invalid && e.Kind != domain.Limited && e.Kind != domain.Unavailable {
+	if !ok || (e.Kind != domain.Invalid && e.Kind != domain.Limited && e.Kind != domain.Unavailable) {
 		return "", false
 	}
 	if len(e.Fields) > 0 {

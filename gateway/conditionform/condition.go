@@ -217,7 +217,8 @@ func (c *Condition) node(path string, paths map[string]*Condition) conditions.No
 	filled := slices.DeleteFunc(slices.Clone(c.Children), (*Condition).Blank)
 	inverted, either := c.Mode == ModeNone || c.Mode == ModeNotAll, c.Mode == ModeAny || c.Mode == ModeNone
 	if inverted {
-		if path += ".not"; len(filled) == 1 {
+		path += ".not"
+		if len(filled) == 1 {
 			return not(filled[0].node(path, paths))
 		}
 	}

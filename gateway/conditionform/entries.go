@@ -15,7 +15,8 @@ func splitEntries(text string) (entries []string) {
 			}
 			entry = strings.TrimSpace(entry)
 		}
-		if text = rest; entry != "" {
+		text = rest
+		if entry != "" {
 			entries = append(entries, entry)
 		}
 	}
@@ -44,7 +45,8 @@ func cutQuoted(text string) (entry, rest string, ok bool) {
 func joinEntries(entries []string) string {
 	quoted := make([]string, len(entries))
 	for i, e := range entries {
-		if quoted[i] = e; strings.ContainsAny(e, ",\n\"") || strings.TrimSpace(e) != e {
+		quoted[i] = e
+		if strings.ContainsAny(e, ",\n\"") || strings.TrimSpace(e) != e {
 			quoted[i] = `"` + strings.ReplaceAll(e, `"`, `""`) + `"`
 		}
 	}

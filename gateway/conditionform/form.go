@@ -104,8 +104,8 @@ func Options(offered, checked []string) (all []Option) {
 func (v conditionView) Options() []Option {
 	names := slices.Clone(v.Field.Choices)
 	for _, l := range v.Editor.lists {
-		if v.Op.Value == conditions.WordList && l.Kind == domain.ListWords ||
-			v.Op.Value == conditions.DomainList && l.Kind == domain.ListDomains {
+		if (v.Op.Value == conditions.WordList && l.Kind == domain.ListWords) ||
+			(v.Op.Value == conditions.DomainList && l.Kind == domain.ListDomains) {
 			names = append(names, l.Name)
 		}
 	}

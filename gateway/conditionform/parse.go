@@ -48,7 +48,8 @@ func (p *conditionParser) parse(key string, depth int) (*Condition, error) {
 	}
 	p.seen[int(n)] = true
 	c := &Condition{Key: int(n), Depth: depth}
-	switch c.Mode = p.form.Get(c.Name("mode")); c.Mode {
+	c.Mode = p.form.Get(c.Name("mode"))
+	switch c.Mode {
 	case "":
 		c.parseLeaf(p.form)
 		return c, nil
@@ -71,7 +72,8 @@ func (p *conditionParser) parse(key string, depth int) (*Condition, error) {
 func (c *Condition) parseLeaf(form url.Values) {
 	get := func(part string) string { return form.Get(c.Name(part)) }
 	c.choose(get("field"), get("op"))
-	if c.Param = ""; c.Field.Param != "" {
+	c.Param = ""
+	if c.Field.Param != "" {
 		c.Param = strings.TrimSpace(get("param"))
 	}
 	c.Text, c.Except, c.Number = get("text"), get("except"), strings.TrimSpace(get("number"))

@@ -22,7 +22,8 @@ func (c *Condition) Sentence() sentence {
 	s := sentence{Subject: c.Field.Label, Param: c.Param, Verb: c.Op.Label}
 	switch c.Op.Value {
 	case conditions.Boolean:
-		if s = (sentence{Subject: c.Field.Yes}); c.No {
+		s = (sentence{Subject: c.Field.Yes})
+		if c.No {
 			s.Subject = c.Field.No
 		}
 	case conditions.Number:

@@ -20,7 +20,7 @@ func OwnAppeals(c *edge.Call) (Appeals, error) {
 // Against returns the appeal against the current rejection of an item, or the zero ticket if it can still be appealed.
 func (all Appeals) Against(item domain.ID, content *domain.Content) domain.Ticket {
 	i := slices.IndexFunc(all, func(t domain.Ticket) bool { return t.Subject == item && t.Rev == content.Rev })
-	if i < 0 || content.Status == domain.Rejected && !all[i].ContestsState(content) {
+	if i < 0 || (content.Status == domain.Rejected && !all[i].ContestsState(content)) {
 		return domain.Ticket{}
 	}
 	return all[i]

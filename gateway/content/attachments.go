@@ -38,7 +38,7 @@ func (g *Handlers) attachNew(c *edge.Call, use domain.ImageUse, wanted *domain.I
 		case err != nil:
 			return item, err
 		case earlier == domain.ImageUse{}:
-		case earlier.Kind != use.Kind || earlier.Post != use.Post || item.resumed && earlier != item.use:
+		case earlier.Kind != use.Kind || earlier.Post != use.Post || (item.resumed && earlier != item.use):
 			return item, errImageUsed
 		default:
 			item.use, item.resumed = earlier, true
@@ -74,7 +74,7 @@ func (g *Handlers) ownUpload(c *edge.Call, id domain.ID) (domain.ImageUpload, er
 		return domain.ImageUpload{}, errImageGone
 	}
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || err == nil && upload.Owner != c.Who.User {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && upload.Owner != c.Who.User) {
 		return upload, errImageGone
 	}
 	return upload, domain.Wrap("gateway.ownUpload", err)

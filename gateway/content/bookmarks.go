@@ -109,12 +109,14 @@ func (g *Handlers) setBookmark(c *edge.Call, cmd domain.SetBookmark) (path strin
 	if err := c.Needs(domain.Format8); err != nil {
 		return "", err
 	}
-	if cmd.User = c.Who.User; cmd.Saved {
+	cmd.User = c.Who.User
+	if cmd.Saved {
 		hit, err := g.item(c, cmd.Item)
 		if err != nil {
 			return "", err
 		}
-		if cmd.Post, path = cmd.Item, "/posts/"+cmd.Item.String(); hit.Comment != nil {
+		cmd.Post, path = cmd.Item, "/posts/"+cmd.Item.String()
+		if hit.Comment != nil {
 			cmd.Post, path = hit.Comment.Post, web.LinkToComment(hit.Comment.Post, cmd.Item)
 		}
 	}
@@ -142,7 +144,8 @@ func (g *Handlers) BookmarksPage(c *edge.Call) error {
 	}
 	rows, labels := make([]bookmarkRow, len(items)), spaceLabels(spaces)
 	for i, s := range items {
-		if rows[i].Item = s.Item; s.SearchHit != (domain.SearchHit{}) {
+		rows[i].Item = s.Item
+		if s.SearchHit != (domain.SearchHit{}) {
 			rows[i].Result = &g.searchResults(c, []domain.SearchHit{s.SearchHit}, labels)[0]
 		}
 	}

@@ -166,7 +166,7 @@ func (g *Handlers) commentFor(c *edge.Call, id domain.ID, in ViewerIn) (domain.C
 		}
 	case err != nil:
 		return m, domain.Wrap(op, err)
-	case post.Deleted || !post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID):
+	case post.Deleted || (!post.Visible() && !v.Sees(post.Author.ID) && !v.Sees(m.Author.ID)):
 		return m, edge.NotFound()
 	}
 	return ShowComment(m, v)
@@ -192,7 +192,7 @@ func (g *Handlers) GetComment(c *edge.Call) error {
 		return err
 	}
 	touched, err := g.addLikes(c, &m)
-	if err != nil || c.Item(m.Moved) && !touched {
+	if err != nil || (c.Item(m.Moved) && !touched) {
 		return err
 	}
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(m.Text)), &m))
@@ -267,7 +267,7 @@ func (g *Handlers) DeleteComment(c *edge.Call) error {
 	}
 	m, err := g.comment(c)
 	// Authors may delete their comments in a thread that is gone or closed to them, and a retry gets the same response.
-	if err != nil && (m.Author.ID != c.Who.User || domain.KindOf(err) != domain.NotFound && !c.Outsider) {
+	if err != nil && (m.Author.ID != c.Who.User || (domain.KindOf(err) != domain.NotFound && !c.Outsider)) {
 		return err
 	}
 	why, err := c.Query("reason")

@@ -66,7 +66,7 @@ func (g *Handlers) whys(c *edge.Call, t *threadView) (err error) {
 	}
 	left := maxWhys
 	explain := func(m *threadComment) error {
-		if !m.Mine || left == 0 || m.Status != domain.Held && m.Status != domain.Rejected {
+		if !m.Mine || left == 0 || (m.Status != domain.Held && m.Status != domain.Rejected) {
 			return nil
 		}
 		left--

@@ -23,7 +23,7 @@ func (im *importer) post(r *api.Row) (_ domain.ID, created bool, err error) {
 	if err == nil && !frozen {
 		id, created, err = im.storePost(r, id)
 	}
-	if err == nil && (s == nil || !s.Deleted && s.Space == im.target.slug()) { // a moved thread has left its page
+	if err == nil && (s == nil || (!s.Deleted && s.Space == im.target.slug())) { // a moved thread has left its page
 		err = im.attach(r, im.resultOf[r], id, created)
 	}
 	return id, created, err

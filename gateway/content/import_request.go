@@ -91,7 +91,7 @@ func (g *Handlers) readImportTarget(c *edge.Call, target *ImportTarget) (err err
 	}
 	target.By, target.Space = c.Who.User, c.Space
 	id, err := c.Query("import")
-	if err != nil || id == "" && target.Space == nil {
+	if err != nil || (id == "" && target.Space == nil) {
 		return err
 	}
 	if err := c.Needs(domain.Format6); err != nil || id == "" {
@@ -160,8 +160,8 @@ func (im *importer) run() error {
 func (im *importer) fail(row int, err error) {
 	im.results[row].Error = edge.Sentence(err)
 	e, ok := errors.AsType[*domain.Error](err)
-	im.busy = im.busy || ok && e.Code == domain.CodeBusy ||
-		domain.KindOf(err) == domain.Unavailable && (im.target.DryRun || !im.target.Import.IsZero())
+	im.busy = im.busy || (ok && e.Code == domain.CodeBusy) ||
+		(domain.KindOf(err) == domain.Unavailable && (im.target.DryRun || !im.target.Import.IsZero()))
 }
 
 // count adds the results to the import's record, even if the request has run out of time.

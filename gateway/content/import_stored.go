@@ -30,7 +30,8 @@ func importedPostID(key string, generation int) domain.ID {
 
 // importedCommentID is importedPostID for a comment, whose slot is its post's.
 func (im *importer) importedCommentID(post domain.ID, key string, generation int) domain.ID {
-	if key = im.target.scoped(key); generation > 0 {
+	key = im.target.scoped(key)
+	if generation > 0 {
 		key += "\x00" + strconv.Itoa(generation)
 	}
 	return domain.ImportedID(domain.KindComment, post.Slot(), key)
@@ -187,9 +188,9 @@ func (im *importer) differences(r *api.Row, s *storedItem, sameText bool) (n int
 	if user := im.byKey["user\x00"+r.Author]; user != nil {
 		name = user.Name
 	}
-	sameAuthor := r.AuthorID == s.author.ID || r.AuthorID.IsZero() && name == s.author.Name
+	sameAuthor := r.AuthorID == s.author.ID || (r.AuthorID.IsZero() && name == s.author.Name)
 	// Exports anonymize deleted comments.
-	anonymized := r.Status == deleted && (!r.CreatedAt.IsZero() || r.Author == "" && r.AuthorID.IsZero())
+	anonymized := r.Status == deleted && (!r.CreatedAt.IsZero() || (r.Author == "" && r.AuthorID.IsZero()))
 	if !sameAuthor && !anonymized && !s.Deleted {
 		n++
 	}
@@ -226,7 +227,7 @@ func (im *importer) isOtherPost(r *api.Row, s *storedItem) bool {
 		return false
 	}
 	onlyTitle := r.Body == "" && r.Title != s.title && len(comments) > 0 // nothing else connects the row to the post
-	return n >= 2 || n == 1 && onlyTitle
+	return n >= 2 || (n == 1 && onlyTitle)
 }
 
 // linksTo reports whether a post's body has a link's host and path, which all spellings of the link share.

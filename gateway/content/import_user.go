@@ -75,7 +75,7 @@ func (im *importer) owner(email string) (u domain.User, free bool, err error) {
 	if u = found.User; err == nil && u.Email == "" { // it began with another address, and lives elsewhere
 		u, err = im.g.Services.Users.User(im.ctx, u.ID)
 	}
-	if err != nil || !u.Verified && found.PasswordHash != "" {
+	if err != nil || (!u.Verified && found.PasswordHash != "") {
 		return domain.User{}, false, err
 	}
 	return u, false, nil
@@ -90,7 +90,7 @@ func (im *importer) previousAccount(r *api.Row) (domain.ID, error) {
 			continue
 		}
 		// A deleted item has lost its author's name. That of a guest may be stored under another guest's account.
-		same := s.author.Name == r.Name || s.author.Name == "" && !r.Guest
+		same := s.author.Name == r.Name || (s.author.Name == "" && !r.Guest)
 		if a, err := im.account(s.author.ID); err != nil || a.removed || same {
 			return s.author.ID, err
 		}
@@ -101,7 +101,7 @@ func (im *importer) previousAccount(r *api.Row) (domain.ID, error) {
 // user makes an account without a password. Under the person's own address they get it by proving that; else nobody can
 // sign in to it. The ID is zero for a guest who needs no account.
 func (im *importer) user(r *api.Row) (domain.ID, bool, error) {
-	if id, err := im.previousAccount(r); err != nil || !id.IsZero() || r.Guest && !im.userNeeded(r) {
+	if id, err := im.previousAccount(r); err != nil || !id.IsZero() || (r.Guest && !im.userNeeded(r)) {
 		return id, false, err
 	}
 	if r.Email != "" && im.g.CanMail() {

@@ -46,12 +46,14 @@ func (g *Handlers) SetLike(c *edge.Call, post, item domain.ID, liked bool) (resu
 		}
 	}
 	thread := g.ThreadOf(post)
-	if cmd.Merged = g.vouchesFor(cmd.Like.Post, thread); thread.Removed && liked {
+	cmd.Merged = g.vouchesFor(cmd.Like.Post, thread)
+	if thread.Removed && liked {
 		return result, edge.NotFound()
 	}
 	result, err = g.sendLike(c, cmd)
 	if c.Outsider { // former members can remove their likes, but learn nothing about the space
-		if result.Likes = 0; !result.Changed && domain.KindOf(err) != domain.Unavailable {
+		result.Likes = 0
+		if !result.Changed && domain.KindOf(err) != domain.Unavailable {
 			return result, edge.NotFound()
 		}
 	}

@@ -66,7 +66,7 @@ func (g *Handlers) releaseMerged(c *edge.Call, thread domain.Thread, action doma
 	listed, err := g.Services.Query.Feed(c.Context(), c.Viewer(), domain.Page{Space: c.Slug(), IDs: thread.Merged})
 	for i := 0; i < len(listed.Posts) && err == nil; i++ {
 		p := &listed.Posts[i].Post
-		if action == domain.UnlockThread && p.Locked() || action == domain.UnpinThread && p.Pinned() {
+		if (action == domain.UnlockThread && p.Locked()) || (action == domain.UnpinThread && p.Pinned()) {
 			var pos domain.Position
 			cmd := domain.ChangeThread{Meta: c.FreshMeta(), By: c.Who.Principal(), Post: p.Ref(), Action: action}
 			if pos, err = g.Services.ThreadState.ChangeThread(c.Context(), cmd); err == nil {

@@ -71,7 +71,7 @@ func (g *Handlers) attachLink(ctx context.Context, a Attachment, want domain.Pag
 		return PageTaken, nil
 	case !link.Trusted && !theirs.decided:
 		return PageShown, g.mergeImported(ctx, a, theirs.root, ours.root)
-	case a.Separate || ours.decided || !link.Trusted && theirs.root == link.Thread:
+	case a.Separate || ours.decided || (!link.Trusted && theirs.root == link.Thread):
 		return PageTaken, nil
 	}
 	return PageMerged, g.mergeImported(ctx, a, a.Thread, theirs.root)

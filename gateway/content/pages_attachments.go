@@ -69,7 +69,8 @@ func formImages(c *edge.Call, f *edge.Form) (*api.AttachmentRefs, error) {
 			return &refs, domain.InvalidField("images", "You can attach at most %d images.", domain.MaxImages)
 		}
 		image, err := c.StoreImage(c.FreshMeta(), file, domain.ImageUse{})
-		if failure = cmp.Or(failure, edge.ImageFault("images", err)); err == nil {
+		failure = cmp.Or(failure, edge.ImageFault("images", err))
+		if err == nil {
 			refs = append(refs, api.AttachmentRef{ID: image.Upload})
 		}
 	}

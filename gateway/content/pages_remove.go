@@ -88,7 +88,7 @@ func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, er
 
 func (g *Handlers) RemovePost(c *edge.Call) error {
 	p, r, err := g.postRemoval(c)
-	if err != nil && (!p.Deleted || c.Outsider && !r.Mine) { // the form may come a second time
+	if err != nil && (!p.Deleted || (c.Outsider && !r.Mine)) { // the form may come a second time
 		return err
 	}
 	cmd, err := removing(c, r, p.ID)
@@ -112,7 +112,7 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 
 func (g *Handlers) RemoveComment(c *edge.Call) error {
 	m, r, err := g.commentRemoval(c)
-	if err != nil && (!m.Deleted || c.Outsider && !r.Mine) {
+	if err != nil && (!m.Deleted || (c.Outsider && !r.Mine)) {
 		return err
 	}
 	cmd, err := removing(c, r, m.ID)

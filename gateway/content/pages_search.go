@@ -37,7 +37,8 @@ type searchResult struct {
 func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces []spaceLabel) []searchResult {
 	results, titles := make([]searchResult, len(hits)), map[domain.ID]string{}
 	for i, hit := range hits {
-		if p, m := hit.Post, hit.Comment; p != nil {
+		p, m := hit.Post, hit.Comment
+		if p != nil {
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
 				Text: p.Body, Tags: p.Tags}
 		} else {
@@ -84,13 +85,14 @@ var days = map[string]int{"day": 1, "week": 7, "month": 30, "year": 365}
 // Choices lists what the reader can narrow the search by.
 func (s *searchView) Choices() (rows []choice) {
 	for _, c := range choices {
-		if c.staff && !s.Whole || c.name == "sort" && s.Text == "" {
+		if (c.staff && !s.Whole) || (c.name == "sort" && s.Text == "") {
 			continue
 		}
 		row := choice{Name: c.label}
 		for _, o := range c.options {
 			query := maps.Clone(s.Values)
-			if query.Set(c.name, o[0]); o[0] == "" {
+			query.Set(c.name, o[0])
+			if o[0] == "" {
 				query.Del(c.name)
 			}
 			row.Options = append(row.Options, option{o[1], "/search?" + query.Encode(), s.Get(c.name) == o[0]})

@@ -63,7 +63,8 @@ func (g *Handlers) latestTopic(c *edge.Call, space string) (latest *domain.FeedP
 				return latest, nil
 			}
 		}
-		if next.After = page.Next; err != nil || page.Next == "" || len(page.Topics) == 0 {
+		next.After = page.Next
+		if err != nil || page.Next == "" || len(page.Topics) == 0 {
 			return latest, err
 		}
 	}

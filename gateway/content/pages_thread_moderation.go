@@ -24,7 +24,7 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 			read[author.ID], err = true, findOpenTickets(c, filter, tickets)
 		}
 		open := tickets[id]
-		if open != nil && (held || item.Status == domain.Approved && open.Rev == item.Rev && !k.Mine && !open.Crisis()) {
+		if open != nil && (held || (item.Status == domain.Approved && open.Rev == item.Rev && !k.Mine && !open.Crisis())) {
 			k.Ticket, k.Cause, k.Reported = open.ID, g.CauseOf(c, open), !held
 		}
 	}
@@ -46,7 +46,7 @@ func findOpenTickets(c *edge.Call, filter domain.TicketFilter, byItem map[domain
 	found, err := c.HandledTickets(filter, domain.Page{Limit: ticketsRead})
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
-		if t.Kind == domain.TicketHeld || t.Kind == domain.TicketReport && byItem[t.Subject] == nil {
+		if t.Kind == domain.TicketHeld || (t.Kind == domain.TicketReport && byItem[t.Subject] == nil) {
 			byItem[t.Subject] = t
 		}
 	}

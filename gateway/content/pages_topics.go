@@ -70,7 +70,8 @@ func topicFragment(t *domain.Topic, in spaceLabel) web.Fragment {
 	row := &topicRow{FeedPost: t.FeedPost, In: in, Unread: t.Unread}
 	copy(row.Participants[:], t.Participants)
 	row.ActiveAt = cmp.Or(row.ActiveAt, row.Post.CreatedAt)
-	if row.Post.ShownBody = ""; !row.Post.Pinned() { // only pinned topics have an excerpt
+	row.Post.ShownBody = ""
+	if !row.Post.Pinned() { // only pinned topics have an excerpt
 		row.Post.Body = ""
 	}
 	f := web.Fragment{Template: "topic", Data: row, Time: row.ActiveAt, Bytes: len(t.Post.Title) + len(row.Post.Body)}
@@ -114,7 +115,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	for i := range page.Topics {
 		t := &page.Topics[i]
 		out.Rows[i] = topicFragment(t, labelOf(spaces, t.Post.Space))
-		out.Unread = out.Unread || c.Space == nil && t.Unread != domain.UnreadState{}
+		out.Unread = out.Unread || (c.Space == nil && t.Unread != domain.UnreadState{})
 	}
 	follows, err := c.Follows()
 	if err != nil {
@@ -126,7 +127,8 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if c.Space == nil && c.QueryArgs().Has("space") {
 		path, join, v.Title, v.Tab, out.Unread = "/?space=", "&", "Main forum", "spaces", false
 	}
-	if out.SortURL = path + join + "sort="; tag != "" {
+	out.SortURL = path + join + "sort="
+	if tag != "" {
 		path += join + "tag=" + url.QueryEscape(tag)
 	} else if !active {
 		path = out.SortURL + "newest"

@@ -35,7 +35,8 @@ func (g *Handlers) quoteSource(c *edge.Call, id domain.ID) (s quoteSource, err e
 		m, published = hit.Comment.Public()
 		s = quoteSource{m.Post, m.Author, m.Format, m.Text, domain.ItemPath(domain.KindComment, id, m.Post)}
 	}
-	if s.link = g.Home() + s.link; !published {
+	s.link = g.Home() + s.link
+	if !published {
 		return quoteSource{}, edge.NotFound()
 	}
 	return s, nil
@@ -80,7 +81,7 @@ func (g *Handlers) verifiedQuotes(c *edge.Call, m *domain.Comment, text string) 
 			id, _ = domain.ParseID(q.Link[strings.LastIndexAny(q.Link, "/-")+1:])
 		}
 		s, err := g.quoteSource(c, id)
-		attributed := q.Link == "" || q.Link == s.link && q.Author == strings.Join(strings.Fields(s.author.Name), " ")
+		attributed := q.Link == "" || (q.Link == s.link && q.Author == strings.Join(strings.Fields(s.author.Name), " "))
 		if err == nil && attributed && s.author.ID != m.Author.ID && g.ThreadOf(m.Post).Has(s.post) &&
 			q.IsFrom(markdown.PassageOf(s.format, s.text)) {
 			verified |= 1 << i

@@ -124,7 +124,7 @@ func (g *Handlers) decorateSample(c *edge.Call, s sampleSet, thread int) error {
 	for n := 0; n < len(t.comments) && err == nil; n++ {
 		err = g.likeSample(c, domain.Like{Post: post, Item: s.comment(thread, n)}, t.comments[n].likes)
 	}
-	if err != nil || !t.pinned && !t.locked {
+	if err != nil || (!t.pinned && !t.locked) {
 		return err
 	}
 	stored, err := g.Services.Posts.Post(c.Context(), post)

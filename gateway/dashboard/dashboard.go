@@ -61,8 +61,10 @@ func noticeOf(n *web.NoticeView) api.Notice {
 		if n.Kind.FromOthers() {
 			v.By = &n.Post.Author
 		}
-		if v.Inaccessible = n.Post.Inaccessible; n.Kind == domain.NoticeMoved {
-			if v.Reason = ""; !v.Inaccessible {
+		v.Inaccessible = n.Post.Inaccessible
+		if n.Kind == domain.NoticeMoved {
+			v.Reason = ""
+			if !v.Inaccessible {
 				v.Space = cmp.Or(n.Post.Space, edge.FirstSpaceName)
 			}
 		}
@@ -72,7 +74,8 @@ func noticeOf(n *web.NoticeView) api.Notice {
 	case n.Comment != nil:
 		v.SubjectKind, v.Subject, v.PostID = domain.KindComment.String(), n.Comment.ID, n.Comment.Post
 		v.Excerpt, v.Reason = web.Excerpt(markdown.Readable(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
-		if v.Inaccessible = n.Comment.Inaccessible; n.Kind.FromOthers() {
+		v.Inaccessible = n.Comment.Inaccessible
+		if n.Kind.FromOthers() {
 			v.By = &n.Comment.Author
 		}
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {

@@ -159,7 +159,7 @@ func (g *Edge) visibleHints(s *Stream, hints []domain.Hint) []domain.Hint {
 			in = standing{err == nil, there.Viewer().Moderates}
 			known[h.Space] = in
 		}
-		return !in.admitted || h.Staff && !in.moderates
+		return !in.admitted || (h.Staff && !in.moderates)
 	})
 }
 

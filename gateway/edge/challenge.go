@@ -111,7 +111,8 @@ func (c *Call) LimitUnsolvedEmail() bool {
 func (c *Call) LimitNotice(challenge domain.Answer) error {
 	g, q := c.Edge, quota{"legal-notices", 10, time.Hour}
 	k := addressKey(keyed, g.clientAddr(c.RequestCtx))
-	if k.kind = 'l'; challenge == domain.Yes {
+	k.kind = 'l'
+	if challenge == domain.Yes {
 		k.kind, q.burst = 'L', 60
 	}
 	q.burst *= g.limits.scale

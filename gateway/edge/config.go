@@ -288,7 +288,8 @@ func (c *Config) Complete() error {
 		c.ModuleSize = domain.UsualModule
 	}
 	if c.Limits == 0 {
-		if c.Limits = 1; c.Dev {
+		c.Limits = 1
+		if c.Dev {
 			c.Limits = -1
 		}
 	}

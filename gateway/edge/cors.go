@@ -79,7 +79,7 @@ func (g *Edge) allowOrigin(ctx *fasthttp.RequestCtx) {
 	h := &ctx.Request.Header
 	origin := h.PeekBytes(hdrOrigin)
 	if len(h.PeekAll("Origin")) != 1 || !isAPI(ctx.Path()) ||
-		!allowedOrigins(g.Config.Origins).allow(origin) && !g.isWidgetRequest(ctx, string(origin)) {
+		(!allowedOrigins(g.Config.Origins).allow(origin) && !g.isWidgetRequest(ctx, string(origin))) {
 		return
 	}
 	out := &ctx.Response.Header

@@ -16,7 +16,8 @@ func AppendVerdicts(b []byte, all []api.Verdict) []byte {
 
 // AppendVerdict writes the verdict on one item of external content.
 func AppendVerdict(b []byte, v *api.Verdict) []byte {
-	if b = append(b, '{'); v.ID != "" {
+	b = append(b, '{')
+	if v.ID != "" {
 		b = append(appendString(append(b, `"id":`...), v.ID), ',')
 	}
 	b = appendString(append(b, `"action":`...), v.Action)

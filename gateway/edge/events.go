@@ -168,7 +168,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	for {
 		c, err := s.next()
 		g.checkStaffPolicy(s)
-		if s.Ctx.Err() != nil || err != nil && !errors.Is(err, context.DeadlineExceeded) {
+		if s.Ctx.Err() != nil || (err != nil && !errors.Is(err, context.DeadlineExceeded)) {
 			s.Goodbye(w)
 			return
 		}
@@ -215,7 +215,8 @@ func (g *Edge) StillIn(s *Stream) error {
 // GoesOn is the loop condition of a stream without a watch. It pauses, revalidates the credentials, and reports whether
 // the stream may continue. If not, it sends the end event.
 func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
-	if s.Rest(); s.Ctx.Err() == nil && (time.Since(s.checked) >= s.Timing.Recheck || s.expired(g.Now())) {
+	s.Rest()
+	if s.Ctx.Err() == nil && (time.Since(s.checked) >= s.Timing.Recheck || s.expired(g.Now())) {
 		s.checked = time.Now()
 		if err := g.StillIn(s); err != nil {
 			s.Cancel(err)

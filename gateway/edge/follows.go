@@ -43,7 +43,7 @@ func (c *Call) Follow(post domain.ID) error {
 	if err != nil {
 		return domain.Wrap("gateway.Follow", err)
 	}
-	if p.Deleted || p.Space != c.Slug() || !p.Visible() && !c.Viewer().Sees(p.Author.ID) {
+	if p.Deleted || p.Space != c.Slug() || (!p.Visible() && !c.Viewer().Sees(p.Author.ID)) {
 		return NotFound()
 	}
 	return c.changeFollows(domain.ChangeFollows{Follow: post, Unfollow: c.deletedFollows()})

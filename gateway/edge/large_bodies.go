@@ -171,7 +171,8 @@ func (b *largeBodies) countRequest(user domain.ID, change int) *semaphore.Weight
 		share = &userShare{Weighted: semaphore.NewWeighted(userBudget)}
 		b.users[user] = share
 	}
-	if share.requests += change; share.requests == 0 {
+	share.requests += change
+	if share.requests == 0 {
 		delete(b.users, user)
 	}
 	return share.Weighted
@@ -193,7 +194,8 @@ func (b *largeBodies) put(h *fasthttp.RequestHeader, grant *bodyGrant) {
 func (b *largeBodies) remove(h *fasthttp.RequestHeader, grant *bodyGrant) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if grant.expiry.Stop(); b.requests[h] == grant {
+	grant.expiry.Stop()
+	if b.requests[h] == grant {
 		delete(b.requests, h)
 		b.pending.Store(int64(len(b.requests)))
 	}
@@ -243,7 +245,8 @@ func (g *Edge) refuseLargeBody(ctx *fasthttp.RequestCtx, grant *bodyGrant) {
 		return
 	}
 	// The server has discarded the header of a chunked request.
-	if g.prepare(ctx); grant.refusal == noSpace {
+	g.prepare(ctx)
+	if grant.refusal == noSpace {
 		ctx.Response.Header.Set(fasthttp.HeaderRetryAfter, "1")
 		g.refuseUnrouted(ctx, fasthttp.StatusServiceUnavailable, bodiesBusy)
 		return

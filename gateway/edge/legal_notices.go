@@ -22,7 +22,8 @@ func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix,
 	explanationField string) domain.LegalNotice {
 	n := domain.LegalNotice{Category: from.Category, Details: domain.NoticeDetails{Name: strings.TrimSpace(from.Name),
 		Email: strings.TrimSpace(from.Email), Explanation: strings.TrimSpace(explanation)}}
-	if domain.CheckNotice(f, &n, prefix, explanationField); !from.GoodFaith {
+	domain.CheckNotice(f, &n, prefix, explanationField)
+	if !from.GoodFaith {
 		f.Say(domain.CodeRequired, prefix+"goodFaith", "Confirm that your notice is accurate and complete.")
 	}
 	return n

@@ -122,7 +122,7 @@ func (c *Call) CountLinks(s Sighting) (n domain.LinkCounts) {
 		count(&n.NetworkEstablished, a.inSpace && trusted)
 		vouched = vouched || trusted
 	}
-	n.Hold = !settings.NoLinkHolds && (n.MailboxBanned > 0 || n.KeyBanned > 0 || n.NetworkBanned > 0 && !vouched)
+	n.Hold = !settings.NoLinkHolds && (n.MailboxBanned > 0 || n.KeyBanned > 0 || (n.NetworkBanned > 0 && !vouched))
 	return n
 }
 
@@ -140,8 +140,8 @@ func (c *Call) LinkedAuthors(author domain.ID, space string) ([]LinkedAuthor, er
 		own.Links = append(own.Links, c.lookupLinks(&Sighting{Mailbox: domain.Mailbox(u.Email)}, space)...)
 	}
 	all, err := c.findLinked(author, space, slices.DeleteFunc(own.Links, func(l domain.AuthorLink) bool {
-		return l.Kind == domain.LinkMailbox && settings.NoMailboxLinks ||
-			l.Kind == domain.LinkNetwork && (!settings.NetworkLinks || c.isLargeNetwork(author, space, l))
+		return (l.Kind == domain.LinkMailbox && settings.NoMailboxLinks) ||
+			(l.Kind == domain.LinkNetwork && (!settings.NetworkLinks || c.isLargeNetwork(author, space, l)))
 	}))
 	unbanned := func(a LinkedAuthor) int { return int(domain.AnswerOf(a.Ban == nil)) }
 	slices.SortStableFunc(all, func(a, b LinkedAuthor) int { return unbanned(a) - unbanned(b) })

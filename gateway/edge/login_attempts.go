@@ -82,7 +82,8 @@ func (a Attempt) reserve() {
 // failed counts a wrong password.
 func (a Attempt) failed() {
 	a.change(func(e *limitEntry, now int64) {
-		if e.count++; e.count >= freeFailures {
+		e.count++
+		if e.count >= freeFailures {
 			e.at = now + int64(delay(e.count))
 		}
 	})

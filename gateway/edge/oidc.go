@@ -62,5 +62,5 @@ func (g *Edge) EnabledOIDCProviders() []OIDCProvider {
 
 // PasswordSignIn reports whether everyone may sign in and sign up with a password. Operators can always sign in.
 func (g *Edge) PasswordSignIn() bool {
-	return !g.HasIdentities() || !g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff
+	return !g.HasIdentities() || (!g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff)
 }

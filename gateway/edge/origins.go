@@ -20,7 +20,7 @@ func (entries allowedOrigins) allow(origin []byte) bool {
 // HTTP, as in moz-extension://*: Firefox gives each installation of an extension its own origin.
 func matchesWildcard(entry string, origin []byte) bool {
 	scheme, suffix, ok := strings.Cut(entry, "://*")
-	if !ok || !strings.HasPrefix(suffix, ".") && (suffix != "" || scheme == "http" || scheme == "https") {
+	if !ok || (!strings.HasPrefix(suffix, ".") && (suffix != "" || scheme == "http" || scheme == "https")) {
 		return false
 	}
 	host, hasScheme := bytes.CutPrefix(origin, []byte(scheme+"://"))

@@ -31,7 +31,7 @@ func (c *Call) leftTokenSpace(id domain.ID) bool {
 	}
 	post, err := c.Edge.Services.Posts.Post(c.Context(), id)
 	// A guest has written in one space only, so the moves from before format 8 need no record.
-	return err == nil && post.Space != c.Who.home && (post.Relocation.Left(c.Who.home) || post.Relocated && c.Who.Guest)
+	return err == nil && post.Space != c.Who.home && (post.Relocation.Left(c.Who.home) || (post.Relocated && c.Who.Guest))
 }
 
 // HideSpaces clears the slugs of the spaces that the caller cannot read.

@@ -22,7 +22,7 @@ const (
 // false for other requests.
 func (g *Edge) routeOversizeForm(ctx *fasthttp.RequestCtx) bool {
 	h := &ctx.Request.Header
-	if !ctx.IsPost() || !wantsPage(&Call{RequestCtx: ctx}) && h.Peek("HX-Request") == nil ||
+	if !ctx.IsPost() || (!wantsPage(&Call{RequestCtx: ctx}) && h.Peek("HX-Request") == nil) ||
 		bytes.HasPrefix(ctx.Path(), []byte("/api/")) || externalErrors(ctx.Path()) != nil {
 		return false
 	}

@@ -43,7 +43,8 @@ func (c *Call) awaitPosition() error {
 	// Each header line is a list. Clients send several, because earlier releases accept only one position in each.
 	value := bytes.Join(c.Request.Header.PeekAll("Position"), []byte{headerSeparator})
 	if !c.Route.Page {
-		if err := c.await(value, headerSeparator); c.Route.Reads() {
+		err := c.await(value, headerSeparator)
+		if c.Route.Reads() {
 			return err
 		}
 		c.Late = false // writes have always ignored a position that they cannot use
@@ -129,7 +130,7 @@ func (c *Call) sendPosition() {
 		return
 	}
 	redirects := c.Response.StatusCode()/100 == 3 // such as the return from an identity provider
-	if c.position.Service == "" && (c.Route.Method == "GET" && !redirects || c.Route.ExternalAPI) {
+	if c.position.Service == "" && ((c.Route.Method == "GET" && !redirects) || c.Route.ExternalAPI) {
 		return
 	}
 	positions := c.written.List()

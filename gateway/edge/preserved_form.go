@@ -62,7 +62,7 @@ func (c *Call) keep() (all []Kept) {
 		return nil
 	}
 	f, err := c.Form()
-	if err != nil || len(f.Typed()) == 0 && f.Get(preserveField) == "" || f.FileName != "" {
+	if err != nil || (len(f.Typed()) == 0 && f.Get(preserveField) == "") || f.FileName != "" {
 		return nil
 	}
 	all = []Kept{{keptField, string(c.RequestURI())}}

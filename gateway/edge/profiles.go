@@ -68,7 +68,7 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 		}
 	}
 	// With strict sign-up, the profile of an unverified account would reveal that its email address was free.
-	hidden := activity.Elsewhere || len(memberships) > 0 || g.Config.SignUpStrict && !u.Verified
+	hidden := activity.Elsewhere || len(memberships) > 0 || (g.Config.SignUpStrict && !u.Verified)
 	return err == nil && !hidden, err
 }
 

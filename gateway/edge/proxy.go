@@ -51,7 +51,7 @@ func (g *Edge) clientAddr(ctx *fasthttp.RequestCtx) netip.Addr {
 // suspectProxy warns once about a private or loopback peer that forwards requests but is not a trusted proxy. All of
 // its clients share the rate limits of one address.
 func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
-	if g.proxySeen.Load() || !from.IsPrivate() && !from.IsLoopback() || len(ctx.Request.Header.Peek("X-Forwarded-For")) == 0 {
+	if g.proxySeen.Load() || (!from.IsPrivate() && !from.IsLoopback()) || len(ctx.Request.Header.Peek("X-Forwarded-For")) == 0 {
 		return
 	}
 	if g.proxySeen.CompareAndSwap(false, true) {
@@ -64,7 +64,8 @@ func (g *Edge) suspectProxy(ctx *fasthttp.RequestCtx, from netip.Addr) {
 // the first untrusted hop. At a malformed entry, it stops and returns the previous hop.
 func forwarded(proxies []netip.Prefix, from netip.Addr, line []byte, hops *int) (netip.Addr, bool) {
 	for len(line) > 0 {
-		if *hops++; *hops > maxHops {
+		*hops++
+		if *hops > maxHops {
 			return from, true
 		}
 		i := bytes.LastIndexByte(line, ',')
@@ -72,7 +73,8 @@ func forwarded(proxies []netip.Prefix, from netip.Addr, line []byte, hops *int) 
 		if err != nil {
 			return from, true
 		}
-		if from = hop; !trusted(proxies, hop) || i < 0 {
+		from = hop
+		if !trusted(proxies, hop) || i < 0 {
 			return from, !trusted(proxies, hop)
 		}
 		line = line[:i]

@@ -141,7 +141,8 @@ func (s *limitShard) sweep(now int64) {
 			if seen == 0 || e.until < soonest {
 				victim, soonest = k, e.until
 			}
-			if seen++; seen == evictSample {
+			seen++
+			if seen == evictSample {
 				break
 			}
 		}
@@ -212,7 +213,7 @@ func (g *Edge) charge(c *Call) error {
 		}
 	}
 	l := g.limits
-	if cl == Unlimited || c.Route.OwnLimit != nil && c.Route.OwnLimit(c) {
+	if cl == Unlimited || (c.Route.OwnLimit != nil && c.Route.OwnLimit(c)) {
 		return nil
 	}
 	var k limitKey

@@ -38,7 +38,8 @@ func (g *Edge) StaffOf(ctx context.Context, space string) (map[domain.ID]domain.
 			return staff, err
 		}
 		for _, m := range members {
-			if after = m.User; m.Roles.Moderates() {
+			after = m.User
+			if m.Roles.Moderates() {
 				staff[m.User] |= m.Roles
 			}
 		}

@@ -35,7 +35,7 @@ const plainDetail = "Use HTTPS. This request was sent unencrypted, so change any
 
 // navigates reports whether a request is a page navigation. Old browsers send no Sec-Fetch-Mode.
 func navigates(method, path, mode string) bool {
-	if method != http.MethodGet && method != http.MethodHead || path == "/api" || strings.HasPrefix(path, "/api/") {
+	if (method != http.MethodGet && method != http.MethodHead) || path == "/api" || strings.HasPrefix(path, "/api/") {
 		return false
 	}
 	return mode == "" || mode == "navigate"

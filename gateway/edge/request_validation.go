@@ -20,7 +20,8 @@ func (g *Edge) check(ctx *fasthttp.RequestCtx) int {
 	}
 	fields := 0
 	for k := range h.All() {
-		if fields++; fields > 100 {
+		fields++
+		if fields > 100 {
 			return http.StatusRequestHeaderFieldsTooLarge
 		}
 		if bytes.IndexByte(k, ' ') >= 0 {
@@ -78,7 +79,7 @@ func (g *Edge) allowedHost(host []byte) bool {
 		return true
 	}
 	host = bytes.ToLower(host)
-	return hosts[string(host)] || !g.Config.Dev && hosts[string(bytes.TrimSuffix(host, valPort443))]
+	return hosts[string(host)] || (!g.Config.Dev && hosts[string(bytes.TrimSuffix(host, valPort443))])
 }
 
 var valPort443 = []byte(":443")

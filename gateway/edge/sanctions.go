@@ -40,7 +40,7 @@ func (c *Call) OwnSanctions() ([]api.Sanction, error) {
 // Restricted reports whether the caller is suspended, or has a sanction of at least a kind in the request's space.
 func (c *Call) Restricted(least domain.SanctionKind) bool {
 	s := c.Sanction()
-	return c.Suspended() || s != nil && s.Kind >= least
+	return c.Suspended() || (s != nil && s.Kind >= least)
 }
 
 // CheckApproval refuses a caller whose sign-up is not approved.
@@ -77,7 +77,7 @@ func (c *Call) sanctioned() bool {
 		return false
 	}
 	s := c.Sanction()
-	return c.Route.Where != Anywhere || c.Suspended() || s != nil && s.ServerWide || c.Who.Approval != ""
+	return c.Route.Where != Anywhere || c.Suspended() || (s != nil && s.ServerWide) || c.Who.Approval != ""
 }
 
 // refuseSanctioned reads a page's form first, so that the error page shows what the user has typed.

@@ -130,7 +130,7 @@ func validRequestID(id []byte) bool {
 		return false
 	}
 	for _, c := range id {
-		if !(c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9' || c == '.' || c == '_' || c == '-') {
+		if !((c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-') {
 			return false
 		}
 	}
@@ -220,8 +220,8 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	grant := g.bodies.find(h)
 	if st := g.check(ctx); st != 0 {
 		status = st
-	} else if grant != nil && h.ContentLength() > grant.readLimit ||
-		grant == nil && h.ContentLength() > g.readLimits(h).MaxRequestBodySize {
+	} else if (grant != nil && h.ContentLength() > grant.readLimit) ||
+		(grant == nil && h.ContentLength() > g.readLimits(h).MaxRequestBodySize) {
 		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(h)
 	}
 	if status == fasthttp.StatusContinue {
@@ -230,7 +230,8 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 		return status
 	}
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
-	if g.bodies.cancel(h); status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
+	g.bodies.cancel(h)
+	if status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
 		g.refuseLargeBody(ctx, grant)
 		return ctx.Response.StatusCode()
 	}

@@ -104,7 +104,7 @@ func (g *Edge) authenticate(c *Call) error {
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
 			}
-		} else if a > Anyone || u != ForBrowser || c.Route.StrictCookie && domain.KindOf(err) != domain.Unauthorized {
+		} else if a > Anyone || u != ForBrowser || (c.Route.StrictCookie && domain.KindOf(err) != domain.Unauthorized) {
 			return err
 		}
 	}

@@ -42,8 +42,8 @@ func (g *Edge) SignUpSettings() domain.SignUpSettings {
 // SightingOf returns the network from which an account sends the request. That of an API key is a server's.
 func (c *Call) SightingOf(user domain.ID) Sighting {
 	s := Sighting{Author: user, Since: user.Time()}
-	s.Established = c.At.Sub(s.Since) >= domain.NewcomerAge || c.Who != nil && c.Who.Roles.Moderates()
-	if !c.Edge.SignUpSettings().NetworkLinks || c.Who != nil && c.Who.key != (domain.Digest{}) {
+	s.Established = c.At.Sub(s.Since) >= domain.NewcomerAge || (c.Who != nil && c.Who.Roles.Moderates())
+	if !c.Edge.SignUpSettings().NetworkLinks || (c.Who != nil && c.Who.key != (domain.Digest{})) {
 		return s
 	}
 	addr, header := c.Edge.clientAddr(c.RequestCtx), &c.Request.Header
@@ -54,10 +54,10 @@ func (c *Call) SightingOf(user domain.ID) Sighting {
 	for _, name := range [...]string{"X-Forwarded-For", "X-Real-IP", "CF-Connecting-IP"} {
 		if first, _, _ := bytes.Cut(header.Peek(name), []byte{','}); len(first) > 0 {
 			hop, _ := parseHop(first)
-			s.Forwarded = s.Forwarded || hop != addr && !trusted(c.Edge.Config.Proxies, hop)
+			s.Forwarded = s.Forwarded || (hop != addr && !trusted(c.Edge.Config.Proxies, hop))
 		}
 	}
-	s.Forwarded = s.Forwarded || addr == peer(c.RequestCtx) && len(header.Peek("Forwarded")) > 0
+	s.Forwarded = s.Forwarded || (addr == peer(c.RequestCtx) && len(header.Peek("Forwarded")) > 0)
 	return s
 }
 

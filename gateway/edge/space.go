@@ -70,7 +70,7 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	if !who.scope.IsZero() {
 		maps.DeleteFunc(roles, func(space string, _ domain.Roles) bool { return space != who.home })
 	}
-	if who.byApp || !who.key.IsZero() || !who.scope.IsZero() || len(roles) > 0 && g.failsStaffPolicy(who) {
+	if who.byApp || !who.key.IsZero() || !who.scope.IsZero() || (len(roles) > 0 && g.failsStaffPolicy(who)) {
 		for space := range roles {
 			roles[space] = domain.RoleUser
 		}
@@ -99,7 +99,7 @@ func (id *Identity) admitted(s *domain.Space, roles domain.Roles) bool {
 	if id != nil && !id.scope.IsZero() {
 		return s.Slug == id.home && (s.Public || roles != 0)
 	}
-	return roles != 0 || id == nil && s.Public || id != nil && id.home == "" && (s.Public || id.Roles.Moderates())
+	return roles != 0 || (id == nil && s.Public) || (id != nil && id.home == "" && (s.Public || id.Roles.Moderates()))
 }
 
 // visit returns a space, or nil for the default space, and the identity with its roles in that space. A space that the

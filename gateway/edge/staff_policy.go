@@ -16,8 +16,8 @@ var errStaffSecondFactor = domain.CodeStaffSecondFactor.Errorf(
 // RequiresStaffSecondFactor reports whether staff roles count only in multi-factor sessions. The setting staff.mfa has
 // no effect before Format6, because nobody could enroll.
 func (g *Edge) RequiresStaffSecondFactor() bool {
-	return g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor ||
-		g.Config.StaffSecondFactor && g.Knows(domain.Format6)
+	return (g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor) ||
+		(g.Config.StaffSecondFactor && g.Knows(domain.Format6))
 }
 
 // failsStaffPolicy reports whether a session may not use its user's staff roles. API keys are exempt. So is an

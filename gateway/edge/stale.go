@@ -57,7 +57,7 @@ func (c *Call) allowStale(ctx context.Context) context.Context {
 // IsStale reports whether the data read so far may be out of date: no leader was reachable, the read model is behind,
 // or the wait for the request's position failed.
 func (c *Call) IsStale() bool {
-	return c.Late || c.staleUsed != nil && c.staleUsed() || (c.Route.ReadModel || c.Route.Page) && c.Edge.Behind()
+	return c.Late || (c.staleUsed != nil && c.staleUsed()) || ((c.Route.ReadModel || c.Route.Page) && c.Edge.Behind())
 }
 
 // markStale sets the Stale header if the response may be out of date.
@@ -116,7 +116,7 @@ func (c *Call) Writes() domain.TextFormat {
 // a few seconds old, or as old as the response is allowed to be.
 func (c *Call) knowsRevocations(user domain.ID) bool {
 	h := c.Edge.health
-	return h == nil || h.HearsOf(user) || (c.stale || c.Route.ReadModel) && h.Behind()
+	return h == nil || h.HearsOf(user) || ((c.stale || c.Route.ReadModel) && h.Behind())
 }
 
 // identifyBySession authenticates a read from the session record, when the token has expired and cannot be renewed. A

@@ -93,7 +93,7 @@ func (p *StartupListener) attend(c net.Conn) (taken bool) {
 	if seen.Len() == 0 {
 		return false
 	}
-	if p.isOpen() || !healthCheck(ctx.RequestURI()) && len(p.seats) <= cap(p.seats)/2 {
+	if p.isOpen() || (!healthCheck(ctx.RequestURI()) && len(p.seats) <= cap(p.seats)/2) {
 		_ = c.SetDeadline(time.Time{})
 		unread(c, seen.Bytes())
 		select {

@@ -52,7 +52,8 @@ func (c *Call) listTickets(f domain.TicketFilter, p domain.Page,
 				continue
 			}
 			t = c.FilterTicket(t, readers[t.Space])
-			if out.Tickets = append(out.Tickets, t); i < len(found.Items) {
+			out.Tickets = append(out.Tickets, t)
+			if i < len(found.Items) {
 				out.Items = append(out.Items, c.TicketItem(&t, found.Items[i]))
 			}
 		}
@@ -83,7 +84,7 @@ func (c *Call) filterCase(whole domain.TicketCase, reader domain.Principal) doma
 // TicketItem restricts the item of a filtered ticket by its space and thread. It returns nothing for a comment of a
 // deleted thread, or if a member can no longer reach another user's content. The caller still selects the revision.
 func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.SearchHit {
-	if !t.Item.Judged() || t.Outside != nil || !t.MemberView && t.State == domain.TicketOpen {
+	if !t.Item.Judged() || t.Outside != nil || (!t.MemberView && t.State == domain.TicketOpen) {
 		return item
 	}
 	var thread api.ThreadStatus
@@ -137,7 +138,8 @@ func (c *Call) withCurrentNames(tc domain.TicketCase) domain.TicketCase {
 	t.ClaimedBy.Name = cmp.Or(called(t.ClaimedBy.ID), t.ClaimedBy.Name)
 	for i := range tc.Timeline {
 		by := &tc.Timeline[i].By
-		if by.Name = cmp.Or(called(by.ID), by.Name); t.Outside != nil && by.ID == t.Author {
+		by.Name = cmp.Or(called(by.ID), by.Name)
+		if t.Outside != nil && by.ID == t.Author {
 			by.Name = cmp.Or(by.Name, t.Outside.Writer) // an external author's name is optional
 		}
 	}

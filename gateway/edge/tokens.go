@@ -307,7 +307,8 @@ func (g *Edge) Revoke(user, session domain.ID, at time.Time) {
 	m := g.marks
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if now := m.now(); session.IsZero() {
+	now := m.now()
+	if session.IsZero() {
 		u := m.users[user]
 		u.heard = now
 		if at.After(u.endedUntil) {

@@ -23,7 +23,8 @@ func withField(object, field, replacement string) string {
 		if _, isKey := key.(string); err != nil || !isKey || d.Decode(&value) != nil {
 			return object
 		}
-		if end := int(d.InputOffset()); key == field {
+		end := int(d.InputOffset())
+		if key == field {
 			return object[:end-len(value)] + replacement + object[end:]
 		}
 	}

@@ -33,7 +33,8 @@ func locate(field, message string) *problem {
 	}
 	for _, f := range filesOf(domain.ScriptProject{}) {
 		if f.Field == field {
-			if p.Field, p.Label = f.Field, f.Label; match != nil {
+			p.Field, p.Label = f.Field, f.Label
+			if match != nil {
 				p.Line, _ = strconv.Atoi(match[1]) // at most seven digits
 			}
 		}

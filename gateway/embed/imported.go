@@ -46,7 +46,7 @@ func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string)
 		}
 		for i := range feed.Posts {
 			post := &feed.Posts[i].Post
-			if !post.ID.Timeless() || post.Roles != 0 && !post.Roles.Moderates() {
+			if !post.ID.Timeless() || (post.Roles != 0 && !post.Roles.Moderates()) {
 				continue
 			}
 			link := post.Body[strings.LastIndexByte(post.Body, '\n')+1:]
@@ -62,7 +62,8 @@ func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string)
 			pages[p.Address] = append(pages[p.Address],
 				importedThread{post.ID, post.Title, p.URL(), feed.Posts[i].Comments, link != post.Body, linked})
 		}
-		if request.After = feed.Next; feed.Next == "" {
+		request.After = feed.Next
+		if feed.Next == "" {
 			return pages, nil
 		}
 	}
@@ -86,7 +87,8 @@ func (g *Handlers) attach(c *edge.Call, space string, byAddress map[string][]imp
 			repeatsTitle := n > 0 && t.title == threads[0].title
 			outcome, err := g.content.AttachPage(ctx, content.Attachment{Space: space, Thread: t.id, URL: t.url,
 				Separate: !repeatsTitle && (t.hasText || len(titles) > pageurl.MaxTitles)})
-			if changed[i] = changed[i] || outcome != content.PageTaken; err != nil {
+			changed[i] = changed[i] || outcome != content.PageTaken
+			if err != nil {
 				return err
 			}
 		}

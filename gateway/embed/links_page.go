@@ -37,7 +37,8 @@ func (g *Handlers) showLinks(c *edge.Call, status int, post *domain.Post, f *web
 	}
 	if len(v.Merged) > 0 {
 		listed, err := g.Services.Query.Feed(c.Context(), c.Viewer(), domain.Page{Space: c.Slug(), IDs: v.Merged})
-		if v.Threads = listed.Posts; err != nil {
+		v.Threads = listed.Posts
+		if err != nil {
 			return domain.Wrap("embed.showLinks", err)
 		}
 	}

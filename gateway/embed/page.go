@@ -58,7 +58,7 @@ func (g *Handlers) identify(c *edge.Call, in api.EmbedPage) (p page, err error) 
 		return p, err
 	}
 	p = page{space: c.Slug(), key: strings.TrimSpace(in.Key)}
-	if err := domain.CheckPageKey(p.key); err != nil || p.key != "" && in.URL == "" && in.Canonical == "" {
+	if err := domain.CheckPageKey(p.key); err != nil || (p.key != "" && in.URL == "" && in.Canonical == "") {
 		return p, err
 	}
 	origins := g.EmbedSettings(c.Space).Origins

@@ -61,7 +61,8 @@ func (w writer) list(all []string) string {
 
 func (w writer) sentences(e *domain.Explanation) (all []string) {
 	if e.Note != "" {
-		if all = append(all, w.say(e.Note)); e.Reason != "" {
+		all = append(all, w.say(e.Note))
+		if e.Reason != "" {
 			all = append(all, w.language.Reason(e.Reason))
 		}
 		return all

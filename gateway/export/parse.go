@@ -44,7 +44,8 @@ func (r *restorer) parseContent(rec *api.Record) (*domain.Standing, domain.TextF
 	s.By = r.by.ID
 	if r.hasBaselines(rec) {
 		s.Restored = cmp.Or(s.Restored, &domain.Restored{})
-		if s.Restored.ExportedAt = rec.Origin.ExportedAt; rec.Origin.Version > 1 {
+		s.Restored.ExportedAt = rec.Origin.ExportedAt
+		if rec.Origin.Version > 1 {
 			s.Restored.Digest = digest(rec.Reason, rec.Decisions, rec.Mentions)
 		}
 	}
@@ -93,7 +94,8 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 	if e := r.ModeratorEdit; e != nil {
 		h.Amendment = &domain.Amendment{By: domain.Author{ID: e.By}, Reason: e.Reason, Title: e.Title, Text: e.Text,
 			Tags: e.Tags}
-		if err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check(domain.Format8)); e.Title+e.Text != "" {
+		err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check(domain.Format8))
+		if e.Title+e.Text != "" {
 			err = cmp.Or(err, checkTexts(r.Type, e.Title, e.Text))
 		}
 	}

@@ -80,7 +80,7 @@ func (e *exporter) writeOtherUsers() error {
 // members cannot be told from others, so the server's operators get all.
 func (e *exporter) writeDeletedUsers() error {
 	return e.eachUser(func(u *domain.User) error {
-		if !u.Removed || !e.serverOperator && !e.users[u.ID] {
+		if !u.Removed || (!e.serverOperator && !e.users[u.ID]) {
 			return nil
 		}
 		return e.write(&api.Record{Type: api.RecordDeletedUser, ID: u.ID})
@@ -191,7 +191,7 @@ func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain
 	}
 	post, err := e.g.Services.Posts.Post(ctx, r.Post)
 	outlivesPost := !r.Comment.IsZero() && e.g.Services.Pages.MergedInto(r.Post) != r.Post
-	if err != nil || !deleted && (!post.Deleted || outlivesPost) {
+	if err != nil || (!deleted && (!post.Deleted || outlivesPost)) {
 		return nil, err
 	}
 	all, err := e.g.Services.Moderation.Decisions(ctx, author, s.Subject)
@@ -248,7 +248,8 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 			continue
 		}
 		space, known, failed := e.g.Services.Query.SpaceOf(f.Post)
-		if err = cmp.Or(err, failed); known && e.exported[space] != nil {
+		err = cmp.Or(err, failed)
+		if known && e.exported[space] != nil {
 			p.Follows = append(p.Follows, api.RecordFollow{Post: f.Post, Since: f.Since.UTC()})
 		}
 	}
@@ -256,7 +257,8 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 	err = cmp.Or(err, failed)
 	for _, b := range saved {
 		space, known, failed := e.g.Services.Query.SpaceOf(b.Post)
-		if err = cmp.Or(err, failed); known && e.exported[space] != nil {
+		err = cmp.Or(err, failed)
+		if known && e.exported[space] != nil {
 			p.Bookmarks = append(p.Bookmarks, b)
 		}
 	}

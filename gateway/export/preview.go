@@ -50,7 +50,8 @@ func (r *restorer) previewPost(rec *api.Record) (result api.RecordResult, err er
 		reportContent(&result, rec, have.Reimport(standing), have.Status)
 		return result, nil
 	}
-	if result.Created = rec.Type == api.RecordPost; !standing.Deleted && domain.KindOf(err) == domain.NotFound {
+	result.Created = rec.Type == api.RecordPost
+	if !standing.Deleted && domain.KindOf(err) == domain.NotFound {
 		return result, checkTexts(api.RecordPost, rec.Title, textWithout(rec.Images, rec.Text))
 	}
 	return result, ignoreNotFound(err)

@@ -90,7 +90,7 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 	made, err := r.g.Services.Posts.CreatePost(r.ctx, cmd)
 	result.ID = made.ID
 	reportContent(&result, rec, outcomeOf(&made), made.Status)
-	if err != nil || rec.Lock == "" && rec.PinnedAt.IsZero() && !made.Existed {
+	if err != nil || (rec.Lock == "" && rec.PinnedAt.IsZero() && !made.Existed) {
 		return result, err
 	}
 	have, err := r.posts.get(r.ctx, made.ID)
@@ -226,7 +226,8 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		}
 	}
 	made, err := r.g.Services.Comments.CreateComment(r.ctx, cmd)
-	if reportContent(&result, rec, outcomeOf(&made), made.Status); err != nil || !made.Existed {
+	reportContent(&result, rec, outcomeOf(&made), made.Status)
+	if err != nil || !made.Existed {
 		return result, err
 	}
 	have, err := r.g.Services.Comments.Comment(r.ctx, rec.ID)

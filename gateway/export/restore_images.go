@@ -84,7 +84,8 @@ func (in *imageImport) revision(exported []api.RecordImage) (*domain.Images, err
 		} else if err := in.store(e, &img); err != nil {
 			return nil, err
 		}
-		if img.Alt = e.Alt; !img.Upload.IsZero() {
+		img.Alt = e.Alt
+		if !img.Upload.IsZero() {
 			list = append(list, img)
 		}
 	}
@@ -157,7 +158,8 @@ func (r *restorer) picture(rec *api.Record, have *domain.User, result *api.Recor
 	}
 	if !u.Picture.IsZero() {
 		upload, err := r.g.Services.Images.ImageUpload(r.ctx, u.Picture)
-		if s.here = upload.Image.SHA256.String(); ignoreNotFound(err) != nil {
+		s.here = upload.Image.SHA256.String()
+		if ignoreNotFound(err) != nil {
 			return err
 		}
 	}

@@ -53,7 +53,7 @@ func (r *restorer) mergeSetting(rec *api.Record, s *setting, apply func() error)
 	if tracked {
 		base, err = r.g.Services.AccountRestorer.ImportBaseline(r.ctx, s.owner, s.name)
 	}
-	if err != nil || at.Before(base.ExportedAt) || s.absent && at.Equal(base.ExportedAt) {
+	if err != nil || at.Before(base.ExportedAt) || (s.absent && at.Equal(base.ExportedAt)) {
 		return domain.RestoreUnchanged, err
 	}
 	outcome := domain.MergeImported(base.Value, s.here, s.file)

@@ -40,16 +40,18 @@ func (r *restorer) sanction(rec *api.Record) (result api.RecordResult, err error
 		return result, err
 	}
 	id, found, err := r.findSanction(rec.ID, s.Author, s.Space)
-	if err != nil || found && id == rec.ID {
+	if err != nil || (found && id == rec.ID) {
 		return result, err
 	}
-	if s.ID, s.ExportedAt = id, r.exportedAt(rec); !found {
+	s.ID, s.ExportedAt = id, r.exportedAt(rec)
+	if !found {
 		if ok, err := r.mayCreateSanction(rec, &s, &result); !ok {
 			return result, err
 		}
 	}
 	cmd := domain.RestoreSanction{Meta: r.meta(r.at), Sanction: s}
-	if settings := r.g.Policies(s.Space).Strikes; s.Automatic && !s.External {
+	settings := r.g.Policies(s.Space).Strikes
+	if s.Automatic && !s.External {
 		cmd.Points, cmd.Days = thresholdBehind(&s, &settings), settings.Days
 	}
 	outcome, err := r.g.Services.SanctionRestorer.RestoreSanction(r.ctx, cmd)

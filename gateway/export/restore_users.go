@@ -73,7 +73,7 @@ func checkUser(rec *api.Record) (err error) {
 		return domain.InvalidField("id", "A user needs an id.")
 	}
 	// Version 1 has no field for a deleted account, but gives every other member a handle.
-	rec.Deleted = rec.Deleted || rec.Name == domain.RemovedName && rec.Handle == "" && rec.Email == "" && !rec.Guest
+	rec.Deleted = rec.Deleted || (rec.Name == domain.RemovedName && rec.Handle == "" && rec.Email == "" && !rec.Guest)
 	if rec.Deleted {
 		rec.Name, rec.Handle, rec.Restrictions = domain.RemovedName, "", nil
 	}
@@ -97,7 +97,7 @@ func (r *restorer) mappedAccount(exported domain.ID) (none domain.AccountOrigin,
 		return none, err
 	}
 	origin, err := r.origins.get(r.ctx, id)
-	if domain.KindOf(err) == domain.NotFound || origin.User.Removed && origin.Source.IsZero() {
+	if domain.KindOf(err) == domain.NotFound || (origin.User.Removed && origin.Source.IsZero()) {
 		return none, nil
 	}
 	return origin, err
@@ -107,8 +107,8 @@ func (r *restorer) findAccount(rec *api.Record) (match, error) {
 	earlier, err := r.mappedAccount(rec.ID)
 	m := match{user: earlier.User, address: cmp.Or(rec.Email, placeholderAddress(rec.ID)), mapped: earlier.User.ID}
 	sameAddress := rec.Email == "" || rec.Email == m.user.Email ||
-		rec.Email == earlier.Email && hasMailbox(m.user.Email)
-	if err != nil || !m.mapped.IsZero() && (sameAddress || m.user.Removed) {
+		(rec.Email == earlier.Email && hasMailbox(m.user.Email))
+	if err != nil || (!m.mapped.IsZero() && (sameAddress || m.user.Removed)) {
 		return m, err
 	}
 	// The address has changed on the old server. The owner of an unclaimed account has no other way to it, so the
@@ -179,7 +179,7 @@ func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordRes
 	if !rec.Deleted {
 		cmd.Name = rec.Name
 	}
-	saysBio := rec.Bio != "" || rec.Origin != nil && rec.Origin.Version >= api.ExportVersion
+	saysBio := rec.Bio != "" || (rec.Origin != nil && rec.Origin.Version >= api.ExportVersion)
 	if saysBio && !rec.Deleted && r.g.Knows(domain.Format7) {
 		if err := domain.CheckBio(rec.Bio); err != nil {
 			return err
@@ -229,7 +229,7 @@ func (r *restorer) deleteAccount(a domain.ExportedAccount, result *api.RecordRes
 // by now. Such an import left no baseline, and the user's record has no address to find the account by.
 func (r *restorer) deleteEarlierAuthor(rec *api.Record, earlier domain.ID, result *api.RecordResult) error {
 	author, err := r.users.get(r.ctx, rec.Author)
-	deleted := author.Removed || author.Guest && author.Name == domain.RemovedName // until its own record deletes it
+	deleted := author.Removed || (author.Guest && author.Name == domain.RemovedName) // until its own record deletes it
 	if err != nil || !deleted || earlier == author.ID || !r.hasBaselines(rec) {
 		return err
 	}
@@ -265,7 +265,8 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 	}
 	for _, f := range p.Follows {
 		if f.Space != "" {
-			if slug := edge.SlugOf(f.Space); r.g.Knows(domain.Format7) {
+			slug := edge.SlugOf(f.Space)
+			if r.g.Knows(domain.Format7) {
 				cmd.Follows = append(cmd.Follows,
 					domain.Follow{Post: domain.SpaceFollowID(slug), Space: slug, Since: r.meta(f.Since).At})
 			}
@@ -276,7 +277,8 @@ func (r *restorer) preferences(rec *api.Record) (result api.RecordResult, err er
 		}
 	}
 	for _, b := range p.Bookmarks {
-		if b.At = r.meta(b.At).At; !b.Post.IsZero() && !b.Item.IsZero() && r.g.Knows(domain.Format8) {
+		b.At = r.meta(b.At).At
+		if !b.Post.IsZero() && !b.Item.IsZero() && r.g.Knows(domain.Format8) {
 			cmd.Bookmarks = append(cmd.Bookmarks, b)
 		}
 	}

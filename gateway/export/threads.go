@@ -68,7 +68,7 @@ func (e *exporter) writeDeletedPosts() error {
 	return eachByID(e.g.Services.Exports.AllPosts, func(p *domain.Post) (domain.ID, error) {
 		space := e.exported[p.Space]
 		// An older tombstone may belong to a deleted space that had the same slug.
-		if !p.Deleted || p.ImportUndone || space == nil || space.Recreated && p.CreatedAt.Before(space.CreatedAt) {
+		if !p.Deleted || p.ImportUndone || space == nil || (space.Recreated && p.CreatedAt.Before(space.CreatedAt)) {
 			return p.ID, nil
 		}
 		e.deleters[p.Author.ID] = true
@@ -100,7 +100,8 @@ func (e *exporter) writeMembers(slug string) error {
 			return e.g.Services.Spaces.Members(ctx, slug, after, domain.MaxLimit)
 		})
 		for _, m := range page {
-			if after = m.User; err == nil {
+			after = m.User
+			if err == nil {
 				err = e.write(&api.Record{Type: api.RecordMember, Space: slug, User: m.User, Role: m.Roles.SpaceRole(),
 					CreatedAt: m.Since})
 			}
@@ -130,7 +131,8 @@ func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 				err = e.writeThread(r)
 			}
 		}
-		if at.After = page.Next; err != nil || page.Next == "" {
+		at.After = page.Next
+		if err != nil || page.Next == "" {
 			return merges, err
 		}
 	}
@@ -160,7 +162,8 @@ func (e *exporter) eachCommentPage(post domain.ID, visit func([]domain.Comment) 
 		if err != nil || len(page) == 0 {
 			return err
 		}
-		if after, err = &page[len(page)-1], visit(page); err != nil {
+		after, err = &page[len(page)-1], visit(page)
+		if err != nil {
 			return err
 		}
 	}
@@ -252,7 +255,8 @@ func (e *exporter) writeLikes(post domain.ID) error {
 			}
 			err = cmp.Or(err, e.write(r))
 		}
-		if at.After = page.Next; err != nil || page.Next == "" {
+		at.After = page.Next
+		if err != nil || page.Next == "" {
 			return err
 		}
 	}

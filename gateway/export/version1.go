@@ -19,7 +19,7 @@ func requestedVersion(c *edge.Call) (int, error) {
 	switch {
 	case err != nil:
 		return 0, err
-	case asked == "1" || asked == "" && string(c.UserAgent()) == releasedCLI:
+	case asked == "1" || (asked == "" && string(c.UserAgent()) == releasedCLI):
 		return 1, nil
 	case asked == "" || asked == strconv.Itoa(api.ExportVersion):
 		return api.ExportVersion, nil

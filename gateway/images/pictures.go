@@ -76,7 +76,7 @@ func (g *Handlers) checkNotBlocked(c *edge.Call, id domain.ID) error {
 		return nil
 	}
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || err == nil && !upload.Use.Profile {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && !upload.Use.Profile) {
 		return nil // the users service reports that it is not pending
 	} else if err != nil {
 		return domain.Wrap(op, err)

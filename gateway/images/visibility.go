@@ -94,7 +94,8 @@ func (g *Handlers) locateSigned(c *edge.Call, im *image, token string) error {
 	if err := g.locate(c, &image{ImageUpload: im.ImageUpload}, asReader); domain.KindOf(err) != domain.NotFound {
 		return err
 	}
-	if im.byToken = true; audience < im.audience {
+	im.byToken = true
+	if audience < im.audience {
 		return edge.NotFound()
 	}
 	return nil

@@ -230,7 +230,8 @@ func (j *job) Import(_ context.Context, rows []api.Row) ([]api.RowResult, error)
 			return nil, j.interrupted
 		}
 		results, err := j.content.ImportBatch(j.ctx, j.target, rows)
-		if j.interrupted = err; domain.KindOf(err) != domain.Unavailable {
+		j.interrupted = err
+		if domain.KindOf(err) != domain.Unavailable {
 			return results, err
 		}
 		select {
@@ -277,7 +278,8 @@ type boundedReader struct {
 
 func (r *boundedReader) Read(p []byte) (int, error) {
 	n, err := r.from.Read(p)
-	if r.left -= n; r.left < 0 {
+	r.left -= n
+	if r.left < 0 {
 		return 0, fmt.Errorf("the unpacked file is larger than %d MiB; import it with the command line",
 			maxUnpacked>>20)
 	}

@@ -55,11 +55,13 @@ func formValues(im *domain.Import) (url.Values, error) {
 	if o.Judge {
 		v.Set("judge", "1")
 	}
-	if v.Set("mapUrl", strings.Join(o.MapURL, "\n")); o.IgnoreClosed {
+	v.Set("mapUrl", strings.Join(o.MapURL, "\n"))
+	if o.IgnoreClosed {
 		v.Set("ignoreClosed", "1")
 	}
 	for field, column := range o.Columns {
-		if v.Set("column-"+field, "="+column); column == "" {
+		v.Set("column-"+field, "="+column)
+		if column == "" {
 			v.Set("column-"+field, noColumn)
 		}
 	}

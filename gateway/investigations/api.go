@@ -128,7 +128,7 @@ func (g *Handlers) startBulk(c *edge.Call, in *api.NewBulkAction) (a domain.Bulk
 	switch {
 	case in.Action != domain.BulkReview && in.Action != domain.BulkRemove:
 		return a, domain.InvalidField("action", "The action must be review or remove.")
-	case in.Action == domain.BulkReview && (a.Reason != "" || in.Policy != "" && !c.Route.Page):
+	case in.Action == domain.BulkReview && (a.Reason != "" || (in.Policy != "" && !c.Route.Page)):
 		// The page of a learned policy names it, so that the tickets preselect it.
 		return a, domain.InvalidField("policy", "Only a removal has a policy and a reason.")
 	case !in.BanAuthors:
@@ -181,8 +181,8 @@ func (g *Handlers) findBulk(c *edge.Call) (a domain.BulkAction, err error) {
 		return a, edge.NotFound()
 	}
 	a, err = g.Services.Investigations.BulkAction(c.Context(), id)
-	here := a.Search.Space == c.Slug() || blocksEverywhere(&a) && moderatesServer(c)
-	if domain.KindOf(err) == domain.NotFound || err == nil && !here {
+	here := a.Search.Space == c.Slug() || (blocksEverywhere(&a) && moderatesServer(c))
+	if domain.KindOf(err) == domain.NotFound || (err == nil && !here) {
 		return domain.BulkAction{}, edge.NotFound()
 	}
 	return a, domain.Wrap("investigations.findBulk", err)

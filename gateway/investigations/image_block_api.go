@@ -60,7 +60,8 @@ func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Inv
 	if q.AllSpaces {
 		q.Space, format = domain.FirstSpace, domain.Format8
 	}
-	switch err = c.Needs(format); {
+	err = c.Needs(format)
+	switch {
 	case err != nil:
 	case q.AllSpaces && !moderatesServer(c):
 		err = domain.Errorf(domain.Forbidden, "Only a moderator of the whole server can block an image everywhere.")
@@ -79,7 +80,7 @@ func (g *Handlers) storedHashes(c *edge.Call, id domain.ID) (h domain.ImageHashe
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
 	reach, reachErr := c.Reach(edge.Moderator)
 	if domain.KindOf(err) == domain.NotFound ||
-		err == nil && reachErr == nil && (upload.Use == domain.ImageUse{} || !reach.Has(upload.Space)) {
+		(err == nil && reachErr == nil && (upload.Use == domain.ImageUse{} || !reach.Has(upload.Space))) {
 		return h, edge.NotFound()
 	}
 	return domain.HashesOf(&upload.Image), domain.Wrap("investigations.storedHashes", cmp.Or(err, reachErr))
@@ -97,7 +98,8 @@ func (g *Handlers) previewBlock(c *edge.Call, in *api.ImageToBlock, key string) 
 	for _, group := range r.Copies {
 		out := api.ImageCopies{Exact: group.Exact, Distance: group.Distance, Items: group.Items, Example: group.Example,
 			Image: api.ReviewImagesOf([]domain.Image{group.Image})[0]}
-		if fingerprint := group.Image.Fingerprint(); !group.Exact {
+		fingerprint := group.Image.Fingerprint()
+		if !group.Exact {
 			out.Fingerprint = hex.EncodeToString(fingerprint[:])
 		}
 		p.Copies = append(p.Copies, out)

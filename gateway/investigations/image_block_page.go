@@ -40,7 +40,7 @@ func (g *Handlers) imageInURL(c *edge.Call) (in api.ImageToBlock, err error) {
 	if !slices.Contains([]string{"", "space", "everywhere"}, scope) {
 		return in, domain.InvalidField("scope", "The scope must be space or everywhere.")
 	}
-	in.Everywhere = new(scope == "everywhere" || scope == "" && g.canBlockEverywhere(c))
+	in.Everywhere = new(scope == "everywhere" || (scope == "" && g.canBlockEverywhere(c)))
 	in.Hashes, err = web.ImageHashesIn(c)
 	return in, cmp.Or(scopeErr, err)
 }

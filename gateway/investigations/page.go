@@ -58,7 +58,7 @@ func (g *Handlers) newInvestigateView(c *edge.Call, a address,
 
 func (g *Handlers) moderatesManySpaces(c *edge.Call) (bool, error) {
 	reach, err := c.Reach(edge.Moderator)
-	return reach.All && g.AnySpace() || len(reach.Spaces) > 1, err
+	return (reach.All && g.AnySpace()) || len(reach.Spaces) > 1, err
 }
 
 // showSearch renders the Investigate page, with the faults of a request that was refused.
@@ -90,7 +90,8 @@ func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 	var when *conditionform.Condition
 	if len(a.When) > 0 {
 		n, err := conditionform.ParseJSON(a.When)
-		if refused = cmp.Or(refused, err); err == nil {
+		refused = cmp.Or(refused, err)
+		if err == nil {
 			when = conditionform.Of(&n)
 		}
 	}
@@ -167,13 +168,15 @@ func (g *Handlers) SearchForm(c *edge.Call, form *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	if v.Focus = when.Edit(form.Get("do")); string(c.Request.Header.Peek("HX-Target")) == "conditions" {
+	v.Focus = when.Edit(form.Get("do"))
+	if string(c.Request.Header.Peek("HX-Target")) == "conditions" {
 		return g.render(c, http.StatusOK, "builder conditions", web.View{Data: v})
 	}
 	if form.Get("do") != "" || refused != nil {
 		return g.showSearch(c, v, refused)
 	}
-	if a.When = nil; !when.Blank() {
+	a.When = nil
+	if !when.Blank() {
 		a.When, refused = encodeWhen(when.Node()), when.Validate()
 	}
 	switch {

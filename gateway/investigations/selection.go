@@ -31,10 +31,12 @@ func (g *Handlers) submitSelection(c *edge.Call, form *edge.Form) error {
 		return slices.DeleteFunc(slices.Clone(ids), func(id domain.ID) bool { return slices.Contains(others, id) })
 	}
 	a.Except = append(without(a.Except, shown), without(shown, checked)...)
-	if a.Only = append(without(a.Only, shown), checked...); form.Values["rest"] != nil {
+	a.Only = append(without(a.Only, shown), checked...)
+	if form.Values["rest"] != nil {
 		a.Only = nil
 	}
-	switch err = cmp.Or(err, faults.Err()); {
+	err = cmp.Or(err, faults.Err())
+	switch {
 	case err != nil:
 	case len(a.Only) == 0 && form.Values["rest"] == nil:
 		err = errNothingSelected
@@ -78,7 +80,8 @@ func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
 	if string(c.QueryArgs().Peek("confirm")) == "teach" {
 		return g.confirmTeaching(c, &r, v.Back)
 	}
-	if v.InvestigationResult, v.Preview = r, r.Review; v.Removes {
+	v.InvestigationResult, v.Preview = r, r.Review
+	if v.Removes {
 		v.Preview = r.Remove
 	}
 	return g.render(c, http.StatusOK, "investigate_confirm.html", web.View{Title: "Bulk action", Data: v})

@@ -32,7 +32,8 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 	domain.CheckNoticeURLs(&f, urls)
 	n := edge.NoticeOf(&f, api.NoticeSender{Category: in.Category, Name: in.Name, Email: in.Email,
 		GoodFaith: in.GoodFaith}, in.Explanation, "", "explanation")
-	if n.Language = g.LanguageOf(c); in.Language != "" {
+	n.Language = g.LanguageOf(c)
+	if in.Language != "" {
 		base, _, _ := strings.Cut(strings.ToLower(in.Language), "-")
 		n.Language = g.Speech(base).Code()
 	}

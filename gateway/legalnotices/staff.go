@@ -41,7 +41,8 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 	n, done := &found.Notices[i], "notice-replied"
 	switch domain.NoticeAction(f.Get("do")) {
 	case domain.EraseNotice:
-		if done, err = "notice-erased", domain.Errorf(domain.Forbidden, ""); c.Self().Roles.Has(domain.RoleOperator) {
+		done, err = "notice-erased", domain.Errorf(domain.Forbidden, "")
+		if c.Self().Roles.Has(domain.RoleOperator) {
 			err = g.erase(c, n.Reference)
 		}
 	case domain.ReplyNotice:

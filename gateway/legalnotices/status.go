@@ -61,7 +61,8 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 		if n.Outcome != "" {
 			link.Automation, v.Redress = account.LegalAutomationText(n), web.OtherRedress
 		}
-		if v.Links = append(v.Links, link); v.Erased && !n.Erased { // links expire separately
+		v.Links = append(v.Links, link)
+		if v.Erased && !n.Erased { // links expire separately
 			v.LegalNotice = *n
 		}
 	}

@@ -35,7 +35,7 @@ func locate(link string, hosts ...string) location {
 	}
 	m := pagePath.FindStringSubmatch(u.Path)
 	foreign := u.Host != "" && !slices.Contains(hosts, strings.ToLower(u.Host))
-	if m == nil || m[1] == "u" && foreign {
+	if m == nil || (m[1] == "u" && foreign) {
 		return location{}
 	}
 	return location{m[1], m[2]}
@@ -105,7 +105,7 @@ func (g *Handlers) itemTarget(c *edge.Call, kind domain.ItemKind, id domain.ID) 
 
 // isPrivate reports whether a signed-out reader may be unable to see a target.
 func (g *Handlers) isPrivate(c *edge.Call, t *domain.NoticeTarget) bool {
-	if t.Subject.IsZero() || t.Item == domain.KindComment && c.ThreadStatus(t.Post) != "" {
+	if t.Subject.IsZero() || (t.Item == domain.KindComment && c.ThreadStatus(t.Post) != "") {
 		return true
 	} else if t.Space == domain.FirstSpace {
 		return false

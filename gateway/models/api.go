@@ -25,7 +25,8 @@ func applyChange(base domain.ModelSettings, change *api.ModelChange) (domain.Mod
 		}
 	}
 	s := &draft.Settings
-	if s.URL = strings.TrimSpace(s.URL); s.Format == domain.ModelFormatChat && change.Policy == nil {
+	s.URL = strings.TrimSpace(s.URL)
+	if s.Format == domain.ModelFormatChat && change.Policy == nil {
 		s.Policy = cmp.Or(s.Policy, defaultPolicy)
 	}
 	return draft, nil

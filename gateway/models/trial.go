@@ -69,7 +69,8 @@ func (t *trial) running() bool { return len(t.Pending) > 0 && t.Failures < maxFa
 
 // record counts the answer about one sample.
 func (t *trial) record(sample *domain.ReviewedSample, answer *domain.ModelAnswer) {
-	if t.Failures++; answer.Failure == "" {
+	t.Failures++
+	if answer.Failure == "" {
 		t.Failures = 0
 	}
 	r := &t.Result

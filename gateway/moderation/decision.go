@@ -43,7 +43,8 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	cmd = domain.RecordCallerDecision{By: c.Who.Principal(), Rev: in.Revision,
 		IDs: domain.OutsideText{Space: c.Slug(), Key: in.ID, Writer: in.Author.ID}}
 	var f domain.Fields
-	if domain.ValidateExternalID(&f, "id", in.ID); in.Author.ID != "" {
+	domain.ValidateExternalID(&f, "id", in.ID)
+	if in.Author.ID != "" {
 		domain.ValidateExternalID(&f, "author.id", in.Author.ID)
 	}
 	switch in.Decision {

@@ -91,14 +91,14 @@ func (g *Handlers) runImageChecks(ctx context.Context, checks []*imageCheck, par
 		if check.store {
 			check.storageErr = outage
 		}
-		if err := g.runImageCheck(ctx, check); err != nil || check.err != nil && !partial {
+		if err := g.runImageCheck(ctx, check); err != nil || (check.err != nil && !partial) {
 			return err
 		}
 		if !check.store {
 			continue
 		}
 		unavailable := domain.KindOf(check.storageErr) == domain.Unavailable
-		if unavailable && failed || check.storageErr == errStoreLate {
+		if (unavailable && failed) || check.storageErr == errStoreLate {
 			outage = check.storageErr
 		}
 		failed = unavailable
@@ -109,7 +109,8 @@ func (g *Handlers) runImageChecks(ctx context.Context, checks []*imageCheck, par
 func (r *request) applyImageChecks(checks []*imageCheck) error {
 	for _, check := range slices.Backward(checks) {
 		i := check.index
-		switch r.valid[i].err = check.err; {
+		r.valid[i].err = check.err
+		switch {
 		case check.err == nil:
 			r.texts[i].Text.Images = domain.NewImages(check.images)
 		case r.partial:

@@ -32,10 +32,12 @@ type EncodedFile struct {
 // UnmarshalJSONFrom decodes the file straight from the request's body, without a copy of the string.
 func (f *EncodedFile) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	value, err := d.ReadValue()
-	if *f = (EncodedFile{}); err != nil || value.Kind() == 'n' {
+	*f = (EncodedFile{})
+	if err != nil || value.Kind() == 'n' {
 		return err
 	}
-	if f.Size, f.Invalid = len(value), true; value.Kind() != '"' {
+	f.Size, f.Invalid = len(value), true
+	if value.Kind() != '"' {
 		return nil
 	}
 	text := value[1 : len(value)-1]
@@ -44,7 +46,8 @@ func (f *EncodedFile) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	}
 	if f.DataURL = bytes.HasPrefix(text, []byte("data:")); f.DataURL {
 		header, rest, _ := bytes.Cut(text, []byte(","))
-		if text = rest; !bytes.HasSuffix(header, []byte(";base64")) {
+		text = rest
+		if !bytes.HasSuffix(header, []byte(";base64")) {
 			return nil
 		}
 	}
@@ -61,7 +64,7 @@ func (f *EncodedFile) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 // result of parsing the body, and imageBytes is the size of the files in it.
 func CheckTextSize(c *edge.Call, parsed error, imageBytes, limit int) error {
 	body := c.PostBody()
-	if len(body)-imageBytes <= limit || parsed != nil && bytes.Contains(body, []byte(`"image`)) {
+	if len(body)-imageBytes <= limit || (parsed != nil && bytes.Contains(body, []byte(`"image`))) {
 		return parsed
 	}
 	c.SetConnectionClose()
@@ -106,7 +109,8 @@ func readImages(f *domain.Fields, sent []sentImage) *domain.Images {
 func (in *sentImage) readHashes(f *domain.Fields, i int, image *domain.Image) {
 	if in.SHA256 != "" {
 		sum, err := hex.DecodeString(strings.TrimPrefix(in.SHA256, "sha256:"))
-		if copy(image.SHA256[:], sum); err != nil || len(sum) != len(image.SHA256) {
+		copy(image.SHA256[:], sum)
+		if err != nil || len(sum) != len(image.SHA256) {
 			f.Add(imageField(i, "sha256"), "A SHA-256 hash must be 64 hexadecimal digits.")
 		}
 	}

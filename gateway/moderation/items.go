@@ -119,7 +119,8 @@ func (g *Handlers) erase(c *edge.Call, ids domain.OutsideText) error {
 	if err != nil {
 		return domain.Wrap("moderation.erase", err)
 	}
-	if c.SetStatusCode(http.StatusAccepted); done {
+	c.SetStatusCode(http.StatusAccepted)
+	if done {
 		c.SetStatusCode(http.StatusNoContent)
 	}
 	return nil

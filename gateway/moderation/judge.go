@@ -37,10 +37,12 @@ func (g *Handlers) JudgeMany(c *edge.Call) error { return g.judge(c, c.FreshMeta
 // judge responds with the verdicts, or with the caller's fallback if there are none in time.
 func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	r := c.UserValue(requestKey{}).(*request)
-	if r.authorized, r.admitted = true, true; r.err != nil {
+	r.authorized, r.admitted = true, true
+	if r.err != nil {
 		return r.err
 	}
-	if r.enterTrial(c.Space); len(r.texts) == 0 {
+	r.enterTrial(c.Space)
+	if len(r.texts) == 0 {
 		g.respond(c, r, nil)
 		return nil
 	}

@@ -19,7 +19,7 @@ func (w *writer) sighting(f *domain.Fields) *edge.Sighting {
 	if s.Address, err = edge.ParseAddress(w.IP); err != nil && w.IP != "" {
 		f.Add("author.ip", "Send one IPv4 or IPv6 address.")
 	}
-	if w.Email != "" && !strings.Contains(w.Email, "@") || len(w.Email) > 4*domain.MaxEmail {
+	if (w.Email != "" && !strings.Contains(w.Email, "@")) || len(w.Email) > 4*domain.MaxEmail {
 		f.Add("author.email", "Send an email address such as name@example.org.")
 	}
 	if copy(s.Keys[:], w.LinkKeys) < len(w.LinkKeys) {
@@ -43,7 +43,7 @@ func (r *request) linkAuthors(c *edge.Call) (wait func()) {
 			continue
 		}
 		s.Author = t.Text.Author().ID
-		s.Established = s.Established || t.Roles.Moderates() || !s.Since.IsZero() && c.At.Sub(s.Since) >= domain.NewcomerAge
+		s.Established = s.Established || t.Roles.Moderates() || (!s.Since.IsZero() && c.At.Sub(s.Since) >= domain.NewcomerAge)
 		if counts := c.CountLinks(*s); counts.Counted {
 			t.Signals = cmp.Or(t.Signals, new(domain.Signals))
 			t.Signals.Links = counts

@@ -99,7 +99,7 @@ func (g *Handlers) reportedItem(c *edge.Call, in *api.ExternalReport) (it domain
 		}
 		it, err = g.Services.External.ExternalItem(c.Context(), ids, in.Revision)
 	}
-	if domain.KindOf(err) == domain.NotFound || err == nil && !it.Text.HasContent() {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && !it.Text.HasContent()) {
 		err = errContentGone()
 	}
 	return it, err

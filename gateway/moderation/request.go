@@ -107,7 +107,8 @@ func (r *request) validate(c *edge.Call) {
 		if err == nil && text.Text.Images != nil && !c.Edge.Knows(domain.Format7) {
 			err = domain.InvalidField("images", "Images require a completed cluster upgrade.")
 		}
-		if r.items[i].err = err; err == nil {
+		r.items[i].err = err
+		if err == nil {
 			markOnTopic(c, &text)
 			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
 		}

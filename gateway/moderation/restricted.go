@@ -50,7 +50,8 @@ func (g *Handlers) leastAction(r *request, in *item) domain.Action {
 			images[i].SHA256 = domain.DigestOf(file)
 		}
 	}
-	if matcher.MatchRestrictedNow(r.space, images); domain.AnyRestricted(images) {
+	matcher.MatchRestrictedNow(r.space, images)
+	if domain.AnyRestricted(images) {
 		return domain.ActionReject
 	}
 	return domain.ActionHold
@@ -61,7 +62,8 @@ func raise(v *api.Verdict, least domain.Action) {
 	if slices.Index(actions, v.Action) >= slices.Index(actions, least.String()) {
 		return
 	}
-	if v.Action, v.Trial = least.String(), false; least == domain.ActionReject {
+	v.Action, v.Trial = least.String(), false
+	if least == domain.ActionReject {
 		v.Reason = domain.ImageRejectedReason
 	}
 }

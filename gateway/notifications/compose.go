@@ -75,7 +75,8 @@ func (c *composer) entry(e *entry, limit int) {
 	if e.statement == nil {
 		return
 	}
-	if t := &e.statement.Text; limit == maxQuote { // a digest only links to it
+	t := &e.statement.Text
+	if limit == maxQuote { // a digest only links to it
 		for _, text := range []string{t.Restriction, t.Facts + " " + t.Ground, t.Automation, t.Redress} {
 			c.paragraph(plain(text))
 		}

@@ -70,7 +70,8 @@ func (d *dispatcher) event(ev *domain.Event) error {
 // notify adds a notification, if the user wants it by email and may read the space.
 func (d *dispatcher) notify(user domain.ID, n domain.EmailNotification, space string) error {
 	u, err := d.Services.Query.User(d.ctx, user)
-	if n.Categories &= wanted(&u); err != nil || n.Categories == 0 || user == n.Author {
+	n.Categories &= wanted(&u)
+	if err != nil || n.Categories == 0 || user == n.Author {
 		return ignoreNotFound(err)
 	}
 	if ok, err := d.admits(d.ctx, &u, &n, space); !ok {

@@ -16,7 +16,7 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 	}
 	thread, err := d.Services.Query.Thread(d.ctx, domain.Viewer{Moderates: true}, post,
 		domain.Page{IDs: []domain.ID{ev.Subject}})
-	if err != nil || ev.Subject != post && len(thread.Comments) == 0 { // deleted since
+	if err != nil || (ev.Subject != post && len(thread.Comments) == 0) { // deleted since
 		return ignoreNotFound(err)
 	}
 	n := domain.EmailNotification{Kind: domain.KindPost, Subject: ev.Subject, Post: post}
@@ -35,7 +35,8 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 			return err
 		}
 	}
-	if n.Author = ev.Author; !content.Visible() || n.Kind == domain.KindPost && thread.Post.Post.Embedded {
+	n.Author = ev.Author
+	if !content.Visible() || (n.Kind == domain.KindPost && thread.Post.Post.Embedded) {
 		return nil
 	}
 	return d.published(ev, n, content, repliesTo, thread.Post.Post.Relocation.At)
@@ -91,7 +92,8 @@ func (d *dispatcher) addFollowers(users map[domain.ID]domain.EmailCategories, fo
 	for after := (domain.ID{}); ; {
 		page, err := d.Services.Follows.Followers(d.ctx, followed, after, batchSize)
 		for _, f := range page {
-			if after = f.User; !f.Since.After(c.AppearedAt()) {
+			after = f.User
+			if !f.Since.After(c.AppearedAt()) {
 				users[f.User] |= category
 			}
 		}

@@ -71,9 +71,9 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		}
 	}
 	changed, _ := ev.Data.(*domain.TicketChanged)
-	news := ev.Type == domain.EvTicketOpened || changed != nil && changed.Reported || t.Notices > 0 &&
-		fresh(t.NoticedAt, ev) ||
-		(t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev)
+	news := ev.Type == domain.EvTicketOpened || (changed != nil && changed.Reported) || (t.Notices > 0 &&
+		fresh(t.NoticedAt, ev)) ||
+		((t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev))
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {
 		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}

@@ -17,7 +17,7 @@ func sanctionVersion(s *domain.Sanction) int64 {
 // directly has an account email of its own. The notification has no Kind.
 func (d *dispatcher) sanction(e *domain.SanctionChanged) error {
 	s := &e.Sanction
-	if e.Change == 0 || s.External || s.FromSuspension && s.LiftedAt.IsZero() {
+	if e.Change == 0 || s.External || (s.FromSuspension && s.LiftedAt.IsZero()) {
 		return nil
 	}
 	return d.notify(s.Author, domain.EmailNotification{Categories: domain.EmailDecisions, Subject: s.ID,

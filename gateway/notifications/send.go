@@ -39,7 +39,8 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	var entries []*entry
 	var categories domain.EmailCategories
 	for _, n := range m.Notifications {
-		if n.Categories &= wanted(&u); n.Categories == 0 {
+		n.Categories &= wanted(&u)
+		if n.Categories == 0 {
 			continue
 		}
 		e, err := g.entry(ctx, &u, &n)
@@ -80,7 +81,7 @@ func (g *Handlers) entry(ctx context.Context, u *domain.User, n *domain.EmailNot
 	}
 	s, err := g.subjectOf(ctx, n)
 	switch {
-	case err != nil || s.root.Deleted || s.decision.By == u.ID || s.decision.Editor != nil && s.decision.Editor.ID == u.ID:
+	case err != nil || s.root.Deleted || s.decision.By == u.ID || (s.decision.Editor != nil && s.decision.Editor.ID == u.ID):
 		return nil, err // nobody is emailed about their own action
 	case n.Categories == domain.EmailDecisions:
 		return g.decisionEntry(ctx, u, n, s)
@@ -142,7 +143,8 @@ func (g *Handlers) decisionEntry(ctx context.Context, u *domain.User, n *domain.
 	if !reads || s.ThreadStatus != "" {
 		s.entry = entry{path: noticesPath}
 	}
-	if s.headline, s.reason = s.Headline(), c.Reason; s.Kind == domain.NoticeEdited {
+	s.headline, s.reason = s.Headline(), c.Reason
+	if s.Kind == domain.NoticeEdited {
 		s.reason = c.Amendment.Reason
 	} else if s.Kind != domain.NoticeApproved {
 		s.text = ""
@@ -161,17 +163,19 @@ func (g *Handlers) conversationEntry(ctx context.Context, u *domain.User, n *dom
 	}
 	if n.Categories&^followCategories == 0 {
 		followed, err := g.followed(ctx, u.ID, n.Post, s.root.Space)
-		if n.Categories &= followed; n.Categories == 0 {
+		n.Categories &= followed
+		if n.Categories == 0 {
 			return nil, err
 		}
 	}
 	markers, err := g.Services.Forum.ReadMarkers(ctx, u.ID)
 	mentionedByEdit := n.Categories&domain.EmailMentions != 0 && s.content.ShownRev > 1 // markers ignore edits
-	if err != nil || !mentionedByEdit && slices.ContainsFunc(markers, s.coveredBy) {
+	if err != nil || (!mentionedByEdit && slices.ContainsFunc(markers, s.coveredBy)) {
 		return nil, err
 	}
 	current, err := g.Services.Query.User(ctx, n.Author)
-	switch s.by.Name = cmp.Or(current.Name, s.by.Name); {
+	s.by.Name = cmp.Or(current.Name, s.by.Name)
+	switch {
 	case n.Categories&domain.EmailReplies != 0:
 		s.Kind = domain.NoticeReply
 	case n.Categories&domain.EmailMentions != 0:
@@ -191,7 +195,7 @@ func (s *subject) coveredBy(m domain.ThreadRead) bool {
 	if s.Comment != nil {
 		id, post = s.Comment.ID, s.Comment.Post
 	}
-	return (m.Post == post || m.Post.IsZero()) && m.UpTo.UnixMilli() >= s.content.AppearedAt().UnixMilli() ||
+	return ((m.Post == post || m.Post.IsZero()) && m.UpTo.UnixMilli() >= s.content.AppearedAt().UnixMilli()) ||
 		slices.ContainsFunc(m.Seen.All(), func(seen domain.SeenComment) bool { return seen.ID == id })
 }
 
@@ -220,7 +224,8 @@ func (g *Handlers) ticketEntry(ctx context.Context, u *domain.User, n *domain.Em
 		reason: about.Reason, path: "/queue/" + t.ID.String()}
 	switch {
 	case n.Categories&domain.EmailTickets != 0 && urgency(t) != "" && urgentVersion(t) == n.Version:
-		if e.headline = urgency(t); informsOperators(t) {
+		e.headline = urgency(t)
+		if informsOperators(t) {
 			e.reason = t.Text
 		}
 	case n.Categories&domain.EmailHeld == 0 || !awaitsReview(t):

@@ -64,7 +64,8 @@ func (g *Handlers) showUnsubscribe(c *edge.Call, s subscription, v unsubscribeVi
 			v.Labels = append(v.Labels, f.Label)
 		}
 	}
-	if v.Action = g.unsubscribePath(s); s.categories != domain.EmailEvery {
+	v.Action = g.unsubscribePath(s)
+	if s.categories != domain.EmailEvery {
 		v.AllAction = g.unsubscribePath(subscription{s.user, domain.EmailEvery})
 	}
 	return g.Render(c, http.StatusOK, "unsubscribe.html", web.View{Title: "Unsubscribe", Data: &v})

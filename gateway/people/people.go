@@ -114,7 +114,8 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 	if err != nil {
 		return u, domain.Wrap("gateway.suspend", err)
 	}
-	if g.RoleChanged(u.ID); g.HasSanctions() {
+	g.RoleChanged(u.ID)
+	if g.HasSanctions() {
 		_ = g.Services.Sanctions.FollowSuspension(c.Context(), u, c.At) // after a failure, the event does the same
 	}
 	event, until := "suspension ended", ""
@@ -176,7 +177,8 @@ func (g *Handlers) Name(c *edge.Call) error {
 
 // rename gives somebody a name, or a plain one if none is given.
 func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error) {
-	if cmd.By = c.Who.Principal(); cmd.Name == "" {
+	cmd.By = c.Who.Principal()
+	if cmd.Name == "" {
 		cmd.Name = domain.PlainName(cmd.User)
 	}
 	if err := c.Needs(domain.PeopleFormat); err != nil {

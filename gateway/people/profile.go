@@ -61,7 +61,7 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 	p.Profile = api.Profile{ID: u.ID, Name: u.Name, Handle: u.Handle, Avatar: web.AvatarURL(u.ID, u.Name),
 		CreatedAt: u.CreatedAt.UTC(), Moderator: u.Roles.Moderates(), Muted: muted.Has(u.ID),
 		PostCount: activity.Posts, CommentCount: activity.Comments, Truncated: activity.Truncated}
-	if !u.Disabled && !u.Suspension.Active(c.At) || c.Who != nil && c.Self().Roles.Moderates() {
+	if (!u.Disabled && !u.Suspension.Active(c.At)) || (c.Who != nil && c.Self().Roles.Moderates()) {
 		p.Bio, p.Picture = u.Bio, u.Picture
 	}
 	p.Spaces, err = c.ModeratedSpaces(u.ID)

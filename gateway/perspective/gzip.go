@@ -26,7 +26,8 @@ func (left *inflater) inflate(body []byte, encoding string) ([]byte, error) {
 	if err == nil {
 		plain, err = io.ReadAll(io.LimitReader(r, int64(*left)+1))
 	}
-	if *left -= inflater(len(plain)); *left < 0 {
+	*left -= inflater(len(plain))
+	if *left < 0 {
 		return nil, domain.Errorf(domain.TooLarge, "The request is too large when it is decompressed.")
 	}
 	if err != nil {

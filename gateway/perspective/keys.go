@@ -61,5 +61,5 @@ func alone(c *edge.Call) bool {
 		host = string(c.Host())
 	}
 	address, err := netip.ParseAddr(host)
-	return host == "localhost" || err == nil && address.IsLoopback()
+	return host == "localhost" || (err == nil && address.IsLoopback())
 }

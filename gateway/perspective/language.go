@@ -15,7 +15,8 @@ import (
 func (r *request) languages(supported []string) (all []string, detected string) {
 	all = r.Languages
 	if detected = langdetect.Detect(r.Comment.Text, supported...); detected == "" {
-		if detected = supported[0]; len(all) > 0 {
+		detected = supported[0]
+		if len(all) > 0 {
 			detected = baseLanguage(all[0])
 		}
 	}

@@ -48,10 +48,10 @@ func startsWith(b []byte, chars string) bool {
 	return len(b) > 0 && strings.IndexByte(chars, b[0]) >= 0
 }
 
-func isNameStart(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c == '$' }
+func isNameStart(c byte) bool { return (c|0x20 >= 'a' && c|0x20 <= 'z') || c == '_' || c == '$' }
 
 func isWordByte(c byte) bool {
-	return isNameStart(c) || c >= '0' && c <= '9' || c == '-' || c == '+' || c == '.'
+	return isNameStart(c) || (c >= '0' && c <= '9') || c == '-' || c == '+' || c == '.'
 }
 
 // appendWord moves the unquoted name, number or keyword at the start of in to out. A value gets a space after it, so

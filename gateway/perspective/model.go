@@ -33,7 +33,7 @@ func (s *scorers) wantsModel(rule *domain.RuleOutcome, language string, guessed 
 	if s.model == nil || rule.Failure != "" {
 		return false, false
 	}
-	needed = !slices.Contains(s.ruleLanguages, language) || guessed && unscored(rule) ||
+	needed = !slices.Contains(s.ruleLanguages, language) || (guessed && unscored(rule)) ||
 		slices.ContainsFunc(names, func(name string) bool { return strings.Split(name, "@")[0] == spamAttribute })
 	uncertain := slices.ContainsFunc(s.model.ScoreBands, func(b domain.ScoreBand) bool {
 		return b.Plugin == "toxicity" && b.Contains(rule.Score)

@@ -22,7 +22,8 @@ func whole(text string) []span { return []span{{text, 0, units(text)}} }
 // units is the length of a text in UTF-16.
 func units(text string) (n int) {
 	for _, r := range text {
-		if n++; r > 0xffff {
+		n++
+		if r > 0xffff {
 			n++
 		}
 	}

@@ -71,7 +71,8 @@ func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.Fa
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
 	page.Learns = g.Services.Learning != nil && g.Knows(domain.Format8)
-	if page.Available = g.Knows(domain.Format6); len(page.Thresholds) < domain.MaxStrikeThresholds {
+	page.Available = g.Knows(domain.Format6)
+	if len(page.Thresholds) < domain.MaxStrikeThresholds {
 		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
 	}
 	for i := range page.Thresholds { // a refused form may have had empty rows

@@ -48,7 +48,7 @@ func (g *Handlers) SamplePage(c *edge.Call) error {
 
 func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web.Faults) (err error) {
 	rates, _ := g.Site().Quality.Rates(c.Slug())
-	page := reviewPage{One: one, On: rates != domain.QualityRates{} || c.Space != nil && c.Space.Trial}
+	page := reviewPage{One: one, On: rates != domain.QualityRates{} || (c.Space != nil && c.Space.Trial)}
 	if g.available(c) == nil {
 		if page.QualitySamples, err = g.list(c, domain.Page{Limit: pageSize}); err != nil {
 			return err

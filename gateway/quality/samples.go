@@ -59,7 +59,8 @@ func (g *Handlers) present(c *edge.Call, s *domain.QualitySample) (api.QualitySa
 		}
 		return out, err
 	}
-	if out.ThreadTitle = post.Title; err == nil && !s.Item.Parent.IsZero() {
+	out.ThreadTitle = post.Title
+	if err == nil && !s.Item.Parent.IsZero() {
 		var parent domain.Comment
 		if parent, err = g.Services.Comments.Comment(c.Context(), s.Item.Parent); !parent.Deleted {
 			out.ParentText = markdown.Readable(parent.Format, parent.Text)

@@ -26,7 +26,7 @@ func settingsOf(site *domain.Site, space string) api.QualitySettings {
 func ratesOf(in api.QualityRates) (domain.QualityRates, error) {
 	var f domain.Fields
 	rate := func(field string, percent float64) uint32 {
-		if percent == 0 || percent >= 1.0/perPercent && percent <= 100 {
+		if percent == 0 || (percent >= 1.0/perPercent && percent <= 100) {
 			return uint32(math.Round(percent * perPercent))
 		}
 		f.Add(field, "Enter a percentage from 0.0001 to 100, or 0 to sample none.")

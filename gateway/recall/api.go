@@ -127,7 +127,7 @@ func (g *Handlers) find(c *edge.Call) (r domain.Recall, err error) {
 		return r, edge.NotFound()
 	}
 	r, err = g.Services.Moderation.Recall(c.Context(), id)
-	if domain.KindOf(err) == domain.NotFound || err == nil && r.Filter.Authorize(c.Who.Principal()) != nil {
+	if domain.KindOf(err) == domain.NotFound || (err == nil && r.Filter.Authorize(c.Who.Principal()) != nil) {
 		return domain.Recall{}, edge.NotFound()
 	}
 	return r, domain.Wrap("recall.find", err)

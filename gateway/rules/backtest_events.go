@@ -36,7 +36,8 @@ func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Back
 			if s.Deadline(s.Timing.Write) != nil {
 				return
 			}
-			if edge.WriteEvent(w, "", name, now); w.Flush() != nil || b.State.Ended() {
+			edge.WriteEvent(w, "", name, now)
+			if w.Flush() != nil || b.State.Ended() {
 				return
 			}
 			said, wrote = now, time.Now()

@@ -36,7 +36,7 @@ func splitBuilderCards(c *edge.Call, cards []ruleCard) ([]ruleCard, []builderCar
 	}
 	card, r := &cards[i], cards[i].Rule
 	built := builderCards(c, c.Slug(), r)
-	paused := r != nil && (!card.Judges() && len(built) > 0 || !r.SuspendedUntil.IsZero())
+	paused := r != nil && ((!card.Judges() && len(built) > 0) || !r.SuspendedUntil.IsZero())
 	if paused || card.Inherited || card.OffHere || card.HasCandidate() {
 		return cards, built
 	}

@@ -40,7 +40,8 @@ func (g *Handlers) hashListRoutes() []edge.Route {
 	}
 	for i := range routes {
 		r := &routes[i]
-		if r.Access, r.Where, r.RecentAuth = edge.Moderator, edge.InQuery, r.Method != "GET"; !r.Page {
+		r.Access, r.Where, r.RecentAuth = edge.Moderator, edge.InQuery, r.Method != "GET"
+		if !r.Page {
 			r.Scope = domain.ScopeRules
 		}
 	}
@@ -117,7 +118,8 @@ func (g *Handlers) PutHashList(c *edge.Call) error {
 		return err
 	}
 	status := http.StatusOK
-	if c.SetETag(l.Version); old.Version == 0 {
+	c.SetETag(l.Version)
+	if old.Version == 0 {
 		status = http.StatusCreated
 	}
 	return c.Reply(status, new(hashListOf(&l, g.Called(c))))
@@ -202,8 +204,8 @@ func (g *Handlers) ChangeHashes(c *edge.Call) error {
 		return err
 	}
 	// Earlier Go clients clear a list with an empty body. They always send both parameters, even with their defaults.
-	clears = clears || len(file) == 0 && bare != "" && string(c.QueryArgs().Peek("skip")) != "" &&
-		string(c.Request.Header.ContentType()) == "application/octet-stream"
+	clears = clears || (len(file) == 0 && bare != "" && string(c.QueryArgs().Peek("skip")) != "" &&
+		string(c.Request.Header.ContentType()) == "application/octet-stream")
 	out, err := g.changeHashes(c, &hashChange{mode, bare, skip, unconfirmed, "hashes", file, match, clears})
 	if err != nil {
 		return err
@@ -242,7 +244,8 @@ func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHa
 		return out, domain.InvalidField("mode", "The mode must be add, remove or replace.")
 	}
 	file, err := g.readHashes(c, in)
-	switch cmd.Hashes = file.Hashes; {
+	cmd.Hashes = file.Hashes
+	switch {
 	case err != nil:
 		return out, err
 	case !in.skip && file.Invalid > 0:

@@ -100,7 +100,8 @@ func (in *namedListForm) entries(c *edge.Call, f *edge.Form, stored []string) (e
 		if err != nil {
 			return nil, err
 		}
-		if entries = typed.Entries; in.Long {
+		entries = typed.Entries
+		if in.Long {
 			entries = union(stored, entries)
 		}
 	}

@@ -213,7 +213,8 @@ func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 	}
 	out.Settings = g.settingsOf(c, &out.pluginCard)
 	out.Advanced = out.Settings == nil || c.QueryArgs().Has("version")
-	if out.Config, out.From = g.preset(&out.pluginCard, v); v != nil {
+	out.Config, out.From = g.preset(&out.pluginCard, v)
+	if v != nil {
 		out.Chosen = v.Digest.String()
 	}
 	_, out.Limits = g.boundsOf(&out.pluginCard)
@@ -234,7 +235,8 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 	if err != nil {
 		return err
 	}
-	if top := &out.pluginTop; sent != nil {
+	top := &out.pluginTop
+	if sent != nil {
 		out.Advanced, out.Resent = true, true
 		if status != http.StatusPreconditionFailed { // else they are shown as they are now
 			resent(out.Limits, sent, f)

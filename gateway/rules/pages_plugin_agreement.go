@@ -123,7 +123,8 @@ func (a *agreement) matrix(s *domain.VersionStats) {
 		for j, n := range s.Matrix[i] {
 			k, l := verdictOf(domain.Action(i)), verdictOf(domain.Action(j))
 			a.Rows[k].Cells[l].Count += n
-			if total += n; k == l {
+			total += n
+			if k == l {
 				same += n
 			}
 		}
@@ -136,7 +137,7 @@ func (a *agreement) matrix(s *domain.VersionStats) {
 // samples lists the newest disagreements, newest first, of the cell that the address names if it names one.
 func (a *agreement) samples(s *domain.VersionStats) {
 	for _, d := range slices.Backward(s.Samples) {
-		if a.Actual != "" && verdicts[verdictOf(d.Actual)] != a.Actual || a.Wanted != "" && verdicts[verdictOf(d.Shadow)] != a.Wanted {
+		if (a.Actual != "" && verdicts[verdictOf(d.Actual)] != a.Actual) || (a.Wanted != "" && verdicts[verdictOf(d.Shadow)] != a.Wanted) {
 			continue
 		}
 		v := sampleView{StatsSample: d}

@@ -85,7 +85,7 @@ func noCandidate(r *domain.Rule) string {
 }
 
 func noPrevious(r *domain.Rule) string {
-	if r == nil || r.Previous.IsZero() && r.Canary == nil {
+	if r == nil || (r.Previous.IsZero() && r.Canary == nil) {
 		return "The rule has no previous version to roll back to."
 	}
 	return ""
@@ -186,7 +186,7 @@ func formCandidate(f *edge.Form, r *domain.Rule) (*domain.Candidate, error) {
 		return nil, err
 	}
 	c := &domain.Candidate{Digest: d, Config: config}
-	if r != nil && len(c.Config) == 0 || r != nil && readable(c.Config) == readable(r.Config) {
+	if (r != nil && len(c.Config) == 0) || (r != nil && readable(c.Config) == readable(r.Config)) {
 		c.Config = bytes.Clone(r.Config)
 	}
 	return c, nil
@@ -274,7 +274,7 @@ func (q *ruleQuestion) Shown() (all []domain.PluginVersion) {
 func ruleChangeOf(c *edge.Call) (ruleChange, error) {
 	name, _ := c.UserValue("change").(string)
 	i := slices.IndexFunc(ruleChanges, func(r ruleChange) bool { return r.Path == name })
-	if i < 0 || ruleChanges[i].Shares && c.Space != nil { // spaces have no canaries
+	if i < 0 || (ruleChanges[i].Shares && c.Space != nil) { // spaces have no canaries
 		return ruleChange{}, edge.NotFound()
 	}
 	return ruleChanges[i], nil
@@ -336,7 +336,8 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 		}
 	}
 	if old != nil && (asked == "" || old.Digest.String() == asked) {
-		if q.Digest = old.Digest.String(); old.Share > 0 {
+		q.Digest = old.Digest.String()
+		if old.Share > 0 {
 			q.Share, q.Auto = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64), old.Auto
 			q.Items, q.Wait = orNothing(old.MinJudged), orNothing(old.MinSeconds/60)
 		}

@@ -55,7 +55,8 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 			return err
 		}
 	}
-	if p.Revisions = revisionViews(name, all, g.Called(c), say); len(all) > 0 {
+	p.Revisions = revisionViews(name, all, g.Called(c), say)
+	if len(all) > 0 {
 		p.ETag = all[0].Generation
 	}
 	return g.Render(c, status, page, view)

@@ -114,7 +114,8 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	if p.All = ruleconfig.Lists(p.Rule.Config); len(p.All) == 0 {
 		return p, nil
 	}
-	if p.List = &p.All[0]; name != "" || kind != "" {
+	p.List = &p.All[0]
+	if name != "" || kind != "" {
 		if p.List, err = findList(p.Rule.Config, name, kind); err != nil {
 			return nil, edge.NotFound()
 		}
@@ -219,14 +220,16 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 	case "new": // no field is called action, which scripts take for the form's own
 		field, text, in.New, in.Action = "first", f.Get("first"), true, f.Get("onHit")
 	default:
-		if field, text = "more", f.Get("more"); f.FileName == "" {
+		field, text = "more", f.Get("more")
+		if f.FileName == "" {
 			break
 		}
 		file, err := uploadedList(f)
 		if err != nil {
 			return nil, "", err
 		}
-		if field, text = "file", file+"\n"+text; f.Get("whole") != "" {
+		field, text = "file", file+"\n"+text
+		if f.Get("whole") != "" {
 			in.Mode = "replace"
 		}
 	}

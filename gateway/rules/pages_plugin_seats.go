@@ -34,7 +34,8 @@ func (p canaryProgress) Percent() int { return percent(p.Judged, p.Items) }
 func seatsOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []ruleSeat) {
 	add := func(role domain.VersionState, version string, d domain.Digest, c *domain.Candidate) {
 		s := ruleSeat{Role: string(role), Version: version, Digest: d, Stats: *statsIn(stats, d, role)}
-		if s.Suspended = role == domain.VersionActive && !r.SuspendedUntil.IsZero(); c != nil {
+		s.Suspended = role == domain.VersionActive && !r.SuspendedUntil.IsZero()
+		if c != nil {
 			s.Since = c.Since
 		}
 		if role == domain.VersionCanary {

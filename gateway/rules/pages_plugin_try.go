@@ -68,7 +68,8 @@ func (g *Handlers) TryPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if p.Kind = "comment"; v != nil {
+	p.Kind = "comment"
+	if v != nil {
 		p.Digest = v.Digest.String()
 	}
 	p.Config, p.From = g.preset(&p.pluginCard, v)

@@ -87,7 +87,8 @@ func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, 
 	if v == nil || !v.State.Runnable() {
 		return cmd, domain.Errorf(domain.Conflict, "This version is currently unavailable.")
 	}
-	if cmd.Active = v.Digest; f.Get("do") == "add" {
+	cmd.Active = v.Digest
+	if f.Get("do") == "add" {
 		preset, err := g.Services.Plugins.Preset(*v, domain.Preset{Config: cmd.Config})
 		cmd.Config = preset.Config
 		return cmd, err

@@ -45,7 +45,8 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 // promoted is the change that a promotion is.
 func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	cmd := unchanged(r)
-	if cmd.Why, cmd.Older = in.Why, in.AllowOlder; in.Limits != nil {
+	cmd.Why, cmd.Older = in.Why, in.AllowOlder
+	if in.Limits != nil {
 		cmd.Limits = *in.Limits
 	}
 	from := r.Canary

@@ -111,7 +111,7 @@ func (g *Handlers) saveSettings(c *edge.Call, p *pluginTop, s *settingsForm, f *
 	}
 	config, changed := s.Config()
 	switch {
-	case len(s.Unmatched) > 0 || etag != p.ETag() && (changed || !p.Judges()):
+	case len(s.Unmatched) > 0 || (etag != p.ETag() && (changed || !p.Judges())):
 		return "", domain.Errorf(domain.Precondition, "Someone else changed this rule after you opened the page, so "+
 			"nothing was saved. The form now shows their changes together with yours. Review it, then save again.")
 	case len(s.Errors()) > 0:
@@ -119,7 +119,8 @@ func (g *Handlers) saveSettings(c *edge.Call, p *pluginTop, s *settingsForm, f *
 	case !changed && p.Judges():
 		return "rule-unchanged", nil
 	}
-	if notice = "rule-saved"; !p.Judges() {
+	notice = "rule-saved"
+	if !p.Judges() {
 		notice = "rule-on"
 	}
 	err = g.sendChange(c, p.activation(s.version, config, etag))

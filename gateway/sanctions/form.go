@@ -49,7 +49,8 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 	ticket, _ := c.UserValue("id").(string)
 	query := url.Values{}
 	v = &formView{Durations: durations, Kind: "mute", Hours: "24"}
-	switch ticket = cmp.Or(ticket, string(args.Peek("ticket"))); {
+	ticket = cmp.Or(ticket, string(args.Peek("ticket")))
+	switch {
 	case ticket != "":
 		query.Set("ticket", ticket)
 		err = g.authorOfTicket(c, ticket, &v.draft)
@@ -61,7 +62,8 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 		query.Set("author", string(args.Peek("author")))
 		v.draft = domain.Sanction{External: true, ExternalID: query.Get("author"), Space: query.Get("space")}
 	}
-	if v.Action, v.Name = listPath+"/new?"+query.Encode(), v.draft.ExternalID; err == nil && !v.draft.External {
+	v.Action, v.Name = listPath+"/new?"+query.Encode(), v.draft.ExternalID
+	if err == nil && !v.draft.External {
 		v.Name = g.Called(c)(v.draft.Author)
 	}
 	if err == nil {
@@ -88,10 +90,12 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 	if moderated, err := c.Reach(edge.Moderator); err != nil || !moderated.Has(t.Space) {
 		return cmp.Or(err, domain.Errorf(domain.NotFound, "Ticket not found."))
 	}
-	if s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID; t.Outside != nil {
+	s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID
+	if t.Outside != nil {
 		s.External, s.ExternalID = true, t.Outside.Writer
 	}
-	if s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic; t.Notices > 0 {
+	s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic
+	if t.Notices > 0 {
 		s.Basis.Source = domain.SourceNotice
 	} else if len(t.Reporters) > 0 {
 		s.Basis.Source = domain.SourceReport
@@ -184,7 +188,8 @@ func (v *formView) sanction(c *edge.Call) (s domain.Sanction, err error) {
 		return s, domain.InvalidField("scope", "Choose where the sanction applies.")
 	}
 	s = v.draft
-	if s.Reason, s.ServerWide, s.Space = v.Reason, v.Scope == serverScope, ""; !s.ServerWide {
+	s.Reason, s.ServerWide, s.Space = v.Reason, v.Scope == serverScope, ""
+	if !s.ServerWide {
 		s.Space = v.Scope[len(spacePrefix):]
 	}
 	if v.Remove {

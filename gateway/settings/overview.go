@@ -34,7 +34,7 @@ func (g *Handlers) OverviewPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if space != "" && c.Choose(space) != nil || !c.Operates() {
+	if (space != "" && c.Choose(space) != nil) || !c.Operates() {
 		return c.SeeOther("/queue" + web.QueueFilter{Space: space}.Query())
 	}
 	page, reach := overview{Lockdown: g.Site().InLockdown(c.Slug(), c.At)}, edge.Reach{Spaces: []string{c.Slug()}}

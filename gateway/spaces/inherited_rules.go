@@ -14,7 +14,7 @@ func (g *Handlers) InheritedRuleForm(c *edge.Call, f *edge.Form) error {
 	if !c.Who.Principal().Operates(domain.FirstSpace) {
 		return domain.Errorf(domain.Forbidden, "Only the server’s operators can turn a server-wide rule on or off.")
 	}
-	if c.Space == nil || state != "on" && state != "off" {
+	if c.Space == nil || (state != "on" && state != "off") {
 		return domain.Errorf(domain.Invalid, "Choose a space, and the state on or off.")
 	}
 	without := slices.DeleteFunc(slices.Clone(c.Space.Without), func(rule string) bool { return rule == name })

@@ -70,7 +70,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
 	v.HasFormat8, v.SiteAllowsImages = g.Knows(domain.Format8), g.ImageUploads(nil)
 	for _, r := range set.Rules {
-		if !r.Idle() && domain.RunsInSpaces(r.Name) || v.Without(r.Name) {
+		if (!r.Idle() && domain.RunsInSpaces(r.Name)) || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
 		}
 	}

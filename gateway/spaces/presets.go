@@ -86,7 +86,8 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	}
 	c.AuditDetail("preset", p.Name)
 	for i := 0; err == nil && i < len(steps); i++ {
-		if err = g.takeStep(c, space.Slug, &steps[i]); steps[i].StopsServerRule() {
+		err = g.takeStep(c, space.Slug, &steps[i])
+		if steps[i].StopsServerRule() {
 			without = append(without, steps[i].Rule)
 		}
 	}

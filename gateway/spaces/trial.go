@@ -80,7 +80,8 @@ func differenceOf(r *api.TrialReport, e *api.TrialEstimate) (d trialDifference) 
 	if e == nil {
 		return d
 	}
-	if d.TrialEstimate, d.Fewer = *e, e.Value < 0; d.Fewer {
+	d.TrialEstimate, d.Fewer = *e, e.Value < 0
+	if d.Fewer {
 		d.Value, d.Low, d.High = -e.Value, -e.High, -e.Low
 	}
 	rules, incumbent := r.Groups[0], r.Groups[1]

@@ -47,7 +47,8 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 		out := api.TrialGroup{StoppedBy: g.name, Items: t.Items, Reviewed: t.Reviewed,
 			Examples: trialExamples(results.Examples, g.group)}
 		e := estimateGroup(t)
-		if estimates[g.group] = e; e.known {
+		estimates[g.group] = e
+		if e.known {
 			out.Violations, out.GoodItems = wholeItems(e.violations), wholeItems(e.good)
 		}
 		r.Groups, r.Items, r.Reviewed = append(r.Groups, out), r.Items+t.Items, r.Reviewed+t.Reviewed
@@ -110,8 +111,8 @@ func isSettled(ours, theirs groupEstimate) bool {
 func better(a, b groupEstimate) bool {
 	caught, spared := a.violations.Minus(b.violations), b.good.Minus(a.good)
 	outweighs := func(gain, other estimate.Interval) bool { return gain.Low+other.Low > 0 }
-	return estimate.Compare(a.violations, b.violations) > 0 && outweighs(caught, spared) ||
-		estimate.Compare(b.good, a.good) > 0 && outweighs(spared, caught)
+	return (estimate.Compare(a.violations, b.violations) > 0 && outweighs(caught, spared)) ||
+		(estimate.Compare(b.good, a.good) > 0 && outweighs(spared, caught))
 }
 
 // wholeItems rounds an estimate. The bounds are rounded outward, except for floating-point error.

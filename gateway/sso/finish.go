@@ -40,7 +40,7 @@ func (v verified) granted() map[string]domain.Roles {
 	p := v.provider.OIDCProvider
 	wildcard := func(m domain.OIDCRoleMapping) bool { return m.Group == domain.OIDCAny }
 	needsEmail := len(p.EmailDomains) > 0 && slices.ContainsFunc(p.Roles, wildcard)
-	if v.GroupsUnknown || needsEmail && v.EmailErr != nil {
+	if v.GroupsUnknown || (needsEmail && v.EmailErr != nil) {
 		return nil
 	}
 	if needsEmail && (!v.EmailVerified || !v.MaySignUp(&p)) {
@@ -168,7 +168,7 @@ func (g *Handlers) link(c *edge.Call, v verified, next string) error {
 func (g *Handlers) stepUp(c *edge.Call, v verified, next string) error {
 	u, err := g.Services.Identities.IdentityOwner(c.Context(), v.identity())
 	switch {
-	case domain.KindOf(err) == domain.NotFound || err == nil && u.ID != c.Who.User:
+	case domain.KindOf(err) == domain.NotFound || (err == nil && u.ID != c.Who.User):
 		return errOtherIdentity
 	case err != nil:
 		return domain.Wrap("gateway.oidcStepUp", err)

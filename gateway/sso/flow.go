@@ -100,7 +100,8 @@ func (g *Handlers) start(c *edge.Call, why purpose) error {
 	}
 	f := &flow{Attempt: oidcclient.NewAttempt(g.redirectURI(c, p.Name), c.At), Purpose: why,
 		Next: []byte(g.SafeNext(next))}
-	if f.Reauthenticate = why == toStepUp; why != toSignIn {
+	f.Reauthenticate = why == toStepUp
+	if why != toSignIn {
 		f.Session = c.Who.Session
 	}
 	var address string
@@ -142,7 +143,7 @@ func (g *Handlers) takeFlow(c *edge.Call, p *edge.OIDCProvider, state string) (f
 		return nil, false
 	}
 	g.Keep(c, flowCookie, "", -1)
-	sameSession := f.Purpose == toSignIn || c.Who != nil && c.Who.Session == f.Session
+	sameSession := f.Purpose == toSignIn || (c.Who != nil && c.Who.Session == f.Session)
 	return f, sameSession && c.At.Sub(f.Started) < flowLife && (!p.Disabled || f.Purpose == toTest)
 }
 

@@ -86,7 +86,8 @@ func (g *Handlers) openEditor(c *edge.Call) (*editor, error) {
 		return nil, err
 	}
 	p := &edge.OIDCProvider{OIDCProvider: domain.OIDCProvider{Type: kind}, Stored: true}
-	if p.Complete(); name != "" {
+	p.Complete()
+	if name != "" {
 		if p = g.OIDCProvider(name); p == nil {
 			return nil, errNoProvider
 		}

@@ -33,7 +33,8 @@ func (m *confusion) addStopped(g *domain.QualityGroup, weight float64) {
 }
 
 func (m *confusion) addPassed(g *domain.QualityGroup, weight float64) {
-	if m.falseNegatives.Allow(weight); g.Judgments.Review == domain.Rejected {
+	m.falseNegatives.Allow(weight)
+	if g.Judgments.Review == domain.Rejected {
 		m.falseNegatives.Add(g.Count, weight)
 	}
 }
@@ -50,7 +51,8 @@ func weigher(groups []domain.QualityGroup) func(*domain.QualityJudgments) float6
 	for i := range groups {
 		if j := &groups[i].Judgments; j.Automatic != 0 {
 			weight := float64(groups[i].Count) * inverse(j)
-			if drawn[j.Automatic] += weight; j.Review != 0 {
+			drawn[j.Automatic] += weight
+			if j.Review != 0 {
 				reviewed[j.Automatic] += weight
 			}
 		}
@@ -168,7 +170,8 @@ func qualityOf(counts domain.QualityCounts) api.QualityStatistics {
 	s := api.QualityStatistics{Open: counts.Open, BacklogFull: counts.Full, Overall: rules[0], Rules: rules[1:],
 		Agreement: moderators[0], Moderators: moderators[1:]}
 	for _, g := range counts.Groups {
-		if s.Sampled += g.Count; g.Judgments.Review != 0 {
+		s.Sampled += g.Count
+		if g.Judgments.Review != 0 {
 			s.Reviewed += g.Count
 		}
 	}

@@ -67,7 +67,8 @@ func reportOf(period []string, counts []domain.MonthlyCount, now time.Time) doma
 		if byMonth[n.Month] == nil {
 			byMonth[n.Month] = map[string]int64{}
 		}
-		if byMonth[n.Month][n.Name] += n.Count; r.CountingSince.IsZero() || n.Since.Before(r.CountingSince) {
+		byMonth[n.Month][n.Name] += n.Count
+		if r.CountingSince.IsZero() || n.Since.Before(r.CountingSince) {
 			r.CountingSince = n.Since.UTC()
 		}
 	}
@@ -123,7 +124,8 @@ func errorRates(sums map[string]uint64) (rates domain.ErrorRates) {
 		if _, err := fmt.Sscanf(name, "samples/%d %d %d", &j.Automatic, &j.Rate, &j.Review); err != nil {
 			continue
 		}
-		if groups = append(groups, g); j.Review != 0 {
+		groups = append(groups, g)
+		if j.Review != 0 {
 			reviewed[stratum{j.Automatic, j.Rate}] += g.Count
 			rates.Reviews += g.Count
 		}
@@ -157,7 +159,8 @@ func round(r *domain.TransparencyReport) {
 	for section, rows := range r.Totals {
 		var decided uint64
 		for row, n := range rows {
-			if rows[row] = rounded(n); row != "received" && row != "items" && row != "removedByLaw" {
+			rows[row] = rounded(n)
+			if row != "received" && row != "items" && row != "removedByLaw" {
 				decided += n
 			}
 		}

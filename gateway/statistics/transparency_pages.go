@@ -158,7 +158,8 @@ func reportRows(r *domain.TransparencyReport) [][]string {
 	}
 	add("errorRates", "reviews", strconv.Itoa(r.ErrorRates.Reviews))
 	for i, rate := range []*domain.ErrorRate{r.ErrorRates.WronglyStopped, r.ErrorRates.Missed} {
-		if name := []string{"wronglyStopped", "missed"}[i]; rate == nil {
+		name := []string{"wronglyStopped", "missed"}[i]
+		if rate == nil {
 			add("errorRates", name, "too few samples")
 		} else {
 			add("errorRates", name, fmt.Sprint(rate.Value))

@@ -20,7 +20,8 @@ func (g *Handlers) applicant(c *edge.Call, t *domain.Ticket) *applicantView {
 	u, _ := g.Services.Query.User(c.Context(), t.Author) // the ticket can be decided without it
 	v := &applicantView{Verified: u.Verified, Unsolved: u.Challenge == domain.No}
 	if _, host, _ := strings.Cut(domain.Mailbox(u.Email), "@"); host != "" {
-		if v.Email = "…@" + host; c.Operates() {
+		v.Email = "…@" + host
+		if c.Operates() {
 			v.Email = u.Email
 		}
 	}

@@ -161,7 +161,8 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 		return f, filter, err
 	}
 	moderated, err := c.Narrowed(edge.Moderator)
-	if filter.Spaces = moderated.Spaces; err == nil && !moderated.Any() {
+	filter.Spaces = moderated.Spaces
+	if err == nil && !moderated.Any() {
 		err = domain.Errorf(domain.Forbidden, "")
 	}
 	if f.Mine {
@@ -243,7 +244,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 // update, which keeps only the list.
 func (g *Handlers) explanation(c *edge.Call, v *reviewView) *explanations.Panel {
 	d := domain.LastStoppedByRules(v.Decisions, v.Rev)
-	if d == nil || v.Item == nil || v.Kind == domain.TicketReport && d.Reports == 0 ||
+	if d == nil || v.Item == nil || (v.Kind == domain.TicketReport && d.Reports == 0) ||
 		string(c.Request.Header.Peek("HX-Target")) == "waiting" {
 		return nil
 	}

@@ -85,7 +85,7 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 	}
 	out := ticketPageView{Ticket: tc.Ticket, Timeline: tc.Timeline, Text: text}
 	out.Writes = tc.Ticket.Opener == c.Who.User &&
-		(tc.Ticket.Kind == domain.TicketSupport || tc.Ticket.Kind == domain.TicketAppeal && tc.Ticket.State == domain.TicketOpen)
+		(tc.Ticket.Kind == domain.TicketSupport || (tc.Ticket.Kind == domain.TicketAppeal && tc.Ticket.State == domain.TicketOpen))
 	if !tc.Ticket.Subject.IsZero() {
 		if out.Item, err = g.subject(c, &tc.Ticket); err != nil {
 			return err
@@ -251,7 +251,8 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 	if item == domain.KindComment && out.Item.Post != out.Post {
 		return out, edge.NotFound()
 	}
-	if out.Back = out.Item.Link; out.Item.Content.Inaccessible || out.Item.ThreadStatus != "" {
+	out.Back = out.Item.Link
+	if out.Item.Content.Inaccessible || out.Item.ThreadStatus != "" {
 		out.Back = "/dashboard/" + item.String() + "s"
 	}
 	return out, nil

@@ -9,7 +9,7 @@ import (
 // moderator has claimed the ticket. A crisis needs the guide on the ticket's page.
 func (t *queueTicket) setDecidable(item domain.SearchHit) {
 	reported := t.Kind == domain.TicketReport && !t.Crisis() && t.Notices == 0 && (item.Post != nil || item.Comment != nil)
-	if t.Kind != domain.TicketHeld && !reported || t.Raid != nil || t.Busy && !t.Mine {
+	if (t.Kind != domain.TicketHeld && !reported) || t.Raid != nil || (t.Busy && !t.Mine) {
 		return
 	}
 	if text, revision := web.HeldText(item); text != "" && (!reported || revision == t.Rev) {

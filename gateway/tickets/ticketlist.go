@@ -91,7 +91,8 @@ func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.Tick
 	if mine {
 		f.Claimant = v.ID
 	}
-	if f.Oldest = order == "oldest"; order == "priority" && f.State != domain.TicketClosed {
+	f.Oldest = order == "oldest"
+	if order == "priority" && f.State != domain.TicketClosed {
 		f.Oldest, f.Due = true, g.Site().QueueSettings()
 	}
 	return f, nil
@@ -117,7 +118,8 @@ func parseSwitch(s string, on *bool) error {
 }
 
 func parseSort(s string, order *string) error {
-	if *order = s; s != "oldest" && s != "newest" && s != "priority" {
+	*order = s
+	if s != "oldest" && s != "newest" && s != "priority" {
 		return domain.Errorf(domain.Invalid, "Sort by oldest, newest or priority.")
 	}
 	return nil

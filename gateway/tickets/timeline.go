@@ -74,7 +74,8 @@ func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error 
 	if t.MemberView {
 		outsider := !c.CanRead(content.Space)
 		for i, d := range out.Decisions {
-			if d = d.ForAuthor(); outsider { // the results name the space's rules, and can quote a moderator's edit
+			d = d.ForAuthor()
+			if outsider { // the results name the space's rules, and can quote a moderator's edit
 				d.Rules = nil
 			}
 			c.HideSpaces(&d.Space, &d.Policy.Space)
@@ -109,7 +110,7 @@ func (g *Handlers) item(c *edge.Call, kind domain.ItemKind, id domain.ID) (domai
 func (g *Handlers) existingItem(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, domain.Content,
 	error) {
 	hit, content, err := g.item(c, kind, id)
-	if err == nil && (content.Deleted || hit.Comment != nil && c.ThreadStatus(hit.Comment.Post) == api.ThreadDeleted) {
+	if err == nil && (content.Deleted || (hit.Comment != nil && c.ThreadStatus(hit.Comment.Post) == api.ThreadDeleted)) {
 		err = edge.NotFound()
 	}
 	return hit, content, err

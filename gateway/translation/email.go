@@ -15,7 +15,8 @@ func (l *Language) Letter(english string, words []string) string {
 	}
 	said := make([]string, len(words))
 	for i, text := range words {
-		if said[i] = text; i%2 == 1 {
+		said[i] = text
+		if i%2 == 1 {
 			said[i] = l.value(text)
 		}
 	}

@@ -117,7 +117,7 @@ func (p *page) run(all []piece) string {
 	}
 	words := false
 	for _, one := range all[from:to] {
-		words = words || one.end == "" && hasWords(one.text)
+		words = words || (one.end == "" && hasWords(one.text))
 	}
 	if words {
 		return whole(all[:from]) + p.sentenceOf(all[from:to]) + whole(all[to:])
@@ -164,7 +164,8 @@ func (p *page) sentenceOf(all []piece) string {
 		rest := strings.TrimLeft(s, " \n\t")
 		before, all[0].text = s[:len(s)-len(rest)], rest
 	}
-	if s := all[len(all)-1].text; all[len(all)-1].end == "" {
+	s := all[len(all)-1].text
+	if all[len(all)-1].end == "" {
 		rest := strings.TrimRight(s, " \n\t")
 		after, all[len(all)-1].text = s[len(rest):], rest
 	}

@@ -89,7 +89,8 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if part = minify(f, part); l != nil && l.Speaks(f) {
+		part = minify(f, part)
+		if l != nil && l.Speaks(f) {
 			part = []byte(translation.Script(string(part), l.Sayer(f)))
 		}
 		body = append(body, part...)

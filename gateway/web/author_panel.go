@@ -62,7 +62,7 @@ func (g *Web) LinkedAuthors(c *edge.Call, author domain.ID, space string) (all [
 			var stored domain.AuthorLinks
 			stored, err = g.Services.AuthorLinks.AuthorLinks(c.Context(), a.ID)
 			out.Name, out.External = stored.ExternalID, true
-		case moderated.All || a.Ban != nil && !a.Ban.ServerWide || g.wroteIn(c, space, a.ID):
+		case moderated.All || (a.Ban != nil && !a.Ban.ServerWide) || g.wroteIn(c, space, a.ID):
 			out.Name, out.Unconfirmed = u.Name, a.Shares(domain.LinkMailbox) && !u.Verified && !u.Removed
 		case a.Ban == nil:
 			continue

@@ -13,7 +13,8 @@ func (g *Web) Back(c *edge.Call, fallback string) string {
 	if back == "" {
 		return fallback
 	}
-	if back = g.SafeNext(back); fragment != "" {
+	back = g.SafeNext(back)
+	if fragment != "" {
 		back += "#" + url.PathEscape(fragment)
 	}
 	return back

@@ -50,13 +50,13 @@ func (g *Web) CauseOf(c *edge.Call, t *domain.Ticket) Cause {
 	if t.Item == domain.KindSignUp {
 		return g.applicantCause(c, t)
 	}
-	if t.Subject.IsZero() || t.Kind != domain.TicketHeld && !t.Automatic {
+	if t.Subject.IsZero() || (t.Kind != domain.TicketHeld && !t.Automatic) {
 		return Cause{}
 	}
 	all, _ := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
 	for _, d := range slices.Backward(all) {
 		switch {
-		case d.Rev != t.Rev || d.Status != domain.Held && !d.Review:
+		case d.Rev != t.Rev || (d.Status != domain.Held && !d.Review):
 			continue
 		case d.StoppedByRules() && d.Deciding() != nil && d.Deciding().Effect() >= domain.ActionFlag && !t.Crisis():
 			return g.ruleCause(c, &d, t.Text)

@@ -27,7 +27,7 @@ func (g *Web) DecisionRows(c *edge.Call, all ...domain.Decision) (rows []Decisio
 		if d.Kind == domain.KindPost {
 			post = d.Subject
 		}
-		if d.Kind == domain.KindPost || d.Kind == domain.KindComment && !post.IsZero() {
+		if d.Kind == domain.KindPost || (d.Kind == domain.KindComment && !post.IsZero()) {
 			row.Link = domain.ItemPath(d.Kind, d.Subject, post)
 			space, _, _ = g.Services.Query.SpaceOf(post) // the thread may have moved
 		}

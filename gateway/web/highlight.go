@@ -109,7 +109,8 @@ func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if m.entries += max(len(list), leastReady); m.ready == nil || m.entries > mostReady {
+	m.entries += max(len(list), leastReady)
+	if m.ready == nil || m.entries > mostReady {
 		m.ready, m.entries = map[[sha256.Size]byte]*words.Marker{}, len(list)
 	}
 	m.ready[key] = ready

@@ -126,7 +126,7 @@ var staffPages = sync.OnceValue(func() map[string]bool {
 
 // forPage returns the wanted edition if it covers a page, and otherwise the English one.
 func (e *editions) forPage(wanted *edition, name string) *edition {
-	if onlyEnglish[name] || !wanted.CoversStaffPages() && isStaffPage(name) {
+	if onlyEnglish[name] || (!wanted.CoversStaffPages() && isStaffPage(name)) {
 		return e.all[0]
 	}
 	return wanted
@@ -156,7 +156,7 @@ func (e *editions) preferred(header []byte) *edition {
 		return nil
 	}
 	first, _, _ := bytes.Cut(header, []byte(","))
-	if tag := string(first); tag == "en" || strings.HasPrefix(tag, "en-") && !strings.Contains(tag, ";") {
+	if tag := string(first); tag == "en" || (strings.HasPrefix(tag, "en-") && !strings.Contains(tag, ";")) {
 		return e.all[0] // what comes first without a weight is wanted most
 	}
 	tags, _, err := language.ParseAcceptLanguage(string(header))

@@ -35,7 +35,8 @@ func (m *metadata) Tags() []Fragment {
 		image     api.Logo
 		feeds     [3]feedLink // of the thread, the space and the site
 	}{texts: [...]string{m.SiteName, m.Canonical, m.Title, m.Description}, published: m.Published}
-	if copy(key.feeds[:], m.Feeds); m.Image != nil {
+	copy(key.feeds[:], m.Feeds)
+	if m.Image != nil {
 		key.image = *m.Image
 	}
 	return []Fragment{{Template: "metadata", Data: m, Key: key, Bytes: len(m.Canonical) + len(m.Description)}}
@@ -49,7 +50,7 @@ func (g *Web) SiteName() string { return cmp.Or(g.Site().Name, Product) }
 
 // metadataOf returns nil for a page that must not be indexed, which is every page that is not listed here.
 func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
-	if status != http.StatusOK || c.IsPost() || c.Space != nil && !c.Space.Public {
+	if status != http.StatusOK || c.IsPost() || (c.Space != nil && !c.Space.Public) {
 		return nil
 	}
 	m := &metadata{SiteName: g.SiteName(), Title: v.Title}

@@ -142,14 +142,14 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	if slug != "" && slices.Contains(everyday, current) && g.OnlySite(c) != "" {
 		slug = ""
 	}
-	nav := &adminNav{Switch: len(spaces) > 1 || moderated.All && slug != "", Trials: trialsOn(current, slug, spaces),
+	nav := &adminNav{Switch: len(spaces) > 1 || (moderated.All && slug != ""), Trials: trialsOn(current, slug, spaces),
 		call: c}
 	if i := slices.IndexFunc(spaces, func(s domain.Space) bool { return s.Slug == slug }); i >= 0 {
 		nav.Space = spaceView{Slug: slug, Name: spaces[i].Name, Public: spaces[i].Public}
 	}
 	for _, section := range adminSections {
 		link := nav.link(&section, current)
-		if link.URL == "" || !link.Current && !g.sectionApplies(c, section.allPages()[0], slug) {
+		if link.URL == "" || (!link.Current && !g.sectionApplies(c, section.allPages()[0], slug)) {
 			continue
 		}
 		if section.advanced {
@@ -181,7 +181,7 @@ func (g *Web) sectionApplies(c *edge.Call, page, slug string) bool {
 // selection every moderated space on the pages that suggest that rules are enforced.
 func trialsOn(page, selected string, moderated []domain.Space) (trials []spaceView) {
 	serverWide := []string{overviewPage, queuePage, pluginsPage, builderPage, spacesPage, "/site"}
-	if page == trialPage || selected == "" && !slices.Contains(serverWide, page) {
+	if page == trialPage || (selected == "" && !slices.Contains(serverWide, page)) {
 		return nil
 	}
 	for i := range moderated {

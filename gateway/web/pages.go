@@ -32,7 +32,8 @@ func Excerpt(s string) string {
 	}
 	cut := 0
 	for i := range s {
-		if cut++; cut > most {
+		cut++
+		if cut > most {
 			s = s[:i]
 			break
 		}

@@ -86,7 +86,7 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 		p.Content, _ = g.CountContent(c, author, space, p.ServerWide) // the confirmation works without the count
 	}
 	all = slices.DeleteFunc(all, func(s domain.Sanction) bool {
-		return !moderated.All && (s.ServerWide || !moderated.Has(s.Space) || t != nil && s.Space != t.Space)
+		return !moderated.All && (s.ServerWide || !moderated.Has(s.Space) || (t != nil && s.Space != t.Space))
 	})
 	for i := range all {
 		s := &all[i]

@@ -71,6 +71,6 @@ func ProfileReviewOf(c *edge.Call, u *domain.User, back string) *ProfileReview {
 		return nil
 	}
 	roles := c.Self().Roles
-	manages := roles.Has(domain.RoleOperator) || roles.Moderates() && !u.Roles.Moderates()
+	manages := roles.Has(domain.RoleOperator) || (roles.Moderates() && !u.Roles.Moderates())
 	return &ProfileReview{NewStaffFields(domain.FirstSpace, fields), u.ID, manages, back}
 }

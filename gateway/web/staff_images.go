@@ -104,7 +104,8 @@ func ImageHashesIn(c *edge.Call) (h *api.ImageHashes, err error) {
 	h.Quality, _ = strconv.Atoi(get("quality")) // without a quality, the PDQ hash does not count
 	for i, digits := range strings.FieldsFunc(get("pdq"), func(r rune) bool { return r == '.' }) {
 		var hash domain.PDQ
-		if err = cmp.Or(err, hash.UnmarshalText([]byte(digits))); i == 0 {
+		err = cmp.Or(err, hash.UnmarshalText([]byte(digits)))
+		if i == 0 {
 			h.PDQ = hash
 		} else {
 			h.Variants = append(h.Variants, hash)

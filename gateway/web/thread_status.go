@@ -35,7 +35,8 @@ func NoticeViews(c *edge.Call, notices []domain.Notice) []NoticeView {
 			v.Held = Summarize(c.Context(), c.Edge, n.Ticket)
 			n.Title = v.Held.Title
 		}
-		if v.Notice = n; n.Comment == nil {
+		v.Notice = n
+		if n.Comment == nil {
 			continue
 		}
 		if v.ThreadStatus = c.ThreadStatus(n.Comment.Post); v.ThreadStatus == api.ThreadDeleted && n.Kind.FromOthers() {

@@ -45,7 +45,8 @@ func Summarize(ctx context.Context, g *edge.Edge, t *domain.Ticket) (s TicketSum
 		s.Reason = "The text is not shown, because it may be offensive."
 		return s
 	}
-	if s.Reason = t.Text; post.ID == t.Subject && post.Rev == t.Rev {
+	s.Reason = t.Text
+	if post.ID == t.Subject && post.Rev == t.Rev {
 		s.Title, s.Excerpt = post.Title, Excerpt(markdown.Readable(post.Format, post.Body))
 	} else if m, err := g.Services.Comments.Comment(ctx, t.Subject); err == nil && m.Rev == t.Rev {
 		s.Excerpt = Excerpt(markdown.Readable(m.Format, m.Text))

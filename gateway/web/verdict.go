@@ -87,7 +87,7 @@ func decidedNotice(name string, n int) string {
 	var kind domain.TicketKind
 	var item domain.ItemKind
 	parts := strings.Split(name, "-")
-	if len(parts) != 3 || kind.UnmarshalText([]byte(parts[0])) != nil || parts[1] != "" && item.UnmarshalText([]byte(parts[1])) != nil {
+	if len(parts) != 3 || kind.UnmarshalText([]byte(parts[0])) != nil || (parts[1] != "" && item.UnmarshalText([]byte(parts[1])) != nil) {
 		return ""
 	}
 	return verdictOf(kind, item, parts[2]).notice

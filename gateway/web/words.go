@@ -19,7 +19,8 @@ func brief(s string) string {
 	const most = 90
 	n := 0
 	for i := range s {
-		if n++; n > most {
+		n++
+		if n > most {
 			return s[:i] + "…"
 		}
 	}

@@ -79,7 +79,8 @@ func Export(w io.Writer, secret []byte, read func(from int64) (domain.AuditRange
 		if err != nil {
 			return err
 		}
-		if next += int64(len(r.Entries)); next < r.Size {
+		next += int64(len(r.Entries))
+		if next < r.Size {
 			continue
 		}
 		var signed api.AuditCheckpoint

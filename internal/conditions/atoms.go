@@ -72,7 +72,7 @@ func complementOf(n *Node) *Node {
 // needsLink reports whether a leaf can be true only if the content has a link. A listed domain also counts in an email
 // address, for example.
 func needsLink(n *Node) bool {
-	return n.Field == FieldLinkURL || n.Field == FieldLinkDomain && n.Op != OpInDomains && n.Op != OpInList
+	return n.Field == FieldLinkURL || (n.Field == FieldLinkDomain && n.Op != OpInDomains && n.Op != OpInList)
 }
 
 // conflicts reports whether two literals about the same text cannot both hold.
@@ -122,8 +122,8 @@ func (a *atom) excludes(b *atom) bool {
 		x, y = "."+strings.TrimPrefix(x, "."), "."+strings.TrimPrefix(y, ".")
 		return !strings.HasSuffix(x, y) && !strings.HasSuffix(y, x)
 	case a.op == OpEquals && b.isLiteral():
-		return !strings.Contains(x, y) || b.op == OpStartsWith && !strings.HasPrefix(x, y) ||
-			b.op == OpEndsWith && !strings.HasSuffix(x, y)
+		return !strings.Contains(x, y) || (b.op == OpStartsWith && !strings.HasPrefix(x, y)) ||
+			(b.op == OpEndsWith && !strings.HasSuffix(x, y))
 	case a.op == OpStartsWith && b.op == a.op:
 		return !strings.HasPrefix(x, y) && !strings.HasPrefix(y, x)
 	}

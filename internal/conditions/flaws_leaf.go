@@ -29,7 +29,7 @@ func (env Environment) leafFlaw(path string, n *Node) error {
 	case f.Name == FieldScore && env.Plugins != nil && param != domain.ModelRule &&
 		!slices.Contains(env.Plugins, param):
 		return unknown(path+".field", "plugin", param, env.Plugins)
-	case (n.Op == OpOutsideList || n.Op == OpInList && env.Advisory) && !slices.ContainsFunc(entries, isFilled):
+	case (n.Op == OpOutsideList || (n.Op == OpInList && env.Advisory)) && !slices.ContainsFunc(entries, isFilled):
 		return errorAt(path+".value", "the list %q has no entry; add one to it", entries[0])
 	}
 	for i, entry := range entries {
@@ -142,8 +142,8 @@ func exceptionFlaw(op, entry string, except []string) string {
 	}
 	word, start, end := strings.Trim(entry, "*"), strings.HasPrefix(entry, "*"), strings.HasSuffix(entry, "*")
 	for _, x := range except {
-		if strings.EqualFold(strings.Trim(x, "*"), word) && (strings.HasPrefix(x, "*") || !start && op != OpContains) &&
-			(strings.HasSuffix(x, "*") || !end && op != OpContains) {
+		if strings.EqualFold(strings.Trim(x, "*"), word) && (strings.HasPrefix(x, "*") || (!start && op != OpContains)) &&
+			(strings.HasSuffix(x, "*") || (!end && op != OpContains)) {
 			return fmt.Sprintf("%q can never match, because the exception %q covers it; remove one of them", entry, x)
 		}
 	}

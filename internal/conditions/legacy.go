@@ -48,7 +48,7 @@ func (c *Config) convert(list json.RawMessage, searches bool) json.RawMessage {
 		err := json.Unmarshal(raw, &old)
 		r := Rule{Name: c.freeName(old.Label), Action: cmp.Or(old.Action, Hold), Label: old.Label, Message: old.Detail,
 			When: old.node()}
-		if err != nil || searches && len(old.Words)+len(old.Domains)+len(old.Patterns) == 0 ||
+		if err != nil || (searches && len(old.Words)+len(old.Domains)+len(old.Patterns) == 0) ||
 			strings.Contains(r.Message, "{{") || (&Config{Rules: []Rule{r}}).Validate() != nil {
 			remaining = append(remaining, raw)
 		} else {
@@ -82,7 +82,8 @@ func (old *legacyCondition) node() Node {
 	add(&found, len(old.Words) > 0, FieldContent, OpContainsWord, old.Words)
 	add(&found, len(old.Domains) > 0, FieldLinkDomain, OpInDomains, old.Domains)
 	add(&found, len(old.Patterns) > 0, FieldContent, OpMatches, old.Patterns)
-	if all = found; len(found) > 1 {
+	all = found
+	if len(found) > 1 {
 		all = []Node{{Any: found}}
 	}
 	add(&all, old.Kind != "", FieldKind, OpIs, []string{old.Kind})

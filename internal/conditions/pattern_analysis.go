@@ -90,7 +90,8 @@ func (a alphabet) accepted(inst *syntax.Inst) (kinds uint8) {
 			kinds |= 1 << kindOf(r)
 		}
 	}
-	if first := inst.Rune[0]; len(inst.Rune) == 1 { // a literal, which may ignore case
+	first := inst.Rune[0]
+	if len(inst.Rune) == 1 { // a literal, which may ignore case
 		for r := unicode.SimpleFold(first); r != first; r = unicode.SimpleFold(r) {
 			try(r)
 		}
@@ -142,7 +143,8 @@ func (a alphabet) matchesSome(prog *syntax.Prog) bool {
 	for len(stack) > 0 {
 		s := stack[len(stack)-1]
 		inst := &prog.Inst[s.pc]
-		if stack = stack[:len(stack)-1]; inst.Op == syntax.InstMatch {
+		stack = stack[:len(stack)-1]
+		if inst.Op == syntax.InstMatch {
 			return true
 		}
 		for _, pc := range successors(inst, s.gap) {
@@ -163,12 +165,14 @@ func closure(prog *syntax.Prog, threads []uint32, g gap) (waiting []uint32, matc
 	seen := make([]bool, len(prog.Inst))
 	for stack := append(slices.Clone(threads), uint32(prog.Start)); len(stack) > 0; {
 		pc := stack[len(stack)-1]
-		if stack = stack[:len(stack)-1]; seen[pc] {
+		stack = stack[:len(stack)-1]
+		if seen[pc] {
 			continue
 		}
 		inst := &prog.Inst[pc]
 		seen[pc], stack = true, append(stack, successors(inst, g)...)
-		if matched = matched || inst.Op == syntax.InstMatch; len(inst.Rune) > 0 {
+		matched = matched || inst.Op == syntax.InstMatch
+		if len(inst.Rune) > 0 {
 			waiting = append(waiting, pc)
 		}
 	}
@@ -221,7 +225,8 @@ func (a alphabet) matchesAll(prog *syntax.Prog) bool {
 			return false
 		}
 		for _, r := range chars {
-			if steps += len(prog.Inst); steps > maxSubsetSteps {
+			steps += len(prog.Inst)
+			if steps > maxSubsetSteps {
 				return false
 			}
 			next := state{before: kindOf(r)}

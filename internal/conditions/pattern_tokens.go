@@ -41,7 +41,8 @@ func WithUnicodeClasses(pattern string) (rewritten string, needed bool) {
 		if class, ok := classes[token]; ok {
 			return "[" + class + "]"
 		}
-		if needed = needed || token == `\b` || token == `\B`; !strings.HasPrefix(token, "[") {
+		needed = needed || token == `\b` || token == `\B`
+		if !strings.HasPrefix(token, "[") {
 			return token
 		}
 		return classToken.ReplaceAllStringFunc(token, func(escape string) string {

@@ -157,7 +157,8 @@ func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
 	if s.Kind == "post" {
 		item.Kind = domain.KindPost
 	}
-	if item.Signals.Links = s.Linked.counts(); a.ChallengePassed != nil {
+	item.Signals.Links = s.Linked.counts()
+	if a.ChallengePassed != nil {
 		item.Signals.Challenge = domain.AnswerOf(*a.ChallengePassed)
 	}
 	if a.AgeUnknown {

@@ -34,7 +34,8 @@ func (n *Node) Sentence() string {
 		}
 		return strings.TrimSpace(s + strconv.FormatFloat(value, 'g', 10, 64) + " " + unit)
 	}
-	if s += quote(n.Strings()); len(n.Except) > 0 {
+	s += quote(n.Strings())
+	if len(n.Except) > 0 {
 		s += ", except in " + quote(n.Except)
 	}
 	return s

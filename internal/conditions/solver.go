@@ -37,7 +37,8 @@ func (s *solver) formulaOf(n *Node, value bool) (f formula) {
 	if inside := complementOf(n); inside != nil {
 		return s.formulaOf(inside, !value)
 	}
-	if f.either = (n.All == nil) == value; !n.IsLeaf() {
+	f.either = (n.All == nil) == value
+	if !n.IsLeaf() {
 		for _, child := range n.children("") {
 			f.parts = append(f.parts, s.formulaOf(child, value))
 		}
@@ -49,7 +50,8 @@ func (s *solver) formulaOf(n *Node, value bool) (f formula) {
 	for i := range s.atoms[n] {
 		f.parts = append(f.parts, formula{literal: literal{&s.atoms[n][i], value}})
 	}
-	if s.budget -= len(f.parts); value && needsLink(n) {
+	s.budget -= len(f.parts)
+	if value && needsLink(n) {
 		return formula{parts: []formula{f, s.formulaOf(&Node{Field: FieldLinkCount, Op: OpAtLeast, Value: 1}, true)}}
 	}
 	return f
@@ -114,7 +116,8 @@ func (s *solver) assume(l literal) bool {
 		case l.numeric:
 			numbers = append(numbers, o)
 		default:
-			if s.budget--; l.conflicts(o) {
+			s.budget--
+			if l.conflicts(o) {
 				return false
 			}
 		}

@@ -118,7 +118,8 @@ func (v *validator) rule(path string, r *Rule) error {
 	for i := range r.Tests {
 		v.format8 = v.format8 || r.Tests[i].Item.Linked != nil || r.Tests[i].Item.Author.ChallengePassed != nil
 		at := index(path+".tests", i)
-		if v.tests++; v.tests > MaxTests {
+		v.tests++
+		if v.tests > MaxTests {
 			return errorAt(at, "the rules have more than %d tests in total", MaxTests)
 		}
 		v.format7 = v.format7 || r.Tests[i].Item.Author.Handle+r.Tests[i].Item.Author.ID != ""
@@ -219,7 +220,8 @@ func (v *validator) node(path string, n *Node, depth int) error {
 	case n.Not == nil && len(n.All)+len(n.Any) == 0:
 		return errorAt(path, "the group is empty; add a condition")
 	}
-	if v.groups++; v.groups > MaxGroups {
+	v.groups++
+	if v.groups > MaxGroups {
 		return errorAt(path, "the rules have more than %d groups in total", MaxGroups)
 	}
 	for at, child := range n.children(path) {

@@ -26,7 +26,8 @@ var synonyms = map[string]string{
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
 func (v *validator) leaf(path string, n *Node) error {
-	if v.leaves++; v.leaves > MaxLeaves {
+	v.leaves++
+	if v.leaves > MaxLeaves {
 		return errorAt(path, "the rules have more than %d conditions in total", MaxLeaves)
 	}
 	f, err := checkField(path+".field", n.Field)
@@ -155,10 +156,12 @@ func (v *validator) pattern(path, pattern string) error {
 		return errorAt(path, "%v", err)
 	}
 	v.format7 = v.format7 || len(pattern) > format6Pattern || withoutComments(pattern) != pattern
-	if v.patterns++; v.patterns > MaxPatterns {
+	v.patterns++
+	if v.patterns > MaxPatterns {
 		return errorAt(path, "the rules have more than %d regular expressions in total", MaxPatterns)
 	}
-	if v.patternSize += size; v.patternSize > MaxPatternSize {
+	v.patternSize += size
+	if v.patternSize > MaxPatternSize {
 		return errorAt(path, "the regular expressions have a total size of %d, and the limit is %d; "+
 			"use fewer alternatives and repetitions, or word operators", v.patternSize, MaxPatternSize)
 	}

@@ -168,7 +168,7 @@ func (l *List) Apply(c *Change) {
 		l.blocks[action] = hashes
 		for _, hash := range hashes.List() {
 			h, held := l.holds[hash]
-			l.holds[hash] = hold{h.blocks + 1, h.imported || !held && l.has(hash)}
+			l.holds[hash] = hold{h.blocks + 1, h.imported || (!held && l.has(hash))}
 			blocked = append(blocked, hash)
 		}
 	}
@@ -185,11 +185,13 @@ func (l *List) unblock(action domain.ID) {
 	var released []domain.ImageHash
 	for _, hash := range l.blocks[action].List() {
 		h := l.holds[hash]
-		if h.blocks--; h.blocks > 0 {
+		h.blocks--
+		if h.blocks > 0 {
 			l.holds[hash] = h
 			continue
 		}
-		if delete(l.holds, hash); !h.imported {
+		delete(l.holds, hash)
+		if !h.imported {
 			released = append(released, hash)
 		}
 	}

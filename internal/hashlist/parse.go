@@ -131,7 +131,7 @@ func (p *parser) readRow(cells []string, line int) {
 		cells[i] = unquoted(cells[i])
 		filled = filled || cells[i] != ""
 	}
-	if !filled || strings.HasPrefix(cells[0], "#") && (p.separator == "" || !hexRun.MatchString(p.text)) {
+	if !filled || (strings.HasPrefix(cells[0], "#") && (p.separator == "" || !hexRun.MatchString(p.text))) {
 		return
 	}
 	p.isTable = p.isTable || len(cells) > 1
@@ -157,7 +157,7 @@ func (p *parser) readRow(cells []string, line int) {
 // readHeading reports whether a row without a usable hash is a header, or may be a title.
 func (p *parser) readHeading(cells []string, line int, err error) bool {
 	_, typed := typeOf(cells[0])
-	if p.started && (typed || err == errIgnored) || hexRun.MatchString(p.text) {
+	if (p.started && (typed || err == errIgnored)) || hexRun.MatchString(p.text) {
 		return false
 	}
 	if h := readHeader(cells, p.separator); h != nil {
@@ -195,7 +195,8 @@ func (p *parser) count(h domain.ImageHash, line int, err error) {
 }
 
 func (p *parser) refuse(line int, why error) {
-	if p.Invalid++; p.Invalid <= maxProblems {
+	p.Invalid++
+	if p.Invalid <= maxProblems {
 		text := strings.ToValidUTF8(fmt.Sprintf("%.*s", maxQuoted, p.text), "\ufffd")
 		p.Problems = append(p.Problems, Problem{line, text, why.Error()})
 	}

@@ -80,7 +80,7 @@ func (e *entry) isOtherSignal() bool {
 		return true
 	}
 	return typeName.MatchString(e.kind) && !hexRun.MatchString(e.kind) &&
-		(e.category != noCategory || len(e.digits) != hexDigits && hexRun.MatchString(e.digits))
+		(e.category != noCategory || (len(e.digits) != hexDigits && hexRun.MatchString(e.digits)))
 }
 
 const hexDigits = 2 * len(value{})
@@ -93,7 +93,8 @@ var (
 )
 
 func (e *entry) hash(o Options) (h domain.ImageHash, err error) {
-	if h.Type = *cmp.Or(o.Bare, &e.likely); e.kind != "" {
+	h.Type = *cmp.Or(o.Bare, &e.likely)
+	if e.kind != "" {
 		var known bool
 		if h.Type, known = typeOf(e.kind); !known && e.isOtherSignal() {
 			return h, errIgnored
@@ -156,7 +157,7 @@ var (
 
 // checksumEntry returns nil unless a line is the output of a tool that computes SHA-256 digests.
 func checksumEntry(line string) *entry {
-	if len(line) <= hexDigits+2 || !strings.Contains(line[hexDigits:hexDigits+2], " ") && !strings.Contains(line, "= ") {
+	if len(line) <= hexDigits+2 || (!strings.Contains(line[hexDigits:hexDigits+2], " ") && !strings.Contains(line, "= ")) {
 		return nil // spares most lines of a long list the patterns
 	}
 	if m := taggedChecksum.FindStringSubmatch(line); m != nil {
@@ -184,7 +185,7 @@ func positionalEntry(cells []string) (e entry) {
 	}
 	e.digits, e.category = strings.TrimPrefix(cells[0], "hash="), categoryOf(cells[1:]...)
 	for i, cell := range cells[1:] {
-		if quality, named := strings.CutPrefix(cell, "quality="); named || i == 0 && e.category == noCategory {
+		if quality, named := strings.CutPrefix(cell, "quality="); named || (i == 0 && e.category == noCategory) {
 			e.quality = quality
 		}
 	}

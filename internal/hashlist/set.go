@@ -81,7 +81,7 @@ func filter(values []value, keep func(value) bool) (out []value) {
 }
 
 func (s *set) has(v value) bool {
-	return contains(s.added, v) || contains(s.base, v) && !contains(s.removed, v)
+	return contains(s.added, v) || (contains(s.base, v) && !contains(s.removed, v))
 }
 
 func (s *set) len() int { return len(s.base) + len(s.added) - len(s.removed) }

@@ -85,7 +85,8 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 		at, previous = at+step.stride, step.fraction
 	}
 	for i := range v {
-		if v[i] = t.curve(t.outputs+i*t.outputSize, t.outputSize, v[i]); t.wide {
+		v[i] = t.curve(t.outputs+i*t.outputSize, t.outputSize, v[i])
+		if t.wide {
 			v[i] *= float64(0xffff) / 0xff00 // lut16 has the encoding of ICC version 2
 		}
 	}
@@ -97,7 +98,8 @@ func (t *inkTable) convert(m *image.RGBA) {
 	var encoded [4096]uint8
 	for i := range encoded {
 		v := float64(i) / float64(len(encoded)-1)
-		if encoded[i] = uint8(255*12.92*min(v, 0.0031308) + 0.5); v > 0.0031308 {
+		encoded[i] = uint8(255*12.92*min(v, 0.0031308) + 0.5)
+		if v > 0.0031308 {
 			encoded[i] = uint8(255*(1.055*math.Pow(v, 1/2.4)-0.055) + 0.5)
 		}
 	}

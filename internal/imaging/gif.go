@@ -24,7 +24,8 @@ type gifFile struct {
 const gifHeaderSize = 13
 
 func readGIF(file []byte) (g gifFile) {
-	if g.transparent = -1; len(file) < gifHeaderSize {
+	g.transparent = -1
+	if len(file) < gifHeaderSize {
 		return g
 	}
 	point := func(data []byte) image.Point {
@@ -35,7 +36,8 @@ func readGIF(file []byte) (g gifFile) {
 		switch data[0] {
 		case '!':
 			if g.data == nil && hasAt(data, 1, "\xf9\x04") { // a graphic control extension
-				if g.transparent = -1; data[3]&1 != 0 {
+				g.transparent = -1
+				if data[3]&1 != 0 {
 					g.transparent = int(data[6])
 				}
 			}

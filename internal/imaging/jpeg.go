@@ -97,9 +97,10 @@ func readJPEG(file []byte) (f jpegFile) {
 // readScan records which coefficients a scan completes.
 func (f *jpegFile) readScan(header []byte) {
 	f.meta.scans++
-	f.meta.miscounted = f.meta.miscounted || f.restarts && header[0] == 1 && f.frame.blocksOf(header[1]) > 1
+	f.meta.miscounted = f.meta.miscounted || (f.restarts && header[0] == 1 && f.frame.blocksOf(header[1]) > 1)
 	coefficients := uint64(math.MaxUint64)
-	if selection := header[len(header)-3:]; f.frame.progressive {
+	selection := header[len(header)-3:]
+	if f.frame.progressive {
 		coefficients = coefficients << selection[0] &^ (coefficients << selection[1] << 1)
 		if lowestBit := selection[2] & 15; lowestBit > 0 {
 			return

@@ -94,7 +94,7 @@ func pngHeader(file []byte) []byte {
 		case string(c.kind()) == "PLTE" && palette == nil && colorType == indexed && c.intact():
 			palette = appendChunk(nil, "PLTE", c.body()[:min(n, 3<<min(depth, 8))])
 		case string(c.kind()) == "tRNS" && transparency == nil && c.intact() &&
-			(colorType == gray && n == 2 || colorType == rgb && n == 6 || palette != nil && n <= 256):
+			((colorType == gray && n == 2) || (colorType == rgb && n == 6) || (palette != nil && n <= 256)):
 			transparency = c
 		}
 	}
@@ -157,7 +157,8 @@ type pngData struct {
 func (d *pngData) Read(p []byte) (int, error) {
 	for len(d.body) == 0 {
 		var c pngChunk
-		switch c, d.rest = nextChunk(d.rest); {
+		c, d.rest = nextChunk(d.rest)
+		switch {
 		case c == nil, d.ofFrame && string(c.kind()) == "fcTL":
 			d.rest = nil
 			return 0, io.EOF
@@ -168,7 +169,7 @@ func (d *pngData) Read(p []byte) (int, error) {
 		default:
 			continue
 		}
-		d.suspect = d.suspect || !c.cutOff() && !c.intact()
+		d.suspect = d.suspect || (!c.cutOff() && !c.intact())
 	}
 	n := copy(p, d.body)
 	d.body = d.body[n:]
@@ -210,7 +211,8 @@ func (r *pngRows) fill() error {
 	_, _ = r.sum.Write(block) // a hash never fails
 	n := len(block)
 	r.chunks = appendChunk(r.chunks[:0], "IDAT", []byte{0, byte(n), byte(n >> 8), ^byte(n), ^byte(n >> 8)}, block)
-	if r.left -= int64(n); r.left == 0 {
+	r.left -= int64(n)
+	if r.left == 0 {
 		if r.data.suspect { // the stream's own checksum can still vouch for the rows
 			if _, err := io.ReadFull(r.inflated, r.block[:1]); err != io.EOF {
 				return errPNGChecksum

@@ -17,7 +17,7 @@ func firstPNGFrame(file []byte) (control pngChunk, rest []byte) {
 	for c, rest := nextChunk(file[len(pngSignature):]); c != nil; c, rest = nextChunk(rest) {
 		switch string(c.kind()) {
 		case "acTL":
-			animated = animated || !afterDefault && c.length() == 8 && c.intact()
+			animated = animated || (!afterDefault && c.length() == 8 && c.intact())
 		case "IDAT":
 			afterDefault = true
 		case "fcTL":

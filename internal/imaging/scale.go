@@ -35,12 +35,14 @@ func (r *raster) shrink(size image.Point) *image.RGBA {
 		r.colors(row, colors)
 		weight := min(height, missing)
 		accumulate(sums, colors, uint32(weight))
-		if missing -= weight; missing > 0 {
+		missing -= weight
+		if missing > 0 {
 			continue
 		}
 		shrinkRow(out.Pix[y*out.Stride:][:4*width], sums, r.height)
 		clear(sums)
-		if y, missing = y+1, r.height-(height-weight); weight < height {
+		y, missing = y+1, r.height-(height-weight)
+		if weight < height {
 			accumulate(sums, colors, uint32(height-weight))
 		}
 	}
@@ -68,7 +70,8 @@ func shrinkRow(out []uint8, sums [][4]uint32, total int) {
 		for i := range pixel {
 			pixel[i] += weight * int64(s[i])
 		}
-		if missing -= weight; missing > 0 {
+		missing -= weight
+		if missing > 0 {
 			continue
 		}
 		for i := range pixel {

@@ -202,7 +202,8 @@ var exponent = regexp.MustCompile(`(?i)^\d(\.\d+)?e\+?\d+$`)
 
 // name reads the id of a comment, "" if there is none.
 func name(id string) (string, error) {
-	switch id = textfile.Key(id); {
+	id = textfile.Key(id)
+	switch {
 	case textfile.Nothing(id):
 		return "", nil
 	case exponent.MatchString(id):

@@ -71,7 +71,7 @@ func findStatusColumns(h *textfile.Header, sample []textfile.Row, names []string
 			}
 			add(name+"_at", func(value string) (string, error) {
 				at, err := textfile.Time(value)
-				if textfile.Nothing(value) || value == "0" || err == nil && at.IsZero() {
+				if textfile.Nothing(value) || value == "0" || (err == nil && at.IsZero()) {
 					return f.notSet, nil
 				}
 				return f.set, nil

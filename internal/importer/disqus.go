@@ -120,7 +120,8 @@ func (x *disqus) row(e *element, row api.Row) (err error) {
 	if row.Type == "post" && who == (person{}) {
 		who.name = e.field("forum")
 	}
-	if row.CreatedAt, err = textfile.Time(e.field("createdAt")); row.Type == "comment" {
+	row.CreatedAt, err = textfile.Time(e.field("createdAt"))
+	if row.Type == "comment" {
 		e.err = cmp.Or(e.err, err)
 	}
 	if e.err != nil {

@@ -52,7 +52,8 @@ func eachLine(r io.Reader, do func(line int, b []byte, err error) error) error {
 			return err
 		}
 		if b = bytes.TrimSpace(b); len(b) > 0 {
-			if empty = false; invalid == nil {
+			empty = false
+			if invalid == nil {
 				invalid = textfile.NotUTF8(b)
 			}
 			if err := do(line, b, invalid); err != nil {
@@ -102,7 +103,7 @@ func (t *looseText) UnmarshalJSON(b []byte) error {
 	switch {
 	case string(b) == "null":
 		return nil
-	case b[0] == '-' || b[0] >= '0' && b[0] <= '9':
+	case b[0] == '-' || (b[0] >= '0' && b[0] <= '9'):
 		*t = looseText(b)
 		return nil
 	}

@@ -20,7 +20,7 @@ const maxLink = 64 << 10
 // what a page is, and the server merges the threads of one page. Text that is not a web URL is returned as it is.
 func CanonicalLink(link string) string {
 	u, err := url.Parse(link)
-	if err != nil || len(link) > maxLink || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
+	if err != nil || len(link) > maxLink || u.Host == "" || (u.Scheme != "http" && u.Scheme != "https") {
 		return link
 	}
 	host := strings.TrimPrefix(strings.ToLower(u.Host), "www.")

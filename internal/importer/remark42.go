@@ -137,7 +137,8 @@ func (x *remark42) comment(line int, rec *remark42Record) (err error) {
 	page := CanonicalLink(unescapeQuotes.Replace(escaped))
 	row := api.Row{Type: "comment", Key: key("remark42", page, rec.ID), Post: key("remark42", page), Text: rec.HTML,
 		Format: "html", Status: approved}
-	if row.CreatedAt, err = textfile.Time(rec.Time); rec.ID == "" || link == "" {
+	row.CreatedAt, err = textfile.Time(rec.Time)
+	if rec.ID == "" || link == "" {
 		err = errors.New("the comment has no id or no locator.url")
 	}
 	if err != nil {

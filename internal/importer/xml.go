@@ -221,7 +221,8 @@ func (p *recordParser) end(name string) error {
 		if i < len(p.open)-1 { // the fields after an unclosed one, such as a status, cannot be found
 			p.spoil(fmt.Errorf("invalid XML: <%s> is not closed", p.open[i+1].name))
 		}
-		if p.open = p.open[:i]; i == 0 {
+		p.open = p.open[:i]
+		if i == 0 {
 			return p.handle(e)
 		}
 		return nil

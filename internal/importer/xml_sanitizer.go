@@ -32,17 +32,20 @@ type xmlSanitizer struct {
 
 // startToken must be called before the decoder reads a token.
 func (s *xmlSanitizer) startToken() {
-	if s.token = 0; s.last == '<' { // the decoder found the end of a text by reading this byte
+	s.token = 0
+	if s.last == '<' { // the decoder found the end of a text by reading this byte
 		s.head[0], s.token = '<', 1
 	}
 }
 
 // count adds a byte to the current token.
 func (s *xmlSanitizer) count(b byte) error {
-	if s.last = b; s.token < len(s.head) {
+	s.last = b
+	if s.token < len(s.head) {
 		s.head[s.token] = b
 	}
-	switch s.token++; {
+	s.token++
+	switch {
 	case s.token > textfile.MaxRecord:
 		s.err = fmt.Errorf("line %d: a text is longer than %d MiB", s.line, textfile.MaxRecord>>20)
 	case s.token > maxTag && s.head[0] == '<' && s.head[1] != '!':
@@ -73,7 +76,7 @@ func (s *xmlSanitizer) ReadByte() (byte, error) {
 			r = invalidByte
 		case r == '\n':
 			s.line++
-		case !legalInXML(r) || r == invalidByte || r == '&' && s.skipIllegalReference():
+		case !legalInXML(r) || r == invalidByte || (r == '&' && s.skipIllegalReference()):
 			continue
 		}
 		s.pending = utf8.AppendRune(s.buf[:0], r)
@@ -104,5 +107,5 @@ func (s *xmlSanitizer) skipIllegalReference() bool {
 }
 
 func legalInXML(r rune) bool {
-	return r == '\t' || r == '\n' || r == '\r' || r >= ' ' && utf8.ValidRune(r) && r != 0xfffe && r != 0xffff
+	return r == '\t' || r == '\n' || r == '\r' || (r >= ' ' && utf8.ValidRune(r) && r != 0xfffe && r != 0xffff)
 }

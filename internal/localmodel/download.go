@@ -54,7 +54,7 @@ type busyError struct {
 func (d Download) hubURL() (*url.URL, error) {
 	u, err := url.Parse(d.Hub)
 	// An unescaped slash in a password moves the rest of the password into the path.
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" ||
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" ||
 		strings.Contains(u.Path+u.RawQuery+u.Fragment, "@") {
 		return nil, errors.New("the hub must be a URL such as " + DefaultHub + "; percent-encode a password in it")
 	}
@@ -95,7 +95,8 @@ func (d Download) complete(ctx context.Context, hub *url.URL, path string, file 
 		if size := fileSize(path); size > furthest {
 			failures, furthest = 0, size
 		}
-		if failures++; failures == maxAttempts {
+		failures++
+		if failures == maxAttempts {
 			return fmt.Errorf("%w; gave up after %d attempts; run the command again to resume", err, maxAttempts)
 		}
 		busy, _ := errors.AsType[busyError](err)

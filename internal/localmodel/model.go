@@ -113,7 +113,8 @@ func (m *Model) Score(ctx context.Context, q Request) (r Result, err error) {
 			r.Embedding = quantizeEmbedding(&mean)
 		}
 		for i, logit := range logits {
-			if logit -= math.Log(float64(windows)) / 2; w == 0 || logit > r.Logits[i] {
+			logit -= math.Log(float64(windows)) / 2
+			if w == 0 || logit > r.Logits[i] {
 				r.Logits[i] = logit
 			}
 		}

@@ -36,7 +36,8 @@ func sentences(text string, encode func(string) []int32) (pieces [][]int32) {
 			size = pieceTokens
 		}
 		for start, end := 0, 0; size >= minSentenceTokens && end < len(ids); start += size / 2 {
-			if budget -= size; budget < 0 {
+			budget -= size
+			if budget < 0 {
 				return pieces
 			}
 			end = min(start+size, len(ids))
@@ -52,7 +53,8 @@ func (m *Model) raiseBySentences(ctx context.Context, text string, windows *gate
 	var shifts Outputs
 	for i, label := range Labels {
 		offset, counts := sentenceOffsets[label]
-		if shifts[i] = offset; !counts {
+		shifts[i] = offset
+		if !counts {
 			shifts[i] = math.Inf(-1)
 		} else if r.Language != "en" {
 			shifts[i] -= foreignPenalty

@@ -53,7 +53,7 @@ type Mailer struct {
 // New checks a config. It connects to nothing.
 func New(c Config) (*Mailer, error) {
 	u, err := url.Parse(c.URL)
-	if err != nil || u.Scheme != "smtp" && u.Scheme != "smtps" || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
+	if err != nil || (u.Scheme != "smtp" && u.Scheme != "smtps") || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
 		return nil, errors.New("mail: expected a URL such as smtp://user:password@host:587 or " +
 			"smtps://user:password@host:465") // it may hold a password: not shown
 	}

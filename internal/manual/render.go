@@ -60,7 +60,8 @@ func render(files fs.FS, name string) (*Page, error) {
 // addSection starts a section, and gives its heading an ID. ids counts the uses of each ID on the page.
 func (p *Page) addSection(heading *ast.Heading, title string, ids map[string]int) *section {
 	id := slug(title)
-	if ids[id]++; ids[id] > 1 {
+	ids[id]++
+	if ids[id] > 1 {
 		id += "-" + strconv.Itoa(ids[id]-1)
 	}
 	heading.SetAttributeString("id", []byte(id))

@@ -59,7 +59,8 @@ func (m *Manual) Search(query string) (results []Result) {
 		if found.terms < matches[0].terms || len(results) == maxResults {
 			break
 		}
-		if shown[found.page]++; shown[found.page] > resultsPerPage {
+		shown[found.page]++
+		if shown[found.page] > resultsPerPage {
 			continue
 		}
 		result := Result{URL: found.page.URL, Page: found.page.Title, Excerpt: found.excerpt(terms)}
@@ -154,10 +155,11 @@ func occurrences(folded, term string) (offsets []int) {
 		if i < 0 {
 			return offsets
 		}
-		if at += i; at == 0 || !inWord(folded[at-1]) {
+		at += i
+		if at == 0 || !inWord(folded[at-1]) {
 			offsets = append(offsets, at)
 		}
 	}
 }
 
-func inWord(c byte) bool { return 'a' <= c && c <= 'z' || '0' <= c && c <= '9' }
+func inWord(c byte) bool { return ('a' <= c && c <= 'z') || ('0' <= c && c <= '9') }

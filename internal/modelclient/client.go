@@ -86,7 +86,8 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 	for i, part := range text.parts(&e) {
 		answer, err := c.classifyPart(ctx, &e, part)
 		checked += answer.CheckedImages
-		if billable = billable || answer.Billable; err != nil {
+		billable = billable || answer.Billable
+		if err != nil {
 			return Answer{Billable: billable}, err
 		}
 		if i == 0 {

@@ -61,7 +61,7 @@ func transportError(ctx context.Context, err error, e *Endpoint) error {
 		return failure(Blocked, "%v", blocked)
 	}
 	wrapped, ok := errors.AsType[*url.Error](err)
-	if ctx.Err() != nil || ok && wrapped.Timeout() {
+	if ctx.Err() != nil || (ok && wrapped.Timeout()) {
 		return failure(Timeout, "The endpoint did not respond in time.")
 	}
 	if ok {

@@ -80,7 +80,7 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 		scores[name] = r.Scores[i]
 	}
 	answer := scoredAnswer(scores, func(l Label) bool {
-		counts := len(e.Categories) == 0 && l.Name != "profanity" && l.Name != "severe_toxicity" ||
+		counts := (len(e.Categories) == 0 && l.Name != "profanity" && l.Name != "severe_toxicity") ||
 			slices.ContainsFunc(e.Categories, func(name string) bool { return labelName(name) == l.Name })
 		return counts && l.Score >= cmp.Or(e.Threshold, localmodel.Threshold)
 	})

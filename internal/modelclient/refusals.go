@@ -18,7 +18,8 @@ func refused(reason string) Answer { return Answer{Refused: true, Rationale: rea
 func (r response) refusal(text Text) (answer Answer, ok bool) {
 	// Some servers quote the request, and the text must not choose its own result.
 	says := func(words ...string) bool { return r.mentions(words...) && !mentions(text.Body, words...) }
-	switch answer = filteredAnswer(r.body); {
+	answer = filteredAnswer(r.body)
+	switch {
 	case answer.Outcome == Violation:
 		return answer, true
 	case r.status == http.StatusRequestEntityTooLarge, r.status == http.StatusBadRequest &&

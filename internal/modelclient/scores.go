@@ -47,7 +47,7 @@ func parseModerations(body []byte, e *Endpoint, text Text) Answer {
 		return unknown("The response has no flags. Set a threshold to use its scores.")
 	}
 	answer := scoredAnswer(result.Scores, func(l Label) bool {
-		return e.Threshold > 0 && l.Score >= e.Threshold || e.Threshold == 0 && result.Categories[l.Name]
+		return (e.Threshold > 0 && l.Score >= e.Threshold) || (e.Threshold == 0 && result.Categories[l.Name])
 	})
 	flagged := result.Flagged != nil && *result.Flagged
 	if flagged && answer.Outcome == Clean && e.Threshold == 0 && len(e.Categories) == 0 {

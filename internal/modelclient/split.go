@@ -31,7 +31,8 @@ func (t Text) parts(e *Endpoint) (parts []Text) {
 func split(text, format string, limit int) (parts []string) {
 	for {
 		end := prefixLength(text, format, limit)
-		if parts = append(parts, text[:end]); end == len(text) {
+		parts = append(parts, text[:end])
+		if end == len(text) {
 			return parts
 		}
 		next := end - end/overlapDivisor
@@ -53,7 +54,8 @@ func prefixLength(text, format string, limit int) int {
 		case r < ' ', r == '<', r == '[':
 			size = len(`\u003c`)
 		}
-		if limit -= size; limit < 0 && i > 0 {
+		limit -= size
+		if limit < 0 && i > 0 {
 			return i
 		}
 	}

@@ -121,7 +121,7 @@ func (s *server) config(p Provider, a Attempt) *oauth2.Config {
 		Scopes: scopes(p)}
 	config.Endpoint = oauth2.Endpoint{AuthURL: s.AuthURL, TokenURL: s.TokenURL, AuthStyle: oauth2.AuthStyleInHeader}
 	// The library would otherwise try both styles, and hide the first error behind that of a spent code.
-	if p.Secret == "" || len(s.AuthMethods) > 0 && !slices.Contains(s.AuthMethods, "client_secret_basic") {
+	if p.Secret == "" || (len(s.AuthMethods) > 0 && !slices.Contains(s.AuthMethods, "client_secret_basic")) {
 		config.Endpoint.AuthStyle = oauth2.AuthStyleInParams
 	}
 	return config

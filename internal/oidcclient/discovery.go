@@ -63,7 +63,7 @@ func (s *server) check(p Provider) error {
 	}
 	for _, endpoint := range endpoints {
 		u, err := url.Parse(endpoint)
-		if err != nil || u.Host == "" || u.Scheme != "https" && (u.Scheme != "http" || !plain) {
+		if err != nil || u.Host == "" || (u.Scheme != "https" && (u.Scheme != "http" || !plain)) {
 			return failf(Invalid, "discovery: the endpoint %q is not an https URL", endpoint)
 		}
 	}

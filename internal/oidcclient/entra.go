@@ -20,7 +20,7 @@ var errTooManyGroups = errors.New("the user is in too many groups")
 func hasGroupOverage(p Provider, token Claims) bool {
 	elsewhere, _ := token["_claim_names"].(map[string]any)
 	hasGroups, _ := token.flag("hasgroups")
-	return elsewhere[p.GroupsClaim] != nil || hasGroups && p.GroupsClaim == "groups"
+	return elsewhere[p.GroupsClaim] != nil || (hasGroups && p.GroupsClaim == "groups")
 }
 
 // entraGroups reads the IDs of the user's groups from Microsoft Graph. Graph is the host of the userinfo endpoint,

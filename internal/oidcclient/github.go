@@ -51,7 +51,7 @@ func (c *Client) gitHubUser(ctx context.Context, p Provider, token *oauth2.Token
 	for _, e := range emails { // the primary address, unless only another one may sign up
 		candidate := User{Email: e.Email, EmailVerified: e.Verified}
 		allowed, have := candidate.MaySignUp(p.OIDCProvider), u.Email != "" && u.MaySignUp(p.OIDCProvider)
-		if e.Verified && (allowed && !have || e.Primary && allowed == have) {
+		if e.Verified && ((allowed && !have) || (e.Primary && allowed == have)) {
 			u.Email, u.EmailVerified = e.Email, true
 		}
 	}
@@ -83,7 +83,8 @@ func (c *Client) gitHubGroups(ctx context.Context, api string, token *oauth2.Tok
 				return nil, err
 			}
 			for _, entry := range page {
-				if org := entry.Organization; list == "teams" {
+				org := entry.Organization
+				if list == "teams" {
 					groups = append(groups, org.Login+"/"+entry.Slug, fmt.Sprintf("id:%d/%d", org.ID, entry.ID))
 				} else {
 					groups = append(groups, entry.Login, fmt.Sprintf("id:%d", entry.ID))

@@ -146,7 +146,8 @@ func (u *User) fetchUserInfo(ctx context.Context, s *server, token *oauth2.Token
 }
 
 func (u *User) setGroups(groups []string, err error) {
-	if u.Groups = groups; err != nil {
+	u.Groups = groups
+	if err != nil {
 		u.Groups, u.GroupsUnknown = nil, true
 		u.Warnings = append(u.Warnings, classify("groups", err).Error())
 	}

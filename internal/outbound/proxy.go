@@ -65,7 +65,7 @@ func (t *tunnel) dial(ctx context.Context, _, address string) (conn net.Conn, er
 	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
 	proxy, _ := t.proxyFor(&url.URL{Scheme: "https", Host: address})
-	if proxy == nil || proxy.Scheme != "http" && proxy.Scheme != "https" {
+	if proxy == nil || (proxy.Scheme != "http" && proxy.Scheme != "https") {
 		return nil, errors.New("HTTPS_PROXY must be an http or https URL")
 	}
 	targets, err := t.targets(ctx, address)
@@ -109,7 +109,8 @@ func connect(ctx context.Context, proxy *url.URL, target string) (net.Conn, erro
 		return nil, err
 	}
 	stop := context.AfterFunc(ctx, func() { _ = conn.Close() })
-	if err = requestTunnel(conn, proxy.User, target); !stop() {
+	err = requestTunnel(conn, proxy.User, target)
+	if !stop() {
 		return nil, ctx.Err()
 	} else if err != nil {
 		return nil, errors.Join(err, conn.Close())

@@ -37,7 +37,7 @@ func ParseMapping(entries []string) (Mapping, error) {
 	var m Mapping
 	for _, entry := range entries {
 		parts := mappingEntry.FindStringSubmatch(strings.TrimSpace(entry))
-		if parts == nil || !isWeb(parts[2]) || strings.Contains(parts[1], "://") && !isWeb(parts[1]) {
+		if parts == nil || !isWeb(parts[2]) || (strings.Contains(parts[1], "://") && !isWeb(parts[1])) {
 			return nil, fmt.Errorf("the URL mapping %.200q must have the form OLD=NEW, such as "+
 				"http://old.example/blog/=https://blog.example/", entry)
 		}
@@ -91,7 +91,8 @@ func (r prefixRule) apply(target string) (string, bool) {
 	if strings.Contains(r.prefix, "?") {
 		return r.replacement + rest, ok
 	}
-	if directory := strings.TrimSuffix(r.prefix, "/"); r.prefix != "" {
+	directory := strings.TrimSuffix(r.prefix, "/")
+	if r.prefix != "" {
 		rest, ok = strings.CutPrefix(target, directory)
 		ok = ok && (rest == "" || strings.IndexByte("/?#", rest[0]) >= 0)
 	}

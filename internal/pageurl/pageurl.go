@@ -158,7 +158,8 @@ func asciiHost(host string) (string, bool) {
 func normalizePath(path string) string {
 	var segments []string
 	for segment := range strings.SplitSeq(path, "/") {
-		switch segment = normalizeText(segment); segment {
+		segment = normalizeText(segment)
+		switch segment {
 		case "", ".":
 		case "..":
 			segments = segments[:max(len(segments)-1, 0)]
@@ -212,7 +213,7 @@ func escape(text, keep string) string {
 	const hex = "0123456789ABCDEF"
 	out := make([]byte, 0, len(text))
 	for _, b := range []byte(text) {
-		if letter := b | 0x20; 'a' <= letter && letter <= 'z' || '0' <= b && b <= '9' ||
+		if letter := b | 0x20; ('a' <= letter && letter <= 'z') || ('0' <= b && b <= '9') ||
 			strings.IndexByte("-._~", b) >= 0 || strings.IndexByte(keep, b) >= 0 {
 			out = append(out, b)
 		} else {

@@ -46,7 +46,8 @@ func downsample(width, height int, read func(y int, luma []float32)) *grid {
 		for i := range rows {
 			for out[i] = first.push(out[i]); first.ready(); {
 				first.pop(blurred[filled])
-				if filled++; filled < lanes && first.popped < height {
+				filled++
+				if filled < lanes && first.popped < height {
 					continue
 				}
 				filterRows(&blurred, &in)
@@ -78,7 +79,8 @@ func filterRows(in, out *band) {
 	var sums [lanes]float32
 	for i, row := range in {
 		for x, value := range row[:width] {
-			if sums[i] += value; x >= ahead {
+			sums[i] += value
+			if x >= ahead {
 				out[i][x-ahead] = sums[i] / float32(x+1)
 			}
 		}
@@ -130,7 +132,8 @@ func newColumnFilter(columns, height int) *columnFilter {
 func (f *columnFilter) push(row []float32) []float32 {
 	slot := &f.rows[f.pushed%len(f.rows)]
 	f.spare, *slot = *slot, row
-	if f.pushed++; !f.ready() {
+	f.pushed++
+	if !f.ready() {
 		for x, value := range row {
 			f.sums[x] += value
 		}

@@ -75,7 +75,8 @@ func (r *ruleState) inherited() bool { return on(&r.server) && !slices.Contains(
 
 // plan returns the rule's step, which has no action if nothing changes.
 func (r *ruleState) plan(p *Preset) (step Step) {
-	if why := "preset " + p.Name; !slices.Contains(p.off, r.name) {
+	why := "preset " + p.Name
+	if !slices.Contains(p.off, r.name) {
 		step = r.configure(p, why)
 	} else {
 		step = r.turnOff(why)
@@ -96,7 +97,7 @@ func (r *ruleState) turnOff(why string) (step Step) {
 
 func (r *ruleState) configure(p *Preset, why string) Step {
 	settings, inherited := p.settings[r.name], r.inherited()
-	needed := on(&r.server) || settings != nil && !slices.Contains(p.onlyIfOn, r.name)
+	needed := on(&r.server) || (settings != nil && !slices.Contains(p.onlyIfOn, r.name))
 	switch {
 	case !needed && !on(&r.own):
 		return Step{}
@@ -181,7 +182,7 @@ func (r *ruleState) target(settings map[string]string) (digest domain.Digest, co
 func (r *ruleState) version() (found domain.PluginVersion, ok bool) {
 	want := cmp.Or(r.own.Active, r.server.Active)
 	for _, v := range r.Versions {
-		if v.Name == r.name && v.State.Runnable() && (v.Digest == want || want.IsZero() && v.Builtin) {
+		if v.Name == r.name && v.State.Runnable() && (v.Digest == want || (want.IsZero() && v.Builtin)) {
 			found, ok = v, true
 		}
 	}

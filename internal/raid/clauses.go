@@ -63,11 +63,12 @@ func (p *parser) addProse(text string) {
 	for i, r := range text {
 		next := i + utf8.RuneLen(r)
 		end := punctuation(r)
-		if end == 0 || len(p.terms) >= maxTerms || r < utf8.RuneSelf && end != '"' && joinsWords(text, i) {
+		if end == 0 || len(p.terms) >= maxTerms || (r < utf8.RuneSelf && end != '"' && joinsWords(text, i)) {
 			continue
 		}
 		p.addWords(text[start:i])
-		if start = next; end == '"' {
+		start = next
+		if end == '"' {
 			p.closeClause(',')
 			p.open.quoted = !p.open.quoted
 		} else {
@@ -139,7 +140,8 @@ func length(text string) int {
 	halves, gap := 0, false
 	for _, r := range text {
 		wasGap := gap
-		switch gap = !words.IsLetter(r) && (r < utf8.RuneSelf || !unicode.Is(unicode.So, r)); {
+		gap = !words.IsLetter(r) && (r < utf8.RuneSelf || !unicode.Is(unicode.So, r))
+		switch {
 		case gap && wasGap:
 		case gap || r < 0x1100:
 			halves += 2

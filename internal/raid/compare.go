@@ -64,7 +64,7 @@ func overlaps(a, b *domain.RaidCandidate) (by overlapByRole) {
 				break
 			}
 			by[otherRole].b += otherWeight
-			if otherHash == hash && (r == otherRole || min(r, otherRole) == roleOwn && max(r, otherRole) == roleFrame) {
+			if otherHash == hash && (r == otherRole || (min(r, otherRole) == roleOwn && max(r, otherRole) == roleFrame)) {
 				by[max(r, otherRole)].shared += min(weight, otherWeight)
 			}
 		}
@@ -136,9 +136,9 @@ func (by *overlapByRole) sharePart(long bool) bool {
 	whole := unquoted.plus(by[roleCommon].plus(by[rolePolite]).times(wordWeight))
 	polite := long && unquoted.shared >= minNear && whole.shared >= minPlainTerms*wordWeight && whole.similar() &&
 		unquoted.unshared() <= wordWeight
-	return quoted.shared >= minNear && quoted.similar() ||
-		(polite || unquoted.shared >= minFrame) && unquoted.similar() ||
-		own.shared >= minPassage && 3*own.shared >= min(own.a, own.b)
+	return (quoted.shared >= minNear && quoted.similar()) ||
+		((polite || unquoted.shared >= minFrame) && unquoted.similar()) ||
+		(own.shared >= minPassage && 3*own.shared >= min(own.a, own.b))
 }
 
 // textRaid decides whether an entry and the entries that are related to it form a raid. copies are those that would
@@ -161,7 +161,7 @@ func textRaid(e *entry, similar []*entry) (copies []*entry, authors int, isRaid 
 	authors = otherAuthors(e, duplicates)
 	return copies, authors, slices.ContainsFunc(copies, func(o *entry) bool { return o.group != nil }) ||
 		otherAuthors(e, related(similar, isSame))+1 >= domain.RaidTextAuthors ||
-		authors+1 >= domain.RaidTextAuthors && scattered(e, duplicates)
+		(authors+1 >= domain.RaidTextAuthors && scattered(e, duplicates))
 }
 
 // scattered reports whether near-duplicates of an entry were changed in different places. People who fill in a template
@@ -265,5 +265,5 @@ func (s *summary) mayBeRelated(o *summary) bool {
 	for i := range s.bits {
 		shared += bits.OnesCount64(s.bits[i] & o.bits[i])
 	}
-	return s.roles&o.roles != 0 || 4*shared >= size && (shared >= 3 || 2*shared >= size-1)
+	return s.roles&o.roles != 0 || (4*shared >= size && (shared >= 3 || 2*shared >= size-1))
 }

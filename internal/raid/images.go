@@ -28,7 +28,8 @@ func (x *index) linkImages(e *entry) {
 		x.newestImages = map[string]uint32{}
 	}
 	previous, ok := x.newestImages[e.Space]
-	if e.previousImages = previous; !ok {
+	e.previousImages = previous
+	if !ok {
 		e.previousImages = x.first - 1
 	}
 	x.newestImages[e.Space] = x.first + uint32(len(x.entries))

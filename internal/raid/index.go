@@ -74,7 +74,7 @@ func (x *index) insert(c *domain.RaidCandidate, at time.Time) (e *entry, added b
 	if e := x.known[revisionOf(&c.Copy)]; e != nil {
 		return e, false
 	}
-	for len(x.entries) >= maxEntries || len(x.entries) > 0 && at.Sub(x.entries[0].at) > domain.RaidWindow {
+	for len(x.entries) >= maxEntries || (len(x.entries) > 0 && at.Sub(x.entries[0].at) > domain.RaidWindow) {
 		x.evict()
 	}
 	keys := appendKeys(make([]uint64, 0, maxKeys+maxDomains), c)
@@ -146,7 +146,8 @@ func (x *index) similarTo(e *entry) (found []*entry) {
 				}
 			}
 			if o.relation == 0 {
-				if misses++; misses == maxMisses {
+				misses++
+				if misses == maxMisses {
 					break
 				}
 			}

@@ -71,7 +71,7 @@ func cutLink(text string) (before string, l link, after string) {
 		from = len(text) - len(strings.TrimLeftFunc(text[from+dot:], inHost))
 		host := strings.Trim(text[start:from], ".-")
 		// In https://youtube.com@spam.example, the first name is only a user name.
-		scheme = strings.HasSuffix(text[:start], "//") || scheme && start > 0 && start == userEnd
+		scheme = strings.HasSuffix(text[:start], "//") || (scheme && start > 0 && start == userEnd)
 		if strings.HasPrefix(text[from:], "@") {
 			userEnd = from + 1
 			continue
@@ -86,7 +86,7 @@ func cutLink(text string) (before string, l link, after string) {
 		}
 		after = text[from:]
 		if strings.IndexAny(after[:min(1, len(after))], "/:?#") == 0 {
-			after = strings.TrimLeftFunc(after, func(r rune) bool { return inHost(r) || r > ' ' && r <= '~' })
+			after = strings.TrimLeftFunc(after, func(r rune) bool { return inHost(r) || (r > ' ' && r <= '~') })
 		}
 		before = strings.TrimSuffix(strings.TrimSuffix(text[:start], "https://"), "http://")
 		return before, link{text: text[start : len(text)-len(after)], host: strings.ToLower(host)}, after
@@ -96,7 +96,7 @@ func cutLink(text string) (before string, l link, after string) {
 // inHost reports whether a character can be part of a host name. Scripts without spaces are left out, because there
 // the sentence continues right after the name.
 func inHost(r rune) bool {
-	return r == '.' || r == '-' || r == '_' || r < 0xe00 && (unicode.IsLetter(r) || unicode.IsDigit(r))
+	return r == '.' || r == '-' || r == '_' || (r < 0xe00 && (unicode.IsLetter(r) || unicode.IsDigit(r)))
 }
 
 // isLink reports whether a name is the host of a link, given whether a scheme precedes it and the text after it.
@@ -106,7 +106,8 @@ func isLink(name string, scheme bool, after string) bool {
 		return false
 	}
 	ending := strings.ToLower(name[dot+1:])
-	switch name = strings.ToLower(name); {
+	name = strings.ToLower(name)
+	switch {
 	case scheme || strings.HasPrefix(name, "www."):
 		return true
 	case slices.Contains(productNames, name), strings.HasPrefix(after, "("): // such as logger.info("x")

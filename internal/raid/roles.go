@@ -40,7 +40,7 @@ func (p *parser) assignRoles(sources []*source) (conventional bool) {
 	isForm := p.markLabels()
 	conventional = p.markConventions() || isForm
 	added := p.addedWeight()
-	if added >= minAnswer || added > 0 && slices.ContainsFunc(sources, func(s *source) bool { return s.question }) {
+	if added >= minAnswer || (added > 0 && slices.ContainsFunc(sources, func(s *source) bool { return s.question })) {
 		for i := range p.terms {
 			if p.terms[i].echo {
 				demote(p.terms[i:i+1], roleFrame, roleIgnored)
@@ -90,7 +90,8 @@ func (p *parser) markQuotes() {
 		if c.quoted {
 			question, address = question || c.end == '?', address || p.hasAddress(c)
 			weight := ownWeight(p.terms[c.from:c.to])
-			if quote, afterQuestion = quote+weight, afterQuestion+weight; c.end == '?' {
+			quote, afterQuestion = quote+weight, afterQuestion+weight
+			if c.end == '?' {
 				afterQuestion = 0
 			}
 			continue

@@ -51,8 +51,8 @@ func (s *sketcher) sketch(c *domain.RaidCandidate, text string, sources []*sourc
 		sketch = append(sketch, 0)
 	}
 	c.Sketch, c.Roles = sketch, roles
-	telling := s.addedWeight() >= minUnconventional || !conventional && len(roles) >= minPlainTerms
-	if long && telling || kept[roleAddress] > 0 && !conventional {
+	telling := s.addedWeight() >= minUnconventional || (!conventional && len(roles) >= minPlainTerms)
+	if (long && telling) || (kept[roleAddress] > 0 && !conventional) {
 		c.Wording = s.wording()
 	}
 }

@@ -67,7 +67,8 @@ func (s *source) markEchoes(terms []term) {
 			continue
 		}
 		for k := i; k < i+echoTerms; k++ {
-			if terms[k].echo = true; s.trusted {
+			terms[k].echo = true
+			if s.trusted {
 				terms[k].role = roleIgnored
 			}
 		}

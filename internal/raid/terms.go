@@ -86,7 +86,8 @@ func (p *parser) addTerms(text string) (usages usage) {
 			p.terms = append(p.terms, term{hash: hash, weight: u.weight})
 		}
 		paired, inCommonRun = u.unspaced && previous.unspaced, isCommon && u.unspaced
-		if previous = u; isCommon {
+		previous = u
+		if isCommon {
 			previous = unit{}
 		}
 		units, usages = units[n:], usages|found

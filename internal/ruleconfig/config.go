@@ -79,7 +79,8 @@ func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 			return nil, err
 		}
 	}
-	if all[at].value = value; len(value) == 0 {
+	all[at].value = value
+	if len(value) == 0 {
 		all = slices.Delete(all, at, at+1)
 	}
 	return object(all), nil

@@ -124,7 +124,8 @@ func without(a, b []any) (rest []any) {
 	}
 	for _, v := range a {
 		key := canonical(v)
-		if count[key]--; count[key] < 0 {
+		count[key]--
+		if count[key] < 0 {
 			rest = append(rest, v)
 		}
 	}
@@ -182,7 +183,8 @@ func (d *differ) add(path []string, removed, added []any) {
 
 func truncate(text string, characters int) string {
 	for i := range text {
-		if characters--; characters < 0 {
+		characters--
+		if characters < 0 {
 			return text[:i] + "…"
 		}
 	}

@@ -52,7 +52,8 @@ func possible(config []byte) (all []List) {
 	})
 	for i := range all {
 		l := &all[i]
-		if l.Name = l.Label; l.Label == "" || labels[[2]string{l.Kind, l.Label}] > 1 {
+		l.Name = l.Label
+		if l.Label == "" || labels[[2]string{l.Kind, l.Label}] > 1 {
 			l.Name = strconv.Itoa(l.Set + 1)
 		}
 		l.Title = l.title(all[:i])
@@ -66,7 +67,7 @@ func Find(config []byte, name, kind string) (*List, error) {
 	all := possible(config)
 	for i := range all {
 		l := &all[i]
-		if l.Kind == kind && (name == "" && !l.absent || name != "" && (name == l.Label || name == strconv.Itoa(l.Set+1))) {
+		if l.Kind == kind && ((name == "" && !l.absent) || (name != "" && (name == l.Label || name == strconv.Itoa(l.Set+1)))) {
 			return l, nil
 		}
 	}
@@ -196,7 +197,7 @@ func edited(value jsontext.Value, l *List, do func(l *List) error) (jsontext.Val
 		return nil, false, nil
 	}
 	before, stored := slices.Clone(l.Entries), l.Stored
-	if err := do(l); err != nil || slices.Equal(before, l.Entries) && stored == l.Stored {
+	if err := do(l); err != nil || (slices.Equal(before, l.Entries) && stored == l.Stored) {
 		return nil, false, err
 	}
 	var next any = l.Entries

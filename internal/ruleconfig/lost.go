@@ -12,7 +12,7 @@ import (
 // than half of: "match: 5 entries". Whoever meant to change one number may not know that they were there.
 func Lost(old, next []byte) []string {
 	var was, is map[string]any
-	if json.Unmarshal(old, &was) != nil || len(next) > 0 && json.Unmarshal(next, &is) != nil {
+	if json.Unmarshal(old, &was) != nil || (len(next) > 0 && json.Unmarshal(next, &is) != nil) {
 		return nil
 	}
 	all := lost("", was, is)
@@ -37,7 +37,8 @@ func lostWords(was, is []List) []string {
 			return []string{"a long list of " + l.Kind}
 		}
 		for _, e := range l.Entries {
-			if total++; !have[e] {
+			total++
+			if !have[e] {
 				gone++
 			}
 		}

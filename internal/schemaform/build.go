@@ -80,7 +80,7 @@ func (b *builder) build(subschema, value *node, at location) *Field {
 // prepare chooses a field's kind, and sets the attributes of that kind.
 func (b *builder) prepare(f *Field, at location) Kind {
 	s := f.schema
-	if readOnly := s.get("readOnly"); readOnly != nil && readOnly.kind == 't' || len(at.path) > maxDepth {
+	if readOnly := s.get("readOnly"); (readOnly != nil && readOnly.kind == 't') || len(at.path) > maxDepth {
 		return ReadOnly
 	}
 	if f.Options = s.options(); f.Options != nil {
@@ -109,7 +109,7 @@ func (b *builder) prepare(f *Field, at location) Kind {
 }
 
 func (f *Field) prepareSelect() Kind {
-	if f.value == nil || !f.required && f.schema.get("default") == nil {
+	if f.value == nil || (!f.required && f.schema.get("default") == nil) {
 		f.Options = slices.Insert(f.Options, 0, Option{Label: "Not set"})
 	}
 	if f.value != nil {
@@ -177,7 +177,8 @@ func (b *builder) addProperties(f *Field, at location) {
 	for _, layer := range f.schema {
 		properties := layer.get("properties")
 		for _, key := range properties.names() {
-			if b.budget -= len(key); b.budget < 0 {
+			b.budget -= len(key)
+			if b.budget < 0 {
 				return
 			} else if seen[key] {
 				continue
@@ -200,14 +201,15 @@ func (b *builder) addItems(f *Field, at location) {
 			return
 		}
 		name := fingerprint(string(value.raw))
-		if copies[name]++; copies[name] > 1 {
+		copies[name]++
+		if copies[name] > 1 {
 			name += "-" + strconv.Itoa(copies[name])
 		}
 		item := b.build(subschema, value, at.child(strconv.Itoa(i), name, "Entry "+strconv.Itoa(i+1)))
 		item.Remove = &Field{Kind: Checkbox, Name: "remove." + item.Name, Initial: fingerprint("")}
 		f.Fields = append(f.Fields, item)
 	}
-	if limit, bounded := f.limit("maxItems"); b.budget < 0 || bounded && float64(f.Len()) >= limit {
+	if limit, bounded := f.limit("maxItems"); b.budget < 0 || (bounded && float64(f.Len()) >= limit) {
 		return
 	}
 	if blank := b.build(subschema, nil, at.child(NewItem, "new", "New entry")); blank.Kind != ReadOnly {
@@ -261,7 +263,8 @@ func Humanize(name string) string {
 
 func truncate(s string, characters int) string {
 	for i := range s {
-		if characters--; characters < 0 {
+		characters--
+		if characters < 0 {
 			return s[:i] + "…"
 		}
 	}

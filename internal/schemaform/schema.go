@@ -79,7 +79,7 @@ func (s schema) typeFor(value *node) string {
 		types = append(types, enum[0].typeName())
 	}
 	for _, t := range types {
-		if t != "" && t != "null" && (value == nil || t == value.typeName() || t == "integer" && value.kind == '0') {
+		if t != "" && t != "null" && (value == nil || t == value.typeName() || (t == "integer" && value.kind == '0')) {
 			return t
 		}
 	}

@@ -96,7 +96,8 @@ func (f *Field) encode(path string, needed bool) []byte {
 		return f.original()
 	}
 	encoded, problem := f.encodeControl(needed)
-	if f.Error = problem; problem == "" && encoded == nil && needed {
+	f.Error = problem
+	if problem == "" && encoded == nil && needed {
 		f.Error = "This field is required."
 	}
 	return encoded

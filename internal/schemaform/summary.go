@@ -22,7 +22,7 @@ func (f *Field) Summary() Summary {
 		case each.Kind == Lines && each.Len() > 0:
 			out.Details = append(out.Details, fmt.Sprintf("%s: %d", each.Title, each.Len()))
 		case value == "" || len(value) > maxValue || each.Kind == Checkbox || each.Kind == Lines:
-		case i == 0 || i == 1 && each.Kind != Number:
+		case i == 0 || (i == 1 && each.Kind != Number):
 			out.Title = value
 		case each.Kind == Select:
 			out.Details = append(out.Details, value)

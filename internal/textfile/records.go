@@ -101,7 +101,7 @@ func (r *Records) fill() error {
 			r.buf = append(r.buf, bytes.TrimSuffix(part, []byte{'\n'})...)
 		}
 		size, r.fresh = size+len(part), r.fresh+len(part)
-		if err == nil || errors.Is(err, io.EOF) && size > 0 {
+		if err == nil || (errors.Is(err, io.EOF) && size > 0) {
 			r.buf = append(r.buf, '\n')
 			return nil
 		} else if !errors.Is(err, bufio.ErrBufferFull) {
@@ -144,7 +144,8 @@ func (r *Records) quoted(text string) (field, rest string, err error) {
 	for {
 		part, after, found := strings.Cut(rest, `"`)
 		b.WriteString(part)
-		if rest = after; !found {
+		rest = after
+		if !found {
 			if rest, err = r.nextLine(); errors.Is(err, io.EOF) || errors.Is(err, ErrLarge) {
 				return "", "", ErrQuote
 			} else if err != nil {
@@ -163,7 +164,7 @@ func (r *Records) quoted(text string) (field, rest string, err error) {
 	switch {
 	case strings.TrimSpace(tail) == "":
 		return b.String(), rest, nil
-	case multiline || r.comma != "\t" && (strings.Count(tail, `"`)%2 == 1 || wordStart.MatchString(tail)):
+	case multiline || (r.comma != "\t" && (strings.Count(tail, `"`)%2 == 1 || wordStart.MatchString(tail))):
 		return "", "", ErrQuote
 	}
 	return text[:len(text)-len(rest)], rest, nil // the field starts with a quotation: "So" he said

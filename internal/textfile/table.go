@@ -194,7 +194,7 @@ func (t *Table) read() (err error) {
 // columns at the end.
 func (t *Table) fits() error {
 	n, want := len(t.row), t.Width()
-	if n == 1 && want > 1 || n > want && filled(t.row[want:]) {
+	if (n == 1 && want > 1) || (n > want && filled(t.row[want:])) {
 		return fmt.Errorf("%w: expected %[3]d columns, found %[2]d", ErrRow, n, want)
 	}
 	return nil

@@ -62,8 +62,8 @@ func (o *DateOrder) Observe(text string) {
 	if m := slashed.FindStringSubmatch(strings.TrimSpace(text)); m != nil && !o.fixed {
 		first, _ := strconv.Atoi(m[1])
 		second, _ := strconv.Atoi(m[2])
-		o.dayFirst = o.dayFirst || first > 12 && second <= 12
-		o.monthFirst = o.monthFirst || second > 12 && first <= 12
+		o.dayFirst = o.dayFirst || (first > 12 && second <= 12)
+		o.monthFirst = o.monthFirst || (second > 12 && first <= 12)
 	}
 }
 
@@ -92,10 +92,10 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 				"%q is %[5]w; write it as %[2]s-%02[3]d-%02[4]d or %[2]s-%02[4]d-%02[3]d",
 				s, m[3], first, second, ErrAmbiguous)
 		}
-		if o.fixed && (o.dayFirst && second > 12 || o.monthFirst && first > 12) {
+		if o.fixed && ((o.dayFirst && second > 12) || (o.monthFirst && first > 12)) {
 			return time.Time{}, fmt.Errorf("%q does not match the date order %v", s, o)
 		}
-		if first > 12 || second <= 12 && o.dayFirst {
+		if first > 12 || (second <= 12 && o.dayFirst) {
 			first, second = second, first
 		}
 		s = fmt.Sprintf("%s-%02d-%02d%s", m[3], first, second, s[len(m[0]):])

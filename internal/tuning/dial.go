@@ -55,7 +55,7 @@ func DialOf(r *domain.Rule) *Dial {
 		Languages    []string
 		Offsets      map[string]int
 	}
-	if len(r.Config) > 0 && json.Unmarshal(r.Config, &c) != nil || r.Active.IsZero() ||
+	if (len(r.Config) > 0 && json.Unmarshal(r.Config, &c) != nil) || r.Active.IsZero() ||
 		slices.ContainsFunc(slices.Collect(maps.Values(c.Offsets)), func(n int) bool { return n != 0 }) {
 		return nil
 	}

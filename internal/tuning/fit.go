@@ -19,7 +19,8 @@ func fitRisk(p *period) (r risk) {
 				dial = 1
 			}
 			b := &blocks[dial][l.Levels[dial]]
-			if b.weight += l.weight; l.violation {
+			b.weight += l.weight
+			if l.violation {
 				b.violations += l.weight
 			}
 		}
@@ -85,7 +86,8 @@ func newGrid(p *period, r *risk, all []*Dial) *grid {
 			continue
 		}
 		c := &g.cells[it.Levels[0]+1][it.Levels[1]+1]
-		if c.missed += max(r[0][it.Levels[0]], r[1][it.Levels[1]]) / p.Days; !it.Disputed {
+		c.missed += max(r[0][it.Levels[0]], r[1][it.Levels[1]]) / p.Days
+		if !it.Disputed {
 			c.saved += 1 / p.Days
 		}
 	}

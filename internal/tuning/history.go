@@ -102,7 +102,8 @@ const day = 24 * time.Hour
 // longer history, ok is false.
 func (h *History) usable() (items []Item, from time.Time, ok bool) {
 	slices.SortStableFunc(h.Items, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
-	if items, from = h.Items, h.From; len(items) == 0 {
+	items, from = h.Items, h.From
+	if len(items) == 0 {
 		return nil, h.To, !h.Truncated
 	}
 	if from.IsZero() || h.Truncated {

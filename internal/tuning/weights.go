@@ -61,7 +61,8 @@ func sampleLabels(items []*Item) (labels []label) {
 			continue
 		}
 		weight := domain.QualityFullRate / float64(it.Rate)
-		switch drawn += weight; {
+		drawn += weight
+		switch {
 		case it.Decision != 0:
 			decided += weight
 		case it.Review != 0:
@@ -73,7 +74,8 @@ func sampleLabels(items []*Item) (labels []label) {
 	}
 	for i := range labels {
 		l := &labels[i]
-		if l.weight *= float64(len(items)) / drawn; l.Decision == 0 {
+		l.weight *= float64(len(items)) / drawn
+		if l.Decision == 0 {
 			l.weight *= (drawn - decided) / reviewed
 		} else if reviewed == 0 {
 			l.weight *= drawn / decided
@@ -92,7 +94,8 @@ func (s *stratum) total(selected func(*Item) bool, violation bool) estimate.Inte
 	}
 	var hits, others estimate.Events
 	for _, l := range s.labels {
-		if hits.Allow(l.weight); l.violation == violation && selected(l.Item) {
+		hits.Allow(l.weight)
+		if l.violation == violation && selected(l.Item) {
 			hits.Add(1, l.weight)
 			found++
 		} else {

@@ -273,7 +273,8 @@ func (t *Throttle) drop(item domain.ID, now time.Time, match func(*write) bool) 
 			w.lane.backlog--
 		}
 	}
-	if t.writes[item] = kept; kept == nil {
+	t.writes[item] = kept
+	if kept == nil {
 		delete(t.writes, item)
 	}
 	for _, w := range all {

@@ -145,7 +145,8 @@ func (s *scanner) image(f images.File, data []byte) error {
 		return err
 	}
 	s.seen.images.add(digest, len(data))
-	if s.done.Bytes += int64(len(data)); s.progress != nil {
+	s.done.Bytes += int64(len(data))
+	if s.progress != nil {
 		s.progress(s.done)
 	}
 	if s.putImage == nil || s.ctx.Err() != nil {

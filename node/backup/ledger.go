@@ -77,7 +77,8 @@ func (l *ledger) manifest() (Manifest, error) {
 // checkImages compares the image files that were seen with the manifest.
 func (l *ledger) checkImages(m *Manifest) error {
 	seen := l.images
-	if seen.Missing = m.Images.Missing; seen != m.Images {
+	seen.Missing = m.Images.Missing
+	if seen != m.Images {
 		return fmt.Errorf("the image files do not match %s", manifestName)
 	}
 	return nil

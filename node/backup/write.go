@@ -132,7 +132,8 @@ func (r *Running) Write(to Archive, progress func(Progress)) (Manifest, error) {
 	cuts := map[shard.Producer]shard.CutInfo{}
 	done := Progress{Total: len(r.shards)}
 	wrote := func(n int) {
-		if done.Bytes += int64(n); progress != nil {
+		done.Bytes += int64(n)
+		if progress != nil {
 			progress(done)
 		}
 	}

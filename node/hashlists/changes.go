@@ -172,7 +172,8 @@ func (s *Service) commit(ctx context.Context, c *domain.ChangeHashes, l *domain.
 		change, version = plan(&have.list), have.version
 		out.Added, out.Removed = have.list.Effect(&change)
 	})
-	switch out.List = *l; {
+	out.List = *l
+	switch {
 	case err == nil && version != l.Version:
 		return out, control.ErrHashListMoved
 	case err != nil || change.Size() == 0:

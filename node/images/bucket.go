@@ -98,5 +98,5 @@ func keepHost(client *minio.Client, endpoint *url.URL, cfg config.Config) {
 func refused(err error) bool {
 	status := minio.ToErrorResponse(err).StatusCode
 	return status == http.StatusNotImplemented ||
-		status/100 == 4 && status != http.StatusRequestTimeout && status != http.StatusTooManyRequests
+		(status/100 == 4 && status != http.StatusRequestTimeout && status != http.StatusTooManyRequests)
 }

@@ -37,7 +37,7 @@ func (t versionReader) RoundTrip(req *http.Request) (*http.Response, error) {
 func (b *bucket) remove(ctx context.Context, key string) (retained bool, err error) {
 	key = path.Join(b.prefix, key)
 	deleted, gone, err := b.deleteVersions(ctx, key)
-	if err != nil && !refused(err) || gone && deleted > 0 {
+	if (err != nil && !refused(err)) || (gone && deleted > 0) {
 		return false, err
 	}
 	// This also runs for a missing object, because the response to HEAD does not tell that from a missing bucket.
@@ -57,7 +57,7 @@ func (b *bucket) deleteVersions(ctx context.Context, key string) (deleted int, g
 	var ids []string
 	for len(ids) < maxVersions {
 		newest, exists, err := b.stat(ctx, key)
-		if err != nil || newest.id == "" || !exists && !newest.deleteMarker || slices.Contains(ids, newest.id) {
+		if err != nil || newest.id == "" || (!exists && !newest.deleteMarker) || slices.Contains(ids, newest.id) {
 			return len(ids), err == nil && !exists && !newest.deleteMarker, err
 		}
 		if _, err := b.deleteObject(ctx, key, newest.id); err != nil {

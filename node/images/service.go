@@ -105,7 +105,8 @@ func (s *Service) SaveImage(ctx context.Context, c domain.SaveImage) (domain.Ima
 	c.At = s.opts.Now().UTC().Truncate(time.Millisecond) // the write lease starts now, not with the request
 	id := domain.NewID(c.Owner.Slot(), c.At, binary.BigEndian.Uint64(entropy[:]))
 	c.Image.Upload = id
-	if full := &c.Files[domain.ImageFull]; s.opts.Format() >= domain.Format8 {
+	full := &c.Files[domain.ImageFull]
+	if s.opts.Format() >= domain.Format8 {
 		c.Image.CopyWidth, c.Image.CopyHeight = full.Width, full.Height
 	}
 	for i := range c.Files {

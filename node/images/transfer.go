@@ -16,7 +16,8 @@ func (s *Service) MoveToBucket(ctx context.Context) error {
 	}
 	files := 0
 	err := s.opts.Directory.Walk(func(f File) error {
-		if files++; files == 1 {
+		files++
+		if files == 1 {
 			s.opts.Log.Info("moving images from the data directory to the bucket")
 		}
 		return s.move(ctx, f)
@@ -24,7 +25,8 @@ func (s *Service) MoveToBucket(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if s.moved.Store(true); files > 0 {
+	s.moved.Store(true)
+	if files > 0 {
 		s.opts.Log.Info("moved images to the bucket", "files", files)
 	}
 	return nil

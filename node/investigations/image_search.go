@@ -33,7 +33,7 @@ func (s *summary) groupCopies(m *domain.InvestigationMatch) {
 
 func sameFile(a *domain.ImageCopies) func(domain.ImageCopies) bool {
 	return func(b domain.ImageCopies) bool {
-		return a.Exact && b.Exact || a.Image.Fingerprint() == b.Image.Fingerprint()
+		return (a.Exact && b.Exact) || a.Image.Fingerprint() == b.Image.Fingerprint()
 	}
 }
 
@@ -41,7 +41,8 @@ func sameFile(a *domain.ImageCopies) func(domain.ImageCopies) bool {
 func (s *summary) addCopy(one *domain.ImageCopies) {
 	groups := s.out.Copies
 	if i := slices.IndexFunc(groups, sameFile(one)); i >= 0 {
-		if groups[i].Items++; !groups[i].Image.Viewable() && one.Image.Viewable() {
+		groups[i].Items++
+		if !groups[i].Image.Viewable() && one.Image.Viewable() {
 			groups[i].Image, groups[i].Example = one.Image, one.Example
 		}
 		return

@@ -94,7 +94,7 @@ func (v *Service) search(ctx context.Context,
 	buckets, sum := newBuckets(), newSummary(s)
 	for first := true; ; first = false {
 		next := slices.MinFunc(buckets, func(a, b *bucket) int { return moderation.NewestFirst(a.newest, b.newest) })
-		if next.newest.IsZero() || !first && now().After(deadline) {
+		if next.newest.IsZero() || (!first && now().After(deadline)) {
 			return sum.result(next.newest), nil
 		}
 		err := v.work(ctx, func(t *workers.Throttle) error {

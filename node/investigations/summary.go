@@ -102,7 +102,8 @@ func (s *summary) result(horizon domain.ID) domain.InvestigationResult {
 		}
 	}
 	if r.Coverage.Complete = horizon.IsZero(); !r.Coverage.Complete {
-		if r.Coverage.Since = horizon.Time().UTC(); horizon.Time().Equal(endOfTime.Time()) { // some buckets were not reached
+		r.Coverage.Since = horizon.Time().UTC()
+		if horizon.Time().Equal(endOfTime.Time()) { // some buckets were not reached
 			r.Coverage.Since = time.Time{}
 		}
 	}
@@ -156,7 +157,8 @@ type timeline struct {
 func (t *timeline) length() time.Duration { return time.Duration(periodMinutes[t.level]) * time.Minute }
 
 func (t *timeline) add(at time.Time) {
-	if at = at.UTC(); t.counts == nil {
+	at = at.UTC()
+	if t.counts == nil {
 		t.counts, t.first, t.last = map[time.Time]uint64{}, at, at
 	} else if at.Before(t.first) {
 		t.first = at

@@ -95,7 +95,8 @@ func (g *Guard) RunBatch(ctx context.Context, jobs []domain.Job,
 // Close withdraws the running attempts, so that a graceful shutdown does not count as an interruption. Call it first,
 // while the cluster still has its majority.
 func (g *Guard) Close(ctx context.Context) {
-	if g.closed.Store(true); g.running.Load() == 0 {
+	g.closed.Store(true)
+	if g.running.Load() == 0 {
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), leaveTimeout)
@@ -130,7 +131,8 @@ func cause(r *control.JobRecord) string {
 	var nodes []string
 	last := ""
 	for _, a := range r.Attempts {
-		if nodes = append(nodes, a.Node); a.Error != "" {
+		nodes = append(nodes, a.Node)
+		if a.Error != "" {
 			last = a.Error
 		}
 	}
@@ -194,7 +196,8 @@ func (a *attempt) begin() (ids []string, err error) {
 			a.log.Error("background job stopped", "job", r.Job.ID, "cause", refusal)
 			continue
 		}
-		if a.jobs, ids = append(a.jobs, r.Job), append(ids, r.Job.ID); len(r.Attempts) > 1 {
+		a.jobs, ids = append(a.jobs, r.Job), append(ids, r.Job.ID)
+		if len(r.Attempts) > 1 {
 			a.position, a.quietUntil = r.Position, time.Time{}
 			a.log.Warn("resuming an interrupted background job", "job", r.Job.ID, "attempt", len(r.Attempts))
 		}

@@ -204,7 +204,8 @@ func undoRecords(ctx context.Context, id domain.ID, records []domain.ID,
 	send func(context.Context, importlog.Undo) (int, error)) (removed int, _ error) {
 	for batch := range slices.Chunk(records, undoBatch) {
 		n, err := send(ctx, importlog.Undo{Import: id, Records: batch})
-		if removed += n; err != nil {
+		removed += n
+		if err != nil {
 			return removed, err
 		}
 	}

@@ -74,7 +74,8 @@ func (r *Runner) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased
 		if err != nil {
 			return err
 		}
-		if found += count; count > 0 {
+		found += count
+		if count > 0 {
 			erased()
 		}
 	}
@@ -165,7 +166,8 @@ func (r *Runner) eraseThreads(ctx context.Context, slug string, erased func()) (
 			return int(found.Load()), err
 		}
 		for _, post := range page {
-			if after = post.ID; post.Space == slug {
+			after = post.ID
+			if post.Space == slug {
 				threads.Go(func() error { return r.eraseThread(ctx, &post, &found, erased) })
 			}
 		}

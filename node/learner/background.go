@@ -87,7 +87,8 @@ func (l *Learner) plan(ctx context.Context, t *workers.Throttle) error {
 		s.due[r.Space] = work{true, s.due[r.Space].daily}
 	}
 	daily := now.Sub(s.swept) >= day
-	if s.polled = now.Add(-overlap); site == s.site && !daily {
+	s.polled = now.Add(-overlap)
+	if site == s.site && !daily {
 		return nil
 	}
 	spaces, err := l.opts.Spaces.Spaces(ctx)
@@ -99,7 +100,8 @@ func (l *Learner) plan(ctx context.Context, t *workers.Throttle) error {
 		s.due[space.Slug] = work{w.reviewed, w.daily || daily}
 	}
 	clear(s.resting) // a retired policy must not keep holding content
-	if s.site = site; daily {
+	s.site = site
+	if daily {
 		s.swept = now
 	}
 	return nil
@@ -190,8 +192,8 @@ func (v *visit) due(s *subject) bool {
 		}
 	}
 	age := v.pace.Time().Sub(last)
-	return s.Candidate != nil && age >= maxAge ||
-		violations >= domain.MinLearningViolations && fresh >= newLabels && age >= trainEvery
+	return (s.Candidate != nil && age >= maxAge) ||
+		(violations >= domain.MinLearningViolations && fresh >= newLabels && age >= trainEvery)
 }
 
 // refresh trains a model again on what is left of its own data. It learns nothing that the operator has not approved.

@@ -58,7 +58,8 @@ func (h *history) add(cases iter.Seq2[*moderation.Case, error], window int) erro
 			continue
 		}
 		h.revisions[c.Was.ID] = &revision{&c.Evidence.Item, c.History, window > 0}
-		if window--; window == 0 {
+		window--
+		if window == 0 {
 			break
 		}
 	}
@@ -115,7 +116,8 @@ func (h *history) trackRecord(m *learning.Model) (reviewed, upheld int) {
 	}
 	for _, r := range h.newestFirst() {
 		if d := r.review(); d != nil && reviewed < recordWindow && slices.ContainsFunc(r.decisions, held) {
-			if reviewed++; d.Status == domain.Rejected {
+			reviewed++
+			if d.Status == domain.Rejected {
 				upheld++
 			}
 		}

@@ -17,7 +17,7 @@ func (r *revision) review() *domain.Decision {
 	for i := range slices.Backward(r.decisions) {
 		switch d := &r.decisions[i]; {
 		case d.AboutAuthor():
-		case d.HumanLabel() && (d.Status == domain.Rejected || d.Status == domain.Approved && i > 0):
+		case d.HumanLabel() && (d.Status == domain.Rejected || (d.Status == domain.Approved && i > 0)):
 			return d
 		default:
 			return nil
@@ -87,7 +87,8 @@ func (h *history) examples(s *subject) (all []*learning.Example, by map[domain.I
 	for _, r := range h.newestFirst() {
 		var chosen label
 		for _, l := range slices.Backward(s.labels(r, answers[r.id()])) {
-			switch by[l.by]++; {
+			by[l.by]++
+			switch {
 			case slices.Contains(s.Settings.Ignore, l.by):
 			case h.until.IsZero() || !l.at.After(h.until):
 				chosen = l

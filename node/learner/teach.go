@@ -25,7 +25,8 @@ func (l *Learner) Teach(ctx context.Context, c domain.Teach) error {
 	if err != nil {
 		return err
 	}
-	if c.Decisions = nil; len(lesson.Items) == 0 {
+	c.Decisions = nil
+	if len(lesson.Items) == 0 {
 		return domain.Errorf(domain.NotFound, "This content was deleted, or is in another space.")
 	}
 	for _, item := range lesson.Items {
@@ -112,7 +113,7 @@ func (l *Learner) PastMatches(ctx context.Context, k domain.LearningKey) ([]doma
 			margins, _ = m.Margins(all, learning.Options{}) // only embeddings can fail
 		}
 		for i, e := range all {
-			if e.Label == learning.Violation || e.Label == learning.Unreviewed && margins[i] > 0 {
+			if e.Label == learning.Violation || (e.Label == learning.Unreviewed && margins[i] > 0) {
 				matches = append(matches, e)
 			}
 		}

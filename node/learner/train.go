@@ -97,7 +97,8 @@ func (l *Learner) train(h *history, s *subject) (m *learning.Model, r domain.Lea
 	slices.SortFunc(r.Moderators, func(a, b domain.ModeratorLabels) int {
 		return cmp.Or(b.Labels-a.Labels, bytes.Compare(a.ID[:], b.ID[:]))
 	})
-	if r.TrainedAt, r.Moderators = now, r.Moderators[:min(len(by), maxModerators)]; m != nil {
+	r.TrainedAt, r.Moderators = now, r.Moderators[:min(len(by), maxModerators)]
+	if m != nil {
 		p := s.policies.Find(s.Policy)
 		m.Policy, m.Name, m.Reason, m.Rule = p.ID, p.Name, p.Reason, s.builtinRule()
 		m.TrainedAt, m.Until, m.Share, m.Ignore = now, cmp.Or(h.until, now), s.Settings.Share, s.Settings.Ignore

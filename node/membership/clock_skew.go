@@ -21,7 +21,8 @@ func (w ClockMonitor) Check(log *slog.Logger, clocks map[string]time.Duration, n
 	for node, ahead := range clocks {
 		switch was, known := w[node]; {
 		case ahead.Abs() < placement.ClockTolerance:
-			if delete(w, node); was.told {
+			delete(w, node)
+			if was.told {
 				log.Info("node clock is back in sync", "node", node)
 			}
 		case !known:

@@ -187,7 +187,7 @@ func (r *Reports) Leaders() (out []Leader) {
 func (r *Reports) Unwritable() (nodes []string) {
 	full := false
 	for node, h := range r.Latest() {
-		full = full || h.Alive && h.Report.DiskFull
+		full = full || (h.Alive && h.Report.DiskFull)
 		if !h.Alive || h.Report.DiskFull {
 			nodes = append(nodes, node)
 		}

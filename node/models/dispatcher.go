@@ -141,7 +141,8 @@ func (t *term) poll() []*moderation.ModelQueues {
 	for i := range polls {
 		wg.Go(func() {
 			queues, err := t.shards.PollModelQueues(ctx, i)
-			if t.warn("reading a queue", err); err == nil {
+			t.warn("reading a queue", err)
+			if err == nil {
 				polls[i] = &queues
 			}
 		})

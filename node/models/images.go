@@ -45,7 +45,8 @@ func (s *Service) inputOf(ctx context.Context, e *domain.ModelEndpoint, item *do
 		if err != nil {
 			return in, err
 		}
-		if in.Images = append(in.Images, file); im.Animated && item.Kind == domain.KindText {
+		in.Images = append(in.Images, file)
+		if im.Animated && item.Kind == domain.KindText {
 			in.animated++
 		}
 	}

@@ -31,7 +31,8 @@ func (t *term) registerLocal(ctx context.Context, config *moderation.ModelConfig
 	}
 	_, err := t.Service.SaveModelEndpoint(ctx, domain.SaveModelEndpoint{By: t.Operator, New: true,
 		ModelDraft: domain.ModelDraft{Name: name, Settings: domain.DefaultLocalModelSettings()}})
-	if t.warn("registering the local model", err); err == nil {
+	t.warn("registering the local model", err)
+	if err == nil {
 		t.Log.Info("registered the local model", "endpoint", name)
 	}
 }

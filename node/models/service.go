@@ -129,7 +129,8 @@ func (s *Service) resolve(ctx context.Context, d *domain.ModelDraft) (secret str
 	if err != nil {
 		return "", nil, err
 	}
-	switch saved = config.Endpoint(d.Name); {
+	saved = config.Endpoint(d.Name)
+	switch {
 	case d.Settings.Format == domain.ModelFormatLocal:
 	case d.Secret != nil:
 		secret = strings.TrimSpace(*d.Secret)

@@ -20,7 +20,7 @@ func (account Accounts) HandleFiller(ctx context.Context, config []byte) func(*d
 		return func(*domain.Item) {}
 	}
 	return func(item *domain.Item) {
-		if item.ExternalAuthor != "" || item.Signals != nil && item.Signals.Handle != "" {
+		if item.ExternalAuthor != "" || (item.Signals != nil && item.Signals.Handle != "") {
 			return
 		}
 		if u, err := account(ctx, item.Author.ID); err == nil { // otherwise the handle stays unknown

@@ -175,7 +175,8 @@ func (r *backtestRun) reportProgress(ctx context.Context) error {
 func (r *backtestRun) save(ctx context.Context, state domain.BacktestState) error {
 	report := r.run.Report()
 	err := r.put(ctx, control.BacktestSave{State: state, Report: &report, Progress: progress(r.slot, r.t.Done)})
-	if r.saved = r.reported; err == nil {
+	r.saved = r.reported
+	if err == nil {
 		r.progress(uint64(r.slot))
 	}
 	return err

@@ -18,7 +18,7 @@ const suggestionPage = 100
 // scoring rule. These texts have no decisions, so the verdicts are compared only with their labels.
 func (r *backtestRun) suggested(ctx context.Context) error {
 	if r.t.Rule != ScoringRule || r.t.Space != domain.FirstSpace ||
-		len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment) {
+		(len(r.t.Kinds) > 0 && !slices.Contains(r.t.Kinds, domain.KindComment)) {
 		return nil
 	}
 	var after domain.ID
@@ -29,7 +29,8 @@ func (r *backtestRun) suggested(ctx context.Context) error {
 		}
 		for i := range page {
 			s := &page[i]
-			if after = s.ID; s.At.Before(r.t.From) || !s.At.Before(r.t.To) {
+			after = s.ID
+			if s.At.Before(r.t.From) || !s.At.Before(r.t.To) {
 				continue
 			}
 			label := backtest.Good

@@ -51,7 +51,7 @@ func (m *Controller) checkConditions(ctx context.Context, space string, rule *do
 		return nil
 	}
 	versions, err := m.control.Versions(ctx)
-	if err != nil || rule.Name != domain.ConditionsRule && !hasRuleSets(versions, c.Digest) {
+	if err != nil || (rule.Name != domain.ConditionsRule && !hasRuleSets(versions, c.Digest)) {
 		return err
 	}
 	if config.NeedsFormat7() && m.format() < domain.Format7 {

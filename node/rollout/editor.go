@@ -83,7 +83,7 @@ func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (do
 		cmd.Limits = rules.LimitsOf(v.Digest)
 	}
 	change, err := cmd.Change(&set, versions)
-	if err != nil || r.Changed == 0 && ruleconfig.NoConditions(c.Config) {
+	if err != nil || (r.Changed == 0 && ruleconfig.NoConditions(c.Config)) {
 		return r, domain.Wrap(op, err)
 	}
 	if cmd.Config, err = m.pinLists(ctx, c.Space, r.Name, c.Config); err == nil {

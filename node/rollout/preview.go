@@ -117,7 +117,7 @@ func (r *previewRun) scan(ctx context.Context) error {
 		if c != nil {
 			r.authors.add(&c.Evidence.Item)
 		}
-		if err != nil || c != nil && r.preview.Add(&c.Was, r.convert(c)) == domain.PreviewDecisions {
+		if err != nil || (c != nil && r.preview.Add(&c.Was, r.convert(c)) == domain.PreviewDecisions) {
 			return err
 		}
 		if err := r.Wait(ctx); err != nil {
@@ -138,7 +138,7 @@ func (r *previewRun) convert(c *moderation.Case) *backtest.Case {
 		own = domain.SpaceRuleName(r.filter.Space, own)
 	}
 	earlier := slices.DeleteFunc(c.Was.Rules, func(o domain.RuleOutcome) bool {
-		return o.Rule == own || r.filter.Space == domain.FirstSpace && conditions.PluginOf(&o) != o.Rule
+		return o.Rule == own || (r.filter.Space == domain.FirstSpace && conditions.PluginOf(&o) != o.Rule)
 	})
 	r.fillHandle(&c.Evidence.Item)
 	return &backtest.Case{Item: &c.Evidence.Item, Rules: earlier, Status: c.Status, Human: c.Human}

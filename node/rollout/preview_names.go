@@ -54,7 +54,8 @@ func (r *previewRun) names(ctx context.Context, rule domain.Rule) (*domain.NameP
 			return nil, err
 		}
 		if namecheck.Stops(&outcome) {
-			if result.Matched++; len(result.Samples) < domain.PreviewSamples {
+			result.Matched++
+			if len(result.Samples) < domain.PreviewSamples {
 				result.Samples = append(result.Samples, u.Name)
 			}
 		}

@@ -221,7 +221,8 @@ func (m *Controller) Effective(rule domain.Rule, manifest domain.Manifest) domai
 // Try implements domain.PluginService.
 func (m *Controller) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome, []domain.RuleLog, error) {
 	config, err := m.pinLists(ctx, domain.FirstSpace, rule.Name, rule.Config)
-	if rule.Config = config; err != nil {
+	rule.Config = config
+	if err != nil {
 		return domain.RuleOutcome{}, nil, domain.Wrap("node.Try", err)
 	}
 	return m.try(ctx, rule, item)

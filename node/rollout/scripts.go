@@ -92,7 +92,8 @@ func (s *Scripts) Files(name string, p domain.ScriptProject) (map[string][]byte,
 	}
 	for path, text := range map[string]string{javascript.ScriptFile: p.Script, abi.ManifestFile: p.Manifest,
 		abi.GoldenFile: p.Tests, abi.ConfigFile: p.Config, "README.md": ""} {
-		if files[path] = []byte(text); strings.TrimSpace(text) == "" {
+		files[path] = []byte(text)
+		if strings.TrimSpace(text) == "" {
 			delete(files, path)
 		}
 	}

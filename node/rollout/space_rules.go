@@ -139,7 +139,8 @@ func (s spaceRules) affords(ctx context.Context, rules ...domain.Rule) error {
 			if err != nil && domain.KindOf(err) != domain.NotFound { // loading reports a missing list
 				return err
 			}
-			if size += len(text); size > domain.MaxSpaceLists {
+			size += len(text)
+			if size > domain.MaxSpaceLists {
 				return errSpaceLists
 			}
 		}
@@ -159,7 +160,8 @@ func (s spaceRules) KeepList(ctx context.Context, c domain.KeepList) (domain.Dig
 func (s spaceRules) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
 	config, err := s.pinLists(ctx, s.slug, rule.Name, rule.Config)
-	if rule.Config, rule.Limits = config, spaceLimits(&rule); err == nil {
+	rule.Config, rule.Limits = config, spaceLimits(&rule)
+	if err == nil {
 		err = s.affords(ctx, rule)
 	}
 	if err != nil {

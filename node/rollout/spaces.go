@@ -58,7 +58,7 @@ func (s Spaces) Distribute(ctx context.Context) error {
 	}
 	var barred []domain.Digest
 	for i := range versions {
-		if v := &versions[i]; v.State == domain.VersionQuarantined || v.State.Runnable() && m.policy.Lacks(v) {
+		if v := &versions[i]; v.State == domain.VersionQuarantined || (v.State.Runnable() && m.policy.Lacks(v)) {
 			barred = append(barred, v.Digest)
 		}
 	}
@@ -67,7 +67,7 @@ func (s Spaces) Distribute(ctx context.Context) error {
 		for err == nil {
 			take := moderation.TakeSpaces{Since: mark.Changed, Barred: barred}
 			take.Spaces, err = m.control.SpacesSince(ctx, mark.Changed)
-			if err != nil || len(take.Spaces) == 0 && slices.Equal(mark.Barred, barred) {
+			if err != nil || (len(take.Spaces) == 0 && slices.Equal(mark.Barred, barred)) {
 				break
 			}
 			for _, space := range take.Spaces {
@@ -120,7 +120,8 @@ func (s Spaces) repeat(ctx context.Context, every time.Duration, failure string,
 			return
 		case <-time.After(wait):
 		}
-		if wait = reconcileEvery; !s.rules.leads() || !s.Any() {
+		wait = reconcileEvery
+		if !s.rules.leads() || !s.Any() {
 			continue
 		}
 		switch err := do(ctx); {

@@ -35,7 +35,8 @@ func (u *uploads) begin(d domain.Digest) {
 func (u *uploads) end(d domain.Digest) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if u.busy[d]--; u.busy[d] == 0 {
+	u.busy[d]--
+	if u.busy[d] == 0 {
 		delete(u.busy, d)
 	}
 }
@@ -164,7 +165,7 @@ func (m *Controller) ResumeUploads(ctx context.Context, all bool) error {
 		default:
 			continue
 		}
-		if m.waits(&v) || m.uploads.has(v.Digest) || !all && m.now().Sub(v.ChangedAt) < resumeAfter {
+		if m.waits(&v) || m.uploads.has(v.Digest) || (!all && m.now().Sub(v.ChangedAt) < resumeAfter) {
 			continue
 		}
 		err = errors.Join(err, m.resumeUpload(ctx, v))

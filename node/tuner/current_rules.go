@@ -79,7 +79,7 @@ func (t *Tuner) loadCurrentRules(ctx context.Context, space string) (*currentRul
 }
 
 func (r *currentRules) add(rule domain.Rule, owner string, versions []domain.PluginVersion) {
-	if rule.Active.IsZero() || owner != r.space && slices.Contains(r.without[r.space], rule.Name) {
+	if rule.Active.IsZero() || (owner != r.space && slices.Contains(r.without[r.space], rule.Name)) {
 		return
 	}
 	c := &currentRule{Rule: rule, id: domain.SpaceRuleName(owner, rule.Name), own: owner == r.space,
@@ -107,7 +107,8 @@ func (c *currentRule) addBuilderRules() {
 		return
 	}
 	for _, named := range config.Rules {
-		if c.builder = true; !named.Disabled && actsOnArrival(&named) {
+		c.builder = true
+		if !named.Disabled && actsOnArrival(&named) {
 			c.named[named.Name] = &ruleEffect{}
 		}
 	}
@@ -133,7 +134,7 @@ func (r *currentRules) outcomes(ctx context.Context,
 	c *moderation.Case) (all []domain.RuleOutcome, by []*currentRule, err error) {
 	item := &c.Evidence.Item
 	for _, rule := range r.rules {
-		if !rule.Applies(item.Kind) || rule.id == rule.Name && slices.Contains(r.without[item.Space], rule.Name) {
+		if !rule.Applies(item.Kind) || (rule.id == rule.Name && slices.Contains(r.without[item.Space], rule.Name)) {
 			continue
 		}
 		var o *domain.RuleOutcome
@@ -141,7 +142,7 @@ func (r *currentRules) outcomes(ctx context.Context,
 			o = &c.Was.Rules[i]
 		}
 		// The spam rule's only state is its flood limit, and the stored outcome shows whether that applied.
-		repeatable := !rule.stateful || rule.Name == tuning.Spam && !tuning.Flooded(o)
+		repeatable := !rule.stateful || (rule.Name == tuning.Spam && !tuning.Flooded(o))
 		if repeatable && !rule.gave(o) {
 			if o, err = r.evaluate(ctx, rule, item, all); err != nil {
 				return nil, nil, err
@@ -235,10 +236,10 @@ func fateOf(d *domain.Decision) tuning.Fate {
 // heldWithoutRule reports whether something other than the rules held an item, such as a lockdown or pre-moderation.
 func heldWithoutRule(c *moderation.Case) bool {
 	d, signals := &c.Was, c.Evidence.Item.Signals
-	return signals != nil && signals.HoldGuest || c.Evidence.Item.HeldByLinks() ||
-		d.Status == domain.Held && d.Reports == 0 && !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
+	return (signals != nil && signals.HoldGuest) || c.Evidence.Item.HeldByLinks() ||
+		(d.Status == domain.Held && d.Reports == 0 && !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 			return o.Catches()
-		})
+		}))
 }
 
 // countEffects checks for each rule whether the result would differ without it.
@@ -254,7 +255,7 @@ func countEffects(outcomes []domain.RuleOutcome, rules []*currentRule) {
 		if matched {
 			other, otherReview := moderation.Conclude(slices.Delete(slices.Clone(outcomes), i, i+1))
 			changed = max(other, domain.ActionAllow) != max(action, domain.ActionAllow) ||
-				action < domain.ActionHold && otherReview != review
+				(action < domain.ActionHold && otherReview != review)
 		}
 		rule.effect.add(matched, changed)
 		for name, effect := range rule.named {
@@ -266,7 +267,8 @@ func countEffects(outcomes []domain.RuleOutcome, rules []*currentRule) {
 }
 
 func (e *ruleEffect) add(matched, changed bool) {
-	if e.evaluated++; matched {
+	e.evaluated++
+	if matched {
 		e.matched++
 	}
 	if changed {

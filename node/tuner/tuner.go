@@ -119,7 +119,8 @@ func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *
 	}
 	rules.dropUnreliableDials(&h)
 	result := tuning.Tune(&h, q.Budget)
-	if result.Untuned = rules.untuned(); !h.Truncated { // a rule may have acted in the part that was not read
+	result.Untuned = rules.untuned()
+	if !h.Truncated { // a rule may have acted in the part that was not read
 		result.Ineffective = rules.ineffective()
 	}
 	return result, nil

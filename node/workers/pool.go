@@ -106,7 +106,8 @@ func (t *Throttle) Credit(idle time.Duration) { t.pace.Rested(idle) }
 
 // Wait pauses if the worker has exceeded its share, and returns the context's error.
 func (t *Throttle) Wait(ctx context.Context) error {
-	if t.Account(); t.pace.Due() > 0 {
+	t.Account()
+	if t.pace.Due() > 0 {
 		t.clock.Pause(ctx, min(t.pace.Due(), time.Second))
 		t.pace.Rested(t.lap())
 		t.pace.owed = min(t.pace.owed, 0) // time spent waiting for a shard must not stall later jobs

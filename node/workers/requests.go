@@ -58,7 +58,8 @@ func (r *Requests) CancelLocal(key string) {
 
 // Cancel cancels the requests with a key on every node that responds.
 func (r *Requests) Cancel(key string) {
-	if r.CancelLocal(key); r.Broadcast != nil {
+	r.CancelLocal(key)
+	if r.Broadcast != nil {
 		r.Broadcast(key)
 	}
 }

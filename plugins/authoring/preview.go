@@ -68,7 +68,8 @@ func (p *Preview) evaluate(ctx context.Context, b *bench, config []byte, samples
 		state.Settle()
 		p.Outcomes = append(p.Outcomes, o)
 		if o.Failure != "" {
-			if failures++; failures == 1 { // the log is optional, and only Try captures it for a single item
+			failures++
+			if failures == 1 { // the log is optional, and only Try captures it for a single item
 				_, p.FailureLog, _ = b.host.Try(ctx, domain.Rule{Name: o.Rule, Active: b.digest, Config: config}, item)
 			}
 		}

@@ -65,7 +65,7 @@ func parseSamples(data []byte, name, textColumn string) ([]Sample, error) {
 		return jsonSamples(data, columns)
 	case isCSV && width == 1:
 		return columnSamples(data, line, comma)
-	case isCSV || line == 1 && width > 1:
+	case isCSV || (line == 1 && width > 1):
 		return tableSamples(data, columns)
 	}
 	return lineSamples(data), nil

@@ -139,7 +139,7 @@ func (r *Run) Judge(c *Case) {
 func (r *Run) inputs(c *Case) []domain.RuleOutcome {
 	serverWide := !strings.Contains(r.rule, "/")
 	return slices.DeleteFunc(slices.Clone(c.Rules), func(o domain.RuleOutcome) bool {
-		return o.Rule == r.rule || serverWide && strings.Contains(o.Rule, "/")
+		return o.Rule == r.rule || (serverWide && strings.Contains(o.Rule, "/"))
 	})
 }
 

@@ -50,7 +50,8 @@ func (c *Compiler) prune() error {
 	slices.SortFunc(entries, func(a, b entry) int { return b.used.Compare(a.used) })
 	var bytes int64
 	for i, e := range entries {
-		if bytes += e.size; i > 0 && (i >= keepFiles || bytes > keepBytes) {
+		bytes += e.size
+		if i > 0 && (i >= keepFiles || bytes > keepBytes) {
 			if err := os.RemoveAll(e.path); err != nil {
 				return err
 			}

@@ -88,7 +88,7 @@ func (d *document) addWords(at, end int) {
 			n = len(strings.TrimRightFunc(text[:len(text)-len(rest)], joins))
 		default:
 			n = len(text) - len(strings.TrimLeftFunc(text, func(r rune) bool {
-				return unicode.IsMark(r) && !unspaced(r) || !inWord(r) && !unspaced(r) && !unicode.IsSpace(r)
+				return (unicode.IsMark(r) && !unspaced(r)) || (!inWord(r) && !unspaced(r) && !unicode.IsSpace(r))
 			}))
 		}
 		d.add(at, at+n, "")
@@ -237,7 +237,8 @@ func (d *document) changes(edits []edit, rules [][]string) (all []domain.Change)
 	covered, index := d.covered(edits), map[string]int{}
 	rank := map[string]int{}
 	for first, end := 0, 0; first < len(covered); first = end {
-		if end = first + 1; covered[first] == 0 {
+		end = first + 1
+		if covered[first] == 0 {
 			continue
 		}
 		for d.continues(end) && covered[end] != 0 {

@@ -80,7 +80,7 @@ func Explain(subject Subject) domain.Explanation {
 }
 
 func (s *search) stopsWith(o *domain.RuleOutcome) bool {
-	return o.Catches() || s.review && o.Review && !o.Abstain && !o.Exempt
+	return o.Catches() || (s.review && o.Review && !o.Abstain && !o.Exempt)
 }
 
 // run prefers a cause in the content, then a single fact, and then a combination of both.

@@ -69,14 +69,16 @@ func factsOf(item *domain.Item) (all []edit) {
 }
 
 func rename(v *domain.Variant) {
-	if v.Author.Name = "Member"; v.Signals != nil && v.Signals.Handle != "" {
+	v.Author.Name = "Member"
+	if v.Signals != nil && v.Signals.Handle != "" {
 		v.Signals.Handle = "member"
 	}
 }
 
 // replaceAuthor keeps the slot and the time in the ID, which tells whether the account's age is known.
 func replaceAuthor(v *domain.Variant) {
-	if v.Author.ID[len(v.Author.ID)-1]++; v.ExternalAuthor != "" {
+	v.Author.ID[len(v.Author.ID)-1]++
+	if v.ExternalAuthor != "" {
 		v.ExternalAuthor = v.Author.ID.String()
 	}
 }

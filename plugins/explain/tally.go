@@ -47,7 +47,8 @@ func (t *Tally) Add(e *domain.Explanation, item *domain.Item) {
 		blamed, described := blame(e, r.Rule), len(conditions) > 0
 		for _, c := range blamed {
 			cause := base
-			if cause.Kind, cause.Text = c.Kind, cmp.Or(c.Domain, c.Text); c.InContent() {
+			cause.Kind, cause.Text = c.Kind, cmp.Or(c.Domain, c.Text)
+			if c.InContent() {
 				cause.Text = strings.ToLower(cause.Text)
 				conditions = slices.DeleteFunc(conditions, func(s string) bool { // it would repeat this cause
 					return strings.Contains(strings.ToLower(s), "“"+cause.Text+"”")

@@ -103,7 +103,8 @@ func (c *call) stop(reason string) {
 
 // enter is the beginning of every import, and leave the end. In between it may charge for its work.
 func (c *call) enter() {
-	if c.imports++; c.imports > c.limits.HostCalls {
+	c.imports++
+	if c.imports > c.limits.HostCalls {
 		c.stop(failedCalls)
 	}
 	if c.imports%clockEvery == 0 {
@@ -173,7 +174,8 @@ func (c *call) reason(err error, full bool) string {
 
 // write counts what a guest says.
 func (c *call) write(n int) {
-	if c.written += uint32(n); c.written > c.limits.OutputBytes {
+	c.written += uint32(n)
+	if c.written > c.limits.OutputBytes {
 		c.stop("bad output: too much")
 	}
 }

@@ -197,7 +197,8 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 	for i, set := range found {
 		var x exprs
 		list := set.lists["patterns"]
-		if patterns += len(list); patterns > maxPatterns {
+		patterns += len(list)
+		if patterns > maxPatterns {
 			return fmt.Errorf("there are more than %d regular expressions", maxPatterns)
 		}
 		forms := make([]string, len(list))
@@ -207,7 +208,8 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 				return fmt.Errorf("regex[%d].patterns[%d]: %w", i, n, err)
 			}
 			x.size += size
-			if program += size; x.size > maxProgram || program > maxPrograms {
+			program += size
+			if x.size > maxProgram || program > maxPrograms {
 				return errors.New("the regular expressions are too large in total")
 			}
 			x.each = append(x.each, re)

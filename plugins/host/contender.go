@@ -124,7 +124,8 @@ func micros(ns int64) uint32 { return uint32(min(max(ns+500, 0)/1_000, 1<<32-1))
 // rule can be allowed, has not failed. After an item that took long the next has that time at once.
 func (c *contender) ask(j *judge, state domain.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
 	usual, most := wall(&c.call.limits), wall(&c.host.opts.Most)
-	if c.time = usual; c.late {
+	c.time = usual
+	if c.late {
 		c.time = max(usual, most)
 	}
 	verdict, failure = c.attempt(j, state, prepaid)

@@ -99,7 +99,8 @@ func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Tr
 	defer s.contender.close()
 	shown := s.contender.call.log
 	s.contender.call.log = func(l domain.RuleLog) {
-		if shown(l); len(t.Log) < keepTrial {
+		shown(l)
+		if len(t.Log) < keepTrial {
 			t.Log = append(t.Log, l)
 		}
 	}

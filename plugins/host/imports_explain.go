@@ -44,7 +44,8 @@ func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 		return abi.Limit
 	}
 	e.explained += len(text)
-	if m := &e.matches[len(e.matches)-1]; part == abi.ExplainNote {
+	m := &e.matches[len(e.matches)-1]
+	if part == abi.ExplainNote {
 		m.Note = string(text)
 	} else {
 		m.Conditions = append(m.Conditions, string(text))
@@ -53,7 +54,8 @@ func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 }
 
 func importReview(c *call, _ api.Memory, stack []uint64) {
-	if stack[0] = code(abi.Denied); c.view != nil {
+	stack[0] = code(abi.Denied)
+	if c.view != nil {
 		stack[0], c.review = 0, true
 	}
 }

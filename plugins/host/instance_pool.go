@@ -134,7 +134,8 @@ func (h *Host) trim() (surplus []*instance) {
 	for k, list := range h.spares {
 		n := min(len(list), h.lacking(k))
 		surplus = append(surplus, list[n:]...)
-		if h.spares[k] = list[:n]; n == 0 {
+		h.spares[k] = list[:n]
+		if n == 0 {
 			delete(h.spares, k)
 		}
 	}

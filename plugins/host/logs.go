@@ -127,7 +127,8 @@ func (c *call) endLine() {
 
 // say logs a line of a guest, unless it says too much.
 func (c *call) say(level uint32, text []byte) {
-	if c.logged += uint32(len(text)); c.logged > c.limits.LogBytes || !c.rate.allows(c.clock()) {
+	c.logged += uint32(len(text))
+	if c.logged > c.limits.LogBytes || !c.rate.allows(c.clock()) {
 		return
 	}
 	l := domain.RuleLog{

@@ -80,7 +80,7 @@ func (v *view) score(plugin, label string) int64 {
 	}
 	best := int64(abi.NoEntry)
 	v.eachOutcome(func(o *domain.RuleOutcome) {
-		if !conditions.Answered(o) || plugin != "" && conditions.PluginOf(o) != plugin {
+		if !conditions.Answered(o) || (plugin != "" && conditions.PluginOf(o) != plugin) {
 			return
 		}
 		if label == "" {

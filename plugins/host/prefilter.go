@@ -26,7 +26,7 @@ func (c *contender) wakes(v *view) (awake bool, units int) {
 			continue
 		}
 		units += c.loaded.sets.scanCost(len(f.Text))
-		awake = awake || c.call.scanner >= 0 && v.hitsAny(c.call.scanner, i, f, c.call.base, int32(c.call.wordSets())) ||
+		awake = awake || (c.call.scanner >= 0 && v.hitsAny(c.call.scanner, i, f, c.call.base, int32(c.call.wordSets()))) ||
 			v.hides(c.loaded.sets, i, f)
 	}
 	return awake, units
@@ -61,7 +61,8 @@ func (c *contender) rest(j *judge, units int, o *domain.RuleOutcome) {
 
 // prepay notes that the call has paid for the search in the fields that wake its rule.
 func (c *call) prepay(units int) {
-	if c.prepaid = units; units == 0 {
+	c.prepaid = units
+	if units == 0 {
 		return
 	}
 	for i, id := range searched {

@@ -92,7 +92,7 @@ func leftmost(prog *syntax.Prog, text string) int {
 			m.follow(t.pc, t.start)
 		}
 		m.follow(uint32(prog.Start), int32(at))
-		if n == 0 || m.match >= 0 && len(m.waiting) == 0 {
+		if n == 0 || (m.match >= 0 && len(m.waiting) == 0) {
 			return int(m.match)
 		}
 		advanced = advanced[:0]

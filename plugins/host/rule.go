@@ -209,7 +209,8 @@ func (h *Host) release(casts []cast) {
 
 // unref gives back one reference and returns the version if nobody needs it any more. held: mu
 func (h *Host) unref(l *loadedRule) []*version {
-	if l.refs--; l.refs > 0 {
+	l.refs--
+	if l.refs > 0 {
 		return nil
 	}
 	delete(h.rules, l.key)
@@ -218,7 +219,8 @@ func (h *Host) unref(l *loadedRule) []*version {
 
 // unrefVersion does for a version what unref does for a rule. held: mu
 func (h *Host) unrefVersion(v *version) []*version {
-	if v.refs--; v.refs > 0 {
+	v.refs--
+	if v.refs > 0 {
 		return nil
 	}
 	delete(h.versions, v.key)

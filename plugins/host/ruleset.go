@@ -153,7 +153,8 @@ func problem(path, format string, args ...any) error {
 
 // withRules returns a guest's configuration.
 func withRules(members map[string]json.RawMessage, rules []guestRule) (_ []byte, err error) {
-	if members = maps.Clone(members); len(rules) > 0 {
+	members = maps.Clone(members)
+	if len(rules) > 0 {
 		if members["rules"], err = marshal(rules); err != nil {
 			return nil, err
 		}

@@ -63,7 +63,8 @@ func closestMatch(images []domain.Image, lists []string) (distance int, exact bo
 			if !slices.Contains(lists, m.List) {
 				continue
 			}
-			if exact = exact || m.Exact; distance < 0 || int(m.Distance) < distance {
+			exact = exact || m.Exact
+			if distance < 0 || int(m.Distance) < distance {
 				distance = int(m.Distance)
 			}
 		}

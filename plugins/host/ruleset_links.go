@@ -86,7 +86,7 @@ func userLen(authority []byte) int {
 // appendLink appends the link whose host begins at start, if it is one, and returns where to continue.
 func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link, next int) {
 	end := start + prefixLen(text[start:], func(r rune) bool {
-		return isHostRune(r) || r == '.' || hasScheme && (r == '。' || r == '%')
+		return isHostRune(r) || r == '.' || (hasScheme && (r == '。' || r == '%'))
 	})
 	host := trimHost(text[start:end])
 	rest := text[start+len(host):]
@@ -94,8 +94,8 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 		rest = bytes.TrimLeft(rest[1:], "0123456789")
 	}
 	hasPath := len(rest) > 0 && strings.ContainsRune("/?#", rune(rest[0]))
-	isEmail := start > 0 && text[start-1] == '@' || bytes.HasPrefix(text[end:], []byte("@"))
-	if len(host) == 0 || !hasScheme && (isEmail || !isBareLink(host, hasPath && rest[0] == '/')) {
+	isEmail := (start > 0 && text[start-1] == '@') || bytes.HasPrefix(text[end:], []byte("@"))
+	if len(host) == 0 || (!hasScheme && (isEmail || !isBareLink(host, hasPath && rest[0] == '/'))) {
 		return links, end
 	}
 	var path []byte
@@ -125,13 +125,13 @@ func isBareLink(host []byte, beforeSlash bool) bool {
 	dot := bytes.LastIndexByte(host, '.')
 	ending := host[dot+1:]
 	likely := beforeSlash || bytes.IndexByte(host, '-') > 0
-	return dot > 0 && (linkEndings[string(ending)] || likely && ambiguousEndings[string(ending)] ||
-		dot > 4 && bytes.HasPrefix(host, []byte("www.")))
+	return dot > 0 && (linkEndings[string(ending)] || (likely && ambiguousEndings[string(ending)]) ||
+		(dot > 4 && bytes.HasPrefix(host, []byte("www."))))
 }
 
 func isHostRune(r rune) bool {
 	if r < utf8.RuneSelf {
-		return 'a' <= r && r <= 'z' || '0' <= r && r <= '9' || r == '-' || r == '_'
+		return ('a' <= r && r <= 'z') || ('0' <= r && r <= '9') || r == '-' || r == '_'
 	}
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.IsMark(r)
 }

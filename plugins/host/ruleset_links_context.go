@@ -60,8 +60,8 @@ func isCode(l link, text []byte, spans *codeSpans) bool {
 	end := min(l.start+l.hostLen, len(text))
 	before, after := text[max(l.start-codeContext, 0):l.start], text[end:min(end+codeContext, len(text))]
 	return spans.contains(l.start) || strings.Contains(strings.TrimLeft(l.address, "_"), "_") ||
-		memberEndings[ending] && (codeRoots[root] || statementEnding.Match(after)) ||
-		codeBefore.Match(before) || codeAfter.Match(after) || importAfter.Match(after) && importBefore.Match(before)
+		(memberEndings[ending] && (codeRoots[root] || statementEnding.Match(after))) ||
+		codeBefore.Match(before) || codeAfter.Match(after) || (importAfter.Match(after) && importBefore.Match(before))
 }
 
 // isLabel reports whether one address is another one, or its beginning, apart from emphasis and an ellipsis.

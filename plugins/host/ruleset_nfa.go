@@ -60,7 +60,8 @@ func rangeStarts(prog *syntax.Prog) []rune {
 		}
 		if len(inst.Rune) == 1 { // a literal, which may ignore case
 			for r := unicode.SimpleFold(inst.Rune[0]); ; r = unicode.SimpleFold(r) {
-				if starts[r], starts[r+1] = true, true; r == inst.Rune[0] {
+				starts[r], starts[r+1] = true, true
+				if r == inst.Rune[0] {
 					break
 				}
 			}
@@ -95,7 +96,8 @@ func appendPositions(all []position, text string, limit int) []position {
 		all, before = append(all, position{r, context}), r
 	}
 	for _, r := range text {
-		if limit--; limit < 0 {
+		limit--
+		if limit < 0 {
 			break
 		}
 		add(r)

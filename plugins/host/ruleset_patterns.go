@@ -36,7 +36,8 @@ func (c *ruleCompiler) patternSearch(n *conditions.Node, of subject) (s search, 
 		}
 	}
 	for i, patterns := range [...][]string{verbatim, normalized} {
-		if of.normalized = i == 1; len(patterns) == 0 {
+		of.normalized = i == 1
+		if len(patterns) == 0 {
 			continue
 		}
 		next := search{kind: searchPatterns, subjects: c.subjectsOf(n, of)}

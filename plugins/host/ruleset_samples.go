@@ -48,7 +48,8 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		path, o := fmt.Sprintf("rules[%d].tests[%d]", i, n), s.evaluate(item, outcomes, nil)
 		sample := describeSample(&test.Item)
 		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
-		switch *fuel -= int64(o.Fuel); {
+		*fuel -= int64(o.Fuel)
+		switch {
 		case o.Failure == failedLate: // a busy machine must not fail a test
 		case o.Failure != "":
 			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, sample, o.Failure)
@@ -94,7 +95,8 @@ func (s *stand) evaluate(item *domain.Item, outcomes []domain.RuleOutcome, state
 func describeSample(s *conditions.Sample) string {
 	const shown = 60 // bytes
 	item := domain.Item{Title: s.Title, Text: s.Text}
-	if excerpt := item.Excerpt(shown); len(s.Title)+len(s.Text) > shown {
+	excerpt := item.Excerpt(shown)
+	if len(s.Title)+len(s.Text) > shown {
 		return fmt.Sprintf("%q", excerpt+"…")
 	}
 	return fmt.Sprintf("%q", item.Excerpt(shown+1))

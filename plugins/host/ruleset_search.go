@@ -278,7 +278,8 @@ func (c *call) links() []link {
 		if f := c.view.field(uint32(id)); f != nil {
 			c.charge(costNorm * len(f.Text))
 			n, text := len(s.links), c.view.matchText(f).Text
-			if s.links = appendLinks(s.links, text); c.view.version >= words.V4 {
+			s.links = appendLinks(s.links, text)
+			if c.view.version >= words.V4 {
 				s.links = s.links[:n+len(refineLinks(s.links[n:], text))]
 			}
 		}
@@ -333,7 +334,8 @@ func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, 
 	})
 	for _, set := range s.touched {
 		if p := s.pending[set]; p.found {
-			if found[set].strings++; found[set].strings == 1 {
+			found[set].strings++
+			if found[set].strings == 1 {
 				found[set].entry = p.entry
 			}
 		}

@@ -215,7 +215,8 @@ func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int
 		list = []subject{{field: conditions.FieldText}, {field: conditions.FieldTitle}}
 	}
 	for _, s := range list {
-		if s.normalized = of.normalized; !slices.Contains(c.subjects, s) {
+		s.normalized = of.normalized
+		if !slices.Contains(c.subjects, s) {
 			c.subjects = append(c.subjects, s)
 		}
 		numbers = append(numbers, slices.Index(c.subjects, s))
@@ -267,7 +268,8 @@ func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []str
 		} else if err != nil {
 			return nil, err
 		}
-		if c.listBytes += len(text); c.listBytes > maxListBytes {
+		c.listBytes += len(text)
+		if c.listBytes > maxListBytes {
 			return nil, problem(path+".value", "the rules use more than %d MiB of lists in total", maxListBytes>>20)
 		}
 		entries = append(entries, domain.ListEntries(text)...)

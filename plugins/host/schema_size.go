@@ -39,7 +39,8 @@ func checkSchemaSize(text []byte) error {
 			}
 			continue
 		}
-		if values, pointers = values+1, pointers+len(d.StackPointer()); kind == '{' || kind == 't' || kind == 'f' {
+		values, pointers = values+1, pointers+len(d.StackPointer())
+		if kind == '{' || kind == 't' || kind == 'f' {
 			subschemas++
 		}
 		switch {

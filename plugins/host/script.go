@@ -89,7 +89,8 @@ func (c *engineCache) hold(pages uint32, compiled *version) *version {
 func (c *engineCache) release(engine *version) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if engine.refs--; engine.refs == 0 {
+	engine.refs--
+	if engine.refs == 0 {
 		delete(c.byPages, engine.pages)
 		engine.close()
 	}

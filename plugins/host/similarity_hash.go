@@ -31,11 +31,13 @@ func similar(folded []byte) uint64 {
 	count := 0
 	for rest := folded; ; {
 		word, behind := nextWord(rest)
-		if rest = behind; len(word) == 0 {
+		rest = behind
+		if len(word) == 0 {
 			break
 		}
 		last[0], last[1], last[2] = last[1], last[2], word
-		if count++; count >= shingle {
+		count++
+		if count >= shingle {
 			vote(&votes, domain.Hash64(last[:]...))
 		}
 	}

@@ -201,7 +201,8 @@ func (v *view) frameOf(i int) []byte {
 func (v *view) fold(f *abi.Field) *folding {
 	fold := &v.folded[f.ID]
 	if fold.state == foldUnknown {
-		if fold.state = foldASCII; !words.IsASCII(f.Text) {
+		fold.state = foldASCII
+		if !words.IsASCII(f.Text) {
 			fold.state = foldDone
 			v.folder.Fold(&fold.text, f.Text)
 		}

@@ -105,7 +105,8 @@ func lastSegment(body []byte) []byte {
 			return nil
 		}
 		isPayload := bytes.HasPrefix(rest, []byte(segmentHeader))
-		if last, rest = vector(rest[n+3:]); !isPayload {
+		last, rest = vector(rest[n+3:])
+		if !isPayload {
 			last = nil
 		}
 	}

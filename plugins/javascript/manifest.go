@@ -110,7 +110,7 @@ func infer(script string) (p permissions) {
 	}
 	namespace := wholeImport.MatchString(script)
 	for name, needs := range helpers() {
-		if imported[name] || namespace && mentioned[name] {
+		if imported[name] || (namespace && mentioned[name]) {
 			p.fields, p.capabilities = p.fields|needs.fields, p.capabilities|needs.capabilities
 		}
 	}

@@ -56,7 +56,8 @@ func (e *effort) add(index int, w *walker) {
 	b := int64(w.branches)
 	t := w.work + effortFunction + effortLocal*int64(w.params+w.declared) + b*(effortBlock+effortPair*b) +
 		effortLive*int64(w.live)
-	if e.functions++; t > e.most {
+	e.functions++
+	if t > e.most {
 		e.most, e.function = t, index
 	}
 	e.time, e.branches, e.accesses = e.time+t, e.branches+w.branches, e.accesses+w.accesses

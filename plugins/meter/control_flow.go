@@ -39,7 +39,8 @@ func (w *walker) call(op byte, at int) {
 	w.insert(editSpill, at)
 	var of uint32 // its type
 	if op == opCall {
-		if i := w.function(); w.r.ok() {
+		i := w.function()
+		if w.r.ok() {
 			of = w.p.functions[i]
 		}
 	} else {

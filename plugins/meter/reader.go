@@ -111,7 +111,8 @@ func (r *reader) take(n uint32) []byte {
 // part returns a reader of the next n bytes, which are skipped here. Its positions are the module's.
 func (r *reader) part(n uint32) reader {
 	at := r.pos
-	if r.take(n); !r.ok() {
+	r.take(n)
+	if !r.ok() {
 		at = r.pos
 	}
 	return reader{b: r.b[:r.pos], pos: at, msg: r.msg, at: r.at}
@@ -173,7 +174,7 @@ func appendS64(b []byte, v int64) []byte {
 	for {
 		c := byte(v & 0x7f)
 		v >>= 7
-		if v == 0 && c&0x40 == 0 || v == -1 && c&0x40 != 0 {
+		if (v == 0 && c&0x40 == 0) || (v == -1 && c&0x40 != 0) {
 			return append(b, c)
 		}
 		b = append(b, c|0x80)

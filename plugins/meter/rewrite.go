@@ -52,7 +52,8 @@ type part struct {
 // begin and finish enclose the reading of a section; list begins its list.
 func (o *rewriter) begin(id byte, s *reader) {
 	o.body, o.copied, o.count = nil, s.pos, 0
-	if size := len(s.b) - s.pos; id == secCode {
+	size := len(s.b) - s.pos
+	if id == secCode {
 		o.code = make([]byte, 0, size+size/2)
 	}
 }

@@ -131,7 +131,8 @@ func (p *parser) readGlobals(s *reader) {
 		if mutable := s.byte(); mutable > 1 {
 			s.fail("has a global with an invalid mutability flag")
 		}
-		if p.constant(s); !s.ok() {
+		p.constant(s)
+		if !s.ok() {
 			return
 		}
 	}
@@ -233,7 +234,8 @@ func (p *parser) readElements(s *reader) {
 			p.constant(s)
 		}
 		if flags&3 != 0 {
-			if t := s.byte(); flags&4 != 0 {
+			t := s.byte()
+			if flags&4 != 0 {
 				checkRef(s, t)
 			} else if t != 0 {
 				s.fail("has a segment whose elements are not functions")
@@ -266,7 +268,8 @@ func (p *parser) readData(s *reader) {
 		if flags != 1 {
 			p.constant(s)
 		}
-		if p.module.DataBytes += len(s.bytes()); !s.ok() {
+		p.module.DataBytes += len(s.bytes())
+		if !s.ok() {
 			return
 		}
 	}
@@ -291,7 +294,8 @@ func (p *parser) readBodies(s *reader) {
 		if !s.ok() {
 			return
 		}
-		if p.walker.walk(body, p.types[p.functions[p.inFunction]]); !p.walker.r.ok() {
+		p.walker.walk(body, p.types[p.functions[p.inFunction]])
+		if !p.walker.r.ok() {
 			s.failAt(p.walker.r.at, "%s", p.walker.r.msg)
 			return
 		}

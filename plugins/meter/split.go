@@ -108,7 +108,7 @@ func appendChunk(b []byte) []byte { return appendS64(append(b, opI32Const), chun
 // splitBodies returns the added functions in the order of their indices, as a list of types and a list of bodies.
 func (o *rewriter) splitBodies() (types, code []byte) {
 	first, second := &o.copies, &o.fills
-	if first.index == 0 || second.index != 0 && second.index < first.index {
+	if first.index == 0 || (second.index != 0 && second.index < first.index) {
 		first, second = second, first
 	}
 	for _, s := range []*split{first, second} {

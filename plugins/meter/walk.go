@@ -170,7 +170,8 @@ func (w *walker) instruction() {
 // labour counts what an instruction costs a compiler.
 func (w *walker) labour(i instruction) {
 	e := operationEffort(i)
-	if w.work += e; e == effortAccess {
+	w.work += e
+	if e == effortAccess {
 		w.accesses++
 	}
 }

@@ -119,7 +119,8 @@ func moduleLayer(m *ocispec.Manifest) (layer ocispec.Descriptor, err error) {
 	if len(m.Layers) != 1 {
 		return layer, fmt.Errorf("the artifact has %d layers, but a plugin has exactly one", len(m.Layers))
 	}
-	switch layer = m.Layers[0]; {
+	layer = m.Layers[0]
+	switch {
 	case layer.MediaType != layerType:
 		err = fmt.Errorf("the artifact contains %.100q, but a plugin is %s", layer.MediaType, layerType)
 	case layer.Digest.Validate() != nil || layer.Size <= 0:

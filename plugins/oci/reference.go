@@ -73,5 +73,5 @@ func validTag(tag string) bool {
 func isLoopback(hostport string) bool {
 	host := (&url.URL{Host: hostport}).Hostname()
 	ip, err := netip.ParseAddr(host)
-	return strings.EqualFold(host, "localhost") || err == nil && ip.IsLoopback()
+	return strings.EqualFold(host, "localhost") || (err == nil && ip.IsLoopback())
 }

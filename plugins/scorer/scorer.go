@@ -158,7 +158,8 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 
 // leave makes room at a seat that was taken at some time, after its rest.
 func (s *Scorer) leave(at *seat, taken time.Time) {
-	if at.owed += rest * max(0, s.source.Now().Sub(taken)); at.owed < leastRest {
+	at.owed += rest * max(0, s.source.Now().Sub(taken))
+	if at.owed < leastRest {
 		s.seats <- at
 		return
 	}

@@ -24,7 +24,7 @@ func identity(cert *x509.Certificate) (cluster, node string, err error) {
 	}
 	u := cert.URIs[0]
 	cluster, node = u.Host, strings.TrimPrefix(u.Path, "/")
-	if !validCluster(cluster) || node != "" && !validNode(node) || u.String() != uri(cluster, node).String() {
+	if !validCluster(cluster) || (node != "" && !validNode(node)) || u.String() != uri(cluster, node).String() {
 		return "", "", errors.New("the certificate does not identify a cluster node")
 	}
 	return cluster, node, nil

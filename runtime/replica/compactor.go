@@ -38,7 +38,7 @@ func (r *Replica) grown(last uint64, bytes int) {
 	r.Traffic.LogBytes.Add(uint64(bytes))
 	size := r.compactor.bytes.Add(uint64(bytes))
 	if r.running.Load() || last < r.retry.Load() ||
-		r.sinceCompaction() < r.cfg.SnapshotThreshold && size < r.cfg.SnapshotBytes {
+		(r.sinceCompaction() < r.cfg.SnapshotThreshold && size < r.cfg.SnapshotBytes) {
 		return
 	}
 	if r.held.Load() > 0 && size < heldBytes {

@@ -47,7 +47,7 @@ func (r *Replica) failOver() {
 			return
 		}
 		_, now := r.raft.LeaderWithID() // empty if another candidate was rejected
-		if now != "" && now != late || r.raft.State() != raft.Follower {
+		if (now != "" && now != late) || r.raft.State() != raft.Follower {
 			return // there is a new leader, or a regular election is in progress
 		}
 		seen := r.raft.CurrentTerm()

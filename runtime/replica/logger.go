@@ -85,7 +85,7 @@ func (s *logSink) Accept(_ string, level hclog.Level, msg string, args ...any) {
 	if isRoutine(msg) || lacksEntry(msg, args) || slices.ContainsFunc(args, isUnreached) {
 		to = slog.LevelDebug
 	}
-	if !s.to.Enabled(context.Background(), to) || s.drop != nil && s.drop(args) {
+	if !s.to.Enabled(context.Background(), to) || (s.drop != nil && s.drop(args)) {
 		return
 	}
 	for i, a := range args {

@@ -238,7 +238,7 @@ func (t *transport) advanceMatch(id raft.ServerID, a *raft.AppendEntriesRequest)
 	m := match{a.Term, a.PrevLogEntry + uint64(len(a.Entries))}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if was := t.matches[id]; m.term > was.term || m.term == was.term && m.index > was.index {
+	if was := t.matches[id]; m.term > was.term || (m.term == was.term && m.index > was.index) {
 		t.matches[id] = m
 		t.broadcast()
 	}

@@ -221,7 +221,7 @@ func (a *Actor) enqueue(r *Request) {
 	r.Again = r.Again || !a.leading // after a long wait, the caller also tries another replica
 	a.pending = append(a.pending, r)
 	a.Stats.Queue.Store(int64(len(a.pending)))
-	if n := len(a.pending); a.leading && !a.inflight && (n == 1 || a.gather && n == (a.lastSize+1)/2) {
+	if n := len(a.pending); a.leading && !a.inflight && (n == 1 || (a.gather && n == (a.lastSize+1)/2)) {
 		if a.open != nil {
 			// No commit makes these requests pile up. Yielding lets other connections add theirs, and rules that run
 			// back to back find their tables in the CPU's caches.

@@ -47,7 +47,8 @@ func (d *Decoded[T]) Put(tx *Tx, k Key, value *T) {
 }
 
 func (d *Decoded[T]) keep(k Key, b []byte, value *T) {
-	if p := d.place(k); len(b) <= largestDecoded {
+	p := d.place(k)
+	if len(b) <= largestDecoded {
 		p.bytes, p.value = append(p.bytes[:0], b...), *value
 	}
 }

@@ -71,7 +71,7 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 		}
 		before := len(b.events)
 		err := a.event(b, d.sub, ev)
-		d.emitted = d.emitted || len(b.events) > before && d.sub.tracks(ev)
+		d.emitted = d.emitted || (len(b.events) > before && d.sub.tracks(ev))
 		if err != nil && ev.Seq == d.park {
 			a.park(b, d, ev, err)
 			err = nil

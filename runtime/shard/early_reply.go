@@ -61,7 +61,8 @@ func (a *Actor) keepOpen(b *batch) {
 // takeOpen returns the open batch, or nil, and cancels its timer. The caller commits or abandons the batch.
 func (a *Actor) takeOpen() *batch {
 	b := a.open
-	if a.open = nil; b != nil {
+	a.open = nil
+	if b != nil {
 		b.timer.Stop()
 	}
 	return b

@@ -77,7 +77,7 @@ func emitBarrier(tx *Tx, c *EmitBarrier) (struct{}, error) {
 
 func passed(v *View, p *domain.Position) (bool, error) {
 	c := v.cursor(p.Service, p.Shard)
-	return c.Epoch > p.Epoch || c.Epoch == p.Epoch && c.Seq >= p.Seq, nil
+	return c.Epoch > p.Epoch || (c.Epoch == p.Epoch && c.Seq >= p.Seq), nil
 }
 
 func (e *Eraser) erase(tx *Tx, c *EraseRecords) (struct{}, error) {

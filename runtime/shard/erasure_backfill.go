@@ -50,7 +50,8 @@ func (e *Eraser) indexFrom(tx *Tx, from Key) (next Key, err error) {
 	var rows []write // kept out of the Tx, which searches its writes on every read
 	read, end := 0, Key{byte(store.KindDedupe + 1)}
 	next, err = e.eachRecord(&tx.View, from, end, func(kind store.Kind, k Key, val []byte) bool {
-		if read++; read > backfillRecords || len(rows) >= backfillWrites {
+		read++
+		if read > backfillRecords || len(rows) >= backfillWrites {
 			return false
 		}
 		if !e.indexed(kind, k) {

@@ -76,13 +76,14 @@ func (e *Eraser) find(v *View, q *ErasureScan) (found FoundKeys, err error) {
 // full counts a row, and reports whether the step must end before it.
 func (s *searchStep) full() bool {
 	s.rows++
-	return s.rows%scanCheckRows == 0 && time.Since(s.began) > scanStepTime || len(s.found) == maxErased
+	return (s.rows%scanCheckRows == 0 && time.Since(s.began) > scanStepTime) || len(s.found) == maxErased
 }
 
 // check adds a record to the result if the erasures concern it.
 func (s *searchStep) check(kind store.Kind, k Key, val []byte) {
 	var match bool
-	if es := s.query.Erasures; kind != store.KindState {
+	es := s.query.Erasures
+	if kind != store.KindState {
 		match = s.filter.passes(val) && s.redact(es, kind, val) != nil
 	} else if s.Unfiltered || s.filter.passes(val) {
 		match = s.Match(es, k, func(value any) { s.view.decode(k, val, value) })

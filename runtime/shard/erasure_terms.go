@@ -111,7 +111,8 @@ func appendParentTerm(terms []term, fields []byte) []term {
 	var space []byte
 	for last := byte(0); len(fields) > 0 && fields[0] > last && fields[0] <= parentKeyField; {
 		major, text, rest := cutCBOR(fields[1:])
-		switch last, fields = fields[0], rest; {
+		last, fields = fields[0], rest
+		switch {
 		case major != cborText:
 			return terms
 		case last == spaceField:

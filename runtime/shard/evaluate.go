@@ -16,8 +16,8 @@ import (
 // size of the previous one (whose callers are about to send again), or if it has only internal requests, for which no
 // client waits. Entries take longer on a busy node, so batches there wait longer and are fewer.
 func (a *Actor) batchReady() bool {
-	if a.gathered || 2*len(a.pending) >= a.lastSize &&
-		slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
+	if a.gathered || (2*len(a.pending) >= a.lastSize &&
+		slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 })) {
 		a.gathered = false
 		return true
 	}
@@ -38,7 +38,7 @@ func lingerAfter(n int) time.Duration {
 // evaluate turns the queue into a batch, and submits it.
 func (a *Actor) evaluate() {
 	due := a.open != nil && a.open.closed
-	if !a.leading || a.inflight || !due && (len(a.pending) == 0 || !a.batchReady()) {
+	if !a.leading || a.inflight || (!due && (len(a.pending) == 0 || !a.batchReady())) {
 		return
 	}
 	b := a.nextBatch()
@@ -71,7 +71,8 @@ func (a *Actor) fill(b *batch) {
 	for done < len(a.pending) {
 		r := a.pending[done]
 		if h := a.handlers[r.Code]; h == nil || !h.write {
-			if b.closed = true; h != nil && b == a.open {
+			b.closed = true
+			if h != nil && b == a.open {
 				break // some queries read only committed rows, and must find what was acknowledged
 			}
 		}
@@ -81,7 +82,7 @@ func (a *Actor) fill(b *batch) {
 			break
 		}
 		look := done%checkEvery == 0 || r.Code == 0
-		if b.size() >= maxBatch || look && a.cfg.Now().Sub(b.began) > maxEval {
+		if b.size() >= maxBatch || (look && a.cfg.Now().Sub(b.began) > maxEval) {
 			b.closed = true
 			break
 		}
@@ -90,7 +91,8 @@ func (a *Actor) fill(b *batch) {
 	if rest == nil && !slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
 		a.linger = lingerAfter(len(b.events))
 	}
-	if a.pending = slices.Delete(a.pending, 0, done); rest != nil {
+	a.pending = slices.Delete(a.pending, 0, done)
+	if rest != nil {
 		a.pending = append(a.pending, rest)
 	}
 	a.Stats.Queue.Store(int64(len(a.pending)))

@@ -237,7 +237,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 		after.Epoch, after.Seq = meta.Epoch, max(after.Seq, meta.First-1)
 	}
 	f.acks[ack{c.Service, c.Shard}] = durable
-	if after.Epoch != meta.Epoch || after.Seq > meta.Head && f.complete {
+	if after.Epoch != meta.Epoch || (after.Seq > meta.Head && f.complete) {
 		f.mu.Unlock()
 		return nil, after, nil, ErrAhead
 	}
@@ -269,7 +269,8 @@ func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, 
 	size, picked := 0, make([]*tailEvent, 0, 128)
 	for _, t := range tail {
 		if c.Want == nil || c.Want(&t.ev) {
-			if size += t.size; len(picked) > 0 && size > pollBytes || len(picked) == pollEvents {
+			size += t.size
+			if (len(picked) > 0 && size > pollBytes) || len(picked) == pollEvents {
 				break
 			}
 			picked = append(picked, t)
@@ -304,7 +305,8 @@ func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Even
 			return evs, upto, err
 		}
 		if c.Want == nil || c.Want(&ev) {
-			if size += len(it.Value()); len(evs) > 0 && size > pollBytes || len(evs) == pollEvents {
+			size += len(it.Value())
+			if (len(evs) > 0 && size > pollBytes) || len(evs) == pollEvents {
 				return evs, upto, nil
 			}
 			_ = wire.DecodeEventData(&ev) // on failure the bytes stay, and the event becomes a dead letter

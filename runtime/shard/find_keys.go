@@ -37,7 +37,8 @@ type EraseKeys struct {
 func (v *View) FindKeys(from Key, match func(k Key, decode func(value any)) bool) (found FoundKeys) {
 	read := 0
 	v.ScanFrom(nil, from, func(k Key, decode func(any)) bool {
-		if read++; read > findRead || len(found.Keys) == findMaxKeys {
+		read++
+		if read > findRead || len(found.Keys) == findMaxKeys {
 			found.Next = slices.Clone(k)
 			return false
 		}

@@ -52,7 +52,8 @@ func (x *Index) backfill(tx *Tx, bucket domain.Slot, budget int) int {
 		return budget
 	}
 	keys := x.sourceKeys(&tx.View, bucket, state.Next, budget+1)
-	if state.Next = nil; len(keys) > budget {
+	state.Next = nil
+	if len(keys) > budget {
 		keys, state.Next = keys[:budget], keys[budget]
 	}
 	var previous Key

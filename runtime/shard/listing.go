@@ -27,9 +27,11 @@ func Listing[T any](code uint16, table byte, match func(*T) bool) Handler {
 				page.Next = k
 				return false
 			}
-			if looked++; k.Table() == table {
+			looked++
+			if k.Table() == table {
 				var value T
-				if decode(&value); match(&value) {
+				decode(&value)
+				if match(&value) {
 					page.Items = append(page.Items, value)
 				}
 			}

@@ -75,7 +75,7 @@ func (a *Actor) trim() {
 		return
 	}
 	first, keep := a.cfg.Machine.Meta().First, min(acked, old.Seq)+1
-	if keep >= first+minTrimEvents || keep > first && a.overdue(first) || a.repliesOverdue() {
+	if keep >= first+minTrimEvents || (keep > first && a.overdue(first)) || a.repliesOverdue() {
 		a.enqueue(&Request{Cmd: &trimTo{keep}})
 	}
 }

@@ -251,7 +251,7 @@ func (v *View) walk(it *pebble.Iterator, kind store.Kind, prefix, from []byte, f
 
 // uncommitted returns the newest uncommitted write of every key under prefix, in order.
 func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
-	if v.batch == nil && len(v.own) == 0 || !v.mayBeWritten(kind, prefix) {
+	if (v.batch == nil && len(v.own) == 0) || !v.mayBeWritten(kind, prefix) {
 		return nil
 	}
 	newest := map[string]write{}
@@ -275,7 +275,8 @@ func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
 func prefixEnd(p []byte) []byte {
 	end := slices.Clone(p)
 	for i := len(end) - 1; i >= 0; i-- {
-		if end[i]++; end[i] != 0 {
+		end[i]++
+		if end[i] != 0 {
 			return end[:i+1]
 		}
 	}
@@ -308,7 +309,8 @@ func (tx *Tx) At() time.Time { return tx.at }
 
 // Put sets a value.
 func (tx *Tx) Put(k Key, value any) {
-	if tx.noteChange(k); tx.codec != nil {
+	tx.noteChange(k)
+	if tx.codec != nil {
 		value = tx.codec.Compact(tx, value)
 	}
 	tx.set(store.KindState, k, tx.batch.encode(value))

@@ -82,7 +82,8 @@ func (r *diskSpace) watch(tell func(full bool)) {
 			case <-r.stopped:
 				return
 			}
-			if r.check(); r.full.Load() != told {
+			r.check()
+			if r.full.Load() != told {
 				told = !told
 				tell(told)
 			}

@@ -81,7 +81,8 @@ func (f failStopFile) watch(doing string) (ended func()) {
 	timer = time.AfterFunc(patience/watchdogTicks, func() {
 		mu.Lock()
 		defer mu.Unlock()
-		switch left--; {
+		left--
+		switch {
 		case left > 0:
 			f.disk.slow.note(w, patience/watchdogTicks*time.Duration(watchdogTicks-left))
 			timer.Reset(patience / watchdogTicks)

@@ -128,7 +128,7 @@ func (s *System) attempt(ctx context.Context, sh *Shard, q *pendingRequest) (rep
 // target returns the node to try next, or "" for the local replica.
 func (s *System) target(sh *Shard, q *pendingRequest) string {
 	l, remote := sh.local.Load(), s.remote.Load()
-	if remote == nil || l != nil && l.Actor.Leading() {
+	if remote == nil || (l != nil && l.Actor.Leading()) {
 		return ""
 	}
 	leader := sh.Leader()
@@ -186,7 +186,7 @@ func (s *System) attemptAt(ctx context.Context, sh *Shard, node string,
 			return s.remoteReply(sh, node, q, a), true
 		case <-look.C:
 			leader := sh.Leader()
-			if late := time.Now().After(until); late || leader != "" && leader != node && !q.avoids(leader) {
+			if late := time.Now().After(until); late || (leader != "" && leader != node && !q.avoids(leader)) {
 				if late {
 					q.timeout = min(2*q.timeout, lastAttempt)
 				}

@@ -28,7 +28,8 @@ func EraseSpace(ctx context.Context, s *System, service, slug string, ops EraseO
 				_, _, err = Command[struct{}](step, s, service, slot, ops.Erase,
 					&shard.EraseKeys{Keys: found.Keys, Shard: i, Space: slug})
 			}
-			if cancel(); err != nil {
+			cancel()
+			if err != nil {
 				return erased, domain.Wrap(service+".EraseSpace", err)
 			}
 			erased += len(found.Keys)

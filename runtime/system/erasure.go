@@ -26,7 +26,8 @@ func Erase(ctx context.Context, s *System, service string, first shard.ErasureSc
 				_, _, err = Command[struct{}](step, s, service, slot, shard.OpErase,
 					&shard.EraseRecords{Erasures: first.Erasures, Keys: found.Keys})
 			}
-			if cancel(); err != nil {
+			cancel()
+			if err != nil {
 				return domain.Wrap(service+".Erase", err)
 			}
 			next = found.Next

@@ -52,7 +52,8 @@ func decoderOf(t reflect.Type) decoder {
 func lazyDecoder(t reflect.Type) decoder {
 	d := sync.OnceValue(func() decoder { return decoderOf(t) })
 	return func(r *Reader, p unsafe.Pointer) {
-		if r.depth++; r.depth > maxNested {
+		r.depth++
+		if r.depth > maxNested {
 			r.fail("nesting too deep")
 			return
 		}
@@ -200,7 +201,7 @@ func newStructDecoder(t reflect.Type) decoder {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		tag := f.Tag.Get("cbor")
-		if tag == "-" || !f.IsExported() && !f.Anonymous {
+		if tag == "-" || (!f.IsExported() && !f.Anonymous) {
 			continue
 		}
 		number, _, numbered := strings.Cut(tag, ",keyasint")

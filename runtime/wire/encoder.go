@@ -130,7 +130,8 @@ func newEncoder(t reflect.Type) encoder {
 			return e()(b, p)
 		}
 	case reflect.Array:
-		if n := t.Len(); t.Elem().Kind() == reflect.Uint8 {
+		n := t.Len()
+		if t.Elem().Kind() == reflect.Uint8 {
 			return func(b []byte, p unsafe.Pointer) []byte {
 				return append(appendHead(b, majorBytes, uint64(n)), unsafe.Slice((*byte)(p), n)...)
 			}
@@ -181,7 +182,7 @@ func newStructEncoder(t reflect.Type) encoder {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		tag := f.Tag.Get("cbor")
-		if tag == "-" || !f.IsExported() && !f.Anonymous {
+		if tag == "-" || (!f.IsExported() && !f.Anonymous) {
 			continue
 		}
 		number, options, _ := strings.Cut(tag, ",keyasint")

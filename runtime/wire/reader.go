@@ -202,7 +202,8 @@ func (r *Reader) Skip() { r.skip(maxNested) }
 // Decode reads the next value with [Unmarshal]. It allocates, so it is for fields that are rarely present.
 func (r *Reader) Decode(v any) {
 	start := r.rest
-	if r.Skip(); r.err == nil && Unmarshal(start[:len(start)-len(r.rest)], v) != nil {
+	r.Skip()
+	if r.err == nil && Unmarshal(start[:len(start)-len(r.rest)], v) != nil {
 		r.fail("a value of another type")
 	}
 }

@@ -220,7 +220,8 @@ func (a *Audit) Has(l *Load) {
 	missing := 0
 	for key, m := range l.acked {
 		if id, err := domain.ParseID(m.id); err != nil || a.Created[id] == 0 {
-			if missing++; missing < 10 {
+			missing++
+			if missing < 10 {
 				l.c.tb.Errorf("the acknowledged comment %s (%s) is in no event log", m.id, key)
 			}
 		}

@@ -151,7 +151,7 @@ func (c *Client) must(tb testing.TB, n *Node, want int, method, path string, bod
 		if err == nil && r.Status == want {
 			return r
 		}
-		if err == nil && r.Status != http.StatusServiceUnavailable || time.Now().After(end) {
+		if (err == nil && r.Status != http.StatusServiceUnavailable) || time.Now().After(end) {
 			tb.Fatalf("%s: %s %s: status %d, want %d: %s %v", n.Name, method, path, r.Status, want, r.Raw, err)
 		}
 	}
@@ -165,7 +165,7 @@ func (c *Client) mustEither(tb testing.TB, n *Node, path string) Reply {
 		if err == nil && (r.Status == http.StatusOK || r.Status == http.StatusNotFound) {
 			return r
 		}
-		if err == nil && r.Status != http.StatusServiceUnavailable || time.Now().After(end) {
+		if (err == nil && r.Status != http.StatusServiceUnavailable) || time.Now().After(end) {
 			tb.Fatalf("%s: GET %s: status %d: %s %v", n.Name, path, r.Status, r.Raw, err)
 		}
 	}

@@ -122,7 +122,7 @@ func straceWorks() error {
 func fatalLines(n *Node) (lines []string) {
 	for _, line := range strings.Split(n.Log(), "\n") {
 		if strings.Contains(line, "input/output error") || strings.Contains(line, "no space left") ||
-			strings.Contains(line, "the disk has not responded") && !strings.Contains(line, `msg="disk stalled`) {
+			(strings.Contains(line, "the disk has not responded") && !strings.Contains(line, `msg="disk stalled`)) {
 			lines = append(lines, line)
 		}
 	}

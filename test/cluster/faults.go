@@ -288,7 +288,8 @@ func (c *Cluster) FailSync(n *Node) {
 	stop := n.trouble("fsync,fdatasync:error=EIO")
 	code := n.Ended(30 * time.Second)
 	stop()
-	if last := tail(n.Log(), 1); code != 1 || !strings.Contains(n.Log(), "input/output error") {
+	last := tail(n.Log(), 1)
+	if code != 1 || !strings.Contains(n.Log(), "input/output error") {
 		c.tb.Errorf("%s: after a failed fsync: exit code %d, %s", n.Name, code, last)
 	}
 }

@@ -82,7 +82,7 @@ func (l *Load) Run(ctx context.Context, clients int, pick func() *Node) {
 		wg.Go(func() {
 			user := l.user.with(patience)
 			for n := i; ; n += clients {
-				if l.Rate > 0 && !sleepUntil(ctx, start.Add(time.Duration(float64(n)/l.Rate*float64(time.Second)))) ||
+				if (l.Rate > 0 && !sleepUntil(ctx, start.Add(time.Duration(float64(n)/l.Rate*float64(time.Second))))) ||
 					ctx.Err() != nil {
 					return
 				}
@@ -269,7 +269,8 @@ func (l *Load) there(n *Node, m comment) bool {
 func (l *Load) find(n *Node, m comment) (there bool, what string) {
 	for end := time.Now().Add(2 * time.Minute); time.Now().Before(end); pause() {
 		r, err := l.user.Do(context.Background(), n, http.MethodGet, "/api/posts/"+m.post+"/comments/"+m.id, nil)
-		if what = fmt.Sprintf("status %d: %.500s (%v)", r.Status, r.Raw, err); err == nil &&
+		what = fmt.Sprintf("status %d: %.500s (%v)", r.Status, r.Raw, err)
+		if err == nil &&
 			r.Status != http.StatusServiceUnavailable {
 			return r.Status == http.StatusOK && r.Str("id") == m.id, what
 		}

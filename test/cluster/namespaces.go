@@ -88,7 +88,8 @@ func (s *namespaces) set(from, to string, w way) {
 	_, was := s.bad[l]
 	_, slow := s.slow[from]
 	lose := w.mode != Pass
-	if delete(s.bad, l); lose {
+	delete(s.bad, l)
+	if lose {
 		s.bad[l] = struct{}{}
 	}
 	if w.delay > 0 {

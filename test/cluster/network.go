@@ -185,7 +185,7 @@ func (n *Network) set(from, to string, w way) {
 	var ends []*proxied
 	if w.mode == Cut {
 		for p := range n.conns {
-			if p.from == from && p.to == to || p.from == to && p.to == from {
+			if (p.from == from && p.to == to) || (p.from == to && p.to == from) {
 				ends = append(ends, p)
 			}
 		}

@@ -226,7 +226,8 @@ func (w *workload) contend(ctx context.Context) {
 				"Idempotency-Key", key)
 			out := output{}
 			if ok {
-				if out.Status = r.Status; r.Status == http.StatusBadRequest && strings.Contains(r.Raw, "in use") {
+				out.Status = r.Status
+				if r.Status == http.StatusBadRequest && strings.Contains(r.Raw, "in use") {
 					out.Status = http.StatusConflict
 				}
 			}

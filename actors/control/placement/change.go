@@ -237,7 +237,7 @@ func (s *shardState) agreed() bool {
 		return false
 	}
 	for _, r := range s.p.Replicas {
-		if m, in := s.in(r.ID); !in || r.Stage == domain.StageVoter && !m.Voter || r.Stage == domain.StageLearner && m.Voter {
+		if m, in := s.in(r.ID); !in || (r.Stage == domain.StageVoter && !m.Voter) || (r.Stage == domain.StageLearner && m.Voter) {
 			return false
 		}
 	}

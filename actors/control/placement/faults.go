@@ -151,7 +151,8 @@ func clockFaults(nodes []domain.NodeStatus) (faults []string) {
 	alive := 0
 	for i := range nodes {
 		if n := &nodes[i]; n.Alive {
-			if alive++; clockAhead(n).Abs() >= ClockTolerance {
+			alive++
+			if clockAhead(n).Abs() >= ClockTolerance {
 				off = append(off, n)
 			}
 		}

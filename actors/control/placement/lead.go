@@ -44,7 +44,7 @@ func (pl *planner) heir(s *shardState) (heir *domain.ReplicaPlace) {
 // evacuate takes leaderships from nodes that should not have them.
 func (pl *planner) evacuate() {
 	for _, s := range pl.shards {
-		if s.planned || s.leader == nil || s.busy && !s.waits() || pl.handed >= pl.limits.Evacuate {
+		if s.planned || s.leader == nil || (s.busy && !s.waits()) || pl.handed >= pl.limits.Evacuate {
 			continue
 		}
 		stays := pl.up(s.node) && (s.p.Service != domain.ServiceModeration || pl.alive[s.node].RuleError == "")

@@ -72,7 +72,8 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 	for i := range m.Placements {
 		p := &m.Placements[i]
 		s := observe(p, said[shardKey{p.Service, p.Shard}])
-		if pl.shards = append(pl.shards, s); s.leader != nil {
+		pl.shards = append(pl.shards, s)
+		if s.leader != nil {
 			pl.leads.add(s.node, p.Service, 1)
 		}
 	}

@@ -154,7 +154,8 @@ type column struct {
 
 // item makes of a value what names an item.
 func (c column) item(value string) (l Label, err error) {
-	switch value = textfile.Key(value); {
+	value = textfile.Key(value)
+	switch {
 	case value == "":
 		return l, errors.New("the row has no item ID or key")
 	case !c.keys:

@@ -115,7 +115,8 @@ func Copy(w io.Writer, r io.Reader, progress func(*api.Record)) (*Contents, erro
 	c := &Contents{ByType: map[string]int{}, ByStatus: map[string]int{}}
 	out := bufio.NewWriterSize(w, 64<<10)
 	err := Read(r, func(line *Line) error {
-		switch c.ByType[line.Type]++; line.Type {
+		c.ByType[line.Type]++
+		switch line.Type {
 		case api.RecordExport:
 			c.Version = line.Version
 		case api.RecordSpace:

@@ -192,7 +192,8 @@ func (s *sender) note(line *Line, result api.RecordResult) {
 	}
 	if result.Error != "" {
 		s.memberFailed = s.memberFailed || line.Type == api.RecordMember
-		if s.result.Failed++; len(s.result.Faults) < maxFaults {
+		s.result.Failed++
+		if len(s.result.Faults) < maxFaults {
 			s.result.Faults = append(s.result.Faults, Fault{line.Number, result.Error})
 		}
 		return

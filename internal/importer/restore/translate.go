@@ -18,7 +18,8 @@ var spaceTypes = []string{api.RecordSpace, api.RecordPolicies, api.RecordSanctio
 
 // translate replaces the references in a record by those on the server, and adds its origin.
 func (s *sender) translate(r api.Record) (api.Record, error) {
-	if r.Origin = nil; !s.AddOnly {
+	r.Origin = nil
+	if !s.AddOnly {
 		origin := s.origin
 		origin.User, origin.Space = cmp.Or(r.User, r.Author), s.spaces[r.Space]
 		r.Origin = &origin
@@ -29,7 +30,8 @@ func (s *sender) translate(r api.Record) (api.Record, error) {
 			p.Follows[i].Post = s.post(f.Post)
 		}
 		for i, b := range p.Bookmarks {
-			if post := s.post(b.Post); b.Item == b.Post {
+			post := s.post(b.Post)
+			if b.Item == b.Post {
 				p.Bookmarks[i].Post, p.Bookmarks[i].Item = post, post
 			} else if post != b.Post {
 				p.Bookmarks[i].Post, p.Bookmarks[i].Item = post, domain.RelocatedID(b.Item, post)
@@ -75,7 +77,8 @@ func (s *sender) post(id domain.ID) domain.ID {
 // relocate replaces the IDs of posts that did not keep theirs. Comments are relocated together with their post.
 func (s *sender) relocate(r *api.Record) error {
 	post := s.post(r.Post)
-	switch r.Into = s.post(r.Into); {
+	r.Into = s.post(r.Into)
+	switch {
 	case post == r.Post:
 		return nil
 	case post.IsZero():
@@ -97,7 +100,8 @@ func moveToSpace(r *api.Record, slug string) error {
 		cited = append(cited, &r.Decisions[i].Grounds.Policy)
 	}
 	if t := r.Sanction; t != nil {
-		if cited = append(cited, &t.Grounds.Policy); !t.ExternalHash.IsZero() && r.Space != slug {
+		cited = append(cited, &t.Grounds.Policy)
+		if !t.ExternalHash.IsZero() && r.Space != slug {
 			return errors.New("the sanction's author was erased, so it applies only in a space with the exported slug")
 		}
 	}

@@ -86,7 +86,8 @@ func (st *staging) readFile(ctx context.Context, name string) error {
 		Mapped: func(m importer.Mapping) { im.summary.Mappings = append(im.summary.Mappings, FileMapping{name, m}) },
 	}
 	err := o.Open(name, func(r io.Reader) error { return o.Read(&checkedReader{ctx, st, r}, to) })
-	if im.summary.Files++; err == nil && empty && im.summary.Bad == bad && o.Empty != nil {
+	im.summary.Files++
+	if err == nil && empty && im.summary.Bad == bad && o.Empty != nil {
 		o.Empty(name)
 	}
 	return err

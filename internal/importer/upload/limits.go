@@ -26,7 +26,8 @@ type usage struct {
 }
 
 func (u *usage) add(r *api.Row) {
-	if u.rows++; r.Type != "comment" {
+	u.rows++
+	if r.Type != "comment" {
 		u.labels += len(r.Type) + len(r.Title) + len(r.Link) + len(r.Name) + len(r.Email)
 	}
 }

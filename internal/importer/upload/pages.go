@@ -38,7 +38,7 @@ func (st *staging) surveyPages() error {
 		if err != nil {
 			return err
 		}
-		if r.Link == "" || st.options.Pages && st.spool.silent(r.Row) {
+		if r.Link == "" || (st.options.Pages && st.spool.silent(r.Row)) {
 			continue
 		}
 		page := addressHash(r.Link)
@@ -79,7 +79,8 @@ func (im *Uploader) notePage(r sourced, res api.RowResult) {
 	if s.DryRun && res.Page != "" && !res.PageTaken && !res.Merged { // the server knows nothing of earlier batches
 		page := addressHash(res.Page)
 		if im.previewed[page] && res.Created {
-			if res.Merged, res.PageTaken = !r.Separate, r.Separate; res.PageTaken {
+			res.Merged, res.PageTaken = !r.Separate, r.Separate
+			if res.PageTaken {
 				res.Unshown = api.UnshownPageTaken
 			}
 		}

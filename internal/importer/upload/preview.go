@@ -39,7 +39,8 @@ func (st *staging) describe(r sourced) {
 	if s.Statuses == nil {
 		s.Statuses = map[string]int{}
 	}
-	if s.Statuses[status]++; !st.options.DryRun || len(s.Samples) >= maxSamples && s.Statuses[status] > 1 {
+	s.Statuses[status]++
+	if !st.options.DryRun || (len(s.Samples) >= maxSamples && s.Statuses[status] > 1) {
 		return
 	}
 	author, post := st.row("user", r.Author), st.row("post", r.Post)

@@ -93,7 +93,8 @@ func (p *spool) add(r sourced) error {
 		t.time, t.hasRow = one.time, true
 	case "comment":
 		t := p.thread(one.post)
-		if t.comments++; one.time > 0 && one.time <= time.Now().UnixMilli() && (t.first == 0 || one.time < t.first) {
+		t.comments++
+		if one.time > 0 && one.time <= time.Now().UnixMilli() && (t.first == 0 || one.time < t.first) {
 			t.first = one.time
 		}
 	}

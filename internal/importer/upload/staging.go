@@ -131,8 +131,8 @@ func (st *staging) replaces(r, earlier sourced, sameFile bool) bool {
 }
 
 func samePage(a, b api.Row) bool {
-	return a.Link != "" && importer.CanonicalLink(a.Link) == importer.CanonicalLink(b.Link) ||
-		a.Title == b.Title && a.Author == b.Author
+	return (a.Link != "" && importer.CanonicalLink(a.Link) == importer.CanonicalLink(b.Link)) ||
+		(a.Title == b.Title && a.Author == b.Author)
 }
 
 func emailKey(r api.Row) string { return strings.ToLower(strings.TrimSpace(r.Email)) }
@@ -153,7 +153,7 @@ func (st *staging) prepare(r sourced) sourced {
 	// The owner of a mailbox can claim its account, so an address that several names share proves nothing. It stays
 	// with a user who was registered at the source.
 	use := st.addresses[emailKey(r.Row)]
-	if use != nil && use.shared && (!o.Pages || r.Guest && r.Name != use.account) {
+	if use != nil && use.shared && (!o.Pages || (r.Guest && r.Name != use.account)) {
 		r.Email, r.Guest = "", true
 	}
 	decided := slices.Contains([]string{"approved", "rejected", "held", "pending"}, r.Status)
@@ -167,8 +167,8 @@ func (st *staging) prepare(r sourced) sourced {
 // withheld reports whether a row is only sent together with the rows that refer to it. From those, the server can tell
 // whether an earlier import knew the user or page under another key, or used the key for another site's page.
 func (st *staging) withheld(typ, key string) bool {
-	return typ == "user" && key != "" && (st.options.Pages || st.spool.authors[hashOf(key)]) ||
-		typ == "post" && st.options.Pages
+	return (typ == "user" && key != "" && (st.options.Pages || st.spool.authors[hashOf(key)])) ||
+		(typ == "post" && st.options.Pages)
 }
 
 // send sends everything on the spool.

@@ -135,7 +135,7 @@ func newUploader(to Server) *Uploader {
 
 // add takes a row. An error is the server's or the network's, and ends the import; faults of rows are only noted.
 func (im *Uploader) add(ctx context.Context, r sourced) error {
-	if err := im.push(r); err != nil || len(im.batch) < BatchRows && im.bytes < batchBytes {
+	if err := im.push(r); err != nil || (len(im.batch) < BatchRows && im.bytes < batchBytes) {
 		return err
 	}
 	return im.flush(ctx)
@@ -195,7 +195,8 @@ func (im *Uploader) list(file string, line int, message string) int {
 
 // loseWith counts a row that is left out because of the fault with a number.
 func (im *Uploader) loseWith(fault int) {
-	if im.summary.Bad++; fault <= len(im.summary.Faults) {
+	im.summary.Bad++
+	if fault <= len(im.summary.Faults) {
 		im.summary.Faults[fault-1].Lost++
 	}
 }
@@ -305,7 +306,8 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 	case "user":
 		t = &im.summary.Users
 	case "post":
-		if t = &im.summary.Posts; !im.unneeded[name] || !res.ID.IsZero() {
+		t = &im.summary.Posts
+		if !im.unneeded[name] || !res.ID.IsZero() {
 			im.notePage(r, res)
 		}
 	case "comment":

@@ -147,7 +147,7 @@ func (h *header) parse(record string) (Row, error) {
 	if row.ID == "" || len(row.ID) > 150 {
 		return Row{}, errors.New("COMMENT_ID must be 1 to 150 bytes long")
 	}
-	if !ok || class != 0 && class != 1 {
+	if !ok || (class != 0 && class != 1) {
 		return Row{}, fmt.Errorf("CLASS is %q, not 0 or 1", f[4])
 	}
 	if row.At, err = textfile.Time(f[2]); err != nil || !row.At.IsZero() {

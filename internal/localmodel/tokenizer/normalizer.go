@@ -61,7 +61,8 @@ func (n *normalizer) lookup(key string) (string, bool) {
 		if unit&(isValue|0xff) != uint32(key[i]) {
 			break
 		}
-		if node ^= offset(unit); unit&hasLeaf != 0 {
+		node ^= offset(unit)
+		if unit&hasLeaf != 0 {
 			replacement, _, _ := strings.Cut(n.replacements[n.trie[node]&^isValue:], "\x00")
 			return replacement, true
 		}

@@ -89,7 +89,8 @@ func (t *Tokenizer) search(word string, lattice []step) {
 			} else if n > 0 {
 				continue
 			}
-			if next.score += lattice[start].score; lattice[end].length == 0 || next.score > lattice[end].score {
+			next.score += lattice[start].score
+			if lattice[end].length == 0 || next.score > lattice[end].score {
 				lattice[end] = next
 			}
 		}

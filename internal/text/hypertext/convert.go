@@ -16,7 +16,8 @@ import (
 func Convert(source string) (text string, isMarkdown bool) {
 	root := parse(source)
 	var plain converter
-	if text = plain.blocks(root); !plain.sawMarkup {
+	text = plain.blocks(root)
+	if !plain.sawMarkup {
 		return text, false
 	}
 	return (&converter{markdown: true}).blocks(root), true
@@ -90,7 +91,8 @@ func (c *converter) endParagraph(f *flow) {
 	lines := strings.Split(f.inline.String(), "\n")
 	f.inline.Reset()
 	for i, line := range lines {
-		if lines[i] = strings.TrimSpace(line); c.markdown && !c.inLine {
+		lines[i] = strings.TrimSpace(line)
+		if c.markdown && !c.inLine {
 			lines[i] = escapeLineStart(lines[i])
 		}
 	}
@@ -135,7 +137,8 @@ func prefixLines(text, first, others string) string {
 	}
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
-		if lines[i], first = first+line, others; line == "" {
+		lines[i], first = first+line, others
+		if line == "" {
 			lines[i] = strings.TrimRight(lines[i], " ")
 		}
 	}

@@ -38,7 +38,8 @@ func copiesTooMuch(source string) bool {
 		default:
 			open = append(open, element{name: t.Data})
 		}
-		if copies += weight; copies > maxCopies {
+		copies += weight
+		if copies > maxCopies {
 			return true
 		}
 	}

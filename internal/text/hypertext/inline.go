@@ -67,7 +67,7 @@ func surround(text, before, after string) string {
 // emphasis keeps emphasis only around whole words on one line, where every Markdown parser recognizes the marks.
 func (c *converter) emphasis(f *flow, n *html.Node, mark string) {
 	before := f.inline.String()
-	afterSpace := before == "" && isBlock(n.Parent) ||
+	afterSpace := (before == "" && isBlock(n.Parent)) ||
 		strings.HasSuffix(before, " ") || strings.HasSuffix(before, "\n")
 	if c.inEmphasis || !afterSpace || !beforeBreak(n) || !oneLine(n) || strings.Contains(rawText(n), "://") {
 		c.children(f, n)
@@ -75,7 +75,8 @@ func (c *converter) emphasis(f *flow, n *html.Node, mark string) {
 	}
 	c.inEmphasis = true
 	text := c.line(n)
-	if c.inEmphasis, c.sawMarkup = false, c.sawMarkup || text != ""; c.markdown {
+	c.inEmphasis, c.sawMarkup = false, c.sawMarkup || text != ""
+	if c.markdown {
 		text = surround(text, mark, mark)
 	}
 	f.write(n, text)
@@ -89,7 +90,7 @@ func beforeBreak(n *html.Node) bool {
 	case next.Type == html.TextNode:
 		return strings.IndexAny(next.Data, " \n.,;:!?)") == 0
 	default:
-		return next.DataAtom == atom.Br || isBlock(next) && !hidden(next)
+		return next.DataAtom == atom.Br || (isBlock(next) && !hidden(next))
 	}
 }
 
@@ -118,7 +119,8 @@ func (c *converter) code(f *flow, n *html.Node) {
 		f.add(c.codeBlock(code))
 		c.sawMarkup = true
 	default:
-		if code, c.sawMarkup = strings.Join(strings.Fields(code), " "), true; c.markdown {
+		code, c.sawMarkup = strings.Join(strings.Fields(code), " "), true
+		if c.markdown {
 			mark := strings.Repeat("`", longestBackticks(code)+1)
 			if len(mark) > 1 {
 				code = " " + code + " "
@@ -187,7 +189,7 @@ func (c *converter) media(f *flow, n *html.Node) {
 	switch {
 	case c.inLink:
 		f.inline.WriteString(" " + cmp.Or(alt, c.escape(src)) + " ")
-	case !isWeb(src) || alt != "" && (strings.Contains(class, "smiley") || strings.Contains(class, "emoji")):
+	case !isWeb(src) || (alt != "" && (strings.Contains(class, "smiley") || strings.Contains(class, "emoji"))):
 		f.inline.WriteString(alt)
 	default:
 		f.inline.WriteString(" " + strings.TrimSpace(alt+" "+c.linkTo(f, "", src)) + " ")
@@ -200,8 +202,8 @@ func (c *converter) media(f *flow, n *html.Node) {
 // abbreviates reports whether a link's text is its URL. Platforms shorten long URLs, and leave "http://" out.
 func abbreviates(text, href string) bool {
 	shown := strings.TrimRight(text, ".…")
-	shortened := shown != text && len(text)-len(shown) > 1 || strings.Contains(shown, "/")
-	return shown != "" && (shortened && strings.Contains(shown, ".") && strings.HasPrefix(bare(href), bare(shown)) ||
+	shortened := (shown != text && len(text)-len(shown) > 1) || strings.Contains(shown, "/")
+	return shown != "" && ((shortened && strings.Contains(shown, ".") && strings.HasPrefix(bare(href), bare(shown))) ||
 		strings.TrimSuffix(bare(href), "/") == bare(text))
 }
 

@@ -15,7 +15,8 @@ func WithoutLeadingElement(source, name string) string {
 	z, read := html.NewTokenizer(strings.NewReader(source)), 0
 	for z.Next() != html.ErrorToken {
 		raw := strings.ToLower(string(z.Raw()))
-		if read += len(z.Raw()); raw == "</"+name+">" && z.Token().Type == html.EndTagToken {
+		read += len(z.Raw())
+		if raw == "</"+name+">" && z.Token().Type == html.EndTagToken {
 			return source[read:]
 		} else if strings.Contains(raw, "</"+name) {
 			break

@@ -43,7 +43,8 @@ func (c *converter) list(f *flow, n *html.Node) {
 		items = append(items, text)
 	}
 	if text := strings.Trim(strings.Join(items, "\n"), "\n"); text != "" {
-		if f.add(text); n.DataAtom == atom.Ol {
+		f.add(text)
+		if n.DataAtom == atom.Ol {
 			f.lastEnd = end
 		}
 	}

@@ -70,7 +70,7 @@ func escapeNonTags(source string) string {
 	for _, m := range matches {
 		name := group(m, 2)
 		isTag := slices.Contains(blockElements, name) || slices.Contains(voidElements, name) ||
-			slices.Contains(inlineElements, name) && (closed[name] || group(m, 3) != "" && !swallowsRest(name))
+			(slices.Contains(inlineElements, name) && (closed[name] || (group(m, 3) != "" && !swallowsRest(name))))
 		if !isTag && !(strings.HasPrefix(source[m[0]:], "<!--") && m[0] < lastCommentEnd) {
 			b.WriteString(source[done:m[0]] + strings.ReplaceAll(source[m[0]:m[1]], "<", "&lt;"))
 			done = m[1]
@@ -108,7 +108,8 @@ func rawText(n *html.Node) string {
 					b.WriteByte('\n')
 				}
 			case !hidden(n):
-				if walk(n); isBlock(n) {
+				walk(n)
+				if isBlock(n) {
 					b.WriteByte('\n')
 				}
 			}

@@ -80,7 +80,8 @@ func (r *reader) children(parent *html.Node) {
 }
 
 func (r *reader) write(s string) {
-	if r.whole = append(r.whole, s...); r.hiding == 0 {
+	r.whole = append(r.whole, s...)
+	if r.hiding == 0 {
 		r.shown = append(r.shown, s...)
 	}
 }
@@ -135,7 +136,8 @@ func (r *reader) endLine() {
 		return
 	}
 	shown, whole := collapseSpace(string(r.shown)), collapseSpace(string(r.whole))
-	if r.lines = append(r.lines, shown); whole != shown {
+	r.lines = append(r.lines, shown)
+	if whole != shown {
 		r.notes = append(r.notes, whole)
 	}
 	r.shown, r.whole = r.shown[:0], r.whole[:0]

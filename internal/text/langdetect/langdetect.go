@@ -111,7 +111,8 @@ func identify(text string, preferred []string, margin float64) string {
 		}
 		info := whatlanggo.DetectWithOptions(text, whatlanggo.Options{Whitelist: pair})
 		if info.Lang == lang && info.Confidence > needed {
-			if best = candidate; lang == top.Lang { // no language scores higher
+			best = candidate
+			if lang == top.Lang { // no language scores higher
 				break
 			}
 		}

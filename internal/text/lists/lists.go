@@ -67,7 +67,8 @@ func (l *List) add(entry string) {
 }
 
 func (l *List) refuse(line int, text, why string) {
-	if l.Invalid++; len(l.Refused) < MaxNotes {
+	l.Invalid++
+	if len(l.Refused) < MaxNotes {
 		l.Refused = append(l.Refused, newNote(line, text, why))
 	}
 }
@@ -94,7 +95,8 @@ func (l *List) fits(line int, s string) bool {
 func (l *List) each(text string, do func(line int, s string)) {
 	n := 0
 	for s := range strings.Lines(text) {
-		if n++; l.TooLong {
+		n++
+		if l.TooLong {
 			return
 		}
 		if s = strings.TrimSpace(s); s != "" && s != "#" && !strings.HasPrefix(s, "# ") {

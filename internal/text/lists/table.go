@@ -34,7 +34,8 @@ func (l *List) addTable(text string) bool {
 	domain, severity := columnIndex(header, "domain"), columnIndex(header, "severity")
 	for domain >= 0 && !l.TooLong {
 		row, line, err := r.Read()
-		switch line += skipped; {
+		line += skipped
+		switch {
 		case errors.Is(err, io.EOF):
 			return true
 		case err != nil:

@@ -47,7 +47,7 @@ func web(address []byte) string {
 		href = strings.Replace(strings.Replace(href, "%5B", "[", 1), "%5D", "]", 1)
 	}
 	u, err := url.Parse(href)
-	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" ||
+	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" ||
 		bytes.Contains(hostOf(address), []byte("%")) {
 		return ""
 	}

@@ -58,7 +58,8 @@ func setDirections(n ast.Node, source []byte) (dir string) {
 		}
 	}
 	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-		if d := setDirections(c, source); dir == "" {
+		d := setDirections(c, source)
+		if dir == "" {
 			dir = d
 		}
 	}

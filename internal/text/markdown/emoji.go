@@ -22,7 +22,7 @@ func (emoji) Trigger() []byte { return []byte{':'} }
 // Parse implements [parser.InlineParser].
 func (emoji) Parse(parent ast.Node, r text.Reader, _ parser.Context) ast.Node {
 	_, followsEmoji := parent.LastChild().(*ast.String)
-	if before := r.PrecendingCharacter(); joinsWord(before) || before == '[' || before == ':' && !followsEmoji {
+	if before := r.PrecendingCharacter(); joinsWord(before) || before == '[' || (before == ':' && !followsEmoji) {
 		return nil
 	}
 	line, _ := r.PeekLine()

@@ -56,7 +56,7 @@ func adjustForProse(d *parser.Delimiter, before rune, rest []byte) {
 	followsOperand := isWordRune(before) || before == ')' || before == ']'
 	switch {
 	case isUnspaced(before) || isUnspaced(after): // **注意：**正文
-		d.CanOpen = !unicode.IsSpace(after) && (d.CanOpen || isUnspaced(before) && !endsPhrase(after) || isOpening(after))
+		d.CanOpen = !unicode.IsSpace(after) && (d.CanOpen || (isUnspaced(before) && !endsPhrase(after)) || isOpening(after))
 		d.CanClose = !unicode.IsSpace(before) && (d.CanClose || !isOpening(before))
 	case d.Length == 1: // Leser*innen, 2*3*4, (a+b)*(c+d)
 		d.CanOpen = d.CanOpen && !followsOperand

@@ -159,7 +159,8 @@ func autoLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.W
 	if href != "" {
 		open(w, n, href, nil)
 	}
-	if writeEscaped(w, label); href != "" {
+	writeEscaped(w, label)
+	if href != "" {
 		write(w, "</a>")
 	}
 	return ast.WalkContinue, nil

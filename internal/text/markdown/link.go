@@ -71,7 +71,8 @@ func (l links) link(parsed ast.Node, opener string, destination, title []byte) a
 	if !l.legacy {
 		n.Title = unescape(title)
 	}
-	if moveChildren(n, parsed); !n.HasChildren() {
+	moveChildren(n, parsed)
+	if !n.HasChildren() {
 		n.AppendChild(n, verbatim(target))
 	}
 	return n

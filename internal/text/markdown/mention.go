@@ -137,7 +137,7 @@ func nextMention(s string, from int) (start, end int) {
 		typed := strings.TrimRight(s[start:end], "_-＿－")
 		before, _ := utf8.DecodeLastRuneInString(s[:start])
 		listed := from > 0 && start == from+1 && strings.ContainsRune("/+-", before) // as in @ann/@ben
-		inWord := joinsWord(before) || strings.ContainsRune(atSigns+`/\=+-_.`, before) && !listed
+		inWord := joinsWord(before) || (strings.ContainsRune(atSigns+`/\=+-_.`, before) && !listed)
 		if !inWord && !continuesAddress(s[start:end], s[end:]) && domain.CheckHandle(handleOf(typed)) == nil {
 			return start, start + len(typed)
 		}
@@ -152,8 +152,8 @@ func isHandleRune(r rune) bool {
 // continuesAddress reports whether the text after an "@name" makes it part of a longer word, host or address.
 func continuesAddress(name, rest string) bool {
 	after, _ := utf8.DecodeRuneInString(rest)
-	return joinsWord(after) || narrow(after) == '@' && !strings.HasSuffix(name, "-") ||
-		after == '.' && len(rest) > 1 && isASCIIWord(rune(rest[1]))
+	return joinsWord(after) || (narrow(after) == '@' && !strings.HasSuffix(name, "-")) ||
+		(after == '.' && len(rest) > 1 && isASCIIWord(rune(rest[1])))
 }
 
 // joinsWord reports whether r makes one word with a handle next to it. Scripts without spaces between words do not.

@@ -34,7 +34,8 @@ type Passage struct {
 
 // FormatQuote returns a block quote of a text in either format, with a link to its source.
 func FormatQuote(f domain.TextFormat, text, author, link string) string {
-	if text = strings.Trim(strings.ReplaceAll(text, "\r\n", "\n"), "\n"); f != domain.Markdown {
+	text = strings.Trim(strings.ReplaceAll(text, "\r\n", "\n"), "\n")
+	if f != domain.Markdown {
 		text = escape(text)
 	} else if strings.Count(text, "```")%2 == 1 {
 		text += "\n```" // an open fence would swallow the link
@@ -49,7 +50,8 @@ func escape(text string) string {
 	for line := range strings.Lines(text) {
 		line = strings.TrimLeft(line, " \t")
 		number := len(line) - len(strings.TrimLeft(line, "0123456789"))
-		if b.WriteString(line[:number]); strings.IndexAny(line[number:], "#>+-.)") == 0 {
+		b.WriteString(line[:number])
+		if strings.IndexAny(line[number:], "#>+-.)") == 0 {
 			b.WriteByte('\\')
 		}
 		for _, part := range Parts(line[number:]) {
@@ -66,7 +68,7 @@ func escapeMarks(text string) string {
 	var b strings.Builder
 	for i, r := range text {
 		next := firstRune(text[i+1:]) // it matters only after an ASCII character
-		if strings.ContainsRune("\\`*_[]<|~", r) || (r == '&' || r == ':') && (next == '#' || unicode.IsLetter(next)) {
+		if strings.ContainsRune("\\`*_[]<|~", r) || ((r == '&' || r == ':') && (next == '#' || unicode.IsLetter(next))) {
 			b.WriteByte('\\')
 		}
 		b.WriteRune(r)
@@ -162,7 +164,8 @@ func (q Quote) IsFrom(source Passage) bool {
 		unused[s]++
 	}
 	for _, s := range q.passage.other {
-		if unused[s]--; unused[s] < 0 {
+		unused[s]--
+		if unused[s] < 0 {
 			return false
 		}
 	}
@@ -172,13 +175,13 @@ func (q Quote) IsFrom(source Passage) bool {
 		return false
 	}
 	before, after := "\n"+source.prose[:at], source.prose[at+len(quoted):]+"\n"
-	if inSpacedWord(lastRune(before)) && inSpacedWord(firstRune(quoted)) ||
-		inSpacedWord(lastRune(quoted)) && inSpacedWord(firstRune(after)) {
+	if (inSpacedWord(lastRune(before)) && inSpacedWord(firstRune(quoted))) ||
+		(inSpacedWord(lastRune(quoted)) && inSpacedWord(firstRune(after))) {
 		return false
 	}
 	begins := strings.ContainsRune(sentenceEnds+"]", lastRune(strings.TrimRight(before, " "))) // or after a checkbox
 	ends := strings.ContainsAny(string([]rune{lastRune(quoted), firstRune(after)}), sentenceEnds)
-	return begins && ends || strings.Count(quoted, " ")+1 >= minQuoteWords
+	return (begins && ends) || strings.Count(quoted, " ")+1 >= minQuoteWords
 }
 
 func firstRune(s string) rune {

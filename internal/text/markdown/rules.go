@@ -52,7 +52,8 @@ func ForRulesWithout(f domain.TextFormat, source string, quotes domain.QuoteSet)
 			continue
 		}
 		word = separator + strings.ReplaceAll(word, "*", "")
-		if room -= utf8.RuneCountInString(word); room < 0 {
+		room -= utf8.RuneCountInString(word)
+		if room < 0 {
 			break
 		}
 		out.WriteString(word)

@@ -60,7 +60,8 @@ func selectedBlocks(doc ast.Node, in []byte, selected string) (blocks []ast.Node
 	wanted := letters(selected)
 	at, start := strings.Index(all.String(), wanted), 0
 	for i, n := 0, doc.FirstChild(); n != nil && at >= 0 && start < at+len(wanted); i, n = i+1, n.NextSibling() {
-		if start = ends[i]; ends[i] > at {
+		start = ends[i]
+		if ends[i] > at {
 			blocks = append(blocks, n)
 		}
 	}
@@ -75,7 +76,7 @@ func isCode(n ast.Node) bool {
 func needsMarkup(block ast.Node, in []byte) (found bool) {
 	_ = ast.Walk(block, func(n ast.Node, _ bool) (ast.WalkStatus, error) { // it returns no error
 		found = found || n.Kind() == kindSpoiler || isCode(n) ||
-			n.Kind() == ast.KindCodeSpan && isURL(passageOf(n, in).prose)
+			(n.Kind() == ast.KindCodeSpan && isURL(passageOf(n, in).prose))
 		return ast.WalkContinue, nil
 	})
 	return found

@@ -51,7 +51,7 @@ func (s spoilers) Parse(_ ast.Node, r text.Reader, pc parser.Context) ast.Node {
 // inSpacedWord reports whether a character is a digit, or a letter of a script that has spaces between words.
 func inSpacedWord(r rune) bool {
 	return unicode.IsDigit(r) ||
-		unicode.IsLetter(r) && !unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai)
+		(unicode.IsLetter(r) && !unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai))
 }
 
 func renderSpoiler(w util.BufWriter, _ []byte, _ ast.Node, entering bool) (ast.WalkStatus, error) {

@@ -35,7 +35,8 @@ func (tables) Transform(p *ast.Paragraph, r text.Reader, _ parser.Context) {
 			table.AppendChild(table, tableRow(line, columns, source))
 		}
 		p.Parent().InsertAfter(p.Parent(), p, table)
-		if lines.SetSliced(0, i-1); i == 1 {
+		lines.SetSliced(0, i-1)
+		if i == 1 {
 			p.Parent().RemoveChild(p.Parent(), p)
 		} else {
 			last := lines.At(i - 2)

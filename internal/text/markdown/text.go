@@ -138,7 +138,8 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 	case *ast.Blockquote:
 		w.mark = "> "
 	case *ast.ListItem:
-		if w.mark = "- "; marker(n) != "" {
+		w.mark = "- "
+		if marker(n) != "" {
 			w.numbers += marker(n) + " "
 		}
 	case *ast.Paragraph, *ast.TextBlock, *ast.Heading, *gfm.TableHeader, *gfm.TableRow:
@@ -171,7 +172,8 @@ func (w *writer) delimit(n ast.Node, entering bool) {
 	case *spoiler:
 		w.say("||")
 	case *gfm.TableCell:
-		if w.inCell = false; !entering || n.PreviousSibling() == nil {
+		w.inCell = false
+		if !entering || n.PreviousSibling() == nil {
 			w.space = !entering
 			w.say("|")
 		}
@@ -192,7 +194,8 @@ func (w *writer) leave(n ast.Node) {
 		w.mark = ""
 	case *ast.ListItem:
 		numbers := strings.TrimSpace(w.numbers)
-		if w.numbers, w.mark = "", ""; numbers != "" { // the item is empty
+		w.numbers, w.mark = "", ""
+		if numbers != "" { // the item is empty
 			w.newlines = 1
 			w.say(numbers)
 		}
@@ -225,7 +228,8 @@ func (w *writer) code(n ast.Node) {
 		w.fence()
 		defer w.fence()
 	}
-	if w.newlines = 1; !w.bare {
+	w.newlines = 1
+	if !w.bare {
 		w.say(string(infoString(n, w.source)))
 	}
 	var lines []byte

@@ -12,7 +12,8 @@ func (x *Folded) Every(f *Finder, t *Trail, budget int, report func(Match)) (lef
 	t.reset(x.traits)
 	state, text := uint32(0), x.Text
 	for i, b := range text {
-		if c := f.class[b]; state < slender {
+		c := f.class[b]
+		if state < slender {
 			state = f.next[state+uint32(c)]
 		} else {
 			state = f.step(state, c)
@@ -23,7 +24,8 @@ func (x *Folded) Every(f *Finder, t *Trail, budget int, report func(Match)) (lef
 		state &^= found
 		for at := state; at != 0; at = f.endOf(at).shorter {
 			for n := f.endOf(at).word; n >= 0; n = f.words[n].same {
-				if budget--; budget < 0 {
+				budget--
+				if budget < 0 {
 					return budget
 				}
 				w := &f.words[n]

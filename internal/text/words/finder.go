@@ -182,7 +182,7 @@ func (t *trie) add(parent int32, class uint8) int32 {
 func (t *trie) rows(all bool) (n int) {
 	for i := range t.nodes {
 		v := &t.nodes[i]
-		if all || i == 0 || v.child != 0 && t.nodes[v.child].sibling != 0 {
+		if all || i == 0 || (v.child != 0 && t.nodes[v.child].sibling != 0) {
 			n++
 		} else {
 			v.state = slender

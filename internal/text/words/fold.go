@@ -60,7 +60,8 @@ func (f *Folder) Append(b []byte, s string) []byte {
 
 // Fold overwrites x with the folded form of s.
 func (f *Folder) Fold(x *Folded, s string) {
-	if x.reset(); f.oldest != nil {
+	x.reset()
+	if f.oldest != nil {
 		x.Text = f.oldest.append(x.Text, s)
 		return
 	}
@@ -70,7 +71,8 @@ func (f *Folder) Fold(x *Folded, s string) {
 // Origins returns, for each byte of the folded form of s and for its end, where in s the character begins that it comes
 // from. It overwrites at.
 func (f *Folder) Origins(at []int32, s string) []int32 {
-	if at = at[:0]; f.oldest != nil {
+	at = at[:0]
+	if f.oldest != nil {
 		return f.oldest.origins(at, s)
 	}
 	f.scratch.reset()
@@ -95,7 +97,8 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 		r, n := utf8.DecodeRuneInString(s[i:])
 		if simple < i && f.attaches(s[i:], r) {
 			from, kept = i-utf8.RuneLen(lastRune(s, i)), kept-utf8.RuneLen(lastRune(x.Text, kept))
-			if x.Text, x.traits = x.Text[:kept], x.traits[:min(kept, len(x.traits))]; at != nil {
+			x.Text, x.traits = x.Text[:kept], x.traits[:min(kept, len(x.traits))]
+			if at != nil {
 				*at = (*at)[:kept]
 			}
 		}
@@ -118,7 +121,7 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 
 // attaches is the function of that name, except that since V3 a keycap belongs to its digit.
 func (f *Folder) attaches(s string, r rune) bool {
-	return r == keycap && !f.version.before(V3) || attaches(s, r)
+	return (r == keycap && !f.version.before(V3)) || attaches(s, r)
 }
 
 // appendLower appends the lower case of a text in ASCII.
@@ -184,7 +187,8 @@ func foldCluster(s string) []byte {
 	before := rune(0)
 	b = bytes.Map(func(r rune) rune {
 		dotted := r == '\u0307' && before == 'i' // what is left of a Turkish capital
-		if before = typed(r); dotted || optional(r) {
+		before = typed(r)
+		if dotted || optional(r) {
 			return -1
 		}
 		return before
@@ -199,7 +203,7 @@ func foldCluster(s string) []byte {
 
 // attaches reports whether the character r, with which s begins, belongs to the cluster of the one before it.
 func attaches(s string, r rune) bool {
-	if r < 0x300 || r >= 0x1f300 && r <= 0x1faff { // spares Latin letters and emoji the lookups
+	if r < 0x300 || (r >= 0x1f300 && r <= 0x1faff) { // spares Latin letters and emoji the lookups
 		return r == 0xad
 	}
 	return (unseen(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
@@ -219,7 +223,7 @@ func optional(r rune) bool {
 		return false
 	}
 	class := norm.NFKC.PropertiesString(string(r)).CCC()
-	return class == 1 || class >= 10 && class <= 36 || unicode.Is(unicode.Me, r)
+	return class == 1 || (class >= 10 && class <= 36) || unicode.Is(unicode.Me, r)
 }
 
 // typed returns what a keyboard has for a character that phones and word processors put in its place.

@@ -10,7 +10,7 @@ import (
 // invisible reports whether the oldest version drops a character: format characters (zero-width spaces, byte order
 // marks, soft hyphens, direction marks) and variation selectors.
 func invisible(r rune) bool {
-	return r >= 0x80 && (unicode.Is(unicode.Cf, r) || r >= 0xfe00 && r <= 0xfe0f)
+	return r >= 0x80 && (unicode.Is(unicode.Cf, r) || (r >= 0xfe00 && r <= 0xfe0f))
 }
 
 // A oldestFolder folds text by the oldest version: NFKC, lower case letter by letter, no invisible characters.
@@ -24,7 +24,8 @@ type oldestFolder struct {
 func (f *oldestFolder) append(b []byte, s string) []byte {
 	for {
 		n := norm.NFKC.QuickSpanString(s)
-		if b, s = appendLetters(b, s[:n]), s[n:]; s == "" {
+		b, s = appendLetters(b, s[:n]), s[n:]
+		if s == "" {
 			return b
 		}
 		n = segment(norm.NFKC, s)

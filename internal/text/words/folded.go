@@ -33,7 +33,8 @@ type Set map[string][]traits
 // Add adds an entry. It returns false if folding leaves nothing of it.
 func (s Set) Add(f *Folder, entry string) bool {
 	var x Folded
-	if f.Fold(&x, entry); len(x.Text) == 0 {
+	f.Fold(&x, entry)
+	if len(x.Text) == 0 {
 		return false
 	}
 	t, same := entryTraits(&x, inCapitals(entry)), s[string(x.Text)]

@@ -71,7 +71,7 @@ func newForms(word, language string) *Forms {
 	f := &Forms{word: word, prefix: word, known: map[string]bool{}}
 	for tag, stemmer := range stemmers {
 		s := stemmer.stem(word)
-		if len(s) < minStem || len(s) < minForeignStem && tag != "en" && tag != language {
+		if len(s) < minStem || (len(s) < minForeignStem && tag != "en" && tag != language) {
 			continue
 		}
 		prefix := s[:max(len(s)-1, minStem)]
@@ -81,7 +81,8 @@ func newForms(word, language string) *Forms {
 		if len(prefix) < minStem {
 			continue
 		}
-		if f.stems = append(f.stems, stem{s, prefix, stemmer}); len(prefix) < len(f.prefix) {
+		f.stems = append(f.stems, stem{s, prefix, stemmer})
+		if len(prefix) < len(f.prefix) {
 			f.prefix = prefix
 		}
 	}
@@ -100,8 +101,8 @@ func (f *Forms) has(word string) bool {
 		return same
 	}
 	for _, s := range f.stems {
-		same = same || strings.HasPrefix(word, s.prefix) && len(word) <= len(s.text)+maxEnding &&
-			s.stemmer.stem(word) == s.text
+		same = same || (strings.HasPrefix(word, s.prefix) && len(word) <= len(s.text)+maxEnding &&
+			s.stemmer.stem(word) == s.text)
 	}
 	f.known[strings.Clone(word)] = same
 	return same

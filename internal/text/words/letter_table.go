@@ -67,7 +67,7 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 			var r rune
 			if r, n = utf8.DecodeRuneInString(s[i:]); int(r) < len(t) {
 				l = &t[r]
-			} else if r <= 0x9fff || r >= 0xac00 && r <= 0xd7a3 { // Chinese characters and Korean syllables
+			} else if r <= 0x9fff || (r >= 0xac00 && r <= 0xd7a3) { // Chinese characters and Korean syllables
 				b, i = append(b, s[i], s[i+1], s[i+2]), i+3
 				continue
 			} else {
@@ -79,7 +79,8 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 		}
 		from := len(b)
 		b, i = binary.LittleEndian.AppendUint32(b, l.utf8)[:from+int(l.size)], i+n
-		if changed |= l.changed; l.traits != 0 {
+		changed |= l.changed
+		if l.traits != 0 {
 			x.traits.set(from, len(b), l.traits)
 		}
 	}

@@ -54,7 +54,8 @@ func (f *Finder) lead(t *trie, at reached) {
 	loops := at.node != 0 && space != 0 && v.class == space
 	if v.state&slender != 0 {
 		s := &f.thin[v.state&^slender]
-		if s.others, s.space = at.suffix, loops; v.child != 0 {
+		s.others, s.space = at.suffix, loops
+		if v.child != 0 {
 			s.class, s.next = t.nodes[v.child].class, t.nodes[v.child].state
 		}
 		return

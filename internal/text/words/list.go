@@ -36,7 +36,8 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 		s, w.head = cutStar(s, strings.CutPrefix)
 		s, w.tail = cutStar(s, strings.CutSuffix)
 	}
-	if l.folder.Fold(&l.entry, s); !l.version.before(V3) {
+	l.folder.Fold(&l.entry, s)
+	if !l.version.before(V3) {
 		w.traits = entryTraits(&l.entry, domain || inCapitals(s))
 	}
 	s = strings.Join(strings.Fields(string(l.entry.Text)), " ")

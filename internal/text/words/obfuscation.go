@@ -92,7 +92,7 @@ func wordAt(text []byte, at int) (end, letters, others int) {
 			others++
 		case IsLetter(r):
 			letters++
-		case signs[r] != 0 && (r != '!' && r != '|' || IsLetter(firstRune(text, end+n))):
+		case signs[r] != 0 && ((r != '!' && r != '|') || IsLetter(firstRune(text, end+n))):
 			others++
 		default:
 			return end, letters, others

@@ -101,7 +101,7 @@ func (q *Query) Relevance(texts ...string) (score float64, matched int) {
 					continue
 				}
 				counts[n] += p.weight(units[i+size-1].text)
-				adjacent[n] = adjacent[n] || n+1 < len(q.phrases) && q.phrases[n+1].match(units[i+size:]) > 0
+				adjacent[n] = adjacent[n] || (n+1 < len(q.phrases) && q.phrases[n+1].match(units[i+size:]) > 0)
 			}
 		}
 	}

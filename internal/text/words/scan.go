@@ -21,7 +21,8 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 	}
 	state, open, next := uint32(0), len(hits), f.next
 	for i := range len(text) {
-		if c := f.class[text[i]]; state < slender {
+		c := f.class[text[i]]
+		if state < slender {
 			state = next[state+uint32(c)]
 		} else {
 			state = f.step(state, c)
@@ -30,7 +31,8 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 			continue
 		}
 		state &^= found
-		if open -= collect(f, text, i+1, state, hits, t); open == 0 {
+		open -= collect(f, text, i+1, state, hits, t)
+		if open == 0 {
 			break
 		}
 	}
@@ -59,7 +61,8 @@ func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain b
 			continue
 		}
 		state &^= found
-		if open -= collect(f, text, i+1, state, hits, t); open == 0 {
+		open -= collect(f, text, i+1, state, hits, t)
+		if open == 0 {
 			return len(hits), IsASCII(text[i:])
 		}
 	}
@@ -122,7 +125,8 @@ func hitsAt[T string | []byte](f *Finder, w *word, text T, end int, t *Trail) (s
 	if !tailFits(f, w, text, end) && !t.traits.styleChanges(end) {
 		return 0, false
 	}
-	if start = end - int(w.size); w.spaced {
+	start = end - int(w.size)
+	if w.spaced {
 		follow(t, text, end)
 		start = t.begin(int(w.size))
 	}
@@ -141,7 +145,7 @@ func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
 			(behind != '.' || !f.goesOn(last, firstRune(text, end+1), firstRune(text, end+1)))
 	}
 	return !f.goesOn(last, behind, behind) ||
-		f.version != Oldest && writingOf(behind) == hangul && afterKorean(text, end)
+		(f.version != Oldest && writingOf(behind) == hangul && afterKorean(text, end))
 }
 
 // headFits reports whether a word may begin at start.

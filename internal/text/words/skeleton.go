@@ -72,7 +72,7 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 func endsSentence(s string, n int) bool {
 	next := firstRune(s, n)
 	return unicode.Is(unicode.Terminal_Punctuation, firstRune(s, 0)) &&
-		(next >= utf8.RuneSelf || !IsLetter(next) && next != '.' && next != '-')
+		(next >= utf8.RuneSelf || (!IsLetter(next) && next != '.' && next != '-'))
 }
 
 // appendSegment appends the skeleton of a character and what belongs to it.

@@ -29,7 +29,7 @@ func (u *Units) pictograph(r rune, n int) int {
 // signs in a+b, page#top and issue#12 only separate words. A single letter and its suffix are one unit. After a longer
 // word the suffix is a unit of its own, so that "notepad" still finds Notepad++.
 func (u *Units) suffix(at int) int {
-	if at == len(u.rest) || u.rest[at] != '+' && u.rest[at] != '#' || u.folder.version.before(V3) {
+	if at == len(u.rest) || (u.rest[at] != '+' && u.rest[at] != '#') || u.folder.version.before(V3) {
 		return 0
 	}
 	before, next := lastRune(u.folded.Text, u.offset()+at), firstRune(u.rest, at+1)

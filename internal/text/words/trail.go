@@ -12,7 +12,7 @@ type Trail struct {
 // A run is one of several white spaces.
 type run struct{ end, dropped int } // dropped: with all before it
 
-func isSpace(c byte) bool { return c == ' ' || c >= '\t' && c <= '\r' }
+func isSpace(c byte) bool { return c == ' ' || (c >= '\t' && c <= '\r') }
 
 func (t *Trail) reset(of traits) { t.seen, t.dropped, t.runs, t.traits = 0, 0, t.runs[:0], of }
 

@@ -104,7 +104,7 @@ const maxCompared = 64
 func entryTraits(entry *Folded, anyMark bool) (out traits) {
 	accented := false // an entry without accents, such as one in capitals, matches words with any accents
 	for i, r := range string(entry.Text) {
-		accented = accented || r != 's' && entry.traits.at(i)&marked != 0
+		accented = accented || (r != 's' && entry.traits.at(i)&marked != 0)
 	}
 	n := 0
 	for i, r := range string(entry.Text) {
@@ -112,11 +112,12 @@ func entryTraits(entry *Folded, anyMark bool) (out traits) {
 			continue
 		}
 		t := entry.traits.at(i) & (dotless | capitalI | marked)
-		if r == 's' && (anyMark || followsDiphthong(entry.Text, i)) ||
-			(anyMark || !accented) && unicode.Is(unicode.Greek, r) {
+		if (r == 's' && (anyMark || followsDiphthong(entry.Text, i))) ||
+			((anyMark || !accented) && unicode.Is(unicode.Greek, r)) {
 			t |= marked
 		}
-		if n += utf8.RuneLen(r); t != 0 {
+		n += utf8.RuneLen(r)
+		if t != 0 {
 			out.set(n-utf8.RuneLen(r), n, t)
 		}
 	}
@@ -149,7 +150,7 @@ func agrees[T string | []byte](entry traits, text T, of traits, start, end int) 
 			continue
 		}
 		want, got := entry.at(n), of.at(i)
-		if got&^want&marked != 0 || (want^got)&dotless != 0 && (want|got)&capitalI == 0 && text[i] != 'I' {
+		if got&^want&marked != 0 || ((want^got)&dotless != 0 && (want|got)&capitalI == 0 && text[i] != 'I') {
 			return false
 		}
 		n++

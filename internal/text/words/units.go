@@ -67,7 +67,7 @@ func (u *Units) plain(skipped int) []byte {
 	for n < len(u.rest) && plainLetter[u.rest[n]] {
 		n++
 	}
-	if n < len(u.rest) && u.rest[n] >= utf8.RuneSelf || u.symbols && u.hasSymbol(n) {
+	if (n < len(u.rest) && u.rest[n] >= utf8.RuneSelf) || (u.symbols && u.hasSymbol(n)) {
 		return u.word(rune(u.rest[0]), 1, skipped)
 	}
 	if n == 1 {
@@ -87,7 +87,7 @@ func (u *Units) word(r rune, n, skipped int) []byte {
 	u.unit = appendBase(u.unit[:0], r)
 	for n < len(u.rest) {
 		next, size := utf8.DecodeRune(u.rest[n:])
-		if split && !unicode.IsMark(next) || !together(r, next) || u.symbols && u.isSymbol(n-1) != u.isSymbol(n) {
+		if (split && !unicode.IsMark(next)) || !together(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
 			break
 		}
 		r, n = next, n+size

@@ -34,7 +34,8 @@ func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, er
 	}
 	refined, lowest := make([]float64, len(margins)), slices.Min(scores)
 	for i := range margins {
-		if refined[i] = lowest + margins[i] - from; margins[i] >= from { // the rest ranks below
+		refined[i] = lowest + margins[i] - from
+		if margins[i] >= from { // the rest ranks below
 			refined[i], scores = scores[0], scores[1:]
 		}
 	}

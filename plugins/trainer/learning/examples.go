@@ -48,7 +48,8 @@ func NewExample(id domain.ID, item *domain.Item) *Example {
 
 // AddOutcome records an outcome of the built-in rule. A space can run both the server's copy and its own.
 func (e *Example) AddOutcome(o *domain.RuleOutcome) {
-	if e.Score = max(e.Score, o.Score); o.Catches() {
+	e.Score = max(e.Score, o.Score)
+	if o.Catches() {
 		e.Releasable = o.Releasable() && len(e.Item.Text) <= spam.MaxInput && (e.Releasable || !e.Stopped)
 		e.Stopped = true
 	}
@@ -56,7 +57,7 @@ func (e *Example) AddOutcome(o *domain.RuleOutcome) {
 
 // stoppedWith reports whether the built-in rule and a model with this margin together stop the example.
 func (e *Example) stoppedWith(margin float64) bool {
-	return margin > 0 || e.Stopped && (!e.Releasable || margin >= releaseMargin)
+	return margin > 0 || (e.Stopped && (!e.Releasable || margin >= releaseMargin))
 }
 
 func (e *Example) row() row {
@@ -70,7 +71,7 @@ func (e *Example) row() row {
 func distinct(all []*Example) (out []*Example) {
 	seen := map[uint64]*Example{}
 	for _, e := range all {
-		if first := seen[e.hash]; first == nil || first.Label == Unreviewed && e.Label != Unreviewed {
+		if first := seen[e.hash]; first == nil || (first.Label == Unreviewed && e.Label != Unreviewed) {
 			seen[e.hash] = e
 		}
 	}
@@ -105,7 +106,8 @@ func samplesOf(examples []*Example) []sample {
 	}
 	labels, samples := len(examples)-count(examples, Unreviewed), make([]sample, len(examples))
 	for i, e := range examples {
-		switch samples[i].row = e.row(); {
+		samples[i].row = e.row()
+		switch {
 		case e.Label == Violation:
 			samples[i].target, samples[i].weight = 1, 1
 		case e.Label == Harmless && e.Published: // offsets the wrong rejections in a topic that is reported often
@@ -167,7 +169,8 @@ func (v *vocabulary) prune(l *linear) {
 		}
 	}
 	least := 0.0
-	if slices.Sort(effects); len(effects) > maxWeights {
+	slices.Sort(effects)
+	if len(effects) > maxWeights {
 		least = effects[len(effects)-maxWeights-1]
 	}
 	for f := range l.weights {

@@ -42,7 +42,8 @@ func passesGate(examples []*Example, margins []float64) bool {
 		if ours {
 			held[e.Label]++
 		}
-		if w := weightOf(e); ours != theirs {
+		w := weightOf(e)
+		if ours != theirs {
 			sum, squares = sum+math.Copysign(w, margins[i]), squares+w*w
 		}
 	}

@@ -87,7 +87,8 @@ func (s *Stage) decode(size int) *linear {
 	l := &linear{float64(s.Bias) / 1e6, float64(s.Slope) / 1e6, float64(s.Question) / 1e6, make([]float64, size)}
 	for i, at := 0, 0; i < len(s.Weights); i++ {
 		gap := strings.IndexByte(digits, s.Weights[i])
-		if at += gap; gap != skipDigit {
+		at += gap
+		if gap != skipDigit {
 			i++
 			l.weights[at] = float64(strings.IndexByte(digits, s.Weights[i])-zeroDigit) * float64(s.Unit) / 1e6
 			at++

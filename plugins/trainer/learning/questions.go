@@ -28,7 +28,7 @@ func Questions(examples []*Example, open func(*Example) bool, hint string, pause
 	scores := map[*Example]float64{}
 	examples = slices.DeleteFunc(examples, func(e *Example) bool {
 		scores[e] = l.score(e.row())
-		return closed[e.hash] || hint != "" && scores[e] <= 0
+		return closed[e.hash] || (hint != "" && scores[e] <= 0)
 	})
 	slices.SortStableFunc(examples, func(a, b *Example) int { return cmp.Compare(scores[b], scores[a]) })
 	if hint != "" || len(examples) <= lessonSize {
@@ -49,7 +49,7 @@ func Questions(examples []*Example, open func(*Example) bool, hint string, pause
 // rankingModel returns nil if there is neither a hint nor a violation.
 func rankingModel(examples []*Example, hint string, pause func() error) (*linear, error) {
 	const maxBackground = 400 // more would keep the moderator waiting
-	if len(examples) == 0 || hint == "" && count(examples, Violation) == 0 {
+	if len(examples) == 0 || (hint == "" && count(examples, Violation) == 0) {
 		return nil, nil
 	}
 	v := vocabularyOf(examples)

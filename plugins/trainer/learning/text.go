@@ -12,11 +12,11 @@ func readable(text string) string {
 		switch {
 		case len(out) >= spam.MaxInput:
 			return string(out[:spam.MaxInput])
-		case r == 0xad || 0x200b <= r && r <= 0x200f || 0x2060 <= r && r <= 0x2064 || r == 0xfeff:
+		case r == 0xad || (0x200b <= r && r <= 0x200f) || (0x2060 <= r && r <= 0x2064) || r == 0xfeff:
 			continue
 		case '！' <= r && r <= '～':
 			r += '!' - '！'
-		case r <= ' ' && r != '\n' || r == 0xa0 || 0x2000 <= r && r <= 0x200a || r == 0x3000:
+		case (r <= ' ' && r != '\n') || r == 0xa0 || (0x2000 <= r && r <= 0x200a) || r == 0x3000:
 			r = ' '
 		}
 		if r > ' ' || last > ' ' {

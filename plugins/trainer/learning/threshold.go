@@ -95,7 +95,7 @@ func hiddenViolations(examples []*Example, scores []float64) float64 {
 	median, ordinary := quantile(violations, 0.5), quantile(traffic, 0.5)
 	var high [Violation + 1]float64
 	for i, e := range examples {
-		if scores[i] >= median && (e.Recent && !e.Waiting || e.Label != Unreviewed) {
+		if scores[i] >= median && ((e.Recent && !e.Waiting) || e.Label != Unreviewed) {
 			high[e.Label]++
 		}
 	}

@@ -29,7 +29,8 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 	examples = distinct(examples)
 	var r domain.LearningResult
 	r.Violations.Total, r.Approved.Total = count(examples, Violation), count(examples, Harmless)
-	switch r.Unreviewed.Total = count(examples, Unreviewed); {
+	r.Unreviewed.Total = count(examples, Unreviewed)
+	switch {
 	case r.Violations.Total < domain.MinLearningViolations:
 		r.Outcome = domain.LearningTooFewViolations
 		return nil, r, nil
@@ -43,7 +44,8 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 	}
 	m.Version = fmt.Sprintf("%012x", domain.Hash64(fmt.Append(nil, m.Ngrams, m.Embedding))>>16)
 	r.Version, r.LocalModel, r.Outcome = m.Version, m.Embedding != nil, domain.LearningNoGain
-	if compare(&r, examples, margins); passesGate(examples, margins) {
+	compare(&r, examples, margins)
+	if passesGate(examples, margins) {
 		r.Better, r.Outcome = true, domain.LearningBetter
 	}
 	r.Groups, err = heldGroups(m, o)
@@ -158,7 +160,8 @@ func compare(r *domain.LearningResult, examples []*Example, margins []float64) {
 			n, items = &c.Released, &c.ReleasedItems
 		}
 		if e.stoppedWith(margins[i]) != e.Stopped {
-			if *n++; *n <= maxExamples {
+			*n++
+			if *n <= maxExamples {
 				*items = append(*items, domain.LearningItem{Decision: e.ID})
 			}
 		}

@@ -70,7 +70,7 @@ func appendFeatures(all []uint32, text string) []uint32 {
 	var recent, word, previous uint64 = ' ', 0, 0
 	for _, b := range []byte(text[:min(len(text), MaxInput)] + " ") {
 		c := fold(b)
-		if c == 0 || c == byte(recent) && (c == ' ' || c == byte(recent>>8)) {
+		if c == 0 || (c == byte(recent) && (c == ' ' || c == byte(recent>>8))) {
 			continue
 		}
 		if byte(recent) == 0xd0 && c-0x90 < 0x10 { // Cyrillic capitals
@@ -78,7 +78,8 @@ func appendFeatures(all []uint32, text string) []uint32 {
 		} else if byte(recent) == 0xd0 && c-0xa0 < 0x10 {
 			c, recent, word = c-0x20, recent+1, word+0x100000001b3
 		}
-		switch recent = recent<<8 | uint64(c); {
+		recent = recent<<8 | uint64(c)
+		switch {
 		case c < 0x80:
 			all = append(all, hash(recent<<40>>40), hash(recent<<32>>32+1), hash(recent<<24>>24+2))
 		case recent&0xe0c0 == 0xc080: // the end of a character of two bytes

@@ -145,7 +145,8 @@ func (m *Model) Adapted(samples []Sample) *Model {
 	const epochs, rate, weight = 10, 0.06, 4
 	samples, spam := slices.Clone(samples), countSpam(samples)
 	for i := range samples {
-		if samples[i].Weight = weight; samples[i].Spam {
+		samples[i].Weight = weight
+		if samples[i].Spam {
 			samples[i].Weight *= min(float64(len(samples)-spam)/float64(spam), 1)
 		}
 	}

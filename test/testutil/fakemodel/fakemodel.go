@@ -187,7 +187,8 @@ func (c *content) UnmarshalJSON(data []byte) error {
 		return json.Unmarshal(data, &c.text)
 	}
 	for _, part := range parts {
-		if c.text += part.Text; part.Type == "image_url" {
+		c.text += part.Text
+		if part.Type == "image_url" {
 			c.images = append(c.images, part.Image.URL)
 		}
 	}

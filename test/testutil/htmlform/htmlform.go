@@ -26,7 +26,7 @@ func Parse(tb testing.TB, page io.Reader, formID string) (text string, form url.
 			continue
 		}
 		id, _ := attribute(n, "id")
-		if action, ok := attribute(n, "action"); id == formID || ok && action == formID && len(form) == 0 {
+		if action, ok := attribute(n, "action"); id == formID || (ok && action == formID && len(form) == 0) {
 			read(n, form)
 		}
 	}
@@ -41,7 +41,7 @@ func read(form *html.Node, values url.Values) {
 		_, checked := attribute(n, "checked")
 		switch {
 		case n.Type != html.ElementNode:
-		case n.Data == "input" && (checked || kind != "radio" && kind != "checkbox"):
+		case n.Data == "input" && (checked || (kind != "radio" && kind != "checkbox")):
 			values.Add(name, value)
 		case n.Data == "textarea" && n.FirstChild != nil:
 			values.Add(name, n.FirstChild.Data)

@@ -56,7 +56,8 @@ func (b *Browser) send(method, path string, form url.Values) *Browser {
 	resp := must(b.Transport.RoundTrip(req))
 	defer resp.Body.Close()
 	for _, c := range resp.Cookies() {
-		if b.Cookies[c.Name] = c.Value; c.Value == "" {
+		b.Cookies[c.Name] = c.Value
+		if c.Value == "" {
 			delete(b.Cookies, c.Name)
 		}
 	}

@@ -65,7 +65,8 @@ func Start(tb testing.TB) *Server {
 	tb.Cleanup(func() {
 		_ = cmd.Process.Kill() // unless it has exited
 		<-exited
-		if output, _ := os.ReadFile(log.Name()); tb.Failed() {
+		output, _ := os.ReadFile(log.Name())
+		if tb.Failed() {
 			tb.Logf("the end of SeaweedFS's log:\n%s", output[max(0, len(output)-6000):])
 		}
 	})

@@ -31,7 +31,7 @@ const (
 var foreignSources = map[string]string{"germeval": "de", "told-br": "pt", "mlma-fr": "fr"}
 
 func main() {
-	if len(os.Args) != 3 || os.Args[1] != "vocabulary" && os.Args[1] != "measure" {
+	if len(os.Args) != 3 || (os.Args[1] != "vocabulary" && os.Args[1] != "measure") {
 		log.Fatal("usage: corpus vocabulary|measure DIR")
 	}
 	training, heldOut := load(os.Args[2])
@@ -105,7 +105,7 @@ func vocabulary(texts map[string][]string) (words []string) {
 	for word, n := range counts["en"] {
 		foreign := false
 		for lang := range texts {
-			foreign = foreign || counts[lang][word] >= minTexts && share(lang, word) > maxForeign*share("en", word)
+			foreign = foreign || (counts[lang][word] >= minTexts && share(lang, word) > maxForeign*share("en", word))
 		}
 		ascii := strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == ""
 		if ascii && n >= minTexts && (!foreign || share("en", word) >= basicShare) {

@@ -159,7 +159,7 @@ func (c *corpus) read(path string) error {
 			c.heldOut = append(c.heldOut, one)
 		case use == "validation" && slices.Contains(spamSources, one.source):
 			c.validation = append(c.validation, one)
-		case use != "train" || one.source == "judol" && hash%3 != 0: // one kind of spam must not dominate
+		case use != "train" || (one.source == "judol" && hash%3 != 0): // one kind of spam must not dominate
 		case one.source == "written-spam":
 			c.written = append(c.written, one)
 		case one.group == "comment":

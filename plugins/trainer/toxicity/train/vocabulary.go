@@ -90,7 +90,8 @@ func countWords(train []example, language string) map[string]float64 {
 			continue
 		}
 		for word := range strings.FieldsSeq(strings.ToLower(e.text)) {
-			if total++; word[0] != '@' { // a mention belongs to no language
+			total++
+			if word[0] != '@' { // a mention belongs to no language
 				counts[strings.Trim(word, `.,!?:;"()`)]++
 			}
 		}
