@@ -68,7 +68,8 @@ func ImagePath(upload domain.ID, size domain.ImageSize) string {
 
 // AttachmentOf describes an upload.
 func AttachmentOf(image *domain.Image) Attachment {
-	width, height := int(image.CopyWidth), int(image.CopyHeight)
+	width := int(image.CopyWidth)
+	height := int(image.CopyHeight)
 	if width == 0 {
 		width, height = FitImage(int(image.Width), int(image.Height), FullImageSide)
 	}

@@ -90,9 +90,11 @@ func (r *Record) UserRefs() []*domain.ID {
 	for i := range r.Decisions {
 		refs = append(refs, &r.Decisions[i].By, &r.Decisions[i].Editor)
 	}
+
 	for i := range r.Mentions {
 		refs = append(refs, &r.Mentions[i].User)
 	}
+
 	if r.ModeratorEdit != nil {
 		refs = append(refs, &r.ModeratorEdit.By)
 	}

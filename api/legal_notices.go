@@ -50,7 +50,8 @@ type LegalNotice struct {
 // LegalNoticesOf converts a ticket's notices.
 func LegalNoticesOf(notices []domain.LegalNotice) (out []LegalNotice) {
 	for i := range notices {
-		n, d := &notices[i], &notices[i].Details
+		n := &notices[i]
+		d := &notices[i].Details
 		out = append(out, LegalNotice{Reference: n.Reference, CreatedAt: n.CreatedAt.UTC(), Category: n.Category,
 			Outcome: n.Outcome, URL: d.URL, Explanation: d.Explanation, Name: d.Name, Email: d.Email,
 			Confirmed: n.Confirmed, Objection: d.Objection, Replies: d.Replies})

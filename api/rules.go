@@ -100,7 +100,9 @@ func (c *Candidate) asked() *Candidate {
 		return nil
 	}
 	next := *c
-	next.Version, next.Since, next.By = "", time.Time{}, ""
+	next.Version = ""
+	next.Since = time.Time{}
+	next.By = ""
 	return &next
 }
 

@@ -87,7 +87,9 @@ func SanctionOf(s *domain.Sanction, at time.Time) Sanction {
 
 // ForAuthor returns the sanction as its author sees it, who does not learn which moderator acted.
 func (s Sanction) ForAuthor() Sanction {
-	s.By, s.LiftedBy, s.Ticket = domain.ID{}, domain.ID{}, domain.ID{}
+	s.By = domain.ID{}
+	s.LiftedBy = domain.ID{}
+	s.Ticket = domain.ID{}
 	return s
 }
 

@@ -112,14 +112,17 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 	for _, l := range e.Labels {
 		d.Labels = append(d.Labels, VerdictLabel{l.Name, float64(l.Score) / domain.FullScore})
 	}
+
 	switch o := e.Outside; {
 	case e.Type == domain.HookAuthorErased:
-		d.Author, out.Subject = &EventAuthor{o.Writer, o.Space}, o.Writer
+		d.Author = &EventAuthor{o.Writer, o.Space}
+		out.Subject = o.Writer
 	case !e.Sanction.IsZero():
 		out.Subject = d.setSanction(e, site)
 	case o != nil:
 		d.Item = &EventItem{ID: o.Key, Space: o.Space, Kind: e.Kind, Revision: e.Rev, Author: o.Writer}
-		out.Subject, d.Link = o.Key, o.Link
+		out.Subject = o.Key
+		d.Link = o.Link
 		if e.Action == domain.ActionReject {
 			d.Appeal = site + domain.AppealPath(cluster, e.Decision)
 		}
@@ -133,12 +136,15 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 		d.Account = &EventAccount{e.Author}
 		out.Subject, d.Link = e.Author.String(), site+"/people/"+e.Author.String()
 	}
+
 	if e.Action != domain.ActionNone {
-		d.Action, d.By = e.Action.String(), "rules"
+		d.Action = e.Action.String()
+		d.By = "rules"
 		if e.Human {
 			d.By = "moderator"
 		}
 	}
+
 	out.Data = d
 	return out
 }

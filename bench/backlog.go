@@ -30,14 +30,17 @@ func (b *bencher) watchBacklog(ctx context.Context, base uint64, accepted *atomi
 	bw := &backlogWatcher{w: b.w, base: base, accepted: accepted}
 	ctx, bw.cancel = context.WithCancel(ctx)
 	bw.running.Go(func() {
-		start, logged, before := time.Now(), time.Now(), int64(0)
+		start := time.Now()
+		logged := time.Now()
+		before := int64(0)
 		for ; ctx.Err() == nil; pause(ctx, backlogEvery) {
 			backlog := bw.measure(ctx)
 			if since := time.Since(logged); since >= progressEvery && ctx.Err() == nil {
 				n := accepted.Load()
 				fmt.Fprintf(b.o.Log, "  %3.0f s: %d accepted, %.0f/s, backlog %.0f\n", time.Since(start).Seconds(), n,
 					float64(n-before)/since.Seconds(), backlog)
-				logged, before = time.Now(), n
+				logged = time.Now()
+				before = n
 			}
 		}
 	})

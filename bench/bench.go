@@ -68,7 +68,10 @@ func Run(ctx context.Context, o Options, command string) (r *Report, err error) 
 	}
 	if o.Nodes > 1 && o.Compare {
 		alone := o
-		alone.Nodes, alone.Join, alone.Generations, alone.Profiles = 1, false, 0, ""
+		alone.Nodes = 1
+		alone.Join = false
+		alone.Generations = 0
+		alone.Profiles = ""
 		alone.Phases = o.phases()
 		one := &Report{}
 		fmt.Fprintln(o.Log, "benchmarking a standalone server")

@@ -113,7 +113,9 @@ func Compare(ctx context.Context, o Options, baseline, command string) (*Compari
 
 // side returns the options for one run of one binary in a comparison.
 func (o Options) side(name, binary string) Options {
-	o.Binary, o.Runs, o.Compare = binary, 1, false
+	o.Binary = binary
+	o.Runs = 1
+	o.Compare = false
 	for _, dir := range []*string{&o.Data, &o.Profiles} {
 		if *dir != "" {
 			*dir = filepath.Join(*dir, name)
@@ -129,7 +131,8 @@ func (c *Comparison) summarize() {
 		for _, row := range compared(phase) {
 			var before, after, ratios []float64
 			for pair := range c.Baseline {
-				b, a := row.value(c.Baseline[pair].Medians[i].Figures), row.value(c.Candidate[pair].Medians[i].Figures)
+				b := row.value(c.Baseline[pair].Medians[i].Figures)
+				a := row.value(c.Candidate[pair].Medians[i].Figures)
 				before, after = append(before, b), append(after, a)
 				if b != 0 {
 					ratios = append(ratios, a/b)

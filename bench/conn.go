@@ -90,7 +90,8 @@ var (
 )
 
 func (c *conn) read() (status int, body []byte, err error) {
-	n, head := 0, -1
+	n := 0
+	head := -1
 	for head < 0 {
 		if n == len(c.buf) {
 			return 0, nil, c.fail(errReply)

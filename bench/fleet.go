@@ -84,7 +84,9 @@ func (f *fleet) writeConfig(c config.Config) (path string, err error) {
 	if err != nil {
 		return "", err
 	}
-	c.ClusterCA, c.ClusterCert, c.ClusterKey = id.CA, id.Cert, id.Key
+	c.ClusterCA = id.CA
+	c.ClusterCert = id.Cert
+	c.ClusterKey = id.Key
 	for _, p := range f.nodes {
 		c.ClusterJoin = append(c.ClusterJoin, p.peer)
 	}

@@ -58,7 +58,8 @@ func (b *bencher) generations(ctx context.Context, times int) (*Generations, err
 // unseen returns a module that does the same and has another digest: it has one more section, of a kind
 // that is there to be skipped.
 func unseen(module []byte) []byte {
-	name, content := "bench", rand.Text()
+	name := "bench"
+	content := rand.Text()
 	section := append([]byte{byte(len(name))}, name...)
 	section = append(section, content...)
 	out := append([]byte(nil), module...)

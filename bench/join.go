@@ -75,7 +75,9 @@ func (b *bencher) join(ctx context.Context, rate float64) (j *Join, err error) {
 func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-chan time.Time) error {
 	var first, last, serves, quiet time.Time
 	seen := newMoves(p.name, time.Now())
-	voters, read, counters := 0, 0, map[string]float64{}
+	voters := 0
+	read := 0
+	counters := map[string]float64{}
 	err := watch(ctx, b.w.operator, func(s domain.ClusterStatus) string {
 		now := time.Now()
 		seen.look(s, now)
@@ -84,7 +86,8 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 			first = now
 		}
 		if have != voters {
-			voters, last = have, now
+			voters = have
+			last = now
 		}
 		if serves.IsZero() {
 			select {
@@ -115,7 +118,8 @@ func (b *bencher) received(ctx context.Context, p *process, j *Join, started <-c
 		last = copied
 	}
 	j.fill(voters, last.Sub(first), counters)
-	j.Moves, j.Leaders = seen.all(), seen.changes
+	j.Moves = seen.all()
+	j.Leaders = seen.changes
 	j.Steps = steps(j.Moves)
 	return nil
 }
@@ -146,7 +150,8 @@ func beyond(before, during Figures) float64 {
 func (j *Join) fill(replicas int, took time.Duration, c map[string]float64) {
 	const mb = 1e6
 	j.Replicas, j.Seconds = replicas, took.Seconds()
-	j.Snapshots, j.SnapshotMB = c[metricSnapshots], c[metricSnapshotBytes]/mb
+	j.Snapshots = c[metricSnapshots]
+	j.SnapshotMB = c[metricSnapshotBytes] / mb
 	j.QueryMB = c[metricCopiedBytes] / mb
 	j.MB = j.SnapshotMB + j.QueryMB + c[metricLogBytes]/mb
 	j.MBPerSecond = ratio(j.MB, j.Seconds)

@@ -22,7 +22,8 @@ func (b *bencher) model(ctx context.Context) ([]Phase, error) {
 	}
 	check := apiLoad{name: "local model"}
 	l := &load{connections: 1, enough: int64(len(b.o.Texts)), until: time.Now().Add(modelPatience)}
-	request, logged := b.judgeRequests(check), time.Now()
+	request := b.judgeRequests(check)
+	logged := time.Now()
 	ph, err := b.callAPI(ctx, check, l, func(to []byte, worker, n int) []byte {
 		if time.Since(logged) >= modelProgress {
 			fmt.Fprintf(b.o.Log, "  %d of %d comments\n", l.accepted.Load(), l.enough)

@@ -136,7 +136,8 @@ func (b *bencher) perspectiveRequests() requestFunc {
 
 // apiPhase runs a phase of the Moderation API with one connection and with many. The loads share its duration.
 func (b *bencher) apiPhase(ctx context.Context, phase string) (phases []Phase, err error) {
-	a, request := apiLoad{name: "Perspective"}, b.perspectiveRequests()
+	a := apiLoad{name: "Perspective"}
+	request := b.perspectiveRequests()
 	counts := slices.Compact([]int{1, min(b.o.Connections, apiConnections)})
 	duration := b.o.Duration / time.Duration(len(counts))
 	switch phase {
@@ -180,7 +181,8 @@ func (b *bencher) tryRequest(ctx context.Context, request requestFunc) error {
 // callAPI runs a closed loop. The cost of stored items includes opening their tickets.
 func (b *bencher) callAPI(ctx context.Context, a apiLoad, l *load, request requestFunc) (Phase, error) {
 	ph := Phase{Name: a.name + ", " + plural(l.connections, "connection"), Group: groupAPI, Connections: l.connections}
-	f, m := &ph.Figures, b.begin()
+	f := &ph.Figures
+	m := b.begin()
 	l.success = http.StatusOK
 	l.run(ctx, b.w.hosts, request)
 	f.Seconds = time.Since(m.start).Seconds()

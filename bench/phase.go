@@ -124,7 +124,8 @@ func (b *bencher) comments(ctx context.Context, name string, o phaseOptions) (Ph
 	l := &load{connections: b.o.Connections, rate: o.rate, until: m.start.Add(o.duration), enough: o.enough,
 		success: 201, seconds: &seconds{}}
 	ph := Phase{Name: name, Connections: b.o.Connections, Rate: o.rate}
-	f, visible := &ph.Figures, newRecorder()
+	f := &ph.Figures
+	visible := newRecorder()
 	backlog := b.watchBacklog(ctx, decidedOf(base), &l.accepted)
 	defer backlog.stop()
 	sampled, err := b.write(ctx, l, o, visible)

@@ -119,7 +119,8 @@ func (b *bencher) prefill(ctx context.Context, n int, r *Report) error {
 		if chunk.Figures.Accepted == 0 {
 			return fmt.Errorf("prefill: the server accepts no comments: %v", chunk.Errors)
 		}
-		chunks, stored = append(chunks, chunk), stored+int(chunk.Figures.Accepted)
+		chunks = append(chunks, chunk)
+		stored = stored + int(chunk.Figures.Accepted)
 		all := median(chunks)
 		all.Figures.Accepted, r.Prefill = float64(stored), &all
 	}
@@ -129,7 +130,8 @@ func (b *bencher) prefill(ctx context.Context, n int, r *Report) error {
 // clone copies the data directory of a stopped server. Pebble never modifies its tables, so those are hard links.
 func clone(from, to string) error {
 	return fs.WalkDir(os.DirFS(from), ".", func(name string, d fs.DirEntry, err error) error {
-		src, dst := filepath.Join(from, name), filepath.Join(to, name)
+		src := filepath.Join(from, name)
+		dst := filepath.Join(to, name)
 		switch {
 		case err != nil:
 			return err

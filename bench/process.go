@@ -45,7 +45,8 @@ func (p *process) start(ctx context.Context) (time.Duration, error) {
 	if err := cmd.Start(); err != nil {
 		return 0, err
 	}
-	p.cmd, p.done = cmd, make(chan error, 1)
+	p.cmd = cmd
+	p.done = make(chan error, 1)
 	listening := make(chan time.Duration, 1)
 	go func() {
 		p.follow(stderr, begin, listening)

@@ -55,7 +55,8 @@ func (b *bencher) writeThread(ctx context.Context) (domain.ID, error) {
 			return post.ID, errors.New("the rules approve too few of the texts to fill a page")
 		}
 		for range threadComments - approved {
-			a, text := w.authors[sent%len(w.authors)], b.o.Texts[sent*101%len(b.o.Texts)]
+			a := w.authors[sent%len(w.authors)]
+			text := b.o.Texts[sent*101%len(b.o.Texts)]
 			if _, err := a.api.CreateComment(ctx, "", post.ID, domain.ID{}, text); err != nil {
 				return post.ID, err
 			}

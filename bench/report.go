@@ -104,7 +104,8 @@ func (r *Report) Print(out io.Writer) error {
 
 // forumTable has a column for each phase, and a row for each figure that any of them measured.
 func forumTable(phases []Phase) [][]string {
-	names, kinds := []string{""}, []string{""}
+	names := []string{""}
+	kinds := []string{""}
 	for _, p := range phases {
 		kind := plural(p.Connections, "connection")
 		if p.Rate > 0 {
@@ -193,7 +194,8 @@ func (r *Report) printCluster(out io.Writer) {
 		if one.Name == rulesAloneName {
 			continue
 		}
-		a, b := one.Figures, r.Medians[i].Figures
+		a := one.Figures
+		b := r.Medians[i].Figures
 		fmt.Fprintf(out,
 			"\n%s, %d nodes vs. one: %.0f vs. %.0f/s (%.0f %%); per CPU-second %.0f vs. %.0f (%.0f %%); p99 %.1f "+
 				"vs. %.1f ms",
@@ -221,7 +223,8 @@ func (r *Report) printCluster(out io.Writer) {
 			"remove the old replica; %d leader changes; %.1f extra CPU-seconds",
 			j.Steps.Placing, j.Steps.Data, j.Steps.Removing, j.Leaders, j.CPUSeconds)
 		fmt.Fprintf(out, "\n  the new node serves requests after %.1f s", j.Serves)
-		a, b := j.Before.Figures, j.During.Figures
+		a := j.Before.Figures
+		b := j.During.Figures
 		fmt.Fprintf(out, "\n  during the join vs. before: %.0f vs. %.0f/s; accept p99 %.1f vs. %.1f ms; accept to "+
 			"visible p99 %.1f vs. %.1f ms (load average %.1f)",
 			b.PerSecond, a.PerSecond, b.P99, a.P99, b.VisibleP99, a.VisibleP99, j.During.Load)

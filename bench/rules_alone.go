@@ -22,7 +22,8 @@ func (m builtinModules) Module(_ context.Context, d domain.Digest) ([]byte, erro
 // rulesAlone evaluates the texts with this binary's default rules in this process, without HTTP or storage. Every
 // item starts with an empty rule state.
 func rulesAlone(ctx context.Context, texts []string, duration time.Duration) (Phase, error) {
-	modules, set := builtinModules{}, domain.RuleSet{}
+	modules := builtinModules{}
+	set := domain.RuleSet{}
 	for _, r := range rules.Builtin() {
 		if r.Active {
 			modules[r.Digest] = r.Module
@@ -38,8 +39,11 @@ func rulesAlone(ctx context.Context, texts []string, duration time.Duration) (Ph
 	}
 	defer judge.Close()
 
-	state, latencies, n := memstate.New(), newRecorder(), 0
-	cpu, start := ownCPU(), time.Now()
+	state := memstate.New()
+	latencies := newRecorder()
+	n := 0
+	cpu := ownCPU()
+	start := time.Now()
 	for now := start; now.Sub(start) < duration && ctx.Err() == nil; n++ {
 		state.Reset()
 		judge.Judge(&domain.Item{Kind: domain.KindComment, Rev: 1, Text: texts[n%len(texts)], At: now,

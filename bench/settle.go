@@ -23,14 +23,16 @@ const (
 func (f *fleet) settled(ctx context.Context, operator *client.Client) error {
 	ctx, cancel := context.WithTimeout(ctx, settleTimeout)
 	defer cancel()
-	last, since := "", time.Now()
+	last := ""
+	since := time.Now()
 	return watch(ctx, operator, func(s domain.ClusterStatus) string {
 		if missing := unsettled(s, len(f.nodes)); missing != "" {
 			since = time.Now()
 			return missing
 		}
 		if now := leaders(s); now != last {
-			last, since = now, time.Now()
+			last = now
+			since = time.Now()
 		}
 		if time.Since(since) < quietFor {
 			return "leadership is still being rebalanced"

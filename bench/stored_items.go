@@ -100,7 +100,9 @@ func (b *bencher) recall(ctx context.Context) ([]Phase, error) {
 // repeat times a request at least once, and then until it has reached the limit or the duration is over.
 func (b *bencher) repeat(ctx context.Context, name string, limit int, d time.Duration, do func() error) (Phase, error) {
 	ph := Phase{Name: name, Group: groupStored, Connections: 1}
-	f, m, latencies := &ph.Figures, b.begin(), newRecorder()
+	f := &ph.Figures
+	m := b.begin()
+	latencies := newRecorder()
 	for f.Accepted == 0 || (int(f.Accepted) < limit && time.Since(m.start) < d) {
 		start := time.Now()
 		if err := cmp.Or(ctx.Err(), do()); err != nil {
@@ -109,7 +111,8 @@ func (b *bencher) repeat(ctx context.Context, name string, limit int, d time.Dur
 		latencies.record(0, time.Since(start))
 		f.Accepted++
 	}
-	f.Seconds, f.StoredItems = time.Since(m.start).Seconds(), float64(b.fx.Items)
+	f.Seconds = time.Since(m.start).Seconds()
+	f.StoredItems = float64(b.fx.Items)
 	m.end(b, &ph)
 	f.rates()
 	f.countLatencies(latencies)

@@ -43,7 +43,8 @@ func upgradeData(ctx context.Context, baseline, candidate Options) error {
 // awaitQuiet waits until a standalone server has finished its background work, such as building indexes.
 func (b *bencher) awaitQuiet(ctx context.Context) error {
 	const step = 5 // seconds
-	server, start := b.f.nodes[0], time.Now()
+	server := b.f.nodes[0]
+	start := time.Now()
 	before := server.usage()
 	for quiet := 0; quiet < quietSeconds && ctx.Err() == nil; {
 		pause(ctx, step*time.Second)

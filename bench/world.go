@@ -74,7 +74,8 @@ func newWorld(ctx context.Context, urls []string, operator *client.Client, o Opt
 		return w, nil
 	}
 	if len(fx.Posts) == 0 { // an interrupted attempt may have left accounts behind
-		fx.Name, fx.Authors = randomName(), o.Users
+		fx.Name = randomName()
+		fx.Authors = o.Users
 	}
 	for i := range fx.Authors {
 		api, err := client.New(urls[i%len(urls)], client.Options{})
@@ -200,7 +201,8 @@ func (w *world) writePosts(ctx context.Context, name string, n int) error {
 func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	last, moved := uint64(0), time.Now()
+	last := uint64(0)
+	moved := time.Now()
 	for {
 		t, err := w.operator.Stats(ctx)
 		if err != nil {
@@ -211,7 +213,8 @@ func (w *world) decided(ctx context.Context, n uint64) (domain.Totals, error) {
 			return t, nil
 		}
 		if done != last {
-			last, moved = done, time.Now()
+			last = done
+			moved = time.Now()
 		}
 		if time.Since(moved) > 30*time.Second {
 			return t, fmt.Errorf("moderation has stalled: %d decided and %d pending of %d comments", done,

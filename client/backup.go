@@ -47,6 +47,7 @@ func (c *Client) download(ctx context.Context, r request, token string) (io.Read
 		cancel()
 		return nil, err
 	}
+
 	quiet := time.AfterFunc(backupSilence, cancel)
 	d := &downloaded{quiet: quiet, cancel: cancel}
 	resp, err := c.stream.Do(req)
@@ -54,6 +55,7 @@ func (c *Client) download(ctx context.Context, r request, token string) (io.Read
 		d.end()
 		return nil, c.unanswered(err)
 	}
+
 	d.body = resp.Body
 	if resp.StatusCode != http.StatusOK {
 		defer d.Close()

@@ -81,10 +81,12 @@ func New(base string, o Options) (*Client, error) {
 	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
 		return nil, fmt.Errorf("%q is not a valid server URL, such as http://127.0.0.1:8080", base)
 	}
+
 	trust, err := trusting(o)
 	if err != nil {
 		return nil, err
 	}
+
 	transport := &http.Transport{
 		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: 30 * time.Second, TLSClientConfig: trust,
 		TLSHandshakeTimeout: 10 * time.Second, ExpectContinueTimeout: time.Second,
@@ -185,6 +187,7 @@ func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Re
 	if err != nil {
 		return nil, err
 	}
+
 	set := func(name, value string) {
 		if value != "" {
 			req.Header.Set(name, value)
@@ -216,6 +219,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	if err != nil {
 		return reply{}, err
 	}
+
 	via := c.http
 	if r.slow {
 		via = c.stream
@@ -225,6 +229,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 		return reply{}, c.unanswered(err)
 	}
 	defer resp.Body.Close()
+
 	c.writes.record(resp.Header, time.Now())
 	rep := reply{resp.StatusCode, resp.Header}
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxReply))
@@ -267,7 +272,8 @@ func (c *Client) send(ctx context.Context, r request, in, out any) (reply, error
 		if err != nil {
 			return reply{}, err
 		}
-		r.media, r.body = "application/json", b
+		r.media = "application/json"
+		r.body = b
 	}
 	return c.call(ctx, r, out)
 }

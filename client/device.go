@@ -23,6 +23,7 @@ func (c *Client) SignInWithBrowser(ctx context.Context, prompt func(DeviceAuthor
 	if _, err := c.call(ctx, start, &d); err != nil {
 		return err
 	}
+
 	prompt(d)
 	const step = 5 * time.Second // the RFC's default interval, and its increase when the server asks to slow down
 	interval := cmp.Or(time.Duration(max(d.Interval, 0))*time.Second, step)

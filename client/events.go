@@ -96,6 +96,7 @@ func (s *stream) listen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	req.Header.Set("Accept", "text/event-stream")
 	if s.last != "" {
 		req.Header.Set("Last-Event-ID", s.last)
@@ -107,6 +108,7 @@ func (s *stream) listen(ctx context.Context) error {
 		return s.client.unanswered(err)
 	}
 	defer resp.Body.Close()
+
 	if resp.StatusCode != http.StatusOK {
 		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxEvent))
 		return refusal(resp, body)
@@ -132,7 +134,8 @@ func (s *stream) read(body io.Reader, alive func()) error {
 			if id != "" {
 				s.last = id
 			}
-			data, id = "", ""
+			data = ""
+			id = ""
 		case name == "data":
 			data += value
 		case name == "id":
@@ -150,7 +153,9 @@ func (s *stream) dispatch(data string) error {
 	if errors.Is(err, errStrange) {
 		return err // the connection is made again
 	}
-	s.renewed, s.wait, s.refused = false, firstWait, err
+	s.renewed = false
+	s.wait = firstWait
+	s.refused = err
 	return err
 }
 

@@ -67,7 +67,8 @@ func (c *Client) DeleteHashList(ctx context.Context, name, etag string) error {
 func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChange) (out ChangedHashes, err error) {
 	media := "application/octet-stream"
 	if change.File == nil && len(change.Hashes) == 0 {
-		media, change.File = "application/json", []byte(`{"hashes":[]}`)
+		media = "application/json"
+		change.File = []byte(`{"hashes":[]}`)
 	} else if change.File == nil {
 		var text bytes.Buffer
 		for _, h := range change.Hashes {
@@ -75,6 +76,7 @@ func (c *Client) ChangeHashes(ctx context.Context, name string, change HashChang
 		}
 		change.File = text.Bytes()
 	}
+
 	query := url.Values{"mode": {string(cmp.Or(change.Mode, domain.AddHashes))}}
 	if change.Skip && len(change.File) > 0 {
 		query.Set("skip", "true")

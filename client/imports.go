@@ -40,6 +40,7 @@ func (c *Client) sendRows(ctx context.Context, path string, query url.Values, ro
 			return nil, err
 		}
 	}
+
 	var out struct {
 		Items []RowResult `json:"items"`
 	}

@@ -35,11 +35,13 @@ func (c *Client) Leaderless(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	resp, err := c.http.Do(req) // a server that is not ready says the same with another status
 	if err != nil {
 		return nil, c.unanswered(err)
 	}
 	defer resp.Body.Close()
+
 	var out struct {
 		Detail struct {
 			Leaderless []string `json:"leaderless"`

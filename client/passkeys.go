@@ -26,10 +26,12 @@ func (c *Client) Reauthenticate(ctx context.Context, proof FactorProof) error {
 	if _, err := c.Me(ctx); err != nil { // refreshes an expired access token
 		return err
 	}
+
 	body, err := json.Marshal(proof)
 	if err != nil {
 		return err
 	}
+
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
 	var out api.Token
@@ -37,6 +39,7 @@ func (c *Client) Reauthenticate(ctx context.Context, proof FactorProof) error {
 	if _, err := c.once(ctx, r, c.access(), &out); err != nil {
 		return err
 	}
+
 	c.keep(Tokens{Access: out.AccessToken, Refresh: out.RefreshToken})
 	return nil
 }

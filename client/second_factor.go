@@ -20,7 +20,8 @@ func (c *Client) SignInWithCode(ctx context.Context, email, password, code strin
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
 	c.mu.Lock()
-	c.email, c.password = "", ""
+	c.email = ""
+	c.password = ""
 	c.mu.Unlock()
 	return c.trade(ctx, map[string]string{"email": email, "password": password, "code": code})
 }

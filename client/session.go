@@ -33,7 +33,8 @@ func (c *Client) SignIn(ctx context.Context, email, password string) error {
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
 	c.mu.Lock()
-	c.email, c.password = email, password
+	c.email = email
+	c.password = password
 	c.mu.Unlock()
 	return c.prove(ctx)
 }
@@ -45,7 +46,8 @@ func (c *Client) SignOut(ctx context.Context) error {
 		return err
 	}
 	c.mu.Lock()
-	c.email, c.password = "", ""
+	c.email = ""
+	c.password = ""
 	c.mu.Unlock()
 	c.keep(Tokens{})
 	return nil
@@ -62,7 +64,8 @@ func (c *Client) renew(ctx context.Context, used string) error {
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
 	c.mu.Lock()
-	now, email := c.tokens, c.email
+	now := c.tokens
+	email := c.email
 	c.mu.Unlock()
 	if now.Access != used {
 		return nil

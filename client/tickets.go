@@ -31,6 +31,7 @@ func (f TicketFilter) query() url.Values {
 			q.Set(name, "true")
 		}
 	}
+
 	if f.Priority != 0 {
 		q.Set("priority", f.Priority.String())
 	}

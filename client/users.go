@@ -68,10 +68,12 @@ func (c *Client) SetPassword(ctx context.Context, current, password string) erro
 	if err != nil {
 		return err
 	}
+
 	r := request{method: http.MethodPost, path: "/api/users/me/password", media: "application/json", body: b}
 	if _, err := c.once(ctx, r, c.access(), &out); err != nil {
 		return err
 	}
+
 	c.mu.Lock()
 	if c.email != "" {
 		c.password = password

@@ -42,6 +42,7 @@ func (c Config) validateCluster(fault func(format string, args ...any)) {
 	default:
 		fault("cluster.replication: %d is not 1, 3 or 5", c.ClusterReplication)
 	}
+
 	if c.ClusterMoveRate < 1 || c.ClusterMoveRate > 10_000 {
 		fault("cluster.move_rate: %d is not between 1 and 10000", c.ClusterMoveRate)
 	}
@@ -65,11 +66,13 @@ func (c Config) validateCluster(fault func(format string, args ...any)) {
 	} else if host, _, _ := net.SplitHostPort(c.Advertised()); host == "" || unspecified(host) {
 		fault("cluster.advertise: other nodes cannot connect to %q; use this machine's address", c.Advertised())
 	}
+
 	for _, a := range c.ClusterJoin {
 		if err := hostPort(a); err != nil {
 			fault("cluster.join: %v", err)
 		}
 	}
+
 	for _, s := range [...][2]string{{"ca", c.ClusterCA}, {"cert", c.ClusterCert}, {"key", c.ClusterKey}} {
 		if s[1] == "" {
 			fault("cluster.%s: required, because nodes authenticate with certificates; cluster init and cluster "+

@@ -249,6 +249,7 @@ func (c Config) Validate() error {
 	for _, f := range c.mailFaults() {
 		fault("%s", f)
 	}
+
 	if !strings.Contains(" debug info warn error ", " "+c.Log+" ") {
 		fault("log: %q is not debug, info, warn or error", c.Log)
 	}
@@ -265,6 +266,7 @@ func (c Config) Redacted() Config {
 			*secret = "(hidden)"
 		}
 	}
+
 	c.redactOIDC()
 	if len(c.AnalyzeKeys) > 0 {
 		c.AnalyzeKeys = []string{"(hidden)"}

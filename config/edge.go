@@ -19,11 +19,13 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 			fault("hosts: %q: %v", h, err)
 		}
 	}
+
 	for _, o := range c.CORSOrigins {
 		if !validOrigin(o) {
 			fault("cors.origins: %q is not an origin, such as https://app.example.org, or *", o)
 		}
 	}
+
 	if (c.TLSCert == "") != (c.TLSKey == "") {
 		fault("tls: set both tls.cert and tls.key, or neither")
 	}
@@ -47,6 +49,7 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 			fault("acme.hosts: %q is not a public DNS name, such as board.example.org", h)
 		}
 	}
+
 	if u, err := url.Parse(c.ACMEDirectory); c.ACMEDirectory != "" && (err != nil || u.Scheme != "https" || u.Host == "") {
 		fault("acme.directory: %q is not an https URL", c.ACMEDirectory)
 	}

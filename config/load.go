@@ -56,14 +56,17 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 			return Config{}, nil, fmt.Errorf("config: %s: %w", path, err)
 		}
 	}
+
 	known := knownKeys()
 	if err := checkKeys(k.Keys(), known); err != nil {
 		return Config{}, nil, fmt.Errorf("config: %s: %w", path, err)
 	}
+
 	named := make(map[string]string, len(known)) // keys, as the environment spells them
 	for key := range known {
 		named[variable(key)] = key
 	}
+
 	environment := env.Provider(".", env.Opt{Prefix: envPrefix, EnvironFunc: func() []string { return environ },
 		TransformFunc: func(name, value string) (string, any) {
 			return named[name], value // no key: other programs may use the prefix too, such as for URLs and tokens of the command line
@@ -82,6 +85,7 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 			return Config{}, nil, fmt.Errorf("config: flags: %w", err)
 		}
 	}
+
 	c = Default()
 	err = k.UnmarshalWithConf("", &c, koanf.UnmarshalConf{Tag: "koanf", FlatPaths: true, DecoderConfig: &mapstructure.DecoderConfig{
 		Result: &c, TagName: "koanf", ErrorUnused: true, WeaklyTypedInput: true, DecodeHook: valueOf,
@@ -89,6 +93,7 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 	if err != nil {
 		return Config{}, nil, fmt.Errorf("config: %w", faultsOf(err))
 	}
+
 	c.Hosts = hostsOf(c.Hosts)
 	c.trimSpaces()
 	return c, k, nil

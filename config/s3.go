@@ -17,6 +17,7 @@ func (c Config) validateS3(fault func(format string, args ...any)) {
 	if c.S3Endpoint+c.S3Bucket+c.S3Region+c.S3Prefix+c.S3AccessKey+c.S3SecretKey == "" {
 		return
 	}
+
 	u, err := url.Parse(c.S3Endpoint)
 	if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil ||
 		strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.Fragment != "" {

@@ -31,6 +31,7 @@ func (w written) Read() (map[string]any, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var root, more yaml.Node
 	documents := yaml.NewDecoder(bytes.NewReader(text))
 	if err := documents.Decode(&root); errors.Is(err, io.EOF) { // nothing but comments
@@ -42,6 +43,7 @@ func (w written) Read() (map[string]any, error) {
 		return nil, fmt.Errorf(
 			"line %d: a second YAML document starts here and would be ignored; remove the ---", more.Line)
 	}
+
 	asTyped(&root)
 	var all map[string]any
 	if err := root.Decode(&all); err != nil {
@@ -59,9 +61,11 @@ func withUnseen(err error, text []byte) error {
 	if at == nil {
 		return err
 	}
-	what, size := "a no-break space", len("\u00a0")
+	what := "a no-break space"
+	size := len("\u00a0")
 	if text[at[1]-1] == '\t' {
-		what, size = "a tab", 1
+		what = "a tab"
+		size = 1
 	}
 	return fmt.Errorf("%s: found %s where spaces are required (%w)", textfile.Place(text, at[1]-size), what, err)
 }
@@ -83,6 +87,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 	if !ok {
 		return data, nil
 	}
+
 	text = strings.TrimRight(text, "\r\n") // of a file that holds a secret, or was written on Windows
 	if to == reflect.TypeFor[time.Duration]() {
 		d, err := time.ParseDuration(strings.TrimSpace(text))
@@ -94,6 +99,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 	if isProviderList(to) {
 		return parseProviderList(text)
 	}
+
 	switch to.Kind() {
 	case reflect.Int:
 		return whole(strings.TrimSpace(text))

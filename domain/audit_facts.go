@@ -133,6 +133,7 @@ func (c *SetRule) auditFacts(ID) auditFacts {
 		f.verb = "rollback"
 		return f
 	}
+
 	f.details = []string{"active", auditChoice(c.Active.IsZero(), "none", c.Active.String()),
 		"config", auditChoice(len(c.Config) == 0, "", DigestOf(c.Config).String()),
 		"onFailure", auditValue(c.OnFailure)}

@@ -46,12 +46,15 @@ func Mailbox(address string) string {
 	if at < 1 || at == len(address)-1 || strings.HasSuffix(address, ".invalid") {
 		return ""
 	}
-	local, host := address[:at], strings.TrimSuffix(address[at+1:], ".")
+
+	local := address[:at]
+	host := strings.TrimSuffix(address[at+1:], ".")
 	if plus := strings.IndexByte(local, '+'); plus > 0 {
 		local = local[:plus]
 	}
 	if host == "gmail.com" || host == "googlemail.com" {
-		local, host = strings.ReplaceAll(local, ".", ""), "gmail.com"
+		local = strings.ReplaceAll(local, ".", "")
+		host = "gmail.com"
 	}
 	return local + "@" + host
 }

@@ -137,7 +137,9 @@ type Ratios struct{ Precision, Recall, F1 float64 }
 
 // Ratios returns the ratios for display. [Confusion.Precision] and the others return 0 where these are NaN.
 func (c Confusion) Ratios() Ratios {
-	tp, fp, fn := float64(c.TruePositive), float64(c.FalsePositive), float64(c.FalseNegative)
+	tp := float64(c.TruePositive)
+	fp := float64(c.FalsePositive)
+	fn := float64(c.FalseNegative)
 	return Ratios{Precision: tp / (tp + fp), Recall: tp / (tp + fn), F1: 2 * tp / (2*tp + fp + fn)}
 }
 

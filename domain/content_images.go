@@ -81,6 +81,7 @@ func checkBody(f *Fields, field, text string, limit int, images []Image) {
 		f.Say(CodeTooLong, "images", "You can attach at most %d images.", MaxImages)
 		return
 	}
+
 	for i := range images {
 		switch image := &images[i]; {
 		case utf8.RuneCountInString(image.Alt) > MaxImageAlt:

@@ -46,7 +46,8 @@ func ParseLetterID(s string) (id LetterID, err error) {
 	if len(parts) != 5 {
 		return id, errLetterID
 	}
-	id.Service, id.Producer = parts[0], parts[2]
+	id.Service = parts[0]
+	id.Producer = parts[2]
 	id.Shard, _ = strconv.Atoi(parts[1])
 	id.From, _ = strconv.Atoi(parts[3])
 	id.Seq, _ = strconv.ParseUint(parts[4], 10, 64)

@@ -46,14 +46,21 @@ func (r *Restored) apply(c *Content) {
 	if r == nil || c.Deleted {
 		return
 	}
+
 	state := r.state(c.Status)
-	c.Rev, c.ShownRev, c.Reason, c.Removed = state.Rev, state.ShownRev, r.Reason, r.Removed
+	c.Rev = state.Rev
+	c.ShownRev = state.ShownRev
+	c.Reason = r.Reason
+	c.Removed = r.Removed
 	if n := len(r.Decisions) - 1; n >= 0 && r.Decisions[n].Rev == r.Rev && r.Decisions[n].Status == c.Status {
 		c.StoredCode = r.Decisions[n].StoredCode
 	}
-	c.EditedAt, c.PublishedAt = r.EditedAt, r.PublishedAt
-	c.Amendment, c.ShownAmended = cmp.Or(r.Amendment, c.Amendment), r.ShownAmended
-	c.Mentions, c.ShownImages = cmp.Or(r.Mentions, c.Mentions), r.ShownImages
+	c.EditedAt = r.EditedAt
+	c.PublishedAt = r.PublishedAt
+	c.Amendment = cmp.Or(r.Amendment, c.Amendment)
+	c.ShownAmended = r.ShownAmended
+	c.Mentions = cmp.Or(r.Mentions, c.Mentions)
+	c.ShownImages = r.ShownImages
 	if !r.ExportedAt.IsZero() {
 		c.Baseline = &ContentBaseline{State: state, Digest: r.Digest, ExportedAt: r.ExportedAt, Moved: c.Moved}
 	}

@@ -106,7 +106,8 @@ func (t *OutsideText) HasContent() bool { return t.Text != "" || t.Images != nil
 
 // WithContent returns t with the title and the text of the item that [JudgeText.Item] made of it.
 func (t OutsideText) WithContent(item *Item) OutsideText {
-	t.Title, t.Text = item.Title, ""
+	t.Title = item.Title
+	t.Text = ""
 	if item.Text != t.ruleText() {
 		t.Text = strings.TrimSuffix(item.Text, t.afterText())
 	}
@@ -213,20 +214,27 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 		text = t.Title + "\n\n" + text
 	}
 	c := Comment{ID: about.Subject, Author: by, Text: text}
-	c.Rev, c.CreatedAt, c.Status = about.Rev, about.CreatedAt, Held
+	c.Rev = about.Rev
+	c.CreatedAt = about.CreatedAt
+	c.Status = Held
 	c.Space, c.Deleted = t.Space, !t.HasContent()
 	c.Images = t.Images
 	switch about.Kind {
 	case TicketAppeal:
 		c.Status = Rejected
 	case TicketReport:
-		c.Status, c.ShownRev = Approved, about.Rev
+		c.Status = Approved
+		c.ShownRev = about.Rev
 	}
+
 	switch about.Outcome {
 	case OutcomeApprove:
-		c.Status, c.ShownRev = Approved, about.Rev
+		c.Status = Approved
+		c.ShownRev = about.Rev
 	case OutcomeReject:
-		c.Status, c.Reason, c.ShownRev = Rejected, about.Note, 0
+		c.Status = Rejected
+		c.Reason = about.Note
+		c.ShownRev = 0
 	}
 	return c
 }

@@ -80,7 +80,8 @@ func (es Erasures) Unquote(t *OutsideText) bool {
 	if t == nil || t.ParentKey == "" || !slices.ContainsFunc(es, func(e Erasure) bool { return e.quotedIn(t) }) {
 		return false
 	}
-	t.ParentKey, t.ParentText = "", ""
+	t.ParentKey = ""
+	t.ParentText = ""
 	return true
 }
 
@@ -121,7 +122,8 @@ func (d *Decision) RemoveReasons() (removed bool) {
 	for i := range d.Rules {
 		o := &d.Rules[i]
 		removed = removed || o.Detail != "" || o.Matches != nil
-		o.Detail, o.Matches = "", nil
+		o.Detail = ""
+		o.Matches = nil
 	}
 	return removed
 }
@@ -131,7 +133,10 @@ func (v *Verdict) Redact(es Erasures) bool {
 	if !es.Covers(v.Author, v.Subject) {
 		return false
 	}
-	v.Author, v.Subject, v.Reason, v.Objectors = ID{}, ID{}, "", nil
+	v.Author = ID{}
+	v.Subject = ID{}
+	v.Reason = ""
+	v.Objectors = nil
 	return true
 }
 
@@ -141,12 +146,15 @@ func (t *Ticket) Redact(es Erasures) bool {
 		*t = t.Tombstone()
 		return true
 	}
+
 	concerned := es.redactText(t.Outside, t.Author, t.Subject)
 	if es.Covers(t.Author, t.Subject) {
-		t.Text, t.Note = "", ""
+		t.Text = ""
+		t.Note = ""
 	}
 	if es.CoversAuthor(t.Opener) {
-		t.Opener, t.Text = ErasedReporter(), ""
+		t.Opener = ErasedReporter()
+		t.Text = ""
 	}
 	for i, reporter := range t.Reporters {
 		if es.CoversAuthor(reporter) {
@@ -194,7 +202,11 @@ func (e *RaidCandidate) Redact(es Erasures) bool {
 	if !es.Covers(e.Copy.Author, e.Copy.Subject) {
 		return false
 	}
-	e.Sketch, e.Roles, e.Wording, e.Domains, e.Images = nil, nil, 0, nil, nil
+	e.Sketch = nil
+	e.Roles = nil
+	e.Wording = 0
+	e.Domains = nil
+	e.Images = nil
 	return true
 }
 
@@ -203,7 +215,8 @@ func (e *SanctionChanged) Redact(es Erasures) bool {
 	if !es.CoversAuthor(e.Sanction.Author) {
 		return false
 	}
-	e.Sanction.ExternalID, e.Sanction.Reason = "", ""
+	e.Sanction.ExternalID = ""
+	e.Sanction.Reason = ""
 	return true
 }
 

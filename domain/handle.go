@@ -64,7 +64,8 @@ func IsReservedHandle(handle string) bool {
 	}
 	return matches(reservedHandles, handle) ||
 		slices.ContainsFunc(append(strings.FieldsFunc(handle, isHandleSeparator), handle), func(word string) bool {
-			whole, stem := HandleSkeleton(word), HandleSkeleton(strings.TrimRight(word, "0123456789"))
+			whole := HandleSkeleton(word)
+			stem := HandleSkeleton(strings.TrimRight(word, "0123456789"))
 			return matches(reservedWords, word) || slices.ContainsFunc(reservedAffixes, func(affix string) bool {
 				return strings.HasPrefix(whole, affix) || strings.HasSuffix(stem, affix)
 			})

@@ -48,16 +48,19 @@ func CheckApprovable(images []Image) error {
 func ImageOutcome(it *Item) (o RuleOutcome, ok bool) {
 	for i, img := range it.Images() {
 		for _, m := range img.Matches {
-			effect, at := m.Effect(), len(o.Matches)
+			effect := m.Effect()
+			at := len(o.Matches)
 			if effect == ActionNone {
 				continue
 			}
 			if effect > o.Action {
-				o.Action, at = effect, 0
+				o.Action = effect
+				at = 0
 			}
 			o.Matches = slices.Insert(o.Matches, at, RuleMatch{Name: m.List, Conditions: []string{m.sentence(i + 1)}})
 		}
 	}
+
 	o.Rule = ImageRule
 	switch o.Action {
 	case ActionReject:

@@ -42,13 +42,16 @@ func (h *ImageHashes) Compare(im *Image) (exact bool, distance int, ok bool) {
 			return true, 0, true
 		}
 	}
+
 	if min(h.Quality, im.Quality) < PDQMinQuality || h.PDQ.IsZero() || im.PDQ.IsZero() {
 		return false, 0, false
 	}
+
 	distance = h.PDQ.Distance(&im.PDQ)
 	for i := range im.Variants {
 		distance = min(distance, h.PDQ.Distance(&im.Variants[i]))
 	}
+
 	for i := range h.Variants { // an image that was sent as a hash has no variants of its own
 		distance = min(distance, im.PDQ.Distance(&h.Variants[i]))
 	}

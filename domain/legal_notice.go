@@ -139,6 +139,7 @@ func CheckNotice(f *Fields, n *LegalNotice, prefix, explanation string) {
 	} else {
 		checkWords(f, explanation, d.Explanation, MaxNoticeExplanation, true)
 	}
+
 	anonymous := n.Category == NoticeCategoryMinors
 	checkWords(f, prefix+"name", d.Name, MaxNoticeName, false)
 	if d.Name == "" && !anonymous {

@@ -194,6 +194,7 @@ func (s *ModelSettings) checkRequest(f *Fields) {
 	case strings.Contains(s.URL, "#"):
 		f.Add("url", "The URL must not contain a fragment (#).")
 	}
+
 	invalidName := func(name string) bool { return len(name) > maxModelName || !printable(name, false) }
 	if invalidName(s.Model) {
 		f.Add("model", "The model's name must be one line of at most %d bytes.", maxModelName)
@@ -230,6 +231,7 @@ func (s *ModelSettings) checkRouting(f *Fields) {
 	case s.Enabled && !s.AllSpaces && !s.DefaultSpace && len(s.Spaces) == 0:
 		f.Add("spaces", "Choose at least one space whose content may be sent.")
 	}
+
 	invalid := func(b ScoreBand) bool { return b.Min < 0 || b.Min > b.Max || b.Max > 100 }
 	switch {
 	case len(s.ScoreBands) > maxModelList:

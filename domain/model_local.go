@@ -18,7 +18,11 @@ const ModelNewcomerItems = 3
 // DefaultLocalModelSettings returns the settings with which a server registers its local model.
 func DefaultLocalModelSettings() ModelSettings {
 	s := DefaultModelSettings()
-	s.Enabled, s.Format, s.AllSpaces, s.Newcomers, s.DailyBudget = true, ModelFormatLocal, true, true, MaxModelBudget
+	s.Enabled = true
+	s.Format = ModelFormatLocal
+	s.AllSpaces = true
+	s.Newcomers = true
+	s.DailyBudget = MaxModelBudget
 	// The spam band ends below that rule's hold threshold, so the model releases nothing that the spam rule holds.
 	s.ScoreBands = []ScoreBand{{Plugin: "toxicity", Min: 30, Max: 100}, {Plugin: "spam", Min: 12, Max: 29}}
 	return s

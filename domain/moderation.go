@@ -281,7 +281,9 @@ type Decision struct {
 // ForAuthor returns the decision as the item's author reads it, who does not learn which moderator acted,
 // which conditions matched, what an external model wrote, or that an image is close to a listed one.
 func (d Decision) ForAuthor() Decision {
-	d.By, d.Editor, d.Model = ID{}, nil, nil
+	d.By = ID{}
+	d.Editor = nil
+	d.Model = nil
 	d.Rules = slices.DeleteFunc(slices.Clone(d.Rules), func(o RuleOutcome) bool { return o.HiddenFromAuthor() })
 	for i := range d.Rules {
 		d.Rules[i].Matches, d.Rules[i].Exempts = nil, nil
@@ -329,6 +331,7 @@ func TakenDown(all []Decision, before uint32) *Decision {
 			})
 		}
 	}
+
 	if len(stand) == 0 {
 		return nil
 	}

@@ -61,6 +61,7 @@ func (c *SaveNamedList) Validate() error {
 	if !c.By.Moderates(c.Space) {
 		return Errorf(Forbidden, "Only a moderator can change lists.")
 	}
+
 	var f Fields
 	if !ValidPluginName(c.Name) {
 		f.Add("name", "Use up to 40 lowercase letters, digits and hyphens, starting with a letter, such as casino-words.")

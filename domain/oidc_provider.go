@@ -81,6 +81,7 @@ func (p *OIDCProvider) Complete() {
 	for _, s := range []*string{&p.Name, &p.Type, &p.Label, &p.Issuer, &p.ClientID, &p.GroupsClaim} {
 		*s = strings.TrimSpace(*s)
 	}
+
 	if _, named := oidcPresets[p.Name]; named && p.Type == "" {
 		p.Type = p.Name
 	}
@@ -97,6 +98,7 @@ func (p *OIDCProvider) Complete() {
 	for i, d := range p.EmailDomains {
 		domains[i] = strings.ToLower(strings.TrimPrefix(strings.TrimSpace(d), "@"))
 	}
+
 	p.EmailDomains = domains
 }
 
@@ -145,6 +147,7 @@ func (p *OIDCProvider) Validate() error {
 			f.Add("emailDomains", "%.80q is not a domain, such as example.org.", d)
 		}
 	}
+
 	p.checkRoles(&f)
 	p.checkTenants(&f)
 	return f.Err()
@@ -183,6 +186,7 @@ func (p *OIDCProvider) checkRoles(f *Fields) {
 		f.Say(CodeTooLong, "roles", "Enter at most %d entries.", MaxOIDCEntries)
 		return
 	}
+
 	for i, m := range p.Roles {
 		roles, err := ParseSpaceRole(m.Role)
 		switch {
@@ -260,6 +264,7 @@ func (c *OIDCChange) apply(s *OIDCSettings) error {
 	if c == nil {
 		return nil
 	}
+
 	replace(&s.PasswordsOff, c.PasswordsOff)
 	s.Providers = slices.DeleteFunc(slices.Clone(s.Providers), func(p StoredOIDCProvider) bool {
 		return p.Name == c.Delete
@@ -267,6 +272,7 @@ func (c *OIDCChange) apply(s *OIDCSettings) error {
 	if c.Put == nil {
 		return nil
 	}
+
 	switch i := slices.IndexFunc(s.Providers, func(p StoredOIDCProvider) bool { return p.Name == c.Put.Name }); {
 	case i >= 0:
 		s.Providers[i] = *c.Put

@@ -5,7 +5,8 @@ package domain
 func (p Post) ForOutsider() Post {
 	own := Post{ID: p.ID, Author: p.Author, Title: p.Title, Body: p.Body, Content: p.forOutsider()}
 	if a := p.Amendment; a != nil {
-		own.Title, own.Body = a.Title, a.Text
+		own.Title = a.Title
+		own.Body = a.Text
 	} else if !p.Relocated && !p.Retagged {
 		own.Tags = p.Tags
 	}
@@ -14,7 +15,8 @@ func (p Post) ForOutsider() Post {
 
 // ForOutsider is [Post.ForOutsider] for a comment.
 func (c Comment) ForOutsider() Comment {
-	c.Content, c.ShownText = c.forOutsider(), ""
+	c.Content = c.forOutsider()
+	c.ShownText = ""
 	if c.Amendment != nil {
 		c.Text = c.Amendment.Text
 	}
@@ -22,7 +24,10 @@ func (c Comment) ForOutsider() Comment {
 }
 
 func (c Content) forOutsider() Content {
-	c.Inaccessible, c.Space, c.Likes, c.ShownImages = true, "", 0, nil
+	c.Inaccessible = true
+	c.Space = ""
+	c.Likes = 0
+	c.ShownImages = nil
 	if c.Amendment != nil {
 		c.Images = c.Amendment.Images
 	}

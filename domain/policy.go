@@ -167,7 +167,8 @@ func validPolicyName(s string, limit int, punctuation string) bool {
 // sameContent reports whether two policies differ in nothing but their version.
 func (p *Policy) sameContent(other *Policy) bool {
 	ref := other.PolicyRef
-	ref.Version, ref.Space = p.Version, p.Space
+	ref.Version = p.Version
+	ref.Space = p.Space
 	return p.PolicyRef == ref && p.Reason == other.Reason && p.Description == other.Description &&
 		slices.Equal(p.Rules, other.Rules)
 }

@@ -88,6 +88,7 @@ func (s *PolicySet) Cite(id, text string) (PolicyRef, string, error) {
 		}
 		return longest.PolicyRef, text, nil
 	}
+
 	p := s.Find(id)
 	if p == nil {
 		return PolicyRef{}, text, InvalidField("policy", "There is no policy with the ID %.64q.", id)
@@ -109,6 +110,7 @@ func (s *PolicySet) ForOutcome(o *RuleOutcome) PolicyRef {
 	if o == nil || o.Failure != "" {
 		return PolicyRef{}
 	}
+
 	rule, labels := o.Rule[strings.IndexByte(o.Rule, '/')+1:], o.Sure()
 	for _, match := range []func(*Policy) bool{
 		func(p *Policy) bool {
@@ -175,6 +177,7 @@ func (c *ChangePolicies) Apply(set *PolicySet) (*PolicySet, error) {
 	if c.Replace != nil {
 		return c.replace(set)
 	}
+
 	next := &PolicySet{Space: c.Space, Policies: slices.Clone(set.Policies), Strikes: set.Strikes}
 	if c.Strikes != nil {
 		if err := c.Strikes.Validate(); err != nil {
@@ -208,11 +211,13 @@ func (c *ChangePolicies) replace(set *PolicySet) (*PolicySet, error) {
 			return nil, err
 		}
 	}
+
 	for i := range next.Policies {
 		if old := set.Find(next.Policies[i].ID); old != nil && old.sameContent(&next.Policies[i]) {
 			next.Policies[i] = *old
 		}
 	}
+
 	if len(next.Policies) == 0 {
 		return nil, InvalidField("policies", "There must be at least one policy.")
 	}
@@ -224,7 +229,9 @@ func (s *PolicySet) put(p Policy) error {
 	if err := p.Validate(); err != nil {
 		return err
 	}
-	old, expected := s.Find(p.ID), p.Version
+
+	old := s.Find(p.ID)
+	expected := p.Version
 	p.Version = 0
 	switch {
 	case expected != 0 && (old == nil || old.Version != expected):

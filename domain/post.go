@@ -157,8 +157,14 @@ func (c *Content) Edit(at time.Time) {
 	c.Rev++
 	c.Moved++
 	c.Written = c.Moved
-	c.Status, c.Reason, c.EditedAt, c.Told, c.Roles = Pending, "", at, time.Time{}, 0
-	c.StoredCode, c.Removed, c.Amendment = ReasonNone, false, nil
+	c.Status = Pending
+	c.Reason = ""
+	c.EditedAt = at
+	c.Told = time.Time{}
+	c.Roles = 0
+	c.StoredCode = ReasonNone
+	c.Removed = false
+	c.Amendment = nil
 }
 
 // Amend begins a new revision by a moderator. a has the item's current fields; if another moderator wrote those, the
@@ -169,7 +175,8 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 		a.SetPublicFields(c.Amendment.PublicFields())
 	}
 	c.Edit(at)
-	c.Amendment, c.ReviewedAt = &a, at
+	c.Amendment = &a
+	c.ReviewedAt = at
 }
 
 // publish leaves what everybody may know.
@@ -183,7 +190,13 @@ func (c *Content) publish() {
 		// its "edited" mark with the earliest time that the edit can have.
 		c.EditedAt = c.AppearedAt()
 	}
-	c.Rev, c.Status, c.Reason, c.StoredCode, c.Locale, c.Amendment = c.ShownRev, Approved, "", ReasonNone, "", nil
+
+	c.Rev = c.ShownRev
+	c.Status = Approved
+	c.Reason = ""
+	c.StoredCode = ReasonNone
+	c.Locale = ""
+	c.Amendment = nil
 	if c.ShownAmended {
 		c.Amendment = new(Amendment)
 	}
@@ -192,12 +205,16 @@ func (c *Content) publish() {
 // Decide takes over a decision that the item awaits.
 func (c *Content) Decide(d *Decision, at time.Time) {
 	c.ReviewedAt = c.Reviewed(d.Status, at)
-	c.Status, c.Reason, c.StoredCode, c.Told = d.Status, d.Reason, d.StoredCode, d.Told
+	c.Status = d.Status
+	c.Reason = d.Reason
+	c.StoredCode = d.StoredCode
+	c.Told = d.Told
 	switch {
 	case d.Status == Approved:
 		c.Publish()
 	case c.ShownRev == c.Rev: // a human takes back what was approved
-		c.ShownRev, c.Removed = 0, true
+		c.ShownRev = 0
+		c.Removed = true
 	}
 	c.Moved++
 }
@@ -213,8 +230,13 @@ func (c *Content) Remove(reason string, at time.Time) bool {
 	} else if reason == "" && c.Status == Rejected {
 		reason = c.Reason
 	}
+
 	c.Removed = c.Removed || c.ShownRev != 0
-	c.Status, c.Reason, c.StoredCode, c.ShownRev, c.ReviewedAt = Rejected, reason, ReasonNone, 0, at
+	c.Status = Rejected
+	c.Reason = reason
+	c.StoredCode = ReasonNone
+	c.ShownRev = 0
+	c.ReviewedAt = at
 	c.Moved++
 	return true
 }
@@ -222,7 +244,9 @@ func (c *Content) Remove(reason string, at time.Time) bool {
 // Restore shows an older revision again, while the present one waits or was rejected. told is of the decision by
 // which it is.
 func (c *Content) Restore(rev uint32, amended bool, told time.Time) {
-	c.ShownRev, c.ShownAmended, c.ShownTold = rev, amended, told
+	c.ShownRev = rev
+	c.ShownAmended = amended
+	c.ShownTold = told
 	c.Moved++
 }
 
@@ -414,7 +438,9 @@ const broughtReason = "It was rejected before it was moved here."
 
 // Keep gives a new item the standing that it had.
 func (c *Content) Keep(s *Standing) {
-	c.Status, c.Deleted, c.StoredCode = s.Status, s.Deleted, ReasonNone
+	c.Status = s.Status
+	c.Deleted = s.Deleted
+	c.StoredCode = ReasonNone
 	switch {
 	case s.Deleted:
 	case s.Status == Approved:
@@ -439,7 +465,10 @@ func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 // edited. Without a standing nobody answers, and the rules judge it.
 func (c *Content) Correct(s *Standing) (by ID) {
 	c.Edit(c.EditedAt)
-	c.ShownRev, c.ShownTold, c.ShownAmended, c.ShownImages = 0, time.Time{}, false, nil
+	c.ShownRev = 0
+	c.ShownTold = time.Time{}
+	c.ShownAmended = false
+	c.ShownImages = nil
 	if s == nil {
 		return ID{}
 	}

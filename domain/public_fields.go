@@ -134,7 +134,10 @@ func (p *Post) PublicFields() PublicFields {
 
 // SetPublicFields replaces the fields of the newest revision.
 func (p *Post) SetPublicFields(f PublicFields) {
-	p.Title, p.Body, p.Tags, p.Images = f.Title, f.Text, f.Tags, f.Images
+	p.Title = f.Title
+	p.Body = f.Text
+	p.Tags = f.Tags
+	p.Images = f.Images
 }
 
 // ShownFields returns the fields of ShownRev while a newer revision is not approved.
@@ -144,7 +147,10 @@ func (p *Post) ShownFields() PublicFields {
 
 // SetShownFields replaces what [Post.ShownFields] returns.
 func (p *Post) SetShownFields(f PublicFields) {
-	p.ShownTitle, p.ShownBody, p.ShownTags, p.ShownImages = f.Title, f.Text, f.Tags, f.Images
+	p.ShownTitle = f.Title
+	p.ShownBody = f.Text
+	p.ShownTags = f.Tags
+	p.ShownImages = f.Images
 }
 
 // PublicFields returns the fields of the newest revision.
@@ -168,7 +174,10 @@ func (a *Amendment) PublicFields() PublicFields {
 
 // SetPublicFields records what the author had written.
 func (a *Amendment) SetPublicFields(f PublicFields) {
-	a.Title, a.Text, a.Tags, a.Images = f.Title, f.Text, f.Tags, f.Images
+	a.Title = f.Title
+	a.Text = f.Text
+	a.Tags = f.Tags
+	a.Images = f.Images
 }
 
 // PublicFields returns the fields of the user's profile.
@@ -189,7 +198,8 @@ func (f PublicFields) AsReported(rev uint32) *ReportedVersion {
 
 // PublicFields returns the reported fields, given those of revision Rev.
 func (v ReportedVersion) PublicFields(revision PublicFields) PublicFields {
-	revision.Tags, revision.Bio = v.Tags, v.Bio
+	revision.Tags = v.Tags
+	revision.Bio = v.Bio
 	return revision
 }
 

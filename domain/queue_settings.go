@@ -63,6 +63,7 @@ func (c *QueueSettingsChange) apply(site *Site) error {
 	if c == nil {
 		return nil
 	}
+
 	s := site.QueueSettings()
 	replace(&s.UrgentMinutes, c.UrgentMinutes)
 	replace(&s.NormalMinutes, c.NormalMinutes)
@@ -82,6 +83,7 @@ func (c *QueueSettingsChange) apply(site *Site) error {
 			shortest = minutes
 		}
 	}
+
 	if s.HideAfterReports < 0 || s.HideAfterReports > MaxHideAfterReports {
 		f.Add("queue.hideAfterReports", "Enter 1 to %d reports, or 0 to never hide content.", MaxHideAfterReports)
 	}

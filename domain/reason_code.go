@@ -131,6 +131,7 @@ func (d *Decision) ReasonCode() ReasonCode {
 	if d.StoredCode != ReasonNone {
 		return d.StoredCode
 	}
+
 	i := slices.IndexFunc(d.Rules, func(o RuleOutcome) bool { return o.Catches() && o.Detail == d.Reason })
 	byPlugin := i >= 0 && d.Rules[i].IsPlugin()
 	if d.Status == Held && !byPlugin {
@@ -143,6 +144,7 @@ func (d *Decision) ReasonCode() ReasonCode {
 			return ReasonUndecided
 		}
 	}
+
 	switch {
 	case i >= 0:
 		return d.Rules[i].DetailCode()
@@ -158,7 +160,8 @@ func (d *Decision) ReasonCode() ReasonCode {
 // Message returns the rule's own message, with each word only once in a list of quoted words. Rules read a tag with
 // hyphens in two spellings, and quote both.
 func (o *RuleOutcome) Message() string {
-	start, end := strings.Index(o.Detail, `: "`), strings.LastIndex(o.Detail, `"`)
+	start := strings.Index(o.Detail, `: "`)
+	end := strings.LastIndex(o.Detail, `"`)
 	start += len(`: "`)
 	if start < len(`: "`) || end < start {
 		return o.Detail

@@ -75,7 +75,8 @@ func (c *Content) FromImport() bool {
 
 // Reimport decides what an export does to content that exists already.
 func (c *Content) Reimport(s *Standing) RestoreOutcome {
-	r, base := s.Restored, cmp.Or(c.Baseline, &ContentBaseline{})
+	r := s.Restored
+	base := cmp.Or(c.Baseline, &ContentBaseline{})
 	switch {
 	case r == nil || r.ExportedAt.IsZero() || r.ExportedAt.Before(base.ExportedAt) || c.Deleted:
 		return RestoreUnchanged
@@ -84,6 +85,7 @@ func (c *Content) Reimport(s *Standing) RestoreOutcome {
 	case s.Deleted: // no moderator's decision keeps an author from deleting
 		return RestoreUpdated
 	}
+
 	file := r.state(s.Status)
 	if changedHere := !c.FromImport() || c.Moved > max(base.Moved, 1); changedHere {
 		bothEdited := base.State.Rev != 0 && min(c.Rev, file.Rev) > base.State.Rev
@@ -92,6 +94,7 @@ func (c *Content) Reimport(s *Standing) RestoreOutcome {
 		}
 		return RestoreUnchanged
 	}
+
 	newHistory := r.Digest != 0 && r.Digest != base.Digest && (base.Digest != 0 || r.NeedsFormat7())
 	if file.Rev >= c.Rev && (file != c.state() || newHistory) {
 		return RestoreUpdated
@@ -108,7 +111,8 @@ func (c *Content) Update(s *Standing) {
 	}
 	c.Moved++
 	if c.Rev != s.Restored.Rev {
-		c.Written, c.Amendment = c.Moved, nil
+		c.Written = c.Moved
+		c.Amendment = nil
 	}
 	c.Keep(s)
 }

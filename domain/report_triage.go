@@ -59,6 +59,7 @@ func (f ReportFacts) Rank(severity PolicySeverity, text string, at time.Time) Ti
 			text = strings.TrimPrefix(text, sentence)
 		}
 	}
+
 	r := TicketRank{Priority: PriorityNormal, Cause: CausePolicy, Since: at}
 	if severity != PolicyHigh {
 		r.Cause = reportConcern(text)

@@ -129,6 +129,7 @@ func (s *Sanction) Validate() error {
 	if s.Kind.String() == "" {
 		return errSanctionKind()
 	}
+
 	var f Fields
 	if s.External {
 		checkKey(&f, "author.id", s.ExternalID)
@@ -150,7 +151,8 @@ func (s *Sanction) Validate() error {
 
 // Explanation tells a muted or banned author why they cannot post.
 func (s *Sanction) Explanation() string {
-	reason, until := "", s.Until.UTC().Format("2 Jan 2006, 15:04 UTC")
+	reason := ""
+	until := s.Until.UTC().Format("2 Jan 2006, 15:04 UTC")
 	if s.Reason != "" {
 		reason = " Reason: " + s.Reason
 	}

@@ -93,14 +93,17 @@ func (e AuthorEmail) AddTo(it *Item) {
 	}
 	if e.Links.Counted || e.Challenge != 0 {
 		s := it.EnsureSignals()
-		s.Links, s.Challenge = e.Links, e.Challenge
+		s.Links = e.Links
+		s.Challenge = e.Challenge
 	}
 	if e.HoldGuest {
 		it.EnsureSignals().HoldGuest = true
 	}
 	if e.Domain != "" {
-		s, verified := it.EnsureSignals(), e.Verified
-		s.EmailDomain, s.EmailVerified = e.Domain, &verified
+		s := it.EnsureSignals()
+		verified := e.Verified
+		s.EmailDomain = e.Domain
+		s.EmailVerified = &verified
 	}
 }
 

@@ -238,6 +238,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	if err := c.OIDC.apply(&s.OIDC); err != nil {
 		return s, err
 	}
+
 	s.Moved++
 	return s, s.Check()
 }

@@ -174,6 +174,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	case c.ByKey && s.ForbidKeyTrials && !s.Trial && to.Trial != nil && *to.Trial:
 		return s, CodePersonNeeded.Errorf("This space does not let API keys start a trial. Ask an operator to start it.")
 	}
+
 	replace(&s.ForbidKeyTrials, to.ForbidKeyTrials)
 	replace(&s.Name, to.Name)
 	replace(&s.Link, to.Link)
@@ -183,7 +184,8 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	replace(&s.Purpose, to.Purpose)
 	replace(&s.StaffThreads, to.StaffThreads)
 	if to.ImageUploads != nil {
-		s.ImageUploads, s.InheritImageUploads = *to.ImageUploads, false
+		s.ImageUploads = *to.ImageUploads
+		s.InheritImageUploads = false
 	}
 	replace(&s.InheritImageUploads, to.InheritImageUploads)
 	replace(&s.Description, to.Description)

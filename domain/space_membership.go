@@ -32,7 +32,8 @@ func (m Membership) Mapped(provider string, granted Roles) Membership {
 	if granted <= m.ByHand {
 		return Membership{User: m.User, Since: m.Since, Roles: m.ByHand}
 	}
-	m.Provider, m.Roles = provider, granted
+	m.Provider = provider
+	m.Roles = granted
 	return m
 }
 

@@ -81,6 +81,7 @@ func (d *Decision) Statement() *Statement {
 	if (d.Status != Rejected && d.Status != Held) || d.InTrial() {
 		return nil
 	}
+
 	automatic := d.Automated()
 	s := &Statement{ID: d.ID, Restriction: d.restriction(), Author: d.Author, Space: d.Space, Kind: d.Kind,
 		Subject: d.Subject, Post: d.Post, Rev: d.Rev, At: d.At, Source: d.Basis.Source, Reason: d.Reason,
@@ -89,12 +90,14 @@ func (d *Decision) Statement() *Statement {
 		Bulk: d.Origin() == OriginBulk}
 	switch {
 	case d.AboutAuthor():
-		s.Source, s.AutomatedDetection = SourceSanction, false
+		s.Source = SourceSanction
+		s.AutomatedDetection = false
 	case d.Reports > 0 && s.Source != SourceNotice:
 		s.Source = SourceReport
 	case automatic && s.Source == "":
 		s.Source = SourceOwnInitiative
 	}
+
 	if d.Basis.Strike {
 		s.Points = d.Policy.Weight
 	}

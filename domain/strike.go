@@ -90,6 +90,7 @@ func (s *StrikeSettings) Validate() error {
 		f.Add("thresholds", "Enter at most %d thresholds.", MaxStrikeThresholds)
 		return f.Err()
 	}
+
 	for i, t := range s.Thresholds {
 		switch {
 		case t.Points < 1 || t.Points > MaxStrikePoints:

@@ -84,7 +84,8 @@ func normalizeTag(name string) string {
 
 // mapInContext is [strings.Map] with each character's neighbors, which are spaces at the ends of the text.
 func mapInContext(text string, mapping func(before, r, after rune) rune) string {
-	runes, i := []rune(" "+text+" "), 0
+	runes := []rune(" " + text + " ")
+	i := 0
 	return strings.Map(func(r rune) rune {
 		i++
 		return mapping(runes[i-1], r, runes[i+1])
@@ -126,16 +127,19 @@ func (t Tags) Check(format int) error {
 	if t == "" {
 		return nil
 	}
+
 	list := t.List()
 	if _, err := ParseTags(list...); err != nil {
 		return err
 	}
+
 	for i, tag := range list {
 		normalized := tag == strings.ToLower(tag) && TagKey(tag) == TagKey(normalizeTag(tag)) && isTag(tag)
 		if !normalized || slices.Contains(list[:i], tag) || i == MaxTags || string(t) != strings.Join(list, " ") {
 			return InvalidField("tags", "Tags must be in lowercase, without duplicates.")
 		}
 	}
+
 	if strings.ContainsAny(string(t), tagJoiners) {
 		return NeedsFormat(format, Format8)
 	}
@@ -145,7 +149,8 @@ func (t Tags) Check(format int) error {
 // WithChange applies the difference between two other lists: it removes the tags that only before has, and adds those
 // that only after has, as far as there is room.
 func (t Tags) WithChange(before, after Tags) Tags {
-	was, is := before.List(), after.List()
+	was := before.List()
+	is := after.List()
 	list := slices.DeleteFunc(t.List(), func(tag string) bool { return hasTag(was, tag) && !hasTag(is, tag) })
 	for _, tag := range is {
 		if !hasTag(was, tag) && !hasTag(list, tag) && len(list) < MaxTags {
@@ -188,6 +193,7 @@ func (t Tags) WithLabels(outcomes []RuleOutcome) Tags {
 			}
 		}
 	}
+
 	own := slices.DeleteFunc(t.List(), func(tag string) bool { return hasTag(byRules, tag) })
 	return Tags(strings.Join(append(own[:min(len(own), MaxTags-len(byRules))], byRules...), " "))
 }

@@ -54,7 +54,9 @@ func (c TicketCase) For(p Principal) TicketCase {
 			func(n LegalNotice) bool { return slices.Contains(n.Concerns, p.ID) })
 		return c
 	}
-	c.Reported, c.Notices = nil, nil
+
+	c.Reported = nil
+	c.Notices = nil
 	c.Timeline = timelineFor(c.Timeline, p.ID)
 	if !staff {
 		c.Copies = nil
@@ -62,11 +64,15 @@ func (c TicketCase) For(p Principal) TicketCase {
 	}
 	if t.Opener != p.ID && t.Kind != TicketHeld { // the text of a held ticket is the rule's reason
 		t.Withheld = !t.Removal()
-		t.Opener, t.Text = ID{}, ""
+		t.Opener = ID{}
+		t.Text = ""
 	}
 	if !staff {
-		t.Notices, t.NoticedAt, t.NoticeCategory = 0, time.Time{}, ""
+		t.Notices = 0
+		t.NoticedAt = time.Time{}
+		t.NoticeCategory = ""
 	}
+
 	t.Reporters = nil
 	if len(c.Timeline) > 0 && c.Timeline[0].By.ID == p.ID && t.Withheld {
 		t.Text = c.Timeline[0].Text
@@ -80,9 +86,17 @@ func (t *Ticket) removeStaffFields(member ID) {
 		t.Notices > 0) { // any reporter may have cited it
 		t.Policy = PolicyRef{}
 	}
-	t.DecidedBy, t.Origin, t.OriginBy, t.ClaimedBy = ID{}, ID{}, ID{}, Author{}
-	t.ClaimedUntil, t.EscalatedAt, t.Entries, t.Notes = time.Time{}, time.Time{}, 0, 0
-	t.Ranked, t.Tally, t.MemberView = TicketRank{}, ReportTally{}, true
+	t.DecidedBy = ID{}
+	t.Origin = ID{}
+	t.OriginBy = ID{}
+	t.ClaimedBy = Author{}
+	t.ClaimedUntil = time.Time{}
+	t.EscalatedAt = time.Time{}
+	t.Entries = 0
+	t.Notes = 0
+	t.Ranked = TicketRank{}
+	t.Tally = ReportTally{}
+	t.MemberView = true
 }
 
 // timelineFor returns the entries that a member may read. A report that they added to someone else's ticket takes the

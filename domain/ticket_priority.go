@@ -113,6 +113,7 @@ func (t Ticket) Rank() TicketRank {
 		report := ReportFacts{Standing: ReporterRecord{Age: t.CreatedAt.Sub(t.Opener.Time())}.Standing()}
 		r = report.Rank(t.Policy.Severity, t.Text, t.CreatedAt)
 	}
+
 	escalated := TicketRank{Priority: PriorityUrgent, Cause: CauseEscalated, Since: t.EscalatedAt}
 	if !t.EscalatedAt.IsZero() && escalated.Outranks(r) {
 		return escalated

@@ -95,6 +95,7 @@ func (p *PublishReport) apply(s *Site) error {
 	if p == nil {
 		return nil
 	}
+
 	s.Reports = slices.DeleteFunc(slices.Clone(s.Reports),
 		func(r TransparencyReport) bool { return r.Period() == p.Report.Period() })
 	if p.Withdraw {
@@ -103,6 +104,7 @@ func (p *PublishReport) apply(s *Site) error {
 	if len(s.Reports) >= MaxPublishedReports {
 		return Errorf(Conflict, "At most %d reports can be published. Withdraw an old one first.", MaxPublishedReports)
 	}
+
 	s.Reports = append(s.Reports, p.Report)
 	slices.SortFunc(s.Reports, func(a, b TransparencyReport) int {
 		return cmp.Or(cmp.Compare(b.To, a.To), cmp.Compare(a.From, b.From))

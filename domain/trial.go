@@ -69,7 +69,8 @@ func (s *Space) TrialID() int64 {
 func (s *Space) SetTrial(on bool, at time.Time) {
 	switch {
 	case on && !s.Trial:
-		s.TrialStartedAt, s.TrialEndedAt = time.UnixMilli(max(at.UnixMilli(), s.TrialID()+1)).UTC(), time.Time{}
+		s.TrialStartedAt = time.UnixMilli(max(at.UnixMilli(), s.TrialID()+1)).UTC()
+		s.TrialEndedAt = time.Time{}
 	case !on && s.Trial:
 		s.TrialEndedAt = at
 	}

@@ -117,15 +117,18 @@ func NormalizeEmail(email string) (string, error) {
 	if !ok || local == "" || len(local) > 64 || len(e) > MaxEmail || strings.Contains(domain, "@") {
 		return "", fault
 	}
+
 	for i := 0; i < len(e); i++ {
 		if e[i] <= ' ' || e[i] >= 0x7f || strings.IndexByte("\"(),:;<>[]\\", e[i]) >= 0 {
 			return "", fault
 		}
 	}
+
 	labels := strings.Split(domain, ".")
 	if len(labels) < 2 || strings.Contains(local, "..") || local[0] == '.' || local[len(local)-1] == '.' {
 		return "", fault
 	}
+
 	for _, l := range labels {
 		if l == "" || len(l) > 63 || l[0] == '-' || l[len(l)-1] == '-' {
 			return "", fault

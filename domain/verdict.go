@@ -51,6 +51,7 @@ func (d *Decision) Verdict() Verdict {
 	if d.InTrial() {
 		return Verdict{Decision: d.ID, Action: d.Trial.Incumbent, Trial: true}
 	}
+
 	v := Verdict{Decision: d.ID, Action: d.action(), Reason: d.Reason, Labels: d.labels(), Human: !d.Automated(),
 		Sanction: d.Sanction}
 	for i := range d.Rules {
@@ -62,8 +63,10 @@ func (d *Decision) Verdict() Verdict {
 			v.Objectors = append(v.Objectors, objector)
 		}
 	}
+
 	if v.Reason != "" || len(v.Objectors) > 0 {
-		v.Author, v.Subject = d.Author, d.Subject
+		v.Author = d.Author
+		v.Subject = d.Subject
 	}
 	return v
 }

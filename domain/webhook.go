@@ -208,6 +208,7 @@ func CheckWebhookURL(address string) error {
 	if address == "" {
 		return nil // its events are only kept
 	}
+
 	u, err := url.Parse(address)
 	switch {
 	case len(address) > MaxWebhookURL:

@@ -37,6 +37,7 @@ func (c *WindowCounter) Add(delta int64, window time.Duration, at time.Time) int
 		}
 		return sum
 	}
+
 	for n := max(now, c.Last-windowParts+1) - windowParts + 1; n <= now; n++ {
 		if n > c.Last-windowParts {
 			sum += c.Sums[windowSlot(n)]

@@ -48,10 +48,13 @@ import (
 func (g *Gateway) newHandlers() []edge.Route {
 	w := g.web
 	g.account = account.New(w)
-	posts, nodes := content.New(w), cluster.New(w)
+	posts := content.New(w)
+	nodes := cluster.New(w)
 	plugins := rules.New(w, nodes)
 	g.notify, g.imports = notifications.New(w), imports.New(w, posts)
-	embedded, moderationAPI, ruleBuilder := embed.New(w, posts), moderation.New(w), builder.New(w)
+	embedded := embed.New(w, posts)
+	moderationAPI := moderation.New(w)
+	ruleBuilder := builder.New(w)
 	return slices.Concat(
 		g.edge.Routes(),
 		w.Routes(),

@@ -36,7 +36,8 @@ func (n *Node) markFullShards(without []string) {
 	m, _ := n.members.Current()
 	for i := range m.Placements {
 		p := &m.Placements[i]
-		voters, room := 0, 0
+		voters := 0
+		room := 0
 		for _, r := range p.Replicas {
 			if r.Stage == domain.StageVoter {
 				voters++

@@ -174,7 +174,8 @@ func (f feeds) pollAt(ctx context.Context, here *shard.Actor, node string, c sha
 // pollHere polls a local replica. The result is complete only if the replica was the leader both before and after the
 // poll.
 func pollHere(ctx context.Context, a *shard.Actor, c shard.Consumer, after shard.Cursor, durable uint64, wait time.Duration) (evs []domain.Event, upto shard.Cursor, complete bool, err error) {
-	led, head := a.Leading(), a.Feed().Head()
+	led := a.Leading()
+	head := a.Feed().Head()
 	evs, upto, err = a.Feed().Poll(ctx, c, after, durable, wait)
 	return evs, upto, err == nil && led && a.Leading() && upto.Seq >= head.Seq, err
 }

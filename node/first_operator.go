@@ -145,7 +145,8 @@ func (s *setup) Open(token string) bool {
 
 // fits compares a token in constant time. s.mu must be held.
 func (s *setup) fits(token string) bool {
-	a, b := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(s.token))
+	a := sha256.Sum256([]byte(token))
+	b := sha256.Sum256([]byte(s.token))
 	return s.token != "" && subtle.ConstantTimeCompare(a[:], b[:]) == 1
 }
 

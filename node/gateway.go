@@ -28,7 +28,8 @@ func (n *Node) gatewayConfig() (gateway.Config, error) {
 		PublicURL: strings.TrimRight(n.cfg.PublicURL, "/"), PasswordMin: n.cfg.PasswordMin, SignUpStrict: n.cfg.SignUpStrict, ModuleSize: n.cfg.RulesModuleSize << 10,
 		AnalyzeKeep: n.cfg.AnalyzeKeep, Origins: n.cfg.CORSOrigins, ProgramIdle: n.cfg.ProgramsIdle,
 		Language: n.cfg.Language, StaffSecondFactor: n.cfg.StaffMFA, Clustered: n.cfg.Clustered()}
-	c.IdleTimeout, c.HSTSAge = n.cfg.Idle, n.cfg.HSTS
+	c.IdleTimeout = n.cfg.Idle
+	c.HSTSAge = n.cfg.HSTS
 	if c.HSTSAge == 0 {
 		c.HSTSAge = -1
 	}

@@ -74,7 +74,8 @@ func (n *Node) manageMemory(ctx context.Context) {
 	}
 	n.running.Go(func() { n.returnStartupMemory(ctx) })
 	debug.SetGCPercent(m.GCPercent)
-	live, seen := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}, uint64(0)
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	seen := uint64(0)
 	for store.UsesGoHeap && ctx.Err() == nil {
 		metrics.Read(live)
 		if live[0].Value.Uint64() != seen {

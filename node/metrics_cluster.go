@@ -54,7 +54,8 @@ func (c collector) cluster(out chan<- prometheus.Metric) {
 	if err != nil {
 		return
 	}
-	alive, staying := map[bool]float64{}, 0
+	alive := map[bool]float64{}
+	staying := 0
 	for _, n := range s.Nodes {
 		if n.State.Stays() {
 			staying++

@@ -57,7 +57,8 @@ func (n *Node) counted(service string) []float64 {
 // retireCounters adds a replica's counts since before, which may be nil, to the totals of closed replicas. It returns
 // the replica's current counts. n.groupsMu must be held.
 func (n *Node) retireCounters(g *group, before []float64) []float64 {
-	sums, now := n.gone[g.key.service], make([]float64, len(groupCounters))
+	sums := n.gone[g.key.service]
+	now := make([]float64, len(groupCounters))
 	if sums == nil {
 		sums = make([]float64, len(groupCounters))
 		n.gone[g.key.service] = sums

@@ -344,18 +344,22 @@ func (n *Node) identify(ctx context.Context) error {
 		var j domain.Joined
 		if j, err = n.join(ctx); err == nil {
 			n.members.Set(j.Map)
-			r, changed = clusterRecord{Format: formatVersion, Shards: j.Map.Shards, Created: n.started, Cluster: j.Map.Cluster, Node: n.cfg.NodeID,
-				Incarnation: j.Incarnation, Control: j.Control, Joining: true}, true
+			r = clusterRecord{Format: formatVersion, Shards: j.Map.Shards, Created: n.started, Cluster: j.Map.Cluster, Node: n.cfg.NodeID,
+				Incarnation: j.Incarnation, Control: j.Control, Joining: true}
+			changed = true
 		}
 	case autoBootstraps(n.cfg):
-		r, changed = newCluster(n.cfg, cluster), true
+		r = newCluster(n.cfg, cluster)
+		changed = true
 	default:
 		err = noCluster(n.cfg.Data)
 	}
 	if err != nil {
 		return err
 	}
-	n.record, n.name, n.cfg.Shards = r, r.Node, r.Shards
+	n.record = r
+	n.name = r.Node
+	n.cfg.Shards = r.Shards
 	n.incarnation.Store(r.Incarnation)
 	if err := n.loadMap(); err != nil {
 		return err
@@ -389,7 +393,9 @@ func (n *Node) Serve(ln net.Listener) error {
 // limit. A leaderless shard counts against it only if it is the shard's only voter.
 func (n *Node) Ready() (bool, any) {
 	m, known := n.members.Current()
-	leaderless, missing, own := []string{}, []string{}, 0
+	leaderless := []string{}
+	missing := []string{}
+	own := 0
 	for i := range m.Placements {
 		p := &m.Placements[i]
 		if n.lacks(p) {
@@ -404,7 +410,8 @@ func (n *Node) Ready() (bool, any) {
 			own++
 		}
 	}
-	parked, running := int64(0), n.replicas()
+	parked := int64(0)
+	running := n.replicas()
 	for _, g := range running {
 		parked += g.actor.Parked()
 	}

@@ -44,7 +44,8 @@ func (n *Node) report() domain.NodeReport {
 }
 
 func (g *group) report() domain.GroupReport {
-	s, lag := g.replica.Status(), g.actor.Lag()
+	s := g.replica.Status()
+	lag := g.actor.Lag()
 	r := domain.GroupReport{Service: g.key.service, Shard: g.key.index, ID: g.id, State: s.State, Leader: s.Leader, Term: s.Term, Last: s.Last,
 		Commit: s.Commit, Applied: s.Handled, Serving: g.actor.Leading(), Size: g.size.by(g.replica.Size), Lag: lag.Age, Slowest: lag.Consumer}
 	for _, m := range s.Members {
@@ -171,7 +172,8 @@ func (n *Node) nextReport(last reportReply) time.Duration {
 	m, _ := n.members.Current()
 	for i := range m.Placements {
 		p := &m.Placements[i]
-		here, leaving := false, false
+		here := false
+		leaving := false
 		for _, r := range p.Replicas {
 			// Control is excluded because some of its learners are permanent.
 			if r.Node == n.name && r.Stage == domain.StageLearner && p.Service != control.Name {

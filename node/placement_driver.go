@@ -42,7 +42,8 @@ type placementDriver struct {
 func (n *Node) runPlacement(running context.Context) {
 	d := placementDriver{n: n}
 	defer d.running.Wait()
-	silent, wrong := map[string]bool{}, membership.ClockMonitor{}
+	silent := map[string]bool{}
+	wrong := membership.ClockMonitor{}
 	t := time.NewTimer(placeEvery)
 	defer t.Stop()
 	for {

@@ -73,7 +73,8 @@ func (n *Node) beginQuery(ctx context.Context) error {
 		if asked == copyTries || ctx.Err() != nil {
 			break
 		}
-		begun, before := time.Now(), n.copied.Load()
+		begun := time.Now()
+		before := n.copied.Load()
 		reached, err := n.takeCopy(ctx, node)
 		if err == nil {
 			n.copiedAt.Store(n.opts.Now().UnixNano())
@@ -122,7 +123,8 @@ func (n *Node) others() (nodes []string) {
 
 // sweepCopies deletes the spool files of a transfer that a crash interrupted.
 func (n *Node) sweepCopies() error {
-	fs, dir := n.store.FS(), n.store.Spool()
+	fs := n.store.FS()
+	dir := n.store.Spool()
 	names, err := fs.List(dir)
 	if err != nil {
 		return err

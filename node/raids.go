@@ -76,7 +76,8 @@ func (n *Node) readRaidEvents(running context.Context, service string, index int
 		return err
 	}
 	at.Seq = max(at.Seq, head.Seq-min(head.Seq, raidBacklog))
-	consumer, wait := shard.Consumer{Service: raidConsumer, Want: raid.Wants}, time.Duration(0)
+	consumer := shard.Consumer{Service: raidConsumer, Want: raid.Wants}
+	wait := time.Duration(0)
 	if n.cfg.Clustered() {
 		wait = raidPollWait
 	}

@@ -378,7 +378,8 @@ func (r *recoveryRun) renew(one *recoveredShard, renewal *shard.Renewal, s *Surv
 		}
 	}
 	seen, _, err := replica.Inspect(r.n.store, one.service.name, one.id)
-	g.Index, g.Term = max(seen.End()+1, 2), seen.Term+1
+	g.Index = max(seen.End()+1, 2)
+	g.Term = seen.Term + 1
 	return g, errors.Join(err, b.Commit(pebble.NoSync))
 }
 

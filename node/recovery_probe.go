@@ -36,7 +36,8 @@ func (n *Node) probeRecovery(ctx context.Context) error {
 	for i := range m.Members {
 		addresses = append(addresses[:len(addresses):len(addresses)], m.Members[i].Address)
 	}
-	found, open := make(chan error), 0
+	found := make(chan error)
+	open := 0
 	for _, address := range addresses {
 		if address != "" && !asked[address] {
 			asked[address] = true

@@ -41,7 +41,8 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 	}
 	ctx, cancel := context.WithTimeout(ctx, reportEvery)
 	defer cancel()
-	others, refusals := 0, make(chan *peer.Refused, len(m.Members))
+	others := 0
+	refusals := make(chan *peer.Refused, len(m.Members))
 	for _, member := range m.Members {
 		if member.Node == n.name {
 			continue
@@ -49,10 +50,12 @@ func (o *removalDetector) look(ctx context.Context, n *Node) {
 		others++
 		go func() { refusals <- n.refusedBy(ctx, member.Node) }()
 	}
-	refused, last := 0, (*peer.Refused)(nil)
+	refused := 0
+	last := (*peer.Refused)(nil)
 	for range others {
 		if r := <-refusals; r != nil {
-			refused, last = refused+1, r
+			refused = refused + 1
+			last = r
 		}
 	}
 	if 2*refused <= others {

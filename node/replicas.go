@@ -207,7 +207,8 @@ func (n *Node) wanted(m *domain.ClusterMap, s serviceSpec, index int) (r domain.
 	}
 	for _, place := range p.Replicas {
 		if place.Node == n.name && (!ok || place.Stage != domain.StageLeaving) {
-			r, ok = place, true
+			r = place
+			ok = true
 		}
 	}
 	return r, ok

@@ -163,7 +163,8 @@ func (t *restore) begin() (err error) {
 		}
 	}
 	t.record = newCluster(fresh, cluster)
-	t.record.Creating, t.record.Restoring = false, true
+	t.record.Creating = false
+	t.record.Restoring = true
 	t.out.Cluster, t.out.Node = t.record.Cluster, t.record.Node
 	return errors.Join(writeCluster(n.opts.FS, n.cfg.Data, t.record), n.wipe())
 }
@@ -261,14 +262,20 @@ func (t *restore) deliver(ctx context.Context, dir string) error {
 		return err
 	}
 	cfg := config.Default()
-	cfg.Data, cfg.Dev, cfg.Shards, cfg.Cache, cfg.MemTable = dir, true, t.out.Backup.Shards, t.n.cfg.Cache, t.n.cfg.MemTable
+	cfg.Data = dir
+	cfg.Dev = true
+	cfg.Shards = t.out.Backup.Shards
+	cfg.Cache = t.n.cfg.Cache
+	cfg.MemTable = t.n.cfg.MemTable
 	r := newCluster(cfg, "")
-	r.Node, r.Creating = t.record.Node, false
+	r.Node = t.record.Node
+	r.Creating = false
 	if err := writeCluster(t.n.opts.FS, dir, r); err != nil {
 		return err
 	}
 	opts := t.n.opts
-	opts.Log, opts.deliverOnly = slog.New(slog.DiscardHandler), true
+	opts.Log = slog.New(slog.DiscardHandler)
+	opts.deliverOnly = true
 	n, err := Open(ctx, cfg, opts)
 	if err != nil {
 		return fmt.Errorf("delivering pending events: %w", err)
@@ -297,7 +304,8 @@ func (t *restore) distribute(dir string) error {
 		one := backup.Service{Name: s.name, Number: s.number, From: t.out.Backup.Shards, To: t.out.Shards, Spec: s.spec()}
 		switch s.name {
 		case control.Name, hooks.Name, domain.ServiceAudit:
-			one.From, one.To = s.shards, s.shards
+			one.From = s.shards
+			one.To = s.shards
 		case moderation.Name:
 			one.PerShard = moderation.PerShard
 		}

@@ -185,7 +185,8 @@ const replayPatience = 30 * time.Second
 // behind. It settles for any replica's bounds if no leader is known for behindAfter, or if the known leader does not
 // respond within replayPatience.
 func (n *Node) boundsNow(ctx context.Context, service string, i int) (b logBounds, err error) {
-	sh, began := n.sys.Shard(service, i), time.Now()
+	sh := n.sys.Shard(service, i)
+	began := time.Now()
 	for led := began; ; n.pause(ctx, 10*time.Millisecond) {
 		b, err = feeds{n}.Bounds(ctx, service, i, time.Time{})
 		if (err == nil && b.Whole != wholeNo) || ctx.Err() != nil {

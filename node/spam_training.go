@@ -53,7 +53,9 @@ func (s *spamTraining) TrainSpam(ctx context.Context) (out edge.TrainedSpam, err
 	if err != nil {
 		return out, err
 	}
-	out.Report, out.Module, out.RuleChanged = trainingReport(result, set.unused), result.Module, rule.Changed
+	out.Report = trainingReport(result, set.unused)
+	out.Module = result.Module
+	out.RuleChanged = rule.Changed
 	return out, nil
 }
 
@@ -92,7 +94,8 @@ func withSpamModel(config []byte) ([]byte, error) {
 func trainingReport(r *spam.Result, unused int) api.Training {
 	report := api.Training{Spam: r.Spam, Legitimate: r.Legitimate, Unused: unused, Before: r.Before, After: r.After,
 		Better: r.Better()}
-	report.Gains.Samples, report.Losses.Samples = []api.TrainingSample{}, []api.TrainingSample{}
+	report.Gains.Samples = []api.TrainingSample{}
+	report.Losses.Samples = []api.TrainingSample{}
 	for _, c := range r.Changes {
 		to := &report.Losses
 		if c.Stopped == c.Spam {
@@ -121,7 +124,8 @@ type trainingSet struct {
 }
 
 func (s *trainingSet) collect(ctx context.Context) error {
-	filter, page := domain.TicketFilter{State: domain.TicketClosed, NoRules: true}, domain.Page{Limit: domain.MaxLimit}
+	filter := domain.TicketFilter{State: domain.TicketClosed, NoRules: true}
+	page := domain.Page{Limit: domain.MaxLimit}
 	for range maxTrainingTickets / domain.MaxLimit {
 		found, err := s.node.lists.Tickets(ctx, filter, page)
 		for i := 0; err == nil && i < len(found.Tickets) && len(s.seen) < maxTrainingDecisions; i++ {
@@ -141,7 +145,8 @@ func (s *trainingSet) collectTrials(ctx context.Context) error {
 	}
 	labels, err := s.node.moderation.TrialLabels(ctx)
 	for i := 0; err == nil && i < len(labels) && len(s.seen) < maxTrainingDecisions; i++ {
-		d, outcome := &labels[i], domain.OutcomeApprove
+		d := &labels[i]
+		outcome := domain.OutcomeApprove
 		if d.Status == domain.Rejected {
 			outcome = domain.OutcomeReject
 		}
@@ -153,9 +158,11 @@ func (s *trainingSet) collectTrials(ctx context.Context) error {
 
 // add takes the revision that a ticket is about as an example, unless a newer ticket has decided about it.
 func (s *trainingSet) add(ctx context.Context, t *domain.Ticket) error {
-	id, author := revisionID{t.Subject, t.Rev}, t.Author
+	id := revisionID{t.Subject, t.Rev}
+	author := t.Author
 	if t.Raid != nil {
-		id, author = revisionID{t.Raid.Example.Subject, t.Raid.Example.Rev}, t.Raid.Example.Author
+		id = revisionID{t.Raid.Example.Subject, t.Raid.Example.Rev}
+		author = t.Raid.Example.Author
 	}
 	rejected := t.Outcome == domain.OutcomeReject
 	if (!rejected && t.Outcome != domain.OutcomeApprove) || t.DecidedBy.IsZero() || id.subject.IsZero() || s.seen[id] ||

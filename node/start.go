@@ -103,7 +103,8 @@ func (n *Node) found(ctx, running context.Context, ctl *group) error {
 	if err := n.control.Found(ctx, c); err != nil {
 		return fmt.Errorf("initial cluster map: %w", err)
 	}
-	n.record.Creating, n.founder = false, true
+	n.record.Creating = false
+	n.founder = true
 	return writeCluster(n.opts.FS, n.cfg.Data, n.record)
 }
 

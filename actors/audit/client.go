@@ -34,7 +34,8 @@ func (c Client) SearchAudit(ctx context.Context, f domain.AuditFilter, before in
 		if err != nil {
 			return page, err
 		}
-		page.Entries, page.Before = append(page.Entries, part.Entries...), part.Before
+		page.Entries = append(page.Entries, part.Entries...)
+		page.Before = part.Before
 		if page.Before == 0 || len(page.Entries) == limit {
 			break
 		}

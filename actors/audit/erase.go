@@ -112,6 +112,7 @@ func erase(tx *shard.Tx, o owner, until time.Time, indexes ...int64) {
 		e.SpaceDeleted = e.SpaceDeleted || o[0] == ownerSpace
 		replace(tx, e, before)
 	}
+
 	if len(log.ErasedNames)+len(log.ErasedSubjects) > 0 {
 		appendEntry(tx, log)
 	}

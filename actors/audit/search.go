@@ -39,7 +39,8 @@ func candidates(f *domain.AuditFilter) shard.Key {
 }
 
 func search(v *shard.View, q *searchQuery) (page domain.AuditPage, err error) {
-	before, examined := q.Before, 0
+	before := q.Before
+	examined := 0
 	if before == 0 {
 		before = readHead(v).Tree.Size
 	}

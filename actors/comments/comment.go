@@ -23,6 +23,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if err := c.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
+
 	post, known := s.post(tx, c.Post, c.Known)
 	if !known || !admits(post, c) || (c.Merged && isAbandoned(tx, c.Post)) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
@@ -40,6 +41,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 			return domain.Created{}, err
 		}
 	}
+
 	answers := post.Author
 	if !c.Parent.IsZero() {
 		var parent domain.Comment
@@ -55,6 +57,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if err := cmp.Or(c.Format.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
 		return domain.Created{}, err
 	}
+
 	at := tx.At()
 	if !c.Dated.IsZero() {
 		at = c.Dated
@@ -70,8 +73,10 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 		}
 		n.Keep(s)
 		_, n.ShownText = s.Restored.Shown()
-		made.By, made.Restored = s.By, s.Restored
+		made.By = s.By
+		made.Restored = s.Restored
 	}
+
 	made.Comment = n
 	if tx.Format() >= domain.Format6 {
 		made.Epoch = tx.Epoch()
@@ -87,6 +92,7 @@ func again(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) domain.Crea
 	if c.Standing != nil && c.Standing.Restored != nil {
 		return reimport(tx, m, c)
 	}
+
 	parent := m.Parent
 	if parent.IsZero() && fitsBelow(tx, m, c.Parent) { // what it answers was missing in an earlier file
 		parent = c.Parent
@@ -94,7 +100,10 @@ func again(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) domain.Crea
 	changed := tx.Format() >= domain.StandingFormat &&
 		m.Corrects(m.ID, m.Text == c.Text && m.Format == c.Format && m.Parent == parent, c.Standing)
 	if changed {
-		m.Text, m.Format, m.Parent, m.ShownText = c.Text, c.Format, parent, ""
+		m.Text = c.Text
+		m.Format = c.Format
+		m.Parent = parent
+		m.ShownText = ""
 		by := m.Correct(c.Standing)
 		tx.Put(key(m.ID), m)
 		if m.Deleted {
@@ -151,11 +160,14 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 		images.CheckFormat(tx.Format())); err != nil {
 		return domain.CommentChange{}, domain.Wrap(op, err)
 	}
+
 	var post domain.PostRef
 	if tx.Get(postKey(c.Post), &post) && post.Deleted && (!cmd.Merged || isAbandoned(tx, c.Post)) {
 		return domain.CommentChange{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
-	before, edit := c.PublicFields(), domain.PublicFields{Text: cmd.Text, Images: images}
+
+	before := c.PublicFields()
+	edit := domain.PublicFields{Text: cmd.Text, Images: images}
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && len(edit.Changed(before)) == 0 {
 		return domain.CommentChange{Comment: c}, nil // saved unchanged, or sent twice
 	}
@@ -175,6 +187,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	} else {
 		c.Edit(tx.At())
 	}
+
 	c.SetPublicFields(edit)
 	c.Roles = cmd.By.Roles
 	c.Mention(cmd.Mentions, tx.At())
@@ -203,7 +216,12 @@ func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentCh
 
 // erase turns a comment into a tombstone.
 func erase(tx *shard.Tx, c *domain.Comment) {
-	c.Deleted, c.ShownRev, c.Locale, c.Amendment, c.Author.Name, c.Mentions = true, 0, "", nil, "", nil
+	c.Deleted = true
+	c.ShownRev = 0
+	c.Locale = ""
+	c.Amendment = nil
+	c.Author.Name = ""
+	c.Mentions = nil
 	c.SetPublicFields(domain.PublicFields{})
 	c.ClearShown()
 	c.Moved++
@@ -251,17 +269,20 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &c)
 		return nil
 	}
+
 	back := replaced(tx, &c, e) || bringBack(tx, &c, e)
 	if c.Awaits(d) {
 		decide(tx, &c, d)
 	} else if !back {
 		return nil
 	}
+
 	tx.Put(key(c.ID), &c)
 	if back { // which CommentModerated could not tell
 		tx.Emit(&domain.CommentEdited{Comment: c})
 		return nil
 	}
+
 	tx.Emit(&domain.CommentModerated{ID: c.ID, Post: c.Post, Author: c.Author.ID, Rev: c.Rev, Moved: c.Moved,
 		Status: c.Status, Reason: c.Reason, StoredCode: c.StoredCode, ReviewedAt: c.ReviewedAt})
 	return nil

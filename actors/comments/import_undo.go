@@ -31,12 +31,14 @@ func surveyImport(v *shard.View, q *surveyQuery) (s ImportSurvey, err error) {
 	if s.Imported, err = importlog.List(v, &q.Query); len(s.Imported)+len(q.Posts) == 0 {
 		return s, err
 	}
+
 	imported := make(map[domain.ID]bool, len(s.Imported)+len(q.Posts))
 	for _, ids := range [][]domain.ID{s.Imported, q.Posts} {
 		for _, id := range ids {
 			imported[id] = true
 		}
 	}
+
 	s.Others = map[domain.ID]int{}
 	v.Scan(shard.KeyAt(tableComment, q.Slot), func(k shard.Key, decode func(any)) bool {
 		if imported[domain.ID(k[len(k)-len(domain.ID{}):])] {

@@ -35,6 +35,7 @@ func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, e
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.LikeResult{}, err
 	}
+
 	exists, published := s.likeTarget(tx, c)
 	like, had := findLike(&tx.View, c.Like)
 	if !had {
@@ -47,6 +48,7 @@ func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, e
 		}
 		return domain.LikeResult{}, domain.Errorf(domain.NotFound, "Comment not found.")
 	}
+
 	result := domain.LikeResult{Changed: had != c.Liked}
 	var count uint32
 	tx.Get(likeCountKey(like.Post, like.Item), &count)
@@ -82,6 +84,7 @@ func (s *service) likeTarget(tx *shard.Tx, c *domain.SetLike) (exists, published
 	if c.Like.OfPost() {
 		return true, post.Shown
 	}
+
 	var comment domain.Comment
 	if !s.comments.Get(tx, key(c.Like.Item), &comment) || comment.Post != post.ID || comment.Deleted {
 		return false, false
@@ -99,7 +102,8 @@ func (e *likeExporter) event(k shard.Key, decode func(any)) domain.EventData {
 		decode(&e.count)
 		return &domain.LikesReset{Post: like.Post, Item: like.Item}
 	}
-	like.User, like.Notifies = domain.ID(ids[32:]), len(ids) > 48
+	like.User = domain.ID(ids[32:])
+	like.Notifies = len(ids) > 48
 	decode(&like.At)
 	return &domain.LikeChanged{Like: like, Liked: true, Likes: e.count}
 }

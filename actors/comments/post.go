@@ -18,7 +18,8 @@ func learn(tx *shard.Tx, r domain.PostRef) error {
 func (s *service) post(tx *shard.Tx, id domain.ID, brought *domain.PostRef) (post domain.PostRef, known bool) {
 	known = s.posts.Get(tx, postKey(id), &post)
 	if brought != nil && brought.ID == id && (!known || brought.Moved > post.Moved) {
-		post, known = *brought, true
+		post = *brought
+		known = true
 		tx.Put(postKey(id), post)
 	}
 	return post, known

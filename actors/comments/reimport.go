@@ -16,7 +16,9 @@ func reimport(tx *shard.Tx, have *domain.Comment, c *domain.CreateComment) domai
 		erase(tx, have)
 	default:
 		have.Update(s)
-		have.Text, have.ShownText, have.Images = c.Text, s.Restored.ShownText, c.Images
+		have.Text = c.Text
+		have.ShownText = s.Restored.ShownText
+		have.Images = c.Images
 		tx.Put(key(have.ID), have)
 		tx.Emit(&domain.CommentEdited{Comment: *have, By: s.By, Restored: s.Restored})
 	}

@@ -51,7 +51,8 @@ func bringBack(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	if c.Deleted || c.ShownRev != 0 || t.Rev == c.Rev {
 		return false
 	}
-	c.ShownText, c.ShownImages = t.Text, t.Images
+	c.ShownText = t.Text
+	c.ShownImages = t.Images
 	c.Restore(t.Rev, t.Amended, e.Decision.Told)
 	return true
 }
@@ -72,7 +73,8 @@ func replaced(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	case c.ShownRev == c.Rev:
 		t, ok := takeReplaced(tx, c, cause)
 		if ok {
-			c.ShownText, c.ShownImages = t.Text, t.Images
+			c.ShownText = t.Text
+			c.ShownImages = t.Images
 			c.Restore(t.Rev, t.Amended, e.Decision.Told)
 		}
 		return ok

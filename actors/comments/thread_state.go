@@ -25,6 +25,7 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	post, _ := s.post(tx, c.Post.ID, &c.Post)
 	switch {
 	case !c.By.Moderates(post.Space):
@@ -32,6 +33,7 @@ func (s *service) changeThread(tx *shard.Tx, c *domain.ChangeThread) (struct{}, 
 	case post.Deleted:
 		return struct{}{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
+
 	var before domain.ThreadState
 	tx.Get(threadKey(post.ID), &before)
 	if state := before.Apply(c.Action, tx.At()); state != before {

@@ -20,7 +20,8 @@ const withdrawalBatch = 5_000
 // withdrawComments withdraws a batch of a post's comments after a key, or from the start if that is nil. When
 // moderation confirms the last comment of a full batch, the next batch follows.
 func withdrawComments(tx *shard.Tx, post domain.ID, after shard.Key) {
-	left, all := withdrawalBatch, shard.KeyAt(tableComment, post.Slot())
+	left := withdrawalBatch
+	all := shard.KeyAt(tableComment, post.Slot())
 	if after == nil {
 		after = all
 	}

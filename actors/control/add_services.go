@@ -16,6 +16,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 	if err != nil {
 		return none, err
 	}
+
 	nodes := slices.DeleteFunc(slices.Clone(c.Nodes), func(node string) bool {
 		var m domain.Member
 		return !tx.Get(memberKey(node), &m) || m.State != domain.MemberUp
@@ -24,6 +25,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 		return none, domain.Errorf(domain.Conflict,
 			"Cannot place the new services: none of the nodes %v is up.", c.Nodes)
 	}
+
 	placed := false
 	for _, svc := range c.Services {
 		for i := range svc.Shards {
@@ -40,6 +42,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 			placed = true
 		}
 	}
+
 	if placed {
 		h.changed(tx)
 	}

@@ -60,17 +60,21 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 	if !c.By.Operates(k.Space) {
 		return k, domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
+
 	have, _ := s.apiKeys(&tx.View, nil)
 	if len(have) >= domain.MaxKeys {
 		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
 			domain.MaxKeys)
 	}
+
 	have = slices.DeleteFunc(have, func(other domain.APIKey) bool { return other.Space != k.Space })
 	if k.Space != "" && len(have) >= domain.MaxSpaceKeys {
 		return k, domain.Errorf(domain.Conflict, "The limit of %d API keys has been reached. Revoke unused keys first.",
 			domain.MaxSpaceKeys)
 	}
-	k.CreatedAt, k.CreatedBy = tx.At(), c.By.ID
+
+	k.CreatedAt = tx.At()
+	k.CreatedBy = c.By.ID
 	tx.Put(apiKeyKey(k.ID), &k)
 	return k, nil
 }
@@ -98,8 +102,10 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 	if !tx.Get(apiKeyKey(c.ID), &k) || !c.By.Operates(k.Space) {
 		return k, errNoKey
 	}
+
 	k.Former, k.FormerEnd = k.Hash, tx.At().Add(c.Overlap)
-	k.Hash, k.Start = c.Hash, c.Start
+	k.Hash = c.Hash
+	k.Start = c.Start
 	tx.Put(apiKeyKey(k.ID), &k)
 	return k, nil
 }

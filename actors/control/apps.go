@@ -44,6 +44,7 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 	if !c.By.Operates(a.Space) {
 		return a, domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
+
 	limit := domain.MaxApps
 	if a.Space != "" {
 		if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
@@ -54,12 +55,15 @@ func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, erro
 		}
 		limit = domain.MaxSpaceApps
 	}
+
 	have, _ := s.apps(&tx.View, nil)
 	if len(slices.DeleteFunc(have, func(other domain.App) bool { return other.Space != a.Space })) >= limit {
 		return a, domain.Errorf(domain.Conflict, "The limit of %d apps has been reached. Revoke unused apps first.",
 			limit)
 	}
-	a.CreatedAt, a.CreatedBy = tx.At(), c.By.ID
+
+	a.CreatedAt = tx.At()
+	a.CreatedBy = c.By.ID
 	tx.Put(appKey(a.ID), &a)
 	return a, nil
 }

@@ -120,7 +120,8 @@ func whole(v *shard.View, b domain.Backtest) domain.Backtest {
 	var p storedProgress
 	v.Get(testedKey(b.ID), &b.Config)
 	v.Get(progressKey(b.ID), &p)
-	b.Report, b.Progress = p.Report, p.Progress
+	b.Report = p.Report
+	b.Progress = p.Progress
 	return b
 }
 
@@ -142,14 +143,17 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if err := cmp.Or(platform(tx), s.checkBacktestSpace(tx, c), checkBacktest(c)); err != nil {
 		return domain.Backtest{}, err
 	}
+
 	v, err := s.testable(tx, c)
 	if err != nil {
 		return domain.Backtest{}, err
 	}
+
 	after, err := makeRoom(tx, c.Space)
 	if err != nil {
 		return domain.Backtest{}, err
 	}
+
 	// Their ids sort them by the order in which they were asked for, also within a millisecond.
 	began := tx.At()
 	if !began.After(after) {
@@ -166,6 +170,7 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 		// may have this millisecond.
 		b.To = tx.At().Add(time.Millisecond)
 	}
+
 	tx.Put(backtestKey(b.ID), &storedBacktest{Backtest: b})
 	tx.Put(testedKey(b.ID), c.Config)
 	if b.Labels > 0 {
@@ -203,6 +208,7 @@ func checkBacktest(c *domain.StartBacktest) error {
 			f.Add("kinds", "The kind must be post or comment.")
 		}
 	}
+
 	if err := f.Err(); err != nil {
 		return err
 	}
@@ -218,6 +224,7 @@ func (s *service) testable(tx *shard.Tx, c *domain.StartBacktest) (domain.Plugin
 	if err != nil {
 		return domain.PluginVersion{}, err
 	}
+
 	i := slices.IndexFunc(all, func(v domain.PluginVersion) bool { return v.Name == c.Rule && v.Digest == c.Digest })
 	if i < 0 {
 		return domain.PluginVersion{}, domain.Errorf(domain.NotFound,
@@ -298,8 +305,10 @@ func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest
 	if next.Backtest.State == domain.BacktestRunning && next.Runner == c.Runner {
 		return whole(&tx.View, next.Backtest), nil
 	}
+
 	begins := next.Backtest.State == domain.BacktestQueued
-	next.Backtest.State, next.Runner = domain.BacktestRunning, c.Runner
+	next.Backtest.State = domain.BacktestRunning
+	next.Runner = c.Runner
 	tx.Put(backtestKey(next.Backtest.ID), next)
 	if begins {
 		tx.Emit(&domain.BacktestChanged{Backtest: next.Backtest})
@@ -330,7 +339,10 @@ func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestSt
 	if b.Runner != c.Runner {
 		return "", domain.Errorf(domain.Conflict, "Another node is running this backtest.")
 	}
-	b.Backtest.Done, b.Backtest.Total, b.Backtest.Why = c.Done, c.Total, c.Why
+
+	b.Backtest.Done = c.Done
+	b.Backtest.Total = c.Total
+	b.Backtest.Why = c.Why
 	if c.Report != nil {
 		tx.Put(progressKey(c.Backtest), &storedProgress{withoutErased(b.Erased, c.Report), c.Progress})
 	}
@@ -338,6 +350,7 @@ func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestSt
 		end(tx, &b, c.State)
 		return c.State, nil
 	}
+
 	tx.Put(backtestKey(b.Backtest.ID), &b)
 	return b.Backtest.State, nil
 }

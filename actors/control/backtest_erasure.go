@@ -32,6 +32,7 @@ func redactBacktest(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		}
 		return
 	}
+
 	var b storedBacktest
 	if tx.Get(k, &b) && b.Backtest.State == domain.BacktestRunning {
 		for _, e := range es {
@@ -39,6 +40,7 @@ func redactBacktest(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		}
 		tx.Put(k, &b)
 	}
+
 	redactBacktest(tx, es, at(tableProgress, k[3:])) // it may have been saved since the scan
 }
 

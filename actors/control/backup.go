@@ -41,6 +41,7 @@ func RestoreValue(k shard.Key, value, secrets []byte) ([]byte, error) {
 	if k.Table() != tableKeys {
 		return value, nil
 	}
+
 	var keys Keys
 	if err := wire.Unmarshal(value, &keys); err != nil {
 		return nil, err
@@ -48,6 +49,7 @@ func RestoreValue(k shard.Key, value, secrets []byte) ([]byte, error) {
 	if secrets == nil {
 		return wire.Marshal(&Keys{Kid: newKid(), Seed: secret(), Slot: keys.Slot, Mac: secret()}), nil
 	}
+
 	var saved Keys
 	if err := wire.Unmarshal(secrets, &saved); err != nil {
 		return nil, err
@@ -55,6 +57,7 @@ func RestoreValue(k shard.Key, value, secrets []byte) ([]byte, error) {
 	if len(saved.Seed) != ed25519.SeedSize || saved.Kid == "" || len(saved.Mac) == 0 {
 		return nil, errors.New("control: the saved keys are incomplete")
 	}
+
 	saved.Slot = keys.Slot
 	return wire.Marshal(&saved), nil
 }

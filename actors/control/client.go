@@ -96,6 +96,7 @@ func (c Client) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
 	if d == domain.DigestOf(nil) { // an empty named list has no parts
 		return nil, nil
 	}
+
 	ctx, _ = domain.AllowStale(ctx) // a module never changes
 	var module []byte
 	for n := uint32(0); ; n++ {
@@ -111,6 +112,7 @@ func (c Client) Module(ctx context.Context, d domain.Digest) ([]byte, error) {
 			break
 		}
 	}
+
 	if domain.DigestOf(module) != d {
 		return nil, domain.Wrap("control.Module", errors.New("the stored module does not match its digest"))
 	}

@@ -112,6 +112,7 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 	if err := checkFound(c); err != nil {
 		return struct{}{}, err
 	}
+
 	h = clusterHead{Cluster: c.Cluster, Format: c.Format, Replication: c.Replication, Shards: c.Shards, Next: 1}
 	tx.Put(memberKey(c.Node), &domain.Member{Node: c.Node, Incarnation: h.take(), Address: c.Address,
 		State: domain.MemberUp, Version: c.Version, Formats: c.Formats, JoinedAt: tx.At(), BeganAt: tx.At()})
@@ -121,6 +122,7 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 				Replicas: []domain.ReplicaPlace{{Node: c.Node, ID: c.Node, Stage: domain.StageVoter}}})
 		}
 	}
+
 	h.changed(tx)
 	return struct{}{}, nil
 }
@@ -140,6 +142,7 @@ func checkFound(c *domain.FoundCluster) error {
 	for _, svc := range c.Services {
 		control = control || svc == domain.ServiceShards{Service: Name, Shards: Shards}
 	}
+
 	if !control {
 		f.Add("services", "The %s service and its shard are required.", Name)
 	}

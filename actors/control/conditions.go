@@ -101,6 +101,7 @@ func (c *SaveConditions) Change(set *domain.RuleSet, versions []domain.PluginVer
 	if !c.By.Moderates(c.Space) {
 		return next, domain.Errorf(domain.Forbidden, "Only a moderator can change these rules.")
 	}
+
 	v, err := ConditionsVersion(&r, versions)
 	if err != nil {
 		return next, err
@@ -118,9 +119,11 @@ func (c *SaveConditions) Change(set *domain.RuleSet, versions []domain.PluginVer
 	case c.Shadow:
 		next.Shadow = &domain.Candidate{Digest: v.Digest, Config: c.Config}
 	case empty:
-		next.Active, next.Config = domain.Digest{}, c.Config
+		next.Active = domain.Digest{}
+		next.Config = c.Config
 	default:
-		next.Active, next.Config = v.Digest, c.Config
+		next.Active = v.Digest
+		next.Config = c.Config
 		if s := r.Shadow; s != nil && bytes.Equal(s.Config, c.Config) && (s.Digest == v.Digest || builtin(versions, s)) {
 			next.Shadow = nil // promoted
 		}

@@ -15,10 +15,12 @@ func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return 0, domain.Errorf(domain.Forbidden, "Only an operator can upgrade the cluster format.")
 	}
+
 	h, err := head(tx)
 	if err != nil {
 		return 0, err
 	}
+
 	m, _ := ReadMap(&tx.View)
 	if common := m.Common(); common > h.Format {
 		if h.Format < domain.Format6 && common >= domain.Format6 {

@@ -97,6 +97,7 @@ func (s *service) saveHashList(tx *shard.Tx, c *saveHashList) (l domain.HashList
 	if err != nil {
 		return l, err
 	}
+
 	l, found := findHashList(&tx.View, scopedName{c.Space, c.Name})
 	switch {
 	case found && l.Space != c.Space:
@@ -108,7 +109,8 @@ func (s *service) saveHashList(tx *shard.Tx, c *saveHashList) (l domain.HashList
 	case found && l.Restricted != c.Restricted:
 		return l, domain.InvalidField("restricted", "A list cannot become or stop being restricted. Create another list.")
 	case found && l.HashListSettings == c.HashListSettings:
-		l.Added, l.Removed = 0, 0
+		l.Added = 0
+		l.Removed = 0
 		return l, nil
 	case found:
 		next.ID = l.ID
@@ -120,6 +122,7 @@ func (s *service) saveHashList(tx *shard.Tx, c *saveHashList) (l domain.HashList
 			return l, err
 		}
 	}
+
 	next.HashListVersion = domain.HashListVersion{Version: l.Version + 1, Count: l.Count, By: c.By.ID, At: tx.At()}
 	putHashVersion(tx, &next, HashLogEntry{})
 	return next, nil

@@ -109,6 +109,7 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 	if err != nil {
 		return l, err
 	}
+
 	last := c.Position
 	for p := last; p.Number > 0; {
 		p.Number--
@@ -116,6 +117,7 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 			return l, ErrHashListMoved
 		}
 	}
+
 	e := HashLogEntry{Upload: last.Upload, Size: int(last.Number)*chunkSize + len(c.Bytes), Snapshot: c.Snapshot}
 	if c.Snapshot {
 		var old HashLogEntry
@@ -128,6 +130,7 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 	if err := cmp.Or(l.CheckChange(c.By, l.Space), checkHashLimit(&tx.View, l.Space, c.Added-c.Removed)); err != nil {
 		return l, err
 	}
+
 	l.HashListVersion = domain.HashListVersion{Version: last.Version, Count: l.Count + c.Added - c.Removed,
 		Added: c.Added, Removed: c.Removed, By: c.By.ID, At: tx.At()}
 	putHashVersion(tx, &l, e)
@@ -135,13 +138,17 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 }
 
 func checkHashLimit(v *shard.View, space string, growth int) error {
-	limit, total, whose := domain.MaxSpaceHashes, growth, "The lists of a space"
+	limit := domain.MaxSpaceHashes
+	total := growth
+	whose := "The lists of a space"
 	if space == domain.FirstSpace {
-		limit, whose = domain.MaxServerHashes, "The server-wide lists"
+		limit = domain.MaxServerHashes
+		whose = "The server-wide lists"
 	}
 	for _, l := range ownHashLists(v, space) {
 		total += l.Count
 	}
+
 	if growth > 0 && total > limit {
 		return domain.Errorf(domain.Invalid, "%s can have %d hashes together, but this change would make it %d.", whose,
 			limit, total)

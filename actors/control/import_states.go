@@ -12,6 +12,7 @@ func changeImport(tx *shard.Tx, c *domain.ChangeImport) (domain.Import, error) {
 	if err != nil {
 		return im, err
 	}
+
 	switch c.Action {
 	case domain.ImportCount:
 		countImport(&im, c)
@@ -26,6 +27,7 @@ func changeImport(tx *shard.Tx, c *domain.ChangeImport) (domain.Import, error) {
 	default:
 		err = changeImportJob(&im, c)
 	}
+
 	empty := im.Created == domain.ImportCounts{} && im.Updated == 0
 	switch {
 	case err != nil:
@@ -35,6 +37,7 @@ func changeImport(tx *shard.Tx, c *domain.ChangeImport) (domain.Import, error) {
 	default:
 		saveImport(tx, &im)
 	}
+
 	im.Report = nil // replies are kept for deduplication, and the report quotes the file
 	return im, nil
 }
@@ -48,7 +51,10 @@ func countImport(im *domain.Import, c *domain.ChangeImport) {
 }
 
 func startJob(im *domain.Import, state domain.ImportState) {
-	im.State, im.Progress, im.Report, im.Error = state, 0, nil, ""
+	im.State = state
+	im.Progress = 0
+	im.Report = nil
+	im.Error = ""
 	im.Lease++
 }
 
@@ -57,7 +63,10 @@ func changeDraft(tx *shard.Tx, im *domain.Import, c *domain.ChangeImport) error 
 	case !im.State.Draft():
 		return errImportChanged
 	case c.Action == domain.ImportConfigure:
-		im.Format, im.Space, im.Source, im.Options = c.Format, c.Space, c.Source, c.Options
+		im.Format = c.Format
+		im.Space = c.Space
+		im.Source = c.Source
+		im.Options = c.Options
 		startJob(im, domain.ImportPreviewing)
 	case c.Action == domain.ImportConfirm:
 		if im.State != domain.ImportReady || im.Lease != c.Lease || im.Error != "" {
@@ -108,7 +117,9 @@ func changeImportJob(im *domain.Import, c *domain.ChangeImport) error {
 		im.Progress = c.Progress
 		im.Removed.Add(c.Counts)
 	case c.Action == domain.ImportComplete:
-		im.Progress, im.Report, im.Error = 100, c.Report, c.Error
+		im.Progress = 100
+		im.Report = c.Report
+		im.Error = c.Error
 		switch im.State {
 		case domain.ImportPreviewing:
 			im.State = domain.ImportReady

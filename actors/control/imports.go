@@ -68,7 +68,10 @@ func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.Import{}, err
 	}
-	im, all, uploads := c.Import, allImports(&tx.View), 0
+
+	im := c.Import
+	all := allImports(&tx.View)
+	uploads := 0
 	im.State, im.CreatedAt = domain.ImportRunning, tx.At()
 	for _, other := range all {
 		if other.Size > 0 && (other.State.Draft() || other.State == domain.ImportRunning) {
@@ -78,6 +81,7 @@ func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
 			im = other
 		}
 	}
+
 	if im.Size == 0 {
 		if err := checkNoUndo(&tx.View); err != nil {
 			return domain.Import{}, err
@@ -86,6 +90,7 @@ func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
 		return domain.Import{}, domain.Errorf(domain.Conflict,
 			"%d uploads are already waiting. Import or discard one of them first.", uploads)
 	}
+
 	saveImport(tx, &im)
 	return im, nil
 }
@@ -131,7 +136,8 @@ func indexedImports(v *shard.View, kind byte) (all []domain.Import) {
 	v.Scan(importKey(kind), func(k shard.Key, _ func(any)) bool {
 		var im domain.Import
 		v.Get(importKey('r', k[len(k)-len(im.ID):]), &im)
-		im.Options, im.Report = nil, nil
+		im.Options = nil
+		im.Report = nil
 		all = append(all, im)
 		return true
 	})

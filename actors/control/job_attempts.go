@@ -107,7 +107,8 @@ func (t JobTable) begin(jobs []domain.Job, attempt JobAttempt) []JobRecord {
 		case r.Stopped:
 			stopped = append(stopped, r)
 		case len(r.Attempts) >= domain.MaxJobAttempts:
-			r.Stopped, r.UpdatedAt = true, attempt.At
+			r.Stopped = true
+			r.UpdatedAt = attempt.At
 			t[job.ID], stopped = r, append(stopped, r)
 		case len(r.Attempts) > 0:
 			interrupted = append(interrupted, r)
@@ -115,12 +116,14 @@ func (t JobTable) begin(jobs []domain.Job, attempt JobAttempt) []JobRecord {
 			fresh = append(fresh, r)
 		}
 	}
+
 	if len(interrupted) > 0 {
 		fresh = interrupted[:1]
 	}
 	for i := range fresh {
 		r := &fresh[i]
-		r.Attempts, r.UpdatedAt = append(r.Attempts, attempt), attempt.At
+		r.Attempts = append(r.Attempts, attempt)
+		r.UpdatedAt = attempt.At
 		t[r.Job.ID] = *r
 	}
 	return append(fresh, stopped...)
@@ -137,12 +140,14 @@ func (t JobTable) update(id string, c *UpdateJobs, attempt JobAttempt) {
 	case !ok || len(others) == len(r.Attempts): // the runner has no attempt
 		return
 	case c.Action == JobAdvance && c.Position > r.Position:
-		r.Position, r.Attempts = c.Position, []JobAttempt{attempt}
+		r.Position = c.Position
+		r.Attempts = []JobAttempt{attempt}
 	case c.Action == JobEnd && attempt.Error != "" && !slices.ContainsFunc(others, recent):
 		r.Attempts = append(others, attempt)
 	case c.Action == JobEnd:
 		r.Attempts = others
 	}
+
 	r.UpdatedAt, r.Stopped = attempt.At, r.Stopped && len(r.Attempts) >= domain.MaxJobAttempts
 	t[id] = r
 	if len(r.Attempts) == 0 && r.Position == 0 {

@@ -33,6 +33,7 @@ func (s *service) join(tx *shard.Tx, c *domain.JoinCluster) (domain.Joined, erro
 	if err := suits(tx, &h, c); err != nil {
 		return none, err
 	}
+
 	m := domain.Member{Node: c.Node, State: domain.MemberUp, JoinedAt: tx.At()}
 	known := tx.Get(memberKey(c.Node), &m)
 	if err := s.admit(tx, c, &m, known); err != nil {
@@ -99,6 +100,7 @@ func (s *service) admit(tx *shard.Tx, c *domain.JoinCluster, m *domain.Member, k
 			"This join token was already used by %s on %s. Each token can be used only once.", used.Node,
 			used.At.Format(time.DateOnly))
 	}
+
 	switch {
 	case !known && c.Token == "" && tx.Has(formerKey(c.Node)):
 		return domain.Errorf(domain.Forbidden,
@@ -130,7 +132,8 @@ func forsake(tx *shard.Tx, node string) error {
 		lost := false
 		for i := range p.Replicas {
 			if r := &p.Replicas[i]; r.Node == node && r.Stage != domain.StageLeaving {
-				r.Stage, lost = domain.StageLeaving, true
+				r.Stage = domain.StageLeaving
+				lost = true
 			}
 		}
 		if lost {
@@ -174,6 +177,7 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	if err != nil {
 		return none, err
 	}
+
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.State == domain.MemberRemoved {
 		return none, domain.Errorf(domain.Forbidden, "Node %s is not a member of this cluster.", c.Node)
@@ -182,6 +186,7 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 		return none, domain.Errorf(domain.Conflict,
 			"This data directory is out of date: node %s has since rejoined the cluster with a new one.", c.Node)
 	}
+
 	var f domain.Fields
 	address := c.Address
 	if len(members(&tx.View)) == 1 {
@@ -197,6 +202,7 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 			h.Format, c.Node, c.Formats.Oldest,
 			c.Formats.Newest)
 	}
+
 	drained := m.State == domain.MemberDraining // a drain is for a restart, and this is it
 	if m.Address == c.Address && m.Version == c.Version && m.Formats == c.Formats && !drained {
 		return none, nil
@@ -204,7 +210,10 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	if err := free(tx, c.Node, c.Address); err != nil {
 		return none, err
 	}
-	m.Address, m.Version, m.Formats = c.Address, c.Version, c.Formats
+
+	m.Address = c.Address
+	m.Version = c.Version
+	m.Formats = c.Formats
 	if drained {
 		m.State = domain.MemberUp
 	}

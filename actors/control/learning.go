@@ -71,6 +71,7 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 	if c.Space != domain.FirstSpace && !tx.Has(at(tableSpace, []byte(c.Space))) {
 		return struct{}{}, domain.Errorf(domain.NotFound, "Space not found.")
 	}
+
 	r, _ := learningRecord(&tx.View, &c.LearningKey)
 	if c.Settings != nil {
 		r.Settings = *c.Settings
@@ -79,13 +80,15 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 		r.Answers = slices.DeleteFunc(r.Answers, func(a Answer) bool { return a.Decision == id })
 		r.Answers = append(r.Answers, Answer{id, c.Answer, c.By.ID, tx.At()})
 	}
+
 	r.Answers = r.Answers[max(len(r.Answers)-domain.MaxTaughtAnswers, 0):]
 	tell := &domain.LearningChanged{LearningKey: c.LearningKey, Text: c.Notice}
 	switch {
 	case c.Switched:
 		r.Stopped, r.ToldAt = c.Stopped, tx.At()
 		if c.Stopped == domain.StoppedOverturned {
-			r.Latest, r.Candidate = nil, nil
+			r.Latest = nil
+			r.Candidate = nil
 		}
 		tx.Emit(tell)
 	case c.Trained == nil, r.Latest != nil && r.Latest.TrainedAt.After(c.Trained.TrainedAt):
@@ -96,8 +99,10 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 		} else if !c.Trained.Better && r.Candidate != nil && r.Stopped == "" { // withdraws the proposal
 			tx.Emit(&domain.LearningChanged{LearningKey: c.LearningKey})
 		}
-		r.Latest, r.Candidate = c.Trained, c.Candidate
+		r.Latest = c.Trained
+		r.Candidate = c.Candidate
 	}
+
 	tx.Put(learningKey(c.LearningKey), &r)
 	return struct{}{}, nil
 }

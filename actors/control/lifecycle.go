@@ -35,6 +35,7 @@ func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
 	if err := platform(tx); err != nil {
 		return domain.PluginVersion{}, err
 	}
+
 	set := present(&tx.View)
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
@@ -43,15 +44,18 @@ func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
 	if p.State != c.From {
 		return p, nil
 	}
+
 	switch c.To {
 	case domain.VersionAdmitted:
 		p.Manifest = c.Manifest
 	case domain.VersionRejected:
-		p.Reason, p.Golden = c.Reason, c.Golden
+		p.Reason = c.Reason
+		p.Golden = c.Golden
 	case domain.VersionCompiled, domain.VersionProbed:
 	default:
 		return p, domain.Errorf(domain.Conflict, "This operation cannot change a version's state to %s.", c.To)
 	}
+
 	err := move(tx, &p, n, c.To, step{why: c.Reason})
 	return p, err
 }
@@ -80,18 +84,22 @@ func (s *service) quarantine(tx *shard.Tx, c *Quarantine) (domain.RuleSet, error
 	if err := platform(tx); err != nil {
 		return set, err
 	}
+
 	r := find(&set, c.Trip.Rule)
 	if r == nil || !uses(r, &c.Trip) {
 		return set, nil
 	}
+
 	p, n, ok := lookup(&tx.View, &set, r.Name, c.Trip.Digest)
 	if !ok || tx.At().Add(clockSkew).Before(p.ChangedAt) {
 		return set, nil
 	}
+
 	next, err := s.without(tx, &set, r, &p, &c.Trip)
 	if err != nil {
 		return set, err
 	}
+
 	by := step{why: short(c.Trip.Cause), generation: set.Generation + 1, trip: &c.Trip}
 	judged := c.Trip.Role != string(domain.VersionStandby)
 	// it may still judge in another role, with another config
@@ -145,13 +153,18 @@ func (s *service) without(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *
 	case string(domain.VersionStandby):
 		return next, nil // commit bars it
 	}
+
 	good, _, ok := lookup(&tx.View, set, r.Name, r.Previous)
 	same := good.Digest == p.Digest
 	if !ok || (same && bytes.Equal(r.PrevConf, r.Config)) || !good.State.Runnable() || !s.policy.Trusts(r, &good) {
 		next.SuspendedUntil = tx.At()
 		return next, nil
 	}
-	next.Active, next.Version, next.Trusted, next.Config = good.Digest, good.Version, good.Builtin, r.PrevConf
+
+	next.Active = good.Digest
+	next.Version = good.Version
+	next.Trusted = good.Builtin
+	next.Config = r.PrevConf
 	next.Previous, next.PrevVersion, next.PrevConf = domain.Digest{}, "", nil // there is no good one behind it
 	for _, c := range []**domain.Candidate{&next.Canary, &next.Shadow} {
 		if *c = unless(*c, &next); *c != nil && (*c).Digest == p.Digest && !same {
@@ -171,7 +184,8 @@ func lock(tx *shard.Tx, p *domain.PluginVersion, why string) {
 		d = min(d, firstQuarantine<<p.Trips)
 	}
 	p.Trips++
-	p.Until, p.Reason = tx.At().Add(d), why
+	p.Until = tx.At().Add(d)
+	p.Reason = why
 }
 
 // short cuts a reason to what a record keeps.
@@ -206,7 +220,8 @@ func (p Policy) Settled(versions []domain.PluginVersion, set domain.RuleSet,
 	next = set
 	for i := range versions {
 		if v := &versions[i]; p.settles(v, find(&set, v.Name), set.Generation, now) {
-			next, due = Released(next, v.Name, v.Digest, now), true
+			next = Released(next, v.Name, v.Digest, now)
+			due = true
 		}
 	}
 	return next, due
@@ -249,10 +264,12 @@ func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
 	if err := platform(tx); err != nil {
 		return set, err
 	}
+
 	all, err := s.versions(&tx.View, nil)
 	if err != nil {
 		return set, err
 	}
+
 	for i := range all {
 		p := &all[i]
 		r := find(&set, p.Name)
@@ -265,13 +282,15 @@ func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
 			}
 			continue
 		}
-		to, why := domain.VersionStandby, "all shards use the new rules"
+		to := domain.VersionStandby
+		why := "all shards use the new rules"
 		if p.State == domain.VersionQuarantined {
 			why = "its time in quarantine is over"
 		} else if r != nil && r.Active.IsZero() {
 			to = domain.VersionRetired
 		} else if r != nil && r.Previous != p.Digest {
-			to, why = domain.VersionRetired, "nothing goes back to it any more"
+			to = domain.VersionRetired
+			why = "nothing goes back to it any more"
 		}
 		var n uint32
 		tx.Get(digestKey(p.Name, p.Digest), &n)
@@ -302,6 +321,7 @@ func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet,
 	if len(c.Why) > domain.MaxWhy {
 		return set, domain.InvalidField("why", "The reason must be at most %d bytes.", domain.MaxWhy)
 	}
+
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	switch {
 	case !ok:
@@ -309,10 +329,12 @@ func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet,
 	case p.State != domain.VersionQuarantined:
 		return set, domain.Errorf(domain.Conflict, "Version %s of %s is not quarantined.", p.Version, p.Name)
 	}
+
 	r := find(&set, p.Name)
 	if err := s.policy.unsigned(r, &p); err != nil {
 		return set, err
 	}
+
 	by := step{by: c.By.ID, why: c.Why, generation: p.Generation}
 	if by.why == "" {
 		by.why = "let out of quarantine"

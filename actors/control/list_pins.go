@@ -22,6 +22,7 @@ func checkPins(tx *shard.Tx, space string, c *domain.SetRule) error {
 	if c.Name != domain.ConditionsRule || c.Rollback || tx.Format() < domain.Format6 {
 		return nil
 	}
+
 	configs := configsOf(c.Config, c.Shadow, c.Canary)
 	if c.Active.IsZero() {
 		configs = configs[1:]
@@ -115,7 +116,8 @@ func eachListScope(v *shard.View, list scopedName, fn func(space string, set *do
 // listUses returns the rules that refer to a list.
 func listUses(v *shard.View, list scopedName) (uses []domain.ListUse) {
 	eachListScope(v, list, func(space string, set *domain.RuleSet) {
-		r, first := ConditionsOf(set), len(uses)
+		r := ConditionsOf(set)
+		first := len(uses)
 		for i, config := range configsOf(r.Config, r.Shadow, r.Canary) {
 			if _, ok := ruleconfig.Pins(config)[list.Name]; !ok {
 				continue
@@ -133,7 +135,8 @@ func listUses(v *shard.View, list scopedName) (uses []domain.ListUse) {
 
 // moveRules commits a new generation of every rule set that uses a list. It returns the server-wide set if it changed.
 func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList) (server domain.RuleSet, err error) {
-	why, moved := fmt.Sprintf("list %s changed to version %d", l.Name, l.Version), 0
+	why := fmt.Sprintf("list %s changed to version %d", l.Name, l.Version)
+	moved := 0
 	eachListScope(&tx.View, scopedName{l.Space, l.Name}, func(space string, set *domain.RuleSet) {
 		r, uses := repinned(set, l.Name, l.Digest)
 		if !uses || err != nil {

@@ -56,7 +56,8 @@ func registerList(tx *shard.Tx, d domain.Digest, l storedList) error {
 	}
 	var old storedList
 	tx.Get(listKey(d), &old)
-	l.At, l.Pinned = tx.At(), old.Pinned
+	l.At = tx.At()
+	l.Pinned = old.Pinned
 	tx.Put(listKey(d), &l)
 	tx.Delete(uploadKey(d))
 	sweepLists(tx)
@@ -85,6 +86,7 @@ func sweepLists(tx *shard.Tx) {
 			return len(unused) > 0
 		})
 	}
+
 	for d, size := range unused {
 		tx.Delete(listKey(d))
 		for n := range parts(size) {
@@ -114,6 +116,7 @@ func dropReferenced(unused map[domain.Digest]int, table byte, decode func(any)) 
 			configs = append(append(configs, r.PrevConf), configsOf(r.Config, r.Shadow, r.Canary)...)
 		}
 	}
+
 	maps.DeleteFunc(unused, func(d domain.Digest, _ int) bool {
 		name := []byte(d.String())
 		return slices.ContainsFunc(configs, func(c []byte) bool { return bytes.Contains(c, name) })

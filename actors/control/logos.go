@@ -33,6 +33,7 @@ func storeLogo(tx *shard.Tx, space string, c *domain.BrandingChange) error {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return err
 	}
+
 	switch {
 	case c.Logo == nil:
 	case len(c.Image) > domain.MaxLogoBytes:

@@ -18,6 +18,7 @@ func (s *service) mapMemberships(tx *shard.Tx, c *domain.MapMemberships) (struct
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	have, _ := s.rolesOf(&tx.View, &byUser{c.User})
 	spaces := slices.AppendSeq(slices.Collect(maps.Keys(have)), maps.Keys(c.Roles))
 	slices.Sort(spaces)
@@ -48,9 +49,11 @@ func membershipSweep() func(*shard.Tx) (more bool) {
 	var next shard.Key
 	return func(tx *shard.Tx) bool {
 		table := at(tableMembership)
-		from, left := table, sweepRows
+		from := table
+		left := sweepRows
 		if next != nil {
-			from, next = next, nil
+			from = next
+			next = nil
 		}
 		tx.ScanFrom(table, from, func(k shard.Key, decode func(any)) bool {
 			left--

@@ -14,10 +14,12 @@ func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error)
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return none, domain.Errorf(domain.Forbidden, "Only an operator can change cluster membership.")
 	}
+
 	h, err := head(tx)
 	if err != nil {
 		return none, err
 	}
+
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) {
 		return none, domain.Errorf(domain.NotFound, "Node %q not found in this cluster.", c.Node)
@@ -28,6 +30,7 @@ func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error)
 	if err := mayBecome(tx, &m, c); err != nil {
 		return none, err
 	}
+
 	m.State = c.State
 	tx.Put(memberKey(c.Node), &m)
 	h.changed(tx)
@@ -65,6 +68,7 @@ func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 			others++
 		}
 	}
+
 	if others == 0 {
 		return domain.Errorf(domain.Conflict,
 			"Node %s is the last node that is up, so its replicas cannot be moved.", node)
@@ -72,6 +76,7 @@ func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	if becomes != domain.MemberRemoved {
 		return nil
 	}
+
 	for _, p := range placements(&tx.View) {
 		if onlyCopy(&p, node) {
 			return domain.Errorf(domain.Conflict,
@@ -89,6 +94,7 @@ func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error)
 	if err != nil {
 		return none, err
 	}
+
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.Incarnation != c.Incarnation {
 		return none, nil
@@ -96,6 +102,7 @@ func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error)
 	if m.State.Stays() {
 		return none, domain.Errorf(domain.Conflict, "Node %s is not being removed.", c.Node)
 	}
+
 	for _, p := range placements(&tx.View) {
 		for _, r := range p.Replicas {
 			if r.Node == c.Node {
@@ -104,6 +111,7 @@ func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error)
 			}
 		}
 	}
+
 	tx.Delete(memberKey(c.Node))
 	tx.Put(formerKey(c.Node), tx.At())
 	h.changed(tx)

@@ -70,14 +70,17 @@ func (s *service) saveNamedList(tx *shard.Tx, c *saveNamedList) (out SavedList, 
 	if err := cmp.Or(c.Validate(), domain.NeedsFormat(tx.Format(), domain.Format6)); err != nil {
 		return out, err
 	}
+
 	l, err := s.listToSave(&tx.View, c)
 	if err != nil {
 		return out, err
 	}
+
 	changed := l.Digest != c.Digest
 	if !changed && l.Description == c.Description {
 		return SavedList{List: l}, nil
 	}
+
 	l.Description = c.Description
 	l.ListVersion = domain.ListVersion{Version: l.Version + 1, Digest: c.Digest, Count: c.Count, By: c.By.ID, At: tx.At()}
 	l.Versions = slices.Insert(l.Versions[:min(len(l.Versions), domain.MaxNamedListVersions-1)], 0, l.ListVersion)
@@ -89,6 +92,7 @@ func (s *service) saveNamedList(tx *shard.Tx, c *saveNamedList) (out SavedList, 
 	if err := registerList(tx, c.Digest, storedList{By: c.By.ID, Size: c.Size}); err != nil {
 		return out, err
 	}
+
 	out.Rules, err = s.moveRules(tx, &l, c)
 	return out, err
 }
@@ -124,6 +128,7 @@ func (s *service) deleteNamedList(tx *shard.Tx, c *domain.DeleteNamedList) (none
 	if !c.By.Moderates(c.Space) {
 		return none, domain.Errorf(domain.Forbidden, "Only a moderator can change lists.")
 	}
+
 	name := scopedName{c.Space, c.Name}
 	l, found := findList(&tx.View, name)
 	switch {
@@ -134,11 +139,13 @@ func (s *service) deleteNamedList(tx *shard.Tx, c *domain.DeleteNamedList) (none
 	case c.IfMatch != domain.AnyMatch && c.IfMatch != l.Version:
 		return none, errListChanged
 	}
+
 	if uses := listUses(&tx.View, name); len(uses) > 0 {
 		return none, domain.Errorf(domain.Conflict,
 			"The rule “%s” uses this list. Remove the list from all rules first.",
 			domain.SpaceRuleName(uses[0].Space, uses[0].Rule))
 	}
+
 	tx.Delete(name.key(tableNamedList))
 	sweepLists(tx)
 	return none, nil

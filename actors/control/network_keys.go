@@ -62,7 +62,8 @@ func (c *NetworkKeyCache) NetworkKeys(ctx context.Context) ([][]byte, error) {
 	if k := c.keys.Load(); k != nil && c.Now().Before(k.Until) {
 		return k.Keys, nil
 	}
-	sys, rotate := c.Control.sys, &rotateNetworkKeyCommand{Key: secret()}
+	sys := c.Control.sys
+	rotate := &rotateNetworkKeyCommand{Key: secret()}
 	if _, _, err := system.Command[struct{}](ctx, sys, Name, 0, opRotateNetworkKey, rotate); err != nil {
 		return nil, err
 	}

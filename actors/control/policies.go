@@ -62,6 +62,7 @@ func changePolicies(tx *shard.Tx, c *domain.ChangePolicies) (out ChangedPolicies
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return out, err
 	}
+
 	out.Site = ReadSite(&tx.View)
 	if c.Space == domain.FirstSpace {
 		err = changeServerPolicies(tx, c, &out.Site)
@@ -71,6 +72,7 @@ func changePolicies(tx *shard.Tx, c *domain.ChangePolicies) (out ChangedPolicies
 	if err != nil {
 		return out, err
 	}
+
 	out.Site.Moved++
 	tx.Put(at(tableSite), &out.Site)
 	tx.Emit(&domain.SiteChanged{Version: out.Site.Moved})
@@ -98,6 +100,7 @@ func changeSpacePolicies(tx *shard.Tx, c *domain.ChangePolicies, site *domain.Si
 		tx.Delete(policySetKey(c.Space))
 		return nil, nil
 	}
+
 	before := new(domain.PolicySet)
 	if !tx.Get(policySetKey(c.Space), before) {
 		before = site.Policies(domain.FirstSpace)
@@ -109,6 +112,7 @@ func changeSpacePolicies(tx *shard.Tx, c *domain.ChangePolicies, site *domain.Si
 	if err != nil {
 		return nil, err
 	}
+
 	tx.Put(policySetKey(c.Space), after)
 	return after, nil
 }
@@ -131,6 +135,7 @@ func savePolicyVersions(tx *shard.Tx, before, after, exported *domain.PolicySet)
 			tx.Put(policyVersionKey(p), p)
 		}
 	}
+
 	for i := range after.Policies {
 		p := &after.Policies[i]
 		if p.Version != 0 {

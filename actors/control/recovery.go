@@ -30,6 +30,7 @@ func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 	if !v.Get(headKey(), &h) {
 		return nil, nil
 	}
+
 	var out []Rewrite
 	put := func(k shard.Key, value any) { out = append(out, Rewrite{k, wire.Marshal(value)}) }
 	found := false
@@ -40,17 +41,21 @@ func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 			continue
 		}
 		found = true
-		m.Incarnation, m.State = s.Number, domain.MemberUp
+		m.Incarnation = s.Number
+		m.State = domain.MemberUp
 		put(memberKey(m.Node), &m)
 	}
+
 	if !found {
 		return nil, fmt.Errorf("control: node %s is not a member of cluster %s", s.Node, h.Cluster)
 	}
+
 	for _, p := range placements(v) {
 		p.Replicas = []domain.ReplicaPlace{{Node: s.Node, ID: domain.ReplicaID(s.Node, s.Number),
 			Stage: domain.StageVoter}}
 		put(placeKey(p.Service, p.Shard), &p)
 	}
+
 	h.Version++
 	h.Recovery = s.Number
 	h.Next = max(h.Next, s.Number+1)

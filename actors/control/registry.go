@@ -69,6 +69,7 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if err := platform(tx); err != nil {
 		return registered{}, err
 	}
+
 	var have uint32
 	if tx.Get(digestKey(c.Name, c.Digest), &have) {
 		set := present(&tx.View)
@@ -76,28 +77,34 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 		if v.State != domain.VersionRejected {
 			return registered{v, true}, nil
 		}
-		v.Reason, v.Golden = "", nil
+		v.Reason = ""
+		v.Golden = nil
 		err := move(tx, &v, n, domain.VersionUploaded, step{by: c.By.ID, why: "uploaded again"})
 		return registered{v, true}, err
 	}
+
 	for n := range uint32((c.Size + chunkSize - 1) / chunkSize) {
 		if !tx.Has(chunkKey(c.Digest, n)) {
 			return registered{}, domain.Errorf(domain.Conflict,
 				"Part of the module is missing. Upload the module again.")
 		}
 	}
+
 	next := uint32(1)
 	for tx.Has(versionKey(c.Name, next)) {
 		next++
 	}
+
 	if next > maxVersions {
 		return registered{}, domain.Errorf(domain.Conflict, "A plugin can have at most %d versions.", maxVersions)
 	}
+
 	v := domain.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", next), Digest: c.Digest, Size: c.Size,
 		Builtin: c.Builtin, UploadedBy: c.By.ID, UploadedAt: tx.At()}
 	if err := move(tx, &v, next, domain.VersionUploaded, step{by: c.By.ID}); err != nil {
 		return registered{}, err
 	}
+
 	tx.Put(digestKey(c.Name, c.Digest), next)
 	tx.Delete(uploadKey(c.Digest))
 	tx.Emit(&domain.PluginUploaded{Version: v})

@@ -24,10 +24,12 @@ func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaP
 	if err != nil {
 		return none, err
 	}
+
 	var m domain.Member
 	if !tx.Get(memberKey(c.Node), &m) || m.State != domain.MemberUp {
 		return none, domain.Errorf(domain.Conflict, "Node %s is not up and cannot receive new replicas.", c.Node)
 	}
+
 	for _, r := range p.Replicas {
 		if r.Node == c.Node {
 			return none, domain.Errorf(domain.Conflict, "Node %s already has a replica of %s.", c.Node,
@@ -39,6 +41,7 @@ func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaP
 				system.Name(c.Service, c.Shard), r.Stage)
 		}
 	}
+
 	r := domain.ReplicaPlace{Node: c.Node, ID: domain.ReplicaID(c.Node, h.take()), Stage: domain.StageAdding}
 	p.Replicas = append(p.Replicas, r)
 	putPlacement(tx, &p)
@@ -53,6 +56,7 @@ func (s *service) stage(tx *shard.Tx, c *domain.StageReplica) (struct{}, error) 
 	if err != nil {
 		return none, err
 	}
+
 	r := p.Replica(c.ID)
 	switch {
 	case r == nil:
@@ -65,12 +69,14 @@ func (s *service) stage(tx *shard.Tx, c *domain.StageReplica) (struct{}, error) 
 	case c.To <= c.From || c.To > domain.StageLeaving:
 		return none, domain.Errorf(domain.BadRequest, "A replica cannot change from stage %v to %v.", c.From, c.To)
 	}
+
 	r.Stage = c.To
 	if c.From == domain.StageVoter &&
 		!slices.ContainsFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.Stage == domain.StageVoter }) {
 		return none, domain.Errorf(domain.Conflict, "Replica %s is the only voter of %s.", c.ID,
 			system.Name(c.Service, c.Shard))
 	}
+
 	putPlacement(tx, &p)
 	h.changed(tx)
 	return none, nil
@@ -83,6 +89,7 @@ func (s *service) drop(tx *shard.Tx, c *domain.DropReplica) (struct{}, error) {
 	if err != nil {
 		return none, err
 	}
+
 	i := slices.IndexFunc(p.Replicas, func(r domain.ReplicaPlace) bool { return r.ID == c.ID })
 	if i < 0 {
 		return none, nil
@@ -91,6 +98,7 @@ func (s *service) drop(tx *shard.Tx, c *domain.DropReplica) (struct{}, error) {
 		return none, domain.Errorf(domain.Conflict, "Replica %s of %s is in stage %v and is not being removed.", c.ID,
 			system.Name(c.Service, c.Shard), r.Stage)
 	}
+
 	p.Replicas = slices.Delete(p.Replicas, i, i+1)
 	putPlacement(tx, &p)
 	h.changed(tx)

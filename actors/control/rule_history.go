@@ -40,7 +40,8 @@ func revisionOf(set *domain.RuleSet, r *domain.Rule) domain.RuleRevision {
 	rev := domain.RuleRevision{Generation: r.Changed, Digest: r.Active, Version: r.Version, Config: r.Config,
 		OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow, Canary: r.Canary}
 	if r.Changed == set.Generation {
-		rev.At, rev.By = set.At, set.By
+		rev.At = set.At
+		rev.By = set.By
 	}
 	return rev
 }
@@ -64,6 +65,7 @@ func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet
 	if tx.Format() < domain.Format6 {
 		return
 	}
+
 	var kept []keptRevision
 	add := func(rev domain.RuleRevision) {
 		tx.Put(rule.revisionKey(rev.Generation), &rev)
@@ -79,6 +81,7 @@ func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet
 	for _, k := range kept {
 		size += k.Size
 	}
+
 	for ; len(kept) > domain.MaxRuleRevisions || (len(kept) > 2 && size > domain.MaxRuleHistory); kept = kept[1:] {
 		var old domain.RuleRevision // an earlier release may have recorded it without retaining its lists
 		tx.Get(rule.revisionKey(kept[0].Generation), &old)
@@ -86,6 +89,7 @@ func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet
 		tx.Delete(rule.revisionKey(kept[0].Generation))
 		size -= kept[0].Size
 	}
+
 	tx.Put(rule.key(tableRevisionIndex), kept)
 }
 

@@ -49,6 +49,7 @@ func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, e
 	if err := Needs(tx.Format(), c); err != nil {
 		return domain.RuleSet{}, err
 	}
+
 	set := present(&tx.View)
 	next, err := s.policy.changed(&set, c, tx.At(), func(name string, d domain.Digest) (domain.PluginVersion, bool) {
 		v, _, ok := lookup(&tx.View, &set, name, d)
@@ -114,7 +115,8 @@ func Needs(format int, c *domain.SetRule) error {
 
 // with returns the generation after a set, in which a rule reads as given. The set itself is not touched.
 func with(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
-	set.Generation, set.At = set.Generation+1, at
+	set.Generation = set.Generation + 1
+	set.At = at
 	rule.Changed = set.Generation
 	set.Rules = slices.Clone(set.Rules)
 	if r := find(&set, rule.Name); r != nil {
@@ -157,6 +159,7 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 	if err := check(c); err != nil {
 		return domain.Rule{}, err
 	}
+
 	var old domain.Rule
 	r := find(set, c.Name)
 	if r != nil {
@@ -165,6 +168,7 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != old.Changed {
 		return old, domain.Errorf(domain.Precondition, "The rule has changed since you loaded it.")
 	}
+
 	next := domain.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
 		Shadow: candidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: candidate(c.Canary, old.Canary, c.By.ID, at),
 		Limits: c.Limits, Signed: c.Signed}
@@ -186,6 +190,7 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 	if err := p.admit(&old, &next, c, version); err != nil {
 		return old, err
 	}
+
 	remember(&old, &next)
 	return next, nil
 }
@@ -245,9 +250,11 @@ func candidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Can
 		return nil
 	}
 	next := *c
-	next.Since, next.By = at, by
+	next.Since = at
+	next.By = by
 	if old != nil && old.Digest == c.Digest && bytes.Equal(old.Config, c.Config) {
-		next.Since, next.By = old.Since, old.By
+		next.Since = old.Since
+		next.By = old.By
 	}
 	return &next
 }
@@ -270,13 +277,15 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 		}
 		return v, p.fit(next, &v)
 	}
-	next.Version, next.Trusted = "", false
+	next.Version = ""
+	next.Trusted = false
 	if !next.Active.IsZero() {
 		v, err := usable("active", next.Active)
 		if err != nil {
 			return err
 		}
-		next.Version, next.Trusted = v.Version, v.Builtin
+		next.Version = v.Version
+		next.Trusted = v.Builtin
 	}
 	if next.Shadow != nil {
 		v, err := usable("shadow", next.Shadow.Digest)
@@ -302,6 +311,7 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 			k.Version, next.Name,
 			next.Version)
 	}
+
 	newest := old.Version
 	if old.Active.IsZero() {
 		newest = old.PrevVersion
@@ -338,13 +348,19 @@ func (p Policy) fit(r *domain.Rule, v *domain.PluginVersion) error {
 
 // remember keeps what a rollback of the change would activate. A version that was given up is nothing to go back to.
 func remember(old, next *domain.Rule) {
-	next.Previous, next.PrevConf, next.PrevVersion = old.Previous, old.PrevConf, old.PrevVersion
+	next.Previous = old.Previous
+	next.PrevConf = old.PrevConf
+	next.PrevVersion = old.PrevVersion
 	same := old.Active == next.Active && bytes.Equal(old.Config, next.Config)
 	switch {
 	case old.Active.IsZero() || same:
 	case !old.SuspendedUntil.IsZero():
-		next.Previous, next.PrevConf, next.PrevVersion = domain.Digest{}, nil, ""
+		next.Previous = domain.Digest{}
+		next.PrevConf = nil
+		next.PrevVersion = ""
 	default:
-		next.Previous, next.PrevConf, next.PrevVersion = old.Active, old.Config, old.Version
+		next.Previous = old.Active
+		next.PrevConf = old.Config
+		next.PrevVersion = old.Version
 	}
 }

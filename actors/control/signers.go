@@ -41,6 +41,7 @@ func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerK
 	if len(c.Key.Public) != ed25519.PublicKeySize {
 		return nil, domain.InvalidField("publicKey", "The public key must be %d bytes.", ed25519.PublicKeySize)
 	}
+
 	key := signerKey(c.Key.ID())
 	if c.Remove {
 		if !tx.Has(key) {
@@ -56,6 +57,7 @@ func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerK
 	if have, _ := s.signers(&tx.View, nil); !tx.Has(key) && len(have) >= maxSigners {
 		return nil, domain.Errorf(domain.Conflict, "The limit of %d signing keys has been reached.", maxSigners)
 	}
+
 	k := c.Key
 	k.AddedBy, k.AddedAt = c.By.ID, tx.At()
 	tx.Put(key, &k)
@@ -91,11 +93,13 @@ func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersio
 	if err := platform(tx); err != nil {
 		return domain.PluginVersion{}, err
 	}
+
 	set := present(&tx.View)
 	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
 		return p, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	}
+
 	var k domain.SignerKey
 	if !tx.Get(signerKey(c.Signature.Key), &k) {
 		return p, domain.InvalidField("key", "Signing key %q not found. An operator can add it.", c.Signature.Key)
@@ -104,6 +108,7 @@ func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersio
 		return p, domain.InvalidField("signature", "The signature is not valid for %s %s and signing key %s.", p.Name,
 			p.Version, k.Name)
 	}
+
 	p.Signatures = slices.DeleteFunc(p.Signatures, func(s domain.Signature) bool { return s.Key == c.Signature.Key })
 	p.Signatures = append(p.Signatures, domain.Signature{Key: c.Signature.Key, Sig: c.Signature.Sig, Name: k.Name})
 	stored := p

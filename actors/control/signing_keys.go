@@ -81,10 +81,12 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 	if len(c.Seed) != ed25519.SeedSize || c.Kid == "" {
 		return "", domain.Errorf(domain.BadRequest, "The signing key is not valid.")
 	}
+
 	k, err := s.keys(&tx.View, nil)
 	if err != nil {
 		return "", err
 	}
+
 	public := ed25519.NewKeyFromSeed(k.Seed).Public().(ed25519.PublicKey)
 	past := []PastKey{{k.Kid, public, tx.At().Add(keyLife)}}
 	for _, p := range k.Past {
@@ -92,11 +94,13 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 			past = append(past, p)
 		}
 	}
+
 	if len(past) > maxPast {
 		return "", domain.Errorf(domain.Conflict,
 			"The keys were rotated %d times recently, and sessions still depend on each of them. Try again in a few "+
 				"hours.", maxPast)
 	}
+
 	k.Kid, k.Seed, k.Made, k.Past = c.Kid, c.Seed, tx.At(), past
 	tx.Put(at(tableKeys), &k)
 	return k.Kid, nil

@@ -33,6 +33,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 		return site, domain.Errorf(domain.Precondition,
 			"Someone else has changed the site settings since you opened this page.")
 	}
+
 	policies := site.Policies(domain.FirstSpace)
 	site, err := c.Apply(site, tx.At())
 	if err == nil {
@@ -44,6 +45,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 	if err := storeLogo(tx, domain.FirstSpace, c.Branding); err != nil {
 		return site, err
 	}
+
 	tx.Put(at(tableSite), &site)
 	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return site, nil

@@ -25,14 +25,17 @@ func (d *Directory) local() *spaceCache {
 	if replica == nil {
 		return nil
 	}
+
 	applied := replica.Applied() // before any read, so that the cache is at least as new as this index
 	if c := d.spaces.Load(); c != nil && c.replica == replica && c.applied == applied {
 		return c
 	}
+
 	marks, err := replica.Stale(opSpaceMarks, &nothing{})
 	if err != nil {
 		return nil
 	}
+
 	c := &spaceCache{replica: replica, applied: applied, marks: marks.(spaceMarks)}
 	d.spaces.Store(c)
 	return c

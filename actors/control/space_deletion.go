@@ -65,6 +65,7 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	space, err := s.space(&tx.View, &bySlug{c.Slug})
 	if err != nil {
 		return struct{}{}, err
@@ -72,6 +73,7 @@ func (s *service) deleteSpace(tx *shard.Tx, c *domain.DeleteSpace) (struct{}, er
 	if space.ExportedAt.IsZero() {
 		return struct{}{}, domain.Errorf(domain.Conflict, "Export the space before you delete it.")
 	}
+
 	tx.Delete(at(tableSpace, []byte(c.Slug)))
 	tx.Delete(at(tableSpaceRules, []byte(c.Slug)))
 	tx.Delete(logoKey(c.Slug))
@@ -193,6 +195,7 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 		}
 		tx.Delete(k)
 	}
+
 	tx.Put(at(tableSpaceMarks), nextMarks(tx))
 	return struct{}{}, nil
 }

@@ -82,10 +82,12 @@ func (d *Directory) ask(ctx context.Context) (uint64, error) {
 		tell()
 		return 0, nil
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if now.After(d.asked) {
-		d.mark, d.asked = marks.Any, now
+		d.mark = marks.Any
+		d.asked = now
 	}
 	return marks.Any, nil
 }
@@ -128,12 +130,14 @@ func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	// The marks are read before the list, so a cached list is at least as new as its version.
 	have, current := d.localMarks()
 	current = current && have.Any >= mark
 	if cached := d.list.Load(); current && cached != nil && cached.version == have.Any {
 		return slices.Clone(cached.spaces), nil
 	}
+
 	spaces, err := lookUp[[]domain.Space](ctx, d, opSpaces, &nothing{})
 	if current && err == nil {
 		d.list.Store(&spaceList{have.Any, slices.Clone(spaces)})

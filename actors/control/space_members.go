@@ -30,7 +30,8 @@ func membership(tx *shard.Tx, space string, user domain.ID) (m domain.Membership
 
 // putMembership stores a membership, or deletes it if it has no roles.
 func putMembership(tx *shard.Tx, space string, m domain.Membership) {
-	key, roles := append(membersKey(space), m.User[:]...), map[string]domain.Roles{}
+	key := append(membersKey(space), m.User[:]...)
+	roles := map[string]domain.Roles{}
 	tx.Get(at(tableRolesOf, m.User[:]), &roles)
 	if m.Roles == 0 {
 		delete(roles, space)

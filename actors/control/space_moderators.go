@@ -32,7 +32,8 @@ func (d *Directory) refreshRoles() {
 	}
 	c.checked = time.Now()
 	if marks, ok := d.localMarks(); ok && marks.Any > c.mark {
-		c.mark, c.roles = marks.Any, nil
+		c.mark = marks.Any
+		c.roles = nil
 	}
 }
 

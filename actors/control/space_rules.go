@@ -34,6 +34,7 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 	if _, err := s.space(&tx.View, &bySlug{slug}); err != nil {
 		return set, err
 	}
+
 	server := present(&tx.View)
 	set, err = s.policy.Change(rulesIn(&tx.View, slug), c, tx.At(),
 		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
@@ -46,6 +47,7 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 	if err != nil {
 		return set, err
 	}
+
 	set.By = c.By.ID
 	return set, s.commitSpaceRules(tx, scopedName{slug, c.Name}, &set, reasonFor(c))
 }
@@ -66,7 +68,9 @@ func (s *service) commitSpaceRules(tx *shard.Tx, rule scopedName, next *domain.R
 // FitsSpace reports why rules cannot be those of a space. Shadows have a size limit of their own, so that a space can
 // test a change to its largest rule.
 func FitsSpace(format int, set *domain.RuleSet) error {
-	rules, size, shadowSize := 0, 0, 0
+	rules := 0
+	size := 0
+	shadowSize := 0
 	for i := range set.Rules {
 		r := &set.Rules[i]
 		if r.Canary != nil || r.Signed || r.Limits != (domain.RuleLimits{}) {
@@ -80,9 +84,11 @@ func FitsSpace(format int, set *domain.RuleSet) error {
 			shadowSize += len(r.Shadow.Config)
 		}
 		if !r.Idle() {
-			rules, size = rules+1, size+len(r.Config)
+			rules = rules + 1
+			size = size + len(r.Config)
 		}
 	}
+
 	if rules > domain.MaxSpaceRules || max(size, shadowSize) > domain.MaxRuleConfig {
 		return domain.Errorf(domain.Invalid,
 			"A space can have at most %d rules, with at most %d bytes of configuration in total.",
@@ -103,6 +109,7 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRu
 	if q.Mark == marks.Spaces {
 		return nil, nil
 	}
+
 	all, _ := s.spaces(v, nil)
 	all = slices.DeleteFunc(all, func(one domain.Space) bool { return one.Changed <= q.Mark && q.Mark < marks.Spaces })
 	slices.SortFunc(all, func(a, b domain.Space) int { return cmp.Compare(a.Changed, b.Changed) })

@@ -92,6 +92,7 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	if err := checkSlugErased(&tx.View, &space); err != nil {
 		return space, err
 	}
+
 	all := 0
 	tx.Scan(at(tableSpace), func(shard.Key, func(any)) bool { all++; return true })
 	switch {
@@ -100,7 +101,9 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	case all >= domain.MaxSpaces:
 		return space, domain.Errorf(domain.Conflict, "The limit of %d spaces has been reached.", all)
 	}
-	space.CreatedAt, space.CreatedBy = tx.At(), c.By.ID
+
+	space.CreatedAt = tx.At()
+	space.CreatedBy = c.By.ID
 	space.ID = domain.NewID(0, tx.At(), domain.Hash64([]byte(space.Slug)))
 	putSpace(tx, &space)
 	return space, nil
@@ -115,12 +118,14 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 	if err != nil {
 		return space, domain.Wrap("control.changeSpace", err)
 	}
+
 	set := present(&tx.View)
 	for _, name := range space.Without {
 		if find(&set, name) == nil {
 			return space, domain.InvalidField("without", "Server-wide rule %.64q not found.", name)
 		}
 	}
+
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && c.Embed != nil {
 		return space, err
 	}

@@ -49,6 +49,7 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 	if len(one.Text) > domain.MaxSuggestionBytes {
 		return struct{}{}, domain.InvalidField("text", "The text is too long.")
 	}
+
 	var all stock
 	tx.Get(at(tableStock), &all)
 	all.Ever++
@@ -60,6 +61,7 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 		old.ID = before
 		dropSuggestion(tx, &old, &all)
 	}
+
 	all.Count, all.Bytes = all.Count+1, all.Bytes+len(one.Text)
 	trimSuggestions(tx, &all)
 	tx.Put(suggestionKey(one.ID), &one)
@@ -71,15 +73,18 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 // trimSuggestions takes the oldest ones away until the others are within the bounds.
 func trimSuggestions(tx *shard.Tx, all *stock) {
 	var oldest []domain.Suggestion
-	count, bytes := all.Count-domain.MaxSuggestions, all.Bytes-domain.MaxSuggestionBytes
+	count := all.Count - domain.MaxSuggestions
+	bytes := all.Bytes - domain.MaxSuggestionBytes
 	if count <= 0 && bytes <= 0 {
 		return
 	}
+
 	tx.Scan(at(tableSuggestion), func(_ shard.Key, decode func(any)) bool {
 		var old domain.Suggestion
 		decode(&old)
 		oldest = append(oldest, old)
-		count, bytes = count-1, bytes-len(old.Text)
+		count = count - 1
+		bytes = bytes - len(old.Text)
 		return count > 0 || bytes > 0
 	})
 	for i := range oldest {

@@ -49,6 +49,7 @@ func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 	if err := platform(tx); err != nil {
 		return struct{}{}, err
 	}
+
 	var u storedUpload
 	if !tx.Get(uploadKey(c.Digest), &u) {
 		if isRegistered(&tx.View, c.Digest) {
@@ -56,6 +57,7 @@ func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 		}
 		sweep(tx, c.By)
 	}
+
 	tx.Put(uploadKey(c.Digest), &storedUpload{By: c.By, At: tx.At(), Parts: max(u.Parts, c.Number+1)})
 	tx.Put(chunkKey(c.Digest, c.Number), c.Bytes)
 	return struct{}{}, nil
@@ -91,6 +93,7 @@ func sweep(tx *shard.Tx, by domain.ID) (gone int) {
 			kept = append(kept, p)
 		}
 	}
+
 	for ; !by.IsZero() && len(kept) >= maxUploads; gone++ {
 		oldest := 0
 		for i := range kept {

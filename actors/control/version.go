@@ -64,6 +64,7 @@ func move(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.Versio
 	if p.State == to {
 		return nil
 	}
+
 	for _, over := range detours {
 		switch {
 		case over == "" && p.State.CanBecome(to):
@@ -110,6 +111,7 @@ func record(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionState, s ste
 	for ; h.Next-h.First > keepHistory; h.First++ {
 		tx.Delete(changeKey(p.Name, h.First))
 	}
+
 	tx.Put(historyKey(p.Name), &h)
 	tx.Emit(&domain.PluginChanged{Change: c})
 }
@@ -183,7 +185,8 @@ func configs(r *domain.Rule, d domain.Digest) map[domain.VersionState]string {
 // of those that stay what they are with other configurations. They go in the order in which they were uploaded, so that
 // all replicas and all runs tell the same story.
 func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) error {
-	before, after := roles(old), roles(next)
+	before := roles(old)
+	after := roles(next)
 	type mover struct {
 		version domain.PluginVersion
 		number  uint32
@@ -201,11 +204,13 @@ func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) e
 			add(d, left(state, next))
 		}
 	}
+
 	for d, state := range after {
 		if !(next.Active == d && !next.SuspendedUntil.IsZero()) {
 			add(d, state)
 		}
 	}
+
 	slices.SortFunc(movers, func(a, b mover) int { return cmp.Compare(a.number, b.number) })
 	for i := range movers {
 		if m := &movers[i]; m.version.State == m.to {

@@ -19,7 +19,10 @@ func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.Exter
 	e := domain.WebhookEvent{Type: domain.HookAuthorErased, At: ev.At, Author: x.Author, Outside: named(&x.Text),
 		Space: x.Text.Space}
 	if !x.Subject.IsZero() {
-		e.Type, e.Kind, e.Subject, e.Rev = domain.HookItemDeleted, domain.KindText, x.Subject, x.Rev
+		e.Type = domain.HookItemDeleted
+		e.Kind = domain.KindText
+		e.Subject = x.Subject
+		e.Rev = x.Rev
 	}
 	e.ID = eventID(ev, e.Type)
 	s.tell(tx, &e)
@@ -46,6 +49,7 @@ func eraseEvent(tx *shard.Tx, k shard.Key) {
 			Notice: e.Notice, Undone: e.Undone})
 		return
 	}
+
 	tx.Put(k, &domain.WebhookEvent{Spooled: e.Spooled})
 	tx.Put(deliveryKey(webhook, numberIn(k)), &domain.Delivery{State: deliveryErased})
 	advance(&tx.View, webhook, &spool)

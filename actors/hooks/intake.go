@@ -21,6 +21,7 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	if waitsForModel || m.Imported || (!tx.Has(interestsKey("")) && !tx.Has(interestsKey(d.Space))) {
 		return nil
 	}
+
 	e := domain.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,
 		Outside: named(m.Text), Space: d.Space}
 	if d.Editor != nil && d.Ticket.IsZero() {
@@ -29,8 +30,12 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 		edited.ID = eventID(ev, edited.Type)
 		s.tell(tx, &edited)
 	}
+
 	v := d.Verdict()
-	e.Type, e.Action, e.Reason, e.Labels = domain.HookItemDecided, v.Action, v.Reason, v.Labels
+	e.Type = domain.HookItemDecided
+	e.Action = v.Action
+	e.Reason = v.Reason
+	e.Labels = v.Labels
 	if e.Action == domain.ActionHold {
 		e.Type = domain.HookItemHeld
 	}
@@ -98,7 +103,9 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 	switch {
 	case now.Active(ev.At) && !now.Until.Equal(told):
 		tx.Put(key, now.Until)
-		e.Type, e.Reason, e.Until = domain.HookAccountSuspended, now.Reason, now.Until
+		e.Type = domain.HookAccountSuspended
+		e.Reason = now.Reason
+		e.Until = now.Until
 	case !now.Active(ev.At) && !told.IsZero():
 		tx.Delete(key)
 		if !ev.At.Before(told) { // it has ended by itself, as was told
@@ -108,6 +115,7 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 	default:
 		return nil
 	}
+
 	e.ID = eventID(ev, e.Type)
 	if !c.Imported {
 		s.tell(tx, &e)

@@ -13,7 +13,8 @@ import (
 func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 	return rewriteWebhook(k, value, func(w *domain.Webhook) {
 		if w.OffSince.IsZero() {
-			w.OffSince, w.OffReason = at, "This server was restored from a backup."
+			w.OffSince = at
+			w.OffReason = "This server was restored from a backup."
 		}
 	})
 }
@@ -22,7 +23,9 @@ func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 // values of the state are returned unchanged.
 func LoseSecret(k shard.Key, value []byte) ([]byte, error) {
 	return rewriteWebhook(k, value, func(w *domain.Webhook) {
-		w.NeedsSecret, w.OverlapUntil, w.OlderUntil = w.URL != "", time.Time{}, nil
+		w.NeedsSecret = w.URL != ""
+		w.OverlapUntil = time.Time{}
+		w.OlderUntil = nil
 	})
 }
 

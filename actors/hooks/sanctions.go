@@ -24,6 +24,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.Sanc
 		}
 		return nil
 	}
+
 	if sanction.External {
 		e.Outside = &domain.OutsideText{Space: sanction.Space, Writer: sanction.ExternalID}
 	}

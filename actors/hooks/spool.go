@@ -61,7 +61,8 @@ func drop(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	if settled(&d) {
 		return
 	}
-	d.State, d.Next = domain.DeliveryDropped, time.Time{}
+	d.State = domain.DeliveryDropped
+	d.Next = time.Time{}
 	tx.Put(deliveryKey(id, spool.Done), &d)
 	spool.Dropped, spool.DroppedAt = spool.Dropped+1, tx.At()
 }
@@ -84,7 +85,8 @@ func delivery(v *shard.View, id domain.ID, n uint64, spool *domain.WebhookSpool)
 	case n > spool.Done && d.Round != spool.Round, n > spool.Done && !known:
 		d = domain.Delivery{State: domain.DeliveryWaiting, Attempts: d.Attempts, Round: spool.Round}
 	case n <= spool.Done && !settled(&d):
-		d.State, d.Next = domain.DeliveryKept, time.Time{}
+		d.State = domain.DeliveryKept
+		d.Next = time.Time{}
 	}
 	return d
 }
@@ -108,19 +110,23 @@ func (s *service) report(tx *shard.Tx, c *domain.DeliveryReport) (taken domain.R
 	if err != nil || c.Round != w.Round { // gone, or to be sent again
 		return taken, nil
 	}
+
 	for i := range c.Results {
 		if record(tx, &w, &c.Results[i]) == domain.DeliveryRefused {
 			taken.Refused = append(taken.Refused, c.Results[i].Number)
 		}
 	}
+
 	advance(&tx.View, w.ID, &w.WebhookSpool)
 	if reason := disableReason(tx, &w, c.Results); reason != "" && w.OffSince.IsZero() {
-		w.OffSince, w.OffReason = tx.At(), reason
+		w.OffSince = tx.At()
+		w.OffReason = reason
 		put(tx, &w)
 		s.news()
 		taken.Off = &w
 		return taken, nil
 	}
+
 	tx.Put(spoolKey(w.ID), &w.WebhookSpool)
 	return taken, nil
 }
@@ -145,6 +151,7 @@ func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 	if r.Number <= w.Done || r.Number > w.Last || settled(&d) {
 		return d.State
 	}
+
 	d.Tries++
 	if d.Tries == 1 {
 		d.Since = r.Attempt.At
@@ -155,9 +162,13 @@ func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 	switch {
 	case r.Attempt.Error == "":
 		d.State = domain.DeliveryDelivered
-		w.Delivered, w.ArrivedAt, w.FailingAt, w.Failure = w.Delivered+1, r.Attempt.At, time.Time{}, ""
+		w.Delivered = w.Delivered + 1
+		w.ArrivedAt = r.Attempt.At
+		w.FailingAt = time.Time{}
+		w.Failure = ""
 	case r.Attempt.At.Sub(d.Since) >= domain.WebhookTries && w.ArrivedAt.After(d.Since):
-		d.State, d.Next = domain.DeliveryRefused, time.Time{}
+		d.State = domain.DeliveryRefused
+		d.Next = time.Time{}
 		w.Refused++
 	default:
 		if w.FailingAt.IsZero() {
@@ -165,6 +176,7 @@ func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 		}
 		w.Failure = r.Attempt.Error
 	}
+
 	tx.Put(deliveryKey(w.ID, r.Number), &d)
 	return d.State
 }
@@ -177,6 +189,7 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 	if !w.OffSince.IsZero() {
 		return e, domain.Errorf(domain.Conflict, "This webhook is disabled. Enable it first.")
 	}
+
 	s.changed(tx, &w)
 	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
 		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
@@ -197,6 +210,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 	if w.URL == "" {
 		return w, domain.Errorf(domain.Conflict, "This webhook has no endpoint URL. Poll or stream its events instead.")
 	}
+
 	since := c.Since
 	if !c.Event.IsZero() {
 		since = c.Event.Time()
@@ -207,6 +221,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 			return w, domain.Errorf(domain.NotFound, "This event is no longer available for this webhook.")
 		}
 	}
+
 	w.Done, w.Round = min(w.Done, from-1), w.Round+1
 	advance(&tx.View, w.ID, &w.WebhookSpool) // past erased events
 	s.changed(tx, &w)
@@ -244,13 +259,16 @@ func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.W
 	if err != nil {
 		return nil, err
 	}
-	n, step := max(q.From+1, w.First), uint64(1)
+
+	n := max(q.From+1, w.First)
+	step := uint64(1)
 	if q.Newest {
 		n, step = w.Last, ^uint64(0) // one back
 		if q.From > 0 {
 			n = min(n, q.From-1)
 		}
 	}
+
 	all := []domain.WebhookEntry{}
 	for ; n >= w.First && n <= w.Last && len(all) < q.Limit; n += step {
 		e := domain.WebhookEntry{Number: n, Delivery: delivery(v, w.ID, n, &w.WebhookSpool)}

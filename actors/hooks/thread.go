@@ -31,7 +31,8 @@ func (s *service) threadMoved(tx *shard.Tx, ev *domain.Event, m *domain.ThreadMo
 		Move: domain.ThreadMove{From: cmp.Or(m.From, "-"), To: cmp.Or(m.To, "-")}}
 	s.enqueue(tx, "", &e)
 	for _, side := range []domain.ThreadMove{{From: m.From}, {To: m.To}} {
-		e.Space, e.Move = cmp.Or(side.From, side.To), side
+		e.Space = cmp.Or(side.From, side.To)
+		e.Move = side
 		if e.Space != domain.FirstSpace {
 			s.enqueue(tx, e.Space, &e)
 		}

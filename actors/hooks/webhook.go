@@ -71,7 +71,8 @@ func put(tx *shard.Tx, w *domain.Webhook) {
 // changed writes a webhook that somebody has changed. What waits is tried at once.
 func (s *service) changed(tx *shard.Tx, w *domain.Webhook) {
 	w.Changed, w.ChangedAt = w.Changed+1, tx.At()
-	w.FailingAt, w.Failure = time.Time{}, ""
+	w.FailingAt = time.Time{}
+	w.Failure = ""
 	put(tx, w)
 	s.news()
 }
@@ -99,16 +100,21 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		}
 		w.Events = *c.Events
 	}
+
 	switch {
 	case c.On == nil:
 	case *c.On:
-		w.OffSince, w.OffReason = time.Time{}, ""
+		w.OffSince = time.Time{}
+		w.OffReason = ""
 	case w.OffSince.IsZero():
-		w.OffSince, w.OffReason = tx.At(), "An operator switched it off."
+		w.OffSince = tx.At()
+		w.OffReason = "An operator switched it off."
 	}
+
 	if w.NeedsSecret && w.OffSince.IsZero() && w.URL != "" {
 		return w, errNeedsSecret
 	}
+
 	s.changed(tx, &w)
 	interested(tx, &w, &interest{w.ID, w.Events, w.URL == "", w.Deletions})
 	return w, nil
@@ -134,6 +140,7 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	if c.By.Space != "" && c.By.Space != c.Space {
 		return w, errOtherSpace
 	}
+
 	var near []interest
 	tx.Get(interestsKey(c.Space), &near)
 	all := 0
@@ -171,15 +178,18 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 	if err != nil {
 		return w, err
 	}
+
 	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),
 		func(until time.Time) bool { return !tx.At().Before(until) })
 	if len(signing)+2 > maxSecrets(tx) {
 		return w, domain.Errorf(domain.Conflict, "Rotating again would revoke a secret that is valid until %s. Try "+
 			"again after that time.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
 	}
+
 	w.Key++
 	if !w.NeedsSecret { // a lost secret cannot sign
-		w.OverlapUntil, w.OlderUntil = tx.At().Add(domain.WebhookOverlap), signing
+		w.OverlapUntil = tx.At().Add(domain.WebhookOverlap)
+		w.OlderUntil = signing
 	}
 	w.NeedsSecret = false
 	s.changed(tx, &w)

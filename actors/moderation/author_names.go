@@ -34,6 +34,7 @@ func nameOf(tx *shard.Tx, item *domain.Item) uint32 {
 			return uint32(i + 1)
 		}
 	}
+
 	if n.Removed || len(n.Names) >= maxNames {
 		return 0
 	}
@@ -93,6 +94,7 @@ func (s *service) userChanged(tx *shard.Tx, _ *domain.Event, e *domain.UserChang
 		eraseStrikes(tx, e.User.ID)
 		eraseOwnerImages(tx, e.User.ID)
 	}
+
 	reviewReplacedPictures(tx, &e.User)
 	return nil
 }

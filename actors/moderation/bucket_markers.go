@@ -56,8 +56,10 @@ func mayBeFingerprinted(tx *shard.Tx, author domain.ID) bool {
 	if tx.Format() < domain.Format8 { // an older release would not update the filter
 		return true
 	}
+
 	var f authorFilter
-	key, bucket := markerKey(rowFingerprinted, author), bucketOf(author)
+	key := markerKey(rowFingerprinted, author)
+	bucket := bucketOf(author)
 	if !tx.Get(key, &f) {
 		for slot := bucket; slot < bucket+jobSlots; slot++ {
 			prefix := shard.KeyAt(tableRemoved, slot)

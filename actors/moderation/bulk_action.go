@@ -64,7 +64,9 @@ func (s *service) investigationHandlers() []shard.Handler {
 
 func putBulk(tx *shard.Tx, j *BulkJob) {
 	if j.Action.State != domain.RecallRunning {
-		j.Rule, j.Action.Search.SparedItems, j.Action.Search.SparedAuthors = domain.Rule{}, nil, nil
+		j.Rule = domain.Rule{}
+		j.Action.Search.SparedItems = nil
+		j.Action.Search.SparedAuthors = nil
 	}
 	id := j.Action.ID[:]
 	tx.Put(recallKey(0, rowBulk, id), j)
@@ -77,10 +79,12 @@ func putBulk(tx *shard.Tx, j *BulkJob) {
 
 func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction, err error) {
 	j := BulkJob{Action: c.Action, Rule: c.Rule}
-	a, active := &j.Action, 0
+	a := &j.Action
+	active := 0
 	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format7), a.Authorize(c.By)); err != nil {
 		return none, err
 	}
+
 	tx.Scan(recallKey(0, rowBulkActive), func(_ shard.Key, decode func(any)) bool {
 		var space string
 		decode(&space)
@@ -92,6 +96,7 @@ func startBulk(tx *shard.Tx, c *domain.StartBulkAction) (none domain.BulkAction,
 	if active >= maxActiveBulks {
 		return none, domain.Errorf(domain.Conflict, "Too many bulk actions are running. Try again when one has finished.")
 	}
+
 	a.State, a.By, a.At = domain.RecallRunning, c.By.ID, tx.Now()
 	putBulk(tx, &j)
 	tx.Put(recallKey(0, rowBulkSpace, []byte(a.Search.Space), []byte{0}, a.ID[:]), true)
@@ -110,7 +115,8 @@ func undoBulk(tx *shard.Tx, c *domain.UndoBulkAction) (none domain.BulkAction, e
 	if !a.UndoneAt.IsZero() {
 		j.Cursor.Repeat++
 	}
-	j.Cursor, j.UndoSpaces = BulkCursor{Repeat: j.Cursor.Repeat}, nil
+	j.Cursor = BulkCursor{Repeat: j.Cursor.Repeat}
+	j.UndoSpaces = nil
 	if c.Spaces != nil && tx.Format() >= domain.Format8 {
 		j.UndoSpaces = *c.Spaces
 	}
@@ -136,7 +142,10 @@ func advanceBulk(tx *shard.Tx, c *bulkProgress) (struct{}, error) {
 	if err != nil || a.State != c.State || j.Cursor != c.From {
 		return struct{}{}, err
 	}
-	j.Cursor, a.Progress, a.Counts = c.To, c.To.Bucket*100/ScanBuckets, c.Counts
+
+	j.Cursor = c.To
+	a.Progress = c.To.Bucket * 100 / ScanBuckets
+	a.Counts = c.Counts
 	a.ListFailure = c.ListFailure
 	switch {
 	case c.To.Bucket < ScanBuckets:
@@ -145,6 +154,7 @@ func advanceBulk(tx *shard.Tx, c *bulkProgress) (struct{}, error) {
 	default:
 		a.State = domain.RecallUndone
 	}
+
 	putBulk(tx, &j)
 	return struct{}{}, nil
 }
@@ -170,7 +180,10 @@ func listBulks(v *shard.View, space *string) (all []domain.BulkAction, err error
 	for _, id := range slices.Backward(ids[max(len(ids)-maxBulksListed, 0):]) {
 		if j, err := findBulk(v, &byID{id}); err == nil {
 			q := &j.Action.Search
-			q.When, q.Words, q.Only, q.Except = nil, "", nil, nil
+			q.When = nil
+			q.Words = ""
+			q.Only = nil
+			q.Except = nil
 			all = append(all, j.Action)
 		}
 	}

@@ -60,6 +60,7 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 		tx.Has(recallKey(bucket, rowFence, a.ID[:])) {
 		return 0, err
 	}
+
 	var n domain.BulkCounts
 	for _, id := range c.Decisions {
 		row := recallKey(bucket, rowItem, a.ID[:], id[:])
@@ -90,6 +91,7 @@ func applyBulk(tx *shard.Tx, c *bulkItems) (int, error) {
 			n.Changed++
 		}
 	}
+
 	countBulk(tx, bucket, a.ID, n)
 	return int(n.Changed + n.Banned), nil
 }
@@ -103,8 +105,12 @@ func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
 		Reason: cmp.Or(a.Reason, bulkBanReason), Policy: a.Policy, By: a.By,
 		Basis: domain.DecisionBasis{Detected: true, Locale: e.Item.Locale}}
 	if e.Outside != nil {
-		ban.External, ban.ExternalID, ban.Space, ban.ServerWide = true, e.Outside.Writer, e.Item.Space, false
+		ban.External = true
+		ban.ExternalID = e.Outside.Writer
+		ban.Space = e.Item.Space
+		ban.ServerWide = false
 	}
+
 	covers := func(s domain.Sanction) bool {
 		return s.Kind == ban.Kind && s.Until.IsZero() && s.Covers(ban.Space) && (s.ServerWide || !ban.ServerWide)
 	}
@@ -113,6 +119,7 @@ func banInBulk(tx *shard.Tx, a *domain.BulkAction, e *storedEvidence) bool {
 		slices.ContainsFunc(activeSanctions(&tx.View, author), covers) {
 		return false
 	}
+
 	_, err := imposeSanction(tx, ban) // fails if the author has too many sanctions; the removal stands
 	if err == nil {
 		tx.Put(row, true)
@@ -133,6 +140,7 @@ func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, ite
 	default:
 		hold(tx.Format(), &d, domain.ReasonBulkHold, item.Post)
 	}
+
 	if last.At.After(d.At) { // another node's clock is ahead
 		d.At = last.At
 	}
@@ -212,6 +220,7 @@ func revertBulkRows(tx *shard.Tx, c *bulkBuckets, bucket domain.Slot, rows []sha
 			n.Reverted++
 		}
 	}
+
 	if c.Repeat > 0 {
 		n.Skipped -= uint64(len(rows)) // wraps around, so adding it subtracts the rows that were counted before
 	}
@@ -231,6 +240,7 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 	if _, ok := matchOf(&tx.View, first, e, h); !ok || i < 1 || slices.ContainsFunc(own[i+1:], individual) {
 		return false
 	}
+
 	tx.Delete(keyOf(&own[i]))
 	tx.Delete(personKey(own[i].ID))
 	if i == len(own)-1 {
@@ -246,7 +256,9 @@ func revertBulkItem(tx *shard.Tx, action, first domain.ID, e *storedEvidence) bo
 // matches whose authors may be banned.
 func (c Client) ApplyBulkAction(ctx context.Context, a domain.BulkAction, matches []domain.ID,
 	bans ...domain.ID) (changed int, _ error) {
-	a.Search.When, a.Search.Words, a.Search.Image = nil, "", nil
+	a.Search.When = nil
+	a.Search.Words = ""
+	a.Search.Image = nil
 	for batch := range slices.Chunk(matches, bulkBatch) {
 		cmd := &bulkItems{Action: a, Decisions: batch, Bans: bans}
 		n, _, err := system.Command[int](ctx, c.sys, Name, batch[0].Slot(), opApplyBulk, cmd)

@@ -25,6 +25,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return v, err
 	}
+
 	it, ok := c.load(tx)
 	if !ok {
 		return v, errNoItem
@@ -32,6 +33,7 @@ func (s *service) callerDecision(tx *shard.Tx, c *callerDecisionCommand) (v doma
 	if err := domain.CheckApprovable(it.Text.Images.All()); err != nil && c.Status == domain.Approved {
 		return v, err
 	}
+
 	d := it.Current()
 	if d.Automated() || d.Status != c.Status || (!c.Policy.IsZero() && c.Policy.ID != d.Policy.ID) {
 		d = s.overrule(tx, c, &it)
@@ -70,6 +72,7 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 		enter(tx, d)
 		return d
 	}
+
 	d.Ticket = domain.NewID(d.Author.Slot(), d.At, domain.Hash64([]byte("caller"), last.ID[:]))
 	if d.Status == domain.Rejected {
 		reject(tx, d, &domain.Ticket{Note: c.Reason, DecidedPolicy: c.Policy}, "")

@@ -26,7 +26,8 @@ func (r *pageReader) addHistory(c *Case, evidence domain.ID) bool {
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	key = key[:len(key)-2]
 	r.decisions.Scan(key, key, func(k shard.Key, val []byte) bool {
-		c.History, r.size = append(c.History, domain.Decision{}), r.size+len(val)
+		c.History = append(c.History, domain.Decision{})
+		r.size = r.size + len(val)
 		return !r.failed(k, r.readComplete(&c.History[len(c.History)-1], val))
 	})
 	return len(c.History) > 0 && c.History[0].ID == evidence
@@ -96,9 +97,11 @@ func (c Client) Reviews(ctx context.Context, f ReviewFilter, pause func() error)
 				return nil, domain.Wrap("moderation.Reviews", err)
 			}
 			elsewhere := func(r Review) bool { return f.Space != nil && r.Space != *f.Space }
-			all, q.Range.Before = append(all, slices.DeleteFunc(page.Reviews, elsewhere)...), page.Next
+			all = append(all, slices.DeleteFunc(page.Reviews, elsewhere)...)
+			q.Range.Before = page.Next
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b Review) int { return b.At.Compare(a.At) })
 	return all[:min(len(all), f.Limit)], nil
 }

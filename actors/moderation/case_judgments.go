@@ -13,10 +13,12 @@ import (
 // and other bulk actions do not count. Neither does a correction by the sample's own reviewer, which only repeats the
 // review. Judgments.Rate is 0 unless the automatic decision was sampled.
 func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
-	item, j := &c.Evidence.Item, &domain.QualityJudgments{}
+	item := &c.Evidence.Item
+	j := &domain.QualityJudgments{}
 	var sample storedSample
 	if r.view.Get(sampleKey(item.Space, sampleID(item.Author.ID, item.ID, item.Rev)), &sample) && sample.Trial == 0 {
-		j.Rate, j.Review = sample.Judgments.Rate, sample.Judgments.Review
+		j.Rate = sample.Judgments.Rate
+		j.Review = sample.Judgments.Review
 	}
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	key = key[:len(key)-2]
@@ -26,7 +28,8 @@ func (r *pageReader) addJudgments(c *Case, evidence domain.ID) (first bool) {
 		case r.failed(k, r.readComplete(&d, val)):
 			first = false
 		case automatic(k):
-			c.Was, first = d, d.ID == evidence
+			c.Was = d
+			first = d.ID == evidence
 		case d.Origin() == domain.OriginModel && d.Reports == 0:
 			c.Was = d
 		case d.Automated() || c.Was.Raid:

@@ -56,6 +56,7 @@ func sanctionOnText(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domai
 	if c.Chat == nil || current == nil || current.Kind < domain.SanctionPremoderate {
 		return current
 	}
+
 	var author sanctionedAuthor
 	key := sanctionKey(rowSanctioned, item.Author.ID)
 	tx.Get(key, &author)
@@ -68,6 +69,7 @@ func sanctionOnText(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) *domai
 		author.Exempted.Add(1, 24*time.Hour, tx.At()) > domain.MaxEventsBeforeSanction {
 		return current
 	}
+
 	tx.Put(key, &author)
 	return then
 }
@@ -89,7 +91,8 @@ func sanctionsVerdict(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) doma
 // applyChatHold holds a chat event that would otherwise be published, if the gateway has found a reason.
 func applyChatHold(tx *shard.Tx, d *domain.Decision, c *domain.JudgeText) {
 	if c.Chat != nil && c.Chat.Hold != "" && d.Status == domain.Approved {
-		d.Status, d.Review = domain.Held, false
+		d.Status = domain.Held
+		d.Review = false
 		d.SetReason(tx.Format(), domain.ReasonFinding, c.Chat.Hold)
 	}
 }

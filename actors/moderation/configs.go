@@ -49,12 +49,14 @@ func (s *service) config(v *shard.View, q *whichConfig) (config []byte, err erro
 	if v.Get(configKey(q.Digest), &config) {
 		return config, nil
 	}
+
 	var set domain.RuleSet
 	v.Get(ruleSetKey(), &set)
 	found := false
 	eachConfig(&set, func(c []byte) bool {
 		if domain.DigestOf(c) == q.Digest {
-			config, found = c, true
+			config = c
+			found = true
 		}
 		return !found
 	})

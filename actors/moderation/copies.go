@@ -66,6 +66,7 @@ func rememberRemoved(tx *shard.Tx, d *domain.Decision, rev uint32) {
 		!tx.Get(decisionKey(d.Author, d.Subject, rev, 0), &judged) || !tx.Get(evidenceKey(judged.ID), &seen) || seen.Gone {
 		return
 	}
+
 	var all []fingerprint
 	tx.Get(removedKey(d.Author), &all)
 	if f := (fingerprint{textHash(&seen.Item), d.Subject, d.Rev}); !slices.Contains(all, f) {
@@ -109,6 +110,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 	if item.ExternalAuthor != "" && !mayBeFingerprinted(tx, item.Author.ID) {
 		return false
 	}
+
 	var author struct { // of storedNames, which a post or a comment reads anyway, so it is cached
 		Fingerprinted bool `cbor:"10,keyasint,omitempty"`
 	}
@@ -116,6 +118,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 	if !author.Fingerprinted {
 		return false
 	}
+
 	var all []fingerprint
 	var latest domain.Decision
 	tx.Get(removedKey(item.Author.ID), &all)

@@ -30,7 +30,11 @@ func takeVersion(o *domain.RuleOutcome) ruleVersion {
 }
 
 func (v *ruleVersion) restore(o *domain.RuleOutcome) {
-	o.Rule, o.Version, o.Digest, o.Config, o.Limits = v.Rule, v.Version, v.Digest, v.Config, v.Limits
+	o.Rule = v.Rule
+	o.Version = v.Version
+	o.Digest = v.Digest
+	o.Config = v.Config
+	o.Limits = v.Limits
 }
 
 // sameVersion reports false for versions with limits, because those may have changed behind their pointer.
@@ -63,11 +67,13 @@ func (c *decisionCodec) Compact(tx *shard.Tx, value any) any {
 	if !ok || len(d.Rules) == 0 || tx.Format() < domain.Format6 {
 		return value
 	}
+
 	outcomes := append(c.stored.Rules[:0], d.Rules...)
 	c.versions = c.versions[:0]
 	for i := range outcomes {
 		c.versions = append(c.versions, takeVersion(&outcomes[i]))
 	}
+
 	if !slices.EqualFunc(c.versions, c.hashed, sameVersion) {
 		sum := sha256.Sum256(wire.Marshal(&c.versions))
 		c.hash, c.hashed = [16]byte(sum[:]), append(c.hashed[:0], c.versions...)
@@ -101,12 +107,16 @@ func moderatedEvent(tx *shard.Tx, d *domain.Decision) *domain.Moderated {
 	if tx.Format() < domain.Format6 {
 		return e
 	}
+
 	e.Decision.Rules = nil
 	for _, o := range d.Rules {
 		if o.Action >= domain.ActionFlag || o.Review || o.Exempt || o.Failure != "" ||
 			len(o.Labels)+len(o.Matches)+len(o.Exempts) > 0 {
 			o.Rule = takeVersion(&o).Rule
-			o.Fuel, o.Micros, o.Meter, o.Words = 0, 0, 0, 0
+			o.Fuel = 0
+			o.Micros = 0
+			o.Meter = 0
+			o.Words = 0
 			e.Decision.Rules = append(e.Decision.Rules, o)
 		}
 	}

@@ -115,6 +115,7 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 	} else if !f.Before.IsZero() {
 		q.Before = domain.NewID(0, f.Before, 0)
 	}
+
 	for range logTurns {
 		found, next, err := c.logTurn(ctx, q)
 		if err != nil {
@@ -126,6 +127,7 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 			break
 		}
 	}
+
 	if !q.Before.IsZero() {
 		out.Next = q.Before.String()
 	}
@@ -135,7 +137,8 @@ func (c Client) DecisionLog(ctx context.Context, f domain.DecisionFilter,
 // logTurn asks all shards once. next is the last decision up to which all of them have looked; zero: there are no more.
 func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decision, next domain.ID, err error) {
 	n := len(c.sys.Shards(Name))
-	parts, errs := make([]logPart, n), make([]error, n)
+	parts := make([]logPart, n)
+	errs := make([]error, n)
 	var wg sync.WaitGroup
 	for i := range n {
 		wg.Go(func() {
@@ -144,6 +147,7 @@ func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decisio
 			parts[i], errs[i] = aside[logPart](ctx, c, q.First, opLog, &q)
 		})
 	}
+
 	wg.Wait()
 	for i := range parts {
 		if errs[i] != nil {
@@ -154,6 +158,7 @@ func (c Client) logTurn(ctx context.Context, q logQuery) (found []domain.Decisio
 			next = parts[i].Next
 		}
 	}
+
 	// the next turn finds them again
 	found = slices.DeleteFunc(found, func(d domain.Decision) bool { return newestFirst(d.ID, next) > 0 })
 	slices.SortFunc(found, func(a, b domain.Decision) int { return newestFirst(a.ID, b.ID) })

@@ -36,6 +36,7 @@ func withdrawAccount(tx *shard.Tx, author domain.ID) {
 	if tx.Format() < domain.Format7 {
 		return
 	}
+
 	var held []domain.ID
 	prefix := shard.KeyOf(tableDecision, author)
 	tx.Scan(prefix, func(k shard.Key, decode func(any)) bool {
@@ -51,6 +52,7 @@ func withdrawAccount(tx *shard.Tx, author domain.ID) {
 	for _, subject := range slices.Compact(held) {
 		withdrawUnpublished(tx, author, subject, domain.ID{})
 	}
+
 	tx.Emit(&domain.Withdrawn{Author: author, AccountDeleted: true}) // for the appeals against rejections
 }
 

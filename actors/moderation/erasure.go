@@ -107,6 +107,7 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 	if !tx.Get(key, &job) || job.Event == nil {
 		return false, nil
 	}
+
 	eraseRuleState(tx, e, job.eraseDecisions(tx))
 	if more = job.Next != nil; !more {
 		s.stats.eraseSamples(domain.Erasures{*e})
@@ -120,6 +121,7 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 		}
 		job.Event = nil
 	}
+
 	tx.Put(key, &job)
 	return more, nil
 }
@@ -127,7 +129,9 @@ func (s *service) erasureStep(tx *shard.Tx, c *erasureCommand) (more bool, err e
 // eraseDecisions erases one chunk, advances Next, and returns the items that were in the evidence.
 func (j *erasureJob) eraseDecisions(tx *shard.Tx) (items []domain.Item) {
 	e := &j.Erasure
-	prefix, from, n := shard.KeyOf(tableDecision, e.Author), j.Next, 0
+	prefix := shard.KeyOf(tableDecision, e.Author)
+	from := j.Next
+	n := 0
 	j.Next = nil
 	if !e.Item.IsZero() {
 		prefix = append(prefix, j.Event.Subject[:]...)
@@ -142,7 +146,8 @@ func (j *erasureJob) eraseDecisions(tx *shard.Tx) (items []domain.Item) {
 		var evidence storedEvidence
 		decode(&d)
 		if tx.Get(evidenceKey(d.ID), &evidence) && !evidence.Deleted {
-			items, j.Found = append(items, evidence.Item), true
+			items = append(items, evidence.Item)
+			j.Found = true
 		}
 		leaveRaids(tx, []domain.Decision{d}, d.Rev+1)
 		tx.Delete(keptKey(d.Space, d.ID))

@@ -75,7 +75,8 @@ const minTrace, maxTrace = 6, 32
 // a slot, so it is searched by content. Counters are short-lived and may be keyed by text that was never stored, so
 // erasing an author resets all of the space's counters in the slot.
 func eraseRuleState(tx *shard.Tx, e *domain.Erasure, items []domain.Item) {
-	traces, rules := tracesOf(e, items), []byte(domain.SpaceRuleName(e.Space, ""))
+	traces := tracesOf(e, items)
+	rules := []byte(domain.SpaceRuleName(e.Space, ""))
 	contains := func(data []byte) bool {
 		return slices.ContainsFunc(traces, func(trace []byte) bool {
 			return bytes.Equal(data, trace) || (len(trace) >= minTrace && bytes.Contains(data, trace))
@@ -110,6 +111,7 @@ func tracesOf(e *domain.Erasure, items []domain.Item) (traces [][]byte) {
 			texts = append(texts, items[i].Author.Name)
 		}
 	}
+
 	slices.Sort(texts)
 	for _, text := range slices.Compact(texts) {
 		if text != "" {

@@ -58,6 +58,7 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 		return s.removed(tx, &domain.Decision{Kind: domain.KindPost, Subject: e.Post.ID, Rev: e.Post.Rev,
 			Author: e.Post.Author.ID, At: e.Post.ReviewedAt, Space: e.Post.Space}, e.Removal)
 	}
+
 	usePostImages(tx, &e.Post)
 	if e.Restored != nil {
 		replaceDecisions(tx, postItem(&e.Post, e.Post.CreatedAt), &e.Post.Content, e.By, e.Restored)
@@ -92,6 +93,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 		return s.removed(tx, &domain.Decision{Kind: domain.KindComment, Subject: m.ID, Rev: m.Rev, Author: m.Author.ID,
 			At: m.ReviewedAt, Post: m.Post, Space: m.Space}, e.Removal)
 	}
+
 	useCommentImages(tx, &e.Comment)
 	if e.Restored != nil {
 		replaceDecisions(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By, e.Restored)
@@ -101,6 +103,7 @@ func (s *service) commentEdited(tx *shard.Tx, _ *domain.Event, e *domain.Comment
 		bring(tx, commentItem(&e.Comment, e.Comment.CreatedAt), &e.Comment.Content, e.By)
 		return nil
 	}
+
 	item := commentItem(&e.Comment, writtenAt(&e.Comment.Content))
 	markOnTopic(item, e.OnTopicLink)
 	omitQuotes(item, &e.Comment, e.Quotes)
@@ -143,11 +146,13 @@ func (s *service) judgeNew(tx *shard.Tx, item *domain.Item, by *domain.Amendment
 	if by == nil && rejectSanctionedItem(tx, item, sanction) {
 		return nil
 	}
+
 	key := decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
 		return domain.Wrap("moderation.judge", err)
 	}
+
 	check := s.checkRaid(tx, item, item.Kind)
 	judged, d := s.ask(tx, judge, item)
 	d.Generation = generation
@@ -250,11 +255,13 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 		hold(format, d, domain.ReasonUndecided, item.Post)
 	case worst.Effect() == domain.ActionReject:
 		code, text := outcomeReason(format, worst, "It breaks the rule ")
-		d.Status, d.Post = domain.Rejected, item.Post
+		d.Status = domain.Rejected
+		d.Post = item.Post
 		d.SetReason(format, code, text)
 	case worst.Effect() == domain.ActionHold:
 		code, text := outcomeReason(format, worst, "A moderator will look at it because of the rule ")
-		d.Status, d.Post = domain.Held, item.Post
+		d.Status = domain.Held
+		d.Post = item.Post
 		d.SetReason(format, code, text)
 	default:
 		d.Status, d.Review = domain.Approved, wantsReview(outcomes)

@@ -45,7 +45,8 @@ func evidenceKey(decision domain.ID) shard.Key { return shard.KeyOf(tableEvidenc
 func keep(tx *shard.Tx, decision domain.ID, item *domain.Item, reads [][]byte, outside *domain.OutsideText) {
 	e := storedEvidence{Item: *item, Reads: reads, Outside: outside}
 	if outside == nil { // else there is no account, and the name goes with the text
-		e.Name, e.Item.Author.Name = nameOf(tx, &e.Item), ""
+		e.Name = nameOf(tx, &e.Item)
+		e.Item.Author.Name = ""
 	} else {
 		e.Content, e.Item.ExternalAuthor = contentDigest(item), "" // outside has the author's ID
 	}
@@ -71,11 +72,13 @@ func (s *service) withdraw(tx *shard.Tx, gone *domain.Withdrawn) error {
 		if tx.Format() < domain.Format6 {
 			continue
 		}
-		gone.Rev, gone.Space = ds[i].Rev, ds[i].Space
+		gone.Rev = ds[i].Rev
+		gone.Space = ds[i].Space
 		if left != nil {
 			gone.Post = left.Post
 		}
 	}
+
 	s.stats.removeReasons(gone.Subject)
 	discardImages(tx, itemPrefix(gone.Author, gone.Subject))
 	tx.Delete(reportsKey(gone.Author, gone.Subject))
@@ -90,6 +93,7 @@ func forget(tx *shard.Tx, decision domain.ID) *domain.Item {
 	if !tx.Get(evidenceKey(decision), &e) || e.Gone {
 		return nil
 	}
+
 	it := &e.Item
 	deleteSample(tx, it.Space, sampleID(it.Author.ID, it.ID, it.Rev))
 	unindexItem(tx, &e)
@@ -153,7 +157,8 @@ func search(v *shard.View, id domain.ID) (found shard.Key) {
 	v.Scan(shard.KeyAt(tableDecision, id.Slot()), func(k shard.Key, _ func(any)) bool {
 		rest := k[3:]
 		subject := domain.ID(rest[idLen : 2*idLen])
-		rev, number := binary.BigEndian.Uint32(rest[2*idLen:]), binary.BigEndian.Uint16(rest[2*idLen+4:])
+		rev := binary.BigEndian.Uint32(rest[2*idLen:])
+		number := binary.BigEndian.Uint16(rest[2*idLen+4:])
 		if decisionID(id.Slot(), subject, rev, number, id.Time()) == id {
 			found = k
 		}

@@ -104,7 +104,8 @@ type pageReader struct {
 
 // cases reads evidence until the page is full.
 func (r *pageReader) cases() {
-	from, last := domain.NewID(r.Slot, r.From, 0), r.After
+	from := domain.NewID(r.Slot, r.From, 0)
+	last := r.After
 	if !last.IsZero() {
 		from = last
 	}
@@ -137,6 +138,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		r.page.Missing++
 		return
 	}
+
 	names, known := r.names[e.Item.Author.ID]
 	if !known {
 		r.view.Get(namesKey(e.Item.Author.ID), &names)
@@ -150,6 +152,7 @@ func (r *pageReader) one(k shard.Key, val []byte) {
 		r.page.Cases = r.page.Cases[:len(r.page.Cases)-1]
 		return
 	}
+
 	r.size += c.size()
 }
 
@@ -211,7 +214,8 @@ func completesFirst(k shard.Key, d *domain.Decision) bool {
 // decision and its evidence are written at once and never deleted, so where there are as many of the one as of
 // the other none is looked at.
 func (r *pageReader) unseen() {
-	decisions, evidence := shard.KeyAt(tableDecision, r.Slot), shard.KeyAt(tableEvidence, r.Slot)
+	decisions := shard.KeyAt(tableDecision, r.Slot)
+	evidence := shard.KeyAt(tableEvidence, r.Slot)
 	without := 0
 	r.decisions.Scan(decisions, decisions, func(k shard.Key, _ []byte) bool {
 		if automatic(k) {
@@ -226,6 +230,7 @@ func (r *pageReader) unseen() {
 	if without == 0 {
 		return
 	}
+
 	r.decisions.Scan(decisions, decisions, func(k shard.Key, val []byte) bool {
 		if !automatic(k) {
 			return true
@@ -296,9 +301,11 @@ func (r *pageReader) read(d *domain.Decision, val []byte) error {
 			w.Skip()
 		}
 	}
+
 	if err := w.Err(); err != nil || versions == [16]byte{} || len(positions) == 0 {
 		return err
 	}
+
 	all, err := r.versionsOf(versions, outcomes)
 	for i := 0; err == nil && i < len(positions); i++ {
 		d.Rules[i].Rule = all[positions[i]].Rule

@@ -31,16 +31,20 @@ func (s *service) judgeTexts(tx *shard.Tx, c *judgeTexts) ([]domain.Verdict, err
 	if err := domain.NeedsFormat(tx.Format(), domain.SpaceFormat); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
+
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	judge, generation, err := s.current(&tx.View)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
+
 	all := make([]domain.Verdict, 0, len(c.Texts))
 	for micros := 0; len(all) < len(c.Texts) && micros < textsMicros; {
 		verdict, spent := s.judgeText(tx, judge, generation, &c.Texts[len(all)])
-		all, micros = append(all, verdict), micros+spent
+		all = append(all, verdict)
+		micros = micros + spent
 	}
+
 	s.allowEarlyReply(tx, c.Texts)
 	return all, nil
 }
@@ -56,6 +60,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	if c.Chat != nil && !c.Text.HasContent() {
 		return sanctionsVerdict(tx, c, item), 0
 	}
+
 	key := countsKey(item.Space, item.Author.ID)
 	var stored revisions
 	if c.Keep && beingErased(&tx.View, item.Author.ID, item.ID) { // as if it were stored first, and then erased
@@ -69,6 +74,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 			return v, 0
 		}
 	}
+
 	item.FromZero = (item.Rev == 0 || stored.hasZero) && tx.Format() >= domain.Format6
 	superseded := stored.next > item.Rev
 	if c.Trial.Trial != 0 {
@@ -77,7 +83,9 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 		v.Superseded = superseded
 		return v, microsOf(d)
 	}
-	check, sanction := raidCheck{}, sanctionOnText(tx, c, item)
+
+	check := raidCheck{}
+	sanction := sanctionOnText(tx, c, item)
 	if v, ok := rejectSanctionedText(tx, item, c, sanction, superseded); ok {
 		return v, 0
 	}
@@ -86,7 +94,8 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	}
 	beforeRules := tx.Mark()
 	judged, d := s.ask(tx, judge, item)
-	d.Kind, d.Generation = domain.KindText, generation
+	d.Kind = domain.KindText
+	d.Generation = generation
 	applyChatHold(tx, d, c)
 	s.applyLockdown(tx, d, item, sanction)
 	if c.Keep {
@@ -120,6 +129,7 @@ func (s *service) judgeText(tx *shard.Tx, judge domain.Judge, generation uint64,
 	} else {
 		countItem(tx, item, d.Status)
 	}
+
 	s.stats.countExternal(tx, key, item, judged, c.Keep)
 	v = d.Verdict()
 	v.Superseded = superseded
@@ -181,21 +191,27 @@ func (c Client) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeTe
 	if len(texts) == 1 {
 		return c.judgeOn(ctx, m, texts)
 	}
+
 	shards := len(c.sys.Shards(Name))
-	parts, homes := make([][]domain.JudgeText, shards), make([]int, len(texts))
+	parts := make([][]domain.JudgeText, shards)
+	homes := make([]int, len(texts))
 	for i := range texts {
 		homes[i] = texts[i].Text.Author().ID.Slot().Shard(shards)
 		parts[homes[i]] = append(parts[homes[i]], texts[i])
 	}
-	decided, errs := make([][]domain.Verdict, shards), make([]error, shards)
+
+	decided := make([][]domain.Verdict, shards)
+	errs := make([]error, shards)
 	var wg sync.WaitGroup
 	for i := range parts {
 		wg.Go(func() { decided[i], errs[i] = c.judgeOn(ctx, m, parts[i]) })
 	}
+
 	wg.Wait()
 	if err := cmp.Or(errs...); err != nil {
 		return nil, err
 	}
+
 	all := make([]domain.Verdict, len(texts))
 	for i, home := range homes {
 		all[i], decided[home] = decided[home][0], decided[home][1:]
@@ -219,7 +235,9 @@ func (c Client) judgeOn(ctx context.Context, m domain.Meta,
 		if err != nil {
 			return nil, err
 		}
-		all, texts, m = append(all, some...), texts[min(len(some), n):], domain.Meta{At: m.At}
+		all = append(all, some...)
+		texts = texts[min(len(some), n):]
+		m = domain.Meta{At: m.At}
 	}
 	return all, nil
 }

@@ -74,9 +74,13 @@ func loadRevision(v *shard.View, author, subject domain.ID, rev uint32) (it doma
 		it.Text = e.Outside.WithContent(&e.Item)
 	}
 	if s := e.Item.Signals; s != nil {
-		it.Attributes, it.Handle, it.Established = s.Attributes, s.Handle, s.Established
+		it.Attributes = s.Attributes
+		it.Handle = s.Handle
+		it.Established = s.Established
 	}
-	it.Locale, it.WrittenAt = e.Item.Locale, e.Item.At
+
+	it.Locale = e.Item.Locale
+	it.WrittenAt = e.Item.At
 	return it, true
 }
 
@@ -92,14 +96,18 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 	if v.Has(jobKey(q.Author, domain.ID{})) {
 		return h, nil
 	}
+
 	v.Get(countsKey(q.Space, q.Author), &h.Counts)
 	if q.Limit == 0 {
 		return h, nil
 	}
+
 	prefix := shard.KeyAt(tableKept, q.Author.Slot(), []byte(q.Space), []byte{0})
 	keys := v.Scanner(prefix)
 	defer keys.Close()
-	examined, size, last := 0, 0, q.Before
+	examined := 0
+	size := 0
+	last := q.Before
 	keys.Back(prefix, append(prefix[:len(prefix):len(prefix)], q.Before[:]...), func(k shard.Key) bool {
 		examined++
 		if examined > historyKeys || size > historyBytes || len(h.Items) == q.Limit {
@@ -113,7 +121,8 @@ func externalHistory(v *shard.View, q *externalHistoryQuery) (h domain.ExternalH
 		}
 		if it, ok := loadRevision(v, q.Author, e.Item.ID, e.Item.Rev); ok &&
 			!beingErased(v, q.Author, e.Outside.ItemID()) {
-			h.Items, size = append(h.Items, it), size+len(it.Text.Text)+len(it.Text.ParentText)
+			h.Items = append(h.Items, it)
+			size = size + len(it.Text.Text) + len(it.Text.ParentText)
 		}
 		return true
 	})

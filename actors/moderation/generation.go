@@ -31,6 +31,7 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 	if have >= c.Set.Generation {
 		return have, nil
 	}
+
 	const op = "moderation.takeGeneration"
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
@@ -40,6 +41,7 @@ func (s *service) takeGeneration(tx *shard.Tx, c *takeGeneration) (uint64, error
 	if err := s.open(&c.Set); err != nil {
 		return have, domain.Wrap(op, err)
 	}
+
 	s.stats.turn(&tx.View) // before anything is written, by which it looks
 	s.known = known{}
 	tx.Put(generationKey(), c.Set.Generation)
@@ -64,18 +66,21 @@ func (s *service) open(set *domain.RuleSet) error {
 	if s.judges[set.Generation] != nil {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), openTimeout)
 	defer cancel()
 	j, err := s.next(ctx, set)
 	if err != nil {
 		return err
 	}
+
 	for g, old := range s.judges {
 		if len(s.judges) > 1 && g != s.newest() {
 			old.Close()
 			delete(s.judges, g)
 		}
 	}
+
 	s.judges[set.Generation] = j
 	return nil
 }
@@ -120,8 +125,10 @@ func (s *service) gain(v *shard.View) error {
 }
 
 func (s *service) lose() {
-	s.traffic, s.window = traffic{}, nil
-	s.routes, s.index = cachedRoutes{}, modelIndex{}
+	s.traffic = traffic{}
+	s.window = nil
+	s.routes = cachedRoutes{}
+	s.index = modelIndex{}
 	s.dismiss(func(*spaceRuleSet) bool { return true })
 	for g, j := range s.judges {
 		j.Close()

@@ -21,6 +21,7 @@ func (s *service) ticketOpened(tx *shard.Tx, _ *domain.Event, e *domain.TicketOp
 		trackReports(tx, &e.Ticket)
 		return nil
 	}
+
 	dispute(tx, &e.Ticket)
 	if e.Ticket.Kind != domain.TicketReport {
 		return nil
@@ -63,6 +64,7 @@ func (s *service) ticketDecided(tx *shard.Tx, _ *domain.Event, e *domain.TicketD
 	if t.Subject.IsZero() || !news(tx, t) {
 		return nil
 	}
+
 	takeBack(tx, t)
 	record(tx, t)
 	s.sampleTicket(tx, t)
@@ -137,7 +139,8 @@ func news(tx *shard.Tx, t *domain.Ticket) bool {
 // removed records that a moderator has removed an item without a ticket. The event creates a closed ticket, so that
 // the moderator can undo the removal and another moderator decides an appeal.
 func (s *service) removed(tx *shard.Tx, d *domain.Decision, r *domain.Removal) error {
-	d.By, d.Ticket = r.By.ID, r.Ticket
+	d.By = r.By.ID
+	d.Ticket = r.Ticket
 	reject(tx, d, &domain.Ticket{Note: r.Reason, DecidedPolicy: r.Policy}, "")
 	before := standing(tx, d.Author, d.Subject)
 	if enter(tx, d) {
@@ -175,6 +178,7 @@ func enter(tx *shard.Tx, d *domain.Decision) bool {
 	if late {
 		return false
 	}
+
 	d.ID = decisionID(d.Author.Slot(), d.Subject, d.Rev, number, d.At)
 	key = decisionKey(d.Author, d.Subject, d.Rev, number)
 	tx.Put(key, d)
@@ -203,6 +207,7 @@ func takeBack(tx *shard.Tx, t *domain.Ticket) {
 	if taken == nil {
 		return
 	}
+
 	left := standing(tx, t.Author, t.Subject)
 	for _, rev := range slices.Compact(taken) {
 		d := domain.Decision{Kind: t.Item, Subject: t.Subject, Rev: rev, Author: t.Author,

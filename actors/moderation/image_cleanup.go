@@ -22,7 +22,8 @@ func scanDue(v *shard.View, q *dueImagesQuery, fn func(r *ImageRecord, nth int) 
 	rows := v.Scanner(nil)
 	defer rows.Close()
 	for slot := q.Slots.First; slot < q.Slots.End; slot += jobSlots {
-		prefix, nth := imageKey(slot, rowUploadDue), 0
+		prefix := imageKey(slot, rowUploadDue)
+		nth := 0
 		rows.Scan(prefix, nil, func(k shard.Key, _ []byte) bool {
 			var r ImageRecord
 			due := int64(binary.BigEndian.Uint64(k[len(prefix):]))

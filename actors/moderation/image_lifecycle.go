@@ -20,7 +20,9 @@ func useImages(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, images []d
 			r.Upload.Use = domain.ImageUse{Kind: kind, Subject: item.ID, Post: item.Post}
 		}
 		if r.Upload.Use.Subject == item.ID {
-			r.Upload.Space, r.Rev, r.Due = item.Space, item.Rev, time.Time{}
+			r.Upload.Space = item.Space
+			r.Rev = item.Rev
+			r.Due = time.Time{}
 			putImage(tx, r)
 		}
 	}

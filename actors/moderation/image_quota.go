@@ -24,7 +24,8 @@ type uploadQuota struct {
 func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 	var q uploadQuota
 	tx.Get(quotaKey(c.Owner), &q)
-	left, size := q.Since.Add(24*time.Hour).Sub(c.At), c.Files.Bytes()
+	left := q.Since.Add(24 * time.Hour).Sub(c.At)
+	size := c.Files.Bytes()
 	if left <= 0 {
 		q = uploadQuota{Since: c.At}
 	}
@@ -40,7 +41,9 @@ func chargeQuota(tx *shard.Tx, c *domain.SaveImage) error {
 			"You can have at most %d MB of unpublished images. Try again later, or delete held or rejected posts.",
 			domain.MaxUnpublishedImageBytes>>20)}
 	}
-	q.Count, q.Space = q.Count+1, c.Space
+
+	q.Count = q.Count + 1
+	q.Space = c.Space
 	if tx.Format() >= domain.Format8 {
 		q.Bytes += size
 	}

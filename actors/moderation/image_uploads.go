@@ -61,6 +61,7 @@ func reserveImage(tx *shard.Tx, c *domain.SaveImage) (none struct{}, err error) 
 			return none, err
 		}
 	}
+
 	r := &ImageRecord{Upload: NewUpload(c), State: ImageWriting, Due: c.At.Add(imageWriteLease)}
 	r.Upload.Use = storedUse(&tx.View, c.Owner, c.Use)
 	if accountDeleted(&tx.View, c.Owner) || beingErased(&tx.View, c.Owner, c.Use.Subject) {

@@ -13,6 +13,7 @@ func bring(tx *shard.Tx, item *domain.Item, was *domain.Content, by domain.ID) {
 	if was.Deleted || tx.Has(key) {
 		return
 	}
+
 	d := &domain.Decision{Kind: item.Kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID,
 		Status: was.Status, Reason: was.Reason, By: by, At: tx.At(), Space: item.Space}
 	if d.Status != domain.Approved {

@@ -37,6 +37,7 @@ func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m d
 		(e.Outside != nil && beingErased(v, item.Author.ID, e.Outside.ItemIDOf(item.Author.ID))) {
 		return m, false
 	}
+
 	last := &own[len(own)-1]
 	m = domain.InvestigationMatch{Decision: id, Kind: last.Kind, ID: item.ID.String(), AuthorID: item.AuthorID(),
 		AuthorName: item.Author.Name, Subject: item.ID, Rev: item.Rev, Post: item.Post, Space: item.Space, At: item.At,
@@ -45,7 +46,8 @@ func matchOf(v *shard.View, id domain.ID, e *storedEvidence, h itemHistory) (m d
 	imported := len(own) == 1 && last.Status == domain.Approved // then By is the importer, who has not read it
 	m.Reviewed = (!last.Automated() && !imported) || last.Editor != nil
 	if e.Outside != nil {
-		m.ID, m.Link = e.Outside.Key, e.Outside.Link
+		m.ID = e.Outside.Key
+		m.Link = e.Outside.Link
 	}
 	return m, true
 }
@@ -65,6 +67,7 @@ func objectingRules(decisions itemHistory) (names []string) {
 			}
 		}
 	}
+
 	slices.Sort(names)
 	return slices.Compact(names)
 }
@@ -117,6 +120,7 @@ func (s *Scan) replica(ctx context.Context, slot domain.Slot) (_ *shard.Actor, e
 	if a == nil || ctx.Err() != nil {
 		return nil, ctx.Err()
 	}
+
 	base, known := s.bases[index]
 	if !known {
 		if base, err = system.Query[uint64](ctx, sys, Name, slot, opScanBase, &struct{}{}); err != nil {
@@ -132,7 +136,8 @@ func (s *Scan) replica(ctx context.Context, slot domain.Slot) (_ *shard.Actor, e
 
 // Next examines up to a number of rows of an unfinished bucket.
 func (s *Scan) Next(ctx context.Context, heads ScanHeads, rows int) (ScanPage, error) {
-	slot, q := heads.Newest().Slot(), &scanQuery{Filter: s.filter, Heads: heads, Rows: min(rows, MaxScanRows)}
+	slot := heads.Newest().Slot()
+	q := &scanQuery{Filter: s.filter, Heads: heads, Rows: min(rows, MaxScanRows)}
 	a, err := s.replica(ctx, slot)
 	if err != nil {
 		return ScanPage{}, err
@@ -152,6 +157,7 @@ func (s *Scan) Matches(ctx context.Context, decisions []domain.ID) (all []domain
 	if len(decisions) == 0 {
 		return nil, nil
 	}
+
 	slot := decisions[0].Slot()
 	a, err := s.replica(ctx, slot)
 	if a != nil {
@@ -159,6 +165,7 @@ func (s *Scan) Matches(ctx context.Context, decisions []domain.ID) (all []domain
 		all, _ = v.([]domain.InvestigationMatch)
 		return all, err
 	}
+
 	for batch := range slices.Chunk(decisions, bulkBatch) {
 		var some []domain.InvestigationMatch
 		if err == nil {

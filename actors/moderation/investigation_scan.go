@@ -133,12 +133,14 @@ func scanCandidatesOf(v *shard.View, q *scanQuery) (ScanPage, error) {
 			open = append(open, head)
 		}
 	}
+
 	slices.SortFunc(open, func(a, b *domain.ID) int { return newestFirst(*a, *b) })
 	for _, head := range open {
 		if !r.full() {
 			*head = r.scanSlot(*head, max(q.Rows/len(open), 1))
 		}
 	}
+
 	if q.Filter.Outcomes {
 		r.addOutcomes()
 	}
@@ -151,7 +153,8 @@ func (r *candidateReader) full() bool {
 
 // scanSlot examines up to a number of rows before a head, and returns the new head.
 func (r *candidateReader) scanSlot(head domain.ID, rows int) domain.ID {
-	index, prefix := r.indexCursor(head.Slot()), shard.KeyAt(tableEvidence, head.Slot())
+	index := r.indexCursor(head.Slot())
+	prefix := shard.KeyAt(tableEvidence, head.Slot())
 	for head = index.skip(head); !head.IsZero() && rows > 0 && !r.full(); {
 		from := head
 		head = domain.ID{}
@@ -191,6 +194,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if r.failed(k, p.read(val)) || !q.Covers(string(p.space)) || !r.inRange(p.at.UnixMilli()) || !p.searchable(id) {
 		return
 	}
+
 	r.count(p.at.UnixMilli())
 	if q.Image != nil && !p.hasImages {
 		return
@@ -198,6 +202,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 	if len(r.signatures) > 0 && !r.textPasses(p.content()) {
 		return
 	}
+
 	var e storedEvidence
 	if r.failed(k, e.read(val)) || (q.ExceptStaff && e.Item.Roles.Moderates()) ||
 		(q.Image != nil && !q.Image.Selects(e.Item.Images())) {
@@ -210,6 +215,7 @@ func (r *candidateReader) examine(k shard.Key, id domain.ID, val []byte) {
 			names.addReports(r.view, &e.Item)
 		}
 	}
+
 	r.out.Candidates = append(r.out.Candidates, Candidate{Decision: id, Item: e.Item})
 	r.size += len(p.title) + len(p.text)
 }
@@ -235,7 +241,8 @@ func (r *candidateReader) namesOf(author domain.ID) storedNames {
 // addOutcomes adds the results of rules and of external models to the candidates, as a preview does. It visits their
 // decisions in the order of the keys, which makes the seeks much cheaper.
 func (r *candidateReader) addOutcomes() {
-	keys, order := make([]shard.Key, len(r.out.Candidates)), make([]int, len(r.out.Candidates))
+	keys := make([]shard.Key, len(r.out.Candidates))
+	order := make([]int, len(r.out.Candidates))
 	for i := range keys {
 		item := &r.out.Candidates[i].Item
 		first := decisionKey(item.Author.ID, item.ID, item.Rev, 0)

@@ -19,7 +19,10 @@ func commentItem(c *domain.Comment, at time.Time) *domain.Item {
 // newItem completes an item with a revision. Rules get its text as people read it, along with where links lead, so
 // markup neither hides a word nor adds one.
 func newItem(item *domain.Item, c *domain.Content, f domain.PublicFields) *domain.Item {
-	item.Rev, item.Locale, item.Roles, item.Space = c.Rev, c.Locale, c.Roles, c.Space
+	item.Rev = c.Rev
+	item.Locale = c.Locale
+	item.Roles = c.Roles
+	item.Space = c.Space
 	item.AuthorAge, item.Markdown = age(item.Author.ID, item.At), markdownSource(c.Format, f.Text)
 	f.Text = markdown.ForRules(c.Format, f.Text)
 	item.SetPublicFields(f)

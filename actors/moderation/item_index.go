@@ -59,6 +59,7 @@ func (c Client) authorOf(ctx context.Context, ids *domain.OutsideText) (domain.I
 	if ids.Writer != "" {
 		return ids.Author().ID, nil
 	}
+
 	var authors []domain.ID
 	for i := range c.sys.Shards(Name) {
 		q := &itemAuthorsQuery{c.first(i), *ids}
@@ -68,6 +69,7 @@ func (c Client) authorOf(ctx context.Context, ids *domain.OutsideText) (domain.I
 		}
 		authors = append(authors, some...)
 	}
+
 	switch len(authors) {
 	case 0:
 		return domain.ID{}, errNoItem

@@ -26,7 +26,8 @@ type FinishedRequests struct {
 func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out FinishedRequests, err error) {
 	s.stats.turn(&tx.View) // must precede the first write
 	for _, id := range c.Decisions {
-		p, queued := s.pendingRequest(&tx.View, id), s.unindex(tx, c.Answer.Endpoint, id)
+		p := s.pendingRequest(&tx.View, id)
+		queued := s.unindex(tx, c.Answer.Endpoint, id)
 		dropModelRequest(tx, id)
 		if p == nil {
 			if queued {
@@ -44,7 +45,8 @@ func (s *service) finishModelRequests(tx *shard.Tx, c *finishCommand) (out Finis
 
 // applyAnswer appends the decision that follows from an answer or a failure.
 func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.ModelAnswer) (err error) {
-	old, item := &p.decision, &p.evidence.Item
+	old := &p.decision
+	item := &p.evidence.Item
 	answer.Trigger, answer.Refused = p.Trigger, answer.Refused && tx.Format() >= domain.Format7
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
 	if earlier := item.ModelAnswer(); earlier != nil && earlier.Embedding != nil {
@@ -52,18 +54,22 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	} else if !wantsEmbedding(old) {
 		answer.Embedding = nil
 	}
-	j, generation := earlierOutcomes(p), old.Generation
+
+	j := earlierOutcomes(p)
+	generation := old.Generation
 	if answer.Failure == "" {
 		if generation, err = s.evaluateWithAnswer(tx, p, &answer, &j); err != nil {
 			return err
 		}
 	}
+
 	o := modelOutcome(&p.ModelRequest, &answer)
 	for i := range j.Outcomes {
 		if held := &j.Outcomes[i]; slices.Contains(o.Exempts, held.Rule) && held.Action == domain.ActionHold {
 			held.Exempt = true
 		}
 	}
+
 	d := concludeWithAnswer(tx.Format(), p, j.Outcomes, o, &answer)
 	d.Kind, d.Generation, d.Model = old.Kind, generation, withoutRationale(answer)
 	switch {
@@ -75,6 +81,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	case d.Status == domain.Held:
 		d.Reports = p.reports // so that the hold joins the ticket of the reports
 	}
+
 	s.cite(tx, d, item)
 	appendDecision(tx, d, &p.evidence, j.Reads)
 	recount(tx, d, old.Status)
@@ -90,14 +97,17 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 // content with unchecked images either.
 func concludeWithAnswer(format int, p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
 	a *domain.ModelAnswer) *domain.Decision {
-	old, item := &p.decision, &p.evidence.Item
+	old := &p.decision
+	item := &p.evidence.Item
 	d := conclude(format, item, append(rules, own))
 	if a.UncheckedImages == 0 || d.Status != domain.Approved || old.Status != domain.Held ||
 		old.ReasonCode() == domain.ReasonModelWait {
 		explainModelHold(format, d, a)
 		return d
 	}
-	own.Action, own.Detail = domain.ActionHold, old.Reason
+
+	own.Action = domain.ActionHold
+	own.Detail = old.Reason
 	d = conclude(format, item, append(rules, own))
 	if own.Failure == "" {
 		d.SetReason(format, old.ReasonCode(), old.Reason)
@@ -121,8 +131,10 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 	if (!p.Waiting && unchanged) || (p.edited && d.Status == domain.Approved) {
 		return
 	}
+
 	e := moderatedEvent(tx, d)
-	e.Text, e.Decision.Review = p.evidence.brief(), d.Review && !old.Review
+	e.Text = p.evidence.brief()
+	e.Decision.Review = d.Review && !old.Review
 	if p.Waiting { // as a first decision it applies only to pending content, so it cannot overtake a removal
 		e.Decision.Ticket = domain.ID{}
 	}
@@ -160,6 +172,7 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 	if err != nil {
 		return 0, err
 	}
+
 	item.EnsureSignals().Model = answer
 	item.Signals.Reports = cmp.Or(p.reports, item.Signals.Reports)
 	with, generation, err := s.evaluateAgain(tx, item)
@@ -170,9 +183,11 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 			mergeOutcome(j, &with.Outcomes[i], readsOf(with.Reads, i), without.Outcomes)
 		}
 	}
+
 	for i := range j.Outcomes {
 		j.Outcomes[i].Exempt = false
 	}
+
 	applyExemptions(j)
 	s.applyFallbacks(tx, item, j.Outcomes)
 	j.Shadows = slices.DeleteFunc(with.Shadows, func(o domain.ShadowOutcome) bool {
@@ -187,7 +202,8 @@ func (s *service) evaluateWithAnswer(tx *shard.Tx, p *pendingRequest, answer *do
 // reads replay with the new evidence.
 func mergeOutcome(j *domain.Judgement, o *domain.RuleOutcome, reads []byte, without []domain.RuleOutcome) {
 	sameRule := func(other domain.RuleOutcome) bool { return other.Rule == o.Rule }
-	base, earlier := slices.IndexFunc(without, sameRule), slices.IndexFunc(j.Outcomes, sameRule)
+	base := slices.IndexFunc(without, sameRule)
+	earlier := slices.IndexFunc(j.Outcomes, sameRule)
 	changed := base >= 0 && without[base].Failure == "" && !sameVerdict(o, &without[base])
 	switch {
 	case earlier >= 0 && (changed || sameVerdict(o, &j.Outcomes[earlier])):
@@ -234,6 +250,7 @@ func modelOutcome(r *ModelRequest, a *domain.ModelAnswer) domain.RuleOutcome {
 	for _, label := range a.Labels {
 		o.Labels, o.LabelScores = append(o.Labels, label.Name), append(o.LabelScores, label.Score)
 	}
+
 	switch a.Verdict {
 	case domain.ModelViolation:
 		if r.Hold {
@@ -258,12 +275,16 @@ func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *Mode
 	d.Model = &domain.ModelAnswer{Endpoint: r.Endpoint, Trigger: r.Trigger, Verdict: domain.ModelUnknown,
 		Failure: domain.ModelFailedQueueFull}
 	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
-	d.Rules, d.Status, d.Post, d.Review = c.Rules, c.Status, c.Post, c.Review
+	d.Rules = c.Rules
+	d.Status = c.Status
+	d.Post = c.Post
+	d.Review = c.Review
 	d.SetReason(tx.Format(), c.ReasonCode(), c.Reason)
 }
 
 func withoutRationale(a domain.ModelAnswer) *domain.ModelAnswer {
-	a.Rationale, a.Embedding = "", nil
+	a.Rationale = ""
+	a.Embedding = nil
 	return &a
 }
 

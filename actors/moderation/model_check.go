@@ -31,7 +31,8 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 				outcomes[i].Exempt = outcomes[i].Exempt || slices.Contains(held, outcomes[i].Rule)
 			}
 			released := conclude(tx.Format(), item, outcomes)
-			released.ID, released.Kind = d.ID, d.Kind
+			released.ID = d.ID
+			released.Kind = d.Kind
 			s.applyLockdown(tx, released, item, sanction)
 			if released.Status == domain.Approved {
 				check.Released = new(released.Verdict())

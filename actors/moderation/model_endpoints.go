@@ -86,6 +86,7 @@ func modelConfig(v *shard.View, _ *struct{}) (c ModelConfig, err error) {
 	if !v.Get(modelVersionKey(), &c.Version) {
 		return c, nil
 	}
+
 	var local []StoredModelEndpoint
 	v.Scan(modelEndpointKey(""), func(_ shard.Key, decode func(any)) bool {
 		var e StoredModelEndpoint
@@ -106,7 +107,8 @@ func modelConfig(v *shard.View, _ *struct{}) (c ModelConfig, err error) {
 func modelStatus(v *shard.View, name string) (s domain.ModelStatus) {
 	v.Get(modelStatusKey(name), &s)
 	if today := v.Now().Truncate(24 * time.Hour); today.After(s.Day) {
-		s.Day, s.CallsToday = today, 0
+		s.Day = today
+		s.CallsToday = 0
 	}
 	return s
 }
@@ -153,9 +155,11 @@ func saveModel(tx *shard.Tx, c *SaveModel) (domain.ModelEndpoint, error) {
 	case !c.New && c.IfMatch != domain.AnyMatch && c.IfMatch != old.Version:
 		err = domain.Errorf(domain.Precondition, "Someone else has changed this endpoint since you loaded it.")
 	}
+
 	if err != nil {
 		return domain.ModelEndpoint{}, err
 	}
+
 	e.Version, e.ChangedAt, e.HasSecret = config.Version, tx.At(), len(e.SealedSecret) > 0
 	e.Status = domain.ModelStatus{} // it has a row of its own
 	tx.Put(modelEndpointKey(e.Name), &e)
@@ -212,11 +216,14 @@ func reportModelUsage(tx *shard.Tx, c *usageCommand) (struct{}, error) {
 	if !tx.Has(modelEndpointKey(c.Name)) {
 		return struct{}{}, nil
 	}
-	s, u := modelStatus(&tx.View, c.Name), &c.Usage
+
+	s := modelStatus(&tx.View, c.Name)
+	u := &c.Usage
 	s.Queued, s.CircuitOpen, s.LastAnswer = u.Queued, u.CircuitOpen, cmp.Or(u.LastAnswer, s.LastAnswer)
 	s.CallsToday = max(s.CallsToday+u.CallsToday, 0)
 	if u.LastError != "" {
-		s.LastError, s.LastErrorAt = u.LastError, u.LastErrorAt
+		s.LastError = u.LastError
+		s.LastErrorAt = u.LastErrorAt
 	}
 	if s.Results == nil {
 		s.Results = map[string]uint64{}
@@ -224,6 +231,7 @@ func reportModelUsage(tx *shard.Tx, c *usageCommand) (struct{}, error) {
 	for result, n := range u.Results {
 		s.Results[result] += n
 	}
+
 	tx.Put(modelStatusKey(c.Name), &s)
 	return struct{}{}, nil
 }
@@ -241,7 +249,9 @@ func RestoreValue(k shard.Key, value []byte, clusterKeys []byte) (restored []byt
 	}
 	e.Enabled = e.Enabled && e.Format == domain.ModelFormatLocal
 	if clusterKeys == nil && e.HasSecret {
-		e.SealedSecret, e.HasSecret, e.NeedsSecret = nil, false, true
+		e.SealedSecret = nil
+		e.HasSecret = false
+		e.NeedsSecret = true
 	}
 	return wire.Marshal(&e), true, nil
 }

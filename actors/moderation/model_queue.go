@@ -63,12 +63,15 @@ func (x *modelIndex) changed(tx *shard.Tx) {
 
 // modelQueues returns the index of the shard that has a slot.
 func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelRequest {
-	x, changes := &s.index, uint64(0)
+	x := &s.index
+	changes := uint64(0)
 	v.Get(modelChangesKey(), &changes)
 	if x.queues != nil && x.changes == changes {
 		return x.queues
 	}
-	queues, index := map[string][]ModelRequest{}, in.Shard(s.shards)
+
+	queues := map[string][]ModelRequest{}
+	index := in.Shard(s.shards)
 	keys := v.Scanner(nil)
 	defer keys.Close()
 	for slot := slotOf(index, s.shards); slot < slotOf(index+1, s.shards); slot++ {
@@ -79,10 +82,13 @@ func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelR
 			return true
 		})
 	}
+
 	for _, queue := range queues {
 		slices.SortStableFunc(queue, func(a, b ModelRequest) int { return a.At.Compare(b.At) })
 	}
-	x.queues, x.changes = queues, changes
+
+	x.queues = queues
+	x.changes = changes
 	return queues
 }
 
@@ -90,12 +96,15 @@ func (s *service) modelQueues(v *shard.View, in domain.Slot) map[string][]ModelR
 // have more requests than there are free places, so it can never fill the queue for others.
 func (s *service) enqueue(tx *shard.Tx, route *modelRoute, r *ModelRequest) bool {
 	queues := s.modelQueues(&tx.View, r.Decision.Slot())
-	queue, account, own := queues[route.Name], r.Account(), 0
+	queue := queues[route.Name]
+	account := r.Account()
+	own := 0
 	for i := range queue {
 		if queue[i].Account() == account {
 			own++
 		}
 	}
+
 	if (len(queue)+own)*s.shards >= route.QueueLimit {
 		if s.index.overflow == nil {
 			s.index.overflow = map[string]uint64{}
@@ -103,6 +112,7 @@ func (s *service) enqueue(tx *shard.Tx, route *modelRoute, r *ModelRequest) bool
 		s.index.overflow[route.Name]++
 		return false
 	}
+
 	tx.Put(modelRequestKey(r.Decision), r)
 	queues[route.Name] = append(queues[route.Name], *r)
 	s.index.changed(tx)
@@ -163,6 +173,7 @@ func queueHead(queue []ModelRequest) (head []ModelRequest) {
 	if len(queue) <= modelPollLimit {
 		return slices.Clone(queue)
 	}
+
 	var rounds [modelPollLimit][]int // round n has the index of each account's nth request
 	seen := map[domain.ID]int{}
 	for i := 0; i < len(queue) && len(rounds[0]) < modelPollLimit; i++ {
@@ -171,6 +182,7 @@ func queueHead(queue []ModelRequest) (head []ModelRequest) {
 			rounds[n], seen[account] = append(rounds[n], i), n+1
 		}
 	}
+
 	for _, i := range slices.Concat(rounds[:]...)[:modelPollLimit] {
 		head = append(head, queue[i])
 	}
@@ -188,7 +200,8 @@ type pendingRequest struct {
 
 // pendingRequest returns nil if the request is finished, or if its content was replaced, deleted or decided since.
 func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequest {
-	p, ok := new(pendingRequest), false
+	p := new(pendingRequest)
+	ok := false
 	if v.Get(modelRequestKey(decision), &p.ModelRequest) {
 		p.decision, p.evidence, ok = s.standingInput(v, decision)
 		p.edited = !ok && p.decision.ID == decision && shownBehindEdit(v, &p.decision)
@@ -196,6 +209,7 @@ func (s *service) pendingRequest(v *shard.View, decision domain.ID) *pendingRequ
 	if (!ok && !p.edited) || !p.decision.Told.Equal(p.Told) {
 		return nil
 	}
+
 	var reports storedReports
 	v.Get(reportsKey(p.decision.Author, p.decision.Subject), &reports)
 	if reports.Open {

@@ -103,7 +103,9 @@ func (c Client) TakeModelRoutes(ctx context.Context, index int, config *ModelCon
 	for i := range config.Endpoints {
 		if e := &config.Endpoints[i]; e.Enabled {
 			route := modelRoute{e.Name, e.ModelSettings}
-			route.URL, route.Policy, route.Categories = "", "", nil
+			route.URL = ""
+			route.Policy = ""
+			route.Categories = nil
 			cmd.Routes.Routes = append(cmd.Routes.Routes, route)
 		}
 	}
@@ -118,6 +120,7 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 	if len(routes) == 0 || !routable(d, item) {
 		return false
 	}
+
 	for i := range routes {
 		route := &routes[i]
 		trigger := route.trigger(d, item)
@@ -153,19 +156,27 @@ func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []mo
 	if i < 0 || !wantsEmbedding(d) || d.Crisis() {
 		return false
 	}
+
 	final := func(o domain.RuleOutcome) bool { return o.Catches() && !o.Learned() && !o.Releasable() }
 	if d.Status == domain.Held && (!d.StoppedByRules() || slices.ContainsFunc(d.Rules, final)) {
 		return false
 	}
+
 	r := routes[i].request(tx, d, domain.ModelTriggerLearning, d.Author)
-	r.Hold, r.HoldOnFailure, r.HoldOnRefusal, r.Release, r.Waiting = false, false, false, nil, d.Status == domain.Held
+	r.Hold = false
+	r.HoldOnFailure = false
+	r.HoldOnRefusal = false
+	r.Release = nil
+	r.Waiting = d.Status == domain.Held
 	return s.enqueue(tx, &routes[i], r) && r.Waiting
 }
 
 // routeReport queues a request for a published revision that has been reported and has no final answer yet. A failure
 // never holds such content, or a single report could take anything down while the endpoint is unavailable.
 func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Item, reporters []domain.ID) {
-	routes, earlier, reports := s.routesFor(&tx.View, item), item.ModelAnswer(), len(reporters)
+	routes := s.routesFor(&tx.View, item)
+	earlier := item.ModelAnswer()
+	reports := len(reporters)
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
 		return r.Covers(d.Space) && r.wantsReports(reports) && r.supersedes(earlier) && !r.seesNothing(item) &&
 			!r.defersToRules(d)
@@ -202,6 +213,7 @@ func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
 		(d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item))) {
 		return ""
 	}
+
 	unsupported := func(o domain.RuleOutcome) bool {
 		return !o.Exempt && slices.Contains(o.Labels, domain.LabelUnsupportedLanguage)
 	}

@@ -61,6 +61,7 @@ func (c Client) ReviewedSamples(ctx context.Context, s *domain.ModelSettings,
 		}
 		all = append(all, some...)
 	}
+
 	slices.SortFunc(all, func(a, b reviewedDecision) int { return newestFirst(a.ID, b.ID) })
 	for _, d := range all[:min(len(all), q.Limit)] {
 		r, err := c.record(ctx, d.Automatic)

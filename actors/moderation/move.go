@@ -35,6 +35,7 @@ func itemMoved(tx *shard.Tx, _ *domain.Event, e *domain.ItemMoved) error {
 			indexStrike(tx, &d)
 		}
 	}
+
 	moveImages(tx, e)
 	tx.Emit(e)
 	return nil

@@ -26,17 +26,21 @@ func applyExemptions(j *domain.Judgement) {
 		}
 		for k := range j.Outcomes {
 			if o := &j.Outcomes[k]; !o.Digest.IsZero() && by.ExemptsFrom(o) {
-				o.Exempt, changed = true, true
+				o.Exempt = true
+				changed = true
 			}
 		}
 	}
+
 	if !changed {
 		return
 	}
+
 	all := domain.ActionNone
 	for i := range j.Outcomes {
 		all = max(all, j.Outcomes[i].Effect())
 	}
+
 	for i := range j.Shadows {
 		if j.Shadows[i].Alone {
 			j.Shadows[i].Actual = all

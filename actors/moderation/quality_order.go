@@ -35,7 +35,8 @@ type trialCandidate struct {
 // reviewOrder, which would otherwise reveal the groups in a round.
 func drawOrder(reviewer domain.ID) func(a, b trialCandidate) int {
 	return func(a, b trialCandidate) int {
-		x, y := a.Sample.ID[:], b.Sample.ID[:]
+		x := a.Sample.ID[:]
+		y := b.Sample.ID[:]
 		return cmp.Or(cmp.Compare(b.Trial, a.Trial),
 			cmp.Compare(domain.Hash64([]byte("draw"), x, reviewer[:]), domain.Hash64([]byte("draw"), y, reviewer[:])))
 	}
@@ -46,6 +47,7 @@ func draw(all []trialCandidate, reviewer domain.ID, trials []storedTrial) (drawn
 	if len(all) == 0 {
 		return nil
 	}
+
 	slices.SortFunc(all, drawOrder(reviewer))
 	var counts domain.TrialCounts
 	for i := range trials {
@@ -53,9 +55,11 @@ func draw(all []trialCandidate, reviewer domain.ID, trials []storedTrial) (drawn
 			counts.Add(&trials[i].Counts)
 		}
 	}
+
 	for _, c := range all {
 		if group := &counts.Groups[c.Group]; c.Trial == all[0].Trial && group.Reviewed < domain.TrialReviews {
-			c.round, group.Reviewed = group.Reviewed, group.Reviewed+1
+			c.round = group.Reviewed
+			group.Reviewed = group.Reviewed + 1
 			drawn = append(drawn, c)
 		}
 	}
@@ -79,7 +83,9 @@ func (s *service) openSamples(v *shard.View, q *qualityQuery) (p openSamplesPart
 	for _, bucket := range s.buckets(q.Slot) {
 		scanBacklogs(v, q.Query.Space, bucket, func(_ shard.Key, open []domain.ID) { ids = append(ids, open...) })
 	}
-	open, reviewer := map[domain.ID]*storedSample{}, q.Query.Reviewer
+
+	open := map[domain.ID]*storedSample{}
+	reviewer := q.Query.Reviewer
 	for _, id := range ids {
 		if x, ok := sampleFor(v, &q.Query, id); ok {
 			open[id] = &x
@@ -89,11 +95,13 @@ func (s *service) openSamples(v *shard.View, q *qualityQuery) (p openSamplesPart
 			}
 		}
 	}
+
 	s.scanTrials(v, q.Query.Space, q.Slot, func(t *storedTrial) { p.Trials = append(p.Trials, *t) })
 	p.Open, p.Candidates = len(open), draw(p.Candidates, reviewer, p.Trials)
 	for i := range p.Candidates {
 		p.Candidates[i].Sample = open[p.Candidates[i].Sample.ID].load(v)
 	}
+
 	slices.SortFunc(ids, func(a, b domain.ID) int { return reviewOrder(reviewer, a, b) })
 	for left := q.Limit; left > 0 && len(ids) > 0; ids = ids[1:] {
 		if id := ids[0]; open[id] != nil && (q.ID.IsZero() || reviewOrder(reviewer, id, q.ID) > 0) {
@@ -141,6 +149,7 @@ func (c Client) QualitySamples(ctx context.Context, q domain.QualityQuery,
 	if err != nil {
 		return out, domain.Wrap(op, err)
 	}
+
 	var all openSamplesPart
 	for i := range c.sys.Shards(Name) {
 		query := &qualityQuery{Query: q, Slot: c.first(i), Limit: p.Limit + 1}
@@ -166,6 +175,7 @@ func (all *openSamplesPart) page(reviewer domain.ID, after samplePlace, limit in
 			list = append(list, trialCandidate{Sample: x, round: lastRound})
 		}
 	}
+
 	compare := func(c trialCandidate, p samplePlace) int {
 		return cmp.Or(cmp.Compare(c.round, p.round), reviewOrder(reviewer, c.Sample.ID, p.id))
 	}

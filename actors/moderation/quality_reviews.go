@@ -57,6 +57,7 @@ func (x *storedSample) load(v *shard.View) domain.QualitySample {
 	if x.Reviewer.IsZero() {
 		return out
 	}
+
 	var last domain.Decision
 	v.Scan(shard.KeyOf(tableDecision, x.Author, x.Subject[:]), func(_ shard.Key, decode func(any)) bool {
 		last = domain.Decision{}
@@ -84,7 +85,8 @@ func reviewSample(tx *shard.Tx, c *domain.ReviewQualitySample) (none struct{}, e
 	case !ok || !c.By.Moderates(c.Space):
 		return none, errNoSample()
 	case x.Reviewer.IsZero():
-		x.Reviewer, x.Judgments.Review = c.By.ID, c.Review
+		x.Reviewer = c.By.ID
+		x.Judgments.Review = c.Review
 		tx.Put(sampleKey(c.Space, c.ID), &x)
 		countSample(tx, &x)
 		leaveBacklog(tx, c.Space, c.ID)
@@ -130,6 +132,7 @@ func (s *service) countQuality(v *shard.View, q *qualityQuery) (c domain.Quality
 			return true
 		})
 	}
+
 	c.Full = s.backlogFull(s.backlog(v, q.Query.Space, q.Slot, nil))
 	return c, nil
 }

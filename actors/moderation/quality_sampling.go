@@ -135,6 +135,7 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	if rates, _ := q.Rates(d.Space); d.Automated() || !q.Selects(d.ID, rates.Moderator) {
 		return
 	}
+
 	var x storedSample
 	key := sampleKey(d.Space, sampleID(d.Author, d.Subject, d.Rev))
 	exists := tx.Get(key, &x)
@@ -145,7 +146,10 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 	if !independent || !x.Decision.IsZero() || x.Trial != 0 {
 		return
 	}
-	x.Decision, x.Judgments.Human, x.Judgments.Moderator = d.ID, d.Status, d.By
+
+	x.Decision = d.ID
+	x.Judgments.Human = d.Status
+	x.Judgments.Moderator = d.By
 	if exists {
 		tx.Put(key, &x)
 	} else if e, ok := firstEvidence(&tx.View, d); ok && !e.Gone {
@@ -157,7 +161,8 @@ func (s *service) sampleHuman(tx *shard.Tx, d *domain.Decision) {
 func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) bool {
 	x.Space, x.Author, x.Subject, x.Rev, x.At = d.Space, d.Author, d.Subject, d.Rev, tx.Now()
 	id := x.id()
-	key, backlog := sampleKey(x.Space, id), backlogOf(tx, x)
+	key := sampleKey(x.Space, id)
+	backlog := backlogOf(tx, x)
 	if tx.Format() < domain.Format6 || s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot(), backlog)) || tx.Has(key) {
 		return false
 	}
@@ -169,6 +174,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 			}
 		})
 	}
+
 	var open []domain.ID
 	backlogKey := append(qualityKey(rowQualityBacklog, id.Slot(), x.Space), backlog...)
 	tx.Get(backlogKey, &open)
@@ -261,7 +267,9 @@ func unsampleHuman(tx *shard.Tx, d *domain.Decision) {
 	case x.Judgments.Automatic == 0:
 		deleteSample(tx, d.Space, id)
 	default:
-		x.Decision, x.Judgments.Human, x.Judgments.Moderator = domain.ID{}, 0, domain.ID{}
+		x.Decision = domain.ID{}
+		x.Judgments.Human = 0
+		x.Judgments.Moderator = domain.ID{}
 		tx.Put(key, &x)
 	}
 }

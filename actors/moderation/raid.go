@@ -39,19 +39,23 @@ func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKin
 	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
 		return raidCheck{}
 	}
+
 	tx.Get(countsKey(item.Space, item.Author.ID), &item.Counts)
 	if !item.ByNewcomer() {
 		return raidCheck{}
 	}
+
 	c := s.raids.Fingerprint(withQuotesMarked(item), parents...)
 	if c == nil {
 		return raidCheck{}
 	}
+
 	c.Copy = domain.RaidCopy{Kind: kind, Subject: item.ID, Rev: item.Rev, Author: item.Author.ID, Post: item.Post}
 	m := s.raids.Observe(*c, tx.At())
 	if m.SimilarAuthors > 0 || m.DomainAuthors > 0 {
 		signals := item.EnsureSignals()
-		signals.SimilarAuthors, signals.DomainAuthors = uint32(m.SimilarAuthors), uint32(m.DomainAuthors)
+		signals.SimilarAuthors = uint32(m.SimilarAuthors)
+		signals.DomainAuthors = uint32(m.DomainAuthors)
 	}
 	return raidCheck{c, m.Holds()}
 }
@@ -65,14 +69,17 @@ func withQuotesMarked(item *domain.Item) *domain.Item {
 			quotes.WriteString(line)
 		}
 	}
+
 	if quotes.Len() == 0 {
 		return item
 	}
+
 	bare := func(line string) string { return strings.Trim(line, "> \n") }
 	quoted := map[string]bool{}
 	for line := range strings.Lines(markdown.Plain(domain.Markdown, quotes.String())) {
 		quoted[bare(line)] = true
 	}
+
 	var text strings.Builder
 	for line := range strings.Lines(item.Text) {
 		if quoted[bare(line)] {
@@ -80,6 +87,7 @@ func withQuotesMarked(item *domain.Item) *domain.Item {
 		}
 		text.WriteString(line)
 	}
+
 	marked := *item
 	marked.Text = text.String()
 	return &marked
@@ -92,7 +100,8 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	if c == nil {
 		return
 	}
-	c.Copy.Decision, c.Rejected = d.ID, d.Status == domain.Rejected
+	c.Copy.Decision = d.ID
+	c.Rejected = d.Status == domain.Rejected
 	if c.Held = r.hold && !c.Rejected; c.Held {
 		holdForRaid(tx, d, &c.Copy)
 	}

@@ -35,6 +35,7 @@ func applyRaid(tx *shard.Tx, e *domain.RaidChanged, c *domain.RaidCopy) bool {
 	if !tx.Get(evidenceKey(c.Decision), &evidence) || evidence.Gone || h.key == nil {
 		return false
 	}
+
 	switch last := lastDecision(&tx.View, c.Author, c.Subject, c.Rev); {
 	case staysUnpublished(&tx.View, &last):
 		return false
@@ -98,7 +99,8 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 		case d.Rev > c.Rev:
 			h.superseded, h.replaced = true, h.replaced || d.Status == domain.Approved
 		case !d.ByPerson():
-			h.automatic, h.key = *d, k
+			h.automatic = *d
+			h.key = k
 		case d.Ticket != ticket:
 			h.reviewed = true
 		}

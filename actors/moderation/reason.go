@@ -36,7 +36,9 @@ const noReason = "The moderator did not give a reason."
 
 // hold turns d into a hold with the message of a code. post is the item's post, if it is a comment.
 func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID) {
-	d.Status, d.Post, d.Review = domain.Held, post, false
+	d.Status = domain.Held
+	d.Post = post
+	d.Review = false
 	d.SetReason(format, code, holdMessages[code])
 }
 

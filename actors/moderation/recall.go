@@ -93,10 +93,12 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), f.Validate(), f.Authorize(c.By)); err != nil {
 		return none, err
 	}
+
 	active, _ := activeRecalls(&tx.View, nil)
 	if slices.ContainsFunc(active, func(r storedRecall) bool { return r.Recall.Filter.Space == f.Space }) {
 		return none, domain.Errorf(domain.Conflict, "Another recall is in progress. Try again when it has finished.")
 	}
+
 	r := storedRecall{Recall: domain.Recall{ID: c.ID, Filter: f, State: domain.RecallRunning, By: c.By.ID, At: tx.At()}}
 	putRecall(tx, &r)
 	tx.Put(recallKey(0, rowSpace, []byte(f.Space), []byte{0}, c.ID[:]), true)
@@ -115,7 +117,8 @@ func undoRecall(tx *shard.Tx, c *domain.UndoRecall) (none domain.Recall, err err
 	if !r.UndoneAt.IsZero() {
 		stored.Undo.Repeat++
 	}
-	stored.Cursor, stored.Undo.Spaces = scanCursor{}, nil
+	stored.Cursor = scanCursor{}
+	stored.Undo.Spaces = nil
 	if c.Spaces != nil && tx.Format() >= domain.Format8 {
 		stored.Undo.Spaces = *c.Spaces
 	}
@@ -141,6 +144,7 @@ func advanceRecall(tx *shard.Tx, c *recallProgress) (struct{}, error) {
 	if err != nil || r.State != c.State || stored.Cursor != c.From || stored.Undo.Repeat != c.Repeat {
 		return struct{}{}, err
 	}
+
 	stored.Cursor, r.Progress, r.Counts = c.To, c.To.percent(), c.Counts
 	switch {
 	case c.To.Slot < domain.Slots:
@@ -149,6 +153,7 @@ func advanceRecall(tx *shard.Tx, c *recallProgress) (struct{}, error) {
 	default:
 		r.State = domain.RecallUndone
 	}
+
 	putRecall(tx, &stored)
 	return struct{}{}, nil
 }

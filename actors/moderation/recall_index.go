@@ -32,7 +32,9 @@ type stoppedRow struct {
 
 // describe sets the fields that depend on the status of a decision and on one of its outcomes.
 func (r *stoppedRow) describe(status domain.Status, o *domain.RuleOutcome) {
-	r.Rejected, r.Named, r.Name = status != domain.Held, len(o.Matches) > 0, ""
+	r.Rejected = status != domain.Held
+	r.Named = len(o.Matches) > 0
+	r.Name = ""
 	if r.Named {
 		r.Name = o.Matches[0].Name
 	}
@@ -99,7 +101,8 @@ func stoppedRowsOfItem(v *shard.View, item shard.Key) (rows []shard.Row) {
 		decode(&d)
 		if len(r.decisions) > 0 && d.Rev != r.rev {
 			r.edited = true
-			rows, r = r.appendRows(rows, v), revisionState{}
+			rows = r.appendRows(rows, v)
+			r = revisionState{}
 		}
 		r.add(k, &d)
 		return true
@@ -137,10 +140,12 @@ func (r *revisionState) appendRows(rows []shard.Row, v *shard.View) []shard.Row 
 	if !caught || r.released || r.sanctioned {
 		return rows
 	}
+
 	row := stoppedRow{Reviewed: r.reviewed, Edited: r.edited, Recalled: d.Origin() == domain.OriginRecall}
 	if e := new(evidenceHeader); !row.Recalled && v.Get(evidenceKey(d.ID), e) && !e.Gone {
 		return appendStoppedRows(rows, d, d.ID, e.Item.Space, row)
 	}
+
 	row.Decision = d.ID
 	for _, id := range r.decisions {
 		if e := new(evidenceHeader); v.Get(evidenceKey(id), e) && !e.Gone {

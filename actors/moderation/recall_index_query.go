@@ -53,7 +53,8 @@ func (s *service) queryStoppedIndex(v *shard.View, q *stoppedQuery, end domain.S
 		}
 		if q.Summarize {
 			read += r.summarize(p.Summary, p.Next.Slot)
-			p.Next.Slot, full = p.Next.Slot+1, read >= summaryPageRows
+			p.Next.Slot = p.Next.Slot + 1
+			full = read >= summaryPageRows
 		} else {
 			full = r.list(&p)
 		}
@@ -98,15 +99,19 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 	var found []stoppedEntry
 	var version *domain.RuleOutcome
 	var last domain.ID // if a version has more rows than fit, the evidence up to which all versions were read
-	rows, open := 0, 0
+	rows := 0
+	open := 0
 	r.each(p.Next, func(e *stoppedEntry) bool {
 		if e.version != version {
-			version, rows, open = e.version, 0, 0
+			version = e.version
+			rows = 0
+			open = 0
 		}
 		if !last.IsZero() && compareIDs(e.evidence, last) > 0 {
 			return false
 		}
-		found, rows = append(found, *e), rows+1
+		found = append(found, *e)
+		rows = rows + 1
 		if !e.Reviewed && !e.Edited {
 			open++
 		}
@@ -120,6 +125,7 @@ func (r *stoppedReader) list(p *stoppedPage) (full bool) {
 			p.Items = append(p.Items, stoppedItem{Decision: e.Decision, Reviewed: e.Reviewed, Edited: e.Edited})
 		}
 	}
+
 	p.Next.After = last
 	if last.IsZero() {
 		p.Next.Slot++
@@ -142,7 +148,8 @@ func (r *stoppedReader) each(at scanCursor, fn func(*stoppedEntry) bool) {
 	prefix := shard.KeyAt(tableStopped, at.Slot, r.rule)
 	for next := prefix; next != nil && r.err == nil; {
 		from := next
-		next, e.version = nil, nil
+		next = nil
+		e.version = nil
 		var current []byte // the key up to the evidence ID, of e.version
 		r.rows.Scan(prefix, from, func(k shard.Key, val []byte) bool {
 			version := k[:len(k)-stoppedSuffix]
@@ -188,11 +195,13 @@ func (r *stoppedReader) identify(version []byte, decision domain.ID) *domain.Rul
 	if known {
 		return found
 	}
+
 	record, err := r.service.decision(r.view, &byID{decision})
 	if err != nil {
 		r.err = fmt.Errorf("index row of decision %s: %v", decision, err)
 		return nil
 	}
+
 	rule, _, _ := bytes.Cut(version, []byte{0})
 	anyName := *r.filter
 	anyName.Name = ""

@@ -35,6 +35,7 @@ func (s *service) recallItems(tx *shard.Tx, c *recallItems) (out recalledItems, 
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return out, err
 	}
+
 	for micros, size := 0, 0; out.Done < len(c.Decisions) && micros < textsMicros && size < textsBytes; out.Done++ {
 		id := c.Decisions[out.Done]
 		old, e, ok := s.standingInput(&tx.View, id)
@@ -92,10 +93,13 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	if outOfFuel(judged.Outcomes) {
 		return nil, nil, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
+
 	keepStatefulVerdicts(&judged, old, e.Reads, recalled)
 	d = conclude(tx.Format(), &e.Item, judged.Outcomes)
 	explainModelHold(tx.Format(), d, old.Model)
-	d.Kind, d.Generation, d.Editor = old.Kind, generation, old.Editor
+	d.Kind = old.Kind
+	d.Generation = generation
+	d.Editor = old.Editor
 	s.holdUnlessSafe(tx, d, &e.Item)
 	failed := slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Catches() && o.Failure != "" })
 	switch {
@@ -223,6 +227,7 @@ func (s *service) revertItems(tx *shard.Tx, c *recallRange) (slot domain.Slot, e
 			break
 		}
 	}
+
 	for _, k := range keys {
 		tx.Delete(k)
 		revertOrSkip(tx, c, domain.ID(k[len(k)-len(domain.ID{}):]))
@@ -256,6 +261,7 @@ func revert(tx *shard.Tx, d *domain.Decision, e *storedEvidence) {
 	if d.Editor == nil {
 		recount(tx, &before, d.Status)
 	}
-	before.Ticket, before.Post = before.ID, d.Post
+	before.Ticket = before.ID
+	before.Post = d.Post
 	announce(tx, domain.Moderated{Decision: before, Undone: true, Text: e.brief(), Recall: d.Recall})
 }

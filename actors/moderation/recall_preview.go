@@ -92,7 +92,8 @@ func (c Client) previewAuthors(ctx context.Context, f *domain.RecallFilter,
 		}
 		return c.previewDecisions(ctx, f, page.recallable(), &p)
 	})
-	p.Reviewed, p.Edited = counts.Reviewed, counts.Edited
+	p.Reviewed = counts.Reviewed
+	p.Edited = counts.Edited
 	p.Matched = p.Publish + p.Queue + p.Stopped + p.Reviewed + p.Edited
 	return p, err
 }
@@ -119,17 +120,20 @@ func (c Client) previewDecisions(ctx context.Context, f *domain.RecallFilter, de
 // estimate evaluates the random sample of a summary, and scales the results up to all revisions.
 func (c Client) estimate(ctx context.Context, f *domain.RecallFilter,
 	totals *stoppedSummary) (*domain.RecallEstimate, []domain.RecallSample, error) {
-	sample, byShard := totals.Sample.trim(), make([][]domain.ID, len(c.sys.Shards(Name)))
+	sample := totals.Sample.trim()
+	byShard := make([][]domain.ID, len(c.sys.Shards(Name)))
 	for _, id := range sample {
 		i := id.Slot().Shard(len(byShard))
 		byShard[i] = append(byShard[i], id)
 	}
+
 	sampled := domain.RecallPreview{Samples: []domain.RecallSample{}}
 	for _, decisions := range byShard {
 		if err := c.previewDecisions(ctx, f, decisions, &sampled); err != nil {
 			return nil, nil, err
 		}
 	}
+
 	scale := func(n int) int {
 		return int(math.Round(float64(n) * float64(totals.Open) / float64(max(len(sample), 1))))
 	}

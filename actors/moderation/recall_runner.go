@@ -71,7 +71,8 @@ func (c Client) recallAll(ctx context.Context, recall domain.ID, f *domain.Recal
 		if err != nil {
 			return nil, err
 		}
-		samples, decisions = append(samples, out.Samples...), decisions[out.Done:]
+		samples = append(samples, out.Samples...)
+		decisions = decisions[out.Done:]
 	}
 	return samples, nil
 }

@@ -86,7 +86,8 @@ func (s *service) scanEvidence(v *shard.View, q *stoppedQuery, end domain.Slot) 
 				p.Items = append(p.Items, item)
 			}
 		}
-		looked, p.Next.After = looked+page.Looked, page.Next
+		looked = looked + page.Looked
+		p.Next.After = page.Next
 		if page.Next.IsZero() {
 			p.Next.Slot++
 		}
@@ -99,6 +100,7 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 	if (c.Status == domain.Approved && !c.Human) || (f.Space != domain.FirstSpace && item.Space != f.Space) {
 		return it, false
 	}
+
 	var last domain.Decision
 	all, _ := s.decisions(v, &bySubject{item.Author.ID, item.ID})
 	for _, d := range all {
@@ -107,11 +109,13 @@ func (s *service) findStopped(v *shard.View, f *domain.RecallFilter, c *Case) (i
 			it.Edited = true
 		case d.Rev < item.Rev:
 		case !d.ByPerson():
-			last, it.Reviewed = d, false
+			last = d
+			it.Reviewed = false
 		default:
 			it.Reviewed = true
 		}
 	}
+
 	it.Decision, it.Status, it.Outcomes = last.ID, last.Status, matchingOutcomes(f, last.Rules)
 	inRange := inTimeRange(f, last.ID) || last.Origin() == domain.OriginRecall // then the original is in range
 	return it, len(it.Outcomes) > 0 && inRange && !last.InTrial()
@@ -129,7 +133,8 @@ func matchingOutcomes(f *domain.RecallFilter, outcomes []domain.RuleOutcome) (fo
 		if !o.Catches() || !own {
 			continue
 		}
-		short, name := domain.RuleOutcome{Rule: rule, Version: o.Version, Digest: o.Digest, Config: o.Config}, ""
+		short := domain.RuleOutcome{Rule: rule, Version: o.Version, Digest: o.Digest, Config: o.Config}
+		name := ""
 		if len(o.Matches) > 0 {
 			name = o.Matches[0].Name
 			short.Matches = []domain.RuleMatch{{Name: name}}

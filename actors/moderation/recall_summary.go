@@ -52,7 +52,8 @@ func countCandidate(c *domain.RecallCandidate, row *stoppedRow) {
 	at := row.Decision.Time()
 	one := domain.RecallCandidate{Held: 1, First: at, Last: at}
 	if row.Rejected {
-		one.Held, one.Rejected = 0, 1
+		one.Held = 0
+		one.Rejected = 1
 	}
 	addCandidate(c, &one)
 	if row.Named {
@@ -85,6 +86,7 @@ func (s *stoppedSummary) add(page *stoppedPage) {
 			countCandidate(s.candidate(&it.Outcomes[i]), &row)
 		}
 	}
+
 	if more := page.Summary; more != nil {
 		s.Open, s.Reviewed, s.Edited = s.Open+more.Open, s.Reviewed+more.Reviewed, s.Edited+more.Edited
 		for _, c := range more.Candidates {

@@ -115,10 +115,12 @@ func (s *service) recentCases(v *shard.View, q *recentQuery) (Page, error) {
 		}
 		return r.page, r.err
 	}
+
 	for slot, before := q.First, q.Before; slot < q.End; slot++ {
 		binary.BigEndian.PutUint16(before[:], uint16(slot))
 		r.advance(before)
 	}
+
 	for steps := 1; len(r.heads) > 0 && r.err == nil; steps++ {
 		head := heap.Pop(&r.heads).(slotHead)
 		r.page.Looked += head.examined
@@ -172,7 +174,8 @@ func seekField(w *wire.Reader, key uint64) bool {
 
 // add adds a decision's case to the page, unless its content was deleted or the filter excludes it.
 func (r *recentReader) add(decision domain.ID) {
-	key, before := evidenceKey(decision), len(r.page.Cases)
+	key := evidenceKey(decision)
+	before := len(r.page.Cases)
 	r.evidence.Scan(key, key, func(k shard.Key, val []byte) bool {
 		if r.includes(val) {
 			r.one(k, val)
@@ -182,6 +185,7 @@ func (r *recentReader) add(decision domain.ID) {
 	if len(r.page.Cases) == before {
 		return
 	}
+
 	c := &r.page.Cases[before]
 	if (r.filter.Judgments && !r.addJudgments(c, decision)) || (r.filter.History && !r.addHistory(c, decision)) {
 		r.page.Cases = r.page.Cases[:before]
@@ -231,7 +235,8 @@ func (c Client) RecentCases(ctx context.Context, f RecentFilter) iter.Seq2[*Case
 				yield(nil, domain.Wrap("moderation.RecentCases", err))
 				return
 			}
-			next.cases, next.query.Before = page.Cases, page.Next
+			next.cases = page.Cases
+			next.query.Before = page.Next
 			examined += page.Looked
 			if !yield(nil, nil) {
 				return

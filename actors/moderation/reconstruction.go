@@ -34,7 +34,8 @@ func (c Client) Reconstruct(ctx context.Context, id domain.ID) (*Reconstruction,
 	}
 	r := &Reconstruction{Decision: record.Decision, Note: why(&record), client: c}
 	if r.Note == "" {
-		r.Item, r.reads = record.Evidence.Item, record.Evidence.Reads
+		r.Item = record.Evidence.Item
+		r.reads = record.Evidence.Reads
 	}
 	return r, nil
 }
@@ -49,6 +50,7 @@ func (r *Reconstruction) Open(ctx context.Context) error {
 		}
 		r.order = append(r.order, i)
 	}
+
 	slices.SortStableFunc(r.order, func(a, b int) int { return cmp.Compare(r.turn(a), r.turn(b)) })
 	var earlier []domain.RuleOutcome
 	for _, i := range r.order {
@@ -118,10 +120,12 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 		case r.Item.ModelAnswer() != nil && v.ModelAnswer() == nil:
 			*o = domain.RuleOutcome{Rule: o.Rule, Abstain: true}
 		default:
-			released, o.Exempts = o.Exempts, nil
+			released = o.Exempts
+			o.Exempts = nil
 		}
 		o.Exempt, earlier = false, append(earlier, *o)
 	}
+
 	applyExemptions(&j)
 	for i := range j.Outcomes {
 		if o := &j.Outcomes[i]; o.Action == domain.ActionHold && slices.Contains(released, o.Rule) {

@@ -35,6 +35,7 @@ func (s *service) record(v *shard.View, q *byAuthor) (domain.AuthorRecord, error
 			return true
 		})
 	}
+
 	for _, subject := range q.Subjects[:min(len(q.Subjects), maxSubjects)] {
 		ds, err := s.decisions(v, &bySubject{q.Author, subject})
 		if err != nil {

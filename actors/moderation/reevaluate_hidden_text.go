@@ -59,22 +59,26 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 	if i < 0 { // it is pending, and will be evaluated in full
 		return false, nil
 	}
+
 	var r reevaluation
 	marker := reevaluatedKey(c.Author, c.Subject, c.Rev)
 	if tx.Get(marker, &r) {
 		return r.Decision == all[i].ID, nil
 	}
+
 	var first domain.Decision
 	var e storedEvidence
 	if !tx.Get(decisionKey(c.Author, c.Subject, c.Rev, 0), &first) || !tx.Get(evidenceKey(first.ID), &e) || e.Gone {
 		return false, nil
 	}
+
 	fields := e.Item.PublicFields()
 	fields.Text = markdown.ForRules(domain.Markdown, c.Source)
 	text := fields.RuleText()
 	if e.Item.Text == text {
 		return false, nil
 	}
+
 	superseded := i < len(all)-1
 	if all[i].Status == domain.Approved {
 		named(&tx.View, &e)
@@ -86,6 +90,7 @@ func (s *service) reevaluate(tx *shard.Tx, c *reevaluate) (stopped bool, err err
 		// A moderator sees the full text before approving it. The end of a quarantine would use the stored evidence.
 		tx.Delete(unaskedKey(c.Author, c.Subject))
 	}
+
 	tx.Put(marker, &r)
 	return !r.Decision.IsZero(), nil
 }
@@ -100,6 +105,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	if outOfFuel(judged.Outcomes) {
 		return r, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
+
 	d := conclude(tx.Format(), item, judged.Outcomes)
 	d.Generation = generation
 	switch {
@@ -110,6 +116,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	case approval.ByPerson(): // rules do not overrule a moderator, but this one has not seen everything
 		hold(tx.Format(), d, domain.ReasonHiddenText, d.Post)
 	}
+
 	s.cite(tx, d, item)
 	appendDecision(tx, d, &storedEvidence{Item: *item}, judged.Reads)
 	if !approval.ByPerson() && approval.Editor == nil {

@@ -28,11 +28,13 @@ func onlyUnasked(d *domain.Decision) (rules []string) {
 	if d.Status == domain.Approved || d.Raid {
 		return nil
 	}
+
 	switch d.ReasonCode() {
 	case domain.ReasonLockdown, domain.ReasonModelWait, domain.ReasonGuest, domain.ReasonPremoderation,
 		domain.ReasonImageReview:
 		return nil
 	}
+
 	for i := range d.Rules {
 		switch o := &d.Rules[i]; {
 		case o.Failure == domain.FailedQuarantined && !o.Exempt:
@@ -60,6 +62,7 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 	if generation < c.Generation {
 		return false, domain.Errorf(domain.Unavailable, "The shard has not loaded this rule set yet.")
 	}
+
 	var set domain.RuleSet
 	tx.Get(ruleSetKey(), &set)
 	suspended := func(name string) bool {
@@ -82,9 +85,11 @@ func (s *service) judgeAgain(tx *shard.Tx, c *judgeAgain) (more bool, err error)
 			return !more
 		})
 	}
+
 	for _, k := range keys {
 		tx.Delete(k)
-		author, subject := domain.ID(k[3:]), domain.ID(k[3+len(domain.ID{}):])
+		author := domain.ID(k[3:])
+		subject := domain.ID(k[3+len(domain.ID{}):])
 		s.again(tx, judge, generation, decisionKey(author, subject, due[string(k)].Rev, 0))
 	}
 	return more, nil
@@ -99,6 +104,7 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 		staysUnpublished(&tx.View, &d) {
 		return
 	}
+
 	named(&tx.View, &e)
 	memory := &latecomer{memory: memory{tx: tx, slot: d.Author.Slot(), space: d.Space}, had: answered(&d)}
 	judged := s.hear(&tx.View, judge, &e.Item, memory)
@@ -115,6 +121,7 @@ func (s *service) again(tx *shard.Tx, judge domain.Judge, generation uint64, key
 			reads[i] = judged.Reads[i]
 		}
 	}
+
 	applyExemptions(&judged)
 	s.applyFallbacks(tx, &e.Item, judged.Outcomes)
 	next := conclude(tx.Format(), &e.Item, judged.Outcomes)

@@ -16,16 +16,20 @@ func (c Client) Replay(ctx context.Context, id domain.ID) (domain.Replay, error)
 	if err != nil {
 		return domain.Replay{}, domain.Wrap(op, err)
 	}
+
 	out := domain.Replay{Decision: r.Decision, Rules: []domain.RuleReplay{}}
 	if out.Note = why(&r); out.Note != "" {
 		return out, nil
 	}
-	out.Same, out.SameFuel = true, true
+
+	out.Same = true
+	out.SameFuel = true
 	if r.Decision.Model != nil {
 		out.Decision.Model = cmp.Or(r.Evidence.Item.ModelAnswer(), r.Decision.Model)
 	}
 	for i := range r.Decision.Rules {
-		stored, reads := r.Decision.Rules[i], []byte(nil)
+		stored := r.Decision.Rules[i]
+		reads := []byte(nil)
 		if i < len(r.Evidence.Reads) {
 			reads = r.Evidence.Reads[i]
 		}
@@ -90,6 +94,7 @@ func (c Client) replayOne(ctx context.Context, e *domain.Evidence, stored domain
 	case domain.ImageRule:
 		return replayImageOutcome(&e.Item, stored), nil
 	}
+
 	out := domain.RuleReplay{Rule: stored.Rule, Stored: stored}
 	config, err := system.Query[[]byte](ctx, c.sys, Name, e.Item.Author.ID.Slot(), opConfig, &whichConfig{stored.Config})
 	if err == nil {

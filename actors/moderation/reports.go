@@ -31,10 +31,12 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 	if t.Subject.IsZero() || tx.Format() < domain.Format6 {
 		return nil
 	}
+
 	all := standing(tx, t.Author, t.Subject)
 	if len(all) == 0 {
 		return nil
 	}
+
 	last := &all[len(all)-1]
 	unreviewed := last.Status == domain.Approved && !last.ByPerson() && last.Editor == nil && !last.InTrial()
 	e, ok := storedInput(&tx.View, last.ID)
@@ -48,6 +50,7 @@ func (s *service) reported(tx *shard.Tx, t *domain.Ticket) error {
 	if !ok || !unreviewed {
 		return nil
 	}
+
 	s.routeReport(tx, last, &e.Item, t.Reporters) // a hold because of the reports cancels it again
 	return domain.Wrap("moderation.reported", s.evaluateReports(tx, &e, last.Kind, uint32(len(t.Reporters))))
 }
@@ -58,7 +61,9 @@ func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e 
 	dropModelRequest(tx, published.ID) // the answer must not publish it again
 	d := *published
 	hold(tx.Format(), &d, domain.ReasonHiddenByReports, t.Post)
-	d.Reports, d.Policy, d.Basis.Locale = uint32(len(t.Reporters)), t.Policy, e.Item.Locale
+	d.Reports = uint32(len(t.Reporters))
+	d.Policy = t.Policy
+	d.Basis.Locale = e.Item.Locale
 	(&copyHistory{automatic: *published, key: keyOf(published)}).replace(tx, d, e.brief())
 }
 
@@ -79,7 +84,8 @@ func trackReports(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketReport || t.Subject.IsZero() || (len(t.Reporters) == 0 && t.Notices == 0) {
 		return
 	}
-	known, open := tx.Get(reportsKey(t.Author, t.Subject), &r), t.State == domain.TicketOpen
+	known := tx.Get(reportsKey(t.Author, t.Subject), &r)
+	open := t.State == domain.TicketOpen
 	if (known && r.Open != open) || (open && t.Notices > 0 && !r.Notice) {
 		storeReports(tx, t)
 	}
@@ -102,15 +108,19 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	if err != nil {
 		return err
 	}
+
 	signals.Reports = reports
 	with, generation, err := s.evaluateAgain(tx, &e.Item)
 	caused, stricter := causedByReports(&with, &without)
 	if err != nil || len(caused.Outcomes) == 0 {
 		return err
 	}
+
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
 	d := conclude(tx.Format(), &e.Item, caused.Outcomes)
-	d.Kind, d.Generation, d.Reports = kind, generation, reports
+	d.Kind = kind
+	d.Generation = generation
+	d.Reports = reports
 	if !stricter {
 		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}

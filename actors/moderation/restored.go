@@ -39,6 +39,7 @@ func replaceDecisions(tx *shard.Tx, item *domain.Item, content *domain.Content, 
 	if was.Rev > item.Rev || decidedHere(item.Rev) {
 		return
 	}
+
 	scanDecisions(tx, item.Author.ID, item.ID, func(k shard.Key, d *domain.Decision) {
 		if !decidedHere(d.Rev) {
 			tx.Delete(k)
@@ -84,7 +85,10 @@ func putHistory(tx *shard.Tx, item *domain.Item, history []domain.Decision) {
 		if i == 0 || d.Rev != history[i-1].Rev {
 			number = 0
 		}
-		d.Kind, d.Subject, d.Author, d.Space = item.Kind, item.ID, item.Author.ID, item.Space
+		d.Kind = item.Kind
+		d.Subject = item.ID
+		d.Author = item.Author.ID
+		d.Space = item.Space
 		if d.Status != domain.Approved {
 			d.Post = item.Post
 		}
@@ -111,7 +115,11 @@ func putRestored(tx *shard.Tx, d *domain.Decision, number uint16) shard.Key {
 // announceRestored emits the event that opens or closes the ticket about held content. The decision has no Ticket, so
 // the item ignores it, and no Policy, which could make the ticket urgent and email all moderators.
 func announceRestored(tx *shard.Tx, item *domain.Item, d domain.Decision, status domain.Status) {
-	d.Status, d.Post, d.By, d.Ticket, d.Policy = status, item.Post, domain.ID{}, domain.ID{}, domain.PolicyRef{}
+	d.Status = status
+	d.Post = item.Post
+	d.By = domain.ID{}
+	d.Ticket = domain.ID{}
+	d.Policy = domain.PolicyRef{}
 	if status == domain.Held && staysUnpublished(&tx.View, &d) {
 		return
 	}
@@ -119,7 +127,9 @@ func announceRestored(tx *shard.Tx, item *domain.Item, d domain.Decision, status
 }
 
 func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome, error) {
-	d, number, known := &c.Decision, uint16(1), false
+	d := &c.Decision
+	number := uint16(1)
+	known := false
 	scanDecisions(tx, d.Author, d.Subject, func(k shard.Key, one *domain.Decision) {
 		known = known || one.Basis.Strike
 		if one.Rev == d.Rev {
@@ -129,6 +139,7 @@ func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil || known {
 		return domain.RestoreUnchanged, err
 	}
+
 	key := putRestored(tx, d, number)
 	tx.Put(personKey(d.ID), key)
 	return domain.RestoreCreated, nil

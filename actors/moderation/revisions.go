@@ -42,7 +42,8 @@ type revisions struct {
 
 // storedRevisions reads keys only, and stops at the first one after the revision that was sent.
 func storedRevisions(tx *shard.Tx, item *domain.Item) (r revisions) {
-	prefix, from := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:]), decisionKey(item.Author.ID, item.ID, 0, 0)
+	prefix := shard.KeyOf(tableDecision, item.Author.ID, item.ID[:])
+	from := decisionKey(item.Author.ID, item.ID, 0, 0)
 	if item.Rev > 1 { // skip the revisions in between
 		r.hasZero, from = tx.Has(from), decisionKey(item.Author.ID, item.ID, item.Rev, 0)
 	}
@@ -64,6 +65,7 @@ func (r revisions) repeated(tx *shard.Tx, item *domain.Item) (v domain.Verdict, 
 	} else if !r.has {
 		return v, false
 	}
+
 	current, e := currentDecision(tx, item, rev)
 	switch digest := e.digest(); {
 	case legacyZero && !e.Content.IsZero(): // a later release stored it, so it really is revision 1
@@ -73,6 +75,7 @@ func (r revisions) repeated(tx *shard.Tx, item *domain.Item) (v domain.Verdict, 
 	case digest != contentDigest(item):
 		return conflict(otherContent), true
 	}
+
 	v = current.Verdict()
 	v.Superseded = r.next > rev
 	return v, true

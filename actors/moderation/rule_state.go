@@ -75,10 +75,12 @@ func (m *memory) SetValue(rule string, key, value []byte, ttl time.Duration, at 
 		m.tx.Delete(k)
 		return true
 	}
+
 	c = change{rows: c.rows + 1, bytes: c.bytes + domain.ValueSize(key, value)}
 	if !m.account(rule, k, c) {
 		return false
 	}
+
 	v := storedValue{Value: value}
 	if ttl > 0 {
 		v.Until = at.Add(ttl)
@@ -115,6 +117,7 @@ func (m *memory) account(rule string, k shard.Key, c change) bool {
 	if m.tx.Format() < domain.PlatformFormat { // an older program would write without counting
 		return true
 	}
+
 	var u used
 	m.tx.Get(usedKey(m.slot, rule), &u)
 	if c.bytes > 0 && u.Bytes+c.bytes > domain.MaxRuleMemory {
@@ -124,6 +127,7 @@ func (m *memory) account(rule string, k shard.Key, c change) bool {
 	if c == (change{}) {
 		return true
 	}
+
 	u.Bytes = max(u.Bytes+c.bytes, 0)
 	if bytes.Compare(k, u.After) <= 0 {
 		u.Seen += c.bytes

@@ -67,6 +67,7 @@ func (m *memory) pass(rule string, at time.Time) {
 	for _, k := range p.gone {
 		m.tx.Delete(k)
 	}
+
 	u.Fresh = 0
 	if !p.more {
 		u = used{Bytes: u.Seen}
@@ -75,6 +76,7 @@ func (m *memory) pass(rule string, at time.Time) {
 		m.tx.Delete(usedKey(m.slot, rule))
 		return
 	}
+
 	m.tx.Put(usedKey(m.slot, rule), &u)
 }
 
@@ -101,6 +103,7 @@ func (p *pass) rows(tx *shard.Tx, prefix shard.Key, of func(k shard.Key, decode 
 	if p.more {
 		return
 	}
+
 	tx.ScanFrom(prefix, from, func(k shard.Key, decode func(any)) bool {
 		if bytes.Equal(k, p.used.After) {
 			return true

@@ -86,15 +86,20 @@ func (t *ruleStats) turn(v *shard.View) {
 			add(row(t.kept, id), more)
 		}
 	}
+
 	clear(t.open)
-	t.batch, t.last, t.flushed, t.proof = v.Batch(), nil, false, proof{}
+	t.batch = v.Batch()
+	t.last = nil
+	t.flushed = false
+	t.proof = proof{}
 }
 
 // count counts a judgement, whose decision is stored under key.
 func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *domain.Judgement) {
 	for _, outcomes := range [...][]domain.RuleOutcome{j.Outcomes, j.Failed} {
 		for i := range outcomes {
-			o, role := &outcomes[i], roleActive
+			o := &outcomes[i]
+			role := roleActive
 			if !o.IsPlugin() {
 				continue
 			} else if o.Canary {
@@ -103,12 +108,14 @@ func (t *ruleStats) count(tx *shard.Tx, key shard.Key, item *domain.Item, j *dom
 			countOutcome(row(t.open, statsID{o.Rule, o.Digest, role}), o, item.At)
 		}
 	}
+
 	for i := range j.Shadows {
 		o := &j.Shadows[i]
 		s := row(t.open, statsID{o.Rule, o.Digest, roleShadow})
 		countOutcome(s, &o.RuleOutcome, item.At)
 		countShadow(s, o, rival(j.Outcomes, o), item)
 	}
+
 	t.last = key
 	now := tx.Now()
 	if t.at.IsZero() {
@@ -226,14 +233,17 @@ func add(s, more *domain.VersionStats) {
 	for i := range s.Actions {
 		s.Actions[i] += more.Actions[i]
 	}
+
 	for _, cause := range slices.Sorted(maps.Keys(more.Failures)) {
 		blame(s, cause, more.Failures[cause])
 	}
+
 	for i := range s.Matrix {
 		for j := range s.Matrix[i] {
 			s.Matrix[i][j] += more.Matrix[i][j]
 		}
 	}
+
 	s.Samples = newest(s.Samples, more.Samples...)
 }
 
@@ -265,6 +275,7 @@ func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 			t.proof = proof{key, s.Stats.Judged}
 		}
 	}
+
 	t.flushed = true
 	t.open = map[statsID]*domain.VersionStats{}
 }
@@ -273,7 +284,8 @@ func (t *ruleStats) flush(tx *shard.Tx, of domain.Slot) {
 // maybe with another configuration, says nothing of them.
 func (t *ruleStats) renew(tx *shard.Tx, index int, before, next *domain.RuleSet) {
 	for i := range next.Rules {
-		r, old := &next.Rules[i], domain.Rule{}
+		r := &next.Rules[i]
+		old := domain.Rule{}
 		if j := slices.IndexFunc(before.Rules, func(b domain.Rule) bool { return b.Name == r.Name }); j >= 0 {
 			old = before.Rules[j]
 		}
@@ -343,7 +355,8 @@ func makeRoom(tx *shard.Tx, home domain.Slot, rule string) {
 		decode(&s)
 		n++
 		if oldest == nil || s.Last.Before(when) {
-			oldest, when = bytes.Clone(k), s.Last
+			oldest = bytes.Clone(k)
+			when = s.Last
 		}
 		return true
 	})

@@ -30,6 +30,7 @@ func (t *ruleStats) read(v *shard.View, q *whichStats) ([]domain.VersionStats, e
 			return true
 		})
 	}
+
 	t.turn(v)
 	fresh := t.open
 	if !t.flushed {
@@ -59,7 +60,8 @@ func sorted(all map[statsID]*domain.VersionStats) []domain.VersionStats {
 // Stats implements domain.ModerationService.
 func (c Client) Stats(ctx context.Context, rule string) ([]domain.VersionStats, error) {
 	n := len(c.sys.Shards(Name))
-	parts, errs := make([][]domain.VersionStats, n), make([]error, n)
+	parts := make([][]domain.VersionStats, n)
+	errs := make([]error, n)
 	var wg sync.WaitGroup
 	for i := range n {
 		wg.Go(func() {
@@ -68,6 +70,7 @@ func (c Client) Stats(ctx context.Context, rule string) ([]domain.VersionStats, 
 				&whichStats{rule, first, slotOf(i+1, n)})
 		})
 	}
+
 	wg.Wait()
 	all := map[statsID]*domain.VersionStats{}
 	for i := range parts {

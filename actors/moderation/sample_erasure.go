@@ -19,7 +19,8 @@ func (t *ruleStats) removeReasons(subject domain.ID) {
 		for _, s := range rows {
 			for i := range s.Samples {
 				if one := &s.Samples[i]; one.Subject == subject {
-					one.ActualWhy, one.ShadowWhy = "", ""
+					one.ActualWhy = ""
+					one.ShadowWhy = ""
 				}
 			}
 		}

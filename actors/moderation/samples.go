@@ -38,7 +38,8 @@ func sampled(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judg
 // countExternal counts a judgement of external content, whose samples have no text. Nobody can delete content that is
 // not stored, so its samples give labels in place of reasons, which could quote it.
 func (t *ruleStats) countExternal(tx *shard.Tx, key shard.Key, item *domain.Item, j domain.Judgement, stored bool) {
-	item.Title, item.Text = "", ""
+	item.Title = ""
+	item.Text = ""
 	if len(j.Shadows) > 0 && !stored {
 		j.Outcomes, j.Shadows = slices.Clone(j.Outcomes), slices.Clone(j.Shadows)
 		for i := range j.Outcomes {
@@ -106,6 +107,7 @@ func (c Client) eachExcerpt(ctx context.Context, samples []Sample, bytes int, fn
 			byShard[n] = append(byShard[n], s)
 		}
 	}
+
 	for n, group := range byShard {
 		q := excerptsQuery{Bytes: bytes}
 		for _, s := range group {

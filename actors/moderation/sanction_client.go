@@ -80,12 +80,16 @@ func (c Sanctions) suspend(ctx context.Context, changed *domain.Sanction, now ti
 	if err != nil {
 		return err
 	}
+
 	u, err := c.accounts.User(ctx, changed.Author)
 	if err != nil {
 		return err
 	}
-	bans, have := serverBans(all), u.Suspension.Until
-	cmd, by := domain.Suspend{Meta: domain.Meta{At: now}, User: u.ID}, changed.LiftedBy
+
+	bans := serverBans(all)
+	have := u.Suspension.Until
+	cmd := domain.Suspend{Meta: domain.Meta{At: now}, User: u.ID}
+	by := changed.LiftedBy
 	cmd.Imported = changed.FollowsExport()
 	if s := domain.StrictestSanction(bans, domain.FirstSpace, now); s != nil {
 		// An imported ban has no reason if its account was deleted on the other server.
@@ -96,12 +100,14 @@ func (c Sanctions) suspend(ctx context.Context, changed *domain.Sanction, now ti
 	if cmd.Until.Equal(have) || (!known && cmd.Until.Before(have)) {
 		return nil
 	}
+
 	cmd.By = domain.Principal{Roles: domain.RoleOperator} // the gateway has checked the moderator's rights
 	if by.IsZero() && !cmd.Until.IsZero() {
 		cmd.By.Roles = domain.RoleModerator // a threshold does not suspend staff
 	}
 	if moderator, err := c.accounts.User(ctx, by); err == nil {
-		cmd.By.ID, cmd.By.Name = moderator.ID, moderator.Name
+		cmd.By.ID = moderator.ID
+		cmd.By.Name = moderator.Name
 	}
 	_, err = c.accounts.Suspend(ctx, cmd)
 	return err

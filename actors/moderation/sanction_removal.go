@@ -26,10 +26,12 @@ func sanctionRelayed(tx *shard.Tx, _ *domain.Event, e *domain.SanctionChanged) e
 	if !e.Sanction.Removal.State.InProgress() {
 		return nil
 	}
+
 	s, err := findSanction(&tx.View, e.Sanction.ID)
 	if err != nil || s.Version != e.Sanction.Version {
 		return nil
 	}
+
 	switch r := &s.Removal; {
 	case !r.Scanned:
 		removalRound(tx, &s)
@@ -39,12 +41,14 @@ func sanctionRelayed(tx *shard.Tx, _ *domain.Event, e *domain.SanctionChanged) e
 	default:
 		r.State = domain.ContentRestored
 	}
+
 	saveSanction(tx, &s, 0)
 	return nil
 }
 
 func removalRound(tx *shard.Tx, s *domain.Sanction) {
-	r, changed := &s.Removal, 0
+	r := &s.Removal
+	changed := 0
 	items := nextItems(tx, s.Author, r.After)
 	for _, item := range items {
 		if changed == removalBatch {
@@ -53,12 +57,15 @@ func removalRound(tx *shard.Tx, s *domain.Sanction) {
 		r.After = item[0].Subject
 		switch {
 		case r.State == domain.ContentRemoving && s.Covers(item[0].Space) && removeItem(tx, s, item):
-			r.Removed, changed = r.Removed+1, changed+1
+			r.Removed = r.Removed + 1
+			changed = changed + 1
 		case r.State == domain.ContentRestoring && restoreItem(tx, s, item): // also if it has moved to another space
-			r.Restored, changed = r.Restored+1, changed+1
+			r.Restored = r.Restored + 1
+			changed = changed + 1
 			removeUnderOtherBan(tx, &item[0])
 		}
 	}
+
 	r.Scanned = len(items) < removalScan
 }
 
@@ -83,7 +90,8 @@ func removeUnderOtherBan(tx *shard.Tx, of *domain.Decision) {
 func nextItems(tx *shard.Tx, author, after domain.ID) (items [][]domain.Decision) {
 	prefix := shard.KeyOf(tableDecision, author)
 	tx.ScanFrom(prefix, shard.KeyOf(tableDecision, author, after[:]), func(k shard.Key, decode func(any)) bool {
-		subject, n := domain.ID(k[len(prefix):]), len(items)
+		subject := domain.ID(k[len(prefix):])
+		n := len(items)
 		if subject == after {
 			return true
 		}
@@ -91,7 +99,8 @@ func nextItems(tx *shard.Tx, author, after domain.ID) (items [][]domain.Decision
 			if n == removalScan {
 				return false
 			}
-			items, n = append(items, nil), n+1
+			items = append(items, nil)
+			n = n + 1
 		}
 		var d domain.Decision
 		decode(&d)
@@ -113,13 +122,15 @@ func inputOf(tx *shard.Tx, item []domain.Decision) (e storedEvidence, ok bool) {
 // It leaves out an item whose newest revision is from a trial.
 func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	var revs []uint32
-	status, last := map[uint32]domain.Status{}, &item[len(item)-1]
+	status := map[uint32]domain.Status{}
+	last := &item[len(item)-1]
 	for i := range item {
 		status[item[i].Rev] = item[i].Status
 		if item[i].Status == domain.Approved {
 			revs = []uint32{item[i].Rev} // it replaced the earlier ones, even if it was removed later
 		}
 	}
+
 	revs = slices.DeleteFunc(revs, func(rev uint32) bool { return status[rev] != domain.Approved })
 	if last.Status == domain.Held {
 		revs = append(revs, last.Rev)
@@ -128,6 +139,7 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 	if !ok || slices.ContainsFunc(item, func(d domain.Decision) bool { return d.Rev == last.Rev && d.InTrial() }) {
 		return false
 	}
+
 	for _, rev := range revs {
 		d := domain.Decision{Kind: last.Kind, Subject: last.Subject, Rev: rev, Author: s.Author,
 			Status: domain.Rejected, Policy: s.Policy, By: s.By, Ticket: s.ID, Sanction: s.ID,

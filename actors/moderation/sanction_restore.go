@@ -26,12 +26,14 @@ func restoreSanction(tx *shard.Tx, c *domain.RestoreSanction) (r restoredSanctio
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return r, err
 	}
+
 	s := &c.Sanction
 	s.LiftedElsewhere = !s.LiftedAt.IsZero()
 	if have, err := findSanction(&tx.View, s.ID); err == nil {
 		outcome := mergeSanction(tx, &have, s)
 		return restoredSanction{have, outcome}, nil
 	}
+
 	active := s.Active(tx.At())
 	if active {
 		if err := checkRoom(tx, s); err != nil {
@@ -54,18 +56,24 @@ func mergeSanction(tx *shard.Tx, have, file *domain.Sanction) domain.RestoreOutc
 	if file.ExportedAt.Before(have.ExportedAt) {
 		return domain.RestoreUnchanged
 	}
-	before, outcome := *have, domain.RestoreUnchanged
+
+	before := *have
+	outcome := domain.RestoreUnchanged
 	if file.Reason == "" {
-		have.Reason, have.ExternalID = "", ""
+		have.Reason = ""
+		have.ExternalID = ""
 	}
 	if have.FollowsExport() {
-		have.LiftedAt, have.LiftedBy, have.LiftedElsewhere = file.LiftedAt, file.LiftedBy, file.LiftedElsewhere
+		have.LiftedAt = file.LiftedAt
+		have.LiftedBy = file.LiftedBy
+		have.LiftedElsewhere = file.LiftedElsewhere
 		if !have.Removal.State.InProgress() {
 			have.Removal = file.Removal
 		}
 	} else if have.Active(tx.At()) && file.LiftedElsewhere {
 		outcome = domain.RestoreKept
 	}
+
 	liftChanged := before.LiftedAt.IsZero() != have.LiftedAt.IsZero()
 	if liftChanged || before.Reason != have.Reason || before.Removal != have.Removal {
 		have.ExportedAt, have.SuspensionStale = file.ExportedAt, have.SuspensionStale || (liftChanged && have.Suspends())

@@ -24,6 +24,7 @@ func mirrorSuspension(tx *shard.Tx, user domain.ID, now domain.Suspension) {
 	if tx.Format() < domain.Format6 || now.Until.Equal(before) {
 		return
 	}
+
 	author.Suspended = now.Until
 	tx.Put(key, &author)
 
@@ -38,12 +39,16 @@ func mirrorSuspension(tx *shard.Tx, user domain.ID, now domain.Suspension) {
 		markStale(tx, bans, now.Until)
 		return
 	}
+
 	for i := range bans {
 		if s := &bans[i]; s.Active(tx.At()) && !s.CreatedAt.After(tx.At()) {
-			s.LiftedAt, s.LiftedBy, s.SuspensionStale = tx.At(), now.By.ID, false
+			s.LiftedAt = tx.At()
+			s.LiftedBy = now.By.ID
+			s.SuspensionStale = false
 			saveSanction(tx, s, domain.SanctionLifted)
 		}
 	}
+
 	if now.Active(tx.At()) {
 		id := domain.NewID(user.Slot(), tx.At(), domain.Hash64(user[:])+uint64(len(bans)))
 		createSanction(tx, &domain.Sanction{ID: id, Kind: domain.SanctionBan, Author: user, ServerWide: true,

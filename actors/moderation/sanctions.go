@@ -199,7 +199,8 @@ func sanctionHistory(v *shard.View, author domain.ID) (ids []domain.ID) {
 
 // sanctionsOf returns an author's active and recent sanctions, newest first.
 func sanctionsOf(v *shard.View, author domain.ID) []domain.Sanction {
-	all, active := []domain.Sanction{}, activeSanctions(v, author)
+	all := []domain.Sanction{}
+	active := activeSanctions(v, author)
 	for _, id := range slices.Backward(sanctionHistory(v, author)) {
 		if len(all) >= maxSanctionsListed &&
 			!slices.ContainsFunc(active, func(s domain.Sanction) bool { return s.ID == id }) {
@@ -219,7 +220,8 @@ func scrubSanctions(tx *shard.Tx, author domain.ID, keep func(*domain.Sanction) 
 		s, err := findSanction(&tx.View, id)
 		s.Erased = !(s.Active(tx.At()) && keep(&s)) && !s.Removal.State.InProgress() && !s.SuspensionStale
 		if err == nil && (s.Erased || s.Reason != "" || s.ExternalID != "") {
-			s.Reason, s.ExternalID = "", ""
+			s.Reason = ""
+			s.ExternalID = ""
 			saveSanction(tx, &s, 0)
 		}
 	}
@@ -250,6 +252,7 @@ func sanctionAppealed(tx *shard.Tx, t *domain.Ticket) {
 	if err != nil || !news(tx, t) {
 		return
 	}
+
 	approved := t.Outcome == domain.OutcomeApprove
 	switch {
 	case approved:

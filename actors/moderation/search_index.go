@@ -105,7 +105,8 @@ func (x *SearchIndex) current(v *shard.View, slot domain.Slot) *slotIndex {
 func (x *SearchIndex) Step(ctx context.Context) (more bool, err error) {
 	x.stepping.Lock()
 	defer x.stepping.Unlock()
-	slot, unfinished := x.next, false
+	slot := x.next
+	unfinished := false
 	if slot == 0 {
 		x.pass = x.NewScan(ScanFilter{})
 	}
@@ -140,11 +141,14 @@ func (x *SearchIndex) extend(v *shard.View, slot domain.Slot) (more bool, err er
 		s.version, s.until = evidenceVersion(v, slot), domain.NewID(slot, time.UnixMilli(0), 0)
 		x.publish(slot, nil)
 	}
+
 	applied, err := v.AppliedAt()
 	if err != nil || x.free <= 0 || applied.UnixMilli() < lateEvidence.Milliseconds() {
 		return false, err
 	}
-	until, rows := domain.NewID(slot, applied.Add(-lateEvidence), 0), 0
+
+	until := domain.NewID(slot, applied.Add(-lateEvidence), 0)
+	rows := 0
 	evidence := v.Scanner(nil)
 	defer evidence.Close()
 	evidence.Scan(shard.KeyAt(tableEvidence, slot), evidenceKey(s.until), func(k shard.Key, val []byte) bool {
@@ -208,10 +212,12 @@ func (c *indexCursor) skip(head domain.ID) domain.ID {
 	if c == nil || bytes.Compare(head[:], c.until[:]) > 0 {
 		return head
 	}
+
 	end, _ := slices.BinarySearchFunc(c.rows, head, func(row indexRow, id domain.ID) int {
 		return bytes.Compare(row.decision[:], id[:])
 	})
-	r, q := c.reader, &c.reader.filter.Search
+	r := c.reader
+	q := &c.reader.filter.Search
 	for i := end - 1; i >= 0; i-- {
 		row := &c.rows[i]
 		if !q.From.IsZero() && row.decision.Time().Before(q.From) {

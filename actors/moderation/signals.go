@@ -34,7 +34,10 @@ func takeEmail(item *domain.Item) domain.AuthorEmail {
 	rest := *item.Signals
 	email := domain.AuthorEmail{Domain: rest.EmailDomain, Verified: rest.EmailVerified != nil && *rest.EmailVerified,
 		Handle: rest.Handle}
-	rest.EmailDomain, rest.EmailVerified, rest.Handle, item.Signals = "", nil, "", nil
+	rest.EmailDomain = ""
+	rest.EmailVerified = nil
+	rest.Handle = ""
+	item.Signals = nil
 	if !reflect.ValueOf(&rest).Elem().IsZero() {
 		*item.EnsureSignals() = rest
 	}

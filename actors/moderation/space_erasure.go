@@ -58,6 +58,7 @@ func (s *service) eraseKeys(tx *shard.Tx, c *shard.EraseKeys) (struct{}, error) 
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	s.stats.turn(&tx.View) // must precede the first write
 	for _, k := range c.Keys {
 		switch k.Table() {

@@ -42,15 +42,18 @@ type spaceRuleSet struct {
 // hearPanel asks a space's own rules, while its share of fuel lasts. Each shard has an equal part of that.
 func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item,
 	state domain.RuleState) domain.Judgement {
-	p, share := s.panelOf(v, item.Space, space.Changed), float64(space.Fuel)/float64(s.shards)
+	p := s.panelOf(v, item.Space, space.Changed)
+	share := float64(space.Fuel) / float64(s.shards)
 	p.spent = max(p.spent-share*v.Now().Sub(p.used).Seconds(), 0)
-	p.used, p.busy = v.Now(), true
+	p.used = v.Now()
+	p.busy = true
 	switch {
 	case p.judge == nil:
 		return p.unheard(item, domain.FailedLoading)
 	case p.spent >= share*fuelBurst.Seconds():
 		return p.unheard(item, domain.FailedShare)
 	}
+
 	judge := p.judge
 	if p.shadowed != nil && p.spent < share*shadowBurst.Seconds() {
 		judge = p.shadowed
@@ -60,6 +63,7 @@ func (s *service) hearPanel(v *shard.View, space *storedSpace, item *domain.Item
 	for i := range judged.Outcomes {
 		p.charge(&judged.Outcomes[i])
 	}
+
 	for i := range judged.Shadows {
 		p.charge(&judged.Shadows[i].RuleOutcome)
 	}

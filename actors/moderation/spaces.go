@@ -47,6 +47,7 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 	if m.Changed != c.Since {
 		return m, nil
 	}
+
 	s.stats.turn(&tx.View) // must precede the first write
 	for _, one := range c.Spaces {
 		var before domain.RuleSet
@@ -61,6 +62,7 @@ func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err err
 		keepConfigs(tx, &domain.RuleSet{Rules: one.Rules})
 		m.Changed = space.Changed
 	}
+
 	if !slices.Equal(m.Barred, c.Barred) {
 		m.Barred = c.Barred
 		s.dismiss(func(*spaceRuleSet) bool { return true })
@@ -85,12 +87,14 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 	if item.Space == domain.FirstSpace {
 		return server.Judge(item, state)
 	}
+
 	var space storedSpace
 	v.Get(spaceKey(item.Space), &space)
 	all := server.Judge(item, scope{state, space.Without})
 	if space.Fuel == 0 {
 		return all
 	}
+
 	own := s.hearPanel(v, &space, item, &domain.StateWithOutcomes{RuleState: state, Outcomes: all.Outcomes})
 	if all.Reads != nil || own.Reads != nil {
 		reads := make([][]byte, len(all.Outcomes)+len(own.Outcomes))
@@ -98,6 +102,7 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 		copy(reads[len(all.Outcomes):], own.Reads)
 		all.Reads = reads
 	}
+
 	for _, shadow := range own.Shadows {
 		for i := range all.Outcomes {
 			if shadow.Alone { // it is compared with all rules together
@@ -106,6 +111,7 @@ func (s *service) runRules(v *shard.View, server domain.Judge, item *domain.Item
 		}
 		all.Shadows = append(all.Shadows, shadow)
 	}
+
 	all.Outcomes = append(all.Outcomes, own.Outcomes...)
 	return all
 }

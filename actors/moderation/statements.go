@@ -47,16 +47,19 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	if tx.Format() < domain.Format6 {
 		return
 	}
+
 	last := lastDecision(&tx.View, d.Author, d.Subject, d.Rev)
 	d.Policy, d.Basis = t.DecidedPolicy, basisAfter(&last)
 	if t.Kind == domain.TicketAppeal {
-		d.Policy, d.Basis.Strike = cmp.Or(last.Policy, d.Policy), last.Basis.Strike
+		d.Policy = cmp.Or(last.Policy, d.Policy)
+		d.Basis.Strike = last.Basis.Strike
 	} else {
 		if d.Policy.IsZero() && t.Note == "" && standing != "" && !last.AppealDenied() {
 			d.Policy = last.Policy
 		}
 		d.Basis.Strike = d.Policy.Weight > 0 && !t.Crisis() && !inCrisis(tx, d)
 	}
+
 	var reports storedReports // a removal or a held ticket may settle a report as well
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
 	if t.Notices > 0 || (reports.Notice && t.Kind != domain.TicketAppeal) {
@@ -64,6 +67,7 @@ func citeRejection(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, standing 
 	} else if (t.Kind == domain.TicketReport && len(t.Reporters) > 0) || (reports.Open && t.Kind != domain.TicketAppeal) {
 		d.Basis.Source = domain.SourceReport
 	}
+
 	e, _ := firstEvidence(&tx.View, d)
 	d.Basis.Locale = e.Item.Locale
 }
@@ -90,7 +94,8 @@ func authorLocale(v *shard.View, author domain.ID) (locale string) {
 		var e storedEvidence
 		decode(&d)
 		v.Get(evidenceKey(d.ID), &e)
-		locale, n = e.Item.Locale, n+1
+		locale = e.Item.Locale
+		n = n + 1
 		return locale == "" && n < maxItems
 	})
 	return locale
@@ -125,15 +130,18 @@ func (c Client) Statement(ctx context.Context, decision domain.ID) (domain.State
 	if err != nil {
 		return domain.Statement{}, domain.Wrap(op, err)
 	}
+
 	all, err := c.Decisions(ctx, r.Decision.Author, r.Decision.Subject)
 	if err != nil {
 		return domain.Statement{}, domain.Wrap(op, err)
 	}
+
 	all = slices.DeleteFunc(all, func(d domain.Decision) bool { return d.Rev != r.Decision.Rev })
 	i := slices.IndexFunc(all, func(d domain.Decision) bool { return d.ID == decision })
 	if i < 0 || all[i].Statement() == nil {
 		return domain.Statement{}, domain.Errorf(domain.NotFound, "Decision not found.")
 	}
+
 	d := all[i]
 	if i > 0 && wasPublished(&all[i-1]) { // decisions from before Format6 did not record this
 		d.Basis.Published = true

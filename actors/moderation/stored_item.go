@@ -14,12 +14,15 @@ func (s *service) kept(v *shard.View, q *byID) (k domain.KeptText, err error) {
 	if err != nil {
 		return k, err
 	}
-	d, first := &r.Decision, domain.Decision{}
+
+	d := &r.Decision
+	first := domain.Decision{}
 	var e storedEvidence
 	v.Get(decisionKey(d.Author, d.Subject, d.Rev, 0), &first)
 	if !v.Get(evidenceKey(first.ID), &e) || e.Outside == nil {
 		return k, domain.Errorf(domain.NotFound, "Content not found.")
 	}
+
 	k.Text = e.Outside.WithContent(&e.Item)
 	prefix := decisionKey(d.Author, d.Subject, d.Rev, 0)
 	v.Scan(prefix[:len(prefix)-2], func(_ shard.Key, decode func(any)) bool {

@@ -21,12 +21,14 @@ func (s *service) strikeAdded(tx *shard.Tx, d *domain.Decision) {
 	if !d.Basis.Strike {
 		return
 	}
+
 	settings := s.policies(d.Space).Strikes
 	settings.Thresholds = slices.DeleteFunc(slices.Clone(settings.Thresholds),
 		func(t domain.StrikeThreshold) bool { return !t.Automatic })
 	if len(settings.Thresholds) == 0 {
 		return
 	}
+
 	r := standingStrikes(&tx.View, d.Author, d.Space, settings.Days, d.At)
 	isNew := slices.ContainsFunc(r.Strikes,
 		func(s domain.Strike) bool { return s.Subject == d.Subject && s.At.Equal(d.At) })
@@ -43,6 +45,7 @@ func applyThreshold(tx *shard.Tx, d *domain.Decision, t *domain.StrikeThreshold,
 		slices.ContainsFunc(links, func(l strikeSanction) bool { return l.Points >= t.Points }) {
 		return
 	}
+
 	sanction := domain.Sanction{ID: domain.NewID(d.Author.Slot(), tx.Now(), domain.Hash64([]byte("strikes"), d.ID[:])),
 		Author: d.Author, Space: d.Space, External: d.Kind == domain.KindText, Reason: domain.StrikeSanctionReason,
 		Policy: d.Policy, Until: tx.At().Add(time.Duration(t.Hours) * time.Hour), Automatic: true,
@@ -76,6 +79,7 @@ func liftUnfoundedSanctions(tx *shard.Tx, author domain.ID, space string) {
 	if !tx.Has(key) {
 		return
 	}
+
 	links := slices.DeleteFunc(activeStrikeSanctions(tx, key), func(l strikeSanction) bool {
 		s, _ := findSanction(&tx.View, l.ID)
 		unfounded := standingStrikes(&tx.View, author, space, l.Days, s.CreatedAt).Points < l.Points

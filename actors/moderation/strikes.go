@@ -47,7 +47,8 @@ func indexStrike(tx *shard.Tx, d *domain.Decision) {
 // standingStrikes returns the strikes that stand and had not expired at a time, newest first.
 func standingStrikes(v *shard.View, author domain.ID, space string, days int, at time.Time) domain.StrikeRecord {
 	r := domain.StrikeRecord{Space: space, Strikes: []domain.Strike{}}
-	prefix, lifetime := strikeKey(tableStrikeIndex, author, space), time.Duration(days)*24*time.Hour
+	prefix := strikeKey(tableStrikeIndex, author, space)
+	lifetime := time.Duration(days) * 24 * time.Hour
 	var subjects []domain.ID
 	v.Scan(prefix, func(k shard.Key, _ func(any)) bool {
 		indexed := time.UnixMilli(int64(^binary.BigEndian.Uint64(k[len(prefix):])))
@@ -71,6 +72,7 @@ func standingStrikes(v *shard.View, author domain.ID, space string, days int, at
 			r.Strikes, r.Points = append(r.Strikes, strike), r.Points+strike.Policy.Weight
 		}
 	}
+
 	slices.SortStableFunc(r.Strikes, func(a, b domain.Strike) int { return b.At.Compare(a.At) })
 	return r
 }

@@ -113,6 +113,7 @@ func snoozeFallbacks(tx *shard.Tx, t *domain.Ticket) {
 	if t.Kind != domain.TicketRule || !tx.Get(fallbacksKey(0), &all) {
 		return
 	}
+
 	for i := range all.Rules {
 		switch f := &all.Rules[i]; {
 		case f.Rule.Rule != t.Rule:
@@ -122,6 +123,7 @@ func snoozeFallbacks(tx *shard.Tx, t *domain.Ticket) {
 			f.SnoozedUntil = time.Time{}
 		}
 	}
+
 	all.Version++
 	tx.Put(fallbacksKey(0), &all)
 }
@@ -134,7 +136,9 @@ type shardTraffic struct {
 
 // drainTraffic returns and resets the counts in memory. Counts that get lost only delay a detection.
 func (s *service) drainTraffic(v *shard.View, home *domain.Slot) (out shardTraffic, err error) {
-	out.Epoch, out.Traffic, s.traffic = v.Epoch(), s.traffic, traffic{}
+	out.Epoch = v.Epoch()
+	out.Traffic = s.traffic
+	s.traffic = traffic{}
 	v.Get(fallbacksKey(*home), &out.Fallbacks)
 	return out, nil
 }
@@ -159,7 +163,8 @@ func takeFallbacks(tx *shard.Tx, c *copyFallbacks) (struct{}, error) {
 func (c Client) CheckSurges(ctx context.Context) error {
 	const op, patience = "moderation.CheckSurges", 2 * time.Second
 	n := len(c.sys.Shards(Name))
-	shards, errs := make([]shardTraffic, n), make([]error, n)
+	shards := make([]shardTraffic, n)
+	errs := make([]error, n)
 	soon, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	var wg sync.WaitGroup
@@ -169,11 +174,14 @@ func (c Client) CheckSurges(ctx context.Context) error {
 			shards[i], errs[i] = system.Query[shardTraffic](soon, c.sys, Name, home, opDrainTraffic, &home)
 		})
 	}
+
 	wg.Wait()
-	observed, current := &observeTraffic{}, shards[0].Fallbacks
+	observed := &observeTraffic{}
+	current := shards[0].Fallbacks
 	for i := range shards {
 		observed.Traffic.add(&shards[i].Traffic)
 	}
+
 	if errs[0] == nil && len(observed.Traffic.Evaluated) > 0 {
 		current, _, errs[0] = system.Command[fallbacks](ctx, c.sys, Name, 0, opObserveTraffic, observed)
 	}

@@ -102,6 +102,7 @@ func (s *service) observeTraffic(tx *shard.Tx, c *observeTraffic) (all fallbacks
 		expired.add(&s.window[0].traffic)
 		s.window = s.window[1:]
 	}
+
 	updateBaselines(tx, &expired)
 	if n, minute := len(s.window), tx.Now().Truncate(time.Minute); n == 0 || s.window[n-1].start.Before(minute) {
 		s.window = append(s.window, trafficMinute{start: minute})
@@ -153,6 +154,7 @@ func (s *service) findSurge(tx *shard.Tx, rule configuredRule) *domain.RuleSurge
 	if usual.Evaluated < surgeBaseline {
 		return nil
 	}
+
 	share := max(surgeShare, surgeFactor*float64(usual.Rejected[rule.Rule])/float64(usual.Evaluated))
 	var rejected rejections
 	var evaluated uint64

@@ -26,6 +26,7 @@ func reviewReason(d *domain.Decision, earlier []domain.Decision) domain.ReasonCo
 	if len(earlier) == 0 {
 		return domain.ReasonNone
 	}
+
 	last, taken := &earlier[len(earlier)-1], domain.TakenDown(earlier, d.Rev)
 	switch code := last.ReasonCode(); {
 	case last.Status == domain.Held && code == domain.ReasonTakenDown: // also if that was undone since

@@ -73,15 +73,18 @@ func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c
 	item *domain.Item) *domain.Decision {
 	beforeRules := tx.Mark()
 	judged, d := s.evaluate(tx, judge, item)
-	d.Kind, d.Generation = domain.KindText, generation
+	d.Kind = domain.KindText
+	d.Generation = generation
 	if c.Anonymous && !c.Keep {
 		tx.Rewind(beforeRules)
 	} else if d.Status == domain.Approved { // a hold or a rejection must not count against the author
 		countItem(tx, item, d.Status)
 	}
+
 	rules := automaticJudgments(d)
 	d.Trial = domain.TrialActions{Rules: d.Verdict().Action, Incumbent: c.Trial.Action()}
-	d.Status, d.Review = d.Trial.Incumbent.Status(), false
+	d.Status = d.Trial.Incumbent.Status()
+	d.Review = false
 	d.ClearReason()
 	key := trialKey(tx, d.Space, d.Author, c.Trial.Trial) // by which the rule statistics see the commit
 	if c.Keep {
@@ -89,6 +92,7 @@ func (s *service) tryText(tx *shard.Tx, judge domain.Judge, generation uint64, c
 		tx.Put(key, d)
 		keepText(tx, d, item, judged.Reads, &c.Text)
 	}
+
 	countTrial(tx, d.Space, d.Author, c.Trial.Trial, func(counts *domain.TrialCounts) {
 		if c.Trial.Incumbent == domain.ActionNone {
 			counts.Uncompared++

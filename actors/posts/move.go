@@ -15,6 +15,7 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return domain.PostChange{}, err
 	}
+
 	var p domain.Post
 	switch {
 	case !tx.Get(key(c.ID), &p) || p.Deleted:
@@ -29,7 +30,9 @@ func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 		return domain.PostChange{}, domain.Errorf(domain.Conflict,
 			"This thread is merged with another one. Undo the merge before you move it.")
 	}
-	p.Space, p.Relocated = c.To, true
+
+	p.Space = c.To
+	p.Relocated = true
 	p.Moved++
 	announced := tx.Format() >= domain.Format8
 	if announced {

@@ -32,7 +32,9 @@ func (s *service) linkPage(tx *shard.Tx, c *domain.LinkPage) (have domain.PageLi
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return have, err
 	}
-	page, link := c.Link.Name.ID(), c.Link
+
+	page := c.Link.Name.ID()
+	link := c.Link
 	tx.Get(shard.KeyOf(tablePageLink, page), &have)
 	if (have.Thread != c.Replaces && !have.Thread.IsZero()) || (have.Thread.IsZero() && link.Thread.IsZero()) {
 		return have, nil
@@ -50,6 +52,7 @@ func (s *service) linkPage(tx *shard.Tx, c *domain.LinkPage) (have domain.PageLi
 	} else if link.CreatedAt.IsZero() {
 		link.CreatedAt = tx.At()
 	}
+
 	tx.Put(shard.KeyOf(tablePageLink, page), &link)
 	tx.Emit(&domain.PageLinked{Page: page, Link: link})
 	return link, nil
@@ -64,12 +67,14 @@ func (s *service) mergeThread(tx *shard.Tx, c *domain.MergeThread) (merged domai
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return merged, err
 	}
+
 	switch {
 	case !tx.Has(key(c.Thread)):
 		return merged, domain.Errorf(domain.NotFound, "Post not found.")
 	case c.Thread == c.Into:
 		return merged, domain.InvalidField("into", "A thread cannot be merged into itself.")
 	}
+
 	tx.Get(shard.KeyOf(tableMerge, c.Thread), &merged)
 	if merged.Into != c.Into {
 		merged = domain.ThreadMerged{Thread: c.Thread, Into: c.Into}

@@ -16,9 +16,11 @@ func titleThread(tx *shard.Tx, c *domain.TitleThread) (struct{}, error) {
 	if err := domain.CheckPost(c.Title, c.Body); err != nil {
 		return struct{}{}, domain.Wrap("posts.titleThread", err)
 	}
+
 	var p domain.Post
 	if tx.Get(key(c.Thread), &p) && p.Embedded && p.Rev == 1 && p.Visible() {
-		p.Title, p.Body = c.Title, c.Body
+		p.Title = c.Title
+		p.Body = c.Body
 		by := p.Correct(&domain.Standing{By: p.Author.ID, Status: domain.Approved})
 		tx.Put(key(p.ID), p)
 		tx.Emit(&domain.PostEdited{Post: p, By: by})

@@ -23,6 +23,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if err := cmp.Or(c.Tags.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
+
 	var have domain.Post
 	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh id meets nobody
 		if c.Import {
@@ -33,6 +34,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if err := c.Format.Check(tx.Format()); err != nil {
 		return domain.Created{}, err
 	}
+
 	at := tx.At()
 	if !c.Dated.IsZero() {
 		at = c.Dated
@@ -49,8 +51,10 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 		}
 		p.Keep(s)
 		restoreShown(&p, s.Restored)
-		made.By, made.Restored = s.By, s.Restored
+		made.By = s.By
+		made.Restored = s.Restored
 	}
+
 	made.Post = p
 	tx.Put(key(p.ID), p)
 	importlog.Add(tx, c.ImportID, p.ID)
@@ -67,10 +71,13 @@ func again(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.Created {
 	if c.Standing != nil && c.Standing.Restored != nil {
 		return reimport(tx, p, c)
 	}
+
 	changed := tx.Format() >= domain.StandingFormat &&
 		p.Corrects(p.ID, p.Title == c.Title && p.Body == c.Body && p.Format == c.Format, c.Standing)
 	if changed {
-		p.Title, p.Body, p.Format = c.Title, c.Body, c.Format
+		p.Title = c.Title
+		p.Body = c.Body
+		p.Format = c.Format
 		p.ClearShown()
 		by := p.Correct(c.Standing)
 		tx.Put(key(p.ID), p)
@@ -117,6 +124,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 		retag(tx, &p, f.Tags)
 		return domain.PostChange{Post: p}, nil
 	}
+
 	beginRevision(tx, &p, c)
 	p.SetPublicFields(f)
 	p.Roles = c.By.Roles
@@ -176,8 +184,12 @@ func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange,
 
 // erase turns a post into a tombstone.
 func erase(tx *shard.Tx, p *domain.Post) {
-	p.Deleted, p.ShownRev, p.Amendment, p.Author.Name = true, 0, nil, ""
-	p.Mentions, p.Locale = nil, ""
+	p.Deleted = true
+	p.ShownRev = 0
+	p.Amendment = nil
+	p.Author.Name = ""
+	p.Mentions = nil
+	p.Locale = ""
 	p.SetPublicFields(domain.PublicFields{})
 	p.ClearShown()
 	p.Moved++
@@ -226,17 +238,20 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		hide(tx, &p)
 		return nil
 	}
+
 	back := replaced(tx, &p, e) || bringBack(tx, &p, e)
 	if p.Awaits(d) {
 		decide(tx, &p, d)
 	} else if !back {
 		return nil
 	}
+
 	tx.Put(key(p.ID), p)
 	if back { // which PostModerated could not tell
 		tx.Emit(&domain.PostEdited{Post: p})
 		return nil
 	}
+
 	tx.Emit(&domain.PostModerated{Ref: p.Ref(), Reason: p.Reason, StoredCode: p.StoredCode, ReviewedAt: p.ReviewedAt,
 		Tags: p.Tags})
 	return nil

@@ -39,6 +39,8 @@ func retaggedAtSource(have *domain.Post, c *domain.CreatePost) bool {
 // restoreShown sets the texts of the earlier published revision from an export. r is nil for other imports.
 func restoreShown(p *domain.Post, r *domain.Restored) {
 	if r != nil {
-		p.ShownTitle, p.ShownBody, p.ShownTags = r.ShownTitle, r.ShownText, r.ShownTags
+		p.ShownTitle = r.ShownTitle
+		p.ShownBody = r.ShownText
+		p.ShownTags = r.ShownTags
 	}
 }

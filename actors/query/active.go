@@ -70,14 +70,17 @@ func (c *change) writeActive(b *pebble.Batch) error {
 			n.dirty, moved[post], moved[c.threadOf(post).Root] = true, true, true
 		}
 	}
+
 	for id, s := range c.posts {
 		if s.dirty {
 			moved[id] = true
 		}
 	}
+
 	for _, id := range c.merges.regrouped {
 		moved[id] = true
 	}
+
 	for id := range moved {
 		if err := c.move(b, id); err != nil {
 			return err
@@ -95,8 +98,10 @@ func (c *change) latestComment(post domain.ID) (before, now int64, err error) {
 	if c.p.limits.rootActivity {
 		return own.was, own.now.answered, nil
 	}
+
 	was, err := c.p.countsOfAll(c.p.MergedFrom(post))
-	before, now = max(own.was, was.answered), own.now.answered
+	before = max(own.was, was.answered)
+	now = own.now.answered
 	if t := c.threadOf(post); t.Root == post && err == nil {
 		for _, id := range t.Merged {
 			n, err := c.countsOf(id)
@@ -115,10 +120,12 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 	if err != nil || s.now == nil {
 		return err
 	}
+
 	was, is, err := c.latestComment(post)
 	if err != nil {
 		return err
 	}
+
 	m, author, now := move{space: s.now.Space}, s.now.Author.ID, standingOf(&s.now.Content)
 	if s.before.present {
 		m.from = &feedEntry{place{activity(s.before, was), post}, author, s.before.visible}
@@ -162,6 +169,7 @@ func (c *change) remaining(post domain.ID, until int64) (latest int64, err error
 		return never, err
 	}
 	defer func() { err = errors.Join(err, it.Close()) }()
+
 	for ok := it.Last(); ok; ok = it.Prev() {
 		at := lastPlace(it.Key())
 		if s := c.comments[at.id]; s != nil && s.dirty {

@@ -57,6 +57,7 @@ func (c *change) writeAuthorLinks(b *pebble.Batch) (err error) {
 			}
 		}
 	}
+
 	for id, now := range c.authorLinks {
 		before, failed := c.p.LinksOf(context.Background(), id)
 		err = errors.Join(err, failed,
@@ -97,7 +98,9 @@ func (p *Projection) LinkMatches(_ context.Context, links []domain.AuthorLink) (
 
 // readLinkUses returns an empty slice, not nil, for a link that nobody uses.
 func (p *Projection) readLinkUses(l domain.AuthorLink) ([]domain.LinkMatch, error) {
-	prefix, limit, uses := linkPrefix(l), maxLinkMatches, []domain.LinkMatch{}
+	prefix := linkPrefix(l)
+	limit := maxLinkMatches
+	uses := []domain.LinkMatch{}
 	if l.Kind == domain.LinkNetwork {
 		limit = domain.MaxLinkCount + 1 // one may be the author's own
 	}
@@ -106,6 +109,7 @@ func (p *Projection) readLinkUses(l domain.AuthorLink) ([]domain.LinkMatch, erro
 		return nil, err
 	}
 	defer it.Close()
+
 	for ok := it.First(); ok && len(uses) < limit && bytes.HasPrefix(it.Key(), prefix); ok = it.Next() {
 		rest := it.Key()[len(prefix):]
 		m := domain.LinkMatch{Author: domain.ID(rest), Kind: l.Kind, Space: string(rest[len(domain.ID{}):])}

@@ -41,6 +41,7 @@ func (c *change) listBioChanges(b *pebble.Batch) (err error) {
 			list(id, s.now.BioReview.Ticket, submitted)
 		}
 	}
+
 	for id, s := range c.tickets {
 		if s.now != nil && s.now.Item.OfAccount() {
 			list(s.now.Author, id, s.now.Moved)

@@ -91,9 +91,13 @@ func (c *change) reset() {
 	clear(c.comments)
 	clear(c.posts)
 	clear(c.users)
-	c.mutes, c.bookmarks, c.authorLinks, c.changedLinks = nil, nil, nil, nil
+	c.mutes = nil
+	c.bookmarks = nil
+	c.authorLinks = nil
+	c.changedLinks = nil
 	clear(c.sanctions)
-	c.links, c.merges = nil, mergeChanges{}
+	c.links = nil
+	c.merges = mergeChanges{}
 	clear(c.tickets)
 	clear(c.counts)
 	clear(c.markers)
@@ -124,6 +128,7 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 	if to.Seq < from.Seq || (to.Epoch != from.Epoch && from.Seq != 0) {
 		return fmt.Errorf("%w: %s/%d cannot advance from %v to %v", ErrCursor, s.Service, s.Shard, from, to)
 	}
+
 	c := p.change
 	c.reset()
 	for i := range events {
@@ -138,6 +143,7 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 			return fmt.Errorf("query: %s/%d event %d (%v): %w", s.Service, s.Shard, ev.Seq, ev.Type, err)
 		}
 	}
+
 	err := c.commit(func(b *pebble.Batch) error { return setCursor(b, s, to) }, func() { p.moved(s, to) })
 	if err == nil && p.hub.recording() {
 		p.hub.publish(s, to, c)
@@ -181,7 +187,8 @@ func (p *Projection) Loaded(s Source, to Cursor) error {
 // moved publishes a committed cursor. held: write, mu
 func (p *Projection) moved(s Source, to Cursor) {
 	f := p.feedOf(s)
-	f.cursor, f.known = to, true
+	f.cursor = to
+	f.known = true
 	f.wake()
 }
 
@@ -245,6 +252,7 @@ func (c *change) event(ev *domain.Event) error {
 	case *domain.NoticesRead:
 		return c.putMark(d)
 	}
+
 	switch ev.Type {
 	case domain.EvSessionEnded, domain.EvModerated, domain.EvWithdrawn, domain.EvPostDecided,
 		domain.EvPluginUploaded, domain.EvRuleSetChanged, domain.EvRaidChanged, domain.EvErasureBarrier:

@@ -83,7 +83,8 @@ func appendComment(b []byte, c *domain.Comment) []byte {
 	if rare != 0 {
 		flags |= flagRare
 	}
-	version, images := byte(commentVersion), imagesOf(c)
+	version := byte(commentVersion)
+	images := imagesOf(c)
 	if images != (commentImages{}) {
 		version = commentVersionWithImages
 	}
@@ -195,6 +196,7 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	if err != nil {
 		return domain.Comment{}, err
 	}
+
 	c := domain.Comment{ID: id, Post: post}
 	c.Author.ID, c.Status, c.Deleted = author, domain.Status(v[2]&^statusHasCode), flags&flagDeleted != 0
 	r := reader{b: v[commentAuthor+16:]}
@@ -242,7 +244,9 @@ type reader struct {
 
 func (r *reader) skip(n int) {
 	if n <= 0 || n > len(r.b) {
-		r.bad, r.b, r.text = true, nil, ""
+		r.bad = true
+		r.b = nil
+		r.text = ""
 		return
 	}
 	r.b = r.b[n:]
@@ -278,9 +282,11 @@ func (r *reader) rare(c *domain.Comment) {
 		r.bad = true
 		return
 	}
+
 	flags := r.b[0]
 	r.skip(1)
-	c.Removed, c.ShownAmended = flags&rareRemoved != 0, flags&rareShownAmended != 0
+	c.Removed = flags&rareRemoved != 0
+	c.ShownAmended = flags&rareShownAmended != 0
 	if flags&rareAmended != 0 {
 		c.Amendment = &domain.Amendment{By: domain.Author{ID: r.id(), Name: r.string()}, Reason: r.string(),
 			Title: r.string(), Text: r.string()}

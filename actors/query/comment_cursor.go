@@ -31,7 +31,8 @@ func parseCommentCursor(list byte, text string) (commentCursor, error) {
 		return commentCursor{}, errInvalidCursor()
 	}
 	c := commentCursor{order: domain.CommentOrder(b[1]), branch: domain.ID(b[2:18])}
-	c.after.at, b = readPlace(b[18:]), b[18+placeLen:]
+	c.after.at = readPlace(b[18:])
+	b = b[18+placeLen:]
 	c.after.likes, c.version, c.readUpTo = binary.BigEndian.Uint32(b), readMS(b[4:]), readMS(b[12:])
 	return c, nil
 }

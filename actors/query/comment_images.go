@@ -27,7 +27,8 @@ func appendImages(b []byte, images commentImages) []byte {
 func decodeImages(encoded string, c *domain.Comment) error {
 	var images commentImages
 	err := wire.Unmarshal([]byte(encoded), &images)
-	c.Images, c.ShownImages = images.Current, images.Shown
+	c.Images = images.Current
+	c.ShownImages = images.Shown
 	if c.Amendment != nil {
 		c.Amendment.Images = images.Original
 	}

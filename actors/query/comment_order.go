@@ -118,6 +118,7 @@ func (o *outline) ranked(current []*node, c *commentCursor) listing {
 	if len(l.likes) == 0 {
 		return l
 	}
+
 	moved := slices.SortedFunc(maps.Keys(l.likes), func(a, b *node) int { return l.key(a).compare(l.key(b)) })
 	l.nodes = make([]*node, 0, len(current))
 	for _, n := range current {
@@ -125,10 +126,12 @@ func (o *outline) ranked(current []*node, c *commentCursor) listing {
 			continue
 		}
 		for len(moved) > 0 && l.key(moved[0]).compare(sortKey{n.likes, n.at}) < 0 {
-			l.nodes, moved = append(l.nodes, moved[0]), moved[1:]
+			l.nodes = append(l.nodes, moved[0])
+			moved = moved[1:]
 		}
 		l.nodes = append(l.nodes, n)
 	}
+
 	l.nodes = append(l.nodes, moved...)
 	return l
 }

@@ -35,6 +35,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	if err := c.writeLikes(b); err != nil {
 		return err
 	}
+
 	for _, write := range []func(*pebble.Batch) error{c.writeMerges, c.writeUsers, c.writePosts, c.writeComments,
 		c.writeActive, c.writeCounts, c.writeTickets, c.writeDays, c.writeSpaces, c.writeMarks, c.writePins,
 		c.writeReadMarkers, c.writeFollows, c.writePageLinks, c.writeSanctions, c.listDeletedAccounts,
@@ -43,6 +44,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 			return err
 		}
 	}
+
 	if c.totals != c.p.totals {
 		if err := b.Set(metaKey("totals"), c.totals.append(c.buf[:0]), nil); err != nil {
 			return err
@@ -56,6 +58,7 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 	if err := c.commitSorted(b); err != nil {
 		return err
 	}
+
 	c.publish(published)
 	for _, w := range []*window{&c.p.window, &c.p.active} {
 		if !w.whole && len(w.entries) <= w.max/2 {
@@ -157,7 +160,9 @@ func (c *change) writeComments(b *pebble.Batch) error {
 			return err
 		}
 		if now.visible != s.before.visible {
-			n.dirty, n.shown, n.space = true, true, s.now.Space
+			n.dirty = true
+			n.shown = true
+			n.space = s.now.Space
 			if now.visible {
 				n.now.visible++
 			} else {
@@ -166,7 +171,8 @@ func (c *change) writeComments(b *pebble.Batch) error {
 			c.shows = true
 		}
 		if s.at.newer(n.now.latest) {
-			n.now.latest, n.dirty = s.at, true
+			n.now.latest = s.at
+			n.dirty = true
 		}
 		c.document(document{at: s.at, post: s.now.Post}, s.before, now)
 		if err := c.listComment(b, s, now); err != nil {
@@ -224,30 +230,36 @@ func (c *change) publish(published func()) {
 		p.names.put(id, s.now.Author(), 1)
 		p.people.put(s.now)
 	}
+
 	for _, hash := range c.changedLinks {
 		p.linkUses.put(hash, nil, 1)
 	}
+
 	for id, s := range c.posts {
 		if s.dirty {
 			p.posts.put(id, s.now, costOfPost(s.now))
 		}
 	}
+
 	for id, s := range c.counts {
 		if s.dirty {
 			p.counts.put(id, s.now, 1)
 		}
 	}
+
 	for id, s := range c.comments {
 		if s.dirty {
 			p.recent.put(id, &s.now, commentCost+len(s.now.Text)+len(s.now.ShownText)+imagesCost(&s.now.Content))
 		}
 	}
+
 	if len(p.days) > daysKept {
 		clear(p.days)
 	}
 	for day, f := range c.days {
 		p.days[day] = f.Numbers()
 	}
+
 	c.publishDocuments()
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -257,11 +269,13 @@ func (c *change) publish(published func()) {
 			p.window.put(feedEntry{placeOf(s.now.CreatedAt, id), s.now.Author.ID, s.now.Visible()}, gone)
 		}
 	}
+
 	c.publishTopics()
 	p.totals = c.totals
 	for space, n := range c.spaces {
 		p.spaces[space] = *n
 	}
+
 	if c.shows {
 		p.version.Add(1)
 	}
@@ -275,6 +289,7 @@ func (c *change) publishDocuments() {
 	if len(c.docs) == 0 {
 		return
 	}
+
 	c.p.logged++
 	for some := range slices.Chunk(c.docs, 16) {
 		c.p.indexing.Lock()

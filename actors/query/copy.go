@@ -26,6 +26,7 @@ func Begun(db pebble.Reader) (bool, error) {
 	if err != nil {
 		return false, err
 	}
+
 	n, used := binary.Uvarint(v)
 	if err := closer.Close(); err != nil {
 		return false, err
@@ -33,10 +34,12 @@ func Begun(db pebble.Reader) (bool, error) {
 	if used > 0 && n > 0 && n < format {
 		return false, nil
 	}
+
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindCursor}, UpperBound: []byte{kindCursor + 1}})
 	if err != nil {
 		return false, err
 	}
+
 	begun := it.First()
 	return begun, errors.Join(it.Error(), it.Close())
 }

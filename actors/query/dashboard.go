@@ -46,7 +46,9 @@ func (c *change) list(b *pebble.Batch, o owned) error {
 			return err
 		}
 	}
-	was, is := o.before.stopped(), o.now.stopped()
+
+	was := o.before.stopped()
+	is := o.now.stopped()
 	if was && (!is || o.now.status != o.before.status) {
 		c.key = appendStoppedKey(c.key[:0], o.author, o.item, o.before.status, o.at)
 		if err := b.Delete(c.key, nil); err != nil {
@@ -91,6 +93,7 @@ func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) err
 	if err := c.noticeItem(b, note{m.Author.ID, classComment, m.ID, m.Post}, s.before, now); err != nil {
 		return err
 	}
+
 	mention := note{class: classMention, subject: m.ID, post: m.Post}
 	if err := c.noticeMentions(b, mention, s.before, now, m.Author.ID, m.Answers); err != nil {
 		return err
@@ -124,6 +127,7 @@ func (p *Projection) own(prefix []byte, list byte, pg domain.Page,
 	if err != nil {
 		return err
 	}
+
 	upper := after(prefix)
 	if ok {
 		upper = before.append(slices.Clone(prefix))
@@ -133,6 +137,7 @@ func (p *Projection) own(prefix []byte, list byte, pg domain.Page,
 		return err
 	}
 	defer it.Close()
+
 	for ok := it.Last(); ok; ok = it.Prev() {
 		more, err := take(lastPlace(it.Key()), it.Value())
 		if err != nil || !more {
@@ -221,7 +226,8 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 	a := domain.AuthorItems{Posts: map[string]int{}, Comments: map[string]int{}}
 	var recent []recentItem
 	for _, kind := range []domain.ItemKind{domain.KindPost, domain.KindComment} {
-		n, shown := 0, 0
+		n := 0
+		shown := 0
 		err := p.own(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			if n == domain.MaxHistory {
 				a.More = true
@@ -250,6 +256,7 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 			return a, domain.Wrap(op, err)
 		}
 	}
+
 	slices.SortFunc(recent, func(x, y recentItem) int { return y.at.compare(x.at) })
 	for _, r := range recent[:min(len(recent), recentItems)] {
 		a.Recent = append(a.Recent, r.hit)
@@ -272,6 +279,7 @@ func (p *Projection) ownItem(author domain.ID, at place, post []byte) (domain.Se
 		}
 		return domain.SearchHit{Post: &f.Post}, f.Post.Status, nil
 	}
+
 	m, ok, err := p.commentAt(readID(post), at)
 	if err != nil {
 		return domain.SearchHit{}, 0, fmt.Errorf("comment %v: %w", at.id, err)

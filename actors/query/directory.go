@@ -75,6 +75,7 @@ func (d *directory) open(ctx context.Context, db *pebble.DB) error {
 	if ready {
 		return nil
 	}
+
 	stored, err := readCards(ctx, db)
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -85,7 +86,9 @@ func (d *directory) open(ctx context.Context, db *pebble.DB) error {
 			d.file(c)
 		}
 	}
-	d.reads, d.missed = false, nil
+
+	d.reads = false
+	d.missed = nil
 	return err
 }
 
@@ -95,6 +98,7 @@ func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
 		return nil, err
 	}
 	defer it.Close()
+
 	for n, ok := 1, it.First(); ok; n, ok = n+1, it.Next() {
 		if n%4096 == 0 && ctx.Err() != nil {
 			return nil, domain.Errorf(domain.Unavailable, "Accounts are still loading. Try again in a moment.")
@@ -124,6 +128,7 @@ func (d *directory) find(f *domain.PeopleFilter, before *place, most int) []plac
 		}
 		return l.places
 	}
+
 	for i := len(d.cards) - 1; i >= 0; i-- { // most of the newest are at the end
 		look(&d.cards[i])
 	}

@@ -72,7 +72,8 @@ func (w *window) mayShow(author domain.ID) bool {
 }
 
 func (p *Projection) openWindows() error {
-	p.window.list, p.active.list = kindFeed, kindActive
+	p.window.list = kindFeed
+	p.active.list = kindActive
 	if err := p.fill(&p.window); err != nil {
 		return err
 	}
@@ -82,12 +83,15 @@ func (p *Projection) openWindows() error {
 // fill fills a window from the DB: when that is opened, and when deletions have emptied half of it. held: write
 func (p *Projection) fill(window *window) error {
 	w := *window
-	w.entries, w.max, w.whole = nil, p.limits.window, true
+	w.entries = nil
+	w.max = p.limits.window
+	w.whole = true
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{w.list}, UpperBound: []byte{w.list + 1}})
 	if err != nil {
 		return err
 	}
 	defer it.Close()
+
 	for ok := it.Last(); ok; ok = it.Prev() {
 		if len(w.entries) == w.max {
 			w.whole = false
@@ -99,6 +103,7 @@ func (p *Projection) fill(window *window) error {
 		}
 		w.entries = append(w.entries, e)
 	}
+
 	slices.Reverse(w.entries)
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -134,13 +139,15 @@ func (g *pager) take(at place, seen bool) (taken, end bool) {
 	default:
 		g.scan--
 		if g.scan < 0 {
-			g.more, g.at = true, at
+			g.more = true
+			g.at = at
 			return false, true
 		}
 		if g.taken == g.limit {
 			return false, false // the next page passes over it again unless something is found here
 		}
 	}
+
 	g.at = at
 	return seen, false
 }
@@ -164,14 +171,18 @@ func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) 
 		page, err := p.postsOf(v, pg, listFeed, 0)
 		return page, domain.Wrap(op, err)
 	}
-	list, w := byte(listFeed), &p.window
+
+	list := byte(listFeed)
+	w := &p.window
 	if pg.Active {
-		list, w = listActive, &p.active
+		list = listActive
+		w = &p.active
 	}
 	before, ok, err := parseAfter(list, pg.After)
 	if err != nil {
 		return domain.FeedPage{}, domain.Wrap(op, err)
 	}
+
 	var bound *place
 	if ok {
 		bound = &before
@@ -181,6 +192,7 @@ func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) 
 	if err != nil {
 		return domain.FeedPage{}, domain.Wrap(op, err)
 	}
+
 	page := domain.FeedPage{Posts: make([]domain.FeedPost, 0, len(ids)), Next: g.next(list)}
 	for _, id := range ids {
 		post, ok, err := p.feedPost(v, id)
@@ -229,6 +241,7 @@ func (p *Projection) eachPost(space string, w *window, before *place, visit func
 	if space != domain.FirstSpace {
 		return p.eachSpacePost(space, w.list, before, visit)
 	}
+
 	p.mu.RLock()
 	i := len(w.entries)
 	if before != nil {
@@ -240,6 +253,7 @@ func (p *Projection) eachPost(space string, w *window, before *place, visit func
 			return nil
 		}
 	}
+
 	whole := w.whole
 	if len(w.entries) > 0 && (before == nil || before.newer(w.entries[0].at)) {
 		oldest := w.entries[0].at
@@ -262,6 +276,7 @@ func (p *Projection) eachStoredPost(list []byte, before *place, visit func(*feed
 		return err
 	}
 	defer it.Close()
+
 	var e feedEntry
 	for ok := it.Last(); ok; ok = it.Prev() {
 		if e, err = readFeedEntry(it.Key(), it.Value()); err != nil || !visit(&e) {
@@ -277,16 +292,20 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 	if err != nil || have == nil || have.Deleted {
 		return domain.FeedPost{}, false, err
 	}
-	post, ok := *have, true
+
+	post := *have
+	ok := true
 	if !v.Sees(have.Author.ID) {
 		if post, ok = have.Public(); !ok {
 			return domain.FeedPost{}, false, nil
 		}
 	}
+
 	n, err := p.countsOf(id)
 	if err != nil {
 		return domain.FeedPost{}, false, err
 	}
+
 	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
 	out := domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}
 	err = errors.Join(p.byline(&out.Post.Author, &out.Post.Content), p.addMerged(&out))
@@ -313,6 +332,7 @@ func (p *Projection) countsOf(post domain.ID) (counts, error) {
 	if ok {
 		return n, nil
 	}
+
 	v, ok, err := p.get(idKey(kindCounts, post))
 	if err != nil {
 		return n, err
@@ -322,8 +342,10 @@ func (p *Projection) countsOf(post domain.ID) (counts, error) {
 			return n, err
 		}
 	} else {
-		n.latest.ms, n.answered = never, never
+		n.latest.ms = never
+		n.answered = never
 	}
+
 	p.counts.fill(post, n, 1, since)
 	return n, nil
 }

@@ -41,6 +41,7 @@ func (c *change) putFollows(e *domain.FollowsChanged) error {
 		}
 		c.follows[e.User] = s
 	}
+
 	s.now = slices.DeleteFunc(s.now, func(f place) bool { return e.Reset || slices.Contains(e.Removed, f.id) })
 	for _, f := range e.Added {
 		if f.Space != "" {

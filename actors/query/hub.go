@@ -122,13 +122,15 @@ func (h *hub) publish(s Source, to Cursor, c *change) {
 	if h.closed {
 		return
 	}
+
 	i, known := h.index[s]
 	if !known || h.at[i].Epoch != to.Epoch {
 		h.forget(c.p) // a source that is new, or began again
 		i = h.index[s]
 	}
 	c.hints(func(n hint) {
-		n.source, n.seq = i, to.Seq
+		n.source = i
+		n.seq = to.Seq
 		slot := &h.ring[h.head%ringHints]
 		if h.head-h.begun >= ringHints {
 			h.floor[slot.source] = max(h.floor[slot.source], slot.seq)
@@ -152,11 +154,13 @@ func (c *change) hints(add func(hint)) {
 			c.postHints(id, s, add)
 		}
 	}
+
 	for id, s := range c.comments {
 		if s.dirty && !c.likes.onlyCounted(id, s.now.Moved) {
 			c.commentHints(id, s, add)
 		}
 	}
+
 	c.likeHints(add)
 	c.mergeHints(add)
 	for id, s := range c.counts {
@@ -164,11 +168,13 @@ func (c *change) hints(add func(hint)) {
 			add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: c.p.MergedInto(id), Space: s.space}})
 		}
 	}
+
 	for id, s := range c.tickets {
 		if s.now != s.before {
 			ticketHints(id, s, add)
 		}
 	}
+
 	for user := range c.marks {
 		add(noticeHint(user))
 	}
@@ -179,7 +185,8 @@ func noticeHint(user domain.ID) hint {
 }
 
 func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
-	now, author := standingOf(&s.now.Content), s.now.Author.ID
+	now := standingOf(&s.now.Content)
+	author := s.now.Author.ID
 	mentionHints(s.now.Space, s.before, now, add)
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintFeed, ID: id, Space: s.now.Space}})

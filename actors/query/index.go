@@ -98,7 +98,8 @@ func (m *memIndex) post(n uint32) {
 		}
 	}
 	if l.next <= n {
-		l.docs, l.next = append(l.docs, n), n+1
+		l.docs = append(l.docs, n)
+		l.next = n + 1
 		m.postings++
 	}
 }
@@ -111,12 +112,14 @@ func (m *memIndex) having(t words.Term) []uint32 {
 		}
 		return nil
 	}
+
 	var lists [][]uint32
 	for _, w := range m.begins[beginning(t.Text)] {
 		if strings.HasPrefix(w, t.Text) && accepts(t, w) {
 			lists = append(lists, m.words[w].docs)
 		}
 	}
+
 	if len(lists) == 1 {
 		return lists[0]
 	}
@@ -147,6 +150,7 @@ func (m *memIndex) top(terms []words.Term, before *place, found *top) {
 			return
 		}
 	}
+
 	slices.SortFunc(lists, func(a, b []uint32) int { return len(a) - len(b) })
 	// The latest arrivals are mostly the newest, so going backwards fills found with what stays.
 	for i := len(lists[0]) - 1; i >= 0; i-- {

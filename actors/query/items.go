@@ -17,17 +17,23 @@ func (c *change) putComment(in *domain.Comment) error {
 	if in.Status > domain.Held {
 		return errData
 	}
+
 	s, err := c.comment(in.Post, placeOf(in.CreatedAt, in.ID))
 	if err != nil || (s.known && in.Moved <= s.now.Moved) {
 		return err
 	}
+
 	space, err := c.spaceOfComment(in)
 	if err != nil {
 		return err
 	}
+
 	likes := s.now.Likes
-	s.now, s.known, s.dirty = *in, true, true
-	s.now.Likes, s.now.Space = likes, space
+	s.now = *in
+	s.known = true
+	s.dirty = true
+	s.now.Likes = likes
+	s.now.Space = space
 	if s.now.Deleted {
 		withdrawComment(&s.now)
 	}
@@ -57,10 +63,12 @@ func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 	if s := c.comments[at.id]; s != nil {
 		return s, nil
 	}
+
 	n, err := c.countsOf(post)
 	if err != nil {
 		return nil, err
 	}
+
 	s := &commentState{at: at}
 	thread := c.p.threads[post]
 	if thread == nil {
@@ -72,6 +80,7 @@ func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 			return nil, err
 		}
 	}
+
 	c.comments[at.id] = s
 	return s, nil
 }
@@ -81,6 +90,7 @@ func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 	if s := c.comments[id]; s != nil && s.known {
 		return s, nil
 	}
+
 	s, err := c.readComment(post, placeOf(id.Time(), id))
 	if err == nil && !s.known {
 		var v []byte
@@ -95,6 +105,7 @@ func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 	if !s.known {
 		return nil, fmt.Errorf("comment %v of post %v: %w", id, post, errUnknown)
 	}
+
 	c.comments[id] = s
 	return s, nil
 }
@@ -106,6 +117,7 @@ func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 		s.at = placeOf(have.CreatedAt, have.ID)
 		return s, nil
 	}
+
 	c.key = appendCommentKey(c.key[:0], post, at)
 	v, closer, err := c.p.db.Get(c.key)
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -114,6 +126,7 @@ func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s.now, err = decodeComment(post, at.id, v)
 	s.known, s.before = true, standingOf(&s.now.Content)
 	return s, errors.Join(err, closer.Close())
@@ -155,17 +168,20 @@ func (c *change) putPost(in *domain.Post) error {
 	if in.Status > domain.Held {
 		return errData
 	}
+
 	s, err := c.post(in.ID)
 	if err != nil || (s.now != nil && in.Moved <= s.now.Moved) {
 		return err
 	}
+
 	now := *in
 	if now.Deleted {
 		withdrawPost(&now)
 	}
 	s.retagged = s.retagged || (s.now != nil && s.now.Rev == now.Rev && s.now.Tags != now.Tags)
 	moved := now.Relocated && (s.now == nil || s.now.Space != now.Space)
-	s.now, s.dirty = &now, true
+	s.now = &now
+	s.dirty = true
 	if moved {
 		return c.moveComments(now.ID, now.Space)
 	}
@@ -177,6 +193,7 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 	if d.Ref.Status > domain.Held {
 		return errData
 	}
+
 	s, err := c.post(d.Ref.ID)
 	if err != nil {
 		return err
@@ -187,6 +204,7 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 	if d.Ref.Moved <= s.now.Moved {
 		return nil
 	}
+
 	now := *s.now
 	clearShown, err := moderated(&now.Content,
 		decided{d.Ref.Rev, d.Ref.Moved, d.Ref.Status, d.Reason, d.StoredCode, d.ReviewedAt})
@@ -197,12 +215,14 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 		now.ClearShown()
 	}
 	if d.Ref.Rev == now.Rev {
-		s.retagged, now.Tags = s.retagged || now.Tags != d.Tags, d.Tags
+		s.retagged = s.retagged || now.Tags != d.Tags
+		now.Tags = d.Tags
 	}
 	if now.Deleted = now.Deleted || d.Ref.Deleted; now.Deleted {
 		withdrawPost(&now)
 	}
-	s.now, s.dirty = &now, true
+	s.now = &now
+	s.dirty = true
 	return nil
 }
 
@@ -221,6 +241,7 @@ func (c *change) putUser(in *domain.User) error {
 		}
 		c.users[in.ID] = s
 	}
+
 	s.now = in
 	return nil
 }
@@ -230,6 +251,7 @@ func (c *change) putTicket(in *domain.Ticket) error {
 	if in.State > domain.TicketClosed || in.Kind > domain.TicketRule {
 		return errData
 	}
+
 	s := c.tickets[in.ID]
 	if s == nil {
 		s = &ticketState{}
@@ -239,7 +261,8 @@ func (c *change) putTicket(in *domain.Ticket) error {
 			return err
 		}
 		if ok {
-			s.before, s.now = &have, &have
+			s.before = &have
+			s.now = &have
 		}
 		c.tickets[in.ID] = s
 	}

@@ -90,7 +90,8 @@ func (c *change) setLikeCount(post, item domain.ID, likes uint32) error {
 		return err
 	}
 	c.likes.noteCount(item, s.now.Moved, s.dirty)
-	s.now.Likes, s.dirty = likes, true
+	s.now.Likes = likes
+	s.dirty = true
 	return nil
 }
 
@@ -139,6 +140,7 @@ func (c *change) writePostExtras(b *pebble.Batch) error {
 		}
 		s.dirty = s.dirty || !sameState || s.now.Likes != extras.Likes
 	}
+
 	for id, s := range c.posts {
 		if s.now == nil || (!s.dirty && !s.now.Deleted) {
 			continue
@@ -157,7 +159,9 @@ func (c *change) copyExtras(b *pebble.Batch, id domain.ID, s *postState) error {
 		*extras, err = postExtras{}, b.Delete(likeKey(tablePostExtras, id), nil)
 	}
 	post := *s.now
-	post.Likes, post.PinnedAt, post.Lock = extras.Likes, extras.State.PinnedAt, extras.State.Lock
+	post.Likes = extras.Likes
+	post.PinnedAt = extras.State.PinnedAt
+	post.Lock = extras.State.Lock
 	s.now = &post
 	return err
 }
@@ -167,6 +171,7 @@ func (c *change) writeLikes(b *pebble.Batch) error {
 	if err := c.orphanStoredLikes(b); err != nil {
 		return err
 	}
+
 	for id, e := range c.likes.likes {
 		at := appendMS(nil, e.Like.At.UnixMilli())
 		if e.Like.Notifies {
@@ -186,6 +191,7 @@ func (c *change) writeLikes(b *pebble.Batch) error {
 			return err
 		}
 	}
+
 	if err := c.writePostExtras(b); err != nil {
 		return err
 	}
@@ -197,6 +203,7 @@ func (c *change) likeHints(add func(hint)) {
 	for _, author := range c.likes.notified {
 		add(noticeHint(author))
 	}
+
 	for id := range c.likes.counted {
 		h := domain.Hint{Kind: domain.HintLike, ID: id, Post: id}
 		root := id
@@ -207,7 +214,8 @@ func (c *change) likeHints(add func(hint)) {
 			item = &c.posts[id].now.Content
 		}
 		if post, err := c.p.post(root); err == nil && post != nil && post.Visible() && item.Visible() {
-			h.Space, h.Likes = item.Space, item.Likes
+			h.Space = item.Space
+			h.Likes = item.Likes
 			add(hint{Hint: h})
 		}
 	}

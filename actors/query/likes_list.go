@@ -15,7 +15,10 @@ func readLike(k, v []byte) (domain.Like, error) {
 	if len(k) != 2+3*len(domain.ID{}) || len(v) < 8 {
 		return domain.Like{}, errFormat
 	}
-	first, second, third, at := domain.ID(k[2:]), domain.ID(k[18:]), domain.ID(k[34:]), time.UnixMilli(readMS(v)).UTC()
+	first := domain.ID(k[2:])
+	second := domain.ID(k[18:])
+	third := domain.ID(k[34:])
+	at := time.UnixMilli(readMS(v)).UTC()
 	if k[1] == tableUserLikes {
 		return domain.Like{User: first, Post: second, Item: third, At: at, Notifies: len(v) > 8}, nil
 	}
@@ -30,11 +33,13 @@ func (p *Projection) likePage(prefix []byte, pg domain.Page) (page domain.LikePa
 			return page, domain.InvalidField("after", "The pagination cursor is not valid for this list.")
 		}
 	}
+
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: after(prefix)})
 	if err != nil {
 		return page, err
 	}
 	defer it.Close()
+
 	for ok, limit := it.First(), p.pager(pg).limit; ok; ok = it.Next() {
 		if len(page.Likes) == limit {
 			page.Next = afterText.EncodeToString(it.Key())

@@ -21,16 +21,19 @@ func (c *change) orphanStoredLikes(b *pebble.Batch) error {
 			prefixes = append(prefixes, likeKey(tableUserLikes, id))
 		}
 	}
+
 	for id, s := range c.posts {
 		if s.dirty && s.now.Deleted {
 			prefixes = append(prefixes, c.deletedPostLikes(id))
 		}
 	}
+
 	for id, s := range c.comments {
 		if s.dirty && s.now.Deleted && s.before.present {
 			prefixes = append(prefixes, likeKey(tableItemLikes, s.now.Post, id))
 		}
 	}
+
 	for _, prefix := range prefixes {
 		if err := c.p.scanLikes(prefix, func(l domain.Like) error { return c.orphan(b, l) }); err != nil {
 			return err

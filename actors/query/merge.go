@@ -46,30 +46,42 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	if d.rev > c.Rev {
 		return false, fmt.Errorf("decision refers to revision %d, but only %d revisions are known", d.rev, c.Rev)
 	}
+
 	c.Moved = d.moved
 	if c.Deleted || d.rev < c.Rev {
 		return false, nil // the owner decides only about the present revision; nothing to show or hide
 	}
-	c.Status, c.Reason, c.StoredCode, c.ReviewedAt = d.status, d.reason, d.code, d.reviewed
+
+	c.Status = d.status
+	c.Reason = d.reason
+	c.StoredCode = d.code
+	c.ReviewedAt = d.reviewed
 	switch {
 	case d.status == domain.Approved:
 		c.Publish()
 		return true, nil
 	case c.ShownRev == d.rev: // a human takes back what was approved
-		c.ShownRev, c.Removed = 0, true
+		c.ShownRev = 0
+		c.Removed = true
 	}
 	return false, nil
 }
 
 // withdrawPost leaves of a deleted post only what keeps late events from reviving it.
 func withdrawPost(p *domain.Post) {
-	p.Reason, p.StoredCode, p.ShownRev, p.Amendment = "", domain.ReasonNone, 0, nil
+	p.Reason = ""
+	p.StoredCode = domain.ReasonNone
+	p.ShownRev = 0
+	p.Amendment = nil
 	p.SetPublicFields(domain.PublicFields{})
 	p.ClearShown()
 }
 
 func withdrawComment(c *domain.Comment) {
-	c.Reason, c.StoredCode, c.ShownRev, c.Amendment = "", domain.ReasonNone, 0, nil
+	c.Reason = ""
+	c.StoredCode = domain.ReasonNone
+	c.ShownRev = 0
+	c.Amendment = nil
 	c.SetPublicFields(domain.PublicFields{})
 	c.ClearShown()
 }

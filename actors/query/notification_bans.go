@@ -36,6 +36,7 @@ func (in *inbox) loadBansSince(ms int64) error {
 		return err
 	}
 	defer it.Close()
+
 	for ok := it.First(); ok; ok = it.Next() {
 		if v := it.Value(); len(v) == 0 || v[0] != classSanction {
 			continue
@@ -62,6 +63,7 @@ func (in *inbox) followsFromBan(n *domain.Notice) bool {
 	default:
 		return false
 	}
+
 	soonAfter := func(t time.Time) bool { return !c.ReviewedAt.Before(t) && c.ReviewedAt.Sub(t) <= banRemovalTime }
 	return slices.ContainsFunc(in.bans, func(s *domain.Sanction) bool {
 		removed := n.Kind == domain.NoticeRejected && c.RemovedByBan(s) && soonAfter(s.CreatedAt)

@@ -43,11 +43,13 @@ func (c *change) noticeLikes(b *pebble.Batch) error {
 		item := likeID{post: id.post, item: id.item}
 		changed[item] = append(changed[item], e)
 	}
+
 	for id, s := range c.posts {
 		if item := (likeID{post: id, item: id}); s.dirty && !s.before.present && s.now.Likes > 0 && changed[item] == nil {
 			changed[item] = nil
 		}
 	}
+
 	for item, changes := range changed {
 		if err := c.noticeLike(b, item, changes); err != nil {
 			return err
@@ -65,6 +67,7 @@ func (c *change) noticeLike(b *pebble.Batch, id likeID, changes []domain.LikeCha
 	} else {
 		return nil
 	}
+
 	var before latestLike
 	key := likeKey(tableLatestLikes, id.post, id.item)
 	_, err := c.p.read(key, &before)
@@ -79,14 +82,17 @@ func (c *change) noticeLike(b *pebble.Batch, id likeID, changes []domain.LikeCha
 			return nil
 		})
 	}
+
 	for _, e := range changes {
 		if e.Liked {
 			now.consider(e.Like, author)
 		}
 	}
+
 	if err != nil || now == before {
 		return err
 	}
+
 	n := note{user: cmp.Or(before.Author, author), class: classLike, subject: likeSubject(id.item), post: id.post}
 	c.likes.notified = append(c.likes.notified, n.user)
 	return errors.Join(setOrDelete(b, key, wire.Marshal(&now), now.At != 0), c.notice(b, n, before.At, now.At))
@@ -94,11 +100,13 @@ func (c *change) noticeLike(b *pebble.Batch, id likeID, changes []domain.LikeCha
 
 // liked loads the user's own published post or comment, with who likes it.
 func (in *inbox) liked(ref noticeRef) (n domain.Notice, err error) {
-	item, post := likeSubject(ref.at.id), ref.post
+	item := likeSubject(ref.at.id)
+	post := ref.post
 	var latest latestLike
 	if found, err := in.p.read(likeKey(tableLatestLikes, post, item), &latest); !found || in.mutes.Has(latest.User) {
 		return n, err
 	}
+
 	ref.at.id = item
 	if item == post {
 		ref.post = domain.ID{}
@@ -106,12 +114,14 @@ func (in *inbox) liked(ref noticeRef) (n domain.Notice, err error) {
 	if n, err = in.published(ref, domain.NoticeLike); err != nil || n.Kind == 0 {
 		return n, err
 	}
+
 	n.Liker.ID = latest.User
 	if n.Post != nil {
 		n.Likes = int(n.Post.Likes)
 	} else {
 		n.Likes = int(n.Comment.Likes)
 	}
+
 	_, ownLike, err := in.p.get(likeKey(tableItemLikes, post, item, in.user))
 	if ownLike {
 		n.Likes--

@@ -71,11 +71,14 @@ func (in *inbox) page(since int64, pg domain.Page) (domain.NoticePage, error) {
 	if err != nil {
 		return page, err
 	}
+
 	refs, err := in.refs(since)
 	if err != nil {
 		return page, err
 	}
-	g, full := in.p.pager(pg), false
+
+	g := in.p.pager(pg)
+	full := false
 	for _, ref := range refs {
 		unread, wanted := ref.at.ms > in.read && !ref.read, !full && (!continued || before.newer(ref.at))
 		if !unread && !wanted {
@@ -95,6 +98,7 @@ func (in *inbox) page(since int64, pg domain.Page) (domain.NoticePage, error) {
 			}
 		}
 	}
+
 	page.Next = g.next(listNotices)
 	return page, nil
 }
@@ -107,6 +111,7 @@ func (p *Projection) Unread(_ context.Context, user domain.ID, since time.Time) 
 	if err != nil {
 		return 0, domain.Wrap(op, err)
 	}
+
 	refs, err := in.refs(max(in.read+1, since.UnixMilli()))
 	for _, ref := range refs {
 		if ref.read {
@@ -132,6 +137,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	refs, err := in.threadRefs(follows, since)
 	if err == nil {
 		refs, err = in.appendSpaceRefs(refs, follows, since)
@@ -139,6 +145,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	prefix := idKey(kindNotice, in.user)
 	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: since}),
 		UpperBound: after(prefix)})
@@ -146,6 +153,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 		return nil, err
 	}
 	defer it.Close()
+
 	for n, ok := 0, it.Last(); ok && n < domain.MaxNotices; n, ok = n+1, it.Prev() {
 		v := it.Value()
 		if len(v) != 17 {
@@ -153,6 +161,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 		}
 		refs = append(refs, noticeRef{at: lastPlace(it.Key()), class: v[0], post: domain.ID(v[1:])})
 	}
+
 	slices.SortFunc(refs, func(a, b noticeRef) int { return b.at.compare(a.at) })
 	refs = refs[:min(len(refs), domain.MaxNotices)]
 	return refs, cmp.Or(it.Error(), in.loadBans(refs), in.applyReadMarkers(refs))
@@ -163,10 +172,12 @@ func (in *inbox) applyReadMarkers(refs []noticeRef) error {
 	if len(refs) == 0 || refs[0].at.ms <= in.read {
 		return nil
 	}
+
 	u, err := in.p.newUnreadCounter(in.user)
 	if err != nil {
 		return err
 	}
+
 	for i, ref := range refs {
 		switch ref.class {
 		case classReply, classMention, classThread, classSpace:
@@ -198,6 +209,7 @@ func (in *inbox) threadRefs(follows []place, since int64) (refs []noticeRef, err
 			active = append(active, activeThread{t.Root, from, n.answered})
 		}
 	}
+
 	slices.SortStableFunc(active, func(a, b activeThread) int { return cmp.Compare(b.latest, a.latest) })
 	for _, t := range active[:min(len(active), maxThreadNotices)] {
 		if refs, err = in.appendComments(refs, classThread, t.root, t.from); err != nil {
@@ -215,6 +227,7 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 	if err != nil {
 		return nil, err
 	}
+
 	scanned := 0
 	for key := range published.all {
 		ref := noticeRef{at: lastPlace(key), class: class, post: postOfKey(key)}
@@ -292,6 +305,7 @@ func (in *inbox) resolve(ref noticeRef) (n domain.Notice, ok bool, err error) {
 	default:
 		err = errFormat
 	}
+
 	n.At = time.UnixMilli(ref.at.ms).UTC()
 	return n, n.Kind != 0, err
 }
@@ -343,12 +357,14 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 	if err != nil {
 		return n, err
 	}
+
 	var post domain.Post
 	var visible bool
 	if stored != nil {
 		post, visible = stored.Public()
 	}
-	author, content := &post.Author, &post.Content
+	author := &post.Author
+	content := &post.Content
 	if ref.post.IsZero() {
 		n.Post = &post
 	} else {
@@ -357,12 +373,16 @@ func (in *inbox) published(ref noticeRef, kind domain.NoticeKind) (n domain.Noti
 			return n, err
 		}
 		m, _ = m.Public()
-		n.Comment, n.Title, author, content = &m, post.Title, &m.Author, &m.Content
+		n.Comment = &m
+		n.Title = post.Title
+		author = &m.Author
+		content = &m.Content
 	}
 	// The recipient of a reply already takes part in the thread, which may be their own unpublished post.
 	if (!visible && kind != domain.NoticeReply) || in.mutes.Has(author.ID) || !in.canRead(content.Space) {
 		return n, nil
 	}
+
 	n.Kind = kind
 	return n, in.p.byline(author, content)
 }

@@ -30,7 +30,8 @@ func (c *change) noticeProfile(b *pebble.Batch, s *userState) error {
 		return c.notice(b, note{user: s.now.ID, class: class, subject: subject},
 			max(from.UnixMilli(), 0), max(to.UnixMilli(), 0))
 	}
-	was, now := before.Removals, s.now.Removals
+	was := before.Removals
+	now := s.now.Removals
 	return errors.Join(move(className, was.Name, now.Name), move(classBio, was.Bio, now.Bio),
 		move(classPicture, was.Picture, now.Picture), move(classPromotion, before.Promotion.At, s.now.Promotion.At))
 }

@@ -31,6 +31,7 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 			return nil, err
 		}
 	}
+
 	found = slices.DeleteFunc(found, func(ref noticeRef) bool {
 		return slices.ContainsFunc(refs, func(have noticeRef) bool { return have.at.id == ref.at.id })
 	})
@@ -45,6 +46,7 @@ func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noti
 		return nil, err
 	}
 	defer it.Close()
+
 	visited := map[domain.ID]bool{}
 	for n, ok := 0, it.Last(); ok && n < maxThreadNotices; n, ok = n+1, it.Prev() {
 		root := in.p.ThreadOf(lastPlace(it.Key()).id).Root

@@ -77,6 +77,7 @@ func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
 	if err := c.trimNotices(b, n.user, n.subject); err != nil {
 		return err
 	}
+
 	c.key = appendNoticeKey(c.key[:0], n.user, place{now, n.subject})
 	c.buf = append(append(c.buf[:0], n.class), n.post[:]...)
 	return b.Set(c.key, c.buf, nil)
@@ -93,6 +94,7 @@ func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 	if n != 0 || c.trimmed[user] {
 		return nil
 	}
+
 	c.trimmed[user] = true
 	prefix := appendNoticeKey(nil, user, place{})[:17]
 	it, err := c.p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
@@ -100,13 +102,16 @@ func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 		return err
 	}
 	defer it.Close()
+
 	ok := it.Last()
 	for i := 1; ok && i < domain.MaxNotices; i++ {
 		ok = it.Prev()
 	}
+
 	if !ok {
 		return it.Error()
 	}
+
 	oldest := append([]byte(nil), it.Key()...)
 	if !it.Prev() {
 		return it.Error()
@@ -128,13 +133,17 @@ func ticketNotice(t *domain.Ticket) int64 {
 
 // noticeTicket moves the notices of a ticket's people, of whom some may have come or gone.
 func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
-	was, is := map[domain.ID]bool{}, s.now.NoticeRecipients()
+	was := map[domain.ID]bool{}
+	is := s.now.NoticeRecipients()
 	if s.before != nil {
 		was = s.before.NoticeRecipients()
 	}
-	before, now := ticketNotice(s.before), ticketNotice(s.now)
+	before := ticketNotice(s.before)
+	now := ticketNotice(s.now)
 	move := func(user domain.ID) error {
-		n, from, to := note{user: user, class: classTicket, subject: s.now.ID}, before, now
+		n := note{user: user, class: classTicket, subject: s.now.ID}
+		from := before
+		to := now
 		if !was[user] {
 			from = 0
 		}
@@ -148,6 +157,7 @@ func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
 			return err
 		}
 	}
+
 	for user := range is {
 		if !was[user] {
 			if err := move(user); err != nil {

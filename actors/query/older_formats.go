@@ -31,6 +31,7 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	was, _ := binary.Uvarint(v)
 	if was == wholeWordsFormat {
 		err = raw.orderByActivity()
@@ -50,10 +51,12 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	if err := raw.indexQueue(); err != nil {
 		return nil, err
 	}
+
 	p, err := Open(db, options...)
 	if err != nil || was != wholeWordsFormat {
 		return p, err
 	}
+
 	p.wholeWords = len(p.segments) > 0 // what was in none has just been indexed anew
 	for i := range p.segments {
 		p.segments[i].filter = nil // it knows no beginnings of words
@@ -74,6 +77,7 @@ func (p *Projection) orderByActivity() error {
 	if err != nil {
 		return err
 	}
+
 	p.counts = newCache[counts](countsKept)
 	return p.scan([]byte{kindFeed}, func(k, v []byte) error {
 		at := lastPlace(k)
@@ -93,6 +97,7 @@ func (p *Projection) listLatest(post domain.ID) (ms int64, err error) {
 		return never, err
 	}
 	defer it.Close()
+
 	for ok := it.Last(); ok; ok = it.Prev() {
 		flags, _, err := commentHead(it.Value())
 		if err != nil {

@@ -82,6 +82,7 @@ func newOutline(comments []commentSummary, now int64) *outline {
 		n.commentSummary = comments[i]
 		o.nodes[n.at.id], o.all[i] = n, n
 	}
+
 	for _, n := range o.all { // a second pass, because an imported reply can be older than its parent
 		o.findParent(n)
 		n.parent.replies = append(n.parent.replies, n)
@@ -89,10 +90,12 @@ func newOutline(comments []commentSummary, now int64) *outline {
 			o.unpublished[n.author] = append(o.unpublished[n.author], n)
 		}
 	}
+
 	byLevel := append(make([]*node, 0, len(nodes)), o.root.replies...)
 	for i := 0; i < len(byLevel); i++ {
 		byLevel = append(byLevel, byLevel[i].replies...)
 	}
+
 	for _, n := range slices.Backward(byLevel) {
 		n.parent.below.add(n.tally(), 1)
 		n.parent.below.add(n.below, 1)
@@ -116,6 +119,7 @@ func (o *outline) update(s commentSummary, now int64) bool {
 	case n == nil:
 		n = o.insert(commentSummary{at: s.at, author: s.author, parentID: s.parentID})
 	}
+
 	if s.likes != n.likes {
 		o.setLikes(n, s.likes, now)
 	}
@@ -127,6 +131,7 @@ func (o *outline) update(s commentSummary, now int64) bool {
 	for above := n.parent; above != nil && change != (tally{}); above = above.parent {
 		above.below.add(change, 1)
 	}
+
 	n.commentSummary = s
 	return true
 }

@@ -70,7 +70,8 @@ func (c *outlineCache) resize(e *outlineEntry, size int) {
 		return
 	}
 	size = min(size, outlineNodes/4)
-	c.charged, e.charged = c.charged+size-e.charged, size
+	c.charged = c.charged + size - e.charged
+	e.charged = size
 	for c.charged > outlineNodes {
 		c.removeLocked(c.recent.Back().Value.(*outlineEntry))
 	}
@@ -103,6 +104,7 @@ func (c *change) publishThreads() {
 			}
 		}
 	}
+
 	var changed []*domain.Comment
 	for _, s := range c.comments {
 		if s.dirty && cached[s.now.Post] != nil {
@@ -113,6 +115,7 @@ func (c *change) publishThreads() {
 			c.p.participants.put(c.p.MergedInto(s.now.Post), recentAuthors{}, 1)
 		}
 	}
+
 	// Oldest first, so that parents are inserted before their replies.
 	slices.SortFunc(changed, func(a, b *domain.Comment) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	for _, comment := range changed {
@@ -166,13 +169,17 @@ func (p *Projection) loadOutline(e *outlineEntry) error {
 		p.outlines.remove(e)
 		return err
 	}
-	now, keep := p.limits.now().UnixNano(), true
+
+	now := p.limits.now().UnixNano()
+	keep := true
 	o := newOutline(comments, now)
 	e.mu.Lock()
 	for _, s := range e.backlog {
 		keep = o.update(s, now) && keep
 	}
-	e.outline, e.backlog = o, nil
+
+	e.outline = o
+	e.backlog = nil
 	size := o.size()
 	e.mu.Unlock()
 	if keep {

@@ -21,6 +21,7 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	if err := p.people.open(ctx, p.db); err != nil {
 		return page, domain.Wrap(op, err)
 	}
+
 	before := &after
 	if !further {
 		before = nil

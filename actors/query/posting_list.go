@@ -29,6 +29,7 @@ func (l *numbers) seek(n uint32) (at uint32, ok bool) {
 	if l.set != nil {
 		return l.seekSet(n)
 	}
+
 	for l.at < n || l.at == unread {
 		if l.left == 0 {
 			return 0, false
@@ -124,6 +125,7 @@ func (s segment) top(it *pebble.Iterator, terms []words.Term, before *place, fou
 	if (before != nil && !before.newer(s.oldest)) || !s.may(terms) {
 		return nil
 	}
+
 	lists := make([]numbers, len(terms))
 	for i, t := range terms {
 		var ok bool
@@ -131,6 +133,7 @@ func (s segment) top(it *pebble.Iterator, terms []words.Term, before *place, fou
 			return it.Error()
 		}
 	}
+
 	slices.SortFunc(lists, func(a, b numbers) int { return int(a.left) - int(b.left) })
 	docs := documents{segment: s, it: it, chunk: -1}
 	n := uint32(0)

@@ -75,6 +75,7 @@ func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(
 			return a, domain.Wrap("query.Activity", err)
 		}
 	}
+
 	slices.SortFunc(a.Recent, func(x, y domain.ActivityItem) int { return activityPlace(y).compare(activityPlace(x)) })
 	a.Recent = a.Recent[:min(len(a.Recent), domain.DefaultLimit)]
 	return a, nil
@@ -104,14 +105,17 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 		}
 		item.Comment, post = &public, p.MergedInto(post)
 	}
+
 	stored, err := p.post(post)
 	if err != nil || stored == nil {
 		return domain.ActivityItem{}, space, err
 	}
+
 	public, shown := stored.Public()
 	if !shown {
 		return domain.ActivityItem{}, stored.Space, nil
 	}
+
 	item.Post = &public
 	return item, stored.Space, p.byline(&public.Author, &public.Content)
 }

@@ -153,9 +153,12 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	for _, o := range options {
 		o(&p.limits)
 	}
+
 	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
 	p.mergedPostDeleted = make(chan struct{}, 1)
-	p.orphaned, p.accountDeleted, p.bioChanged = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
+	p.orphaned = make(chan struct{}, 1)
+	p.accountDeleted = make(chan struct{}, 1)
+	p.bioChanged = make(chan struct{}, 1)
 	close(p.cut)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
 		p.openWindows, p.openTopics, p.openMerges, p.openSanctions, p.openSearch} {
@@ -174,6 +177,7 @@ func (p *Projection) openFormat() error {
 	case !ok:
 		return p.db.Set(metaKey("format"), binary.AppendUvarint(nil, format), pebble.NoSync)
 	}
+
 	n, used := binary.Uvarint(v)
 	switch {
 	case used <= 0 || n == 0 || n > format:

@@ -113,15 +113,18 @@ func (p *Projection) walkQueue(it *pebble.Iterator, f *domain.TicketFilter, l qu
 	yield func(place) bool) error {
 	lower, upper := l.prefix, after(l.prefix)
 	start := place{r.from.ms - l.offset, r.from.id}.append(slices.Clone(l.prefix))
-	first, step := it.First, it.Next
+	first := it.First
+	step := it.Next
 	if r.backward {
-		first, step = it.Last, it.Prev
+		first = it.Last
+		step = it.Prev
 	}
 	if r.bounded && r.backward {
 		upper = append(start, 0)
 	} else if r.bounded {
 		lower = start
 	}
+
 	it.SetBounds(lower, upper)
 	for ok := first(); ok; ok = step() {
 		if l.check {
@@ -158,6 +161,7 @@ func (p *Projection) firstDue(f *domain.TicketFilter, r dueRange, n int) ([]plac
 	} else if lists = queueLists(f); f.Spaces != nil && !f.Own.IsZero() {
 		short = [][]byte{ticketList(ticketsByUser, f.Own[:]...)}
 	}
+
 	for _, prefix := range short {
 		err := p.scan(prefix, func(k, v []byte) error {
 			t, err := p.listed(f, k, v)
@@ -172,6 +176,7 @@ func (p *Projection) firstDue(f *domain.TicketFilter, r dueRange, n int) ([]plac
 			return nil, err
 		}
 	}
+
 	err := p.eachQueueList(lists, func(it *pebble.Iterator, l queueList) error { return p.walkQueue(it, f, l, r, add) })
 	return found, err
 }
@@ -198,15 +203,20 @@ func (p *Projection) ticketsByDue(f domain.TicketFilter, pg domain.Page) (domain
 	if f.State == domain.TicketClosed {
 		return page, nil
 	}
+
 	f.State = domain.TicketOpen
 	behind, paged, err := parseAfter(listDue, pg.After)
 	if err != nil {
 		return page, err
 	}
+
 	r := dueRange{from: behind, bounded: paged, backward: !f.Oldest}
 	if !paged && !f.From.ID.IsZero() {
-		r.from, r.bounded, r.inclusive = placeOf(f.From.At, f.From.ID), true, true
+		r.from = placeOf(f.From.At, f.From.ID)
+		r.bounded = true
+		r.inclusive = true
 	}
+
 	limit := p.pager(pg).limit
 	found, err := p.firstDue(&f, r, limit+1)
 	if err != nil {

@@ -45,6 +45,7 @@ func (c *change) writeReadMarkers(b *pebble.Batch) error {
 			}
 		}
 	}
+
 	for user, markers := range c.markers {
 		all, replaces := markers[domain.ID{}]
 		if replaces {

@@ -138,6 +138,7 @@ func (c *change) writeSanctions(b *pebble.Batch) (err error) {
 				appendMS(nil, s.now.Suspension.Until.UnixMilli()), suspended))
 		}
 	}
+
 	for id, s := range c.sanctions {
 		for _, key := range sanctionListKeys(s.before) {
 			err = errors.Join(err, b.Delete(key, nil))
@@ -173,6 +174,7 @@ func (p *Projection) listedSanctions(list []byte, from place, limit int) (all []
 		return nil, err
 	}
 	defer it.Close()
+
 	for ok := it.First(); ok && len(all) < limit; ok = it.Next() {
 		s, err := p.sanction(lastPlace(it.Key()).id)
 		if err != nil {
@@ -188,7 +190,9 @@ func (p *Projection) listedSanctions(list []byte, from place, limit int) (all []
 // ActiveSanctions implements domain.SanctionQuery.
 func (p *Projection) ActiveSanctions(_ context.Context, f domain.SanctionFilter,
 	pg domain.Page) (page domain.SanctionPage, err error) {
-	from, list, limit := place{ms: f.At.UnixMilli() + 1}, sanctionKey(sanctionAnywhere, nil), p.pager(pg).limit
+	from := place{ms: f.At.UnixMilli() + 1}
+	list := sanctionKey(sanctionAnywhere, nil)
+	limit := p.pager(pg).limit
 	if f.Space != "" {
 		list = spaceSanctionsKey(f.Space)
 	}

@@ -23,6 +23,7 @@ func (p *Projection) openSearch() error {
 	if err != nil {
 		return err
 	}
+
 	sortSegments(p.segments)
 	return p.scan([]byte{kindLog}, func(k, v []byte) error {
 		p.logged = binary.BigEndian.Uint64(k[1:]) + 1
@@ -108,6 +109,7 @@ func (p *Projection) cutSegment() error {
 	if size < 100 {
 		return nil
 	}
+
 	select {
 	case <-p.cut:
 	default:
@@ -116,9 +118,11 @@ func (p *Projection) cutSegment() error {
 		}
 		<-p.cut
 	}
+
 	if p.cutFailed != nil {
 		return p.cutFailed
 	}
+
 	p.mu.Lock()
 	p.cutting, p.index = p.index, newMemIndex(p.limits.words)
 	p.mu.Unlock()
@@ -145,11 +149,13 @@ func (p *Projection) writeSegment(logged uint64) error {
 	if err := b.Commit(pebble.NoSync); err != nil {
 		return err
 	}
+
 	segments := append(slices.Clone(p.segments), s)
 	sortSegments(segments)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.segment++
-	p.segments, p.cutting = segments, nil
+	p.segments = segments
+	p.cutting = nil
 	return nil
 }

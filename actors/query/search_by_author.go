@@ -22,7 +22,8 @@ func namedKey(b []byte, word string) []byte {
 
 // listNames files an account under the words of its name, and no longer under those of the name before.
 func (c *change) listNames(b *pebble.Batch, id domain.ID, before, now *domain.User) error {
-	was, is := c.p.termsOfName(before), c.p.termsOfName(now)
+	was := c.p.termsOfName(before)
+	is := c.p.termsOfName(now)
 	for _, w := range was {
 		if !slices.Contains(is, w) {
 			if err := b.Delete(append(namedKey(nil, w), id[:]...), nil); err != nil {
@@ -30,6 +31,7 @@ func (c *change) listNames(b *pebble.Batch, id domain.ID, before, now *domain.Us
 			}
 		}
 	}
+
 	for _, w := range is {
 		if !slices.Contains(was, w) {
 			if err := b.Set(append(namedKey(nil, w), id[:]...), nil, nil); err != nil {
@@ -74,6 +76,7 @@ func (p *Projection) named(q *words.Query) (ids []domain.ID, err error) {
 		}
 		ids = alike
 	}
+
 	ids = slices.DeleteFunc(ids, func(id domain.ID) bool {
 		a := domain.Author{ID: id}
 		if e := p.name(&a); e != nil {

@@ -54,10 +54,12 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	if f.Order != domain.SearchNewest && !h.query.Empty() {
 		return p.findRanked(ctx, h, pg)
 	}
+
 	before, err := h.begin(pg)
 	if err != nil {
 		return page, err
 	}
+
 	g := p.pager(pg)
 	for len(h.asks) > 0 {
 		docs, all, err := p.candidates(h.asks, before, g.limit+1+g.limit/4)
@@ -103,6 +105,7 @@ func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err e
 			spaces[space.Slug] = true
 		}
 	}
+
 	switch {
 	case len(f.Text) > domain.MaxSearch:
 		return nil, domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
@@ -112,6 +115,7 @@ func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err e
 		return nil, domain.Errorf(domain.Forbidden,
 			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
+
 	h = &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
 	if f.Order == domain.SearchSimilar {
 		h.query = words.Keywords(p.limits.words, f.Text, f.Language, maxKeywords)
@@ -134,7 +138,8 @@ func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err e
 // markTitle, or empty for all text.
 func (h *hunt) inSpaces(field string, wanted []words.Term) (asks [][]words.Term) {
 	for space := range h.spaces {
-		terms, mark := slices.Clone(wanted), spaceMark(space)
+		terms := slices.Clone(wanted)
+		mark := spaceMark(space)
 		if h.Status > domain.Approved {
 			mark += markStopped
 		}
@@ -173,17 +178,21 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 		p.index.top(terms, before, &found)
 	}
 	p.indexing.RUnlock()
-	cutting, segments := p.cutting, p.segments
+
+	cutting := p.cutting
+	segments := p.segments
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindWords}, UpperBound: []byte{kindDocument + 1}})
 	p.mu.RUnlock()
 	if err != nil {
 		return nil, false, err
 	}
+
 	for _, terms := range asks {
 		if cutting != nil {
 			cutting.top(terms, before, &found)
 		}
 	}
+
 	for _, s := range segments {
 		if !found.wants(s.newest) {
 			break // nor any document of the segments that follow
@@ -220,6 +229,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 		err = p.byline(&shown.Author, &shown.Content)
 		return domain.SearchHit{Post: &shown}, true, err
 	}
+
 	c, ok, err := p.commentAt(d.post, d.at)
 	if err != nil || !ok {
 		return hit, false, err
@@ -233,6 +243,7 @@ func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, er
 	if !ok || h.Kind == domain.KindPost {
 		return hit, false, nil
 	}
+
 	err = p.byline(&c.Author, &c.Content)
 	return domain.SearchHit{Comment: &c}, true, err
 }

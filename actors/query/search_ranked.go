@@ -52,12 +52,15 @@ func (p *Projection) findRanked(ctx context.Context, h *hunt, pg domain.Page) (p
 	if !h.Until.IsZero() {
 		start.ms = h.Until.UnixMilli()
 	}
-	at, tiers, limit := rankCursor{before: start}, p.tiers(h), p.pager(pg).limit
+	at := rankCursor{before: start}
+	tiers := p.tiers(h)
+	limit := p.pager(pg).limit
 	if pg.After != "" {
 		if at, err = parseRankCursor(pg.After); err != nil {
 			return page, err
 		}
 	}
+
 	for range maxWindows {
 		if int(at.tier) >= len(tiers) {
 			break
@@ -84,6 +87,7 @@ func (p *Projection) findRanked(ctx context.Context, h *hunt, pg domain.Page) (p
 			at = rankCursor{tier: at.tier + 1, before: start}
 		}
 	}
+
 	if int(at.tier) < len(tiers) {
 		page.Next = at.String()
 	}
@@ -104,7 +108,8 @@ type rankedWindow struct {
 
 func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, err error) {
 	docs, all, err := p.candidates(t.asks, &before, windowDocs)
-	w.start, w.last = before, all
+	w.start = before
+	w.last = all
 	if len(docs) > 0 && docs[0].at.ms+1 < before.ms {
 		w.start = place{ms: docs[0].at.ms + 1}
 	}
@@ -131,12 +136,14 @@ func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, 
 			w.hits = append(w.hits, rankedHit{hit, score})
 		}
 	}
+
 	slices.SortStableFunc(w.hits, func(a, b rankedHit) int { return cmp.Compare(b.score, a.score) })
 	return w, err
 }
 
 func (p *Projection) tiers(h *hunt) []tier {
-	parts, field := h.query.Parts(), markTitle
+	parts := h.query.Parts()
+	field := markTitle
 	if p.limits.noTitles || h.Status > domain.Approved {
 		field = "" // the index has no title terms, so the titles of all matches are checked
 	}
@@ -153,6 +160,7 @@ func (p *Projection) tiers(h *hunt) []tier {
 			return float64(2*matched) + score, matched >= needed
 		}}}
 	}
+
 	texts := tier{h.asks, func(hit domain.SearchHit) (float64, bool) {
 		titleScore, inTitle := title(hit)
 		if inTitle == len(parts) && field == markTitle {

@@ -42,6 +42,7 @@ func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 	for i := range order {
 		order[i] = uint32(i)
 	}
+
 	slices.SortStableFunc(order, func(i, j uint32) int { return m.docs[j].at.compare(m.docs[i].at) })
 	terms := slices.Sorted(maps.Keys(m.words))
 	s := segment{id, len(order), m.docs[order[0]].at, m.docs[order[len(order)-1]].at,
@@ -49,10 +50,12 @@ func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 	if err := m.writeDocuments(b, id, order); err != nil {
 		return s, err
 	}
+
 	rank := make([]uint32, len(order))
 	for r, i := range order {
 		rank[i] = uint32(r)
 	}
+
 	if err := m.writeWords(b, id, terms, rank); err != nil {
 		return s, err
 	}
@@ -64,7 +67,8 @@ func longerBeginnings(terms []string) (all []string) {
 	last := ""
 	for _, t := range terms {
 		if b := longerBeginning(t); b != "" && b != last {
-			all, last = append(all, b), b
+			all = append(all, b)
+			last = b
 		}
 	}
 	return all
@@ -127,7 +131,8 @@ func meet(lists []numbers, n uint32) (uint32, bool) {
 			return 0, false
 		}
 		if at > n {
-			n, i = at, 0
+			n = at
+			i = 0
 			continue
 		}
 		i++
@@ -153,8 +158,10 @@ func (d *documents) get(n uint32) (document, bool) {
 			}
 			return document{}, false
 		}
-		d.b, d.chunk = append(d.b[:0], d.it.Value()...), chunk
+		d.b = append(d.b[:0], d.it.Value()...)
+		d.chunk = chunk
 	}
+
 	at := int(n) % chunkDocs * documentLen
 	if at+documentLen > len(d.b) {
 		d.err = errFormat
@@ -165,7 +172,8 @@ func (d *documents) get(n uint32) (document, bool) {
 
 // firstOlder returns the number of the first document that is older than p.
 func (d *documents) firstOlder(p place) uint32 {
-	lo, hi := 0, d.segment.docs
+	lo := 0
+	hi := d.segment.docs
 	for lo < hi {
 		mid := (lo + hi) / 2
 		doc, ok := d.get(uint32(mid))

@@ -36,16 +36,19 @@ func (p *Projection) sitemap(ctx context.Context, q domain.SitemapRequest) ([]do
 	for _, space := range q.Spaces {
 		public[space] = true
 	}
+
 	posts, err := p.db.NewIter(slotRange(kindPost, q))
 	if err != nil {
 		return nil, err
 	}
 	defer posts.Close()
+
 	counts, err := p.db.NewIter(slotRange(kindCounts, q))
 	if err != nil {
 		return nil, err
 	}
 	defer counts.Close()
+
 	var entries []domain.SitemapEntry
 	for ok := posts.First(); ok && len(entries) < q.Limit; ok = posts.Next() {
 		if err := ctx.Err(); err != nil {

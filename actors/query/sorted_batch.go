@@ -24,6 +24,7 @@ func (c *change) commitSorted(b *pebble.Batch) error {
 	if b.Count() < minSorted {
 		return b.Commit(pebble.NoSync)
 	}
+
 	sorted := c.p.db.NewBatch()
 	defer sorted.Close()
 	c.writes = c.writes[:0]
@@ -63,6 +64,7 @@ func (c *change) flushWrites(to *pebble.Batch) error {
 			return err
 		}
 	}
+
 	clear(c.writes) // they point into another batch
 	c.writes = c.writes[:0]
 	return nil

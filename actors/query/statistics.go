@@ -44,6 +44,7 @@ func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 	if f != nil {
 		return f, nil
 	}
+
 	f = &domain.Figures{By: map[domain.ID]domain.Decided{}}
 	numbers, cached := c.p.days[day]
 	if !cached {
@@ -53,6 +54,7 @@ func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 		}
 		numbers = readNumbers(v)
 	}
+
 	f.SetNumbers(numbers)
 	c.days[day] = f
 	return f, nil
@@ -65,6 +67,7 @@ func (p *Projection) openStatistics() error {
 	if err != nil {
 		return err
 	}
+
 	counted := 0
 	err = p.scan([]byte{kindCounted}, func(k, v []byte) error {
 		s, err := readSource(k)
@@ -89,10 +92,12 @@ func (p *Projection) countAgain() error {
 	if err != nil {
 		return err
 	}
+
 	c := newChange(p) // its totals are of no use
 	if err := errors.Join(c.countPosts(), c.countComments(), c.countTickets()); err != nil {
 		return err
 	}
+
 	all := p.db.NewBatch()
 	defer all.Close()
 	for s, f := range p.feeds {
@@ -140,7 +145,8 @@ func readNumbers(v []byte) (all []uint64) {
 		if used <= 0 {
 			break
 		}
-		all, v = append(all, n), v[used:]
+		all = append(all, n)
+		v = v[used:]
 	}
 	return all
 }
@@ -186,10 +192,12 @@ func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, 
 	if before.present == now.present && rejected(before) == rejected(now) {
 		return nil
 	}
+
 	f, err := c.day(ledger, at)
 	if err != nil {
 		return err
 	}
+
 	n := &f.Comments
 	if kind == domain.KindPost {
 		n = &f.Posts
@@ -228,10 +236,12 @@ func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error
 	if t.Kind == domain.TicketRule {
 		return nil
 	}
+
 	f, err := c.day(ledger, t.CreatedAt)
 	if err != nil {
 		return err
 	}
+
 	f.Opened += by
 	switch {
 	case t.Kind == domain.TicketHeld:
@@ -241,12 +251,14 @@ func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error
 	case t.Kind == domain.TicketAppeal:
 		f.Appeals += by
 	}
+
 	if t.State != domain.TicketClosed {
 		return nil
 	}
 	if f, err = c.day(ledger, t.ClosedAt); err != nil {
 		return err
 	}
+
 	f.Closed += by
 	if t.DecidedBy.IsZero() {
 		return nil
@@ -263,12 +275,14 @@ func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticke
 		}
 	}
 	if !t.Removal() { // nobody had waited for that
-		i, waited := 0, t.ClosedAt.Sub(t.CreatedAt)
+		i := 0
+		waited := t.ClosedAt.Sub(t.CreatedAt)
 		for i < len(domain.WaitSteps) && waited > domain.WaitSteps[i] {
 			i++
 		}
 		f.Waits[i] += by
 	}
+
 	d, known := f.By[t.DecidedBy]
 	if !known {
 		v, _, err := c.p.get(append(dayKey(ledgerDay{ledger, dayOf(t.ClosedAt)}), t.DecidedBy[:]...))
@@ -277,6 +291,7 @@ func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticke
 		}
 		d = decidedOf(v)
 	}
+
 	switch t.Outcome {
 	case domain.OutcomeApprove:
 		d.Approved += by
@@ -285,6 +300,7 @@ func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticke
 	default:
 		d.Answered += by
 	}
+
 	f.By[t.DecidedBy] = d
 	return nil
 }
@@ -321,12 +337,14 @@ func (p *Projection) Statistics(ctx context.Context, since time.Time) (domain.St
 func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Time) (domain.Statistics, error) {
 	const op = "query.Statistics"
 	s := domain.Statistics{}
-	days, first := within(space, []byte{kindDay}), dayKey(ledgerDay{space, dayOf(since)})
+	days := within(space, []byte{kindDay})
+	first := dayKey(ledgerDay{space, dayOf(since)})
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(days)})
 	if err != nil {
 		return s, domain.Wrap(op, err)
 	}
 	defer it.Close()
+
 	for ok := it.First(); ok; ok = it.Next() {
 		k := it.Key()[len(days):]
 		if len(k) == 8 {
@@ -337,9 +355,11 @@ func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Ti
 			s.Days[len(s.Days)-1].By[domain.ID(k[8:])] = d
 		}
 	}
+
 	if err := it.Error(); err != nil {
 		return s, domain.Wrap(op, err)
 	}
+
 	s.Days = slices.DeleteFunc(s.Days, func(f domain.Figures) bool { // what happened was taken back, or deleted
 		return len(f.By) == 0 && !slices.ContainsFunc(f.Numbers(), func(n uint64) bool { return n > 0 })
 	})

@@ -23,15 +23,18 @@ func publishedTags(p *domain.Post) domain.Tags {
 
 // listTagged updates the lists of a post's published tags.
 func listTagged(b *pebble.Batch, s *postState) error {
-	at, tags := placeOf(s.now.CreatedAt, s.now.ID), publishedTags(s.now)
+	at := placeOf(s.now.CreatedAt, s.now.ID)
+	tags := publishedTags(s.now)
 	if tags == s.tagsBefore && !s.before.leaves(s.now.Space) {
 		return nil
 	}
+
 	for _, tag := range s.tagsBefore.List() {
 		if err := b.Delete(at.append(taggedPrefix(tag, s.before.space)), nil); err != nil {
 			return err
 		}
 	}
+
 	for _, tag := range tags.List() {
 		if err := b.Set(at.append(taggedPrefix(tag, s.now.Space)), feedValue(true, s.now.Author.ID), nil); err != nil {
 			return err

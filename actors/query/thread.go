@@ -14,6 +14,7 @@ func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID
 	if err != nil {
 		return domain.ThreadPage{}, domain.Wrap(op, err)
 	}
+
 	page := domain.ThreadPage{Post: head, MergedPosts: topics}
 	switch {
 	case len(pg.IDs) > 0:
@@ -23,6 +24,7 @@ func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID
 	default:
 		page.Comments, page.Next, err = p.commentsByTime(v, post, pg)
 	}
+
 	if err == nil {
 		page.Gone, err = p.gone(v, post, page.Comments)
 	}
@@ -34,7 +36,9 @@ func (p *Projection) commentsByTime(v domain.Viewer, post domain.ID, pg domain.P
 	if err != nil {
 		return nil, "", err
 	}
-	order, from := domain.OldestFirst, &at
+
+	order := domain.OldestFirst
+	from := &at
 	if pg.Newest {
 		order = domain.NewestFirst
 	}
@@ -46,6 +50,7 @@ func (p *Projection) commentsByTime(v domain.Viewer, post domain.ID, pg domain.P
 	if err != nil {
 		return nil, "", err
 	}
+
 	g := threadPager{p.pager(pg), pg, v}
 	list, err := p.comments(stored, &g)
 	return list, g.next(listThread), err
@@ -59,6 +64,7 @@ func (p *Projection) gone(v domain.Viewer, post domain.ID, answers []domain.Comm
 	for i := range answers {
 		looked[answers[i].ID] = true
 	}
+
 	for i := range answers {
 		for parent := answers[i].Parent; !parent.IsZero() && !looked[parent]; {
 			looked[parent] = true

@@ -74,7 +74,8 @@ func threadOrAlone(t *domain.Thread, post domain.ID) domain.Thread {
 }
 
 func (p *Projection) openMerges() error {
-	p.merges.requested, p.merges.sources = map[domain.ID]merge{}, map[domain.ID]map[domain.ID]bool{}
+	p.merges.requested = map[domain.ID]merge{}
+	p.merges.sources = map[domain.ID]map[domain.ID]bool{}
 	p.merges.threads = map[domain.ID]*domain.Thread{}
 	c := newChange(p)
 	err := p.scan([]byte{kindMerge}, func(k, v []byte) error {
@@ -99,14 +100,17 @@ func (c *change) writeMerges(b *pebble.Batch) error {
 			changed = append(changed, id)
 		}
 	}
+
 	if len(changed) == 0 {
 		return nil
 	}
+
 	for _, id := range changed {
 		if err := c.writeMerge(b, id); err != nil {
 			return err
 		}
 	}
+
 	c.shows = true
 	return c.resolveMerges(changed)
 }
@@ -152,9 +156,11 @@ func (c *change) resolveMerges(pending []domain.ID) error {
 		pending = append(pending, c.p.merges.requested[id].into, c.mergeOf(id).into)
 		pending = slices.AppendSeq(pending, maps.Keys(c.p.merges.sources[id]))
 	}
+
 	c.merges.threads = resolveThreads(posts, func(id domain.ID) domain.ID { return c.mergeOf(id).into })
 	for id := range posts {
-		before, now := c.p.ThreadOf(id), c.threadOf(id)
+		before := c.p.ThreadOf(id)
+		now := c.threadOf(id)
 		if before.Root != now.Root || (id == now.Root && !slices.Equal(before.Merged, now.Merged)) {
 			c.merges.regrouped = append(c.merges.regrouped, id)
 		}
@@ -168,10 +174,12 @@ func (c *change) publishMerges() {
 	if c.merges.threads == nil {
 		return
 	}
+
 	m := &c.p.merges
 	for id, now := range c.merges.requested {
 		m.request(id, now)
 	}
+
 	m.mu.Lock()
 	for id, t := range c.merges.threads {
 		m.threads[id] = t
@@ -180,6 +188,7 @@ func (c *change) publishMerges() {
 		}
 	}
 	m.mu.Unlock()
+
 	for _, id := range c.merges.regrouped {
 		if e := c.p.outlines.find(id); e != nil {
 			c.p.outlines.remove(e)
@@ -213,10 +222,12 @@ func (c *change) mergeHints(add func(hint)) {
 			announce(domain.HintFeed, id, domain.ID{})
 		}
 	}
+
 	for _, id := range c.merges.regrouped {
 		announce(domain.HintFeed, id, domain.ID{})
 		announce(domain.HintComment, domain.ID{}, id)
 	}
+
 	for id, m := range c.merges.requested {
 		if post := c.posts[id].now; post != nil && m.notified != 0 {
 			add(noticeHint(post.Author.ID))

@@ -66,6 +66,7 @@ func (p *Projection) openThread(v domain.Viewer, id domain.ID) (head domain.Feed
 	if err != nil || !found || (!head.MergedInto.IsZero() && !v.Moderates && p.ThreadOf(id).Removed) {
 		return domain.FeedPost{}, nil, orNotFound(err, "Post not found.")
 	}
+
 	for _, id := range p.MergedFrom(id) {
 		merged, found, err := p.feedPost(v, id)
 		if err != nil {
@@ -75,6 +76,7 @@ func (p *Projection) openThread(v domain.Viewer, id domain.ID) (head domain.Feed
 			topics = append(topics, merged.Post)
 		}
 	}
+
 	slices.SortStableFunc(topics, func(a, b domain.Post) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	return head, topics, nil
 }
@@ -126,6 +128,7 @@ func (p *Projection) summarizeThread(thread domain.ID) (comments []commentSummar
 			return nil, err
 		}
 	}
+
 	if len(posts) > 1 {
 		slices.SortFunc(comments, func(a, b commentSummary) int { return a.at.compare(b.at) })
 	}

@@ -35,6 +35,7 @@ func resolveThreads(posts map[domain.ID]*domain.Post, into func(domain.ID) domai
 			r.next[id] = target.ID
 		}
 	}
+
 	r.breakCycles()
 	for _, id := range slices.SortedFunc(maps.Keys(r.next), compareIDs) {
 		root := posts[r.root(id)]

@@ -45,12 +45,15 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 	case f.State != 0:
 		list = ticketList(ticketsByState, byte(f.State))
 	}
+
 	if f.Spaces == nil {
 		return [][]byte{list}
 	}
+
 	for _, space := range f.Spaces {
 		lists = append(lists, within(space, list))
 	}
+
 	if !f.Own.IsZero() {
 		lists = append(lists, ticketList(ticketsByUser, f.Own[:]...))
 	}
@@ -86,6 +89,7 @@ func ticketKeys(t *domain.Ticket) map[string]bool {
 	if t.Erased {
 		return nil
 	}
+
 	at := placeOf(t.CreatedAt, t.ID)
 	keys := map[string]bool{}
 	add := func(prefix []byte) { keys[string(at.append(prefix))] = true }
@@ -97,12 +101,15 @@ func ticketKeys(t *domain.Ticket) map[string]bool {
 			add(within(ledger, ticketList(escalatedTickets)))
 		}
 	}
+
 	for _, key := range queueKeys(t) {
 		keys[string(key)] = true
 	}
+
 	for _, user := range owners(t) {
 		add(ticketList(ticketsByUser, user[:]...))
 	}
+
 	if claimant := t.ClaimedBy.ID; !claimant.IsZero() {
 		add(ticketList(ticketsByClaimant, claimant[:]...))
 	}
@@ -199,6 +206,7 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 		page, err := p.ticketsByDue(f, pg)
 		return page, domain.Wrap(op, err)
 	}
+
 	list := byte(listTickets)
 	if f.Oldest {
 		list = listOldest
@@ -207,6 +215,7 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 	if err != nil {
 		return domain.TicketPage{}, domain.Wrap(op, err)
 	}
+
 	it := &merged{oldest: f.Oldest}
 	defer it.close()
 	for _, prefix := range ticketLists(&f) {
@@ -220,6 +229,7 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 			return domain.TicketPage{}, domain.Wrap(op, err)
 		}
 	}
+
 	page := domain.TicketPage{Tickets: []domain.Ticket{}}
 	g := p.pager(pg)
 	for key, value := range it.all {
@@ -242,6 +252,7 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 			page.Tickets, page.Items = append(page.Tickets, *t), append(page.Items, hit)
 		}
 	}
+
 	page.Next = g.next(list)
 	return page, domain.Wrap(op, it.err())
 }

@@ -39,6 +39,7 @@ func (p *Projection) eachSpacePost(space string, list byte, before *place, visit
 	if err != nil {
 		return err
 	}
+
 	for i := range start {
 		if e := &start[i]; before == nil || before.newer(e.at) {
 			before = &e.at
@@ -47,6 +48,7 @@ func (p *Projection) eachSpacePost(space string, list byte, before *place, visit
 			}
 		}
 	}
+
 	if len(start) < listStartPosts {
 		return nil
 	}
@@ -60,7 +62,9 @@ func (p *Projection) listStartOf(space string, list byte) ([]feedEntry, error) {
 		p.mu.RUnlock()
 		return nil, nil
 	}
-	version, cached := t.version, &t.newestStart
+
+	version := t.version
+	cached := &t.newestStart
 	p.mu.RUnlock()
 	if list == kindActive {
 		cached = &t.activeStart
@@ -68,6 +72,7 @@ func (p *Projection) listStartOf(space string, list byte) ([]feedEntry, error) {
 	if start := cached.Load(); start != nil && start.version == version {
 		return start.entries, nil
 	}
+
 	var entries []feedEntry
 	err := p.eachStoredPost(within(space, []byte{list}), nil, func(e *feedEntry) bool {
 		entries = append(entries, *e)
@@ -122,6 +127,7 @@ func (c *change) publishTopics() {
 		}
 		c.p.topicsOf(s.now.Space).update(s.now)
 	}
+
 	for _, m := range c.moves {
 		if m.space == domain.FirstSpace { // no other space has a window
 			c.p.active.move(m)
@@ -157,6 +163,7 @@ func (p *Projection) openTopics() error {
 	for space := range p.spaces {
 		p.topicsOf(space)
 	}
+
 	for space, t := range p.topics {
 		readNewest := func(w *window, ms *int64) error {
 			return p.eachPost(space, w, nil, func(e *feedEntry) bool { *ms = e.at.ms; return false })

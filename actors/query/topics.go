@@ -24,7 +24,8 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}, tag: pg.Tag}
 	list := byte(listTopics)
 	if pg.Active && pg.Tag == "" {
-		list, m.window = listActiveTopics, &p.active
+		list = listActiveTopics
+		m.window = &p.active
 	}
 	if before, ok, err := parseAfter(list, pg.After); err != nil {
 		return page, err
@@ -34,12 +35,14 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 	if err := m.run(); err != nil {
 		return page, err
 	}
+
 	places := slices.DeleteFunc(m.found.places, m.horizon.newer)
 	if len(places) > limit {
 		places, page.Next = places[:limit], next(list, places[limit-1])
 	} else if m.horizon.ms != never {
 		page.Next = next(list, m.horizon)
 	}
+
 	page.Topics, err = p.readTopics(s.Viewer, places, m.viewers)
 	return page, err
 }
@@ -72,6 +75,7 @@ func (m *topicMerge) run() error {
 			m.add(pin.at, pin.viewer)
 		}
 	}
+
 	for heap.Init(&spaces); len(spaces) > 0 && m.mayReach(spaces[0].latest); heap.Pop(&spaces) {
 		if err := m.scan(m.scope.Spaces[spaces[0].index]); err != nil {
 			return err
@@ -104,7 +108,8 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 		}
 		for _, pin := range t.pins {
 			if thread := m.p.ThreadOf(pin.at.id); thread.Root != pin.at.id { // the pin holds for the whole thread
-				pin.at.id, pin.visible = thread.Root, !thread.Removed
+				pin.at.id = thread.Root
+				pin.visible = !thread.Removed
 			}
 			if v := viewerIn(m.scope, space); pin.seen(v) {
 				pins = append(pins, visiblePin{pin.at, v})
@@ -112,6 +117,7 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 		}
 	}
 	m.p.mu.RUnlock()
+
 	slices.SortFunc(pins, func(a, b visiblePin) int { return b.at.compare(a.at) })
 	if len(m.scope.Spaces) > 1 {
 		pins = pins[:min(len(pins), domain.MaxPinnedAcrossSpaces)]
@@ -133,7 +139,8 @@ func (m *topicMerge) add(at place, v domain.Viewer) {
 }
 
 func (m *topicMerge) scan(space domain.SpaceAccess) error {
-	v, skipped := viewerIn(m.scope, space), 0
+	v := viewerIn(m.scope, space)
+	skipped := 0
 	visit := func(e *feedEntry) bool {
 		switch {
 		case !m.found.takes(e.at) || m.horizon.newer(e.at):
@@ -176,6 +183,7 @@ func (p *Projection) readTopics(user domain.ID, places []place,
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, unread.close()) }()
+
 	topics = make([]domain.Topic, 0, len(places))
 	for _, at := range places {
 		post, ok, err := p.feedPost(viewers[at.id], at.id)
@@ -223,6 +231,7 @@ func (p *Projection) readRecentAuthors(post *domain.Post) (authors []domain.Auth
 	if err != nil {
 		return nil, err
 	}
+
 	scanned := 0
 	for key, value := range published.all {
 		scanned++

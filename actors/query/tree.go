@@ -25,16 +25,19 @@ func (p *Projection) tree(v domain.Viewer, post domain.ID, r domain.TreeRequest)
 	if page.Post, page.MergedPosts, err = p.openThread(v, post); err != nil {
 		return page, err
 	}
+
 	unread, err := p.newUnreadCounter(v.ID)
 	if err != nil {
 		return page, err
 	}
 	defer func() { err = cmp.Or(err, unread.close()) }()
+
 	read := unread.stateOf(&page.Post)
 	t := treeLayout{limit: p.pager(domain.Page{Limit: r.Limit}).limit}
 	if t.cursor, err = treeCursor(r, read); err != nil {
 		return page, err
 	}
+
 	var found bool
 	var markerLimit int64
 	err = p.readOutline(post, func(o *outline) {
@@ -46,7 +49,11 @@ func (p *Projection) tree(v domain.Viewer, post domain.ID, r domain.TreeRequest)
 	if err != nil || !found {
 		return page, orNotFound(err, "Comment not found.")
 	}
-	page.Order, page.Branch, page.Previous, page.Next = t.cursor.order, t.cursor.branch, t.previous, t.next
+
+	page.Order = t.cursor.order
+	page.Branch = t.cursor.branch
+	page.Previous = t.previous
+	page.Next = t.next
 	page.Rows, err = p.readRows(v, post, t.rows)
 	unread.markPage(&page, read, t.cursor.readUpTo, markerLimit)
 	return page, err
@@ -76,19 +83,27 @@ func (p *Projection) readRows(v domain.Viewer, post domain.ID, layout []layoutRo
 	rows = make([]domain.TreeRow, len(layout))
 	wanted := make([]int, 0, len(layout))
 	for i := range layout {
-		l, row := &layout[i], &rows[i]
-		row.Comment.ID, row.Comment.Post, row.Comment.Parent = l.at.id, post, l.parent
-		row.Depth, row.Replies, row.More, row.Cursor = l.depth, l.replies, l.more, l.cursor
+		l := &layout[i]
+		row := &rows[i]
+		row.Comment.ID = l.at.id
+		row.Comment.Post = post
+		row.Comment.Parent = l.parent
+		row.Depth = l.depth
+		row.Replies = l.replies
+		row.More = l.more
+		row.Cursor = l.cursor
 		row.Placeholder = l.more == 0 // until its comment is read
 		if !l.placeholder && l.more == 0 {
 			wanted = append(wanted, i)
 		}
 	}
+
 	slices.SortFunc(wanted, func(a, b int) int { return layout[a].at.compare(layout[b].at) })
 	comments, err := p.newCommentReader(v, post)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, i := range wanted {
 		rows[i].Placeholder = !comments.read(layout[i].at, &rows[i].Comment)
 	}
@@ -114,12 +129,14 @@ func (p *Projection) newCommentReader(v domain.Viewer, post domain.ID) (*comment
 func (r *commentReader) read(at place, out *domain.Comment) bool {
 	isAt := func(valid bool) bool { return valid && lastPlace(r.it.Key()) == at }
 	r.key = appendCommentKey(r.key[:0], r.post, at)
-	post, value := r.post, []byte(nil)
+	post := r.post
+	value := []byte(nil)
 	if r.err == nil && (isAt(r.it.Valid() && r.it.Next()) || isAt(r.it.SeekGE(r.key))) {
 		value = r.it.Value()
 	} else if post, value = r.findMerged(at); value == nil {
 		return false
 	}
+
 	c, err := decodeComment(post, at.id, value)
 	seen := err == nil && !c.Deleted
 	if seen && !r.viewer.Sees(c.Author.ID) {
@@ -144,6 +161,7 @@ func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page
 			return nil, "", err
 		}
 	}
+
 	limit := p.pager(pg).limit
 	places := make([]place, 0, limit)
 	err = p.readOutline(post, func(o *outline) {
@@ -162,6 +180,7 @@ func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page
 	if err != nil {
 		return nil, "", err
 	}
+
 	list, err = p.readComments(v, post, places)
 	return list, next, err
 }
@@ -171,7 +190,8 @@ func (p *Projection) readComments(v domain.Viewer, post domain.ID, places []plac
 	if err != nil {
 		return nil, err
 	}
-	list, n := make([]domain.Comment, len(places)), 0
+	list := make([]domain.Comment, len(places))
+	n := 0
 	for _, at := range places {
 		if comments.read(at, &list[n]) {
 			n++

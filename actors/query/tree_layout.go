@@ -74,7 +74,8 @@ func (t *treeLayout) pageOf(n *node) {
 
 // layOut fills the page with the children of a node from an index on, and with as many of their replies as fit.
 func (t *treeLayout) layOut(parent *node, list *listing, start int) {
-	t.previous, t.next = t.previousCursor(list, start), ""
+	t.previous = t.previousCursor(list, start)
+	t.next = ""
 	heads := make([]*node, 0, min(t.limit, len(list.nodes)))
 	for i := start; i < len(list.nodes) && t.next == ""; i++ {
 		switch n := list.at(i); {
@@ -85,6 +86,7 @@ func (t *treeLayout) layOut(parent *node, list *listing, start int) {
 			heads = append(heads, n)
 		}
 	}
+
 	share, rows := t.replyShare(heads)
 	t.rows = make([]layoutRow, 0, rows)
 	depth := 0
@@ -159,8 +161,10 @@ func (t *treeLayout) addReplies(parent *node, depth, budget int) int {
 			budget--
 		}
 		budget = t.addReplies(n, depth+1, budget)
-		remaining, rest.after = remaining-t.replies(n), sortKey{at: n.at}
+		remaining = remaining - t.replies(n)
+		rest.after = sortKey{at: n.at}
 	}
+
 	if remaining > 0 {
 		t.rows = append(t.rows, layoutRow{parent: parent.at.id, depth: depth, more: remaining,
 			cursor: rest.encode(listTree)})

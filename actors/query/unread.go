@@ -50,6 +50,7 @@ func (p *Projection) newUnreadCounter(user domain.ID) (u *unreadCounter, err err
 	if user.IsZero() {
 		return u, nil
 	}
+
 	var account domain.User
 	if _, err = p.read(idKey(kindUser, user), &account); err != nil {
 		return nil, err
@@ -60,6 +61,7 @@ func (p *Projection) newUnreadCounter(user domain.ID) (u *unreadCounter, err err
 	if u.published, err = p.iterate([]byte{kindAnswered}); err != nil {
 		return nil, errors.Join(err, u.markers.Close())
 	}
+
 	u.all = u.marker(domain.ID{}).upTo
 	u.unopened = max(u.all, account.CreatedAt.UnixMilli(), p.limits.now().Add(-domain.UnreadWindow).UnixMilli())
 	return u, nil
@@ -70,10 +72,12 @@ func (u *unreadCounter) marker(post domain.ID) marker {
 	if !u.markers.SeekGE(key) || !bytes.Equal(u.markers.Key(), key) {
 		return marker{upTo: u.unopened}
 	}
+
 	v := u.markers.Value()
 	if len(v)%placeLen != 8 || readMS(v) <= u.all {
 		return marker{upTo: u.unopened}
 	}
+
 	m := marker{upTo: readMS(v), stored: true}
 	if len(v) > 8 {
 		m.seen = make(map[domain.ID]bool, len(v)/placeLen)
@@ -103,9 +107,11 @@ func (u *unreadCounter) stateOf(post *domain.FeedPost) readState {
 	if u.user.IsZero() || !post.MergedInto.IsZero() {
 		return r
 	}
+
 	first := place{ms: math.MaxInt64}
 	for i, id := range u.p.postsUnder(post.Post.ID) {
-		m, counted := u.marker(id), 0
+		m := u.marker(id)
+		counted := 0
 		r.upTo = min(r.upTo, m.upTo)
 		if i == 0 && !m.stored {
 			r.New = post.Post.Visible() && post.Post.Author.ID != u.user && post.Post.AppearedAt().UnixMilli() > m.upTo
@@ -129,6 +135,7 @@ func (u *unreadCounter) stateOf(post *domain.FeedPost) readState {
 			r.unread[id], r.Comments = m, min(r.Comments+counted, domain.MaxUnread)
 		}
 	}
+
 	r.First = first.id
 	return r
 }
@@ -142,7 +149,8 @@ func (u *unreadCounter) close() error {
 
 // markerLimit returns how far a marker may move in a thread without passing a pending comment, in ms.
 func (r *readState) markerLimit(post *domain.FeedPost, o *outline, now time.Time) int64 {
-	upTo, oldest := post.ActiveAt.UnixMilli(), max(r.upTo, now.Add(-pendingGrace).UnixMilli())
+	upTo := post.ActiveAt.UnixMilli()
+	oldest := max(r.upTo, now.Add(-pendingGrace).UnixMilli())
 	for _, n := range slices.Backward(o.all) {
 		if n.at.ms <= oldest {
 			break
@@ -171,6 +179,7 @@ func (u *unreadCounter) markPage(page *domain.TreePage, r readState, highlightAf
 			}
 		}
 	}
+
 	for post, m := range r.unread {
 		page.UnreadPosts = append(page.UnreadPosts, post)
 		for at := range u.unreadOn(post, m) {
@@ -180,6 +189,7 @@ func (u *unreadCounter) markPage(page *domain.TreePage, r readState, highlightAf
 			}
 		}
 	}
+
 	if r.New || len(shown) > 0 {
 		page.PageReadUpTo = time.UnixMilli(limit).UTC()
 	}

@@ -53,12 +53,14 @@ func (p *Projection) WaitShown(ctx context.Context, at string) error {
 	if err != nil {
 		return domain.Wrap("query.WaitShown", err)
 	}
+
 	p.mu.RLock()
 	sources := p.begun(nil)
 	p.mu.RUnlock()
 	if sum != sumOf(sources) || len(told) != len(sources) {
 		return errNotShown(nil)
 	}
+
 	for i, s := range sources {
 		if err := p.WaitFor(ctx, s, told[i]); err != nil {
 			return err
@@ -80,11 +82,13 @@ func (p *Projection) WaitFor(ctx context.Context, s Source, at Cursor) error {
 		p.mu.Unlock()
 		return errClosed()
 	}
+
 	f := p.feedOf(s)
 	if f.known && f.cursor.reached(at) {
 		p.mu.Unlock()
 		return nil
 	}
+
 	w := &waiter{at, make(chan struct{})}
 	if f.waiting == nil {
 		f.waiting = map[*waiter]struct{}{}

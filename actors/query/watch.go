@@ -29,12 +29,14 @@ func (p *Projection) Watch(in domain.Interest, after string) (domain.Watch, erro
 	if err != nil {
 		return nil, domain.Wrap("query.Watch", err)
 	}
+
 	h := &p.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
 		return nil, errClosed()
 	}
+
 	h.begin(p)
 	h.watchers++
 	w := &watch{p: p, in: in, next: h.head, restarts: h.restarts}
@@ -103,12 +105,17 @@ func (w *watch) look() (domain.Changes, <-chan struct{}, error) {
 	if h.closed {
 		return domain.Changes{}, nil, errClosed()
 	}
+
 	c := domain.Changes{At: h.resume()}
 	if w.reset || w.restarts != h.restarts || w.next < h.oldest() {
-		w.reset, w.restarts, w.next, w.since = false, h.restarts, h.head, nil
+		w.reset = false
+		w.restarts = h.restarts
+		w.next = h.head
+		w.since = nil
 		c.Reset = true
 		return c, h.wake, nil
 	}
+
 	var found collector
 	for ; w.next < h.head; w.next++ {
 		n := &h.ring[w.next%ringHints]
@@ -116,6 +123,7 @@ func (w *watch) look() (domain.Changes, <-chan struct{}, error) {
 			found.add(w.address(n.Hint))
 		}
 	}
+
 	w.since = nil
 	c.Hints = found.list
 	return c, h.wake, nil
@@ -222,18 +230,22 @@ func parseResume(text string) (sum uint32, at []Cursor, err error) {
 	if text == "" {
 		return 0, nil, nil
 	}
+
 	fault := domain.Errorf(domain.BadRequest, "The event ID is not valid.")
 	if len(text) > domain.MaxResume {
 		return 0, nil, fault
 	}
+
 	b, err := resumeText.DecodeString(text)
 	if err != nil || len(b) < 4 {
 		return 0, nil, fault
 	}
+
 	r := reader{b: b[4:]}
 	for len(r.b) > 0 && !r.bad {
 		at = append(at, Cursor{r.uvarint(), r.uvarint()})
 	}
+
 	if r.bad {
 		return 0, nil, fault
 	}

@@ -51,7 +51,8 @@ func linksEvent(a domain.AuthorLinks) *domain.AuthorLinksChanged {
 
 func saveLinks(tx *shard.Tx, a domain.AuthorLinks) {
 	if len(a.Links) == 0 {
-		a.ExternalID, a.Since = "", time.Time{}
+		a.ExternalID = ""
+		a.Since = time.Time{}
 	}
 	tx.Put(linksKey(a.Author), &storedLinks{a, tx.At()})
 	tx.Emit(linksEvent(a))
@@ -66,6 +67,7 @@ func recordLinks(tx *shard.Tx, c *recordLinksCommand) (done struct{}, err error)
 	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
 		return done, err
 	}
+
 	for _, seen := range c.Authors {
 		a, _ := authorLinks(&tx.View, &byID{seen.Author})
 		a.ExternalID = seen.ExternalID
@@ -154,7 +156,8 @@ func eraseAuthor(tx *shard.Tx, author domain.ID) {
 		return
 	}
 	a, _ := authorLinks(&tx.View, &byID{author})
-	a.ExternalID, a.Distinct = "", nil
+	a.ExternalID = ""
+	a.Distinct = nil
 	if !isBanned(tx, author) {
 		a.Links = nil
 	}
@@ -186,6 +189,7 @@ func (c Client) RecordLinks(ctx context.Context, authors []domain.AuthorLinks) e
 		i := a.Author.Slot().Shard(len(parts))
 		parts[i] = append(parts[i], a)
 	}
+
 	errs := make([]error, len(parts))
 	var wg sync.WaitGroup
 	for i, part := range parts {
@@ -196,6 +200,7 @@ func (c Client) RecordLinks(ctx context.Context, authors []domain.AuthorLinks) e
 			})
 		}
 	}
+
 	wg.Wait()
 	return errors.Join(errs...)
 }

@@ -31,11 +31,13 @@ func changeAuthorNote(tx *shard.Tx, c *domain.ChangeAuthorNote) (none domain.ID,
 	if err := cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format8), domain.CheckTicketText("text", n.Text)); err != nil {
 		return none, err
 	}
+
 	others, _ := authorNotes(&tx.View, &noteFilter{n.ID.Slot(), n.Author})
 	if len(slices.DeleteFunc(others, func(o domain.AuthorNote) bool { return o.Space != n.Space })) >=
 		domain.MaxAuthorNotes {
 		return none, domain.Errorf(domain.Conflict, "This author has too many notes. Delete one first.")
 	}
+
 	tx.Put(noteKey(n.ID), n)
 	return n.ID, nil
 }

@@ -21,6 +21,7 @@ func byBulkAction(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done b
 			}
 		}
 	}
+
 	_, held := openAbout(tx, d.Author, domain.TicketHeld, d.Subject)
 	_, reported := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
 	waiting := *d

@@ -52,7 +52,8 @@ func withdrawUnpublished(tx *shard.Tx, e *domain.Withdrawn) {
 	var t domain.Ticket
 	if !e.Decided.IsZero() && tx.Get(key(e.Decided), &t) && t.Outcome == domain.OutcomeApprove &&
 		(t.Kind != domain.TicketReport || !e.EarlierShown) {
-		t.Outcome, t.DecidedBy = domain.OutcomeWithdrawn, domain.ID{}
+		t.Outcome = domain.OutcomeWithdrawn
+		t.DecidedBy = domain.ID{}
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryClosed, Text: accountDeletedText, Outcome: t.Outcome})
 		changed(tx, &t)
 	}

@@ -30,10 +30,12 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return done, err
 	}
+
 	var t domain.Ticket
 	if !tx.Get(key(c.Ticket), &t) || t.Erased {
 		return done, nil
 	}
+
 	touched := editEntries(tx, t.ID, func(e *domain.TicketEntry) {
 		if t.Item == domain.KindBio && t.Author == c.Account && e.Kind == domain.EntryNote && !e.Staff {
 			e.Text = "" // the rule's reason can quote the bio

@@ -72,6 +72,7 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 	if !t.Redact(es) {
 		return
 	}
+
 	editEntries(tx, t.ID, func(e *domain.TicketEntry) {
 		if es.CoversAuthor(e.By.ID) {
 			e.Text, e.By = "", domain.Author{ID: domain.ErasedReporter()}

@@ -81,7 +81,8 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	t, joined := openAbout(tx, to.Author, domain.TicketReport, to.Subject)
 	joined = joined && to.Found && (!to.Subject.IsZero() || t.Author == to.Author)
 	if joined && t.Notices >= maxTicketNotices {
-		joined, to.Found = false, false
+		joined = false
+		to.Found = false
 	}
 	text := noticeText
 	if !n.ObjectedAt.IsZero() {
@@ -111,7 +112,11 @@ func noticeTicket(tx *shard.Tx, n *domain.LegalNotice, to *domain.NoticeTarget, 
 		State: domain.TicketOpen, Text: text, CreatedAt: tx.At(), Author: to.Author, Space: to.Space,
 		Unattached: !to.Found}
 	if to.Found {
-		t.Item, t.Subject, t.Rev, t.Post, t.Outside = to.Item, to.Subject, to.Rev, to.Post, to.Outside
+		t.Item = to.Item
+		t.Subject = to.Subject
+		t.Rev = to.Rev
+		t.Post = to.Post
+		t.Outside = to.Outside
 		tx.Put(aboutKey(&t), t.ID)
 	}
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: text})
@@ -143,6 +148,7 @@ func (s *service) rankNotice(tx *shard.Tx, t *domain.Ticket, n *domain.LegalNoti
 	} else if !s.raise(tx, t, r) {
 		t.Ranked = t.Rank()
 	}
+
 	due := cmp.Or(n.ObjectedAt, n.CreatedAt).Add(domain.NoticeDue)
 	if late := s.settings().Due(t.Ranked).Sub(due); late > 0 {
 		t.Ranked.Since = t.Ranked.Since.Add(-late)
@@ -159,6 +165,7 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 	if !tx.Get(noticeKey(c.ID), &n) || (!n.MovedTo.IsZero() && n.MovedTo != c.MovedTo) {
 		return done, errNoticeChanged()
 	}
+
 	tx.Get(key(n.Ticket), &t)
 	switch c.Action {
 	case domain.ConfirmNotice:
@@ -187,6 +194,7 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 		eraseDetails(&n)
 		defer noticeLeft(tx, &t)
 	}
+
 	putNotice(tx, &n)
 	return done, nil
 }
@@ -196,7 +204,10 @@ func (s *service) object(tx *shard.Tx, n *domain.LegalNotice, decided *domain.Ti
 		return domain.Errorf(domain.Conflict, "You can ask for a second review once, after a decision.")
 	}
 	n.ObjectedAt, n.FirstOutcome, n.FirstDecidedAt, n.Details.Objection = tx.At(), n.Outcome, n.DecidedAt, c.Text
-	n.Outcome, n.DecidedAt, n.Policy, n.Indirect = "", time.Time{}, domain.PolicyRef{}, false
+	n.Outcome = ""
+	n.DecidedAt = time.Time{}
+	n.Policy = domain.PolicyRef{}
+	n.Indirect = false
 	n.Version++
 	n.Emailed = n.Version
 	s.queueNotice(tx, n, c.Target, decided.DecidedBy)
@@ -211,7 +222,9 @@ func noticeLeft(tx *shard.Tx, t *domain.Ticket) {
 }
 
 func eraseDetails(n *domain.LegalNotice) {
-	n.Details, n.Concerns, n.Erased = domain.NoticeDetails{}, nil, true
+	n.Details = domain.NoticeDetails{}
+	n.Concerns = nil
+	n.Erased = true
 }
 
 // expireNotices erases the details of a slot's old notices, and returns the number of rows that it has read.

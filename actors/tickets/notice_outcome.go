@@ -30,6 +30,7 @@ func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
 	if before.Notices == 0 || outcome == legalOutcome(before) || (t.Erased && before.State == domain.TicketClosed) {
 		return
 	}
+
 	for _, n := range noticesOf(&tx.View, t.ID) {
 		if n.Ticket != t.ID { // it waits for another ticket by now
 			continue
@@ -51,7 +52,11 @@ func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
 func disputed(t *domain.Ticket) domain.Disputed {
 	d := domain.Disputed{Ticket: t.ID, Space: t.Space}
 	if !t.Unattached {
-		d.Item, d.Subject, d.Rev, d.Author, d.Post = t.Item, t.Subject, t.Rev, t.Author, t.Post
+		d.Item = t.Item
+		d.Subject = t.Subject
+		d.Rev = t.Rev
+		d.Author = t.Author
+		d.Post = t.Post
 	}
 	if o := t.Outside; o != nil {
 		d.Text = &domain.OutsideText{Space: o.Space, Key: o.Key, Writer: o.Writer}
@@ -73,6 +78,7 @@ func correctNotices(tx *shard.Tx, e *domain.Moderated) {
 	if (d.Ticket.IsZero() && !e.Undone) || tx.Format() < domain.Format8 {
 		return
 	}
+
 	touched := map[domain.ID]bool{}
 	for _, n := range listNotices(&tx.View, shard.KeyOf(tableSubjectNotice, d.Author, d.Subject[:])) {
 		published := n.Outcome == domain.LegalKept || n.Outcome == domain.LegalRestored
@@ -80,9 +86,11 @@ func correctNotices(tx *shard.Tx, e *domain.Moderated) {
 		case n.Ticket == d.Ticket || d.Rev < n.Rev || (!e.Undone && d.At.Before(n.DecidedAt)):
 			continue
 		case d.Status == domain.Approved && n.Outcome == domain.LegalRemoved:
-			n.Outcome, n.Policy = domain.LegalRestored, domain.PolicyRef{}
+			n.Outcome = domain.LegalRestored
+			n.Policy = domain.PolicyRef{}
 		case d.Status == domain.Rejected && published && (d.Rev == n.Rev || d.Basis.Published):
-			n.Outcome, n.Policy = domain.LegalRemoved, d.Policy
+			n.Outcome = domain.LegalRemoved
+			n.Policy = d.Policy
 		default:
 			continue
 		}

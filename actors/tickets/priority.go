@@ -80,6 +80,7 @@ func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTi
 	if tx.Format() < domain.Format6 || c.Report.Standing < domain.ReporterEstablished {
 		return
 	}
+
 	t.Tally.Established++
 	if c.Report.Standing == domain.ReporterTrusted {
 		t.Tally.Trusted++

@@ -45,16 +45,19 @@ func (s *service) raidCandidate(tx *shard.Tx, _ *domain.Event, e *domain.RaidCan
 		s.joinRecalled(tx, e)
 		return nil
 	}
+
 	m := s.raids.Add(e)
 	if !m.Raid || (m.Domain != "" && tx.Format() < domain.Format7) { // release bfddd1e7 would hide the copies
 		return nil
 	}
+
 	s.noteRejected(tx, e.Space, &m)
 	joining := slices.DeleteFunc(slices.Clone(m.Copies),
 		func(c *domain.RaidCandidate) bool { return c.Rejected || !mayJoin(tx, c, &m) })
 	if len(joining) == 0 {
 		return nil
 	}
+
 	t, found := findRaid(tx, e.Space, &m, len(joining))
 	if found && t.State == domain.TicketClosed && m.Domain != "" {
 		if joining, found = afterDomainDecision(tx, &t, &m, joining); len(joining) == 0 {
@@ -124,6 +127,7 @@ func afterDomainDecision(tx *shard.Tx, t *domain.Ticket, m *raid.Match,
 	if t.Outcome != domain.OutcomeReject {
 		return nil, false
 	}
+
 	rejected := func(c *domain.RaidCandidate) bool {
 		t, ok := ticketOf(tx, raidKey(tableRaidOf, c.Space, &c.Copy))
 		return ok && t.Outcome == domain.OutcomeReject && tx.Has(copyKey(t.ID, &c.Copy))
@@ -131,10 +135,12 @@ func afterDomainDecision(tx *shard.Tx, t *domain.Ticket, m *raid.Match,
 	if copies[0] == m.Copies[0] && slices.ContainsFunc(m.SameAddress, rejected) {
 		return copies[:1], true
 	}
+
 	authors := map[domain.ID]bool{}
 	for _, c := range copies {
 		authors[c.Copy.Author] = true
 	}
+
 	if len(authors) < domain.RaidDomainAuthors {
 		return nil, false
 	}
@@ -175,17 +181,20 @@ func (s *service) joinRaid(tx *shard.Tx, t *domain.Ticket, joining []*domain.Rai
 			held = append(held, c.Copy)
 		}
 	}
+
 	addCopies(tx, t, all)
 	e := raidState(tx, t)
 	switch t.Outcome { // the moderator has not seen these copies
 	case domain.OutcomeApprove: // so the rules' decisions stand
-		e.By, all = domain.ID{}, held
+		e.By = domain.ID{}
+		all = held
 	case domain.OutcomeReject: // so they are strikes only where other automatic rejections are
 		e.Unseen = true
 		if !s.raids.Site().Policies(t.Space).Strikes.CountRules {
 			e.Policy.Weight = 0
 		}
 	}
+
 	s.applyRaid(tx, e, all)
 }
 
@@ -240,7 +249,8 @@ func raidState(tx *shard.Tx, t *domain.Ticket) domain.RaidChanged {
 func (s *service) applyRaid(tx *shard.Tx, state domain.RaidChanged, copies []domain.RaidCopy) {
 	slices.SortStableFunc(copies, func(a, b domain.RaidCopy) int { return bytes.Compare(a.Author[:], b.Author[:]) })
 	for len(copies) > 0 {
-		n, home := 1, copies[0].Author.Slot().Shard(maxShards)
+		n := 1
+		home := copies[0].Author.Slot().Shard(maxShards)
 		for n < min(len(copies), copiesPerEvent) && copies[n].Author.Slot().Shard(maxShards) == home {
 			n++
 		}

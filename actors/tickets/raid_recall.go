@@ -20,9 +20,11 @@ func (s *service) noteRejected(tx *shard.Tx, space string, m *raid.Match) {
 			rejected = append(rejected, c.Copy)
 		}
 	}
+
 	if len(rejected) == 0 || tx.Format() < domain.Format7 {
 		return
 	}
+
 	var id domain.ID
 	if !slices.ContainsFunc(m.Copies,
 		func(c *domain.RaidCandidate) bool { return tx.Get(raidKey(tableRaidOf, space, &c.Copy), &id) }) {
@@ -31,6 +33,7 @@ func (s *service) noteRejected(tx *shard.Tx, space string, m *raid.Match) {
 	for i := range rejected {
 		tx.Put(raidKey(tableRaidOf, space, &rejected[i]), id)
 	}
+
 	s.applyRaid(tx, domain.RaidChanged{Ticket: id, Space: space, DomainOnly: m.Domain != "", RejectedByRules: true},
 		rejected)
 }
@@ -38,7 +41,8 @@ func (s *service) noteRejected(tx *shard.Tx, space string, m *raid.Match) {
 // joinRecalled adds a copy that a recall has held to the open ticket of its raid, or opens one.
 func (s *service) joinRecalled(tx *shard.Tx, c *domain.RaidCandidate) {
 	var id domain.ID
-	of, byDomain := raidKey(tableRaidOf, c.Space, &c.Copy), c.Recalled == domain.RaidMatchDomain
+	of := raidKey(tableRaidOf, c.Space, &c.Copy)
+	byDomain := c.Recalled == domain.RaidMatchDomain
 	tx.Get(of, &id)
 	name := raidKey(tableRaidName, c.Space, raidName(domain.RaidCopy{Subject: id}, byDomain))
 	var t domain.Ticket

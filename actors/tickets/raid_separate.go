@@ -31,14 +31,17 @@ func (s *service) separateCopy(tx *shard.Tx, c *separateCopy) (domain.TicketChan
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
+
 	copies := slices.DeleteFunc(raidCopies(&tx.View, t.ID, domain.MaxRaidCopies),
 		func(one domain.RaidCopy) bool { return one.Subject != c.Subject })
 	if len(copies) == 0 {
 		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "This copy is no longer part of the raid.")
 	}
+
 	for i := range copies {
 		removeCopy(tx, &t, &copies[i])
 	}
+
 	tx.Emit(&domain.RaidChanged{Ticket: t.ID, Moved: t.Moved, Space: t.Space, Copies: copies,
 		Outcome: domain.OutcomeSuperseded})
 	return domain.TicketChange{Ticket: t}, nil

@@ -25,6 +25,7 @@ func recalled(tx *shard.Tx, e *domain.Moderated) (done bool) {
 	case e.Undone:
 		return undoRecall(tx, e)
 	}
+
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal} {
 		if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
 			if d.Status == domain.Held { // the open ticket already leads to a review
@@ -67,7 +68,9 @@ func reopen(tx *shard.Tx, id domain.ID, why string) bool {
 	if !tx.Get(key(id), &t) || t.Erased || tx.Has(aboutKey(&t)) {
 		return false
 	}
-	t.State, t.Outcome, t.ClosedAt = domain.TicketOpen, "", time.Time{}
+	t.State = domain.TicketOpen
+	t.Outcome = ""
+	t.ClosedAt = time.Time{}
 	tx.Put(aboutKey(&t), t.ID)
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, Text: why})
 	changed(tx, &t)

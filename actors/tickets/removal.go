@@ -10,8 +10,10 @@ const decidedElsewhere = "A moderator decided this in the system that sent it."
 // removed stores a closed ticket for a decision that had none: a moderator's removal, or the decision of a moderator in
 // the caller's own system. It also closes the item's report, so that the reporters are notified.
 func removed(tx *shard.Tx, e *domain.Moderated) {
-	d, r := &e.Decision, e.Removal
-	outcome, why := domain.OutcomeReject, "A moderator removed it."
+	d := &e.Decision
+	r := e.Removal
+	outcome := domain.OutcomeReject
+	why := "A moderator removed it."
 	if d.Caller {
 		why = decidedElsewhere
 		if d.Status == domain.Approved {

@@ -25,7 +25,9 @@ func expire(tx *shard.Tx, e *domain.Withdrawn) {
 		t.Outside = &domain.OutsideText{Space: t.Outside.Space, Key: t.Outside.Key, Writer: t.Outside.Writer}
 		var first domain.TicketEntry
 		if t.Kind == domain.TicketAppeal && tx.Get(entryKey(id, 1), &first) {
-			t.Text, first.Text, first.By.Name = "", "", ""
+			t.Text = ""
+			first.Text = ""
+			first.By.Name = ""
 			tx.Put(entryKey(id, 1), &first)
 		}
 		if t.State == domain.TicketOpen {

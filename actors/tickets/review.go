@@ -20,20 +20,24 @@ const (
 // format is not checked here: this node may hear of the upgrade later than the one that decided.
 func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
-	wanted, text := d.Review, queuedText
+	wanted := d.Review
+	text := queuedText
 	if inCrisis(d) { // the author needs a moderator even if another rule rejects the content
-		wanted, text = wanted || (d.Status == domain.Rejected && d.Ticket.IsZero() && !d.InTrial()), crisisText
+		wanted = wanted || (d.Status == domain.Rejected && d.Ticket.IsZero() && !d.InTrial())
+		text = crisisText
 	} else if d.Crisis() { // an import
 		wanted = wanted && slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool { return o.Review })
 	}
 	if !wanted || d.Editor != nil || e.Undone {
 		return
 	}
+
 	older, open := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
 	if open && (older.Outside == nil || older.Rev >= d.Rev) {
 		addNote(tx, &older, text)
 		return
 	}
+
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("review"), d.ID[:])),
 		Kind: domain.TicketReport, Automatic: true, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
 		Text: text, Post: d.Post, Outside: e.Text, Space: d.Space}

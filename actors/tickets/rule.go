@@ -71,6 +71,7 @@ func reportRule(tx *shard.Tx, ev *domain.Event, t *domain.Ticket, cause string) 
 		return
 	}
 	hash := domain.Hash64([]byte(cause), []byte(t.Rule), binary.BigEndian.AppendUint64(nil, ev.Seq))
-	t.ID, t.Kind = domain.NewID(ruleTickets, tx.At(), hash), domain.TicketRule
+	t.ID = domain.NewID(ruleTickets, tx.At(), hash)
+	t.Kind = domain.TicketRule
 	openAutomatically(tx, t)
 }

@@ -25,6 +25,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, _ *domain.Event, e *domain.Sanct
 	if known.Version >= sanction.Version {
 		return nil // a redelivered dead letter
 	}
+
 	tx.Put(sanctionKey(sanction.ID), sanction)
 	countSanction(tx, &known, sanction)
 	switch r := sanction.Removal; {
@@ -33,6 +34,7 @@ func (s *service) sanctionChanged(tx *shard.Tx, _ *domain.Event, e *domain.Sanct
 	case r.State == domain.ContentRestoring && r.Scanned:
 		out.MoreTickets = reopenAfterBan(tx, shard.KeyOf(tableBanned, sanction.Author), sanction.ID)
 	}
+
 	tx.Emit(out)
 	return nil
 }
@@ -50,7 +52,8 @@ func closeForBan(tx *shard.Tx, ban *domain.Sanction) (more bool) {
 		return len(found) < banBatch
 	})
 	for i := range found {
-		t, outcome := &found[i], domain.OutcomeReject
+		t := &found[i]
+		outcome := domain.OutcomeReject
 		if t.Kind == domain.TicketAppeal {
 			outcome = domain.OutcomeSuperseded
 		}
@@ -115,7 +118,9 @@ func appealSanction(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error 
 		return domain.CodeAppealed.Errorf("You have already appealed this decision.")
 	}
 	tx.Put(once, t.ID)
-	t.Sanction, t.Author, t.OriginBy = c.Sanction, c.Author, c.OriginBy
+	t.Sanction = c.Sanction
+	t.Author = c.Author
+	t.OriginBy = c.OriginBy
 	return nil
 }
 

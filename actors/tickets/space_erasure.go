@@ -40,6 +40,7 @@ func (s *service) eraseTickets(tx *shard.Tx, c *shard.EraseKeys) (struct{}, erro
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	for _, k := range c.Keys {
 		var t domain.Ticket
 		if k.Table() == tableNote {
@@ -66,6 +67,7 @@ func eraseRows(tx *shard.Tx, t *domain.Ticket) {
 			prefixes = append(prefixes, shard.KeyOf(table, t.Author, t.Subject[:]))
 		}
 	}
+
 	eraseExternalNotices(tx, t)
 	if !t.Sanction.IsZero() {
 		tx.Delete(appealKey(t.Author, t.Sanction, 0))
@@ -76,6 +78,7 @@ func eraseRows(tx *shard.Tx, t *domain.Ticket) {
 			return true
 		})
 	}
+
 	if about := aboutKey(t); about != nil && t.State == domain.TicketOpen {
 		tx.Delete(about)
 	}

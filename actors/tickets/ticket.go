@@ -27,6 +27,7 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 	if err := domain.CheckTicketText("text", c.Text); err != nil {
 		return domain.TicketChange{}, domain.Wrap(op, err)
 	}
+
 	t := domain.Ticket{ID: c.ID, Kind: c.Kind, State: domain.TicketOpen, Opener: c.By.ID, Text: c.Text,
 		CreatedAt: tx.At(), Space: c.Space}
 	switch c.Kind {
@@ -47,6 +48,7 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 	default:
 		return domain.TicketChange{}, domain.InvalidField("kind", "The ticket kind must be report, appeal or support.")
 	}
+
 	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: c.Text})
 	put(tx, &t)
 	tx.Emit(&domain.TicketOpened{Ticket: t})
@@ -55,7 +57,12 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 
 // about sets the item that a ticket is about, and makes the ticket the open one of its kind about it.
 func about(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
-	t.Item, t.Subject, t.Rev, t.Author, t.Post, t.Outside = c.Item, c.Subject, c.Rev, c.Author, c.Post, c.Outside
+	t.Item = c.Item
+	t.Subject = c.Subject
+	t.Rev = c.Rev
+	t.Author = c.Author
+	t.Post = c.Post
+	t.Outside = c.Outside
 	tx.Put(openKey(t.Author, t.Kind, t.Subject), t.ID)
 }
 
@@ -67,10 +74,12 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if !c.Sanction.IsZero() {
 		return appealSanction(tx, t, c)
 	}
+
 	var origin domain.Ticket
 	if !c.Origin.IsZero() && tx.Get(key(c.Origin), &origin) && origin.State == domain.TicketOpen {
 		return domain.Errorf(domain.Conflict, "This decision was just undone. A moderator will review it again.")
 	}
+
 	once := appealKey(c.Author, c.Subject, c.Rev)
 	if anyAppeal(tx, once, func(a *domain.Ticket) bool { return a.Erased || a.Contests(c.Origin) }) {
 		return domain.CodeAppealed.Errorf("You have already appealed this decision.")
@@ -167,6 +176,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if c.IfMatch != domain.AnyMatch && c.IfMatch != t.Moved {
 		return domain.TicketChange{}, domain.Errorf(domain.Precondition, "The ticket has changed since you loaded it.")
 	}
+
 	var origin domain.Ticket
 	if !t.Origin.IsZero() {
 		tx.Get(key(t.Origin), &origin)
@@ -174,6 +184,7 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if err := t.Impartial(c.By, origin); err != nil {
 		return domain.TicketChange{}, err
 	}
+
 	switch {
 	case (t.AboutTrial() || t.LearnedPolicy() != "") && !c.By.Operates(t.Space):
 		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only an operator can close this ticket.")
@@ -184,7 +195,9 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 		return domain.TicketChange{}, domain.InvalidField("outcome",
 			"A ticket of kind %s cannot be closed with the outcome %q.", t.Kind, c.Outcome)
 	}
-	t.Note, t.DecidedBy = c.Note, c.By.ID
+
+	t.Note = c.Note
+	t.DecidedBy = c.By.ID
 	if c.Outcome == domain.OutcomeReject {
 		t.DecidedPolicy = c.Policy
 	}
@@ -233,6 +246,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if decidedBeforeImport(tx, e) {
 		return nil
 	}
+
 	countDecision(tx, e)
 	defer correctNotices(tx, e) // after the tickets that the decision closes or reopens
 	d, done := byBan(tx, e)
@@ -244,6 +258,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if done || recalled(tx, e) || joinsReport(tx, d) {
 		return nil
 	}
+
 	mergeIntoRaid(tx, d)
 	waits := d.Status == domain.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
 	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
@@ -264,6 +279,7 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 	if human || d.Status != domain.Held || d.Raid {
 		return nil
 	}
+
 	rev := binary.BigEndian.AppendUint32(nil, d.Rev)
 	t := domain.Ticket{ID: domain.NewID(d.Author.Slot(), tx.At(), domain.Hash64([]byte("held"), d.Subject[:], rev)),
 		Kind: domain.TicketHeld, State: domain.TicketOpen, Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author,
@@ -307,12 +323,14 @@ func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) 
 		expire(tx, e)
 		return nil
 	}
+
 	for _, kind := range []domain.TicketKind{domain.TicketReport, domain.TicketHeld, domain.TicketAppeal} {
 		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok {
 			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 			followUpCrisis(tx, &t, t.Rev, crisisDeletedText)
 		}
 	}
+
 	eraseReportedVersions(tx, e)
 	if e.HadReasons {
 		removeRuleReasons(tx, e)

@@ -36,17 +36,22 @@ func recount(tx *shard.Tx, slot domain.Slot, before, after tally) {
 
 func ticketTally(t *domain.Ticket) tally {
 	out := tally{}
-	section, approved, rejected := "appeals", "granted", "denied"
+	section := "appeals"
+	approved := "granted"
+	rejected := "denied"
 	switch {
 	case !t.Counted:
 		return out
 	case t.Kind == domain.TicketAppeal:
 		out.add(t.CreatedAt, "appeals/received")
 	default:
-		section, approved, rejected = "reports", "kept", "removed"
+		section = "reports"
+		approved = "kept"
+		rejected = "removed"
 		out[totals.At(t.CreatedAt, "reports/received")] = int64(len(t.Reporters))
 		out.add(t.CreatedAt, "reports/items")
 	}
+
 	if t.State == domain.TicketClosed {
 		outcome := map[string]string{domain.OutcomeApprove: approved, domain.OutcomeReject: rejected}[t.Outcome]
 		out.decided(section, cmp.Or(outcome, "closed"), t.CreatedAt, t.ClosedAt)
@@ -70,6 +75,7 @@ func noticeTally(n *domain.LegalNotice) tally {
 	if n.ID.IsZero() || !n.MovedTo.IsZero() {
 		return out
 	}
+
 	out.add(n.CreatedAt, "notices/items")
 	if n.First {
 		out.add(n.CreatedAt, "notices/received")

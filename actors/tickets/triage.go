@@ -35,12 +35,14 @@ func (t Triage) standing(ctx context.Context, c *domain.OpenTicket) (domain.Repo
 	case c.By.Moderates(c.Space):
 		return domain.ReporterTrusted, nil
 	}
+
 	filter := domain.TicketFilter{Kind: domain.TicketReport, State: domain.TicketClosed, Opener: c.By.ID,
 		Spaces: []string{c.Space}}
 	recent, err := t.History.Tickets(ctx, filter, domain.Page{Limit: domain.ReporterHistory})
 	if err != nil {
 		return 0, err
 	}
+
 	record := domain.ReporterRecord{Age: c.At.Sub(c.By.ID.Time())}
 	for i := range recent.Tickets {
 		switch recent.Tickets[i].Outcome {
@@ -50,8 +52,11 @@ func (t Triage) standing(ctx context.Context, c *domain.OpenTicket) (domain.Repo
 			record.Dismissed++
 		}
 	}
+
 	if c.Outside != nil { // the ID of an external reporter contains no time
-		filter.State, filter.Oldest, record.Age = 0, true, 0
+		filter.State = 0
+		filter.Oldest = true
+		record.Age = 0
 		var first domain.TicketPage
 		if first, err = t.History.Tickets(ctx, filter, domain.Page{Limit: 1}); len(first.Tickets) > 0 {
 			record.Age = c.At.Sub(first.Tickets[0].CreatedAt)

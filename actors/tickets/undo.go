@@ -13,6 +13,7 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 	if err := domain.NeedsFormat(tx.Format(), domain.UndoFormat); err != nil {
 		return domain.TicketChange{}, err
 	}
+
 	t, err := find(tx, c.ID, c.By, "reopen")
 	if err == nil {
 		err = undoable(tx, &t, c.By)
@@ -23,8 +24,13 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 	if t.Removal() {
 		return restore(tx, &t, c.By), nil
 	}
-	t.State, t.Outcome, t.Note = domain.TicketOpen, "", ""
-	t.ClosedAt, t.DecidedBy, t.DecidedPolicy = time.Time{}, domain.ID{}, domain.PolicyRef{}
+
+	t.State = domain.TicketOpen
+	t.Outcome = ""
+	t.Note = ""
+	t.ClosedAt = time.Time{}
+	t.DecidedBy = domain.ID{}
+	t.DecidedPolicy = domain.PolicyRef{}
 	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
 	if about := aboutKey(&t); about != nil {
 		tx.Put(about, t.ID)

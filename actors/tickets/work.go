@@ -51,6 +51,7 @@ func (s *service) escalate(tx *shard.Tx, c *domain.EscalateTicket) (domain.Ticke
 	if err := domain.CheckTicketText("text", c.Text); err != nil {
 		return domain.TicketChange{}, domain.Wrap("tickets.escalate", err)
 	}
+
 	t, err := load(tx, c.ID, c.By, "escalate")
 	if err != nil {
 		return domain.TicketChange{}, err
@@ -58,6 +59,7 @@ func (s *service) escalate(tx *shard.Tx, c *domain.EscalateTicket) (domain.Ticke
 	if !t.EscalatedAt.IsZero() {
 		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "This ticket has already been escalated.")
 	}
+
 	s.raise(tx, &t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseEscalated})
 	t.EscalatedAt = tx.At()
 	unclaim(&t)
@@ -71,10 +73,12 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 	if err := domain.CheckTicketText("text", c.Text); err != nil {
 		return domain.TicketChange{}, domain.Wrap("tickets.note", err)
 	}
+
 	var t domain.Ticket
 	if !tx.Get(key(c.ID), &t) || !t.VisibleTo(c.By) {
 		return domain.TicketChange{}, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
+
 	talks := t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	opener := t.Opener == c.By.ID && talks
 	switch {
@@ -90,11 +94,17 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 		return domain.TicketChange{}, domain.Errorf(domain.Conflict, "A ticket can have at most %d notes and messages.",
 			domain.MaxTicketNotes)
 	}
+
 	if t.State != domain.TicketOpen { // whoever asked was not helped
-		t.State, t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.TicketOpen, "", "", time.Time{}, domain.ID{}
+		t.State = domain.TicketOpen
+		t.Outcome = ""
+		t.Note = ""
+		t.ClosedAt = time.Time{}
+		t.DecidedBy = domain.ID{}
 		record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By)})
 		setRank(tx, &t, t.Rank())
 	}
+
 	e := domain.TicketEntry{Kind: domain.EntryNote, By: author(c.By), Staff: !opener, Text: c.Text}
 	if opener || c.Visible {
 		e.Kind = domain.EntryMessage
@@ -128,6 +138,7 @@ func (s *service) timeline(v *shard.View, q *byID) (domain.TicketCase, error) {
 	if !v.Get(key(q.ID), &c.Ticket) || c.Ticket.Erased {
 		return c, domain.Errorf(domain.NotFound, "Ticket not found.")
 	}
+
 	v.Scan(shard.KeyOf(tableEntry, q.ID), func(_ shard.Key, decode func(any)) bool {
 		var e domain.TicketEntry
 		decode(&e)

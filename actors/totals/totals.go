@@ -32,7 +32,8 @@ func Add(tx *shard.Tx, slot domain.Slot, k Key, n int64) {
 	if n == 0 || tx.Format() < domain.Format8 {
 		return
 	}
-	r, key := row{Since: tx.At()}, shard.KeyAt(table, slot/shard.BucketSlots*shard.BucketSlots, []byte(k))
+	r := row{Since: tx.At()}
+	key := shard.KeyAt(table, slot/shard.BucketSlots*shard.BucketSlots, []byte(k))
 	tx.Get(key, &r)
 	r.Count += n
 	tx.Put(key, &r)

@@ -27,6 +27,7 @@ func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err err
 			return r, err
 		}
 	}
+
 	r.Previous = previousOwners(tx, c.Address)
 	// A discreet sign-up claims a handle even if the address is taken, so that both cases take the same time.
 	if !c.Guest && needsHandle(tx, c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
@@ -51,6 +52,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, domain.Wrap(op, err)
 	}
+
 	var taken domain.ID
 	if tx.Get(emailKey(c.ID.Slot(), c.Email), &taken) || held(tx, c.ID.Slot(), c.Email, c.ID) {
 		if c.Existing && taken.Slot() == c.ID.Slot() {
@@ -66,8 +68,10 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		}
 		return domain.User{}, errTaken
 	}
+
 	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
-	u.Handle, u.Guest = c.Claimed, c.Guest
+	u.Handle = c.Claimed
+	u.Guest = c.Guest
 	applyApplication(&u, c.Application)
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	if c.PasswordHash != "" || c.Identity != nil { // not an imported author or an API key
@@ -118,6 +122,7 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 	if c.By.ID == c.User && !c.Roles.Has(domain.RoleOperator) {
 		return domain.User{}, domain.Errorf(domain.Conflict, "You cannot remove your own operator role.")
 	}
+
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
 		err = errRemoved
@@ -128,6 +133,7 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 	if a.User.Roles == c.Roles|domain.RoleUser && a.MappedRoles == 0 {
 		return a.User, nil
 	}
+
 	a.User.Roles, a.MappedRoles = c.Roles|domain.RoleUser, 0 // all of them now count as granted by hand
 	save(tx, &a)
 	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
@@ -158,7 +164,8 @@ func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) 
 		return a.User, err
 	}
 	a.User.Renamed = a.User.Renamed && a.User.Name == c.Name
-	a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
+	a.User.Name = c.Name
+	a.User.Wish = domain.NameWish{}
 	save(tx, &a)
 	return a.User, nil
 }
@@ -171,6 +178,7 @@ func (s *service) setDisabled(tx *shard.Tx, c *domain.SetDisabled) (domain.User,
 	if c.By.ID == c.User && c.Disabled {
 		return domain.User{}, domain.Errorf(domain.Conflict, "You cannot disable your own account.")
 	}
+
 	a, err := find(&tx.View, c.User)
 	if err == nil && a.User.Removed {
 		err = errRemoved
@@ -178,6 +186,7 @@ func (s *service) setDisabled(tx *shard.Tx, c *domain.SetDisabled) (domain.User,
 	if err != nil || a.User.Disabled == c.Disabled {
 		return a.User, err
 	}
+
 	a.User.Disabled = c.Disabled
 	s.saveDisabled(tx, c.By, &a)
 	return a.User, nil
@@ -201,6 +210,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 	if !c.Source.IsZero() {
 		return s.removeImported(tx, c)
 	}
+
 	a, err := member(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, err
@@ -212,6 +222,7 @@ func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error
 		return domain.User{}, domain.Errorf(domain.Conflict,
 			"An operator's account cannot be deleted. Another operator must remove the operator role first.")
 	}
+
 	recordOwner(tx, c.User.Slot(), c.Address, c.User)
 	s.erase(tx, &a)
 	return a.User, nil

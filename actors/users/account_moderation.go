@@ -24,7 +24,8 @@ func note(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEnt
 	}
 	var log []domain.AccountEntry
 	tx.Get(logKey(user), &log)
-	e.At, e.By = tx.At(), domain.Author{ID: by.ID, Name: by.Name}
+	e.At = tx.At()
+	e.By = domain.Author{ID: by.ID, Name: by.Name}
 	log = append(log, e)
 	tx.Put(logKey(user), log[max(0, len(log)-domain.MaxAccountEntries):])
 }
@@ -69,6 +70,7 @@ func managed(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error)
 	if !by.Roles.Moderates() {
 		return account{}, domain.Errorf(domain.Forbidden, "Only a moderator can do this.")
 	}
+
 	a, err := find(&tx.View, user)
 	switch {
 	case err != nil:
@@ -104,6 +106,7 @@ func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) 
 			By: domain.Author{ID: c.By.ID, Name: c.By.Name}}
 		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSuspended, Text: c.Reason, Until: c.Until})
 	}
+
 	tx.Put(accountKey(c.User), &a)
 	tx.Emit(&domain.UserChanged{User: a.User, Imported: c.Imported})
 	return a.User, nil
@@ -120,6 +123,7 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, err
 	}
+
 	a, err := managed(tx, c.By, c.User)
 	if err != nil || (a.User.Name == c.Name && a.User.Wish.Name == "") {
 		return a.User, err
@@ -130,7 +134,9 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 			noteRemoval(tx, &a.User.Removals.Name)
 		}
 	}
-	a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
+
+	a.User.Name = c.Name
+	a.User.Wish = domain.NameWish{}
 	save(tx, &a)
 	return a.User, nil
 }

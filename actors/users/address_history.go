@@ -107,10 +107,12 @@ func (c Client) signUp(ctx context.Context, cmd domain.SignUp, identity *domain.
 			}
 		}
 	}
+
 	second := signUpCommand{SignUp: first.SignUp, Identity: identity}
 	if second.Inherited, err = c.lastSuspension(ctx, r.Previous); err != nil {
 		return domain.User{}, err
 	}
+
 	for _, step := range []string{"sign-up", "sign-up with handle"} { // the format may be raised between two commands
 		if !r.NeedsHandle.IsZero() {
 			second.ID = r.NeedsHandle

@@ -49,6 +49,7 @@ func authenticate(tx *shard.Tx, c *domain.StartSession, a *account) (domain.Auth
 		method, err := useCode(tx, c.User, c.SecondFactor, signInThrottle(c))
 		return methods | method, err
 	}
+
 	// Two kinds of session are exempt, and neither has staff rights or can change sign-in methods. An SSO app
 	// authenticates the accounts that it has created. A widget session is approved by a live session.
 	exempt := (!c.App.IsZero() && a.Foreign != "") || (c.Code != nil && !c.Scope.IsZero())

@@ -33,9 +33,11 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	default:
 		a, err = managed(tx, c.By, c.User)
 	}
+
 	if err != nil {
 		return domain.User{}, err
 	}
+
 	u := &a.User
 	switch {
 	case u.Bio == c.Bio && u.BioReview.Pending == "":
@@ -52,8 +54,11 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
 			noteRemoval(tx, &u.Removals.Bio)
 		}
-		u.Bio, u.BioReview, a.BioApproval = c.Bio, domain.BioReview{}, bioApproval{}
+		u.Bio = c.Bio
+		u.BioReview = domain.BioReview{}
+		a.BioApproval = bioApproval{}
 	}
+
 	save(tx, &a)
 	return *u, nil
 }
@@ -80,13 +85,17 @@ func applyBioTicket(tx *shard.Tx, c *accountTicket) (done struct{}, err error) {
 	if err != nil {
 		return done, err
 	}
-	u, before := &a.User, a.User
+
+	u := &a.User
+	before := a.User
 	if last := a.BioApproval; t.ID == last.Ticket && t.Moved > last.Moved && t.Outcome != domain.OutcomeApprove &&
 		u.Bio == t.Text {
-		u.Bio, a.BioApproval = last.Replaced, bioApproval{}
+		u.Bio = last.Replaced
+		a.BioApproval = bioApproval{}
 	}
 	if review := &u.BioReview; t.ID == review.Ticket && t.Moved > review.Applied {
-		review.Applied, review.Pending = t.Moved, ""
+		review.Applied = t.Moved
+		review.Pending = ""
 		hash := bioHash(u.ID, t.Text)
 		a.RemovedBios = slices.DeleteFunc(a.RemovedBios, func(h uint64) bool { return h == hash })
 		switch {

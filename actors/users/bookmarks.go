@@ -35,6 +35,7 @@ func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
 		return struct{}{}, err
 	}
+
 	list := loadBookmarks(tx, c.User)
 	switch _, err := member(&tx.View, c.User); {
 	case err != nil || list.Bookmarks.Has(c.Item) == c.Saved:
@@ -47,6 +48,7 @@ func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (struct{}, error) {
 	default:
 		list.Bookmarks = append(list.Bookmarks, domain.Bookmark{Post: c.Post, Item: c.Item, At: tx.At()})
 	}
+
 	saveBookmarks(tx, list)
 	return struct{}{}, nil
 }
@@ -63,10 +65,12 @@ func mergeBookmarks(tx *shard.Tx, c *domain.RestorePreferences, base *preference
 	if tx.Format() < domain.Format8 {
 		return domain.RestoreUnchanged
 	}
+
 	items := make([]domain.ID, len(c.Bookmarks))
 	for i, b := range c.Bookmarks {
 		items[i] = b.Item
 	}
+
 	added, removed := advance(&base.Bookmarks, items, c.Scope)
 	list := loadBookmarks(tx, c.Account.User)
 	before := slices.Clone(list.Bookmarks)
@@ -76,9 +80,11 @@ func mergeBookmarks(tx *shard.Tx, c *domain.RestorePreferences, base *preference
 			list.Bookmarks = append(list.Bookmarks, b)
 		}
 	}
+
 	if slices.Equal(before, list.Bookmarks) {
 		return domain.RestoreUnchanged
 	}
+
 	slices.SortStableFunc(list.Bookmarks, func(a, b domain.Bookmark) int { return a.At.Compare(b.At) })
 	saveBookmarks(tx, list)
 	return domain.RestoreUpdated

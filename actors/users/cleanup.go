@@ -14,7 +14,8 @@ const tidyRows = 2000
 // tidy drops what has ended by itself and says where somebody was, or who: sessions, links, and addresses that can no
 // longer be taken back to. It goes on where it was, and reports whether there is more to look at.
 func (s *service) tidy(tx *shard.Tx) (more bool) {
-	from, left := s.tidied, tidyRows
+	from := s.tidied
+	left := tidyRows
 	s.tidied = nil
 	tx.ScanFrom(nil, from, func(k shard.Key, decode func(any)) bool {
 		if left == 0 {
@@ -78,6 +79,7 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 			tx.Put(k, a)
 		}
 	}
+
 	if over {
 		tx.Delete(k)
 	}

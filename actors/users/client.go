@@ -125,18 +125,21 @@ func (c Client) remove(ctx context.Context, cmd removeCommand) (domain.User, err
 	if err != nil {
 		return before, err
 	}
+
 	var handles handleState
 	if before.Handle != "" {
 		if handles, err = c.handleState(ctx, cmd.User); err != nil {
 			return before, err
 		}
 	}
+
 	var linked domain.LinkedIdentities
 	if before.Methods.Has(domain.AuthOIDC) {
 		if linked, err = c.Identities(ctx, cmd.User); err != nil {
 			return before, err
 		}
 	}
+
 	// The leader of an older release does not know this query. Former addresses also expire by themselves.
 	gone, _ := system.Query[[]string](ctx, c.sys, Name, cmd.User.Slot(), opFormers, &byID{cmd.User})
 	cmd.Address = c.hash(before.Email)
@@ -144,11 +147,13 @@ func (c Client) remove(ctx context.Context, cmd removeCommand) (domain.User, err
 	if !r.Removed {
 		return r, err
 	}
+
 	for _, identity := range linked.Identities {
 		if err == nil {
 			c.giveUpIdentity(ctx, r, identity.ID())
 		}
 	}
+
 	if c.slot(before.Email) != cmd.User.Slot() {
 		gone = append(gone, before.Email)
 	}
@@ -157,6 +162,7 @@ func (c Client) remove(ctx context.Context, cmd removeCommand) (domain.User, err
 			err = c.release(ctx, cmd.Meta, cmd.User, email, time.Time{})
 		}
 	}
+
 	if err == nil && before.Handle != "" {
 		// The account is deleted regardless. A claim that is left behind counts as abandoned.
 		_ = c.retireHandles(ctx, c.now().UTC(), handles)

@@ -89,6 +89,7 @@ func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, err
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
+
 	a, err := member(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, err
@@ -100,6 +101,7 @@ func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, err
 		return domain.User{}, domain.Errorf(domain.Conflict,
 			"The email address has been changed too many times recently. Try again in a few days.")
 	}
+
 	tx.Put(proofKey(c.User, domain.ProveAddress), proof{Hash: c.Token,
 		Expires: tx.At().Add(domain.VerifyLife), Email: c.Email})
 	return a.User, nil
@@ -136,13 +138,15 @@ func (s *service) changeEmail(tx *shard.Tx, c *domain.ChangeEmail) (domain.Email
 		c.Token) != 1 || !tx.At().Before(p.Expires) {
 		return domain.EmailChanged{}, errProof
 	}
+
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	f := former{Email: a.User.Email, Until: tx.At().Add(domain.UndoLife)}
 	if out.Proved {
 		f.Undo = c.Undo
 	}
 	a.Formers = append(a.fresh(tx.At()), f)
-	a.User.Email, a.User.Verified = p.Email, true
+	a.User.Email = p.Email
+	a.User.Verified = true
 	forgetProofs(tx, c.User)
 	save(tx, &a)
 	out.User = a.User
@@ -156,12 +160,14 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	if err != nil || c.PasswordHash == "" {
 		return domain.EmailChanged{}, errProof
 	}
+
 	i := slices.IndexFunc(a.Formers, func(f former) bool {
 		return len(f.Undo) > 0 && subtle.ConstantTimeCompare(f.Undo, c.Token) == 1 && tx.At().Before(f.Until)
 	})
 	if i < 0 {
 		return domain.EmailChanged{}, errProof
 	}
+
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
 	a.dropIdentities(tx)

@@ -43,6 +43,7 @@ func (s *service) keepMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return struct{}{}, err
 	}
+
 	var have domain.Mail
 	stored := tx.Get(queueKey(&c.Mail), &have)
 	if c.Mail.Change != have.Change+1 {

@@ -28,11 +28,14 @@ func (s *service) changeEmailSettings(tx *shard.Tx, c *domain.ChangeEmailSetting
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.EmailSettings{}, err
 	}
+
 	a, err := find(&tx.View, c.User)
 	if err != nil || a.User.Removed {
 		return domain.EmailSettings{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
-	before, moved := a.User.Emails, c.To.Enabled()|c.Off
+
+	before := a.User.Emails
+	moved := c.To.Enabled() | c.Off
 	a.User.Emails = domain.EmailSettings{
 		Immediate: before.Immediate&^moved | c.To.Immediate,
 		Daily:     before.Daily&^moved | c.To.Daily,

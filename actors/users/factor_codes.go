@@ -122,6 +122,7 @@ func useCode(tx *shard.Tx, user domain.ID, code *domain.FactorCode, kind throttl
 	if code.Step <= f.LastStep {
 		return 0, errTOTPUsed
 	}
+
 	f.LastStep = code.Step
 	tx.Put(factorsKey(user), &f)
 	return domain.AuthTOTP, nil

@@ -65,6 +65,7 @@ func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, err
 	if err != nil {
 		return domain.UserSession{}, err
 	}
+
 	f := factorsOf(&tx.View, c.User)
 	if !tx.At().Before(f.PendingUntil) {
 		return domain.UserSession{}, domain.Errorf(domain.Conflict,
@@ -73,6 +74,7 @@ func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, err
 	if err := f.checkTOTP(tx, c.User, &c.Code, f.Pending, throttleSession); err != nil {
 		return domain.UserSession{}, err
 	}
+
 	tx.Put(factorsKey(c.User), &factors{TOTP: f.Pending, LastStep: c.Code.Step, Recovery: c.RecoveryCodes})
 	addMethod(tx, &a, &o, domain.AuthTOTP)
 	return joined(o.Session, a.User), nil
@@ -131,6 +133,7 @@ func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.Use
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.User{}, err
 	}
+
 	a, err := managed(tx, c.By, c.User)
 	switch {
 	case err != nil:
@@ -140,6 +143,7 @@ func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.Use
 	case !a.User.Methods.MultiFactor():
 		return domain.User{}, errNoFactors
 	}
+
 	eraseSecondFactors(tx, &a)
 	save(tx, &a)
 	s.endAll(tx, c.User, domain.ID{}) // one of them may be on the lost device

@@ -34,6 +34,7 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 	if _, err := member(&tx.View, c.User); err != nil && (!c.Follow.IsZero() || tx.Format() < domain.Format7) {
 		return none, err
 	}
+
 	var list followList
 	tx.Get(followsKey(c.User), &list)
 	changed := &domain.FollowsChanged{User: c.User}
@@ -45,6 +46,7 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 			kept = append(kept, f)
 		}
 	}
+
 	if !c.Follow.IsZero() && !slices.ContainsFunc(kept, func(f domain.Follow) bool { return f.Post == c.Follow }) {
 		if len(kept) >= domain.MaxFollows {
 			return none, domain.Errorf(domain.Conflict, "You can follow at most %d threads and spaces. Unfollow one first.",

@@ -60,6 +60,7 @@ func (s *service) assignHandle(tx *shard.Tx, c *assignCommand) (domain.User, err
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return domain.User{}, err
 	}
+
 	a, err := find(&tx.View, c.User)
 	if err != nil || a.User.Removed || a.User.Handle == c.Handle || (c.Automatic && a.User.Handle != c.Old) {
 		return a.User, err

@@ -24,9 +24,11 @@ const maxStem = domain.MaxHandle - 9
 func handleCandidates(id domain.ID, name string, roles domain.Roles) iter.Seq[string] {
 	allowed := func(handle string) bool { return roles.Moderates() || !domain.IsReservedHandle(handle) }
 	return func(yield func(string) bool) {
-		stem, first := handleStem(name), 0
+		stem := handleStem(name)
+		first := 0
 		if stem == "" || !allowed(stem) {
-			stem, first = fallbackStem, 2
+			stem = fallbackStem
+			first = 2
 		}
 		for i := first; i < len(suffixDigits); i++ {
 			handle := stem + numericSuffix(domain.Hash64(id[:], []byte{byte(i)}), suffixDigits[i])

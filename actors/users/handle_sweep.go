@@ -50,6 +50,7 @@ func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard
 	if err := domain.NeedsFormat(v.Format(), domain.Format6); err != nil {
 		return page, &domain.Error{Kind: domain.Unavailable, Err: err}
 	}
+
 	looked := 0
 	v.ScanFrom(nil, q.From, func(k shard.Key, decode func(any)) bool {
 		looked++
@@ -84,14 +85,17 @@ func (c Client) sweepPage(ctx context.Context, w handleSweep) (handleSweep, erro
 	if err != nil {
 		return w, err
 	}
+
 	var workers errgroup.Group
 	workers.SetLimit(sweepWorkers)
 	for _, u := range page.Items {
 		workers.Go(func() error { return c.ensureHandle(ctx, u) })
 	}
+
 	if err := workers.Wait(); err != nil {
 		return w, err
 	}
+
 	next := handleSweep{Epoch: w.Epoch, Next: page.Next}
 	shards := len(c.sys.Shards(Name))
 	if len(next.Next) == 0 {

@@ -56,14 +56,18 @@ func updateIdentity(tx *shard.Tx, c *domain.UpdateIdentity) (domain.User, error)
 	if err != nil {
 		return a.User, err
 	}
+
 	i := a.identityIndex(c.Identity.ID())
 	if i < 0 {
 		return a.User, errNoIdentity
 	}
-	next, roles := c.Identity, a.User.Roles
+
+	next := c.Identity
+	roles := a.User.Roles
 	next.LinkedAt, next.RolesUntil = a.Identities[i].LinkedAt, tx.At().Add(domain.MappedRoleLife)
 	if c.KeepRoles {
-		next.Roles, next.RolesUntil = a.Identities[i].Roles, a.Identities[i].RolesUntil
+		next.Roles = a.Identities[i].Roles
+		next.RolesUntil = a.Identities[i].RolesUntil
 	}
 	a.Identities[i] = next
 	a.mapRoles(tx, next.Provider)
@@ -79,10 +83,12 @@ func unlinkIdentity(tx *shard.Tx, c *domain.UnlinkIdentity) (domain.User, error)
 	if err != nil {
 		return a.User, err
 	}
+
 	i := a.identityIndex(c.Identity)
 	if i < 0 {
 		return a.User, errNoIdentity
 	}
+
 	provider := a.Identities[i].Provider
 	a.Identities = slices.Delete(a.Identities, i, i+1)
 	var unusable domain.AuthMethods
@@ -97,6 +103,7 @@ func unlinkIdentity(tx *shard.Tx, c *domain.UnlinkIdentity) (domain.User, error)
 	if err := a.keepsWayIn(unusable); err != nil {
 		return a.User, err
 	}
+
 	a.mapRoles(tx, provider)
 	save(tx, &a)
 	return a.User, nil

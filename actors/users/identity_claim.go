@@ -108,10 +108,12 @@ func (c Client) withClaim(ctx context.Context, m domain.Meta, user domain.ID, id
 	if was.claim.User != user && (was.linked || m.At.Sub(was.claim.At) < identityLease) {
 		return domain.User{}, errIdentityTaken
 	}
+
 	cmd := identityCommand{domain.Meta{At: m.At}, c.identityHash(id), identityClaim{User: user}, was.claim}
 	if _, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.Hash.slot(), opClaimIdentity, &cmd); err != nil {
 		return domain.User{}, err
 	}
+
 	u, err := store()
 	if err == nil && was.claim.User != user && was.user.Suspension.Active(m.At) {
 		if err = c.passOn(ctx, m, user, was.user.Suspension); err == nil {

@@ -43,6 +43,7 @@ func changeInvitation(tx *shard.Tx, c *domain.ChangeInvitation) (domain.Invitati
 	if all, _ := invitations(&tx.View, &invitationFilter{At: tx.At()}); len(all) >= domain.MaxInvitations {
 		return *i, domain.Errorf(domain.Conflict, "There are too many invitations. Revoke some first.")
 	}
+
 	tx.Put(invitationKey(i.ID), &quota{Until: i.ExpiresAt, Invitation: i})
 	return *i, nil
 }

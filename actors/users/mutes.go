@@ -18,6 +18,7 @@ func (s *service) setMute(tx *shard.Tx, c *domain.SetMute) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
+
 	list := domain.MutesChanged{User: c.User}
 	tx.Get(mutesKey(c.User), &list)
 	switch _, err := member(&tx.View, c.User); {
@@ -33,6 +34,7 @@ func (s *service) setMute(tx *shard.Tx, c *domain.SetMute) (struct{}, error) {
 	default:
 		list.Mutes = append(list.Mutes, c.Target)
 	}
+
 	tx.Put(mutesKey(c.User), &list)
 	tx.Emit(&list)
 	return struct{}{}, nil

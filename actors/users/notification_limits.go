@@ -70,6 +70,7 @@ func chargeFloodLimits(tx *shard.Tx, n *domain.AddressedNotification) bool {
 		author.Caused = append(author.Caused, recentEmail{At: tx.At()})
 		tx.Put(emailHistoryKey(n.Author), author)
 	}
+
 	recipient.Received = append(recipient.Received, recentEmail{tx.At(), n.Author})
 	tx.Put(emailHistoryKey(n.User), recipient)
 	return true
@@ -85,10 +86,12 @@ func addToDigest(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	if !open {
 		first := newMail(tx, domain.DigestMail, n, tx.At().Add(digestDelay))
 		putMail(tx, first)
-		h.Digest, h.DigestDue = first.ID, first.Next
+		h.Digest = first.ID
+		h.DigestDue = first.Next
 		tx.Put(emailHistoryKey(n.User), h)
 		return true
 	}
+
 	fits := fitsDigest(digest.Notifications, &n.EmailNotification)
 	switch {
 	case fits:
@@ -98,6 +101,7 @@ func addToDigest(tx *shard.Tx, n *domain.AddressedNotification) bool {
 	default:
 		digest.Truncated = true
 	}
+
 	digest.Change++
 	tx.Put(notificationMailKey(digest.ID), digest)
 	return fits

@@ -60,6 +60,7 @@ func addPasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 	if err := domain.CheckPasskeyName(c.Passkey.Name); err != nil {
 		return r, err
 	}
+
 	all := passkeysOf(&tx.View, c.User)
 	same := func(p domain.Passkey) bool { return bytes.Equal(p.CredentialID, c.Passkey.CredentialID) }
 	if slices.ContainsFunc(all, same) {
@@ -71,6 +72,7 @@ func addPasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 	if err := spendChallenge(tx, c); err != nil {
 		return r, err
 	}
+
 	r.Passkey = c.Passkey
 	r.Passkey.CreatedAt = tx.At()
 	tx.Put(passkeysKey(c.User), append(all, r.Passkey))
@@ -87,6 +89,7 @@ func usePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 	if err != nil {
 		return r, err
 	}
+
 	all, i, err := findPasskey(tx, c)
 	if err != nil {
 		return r, err
@@ -94,6 +97,7 @@ func usePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 	if err := spendChallenge(tx, c); err != nil {
 		return r, err
 	}
+
 	p := &all[i]
 	if p.SignCount > 0 && c.Passkey.SignCount <= p.SignCount { // synced passkeys always report 0
 		return r, domain.Errorf(domain.Conflict,
@@ -103,6 +107,7 @@ func usePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 		return r, domain.Errorf(domain.Conflict,
 			"Your password was reset. Sign in with the new password once, and then use this passkey.")
 	}
+
 	p.Flags, p.SignCount, p.UsedAt, p.NeedsFirstFactor = c.Passkey.Flags, c.Passkey.SignCount, tx.At(), false
 	tx.Put(passkeysKey(c.User), all)
 	return domain.PasskeyChanged{User: a.User, Passkey: *p}, nil
@@ -141,15 +146,18 @@ func (s *service) removePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain
 	if err != nil {
 		return r, err
 	}
+
 	all, i, err := findPasskey(tx, c)
 	if err != nil {
 		return r, err
 	}
+
 	r = domain.PasskeyChanged{User: a.User, Passkey: all[i]}
 	if len(all) > 1 {
 		tx.Put(passkeysKey(c.User), slices.Delete(all, i, i+1))
 		return r, nil
 	}
+
 	unusable := domain.AuthPasskey
 	if c.PasswordOff {
 		unusable |= domain.AuthPassword
@@ -157,6 +165,7 @@ func (s *service) removePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain
 	if err := a.keepsWayIn(unusable); err != nil {
 		return domain.PasskeyChanged{}, err
 	}
+
 	tx.Delete(passkeysKey(c.User))
 	s.removeMethod(tx, &a, domain.AuthPasskey)
 	r.User = a.User
@@ -175,6 +184,7 @@ func removePassword(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, 
 	if err := a.keepsWayIn(domain.AuthPassword | domain.AuthApp); err != nil {
 		return domain.UserSession{}, err
 	}
+
 	a.Hash = ""
 	tx.Put(accountKey(c.User), a)
 	forgetAccessProofs(tx, c.User)

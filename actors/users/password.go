@@ -33,11 +33,13 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	if !a.unchanged(c.Old) || c.New == "" {
 		return domain.UserSession{}, errChanged
 	}
+
 	start := domain.StartSession{User: c.User, PasswordHash: c.New, Parent: c.Session.Parent}
 	methods, err := authenticate(tx, &start, &a)
 	if err != nil {
 		return domain.UserSession{}, err
 	}
+
 	resetThrottles(tx, c.User)
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
@@ -83,15 +85,18 @@ func (s *service) proven(v *shard.View, q *byToken) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, errProof
 	}
+
 	hashes := make([][]byte, 0, 2+len(a.Formers))
 	for _, k := range []domain.ProofKind{domain.ProveReset, domain.ProveHandover} {
 		var p proof
 		v.Get(proofKey(q.User, k), &p)
 		hashes = append(hashes, p.Hash)
 	}
+
 	for _, f := range a.Formers {
 		hashes = append(hashes, f.Undo)
 	}
+
 	if !slices.ContainsFunc(hashes, func(h []byte) bool {
 		return len(h) > 0 && subtle.ConstantTimeCompare(h, q.Token) == 1
 	}) {
@@ -105,6 +110,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	if c.PasswordHash == "" {
 		return domain.User{}, errProof
 	}
+
 	mailed := true
 	a, err := use(tx, c.User, domain.ProveReset, c.Token)
 	if err != nil {
@@ -117,6 +123,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 	if mailed && a.User.Roles.Moderates() && a.reliesOnProvider() {
 		return domain.User{}, errProviderOnly
 	}
+
 	a.Hash = c.PasswordHash
 	if mailed && !a.User.Verified {
 		a.User.Verified = true
@@ -124,6 +131,7 @@ func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.U
 		tx.Delete(proofKey(c.User, domain.ProveVerify))
 		tx.Emit(&domain.UserChanged{User: a.User})
 	}
+
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
 	distrustPasskeys(tx, c.User)

@@ -15,16 +15,22 @@ func changePicture(tx *shard.Tx, c *domain.ChangePicture) (domain.PictureChange,
 	if err != nil {
 		return domain.PictureChange{}, err
 	}
-	u, before := &a.User, a.User
+
+	u := &a.User
+	before := a.User
 	switch c.Action {
 	case domain.PictureSet, domain.PictureApprove:
-		u.Picture, u.PendingPicture, u.PictureRefused = c.Upload, domain.PendingPicture{}, false
+		u.Picture = c.Upload
+		u.PendingPicture = domain.PendingPicture{}
+		u.PictureRefused = false
 	case domain.PictureSubmit:
 		u.PendingPicture = domain.PendingPicture{Upload: c.Upload, Ticket: c.Ticket}
 	case domain.PictureReject:
-		u.PendingPicture, u.PictureRefused = domain.PendingPicture{}, true
+		u.PendingPicture = domain.PendingPicture{}
+		u.PictureRefused = true
 	case domain.PictureRemove:
-		u.Picture, u.PendingPicture = domain.ID{}, domain.PendingPicture{}
+		u.Picture = domain.ID{}
+		u.PendingPicture = domain.PendingPicture{}
 		if c.By.ID != c.User && *u != before {
 			u.PictureRefused = true
 			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActPicture})
@@ -33,6 +39,7 @@ func changePicture(tx *shard.Tx, c *domain.ChangePicture) (domain.PictureChange,
 	default:
 		return domain.PictureChange{}, domain.Errorf(domain.Invalid, "Unknown profile picture action.")
 	}
+
 	if *u != before {
 		save(tx, &a)
 	}
@@ -44,13 +51,16 @@ func pictureOwner(tx *shard.Tx, c *domain.ChangePicture) (account, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {
 		return account{}, err
 	}
-	own, decides := c.By.ID == c.User, c.Action == domain.PictureApprove || c.Action == domain.PictureReject
+
+	own := c.By.ID == c.User
+	decides := c.Action == domain.PictureApprove || c.Action == domain.PictureReject
 	switch {
 	case own && !decides:
 		return member(&tx.View, c.User)
 	case !decides && c.Action != domain.PictureRemove:
 		return account{}, domain.Errorf(domain.Forbidden, "You can remove another user's picture, but not change it.")
 	}
+
 	a, err := managed(tx, c.By, c.User)
 	if err == nil && decides && (c.Upload.IsZero() || a.User.PendingPicture.Upload != c.Upload) {
 		err = domain.Errorf(domain.Conflict, "This picture is no longer waiting for review.")

@@ -40,6 +40,7 @@ func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format8); err != nil {
 		return domain.SpendRefused, err
 	}
+
 	var q quota
 	limit := c.Spend.Limit
 	tx.Get(c.key(), &q)
@@ -48,6 +49,7 @@ func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
 	} else if q.Invitation != nil {
 		limit = q.Invitation.MaxUses
 	}
+
 	switch i := slices.Index(q.Holders, c.Spend.Holder); {
 	case c.Spend.Refund && i >= 0:
 		q.Holders = slices.Delete(q.Holders, i, i+1)
@@ -58,15 +60,18 @@ func spend(tx *shard.Tx, c *spendCommand) (domain.Spent, error) {
 	default:
 		q.Holders = append(q.Holders, c.Spend.Holder)
 	}
+
 	tx.Put(c.key(), &q)
 	return domain.SpentNow, nil
 }
 
 // Spend implements domain.SignUpService.
 func (c Client) Spend(ctx context.Context, s domain.Spend) (domain.Spent, error) {
-	cmd, slot := &spendCommand{Spend: s}, invitationSlot
+	cmd := &spendCommand{Spend: s}
+	slot := invitationSlot
 	if s.Invitation.IsZero() {
-		cmd.Hash, cmd.Spend.Key = c.hash("quota\x00"+s.Key), ""
+		cmd.Hash = c.hash("quota\x00" + s.Key)
+		cmd.Spend.Key = ""
 		slot = cmd.Hash.slot()
 	}
 	spent, _, err := system.Command[domain.Spent](ctx, c.sys, Name, slot, opSpend, cmd)

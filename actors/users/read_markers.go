@@ -59,6 +59,7 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 	if _, err := member(&tx.View, c.User); err != nil {
 		return struct{}{}, err
 	}
+
 	upTo := time.UnixMilli(min(c.UpTo.UnixMilli(), tx.At().UnixMilli())).UTC()
 	var all, have readMarker
 	tx.Get(readMarkerKey(c.User, domain.ID{}), &all)
@@ -74,6 +75,7 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 		markAllRead(tx, c.User, upTo)
 		return struct{}{}, nil
 	}
+
 	next := have.advance(time.UnixMilli(max(upTo.UnixMilli(), all.UpTo.UnixMilli()+1)), seen)
 	tx.Put(readMarkerKey(c.User, c.Post), next)
 	tx.Emit(&domain.ThreadRead{User: c.User, Post: c.Post, UpTo: next.UpTo, Seen: next.Seen})
@@ -81,6 +83,7 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 	if known {
 		return struct{}{}, nil
 	}
+
 	tx.Put(readMarkerKey(c.User, domain.ID{}), all)
 	if all.Threads > domain.MaxReadMarkers {
 		markAllRead(tx, c.User, threadMarkers(tx, c.User)[evictedMarkers].UpTo)

@@ -51,9 +51,11 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 	if err = cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format7), err); err != nil {
 		return r, err
 	}
+
 	base, imported := baselineOf(&tx.View, c.Account)
 	if base.Source.IsZero() && !a.claimed() && a.User.CreatedAt.Equal(c.CreatedAt) {
-		base, imported = accountBaseline{Source: c.Account.Source, Name: a.User.Name}, true
+		base = accountBaseline{Source: c.Account.Source, Name: a.User.Name}
+		imported = true
 	}
 	if !imported && c.Restrictions != nil && c.Restrictions.Disabled && !a.User.Disabled {
 		r.Outcome = domain.RestoreKept
@@ -61,6 +63,7 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 	if !imported || c.Account.ExportedAt.Before(base.ExportedAt) {
 		return r, nil
 	}
+
 	file := accountBaseline{Source: base.Source, ExportedAt: c.Account.ExportedAt, Name: cmp.Or(c.Name, base.Name),
 		Email: cmp.Or(c.Email, base.Email), Restrictions: *cmp.Or(c.Restrictions, &base.Restrictions),
 		Bio: *cmp.Or(c.Bio, &base.Bio)}
@@ -69,6 +72,7 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 	if a.claimed() {
 		return restoredAccount{User: a.User, Outcome: r.Outcome}, nil
 	}
+
 	r.User, r.NewAddress = a.User, c.Email != "" && (c.Email != a.User.Email || (c.Verified && !a.User.Verified))
 	// The old server has notified the owner of everything in the export.
 	_, err = s.readNotices(tx, &domain.ReadNotices{User: a.User.ID, UpTo: file.ExportedAt})
@@ -86,12 +90,14 @@ func mergeValue[T comparable](baseline T, here *T, file T) domain.RestoreOutcome
 
 func (s *service) mergeAccount(tx *shard.Tx, by domain.Principal, a *account,
 	base, file *accountBaseline) domain.RestoreOutcome {
-	u, before := &a.User, a.User
+	u := &a.User
+	before := a.User
 	outcome := max(mergeValue(base.Name, &u.Name, file.Name), mergeValue(base.Bio, &u.Bio, file.Bio),
 		mergeValue(base.Restrictions.Renamed, &u.Renamed, file.Restrictions.Renamed),
 		mergeValue(base.Restrictions.Disabled, &u.Disabled, file.Restrictions.Disabled))
 	if u.Disabled && !before.Disabled && u.Roles.Moderates() { // a file never locks this server's staff out
-		u.Disabled, outcome = false, domain.RestoreKept
+		u.Disabled = false
+		outcome = domain.RestoreKept
 	}
 	if u.Disabled != before.Disabled {
 		s.saveDisabled(tx, by, a)
@@ -109,7 +115,8 @@ func restoreAddress(tx *shard.Tx, c *domain.RestoreAccount) (domain.EmailChanged
 		return domain.EmailChanged{User: a.User, Before: c.Email}, err
 	}
 	before := a.User.Email
-	a.User.Email, a.User.Verified = c.Email, c.Verified
+	a.User.Email = c.Email
+	a.User.Verified = c.Verified
 	save(tx, &a)
 	forgetProofs(tx, a.User.ID)
 	return domain.EmailChanged{User: a.User, Before: before}, nil

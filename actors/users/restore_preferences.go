@@ -27,11 +27,13 @@ type scopedID struct {
 
 // advance makes a file's list the baseline of its scope. It returns the entries that the file adds and removes.
 func advance(baseline *[]scopedID, file []domain.ID, scope string) (added, removed map[domain.ID]bool) {
-	added, removed = map[domain.ID]bool{}, map[domain.ID]bool{}
+	added = map[domain.ID]bool{}
+	removed = map[domain.ID]bool{}
 	var next []scopedID
 	for _, id := range file {
 		added[id], next = true, append(next, scopedID{id, scope})
 	}
+
 	for _, old := range *baseline {
 		switch {
 		case added[old.ID]:
@@ -42,6 +44,7 @@ func advance(baseline *[]scopedID, file []domain.ID, scope string) (added, remov
 			next = append(next, old)
 		}
 	}
+
 	*baseline = next
 	return added, removed
 }
@@ -51,18 +54,22 @@ func restorePreferences(tx *shard.Tx, c *domain.RestorePreferences) (outcome dom
 	if err != nil || a.User.Removed {
 		return outcome, err
 	}
+
 	_, imported := baselineOf(&tx.View, c.Account)
-	base, key := preferencesBaseline{}, baselineKey(a.User.ID, rowPreferences)
+	base := preferencesBaseline{}
+	key := baselineKey(a.User.ID, rowPreferences)
 	tx.Get(key, &base)
 	at := c.Account.ExportedAt
 	if (!imported && c.By.ID != a.User.ID) || at.Before(base.ExportedAt[c.Scope]) ||
 		at.Before(base.ExportedAt[domain.AllSpaces]) {
 		return outcome, nil
 	}
+
 	newest := true
 	for _, other := range base.ExportedAt {
 		newest = newest && !at.Before(other)
 	}
+
 	if imported && newest {
 		if mergeValue(base.Emails, &a.User.Emails, c.Emails) == domain.RestoreUpdated {
 			save(tx, &a)
@@ -84,6 +91,7 @@ func mergeFollows(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesB
 	for i, f := range c.Follows {
 		posts[i] = f.Post
 	}
+
 	added, removed := advance(&base.Follows, posts, c.Scope)
 	var list followList
 	tx.Get(followsKey(c.Account.User), &list)
@@ -101,9 +109,11 @@ func mergeFollows(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesB
 			list.Follows, changed.Added = append(list.Follows, f), append(changed.Added, f)
 		}
 	}
+
 	if len(changed.Added)+len(changed.Removed) == 0 {
 		return domain.RestoreUnchanged
 	}
+
 	tx.Put(followsKey(c.Account.User), list)
 	tx.Emit(changed)
 	return domain.RestoreUpdated
@@ -120,9 +130,11 @@ func mergeMutes(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesBas
 			list.Mutes = append(list.Mutes, id)
 		}
 	}
+
 	if slices.Equal(before, list.Mutes) {
 		return domain.RestoreUnchanged
 	}
+
 	tx.Put(mutesKey(list.User), &list)
 	tx.Emit(&list)
 	return domain.RestoreUpdated

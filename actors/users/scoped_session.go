@@ -18,6 +18,7 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return err
 	}
+
 	var f foreign
 	if !c.IssuedAt.IsZero() && tx.Get(foreignKey(c.User, a.Foreign), &f) && c.IssuedAt.Before(f.SignedOut) {
 		return errSignedOut
@@ -25,10 +26,12 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 	if c.Code == nil {
 		return nil
 	}
+
 	spent := shard.KeyAt(tableSpent, c.User.Slot(), c.Code.Hash)
 	if _, _, err := living(tx, c.User, c.Code.Session); err != nil || tx.Has(spent) {
 		return errCodeUsed
 	}
+
 	tx.Put(spent, c.Code.Until)
 	return nil
 }
@@ -39,11 +42,13 @@ func (s *service) signOutOfApp(tx *shard.Tx, c *domain.EndSession) error {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return err
 	}
+
 	a, err := find(&tx.View, c.User)
 	var f foreign
 	if err != nil || !tx.Get(foreignKey(c.User, a.Foreign), &f) || c.IssuedAt.Before(f.SignedOut) {
 		return err
 	}
+
 	f.SignedOut = c.IssuedAt
 	tx.Put(foreignKey(c.User, a.Foreign), f)
 	for _, o := range s.sessions(tx, c.User) {

@@ -31,6 +31,7 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 	if c.PasswordHash != "" && c.PasswordHash != a.Hash {
 		return domain.UserSession{}, errChanged
 	}
+
 	methods, err := authenticate(tx, c, &a)
 	if err != nil {
 		return domain.UserSession{}, err
@@ -38,6 +39,7 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 	if err := authorizeScoped(tx, c, &a); err != nil {
 		return domain.UserSession{}, err
 	}
+
 	program := len(c.Refresh) > 0
 	// Restricted sessions are a kind of their own, so that an embedding site cannot push out the user's others.
 	same := slices.DeleteFunc(s.sessions(tx, c.User), func(o session) bool {
@@ -59,14 +61,18 @@ func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m d
 	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
 		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
 	if tx.Format() >= domain.Format6 {
-		n.Methods, n.Reauthenticated = m, c.Reauthenticated
+		n.Methods = m
+		n.Reauthenticated = c.Reauthenticated
 	}
 	if !c.AuthTime.IsZero() && c.AuthTime.Before(n.ProvenAt) {
 		n.ProvenAt = c.AuthTime
 	}
 	if len(c.Refresh) == sha256.Size {
-		n.Refresh, n.Refreshes, n.Idle = c.Refresh, 1, c.Idle
+		n.Refresh = c.Refresh
+		n.Refreshes = 1
+		n.Idle = c.Idle
 	}
+
 	tx.Put(sessionKey(user, c.ID), n)
 	return n.Session
 }
@@ -141,6 +147,7 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 	if err != nil || len(o.Refresh) == 0 || len(c.New) != sha256.Size {
 		return domain.Refreshed{}, errNoSession
 	}
+
 	r := domain.Refreshed{UserSession: joined(o.Session, a.User)}
 	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && tx.At().Sub(o.SeenAt) <= domain.RefreshAgain {
 		return r, nil // the token is the one before: its trade has been made, moments ago
@@ -150,6 +157,7 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 		r.Reused = true
 		return r, nil
 	}
+
 	o.Refresh = c.New
 	o.Refreshes++
 	if c.Idle > 0 && o.Scope.Origin == "" { // a widget's session keeps its own limit
@@ -173,6 +181,7 @@ func (s *service) endSession(tx *shard.Tx, c *domain.EndSession) (struct{}, erro
 		}
 		return struct{}{}, nil
 	}
+
 	var o session
 	if tx.Get(sessionKey(c.User, c.Session), &o) {
 		s.end(tx, o.Session)

@@ -68,16 +68,19 @@ func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error)
 	if err := domain.NeedsFormat(tx.Format(), domain.ProgramsFormat); err != nil {
 		return domain.User{}, err
 	}
+
 	spent := shard.KeyAt(tableSpent, c.ID.Slot(), c.Assertion)
 	if tx.Has(spent) {
 		return domain.User{}, domain.CodeAssertionUsed.Errorf(
 			"This JWT has already been used. Create a new one with a different jti.")
 	}
+
 	tx.Put(spent, c.Until)
 	var f foreign
 	if !tx.Get(foreignKey(c.ID, c.Foreign), &f) {
 		return s.signUpByApp(tx, c)
 	}
+
 	a, err := find(&tx.View, f.User)
 	switch {
 	case err != nil:
@@ -86,13 +89,16 @@ func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error)
 		return a.User, domain.CodeAccountDisabled.Errorf(
 			"This account has been disabled. Contact the site operator.")
 	}
+
 	if f.Said == c.Said {
 		return a.User, nil
 	}
+
 	f.Said = c.Said
 	tx.Put(foreignKey(c.ID, c.Foreign), f)
 	if c.Name != "" && c.Name != a.User.Name {
-		a.User.Name, a.User.Wish = c.Name, domain.NameWish{}
+		a.User.Name = c.Name
+		a.User.Wish = domain.NameWish{}
 		save(tx, &a)
 	}
 	return a.User, nil
@@ -122,14 +128,17 @@ func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.Email
 	if err != nil || a.Foreign == "" || !tx.Get(foreignKey(c.User, a.Foreign), &f) {
 		return domain.EmailChanged{}, errNoUser
 	}
+
 	out := domain.EmailChanged{User: a.User, Before: a.User.Email}
 	if a.User.Email != a.Foreign && a.User.Email != f.Email {
 		out.Before = c.Email // let go of what was claimed
 		return out, nil
 	}
+
 	f.Email = c.Email
 	tx.Put(foreignKey(c.User, a.Foreign), f)
-	a.User.Email, a.User.Verified = c.Email, true
+	a.User.Email = c.Email
+	a.User.Verified = true
 	save(tx, &a)
 	out.User = a.User
 	return out, nil
@@ -158,7 +167,8 @@ func (c Client) EnterByApp(ctx context.Context, cmd domain.EnterByApp) (domain.U
 		return r.User, err
 	}
 	second := enterCommand{EnterByApp: cmd}
-	second.Meta, second.ID = nextStep(first.Meta, "sign-up"), r.NeedsHandle
+	second.Meta = nextStep(first.Meta, "sign-up")
+	second.ID = r.NeedsHandle
 	if second.Claimed, err = c.claimDerived(ctx, c.claimant(second.ID), cmd.Name, domain.RoleUser); err != nil {
 		return domain.User{}, err
 	}
@@ -177,6 +187,7 @@ func (c Client) SetAppEmail(ctx context.Context, cmd domain.SetAppEmail) (domain
 	if err != nil {
 		return domain.User{}, err
 	}
+
 	r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opSetAppEmail, &cmd)
 	if err != nil || r.Before == r.User.Email || strings.HasSuffix(r.Before, "@app.invalid") {
 		return r.User, err

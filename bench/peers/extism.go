@@ -45,7 +45,8 @@ func NewExtismMatch(words []string, w Watch) (Rule, error) {
 	native := newNative(words)
 	const number = extism.ValueTypeI64
 	match := extism.NewHostFunctionWithStack("match", func(_ context.Context, p *extism.CurrentPlugin, stack []uint64) {
-		at, size := uint32(stack[0]), uint32(stack[1])
+		at := uint32(stack[0])
+		size := uint32(stack[1])
 		stack[0] = ^uint64(0)
 		if text, ok := p.Memory().Read(at, size); ok {
 			if word, ok := hit(native, text); ok {

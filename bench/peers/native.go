@@ -39,7 +39,8 @@ func hit[T string | []byte](n *native, text T) (number uint64, ok bool) {
 	}
 	n.trie.Walk(lower, func(last, size, pattern int64) bool {
 		if alone(lower, int(last+1-size), int(last+1)) {
-			number, ok = uint64(pattern), true
+			number = uint64(pattern)
+			ok = true
 		}
 		return !ok
 	})

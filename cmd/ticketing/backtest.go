@@ -157,7 +157,8 @@ func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.
 	interrupts <-chan os.Signal) (interrupted bool, err error) {
 	ctx, leave := context.WithCancel(ctx)
 	defer leave()
-	cancelled, over := make(chan struct{}), make(chan struct{})
+	cancelled := make(chan struct{})
+	over := make(chan struct{})
 	go func() {
 		select {
 		case <-interrupts:

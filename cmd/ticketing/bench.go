@@ -118,7 +118,8 @@ fresh servers and in alternating order. The table shows the median of the pairs'
 }
 
 func (a *app) runBench(ctx context.Context, o bench.Options, b benchOptions) (err error) {
-	o.URL, o.Log = strings.TrimRight(b.remote.url, "/"), a.err
+	o.URL = strings.TrimRight(b.remote.url, "/")
+	o.Log = a.err
 	if err := o.Validate(); err != nil {
 		return err
 	}

@@ -174,7 +174,9 @@ func certify(authority *clusterconfig.Authority, cfg *config.Config) error {
 	if err != nil {
 		return err
 	}
-	cfg.ClusterCA, cfg.ClusterCert, cfg.ClusterKey = id.CA, id.Cert, id.Key
+	cfg.ClusterCA = id.CA
+	cfg.ClusterCert = id.Cert
+	cfg.ClusterKey = id.Key
 	if cfg.ClusterListen == "" {
 		if net.ParseIP(host) == nil {
 			host = "" // a name may be another address on this machine

@@ -50,7 +50,8 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 		if cfg.NodeID != "" && cfg.NodeID != name {
 			return fmt.Errorf("the settings are for node %s, not %s", cfg.NodeID, name)
 		}
-		cfg.NodeID, cfg.ClusterToken = name, token
+		cfg.NodeID = name
+		cfg.ClusterToken = token
 		if len(cfg.ClusterJoin) == 0 {
 			if cfg.ClusterJoin, err = clusterconfig.Addresses(dir, name); err != nil {
 				return err

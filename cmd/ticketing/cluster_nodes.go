@@ -176,7 +176,8 @@ func (a *app) wait(ctx context.Context, api statusSource, w waiting, g goal) err
 	tick := time.NewTicker(w.every)
 	defer tick.Stop()
 	var bar *progress
-	total, left := 0, 0
+	total := 0
+	left := 0
 	var since time.Time // since when nothing is left
 	var wrong []string
 	if _, ok := terminal(a.err); !ok {

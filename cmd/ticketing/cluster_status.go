@@ -152,7 +152,8 @@ func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 }
 
 func nodeRow(n *domain.NodeStatus, now time.Time) []string {
-	alive, rules := "yes", strconv.FormatUint(n.Generation, 10)
+	alive := "yes"
+	rules := strconv.FormatUint(n.Generation, 10)
 	switch {
 	case !n.Alive && n.SeenAt.IsZero():
 		alive = "no"
@@ -164,9 +165,11 @@ func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 	if n.RuleError != "" {
 		rules += " (outdated)"
 	}
-	used, free := size(int64(n.DiskUsed)), size(int64(n.DiskFree))
+	used := size(int64(n.DiskUsed))
+	free := size(int64(n.DiskFree))
 	if n.DiskUsed+n.DiskFree == 0 { // who is asked has not heard it
-		used, free = "?", "?"
+		used = "?"
+		free = "?"
 	}
 	if !n.Alive && n.Generation == 0 && n.RuleError == "" {
 		rules = "?"

@@ -74,7 +74,8 @@ func (a *app) configPrint() *cobra.Command {
 
 // settings returns the config by key, durations as text.
 func settings(cfg config.Config) (keys []string, values map[string]any) {
-	keys, values = config.Keys(), map[string]any{}
+	keys = config.Keys()
+	values = map[string]any{}
 	v := reflect.ValueOf(cfg)
 	for i, k := range keys {
 		values[k] = v.Field(i).Interface()

@@ -109,13 +109,15 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 	defer bar.done()
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
-	last, moved := uint64(0), time.Now()
+	last := uint64(0)
+	moved := time.Now()
 	for {
 		t, err := api.Stats(ctx)
 		if err != nil {
 			return err
 		}
-		pending, done := uint64(0), uint64(0)
+		pending := uint64(0)
+		done := uint64(0)
 		for _, by := range []map[string]uint64{t.Posts, t.Comments} {
 			pending += by["pending"]
 			done += by["approved"] + by["rejected"] + by["held"]
@@ -125,7 +127,8 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 			return nil
 		}
 		if done != last {
-			last, moved = done, time.Now()
+			last = done
+			moved = time.Now()
 		}
 		if time.Since(moved) > decideTimeout {
 			return fmt.Errorf("moderation has stalled (posts and comments still pending: %d)", pending)
@@ -140,7 +143,8 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 
 // compare fetches the decisions and counts them.
 func (a *app) compare(ctx context.Context, api *client.Client, im *upload.Uploader, videos []upload.Video) (*scores, error) {
-	s, total := newScores(), 0
+	s := newScores()
+	total := 0
 	for _, v := range videos {
 		total += len(v.Rows)
 	}

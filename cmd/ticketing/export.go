@@ -40,11 +40,13 @@ contains passwords or other secrets. If the export is incomplete, the command fa
 }
 
 func (a *app) copyExport(body io.Reader) error {
-	bar, left := a.progress(-1, "exporting", "items"), 0
+	bar := a.progress(-1, "exporting", "items")
+	left := 0
 	contents, err := restore.Copy(a.out, body, func(r *api.Record) {
 		switch {
 		case r.Type == api.RecordExport && r.Items > 0:
-			bar, left = a.progress(int64(r.Items), "exporting", "items"), r.Items
+			bar = a.progress(int64(r.Items), "exporting", "items")
+			left = r.Items
 		case left > 0 && r.Revision > 0: // a post or comment, but not a placeholder
 			left--
 			bar.add(1)

@@ -100,7 +100,8 @@ func (a *app) hashListChange(mode domain.HashMode, short string) *cobra.Command 
 	e := &hashEdit{app: a, mode: mode}
 	c := hashListCommand(string(mode)+" NAME FILE...", short, between(2, -1),
 		func(ctx context.Context, server *client.Client, args []string) error {
-			e.server, e.list = server, args[0]
+			e.server = server
+			e.list = args[0]
 			for _, path := range args[1:] { // a bad file must change nothing
 				if err := e.read(path); err != nil {
 					return fmt.Errorf("%s: %s", path, oneLine(err))
@@ -208,7 +209,8 @@ func (e *hashEdit) replace(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	have, want := hashlist.NewHashes(stored.Hashes), hashlist.NewHashes(e.hashes)
+	have := hashlist.NewHashes(stored.Hashes)
+	want := hashlist.NewHashes(e.hashes)
 	if err := e.sendChunks(ctx, domain.AddHashes, want.Without(have).List()); err != nil {
 		return err
 	}

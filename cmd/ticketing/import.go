@@ -138,7 +138,8 @@ func (a *app) importExport(name, short, long string) *cobra.Command {
 	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api upload.Server,
 		files []string) (upload.Summary, error) {
 		format, _ := importer.FormatNamed(name)
-		o.Read, o.Pages = format.Read, format.Pages
+		o.Read = format.Read
+		o.Pages = format.Pages
 		return a.importFiles(ctx, api, files, &o)
 	})
 	o.flags(c)
@@ -232,7 +233,8 @@ func (a *app) importFiles(ctx context.Context, api upload.Server, files []string
 		})
 	}
 	o.Empty = func(name string) { fmt.Fprintf(a.err, "%s: nothing to import\n", name) }
-	o.Explain, o.Progress = flagHint, a.importProgress
+	o.Explain = flagHint
+	o.Progress = a.importProgress
 	return upload.Files(ctx, api, files, &o.Options)
 }
 

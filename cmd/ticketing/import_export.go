@@ -95,7 +95,8 @@ func (a *app) sendExport(ctx context.Context, server *client.Client, records io.
 	if job.dryRun {
 		send = server.PreviewRecords
 	}
-	began, bar := time.Now(), a.progress(int64(max(job.contents.Records, 1)), "importing", "records")
+	began := time.Now()
+	bar := a.progress(int64(max(job.contents.Records, 1)), "importing", "records")
 	job.options.Progress = bar.add
 	result, err := restore.Send(ctx, send, records, job.options)
 	bar.done()

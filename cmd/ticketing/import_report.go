@@ -109,7 +109,8 @@ func (a *app) printDryRun(s *upload.Summary) {
 		fmt.Fprintln(a.out, "\nSample comments:")
 	}
 	for _, c := range s.Samples {
-		date, place := "no date", "in"
+		date := "no date"
+		place := "in"
 		if !c.Date.IsZero() {
 			date = c.Date.UTC().Format("2006-01-02 15:04")
 		}

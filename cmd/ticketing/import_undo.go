@@ -45,7 +45,8 @@ func (r *recordedImport) start(ctx context.Context) error {
 		r.warn(errors.New("this import cannot be undone until the server is upgraded to cluster format 6"))
 		err = nil
 	}
-	r.started, r.id = err == nil, im.ID
+	r.started = err == nil
+	r.id = im.ID
 	return err
 }
 
@@ -158,7 +159,8 @@ func (u *undoCommand) run(ctx context.Context, api *client.Client, id domain.ID)
 	if !u.yes && !confirm(u.in, u.err, "Undo this import?") {
 		return errors.New("nothing was deleted; pass --yes to undo without a question")
 	}
-	bar, shown := u.progress(100, "undoing", "%"), 0
+	bar := u.progress(100, "undoing", "%")
+	shown := 0
 	im, err = api.UndoImport(ctx, id)
 	for tick := time.Tick(200 * time.Millisecond); err == nil && im.State == domain.ImportUndoing; {
 		<-tick

@@ -90,7 +90,8 @@ func (a *app) pluginCanary() *cobra.Command {
 			}
 			return a.changeRule(ctx, api, args[0], asJSON,
 				func(change *client.RuleChange, there bool) (chosen domain.Preset, err error) {
-					change.Why, change.AllowOlder = why, older
+					change.Why = why
+					change.AllowOlder = older
 					switch {
 					case !there:
 						return chosen, errNotActive(args[0])
@@ -101,8 +102,10 @@ func (a *app) pluginCanary() *cobra.Command {
 					if change.Canary, chosen, err = a.candidate(ctx, api, args, config, change); err != nil {
 						return chosen, err
 					}
-					change.Canary.Share, change.Canary.Auto = uint32(percent*100+0.5), !manual
-					change.Canary.MinJudged, change.Canary.MinSeconds = items, uint32(wait/time.Second)
+					change.Canary.Share = uint32(percent*100 + 0.5)
+					change.Canary.Auto = !manual
+					change.Canary.MinJudged = items
+					change.Canary.MinSeconds = uint32(wait / time.Second)
 					return chosen, nil
 				})
 		})
@@ -136,7 +139,8 @@ func (a *app) pluginPromote() *cobra.Command {
 				if err := setLimits(&was.Limits, limits); err != nil {
 					return err
 				}
-				p.Limits, p.Match = &was.Limits, was.ETag
+				p.Limits = &was.Limits
+				p.Match = was.ETag
 			}
 			r, err := api.Promote(ctx, args[0], p)
 			return a.printRule(r, err, asJSON)
@@ -219,7 +223,8 @@ func (a *app) pluginHistory() *cobra.Command {
 			}
 			var rows [][]string
 			for _, s := range steps {
-				by, generation := "the server", ""
+				by := "the server"
+				generation := ""
 				if !s.By.IsZero() {
 					by = cmp.Or(s.ByName, s.By.String())
 				}

@@ -64,7 +64,8 @@ func (a *app) signInWithBrowser(ctx context.Context, c *client.Client) (string, 
 
 // signInWithPassword reads the password. The function that it returns asks for a second factor if one is needed.
 func (a *app) signInWithPassword(r *remote, fromStdin bool, code string) (_ signInFunc, err error) {
-	email, password := r.account(), os.Getenv("TICKETING_PASSWORD")
+	email := r.account()
+	password := os.Getenv("TICKETING_PASSWORD")
 	if email == "" {
 		return nil, errors.New("an email address is required: pass --email or set TICKETING_EMAIL")
 	}

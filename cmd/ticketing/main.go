@@ -92,7 +92,8 @@ func (a *app) root() *cobra.Command {
 		a.serve(), a.cluster(), a.config(), a.user(), a.key(), a.space(), a.keys(), a.plugin(), a.decision(), a.webhook(),
 		a.hashList(), a.model(), a.audit(), a.imports(), a.export(), a.backup(), a.restore(), a.demo(), a.bench(),
 		a.login(), a.logout(), a.openapi(), a.version(), a.compile())
-	root.SilenceErrors, root.SilenceUsage = true, true
+	root.SilenceErrors = true
+	root.SilenceUsage = true
 	root.CompletionOptions.HiddenDefaultCmd = true
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return fmt.Errorf("%w; see %s --help", err, c.CommandPath())

@@ -31,7 +31,8 @@ func serverMemory(cfg config.Config, log *slog.Logger) (m node.Memory) {
 	case fromEnv < math.MaxInt64:
 		m.Limit = fromEnv
 	case os.Getenv("GOMEMLIMIT") == "" && os.Getenv("AUTOMEMLIMIT") != "off":
-		m.Limit, m.IncludesStorage = share, true
+		m.Limit = share
+		m.IncludesStorage = true
 	}
 	if share > 0 && m.Limit > share {
 		log.Warn("the memory limit leaves too little of the cgroup's memory for compiling plugins",

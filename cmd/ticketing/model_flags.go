@@ -42,8 +42,11 @@ func (m *modelFlags) defineURL(c *cobra.Command) {
 
 // defineRequest defines the flags that tests and trials use too.
 func (m *modelFlags) defineRequest(c *cobra.Command) {
-	f, to, initial := c.Flags(), &m.change, domain.DefaultModelSettings()
-	text, number := optionalFlag(m, c, f.String), optionalFlag(m, c, f.Int)
+	f := c.Flags()
+	to := &m.change
+	initial := domain.DefaultModelSettings()
+	text := optionalFlag(m, c, f.String)
+	number := optionalFlag(m, c, f.Int)
 	text(&to.Format, "format", initial.Format, "API format: chat, moderations or perspective")
 	text(&to.Model, "model", "", "the provider's name for the model")
 	f.StringVar(&m.policyFile, "policy", "", "text file with the policy of a chat model")
@@ -60,7 +63,9 @@ func (m *modelFlags) defineRequest(c *cobra.Command) {
 
 // defineSampling defines the flags that trials use too.
 func (m *modelFlags) defineSampling(c *cobra.Command) {
-	f, to, initial := c.Flags(), &m.change, domain.DefaultModelSettings()
+	f := c.Flags()
+	to := &m.change
+	initial := domain.DefaultModelSettings()
 	toggle := optionalFlag(m, c, f.Bool)
 	toggle(&to.DefaultSpace, "default-space", initial.DefaultSpace, "send content from the default space")
 	optionalFlag(m, c, f.StringSlice)(&to.Spaces, "spaces", nil, "comma-separated slugs of other spaces to send from")
@@ -70,8 +75,11 @@ func (m *modelFlags) defineSampling(c *cobra.Command) {
 
 func (m *modelFlags) defineRouting(c *cobra.Command) {
 	m.defineSampling(c)
-	f, to, initial := c.Flags(), &m.change, domain.DefaultModelSettings()
-	toggle, number := optionalFlag(m, c, f.Bool), optionalFlag(m, c, f.Int)
+	f := c.Flags()
+	to := &m.change
+	initial := domain.DefaultModelSettings()
+	toggle := optionalFlag(m, c, f.Bool)
+	number := optionalFlag(m, c, f.Int)
 	var bands []string
 	for _, b := range initial.ScoreBands {
 		bands = append(bands, fmt.Sprintf("%s:%d-%d", b.Plugin, b.Min, b.Max))

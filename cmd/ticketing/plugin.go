@@ -76,7 +76,8 @@ func (a *app) pluginList() *cobra.Command {
 			}
 			var rows [][]string
 			for _, v := range versions {
-				state, policy := string(v.State), ""
+				state := string(v.State)
+				policy := ""
 				if r := ruleNamed(rules, v.Name); r != nil && r.Active == v.Digest.String() {
 					policy = r.OnFailure
 				}
@@ -134,9 +135,11 @@ func (a *app) pluginActivate() *cobra.Command {
 				if chosen.Config, err = edit.apply(chosen.Config); err != nil {
 					return chosen, err
 				}
-				before, after = nil, nil
+				before = nil
+				after = nil
 				if change.Active == digest {
-					before, after = change.Config, chosen.Config
+					before = change.Config
+					after = chosen.Config
 				}
 				if len(limits) > 0 {
 					next := domain.RuleLimits{}
@@ -151,7 +154,9 @@ func (a *app) pluginActivate() *cobra.Command {
 				change.Canary = stays(change.Canary, change.Active, digest, chosen.Config)
 				change.Shadow = stays(change.Shadow, change.Active, digest, chosen.Config)
 				change.Config = chosen.Config
-				change.Active, change.Why, change.AllowOlder = digest, why, older
+				change.Active = digest
+				change.Why = why
+				change.AllowOlder = older
 				if onFailure != "" {
 					change.OnFailure = onFailure
 				}
@@ -184,7 +189,8 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 	if err != nil {
 		return err
 	}
-	etag, next := "", client.RuleChange{}
+	etag := ""
+	next := client.RuleChange{}
 	r := ruleNamed(rules, name)
 	if r != nil {
 		etag, next = r.ETag, r.Change()

@@ -202,9 +202,11 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 	}
 	var rows [][]string
 	var denied []string
-	failed, remembers := 0, false
+	failed := 0
+	remembers := false
 	for _, c := range cases {
-		state, used := "ok", ""
+		state := "ok"
+		used := ""
 		if !c.Passed {
 			state = "FAIL"
 			failed++

@@ -46,7 +46,8 @@ func (e *configEdit) apply(config json.RawMessage) (json.RawMessage, error) {
 	for _, w := range e.words {
 		label, word, ok := strings.Cut(w, ":")
 		if !ok {
-			label, word = "", w
+			label = ""
+			word = w
 		}
 		var err error
 		if config, err = ruleconfig.AddWord(config, label, word); err != nil {

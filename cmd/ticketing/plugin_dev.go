@@ -133,9 +133,12 @@ func (d *devCommand) readSamples() (source string, samples []authoring.Sample, e
 		}
 	}
 	var f io.ReadCloser
-	name, column := source, d.textColumn
+	name := source
+	column := d.textColumn
 	if source == "" {
-		source, name, column = "built-in comments ("+data.Credit+")", defaultSamples, ""
+		source = "built-in comments (" + data.Credit + ")"
+		name = defaultSamples
+		column = ""
 		f, err = data.Files.Open(name)
 	} else {
 		f, err = os.Open(name)

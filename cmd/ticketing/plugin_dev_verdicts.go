@@ -54,7 +54,8 @@ func (h verdictHistory) update(samples []authoring.Sample,
 		if i >= len(outcomes) {
 			continue
 		}
-		was, is := h[key], &outcomes[i]
+		was := h[key]
+		is := &outcomes[i]
 		next[key] = is
 		if (was == nil && is.Action != domain.ActionNone) || (was != nil && verdict(was) != verdict(is)) {
 			changes = append(changes, verdictChange{s, was, is})

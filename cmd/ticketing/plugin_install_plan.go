@@ -84,10 +84,13 @@ func (p *installPlan) trustedSignatures() []checkedSignature {
 }
 
 func (a *app) printInstallPlan(p *installPlan) error {
-	m, old, replaces := &p.Manifest, &p.Manifest, "none, this is a new plugin"
+	m := &p.Manifest
+	old := &p.Manifest
+	replaces := "none, this is a new plugin"
 	if v := p.current; v != nil {
-		old, replaces = &v.Manifest, strings.TrimSpace(v.Name+" "+v.Manifest.Version)+" ("+v.Version+", "+
-			string(v.State)+")"
+		old = &v.Manifest
+		replaces = strings.TrimSpace(v.Name+" "+v.Manifest.Version) + " (" + v.Version + ", " +
+			string(v.State) + ")"
 		if v.Builtin {
 			replaces += ", a built-in rule"
 		}

@@ -149,11 +149,13 @@ func lessonOf(c *client.Case) (l toxicity.Lesson, ok bool) {
 	case item.Comment != nil:
 		l.Text, ok = item.Comment.Text, !item.Comment.EditedAt.After(c.ClosedAt)
 	}
-	own, others := false, false
+	own := false
+	others := false
 	for _, d := range c.Decisions {
 		for _, o := range d.Rules {
 			if int(d.Rev) == c.Revision && o.Catches() {
-				own, others = own || o.Rule == trained, others || o.Rule != trained
+				own = own || o.Rule == trained
+				others = others || o.Rule != trained
 			}
 		}
 	}
@@ -181,7 +183,8 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *toxicity.Taught,
 			return err
 		}
 		change := r.Change()
-		change.Shadow, change.Why = &client.Candidate{Digest: v.Digest.String(), Config: r.Config}, "learnt from decisions"
+		change.Shadow = &client.Candidate{Digest: v.Digest.String(), Config: r.Config}
+		change.Why = "learnt from decisions"
 		if _, err := api.SetRule(ctx, trained, r.ETag, change); err != nil {
 			return err
 		}

@@ -123,12 +123,14 @@ func (e *listEdit) changes(name string) (all []client.RuleListChange, err error)
 	}{{"remove", e.remove}, {"add", e.add}} {
 		if len(c.entries) > 0 {
 			next := one
-			next.Mode, next.Entries = c.mode, c.entries
+			next.Mode = c.mode
+			next.Entries = c.entries
 			all = append(all, next)
 		}
 	}
 	if len(all) == 0 && e.disguised != nil {
-		one.Mode, one.Entries = "add", []string{}
+		one.Mode = "add"
+		one.Entries = []string{}
 		all = append(all, one)
 	}
 	return all, nil

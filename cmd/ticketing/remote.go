@@ -103,7 +103,8 @@ func (r *remote) resumable() *session {
 // open returns a client that trusts the server's certificate.
 func (r *remote) open(o client.Options) (c *client.Client, err error) {
 	o.UserAgent = "ticketing CLI"
-	o.Fingerprint, o.Space = r.fingerprint, r.space
+	o.Fingerprint = r.fingerprint
+	o.Space = r.space
 	if r.ca != "" {
 		if o.CA, err = pemfile.Read(r.ca); err != nil {
 			return nil, err

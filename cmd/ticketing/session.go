@@ -63,7 +63,8 @@ func (s *session) save() error {
 // resume returns a client that goes on with the session, beside other commands that do. It fails with errSessionEnded.
 func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) {
 	if r.ca == "" && r.fingerprint == "" {
-		r.ca, r.fingerprint = s.CA, s.Fingerprint
+		r.ca = s.CA
+		r.fingerprint = s.Fingerprint
 	}
 	kept := func() client.Tokens { // none after a logout, or the login of somebody else
 		if now := keptSession(r.url); now != nil && now.Email == s.Email {

@@ -50,7 +50,9 @@ func (a *app) printSpace(s client.Space, err error, asJSON bool) error {
 func (a *app) spaceTable(all ...client.Space) error {
 	rows := make([][]string, len(all))
 	for i, s := range all {
-		readers, kept, limit := "members", "forever", "unlimited"
+		readers := "members"
+		kept := "forever"
+		limit := "unlimited"
 		if s.Public {
 			readers = "everyone"
 		}
@@ -128,7 +130,8 @@ func (a *app) spaceMembers() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				all, page.Cursor = append(all, found.Items...), found.Next
+				all = append(all, found.Items...)
+				page.Cursor = found.Next
 				if found.Next == "" {
 					return a.printSpaceMembers(all, asJSON)
 				}

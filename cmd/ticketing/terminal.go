@@ -20,7 +20,8 @@ func (w escapingWriter) Write(p []byte) (int, error) {
 	rest := p
 	for i := bytes.IndexFunc(rest, controlsTerminal); i >= 0; i = bytes.IndexFunc(rest, controlsTerminal) {
 		r, size := utf8.DecodeRune(rest[i:])
-		escaped, rest = fmt.Appendf(escaped, `%s\u%04x`, rest[:i], r), rest[i+size:]
+		escaped = fmt.Appendf(escaped, `%s\u%04x`, rest[:i], r)
+		rest = rest[i+size:]
 	}
 	if _, err := w.to.Write(append(escaped, rest...)); err != nil {
 		return 0, err

@@ -71,7 +71,8 @@ func (c *coral) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if v.Action == "reject" {
 		out.ModerationAction = &coralAction{Status: out.Status}
-		out.ModerationAction.RejectionReason.Code, out.ModerationAction.RejectionReason.CustomReason = "OTHER", v.Reason
+		out.ModerationAction.RejectionReason.Code = "OTHER"
+		out.ModerationAction.RejectionReason.CustomReason = v.Reason
 	}
 	w.Header().Set("Content-Type", "application/json")
 	json.NewEncoder(w).Encode(out)

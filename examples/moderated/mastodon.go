@@ -75,7 +75,8 @@ func (m *mastodon) reported(w http.ResponseWriter, r *http.Request) {
 	if in.Event != "report.created" || text == "" {
 		return
 	}
-	who, link := in.Object.TargetAccount, m.site+"/admin/reports/"+in.Object.ID
+	who := in.Object.TargetAccount
+	link := m.site + "/admin/reports/" + in.Object.ID
 	_, err = m.api.Judge(r.Context(), m.space, client.JudgedText{ID: in.Object.ID, Text: text,
 		Author: client.Writer{ID: who.ID, Name: who.Username}, Link: link, Keep: true})
 	if err != nil {

@@ -40,7 +40,8 @@ func textOf(n *html.Node) string {
 	case "p", "br", "li", "blockquote", "pre":
 		b.WriteString("\n")
 	case "a": // a remote server may label a link with any text
-		href, mention := attribute(n, "href"), slices.Contains(strings.Fields(attribute(n, "class")), "mention")
+		href := attribute(n, "href")
+		mention := slices.Contains(strings.Fields(attribute(n, "class")), "mention")
 		if !mention && href != b.String() {
 			b.WriteString(" " + href + " ")
 		}

@@ -73,7 +73,8 @@ func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a doma
 	case mode.Restricted():
 		return a, errBadInvitation
 	case mode == domain.SignUpsApproval && purpose != edge.ChallengeGuest: // a guest's comments are held instead
-		a.NeedsApproval, a.Message = true, strings.TrimSpace(in.Message)
+		a.NeedsApproval = true
+		a.Message = strings.TrimSpace(in.Message)
 	}
 	return a, nil
 }

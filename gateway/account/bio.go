@@ -59,7 +59,9 @@ func (g *Handlers) setBio(c *edge.Call, meta domain.Meta, bio string) (domain.Us
 		return u, err
 	}
 	if held.why != "" {
-		cmd.Ticket, cmd.Reason, cmd.Crisis = c.NewID(u.ID.Slot(), meta), held.why, held.crisis
+		cmd.Ticket = c.NewID(u.ID.Slot(), meta)
+		cmd.Reason = held.why
+		cmd.Crisis = held.crisis
 	}
 	return g.WriteBio(c, cmd)
 }

@@ -77,7 +77,9 @@ func isFirst(low string) bool {
 	if stem := strings.TrimRight(low, "0123456789!?.,*#$-_ "); len(stem) >= 4 && isCommon(stem) {
 		return true
 	}
-	same, up, down := true, true, true
+	same := true
+	up := true
+	down := true
 	for i := 1; i < len(low); i++ {
 		same = same && low[i] == low[i-1]
 		up = up && (low[i] == low[i-1]+1 || (low[i] == '0' && low[i-1] == '9'))

@@ -72,7 +72,8 @@ func (g *Handlers) AuthorizeDevice(c *edge.Call) error {
 		VerificationURI: g.Origin(c) + devicePath, ExpiresIn: int(domain.DeviceGrantLife / time.Second),
 		Interval: devicePollEvery}
 	out.VerificationURIComplete = out.VerificationURI + "?code=" + out.UserCode
-	hash, from := sha256.Sum256([]byte(out.DeviceCode)), g.Starting(c, domain.Credentials{})
+	hash := sha256.Sum256([]byte(out.DeviceCode))
+	from := g.Starting(c, domain.Credentials{})
 	err := g.Services.DeviceGrants.StartDeviceGrant(c.Context(), domain.StartDeviceGrant{Meta: c.FreshMeta(),
 		Grant: domain.DeviceGrant{UserCode: code, Hash: hash[:], Expires: c.At.Add(domain.DeviceGrantLife),
 			Agent: from.Agent, Address: from.Address}})
@@ -177,7 +178,8 @@ func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 	}
 	cmd := domain.DecideDeviceGrant{Meta: c.FreshMeta(), UserCode: grant.UserCode}
 	if f.Get("allow") != "" {
-		cmd.User, cmd.Session = c.Who.User, c.Who.Session
+		cmd.User = c.Who.User
+		cmd.Session = c.Who.Session
 	}
 	if err := g.Services.DeviceGrants.DecideDeviceGrant(c.Context(), cmd); err != nil {
 		return domain.Wrap("gateway.DeviceForm", err)

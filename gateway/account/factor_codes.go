@@ -97,7 +97,8 @@ func inGroups(text string, size int, separator string) string {
 
 // matchTOTP returns the latest time step near now for which the secret gives the code, or 0.
 func matchTOTP(secret []byte, code string, now time.Time) (matched int64) {
-	key, current := base32.StdEncoding.EncodeToString(secret), now.Unix()/totpPeriod
+	key := base32.StdEncoding.EncodeToString(secret)
+	current := now.Unix() / totpPeriod
 	for step := current - totpSkew; step <= current+totpSkew; step++ {
 		want, err := hotp.GenerateCode(key, uint64(step))
 		if err == nil && subtle.ConstantTimeCompare([]byte(want), []byte(code)) == 1 {

@@ -23,7 +23,8 @@ func New(w *web.Web) *Handlers {
 		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
 	registerEd25519()
 	w.SignInPage = g.keepForm
-	g.Outbox.send, g.Outbox.name = g.send, w.Names.Of
+	g.Outbox.send = g.send
+	g.Outbox.name = w.Names.Of
 	if w.Services.Mail != nil { // a developer's server shows links at once
 		g.Outbox.kept = w.Services.Users
 	}

@@ -21,7 +21,8 @@ import (
 func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdentity, profile domain.SignUp) (
 	domain.User, error) {
 	const op = "gateway.SignUpWithIdentity"
-	email, name := profile.Email, profile.Name
+	email := profile.Email
+	name := profile.Name
 	cmd := domain.SignUp{Meta: c.FreshMeta(), Email: email, Verified: email != "" && profile.Verified,
 		Roles: domain.RoleUser, Language: g.LanguageOf(c)}
 	var err error

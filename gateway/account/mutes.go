@@ -42,7 +42,8 @@ func (g *Handlers) changeMute(c *edge.Call, cmd domain.SetMute) (err error) {
 
 // MuteForm mutes or unmutes an account, and returns to the page that the form is on.
 func (g *Handlers) MuteForm(c *edge.Call, f *edge.Form) (err error) {
-	cmd, notice := domain.SetMute{Muted: f.Get("muted") == "1"}, "unmuted"
+	cmd := domain.SetMute{Muted: f.Get("muted") == "1"}
+	notice := "unmuted"
 	if cmd.Muted {
 		notice = "muted"
 	}

@@ -154,7 +154,9 @@ func (g *Handlers) judgeProfileField(c *edge.Call, u domain.User, field, text st
 		if !namecheck.Covers(&r) || !r.SuspendedUntil.IsZero() {
 			continue
 		}
-		r.Shadow, r.Canary, r.ForNames = nil, nil, true
+		r.Shadow = nil
+		r.Canary = nil
+		r.ForNames = true
 		out, err := namecheck.Evaluate(func(item *domain.Item) (domain.RuleOutcome, error) {
 			if field != "name" { // conditions about the author's name do not apply to a bio
 				item.Author.Name = u.Name
@@ -199,7 +201,9 @@ func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.U
 	const op = "gateway.wish"
 	by := domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
 	text := "I would like to be called “" + name + "”.\n\n" + why
-	meta, id, open := c.FreshMeta(), u.Wish.Ticket, false
+	meta := c.FreshMeta()
+	id := u.Wish.Ticket
+	open := false
 	if !id.IsZero() {
 		t, err := g.Services.Tickets.Ticket(c.Context(), id)
 		open = err == nil && t.State == domain.TicketOpen

@@ -78,7 +78,8 @@ func (g *Handlers) QueueNoticeEmails(ctx context.Context, ticket domain.ID) erro
 	for i := 0; i < len(notices) && err == nil; i++ {
 		n := &notices[i]
 		if m := noticeMail(answerMail, n, n.ChangedAt.Add(answerLife)); n.NeedsEmail() && g.Now().Before(m.Until) {
-			m.Change, m.Next = 1, n.ChangedAt
+			m.Change = 1
+			m.Next = n.ChangedAt
 			err = quietly(g.Services.Users.KeepMail(ctx, domain.KeepMail{Mail: m}))
 			defer g.Outbox.wake()
 		}
@@ -102,7 +103,8 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 	if i < 0 || !all[i].NeedsEmail() {
 		return nil
 	}
-	n, spent := &all[i], domain.SpentNow
+	n := &all[i]
+	spent := domain.SpentNow
 	if !n.Confirmed {
 		spent, err = g.Services.SignUps.Spend(ctx, domain.Spend{Key: "answer " + domain.Mailbox(n.Details.Email),
 			Limit: answersPerDay, Until: g.Now().Add(24 * time.Hour), Holder: domain.Hash64(m.ID[:])})
@@ -170,7 +172,8 @@ func (g *Handlers) mailSender(ctx context.Context, n *domain.LegalNotice, subjec
 	if n.Details.Email == "" {
 		return nil
 	}
-	l, secret := g.Speech(n.Language), g.Keys.Secret()
+	l := g.Speech(n.Language)
+	secret := g.Keys.Secret()
 	words := []string{"SITE", g.SenderName(), "REFERENCE", n.Reference.String()}
 	link := g.Home() + domain.NoticePath(secret, n.Reference) + "?confirm=" + domain.NoticeConfirmation(secret,
 		n.Reference)

@@ -19,11 +19,14 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 	var parameter string
 	switch f.Get("grant_type") {
 	case jwtBearerGrant:
-		exchange, parameter = g.admitByApp, "assertion"
+		exchange = g.admitByApp
+		parameter = "assertion"
 	case "refresh_token":
-		exchange, parameter = g.continueProgram, "refresh_token"
+		exchange = g.continueProgram
+		parameter = "refresh_token"
 	case api.DeviceCodeGrant:
-		exchange, parameter = g.redeemDeviceCode, "device_code"
+		exchange = g.redeemDeviceCode
+		parameter = "device_code"
 	default:
 		return oauthError(c, "unsupported_grant_type",
 			"Supported grant types are "+jwtBearerGrant+", "+api.DeviceCodeGrant+" and refresh_token.")

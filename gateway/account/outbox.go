@@ -196,7 +196,8 @@ func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	passing := domain.KindOf(err) == domain.Unavailable && m.Tries < len(o.Delays)
 	if passing {
 		wait = o.Delays[m.Tries]
-		m.Next, m.Handed = o.now().Add(wait), false
+		m.Next = o.now().Add(wait)
+		m.Handed = false
 	}
 	m.Tries++
 	switch {

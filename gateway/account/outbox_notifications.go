@@ -21,7 +21,8 @@ type NotificationOutbox struct{ outbox *Outbox }
 func NewNotificationOutbox(e *edge.Edge,
 	send func(ctx context.Context, m *domain.Mail, begin func() error) error) NotificationOutbox {
 	o := newOutbox(e.Log, e.Now)
-	o.kept, o.send = notificationKeeper{e}, send
+	o.kept = notificationKeeper{e}
+	o.send = send
 	o.capacity, o.onEmpty = maxNotificationMails, o.wake
 	return NotificationOutbox{o}
 }

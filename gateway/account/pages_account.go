@@ -40,7 +40,8 @@ func (g *Handlers) entering(c *edge.Call) (in entrance, there bool, err error) {
 		return in, false, err
 	}
 	again, err := c.Query("again")
-	in.Next, in.Again = g.SafeNext(next), again != "" && c.Who != nil
+	in.Next = g.SafeNext(next)
+	in.Again = again != "" && c.Who != nil
 	return in, c.Who != nil && !in.Again, err
 }
 
@@ -101,7 +102,8 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
 	v.PopUp = g.popUpHost(c, in.Next)
-	in.HasHandles, v.Assets = g.HasProfiles() && v.PopUp == "", []string{"challenge.js"}
+	in.HasHandles = g.HasProfiles() && v.PopUp == ""
+	v.Assets = []string{"challenge.js"}
 	invitation, err := g.checkMode(c, in.Invitation)
 	invited := invitation.Uses < invitation.MaxUses
 	switch mode := g.SignUpSettings().Mode(); {
@@ -111,7 +113,8 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faul
 		in.Invitation = g.invitationToken(invitation.ID)
 		g.Keep(c, invitationCookie, in.Invitation, int(time.Hour/time.Second))
 	case mode.Restricted():
-		in.Refusal, v.Faults = edge.Sentence(cmp.Or(err, errBadInvitation)), nil
+		in.Refusal = edge.Sentence(cmp.Or(err, errBadInvitation))
+		v.Faults = nil
 	default:
 		in.NeedsApproval = mode == domain.SignUpsApproval
 		in.Invitation, in.BadInvitation = "", in.Invitation != "" && in.NeedsApproval
@@ -323,7 +326,8 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	}
 	out.AskPassword = out.HasPassword && !isConfirmed(c, &us, &known)
 	out.Managed = !out.HasPassword && u.Methods == 0
-	out.HasProfiles, out.Handle = g.HasProfiles(), u.Handle
+	out.HasProfiles = g.HasProfiles()
+	out.Handle = u.Handle
 	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out,
 		Assets: []string{"account.css"}})

@@ -114,7 +114,10 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 	if c.Use == edge.ForAPI {
 		start, refresh = g.startingProgram(c, known)
 	}
-	start.Parent, start.Methods, start.SecondFactor, start.Reauthenticated = c.Who.Session, methods, code, true
+	start.Parent = c.Who.Session
+	start.Methods = methods
+	start.SecondFactor = code
+	start.Reauthenticated = true
 	if c.Use != edge.ForAPI {
 		us, err = g.EnterWith(c, start)
 	} else if us, err = g.Services.Users.StartSession(c.Context(), start); err == nil {
@@ -139,7 +142,8 @@ func (g *Handlers) readProof(c *edge.Call, methods domain.AuthMethods, proof own
 			err = g.verifyPassword(c, "password", known.PasswordHash, proof.Password)
 		}
 	}
-	known.User.ID, known.User.Email = c.Who.User, c.Who.Email
+	known.User.ID = c.Who.User
+	known.User.Email = c.Who.Email
 	if err == nil && proof.Code != "" {
 		code, err = g.readCode(c, c.Who.User, proof.Code)
 	}

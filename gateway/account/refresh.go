@@ -149,7 +149,8 @@ func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials,
 func (g *Handlers) startingProgram(c *edge.Call, known domain.Credentials) (domain.StartSession, refreshToken) {
 	start := g.Starting(c, known)
 	first := refreshToken{start.User, start.ID, 1}
-	start.Refresh, start.Idle = g.refresh.hash(first), g.Config.ProgramIdle
+	start.Refresh = g.refresh.hash(first)
+	start.Idle = g.Config.ProgramIdle
 	return start, first
 }
 

@@ -74,7 +74,8 @@ func (g *Handlers) CompleteSignIn(c *edge.Call, in SignInAttempt) error {
 // [domain.CodeSecondFactorRequired] if the account has a second factor that the attempt lacks.
 func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSession, err error) {
 	start := g.Starting(c, in.Known)
-	start.Methods, start.AuthTime = in.Methods, in.AuthTime
+	start.Methods = in.Methods
+	start.AuthTime = in.AuthTime
 	if start.SecondFactor, err = g.signInCode(c, in.Known.User, in.Code); err != nil {
 		return us, err
 	}
@@ -197,7 +198,8 @@ func (g *Handlers) finishSecondStep(c *edge.Call, prove func(*SignInAttempt) err
 	if err != nil {
 		return g.restartSignIn(c, page, err)
 	}
-	in.Next, in.Form = page.Next, f
+	in.Next = page.Next
+	in.Form = f
 	if err = prove(&in); err == nil {
 		err = g.CompleteSignIn(c, in)
 	}

@@ -173,7 +173,8 @@ func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 		return api.Token{}, err
 	}
 	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
-		s.App, s.Scope.Space = app.ID, app.Space
+		s.App = app.ID
+		s.Scope.Space = app.Space
 	})
 }
 
@@ -218,7 +219,8 @@ func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (dom
 	if isNew {
 		known.User = domain.User{ID: id, Roles: domain.RoleUser}
 	}
-	cmd, why := redemption(c, app.ID, said, id), ""
+	cmd := redemption(c, app.ID, said, id)
+	why := ""
 	if slices.Contains(app.Claims, domain.ClaimName) && domain.Shows(said.Name) {
 		cmd.Said = domain.ImportedName(said.Name)
 	}

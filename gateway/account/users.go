@@ -39,7 +39,10 @@ func (g *Handlers) self(c *edge.Call) api.User {
 		u, _ = g.Services.Query.User(context.WithoutCancel(c.Context()), id.User) // the token has the required fields
 	}
 	out := UserOf(u, c.At)
-	out.ID, out.Email, out.Name, out.Handle = id.User, id.Email, id.Name, id.Handle
+	out.ID = id.User
+	out.Email = id.Email
+	out.Name = id.Name
+	out.Handle = id.Handle
 	out.Roles, out.Verified, out.CreatedAt = id.Roles.Names(), id.Verified, id.User.Time()
 	return out
 }
@@ -104,7 +107,8 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if err != nil {
 		return domain.Credentials{}, domain.Wrap(op, err)
 	}
-	name, why := in.Name, ""
+	name := in.Name
+	why := ""
 	if name != "" {
 		if why, err = g.judgeName(c, domain.User{ID: id, Roles: domain.RoleUser}, name); err != nil {
 			return domain.Credentials{}, err

@@ -215,8 +215,10 @@ func (y ceremony) verifyAssertion(a assertion, user domain.ID, passkeys []domain
 	session := webauthn.SessionData{Challenge: a.parsed.Response.CollectedClientData.Challenge, UserID: user[:],
 		UserVerification: protocol.VerificationRequired}
 	// The library refuses a change of the backup eligibility, but password managers do change it. The flags are signed.
-	p, data := passkeys[i], a.parsed.Response.AuthenticatorData
-	p.Flags, p.SignCount = byte(data.Flags), data.Counter
+	p := passkeys[i]
+	data := a.parsed.Response.AuthenticatorData
+	p.Flags = byte(data.Flags)
+	p.SignCount = data.Counter
 	owner := webauthnUser{user, y.credentials([]domain.Passkey{p})}
 	if _, err := y.library().ValidateLogin(owner, session, a.parsed); err != nil {
 		return domain.Passkey{}, invalidPasskey(err)

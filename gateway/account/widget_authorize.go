@@ -64,7 +64,8 @@ func (g *Handlers) WidgetSignIn(c *edge.Call) error {
 
 func readAuthorization(c *edge.Call, request string) (*authorization, error) {
 	text, err := base64.RawURLEncoding.DecodeString(request)
-	fields, route := strings.Split(string(text), "\n"), ""
+	fields := strings.Split(string(text), "\n")
+	route := ""
 	if len(fields) == 4 && routePattern.MatchString(fields[3]) {
 		fields, route = fields[:3], fields[3]
 	}
@@ -125,7 +126,8 @@ func authorizationOf(c *edge.Call, request string) (*authorization, error) {
 		return nil, errAuthorizeLink
 	}
 	if err = c.CheckScope(c.Who.User, a.scope); domain.KindOf(err) == domain.NotFound {
-		a.Closed, err = true, nil
+		a.Closed = true
+		err = nil
 	}
 	return a, err
 }
@@ -141,7 +143,8 @@ func (g *Handlers) AuthorizePage(c *edge.Call) error {
 		return err
 	}
 	// Browsers apply form-action to the redirect that follows the form.
-	target, h := a.scope.Origin, &c.Response.Header
+	target := a.scope.Origin
+	h := &c.Response.Header
 	if strings.ContainsAny(target, "[_") { // a policy cannot name such a host
 		target = strings.TrimSuffix(target, "//"+a.Host)
 	}

@@ -26,11 +26,13 @@ func New(m *moderation.Handlers) *Handlers { return &Handlers{m} }
 // is evaluated in [partsOf], and is allowed if it has none.
 func (g *Handlers) evaluate(c *edge.Call, meta domain.Meta, items []moderation.Item,
 	authors moderation.Authorship) ([]api.Verdict, error) {
-	parts, owners := make([]moderation.Item, 0, len(items)), make([]int, 0, len(items))
+	parts := make([]moderation.Item, 0, len(items))
+	owners := make([]int, 0, len(items))
 	for i, item := range items {
 		for n, part := range partsOf(item) {
 			if n > 0 {
-				part.ID, part.Images = item.ID+"#"+strconv.Itoa(n+1), nil
+				part.ID = item.ID + "#" + strconv.Itoa(n+1)
+				part.Images = nil
 			}
 			parts, owners = append(parts, part), append(owners, i)
 		}
@@ -53,10 +55,12 @@ func (g *Handlers) evaluate(c *edge.Call, meta domain.Meta, items []moderation.I
 // partsOf cuts an item into parts that rules can read whole. An empty item has none, unless it is a chat event.
 func partsOf(item moderation.Item) (parts []moderation.Item) {
 	add := func(text string, chat *domain.ChatEvent) {
-		item.Text, item.Chat = text, chat
+		item.Text = text
+		item.Chat = chat
 		parts = append(parts, item)
 	}
-	texts, chat := split(item.Text, domain.MaxBody), item.Chat
+	texts := split(item.Text, domain.MaxBody)
+	chat := item.Chat
 	var names, addresses []string
 	if chat != nil && len(item.Text)+len(chat.Names)+len(chat.Addresses)+len("\n\n") > domain.MaxBody {
 		names, addresses = split(chat.Names, domain.MaxBody), split(chat.Addresses, domain.MaxBody)
@@ -107,7 +111,8 @@ func split(text string, limit int) (parts []string) {
 		if i := strings.IndexFunc(text[next:next+overlap/4], unicode.IsSpace); i >= 0 {
 			next += i
 		}
-		parts, text = append(parts, text[:end]), text[next:]
+		parts = append(parts, text[:end])
+		text = text[next:]
 	}
 	if text != "" {
 		parts = append(parts, text)
@@ -127,7 +132,9 @@ func merge(parts []api.Verdict) api.Verdict {
 	out := slices.MaxFunc(parts, func(a, b api.Verdict) int {
 		return slices.Index(severity, a.Action) - slices.Index(severity, b.Action)
 	})
-	out.Labels, out.Places, out.Images = nil, nil, parts[0].Images
+	out.Labels = nil
+	out.Places = nil
+	out.Images = parts[0].Images
 	for _, part := range parts {
 		for _, l := range part.Labels {
 			if i := slices.IndexFunc(out.Labels, func(o api.VerdictLabel) bool { return o.Name == l.Name }); i >= 0 {

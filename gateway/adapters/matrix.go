@@ -118,7 +118,8 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 	item := e.item(c, r, options)
 	hold := item.Chat.Hold
 	if !c.Edge.Knows(domain.Format8) {
-		item.Text, item.Chat = strings.TrimSpace(item.Text+"\n"+item.Chat.Names), nil
+		item.Text = strings.TrimSpace(item.Text + "\n" + item.Chat.Names)
+		item.Chat = nil
 	}
 	verdicts, err := g.evaluate(c, metaFor(c, &item), []moderation.Item{item}, moderation.AgeUnknown)
 	if err == nil && verdicts[0].Error != nil { // the event is stored, but its text has expired or differs
@@ -129,7 +130,8 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 		return api.Verdict{}, err
 	}
 	if v := &verdicts[0]; hold != "" && !stops(v) && !v.Trial { // the event has no text, or a model has released it
-		v.Action, v.Reason = domain.ActionHold.String(), hold
+		v.Action = domain.ActionHold.String()
+		v.Reason = hold
 	}
 	return verdicts[0], nil
 }

@@ -119,7 +119,8 @@ func (r *representations) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 }
 
 func (t *matrixText) renderings() (plain, html []string) {
-	plain, html = []string{t.Plain.value}, []string{t.HTML.value, t.DraftHTML.value, t.UnstableHTML.value}
+	plain = []string{t.Plain.value}
+	html = []string{t.HTML.value, t.DraftHTML.value, t.UnstableHTML.value}
 	for _, r := range [...]*representations{&t.Text, &t.Message, &t.UnstableText, &t.UnstableMessage} {
 		plain, html = append(plain, r.plain...), append(html, r.html...)
 	}
@@ -172,8 +173,10 @@ func (e *matrixEvent) read() (*reading, error) {
 // withoutFallbacks returns the outer message without the mark of an edit, and without the quote that older clients put
 // before a reply. The quote is another sender's text, and is removed only where clients hide it.
 func (e *matrixEvent) withoutFallbacks() *matrixMessage {
-	m, relation := e.Content.matrixMessage, &e.Content.Relation.value
-	plain, html := &m.Plain.value, &m.HTML.value
+	m := e.Content.matrixMessage
+	relation := &e.Content.Relation.value
+	plain := &m.Plain.value
+	html := &m.HTML.value
 	isReply := relation.InReplyTo.value.Event.value != "" && !relation.FallingBack.value
 	if (isReply || e.isEdit()) && e.Type == "m.room.message" && attachmentKind(e, &m) == "" {
 		quotes := strings.HasPrefix(*plain, "> <@") || strings.HasPrefix(*plain, "> * <@")

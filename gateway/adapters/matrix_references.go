@@ -131,10 +131,12 @@ func (r *reading) withoutReferences(text string) string {
 	done := 0
 	for _, f := range findReferences(text) {
 		r.note(f.reference)
-		out, done = append(out, text[done:f.start]...), f.end
+		out = append(out, text[done:f.start]...)
+		done = f.end
 		if bytes.HasSuffix(out, []byte("](")) &&
 			strings.HasPrefix(text[f.end:], ")") {
-			out, done = withoutBrackets(out, text[f.end+1:]), f.end+1
+			out = withoutBrackets(out, text[f.end+1:])
+			done = f.end + 1
 			continue
 		}
 		if f.joined {
@@ -164,7 +166,8 @@ func findReferences(text string) (found []foundReference) {
 			parse = parseURI
 		}
 		ref, ok := parse(text[m[0]:m[1]])
-		run, valid = append(run, foundReference{ref, m[0], m[1], len(run) > 0}), valid && ok
+		run = append(run, foundReference{ref, m[0], m[1], len(run) > 0})
+		valid = valid && ok
 		if i+1 < len(matches) && matches[i+1][2] < 0 && joinsIDs(text, m[1], matches[i+1][0]) {
 			continue
 		}
@@ -172,7 +175,8 @@ func findReferences(text string) (found []foundReference) {
 		if valid && (start == 0 || !continuesWord(text[start-1])) && !continuesURL.MatchString(text[m[1]:]) {
 			found = append(found, run...)
 		}
-		run, valid = run[:0], true
+		run = run[:0]
+		valid = true
 	}
 	return found
 }

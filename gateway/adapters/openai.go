@@ -121,7 +121,8 @@ func appendCategories(b []byte, value func(b []byte, category int) []byte) []byt
 	separator := byte('{')
 	for i := range categories {
 		b = append(append(b, separator, '"'), categories[i].name...)
-		b, separator = value(append(b, `":`...), i), ','
+		b = value(append(b, `":`...), i)
+		separator = ','
 	}
 	return append(b, '}')
 }

@@ -175,7 +175,8 @@ func (g *Handlers) Export(c *edge.Call) error {
 	c.Response.Header.Set("Content-Disposition",
 		fmt.Sprintf(`attachment; filename="audit-%s.jsonl"`, c.At.Format(time.DateOnly)))
 	c.SetConnectionClose()
-	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
+	request := edge.RequestID(c.RequestCtx)
+	conn := c.Conn()
 	read := func(from int64) (domain.AuditRange, error) {
 		ctx, cancel := context.WithTimeout(context.Background(), g.Config.RequestTimeout)
 		defer cancel()

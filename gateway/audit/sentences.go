@@ -180,7 +180,8 @@ func (e entryView) Sentence() sentence {
 	}
 	target := e.Target.ID
 	if t := e.Ticket; t != nil {
-		target, before = ticketSubject(t), before+" about the"
+		target = ticketSubject(t)
+		before = before + " about the"
 		if e.Action == "ticket.decide" {
 			before = outcomeVerb(t, e.Details["outcome"]) + " the"
 		}

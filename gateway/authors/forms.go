@@ -40,9 +40,11 @@ func (g *Handlers) submit(c *edge.Call, f *edge.Form, s subject, back string) er
 	switch {
 	case err != nil:
 	case f.Get("delete") != "":
-		err, notice = g.deleteNote(c, id), "deleted"
+		err = g.deleteNote(c, id)
+		notice = "deleted"
 	case f.Get("distinct") != "":
-		err, notice = g.mark(c, s, api.SamePerson{ID: id}), "distinct"
+		err = g.mark(c, s, api.SamePerson{ID: id})
+		notice = "distinct"
 	case f.Get("same") != "":
 		err = g.mark(c, s, api.SamePerson{ID: id, SamePerson: true})
 	case strings.TrimSpace(f.Get("author-note")) == "":

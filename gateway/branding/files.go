@@ -34,7 +34,8 @@ func (g *Handlers) Logo(c *edge.Call) error {
 
 // logoCaching returns the Cache-Control header of a logo, whose URL changes with its content.
 func logoCaching(c *edge.Call) string {
-	scope, age := "public", "31536000, immutable"
+	scope := "public"
+	age := "31536000, immutable"
 	if c.Space != nil {
 		age = "86400" // the space can become private, and the viewer can leave it
 	}

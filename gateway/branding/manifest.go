@@ -53,7 +53,8 @@ func (g *Handlers) AppIcon(c *edge.Call) error {
 		if err != nil {
 			return domain.Wrap("branding.AppIcon", err)
 		}
-		g.icon, g.iconOf = encoded.Bytes(), branding
+		g.icon = encoded.Bytes()
+		g.iconOf = branding
 	}
 	c.Response.Header.SetCanonical(edge.HdrCache, []byte("public, max-age=3600"))
 	c.SetContentType("image/png")
@@ -79,7 +80,8 @@ func (g *Handlers) drawIcon(c *edge.Call, b domain.Branding) (image.Image, error
 	if err != nil {
 		return nil, err
 	}
-	center, half := image.Pt(iconSize/2, iconSize/2), logo.Bounds().Size().Mul(iconSize/2-iconMargin).Div(longer)
+	center := image.Pt(iconSize/2, iconSize/2)
+	half := logo.Bounds().Size().Mul(iconSize/2 - iconMargin).Div(longer)
 	draw.Draw(icon, icon.Rect, image.White, image.Point{}, draw.Src)
 	draw.CatmullRom.Scale(icon, image.Rectangle{center.Sub(half), center.Add(half)}, logo, logo.Bounds(), draw.Over, nil)
 	return icon, nil

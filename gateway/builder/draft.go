@@ -77,7 +77,8 @@ func parseDraft(form url.Values) (*draft, error) {
 
 // fingerprint identifies the parts of a rule that a save overwrites.
 func fingerprint(r conditions.Rule) string {
-	r.Disabled, r.Tests = false, nil
+	r.Disabled = false
+	r.Tests = nil
 	return digestOf(r)
 }
 
@@ -117,7 +118,8 @@ func (d *draft) rule(stored *conditions.Rule) (r conditions.Rule, err error) {
 	r = conditions.Rule{Name: d.Name, Action: d.Action, Label: d.Label, Note: d.Note, Message: d.Message,
 		When: d.When.Node(), Tests: d.tests(stored)}
 	if d.Action == conditions.Allow {
-		r.Exempt, r.Message = d.Exempt, ""
+		r.Exempt = d.Exempt
+		r.Message = ""
 	}
 	if d.Action.OpensTicket() {
 		r.QueuePriority = d.QueuePriority

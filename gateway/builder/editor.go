@@ -187,7 +187,8 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 	} else {
 		auditRule(c, "edit", v.Name)
 	}
-	notice, index := "builder-on", 0
+	notice := "builder-on"
+	index := 0
 	if err = g.checkTests(c, v); err == nil {
 		err = g.update(c, func(set *ruleSet) error {
 			err := v.apply(set, enabled)

@@ -107,7 +107,8 @@ func wordConditions(text string) (all []conditions.Node) {
 	for _, word := range longest[:min(len(longest), suggestedWords)] {
 		op := conditions.OpContainsWord
 		if chars := []rune(word); len(chars) > longestWord {
-			op, word = conditions.OpContains, string(chars[:longestWord])
+			op = conditions.OpContains
+			word = string(chars[:longestWord])
 		}
 		all = append(all, leaf(conditions.FieldContent, op, word))
 	}

@@ -86,7 +86,8 @@ func (g *Handlers) update(c *edge.Call, change func(*ruleSet) error) error {
 }
 
 func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) error {
-	v.Tab, v.Assets = "plugins", []string{"builder.css", "builder.js"}
+	v.Tab = "plugins"
+	v.Assets = []string{"builder.css", "builder.js"}
 	return g.Render(c, status, name, v)
 }
 

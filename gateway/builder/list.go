@@ -82,7 +82,8 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 	if err != nil {
 		return domain.Wrap("builder.showList", err)
 	}
-	env, valid := conditions.EnvironmentOf(lists), set.Validate() == nil
+	env := conditions.EnvironmentOf(lists)
+	valid := set.Validate() == nil
 	env.Advisory = true
 	for i := range set.Rules {
 		r := newRuleView(c, c.Slug(), &set.Rules[i])
@@ -109,7 +110,9 @@ func (g *Handlers) showList(c *edge.Call, status int, f *web.Faults) error {
 //   - test: adds the content of a decision to that rule's tests, with the fields decision and match
 //   - staff: sets whether the rules run on content by moderators and operators, with the field staff
 func (g *Handlers) ListForm(c *edge.Call, f *edge.Form) (err error) {
-	do, name, next := f.Get("do"), f.Get("name"), g.Back(c, Path+web.InSpace(c.Slug()))
+	do := f.Get("do")
+	name := f.Get("name")
+	next := g.Back(c, Path+web.InSpace(c.Slug()))
 	notice := "builder-" + do
 	if do != "staff" {
 		auditRule(c, do, name)

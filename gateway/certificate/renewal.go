@@ -44,7 +44,8 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 	ctx, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
 	if l.hurry.Swap(false) {
-		l.askAt, l.orderAt = time.Time{}, time.Time{}
+		l.askAt = time.Time{}
+		l.orderAt = time.Time{}
 	}
 	old := l.current.Load()
 	if old != nil && !a.due(ctx, l, old.Leaf) {
@@ -72,7 +73,8 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 // take serves a new certificate from now on. held: l.mu
 func (a *Authority) take(l *lease, c *tls.Certificate) {
 	l.current.Store(c)
-	l.advice, l.askAt = acme.RenewalInfo{}, time.Time{}
+	l.advice = acme.RenewalInfo{}
+	l.askAt = time.Time{}
 	a.log.Info("serving a new certificate", "host", l.host, "until", c.Leaf.NotAfter.UTC())
 	if err := a.issuer.store(l.file(), c); err != nil {
 		a.log.Error("failed to store the certificate; a new one will be ordered at the next start",

@@ -138,9 +138,12 @@ func (a authority) split() (dns []string, ips []net.IP) {
 func (a authority) makeAuthority() (*tls.Certificate, error) {
 	dns, ips := a.split()
 	t := a.template("ticketing, this node's own authority", authorityLife)
-	t.IsCA, t.BasicConstraintsValid, t.MaxPathLenZero = true, true, true
+	t.IsCA = true
+	t.BasicConstraintsValid = true
+	t.MaxPathLenZero = true
 	t.KeyUsage = x509.KeyUsageCertSign
-	t.PermittedDNSDomainsCritical, t.PermittedDNSDomains = true, dns
+	t.PermittedDNSDomainsCritical = true
+	t.PermittedDNSDomains = dns
 	for _, ip := range ips {
 		if v4 := ip.To4(); v4 != nil {
 			ip = v4
@@ -171,9 +174,11 @@ func (a authority) sign(t *x509.Certificate, parent *tls.Certificate, cert, key 
 	if err != nil {
 		return nil, err
 	}
-	issuer, signer := t, any(private)
+	issuer := t
+	signer := any(private)
 	if parent != nil {
-		issuer, signer = parent.Leaf, parent.PrivateKey
+		issuer = parent.Leaf
+		signer = parent.PrivateKey
 	}
 	der, err := x509.CreateCertificate(rand.Reader, t, issuer, &private.PublicKey, signer)
 	if err != nil {

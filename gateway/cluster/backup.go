@@ -56,7 +56,8 @@ func (g *Handlers) Backup(c *edge.Call) error {
 	c.SetContentTypeBytes(typeTar)
 	c.Response.Header.Set("Content-Disposition", `attachment; filename="ticketing-backup.tar"`)
 	c.SetConnectionClose()
-	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
+	request := edge.RequestID(c.RequestCtx)
+	conn := c.Conn()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
 		g.sendBackup(b, request, conn, w)

@@ -63,7 +63,8 @@ func (c *Condition) Operators() (all []conditions.Operator) {
 	for _, op := range c.Field.Operators {
 		all = append(all, op)
 		if label := negations[op.Label]; label != "" && !ambiguous && op.Value != conditions.Boolean {
-			op.Name, op.Label = negated+op.Name, label
+			op.Name = negated + op.Name
+			op.Label = label
 			all = append(all, op)
 		}
 	}
@@ -215,7 +216,8 @@ func (c *Condition) node(path string, paths map[string]*Condition) conditions.No
 		return c.leaf()
 	}
 	filled := slices.DeleteFunc(slices.Clone(c.Children), (*Condition).Blank)
-	inverted, either := c.Mode == ModeNone || c.Mode == ModeNotAll, c.Mode == ModeAny || c.Mode == ModeNone
+	inverted := c.Mode == ModeNone || c.Mode == ModeNotAll
+	either := c.Mode == ModeAny || c.Mode == ModeNone
 	if inverted {
 		path += ".not"
 		if len(filled) == 1 {
@@ -223,10 +225,12 @@ func (c *Condition) node(path string, paths map[string]*Condition) conditions.No
 		}
 	}
 	n := conditions.Node{All: []conditions.Node{}}
-	list, name := &n.All, ModeAll
+	list := &n.All
+	name := ModeAll
 	if either {
 		n = conditions.Node{Any: []conditions.Node{}}
-		list, name = &n.Any, ModeAny
+		list = &n.Any
+		name = ModeAny
 	}
 	for i, child := range filled {
 		*list = append(*list, child.node(path+"."+name+"["+strconv.Itoa(i)+"]", paths))

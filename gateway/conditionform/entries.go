@@ -9,9 +9,11 @@ func splitEntries(text string) (entries []string) {
 		text = strings.TrimSpace(text)
 		entry, rest, ok := cutQuoted(text)
 		if !ok {
-			entry, rest = text, ""
+			entry = text
+			rest = ""
 			if i := strings.IndexAny(text, ",\n"); i >= 0 {
-				entry, rest = text[:i], text[i+1:]
+				entry = text[:i]
+				rest = text[i+1:]
 			}
 			entry = strings.TrimSpace(entry)
 		}

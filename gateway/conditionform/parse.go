@@ -90,10 +90,12 @@ func (c *Condition) parseLeaf(form url.Values) {
 // Edit applies a button of the editor, such as "add:3", to the tree. It returns the form field that gets the focus.
 func (c *Condition) Edit(action string) (focus string) {
 	verb, key, _ := strings.Cut(action, ":")
-	next, count := 0, 0
+	next := 0
+	count := 0
 	var target, parent *Condition
 	c.Walk(func(one *Condition) {
-		next, count = max(next, one.Key+1), count+1
+		next = max(next, one.Key+1)
+		count = count + 1
 		if strconv.Itoa(one.Key) == key {
 			target = one
 		}

@@ -39,7 +39,8 @@ func (c *Condition) Sentence() sentence {
 		s.Terms = c.Picked
 	default:
 		all := c.entries()
-		s.Entries, s.More = all[:min(len(all), shownEntries)], max(len(all)-shownEntries, 0)
+		s.Entries = all[:min(len(all), shownEntries)]
+		s.More = max(len(all)-shownEntries, 0)
 		s.Except = splitEntries(c.Except)
 	}
 	return s

@@ -53,7 +53,8 @@ func FieldError(err error) error {
 // Explain turns a validation error into an error about the form field that caused it. root is the JSON path of the
 // tree in the validated configuration.
 func (c *Condition) Explain(invalid *conditions.Error, root string) error {
-	paths, longest := map[string]*Condition{}, ""
+	paths := map[string]*Condition{}
+	longest := ""
 	c.node(root, paths)
 	for p := range paths {
 		if strings.HasPrefix(invalid.Path, p) && len(p) > len(longest) {

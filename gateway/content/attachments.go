@@ -41,7 +41,8 @@ func (g *Handlers) attachNew(c *edge.Call, use domain.ImageUse, wanted *domain.I
 		case earlier.Kind != use.Kind || earlier.Post != use.Post || (item.resumed && earlier != item.use):
 			return item, errImageUsed
 		default:
-			item.use, item.resumed = earlier, true
+			item.use = earlier
+			item.resumed = true
 		}
 	}
 	item.images, err = g.attach(c, item.use, wanted, nil)

@@ -36,6 +36,7 @@ func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 		email = u.Email
 	}
 	seen.Mailbox = domain.Mailbox(email)
-	account.Links, account.Challenge = c.CountLinks(seen), c.Who.Challenge
+	account.Links = c.CountLinks(seen)
+	account.Challenge = c.Who.Challenge
 	return account
 }

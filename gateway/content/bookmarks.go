@@ -142,7 +142,8 @@ func (g *Handlers) BookmarksPage(c *edge.Call) error {
 	if err = cmp.Or(err, spacesErr); err != nil {
 		return err
 	}
-	rows, labels := make([]bookmarkRow, len(items)), spaceLabels(spaces)
+	rows := make([]bookmarkRow, len(items))
+	labels := spaceLabels(spaces)
 	for i, s := range items {
 		rows[i].Item = s.Item
 		if s.SearchHit != (domain.SearchHit{}) {

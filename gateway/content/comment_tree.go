@@ -58,7 +58,9 @@ func (g *Handlers) Tree(c *edge.Call, post domain.ID, r domain.TreeRequest) (dom
 	t.Previous, t.Next = c.Next(scope, t.Previous), c.Next(scope, t.Next)
 	hasMarkers := g.Knows(domain.Format6)
 	if !hasMarkers {
-		t.Unread, t.ReadUpTo, t.PageReadUpTo = domain.UnreadState{}, time.Time{}, time.Time{}
+		t.Unread = domain.UnreadState{}
+		t.ReadUpTo = time.Time{}
+		t.PageReadUpTo = time.Time{}
 	}
 	likes := g.completePosts(c, &t.Post.Post, t.MergedPosts)
 	for i := range t.Rows {

@@ -91,7 +91,10 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	if err != nil {
 		return domain.Created{}, err
 	}
-	cmd.Meta, cmd.ID, cmd.Images, in.attached = item.meta(meta), item.use.Subject, item.images, item.images
+	cmd.Meta = item.meta(meta)
+	cmd.ID = item.use.Subject
+	cmd.Images = item.images
+	in.attached = item.images
 	made, err := g.sendComment(c.Context(), cmd)
 	return made, domain.Wrap("gateway.reply", item.explain(err))
 }
@@ -236,7 +239,9 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 	}
 	c.SetPosition(changed.Position)
 	c.SetETag(changed.Comment.Moved)
-	changed.Comment.Author, changed.Comment.Likes, changed.Comment.Liked = m.Author, m.Likes, m.Liked
+	changed.Comment.Author = m.Author
+	changed.Comment.Likes = m.Likes
+	changed.Comment.Liked = m.Liked
 	c.SendLine(200, edge.AppendComment(make([]byte, 0, 512+len(changed.Comment.Text)), &changed.Comment))
 	return nil
 }

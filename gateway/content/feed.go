@@ -88,7 +88,8 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 		return err
 	}
 	// The version is read before the page is made: at worst a page is made once more.
-	version, key := g.Services.Query.FeedVersion(), feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
+	version := g.Services.Query.FeedVersion()
+	key := feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
 		autoLockEpochOf(c)}
 	cache := g.feed
 	if c.Who != nil { // apart, so that they do not push the public's pages out
@@ -140,7 +141,9 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 	if err != nil {
 		return nil, err
 	}
-	page.Author, page.IDs, page.Active = choice.Author, choice.IDs, choice.Active
+	page.Author = choice.Author
+	page.IDs = choice.IDs
+	page.Active = choice.Active
 	page.Space = c.Slug()
 	f, err := g.Services.Query.Feed(c.Context(), c.Viewer(), page)
 	if err != nil {
@@ -156,7 +159,8 @@ func (g *Handlers) renderFeed(c *edge.Call, choice domain.Page, scope string) ([
 
 // thread reads a post with a page of its comments.
 func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next string, err error) {
-	choice, scope := domain.Page{}, ""
+	choice := domain.Page{}
+	scope := ""
 	if !c.Route.Page {
 		if choice, scope, err = c.SortedChoice(); err != nil {
 			return t, "", err
@@ -167,7 +171,10 @@ func (g *Handlers) thread(c *edge.Call, id domain.ID) (t domain.ThreadPage, next
 	if err != nil {
 		return t, "", err
 	}
-	page.Newest, page.Top, page.Author, page.IDs = choice.Newest, choice.Top, choice.Author, choice.IDs
+	page.Newest = choice.Newest
+	page.Top = choice.Top
+	page.Author = choice.Author
+	page.IDs = choice.IDs
 	t, err = g.Services.Query.Thread(c.Context(), c.Viewer(), id, page)
 	if err := g.refreshPost(c, id, &t.Post.Post, err); err != nil {
 		return t, "", err
@@ -191,7 +198,9 @@ func (g *Handlers) refreshPost(c *edge.Call, id domain.ID, post *domain.Post, re
 		p, failed := g.Post(c, id)
 		if domain.KindOf(failed) != domain.Unavailable {
 			p.Author = post.Author // as the rest of the thread has it
-			p.Likes, p.PinnedAt, p.Lock = post.Likes, post.PinnedAt, post.Lock
+			p.Likes = post.Likes
+			p.PinnedAt = post.PinnedAt
+			p.Lock = post.Lock
 			*post, err = p, failed
 		}
 	}

@@ -98,7 +98,8 @@ func (im *importer) index() {
 	}
 	first := map[scopedKey]int{}
 	for i := range im.rows {
-		r, res := &im.rows[i], &im.results[i]
+		r := &im.rows[i]
+		res := &im.results[i]
 		im.resultOf[r] = res
 		for _, name := range []string{"user\x00" + r.Author, "post\x00" + r.Post} {
 			if name[len(name)-1] != 0 {
@@ -167,10 +168,12 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 		for _, before := range t.after {
 			<-before.over
 		}
-		r, res := &im.rows[t.row], &im.results[t.row]
+		r := &im.rows[t.row]
+		res := &im.results[t.row]
 		id, created, err := do(r)
 		if err == nil {
-			res.ID, res.Created = id, created
+			res.ID = id
+			res.Created = created
 			_, res.Changed = im.changed.Load(id)
 			im.ids.Store(typ+"\x00"+r.Key, id)
 		}
@@ -187,9 +190,12 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 // its author's previous row, because rules count earlier content.
 func (im *importer) turns(rows []int) []*turn {
 	turns := make([]*turn, len(rows))
-	byKey, byPage, last := make(map[string]*turn), make(map[string]*turn), make(map[domain.ID]*turn)
+	byKey := make(map[string]*turn)
+	byPage := make(map[string]*turn)
+	last := make(map[domain.ID]*turn)
 	for n, i := range rows {
-		r, t := &im.rows[i], &turn{row: i, over: make(chan struct{})}
+		r := &im.rows[i]
+		t := &turn{row: i, over: make(chan struct{})}
 		t.wait(byKey[r.Parent])
 		if page, err := pageurl.Parse(r.Link); err == nil {
 			t.wait(byPage[page.Address])
@@ -269,7 +275,8 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 		}
 	}
 	if s != nil {
-		cmd.ID, cmd.Post = s.id, s.post
+		cmd.ID = s.id
+		cmd.Post = s.post
 	} else if existing, err := im.place(r, &cmd); !existing.IsZero() || err != nil {
 		return existing, false, err
 	}

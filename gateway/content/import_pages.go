@@ -42,7 +42,8 @@ func (im *importer) emptyPageNeeded(r *api.Row, post domain.ID) (bool, error) {
 		return false, nil
 	}
 	a := im.attachment(r, post)
-	a.Separate, a.DryRun = true, true
+	a.Separate = true
+	a.DryRun = true
 	outcome, err := im.g.AttachPage(im.ctx, a)
 	return outcome != PageTaken, err
 }
@@ -63,7 +64,9 @@ func (im *importer) attach(r *api.Row, res *api.RowResult, post domain.ID, isNew
 			outcome = map[bool]PageOutcome{false: PageMerged, true: PageTaken}[a.Separate]
 		}
 	}
-	res.Page, res.Merged, res.PageTaken = page.URL(), outcome == PageMerged, outcome == PageTaken
+	res.Page = page.URL()
+	res.Merged = outcome == PageMerged
+	res.PageTaken = outcome == PageTaken
 	if res.PageTaken {
 		unshown = api.UnshownPageTaken
 	}
@@ -108,7 +111,8 @@ func (im *importer) checkStoredElsewhere(r *api.Row, res *api.RowResult) error {
 	}
 	for _, i := range im.referrers["post\x00"+r.Key] {
 		if shown, err := im.hasPage(im.stored[&im.rows[i]].post, page.Address); !shown {
-			res.Page, res.Unshown = page.URL(), api.UnshownStoredElsewhere
+			res.Page = page.URL()
+			res.Unshown = api.UnshownStoredElsewhere
 			return err
 		}
 	}

@@ -8,7 +8,8 @@ import (
 )
 
 func (im *importer) post(r *api.Row) (_ domain.ID, created bool, err error) {
-	id, s := importedPostID(im.target.scoped(r.Key), im.generation(r)), im.stored[r]
+	id := importedPostID(im.target.scoped(r.Key), im.generation(r))
+	s := im.stored[r]
 	switch {
 	case s != nil:
 		id = s.id

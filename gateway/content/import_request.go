@@ -89,7 +89,8 @@ func (g *Handlers) readImportTarget(c *edge.Call, target *ImportTarget) (err err
 	if target.MapURL, err = ParseURLMapping(c.QueryAll("mapUrl")); err != nil {
 		return err
 	}
-	target.By, target.Space = c.Who.User, c.Space
+	target.By = c.Who.User
+	target.Space = c.Space
 	id, err := c.Query("import")
 	if err != nil || (id == "" && target.Space == nil) {
 		return err

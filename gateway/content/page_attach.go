@@ -43,7 +43,8 @@ func (g *Handlers) AttachPage(ctx context.Context, a Attachment) (outcome PageOu
 		outcome, err = g.attachLink(ctx, a, link)
 	}
 	if key := strings.TrimSpace(a.Key); err == nil && key != "" && domain.CheckPageKey(key) == nil && !a.DryRun {
-		link.Name, a.Separate = domain.PageName{Space: a.Space, Key: key}, true
+		link.Name = domain.PageName{Space: a.Space, Key: key}
+		a.Separate = true
 		_, err = g.attachLink(ctx, a, link)
 	}
 	return outcome, domain.Wrap("gateway.AttachPage", err)

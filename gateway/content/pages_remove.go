@@ -24,7 +24,9 @@ func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removal, error) {
 	p, err := g.ownPost(c)
 	back := "/posts/" + p.ID.String()
 	if c.Outsider && isMine(c.Viewer(), p.Author.ID) && !p.Deleted {
-		p, back, err = p.ForOutsider(), "/dashboard/posts", nil
+		p = p.ForOutsider()
+		back = "/dashboard/posts"
+		err = nil
 	}
 	return p, &removal{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, back, p.Moved, ""}, err
 }
@@ -33,7 +35,9 @@ func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removal, error
 	m, err := g.ownComment(c)
 	back := web.LinkToComment(m.Post, m.ID)
 	if c.Outsider && isMine(c.Viewer(), m.Author.ID) && !m.Deleted {
-		m, back, err = m.ForOutsider(), "/dashboard/comments", nil
+		m = m.ForOutsider()
+		back = "/dashboard/comments"
+		err = nil
 	}
 	return m, &removal{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Readable(m.Format, m.Text),
 		back, m.Moved, ""}, err
@@ -81,7 +85,8 @@ func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, er
 	if cmd.Meta, cmd.IfMatch, err = change(c, f); err != nil || r.Mine {
 		return cmd, err
 	}
-	r.Reason, r.Version = web.Reason(f, "reason"), cmd.IfMatch
+	r.Reason = web.Reason(f, "reason")
+	r.Version = cmd.IfMatch
 	cmd.Reason = r.Reason
 	return cmd, domain.CheckTicketText("reason", r.Reason)
 }

@@ -35,9 +35,11 @@ type searchResult struct {
 
 // searchResults describes hits for the page.
 func (g *Handlers) searchResults(c *edge.Call, hits []domain.SearchHit, spaces []spaceLabel) []searchResult {
-	results, titles := make([]searchResult, len(hits)), map[domain.ID]string{}
+	results := make([]searchResult, len(hits))
+	titles := map[domain.ID]string{}
 	for i, hit := range hits {
-		p, m := hit.Post, hit.Comment
+		p := hit.Post
+		m := hit.Comment
 		if p != nil {
 			results[i] = searchResult{Content: &p.Content, Author: p.Author, URL: "/posts/" + p.ID.String(), Title: p.Title,
 				Text: p.Body, Tags: p.Tags}

@@ -31,10 +31,12 @@ func (g *Handlers) SpacesPage(c *edge.Call) error {
 	}
 	slices.SortFunc(spaces, domain.CompareSpaces)
 	spaces = slices.Insert(spaces, 0, domain.Space{Public: true, Description: g.Site().Description})
-	rows, budget := make([]category, len(spaces)), maxLatestTopics
+	rows := make([]category, len(spaces))
+	budget := maxLatestTopics
 	for i, s := range spaces {
 		totals, err := g.Services.Query.TotalsIn(c.Context(), s.Slug)
-		row, published := &rows[i], domain.Approved.String()
+		row := &rows[i]
+		published := domain.Approved.String()
 		*row = category{Space: s, Color: web.AvatarColor(s.ID), Role: roles[s.Slug].SpaceRole(),
 			Topics: totals.Posts[published], Comments: totals.Comments[published]}
 		if err == nil && row.Topics > 0 && budget > 0 {
@@ -51,7 +53,8 @@ func (g *Handlers) SpacesPage(c *edge.Call) error {
 
 // latestTopic returns the published topic of a space that has the latest activity, or nil.
 func (g *Handlers) latestTopic(c *edge.Call, space string) (latest *domain.FeedPost, err error) {
-	scope, next := domain.Scope{Spaces: []domain.SpaceAccess{{Slug: space}}}, domain.Page{Active: true, Limit: 3}
+	scope := domain.Scope{Spaces: []domain.SpaceAccess{{Slug: space}}}
+	next := domain.Page{Active: true, Limit: 3}
 	for { // pinned topics lead the list, whatever their activity
 		page, err := g.Services.Forum.Topics(c.Context(), scope, next)
 		for i := range page.Topics {

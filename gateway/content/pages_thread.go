@@ -159,7 +159,8 @@ func replyTarget(c *edge.Call, sent *commentInput) (domain.ID, error) {
 }
 
 func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked domain.ID) (*threadView, error) {
-	post, viewer := &page.Post.Post, c.Viewer()
+	post := &page.Post.Post
+	viewer := c.Viewer()
 	shared := controls{SignedIn: c.Who != nil, Suspended: c.Restricted(domain.SanctionBan),
 		Interactive: g.Knows(domain.Format6), Markdown: c.Writes() == domain.Markdown,
 		CanBookmark: c.Who != nil && g.Knows(domain.Format8),
@@ -199,7 +200,8 @@ func (t *threadView) setComposer(parent domain.ID, sent *commentInput) {
 	}
 	i := slices.IndexFunc(t.Thread, func(row threadComment) bool { return row.ID == parent && !row.Placeholder })
 	if !parent.IsZero() && i >= 0 && t.CanReply {
-		t.Parent, t.split = &t.Thread[i], i+1
+		t.Parent = &t.Thread[i]
+		t.split = i + 1
 	}
 }
 

@@ -217,7 +217,8 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 			row.Topic = t.mergedTitle(row.Post)
 		}
 		if row.Unread && needsDivider {
-			row.FirstUnread, needsDivider = true, false
+			row.FirstUnread = true
+			needsDivider = false
 		}
 	}
 	return cmp.Or(err, bookmarksErr)

@@ -123,9 +123,14 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	}
 	out.CanFollow, out.Following = c.Who != nil && g.CanFollowSpaces(), edge.FollowsSpace(follows, c.Slug())
 	v := web.View{Title: "Discussions", Tab: "feed", Assets: forumAssets(c), Data: &out}
-	path, join := web.LinkToSpace(c.Slug()), "?"
+	path := web.LinkToSpace(c.Slug())
+	join := "?"
 	if c.Space == nil && c.QueryArgs().Has("space") {
-		path, join, v.Title, v.Tab, out.Unread = "/?space=", "&", "Main forum", "spaces", false
+		path = "/?space="
+		join = "&"
+		v.Title = "Main forum"
+		v.Tab = "spaces"
+		out.Unread = false
 	}
 	out.SortURL = path + join + "sort="
 	if tag != "" {

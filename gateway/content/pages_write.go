@@ -88,7 +88,9 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fa
 		}
 		if slices.ContainsFunc(picker.Options, func(s spaceLabel) bool { return s.Slug != domain.FirstSpace }) {
 			picker.Chosen = cmp.Or(in.Space, c.Slug())
-			w.Action, w.Back, w.Spaces = "/new", "/", picker
+			w.Action = "/new"
+			w.Back = "/"
+			w.Spaces = picker
 			if w.Images.CanUpload, err = anyOffersUploads(c); err != nil {
 				return err
 			}

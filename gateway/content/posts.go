@@ -84,7 +84,10 @@ func (g *Handlers) sendNewPost(c *edge.Call, in *postInput, cmd domain.CreatePos
 	if err != nil {
 		return domain.Created{}, err
 	}
-	cmd.Meta, cmd.ID, cmd.Images, in.attached = item.meta(cmd.Meta), item.use.Subject, item.images, item.images
+	cmd.Meta = item.meta(cmd.Meta)
+	cmd.ID = item.use.Subject
+	cmd.Images = item.images
+	in.attached = item.images
 	made, err := g.Services.Posts.CreatePost(c.Context(), cmd)
 	return made, domain.Wrap("gateway.publish", item.explain(err))
 }

@@ -79,7 +79,11 @@ func (g *Handlers) reject(c *edge.Call, cmd *domain.DeleteItem, t domain.OpenTic
 		m.ID = domain.KeyCommandID(cmd.By.ID, name, fmt.Sprintf("%x/%d", cmd.Meta.ID, rev))
 		return m
 	}
-	t.Meta, t.By, t.Kind, t.Subject, t.Rev = step("report"), cmd.By, domain.TicketReport, cmd.ID, rev
+	t.Meta = step("report")
+	t.By = cmd.By
+	t.Kind = domain.TicketReport
+	t.Subject = cmd.ID
+	t.Rev = rev
 	t.ID = c.NewID(t.Author.Slot(), t.Meta)
 	if t.Text = cmd.Reason; t.Text == "" {
 		t.Text = "Removed by a moderator."

@@ -46,7 +46,8 @@ func (g *Handlers) changeThread(c *edge.Call, id domain.ID, action domain.Thread
 	if post, err = g.Post(c, id); err != nil {
 		return post, pos, err
 	}
-	thread, root := g.ThreadOf(id), post
+	thread := g.ThreadOf(id)
+	root := post
 	if thread.Root != id {
 		if root, err = g.Post(c, thread.Root); err != nil {
 			return post, pos, err
@@ -72,7 +73,8 @@ func (g *Handlers) itemState(ctx context.Context, c *edge.Call, post, item domai
 // addLikes completes a comment that was read from its owner. For touched, see [domain.ItemState].
 func (g *Handlers) addLikes(c *edge.Call, m *domain.Comment) (touched bool, err error) {
 	state, err := g.itemState(c.Context(), c, m.Post, m.ID)
-	m.Likes, m.Liked = state.Likes, state.Liked
+	m.Likes = state.Likes
+	m.Liked = state.Liked
 	return state.Touched, err
 }
 
@@ -83,7 +85,10 @@ func (g *Handlers) addThreadState(c *edge.Call, p, listed *domain.Post) (touched
 	defer cancel()
 	state, err := g.itemState(ctx, c, p.ID, p.ID)
 	if err == nil {
-		p.Likes, p.Liked, p.PinnedAt, p.Lock = state.Likes, state.Liked, state.Thread.PinnedAt, state.Thread.Lock
+		p.Likes = state.Likes
+		p.Liked = state.Liked
+		p.PinnedAt = state.Thread.PinnedAt
+		p.Lock = state.Thread.Lock
 	} else {
 		liked, _ := g.likedItems(c, p.ID) // the post is still worth returning
 		p.Likes, p.Liked, p.PinnedAt, p.Lock = listed.Likes, liked[p.ID], listed.PinnedAt, listed.Lock

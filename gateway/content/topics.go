@@ -54,7 +54,8 @@ func (g *Handlers) topics(c *edge.Call, scope domain.Scope, active bool) (domain
 	if err != nil {
 		return domain.TopicPage{}, err
 	}
-	page.Active, page.Tag = active, tag
+	page.Active = active
+	page.Tag = tag
 	found, err := g.Services.Forum.Topics(c.Context(), scope, page)
 	found.Next = c.Next(list, found.Next)
 	hasMarkers := g.Knows(domain.Format6)

@@ -72,8 +72,11 @@ func noticeOf(n *web.NoticeView) api.Notice {
 			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Readable(n.Post.Format, a.Text)}
 		}
 	case n.Comment != nil:
-		v.SubjectKind, v.Subject, v.PostID = domain.KindComment.String(), n.Comment.ID, n.Comment.Post
-		v.Excerpt, v.Reason = web.Excerpt(markdown.Readable(n.Comment.Format, n.Comment.Text)), n.Comment.Reason
+		v.SubjectKind = domain.KindComment.String()
+		v.Subject = n.Comment.ID
+		v.PostID = n.Comment.Post
+		v.Excerpt = web.Excerpt(markdown.Readable(n.Comment.Format, n.Comment.Text))
+		v.Reason = n.Comment.Reason
 		v.Inaccessible = n.Comment.Inaccessible
 		if n.Kind.FromOthers() {
 			v.By = &n.Comment.Author
@@ -82,19 +85,32 @@ func noticeOf(n *web.NoticeView) api.Notice {
 			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Readable(n.Comment.Format, a.Text)}
 		}
 	case n.Kind == domain.NoticeProfile:
-		v.SubjectKind, v.Subject = n.Part, n.User
+		v.SubjectKind = n.Part
+		v.Subject = n.User
 	case n.Kind == domain.NoticePromoted:
-		v.SubjectKind, v.Subject, v.Space = "user", n.User, n.Space
+		v.SubjectKind = "user"
+		v.Subject = n.User
+		v.Space = n.Space
 	case n.Kind == domain.NoticeReview:
-		v.SubjectKind, v.Subject = domain.KindTicket.String(), n.Ticket.ID
-		v.By, v.Excerpt, v.Reason = &n.Held.Author, n.Held.Excerpt, n.Held.Reason
+		v.SubjectKind = domain.KindTicket.String()
+		v.Subject = n.Ticket.ID
+		v.By = &n.Held.Author
+		v.Excerpt = n.Held.Excerpt
+		v.Reason = n.Held.Reason
 	case n.Sanction != nil:
-		v.SubjectKind, v.Subject, v.Reason = "sanction", n.Sanction.ID, n.Sanction.Reason
+		v.SubjectKind = "sanction"
+		v.Subject = n.Sanction.ID
+		v.Reason = n.Sanction.Reason
 	case n.Ticket != nil:
-		v.SubjectKind, v.Subject, v.Outcome, v.Reason = domain.KindTicket.String(), n.Ticket.ID, n.Ticket.Outcome, n.Ticket.Note
+		v.SubjectKind = domain.KindTicket.String()
+		v.Subject = n.Ticket.ID
+		v.Outcome = n.Ticket.Outcome
+		v.Reason = n.Ticket.Note
 	}
 	if n.Kind == domain.NoticeLike {
-		v.By, v.Likes, v.Reason = &n.Liker, n.Likes, ""
+		v.By = &n.Liker
+		v.Likes = n.Likes
+		v.Reason = ""
 	}
 	return v
 }

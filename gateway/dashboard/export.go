@@ -154,7 +154,8 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 		for i := range found.Posts {
 			out.addImages(&found.Posts[i].Post.Content)
 			p := edge.FeedPostOf(&found.Posts[i])
-			p.Body, p.Format = markdown.Readable(p.Format, p.Body), domain.PlainText
+			p.Body = markdown.Readable(p.Format, p.Body)
+			p.Format = domain.PlainText
 			out.Posts = append(out.Posts, p)
 		}
 		return found.Next, err
@@ -167,7 +168,8 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 		for i := range own {
 			out.addImages(&own[i].Content)
 			m := own[i].toAPI()
-			m.Text, m.Format = markdown.Readable(m.Format, m.Text), domain.PlainText
+			m.Text = markdown.Readable(m.Format, m.Text)
+			m.Format = domain.PlainText
 			out.Comments = append(out.Comments, m)
 		}
 		return next, err

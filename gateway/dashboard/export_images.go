@@ -47,7 +47,8 @@ func (g *Handlers) appendImages(c *edge.Call, images []api.RecordImage) error {
 		return err
 	}
 	head := bytes.Clone(bytes.TrimSuffix(c.Response.Body(), []byte("}\n")))
-	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
+	request := edge.RequestID(c.RequestCtx)
+	conn := c.Conn()
 	_ = c.SetWriteDeadline(time.Time{}) // a write reports what is wrong with the connection
 	c.SetConnectionClose()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {

@@ -19,6 +19,7 @@ func (g *Edge) admit(c *Call) error {
 		}
 		return err
 	}
+
 	err := g.locate(c)
 	switch closed := domain.KindOf(err) == domain.NotFound; {
 	case err != nil && !closed && c.deletesOutsideTokenSpace():
@@ -70,6 +71,7 @@ func (g *Edge) locate(c *Call) (err error) {
 	case OfBulkAction:
 		slug, err = g.spaceOfBulkAction(c)
 	}
+
 	if domain.KindOf(err) == domain.NotFound && (c.Who == nil || c.Who.home == "") {
 		return nil // the handler reports which resource is missing
 	}
@@ -124,6 +126,7 @@ func (g *Edge) lookUpSpace(c *Call) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	switch c.Route.Where {
 	case OfKey:
 		all, err := g.Services.Programs.APIKeys(c.Context())
@@ -138,6 +141,7 @@ func (g *Edge) lookUpSpace(c *Call) (string, error) {
 		}
 		return "", cmp.Or(err, NotFound())
 	}
+
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
 	return t.Space, err
 }

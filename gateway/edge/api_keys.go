@@ -30,6 +30,7 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	lesser := k.Space != "" && k.Scopes.Has(c.Route.LesserScope)
 	if need := c.Route.Scope; !k.Scopes.Has(need) && !lesser {
 		code := need.Lacking()
@@ -38,10 +39,12 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 		}
 		return nil, code.Errorf("API key %s does not have the %s scope.", k.Name, need.Names()[0])
 	}
+
 	account, err := g.accountOf(c, k.ID)
 	if err != nil {
 		return nil, err
 	}
+
 	who := *account
 	who.Roles, who.key, who.Expires = k.Scopes.Roles(c.Route.Scope), domain.DigestOf(text), k.ExpiresAt
 	if c.Route.Access == Operator { // an operator granted the route's scope
@@ -94,6 +97,7 @@ func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 			return known, nil
 		}
 	}
+
 	asked := g.Now()
 	u, err := g.Services.Users.User(c.Context(), id)
 	if err != nil {
@@ -102,6 +106,7 @@ func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 	if u.Disabled || u.Removed {
 		return nil, domain.CodeAccountDisabled.Errorf("An operator has disabled the account for this API key.")
 	}
+
 	fresh := &Identity{User: id, Session: id, Email: u.Email, Name: u.Name, Suspended: u.Suspension.Until, known: asked,
 		Challenge: u.Challenge, Approval: u.SignUpReview.State,
 		Expires: asked.Add(TokenLife), Handle: u.Handle}

@@ -34,6 +34,7 @@ func (c *Call) beginAudit() error {
 	if c.Route.Access == User && c.Route.Where != Anywhere && !c.Who.Roles.Moderates() {
 		return nil // members share the route with staff
 	}
+
 	r := domain.AuditRecord{At: c.At, Action: action, Via: domain.AuditViaAPI}
 	if c.Use == ForKey {
 		r.Via = domain.AuditViaKey
@@ -51,6 +52,7 @@ func (c *Call) beginAudit() error {
 			return err
 		}
 	}
+
 	c.audit = &auditDraft{call: c, record: r}
 	c.ctx = domain.WithAuditor(c.Context(), c.audit)
 	return nil
@@ -119,7 +121,9 @@ func (d *auditDraft) edit(change func()) {
 func (c *Call) AuditAction(action string) {
 	c.audit.edit(func() {
 		if d := c.audit; d.record.Action != action {
-			d.record.Action, d.first, d.committed = action, domain.CommandID{}, false
+			d.record.Action = action
+			d.first = domain.CommandID{}
+			d.committed = false
 		}
 	})
 }

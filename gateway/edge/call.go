@@ -101,10 +101,12 @@ func (c *Call) Meta() (domain.Meta, error) {
 	if c.Resumed() {
 		return domain.Meta{}, errResumed()
 	}
+
 	key, err := c.IdempotencyKey()
 	if err != nil || key == "" {
 		return c.FreshMeta(), err
 	}
+
 	var user domain.ID
 	if c.Who != nil {
 		user = c.Who.User
@@ -187,8 +189,10 @@ func (c *Call) Query(name string) (string, error) {
 		if found {
 			return "", domain.InvalidField(name, "Specify %s only once.", name)
 		}
-		value, found = v, true
+		value = v
+		found = true
 	}
+
 	if !utf8.Valid(value) {
 		return "", domain.InvalidField(name, "This value is not valid UTF-8.")
 	}

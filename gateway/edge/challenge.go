@@ -79,6 +79,7 @@ func (s *Spending) Solve(purpose, solution string) (solved bool, err error) {
 	if solution == "" {
 		return false, nil
 	}
+
 	problem := "The solution is not valid. Solve a challenge with the purpose " + purpose + "."
 	switch p, err := c.Edge.challengeSigner().Verify(solution, purpose, c.At); {
 	case errors.Is(err, altcha.ErrExpired):
@@ -91,6 +92,7 @@ func (s *Spending) Solve(purpose, solution string) (solved bool, err error) {
 			return solved, err
 		}
 	}
+
 	if c.Route.Page || purpose == ChallengeGuest {
 		return false, nil
 	}
@@ -102,18 +104,21 @@ var unsolvedEmails = quota{"unconfirmed-emails", 30, time.Hour}
 
 // LimitUnsolvedEmail charges such an email to the node's budget.
 func (c *Call) LimitUnsolvedEmail() bool {
-	g, q := c.Edge, unsolvedEmails
+	g := c.Edge
+	q := unsolvedEmails
 	q.burst *= g.limits.scale
 	return g.limits.take(g.limits.accountKey(keyed, q.name), q) == 0
 }
 
 // LimitNotice charges a legal notice to the client's network, which may send more if it solves challenges.
 func (c *Call) LimitNotice(challenge domain.Answer) error {
-	g, q := c.Edge, quota{"legal-notices", 10, time.Hour}
+	g := c.Edge
+	q := quota{"legal-notices", 10, time.Hour}
 	k := addressKey(keyed, g.clientAddr(c.RequestCtx))
 	k.kind = 'l'
 	if challenge == domain.Yes {
-		k.kind, q.burst = 'L', 60
+		k.kind = 'L'
+		q.burst = 60
 	}
 	q.burst *= g.limits.scale
 	err := c.limited(q, g.limits.take(k, q))

@@ -35,6 +35,7 @@ func (l *listener) refuse(nc net.Conn) {
 		nc.Close()
 		return
 	}
+
 	respond := func(path []byte) {
 		_ = nc.SetWriteDeadline(time.Now().Add(refusalTimeout))
 		_, _ = nc.Write(l.refusal(path)) // fits into an empty socket buffer

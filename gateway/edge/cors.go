@@ -82,11 +82,13 @@ func (g *Edge) allowOrigin(ctx *fasthttp.RequestCtx) {
 		(!allowedOrigins(g.Config.Origins).allow(origin) && !g.isWidgetRequest(ctx, string(origin))) {
 		return
 	}
+
 	out := &ctx.Response.Header
 	out.SetCanonical(hdrAllowOrigin, origin)
 	for i := range corsAlways {
 		out.SetCanonical(corsAlways[i].name, corsAlways[i].value)
 	}
+
 	if ctx.IsOptions() {
 		for i := range corsPreflight {
 			out.SetCanonical(corsPreflight[i].name, corsPreflight[i].value)

@@ -77,13 +77,15 @@ func (k *CSRF) good(to Binding, token string) bool {
 // different origin.
 func (g *Edge) sameOrigin(ctx *fasthttp.RequestCtx) bool {
 	h := &ctx.Request.Header
-	site, origin := h.PeekBytes(hdrSite), h.PeekBytes(hdrOrigin)
+	site := h.PeekBytes(hdrSite)
+	origin := h.PeekBytes(hdrOrigin)
 	if len(site) == 0 && len(origin) == 0 {
 		return true
 	}
 	if len(h.PeekAll("Sec-Fetch-Site")) > 1 || len(h.PeekAll("Origin")) > 1 {
 		return false
 	}
+
 	r := http.Request{Method: string(h.Method()), Host: string(h.Host()), Header: http.Header{}, URL: &url.URL{Path: string(ctx.Path())}}
 	if len(site) > 0 {
 		r.Header["Sec-Fetch-Site"] = []string{string(site)}
@@ -109,6 +111,7 @@ func (g *Edge) CheckToken(c *Call) error {
 	if to == nil && !c.Route.Page {
 		return nil // no session cookie
 	}
+
 	token := string(c.Request.Header.Peek(csrfHeader))
 	if token == "" && c.Route.Page {
 		f, err := c.Form()
@@ -143,11 +146,13 @@ func (g *Edge) bindingOf(c *Call) Binding {
 	if c.Route.Access != Open {
 		return nil
 	}
+
 	// Open routes skip authentication, so check the cookie here. An invalid or revoked cookie counts as absent.
 	u, cookie, err := g.presented(&c.Request.Header)
 	if err != nil || u != ForBrowser || len(cookie) == 0 {
 		return nil
 	}
+
 	id, _ := g.Tokens.verify(u, cookie)
 	if id == nil {
 		return nil

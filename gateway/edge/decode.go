@@ -26,14 +26,17 @@ func (c *Call) Body(types ...string) ([]byte, error) {
 		return nil, domain.Errorf(domain.Unsupported,
 			"Content-Encoding is not supported. Send the request body uncompressed.")
 	}
+
 	accepted := false
 	media := c.mediaType()
 	for _, t := range types {
 		accepted = accepted || bytes.EqualFold(media, []byte(t))
 	}
+
 	if !accepted {
 		return nil, domain.Errorf(domain.Unsupported, "Send the request body as %s.", types[0])
 	}
+
 	b := c.PostBody()
 	if len(b) > c.Route.Limit {
 		c.SetConnectionClose()
@@ -80,14 +83,17 @@ func jsonFault(err error) error {
 	if errors.Is(err, jsontext.ErrDuplicateName) {
 		return domain.CodeInvalidJSON.Errorf("The JSON contains a duplicate field.")
 	}
+
 	var syntax *jsontext.SyntacticError
 	if errors.As(err, &syntax) {
 		return domain.CodeInvalidJSON.Errorf("The body is not valid JSON at byte %d.", syntax.ByteOffset)
 	}
+
 	var semantic *json.SemanticError
 	if !errors.As(err, &semantic) {
 		return domain.CodeInvalidJSON.Errorf("The body is not valid JSON.")
 	}
+
 	field := fieldName(string(semantic.JSONPointer))
 	switch {
 	case errors.As(err, &known):

@@ -19,7 +19,8 @@ var errNotEmbedded = domain.CodeOtherOrigin.Errorf("This site is not allowed to 
 // isWidgetRequest reports whether a request, or the one that a preflight announces, goes to one of the widget's routes
 // from an origin that embeds any space. A preflight does not identify the space, so checkEmbedding does that later.
 func (g *Edge) isWidgetRequest(ctx *fasthttp.RequestCtx, origin string) bool {
-	method, path := string(ctx.Method()), string(ctx.Path())
+	method := string(ctx.Method())
+	path := string(ctx.Path())
 	if ctx.IsOptions() {
 		method = string(ctx.Request.Header.Peek("Access-Control-Request-Method"))
 	}
@@ -33,6 +34,7 @@ func (g *Edge) isWidgetRequest(ctx *fasthttp.RequestCtx, origin string) bool {
 	if !g.AnySpace() {
 		return false
 	}
+
 	lookup, cancel := context.WithTimeout(context.Background(), originLookup)
 	defer cancel()
 	lookup, _ = domain.AllowStale(lookup)         // so that the widget can read errors while there is no leader
@@ -68,6 +70,7 @@ func (g *Edge) checkEmbedding(c *Call) error {
 	if c.Who != nil && c.Who.scope.Origin != "" {
 		return g.checkWidgetToken(c, string(origin))
 	}
+
 	switch {
 	case !corsAllowed(c.RequestCtx) || allowedOrigins(g.Config.Origins).allow(origin):
 		return nil

@@ -25,7 +25,8 @@ func PostOf(p *domain.Post, comments uint32) api.Post {
 // FeedPostOf converts a post from a list or thread to the API type.
 func FeedPostOf(p *domain.FeedPost) api.Post {
 	v := PostOf(&p.Post, p.Comments)
-	v.ActiveAt, v.MergedInto = p.ActiveAt.UTC(), p.MergedInto
+	v.ActiveAt = p.ActiveAt.UTC()
+	v.MergedInto = p.MergedInto
 	return v
 }
 
@@ -121,6 +122,7 @@ func appendGone(b []byte, gone []domain.GoneComment) []byte {
 		}
 		b = append(b, '}')
 	}
+
 	if len(gone) > 0 {
 		b = append(b, ']')
 	}

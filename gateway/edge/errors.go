@@ -94,6 +94,7 @@ func (g *Edge) fail(c *Call, err error) {
 		c.SetStatusCode(http.StatusNoContent)
 		return
 	}
+
 	var e *domain.Error
 	if !errors.As(err, &e) {
 		e = &domain.Error{Kind: domain.Internal, Err: err}
@@ -130,6 +131,7 @@ func (g *Edge) fail(c *Call, err error) {
 		g.ErrorPage(c, status, detail)
 		return
 	}
+
 	writeProblem(c.RequestCtx, status, e)
 }
 
@@ -181,7 +183,8 @@ func orDefault(detail string, status int) string {
 }
 
 func problemBody(status int, e *domain.Error, path, request string) []byte {
-	detail, fields := orDefault(e.Msg, status), e.Fields
+	detail := orDefault(e.Msg, status)
+	fields := e.Fields
 	b := append(make([]byte, 0, 512), `{"type":"about:blank","title":`...)
 	b = appendString(b, http.StatusText(status))
 	b = append(b, `,"status":`...)
@@ -231,10 +234,12 @@ func Sentence(err error) string {
 	if !errors.As(err, &e) || e.Kind == domain.Internal {
 		return "Something went wrong on our side."
 	}
+
 	var parts []string
 	for _, f := range e.Fields {
 		parts = append(parts, strings.TrimPrefix(f.Field+": "+f.Message, ": "))
 	}
+
 	if len(parts) > 0 {
 		return strings.Join(parts, " ")
 	}

@@ -26,6 +26,7 @@ func (g *Edge) Events(c *Call) error {
 	if c.Who == nil && c.hasCookie() {
 		return domain.CodeSessionEnded.Errorf("") // tell the browser that its session has ended
 	}
+
 	in := domain.Interest{Viewer: c.Viewer()}
 	post, err := c.Query("post")
 	if err != nil {
@@ -36,6 +37,7 @@ func (g *Edge) Events(c *Call) error {
 			return domain.InvalidField("post", "This is not a valid ID.")
 		}
 	}
+
 	after, err := c.LastEventID()
 	if err != nil {
 		return err
@@ -44,15 +46,18 @@ func (g *Edge) Events(c *Call) error {
 		c.SetContentTypeBytes(TypeEvents)
 		return nil
 	}
+
 	s, err := g.OpenStream(c)
 	if err != nil {
 		return err
 	}
+
 	watch, err := g.Services.Query.Watch(in, after)
 	if err != nil {
 		g.streams.close(s)
 		return domain.Wrap("gateway.events", err)
 	}
+
 	g.streams.setWatch(s, watch)
 	return g.StartStream(c, s, func(w *bufio.Writer) { g.stream(s, w) })
 }
@@ -72,7 +77,10 @@ func (g *Edge) OpenStream(c *Call) (*Stream, error) {
 		g.streams.close(s)
 		return nil, unauthorized()
 	}
-	s.request, s.Timing, s.checked = RequestID(c.RequestCtx), g.Timing, time.Now()
+
+	s.request = RequestID(c.RequestCtx)
+	s.Timing = g.Timing
+	s.checked = time.Now()
 	s.there = c.Who
 	return s, nil
 }
@@ -119,6 +127,7 @@ func (g *Edge) StartStream(c *Call, s *Stream, write func(w *bufio.Writer)) erro
 		g.endStream(s)
 		return domain.Wrap("gateway.startStream", err)
 	}
+
 	c.SetContentTypeBytes(TypeEvents)
 	c.Response.Header.SetCanonical([]byte("X-Accel-Buffering"), []byte("no"))
 	c.SetConnectionClose()
@@ -164,6 +173,7 @@ func (g *Edge) stream(s *Stream, w *bufio.Writer) {
 	if g.hello(s, w) != nil {
 		return
 	}
+
 	checked := time.Now()
 	for {
 		c, err := s.next()
@@ -195,11 +205,13 @@ func (g *Edge) StillIn(s *Stream) error {
 	if s.expired(g.Now()) {
 		return errSessionOver
 	}
+
 	ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 	defer cancel()
 	if s.Use == ForKey {
 		return g.checkKeyActive(ctx, s.Who.key)
 	}
+
 	us, err := g.Services.Users.Session(ctx, s.Who.User, s.Who.Session)
 	switch {
 	case domain.KindOf(err) == domain.Unavailable:
@@ -222,6 +234,7 @@ func (g *Edge) GoesOn(s *Stream, w *bufio.Writer) bool {
 			s.Cancel(err)
 		}
 	}
+
 	g.checkStaffPolicy(s)
 	if err := g.checkSpaceRoles(s); err != nil {
 		s.Cancel(err)
@@ -275,12 +288,14 @@ func (g *Edge) write(s *Stream, w *bufio.Writer, c *domain.Changes) error {
 	if err := s.Deadline(s.Timing.Write); err != nil {
 		return err
 	}
+
 	switch {
 	case !c.Reset && len(c.Hints) == 0:
 		WriteEvent(w, c.At, "", nil)
 	case c.Reset:
 		WriteEvent(w, c.At, "reset", api.Event{Type: "reset"})
 	}
+
 	for i := range c.Hints {
 		id := ""
 		if i == len(c.Hints)-1 {
@@ -334,5 +349,6 @@ func WriteEvent(w *bufio.Writer, id, name string, data any) {
 		_, _ = w.Write(b)
 		_ = w.WriteByte('\n')
 	}
+
 	_ = w.WriteByte('\n')
 }

@@ -51,15 +51,18 @@ func externalMessage(status int, e *domain.Error) string {
 }
 
 func writeOpenAIError(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
-	kind, code := "invalid_request_error", cmp.Or(e.Code, codeOf(status))
+	kind := "invalid_request_error"
+	code := cmp.Or(e.Code, codeOf(status))
 	switch {
 	case status == http.StatusUnauthorized:
 		code = "invalid_api_key"
 	case status == http.StatusTooManyRequests:
-		kind, code = "rate_limit_error", "rate_limit_exceeded"
+		kind = "rate_limit_error"
+		code = "rate_limit_exceeded"
 	case status >= http.StatusInternalServerError:
 		kind = "server_error"
 	}
+
 	b := appendString([]byte(`{"error":{"message":`), externalMessage(status, e))
 	b = append(appendString(append(b, `,"type":`...), kind), `,"param":`...)
 	if len(e.Fields) > 0 && e.Fields[0].Field != "" {
@@ -67,6 +70,7 @@ func writeOpenAIError(ctx *fasthttp.RequestCtx, status int, e *domain.Error) {
 	} else {
 		b = append(b, "null"...)
 	}
+
 	ctx.SetStatusCode(status)
 	ctx.SetContentTypeBytes(TypeJSON)
 	ctx.SetBody(append(appendString(append(b, `,"code":`...), string(code)), "}}\n"...))

@@ -47,13 +47,16 @@ func (c *Call) FollowOwnSite(slug string) error {
 	if !c.Edge.CanFollowSpaces() {
 		return nil
 	}
+
 	// The request's idempotency key belongs to the command that added the site. Both of these are idempotent.
-	notifications, user := c.Edge.Services.Notifications, c.Who.User
+	notifications := c.Edge.Services.Notifications
+	user := c.Who.User
 	_, err := notifications.ChangeFollows(c.Context(), domain.ChangeFollows{Meta: c.FreshMeta(), User: user,
 		Follow: domain.SpaceFollowID(slug), Space: slug})
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
+
 	_, err = notifications.ChangeEmailSettings(c.Context(), domain.ChangeEmailSettings{Meta: c.FreshMeta(), User: user,
 		To: domain.EmailSettings{Immediate: domain.EmailSpaces | domain.EmailHeld}})
 	return domain.Wrap(op, err)

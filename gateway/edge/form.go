@@ -42,10 +42,12 @@ func (c *Call) Form() (*Form, error) {
 	if c.Sent != nil {
 		return c.Sent, nil
 	}
+
 	body, err := c.Body("application/x-www-form-urlencoded", "multipart/form-data")
 	if err != nil {
 		return nil, err
 	}
+
 	f := &Form{}
 	if c.isMultipart() {
 		err = f.readParts(body, string(c.Request.Header.ContentType()))
@@ -61,6 +63,7 @@ func (c *Call) Form() (*Form, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c.Sent = f
 	return f, nil
 }
@@ -104,6 +107,7 @@ func (f *Form) readParts(body []byte, contentType string) error {
 	if err != nil || params["boundary"] == "" {
 		return fault
 	}
+
 	f.Values = url.Values{}
 	r := multipart.NewReader(bytes.NewReader(body), params["boundary"])
 	parts := bytes.NewBuffer(make([]byte, 0, len(body)+bytes.MinRead)) // never grows, so each file is copied once

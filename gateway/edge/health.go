@@ -7,7 +7,8 @@ func (g *Edge) Healthz(c *Call) error { return c.Reply(200, map[string]bool{"ok"
 
 // Readyz serves the readiness check, which fails while the node is draining.
 func (g *Edge) Readyz(c *Call) error {
-	ok, detail := true, any(nil)
+	ok := true
+	detail := any(nil)
 	if g.health != nil {
 		ok, detail = g.health.Ready()
 	}

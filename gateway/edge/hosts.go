@@ -35,6 +35,7 @@ func (g *Edge) SetHosts(ln net.Addr) {
 			}
 		}
 	}
+
 	addrs := []string{g.Config.HTTP}
 	if ln != nil {
 		addrs = append(addrs, ln.String())
@@ -52,6 +53,7 @@ func (g *Edge) SetHosts(ln net.Addr) {
 			hosts[strings.TrimSuffix(net.JoinHostPort(name, port), ":443")] = true
 		}
 	}
+
 	g.hosts.Store(&hosts)
 }
 

@@ -19,7 +19,8 @@ func (g *Edge) LoadRecordImage(ctx context.Context, img *api.RecordImage) error 
 		img.Data, err = g.Services.Images.ReadImage(ctx, &upload, domain.ImageFull)
 	}
 	if img.Data != nil {
-		img.SHA256, img.MediaType = upload.Image.SHA256, upload.Files[domain.ImageFull].MediaType
+		img.SHA256 = upload.Image.SHA256
+		img.MediaType = upload.Files[domain.ImageFull].MediaType
 	}
 	if domain.KindOf(err) == domain.NotFound {
 		return nil

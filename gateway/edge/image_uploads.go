@@ -60,11 +60,13 @@ func (c *Call) StoreImage(meta domain.Meta, file []byte, use domain.ImageUse) (d
 	if err := c.CheckImageUploads(c.Space); err != nil {
 		return domain.Image{}, err
 	}
+
 	q := imageUploads
 	q.burst *= c.Edge.limits.scale
 	if err := c.limited(q, c.Edge.limits.take(limitKey{class: keyed, kind: 'i', who: c.Who.User}, q)); err != nil {
 		return domain.Image{}, err
 	}
+
 	values := context.WithoutCancel(c.Context())
 	ctx, cancel := context.WithTimeout(domain.WithoutAudit(values), ImportExpiry)
 	defer cancel()
@@ -79,6 +81,7 @@ func (c *Call) storeImage(ctx context.Context, file []byte, cmd domain.SaveImage
 	if cmd.Image, cmd.Files, err = services.ImageDecoder.ConvertImage(ctx, file); err != nil {
 		return image, err
 	}
+
 	matched := []domain.Image{cmd.Image}
 	if err := services.ImageMatcher.MatchImages(ctx, cmd.Space, matched); err != nil {
 		return image, err

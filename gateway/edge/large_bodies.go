@@ -114,9 +114,11 @@ func (g *Edge) senderOf(h *fasthttp.RequestHeader, rt *Route) (user domain.ID, o
 // admitLargeBody waits for a reservation. Without one, the usual limit applies.
 func (g *Edge) admitLargeBody(h *fasthttp.RequestHeader, rt *Route) fasthttp.RequestConfig {
 	grant, timeout := &bodyGrant{readLimit: bodyLimit, release: func() {}}, time.Duration(0)
-	size, wait := h.ContentLength(), bodyWait
+	size := h.ContentLength()
+	wait := bodyWait
 	if isChunked(h) { // probably a short text, which must not wait for images
-		size, wait = min(rt.Limit, chunkedLimit), 0
+		size = min(rt.Limit, chunkedLimit)
+		wait = 0
 	}
 	if user, ok := g.senderOf(h, rt); !ok {
 		grant.refusal = bodyLimit
@@ -125,8 +127,12 @@ func (g *Edge) admitLargeBody(h *fasthttp.RequestHeader, rt *Route) fasthttp.Req
 	} else if release := g.bodies.acquire(user, int64(size), wait); release == nil {
 		grant.refusal = noSpace
 	} else {
-		grant.readLimit, grant.refusal, grant.release, timeout = size, size, release, largeReading
+		grant.readLimit = size
+		grant.refusal = size
+		grant.release = release
+		timeout = largeReading
 	}
+
 	g.bodies.put(h, grant)
 	return fasthttp.RequestConfig{ReadTimeout: cmp.Or(timeout, g.Config.ReadTimeout), MaxRequestBodySize: grant.readLimit}
 }
@@ -155,6 +161,7 @@ func (b *largeBodies) acquire(user domain.ID, size int64, wait time.Duration) (r
 		}
 		held = append(held, budget)
 	}
+
 	b.reserved.Add(size)
 	return sync.OnceFunc(func() {
 		b.reserved.Add(-size)
@@ -244,6 +251,7 @@ func (g *Edge) refuseLargeBody(ctx *fasthttp.RequestCtx, grant *bodyGrant) {
 		g.Handle(ctx)
 		return
 	}
+
 	// The server has discarded the header of a chunked request.
 	g.prepare(ctx)
 	if grant.refusal == noSpace {
@@ -251,6 +259,7 @@ func (g *Edge) refuseLargeBody(ctx *fasthttp.RequestCtx, grant *bodyGrant) {
 		g.refuseUnrouted(ctx, fasthttp.StatusServiceUnavailable, bodiesBusy)
 		return
 	}
+
 	g.refuseUnrouted(ctx, fasthttp.StatusRequestEntityTooLarge,
 		fmt.Sprintf("A request body without Content-Length must be at most %d bytes.", grant.refusal))
 }

@@ -43,11 +43,17 @@ func (c *Call) FileNotices(meta domain.Meta, notices []domain.LegalNotice,
 		entropy := domain.Hash64(meta.ID[:], binary.BigEndian.AppendUint16(nil, uint16(i)))
 		cmd.Notices = append(cmd.Notices, domain.NewID(cmp.Or(targets[i].Author, cmd.Reference).Slot(), c.At, entropy))
 	}
+
 	service := c.Edge.Services.Notices
 	cmd, err = service.RegisterNotice(c.Context(), cmd)
 	for i := 0; i < len(notices) && err == nil; i++ {
-		n, target := &notices[i], targets[i]
-		n.ID, n.Reference, n.CreatedAt, n.First, n.Concerns = cmd.Notices[i], cmd.Reference, c.At, i == 0, authors
+		n := &notices[i]
+		target := targets[i]
+		n.ID = cmd.Notices[i]
+		n.Reference = cmd.Reference
+		n.CreatedAt = c.At
+		n.First = i == 0
+		n.Concerns = authors
 		target.Policy = c.Edge.Services.Site.Site().Policies(target.Space).ForCategory(n.Category)
 		last, err = service.FileNotice(c.Context(), domain.FileNotice{Notice: *n, Target: target})
 	}

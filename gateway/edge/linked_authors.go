@@ -31,6 +31,7 @@ func (c *Call) findLinked(author domain.ID, space string, links []domain.AuthorL
 	if err != nil || len(matches) == 0 {
 		return nil, err
 	}
+
 	all, index, anyBan := make([]LinkedAuthor, 0, len(matches)), make(map[domain.ID]int, len(matches)), false
 	for _, m := range matches {
 		i, known := index[m.Author]
@@ -46,6 +47,7 @@ func (c *Call) findLinked(author domain.ID, space string, links []domain.AuthorL
 		}
 		all[i].add(&m, space, c.At)
 	}
+
 	if anyBan {
 		var own domain.AuthorLinks
 		own, err = services.LinkLists.LinksOf(c.RequestCtx, author)
@@ -98,11 +100,13 @@ func (c *Call) CountLinks(s Sighting) (n domain.LinkCounts) {
 	if s.Established || !c.Edge.HasAuthorLinks() || !s.restrict(settings) {
 		return n
 	}
+
 	links := c.lookupLinks(&s, c.Slug())
 	all, err := c.findLinked(s.Author, c.Slug(), links)
 	if err != nil {
 		return n
 	}
+
 	n.Counted = true
 	n.NetworkKnown = slices.ContainsFunc(links, func(l domain.AuthorLink) bool { return l.Kind == domain.LinkNetwork })
 	n.Household = n.NetworkKnown && !sharesLargeNetwork(all)
@@ -114,7 +118,8 @@ func (c *Call) CountLinks(s Sighting) (n domain.LinkCounts) {
 	vouched := false // by an established author on the network, in any space
 	for i := range all {
 		a := &all[i]
-		banned, trusted := a.Ban != nil && !a.Distinct, a.established && a.Ban == nil
+		banned := a.Ban != nil && !a.Distinct
+		trusted := a.established && a.Ban == nil
 		count(&n.MailboxBanned, banned && a.Shares(domain.LinkMailbox))
 		count(&n.KeyBanned, banned && a.Shares(domain.LinkKey))
 		count(&n.NetworkBanned, banned && a.Shares(domain.LinkNetwork) && n.Household)
@@ -122,6 +127,7 @@ func (c *Call) CountLinks(s Sighting) (n domain.LinkCounts) {
 		count(&n.NetworkEstablished, a.inSpace && trusted)
 		vouched = vouched || trusted
 	}
+
 	n.Hold = !settings.NoLinkHolds && (n.MailboxBanned > 0 || n.KeyBanned > 0 || (n.NetworkBanned > 0 && !vouched))
 	return n
 }
@@ -135,6 +141,7 @@ func (c *Call) LinkedAuthors(author domain.ID, space string) ([]LinkedAuthor, er
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
+
 	settings := g.SignUpSettings()
 	if u, err := g.Services.Query.User(c.Context(), author); err == nil {
 		own.Links = append(own.Links, c.lookupLinks(&Sighting{Mailbox: domain.Mailbox(u.Email)}, space)...)

@@ -48,7 +48,8 @@ func (c *Call) SortedChoice() (p domain.Page, scope string, err error) {
 		return p, "", err
 	}
 	p, scope, err = c.Choice()
-	p.Newest, p.Top = order == domain.NewestFirst, order == domain.TopFirst
+	p.Newest = order == domain.NewestFirst
+	p.Top = order == domain.TopFirst
 	return p, "/" + sort + scope, err
 }
 
@@ -122,10 +123,12 @@ func (c *Call) finish() {
 	if c.Route.Page || c.Route.ExternalAPI {
 		return
 	}
+
 	c.nameIgnored()
 	if !c.Route.ReadModel || c.Response.StatusCode() != fasthttp.StatusOK || c.Response.IsBodyStream() {
 		return
 	}
+
 	h := &c.Response.Header
 	if body := c.Response.Body(); !c.tagged {
 		sum := sha256.Sum256(body)

@@ -116,6 +116,7 @@ func (s *connSet) state(nc net.Conn, state fasthttp.ConnState) {
 	if c == nil {
 		return
 	}
+
 	switch state {
 	case fasthttp.StateNew:
 		s.mu.Lock()

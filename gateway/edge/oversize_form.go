@@ -62,6 +62,7 @@ func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 	default:
 		message = fmt.Sprintf("Nothing was saved. This form can have at most %d KB.", limit>>10)
 	}
+
 	page := g.pageOfForm(c)
 	if c.Request.Header.Peek("HX-Request") != nil { // the page stays as it is, and shows only the error's text
 		c.Response.Header.Set("HX-Retarget", "#notice")
@@ -72,6 +73,7 @@ func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 	if page == "" || !wantsPage(c) {
 		return domain.Errorf(domain.TooLarge, "%s", message)
 	}
+
 	c.Request.Header.SetMethod(http.MethodGet)
 	c.Request.SetRequestURI(page)
 	c.Request.ResetBody()
@@ -82,6 +84,7 @@ func (g *Edge) refuseOversizeForm(c *Call, limit int) error {
 		c.Response.Header.Del("Location")
 		return domain.Errorf(domain.TooLarge, "%s", message)
 	}
+
 	c.SetStatusCode(http.StatusRequestEntityTooLarge)
 	return nil
 }

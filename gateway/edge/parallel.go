@@ -28,6 +28,7 @@ func (g *Edge) SideBySide(n int, do func(i int) error) []error {
 			errs[i] = do(i)
 		})
 	}
+
 	wg.Wait()
 	return errs
 }

@@ -56,6 +56,7 @@ func (c *Call) awaitPosition() error {
 		value, _ = OneCookie(&c.Request.Header, c.Edge.hostCookie(positionCookie))
 		_ = c.await(value, cookieSeparator)
 	}
+
 	event := c.Request.Header.Peek("Last-Event-ID")
 	if len(event) > 0 && c.await(event, headerSeparator) == nil && c.Late {
 		return errNothingNewer
@@ -68,6 +69,7 @@ func (c *Call) await(value []byte, separator byte) error {
 	if len(value) == 0 {
 		return nil
 	}
+
 	wait := positionWait
 	if c.stale && c.Edge.Behind() {
 		wait = staleWait
@@ -81,6 +83,7 @@ func (c *Call) await(value []byte, separator byte) error {
 	} else if positions, err = domain.ParsePositions(string(value), string(separator)); err == nil {
 		c.received, err = positions, c.Edge.waitForEffects(ctx, positions)
 	}
+
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Invalid, domain.BadRequest:
@@ -129,10 +132,12 @@ func (c *Call) sendPosition() {
 	if c.discreet || c.Response.StatusCode() >= 400 { // a form that is shown again, like any refusal, has none
 		return
 	}
+
 	redirects := c.Response.StatusCode()/100 == 3 // such as the return from an identity provider
 	if c.position.Service == "" && ((c.Route.Method == "GET" && !redirects) || c.Route.ExternalAPI) {
 		return
 	}
+
 	positions := c.written.List()
 	switch {
 	case len(positions) == 0 || !c.Edge.Knows(domain.Format8):
@@ -146,6 +151,7 @@ func (c *Call) sendPosition() {
 		}
 		positions = c.written.List()
 	}
+
 	if excess := len(positions) - domain.MaxPositions; excess > 0 {
 		c.Show(positions[:excess]...)
 		positions = positions[excess:]

@@ -61,10 +61,12 @@ func (c *Call) keep() (all []Kept) {
 	if c.Route.Class == Auth || !unsafeMethod(h.Method()) || h.Peek("HX-Request") != nil {
 		return nil
 	}
+
 	f, err := c.Form()
 	if err != nil || (len(f.Typed()) == 0 && f.Get(preserveField) == "") || f.FileName != "" {
 		return nil
 	}
+
 	all = []Kept{{keptField, string(c.RequestURI())}}
 	for name, values := range f.Values {
 		for _, v := range values {
@@ -89,16 +91,19 @@ func (g *Edge) Resume(c *Call, us domain.UserSession, signIn *Form, act bool) er
 	if err != nil {
 		return err
 	}
+
 	said := url.Values{csrfField: {g.CSRF.Token(SessionBinding(&Identity{Session: us.Session.ID}))}}
 	for _, k := range signIn.Kept() {
 		if name, ok := strings.CutPrefix(k.Name, keptField+"."); ok && name != csrfField {
 			said[name] = append(said[name], k.Value)
 		}
 	}
+
 	to := signIn.Get(keptField)
 	if path, _, _ := strings.Cut(to, "?"); !originForm([]byte(to)) || !canonicalPath([]byte(path), []byte(path)) || strings.HasPrefix(path, "/login") || path == "/signup" {
 		return NotFound()
 	}
+
 	c.Request.SetRequestURI(to)
 	c.Request.Header.SetContentType("application/x-www-form-urlencoded")
 	c.Request.Header.SetCookie(g.cookieName(), token)

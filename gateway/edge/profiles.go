@@ -53,20 +53,24 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 	case self != nil && (self.User == u.ID || self.Roles.Moderates()):
 		return true, nil
 	}
+
 	if u.SignUpReview.State != "" {
 		return false, nil
 	}
+
 	canRead := c.SpaceReader()
 	activity, err := g.Services.Profiles.Activity(c.Context(), u.ID, canRead, 1)
 	if err != nil || len(activity.Recent) > 0 {
 		return err == nil, err
 	}
+
 	memberships, err := g.membershipsOf(c.Context(), &Identity{User: u.ID})
 	for space := range memberships {
 		if canRead(space) {
 			return true, nil
 		}
 	}
+
 	// With strict sign-up, the profile of an unverified account would reveal that its email address was free.
 	hidden := activity.Elsewhere || len(memberships) > 0 || (g.Config.SignUpStrict && !u.Verified)
 	return err == nil && !hidden, err

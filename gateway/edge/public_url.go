@@ -17,7 +17,9 @@ func PublicURL(c *Config, address string) (url, doubt string) {
 	if c.PublicURL != "" || address == "" {
 		return c.PublicURL, ""
 	}
-	names, proxied := publicNames(c.Hosts), len(c.Proxies) > 0
+
+	names := publicNames(c.Hosts)
+	proxied := len(c.Proxies) > 0
 	switch {
 	case c.Dev && (!proxied || len(names) == 0):
 		return c.listenerURL(address), ""
@@ -26,12 +28,14 @@ func PublicURL(c *Config, address string) (url, doubt string) {
 	case len(names) > 1:
 		doubt = "hosts has several public names"
 	}
+
 	host := names[0]
 	_, port, _ := net.SplitHostPort(address)
 	// A proxy is assumed to use the default port unless hosts names another. A gateway without TLS is assumed to be
 	// behind a proxy.
 	if !strings.Contains(host, ":") && !proxied && c.TLS != nil && port != "443" {
-		host, doubt = net.JoinHostPort(host, port), "clients may reach port "+port+" through a different public port"
+		host = net.JoinHostPort(host, port)
+		doubt = "clients may reach port " + port + " through a different public port"
 	}
 	return "https://" + strings.TrimSuffix(host, ":443"), doubt
 }

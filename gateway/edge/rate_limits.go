@@ -134,12 +134,15 @@ func (s *limitShard) sweep(now int64) {
 			}
 		}
 	}
+
 	for len(s.entries) >= shardKeys {
 		var victim limitKey
-		soonest, seen := int64(0), 0
+		soonest := int64(0)
+		seen := 0
 		for k, e := range s.entries {
 			if seen == 0 || e.until < soonest {
-				victim, soonest = k, e.until
+				victim = k
+				soonest = e.until
 			}
 			seen++
 			if seen == evictSample {
@@ -163,6 +166,7 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	if q.burst <= 0 {
 		return 0
 	}
+
 	now := l.now().UnixNano()
 	step := max(1, int64(float64(q.period)/q.burst))
 	s := l.shard(k)
@@ -176,6 +180,7 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	if wait := at - now - int64(q.period); wait > 0 {
 		return time.Duration(wait)
 	}
+
 	s.put(k, limitEntry{at: at, until: at}, now)
 	return 0
 }
@@ -212,16 +217,19 @@ func (g *Edge) charge(c *Call) error {
 			cl = Writes
 		}
 	}
+
 	l := g.limits
 	if cl == Unlimited || (c.Route.OwnLimit != nil && c.Route.OwnLimit(c)) {
 		return nil
 	}
+
 	var k limitKey
 	if c.Who != nil && (cl <= Writes || cl == Uploads || cl == ImageReads) {
 		k = limitKey{class: cl, kind: 'u', who: c.Who.User} // per user, so a new session does not reset it
 	} else {
 		k = addressKey(cl, g.clientAddr(c.RequestCtx))
 	}
+
 	q := l.of(cl)
 	if err := c.limited(q, l.take(k, q)); err != nil || cl != SignUps {
 		return err
@@ -229,8 +237,10 @@ func (g *Edge) charge(c *Call) error {
 	if !g.clientAddr(c.RequestCtx).Is6() {
 		return nil
 	}
+
 	clear(k.who[6:]) // one IPv6 customer can have a /48
-	k.kind, q.burst = 'n', 4*q.burst
+	k.kind = 'n'
+	q.burst = 4 * q.burst
 	return c.limited(q, l.take(k, q))
 }
 
@@ -252,6 +262,7 @@ func (c *Call) limited(q quota, wait time.Duration) error {
 	if wait == 0 {
 		return nil
 	}
+
 	seconds := int64((wait + time.Second - 1) / time.Second)
 	c.Edge.Metrics.limited.WithLabelValues(q.name).Inc()
 	allowed := max(1, int64(q.burst))

@@ -32,6 +32,7 @@ func (g *Edge) StaffOf(ctx context.Context, space string) (map[domain.ID]domain.
 		}
 		page.After = found.Next
 	}
+
 	for after, more := (domain.ID{}), space != domain.FirstSpace; more; {
 		members, err := g.Services.Spaces.Members(ctx, space, after, domain.MaxLimit)
 		if err != nil && domain.KindOf(err) != domain.NotFound {

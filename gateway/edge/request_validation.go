@@ -18,6 +18,7 @@ func (g *Edge) check(ctx *fasthttp.RequestCtx) int {
 	if !knownMethod(h.Method()) {
 		return http.StatusNotImplemented
 	}
+
 	fields := 0
 	for k := range h.All() {
 		fields++
@@ -28,6 +29,7 @@ func (g *Edge) check(ctx *fasthttp.RequestCtx) int {
 			return http.StatusBadRequest
 		}
 	}
+
 	if !originForm(h.RequestURI()) {
 		return http.StatusBadRequest
 	}
@@ -108,9 +110,11 @@ func canonicalPath(raw, decoded []byte) bool {
 		}
 		prev = c
 	}
+
 	if !escaped {
 		return true
 	}
+
 	for _, c := range decoded {
 		if c < 0x20 || c == 0x7f {
 			return false

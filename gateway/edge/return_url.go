@@ -17,15 +17,18 @@ func (g *Edge) SafeNext(next string) string {
 	if len(next) == 0 || len(next) > 512 || next[0] != '/' {
 		return Home
 	}
+
 	for i := 0; i < len(next); i++ {
 		if c := next[i]; c <= ' ' || c >= 0x7f || c == '\\' {
 			return Home
 		}
 	}
+
 	u, err := url.Parse(next)
 	if err != nil || u.Scheme != "" || u.Host != "" || u.User != nil || u.Opaque != "" || u.Fragment != "" || strings.Contains(next, "#") {
 		return Home
 	}
+
 	raw, _, _ := strings.Cut(next, "?")
 	if !originForm([]byte(next)) || !canonicalPath([]byte(raw), []byte(u.Path)) || !utf8.ValidString(u.Path) || !g.isPage(u.Path) {
 		return Home
@@ -50,10 +53,12 @@ func IsTarget(rt *Route) bool {
 
 // matches reports whether path matches a route pattern. A segment in braces matches any non-empty segment.
 func matches(pattern, path string) bool {
-	want, got := strings.Split(pattern, "/"), strings.Split(path, "/")
+	want := strings.Split(pattern, "/")
+	got := strings.Split(path, "/")
 	if len(want) != len(got) {
 		return false
 	}
+
 	for i := range want {
 		if strings.HasPrefix(want[i], "{") {
 			if got[i] == "" {
@@ -87,9 +92,11 @@ func (g *Edge) askSignIn(c *Call) {
 			return
 		}
 	}
+
 	rt := *c.Route
 	rt.PreSession = true // the response contains the sign-in form
-	c.Route, c.Sent = &rt, nil
+	c.Route = &rt
+	c.Sent = nil
 	if err := g.SignInPage(c, g.SafeNext(localPart(string(c.Request.Header.Referer()))), kept); err != nil {
 		g.fail(c, err)
 	}
@@ -104,6 +111,7 @@ func (g *Edge) toSignIn(c *Call) {
 	} else if unsafeMethod(c.Method()) {
 		next = localPart(string(c.Request.Header.Referer()))
 	}
+
 	to := "/login?next=" + url.QueryEscape(g.SafeNext(next))
 	if c.Who != nil {
 		to += "&again=1" // the session is valid, but needs reauthentication
@@ -113,6 +121,7 @@ func (g *Edge) toSignIn(c *Call) {
 		c.SetStatusCode(fasthttp.StatusUnauthorized)
 		return
 	}
+
 	c.SeeOther(to)
 }
 

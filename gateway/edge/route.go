@@ -217,6 +217,7 @@ func (g *Edge) dispatch(c *Call) error {
 	if err := c.Route.handle(c); err != nil {
 		return err
 	}
+
 	c.markStale()
 	c.sendPosition()
 	g.markSent(c)

@@ -31,7 +31,9 @@ func (c *claims) restrict(us *domain.UserSession) {
 		return
 	}
 	c.Audience, c.Roles = jwt.ClaimStrings{scopedAudience}, domain.RoleUser.Names()
-	c.Space, c.Origin, c.Guest = scope.Space, scope.Origin, us.User.Guest
+	c.Space = scope.Space
+	c.Origin = scope.Origin
+	c.Guest = us.User.Guest
 	// The host page can read the token. Rules need only the domain of the address.
 	_, host, _ := strings.Cut(c.Email, "@")
 	c.Email = "@" + host
@@ -39,7 +41,10 @@ func (c *claims) restrict(us *domain.UserSession) {
 
 func (id *Identity) restrict(scope domain.SessionScope, guest bool) {
 	if !scope.IsZero() {
-		id.scope, id.home, id.Roles, id.Guest = scope, scope.Space, domain.RoleUser, guest
+		id.scope = scope
+		id.home = scope.Space
+		id.Roles = domain.RoleUser
+		id.Guest = guest
 	}
 }
 

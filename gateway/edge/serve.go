@@ -12,8 +12,10 @@ import (
 // Mount builds the router and the server from the route table. No other function depends on the router library.
 func (g *Edge) Mount(all []Route) {
 	r := router.New()
-	r.RedirectTrailingSlash, r.RedirectFixedPath = false, false
-	r.HandleMethodNotAllowed, r.HandleOPTIONS = true, true
+	r.RedirectTrailingSlash = false
+	r.RedirectFixedPath = false
+	r.HandleMethodNotAllowed = true
+	r.HandleOPTIONS = true
 	r.GlobalOPTIONS = func(ctx *fasthttp.RequestCtx) { ctx.SetStatusCode(fasthttp.StatusNoContent) }
 	r.NotFound = g.noRoute(fasthttp.StatusNotFound)
 	r.MethodNotAllowed = g.noRoute(fasthttp.StatusMethodNotAllowed)
@@ -45,6 +47,7 @@ func (g *Edge) Mount(all []Route) {
 			r.Handle(fasthttp.MethodHead, rt.Pattern, h)
 		}
 	}
+
 	g.router = r.Handler
 	g.server = g.newServer()
 	g.Metrics.watch(g.server)

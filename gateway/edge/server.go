@@ -73,6 +73,7 @@ func (g *Edge) Handle(ctx *fasthttp.RequestCtx) {
 	} else {
 		defer varyIfCacheable(ctx)
 	}
+
 	g.router(ctx)
 }
 
@@ -150,9 +151,11 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 		_ = c.Close() // an unused preconnect from a browser
 		return
 	}
+
 	var small *fasthttp.ErrSmallBuffer
 	var timeout net.Error
-	status, detail := fasthttp.StatusBadRequest, ""
+	status := fasthttp.StatusBadRequest
+	detail := ""
 	switch {
 	case errors.As(err, &small):
 		status = fasthttp.StatusRequestHeaderFieldsTooLarge
@@ -161,6 +164,7 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	case errors.As(err, &timeout) && timeout.Timeout(), strings.Contains(err.Error(), "i/o timeout"):
 		status = fasthttp.StatusRequestTimeout
 	}
+
 	if status != fasthttp.StatusRequestTimeout {
 		lingerOnClose(ctx)
 	}
@@ -172,6 +176,7 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
 		return
 	}
+
 	g.prepare(ctx)
 	g.refuseUnrouted(ctx, status, detail)
 	ctx.SetConnectionClose()
@@ -215,7 +220,8 @@ func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 
 // expect decides about "Expect: 100-continue" before the client sends the body.
 func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
-	status, detail := fasthttp.StatusContinue, ""
+	status := fasthttp.StatusContinue
+	detail := ""
 	h := &ctx.Request.Header
 	grant := g.bodies.find(h)
 	if st := g.check(ctx); st != 0 {
@@ -229,6 +235,7 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 		_ = ctx.Conn().SetWriteDeadline(time.Now().Add(g.Config.WriteTimeout)) // the write reports a broken connection
 		return status
 	}
+
 	lingerOnClose(ctx) // a client need not wait for 100 Continue
 	g.bodies.cancel(h)
 	if status == fasthttp.StatusRequestEntityTooLarge && grant != nil {
@@ -238,6 +245,7 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	if status == fasthttp.StatusRequestEntityTooLarge && g.routeOversizeForm(ctx) {
 		return ctx.Response.StatusCode()
 	}
+
 	g.prepare(ctx)
 	g.refuseUnrouted(ctx, status, detail)
 	return status

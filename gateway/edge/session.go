@@ -63,6 +63,7 @@ func (g *Edge) presented(h *fasthttp.RequestHeader) (Use, []byte, error) {
 		}
 		return ForAPI, token, nil
 	}
+
 	token, count := OneCookie(h, g.cookieName())
 	if count > 1 {
 		return ForBrowser, nil, unauthorized()
@@ -93,6 +94,7 @@ func (g *Edge) authenticate(c *Call) error {
 	if a == Open {
 		return nil
 	}
+
 	u, token, err := g.presented(&c.Request.Header)
 	if err != nil {
 		return err
@@ -100,7 +102,8 @@ func (g *Edge) authenticate(c *Call) error {
 	if len(token) > 0 {
 		id, err := g.identify(c, u, token)
 		if err == nil {
-			c.Who, c.Use = g.applyStaffPolicy(id), u
+			c.Who = g.applyStaffPolicy(id)
+			c.Use = u
 			if err := id.checkRoute(c.Route); err != nil {
 				return err
 			}
@@ -111,6 +114,7 @@ func (g *Edge) authenticate(c *Call) error {
 	if c.Who == nil && a > Anyone {
 		return unauthorized()
 	}
+
 	switch err := g.admit(c); {
 	case err != nil || a == Anyone:
 		return c.explainRefusal(err)
@@ -128,6 +132,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	if u == ForKey {
 		return g.authenticateKey(c, token)
 	}
+
 	id, err := g.Tokens.verify(u, token)
 	expired := errors.Is(err, errExpired)
 	switch {
@@ -139,6 +144,7 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	default:
 		return nil, unauthorized()
 	}
+
 	ended, changed := g.marks.standing(id)
 	switch {
 	case ended, c.PredatesSpace(id.Session, id.scope):
@@ -248,7 +254,8 @@ func (g *Edge) RotateSession(c *Call) {
 		g.Log.Warn("failed to rotate a session", "request", RequestID(c.RequestCtx), "error", err.Error())
 		return
 	}
-	c.Who, c.self = g.applyStaffPolicy(identityOf(us, g.Now())), nil
+	c.Who = g.applyStaffPolicy(identityOf(us, g.Now()))
+	c.self = nil
 }
 
 // End revokes a session in the cluster. The revocation takes effect on this node immediately.

@@ -46,10 +46,13 @@ func (c *Call) SightingOf(user domain.ID) Sighting {
 	if !c.Edge.SignUpSettings().NetworkLinks || (c.Who != nil && c.Who.key != (domain.Digest{})) {
 		return s
 	}
-	addr, header := c.Edge.clientAddr(c.RequestCtx), &c.Request.Header
+
+	addr := c.Edge.clientAddr(c.RequestCtx)
+	header := &c.Request.Header
 	if trusted(c.Edge.Config.Proxies, addr) || !isPublic(addr) {
 		return s
 	}
+
 	s.Address = addr
 	for _, name := range [...]string{"X-Forwarded-For", "X-Real-IP", "CF-Connecting-IP"} {
 		if first, _, _ := bytes.Cut(header.Peek(name), []byte{','}); len(first) > 0 {
@@ -57,6 +60,7 @@ func (c *Call) SightingOf(user domain.ID) Sighting {
 			s.Forwarded = s.Forwarded || (hop != addr && !trusted(c.Edge.Config.Proxies, hop))
 		}
 	}
+
 	s.Forwarded = s.Forwarded || (addr == peer(c.RequestCtx) && len(header.Peek("Forwarded")) > 0)
 	return s
 }
@@ -103,6 +107,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 			add(c.Edge.linkKey, domain.LinkKey, key, false)
 		}
 	}
+
 	if s.Address.IsValid() {
 		ctx, cancel := context.WithTimeout(context.Background(), recordWait)
 		defer cancel()
@@ -176,10 +181,12 @@ func (c *Call) RecordSightings(space string, all ...Sighting) (wait func()) {
 				Since: s.since(c.At), Links: c.linksOf(&s, strings.Clone(space))})
 		}
 	}
+
 	if authors = slices.DeleteFunc(authors, func(a domain.AuthorLinks) bool { return a.Links == nil }); len(authors) == 0 {
 		g.recorded.forget(claimed)
 		return func() {}
 	}
+
 	ctx, done := context.WithTimeout(context.Background(), recordTimeout)
 	go func() {
 		defer done()

@@ -66,6 +66,7 @@ func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]dom
 	case who.home != "" && who.scope.IsZero():
 		return map[string]domain.Roles{who.home: who.atHome}, nil
 	}
+
 	roles, err := g.Services.Spaces.RolesOf(ctx, who.User)
 	if !who.scope.IsZero() {
 		maps.DeleteFunc(roles, func(space string, _ domain.Roles) bool { return space != who.home })
@@ -113,10 +114,12 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.S
 	case !g.hasSpaces():
 		return nil, nil, errNoSpace()
 	}
+
 	space, err := g.Services.Spaces.Space(ctx, slug)
 	if err != nil {
 		return nil, nil, domain.Wrap("gateway.visit", err)
 	}
+
 	roles, err := g.membershipsOf(ctx, who)
 	switch {
 	case err != nil:
@@ -126,8 +129,10 @@ func (g *Edge) visit(ctx context.Context, who *Identity, slug string) (*domain.S
 	case roles[slug] == 0 || who.Roles.Has(domain.RoleOperator):
 		return &space, who, nil
 	}
+
 	there := *who
-	there.Roles, there.Space = who.Roles|roles[slug], space.Slug
+	there.Roles = who.Roles | roles[slug]
+	there.Space = space.Slug
 	return &space, &there, nil
 }
 
@@ -167,7 +172,9 @@ func (c *Call) enter(slug string) error {
 	}
 	space, who, err := c.Edge.visit(c.Context(), self, slug)
 	if err == nil {
-		c.Space, c.self, c.Who = space, self, who
+		c.Space = space
+		c.self = self
+		c.Who = who
 	}
 	return err
 }

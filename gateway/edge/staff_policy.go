@@ -32,7 +32,8 @@ func (g *Edge) applyStaffPolicy(id *Identity) *Identity {
 		return id
 	}
 	member := *id
-	member.Roles, member.withheld = domain.RoleUser, true
+	member.Roles = domain.RoleUser
+	member.withheld = true
 	return &member
 }
 

@@ -35,6 +35,7 @@ func (c *Call) readAllowStale() error {
 		c.stale = true
 		return nil
 	}
+
 	h := c.Request.Header.PeekAll("Allow-Stale")
 	switch {
 	case len(h) == 0:

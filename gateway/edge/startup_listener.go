@@ -103,6 +103,7 @@ func (p *StartupListener) attend(c net.Conn) (taken bool) {
 		case <-time.After(p.patience):
 		}
 	}
+
 	respondStarting(&ctx)
 	_ = c.SetDeadline(time.Now().Add(time.Second))
 	_, _ = ctx.Response.WriteTo(c)
@@ -119,6 +120,7 @@ func respondStarting(ctx *fasthttp.RequestCtx) {
 		ctx.SuccessString("application/json", `{"ok":true}`)
 		return
 	}
+
 	ctx.SetStatusCode(http.StatusServiceUnavailable)
 	ctx.Response.Header.Set("Retry-After", "1")
 	switch {

@@ -64,9 +64,12 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 		return nil, &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy,
 			Msg: "The server has too many open event streams right now.", RetryAfter: 10 * time.Second}
 	}
-	most, msg := maxStreams, "A session can have at most four open event streams."
+
+	most := maxStreams
+	msg := "A session can have at most four open event streams."
 	if who.User.IsZero() {
-		most, msg = maxPublicStreams, "There are too many unauthenticated event streams from this IP address."
+		most = maxPublicStreams
+		msg = "There are too many unauthenticated event streams from this IP address."
 	}
 	if mine := g.of[who.Session]; len(mine) >= most {
 		// A page reload leaves a dead stream that would otherwise be detected only at its next heartbeat.
@@ -82,6 +85,7 @@ func (g *streams) open(who *Identity, u Use, conn net.Conn) (*Stream, error) {
 			return nil, &domain.Error{Kind: domain.Limited, Code: domain.CodeManyStreams, Msg: msg, RetryAfter: 15 * time.Second}
 		}
 	}
+
 	s := &Stream{Who: who, Use: u, conn: conn}
 	s.Ctx, s.Cancel = context.WithCancelCause(context.Background())
 	if g.of[who.Session] == nil {
@@ -174,14 +178,17 @@ func peerClosed(c net.Conn) bool {
 		encrypted = encrypted || !plain
 		c = outer.NetConn()
 	}
+
 	sc, ok := c.(syscall.Conn)
 	if !ok {
 		return false
 	}
+
 	raw, err := sc.SyscallConn()
 	if err != nil {
 		return false
 	}
+
 	closed := false
 	err = raw.Control(func(fd uintptr) {
 		var b [1]byte

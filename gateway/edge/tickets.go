@@ -87,6 +87,7 @@ func (c *Call) TicketItem(t *domain.Ticket, item domain.SearchHit) domain.Search
 	if !t.Item.Judged() || t.Outside != nil || (!t.MemberView && t.State == domain.TicketOpen) {
 		return item
 	}
+
 	var thread api.ThreadStatus
 	if item.Comment != nil {
 		thread = c.ThreadStatus(item.Comment.Post)
@@ -134,7 +135,8 @@ func (c *Call) principalIn(space string) (domain.Principal, error) {
 
 // withCurrentNames replaces the stored names in a case, which may be those of renamed or deleted accounts.
 func (c *Call) withCurrentNames(tc domain.TicketCase) domain.TicketCase {
-	called, t := c.Edge.Called(c), &tc.Ticket
+	called := c.Edge.Called(c)
+	t := &tc.Ticket
 	t.ClaimedBy.Name = cmp.Or(called(t.ClaimedBy.ID), t.ClaimedBy.Name)
 	for i := range tc.Timeline {
 		by := &tc.Timeline[i].By

@@ -169,6 +169,7 @@ func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 	if len(token) == 0 || len(token) > maxToken {
 		return nil, unauthorized()
 	}
+
 	sum := t.sum(u, token)
 	id := t.recall(sum)
 	if id == nil {
@@ -229,14 +230,17 @@ func (c *claims) identity() (*Identity, error) {
 	if err != nil || c.Subject != c.ID {
 		return nil, fmt.Errorf("bad subject: %w", err)
 	}
+
 	session, err := domain.ParseID(c.Session)
 	if err != nil {
 		return nil, err
 	}
+
 	roles, err := domain.ParseRoles(c.Roles)
 	if err != nil {
 		return nil, err
 	}
+
 	id := &Identity{
 		User: user, Session: session, Email: c.Email, Name: c.Name, Roles: roles, Verified: c.Verified, byApp: c.ByApp,
 		known:   c.IssuedAt.Time.Add(-tokenLeeway), // the issuer's clock may be ahead
@@ -273,7 +277,9 @@ func (t *Tokens) remember(sum [sha256.Size]byte, id *Identity) {
 // refresh updates a token's cached identity after its user has changed.
 func (t *Tokens) refresh(u Use, token []byte, old *Identity, us domain.UserSession) *Identity {
 	id := *old
-	id.Handle, id.Methods, id.Approval = us.User.Handle, us.Session.Methods, us.User.SignUpReview.State
+	id.Handle = us.User.Handle
+	id.Methods = us.Session.Methods
+	id.Approval = us.User.SignUpReview.State
 	id.Email, id.Name, id.Roles, id.known = us.User.Email, us.User.Name, us.User.Roles, t.now()
 	id.Verified, id.proven, id.Suspended = us.User.Verified, us.Session.Proven(), us.User.Suspension.Until
 	t.remember(t.sum(u, token), &id)
@@ -318,6 +324,7 @@ func (g *Edge) Revoke(user, session domain.ID, at time.Time) {
 	} else {
 		m.sessions[session] = now
 	}
+
 	m.prune()
 }
 
@@ -340,17 +347,20 @@ func (m *marks) prune() {
 	if len(m.sessions)+len(m.users) < m.pruneAt {
 		return
 	}
+
 	old := m.now().Add(-TokenLife - 2*tokenLeeway)
 	for id, heard := range m.sessions {
 		if heard.Before(old) {
 			delete(m.sessions, id)
 		}
 	}
+
 	for id, u := range m.users {
 		if u.heard.Before(old) {
 			delete(m.users, id)
 		}
 	}
+
 	m.pruneAt = max(1024, 2*(len(m.sessions)+len(m.users)))
 }
 

@@ -12,7 +12,8 @@ func unchunk(ctx *fasthttp.RequestCtx) {
 	if ctx.Request.Header.IsHTTP11() || !ctx.Response.IsBodyStream() {
 		return
 	}
-	conn, reply := ctx.Conn(), &ctx.Response
+	conn := ctx.Conn()
+	reply := &ctx.Response
 	defer conn.Close()
 	defer reply.ResetBody() // unblocks the stream's writer
 	reply.Header.Del(fasthttp.HeaderTransferEncoding)

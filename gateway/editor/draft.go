@@ -136,7 +136,8 @@ func (g *Handlers) addTest(c *edge.Call, p *page, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	p.project.Tests, p.NewTests = tests, tests
+	p.project.Tests = tests
+	p.NewTests = tests
 	return g.test(c, p)
 }
 

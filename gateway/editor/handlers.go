@@ -74,7 +74,8 @@ func (g *Handlers) openTemplate(p *page, name string) error {
 	if i < 0 {
 		return edge.NotFound()
 	}
-	p.Name, p.project = templates[i].Name, templates[i].Project
+	p.Name = templates[i].Name
+	p.project = templates[i].Project
 	return nil
 }
 
@@ -94,7 +95,8 @@ func (g *Handlers) openPlugin(c *edge.Call, p *page, name string) error {
 	if p.project, err = g.Services.Scripts.Source(c.Context(), v.Digest); err != nil {
 		return domain.Wrap("editor.openPlugin", err)
 	}
-	p.Name, p.Origin = name, "Based on "+v.Version+"."
+	p.Name = name
+	p.Origin = "Based on " + v.Version + "."
 	if newest := stored.newest(); newest != v {
 		p.Origin += " The newest version is " + newest.Version + "."
 	}

@@ -102,7 +102,9 @@ func (p *page) applyName() error {
 
 // rebase records that the operator has seen the plugin's current state.
 func (p *page) rebase(stored *plugin) {
-	p.Base, p.RuleVersion, p.Shadow = stored.newest().Digest.String(), stored.rule.Changed, ""
+	p.Base = stored.newest().Digest.String()
+	p.RuleVersion = stored.rule.Changed
+	p.Shadow = ""
 	if stored.rule.Shadow != nil {
 		p.Shadow = stored.rule.Shadow.Version
 	}

@@ -33,7 +33,8 @@ func locate(field, message string) *problem {
 	}
 	for _, f := range filesOf(domain.ScriptProject{}) {
 		if f.Field == field {
-			p.Field, p.Label = f.Field, f.Label
+			p.Field = f.Field
+			p.Label = f.Label
 			if match != nil {
 				p.Line, _ = strconv.Atoi(match[1]) // at most seven digits
 			}

@@ -37,7 +37,8 @@ func (g *Handlers) GetCounts(c *edge.Call) error {
 
 // requestedPages pairs the repeated parameters url and key.
 func requestedPages(c *edge.Call) ([]api.EmbedPage, error) {
-	urls, keys := c.QueryAll("url"), c.QueryAll("key")
+	urls := c.QueryAll("url")
+	keys := c.QueryAll("key")
 	pages := make([]api.EmbedPage, max(len(urls), len(keys)))
 	switch {
 	case len(pages) == 0 || len(pages) > domain.MaxLimit:

@@ -100,7 +100,8 @@ func (g *Handlers) startThread(c *edge.Call, p page, title string) (domain.ID, e
 		Title: cmp.Or(domain.ImportedTitle(title), titleFromURL(p.Page)), Body: p.URL(),
 		Standing: &domain.Standing{By: author.ID, Status: domain.Approved}, Space: p.space, Embedded: true}
 	if post.Check() != nil || !g.mayPublish(c, p, post.Title) {
-		post.Title, post.Body = domain.ImportedTitle(p.Site), p.Origin
+		post.Title = domain.ImportedTitle(p.Site)
+		post.Body = p.Origin
 	}
 	link, pos, err := g.content.LinkPage(c.Context(), domain.LinkPage{
 		Link: domain.PageLink{Name: p.name(), Thread: post.ID, URL: p.URL()}, Create: &post})

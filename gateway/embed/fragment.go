@@ -68,7 +68,8 @@ func (g *Handlers) fragmentOf(c *edge.Call, p page) (*fragmentView, error) {
 	v.Count, v.More, v.URL = tree.Post.Comments, tree.Next != "", g.Home()+threadPath(post.Post.ID)
 	lists := []*[]*fragmentComment{&v.Comments} // by depth
 	for i := range tree.Rows {
-		row, m := &tree.Rows[i], new(fragmentComment)
+		row := &tree.Rows[i]
+		m := new(fragmentComment)
 		if row.More > 0 {
 			v.More = true
 			continue

@@ -72,10 +72,12 @@ func (g *Handlers) importedThreads(c *edge.Call, space string, origins []string)
 // attach links each page to its largest thread, and merges the page's other threads into that one. Disqus starts a
 // thread for each spelling of a URL, and often after a title has changed. It returns the number of pages that changed.
 func (g *Handlers) attach(c *edge.Call, space string, byAddress map[string][]importedThread) (int, error) {
-	ctx, pages := c.Context(), slices.Collect(maps.Values(byAddress))
+	ctx := c.Context()
+	pages := slices.Collect(maps.Values(byAddress))
 	changed := make([]bool, len(pages))
 	errs := g.SideBySide(len(pages), func(i int) error {
-		threads, titles := pages[i], map[string]bool{}
+		threads := pages[i]
+		titles := map[string]bool{}
 		slices.SortStableFunc(threads, func(a, b importedThread) int { return cmp.Compare(b.comments, a.comments) })
 		for _, t := range threads {
 			titles[t.title] = true

@@ -134,7 +134,8 @@ func (g *Handlers) link(c *edge.Call, thread domain.ID, want domain.PageLink) er
 		return domain.Wrap("embed.link", err)
 	}
 	committed(c, pos)
-	root, other := g.Services.Pages.MergedInto(thread), g.Services.Pages.MergedInto(link.Thread)
+	root := g.Services.Pages.MergedInto(thread)
+	other := g.Services.Pages.MergedInto(link.Thread)
 	if root == other {
 		return nil
 	}

@@ -64,7 +64,8 @@ func (g *Handlers) identify(c *edge.Call, in api.EmbedPage) (p page, err error) 
 	origins := g.EmbedSettings(c.Space).Origins
 	p.Page, err = parseOn(origins, in.URL)
 	if canonical, invalid := parseOn(origins, in.Canonical); invalid == nil {
-		p.Page, err = p.WithCanonical(canonical), nil
+		p.Page = p.WithCanonical(canonical)
+		err = nil
 	}
 	return p, err
 }

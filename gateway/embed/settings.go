@@ -65,7 +65,8 @@ func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSetting
 	c.AuditSpace(space)
 	c.AuditDetail("origins", cmp.Or(strings.Join(settings.Origins, ", "), "none"))
 	c.AuditDetail("guests", string(settings.Guests))
-	meta, by := c.FreshMeta(), c.Who.Principal()
+	meta := c.FreshMeta()
+	by := c.Who.Principal()
 	if space == domain.FirstSpace {
 		_, err = g.Services.Site.ChangeSite(c.Context(),
 			domain.ChangeSite{Meta: meta, By: by, Embed: &settings, IfMatch: domain.AnyMatch})

@@ -61,9 +61,11 @@ func (g *Handlers) showSetup(c *edge.Call, status int, f *web.Faults) (err error
 }
 
 func (g *Handlers) describeSpace(c *edge.Call, v *setupView) {
-	settings, attribute := g.EmbedSettings(c.Space), ""
+	settings := g.EmbedSettings(c.Space)
+	attribute := ""
 	if c.Space != nil {
-		attribute, v.Private = ` space="`+c.Slug()+`"`, !c.Space.Public
+		attribute = ` space="` + c.Slug() + `"`
+		v.Private = !c.Space.Public
 	}
 	v.Here, v.Guests, v.Refused = setupURL(c.Slug()), settings.Guests, g.visits.refusals(c.Slug(), settings)
 	v.Snippet = fmt.Sprintf("<script src=\"%s/embed.js\" async></script>\n<ticketing-comments%s></ticketing-comments>",
@@ -91,7 +93,8 @@ func (g *Handlers) SetupForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	space, settings := c.Slug(), g.EmbedSettings(c.Space)
+	space := c.Slug()
+	settings := g.EmbedSettings(c.Space)
 	switch {
 	case f.Values.Has("remove"):
 		settings.Origins = slices.DeleteFunc(slices.Clone(settings.Origins),
@@ -184,11 +187,13 @@ func (g *Handlers) spaceFor(c *edge.Call, site pageurl.Page) (domain.Space, erro
 	}
 	host, name := site.Site, domain.ImportedName(site.Site)
 	if isPreview(site.Origin) { // the slug outlasts the preview
-		host, name = "comments", previewSpaceName
+		host = "comments"
+		name = previewSpaceName
 	}
 	space := domain.Space{Slug: freeSlug(host, spaces), Name: name, Link: site.Origin, Public: true}
 	if g.Knows(domain.Format7) {
-		space.Purpose, space.StaffThreads = domain.PurposeComments, true
+		space.Purpose = domain.PurposeComments
+		space.StaffThreads = true
 	}
 	c.AuditAction("space.create")
 	space, err = g.Services.Spaces.CreateSpace(c.Context(),

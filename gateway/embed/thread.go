@@ -124,7 +124,8 @@ func (g *Handlers) rows(c *edge.Call, rows []domain.TreeRow, language *translati
 	out := make([]api.EmbedRow, len(rows))
 	for i := range rows {
 		out[i].TreeRow = content.TreeRowOf(&rows[i])
-		m, shown := &rows[i].Comment, out[i].Comment
+		m := &rows[i].Comment
+		shown := out[i].Comment
 		if shown != nil {
 			out[i].HTML = g.render(c.Context(), &m.Content, m.Text)
 			out[i].Avatar, out[i].Muted = g.avatar(m.Author), muted.Has(m.Author.ID)

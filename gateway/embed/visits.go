@@ -63,11 +63,14 @@ func (l *visitLog) put(v visit) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.accepted == nil {
-		l.accepted, l.refused = map[visitKey]visit{}, map[visitKey]visit{}
+		l.accepted = map[visitKey]visit{}
+		l.refused = map[visitKey]visit{}
 	}
-	visits, limit := l.refused, maxRefusedVisits
+	visits := l.refused
+	limit := maxRefusedVisits
 	if v.Problem == "" {
-		visits, limit = l.accepted, maxAcceptedVisits
+		visits = l.accepted
+		limit = maxAcceptedVisits
 		delete(l.refused, v.visitKey)
 	}
 	if _, known := visits[v.visitKey]; !known && len(visits) >= limit {

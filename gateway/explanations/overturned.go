@@ -45,9 +45,11 @@ func (g *Handlers) OverturnedSection(c *edge.Call) (*OverturnedView, error) {
 	if err != nil {
 		return nil, err
 	}
-	v, w := &OverturnedView{OverturnedReport: report}, pageWriter(g.Web, c)
+	v := &OverturnedView{OverturnedReport: report}
+	w := pageWriter(g.Web, c)
 	for _, cause := range report.Causes {
-		row, group := newCauseView(c, &cause, moderated), 1
+		row := newCauseView(c, &cause, moderated)
+		group := 1
 		if cause.Kind == domain.ChangeWords || cause.Kind == domain.ChangeLink {
 			group = 0
 		} else if cause.Kind != "" {
@@ -62,7 +64,8 @@ func newCauseView(c *edge.Call, cause *domain.OverturnedCause, moderated edge.Re
 	v := causeView{OverturnedCause: *cause}
 	space, plugin, own := strings.Cut(cause.Rule, "/")
 	if !own {
-		space, plugin = domain.FirstSpace, cause.Rule
+		space = domain.FirstSpace
+		plugin = cause.Rule
 	}
 	if v.Inherited = !moderated.Has(space); v.Inherited || plugin == domain.ModelRule || plugin == domain.ImageRule {
 		return v

@@ -92,12 +92,15 @@ func (w writer) sentences(e *domain.Explanation) (all []string) {
 
 // conclusion describes changes with which the item passed all rules.
 func (w writer) conclusion(e *domain.Explanation) (all []string) {
-	only, several := "Queued for review only because of {1}.", "Queued for review because of {1}."
+	only := "Queued for review only because of {1}."
+	several := "Queued for review because of {1}."
 	switch e.Status {
 	case domain.Held:
-		only, several = "Held only because of {1}.", "Held because of {1}."
+		only = "Held only because of {1}."
+		several = "Held because of {1}."
 	case domain.Rejected:
-		only, several = "Rejected only because of {1}.", "Rejected because of {1}."
+		only = "Rejected only because of {1}."
+		several = "Rejected because of {1}."
 	}
 	switch first := &e.Causes[0]; {
 	case len(e.Causes) > 1 && e.Causes[len(e.Causes)-1].InContent(): // facts come last
@@ -261,12 +264,18 @@ func (w writer) alternative(c *domain.Change) string {
 
 // age uses the largest unit in which a number of minutes is exact.
 func (w writer) age(minutes int64) string {
-	n, one, many := minutes, "minute", "minutes"
+	n := minutes
+	one := "minute"
+	many := "minutes"
 	switch {
 	case minutes%(24*60) == 0:
-		n, one, many = minutes/(24*60), "day", "days"
+		n = minutes / (24 * 60)
+		one = "day"
+		many = "days"
 	case minutes%60 == 0:
-		n, one, many = minutes/60, "hour", "hours"
+		n = minutes / 60
+		one = "hour"
+		many = "hours"
 	}
 	return w.say(web.Count(int(n), one, many))
 }

@@ -57,7 +57,8 @@ func (g *Handlers) Export(c *edge.Call) error {
 	c.Response.Header.Set("Content-Disposition",
 		fmt.Sprintf(`attachment; filename="%s-%s.jsonl"`, cmp.Or(c.Slug(), "ticketing"), c.At.Format(time.DateOnly)))
 	c.SetConnectionClose()
-	request, conn := edge.RequestID(c.RequestCtx), c.Conn()
+	request := edge.RequestID(c.RequestCtx)
+	conn := c.Conn()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
 		e.out, e.encoder, e.checkRole = w, json.NewEncoder(w), checkRole

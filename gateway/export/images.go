@@ -13,7 +13,8 @@ func (e *exporter) loadImages(r *api.Record) error {
 	refs := r.ImageRefs()
 	for i, img := range refs {
 		if j := slices.IndexFunc(refs[:i], func(other *api.RecordImage) bool { return other.ID == img.ID }); j >= 0 {
-			img.SHA256, img.MediaType = refs[j].SHA256, refs[j].MediaType
+			img.SHA256 = refs[j].SHA256
+			img.MediaType = refs[j].MediaType
 			continue
 		}
 		_, err := step(func(ctx context.Context) (any, error) { return nil, e.g.LoadRecordImage(ctx, img) })

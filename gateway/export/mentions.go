@@ -60,7 +60,8 @@ func (e *exporter) belongs(ctx context.Context, user domain.ID) (bool, error) {
 func (r *restorer) bindMentions(rec *api.Record) (*domain.Mentions, error) {
 	var bound []domain.HandleBinding
 	for _, handle := range handlesIn(rec) {
-		b, taken := domain.HandleBinding{Handle: handle}, true
+		b := domain.HandleBinding{Handle: handle}
+		taken := true
 		if i := slices.IndexFunc(rec.Mentions, func(m api.RecordMention) bool { return m.Handle == handle }); i >= 0 {
 			b.User = rec.Mentions[i].User
 		} else if rec.Origin == nil {

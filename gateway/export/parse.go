@@ -57,7 +57,8 @@ func parseStanding(r *api.Record) (s *domain.Standing, format domain.TextFormat,
 	case r.ID.IsZero() || r.CreatedAt.IsZero():
 		return nil, format, domain.Errorf(domain.Invalid, "A %s needs an id and a createdAt time.", r.Type)
 	case r.Status == statusDeleted || r.Type == api.RecordDeletedPost:
-		r.Text, r.Status = "", statusDeleted
+		r.Text = ""
+		r.Status = statusDeleted
 		return &domain.Standing{Status: domain.Approved, Deleted: true}, format, nil
 	case r.Format == domain.Markdown.String():
 		format = domain.Markdown
@@ -82,7 +83,10 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 		Removed: r.Removed}
 	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format8), checkImages(r))
 	if p := r.Published; p != nil {
-		h.ShownRev, h.ShownTitle, h.ShownText, h.ShownAmended = p.Revision, p.Title, p.Text, p.EditedByModerator
+		h.ShownRev = p.Revision
+		h.ShownTitle = p.Title
+		h.ShownText = p.Text
+		h.ShownAmended = p.EditedByModerator
 		if p.Revision == 0 || p.Revision >= h.Rev || status == domain.Approved {
 			return nil, domain.InvalidField("published",
 				"The published revision must precede one that is not approved.")

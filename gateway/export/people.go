@@ -181,13 +181,16 @@ func (e *exporter) strikesOf(ctx context.Context, author domain.ID) (records []*
 
 // strikeRecord returns nil unless the strike's content, or its thread, is deleted.
 func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain.Strike) (*api.Record, error) {
-	r, deleted := &api.Record{Type: api.RecordStrike, Author: author, Post: s.Subject}, false
+	r := &api.Record{Type: api.RecordStrike, Author: author, Post: s.Subject}
+	deleted := false
 	if s.Kind == domain.KindComment {
 		c, err := e.g.Services.Comments.Comment(ctx, s.Subject)
 		if err != nil {
 			return nil, err
 		}
-		r.Post, r.Comment, deleted = c.Post, c.ID, c.Deleted
+		r.Post = c.Post
+		r.Comment = c.ID
+		deleted = c.Deleted
 	}
 	post, err := e.g.Services.Posts.Post(ctx, r.Post)
 	outlivesPost := !r.Comment.IsZero() && e.g.Services.Pages.MergedInto(r.Post) != r.Post
@@ -279,7 +282,8 @@ func (e *exporter) writePolicies(slug string) error {
 	set := e.g.Policies(slug)
 	p := &api.RecordPolicySet{Inherited: set.Space != slug}
 	if !p.Inherited || !e.wholeServer {
-		p.Policies, p.Strikes = slices.Clone(set.Policies), set.Strikes
+		p.Policies = slices.Clone(set.Policies)
+		p.Strikes = set.Strikes
 	}
 	for i := range p.Policies {
 		p.Policies[i].Since = time.Time{} // a version's time is that of its import

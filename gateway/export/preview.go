@@ -37,7 +37,8 @@ func (r *restorer) previewPost(rec *api.Record) (result api.RecordResult, err er
 	}
 	result.ID, err = r.postID(rec)
 	if domain.KindOf(err) == domain.NotFound { // the space is new, so no post in it exists
-		result.ID, err = domain.RelocatedID(rec.ID, rec.ID), nil
+		result.ID = domain.RelocatedID(rec.ID, rec.ID)
+		err = nil
 	}
 	if err != nil {
 		return result, err

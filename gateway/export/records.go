@@ -15,11 +15,19 @@ var lockNames = map[domain.ThreadLock]string{domain.LockManual: "locked", domain
 func spaceRecord(space *domain.Space, embed domain.EmbedSettings) *api.Record {
 	r := &api.Record{Type: api.RecordSpace, Public: true}
 	if space != nil {
-		r.ID, r.Space, r.Name, r.URL = space.ID, space.Slug, space.Name, space.Link
-		r.Public, r.AutoLockDays = space.Public, space.AutoLockDays
-		r.Purpose, r.StaffThreads, r.Trial = space.Purpose, space.StaffThreads, space.Trial
+		r.ID = space.ID
+		r.Space = space.Slug
+		r.Name = space.Name
+		r.URL = space.Link
+		r.Public = space.Public
+		r.AutoLockDays = space.AutoLockDays
+		r.Purpose = space.Purpose
+		r.StaffThreads = space.StaffThreads
+		r.Trial = space.Trial
 		r.ForbidKeyTrials = space.ForbidKeyTrials
-		r.InheritImageUploads, r.Description, r.Order = space.InheritImageUploads, space.Description, space.Order
+		r.InheritImageUploads = space.InheritImageUploads
+		r.Description = space.Description
+		r.Order = space.Order
 	}
 	if len(embed.Origins) > 0 {
 		r.Embed = &embed
@@ -36,7 +44,8 @@ func userRecord(u *domain.User, withEmail bool) *api.Record {
 		r.Picture = &api.RecordImage{ID: u.Picture}
 	}
 	if withEmail && hasMailbox(u.Email) {
-		r.Email, r.Verified = u.Email, u.Verified
+		r.Email = u.Email
+		r.Verified = u.Verified
 	}
 	return r
 }
@@ -44,7 +53,9 @@ func userRecord(u *domain.User, withEmail bool) *api.Record {
 func postRecord(p *domain.Post) *api.Record {
 	r := contentRecord(&p.Content, p.PublicFields(), p.ShownFields())
 	r.Type, r.ID, r.Space, r.Author = api.RecordPost, p.ID, p.Space, p.Author.ID
-	r.PinnedAt, r.Lock, r.Embedded = p.PinnedAt, lockNames[p.Lock], p.Embedded
+	r.PinnedAt = p.PinnedAt
+	r.Lock = lockNames[p.Lock]
+	r.Embedded = p.Embedded
 	return r
 }
 
@@ -54,7 +65,10 @@ func commentRecord(c *domain.Comment) *api.Record {
 		r = contentRecord(&c.Content, c.PublicFields(), c.ShownFields())
 		r.Author = c.Author.ID
 	}
-	r.Type, r.ID, r.Post, r.Parent = api.RecordComment, c.ID, c.Post, c.Parent
+	r.Type = api.RecordComment
+	r.ID = c.ID
+	r.Post = c.Post
+	r.Parent = c.Parent
 	return r
 }
 
@@ -92,7 +106,8 @@ func decisionRecord(d *domain.Decision) api.RecordDecision {
 		}
 	}
 	imported, _ := parseDecision(&r)
-	code, implied := d.ReasonCode(), imported.ReasonCode()
+	code := d.ReasonCode()
+	implied := imported.ReasonCode()
 	// A finding needs no code unless it reads like a built-in reason: an export leaves out the rules' messages.
 	if code != implied && (code != domain.ReasonFinding || implied != domain.ReasonOther) {
 		r.ReasonCode = code.String()

@@ -46,7 +46,8 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 		format7: g.Knows(domain.Format7) && g.Services.AccountRestorer != nil}
 	r.users.read, r.posts.read, r.spaces.read = g.Services.Users.User, g.Services.Posts.Post, r.readSpace
 	if r.format7 {
-		r.origins.read, r.sanctions.read = g.Services.AccountRestorer.AccountOrigin, g.Services.Sanctions.Sanction
+		r.origins.read = g.Services.AccountRestorer.AccountOrigin
+		r.sanctions.read = g.Services.Sanctions.Sanction
 	}
 	return r
 }
@@ -65,7 +66,8 @@ func (g *Handlers) ImportRecords(c *edge.Call) error {
 	if err := r.checkImport(); err != nil {
 		return err
 	}
-	results, created := make([]api.RecordResult, len(in.Records)), map[string]int{}
+	results := make([]api.RecordResult, len(in.Records))
+	created := map[string]int{}
 	var failed error
 	for i, err := range r.storeAll(in.Records, results) {
 		switch kind := domain.KindOf(err); {
@@ -114,7 +116,8 @@ func (r *restorer) count(created map[string]int) error {
 
 // storeAll stores records concurrently. A reply waits for its parent, which has started before it.
 func (r *restorer) storeAll(records []api.Record, results []api.RecordResult) []error {
-	done, parents := make([]chan struct{}, len(records)), make([]chan struct{}, len(records))
+	done := make([]chan struct{}, len(records))
+	parents := make([]chan struct{}, len(records))
 	byID := map[domain.ID]chan struct{}{}
 	for i := range records {
 		done[i], parents[i] = make(chan struct{}), byID[records[i].Parent]

@@ -31,7 +31,9 @@ func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space str
 		h.Mentions, err = r.bindMentions(rec)
 		err = cmp.Or(err, r.linkDecisions(h, &u, space))
 	} else if h.NeedsFormat7() {
-		h.Amendment, h.ShownAmended, result.Warning = nil, false, needsFormat7
+		h.Amendment = nil
+		h.ShownAmended = false
+		result.Warning = needsFormat7
 		for i, d := range h.Decisions {
 			h.Decisions[i] = domain.Decision{Rev: d.Rev, Status: d.Status, Reason: d.Reason, Rules: d.Rules, By: d.By,
 				At: d.At}
@@ -76,7 +78,9 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 		Locale: rec.Locale, Standing: standing, Format: format, Space: rec.Space, Embedded: rec.Embedded,
 		ImportID: r.importID, Tags: rec.Tags}
 	if !r.format7 && cmd.Tags+standing.Restored.ShownTags != "" {
-		cmd.Tags, standing.Restored.ShownTags, result.Warning = "", "", needsFormat7
+		cmd.Tags = ""
+		standing.Restored.ShownTags = ""
+		result.Warning = needsFormat7
 	}
 	if cmd.Author, err = r.restoreHistory(rec, standing.Restored, rec.Space, &result); err != nil {
 		return result, err

@@ -76,7 +76,8 @@ func (in *imageImport) content(rec *api.Record, have *domain.Content, s *domain.
 func (in *imageImport) revision(exported []api.RecordImage) (*domain.Images, error) {
 	var list []domain.Image
 	for i := range exported {
-		e, img := &exported[i], domain.Image{}
+		e := &exported[i]
+		img := domain.Image{}
 		if j := slices.IndexFunc(in.stored, func(have domain.Image) bool {
 			return have.SHA256 == e.SHA256 && !domain.NewImages(list).Has(have.Upload)
 		}); j >= 0 {
@@ -119,7 +120,9 @@ func (in *imageImport) store(e *api.RecordImage, img *domain.Image) error {
 		return nil
 	}
 	c := in.save
-	c.Image, c.Files, c.Import = facts[0], files, true
+	c.Image = facts[0]
+	c.Files = files
+	c.Import = true
 	upload, err := services.Images.SaveImage(in.ctx, c)
 	*img, in.stored = upload.Image, append(in.stored, upload.Image)
 	return err
@@ -148,7 +151,8 @@ func (r *restorer) picture(rec *api.Record, have *domain.User, result *api.Recor
 		return nil
 	}
 	origin, err := r.g.Services.AccountRestorer.AccountOrigin(r.ctx, have.ID)
-	u, s := &origin.User, &setting{owner: have.ID, name: "picture"}
+	u := &origin.User
+	s := &setting{owner: have.ID, name: "picture"}
 	if err != nil || origin.Source != rec.ID || u.Disabled || u.Removed {
 		return err
 	}
@@ -182,7 +186,8 @@ func (r *restorer) setPicture(e *api.RecordImage, user domain.ID, result *api.Re
 		if err := in.store(e, &img); err != nil || img.Upload.IsZero() {
 			return err
 		}
-		cmd.Action, cmd.Upload = domain.PictureSet, img.Upload
+		cmd.Action = domain.PictureSet
+		cmd.Upload = img.Upload
 	}
 	change, _, err := r.g.Services.Pictures.ChangePicture(r.ctx, cmd)
 	if err != nil {

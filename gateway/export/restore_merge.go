@@ -49,7 +49,9 @@ type setting struct {
 // mergeSetting calls apply if only the file has changed a setting since the last import, and then makes the file's
 // value the baseline. Without baselines, the file's value applies only if the setting is empty here.
 func (r *restorer) mergeSetting(rec *api.Record, s *setting, apply func() error) (_ domain.RestoreOutcome, err error) {
-	base, at, tracked := domain.ImportBaseline{}, r.exportedAt(rec), r.hasBaselines(rec)
+	base := domain.ImportBaseline{}
+	at := r.exportedAt(rec)
+	tracked := r.hasBaselines(rec)
 	if tracked {
 		base, err = r.g.Services.AccountRestorer.ImportBaseline(r.ctx, s.owner, s.name)
 	}
@@ -61,7 +63,8 @@ func (r *restorer) mergeSetting(rec *api.Record, s *setting, apply func() error)
 		err = apply()
 	}
 	if err == nil && tracked && base.Value+s.file != "" && (base.Value != s.file || at.After(base.ExportedAt)) {
-		base.Value, base.ExportedAt = s.file, at
+		base.Value = s.file
+		base.ExportedAt = at
 		err = r.g.Services.AccountRestorer.SaveImportBaseline(r.ctx, r.meta(r.at), base)
 	}
 	return outcome, err

@@ -52,7 +52,8 @@ func (r *restorer) sanction(rec *api.Record) (result api.RecordResult, err error
 	cmd := domain.RestoreSanction{Meta: r.meta(r.at), Sanction: s}
 	settings := r.g.Policies(s.Space).Strikes
 	if s.Automatic && !s.External {
-		cmd.Points, cmd.Days = thresholdBehind(&s, &settings), settings.Days
+		cmd.Points = thresholdBehind(&s, &settings)
+		cmd.Days = settings.Days
 	}
 	outcome, err := r.g.Services.SanctionRestorer.RestoreSanction(r.ctx, cmd)
 	if s.Suspends() && outcome != domain.RestoreUnchanged {
@@ -111,7 +112,8 @@ func parseSanction(rec *api.Record) (s domain.Sanction, err error) {
 		s.Space = rec.Space
 	}
 	if s.External {
-		s.Author, s.ExternalID = t.ExternalHash, t.ExternalID
+		s.Author = t.ExternalHash
+		s.ExternalID = t.ExternalID
 		if s.ExternalID != "" || s.Author.IsZero() {
 			s.Author = (&domain.OutsideText{Space: s.Space, Writer: s.ExternalID}).Author().ID
 		}
@@ -143,9 +145,14 @@ func (r *restorer) strike(rec *api.Record) (result api.RecordResult, err error) 
 	if err != nil {
 		return result, err
 	}
-	d.Kind, d.Subject, d.Author, d.Space = domain.KindPost, rec.Post, rec.Author, rec.Space
+	d.Kind = domain.KindPost
+	d.Subject = rec.Post
+	d.Author = rec.Author
+	d.Space = rec.Space
 	if !rec.Comment.IsZero() {
-		d.Kind, d.Subject, d.Post = domain.KindComment, rec.Comment, rec.Post
+		d.Kind = domain.KindComment
+		d.Subject = rec.Comment
+		d.Post = rec.Post
 	}
 	author, err := r.users.get(r.ctx, rec.Author)
 	_, missing := r.spaces.get(r.ctx, rec.Space)

@@ -41,7 +41,9 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 			AutoLockDays: rec.AutoLockDays, Purpose: rec.Purpose, StaffThreads: rec.StaffThreads,
 			ImageUploads: rec.ImageUploads && r.format7}
 		if r.g.Knows(domain.Format8) {
-			space.ForbidKeyTrials, space.Description, space.Order = rec.ForbidKeyTrials, rec.Description, rec.Order
+			space.ForbidKeyTrials = rec.ForbidKeyTrials
+			space.Description = rec.Description
+			space.Order = rec.Order
 			// ImageUploads is the setting that was in effect. It stays in effect if this site's setting differs.
 			space.InheritImageUploads = rec.InheritImageUploads && rec.ImageUploads == r.g.ImageUploads(nil)
 		}
@@ -117,7 +119,8 @@ func (r *restorer) endOfSpace(rec *api.Record) (result api.RecordResult, err err
 		for _, outcome := range outcomes {
 			report(&result, outcome, "Some former members stay in %s, because their role was changed here.", rec.Space)
 		}
-		after, more = page[len(page)-1].User, len(page) == domain.MaxLimit
+		after = page[len(page)-1].User
+		more = len(page) == domain.MaxLimit
 	}
 	return result, err
 }
@@ -132,7 +135,8 @@ func (r *restorer) policies(rec *api.Record) (result api.RecordResult, err error
 	cmd := domain.ChangePolicies{Meta: r.meta(r.at), By: r.by, Space: rec.Space, Replace: file}
 	s := &setting{owner: space.ID, name: "policies " + sourceSpace(rec), file: policyDigest(file)}
 	// The empty value stands for what applies unless somebody edits it: the stock policies, or in a space the server's.
-	stock, server := policyDigest(new(domain.Site).Policies(rec.Space)), policyDigest(r.g.Policies(domain.FirstSpace))
+	stock := policyDigest(new(domain.Site).Policies(rec.Space))
+	server := policyDigest(r.g.Policies(domain.FirstSpace))
 	if rec.Space == domain.FirstSpace {
 		s.here, s.file = emptyIf(stock, server), emptyIf(stock, s.file)
 	} else {
@@ -140,7 +144,9 @@ func (r *restorer) policies(rec *api.Record) (result api.RecordResult, err error
 			s.here = policyDigest(here)
 		}
 		if rec.PolicySet.Inherited && (len(file.Policies) == 0 || s.file == stock || s.file == server) {
-			s.file, cmd.Replace, cmd.Inherit = "", nil, true
+			s.file = ""
+			cmd.Replace = nil
+			cmd.Inherit = true
 		}
 	}
 	if !r.format7 && s.file != s.here {
@@ -168,7 +174,9 @@ func policyDigest(set *domain.PolicySet) string {
 	strikes.Thresholds = append([]domain.StrikeThreshold{}, strikes.Thresholds...)
 	parts := []any{strikes}
 	for _, p := range set.Policies {
-		p.Space, p.Version, p.Since = "", 0, time.Time{}
+		p.Space = ""
+		p.Version = 0
+		p.Since = time.Time{}
 		parts = append(parts, p)
 	}
 	return strconv.FormatUint(digest(parts...), 16)

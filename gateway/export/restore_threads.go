@@ -36,12 +36,14 @@ func (r *restorer) threadState(rec *api.Record, post *domain.Post, result *api.R
 		err = merge(setting{owner: post.ID, name: "lock", here: lockNames[state.Thread.Lock], file: rec.Lock},
 			lockActions[rec.Lock], r.at)
 	}
-	pin, action := setting{owner: post.ID, name: "pin"}, domain.UnpinThread
+	pin := setting{owner: post.ID, name: "pin"}
+	action := domain.UnpinThread
 	if !state.Thread.PinnedAt.IsZero() {
 		pin.here = "pinned"
 	}
 	if !rec.PinnedAt.IsZero() {
-		pin.file, action = "pinned", domain.PinThread
+		pin.file = "pinned"
+		action = domain.PinThread
 	}
 	if err == nil {
 		err = merge(pin, action, rec.PinnedAt)

@@ -75,7 +75,9 @@ func checkUser(rec *api.Record) (err error) {
 	// Version 1 has no field for a deleted account, but gives every other member a handle.
 	rec.Deleted = rec.Deleted || (rec.Name == domain.RemovedName && rec.Handle == "" && rec.Email == "" && !rec.Guest)
 	if rec.Deleted {
-		rec.Name, rec.Handle, rec.Restrictions = domain.RemovedName, "", nil
+		rec.Name = domain.RemovedName
+		rec.Handle = ""
+		rec.Restrictions = nil
 	}
 	if rec.Guest || rec.Deleted || !hasMailbox(strings.ToLower(strings.TrimSpace(rec.Email))) {
 		rec.Email = ""
@@ -162,7 +164,8 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 	}
 	u, err = r.g.Services.Users.SignUp(r.ctx, cmd)
 	if kind := domain.KindOf(err); cmd.Handle != "" && (kind == domain.Conflict || kind == domain.Invalid) {
-		cmd.Meta, cmd.Handle = r.meta(rec.CreatedAt), ""
+		cmd.Meta = r.meta(rec.CreatedAt)
+		cmd.Handle = ""
 		u, err = r.g.Services.Users.SignUp(r.ctx, cmd)
 	}
 	return u, u.ID == cmd.ID, err
@@ -187,7 +190,8 @@ func (r *restorer) mergeAccount(rec *api.Record, m *match, result *api.RecordRes
 		cmd.Bio = &rec.Bio
 	}
 	if m.address == rec.Email {
-		cmd.Email, cmd.Verified = rec.Email, rec.Verified
+		cmd.Email = rec.Email
+		cmd.Verified = rec.Verified
 	}
 	outcome, err := service.RestoreAccount(r.ctx, cmd)
 	if err == nil && m.mapped != m.user.ID {

@@ -30,7 +30,8 @@ func (e *exporter) writeSpaces() error {
 			server := edge.Derive(e.g.Keys.Secret(), "ticketing default space")
 			r.ID = domain.NewID(0, time.Time{}, domain.Hash64(server))
 			site := e.g.Site()
-			r.Purpose, r.StaffThreads = site.Purpose, site.StaffThreads
+			r.Purpose = site.Purpose
+			r.StaffThreads = site.StaffThreads
 		}
 		r.ImageUploads = e.g.ImageUploads(space)
 		if err := e.write(r); err != nil {

@@ -32,20 +32,37 @@ var version1Types = []string{api.RecordExport, api.RecordSpace, api.RecordUser, 
 
 // toVersion1 removes the fields that version 2 has added. It returns false if version 1 has no such record.
 func toVersion1(r *api.Record) bool {
-	r.AllSpaces, r.Deleted, r.Restrictions, r.ModeratorEdit, r.Mentions = false, false, nil, nil, nil
+	r.AllSpaces = false
+	r.Deleted = false
+	r.Restrictions = nil
+	r.ModeratorEdit = nil
+	r.Mentions = nil
 	r.Tags, r.Bio, r.Text = "", "", textWithout(r.Images, r.Text)
 	if r.Type == api.RecordSpace {
-		r.ID, r.Purpose, r.StaffThreads, r.Trial, r.ForbidKeyTrials = domain.ID{}, "", false, false, false
-		r.InheritImageUploads, r.Description, r.Order = false, "", 0
+		r.ID = domain.ID{}
+		r.Purpose = ""
+		r.StaffThreads = false
+		r.Trial = false
+		r.ForbidKeyTrials = false
+		r.InheritImageUploads = false
+		r.Description = ""
+		r.Order = 0
 	}
 	if r.Published != nil {
-		r.Published.EditedByModerator, r.Published.Tags = false, ""
+		r.Published.EditedByModerator = false
+		r.Published.Tags = ""
 		r.Published.Text = textWithout(r.PublishedImages, r.Published.Text)
 	}
-	r.Images, r.PublishedImages, r.Picture, r.ImageUploads = nil, nil, nil, false
+	r.Images = nil
+	r.PublishedImages = nil
+	r.Picture = nil
+	r.ImageUploads = false
 	for i := range r.Decisions {
 		d := &r.Decisions[i]
-		d.Editor, d.Sanction, d.Grounds, d.ReasonCode = domain.ID{}, domain.ID{}, api.RecordGrounds{}, ""
+		d.Editor = domain.ID{}
+		d.Sanction = domain.ID{}
+		d.Grounds = api.RecordGrounds{}
+		d.ReasonCode = ""
 	}
 	return slices.Contains(version1Types, r.Type)
 }

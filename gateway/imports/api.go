@@ -124,7 +124,8 @@ func (g *Handlers) change(c *edge.Call, cmd domain.ChangeImport) (domain.Import,
 	if err != nil {
 		return im, err
 	}
-	cmd.Meta, cmd.ID = c.FreshMeta(), im.ID
+	cmd.Meta = c.FreshMeta()
+	cmd.ID = im.ID
 	if im, err = g.Services.Imports.ChangeImport(c.Context(), cmd); err != nil {
 		return im, domain.Wrap("imports.change", err)
 	}

@@ -82,7 +82,8 @@ type job struct {
 
 // change fails with Conflict once another node has claimed the job, or an operator has superseded it.
 func (j *job) change(cmd domain.ChangeImport) error {
-	cmd.ID, cmd.Lease = j.record.ID, j.record.Lease
+	cmd.ID = j.record.ID
+	cmd.Lease = j.record.Lease
 	im, err := j.Services.Imports.ChangeImport(j.ctx, cmd)
 	if err == nil {
 		j.record = im

@@ -234,13 +234,15 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	cmd, next := domain.ChangeImport{}, pagePath+"/"+id.String()
+	cmd := domain.ChangeImport{}
+	next := pagePath + "/" + id.String()
 	switch f.Get("do") {
 	case "confirm":
 		cmd.Action = domain.ImportConfirm
 		cmd.Lease, _ = strconv.ParseUint(f.Get("preview"), 10, 64) // 0 matches no preview
 	case "discard":
-		cmd.Action, next = domain.ImportDiscard, pagePath
+		cmd.Action = domain.ImportDiscard
+		next = pagePath
 	default:
 		cmd, err = readOptions(c, f)
 	}

@@ -19,6 +19,7 @@ type Handlers struct {
 func New(w *web.Web, b *builder.Handlers) *Handlers { return &Handlers{w, b} }
 
 func (g *Handlers) render(c *edge.Call, status int, name string, v web.View) error {
-	v.Tab, v.Assets = "queue", []string{"builder.css", "investigate.css", "builder.js", "investigate.js"}
+	v.Tab = "queue"
+	v.Assets = []string{"builder.css", "investigate.css", "builder.js", "investigate.js"}
 	return g.Render(c, status, name, v)
 }

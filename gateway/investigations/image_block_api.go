@@ -58,7 +58,8 @@ func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Inv
 	}
 	format := domain.Format7
 	if q.AllSpaces {
-		q.Space, format = domain.FirstSpace, domain.Format8
+		q.Space = domain.FirstSpace
+		format = domain.Format8
 	}
 	err = c.Needs(format)
 	switch {

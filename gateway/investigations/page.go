@@ -162,7 +162,8 @@ func (g *Handlers) SearchForm(c *edge.Call, form *edge.Form) error {
 	}
 	a, refused := parseAddress(c, form.Get)
 	if past := form.Get("past"); past != "" { // a rule of the server runs in all spaces
-		a.AllSpaces, a.ExceptStaff = c.Slug() == domain.FirstSpace && g.AnySpace(), past == "members"
+		a.AllSpaces = c.Slug() == domain.FirstSpace && g.AnySpace()
+		a.ExceptStaff = past == "members"
 	}
 	v, err := g.newInvestigateView(c, a, when)
 	if err != nil {

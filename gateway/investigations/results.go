@@ -111,7 +111,8 @@ func (v *resultsView) drawChart() {
 		if p.Count == 0 {
 			continue
 		}
-		within, height := v.Search, max(int(100*p.Count/v.Most), 2)
+		within := v.Search
+		height := max(int(100*p.Count/v.Most), 2)
 		if within.From.Before(p.From) {
 			within.From = p.From
 		}

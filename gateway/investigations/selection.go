@@ -26,7 +26,8 @@ func (a address) Selects(id domain.ID) bool {
 func (g *Handlers) submitSelection(c *edge.Call, form *edge.Form) error {
 	var faults domain.Fields
 	a, err := parseAddress(c, form.Get)
-	shown, checked := parseIDs(&faults, form.Get("shown")), parseIDs(&faults, strings.Join(form.Values["id"], " "))
+	shown := parseIDs(&faults, form.Get("shown"))
+	checked := parseIDs(&faults, strings.Join(form.Values["id"], " "))
 	without := func(ids, others []domain.ID) []domain.ID {
 		return slices.DeleteFunc(slices.Clone(ids), func(id domain.ID) bool { return slices.Contains(others, id) })
 	}
@@ -80,7 +81,8 @@ func (g *Handlers) confirmBulk(c *edge.Call, a address) error {
 	if string(c.QueryArgs().Peek("confirm")) == "teach" {
 		return g.confirmTeaching(c, &r, v.Back)
 	}
-	v.InvestigationResult, v.Preview = r, r.Review
+	v.InvestigationResult = r
+	v.Preview = r.Review
 	if v.Removes {
 		v.Preview = r.Remove
 	}

@@ -90,7 +90,8 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, sent *edge.Form, faults 
 	if err != nil {
 		return err
 	}
-	service, key := g.Services.Learning, keyOf(c, p)
+	service := g.Services.Learning
+	key := keyOf(c, p)
 	state, err := service.Learning(c.Context(), key)
 	if err != nil {
 		return domain.Wrap("learning.showPolicy", err)

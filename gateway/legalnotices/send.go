@@ -47,7 +47,8 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 	if err == nil {
 		err = c.LimitNotice(domain.AnswerOf(solved))
 	}
-	notices, targets := make([]domain.LegalNotice, len(urls)), make([]domain.NoticeTarget, len(urls))
+	notices := make([]domain.LegalNotice, len(urls))
+	targets := make([]domain.NoticeTarget, len(urls))
 	for i := 0; i < len(urls) && err == nil; i++ {
 		targets[i], err = g.resolve(c, urls[i])
 		n.Details.URL, n.Private = urls[i], g.isPrivate(c, &targets[i])

@@ -38,7 +38,8 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 	if err != nil || i < 0 {
 		return cmp.Or(err, edge.NotFound())
 	}
-	n, done := &found.Notices[i], "notice-replied"
+	n := &found.Notices[i]
+	done := "notice-replied"
 	switch domain.NoticeAction(f.Get("do")) {
 	case domain.EraseNotice:
 		done, err = "notice-erased", domain.Errorf(domain.Forbidden, "")

@@ -59,7 +59,8 @@ func (g *Handlers) showStatus(c *edge.Call, status int, all []domain.LegalNotice
 		n := &all[i]
 		link := linkView{LegalNotice: *n, Status: account.LegalOutcomeText(n.Shown())}
 		if n.Outcome != "" {
-			link.Automation, v.Redress = account.LegalAutomationText(n), web.OtherRedress
+			link.Automation = account.LegalAutomationText(n)
+			v.Redress = web.OtherRedress
 		}
 		v.Links = append(v.Links, link)
 		if v.Erased && !n.Erased { // links expire separately
@@ -80,7 +81,8 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 	if err != nil {
 		return err
 	}
-	done, text := "verified", strings.TrimSpace(f.Get("text"))
+	done := "verified"
+	text := strings.TrimSpace(f.Get("text"))
 	if i, notNumber := strconv.Atoi(f.Get("link")); notNumber == nil && i >= 0 && i < len(all) {
 		if f.Get("do") == "answer" {
 			done, err = "notice-replied", g.write(c, &all[i], domain.AnswerNotice, text)
@@ -122,7 +124,8 @@ func (g *Handlers) object(c *edge.Call, n *domain.LegalNotice, text string) (err
 	if err = unlessMissing(err); err != nil {
 		return err
 	}
-	cmd.Target.Author, cmd.Target.Policy = t.Author, t.Policy
+	cmd.Target.Author = t.Author
+	cmd.Target.Policy = t.Policy
 	cmd.Target.Space = cmp.Or(cmd.Target.Space, t.Space)
 	_, err = g.Services.Notices.ChangeNotice(c.Context(), cmd)
 	return domain.Wrap("legalnotices.object", err)

@@ -89,13 +89,19 @@ func (g *Handlers) itemTarget(c *edge.Call, kind domain.ItemKind, id domain.ID) 
 	case domain.KindPost:
 		p, err := g.Services.Posts.Post(c.Context(), id)
 		shown, ok := p.Public()
-		t.Author, t.Space, t.Rev, t.Found = p.Author.ID, p.Space, shown.Rev, ok && !p.Deleted && err == nil
+		t.Author = p.Author.ID
+		t.Space = p.Space
+		t.Rev = shown.Rev
+		t.Found = ok && !p.Deleted && err == nil
 		t.Reported = markdown.ReadableFields(shown.Format, shown.PublicFields()).AsReported(t.Rev)
 		return t, err
 	case domain.KindComment:
 		m, err := g.Services.Comments.Comment(c.Context(), id)
 		shown, ok := m.Public()
-		t.Author, t.Space, t.Rev, t.Post = m.Author.ID, m.Space, shown.Rev, m.Post
+		t.Author = m.Author.ID
+		t.Space = m.Space
+		t.Rev = shown.Rev
+		t.Post = m.Post
 		t.Found = ok && !m.Deleted && err == nil && c.ThreadStatus(m.Post) != api.ThreadDeleted
 		t.Reported = markdown.ReadableFields(shown.Format, shown.PublicFields()).AsReported(t.Rev)
 		return t, err

@@ -75,7 +75,9 @@ type bandRow struct{ Plugin, Min, Max string }
 
 // bands returns the rows in which a plugin is selected.
 func (f form) bands() (rows []bandRow) {
-	plugins, mins, maxes := f.Values["bandPlugin"], f.Values["bandMin"], f.Values["bandMax"]
+	plugins := f.Values["bandPlugin"]
+	mins := f.Values["bandMin"]
+	maxes := f.Values["bandMax"]
 	for i := range min(len(plugins), len(mins), len(maxes)) {
 		if plugins[i] != "" {
 			rows = append(rows, bandRow{plugins[i], mins[i], maxes[i]})
@@ -114,7 +116,8 @@ func (f form) draft(name string) domain.ModelDraft {
 		*checked = f.Get(field) != ""
 	}
 	if s.Format == domain.ModelFormatPerspective { // the page hides these two fields
-		s.SendImages, s.WithImages = false, false
+		s.SendImages = false
+		s.WithImages = false
 	}
 	s.Spaces = f.Values["spaces"]
 	for category := range strings.SplitSeq(f.Get("categories"), ",") {

@@ -158,13 +158,15 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 // TrialForm starts, continues or pauses a policy trial, and shows the editor with the result so far.
 func (g *Handlers) TrialForm(c *edge.Call) error {
 	return g.try(c, "trial", func(e *editor) error {
-		step, cursor := e.Form.Get("step"), e.Form.Get("cursor")
+		step := e.Form.Get("step")
+		cursor := e.Form.Get("cursor")
 		if step == "start" {
 			cursor = ""
 		}
 		if t, err := parseCursor(cursor); err == nil { // stays on the page if this step fails
 			if before, err := t.report(); err == nil {
-				e.Trial, e.Paused = &before, true
+				e.Trial = &before
+				e.Paused = true
 			}
 		}
 		if step == "pause" {
@@ -172,7 +174,8 @@ func (g *Handlers) TrialForm(c *edge.Call) error {
 		}
 		result, err := g.stepTrial(c, e.draft(), number(e.Form.Get("size")), cursor)
 		if err == nil {
-			e.Trial, e.Paused = &result, false
+			e.Trial = &result
+			e.Paused = false
 		}
 		return err
 	})

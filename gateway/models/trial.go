@@ -53,7 +53,8 @@ func parseCursor(cursor string) (t trial, err error) {
 
 // report returns the result so far, with a cursor if the trial continues.
 func (t *trial) report() (api.ModelTrial, error) {
-	r, c := t.Result, t.Result.Confusion.Confusion
+	r := t.Result
+	c := t.Result.Confusion.Confusion
 	r.Done = r.Total - len(t.Pending)
 	r.Confusion = api.Confusion{Confusion: c, Precision: c.Precision(), Recall: c.Recall(), F1: c.F1()}
 	r.Agreement = float64(c.TruePositive+c.TrueNegative) / float64(max(c.Total(), 1))
@@ -78,7 +79,8 @@ func (t *trial) record(sample *domain.ReviewedSample, answer *domain.ModelAnswer
 		r.Unknown, r.LastError = r.Unknown+1, cmp.Or(answer.Rationale, r.LastError)
 		return
 	}
-	violation, rejected := answer.Verdict == domain.ModelViolation, sample.Human == domain.Rejected
+	violation := answer.Verdict == domain.ModelViolation
+	rejected := sample.Human == domain.Rejected
 	r.Confusion.Add(violation, rejected)
 	if violation != rejected && len(r.Disagreements) < maxDisagreements {
 		r.Disagreements = append(r.Disagreements, api.ModelDisagreement{Decision: sample.Decision, Human: sample.Human,
@@ -128,7 +130,8 @@ func (g *Handlers) openTrial(c *edge.Call, draft *domain.ModelDraft, size int, c
 	if err != nil || cursor != "" {
 		return t, samples, domain.Wrap("gateway.reviewedSamples", err)
 	}
-	t.Request, t.Result.Total = request, len(samples)
+	t.Request = request
+	t.Result.Total = len(samples)
 	for _, s := range slices.Backward(samples) { // oldest first, before newer decisions push them out of the samples
 		t.Pending = append(t.Pending, s.Decision)
 	}
@@ -149,7 +152,8 @@ func (g *Handlers) askBatch(c *edge.Call, draft domain.ModelDraft, t *trial, sam
 		}
 		t.Pending = t.Pending[1:]
 	}
-	ctx, answers := c.Context(), make([]domain.ModelAnswer, len(batch))
+	ctx := c.Context()
+	answers := make([]domain.ModelAnswer, len(batch))
 	errs := g.SideBySide(len(batch), func(i int) (err error) {
 		answers[i], err = g.ask(ctx, draft, &batch[i].Item)
 		return err

@@ -20,7 +20,8 @@ type writer struct {
 
 // signals returns what the caller states about the author, or nil if there is nothing. It adds every fault to f.
 func (w *writer) signals(f *domain.Fields) *domain.Signals {
-	handle, attributes := withoutControls(strings.TrimPrefix(strings.TrimSpace(w.Handle), "@")), w.attributes(f)
+	handle := withoutControls(strings.TrimPrefix(strings.TrimSpace(w.Handle), "@"))
+	attributes := w.attributes(f)
 	if utf8.RuneCountInString(handle) > domain.MaxExternalHandle {
 		f.Say(domain.CodeTooLong, "author.handle", "The handle must be at most %d characters.",
 			domain.MaxExternalHandle)

@@ -35,7 +35,8 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	}
 	out := api.ExternalAuthor{ID: ids.Writer, Sanctions: []api.Sanction{}, Items: []api.ExternalItem{},
 		Tickets: []api.ExternalTicket{}}
-	items, tickets := page, page
+	items := page
+	tickets := page
 	items.After, tickets.After, _ = strings.Cut(page.After, "/")
 	nextItems, itemsErr := g.addItems(c, &out, ids, items)
 	nextTickets, ticketsErr := g.addTickets(c, &out, ids, tickets)

@@ -51,7 +51,8 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	case domain.OutcomeApprove:
 		cmd.Status = domain.Approved
 	case domain.OutcomeReject:
-		cmd.Status, cmd.Reason = domain.Rejected, in.Reason
+		cmd.Status = domain.Rejected
+		cmd.Reason = in.Reason
 	default:
 		f.Add("decision", "The decision must be approve or reject.")
 	}

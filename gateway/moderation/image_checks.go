@@ -61,7 +61,9 @@ func (g *Handlers) checkImages(c *edge.Call, r *request) error {
 	if r.deadline.IsZero() {
 		c.ExtendDeadline(edge.ImportExpiry)
 	}
-	ctx, done, partial := c.Context(), make(chan error, 1), r.partial
+	ctx := c.Context()
+	done := make(chan error, 1)
+	partial := r.partial
 	go func() { done <- g.runImageChecks(ctx, checks, partial) }()
 	var err error
 	select {
@@ -140,7 +142,10 @@ func (g *Handlers) runImageCheck(ctx context.Context, check *imageCheck) error {
 	}
 	least := domain.ActionAllow
 	if domain.AnyRestricted(check.images) {
-		least, check.store, check.storageErr, copies = domain.ActionReject, false, nil, nil
+		least = domain.ActionReject
+		check.store = false
+		check.storageErr = nil
+		copies = nil
 	}
 	check.least.Store(uint32(least))
 	for i := range copies {

@@ -36,7 +36,8 @@ func (f *EncodedFile) UnmarshalJSONFrom(d *jsontext.Decoder) error {
 	if err != nil || value.Kind() == 'n' {
 		return err
 	}
-	f.Size, f.Invalid = len(value), true
+	f.Size = len(value)
+	f.Invalid = true
 	if value.Kind() != '"' {
 		return nil
 	}

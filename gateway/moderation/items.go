@@ -70,7 +70,10 @@ func (g *Handlers) externalItem(it *domain.ExternalItem) api.ExternalItem {
 		Action: v.Action, Labels: v.Labels, Reason: v.Reason, Decision: d.ID, By: v.By, Appeal: v.Appeal,
 		Statement: g.StatementJSON(d.Statement()), Images: api.ItemImagesOf(t.Images),
 		Superseded: it.Superseded, CreatedAt: it.CreatedAt().UTC(), DecidedAt: d.At.UTC()}
-	out.Author.Handle, out.Author.URL, out.Author.Established, out.Trial = it.Handle, t.WriterURL, it.Established, v.Trial
+	out.Author.Handle = it.Handle
+	out.Author.URL = t.WriterURL
+	out.Author.Established = it.Established
+	out.Trial = v.Trial
 	if len(it.Attributes) > 0 {
 		out.Author.Attributes = map[string]any{}
 	}

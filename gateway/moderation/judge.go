@@ -37,7 +37,8 @@ func (g *Handlers) JudgeMany(c *edge.Call) error { return g.judge(c, c.FreshMeta
 // judge responds with the verdicts, or with the caller's fallback if there are none in time.
 func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 	r := c.UserValue(requestKey{}).(*request)
-	r.authorized, r.admitted = true, true
+	r.authorized = true
+	r.admitted = true
 	if r.err != nil {
 		return r.err
 	}

@@ -38,7 +38,8 @@ func (w *writer) sighting(f *domain.Fields) *edge.Sighting {
 func (r *request) linkAuthors(c *edge.Call) (wait func()) {
 	var seen []edge.Sighting
 	for i, in := range r.valid {
-		s, t := in.sighting, &r.texts[i]
+		s := in.sighting
+		t := &r.texts[i]
 		if s == nil {
 			continue
 		}

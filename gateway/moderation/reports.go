@@ -28,7 +28,9 @@ func (g *Handlers) ReportItem(c *edge.Call) error {
 	}
 	d := item.Current()
 	cmd.ID, cmd.Outside = c.NewID(d.Author.Slot(), cmd.Meta), item.Text.Brief()
-	cmd.Subject, cmd.Rev, cmd.Author = d.Subject, d.Rev, d.Author
+	cmd.Subject = d.Subject
+	cmd.Rev = d.Rev
+	cmd.Author = d.Author
 	cmd.Report.Unpublished = d.Status != domain.Approved
 	opened, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	if err != nil {

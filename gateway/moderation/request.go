@@ -95,7 +95,9 @@ func (r *request) validate(c *edge.Call) {
 	for i := range r.items {
 		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
 			it := &r.items[i]
-			it.Author.Handle, it.Author.URL, it.CreatedAt = "", "", time.Time{}
+			it.Author.Handle = ""
+			it.Author.URL = ""
+			it.CreatedAt = time.Time{}
 		}
 		if author := &r.items[i].Author; author.Established {
 			author.Established = c.Edge.Knows(domain.Format8) // likewise
@@ -117,7 +119,8 @@ func (r *request) validate(c *edge.Call) {
 
 // markOnTopic sets [domain.Signals.OnTopicLink]. The parent stands for the thread.
 func markOnTopic(c *edge.Call, t *domain.JudgeText) {
-	parent, text := t.Text.ParentText, t.Text.Text
+	parent := t.Text.ParentText
+	text := t.Text.Text
 	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) && c.Edge.Knows(domain.Format7) {
 		t.Signals = cmp.Or(t.Signals, new(domain.Signals))
 		t.Signals.OnTopicLink = true

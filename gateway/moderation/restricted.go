@@ -14,7 +14,8 @@ import (
 func (r *request) leaveTrial() {
 	for i, in := range r.valid {
 		if t := &r.texts[i]; domain.AnyRestricted(t.Text.Images.All()) {
-			t.Trial, t.Keep = domain.TrialEntry{}, in.Keep
+			t.Trial = domain.TrialEntry{}
+			t.Keep = in.Keep
 		}
 	}
 }
@@ -62,7 +63,8 @@ func raise(v *api.Verdict, least domain.Action) {
 	if slices.Index(actions, v.Action) >= slices.Index(actions, least.String()) {
 		return
 	}
-	v.Action, v.Trial = least.String(), false
+	v.Action = least.String()
+	v.Trial = false
 	if least == domain.ActionReject {
 		v.Reason = domain.ImageRejectedReason
 	}

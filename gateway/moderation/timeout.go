@@ -65,7 +65,8 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	}
 	err = g.fallBack(c, r, errTimeUp) // before the retry, which modifies the items
 	if r.keeps() {
-		retry, untimed := c.Detach(), *r
+		retry := c.Detach()
+		untimed := *r
 		untimed.deadline = time.Time{}
 		retry.SetUserValue(requestKey{}, &untimed)
 		if !g.owe(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(afterwards, serve) }) {
@@ -142,7 +143,9 @@ func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
 		g.owed.Add(-size)
 		return false
 	}
-	space, first, count := r.texts[0].Text.Space, r.texts[0].Text.Key, len(r.texts)
+	space := r.texts[0].Text.Space
+	first := r.texts[0].Text.Key
+	count := len(r.texts)
 	go func() {
 		defer g.owed.Add(-size)
 		// A caller without valid credentials must not be able to fill the log.

@@ -39,7 +39,8 @@ func revisionReused(d *domain.Verdict) error {
 
 // failed stands for an item of a batch that has no verdict. Clients that do not know the error field hold the item.
 func failed(err error) api.Verdict {
-	kind, code := domain.KindOf(err), domain.CodeInvalidRequest
+	kind := domain.KindOf(err)
+	code := domain.CodeInvalidRequest
 	if kind == domain.Reused {
 		code = domain.CodeRevisionReused
 	}
@@ -72,7 +73,8 @@ func (g *Handlers) withHits(c *edge.Call, r *request, decided []domain.Verdict, 
 		return mark(c.Context(), out)
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(c.Context()), c.Route.Timeout)
-	marked, unmarked := make(chan []api.Verdict, 1), slices.Clone(out)
+	marked := make(chan []api.Verdict, 1)
+	unmarked := slices.Clone(out)
 	go func() {
 		defer cancel()
 		marked <- mark(ctx, out)
@@ -108,7 +110,8 @@ func addHits(v *api.Verdict, field, sent, read string, listed []*words.Marker) (
 	if sent != read {
 		original = []rune(sent)
 	}
-	done, end := 0, 0
+	done := 0
+	end := 0
 	for _, p := range words.Places(read, listed...) {
 		hit := read[p.From:p.To]
 		start := end + utf8.RuneCountInString(read[done:p.From])

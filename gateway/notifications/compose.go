@@ -33,7 +33,8 @@ func (c *composer) compose(m *domain.Mail, entries []*entry) domain.EmailMessage
 		out.Subject = line(c.language.Say(first.headline), first.title)
 		c.entry(first, maxQuote)
 	default: // some mail clients group only emails that have the same subject
-		out.Subject, out.Thread = "Re: "+plain(first.title), first.thread
+		out.Subject = "Re: " + plain(first.title)
+		out.Thread = first.thread
 		c.entry(first, maxQuote)
 	}
 	if c.tag != "" {

@@ -20,9 +20,12 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 		return ignoreNotFound(err)
 	}
 	n := domain.EmailNotification{Kind: domain.KindPost, Subject: ev.Subject, Post: post}
-	content, repliesTo := &thread.Post.Post.Content, domain.ID{}
+	content := &thread.Post.Post.Content
+	repliesTo := domain.ID{}
 	if ev.Subject != post {
-		n.Kind, content, repliesTo = domain.KindComment, &thread.Comments[0].Content, thread.Comments[0].Answers
+		n.Kind = domain.KindComment
+		content = &thread.Comments[0].Content
+		repliesTo = thread.Comments[0].Answers
 	}
 	if kind := content.Outcome(); kind != 0 && kind != domain.NoticeHeld && fresh(content.ReviewedAt, ev) {
 		decision := n
@@ -44,7 +47,8 @@ func (d *dispatcher) item(ev *domain.Event, post domain.ID) error {
 
 // addressees returns who is replied to or mentioned in the revision that an event has published.
 func addressees(ev *domain.Event, c *domain.Content, repliesTo domain.ID) map[domain.ID]domain.EmailCategories {
-	users, first := map[domain.ID]domain.EmailCategories{}, fresh(c.AppearedAt(), ev)
+	users := map[domain.ID]domain.EmailCategories{}
+	first := fresh(c.AppearedAt(), ev)
 	for _, m := range c.Mentions.All() {
 		byEdit := m.Rev > 1 && m.Rev == ev.Rev && m.User != repliesTo && ev.At.Sub(m.At) < domain.NotificationWindow
 		if m.Rev <= c.ShownRev && (first || byEdit) {

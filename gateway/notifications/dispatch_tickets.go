@@ -76,14 +76,17 @@ func (d *dispatcher) ticket(ev *domain.Event, t *domain.Ticket) error {
 		((t.Ranked.Cause == domain.CauseRule || t.Crisis()) && fresh(t.Ranked.Since, ev))
 	n.Categories, n.Version, n.Author = domain.EmailTickets, urgentVersion(t), t.Opener
 	if !t.EscalatedAt.IsZero() {
-		news, n.Author = fresh(t.EscalatedAt, ev), domain.ID{}
+		news = fresh(t.EscalatedAt, ev)
+		n.Author = domain.ID{}
 	}
 	held := ev.Type == domain.EvTicketOpened && awaitsReview(t)
 	switch urgent := news && urgency(t) != ""; {
 	case urgent && held:
 		n.Categories |= domain.EmailHeld
 	case held:
-		n.Categories, n.Version, n.Author = domain.EmailHeld, heldVersion, t.Author
+		n.Categories = domain.EmailHeld
+		n.Version = heldVersion
+		n.Author = t.Author
 	case !urgent:
 		return nil
 	}

@@ -24,7 +24,8 @@ func changeSpaceFollow(c *edge.Call, change func(slug string) error) error {
 
 // FollowSpaceForm follows or unfollows a space, and returns to its topic list.
 func (g *Handlers) FollowSpaceForm(c *edge.Call, form *edge.Form) error {
-	slug, change := form.Get("space"), c.UnfollowSpace
+	slug := form.Get("space")
+	change := c.UnfollowSpace
 	if form.Get("on") == "1" {
 		change = c.FollowSpace
 	}

@@ -54,7 +54,8 @@ func FollowedThreads(c *edge.Call) ([]api.Follow, error) {
 	if err != nil {
 		return nil, err
 	}
-	threads, listed := []api.Follow{}, map[domain.ID]bool{}
+	threads := []api.Follow{}
+	listed := map[domain.ID]bool{}
 	for _, f := range follows { // oldest first, so the first follow of a merged thread counts
 		root := c.Edge.ThreadOf(f.Post).Root
 		if f.OfSpace() || listed[root] {

@@ -29,7 +29,8 @@ func (g *Handlers) moveEntry(ctx context.Context, u *domain.User, n *domain.Emai
 	}
 	e := &entry{path: "/posts/" + post.ID.String()}
 	if !reads {
-		post, e.path = post.ForOutsider(), noticesPath
+		post = post.ForOutsider()
+		e.path = noticesPath
 	}
 	if post.Status == domain.Approved { // emails do not quote unpublished content
 		e.title = post.Title

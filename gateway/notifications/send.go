@@ -48,7 +48,8 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 			return err
 		}
 		if e != nil {
-			entries, categories = append(entries, e), categories|n.Categories
+			entries = append(entries, e)
+			categories = categories | n.Categories
 		}
 	}
 	if len(entries) == 0 {
@@ -108,7 +109,10 @@ func (g *Handlers) subjectOf(ctx context.Context, n *domain.EmailNotification) (
 			return nil, err
 		}
 		n.Post = g.ThreadOf(m.Post).Root // it may have been merged or separated since
-		s.Post, s.Comment, s.content, s.by = nil, &m, &m.Content, &m.Author
+		s.Post = nil
+		s.Comment = &m
+		s.content = &m.Content
+		s.by = &m.Author
 		s.path = cmp.Or(g.HostPageURL(ctx, &m), web.LinkToComment(n.Post, n.Subject))
 	}
 	if s.root, err = g.Services.Posts.Post(ctx, n.Post); err != nil {
@@ -143,7 +147,8 @@ func (g *Handlers) decisionEntry(ctx context.Context, u *domain.User, n *domain.
 	if !reads || s.ThreadStatus != "" {
 		s.entry = entry{path: noticesPath}
 	}
-	s.headline, s.reason = s.Headline(), c.Reason
+	s.headline = s.Headline()
+	s.reason = c.Reason
 	if s.Kind == domain.NoticeEdited {
 		s.reason = c.Amendment.Reason
 	} else if s.Kind != domain.NoticeApproved {
@@ -185,15 +190,18 @@ func (g *Handlers) conversationEntry(ctx context.Context, u *domain.User, n *dom
 	default:
 		s.Kind = domain.NoticeThread
 	}
-	s.headline, s.thread = s.Headline(), n.Post
+	s.headline = s.Headline()
+	s.thread = n.Post
 	return &s.entry, ignoreNotFound(err)
 }
 
 // coveredBy reports whether a read marker includes the subject. The posts of a merged thread keep their own markers.
 func (s *subject) coveredBy(m domain.ThreadRead) bool {
-	id, post := s.root.ID, s.root.ID
+	id := s.root.ID
+	post := s.root.ID
 	if s.Comment != nil {
-		id, post = s.Comment.ID, s.Comment.Post
+		id = s.Comment.ID
+		post = s.Comment.Post
 	}
 	return ((m.Post == post || m.Post.IsZero()) && m.UpTo.UnixMilli() >= s.content.AppearedAt().UnixMilli()) ||
 		slices.ContainsFunc(m.Seen.All(), func(seen domain.SeenComment) bool { return seen.ID == id })

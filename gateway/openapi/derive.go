@@ -59,7 +59,8 @@ func (r Route) security() string {
 	if r.Open {
 		return "[]"
 	}
-	anonymous, csrf := "", ""
+	anonymous := ""
+	csrf := ""
 	if r.Anonymous {
 		anonymous = "{}, "
 	}

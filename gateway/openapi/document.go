@@ -78,7 +78,8 @@ func readPart(files fs.FS, name string) (*yaml.Node, error) {
 // merge adds the members of a part. Only paths and components, and the kinds of components, may be in both.
 func merge(into, part *yaml.Node, at string) error {
 	for i := 0; i+1 < len(part.Content); i += 2 {
-		key, value := part.Content[i], part.Content[i+1]
+		key := part.Content[i]
+		value := part.Content[i+1]
 		path := at + "/" + key.Value
 		there := member(into, key.Value)
 		switch {
@@ -106,7 +107,8 @@ func separate(root *yaml.Node) {
 	}
 	renamed := map[string]string{}
 	for kind, suffix := range map[string]string{"parameters": "Parameter", "responses": "Answer"} {
-		all, schemas := member(components, kind), member(components, "schemas")
+		all := member(components, kind)
+		schemas := member(components, "schemas")
 		if all == nil || schemas == nil {
 			continue
 		}

@@ -64,13 +64,15 @@ func (g *Handlers) readItems(c *edge.Call, out *itemsView, only domain.Status, p
 		if err != nil {
 			return "", err
 		}
-		out.Posts, next = found.Posts, found.Next
+		out.Posts = found.Posts
+		next = found.Next
 	case "comments":
 		found, err := g.Services.Query.OwnComments(c.Context(), out.Person.ID, only, p)
 		if err != nil {
 			return "", err
 		}
-		out.Comments, next = found.Comments, found.Next
+		out.Comments = found.Comments
+		next = found.Next
 	case "tickets":
 		found, err := c.HandledTickets(domain.TicketFilter{Author: out.Person.ID}, p)
 		out.Tickets = found.Tickets

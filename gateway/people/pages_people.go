@@ -180,7 +180,8 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	if err != nil {
 		return err
 	}
-	out.Tickets, out.MoreAbout = about.Tickets, about.Next != ""
+	out.Tickets = about.Tickets
+	out.MoreAbout = about.Next != ""
 	if !out.Operates {
 		return nil
 	}
@@ -271,7 +272,8 @@ func (g *Handlers) SessionsForm(c *edge.Call) error {
 
 // DisableForm closes an account, or opens it again.
 func (g *Handlers) DisableForm(c *edge.Call, f *edge.Form) error {
-	done, disabled := "disabled", f.Get("disabled") != ""
+	done := "disabled"
+	disabled := f.Get("disabled") != ""
 	if !disabled {
 		done = "enabled"
 	}

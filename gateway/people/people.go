@@ -118,7 +118,8 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 	if g.HasSanctions() {
 		_ = g.Services.Sanctions.FollowSuspension(c.Context(), u, c.At) // after a failure, the event does the same
 	}
-	event, until := "suspension ended", ""
+	event := "suspension ended"
+	until := ""
 	if !cmd.Until.IsZero() {
 		event, until = "suspended", cmd.Until.UTC().Format(time.RFC3339)
 		g.account.TellSuspended(u)

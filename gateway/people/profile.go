@@ -62,7 +62,8 @@ func (g *Handlers) readProfile(c *edge.Call) (p profile, err error) {
 		CreatedAt: u.CreatedAt.UTC(), Moderator: u.Roles.Moderates(), Muted: muted.Has(u.ID),
 		PostCount: activity.Posts, CommentCount: activity.Comments, Truncated: activity.Truncated}
 	if (!u.Disabled && !u.Suspension.Active(c.At)) || (c.Who != nil && c.Self().Roles.Moderates()) {
-		p.Bio, p.Picture = u.Bio, u.Picture
+		p.Bio = u.Bio
+		p.Picture = u.Picture
 	}
 	p.Spaces, err = c.ModeratedSpaces(u.ID)
 	return p, err

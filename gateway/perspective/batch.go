@@ -28,7 +28,8 @@ func (g *Handlers) Batch(c *edge.Call) error {
 			"A batch request must have the content type multipart/mixed.", edge.PerspectiveFault("INVALID_REQUEST"))
 		return nil
 	}
-	forBatch, forParts := inflater(c.Route.Limit), inflater(c.Route.Limit)
+	forBatch := inflater(c.Route.Limit)
+	forParts := inflater(c.Route.Limit)
 	body, err := forBatch.inflate(c.PostBody(), string(c.Request.Header.ContentEncoding()))
 	if err != nil {
 		return err

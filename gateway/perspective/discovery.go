@@ -18,7 +18,9 @@ type object = map[string]any
 
 // describe is the document of a server that is asked under an address.
 func describe(root string) object {
-	text, number, yes := object{"type": "string"}, object{"type": "number", "format": "double"}, object{"type": "boolean"}
+	text := object{"type": "string"}
+	number := object{"type": "number", "format": "double"}
+	yes := object{"type": "boolean"}
 	texts := object{"type": "array", "items": text}
 	schema := func(id string, properties object) object {
 		return object{"id": id, "type": "object", "properties": properties}

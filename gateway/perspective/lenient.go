@@ -31,7 +31,8 @@ func toStrictJSON(in []byte) []byte {
 		case c == ',' && endsWith(out, `"]} `) && startsWith(in[1:], "]}"):
 			in = in[1:]
 		default:
-			out, in = append(out, c), in[1:]
+			out = append(out, c)
+			in = in[1:]
 		}
 	}
 	return out

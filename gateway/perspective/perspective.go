@@ -116,7 +116,8 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 		}
 	}
 	if len(r.Languages) == 0 && unscored(&outcomes[0]) {
-		a.Languages, a.Detected = []string{langdetect.Undetermined}, []string{langdetect.Undetermined}
+		a.Languages = []string{langdetect.Undetermined}
+		a.Detected = []string{langdetect.Undetermined}
 		return r.refuseLanguage(a, checkLanguages(names[0], a.Languages, nil))
 	}
 	a.Scores, err = r.scores(names, outcomes, spans)

@@ -32,11 +32,14 @@ func units(text string) (n int) {
 
 // sentences cuts a text, and leaves out the space between its sentences.
 func sentences(text string) (all []span) {
-	rest, state, at := text, -1, 0
+	rest := text
+	state := -1
+	at := 0
 	for rest != "" {
 		var sentence string
 		if len(all) == maxSpans {
-			sentence, rest = rest, ""
+			sentence = rest
+			rest = ""
 		} else {
 			sentence, rest, state = uniseg.FirstSentenceInString(rest, state)
 		}

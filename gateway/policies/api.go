@@ -162,7 +162,8 @@ func (g *Handlers) Strikes(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	author, reach := c.Who.User, edge.Reach{All: true}
+	author := c.Who.User
+	reach := edge.Reach{All: true}
 	if text != "" {
 		if author, err = domain.ParseID(text); err != nil {
 			return domain.InvalidField("author", "The author must be an ID.")

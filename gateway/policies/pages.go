@@ -170,8 +170,9 @@ func (g *Handlers) EditForm(c *edge.Call, f *edge.Form) (err error) {
 		_, err = g.change(c, cmd)
 	}
 	if domain.KindOf(err) == domain.Precondition {
-		err, page.Version = domain.Errorf(domain.Precondition, "Someone else changed this policy after you opened it. "+
-			"Save again to overwrite their changes."), 0
+		err = domain.Errorf(domain.Precondition, "Someone else changed this policy after you opened it. "+
+			"Save again to overwrite their changes.")
+		page.Version = 0
 		if current := g.Policies(c.Slug()).Find(page.ID); current != nil {
 			page.Version = current.Version
 		}

@@ -74,7 +74,8 @@ func (g *Handlers) StatementPage(c *edge.Call) error {
 	if page.StatementView, err = g.StatementView(c, s); err != nil {
 		return err
 	}
-	own, thread := s.Author == c.Who.User, api.ThreadStatus("")
+	own := s.Author == c.Who.User
+	thread := api.ThreadStatus("")
 	if s.Kind.Judged() {
 		thread = c.ThreadStatus(cmp.Or(s.Post, s.Subject))
 		hidden := own && s.Kind == domain.KindComment && thread != ""

@@ -141,7 +141,9 @@ func (g *Handlers) fillOverview(c *edge.Call, f *domain.RecallFilter, page *over
 	history := map[string][]domain.RuleRevision{}
 	for _, one := range all.Items {
 		v := candidateView{RecallCandidate: one, filter: *f}
-		v.filter.Rule, v.filter.Digest, v.filter.Config = one.Rule, one.Digest, one.Config
+		v.filter.Rule = one.Rule
+		v.filter.Digest = one.Digest
+		v.filter.Config = one.Config
 		if _, loaded := history[one.Rule]; !loaded {
 			if history[one.Rule], err = g.Services.RuleEditor.Revisions(c.Context(), f.Space, one.Rule); err != nil {
 				return domain.Wrap("recall.fillOverview", err)

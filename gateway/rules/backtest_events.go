@@ -40,7 +40,8 @@ func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Back
 			if w.Flush() != nil || b.State.Ended() {
 				return
 			}
-			said, wrote = now, time.Now()
+			said = now
+			wrote = time.Now()
 		}
 		if !g.GoesOn(s, w) {
 			return

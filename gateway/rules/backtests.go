@@ -41,7 +41,8 @@ func reportOf(r *domain.BacktestReport) *api.BacktestReport {
 		v.Matrix = append(v.Matrix, api.BacktestRow{Action: domain.Action(action), Pending: row[0], Approved: row[1], Rejected: row[2], Held: row[3]})
 	}
 	if r.Judged > 0 {
-		v.MeanFuel, v.MeanMicros = r.Fuel/r.Judged, float64(r.Micros)/float64(r.Judged)
+		v.MeanFuel = r.Fuel / r.Judged
+		v.MeanMicros = float64(r.Micros) / float64(r.Judged)
 	}
 	return v
 }
@@ -148,7 +149,8 @@ func (g *Handlers) ListBacktests(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	views, called := make([]api.Backtest, len(all)), g.Called(c)
+	views := make([]api.Backtest, len(all))
+	called := g.Called(c)
 	for i := range all {
 		views[i] = backtestOf(&all[i], called)
 	}

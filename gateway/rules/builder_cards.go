@@ -34,7 +34,8 @@ func splitBuilderCards(c *edge.Call, cards []ruleCard) ([]ruleCard, []builderCar
 	if i < 0 {
 		return cards, nil
 	}
-	card, r := &cards[i], cards[i].Rule
+	card := &cards[i]
+	r := cards[i].Rule
 	built := builderCards(c, c.Slug(), r)
 	paused := r != nil && ((!card.Judges() && len(built) > 0) || !r.SuspendedUntil.IsZero())
 	if paused || card.Inherited || card.OffHere || card.HasCandidate() {

@@ -40,7 +40,8 @@ func (b builtinText) apply(path []string, f *schemaform.Field) {
 	name := pattern[len(path)-1]
 	for _, text := range []fieldText{b.fields[strings.Join(pattern, "/")], b.fields[name], commonFields[name]} {
 		if text.title != "" {
-			f.Title, f.Description = text.title, text.description
+			f.Title = text.title
+			f.Description = text.description
 			break
 		}
 	}

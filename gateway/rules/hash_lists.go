@@ -63,7 +63,8 @@ func hashListOf(l *domain.HashList, called func(domain.ID) string) api.HashList 
 
 func (g *Handlers) hashLists(c *edge.Call) ([]api.HashList, error) {
 	all, err := g.Services.HashLists.HashLists(c.Context(), c.Slug())
-	out, called := make([]api.HashList, len(all)), g.Called(c)
+	out := make([]api.HashList, len(all))
+	called := g.Called(c)
 	for i := range all {
 		out[i] = hashListOf(&all[i], called)
 	}
@@ -254,7 +255,9 @@ func (g *Handlers) changeHashes(c *edge.Call, in *hashChange) (out api.ChangedHa
 		return out, errNoHashes(c, in.field)
 	}
 	out, err = g.applyHashes(c, cmd)
-	out.Ignored, out.Unconfirmed, out.Invalid = file.Ignored, file.Unconfirmed, file.Invalid
+	out.Ignored = file.Ignored
+	out.Unconfirmed = file.Unconfirmed
+	out.Invalid = file.Invalid
 	for _, p := range file.Problems {
 		out.Refused = append(out.Refused, api.ListNote(p))
 	}

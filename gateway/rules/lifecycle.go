@@ -34,7 +34,8 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 // versionSteps returns the newest steps in the lives of a plugin's versions, newest first.
 func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.VersionChange, error) {
 	all, err := c.Rules().History(c.Context(), name, limit)
-	steps, names := make([]api.VersionChange, len(all)), map[domain.ID]string{}
+	steps := make([]api.VersionChange, len(all))
+	names := map[domain.ID]string{}
 	for i := range all {
 		names[all[i].By] = ""
 	}
@@ -327,7 +328,12 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	if !v.State.Runnable() && v.State != domain.VersionQuarantined {
 		return nil, domain.Errorf(domain.Conflict, "Version %s of %s is %s and cannot run.", v.Version, name, v.State)
 	}
-	rule.Version, rule.Trusted, rule.Shadow, rule.Canary, rule.SuspendedUntil, rule.Scope = v.Version, v.Builtin, nil, nil, time.Time{}, nil
+	rule.Version = v.Version
+	rule.Trusted = v.Builtin
+	rule.Shadow = nil
+	rule.Canary = nil
+	rule.SuspendedUntil = time.Time{}
+	rule.Scope = nil
 	if len(in.Config) > 0 {
 		config := bytes.Clone(in.Config)
 		if err := understood("config", &config, rule.Config); err != nil {

@@ -295,7 +295,8 @@ func missing(of, in []string) (n int) {
 // withList returns a config with other entries of a list, which is stored beside the rules if it is long.
 func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, entries []string) ([]byte, error) {
 	next := *l
-	next.Entries, next.Stored = entries, ""
+	next.Entries = entries
+	next.Stored = ""
 	if err := g.store(c, &next); err != nil {
 		return nil, err
 	}

@@ -26,7 +26,8 @@ func listVersionOf(v domain.ListVersion, called func(domain.ID) string) api.List
 // namedLists returns the lists that the rules of the request's space may use.
 func (g *Handlers) namedLists(c *edge.Call) ([]api.NamedList, error) {
 	all, err := g.Services.RuleEditor.NamedLists(c.Context(), c.Slug())
-	out, called := make([]api.NamedList, len(all)), g.Called(c)
+	out := make([]api.NamedList, len(all))
+	called := g.Called(c)
 	for i := range all {
 		out[i] = namedListOf(&all[i], called)
 	}
@@ -120,7 +121,8 @@ func (g *Handlers) PutNamedList(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out, status := namedListOf(&l, g.Called(c)), http.StatusOK
+	out := namedListOf(&l, g.Called(c))
+	status := http.StatusOK
 	out.Versions, out.Refused, out.Warnings = nil, notesOf(read.Refused), notesOf(read.Warned)
 	if old.Version == 0 {
 		status = http.StatusCreated

@@ -85,7 +85,8 @@ func (g *Handlers) HashListForm(c *edge.Call) error {
 	}
 	p := &hashListsPage{Form: readHashListForm(f)}
 	p.Form.Name = name
-	next, notice := hashListsPath+"/"+name, "list-saved"
+	next := hashListsPath + "/" + name
+	notice := "list-saved"
 	match, err := edge.FormVersion(f)
 	switch {
 	case err != nil:
@@ -119,7 +120,8 @@ func (g *Handlers) changeHashesForm(c *edge.Call, f *edge.Form, in *hashListForm
 	case in.HadFile && len(f.File) == 0:
 		return api.ChangedHashes{}, domain.InvalidField("file", "The file contains no entries.")
 	case in.HadFile:
-		change.field, change.file = "file", f.File
+		change.field = "file"
+		change.file = f.File
 	}
 	if in.Mode == string(domain.ReplaceHashes) { // only a replacement can undo what someone else has just done
 		change.match = match

@@ -139,7 +139,8 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	p := namedListsPage{List: namedListOf(&l, g.Called(c)), ReadOnly: l.Space != c.Slug(),
 		Form: namedListForm{Description: l.Description, Text: lists.Text(entries)}}
 	if len(p.Form.Text) > shownList {
-		p.Form.Text, p.Form.Long = "", true
+		p.Form.Text = ""
+		p.Form.Long = true
 	} else if l.Kind == domain.ListWords {
 		p.Warnings = lists.Words(p.Form.Text).Warned
 	}
@@ -157,7 +158,8 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	next, notice := namedListsPath+"/"+name, "list-saved"
+	next := namedListsPath + "/" + name
+	notice := "list-saved"
 	match, err := edge.FormVersion(f)
 	if err == nil && f.Get("delete") != "" {
 		next, notice, err = namedListsPath, "deleted", g.deleteNamedList(c, match)

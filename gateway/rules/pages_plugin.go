@@ -237,7 +237,8 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	top := &out.pluginTop
 	if sent != nil {
-		out.Advanced, out.Resent = true, true
+		out.Advanced = true
+		out.Resent = true
 		if status != http.StatusPreconditionFailed { // else they are shown as they are now
 			resent(out.Limits, sent, f)
 		}
@@ -388,7 +389,8 @@ func keepRest(r *domain.Rule, cmd *domain.SetRule) {
 	if r == nil {
 		return
 	}
-	cmd.Limits, cmd.Signed = r.Limits, r.Signed
+	cmd.Limits = r.Limits
+	cmd.Signed = r.Signed
 	cmd.Shadow, cmd.Canary = stays(r.Shadow, r, cmd), stays(r.Canary, r, cmd)
 }
 

@@ -121,7 +121,8 @@ func (a *agreement) matrix(s *domain.VersionStats) {
 	for i := range s.Matrix {
 		a.Exact = append(a.Exact, exactRow{domain.Action(i), s.Matrix[i]})
 		for j, n := range s.Matrix[i] {
-			k, l := verdictOf(domain.Action(i)), verdictOf(domain.Action(j))
+			k := verdictOf(domain.Action(i))
+			l := verdictOf(domain.Action(j))
 			a.Rows[k].Cells[l].Count += n
 			total += n
 			if k == l {

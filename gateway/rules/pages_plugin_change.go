@@ -48,7 +48,9 @@ var ruleChanges = []ruleChange{
 	{Path: "retire", Title: "Turn off the rule", Button: "Turn off", Danger: true, notice: "retired", refuses: notJudging,
 		says: retireSays,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error {
-			cmd.Active, cmd.Shadow, cmd.Canary = domain.Digest{}, nil, nil
+			cmd.Active = domain.Digest{}
+			cmd.Shadow = nil
+			cmd.Canary = nil
 			return nil
 		}},
 }
@@ -123,9 +125,11 @@ func (q *ruleQuestion) Promises() string {
 }
 
 func promoteSays(q *ruleQuestion) []string {
-	c, was := q.Rule.Canary, "canary"
+	c := q.Rule.Canary
+	was := "canary"
 	if c == nil {
-		c, was = q.Rule.Shadow, "shadow"
+		c = q.Rule.Shadow
+		was = "shadow"
 	}
 	says := []string{
 		fmt.Sprintf("%s, the %s, will evaluate content from all authors, using its own config. No item is evaluated "+
@@ -207,7 +211,8 @@ func fillCanary(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	c.MinJudged = formNumber(&faults, f, "items", 1_000_000_000)
 	c.MinSeconds = 60 * formNumber(&faults, f, "minutes", 60*24*30)
 	if c.Auto = f.Get("auto") != ""; !c.Auto {
-		c.MinJudged, c.MinSeconds = 0, 0
+		c.MinJudged = 0
+		c.MinSeconds = 0
 	}
 	if err := faults.Err(); err != nil {
 		return err
@@ -298,7 +303,8 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 		return err
 	}
 	if change.Path == "promote" && !top.Judges() { // there is no active version to replace
-		change.Title, change.Button = "Turn on the rule", "Turn on"
+		change.Title = "Turn on the rule"
+		change.Button = "Turn on"
 	}
 	q := ruleQuestion{pluginTop: top, ruleChange: change, Refuse: change.refuses(top.Rule), Share: "10", Auto: true,
 		inSpace: c.Space != nil}
@@ -338,7 +344,8 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 	if old != nil && (asked == "" || old.Digest.String() == asked) {
 		q.Digest = old.Digest.String()
 		if old.Share > 0 {
-			q.Share, q.Auto = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64), old.Auto
+			q.Share = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64)
+			q.Auto = old.Auto
 			q.Items, q.Wait = orNothing(old.MinJudged), orNothing(old.MinSeconds/60)
 		}
 	}

@@ -99,9 +99,10 @@ func costCharts(all []domain.RuleUsage, name string) []costChart {
 	if len(own) == 0 {
 		return nil
 	}
-	fuel, micros, cores := costChart{ID: "fuel", Title: "Work per item"}, costChart{ID: "micros",
-		Title: "Microseconds per item"},
-		costChart{ID: "cores", Title: "CPU usage by rule (share of one core)"}
+	fuel := costChart{ID: "fuel", Title: "Work per item"}
+	micros := costChart{ID: "micros",
+		Title: "Microseconds per item"}
+	cores := costChart{ID: "cores", Title: "CPU usage by rule (share of one core)"}
 	for _, s := range own {
 		label := s.version + ", " + cmp.Or(roleLabels[s.role], s.role)
 		fuel.bar(costBar{Label: label, Mine: s.role == string(domain.VersionActive),
@@ -143,7 +144,9 @@ func (c *costChart) draw() {
 		if most > 0 {
 			length = max(length, 100*b.amount/most)
 		}
-		b.Length, b.TextY, b.BarY = strconv.FormatFloat(length, 'f', 1, 64)+"%", i*barPitch+15, i*barPitch+21
+		b.Length = strconv.FormatFloat(length, 'f', 1, 64) + "%"
+		b.TextY = i*barPitch + 15
+		b.BarY = i*barPitch + 21
 		if i > 0 {
 			c.Says += ", "
 		}

@@ -66,7 +66,8 @@ func revisionViews(rule string, all []domain.RuleRevision, called func(domain.ID
 	say func(string) string) []revisionView {
 	views := make([]revisionView, len(all))
 	for i := range all {
-		r, before := &all[i], &domain.RuleRevision{OnFailure: all[i].OnFailure, Scope: all[i].Scope}
+		r := &all[i]
+		before := &domain.RuleRevision{OnFailure: all[i].OnFailure, Scope: all[i].Scope}
 		v := revisionView{RuleRevision: *r, ByName: called(r.By), Oldest: i == len(all)-1}
 		if number, ok := strings.CutPrefix(v.Why, "rolled back to generation "); ok { // stored in the API's terms
 			v.Why = fmt.Sprintf("rolled back to revision %s", number)

@@ -51,7 +51,8 @@ type ruleBound struct {
 
 // boundsOf lists the limits of the version that judges, or else of the newest one.
 func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) {
-	rule, v := domain.Rule{Name: p.Name}, &p.Versions[0]
+	rule := domain.Rule{Name: p.Name}
+	v := &p.Versions[0]
 	if p.Rule != nil {
 		rule = *p.Rule
 		if active := p.Version(rule.Active); active != nil {

@@ -126,7 +126,8 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	}
 	p.Count = len(entries)
 	if p.Text = lists.Text(entries); len(p.Text) > shownList {
-		p.Text, p.Long = "", true
+		p.Text = ""
+		p.Long = true
 	} else if p.List.Kind == ruleconfig.Words {
 		p.Warnings = lists.Words(p.Text).Warned
 	}
@@ -173,7 +174,8 @@ func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 		}
 		switch f.Get("mode") {
 		case "replace":
-			p.Text, p.Long = f.Get("entries"), false
+			p.Text = f.Get("entries")
+			p.Long = false
 		case "new":
 			p.New = api.RuleListChange{List: f.Get("list"), Kind: f.Get("kind"), Action: f.Get("onHit")}
 			p.First = f.Get("first")
@@ -228,7 +230,8 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 		if err != nil {
 			return nil, "", err
 		}
-		field, text = "file", file+"\n"+text
+		field = "file"
+		text = file + "\n" + text
 		if f.Get("whole") != "" {
 			in.Mode = "replace"
 		}

@@ -70,7 +70,8 @@ func statsIn(stats []api.RuleStats, d domain.Digest, role domain.VersionState) *
 
 // canaryNeeds is what a canary must have judged, and for how long, before it is promoted.
 func canaryNeeds(c *domain.Candidate) (items uint64, wait time.Duration) {
-	items, wait = uint64(c.MinJudged), time.Duration(c.MinSeconds)*time.Second
+	items = uint64(c.MinJudged)
+	wait = time.Duration(c.MinSeconds) * time.Second
 	if items == 0 {
 		items = domain.CanaryJudged
 	}

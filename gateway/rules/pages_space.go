@@ -76,7 +76,8 @@ func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, 
 	}
 	cmd = unchanged(cmp.Or(web.FindRule(&set, f.Get("rule")), &domain.Rule{Name: f.Get("rule")}))
 	if f.Get("do") == "retire" {
-		cmd.Active, cmd.Shadow = domain.Digest{}, nil
+		cmd.Active = domain.Digest{}
+		cmd.Shadow = nil
 		return cmd, nil
 	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())

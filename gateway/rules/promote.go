@@ -45,7 +45,8 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 // promoted is the change that a promotion is.
 func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	cmd := unchanged(r)
-	cmd.Why, cmd.Older = in.Why, in.AllowOlder
+	cmd.Why = in.Why
+	cmd.Older = in.AllowOlder
 	if in.Limits != nil {
 		cmd.Limits = *in.Limits
 	}
@@ -64,13 +65,17 @@ func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	case from == nil:
 		return cmd, domain.Errorf(domain.Conflict, "Rule %s has no shadow or canary to promote.", r.Name)
 	case to == "active":
-		cmd.Active, cmd.Config, cmd.Canary = from.Digest, from.Config, nil
+		cmd.Active = from.Digest
+		cmd.Config = from.Config
+		cmd.Canary = nil
 	case to == "canary" && r.Shadow != nil:
 		next := *r.Shadow
 		if next.Share = in.Share; next.Share == 0 {
 			next.Share = usualShare
 		}
-		next.Auto, next.MinJudged, next.MinSeconds = in.Auto, in.MinJudged, in.MinSeconds
+		next.Auto = in.Auto
+		next.MinJudged = in.MinJudged
+		next.MinSeconds = in.MinSeconds
 		cmd.Canary = &next
 	case to == "canary":
 		return cmd, domain.Errorf(domain.Conflict, "Rule %s has no shadow to promote to canary.", r.Name)

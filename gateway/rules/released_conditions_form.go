@@ -64,14 +64,16 @@ func withCondition(config []byte, edit string, f *edge.Form) ([]byte, error) {
 	if flat := slices.Concat(all[:]...); at >= 0 && at < len(flat) {
 		before = flat[at]
 	}
-	next, home := map[string]any(nil), ""
+	next := map[string]any(nil)
+	home := ""
 	if f.Get("discard") == "" {
 		if next, home, err = formCondition(f, before); err != nil {
 			return nil, err
 		}
 	}
 	for i, name := range conditionLists {
-		list, place := append([]map[string]any{}, all[i]...), len(all[i])
+		list := append([]map[string]any{}, all[i]...)
+		place := len(all[i])
 		if before != nil {
 			if place = min(max(at, 0), len(list)); place == at && at < len(list) {
 				list = slices.Delete(list, at, at+1)

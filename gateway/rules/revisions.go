@@ -33,7 +33,8 @@ func (g *Handlers) ListRevisions(c *edge.Call) error {
 	if len(all) == 0 && name != domain.ConditionsRule {
 		return edge.NotFound()
 	}
-	out, called := make([]api.RuleRevision, len(all)), g.Called(c)
+	out := make([]api.RuleRevision, len(all))
+	called := g.Called(c)
 	for i, r := range all {
 		out[i] = api.RuleRevision{Generation: r.Generation, At: r.At, By: r.By, ByName: called(r.By), Why: r.Why,
 			Active: r.Digest, Version: r.Version, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
@@ -74,7 +75,8 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 	if i < 0 {
 		return domain.Errorf(domain.NotFound, "The rule's history does not contain this generation.")
 	}
-	rev, why := &all[i], cmp.Or(in.Why, fmt.Sprintf("rolled back to generation %d", in.Generation))
+	rev := &all[i]
+	why := cmp.Or(in.Why, fmt.Sprintf("rolled back to generation %d", in.Generation))
 	if !c.Operates() {
 		if rev.Digest.IsZero() {
 			rev.Config = []byte("{}") // a moderator disables the rule by removing its conditions

@@ -51,9 +51,11 @@ func (g *Handlers) ruleCards(c *edge.Call) ([]ruleCard, error) {
 }
 
 func figuresOf(r *domain.Rule, stats []domain.VersionStats) *ruleFigures {
-	digest, role := r.Active, domain.VersionActive
+	digest := r.Active
+	role := domain.VersionActive
 	if digest.IsZero() {
-		digest, role = r.Shadow.Digest, domain.VersionShadow
+		digest = r.Shadow.Digest
+		role = domain.VersionShadow
 	}
 	for i := range stats {
 		if s := &stats[i]; s.Digest == digest && s.Role == string(role) {
@@ -142,7 +144,10 @@ func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice 
 			return "rule-off", nil
 		}
 		cmd := unchanged(p.Rule)
-		cmd.Active, cmd.Shadow, cmd.Canary, cmd.IfMatch = domain.Digest{}, nil, nil, etag
+		cmd.Active = domain.Digest{}
+		cmd.Shadow = nil
+		cmd.Canary = nil
+		cmd.IfMatch = etag
 		return "rule-off", g.sendChange(c, cmd)
 	}
 	return "", domain.Errorf(domain.Invalid, "The state must be on or off.")
@@ -152,7 +157,9 @@ func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice 
 func (p *pluginCard) activation(v *domain.PluginVersion, config []byte, etag uint64) domain.SetRule {
 	r := cmp.Or(p.Rule, &domain.Rule{Name: p.Name})
 	cmd := unchanged(r)
-	cmd.Active, cmd.Config, cmd.IfMatch = v.Digest, config, etag
+	cmd.Active = v.Digest
+	cmd.Config = config
+	cmd.IfMatch = etag
 	keepRest(r, &cmd)
 	return cmd
 }

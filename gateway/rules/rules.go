@@ -177,9 +177,11 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	status, r := 200, web.FindRule(&set, name)
+	status := 200
+	r := web.FindRule(&set, name)
 	if r == nil {
-		status, r = 201, &domain.Rule{}
+		status = 201
+		r = &domain.Rule{}
 	} else if !given {
 		return domain.Errorf(domain.Required, "The rule already exists. Send its ETag in the If-Match header to update it.")
 	}
@@ -285,7 +287,11 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 		return err
 	}
 	cmd := unchanged(r)
-	cmd.Active, cmd.Shadow, cmd.Canary, cmd.IfMatch, cmd.Why = domain.Digest{}, nil, nil, match, in.Why
+	cmd.Active = domain.Digest{}
+	cmd.Shadow = nil
+	cmd.Canary = nil
+	cmd.IfMatch = match
+	cmd.Why = in.Why
 	return g.setRule(c, 200, cmd)
 }
 

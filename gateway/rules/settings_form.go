@@ -99,7 +99,8 @@ func (g *Handlers) SettingsForm(c *edge.Call) error {
 			return err
 		}
 		// The form must carry the ETag of the config that it shows, even if the rule has changed again since.
-		page.pluginTop, page.Settings = top, settings
+		page.pluginTop = top
+		page.Settings = settings
 		return g.renderPlugin(c, status, page, fs)
 	})
 }

@@ -43,7 +43,8 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 	}
 	cmd := unchanged(web.FindRule(&set, trainableRule)) // a rule is never removed from its set
 	cmd.Shadow = &domain.Candidate{Digest: v.Digest, Config: trained.Config}
-	cmd.IfMatch, cmd.Why = trained.RuleChanged, "retrained on moderator decisions"
+	cmd.IfMatch = trained.RuleChanged
+	cmd.Why = "retrained on moderator decisions"
 	trained.Report.Shadow = v.Version
 	c.AuditAction("rule.change")
 	return &trained.Report, g.sendChange(c, cmd)

@@ -112,6 +112,7 @@ func shadowWith(r *domain.Rule, change *api.TuningChange) (*domain.SetRule, erro
 		return nil, domain.Errorf(domain.Precondition, "A rule has changed since this proposal. Run the tuning again.")
 	}
 	cmd := unchanged(r)
-	cmd.Shadow, cmd.Why = &domain.Candidate{Digest: r.Active, Config: config}, "tuned to a review budget"
+	cmd.Shadow = &domain.Candidate{Digest: r.Active, Config: config}
+	cmd.Why = "tuned to a review budget"
 	return &cmd, nil
 }

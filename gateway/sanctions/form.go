@@ -90,9 +90,12 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 	if moderated, err := c.Reach(edge.Moderator); err != nil || !moderated.Has(t.Space) {
 		return cmp.Or(err, domain.Errorf(domain.NotFound, "Ticket not found."))
 	}
-	s.Author, s.Space, s.Ticket = t.Author, t.Space, t.ID
+	s.Author = t.Author
+	s.Space = t.Space
+	s.Ticket = t.ID
 	if t.Outside != nil {
-		s.External, s.ExternalID = true, t.Outside.Writer
+		s.External = true
+		s.ExternalID = t.Outside.Writer
 	}
 	s.Basis.Detected = t.Kind == domain.TicketHeld || t.Automatic
 	if t.Notices > 0 {
@@ -188,7 +191,9 @@ func (v *formView) sanction(c *edge.Call) (s domain.Sanction, err error) {
 		return s, domain.InvalidField("scope", "Choose where the sanction applies.")
 	}
 	s = v.draft
-	s.Reason, s.ServerWide, s.Space = v.Reason, v.Scope == serverScope, ""
+	s.Reason = v.Reason
+	s.ServerWide = v.Scope == serverScope
+	s.Space = ""
 	if !s.ServerWide {
 		s.Space = v.Scope[len(spacePrefix):]
 	}

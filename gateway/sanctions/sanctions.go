@@ -95,7 +95,9 @@ func (g *Handlers) apply(c *edge.Call, s domain.Sanction, policy string) (none d
 	if s.External {
 		s.Author = externalAuthor(s.Space, s.ExternalID)
 	}
-	s.ID, s.By, s.CreatedAt = c.NewID(s.Author.Slot(), meta), c.Who.User, meta.At
+	s.ID = c.NewID(s.Author.Slot(), meta)
+	s.By = c.Who.User
+	s.CreatedAt = meta.At
 	if err = s.Validate(); err == nil && !s.External {
 		err = g.checkAccount(c, &s)
 	}
@@ -129,7 +131,8 @@ func (g *Handlers) lift(c *edge.Call, s domain.Sanction, cmd domain.LiftSanction
 		}
 	}
 	audit(c, &s)
-	cmd.ID, cmd.By = s.ID, c.Who.User
+	cmd.ID = s.ID
+	cmd.By = c.Who.User
 	s, err = g.Services.Sanctions.LiftSanction(c.Context(), cmd)
 	return g.applied(c, s), domain.Wrap(op, err)
 }

@@ -48,7 +48,10 @@ func (g *Handlers) confirmSpammer(c *edge.Call, v *formView, query url.Values) e
 
 // setSpammerBan fills in a permanent ban that removes the author's content, and returns the policy that it cites.
 func (g *Handlers) setSpammerBan(v *formView) (policy string) {
-	v.Kind, v.Hours, v.Remove, v.Reason = "ban", "", true, ""
+	v.Kind = "ban"
+	v.Hours = ""
+	v.Remove = true
+	v.Reason = ""
 	if policy = g.SpamPolicy(spaceOf(v.Scope)); policy == "" {
 		v.Reason = "This is advertising."
 	}

@@ -18,13 +18,16 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description, out.SignUps = s.Description, s.SignUps.Mode()
 	out.AutoLockDays = s.AutoLockDays
-	out.Purpose, out.StaffThreads, out.ImageUploads = s.Purpose, s.StaffThreads, s.ImageUploads
+	out.Purpose = s.Purpose
+	out.StaffThreads = s.StaffThreads
+	out.ImageUploads = s.ImageUploads
 	if a := &s.Announcement; a.Shown(c.At) {
 		out.Announcement = &api.Announcement{Text: a.Text, Until: a.Until, Since: a.Since}
 	}
 	if c.Who != nil && c.Who.Roles.Has(domain.RoleOperator) {
 		out.RefusedDomains = s.RefusedDomains
-		out.MailboxLinks, out.NetworkLinks = new(!s.SignUps.NoMailboxLinks), new(s.SignUps.NetworkLinks)
+		out.MailboxLinks = new(!s.SignUps.NoMailboxLinks)
+		out.NetworkLinks = new(s.SignUps.NetworkLinks)
 		out.HoldLinked = new(!s.SignUps.NoLinkHolds)
 	}
 	if c.Who != nil && c.Who.Roles.Moderates() {

@@ -10,7 +10,8 @@ import (
 
 // InheritedRuleForm turns one server-wide rule on or off in the request's space, and keeps the other settings.
 func (g *Handlers) InheritedRuleForm(c *edge.Call, f *edge.Form) error {
-	name, state := f.Get("inherited"), f.Get("state")
+	name := f.Get("inherited")
+	state := f.Get("state")
 	if !c.Who.Principal().Operates(domain.FirstSpace) {
 		return domain.Errorf(domain.Forbidden, "Only the server’s operators can turn a server-wide rule on or off.")
 	}

@@ -77,7 +77,8 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.Use
 	} else if u.Email, err = account.NormalizeEmail(in.Email); err == nil {
 		var known domain.Credentials
 		known, err = g.Services.Users.Credentials(c.Context(), u.Email)
-		field, u = "email", known.User
+		field = "email"
+		u = known.User
 	}
 	switch {
 	case domain.KindOf(err) == domain.NotFound || u.Removed:

@@ -89,7 +89,8 @@ func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, 
 
 // MemberForm lets somebody in, gives them another role, or takes them out.
 func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
-	in, done := api.NewSpaceMember{Email: f.Get("email"), Role: f.Get("role")}, "noted"
+	in := api.NewSpaceMember{Email: f.Get("email"), Role: f.Get("role")}
+	done := "noted"
 	if in.ID, err = f.ID("id"); err != nil {
 		return err
 	}

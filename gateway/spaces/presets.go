@@ -75,7 +75,8 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	if err := cmp.Or(findErr, c.Needs(domain.Format6), err); err != nil {
 		return api.RulePreset{}, err
 	}
-	steps, without := p.Plan(state), slices.Clone(space.Without)
+	steps := p.Plan(state)
+	without := slices.Clone(space.Without)
 	switch {
 	case match != domain.AnyMatch && match != state.Space.Generation:
 		err = domain.Errorf(domain.Precondition,

@@ -17,8 +17,12 @@ func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	out := make([]api.Space, len(all))
 	for i, s := range all {
 		if !roles[s.Slug].Moderates() && !c.Self().Viewer().Moderates {
-			s.CreatedBy, s.TextsPerMinute, s.FuelPerSecond, s.Without = domain.ID{}, 0, 0, nil
-			s.Trial, s.ForbidKeyTrials = false, false
+			s.CreatedBy = domain.ID{}
+			s.TextsPerMinute = 0
+			s.FuelPerSecond = 0
+			s.Without = nil
+			s.Trial = false
+			s.ForbidKeyTrials = false
 		}
 		s.ImageUploads = c.Edge.ImageUploads(&s)
 		out[i] = api.Space{Space: s, Role: roles[s.Slug].SpaceRole()}
@@ -70,7 +74,8 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	// A tenant of the Moderation API does not start to store images because the forum does.
 	s.InheritImageUploads = in.Purpose != domain.PurposeModeration && g.Knows(domain.Format8)
 	meta, err := c.Meta()
-	format, hasPreset := domain.SpaceFormat, in.Preset != "" && in.Preset != presets.Default
+	format := domain.SpaceFormat
+	hasPreset := in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
 		format = domain.Format6
 		if _, err = presets.Find(in.Preset); err == nil {

@@ -49,7 +49,8 @@ func (g *Handlers) trial(c *edge.Call) (api.TrialReport, error) {
 		results.Examples = nil
 	}
 	r := trialReport(&results)
-	r.ID, r.Active = space.TrialID(), space.Trial
+	r.ID = space.TrialID()
+	r.Active = space.Trial
 	r.StartedAt, r.EndedAt = space.TrialStartedAt.UTC(), space.TrialEndedAt.UTC()
 	return r, nil
 }
@@ -80,11 +81,13 @@ func differenceOf(r *api.TrialReport, e *api.TrialEstimate) (d trialDifference) 
 	if e == nil {
 		return d
 	}
-	d.TrialEstimate, d.Fewer = *e, e.Value < 0
+	d.TrialEstimate = *e
+	d.Fewer = e.Value < 0
 	if d.Fewer {
 		d.Value, d.Low, d.High = -e.Value, -e.High, -e.Low
 	}
-	rules, incumbent := r.Groups[0], r.Groups[1]
+	rules := r.Groups[0]
+	incumbent := r.Groups[1]
 	d.Exact = rules.Reviewed+incumbent.Reviewed == r.Disagreements
 	return d
 }

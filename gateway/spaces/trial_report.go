@@ -53,7 +53,8 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 		}
 		r.Groups, r.Items, r.Reviewed = append(r.Groups, out), r.Items+t.Items, r.Reviewed+t.Reviewed
 		if g.group.Disagreement() {
-			r.Disagreements, reviewed = r.Disagreements+t.Items, reviewed+t.Reviewed
+			r.Disagreements = r.Disagreements + t.Items
+			reviewed = reviewed + t.Reviewed
 			r.ReviewsNeeded += max(min(t.Items, domain.TrialReviews)-t.Reviewed, 0)
 		}
 	}
@@ -74,7 +75,8 @@ func trialReport(results *domain.TrialResults) api.TrialReport {
 
 // conclusion compares the items that only the rules stopped with those that only the incumbent stopped.
 func conclusion(ours, theirs groupEstimate) string {
-	caught, stopped := estimate.Compare(ours.violations, theirs.violations), estimate.Compare(ours.good, theirs.good)
+	caught := estimate.Compare(ours.violations, theirs.violations)
+	stopped := estimate.Compare(ours.good, theirs.good)
 	switch {
 	case caught > 0 && stopped > 0:
 		return api.TrialRulesStricter
@@ -109,7 +111,8 @@ func isSettled(ours, theirs groupEstimate) bool {
 
 // better reports whether a filter is clearly ahead in one respect, and cannot be behind by as much in the other.
 func better(a, b groupEstimate) bool {
-	caught, spared := a.violations.Minus(b.violations), b.good.Minus(a.good)
+	caught := a.violations.Minus(b.violations)
+	spared := b.good.Minus(a.good)
 	outweighs := func(gain, other estimate.Interval) bool { return gain.Low+other.Low > 0 }
 	return (estimate.Compare(a.violations, b.violations) > 0 && outweighs(caught, spared)) ||
 		(estimate.Compare(b.good, a.good) > 0 && outweighs(spared, caught))

@@ -95,7 +95,8 @@ func (g *Handlers) finish(c *edge.Call, p *edge.OIDCProvider, f *flow, u *oidccl
 		g.Log.Warn("an identity provider returned incomplete claims", slog.String("provider", p.Name),
 			slog.String("problem", warning), slog.String("request", edge.RequestID(c.RequestCtx)))
 	}
-	v, next := verified{u, p}, g.SafeNext(string(f.Next))
+	v := verified{u, p}
+	next := g.SafeNext(string(f.Next))
 	switch f.Purpose {
 	case toLink:
 		return g.link(c, v, next)

@@ -139,13 +139,16 @@ func (e *editor) read(f *edge.Form) api.NewOIDCProvider {
 	if !e.Saved {
 		p.Name = cmp.Or(strings.TrimSpace(f.Get("name")), e.Name)
 	}
-	groups, spaces, roles := f.Values["group"], f.Values["groupSpace"], f.Values["groupRole"]
+	groups := f.Values["group"]
+	spaces := f.Values["groupSpace"]
+	roles := f.Values["groupRole"]
 	for i := range min(len(groups), len(spaces), len(roles)) {
 		if group := strings.TrimSpace(groups[i]); group != "" {
 			p.Roles = append(p.Roles, domain.OIDCRoleMapping{Group: group, Space: spaces[i], Role: roles[i]})
 		}
 	}
-	in, secret := api.NewOIDCProvider{OIDCProvider: p}, f.Get("secret")
+	in := api.NewOIDCProvider{OIDCProvider: p}
+	secret := f.Get("secret")
 	if secret != "" || f.Get("removeSecret") != "" {
 		in.ClientSecret = &secret
 	}

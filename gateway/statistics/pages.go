@@ -103,7 +103,8 @@ func lengthText(seconds int) string {
 // charts draws what there is to see at a glance.
 func charts(s *api.Statistics) []chart {
 	draw := func(id, title string, series []string, of func(p *api.Period) []uint64) chart {
-		starts, values := make([]time.Time, len(s.Periods)), make([][]uint64, len(s.Periods))
+		starts := make([]time.Time, len(s.Periods))
+		values := make([][]uint64, len(s.Periods))
 		for i := range s.Periods {
 			starts[i], values[i] = s.Periods[i].From, of(&s.Periods[i])
 		}

@@ -46,7 +46,8 @@ type ruleName struct{ rule, name string }
 // which it was drawn, raised to cover the samples of the same status that have no review. Those are not missing at
 // random: for example, moderators cannot review the held content that they decided themselves.
 func weigher(groups []domain.QualityGroup) func(*domain.QualityJudgments) float64 {
-	drawn, reviewed := map[domain.Status]float64{}, map[domain.Status]float64{}
+	drawn := map[domain.Status]float64{}
+	reviewed := map[domain.Status]float64{}
 	inverse := func(j *domain.QualityJudgments) float64 { return domain.QualityFullRate / float64(j.Rate) }
 	for i := range groups {
 		if j := &groups[i].Judgments; j.Automatic != 0 {
@@ -77,7 +78,8 @@ func confusions(groups []domain.QualityGroup) (all map[ruleName]*confusion, heav
 	}
 	weigh := weigher(groups)
 	for i := range groups {
-		g, j := &groups[i], &groups[i].Judgments
+		g := &groups[i]
+		j := &groups[i].Judgments
 		if j.Automatic == 0 {
 			continue
 		}
@@ -166,7 +168,8 @@ func agreements(groups []domain.QualityGroup) (all []api.QualityAgreement) {
 
 // qualityOf computes the statistics, except for the moderators' names.
 func qualityOf(counts domain.QualityCounts) api.QualityStatistics {
-	rules, moderators := accuracies(counts.Groups), agreements(counts.Groups)
+	rules := accuracies(counts.Groups)
+	moderators := agreements(counts.Groups)
 	s := api.QualityStatistics{Open: counts.Open, BacklogFull: counts.Full, Overall: rules[0], Rules: rules[1:],
 		Agreement: moderators[0], Moderators: moderators[1:]}
 	for _, g := range counts.Groups {

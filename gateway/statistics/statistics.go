@@ -27,9 +27,13 @@ const day = 24 * time.Hour
 
 // begins are the beginnings of all periods up to the one in which now is, and behind them the end of that.
 func begins(by string, now time.Time) (at []time.Time) {
-	last, length, n := now.UTC().Truncate(day), day, days
+	last := now.UTC().Truncate(day)
+	length := day
+	n := days
 	if by == byWeek {
-		last, length, n = last.AddDate(0, 0, -(int(last.Weekday())+6)%7), 7*day, weeks
+		last = last.AddDate(0, 0, -(int(last.Weekday())+6)%7)
+		length = 7 * day
+		n = weeks
 	}
 	for i := range n + 1 {
 		at = append(at, last.Add(time.Duration(i-n+1)*length))

@@ -223,7 +223,8 @@ func (g *Handlers) publish(c *edge.Call, in *api.PublishReport) (domain.Transpar
 		return r, err
 	}
 	round(&r)
-	r.Note, r.PublishedAt = strings.TrimSpace(in.Note), c.At
+	r.Note = strings.TrimSpace(in.Note)
+	r.PublishedAt = c.At
 	return r, g.changeReports(c, &domain.PublishReport{Report: r})
 }
 

@@ -26,12 +26,14 @@ func (g *Handlers) reportedVersions(c *edge.Call, v *reviewView) (all []*earlier
 		return nil, nil
 	}
 	// Rules, integrations and earlier releases record only the ticket's revision.
-	versions, onlyRevision := v.reported, len(v.reported) == 0 || v.reported[0].Rev != v.Rev
+	versions := v.reported
+	onlyRevision := len(v.reported) == 0 || v.reported[0].Rev != v.Rev
 	if onlyRevision {
 		versions = slices.Concat([]domain.ReportedVersion{{Rev: v.Rev}}, versions)
 	}
 	for i, version := range versions {
-		fields, replaced := v.Item.PublicFields, version.Rev < v.Item.Content.Rev
+		fields := v.Item.PublicFields
+		replaced := version.Rev < v.Item.Content.Rev
 		if replaced {
 			item, err := g.revision(c, version.Rev, v.Decisions)
 			if err != nil {
@@ -67,7 +69,8 @@ func reportedProfiles(now domain.PublicFields, versions []domain.ReportedVersion
 // published one. It returns nil if there is none.
 func (g *Handlers) previousVersion(c *edge.Call, v *reviewView) (*earlierVersion, error) {
 	if d := domain.TakenDown(v.Decisions, v.Rev); v.Kind == domain.TicketHeld && d != nil {
-		rev, edited := d.Rev, d.Editor != nil
+		rev := d.Rev
+		edited := d.Editor != nil
 		amended := func(o domain.Decision) bool { return o.Rev == rev && o.Editor != nil }
 		for edited && slices.ContainsFunc(v.Decisions, amended) {
 			rev-- // to the author's own words
@@ -78,7 +81,8 @@ func (g *Handlers) previousVersion(c *edge.Call, v *reviewView) (*earlierVersion
 		}
 		if item != nil {
 			version := compare(v.Item, item.PublicFields())
-			version.Edited, version.Removed = edited, !edited
+			version.Edited = edited
+			version.Removed = !edited
 			return version, nil
 		}
 	}

@@ -67,7 +67,8 @@ var labelNames = map[string]string{
 func (*reviewView) Labels(o domain.RuleOutcome) (all []labelView) {
 	sure := o.Sure()
 	for i, label := range o.Labels {
-		view, decisive := labelView{Name: cmp.Or(labelNames[label], strings.ReplaceAll(label, "_", " "))}, false
+		view := labelView{Name: cmp.Or(labelNames[label], strings.ReplaceAll(label, "_", " "))}
+		decisive := false
 		if len(o.LabelScores) == len(o.Labels) {
 			view.Percent = int(o.LabelScores[i]) * 100 / domain.FullScore
 			decisive = o.Action >= domain.ActionFlag && o.LabelScores[i] >= o.Score

@@ -48,7 +48,8 @@ func (g *Handlers) NextTicket(c *edge.Call) error {
 // nextSearches returns where to look for the next ticket, in order. After a decision, urgent tickets come first: they
 // may have arrived above the moderator's position in the list.
 func nextSearches(filter domain.TicketFilter, previous *domain.Ticket) []domain.TicketFilter {
-	urgent, below := filter, filter
+	urgent := filter
+	below := filter
 	urgent.Priority, below.From = domain.PriorityUrgent, filter.PlaceOf(previous)
 	if previous.State == domain.TicketClosed && previous.Rank().Priority != domain.PriorityUrgent {
 		return []domain.TicketFilter{urgent, below, filter}

@@ -166,7 +166,8 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 		err = domain.Errorf(domain.Forbidden, "")
 	}
 	if f.Mine {
-		filter.Claimant, filter.At = c.Who.User, c.At
+		filter.Claimant = c.Who.User
+		filter.At = c.At
 	}
 	return f, filter, err
 }
@@ -174,7 +175,8 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 // above returns where the list starts while a ticket is open: at the top if the ticket is near it, so that the list
 // stays in place, and otherwise a few tickets earlier.
 func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
-	f.From, f.Oldest = at, false
+	f.From = at
+	f.Oldest = false
 	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueInSight})
 	if err != nil || before.Next == "" || len(before.Tickets) <= queueBefore {
 		return domain.TicketPlace{}, domain.Wrap("gateway.above", err)

@@ -241,9 +241,11 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 	if out.Comment, err = edge.OptionalID(get("comment")); err != nil {
 		return out, err
 	}
-	item, id := domain.KindPost, out.Post
+	item := domain.KindPost
+	id := out.Post
 	if !out.Comment.IsZero() {
-		item, id = domain.KindComment, out.Comment
+		item = domain.KindComment
+		id = out.Comment
 	}
 	if out.Item, err = g.about(c, kind, item, id); err != nil {
 		return out, err
@@ -356,9 +358,12 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 	if r.Item != nil {
 		cmd.Item, cmd.Subject, cmd.Rev, cmd.Author = domain.KindPost, r.Post, r.Item.Content.Rev, r.Item.Author.ID
 		if !r.Comment.IsZero() {
-			cmd.Item, cmd.Subject, cmd.Post = domain.KindComment, r.Comment, r.Post
+			cmd.Item = domain.KindComment
+			cmd.Subject = r.Comment
+			cmd.Post = r.Post
 		}
-		slot, cmd.Space = cmd.Author.Slot(), r.Item.Content.Space
+		slot = cmd.Author.Slot()
+		cmd.Space = r.Item.Content.Space
 	}
 	if r.Kind == domain.TicketAppeal {
 		return g.lodge(c, cmd)

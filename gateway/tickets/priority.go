@@ -34,9 +34,11 @@ func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
 	v := dueView{TicketDue: g.dueFor(c, t), Band: "Low", Class: "plain"}
 	switch v.Priority {
 	case domain.PriorityUrgent:
-		v.Band, v.Class = "Urgent", "bad"
+		v.Band = "Urgent"
+		v.Class = "bad"
 	case domain.PriorityNormal:
-		v.Band, v.Class = "Normal", "role"
+		v.Band = "Normal"
+		v.Class = "role"
 	}
 	switch span := v.DueAt.Sub(c.At).Abs().Round(time.Minute); {
 	case span >= 2*day:
@@ -68,7 +70,8 @@ func (g *Handlers) pressing(c *edge.Call, spaces []string) (urgent, overdue int,
 	if err != nil {
 		return 0, 0, domain.Wrap("gateway.pressing", err)
 	}
-	urgent, overdue = n.Open[domain.PriorityUrgent], n.Overdue[0]
+	urgent = n.Open[domain.PriorityUrgent]
+	overdue = n.Overdue[0]
 	hidden, err := c.ReportsAboutCaller(spaces)
 	for _, t := range hidden {
 		if t.Rank().Priority == domain.PriorityUrgent {

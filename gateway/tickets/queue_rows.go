@@ -13,6 +13,7 @@ func (t *queueTicket) setDecidable(item domain.SearchHit) {
 		return
 	}
 	if text, revision := web.HeldText(item); text != "" && (!reported || revision == t.Rev) {
-		t.Begins, t.Revision = text, revision
+		t.Begins = text
+		t.Revision = revision
 	}
 }

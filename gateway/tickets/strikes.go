@@ -61,7 +61,8 @@ func (g *Handlers) suggestSanction(c *edge.Call, t *domain.Ticket,
 	}
 	s := &suggestedSanction{StrikeThreshold: *threshold, Reached: r.Points, Policy: r.Strikes[0].Policy.ID}
 	if g.Policies(t.Space).Find(s.Policy) == nil {
-		s.Policy, s.Reason = "", domain.StrikeSanctionReason
+		s.Policy = ""
+		s.Reason = domain.StrikeSanctionReason
 	}
 	return s, nil
 }

@@ -32,7 +32,8 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 	if err != nil {
 		return domain.Wrap("gateway.listTickets", err)
 	}
-	items, called := make([]api.Ticket, len(found.Tickets)), g.Called(c)
+	items := make([]api.Ticket, len(found.Tickets))
+	called := g.Called(c)
 	for i := range found.Tickets {
 		t := &found.Tickets[i]
 		v := domain.Viewer{ID: c.Who.User, Moderates: !t.MemberView}
@@ -62,12 +63,14 @@ func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.Tick
 	case named != "":
 		f.Spaces = []string{strings.TrimPrefix(named, edge.FirstSpaceName)}
 	case len(moderated.Spaces) > 0:
-		f.Spaces, f.Own = moderated.Spaces, v.ID
+		f.Spaces = moderated.Spaces
+		f.Own = v.ID
 	}
 	if !moderated.Any() {
 		f.Opener = v.ID
 	}
-	mine, order := false, ""
+	mine := false
+	order := ""
 	for name, take := range map[string]func(string) error{
 		"state":     func(s string) error { return f.State.UnmarshalText([]byte(s)) },
 		"kind":      func(s string) error { return f.Kind.UnmarshalText([]byte(s)) },

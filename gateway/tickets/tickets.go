@@ -96,7 +96,9 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		}
 		cmd.Kind, cmd.Space = domain.TicketSupport, c.Slug()
 	case "report":
-		cmd.Kind, cmd.Item, cmd.Subject = domain.TicketReport, in.SubjectKind, in.Subject
+		cmd.Kind = domain.TicketReport
+		cmd.Item = in.SubjectKind
+		cmd.Subject = in.Subject
 		if err = cmp.Or(c.CheckApproval(), g.reported(c, &cmd, in.PostID)); err != nil {
 			return err
 		}
@@ -134,7 +136,10 @@ func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID
 	if cmd.Item == domain.KindComment && !post.IsZero() && item.Post != post {
 		return edge.NotFound()
 	}
-	cmd.Author, cmd.Rev, cmd.Post, cmd.Space = item.Author.ID, item.Content.Rev, item.Post, item.Content.Space
+	cmd.Author = item.Author.ID
+	cmd.Rev = item.Content.Rev
+	cmd.Post = item.Post
+	cmd.Space = item.Content.Space
 	cmd.Reported = item.AsReported(cmd.Rev)
 	return nil
 }

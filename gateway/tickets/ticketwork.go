@@ -175,7 +175,8 @@ func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.Ticke
 		}
 		cmd.Post = hit.Comment.Post
 	}
-	cmd.Author, cmd.Space = authorOf(hit), content.Space
+	cmd.Author = authorOf(hit)
+	cmd.Space = content.Space
 	viewer, err := c.ViewerIn(cmd.Space)
 	switch own := cmd.Author == c.Who.User; {
 	case err != nil && !(own && c.OutOfReach(cmp.Or(cmd.Post, cmd.Subject), cmd.Space, err)):
@@ -192,7 +193,8 @@ func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.Ticke
 		return none, domain.Wrap(op, err)
 	}
 	if n := len(decided); n > 0 {
-		cmd.Origin, cmd.OriginBy = decided[n-1].Ticket, decided[n-1].By
+		cmd.Origin = decided[n-1].Ticket
+		cmd.OriginBy = decided[n-1].By
 	}
 	cmd.Kind, cmd.Rev, cmd.By, cmd.ID = domain.TicketAppeal, content.Rev, c.Who.Principal(), c.NewID(cmd.Author.Slot(), cmd.Meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)

@@ -13,7 +13,8 @@ var (
 // Script translates the texts of a script. The values within one are its numbered places.
 func Script(source string, say Say) string {
 	return literals.ReplaceAllStringFunc(source, func(literal string) string {
-		quote, text := literal[:1], literal[1:len(literal)-1]
+		quote := literal[:1]
+		text := literal[1 : len(literal)-1]
 		found := values.FindAllString(text, -1)
 		english := text
 		for i, v := range found {

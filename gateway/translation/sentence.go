@@ -66,7 +66,8 @@ func words(text string) (all []piece) {
 		} else if next < 0 {
 			next = len(text)
 		}
-		all, text = append(all, piece{text: text[:next]}), text[next:]
+		all = append(all, piece{text: text[:next]})
+		text = text[next:]
 	}
 	return all
 }
@@ -108,7 +109,8 @@ func tagName(p piece) (name string, closes bool) {
 // run translates what stands between two tags that no sentence goes across. If it has words of its own it is a
 // sentence, with the elements in it; else each element has its own.
 func (p *page) run(all []piece) string {
-	from, to := 0, len(all)
+	from := 0
+	to := len(all)
 	for from < to && p.stays(all[from]) {
 		from++
 	}
@@ -159,7 +161,8 @@ func whole(all []piece) string {
 // sentenceOf looks a sentence up. What has no words of its own is a place in it: {1}; an element that has some is
 // <1>…</1>.
 func (p *page) sentenceOf(all []piece) string {
-	before, after := "", ""
+	before := ""
+	after := ""
 	if s := all[0].text; all[0].end == "" {
 		rest := strings.TrimLeft(s, " \n\t")
 		before, all[0].text = s[:len(s)-len(rest)], rest

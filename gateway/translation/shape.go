@@ -57,7 +57,8 @@ func (s *shape) match(sentence string) (found []string, ok bool) {
 		if !ok {
 			return nil, false
 		}
-		found, rest = append(found, text), after
+		found = append(found, text)
+		rest = after
 	}
 	return append(found, rest), true
 }

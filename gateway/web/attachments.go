@@ -19,7 +19,8 @@ func Thumbnails(author domain.Author, images *domain.Images) []api.Attachment {
 	for i := range all {
 		width, height := api.FitImage(all[i].Width, all[i].Height, api.ThumbnailSide)
 		if height > maxShownHeight {
-			width, height = max(1, width*maxShownHeight/height), maxShownHeight
+			width = max(1, width*maxShownHeight/height)
+			height = maxShownHeight
 		}
 		all[i].Width, all[i].Height = width, height
 	}

@@ -61,7 +61,8 @@ func (g *Web) LinkedAuthors(c *edge.Call, author domain.ID, space string) (all [
 		case unknown != nil:
 			var stored domain.AuthorLinks
 			stored, err = g.Services.AuthorLinks.AuthorLinks(c.Context(), a.ID)
-			out.Name, out.External = stored.ExternalID, true
+			out.Name = stored.ExternalID
+			out.External = true
 		case moderated.All || (a.Ban != nil && !a.Ban.ServerWide) || g.wroteIn(c, space, a.ID):
 			out.Name, out.Unconfirmed = u.Name, a.Shares(domain.LinkMailbox) && !u.Verified && !u.Removed
 		case a.Ban == nil:

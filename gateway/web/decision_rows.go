@@ -23,7 +23,9 @@ func (g *Web) DecisionRows(c *edge.Call, all ...domain.Decision) (rows []Decisio
 	for _, d := range all {
 		edge.NameDecision(&d, called)
 		item, _ := g.Services.Moderation.Seen(c.Context(), d.ID) // the row can do without the text
-		row, post, space := DecisionRow{Decision: d}, cmp.Or(d.Post, item.Post), d.Space
+		row := DecisionRow{Decision: d}
+		post := cmp.Or(d.Post, item.Post)
+		space := d.Space
 		if d.Kind == domain.KindPost {
 			post = d.Subject
 		}

@@ -27,7 +27,8 @@ func withHighlighting(rest string) string {
 			return b.String() + rest
 		}
 		at := strings.LastIndex(before, start)
-		head, code := before[:at], before[at+len(start):]
+		head := before[:at]
+		code := before[at+len(start):]
 		if caption, ok := strings.CutSuffix(head, "</small>\n"); ok {
 			language, _, _ := strings.Cut(caption[strings.LastIndexByte(caption, '>')+1:], " ")
 			if colored, ok := highlighter().HTML(language, html.UnescapeString(code)); ok {

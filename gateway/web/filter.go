@@ -66,7 +66,9 @@ func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err 
 	if urgent, err = c.Query("urgent"); err != nil {
 		return f, t, err
 	}
-	f.Mine, f.Escalated, f.Urgent = mine != "", escalated != "", urgent != ""
+	f.Mine = mine != ""
+	f.Escalated = escalated != ""
+	f.Urgent = urgent != ""
 	t = domain.TicketFilter{State: domain.TicketOpen, Escalated: f.Escalated, NoRules: !operator, Oldest: true,
 		Due: g.Site().QueueSettings()}
 	if f.Urgent {

@@ -16,9 +16,11 @@ const rowTextBytes = 1500
 func HeldText(item domain.SearchHit) (text string, revision uint32) {
 	var f domain.PublicFields
 	if p := item.Post; p != nil {
-		f, revision = markdown.ReadableFields(p.Format, p.PublicFields()), p.Rev
+		f = markdown.ReadableFields(p.Format, p.PublicFields())
+		revision = p.Rev
 	} else if m := item.Comment; m != nil {
-		f, revision = markdown.ReadableFields(m.Format, m.PublicFields()), m.Rev
+		f = markdown.ReadableFields(m.Format, m.PublicFields())
+		revision = m.Rev
 	}
 	var parts []string
 	for _, field := range domain.AllPublicFields() {

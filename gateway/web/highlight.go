@@ -78,7 +78,8 @@ func (g *Web) MarkersOf(ctx context.Context, decisions ...domain.Decision) ([]*w
 func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) {
 	rules := g.Services.Plugins
 	if space, name, ok := strings.Cut(rule, "/"); ok {
-		rules, rule = g.Services.Spaces.Rules(space), name
+		rules = g.Services.Spaces.Rules(space)
+		rule = name
 	}
 	set, err := rules.RuleSet(ctx)
 	if r := FindRule(&set, rule); r != nil {
@@ -111,7 +112,8 @@ func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	defer m.mu.Unlock()
 	m.entries += max(len(list), leastReady)
 	if m.ready == nil || m.entries > mostReady {
-		m.ready, m.entries = map[[sha256.Size]byte]*words.Marker{}, len(list)
+		m.ready = map[[sha256.Size]byte]*words.Marker{}
+		m.entries = len(list)
 	}
 	m.ready[key] = ready
 	return ready

@@ -64,7 +64,8 @@ func (g *Web) metadataOf(c *edge.Call, status int, v *View) *metadata {
 	case "/":
 		m.Title = g.SiteName()
 	case "/spaces/{space}":
-		path, m.Title = LinkToSpace(c.Space.Slug), c.Space.Name
+		path = LinkToSpace(c.Space.Slug)
+		m.Title = c.Space.Name
 	case "/rules":
 		m.Description = g.Summary(domain.PlainText, g.Site().Rules)
 	case "/privacy":

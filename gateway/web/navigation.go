@@ -136,7 +136,8 @@ func selectedSpace(c *edge.Call, moderated edge.Reach) string {
 func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 	spaces, _ := c.Spaces() // no page fails because its navigation is incomplete
 	spaces = slices.DeleteFunc(spaces, func(s domain.Space) bool { return !moderated.Has(s.Slug) })
-	slug, current := selectedSpace(c, moderated), currentPage(c.Route.Pattern)
+	slug := selectedSpace(c, moderated)
+	current := currentPage(c.Route.Pattern)
 	// A server for one blog or app keeps that site in a space, which its owner need not notice in everyday work.
 	everyday := []string{overviewPage, queuePage, contentPage, embedPage, importsPage, LearningPath}
 	if slug != "" && slices.Contains(everyday, current) && g.OnlySite(c) != "" {
@@ -158,7 +159,8 @@ func (g *Web) adminNavOf(c *edge.Call, moderated edge.Reach) *adminNav {
 			nav.Sections = append(nav.Sections, link)
 		}
 		if link.Current {
-			nav.Tabs, nav.Expanded = nav.links(section.tabs, current), section.advanced
+			nav.Tabs = nav.links(section.tabs, current)
+			nav.Expanded = section.advanced
 		}
 	}
 	return nav

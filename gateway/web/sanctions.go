@@ -91,7 +91,8 @@ func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) 
 	for i := range all {
 		s := &all[i]
 		if t != nil && s.ID == t.Sanction {
-			p.Appealed, p.CanApply = &g.SanctionViews(c, *s)[0], false
+			p.Appealed = &g.SanctionViews(c, *s)[0]
+			p.CanApply = false
 		}
 		if t != nil && s.Active(c.At) && s.Removal.State != 0 && s.Covers(t.Space) {
 			p.CanBan = false

@@ -29,7 +29,8 @@ func NewStaffFields(space string, f domain.PublicFields, by ...*words.Marker) St
 		out.Images[i].MarkedAlt = Marked(out.Images[i].Alt, by...)
 	}
 	for _, field := range domain.AllPublicFields() {
-		shown, mark := StaffField{PublicField: field}, Marked
+		shown := StaffField{PublicField: field}
+		mark := Marked
 		if field.Name == domain.FieldTags {
 			mark = markedTag
 		}

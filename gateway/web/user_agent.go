@@ -29,7 +29,8 @@ func agentText(l *translation.Language, agent string) string {
 		}
 		return ""
 	}
-	browser, system := find(browsers), find(systems)
+	browser := find(browsers)
+	system := find(systems)
 	switch {
 	case browser != "" && system != "":
 		return browser + l.Say(" on ") + system

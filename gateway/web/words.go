@@ -138,7 +138,9 @@ var profileNotices = map[string]string{"name": "A moderator changed your name", 
 
 // NoticeText returns the headline of a notification, in English.
 func NoticeText(n domain.Notice) string {
-	what, c, who := "post", new(domain.Content), ""
+	what := "post"
+	c := new(domain.Content)
+	who := ""
 	if n.Post != nil {
 		c, who = &n.Post.Content, domain.Isolated(n.Post.Author.Name)
 	} else if n.Comment != nil {

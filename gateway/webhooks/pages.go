@@ -218,7 +218,8 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	url, events := f.Get("url"), edge.OrEmpty(f.Values["event"])
+	url := f.Get("url")
+	events := edge.OrEmpty(f.Values["event"])
 	if _, err := g.change(c, id, &api.NewWebhook{URL: &url, Events: &events}, meta); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
 			entered := formOf(url, events)
@@ -230,7 +231,8 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 
 // SwitchForm switches a webhook on or off.
 func (g *Handlers) SwitchForm(c *edge.Call, f *edge.Form) error {
-	on, done := f.Get("on") != "", "hook-off"
+	on := f.Get("on") != ""
+	done := "hook-off"
 	if on {
 		done = "hook-on"
 	}

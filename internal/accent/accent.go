@@ -38,7 +38,8 @@ type Palette struct {
 
 // Palette returns the shades that keep MinContrast.
 func (c Color) Palette() Palette {
-	black, white := Color{}, Color{255, 255, 255}
+	black := Color{}
+	white := Color{255, 255, 255}
 	const minOutline = 2 // a button that is nearly black would be lost on a dark page
 	return Palette{
 		Fill:      c.shift(black, white, MinContrast).shift(white, black, minOutline),
@@ -69,7 +70,8 @@ func (c Color) Mix(other Color, percent int) Color {
 
 // Contrast returns the contrast ratio of two colors, from 1 to 21.
 func Contrast(a, b Color) float64 {
-	x, y := a.luminance(), b.luminance()
+	x := a.luminance()
+	y := b.luminance()
 	return (max(x, y) + 0.05) / (min(x, y) + 0.05)
 }
 

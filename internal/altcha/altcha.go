@@ -67,7 +67,8 @@ func (s Signer) signParameters(p *Parameters) string {
 
 // New returns a challenge whose solution is counter. A client derives that many keys, and one more.
 func (s Signer) New(purpose string, counter uint32, expires time.Time) (Challenge, error) {
-	nonce, salt := make([]byte, 16), make([]byte, 16)
+	nonce := make([]byte, 16)
+	salt := make([]byte, 16)
 	_, _ = rand.Read(nonce) // never fails
 	_, _ = rand.Read(salt)
 	key, err := pbkdf2.Key(sha256.New, string(binary.BigEndian.AppendUint32(nonce, counter)), salt, iterations, keyLength)

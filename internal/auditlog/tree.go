@@ -54,7 +54,8 @@ func NewEntry(r domain.AuditRecord) domain.AuditEntry {
 		return domain.AuditSeal{Salt: hashList(group, string(r.Salt), string(r.ID[:]))[:16]}
 	}
 	e := domain.AuditEntry{AuditRecord: r, NameSeal: seal("name"), SubjectSeal: seal("subject")}
-	e.ID, e.Salt = domain.CommandID{}, nil
+	e.ID = domain.CommandID{}
+	e.Salt = nil
 	return e
 }
 
@@ -67,7 +68,9 @@ func EraseName(e *domain.AuditEntry) {
 // EraseSubject erases the target, the person and the details, and leaves the entry's leaf unchanged.
 func EraseSubject(e *domain.AuditEntry) {
 	e.SubjectSeal = domain.AuditSeal{Hash: subjectHash(e)}
-	e.Target, e.Person, e.Details = "", domain.ID{}, nil
+	e.Target = ""
+	e.Person = domain.ID{}
+	e.Details = nil
 }
 
 func nameHash(e *domain.AuditEntry) []byte {

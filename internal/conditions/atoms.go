@@ -116,10 +116,12 @@ func (a *atom) implies(b *atom) bool {
 
 // excludes reports whether b is false whenever a is true, for a field that has one value.
 func (a *atom) excludes(b *atom) bool {
-	x, y := a.folded, b.folded
+	x := a.folded
+	y := b.folded
 	switch {
 	case a.op == OpInDomains && b.op == a.op:
-		x, y = "."+strings.TrimPrefix(x, "."), "."+strings.TrimPrefix(y, ".")
+		x = "." + strings.TrimPrefix(x, ".")
+		y = "." + strings.TrimPrefix(y, ".")
 		return !strings.HasSuffix(x, y) && !strings.HasSuffix(y, x)
 	case a.op == OpEquals && b.isLiteral():
 		return !strings.Contains(x, y) || (b.op == OpStartsWith && !strings.HasPrefix(x, y)) ||
@@ -169,9 +171,11 @@ func someNumberFits(all []literal) bool {
 	low, high := rangeOf(f)
 	candidates := []float64{low, high}
 	for _, l := range all {
-		below, above := math.Nextafter(l.number, math.Inf(-1)), math.Nextafter(l.number, math.Inf(1))
+		below := math.Nextafter(l.number, math.Inf(-1))
+		above := math.Nextafter(l.number, math.Inf(1))
 		if f.Whole || f.Choices != nil || f.No != "" {
-			below, above = l.number-1, l.number+1
+			below = l.number - 1
+			above = l.number + 1
 		}
 		candidates = append(candidates, below, l.number, above)
 	}

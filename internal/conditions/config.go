@@ -177,9 +177,11 @@ func (n *Node) children(path string) iter.Seq2[string, *Node] {
 			yield(path+".not", n.Not)
 			return
 		}
-		name, list := ".all", n.All
+		name := ".all"
+		list := n.All
 		if n.All == nil {
-			name, list = ".any", n.Any
+			name = ".any"
+			list = n.Any
 		}
 		for i := range list {
 			if !yield(index(path+name, i), &list[i]) {

@@ -89,7 +89,9 @@ func (n *Node) key() string {
 
 // Flaw returns the first flaw in the condition of the i-th rule as an [*Error], or nil. The rule must be valid.
 func (c *Config) Flaw(env Environment, i int) error {
-	path, when, s := index("rules", i)+".when", &c.Rules[i].When, newSolver()
+	path := index("rules", i) + ".when"
+	when := &c.Rules[i].When
+	s := newSolver()
 	for at, leaf := range when.Leaves(path) {
 		if err := env.leafFlaw(at, leaf); err != nil {
 			return err

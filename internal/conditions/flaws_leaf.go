@@ -113,10 +113,12 @@ func alphabetFlaw(field, entry string) string {
 
 // edgeFlaw finds spaces and stars at the ends of an entry that the operator would ignore.
 func edgeFlaw(op, entry string) string {
-	openStart, openEnd := op == OpContains || op == OpEndsWith, op == OpContains || op == OpStartsWith
+	openStart := op == OpContains || op == OpEndsWith
+	openEnd := op == OpContains || op == OpStartsWith
 	rest := entry
 	if op == OpContainsWord {
-		openStart, openEnd = strings.HasPrefix(entry, "*"), strings.HasSuffix(entry, "*")
+		openStart = strings.HasPrefix(entry, "*")
+		openEnd = strings.HasSuffix(entry, "*")
 	}
 	if openStart {
 		rest = strings.TrimPrefix(rest, "*")
@@ -140,7 +142,9 @@ func exceptionFlaw(op, entry string, except []string) string {
 	if len(except) == 0 {
 		return ""
 	}
-	word, start, end := strings.Trim(entry, "*"), strings.HasPrefix(entry, "*"), strings.HasSuffix(entry, "*")
+	word := strings.Trim(entry, "*")
+	start := strings.HasPrefix(entry, "*")
+	end := strings.HasSuffix(entry, "*")
 	for _, x := range except {
 		if strings.EqualFold(strings.Trim(x, "*"), word) && (strings.HasPrefix(x, "*") || (!start && op != OpContains)) &&
 			(strings.HasSuffix(x, "*") || (!end && op != OpContains)) {
@@ -155,7 +159,8 @@ func domainFlaw(field, op, entry string) string {
 	if field == FieldLinkDomain && op == OpInDomains {
 		return ""
 	}
-	a, spelled := alphabetOf(FieldLinkURL), fold(lists.Spellings(entry)[0])
+	a := alphabetOf(FieldLinkURL)
+	spelled := fold(lists.Spellings(entry)[0])
 	if field == FieldEmailDomain {
 		a = alphabetOf(field)
 	}
@@ -173,7 +178,8 @@ func patternFlaw(field, pattern string) string {
 	if err != nil || len(pattern) > MaxPattern {
 		return "" // loading reports it
 	}
-	a, prog := alphabetOf(field), programOf(parsed)
+	a := alphabetOf(field)
+	prog := programOf(parsed)
 	hint := cmp.Or(a.hint, "check its anchors and character classes")
 	if strings.Contains(pattern, "\b") {
 		hint = `it has a backspace character, so write \b as \\b in JSON`

@@ -70,7 +70,8 @@ func sampleLinksOf(l domain.LinkCounts) *SampleLinks {
 		s.NetworkBanned = &l.NetworkBanned
 	}
 	if l.NetworkKnown {
-		s.NetworkNewcomers, s.NetworkEstablished = &l.NetworkNewcomers, &l.NetworkEstablished
+		s.NetworkNewcomers = &l.NetworkNewcomers
+		s.NetworkEstablished = &l.NetworkEstablished
 	}
 	return s
 }

@@ -128,7 +128,8 @@ func (a alphabet) matchesSome(prog *syntax.Prog) bool {
 	}
 	var stack []state
 	var gaps [charKinds][]gap
-	seen, accepted := map[state]bool{}, map[uint32]uint8{}
+	seen := map[state]bool{}
+	accepted := map[uint32]uint8{}
 	push := func(pc uint32, gaps ...gap) {
 		for _, g := range gaps {
 			if s := (state{pc, g}); !seen[s] {
@@ -218,7 +219,10 @@ func (a alphabet) matchesAll(prog *syntax.Prog) bool {
 		before  charKind
 	}
 	a.mayBeEmpty = a.optional
-	queue, seen, chars, steps := []state{{}}, map[string]bool{}, a.representatives(prog), 0
+	queue := []state{{}}
+	seen := map[string]bool{}
+	chars := a.representatives(prog)
+	steps := 0
 	for ; len(queue) > 0; queue = queue[1:] {
 		s := queue[0]
 		if _, matched := closure(prog, s.threads, gapOf(s.before, edge)); !matched && a.has(s.before, edge) {

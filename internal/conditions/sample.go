@@ -127,7 +127,8 @@ func sampleImagesOf(item *domain.Item) []domain.RuleImage {
 }
 
 func (s *Sample) copyOutcomes(outcomes []domain.RuleOutcome) {
-	s.Scores, s.Labels = map[string]float64{}, map[string]float64{}
+	s.Scores = map[string]float64{}
+	s.Labels = map[string]float64{}
 	for i := range outcomes {
 		o := &outcomes[i]
 		if !Answered(o) {
@@ -142,7 +143,8 @@ func (s *Sample) copyOutcomes(outcomes []domain.RuleOutcome) {
 
 // Item returns the sample as rules see it, and the outcomes of other rules.
 func (s *Sample) Item() (*domain.Item, []domain.RuleOutcome) {
-	at, a := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC), &s.Author
+	at := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
+	a := &s.Author
 	item := &domain.Item{
 		Kind: domain.KindComment, ID: domain.NewID(1, at, 1), Rev: 1, Title: s.Title, Text: s.Text, At: at,
 		Tags:   s.Tags,

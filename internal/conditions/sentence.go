@@ -52,12 +52,14 @@ func (n *Node) Explanation() string {
 // Phrases splits a [Node.Sentence] into the parts that are translated one by one: the field, the operator and the
 // values. Joined with spaces, they are the sentence again. A sentence of another form is one phrase.
 func Phrases(sentence string) []string {
-	phrases, longest := []string{sentence}, 0
+	phrases := []string{sentence}
+	longest := 0
 	for _, f := range Fields() {
 		for _, op := range f.Operators {
 			values, ok := strings.CutPrefix(sentence, f.Label+" "+op.Label+" ")
 			if n := len(sentence) - len(values); ok && n > longest {
-				phrases, longest = []string{f.Label, op.Label, values}, n
+				phrases = []string{f.Label, op.Label, values}
+				longest = n
 				if first, last, ok := strings.Cut(values, "” or “"); ok {
 					phrases = append(phrases[:2], first+"”", "or", "“"+last)
 				}

@@ -55,8 +55,10 @@ func lowerBound(hits, misses Events) float64 {
 	if misses.heaviest == 0 {
 		misses.Allow(hits.heaviest)
 	}
-	hitScale, missScale := hits.scale(0), misses.scale(z*z)
-	a, b := hits.sum/hitScale, misses.sum/missScale
+	hitScale := hits.scale(0)
+	missScale := misses.scale(z * z)
+	a := hits.sum / hitScale
+	b := misses.sum / missScale
 	low := (a + z*z/2 - z*math.Sqrt(a*b/(a+b)+z*z/4)) / (a + b + z*z)
 	return low * hitScale / (low*hitScale + (1-low)*missScale)
 }
@@ -79,7 +81,9 @@ func (t Table) Agreement() (Interval, bool) {
 // undefined however well the raters agree. The bounds are those of [Table.Agreement], with the agreement that is
 // expected by chance taken as known.
 func (t Table) Kappa() (Interval, bool) {
-	n, first, second := t.Pairs(), t[1][0]+t[1][1], t[0][1]+t[1][1]
+	n := t.Pairs()
+	first := t[1][0] + t[1][1]
+	second := t[0][1] + t[1][1]
 	if first == 0 || first == n || second == 0 || second == n {
 		return Interval{}, false
 	}

@@ -31,7 +31,8 @@ func (s Stratum) Total() (Interval, bool) {
 // fewestHits returns the lowest total with which a sample of this many hits, or more, is not too unlikely.
 func (s Stratum) fewestHits() int {
 	return s.Hits + sort.Search(s.Size-s.Sampled, func(unseen int) bool {
-		total, p := s.Hits+unseen, 0.0
+		total := s.Hits + unseen
+		p := 0.0
 		for hits := s.Hits; hits <= min(s.Sampled, total) && p <= tail; hits++ {
 			p += math.Exp(logChoose(total, hits) + logChoose(s.Size-total, s.Sampled-hits) - logChoose(s.Size, s.Sampled))
 		}

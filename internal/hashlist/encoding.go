@@ -50,10 +50,12 @@ type decoder struct {
 // take returns nil if fewer than n bytes are left.
 func (d *decoder) take(n int) (b []byte) {
 	if n > len(d.rest) {
-		d.rest, d.truncated = nil, true
+		d.rest = nil
+		d.truncated = true
 		return nil
 	}
-	b, d.rest = d.rest[:n], d.rest[n:]
+	b = d.rest[:n]
+	d.rest = d.rest[n:]
 	return b
 }
 

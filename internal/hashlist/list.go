@@ -147,7 +147,8 @@ func (l *List) Effect(c *Change) (added, removed int) {
 // Apply makes a change. The list keeps references to the change's slices.
 func (l *List) Apply(c *Change) {
 	if l.blocks == nil {
-		l.blocks, l.holds = map[domain.ID]Hashes{}, map[domain.ImageHash]hold{}
+		l.blocks = map[domain.ID]Hashes{}
+		l.holds = map[domain.ImageHash]hold{}
 	}
 	if !c.Unblock.IsZero() {
 		l.unblock(c.Unblock)

@@ -86,7 +86,8 @@ func (s *set) buildIndex() {
 
 // nearest returns the distance from a hash to the closest value of the set, or noMatch.
 func (s *set) nearest(hash *value) int {
-	q, best := queryOf(hash), noMatch
+	q := queryOf(hash)
+	best := noMatch
 	for i := range s.added {
 		best = min(best, q.distance(&s.added[i]))
 	}

@@ -98,7 +98,8 @@ type parser struct {
 
 // chooseSeparator returns "" for a line that is no table row.
 func (p *parser) chooseSeparator(line string) string {
-	p.text, p.separator = strings.TrimSpace(line), ""
+	p.text = strings.TrimSpace(line)
+	p.separator = ""
 	if p.checksum = checksumEntry(p.text); p.checksum != nil { // a file's name can contain any separator
 		return ""
 	}
@@ -161,7 +162,8 @@ func (p *parser) readHeading(cells []string, line int, err error) bool {
 		return false
 	}
 	if h := readHeader(cells, p.separator); h != nil {
-		p.header, p.isTable = h, true
+		p.header = h
+		p.isTable = true
 		p.endPreamble()
 		return true
 	}
@@ -175,7 +177,8 @@ func (p *parser) readHeading(cells []string, line int, err error) bool {
 // endPreamble forgives the lines so far if a table follows them.
 func (p *parser) endPreamble() {
 	if !p.started && p.isTable {
-		p.Invalid, p.Problems = 0, nil
+		p.Invalid = 0
+		p.Problems = nil
 	}
 	p.started = true
 }
@@ -207,7 +210,8 @@ func (f *File) Check(field string) error {
 	if f.Invalid == 0 {
 		return nil
 	}
-	p, more := f.Problems[0], ""
+	p := f.Problems[0]
+	more := ""
 	if f.Invalid > 1 {
 		more = fmt.Sprintf(" In total, %d lines are invalid.", f.Invalid)
 	}

@@ -178,7 +178,8 @@ func positionalEntry(cells []string) (e entry) {
 		cells = append(splitWords(cells[0]), cells[1:]...)
 	}
 	if len(cells) > 1 && len(cells[0]) < hexDigits {
-		e.kind, cells = cells[0], cells[1:]
+		e.kind = cells[0]
+		cells = cells[1:]
 	}
 	if len(cells) == 0 {
 		return e
@@ -224,7 +225,8 @@ func readHeader(cells []string, separator string) *header {
 		case m != nil && m[3] != "":
 			unnamed = append(unnamed, hashColumn{index: i})
 		case slices.Contains([]string{"signaltype", "hashtype", "indicatortype", "algorithm"}, name):
-			h.kind, h.declared = i, true
+			h.kind = i
+			h.declared = true
 		case name == "type" && h.kind < 0:
 			h.kind = i
 		case strings.Contains(name, "qualit"):
@@ -257,7 +259,8 @@ func (h *header) entries(cells []string) (all []entry) {
 			e.category = categoryOf(cells...)
 		}
 		if typed := splitWords(e.digits); len(typed) == 2 && len(typed[1]) == hexDigits && !h.declared {
-			e.kind, e.digits = typed[0], typed[1]
+			e.kind = typed[0]
+			e.digits = typed[1]
 		}
 		if e.digits != "" {
 			all = append(all, e)

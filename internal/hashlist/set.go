@@ -45,9 +45,11 @@ func union(a, b []value) []value {
 	for len(a) > 0 && len(b) > 0 {
 		switch c := compare(a[0], b[0]); {
 		case c < 0:
-			out, a = append(out, a[0]), a[1:]
+			out = append(out, a[0])
+			a = a[1:]
 		case c > 0:
-			out, b = append(out, b[0]), b[1:]
+			out = append(out, b[0])
+			b = b[1:]
 		default:
 			b = b[1:]
 		}

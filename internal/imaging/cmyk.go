@@ -27,7 +27,8 @@ func newInkTable(profile []byte) *inkTable {
 	values := len(t.data)
 	if t.wide {
 		t.inputSize, t.outputSize = int(binary.BigEndian.Uint16(tag[48:])), int(binary.BigEndian.Uint16(tag[50:]))
-		t.data, values = tag[52:], len(tag[52:])/2
+		t.data = tag[52:]
+		values = len(tag[52:]) / 2
 	}
 	if min(t.points, t.inputSize, t.outputSize) < 2 || t.points > 64 {
 		return nil
@@ -66,7 +67,8 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 		fraction float64
 		stride   int
 	}
-	at, stride := t.grid, 3
+	at := t.grid
+	stride := 3
 	for n := range 4 {
 		ink := 3 - n
 		i, fraction := locate(t.curve(ink*t.inputSize, t.inputSize, float64(inks[ink])*(1.0/255)), t.points)
@@ -74,7 +76,8 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 			steps[n] = steps[n-1]
 		}
 		steps[n].fraction, steps[n].stride = fraction, stride
-		at, stride = at+i*stride, stride*t.points
+		at = at + i*stride
+		stride = stride * t.points
 	}
 	var v vector
 	previous := 1.0
@@ -82,7 +85,8 @@ func (t *inkTable) lab(inks [4]uint8) vector {
 		for i := range v {
 			v[i] += (previous - step.fraction) * t.value(at+i)
 		}
-		at, previous = at+step.stride, step.fraction
+		at = at + step.stride
+		previous = step.fraction
 	}
 	for i := range v {
 		v[i] = t.curve(t.outputs+i*t.outputSize, t.outputSize, v[i])
@@ -114,7 +118,8 @@ func (t *inkTable) convert(m *image.RGBA) {
 
 func labToXYZ(lab vector) vector {
 	const knee = 6.0 / 29
-	y, xyz := (lab[0]+16)/116, d50()
+	y := (lab[0] + 16) / 116
+	xyz := d50()
 	for i, v := range [...]float64{y + lab[1]/500, y, y - lab[2]/200} {
 		if v > knee {
 			xyz[i] *= v * v * v

@@ -40,7 +40,8 @@ func encodeSizes(r *raster, m *metadata) (files domain.ImageFiles, err error) {
 	}
 	// Even an icon must become unrecognizable.
 	size := withinSide(thumbnail.Rect.Max, min(blurredSide, max(r.width, r.height)/8+1))
-	e.profile, e.lossy = nil, false
+	e.profile = nil
+	e.lossy = false
 	files[domain.ImageBlurred], err = e.encode(newRaster(thumbnail, 1).shrink(size), maxThumbnailBytes)
 	return files, err
 }
@@ -61,7 +62,8 @@ func fullSize(r *raster, m *metadata) *image.RGBA {
 // isLargePhoto recognizes a photo in a lossless file, which is how browsers paste one. As a PNG it would take
 // megabytes. In screenshots and drawings, most pixels equal their left neighbor.
 func isLargePhoto(m *image.RGBA) bool {
-	pixels, repeated := len(m.Pix)/4, 0
+	pixels := len(m.Pix) / 4
+	repeated := 0
 	for i := 4; i < len(m.Pix); i += 4 {
 		if [4]uint8(m.Pix[i:]) == [4]uint8(m.Pix[i-4:]) {
 			repeated++

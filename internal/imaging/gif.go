@@ -46,7 +46,8 @@ func readGIF(file []byte) (g gifFile) {
 			if g.animated = g.data != nil; g.animated {
 				return g
 			}
-			g.frame, g.interlaced = image.Rectangle{Max: point(data[5:])}.Add(point(data[1:])), data[9]&0x40 != 0
+			g.frame = image.Rectangle{Max: point(data[5:])}.Add(point(data[1:]))
+			g.interlaced = data[9]&0x40 != 0
 			g.canvas.Max = image.Pt(max(g.canvas.Max.X, g.frame.Max.X), max(g.canvas.Max.Y, g.frame.Max.Y))
 			if data = g.readColors(data[9], data[10:]); len(data) > 0 {
 				g.data, data = data, skipBlocks(data[1:])

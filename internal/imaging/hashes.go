@@ -16,7 +16,8 @@ func addHashes(facts *domain.Image, r *raster) {
 	results := []pdq.Result{r.hash(white)}
 	hasMain := facts.Quality >= domain.PDQMinQuality
 	if !hasMain {
-		facts.PDQ, facts.Quality = results[0].Hashes[0], results[0].Quality
+		facts.PDQ = results[0].Hashes[0]
+		facts.Quality = results[0].Quality
 	}
 	if !r.opaque {
 		results = append(results, r.hash(black))
@@ -36,7 +37,9 @@ func addHashes(facts *domain.Image, r *raster) {
 		all = append(all, raw.Hashes[0]) // it identifies this file, so other orientations are of no use
 	}
 	if !hasMain {
-		facts.PDQ, facts.Quality, all = all[0], results[0].Quality, all[1:]
+		facts.PDQ = all[0]
+		facts.Quality = results[0].Quality
+		all = all[1:]
 	}
 	facts.Variants = append(facts.Variants, all...)
 }
@@ -99,10 +102,14 @@ func (r *raster) hashPlane(plane []uint8, stride int) pdq.Result {
 	}
 	strip := columnStrip{left: -1}
 	return pdq.Hash(r.width, r.height, func(row int, luma []float32) {
-		p, from, fromStride := r.path(row), plane, stride
+		p := r.path(row)
+		from := plane
+		fromStride := stride
 		if p.dy != 0 {
 			strip.load(plane, stride, r.width, p.x)
-			p.x, from, fromStride = p.x-strip.left, strip.pix, stripWidth
+			p.x = p.x - strip.left
+			from = strip.pix
+			fromStride = stripWidth
 		}
 		at, step := p.offsets(fromStride, 1)
 		for x := range luma {

@@ -39,7 +39,8 @@ func profileTag(profile []byte, name string) []byte {
 	}
 	entries := profile[iccHeaderSize+4:]
 	for n := binary.BigEndian.Uint32(profile[iccHeaderSize:]); n > 0 && len(entries) >= 12; n-- {
-		start, size := int64(binary.BigEndian.Uint32(entries[4:])), int64(binary.BigEndian.Uint32(entries[8:]))
+		start := int64(binary.BigEndian.Uint32(entries[4:]))
+		size := int64(binary.BigEndian.Uint32(entries[8:]))
 		if hasAt(entries, 0, name) && start+size <= int64(len(profile)) {
 			return profile[start : start+size]
 		}
@@ -61,9 +62,12 @@ func d50() vector { return vector{0.9642, 1, 0.8249} }
 // toXYZ returns the matrix that turns linear RGB into XYZ, adapted to D50 with the Bradford transform.
 func (c chromaticities) toXYZ() matrix {
 	xyz := func(i int) vector { return vector{c[2*i] / c[2*i+1], 1, (1 - c[2*i] - c[2*i+1]) / c[2*i+1]} }
-	white, primaries := xyz(0), matrix{xyz(1), xyz(2), xyz(3)}
+	white := xyz(0)
+	primaries := matrix{xyz(1), xyz(2), xyz(3)}
 	bradford := matrix{{0.8951, -0.7502, 0.0389}, {0.2664, 1.7135, -0.0685}, {-0.1614, 0.0367, 1.0296}}
-	weights, from, to := primaries.inverse().apply(white), bradford.apply(white), bradford.apply(d50())
+	weights := primaries.inverse().apply(white)
+	from := bradford.apply(white)
+	to := bradford.apply(d50())
 	for i := range primaries {
 		cones := bradford.apply(primaries[i])
 		for j := range cones {

@@ -175,9 +175,11 @@ func (f *jpegFrame) blocksOf(id byte) byte {
 // bytesPerPixel counts a byte for each sample, and four more if the file is progressive. The decoder converts RGB and
 // CMYK files into a second image.
 func (f *jpegFrame) bytesPerPixel() float64 {
-	samples, most := 0, 1
+	samples := 0
+	most := 1
 	for _, n := range f.blocks {
-		samples, most = samples+int(n), max(most, int(n))
+		samples = samples + int(n)
+		most = max(most, int(n))
 	}
 	size := float64(samples) / float64(most)
 	if f.progressive {

@@ -132,7 +132,8 @@ func decodePNGData(ctx context.Context, header []byte, data *pngData) (image.Ima
 
 // pngRowBytes returns the size of the inflated rows, given the body of a valid header.
 func pngRowBytes(header []byte) (total int64) {
-	width, height := int64(binary.BigEndian.Uint32(header)), int64(binary.BigEndian.Uint32(header[4:]))
+	width := int64(binary.BigEndian.Uint32(header))
+	height := int64(binary.BigEndian.Uint32(header[4:]))
 	bits := int64(header[8]) * [...]int64{0: 1, 2: 3, 3: 1, 4: 2, 6: 4}[header[9]]
 	passes := []struct{ x, y, dx, dy int64 }{{0, 0, 1, 1}}
 	if interlaced := header[12] != 0; interlaced {

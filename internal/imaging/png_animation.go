@@ -13,7 +13,8 @@ import (
 // that frame, and programs without support for APNG show the default image. It returns the frame's fcTL chunk and the
 // chunks after it, or nil if browsers show the default image.
 func firstPNGFrame(file []byte) (control pngChunk, rest []byte) {
-	animated, afterDefault := false, false
+	animated := false
+	afterDefault := false
 	for c, rest := nextChunk(file[len(pngSignature):]); c != nil; c, rest = nextChunk(rest) {
 		switch string(c.kind()) {
 		case "acTL":
@@ -40,7 +41,8 @@ func decodePNGFrame(ctx context.Context, file []byte, control pngChunk, rest []b
 	point := func(data []byte) image.Point { // the bound keeps sums from overflowing
 		return image.Pt(int(min(binary.BigEndian.Uint32(data), 1<<24)), int(min(binary.BigEndian.Uint32(data[4:]), 1<<24)))
 	}
-	header, size := pngHeader(file), control.body()[4:12]
+	header := pngHeader(file)
+	size := control.body()[4:12]
 	canvas := image.Rectangle{Max: point(header[sizeOffset:])}
 	frame := image.Rectangle{Max: point(size)}.Add(point(control.body()[12:]))
 	if frame.Empty() || !frame.In(canvas) {

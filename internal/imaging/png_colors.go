@@ -47,7 +47,8 @@ func (p *pngColors) profile() []byte {
 	if p.standard != nil || len(p.gamma) != 4 || fraction(p.gamma) < 0.01 {
 		return nil
 	}
-	primaries, gamma := sRGBPrimaries(), 1/fraction(p.gamma)
+	primaries := sRGBPrimaries()
+	gamma := 1 / fraction(p.gamma)
 	custom := math.Abs(gamma/2.2-1) > 0.05 // many encoders write the values of sRGB
 	for i := 0; len(p.chromaticities) == 32 && i < len(primaries); i++ {
 		value := fraction(p.chromaticities[4*i:])

@@ -112,7 +112,8 @@ func (r *raster) channels(row int, out [][4]uint8) {
 
 func readYCbCr(m *image.YCbCr, p path, out [][4]uint8) {
 	// The chroma planes are smaller by powers of two, which the offset of one pixel reveals.
-	shiftX, shiftY := 0, 0
+	shiftX := 0
+	shiftY := 0
 	for m.COffset(1<<shiftX, 0) == 0 {
 		shiftX++
 	}

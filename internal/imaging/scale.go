@@ -26,11 +26,14 @@ func withinArea(size image.Point, limit int) image.Point {
 // shrink returns the upright image at a size that is at most its own. Each pixel is the average of the area that it
 // covers, so that no source pixel is skipped.
 func (r *raster) shrink(size image.Point) *image.RGBA {
-	width, height := size.X, size.Y
+	width := size.X
+	height := size.Y
 	out := image.NewRGBA(image.Rect(0, 0, width, height))
-	colors, sums := make([][4]uint8, r.width), make([][4]uint32, r.width)
+	colors := make([][4]uint8, r.width)
+	sums := make([][4]uint32, r.width)
 	// On a common scale, a source row is height units tall, and an output row is r.height units tall.
-	y, missing := 0, r.height
+	y := 0
+	missing := r.height
 	for row := range r.height {
 		r.colors(row, colors)
 		weight := min(height, missing)
@@ -41,7 +44,8 @@ func (r *raster) shrink(size image.Point) *image.RGBA {
 		}
 		shrinkRow(out.Pix[y*out.Stride:][:4*width], sums, r.height)
 		clear(sums)
-		y, missing = y+1, r.height-(height-weight)
+		y = y + 1
+		missing = r.height - (height - weight)
 		if weight < height {
 			accumulate(sums, colors, uint32(height-weight))
 		}
@@ -51,7 +55,8 @@ func (r *raster) shrink(size image.Point) *image.RGBA {
 
 func accumulate(sums [][4]uint32, colors [][4]uint8, weight uint32) {
 	for x := range sums[:len(colors)] {
-		s, c := &sums[x], &colors[x]
+		s := &sums[x]
+		c := &colors[x]
 		s[0] += weight * uint32(c[0])
 		s[1] += weight * uint32(c[1])
 		s[2] += weight * uint32(c[2])
@@ -61,12 +66,14 @@ func accumulate(sums [][4]uint32, colors [][4]uint8, weight uint32) {
 
 // shrinkRow averages column sums, whose weights add up to total, into a row of RGBA pixels.
 func shrinkRow(out []uint8, sums [][4]uint32, total int) {
-	from, to := int64(len(sums)), int64(len(out)/4)
+	from := int64(len(sums))
+	to := int64(len(out) / 4)
 	scale := 1 / (float64(from) * float64(total))
 	var pixel [4]int64
 	missing := from
 	for x := range sums {
-		s, weight := &sums[x], min(to, missing)
+		s := &sums[x]
+		weight := min(to, missing)
 		for i := range pixel {
 			pixel[i] += weight * int64(s[i])
 		}
@@ -78,6 +85,7 @@ func shrinkRow(out []uint8, sums [][4]uint32, total int) {
 			out[i] = uint8(float64(pixel[i])*scale + 0.5)
 			pixel[i] = (to - weight) * int64(s[i])
 		}
-		out, missing = out[4:], from-(to-weight)
+		out = out[4:]
+		missing = from - (to - weight)
 	}
 }

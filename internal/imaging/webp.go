@@ -47,7 +47,10 @@ func (w *webpFile) readChunks(data []byte) {
 		size := int64(binary.LittleEndian.Uint32(data[4:]))
 		needsFrame := w.hasFrames && (!w.meta.animated || w.pixels == nil) // browsers skip a frame without pixels
 		if hasAt(data, 0, "ANMF") && needsFrame && len(data) >= 8+frameHeaderSize {
-			w.meta.animated, w.hasAlpha, w.alpha, w.pixels = true, true, nil, nil
+			w.meta.animated = true
+			w.hasAlpha = true
+			w.alpha = nil
+			w.pixels = nil
 			w.frame = webpBounds(data[8+6:]).Add(webpPoint(data[8:]).Mul(2))
 			data = data[8+frameHeaderSize:] // the frame's own chunks
 			continue
@@ -88,7 +91,8 @@ func webpBounds(data []byte) image.Rectangle {
 
 // still returns a file with only the frame's chunks.
 func (w *webpFile) still() io.Reader {
-	header, alpha := []byte("RIFF\x00\x00\x00\x00WEBP"), w.alpha
+	header := []byte("RIFF\x00\x00\x00\x00WEBP")
+	alpha := w.alpha
 	if !w.meta.lossy {
 		alpha = nil
 	}

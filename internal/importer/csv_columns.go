@@ -105,14 +105,17 @@ func (c *columns) refine(h *textfile.Header, sample []textfile.Row) {
 // linksToAuthors reports whether the link column has the commenters' home pages: its host varies within a thread, and
 // either no link has a path, or there are more hosts than a site that moved would explain.
 func (c *columns) linksToAuthors(sample []textfile.Row) bool {
-	hosts, hostOf := map[string]bool{}, map[string]string{}
-	varies, paths := false, false
+	hosts := map[string]bool{}
+	hostOf := map[string]string{}
+	varies := false
+	paths := false
 	for _, r := range sample {
 		page := cmp.Or(r.Value(c.thread), r.Value(c.title))
 		if u, err := url.Parse(CanonicalLink(strings.TrimSpace(r.Value(c.link)))); err == nil && u.Host != "" &&
 			page != "" {
 			hosts[u.Host], hostOf[page] = true, cmp.Or(hostOf[page], u.Host)
-			varies, paths = varies || hostOf[page] != u.Host, paths || u.Path != "" || u.RawQuery != ""
+			varies = varies || hostOf[page] != u.Host
+			paths = paths || u.Path != "" || u.RawQuery != ""
 		}
 	}
 	return varies && (!paths || len(hosts) > min(len(hostOf), 5))

@@ -58,7 +58,8 @@ func findStatusColumns(h *textfile.Header, sample []textfile.Row, names []string
 			continue
 		}
 		// A column that only marks exceptions, such as spam, is empty for approved comments.
-		empty, i := approved, h.Column(name)
+		empty := approved
+		i := h.Column(name)
 		if slices.ContainsFunc(sample, func(r textfile.Row) bool { return statusOf(r.Value(i)) == approved }) {
 			empty = held
 		}

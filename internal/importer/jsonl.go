@@ -40,7 +40,8 @@ func JSONLines(r io.Reader, to Target) error {
 // eachLine calls do for each line that is not blank, with an error if the line is too long or not UTF-8. A file
 // without such a line, as a failed export leaves it, is an error.
 func eachLine(r io.Reader, do func(line int, b []byte, err error) error) error {
-	in, empty := bufio.NewReaderSize(r, maxLine), true
+	in := bufio.NewReaderSize(r, maxLine)
+	empty := true
 	for line := 1; ; line++ {
 		b, err := in.ReadSlice('\n')
 		var invalid error
@@ -136,7 +137,10 @@ func parseRow(b []byte) (api.Row, error) {
 		return api.Row{}, fmt.Errorf("invalid row: %w", err)
 	}
 	row := in.Row
-	row.Key, row.Author, row.Post, row.Parent = string(in.Key), string(in.Author), string(in.Post), string(in.Parent)
+	row.Key = string(in.Key)
+	row.Author = string(in.Author)
+	row.Post = string(in.Post)
+	row.Parent = string(in.Parent)
 	row.CreatedAt = in.CreatedAt.Time
 	return row, nil
 }

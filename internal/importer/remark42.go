@@ -149,7 +149,8 @@ func (x *remark42) comment(line int, rec *remark42Record) (err error) {
 		row.Parent = key("remark42", page, rec.Parent)
 	}
 	if rec.Deleted {
-		row.Status, row.Text = deleted, ""
+		row.Status = deleted
+		row.Text = ""
 	}
 	if former := CanonicalLink(escaped); former != page {
 		row.FormerKey, row.FormerPost = key("remark42", former, rec.ID), key("remark42", former)

@@ -63,7 +63,8 @@ func (x *wordPress) author(e *element) error {
 
 // item reads a post, a page, or anything else that WordPress keeps in one table with them.
 func (x *wordPress) item(e *element) error {
-	status, excluded := e.field("status"), x.to.excludedPostType(e.field("post_type"))
+	status := e.field("status")
+	excluded := x.to.excludedPostType(e.field("post_type"))
 	open := e.field("post_password") == ""
 	public := open && (status == "publish" || status == "") // the WXR that Disqus documents has no status
 	if public && excluded == "" && e.err == nil {
@@ -76,7 +77,8 @@ func (x *wordPress) item(e *element) error {
 	case excluded != "":
 		x.to.Skip(excluded)
 	case open && status == "inherit":
-		x.inherited, e.kept = append(x.inherited, e), true
+		x.inherited = append(x.inherited, e)
+		e.kept = true
 	default:
 		return x.page(e, public)
 	}
@@ -91,7 +93,8 @@ func (x *wordPress) page(e *element, public bool) error {
 		x.to.Skip("pages that are not public")
 		return nil
 	}
-	id, creator := e.field("post_id"), e.field("creator")
+	id := e.field("post_id")
+	creator := e.field("creator")
 	post := api.Row{Type: "post", Key: key("wordpress", x.site, "page", id), Title: x.to.pageTitle(e),
 		Link: e.field("link"), PageKey: e.field("thread_identifier"), Format: "html", Status: approved,
 		Locked: wpClosed(e)}
@@ -109,7 +112,8 @@ func (x *wordPress) page(e *element, public bool) error {
 	}
 	x.to.withoutTime(e, err)
 	who := x.authors[creator]
-	who.name, post.CreatedAt = cmp.Or(who.name, creator, x.site), at
+	who.name = cmp.Or(who.name, creator, x.site)
+	post.CreatedAt = at
 	if post.Author, err = x.people.key(e.line, who); err != nil {
 		return err
 	}
@@ -123,7 +127,8 @@ func (x *wordPress) page(e *element, public bool) error {
 }
 
 func (x *wordPress) comment(e *element, post *api.Row) (err error) {
-	status, excluded := e.field("comment_approved"), excludedCommentType(e.field("comment_type"))
+	status := e.field("comment_approved")
+	excluded := excludedCommentType(e.field("comment_type"))
 	if excluded == "" && wpStatuses[status] == "" {
 		excluded = fmt.Sprintf("comments with status %.40q", status)
 	}

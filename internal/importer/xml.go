@@ -82,7 +82,8 @@ func (to Target) readRecords(r io.Reader, root string, h handlers) error {
 			err = fmt.Errorf("line %d: invalid XML: %s", p.in.line, syntax.Msg)
 		default:
 			p.spoil(fmt.Errorf("invalid XML in line %d: %s", p.in.line, syntax.Msg))
-			d, err = p.decoder(), nil
+			d = p.decoder()
+			err = nil
 		}
 		if err != nil {
 			return err
@@ -157,7 +158,8 @@ func (p *recordParser) writeBytes(text []byte) {
 	if len(p.open) == 0 {
 		return
 	}
-	e, limit := p.open[len(p.open)-1], maxField
+	e := p.open[len(p.open)-1]
+	limit := maxField
 	if p.inCommentText() {
 		limit = maxContent
 	}
@@ -165,7 +167,8 @@ func (p *recordParser) writeBytes(text []byte) {
 	for n < len(text) && !utf8.RuneStart(text[n]) {
 		n++
 	}
-	e.text, p.size = append(e.text, text[:n]...), p.size+n
+	e.text = append(e.text, text[:n]...)
+	p.size = p.size + n
 }
 
 // inCommentText reports whether tags are HTML that the exporter failed to escape.

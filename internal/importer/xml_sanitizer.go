@@ -95,9 +95,11 @@ func (s *xmlSanitizer) skipIllegalReference() bool {
 	if m == nil {
 		return false
 	}
-	digits, base := m[1], 10
+	digits := m[1]
+	base := 10
 	if digits == nil {
-		digits, base = m[2], 16
+		digits = m[2]
+		base = 16
 	}
 	if n, err := strconv.ParseInt(string(digits), base, 32); err == nil && legalInXML(rune(n)) {
 		return false

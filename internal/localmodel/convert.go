@@ -30,7 +30,9 @@ func Convert(basePath, weightsPath string) error {
 	if err != nil {
 		return err
 	}
-	base, adapter, out := openTensors(in), openTensors(bytes.NewReader(adapterFile)), bufio.NewWriter(f)
+	base := openTensors(in)
+	adapter := openTensors(bytes.NewReader(adapterFile))
+	out := bufio.NewWriter(f)
 	err = writeTokenTable(out, base)
 	for _, tensor := range merge(base, adapter).tensors() {
 		if err == nil {
@@ -93,7 +95,8 @@ func merge(base, adapter *tensorFile) *network {
 
 // addProduct adds up × down to a matrix.
 func addProduct(matrix, up, down []float32, rows int) {
-	columns, rank := len(matrix)/rows, len(up)/rows
+	columns := len(matrix) / rows
+	rank := len(up) / rows
 	for i, factor := range up {
 		row := matrix[i/rank*columns:][:columns]
 		for j, v := range down[i%rank*columns:][:columns] {

@@ -93,7 +93,8 @@ func (d Download) complete(ctx context.Context, hub *url.URL, path string, file 
 			return err
 		}
 		if size := fileSize(path); size > furthest {
-			failures, furthest = 0, size
+			failures = 0
+			furthest = size
 		}
 		failures++
 		if failures == maxAttempts {
@@ -128,7 +129,8 @@ func (d Download) transfer(ctx context.Context, hub *url.URL, path string, file 
 	case status == http.StatusOK && res.ContentLength >= 0 && res.ContentLength != file.size:
 		return permanentError{fmt.Errorf("the server's file has %d bytes instead of %d", res.ContentLength, file.size)}
 	case status == http.StatusOK: // also from a server that ignores Range
-		offset, flags = 0, flags|os.O_TRUNC
+		offset = 0
+		flags = flags | os.O_TRUNC
 	case status == http.StatusPartialContent &&
 		strings.HasPrefix(res.Header.Get("Content-Range"), fmt.Sprintf("bytes %d-", offset)):
 	case offset > 0 && (status == http.StatusPartialContent || status == http.StatusRequestedRangeNotSatisfiable):

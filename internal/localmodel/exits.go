@@ -42,7 +42,8 @@ type gate struct {
 
 // gateFor returns the gate for the windows of a text.
 func (m *Model) gateFor(language string, threshold float64) gate {
-	g, offsets := gate{}, m.calibration.offsetsOf(language)
+	g := gate{}
+	offsets := m.calibration.offsetsOf(language)
 	if language != "en" {
 		g.foreign = 1
 	}
@@ -53,7 +54,8 @@ func (m *Model) gateFor(language string, threshold float64) gate {
 }
 
 func featuresOf(x []float32) (f Features) {
-	mean, highest := encoder.Mean(x), f[encoder.Width:]
+	mean := encoder.Mean(x)
+	highest := f[encoder.Width:]
 	copy(f[:], mean[:])
 	copy(highest, x)
 	for row := range slices.Chunk(x, encoder.Width) {
@@ -70,7 +72,10 @@ func (e *exit) predict(f *Features) (logits Outputs) {
 	for u := range e.Hidden {
 		var a, b, c, d float32 // four sums overlap their latencies
 		for i, w := 0, &e.Hidden[u]; i < len(f)-3; i += 4 {
-			a, b, c, d = a+w[i]*f[i], b+w[i+1]*f[i+1], c+w[i+2]*f[i+2], d+w[i+3]*f[i+3]
+			a = a + w[i]*f[i]
+			b = b + w[i+1]*f[i+1]
+			c = c + w[i+2]*f[i+2]
+			d = d + w[i+3]*f[i+3]
 		}
 		active := max(0, a+b+c+d+e.HiddenBias[u])
 		for i := range logits {
@@ -94,7 +99,8 @@ func (m *Model) forward(ids []int32, g *gate) (logits Outputs, mean [encoder.Wid
 		if g == nil || at < 0 {
 			return false
 		}
-		e, f := &m.exits[at], featuresOf(x)
+		e := &m.exits[at]
+		f := featuresOf(x)
 		logits = e.predict(&f)
 		for i, margin := range e.Margins[g.foreign][g.sentence] {
 			if logits[i]+float64(margin) >= g.limits[i] {

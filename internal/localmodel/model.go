@@ -102,7 +102,8 @@ func (m *Model) Score(ctx context.Context, q Request) (r Result, err error) {
 		if err := ctx.Err(); err != nil {
 			return r, err
 		}
-		windowGate, embeds := g, w == 0 && q.Embed
+		windowGate := g
+		embeds := w == 0 && q.Embed
 		if embeds {
 			windowGate = nil
 		}
@@ -145,7 +146,8 @@ func (m *Model) Embed(text string) ([]byte, error) {
 
 func quantizeEmbedding(mean *[encoder.Width]float32) []byte {
 	const length = 500 // of the result; few components of such a vector exceed a byte
-	squares, out := 1e-9, make([]byte, len(mean))
+	squares := 1e-9
+	out := make([]byte, len(mean))
 	for _, v := range mean {
 		squares += float64(v * v)
 	}

@@ -50,7 +50,8 @@ func (f *tensorFile) all(name string) []float32 {
 
 // read returns n values of a tensor, starting at an index.
 func (f *tensorFile) read(name string, index, n int) []float32 {
-	t, values := f.tensors[name], make([]float32, n)
+	t := f.tensors[name]
+	values := make([]float32, n)
 	if t.Type != "F32" && t.Type != "BF16" {
 		f.err = cmp.Or(f.err, fmt.Errorf("the tensor %s is missing", name))
 	}

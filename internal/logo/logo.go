@@ -40,7 +40,8 @@ func Prepare(upload []byte) (domain.Logo, []byte, error) {
 	size := source.Bounds().Size()
 	scale := min(1, maxWidth/float64(size.X), maxHeight/float64(size.Y))
 	for ; ; scale *= 0.8 {
-		width, height := max(1, int(float64(size.X)*scale+0.5)), max(1, int(float64(size.Y)*scale+0.5))
+		width := max(1, int(float64(size.X)*scale+0.5))
+		height := max(1, int(float64(size.Y)*scale+0.5))
 		encoded, extension, err := encode(shrink(source, width, height), format)
 		if err != nil {
 			return domain.Logo{}, nil, domain.Wrap("logo.Prepare", err)
@@ -102,7 +103,8 @@ func encode(pixels image.Image, format string) (encoded []byte, extension string
 
 // shrink scales down with a box filter. The colors are premultiplied, so transparent pixels do not tint the edges.
 func shrink(source *image.RGBA, width, height int) *image.RGBA {
-	out, size := image.NewRGBA(image.Rect(0, 0, width, height)), source.Rect.Size()
+	out := image.NewRGBA(image.Rect(0, 0, width, height))
+	size := source.Rect.Size()
 	for y := range height {
 		for x := range width {
 			box := image.Rect(x*size.X/width, y*size.Y/height, (x+1)*size.X/width, (y+1)*size.Y/height)

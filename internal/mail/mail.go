@@ -85,7 +85,8 @@ func (m *Mailer) securityOptions(trust *tls.Config, user *url.Userinfo) []smtp.O
 		tc = trust.Clone()
 	}
 	tc.ServerName = m.host
-	transport, auth := smtp.WithTLSPolicy(smtp.TLSMandatory), smtp.WithSMTPAuth(smtp.SMTPAuthAutoDiscover)
+	transport := smtp.WithTLSPolicy(smtp.TLSMandatory)
+	auth := smtp.WithSMTPAuth(smtp.SMTPAuthAutoDiscover)
 	if local {
 		transport = smtp.WithTLSPolicy(smtp.TLSOpportunistic)
 		// Automatic discovery never picks PLAIN or LOGIN without TLS. It still applies if none of these is offered.
@@ -150,10 +151,11 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 		Err: cause(err, email.To)}
 	switch {
 	case refused(err):
-		fault.Kind, fault.Msg = domain.BadRequest, "The SMTP server rejected the email."
+		fault.Kind = domain.BadRequest
+		fault.Msg = "The SMTP server rejected the email."
 	case uncertain(err):
-		fault.Kind, fault.Msg = domain.Internal,
-			"The SMTP server received the email but did not confirm that it was accepted."
+		fault.Kind = domain.Internal
+		fault.Msg = "The SMTP server received the email but did not confirm that it was accepted."
 	}
 	return fault
 }

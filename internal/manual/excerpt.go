@@ -70,7 +70,8 @@ func densest(hits []hit) (offset int) {
 			seen |= 1 << h.term
 		}
 		if n := bits.OnesCount(seen); n > most {
-			most, offset = n, first.start
+			most = n
+			offset = first.start
 		}
 	}
 	return offset

@@ -36,7 +36,8 @@ func parseChat(body []byte, e *Endpoint, text Text) Answer {
 		answer = unknown("The model reached its token limit before it finished the answer. " +
 			"Raise the limit, or lower the reasoning effort.")
 	default:
-		message, ok := messageText(choice.Message.Content), false
+		message := messageText(choice.Message.Content)
+		ok := false
 		if answer, ok = readLlamaGuard(message, e.Model+" "+res.Model, text); !ok {
 			answer = findVerdict(message, text)
 		}
@@ -117,7 +118,8 @@ func readVerdict(object []byte) (answer Answer) {
 	}
 	switch v.Violation {
 	case true, 1.0, "true", "yes":
-		answer.Outcome, answer.Score = Violation, 1
+		answer.Outcome = Violation
+		answer.Score = 1
 	case false, 0.0, "false", "no":
 		answer.Outcome = Clean
 	}

@@ -82,7 +82,8 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 		return c.classifyLocally(ctx, &e, text)
 	}
 	var all Answer
-	billable, checked := false, 0
+	billable := false
+	checked := 0
 	for i, part := range text.parts(&e) {
 		answer, err := c.classifyPart(ctx, &e, part)
 		checked += answer.CheckedImages
@@ -97,7 +98,8 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 			break
 		}
 	}
-	all.Billable, all.CheckedImages = billable, checked
+	all.Billable = billable
+	all.CheckedImages = checked
 	return all.bounded(&e), nil
 }
 

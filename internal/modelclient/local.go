@@ -87,6 +87,8 @@ func (c *Client) classifyLocally(ctx context.Context, e *Endpoint, text Text) (A
 	if r.Partial && answer.Outcome == Clean {
 		answer = unknown("The text is too long to read in full. The parts that were read have no violation.")
 	}
-	answer.Model, answer.Billable, answer.Embedding = localmodel.Name, true, r.Embedding
+	answer.Model = localmodel.Name
+	answer.Billable = true
+	answer.Embedding = r.Embedding
 	return answer, nil
 }

@@ -29,6 +29,8 @@ func RequestURL(format, entered string) string {
 			break
 		}
 	}
-	u.Path, u.RawPath, u.Fragment = base+paths[format].operation, "", ""
+	u.Path = base + paths[format].operation
+	u.RawPath = ""
+	u.Fragment = ""
 	return u.String()
 }

@@ -24,7 +24,8 @@ func Stops(o *domain.RuleOutcome) bool { return !o.Abstain && o.Action >= domain
 // the author of a comment, and then of a post. The milder outcome counts, so that a plugin whose own code limits it to
 // one kind stops no name.
 func Evaluate(try Try, u *domain.User, name string, at time.Time) (domain.RuleOutcome, error) {
-	id, age := domain.NewID(u.ID.Slot(), at, domain.Hash64([]byte(name))), max(0, at.Sub(u.ID.Time()))
+	id := domain.NewID(u.ID.Slot(), at, domain.Hash64([]byte(name)))
+	age := max(0, at.Sub(u.ID.Time()))
 	item := domain.Item{Kind: domain.KindComment, ID: id, Rev: 1, Text: name, At: at, Roles: u.Roles,
 		Author: domain.Author{ID: u.ID, Name: name}, AuthorAge: age.Milliseconds()}
 	domain.AuthorEmail{Handle: u.Handle}.AddTo(&item)
@@ -44,7 +45,8 @@ func Evaluate(try Try, u *domain.User, name string, at time.Time) (domain.RuleOu
 // example that it is new, and nobody could sign up if it counted.
 func aboutName(try Try, item domain.Item) (domain.RuleOutcome, error) {
 	nameless := item
-	nameless.Text, nameless.Author.Name = "", ""
+	nameless.Text = ""
+	nameless.Author.Name = ""
 	out, err := try(&item)
 	if err != nil || !Stops(&out) || out.Failure != "" {
 		return out, err

@@ -56,7 +56,8 @@ type Client struct {
 // New returns a client that sends its requests through base.
 func New(base *http.Client, now func() time.Time) *Client {
 	bounded := *base
-	bounded.Timeout, bounded.Transport = requestTimeout, boundedTransport{base.Transport}
+	bounded.Timeout = requestTimeout
+	bounded.Transport = boundedTransport{base.Transport}
 	return &Client{http: &bounded, now: now}
 }
 

@@ -50,9 +50,11 @@ func (c *Client) gitHubUser(ctx context.Context, p Provider, token *oauth2.Token
 	}
 	for _, e := range emails { // the primary address, unless only another one may sign up
 		candidate := User{Email: e.Email, EmailVerified: e.Verified}
-		allowed, have := candidate.MaySignUp(p.OIDCProvider), u.Email != "" && u.MaySignUp(p.OIDCProvider)
+		allowed := candidate.MaySignUp(p.OIDCProvider)
+		have := u.Email != "" && u.MaySignUp(p.OIDCProvider)
 		if e.Verified && ((allowed && !have) || (e.Primary && allowed == have)) {
-			u.Email, u.EmailVerified = e.Email, true
+			u.Email = e.Email
+			u.EmailVerified = true
 		}
 	}
 	if len(p.Roles) > 0 {

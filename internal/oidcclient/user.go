@@ -80,7 +80,9 @@ func (c *Client) verifyIDToken(ctx context.Context, p Provider, s *server, a Att
 
 // issuerOf checks the iss claim, and returns the issuer that the user's identity belongs to.
 func issuerOf(p Provider, s *server, token Claims) (string, error) {
-	got, want, tenant := token.text("iss"), s.Issuer, token.text("tid")
+	got := token.text("iss")
+	want := s.Issuer
+	tenant := token.text("tid")
 	if p.MultiTenant() {
 		want = p.TenantIssuer(tenant)
 	}
@@ -148,7 +150,8 @@ func (u *User) fetchUserInfo(ctx context.Context, s *server, token *oauth2.Token
 func (u *User) setGroups(groups []string, err error) {
 	u.Groups = groups
 	if err != nil {
-		u.Groups, u.GroupsUnknown = nil, true
+		u.Groups = nil
+		u.GroupsUnknown = true
 		u.Warnings = append(u.Warnings, classify("groups", err).Error())
 	}
 }

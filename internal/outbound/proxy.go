@@ -100,9 +100,11 @@ func (t *tunnel) targets(ctx context.Context, address string) (targets []string,
 }
 
 func connect(ctx context.Context, proxy *url.URL, target string) (net.Conn, error) {
-	dial, port := new(net.Dialer).DialContext, "80"
+	dial := new(net.Dialer).DialContext
+	port := "80"
 	if proxy.Scheme == "https" {
-		dial, port = new(tls.Dialer).DialContext, "443"
+		dial = new(tls.Dialer).DialContext
+		port = "443"
 	}
 	conn, err := dial(ctx, "tcp", net.JoinHostPort(proxy.Hostname(), cmp.Or(proxy.Port(), port)))
 	if err != nil {

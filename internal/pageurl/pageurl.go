@@ -194,7 +194,8 @@ func normalizeText(text string) string {
 		b := text[i]
 		if b == '%' && i+2 < len(text) {
 			if n, err := strconv.ParseUint(text[i+1:i+3], 16, 8); err == nil {
-				b, i = byte(n), i+2
+				b = byte(n)
+				i = i + 2
 			}
 		}
 		decoded = append(decoded, b)

@@ -24,8 +24,10 @@ func downsample(width, height int, read func(y int, luma []float32)) *grid {
 		}
 		return &g
 	}
-	in, out := newBand(width), newBand(width)
-	first, second := newColumnFilter(width, height), newColumnFilter(gridSize, height)
+	in := newBand(width)
+	out := newBand(width)
+	first := newColumnFilter(width, height)
+	second := newColumnFilter(gridSize, height)
 	var sampled, row [gridSize]float32
 	next := 0 // row of g
 	collect := func() {
@@ -36,7 +38,8 @@ func downsample(width, height int, read func(y int, luma []float32)) *grid {
 			}
 		}
 	}
-	blurred, filled := newBand(width), 0
+	blurred := newBand(width)
+	filled := 0
 	for y := 0; y < height; y += lanes {
 		rows := min(lanes, height-y)
 		for i := range rows {
@@ -96,11 +99,17 @@ func filterRows(in, out *band) {
 
 // slide moves the full window over the rows.
 func slide(in, out *band, sums *[lanes]float32, width int) {
-	n, size := len(in[0])-width, float32(width)
+	n := len(in[0]) - width
+	size := float32(width)
 	for i := 0; i < lanes; i += 2 {
-		a, b := sums[i], sums[i+1]
-		enterA, leaveA, outA := in[i][width:][:n], in[i][:n], out[i][width-width/2:][:n]
-		enterB, leaveB, outB := in[i+1][width:][:n], in[i+1][:n], out[i+1][width-width/2:][:n]
+		a := sums[i]
+		b := sums[i+1]
+		enterA := in[i][width:][:n]
+		leaveA := in[i][:n]
+		outA := out[i][width-width/2:][:n]
+		enterB := in[i+1][width:][:n]
+		leaveB := in[i+1][:n]
+		outB := out[i+1][width-width/2:][:n]
 		for x := range enterA {
 			a = a + enterA[x] - leaveA[x]
 			b = b + enterB[x] - leaveB[x]

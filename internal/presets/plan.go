@@ -183,7 +183,8 @@ func (r *ruleState) version() (found domain.PluginVersion, ok bool) {
 	want := cmp.Or(r.own.Active, r.server.Active)
 	for _, v := range r.Versions {
 		if v.Name == r.name && v.State.Runnable() && (v.Digest == want || (want.IsZero() && v.Builtin)) {
-			found, ok = v, true
+			found = v
+			ok = true
 		}
 	}
 	return found, ok

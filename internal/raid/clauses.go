@@ -52,7 +52,8 @@ func (p *parser) parse(text string) {
 		p.closeClause('\n')
 		for i := first; i < len(p.clauses); i++ {
 			c := &p.clauses[i]
-			c.quoted, c.ownLine = c.quoted || blockQuote, len(p.clauses) == first+1
+			c.quoted = c.quoted || blockQuote
+			c.ownLine = len(p.clauses) == first+1
 		}
 	}
 }
@@ -116,17 +117,20 @@ func (p *parser) addLink(l link) {
 	t := term{hash: domain.Hash64([]byte(address)), weight: wordWeight}
 	switch {
 	case !p.counted(l):
-		t.weight, t.role = 1, roleCommon
+		t.weight = 1
+		t.role = roleCommon
 	case isPage:
 		t.role = roleAddress
 	}
 	p.terms = append(p.terms, t)
-	p.open.length, p.open.hasLink = p.open.length+length(l.text), true
+	p.open.length = p.open.length + length(l.text)
+	p.open.hasLink = true
 }
 
 func (p *parser) closeClause(end rune) {
 	if c := p.open; len(p.terms) > c.from {
-		c.to, c.end = len(p.terms), end
+		c.to = len(p.terms)
+		c.end = end
 		p.clauses = append(p.clauses, c)
 	} else if last := len(p.clauses) - 1; last >= 0 && end != '\n' && p.clauses[last].end == ',' {
 		p.clauses[last].end = end // punctuation after a closing quotation mark
@@ -137,7 +141,8 @@ func (p *parser) closeClause(end rune) {
 // length counts the characters of a text, up to [domain.RaidMinLength]. A run of spaces and punctuation counts as one.
 // Chinese, Japanese and Korean characters count more, because they say more.
 func length(text string) int {
-	halves, gap := 0, false
+	halves := 0
+	gap := false
 	for _, r := range text {
 		wasGap := gap
 		gap = !words.IsLetter(r) && (r < utf8.RuneSelf || !unicode.Is(unicode.So, r))

@@ -54,7 +54,8 @@ type overlapByRole [roleIgnored + 1]overlap
 
 // overlaps sums the weights of two sketches by role. A term that is in the frame of either text is shared as frame.
 func overlaps(a, b *domain.RaidCandidate) (by overlapByRole) {
-	n, k := len(b.Sketch)/2, 0
+	n := len(b.Sketch) / 2
+	k := 0
 	for i := range len(a.Sketch) / 2 {
 		hash, r, weight := termAt(a, i)
 		by[r].a += weight
@@ -82,13 +83,15 @@ func (o overlap) unshared() int { return min(o.a, o.b) - o.shared }
 // compare returns what two candidates' texts have in common.
 func compare(a, b *domain.RaidCandidate) (r relation) {
 	by := overlaps(a, b)
-	own, long := by[roleOwn], !isShort(a) && !isShort(b)
+	own := by[roleOwn]
+	long := !isShort(a) && !isShort(b)
 	same := a.Wording != 0 && a.Wording == b.Wording
 	if len(a.Roles) == 0 || len(b.Roles) == 0 { // see WithoutRoles
 		by[roleCommon], same = overlap{}, long && own.shared >= minCopy && own.shared == max(own.a, own.b)
 	}
 	// Texts on one topic share distinctive words too. Copies also share the common words between those.
-	weighted, unweighted := own.plus(by[roleCommon]), own.plus(by[roleCommon].times(wordWeight))
+	weighted := own.plus(by[roleCommon])
+	unweighted := own.plus(by[roleCommon].times(wordWeight))
 	if by[roleAddress].shared >= 2*wordWeight {
 		r |= sameAddress | isAlike
 	}
@@ -216,7 +219,8 @@ func appendKeys(keys []uint64, c *domain.RaidCandidate) []uint64 {
 	if c.Wording != 0 {
 		keys = append(keys, uint64(c.Wording)<<32)
 	}
-	left, n := keysByRole, len(c.Sketch)/2
+	left := keysByRole
+	n := len(c.Sketch) / 2
 	for i := range n {
 		if hash, r, _ := termAt(c, i); left[r] > 0 {
 			keys, left[r] = append(keys, uint64(hash)), left[r]-1
@@ -261,7 +265,8 @@ func summarize(c *domain.RaidCandidate) (s summary) {
 }
 
 func (s *summary) mayBeRelated(o *summary) bool {
-	shared, size := 0, int(min(s.size, o.size))
+	shared := 0
+	size := int(min(s.size, o.size))
 	for i := range s.bits {
 		shared += bits.OnesCount64(s.bits[i] & o.bits[i])
 	}

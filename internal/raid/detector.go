@@ -118,8 +118,11 @@ func (d *Detector) Add(c *domain.RaidCandidate) Match {
 	// The entry keeps the fingerprint that its keys were made of. The event's may lack the roles, or come from a second
 	// evaluation of the revision.
 	committed := *e.RaidCandidate
-	committed.Copy, committed.Held, committed.Rejected = c.Copy, c.Held, c.Rejected
-	e.RaidCandidate, e.committed = &committed, true
+	committed.Copy = c.Copy
+	committed.Held = c.Held
+	committed.Rejected = c.Rejected
+	e.RaidCandidate = &committed
+	e.committed = true
 	if !added && e.group == nil && e.linkGroup == nil && !c.Held {
 		return Match{}
 	}
@@ -166,11 +169,14 @@ func (d *Detector) match(e *entry) (m Match) {
 	copies, m.SimilarAuthors, m.Raid = textRaid(e, similar)
 	sameImage := d.index.withSameImage(e)
 	if !m.Raid && len(sameImage) > 0 && otherAuthors(e, sameImage)+1 >= domain.RaidTextAuthors {
-		copies, m.Raid, m.Image = sameImage, true, true
+		copies = sameImage
+		m.Raid = true
+		m.Image = true
 	}
 	if e.Held && !m.Raid { // another node has seen more, or runs release bfddd1e7, and the candidate must get a ticket
 		held := filter(slices.Concat(similar, linked, sameImage), func(o *entry) bool { return o.Held })
-		copies, m.Image = append(copies, held...), len(sameImage) > len(similar)
+		copies = append(copies, held...)
+		m.Image = len(sameImage) > len(similar)
 	}
 	if m.Raid || e.Held || e.group != nil {
 		m.join(e, copies, "", func(o *entry) **group { return &o.group })
@@ -205,5 +211,8 @@ func (m *Match) join(e *entry, copies []*entry, name string, groupOf func(*entry
 			m.Copies = append(m.Copies, o.RaidCandidate)
 		}
 	}
-	m.Raid, m.Approved, m.First, m.Domain = true, g.approved, g.first, g.domain
+	m.Raid = true
+	m.Approved = g.approved
+	m.First = g.first
+	m.Domain = g.domain
 }

@@ -101,7 +101,9 @@ func (x *index) link(key uint64) uint32 {
 	if x.heads == nil {
 		x.heads = make([]head, headSlots)
 	}
-	h, tag, size := &x.heads[key%headSlots], uint16(key>>48), uint16(len(x.entries))
+	h := &x.heads[key%headSlots]
+	tag := uint16(key >> 48)
+	size := uint16(len(x.entries))
 	old := *h
 	*h = head{tag, uint16(x.first) + size}
 	if position := old.seq - uint16(x.first); old.tag == tag && position < size {
@@ -137,7 +139,8 @@ func (x *index) similarTo(e *entry) (found []*entry) {
 		misses := 0
 		for o := x.entry(l.previous); o != nil && len(found) < maxMatches; o = x.older(o, l.key) {
 			if o.visited != x.lookups {
-				o.visited, o.relation = x.lookups, 0
+				o.visited = x.lookups
+				o.relation = 0
 				if e.summary.mayBeRelated(&o.summary) && comparableTo(e, o) {
 					o.relation = compare(e.RaidCandidate, o.RaidCandidate)
 				}
@@ -166,7 +169,8 @@ func (x *index) linkedWith(e *entry) (name string, linked []*entry) {
 			}
 		}
 		if otherAuthors(e, found) > otherAuthors(e, linked) {
-			name, linked = e.Domains[i], found
+			name = e.Domains[i]
+			linked = found
 		}
 	}
 	return name, linked

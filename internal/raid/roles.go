@@ -72,7 +72,8 @@ func demote(terms []term, ownTo, commonTo role) {
 	for i := range terms {
 		switch t := &terms[i]; {
 		case t.role == roleAddress && ownTo == roleQuoted:
-			t.role, t.weight = ownTo, minNear
+			t.role = ownTo
+			t.weight = minNear
 		case t.role == roleOwn:
 			t.role = ownTo
 		case t.role == roleCommon, t.role == rolePolite:
@@ -90,7 +91,8 @@ func (p *parser) markQuotes() {
 		if c.quoted {
 			question, address = question || c.end == '?', address || p.hasAddress(c)
 			weight := ownWeight(p.terms[c.from:c.to])
-			quote, afterQuestion = quote+weight, afterQuestion+weight
+			quote = quote + weight
+			afterQuestion = afterQuestion + weight
 			if c.end == '?' {
 				afterQuestion = 0
 			}
@@ -98,7 +100,8 @@ func (p *parser) markQuotes() {
 		}
 		unquoted, answer = true, answer+ownWeight(p.terms[c.from:c.to])
 	}
-	ownTo, commonTo := roleQuoted, roleIgnored
+	ownTo := roleQuoted
+	commonTo := roleIgnored
 	if question && 2*afterQuestion < quote && !address && answer >= minAnswer {
 		ownTo = roleIgnored
 	} else if quote < minCopy {

@@ -35,7 +35,8 @@ func (s *sketcher) sketch(c *domain.RaidCandidate, text string, sources []*sourc
 	conventional := s.assignRoles(sources)
 	s.pack()
 	var kept, weights [roleIgnored]int
-	sketch, roles := make([]byte, 0, 2*len(s.packed)+1), make([]byte, 0, len(s.packed))
+	sketch := make([]byte, 0, 2*len(s.packed)+1)
+	roles := make([]byte, 0, len(s.packed))
 	for _, t := range s.packed {
 		if r := roleOf(byte(t)); kept[r] < maxHashes[r] {
 			kept[r], weights[r] = kept[r]+1, weights[r]+int(t&weightMask)
@@ -50,7 +51,8 @@ func (s *sketcher) sketch(c *domain.RaidCandidate, text string, sources []*sourc
 	if !long {
 		sketch = append(sketch, 0)
 	}
-	c.Sketch, c.Roles = sketch, roles
+	c.Sketch = sketch
+	c.Roles = roles
 	telling := s.addedWeight() >= minUnconventional || (!conventional && len(roles) >= minPlainTerms)
 	if (long && telling) || (kept[roleAddress] > 0 && !conventional) {
 		c.Wording = s.wording()
@@ -113,7 +115,8 @@ func hashUnquoted(terms []term) (_ uint32, n int) {
 	var hash uint64
 	for _, t := range terms {
 		if isUnquoted(t) {
-			hash, n = mix(hash^t.hash), n+1
+			hash = mix(hash ^ t.hash)
+			n = n + 1
 		}
 	}
 	return uint32(hash), n
@@ -123,11 +126,15 @@ func hashUnquoted(terms []term) (_ uint32, n int) {
 // and hides content for a shared domain, so the result has only the author's distinctive words.
 func WithoutRoles(c *domain.RaidCandidate) *domain.RaidCandidate {
 	out := *c
-	out.Sketch, out.Roles, out.Wording, out.Domains = nil, nil, 0, nil
+	out.Sketch = nil
+	out.Roles = nil
+	out.Wording = 0
+	out.Domains = nil
 	weight := 0
 	for i, r := range c.Roles {
 		if roleOf(r) == roleOwn {
-			out.Sketch, weight = append(out.Sketch, c.Sketch[2*i:2*i+2]...), weight+int(r&weightMask)
+			out.Sketch = append(out.Sketch, c.Sketch[2*i:2*i+2]...)
+			weight = weight + int(r&weightMask)
 		}
 	}
 	if weight < minCopy {

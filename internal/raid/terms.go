@@ -64,7 +64,8 @@ func weightOf(word []byte, unspaced bool) uint8 {
 // addTerms appends the terms of a text without links, and returns the usages that they have.
 func (p *parser) addTerms(text string) (usages usage) {
 	var previous unit // the distinctive unspaced unit before this one
-	paired, inCommonRun := false, false
+	paired := false
+	inCommonRun := false
 	for units := p.split(text); len(units) > 0 && len(p.terms) < maxTerms; {
 		u := units[0]
 		n, hash, found := longestEntry(units)
@@ -85,12 +86,14 @@ func (p *parser) addTerms(text string) (usages usage) {
 		default:
 			p.terms = append(p.terms, term{hash: hash, weight: u.weight})
 		}
-		paired, inCommonRun = u.unspaced && previous.unspaced, isCommon && u.unspaced
+		paired = u.unspaced && previous.unspaced
+		inCommonRun = isCommon && u.unspaced
 		previous = u
 		if isCommon {
 			previous = unit{}
 		}
-		units, usages = units[n:], usages|found
+		units = units[n:]
+		usages = usages | found
 	}
 	return usages
 }

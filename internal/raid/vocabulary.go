@@ -26,7 +26,8 @@ const (
 var vocabulary = sync.OnceValue(func() map[uint64]usage {
 	sections := map[string]usage{"[common]": common, "[salutation]": common | salutation,
 		"[courtesy]": common | courtesy, "[personal]": common | personal}
-	entries, section := map[uint64]usage{}, common
+	entries := map[uint64]usage{}
+	section := common
 	var p parser
 	for line := range strings.Lines(vocabularyText) {
 		line, _, _ = strings.Cut(line, "#")
@@ -50,12 +51,15 @@ var vocabulary = sync.OnceValue(func() map[uint64]usage {
 
 // longestEntry returns the longest entry of the vocabulary with which some units start. n is 0 if there is none.
 func longestEntry(units []unit) (n int, hash uint64, u usage) {
-	entries, prefix := vocabulary(), uint64(0)
+	entries := vocabulary()
+	prefix := uint64(0)
 	for i := range units {
 		prefix = mix(prefix ^ units[i].hash)
 		found := entries[prefix]
 		if found&common != 0 {
-			n, hash, u = i+1, prefix, found
+			n = i + 1
+			hash = prefix
+			u = found
 		}
 		if found&phrasePrefix == 0 {
 			break

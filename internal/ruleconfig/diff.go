@@ -90,7 +90,8 @@ func (d *differ) compareObjects(path []string, a, b map[string]any) {
 
 // compareLists drops the elements that both lists have, and pairs the remaining objects by their identity.
 func (d *differ) compareLists(path []string, a, b []any) {
-	removed, added := without(a, b), without(b, a)
+	removed := without(a, b)
+	added := without(b, a)
 	if len(removed)+len(added) == 0 {
 		if len(a) > 0 && canonical(a) != canonical(b) {
 			d.changes = append(d.changes, Change{Path: path, Reordered: true})
@@ -229,7 +230,8 @@ func (d *differ) sentence(n *conditions.Node, nested bool) string {
 	if n.Not != nil {
 		return d.say("not") + " (" + d.sentence(n.Not, false) + ")"
 	}
-	children, word := n.All, d.say("and")
+	children := n.All
+	word := d.say("and")
 	if children == nil {
 		children, word = n.Any, d.say("or")
 	}

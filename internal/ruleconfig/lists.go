@@ -196,7 +196,8 @@ func edited(value jsontext.Value, l *List, do func(l *List) error) (jsontext.Val
 		(json.Unmarshal(value, &l.Stored) != nil || !strings.HasPrefix(l.Stored, "sha256:")) {
 		return nil, false, nil
 	}
-	before, stored := slices.Clone(l.Entries), l.Stored
+	before := slices.Clone(l.Entries)
+	stored := l.Stored
 	if err := do(l); err != nil || (slices.Equal(before, l.Entries) && stored == l.Stored) {
 		return nil, false, err
 	}
@@ -212,7 +213,8 @@ func edited(value jsontext.Value, l *List, do func(l *List) error) (jsontext.Val
 func Put(config []byte, list *List) ([]byte, error) {
 	return Each(config, func(l *List) error {
 		if l.Set == list.Set && l.Kind == list.Kind {
-			l.Entries, l.Stored = list.Entries, list.Stored
+			l.Entries = list.Entries
+			l.Stored = list.Stored
 		}
 		return nil
 	})

@@ -31,7 +31,8 @@ func lostWords(was, is []List) []string {
 			have[e] = true
 		}
 	}
-	total, gone := 0, 0
+	total := 0
+	gone := 0
 	for _, l := range was {
 		if l.Stored != "" && !have[l.Stored] {
 			return []string{"a long list of " + l.Kind}

@@ -167,7 +167,8 @@ func (b *builder) prepareArray(f *Field) Kind {
 
 func (b *builder) addProperties(f *Field, at location) {
 	at.ancestors = append(slices.Clip(at.ancestors), f.schema.get("properties"))
-	required, seen := make(map[string]bool), make(map[string]bool)
+	required := make(map[string]bool)
+	seen := make(map[string]bool)
 	for _, layer := range f.schema {
 		for _, name := range layer.get("required").list() {
 			required[name.str] = true
@@ -195,7 +196,8 @@ func (b *builder) addProperties(f *Field, at location) {
 
 // addItems names each item after its contents rather than its index, so that a stale edit never lands on another item.
 func (b *builder) addItems(f *Field, at location) {
-	subschema, copies := f.schema.get("items"), make(map[string]int)
+	subschema := f.schema.get("items")
+	copies := make(map[string]int)
 	for i, value := range f.value.list() {
 		if b.budget < 0 {
 			return

@@ -109,7 +109,8 @@ func (s schema) narrow(root, value *node) schema {
 
 // options returns the values of an enum, or of a oneOf whose branches are all constants.
 func (s schema) options() (options []Option) {
-	values, branches := s.get("enum").list(), s.branches()
+	values := s.get("enum").list()
+	branches := s.branches()
 	if len(values) > maxOptions || len(branches) > maxOptions {
 		return nil
 	}

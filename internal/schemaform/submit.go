@@ -116,7 +116,8 @@ func (f *Field) original() []byte {
 
 // encodeGroup keeps the order of the existing members, including those without a field, and appends new ones.
 func (f *Field) encodeGroup(path string) []byte {
-	keys, values := slices.Clone(f.value.names()), make(map[string][]byte)
+	keys := slices.Clone(f.value.names())
+	values := make(map[string][]byte)
 	for _, key := range keys {
 		values[key] = f.value.get(key).raw
 	}

@@ -180,7 +180,8 @@ func (c *checked) fill() {
 		end = bad
 	}
 	c.line += bytes.Count(c.have[:end], []byte{'\n'})
-	c.good, c.err = end, err
+	c.good = end
+	c.err = err
 }
 
 // invalid returns where the first byte is that is not UTF-8; -1: nowhere.

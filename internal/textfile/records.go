@@ -63,7 +63,8 @@ func (r *Records) Read() (fields []string, line int, err error) {
 		return nil, r.line, fmt.Errorf("line %d: too many quotes are not closed", r.line)
 	}
 	if r.next > len(r.buf)/2 {
-		r.buf, r.next = r.buf[:copy(r.buf, r.buf[r.next:])], 0
+		r.buf = r.buf[:copy(r.buf, r.buf[r.next:])]
+		r.next = 0
 	}
 	r.start, line = r.next, r.line+1
 	text, err := r.nextLine()
@@ -73,7 +74,8 @@ func (r *Records) Read() (fields []string, line int, err error) {
 	}
 	if err != nil {
 		r.again += r.next - second
-		r.next, r.line = second, line
+		r.next = second
+		r.line = line
 	}
 	return fields, line, err
 }
@@ -100,7 +102,8 @@ func (r *Records) fill() error {
 		if size <= MaxRecord {
 			r.buf = append(r.buf, bytes.TrimSuffix(part, []byte{'\n'})...)
 		}
-		size, r.fresh = size+len(part), r.fresh+len(part)
+		size = size + len(part)
+		r.fresh = r.fresh + len(part)
 		if err == nil || (errors.Is(err, io.EOF) && size > 0) {
 			r.buf = append(r.buf, '\n')
 			return nil

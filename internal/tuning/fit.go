@@ -116,7 +116,9 @@ func (g *grid) best(budget float64) (best steps, ok bool) {
 			s := steps{a, b}
 			cost := g.missed(s) + epsilon*(math.Abs(float64(a-g.current[0]))+math.Abs(float64(b-g.current[1])))
 			if cost < least && g.queue(s) <= budget+epsilon {
-				best, least, ok = s, cost, true
+				best = s
+				least = cost
+				ok = true
 			}
 		}
 	}

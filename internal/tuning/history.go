@@ -102,7 +102,8 @@ const day = 24 * time.Hour
 // longer history, ok is false.
 func (h *History) usable() (items []Item, from time.Time, ok bool) {
 	slices.SortStableFunc(h.Items, func(a, b Item) int { return cmp.Compare(a.At, b.At) })
-	items, from = h.Items, h.From
+	items = h.Items
+	from = h.From
 	if len(items) == 0 {
 		return nil, h.To, !h.Truncated
 	}
@@ -142,7 +143,8 @@ func (h *History) split(items []Item, from time.Time) (earlier, later *period) {
 	n := firstFrom(items, cut)
 	if laterDays == 0 { // too short to compare days, so both periods get the average volume
 		n = len(items) * 2 / 3
-		cut, laterDays = time.UnixMilli(items[n].At).UTC(), days*float64(len(items)-n)/float64(len(items))
+		cut = time.UnixMilli(items[n].At).UTC()
+		laterDays = days * float64(len(items)-n) / float64(len(items))
 	}
 	return newPeriod(items[:n], from, cut, days-laterDays, minEarlierSamples),
 		newPeriod(items[n:], cut, h.To, laterDays, minLaterSamples)

@@ -16,7 +16,8 @@ func drifted(earlier, later *period, s steps) bool {
 	if later.Days >= 3 {
 		leftOut = 1 / later.Days
 	}
-	before, after := earlier.usualQueue(s, leftOut), later.usualQueue(s, leftOut)
+	before := earlier.usualQueue(s, leftOut)
+	after := later.usualQueue(s, leftOut)
 	chance := 2 * math.Sqrt((before/earlier.Days+after/later.Days)/(1-leftOut))
 	return math.Abs(after-before) > max(tolerance*before, chance)
 }

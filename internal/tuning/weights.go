@@ -29,7 +29,8 @@ type stratum struct {
 // random samples with the same fate. A decision that followed a report or an appeal counts only if the item is also a
 // random sample, because the probability of a complaint is unknown and depends on the content.
 func weigh(items []Item) []stratum {
-	decided, rest := stratum{census: true}, make([]stratum, fates)
+	decided := stratum{census: true}
+	rest := make([]stratum, fates)
 	for i := range items {
 		if it := &items[i]; it.Was == Queued && it.Decision != 0 {
 			decided.items = append(decided.items, it)

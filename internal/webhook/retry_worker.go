@@ -81,7 +81,8 @@ func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {
 // heard takes the webhook's newest state over. Who has changed it wants to see at once whether that helps.
 func (w *worker) heard(h domain.Webhook) {
 	if h.Changed != w.hook.Changed {
-		w.failures, w.rest = 0, time.Time{}
+		w.failures = 0
+		w.rest = time.Time{}
 		for _, j := range w.jobs {
 			j.next = time.Time{}
 		}
@@ -122,7 +123,8 @@ func (w *worker) notBefore(d *domain.Delivery) time.Time {
 
 // launch begins what may be sent now, and returns how long there is nothing more to begin.
 func (w *worker) launch(ctx context.Context) time.Duration {
-	now, wait := w.Now(), lookEvery
+	now := w.Now()
+	wait := lookEvery
 	if d := w.rest.Sub(now); d > 0 {
 		return d
 	}
@@ -159,7 +161,8 @@ func (w *worker) heads() (heads []*job) {
 // fly sends an event.
 func (w *worker) fly(ctx context.Context, j *job) {
 	now := w.Now()
-	j.flying, j.tried = true, now
+	j.flying = true
+	j.tried = now
 	w.flying++
 	cluster := w.Secret()
 	e, to, keys := api.NewCloudEvent(&j.Event, w.Site(), cluster), w.hook.URL, w.hook.Secrets(cluster, now)
@@ -183,23 +186,27 @@ func (w *worker) fly(ctx context.Context, j *job) {
 
 // land sees to what follows a try.
 func (w *worker) land(l landing) {
-	j, now := l.job, w.Now()
+	j := l.job
+	now := w.Now()
 	j.flying = false
 	w.flying--
 	r := domain.Delivered{Number: j.Number, Attempt: l.attempt}
 	if l.attempt.Error == "" {
-		w.failures, w.rest = 0, time.Time{}
+		w.failures = 0
+		w.rest = time.Time{}
 		w.remove(j.Number)
 		w.results = append(w.results, r)
 		return
 	}
 	if !j.tried.Before(w.failed) { // it began after the last one was known
-		w.failures, w.failed = w.failures+1, now
+		w.failures = w.failures + 1
+		w.failed = now
 	}
 	j.Delivery.Tries++
 	j.next = now.Add(backOff(j.Delivery.Tries, eventWait))
 	if w.failures >= downAfter { // the receiver is at fault, not the event
-		w.rest, j.next = now.Add(backOff(w.failures-downAfter+1, downWait)), time.Time{}
+		w.rest = now.Add(backOff(w.failures-downAfter+1, downWait))
+		j.next = time.Time{}
 	}
 	if l.after > 0 {
 		w.rest = now.Add(max(l.after, w.rest.Sub(now)))

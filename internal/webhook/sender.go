@@ -144,7 +144,8 @@ func (s *Sender) complain(hooks []domain.Webhook) {
 		before[known[i].ID] = &known[i]
 	}
 	for i := range hooks {
-		h, old := &hooks[i], before[hooks[i].ID]
+		h := &hooks[i]
+		old := before[hooks[i].ID]
 		if old == nil {
 			continue
 		}

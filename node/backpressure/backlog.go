@@ -23,7 +23,9 @@ func (t *Throttle) Observe(events []domain.Event) {
 		}
 		t.drop(ev.Subject, now, func(w *write) bool {
 			l := w.lane
-			l.visible, l.visibleAt, l.shard.progress = t.window(l, now)+1, now, now
+			l.visible = t.window(l, now) + 1
+			l.visibleAt = now
+			l.shard.progress = now
 			l.drained++
 			return true
 		})

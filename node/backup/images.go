@@ -84,7 +84,8 @@ func (d imageDigests) take(f images.File, digest domain.Digest) error {
 
 // checkMissing fails unless the number of missing files is the one that the manifest declares.
 func (d imageDigests) checkMissing(declared int) error {
-	missing, example := 0, ""
+	missing := 0
+	example := ""
 	for upload, digests := range d {
 		for size, digest := range digests {
 			if digest != (domain.Digest{}) {

@@ -64,7 +64,8 @@ func (b *Backup) Load(ctx context.Context, p Place, progress func(Progress)) err
 	groups := map[string][]replica.Sole{}
 	for i := range b.Manifest.Cuts {
 		c := &b.Manifest.Cuts[i]
-		db, id := p.Store.State(c.Service), c.shard().ID()
+		db := p.Store.State(c.Service)
+		id := c.shard().ID()
 		if err := putUint64(db, store.AppliedKey(id), c.Applied); err != nil {
 			return err
 		}
@@ -165,7 +166,8 @@ func (w *writer) put(service string, id store.ShardID, kind store.Kind, key, val
 		}
 	}
 	if w.batch == nil {
-		w.batch, w.service = w.place.Store.State(service).NewBatch(), service
+		w.batch = w.place.Store.State(service).NewBatch()
+		w.service = service
 	}
 	w.key = store.AppendStateKey(w.key[:0], id, kind, key)
 	return w.batch.Set(w.key, value, nil)

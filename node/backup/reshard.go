@@ -106,7 +106,8 @@ func (n *newShard) copy(db *pebble.DB, old int) error {
 		return err
 	}
 	for ok := it.First(); ok && err == nil; ok = it.Next() {
-		kind, key := store.Kind(it.Key()[2]), it.Key()[3:]
+		kind := store.Kind(it.Key()[2])
+		key := it.Key()[3:]
 		var mine bool
 		if mine, err = n.takes(old, kind, key, it.Value()); mine && err == nil {
 			err = n.w.put(n.service.Name, n.id, kind, key, it.Value())

@@ -142,7 +142,8 @@ func (s *scanner) run() error {
 // open advances to the next file.
 func (s *scanner) open() {
 	s.name, s.file, s.end = s.src.next()
-	s.sum, s.size = sha256.New(), 0
+	s.sum = sha256.New()
+	s.size = 0
 }
 
 // shut records the current file, which has been read to its end, and advances to the next one.

@@ -20,7 +20,8 @@ var secrets = map[string]bool{"operator.email": true, "operator.password": true,
 // the order of the struct.
 func Render(c config.Config, comment string) ([]byte, error) {
 	root := &yaml.Node{Kind: yaml.MappingNode}
-	value, initial := reflect.ValueOf(c), reflect.ValueOf(config.Default())
+	value := reflect.ValueOf(c)
+	initial := reflect.ValueOf(config.Default())
 	for i, key := range config.Keys() {
 		if v := value.Field(i); !secrets[key] &&
 			(key == "data" || !reflect.DeepEqual(v.Interface(), initial.Field(i).Interface())) {

@@ -112,7 +112,8 @@ func (p *APIKeys) since(ctx context.Context, at time.Time) (*keyList, error) {
 
 // KeyOf implements gateway.Programs.
 func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
-	list, arrived := p.known.Load(), time.Now()
+	list := p.known.Load()
+	arrived := time.Now()
 	k := list.of[text]
 	if k == nil || arrived.Sub(list.asked) > apiKeysMaxAge {
 		var err error

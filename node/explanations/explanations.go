@@ -70,7 +70,8 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction,
 	case d.InTrial():
 		e.Note = "Decisions in a trial are not explained, so that their reviews stay blind."
 	case !d.StoppedByRules():
-		e.Note, e.Reason = "No rule stopped this content.", d.Reason
+		e.Note = "No rule stopped this content."
+		e.Reason = d.Reason
 	default:
 		defer r.Close()
 		if err := r.Open(ctx); err != nil {
@@ -82,7 +83,9 @@ func explainWithin(ctx context.Context, r *moderation.Reconstruction,
 			Continue: func() bool { return t.Wait(ctx) == nil && t.Time().Before(deadline) }})
 		e.NotReplayed, e.StoredModel = r.NotReplayed, r.Item.ModelAnswer() != nil
 	}
-	e.Decision, e.Space, e.Status = d.ID, d.Space, d.Status
+	e.Decision = d.ID
+	e.Space = d.Space
+	e.Status = d.Status
 	return e, ctx.Err()
 }
 
@@ -94,7 +97,9 @@ func (x *Service) Overturned(ctx context.Context, space string) (report domain.O
 		var tally explain.Tally
 		for i := 0; err == nil && i < len(revisions); i++ {
 			if t.Time().After(deadline) {
-				report.Truncated, report.Examined, report.Since = true, revisions[i].newer, revisions[i].since
+				report.Truncated = true
+				report.Examined = revisions[i].newer
+				report.Since = revisions[i].since
 				break
 			}
 			var counted bool

@@ -114,9 +114,11 @@ func (s *Service) UnblockImage(ctx context.Context, c domain.BlockImage) error {
 
 func (s *Service) changeBlockList(ctx context.Context, c *domain.BlockImage,
 	plan func(*hashlist.List) hashlist.Change) error {
-	name, description := domain.BlockList, "Images that moderators blocked"
+	name := domain.BlockList
+	description := "Images that moderators blocked"
 	if c.Everywhere {
-		name, description = domain.ServerBlockList, "Images that moderators blocked in all spaces"
+		name = domain.ServerBlockList
+		description = "Images that moderators blocked in all spaces"
 	}
 	target := &domain.ChangeHashes{Meta: c.Meta, By: c.By, Space: c.Space, Name: name, IfMatch: domain.AnyMatch}
 	if _, err := s.change(ctx, target, plan); domain.KindOf(err) != domain.NotFound {
@@ -169,7 +171,8 @@ func (s *Service) commit(ctx context.Context, c *domain.ChangeHashes, l *domain.
 	var change hashlist.Change
 	var version uint64
 	err = s.read(ctx, l, func(have *listCopy) {
-		change, version = plan(&have.list), have.version
+		change = plan(&have.list)
+		version = have.version
 		out.Added, out.Removed = have.list.Effect(&change)
 	})
 	out.List = *l

@@ -124,7 +124,8 @@ func (s *Service) apply(ctx context.Context, l *domain.HashList, c *listCopy, e 
 		}
 	}
 	if e.Snapshot {
-		c.list, c.log = hashlist.List{}, nil
+		c.list = hashlist.List{}
+		c.log = nil
 	}
 	c.list.Apply(&change)
 	c.version, c.log = e.Version, append(c.log, *e)
@@ -166,7 +167,11 @@ func (s *Service) MatchRestrictedNow(space string, images []domain.Image) (appli
 func (c *listCopy) match(l *domain.HashList, images []domain.Image) {
 	for i := range images {
 		if m, found := c.list.Match(&images[i]); found {
-			m.List, m.Space, m.Version, m.Restricted, m.Action = l.Name, l.Space, c.version, l.Restricted, l.Action
+			m.List = l.Name
+			m.Space = l.Space
+			m.Version = c.version
+			m.Restricted = l.Restricted
+			m.Action = l.Action
 			images[i].Matches = append(images[i].Matches, m)
 		}
 	}

@@ -39,7 +39,8 @@ func (s *Service) HoldFiles(ctx context.Context) (release func(), err error) {
 		resume()
 		return nil, err
 	}
-	released, done := make(chan struct{}), make(chan struct{})
+	released := make(chan struct{})
+	done := make(chan struct{})
 	go func() {
 		defer close(done)
 		for {

@@ -69,9 +69,12 @@ func (b *breaker) do(ctx context.Context, upload domain.ID, fn func() error) err
 func (b *breaker) admit(ctx context.Context) (probing bool, err error) {
 	for start := time.Now(); ; {
 		b.mu.Lock()
-		outage, probe := b.outage, b.probe
+		outage := b.outage
+		probe := b.probe
 		if outage != nil && probe == nil {
-			b.probe, b.probeStart, probing = make(chan struct{}), time.Now(), true
+			b.probe = make(chan struct{})
+			b.probeStart = time.Now()
+			probing = true
 		}
 		waited := max(time.Since(start), time.Since(b.probeStart))
 		b.mu.Unlock()
@@ -101,7 +104,8 @@ func (b *breaker) responded() {
 	if b.outage != nil {
 		b.log.Info("image storage is available again", "operation", b.operation)
 	}
-	b.outage, b.failed = nil, nil
+	b.outage = nil
+	b.failed = nil
 }
 
 func (b *breaker) fail(upload domain.ID, err error) {

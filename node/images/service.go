@@ -107,7 +107,8 @@ func (s *Service) SaveImage(ctx context.Context, c domain.SaveImage) (domain.Ima
 	c.Image.Upload = id
 	full := &c.Files[domain.ImageFull]
 	if s.opts.Format() >= domain.Format8 {
-		c.Image.CopyWidth, c.Image.CopyHeight = full.Width, full.Height
+		c.Image.CopyWidth = full.Width
+		c.Image.CopyHeight = full.Height
 	}
 	for i := range c.Files {
 		f := &c.Files[i]

@@ -110,9 +110,11 @@ func (v *Service) step(ctx context.Context, id domain.ID,
 	job := domain.Job{ID: "bulk-" + id.String(), Name: "Bulk action " + id.String(),
 		Stage: fmt.Sprint(j.Action.State, j.Cursor.Bucket, j.Cursor.Heads.Newest())}
 	return j.Action, run(job, func() error {
-		phase, done := v.apply, j.Action.Counts.Changed
+		phase := v.apply
+		done := j.Action.Counts.Changed
 		if j.Action.State == domain.RecallUndoing {
-			phase, done = v.revert, j.Action.Counts.Reverted
+			phase = v.revert
+			done = j.Action.Counts.Reverted
 		}
 		if err := v.changeBlockList(ctx, &j); err != nil {
 			return err
@@ -130,7 +132,8 @@ func (v *Service) step(ctx context.Context, id domain.ID,
 
 // stepContinues returns the condition of a step's loop.
 func (v *Service) stepContinues() func(at moderation.BulkCursor, items int) bool {
-	deadline, first := v.opts.Pool.Now().Add(bulkStepTime), true
+	deadline := v.opts.Pool.Now().Add(bulkStepTime)
+	first := true
 	return func(at moderation.BulkCursor, items int) bool {
 		inTime := first || v.opts.Pool.Now().Before(deadline)
 		first = false
@@ -174,7 +177,8 @@ func (v *Service) revert(ctx context.Context,
 	for at = j.Cursor; err == nil && continues(at, items); {
 		var done moderation.BulkReverted
 		done, err = v.opts.Moderation.RevertBulkAction(ctx, j, at.Bucket)
-		at.Bucket, items = done.Bucket, items+done.Rows
+		at.Bucket = done.Bucket
+		items = items + done.Rows
 	}
 	return at, items, err
 }

@@ -16,9 +16,11 @@ func (v *Service) changeBlockList(ctx context.Context, j *moderation.BulkJob) er
 	if a.Search.Image == nil || j.Cursor != (moderation.BulkCursor{}) {
 		return nil
 	}
-	change, by := v.opts.HashLists.BlockImage, a.By
+	change := v.opts.HashLists.BlockImage
+	by := a.By
 	if a.State == domain.RecallUndoing {
-		change, by = v.opts.HashLists.UnblockImage, a.UndoneBy
+		change = v.opts.HashLists.UnblockImage
+		by = a.UndoneBy
 	}
 	err := change(ctx, domain.BlockImage{Meta: domain.Meta{At: v.opts.Pool.Now()}, Space: a.Search.Space,
 		By:     domain.Principal{ID: by, Roles: domain.RoleUser | domain.RoleModerator, Space: a.Search.Space},

@@ -52,7 +52,8 @@ func (s *summary) addCopy(one *domain.ImageCopies) {
 		return cmp.Or(cmp.Compare(closeness(&have), closeness(one)), -1) // after its equals
 	})
 	if groups = slices.Insert(groups, at, *one); len(groups) > domain.MaxImageCopies {
-		groups, s.out.MoreCopies = groups[:domain.MaxImageCopies], true
+		groups = groups[:domain.MaxImageCopies]
+		s.out.MoreCopies = true
 	}
 	s.out.Copies = groups
 }

@@ -91,7 +91,8 @@ func (v *Service) search(ctx context.Context,
 	if s.Quick {
 		deadline = now().Add(quickSearchTime)
 	}
-	buckets, sum := newBuckets(), newSummary(s)
+	buckets := newBuckets()
+	sum := newSummary(s)
 	for first := true; ; first = false {
 		next := slices.MinFunc(buckets, func(a, b *bucket) int { return moderation.NewestFirst(a.newest, b.newest) })
 		if next.newest.IsZero() || (!first && now().After(deadline)) {

@@ -31,7 +31,8 @@ func newSummary(s *domain.InvestigationSearch) *summary {
 }
 
 func (s *summary) add(p *matchPage) {
-	c, oldest := &s.out.Coverage, time.UnixMilli(p.Oldest).UTC()
+	c := &s.out.Coverage
+	oldest := time.UnixMilli(p.Oldest).UTC()
 	if p.Examined > 0 && (c.Examined == 0 || oldest.Before(c.Since)) {
 		c.Since = oldest
 	}
@@ -159,7 +160,9 @@ func (t *timeline) length() time.Duration { return time.Duration(periodMinutes[t
 func (t *timeline) add(at time.Time) {
 	at = at.UTC()
 	if t.counts == nil {
-		t.counts, t.first, t.last = map[time.Time]uint64{}, at, at
+		t.counts = map[time.Time]uint64{}
+		t.first = at
+		t.last = at
 	} else if at.Before(t.first) {
 		t.first = at
 	} else if at.After(t.last) {

@@ -71,7 +71,8 @@ func ErasureJob(e domain.Erasure) domain.Job {
 
 // eraseGuarded runs the erasures that are not stopped. A stopped one stays stored, so its content stays unreadable.
 func (r *Runner) eraseGuarded(ctx context.Context, es domain.Erasures) error {
-	all, byID := make([]domain.Job, len(es)), map[string]domain.Erasure{}
+	all := make([]domain.Job, len(es))
+	byID := map[string]domain.Erasure{}
 	for i, e := range es {
 		all[i] = ErasureJob(e)
 		byID[all[i].ID] = e

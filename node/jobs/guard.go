@@ -164,7 +164,9 @@ func (g *Guard) attempt(ctx context.Context, jobs ...domain.Job) *attempt {
 func (a *attempt) send(cmd control.UpdateJobs) ([]control.JobRecord, error) {
 	ctx, cancel := context.WithTimeout(a.ctx, updateTimeout)
 	defer cancel()
-	cmd.Jobs, cmd.Attempt.Runner, cmd.Attempt.Node = a.jobs, a.self.Runner, a.self.Node
+	cmd.Jobs = a.jobs
+	cmd.Attempt.Runner = a.self.Runner
+	cmd.Attempt.Node = a.self.Node
 	return a.table.UpdateJobs(ctx, cmd)
 }
 
@@ -175,7 +177,8 @@ func (a *attempt) update(cmd control.UpdateJobs) error {
 
 // begin records the attempt, and narrows it to the jobs that may run. It fails if there is none.
 func (a *attempt) begin() (ids []string, err error) {
-	known, refusal := a.table.Jobs(), domain.ErrJobStopped
+	known := a.table.Jobs()
+	refusal := domain.ErrJobStopped
 	a.jobs = slices.DeleteFunc(slices.Clone(a.jobs), func(job domain.Job) bool { // polling a stopped job costs no write
 		r := known[job.ID]
 		if r.Stopped && r.Stage == job.Stage {
@@ -198,7 +201,8 @@ func (a *attempt) begin() (ids []string, err error) {
 		}
 		a.jobs, ids = append(a.jobs, r.Job), append(ids, r.Job.ID)
 		if len(r.Attempts) > 1 {
-			a.position, a.quietUntil = r.Position, time.Time{}
+			a.position = r.Position
+			a.quietUntil = time.Time{}
 			a.log.Warn("resuming an interrupted background job", "job", r.Job.ID, "attempt", len(r.Attempts))
 		}
 	}

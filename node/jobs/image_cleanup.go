@@ -38,7 +38,8 @@ func (r *Runner) cleanUpImages(ctx context.Context) (more bool, err error) {
 // cleanUpShard deletes the files of discarded uploads, and discards the other uploads unless something refers to them.
 // A failure does not hold up the rest.
 func (r *Runner) cleanUpShard(ctx context.Context, due []moderation.ImageRecord) error {
-	inUse, errs := make([]bool, len(due)), make([]error, len(due))
+	inUse := make([]bool, len(due))
+	errs := make([]error, len(due))
 	var work errgroup.Group
 	work.SetLimit(imageConcurrency)
 	for i := range due {

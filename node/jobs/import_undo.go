@@ -45,7 +45,8 @@ func (u importUndoer) content(ctx context.Context, q importlog.Query) (c importe
 	if c, err = u.survey(ctx, q); err != nil {
 		return c, err
 	}
-	known, candidates := undoSurveys{q.Slot: c.posts}, c.posts
+	known := undoSurveys{q.Slot: c.posts}
+	candidates := c.posts
 	c.posts = nil
 	for _, post := range candidates {
 		switch holds, err := u.holdsMergedThread(ctx, q.Import, post, known); {

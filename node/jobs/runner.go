@@ -90,7 +90,8 @@ func (r *Runner) startOnLeader(ctx context.Context, j Job) {
 
 // StartCleanup starts the jobs that complete sanctions, deletions and reviews of bios.
 func (r *Runner) StartCleanup(ctx context.Context) {
-	r.erasureBegun, r.imagesErased = make(chan struct{}, 1), make(chan struct{}, 1)
+	r.erasureBegun = make(chan struct{}, 1)
+	r.imagesErased = make(chan struct{}, 1)
 	r.startImageJobs(ctx)
 	r.startOnLeader(ctx, r.suspensionSync())
 	r.startOnLeader(ctx, r.sampleErasure())

@@ -14,7 +14,8 @@ const suspensionPoll = time.Second
 // It completes what a request could not, and covers the bans that thresholds and appeals apply or lift. Once per start
 // it also creates the bans for suspensions from before format 6.
 func (r *Runner) suspensionSync() Job {
-	sanctions, adopted := moderation.NewSanctions(r.System, r.Users), false
+	sanctions := moderation.NewSanctions(r.System, r.Users)
+	adopted := false
 	return Job{Name: "suspension sync", Every: suspensionPoll, Step: func(ctx context.Context) (bool, error) {
 		stale, err := r.Lists.StaleBans()
 		for i := range stale {

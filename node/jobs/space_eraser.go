@@ -60,7 +60,8 @@ func (r *Runner) spaceErasure() Job {
 // eraseSpace makes one pass. A pass that begins after the grace period and finds nothing releases the slug.
 func (r *Runner) eraseSpace(ctx context.Context, d control.SpaceDeletion, erased func()) error {
 	threads := func(ctx context.Context, slug string) (int, error) { return r.eraseThreads(ctx, slug, erased) }
-	settled, found := !r.Now().Before(d.At.Add(DeletionGrace)), 0
+	settled := !r.Now().Before(d.At.Add(DeletionGrace))
+	found := 0
 	// Webhooks go first, so that their receivers are not sent an event for every deleted comment.
 	for _, erase := range []func(context.Context, string) (int, error){r.eraseWebhooks, r.dropFromModels,
 		r.Control.EraseSpace, threads, r.erasePageLinks, r.eraseFollows, r.Moderation.EraseSpace,

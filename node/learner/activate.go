@@ -76,9 +76,13 @@ func (l *Learner) setModel(ctx context.Context, r *learnedRule, policy string, m
 	if bytes.Equal(before, after) {
 		return nil
 	}
-	c.Name, c.IfMatch, c.OnFailure, c.Scope = domain.LearnedRule, r.Changed, domain.FailAllow, r.Scope
+	c.Name = domain.LearnedRule
+	c.IfMatch = r.Changed
+	c.OnFailure = domain.FailAllow
+	c.Scope = r.Scope
 	if len(models) > 0 { // otherwise the rule is retired, and costs nothing
-		c.Active, c.Config = rules.Named(domain.LearnedRule).Digest, after
+		c.Active = rules.Named(domain.LearnedRule).Digest
+		c.Config = after
 	}
 	_, err := l.plugins(r.space).SetRule(ctx, c)
 	return domain.Wrap("learner.setModel", err)

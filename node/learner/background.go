@@ -47,7 +47,8 @@ func (l *Learner) Step(ctx context.Context) (failed error) {
 	if l.opts.Format() < domain.Format8 {
 		return nil
 	}
-	s, pool := &l.schedule, l.opts.Training
+	s := &l.schedule
+	pool := l.opts.Training
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err := pool.Borrow(ctx, func(t *workers.Throttle) error { return l.plan(ctx, t) }); err != nil {
@@ -76,7 +77,8 @@ func (l *Learner) plan(ctx context.Context, t *workers.Throttle) error {
 	const overlap = 15 * time.Second // a review reaches the moderation service after the time that it bears
 	s, now, site := &l.schedule, t.Time(), l.opts.Site().Moved
 	if s.due == nil {
-		s.due, s.resting = map[string]work{}, map[string]time.Time{}
+		s.due = map[string]work{}
+		s.resting = map[string]time.Time{}
 	}
 	reviews, err := l.opts.Moderation.Reviews(ctx, moderation.ReviewFilter{Since: s.polled, Limit: math.MaxInt32},
 		func() error { return t.Wait(ctx) })
@@ -161,7 +163,8 @@ func (v *visit) maintain(k domain.LearningKey) error {
 		if err != nil {
 			return err
 		}
-		candidate, s.Latest = m, &r
+		candidate = m
+		s.Latest = &r
 	}
 	if active == nil {
 		return nil
@@ -180,7 +183,8 @@ func (v *visit) maintain(k domain.LearningKey) error {
 // due reports whether a policy has enough new labels for another candidate, or a candidate that is too old.
 func (v *visit) due(s *subject) bool {
 	last := cmp.Or(s.Latest, new(domain.LearningResult)).TrainedAt
-	violations, fresh := s.count(domain.AnswerYes), 0
+	violations := s.count(domain.AnswerYes)
+	fresh := 0
 	for _, r := range v.revisions {
 		for _, l := range s.labels(r, control.Answer{}) {
 			if l.Label == learning.Violation {
@@ -199,7 +203,9 @@ func (v *visit) due(s *subject) bool {
 // refresh trains a model again on what is left of its own data. It learns nothing that the operator has not approved.
 func (v *visit) refresh(rule *learnedRule, active *learning.Model, s *subject) error {
 	h := v.newHistory(v.ctx, v.space, v.pace)
-	h.until, s.Settings.Share, s.Settings.Ignore = active.Until, active.Share, active.Ignore
+	h.until = active.Until
+	s.Settings.Share = active.Share
+	s.Settings.Ignore = active.Ignore
 	m, _, err := v.train(h, s)
 	if err != nil {
 		return err

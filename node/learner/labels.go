@@ -100,7 +100,9 @@ func (h *history) examples(s *subject) (all []*learning.Example, by map[domain.I
 			continue
 		}
 		e := learning.NewExample(r.id(), r.item)
-		e.Label, e.Recent, e.Published = chosen.Label, r.recent, r.decisions[0].Status == domain.Approved
+		e.Label = chosen.Label
+		e.Recent = r.recent
+		e.Published = r.decisions[0].Status == domain.Approved
 		e.Waiting = r.last().Status == domain.Held
 		all = append(all, e)
 		if err := h.pause(); err != nil {

@@ -101,7 +101,10 @@ func (l *Learner) train(h *history, s *subject) (m *learning.Model, r domain.Lea
 	if m != nil {
 		p := s.policies.Find(s.Policy)
 		m.Policy, m.Name, m.Reason, m.Rule = p.ID, p.Name, p.Reason, s.builtinRule()
-		m.TrainedAt, m.Until, m.Share, m.Ignore = now, cmp.Or(h.until, now), s.Settings.Share, s.Settings.Ignore
+		m.TrainedAt = now
+		m.Until = cmp.Or(h.until, now)
+		m.Share = s.Settings.Share
+		m.Ignore = s.Settings.Ignore
 	}
 	return m, r, err
 }

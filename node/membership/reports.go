@@ -49,9 +49,11 @@ func (r *Reports) Lead(leading bool) {
 	defer r.mu.Unlock()
 	switch {
 	case !leading:
-		r.since, r.last = time.Time{}, nil
+		r.since = time.Time{}
+		r.last = nil
 	case r.since.IsZero():
-		r.since, r.last = r.now(), map[string]heard{}
+		r.since = r.now()
+		r.last = map[string]heard{}
 	}
 }
 

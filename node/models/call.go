@@ -56,10 +56,12 @@ func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret stri
 // probe finds out whether the endpoint or the text has caused a call's failure.
 func (s *Service) probe(ctx context.Context, e *domain.ModelEndpoint, secret string, c *call) {
 	if err := s.Client.Probe(ctx, clientEndpoint(e, secret)); err != nil {
-		c.answer, c.endpointErr = failureOf(e.Name, err), err
+		c.answer = failureOf(e.Name, err)
+		c.endpointErr = err
 		return
 	}
-	c.textErr, c.endpointErr = c.endpointErr, nil
+	c.textErr = c.endpointErr
+	c.endpointErr = nil
 	if failed := details(c.textErr); failed.Rejected() {
 		c.answer = domain.ModelAnswer{Endpoint: e.Name, Model: e.Model, Policy: e.PolicyDigest(),
 			Verdict: domain.ModelUnknown, Refused: true,

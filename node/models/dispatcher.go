@@ -164,7 +164,8 @@ func (t *term) schedule(config *moderation.ModelConfig,
 	}
 	updates := map[string]domain.ModelStatus{}
 	for name, l := range t.lanes {
-		e, queue := config.Endpoint(name), queues[name]
+		e := config.Endpoint(name)
+		queue := queues[name]
 		l.configure(e)
 		t.refill(l, queue.Oldest)
 		if e == nil {

@@ -35,12 +35,14 @@ func (l *lane) callsToday() int { return l.endpoint.Status.CallsToday + l.usage.
 // next returns the index in the backlog of the request to send, or -1. Accounts take turns, and one that has a call in
 // progress leaves the last free slot to the others.
 func (l *lane) next(now time.Time, free int) int {
-	best, bestTurn := -1, uint64(0)
+	best := -1
+	bestTurn := uint64(0)
 	for i := range l.backlog {
 		r := &l.backlog[i]
 		s := l.shares[r.Account()]
 		if (best < 0 || s.turn < bestTurn) && (s.running == 0 || free > 1) && l.ready(r, s, now) {
-			best, bestTurn = i, s.turn
+			best = i
+			bestTurn = s.turn
 		}
 	}
 	return best

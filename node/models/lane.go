@@ -46,7 +46,8 @@ func (t *term) lane(name string) *lane {
 // configure takes the endpoint's current settings. A change gives a failing endpoint another chance.
 func (l *lane) configure(e *moderation.StoredModelEndpoint) {
 	if e == nil || l.endpoint == nil || e.Version != l.endpoint.Version {
-		l.breaker, l.pause = breaker{}, backoff{}
+		l.breaker = breaker{}
+		l.pause = backoff{}
 		clear(l.retries)
 	}
 	if e != nil && !e.Status.Day.Equal(l.day) {
@@ -86,7 +87,8 @@ func (t *term) refill(l *lane, requests []moderation.ModelRequest) {
 		shard int
 		cause string
 	}
-	refused, now := map[batch][]domain.ID{}, t.Now()
+	refused := map[batch][]domain.ID{}
+	now := t.Now()
 	l.backlog = l.backlog[:0]
 	for _, r := range requests {
 		switch cause := l.failure(&r, now); {
@@ -135,7 +137,8 @@ func (t *term) startCalls(l *lane) {
 		if i < 0 {
 			return
 		}
-		r, e := l.backlog[i], l.endpoint
+		r := l.backlog[i]
+		e := l.endpoint
 		l.backlog = slices.Delete(l.backlog, i, i+1)
 		used := l.acquire(r.Account())
 		t.start([]domain.ID{r.Decision}, func() {
@@ -226,7 +229,8 @@ func (t *term) observe(l *lane, r *moderation.ModelRequest, c *call) {
 	if c.answer.Failure == "" {
 		l.usage.LastAnswer = now
 	} else {
-		l.usage.LastError, l.usage.LastErrorAt = c.answer.Rationale, now
+		l.usage.LastError = c.answer.Rationale
+		l.usage.LastErrorAt = now
 	}
 	if failed := details(c.textErr); failed.Kind == modelclient.RateLimited {
 		l.retries[r.Decision] = l.retries[r.Decision].extended(now, failed.RetryAfter)

@@ -115,11 +115,13 @@ func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, 
 		if v.ModelCheck == nil {
 			continue
 		}
-		answer, settings := failure("", domain.ModelFailedDisabled, ""), new(domain.ModelSettings)
+		answer := failure("", domain.ModelFailedDisabled, "")
+		settings := new(domain.ModelSettings)
 		if e := s.localEndpoint(limited, v.ModelCheck.Endpoint); e != nil {
 			in := textInput(texts[i].Item(time.Time{}))
 			in.Estimate = moderation.AllowsEstimate(v.ModelCheck.Trigger)
-			answer, settings = s.send(limited, e, "", in).answer, &e.ModelSettings
+			answer = s.send(limited, e, "", in).answer
+			settings = &e.ModelSettings
 		}
 		verdicts[i] = moderation.ApplyModelAnswer(v, settings, &answer)
 		if from, to := statusOf(v.Action), statusOf(verdicts[i].Action); from != to && !texts[i].Anonymous {

@@ -64,7 +64,8 @@ func (s *Service) SaveModelEndpoint(ctx context.Context,
 		return e, domain.Wrap(op, err)
 	}
 	cmd := moderation.SaveModel{Meta: c.Meta, By: c.By, New: c.New, IfMatch: c.IfMatch}
-	cmd.Endpoint.Name, cmd.Endpoint.ModelSettings = c.Name, c.Settings
+	cmd.Endpoint.Name = c.Name
+	cmd.Endpoint.ModelSettings = c.Settings
 	cmd.Endpoint.NeedsSecret = old != nil && old.NeedsSecret && c.Secret == nil
 	if cmd.Endpoint.NeedsSecret && c.Settings.Enabled {
 		return e, errSecretLost

@@ -55,9 +55,11 @@ func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (
 	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may backtest a rule.")
 	}
-	format, scope := domain.PlatformFormat, ruleScope(b.rules)
+	format := domain.PlatformFormat
+	scope := ruleScope(b.rules)
 	if c.Space != domain.FirstSpace {
-		format, scope = domain.Format6, spaceRules{Controller: b.rules, slug: c.Space}
+		format = domain.Format6
+		scope = spaceRules{Controller: b.rules, slug: c.Space}
 	}
 	if err := domain.NeedsFormat(b.format(), format); err != nil {
 		return domain.Backtest{}, domain.Wrap(op, err)
@@ -94,9 +96,11 @@ func complete(c *domain.StartBacktest, r domain.Rule) {
 	case c.Config != nil:
 		c.ConfigFrom = domain.ConfigGiven
 	case !r.Active.IsZero() || len(r.Config) > 0:
-		c.Config, c.ConfigFrom = r.Config, domain.ConfigOfRule
+		c.Config = r.Config
+		c.ConfigFrom = domain.ConfigOfRule
 	case own != nil:
-		c.Config, c.ConfigFrom = own, domain.ConfigBuiltin
+		c.Config = own
+		c.ConfigFrom = domain.ConfigBuiltin
 	default:
 		c.ConfigFrom = domain.ConfigNone
 	}

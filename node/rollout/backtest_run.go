@@ -184,7 +184,10 @@ func (r *backtestRun) save(ctx context.Context, state domain.BacktestState) erro
 
 // put sends an update to control. It returns errOver if the backtest was canceled.
 func (r *backtestRun) put(ctx context.Context, s control.BacktestSave) error {
-	s.Backtest, s.Runner, s.Done, s.Total = r.t.ID, r.name, r.t.Done, r.t.Total
+	s.Backtest = r.t.ID
+	s.Runner = r.name
+	s.Done = r.t.Done
+	s.Total = r.t.Total
 	got, err := r.control.SaveBacktest(ctx, s)
 	r.reported = r.now()
 	r.since = r.reported // waiting for the response is neither work nor rest

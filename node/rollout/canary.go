@@ -108,7 +108,8 @@ const (
 // weigh compares a canary with the active version over the same period. Failures count at once. Cost and catch rate are
 // compared only when both versions have enough samples.
 func weigh(c *domain.Candidate, age time.Duration, canary, active domain.VersionStats) (canaryVerdict, string) {
-	items, wait := uint64(c.MinJudged), time.Duration(c.MinSeconds)*time.Second
+	items := uint64(c.MinJudged)
+	wait := time.Duration(c.MinSeconds) * time.Second
 	if items == 0 {
 		items = domain.CanaryJudged
 	}
@@ -122,7 +123,8 @@ func weigh(c *domain.Candidate, age time.Duration, canary, active domain.Version
 	if canary.Judged < items || active.Judged < enough(items, c.Share) {
 		return canaryWaits, ""
 	}
-	cost, shift := 1.0, 0.0
+	cost := 1.0
+	shift := 0.0
 	if active.Judged > 0 {
 		cost, shift = costRatio(&canary, &active), caught(&canary)-caught(&active)
 	}
@@ -165,7 +167,8 @@ func caught(s *domain.VersionStats) float64 {
 // costRatio compares the cost per call: by fuel, which is the same on every machine, or by time if a version is not
 // metered.
 func costRatio(canary, active *domain.VersionStats) float64 {
-	a, b := share(canary.Fuel, canary.Judged), share(active.Fuel, active.Judged)
+	a := share(canary.Fuel, canary.Judged)
+	b := share(active.Fuel, active.Judged)
 	if a == 0 || b == 0 {
 		a, b = share(canary.Micros, canary.Judged), share(active.Micros, active.Judged)
 	}
@@ -187,7 +190,10 @@ func (m *Controller) endCanary(ctx context.Context, r *domain.Rule, v canaryVerd
 	c := domain.SetRule{By: System, Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Limits: r.Limits, Signed: r.Signed, Why: "canary rolled back: " + why}
 	if v == canaryPromoted {
-		c.Active, c.Config, c.Older, c.Why = r.Canary.Digest, r.Canary.Config, true, "canary promoted: "+why
+		c.Active = r.Canary.Digest
+		c.Config = r.Canary.Config
+		c.Older = true
+		c.Why = "canary promoted: " + why
 	}
 	_, err := m.SetRule(ctx, c)
 	if domain.KindOf(err) == domain.Precondition {

@@ -198,7 +198,8 @@ func (m *Controller) Establish(ctx context.Context) error {
 func (m *Controller) Run(ctx context.Context) {
 	t := time.NewTicker(reconcileEvery)
 	defer t.Stop()
-	led, all := false, false
+	led := false
+	all := false
 	var side sync.WaitGroup
 	defer side.Wait()
 	var busy atomic.Bool // uploads are resumed in the background, because compiling would block the loop
@@ -214,7 +215,8 @@ func (m *Controller) Run(ctx context.Context) {
 				continue
 			}
 			m.lead(ctx)
-			all, led = all || !led, true
+			all = all || !led
+			led = true
 			if !busy.CompareAndSwap(false, true) {
 				continue
 			}
@@ -277,7 +279,9 @@ func (m *Controller) note(generation uint64, err error) (news bool) {
 		news = m.failed != generation
 		m.failed, m.failure = generation, because(err)
 	case generation > m.generation:
-		m.generation, m.failed, m.failure = generation, 0, ""
+		m.generation = generation
+		m.failed = 0
+		m.failure = ""
 		news = true
 	}
 	return news

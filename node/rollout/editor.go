@@ -78,7 +78,8 @@ func (e Editor) SaveConditions(ctx context.Context, c domain.SaveConditions) (do
 	if err := cmp.Or(m.needsFormat6(), setErr, versionsErr); err != nil {
 		return domain.Rule{}, domain.Wrap(op, err)
 	}
-	r, cmd := control.ConditionsOf(&set), control.SaveConditions{SaveConditions: c}
+	r := control.ConditionsOf(&set)
+	cmd := control.SaveConditions{SaveConditions: c}
 	if v, err := control.ConditionsVersion(&r, versions); err == nil { // Change reports the error
 		cmd.Limits = rules.LimitsOf(v.Digest)
 	}

@@ -52,7 +52,8 @@ func (m *Controller) Logs(ctx context.Context, rule string, limit int) ([]domain
 		if *stored[revisionOf(l)] {
 			shown = append(shown, l)
 		} else if l.Level == "warn" || l.Level == "error" {
-			l.Text, l.Item = withheldLine, domain.ID{}
+			l.Text = withheldLine
+			l.Item = domain.ID{}
 			shown = append(shown, l)
 		}
 	}

@@ -74,7 +74,8 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 		err = run.scan(ctx)
 	}
 	result := run.preview.Result()
-	result.Tests, result.Truncated = tests, run.truncated
+	result.Tests = tests
+	result.Truncated = run.truncated
 	if err == nil && !r.TestsOnly && r.Space == domain.FirstSpace && stopsNames(&rule) {
 		result.Names, err = run.names(ctx, rule)
 	}

@@ -44,7 +44,9 @@ func (t *trips) add(trip domain.RuleTrip) {
 // held: mu
 func (t *trips) make() {
 	if t.wake == nil {
-		t.open, t.why, t.wake = map[domain.RuleTrip]time.Time{}, map[domain.RuleTrip]string{}, make(chan struct{}, 1)
+		t.open = map[domain.RuleTrip]time.Time{}
+		t.why = map[domain.RuleTrip]string{}
+		t.wake = make(chan struct{}, 1)
 	}
 }
 

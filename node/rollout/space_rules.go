@@ -183,9 +183,13 @@ func (s spaceRules) History(ctx context.Context, name string, limit int) (all []
 		}
 		switch {
 		case r.Shadow != nil && !r.Shadow.Same(before.Shadow):
-			c.Version, c.Digest, c.To = r.Shadow.Version, r.Shadow.Digest, domain.VersionShadow
+			c.Version = r.Shadow.Version
+			c.Digest = r.Shadow.Digest
+			c.To = domain.VersionShadow
 		case r.Digest.IsZero():
-			c.Version, c.Digest, c.To = before.Version, before.Digest, domain.VersionRetired
+			c.Version = before.Version
+			c.Digest = before.Digest
+			c.To = domain.VersionRetired
 		}
 		all = append(all, c)
 	}

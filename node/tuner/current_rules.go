@@ -184,7 +184,9 @@ func (r *currentRules) evaluate(ctx context.Context, rule *currentRule, item *do
 
 // convert reduces a case to what tuning needs, and counts what each rule has contributed to it.
 func (r *currentRules) convert(ctx context.Context, c *moderation.Case) (tuning.Item, error) {
-	item, d, j := &c.Evidence.Item, &c.Was, c.Judgments
+	item := &c.Evidence.Item
+	d := &c.Was
+	j := c.Judgments
 	it := tuning.Item{At: d.ID.Time().UnixMilli(), Was: fateOf(d), Rate: j.Rate, Decision: j.Human, Review: j.Review}
 	reported := d.Reports > 0
 	if s := item.Signals; s != nil {
@@ -235,7 +237,8 @@ func fateOf(d *domain.Decision) tuning.Fate {
 
 // heldWithoutRule reports whether something other than the rules held an item, such as a lockdown or pre-moderation.
 func heldWithoutRule(c *moderation.Case) bool {
-	d, signals := &c.Was, c.Evidence.Item.Signals
+	d := &c.Was
+	signals := c.Evidence.Item.Signals
 	return (signals != nil && signals.HoldGuest) || c.Evidence.Item.HeldByLinks() ||
 		(d.Status == domain.Held && d.Reports == 0 && !slices.ContainsFunc(d.Rules, func(o domain.RuleOutcome) bool {
 			return o.Catches()

@@ -128,7 +128,8 @@ func (t *Tuner) run(ctx context.Context, space string, q api.TuningQuery, pace *
 
 // isTraffic reports whether a case is new content on which the rules were enforced.
 func isTraffic(c *moderation.Case) bool {
-	item, d := &c.Evidence.Item, &c.Was
+	item := &c.Evidence.Item
+	d := &c.Was
 	imported := d.Kind != domain.KindText && item.ID.Timeless()
 	backfilled := item.RuleRevision() <= 1 && d.ID.Time().Sub(item.At) > maxBackfill
 	return !imported && !backfilled && !d.InTrial() && d.Editor == nil

@@ -114,9 +114,12 @@ type Signature struct {
 
 // Imports lists the functions that a module may import from [Module].
 func Imports() []Signature {
-	i32, i64 := []ValueType{I32}, []ValueType{I64}
-	two, three := []ValueType{I32, I32}, []ValueType{I32, I32, I32}
-	four, five := []ValueType{I32, I32, I32, I32}, []ValueType{I32, I32, I32, I32, I32}
+	i32 := []ValueType{I32}
+	i64 := []ValueType{I64}
+	two := []ValueType{I32, I32}
+	three := []ValueType{I32, I32, I32}
+	four := []ValueType{I32, I32, I32, I32}
+	five := []ValueType{I32, I32, I32, I32, I32}
 	return []Signature{
 		{ImportField, three, i32},
 		{ImportMatch, two, i64},

@@ -138,12 +138,15 @@ func AppendFrame(b []byte, h Header, fields []Field, limit int) []byte {
 			left -= fields[i].Len()
 		}
 	}
+
 	for i := range fields {
 		f := &fields[i]
-		n, typ := f.Len(), f.Type
+		n := f.Len()
+		typ := f.Type
 		if typ == TypeText {
 			if n > left {
-				n, typ = cut(f.Text, left), typ|typeCut
+				n = cut(f.Text, left)
+				typ = typ | typeCut
 			}
 			left -= n
 		}
@@ -153,6 +156,7 @@ func AppendFrame(b []byte, h Header, fields []Field, limit int) []byte {
 		b = binary.LittleEndian.AppendUint32(b, uint32(n))
 		offset += n
 	}
+
 	binary.LittleEndian.PutUint32(b[start+HeaderSize-4:], uint32(offset))
 	for i := range fields {
 		f := &fields[i]
@@ -215,10 +219,13 @@ func ParseFrame(b []byte) (Frame, error) {
 	if len(b) < HeaderSize || binary.LittleEndian.Uint16(b) != Magic || binary.LittleEndian.Uint16(b[2:]) < Version {
 		return Frame{}, errFrame
 	}
-	n, size := binary.LittleEndian.Uint32(b[24:]), binary.LittleEndian.Uint32(b[28:])
+
+	n := binary.LittleEndian.Uint32(b[24:])
+	size := binary.LittleEndian.Uint32(b[28:])
 	if uint64(size) > uint64(len(b)) || uint64(HeaderSize)+uint64(n)*EntrySize > uint64(size) {
 		return Frame{}, fmt.Errorf("%w: %d fields in %d bytes", errFrame, n, size)
 	}
+
 	f := Frame{
 		Header: Header{
 			Flags: binary.LittleEndian.Uint32(b[4:]),
@@ -231,7 +238,8 @@ func ParseFrame(b []byte) (Frame, error) {
 	values := uint64(HeaderSize + EntrySize*f.n)
 	for i := range f.n {
 		e := f.entry(i)
-		off, length := uint64(binary.LittleEndian.Uint32(e[4:])), uint64(binary.LittleEndian.Uint32(e[8:]))
+		off := uint64(binary.LittleEndian.Uint32(e[4:]))
+		length := uint64(binary.LittleEndian.Uint32(e[8:]))
 		if off < values || off+length > uint64(size) {
 			return Frame{}, fmt.Errorf("%w: entry %d is out of bounds", errFrame, i)
 		}
@@ -255,7 +263,8 @@ func (f Frame) Field(id FieldID) (Value, bool) {
 			continue
 		}
 		typ := Type(binary.LittleEndian.Uint16(e[2:]))
-		off, n := binary.LittleEndian.Uint32(e[4:]), binary.LittleEndian.Uint32(e[8:])
+		off := binary.LittleEndian.Uint32(e[4:])
+		n := binary.LittleEndian.Uint32(e[8:])
 		return Value{Type: typ &^ typeCut, Cut: typ&typeCut != 0, Data: f.raw[off : off+n]}, true
 	}
 	return Value{}, false

@@ -31,6 +31,7 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 		return domain.Manifest{}, nil, fault("it has %d bytes; at most %d are allowed", len(section),
 			domain.MaxManifest)
 	}
+
 	d := json.NewDecoder(bytes.NewReader(section))
 	d.DisallowUnknownFields()
 	if err := d.Decode(&m); err != nil {
@@ -45,6 +46,7 @@ func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error)
 	if _, err := d.Token(); !errors.Is(err, io.EOF) {
 		return domain.Manifest{}, nil, fault("unexpected data after the JSON object")
 	}
+
 	m.Manifest.Golden = len(m.Golden)
 	if err := checkManifest(&m.Manifest); err != nil {
 		return domain.Manifest{}, nil, err
@@ -72,14 +74,17 @@ func checkManifest(m *domain.Manifest) error {
 	case len(m.Config) > 0 && !isObject(m.Config):
 		return fault("config must be a JSON Schema object")
 	}
+
 	fields, err := FieldsOf(m.Fields)
 	if err != nil {
 		return err
 	}
+
 	can, err := CapabilitiesOf(m.Capabilities)
 	if err != nil {
 		return err
 	}
+
 	in, err := FieldsOf(m.MatchIn)
 	switch {
 	case err != nil:
@@ -97,6 +102,7 @@ func checkGolden(cases []domain.GoldenCase) error {
 	if len(cases) > domain.MaxGoldenCases {
 		return fault("it has %d golden tests; at most %d are allowed", len(cases), domain.MaxGoldenCases)
 	}
+
 	names := map[string]bool{}
 	for i := range cases {
 		c := &cases[i]
@@ -149,6 +155,7 @@ func AppendManifest(module, manifest []byte) ([]byte, error) {
 	if _, _, err := ParseManifest(manifest); err != nil {
 		return nil, err
 	}
+
 	out := make([]byte, 0, len(module)+len(manifest)+32)
 	out = append(out, module[:min(8, len(module))]...)
 	err := eachSection(module, func(whole []byte, custom string, _ []byte) error {
@@ -160,6 +167,7 @@ func AppendManifest(module, manifest []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	body := append(binary.AppendUvarint(nil, uint64(len(ManifestSection))), ManifestSection...)
 	body = append(body, manifest...)
 	out = binary.AppendUvarint(append(out, 0), uint64(len(body)))
@@ -173,19 +181,23 @@ func eachSection(module []byte, f func(whole []byte, custom string, contents []b
 	if len(module) < 8 || string(module[:8]) != "\x00asm\x01\x00\x00\x00" {
 		return broken
 	}
+
 	for rest := module[8:]; len(rest) > 0; {
 		size, n := binary.Uvarint(rest[1:])
 		if n <= 0 || size > uint64(len(rest)-1-n) {
 			return broken
 		}
 		end := 1 + n + int(size)
-		whole, contents, custom := rest[:end], rest[1+n:end], ""
+		whole := rest[:end]
+		contents := rest[1+n : end]
+		custom := ""
 		if rest[0] == 0 {
 			length, k := binary.Uvarint(contents)
 			if k <= 0 || length > uint64(len(contents)-k) {
 				return broken
 			}
-			custom, contents = string(contents[k:k+int(length)]), contents[k+int(length):]
+			custom = string(contents[k : k+int(length)])
+			contents = contents[k+int(length):]
 		}
 		if err := f(whole, custom, contents); err != nil {
 			return err

@@ -14,6 +14,7 @@ func unknownMember(manifest []byte) error {
 	if err := textfile.Unknown(manifest, "it", textfile.Members[domain.Manifest]()); err != nil {
 		return err
 	}
+
 	var m struct {
 		Limits json.RawMessage
 		Golden []json.RawMessage
@@ -24,6 +25,7 @@ func unknownMember(manifest []byte) error {
 	if err := textfile.Unknown(m.Limits, "limits", textfile.Members[domain.RuleLimits]()); err != nil {
 		return err
 	}
+
 	for i, test := range m.Golden {
 		at := fmt.Sprintf("golden[%d]", i)
 		if err := textfile.Unknown(test, at, textfile.Members[domain.GoldenCase]()); err != nil {

@@ -25,12 +25,14 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	if err := readJSON(dir, ManifestFile, &manifest); err != nil {
 		return nil, err
 	}
+
 	var golden []map[string]json.RawMessage
 	if raw, ok := manifest["golden"]; ok {
 		if err := json.Unmarshal(raw, &golden); err != nil {
 			return nil, domain.Errorf(domain.Invalid, "%s: golden: %v", ManifestFile, err)
 		}
 	}
+
 	var more []map[string]json.RawMessage
 	if err := readJSON(dir, GoldenFile, &more); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -40,10 +42,12 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 			return nil, in(ManifestFile, err)
 		}
 	}
+
 	golden = append(golden, more...)
 	if err := fillConfig(dir, golden); err != nil {
 		return nil, err
 	}
+
 	out, err := withGolden(manifest, golden)
 	switch {
 	case err != nil && len(more) > 0:
@@ -87,10 +91,12 @@ func fillConfig(dir fs.FS, golden []map[string]json.RawMessage) error {
 	} else if err != nil {
 		return err
 	}
+
 	raw, err := json.Marshal(config)
 	if err != nil {
 		return err
 	}
+
 	for _, c := range golden {
 		if _, ok := c["config"]; !ok {
 			c["config"] = raw

@@ -82,7 +82,8 @@ func (b *bench) run(ctx context.Context) ([]Case, error) {
 		*c = Case{Name: t.Case, Passed: t.Fault == nil, Outcome: t.Outcome, Used: t.Used, Took: t.Took, Log: t.Log,
 			Denied: t.Denied, Remembers: t.Remembers}
 		if !c.Passed {
-			c.Want, c.Got = t.Fault.Want, t.Fault.Got
+			c.Want = t.Fault.Want
+			c.Got = t.Fault.Got
 		}
 	}
 	return cases, nil

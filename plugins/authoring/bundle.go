@@ -79,7 +79,8 @@ func bundleError(messages []esbuild.Message) error {
 // of the last segment. The first one may only continue the previous line's mapping.
 func lineOrigins(sources []string, mappings string) []string {
 	var origins []string
-	source, line := 0, 0
+	source := 0
+	line := 0
 	for generated := range strings.SplitSeq(mappings, ";") {
 		origin := ""
 		for segment := range strings.SplitSeq(generated, ",") {
@@ -87,7 +88,8 @@ func lineOrigins(sources []string, mappings string) []string {
 			if len(deltas) < 4 {
 				continue
 			}
-			source, line = source+deltas[1], line+deltas[2]
+			source = source + deltas[1]
+			line = line + deltas[2]
 			origin = fmt.Sprintf("%s:%d", sources[source], line+1)
 		}
 		origins = append(origins, origin)
@@ -97,13 +99,16 @@ func lineOrigins(sources []string, mappings string) []string {
 
 func decodeVLQ(segment string) (numbers []int) {
 	const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/"
-	value, shift := 0, 0
+	value := 0
+	shift := 0
 	for _, c := range segment {
 		digit := strings.IndexRune(alphabet, c)
-		value, shift = value|digit&31<<shift, shift+5
+		value = value | digit&31<<shift
+		shift = shift + 5
 		if digit&32 == 0 { // the last digit of a number, whose lowest bit is the sign
 			numbers = append(numbers, value>>1*(1-2*(value&1)))
-			value, shift = 0, 0
+			value = 0
+			shift = 0
 		}
 	}
 	return numbers

@@ -56,7 +56,8 @@ func (p *Preview) evaluate(ctx context.Context, b *bench, config []byte, samples
 		return err
 	}
 	defer j.Close()
-	states, failures := map[string]*memstate.State{}, 0
+	states := map[string]*memstate.State{}
+	failures := 0
 	for i := 0; i < len(samples) && failures < maxPreviewFailures && ctx.Err() == nil; i++ {
 		item := golden.Item(&samples[i].Item, i)
 		state := states[item.Author.Name]

@@ -22,7 +22,8 @@ func compileRust(ctx context.Context, j job) ([]byte, error) {
 	c := exec.CommandContext(ctx, "cargo", "build", "--lib", "--release", "--quiet", "--target", rustTarget,
 		"--message-format", "json-render-diagnostics")
 	var diagnostics strings.Builder
-	c.Dir, c.Stderr = j.dir, &diagnostics
+	c.Dir = j.dir
+	c.Stderr = &diagnostics
 	messages, err := c.Output()
 	if err != nil {
 		return nil, cargoError(diagnostics.String(), err)

@@ -111,7 +111,9 @@ func lineSamples(data []byte) (samples []Sample) {
 // columnSamples reads CSV that has a single column, in which a separator between words is part of the text.
 func columnSamples(data []byte, headerLine int, comma rune) (samples []Sample, err error) {
 	r := csv.NewReader(bytes.NewReader(data))
-	r.Comma, r.LazyQuotes, r.FieldsPerRecord = comma, true, -1
+	r.Comma = comma
+	r.LazyQuotes = true
+	r.FieldsPerRecord = -1
 	for {
 		fields, err := r.Read()
 		if errors.Is(err, io.EOF) {
@@ -133,7 +135,9 @@ func tableSamples(data []byte, textColumns []string) (samples []Sample, err erro
 	if err != nil {
 		return nil, err
 	}
-	text, title, author := t.Column(textColumns...), t.Column("title"), t.Column("author")
+	text := t.Column(textColumns...)
+	title := t.Column("title")
+	author := t.Column("author")
 	if text < 0 {
 		return nil, fmt.Errorf("no column is named %q; choose one of these with --text: %v",
 			textColumns[0], &t.Header)
@@ -154,10 +158,12 @@ func jsonSamples(data []byte, textProperties []string) (samples []Sample, err er
 	if bytes.HasPrefix(bytes.TrimSpace(data), []byte("[")) {
 		_, _ = d.Token() // the bracket
 	}
-	line, counted := 1, 0
+	line := 1
+	counted := 0
 	for d.More() {
 		start := len(data) - len(bytes.TrimLeft(data[d.InputOffset():], " \t\r\n,"))
-		line, counted = line+bytes.Count(data[counted:start], []byte("\n")), start
+		line = line + bytes.Count(data[counted:start], []byte("\n"))
+		counted = start
 		var value any
 		if err := d.Decode(&value); err != nil {
 			return nil, fmt.Errorf("line %d: invalid JSON: %w", line, err)

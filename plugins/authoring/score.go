@@ -58,7 +58,8 @@ func WriteMistakes(to io.Writer, all []Mistake) error {
 		return err
 	}
 	for _, m := range all {
-		kind, o := "wrongly stopped", &m.Outcome
+		kind := "wrongly stopped"
+		o := &m.Outcome
 		if m.Missed {
 			kind = "missed"
 		}
@@ -100,7 +101,8 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 		return nil, err
 	}
 	defer j.Close()
-	s, states := &Score{Rows: len(rows), LeftOut: leftOut}, map[string]*memstate.State{}
+	s := &Score{Rows: len(rows), LeftOut: leftOut}
+	states := map[string]*memstate.State{}
 	var fuel uint64
 	var took time.Duration
 	for i, r := range rows {

@@ -129,7 +129,8 @@ func (r *Run) Judge(c *Case) {
 		return
 	}
 	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return by.ExemptsFrom(o) }) {
-		o.Action, o.Exempt = domain.ActionNone, true
+		o.Action = domain.ActionNone
+		o.Exempt = true
 	}
 	r.compare(c, o)
 }
@@ -145,7 +146,8 @@ func (r *Run) inputs(c *Case) []domain.RuleOutcome {
 
 // compare counts an answer against everything that is known of the item.
 func (r *Run) compare(c *Case, o *domain.RuleOutcome) {
-	p, now := &r.report, o.Catches()
+	p := &r.report
+	now := o.Catches()
 	if column := int(c.Status) - int(domain.Pending); int(o.Action) < len(p.Matrix) && column >= 0 &&
 		column < len(p.Matrix[0]) {
 		p.Matrix[o.Action][column]++
@@ -217,7 +219,8 @@ func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sampl
 	if len(have) == maxSamples && less(&s, &have[maxSamples-1]) >= 0 {
 		return have
 	}
-	s.Text, s.Detail = cmp.Or(c.Excerpt, c.Item.Excerpt(SampleBytes)), o.Detail
+	s.Text = cmp.Or(c.Excerpt, c.Item.Excerpt(SampleBytes))
+	s.Detail = o.Detail
 	i, _ := slices.BinarySearchFunc(have, s, func(a, b domain.Sample) int { return less(&a, &b) })
 	have = slices.Insert(have, i, s)
 	return have[:min(len(have), maxSamples)]

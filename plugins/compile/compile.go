@@ -194,10 +194,13 @@ func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
 	defer cancel()
 	cmd := exec.CommandContext(bounded, c.command[0], append(c.command[1:len(c.command):len(c.command)], dir)...)
 	var out, trouble tail
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(wasm), &out, &trouble
+	cmd.Stdin = bytes.NewReader(wasm)
+	cmd.Stdout = &out
+	cmd.Stderr = &trouble
 	// With the race detector in it a process would wait for a second before it ends.
 	cmd.Env = []string{"GOGC=off", "GOMEMLIMIT=1GiB", "GOTRACEBACK=none", "GORACE=atexit_sleep_ms=0"}
-	cmd.Dir, cmd.WaitDelay = dir, time.Second
+	cmd.Dir = dir
+	cmd.WaitDelay = time.Second
 	err := cmd.Run()
 	var exit *exec.ExitError
 	switch {

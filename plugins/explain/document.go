@@ -126,7 +126,8 @@ func (d *document) kind(term int) domain.ChangeKind {
 
 // compareTerms puts the more specific term first: a link, the rarer one, or the longer one.
 func (d *document) compareTerms(a, b int) int {
-	x, y := &d.terms[a], &d.terms[b]
+	x := &d.terms[a]
+	y := &d.terms[b]
 	return cmp.Or(len(y.domain)-len(x.domain), len(x.tokens)-len(y.tokens), len(y.text)-len(x.text))
 }
 
@@ -168,12 +169,14 @@ func (d *document) remove(item *domain.Item, covered []int) {
 
 func (d *document) replace(item *domain.Item, covered []int, with string) {
 	out := make([]byte, 0, len(d.source))
-	at, titleEnd := 0, d.titleEnd
+	at := 0
+	titleEnd := d.titleEnd
 	for i, t := range d.tokens {
 		if covered[i] == 0 {
 			continue
 		}
-		out, at = append(append(out, d.source[at:t.start]...), with...), t.end
+		out = append(append(out, d.source[at:t.start]...), with...)
+		at = t.end
 		if with == "" && strings.HasPrefix(d.source[at:], " ") && (len(out) == 0 || out[len(out)-1] <= ' ') {
 			at++
 		}
@@ -182,7 +185,8 @@ func (d *document) replace(item *domain.Item, covered []int, with string) {
 		}
 	}
 	out = append(out, d.source[at:]...)
-	item.Title, item.Text = string(out[:titleEnd]), string(out[titleEnd+1:])
+	item.Title = string(out[:titleEnd])
+	item.Text = string(out[titleEnd+1:])
 }
 
 // relink returns the edit that makes a link lead to a neutral site.
@@ -225,7 +229,8 @@ func (d *document) continues(i int) bool {
 	if i <= 0 || i >= len(d.tokens) {
 		return false
 	}
-	a, b := d.tokens[i-1], d.tokens[i]
+	a := d.tokens[i-1]
+	b := d.tokens[i]
 	return d.terms[a.term].domain+d.terms[b.term].domain == "" && !strings.Contains(d.source[a.end:b.start], "\n")
 }
 
@@ -234,7 +239,8 @@ const maxInTextOrder = 5
 
 // changes returns the distinct runs of tokens that edits remove. rules are those of each edit.
 func (d *document) changes(edits []edit, rules [][]string) (all []domain.Change) {
-	covered, index := d.covered(edits), map[string]int{}
+	covered := d.covered(edits)
+	index := map[string]int{}
 	rank := map[string]int{}
 	for first, end := 0, 0; first < len(covered); first = end {
 		end = first + 1
@@ -244,7 +250,8 @@ func (d *document) changes(edits []edit, rules [][]string) (all []domain.Change)
 		for d.continues(end) && covered[end] != 0 {
 			end++
 		}
-		text, term := d.span(first, end), d.tokens[first].term
+		text := d.span(first, end)
+		term := d.tokens[first].term
 		n, known := index[strings.ToLower(text)]
 		if !known {
 			n, rank[text] = len(all), slices.Min(covered[first:end])

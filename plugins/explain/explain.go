@@ -75,7 +75,8 @@ func Explain(subject Subject) domain.Explanation {
 	for i := range e.Rules {
 		e.Rules[i].Unexplained = slices.Contains(s.ignored, e.Rules[i].Rule)
 	}
-	e.Replays, e.Truncated = s.replays, s.truncated
+	e.Replays = s.replays
+	e.Truncated = s.truncated
 	return e
 }
 
@@ -103,7 +104,8 @@ func (s *search) run() (causes, alternatives []domain.Change) {
 		found = enough[:1]
 	}
 	if found == nil && len(singles) > 0 {
-		found, singles = singles[:1], singles[1:]
+		found = singles[:1]
+		singles = singles[1:]
 	} else if found == nil {
 		found = s.combination(terms, facts)
 	}
@@ -126,7 +128,8 @@ func (s *search) alternatives(found, singles, enough []edit) (all []domain.Chang
 	for _, e := range enough {
 		t := &s.text.terms[e.phrase[0]]
 		if !slices.ContainsFunc(t.tokens, func(i int) bool { return covered[i] != 0 }) {
-			e.Text, e.Domain = t.text, t.domain
+			e.Text = t.text
+			e.Domain = t.domain
 			singles = append(singles, e)
 		}
 	}

@@ -26,12 +26,14 @@ func factsOf(item *domain.Item) (all []edit) {
 			all = append(all, edit{Change: domain.Change{Kind: kind}, set: set})
 		}
 	}
-	signals, counts := cmp.Or(item.Signals, &domain.Signals{}), item.Counts
+	signals := cmp.Or(item.Signals, &domain.Signals{})
+	counts := item.Counts
 	add(true, domain.ChangeHistory, func(v *domain.Variant) { v.NoHistory = true })
 	add(signals.Model != nil, domain.ChangeModel, func(v *domain.Variant) { v.Signals.Model = nil })
 	add(signals.Reports > 0, domain.ChangeReports, func(v *domain.Variant) { v.Signals.Reports = 0 })
 	add(signals.SimilarAuthors+signals.DomainAuthors > 0, domain.ChangeRaid, func(v *domain.Variant) {
-		v.Signals.SimilarAuthors, v.Signals.DomainAuthors = 0, 0
+		v.Signals.SimilarAuthors = 0
+		v.Signals.DomainAuthors = 0
 	})
 	unlinked := domain.LinkCounts{Counted: signals.Links.Counted, Household: signals.Links.Household,
 		NetworkKnown: signals.Links.NetworkKnown, NetworkEstablished: signals.Links.NetworkEstablished}
@@ -99,9 +101,11 @@ func (s *search) least(e edit, others []edit) edit {
 	var with func(int64) edit
 	switch e.Kind {
 	case domain.ChangeAge:
-		fails, with = s.Item.AuthorAge/time.Minute.Milliseconds(), olderThan
+		fails = s.Item.AuthorAge / time.Minute.Milliseconds()
+		with = olderThan
 	case domain.ChangeApproved:
-		fails, with = int64(s.Item.RuleCounts().Approved), approved
+		fails = int64(s.Item.RuleCounts().Approved)
+		with = approved
 	default:
 		return e
 	}

@@ -40,14 +40,17 @@ type tallied struct {
 func (t *Tally) Add(e *domain.Explanation, item *domain.Item) {
 	hit := domain.OverturnedHit{Decision: e.Decision, Author: item.AuthorID(), Text: item.Excerpt(exampleBytes)}
 	for _, r := range e.Rules {
-		base, conditions := domain.OverturnedCause{Rule: r.Rule}, []string(nil)
+		base := domain.OverturnedCause{Rule: r.Rule}
+		conditions := []string(nil)
 		if len(r.Matches) > 0 {
 			base.Match, conditions = r.Matches[0].Name, slices.Clone(r.Matches[0].Conditions)
 		}
-		blamed, described := blame(e, r.Rule), len(conditions) > 0
+		blamed := blame(e, r.Rule)
+		described := len(conditions) > 0
 		for _, c := range blamed {
 			cause := base
-			cause.Kind, cause.Text = c.Kind, cmp.Or(c.Domain, c.Text)
+			cause.Kind = c.Kind
+			cause.Text = cmp.Or(c.Domain, c.Text)
 			if c.InContent() {
 				cause.Text = strings.ToLower(cause.Text)
 				conditions = slices.DeleteFunc(conditions, func(s string) bool { // it would repeat this cause
@@ -108,7 +111,8 @@ func (t *Tally) Ranking() []domain.OverturnedCause {
 		most := c.Count / 2
 		for _, context := range slices.Sorted(maps.Keys(c.contexts)) {
 			if n := c.contexts[context]; n > max(most, 1) {
-				c.Context, most = context, n
+				c.Context = context
+				most = n
 			}
 		}
 		all = append(all, c.OverturnedCause)

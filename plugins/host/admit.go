@@ -79,6 +79,7 @@ func admit(wasm []byte, m *meter.Module) (*admitted, error) {
 	if err := checkExports(m); err != nil {
 		return nil, err
 	}
+
 	sections := m.Custom(abi.ManifestSection)
 	switch len(sections) {
 	case 0:
@@ -105,11 +106,13 @@ func (a *admitted) read(section []byte) (err error) {
 	if a.wakes, err = abi.FieldsOf(a.manifest.MatchIn); err != nil {
 		return err
 	}
+
 	for _, i := range a.module.Imports {
 		if need := abi.Needs(i.Module, i.Name); !a.can.Has(need) {
 			return invalid("The module imports %q, so its manifest must declare the capability %q.", i.Name, need.Words()[0])
 		}
 	}
+
 	a.schema, err = compileSchema(a.manifest.Config)
 	return err
 }
@@ -158,6 +161,7 @@ func checkExports(m *meter.Module) error {
 	if e, ok := m.Export(abi.ExportMemory); !ok || e.Kind != meter.KindMemory {
 		return invalid("The module does not export its memory as %q.", abi.ExportMemory)
 	}
+
 	for _, want := range abi.Exports() {
 		e, ok := m.Export(want.Name)
 		switch {

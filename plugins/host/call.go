@@ -83,16 +83,25 @@ func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLim
 
 // begin readies the call for an item; a nil view is for starting an instance.
 func (c *call) begin(v *view, state domain.RuleState) {
-	c.view, c.state = v, state
-	c.imports, c.written, c.logged, c.labels, c.scores, c.detail, c.failure = 0, 0, 0, nil, nil, "", ""
+	c.view = v
+	c.state = state
+	c.imports = 0
+	c.written = 0
+	c.logged = 0
+	c.labels = nil
+	c.scores = nil
+	c.detail = ""
+	c.failure = ""
 	c.keys, c.reads, c.puts, c.kept = c.keys[:0], c.reads[:0], 0, 0
-	c.clocks, c.random.seeded = 0, false
+	c.clocks = 0
+	c.random.seeded = false
 	c.explanation = explanation{}
 	c.searcher.reset()
 	if state != nil {
 		c.mark = state.Mark()
 	}
-	c.scanned, c.denied = [len(searched)]bool{}, 0
+	c.scanned = [len(searched)]bool{}
+	c.denied = 0
 }
 
 // stop ends the guest's call as a failure.
@@ -158,6 +167,7 @@ func (c *call) reason(err error, full bool) string {
 	case c.depth != nil && c.overflowed():
 		return failedDeep
 	}
+
 	line, _, _ := strings.Cut(err.Error(), "\n")
 	trap, ok := strings.CutPrefix(line, "wasm error: ")
 	switch {
@@ -168,6 +178,7 @@ func (c *call) reason(err error, full bool) string {
 	case line == "stack overflow":
 		return failedDeep
 	}
+
 	c.host.opts.Log.Error("a host function failed", "rule", c.rule, "err", err)
 	return failedHost
 }

@@ -66,6 +66,7 @@ func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, er
 			return nil, errors.New("the configuration is not a JSON object")
 		}
 	}
+
 	s := &sets{}
 	if err := s.parseMatch(v, maxEnding, members); err != nil {
 		return nil, err
@@ -76,6 +77,7 @@ func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, er
 	if err := s.parseLists(v, members); err != nil {
 		return nil, err
 	}
+
 	guest, err := marshal(members)
 	s.guest = guest
 	return s, err
@@ -105,7 +107,9 @@ func takeSets(members map[string]json.RawMessage, name string, lists ...string) 
 	} else if err := json.Unmarshal(m, &raw); err != nil || len(raw) > maxSets {
 		return nil, fmt.Errorf("%s must be a list of at most %d sets", name, maxSets)
 	}
-	out, rest := make([]patternSet, len(raw)), make([]map[string]json.RawMessage, len(raw))
+
+	out := make([]patternSet, len(raw))
+	rest := make([]map[string]json.RawMessage, len(raw))
 	for i, r := range raw {
 		set := patternSet{lists: map[string][]string{}, rest: map[string]json.RawMessage{}}
 		var plain []string
@@ -126,6 +130,7 @@ func takeSets(members map[string]json.RawMessage, name string, lists ...string) 
 		}
 		out[i], rest[i] = set, set.rest
 	}
+
 	left, err := marshal(rest)
 	members[name] = left
 	return out, err
@@ -136,6 +141,7 @@ func (s *sets) parseMatch(v words.Version, maxEnding int, members map[string]jso
 	if err != nil || found == nil {
 		return err
 	}
+
 	l := words.NewList(v)
 	for i, set := range found {
 		list := set.lists["words"]
@@ -150,6 +156,7 @@ func (s *sets) parseMatch(v words.Version, maxEnding int, members map[string]jso
 			}
 		}
 	}
+
 	if s.words, err = l.Build(len(found), maxEnding); err != nil {
 		return err
 	}
@@ -161,6 +168,7 @@ func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) e
 	if err != nil {
 		return err
 	}
+
 	f := words.NewFolder(v)
 	for i, set := range found {
 		list := words.Set{}
@@ -193,7 +201,9 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 	if err != nil {
 		return err
 	}
-	patterns, program := 0, 0
+
+	patterns := 0
+	program := 0
 	for i, set := range found {
 		var x exprs
 		list := set.lists["patterns"]
@@ -272,6 +282,7 @@ func (x *exprs) find(text string, between func()) words.Hit {
 	if x.any == nil || !x.any.MatchString(text) {
 		return words.NoHit
 	}
+
 	for n, re := range x.each {
 		between()
 		if at := re.FindStringIndex(text); at != nil {

@@ -89,6 +89,7 @@ func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 		c.rest(j, units, o)
 		return nil
 	}
+
 	began := j.now
 	*o = c.outcome
 	verdict, failure := c.ask(j, state, units)
@@ -100,10 +101,17 @@ func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 		o.Failure, o.Action = failure, c.policy.Action()
 		c.host.opts.Log.Debug("rule failed", "rule", o.Rule, "version", o.Version, "item", j.view.item.ID, "failure", failure)
 	} else {
-		o.Abstain, o.Action, o.Score = verdict.Status == abi.StatusAbstain, verdict.Action, verdict.Score
-		o.Severe, o.Code, o.Labels, o.LabelScores, o.Detail = verdict.Severity, verdict.Code, c.call.labels, c.call.scores,
-			c.call.detail
-		o.Review, o.Matches, o.Exempts = c.call.review, c.call.matches, c.call.exempts
+		o.Abstain = verdict.Status == abi.StatusAbstain
+		o.Action = verdict.Action
+		o.Score = verdict.Score
+		o.Severe = verdict.Severity
+		o.Code = verdict.Code
+		o.Labels = c.call.labels
+		o.LabelScores = c.call.scores
+		o.Detail = c.call.detail
+		o.Review = c.call.review
+		o.Matches = c.call.matches
+		o.Exempts = c.call.exempts
 		if in := c.in; in.count(c.loaded) {
 			c.close()
 			if in.served < leastServed {
@@ -111,6 +119,7 @@ func (c *contender) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 			}
 		}
 	}
+
 	j.now, j.searches = c.host.clock(), j.view.searches
 	o.Micros, c.late = micros(j.now-began), j.now-began > int64(wall(&c.call.limits))
 	c.tally.count(o, j.now-began, j.view.item.Author.ID)
@@ -123,7 +132,8 @@ func micros(ns int64) uint32 { return uint32(min(max(ns+500, 0)/1_000, 1<<32-1))
 // of which a busy machine may take most: a version that ends within its fuel on a second try, with as much time as any
 // rule can be allowed, has not failed. After an item that took long the next has that time at once.
 func (c *contender) ask(j *judge, state domain.RuleState, prepaid int) (verdict abi.Verdict, failure string) {
-	usual, most := wall(&c.call.limits), wall(&c.host.opts.Most)
+	usual := wall(&c.call.limits)
+	most := wall(&c.host.opts.Most)
 	c.time = usual
 	if c.late {
 		c.time = max(usual, most)
@@ -142,7 +152,8 @@ func (c *contender) attempt(j *judge, state domain.RuleState, prepaid int) (verd
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours or of the state: the item is decided, the node lives
 			c.host.opts.Log.Error("host panicked during a rule call", "rule", c.outcome.Rule, "panic", p)
-			verdict, failure = abi.Verdict{}, failedHost
+			verdict = abi.Verdict{}
+			failure = failedHost
 		}
 	}()
 	if c.in == nil {
@@ -154,6 +165,7 @@ func (c *contender) attempt(j *judge, state domain.RuleState, prepaid int) (verd
 		j.restartFuel += c.call.used()
 		j.now = c.host.clock()
 	}
+
 	c.call.begin(&j.view, state)
 	c.call.prepay(prepaid)
 	if verdict, failure = c.eval(j); failure != "" {
@@ -169,6 +181,7 @@ func (c *contender) eval(j *judge) (abi.Verdict, string) {
 	if !in.memory.Write(in.buffer, frame) {
 		return abi.Verdict{}, "bad pointer"
 	}
+
 	c.call.tank.start(c.call.limits.Fuel, c.call.prepaid, j.now, c.time)
 	in.stack[0], in.stack[1] = uint64(in.buffer), uint64(len(frame))
 	if err := in.eval.CallWithStack(in.ctx, in.stack[:]); err != nil {
@@ -177,6 +190,7 @@ func (c *contender) eval(j *judge) (abi.Verdict, string) {
 	if c.call.dry() {
 		return abi.Verdict{}, failedFuel
 	}
+
 	verdict, err := abi.UnpackVerdict(in.stack[0])
 	switch {
 	case err != nil:

@@ -40,6 +40,7 @@ func (v *view) showExtended(item *domain.Item) {
 	} else if verified != nil {
 		v.number(abi.FieldEmailVerified, 0)
 	}
+
 	v.text(abi.FieldEmailDomain, signals.EmailDomain)
 	v.number(abi.FieldItemReports, uint64(signals.Reports))
 	v.number(abi.FieldSimilarAuthors, uint64(signals.SimilarAuthors))

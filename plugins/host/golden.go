@@ -76,6 +76,7 @@ func (h *Host) trials(ctx context.Context, of *version, by words.Version, left u
 			return nil, err
 		}
 	}
+
 	for i := range v.golden {
 		config := v.golden[i].Config
 		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
@@ -97,6 +98,7 @@ func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Tr
 		return nil
 	}
 	defer s.contender.close()
+
 	shown := s.contender.call.log
 	s.contender.call.log = func(l domain.RuleLog) {
 		shown(l)
@@ -122,8 +124,10 @@ func (h *Host) again(ctx context.Context, v *tried, config []byte, trials []Tria
 		return nil // all of them have failed
 	}
 	defer s.contender.close()
+
 	for n := range 2 * len(trials) {
-		t, g := &trials[n%len(trials)], &v.golden[n%len(trials)]
+		t := &trials[n%len(trials)]
+		g := &v.golden[n%len(trials)]
 		if t.Fault != nil || !bytes.Equal(g.Config, config) {
 			continue
 		}
@@ -181,8 +185,10 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 		if err != nil {
 			return nil, err
 		}
-		v.config, v.sets = config, sets
+		v.config = config
+		v.sets = sets
 	}
+
 	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
 	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, sets: v.sets}
 	return h.newStand(&rule, l), nil
@@ -199,7 +205,8 @@ func (h *Host) newStand(rule *domain.Rule, l *loadedRule) *stand {
 // run judges the items of a golden test with an empty memory. It ends with the first failure, with the context, and
 // when nothing is left of the fuel for all tests.
 func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*domain.GoldenFault, error) {
-	state, call := memstate.New(), s.contender.call
+	state := memstate.New()
+	call := s.contender.call
 	for i := range golden.Times(&g.Item) {
 		if err := ctx.Err(); err != nil {
 			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests timed out.", Err: err}

@@ -59,6 +59,7 @@ func (h *Host) Prove(ctx context.Context, set domain.RuleSet) error {
 			}
 		}
 	}
+
 	for i := range set.Rules {
 		if rule := &set.Rules[i]; fallsBack(rule) {
 			_ = h.prove(ctx, rule.Previous) // fillCast leaves one that fails out, and says so
@@ -79,15 +80,18 @@ func (h *Host) prove(ctx context.Context, d domain.Digest) error {
 	if err, ok := h.proofs.of(d, h.opts.Now()); ok {
 		return err
 	}
+
 	h.proofs.running.Lock()
 	defer h.proofs.running.Unlock()
 	if err, ok := h.proofs.of(d, h.opts.Now()); ok {
 		return err
 	}
+
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
 		return err
 	}
+
 	m, err := h.check(wasm)
 	if err == nil && m.Golden > 0 { // that it starts, with its configuration, is seen when it is prepared
 		err = h.passes(ctx, d, wasm)
@@ -107,6 +111,7 @@ func (h *Host) passes(ctx context.Context, d domain.Digest, wasm []byte) error {
 	if err != nil || len(faults) == 0 {
 		return err
 	}
+
 	for other := words.V2; other <= words.Newest; other++ { // this node may not have heard of an upgrade yet
 		if other == by {
 			continue

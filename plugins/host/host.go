@@ -103,11 +103,13 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	if err := h.Prove(ctx, set); err != nil {
 		return domain.Wrap(op, err)
 	}
+
 	v := h.wordsVersion()
 	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
+
 	trial := set
 	trial.Generation = 0
 	j, err := newJudge(h, trial, casts, v, nil) // to see that every configuration is accepted
@@ -115,6 +117,7 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 		h.release(casts)
 		return domain.Wrap(op, err)
 	}
+
 	made := h.makeSpares(ctx, j)
 	j.stop()
 	h.keep(set.Generation, casts, j, made)

@@ -74,6 +74,7 @@ func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) erro
 	for _, i := range m.Imports {
 		wanted[i.Module+" "+i.Name] = true
 	}
+
 	for _, of := range []struct {
 		module string
 		all    []abi.Signature
@@ -83,9 +84,11 @@ func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) erro
 		{abi.WASIModule, abi.WASIImports(), wasiFuncs()},
 		{meter.Namespace, []abi.Signature{{Name: meter.Refill}}, map[string]importFunc{meter.Refill: nil}},
 	} {
-		b, some := r.NewHostModuleBuilder(of.module), false
+		b := r.NewHostModuleBuilder(of.module)
+		some := false
 		for _, s := range of.all {
-			f, fuel := of.funcs[s.Name], of.module == meter.Namespace
+			f := of.funcs[s.Name]
+			fuel := of.module == meter.Namespace
 			if !fuel && !wanted[of.module+" "+s.Name] {
 				continue
 			}
@@ -156,11 +159,13 @@ func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
 		c.denied |= 1 << id
 		return nil, abi.Denied
 	}
+
 	f := c.view.field(id)
 	switch abi.FieldID(id) {
 	case abi.FieldLanguage, abi.FieldAttributes, abi.FieldImages, abi.FieldEmbedding:
 		f = c.computedField(abi.FieldID(id))
 	}
+
 	if f == nil {
 		return nil, abi.NoEntry
 	}
@@ -177,7 +182,8 @@ func (c *call) seeText(id uint32) (*abi.Field, abi.ErrorCode) {
 }
 
 func importField(c *call, memory api.Memory, stack []uint64) {
-	ptr, limit := stack[1], int32(stack[2])
+	ptr := stack[1]
+	limit := int32(stack[2])
 	f, e := c.see(uint32(stack[0]))
 	if e == 0 && limit < 0 {
 		e = abi.BadArgument
@@ -186,6 +192,7 @@ func importField(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(e)
 		return
 	}
+
 	n := f.Len()
 	if n <= int(limit) {
 		c.charge(n / 16)
@@ -199,6 +206,7 @@ func importLabel(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(abi.Denied)
 		return
 	}
+
 	label := c.bytes(memory, stack[0], stack[1])
 	switch {
 	case len(label) == 0 || len(label) > abi.MaxLabel || !utf8.Valid(label):
@@ -209,6 +217,7 @@ func importLabel(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(abi.BadArgument)
 		return
 	}
+
 	c.write(len(label))
 	c.addLabel(c.internLabel(label), uint16(stack[2]))
 	stack[0] = 0

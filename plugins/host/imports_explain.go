@@ -43,6 +43,7 @@ func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 	case e.explained+len(text) > abi.MaxExplanation:
 		return abi.Limit
 	}
+
 	e.explained += len(text)
 	m := &e.matches[len(e.matches)-1]
 	if part == abi.ExplainNote {
@@ -65,6 +66,7 @@ func importExempt(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(abi.Denied)
 		return
 	}
+
 	raw := c.bytes(memory, stack[0], stack[1])
 	c.charge(costState)
 	switch name := string(raw[:min(len(raw), abi.MaxLabel)]); {

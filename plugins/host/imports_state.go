@@ -11,7 +11,10 @@ import (
 )
 
 func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
-	ns, id, delta, window := uint32(stack[0]), uint32(stack[1]), int64(stack[2]), int32(stack[3])
+	ns := uint32(stack[0])
+	id := uint32(stack[1])
+	delta := int64(stack[2])
+	window := int32(stack[3])
 	f, e := c.see(id)
 	switch {
 	case c.view != nil && c.state == nil:
@@ -19,10 +22,12 @@ func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 	case c.view != nil && (delta > abi.MaxDelta || delta < -abi.MaxDelta || window < 1 || window > abi.MaxWindow):
 		e = abi.BadArgument
 	}
+
 	if e != 0 {
 		stack[0] = code64(e)
 		return
 	}
+
 	c.charge(costState + f.Len()/16)
 	start := len(c.keys)
 	c.keys = f.AppendValue(c.keys)
@@ -31,12 +36,14 @@ func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 		stack[0] = code64(abi.Limit)
 		return
 	}
+
 	sum, ok := c.state.AddCounter(c.rule, ns, key, delta, time.Duration(window)*time.Second, c.view.item.At)
 	if !ok {
 		c.readFull()
 		stack[0] = code64(abi.Limit)
 		return
 	}
+
 	sum = max(sum, 0)
 	c.readSum(sum)
 	stack[0] = uint64(sum)
@@ -86,32 +93,39 @@ func (c *call) mayKeep() abi.ErrorCode {
 }
 
 func importKVGet(c *call, memory api.Memory, stack []uint64) {
-	ptr, limit := stack[2], int32(stack[3])
+	ptr := stack[2]
+	limit := int32(stack[3])
 	if e := c.mayKeep(); e != 0 {
 		stack[0] = code(e)
 		return
 	}
+
 	key := c.key(memory, stack[0], stack[1])
 	if key == nil || limit < 0 {
 		stack[0] = code(abi.BadArgument)
 		return
 	}
+
 	value, ok := c.state.Value(c.rule, key, c.view.item.At)
 	c.readValue(value, ok)
 	if !ok {
 		stack[0] = code(abi.NoEntry)
 		return
 	}
+
 	c.charge(len(value) / 16)
 	stack[0] = c.give(memory, ptr, limit, value)
 }
 
 func importKVPut(c *call, memory api.Memory, stack []uint64) {
-	val, n, ttl := stack[2], uint32(stack[3]), int32(stack[4])
+	val := stack[2]
+	n := uint32(stack[3])
+	ttl := int32(stack[4])
 	if e := c.mayKeep(); e != 0 {
 		stack[0] = code(e)
 		return
 	}
+
 	key := c.key(memory, stack[0], stack[1])
 	switch {
 	case key == nil || ttl < 0:
@@ -121,12 +135,14 @@ func importKVPut(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(abi.TooBig)
 		return
 	}
+
 	value := c.bytes(memory, val, uint64(n))
 	if n == 0 && uint32(val) == 0 {
 		value = nil
 	} else if value == nil {
 		value = []byte{}
 	}
+
 	c.charge(int(n) / 16)
 	switch {
 	case !c.keep(domain.ValueSize(key, value)):

@@ -55,7 +55,9 @@ func (c *call) firstHits(f *abi.Field) []words.Hit {
 }
 
 func importMatchAll(c *call, memory api.Memory, stack []uint64) {
-	set, ptr, limit := int32(stack[0]), stack[2], int32(stack[3])
+	set := int32(stack[0])
+	ptr := stack[2]
+	limit := int32(stack[3])
 	f, e := c.searchText(stack, c.wordSets())
 	if e == 0 && limit < 0 {
 		e = abi.BadArgument
@@ -64,6 +66,7 @@ func importMatchAll(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(e)
 		return
 	}
+
 	c.charge(c.loaded.sets.scanCost(len(f.Text)))
 	room := c.bytes(memory, ptr, uint64(limit))
 	hits := 0
@@ -92,7 +95,9 @@ func importRegex(c *call, _ api.Memory, stack []uint64) {
 }
 
 func importNorm(c *call, memory api.Memory, stack []uint64) {
-	form, ptr, limit := uint32(stack[0]), stack[2], int32(stack[3])
+	form := uint32(stack[0])
+	ptr := stack[2]
+	limit := int32(stack[3])
 	f, e := c.seeText(uint32(stack[1]))
 	if e == 0 && (limit < 0 || form < abi.NormLower || form > abi.NormSkeleton) {
 		e = abi.BadArgument
@@ -101,6 +106,7 @@ func importNorm(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(e)
 		return
 	}
+
 	c.charge(costNorm * len(f.Text))
 	var value []byte
 	switch form {
@@ -111,6 +117,7 @@ func importNorm(c *call, memory api.Memory, stack []uint64) {
 	case abi.NormSkeleton:
 		value = c.view.skeletons.Append(nil, f.Text)
 	}
+
 	stack[0] = c.give(memory, ptr, limit, value)
 }
 
@@ -129,6 +136,7 @@ func importHash(c *call, _ api.Memory, stack []uint64) {
 		stack[0] = hashText(c.view.foldedText(f))
 		return
 	}
+
 	c.charge(costSimilar * len(f.Text))
 	stack[0] = similar(c.view.foldedText(f))
 }

@@ -42,7 +42,8 @@ func (l *loadedRule) start(c *call) (*instance, error) {
 	err := in.init(c)
 	c.endLine()
 	if err == nil {
-		in.begun, in.live = in.memory.Size(), &c.host.live
+		in.begun = in.memory.Size()
+		in.live = &c.host.live
 		in.live.Add(1)
 		return in, nil
 	}
@@ -52,6 +53,7 @@ func (l *loadedRule) start(c *call) (*instance, error) {
 	if r, ok := err.(*refusal); ok {
 		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
 	}
+
 	failure := c.reason(err, in.full(l))
 	if err := in.scriptError(c, failure); err != nil {
 		return nil, err
@@ -82,7 +84,8 @@ func (r *refusal) Error() string { return r.text }
 func (in *instance) init(c *call) (err error) {
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions()
 	v := c.loaded.version
-	ctx, huge := in.ctx, v.usesHugePage()
+	ctx := in.ctx
+	huge := v.usesHugePage()
 	if huge {
 		ctx = withAlignedMemory(ctx)
 	}
@@ -90,6 +93,7 @@ func (in *instance) init(c *call) (err error) {
 		in.module = nil
 		return err
 	}
+
 	in.memory, in.eval = in.module.Memory(), in.module.ExportedFunction(abi.ExportEval)
 	if huge {
 		first, _ := in.memory.Read(0, hugePage) // nil if the data is in passive segments, and the memory is smaller
@@ -107,14 +111,18 @@ func (in *instance) init(c *call) (err error) {
 			}
 		}
 	}
+
 	buffer, err := in.module.ExportedFunction(abi.ExportBuffer).Call(in.ctx)
 	if err != nil {
 		return err
 	}
-	in.buffer, in.room = uint32(buffer[0]>>32), int(uint32(buffer[0]))
+
+	in.buffer = uint32(buffer[0] >> 32)
+	in.room = int(uint32(buffer[0]))
 	if uint64(in.buffer)+uint64(in.room) > uint64(in.memory.Size()) || in.room < abi.MinBuffer {
 		return &refusal{text: "its module has an input buffer that is too small or outside of its memory"}
 	}
+
 	in.room = min(in.room, abi.MaxFrame)
 	if err := in.configure(c); err != nil {
 		return err
@@ -136,6 +144,7 @@ func (in *instance) configure(c *call) error {
 	if len(config) > in.room || !in.memory.Write(in.buffer, config) {
 		return &refusal{"its configuration is larger than the module's input buffer", true}
 	}
+
 	c.told = ""
 	result, err := f.Call(in.ctx, uint64(in.buffer), uint64(len(config)))
 	if err != nil {

@@ -50,7 +50,8 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 			continue
 		}
 		j.rules = append(j.rules, judgeRule{rule: set.Rules[i], position: i})
-		r, c := &j.rules[len(j.rules)-1], &casts[i]
+		r := &j.rules[len(j.rules)-1]
+		c := &casts[i]
 		for k := range kinds {
 			r.kinds[k] = r.rule.Applies(k)
 		}
@@ -77,6 +78,7 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 			}
 		}
 	}
+
 	j.runReadersLast()
 	return j, nil
 }
@@ -109,7 +111,8 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 	j.now = j.host.clock()
 	j.view.supplied = nil
 	if with, ok := state.(*domain.StateWithOutcomes); ok {
-		state, j.view.supplied = with.RuleState, with.Outcomes
+		state = with.RuleState
+		j.view.supplied = with.Outcomes
 	}
 	scope, _ := state.(domain.RuleScope)
 	for i := range j.rules {
@@ -124,14 +127,17 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 			r.shadow.judge(j, state, &out.Shadows[len(out.Shadows)-1].RuleOutcome)
 		}
 	}
+
 	for len(out.Reads) > 0 && len(out.Reads) < len(out.Outcomes) {
 		out.Reads = append(out.Reads, nil)
 	}
+
 	if j.reordered {
 		j.restoreOrder(out)
 	}
 	j.ledger.show()
-	out.RestartFuel, j.restartFuel = j.restartFuel, 0
+	out.RestartFuel = j.restartFuel
+	j.restartFuel = 0
 	for i := range out.Shadows {
 		if s := &out.Shadows[i]; s.Alone {
 			s.Actual = strictest(out.Outcomes)
@@ -181,9 +187,11 @@ func (c *contender) rehearse(j *judge, state domain.RuleState, o *domain.RuleOut
 // came to is then in failed.
 func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcome,
 	failed *[]domain.RuleOutcome) (reads []byte) {
-	first, second := r.active, r.previous
+	first := r.active
+	second := r.previous
 	if r.canary != nil && r.rule.Canary.Chosen(r.rule.Name, j.view.item.Author.ID) {
-		first, second = r.canary, r.active
+		first = r.canary
+		second = r.active
 	}
 	if first == nil {
 		*o = domain.RuleOutcome{
@@ -192,6 +200,7 @@ func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 		}
 		return nil
 	}
+
 	reads = first.judge(j, state, o)
 	if o.Failure == "" || second == nil {
 		return reads
@@ -219,7 +228,8 @@ func (j *judge) Close() {
 	j.host.replace(j, nil)
 	j.stop()
 	j.host.release(j.casts)
-	j.casts, j.rules = nil, nil
+	j.casts = nil
+	j.rules = nil
 }
 
 func (j *judge) stop() {

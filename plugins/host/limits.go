@@ -96,7 +96,8 @@ func initTime(l *domain.RuleLimits) time.Duration {
 // cluster use the same modules, also where one of them takes only smaller ones as uploads.
 func admission() meter.Limits {
 	l := meter.DefaultLimits()
-	l.ModuleBytes, l.CallDepth = domain.MaxModule, callDepth
+	l.ModuleBytes = domain.MaxModule
+	l.CallDepth = callDepth
 	l.MemoryPages = int(most().MemoryPages)
 	return l
 }

@@ -16,13 +16,15 @@ func FindLinks(text string) (spans []LinkSpan) {
 			lower[i] += 'a' - 'A'
 		}
 	}
+
 	end := 0
 	for _, l := range appendLinks(nil, lower) {
 		start := l.start
 		if colon := bytes.LastIndex(lower[end:start], []byte("://")); l.hasScheme && colon >= 0 {
 			start = end + len(bytes.TrimRight(lower[end:end+colon], "abcdefghijklmnopqrstuvwxyz"))
 		}
-		spans, end = append(spans, LinkSpan{start, l.end, l.start, min(l.start+l.hostLen, l.end)}), l.end
+		spans = append(spans, LinkSpan{start, l.end, l.start, min(l.start+l.hostLen, l.end)})
+		end = l.end
 	}
 	return spans
 }

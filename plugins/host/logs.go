@@ -55,17 +55,20 @@ func (l *logs) add(line domain.RuleLog) {
 		r.lines = append(r.lines, line)
 		return
 	}
+
 	r.lines[r.next] = line
 	r.next = (r.next + 1) % keepLines
 }
 
 // dropOldest forgets the rule that has been silent for the longest. held: mu
 func (l *logs) dropOldest() {
-	oldest, when := "", time.Time{}
+	oldest := ""
+	when := time.Time{}
 	for rule, r := range l.rules {
 		last := r.lines[(r.next+len(r.lines)-1)%len(r.lines)].At
 		if oldest == "" || last.Before(when) {
-			oldest, when = rule, last
+			oldest = rule
+			when = last
 		}
 	}
 	delete(l.rules, oldest)
@@ -94,7 +97,8 @@ type rate struct {
 
 func (r *rate) allows(now int64) bool {
 	if s := now / int64(time.Second); s != r.second {
-		r.second, r.lines = s, 0
+		r.second = s
+		r.lines = 0
 	}
 	r.lines++
 	return r.lines <= linesSecond
@@ -131,6 +135,7 @@ func (c *call) say(level uint32, text []byte) {
 	if c.logged > c.limits.LogBytes || !c.rate.allows(c.clock()) {
 		return
 	}
+
 	l := domain.RuleLog{
 		At: c.host.opts.Now().UTC().Truncate(time.Millisecond), Node: c.host.opts.Node,
 		Rule: c.rule, Version: c.version, Level: levelNames[min(level, 3)],
@@ -138,9 +143,12 @@ func (c *call) say(level uint32, text []byte) {
 	}
 	if c.view != nil {
 		item := c.view.item
-		l.Item, l.Author, l.ItemAt = item.ID, item.Author.ID, item.At
+		l.Item = item.ID
+		l.Author = item.Author.ID
+		l.ItemAt = item.At
 	} else {
 		c.told = l.Text
 	}
+
 	c.log(l)
 }

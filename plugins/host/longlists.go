@@ -49,6 +49,7 @@ func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]by
 		json.Unmarshal(members["match"], &match) != nil {
 		return config, nil
 	}
+
 	for i, raw := range match {
 		var set map[string]json.RawMessage
 		if json.Unmarshal(raw, &set) != nil {
@@ -72,6 +73,7 @@ func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]by
 			return nil, err
 		}
 	}
+
 	var err error
 	if members["match"], err = marshal(match); err != nil {
 		return nil, err

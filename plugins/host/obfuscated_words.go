@@ -12,7 +12,9 @@ import (
 // parseDisguised makes the finder of the words that are also looked for where people hide them: those of sets with the
 // member "disguised".
 func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet) error {
-	l, f, d := words.NewList(v), words.NewFolder(v), words.Disguise{Version: v}
+	l := words.NewList(v)
+	f := words.NewFolder(v)
+	d := words.Disguise{Version: v}
 	some := false
 	for i, set := range found {
 		wanted := false
@@ -29,9 +31,11 @@ func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet
 			}
 		}
 	}
+
 	if !some {
 		return nil
 	}
+
 	var err error
 	s.disguised, err = l.Build(len(found), maxEnding)
 	return err

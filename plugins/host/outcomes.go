@@ -78,6 +78,7 @@ func (v *view) score(plugin, label string) int64 {
 	if plugin == domain.ModelRule {
 		return modelScore(v.item.ModelAnswer(), label)
 	}
+
 	best := int64(abi.NoEntry)
 	v.eachOutcome(func(o *domain.RuleOutcome) {
 		if !conditions.Answered(o) || (plugin != "" && conditions.PluginOf(o) != plugin) {
@@ -147,7 +148,8 @@ func importOutcome(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = code(abi.Denied)
 		return
 	}
-	plugin, label := c.bytes(memory, stack[0], stack[1]), c.bytes(memory, stack[2], stack[3])
+	plugin := c.bytes(memory, stack[0], stack[1])
+	label := c.bytes(memory, stack[2], stack[3])
 	if len(plugin) > abi.MaxLabel || len(label) > abi.MaxLabel {
 		stack[0] = code(abi.TooBig)
 		return

@@ -17,9 +17,11 @@ func (c *contender) wakes(v *view) (awake bool, units int) {
 	defer func() {
 		if p := recover(); p != nil { // a fault of ours, which the call meets as well, where it is a failure
 			c.host.opts.Log.Error("host panicked while matching a rule's word lists", "rule", c.outcome.Rule, "panic", p)
-			awake, units = true, 0
+			awake = true
+			units = 0
 		}
 	}()
+
 	for i, id := range searched {
 		f := v.field(uint32(id))
 		if f == nil || !fields.Has(id) {

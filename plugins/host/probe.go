@@ -29,15 +29,18 @@ func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
 	if h.opts.GoldenCache.has(key) {
 		return nil, nil
 	}
+
 	trials, err := h.golden(ctx, d, wasm, by)
 	if err != nil {
 		return nil, err
 	}
+
 	for i := range trials {
 		if f := trials[i].Fault; f != nil {
 			faults = append(faults, *f)
 		}
 	}
+
 	if len(faults) == 0 {
 		h.opts.GoldenCache.add(key)
 	}

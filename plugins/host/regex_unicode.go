@@ -24,7 +24,9 @@ func compileUnicode(patterns []string) (*unicodeExprs, error) {
 	if !slices.ContainsFunc(patterns, needsUnicode) {
 		return nil, nil
 	}
-	x, all := &unicodeExprs{}, &syntax.Regexp{Op: syntax.OpAlternate}
+
+	x := &unicodeExprs{}
+	all := &syntax.Regexp{Op: syntax.OpAlternate}
 	for _, p := range patterns {
 		p, _ = conditions.WithUnicodeClasses(p)
 		parsed, err := syntax.Parse(p, syntax.Perl)
@@ -38,6 +40,7 @@ func compileUnicode(patterns []string) (*unicodeExprs, error) {
 		}
 		x.each, all.Sub = append(x.each, prog), append(all.Sub, parsed)
 	}
+
 	var err error
 	x.any, err = syntax.Compile(all)
 	return x, err
@@ -101,7 +104,8 @@ func leftmost(prog *syntax.Prog, text string) int {
 				advanced = append(advanced, thread{inst.Out, t.start})
 			}
 		}
-		at, before = at+n, r
+		at = at + n
+		before = r
 	}
 }
 

@@ -23,11 +23,13 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 		r.Note = "The configuration differs from the one that was used for the decision."
 		return r, nil
 	}
+
 	v := max(words.Version(stored.Words), words.Oldest)
 	if v > words.Newest {
 		r.Note = "A newer release made this decision. Replay it on a node that runs that release."
 		return r, nil
 	}
+
 	j, err := h.asRecorded(ctx, &stored, config, v)
 	if domain.KindOf(err) == domain.Invalid {
 		switch {
@@ -42,9 +44,11 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 		return r, domain.Wrap(op, err)
 	}
 	defer j.Close()
+
 	state := &recorded{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
-	r.Now.Canary, r.Now.FellBack = stored.Canary, stored.FellBack
+	r.Now.Canary = stored.Canary
+	r.Now.FellBack = stored.FellBack
 	r.Now.Exempt, r.Now.Downgraded = stored.Exempt, stored.Downgraded // set by the moderation service
 	if r.Outside {
 		r.Note = outside[stored.Failure]

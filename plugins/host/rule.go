@@ -48,7 +48,8 @@ func (c *cast) all() []*loadedRule {
 func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]cast, error) {
 	casts := make([]cast, len(set.Rules))
 	for i := range set.Rules {
-		rule, c := &set.Rules[i], &casts[i]
+		rule := &set.Rules[i]
+		c := &casts[i]
 		if rule.Idle() || !rule.SuspendedUntil.IsZero() {
 			continue
 		}
@@ -67,6 +68,7 @@ func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version,
 			return err
 		}
 	}
+
 	for _, candidate := range []struct {
 		of *domain.Candidate
 		to **loadedRule
@@ -78,6 +80,7 @@ func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version,
 			return err
 		}
 	}
+
 	if before := wanted(rule, rule.Previous, rule.PrevConf, v); c.active != nil && fallsBack(rule) &&
 		before.key != c.active.key {
 		if err, _ = h.proofs.of(rule.Previous, h.opts.Now()); err == nil {
@@ -132,18 +135,22 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 	if len(w.config) > domain.MaxRuleConfig {
 		return nil, invalid("its configuration has more than %d bytes.", domain.MaxRuleConfig)
 	}
+
 	config, err := h.withLists(ctx, w.config)
 	if err != nil {
 		return nil, err
 	}
+
 	s, err := parseConfigBy(w.key.words, config)
 	if err != nil {
 		return nil, invalid("%v.", err)
 	}
+
 	v, err := h.versionOf(ctx, w.key.versionKey)
 	if err != nil {
 		return nil, err
 	}
+
 	l := &loadedRule{key: w.key, version: v, sets: s, refs: 1}
 	if err := h.checkConfig(ctx, l, w.config); err != nil {
 		h.mu.Lock()
@@ -152,6 +159,7 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 		closeAll(unused)
 		return nil, err
 	}
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.rules[w.key] = l
@@ -178,6 +186,7 @@ func (h *Host) versionOf(ctx context.Context, key versionKey) (*version, error) 
 	if v != nil {
 		return v, nil
 	}
+
 	wasm, err := h.fetch(ctx, key.digest)
 	if err != nil {
 		return nil, err
@@ -185,6 +194,7 @@ func (h *Host) versionOf(ctx context.Context, key versionKey) (*version, error) 
 	if v, err = h.build(ctx, key, wasm); err != nil {
 		return nil, err
 	}
+
 	v.refs = 1
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -253,6 +263,7 @@ func (h *Host) keep(generation uint64, casts []cast, trial *judge, made instance
 			held[l] = struct{}{}
 		}
 	}
+
 	old := h.kept[0]
 	if generation != h.latest {
 		old, h.kept[1], h.joints[1] = h.kept[1], h.kept[0], h.joints[0]

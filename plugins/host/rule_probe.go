@@ -87,7 +87,8 @@ func (s *pastState) read(k stateKey) stateRead {
 		r, found = s.known[k]
 		if n := len(s.written); !found && n < len(s.order) && s.order[n].namespace == k.namespace &&
 			s.order[n].window == k.window {
-			r, found = s.known[s.order[n]], true
+			r = s.known[s.order[n]]
+			found = true
 		}
 	}
 	if !found {

@@ -103,10 +103,12 @@ func namedLists(config []byte) (all []domain.Digest) {
 	if !bytes.Contains(config, []byte(longName)) {
 		return nil
 	}
+
 	c, err := DecodeRules(config)
 	if err != nil {
 		return nil
 	}
+
 	seen := map[string]bool{}
 	for _, leaf := range c.Leaves() {
 		if key := wordSetKey(leaf); usesLists(leaf) && !seen[key] {
@@ -127,6 +129,7 @@ func (s *sets) compileRules(module *admitted, v words.Version, config []byte, fe
 	if !module.can.Has(abi.CanUseConditions) {
 		return nil
 	}
+
 	c := &ruleCompiler{ruleSet: &ruleSet{}, module: module, version: v, fetch: fetch, list: words.NewList(v),
 		textOf: map[string]int{}, searchOf: map[string]int{}, wordSetOf: map[string]int{}}
 	if err := c.compile(config); err != nil {
@@ -135,13 +138,16 @@ func (s *sets) compileRules(module *admitted, v words.Version, config []byte, fe
 	if err := json.Unmarshal(s.guest, &c.members); err != nil {
 		return err
 	}
+
 	delete(c.members, "rules")
 	delete(c.members, "namedLists")
 	enabled := slices.DeleteFunc(slices.Clone(c.guest), func(r guestRule) bool { return c.source[r.Number-1].Disabled })
-	s.rules, s.idle = c.ruleSet, len(enabled) == 0
+	s.rules = c.ruleSet
+	s.idle = len(enabled) == 0
 	for name, value := range c.members {
 		s.idle = s.idle && (name == "judge_staff" || string(value) == "[]")
 	}
+
 	var err error
 	s.guest, err = withRules(c.members, enabled)
 	return err
@@ -172,6 +178,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 	if err := c.config.CheckLists(); err != nil {
 		return err
 	}
+
 	c.source = c.config.Rules
 	for i := range c.source {
 		r, err := c.rule(i)
@@ -180,6 +187,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 		}
 		c.guest = append(c.guest, r)
 	}
+
 	if len(c.wordSets) == 0 {
 		return nil
 	}
@@ -212,6 +220,7 @@ func (c *ruleCompiler) rule(i int) (_ guestRule, err error) {
 			g.ExemptPlugins = append(g.ExemptPlugins, c.text(name))
 		}
 	}
+
 	g.When, err = c.node(fmt.Sprintf("rules[%d].when", i), &r.When)
 	return g, err
 }
@@ -260,6 +269,7 @@ func (c *ruleCompiler) leaf(path string, n *conditions.Node) (guestNode, error) 
 		g.Search, g.Several = &number, len(n.Strings()) > 1 || usesLists(n)
 		return g, err
 	}
+
 	var value int64
 	number, isNumber := n.Number()
 	switch yes, isBool := n.Bool(); {
@@ -272,9 +282,13 @@ func (c *ruleCompiler) leaf(path string, n *conditions.Node) (guestNode, error) 
 	case isBool:
 		value = 1 << 0
 	}
+
 	for _, choice := range n.Strings() {
 		value |= 1 << slices.Index(f.Choices, choice)
 	}
-	g.Field, g.Op, g.Value = n.Field, n.Op, &value
+
+	g.Field = n.Field
+	g.Op = n.Op
+	g.Value = &value
 	return g, nil
 }

@@ -15,7 +15,9 @@ func (c *ruleCompiler) identifierSearch(path string, n *conditions.Node, s searc
 		s.entries = append(s.entries, conditions.IdentifierOf(n.Field, entry))
 	}
 	slices.Sort(s.entries)
-	s.kind, s.op, s.field = searchIdentifier, n.Op, n.Field
+	s.kind = searchIdentifier
+	s.op = n.Op
+	s.field = n.Field
 	return s, err
 }
 

@@ -11,7 +11,9 @@ import (
 func numberSearch(kind searchKind, n *conditions.Node, of subject) search {
 	s := search{kind: kind, field: of.field, entries: n.Strings(), op: conditions.OpEq, number: 1}
 	if number, ok := n.Number(); ok {
-		s.op, s.number, s.entries = n.Op, number, []string{of.param}
+		s.op = n.Op
+		s.number = number
+		s.entries = []string{of.param}
 	} else if yes, ok := n.Bool(); ok && !yes {
 		s.number = 0
 	}
@@ -45,6 +47,7 @@ func imageValue(s *search, images []domain.Image) int {
 		}
 		return longest
 	}
+
 	distance, exact := closestMatch(images, s.entries)
 	switch s.field {
 	case conditions.FieldImageLists:

@@ -98,12 +98,15 @@ func appendLink(links []link, text []byte, start int, hasScheme bool) (_ []link,
 	if len(host) == 0 || (!hasScheme && (isEmail || !isBareLink(host, hasPath && rest[0] == '/'))) {
 		return links, end
 	}
+
 	var path []byte
 	if hasPath {
 		// A URL inside the path, as in [a.com/x](https://b.com) or a redirect, is a link of its own.
 		n := prefixLen(rest, func(r rune) bool { return r > ' ' && !strings.ContainsRune(`<>"()[]:`, r) })
-		path, end = bytes.TrimRight(rest[:min(n, maxLinkPath)], ".,;!?"), len(text)-len(rest)+n
+		path = bytes.TrimRight(rest[:min(n, maxLinkPath)], ".,;!?")
+		end = len(text) - len(rest) + n
 	}
+
 	name := strings.ToValidUTF8(string(host[max(len(host)-maxHost+1, 0):]), "")
 	name = strings.ReplaceAll(name, "。", ".")
 	return append(links, link{name + strings.ToValidUTF8(string(path), ""), len(name), start, end, hasScheme}), end

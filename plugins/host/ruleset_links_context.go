@@ -36,7 +36,8 @@ var (
 
 // refineLinks removes, from the links of one text, names in source code and labels that repeat their link's target.
 func refineLinks(links []link, text []byte) []link {
-	kept, spans := links[:0], codeSpans{text: text}
+	kept := links[:0]
+	spans := codeSpans{text: text}
 	for _, l := range links {
 		switch last := len(kept) - 1; {
 		case isCode(l, text, &spans):
@@ -58,7 +59,8 @@ func isCode(l link, text []byte, spans *codeSpans) bool {
 		return false
 	}
 	end := min(l.start+l.hostLen, len(text))
-	before, after := text[max(l.start-codeContext, 0):l.start], text[end:min(end+codeContext, len(text))]
+	before := text[max(l.start-codeContext, 0):l.start]
+	after := text[end:min(end+codeContext, len(text))]
 	return spans.contains(l.start) || strings.Contains(strings.TrimLeft(l.address, "_"), "_") ||
 		(memberEndings[ending] && (codeRoots[root] || statementEnding.Match(after))) ||
 		codeBefore.Match(before) || codeAfter.Match(after) || (importAfter.Match(after) && importBefore.Match(before))
@@ -87,7 +89,8 @@ type codeSpans struct {
 func (s *codeSpans) contains(offset int) bool {
 	for s.end <= offset {
 		start, n := s.nextRun(s.end)
-		s.start, s.end = start, start+n
+		s.start = start
+		s.end = start + n
 		if n == 0 || n > 4 || slices.Contains(s.unclosed, n) { // which bounds the searches that find nothing
 			continue
 		}

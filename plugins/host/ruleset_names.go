@@ -23,15 +23,18 @@ func (h *Host) forNames(ctx context.Context, rule domain.Rule) (domain.Judge, *c
 	if err != nil {
 		return nil, nil, err
 	}
+
 	active := j.rules[0].active
 	if active.loaded.sets.rules == nil {
 		return j, active.call, nil
 	}
+
 	l, err := active.loaded.withNameRules()
 	if err != nil {
 		j.Close()
 		return nil, nil, err
 	}
+
 	s := h.newStand(&rule, l)
 	return &nameJudge{j, s}, s.contender.call, nil
 }

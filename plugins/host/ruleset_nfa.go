@@ -32,7 +32,9 @@ func newBitNFA(prog *syntax.Prog) *bitNFA {
 	m := &bitNFA{prog: prog, starts: rangeStarts(prog), linear: make([]uint64, width), silent: make([]uint64, width)}
 	m.accepts = make([]uint64, width*len(m.starts))
 	for pc := range prog.Inst {
-		inst, word, bit := &prog.Inst[pc], pc/64, uint64(1)<<(pc%64)
+		inst := &prog.Inst[pc]
+		word := pc / 64
+		bit := uint64(1) << (pc % 64)
 		if !consumes(inst) {
 			m.silent[word] |= bit
 			continue
@@ -46,6 +48,7 @@ func newBitNFA(prog *syntax.Prog) *bitNFA {
 			}
 		}
 	}
+
 	for r := range m.ascii {
 		m.ascii[r] = uint8(m.rangeOf(rune(r)))
 	}
@@ -93,7 +96,8 @@ func appendPositions(all []position, text string, limit int) []position {
 		if boundaries.Before(r) {
 			context ^= syntax.EmptyWordBoundary | syntax.EmptyNoWordBoundary
 		}
-		all, before = append(all, position{r, context}), r
+		all = append(all, position{r, context})
+		before = r
 	}
 	for _, r := range text {
 		limit--
@@ -102,6 +106,7 @@ func appendPositions(all []position, text string, limit int) []position {
 		}
 		add(r)
 	}
+
 	add(-1)
 	return all
 }
@@ -110,7 +115,8 @@ func appendPositions(all []position, text string, limit int) []position {
 func (m *bitNFA) matches(positions []position) bool {
 	var a, b [maxGroupProgram/64 + 1]uint64
 	width := len(m.linear)
-	live, next := a[:width], b[:width]
+	live := a[:width]
+	next := b[:width]
 	for _, p := range positions {
 		live[m.prog.Start/64] |= 1 << (m.prog.Start % 64)
 		if m.close(live, next, p.context) {

@@ -35,6 +35,7 @@ func (c *ruleCompiler) patternSearch(n *conditions.Node, of subject) (s search, 
 			normalized = append(normalized, p)
 		}
 	}
+
 	for i, patterns := range [...][]string{verbatim, normalized} {
 		of.normalized = i == 1
 		if len(patterns) == 0 {
@@ -62,6 +63,7 @@ func compilePatterns(patterns []string) (*patternGroup, error) {
 		}
 		all.Sub = append(all.Sub, parsed)
 	}
+
 	prog, err := syntax.Compile(all.Simplify())
 	if err != nil {
 		return nil, err
@@ -163,6 +165,7 @@ func (c *call) matchPatterns(g *patternGroup, state *subjectState) bool {
 			state.chars += countChars(s) + 1
 		}
 	}
+
 	c.charge(min(state.chars, domain.MaxBody+1) * (costRegex + len(g.nfa.prog.Inst)/instructionsPerUnit))
 	if !g.mayMatch(state) {
 		return false

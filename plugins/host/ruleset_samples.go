@@ -36,6 +36,7 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 	if err != nil {
 		return err
 	}
+
 	s := h.newStand(&domain.Rule{Name: l.version.manifest.Name}, alone)
 	defer s.contender.close()
 	s.contender.call.log = func(domain.RuleLog) {}
@@ -45,7 +46,8 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 			continue
 		}
 		item, outcomes := test.Item.Item()
-		path, o := fmt.Sprintf("rules[%d].tests[%d]", i, n), s.evaluate(item, outcomes, nil)
+		path := fmt.Sprintf("rules[%d].tests[%d]", i, n)
+		o := s.evaluate(item, outcomes, nil)
 		sample := describeSample(&test.Item)
 		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 		*fuel -= int64(o.Fuel)

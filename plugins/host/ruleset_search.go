@@ -68,7 +68,8 @@ func (s *searcher) reset() {
 	for i := range s.subjects {
 		s.subjects[i].loaded = false
 	}
-	s.hasLinks, s.hasLanguage = false, false
+	s.hasLinks = false
+	s.hasLanguage = false
 }
 
 // A truth is the result of a search, as the import condition returns it.
@@ -167,6 +168,7 @@ func (c *call) run(s *search) (result truth, entry string) {
 		}
 		return isUnknown, ""
 	}
+
 	result = isUnknown
 	for _, n := range s.subjects {
 		if state := c.subject(n); state.known {
@@ -176,6 +178,7 @@ func (c *call) run(s *search) (result truth, entry string) {
 			}
 		}
 	}
+
 	if s.alternative != nil {
 		return c.run(s.alternative)
 	}
@@ -195,12 +198,14 @@ func (c *call) runOn(s *search, n int, state *subjectState) (result truth, entry
 	case searchPatterns:
 		return truthOf(c.matchPatterns(s.patterns, state)), ""
 	}
+
 	if !state.scanned {
 		c.scanSubject(n, state)
 	}
 	if state.overflow {
 		return isUnknown, ""
 	}
+
 	found := state.found[s.set]
 	if s.kind == searchOutside {
 		return truthOf(int(found.strings) < len(state.strings)), ""
@@ -258,6 +263,7 @@ func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 		value, ok := signalsOf(item).Attributes[s.param]
 		return append(to, value), ok
 	}
+
 	for _, l := range c.links() {
 		if s.field == conditions.FieldLinkDomain {
 			to = append(to, l.address[:l.hostLen])
@@ -273,17 +279,20 @@ func (c *call) links() []link {
 	if s.hasLinks {
 		return s.links
 	}
+
 	s.links = s.links[:0]
 	for _, id := range [...]abi.FieldID{abi.FieldTitle, abi.FieldText} {
 		if f := c.view.field(uint32(id)); f != nil {
 			c.charge(costNorm * len(f.Text))
-			n, text := len(s.links), c.view.matchText(f).Text
+			n := len(s.links)
+			text := c.view.matchText(f).Text
 			s.links = appendLinks(s.links, text)
 			if c.view.version >= words.V4 {
 				s.links = s.links[:n+len(refineLinks(s.links[n:], text))]
 			}
 		}
 	}
+
 	s.hasLinks = true
 	return s.links
 }
@@ -311,7 +320,9 @@ func (c *call) scanSubject(n int, state *subjectState) {
 		c.charge(costImport + max(len(s), len(text.Text))*costScan*max(rules.words.Ending(), 1))
 		c.searcher.scan(rules, text, &c.view.trail, state.found)
 	}
-	state.scanned, state.overflow = true, c.searcher.budget < 0
+
+	state.scanned = true
+	state.overflow = c.searcher.budget < 0
 }
 
 // scan adds the word sets that match one string to found.
@@ -341,6 +352,7 @@ func (s *searcher) scan(rules *ruleSet, text *words.Folded, trail *words.Trail, 
 		}
 		s.pending[set] = pendingMatch{}
 	}
+
 	s.touched = s.touched[:0]
 }
 
@@ -358,7 +370,9 @@ func (s *searcher) touch(set int32) *pendingMatch {
 func (p *pendingMatch) add(m words.Match) {
 	covered := m.End == p.exceptEnd && m.Start >= p.exceptStart
 	if !covered && (!p.found || m.Start < p.start) {
-		p.found, p.entry, p.start = true, m.Number, m.Start
+		p.found = true
+		p.entry = m.Number
+		p.start = m.Start
 	}
 }
 
@@ -369,6 +383,7 @@ func (p *pendingMatch) except(m words.Match) {
 		p.found = false
 	}
 	if m.End != p.exceptEnd {
-		p.exceptStart, p.exceptEnd = m.Start, m.End
+		p.exceptStart = m.Start
+		p.exceptEnd = m.End
 	}
 }

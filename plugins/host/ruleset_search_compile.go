@@ -145,6 +145,7 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 	if number, ok := c.searchOf[key]; ok {
 		return number, nil
 	}
+
 	f, param, _ := conditions.FieldOf(n.Field)
 	need := searchedFields[f.Name]
 	if missing := need &^ c.module.fields; missing != 0 {
@@ -154,6 +155,7 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 	if c.readsOutcomes = c.readsOutcomes || need == 0; c.readsOutcomes && !c.module.can.Has(abi.CanReadOutcomes) {
 		return 0, problem(path+".field", `the plugin does not declare the capability "outcomes"`)
 	}
+
 	s, err := c.newSearch(path, n, subject{field: f.Name, param: param})
 	c.searchOf[key], c.searches = len(c.searches), append(c.searches, s)
 	return len(c.searches) - 1, err
@@ -166,6 +168,7 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	if conditions.IsAboutNewcomer(of.field) {
 		return numberSearch(searchNewcomer, n, of), nil
 	}
+
 	number, isNumber := n.Number()
 	switch of.field {
 	case conditions.FieldLinkCount:
@@ -183,16 +186,20 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 	case conditions.FieldModelScore, conditions.FieldModelLabelScore:
 		return search{kind: searchScore, plugin: domain.ModelRule, label: of.param, op: n.Op, number: number}, nil
 	}
+
 	if n.Op == conditions.OpMatches {
 		if s, err = c.patternSearch(n, of); err != nil {
 			err = problem(path+".value", "%v", err)
 		}
 		return s, err
 	}
+
 	s.subjects = c.subjectsOf(n, of)
 	switch {
 	case isNumber:
-		s.kind, s.op, s.number = searchNumber, n.Op, number
+		s.kind = searchNumber
+		s.op = n.Op
+		s.number = number
 	case conditions.IsIdentifier(n.Field):
 		return c.identifierSearch(path, n, s)
 	default:
@@ -214,6 +221,7 @@ func (c *ruleCompiler) subjectsOf(n *conditions.Node, of subject) (numbers []int
 	case link && domains, of.field == conditions.FieldContent: // a listed domain counts however it is written
 		list = []subject{{field: conditions.FieldText}, {field: conditions.FieldTitle}}
 	}
+
 	for _, s := range list {
 		s.normalized = of.normalized
 		if !slices.Contains(c.subjects, s) {
@@ -230,10 +238,12 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 	if set, ok := c.wordSetOf[key]; ok {
 		return set, nil
 	}
+
 	entries, err := c.entriesOf(path, n)
 	if err != nil {
 		return 0, err
 	}
+
 	set := len(c.wordSets)
 	a, domains := anchorOf(n)
 	c.wordSetOf[key], c.wordSets = set, append(c.wordSets, wordSet{a, entries, -1})
@@ -248,6 +258,7 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 			_ = c.list.Add(set, i, "*"+strings.Trim(entry, "*")+"*", false)
 		}
 	}
+
 	if len(n.Except) > 0 {
 		c.wordSets = append(c.wordSets, wordSet{excepts: int32(set)})
 		for i, entry := range n.Except {
@@ -261,6 +272,7 @@ func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []str
 	if !usesLists(n) {
 		return n.Strings(), nil
 	}
+
 	for _, name := range n.Strings() {
 		text, err := c.fetch(c.config.NamedLists[name].Digest)
 		if domain.KindOf(err) == domain.NotFound {

@@ -10,7 +10,8 @@ import (
 // locks, logs or statistics, so the module cannot delay a rule change or trip a circuit breaker. The caller closes it.
 func (h *Host) Sandbox(module []byte) *Host {
 	opts := h.opts
-	opts.Log, opts.Tripped = nil, nil
+	opts.Log = nil
+	opts.Tripped = nil
 	return New(overlay{h.source, domain.DigestOf(module), module}, opts)
 }
 

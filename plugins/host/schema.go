@@ -33,14 +33,17 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	if len(text) == 0 {
 		return nil, nil
 	}
+
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(text))
 	if err != nil {
 		return nil, invalid("The manifest's config is not valid JSON: %v.", err)
 	}
+
 	var m measure
 	if err := m.value(doc); err != nil {
 		return nil, invalid("The manifest's config is invalid: %v.", err)
 	}
+
 	c := jsonschema.NewCompiler()
 	c.DefaultDraft(jsonschema.Draft2020)
 	c.UseLoader(nothingElse{})
@@ -48,6 +51,7 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	if err := c.AddResource(schemaURL, doc); err != nil {
 		return nil, invalid("The manifest's config is not a valid JSON Schema: %v.", err)
 	}
+
 	s, err := c.Compile(schemaURL)
 	var fault *jsonschema.ValidationError
 	if wrong := new(jsonschema.SchemaValidationError); errors.As(err, &wrong) && errors.As(wrong.Err, &fault) {
@@ -58,6 +62,7 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 		line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), "\n", " "), "\r")
 		return nil, invalid("The manifest's config is not a valid JSON Schema: %s.", line)
 	}
+
 	cost, err := costOf(s)
 	return &schema{s, cost}, err
 }
@@ -77,11 +82,13 @@ func checkSchema(s *schema, config []byte) error {
 	if err := s.cost.affords(config, doc); err != nil {
 		return err
 	}
+
 	err = s.validate(doc)
 	var fault *jsonschema.ValidationError
 	if !errors.As(err, &fault) {
 		return domain.Wrap("host.checkSchema", err)
 	}
+
 	fault = faultOf(fault)
 	said := sayFault(s.Schema, fault)
 	if !strings.HasSuffix(said, "?") {
@@ -130,12 +137,14 @@ func defaults(text json.RawMessage) any {
 	if s.Default != nil {
 		return s.Default
 	}
+
 	members := map[string]any{}
 	for name, of := range s.Properties {
 		if value := defaults(of); value != nil {
 			members[name] = value
 		}
 	}
+
 	if len(members) == 0 {
 		return nil
 	}

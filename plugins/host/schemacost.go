@@ -47,6 +47,7 @@ func (w *schemaWalk) schema(s *jsonschema.Schema) error {
 	if s == nil {
 		return nil
 	}
+
 	switch {
 	case w.on[s]:
 		return invalid("The manifest's config is a schema that refers to itself.")
@@ -55,6 +56,7 @@ func (w *schemaWalk) schema(s *jsonschema.Schema) error {
 	case s.Format != nil && s.Format.Validate != nil && s.Format.Name == "regex":
 		return invalid("The manifest's config may not use the format regex.")
 	}
+
 	w.on[s] = true
 	defer delete(w.on, s)
 	w.own(s)
@@ -81,11 +83,13 @@ func (w *schemaWalk) own(s *jsonschema.Schema) {
 	for _, names := range s.DependentRequired {
 		w.cost.steps += len(names)
 	}
+
 	for _, of := range s.Dependencies {
 		if names, ok := of.([]string); ok {
 			w.cost.steps += len(names)
 		}
 	}
+
 	if s.UniqueItems {
 		w.cost.unique++
 	}
@@ -108,19 +112,24 @@ func (w *schemaWalk) inner(s *jsonschema.Schema) error {
 	for _, list := range [][]*jsonschema.Schema{s.AllOf, s.AnyOf, s.OneOf, s.PrefixItems} {
 		all = append(all, list...)
 	}
+
 	for _, of := range s.Properties {
 		all = append(all, of)
 	}
+
 	for _, of := range s.PatternProperties {
 		all = append(all, of)
 	}
+
 	for _, of := range s.DependentSchemas {
 		all = append(all, of)
 	}
+
 	some := []any{s.AdditionalProperties, s.Items, s.AdditionalItems}
 	for _, of := range s.Dependencies {
 		some = append(some, of)
 	}
+
 	for _, of := range some {
 		switch of := of.(type) {
 		case *jsonschema.Schema:
@@ -129,6 +138,7 @@ func (w *schemaWalk) inner(s *jsonschema.Schema) error {
 			all = append(all, of...)
 		}
 	}
+
 	for _, of := range all {
 		if err := w.schema(of); err != nil {
 			return err

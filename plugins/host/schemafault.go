@@ -23,6 +23,7 @@ func faultOf(e *jsonschema.ValidationError) *jsonschema.ValidationError {
 	if len(e.Causes) == 0 {
 		return e
 	}
+
 	weight := func(e *jsonschema.ValidationError) int {
 		if _, ok := e.ErrorKind.(*kind.Type); ok {
 			return 2 * len(e.InstanceLocation)
@@ -88,16 +89,19 @@ func namesAt(s *jsonschema.Schema, place []string) map[string]bool {
 	if s == nil {
 		return names
 	}
+
 	forms := slices.Concat([]*jsonschema.Schema{s.Ref}, s.AllOf, s.AnyOf, s.OneOf)
 	for _, form := range forms {
 		maps.Copy(names, namesAt(form, place))
 	}
+
 	if len(place) == 0 {
 		for name := range s.Properties {
 			names[name] = true
 		}
 		return names
 	}
+
 	maps.Copy(names, namesAt(s.Properties[place[0]], place[1:]))
 	items := s.Items2020
 	if old, ok := s.Items.(*jsonschema.Schema); ok {

@@ -69,7 +69,8 @@ func (c *engineCache) acquire(ctx context.Context, h *Host, pages uint32) (*vers
 // hold adds a reference to the cached engine, or else to compiled, which may be nil.
 func (c *engineCache) hold(pages uint32, compiled *version) *version {
 	c.mu.Lock()
-	engine, previous := c.byPages[pages], c.last
+	engine := c.byPages[pages]
+	previous := c.last
 	if engine == nil {
 		engine = compiled
 	}
@@ -77,6 +78,7 @@ func (c *engineCache) hold(pages uint32, compiled *version) *version {
 		c.mu.Unlock()
 		return nil
 	}
+
 	engine.refs += 2
 	c.byPages[pages], c.last = engine, engine
 	c.mu.Unlock()
@@ -101,18 +103,22 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 	if _, ok := javascript.Project(wasm); !ok {
 		return nil, nil
 	}
+
 	m, err := meter.Inspect(wasm, admission())
 	if err != nil {
 		return nil, err
 	}
+
 	a, err := admit(wasm, m)
 	if err != nil {
 		return nil, err
 	}
+
 	payload, ok := javascript.Payload(wasm, a.can)
 	if !ok {
 		return nil, nil
 	}
+
 	v := &version{admitted: a, key: key, payload: payload}
 	if v.pages, err = h.memory(a, key.pages); err != nil {
 		return nil, err
@@ -120,6 +126,7 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 	if v.engine, err = scriptEngines.acquire(ctx, h, v.pages); err != nil {
 		return nil, err
 	}
+
 	v.runtime, v.code = v.engine.runtime, v.engine.code
 	return v, nil
 }
@@ -145,6 +152,7 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 		return false
 	}
 	defer c.gauge.Set(c.gauge.Get()) // the search for the line is not part of the call's fuel
+
 	// A script can replace functions that the engine calls. With zero limits, they cannot use any import.
 	probe := newCall(c.host, c.rule, c.version, c.loaded, domain.RuleLimits{})
 	probe.open(in.module, usual().CallDepth)
@@ -153,10 +161,12 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 	if err != nil {
 		return false
 	}
+
 	place, _ := in.memory.Read(uint32(result[0]>>32), min(uint32(result[0]), keepText))
 	if len(place) == 0 {
 		return false
 	}
+
 	c.logged = 0 // a loop may have used up the limit for logs
 	c.say(levelError, fmt.Appendf(nil, "%s: %s near this line", place, cause))
 	return true

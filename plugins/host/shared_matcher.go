@@ -29,12 +29,14 @@ func withWords(casts []cast) (rules []*loadedRule) {
 
 func join(rules []*loadedRule) *sharedMatcher {
 	j := &sharedMatcher{rules: rules}
-	finders, sets := make([]*words.Finder, len(rules)), 0
+	finders := make([]*words.Finder, len(rules))
+	sets := 0
 	for i, l := range rules {
 		finders[i] = l.sets.words
 		j.base = append(j.base, int32(sets))
 		sets += finders[i].Sets()
 	}
+
 	switch {
 	case len(rules) == 1:
 		j.words = finders[0]

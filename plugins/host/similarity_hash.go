@@ -41,6 +41,7 @@ func similar(folded []byte) uint64 {
 			vote(&votes, domain.Hash64(last[:]...))
 		}
 	}
+
 	if count > 0 && count < shingle {
 		vote(&votes, domain.Hash64(last[shingle-count:]...))
 	}
@@ -66,6 +67,7 @@ func nextWord(text []byte) (word, behind []byte) {
 		}
 		i += n
 	}
+
 	if start < 0 {
 		return nil, nil
 	}

@@ -114,15 +114,18 @@ func (r *recorded) Value(string, []byte, time.Time) ([]byte, bool) {
 	if !r.next(readValue) {
 		return nil, false
 	}
+
 	size, n := binary.Uvarint(r.rest)
 	if n <= 0 || size > uint64(len(r.rest)-n)+1 {
 		r.wrong = true
 		return nil, false
 	}
+
 	r.rest = r.rest[n:]
 	if size == 0 {
 		return nil, false
 	}
+
 	value := r.rest[:size-1]
 	r.rest = r.rest[size-1:]
 	return value, true

@@ -55,7 +55,10 @@ func (h *Host) alone(ctx context.Context, rule domain.Rule, v words.Version) (*j
 	if rule.Active.IsZero() {
 		return nil, invalid("The rule %s has no active version.", rule.Name)
 	}
-	rule.Scope, rule.Shadow, rule.Canary = nil, nil, nil
-	rule.Previous, rule.SuspendedUntil = domain.Digest{}, time.Time{}
+	rule.Scope = nil
+	rule.Shadow = nil
+	rule.Canary = nil
+	rule.Previous = domain.Digest{}
+	rule.SuspendedUntil = time.Time{}
 	return h.open(ctx, domain.RuleSet{Rules: []domain.Rule{rule}}, v, nil)
 }

@@ -97,6 +97,7 @@ func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *led
 	if s.loaded == nil || generation == 0 {
 		return t
 	}
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	key := accountKey{rule.Name, s.role, s.loaded.key.digest, s.loaded.key.config}
@@ -106,6 +107,7 @@ func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *led
 		a = &account{key: key, version: s.version, since: b.host.opts.Now(), open: map[*tally]struct{}{}}
 		b.accounts[key] = a
 	}
+
 	a.open[t] = struct{}{}
 	t.account = a
 	return t
@@ -146,6 +148,7 @@ func (t *tally) count(o *domain.RuleOutcome, nanos int64, author domain.ID) {
 	if t.account == nil {
 		return
 	}
+
 	t.sums.calls++
 	t.sums.fuel += o.Fuel
 	t.sums.nanos += uint64(max(nanos, 0))
@@ -153,6 +156,7 @@ func (t *tally) count(o *domain.RuleOutcome, nanos int64, author domain.ID) {
 	if o.Failure == "" {
 		return
 	}
+
 	t.sums.failed++
 	if o.Failure != failedHost {
 		t.ledger.show()
@@ -205,11 +209,13 @@ func (h *Host) Usage() []domain.RuleUsage {
 		key.config = domain.Digest{}
 		c, ok := costs[key]
 		if !ok || a.since.Before(c.since) {
-			c.version, c.since = a.version, a.since
+			c.version = a.version
+			c.since = a.since
 		}
 		c.add(a.sums())
 		costs[key] = c
 	}
+
 	all := make([]domain.RuleUsage, 0, len(costs))
 	for key, c := range costs {
 		u := domain.RuleUsage{
@@ -222,6 +228,7 @@ func (h *Host) Usage() []domain.RuleUsage {
 		}
 		all = append(all, u)
 	}
+
 	slices.SortFunc(all, func(a, b domain.RuleUsage) int {
 		return cmp.Or(cmp.Compare(a.Rule, b.Rule), cmp.Compare(a.Role, b.Role), a.Since.Compare(b.Since),
 			cmp.Compare(a.Version, b.Version))

@@ -82,14 +82,17 @@ func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version
 	if v, err := h.buildScript(ctx, key, wasm); v != nil || err != nil {
 		return v, err
 	}
+
 	metered, m, err := meter.Rewrite(wasm, admission())
 	if err != nil {
 		return nil, err
 	}
+
 	a, err := admit(wasm, m)
 	if err != nil {
 		return nil, err
 	}
+
 	v := &version{admitted: a, key: key}
 	if v.pages, err = h.memory(a, key.pages); err != nil {
 		return nil, err
@@ -135,6 +138,7 @@ func (v *version) load(metered []byte, dir string) (err error) {
 		}
 		config = config.WithCompilationCache(v.cache)
 	}
+
 	background := context.Background() // a caller who goes away must not leave half a runtime
 	v.runtime = wazero.NewRuntimeWithConfig(background, config)
 	defer func() {

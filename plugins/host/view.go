@@ -96,15 +96,19 @@ func (v *view) show(item *domain.Item) {
 		f := &v.folded[i]
 		f.state, f.text.Text, f.stable, f.from = foldUnknown, f.text.Text[:0], f.stable[:0], f.from[:0]
 	}
+
 	for i := range v.shapes {
 		v.shapes[i].built = false
 	}
+
 	for i := range v.unveiled {
 		v.unveiled[i].finder = nil
 	}
+
 	for i := range v.scanners {
 		v.scanners[i].done = [len(searched)]bool{}
 	}
+
 	v.number(abi.FieldKind, uint64(item.Kind))
 	v.id(abi.FieldItem, &item.ID)
 	v.id(abi.FieldPost, &item.Post)
@@ -134,7 +138,8 @@ func (v *view) add(id abi.FieldID, typ abi.Type) *abi.Field {
 	v.fields = v.fields[:n+1]
 	v.index[id] = uint8(n + 1)
 	f := &v.fields[n]
-	f.ID, f.Type = id, typ
+	f.ID = id
+	f.Type = typ
 	return f
 }
 
@@ -166,6 +171,7 @@ func (v *view) frameOf(i int) []byte {
 	if f.built {
 		return f.bytes
 	}
+
 	f.built = true
 	fields := v.fields
 	if f.fields != abi.AllFields || v.extended {
@@ -177,6 +183,7 @@ func (v *view) frameOf(i int) []byte {
 		}
 		fields = v.some
 	}
+
 	h := abi.Header{Seed: v.seed}
 	if f.time {
 		h.Time = v.item.At.UnixMilli()

@@ -28,6 +28,7 @@ func wasiFuncs() map[string]importFunc {
 		}
 		funcs[s.Name] = func(_ *call, _ api.Memory, stack []uint64) { stack[0] = errno }
 	}
+
 	done := func(_ *call, _ api.Memory, stack []uint64) { stack[0] = wasiOK }
 	funcs["args_get"], funcs["environ_get"], funcs["sched_yield"] = done, done, done
 	funcs["args_sizes_get"], funcs["environ_sizes_get"] = wasiNone, wasiNone
@@ -80,7 +81,10 @@ func wasiRandom(c *call, memory api.Memory, stack []uint64) {
 
 // wasiWrite logs what is written to standard output (info) and standard error (warn).
 func wasiWrite(c *call, memory api.Memory, stack []uint64) {
-	fd, list, count, result := uint32(stack[0]), stack[1], uint64(uint32(stack[2])), stack[3]
+	fd := uint32(stack[0])
+	list := stack[1]
+	count := uint64(uint32(stack[2]))
+	result := stack[3]
 	switch {
 	case fd != 1 && fd != 2:
 		stack[0] = wasiBadF
@@ -89,11 +93,13 @@ func wasiWrite(c *call, memory api.Memory, stack []uint64) {
 		stack[0] = wasiInval
 		return
 	}
+
 	c.charge(costVector * int(count))
 	written := uint32(0)
 	vectors := c.bytes(memory, list, count*8)
 	for ; len(vectors) > 0; vectors = vectors[8:] {
-		ptr, n := binary.LittleEndian.Uint32(vectors), binary.LittleEndian.Uint32(vectors[4:])
+		ptr := binary.LittleEndian.Uint32(vectors)
+		n := binary.LittleEndian.Uint32(vectors[4:])
 		text := c.bytes(memory, uint64(ptr), uint64(n))
 		if written+n < written {
 			stack[0] = wasiFault
@@ -104,6 +110,7 @@ func wasiWrite(c *call, memory api.Memory, stack []uint64) {
 			c.print(fd, text)
 		}
 	}
+
 	binary.LittleEndian.PutUint32(c.bytes(memory, result, 4), written)
 	stack[0] = wasiOK
 }
@@ -129,18 +136,24 @@ func wasiStat(c *call, memory api.Memory, stack []uint64) {
 // wasiPoll says that everything that is waited for has come: every subscription gets its event
 // at once, without an error.
 func wasiPoll(c *call, memory api.Memory, stack []uint64) {
-	in, out, count, result := stack[0], stack[1], uint64(uint32(stack[2])), stack[3]
+	in := stack[0]
+	out := stack[1]
+	count := uint64(uint32(stack[2]))
+	result := stack[3]
 	if count == 0 || count > 1_024 {
 		stack[0] = wasiInval
 		return
 	}
+
 	c.charge(costVector * int(count))
-	subscriptions, events := c.bytes(memory, in, count*48), c.bytes(memory, out, count*32)
+	subscriptions := c.bytes(memory, in, count*48)
+	events := c.bytes(memory, out, count*32)
 	clear(events)
 	for i := range count {
 		copy(events[i*32:], subscriptions[i*48:i*48+8]) // userdata
 		events[i*32+10] = subscriptions[i*48+8]         // type
 	}
+
 	binary.LittleEndian.PutUint32(c.bytes(memory, result, 4), uint32(count))
 	stack[0] = wasiOK
 }

@@ -102,7 +102,8 @@ func namesIn(script string, patterns ...*regexp.Regexp) map[string]bool {
 // infer returns what a script appears to need. It only looks at names, so it may find too much. If it misses a computed
 // name, using that field throws an error that says what to declare.
 func infer(script string) (p permissions) {
-	mentioned, imported := namesIn(script, accessed, destructured), namesIn(script, namedImports)
+	mentioned := namesIn(script, accessed, destructured)
+	imported := namesIn(script, namedImports)
 	for _, prop := range properties() {
 		if mentioned[prop.name] {
 			p.fields |= 1 << prop.id

@@ -149,7 +149,8 @@ func (v *value) ended(at time.Time) bool { return !v.until.IsZero() && !at.Befor
 
 // SetValue implements domain.RuleState.
 func (s *State) SetValue(rule string, key, val []byte, ttl time.Duration, at time.Time) bool {
-	k, u := valueKey(rule, key), s.useOf(rule)
+	k := valueKey(rule, key)
+	u := s.useOf(rule)
 	old, ok := s.values[k]
 	if val == nil {
 		u.bytes -= old.size

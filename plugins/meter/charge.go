@@ -38,6 +38,7 @@ func (o *rewriter) function(w *walker) {
 		}
 		o.one = append(o.one, opEnd)
 	}
+
 	o.code = append(appendU32(o.code, uint32(len(o.one))), o.one...)
 }
 
@@ -71,6 +72,7 @@ func (o *rewriter) instructions(w *walker) {
 			o.chargeLength(e.kind)
 		}
 	}
+
 	o.one = append(o.one, w.r.b[from:]...)
 }
 
@@ -168,6 +170,7 @@ func (o *rewriter) chargeLength(kind editKind) {
 		o.one = append(appendS64(append(o.one, opI32Const), maxGrowPages), opI32LeU, opSelect)
 		o.one = append(o.one, opI64ExtendU, opI64Const, unitsPerPageLog2, opI64Shl)
 	}
+
 	o.one = append(o.one, opI64Sub)
 	o.storeFuel()
 	o.check()

@@ -58,7 +58,8 @@ func (e *effort) add(index int, w *walker) {
 		effortLive*int64(w.live)
 	e.functions++
 	if t > e.most {
-		e.most, e.function = t, index
+		e.most = t
+		e.function = index
 	}
 	e.time, e.branches, e.accesses = e.time+t, e.branches+w.branches, e.accesses+w.accesses
 }

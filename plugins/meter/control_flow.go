@@ -53,6 +53,7 @@ func (w *walker) call(op byte, at int) {
 		w.work += effortValue * int64(len(t.Params)+len(t.Results))
 		w.stack(len(t.Results) - len(t.Params))
 	}
+
 	w.insert(editReload, w.r.pos)
 }
 
@@ -129,7 +130,8 @@ func (w *walker) otherwise(at int) {
 	}
 	f.op = opElse
 	w.settle(*f, len(f.kind.Results))
-	w.dead, w.height = f.dead, f.height+len(f.kind.Params)
+	w.dead = f.dead
+	w.height = f.height + len(f.kind.Params)
 	w.follow(f.segment)
 }
 
@@ -141,6 +143,7 @@ func (w *walker) close() {
 	if len(w.frames) == 0 {
 		return
 	}
+
 	switch f.op {
 	case opLoop: // who falls out of it has gone in once
 		w.follow(f.segment)

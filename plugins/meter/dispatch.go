@@ -43,7 +43,8 @@ func (w *walker) trace(op byte, before trail, number uint32) {
 
 // table reads the labels of a br_table.
 func (w *walker) table(at int, before trail) {
-	from, looks := len(w.targets), false
+	from := len(w.targets)
+	looks := false
 	head := before.step == stepRead
 	for n := int64(w.r.u32()); n >= 0 && w.r.ok(); n-- {
 		to := w.branch()
@@ -53,6 +54,7 @@ func (w *walker) table(at int, before trail) {
 			w.targets = append(w.targets, int32(to))
 		}
 	}
+
 	if looks {
 		w.look(at)
 	}

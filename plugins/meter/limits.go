@@ -83,6 +83,7 @@ func (l Limits) filled() Limits {
 			*f.field = *f.standard
 		}
 	}
+
 	for _, f := range []struct{ field, standard *time.Duration }{{&l.Compile, &d.Compile},
 		{&l.CompileMiB, &d.CompileMiB}} {
 		if *f.field == 0 {

@@ -75,7 +75,8 @@ type parser struct {
 func (p *parser) imported() int { return len(p.module.Imports) }
 
 func (p *parser) parse(wasm []byte) *Fault {
-	p.inFunction, p.dataCount = -1, -1
+	p.inFunction = -1
+	p.dataCount = -1
 	p.walker.p = p
 	whole := func(at int, msg string) *Fault { return &Fault{Offset: at, Function: -1, Msg: msg} }
 	r := reader{b: wasm}
@@ -89,6 +90,7 @@ func (p *parser) parse(wasm []byte) *Fault {
 	default:
 		r.pos = 8
 	}
+
 	for last := 0; r.more(); {
 		at := r.pos
 		id := r.byte()
@@ -110,18 +112,22 @@ func (p *parser) parse(wasm []byte) *Fault {
 			return f
 		}
 	}
+
 	if !r.ok() {
 		return whole(r.at, r.msg)
 	}
+
 	switch {
 	case p.codes != len(p.functions)-p.imported():
 		return whole(len(wasm), "declares functions that have no code")
 	case p.dataCount >= 0 && p.dataCount != p.data:
 		return whole(len(wasm), "has a data count that does not match its data segments")
 	}
+
 	if msg := p.effort.check(&p.limits, len(wasm)); msg != "" {
 		return whole(0, msg)
 	}
+
 	p.module.Compile = time.Duration(p.effort.time)
 	return nil
 }
@@ -160,6 +166,7 @@ func (p *parser) section(id byte, s *reader) *Fault {
 	case secDataCount:
 		p.dataCount = s.count(p.limits.DataSegments, "data segments")
 	}
+
 	if s.more() {
 		s.fail("has trailing bytes")
 	}

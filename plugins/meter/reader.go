@@ -26,7 +26,8 @@ func (r *reader) fail(format string, args ...any) { r.failAt(r.pos, format, args
 
 func (r *reader) failAt(at int, format string, args ...any) {
 	if r.msg == "" {
-		r.msg, r.at = fmt.Sprintf(format, args...), at
+		r.msg = fmt.Sprintf(format, args...)
+		r.at = at
 	}
 	r.pos = len(r.b)
 }
@@ -53,6 +54,7 @@ func (r *reader) u32() uint32 {
 		r.pos++
 		return uint32(r.b[r.pos-1])
 	}
+
 	at := r.pos
 	var v uint32
 	for shift := 0; shift < 35; shift += 7 {
@@ -65,6 +67,7 @@ func (r *reader) u32() uint32 {
 			return v
 		}
 	}
+
 	r.failAt(at, longLEB)
 	return 0
 }

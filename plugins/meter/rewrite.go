@@ -51,7 +51,9 @@ type part struct {
 
 // begin and finish enclose the reading of a section; list begins its list.
 func (o *rewriter) begin(id byte, s *reader) {
-	o.body, o.copied, o.count = nil, s.pos, 0
+	o.body = nil
+	o.copied = s.pos
+	o.count = 0
 	size := len(s.b) - s.pos
 	if id == secCode {
 		o.code = make([]byte, 0, size+size/2)
@@ -100,6 +102,7 @@ func (o *rewriter) typeOf(t FuncType) uint32 {
 			}
 		}
 	}
+
 	i, ok := o.known[key(t)]
 	if !ok {
 		i = uint32(len(o.p.types) + len(o.added))
@@ -116,7 +119,8 @@ func (o *rewriter) module(size int) []byte {
 	out := append(make([]byte, 0, size+size/2), "\x00asm\x01\x00\x00\x00"...)
 	for _, id := range sectionOrder {
 		have := o.parts[id]
-		added, extra := 0, []byte(nil)
+		added := 0
+		extra := []byte(nil)
 		switch id {
 		case secType:
 			added = len(o.added)
@@ -130,9 +134,11 @@ func (o *rewriter) module(size int) []byte {
 			extra = appendName(appendName(extra, Namespace), Refill)
 			extra = appendU32(append(extra, byte(KindFunction)), refillType)
 		case secFunction:
-			added, extra = int(o.splits), splitTypes
+			added = int(o.splits)
+			extra = splitTypes
 		case secCode:
-			added, extra = int(o.splits), splitCode
+			added = int(o.splits)
+			extra = splitCode
 		case secGlobal:
 			added = 2
 			extra = append(extra, I64, 1, opI64Const, 0, opEnd, I32, 1, opI32Const, 0, opEnd)

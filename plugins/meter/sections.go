@@ -163,6 +163,7 @@ func (p *parser) constant(s *reader) {
 	default:
 		s.failAt(at, "has an expression that is not constant, or that reads an imported global")
 	}
+
 	if end := s.byte(); end != opEnd && s.ok() {
 		s.fail("has a constant expression with more than one instruction")
 	}
@@ -304,5 +305,6 @@ func (p *parser) readBodies(s *reader) {
 			p.out.function(&p.walker)
 		}
 	}
+
 	p.inFunction = -1
 }

@@ -71,6 +71,7 @@ func (o *rewriter) splitBody(kind editKind, instruction []byte) []byte {
 	} else {
 		b = o.forwards(b, kind, instruction)
 	}
+
 	b = append(b, opEnd, opLocalGet, splitTo, opLocalGet, splitFrom, opLocalGet, splitLength)
 	return append(append(b, instruction...), opEnd)
 }
@@ -107,7 +108,8 @@ func appendChunk(b []byte) []byte { return appendS64(append(b, opI32Const), chun
 
 // splitBodies returns the added functions in the order of their indices, as a list of types and a list of bodies.
 func (o *rewriter) splitBodies() (types, code []byte) {
-	first, second := &o.copies, &o.fills
+	first := &o.copies
+	second := &o.fills
 	if first.index == 0 || (second.index != 0 && second.index < first.index) {
 		first, second = second, first
 	}

@@ -89,6 +89,7 @@ func (w *walker) walk(body reader, t FuncType) {
 	for len(w.frames) > 0 && w.r.ok() {
 		w.instruction()
 	}
+
 	if w.r.more() {
 		w.r.fail("has trailing bytes")
 	}
@@ -97,6 +98,7 @@ func (w *walker) walk(body reader, t FuncType) {
 			"has %d locals and values live across its %d branches; at most %d are allowed in total", w.live,
 			w.branches, limit)
 	}
+
 	w.lump()
 }
 
@@ -162,6 +164,7 @@ func (w *walker) instruction() {
 		w.steer(op, at, before)
 		return
 	}
+
 	w.labour(i)
 	w.trace(op, before, w.operand(i.operand, at, int(op)))
 	w.stack(int(plainHeight[op]))
@@ -249,6 +252,7 @@ func (w *walker) prefixed(op, at int) {
 		w.r.failAt(at, "has the unknown instruction %#x %d; relaxed SIMD is not supported", op, sub)
 		return
 	}
+
 	i := vector[sub]
 	w.pay(i.cost)
 	w.labour(i)
@@ -299,6 +303,7 @@ func (w *walker) misc(sub uint32, at int) {
 	default:
 		r.failAt(at, "has the unknown instruction %#x %d", opMisc, sub)
 	}
+
 	if sub < 256 {
 		w.stack(int(miscHeight[sub]))
 	}

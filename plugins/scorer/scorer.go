@@ -177,7 +177,8 @@ func (s *Scorer) prepare(ctx context.Context, at *seat, rule *domain.Rule) error
 		var next domain.Judge
 		if next, at.err = s.source.Consult(ctx, *rule); at.err == nil {
 			at.close()
-			at.judge, at.changed = next, rule.Changed
+			at.judge = next
+			at.changed = rule.Changed
 			return nil
 		}
 		at.retry = now.Add(comeBack)

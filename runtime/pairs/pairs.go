@@ -115,6 +115,7 @@ func Read(src io.Reader, id uint16, each func(key, value []byte) error) (mark ui
 	if err := r.header(id); err != nil {
 		return 0, err
 	}
+
 	for {
 		payload, err := r.payload()
 		if err != nil {
@@ -161,10 +162,13 @@ func (r *reader) payload() ([]byte, error) {
 	if _, err := io.ReadFull(r.src, h[:]); err != nil {
 		return nil, noEOF(err)
 	}
-	n, sum := binary.BigEndian.Uint32(h[:]), binary.BigEndian.Uint32(h[4:])
+
+	n := binary.BigEndian.Uint32(h[:])
+	sum := binary.BigEndian.Uint32(h[4:])
 	if n == 0 || n > frameLimit {
 		return nil, fmt.Errorf("invalid part size: %d bytes", n)
 	}
+
 	for r.frame = r.frame[:0]; len(r.frame) < int(n); { // grow gradually, so that a corrupt length allocates little
 		at := len(r.frame)
 		step := min(int(n)-at, max(at, 16*frameTarget))
@@ -173,6 +177,7 @@ func (r *reader) payload() ([]byte, error) {
 			return nil, noEOF(err)
 		}
 	}
+
 	if crc32.Checksum(r.frame, castagnoli) != sum {
 		return nil, errors.New("checksum mismatch")
 	}
@@ -183,7 +188,8 @@ func (r *reader) payload() ([]byte, error) {
 }
 
 func (r *reader) trailer(t []byte) (mark uint64, err error) {
-	pairs, chain := binary.BigEndian.Uint64(t[8:]), binary.BigEndian.Uint32(t[16:])
+	pairs := binary.BigEndian.Uint64(t[8:])
+	chain := binary.BigEndian.Uint32(t[16:])
 	if pairs != r.pairs || chain != r.chain {
 		return 0, errors.New("parts of the stream are missing")
 	}

@@ -42,15 +42,18 @@ func (m *movable) detach() {
 	if !ok {
 		return
 	}
+
 	f, err := tcp.File()
 	if err != nil {
 		return
 	}
 	defer f.Close()
+
 	c, err := net.FileConn(f)
 	if err != nil {
 		return
 	}
+
 	_ = tcp.Close()
 	m.Conn = c
 	m.keepAlive()
@@ -78,6 +81,7 @@ func (p *Peers) handshake(raw net.Conn, config func(*material) *tls.Config) (*ac
 	if err := raw.SetDeadline(time.Now().Add(p.cfg.Handshake)); err != nil {
 		return nil, err
 	}
+
 	a.Conn = tls.Server(a.below, config(p.certs.get()))
 	if err := a.Handshake(); err != nil {
 		var bad *tls.CertificateVerificationError
@@ -86,6 +90,7 @@ func (p *Peers) handshake(raw net.Conn, config func(*material) *tls.Config) (*ac
 		}
 		return nil, err
 	}
+
 	_, a.node, _ = identity(a.ConnectionState().PeerCertificates[0]) // already verified
 	return a, nil
 }
@@ -108,20 +113,24 @@ func (p *Peers) start(a *accepted) error {
 	if err != nil {
 		return err
 	}
+
 	h, err := p.admit(a.node, purpose, arg)
 	if err != nil {
 		return err
 	}
+
 	s := &stream{Conn: a.Conn, below: a.below, p: p, node: a.node, purpose: purpose}
 	if err := p.track(s, 1); err != nil {
 		return err
 	}
+
 	_ = a.raw.SetDeadline(time.Now().Add(p.cfg.Handshake))
 	if _, err := a.Write([]byte{0}); err != nil {
 		p.untrack(s)
 		p.running.Done()
 		return err
 	}
+
 	_ = a.raw.SetDeadline(time.Time{})
 	p.run(s, purpose, h, arg)
 	return nil
@@ -171,6 +180,7 @@ func (p *Peers) Serve(ln net.Listener) error {
 		p.mu.Unlock()
 		return errors.Join(errClosed, ln.Close())
 	}
+
 	p.listeners[ln] = struct{}{}
 	p.mu.Unlock()
 	for delay := time.Duration(0); ; {

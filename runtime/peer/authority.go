@@ -35,20 +35,26 @@ func NewAuthority(cluster string, now time.Time) (*Authority, error) {
 	if !validCluster(cluster) {
 		return nil, fmt.Errorf("invalid cluster ID %q: use 1 to 64 letters, digits, \"-\" and \"_\"", cluster)
 	}
+
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err
 	}
+
 	t, err := template(now, now.Add(AuthorityLife), "ticketing cluster "+cluster, clusterURI(cluster))
 	if err != nil {
 		return nil, err
 	}
-	t.IsCA, t.MaxPathLenZero, t.BasicConstraintsValid = true, true, true
+
+	t.IsCA = true
+	t.MaxPathLenZero = true
+	t.BasicConstraintsValid = true
 	t.KeyUsage = x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature
 	der, err := x509.CreateCertificate(rand.Reader, t, t, &key.PublicKey, key)
 	if err != nil {
 		return nil, err
 	}
+
 	cert, err := x509.ParseCertificate(der)
 	if err != nil {
 		return nil, err
@@ -62,14 +68,17 @@ func LoadAuthority(certPEM, keyPEM []byte) (*Authority, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	block, _ := pem.Decode(keyPEM)
 	if block == nil {
 		return nil, errors.New("the CA key is not a PEM file")
 	}
+
 	parsed, err := x509.ParsePKCS8PrivateKey(block.Bytes)
 	if err != nil {
 		return nil, fmt.Errorf("CA key: %w", err)
 	}
+
 	key, ok := parsed.(*ecdsa.PrivateKey)
 	if !ok || !key.PublicKey.Equal(cert.PublicKey) {
 		return nil, errors.New("the CA key does not match the CA certificate")
@@ -83,10 +92,12 @@ func parseAuthority(certPEM []byte) (*x509.Certificate, string, error) {
 	if block == nil {
 		return nil, "", errors.New("the CA certificate is not a PEM file")
 	}
+
 	cert, err := x509.ParseCertificate(block.Bytes)
 	if err != nil {
 		return nil, "", fmt.Errorf("CA certificate: %w", err)
 	}
+
 	cluster, node, err := identity(cert)
 	if err != nil || node != "" || !cert.IsCA {
 		return nil, "", errors.New("the CA certificate does not belong to a cluster CA")
@@ -121,10 +132,12 @@ func (a *Authority) Issue(node string, life time.Duration, now time.Time) (certP
 	if err != nil {
 		return nil, nil, err
 	}
+
 	t, err := template(now, end, node, nodeURI(a.cluster, node))
 	if err != nil {
 		return nil, nil, err
 	}
+
 	t.KeyUsage = x509.KeyUsageDigitalSignature
 	t.ExtKeyUsage = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth, x509.ExtKeyUsageServerAuth}
 	t.BasicConstraintsValid = true

@@ -66,10 +66,12 @@ func (c grpcCredentials) serve(raw net.Conn) (*accepted, error) {
 		return nil, err
 	}
 	defer leave()
+
 	a, err := c.p.handshake(raw, func(m *material) *tls.Config { return m.both })
 	if err != nil {
 		return nil, err
 	}
+
 	switch a.ConnectionState().NegotiatedProtocol {
 	case protoActors:
 		if err := c.p.cfg.Admit(a.node, Actors); err != nil {

@@ -79,6 +79,7 @@ func (g *Groups) serve(conn net.Conn, _ string, arg []byte) {
 		_ = conn.Close()
 		return
 	}
+
 	t := time.NewTimer(g.p.cfg.Handshake)
 	defer t.Stop()
 	select {
@@ -88,6 +89,7 @@ func (g *Groups) serve(conn net.Conn, _ string, arg []byte) {
 	case <-g.p.closed:
 	case <-t.C:
 	}
+
 	_ = conn.Close()
 }
 

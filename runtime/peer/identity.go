@@ -23,7 +23,8 @@ func identity(cert *x509.Certificate) (cluster, node string, err error) {
 		return "", "", errors.New("the certificate does not identify a cluster")
 	}
 	u := cert.URIs[0]
-	cluster, node = u.Host, strings.TrimPrefix(u.Path, "/")
+	cluster = u.Host
+	node = strings.TrimPrefix(u.Path, "/")
 	if !validCluster(cluster) || (node != "" && !validNode(node)) || u.String() != uri(cluster, node).String() {
 		return "", "", errors.New("the certificate does not identify a cluster node")
 	}

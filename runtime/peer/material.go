@@ -78,6 +78,7 @@ func (k *certReloader) load() error {
 	if err != nil {
 		return err
 	}
+
 	ca, cluster, err := parseAuthority(caPEM)
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.CA, err)
@@ -85,6 +86,7 @@ func (k *certReloader) load() error {
 	if cluster != c.Cluster {
 		return fmt.Errorf("%s is the CA of cluster %s, but this node belongs to cluster %s", c.CA, cluster, c.Cluster)
 	}
+
 	m := &material{roots: x509.NewCertPool(), sessions: tls.NewLRUClientSessionCache(256)}
 	m.roots.AddCert(ca)
 	if m.cert, err = pemfile.KeyPair(c.Cert, c.Key); err != nil {
@@ -93,6 +95,7 @@ func (k *certReloader) load() error {
 	if err := k.checkOwn(m); err != nil {
 		return fmt.Errorf("%s: %w", c.Cert, err)
 	}
+
 	m.both, m.stream = k.server(m, protoActors, protoStream), k.server(m, protoStream)
 	k.cur = m
 	return nil

@@ -90,6 +90,7 @@ func New(c Config) (*Peers, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p.certs.stamp = stamps
 	if err := p.certs.load(); err != nil {
 		return nil, err
@@ -137,6 +138,7 @@ func (p *Peers) Close() error {
 	default:
 		close(p.closed)
 	}
+
 	var errs []error
 	for ln := range p.listeners {
 		if err := ln.Close(); !errors.Is(err, net.ErrClosed) {
@@ -144,9 +146,11 @@ func (p *Peers) Close() error {
 		}
 	}
 	p.mu.Unlock()
+
 	for _, s := range p.all() { // track refuses new ones from here on
 		_ = s.NetConn().Close() // skip the TLS close_notify, which could block on a peer that does not read
 	}
+
 	p.running.Wait()
 	return errors.Join(errs...)
 }

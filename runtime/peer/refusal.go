@@ -75,6 +75,7 @@ func (r *refusals) report(kind string, from net.Addr, err error) {
 	if !r.first(refusalKey{kind, host}) {
 		return
 	}
+
 	level := slog.LevelWarn
 	if why := (*refusal)(nil); errors.As(err, &why) && why.transient {
 		level = slog.LevelDebug
@@ -101,6 +102,7 @@ func (r *refusals) first(k refusalKey) bool {
 	if at, known := r.last[k]; known && now.Sub(at) < refusalEvery {
 		return false
 	}
+
 	r.last[k] = now
 	return true
 }

@@ -86,10 +86,12 @@ func readHeader(r io.Reader) (purpose string, arg []byte, err error) {
 	if _, err := io.ReadFull(r, size[:]); err != nil {
 		return "", nil, err
 	}
+
 	n := int(binary.BigEndian.Uint16(size[:]))
 	if n < 1 || n > maxHeader {
 		return "", nil, refusef("header", "the peer sent a header of %d bytes; 1 to %d are allowed", n, maxHeader)
 	}
+
 	b := make([]byte, n)
 	if _, err := io.ReadFull(r, b); err != nil {
 		return "", nil, err
@@ -177,6 +179,7 @@ func (p *Peers) open(ctx context.Context, raw net.Conn, node, purpose string, ar
 	if err != nil {
 		return nil, errors.Join(err, raw.Close())
 	}
+
 	stop := context.AfterFunc(ctx, func() { _ = raw.SetDeadline(time.Unix(1, 0)) })
 	m := p.certs.get()
 	below := &coalescer{Conn: raw}

@@ -33,14 +33,17 @@ func (a *Authority) Token(node string, life time.Duration, now time.Time) (strin
 	if !validNode(node) {
 		return "", badNode(node)
 	}
+
 	var id [tokenIDLen]byte
 	if _, err := rand.Read(id[:]); err != nil {
 		return "", err
 	}
+
 	payload, err := json.Marshal(claims{a.cluster, node, hex.EncodeToString(id[:]), now.Add(life).Unix()})
 	if err != nil {
 		return "", err
 	}
+
 	sig, err := ecdsa.SignASN1(rand.Reader, a.key, tokenHash(payload))
 	if err != nil {
 		return "", err
@@ -65,19 +68,23 @@ func CheckToken(caPEM []byte, token, node string, now time.Time) (id string, err
 	if err != nil {
 		return "", err
 	}
+
 	parts := strings.Split(token, ".")
 	if len(token) > maxToken || len(parts) != 3 || parts[0] != tokenPrefix {
 		return "", errToken
 	}
+
 	payload, err1 := tokenBase64.DecodeString(parts[1])
 	sig, err2 := tokenBase64.DecodeString(parts[2])
 	if err1 != nil || err2 != nil || !ecdsa.VerifyASN1(ca.PublicKey.(*ecdsa.PublicKey), tokenHash(payload), sig) {
 		return "", errToken
 	}
+
 	var c claims
 	if err := json.Unmarshal(payload, &c); err != nil || c.ID == "" {
 		return "", errToken
 	}
+
 	switch {
 	case c.Cluster != cluster:
 		return "", fmt.Errorf("the join token is for another cluster (%s)", c.Cluster)

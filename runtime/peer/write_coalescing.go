@@ -68,6 +68,7 @@ func (g *coalescer) hold(buffer []byte) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.flush()
-	g.holding, g.held = buffer != nil, buffer
+	g.holding = buffer != nil
+	g.held = buffer
 	return g.err
 }

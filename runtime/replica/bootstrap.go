@@ -45,6 +45,7 @@ func Seed(s *store.Node, service string, groups []Sole) error {
 			return err
 		}
 	}
+
 	if err := s.FlushState(service); err != nil {
 		return err
 	}

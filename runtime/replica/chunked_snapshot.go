@@ -62,6 +62,7 @@ func (j *chunkReader) Read(b []byte) (int, error) {
 	if j.err != nil {
 		return 0, j.err
 	}
+
 	n, err := j.src.Read(b[:min(len(b), int(j.left))])
 	j.left -= uint32(n)
 	j.total += int64(n)
@@ -70,6 +71,7 @@ func (j *chunkReader) Read(b []byte) (int, error) {
 	} else if err == io.EOF {
 		err = nil // the next header decides whether the stream is complete
 	}
+
 	j.err = err
 	return n, err
 }
@@ -82,6 +84,7 @@ func (j *chunkReader) next() {
 		return
 	}
 	if j.left = binary.BigEndian.Uint32(h[:]); j.left == 0 {
-		j.q.Size, j.err = j.total, io.EOF
+		j.q.Size = j.total
+		j.err = io.EOF
 	}
 }

@@ -61,14 +61,17 @@ func (t *commitNotifier) sending(id raft.ServerID, target raft.ServerAddress, a 
 
 // acknowledged records that a follower has accepted a request.
 func (t *commitNotifier) acknowledged(id raft.ServerID, a *raft.AppendEntriesRequest) {
-	index, term := a.PrevLogEntry, a.PrevLogTerm
+	index := a.PrevLogEntry
+	term := a.PrevLogTerm
 	if n := len(a.Entries); n > 0 {
-		index, term = a.Entries[n-1].Index, a.Entries[n-1].Term
+		index = a.Entries[n-1].Index
+		term = a.Entries[n-1].Term
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if f := t.followers[id]; f != nil && f.term == a.Term && index > f.matchIndex {
-		f.matchIndex, f.matchTerm = index, term
+		f.matchIndex = index
+		f.matchTerm = term
 		t.wake()
 	}
 }
@@ -77,7 +80,8 @@ func (t *commitNotifier) acknowledged(id raft.ServerID, a *raft.AppendEntriesReq
 func (t *commitNotifier) committed(index, term uint64) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	t.index, t.term = index, term
+	t.index = index
+	t.term = term
 	t.wake()
 }
 
@@ -122,7 +126,8 @@ func (t *commitNotifier) run() {
 		t.mu.Lock()
 		for id, f := range t.followers {
 			if commit := t.pendingCommit(f); commit > 0 {
-				f.busy, f.sentCommit = true, commit
+				f.busy = true
+				f.sentCommit = commit
 				go t.notify(id, f, f.target, &raft.AppendEntriesRequest{RPCHeader: f.header, Term: f.term,
 					PrevLogEntry: f.matchIndex, PrevLogTerm: f.matchTerm, LeaderCommitIndex: commit})
 			}

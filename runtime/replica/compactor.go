@@ -60,6 +60,7 @@ func (r *Replica) pinLog(id raft.ServerID, term uint64, send func() error) error
 		r.unpinLog()
 		return err
 	}
+
 	_, last := r.log.bounds()
 	go func() {
 		defer r.unpinLog()
@@ -108,6 +109,7 @@ func (r *Replica) startCompaction() {
 	if r.running.Swap(true) {
 		return
 	}
+
 	go func() {
 		before := r.compacted()
 		err := r.compact()
@@ -144,6 +146,7 @@ func (r *Replica) Forget() error {
 		return nil // a follower still needs the entries, or a compaction is running
 	}
 	defer r.running.Store(false)
+
 	first, last := r.log.bounds()
 	old := min(r.seen.Swap(last), max(last, 1)-1) // Raft needs the last entry
 	if first == 0 || old < first {

@@ -49,11 +49,13 @@ func decodeEntry(v []byte, l *raft.Log) error {
 	if len(v) < 2 {
 		return errEntry
 	}
+
 	kind := v[0]
 	term, n := binary.Uvarint(v[1:])
 	if n <= 0 || raft.LogType(kind&^extended) > raft.LogConfiguration {
 		return errEntry
 	}
+
 	rest := append([]byte(nil), v[1+n:]...)
 	*l = raft.Log{Type: raft.LogType(kind &^ extended), Term: term, Data: rest}
 	if kind&extended != 0 {
@@ -62,7 +64,8 @@ func decodeEntry(v []byte, l *raft.Log) error {
 			return errEntry
 		}
 		end := n + int(size)
-		l.Extensions, l.Data = rest[n:end:end], rest[end:]
+		l.Extensions = rest[n:end:end]
+		l.Data = rest[end:]
 	}
 	return nil
 }
@@ -124,7 +127,9 @@ func (c *entryCache) evict() {
 
 func (c *entryCache) reset() {
 	clear(c.ring)
-	c.lo, c.hi, c.bytes = 0, 0, 0
+	c.lo = 0
+	c.hi = 0
+	c.bytes = 0
 }
 
 // drop clears the whole cache if it overlaps the inclusive range from lo to hi.

@@ -42,6 +42,7 @@ func (r *Replica) failOver() {
 	if !eligible || r.mayBeAlive(string(node), string(late)) {
 		return
 	}
+
 	for term := r.raft.CurrentTerm(); ; {
 		if !r.sleep(time.Duration(rank) * electionStagger) {
 			return
@@ -56,6 +57,7 @@ func (r *Replica) failOver() {
 		}
 		term, rank = seen, max(rank, 1) // another candidate is campaigning, so wait again
 	}
+
 	r.cfg.Logger.Info("leader process exited; starting an election", "group", r.cfg.Name, "leader", string(node))
 	r.transport.elect(raft.ServerID(r.cfg.ID))
 }
@@ -66,12 +68,14 @@ func (r *Replica) rank(leader raft.ServerID) (rank int, eligible bool) {
 	if leader == "" || string(leader) == r.cfg.ID {
 		return 0, false
 	}
+
 	var voters []raft.ServerID
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		if s.Suffrage == raft.Voter && s.ID != leader {
 			voters = append(voters, s.ID)
 		}
 	}
+
 	weight := func(id raft.ServerID) uint64 {
 		h := fnv.New64a()
 		_, _ = h.Write([]byte{byte(r.cfg.Shard >> 8), byte(r.cfg.Shard)})

@@ -63,6 +63,7 @@ func (f *fsm) command(l *raft.Log) any {
 	if l.Index <= f.applied.Load() { // replayed: the state is ahead of the snapshot that Raft started from
 		return nil
 	}
+
 	b := f.r.db.NewBatch()
 	defer b.Close()
 	result := f.r.cfg.Machine.Apply(l.Index, l.Data, b)
@@ -76,6 +77,7 @@ func (f *fsm) command(l *raft.Log) any {
 	if f.r.broken.Load() {
 		return failure{}
 	}
+
 	f.applied.Store(l.Index)
 	f.r.cfg.Machine.Applied(l.Index)
 	f.r.transport.notifier.committed(l.Index, l.Term)
@@ -111,7 +113,9 @@ type persister struct {
 // Raft then compacts the log, so no state that can survive a crash may still need the deleted entries.
 func (p *persister) Persist(s raft.SnapshotSink) error {
 	k := s.(*sink)
-	k.local, k.gen, k.meta.content = true, p.gen, p.content
+	k.local = true
+	k.gen = p.gen
+	k.meta.content = p.content
 	h := p.f.r.cfg.hooks
 	h.at("persist before flush")
 	if err := p.f.makeDurable(k.meta.Index, p.gen); err != nil {
@@ -120,6 +124,7 @@ func (p *persister) Persist(s raft.SnapshotSink) error {
 		}
 		return err
 	}
+
 	h.at("persist after flush")
 	err := k.Close()
 	h.at("persist after metadata")
@@ -175,6 +180,7 @@ func (f *fsm) Restore(io.ReadCloser) error {
 	if m == nil || m.pending == "" {
 		return errors.New("there is no received snapshot to restore")
 	}
+
 	begun := time.Now()
 	err := f.replace(m)
 	if err == nil {
@@ -189,6 +195,7 @@ func (f *fsm) Restore(io.ReadCloser) error {
 		f.r.fatal(fmt.Errorf("restoring a snapshot: %w", err))
 		return err
 	}
+
 	f.r.Traffic.restoring.Add(int64(time.Since(begun)))
 	f.applied.Store(m.content)
 	f.r.cfg.Machine.Restored()

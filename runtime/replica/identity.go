@@ -55,6 +55,7 @@ func (r *Replica) checkOwner() error {
 	if err != nil {
 		return err
 	}
+
 	id, found, err := StoredID(c.Store, c.Shard)
 	switch {
 	case err != nil:
@@ -97,6 +98,7 @@ func destroy(st *store.Node, service string, shard store.ShardID) error {
 	if err != nil {
 		return err
 	}
+
 	log := st.Log()
 	err = catchWALPanic(func() error { return log.Set(store.StableKey(shard, removalName), []byte(id), pebble.Sync) })
 	if err != nil {
@@ -105,6 +107,7 @@ func destroy(st *store.Node, service string, shard store.ShardID) error {
 	if err := removeSpool(st, shard); err != nil {
 		return err
 	}
+
 	lo, hi := store.ShardRange(shard)
 	state := st.State(service).NewBatch()
 	defer state.Close()

@@ -18,6 +18,7 @@ func (r *Replica) Lead(ctx context.Context) error {
 		r.endAppend()
 		return nil
 	}
+
 	answer := make(chan error, 1)
 	go func() {
 		defer r.endAppend()
@@ -46,10 +47,12 @@ func (r *Replica) Verify() error {
 	if r.closing.Load() || r.broken.Load() {
 		return ErrNotLeader
 	}
+
 	term := r.raft.CurrentTerm()
 	if r.led.Load() != term { // a new term: other leaders' commits may not be applied here yet
 		return r.Lead(context.Background())
 	}
+
 	since := r.transport.sent.Load()
 	defer r.transport.pacer.hurry()()
 	for {
@@ -74,7 +77,8 @@ func (r *Replica) LeadsAlone() bool {
 // confirmed reports whether a quorum has acknowledged this replica as the leader of term, in responses to requests
 // numbered above since.
 func (r *Replica) confirmed(term, since uint64) bool {
-	voters, yes := 0, 0
+	voters := 0
+	yes := 0
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		if s.Suffrage != raft.Voter {
 			continue

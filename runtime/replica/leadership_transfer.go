@@ -24,11 +24,13 @@ func (r *Replica) Transfer(id string) error {
 	if err != nil {
 		return err
 	}
+
 	term := r.raft.CurrentTerm()
 	if r.closing.Load() || !r.leads(term) || !r.transferMu.TryLock() {
 		return ErrNotLeader
 	}
 	defer r.transferMu.Unlock()
+
 	next, found := r.successor(others, term)
 	if !found {
 		return r.transferError(term, others[0], "is not responding")
@@ -43,6 +45,7 @@ func (r *Replica) Transfer(id string) error {
 	}) {
 		return r.transferError(term, next, "has not caught up")
 	}
+
 	r.cfg.hooks.at("transfer asks")
 	asked := make(chan error, 1)
 	go func() { // may block until the transport times out; a late request is harmless
@@ -132,7 +135,8 @@ func (r *Replica) successor(voters []raft.Server, term uint64) (next raft.Server
 		for _, s := range voters {
 			if r.transport.accepted(s.ID, term, since) &&
 				(!found || r.transport.matched(s.ID, term) > r.transport.matched(next.ID, term)) {
-				next, found = s, true
+				next = s
+				found = true
 			}
 		}
 		return found

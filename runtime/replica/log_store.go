@@ -57,7 +57,9 @@ func (s *logStore) rescan() error {
 	if err != nil {
 		return err
 	}
-	s.first, s.last = 0, 0
+
+	s.first = 0
+	s.last = 0
 	if it.First() {
 		s.first = store.LogIndex(it.Key())
 	}
@@ -96,6 +98,7 @@ func (s *logStore) GetLog(index uint64, l *raft.Log) error {
 		return nil
 	}
 	s.mu.Unlock()
+
 	if known {
 		found, err := s.read(index, l)
 		if found || err != nil {
@@ -121,10 +124,12 @@ func (s *logStore) read(index uint64, l *raft.Log) (bool, error) {
 		return false, err
 	}
 	defer c.Close()
+
 	if err := decodeEntry(v, l); err != nil {
 		s.fatal(fmt.Errorf("log entry %d: %w", index, err))
 		return false, err
 	}
+
 	l.Index = index
 	return true, nil
 }
@@ -139,6 +144,7 @@ func (s *logStore) StoreLogs(ls []*raft.Log) error {
 	for _, l := range ls {
 		size += store.LogKeyLen + 32 + len(l.Data)
 	}
+
 	b := s.db.NewBatchWithSize(size)
 	defer b.Close()
 	size, err := s.add(b, ls)
@@ -149,6 +155,7 @@ func (s *logStore) StoreLogs(ls []*raft.Log) error {
 		s.fatal(fmt.Errorf("appending to the log: %w", err))
 		return err
 	}
+
 	s.appended(ls)
 	s.grown(ls[len(ls)-1].Index, size)
 	return nil

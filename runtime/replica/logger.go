@@ -82,16 +82,19 @@ func (s *logSink) Accept(_ string, level hclog.Level, msg string, args ...any) {
 	case level > hclog.Warn:
 		to = slog.LevelError
 	}
+
 	if isRoutine(msg) || lacksEntry(msg, args) || slices.ContainsFunc(args, isUnreached) {
 		to = slog.LevelDebug
 	}
 	if !s.to.Enabled(context.Background(), to) || (s.drop != nil && s.drop(args)) {
 		return
 	}
+
 	for i, a := range args {
 		if f, ok := a.(hclog.Format); ok && len(f) > 0 {
 			args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
 		}
 	}
+
 	s.to.Log(context.Background(), to, "raft: "+msg, args...)
 }

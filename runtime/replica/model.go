@@ -108,9 +108,11 @@ func (m *Model) Propose(data []byte) (any, uint64, error) {
 	if !m.leading || m.closed {
 		return nil, 0, ErrNotLeader
 	}
+
 	fault := None
 	if len(m.faults) > 0 {
-		fault, m.faults = m.faults[0], m.faults[1:]
+		fault = m.faults[0]
+		m.faults = m.faults[1:]
 	}
 	switch fault {
 	case Refuse:
@@ -122,6 +124,7 @@ func (m *Model) Propose(data []byte) (any, uint64, error) {
 		m.signal()
 		return nil, 0, ErrUnknown
 	}
+
 	result, index, err := m.apply(data)
 	if err == nil && fault == Lost {
 		return nil, 0, ErrUnknown

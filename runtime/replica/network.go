@@ -85,10 +85,12 @@ func (t *netTransport) AppendEntries(id raft.ServerID, target raft.ServerAddress
 		t.answered(target)
 		return nil
 	}
+
 	var d *dialError
 	if isHeartbeat(a) || !errors.As(err, &d) {
 		return err
 	}
+
 	t.wait(1)
 	defer t.wait(-1)
 	timer := time.NewTimer(returnTimeout)
@@ -290,6 +292,7 @@ func (l *link) Read(p []byte) (int, error) {
 	} else if l.armed {
 		_ = l.Conn.SetReadDeadline(time.Time{})
 	}
+
 	l.armed = l.begun
 	n, err := l.Conn.Read(p)
 	l.begun = l.begun || n > 0

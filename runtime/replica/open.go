@@ -19,6 +19,7 @@ func Open(c Config) (*Replica, error) {
 	if err := c.setDefaults(); err != nil {
 		return nil, err
 	}
+
 	r := &Replica{cfg: c, db: c.Store.State(c.Service), pulse: make(chan struct{}, 1), done: make(chan struct{})}
 	if err := r.open(); err != nil {
 		if r.transport != nil {
@@ -26,6 +27,7 @@ func Open(c Config) (*Replica, error) {
 		}
 		return nil, fmt.Errorf("replica %s: %w", c.Name, err)
 	}
+
 	r.observe()
 	go r.watch()
 	if n, ok := r.transport.Transport.(*netTransport); ok {
@@ -44,6 +46,7 @@ func (c *Config) setDefaults() error {
 	if c.Bootstrap && c.Join {
 		return errors.New("replica: a group cannot be both created and joined")
 	}
+
 	c.ID = cmpOr(c.ID, c.Node)
 	if c.Name == "" {
 		c.Name = c.Shard.String()
@@ -90,6 +93,7 @@ func (r *Replica) open() (err error) {
 	if err := r.checkOwner(); err != nil {
 		return err
 	}
+
 	r.log.placeholder = r.snaps.placeholder
 	if r.fsm, err = openFSM(r); err != nil {
 		return err
@@ -103,11 +107,13 @@ func (r *Replica) open() (err error) {
 	if r.transport, err = newTransport(c, r.snaps.placeholder); err != nil {
 		return err
 	}
+
 	r.transport.pinLog, r.transport.syncWAL, r.transport.silenced = r.pinLog, r.log.syncWAL, r.silenced
 	conf := r.raftConfig()
 	if err := r.bootstrap(conf); err != nil {
 		return err
 	}
+
 	r.compactor.init(r)
 	if r.raft, err = raft.NewRaft(conf, r.fsm, r.log, r.log, r.snaps, r.transport); err != nil {
 		return err
@@ -161,10 +167,12 @@ func (r *Replica) finishInstall() error {
 // check verifies that the log, the snapshot and the state are consistent. Raft would silently lose entries otherwise.
 func (r *Replica) check() error {
 	first, last := r.log.bounds()
-	applied, floor := r.fsm.applied.Load(), r.fsm.floor
+	applied := r.fsm.applied.Load()
+	floor := r.fsm.floor
 	var index, content uint64
 	if m := r.snaps.current(); m != nil {
-		index, content = m.Index, m.content
+		index = m.Index
+		content = m.content
 	}
 	switch {
 	case r.cfg.hooks.noCheck:
@@ -193,6 +201,7 @@ func (r *Replica) bootstrap(conf *raft.Config) error {
 	if err := r.claim(); err != nil || has || r.cfg.Join {
 		return err
 	}
+
 	// The term and the first entry are written atomically, or a crash could leave a group with state but no members.
 	staged := &stagedStore{logStore: r.log, batch: r.log.db.NewBatch()}
 	defer staged.batch.Close()
@@ -226,7 +235,8 @@ func (r *Replica) raftConfig() *raft.Config {
 }
 
 func (r *Replica) onlyVoter() bool {
-	voters, self := 0, false
+	voters := 0
+	self := false
 	for _, s := range r.raft.GetConfiguration().Configuration().Servers {
 		if s.Suffrage == raft.Voter {
 			voters++

@@ -46,10 +46,12 @@ func Isolate(s *store.Node, service string, shard store.ShardID, id, node string
 	if o.Term == 0 && o.End() == 0 {
 		return fmt.Errorf("replica %v: %w", shard, ErrNoState)
 	}
+
 	g := Sole{Shard: shard, ID: id, Node: node, Index: o.End() + 1, Term: o.Term + 1}
 	if c := o.config.Servers; len(c) == 1 && c[0] == g.configuration().Servers[0] {
 		return nil
 	}
+
 	b := s.Log().NewBatch()
 	defer b.Close()
 	_, err = o.log.add(b, []*raft.Log{{Index: g.Index, Term: g.Term, Type: raft.LogConfiguration,
@@ -74,17 +76,21 @@ func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline
 	if o.log, err = openLogStore(s.Log(), shard, fatal, &hooks{}); err != nil {
 		return nil, err
 	}
+
 	o.log.recent = nil
 	o.First, o.Last = o.log.bounds()
 	if o.Term, err = o.log.GetUint64(stableTerm); err != nil {
 		return nil, err
 	}
+
 	m, err := readMeta(s.Log(), shard)
 	if err != nil {
 		return nil, err
 	}
 	if m != nil {
-		o.Snapshot, o.LastTerm, o.config = m.Index, m.Term, m.Configuration
+		o.Snapshot = m.Index
+		o.LastTerm = m.Term
+		o.config = m.Configuration
 	}
 	if o.Applied, err = store.Uint64(s.State(service), store.AppliedKey(shard)); err != nil {
 		return nil, err
@@ -92,6 +98,7 @@ func openOffline(s *store.Node, service string, shard store.ShardID) (o *offline
 	if err := errors.Join(o.scan(), failed); err != nil {
 		return nil, err
 	}
+
 	for _, s := range o.config.Servers {
 		o.Members = append(o.Members, Member{string(s.ID), string(s.Address), s.Suffrage == raft.Voter})
 	}

@@ -146,6 +146,7 @@ func (r *Replica) Propose(data []byte) (any, uint64, error) {
 		return nil, 0, ErrNotLeader
 	}
 	defer r.endAppend()
+
 	defer r.cfg.Pace.begin()()
 	f := r.raft.Apply(data, 0)
 	switch err := r.await(f); {
@@ -180,6 +181,7 @@ func (r *Replica) await(f raft.Future) error {
 			waiting = false
 		}
 	}
+
 	select { // Raft has stopped, but the future may have completed first
 	case err := <-answer:
 		return err

@@ -50,7 +50,8 @@ func (k *sink) ReadFrom(src io.Reader) (n int64, err error) {
 	k.tables = r.cfg.Store.Replace(r.cfg.Service, lo, hi, k.meta.pending)
 	size := &countingWriter{Writer: io.Discard}
 	err = k.fill(io.TeeReader(src, size))
-	k.whole, k.meta.Size = err == nil, size.bytes
+	k.whole = err == nil
+	k.meta.Size = size.bytes
 	return size.bytes, err
 }
 
@@ -60,7 +61,9 @@ func (k *sink) fill(src io.Reader) (err error) {
 	if _, err := io.ReadFull(src, first); err != nil {
 		return err
 	}
-	take, some := k.part, first[0] != tablesFollow
+
+	take := k.part
+	some := first[0] != tablesFollow
 	if some {
 		src, take = io.MultiReader(bytes.NewReader(first), src), k.pair()
 	}
@@ -107,6 +110,7 @@ func (k *sink) Close() error {
 	if k.closed {
 		return nil
 	}
+
 	k.closed = true
 	if k.local {
 		return k.s.put(&k.meta, false, k.gen)
@@ -120,6 +124,7 @@ func (k *sink) Close() error {
 	if err := k.s.put(&k.meta, true, 0); err != nil {
 		return errors.Join(err, k.tables.Discard())
 	}
+
 	k.s.r.Traffic.received(k.meta.Size, time.Since(k.begun))
 	k.s.r.cfg.hooks.at("install published")
 	return nil

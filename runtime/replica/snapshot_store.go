@@ -108,6 +108,7 @@ func (s *snapStore) put(m *meta, received bool, gen uint64) error {
 	if err := s.regression(m, received, gen); err != nil {
 		return err
 	}
+
 	b := s.r.log.db.NewBatch()
 	defer b.Close()
 	err := b.Set(store.SnapshotKey(s.r.cfg.Shard), encodeMeta(m), nil)
@@ -120,6 +121,7 @@ func (s *snapStore) put(m *meta, received bool, gen uint64) error {
 		s.r.fatal(fmt.Errorf("writing the snapshot's metadata: %w", err))
 		return err
 	}
+
 	s.mu.Lock()
 	s.cur = m
 	if received {
@@ -151,7 +153,8 @@ func (s *snapStore) regression(m *meta, received bool, gen uint64) error {
 func (s *snapStore) restored() error {
 	was := s.current()
 	m := *was
-	m.pending, m.tables = "", 0
+	m.pending = ""
+	m.tables = 0
 	if err := s.put(&m, false, s.generation()); err != nil {
 		return err
 	}
@@ -185,6 +188,7 @@ func (s *snapStore) convert() error {
 		return err
 	}
 	defer f.Close()
+
 	k := &sink{s: s, meta: *was}
 	k.meta.Size = 0
 	if _, err := io.Copy(k, f); err != nil {
@@ -219,7 +223,8 @@ func (s *snapStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 // stream returns a reader that encodes the view on demand. Nodes that do not support tables get key-value pairs and
 // need the exact size in advance, which takes an extra pass.
 func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	write, pace := s.r.writeTables, s.r.cfg.Pace
+	write := s.r.writeTables
+	pace := s.r.cfg.Pace
 	m.Size = unsized
 	if s.r.cfg.Tables != nil && !s.r.cfg.Tables() {
 		write = s.r.writePairs
@@ -231,6 +236,7 @@ func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.S
 		}
 		m.Size = size.bytes
 	}
+
 	s.r.streams.Add(1)
 	stop := make(chan struct{})
 	return m, &outgoing{writerStream: writerStream{write: func(dst io.Writer) error {
@@ -284,11 +290,13 @@ func (r *Replica) writePairs(dst io.Writer, view pebble.Reader) error {
 
 // sweep removes this shard's spool files that the metadata does not refer to, which interrupted installs leave behind.
 func (s *snapStore) sweep() error {
-	fs, dir := s.r.cfg.Store.FS(), s.r.cfg.Store.Spool()
+	fs := s.r.cfg.Store.FS()
+	dir := s.r.cfg.Store.Spool()
 	names, err := fs.List(dir)
 	if err != nil {
 		return err
 	}
+
 	pending := s.files(s.current())
 	for _, name := range names {
 		file := fs.PathJoin(dir, name)
@@ -329,13 +337,15 @@ func decodeMeta(b []byte) (m *meta, err error) {
 	bad := errors.New("the snapshot metadata has an unknown format")
 	defer func() {
 		if recover() != nil { // a slice was out of range, or the configuration's decoder panicked
-			m, err = nil, bad
+			m = nil
+			err = bad
 		}
 	}()
 	version := b[0]
 	if version != metaVersion && version != metaTables {
 		return nil, bad
 	}
+
 	b = b[1:]
 	num := func() uint64 {
 		v, n := binary.Uvarint(b)

@@ -24,10 +24,12 @@ func WriteCut(dst io.Writer, view pebble.Reader, shard store.ShardID,
 	if err != nil {
 		return err
 	}
+
 	it, err := view.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
 	if err != nil {
 		return err
 	}
+
 	w := pairs.NewWriter(dst, uint16(shard))
 	skip := store.AppliedKey(shard)
 	for ok := it.First(); ok && err == nil; ok = it.Next() {
@@ -42,6 +44,7 @@ func WriteCut(dst io.Writer, view pebble.Reader, shard store.ShardID,
 			err = w.Pair(key, value)
 		}
 	}
+
 	if err := errors.Join(err, it.Error(), it.Close()); err != nil {
 		return err
 	}

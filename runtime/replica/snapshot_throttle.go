@@ -101,10 +101,12 @@ func (p *Pace) Wait(stop <-chan struct{}, bytes int) error {
 	if p == nil {
 		return nil
 	}
+
 	pause := p.reserve(time.Now(), bytes)
 	if pause <= 0 {
 		return nil
 	}
+
 	t := time.NewTimer(pause)
 	defer t.Stop()
 	select {
@@ -120,12 +122,19 @@ func (p *Pace) reserve(now time.Time, bytes int) (pause time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if now.Sub(p.paid) >= idleAfter { // slow start after an idle period
-		p.rate, p.paid, p.adjusted, p.commits, p.took = p.maxRate/4, now, now, 0, 0
+		p.rate = p.maxRate / 4
+		p.paid = now
+		p.adjusted = now
+		p.commits = 0
+		p.took = 0
 	}
 	if now.Sub(p.adjusted) >= adjustEvery {
 		p.adjust(now.Sub(p.adjusted))
-		p.adjusted, p.commits, p.took = now, 0, 0
+		p.adjusted = now
+		p.commits = 0
+		p.took = 0
 	}
+
 	begin := min(max(p.paid.Sub(now), -lateness), longestPause)
 	p.paid = now.Add(begin + time.Duration(float64(bytes)/p.rate*float64(time.Second)))
 	if begin < shortestPause {

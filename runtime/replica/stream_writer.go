@@ -38,7 +38,8 @@ func (w *writerStream) begin() *io.PipeReader {
 	defer w.mu.Unlock()
 	if w.pipe == nil && !w.closed {
 		r, in := io.Pipe()
-		w.pipe, w.done = r, make(chan struct{})
+		w.pipe = r
+		w.done = make(chan struct{})
 		go func() {
 			defer close(w.done)
 			in.CloseWithError(w.write(in))

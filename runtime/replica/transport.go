@@ -68,10 +68,12 @@ func newTransport(c *Config, compacted func() (index, term uint64)) (*transport,
 	default:
 		t.Transport = &nullTransport{addr: raft.ServerAddress(c.Node)}
 	}
+
 	var ok bool
 	if t.preVote, ok = t.Transport.(raft.WithPreVote); !ok {
 		return nil, errors.New("the transport does not support pre-vote")
 	}
+
 	t.notifier, t.pacer = newCommitNotifier(t.quit), newPacer(c.Heartbeat, t.quit)
 	t.notifier.send = t.Transport.AppendEntries
 	if n, ok := t.Transport.(*netTransport); ok {
@@ -126,8 +128,11 @@ func (t *transport) skip(a *raft.AppendEntriesRequest) *raft.AppendEntriesReques
 	if a.PrevLogEntry >= index || isHeartbeat(a) {
 		return a // nothing to skip; heartbeats refer to no entry
 	}
+
 	c := *a
-	c.PrevLogEntry, c.PrevLogTerm, c.Entries = index, term, nil
+	c.PrevLogEntry = index
+	c.PrevLogTerm = term
+	c.Entries = nil
 	if n := index - a.PrevLogEntry; n <= uint64(len(a.Entries)) {
 		if l := a.Entries[n-1]; l.Index != index || l.Term != term {
 			return a // a mismatch is left to Raft
@@ -208,6 +213,7 @@ func (t *transport) AppendEntries(id raft.ServerID, target raft.ServerAddress, a
 	if a, err = t.guard(a); err != nil {
 		return err
 	}
+
 	request := t.sent.Add(1)
 	t.notifier.sending(id, target, a)
 	if quorum || len(a.Entries) == 0 {

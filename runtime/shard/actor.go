@@ -182,7 +182,8 @@ func (a *Actor) Receive(msg any) {
 	case flush:
 		a.evaluate()
 	case gatherDone:
-		a.gather, a.gathered = false, true
+		a.gather = false
+		a.gathered = true
 		a.evaluate()
 	case commitDue:
 		m.b.closed = true
@@ -218,6 +219,7 @@ func (a *Actor) enqueue(r *Request) {
 		a.reply(r, Reply{Err: err})
 		return
 	}
+
 	r.Again = r.Again || !a.leading // after a long wait, the caller also tries another replica
 	a.pending = append(a.pending, r)
 	a.Stats.Queue.Store(int64(len(a.pending)))

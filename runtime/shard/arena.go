@@ -53,7 +53,8 @@ func (r *arena) reset() {
 		*r = arena{}
 	}
 	if r.overlay == nil || len(r.writes) > maxSpareKeys {
-		r.writes, r.overlay = nil, make(map[string]int, 64)
+		r.writes = nil
+		r.overlay = make(map[string]int, 64)
 	}
 	clear(r.overlay)
 	clear(r.writes)

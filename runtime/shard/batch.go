@@ -95,6 +95,7 @@ func (b *batch) set(w write) {
 		b.appendWrite(w.kind, w.key, w.val)
 		return
 	}
+
 	b.scratch = append(append(b.scratch[:0], byte(w.kind)), w.key...)
 	if i, ok := b.overlay[string(b.scratch)]; ok {
 		b.writes[i].val, b.writes[i].cache = w.val, w.cache
@@ -146,6 +147,7 @@ func (b *batch) join(tx *Tx) {
 	for _, w := range tx.own {
 		b.set(w)
 	}
+
 	var key [8]byte
 	for _, d := range tx.events {
 		typ, subject, author, rev := d.Header()

@@ -109,12 +109,14 @@ func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator may redeliver an event.")
 	}
+
 	var l deadLetter
 	var err error
 	key := letterKey(c.Letter.Producer, c.Letter.From, c.Letter.Seq)
 	if !tx.read(store.KindDead, key, func(val []byte) { err = wire.Unmarshal(val, &l) }) {
 		return domain.Errorf(domain.NotFound, "Dead letter %v was not found. It may already have been delivered.", c.Letter)
 	}
+
 	sub := spec.subscriptionTo(l.Producer)
 	if err == nil && sub == nil {
 		err = fmt.Errorf("%s no longer subscribes to %s", spec.Service, l.Producer)
@@ -126,6 +128,7 @@ func redeliver(tx *Tx, spec *Spec, c *domain.Redeliver) error {
 		return &domain.Error{Kind: domain.Conflict,
 			Msg: fmt.Sprintf("The event still cannot be processed: %v.", err), Err: err}
 	}
+
 	tx.set(store.KindDead, key, nil)
 	return nil
 }

@@ -48,6 +48,7 @@ func (a *Actor) storedReply(tx *Tx, h *Handler, m *domain.Meta, cmd any) (reply 
 		reply, found = h.made(&tx.View, cmd)
 		return reply, found, nil
 	}
+
 	found = tx.read(store.KindDedupe, dedupeKey(m.ID), func(v []byte) {
 		if body := binary.BigEndian.Uint64(v); body != m.Body {
 			err = domain.Errorf(domain.Reused, "This idempotency key was already used for a different request.")
@@ -69,7 +70,8 @@ func (h *Handler) evident(m *domain.Meta, cmd any) bool {
 
 // storeReply adds the dedupe record for a command to the command's own writes.
 func storeReply(tx *Tx, m *domain.Meta, reply any) {
-	k, v := dedupeKey(m.ID), wire.Append(binary.BigEndian.AppendUint64(nil, m.Body), reply)
+	k := dedupeKey(m.ID)
+	v := wire.Append(binary.BigEndian.AppendUint64(nil, m.Body), reply)
 	tx.reindex(store.KindDedupe, k, nil, v)
 	tx.set(store.KindDedupe, k, v)
 	if m.ID.Derived() {
@@ -84,6 +86,7 @@ func (a *Actor) expireReplies(b *batch) {
 	if b.expiryRan {
 		return
 	}
+
 	b.expiryRan = true
 	now := time.UnixMilli(b.now)
 	if b.base.Time != 0 && minuteOf(now) != minuteOf(time.UnixMilli(b.base.Time)) {
@@ -97,7 +100,9 @@ func (a *Actor) expireReplies(b *batch) {
 	if a.expired == nil {
 		return
 	}
-	from, n := a.expired, 0
+
+	from := a.expired
+	n := 0
 	a.expired = nil
 	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal} // committed records only: the batch's own are not due yet
 	v.scanFrom(store.KindDedupe, []byte{dedupeExpiry}, from, func(k, _ []byte) bool {

@@ -60,12 +60,15 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 		b.answer(r, Reply{Value: delivered{cursor: d.from, frozen: true}})
 		return false
 	}
-	reach, began := d.upto, a.cfg.Now()
+
+	reach := d.upto
+	began := a.cfg.Now()
 	var out delivered
 	for i := range d.events {
 		ev := &d.events[i]
 		if i > 0 && (b.size() >= maxBatch || a.cfg.Now().Sub(began) > maxEval) { // an event may run a slow rule
-			reach, more = Cursor{d.upto.Epoch, d.events[i-1].Seq}, true
+			reach = Cursor{d.upto.Epoch, d.events[i-1].Seq}
+			more = true
 			d.events = d.events[i:]
 			break
 		}
@@ -77,12 +80,16 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 			err = nil
 		}
 		if err != nil {
-			reach, out.failed, out.err = Cursor{d.upto.Epoch, ev.Seq - 1}, ev.Seq, err
+			reach = Cursor{d.upto.Epoch, ev.Seq - 1}
+			out.failed = ev.Seq
+			out.err = err
 			break
 		}
 	}
+
 	if d.lazy && reach == d.upto && b.empty() { // avoid an entry that only moves the cursor
-		reach, out.passed = d.from, true
+		reach = d.from
+		out.passed = true
 	}
 	if reach != d.from {
 		b.set(write{kind: store.KindCursor, key: cursorKey(d.sub.Producer, d.shard), val: reach.append(nil)})
@@ -91,7 +98,9 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 		d.from = reach
 		return true
 	}
-	out.cursor, out.quiet = reach, !d.emitted
+
+	out.cursor = reach
+	out.quiet = !d.emitted
 	b.answer(r, Reply{Value: out})
 	return false
 }
@@ -99,7 +108,8 @@ func (a *Actor) deliver(b *batch, r *Request, d *delivery) (more bool) {
 // event evaluates one event in its own Tx, and merges the Tx into the batch on success.
 func (a *Actor) event(b *batch, sub *Subscription, ev *domain.Event) error {
 	tx := a.begin(b)
-	tx.at, tx.inOrder = ev.At, true
+	tx.at = ev.At
+	tx.inOrder = true
 	_, err := a.guarded(tx, func() (any, error) {
 		err := sub.take(tx, ev)
 		if err == nil {

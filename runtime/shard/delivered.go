@@ -45,6 +45,7 @@ func (a *Actor) delivered(ctx context.Context, source Source,
 			}
 		}
 	}
+
 	// The cursors may come from an entry whose events the feed has not published yet, so that no consumer can see them.
 	stored, err := readMeta(v.db, a.shard)
 	return err == nil && stored.Head <= a.Feed().Head().Seq, err

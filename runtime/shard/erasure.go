@@ -82,7 +82,8 @@ func passed(v *View, p *domain.Position) (bool, error) {
 
 func (e *Eraser) erase(tx *Tx, c *EraseRecords) (struct{}, error) {
 	for _, full := range c.Keys {
-		kind, k := store.Kind(full[0]), full[1:]
+		kind := store.Kind(full[0])
+		k := full[1:]
 		if kind == store.KindState {
 			e.Erase(tx, c.Erasures, k)
 			continue
@@ -126,7 +127,8 @@ func (e *Eraser) redact(es domain.Erasures, kind store.Kind, val []byte) []byte 
 			return nil
 		}
 		if ev := (domain.Event{Type: l.Type, Data: l.Data}); redactEvent(es, &ev) {
-			l.Data, l.Error = wire.Marshal(ev.Data), "The error was erased along with the content."
+			l.Data = wire.Marshal(ev.Data)
+			l.Error = "The error was erased along with the content."
 			return wire.Marshal(l)
 		}
 	case store.KindDedupe:

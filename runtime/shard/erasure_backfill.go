@@ -34,6 +34,7 @@ func (e *Eraser) backfill(tx *Tx) (more bool, err error) {
 	if tx.batch.wrote(store.KindErasureIndex, erasureMarker) || tx.batch.expiryRan {
 		return true, nil
 	}
+
 	next := Key{byte(store.KindState)}
 	var from Key
 	if tx.read(store.KindErasureIndex, []byte(erasureMarker), func(b []byte) { from = slices.Clone(b) }) {
@@ -41,6 +42,7 @@ func (e *Eraser) backfill(tx *Tx) (more bool, err error) {
 			return false, err
 		}
 	}
+
 	tx.add(write{kind: store.KindErasureIndex, key: []byte(erasureMarker), val: append([]byte{}, next...)})
 	return len(next) > 0, nil
 }
@@ -48,7 +50,8 @@ func (e *Eraser) backfill(tx *Tx) (more bool, err error) {
 // indexFrom adds the rows of some records, and returns the record that follows them, or nil.
 func (e *Eraser) indexFrom(tx *Tx, from Key) (next Key, err error) {
 	var rows []write // kept out of the Tx, which searches its writes on every read
-	read, end := 0, Key{byte(store.KindDedupe + 1)}
+	read := 0
+	end := Key{byte(store.KindDedupe + 1)}
 	next, err = e.eachRecord(&tx.View, from, end, func(kind store.Kind, k Key, val []byte) bool {
 		read++
 		if read > backfillRecords || len(rows) >= backfillWrites {

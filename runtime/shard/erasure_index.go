@@ -149,7 +149,9 @@ func (a *Actor) unindexEvents(b *batch, first uint64) {
 	if !a.unindexSegments(b, eventSegment(0), eventSegment(first)) {
 		return
 	}
-	v, n := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}, 0
+
+	v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
+	n := 0
 	it := v.iterator(store.KindErasureIndex, eventSegment(first))
 	defer it.Close()
 	v.walk(it, store.KindErasureIndex, eventSegment(first), nil, func(row Key, _ []byte) bool {

@@ -63,6 +63,7 @@ func (e *Eraser) find(v *View, q *ErasureScan) (found FoundKeys, err error) {
 		}
 		from = Key{byte(store.KindDead), 0} // dead letters are few, and not indexed
 	}
+
 	found.Next, err = e.eachRecord(v, from, q.To, func(kind store.Kind, k Key, val []byte) bool {
 		if s.full() {
 			return false
@@ -105,13 +106,16 @@ func (s *searchStep) lookUp(from Key) (next Key, err error) {
 		return nil, err
 	}
 	defer it.Close()
+
 	terms := s.query.Terms
 	for ok := it.First(); ok; {
 		if s.full() {
 			return slices.Clone(it.Key()[len(prefix):]), nil
 		}
 		row := it.Key()[len(prefix)+1:]
-		kind, segment, k := store.Kind(row[0]), binary.BigEndian.Uint32(row[1:]), Key(row[rowHeadLen:])
+		kind := store.Kind(row[0])
+		segment := binary.BigEndian.Uint32(row[1:])
+		k := Key(row[rowHeadLen:])
 		i, wanted := slices.BinarySearch(terms, binary.BigEndian.Uint32(row[segmentLen:]))
 		if wanted {
 			s.view.stored(kind, k, func(val []byte) { s.check(kind, k, val) })
@@ -119,7 +123,8 @@ func (s *searchStep) lookUp(from Key) (next Key, err error) {
 			continue
 		}
 		if i == len(terms) {
-			i, segment = 0, segment+1
+			i = 0
+			segment = segment + 1
 		}
 		ok = it.SeekGE(store.StateKey(s.view.shard, store.KindErasureIndex,
 			binary.BigEndian.AppendUint32(segmentKey(kind, segment), terms[i])))
@@ -143,6 +148,7 @@ func (e *Eraser) eachRecord(v *View, from, to Key, fn func(kind store.Kind, k Ke
 		return nil, err
 	}
 	defer it.Close()
+
 	for ok := it.First(); ok; {
 		full := it.Key()[len(prefix):]
 		switch kind, k := store.Kind(full[0]), Key(full[1:]); {

@@ -108,10 +108,12 @@ func appendParentTerm(terms []term, fields []byte) []term {
 	if len(fields) == 0 || fields[0] != spaceField {
 		return terms
 	}
+
 	var space []byte
 	for last := byte(0); len(fields) > 0 && fields[0] > last && fields[0] <= parentKeyField; {
 		major, text, rest := cutCBOR(fields[1:])
-		last, fields = fields[0], rest
+		last = fields[0]
+		fields = rest
 		switch {
 		case major != cborText:
 			return terms
@@ -131,6 +133,7 @@ func cutCBOR(b []byte) (major byte, content, rest []byte) {
 	if len(b) == 0 {
 		return 0, nil, nil
 	}
+
 	major, n, rest := b[0]>>5, uint64(b[0]&31), b[1:]
 	if n >= 24 { // the argument follows in 1, 2, 4 or 8 bytes
 		size := 1 << (n - 24)

@@ -51,12 +51,14 @@ func (a *Actor) nextBatch() *batch {
 	if a.open != nil && a.superseded(a.open) {
 		a.abandon(a.takeOpen())
 	}
-	now, b := a.cfg.Now(), a.open
+	now := a.cfg.Now()
+	b := a.open
 	if b == nil {
 		b = newBatch(a.cfg.Machine.Meta(), &a.recent, now, &a.arena)
 		a.batches++
 		b.serial = a.batches
 	}
+
 	b.began, b.now = now, max(now.UnixMilli(), b.now)
 	if a.cfg.Format != nil {
 		b.format = a.cfg.Format()
@@ -66,7 +68,8 @@ func (a *Actor) nextBatch() *batch {
 
 // fill evaluates queued requests until the queue is empty, or the batch reaches its size or time limit.
 func (a *Actor) fill(b *batch) {
-	done, acknowledged := 0, b.acknowledged
+	done := 0
+	acknowledged := b.acknowledged
 	var rest *Request // the remainder of a split delivery, requeued last so that it does not starve other requests
 	for done < len(a.pending) {
 		r := a.pending[done]
@@ -87,7 +90,9 @@ func (a *Actor) fill(b *batch) {
 			break
 		}
 	}
-	a.lastSize, a.linger = done-(b.acknowledged-acknowledged), 0
+
+	a.lastSize = done - (b.acknowledged - acknowledged)
+	a.linger = 0
 	if rest == nil && !slices.ContainsFunc(a.pending, func(r *Request) bool { return r.Code != 0 }) {
 		a.linger = lingerAfter(len(b.events))
 	}
@@ -102,17 +107,20 @@ func (a *Actor) fill(b *batch) {
 func (a *Actor) submit(b *batch) {
 	a.Stats.Lookups.Add(b.lookups)
 	a.Stats.Scans.Add(b.scans)
-	b.lookups, b.scans = 0, 0
+	b.lookups = 0
+	b.scans = 0
 	if b.closed {
 		a.takeOpen()
 	} else if a.keepOpen(b); len(b.answers) == 0 {
 		return
 	}
+
 	a.inflight = true
 	if b.empty() || !b.closed {
 		go func() { a.self.Send(committed{b: b, checkOnly: true, err: a.log.Verify()}) }()
 		return
 	}
+
 	a.expireReplies(b)
 	entry := b.entry()
 	if a.cfg.Proposing != nil && len(b.events) > 0 {
@@ -131,6 +139,7 @@ func (a *Actor) evaluateRequest(b *batch, r *Request) (more bool) {
 	if d, ok := r.Cmd.(*delivery); ok {
 		return a.deliver(b, r, d)
 	}
+
 	switch c := r.Cmd.(type) {
 	case *trimTo:
 		a.dropEvents(b, c)
@@ -146,11 +155,13 @@ func (a *Actor) evaluateRequest(b *batch, r *Request) (more bool) {
 		b.answer(r, Reply{})
 		return false
 	}
+
 	h := a.handlers[r.Code]
 	if h == nil {
 		b.answer(r, Reply{Err: domain.Errorf(domain.Unavailable, "This node does not support operation %d of %s.", r.Code, a.spec.Service)})
 		return false
 	}
+
 	before := len(b.events)
 	value, err := a.command(b, h, r)
 	audited := len(b.events) > before && b.events[len(b.events)-1].Type == domain.EvAuditRecorded
@@ -166,6 +177,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		a.Stats.Reads.Add(1)
 		return a.guarded(tx, func() (any, error) { return h.eval(tx, r.Cmd) })
 	}
+
 	a.Stats.Commands.Add(1)
 	m := r.Cmd.(interface{ CommandMeta() *domain.Meta }).CommandMeta()
 	tx.at = m.At
@@ -267,9 +279,11 @@ func (a *Actor) settle(c committed) {
 			c.b.committed()
 		}
 	}
+
 	for _, w := range c.b.answers {
 		a.reply(w.req, w.reply)
 	}
+
 	c.b.acknowledged += len(c.b.answers)
 	c.b.answers = slices.Delete(c.b.answers, 0, len(c.b.answers))
 }

@@ -109,15 +109,18 @@ func (f *Feed) publish(fresh []*tailEvent, meta Meta) {
 	if len(fresh) == 0 {
 		return
 	}
+
 	f.tail = append(f.tail, fresh...)
 	for _, t := range fresh {
 		f.bytes += t.size
 	}
+
 	drop := 0
 	for drop < len(f.tail)-1 && (len(f.tail)-drop > tailEvents || f.bytes > tailBytes) {
 		f.bytes -= f.tail[drop].size
 		drop++
 	}
+
 	// Polls may still be reading the evicted prefix, so it is not cleared. It is freed when append reallocates.
 	f.tail = f.tail[drop:]
 	for w := range f.waiting {
@@ -144,7 +147,9 @@ func (f *Feed) offer(w *waiter, fresh []*tailEvent) {
 func (f *Feed) reset(meta Meta) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.meta, f.tail, f.bytes = meta, nil, 0
+	f.meta = meta
+	f.tail = nil
+	f.bytes = 0
 	for w := range f.waiting {
 		delete(f.waiting, w)
 		close(w.wake)
@@ -232,6 +237,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 		f.mu.Unlock()
 		return nil, after, nil, ErrNoLog
 	}
+
 	meta := f.meta
 	if after.Epoch == 0 { // a new consumer starts at the oldest retained event
 		after.Epoch, after.Seq = meta.Epoch, max(after.Seq, meta.First-1)
@@ -247,6 +253,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 		f.mu.Unlock()
 		return nil, after, w, nil
 	}
+
 	var tail []*tailEvent
 	if len(f.tail) > 0 && after.Seq+1 >= f.tail[0].ev.Seq {
 		tail = f.tail[after.Seq+1-f.tail[0].ev.Seq:]
@@ -259,6 +266,7 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 		evs, upto, err := f.fromStore(c, after, meta)
 		return evs, upto, nil, err
 	}
+
 	evs, upto := fromTail(c, after, tail)
 	return evs, upto, nil, nil
 }
@@ -266,7 +274,8 @@ func (f *Feed) next(c Consumer, after Cursor, durable uint64) ([]domain.Event, C
 // fromTail selects from cached events. It needs no lock, because published elements are immutable.
 func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, upto Cursor) {
 	upto = after
-	size, picked := 0, make([]*tailEvent, 0, 128)
+	size := 0
+	picked := make([]*tailEvent, 0, 128)
 	for _, t := range tail {
 		if c.Want == nil || c.Want(&t.ev) {
 			size += t.size
@@ -277,6 +286,7 @@ func fromTail(c Consumer, after Cursor, tail []*tailEvent) (evs []domain.Event, 
 		}
 		upto.Seq = t.ev.Seq
 	}
+
 	evs = slices.Grow(evs, len(picked))
 	for _, t := range picked {
 		evs = append(evs, t.typed())
@@ -293,6 +303,7 @@ func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Even
 		return nil, after, err
 	}
 	defer it.Close()
+
 	upto = after
 	size := 0
 	for ok, n := it.First(), 0; ok && n < 8*pollEvents; ok, n = it.Next(), n+1 {
@@ -314,6 +325,7 @@ func (f *Feed) fromStore(c Consumer, after Cursor, meta Meta) (evs []domain.Even
 		}
 		upto.Seq = seq
 	}
+
 	if err := it.Error(); err != nil {
 		f.fatal(fmt.Errorf("shard: reading events: %w", err))
 		return nil, after, err
@@ -334,7 +346,8 @@ func (f *Feed) Since(at time.Time) (Cursor, error) {
 	f.mu.Lock()
 	meta := f.meta
 	f.mu.Unlock()
-	lo, hi := meta.First, meta.Head+1
+	lo := meta.First
+	hi := meta.Head + 1
 	for lo < hi {
 		mid := lo + (hi-lo)/2
 		happened, found, err := f.timeOf(mid)
@@ -389,15 +402,18 @@ func (f *Feed) heard(service string) bool {
 func (f *Feed) slowest(consumers map[string]int, unheard uint64) (who ack, seq uint64, all bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	seq, all = f.meta.Head, true
+	seq = f.meta.Head
+	all = true
 	for service, shards := range consumers {
 		for i := range shards {
 			at, heard := f.acks[ack{service, i}]
 			if !heard {
-				at, all = unheard, false
+				at = unheard
+				all = false
 			}
 			if at < seq {
-				who, seq = ack{service, i}, at
+				who = ack{service, i}
+				seq = at
 			}
 		}
 	}

@@ -73,7 +73,8 @@ type follower struct {
 }
 
 func (f follower) follow(ctx context.Context, at Cursor) error {
-	durable, seen := at, at
+	durable := at
+	seen := at
 	for ctx.Err() == nil {
 		evs, upto, err := f.from.Poll(ctx, f.producer, f.index, f.consumer, seen, durable.Seq, pollWait)
 		if err != nil {

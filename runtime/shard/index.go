@@ -100,6 +100,7 @@ func (tx *Tx) updateIndexes() {
 			tx.Delete(Key(k))
 		}
 	}
+
 	tx.changed = nil
 }
 

@@ -51,6 +51,7 @@ func (x *Index) backfill(tx *Tx, bucket domain.Slot, budget int) int {
 	if tx.Get(key, &state) && len(state.Next) == 0 {
 		return budget
 	}
+
 	keys := x.sourceKeys(&tx.View, bucket, state.Next, budget+1)
 	state.Next = nil
 	if len(keys) > budget {
@@ -65,6 +66,7 @@ func (x *Index) backfill(tx *Tx, bucket domain.Slot, budget int) int {
 			previous = group
 		}
 	}
+
 	tx.Put(key, &state)
 	return budget - len(keys)
 }

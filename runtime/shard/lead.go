@@ -19,7 +19,8 @@ func (a *Actor) WaitLeading(ctx context.Context) error {
 
 // Start begins to track the replica's leadership. self is the actor's own mailbox.
 func (a *Actor) Start(ctx context.Context, self Sender) {
-	a.self, a.running = self, ctx
+	a.self = self
+	a.running = ctx
 	a.pullers.Go(func() { a.followLeadership(ctx) })
 }
 
@@ -45,7 +46,8 @@ const (
 func UntilMultiple(d time.Duration) time.Duration { return d - time.Duration(time.Now().UnixNano())%d }
 
 func (a *Actor) followLeadership(ctx context.Context) {
-	ticker, gain := time.NewTicker(tickEvery), time.NewTimer(gainEvery)
+	ticker := time.NewTicker(tickEvery)
+	gain := time.NewTimer(gainEvery)
 	defer ticker.Stop()
 	defer gain.Stop()
 	if a.cfg.ManualTidy {
@@ -88,6 +90,7 @@ func (a *Actor) setLeading(leading bool) {
 	if a.leading {
 		return
 	}
+
 	a.spec = a.cfg.Spec()
 	a.handlers = a.handlerTable(a.spec)
 	if a.spec.Gain != nil {
@@ -97,6 +100,7 @@ func (a *Actor) setLeading(leading bool) {
 			return
 		}
 	}
+
 	a.gainErr.Store(nil)
 	a.leading, a.ledFrom = true, a.cfg.Machine.Meta().Head
 	a.Feed().setComplete(true)
@@ -152,6 +156,7 @@ func (a *Actor) stepDown() {
 	if !a.leading {
 		return
 	}
+
 	a.abandon(a.takeOpen())
 	a.leading = false
 	a.Feed().setComplete(false)

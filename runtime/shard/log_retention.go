@@ -59,22 +59,27 @@ func (a *Actor) trim() {
 	if !a.leading {
 		return
 	}
+
 	who, acked, all := a.Feed().slowest(a.consumers(), a.ledFrom)
 	lag, err := a.lagging(who, acked)
 	if err != nil {
 		a.cfg.Logger.Error("failed to find the oldest unconsumed event", "error", err)
 		return
 	}
+
 	a.lag.Store(&lag)
 	if !all {
 		return
 	}
+
 	old, err := a.Feed().Since(a.cfg.Now().Add(-a.cfg.Retention))
 	if err != nil {
 		a.cfg.Logger.Error("failed to find expired events", "error", err)
 		return
 	}
-	first, keep := a.cfg.Machine.Meta().First, min(acked, old.Seq)+1
+
+	first := a.cfg.Machine.Meta().First
+	keep := min(acked, old.Seq) + 1
 	if keep >= first+minTrimEvents || (keep > first && a.overdue(first)) || a.repliesOverdue() {
 		a.enqueue(&Request{Cmd: &trimTo{keep}})
 	}

@@ -131,6 +131,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
 		return result{stale: true}
 	}
+
 	h := r.Header
 	if fencing && h.Base < m.meta.Base {
 		return result{stale: true} // evaluated on an older state; every replica rejects it
@@ -140,6 +141,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 			index, h.Base, h.Head, m.meta.Base, m.meta.Head))
 		return result{stale: true}
 	}
+
 	next := Meta{Base: index, Head: m.meta.Head, First: m.meta.First, Time: max(h.Time, m.meta.Time), Epoch: m.meta.Epoch,
 		Freeze: m.meta.Freeze}
 	var typed []domain.Event
@@ -151,6 +153,7 @@ func (m *Machine) Apply(index uint64, data []byte, b *pebble.Batch) any {
 		m.fatal(fmt.Errorf("shard: entry %d: %w", index, err))
 		return result{stale: true}
 	}
+
 	m.key = store.AppendStateKey(m.key[:0], m.shard, store.KindMeta, metaKey)
 	if err := b.Set(m.key, next.append(nil), nil); err != nil {
 		m.fatal(err)
@@ -209,6 +212,7 @@ func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 	if seq != next.Head+1 {
 		return fmt.Errorf("event %d follows event %d", seq, next.Head)
 	}
+
 	next.Head = seq
 	if len(typed) > 0 {
 		if i := seq - typed[0].Seq; i < uint64(len(typed)) {
@@ -216,10 +220,12 @@ func (m *Machine) event(op wire.Op, next *Meta, typed []domain.Event) error {
 			return nil
 		}
 	}
+
 	ev, err := wire.ReadEventHeader(seq, append([]byte(nil), op.Value...))
 	if err != nil {
 		return err
 	}
+
 	m.note(&ev, len(op.Value))
 	return nil
 }
@@ -235,7 +241,8 @@ func (m *Machine) Applied(uint64) {
 	m.public.Store(&meta)
 	m.feed.publish(m.fresh, meta)
 	clear(m.fresh)
-	m.fresh, m.slab = m.fresh[:0], nil
+	m.fresh = m.fresh[:0]
+	m.slab = nil
 }
 
 // Restored implements [replica.StateMachine]. It reloads the metadata after a snapshot has replaced the state.

@@ -54,13 +54,15 @@ func (a *Actor) pull(ctx context.Context) {
 			}}
 			v := View{shard: a.shard, db: a.log.DB(), fatal: a.fatal}
 			p.durable = v.cursor(sub.Producer, shard)
-			p.seen, p.effects = p.durable, head
+			p.seen = p.durable
+			p.effects = head
 			p.publish()
 			all = append(all, p)
 			a.pullers.Add(1)
 			go func() { defer a.pullers.Done(); p.run(ctx) }()
 		}
 	}
+
 	a.feeds.Store(&all)
 }
 
@@ -122,7 +124,8 @@ func (p *puller) watch(err error) {
 		if p.stuck {
 			p.log().Info("event feed resumed", "stuck", now.Sub(p.failing))
 		}
-		p.failing, p.stuck = time.Time{}, false
+		p.failing = time.Time{}
+		p.stuck = false
 	case p.failing.IsZero():
 		p.failing = now
 	case !p.stuck && now.Sub(p.failing) >= stuckAfter:
@@ -160,6 +163,7 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 	case <-ctx.Done():
 		return nil
 	}
+
 	out, ok := reply.Value.(delivered)
 	if !ok { // the commit failed or its outcome is unknown, so read the stored cursor
 		pause(ctx, retryDelay)
@@ -173,6 +177,7 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		p.durable, p.seen = out.cursor, upto // the first part of a split delivery has moved the cursor
 		return nil
 	}
+
 	p.durable, p.seen, p.flushed = out.cursor, out.cursor, p.a.cfg.Now()
 	if out.frozen {
 		p.a.awaitThaw(ctx)
@@ -181,7 +186,8 @@ func (p *puller) deliver(ctx context.Context, evs []domain.Event, upto Cursor) e
 		return reply.Err
 	}
 	if p.failed != out.failed {
-		p.failed, p.failures = out.failed, 0
+		p.failed = out.failed
+		p.failures = 0
 	}
 	p.failures++
 	p.log().Warn("failed to process event", "seq", out.failed, "failures", p.failures, "error", out.err)

@@ -45,7 +45,8 @@ func (r *readCache) get(key []byte) (val []byte, ok bool) {
 // put adds a committed value for a key that is not in the young generation. The value must not be modified afterward.
 func (r *readCache) put(key string, val []byte) {
 	if r.young == nil {
-		r.young, r.old = map[string][]byte{}, map[string][]byte{}
+		r.young = map[string][]byte{}
+		r.old = map[string][]byte{}
 	}
 	if r.bytes >= recentBytes {
 		clear(r.old)

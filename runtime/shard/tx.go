@@ -134,6 +134,7 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 			return w.val != nil
 		}
 	}
+
 	if v.batch != nil {
 		if val, ok := v.batch.lookup(kind, k); ok {
 			if val != nil {
@@ -145,6 +146,7 @@ func (v *View) read(kind store.Kind, k []byte, use func([]byte)) bool {
 	if v.batch == nil || !cached(kind) {
 		return v.stored(kind, k, use)
 	}
+
 	var val []byte
 	found := v.stored(kind, k, func(b []byte) { val = bytes.Clone(b) }) // b is valid only during the call
 	v.batch.cacheRead(kind, k, val)
@@ -220,6 +222,7 @@ func (v *View) walk(it *pebble.Iterator, kind store.Kind, prefix, from []byte, f
 	for len(fresh) > 0 && bytes.Compare(fresh[0].key, from) < 0 {
 		fresh = fresh[1:]
 	}
+
 	v.key = store.AppendStateKey(v.key[:0], v.shard, kind, from)
 	skip := len(v.key) - len(from)
 	ok := it.SeekGE(v.key)
@@ -254,6 +257,7 @@ func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
 	if (v.batch == nil && len(v.own) == 0) || !v.mayBeWritten(kind, prefix) {
 		return nil
 	}
+
 	newest := map[string]write{}
 	if v.batch != nil {
 		v.batch.each(kind, prefix, func(w write) { newest[string(w.key)] = w })
@@ -263,10 +267,12 @@ func (v *View) uncommitted(kind store.Kind, prefix []byte) []write {
 			newest[string(w.key)] = w
 		}
 	}
+
 	ws := make([]write, 0, len(newest))
 	for _, w := range newest {
 		ws = append(ws, w)
 	}
+
 	sort.Slice(ws, func(i, j int) bool { return bytes.Compare(ws[i].key, ws[j].key) < 0 })
 	return ws
 }

@@ -42,11 +42,14 @@ type diskSpace struct {
 // open sizes the reserve, and releases part of it if there is too little space to start. memtable is the size of one
 // memtable in bytes.
 func (r *diskSpace) open(fs vfs.FS, dir string, memtable uint64) {
-	r.fs, r.dir, r.stopped = fs, dir, make(chan struct{})
+	r.fs = fs
+	r.dir = dir
+	r.stopped = make(chan struct{})
 	u, err := fs.GetDiskUsage(dir)
 	if err != nil || u.TotalBytes == 0 {
 		return
 	}
+
 	r.reserve = min(maxReserve, max(u.TotalBytes/20, min(u.TotalBytes/4, readBackLogs*memtable)))
 	for r.kept < reserveFiles {
 		if _, err := fs.Stat(r.path(r.kept)); err != nil {
@@ -54,6 +57,7 @@ func (r *diskSpace) open(fs vfs.FS, dir string, memtable uint64) {
 		}
 		r.kept++
 	}
+
 	r.check()
 }
 
@@ -69,6 +73,7 @@ func (r *diskSpace) watch(tell func(full bool)) {
 	if r.reserve == 0 {
 		return
 	}
+
 	told := r.full.Load()
 	if told {
 		tell(true)
@@ -107,6 +112,7 @@ func (r *diskSpace) check() {
 	if err != nil {
 		return
 	}
+
 	left := u.AvailBytes - min(u.AvailBytes, uint64(reserveFiles-r.kept)*r.part()) // assuming a complete reserve
 	enough := r.reserve
 	if r.full.Load() {
@@ -126,6 +132,7 @@ func (r *diskSpace) refill() {
 	if err := r.fs.MkdirAll(r.fs.PathJoin(r.dir, reserveName), 0o700); err != nil {
 		return
 	}
+
 	for ; r.kept < reserveFiles; r.kept++ {
 		name := r.path(r.kept)
 		f, err := r.fs.Create(name, vfs.WriteCategoryUnspecified)

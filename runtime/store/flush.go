@@ -32,6 +32,7 @@ func (f *flusher) Flush() error {
 		<-t.done
 		return t.err
 	}
+
 	t = &flushTicket{done: make(chan struct{})}
 	f.next = t
 	f.mu.Unlock()

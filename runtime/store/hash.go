@@ -16,16 +16,19 @@ func Hash(db pebble.Reader, shard ShardID) (sum [32]byte, err error) {
 	if err != nil {
 		return sum, err
 	}
+
 	h := sha256.New()
 	var lens [8]byte
 	for ok := it.First(); ok; ok = it.Next() {
-		k, v := it.Key(), it.Value()
+		k := it.Key()
+		v := it.Value()
 		binary.BigEndian.PutUint32(lens[:4], uint32(len(k)))
 		binary.BigEndian.PutUint32(lens[4:], uint32(len(v)))
 		h.Write(lens[:])
 		h.Write(k)
 		h.Write(v)
 	}
+
 	h.Sum(sum[:0])
 	return sum, errors.Join(it.Error(), it.Close())
 }

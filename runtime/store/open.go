@@ -49,9 +49,11 @@ func makeDir(fs vfs.FS, dir string) error {
 		}
 		p = parent
 	}
+
 	if err := fs.MkdirAll(dir, 0o700); err != nil {
 		return err
 	}
+
 	for _, p := range parents {
 		if err := SyncDir(fs, p); err != nil {
 			return err
@@ -87,6 +89,7 @@ func checkDir(fs vfs.FS, o Options) error {
 	if err != nil || slices.Contains(names, logName) {
 		return err
 	}
+
 	names = slices.DeleteFunc(names, func(name string) bool {
 		return name == lockName || name == logName+newSuffix || name == reserveName || name == "lost+found"
 	})
@@ -96,6 +99,7 @@ func checkDir(fs vfs.FS, o Options) error {
 				o.Dir, name)
 		}
 	}
+
 	if len(names) > 0 {
 		// The command that wrote the ignored files may have created the directory, and made it readable by everyone.
 		// Only the owner can change that, and a volume that belongs to someone else keeps the mode that they chose.
@@ -113,6 +117,7 @@ func checkDB(fs vfs.FS, dir string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, name := range names {
 		known := name[0] >= '0' && name[0] <= '9'
 		for _, prefix := range []string{"MANIFEST-", "OPTIONS-", "marker.", "temporary.", lockName, "REMOTE-OBJ"} {
@@ -136,6 +141,7 @@ func (n *Node) openDB(name string, cache *pebble.Cache) (*pebble.DB, error) {
 	if err := checkDB(n.fs, dir); err != nil {
 		return nil, err
 	}
+
 	db, err := pebble.Open(dir, n.dbOptions(name, cache))
 	if err != nil {
 		return nil, fmt.Errorf("the database %s cannot be opened: %w", dir, err)
@@ -154,10 +160,12 @@ func (n *Node) createDB(name, dir string, cache *pebble.Cache) error {
 	if err := n.fs.RemoveAll(unfinished); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
+
 	db, err := pebble.Open(unfinished, n.dbOptions(name, cache))
 	if err != nil {
 		return err
 	}
+
 	v := binary.BigEndian.AppendUint16(bytes.Clone(formatMagic), formatVersion)
 	err = db.Set(formatKey(), append(v, name...), pebble.NoSync)
 	if err == nil {
@@ -190,21 +198,27 @@ func (n *Node) dbOptions(name string, cache *pebble.Cache) *pebble.Options {
 	for i := range o.Levels {
 		o.Levels[i].BlockSize = blockSize
 	}
+
 	if name == logName {
 		o.MemTableStopWritesThreshold = 4 // a write stall in the log blocks all shards
 		// Log entries are short-lived, so compacting them into lower levels is mostly wasted work.
-		o.L0CompactionThreshold, o.L0StopWritesThreshold, o.LBaseMaxBytes = 20, 100, 512<<20
+		o.L0CompactionThreshold = 20
+		o.L0StopWritesThreshold = 100
+		o.LBaseMaxBytes = 512 << 20
 		return o
 	}
+
 	o.DisableWAL = true
 	// Flushes are small, often because a caller is waiting for one, and their keys span all shards. By default, Pebble
 	// compacts level 0 after two flushes, which would rewrite most of the database each time.
-	o.L0CompactionThreshold, o.L0StopWritesThreshold = jitter(16), 48
+	o.L0CompactionThreshold = jitter(16)
+	o.L0StopWritesThreshold = 48
 	for i := range o.Levels {
 		o.Levels[i].FilterPolicy = bloom.FilterPolicy(10) // many lookups are misses
 		o.Levels[i].IndexBlockSize = 256 << 10            // a two-level index costs a block per lookup
 		o.Levels[i].Compression = func() *sstable.CompressionProfile { return sstable.FastestCompression }
 	}
+
 	// Tables of level 0 are soon rewritten, and hold the rows that are read most.
 	o.Levels[0].Compression = func() *sstable.CompressionProfile { return sstable.NoCompression }
 	return o
@@ -233,6 +247,7 @@ func checkFormat(db *pebble.DB, name string) error {
 		return fmt.Errorf("cannot be read: %w", err)
 	}
 	defer c.Close()
+
 	rest, ok := bytes.CutPrefix(v, formatMagic)
 	if !ok || len(rest) < 2 {
 		return errors.New("was not written by ticketing")

@@ -91,7 +91,8 @@ func (r *Replacement) Part(key, value []byte) error {
 				return err
 			}
 		}
-		number, r.parts = number+1, 1
+		number = number + 1
+		r.parts = 1
 	default:
 		return &BadTable{"parts are missing"}
 	}
@@ -105,14 +106,17 @@ func (r *Replacement) Piece(number int, b []byte) (err error) {
 	if number < 0 || number >= maxTables {
 		return &BadTable{fmt.Sprintf("a table number is not below %d", maxTables)}
 	}
+
 	for len(r.tables) <= number {
 		r.tables, r.sent = append(r.tables, ""), append(r.sent, nil)
 	}
+
 	if r.tables[number] == "" {
 		if r.sent[number], err = r.create(number); err != nil {
 			return err
 		}
 	}
+
 	f := r.sent[number]
 	switch {
 	case f == nil:
@@ -132,15 +136,18 @@ func (r *Replacement) Finish() (tables int, err error) {
 		err = r.pairs.finish()
 		return len(r.tables), err
 	}
+
 	for i, f := range r.sent {
 		if f != nil {
 			r.sent[i] = nil
 			err = errors.Join(err, f.Finish())
 		}
 	}
+
 	if err != nil {
 		return 0, err
 	}
+
 	at := r.lo
 	for _, path := range r.tables {
 		if path == "" {
@@ -150,6 +157,7 @@ func (r *Replacement) Finish() (tables int, err error) {
 			return 0, err
 		}
 	}
+
 	if !bytes.Equal(at, r.hi) {
 		return 0, &BadTable{"the tables replace a different range"}
 	}
@@ -216,9 +224,11 @@ func (n *Node) Ingest(service, prefix string, tables int) error {
 			return err
 		}
 	}
+
 	if err := n.State(service).Ingest(context.Background(), links); err != nil {
 		return err
 	}
+
 	for _, link := range links { // Pebble removes the links that it ingests, but skips empty tables
 		if err := n.removeIfThere(link); err != nil {
 			return err

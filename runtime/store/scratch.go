@@ -36,6 +36,7 @@ func (n *Node) openScratch(from, to string) (*pebble.DB, error) {
 	if err := n.fs.MkdirAll(to, 0o700); err != nil {
 		return nil, err
 	}
+
 	for _, file := range files {
 		duplicate := vfs.Copy
 		if strings.HasSuffix(file, ".sst") { // only SSTables are immutable
@@ -45,6 +46,7 @@ func (n *Node) openScratch(from, to string) (*pebble.DB, error) {
 			return nil, err
 		}
 	}
+
 	o := n.dbOptions(scratchName, n.cache)
 	o.ErrorIfNotExists = true
 	return pebble.Open(to, o)

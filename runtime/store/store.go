@@ -112,6 +112,7 @@ func (n *Node) open() (err error) {
 	if err := checkDir(n.fs, n.opts); err != nil {
 		return err
 	}
+
 	n.space.open(n.opts.FS, n.opts.Dir, n.opts.MemTable)
 	// Pebble charges memtables against the cache's capacity. Without extra capacity for them, nothing would be cached
 	// under heavy writes, and every lookup would read its blocks from disk (measured at 16% of all CPU time).
@@ -121,6 +122,7 @@ func (n *Node) open() (err error) {
 	if n.log, err = n.openDB(logName, cache); err != nil {
 		return err
 	}
+
 	for _, name := range n.opts.Services {
 		if name == logName || name == spoolName || name == scratchName {
 			return fmt.Errorf("invalid service name %q", name)
@@ -131,9 +133,11 @@ func (n *Node) open() (err error) {
 		}
 		n.states[name] = &state{db, flusher{flush: db.Flush}}
 	}
+
 	if err := n.removeScratch(); err != nil {
 		return err
 	}
+
 	n.space.watch(n.logDiskSpace)
 	return makeDir(n.fs, n.Spool())
 }

@@ -128,7 +128,8 @@ func (n *Node) SendTables(service string, view pebble.Reader, lo, hi, without []
 	table := uint32(0)
 	t := n.newTableWriter(service, lo, hi, func() (objstorage.Writable, error) {
 		table++
-		number, parts := table, uint32(0)
+		number := table
+		parts := uint32(0)
 		return sending(func(b []byte) error {
 			parts++
 			return part(partKey(number, parts), b)
@@ -157,6 +158,7 @@ func (n *Node) Split(service string, lo, hi []byte) ([][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var tables []pebble.SSTableInfo // the tables of the largest level
 	total := uint64(0)
 	for _, level := range levels[1:] { // the tables of level 0 overlap
@@ -165,13 +167,18 @@ func (n *Node) Split(service string, lo, hi []byte) ([][]byte, error) {
 			bytes += t.Size
 		}
 		if bytes > total {
-			tables, total = level, bytes
+			tables = level
+			total = bytes
 		}
 	}
-	keys, size, enough := [][]byte{lo}, uint64(0), min(max(total/splitInto, splitBytes), tableBytes)
+
+	keys := [][]byte{lo}
+	size := uint64(0)
+	enough := min(max(total/splitInto, splitBytes), tableBytes)
 	for _, t := range tables {
 		if begin := t.Smallest.UserKey; size >= enough && bytes.Compare(begin, keys[len(keys)-1]) > 0 && bytes.Compare(begin, hi) < 0 {
-			keys, size = append(keys, bytes.Clone(begin)), 0
+			keys = append(keys, bytes.Clone(begin))
+			size = 0
 		}
 		size += t.Size
 	}
@@ -208,10 +215,12 @@ func (n *Node) checkTable(service, path string, want []byte) (end []byte, err er
 	if err != nil {
 		return nil, err
 	}
+
 	src, err := sstable.NewSimpleReadable(f)
 	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
+
 	o := n.dbOptions(service, nil)
 	o.EnsureDefaults()
 	ctx := context.Background()
@@ -220,9 +229,11 @@ func (n *Node) checkTable(service, path string, want []byte) (end []byte, err er
 		return nil, errors.Join(&BadTable{err.Error()}, src.Close())
 	}
 	defer r.Close()
+
 	if format, err := r.TableFormat(); err != nil || format > n.State(service).TableFormat() {
 		return nil, &BadTable{fmt.Sprintf("unsupported table format %v (%v)", format, err)}
 	}
+
 	begin, end, err := bounds(ctx, r)
 	if err != nil {
 		return nil, &BadTable{err.Error()}
@@ -240,19 +251,23 @@ func bounds(ctx context.Context, r *sstable.Reader) (begin, end []byte, err erro
 		return nil, nil, errors.Join(err, errors.New("a table replaces no range"))
 	}
 	defer dels.Close()
+
 	span, err := dels.First()
 	if err != nil || span == nil {
 		return nil, nil, errors.Join(err, errors.New("a table replaces no range"))
 	}
+
 	begin, end = bytes.Clone(span.Start), bytes.Clone(span.End)
 	if span, err = dels.Next(); err != nil || span != nil {
 		return nil, nil, errors.Join(err, errors.New("a table replaces several ranges"))
 	}
+
 	it, err := r.NewIter(sstable.NoTransforms, nil, nil, sstable.AssertNoBlobHandles)
 	if err != nil {
 		return nil, nil, err
 	}
 	defer it.Close()
+
 	if first := it.First(); first != nil && bytes.Compare(first.K.UserKey, begin) < 0 {
 		return nil, nil, errors.New("a table has keys outside the range that it replaces")
 	}

@@ -35,6 +35,7 @@ func (s *System) route(ctx context.Context, service string, slot domain.Slot, co
 	if len(shards) == 0 {
 		return shard.Reply{}, domain.Errorf(domain.Unavailable, "This node does not support service %s.", service)
 	}
+
 	sh := shards[slot.Shard(len(shards))]
 	if sh.waiting.Add(1) > maxWaiting {
 		sh.waiting.Add(-1)
@@ -44,12 +45,14 @@ func (s *System) route(ctx context.Context, service string, slot domain.Slot, co
 		return shard.Reply{}, shard.ErrBusy
 	}
 	defer sh.waiting.Add(-1)
+
 	q := pendingRequest{code: code, cmd: cmd, timeout: firstAttempt}
 	if _, ok := ctx.Deadline(); !ok {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, askTimeout)
 		defer cancel()
 	}
+
 	var news <-chan struct{} // signals a new leader, from the second attempt on
 	for backoff := firstBackoff; ; backoff = min(2*backoff, lastBackoff) {
 		reply, answered := s.attempt(ctx, sh, &q)
@@ -107,7 +110,8 @@ func (q *pendingRequest) noAnswer(node string) { q.silent, q.since = node, time.
 
 // attempt sends the request once, to the most likely leader. answered is false if ctx is done first.
 func (s *System) attempt(ctx context.Context, sh *Shard, q *pendingRequest) (reply shard.Reply, answered bool) {
-	l, node := sh.local.Load(), s.target(sh, q)
+	l := sh.local.Load()
+	node := s.target(sh, q)
 	if l == nil && node == "" {
 		return shard.Reply{Retry: true, Err: shard.ErrUnknown}, true
 	}
@@ -127,10 +131,12 @@ func (s *System) attempt(ctx context.Context, sh *Shard, q *pendingRequest) (rep
 
 // target returns the node to try next, or "" for the local replica.
 func (s *System) target(sh *Shard, q *pendingRequest) string {
-	l, remote := sh.local.Load(), s.remote.Load()
+	l := sh.local.Load()
+	remote := s.remote.Load()
 	if remote == nil || (l != nil && l.Actor.Leading()) {
 		return ""
 	}
+
 	leader := sh.Leader()
 	if leader == remote.cfg.Node {
 		leader = ""
@@ -144,6 +150,7 @@ func (s *System) target(sh *Shard, q *pendingRequest) string {
 	if l != nil && q.tries%2 == 0 { // the local replica may know the leader by now
 		return ""
 	}
+
 	holders := remote.cfg.Holders(sh.Service, sh.Index)
 	if len(holders) == 0 {
 		return ""
@@ -235,7 +242,8 @@ func Command[R any](ctx context.Context, s *System, service string, slot domain.
 		m.At = time.Now().UTC().Truncate(time.Millisecond)
 	}
 	if m.ID.IsZero() {
-		m.ID, m.Fresh = domain.NewCommandID(time.Now(), rand.Uint64()), true
+		m.ID = domain.NewCommandID(time.Now(), rand.Uint64())
+		m.Fresh = true
 	} else if auditor := domain.AuditorFrom(ctx); auditor != nil {
 		m.Audit = auditor.Record(m.ID)
 	}
@@ -267,6 +275,7 @@ func ask[R any](ctx context.Context, s *System, service string, slot domain.Slot
 		err := wire.Unmarshal(b, &r)
 		return r, reply.Position, domain.Wrap(service, err)
 	}
+
 	r, ok := reply.Value.(R)
 	if !ok {
 		return r, domain.Position{}, domain.Wrap(service,

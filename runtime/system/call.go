@@ -38,10 +38,12 @@ func (s *System) Call(ctx context.Context, node string, op byte, request []byte)
 	if node == s.name() {
 		return s.handle(ctx, node, op, request)
 	}
+
 	r := s.remote.Load()
 	if r == nil {
 		return nil, domain.Errorf(domain.Unavailable, "This is a standalone node.")
 	}
+
 	number, answers := s.expect(node)
 	defer s.pending.Delete(number)
 	b := append(appendEnvelope(make([]byte, 0, envelopeHeader+16+len(request)), isCall, number), op)
@@ -63,11 +65,13 @@ func (s *System) handleCall(msg []byte, from *actor.PID) {
 		s.refuse(from, "message is not a call")
 		return
 	}
+
 	reply := func(value []byte, err error) {
 		b := appendAnswer(appendEnvelope(nil, isAnswer, number), shard.Reply{Err: err}, value)
 		s.actors.Root.Send(from, wrapperspb.Bytes(b))
 	}
-	ms, n := uint64(0), 0
+	ms := uint64(0)
+	n := 0
 	if err == nil && len(body) > 1 {
 		ms, n = binary.Uvarint(body[1:])
 	}
@@ -77,17 +81,20 @@ func (s *System) handleCall(msg []byte, from *actor.PID) {
 			"This node does not support this call format. The nodes may be running different versions."))
 		return
 	}
+
 	select {
 	case s.calls <- struct{}{}:
 	default:
 		reply(nil, shard.ErrBusy)
 		return
 	}
+
 	if !s.inbound.begin() {
 		<-s.calls
 		reply(nil, domain.Errorf(domain.Unavailable, "This node is stopping."))
 		return
 	}
+
 	go func() {
 		defer func() { s.inbound.running.Done(); <-s.calls }()
 		s.guard(nodeActor, func() {
@@ -143,7 +150,8 @@ type expected struct {
 
 // expect registers a pending response from a node under a new correlation ID. The caller must delete it from s.pending.
 func (s *System) expect(node string) (number uint64, answers chan answer) {
-	number, answers = s.next.Add(1), make(chan answer, 1)
+	number = s.next.Add(1)
+	answers = make(chan answer, 1)
 	s.pending.Store(number, expected{node, answers})
 	return number, answers
 }
@@ -171,10 +179,12 @@ func (s *System) handleResponse(msg []byte, from *actor.PID) {
 		s.refuse(from, "message is not a response")
 		return
 	}
+
 	e, ok := s.pending.LoadAndDelete(number)
 	if !ok {
 		return
 	}
+
 	a, err := readAnswer(body)
 	if err != nil {
 		s.refuse(from, "unknown response format")
@@ -190,6 +200,7 @@ func (s *System) handleRequest(a *shard.Actor, msg []byte, from *actor.PID) {
 		s.refuse(from, "message is not a request")
 		return
 	}
+
 	reply := func(r shard.Reply) {
 		var value []byte
 		if r.Err == nil {
@@ -203,6 +214,7 @@ func (s *System) handleRequest(a *shard.Actor, msg []byte, from *actor.PID) {
 			"This node does not support this request format. The nodes may be running different versions.")})
 		return
 	}
+
 	code := binary.BigEndian.Uint16(body)
 	cmd, err := a.Decode(code, body[3:])
 	if err != nil {
@@ -210,6 +222,7 @@ func (s *System) handleRequest(a *shard.Actor, msg []byte, from *actor.PID) {
 		reply(shard.Reply{Err: err})
 		return
 	}
+
 	a.Receive(&shard.Request{Code: code, Cmd: cmd, Answer: reply, Again: body[2]&flagAgain != 0})
 }
 
@@ -220,11 +233,13 @@ func (s *System) undelivered(e *actor.DeadLetterEvent) {
 	if !ok || e.PID == nil || e.Sender == nil || e.Sender.Address == s.name() {
 		return // includes this node's own messages that did not reach a peer
 	}
+
 	kind, number, _, _ := openEnvelope(m.Value)
 	service, index, ok := parseName(e.PID.Id)
 	if kind != isRequest || !ok {
 		return
 	}
+
 	r := shard.Reply{Retry: true, Err: &domain.Error{Kind: domain.Unavailable, RetryAfter: time.Second,
 		Msg: "This node has no replica of " + e.PID.Id + "."}}
 	if sh := s.Shard(service, index); sh != nil {

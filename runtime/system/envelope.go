@@ -93,6 +93,7 @@ func appendAnswer(b []byte, r shard.Reply, value []byte) []byte {
 		}
 		value = wire.Marshal(e)
 	}
+
 	leader := r.Leader[:min(len(r.Leader), 255)]
 	b = append(append(b, flags, byte(len(leader))), leader...)
 	b = binary.AppendUvarint(b, r.Position.Epoch)
@@ -105,8 +106,13 @@ func readAnswer(b []byte) (a answer, err error) {
 	if len(b) < 2 || len(b) < 2+int(b[1]) {
 		return a, errEnvelope
 	}
-	flags, leader, rest := b[0], string(b[2:2+int(b[1])]), b[2+int(b[1]):]
-	a.retry, a.audited, a.leader = flags&flagRetry != 0, flags&flagAudited != 0, leader
+
+	flags := b[0]
+	leader := string(b[2 : 2+int(b[1])])
+	rest := b[2+int(b[1]):]
+	a.retry = flags&flagRetry != 0
+	a.audited = flags&flagAudited != 0
+	a.leader = leader
 	for _, n := range []*uint64{&a.epoch, &a.seq} {
 		v, size := binary.Uvarint(rest)
 		if size <= 0 {
@@ -114,14 +120,17 @@ func readAnswer(b []byte) (a answer, err error) {
 		}
 		*n, rest = v, rest[size:]
 	}
+
 	if flags&flagFailed == 0 {
 		a.value = rest
 		return a, nil
 	}
+
 	e := new(domain.Error)
 	if err := wire.Unmarshal(rest, e); err != nil {
 		return a, err
 	}
+
 	a.err = e
 	return a, nil
 }

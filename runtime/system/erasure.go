@@ -49,6 +49,7 @@ func Barrier(ctx context.Context, s *System, producer string, consumers ...strin
 			return err
 		}
 	}
+
 	for i := range positions {
 		for _, consumer := range consumers {
 			if err := awaitPassed(ctx, s, consumer, slotOf(i), &positions[i]); err != nil {

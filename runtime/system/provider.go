@@ -53,12 +53,14 @@ func (s *System) SetMembers(members []Member) {
 	if r == nil {
 		return
 	}
+
 	p := r.provider
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.cluster == nil {
 		return
 	}
+
 	all := make(cluster.Members, 0, len(members))
 	stay := map[string]bool{}
 	for _, m := range members {
@@ -66,12 +68,14 @@ func (s *System) SetMembers(members []Member) {
 		all = append(all, &cluster.Member{Id: m.Node + "." + strconv.FormatUint(m.Incarnation, 10), Host: m.Node,
 			Kinds: []string{}})
 	}
+
 	p.cluster.MemberList.UpdateClusterTopology(all)
 	for _, m := range p.members {
 		if !stay[m.Node] {
 			s.actors.EventStream.Publish(&remote.EndpointTerminatedEvent{Address: m.Node})
 		}
 	}
+
 	p.members = members
 }
 

@@ -69,6 +69,7 @@ func (s *System) Connect(cfg Remote) (err error) {
 	if err != nil {
 		return fmt.Errorf("system: %w", err)
 	}
+
 	number, err := strconv.Atoi(port)
 	if err != nil {
 		return fmt.Errorf("system: the port of %s: %w", cfg.Listen, err)
@@ -88,6 +89,7 @@ func (s *System) Connect(cfg Remote) (err error) {
 			return err
 		}
 	}
+
 	conf := remote.Configure(host, number, remote.WithAdvertisedHost(cfg.Node),
 		remote.WithEndpointWriterBatchSize(maxBatch),
 		remote.WithEndpointWriterQueueSize(1024), // grows on demand; the default allocates 15 MiB per peer
@@ -184,6 +186,7 @@ func (c *checkedStream) RecvMsg(m any) error {
 	if err != nil {
 		return err
 	}
+
 	msg, ok := m.(*remote.RemoteMessage)
 	if !ok {
 		return status.Error(codes.InvalidArgument, "unknown message type")
@@ -219,21 +222,25 @@ func checkBatch(b *remote.MessageBatch, node string) error {
 	if b == nil || len(b.Envelopes) > 4*maxBatch {
 		return errors.New("too many messages in a batch")
 	}
+
 	for _, name := range b.TypeNames {
 		if name != onlyType && name != deadLetterType {
 			return fmt.Errorf("unknown message type %.60q", name)
 		}
 	}
+
 	for _, t := range b.Targets {
 		if id := t.GetId(); id != nodeActor && id != answersActor && !strings.Contains(id, "/shard/") {
 			return fmt.Errorf("%.60q does not accept messages from other nodes", id)
 		}
 	}
+
 	for _, s := range b.Senders {
 		if s.GetAddress() != node {
 			return fmt.Errorf("sender address %.60q does not match the peer", s.GetAddress())
 		}
 	}
+
 	for _, e := range b.Envelopes {
 		switch {
 		case e == nil, e.TypeId < 0 || int(e.TypeId) >= len(b.TypeNames), e.Target < 0 || int(e.Target) >= len(b.Targets),

@@ -21,18 +21,22 @@ func (s *System) askStale(ctx context.Context, use func(), service string, slot 
 	if domain.KindOf(err) != domain.Unavailable {
 		return reply, err
 	}
+
 	shards := s.Shards(service)
 	if len(shards) == 0 {
 		return reply, err
 	}
+
 	a := shards[slot.Shard(len(shards))].Local()
 	if a == nil {
 		return reply, err
 	}
+
 	value, staleErr := a.Stale(code, cmd)
 	if kind := domain.KindOf(staleErr); kind == domain.Unavailable || kind == domain.NotFound {
 		return reply, err
 	}
+
 	use()
 	return shard.Reply{Value: value, Err: staleErr}, staleErr
 }

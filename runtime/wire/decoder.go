@@ -167,7 +167,9 @@ func newPointerDecoder(elem reflect.Type) decoder {
 }
 
 func newSliceDecoder(t reflect.Type) decoder {
-	size, d, ofBytes := t.Elem().Size(), lazyDecoder(t.Elem()), t.Elem().Kind() == reflect.Uint8
+	size := t.Elem().Size()
+	d := lazyDecoder(t.Elem())
+	ofBytes := t.Elem().Kind() == reflect.Uint8
 	return func(r *Reader, p unsafe.Pointer) {
 		if r.null() {
 			*(*[]byte)(p) = nil // all nil slices have the same representation
@@ -177,7 +179,8 @@ func newSliceDecoder(t reflect.Type) decoder {
 			*(*[]byte)(p) = bytes.Clone(r.Bytes())
 			return
 		}
-		s, n := reflect.NewAt(t, p).Elem(), r.Array()
+		s := reflect.NewAt(t, p).Elem()
+		n := r.Array()
 		if n > maxElements {
 			r.fail("too many elements")
 			return

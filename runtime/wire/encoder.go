@@ -96,6 +96,7 @@ func newEncoder(t reflect.Type) encoder {
 	if slices.ContainsFunc(marshalers, reflect.PointerTo(t).Implements) {
 		return libraryEncoder(t)
 	}
+
 	switch t.Kind() {
 	case reflect.Bool:
 		return func(b []byte, p unsafe.Pointer) []byte {
@@ -154,7 +155,9 @@ func newSliceEncoder(elem reflect.Type) encoder {
 			return append(appendHead(b, majorBytes, uint64(len(s))), s...)
 		}
 	}
-	size, e := elem.Size(), lazyEncoder(elem)
+
+	size := elem.Size()
+	e := lazyEncoder(elem)
 	return func(b []byte, p unsafe.Pointer) []byte {
 		s := *(*[]struct{})(p) // all slice headers have the same layout
 		if s == nil {
@@ -193,9 +196,11 @@ func newStructEncoder(t reflect.Type) encoder {
 		}
 		fields = append(fields, field{n, appendHead(nil, majorUint, n), f.Offset, absent, encoderOf(f.Type)})
 	}
+
 	slices.SortFunc(fields, func(a, b field) int { return int(a.number) - int(b.number) })
 	return func(b []byte, p unsafe.Pointer) []byte {
-		head, n := len(b), byte(0)
+		head := len(b)
+		n := byte(0)
 		b = append(b, 0)
 		for i := range fields {
 			f := &fields[i]
@@ -234,6 +239,7 @@ func whenAbsent(t reflect.Type, options string) (absent func(unsafe.Pointer) boo
 	case options != ",omitempty":
 		return nil, false
 	}
+
 	switch t.Kind() {
 	case reflect.Bool, reflect.Uint8:
 		return func(p unsafe.Pointer) bool { return *(*uint8)(p) == 0 }, true

@@ -114,6 +114,7 @@ func (r *EntryReader) Reset(b []byte) error {
 		return fmt.Errorf("%w: it uses cluster format %d; this binary supports formats %d to %d: %w",
 			ErrEntry, b[0], known.Oldest, known.Newest, ErrTooOld)
 	}
+
 	r.rest = b[1:]
 	r.Header.Format = int(b[0])
 	var ok [4]bool
@@ -154,7 +155,10 @@ func (r *EntryReader) Next() (op Op, ok bool, err error) {
 	if len(r.rest) < 2 || r.rest[0] < OpSet || r.rest[0] > OpDeleteRange {
 		return Op{}, false, fmt.Errorf("%w: unknown operation", ErrEntry)
 	}
-	op.Op, op.Kind, r.rest = r.rest[0], r.rest[1], r.rest[2:]
+
+	op.Op = r.rest[0]
+	op.Kind = r.rest[1]
+	r.rest = r.rest[2:]
 	if op.Key, ok = r.bytes(); !ok {
 		return Op{}, false, fmt.Errorf("%w: key", ErrEntry)
 	}

@@ -72,22 +72,30 @@ func (r *Reader) head() (major byte, n uint64) {
 		r.fail("unexpected end of data")
 		return majorOther, 0
 	}
-	first, size := r.rest[0], 0
-	major, n = first>>5, uint64(first&31)
+
+	first := r.rest[0]
+	size := 0
+	major = first >> 5
+	n = uint64(first & 31)
 	switch b := r.rest[1:]; {
 	case n < 24: // the argument is in the initial byte
 	case n == 24 && len(b) >= 1:
-		n, size = uint64(b[0]), 1
+		n = uint64(b[0])
+		size = 1
 	case n == 25 && len(b) >= 2:
-		n, size = uint64(binary.BigEndian.Uint16(b)), 2
+		n = uint64(binary.BigEndian.Uint16(b))
+		size = 2
 	case n == 26 && len(b) >= 4:
-		n, size = uint64(binary.BigEndian.Uint32(b)), 4
+		n = uint64(binary.BigEndian.Uint32(b))
+		size = 4
 	case n == 27 && len(b) >= 8:
-		n, size = binary.BigEndian.Uint64(b), 8
+		n = binary.BigEndian.Uint64(b)
+		size = 8
 	default:
 		r.fail("missing length or unexpected end of data")
 		return majorOther, 0
 	}
+
 	r.rest = r.rest[1+size:]
 	return major, n
 }
@@ -214,6 +222,7 @@ func (r *Reader) skip(depth int) {
 		r.fail("nesting too deep")
 		return
 	}
+
 	switch major {
 	case majorBytes, majorText:
 		if n > uint64(len(r.rest)) {

@@ -82,7 +82,8 @@ func (c *Cluster) waitCalm() {
 			now = append(now, g.Leader)
 		}
 		if !slices.Equal(now, leaders) {
-			leaders, since = now, time.Now()
+			leaders = now
+			since = time.Now()
 		}
 		if time.Since(since) < calmFor {
 			return "leaders change"

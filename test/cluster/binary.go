@@ -70,7 +70,8 @@ func Altered(tb testing.TB, source string) string {
 	if err != nil {
 		tb.Fatal(err)
 	}
-	altered, overlay := filepath.Join(tb.TempDir(), "altered.go"), filepath.Join(tb.TempDir(), "overlay.json")
+	altered := filepath.Join(tb.TempDir(), "altered.go")
+	overlay := filepath.Join(tb.TempDir(), "overlay.json")
 	replace, err := json.Marshal(map[string]map[string]string{"Replace": {path: altered}})
 	if err != nil {
 		tb.Fatal(err)

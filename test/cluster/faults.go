@@ -240,7 +240,8 @@ func (n *Node) trouble(inject ...string) (stop func()) {
 	var out strings.Builder
 	cmd.Stderr = &out
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	started, ended := make(chan error, 1), make(chan struct{})
+	started := make(chan error, 1)
+	ended := make(chan struct{})
 	go func() {
 		runtime.LockOSThread() // the process dies with the thread that started it
 		started <- cmd.Start()

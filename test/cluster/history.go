@@ -142,7 +142,8 @@ func signUp(state string, in input, out output) (bool, string) {
 }
 
 func describeOperation(in, out any) string {
-	i, o := in.(input), out.(output)
+	i := in.(input)
+	o := out.(output)
 	return fmt.Sprintf("%s %q→%q: %d %q", i.Op, i.Expect, i.Text, o.Status, o.Text)
 }
 

@@ -122,14 +122,16 @@ func (l *Load) begin(client int) (key, post string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.next++
-	key, post = fmt.Sprintf("%s-%06d", l.name, l.next), l.posts[client%len(l.posts)]
+	key = fmt.Sprintf("%s-%06d", l.name, l.next)
+	post = l.posts[client%len(l.posts)]
 	l.open[key] = post
 	return key, post
 }
 
 // write sends one comment until it is answered, as often as Retries says.
 func (l *Load) write(ctx context.Context, user *Client, key, post string, pick func() *Node) {
-	at, last := time.Now(), ""
+	at := time.Now()
+	last := ""
 	var not *Node // a request is sent again through another node
 	for try := 0; l.Retries < 0 || try <= l.Retries; try++ {
 		if try > 0 && l.Retries < 0 {
@@ -249,7 +251,8 @@ func (l *Load) Verify(tb testing.TB, via ...*Node) {
 	for w := range 8 {
 		wg.Go(func() {
 			for i := w; i < len(all) && !tb.Failed(); i += 8 {
-				m, n := all[i], via[i%len(via)]
+				m := all[i]
+				n := via[i%len(via)]
 				if there, what := l.find(n, m); !there {
 					tb.Errorf("%s: the acknowledged comment %s is not there: %s", n.Name, m.id, what)
 				}

@@ -161,7 +161,8 @@ func (n *Network) pass(p *proxied, l link) bool {
 		}
 		n.changed.Wait()
 	}
-	w, closed := n.ways[l], n.closed
+	w := n.ways[l]
+	closed := n.closed
 	n.mu.Unlock()
 	if w.delay > 0 {
 		time.Sleep(w.delay) // the fault itself; nothing is waited for

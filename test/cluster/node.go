@@ -119,7 +119,8 @@ func (n *Node) Start() {
 	if n.process != nil {
 		n.history = append(n.history, n.process.log.String())
 	}
-	n.process, n.stopped = p, false
+	n.process = p
+	n.stopped = false
 	n.mu.Unlock()
 }
 

@@ -72,7 +72,9 @@ func holds(pid int, socket uint64) bool {
 	if err != nil {
 		return false
 	}
-	want, dir, target := fmt.Sprintf("socket:[%d]", socket), int(d.Fd()), make([]byte, 32)
+	want := fmt.Sprintf("socket:[%d]", socket)
+	dir := int(d.Fd())
+	target := make([]byte, 32)
 	for _, name := range slices.Backward(names) {
 		if n, err := unix.Readlinkat(dir, name, target); err == nil && string(target[:n]) == want {
 			return true

@@ -190,9 +190,11 @@ func (w *workload) remove(ctx context.Context, user *Client, client int, it item
 }
 
 func (w *workload) change(ctx context.Context, user *Client, client int, it item, in input, etag string) {
-	method, body := http.MethodPatch, any(map[string]string{"text": in.Text})
+	method := http.MethodPatch
+	body := any(map[string]string{"text": in.Text})
 	if in.Op == opDelete {
-		method, body = http.MethodDelete, nil
+		method = http.MethodDelete
+		body = nil
 	}
 	called := w.seen.now()
 	r, tries, lastCall, ok := w.send(ctx, user, method, it.path(), body, "If-Match", etag, "Idempotency-Key",

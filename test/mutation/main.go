@@ -83,7 +83,8 @@ func (m mutant) writeOverlay(dir string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	mutated, file := filepath.Join(dir, "mutated.go"), filepath.Join(dir, "overlay.json")
+	mutated := filepath.Join(dir, "mutated.go")
+	file := filepath.Join(dir, "overlay.json")
 	overlay, err := json.Marshal(map[string]map[string]string{"Replace": {path: mutated}})
 	if err != nil {
 		return "", err

@@ -23,9 +23,11 @@ func Clocks(heard map[string]Heard) map[string]time.Duration {
 			all = append(all, ahead[node])
 		}
 	}
+
 	if len(all) < 2 {
 		return nil
 	}
+
 	slices.Sort(all)
 	usual := all[(len(all)-1)/2]
 	for node := range ahead {

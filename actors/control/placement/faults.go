@@ -20,17 +20,21 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 			say("%s", f)
 		}
 	}
+
 	for _, f := range fullFaults(st.Nodes) {
 		say("%s", f)
 	}
+
 	for i := range st.Nodes {
 		if n := &st.Nodes[i]; n.CertificateError != "" {
 			say("Renew a certificate on node %s: %s.", n.Node, n.CertificateError)
 		}
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(short)) {
 		say("%s %s.", name, short[name])
 	}
+
 	var leaderless []string // after the loss of a majority it is all of them
 	for _, s := range pl.shards {
 		name := s.name()
@@ -45,6 +49,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 			say("%s is lagging behind %s: its oldest unprocessed event is %v old.", s.leader.Slowest, name, s.leader.Lag.Truncate(time.Second))
 		}
 	}
+
 	switch n := len(leaderless); {
 	case n == 1:
 		say("%s has no leader and cannot accept writes.", leaderless[0])
@@ -59,12 +64,14 @@ func (s *shardState) name() string { return fmt.Sprintf("%s/%d", s.p.Service, s.
 // short finds the shards with fewer running voters than they are to have: how many lack only the voter of one silent node, by that node, and what
 // to say of the others, by their names.
 func (pl *planner) short() (away map[string]int, others map[string]string) {
-	away, others = map[string]int{}, map[string]string{}
+	away = map[string]int{}
+	others = map[string]string{}
 	for _, s := range pl.shards {
 		if s.leader == nil {
 			continue
 		}
-		alive, silent := 0, ""
+		alive := 0
+		silent := ""
 		for _, m := range s.truth {
 			switch {
 			case !m.Voter:
@@ -135,6 +142,7 @@ func fullFaults(nodes []domain.NodeStatus) (faults []string) {
 			full = append(full, nodes[i].Node)
 		}
 	}
+
 	then := "other nodes lead its shards"
 	if members-len(full) <= members/2 {
 		then = "the server is read-only"
@@ -157,8 +165,11 @@ func clockFaults(nodes []domain.NodeStatus) (faults []string) {
 			}
 		}
 	}
+
 	for _, n := range off {
-		by, where, until := clockAhead(n).Abs(), "ahead of the other nodes", "synchronize it"
+		by := clockAhead(n).Abs()
+		where := "ahead of the other nodes"
+		until := "synchronize it"
 		if n.ClockAhead < 0 {
 			where = "behind the other nodes"
 		}

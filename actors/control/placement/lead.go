@@ -74,7 +74,9 @@ func (pl *planner) balance() {
 				continue
 			}
 			if g := pl.leads.gap(s.p.Service, s.node, heir.Node); g[0] > 1 && slices.Compare(g[:], gain[:]) > 0 {
-				best, to, gain = s, heir, g
+				best = s
+				to = heir
+				gain = g
 			}
 		}
 		if best == nil {

@@ -64,6 +64,7 @@ func (pl *planner) count() {
 			pl.sending[s.node]++
 		}
 	}
+
 	for _, s := range pl.shards {
 		switch {
 		case s.control && pl.goodVoters(s) > pl.replication(s):
@@ -140,6 +141,7 @@ func (pl *planner) rather(s *shardState, a, b *domain.ReplicaPlace) int {
 	case pl.up(a.Node) != pl.up(b.Node):
 		return -1
 	}
+
 	leads := func(r *domain.ReplicaPlace) bool { return s.leader != nil && r.ID == s.leader.ID }
 	g := pl.load.gap(s.p.Service, a.Node, b.Node)
 	if leads(a) != leads(b) && max(g[0], -g[0]) <= 1 {
@@ -229,7 +231,8 @@ func (pl *planner) spread() {
 			if s.busy || s.control || s.victim != nil || !s.whole() || pl.kept(s) != len(s.p.Replicas) || pl.kept(s) != pl.replication(s) {
 				continue
 			}
-			v, c := pl.pick(s), pl.candidate(s)
+			v := pl.pick(s)
+			c := pl.candidate(s)
 			if v == nil || c == "" || !pl.up(v.Node) {
 				continue
 			}
@@ -239,7 +242,9 @@ func (pl *planner) spread() {
 				g[2] = 1
 			}
 			if g[0] > 1 && slices.Compare(g[:], gain[:]) > 0 {
-				best, to, gain = s, c, g
+				best = s
+				to = c
+				gain = g
 			}
 		}
 		if best == nil {

@@ -59,6 +59,7 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 			pl.newest = max(pl.newest, r.Generation)
 		}
 	}
+
 	said := map[shardKey][]saying{}
 	for i := range m.Members {
 		if r := pl.alive[m.Members[i].Node]; r != nil {
@@ -68,6 +69,7 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 			}
 		}
 	}
+
 	pl.leads = newLoad()
 	for i := range m.Placements {
 		p := &m.Placements[i]
@@ -77,6 +79,7 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 			pl.leads.add(s.node, p.Service, 1)
 		}
 	}
+
 	pl.count()
 	for _, a := range underway {
 		i := slices.IndexFunc(pl.shards, func(s *shardState) bool { return s.p.Service == a.Service && s.p.Shard == a.Shard })
@@ -84,6 +87,7 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 			pl.reckon(pl.shards[i], a)
 		}
 	}
+
 	pl.even()
 	return pl
 }
@@ -111,11 +115,14 @@ func observe(p *domain.Placement, said []saying) *shardState {
 		}
 		s.groups[g.ID] = g
 		if g.State == domain.GroupLeader && (claim == nil || g.Term > claim.Term) {
-			claim, s.node = g, say.node
+			claim = g
+			s.node = say.node
 		}
 	}
+
 	if claim != nil && s.believes(claim) {
-		s.leader, s.truth = claim, claim.Members
+		s.leader = claim
+		s.truth = claim.Members
 	}
 	return s
 }
@@ -123,7 +130,8 @@ func observe(p *domain.Placement, said []saying) *shardState {
 // believes reports whether most of the voters that a leader names follow it. One that was deposed and has not noticed has no such
 // majority, and what it says of the group's members may be over.
 func (s *shardState) believes(claim *domain.GroupReport) bool {
-	voters, agree := 0, 0
+	voters := 0
+	agree := 0
 	for _, m := range claim.Members {
 		if !m.Voter {
 			continue
@@ -177,7 +185,8 @@ func (pl *planner) caughtUp(s *shardState, id string) bool {
 
 // survives reports whether the group has a majority alive without a replica.
 func (s *shardState) survives(id string) bool {
-	voters, alive := 0, 0
+	voters := 0
+	alive := 0
 	for _, m := range s.truth {
 		if !m.Voter || m.ID == id {
 			continue
@@ -229,7 +238,8 @@ func (pl *planner) replication(s *shardState) int {
 
 // do adds an action for a shard, which gets no other one.
 func (pl *planner) do(s *shardState, a Action) {
-	a.Service, a.Shard = s.p.Service, s.p.Shard
+	a.Service = s.p.Service
+	a.Shard = s.p.Shard
 	switch a.Step {
 	case AddLearner, Promote, Remove, Drop, TransferLeader:
 		a.Leader = s.node
@@ -240,7 +250,8 @@ func (pl *planner) do(s *shardState, a Action) {
 
 // reckon counts on what an action will do to a shard, as far as neither map nor reports say so yet.
 func (pl *planner) reckon(s *shardState, a Action) {
-	s.busy, s.planned = true, true
+	s.busy = true
+	s.planned = true
 	switch {
 	case a.Step == TransferLeader:
 		pl.handed++

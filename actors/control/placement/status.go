@@ -37,6 +37,7 @@ func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration
 		n.ClockAhead = ahead[n.Node].Seconds()
 		st.Nodes = append(st.Nodes, n)
 	}
+
 	node := func(name string) *domain.NodeStatus {
 		i := slices.IndexFunc(st.Nodes, func(n domain.NodeStatus) bool { return n.Node == name })
 		if i < 0 {
@@ -59,6 +60,7 @@ func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration
 		}
 		st.Groups = append(st.Groups, g)
 	}
+
 	st.Faults = append(st.Faults, pl.faults(&st, retention)...)
 	return st
 }
@@ -67,8 +69,14 @@ func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.N
 	n := domain.NodeStatus{Node: m.Node, State: m.State, Address: m.Address, Version: m.Version, Alive: pl.alive[m.Node] != nil}
 	if h, ok := heard[m.Node]; ok && h.Report.Incarnation == m.Incarnation {
 		r := h.Report
-		n.SeenAt, n.StartedAt, n.DiskUsed, n.DiskFree = h.At, r.StartedAt, r.DiskUsed, r.DiskFree
-		n.Ready, n.Generation, n.RuleError, n.DiskError = n.Alive && r.Ready, r.Generation, r.RuleError, r.DiskError
+		n.SeenAt = h.At
+		n.StartedAt = r.StartedAt
+		n.DiskUsed = r.DiskUsed
+		n.DiskFree = r.DiskFree
+		n.Ready = n.Alive && r.Ready
+		n.Generation = r.Generation
+		n.RuleError = r.RuleError
+		n.DiskError = r.DiskError
 		n.DiskFull = r.DiskFull
 		if n.Alive {
 			n.CertificateError = r.CertificateError
@@ -81,8 +89,12 @@ func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.N
 func (s *shardState) status() domain.ShardStatus {
 	g := domain.ShardStatus{Service: s.p.Service, Shard: s.p.Shard, Replicas: []domain.ReplicaStatus{}}
 	if s.leader != nil {
-		g.Leader, g.Term, g.Serving, g.Size = s.node, s.leader.Term, s.leader.Serving, s.leader.Size
+		g.Leader = s.node
+		g.Term = s.leader.Term
+		g.Serving = s.leader.Serving
+		g.Size = s.leader.Size
 	}
+
 	for _, r := range s.p.Replicas {
 		rs := domain.ReplicaStatus{Service: s.p.Service, Shard: s.p.Shard, Node: r.Node, ID: r.ID, Stage: r.Stage}
 		if own := s.groups[r.ID]; own != nil {

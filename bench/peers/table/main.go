@@ -109,7 +109,8 @@ func (r results) times(benchmark string) []float64 {
 
 // ratio is how many times as long as b a takes.
 func (r results) ratio(a, b string) string {
-	x, y := r.times(a), r.times(b)
+	x := r.times(a)
+	y := r.times(b)
 	var ratios []float64
 	for i := range min(len(x), len(y)) {
 		ratios = append(ratios, x[i]/y[i])

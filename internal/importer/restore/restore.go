@@ -142,7 +142,8 @@ func (s *sender) flush(ctx context.Context) error {
 	if s.Progress != nil {
 		s.Progress(len(s.batch))
 	}
-	s.batch, s.bytes = s.batch[:0], 0
+	s.batch = s.batch[:0]
+	s.bytes = 0
 	return nil
 }
 

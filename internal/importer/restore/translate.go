@@ -21,7 +21,8 @@ func (s *sender) translate(r api.Record) (api.Record, error) {
 	r.Origin = nil
 	if !s.AddOnly {
 		origin := s.origin
-		origin.User, origin.Space = cmp.Or(r.User, r.Author), s.spaces[r.Space]
+		origin.User = cmp.Or(r.User, r.Author)
+		origin.Space = s.spaces[r.Space]
 		r.Origin = &origin
 	}
 	if p := r.Preferences; p != nil { // a mute or a follow that cannot be imported does not hold up the others

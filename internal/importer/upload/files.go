@@ -64,7 +64,9 @@ func Files(ctx context.Context, to Server, names []string, o *Options) (Summary,
 
 // readFile adds the rows of a file to the spool.
 func (st *staging) readFile(ctx context.Context, name string) error {
-	im, o, empty := st.im, st.options, true
+	im := st.im
+	o := st.options
+	empty := true
 	bad := im.summary.Bad
 	st.startFile(name)
 	explain := func(err error) string {

@@ -79,7 +79,8 @@ func (im *Uploader) notePage(r sourced, res api.RowResult) {
 	if s.DryRun && res.Page != "" && !res.PageTaken && !res.Merged { // the server knows nothing of earlier batches
 		page := addressHash(res.Page)
 		if im.previewed[page] && res.Created {
-			res.Merged, res.PageTaken = !r.Separate, r.Separate
+			res.Merged = !r.Separate
+			res.PageTaken = r.Separate
 			if res.PageTaken {
 				res.Unshown = api.UnshownPageTaken
 			}

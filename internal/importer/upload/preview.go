@@ -28,7 +28,8 @@ type Sample struct {
 // describe adds an accepted comment to the counts by status and, in a dry run, to the samples. Those are the first
 // comments, and the first of each further status.
 func (st *staging) describe(r sourced) {
-	s, status := &st.im.summary, cmp.Or(r.Status, "unmoderated")
+	s := &st.im.summary
+	status := cmp.Or(r.Status, "unmoderated")
 	switch {
 	case strings.TrimSpace(r.Text) == "" && status != "deleted":
 		s.Placeholders++
@@ -43,7 +44,8 @@ func (st *staging) describe(r sourced) {
 	if !st.options.DryRun || (len(s.Samples) >= maxSamples && s.Statuses[status] > 1) {
 		return
 	}
-	author, post := st.row("user", r.Author), st.row("post", r.Post)
+	author := st.row("user", r.Author)
+	post := st.row("post", r.Post)
 	sample := Sample{Line: r.line, Status: status, Date: r.CreatedAt, Reply: r.Parent != "" || !r.ParentID.IsZero(),
 		Author: excerpt(author.Name, author.Format), Thread: excerpt(cmp.Or(post.Title, post.Link), post.Format)}
 	if status != "deleted" {

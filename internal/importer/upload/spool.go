@@ -90,7 +90,8 @@ func (p *spool) add(r sourced) error {
 	switch r.Type {
 	case "post":
 		t := p.thread(one.key)
-		t.time, t.hasRow = one.time, true
+		t.time = one.time
+		t.hasRow = true
 	case "comment":
 		t := p.thread(one.post)
 		t.comments++
@@ -164,9 +165,11 @@ func (p *spool) each(do func(sourced) error) error {
 // sortComments sorts the comments by time, and gives them offsets so that the server shows ties in the file's order.
 // The server dates a comment without a time like its post; its offset moves it behind the comment above it in the file.
 func (p *spool) sortComments() []spooled {
-	comments, last := p.piled["comment"], map[uint64]int64{}
+	comments := p.piled["comment"]
+	last := map[uint64]int64{}
 	for i := range comments {
-		c, t := &comments[i], p.posts[comments[i].post]
+		c := &comments[i]
+		t := p.posts[comments[i].post]
 		if c.time == 0 && t.hasRow {
 			base := cmp.Or(t.time, t.first)
 			c.time = max(base, last[c.post])

@@ -43,7 +43,8 @@ type emailUse struct {
 }
 
 func (st *staging) startFile(name string) {
-	st.spool.files, st.refused = append(st.spool.files, name), map[string]int{}
+	st.spool.files = append(st.spool.files, name)
+	st.refused = map[string]int{}
 }
 
 // add puts a row on the spool, unless it repeats or contradicts an earlier row.
@@ -116,7 +117,8 @@ func (st *staging) replaces(r, earlier sourced, sameFile bool) bool {
 		st.im.skip("other versions of a comment that is in several files")
 		return earlier.Status != "deleted"
 	default:
-		where, hint := fmt.Sprintf("line %d", earlier.line), ""
+		where := fmt.Sprintf("line %d", earlier.line)
+		hint := ""
 		if !sameFile {
 			where += " of " + earlier.file
 			hint = " Import files from different sites one by one, with --source NAME."
@@ -154,7 +156,8 @@ func (st *staging) prepare(r sourced) sourced {
 	// with a user who was registered at the source.
 	use := st.addresses[emailKey(r.Row)]
 	if use != nil && use.shared && (!o.Pages || (r.Guest && r.Name != use.account)) {
-		r.Email, r.Guest = "", true
+		r.Email = ""
+		r.Guest = true
 	}
 	decided := slices.Contains([]string{"approved", "rejected", "held", "pending"}, r.Status)
 	if page := o.Pages && r.Type == "post"; o.Judge && decided && !page {
@@ -176,7 +179,8 @@ func (st *staging) send(ctx context.Context) error {
 	if err := st.surveyPages(); err != nil {
 		return err
 	}
-	im, typ := st.im, ""
+	im := st.im
+	typ := ""
 	im.withheld = func(typ, key string) (row sourced, ok bool, err error) {
 		if one, found := st.spool.find(typ, key); found && st.withheld(typ, key) {
 			ok, err = true, st.spool.hand(one, func(r sourced) error { row = st.prepare(r); return nil })

@@ -247,7 +247,8 @@ func (im *Uploader) flush(ctx context.Context) error {
 		}
 		last = len(again) == len(im.batch)-len(im.attached) // they answer each other
 		im.advance(len(im.batch) - len(again))
-		im.batch, im.bytes = im.batch[:0], 0
+		im.batch = im.batch[:0]
+		im.bytes = 0
 		clear(im.attached)
 		for _, r := range again {
 			if err := im.push(r); err != nil {
@@ -301,7 +302,8 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 		im.skip(withoutComments)
 		return
 	}
-	name, t := r.Type+"\x00"+r.Key, &im.summary.Comments
+	name := r.Type + "\x00" + r.Key
+	t := &im.summary.Comments
 	switch r.Type {
 	case "user":
 		t = &im.summary.Users

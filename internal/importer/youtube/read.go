@@ -77,7 +77,8 @@ func findHeader(s *splitter) (h header, first error) {
 		if h, err = newHeader(record); err == nil {
 			return h, nil
 		}
-		first, passed = cmp.Or(first, err), passed+1
+		first = cmp.Or(first, err)
+		passed = passed + 1
 	}
 	return h, cmp.Or(first, errors.New("the file is empty"))
 }
@@ -154,7 +155,8 @@ func (h *header) parse(record string) (Row, error) {
 		if err != nil || row.At.Year() < 1970 {
 			return Row{}, fmt.Errorf("DATE is %q; expected a format such as 2014-07-22T15:27:50", f[2])
 		}
-		row.At, row.Dated = row.At.Truncate(time.Millisecond), true
+		row.At = row.At.Truncate(time.Millisecond)
+		row.Dated = true
 	}
 	return row, check(row.Text)
 }

@@ -24,7 +24,8 @@ func newSplitter(r io.Reader) *splitter { return &splitter{r: bufio.NewReaderSiz
 // next returns a record and the line where it begins, or io.EOF.
 func (s *splitter) next() (record string, line int, err error) {
 	s.last = s.last[:0]
-	size, odd := 0, false
+	size := 0
+	odd := false
 	for {
 		l, err := s.read()
 		if errors.Is(err, io.EOF) && len(s.last) > 0 {

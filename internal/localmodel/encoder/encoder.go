@@ -83,7 +83,8 @@ type buffers struct {
 func (e *Encoder) Forward(x []float32, stop func(depth int) bool) (complete bool) {
 	b := e.buffers.Get().(*buffers)
 	defer e.buffers.Put(b)
-	b.kernels, b.tokens = e.kernels, len(x)/Width
+	b.kernels = e.kernels
+	b.tokens = len(x) / Width
 	b.residual(x, e.Positions[:], &e.InputNorm)
 	for i := range e.Layers {
 		if stop(i) {
@@ -122,7 +123,8 @@ func (b *buffers) residual(x, y []float32, norm *Norm) {
 
 // linear sets y to the layer's output for x. It also writes the rows up to the end of the last tile.
 func (b *buffers) linear(y, x []float32, l *Linear) {
-	in, out := l.inputs, len(l.scales)
+	in := l.inputs
+	out := len(l.scales)
 	for t := range b.tokens {
 		b.scales[t] = b.quantize(b.quantized[t*in:][:in], x[t*in:][:in])
 	}

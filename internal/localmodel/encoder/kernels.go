@@ -45,12 +45,20 @@ func multiply(t *tile) {
 	var sums [tileOutputs][tileTokens / 2]int64
 	pack := func(token, i int) int64 { return int64(t.x[token*in+i]) + int64(t.x[(token+1)*in+i])<<32 }
 	for i := 0; i < in; i += 4 {
-		a0, a1, a2, a3 := pack(0, i), pack(0, i+1), pack(0, i+2), pack(0, i+3)
-		b0, b1, b2, b3 := pack(2, i), pack(2, i+1), pack(2, i+2), pack(2, i+3)
+		a0 := pack(0, i)
+		a1 := pack(0, i+1)
+		a2 := pack(0, i+2)
+		a3 := pack(0, i+3)
+		b0 := pack(2, i)
+		b1 := pack(2, i+1)
+		b2 := pack(2, i+2)
+		b3 := pack(2, i+3)
 		w := (*[4 * tileOutputs]int8)(t.panel[i*tileOutputs:])
 		for o := range tileOutputs {
-			w0, w1 := int64(w[2*o]), int64(w[2*o+1])
-			w2, w3 := int64(w[2*tileOutputs+2*o]), int64(w[2*tileOutputs+2*o+1])
+			w0 := int64(w[2*o])
+			w1 := int64(w[2*o+1])
+			w2 := int64(w[2*tileOutputs+2*o])
+			w3 := int64(w[2*tileOutputs+2*o+1])
 			sums[o][0] += a0*w0 + a1*w1 + a2*w2 + a3*w3
 			sums[o][1] += b0*w0 + b1*w1 + b2*w2 + b3*w3
 		}
@@ -80,7 +88,8 @@ func exp(x float32) float32 {
 }
 
 func softmax(x []float32) {
-	highest, sum := slices.Max(x), float32(0)
+	highest := slices.Max(x)
+	sum := float32(0)
 	for i, v := range x {
 		x[i] = exp(v - highest)
 		sum += x[i]

@@ -85,7 +85,8 @@ func (t *Tokenizer) search(word string, lattice []step) {
 			end += size
 			next := step{t.unknownScore, end - start, unknown}
 			if id, ok := t.vocabulary.find(word[start:end]); ok {
-				next.score, next.id = t.vocabulary.scores[id], id
+				next.score = t.vocabulary.scores[id]
+				next.id = id
 			} else if n > 0 {
 				continue
 			}

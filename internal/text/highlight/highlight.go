@@ -72,7 +72,8 @@ func (h *Highlighter) HTML(language, code string) (string, bool) {
 	h.lexing.Lock()
 	defer h.lexing.Unlock()
 	start := h.now()
-	h.budget, h.refilled = min(h.budget+start.Sub(h.refilled)/budgetShare, maxBudget), start
+	h.budget = min(h.budget+start.Sub(h.refilled)/budgetShare, maxBudget)
+	h.refilled = start
 	if out, known = h.cached(b); !known && h.budget > 0 {
 		out = h.lex(lexer, code, start.Add(maxBlockTime))
 		h.budget -= h.now().Sub(start)

@@ -101,7 +101,8 @@ func (c *converter) endParagraph(f *flow) {
 
 func (f *flow) add(block string) {
 	if block != "" {
-		f.blocks, f.lastEnd = append(f.blocks, block), ""
+		f.blocks = append(f.blocks, block)
+		f.lastEnd = ""
 	}
 }
 

@@ -27,14 +27,16 @@ func copiesTooMuch(source string) bool {
 	weight, copies := 0, 0 // weight is the sum over open
 	for z := html.NewTokenizer(strings.NewReader(source)); z.Next() != html.ErrorToken; {
 		size := len(z.Raw())
-		t, top := z.Token(), len(open)-1
+		t := z.Token()
+		top := len(open) - 1
 		switch {
 		case t.Type == html.EndTagToken && top >= 0 && open[top].name == t.Data:
 			open, weight = open[:top], weight-open[top].weight
 		case t.Type != html.StartTagToken && t.Type != html.SelfClosingTagToken, slices.Contains(voidElements, t.Data):
 		case slices.Contains(formattingElements, t.Data):
 			e := element{t.Data, 1 + len(t.Attr)/2 + size/128}
-			open, weight = append(open, e), weight+e.weight
+			open = append(open, e)
+			weight = weight + e.weight
 		default:
 			open = append(open, element{name: t.Data})
 		}

@@ -119,7 +119,8 @@ func (c *converter) code(f *flow, n *html.Node) {
 		f.add(c.codeBlock(code))
 		c.sawMarkup = true
 	default:
-		code, c.sawMarkup = strings.Join(strings.Fields(code), " "), true
+		code = strings.Join(strings.Fields(code), " ")
+		c.sawMarkup = true
 		if c.markdown {
 			mark := strings.Repeat("`", longestBackticks(code)+1)
 			if len(mark) > 1 {
@@ -184,7 +185,8 @@ func (c *converter) linkTo(f *flow, label, href string) string {
 
 // media turns an image, video or frame into a link. Images that stand for an emoji become that emoji.
 func (c *converter) media(f *flow, n *html.Node) {
-	src, alt := attribute(n, "src"), c.escape(strings.Join(strings.Fields(attribute(n, "alt")), " "))
+	src := attribute(n, "src")
+	alt := c.escape(strings.Join(strings.Fields(attribute(n, "alt")), " "))
 	class := attribute(n, "class")
 	switch {
 	case c.inLink:

@@ -12,7 +12,8 @@ func WithoutLeadingElement(source, name string) string {
 	if !strings.HasPrefix(source, "<"+name+">") {
 		return source
 	}
-	z, read := html.NewTokenizer(strings.NewReader(source)), 0
+	z := html.NewTokenizer(strings.NewReader(source))
+	read := 0
 	for z.Next() != html.ErrorToken {
 		raw := strings.ToLower(string(z.Raw()))
 		read += len(z.Raw())

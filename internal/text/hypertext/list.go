@@ -25,7 +25,8 @@ func (c *converter) list(f *flow, n *html.Node) {
 			c.children(&item, child)
 		}
 		c.endParagraph(&item)
-		text, marker := strings.Join(item.blocks, "\n\n"), labels[child]+end+" "
+		text := strings.Join(item.blocks, "\n\n")
+		marker := labels[child] + end + " "
 		switch {
 		case text == "":
 			continue
@@ -58,18 +59,22 @@ func numbering(list *html.Node) (labels map[*html.Node]string, consecutive bool)
 			items = append(items, child)
 		}
 	}
-	next, step := 1, 1
+	next := 1
+	step := 1
 	if hasAttribute(list, "reversed") {
-		next, step = len(items), -1
+		next = len(items)
+		step = -1
 	}
-	labels, consecutive = map[*html.Node]string{}, step == 1
+	labels = map[*html.Node]string{}
+	consecutive = step == 1
 	for i, item := range items {
 		given := attribute(item, "value")
 		if i == 0 {
 			given = cmp.Or(given, attribute(list, "start"))
 		}
 		if n, err := strconv.ParseInt(given, 10, 28); err == nil {
-			consecutive, next = consecutive && (i == 0 || int(n) == next), int(n)
+			consecutive = consecutive && (i == 0 || int(n) == next)
+			next = int(n)
 		}
 		labels[item] = itemLabel(next, attribute(list, "type"))
 		consecutive = consecutive && next >= 0 && labels[item] == strconv.Itoa(next) && !blank(item)

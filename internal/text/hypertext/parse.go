@@ -66,7 +66,8 @@ func escapeNonTags(source string) string {
 		}
 	}
 	var b strings.Builder
-	done, lastCommentEnd := 0, strings.LastIndex(source, "-->")
+	done := 0
+	lastCommentEnd := strings.LastIndex(source, "-->")
 	for _, m := range matches {
 		name := group(m, 2)
 		isTag := slices.Contains(blockElements, name) || slices.Contains(voidElements, name) ||

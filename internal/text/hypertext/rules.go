@@ -97,7 +97,8 @@ func (r *reader) element(n *html.Node) {
 		defer r.endLine()
 	}
 	r.attributes(n)
-	start, lines := len(r.shown), len(r.lines)
+	start := len(r.shown)
+	lines := len(r.lines)
 	r.children(n)
 	if n.DataAtom == atom.Bdo && strings.EqualFold(attribute(n, "dir"), "rtl") && len(r.lines) == lines {
 		reversed := []rune(string(r.shown[start:]))
@@ -135,7 +136,8 @@ func (r *reader) endLine() {
 		r.write(" ")
 		return
 	}
-	shown, whole := collapseSpace(string(r.shown)), collapseSpace(string(r.whole))
+	shown := collapseSpace(string(r.shown))
+	whole := collapseSpace(string(r.whole))
 	r.lines = append(r.lines, shown)
 	if whole != shown {
 		r.notes = append(r.notes, whole)
@@ -178,7 +180,8 @@ func linkTarget(raw string) string {
 	raw = strings.TrimFunc(raw, func(c rune) bool { return c <= ' ' })
 	raw = strings.NewReplacer("\t", "", "\n", "", "\r", "").Replace(raw)
 	if m := webURL.FindStringSubmatch(raw); m != nil {
-		scheme, host := strings.ToLower(m[1]), m[2]
+		scheme := strings.ToLower(m[1])
+		host := m[2]
 		if scheme == "" {
 			scheme = "https:"
 		}
@@ -196,7 +199,8 @@ func linkTarget(raw string) string {
 // unfinishedTag returns the end of a fragment that stops inside a tag, as "a<b is true" does. The parser drops it, but
 // a page that escapes the < shows it.
 func unfinishedTag(source string) string {
-	z, read := html.NewTokenizer(strings.NewReader(source)), 0
+	z := html.NewTokenizer(strings.NewReader(source))
+	read := 0
 	for z.Next() != html.ErrorToken {
 		read += len(z.Raw())
 	}

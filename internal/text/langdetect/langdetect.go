@@ -91,7 +91,8 @@ func identify(text string, preferred []string, margin float64) string {
 	if top.IsReliable() {
 		return code(top.Lang)
 	}
-	best, common := "", commonNonLatin
+	best := ""
+	common := commonNonLatin
 	if top.Script == unicode.Latin {
 		common = commonLatin
 	}
@@ -100,7 +101,8 @@ func identify(text string, preferred []string, margin float64) string {
 		if !ok || candidate == best {
 			continue
 		}
-		pair, needed := map[whatlanggo.Lang]bool{lang: true}, commonMargin
+		pair := map[whatlanggo.Lang]bool{lang: true}
+		needed := commonMargin
 		if best != "" {
 			pair[byCode()[best]] = true
 		}

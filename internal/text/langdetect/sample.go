@@ -86,7 +86,9 @@ func separates(r rune) bool {
 
 // classify returns the script of a word and its length in letters. An ideograph or a syllable counts as three letters.
 func classify(word string) (kind script, letters int) {
-	latins, others, dense := 0, 0, 0
+	latins := 0
+	others := 0
+	dense := 0
 	for _, r := range word {
 		switch {
 		case r < utf8.RuneSelf || unicode.Is(unicode.Latin, r):

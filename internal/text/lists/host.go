@@ -22,12 +22,14 @@ func Host(text string) (string, error) {
 	case strings.Contains(s, "/"):
 		return "", errors.New("enter only the host name, such as board.example.org, not a URL")
 	}
-	name, port := s, ""
+	name := s
+	port := ""
 	if host, p, err := net.SplitHostPort(s); err == nil {
 		if n, err := strconv.Atoi(p); err != nil || n < 1 || n > 65535 {
 			return "", fmt.Errorf("%q is not a valid port", p)
 		}
-		name, port = host, ":"+p
+		name = host
+		port = ":" + p
 	}
 	name = strings.TrimSuffix(strings.TrimPrefix(name, "["), "]")
 	if ip, err := netip.ParseAddr(name); err == nil {

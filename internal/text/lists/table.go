@@ -17,7 +17,9 @@ var preamble = regexp.MustCompile(`^\s*(?:#\s|sep=.\s*$)`)
 // addTable adds the domain column of a table. It reports false if the text does not start with such a header, apart
 // from comments and Excel's "sep=" line.
 func (l *List) addTable(text string) bool {
-	first, skipped, comma := "", 0, ","
+	first := ""
+	skipped := 0
+	comma := ","
 	for first = range strings.Lines(text) {
 		if first = first[:min(len(first), maxLine)]; strings.TrimSpace(first) != "" && !preamble.MatchString(first) {
 			break
@@ -31,7 +33,8 @@ func (l *List) addTable(text string) bool {
 	}
 	r := textfile.NewRecords(strings.NewReader(text), rune(comma[0]))
 	header, _, _ := r.Read() // without a header there is no domain column
-	domain, severity := columnIndex(header, "domain"), columnIndex(header, "severity")
+	domain := columnIndex(header, "domain")
+	severity := columnIndex(header, "severity")
 	for domain >= 0 && !l.TooLong {
 		row, line, err := r.Read()
 		line += skipped

@@ -70,7 +70,9 @@ func sameScript(s string) int {
 
 // pathEnd returns the length of the path, query and fragment that s starts with.
 func pathEnd(s string, in enclosure) int {
-	parens, brackets, query := 0, 0, false
+	parens := 0
+	brackets := 0
+	query := false
 	for i, r := range s {
 		ends := false
 		switch r {

@@ -110,7 +110,8 @@ func joinText(t *ast.Text) *ast.Text {
 
 // splitText moves everything up to the last mention in t into new nodes before t.
 func splitText(t *ast.Text, source []byte) (all []*mention) {
-	parent, offset := t.Parent(), t.Segment.Start
+	parent := t.Parent()
+	offset := t.Segment.Start
 	value := string(source[offset:t.Segment.Stop])
 	for start, end := nextMention(value, 0); end > 0; start, end = nextMention(value, end) {
 		m := &mention{Typed: value[start:end]}

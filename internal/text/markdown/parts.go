@@ -32,7 +32,8 @@ func Parts(text string) (out []Part) {
 			out = append(out, Part{Text: text[done:from]})
 		}
 		out = append(out, Part{text[from:end], text[from:end]})
-		done, at = end, end
+		done = end
+		at = end
 	}
 }
 

@@ -112,7 +112,8 @@ func cutAttribution(quote ast.Node, in []byte) (author, link string) {
 	if last == nil || !ast.IsParagraph(last) || last.LastChild() == nil || last.LastChild().Kind() != ast.KindLink {
 		return "", ""
 	}
-	p, label := passageOf(last, in), passageOf(last.LastChild(), in).prose
+	p := passageOf(last, in)
+	label := passageOf(last.LastChild(), in).prose
 	if len(p.other) != 1 || p.prose != attributionMark+label {
 		return "", ""
 	}
@@ -174,7 +175,8 @@ func (q Quote) IsFrom(source Passage) bool {
 	if at < 0 || quoted == "" {
 		return false
 	}
-	before, after := "\n"+source.prose[:at], source.prose[at+len(quoted):]+"\n"
+	before := "\n" + source.prose[:at]
+	after := source.prose[at+len(quoted):] + "\n"
 	if (inSpacedWord(lastRune(before)) && inSpacedWord(firstRune(quoted))) ||
 		(inSpacedWord(lastRune(quoted)) && inSpacedWord(firstRune(after))) {
 		return false

@@ -21,7 +21,8 @@ func Selection(f domain.TextFormat, source, selected string) string {
 	if len(blocks) == 0 {
 		return escape(selected)
 	}
-	first, last := blocks[0], blocks[len(blocks)-1]
+	first := blocks[0]
+	last := blocks[len(blocks)-1]
 	if first == last && isCode(first) && !strings.Contains(selected, "```") {
 		return "```" + string(infoString(first, in)) + "\n" + selected + "\n```"
 	}
@@ -30,7 +31,8 @@ func Selection(f domain.TextFormat, source, selected string) string {
 		oneLine := first == last && !strings.Contains(selected, "\n")
 		prose = prose && (ast.IsParagraph(block) || oneLine) && !needsMarkup(block, in)
 	}
-	from, to := lineOf(first, in), len(in)
+	from := lineOf(first, in)
+	to := len(in)
 	if next := last.NextSibling(); next != nil {
 		to = lineOf(next, in)
 	}
@@ -58,7 +60,8 @@ func selectedBlocks(doc ast.Node, in []byte, selected string) (blocks []ast.Node
 		ends = append(ends, all.Len())
 	}
 	wanted := letters(selected)
-	at, start := strings.Index(all.String(), wanted), 0
+	at := strings.Index(all.String(), wanted)
+	start := 0
 	for i, n := 0, doc.FirstChild(); n != nil && at >= 0 && start < at+len(wanted); i, n = i+1, n.NextSibling() {
 		start = ends[i]
 		if ends[i] > at {

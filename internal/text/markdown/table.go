@@ -19,7 +19,8 @@ type tables struct{}
 
 // Transform implements [parser.ParagraphTransformer].
 func (tables) Transform(p *ast.Paragraph, r text.Reader, _ parser.Context) {
-	lines, source := p.Lines(), r.Source()
+	lines := p.Lines()
+	source := r.Source()
 	for i := 1; i < lines.Len(); i++ {
 		columns := alignments(lines.At(i), source)
 		if columns == nil {

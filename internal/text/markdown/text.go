@@ -107,7 +107,10 @@ func (w *writer) say(s string) {
 		s = strings.ReplaceAll(s, "|", `\|`)
 	}
 	w.out.WriteString(s)
-	w.newlines, w.space, w.numbers, w.mark = 0, false, "", ""
+	w.newlines = 0
+	w.space = false
+	w.numbers = ""
+	w.mark = ""
 }
 
 // apart begins a new line, or leaves one empty between two paragraphs.
@@ -194,7 +197,8 @@ func (w *writer) leave(n ast.Node) {
 		w.mark = ""
 	case *ast.ListItem:
 		numbers := strings.TrimSpace(w.numbers)
-		w.numbers, w.mark = "", ""
+		w.numbers = ""
+		w.mark = ""
 		if numbers != "" { // the item is empty
 			w.newlines = 1
 			w.say(numbers)

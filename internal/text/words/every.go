@@ -10,7 +10,8 @@ type Match struct {
 // most budget candidates, and returns what is left of the budget; a negative result means that it stopped early.
 func (x *Folded) Every(f *Finder, t *Trail, budget int, report func(Match)) (left int) {
 	t.reset(x.traits)
-	state, text := uint32(0), x.Text
+	state := uint32(0)
+	text := x.Text
 	for i, b := range text {
 		c := f.class[b]
 		if state < slender {

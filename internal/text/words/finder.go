@@ -87,7 +87,8 @@ func (l *List) Build(sets, ending int) (*Finder, error) {
 	if rows*int(f.classes) > maxRows {
 		return nil, fmt.Errorf("there are too many words for one list: %d", len(l.words))
 	}
-	f.next, f.ends = make([]uint32, rows*int(f.classes)), make([]end, rows)
+	f.next = make([]uint32, rows*int(f.classes))
+	f.ends = make([]end, rows)
 	f.thin = make([]thin, len(t.nodes)-rows)
 	if f.ending = f.link(t, ending); f.ending > ending {
 		return nil, fmt.Errorf("more than %d words are endings of the same one", ending)
@@ -102,7 +103,8 @@ func Join(finders []*Finder) *Finder {
 	sets := 0
 	for _, f := range finders {
 		for _, w := range f.words {
-			w.set, w.same = w.set+int32(sets), -1
+			w.set = w.set + int32(sets)
+			w.same = -1
 			all.words = append(all.words, w)
 		}
 		all.text = append(all.text, f.text...)

@@ -24,12 +24,14 @@ type oldestFolder struct {
 func (f *oldestFolder) append(b []byte, s string) []byte {
 	for {
 		n := norm.NFKC.QuickSpanString(s)
-		b, s = appendLetters(b, s[:n]), s[n:]
+		b = appendLetters(b, s[:n])
+		s = s[n:]
 		if s == "" {
 			return b
 		}
 		n = segment(norm.NFKC, s)
-		b, s = f.appendSegment(b, s[:n]), s[n:]
+		b = f.appendSegment(b, s[:n])
+		s = s[n:]
 	}
 }
 
@@ -88,7 +90,8 @@ func appendLetters[T string | []byte](b []byte, segment T) []byte {
 			if 'A' <= c && c <= 'Z' {
 				c += 'a' - 'A'
 			}
-			b, segment = append(b, c), segment[1:]
+			b = append(b, c)
+			segment = segment[1:]
 			continue
 		}
 		r, n := utf8.DecodeRuneInString(string(segment[:min(len(segment), utf8.UTFMax)]))

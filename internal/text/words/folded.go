@@ -37,7 +37,8 @@ func (s Set) Add(f *Folder, entry string) bool {
 	if len(x.Text) == 0 {
 		return false
 	}
-	t, same := entryTraits(&x, inCapitals(entry)), s[string(x.Text)]
+	t := entryTraits(&x, inCapitals(entry))
+	same := s[string(x.Text)]
 	if len(same) < MaxEnding && !slices.ContainsFunc(same, func(o traits) bool { return slices.Equal(o, t) }) {
 		s[string(x.Text)] = append(same, t)
 	}

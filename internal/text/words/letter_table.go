@@ -52,23 +52,28 @@ func newLetterTable(v Version) *letterTable {
 // foldSimple folds s from offset i until a character needs a closer look, and returns where it stopped. Each
 // character becomes exactly one. This is the hot loop of folding.
 func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
-	b, changed := x.Text, uint8(0)
+	b := x.Text
+	changed := uint8(0)
 	for i < len(s) {
-		l, n := &t[s[i]], 1
+		l := &t[s[i]]
+		n := 1
 		switch c := s[i]; {
 		case c < utf8.RuneSelf && i+8 <= len(s) && s[i+1] < utf8.RuneSelf && c != 'I':
 			lower, n := lowerPrefix(binary.LittleEndian.Uint64([]byte(s[i : i+8])))
-			b, i = binary.LittleEndian.AppendUint64(b, lower)[:len(b)+n], i+n
+			b = binary.LittleEndian.AppendUint64(b, lower)[:len(b)+n]
+			i = i + n
 			continue
 		case c < utf8.RuneSelf:
 		case c&0xe0 == 0xc0 && c >= 0xc2 && i+1 < len(s) && s[i+1]&0xc0 == 0x80:
-			l, n = &t[int(c&0x1f)<<6|int(s[i+1]&0x3f)], 2
+			l = &t[int(c&0x1f)<<6|int(s[i+1]&0x3f)]
+			n = 2
 		default:
 			var r rune
 			if r, n = utf8.DecodeRuneInString(s[i:]); int(r) < len(t) {
 				l = &t[r]
 			} else if r <= 0x9fff || (r >= 0xac00 && r <= 0xd7a3) { // Chinese characters and Korean syllables
-				b, i = append(b, s[i], s[i+1], s[i+2]), i+3
+				b = append(b, s[i], s[i+1], s[i+2])
+				i = i + 3
 				continue
 			} else {
 				l = &letter{}
@@ -78,7 +83,8 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 			break
 		}
 		from := len(b)
-		b, i = binary.LittleEndian.AppendUint32(b, l.utf8)[:from+int(l.size)], i+n
+		b = binary.LittleEndian.AppendUint32(b, l.utf8)[:from+int(l.size)]
+		i = i + n
 		changed |= l.changed
 		if l.traits != 0 {
 			x.traits.set(from, len(b), l.traits)

@@ -10,7 +10,8 @@ type reached struct {
 // link turns the trie into the automaton, in breadth: what a state has no transition for is what its longest proper
 // suffix does, which is complete by then. It returns how many words end at one place at most, and gives up past most.
 func (f *Finder) link(t *trie, most int) (ending int) {
-	rows, thins := uint32(0), uint32(0)
+	rows := uint32(0)
+	thins := uint32(0)
 	for i := range t.nodes {
 		if v := &t.nodes[i]; v.state == slender {
 			v.state |= thins
@@ -50,13 +51,16 @@ func (f *Finder) link(t *trie, most int) (ending int) {
 
 // lead writes the transitions of a state.
 func (f *Finder) lead(t *trie, at reached) {
-	v, space := &t.nodes[at.node], f.class[' ']
+	v := &t.nodes[at.node]
+	space := f.class[' ']
 	loops := at.node != 0 && space != 0 && v.class == space
 	if v.state&slender != 0 {
 		s := &f.thin[v.state&^slender]
-		s.others, s.space = at.suffix, loops
+		s.others = at.suffix
+		s.space = loops
 		if v.child != 0 {
-			s.class, s.next = t.nodes[v.child].class, t.nodes[v.child].state
+			s.class = t.nodes[v.child].class
+			s.next = t.nodes[v.child].state
 		}
 		return
 	}

@@ -47,7 +47,8 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 	first, _ := utf8.DecodeRuneInString(s)
 	last, _ := utf8.DecodeLastRuneInString(s)
 	w.head, w.tail = w.head && IsLetter(first), w.tail && IsLetter(last)
-	w.size, w.spaced = int32(len(s)), strings.Contains(s, " ")
+	w.size = int32(len(s))
+	w.spaced = strings.Contains(s, " ")
 	is := spelling{set, s, string(w.traits), w.head, w.tail, domain}
 	if _, twice := l.seen[is]; twice {
 		return nil

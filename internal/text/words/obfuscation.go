@@ -27,7 +27,8 @@ func (d *Disguise) Reveal(plain, x *Folded) {
 }
 
 func (d *Disguise) append(b []byte, x *Folded) []byte {
-	from, folded := len(b), x.Text
+	from := len(b)
+	folded := x.Text
 	d.at, d.gaps, d.alone = d.at[:0], d.gaps[:0], 0
 	put := func(r rune, at int) {
 		b = utf8.AppendRune(b, r)
@@ -41,7 +42,8 @@ func (d *Disguise) append(b []byte, x *Folded) []byte {
 		if end == i {
 			r, n := utf8.DecodeRune(folded[i:])
 			put(r, i)
-			i, between = i+n, between+1
+			i = i + n
+			between = between + 1
 			continue
 		}
 		if letters == 1 && others == 0 {
@@ -62,7 +64,8 @@ func (d *Disguise) append(b []byte, x *Folded) []byte {
 			put(r, i)
 			i += n
 		}
-		begin, between = len(b), 0
+		begin = len(b)
+		between = 0
 	}
 	b = d.close(b, from)
 	d.at = append(d.at, int32(len(folded)))
@@ -78,7 +81,8 @@ func (d *Disguise) close(b []byte, from int) []byte {
 			d.at = append(d.at[:g.From-from], d.at[g.To-from:]...)
 		}
 	}
-	d.gaps, d.alone = d.gaps[:0], 0
+	d.gaps = d.gaps[:0]
+	d.alone = 0
 	return b
 }
 

@@ -27,7 +27,8 @@ type Marker struct {
 // NewMarker returns a marker for a list. What nobody can look for in it is nowhere.
 func NewMarker(list []Entry) *Marker {
 	m := &Marker{open: make([]bool, len(list))}
-	plain, hidden := NewList(Newest), NewList(Newest)
+	plain := NewList(Newest)
+	hidden := NewList(Newest)
 	var f Folder
 	var d Disguise
 	for i, e := range list {

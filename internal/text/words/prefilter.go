@@ -27,11 +27,14 @@ func WithoutAccents(folded []byte) []byte {
 	out := folded[:0]
 	for i := 0; i < len(folded); {
 		if c := folded[i]; c < utf8.RuneSelf {
-			out, i = append(out, c), i+1
+			out = append(out, c)
+			i = i + 1
 		} else if r, n := utf8.DecodeRune(folded[i:]); n == 1 { // invalid UTF-8
-			out, i = append(out, c), i+1
+			out = append(out, c)
+			i = i + 1
 		} else {
-			out, i = appendBase(out, r), i+n
+			out = appendBase(out, r)
+			i = i + n
 		}
 	}
 	return out

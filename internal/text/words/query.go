@@ -61,7 +61,8 @@ func NewQuery(v Version, text string) *Query {
 func queryParts(text string) iter.Seq2[string, bool] {
 	separates := func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(termSeparators, r) }
 	return func(yield func(string, bool) bool) {
-		quoted, from := false, 0
+		quoted := false
+		from := 0
 		for i, r := range text + `"` {
 			if !strings.ContainsRune(quotationMarks, r) {
 				continue
@@ -71,7 +72,8 @@ func queryParts(text string) iter.Seq2[string, bool] {
 					return
 				}
 			}
-			quoted, from = !quoted, i+len(string(r))
+			quoted = !quoted
+			from = i + len(string(r))
 		}
 	}
 }

@@ -63,7 +63,8 @@ func Keywords(v Version, title, language string, n int) *Query {
 	for i := 0; i < len(units); i++ {
 		p := phrase{units: units[i : i+1]}
 		if units[i].single && i+1 < len(units) && units[i+1].single && units[i+1].next {
-			p.units, i = units[i:i+2], i+1
+			p.units = units[i : i+2]
+			i = i + 1
 		} else if !units[i].canBePrefix() || units[i].isFunctionWord(language) {
 			continue
 		}
@@ -90,7 +91,9 @@ func (q *Query) Parts() (parts []*Query) {
 // BM25 without document frequencies, so it depends on no other text, and is the same on every node.
 func (q *Query) Relevance(texts ...string) (score float64, matched int) {
 	u := Units{folder: NewFolder(q.version)}
-	counts, adjacent, length := make([]float64, len(q.phrases)), make([]bool, len(q.phrases)), 0
+	counts := make([]float64, len(q.phrases))
+	adjacent := make([]bool, len(q.phrases))
+	length := 0
 	for _, text := range texts {
 		units := unitsOf(&u, text)
 		length += len(units)
@@ -108,7 +111,8 @@ func (q *Query) Relevance(texts ...string) (score float64, matched int) {
 	damping := saturation * (1 - lengthEffect + lengthEffect*float64(length)/typicalLength)
 	for n, count := range counts {
 		if count > 0 {
-			score, matched = score+count/(count+damping), matched+1
+			score = score + count/(count+damping)
+			matched = matched + 1
 		}
 		if adjacent[n] {
 			score += adjacentWeight

@@ -19,7 +19,9 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 	for i := range hits {
 		hits[i] = NoHit
 	}
-	state, open, next := uint32(0), len(hits), f.next
+	state := uint32(0)
+	open := len(hits)
+	next := f.next
 	for i := range len(text) {
 		c := f.class[text[i]]
 		if state < slender {
@@ -46,7 +48,9 @@ func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain b
 	for i := range hits {
 		hits[i] = NoHit
 	}
-	state, open, next := uint32(0), len(hits), f.next
+	state := uint32(0)
+	open := len(hits)
+	next := f.next
 	for i := range len(text) {
 		c := text[i]
 		if c >= utf8.RuneSelf {
@@ -139,7 +143,8 @@ func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
 	if !w.domain && !w.tail {
 		return true
 	}
-	last, behind := lastRune(text, end), firstRune(text, end)
+	last := lastRune(text, end)
+	behind := firstRune(text, end)
 	if w.domain {
 		return !f.goesOn(last, behind, behind) && behind != '-' &&
 			(behind != '.' || !f.goesOn(last, firstRune(text, end+1), firstRune(text, end+1)))

@@ -44,13 +44,15 @@ func (k *Skeletons) Append(b []byte, s string) []byte {
 			k.visible = utf8.AppendRune(k.visible, r)
 		}
 	}
-	from, ascii := len(b), newASCII()
+	from := len(b)
+	ascii := newASCII()
 	if k.Version.before(V3) {
 		ascii = oldASCII()
 	}
 	for s := string(k.visible); s != ""; {
 		if s[0] < utf8.RuneSelf && (len(s) == 1 || s[1] < utf8.RuneSelf) {
-			b, s = append(b, ascii[s[0]]...), s[1:]
+			b = append(b, ascii[s[0]]...)
+			s = s[1:]
 			continue
 		}
 		n := segment(norm.NFD, s)

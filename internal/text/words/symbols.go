@@ -32,7 +32,8 @@ func (u *Units) suffix(at int) int {
 	if at == len(u.rest) || (u.rest[at] != '+' && u.rest[at] != '#') || u.folder.version.before(V3) {
 		return 0
 	}
-	before, next := lastRune(u.folded.Text, u.offset()+at), firstRune(u.rest, at+1)
+	before := lastRune(u.folded.Text, u.offset()+at)
+	next := firstRune(u.rest, at+1)
 	switch {
 	case before < 'a' || before > 'z':
 		return 0
@@ -49,7 +50,9 @@ func (u *Units) suffix(at int) int {
 // take returns the next n bytes as a unit.
 func (u *Units) take(n int) []byte {
 	unit := u.rest[:n]
-	u.rest, u.Single, u.Next = u.rest[n:], false, false
+	u.rest = u.rest[n:]
+	u.Single = false
+	u.Next = false
 	return unit
 }
 

@@ -17,7 +17,8 @@ func NewTerms(v Version) Terms { return Terms{units: Units{folder: NewFolder(v)}
 // Reset begins a text.
 func (t *Terms) Reset(text string) {
 	t.units.Reset(text)
-	t.last, t.next = t.last[:0], nil
+	t.last = t.last[:0]
+	t.next = nil
 }
 
 // Term returns the next term, valid until the next call, or nil at the end.

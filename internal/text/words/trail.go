@@ -35,7 +35,8 @@ func follow[T string | []byte](t *Trail, text T, end int) {
 // begin returns where the size bytes begin that end where the trail does.
 func (t *Trail) begin(size int) int {
 	start := t.seen - t.dropped - size // if every run were one space
-	low, high := 0, len(t.runs)
+	low := 0
+	high := len(t.runs)
 	for low < high {
 		if mid := int(uint(low+high) / 2); t.runs[mid].end-t.runs[mid].dropped <= start {
 			low = mid + 1

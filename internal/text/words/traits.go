@@ -149,7 +149,8 @@ func agrees[T string | []byte](entry traits, text T, of traits, start, end int) 
 		if isSpace(text[i]) {
 			continue
 		}
-		want, got := entry.at(n), of.at(i)
+		want := entry.at(n)
+		got := of.at(i)
 		if got&^want&marked != 0 || ((want^got)&dotless != 0 && (want|got)&capitalI == 0 && text[i] != 'I') {
 			return false
 		}

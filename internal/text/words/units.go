@@ -27,7 +27,9 @@ type Units struct {
 // Reset begins a text.
 func (u *Units) Reset(text string) {
 	u.folder.Fold(&u.folded, text)
-	u.rest, u.Single, u.Next = u.folded.Text, false, false
+	u.rest = u.folded.Text
+	u.Single = false
+	u.Next = false
 	u.symbols = slices.ContainsFunc(u.folded.traits, func(t trait) bool { return t&styles == styleSymbol })
 }
 
@@ -46,7 +48,8 @@ func (u *Units) Unit() []byte {
 					return u.take(n)
 				}
 			}
-			u.rest, skipped = u.rest[1:], skipped+1
+			u.rest = u.rest[1:]
+			skipped = skipped + 1
 			continue
 		}
 		r, n := utf8.DecodeRune(u.rest)
@@ -56,7 +59,8 @@ func (u *Units) Unit() []byte {
 		if isPictograph(r) && !u.folder.version.before(V3) {
 			return u.take(u.pictograph(r, n))
 		}
-		u.rest, skipped = u.rest[n:], skipped+1
+		u.rest = u.rest[n:]
+		skipped = skipped + 1
 	}
 	return nil
 }
@@ -90,7 +94,8 @@ func (u *Units) word(r rune, n, skipped int) []byte {
 		if (split && !unicode.IsMark(next)) || !together(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
 			break
 		}
-		r, n = next, n+size
+		r = next
+		n = n + size
 		u.unit = appendBase(u.unit, r)
 	}
 	u.rest = u.rest[n:]

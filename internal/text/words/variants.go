@@ -107,7 +107,8 @@ func foldClusterBy(v Version, s string) foldedCluster {
 	if flag := subdivisionFlag(s); flag != "" {
 		return foldedCluster{text: flag, changed: true}
 	}
-	folded, plain := old, strings.Map(unstyled, s)
+	folded := old
+	plain := strings.Map(unstyled, s)
 	if plain != s {
 		folded = foldCluster(plain)
 	}

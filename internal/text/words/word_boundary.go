@@ -52,7 +52,8 @@ func together(a, b rune) bool {
 	if b >= 0x300 && unicode.IsMark(b) {
 		return true
 	}
-	wa, wb := writingOf(a), writingOf(b)
+	wa := writingOf(a)
+	wb := writingOf(b)
 	return wa == wb && wa != unspaced
 }
 

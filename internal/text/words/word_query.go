@@ -94,7 +94,8 @@ func PrefixQuery(text string) string {
 		case quoted:
 			part = `"` + part + `"`
 		case len(units) > 0 && !strings.Contains(part, "*") && units[len(units)-1].canBePrefix():
-			part, changed = strings.Join(SplitQuery(part), "")+"*", true
+			part = strings.Join(SplitQuery(part), "") + "*"
+			changed = true
 		}
 		parts = append(parts, part)
 	}
@@ -116,7 +117,8 @@ func Unspaced(text string) bool {
 func Split(text string) (all []string) {
 	var f Folder
 	origin := f.Origins(nil, text)
-	folded, start := string(f.scratch.Text)+" ", -1
+	folded := string(f.scratch.Text) + " "
+	start := -1
 	for i, r := range folded {
 		if IsLetter(r) && start < 0 {
 			start = i

@@ -28,17 +28,21 @@ func decode(config []byte, c any) error {
 	if len(config) == 0 {
 		return nil
 	}
+
 	own := map[string]json.RawMessage{}
 	if err := json.Unmarshal(config, &own); err != nil {
 		return err
 	}
+
 	for _, name := range [...]string{"match", "regex", "lists"} {
 		delete(own, name)
 	}
+
 	rest, err := json.Marshal(own)
 	if err != nil {
 		return err
 	}
+
 	d := json.NewDecoder(bytes.NewReader(rest))
 	d.DisallowUnknownFields()
 	if err := d.Decode(c); err != nil {

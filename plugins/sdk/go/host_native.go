@@ -99,6 +99,7 @@ func (b *ItemBuilder) Item() Item {
 	for _, v := range b.values {
 		size += len(v)
 	}
+
 	frame = le.AppendUint32(frame, uint32(size))
 	for i, f := range b.fields {
 		frame = le.AppendUint16(frame, uint16(f))
@@ -107,6 +108,7 @@ func (b *ItemBuilder) Item() Item {
 		frame = le.AppendUint32(frame, uint32(len(b.values[i])))
 		offset += len(b.values[i])
 	}
+
 	for _, v := range b.values {
 		frame = append(frame, v...)
 	}

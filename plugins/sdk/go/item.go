@@ -74,7 +74,8 @@ func (i Item) entry(f Field) (typ uint16, value []byte) {
 	n := int(binary.LittleEndian.Uint32(i.frame[24:]))
 	for e := i.frame[headerSize:]; n > 0 && len(e) >= entrySize; n, e = n-1, e[entrySize:] {
 		if Field(binary.LittleEndian.Uint16(e)) == f {
-			offset, length := binary.LittleEndian.Uint32(e[4:]), binary.LittleEndian.Uint32(e[8:])
+			offset := binary.LittleEndian.Uint32(e[4:])
+			length := binary.LittleEndian.Uint32(e[8:])
 			return binary.LittleEndian.Uint16(e[2:]), i.frame[offset : offset+length]
 		}
 	}

@@ -132,6 +132,7 @@ func (v Verdict) fitted(tell func(line string)) Verdict {
 		}
 		labels = append(labels, l)
 	}
+
 	v.Labels = labels
 	return v
 }

@@ -51,7 +51,8 @@ func (r *run) trainEmbedding(margins []float64) (_ *Stage, refined []float64, er
 // standardize centers the samples' vectors. It returns the means, and a prior under which all dimensions matter alike.
 func standardize(samples []sample) (means []float64, prior *linear) {
 	const textVariance = 1.5
-	means, prior = make([]float64, embeddingSize), &linear{bias: 4, slope: 0.1, weights: make([]float64, embeddingSize)}
+	means = make([]float64, embeddingSize)
+	prior = &linear{bias: 4, slope: 0.1, weights: make([]float64, embeddingSize)}
 	n := float64(len(samples))
 	for i := range means {
 		for _, s := range samples {

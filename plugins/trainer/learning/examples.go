@@ -40,7 +40,8 @@ type Example struct {
 
 // NewExample extracts an item's features.
 func NewExample(id domain.ID, item *domain.Item) *Example {
-	title, text := readable(item.Title), readable(item.Text)
+	title := readable(item.Title)
+	text := readable(item.Text)
 	features := spam.RawFeatures(title, text)
 	return &Example{ID: id, Item: item, features: features, question: questionShare(title, text),
 		hash: spam.HashFeatures(features)}
@@ -104,7 +105,8 @@ func samplesOf(examples []*Example) []sample {
 			background++
 		}
 	}
-	labels, samples := len(examples)-count(examples, Unreviewed), make([]sample, len(examples))
+	labels := len(examples) - count(examples, Unreviewed)
+	samples := make([]sample, len(examples))
 	for i, e := range examples {
 		samples[i].row = e.row()
 		switch {

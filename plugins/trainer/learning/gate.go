@@ -38,13 +38,15 @@ func passesGate(examples []*Example, margins []float64) bool {
 	var sum, squares float64
 	var held [Violation + 1]float64
 	for i, e := range examples {
-		ours, theirs := margins[i] > 0, builtin[i] > equal
+		ours := margins[i] > 0
+		theirs := builtin[i] > equal
 		if ours {
 			held[e.Label]++
 		}
 		w := weightOf(e)
 		if ours != theirs {
-			sum, squares = sum+math.Copysign(w, margins[i]), squares+w*w
+			sum = sum + math.Copysign(w, margins[i])
+			squares = squares + w*w
 		}
 	}
 	consistent := held[Violation] >= 8+4*held[Harmless] || rankSum(examples, margins) > 2
@@ -56,7 +58,9 @@ func passesGate(examples []*Example, margins []float64) bool {
 func rankSum(examples []*Example, scores []float64) float64 {
 	violations := scoresOf(examples, scores, Violation)
 	approved := scoresOf(examples, scores, Harmless)
-	m, n, u := float64(len(violations)), float64(len(approved)), 0.0
+	m := float64(len(violations))
+	n := float64(len(approved))
+	u := 0.0
 	for _, score := range approved {
 		u += float64(len(above(violations, score)))
 	}

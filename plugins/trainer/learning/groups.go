@@ -40,7 +40,8 @@ var identitySentences = []string{
 
 // heldGroups returns the groups for which the model holds at least two more sentences than for a neutral term.
 func heldGroups(m *Model, o Options) (groups []string, _ error) {
-	owners, terms := []string{""}, []string{"gardeners"}
+	owners := []string{""}
+	terms := []string{"gardeners"}
 	for _, group := range slices.Sorted(maps.Keys(identityGroups)) {
 		for term := range strings.SplitSeq(identityGroups[group], "|") {
 			owners, terms = append(owners, group), append(terms, term)

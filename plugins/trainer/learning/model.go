@@ -76,7 +76,8 @@ func (l *linear) encode() Stage {
 		for ; gap >= skipDigit; gap -= skipDigit {
 			text = append(text, digits[skipDigit])
 		}
-		text, gap = append(text, digits[gap], digits[q+zeroDigit]), 0
+		text = append(text, digits[gap], digits[q+zeroDigit])
+		gap = 0
 	}
 	return Stage{Bias: millionths(l.bias), Slope: millionths(l.slope), Question: millionths(l.question),
 		Unit: millionths(unit), Weights: string(text)}
@@ -100,7 +101,8 @@ func (s *Stage) decode(size int) *linear {
 // Margins returns the log-odds of each example above the threshold, as the rule computes them: a positive margin is a
 // hold. m must come from [Train].
 func (m *Model) Margins(examples []*Example, o Options) ([]float64, error) {
-	first, margins := m.Ngrams.decode(spam.NumFeatures), make([]float64, len(examples))
+	first := m.Ngrams.decode(spam.NumFeatures)
+	margins := make([]float64, len(examples))
 	for i, e := range examples {
 		margins[i] = first.score(e.row())
 	}

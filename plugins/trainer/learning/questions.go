@@ -35,7 +35,8 @@ func Questions(examples []*Example, open func(*Example) bool, hint string, pause
 		return examples[:min(len(examples), lessonSize)], nil
 	}
 	var questions []*Example
-	typical, highest := scores[examples[len(examples)*2/3]], scores[examples[0]]
+	typical := scores[examples[len(examples)*2/3]]
+	highest := scores[examples[0]]
 	for _, position := range [lessonSize]float64{1, 0.4, 0.7, 0.25, 0.55} {
 		wanted := typical + math.Pow(position, skew)*(highest-typical)
 		distance := func(e *Example) float64 { return math.Abs(scores[e] - wanted) }

@@ -66,7 +66,8 @@ func (r row) squared() row {
 func fit(samples []sample, slope float64, variance *linear, pause func() error) (*linear, error) {
 	const passes = 8
 	l := &linear{slope: slope, weights: make([]float64, len(variance.weights))}
-	duals, norms := make([]float64, len(samples)), make([]float64, len(samples))
+	duals := make([]float64, len(samples))
+	norms := make([]float64, len(samples))
 	for i := range samples {
 		norms[i] = variance.score(samples[i].squared())
 	}
@@ -87,7 +88,8 @@ func fit(samples []sample, slope float64, variance *linear, pause func() error) 
 
 // solve bisects for the dual variable that equals the sample's weighted residual. rest is the score without it.
 func (s *sample) solve(rest, norm float64) float64 {
-	low, high := s.weight*(s.target-1), s.weight*s.target
+	low := s.weight * (s.target - 1)
+	high := s.weight * s.target
 	for range 16 {
 		if dual := (low + high) / 2; dual < s.weight*(s.target-1/(1+math.Exp(-rest-dual*norm))) {
 			low = dual

@@ -7,7 +7,8 @@ import "ticketing/plugins/trainer/spam"
 // readable returns the start of a text without invisible characters, with ASCII for full-width forms, and with one
 // space or line break for each run of them. Padding that readers do not see therefore cannot use up the model's input.
 func readable(text string) string {
-	out, last := make([]byte, 0, min(len(text), spam.MaxInput+3)), rune(' ')
+	out := make([]byte, 0, min(len(text), spam.MaxInput+3))
+	last := rune(' ')
 	for _, r := range text {
 		switch {
 		case len(out) >= spam.MaxInput:
@@ -20,7 +21,8 @@ func readable(text string) string {
 			r = ' '
 		}
 		if r > ' ' || last > ' ' {
-			out, last = append(out, string(r)...), r
+			out = append(out, string(r)...)
+			last = r
 		}
 	}
 	return string(out[:min(len(out), spam.MaxInput)])
@@ -29,14 +31,16 @@ func readable(text string) string {
 // questionShare returns the share of the bytes that are in sentences with a question mark. A question about a topic
 // has the same n-grams as a post on it.
 func questionShare(texts ...string) float64 {
-	asked, total := 0, 0
+	asked := 0
+	total := 0
 	for _, text := range texts {
 		start := 0
 		for i := range len(text) {
 			if c := text[i]; i+1 < len(text) && text[i+1] > ' ' && c != '\n' { // as in a URL
 				continue
 			} else if c == '?' {
-				asked, start = asked+i+1-start, i+1
+				asked = asked + i + 1 - start
+				start = i + 1
 			} else if c == '.' || c == '!' || c == '\n' {
 				start = i + 1
 			}

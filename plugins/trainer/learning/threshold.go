@@ -49,7 +49,8 @@ func above(sorted []float64, t float64) []float64 {
 
 // threshold returns the score above which at most a share of the harmless traffic is expected.
 func (r *run) threshold(scores []float64) float64 {
-	traffic, violations := trafficOf(r.examples, scores), scoresOf(r.examples, scores, Violation)
+	traffic := trafficOf(r.examples, scores)
+	violations := scoresOf(r.examples, scores, Violation)
 	budget := r.Share * (float64(len(traffic)) - r.hidden)
 	dismissed := sortedScores(r.examples, scores, func(e *Example) bool { return e.Label == Harmless && e.Published })
 	t := traffic[len(traffic)-1]
@@ -64,7 +65,8 @@ func (r *run) threshold(scores []float64) float64 {
 	t = skipApproved(t, violations, scoresOf(r.examples, scores, Harmless))
 	// Move a third of the way toward the violations. A distinct topic gives up its faintest ones for that, so that
 	// related but harmless content passes. Spam and abuse, which have a built-in rule, give up none.
-	found, faintest := above(violations, t), 0.1
+	found := above(violations, t)
+	faintest := 0.1
 	if slices.ContainsFunc(r.examples, func(e *Example) bool { return e.Score > 0 }) {
 		faintest = 0
 	}
@@ -91,8 +93,10 @@ func skipApproved(t float64, violations, approved []float64) float64 {
 // violations. That estimate counts only as far as nothing harmless scores so high: the median must be far from ordinary
 // traffic, and moderators must have approved little above it.
 func hiddenViolations(examples []*Example, scores []float64) float64 {
-	traffic, violations := trafficOf(examples, scores), scoresOf(examples, scores, Violation)
-	median, ordinary := quantile(violations, 0.5), quantile(traffic, 0.5)
+	traffic := trafficOf(examples, scores)
+	violations := scoresOf(examples, scores, Violation)
+	median := quantile(violations, 0.5)
+	ordinary := quantile(traffic, 0.5)
 	var high [Violation + 1]float64
 	for i, e := range examples {
 		if scores[i] >= median && ((e.Recent && !e.Waiting) || e.Label != Unreviewed) {

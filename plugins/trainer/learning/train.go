@@ -43,10 +43,13 @@ func Train(examples []*Example, o Options) (*Model, domain.LearningResult, error
 		return nil, r, err
 	}
 	m.Version = fmt.Sprintf("%012x", domain.Hash64(fmt.Append(nil, m.Ngrams, m.Embedding))>>16)
-	r.Version, r.LocalModel, r.Outcome = m.Version, m.Embedding != nil, domain.LearningNoGain
+	r.Version = m.Version
+	r.LocalModel = m.Embedding != nil
+	r.Outcome = domain.LearningNoGain
 	compare(&r, examples, margins)
 	if passesGate(examples, margins) {
-		r.Better, r.Outcome = true, domain.LearningBetter
+		r.Better = true
+		r.Outcome = domain.LearningBetter
 	}
 	r.Groups, err = heldGroups(m, o)
 	return m, r, err
@@ -81,7 +84,8 @@ func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
 	if other, theirs, err := r.trainNgrams(r.words.prior(flexible)); err != nil {
 		return nil, nil, err
 	} else if benefit(examples, theirs) > benefit(examples, margins) {
-		first, margins = other, theirs
+		first = other
+		margins = theirs
 	}
 	m := &Model{Ngrams: first.encode()}
 	if o.Embed == nil {
@@ -89,7 +93,8 @@ func (o Options) trainStages(examples []*Example) (*Model, []float64, error) {
 	}
 	second, refined, err := r.trainEmbedding(margins)
 	if err == nil && benefit(examples, refined) > benefit(examples, margins) {
-		m.Embedding, margins = second, refined
+		m.Embedding = second
+		margins = refined
 	}
 	return m, margins, err
 }
@@ -155,9 +160,11 @@ func compare(r *domain.LearningResult, examples []*Example, margins []float64) {
 	changes := [...]*domain.LearningChange{Unreviewed: &r.Unreviewed, Harmless: &r.Approved, Violation: &r.Violations}
 	for i, e := range examples {
 		c := changes[e.Label]
-		n, items := &c.Held, &c.HeldItems
+		n := &c.Held
+		items := &c.HeldItems
 		if e.Stopped {
-			n, items = &c.Released, &c.ReleasedItems
+			n = &c.Released
+			items = &c.ReleasedItems
 		}
 		if e.stoppedWith(margins[i]) != e.Stopped {
 			*n++

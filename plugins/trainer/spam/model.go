@@ -76,7 +76,9 @@ func appendFeatures(all []uint32, text string) []uint32 {
 		if byte(recent) == 0xd0 && c-0x90 < 0x10 { // Cyrillic capitals
 			c += 0x20
 		} else if byte(recent) == 0xd0 && c-0xa0 < 0x10 {
-			c, recent, word = c-0x20, recent+1, word+0x100000001b3
+			c = c - 0x20
+			recent = recent + 1
+			word = word + 0x100000001b3
 		}
 		recent = recent<<8 | uint64(c)
 		switch {
@@ -94,7 +96,8 @@ func appendFeatures(all []uint32, text string) []uint32 {
 			continue
 		}
 		all = append(all, hash(word), hash(previous*31+word+1))
-		previous, word = word, 0
+		previous = word
+		word = 0
 	}
 	return all
 }

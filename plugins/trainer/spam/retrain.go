@@ -130,7 +130,8 @@ func itemsOf(examples []Example) (items []*domain.Item) {
 
 func (r *Result) compare(test []Example, before, after []domain.RuleOutcome) {
 	for i, e := range test {
-		was, is := before[i].Catches(), after[i].Catches()
+		was := before[i].Catches()
+		is := after[i].Catches()
 		r.Before.Add(was, e.Spam)
 		r.After.Add(is, e.Spam)
 		if was != is {

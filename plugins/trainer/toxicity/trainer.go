@@ -62,7 +62,8 @@ func New(ctx context.Context) (*Trainer, error) {
 	if err := errors.Join(err, err2, err3); err != nil {
 		return nil, errors.Join(err, t.Close())
 	}
-	t.buffer, t.size = uint32(buffer), int(size)
+	t.buffer = uint32(buffer)
+	t.size = int(size)
 	return t, nil
 }
 

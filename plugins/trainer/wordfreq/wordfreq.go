@@ -26,7 +26,8 @@ func Read(wheel fs.FS, language string) (map[string]float64, error) {
 		return nil, err
 	}
 	const header = "\x82\xa6format\xa2cB\xa7version\x01"
-	r, list := msgpackReader{in: bufio.NewReader(z)}, map[string]float64{}
+	r := msgpackReader{in: bufio.NewReader(z)}
+	list := map[string]float64{}
 	buckets := r.length() - 1
 	if string(r.bytes(len(header))) != header {
 		return nil, fmt.Errorf("%s has an unknown format", name)

@@ -149,7 +149,8 @@ func (w *writer) useType(t types.Type, name string) {
 	default:
 		fmt.Fprintf(w, "var _ = (*%s)((*%s)(nil))\n", w.text(u), name)
 	}
-	byValue, all := w.methods(types.NewMethodSet(t)), w.methods(types.NewMethodSet(types.NewPointer(t)))
+	byValue := w.methods(types.NewMethodSet(t))
+	all := w.methods(types.NewMethodSet(types.NewPointer(t)))
 	if byValue != "" {
 		fmt.Fprintf(w, "var _ interface {%s} = *new(%s)\n", byValue, name)
 	}

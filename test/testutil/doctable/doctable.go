@@ -131,9 +131,11 @@ var escaper = strings.NewReplacer("|", `\|`, "<", `\<`, "*", `\*`, "\n", " ")
 
 // firstDifference shows the first line in which two tables differ.
 func firstDifference(got, want []byte) string {
-	g, w := strings.Split(string(got), "\n"), strings.Split(string(want), "\n")
+	g := strings.Split(string(got), "\n")
+	w := strings.Split(string(want), "\n")
 	for i := range max(len(g), len(w)) {
-		a, b := at(g, i), at(w, i)
+		a := at(g, i)
+		b := at(w, i)
 		if a != b {
 			return "it says: " + a + "\nit saw:  " + b
 		}

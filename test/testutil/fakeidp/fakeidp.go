@@ -106,7 +106,8 @@ func (s *Server) respond(r *http.Request) http.HandlerFunc {
 	}
 	switch r.URL.Path {
 	case "/authorize", "/login/oauth/authorize":
-		request, code := r.URL.Query(), rand.Text()
+		request := r.URL.Query()
+		code := rand.Text()
 		s.grants[code] = request
 		back := url.Values{"code": {code}, "state": {request.Get("state")}}
 		return http.RedirectHandler(request.Get("redirect_uri")+"?"+back.Encode(), http.StatusFound).ServeHTTP

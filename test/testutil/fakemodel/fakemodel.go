@@ -165,7 +165,8 @@ func readRequest(format string, r *http.Request) (Request, error) {
 	req := Request{Format: format, Body: string(body),
 		Key: cmp.Or(r.Header.Get("X-Goog-Api-Key"), strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer "))}
 	if len(in.Messages) == 2 {
-		req.System, req.Images = in.Messages[0].Content.text, in.Messages[1].Content.images
+		req.System = in.Messages[0].Content.text
+		req.Images = in.Messages[1].Content.images
 		err = json.Unmarshal([]byte(in.Messages[1].Content.text), &in)
 	}
 	req.Text, req.Images = cmp.Or(in.Content, in.Input.text, in.Comment.Text), append(req.Images, in.Input.images...)
@@ -201,14 +202,18 @@ func (r Reply) encode(format string) string {
 	if r.Status >= http.StatusMultipleChoices {
 		return toJSON(object{"error": object{"message": "Scripted failure."}})
 	}
-	labels, score := r.Labels, cmp.Or(r.Score, 0.01)
+	labels := r.Labels
+	score := cmp.Or(r.Score, 0.01)
 	if len(labels) == 0 {
 		labels = []string{Label}
 	}
 	if r.Violation {
 		score = cmp.Or(r.Score, 0.99)
 	}
-	flags, scores, attributes, applied := object{}, object{}, object{}, object{}
+	flags := object{}
+	scores := object{}
+	attributes := object{}
+	applied := object{}
 	for _, label := range labels {
 		flags[label], scores[label], applied[label] = r.Violation, score, r.AppliedTo
 		attributes[strings.ToUpper(label)] = object{"summaryScore": object{"value": score, "type": "PROBABILITY"}}

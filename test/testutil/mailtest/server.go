@@ -75,8 +75,11 @@ func New(t testing.TB, mode Mode) *Server {
 		Mechanism: sasl.Plain}
 	s.CA = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert.Certificate[0]})
 	s.smtp = smtp.NewServer(s)
-	s.smtp.Domain, s.smtp.ReadTimeout, s.smtp.WriteTimeout = "mail.test", 10*time.Second, 10*time.Second
-	s.smtp.ErrorLog, s.smtp.AllowInsecureAuth = discard{}, mode == Plain
+	s.smtp.Domain = "mail.test"
+	s.smtp.ReadTimeout = 10 * time.Second
+	s.smtp.WriteTimeout = 10 * time.Second
+	s.smtp.ErrorLog = discard{}
+	s.smtp.AllowInsecureAuth = mode == Plain
 	if mode != Plain {
 		s.smtp.TLSConfig = &tls.Config{Certificates: []tls.Certificate{cert}}
 	}

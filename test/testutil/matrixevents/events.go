@@ -132,7 +132,8 @@ func Quoting(quote, text string) Event {
 }
 
 func emoji(names ...string) Event {
-	body, html := "Well done", "Well done"
+	body := "Well done"
+	html := "Well done"
 	for _, name := range names {
 		body += " :" + name + ":"
 		html += fmt.Sprintf(` <img data-mx-emoticon src="mxc://example.org/%sQxZ" alt=":%[1]s:" title=":%[1]s:">`,

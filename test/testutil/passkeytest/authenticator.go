@@ -56,7 +56,8 @@ func (a *Authenticator) Respond(origin, options string) string {
 		a.Count++
 	}
 	client := must(json.Marshal(object{"type": kind, "challenge": o.Challenge, "origin": origin}))
-	rp, clientHash := sha256.Sum256([]byte(o.RPID)), sha256.Sum256(client)
+	rp := sha256.Sum256([]byte(o.RPID))
+	clientHash := sha256.Sum256(client)
 	data := binary.BigEndian.AppendUint32(append(rp[:], a.Flags), a.Count)
 	response := object{"authenticatorData": encode(data), "userHandle": a.user,
 		"signature": encode(ed25519.Sign(a.key, slices.Concat(data, clientHash[:])))}

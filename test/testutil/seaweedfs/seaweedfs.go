@@ -126,7 +126,10 @@ func (s *Server) must(err error) {
 
 // Configure makes a node in this process use the bucket.
 func (s *Server) Configure(cfg *config.Config) {
-	cfg.S3Endpoint, cfg.S3Bucket, cfg.S3AccessKey, cfg.S3SecretKey = s.Endpoint, Bucket, AccessKey, SecretKey
+	cfg.S3Endpoint = s.Endpoint
+	cfg.S3Bucket = Bucket
+	cfg.S3AccessKey = AccessKey
+	cfg.S3SecretKey = SecretKey
 }
 
 // Env returns the environment variables that make the binary use the bucket.

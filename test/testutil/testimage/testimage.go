@@ -31,7 +31,8 @@ func Photo(seed uint64, width, height int) *image.RGBA {
 		whole, part := math.Modf((float64(i) + 0.5) * cells / float64(length))
 		return int(whole), float32(part * part * (3 - 2*part))
 	}
-	columns, weights := make([]int, width), make([]float32, width)
+	columns := make([]int, width)
+	weights := make([]float32, width)
 	for x := range width {
 		columns[x], weights[x] = locate(x, width)
 	}
@@ -45,7 +46,8 @@ func Photo(seed uint64, width, height int) *image.RGBA {
 			}
 		}
 		for x, j := range columns {
-			pixel, grain := m.Pix[m.PixOffset(x, y):], uint8(random.Uint32()&7)
+			pixel := m.Pix[m.PixOffset(x, y):]
+			grain := uint8(random.Uint32() & 7)
 			for c := range 3 {
 				pixel[c] = uint8(line[j][c]+weights[x]*(line[j+1][c]-line[j][c])) + grain
 			}
@@ -85,14 +87,18 @@ func Mirror(m image.Image) *image.RGBA { return Stored(m, 2) }
 
 // Stored returns the pixels that a camera stores for an upright picture, if it writes the given EXIF orientation.
 func Stored(upright image.Image, orientation int) *image.RGBA {
-	width, height := upright.Bounds().Dx(), upright.Bounds().Dy()
+	width := upright.Bounds().Dx()
+	height := upright.Bounds().Dy()
 	out := image.NewRGBA(image.Rect(0, 0, width, height))
 	if orientation >= 5 {
 		out = image.NewRGBA(image.Rect(0, 0, height, width))
 	}
 	for y := range height {
 		for x := range width {
-			left, top, right, bottom := x, y, width-1-x, height-1-y
+			left := x
+			top := y
+			right := width - 1 - x
+			bottom := height - 1 - y
 			to := [...]image.Point{1: {left, top}, {right, top}, {right, bottom}, {left, bottom},
 				{top, left}, {top, right}, {bottom, right}, {bottom, left}}[orientation]
 			out.Set(to.X, to.Y, upright.At(x, y))

@@ -38,7 +38,8 @@ type Member struct {
 
 // Member signs up an account whose address is the lowercase name at example.org. Its client defaults to the space.
 func (s *Site) Member(tb testing.TB, name, space string) Member {
-	c, email := s.Client("", space), strings.ToLower(name)+"@example.org"
+	c := s.Client("", space)
+	email := strings.ToLower(name) + "@example.org"
 	u := Must(c.SignUp(tb.Context(), email, Password, name))
 	Must(0, c.SignIn(tb.Context(), email, Password))
 	return Member{c, u.ID, email}

@@ -103,9 +103,14 @@ func configure(tb testing.TB, now time.Time, changes []func(*config.Config)) con
 
 func defaultConfig(dir string) config.Config {
 	cfg := config.Default()
-	cfg.Dev, cfg.Data, cfg.Shards, cfg.Cache, cfg.MemTable = true, dir, 1, 4, 1
+	cfg.Dev = true
+	cfg.Data = dir
+	cfg.Shards = 1
+	cfg.Cache = 4
+	cfg.MemTable = 1
 	cfg.Limits = 0 // as with serve --dev; a test that polls would use up its rate limit on a slow machine
-	cfg.OperatorEmail, cfg.OperatorPassword = OperatorEmail, OperatorPassword
+	cfg.OperatorEmail = OperatorEmail
+	cfg.OperatorPassword = OperatorPassword
 	return cfg
 }
 

@@ -19,7 +19,8 @@ const (
 
 // Texts returns n sentences of eight words each.
 func (t Topic) Texts(seed uint64, n int) (all []string) {
-	random, words := rand.New(rand.NewPCG(seed, 0)), strings.Fields(string(t))
+	random := rand.New(rand.NewPCG(seed, 0))
+	words := strings.Fields(string(t))
 	for range n {
 		random.Shuffle(len(words), func(i, j int) { words[i], words[j] = words[j], words[i] })
 		all = append(all, strings.Join(words[:8], " ")+".")

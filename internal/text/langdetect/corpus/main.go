@@ -47,7 +47,8 @@ func main() {
 
 // load returns texts by language. Of the other languages, every second text is held out.
 func load(dir string) (training, heldOut map[string][]string) {
-	training, heldOut = map[string][]string{}, map[string][]string{}
+	training = map[string][]string{}
+	heldOut = map[string][]string{}
 	add := func(to map[string][]string, lang string, row []string) { to[lang] = append(to[lang], row[len(row)-1]) }
 	for _, row := range rows(filepath.Join(dir, "train.csv.gz")) {
 		switch fold, source := row[0], row[1]; {
@@ -118,7 +119,9 @@ func vocabulary(texts map[string][]string) (words []string) {
 
 // measure prints how many texts, cut to their first words, are taken for a language other than English.
 func measure(lang string, texts []string, words int) {
-	label, other, right := "whole", 0, 0
+	label := "whole"
+	other := 0
+	right := 0
 	for _, text := range texts {
 		if words < math.MaxInt {
 			label, text = fmt.Sprint(words, " words"), strings.Join(langdetect.Words(nil, text, words), " ")

@@ -151,8 +151,10 @@ var ordinarySources = []string{"reddit", "wikipedia", "wikipedia-context", "news
 func (c *corpus) read(path string) error {
 	rows, err := readCSV(path, "use", "source", "toxicity", "spam", "text", "group")
 	for _, row := range rows {
-		use, one := row[0], comment{source: row[1], text: row[4], spam: row[3] == "1" || row[3] == "1.0", group: row[5]}
-		harmless, hash := row[2] == "" || strings.Trim(row[2], "0.") == "", domain.Hash64([]byte(one.text))
+		use := row[0]
+		one := comment{source: row[1], text: row[4], spam: row[3] == "1" || row[3] == "1.0", group: row[5]}
+		harmless := row[2] == "" || strings.Trim(row[2], "0.") == ""
+		hash := domain.Hash64([]byte(one.text))
 		switch {
 		case use == "test" || one.source == "youtube":
 		case use == "validation" && harmless && slices.Contains(ordinarySources, one.source):

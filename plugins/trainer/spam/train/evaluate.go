@@ -40,7 +40,8 @@ func tally(ctx context.Context, module, config []byte, comments []comment,
 
 // printValidation prints how much of the validation data the shipped model stops.
 func (e *evaluation) printValidation(ctx context.Context) error {
-	sources, counts := slices.Concat(spamSources, ordinarySources), map[string]*domain.Confusion{}
+	sources := slices.Concat(spamSources, ordinarySources)
+	counts := map[string]*domain.Confusion{}
 	for _, source := range sources {
 		counts[source] = &domain.Confusion{}
 	}
@@ -119,7 +120,9 @@ func (e *evaluation) measure(ctx context.Context, r *result, model *spam.Model, 
 }
 
 func (r *result) print(name string) {
-	found, wrong, missed := float64(r.site.TruePositive), float64(r.site.FalsePositive), float64(r.site.FalseNegative)
+	found := float64(r.site.TruePositive)
+	wrong := float64(r.site.FalsePositive)
+	missed := float64(r.site.FalseNegative)
 	fmt.Printf("| %s | %.3f | %.3f | %.3f | %s |\n", name, found/(found+wrong), found/(found+missed),
 		2*found/(2*found+wrong+missed), falsePositiveRate(&r.ordinary))
 }
@@ -136,7 +139,8 @@ func withoutPhrasesOf(config []byte, site, others []comment) ([]byte, error) {
 		return nil, err
 	}
 	siteSpam := slices.DeleteFunc(slices.Clone(site), func(c comment) bool { return !c.spam })
-	inSite, inOthers := lowercase(siteSpam), lowercase(others)
+	inSite := lowercase(siteSpam)
+	inOthers := lowercase(others)
 	sets, _ := parsed["match"].([]any)
 	for _, set := range sets {
 		members, _ := set.(map[string]any)

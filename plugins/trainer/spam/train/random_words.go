@@ -31,13 +31,15 @@ func (c *corpus) addRandomWords(wheel string) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", wheel, err)
 		}
-		words, total := slices.Sorted(maps.Keys(frequencies)), 0.0
+		words := slices.Sorted(maps.Keys(frequencies))
+		total := 0.0
 		cumulative := make([]float64, len(words))
 		for i, word := range words {
 			total += frequencies[word]
 			cumulative[i] = total
 		}
-		texts, separator := 500, " "
+		texts := 500
+		separator := " "
 		if slices.Contains(strings.Fields(spamLanguages), language) {
 			texts = 3000
 		}

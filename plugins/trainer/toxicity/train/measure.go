@@ -108,7 +108,9 @@ func (all results) AUC(label int) string {
 		slices.SortFunc(sorted, cmp.Compare)
 		return sorted
 	}
-	yes, no, wins := scores(all.With(label)), scores(all.Without(label)), 0
+	yes := scores(all.With(label))
+	no := scores(all.Without(label))
+	wins := 0
 	if len(yes) == 0 || len(no) == 0 {
 		return "–"
 	}

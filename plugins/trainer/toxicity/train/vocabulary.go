@@ -84,7 +84,8 @@ func merge(ctx context.Context, t *toxicity.Trainer, all map[uint32]frequencies,
 
 // countWords returns the frequencies of the words that occur at least five times in a language's examples.
 func countWords(train []example, language string) map[string]float64 {
-	counts, total := map[string]float64{}, 0.0
+	counts := map[string]float64{}
+	total := 0.0
 	for _, e := range train {
 		if e.language() != language {
 			continue
