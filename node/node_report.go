@@ -138,12 +138,15 @@ func (n *Node) runReports(running context.Context) {
 			if err != nil {
 				sh.Doubt(node)
 				out.look(running, n)
-			} else if out.rounds = 0; r.Leader != "" {
-				sh.SetLeader(r.Leader)
 			} else {
-				n.ahead.Store(int64(r.Ahead))
-				n.reports.RememberDiskFailures(r.Sick)
-				n.markFullShards(r.Without)
+				out.rounds = 0
+				if r.Leader != "" {
+					sh.SetLeader(r.Leader)
+				} else {
+					n.ahead.Store(int64(r.Ahead))
+					n.reports.RememberDiskFailures(r.Sick)
+					n.markFullShards(r.Without)
+				}
 			}
 			if r.Unknown {
 				n.opts.Fatal(Evicted{fmt.Errorf("node %s was removed from the cluster or has rejoined with another data "+

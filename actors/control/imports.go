@@ -86,9 +86,12 @@ func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
 		if err := checkNoUndo(&tx.View); err != nil {
 			return domain.Import{}, err
 		}
-	} else if im.State = domain.ImportUploading; uploads >= maxImportUploads {
-		return domain.Import{}, domain.Errorf(domain.Conflict,
-			"%d uploads are already waiting. Import or discard one of them first.", uploads)
+	} else {
+		im.State = domain.ImportUploading
+		if uploads >= maxImportUploads {
+			return domain.Import{}, domain.Errorf(domain.Conflict,
+				"%d uploads are already waiting. Import or discard one of them first.", uploads)
+		}
 	}
 
 	saveImport(tx, &im)

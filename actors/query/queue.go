@@ -158,8 +158,11 @@ func (p *Projection) firstDue(f *domain.TicketFilter, r dueRange, n int) ([]plac
 	var lists []queueList
 	if f.Escalated || !f.Claimant.IsZero() || !f.Opener.IsZero() || !f.Author.IsZero() {
 		short = ticketLists(f)
-	} else if lists = queueLists(f); f.Spaces != nil && !f.Own.IsZero() {
-		short = [][]byte{ticketList(ticketsByUser, f.Own[:]...)}
+	} else {
+		lists = queueLists(f)
+		if f.Spaces != nil && !f.Own.IsZero() {
+			short = [][]byte{ticketList(ticketsByUser, f.Own[:]...)}
+		}
 	}
 
 	for _, prefix := range short {

@@ -250,8 +250,11 @@ func (c *Condition) leaf() conditions.Node {
 	case conditions.Number:
 		if number, err := strconv.ParseFloat(c.Number, 64); err != nil {
 			n.Value = c.Number // validation reports it
-		} else if n.Value = number; c.HasUnits() {
-			n.Value = number * hoursPer[c.Unit]
+		} else {
+			n.Value = number
+			if c.HasUnits() {
+				n.Value = number * hoursPer[c.Unit]
+			}
 		}
 	default:
 		n.Value = c.entries()

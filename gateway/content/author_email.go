@@ -16,8 +16,11 @@ func authorEmail(c *edge.Call) (account domain.AuthorEmail) {
 	}
 	if c.Who.Guest {
 		account.HoldGuest = g.GuestPolicy(c.Space) != domain.GuestsAllowed
-	} else if account = domain.AuthorEmailOf(c.Who.Email, c.Who.Verified); g.Knows(domain.Format7) {
-		account.Handle = c.Who.Handle
+	} else {
+		account = domain.AuthorEmailOf(c.Who.Email, c.Who.Verified)
+		if g.Knows(domain.Format7) {
+			account.Handle = c.Who.Handle
+		}
 	}
 	if !g.HasAuthorLinks() {
 		return account

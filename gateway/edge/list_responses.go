@@ -130,8 +130,8 @@ func (c *Call) finish() {
 	}
 
 	h := &c.Response.Header
-	if body := c.Response.Body(); !c.tagged {
-		sum := sha256.Sum256(body)
+	if !c.tagged {
+		sum := sha256.Sum256(c.Response.Body())
 		if c.Unchanged([]byte(`W/"` + base64.RawURLEncoding.EncodeToString(sum[:12]) + `"`)) {
 			c.Response.ResetBody()
 			return

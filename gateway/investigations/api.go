@@ -88,9 +88,12 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 	}
 	if !c.Edge.Knows(domain.Format8) {
 		q.When = encodeWhen(when)
-	} else if q.Words = f.Words; len(f.When) > 0 {
-		when, _ = conditionform.ParseJSON(f.When) // checked above
-		q.When = encodeWhen(when)
+	} else {
+		q.Words = f.Words
+		if len(f.When) > 0 {
+			when, _ = conditionform.ParseJSON(f.When) // checked above
+			q.When = encodeWhen(when)
+		}
 	}
 	if f.AllSpaces {
 		var reach edge.Reach

@@ -163,12 +163,13 @@ func whole(all []piece) string {
 func (p *page) sentenceOf(all []piece) string {
 	before := ""
 	after := ""
-	if s := all[0].text; all[0].end == "" {
+	if all[0].end == "" {
+		s := all[0].text
 		rest := strings.TrimLeft(s, " \n\t")
 		before, all[0].text = s[:len(s)-len(rest)], rest
 	}
-	s := all[len(all)-1].text
 	if all[len(all)-1].end == "" {
+		s := all[len(all)-1].text
 		rest := strings.TrimRight(s, " \n\t")
 		after, all[len(all)-1].text = s[len(rest):], rest
 	}

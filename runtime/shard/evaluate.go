@@ -111,8 +111,11 @@ func (a *Actor) submit(b *batch) {
 	b.scans = 0
 	if b.closed {
 		a.takeOpen()
-	} else if a.keepOpen(b); len(b.answers) == 0 {
-		return
+	} else {
+		a.keepOpen(b)
+		if len(b.answers) == 0 {
+			return
+		}
 	}
 
 	a.inflight = true

@@ -22,10 +22,14 @@ func appendTrigrams[T string | []byte](all []trigram, folded T) []trigram {
 	for i, run := 0, 0; i < len(folded); i++ {
 		if b := folded[i]; b < utf8.RuneSelf && !IsLetter(rune(b)) {
 			run = 0
-		} else if window, run = (window<<8|uint64(b))&0xffffff, run+1; run >= 3 {
-			h := window * 0x9e3779b97f4a7c15
-			h = (h ^ h>>29) * 0xbf58476d1ce4e5b9
-			all = append(all, trigram(h^h>>32))
+		} else {
+			window = (window<<8 | uint64(b)) & 0xffffff
+			run++
+			if run >= 3 {
+				h := window * 0x9e3779b97f4a7c15
+				h = (h ^ h>>29) * 0xbf58476d1ce4e5b9
+				all = append(all, trigram(h^h>>32))
+			}
 		}
 	}
 	return all
