@@ -62,9 +62,12 @@ const Format6 = 6
 // Format7 is the cluster format of release c4763763.
 const Format7 = 7
 
-// Format8 is the cluster format of the next release. A command that stores or sends something that release c4763763
-// would drop or misread must check for it first.
+// Format8 is the cluster format of release 8bd709b0.
 const Format8 = 8
+
+// Format9 is the cluster format for data that release 8bd709b0 would drop or misread. A command must check for it
+// before it stores or sends such data. No command does so yet, and clusters stay at [Format8] until one does.
+const Format9 = 9
 
 // NeedsFormat returns why something cannot be done as long as a cluster is of an older format, nil if it can.
 func NeedsFormat(have, want int) error {
