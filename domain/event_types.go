@@ -4,39 +4,39 @@ package domain
 type EventType uint16
 
 const (
-	EvUserSignedUp EventType = iota + 1
-	EvUserChanged
-	EvSessionEnded
+	EvUserSignedUp EventType = 1
+	EvUserChanged  EventType = 2
+	EvSessionEnded EventType = 3
 )
 
 // EvNoticesRead is also an event of the users service.
 const EvNoticesRead EventType = 15
 
 const (
-	EvPostCreated EventType = iota + 20
-	EvPostEdited
-	EvPostDeleted
-	EvPostModerated
+	EvPostCreated   EventType = 20
+	EvPostEdited    EventType = 21
+	EvPostDeleted   EventType = 22
+	EvPostModerated EventType = 23
 )
 
 const (
-	EvCommentCreated EventType = iota + 40
-	EvCommentEdited
-	EvCommentDeleted
-	EvCommentModerated
+	EvCommentCreated   EventType = 40
+	EvCommentEdited    EventType = 41
+	EvCommentDeleted   EventType = 42
+	EvCommentModerated EventType = 43
 )
 
 const (
-	EvModerated   EventType = iota + 60 // moderation decided about a comment's revision
-	EvWithdrawn                         // an item was deleted: nothing is left to decide
-	EvPostDecided                       // moderation decided about a post's revision; a type of its own, so that it is routed by header
-	EvDisputed                          // somebody reported an item, or its author appealed
+	EvModerated   EventType = 60 // moderation decided about a comment's revision
+	EvWithdrawn   EventType = 61 // an item was deleted: nothing is left to decide
+	EvPostDecided EventType = 62 // moderation decided about a post's revision; a type of its own, so that it is routed by header
+	EvDisputed    EventType = 63 // somebody reported an item, or its author appealed
 )
 
 const (
-	EvTicketOpened EventType = iota + 80
-	EvTicketChanged
-	EvTicketDecided
+	EvTicketOpened  EventType = 80
+	EvTicketChanged EventType = 81
+	EvTicketDecided EventType = 82
 )
 
 // The events of raid detection. Tickets emits EvRaidChanged, and moderation the others.
@@ -47,12 +47,12 @@ const (
 )
 
 const (
-	EvPluginUploaded EventType = iota + 100
-	EvRuleSetChanged
-	EvClusterChanged
-	EvPluginChanged
-	EvBacktestChanged
-	EvSiteChanged
+	EvPluginUploaded  EventType = 100
+	EvRuleSetChanged  EventType = 101
+	EvClusterChanged  EventType = 102
+	EvPluginChanged   EventType = 103
+	EvBacktestChanged EventType = 104
+	EvSiteChanged     EventType = 105
 )
 
 type eventInfo struct {

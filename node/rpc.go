@@ -10,25 +10,25 @@ import (
 // Operation codes of the RPCs between nodes, other than requests to shards. They are part of the wire format: never
 // renumber or reuse one.
 const (
-	callPoll = iota + 1
-	callLog
-	_ // retired: returned the ends of logs
-	callAck
-	callReport
-	callJoin
-	callChange
-	callPrepare
-	callStatus
-	callSetMember
-	callFreeze
-	callReached
-	callPing
-	callUsage
-	callLogs
-	callReachOut
-	callAwaitAudit
-	callCancel
-	callEffects
+	callPoll       = 1
+	callLog        = 2
+	_              = 3 // retired: returned the ends of logs
+	callAck        = 4
+	callReport     = 5
+	callJoin       = 6
+	callChange     = 7
+	callPrepare    = 8
+	callStatus     = 9
+	callSetMember  = 10
+	callFreeze     = 11
+	callReached    = 12
+	callPing       = 13
+	callUsage      = 14
+	callLogs       = 15
+	callReachOut   = 16
+	callAwaitAudit = 17
+	callCancel     = 18
+	callEffects    = 19
 )
 
 type nothing struct{}

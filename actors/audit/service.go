@@ -21,13 +21,6 @@ const Name = domain.ServiceAudit
 // Shards is the service's number of shards.
 const Shards = 1
 
-// Operation codes are on the wire: never reuse one.
-const (
-	opAppend = iota + 1
-	opSearch
-	opRead
-)
-
 // Tables of the state, all in slot 0. Indexes are stored inverted, so that a scan finds the newest entry first.
 const (
 	tableHead   = 'h' // → head

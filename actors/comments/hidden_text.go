@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opListHiddenText = 20
-
 func mayHaveHiddenText(c *domain.Comment) bool {
 	return c.Format == domain.Markdown &&
 		(markdown.MayHaveHiddenText(c.Text) || markdown.MayHaveHiddenText(c.ShownText))

@@ -9,12 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of import undo. They are on the wire: never reuse one.
-const (
-	opSurveyImport = 170
-	opUndoImport   = 171
-)
-
 type surveyQuery struct {
 	importlog.Query `cbor:"1,keyasint"`
 	Posts           []domain.ID `cbor:"2,keyasint,omitempty"`

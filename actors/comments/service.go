@@ -10,18 +10,6 @@ import (
 // Name is the service's name.
 const Name = "comments"
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opCreate = iota + 1
-	opEdit
-	opDelete
-	opComment
-
-	opSetLike      = 26
-	opChangeThread = 27
-	opItemState    = 28
-)
-
 // New returns what the service answers and listens to.
 func New() shard.Spec {
 	s := &service{}

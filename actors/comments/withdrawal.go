@@ -12,8 +12,6 @@ import (
 // The comments of a deleted thread are withdrawn from moderation, which closes their tickets. They stay stored, and
 // their authors keep them: the events have version 0, so the read model ignores them.
 
-const opWithdrawMerged = 240
-
 // withdrawalBatch limits the comments that one Raft entry withdraws.
 const withdrawalBatch = 5_000
 

@@ -10,15 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes of the operations of programs' keys, on the wire: never reuse one.
-const (
-	opCreateKey = iota + 100
-	opAPIKeys
-	opRotateKey
-	opEndKey
-	opUsedKeys
-)
-
 // tableAPIKey holds programs' keys: id → APIKey.
 const tableAPIKey = 'a'
 

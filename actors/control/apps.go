@@ -9,14 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes of the operations of apps, on the wire: never reuse one.
-const (
-	opCreateApp = iota + 110
-	opApps
-	opApp
-	opEndApp
-)
-
 // tableApp holds the apps that sign their users in: id → App.
 const tableApp = 'A'
 

@@ -12,17 +12,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes of the operations of backtests, on the wire: never reuse one.
-const (
-	opStartBacktest = iota + 60
-	opBacktests
-	opBacktest
-	opCancelBacktest
-	opClaimBacktest
-	opSaveBacktest
-	opLabels
-)
-
 // Tables of the state, beside those in service.go. A backtest is cut in parts, so that looking through the list is
 // quick and saving progress does not write what never changes.
 const (

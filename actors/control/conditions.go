@@ -10,16 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Op codes of the moderators' operations. They are on the wire: never reuse one.
-const (
-	opSaveConditions = iota + 160
-	opRevisions
-	opNamedLists
-	opNamedList
-	opSaveNamedList
-	opDeleteNamedList
-)
-
 func (s *service) editorHandlers() []shard.Handler {
 	return []shard.Handler{
 		shard.Command(opSaveConditions, s.saveConditions),

@@ -10,19 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opHashLists = iota + 700
-	opHashList
-	opSaveHashList
-	opDeleteHashList
-	opPutHashPart
-	opCommitHashes
-	opHashLog
-	opHashPart
-	opAllHashLists // never sent to another node
-)
-
 // Tables of hash lists. Every key starts with the space and a zero byte.
 const (
 	tableHashList    = 'B' // name, 0 → HashList without Versions

@@ -9,16 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of imports. They are on the wire: never reuse one.
-const (
-	opStartImport = iota + 210
-	opChangeImport
-	opImport
-	opImports
-	opPutImportChunk
-	opImportChunk
-)
-
 // tableImport has three kinds of keys:
 //
 //	'r', import id            → Import

@@ -11,12 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of job attempts. They are on the wire: never reuse one.
-const (
-	opUpdateJobs = iota + 530
-	opJobs
-)
-
 // tableJobs has one key, whose value is a [JobTable]. It has only the jobs that are running or were interrupted.
 const tableJobs = 'J'
 

@@ -10,12 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opChangeLearning = iota + 920
-	opLearning
-)
-
 // tableLearning: slug, 0, policy ID, 0 → LearningRecord. Active models are in the configuration of their rule.
 const tableLearning = 'K'
 

@@ -8,9 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// opLogo is a code on the wire: never reuse it.
-const opLogo = 186
-
 const tableLogo = 'G' // slug, empty for the site → storedLogo
 
 type storedLogo struct {

@@ -11,9 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// opMapMemberships is a code on the wire: never reuse it.
-const opMapMemberships = 340
-
 func (s *service) mapMemberships(tx *shard.Tx, c *domain.MapMemberships) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err

@@ -13,11 +13,6 @@ import (
 // Anyone with a network key can try all IPv4 addresses. The keys are therefore replaced regularly, and left out of
 // backups.
 
-const (
-	opRotateNetworkKey = iota + 1000
-	opNetworkKeys
-)
-
 // tableNetworkKeys has one row: networkKeys.
 const tableNetworkKeys = 'W'
 

@@ -10,12 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opChangePolicies = iota + 420
-	opPolicyVersions
-)
-
 // Tables of moderation policies. The server's current set is part of the site's record.
 const (
 	tablePolicySet     = 'O' // slug → PolicySet

@@ -15,43 +15,6 @@ const Name = domain.ServiceControl
 // Shards is its number of shards.
 const Shards = 1
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opPutKeys = iota + 1
-	opKeys
-	opPutChunk
-	opRegister
-	opVersions
-	opChunk
-	opSetRule
-	opRuleSet
-	opMark
-	opMarked
-	opRotateKeys
-	opFound
-	opMap
-	opJoin
-	opAnnounce
-	opSetMember
-	opFinishMember
-	opAssign
-	opStage
-	opDrop
-	opRaise
-	opStep
-	opSettle
-	opQuarantine
-	opHistory
-	opSign
-	opSigners
-	opSetSigner
-	opOldestUpload
-	opSweepUploads
-	opResume
-	opExtend
-	opPutList
-)
-
 // New returns what the service answers to under a policy.
 func New(p Policy) shard.Spec {
 	s := &service{p}

@@ -8,9 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// opChangeSite is a code on the wire: never reuse it.
-const opChangeSite = 130
-
 // tableSite has what operators say about their site, once: → domain.Site.
 const tableSite = 'S'
 

@@ -12,16 +12,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opMarkExported = iota + 250
-	opDeleteSpace
-	opSpaceDeletions
-	opSpaceKeys
-	opEraseKeys
-	opFinishDeletion
-)
-
 // tableSpaceDeletion records deleted spaces: slug → SpaceDeletion.
 const tableSpaceDeletion = 'X'
 

@@ -5,25 +5,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Codes of the operations of spaces, on the wire: never reuse one.
-const (
-	opCreateSpace = iota + 120
-	opSpaces
-	opSpace
-	opChangeSpace
-	opSpaceMarks
-	opSetMembership
-	opMembers
-	opRolesOf
-)
-
-// Codes of the operations of their rules.
-const (
-	opSetSpaceRule = iota + 140
-	opSpaceRules
-	opSpacesSince
-)
-
 // Tables of spaces.
 const (
 	tableSpace      = 'P' // slug → Space

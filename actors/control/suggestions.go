@@ -9,13 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes of the operations of suggestions, on the wire: never reuse one.
-const (
-	opSuggest = iota + 80
-	opSuggestions
-	opForgetSuggestions
-)
-
 // Tables of the state, beside those in service.go.
 const (
 	tableSuggestion = 'o' // id → Suggestion

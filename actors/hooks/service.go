@@ -19,18 +19,6 @@ const Name = "hooks"
 // Shards is its number of shards.
 const Shards = 1
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opSet = iota + 1
-	opRotate
-	opDelete
-	opTest
-	opReplay
-	opList
-	opEvents
-	opReport
-)
-
 // New returns what the service answers and listens to. news is called when there may be something to send, maybe before
 // it is committed; it must not block.
 func New(producers int, news func()) shard.Spec {

@@ -8,12 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opItemAuthors = iota + 570
-	opCallerDecision
-)
-
 type callerDecisionCommand struct {
 	domain.RecordCallerDecision `cbor:"1,keyasint"`
 	Author                      domain.ID `cbor:"2,keyasint"`

@@ -12,8 +12,6 @@ import (
 
 // The queries in this file find the training data of learned models. They need [domain.Format8].
 
-const opReviews = 920
-
 const (
 	maxReviewScan = 50_000 // human decisions that one scan examines in each shard
 	caseBatch     = 32

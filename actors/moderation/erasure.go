@@ -10,19 +10,6 @@ import (
 // An erasure of external content is a job in the author's shard, which the node that leads the shard runs (see
 // node/jobs/external_eraser.go). While the job exists, its content cannot be read or stored, so every step can be repeated.
 
-// Codes on the wire: never reuse one.
-const (
-	opBeginErasure = iota + 440
-	opErasureStep
-	opFinishErasure
-	opErasurePending
-	opPendingErasures
-	opErasedSubjects
-	opExternalItem
-	opExternalHistory
-	opStorePublished
-)
-
 const (
 	tableErasure = 'X' // also has the rows of bucket_markers.go
 

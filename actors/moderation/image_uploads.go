@@ -8,23 +8,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opReserveImage = iota + 720
-	opCommitImage
-	opAbortImage
-	opAttachImages
-	opDeleteImages
-	opImageUpload
-	opImageFolder
-	opCreateImageFolder
-	opDueImages
-	opReviewImages
-	opFinishImageDeletions
-	opPauseImageDeletion
-	opImageBacklog
-)
-
 // imageWriteLease is how long a node may take to write the files of an upload. It is far above the timeout of a write,
 // so that no write arrives after the files of an abandoned upload were deleted.
 const imageWriteLease = 2 * time.Minute

@@ -14,22 +14,6 @@ import (
 // SearchIndex rules out, and rules out most others before it decodes them. The caller evaluates the conditions on the
 // remaining candidates, and asks for the decisions of those that match (investigation_matches.go).
 
-// Codes on the wire: never reuse one.
-const (
-	opScanBase = iota + 600
-	opScanCandidates
-	opMatches
-	opStartBulk
-	opUndoBulk
-	opAdvanceBulk
-	opBulk
-	opBulks
-	opActiveBulks
-	opApplyBulk
-	opRevertBulk
-	opBulkCounts
-)
-
 // Limits of a page. A remote page is read in the shard's actor, between its commands, so it examines few rows.
 const (
 	// MaxScanRows is how many rows a page examines at most.

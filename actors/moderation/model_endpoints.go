@@ -16,20 +16,6 @@ import (
 // (model_queue.go). Package node/models makes the call, and the shard then appends a decision (model_answer.go).
 
 const (
-	opModelConfig = iota + 182
-	opSaveModel
-	opDeleteModel
-	opReserveModelCall
-	opReportModelUsage
-	opTakeModelRoutes
-	opPollModelQueue
-	opModelInput
-	opFinishModelRequests
-	opReviewedDecisions
-	opRecountCheck
-)
-
-const (
 	tableModelEndpoint = 'I' // slot 0, name → StoredModelEndpoint
 	tableModelStatus   = 'J' // slot 0, name → domain.ModelStatus
 	tableModelVersion  = 'K' // slot 0 → the number of changes to the endpoints

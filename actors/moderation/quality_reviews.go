@@ -11,15 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opQualitySamples = iota + 480
-	opQualitySample
-	opReviewSample
-	opDiscardSample
-	opCountQuality
-)
-
 func (s *service) qualityHandlers() []shard.Handler {
 	return []shard.Handler{shard.Query(opQualitySamples, s.openSamples), shard.Query(opQualitySample, oneSample),
 		shard.Command(opReviewSample, reviewSample), shard.Command(opDiscardSample, discardSample),

@@ -16,19 +16,6 @@ import (
 // change them in small batches (recall_items.go). Every step is idempotent, so another node can continue from the
 // stored cursor.
 
-const (
-	opStartRecall = iota + 120
-	opUndoRecall
-	opAdvanceRecall
-	opRecall
-	opRecalls
-	opActiveRecalls
-	opScanStopped
-	opRecallItems
-	opRevertItems
-	opRecallCounts
-)
-
 // Kinds of rows in tableRecall, which follow the table in the key.
 const (
 	rowRecall = 'r' // slot 0, recall id → storedRecall

@@ -14,8 +14,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-const opRecentCases = 180
-
 const (
 	// localPageFactor is how much larger a page is when it is read from a local snapshot. Remote pages stay small,
 	// because they are read in the shard's actor, between its commands.

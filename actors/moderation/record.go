@@ -8,9 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// opRecord begins a range of codes of its own.
-const opRecord = 40
-
 // maxSubjects bounds how many items one record tells about.
 const maxSubjects = 100
 

@@ -19,12 +19,6 @@ import (
 // new decision is appended. It is announced like any [domain.Decision.Late] decision, which format 5 already knows.
 
 const (
-	opReevaluate = iota + 80
-	opReevaluationCursor
-	opAdvanceReevaluation
-)
-
-const (
 	tableReevaluated        = 'h' // author id, subject id, revision(4) → reevaluation
 	tableReevaluationCursor = 'H' // slot 0 → []byte
 )

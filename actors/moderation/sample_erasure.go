@@ -11,8 +11,6 @@ import (
 
 // The rules' reasons in a sample can quote the content, so a background job drops the samples of deleted content.
 
-const opShadowSamples = 179
-
 // removeReasons clears the reasons in an item's samples that are not stored yet, and may not be for days.
 func (t *ruleStats) removeReasons(subject domain.ID) {
 	for _, rows := range []map[statsID]*domain.VersionStats{t.kept, t.open} {

@@ -15,8 +15,6 @@ import (
 // therefore has a reference to a decision in place of its text, and [Client.LoadExcerpts] reads the text from that
 // decision's evidence, which is erased together with the content.
 
-const opExcerpts = 181
-
 const (
 	excerptRefPrefix = "\x00decision:"
 	deletedExcerpt   = "[deleted]"

@@ -8,12 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of imports. They are on the wire: never reuse one.
-const (
-	opRestoreSanction = iota + 560
-	opRestoreStrike
-)
-
 var _ domain.SanctionRestorer = Sanctions{}
 
 type restoredSanction struct {

@@ -14,15 +14,6 @@ import (
 // Every change emits the whole sanction. The tickets service relays that event to the read model, and back to this
 // shard, where it drives the removal of content (sanction_removal.go).
 
-const (
-	opApplySanction = iota + 400
-	opLiftSanction
-	opSanction
-	opSanctionsOf
-	opFollowSuspension
-	opSuspensionSynced
-)
-
 const tableSanction = 'S'
 
 // Kinds of rows in tableSanction, which follow the table in the key.

@@ -16,33 +16,6 @@ import (
 // Name is the service's name.
 const Name = "moderation"
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opTakeGeneration = iota + 1
-	opGeneration
-	opDecisions
-)
-
-// Codes of what came with evidence; 40 is opRecord.
-const (
-	opDecision = iota + 50
-	opConfig
-	opEvidence
-	opCount
-	opStats
-	opFlushStats
-	opLog
-	opJudgeAgain
-	_ // judged one text
-	opKept
-	opJudgeTexts
-	opSpacesMark
-	opTakeSpaces
-	opRest
-	opExpired
-	opExpire
-)
-
 // New returns what the service answers and listens to. engine opens the rules that this shard judges by; shards is into
 // how many the service is cut. Without raids, there is no raid detection and no lockdown.
 func New(engine domain.RuleEngine, raids *raid.Detector, shards int, log *slog.Logger) shard.Spec {

@@ -10,12 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opSpaceKeys = iota + 250
-	opEraseKeys
-)
-
 // spaceKeys finds the next keys that belong to a deleted space.
 func (s *service) spaceKeys(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool { return inSpace(q.Space, k, decode) }), nil

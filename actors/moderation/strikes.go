@@ -15,9 +15,6 @@ import (
 // Strikes are not stored. The index only lists the items that once had a rejection which counts, and every read checks
 // the decisions that stand about them. An undo, an appeal or a recall therefore needs no bookkeeping to correct them.
 
-// opStrikes is a code on the wire: never reuse it.
-const opStrikes = 420
-
 const (
 	tableStrikeIndex     = 'Y' // author id, slug, 0, ^milliseconds(8), subject id → true
 	tableStrikeSanctions = 'y' // author id, slug, 0 → []strikeSanction

@@ -17,12 +17,6 @@ import (
 // CheckSurges collects the counts and passes them to shard 0, which detects surges (surge_detector.go) and owns the
 // list of fallbacks. CheckSurges then copies that list to the other shards.
 
-const (
-	opDrainTraffic = iota + 135
-	opObserveTraffic
-	opTakeFallbacks
-)
-
 // Kinds of rows in tableSurge, which follow the table in the key.
 const (
 	rowFallbacks = 'f' // first slot of the shard → fallbacks

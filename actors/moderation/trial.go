@@ -17,12 +17,6 @@ import (
 // field. It emits no event, so neither tickets nor webhooks learn of it. Sanctions, lockdowns, raid detection, surge
 // detection and models take no part, because each of them acts on its own.
 
-// Codes on the wire: never reuse one.
-const (
-	opTrialResults = iota + 575
-	opTrialLabels
-)
-
 const (
 	rowTrial          = 't' // in tableQuality: bucket, slug, 0, and from Format8 on the trial (8) → storedTrial
 	trialExcerptBytes = 300

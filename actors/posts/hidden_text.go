@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opListHiddenText = 20
-
 func mayHaveHiddenText(p *domain.Post) bool {
 	return p.Format == domain.Markdown &&
 		(markdown.MayHaveHiddenText(p.Body) || markdown.MayHaveHiddenText(p.ShownBody))

@@ -9,12 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of import undo. They are on the wire: never reuse one.
-const (
-	opListImported = 170
-	opUndoImport   = 171
-)
-
 func undoImport(tx *shard.Tx, c *importlog.Undo) (int, error) {
 	return c.Apply(tx, func(id domain.ID) bool {
 		var p domain.Post

@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opMove = 240
-
 // move changes a post's space. It makes no revision, so no rule runs and every decision stands.
 func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format7); err != nil {

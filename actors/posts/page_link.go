@@ -9,15 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of page links and merges. They are on the wire: never reuse one.
-const (
-	opLinkPage    = 148
-	opMergeThread = 149
-	opPageLink    = 150
-	opStoredMerge = 230
-	opTitleThread = 231
-)
-
 // A removed link or merge stays as a zero value, so that a read model that reloads the shard learns of the removal.
 const (
 	tablePageLink = 'k' // page id → PageLink

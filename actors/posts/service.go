@@ -11,14 +11,6 @@ import (
 // Name is the service's name.
 const Name = "posts"
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opCreate = iota + 1
-	opEdit
-	opDelete
-	opPost
-)
-
 // New returns what the service answers and listens to.
 func New() shard.Spec {
 	s := &service{}

@@ -12,13 +12,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opRecordLinks = iota + 1001
-	opAuthorLinks
-	opMarkDistinct
-	opEraseAuthor
-)
-
 // tableLinks maps an author's ID → storedLinks.
 const tableLinks = 'L'
 

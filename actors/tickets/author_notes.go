@@ -10,11 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opChangeAuthorNote = iota + 1005
-	opAuthorNotes
-)
-
 // tableNote maps a note's ID → AuthorNote. No event or reply has a note's text, so deleting the row erases it.
 const tableNote = 'N'
 

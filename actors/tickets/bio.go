@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opSyncBio = 640
-
 type syncBioCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Ticket      domain.ID        `cbor:"2,keyasint"`

@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opEraseAccount = 530
-
 type eraseAccountCommand struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Ticket      domain.ID `cbor:"2,keyasint"`

@@ -10,8 +10,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-const opExternalTickets = 440
-
 // maxExternalTickets is how many tickets about one item are returned.
 const maxExternalTickets = 20
 

@@ -8,15 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opRegisterNotice = iota + 1010
-	opFileNotice
-	opChangeNotice
-	opSubmission
-	opNotice
-	opTicketNotices
-)
-
 var _ domain.LegalNoticeService = Client{}
 
 func (s *service) noticeHandlers() []shard.Handler {

@@ -14,20 +14,6 @@ import (
 // Name is the service's name.
 const Name = "tickets"
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opOpen = iota + 1
-	opDecide
-	opTicket
-	opClaim
-	opRelease
-	opNote
-	opEscalate
-	opCase
-	opUndo
-	opSeparateCopy
-)
-
 // New returns what the service answers and listens to. raids is the node's raid detector.
 func New(raids *raid.Detector) shard.Spec {
 	s := &service{raids: raids}

@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opOpenSignUp = 1000
-
 // OpenSignUp opens the ticket about a user's sign-up unless it exists, and returns it.
 func (c Client) OpenSignUp(ctx context.Context, u *domain.User) (domain.Ticket, error) {
 	cmd := &domain.OpenTicket{ID: u.SignUpReview.Ticket, By: domain.Principal{ID: u.ID, Name: u.Name},

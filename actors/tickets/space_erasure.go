@@ -8,12 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Codes on the wire: never reuse one.
-const (
-	opSpaceTickets = iota + 250
-	opEraseTickets
-)
-
 // spaceTickets finds the next tickets, notes and links of a deleted space.
 func (s *service) spaceTickets(v *shard.View, q *shard.SpaceScan) (shard.FoundKeys, error) {
 	return v.FindKeys(q.From, func(k shard.Key, decode func(any)) bool {

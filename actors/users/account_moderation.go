@@ -37,8 +37,6 @@ func noteRemoval(tx *shard.Tx, at *time.Time) {
 	}
 }
 
-const opNotePromotion = 642
-
 func notePromotion(tx *shard.Tx, c *domain.NotePromotion) (domain.User, error) {
 	a, err := member(&tx.View, c.User)
 	if err != nil || (c.Revoked && a.User.Promotion.Space != c.Space) {

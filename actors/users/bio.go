@@ -13,11 +13,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opSetBio = iota + 640
-	opApplyBioTicket
-)
-
 // maxRemovedBios is how many removed bios an account cannot use again. The oldest is forgotten first.
 const maxRemovedBios = 20
 

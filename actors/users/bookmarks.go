@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opSetBookmark = 790
-
 // tableBookmarks maps user ID → domain.BookmarksChanged.
 const tableBookmarks = 'b'
 

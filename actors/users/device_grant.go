@@ -8,12 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opStartDeviceGrant = iota + 360
-	opDecideDeviceGrant
-	opDeviceGrant
-)
-
 const tableDeviceGrant = 'V' // slot, user code → domain.DeviceGrant
 
 var errNoDeviceGrant = domain.Errorf(domain.NotFound, "This code is incorrect, has expired or has already been used.")

@@ -9,12 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// These go on behind opReadNotices.
-const (
-	opKeepMail = iota + opReadNotices + 1
-	opMails
-)
-
 // tableMail holds the mails that wait: id → mail. All are in one slot: they are few, and whoever sends them asks one
 // shard.
 const (

@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opChangeEmailSettings = 78
-
 // initialEmailSettings returns the settings of an account that its owner is creating.
 func initialEmailSettings(tx *shard.Tx, language string) domain.EmailSettings {
 	if tx.Format() < domain.Format6 {

@@ -10,16 +10,6 @@ import (
 	"ticketing/runtime/wire"
 )
 
-const (
-	opFactors = iota + 300
-	opBeginTOTP
-	opConfirmTOTP
-	opRemoveTOTP
-	opReplaceRecoveryCodes
-	opVerifyFactor
-	opResetFactors
-)
-
 // tableFactors maps a user ID to factors. It is separate from the account, which is read far more often.
 const tableFactors = 'F'
 

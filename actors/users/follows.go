@@ -9,8 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opChangeFollows = 77
-
 // tableFollows maps a user ID to the threads that the user follows. An emptied list stays, so that a read model which
 // reloads the state learns that it is empty.
 const tableFollows = 'w'

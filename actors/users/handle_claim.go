@@ -14,18 +14,6 @@ import (
 // claim that no account uses, which another user can take over once its lease has ended. A backup may contain the
 // account without the claim, which [Client.SweepHandles] repairs.
 
-const (
-	opClaimHandle = iota + 102
-	opRetireHandle
-	opHandleClaim
-	opHandleState
-	opAssignHandle
-	opListAccounts
-	opHandleSweep
-	opSaveHandleSweep
-	opSetMute
-)
-
 // tableHandle maps slot, keyed hash of a skeleton → handleClaim.
 const tableHandle = 'H'
 

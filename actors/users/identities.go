@@ -8,17 +8,6 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Codes of the operations on linked identities, on the wire: never reuse one.
-const (
-	opIdentities = iota + 340
-	opLinkIdentity
-	opUpdateIdentity
-	opUnlinkIdentity
-	opIdentityClaim
-	opClaimIdentity
-	opReleaseIdentity
-)
-
 var errNoIdentity = domain.Errorf(domain.NotFound, "This identity is not linked to your account.")
 
 func (a *account) identityIndex(id string) int {

@@ -8,16 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of imports from an export. They are on the wire: never reuse one.
-const (
-	opImportBaseline = iota + 560
-	opSaveImportBaseline
-	opAccountOrigin
-	opRestoreAccount
-	opRestoreAddress
-	opRestorePreferences
-)
-
 // tableBaseline maps an owner's ID and a kind of row to what the last import of an export brought.
 const tableBaseline = 'B'
 

@@ -10,13 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Operation codes of import undo. They are on the wire: never reuse one.
-const (
-	opListImported  = 170
-	opUndoImport    = 171
-	opReleaseHandle = 172
-)
-
 // unclaimed reports whether an imported account is still only a byline: nobody can sign in to it, and no operator or
 // moderator has given it a role, disabled it or suspended it.
 func unclaimed(v *shard.View, id domain.ID) bool {

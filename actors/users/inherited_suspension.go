@@ -12,8 +12,6 @@ import (
 // A suspension outlives the deletion of its account. The next account that takes one of the account's addresses, or
 // that the same SSO user creates, inherits a copy, which moderators then manage like any other suspension.
 
-const opInheritSuspension = opSetAppEmail + 1
-
 const (
 	tableInherited  = 'i' // user id → end of the suspension that the user inherited last
 	tableDeletedSSO = 'd' // slot, SSO address → id of the deleted account, while it is suspended

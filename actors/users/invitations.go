@@ -11,11 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opChangeInvitation = iota + 1002
-	opInvitations
-)
-
 // tableInvitation maps an invitation's ID → quota. All are in one slot, so that one shard can list them.
 const (
 	tableInvitation = 'I'

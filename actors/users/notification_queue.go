@@ -10,12 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opQueueNotifications = iota + 79
-	opNotifiedUpTo
-	opDueNotifications
-)
-
 // Tables of the notification email queue, all in mailSlot. They hold IDs and times, but no text and no addresses. Every
 // row that names a user or an item expires within domain.NotificationWindow.
 const (

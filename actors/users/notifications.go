@@ -9,9 +9,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// opReadNotices begins a range of codes of its own.
-const opReadNotices = 40
-
 // tableNotices holds up to when a user has read their notices: user id → time.
 const tableNotices = 'n'
 

@@ -10,15 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	opPasskeys = iota + 320
-	opAddPasskey
-	opUsePasskey
-	opRenamePasskey
-	opRemovePasskey
-	opRemovePassword
-)
-
 // tablePasskeys maps a user ID to the account's passkeys, oldest first.
 const tablePasskeys = 'W'
 

@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opChangePicture = 750
-
 func changePicture(tx *shard.Tx, c *domain.ChangePicture) (domain.PictureChange, error) {
 	a, err := pictureOwner(tx, c)
 	if err != nil {

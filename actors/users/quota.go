@@ -10,8 +10,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opSpend = 1001
-
 // tableQuota maps slot, keyed hash → quota.
 const tableQuota = 'q'
 

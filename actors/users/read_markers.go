@@ -12,8 +12,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opMarkRead = 75
-
 // tableReadMarkers maps a user ID and a post ID to a readMarker. The zero post ID holds the marker for all threads.
 const tableReadMarkers = 'r'
 

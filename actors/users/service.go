@@ -10,41 +10,6 @@ import (
 // Name is the service's name.
 const Name = "users"
 
-// Codes of the operations, on the wire: never reuse one.
-const (
-	opSignUp = iota + 1
-	opCredentials
-	opUser
-	opSetRoles
-	opStartSession
-	opRenewSession
-	opEndSession
-	opSession
-	opSessions
-	opRefreshSession
-	opSetPassword
-	opSetName
-	opSetDisabled
-	opRemoveUser
-	opStartProof
-	opResetPassword
-	opVerifyEmail
-	opSuspend
-	opGiveName
-	opWishName
-	opStartHandover
-	opAccountLog
-	opMoveEmail
-	opChangeEmail
-	opRestoreEmail
-	opClaimEmail
-	opReleaseEmail
-	opNextEmail
-	opCredentialsOf
-	opFormers
-	opProven
-)
-
 // New returns what the service answers to.
 func New() shard.Spec {
 	s := &service{}

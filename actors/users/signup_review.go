@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-const opApplySignUpTicket = 1000
-
 // applyApplication records how a new account has entered the site.
 func applyApplication(u *domain.User, a domain.Application) {
 	u.Challenge = a.Challenge

@@ -11,13 +11,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-// These go on behind opKeepMail and its like.
-const (
-	opAppUser = iota + opReadNotices + 20
-	opEnterByApp
-	opSetAppEmail
-)
-
 // Tables of apps' users, in the slot of the address that stands for them.
 const (
 	tableForeign = 'f' // slot, address → foreign
