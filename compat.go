@@ -1,8 +1,5 @@
-// Package ticketing provides backward compatibility for code that was written against releases c03cc67 and 916abab. It
-// forwards the names of those releases to package [domain], and is not extended. New code should import
-// ticketing/domain.
-//
-// This file is long because it is generated, with one entry for each released name.
+// This file forwards each name of releases c03cc67 and 916abab to package domain. It is not extended.
+
 package ticketing
 
 import (

@@ -1,0 +1,36 @@
+// Package ticketing is the root of a self-hosted discussion and moderation server whose rules are hot-swappable
+// WebAssembly plugins.
+//
+// Posts and comments travel over an event bus to the rules. Content that the rules cannot decide becomes a ticket for a
+// moderator. Each service is a set of actors whose state is replicated with Raft and stored in Pebble, behind one HTTP
+// gateway. The binary, [ticketing/cmd/ticketing], runs the same code on a single node and in a cluster.
+//
+// # Public packages
+//
+// Other modules may import these packages, whose exported names stay compatible:
+//
+//   - [ticketing/client] calls the HTTP API.
+//   - [ticketing/plugins/sdk/go] is the SDK for rules that are written in Go.
+//   - [ticketing/plugins/abi] defines the contract between the server and a rule.
+//   - [ticketing/domain] has the types, events, errors and service interfaces.
+//   - [ticketing/config] loads and validates the settings.
+//   - [ticketing/gateway] serves the API and the pages.
+//
+// # Reading the code
+//
+// Follow a comment through the server:
+//
+//  1. [ticketing/gateway/content] validates the request.
+//  2. [ticketing/actors/comments] stores the comment and emits an event, which [ticketing/runtime/shard] commits in one
+//     Raft entry.
+//  3. [ticketing/actors/moderation] decides, and runs the rules in [ticketing/plugins/host].
+//  4. [ticketing/actors/tickets] opens a ticket if the comment is held.
+//  5. [ticketing/actors/query] adds the comment to the read model, from which pages are served.
+//
+// [ticketing/node] connects these parts. docs/internals/architecture.md describes the design and its invariants.
+//
+// # Names in this package
+//
+// The names below forward to package domain, so that code written against releases c03cc67 and 916abab keeps compiling.
+// New code should import [ticketing/domain].
+package ticketing
