@@ -11,10 +11,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-const (
-	table  = '%' // bucket, month, name → row
-	opRead = 1020
-)
+const table = '%' // bucket, month, name → row
 
 type row struct {
 	Count int64     `cbor:"1,keyasint"`

@@ -27,7 +27,7 @@ func TestTablesAreDistinct(t *testing.T) {
 		}
 		ast.Inspect(f, func(n ast.Node) bool {
 			s, ok := n.(*ast.ValueSpec)
-			if !ok || len(s.Values) != 1 || !strings.HasPrefix(s.Names[0].Name, "table") {
+			if !ok || len(s.Values) != 1 || !isKeyPrefix(path, s.Names[0].Name) {
 				return true
 			}
 			letter, ok := s.Values[0].(*ast.BasicLit)
@@ -46,4 +46,13 @@ func TestTablesAreDistinct(t *testing.T) {
 	if tables < 30 {
 		t.Fatalf("only %d tables were found", tables)
 	}
+}
+
+// isKeyPrefix reports whether a constant in a file names the first byte of a table's keys. The read model calls its
+// tables kinds.
+func isKeyPrefix(path, name string) bool {
+	if filepath.Base(filepath.Dir(path)) == "query" {
+		return strings.HasPrefix(name, "kind")
+	}
+	return strings.HasPrefix(name, "table")
 }

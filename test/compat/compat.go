@@ -7,6 +7,7 @@
 //   - commands.txt: commands and flags (cmd/ticketing)
 //   - settings.txt: settings with their defaults and environment variables (settings_test.go)
 //   - metrics.txt: metrics and their labels (node)
+//   - protocol.txt: the numbers that nodes exchange (protocol)
 //   - guests, verdicts.txt: compiled plugins and their verdicts (guests_test.go)
 //
 // Nothing that was released is ever removed; see CONTRIBUTING.md.

@@ -24,7 +24,8 @@ data=test/compat/testdata/$release names=test/compat/names/$release
 rm -rf "$data" "$names"
 mkdir -p "$data/guests" "$names"
 go run ./test/compat/names "$names"
-go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./test/compat ./cmd/ticketing ./node -args -release "$release"
+go test -mod=mod -vet=off -count=1 -run 'Stays?$' ./test/compat ./test/compat/protocol ./cmd/ticketing ./node \
+	-args -release "$release"
 for folder in "$data" "$names"; do
 	rm -rf "${here:?}/$folder"
 	cp -R "$folder" "$here/$folder"
