@@ -16,7 +16,7 @@ func TestExportKeepsTheGroundsOfAutomatedDecisions(t *testing.T) {
 	id := must(ann.CreatePost(from.ctx, "", "Touring", "Which bicycle?")).ID
 	wantStatus := func(status domain.Status) {
 		t.Helper()
-		from.equal("the post's status", must(ann.Post(from.ctx, id)).Status, status)
+		from.until("the post is "+status.String(), func() bool { return must(ann.Post(from.ctx, id)).Status == status })
 	}
 	wantStatus(domain.Approved)
 	must(from.Operator.StartBulkAction(from.ctx, client.NewBulkAction{Action: domain.BulkRemove,

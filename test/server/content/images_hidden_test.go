@@ -37,14 +37,13 @@ func TestVisitorsGetNoBlockedImage(t *testing.T) {
 	f.approve(f.comment(f.ann.Client, client.AttachmentRef{ID: uploaded.ID}))
 	mirrored := must(f.ann.UploadImage(ctx, testimage.JPEG(testimage.Mirror(testimage.Photo(1, 800, 600))))).ID
 	near := f.comment(f.ann.Client, client.AttachmentRef{ID: mirrored})
-	must(f.Operator.BlockImage(ctx, client.NewImageBlock{ImageToBlock: client.ImageToBlock{
-		Hashes: &client.ImageHashes{SHA256: fmt.Sprintf("%x", sha256.Sum256(photo(1)))}}}))
+	f.blockImage(client.ImageToBlock{Hashes: &client.ImageHashes{SHA256: fmt.Sprintf("%x", sha256.Sum256(photo(1)))}})
 	f.equal("the URL of the upload", f.Do(t, "", "GET", uploaded.URL, "").Status, 404)
 	f.equal("an unattached copy", f.Do(t, "", "GET", draft.URL, "").Status, 404)
 	f.wantSigned("blocked", uploaded.ID, 404)
 	f.wantViewers("blocked", uploaded.ID, "ann", "operator")
 
-	must(f.Operator.BlockImage(ctx, client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: uploaded.ID}}))
+	f.blockImage(client.ImageToBlock{ID: uploaded.ID})
 	f.wantSigned("a held near match", mirrored, 200)
 	must(f.Operator.RemoveComment(ctx, f.post, near.ID, "*", "The same image."))
 	f.wantSigned("a rejected near match", mirrored, 404)
@@ -59,8 +58,15 @@ func TestVisitorsGetNoBlockedImage(t *testing.T) {
 func (f *forum) blockPhoto(seed int) domain.ID {
 	image := f.upload(f.Operator, seed)
 	f.comment(f.Operator, image)
-	block := client.NewImageBlock{ImageToBlock: client.ImageToBlock{ID: image.ID}}
-	return must(f.Operator.BlockImage(f.t.Context(), block)).ID
+	return f.blockImage(client.ImageToBlock{ID: image.ID})
+}
+
+// blockImage blocks an image, and returns the action once it has finished.
+func (f *forum) blockImage(image client.ImageToBlock) domain.ID {
+	ctx := f.t.Context()
+	id := must(f.Operator.BlockImage(ctx, client.NewImageBlock{ImageToBlock: image})).ID
+	f.until("the block has finished", func() bool { return !must(f.Operator.BulkAction(ctx, id)).State.Active() })
+	return id
 }
 
 func mirroredPhoto(seed uint64) []byte {

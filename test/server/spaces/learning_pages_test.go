@@ -17,6 +17,7 @@ import (
 type pageReader struct {
 	*site
 	token, page string
+	path        string // of the page, after redirects
 }
 
 func (r *pageReader) open(path string, texts ...string) { r.t.Helper(); r.load("GET", path, "", texts) }
@@ -24,10 +25,23 @@ func (r *pageReader) open(path string, texts ...string) { r.t.Helper(); r.load("
 func (r *pageReader) load(method, path, body string, texts []string) {
 	r.t.Helper()
 	response := r.Follow(r.t, r.token, method, path, body)
-	if r.page = response.Body; response.Status != 200 {
+	r.page = response.Body
+	r.path = response.Path
+	if response.Status != 200 {
 		r.t.Fatalf("%s %s: status %d: %s", method, path, response.Status, r.page)
 	}
 	r.contains(path, r.page, texts...)
+}
+
+// awaitBulkAction reloads the page of a bulk action until the action has finished, and then checks for texts. A request
+// works on the action for only two seconds, and leaves the rest to a background job.
+func (r *pageReader) awaitBulkAction(space string, texts ...string) {
+	r.t.Helper()
+	r.until("the bulk action has finished", func() bool {
+		r.open(r.path + "?space=" + space)
+		return !strings.Contains(r.page, "<progress")
+	})
+	r.contains(r.path, r.page, texts...)
 }
 
 // find returns the first group of a pattern in the page.
@@ -70,7 +84,7 @@ func (s *site) storeJobPosts(space string, n int) {
 	must(s.Operator.JudgeMany(s.ctx, space, all))
 }
 
-func TestTeachAPolicyWithoutScripts(t *testing.T) {
+func TestStoryTeachAPolicyWithoutScripts(t *testing.T) {
 	t.Parallel()
 	const page, item = "/moderation/learning/no-job-posts?space=chess", `id="item"[^>]*>([^<]*)`
 	s := newSite(t)
@@ -92,11 +106,13 @@ func TestTeachAPolicyWithoutScripts(t *testing.T) {
 	s.contains("after 50 answers", mia.page, "That should be enough")
 	mia.submit("Finish", "", "It would have found", "Only an operator")
 	matches := mia.find(`Send (\d+) past matches`)
-	mia.submit("past matches", "", `id="changed">`+matches+"<")
+	mia.submit("past matches", "")
+	mia.awaitBulkAction("chess", `id="changed">` + matches + "<")
 	s.equal("offers a rule for all content", strings.Contains(mia.page, "Save as a rule"), false)
 	ola.open("/queue?space=chess&kind=held")
 	ola.open(ola.find(`href="(/queue/\w{26})`), "Resembles content", `value="No job posts" selected`)
-	mia.submit("Undo", "", `id="reverted">`+matches+"<")
+	mia.submit("Undo", "")
+	mia.awaitBulkAction("chess", `id="reverted">` + matches + "<")
 
 	ola.open("/admin?space=chess", "A learned policy needs your decision", page)
 	ola.open("/queue?space=chess&kind=rule")
