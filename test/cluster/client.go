@@ -81,6 +81,9 @@ func (c *Client) with(timeout time.Duration) *Client {
 	return o
 }
 
+// Token returns the user's current access token.
+func (c *Client) Token() string { return c.user.present() }
+
 // expire makes the next request meet the end of the user's token.
 func (c *Client) expire() {
 	c.user.mu.Lock()

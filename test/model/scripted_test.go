@@ -45,7 +45,7 @@ func TestLockedMergeSequence(t *testing.T) {
 	})
 }
 
-func TestSampleSequence(t *testing.T) {
+func TestStorySampleSequence(t *testing.T) {
 	write := []string{"post", "post", "comment", "comment", "comment"}
 	script := slices.Concat(write, []string{"try thresholds"}, write, slices.Repeat([]string{"delete"}, 8))
 	playScript(t, script, []uint64{aDay}, func(w *world) bool {

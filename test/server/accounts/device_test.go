@@ -71,7 +71,7 @@ func (s *server) wantPollError(deviceCode, want string) {
 	}
 }
 
-func TestDeviceGrantWithAnOAuthLibrary(t *testing.T) {
+func TestStoryDeviceGrantWithAnOAuthLibrary(t *testing.T) {
 	s := newServer(t)
 	ann := s.signUp("ann@example.org")
 	conf := oauth2.Config{ClientID: "any", Endpoint: oauth2.Endpoint{DeviceAuthURL: s.URL + "/api/device/code",

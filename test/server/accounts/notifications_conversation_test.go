@@ -14,7 +14,7 @@ import (
 
 var top domain.ID // the parent of a top-level comment
 
-func TestOneEmailForEachCommentAndRecipient(t *testing.T) {
+func TestStoryOneEmailForEachCommentAndRecipient(t *testing.T) {
 	t.Parallel()
 	f := newForum(t)
 	cy, dee := f.member("Cy"), f.member("Dee")

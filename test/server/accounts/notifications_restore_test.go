@@ -12,7 +12,7 @@ import (
 
 // A restore with more shards keeps follows, mentions and settings. The new read model has the same notifications, and
 // neither it nor the old event logs cause an email.
-func TestRestoreKeepsFollowsAndSendsNothingAgain(t *testing.T) {
+func TestStoryRestoreKeepsFollowsAndSendsNothingAgain(t *testing.T) {
 	t.Parallel()
 	f := newForum(t)
 	cy, dee := f.member("Cy"), f.member("Dee")

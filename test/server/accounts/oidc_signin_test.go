@@ -17,7 +17,7 @@ import (
 	"ticketing/test/testutil/fakeidp"
 )
 
-func TestSignIn(t *testing.T) {
+func TestStorySignIn(t *testing.T) {
 	w := newWorld(t)
 	none := domain.OIDCProvider{}
 	w.run("identity is issuer plus subject", none, identifiesBySubject)

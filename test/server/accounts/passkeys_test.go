@@ -36,7 +36,7 @@ func passkeysIn(b *passkeytest.Browser) []client.Passkey {
 	return out.Items
 }
 
-func TestPasskeySignIn(t *testing.T) {
+func TestStoryPasskeySignIn(t *testing.T) {
 	s := newServer(t)
 	ann, bob := s.signUp("ann@example.org"), s.signUp("bob@example.org")
 	home := s.withPassword(ann)

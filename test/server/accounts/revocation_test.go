@@ -16,7 +16,7 @@ func (s *server) resetLink(u user) object {
 	return object{"token": s.link(u.email, "/reset"), "password": newPassword}
 }
 
-func TestNewPasswordRevokesPendingLinks(t *testing.T) {
+func TestStoryNewPasswordRevokesPendingLinks(t *testing.T) {
 	s := newServer(t)
 	const confirm = "/api/users/reset/confirm"
 	for _, way := range []string{"change", "reset", "handover"} {

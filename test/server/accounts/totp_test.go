@@ -117,7 +117,7 @@ func secondStep(b *widgetauth.Browser, page widgetauth.Response, code string) wi
 
 func isSignedIn(b *widgetauth.Browser) bool { return b.Do("GET", "/api/users/me", "").Status == 200 }
 
-func TestTOTPEnrollment(t *testing.T) {
+func TestStoryTOTPEnrollment(t *testing.T) {
 	s := newTOTPServer(t)
 	e := &enrolled{user: s.signUp("ann@example.org")}
 	confirm := func(code string) response {

@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestMergedThreadsShowAllComments(t *testing.T) {
+func TestStoryMergedThreadsShowAllComments(t *testing.T) {
 	t.Parallel()
 	s := newEmbedSite(t)
 	ada, bob := s.member("ada"), s.member("bob")

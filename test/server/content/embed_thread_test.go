@@ -12,7 +12,7 @@ import (
 	"ticketing/test/testutil/widgetauth"
 )
 
-func TestFirstCommentCreatesOneThread(t *testing.T) {
+func TestStoryFirstCommentCreatesOneThread(t *testing.T) {
 	t.Parallel()
 	s := newEmbedSite(t)
 	ada, page := s.member("ada"), at("/hello/")

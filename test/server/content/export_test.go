@@ -11,7 +11,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestRoundTrip(t *testing.T) {
+func TestStoryRoundTrip(t *testing.T) {
 	t.Parallel()
 	from, to := newExportSite(t), newExportSite(t)
 	ann, thread := from.fillBlog()

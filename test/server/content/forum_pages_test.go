@@ -49,7 +49,7 @@ func (f forumPages) submit(token, path, form string) int {
 	return f.Follow(f.t, token, "POST", path, form).Status
 }
 
-func TestThreadPage(t *testing.T) {
+func TestStoryThreadPage(t *testing.T) {
 	t.Parallel()
 	f, ctx := forumPages{testserver.Start(t), t}, t.Context()
 	ada, bob, operator := f.member("Ada"), f.member("Bob"), f.Operator.Token()

@@ -37,7 +37,7 @@ func TestUploadIsUprightWithoutMetadata(t *testing.T) {
 	f.contains(f.Do(t, "", "GET", "/search?q=tall", "").Body, "<mark>tall</mark>")
 }
 
-func TestImageIsAsVisibleAsItsComment(t *testing.T) {
+func TestStoryImageIsAsVisibleAsItsComment(t *testing.T) {
 	f := newForum(t)
 	first, second := f.upload(f.ann.Client, 1), f.upload(f.ann.Client, 2)
 	f.wantViewers("not attached", first.ID, "ann")

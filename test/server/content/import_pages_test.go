@@ -77,7 +77,7 @@ func gzipped(text string, times int) []byte {
 	return bytes.Repeat(member.Bytes(), times)
 }
 
-func TestUploadPreviewImportAndUndo(t *testing.T) {
+func TestStoryUploadPreviewImportAndUndo(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)
 	if _, err := s.Operator.CreateSpace(t.Context(), "blog", "Blog"); err != nil {

@@ -54,7 +54,7 @@ func TestMatrixCallbacks(t *testing.T) {
 	s.equal("another space", status, 403)
 }
 
-func TestMatrixMessages(t *testing.T) {
+func TestStoryMatrixMessages(t *testing.T) {
 	t.Parallel()
 	s := newAdapterSite(t, "")
 	const (

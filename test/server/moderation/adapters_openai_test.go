@@ -53,7 +53,7 @@ func flags(results []result) (all []bool) {
 	return all
 }
 
-func TestModerationInputs(t *testing.T) {
+func TestStoryModerationInputs(t *testing.T) {
 	t.Parallel()
 	s := newAdapterSite(t, "prompts")
 	part := func(text string) any { return map[string]string{"type": "text", "text": text} }

@@ -21,7 +21,7 @@ func (s *site) create(by *client.Client, name, word string) {
 	s.open(by, edit).submit(edit, "name", name, "c1-text", word, "state", "on").expect(http.StatusOK, name)
 }
 
-func TestBuildRuleWithoutJavaScript(t *testing.T) {
+func TestStoryBuildRuleWithoutJavaScript(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	mona := s.user("mona", "chess", "moderator")

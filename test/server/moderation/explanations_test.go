@@ -22,7 +22,7 @@ import (
 const newLinks = `{"name":"New links","when":{"all":[{"field":"links.domain","op":"inDomains","value":"sho.example"},
 	{"field":"author.ageHours","op":"lt","value":24}]}}`
 
-func TestExplainsBuiltInAndBuilderRules(t *testing.T) {
+func TestStoryExplainsBuiltInAndBuilderRules(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, 1)
 	mia := s.user("mia", "chess", "moderator")

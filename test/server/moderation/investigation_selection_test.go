@@ -22,7 +22,7 @@ func (s *bulkSite) sanctions(author domain.ID) (kinds []string) {
 	return kinds
 }
 
-func TestBulkRemovalSparesResultsAndBansAuthors(t *testing.T) {
+func TestStoryBulkRemovalSparesResultsAndBansAuthors(t *testing.T) {
 	t.Parallel()
 	s := newBulkSite(t)
 	names := []string{"spammer", "warned", "banned", "innocent", "approved"}

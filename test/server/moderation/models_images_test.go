@@ -94,7 +94,7 @@ func phonePhoto(seed uint64, width, height int) client.JudgedImage {
 	return client.JudgedImage{Data: testimage.PhonePhoto(testimage.Photo(seed, width, height))}
 }
 
-func TestModelReceivesImagesOnlyAfterOptingIn(t *testing.T) {
+func TestStoryModelReceivesImagesOnlyAfterOptingIn(t *testing.T) {
 	t.Parallel()
 	for _, format := range []string{domain.ModelFormatChat, domain.ModelFormatModerations} {
 		t.Run(format, func(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 )
 
 // The subtests share a server, because each server compiles the JavaScript engine.
-func TestEditorWithoutJavaScript(t *testing.T) {
+func TestStoryEditorWithoutJavaScript(t *testing.T) {
 	t.Parallel()
 	site := startScriptEditor(t).site
 	for name, test := range map[string]func(*testing.T, *scriptPage){

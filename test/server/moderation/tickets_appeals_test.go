@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestEachDecisionCanBeAppealedOnce(t *testing.T) {
+func TestStoryEachDecisionCanBeAppealedOnce(t *testing.T) {
 	t.Parallel()
 	s := newQueueSite(t)
 	s.addRule("harbour", "reject", "")

@@ -11,7 +11,7 @@ import (
 
 const crisisStatement = "I can't go on. I am going to kill myself tonight."
 
-func TestCrisisOpensAnUrgentTicket(t *testing.T) {
+func TestStoryCrisisOpensAnUrgentTicket(t *testing.T) {
 	t.Parallel()
 	s := newQueueSite(t)
 	author := s.member("Ada")

@@ -35,7 +35,7 @@ func (s *queueSite) awaitErased(texts map[string][]string, erase func()) {
 	}
 }
 
-func TestDeletionErasesCopies(t *testing.T) {
+func TestStoryDeletionErasesCopies(t *testing.T) {
 	t.Parallel()
 	s := newQueueSite(t)
 	events := "/api/webhooks/" + must(s.Operator.CreateWebhook(s.ctx, client.NewWebhook{})).ID.String() + "/events"

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestReportsAreDecidedInTheQueueAndTheThread(t *testing.T) {
+func TestStoryReportsAreDecidedInTheQueueAndTheThread(t *testing.T) {
 	t.Parallel()
 	s := newQueueSite(t)
 	author, reporter := s.moderator("Ada"), s.member("Bea")

@@ -66,7 +66,7 @@ func (s *site) crawlNavigation(token, start string) string {
 	return labels
 }
 
-func TestAdminNavigation(t *testing.T) {
+func TestStoryAdminNavigation(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	operator, sam := s.Operator.Token(), s.person("sam", "")

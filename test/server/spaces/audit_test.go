@@ -86,7 +86,7 @@ func (s *site) auditExport(trust auditlog.Trust) (string, auditlog.Report) {
 	return string(text), must(auditlog.Verify(bytes.NewReader(text), trust))
 }
 
-func TestAuditRecordsStaffActions(t *testing.T) {
+func TestStoryAuditRecordsStaffActions(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada := s.person("ada", "member", "chess")

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-func TestBio(t *testing.T) {
+func TestStoryBio(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.person("Ann", "member", "chess"), s.person("Bob", "moderator", "chess")

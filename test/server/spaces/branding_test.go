@@ -68,7 +68,7 @@ func TestAccentIsInherited(t *testing.T) {
 	s.equal("the site after a reset", must(s.Operator.Branding(s.ctx)), client.Branding{})
 }
 
-func TestAppearanceForm(t *testing.T) {
+func TestStoryAppearanceForm(t *testing.T) {
 	t.Parallel()
 	s := newPublicSite(t)
 	const path = "/appearance?space=golf"

@@ -28,7 +28,7 @@ func (s *site) markdownComment(by person, post, parent domain.ID, text string) (
 	return m
 }
 
-func TestQuotesCountOnlyIfForged(t *testing.T) {
+func TestStoryQuotesCountOnlyIfForged(t *testing.T) {
 	t.Parallel()
 	s, top := newSite(t), domain.ID{}
 	ann := s.person("Ann", "member", "chess")
@@ -68,7 +68,7 @@ func TestQuotesCountOnlyIfForged(t *testing.T) {
 	s.expect(bob.Token(), "GET", fmt.Sprintf("/posts/%s?quote=%[1]s", post), "", 200, "&gt; Which maps do you use?")
 }
 
-func TestLikesAreGroupedAndBookmarksPrivate(t *testing.T) {
+func TestStoryLikesAreGroupedAndBookmarksPrivate(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann, bob, cy := s.person("Ann", "member", "chess"), s.person("Bob", "member", "chess"), s.person("Cy", "member", "chess")

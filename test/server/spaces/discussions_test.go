@@ -20,7 +20,7 @@ func titles(l client.List[client.Post], err error) (all []string) {
 }
 
 // Feeds, search and statistics are each space's own, and a private one is there for its members alone.
-func TestDiscussions(t *testing.T) {
+func TestStoryDiscussions(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, bob := s.person("ada", "member", "chess", "golf"), s.person("bob", "member", "chess")
@@ -116,7 +116,7 @@ func TestQueue(t *testing.T) {
 }
 
 // Streams and webhooks tell of a space only those whom it concerns.
-func TestEvents(t *testing.T) {
+func TestStoryEvents(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.person("ola", "operator", "chess")

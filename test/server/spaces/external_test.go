@@ -48,7 +48,7 @@ func (g game) decide(ticket domain.ID, author, id, outcome, action string) (item
 }
 
 // The cases share one server, and each has a space of its own.
-func TestExternalContent(t *testing.T) {
+func TestStoryExternalContent(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, func(c *config.Config) { c.Shards = 2 })
 	for _, tc := range []struct {

@@ -18,7 +18,7 @@ func (s *site) decided(b *widgetauth.Browser, token, path string) (r widgetauth.
 	return r
 }
 
-func TestGuestComments(t *testing.T) {
+func TestStoryGuestComments(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada := s.person("ada", "")

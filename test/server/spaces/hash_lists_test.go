@@ -26,7 +26,7 @@ func (s *site) hashes(c *client.Client, name string, version uint64) (letters st
 	return letters
 }
 
-func TestHashListVersions(t *testing.T) {
+func TestStoryHashListVersions(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	moe := s.as(s.person("moe", "moderator", "chess").Token(), "chess")

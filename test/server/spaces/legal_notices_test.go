@@ -73,7 +73,7 @@ func nextToSender(mails *mailtest.Server) (m mailtest.Mail) {
 	return m
 }
 
-func TestEverySenderGetsAnAnswer(t *testing.T) {
+func TestStoryEverySenderGetsAnAnswer(t *testing.T) {
 	t.Parallel()
 	mails := mailtest.New(t, mailtest.Plain)
 	s := newSite(t, withSMTP(mails))

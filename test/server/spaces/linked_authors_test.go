@@ -60,7 +60,7 @@ func (s *site) linked(by *client.Client, t client.Ticket) (all []string) {
 	return all
 }
 
-func TestBannedMemberReturns(t *testing.T) {
+func TestStoryBannedMemberReturns(t *testing.T) {
 	t.Parallel()
 	s := newSite(t, behindProxy)
 	sam := s.visitor("sam@example.org", "2001:db8:1:1::1")

@@ -20,7 +20,7 @@ func isLocked(_ any, err error) bool {
 	return must(false, err)
 }
 
-func TestPinAndLock(t *testing.T) {
+func TestStoryPinAndLock(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess"), s.person("moe", "moderator", "chess")

@@ -89,7 +89,7 @@ func TestPolicies(t *testing.T) {
 	s.equal("inherited again", must(chess.Policies(s.ctx)).Strikes.Days, 90)
 }
 
-func TestStrikesAndStatements(t *testing.T) {
+func TestStoryStrikesAndStatements(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann, bob := s.person("Ann", "member", "chess", "golf"), s.person("Bob", "member", "chess")

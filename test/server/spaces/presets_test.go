@@ -54,7 +54,7 @@ func (s *site) presetsInEffect(space string) (names []string) {
 }
 
 // Every preset has its effect whichever one came before it, and leaves other spaces alone.
-func TestPresets(t *testing.T) {
+func TestStoryPresets(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	want := map[string]string{"forum": forumActions, "chat": chatActions, "strict": strictActions,

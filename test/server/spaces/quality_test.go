@@ -66,7 +66,7 @@ func TestQualitySettings(t *testing.T) {
 	s.equal("inherited again", must(chess.QualitySettings(s.ctx)), "{{100 100 100} true}")
 }
 
-func TestSecondReviewIsBlind(t *testing.T) {
+func TestStorySecondReviewIsBlind(t *testing.T) {
 	t.Parallel()
 	s := moderatedSite(t)
 	ann, moe, mia := s.person("Ann", "member", "chess"), s.person("Moe", "moderator", "chess"),

@@ -28,7 +28,7 @@ func (s *site) pageSays(by person, method, path, form string, status int, parts 
 	return page
 }
 
-func TestRaidOfExternalContent(t *testing.T) {
+func TestStoryRaidOfExternalContent(t *testing.T) {
 	t.Parallel()
 	const text, copies = "<b>Everyone</b> knows that the old committee closed the voting thread early, friend ", 55
 	s := newSite(t)

@@ -28,7 +28,7 @@ func (s *site) ticketsAre(want domain.TicketState, tickets ...client.Ticket) {
 	}
 }
 
-func TestRecallInASpace(t *testing.T) {
+func TestStoryRecallInASpace(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess"), s.as(s.person("moe", "moderator", "chess").Token(), "chess")

@@ -179,7 +179,7 @@ func TestListPages(t *testing.T) {
 	s.expect(token, "GET", page, "", 404)
 }
 
-func TestShadowAndHistoryInASpace(t *testing.T) {
+func TestStoryShadowAndHistoryInASpace(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	action, ola := s.verdicts(), s.as(s.person("ola", "operator", "chess").Token(), "chess")
@@ -215,7 +215,7 @@ func TestShadowAndHistoryInASpace(t *testing.T) {
 	s.expect(ola.Token(), "GET", "/spaces/chess/rules?text=patzer", "", 200, "reject")
 }
 
-func TestBacktestInASpace(t *testing.T) {
+func TestStoryBacktestInASpace(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ola, gus := s.as(s.person("ola", "operator", "chess").Token(), "chess"), s.person("gus", "operator", "golf")

@@ -23,7 +23,7 @@ func line(id, text string) client.JudgedText {
 }
 
 // A space's operators give it rules and lists beside the server's, which only the server's operators switch off.
-func TestRulesOfASpace(t *testing.T) {
+func TestStoryRulesOfASpace(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, ola := s.person("ada", "member", "chess", "golf"), s.as(s.person("ola", "operator", "chess").Token(), "chess")

@@ -40,7 +40,7 @@ func (s *site) submitSanctionForm(by person, path string, form url.Values) {
 	}
 }
 
-func TestBanRemovesContentAndUndoRestoresIt(t *testing.T) {
+func TestStoryBanRemovesContentAndUndoRestoresIt(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	spammer, ada := s.person("sid", "member", "chess", "golf"), s.person("ada", "member", "chess", "golf")

@@ -18,7 +18,7 @@ func (s *site) join(name, invitation string) int {
 		client.NewAccount{Email: name + "@example.org", Password: password, Invitation: invitation}))
 }
 
-func TestInvitations(t *testing.T) {
+func TestStoryInvitations(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	widget := s.embedding("", domain.GuestsAllowed)

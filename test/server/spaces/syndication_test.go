@@ -68,7 +68,7 @@ func (s *site) wantPostStatus(by person, id domain.ID, want domain.Status) {
 	s.equal("the post's status", must(by.Thread(s.ctx, id, client.Page{})).Post.Status, want)
 }
 
-func TestFeeds(t *testing.T) {
+func TestStoryFeeds(t *testing.T) {
 	t.Parallel()
 	s := newPublicSite(t)
 	s.equal("entries of an empty site", len(s.atom("/feed.atom").Items), 0)

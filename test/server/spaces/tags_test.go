@@ -35,7 +35,7 @@ func titlesOf(list client.List[client.Topic], err error) (titles []string) {
 	return titles
 }
 
-func TestTaggedTopics(t *testing.T) {
+func TestStoryTaggedTopics(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, moe := s.person("ada", "member", "chess"), s.person("moe", "moderator", "chess")

@@ -21,7 +21,7 @@ func (s *site) topics(c *client.Client) (all []string) {
 }
 
 // The topic list and search cover exactly the spaces that the caller can read, with the caller's role in each.
-func TestTopicsAndSearchAcrossSpaces(t *testing.T) {
+func TestStoryTopicsAndSearchAcrossSpaces(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	must(s.Operator.ChangeSpace(s.ctx, "golf", domain.SpaceChange{Public: new(true)}))

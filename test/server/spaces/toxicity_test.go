@@ -41,7 +41,7 @@ func TestVerdictLabelsAnUnsupportedLanguage(t *testing.T) {
 	}
 }
 
-func TestPerspectiveLanguagesOfTheBuiltinRule(t *testing.T) {
+func TestStoryPerspectiveLanguagesOfTheBuiltinRule(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	const refused = "LANGUAGE_NOT_SUPPORTED_BY_ATTRIBUTE"

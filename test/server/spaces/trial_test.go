@@ -46,7 +46,7 @@ func (g game) reviewSamples(n int, violation func(text string) bool) {
 
 func (g game) trial() client.TrialReport { return must(g.api.Trial(g.ctx, g.space)) }
 
-func TestTrialEnforcesNothing(t *testing.T) {
+func TestStoryTrialEnforcesNothing(t *testing.T) {
 	t.Parallel()
 	s := moderatedSite(t)
 	g, op := s.game("chess"), s.Operator.Token()

@@ -181,7 +181,7 @@ func TestTuningPredictsTheQueue(t *testing.T) {
 		len(held), missed, got.Proposal.Missed, len(fresh), missedFresh)
 }
 
-func TestTuningInASpace(t *testing.T) {
+func TestStoryTuningInASpace(t *testing.T) {
 	t.Parallel()
 	s := newTuningSite(t)
 	olga, moe := s.person("Olga", "operator", "chess"), s.person("Moe", "moderator", "chess")

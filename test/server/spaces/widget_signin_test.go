@@ -44,7 +44,7 @@ func (s *site) responds(what string, r widgetauth.Response, status int) widgetau
 
 func commentsOf(post client.Post) string { return "/api/posts/" + post.ID.String() + "/comments" }
 
-func TestWidgetSignIn(t *testing.T) {
+func TestStoryWidgetSignIn(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ada, b := s.person("ada", "member", "chess"), s.embedding("chess", domain.GuestsOff)

@@ -19,7 +19,7 @@ func (s *site) widgetJWT(app client.App, changes jwt.MapClaims) string {
 	return must(jwt.NewWithClaims(jwt.SigningMethodHS256, claims).SignedString([]byte(app.Secret)))
 }
 
-func TestWidgetSingleSignOn(t *testing.T) {
+func TestStoryWidgetSingleSignOn(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	app, b := must(s.Operator.CreateApp(s.ctx, client.NewApp{Name: "Blog"})), s.embedding("", domain.GuestsOff)
