@@ -1,4 +1,4 @@
-# Each target is described above it. Tools are pinned in go.mod and run with `go tool`.
+# make help prints the description above each target. Tools are pinned in go.mod and run with `go tool`.
 SHELL := /bin/bash
 GO    ?= go
 DATA  ?= data
@@ -16,12 +16,20 @@ export GOFLAGS := $(shell $(GO) env GOFLAGS 2>/dev/null) -trimpath -gcflags=all=
 export CGO_ENABLED = 0
 
 .PHONY: run cluster demo check lint-api vulncheck bench bench-peers
-.PHONY: rules spam toxicity build install deps fuzz same screenshots package
+.PHONY: help rules build install deps fuzz same screenshots package
+
+### Building and running
 
 ## build: build bin/ticketing
 build:
 	@test -e bin/ticketing || echo "The first build takes several minutes. Later builds reuse its work."
 	GOGC=400 $(GO) build -ldflags='-s -w' -o bin/ticketing ./cmd/ticketing
+
+## help: list the targets
+help:
+	@awk '/^### / { printf "%s%s\n", groups++ ? "\n" : "", substr($$0, 5) } \
+		/^## / { colon = index($$0, ":"); printf "  %-19s%s\n", substr($$0, 4, colon - 4), substr($$0, colon + 1) }' \
+		$(MAKEFILE_LIST)
 
 ## install: build the binary, and copy it to /usr/local/bin, or to the bin directory of PREFIX=…
 # Under sudo, Go is often not on the PATH and its caches are empty, so the binary that make build has left is used.
@@ -57,6 +65,8 @@ deps:
 ## package: build a .deb and a .tar.gz in dist; ARCH=arm64 or ARCH=amd64 selects another architecture
 package:
 	mkdir -p dist && ./deploy/packaging/build.sh dist
+
+### Linters and generated files
 
 # The linters also check files behind these build tags.
 TAGS := integration,chaos,netns,released,mutants,peers
@@ -129,59 +139,12 @@ vulncheck:
 rules: deps
 	$(GO) run ./plugins/buildwasm
 
-# The public data sets are downloaded to REPOS. RELEASE is the last release.
-REPOS    ?= bin/repositories
-RELEASE  := c4763763
-MODEL    ?= bin/model
-DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
-.PHONY: scorecard learning corpus model
-
-bin/python:
-	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
-
-bin/ticketing-$(RELEASE):
-	mkdir -p bin/_release && git archive $(RELEASE) | tar -x -C bin/_release
-	$(GO) -C bin/_release build -buildvcs=false -o ../$(@F) ./cmd/ticketing && rm -r bin/_release
-
-## scorecard: measure the error rates on public data, and update the manual; MODEL= skips the local model and only prints
-scorecard: build bin/python bin/ticketing-$(RELEASE)
-	$(if $(MODEL),./bin/ticketing model download $(MODEL))
-	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing-$(RELEASE) bin/ticketing $(MODEL)
-
-## learning: measure the error rates and the cost of learned policies in simulations; MODEL= skips the local model
-SIMULATE := $(GO) test ./plugins/trainer/learning -timeout 0 -run '^$$' -sites $(CURDIR)/bin/sites
-learning: build bin/python
-	$(DATASETS) plugins/trainer/scorecard/learning_sites.py $(REPOS) bin/sites
-	$(SIMULATE) -bench 'Cost|Sites/^[a-z]+$$'
-	$(if $(MODEL),./bin/ticketing model download $(MODEL))
-	$(if $(MODEL),$(SIMULATE) -bench 'Sites/^[a-z]+$$/queue' -model $(abspath $(MODEL)))
-
-## corpus: merge the labeled text; DATA=… is the folder with the toxicity data
-corpus: bin/python
-	$(DATASETS) plugins/trainer/corpus/build.py $(DATA) $(REPOS) bin/corpus.csv.gz
-
-## spam: retrain and evaluate the spam model (1 min); takes DATA and REPOS, like make corpus
-spam: corpus
-	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
-	$(GO) run ./plugins/trainer/spam/train bin/corpus.csv.gz bin/wordfreq-3.1.1-py3-none-any.whl
-	$(MAKE) rules
-
-## model: retrain the local model and write its card (30 min on 2 cores); takes DATA and REPOS, and needs micromamba
-model: corpus
-	./plugins/trainer/encoder/run.sh bin/corpus.csv.gz
-	$(MAKE) scorecard
-
 ## engine: rebuild the committed JavaScript engine from the pinned QuickJS release; needs cargo to download it
 .PHONY: engine
 engine: deps
 	$(GO) run ./plugins/buildwasm engine
 
-## toxicity: retrain the toxicity model and write its card; DATA=… is the folder with the labeled data. Needs pip
-toxicity:
-	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
-	git show 916abab:plugins/rules/toxicity/toxicity.wasm > bin/toxicity-released.wasm
-	$(GO) run ./plugins/trainer/toxicity/train $(DATA) bin/wordfreq-3.1.1-py3-none-any.whl bin/toxicity-released.wasm \
-		plugins/rules/toxicity
+### Tests and benchmarks
 
 # These packages drive real processes, browsers and proxies. The race detector does not see into those.
 PROCESSES := ticketing/test/cluster ticketing/test/contract
@@ -215,16 +178,20 @@ TEST     = $(GOTEST) -vet=off -timeout 30m $(if $(CI),-count=1)
 # Some packages mostly wait for timers, so one more runs than there are cores.
 JOBS    ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 PARTS   := test-processes test-tools test-race
-TESTS   := test test-full test-integration test-peers test-lag race faults chaos mutants $(PARTS)
+TESTS   := test test-short test-full test-integration test-peers test-lag race faults chaos mutants $(PARTS)
 .PHONY: $(TESTS)
 
 $(TESTS): export GORACE = atexit_sleep_ms=0
 # Tests collect garbage as rarely as the server does.
 $(TESTS): export GOGC = 220
 
-## test: run the unit and in-process tests, with samples of the exhaustive ones unless CI is set; needs only Go
+## test: test the core packages, the packages that you changed, and one story per feature; needs only Go
 test:
-	$(TEST) -p $(JOBS) $(if $(CI),,-short) $(UNIT)
+	@$(GO) run ./test/quick -integration '$(PROCESSES) $(TOOLED)' $(TEST) -p $(JOBS) -short
+
+## test-short: run all unit and in-process tests, with samples of the exhaustive ones
+test-short:
+	$(TEST) -p $(JOBS) -short $(UNIT)
 
 ## test-full: run the unit and in-process tests in full
 test-full:
@@ -322,3 +289,5 @@ mutants:
 fuzz:
 	@for p in $$($(GO) list ./...); do for f in $$($(GO) test -list '^Fuzz' $$p | grep '^Fuzz'); do \
 	echo "$$p $$f"; $(GO) test -run '^$$' -fuzz "^$$f$$" -fuzztime 30s -fuzzminimizetime 100x $$p || exit 1; done; done
+
+include plugins/trainer/training.mk

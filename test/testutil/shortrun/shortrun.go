@@ -1,4 +1,4 @@
-// Package shortrun reduces or skips expensive tests under go test -short, which make test passes outside of CI.
+// Package shortrun reduces or skips expensive tests under go test -short, which make test and make test-short pass.
 //
 // It has no effect with the race detector. CI passes -short there for the few tests that check [testing.Short]
 // themselves, and all others must run in full.

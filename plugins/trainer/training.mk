@@ -1,0 +1,53 @@
+# These targets train and evaluate the built-in classifiers. The Makefile includes this file, so paths are relative to
+# the root of the repository.
+
+### Training
+
+# The public data sets are downloaded to REPOS. The scorecard compares this build with RELEASE.
+REPOS    ?= bin/repositories
+RELEASE  := c4763763
+MODEL    ?= bin/model
+DATASETS := PYTHONPATH=bin/python:plugins/trainer/corpus python3 -B
+.PHONY: scorecard learning corpus spam model toxicity
+
+bin/python:
+	python3 -m pip install --quiet --target $@ pyyaml==6.0.3
+
+bin/ticketing-$(RELEASE):
+	mkdir -p bin/_release && git archive $(RELEASE) | tar -x -C bin/_release
+	$(GO) -C bin/_release build -buildvcs=false -o ../$(@F) ./cmd/ticketing && rm -r bin/_release
+
+## scorecard: measure the error rates on public data, and update the manual; MODEL= skips the local model and only prints
+scorecard: build bin/python bin/ticketing-$(RELEASE)
+	$(if $(MODEL),./bin/ticketing model download $(MODEL))
+	$(DATASETS) plugins/trainer/scorecard/scorecard.py $(REPOS) bin/ticketing-$(RELEASE) bin/ticketing $(MODEL)
+
+## learning: measure the error rates and the cost of learned policies in simulations; MODEL= skips the local model
+SIMULATE := $(GO) test ./plugins/trainer/learning -timeout 0 -run '^$$' -sites $(CURDIR)/bin/sites
+learning: build bin/python
+	$(DATASETS) plugins/trainer/scorecard/learning_sites.py $(REPOS) bin/sites
+	$(SIMULATE) -bench 'Cost|Sites/^[a-z]+$$'
+	$(if $(MODEL),./bin/ticketing model download $(MODEL))
+	$(if $(MODEL),$(SIMULATE) -bench 'Sites/^[a-z]+$$/queue' -model $(abspath $(MODEL)))
+
+## corpus: merge the labeled text; DATA=… is the folder with the toxicity data
+corpus: bin/python
+	$(DATASETS) plugins/trainer/corpus/build.py $(DATA) $(REPOS) bin/corpus.csv.gz
+
+## spam: retrain and evaluate the spam model (1 min); takes DATA and REPOS, like make corpus
+spam: corpus
+	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
+	$(GO) run ./plugins/trainer/spam/train bin/corpus.csv.gz bin/wordfreq-3.1.1-py3-none-any.whl
+	$(MAKE) rules
+
+## model: retrain the local model and write its card (30 min on 2 cores); takes DATA and REPOS, and needs micromamba
+model: corpus
+	./plugins/trainer/encoder/run.sh bin/corpus.csv.gz
+	$(MAKE) scorecard
+
+## toxicity: retrain the toxicity model and write its card; DATA=… is the folder with the labeled data. Needs pip
+toxicity:
+	pip download --quiet --no-deps --dest bin wordfreq==3.1.1
+	git show 916abab:plugins/rules/toxicity/toxicity.wasm > bin/toxicity-released.wasm
+	$(GO) run ./plugins/trainer/toxicity/train $(DATA) bin/wordfreq-3.1.1-py3-none-any.whl bin/toxicity-released.wasm \
+		plugins/rules/toxicity

@@ -1,0 +1,112 @@
+package main
+
+import (
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+const (
+	module = "ticketing"
+
+	// smokePackage has only stories.
+	smokePackage = module + "/test/server/smoke"
+
+	// storyPattern selects the stories, and the two static checks of test/model.
+	storyPattern = "^(TestStory.*|TestEveryStringIsDeclared|TestEveryWriteHasAnActionOrAReason)$"
+)
+
+// corePackages always run. Each costs a compilation and a link in every run, so keep the list short.
+var corePackages = []string{
+	"actors/moderation",
+	"actors/query",
+	"actors/tickets",
+	"client",
+	"config",
+	"domain",
+	"gateway/edge",
+	"gateway/web",
+	"plugins/abi",
+	"plugins/host",
+	"runtime/*",
+	"test/architecture",
+	"test/compat/protocol",
+}
+
+// storyPackages contain the stories.
+var storyPackages = []string{"test/model", "test/server/*"}
+
+// A plan divides the packages that have tests by how make test treats them.
+type plan struct {
+	core               []string
+	changed            []string
+	stories            []string // only their stories run
+	omitted            []string
+	changedIntegration []string // changed, but omitted because they need more than Go
+}
+
+// newPlan takes all packages of the module, the changed files, and the packages that need more than Go.
+func newPlan(hasTests map[string]bool, files, integration []string) plan {
+	changed := map[string]bool{}
+	for _, file := range files {
+		changed[packageOf(file, hasTests)] = true
+	}
+
+	var p plan
+	for _, pkg := range slices.Sorted(maps.Keys(hasTests)) {
+		switch {
+		case !hasTests[pkg] && !changed[pkg]: // a changed package without tests must still compile
+		case slices.Contains(integration, pkg):
+			if changed[pkg] {
+				p.changedIntegration = append(p.changedIntegration, pkg)
+			}
+		case matches(corePackages, pkg):
+			p.core = append(p.core, pkg)
+		case changed[pkg] && pkg != smokePackage:
+			p.changed = append(p.changed, pkg)
+		case matches(storyPackages, pkg):
+			p.stories = append(p.stories, pkg)
+		default:
+			p.omitted = append(p.omitted, pkg)
+		}
+	}
+	return p
+}
+
+// packageOf returns the nearest package above a file, so that templates and test data count for their package. Only Go
+// files count for the root package. The result is empty if there is no such package.
+func packageOf(file string, packages map[string]bool) string {
+	if path.Dir(file) == "." && path.Ext(file) == ".go" {
+		return module
+	}
+	for dir := path.Dir(file); dir != "."; dir = path.Dir(dir) {
+		pkg := path.Join(module, dir)
+		if _, ok := packages[pkg]; ok {
+			return pkg
+		}
+	}
+	return ""
+}
+
+func matches(patterns []string, pkg string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		ok, _ := path.Match(path.Join(module, pattern), pkg) // the patterns are constants
+		return ok
+	})
+}
+
+// omissions says which tests the plan leaves out, and which commands run them.
+func (p plan) omissions() string {
+	text := fmt.Sprintf(`Left out, with the command that runs each:
+  make test-short         %d unchanged packages, and the server tests that are not stories
+  make test-full          also the exhaustive tests: every crash point, seed and route
+  make test-integration   cluster faults, browsers, proxies, packaging and the race detector
+`, len(p.omitted))
+	if len(p.changedIntegration) > 0 {
+		text += fmt.Sprintf("You changed %s, which only make test-integration runs.\n",
+			strings.Join(p.changedIntegration, ", "))
+	}
+	return text
+}
