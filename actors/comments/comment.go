@@ -10,7 +10,7 @@ import (
 
 type service struct {
 	posts    shard.Decoded[domain.PostRef]
-	comments shard.Decoded[domain.Comment] // from their creation to their decision
+	comments shard.Decoded[domain.Comment] // caches comments between their creation and their decision
 }
 
 type byID struct {
@@ -28,11 +28,11 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if !known || !admits(post, c) || (c.Merged && isAbandoned(tx, c.Post)) {
 		return domain.Created{}, domain.Errorf(domain.NotFound, "Post not found.")
 	}
-	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh id meets nobody
+	if (c.Import || !c.Fresh) && tx.Has(key(c.ID)) { // a fresh ID cannot exist yet
 		if c.Import {
 			var have domain.Comment
 			getComment(&tx.View, c.ID, &have)
-			return again(tx, &have, c), nil
+			return importExisting(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A comment with this ID already exists.")
 	}
@@ -45,7 +45,7 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	answers := post.Author
 	if !c.Parent.IsZero() {
 		var parent domain.Comment
-		if !tx.Get(key(c.Parent), &parent) || parent.Post != c.Post || !answerable(&parent, c) {
+		if !tx.Get(key(c.Parent), &parent) || parent.Post != c.Post || !canReplyTo(&parent, c) {
 			return domain.Created{}, domain.InvalidField("parentId",
 				"The comment you are replying to no longer exists.")
 		}
@@ -87,14 +87,14 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	return domain.Created{ID: n.ID, CreatedAt: at, Status: n.Status}, nil
 }
 
-// again answers an import that meets its comment, and brings it up to date.
-func again(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) domain.Created {
+// importExisting handles the import of a comment that already exists, and updates the comment if necessary.
+func importExisting(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) domain.Created {
 	if c.Standing != nil && c.Standing.Restored != nil {
 		return reimport(tx, m, c)
 	}
 
 	parent := m.Parent
-	if parent.IsZero() && fitsBelow(tx, m, c.Parent) { // what it answers was missing in an earlier file
+	if parent.IsZero() && canReparent(tx, m, c.Parent) { // the parent was missing from an earlier import
 		parent = c.Parent
 	}
 	changed := tx.Format() >= domain.StandingFormat &&
@@ -115,8 +115,8 @@ func again(tx *shard.Tx, m *domain.Comment, c *domain.CreateComment) domain.Crea
 	return domain.Created{ID: m.ID, CreatedAt: m.CreatedAt, Status: m.Status, Existed: true, Changed: changed}
 }
 
-// fitsBelow reports whether a comment of the same post is there, and is neither m nor stands below it.
-func fitsBelow(tx *shard.Tx, m *domain.Comment, parent domain.ID) bool {
+// canReparent reports whether parent is an existing comment of the same post, and is neither m nor a descendant of m.
+func canReparent(tx *shard.Tx, m *domain.Comment, parent domain.ID) bool {
 	for id := parent; !id.IsZero(); {
 		var above domain.Comment
 		if id == m.ID || !tx.Get(key(id), &above) || above.Post != m.Post {
@@ -127,8 +127,9 @@ func fitsBelow(tx *shard.Tx, m *domain.Comment, parent domain.ID) bool {
 	return !parent.IsZero()
 }
 
-// answerable reports whether an answer's author sees the comment, or is about to.
-func answerable(parent *domain.Comment, c *domain.CreateComment) bool {
+// canReplyTo reports whether the new comment may reply to parent. Except in imports, the parent must be pending or
+// visible to the reply's author.
+func canReplyTo(parent *domain.Comment, c *domain.CreateComment) bool {
 	return c.Import || (!parent.Deleted && (parent.Visible() || parent.Status == domain.Pending ||
 		parent.Author.ID == c.Author.ID || c.Roles.Moderates()))
 }
@@ -151,7 +152,7 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (doma
 	return c, nil
 }
 
-// edit makes a new revision, which waits for a decision; the approved one stays visible.
+// edit creates a pending revision. The previously approved revision stays visible until the new one is approved.
 func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentChange, error) {
 	const op = "comments.edit"
 	c, err := load(tx, cmd.ID, cmd.By, cmd.IfMatch)
@@ -200,8 +201,8 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	return domain.CommentChange{Comment: c}, nil
 }
 
-// delete withdraws the comment, or removes somebody else's. The record stays, without its text, so that answers keep
-// their parent.
+// delete deletes the caller's own comment, or removes another user's. A deleted comment remains as a tombstone without
+// text, so that replies keep their parent.
 func (s *service) delete(tx *shard.Tx, cmd *domain.DeleteItem) (domain.CommentChange, error) {
 	c, err := load(tx, cmd.ID, cmd.By, cmd.IfMatch)
 	if err != nil {
@@ -231,7 +232,8 @@ func erase(tx *shard.Tx, c *domain.Comment) {
 	tx.Emit(&domain.CommentDeleted{Comment: *c})
 }
 
-// remove takes down what somebody else has written. Moderation hears of it, and records it as the moderator's decision.
+// remove takes down another user's comment. The moderation service receives the event and records it as the moderator's
+// decision.
 func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.CommentChange, error) {
 	if err := domain.CheckReason(cmd.Reason); err != nil {
 		return domain.CommentChange{}, domain.Wrap("comments.remove", err)
@@ -243,7 +245,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 	c.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
 	c.ClearShown()
 	r := domain.NewRemoval(cmd, c.Author.ID, c.Rev, tx.At())
-	setAside(tx, &before, r.Ticket)
+	saveTakedown(tx, &before, r.Ticket)
 	tx.Put(key(c.ID), c)
 	tx.Emit(&domain.CommentEdited{Comment: *c, Removal: r})
 	return domain.CommentChange{Comment: *c, Removal: r}, nil
@@ -257,7 +259,8 @@ func (s *service) comment(v *shard.View, q *byID) (domain.Comment, error) {
 	return c, nil
 }
 
-// decided takes a decision over, if it is about the comment as it stands, or takes back what is shown beside it.
+// decided applies a decision about the comment's current revision, or unpublishes an older revision that is still
+// shown.
 func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d := &e.Decision
 	var c domain.Comment
@@ -265,12 +268,12 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		return nil
 	}
 	if c.TakesBack(d) {
-		setAside(tx, &c, d.Ticket)
-		hide(tx, &c)
+		saveTakedown(tx, &c, d.Ticket)
+		hideShownRevision(tx, &c)
 		return nil
 	}
 
-	back := replaced(tx, &c, e) || bringBack(tx, &c, e)
+	back := replaced(tx, &c, e) || undoTakedown(tx, &c, e)
 	if c.Awaits(d) {
 		decide(tx, &c, d)
 	} else if !back {
@@ -278,7 +281,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	}
 
 	tx.Put(key(c.ID), &c)
-	if back { // which CommentModerated could not tell
+	if back { // CommentModerated cannot carry the changed text
 		tx.Emit(&domain.CommentEdited{Comment: c})
 		return nil
 	}
@@ -290,7 +293,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 
 func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {
 	if d.Status != domain.Approved && c.ShownRev == c.Rev {
-		setAside(tx, c, d.Ticket)
+		saveTakedown(tx, c, d.Ticket)
 	}
 	c.Decide(d, tx.At())
 	if c.ShownRev == c.Rev {
@@ -298,9 +301,9 @@ func decide(tx *shard.Tx, c *domain.Comment, d *domain.Decision) {
 	}
 }
 
-// hide takes back the text that is shown while a newer one waits or was rejected. The newer one keeps its standing,
-// which is all that CommentModerated could tell.
-func hide(tx *shard.Tx, c *domain.Comment) {
+// hideShownRevision unpublishes the older revision that is shown in place of an unapproved edit. It emits
+// CommentEdited, because CommentModerated describes only the current revision, whose status is unchanged.
+func hideShownRevision(tx *shard.Tx, c *domain.Comment) {
 	c.ShownRev = 0
 	c.ClearShown()
 	c.Moved++

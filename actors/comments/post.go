@@ -5,8 +5,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// learn keeps what an event says of a post, unless something newer is known already (a command may have brought it).
-func learn(tx *shard.Tx, r domain.PostRef) error {
+// updatePostRef updates the shard's copy of a post from an event, unless the copy is at least as new. A command may
+// have supplied a newer copy.
+func updatePostRef(tx *shard.Tx, r domain.PostRef) error {
 	var have domain.PostRef
 	if !tx.Get(postKey(r.ID), &have) || have.Moved < r.Moved {
 		tx.Put(postKey(r.ID), r)
@@ -36,11 +37,11 @@ func admits(post domain.PostRef, c *domain.CreateComment) bool {
 }
 
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
-	return learn(tx, e.Post.Ref())
+	return updatePostRef(tx, e.Post.Ref())
 }
 
 func (s *service) postEdited(tx *shard.Tx, _ *domain.Event, e *domain.PostEdited) error {
-	err := learn(tx, e.Post.Ref())
+	err := updatePostRef(tx, e.Post.Ref())
 	if e.SpaceChanged {
 		announceMove(tx, e.Post.ID)
 	}
@@ -54,9 +55,9 @@ func (s *service) postDeleted(tx *shard.Tx, _ *domain.Event, e *domain.PostDelet
 	if tx.Has(threadKey(e.Post.ID)) {
 		tx.Delete(threadKey(e.Post.ID))
 	}
-	return learn(tx, e.Post.Ref())
+	return updatePostRef(tx, e.Post.Ref())
 }
 
 func (s *service) postModerated(tx *shard.Tx, _ *domain.Event, e *domain.PostModerated) error {
-	return learn(tx, e.Ref)
+	return updatePostRef(tx, e.Ref)
 }

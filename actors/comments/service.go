@@ -10,13 +10,13 @@ import (
 // Name is the service's name.
 const Name = "comments"
 
-// New returns what the service answers and listens to.
+// New returns the specification of the comments service.
 func New() shard.Spec {
 	s := &service{}
 	return shard.Spec{
 		Service: Name,
 		Handlers: []shard.Handler{
-			shard.Creation(opCreate, s.create, unique, created),
+			shard.Creation(opCreate, s.create, hasDerivedID, replyForRetry),
 			shard.Command(opEdit, s.edit),
 			shard.Command(opDelete, s.delete),
 			shard.Query(opComment, s.comment),
@@ -47,7 +47,7 @@ func New() shard.Spec {
 	}
 }
 
-// Tables of the state.
+// The service's tables.
 const (
 	tableComment = 'c' // comment id → Comment
 	tableLike    = 'l' // post id, item id → like count; post id, item id, user id → time of the like
@@ -65,7 +65,7 @@ func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }
 
 func postKey(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
-// export emits every comment, like, pin and lock as it is, for projections that begin from nothing.
+// export emits every comment, like, pin and lock in its current state, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	var likes likeExporter
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {

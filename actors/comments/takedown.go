@@ -29,8 +29,8 @@ func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
 	return shard.KeyOf(tableReplaced, id)
 }
 
-// setAside saves the published text of a comment before a decision removes it.
-func setAside(tx *shard.Tx, c *domain.Comment, ticket domain.ID) {
+// saveTakedown saves the published text of a comment before a decision removes it.
+func saveTakedown(tx *shard.Tx, c *domain.Comment, ticket domain.ID) {
 	savePublished(tx, takenKey(c.ID), c, ticket)
 }
 
@@ -40,9 +40,9 @@ func savePublished(tx *shard.Tx, row shard.Key, c *domain.Comment, ticket domain
 	}
 }
 
-// bringBack shows what a person took away and has given back, and reports whether it did. A text that the comment still
-// has needs only the decision.
-func bringBack(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
+// undoTakedown republishes an older revision after its takedown is undone, and reports whether it did. The current
+// revision needs no restoring, because the decision alone publishes it.
+func undoTakedown(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 	var t takedown
 	if !e.Undone || !tx.Get(takenKey(c.ID), &t) || t.Ticket != e.Decision.Ticket {
 		return false

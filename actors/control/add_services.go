@@ -9,10 +9,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-// extend places the shards of services that the map does not have. Nobody has created their groups.
+// extend places the shards that are missing from the cluster map. Their Raft groups do not exist yet.
 func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error) {
 	var none struct{}
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return none, err
 	}
@@ -35,7 +35,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 			p := domain.Placement{Service: svc.Service, Shard: i}
 			for k := range min(h.Replication, len(nodes)) {
 				node := nodes[(i+k)%len(nodes)]
-				p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: node, ID: domain.ReplicaID(node, h.take()),
+				p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: node, ID: domain.ReplicaID(node, h.allocateNumber()),
 					Stage: domain.StageAdding})
 			}
 			putPlacement(tx, &p)
@@ -44,7 +44,7 @@ func (s *service) extend(tx *shard.Tx, c *domain.ExtendCluster) (struct{}, error
 	}
 
 	if placed {
-		h.changed(tx)
+		h.saveNewVersion(tx)
 	}
 	return none, nil
 }

@@ -10,12 +10,12 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableAPIKey holds programs' keys: id → APIKey.
+// tableAPIKey holds API keys: ID → APIKey.
 const tableAPIKey = 'a'
 
 func apiKeyKey(id domain.ID) shard.Key { return at(tableAPIKey, id[:]) }
 
-// usedKeys says when programs came with their keys.
+// usedKeys is the command that records when API keys were last used.
 type usedKeys struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Keys        []domain.KeyUse `cbor:"2,keyasint"`
@@ -23,11 +23,12 @@ type usedKeys struct {
 
 func (s *service) apiKeyHandlers() []shard.Handler {
 	return []shard.Handler{shard.Command(opCreateKey, s.createKey), shard.Query(opAPIKeys, s.apiKeys),
-		shard.Command(opRotateKey, s.rotateKey), shard.Command(opEndKey, s.endKey), shard.Command(opUsedKeys, s.usedKeys)}
+		shard.Command(opRotateKey, s.rotateKey), shard.Command(opEndKey, s.revokeKey), shard.Command(opUsedKeys, s.usedKeys)}
 }
 
-// letsIn refuses whoever may not say which programs come in.
-func letsIn(tx *shard.Tx, by domain.Principal) error {
+// checkCredentialAdmin returns an error unless the caller is an operator and the cluster format supports API keys and
+// SSO apps.
+func checkCredentialAdmin(tx *shard.Tx, by domain.Principal) error {
 	if !by.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
@@ -38,7 +39,7 @@ var errNoKey = domain.Errorf(domain.NotFound, "API key not found.")
 
 func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, error) {
 	k := c.Key
-	if err := letsIn(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
 		return k, err
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil && k.Scopes.Has(domain.ScopeSpaces) {
@@ -70,7 +71,7 @@ func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, e
 	return k, nil
 }
 
-// apiKeys lists the keys in the order of their ids.
+// apiKeys lists the API keys, ordered by ID.
 func (s *service) apiKeys(v *shard.View, _ *nothing) ([]domain.APIKey, error) {
 	all := []domain.APIKey{}
 	v.Scan(at(tableAPIKey), func(_ shard.Key, decode func(any)) bool {
@@ -83,7 +84,7 @@ func (s *service) apiKeys(v *shard.View, _ *nothing) ([]domain.APIKey, error) {
 }
 
 func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey, err error) {
-	if err := letsIn(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
 		return k, err
 	}
 	if c.Overlap < 0 || c.Overlap > domain.MaxOverlap {
@@ -101,8 +102,8 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 	return k, nil
 }
 
-func (s *service) endKey(tx *shard.Tx, c *domain.EndKey) (struct{}, error) {
-	if err := letsIn(tx, c.By); err != nil {
+func (s *service) revokeKey(tx *shard.Tx, c *domain.EndKey) (struct{}, error) {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
 	if k := new(domain.APIKey); !tx.Get(apiKeyKey(c.ID), k) || !c.By.Operates(k.Space) {
@@ -112,7 +113,7 @@ func (s *service) endKey(tx *shard.Tx, c *domain.EndKey) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// usedKeys moves the times at which keys were last used.
+// usedKeys advances the last-used times of API keys.
 func (s *service) usedKeys(tx *shard.Tx, c *usedKeys) (struct{}, error) {
 	for _, use := range c.Keys {
 		var k domain.APIKey
@@ -124,30 +125,30 @@ func (s *service) usedKeys(tx *shard.Tx, c *usedKeys) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// APIKeys lists the keys of programs.
+// APIKeys lists all API keys.
 func (c Client) APIKeys(ctx context.Context) ([]domain.APIKey, error) {
 	return system.Query[[]domain.APIKey](ctx, c.sys, Name, 0, opAPIKeys, &nothing{})
 }
 
-// CreateKey makes a key.
+// CreateKey creates an API key.
 func (c Client) CreateKey(ctx context.Context, cmd domain.CreateKey) (domain.APIKey, error) {
 	k, _, err := system.Command[domain.APIKey](ctx, c.sys, Name, 0, opCreateKey, &cmd)
 	return k, err
 }
 
-// RotateKey gives a key another text.
+// RotateKey replaces the secret of an API key.
 func (c Client) RotateKey(ctx context.Context, cmd domain.RotateKey) (domain.APIKey, error) {
 	k, _, err := system.Command[domain.APIKey](ctx, c.sys, Name, 0, opRotateKey, &cmd)
 	return k, err
 }
 
-// EndKey takes a key away.
+// EndKey revokes an API key.
 func (c Client) EndKey(ctx context.Context, cmd domain.EndKey) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opEndKey, &cmd)
 	return err
 }
 
-// UsedKeys says when programs came with their keys.
+// UsedKeys records when API keys were last used.
 func (c Client) UsedKeys(ctx context.Context, uses []domain.KeyUse) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opUsedKeys, &usedKeys{Keys: uses})
 	return err

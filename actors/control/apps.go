@@ -9,7 +9,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableApp holds the apps that sign their users in: id → App.
+// tableApp holds single sign-on (SSO) apps: ID → App.
 const tableApp = 'A'
 
 func appKey(id domain.ID) shard.Key { return at(tableApp, id[:]) }
@@ -22,12 +22,12 @@ var errNoApp = domain.Errorf(domain.NotFound, "App not found.")
 
 func (s *service) appHandlers() []shard.Handler {
 	return []shard.Handler{shard.Command(opCreateApp, s.createApp), shard.Query(opApps, s.apps), shard.Query(opApp, s.app),
-		shard.Command(opEndApp, s.endApp)}
+		shard.Command(opEndApp, s.revokeApp)}
 }
 
 func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, error) {
 	a := c.App
-	if err := letsIn(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
 		return a, err
 	}
 	if err := a.Check(); err != nil {
@@ -78,8 +78,8 @@ func (s *service) app(v *shard.View, q *byID) (a domain.App, err error) {
 	return a, err
 }
 
-func (s *service) endApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
-	if err := letsIn(tx, c.By); err != nil {
+func (s *service) revokeApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
+	if err := checkCredentialAdmin(tx, c.By); err != nil {
 		return struct{}{}, err
 	}
 	if a := new(domain.App); !tx.Get(appKey(c.ID), a) || !c.By.Operates(a.Space) {
@@ -89,23 +89,23 @@ func (s *service) endApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// CreateApp lets an app sign its users in.
+// CreateApp registers an SSO app.
 func (c Client) CreateApp(ctx context.Context, cmd domain.CreateApp) (domain.App, error) {
 	a, _, err := system.Command[domain.App](ctx, c.sys, Name, 0, opCreateApp, &cmd)
 	return a, err
 }
 
-// Apps lists them, the oldest first.
+// Apps lists the SSO apps, oldest first.
 func (c Client) Apps(ctx context.Context) ([]domain.App, error) {
 	return system.Query[[]domain.App](ctx, c.sys, Name, 0, opApps, &nothing{})
 }
 
-// App finds one; NotFound if it is not there, or no longer.
+// App returns an SSO app, or NotFound if it does not exist or was revoked.
 func (c Client) App(ctx context.Context, id domain.ID) (domain.App, error) {
 	return system.Query[domain.App](ctx, c.sys, Name, 0, opApp, &byID{id})
 }
 
-// EndApp lets it sign in nobody any more.
+// EndApp revokes an SSO app, so that it can no longer sign users in.
 func (c Client) EndApp(ctx context.Context, cmd domain.EndApp) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opEndApp, &cmd)
 	return err

@@ -12,10 +12,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Tables of the state, beside those in service.go. A backtest is cut in parts, so that looking through the list is
-// quick and saving progress does not write what never changes.
+// Backtest tables. A backtest is split across them, so that listing is fast and saving progress does not rewrite
+// immutable data.
 const (
-	tableBacktest = 'b' // backtest id → storedBacktest, without what follows
+	tableBacktest = 'b' // backtest id → storedBacktest, without the data in the tables below
 	tableTested   = 'y' // backtest id → the candidate's configuration
 	tableProgress = 'w' // backtest id → storedProgress
 	tableLabels   = 'l' // backtest id → domain.Labels, if it was given any
@@ -23,7 +23,7 @@ const (
 
 // Limits of the server's backtests, and separately of those of all spaces together.
 const (
-	keepBacktests = 100 // the oldest that has ended goes first
+	keepBacktests = 100 // the oldest finished backtest is deleted first
 	maxQueued     = 20
 )
 
@@ -39,15 +39,16 @@ const (
 	minCPU     = 0.01
 )
 
-// storedBacktest is a backtest and who runs it.
+// storedBacktest is a backtest with its current runner.
 type storedBacktest struct {
 	Backtest domain.Backtest `cbor:"1,keyasint"`
-	Runner   string          `cbor:"2,keyasint,omitempty"` // who may save its progress: the last that claimed it
+	// Runner is the last runner that claimed the backtest. Only it may save progress.
+	Runner string `cbor:"2,keyasint,omitempty"`
 	// Erased lists the external content that was erased during the run, and that the runner may still have samples of.
 	Erased domain.Erasures `cbor:"170,keyasint,omitempty"`
 }
 
-// storedProgress is what a backtest has found so far, and where it goes on.
+// storedProgress holds a backtest's partial report and the checkpoint from which it resumes.
 type storedProgress struct {
 	Report   *domain.BacktestReport `cbor:"1,keyasint,omitempty"`
 	Progress []byte                 `cbor:"2,keyasint,omitempty"`
@@ -72,13 +73,12 @@ type whichBacktests struct {
 	Limit int `cbor:"1,keyasint"`
 }
 
-// BacktestSave is how far the runner of a backtest is. Without a report, the one that was saved before stays,
-// and with it where to go on.
+// BacktestSave reports a runner's progress. If Report is nil, the stored report and checkpoint are kept.
 type BacktestSave struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Backtest    domain.ID              `cbor:"2,keyasint"`
 	Runner      string                 `cbor:"3,keyasint"`
-	State       domain.BacktestState   `cbor:"4,keyasint"` // running, or how it ended
+	State       domain.BacktestState   `cbor:"4,keyasint"` // running, or the final state
 	Done        uint64                 `cbor:"5,keyasint,omitempty"`
 	Total       uint64                 `cbor:"6,keyasint,omitempty"`
 	Report      *domain.BacktestReport `cbor:"7,keyasint,omitempty"`
@@ -91,7 +91,7 @@ func testedKey(id domain.ID) shard.Key   { return at(tableTested, id[:]) }
 func progressKey(id domain.ID) shard.Key { return at(tableProgress, id[:]) }
 func labelsKey(id domain.ID) shard.Key   { return at(tableLabels, id[:]) }
 
-// backtestHandlers are what the service answers about backtests.
+// backtestHandlers returns the handlers of the backtest operations.
 func (s *service) backtestHandlers() []shard.Handler {
 	return []shard.Handler{
 		shard.Command(opStartBacktest, s.startBacktest),
@@ -104,8 +104,8 @@ func (s *service) backtestHandlers() []shard.Handler {
 	}
 }
 
-// whole completes a backtest with what is stored beside it.
-func whole(v *shard.View, b domain.Backtest) domain.Backtest {
+// withBacktestDetails adds the separately stored configuration, report and checkpoint to a backtest.
+func withBacktestDetails(v *shard.View, b domain.Backtest) domain.Backtest {
 	var p storedProgress
 	v.Get(testedKey(b.ID), &b.Config)
 	v.Get(progressKey(b.ID), &p)
@@ -129,11 +129,11 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can backtest a rule.")
 	}
-	if err := cmp.Or(platform(tx), s.checkBacktestSpace(tx, c), checkBacktest(c)); err != nil {
+	if err := cmp.Or(requirePlatformFormat(tx), s.checkBacktestSpace(tx, c), checkBacktest(c)); err != nil {
 		return domain.Backtest{}, err
 	}
 
-	v, err := s.testable(tx, c)
+	v, err := s.testableVersion(tx, c)
 	if err != nil {
 		return domain.Backtest{}, err
 	}
@@ -143,7 +143,7 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 		return domain.Backtest{}, err
 	}
 
-	// Their ids sort them by the order in which they were asked for, also within a millisecond.
+	// IDs must sort in request order, even within one millisecond.
 	began := tx.At()
 	if !began.After(after) {
 		began = after.Add(time.Millisecond)
@@ -204,11 +204,12 @@ func checkBacktest(c *domain.StartBacktest) error {
 	return c.Labels.Validate()
 }
 
-// Testable returns why a version may not even be tried, as Conflict: the server takes only signed ones.
-func (p Policy) Testable(v *domain.PluginVersion) error { return p.unsigned(nil, v) }
+// Testable returns Conflict if a version cannot be backtested because the server requires a signature that it lacks.
+func (p Policy) Testable(v *domain.PluginVersion) error { return p.checkSignature(nil, v) }
 
-// testable finds the version, if it has passed its checks. A record from before there were states has.
-func (s *service) testable(tx *shard.Tx, c *domain.StartBacktest) (domain.PluginVersion, error) {
+// testableVersion returns the requested version if it has passed its checks. Records that predate version states count
+// as having passed.
+func (s *service) testableVersion(tx *shard.Tx, c *domain.StartBacktest) (domain.PluginVersion, error) {
 	all, err := s.versions(&tx.View, &nothing{})
 	if err != nil {
 		return domain.PluginVersion{}, err
@@ -236,10 +237,10 @@ func (s *service) backtests(v *shard.View, q *whichBacktests) ([]domain.Backtest
 
 func (s *service) backtest(v *shard.View, q *whichBacktest) (domain.Backtest, error) {
 	b, err := findBacktest(v, q.ID)
-	return whole(v, b.Backtest), err
+	return withBacktestDetails(v, b.Backtest), err
 }
 
-// labels returns what a backtest was given; nothing of one that is not there.
+// labels returns a backtest's labels. They are empty if the backtest does not exist.
 func (s *service) labels(v *shard.View, q *whichBacktest) (l domain.Labels, err error) {
 	v.Get(labelsKey(q.ID), &l)
 	return l, nil
@@ -254,7 +255,7 @@ func findBacktest(v *shard.View, id domain.ID) (b storedBacktest, err error) {
 	return b, err
 }
 
-// cancelBacktest ends a backtest, whoever runs it: its next save tells.
+// cancelBacktest cancels a backtest. Its runner finds out when it next saves progress.
 func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backtest, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can cancel a backtest.")
@@ -267,12 +268,12 @@ func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backte
 		return b.Backtest, err
 	}
 	b.Backtest.Why = "Cancelled by " + c.By.Name + "."
-	end(tx, &b, domain.BacktestCancelled)
+	finishBacktest(tx, &b, domain.BacktestCancelled)
 	return b.Backtest, nil
 }
 
-// end stores a backtest that is over.
-func end(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
+// finishBacktest stores a backtest's final state and emits the change.
+func finishBacktest(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
 	b.Backtest.State, b.Backtest.EndedAt, b.Runner, b.Erased = state, tx.At(), "", nil
 	tx.Put(backtestKey(b.Backtest.ID), b)
 	tx.Emit(&domain.BacktestChanged{Backtest: b.Backtest})
@@ -292,7 +293,7 @@ func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest
 		return domain.Backtest{}, nil
 	}
 	if next.Backtest.State == domain.BacktestRunning && next.Runner == c.Runner {
-		return whole(&tx.View, next.Backtest), nil
+		return withBacktestDetails(&tx.View, next.Backtest), nil
 	}
 
 	begins := next.Backtest.State == domain.BacktestQueued
@@ -302,7 +303,7 @@ func (s *service) claimBacktest(tx *shard.Tx, c *claimBacktest) (domain.Backtest
 	if begins {
 		tx.Emit(&domain.BacktestChanged{Backtest: next.Backtest})
 	}
-	return whole(&tx.View, next.Backtest), nil
+	return withBacktestDetails(&tx.View, next.Backtest), nil
 }
 
 func urgency(b *domain.Backtest) int {
@@ -315,8 +316,8 @@ func urgency(b *domain.Backtest) int {
 	return 0
 }
 
-// saveBacktest keeps a runner's progress. It returns the state that the backtest then has: a runner whose
-// backtest has ended stops.
+// saveBacktest stores a runner's progress and returns the backtest's state. The runner must stop if the backtest has
+// ended.
 func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestState, error) {
 	b, err := findBacktest(&tx.View, c.Backtest)
 	if err != nil {
@@ -336,7 +337,7 @@ func (s *service) saveBacktest(tx *shard.Tx, c *BacktestSave) (domain.BacktestSt
 		tx.Put(progressKey(c.Backtest), &storedProgress{withoutErased(b.Erased, c.Report), c.Progress})
 	}
 	if c.State.Ended() {
-		end(tx, &b, c.State)
+		finishBacktest(tx, &b, c.State)
 		return c.State, nil
 	}
 
@@ -365,7 +366,7 @@ func (c Client) Labels(ctx context.Context, id domain.ID) (domain.Labels, error)
 	return system.Query[domain.Labels](ctx, c.sys, Name, 0, opLabels, &whichBacktest{id})
 }
 
-// CancelBacktest ends a backtest.
+// CancelBacktest cancels a queued or running backtest.
 func (c Client) CancelBacktest(ctx context.Context, by domain.Principal,
 	id domain.ID) (domain.Backtest, error) {
 	b, _, err := system.Command[domain.Backtest](ctx, c.sys, Name, 0, opCancelBacktest,
@@ -373,14 +374,14 @@ func (c Client) CancelBacktest(ctx context.Context, by domain.Principal,
 	return b, err
 }
 
-// ClaimBacktest asks for a backtest to run; ok is false if there is none. From then on only this runner can save its
-// progress. A runner's name is its own: no two processes have the same.
+// ClaimBacktest assigns a backtest to the runner, which then is the only one that can save its progress. ok is false if
+// there is nothing to run. The runner's name must be unique across processes.
 func (c Client) ClaimBacktest(ctx context.Context, runner string) (b domain.Backtest, ok bool, err error) {
 	b, _, err = system.Command[domain.Backtest](ctx, c.sys, Name, 0, opClaimBacktest, &claimBacktest{Runner: runner})
 	return b, !b.ID.IsZero(), err
 }
 
-// BacktestsWait reports whether, as far as this node's replica knows, there is a backtest to run.
+// BacktestsWait reports whether this node's replica has a queued or running backtest.
 func (c Client) BacktestsWait() bool {
 	a := c.sys.Shard(Name, 0).Local()
 	if a == nil {
@@ -393,8 +394,8 @@ func (c Client) BacktestsWait() bool {
 	return slices.ContainsFunc(all.([]domain.Backtest), func(b domain.Backtest) bool { return !b.State.Ended() })
 }
 
-// SaveBacktest keeps a runner's progress, and returns the state that the backtest then has. For whom another runner
-// has followed it is Conflict.
+// SaveBacktest stores a runner's progress and returns the backtest's state. It returns Conflict if another runner has
+// taken over.
 func (c Client) SaveBacktest(ctx context.Context, cmd BacktestSave) (domain.BacktestState, error) {
 	state, _, err := system.Command[domain.BacktestState](ctx, c.sys, Name, 0, opSaveBacktest, &cmd)
 	return state, err

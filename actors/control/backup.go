@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// redact leaves of the cluster's keys what a backup must have: the key that hashes e-mails to slots, without which no
-// account is found again. The others would let whoever reads a backup sign in as anybody.
+// redact removes the cluster's secrets from a backup, because they would let its reader sign in as any user. It keeps
+// only the key that hashes email addresses to slots, which is needed to find accounts.
 func redact(k shard.Key, value []byte) ([]byte, error) {
 	if k.Table() == tableNetworkKeys {
 		return wire.Marshal(&networkKeys{}), nil
@@ -24,8 +24,8 @@ func redact(k shard.Key, value []byte) ([]byte, error) {
 	return wire.Marshal(&Keys{Slot: keys.Slot}), nil
 }
 
-// Placed reports whether a value says who the cluster's members are and where its replicas, which a
-// new cluster finds out anew.
+// Placed reports whether a key holds cluster membership or replica placement, which a restored cluster does not
+// inherit.
 func Placed(k shard.Key) bool {
 	switch k.Table() {
 	case tableCluster, tableMember, tablePlacement, tableToken, tableFormer:
@@ -34,9 +34,9 @@ func Placed(k shard.Key) bool {
 	return false
 }
 
-// RestoreValue returns what becomes of a value of control's state when a backup is restored. The keys are completed: by
-// the ones that were backed up beside the state (secrets, as [Client.Secrets] returned them), or if that is nil by new
-// ones, with which all sessions end.
+// RestoreValue returns the value to store for a key when a backup is restored. It fills in the redacted cluster keys
+// from secrets, the separately saved result of [Client.Secrets]. If secrets is nil, it generates new keys, which ends
+// all sessions.
 func RestoreValue(k shard.Key, value, secrets []byte) ([]byte, error) {
 	if k.Table() != tableKeys {
 		return value, nil

@@ -8,18 +8,18 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Client asks the service, wherever its shard leads.
+// Client sends requests to the leader of the control shard.
 type Client struct{ sys *system.System }
 
 var _ domain.ModuleSource = Client{}
 
-// NewClient makes a client.
+// NewClient returns a client for the control service.
 func NewClient(sys *system.System) Client { return Client{sys} }
 
-// Register stores a module in parts, and names it. Its validity is the caller's business.
+// Register uploads a module in chunks and registers it as a plugin version. It does not validate the module.
 func (c Client) Register(ctx context.Context, u domain.UploadPlugin) (v domain.PluginVersion,
 	existed bool, err error) {
-	d, err := c.putParts(ctx, u.Meta, u.By, u.Module)
+	d, err := c.uploadChunks(ctx, u.Meta, u.By, u.Module)
 	if err != nil {
 		return v, false, err
 	}
@@ -28,8 +28,8 @@ func (c Client) Register(ctx context.Context, u domain.UploadPlugin) (v domain.P
 	return r.Version, r.Existed, err
 }
 
-// putParts stores what is too large for one command, and returns its name.
-func (c Client) putParts(ctx context.Context, meta domain.Meta, by domain.Principal,
+// uploadChunks uploads data in chunks that each fit in a command, and returns the data's digest.
+func (c Client) uploadChunks(ctx context.Context, meta domain.Meta, by domain.Principal,
 	whole []byte) (domain.Digest, error) {
 	d := domain.DigestOf(whole)
 	for n := 0; n*chunkSize < len(whole); n++ {
@@ -47,12 +47,12 @@ func (c Client) Versions(ctx context.Context) ([]domain.PluginVersion, error) {
 	return system.Query[[]domain.PluginVersion](ctx, c.sys, Name, 0, opVersions, &nothing{})
 }
 
-// RuleSet returns the present rule set; generation 0 is the empty one.
+// RuleSet returns the current rule set. Generation 0 is the empty set.
 func (c Client) RuleSet(ctx context.Context) (domain.RuleSet, error) {
 	return system.Query[domain.RuleSet](ctx, c.sys, Name, 0, opRuleSet, &nothing{})
 }
 
-// Known returns the rule set as this node's replica has it, which may be behind.
+// Known returns the rule set from this node's replica, which may be stale.
 func (c Client) Known() (domain.RuleSet, error) {
 	a := c.sys.Shard(Name, 0).Local()
 	if a == nil {
@@ -66,14 +66,14 @@ func (c Client) Known() (domain.RuleSet, error) {
 	return set.(domain.RuleSet), nil
 }
 
-// SetRule commits the next generation. Its rules were prepared by the caller.
+// SetRule commits the next generation of the rule set. The caller must have prepared its rules.
 func (c Client) SetRule(ctx context.Context, cmd domain.SetRule) (domain.RuleSet, error) {
 	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opSetRule, &cmd)
 	return set, err
 }
 
-// Once runs do unless it has succeeded before in this cluster's life. do may run again after a
-// crash: it must bear that.
+// Once runs do unless it has already succeeded under this name in this cluster. do must be idempotent, because it may
+// run again after a crash.
 func (c Client) Once(ctx context.Context, name string, do func(context.Context) error) error {
 	done, err := c.Done(ctx, name)
 	if err != nil || done {

@@ -10,8 +10,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// clusterHead is the part of the map that there is once. Members and placements have keys of their own, so
-// that a change writes little.
+// clusterHead holds the cluster-wide fields of the cluster map. Members and placements have separate keys, which keeps
+// writes small.
 type clusterHead struct {
 	Version     uint64 `cbor:"1,keyasint"`
 	Cluster     string `cbor:"2,keyasint"`
@@ -29,8 +29,8 @@ func placeKey(service string, index int) shard.Key {
 	return at(tablePlacement, []byte(service), []byte{0}, binary.BigEndian.AppendUint16(nil, uint16(index)))
 }
 
-// ReadMap reads the members and the shard map as of the view's moment; ok is false if the cluster has none yet. A node
-// reads its own replica's, which may be behind.
+// ReadMap reads the cluster map from a view. ok is false if the cluster has no map yet. A view of a node's local
+// replica may be stale.
 func ReadMap(v *shard.View) (m domain.ClusterMap, ok bool) {
 	var h clusterHead
 	if !v.Get(headKey(), &h) {
@@ -74,23 +74,24 @@ func errNoCluster() error {
 	return domain.Errorf(domain.NotFound, "The cluster has not been initialized yet.")
 }
 
-// head reads what every change begins with.
-func head(tx *shard.Tx) (h clusterHead, err error) {
+// readClusterHead reads the cluster-wide fields of the map. It returns NotFound if the cluster is not initialized.
+func readClusterHead(tx *shard.Tx) (h clusterHead, err error) {
 	if !tx.Get(headKey(), &h) {
 		err = errNoCluster()
 	}
 	return h, err
 }
 
-// take returns the next number, which nobody gets again.
-func (h *clusterHead) take() uint64 {
+// allocateNumber allocates a number for an incarnation or a replica ID. Numbers are never reused.
+func (h *clusterHead) allocateNumber() uint64 {
 	n := h.Next
 	h.Next++
 	return n
 }
 
-// changed ends every change of the map.
-func (h *clusterHead) changed(tx *shard.Tx) {
+// saveNewVersion increments the map's version, stores the head and emits ClusterChanged. Every change to the map must
+// call it.
+func (h *clusterHead) saveNewVersion(tx *shard.Tx) {
 	h.Version++
 	tx.Put(headKey(), h)
 	tx.Emit(&domain.ClusterChanged{Version: h.Version})
@@ -99,8 +100,8 @@ func (h *clusterHead) changed(tx *shard.Tx) {
 // putPlacement writes a shard's placement.
 func putPlacement(tx *shard.Tx, p *domain.Placement) { tx.Put(placeKey(p.Service, p.Shard), p) }
 
-// found writes the first map.
-func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) {
+// initCluster writes the initial cluster map. It does nothing if this cluster already has one.
+func (s *service) initCluster(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) {
 	var h clusterHead
 	if tx.Get(headKey(), &h) {
 		if h.Cluster != c.Cluster {
@@ -114,7 +115,7 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 	}
 
 	h = clusterHead{Cluster: c.Cluster, Format: c.Format, Replication: c.Replication, Shards: c.Shards, Next: 1}
-	tx.Put(memberKey(c.Node), &domain.Member{Node: c.Node, Incarnation: h.take(), Address: c.Address,
+	tx.Put(memberKey(c.Node), &domain.Member{Node: c.Node, Incarnation: h.allocateNumber(), Address: c.Address,
 		State: domain.MemberUp, Version: c.Version, Formats: c.Formats, JoinedAt: tx.At(), BeganAt: tx.At()})
 	for _, svc := range c.Services {
 		for i := range svc.Shards {
@@ -123,7 +124,7 @@ func (s *service) found(tx *shard.Tx, c *domain.FoundCluster) (struct{}, error) 
 		}
 	}
 
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return struct{}{}, nil
 }
 
@@ -146,7 +147,7 @@ func checkFound(c *domain.FoundCluster) error {
 	if !control {
 		f.Add("services", "The %s service and its shard are required.", Name)
 	}
-	checkNode(&f, c.Node, cmp.Or(c.Address, "none")) // a node that is alone has none
+	checkNode(&f, c.Node, cmp.Or(c.Address, "none")) // a single node needs no address
 	return f.Err()
 }
 
@@ -159,13 +160,13 @@ func checkNode(f *domain.Fields, node, address string) {
 	}
 }
 
-// Found writes the cluster's first map, unless there is one.
+// Found initializes the cluster map, unless it already exists.
 func (c Client) Found(ctx context.Context, cmd domain.FoundCluster) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opFound, &cmd)
 	return err
 }
 
-// Map returns the members and the shard map as the leader has them; NotFound if there are none yet.
+// Map returns the cluster map from the leader, or NotFound if the cluster is not initialized.
 func (c Client) Map(ctx context.Context) (domain.ClusterMap, error) {
 	return system.Query[domain.ClusterMap](ctx, c.sys, Name, 0, opMap, &nothing{})
 }

@@ -49,7 +49,7 @@ func (s *service) saveConditions(tx *shard.Tx, c *SaveConditions) (domain.RuleSe
 // rulesIn returns a space's own rules, or the server-wide rules for the first space.
 func rulesIn(v *shard.View, space string) (set domain.RuleSet) {
 	if space == domain.FirstSpace {
-		return present(v)
+		return currentRuleSet(v)
 	}
 	v.Get(at(tableSpaceRules, []byte(space)), &set)
 	return set
@@ -57,7 +57,7 @@ func rulesIn(v *shard.View, space string) (set domain.RuleSet) {
 
 // ConditionsOf returns the conditions rule of a set. Only its name is set if the set has none.
 func ConditionsOf(set *domain.RuleSet) domain.Rule {
-	if r := find(set, domain.ConditionsRule); r != nil {
+	if r := findRule(set, domain.ConditionsRule); r != nil {
 		return *r
 	}
 	return domain.Rule{Name: domain.ConditionsRule}

@@ -10,13 +10,13 @@ import (
 	"ticketing/runtime/system"
 )
 
-// raise makes the cluster one of the newest format that all members know.
-func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
+// raiseFormat upgrades the cluster to the newest format that all members support.
+func (s *service) raiseFormat(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return 0, domain.Errorf(domain.Forbidden, "Only an operator can upgrade the cluster format.")
 	}
 
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return 0, err
 	}
@@ -27,10 +27,10 @@ func (s *service) raise(tx *shard.Tx, c *domain.RaiseFormat) (int, error) {
 			recordFirstUpgrade(tx, c)
 		}
 		h.Format = common
-		h.changed(tx)
+		h.saveNewVersion(tx)
 		return common, nil
 	}
-	if behind := behind(&m); len(behind) > 0 {
+	if behind := outdatedMembers(&m); len(behind) > 0 {
 		return 0, domain.Errorf(domain.Conflict,
 			"The cluster remains at format %d because these nodes run a release that does not support a newer "+
 				"format: %s.", h.Format,
@@ -46,13 +46,13 @@ func recordFirstUpgrade(tx *shard.Tx, c *domain.RaiseFormat) {
 		Via: domain.AuditViaAPI, Actor: c.By.ID, ActorName: domain.AuditText(c.By.Name)}})
 }
 
-// platform refuses what programs of the first format do not know.
-func platform(tx *shard.Tx) error {
+// requirePlatformFormat returns an error if the cluster format is older than [domain.PlatformFormat].
+func requirePlatformFormat(tx *shard.Tx) error {
 	return domain.NeedsFormat(tx.Format(), domain.PlatformFormat)
 }
 
-// behind names the members that keep the others from a newer format.
-func behind(m *domain.ClusterMap) (nodes []string) {
+// outdatedMembers returns the members that block an upgrade to a format that other members support.
+func outdatedMembers(m *domain.ClusterMap) (nodes []string) {
 	for _, member := range m.Members {
 		if member.Formats.Newest <= m.Format {
 			nodes = append(nodes, member.Node)
@@ -65,8 +65,8 @@ func behind(m *domain.ClusterMap) (nodes []string) {
 	return nodes
 }
 
-// RaiseFormat makes the cluster one of the newest format that all members know, on an
-// operator's behalf, and returns it.
+// RaiseFormat upgrades the cluster to the newest format that all members support, and returns that format. It requires
+// an operator.
 func (c Client) RaiseFormat(ctx context.Context, cmd domain.RaiseFormat) (int, error) {
 	format, _, err := system.Command[int](ctx, c.sys, Name, 0, opRaise, &cmd)
 	return format, err

@@ -140,12 +140,12 @@ func (c Client) HashLists(ctx context.Context, space string) ([]domain.HashList,
 
 // LocalHashLists is HashLists from this node's replica, which may lag. ok is false if the node has none.
 func (c Client) LocalHashLists(space string) (lists []domain.HashList, ok bool) {
-	return nearby[[]domain.HashList](&Directory{sys: c.sys}, opHashLists, &bySlug{space})
+	return queryLocal[[]domain.HashList](&Directory{sys: c.sys}, opHashLists, &bySlug{space})
 }
 
 // AllLocalHashLists is LocalHashLists for the server and all spaces.
 func (c Client) AllLocalHashLists() (lists []domain.HashList, ok bool) {
-	return nearby[[]domain.HashList](&Directory{sys: c.sys}, opAllHashLists, &struct{}{})
+	return queryLocal[[]domain.HashList](&Directory{sys: c.sys}, opAllHashLists, &struct{}{})
 }
 
 // HashList returns one of the lists that apply to a space, with its versions.

@@ -212,7 +212,7 @@ func hashPart(v *shard.View, q *hashPosition) (part []byte, err error) {
 
 // readHashLog asks this node's replica, and the leader if the replica lags.
 func readHashLog[R any](ctx context.Context, c Client, op uint16, p *hashPosition) (R, error) {
-	if r, ok := nearby[R](&Directory{sys: c.sys}, op, p); ok {
+	if r, ok := queryLocal[R](&Directory{sys: c.sys}, op, p); ok {
 		return r, nil
 	}
 	return system.Query[R](ctx, c.sys, Name, 0, op, p)
@@ -226,7 +226,7 @@ func (c Client) HashLog(ctx context.Context, l *domain.HashList, after uint64) (
 // HashChangeData returns the encoded change of a log entry.
 func (c Client) HashChangeData(ctx context.Context, l *domain.HashList, e *HashLogEntry) ([]byte, error) {
 	data := make([]byte, 0, e.Size)
-	for n := range parts(e.Size) {
+	for n := range chunkCount(e.Size) {
 		part, err := readHashLog[[]byte](ctx, c, opHashPart, &hashPosition{refOf(l), e.Version, e.Upload, n})
 		if err != nil {
 			return nil, err

@@ -10,10 +10,10 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tokenMemory is how long the use of a join token is remembered. Every token must have expired by then.
-const tokenMemory = 365 * 24 * time.Hour
+// usedTokenRetention is how long a used join token is remembered. It must cover the lifetime of any token.
+const usedTokenRetention = 365 * 24 * time.Hour
 
-// usedToken is the end of a join token.
+// usedToken records which node used a join token, and when.
 type usedToken struct {
 	Node string    `cbor:"1,keyasint"`
 	At   time.Time `cbor:"2,keyasint"`
@@ -22,47 +22,47 @@ type usedToken struct {
 func tokenKey(id string) shard.Key    { return at(tableToken, []byte(id)) }
 func formerKey(node string) shard.Key { return at(tableFormer, []byte(node)) }
 
-// join makes a node a member, or takes a member back that lost its disk. Every refusal is Forbidden, Conflict or
-// Invalid, with a sentence for the operator of the node.
+// join adds a node to the cluster, or readmits a member that lost its disk. A refusal is Forbidden, Conflict or
+// Invalid, with a message for the node's operator.
 func (s *service) join(tx *shard.Tx, c *domain.JoinCluster) (domain.Joined, error) {
 	var none domain.Joined
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return none, err
 	}
-	if err := suits(tx, &h, c); err != nil {
+	if err := checkCompatible(tx, &h, c); err != nil {
 		return none, err
 	}
 
 	m := domain.Member{Node: c.Node, State: domain.MemberUp, JoinedAt: tx.At()}
 	known := tx.Get(memberKey(c.Node), &m)
-	if err := s.admit(tx, c, &m, known); err != nil {
+	if err := s.checkMayJoin(tx, c, &m, known); err != nil {
 		return none, err
 	}
 	if known {
-		if err := forsake(tx, c.Node); err != nil {
+		if err := abandonReplicas(tx, c.Node); err != nil {
 			return none, err
 		}
 	}
 	if c.Token != "" {
-		forgetTokens(tx)
+		purgeUsedTokens(tx)
 		tx.Put(tokenKey(c.Token), &usedToken{c.Node, tx.At()})
 	}
 	tx.Delete(formerKey(c.Node))
-	m.Incarnation, m.Address, m.Version, m.Formats, m.BeganAt = h.take(), c.Address, c.Version, c.Formats, tx.At()
+	m.Incarnation, m.Address, m.Version, m.Formats, m.BeganAt = h.allocateNumber(), c.Address, c.Version, c.Formats, tx.At()
 	tx.Put(memberKey(c.Node), &m)
-	id := domain.ReplicaID(c.Node, h.take())
+	id := domain.ReplicaID(c.Node, h.allocateNumber())
 	var p domain.Placement
 	tx.Get(placeKey(Name, 0), &p)
 	p.Replicas = append(p.Replicas, domain.ReplicaPlace{Node: c.Node, ID: id, Stage: domain.StageAdding})
 	putPlacement(tx, &p)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	all, _ := ReadMap(&tx.View)
 	return domain.Joined{Incarnation: m.Incarnation, Control: id, Map: all}, nil
 }
 
-// suits checks what a node says of itself against the cluster.
-func suits(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
+// checkCompatible checks a joining node's name, address, shard count and supported formats against the cluster.
+func checkCompatible(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
 	var f domain.Fields
 	checkNode(&f, c.Node, c.Address)
 	if f.Err() != nil {
@@ -79,11 +79,11 @@ func suits(tx *shard.Tx, h *clusterHead, c *domain.JoinCluster) error {
 			h.Format, c.Node, c.Formats.Oldest,
 			c.Formats.Newest)
 	}
-	return free(tx, c.Node, c.Address)
+	return checkAddressFree(tx, c.Node, c.Address)
 }
 
-// free checks that no other member has the address.
-func free(tx *shard.Tx, node, address string) error {
+// checkAddressFree checks that no other member has the address.
+func checkAddressFree(tx *shard.Tx, node, address string) error {
 	for _, m := range members(&tx.View) {
 		if m.Node != node && m.Address == address && m.State != domain.MemberRemoved {
 			return domain.Errorf(domain.Conflict, "Address %s is already in use by node %s.", address, m.Node)
@@ -92,8 +92,9 @@ func free(tx *shard.Tx, node, address string) error {
 	return nil
 }
 
-// admit decides whether a node may join. m is the member of its name, if there is one.
-func (s *service) admit(tx *shard.Tx, c *domain.JoinCluster, m *domain.Member, known bool) error {
+// checkMayJoin returns an error if the node may not join. If known is true, m is the existing member with the node's
+// name.
+func (s *service) checkMayJoin(tx *shard.Tx, c *domain.JoinCluster, m *domain.Member, known bool) error {
 	var used usedToken
 	if c.Token != "" && tx.Get(tokenKey(c.Token), &used) && (!known || used.Node != c.Node) {
 		return domain.Errorf(domain.Forbidden,
@@ -120,8 +121,9 @@ func (s *service) admit(tx *shard.Tx, c *domain.JoinCluster, m *domain.Member, k
 	return nil
 }
 
-// forsake gives up all replicas of a node whose disk is lost. It refuses if one of them is the only copy of its shard.
-func forsake(tx *shard.Tx, node string) error {
+// abandonReplicas marks all replicas of a node that lost its disk as leaving. It fails if one of them is the only copy
+// of its shard.
+func abandonReplicas(tx *shard.Tx, node string) error {
 	for _, p := range placements(&tx.View) {
 		if onlyCopy(&p, node) {
 			return domain.Errorf(domain.Conflict,
@@ -143,9 +145,9 @@ func forsake(tx *shard.Tx, node string) error {
 	return nil
 }
 
-// onlyCopy reports whether all voters of a shard are on the node, as far as the map knows.
+// onlyCopy reports whether the cluster map has no voter of the shard on any other node.
 func onlyCopy(p *domain.Placement, node string) bool {
-	founding := p.Founding() // by all of them
+	founding := p.Founding() // all founding replicas start as voters
 	for _, r := range p.Replicas {
 		if (founding || r.Stage == domain.StageVoter) && r.Node != node {
 			return false
@@ -154,13 +156,13 @@ func onlyCopy(p *domain.Placement, node string) bool {
 	return true
 }
 
-// forgetTokens drops what is remembered of tokens that have expired.
-func forgetTokens(tx *shard.Tx) {
+// purgeUsedTokens deletes the records of used join tokens that have expired.
+func purgeUsedTokens(tx *shard.Tx) {
 	var old []shard.Key
 	tx.Scan(at(tableToken), func(k shard.Key, decode func(any)) bool {
 		var used usedToken
 		decode(&used)
-		if tx.At().Sub(used.At) > tokenMemory {
+		if tx.At().Sub(used.At) > usedTokenRetention {
 			old = append(old, append(shard.Key(nil), k...))
 		}
 		return true
@@ -170,10 +172,10 @@ func forgetTokens(tx *shard.Tx) {
 	}
 }
 
-// announce notes where a member is reached.
+// announce records the address, version and supported formats of a member that has started.
 func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, error) {
 	var none struct{}
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return none, err
 	}
@@ -190,7 +192,7 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 	var f domain.Fields
 	address := c.Address
 	if len(members(&tx.View)) == 1 {
-		address = cmp.Or(address, "none") // a node that is alone has none
+		address = cmp.Or(address, "none") // a single node needs no address
 	}
 	checkNode(&f, c.Node, address)
 	if f.Err() != nil {
@@ -203,11 +205,11 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 			c.Formats.Newest)
 	}
 
-	drained := m.State == domain.MemberDraining // a drain is for a restart, and this is it
+	drained := m.State == domain.MemberDraining // a drain ends when the node restarts
 	if m.Address == c.Address && m.Version == c.Version && m.Formats == c.Formats && !drained {
 		return none, nil
 	}
-	if err := free(tx, c.Node, c.Address); err != nil {
+	if err := checkAddressFree(tx, c.Node, c.Address); err != nil {
 		return none, err
 	}
 
@@ -218,17 +220,17 @@ func (s *service) announce(tx *shard.Tx, c *domain.AnnounceMember) (struct{}, er
 		m.State = domain.MemberUp
 	}
 	tx.Put(memberKey(c.Node), &m)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return none, nil
 }
 
-// Join makes a node a member, or takes it back.
+// Join adds a node to the cluster, or readmits a member that lost its disk.
 func (c Client) Join(ctx context.Context, cmd domain.JoinCluster) (domain.Joined, error) {
 	r, _, err := system.Command[domain.Joined](ctx, c.sys, Name, 0, opJoin, &cmd)
 	return r, err
 }
 
-// Announce tells where a member that has started is reached.
+// Announce records the address, version and supported formats of a member that has started.
 func (c Client) Announce(ctx context.Context, cmd domain.AnnounceMember) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opAnnounce, &cmd)
 	return err

@@ -10,34 +10,34 @@ import (
 	"ticketing/runtime/system"
 )
 
-// How long a version is in quarantine: the first time, and at most. Each time doubles it; a day
-// without one begins anew.
+// Quarantine uses exponential backoff: its duration starts at firstQuarantine and doubles up to maxQuarantine. The
+// backoff resets after quarantineResetAfter without a quarantine.
 const (
-	firstQuarantine  = 30 * time.Second
-	longQuarantine   = time.Hour
-	forgetQuarantine = 24 * time.Hour
+	firstQuarantine      = 30 * time.Second
+	maxQuarantine        = time.Hour
+	quarantineResetAfter = 24 * time.Hour
 )
 
-// A Step takes a version from one state of its way to a rule to the next, if it still is in the first.
+// A Step advances a version through its admission checks. It takes effect only if the version is still in state From.
 type Step struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Name        string               `cbor:"2,keyasint"`
 	Digest      domain.Digest        `cbor:"3,keyasint"`
 	From        domain.VersionState  `cbor:"4,keyasint"`
 	To          domain.VersionState  `cbor:"5,keyasint"`
-	Reason      string               `cbor:"6,keyasint,omitempty"` // of a rejection
-	Manifest    domain.Manifest      `cbor:"7,keyasint,omitzero"`  // of an admission
-	Golden      []domain.GoldenFault `cbor:"8,keyasint,omitempty"` // of a rejection
+	Reason      string               `cbor:"6,keyasint,omitempty"` // set on rejection
+	Manifest    domain.Manifest      `cbor:"7,keyasint,omitzero"`  // set on admission
+	Golden      []domain.GoldenFault `cbor:"8,keyasint,omitempty"` // set on rejection
 }
 
-// step moves a version on its way to a rule. One that somebody else has moved meanwhile stays as it is.
+// step advances a version through its admission checks. It does nothing if the version is no longer in state c.From.
 func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return domain.PluginVersion{}, err
 	}
 
-	set := present(&tx.View)
-	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
+	set := currentRuleSet(&tx.View)
+	p, n, ok := findVersion(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
 		return p, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	}
@@ -56,59 +56,59 @@ func (s *service) step(tx *shard.Tx, c *Step) (domain.PluginVersion, error) {
 		return p, domain.Errorf(domain.Conflict, "This operation cannot change a version's state to %s.", c.To)
 	}
 
-	err := move(tx, &p, n, c.To, step{why: c.Reason})
+	err := transitionVersion(tx, &p, n, c.To, changeCause{why: c.Reason})
 	return p, err
 }
 
-// Step moves a version on its way to a rule, and returns it as it is then.
+// Step advances a version through its admission checks, and returns the resulting version.
 func (c Client) Step(ctx context.Context, cmd Step) (domain.PluginVersion, error) {
 	v, _, err := system.Command[domain.PluginVersion](ctx, c.sys, Name, 0, opStep, &cmd)
 	return v, err
 }
 
-// A Quarantine gives a version up in a role, such as one that failed too often, or that lacks a signature. Its time is
-// when the breaker gave up.
+// A Quarantine removes a version from one of its roles, for example because it failed too often or lacks a signature.
+// The command's time is when the circuit breaker tripped.
 type Quarantine struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Trip        domain.RuleTrip `cbor:"2,keyasint"`
 }
 
-// clockSkew is how far the clocks of two nodes may be apart before one's failures seem to be from
-// before the other's change.
+// clockSkew is the tolerated difference between node clocks when deciding whether a failure predates a state change.
 const clockSkew = 10 * time.Second
 
-// quarantine locks a version up, and lets the last good one judge in its place. Every node that saw the failures says
-// so: the first wins, and word of failures from before the version came to its present state is too late.
+// quarantine removes a failing version from its role, and falls back to the last good version if it was active. Every
+// node that saw the failures reports them, and the first report wins. Reports that predate the version's current state
+// are ignored.
 func (s *service) quarantine(tx *shard.Tx, c *Quarantine) (domain.RuleSet, error) {
-	set := present(&tx.View)
-	if err := platform(tx); err != nil {
+	set := currentRuleSet(&tx.View)
+	if err := requirePlatformFormat(tx); err != nil {
 		return set, err
 	}
 
-	r := find(&set, c.Trip.Rule)
-	if r == nil || !uses(r, &c.Trip) {
+	r := findRule(&set, c.Trip.Rule)
+	if r == nil || !usesFailedVersion(r, &c.Trip) {
 		return set, nil
 	}
 
-	p, n, ok := lookup(&tx.View, &set, r.Name, c.Trip.Digest)
+	p, n, ok := findVersion(&tx.View, &set, r.Name, c.Trip.Digest)
 	if !ok || tx.At().Add(clockSkew).Before(p.ChangedAt) {
 		return set, nil
 	}
 
-	next, err := s.without(tx, &set, r, &p, &c.Trip)
+	next, err := s.withoutFailedVersion(tx, &set, r, &p, &c.Trip)
 	if err != nil {
 		return set, err
 	}
 
-	by := step{why: short(c.Trip.Cause), generation: set.Generation + 1, trip: &c.Trip}
+	by := changeCause{why: truncateReason(c.Trip.Cause), generation: set.Generation + 1, trip: &c.Trip}
 	judged := c.Trip.Role != string(domain.VersionStandby)
-	// it may still judge in another role, with another config
+	// The version is not quarantined if it keeps running in another role or with another configuration.
 	if (judged && roles(&next)[p.Digest] == "") || !next.SuspendedUntil.IsZero() {
-		lock(tx, &p, by.why)
+		startQuarantine(tx, &p, by.why)
 		if !next.SuspendedUntil.IsZero() {
 			next.SuspendedUntil = p.Until
 		}
-		if err := move(tx, &p, n, domain.VersionQuarantined, by); err != nil {
+		if err := transitionVersion(tx, &p, n, domain.VersionQuarantined, by); err != nil {
 			return set, err
 		}
 		by.why = "instead of " + p.Version + ": " + by.why
@@ -118,9 +118,9 @@ func (s *service) quarantine(tx *shard.Tx, c *Quarantine) (domain.RuleSet, error
 	return s.commit(tx, set, next, by)
 }
 
-// uses reports whether a rule uses a version in the role and with the configuration in which it failed, and is not
-// suspended because of it already.
-func uses(r *domain.Rule, t *domain.RuleTrip) bool {
+// usesFailedVersion reports whether the rule still uses the version in the role and with the configuration in which it
+// failed, and has not already been suspended or barred from using it.
+func usesFailedVersion(r *domain.Rule, t *domain.RuleTrip) bool {
 	failed := func(d domain.Digest, config []byte) bool {
 		return d == t.Digest && (t.Config.IsZero() || t.Config == domain.DigestOf(config))
 	}
@@ -137,10 +137,11 @@ func uses(r *domain.Rule, t *domain.RuleTrip) bool {
 	return false
 }
 
-// without returns a rule without a version in a role: a candidate goes, what is fallen back on stays to go back to, and
-// an active version gives way to the last good one, which may be itself with the configuration before. If there is
-// none, the rule is suspended until a time that is the caller's to set.
-func (s *service) without(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *domain.PluginVersion,
+// withoutFailedVersion returns the rule without the failed version in its role. A canary or shadow is removed. A
+// standby version remains as the rollback target. An active version is replaced by the last good one, which may be the
+// same version with its previous configuration. If there is none, the rule is suspended, and the caller must set the
+// end of the suspension.
+func (s *service) withoutFailedVersion(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *domain.PluginVersion,
 	t *domain.RuleTrip) (domain.Rule, error) {
 	next := *r
 	switch t.Role {
@@ -151,10 +152,10 @@ func (s *service) without(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *
 		next.Shadow = nil
 		return next, nil
 	case string(domain.VersionStandby):
-		return next, nil // commit bars it
+		return next, nil // commit disables the fallback
 	}
 
-	good, _, ok := lookup(&tx.View, set, r.Name, r.Previous)
+	good, _, ok := findVersion(&tx.View, set, r.Name, r.Previous)
 	same := good.Digest == p.Digest
 	if !ok || (same && bytes.Equal(r.PrevConf, r.Config)) || !good.State.Runnable() || !s.policy.Trusts(r, &good) {
 		next.SuspendedUntil = tx.At()
@@ -165,21 +166,21 @@ func (s *service) without(tx *shard.Tx, set *domain.RuleSet, r *domain.Rule, p *
 	next.Version = good.Version
 	next.Trusted = good.Builtin
 	next.Config = r.PrevConf
-	next.Previous, next.PrevVersion, next.PrevConf = domain.Digest{}, "", nil // there is no good one behind it
+	next.Previous, next.PrevVersion, next.PrevConf = domain.Digest{}, "", nil // no earlier good version is known
 	for _, c := range []**domain.Candidate{&next.Canary, &next.Shadow} {
-		if *c = unless(*c, &next); *c != nil && (*c).Digest == p.Digest && !same {
+		if *c = unlessActive(*c, &next); *c != nil && (*c).Digest == p.Digest && !same {
 			*c = nil
 		}
 	}
 	return next, nil
 }
 
-// lock sets until when a version is in quarantine, and why.
-func lock(tx *shard.Tx, p *domain.PluginVersion, why string) {
-	if tx.At().Sub(p.Until) > forgetQuarantine {
+// startQuarantine sets the end time and the reason of a version's quarantine, and advances its backoff.
+func startQuarantine(tx *shard.Tx, p *domain.PluginVersion, why string) {
+	if tx.At().Sub(p.Until) > quarantineResetAfter {
 		p.Trips = 0
 	}
-	d := longQuarantine
+	d := maxQuarantine
 	if p.Trips < 7 { // 30 s · 2⁷ is over an hour
 		d = min(d, firstQuarantine<<p.Trips)
 	}
@@ -188,8 +189,8 @@ func lock(tx *shard.Tx, p *domain.PluginVersion, why string) {
 	p.Reason = why
 }
 
-// short cuts a reason to what a record keeps.
-func short(why string) string {
+// truncateReason shortens a reason to at most [domain.MaxWhy] bytes, at a UTF-8 boundary.
+func truncateReason(why string) string {
 	if len(why) <= domain.MaxWhy {
 		return why
 	}
@@ -200,26 +201,26 @@ func short(why string) string {
 	return why[:n]
 }
 
-// Quarantine gives a version up, unless another node has done it already. It returns the rule set as it is then.
+// Quarantine removes a version from a role, unless another node has already done so. It returns the resulting rule set.
 func (c Client) Quarantine(ctx context.Context, cmd Quarantine) (domain.RuleSet, error) {
 	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opQuarantine, &cmd)
 	return set, err
 }
 
-// A Settle ends what only waited: versions have drained when every shard judges by the generation that replaced them,
-// and quarantines are over when their time is.
+// A Settle completes pending state changes. A version finishes draining once every shard uses the generation that
+// replaced it, and leaves quarantine once the quarantine has expired.
 type Settle struct {
 	domain.Meta `cbor:"1,keyasint"`
-	Generation  uint64 `cbor:"2,keyasint"` // that every shard of moderation has
+	Generation  uint64 `cbor:"2,keyasint"` // the generation that all moderation shards have reached
 }
 
-// Settled returns a rule set as [Client.Settle] leaves it when every shard has the present one, so that nodes can
-// prepare it before. due reports whether there is anything to settle, in the set or beside it.
+// Settled returns the rule set that [Client.Settle] will produce once every shard has the current generation, so that
+// nodes can prepare it in advance. due reports whether any version is ready to settle, even if the set does not change.
 func (p Policy) Settled(versions []domain.PluginVersion, set domain.RuleSet,
 	now time.Time) (next domain.RuleSet, due bool) {
 	next = set
 	for i := range versions {
-		if v := &versions[i]; p.settles(v, find(&set, v.Name), set.Generation, now) {
+		if v := &versions[i]; p.readyToSettle(v, findRule(&set, v.Name), set.Generation, now) {
 			next = Released(next, v.Name, v.Digest, now)
 			due = true
 		}
@@ -227,10 +228,10 @@ func (p Policy) Settled(versions []domain.PluginVersion, set domain.RuleSet,
 	return next, due
 }
 
-// Released returns the generation in which a version is out of quarantine: its rule is not suspended any more, or may
-// fall back on it. It returns the set itself if that changes no rule.
+// Released returns the generation that follows a version's release from quarantine, in which its rule is no longer
+// suspended or can fall back to it again. If no rule is affected, it returns set unchanged.
 func Released(set domain.RuleSet, name string, d domain.Digest, at time.Time) domain.RuleSet {
-	r := find(&set, name)
+	r := findRule(&set, name)
 	if r == nil {
 		return set
 	}
@@ -243,25 +244,25 @@ func Released(set domain.RuleSet, name string, d domain.Digest, at time.Time) do
 	default:
 		return set
 	}
-	return with(set, next, at)
+	return withRule(set, next, at)
 }
 
-// settles reports whether a version has waited long enough. One that lacks a signature which the server or its rule
-// asks for waits for that, too.
-func (p Policy) settles(v *domain.PluginVersion, r *domain.Rule, generation uint64, now time.Time) bool {
+// readyToSettle reports whether a version has finished draining or can leave quarantine. A version stays in quarantine
+// while it lacks a signature that the server or its rule requires.
+func (p Policy) readyToSettle(v *domain.PluginVersion, r *domain.Rule, generation uint64, now time.Time) bool {
 	switch v.State {
 	case domain.VersionDraining:
 		return v.Generation <= generation
 	case domain.VersionQuarantined:
-		return !now.Before(v.Until) && p.unsigned(r, v) == nil
+		return !now.Before(v.Until) && p.checkSignature(r, v) == nil
 	}
 	return false
 }
 
-// settle returns the rule set, in which suspended rules may judge again.
+// settle completes drains and expired quarantines, resumes the affected rules, and returns the resulting rule set.
 func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
-	set := present(&tx.View)
-	if err := platform(tx); err != nil {
+	set := currentRuleSet(&tx.View)
+	if err := requirePlatformFormat(tx); err != nil {
 		return set, err
 	}
 
@@ -272,12 +273,12 @@ func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
 
 	for i := range all {
 		p := &all[i]
-		r := find(&set, p.Name)
-		if !s.policy.settles(p, r, c.Generation, tx.At()) {
+		r := findRule(&set, p.Name)
+		if !s.policy.readyToSettle(p, r, c.Generation, tx.At()) {
 			continue
 		}
 		if p.State == domain.VersionQuarantined && r != nil && r.Active == p.Digest && !r.SuspendedUntil.IsZero() {
-			if set, err = s.unsuspend(tx, set, *r, step{why: "its time in quarantine is over"}); err != nil {
+			if set, err = s.unsuspend(tx, set, *r, changeCause{why: "its time in quarantine is over"}); err != nil {
 				return set, err
 			}
 			continue
@@ -294,27 +295,28 @@ func (s *service) settle(tx *shard.Tx, c *Settle) (domain.RuleSet, error) {
 		}
 		var n uint32
 		tx.Get(digestKey(p.Name, p.Digest), &n)
-		if err := move(tx, p, n, to, step{why: why, generation: p.Generation}); err != nil {
+		if err := transitionVersion(tx, p, n, to, changeCause{why: why, generation: p.Generation}); err != nil {
 			return set, err
 		}
-		if set, err = s.unbar(tx, set, p, step{why: why}); err != nil {
+		if set, err = s.restoreFallback(tx, set, p, changeCause{why: why}); err != nil {
 			return set, err
 		}
 	}
 	return set, nil
 }
 
-// unsuspend lets a suspended rule judge again, by the same version: half open, as its next quarantine is twice as long.
+// unsuspend resumes a suspended rule with the same version. This is the circuit breaker's half-open state: the next
+// quarantine lasts twice as long.
 func (s *service) unsuspend(tx *shard.Tx, set domain.RuleSet, next domain.Rule,
-	why step) (domain.RuleSet, error) {
+	why changeCause) (domain.RuleSet, error) {
 	next.SuspendedUntil = time.Time{}
 	why.generation = set.Generation + 1
 	return s.commit(tx, set, next, why)
 }
 
-// resume ends a quarantine because an operator says so.
+// resume ends a quarantine at an operator's request.
 func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet, error) {
-	set := present(&tx.View)
+	set := currentRuleSet(&tx.View)
 	if !c.By.Operates(domain.FirstSpace) {
 		return set, domain.Errorf(domain.Forbidden, "Only an operator can release a version from quarantine.")
 	}
@@ -322,7 +324,7 @@ func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet,
 		return set, domain.InvalidField("why", "The reason must be at most %d bytes.", domain.MaxWhy)
 	}
 
-	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
+	p, n, ok := findVersion(&tx.View, &set, c.Name, c.Digest)
 	switch {
 	case !ok:
 		return set, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
@@ -330,48 +332,49 @@ func (s *service) resume(tx *shard.Tx, c *domain.ResumeVersion) (domain.RuleSet,
 		return set, domain.Errorf(domain.Conflict, "Version %s of %s is not quarantined.", p.Version, p.Name)
 	}
 
-	r := find(&set, p.Name)
-	if err := s.policy.unsigned(r, &p); err != nil {
+	r := findRule(&set, p.Name)
+	if err := s.policy.checkSignature(r, &p); err != nil {
 		return set, err
 	}
 
-	by := step{by: c.By.ID, why: c.Why, generation: p.Generation}
+	by := changeCause{by: c.By.ID, why: c.Why, generation: p.Generation}
 	if by.why == "" {
 		by.why = "let out of quarantine"
 	}
 	if r != nil && r.Active == p.Digest && !r.SuspendedUntil.IsZero() {
 		return s.unsuspend(tx, set, *r, by)
 	}
-	if err := move(tx, &p, n, domain.VersionStandby, by); err != nil {
+	if err := transitionVersion(tx, &p, n, domain.VersionStandby, by); err != nil {
 		return set, err
 	}
-	return s.unbar(tx, set, &p, by)
+	return s.restoreFallback(tx, set, &p, by)
 }
 
-// unbar lets a version that is out of quarantine, or signed, judge again what the active one fails on.
-func (s *service) unbar(tx *shard.Tx, set domain.RuleSet, p *domain.PluginVersion,
-	why step) (domain.RuleSet, error) {
-	r := find(&set, p.Name)
-	if r == nil || !r.Barred || r.Previous != p.Digest || s.policy.fit(r, p) != nil {
+// restoreFallback lets a rule fall back to its previous version again, after that version has left quarantine or was
+// signed.
+func (s *service) restoreFallback(tx *shard.Tx, set domain.RuleSet, p *domain.PluginVersion,
+	why changeCause) (domain.RuleSet, error) {
+	r := findRule(&set, p.Name)
+	if r == nil || !r.Barred || r.Previous != p.Digest || s.policy.checkUsable(r, p) != nil {
 		return set, nil
 	}
 	why.generation = set.Generation + 1
 	return s.commit(tx, set, *r, why)
 }
 
-// Resume ends a version's quarantine. It returns the rule set as it is then.
+// Resume ends a version's quarantine and returns the resulting rule set.
 func (c Client) Resume(ctx context.Context, cmd domain.ResumeVersion) (domain.RuleSet, error) {
 	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opResume, &cmd)
 	return set, err
 }
 
-// Settle ends what waited for every shard to have a generation, or for a time. It returns the rule set as it is then.
+// Settle completes drains and expired quarantines, and returns the resulting rule set.
 func (c Client) Settle(ctx context.Context, cmd Settle) (domain.RuleSet, error) {
 	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opSettle, &cmd)
 	return set, err
 }
 
-// History returns the newest steps in the lives of a plugin's versions, newest first.
+// History returns the latest state changes of a plugin's versions, newest first.
 func (c Client) History(ctx context.Context, name string, limit int) ([]domain.VersionChange, error) {
 	return system.Query[[]domain.VersionChange](ctx, c.sys, Name, 0, opHistory, &whichHistory{name, limit})
 }

@@ -89,7 +89,7 @@ func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule,
 // does not use the list.
 func WithListVersion(set domain.RuleSet, list string, d domain.Digest, at time.Time) domain.RuleSet {
 	if r, uses := repinned(&set, list, d); uses {
-		return with(set, r, at)
+		return withRule(set, r, at)
 	}
 	return set
 }
@@ -148,7 +148,7 @@ func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList)
 		case space == domain.FirstSpace && c.Prepared != set.Generation:
 			err = errRuleSetChanged
 		case space == domain.FirstSpace:
-			server, err = s.commit(tx, *set, r, step{by: c.By.ID, why: why, generation: set.Generation + 1})
+			server, err = s.commit(tx, *set, r, changeCause{by: c.By.ID, why: why, generation: set.Generation + 1})
 		case c.Size > domain.MaxSpaceLists:
 			err = domain.InvalidField("entries", "The space %s uses this list, so it must be at most %d bytes.", space,
 				domain.MaxSpaceLists)
@@ -156,7 +156,7 @@ func (s *service) moveRules(tx *shard.Tx, l *domain.NamedList, c *saveNamedList)
 			err = domain.InvalidField("entries", "The rules that use this list must total at most %d bytes.",
 				maxMovedConfigs)
 		default:
-			next := with(*set, r, tx.At())
+			next := withRule(*set, r, tx.At())
 			next.By = c.By.ID
 			err = s.commitSpaceRules(tx, scopedName{space, r.Name}, &next, why)
 		}

@@ -12,13 +12,14 @@ import (
 	"ticketing/runtime/system"
 )
 
-// keepList is how long a list stays at least that no rule names: long enough for the change that it was stored for.
+// keepList is the minimum time for which an unreferenced list is kept, so that the rule change that needs it can
+// complete.
 const keepList = time.Hour
 
-// storedList is a long list of words or domains, whose text is stored in parts, as modules are.
+// storedList describes a large list of words or domains. Its text is stored in chunks, like a module.
 type storedList struct {
 	By   domain.ID `cbor:"1,keyasint,omitzero"`
-	At   time.Time `cbor:"2,keyasint"` // when it was last sent
+	At   time.Time `cbor:"2,keyasint"` // time of the latest upload
 	Size int       `cbor:"3,keyasint"`
 	// Pinned is set once a rule has used the list. It is then never deleted, so that decisions can be replayed.
 	Pinned bool `cbor:"21,keyasint,omitempty"`
@@ -33,7 +34,7 @@ type putList struct {
 
 func listKey(d domain.Digest) shard.Key { return at(tableList, d[:]) }
 
-// putList takes a list in whose parts are stored, and lets those go that no rule names any more.
+// putList registers a list whose chunks have been uploaded, and deletes lists that are no longer needed.
 func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return struct{}{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
@@ -49,7 +50,7 @@ func (s *service) putList(tx *shard.Tx, c *putList) (struct{}, error) {
 
 // registerList keeps a text whose parts are stored, and deletes the lists that are no longer needed.
 func registerList(tx *shard.Tx, d domain.Digest, l storedList) error {
-	for n := range parts(l.Size) {
+	for n := range chunkCount(l.Size) {
 		if !tx.Has(chunkKey(d, n)) {
 			return domain.Errorf(domain.Conflict, "Part of the list is missing. Upload the list again.")
 		}
@@ -64,8 +65,8 @@ func registerList(tx *shard.Tx, d domain.Digest, l storedList) error {
 	return nil
 }
 
-// parts is in how many parts so many bytes are stored.
-func parts(size int) uint32 { return uint32((size + chunkSize - 1) / chunkSize) }
+// chunkCount returns the number of chunks that size bytes occupy.
+func chunkCount(size int) uint32 { return uint32((size + chunkSize - 1) / chunkSize) }
 
 // sweepLists deletes the lists that are old, were never pinned, and are not part of anything that is kept.
 func sweepLists(tx *shard.Tx) {
@@ -89,7 +90,7 @@ func sweepLists(tx *shard.Tx) {
 
 	for d, size := range unused {
 		tx.Delete(listKey(d))
-		for n := range parts(size) {
+		for n := range chunkCount(size) {
 			tx.Delete(chunkKey(d, n))
 		}
 	}
@@ -123,9 +124,9 @@ func dropReferenced(unused map[domain.Digest]int, table byte, decode func(any)) 
 	})
 }
 
-// KeepList stores a long list, and returns what configs call it.
+// KeepList stores a large list, and returns the digest by which rule configurations refer to it.
 func (c Client) KeepList(ctx context.Context, l domain.KeepList) (domain.Digest, error) {
-	d, err := c.putParts(ctx, l.Meta, l.By, l.Text)
+	d, err := c.uploadChunks(ctx, l.Meta, l.By, l.Text)
 	if err != nil {
 		return d, err
 	}

@@ -55,7 +55,7 @@ func (s *service) logo(v *shard.View, q *logoQuery) ([]byte, error) {
 // The leader is asked only if this node's replica does not have it yet.
 func (d *Directory) LogoImage(ctx context.Context, space, file string) ([]byte, error) {
 	q := &logoQuery{space, file}
-	if image, ok := nearby[[]byte](d, opLogo, q); ok {
+	if image, ok := queryLocal[[]byte](d, opLogo, q); ok {
 		return image, nil
 	}
 	return system.Query[[]byte](ctx, d.sys, Name, 0, opLogo, q)

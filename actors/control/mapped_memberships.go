@@ -72,7 +72,7 @@ func membershipSweep() func(*shard.Tx) (more bool) {
 
 // MapMemberships implements domain.MembershipMapper.
 func (d *Directory) MapMemberships(ctx context.Context, c domain.MapMemberships) error {
-	defer d.changed()
+	defer d.invalidate()
 	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opMapMemberships, &c)
 	return err
 }

@@ -8,14 +8,14 @@ import (
 	"ticketing/runtime/system"
 )
 
-// setMember changes what is intended with a member.
+// setMember changes a member's desired state.
 func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error) {
 	var none struct{}
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return none, domain.Errorf(domain.Forbidden, "Only an operator can change cluster membership.")
 	}
 
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return none, err
 	}
@@ -27,18 +27,18 @@ func (s *service) setMember(tx *shard.Tx, c *domain.SetMember) (struct{}, error)
 	if m.State == c.State {
 		return none, nil
 	}
-	if err := mayBecome(tx, &m, c); err != nil {
+	if err := checkMemberTransition(tx, &m, c); err != nil {
 		return none, err
 	}
 
 	m.State = c.State
 	tx.Put(memberKey(c.Node), &m)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return none, nil
 }
 
-// mayBecome checks a change of a member's state.
-func mayBecome(tx *shard.Tx, m *domain.Member, c *domain.SetMember) error {
+// checkMemberTransition returns an error if the member cannot change to the requested state.
+func checkMemberTransition(tx *shard.Tx, m *domain.Member, c *domain.SetMember) error {
 	switch {
 	case m.State == domain.MemberRemoved:
 		return domain.Errorf(domain.Conflict,
@@ -56,12 +56,12 @@ func mayBecome(tx *shard.Tx, m *domain.Member, c *domain.SetMember) error {
 			"Node %s is still running. Remove it without marking it as dead, so that it can transfer its replicas.",
 			m.Node)
 	}
-	return dispensable(tx, m.Node, c.State)
+	return checkRemovable(tx, m.Node, c.State)
 }
 
-// dispensable checks that the cluster can be without a node: another one must be up, and a dead one may not hold
-// the only copy of anything.
-func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
+// checkRemovable checks that a node can leave the cluster. Another node must be up, and a dead node must not hold the
+// only copy of a shard.
+func checkRemovable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	others := 0
 	for _, m := range members(&tx.View) {
 		if m.Node != node && m.State == domain.MemberUp {
@@ -87,10 +87,10 @@ func dispensable(tx *shard.Tx, node string, becomes domain.MemberState) error {
 	return nil
 }
 
-// finish forgets a member that nothing is left of.
-func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error) {
+// finishMember deletes a leaving or removed member that has no replicas left.
+func (s *service) finishMember(tx *shard.Tx, c *domain.FinishMember) (struct{}, error) {
 	var none struct{}
-	h, err := head(tx)
+	h, err := readClusterHead(tx)
 	if err != nil {
 		return none, err
 	}
@@ -114,17 +114,17 @@ func (s *service) finish(tx *shard.Tx, c *domain.FinishMember) (struct{}, error)
 
 	tx.Delete(memberKey(c.Node))
 	tx.Put(formerKey(c.Node), tx.At())
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return none, nil
 }
 
-// SetMember changes what is intended with a member, on an operator's behalf.
+// SetMember changes a member's desired state. It requires an operator.
 func (c Client) SetMember(ctx context.Context, cmd domain.SetMember) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opSetMember, &cmd)
 	return err
 }
 
-// FinishMember forgets a member that nothing is left of.
+// FinishMember deletes a leaving or removed member that has no replicas left.
 func (c Client) FinishMember(ctx context.Context, cmd domain.FinishMember) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opFinishMember, &cmd)
 	return err

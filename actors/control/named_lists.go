@@ -164,7 +164,7 @@ func (c Client) NamedList(ctx context.Context, space, name string) (domain.Named
 // StageList stores the text of a list, so that rules can be prepared with it before [Client.SaveNamedList]. A text that
 // is never saved is deleted after an hour.
 func (c Client) StageList(ctx context.Context, cmd *domain.SaveNamedList) (domain.Digest, error) {
-	return c.putParts(ctx, cmd.Meta, cmd.By, cmd.Text)
+	return c.uploadChunks(ctx, cmd.Meta, cmd.By, cmd.Text)
 }
 
 // SaveNamedList commits a staged list. It is Conflict if the server-wide rules use the list and are no longer of the

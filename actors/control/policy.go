@@ -2,27 +2,26 @@ package control
 
 import "ticketing/domain"
 
-// A Policy is what a server asks of every rule, whatever the rule itself says. The nodes of a cluster should have the
-// same: what is decided goes by the policy of the node that leads control.
+// A Policy holds the server's requirements for all rules, regardless of their own settings. All nodes should have the
+// same policy, because that of the current control leader applies.
 type Policy struct {
-	Signed bool // only signed versions may judge
+	Signed bool // only signed versions may run
 }
 
-// Lacks reports whether no rule may use a version because it has no signature that counts. What came
-// with the program is ours.
+// Lacks reports whether the server requires a trusted signature that the version lacks. Built-in versions need none.
 func (p Policy) Lacks(v *domain.PluginVersion) bool { return p.Signed && !signed(v) }
 
 // Asks reports whether a rule may use only signed versions.
 func (p Policy) Asks(r *domain.Rule) bool { return p.Signed || r.Signed }
 
-// Trusts reports whether a rule may use a version as far as signatures go.
+// Trusts reports whether a version meets the signature requirements of the server and the rule.
 func (p Policy) Trusts(r *domain.Rule, v *domain.PluginVersion) bool {
 	return !p.Asks(r) || signed(v)
 }
 
-// unsigned returns why the rule of a version may not use it as far as signatures go, as Conflict.
-// There may be no rule yet.
-func (p Policy) unsigned(r *domain.Rule, v *domain.PluginVersion) error {
+// checkSignature returns Conflict if a version lacks a signature that the server or the rule requires. r is nil if the
+// rule does not exist yet.
+func (p Policy) checkSignature(r *domain.Rule, v *domain.PluginVersion) error {
 	switch {
 	case p.Lacks(v):
 		return domain.Errorf(domain.Conflict,

@@ -9,22 +9,22 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// A Survivor is the only node that is left of a cluster.
+// A Survivor is the only remaining node of a cluster.
 type Survivor struct {
 	Node   string
-	Number uint64 // of its replicas from now on, and of its incarnation; above everything that was ever handed out
+	Number uint64 // the new incarnation and replica number; must exceed every number allocated so far
 	At     time.Time
 }
 
-// Rewrite is a new value of a key of control's state; nil: it is deleted.
+// A Rewrite replaces the value of a key in the control state. A nil Value deletes the key.
 type Rewrite struct {
 	Key   shard.Key
 	Value []byte
 }
 
-// Survive returns what becomes of control's state when a node is left alone: the others are no members any more,
-// and may come back only with an empty disk and a new token; every shard has one replica. A cluster that has no map
-// yet has nothing to change.
+// Survive returns the writes that reduce the cluster to the surviving node, with one replica of every shard. The other
+// members are removed, and can rejoin only with an empty disk and a new token. If the cluster has no map yet, there are
+// no writes.
 func Survive(v *shard.View, s Survivor) ([]Rewrite, error) {
 	var h clusterHead
 	if !v.Get(headKey(), &h) {

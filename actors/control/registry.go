@@ -8,7 +8,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// chunkSize is how much of a module one command carries.
+// chunkSize is the maximum number of module bytes in one command.
 const chunkSize = 256 << 10
 
 // maxVersions bounds the versions of one plugin.
@@ -51,8 +51,9 @@ func digestKey(name string, d domain.Digest) shard.Key {
 	return at(tableDigest, []byte(name), []byte{0}, d[:])
 }
 
-// register names a module whose parts are stored. The same bytes under the same name are the version that is there; one
-// that was rejected begins anew, as a busy machine may have been to blame.
+// register creates a plugin version from a module whose chunks have been uploaded. If the plugin already has a version
+// with this digest, register returns it. A rejected version is checked again, because an overloaded machine may have
+// caused the rejection.
 func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return registered{}, domain.Errorf(domain.Forbidden, "Only an operator can upload a plugin.")
@@ -66,20 +67,20 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 	if c.Name == domain.ModelRule {
 		return registered{}, domain.InvalidField("name", "This name is reserved for the answers of external models.")
 	}
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return registered{}, err
 	}
 
 	var have uint32
 	if tx.Get(digestKey(c.Name, c.Digest), &have) {
-		set := present(&tx.View)
-		v, n, _ := lookup(&tx.View, &set, c.Name, c.Digest)
+		set := currentRuleSet(&tx.View)
+		v, n, _ := findVersion(&tx.View, &set, c.Name, c.Digest)
 		if v.State != domain.VersionRejected {
 			return registered{v, true}, nil
 		}
 		v.Reason = ""
 		v.Golden = nil
-		err := move(tx, &v, n, domain.VersionUploaded, step{by: c.By.ID, why: "uploaded again"})
+		err := transitionVersion(tx, &v, n, domain.VersionUploaded, changeCause{by: c.By.ID, why: "uploaded again"})
 		return registered{v, true}, err
 	}
 
@@ -101,7 +102,7 @@ func (s *service) register(tx *shard.Tx, c *register) (registered, error) {
 
 	v := domain.PluginVersion{Name: c.Name, Version: fmt.Sprintf("v%d", next), Digest: c.Digest, Size: c.Size,
 		Builtin: c.Builtin, UploadedBy: c.By.ID, UploadedAt: tx.At()}
-	if err := move(tx, &v, next, domain.VersionUploaded, step{by: c.By.ID}); err != nil {
+	if err := transitionVersion(tx, &v, next, domain.VersionUploaded, changeCause{by: c.By.ID}); err != nil {
 		return registered{}, err
 	}
 

@@ -9,18 +9,19 @@ import (
 	"ticketing/runtime/system"
 )
 
-// placement reads a shard's placement and what every change begins with.
-func placement(tx *shard.Tx, service string, index int) (h clusterHead, p domain.Placement, err error) {
-	if h, err = head(tx); err == nil && (index < 0 || index > 0xffff || !tx.Get(placeKey(service, index), &p)) {
+// readPlacement reads the head of the cluster map and a shard's placement.
+func readPlacement(tx *shard.Tx, service string, index int) (h clusterHead, p domain.Placement, err error) {
+	if h, err = readClusterHead(tx); err == nil && (index < 0 || index > 0xffff || !tx.Get(placeKey(service, index), &p)) {
 		err = domain.Errorf(domain.NotFound, "The cluster has no shard %d of the %s service.", index, service)
 	}
 	return h, p, err
 }
 
-// assign gives a shard a further replica, under an ID that was never used. One replica of a shard comes at a time.
+// assign adds a replica with a new, unique ID to a shard. Except for the control shard, only one replica can be added
+// at a time.
 func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaPlace, error) {
 	var none domain.ReplicaPlace
-	h, p, err := placement(tx, c.Service, c.Shard)
+	h, p, err := readPlacement(tx, c.Service, c.Shard)
 	if err != nil {
 		return none, err
 	}
@@ -42,17 +43,17 @@ func (s *service) assign(tx *shard.Tx, c *domain.AssignReplica) (domain.ReplicaP
 		}
 	}
 
-	r := domain.ReplicaPlace{Node: c.Node, ID: domain.ReplicaID(c.Node, h.take()), Stage: domain.StageAdding}
+	r := domain.ReplicaPlace{Node: c.Node, ID: domain.ReplicaID(c.Node, h.allocateNumber()), Stage: domain.StageAdding}
 	p.Replicas = append(p.Replicas, r)
 	putPlacement(tx, &p)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return r, nil
 }
 
-// stage moves a replica on by compare-and-set.
+// stage advances a replica's stage by compare-and-set.
 func (s *service) stage(tx *shard.Tx, c *domain.StageReplica) (struct{}, error) {
 	var none struct{}
-	h, p, err := placement(tx, c.Service, c.Shard)
+	h, p, err := readPlacement(tx, c.Service, c.Shard)
 	if err != nil {
 		return none, err
 	}
@@ -78,14 +79,14 @@ func (s *service) stage(tx *shard.Tx, c *domain.StageReplica) (struct{}, error) 
 	}
 
 	putPlacement(tx, &p)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return none, nil
 }
 
-// drop forgets a replica that is out of its group.
+// drop deletes a replica from the map after it has left its Raft group.
 func (s *service) drop(tx *shard.Tx, c *domain.DropReplica) (struct{}, error) {
 	var none struct{}
-	h, p, err := placement(tx, c.Service, c.Shard)
+	h, p, err := readPlacement(tx, c.Service, c.Shard)
 	if err != nil {
 		return none, err
 	}
@@ -101,11 +102,11 @@ func (s *service) drop(tx *shard.Tx, c *domain.DropReplica) (struct{}, error) {
 
 	p.Replicas = slices.Delete(p.Replicas, i, i+1)
 	putPlacement(tx, &p)
-	h.changed(tx)
+	h.saveNewVersion(tx)
 	return none, nil
 }
 
-// Assign gives a shard a further replica, and returns its place.
+// Assign adds a replica to a shard and returns its entry in the map.
 func (c Client) Assign(ctx context.Context, cmd domain.AssignReplica) (domain.ReplicaPlace, error) {
 	r, _, err := system.Command[domain.ReplicaPlace](ctx, c.sys, Name, 0, opAssign, &cmd)
 	return r, err
@@ -117,7 +118,7 @@ func (c Client) Stage(ctx context.Context, cmd domain.StageReplica) error {
 	return err
 }
 
-// Drop forgets a replica that is out of its group.
+// Drop deletes a replica from the map after it has left its Raft group.
 func (c Client) Drop(ctx context.Context, cmd domain.DropReplica) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opDrop, &cmd)
 	return err

@@ -60,7 +60,7 @@ func configsOf(active []byte, candidates ...*domain.Candidate) [][]byte {
 // recordRevision adds a change to a rule's history. A rule that is older than its history first gets a revision for
 // its state before the change. The rule's lists are retained, because its decisions outlast its history.
 func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet, why string) {
-	r := find(after, rule.Name)
+	r := findRule(after, rule.Name)
 	retainListsOf(tx, configsOf(r.Config, r.Shadow, r.Canary))
 	if tx.Format() < domain.Format6 {
 		return
@@ -71,7 +71,7 @@ func recordRevision(tx *shard.Tx, rule scopedName, before, after *domain.RuleSet
 		tx.Put(rule.revisionKey(rev.Generation), &rev)
 		kept = append(kept, keptRevision{rev.Generation, totalSize(configsOf(rev.Config, rev.Shadow, rev.Canary))})
 	}
-	if old := find(before, rule.Name); !tx.Get(rule.key(tableRevisionIndex), &kept) && old != nil {
+	if old := findRule(before, rule.Name); !tx.Get(rule.key(tableRevisionIndex), &kept) && old != nil {
 		add(revisionOf(before, old))
 	}
 	rev := revisionOf(after, r)
@@ -116,7 +116,7 @@ func (s *service) revisions(v *shard.View, q *scopedName) (all []domain.RuleRevi
 
 // CurrentRevision returns the history of a rule for which none is stored: its present state, if it exists.
 func CurrentRevision(set *domain.RuleSet, name string) []domain.RuleRevision {
-	if r := find(set, name); r != nil {
+	if r := findRule(set, name); r != nil {
 		return []domain.RuleRevision{revisionOf(set, r)}
 	}
 	return nil

@@ -10,21 +10,21 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// keepPast is how many past generations are kept to read.
+// keepPast is the number of past rule set generations that are retained.
 const keepPast = 100
 
-func present(v *shard.View) domain.RuleSet {
+func currentRuleSet(v *shard.View) domain.RuleSet {
 	var set domain.RuleSet
 	v.Get(at(tableRuleSet), &set)
 	return set
 }
 
 func (s *service) ruleSet(v *shard.View, _ *nothing) (domain.RuleSet, error) {
-	return present(v), nil
+	return currentRuleSet(v), nil
 }
 
-// find returns a rule of a set, nil if it has none of the name.
-func find(set *domain.RuleSet, name string) *domain.Rule {
+// findRule returns the rule with the given name, or nil.
+func findRule(set *domain.RuleSet, name string) *domain.Rule {
 	for i := range set.Rules {
 		if set.Rules[i].Name == name {
 			return &set.Rules[i]
@@ -33,8 +33,8 @@ func find(set *domain.RuleSet, name string) *domain.Rule {
 	return nil
 }
 
-// setRule makes the next generation. What is wrong with the change itself comes before the set that it was prepared
-// upon: of two operators who change one rule at once, the second learns that the first has.
+// setRule commits the next generation of the rule set. Errors in the change take precedence over a stale prepared
+// generation, so that if two operators edit a rule concurrently, the second is told that the rule has changed.
 func (s *service) setRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
 	if !c.By.Operates(domain.FirstSpace) {
 		return domain.RuleSet{}, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
@@ -50,9 +50,9 @@ func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, e
 		return domain.RuleSet{}, err
 	}
 
-	set := present(&tx.View)
-	next, err := s.policy.changed(&set, c, tx.At(), func(name string, d domain.Digest) (domain.PluginVersion, bool) {
-		v, _, ok := lookup(&tx.View, &set, name, d)
+	set := currentRuleSet(&tx.View)
+	next, err := s.policy.applyChange(&set, c, tx.At(), func(name string, d domain.Digest) (domain.PluginVersion, bool) {
+		v, _, ok := findVersion(&tx.View, &set, name, d)
 		return v, ok
 	})
 	if err != nil {
@@ -64,7 +64,7 @@ func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, e
 	if err := checkPins(tx, domain.FirstSpace, c); err != nil {
 		return domain.RuleSet{}, err
 	}
-	return s.commit(tx, set, next, step{by: c.By.ID, why: reasonFor(c), generation: set.Generation + 1})
+	return s.commit(tx, set, next, changeCause{by: c.By.ID, why: reasonFor(c), generation: set.Generation + 1})
 }
 
 // reasonFor returns the reason that the history records for a change.
@@ -75,18 +75,18 @@ func reasonFor(c *domain.SetRule) string {
 	return c.Why
 }
 
-// commit makes the generation in which a rule reads as given, and takes its versions along.
+// commit stores the next generation of the set with the given rule, and updates the states of the rule's versions.
 func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
-	why step) (domain.RuleSet, error) {
+	why changeCause) (domain.RuleSet, error) {
 	old := domain.Rule{Name: rule.Name}
-	if r := find(&set, rule.Name); r != nil {
+	if r := findRule(&set, rule.Name); r != nil {
 		old = *r
 	}
-	s.policy.bar(&rule, func(name string, d domain.Digest) (domain.PluginVersion, bool) {
-		v, _, ok := lookup(&tx.View, &set, name, d)
+	s.policy.updateBarred(&rule, func(name string, d domain.Digest) (domain.PluginVersion, bool) {
+		v, _, ok := findVersion(&tx.View, &set, name, d)
 		return v, ok
 	})
-	next := with(set, rule, tx.At())
+	next := withRule(set, rule, tx.At())
 	next.By = why.by
 	tx.Put(at(tableRuleSet), &next)
 	tx.Put(at(tablePast, binary.BigEndian.AppendUint64(nil, next.Generation)), &next)
@@ -95,17 +95,17 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 	}
 	recordRevision(tx, scopedName{Name: rule.Name}, &set, &next, why.why)
 	tx.Emit(&domain.RuleSetChanged{Set: next})
-	if tx.Format() < domain.PlatformFormat { // records without a state: the rule set tells, see stateOf
+	if tx.Format() < domain.PlatformFormat { // this format stores no version states; see stateOf
 		return next, nil
 	}
 	if err := retire(tx, &set, &rule, why); err != nil {
 		return next, err
 	}
-	return next, follow(tx, &set, &old, &rule, why)
+	return next, syncVersionStates(tx, &set, &old, &rule, why)
 }
 
-// Needs returns why a change cannot be made in a cluster of a format: programs of the first one would judge by the rule
-// as if it had no candidates and no limits, and take these away with their next change of it.
+// Needs returns an error if the cluster format is too old for a change. Releases with the first format would ignore the
+// rule's candidates and limits, and drop them when they next changed the rule.
 func Needs(format int, c *domain.SetRule) error {
 	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
 		return nil
@@ -113,13 +113,13 @@ func Needs(format int, c *domain.SetRule) error {
 	return domain.NeedsFormat(format, domain.PlatformFormat)
 }
 
-// with returns the generation after a set, in which a rule reads as given. The set itself is not touched.
-func with(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
+// withRule returns the next generation of a set, with the rule added or replaced. It does not modify the original.
+func withRule(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
 	set.Generation = set.Generation + 1
 	set.At = at
 	rule.Changed = set.Generation
 	set.Rules = slices.Clone(set.Rules)
-	if r := find(&set, rule.Name); r != nil {
+	if r := findRule(&set, rule.Name); r != nil {
 		*r = rule
 	} else {
 		set.Rules = append(set.Rules, rule)
@@ -130,38 +130,39 @@ func with(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
 // Lookup finds an uploaded version.
 type Lookup func(name string, d domain.Digest) (domain.PluginVersion, bool)
 
-// Change returns the generation that a change makes of a rule set, or why it may not: Precondition for a stale IfMatch,
-// Invalid for faults of the change itself, Conflict for versions that may not be used so. It is a pure function, so
-// that a node can prepare what control is going to commit.
+// Change returns the generation that results from applying a change to a rule set. It returns Precondition for a stale
+// IfMatch, Invalid for a malformed change, and Conflict if a version cannot be used as requested. It is a pure
+// function, so nodes can prepare a generation before the control service commits it.
 func (p Policy) Change(set domain.RuleSet, c *domain.SetRule, at time.Time,
 	version Lookup) (domain.RuleSet, error) {
-	rule, err := p.changed(&set, c, at, version)
+	rule, err := p.applyChange(&set, c, at, version)
 	if err != nil {
 		return set, err
 	}
-	p.bar(&rule, version)
-	return with(set, rule, at), nil
+	p.updateBarred(&rule, version)
+	return withRule(set, rule, at), nil
 }
 
-// bar says whether the version before may judge what the active one fails on.
-func (p Policy) bar(r *domain.Rule, version Lookup) {
+// updateBarred sets r.Barred if the previous version cannot serve as the fallback when the active version fails, and
+// clears it otherwise.
+func (p Policy) updateBarred(r *domain.Rule, version Lookup) {
 	r.Barred = false
 	if r.Previous.IsZero() {
 		return
 	}
 	v, ok := version(r.Name, r.Previous)
-	r.Barred = !ok || p.fit(r, &v) != nil
+	r.Barred = !ok || p.checkUsable(r, &v) != nil
 }
 
-// changed returns what a rule becomes by a change.
-func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
+// applyChange validates a change and returns the resulting rule.
+func (p Policy) applyChange(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 	version Lookup) (domain.Rule, error) {
-	if err := check(c); err != nil {
+	if err := validateRuleChange(c); err != nil {
 		return domain.Rule{}, err
 	}
 
 	var old domain.Rule
-	r := find(set, c.Name)
+	r := findRule(set, c.Name)
 	if r != nil {
 		old = *r
 	}
@@ -170,7 +171,7 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 	}
 
 	next := domain.Rule{Name: c.Name, Active: c.Active, Config: c.Config, OnFailure: c.OnFailure, Scope: c.Scope,
-		Shadow: candidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: candidate(c.Canary, old.Canary, c.By.ID, at),
+		Shadow: stampCandidate(c.Shadow, old.Shadow, c.By.ID, at), Canary: stampCandidate(c.Canary, old.Canary, c.By.ID, at),
 		Limits: c.Limits, Signed: c.Signed}
 	if r == nil && (c.Rollback || next.Idle()) {
 		return old, domain.Errorf(domain.NotFound, "Rule %q not found.", c.Name)
@@ -179,36 +180,37 @@ func (p Policy) changed(set *domain.RuleSet, c *domain.SetRule, at time.Time,
 		return old, domain.Errorf(domain.Conflict, "A rule set can have at most %d rules.", domain.MaxRules)
 	}
 	if c.Rollback {
-		next = undone(old)
+		next = rolledBack(old)
 		switch {
-		case old.Canary != nil: // nothing is taken in that has to be admitted
+		case old.Canary != nil: // removing a canary activates no version, so there is nothing to check
 			return next, nil
 		case old.Previous.IsZero():
 			return old, domain.Errorf(domain.Conflict, "Rule %s has no previous version to roll back to.", c.Name)
 		}
 	}
-	if err := p.admit(&old, &next, c, version); err != nil {
+	if err := p.resolveVersions(&old, &next, c, version); err != nil {
 		return old, err
 	}
 
-	remember(&old, &next)
+	setRollbackTarget(&old, &next)
 	return next, nil
 }
 
-// undone is a rule after a rollback: a canary is taken away, or else the version before judges. A shadow decides
-// nothing and stays, unless it is what judges now.
-func undone(r domain.Rule) domain.Rule {
+// rolledBack returns the rule after a rollback, which removes the canary if there is one, and otherwise activates the
+// previous version. A shadow affects no decisions, so it stays unless it now equals the active version and
+// configuration.
+func rolledBack(r domain.Rule) domain.Rule {
 	if r.Canary != nil {
 		r.Canary = nil
 		return r
 	}
 	r.Active, r.Config, r.SuspendedUntil = r.Previous, r.PrevConf, time.Time{}
-	r.Shadow = unless(r.Shadow, &r)
+	r.Shadow = unlessActive(r.Shadow, &r)
 	return r
 }
 
-// check reports what is wrong with a change whatever the rules are, as Invalid.
-func check(c *domain.SetRule) error {
+// validateRuleChange runs the checks that do not depend on the current rules. Its errors are Invalid.
+func validateRuleChange(c *domain.SetRule) error {
 	var f domain.Fields
 	config := func(field string, b []byte) {
 		if len(b) > domain.MaxRuleConfig {
@@ -244,8 +246,9 @@ func check(c *domain.SetRule) error {
 	return f.Err()
 }
 
-// candidate returns a candidate as it is kept. One that only gets another share has been there since it began.
-func candidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Candidate {
+// stampCandidate returns a candidate with its start time and creator set. Both are preserved if the version and
+// configuration are unchanged, as when only the share changes.
+func stampCandidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Candidate {
 	if c == nil {
 		return nil
 	}
@@ -259,8 +262,8 @@ func candidate(c, old *domain.Candidate, by domain.ID, at time.Time) *domain.Can
 	return &next
 }
 
-// unless returns a copy of a candidate, nil if it has become what judges.
-func unless(c *domain.Candidate, r *domain.Rule) *domain.Candidate {
+// unlessActive returns a copy of a candidate, or nil if its version and configuration are now the active ones.
+func unlessActive(c *domain.Candidate, r *domain.Rule) *domain.Candidate {
 	if c == nil || (c.Digest == r.Active && bytes.Equal(c.Config, r.Config)) {
 		return nil
 	}
@@ -268,14 +271,15 @@ func unless(c *domain.Candidate, r *domain.Rule) *domain.Candidate {
 	return &next
 }
 
-// admit checks the versions of a rule, and completes what the rule says of them.
-func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup) error {
+// resolveVersions checks that the rule's versions are usable and are not unintended downgrades, and fills in their
+// names and the Trusted flag.
+func (p Policy) resolveVersions(old, next *domain.Rule, c *domain.SetRule, version Lookup) error {
 	usable := func(field string, d domain.Digest) (domain.PluginVersion, error) {
 		v, ok := version(next.Name, d)
 		if !ok {
 			return v, domain.InvalidField(field, "Plugin %s has no version with this digest.", next.Name)
 		}
-		return v, p.fit(next, &v)
+		return v, p.checkUsable(next, &v)
 	}
 	next.Version = ""
 	next.Trusted = false
@@ -304,8 +308,8 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 	if c.Rollback || c.Older {
 		return nil
 	}
-	// it may be promoted by the server
-	if k := next.Canary; k != nil && old.Active != next.Active && upload(k.Version) < upload(next.Version) {
+	// The server may promote the canary automatically, which must not cause a downgrade.
+	if k := next.Canary; k != nil && old.Active != next.Active && versionNumber(k.Version) < versionNumber(next.Version) {
 		return domain.Errorf(domain.Conflict,
 			"Canary version %s of %s is older than %s. Stop the canary, or explicitly allow an older version.",
 			k.Version, next.Name,
@@ -321,7 +325,7 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 		judging = append(judging, next.Canary.Version)
 	}
 	for _, v := range judging {
-		if v != "" && upload(v) < upload(newest) {
+		if v != "" && versionNumber(v) < versionNumber(newest) {
 			return domain.Errorf(domain.Conflict,
 				"Version %s of %s is older than %s. Roll back, or explicitly allow an older version.",
 				v, next.Name, newest)
@@ -330,8 +334,8 @@ func (p Policy) admit(old, next *domain.Rule, c *domain.SetRule, version Lookup)
 	return nil
 }
 
-// fit reports why a rule may not use a version, as Conflict.
-func (p Policy) fit(r *domain.Rule, v *domain.PluginVersion) error {
+// checkUsable returns Conflict if the rule cannot use the version.
+func (p Policy) checkUsable(r *domain.Rule, v *domain.PluginVersion) error {
 	switch {
 	case v.State == domain.VersionQuarantined:
 		return domain.Errorf(domain.Conflict, "Version %s of %s is quarantined until %s: %s.", v.Version, v.Name,
@@ -343,11 +347,12 @@ func (p Policy) fit(r *domain.Rule, v *domain.PluginVersion) error {
 			"Version %s of %s is still %s: it has not passed its golden tests on this server yet.",
 			v.Version, v.Name, v.State)
 	}
-	return p.unsigned(r, v)
+	return p.checkSignature(r, v)
 }
 
-// remember keeps what a rollback of the change would activate. A version that was given up is nothing to go back to.
-func remember(old, next *domain.Rule) {
+// setRollbackTarget records the version and configuration that a rollback of the change would activate. The version of
+// a suspended rule has failed, so it does not become a rollback target.
+func setRollbackTarget(old, next *domain.Rule) {
 	next.Previous = old.Previous
 	next.PrevConf = old.PrevConf
 	next.PrevVersion = old.PrevVersion

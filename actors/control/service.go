@@ -12,10 +12,10 @@ import (
 // Name is the service's name.
 const Name = domain.ServiceControl
 
-// Shards is its number of shards.
+// Shards is the service's number of shards.
 const Shards = 1
 
-// New returns what the service answers to under a policy.
+// New returns the specification of the control service, which enforces the given policy.
 func New(p Policy) shard.Spec {
 	s := &service{p}
 	return shard.Spec{
@@ -35,16 +35,16 @@ func New(p Policy) shard.Spec {
 			shard.Command(opMark, s.mark),
 			shard.Query(opMarked, s.marked),
 			shard.Command(opRotateKeys, s.rotateKeys),
-			shard.Command(opFound, s.found),
+			shard.Command(opFound, s.initCluster),
 			shard.Query(opMap, s.clusterMap),
 			shard.Command(opJoin, s.join),
 			shard.Command(opAnnounce, s.announce),
 			shard.Command(opSetMember, s.setMember),
-			shard.Command(opFinishMember, s.finish),
+			shard.Command(opFinishMember, s.finishMember),
 			shard.Command(opAssign, s.assign),
 			shard.Command(opStage, s.stage),
 			shard.Command(opDrop, s.drop),
-			shard.Command(opRaise, s.raise),
+			shard.Command(opRaise, s.raiseFormat),
 			shard.Command(opStep, s.step),
 			shard.Command(opSettle, s.settle),
 			shard.Command(opQuarantine, s.quarantine),
@@ -69,26 +69,26 @@ func New(p Policy) shard.Spec {
 	}
 }
 
-// Tables of the state, all in slot 0.
+// The service's tables. All keys are in slot 0.
 const (
 	tableKeys    = 'k' // → Keys
 	tableVersion = 'p' // plugin name, 0, number(4) → PluginVersion
 	tableDigest  = 'd' // plugin name, 0, digest → number
 	tableChunk   = 'm' // digest, number(4) → bytes of the module
 	tableUpload  = 'u' // digest → storedUpload, until the module is registered
-	tableList    = 'L' // digest → storedList, whose text is stored as a module's bytes are
-	tableRuleSet = 'r' // → the present RuleSet
+	tableList    = 'L' // digest → storedList; the text is in tableChunk
+	tableRuleSet = 'r' // → the current RuleSet
 	tablePast    = 'g' // generation(8) → the RuleSet of that generation
-	tableHistory = 'h' // plugin name → history: which of its steps are kept
+	tableHistory = 'h' // plugin name → history, the range of retained changes
 	tableChange  = 'v' // plugin name, 0, number(8) → VersionChange
 	tableSigner  = 'q' // key id → SignerKey
-	tableMark    = 'f' // name → true: something that is done once in a cluster's life was done
+	tableMark    = 'f' // name → true, when a one-time job has completed (see Client.Once)
 
 	tableCluster   = 'c' // → clusterHead
 	tableMember    = 'n' // node → Member
 	tablePlacement = 's' // service, 0, shard(2) → Placement
 	tableToken     = 't' // id of a join token → usedToken
-	tableFormer    = 'x' // node → when it was forgotten; it needs a new token to come back
+	tableFormer    = 'x' // node → time of its removal; the node needs a new token to rejoin
 )
 
 func at(table byte, rest ...[]byte) shard.Key { return shard.KeyAt(table, 0, rest...) }

@@ -10,7 +10,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Bounds of signatures.
+// Limits for trusted signing keys.
 const (
 	maxSigners    = 100
 	maxSignerName = 100 // bytes
@@ -18,7 +18,7 @@ const (
 
 func signerKey(id string) shard.Key { return at(tableSigner, []byte(id)) }
 
-// signers lists the keys whose signatures count, by their ids.
+// signers lists the trusted signing keys, ordered by ID.
 func (s *service) signers(v *shard.View, _ *nothing) ([]domain.SignerKey, error) {
 	keys := []domain.SignerKey{}
 	v.Scan(at(tableSigner), func(_ shard.Key, decode func(any)) bool {
@@ -30,12 +30,12 @@ func (s *service) signers(v *shard.View, _ *nothing) ([]domain.SignerKey, error)
 	return keys, nil
 }
 
-// setSigner adds or removes a key. A removed key's signatures go from all versions.
+// setSigner adds or removes a trusted key. Removing a key also removes its signatures from all versions.
 func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerKey, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return nil, domain.Errorf(domain.Forbidden, "Only an operator can manage trusted signing keys.")
 	}
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return nil, err
 	}
 	if len(c.Key.Public) != ed25519.PublicKeySize {
@@ -64,7 +64,7 @@ func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerK
 	return s.signers(&tx.View, nil)
 }
 
-// unsign takes the signatures of a key away.
+// unsign removes a key's signatures from all versions.
 func unsign(tx *shard.Tx, id string) {
 	var changed []domain.PluginVersion
 	tx.Scan(at(tableVersion), func(_ shard.Key, decode func(any)) bool {
@@ -84,18 +84,18 @@ func unsign(tx *shard.Tx, id string) {
 	}
 }
 
-// sign attaches a signature to a version, which a rule may then fall back on. Another one by the
-// same key takes its place.
+// sign attaches a signature to a version, replacing any earlier one by the same key. This may allow a rule to fall back
+// to the version again.
 func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersion, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.PluginVersion{}, domain.Errorf(domain.Forbidden, "Only an operator can attach a signature.")
 	}
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return domain.PluginVersion{}, err
 	}
 
-	set := present(&tx.View)
-	p, n, ok := lookup(&tx.View, &set, c.Name, c.Digest)
+	set := currentRuleSet(&tx.View)
+	p, n, ok := findVersion(&tx.View, &set, c.Name, c.Digest)
 	if !ok {
 		return p, domain.Errorf(domain.NotFound, "Plugin %s has no version with this digest.", c.Name)
 	}
@@ -113,14 +113,14 @@ func (s *service) sign(tx *shard.Tx, c *domain.SignVersion) (domain.PluginVersio
 	p.Signatures = append(p.Signatures, domain.Signature{Key: c.Signature.Key, Sig: c.Signature.Sig, Name: k.Name})
 	stored := p
 	if stored.ChangedAt.IsZero() {
-		stored.State = domain.VersionAdmitted // as it was: the rule set still tells
+		stored.State = domain.VersionAdmitted // keep the legacy record's state; see stateOf
 	}
 	tx.Put(versionKey(p.Name, n), &stored)
-	_, err := s.unbar(tx, set, &p, step{by: c.By.ID, why: "signed"})
+	_, err := s.restoreFallback(tx, set, &p, changeCause{by: c.By.ID, why: "signed"})
 	return p, err
 }
 
-// signed reports whether who asks for signatures may use a version. What came with the program is ours.
+// signed reports whether a version satisfies a signature requirement. Built-in versions always do.
 func signed(p *domain.PluginVersion) bool { return p.Builtin || len(p.Signatures) > 0 }
 
 // Sign attaches a signature to a version.
@@ -129,12 +129,12 @@ func (c Client) Sign(ctx context.Context, cmd domain.SignVersion) (domain.Plugin
 	return v, err
 }
 
-// Signers lists the keys whose signatures count.
+// Signers lists the trusted signing keys.
 func (c Client) Signers(ctx context.Context) ([]domain.SignerKey, error) {
 	return system.Query[[]domain.SignerKey](ctx, c.sys, Name, 0, opSigners, &nothing{})
 }
 
-// SetSigner adds or removes a key.
+// SetSigner adds or removes a trusted signing key.
 func (c Client) SetSigner(ctx context.Context, cmd domain.SetSigner) ([]domain.SignerKey, error) {
 	keys, _, err := system.Command[[]domain.SignerKey](ctx, c.sys, Name, 0, opSetSigner, &cmd)
 	return keys, err

@@ -12,8 +12,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// keyLife is how long a key is accepted after another one took its place: the longest that a browser may come back with
-// a cookie that the old key signed, and something for clocks that differ.
+// keyLife is how long a signing key is accepted after a rotation: the longest idle time of a session whose cookie it
+// signed, plus a margin for clock skew.
 const keyLife = domain.SessionIdle + time.Hour
 
 // maxPast bounds how many old keys are accepted at once.
@@ -23,17 +23,17 @@ const maxPast = 16
 type Keys struct {
 	Kid  string    `cbor:"1,keyasint"`           // names the signing key in tokens
 	Seed []byte    `cbor:"2,keyasint"`           // Ed25519 seed of the key that signs sessions
-	Slot []byte    `cbor:"3,keyasint"`           // hashes e-mails to slots; can never change
+	Slot []byte    `cbor:"3,keyasint"`           // hashes email addresses to slots; must never change
 	Mac  []byte    `cbor:"4,keyasint"`           // signs page cursors; other keys are derived from it
-	Made time.Time `cbor:"5,keyasint,omitzero"`  // when the signing key took over; zero for a cluster's first
-	Past []PastKey `cbor:"6,keyasint,omitempty"` // keys that signed before, the latest first
+	Made time.Time `cbor:"5,keyasint,omitzero"`  // time of the last rotation, or zero
+	Past []PastKey `cbor:"6,keyasint,omitempty"` // previous signing keys, newest first
 }
 
-// PastKey verifies tokens that were signed before a rotation. Its private half is gone.
+// PastKey verifies tokens that were signed before a rotation. Its private key has been discarded.
 type PastKey struct {
 	Kid    string    `cbor:"1,keyasint"`
 	Public []byte    `cbor:"2,keyasint"`
-	Until  time.Time `cbor:"3,keyasint"` // no token that it signed is good any longer
+	Until  time.Time `cbor:"3,keyasint"` // tokens signed with this key are rejected after this time
 }
 
 type putKeys struct {
@@ -72,8 +72,8 @@ func (s *service) keys(v *shard.View, _ *nothing) (Keys, error) {
 	return k, nil
 }
 
-// rotateKeys puts a new signing key in the place of the present one, and answers its name. It answers the first name
-// again when the command is repeated, whatever seed the repetition carries.
+// rotateKeys replaces the signing key and returns the new key's ID. A retried command returns the original ID, even if
+// it carries a different seed.
 func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return "", domain.Errorf(domain.Forbidden, "Only an operator can rotate the token signing keys.")
@@ -106,7 +106,7 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 	return k.Kid, nil
 }
 
-// Keys returns the cluster's keys, which the first caller makes. Without a leader it returns those that this node has.
+// Keys returns the cluster's keys, and generates them on first use. Without a leader, it reads this node's replica.
 func (c Client) Keys(ctx context.Context) (Keys, error) {
 	ctx, _ = domain.AllowStale(ctx)
 	k, err := system.Query[Keys](ctx, c.sys, Name, 0, opKeys, &nothing{})
@@ -120,7 +120,7 @@ func (c Client) Keys(ctx context.Context) (Keys, error) {
 	return system.Query[Keys](ctx, c.sys, Name, 0, opKeys, &nothing{})
 }
 
-// Secrets returns the cluster's keys as bytes, for [RestoreValue]. Whoever has them can sign in as anybody.
+// Secrets returns the encoded cluster keys for [RestoreValue]. Anyone who has them can sign in as any user.
 func (c Client) Secrets(ctx context.Context) ([]byte, error) {
 	k, err := c.Keys(ctx)
 	if err != nil {
@@ -129,8 +129,8 @@ func (c Client) Secrets(ctx context.Context) ([]byte, error) {
 	return wire.Marshal(&k), nil
 }
 
-// RotateKeys makes a new signing key and returns its name. Those before are accepted for
-// [domain.SessionIdle] and an hour.
+// RotateKeys generates a new signing key and returns its ID. The previous key remains valid for [domain.SessionIdle]
+// plus one hour.
 func (c Client) RotateKeys(ctx context.Context, by domain.Principal, m domain.Meta) (kid string, err error) {
 	kid, _, err = system.Command[string](ctx, c.sys, Name, 0, opRotateKeys,
 		&rotateKeys{Meta: m, By: by, Kid: newKid(), Seed: secret()})

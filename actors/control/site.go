@@ -8,16 +8,16 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableSite has what operators say about their site, once: → domain.Site.
+// tableSite holds the site settings in a single row: → domain.Site.
 const tableSite = 'S'
 
-// ReadSite reads what operators say about their site. A node reads its own replica's, which may be behind.
+// ReadSite reads the site settings. A view of a node's local replica may be stale.
 func ReadSite(v *shard.View) (s domain.Site) {
 	v.Get(at(tableSite), &s)
 	return s
 }
 
-// changeSite changes what is said about the site.
+// changeSite updates the site settings.
 func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, error) {
 	site := ReadSite(&tx.View)
 	if !c.Permitted() {
@@ -48,7 +48,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 	return site, nil
 }
 
-// ChangeSite changes what operators say about their site, and returns it as it is then.
+// ChangeSite updates the site settings and returns the result.
 func (c Client) ChangeSite(ctx context.Context, cmd domain.ChangeSite) (domain.Site, error) {
 	site, _, err := system.Command[domain.Site](ctx, c.sys, Name, 0, opChangeSite, &cmd)
 	return site, domain.Wrap("control.ChangeSite", err)

@@ -41,7 +41,7 @@ func (d *Directory) local() *spaceCache {
 	return c
 }
 
-// localMarks returns how far this node's replica is. ok is false if there is none.
+// localMarks returns the versions of the space data in this node's replica. ok is false if there is none.
 func (d *Directory) localMarks() (marks spaceMarks, ok bool) {
 	if c := d.local(); c != nil {
 		return c.marks, true
@@ -67,7 +67,7 @@ func (c *spaceCache) space(slug string) (s domain.Space, ok bool) {
 
 // Space implements domain.SpaceService.
 func (d *Directory) Space(ctx context.Context, slug string) (domain.Space, error) {
-	mark, err := d.needed(ctx)
+	mark, err := d.requiredVersion(ctx)
 	if err != nil {
 		return domain.Space{}, err
 	}

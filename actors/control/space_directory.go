@@ -11,11 +11,11 @@ import (
 	"ticketing/runtime/system"
 )
 
-// directoryAge is how old a node's knowledge of spaces may be: who was taken out of one gets in no longer than that.
+// directoryAge is the maximum staleness of a node's view of spaces. A removed member loses access within this time.
 const directoryAge = 4 * time.Second
 
-// Directory answers what requests need to know of spaces and their members. It reads this node's replica, as long as
-// that is as far as the leader lately was, and asks the leader otherwise. It is safe for concurrent use.
+// Directory looks up spaces and memberships for requests. It reads this node's replica if that has caught up with a
+// recent version from the leader, and queries the leader otherwise. It is safe for concurrent use.
 type Directory struct {
 	sys    *system.System
 	cache  roleCache
@@ -23,9 +23,9 @@ type Directory struct {
 	spaces atomic.Pointer[spaceCache]
 
 	mu    sync.Mutex
-	mark  uint64    // held: mu; how far the leader was,
-	asked time.Time // held: mu; at this time or later
-	wrote time.Time // held: mu; when this node last changed something
+	mark  uint64    // the leader's last known spaceMarks.Any; guarded by mu
+	asked time.Time // when the query for mark started; guarded by mu
+	wrote time.Time // when this node last changed a space or membership; guarded by mu
 }
 
 // spaceList caches all spaces, which every view of the topic list needs.
@@ -34,21 +34,21 @@ type spaceList struct {
 	spaces  []domain.Space
 }
 
-// NewDirectory makes the directory of a node.
+// NewDirectory returns a directory for this node.
 func NewDirectory(c Client) *Directory { return &Directory{sys: c.sys} }
 
-// needed returns how far this node's replica has to be.
-func (d *Directory) needed(ctx context.Context) (uint64, error) {
+// requiredVersion returns the version (spaceMarks.Any) that the local replica must have reached to serve a read.
+func (d *Directory) requiredVersion(ctx context.Context) (uint64, error) {
 	d.mu.Lock()
 	mark, good := d.mark, d.asked.After(d.wrote) && time.Since(d.asked) < directoryAge
 	d.mu.Unlock()
 	if good {
 		return mark, nil
 	}
-	return d.ask(ctx)
+	return d.fetchLeaderVersion(ctx)
 }
 
-// Follow asks the leader how far it is before requests have to, until ctx ends: so they do not wait for an election.
+// Follow polls the leader's version until ctx ends, so that requests do not have to fetch it or wait for an election.
 func (d *Directory) Follow(ctx context.Context) {
 	t := time.NewTicker(directoryAge / 4)
 	defer t.Stop()
@@ -60,14 +60,14 @@ func (d *Directory) Follow(ctx context.Context) {
 		}
 		if d.Any() {
 			asking, cancel := context.WithTimeout(ctx, directoryAge)
-			_, _ = d.ask(asking) // a request that needs the answer asks again, and says why there is none
+			_, _ = d.fetchLeaderVersion(asking) // a request that needs the version retries and reports the error
 			cancel()
 		}
 	}
 }
 
-// ask returns how far the leader is, and remembers it.
-func (d *Directory) ask(ctx context.Context) (uint64, error) {
+// fetchLeaderVersion queries the leader's version and caches it.
+func (d *Directory) fetchLeaderVersion(ctx context.Context) (uint64, error) {
 	now := time.Now()
 	old := func() bool { return false }
 	tell := domain.StaleAllowed(ctx)
@@ -78,7 +78,7 @@ func (d *Directory) ask(ctx context.Context) (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if old() { // good for this request alone
+	if old() { // a stale response is acceptable only for this request
 		tell()
 		return 0, nil
 	}
@@ -92,8 +92,8 @@ func (d *Directory) ask(ctx context.Context) (uint64, error) {
 	return marks.Any, nil
 }
 
-// nearby asks this node's replica; ok is false if that has no answer.
-func nearby[R any](d *Directory, op uint16, q any) (r R, ok bool) {
+// queryLocal queries this node's replica. ok is false if there is no replica or the query fails.
+func queryLocal[R any](d *Directory, op uint16, q any) (r R, ok bool) {
 	if a := d.sys.Shard(Name, 0).Local(); a != nil {
 		if v, err := a.Stale(op, q); err == nil {
 			return v.(R), true
@@ -102,22 +102,24 @@ func nearby[R any](d *Directory, op uint16, q any) (r R, ok bool) {
 	return r, false
 }
 
-// lookUp asks this node's replica if that is far enough. What it does not find may be new: then the leader is asked.
-func lookUp[R any](ctx context.Context, d *Directory, op uint16, q any) (r R, err error) {
-	mark, err := d.needed(ctx)
+// queryFresh queries this node's replica if it is recent enough. It falls back to the leader otherwise, and also after
+// a miss, because the record may be new.
+func queryFresh[R any](ctx context.Context, d *Directory, op uint16, q any) (r R, err error) {
+	mark, err := d.requiredVersion(ctx)
 	if err != nil {
 		return r, err
 	}
 	if have, ok := d.localMarks(); ok && have.Any >= mark {
-		if r, ok := nearby[R](d, op, q); ok {
+		if r, ok := queryLocal[R](d, op, q); ok {
 			return r, nil
 		}
 	}
 	return system.Query[R](ctx, d.sys, Name, 0, op, q)
 }
 
-// changed makes the next request see what this node has changed, or may have.
-func (d *Directory) changed() {
+// invalidate discards the cached version after a write by this node, so that the next request sees the write. Failed
+// writes count too, because they may have committed.
+func (d *Directory) invalidate() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.wrote = time.Now()
@@ -126,7 +128,7 @@ func (d *Directory) changed() {
 
 // Spaces implements domain.SpaceService.
 func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
-	mark, err := d.needed(ctx)
+	mark, err := d.requiredVersion(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -138,31 +140,31 @@ func (d *Directory) Spaces(ctx context.Context) ([]domain.Space, error) {
 		return slices.Clone(cached.spaces), nil
 	}
 
-	spaces, err := lookUp[[]domain.Space](ctx, d, opSpaces, &nothing{})
+	spaces, err := queryFresh[[]domain.Space](ctx, d, opSpaces, &nothing{})
 	if current && err == nil {
 		d.list.Store(&spaceList{have.Any, slices.Clone(spaces)})
 	}
 	return spaces, err
 }
 
-// Any reports whether this node knows of a space beside the first.
+// Any reports whether this node knows of any space other than the default space.
 func (d *Directory) Any() bool {
 	marks, _ := d.localMarks()
 	return marks.Any != 0
 }
 
-// RolesOf implements domain.SpaceService. That somebody is in no space opens nothing, and needs no leader's word: so
-// the first space does not depend on control.
+// RolesOf implements domain.SpaceService. An empty result grants no access, so it needs no confirmation from the
+// leader. This keeps the default space available when the control service is not.
 func (d *Directory) RolesOf(ctx context.Context, user domain.ID) (map[string]domain.Roles, error) {
 	d.mu.Lock()
 	mark, quiet := d.mark, time.Since(d.wrote) > directoryAge
 	d.mu.Unlock()
 	have, _ := d.localMarks()
-	roles, _ := nearby[map[string]domain.Roles](d, opRolesOf, &byUser{user})
+	roles, _ := queryLocal[map[string]domain.Roles](d, opRolesOf, &byUser{user})
 	if len(roles) == 0 && quiet && have.Any >= mark {
 		return nil, nil
 	}
-	return lookUp[map[string]domain.Roles](ctx, d, opRolesOf, &byUser{user})
+	return queryFresh[map[string]domain.Roles](ctx, d, opRolesOf, &byUser{user})
 }
 
 // Members implements domain.SpaceService.
@@ -173,21 +175,21 @@ func (d *Directory) Members(ctx context.Context, slug string, after domain.ID, l
 
 // CreateSpace implements domain.SpaceService.
 func (d *Directory) CreateSpace(ctx context.Context, c domain.CreateSpace) (domain.Space, error) {
-	defer d.changed()
+	defer d.invalidate()
 	s, _, err := system.Command[domain.Space](ctx, d.sys, Name, 0, opCreateSpace, &c)
 	return s, err
 }
 
 // ChangeSpace implements domain.SpaceService.
 func (d *Directory) ChangeSpace(ctx context.Context, c domain.ChangeSpace) (domain.Space, error) {
-	defer d.changed()
+	defer d.invalidate()
 	s, _, err := system.Command[domain.Space](ctx, d.sys, Name, 0, opChangeSpace, &c)
 	return s, err
 }
 
 // SetMembership implements domain.SpaceService.
 func (d *Directory) SetMembership(ctx context.Context, c domain.SetMembership) (domain.Membership, error) {
-	defer d.changed()
+	defer d.invalidate()
 	m, _, err := system.Command[domain.Membership](ctx, d.sys, Name, 0, opSetMembership, &c)
 	return m, err
 }

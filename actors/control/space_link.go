@@ -8,6 +8,6 @@ func (d *Directory) Link(slug string) string {
 	if slug == domain.FirstSpace {
 		return ""
 	}
-	space, _ := nearby[domain.Space](d, opSpace, &bySlug{slug})
+	space, _ := queryLocal[domain.Space](d, opSpace, &bySlug{slug})
 	return space.Link
 }

@@ -46,7 +46,7 @@ func (d *Directory) Moderates(space string, user domain.ID) bool {
 	d.refreshRoles()
 	roles, ok := c.roles[user]
 	if !ok {
-		if roles, ok = nearby[map[string]domain.Roles](d, opRolesOf, &byUser{user}); !ok {
+		if roles, ok = queryLocal[map[string]domain.Roles](d, opRolesOf, &byUser{user}); !ok {
 			return false
 		}
 		if c.roles == nil || len(c.roles) >= roleCacheUsers {

@@ -20,8 +20,8 @@ type setSpaceRule struct {
 	Space          string `cbor:"2,keyasint"`
 }
 
-// setSpaceRule makes the next generation of a space's own rules. The versions that they use keep their states, which
-// are about the server's rules.
+// setSpaceRule commits the next generation of a space's own rules. It does not change version states, which reflect
+// only the server-wide rules.
 func (s *service) setSpaceRule(tx *shard.Tx, c *setSpaceRule) (set domain.RuleSet, err error) {
 	if !c.By.Operates(c.Space) {
 		return set, domain.Errorf(domain.Forbidden, "Only an operator can change the rules.")
@@ -35,10 +35,10 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 		return set, err
 	}
 
-	server := present(&tx.View)
+	server := currentRuleSet(&tx.View)
 	set, err = s.policy.Change(rulesIn(&tx.View, slug), c, tx.At(),
 		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
-			v, _, ok := lookup(&tx.View, &server, name, d)
+			v, _, ok := findVersion(&tx.View, &server, name, d)
 			return v, ok
 		})
 	if err == nil {
@@ -101,10 +101,10 @@ type sinceMark struct {
 	Mark uint64 `cbor:"1,keyasint"`
 }
 
-// spacesSince returns spaces that have changed since a mark, in that order, as many as one command can carry. Who is
-// ahead, after a restore or a recovery, begins again.
+// spacesSince returns the spaces that changed after a mark, in the order of their changes, and as many as fit in one
+// command. If the mark is ahead of the stored one, as after a restore or recovery, it starts from the beginning.
 func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRules, err error) {
-	const overhead = 512 // bytes, about, of a space and of a rule
+	const overhead = 512 // approximate size in bytes of a space or a rule
 	marks, _ := s.spaceMarks(v, nil)
 	if q.Mark == marks.Spaces {
 		return nil, nil
@@ -128,18 +128,19 @@ func (s *service) spacesSince(v *shard.View, q *sinceMark) (out []domain.SpaceRu
 	return out, nil
 }
 
-// SpaceRules returns the rules that a space has of its own.
+// SpaceRules returns a space's own rules.
 func (c Client) SpaceRules(ctx context.Context, space string) (domain.RuleSet, error) {
 	return system.Query[domain.RuleSet](ctx, c.sys, Name, 0, opSpaceRules, &bySlug{space})
 }
 
-// SetSpaceRule changes one of them. That it starts with its config is the caller's to try.
+// SetSpaceRule changes one of a space's rules. The caller must check that the plugin starts with the configuration.
 func (c Client) SetSpaceRule(ctx context.Context, space string, cmd domain.SetRule) (domain.RuleSet, error) {
 	set, _, err := system.Command[domain.RuleSet](ctx, c.sys, Name, 0, opSetSpaceRule, &setSpaceRule{cmd, space})
 	return set, err
 }
 
-// SpacesSince returns the next spaces whose Changed is behind a mark, with the rules that judge; none if that is all.
+// SpacesSince returns the next batch of spaces that changed after mark, with their running rules. An empty result means
+// that the caller is up to date.
 func (c Client) SpacesSince(ctx context.Context, mark uint64) ([]domain.SpaceRules, error) {
 	return system.Query[[]domain.SpaceRules](ctx, c.sys, Name, 0, opSpacesSince, &sinceMark{mark})
 }

@@ -31,10 +31,10 @@ func (s *service) spaceHandlers() []shard.Handler {
 	)
 }
 
-// spaceMarks say how far a copy of the spaces is. They are times in ms, made to rise with every change, so that they
-// also rise past the changes that a restore has lost.
+// spaceMarks are the versions of the space data. They are timestamps in ms, adjusted to increase with every change, so
+// that they also exceed the versions of changes lost in a restore.
 type spaceMarks struct {
-	Any    uint64 `cbor:"1,keyasint"` // of the last change, members included
+	Any    uint64 `cbor:"1,keyasint"` // the latest change to a space or membership
 	Spaces uint64 `cbor:"2,keyasint"` // the highest Space.Changed
 }
 
@@ -43,14 +43,14 @@ func (s *service) spaceMarks(v *shard.View, _ *nothing) (m spaceMarks, err error
 	return m, nil
 }
 
-// nextMarks returns the marks with one more change.
+// nextMarks returns the marks with Any advanced for a new change.
 func nextMarks(tx *shard.Tx) (m spaceMarks) {
 	tx.Get(at(tableSpaceMarks), &m)
 	m.Any = max(m.Any+1, uint64(max(tx.Now().UnixMilli(), 0)))
 	return m
 }
 
-// putSpace writes a space that has changed, or whose rules have.
+// putSpace stores a space and advances the marks. It must also be called when the space's rules change.
 func putSpace(tx *shard.Tx, space *domain.Space) {
 	m := nextMarks(tx)
 	m.Spaces, space.Changed = m.Any, m.Any
@@ -100,9 +100,9 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 		return space, domain.Wrap("control.changeSpace", err)
 	}
 
-	set := present(&tx.View)
+	set := currentRuleSet(&tx.View)
 	for _, name := range space.Without {
-		if find(&set, name) == nil {
+		if findRule(&set, name) == nil {
 			return space, domain.InvalidField("without", "Server-wide rule %.64q not found.", name)
 		}
 	}

@@ -9,18 +9,18 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Tables of the state, beside those in service.go.
+// Tables of score suggestions.
 const (
 	tableSuggestion = 'o' // id → Suggestion
 	tableSuggested  = 'i' // hash of a text and its community → id
 	tableStock      = 'j' // → stock
 )
 
-// stock is how much the suggestions are.
+// stock holds the number and size of the stored suggestions.
 type stock struct {
 	Count int    `cbor:"1,keyasint"`
-	Bytes int    `cbor:"2,keyasint"` // of their texts
-	Ever  uint64 `cbor:"3,keyasint"` // how many there have been: it keeps those of a millisecond in order
+	Bytes int    `cbor:"2,keyasint"` // total size of the texts
+	Ever  uint64 `cbor:"3,keyasint"` // count of all suggestions ever stored; orders IDs within a millisecond
 }
 
 func suggestionKey(id domain.ID) shard.Key { return at(tableSuggestion, id[:]) }
@@ -35,8 +35,8 @@ func (s *service) suggestionHandlers() []shard.Handler {
 		shard.Command(opForgetSuggestions, s.forgetSuggestions)}
 }
 
-// suggest keeps a suggestion, in the place of what was said of the same text before, and forgets the
-// oldest ones beyond the bounds.
+// suggest stores a suggestion, replacing any earlier one for the same text and community. It evicts the oldest
+// suggestions if a limit is exceeded.
 func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 	one := c.Suggestion
 	if len(one.Text) > domain.MaxSuggestionBytes {
@@ -63,7 +63,7 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// trimSuggestions takes the oldest ones away until the others are within the bounds.
+// trimSuggestions deletes the oldest suggestions until the rest fit the limits.
 func trimSuggestions(tx *shard.Tx, all *stock) {
 	var oldest []domain.Suggestion
 	count := all.Count - domain.MaxSuggestions
@@ -85,7 +85,7 @@ func trimSuggestions(tx *shard.Tx, all *stock) {
 	}
 }
 
-// dropSuggestion takes a suggestion away.
+// dropSuggestion deletes a suggestion and updates the totals.
 func dropSuggestion(tx *shard.Tx, s *domain.Suggestion, all *stock) {
 	tx.Delete(suggestionKey(s.ID))
 	tx.Delete(suggestedKey(s))
@@ -108,7 +108,7 @@ func (s *service) forgetSuggestions(tx *shard.Tx, c *domain.ForgetSuggestions) (
 	return struct{}{}, nil
 }
 
-// whichSuggestions asks for those that follow one.
+// whichSuggestions requests a page of suggestions.
 type whichSuggestions struct {
 	After domain.ID `cbor:"1,keyasint,omitzero"`
 	Limit int       `cbor:"2,keyasint"`
@@ -127,18 +127,19 @@ func (s *service) suggestions(v *shard.View, q *whichSuggestions) ([]domain.Sugg
 	return all, nil
 }
 
-// Suggest keeps what a person elsewhere says of a text.
+// Suggest stores a score suggestion from an external client.
 func (c Client) Suggest(ctx context.Context, cmd domain.Suggest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opSuggest, &cmd)
 	return err
 }
 
-// Suggestions returns the oldest suggestions after one, or of all if it is zero; none: there are no more.
+// Suggestions lists the suggestions after an ID, oldest first. The zero ID starts at the beginning, and an empty result
+// marks the end.
 func (c Client) Suggestions(ctx context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
 	return system.Query[[]domain.Suggestion](ctx, c.sys, Name, 0, opSuggestions, &whichSuggestions{after, limit})
 }
 
-// ForgetSuggestions takes all away. Whoever is no operator is Forbidden.
+// ForgetSuggestions deletes all suggestions. It returns Forbidden unless the caller is an operator.
 func (c Client) ForgetSuggestions(ctx context.Context, cmd domain.ForgetSuggestions) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opForgetSuggestions, &cmd)
 	return err

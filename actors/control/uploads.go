@@ -10,25 +10,26 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Bounds of modules of which parts are stored, and which nobody has registered yet.
+// Limits for pending uploads, whose chunks are stored but not registered yet.
 const (
-	keepUpload = time.Hour // after the last part
-	// of one operator; the oldest goes first. Each has at most domain.MaxModule bytes, and a part
+	keepUpload = time.Hour // measured from the latest chunk
+	// maxUploads is the limit per operator. The oldest upload is evicted first. Each holds at most domain.MaxModule
+	// bytes plus one chunk.
 	maxUploads = 4
 )
 
-// storedUpload is a module on its way: an interrupted one stays until it is swept.
+// storedUpload tracks a pending upload. An interrupted upload remains until it is swept.
 type storedUpload struct {
 	By    domain.ID `cbor:"1,keyasint,omitzero"`
-	At    time.Time `cbor:"2,keyasint"`           // of the last part
-	Parts uint32    `cbor:"3,keyasint,omitempty"` // up to which number
+	At    time.Time `cbor:"2,keyasint"`           // time of the latest chunk
+	Parts uint32    `cbor:"3,keyasint,omitempty"` // highest chunk number plus one
 }
 
 func uploadKey(d domain.Digest) shard.Key { return at(tableUpload, d[:]) }
 
 func chunkKey(d domain.Digest, n uint32) shard.Key { return at(tableChunk, d[:], number(n)) }
 
-// isRegistered reports whether parts are of a version of any plugin, or of a list. Only keys are read.
+// isRegistered reports whether a digest belongs to a plugin version or a list. It reads only keys.
 func isRegistered(v *shard.View, d domain.Digest) (found bool) {
 	if v.Has(listKey(d)) {
 		return true
@@ -40,13 +41,13 @@ func isRegistered(v *shard.View, d domain.Digest) (found bool) {
 	return found
 }
 
-// putChunk stores a part of a module. A module without a registration is not used by anything; sending it again
-// overwrites it. One that is registered stays as it is.
+// putChunk stores one chunk of a module. An unregistered module is not in use, so its chunks can be overwritten. Chunks
+// of a registered module are left unchanged.
 func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 	if len(c.Bytes) > chunkSize || c.Number >= domain.MaxModule/chunkSize+1 {
 		return struct{}{}, domain.Errorf(domain.TooLarge, "A module must be at most %d bytes.", domain.MaxModule)
 	}
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return struct{}{}, err
 	}
 
@@ -55,7 +56,7 @@ func (s *service) putChunk(tx *shard.Tx, c *putChunk) (struct{}, error) {
 		if isRegistered(&tx.View, c.Digest) {
 			return struct{}{}, nil
 		}
-		sweep(tx, c.By)
+		evictUploads(tx, c.By)
 	}
 
 	tx.Put(uploadKey(c.Digest), &storedUpload{By: c.By, At: tx.At(), Parts: max(u.Parts, c.Number+1)})
@@ -69,8 +70,8 @@ type pendingUpload struct {
 	storedUpload
 }
 
-// pending lists what is not registered, by digest.
-func pending(v *shard.View) (all []pendingUpload) {
+// pendingUploads lists the unregistered uploads, ordered by digest.
+func pendingUploads(v *shard.View) (all []pendingUpload) {
 	v.Scan(at(tableUpload), func(k shard.Key, decode func(any)) bool {
 		p := pendingUpload{digest: domain.Digest(k[len(k)-len(domain.Digest{}):])}
 		decode(&p.storedUpload)
@@ -80,14 +81,14 @@ func pending(v *shard.View) (all []pendingUpload) {
 	return all
 }
 
-// sweep takes away what was begun too long ago, and makes room for one more of an operator, if there is one. It returns
-// how many modules have gone.
-func sweep(tx *shard.Tx, by domain.ID) (gone int) {
-	all := pending(&tx.View)
+// evictUploads deletes expired uploads. If by is not zero, it also evicts that operator's oldest uploads until a new
+// one fits the limit. It returns the number of deleted uploads.
+func evictUploads(tx *shard.Tx, by domain.ID) (gone int) {
+	all := pendingUploads(&tx.View)
 	kept := all[:0]
 	for _, p := range all {
 		if tx.At().Sub(p.At) >= keepUpload {
-			drop(tx, &p)
+			deleteUpload(tx, &p)
 			gone++
 		} else if p.By == by {
 			kept = append(kept, p)
@@ -101,14 +102,15 @@ func sweep(tx *shard.Tx, by domain.ID) (gone int) {
 				oldest = i
 			}
 		}
-		drop(tx, &kept[oldest])
+		deleteUpload(tx, &kept[oldest])
 		kept = append(kept[:oldest], kept[oldest+1:]...)
 	}
 	return gone
 }
 
-// drop deletes the parts of a module, unless it was registered meanwhile by a program that keeps no record of parts.
-func drop(tx *shard.Tx, p *pendingUpload) {
+// deleteUpload deletes a pending upload. It keeps the chunks if the module has since been registered by a release that
+// does not track uploads.
+func deleteUpload(tx *shard.Tx, p *pendingUpload) {
 	tx.Delete(uploadKey(p.digest))
 	if isRegistered(&tx.View, p.digest) {
 		return
@@ -122,23 +124,23 @@ type sweepUploads struct {
 	domain.Meta `cbor:"1,keyasint"`
 }
 
-// markRecorded is put when all parts have a record. Those that a program before records left have none, and cannot come
-// once the platform is in use.
+// markRecorded is set once all unregistered chunks have an upload record. Only older releases leave chunks without one,
+// and they cannot run in a cluster with [domain.PlatformFormat].
 const markRecorded = "parts of modules are recorded"
 
-// sweepUploads takes old parts away. Parts of which there is no record get one, and go in their turn.
+// sweepUploads deletes expired uploads. Its first run creates records for untracked chunks, so that these expire too.
 func (s *service) sweepUploads(tx *shard.Tx, _ *sweepUploads) (int, error) {
-	if err := platform(tx); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
 		return 0, err
 	}
 	if !tx.Has(at(tableMark, []byte(markRecorded))) {
 		recordParts(tx)
 		tx.Put(at(tableMark, []byte(markRecorded)), true)
 	}
-	return sweep(tx, domain.ID{}), nil
+	return evictUploads(tx, domain.ID{}), nil
 }
 
-// recordParts makes a record of every module that has none and is not registered.
+// recordParts creates an upload record for every unregistered module that has none.
 func recordParts(tx *shard.Tx) {
 	parts := map[domain.Digest]uint32{}
 	var order []domain.Digest
@@ -158,13 +160,13 @@ func recordParts(tx *shard.Tx) {
 	}
 }
 
-// oldestUpload returns when the last part of the oldest module came that is not registered; zero if there is none, and
-// long ago if there may be parts without a record.
+// oldestUpload returns the earliest last-chunk time among pending uploads, or the zero time if there are none. It
+// returns the Unix epoch if untracked chunks may exist.
 func (s *service) oldestUpload(v *shard.View, _ *nothing) (oldest time.Time, err error) {
 	if !v.Has(at(tableMark, []byte(markRecorded))) {
 		return time.Unix(0, 0), nil
 	}
-	for _, p := range pending(v) {
+	for _, p := range pendingUploads(v) {
 		if oldest.IsZero() || p.At.Before(oldest) {
 			oldest = p.At
 		}
@@ -172,7 +174,7 @@ func (s *service) oldestUpload(v *shard.View, _ *nothing) (oldest time.Time, err
 	return oldest, nil
 }
 
-// SweepUploads takes the parts of modules away that were never registered, if it is time.
+// SweepUploads deletes expired uploads that were never registered, and returns their number.
 func (c Client) SweepUploads(ctx context.Context, now time.Time) (gone int, err error) {
 	oldest, err := system.Query[time.Time](ctx, c.sys, Name, 0, opOldestUpload, &nothing{})
 	if err != nil || oldest.IsZero() || now.Sub(oldest) < keepUpload {

@@ -12,19 +12,19 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// keepHistory is how many steps are kept of a plugin's versions.
+// keepHistory is the number of version state changes that are retained for each plugin.
 const keepHistory = 1000
 
-// lookup finds a version of a plugin, and its number.
-func lookup(v *shard.View, set *domain.RuleSet, name string, d domain.Digest) (p domain.PluginVersion,
+// findVersion returns a plugin's version with the given digest, and the version's number.
+func findVersion(v *shard.View, set *domain.RuleSet, name string, d domain.Digest) (p domain.PluginVersion,
 	n uint32, ok bool) {
 	ok = v.Get(digestKey(name, d), &n) && v.Get(versionKey(name, n), &p)
 	p.State = stateOf(&p, set)
 	return p, n, ok
 }
 
-// stateOf returns the state of a version. Records from before states were kept say "admitted" whatever
-// they are: the rule set tells.
+// stateOf returns a version's state. Records that predate version states always say "admitted", so their state is
+// derived from the rule set.
 func stateOf(p *domain.PluginVersion, set *domain.RuleSet) domain.VersionState {
 	if !p.ChangedAt.IsZero() {
 		return p.State
@@ -41,39 +41,40 @@ func stateOf(p *domain.PluginVersion, set *domain.RuleSet) domain.VersionState {
 	return p.State
 }
 
-// upload returns the number of a version's upload, by which versions are older or newer.
-func upload(version string) int {
+// versionNumber returns the number in a version name such as "v3". Later uploads have higher numbers.
+func versionNumber(version string) int {
 	n, _ := strconv.Atoi(strings.TrimPrefix(version, "v"))
 	return n
 }
 
-// A step is why a version changes its state.
-type step struct {
+// A changeCause describes why a version changes state, for the plugin's history.
+type changeCause struct {
 	by         domain.ID
 	why        string
 	generation uint64
-	trip       *domain.RuleTrip // what the server gives up by it; nil: nothing
+	trip       *domain.RuleTrip // the failure that caused the change, or nil
 }
 
-// detours are the states over which a version may pass to one that it cannot become at once.
-var detours = [...]domain.VersionState{"", domain.VersionDraining, domain.VersionStandby}
+// intermediateStates lists the states through which a version may pass to reach its target. The empty state stands for
+// a direct transition.
+var intermediateStates = [...]domain.VersionState{"", domain.VersionDraining, domain.VersionStandby}
 
-// move takes a version to a state, over another one if it must be, and records every step. A way that
-// there is not is Conflict.
-func move(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.VersionState, s step) error {
+// transitionVersion changes a version's state, through an intermediate state if necessary, and records each step. It
+// returns Conflict if the target is unreachable.
+func transitionVersion(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.VersionState, s changeCause) error {
 	if p.State == to {
 		return nil
 	}
 
-	for _, over := range detours {
+	for _, over := range intermediateStates {
 		switch {
 		case over == "" && p.State.CanBecome(to):
 		case over != "" && p.State.CanBecome(over) && over.CanBecome(to):
-			record(tx, p, over, s)
+			recordTransition(tx, p, over, s)
 		default:
 			continue
 		}
-		record(tx, p, to, s)
+		recordTransition(tx, p, to, s)
 		tx.Put(versionKey(p.Name, number), p)
 		return nil
 	}
@@ -81,7 +82,7 @@ func move(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.Versio
 		p.Name, p.State, to)
 }
 
-// history is the head of a plugin's history: the steps from First to Next-1 are kept.
+// history is the range of a plugin's retained state changes, from First to Next-1.
 type history struct {
 	First uint64 `cbor:"1,keyasint"`
 	Next  uint64 `cbor:"2,keyasint"`
@@ -93,8 +94,9 @@ func changeKey(name string, n uint64) shard.Key {
 	return at(tableChange, []byte(name), []byte{0}, binary.BigEndian.AppendUint64(nil, n))
 }
 
-// record changes the state of a version, which is the caller's to write, and keeps and tells the step.
-func record(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionState, s step) {
+// recordTransition sets a version's state, appends the change to the history and emits it. The caller must store the
+// version.
+func recordTransition(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionState, s changeCause) {
 	c := domain.VersionChange{Name: p.Name, Version: p.Version, Digest: p.Digest, From: p.State, To: to,
 		By: s.by, Why: s.why, Generation: s.generation, At: tx.At()}
 	if to == domain.VersionQuarantined {
@@ -121,7 +123,7 @@ type whichHistory struct {
 	Limit int    `cbor:"2,keyasint"`
 }
 
-// history returns the newest steps of a plugin's versions, newest first.
+// history returns the latest state changes of a plugin's versions, newest first.
 func (s *service) history(v *shard.View, q *whichHistory) ([]domain.VersionChange, error) {
 	if !domain.ValidPluginName(q.Name) || !v.Has(versionKey(q.Name, 1)) {
 		return nil, domain.Errorf(domain.NotFound, "Plugin %q not found.", q.Name)
@@ -140,7 +142,7 @@ func (s *service) history(v *shard.View, q *whichHistory) ([]domain.VersionChang
 // versions lists every version, by name and then in the order of upload.
 func (s *service) versions(v *shard.View, _ *nothing) ([]domain.PluginVersion, error) {
 	vs := []domain.PluginVersion{}
-	set := present(v)
+	set := currentRuleSet(v)
 	v.Scan(at(tableVersion), func(_ shard.Key, decode func(any)) bool {
 		var p domain.PluginVersion
 		decode(&p)
@@ -151,7 +153,7 @@ func (s *service) versions(v *shard.View, _ *nothing) ([]domain.PluginVersion, e
 	return vs, nil
 }
 
-// roles returns what a rule uses each of its versions for, as the version's state.
+// roles maps each version that a rule runs to its role: active, canary or shadow.
 func roles(r *domain.Rule) map[domain.Digest]domain.VersionState {
 	m := map[domain.Digest]domain.VersionState{}
 	if r.Shadow != nil {
@@ -161,7 +163,7 @@ func roles(r *domain.Rule) map[domain.Digest]domain.VersionState {
 		m[r.Canary.Digest] = domain.VersionCanary
 	}
 	if !r.Active.IsZero() {
-		m[r.Active] = domain.VersionActive // a version may be a candidate of itself, with another config
+		m[r.Active] = domain.VersionActive // takes precedence if the version is also a candidate
 	}
 	return m
 }
@@ -181,10 +183,10 @@ func configs(r *domain.Rule, d domain.Digest) map[domain.VersionState]string {
 	return m
 }
 
-// follow takes the versions of a rule from the states that it had them in to those that it has them in now, and tells
-// of those that stay what they are with other configurations. They go in the order in which they were uploaded, so that
-// all replicas and all runs tell the same story.
-func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) error {
+// syncVersionStates updates the states of a rule's versions to match their new roles. It also records a history entry
+// for versions that keep their state but change configuration. Versions are processed in upload order, so that the
+// history is deterministic.
+func syncVersionStates(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s changeCause) error {
 	before := roles(old)
 	after := roles(next)
 	type mover struct {
@@ -194,14 +196,14 @@ func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) e
 	}
 	var movers []mover
 	add := func(d domain.Digest, to domain.VersionState) {
-		if p, n, ok := lookup(&tx.View, set, next.Name, d); ok &&
+		if p, n, ok := findVersion(&tx.View, set, next.Name, d); ok &&
 			(p.State != to || !maps.Equal(configs(old, d), configs(next, d))) {
 			movers = append(movers, mover{p, n, to})
 		}
 	}
 	for d, state := range before {
-		if p, _, _ := lookup(&tx.View, set, next.Name, d); after[d] == "" && p.State != domain.VersionQuarantined {
-			add(d, left(state, next))
+		if p, _, _ := findVersion(&tx.View, set, next.Name, d); after[d] == "" && p.State != domain.VersionQuarantined {
+			add(d, stateAfterRemoval(state, next))
 		}
 	}
 
@@ -215,18 +217,18 @@ func follow(tx *shard.Tx, set *domain.RuleSet, old, next *domain.Rule, s step) e
 	for i := range movers {
 		if m := &movers[i]; m.version.State == m.to {
 			told := s
-			told.why = cmp.Or(s.why, turn(configs(old, m.version.Digest), configs(next, m.version.Digest)))
-			record(tx, &m.version, m.to, told)
-		} else if err := move(tx, &m.version, m.number, m.to, s); err != nil {
+			told.why = cmp.Or(s.why, describeRoleChange(configs(old, m.version.Digest), configs(next, m.version.Digest)))
+			recordTransition(tx, &m.version, m.to, told)
+		} else if err := transitionVersion(tx, &m.version, m.number, m.to, s); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// turn says what became of a version that stays what it is: it got another configuration, or another role
-// beside the one that it has.
-func turn(old, next map[domain.VersionState]string) string {
+// describeRoleChange describes a change that leaves a version's state as it is: a new configuration, or the start or
+// end of an additional role.
+func describeRoleChange(old, next map[domain.VersionState]string) string {
 	for _, role := range []domain.VersionState{domain.VersionCanary, domain.VersionShadow} {
 		_, was := old[role]
 		switch _, is := next[role]; {
@@ -240,8 +242,8 @@ func turn(old, next map[domain.VersionState]string) string {
 	return "configuration changed"
 }
 
-// retire retires the versions on standby that a change of the rule leaves nobody to go back to.
-func retire(tx *shard.Tx, set *domain.RuleSet, next *domain.Rule, s step) error {
+// retire retires the standby versions that the changed rule neither runs nor can roll back to.
+func retire(tx *shard.Tx, set *domain.RuleSet, next *domain.Rule, s changeCause) error {
 	used := roles(next)
 	var idle []domain.PluginVersion
 	tx.Scan(at(tableVersion, []byte(next.Name), []byte{0}), func(_ shard.Key, decode func(any)) bool {
@@ -255,18 +257,19 @@ func retire(tx *shard.Tx, set *domain.RuleSet, next *domain.Rule, s step) error 
 	})
 	s.why = "nothing goes back to it any more"
 	for i := range idle {
-		if err := move(tx, &idle[i], uint32(upload(idle[i].Version)), domain.VersionRetired, s); err != nil {
+		if err := transitionVersion(tx, &idle[i], uint32(versionNumber(idle[i].Version)), domain.VersionRetired, s); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// left returns what becomes of a version that a rule does not use any more, unless it is in quarantine.
-func left(was domain.VersionState, next *domain.Rule) domain.VersionState {
+// stateAfterRemoval returns the next state of a version that a rule no longer runs. It does not apply to quarantined
+// versions.
+func stateAfterRemoval(was domain.VersionState, next *domain.Rule) domain.VersionState {
 	switch {
 	case was == domain.VersionActive:
-		return domain.VersionDraining // until every shard judges by the new generation
+		return domain.VersionDraining // until every shard uses the new generation
 	case next.Active.IsZero():
 		return domain.VersionRetired
 	}

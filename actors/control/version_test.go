@@ -30,7 +30,7 @@ func TestStateOfOldRecords(t *testing.T) {
 
 // The order of versions is that of their uploads, not of their names.
 func TestUploadOrder(t *testing.T) {
-	if !(upload("") < upload("v2") && upload("v2") < upload("v10")) {
-		t.Error(upload(""), upload("v2"), upload("v10"))
+	if !(versionNumber("") < versionNumber("v2") && versionNumber("v2") < versionNumber("v10")) {
+		t.Error(versionNumber(""), versionNumber("v2"), versionNumber("v10"))
 	}
 }

@@ -7,14 +7,14 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// tidyMost is how many events are dropped at a time.
-const tidyMost = 1000
+// cleanupBatch is the maximum number of events that one cleanup call deletes.
+const cleanupBatch = 1000
 
 func numberIn(k shard.Key) uint64 { return binary.BigEndian.Uint64(k[len(k)-8:]) }
 
-// tidy drops events that are too old, and those of webhooks that are gone.
-func (s *service) tidy(tx *shard.Tx) (more bool) {
-	left := tidyMost
+// cleanup deletes expired events, and the events of deleted webhooks.
+func (s *service) cleanup(tx *shard.Tx) (more bool) {
+	left := cleanupBatch
 	tx.Scan(at(tableSpool), func(k shard.Key, decode func(any)) bool {
 		var id domain.ID
 		copy(id[:], k[len(k)-len(id):])
@@ -28,10 +28,10 @@ func (s *service) tidy(tx *shard.Tx) (more bool) {
 			if !gone && tx.Now().Sub(e.Spooled) < domain.WebhookEventLife {
 				break
 			}
-			forget(tx, id, spool.First)
+			deleteEvent(tx, id, spool.First)
 			left--
 		}
-		if old := spool.First - 1; spool.Done < old { // they have waited for too long
+		if old := spool.First - 1; spool.Done < old { // these events expired before they were delivered
 			spool.Dropped, spool.DroppedAt, spool.Done = spool.Dropped+old-spool.Done, tx.At(), old
 		}
 		switch {

@@ -7,12 +7,12 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Client asks the service, wherever its shard leads.
+// Client sends requests to the leader of the hooks shard.
 type Client struct{ sys *system.System }
 
 var _ domain.WebhookService = Client{}
 
-// NewClient makes a client.
+// NewClient returns a client for the hooks service.
 func NewClient(sys *system.System) Client { return Client{sys} }
 
 // SetWebhook implements domain.WebhookService.
@@ -55,7 +55,7 @@ func (c Client) WebhookEvents(ctx context.Context, q domain.ListWebhookEvents) (
 	return system.Query[[]domain.WebhookEntry](ctx, c.sys, Name, 0, opEvents, &q)
 }
 
-// Report takes down what became of tries to deliver events.
+// Report records the results of delivery attempts.
 func (c Client) Report(ctx context.Context, r domain.DeliveryReport) (domain.ReportTaken, error) {
 	t, _, err := system.Command[domain.ReportTaken](ctx, c.sys, Name, 0, opReport, &r)
 	return t, err

@@ -16,7 +16,7 @@ func eraser() *shard.Eraser {
 
 // externalErased reports that an external item was deleted, or an external author erased.
 func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.ExternalErased) error {
-	e := domain.WebhookEvent{Type: domain.HookAuthorErased, At: ev.At, Author: x.Author, Outside: named(&x.Text),
+	e := domain.WebhookEvent{Type: domain.HookAuthorErased, At: ev.At, Author: x.Author, Outside: externalRef(&x.Text),
 		Space: x.Text.Space}
 	if !x.Subject.IsZero() {
 		e.Type = domain.HookItemDeleted
@@ -25,7 +25,7 @@ func (s *service) externalErased(tx *shard.Tx, ev *domain.Event, x *domain.Exter
 		e.Rev = x.Rev
 	}
 	e.ID = eventID(ev, e.Type)
-	s.tell(tx, &e)
+	s.publish(tx, &e)
 	return nil
 }
 

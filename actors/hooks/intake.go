@@ -8,13 +8,13 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// eventID names what a webhook tells of an event of a service. It is the same when that is delivered once more.
+// eventID derives a webhook event's ID from its source event, so that a redelivered source event yields the same ID.
 func eventID(ev *domain.Event, what string) domain.ID {
 	from := binary.BigEndian.AppendUint64(nil, ev.Seq)
 	return domain.NewID(0, ev.At, domain.Hash64([]byte(what), ev.Subject[:], ev.Author[:], from))
 }
 
-// moderated tells of a decision, and of a moderator who wrote the text that it is about.
+// moderated queues the webhook event for a decision, preceded by an edit event if a moderator wrote the revision.
 func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated) error {
 	d := &m.Decision
 	waitsForModel := d.Status == domain.Pending && d.Ticket.IsZero() && !m.Undone // the next event has the outcome
@@ -23,12 +23,12 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	}
 
 	e := domain.WebhookEvent{At: ev.At, Kind: d.Kind, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author,
-		Outside: named(m.Text), Space: d.Space}
+		Outside: externalRef(m.Text), Space: d.Space}
 	if d.Editor != nil && d.Ticket.IsZero() {
 		edited := e
 		edited.Type = domain.HookItemEdited
 		edited.ID = eventID(ev, edited.Type)
-		s.tell(tx, &edited)
+		s.publish(tx, &edited)
 	}
 
 	v := d.Verdict()
@@ -45,12 +45,12 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 	if tx.Format() >= domain.Format6 {
 		e.Statement = d.Statement()
 	}
-	s.tell(tx, &e)
+	s.publish(tx, &e)
 	return nil
 }
 
-// named is what another system calls its text, without the text.
-func named(t *domain.OutsideText) *domain.OutsideText {
+// externalRef returns the identifiers of external content, without its text.
+func externalRef(t *domain.OutsideText) *domain.OutsideText {
 	if t == nil {
 		return nil
 	}
@@ -59,18 +59,18 @@ func named(t *domain.OutsideText) *domain.OutsideText {
 
 func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) error {
 	e := domain.WebhookEvent{Type: domain.HookItemReported, At: ev.At, Kind: d.Item, Subject: d.Subject, Rev: d.Rev,
-		Post: d.Post, Author: d.Author, Outside: named(d.Text), Space: d.Space}
+		Post: d.Post, Author: d.Author, Outside: externalRef(d.Text), Space: d.Space}
 	if d.Kind == domain.TicketAppeal {
 		e.Type = domain.HookItemAppealed
 	}
 	e.ID = eventID(ev, e.Type)
-	s.tell(tx, &e)
+	s.publish(tx, &e)
 	return nil
 }
 
 func (s *service) noticeDecided(tx *shard.Tx, ev *domain.Event, n *domain.LegalNoticeDecided) error {
 	d := &n.About
-	s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided, At: ev.At,
+	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided, At: ev.At,
 		Kind: d.Item, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author, Outside: d.Text, Space: d.Space,
 		Notice: n.Result, Undone: n.Result.Outcome == ""})
 	return nil
@@ -83,14 +83,14 @@ func (s *service) withdrawn(tx *shard.Tx, ev *domain.Event, w *domain.Withdrawn)
 		eachEventAbout(tx, w.Subject, removeReason)
 	}
 	if w.Kind != domain.KindText && w.Rev > 0 && !w.ImportUndone && !w.Imported {
-		s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookItemDeleted), Type: domain.HookItemDeleted,
+		s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookItemDeleted), Type: domain.HookItemDeleted,
 			At: ev.At, Kind: w.Kind, Subject: w.Subject, Rev: w.Rev, Post: w.Post, Author: w.Author, Space: w.Space})
 	}
 	return nil
 }
 
-// userChanged tells of suspensions. The event says what an account is like after any change of it, so it is compared
-// with what receivers were told.
+// userChanged queues webhook events for suspensions. UserChanged carries the whole account after any change, so the
+// suspension is compared with the one that was last reported.
 func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChanged) error {
 	if c.User.Removed {
 		defer eachEventAbout(tx, c.User.ID, removeReason)
@@ -108,7 +108,7 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 		e.Until = now.Until
 	case !now.Active(ev.At) && !told.IsZero():
 		tx.Delete(key)
-		if !ev.At.Before(told) { // it has ended by itself, as was told
+		if !ev.At.Before(told) { // the suspension expired at the time already reported
 			return nil
 		}
 		e.Type = domain.HookAccountRestored
@@ -118,12 +118,13 @@ func (s *service) userChanged(tx *shard.Tx, ev *domain.Event, c *domain.UserChan
 
 	e.ID = eventID(ev, e.Type)
 	if !c.Imported {
-		s.tell(tx, &e)
+		s.publish(tx, &e)
 	}
 	return nil
 }
 
-// pluginChanged tells of versions that begin or cease to judge, or do so otherwise than before.
+// pluginChanged queues a webhook event when a version starts or stops running, changes its role or configuration, or is
+// quarantined.
 func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, p *domain.PluginChanged) error {
 	c := &p.Change
 	e := domain.WebhookEvent{Type: domain.HookRuleChanged, At: ev.At, Rule: c.Name, Version: c.Version,
@@ -135,7 +136,7 @@ func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, p *domain.Plugin
 		return nil
 	}
 	e.ID = eventID(ev, e.Type+c.Name)
-	s.tell(tx, &e)
+	s.publish(tx, &e)
 	return nil
 }
 

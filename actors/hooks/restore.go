@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// RestoreValue returns what becomes of a value of the state when a backup is restored: webhooks are off, because the
-// cluster that the backup is of may still run and tell the same receivers.
+// RestoreValue returns the value to store for a key when a backup is restored. It disables webhooks, because the
+// original cluster may still be running and sending to the same endpoints.
 func RestoreValue(k shard.Key, value []byte, at time.Time) ([]byte, error) {
 	return rewriteWebhook(k, value, func(w *domain.Webhook) {
 		if w.OffSince.IsZero() {

@@ -29,6 +29,6 @@ func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.Sanc
 		e.Outside = &domain.OutsideText{Space: sanction.Space, Writer: sanction.ExternalID}
 	}
 	e.ID = eventID(ev, e.Type)
-	s.tell(tx, &e)
+	s.publish(tx, &e)
 	return nil
 }

@@ -16,11 +16,11 @@ import (
 // Name is the service's name.
 const Name = "hooks"
 
-// Shards is its number of shards.
+// Shards is the service's number of shards.
 const Shards = 1
 
-// New returns what the service answers and listens to. news is called when there may be something to send, maybe before
-// it is committed; it must not block.
+// New returns the specification of the hooks service. news is called when there may be events to send, possibly before
+// they are committed. It must not block.
 func New(producers int, news func()) shard.Spec {
 	s := &service{news}
 	return shard.Spec{
@@ -37,7 +37,7 @@ func New(producers int, news func()) shard.Spec {
 			shard.BackfillHandler(),
 		},
 		Subscriptions: []shard.Subscription{{
-			Producer: "moderation", Shards: producers, Route: here,
+			Producer: "moderation", Shards: producers, Route: toOnlyShard,
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvModerated:   shard.On(s.moderated),
 				domain.EvPostDecided: shard.On(s.moderated),
@@ -53,31 +53,31 @@ func New(producers int, news func()) shard.Spec {
 				domain.EvSanctionChanged: shard.On(s.sanctionChanged),
 			},
 		}, {
-			Producer: "users", Shards: producers, Route: here,
+			Producer: "users", Shards: producers, Route: toOnlyShard,
 			On: map[domain.EventType]shard.EventHandler{domain.EvUserChanged: shard.On(s.userChanged)},
 		}, {
-			Producer: domain.ServiceControl, Shards: 1, Route: here,
+			Producer: domain.ServiceControl, Shards: 1, Route: toOnlyShard,
 			On: map[domain.EventType]shard.EventHandler{domain.EvPluginChanged: shard.On(s.pluginChanged)},
 		}},
-		Tidy:   s.tidy,
+		Tidy:   s.cleanup,
 		Eraser: eraser(),
 	}
 }
 
-// here routes every event to the one shard.
-func here(*domain.Event) domain.Slot { return 0 }
+// toOnlyShard routes every event to the service's only shard.
+func toOnlyShard(*domain.Event) domain.Slot { return 0 }
 
-type service struct{ news func() }
+type service struct{ wakeSender func() }
 
-// Tables of the state, all in slot 0.
+// The service's tables. All keys are in slot 0.
 const (
 	tableWebhook   = 'w' // id → Webhook, without its spool
 	tableSpool     = 's' // id → WebhookSpool
 	tableEvent     = 'e' // id, number(8) → WebhookEvent
-	tableDelivery  = 'd' // id, number(8) → Delivery; none: it was not tried
-	tableInterests = 'i' // a space's slug, or nothing → []interest: which webhooks want what of it, or of all
+	tableDelivery  = 'd' // id, number(8) → Delivery; absent before the first attempt
+	tableInterests = 'i' // space slug, or empty for all spaces → []interest, the webhooks' subscriptions
 	tableAbout     = 'a' // id of an item, sanction or account, webhook id, number(8) → true; see deletion.go
-	tableSuspended = 'u' // user id → until when, as receivers were told
+	tableSuspended = 'u' // user id → end of the suspension that was last reported
 )
 
 func at(table byte, rest ...[]byte) shard.Key { return shard.KeyAt(table, 0, rest...) }

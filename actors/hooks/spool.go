@@ -10,8 +10,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// tell queues an event for the subscribed webhooks of the server and of the event's space.
-func (s *service) tell(tx *shard.Tx, e *domain.WebhookEvent) {
+// publish queues an event for the subscribed webhooks of the server and of the event's space.
+func (s *service) publish(tx *shard.Tx, e *domain.WebhookEvent) {
 	s.enqueue(tx, "", e)
 	if e.Space != domain.FirstSpace {
 		s.enqueue(tx, e.Space, e)
@@ -24,14 +24,14 @@ func (s *service) enqueue(tx *shard.Tx, space string, e *domain.WebhookEvent) {
 	tx.Get(interestsKey(space), &subscribers)
 	for _, i := range subscribers {
 		if i.in(e.Type) {
-			s.add(tx, i.ID, e, i.Kept)
+			s.appendToSpool(tx, i.ID, e, i.Kept)
 		}
 	}
 }
 
-// add puts an event behind the others of a webhook, and returns its number. What is too much goes at the front. What is
-// only kept waits for nothing.
-func (s *service) add(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept bool) uint64 {
+// appendToSpool appends an event to a webhook's spool and returns its number. If the spool is full, the oldest event is
+// dropped. If kept is true, the event is only stored for polling and is not delivered.
+func (s *service) appendToSpool(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept bool) uint64 {
 	var spool domain.WebhookSpool
 	tx.Get(spoolKey(id), &spool)
 	spool.Last++
@@ -43,19 +43,20 @@ func (s *service) add(tx *shard.Tx, id domain.ID, e *domain.WebhookEvent, kept b
 	if kept {
 		spool.Done = spool.Last
 	} else if spool.Waiting() > domain.MaxWebhookWaiting {
-		drop(tx, id, &spool)
+		dropOldestPending(tx, id, &spool)
 	}
 	if spool.Last-spool.First >= domain.MaxWebhookEvents {
-		forget(tx, id, spool.First)
+		deleteEvent(tx, id, spool.First)
 		spool.First++
 	}
 	tx.Put(spoolKey(id), &spool)
-	s.news()
+	s.wakeSender()
 	return spool.Last
 }
 
-// drop gives up the first event that is not done, unless it had arrived out of turn.
-func drop(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
+// dropOldestPending advances past the oldest pending event and marks it as dropped, unless it was already settled out
+// of order.
+func dropOldestPending(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	d := delivery(&tx.View, id, spool.Done+1, spool)
 	spool.Done++
 	if settled(&d) {
@@ -67,7 +68,7 @@ func drop(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	spool.Dropped, spool.DroppedAt = spool.Dropped+1, tx.At()
 }
 
-func forget(tx *shard.Tx, id domain.ID, n uint64) {
+func deleteEvent(tx *shard.Tx, id domain.ID, n uint64) {
 	var e domain.WebhookEvent
 	tx.Get(eventKey(id, n), &e)
 	if about := aboutKey(&e, eventKey(id, n)); about != nil {
@@ -77,7 +78,8 @@ func forget(tx *shard.Tx, id domain.ID, n uint64) {
 	tx.Delete(deliveryKey(id, n))
 }
 
-// delivery returns how it stands with an event. What was settled before it is sent again waits anew.
+// delivery returns an event's delivery state. After a replay, events that were settled in an earlier round are waiting
+// again.
 func delivery(v *shard.View, id domain.ID, n uint64, spool *domain.WebhookSpool) (d domain.Delivery) {
 	known := v.Get(deliveryKey(id, n), &d)
 	switch {
@@ -104,15 +106,15 @@ func advance(v *shard.View, id domain.ID, spool *domain.WebhookSpool) {
 	}
 }
 
-// report takes down what became of tries.
+// report records the results of delivery attempts.
 func (s *service) report(tx *shard.Tx, c *domain.DeliveryReport) (taken domain.ReportTaken, err error) {
 	w, err := find(&tx.View, c.ID)
-	if err != nil || c.Round != w.Round { // gone, or to be sent again
+	if err != nil || c.Round != w.Round { // the webhook was deleted, or a replay has started
 		return taken, nil
 	}
 
 	for i := range c.Results {
-		if record(tx, &w, &c.Results[i]) == domain.DeliveryRefused {
+		if recordAttempt(tx, &w, &c.Results[i]) == domain.DeliveryRefused {
 			taken.Refused = append(taken.Refused, c.Results[i].Number)
 		}
 	}
@@ -122,7 +124,7 @@ func (s *service) report(tx *shard.Tx, c *domain.DeliveryReport) (taken domain.R
 		w.OffSince = tx.At()
 		w.OffReason = reason
 		put(tx, &w)
-		s.news()
+		s.wakeSender()
 		taken.Off = &w
 		return taken, nil
 	}
@@ -145,8 +147,8 @@ func disableReason(tx *shard.Tx, w *domain.Webhook, results []domain.Delivered) 
 	return ""
 }
 
-// record takes one try down, and returns the state of the delivery.
-func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
+// recordAttempt records one delivery attempt and returns the delivery's state.
+func recordAttempt(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 	d := delivery(&tx.View, w.ID, r.Number, &w.WebhookSpool)
 	if r.Number <= w.Done || r.Number > w.Last || settled(&d) {
 		return d.State
@@ -182,7 +184,7 @@ func record(tx *shard.Tx, w *domain.Webhook, r *domain.Delivered) string {
 }
 
 func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.WebhookEntry, err error) {
-	w, err := found(tx, c.By, c.ID)
+	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
 		return e, err
 	}
@@ -190,10 +192,10 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 		return e, domain.Errorf(domain.Conflict, "This webhook is disabled. Enable it first.")
 	}
 
-	s.changed(tx, &w)
+	s.saveEdited(tx, &w)
 	e.Event = domain.WebhookEvent{Type: domain.HookTest, At: tx.At(),
 		ID: domain.NewID(0, tx.At(), domain.Hash64([]byte(domain.HookTest), w.ID[:], c.Meta.ID[:]))}
-	e.Number = s.add(tx, w.ID, &e.Event, w.URL == "")
+	e.Number = s.appendToSpool(tx, w.ID, &e.Event, w.URL == "")
 	e.Delivery.State = domain.DeliveryWaiting
 	if w.URL == "" {
 		e.Delivery.State = domain.DeliveryKept
@@ -201,9 +203,9 @@ func (s *service) test(tx *shard.Tx, c *domain.WebhookCommand) (e domain.Webhook
 	return e, nil
 }
 
-// replay makes what has happened since a time or an event wait once more.
+// replay queues stored events for delivery again, starting at a time or an event.
 func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook, error) {
-	w, err := found(tx, c.By, c.ID)
+	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
 	}
@@ -215,7 +217,7 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 	if !c.Event.IsZero() {
 		since = c.Event.Time()
 	}
-	from := after(&tx.View, &w, since)
+	from := firstEventSince(&tx.View, &w, since)
 	if !c.Event.IsZero() {
 		if from = numberOf(&tx.View, &w, from, c.Event); from == 0 {
 			return w, domain.Errorf(domain.NotFound, "This event is no longer available for this webhook.")
@@ -224,13 +226,13 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 
 	w.Done, w.Round = min(w.Done, from-1), w.Round+1
 	advance(&tx.View, w.ID, &w.WebhookSpool) // past erased events
-	s.changed(tx, &w)
+	s.saveEdited(tx, &w)
 	return w, nil
 }
 
-// after returns the number of the first event that was put into the spool at a time or later; the one behind the last
-// if there is none.
-func after(v *shard.View, w *domain.Webhook, since time.Time) uint64 {
+// firstEventSince returns the number of the first event that was spooled at or after since, or w.Last+1 if there is
+// none.
+func firstEventSince(v *shard.View, w *domain.Webhook, since time.Time) uint64 {
 	return w.First + uint64(sort.Search(int(w.Last+1-w.First), func(i int) bool {
 		var e domain.WebhookEvent
 		v.Get(eventKey(w.ID, w.First+uint64(i)), &e)
@@ -238,7 +240,7 @@ func after(v *shard.View, w *domain.Webhook, since time.Time) uint64 {
 	}))
 }
 
-// numberOf finds an event by its id, from a number on; 0: it is not there.
+// numberOf returns the number of the event with the given ID, or 0 if there is none. The search starts at from.
 func numberOf(v *shard.View, w *domain.Webhook, from uint64, id domain.ID) (n uint64) {
 	v.ScanFrom(at(tableEvent, w.ID[:]), eventKey(w.ID, from), func(k shard.Key, decode func(any)) bool {
 		var e struct {
@@ -263,7 +265,7 @@ func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.W
 	n := max(q.From+1, w.First)
 	step := uint64(1)
 	if q.Newest {
-		n, step = w.Last, ^uint64(0) // one back
+		n, step = w.Last, ^uint64(0) // adding this subtracts one
 		if q.From > 0 {
 			n = min(n, q.From-1)
 		}

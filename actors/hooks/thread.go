@@ -19,7 +19,7 @@ func (s *service) threadChanged(tx *shard.Tx, ev *domain.Event, c *domain.Thread
 		return nil
 	}
 	event := threadEvents[c.Action]
-	s.tell(tx, &domain.WebhookEvent{ID: eventID(ev, event), Type: event, At: ev.At, Kind: domain.KindPost,
+	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, event), Type: event, At: ev.At, Kind: domain.KindPost,
 		Subject: c.Post, Rev: c.Rev, Author: c.Author, Space: c.Space})
 	return nil
 }

@@ -11,11 +11,11 @@ import (
 
 type nothing struct{}
 
-// interest is what one webhook wants.
+// interest is a webhook's subscription.
 type interest struct {
 	ID        domain.ID `cbor:"1,keyasint"`
 	Events    []string  `cbor:"2,keyasint,omitempty"` // empty: all
-	Kept      bool      `cbor:"3,keyasint,omitempty"` // nothing is sent: there is no address
+	Kept      bool      `cbor:"3,keyasint,omitempty"` // the webhook has no URL, so its events are only stored
 	Deletions bool      `cbor:"4,keyasint,omitempty"` // see Webhook.Deletions
 }
 
@@ -26,8 +26,8 @@ func (i *interest) in(event string) bool {
 	return slices.Contains(i.Events, event)
 }
 
-// allowed refuses changes by anybody but operators.
-func allowed(tx *shard.Tx, by domain.Principal) error {
+// checkOperator returns an error unless the cluster format supports webhooks and the caller is an operator.
+func checkOperator(tx *shard.Tx, by domain.Principal) error {
 	if err := domain.NeedsFormat(tx.Format(), domain.WebhookFormat); err != nil {
 		return err
 	}
@@ -46,9 +46,9 @@ func find(v *shard.View, id domain.ID) (w domain.Webhook, err error) {
 	return w, nil
 }
 
-// found is find for whoever may change it.
-func found(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, err error) {
-	if err := allowed(tx, by); err != nil {
+// findForUpdate returns a webhook after checking that the caller may change it.
+func findForUpdate(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, err error) {
+	if err := checkOperator(tx, by); err != nil {
 		return w, err
 	}
 	w, err = find(&tx.View, id)
@@ -60,7 +60,7 @@ func found(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, e
 
 var errOtherSpace = domain.CodeOtherSpace.Errorf("This webhook does not belong to the API key's space.")
 
-// put writes a webhook, and its spool apart, which changes far more often.
+// put stores a webhook. Its spool state has a separate key, because it changes far more often.
 func put(tx *shard.Tx, w *domain.Webhook) {
 	tx.Put(spoolKey(w.ID), &w.WebhookSpool)
 	alone := *w
@@ -68,20 +68,20 @@ func put(tx *shard.Tx, w *domain.Webhook) {
 	tx.Put(webhookKey(w.ID), &alone)
 }
 
-// changed writes a webhook that somebody has changed. What waits is tried at once.
-func (s *service) changed(tx *shard.Tx, w *domain.Webhook) {
+// saveEdited stores an edited webhook and clears its failure state, so that pending events are retried immediately.
+func (s *service) saveEdited(tx *shard.Tx, w *domain.Webhook) {
 	w.Changed, w.ChangedAt = w.Changed+1, tx.At()
 	w.FailingAt = time.Time{}
 	w.Failure = ""
 	put(tx, w)
-	s.news()
+	s.wakeSender()
 }
 
 func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 	if c.New {
 		w, err = create(tx, c)
 	} else {
-		w, err = found(tx, c.By, c.ID)
+		w, err = findForUpdate(tx, c.By, c.ID)
 	}
 	if err != nil {
 		return w, err
@@ -115,8 +115,8 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		return w, errNeedsSecret
 	}
 
-	s.changed(tx, &w)
-	interested(tx, &w, &interest{w.ID, w.Events, w.URL == "", w.Deletions})
+	s.saveEdited(tx, &w)
+	setSubscription(tx, &w, &interest{w.ID, w.Events, w.URL == "", w.Deletions})
 	return w, nil
 }
 
@@ -132,9 +132,9 @@ func checkEvents(tx *shard.Tx, events []string, space string) error {
 	return err
 }
 
-// create begins a webhook. Its spool begins with what happens from now on.
+// create checks permissions and limits, and returns a new webhook. The webhook receives only future events.
 func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
-	if err := allowed(tx, c.By); err != nil {
+	if err := checkOperator(tx, c.By); err != nil {
 		return w, err
 	}
 	if c.By.Space != "" && c.By.Space != c.Space {
@@ -153,8 +153,8 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
 }
 
-// interested notes what a webhook wants; nil: it is gone.
-func interested(tx *shard.Tx, w *domain.Webhook, wants *interest) {
+// setSubscription stores a webhook's subscription, or removes it if wants is nil.
+func setSubscription(tx *shard.Tx, w *domain.Webhook, wants *interest) {
 	key := interestsKey(w.Space)
 	var all []interest
 	tx.Get(key, &all)
@@ -174,7 +174,7 @@ func maxSecrets(tx *shard.Tx) int {
 }
 
 func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook, error) {
-	w, err := found(tx, c.By, c.ID)
+	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
 		return w, err
 	}
@@ -192,23 +192,23 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 		w.OlderUntil = signing
 	}
 	w.NeedsSecret = false
-	s.changed(tx, &w)
+	s.saveEdited(tx, &w)
 	return w, nil
 }
 
-// delete takes a webhook away. Its events go with time, because they may be many: see tidy.
+// delete deletes a webhook. It may have many events, so cleanup deletes them in batches.
 func (s *service) delete(tx *shard.Tx, c *domain.WebhookCommand) (struct{}, error) {
-	w, err := found(tx, c.By, c.ID)
+	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
 		return struct{}{}, err
 	}
 	tx.Delete(webhookKey(w.ID))
-	interested(tx, &w, nil)
-	s.news()
+	setSubscription(tx, &w, nil)
+	s.wakeSender()
 	return struct{}{}, nil
 }
 
-// list returns all webhooks, the oldest first: their keys begin with when they were made.
+// list returns all webhooks, oldest first, because IDs sort by creation time.
 func (s *service) list(v *shard.View, _ *nothing) ([]domain.Webhook, error) {
 	all := []domain.Webhook{}
 	v.Scan(at(tableWebhook), func(_ shard.Key, decode func(any)) bool {

@@ -7,12 +7,12 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Client asks the service, wherever its shards lead.
+// Client sends each request to the leader of the responsible posts shard.
 type Client struct{ sys *system.System }
 
 var _ domain.PostService = Client{}
 
-// NewClient makes a client.
+// NewClient returns a client for the posts service.
 func NewClient(sys *system.System) Client { return Client{sys} }
 
 // CreatePost implements domain.PostService.

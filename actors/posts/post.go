@@ -25,9 +25,9 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	}
 
 	var have domain.Post
-	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh id meets nobody
+	if (c.Import || !c.Fresh) && tx.Get(key(c.ID), &have) { // a fresh ID cannot exist yet
 		if c.Import {
-			return again(tx, &have, c), nil
+			return importExisting(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A post with this ID already exists.")
 	}
@@ -66,8 +66,8 @@ func fieldsOf(c *domain.CreatePost) domain.PublicFields {
 	return domain.PublicFields{Title: c.Title, Text: c.Body, Tags: c.Tags, Images: domain.NewImages(c.Images.All())}
 }
 
-// again answers an import that meets its post, and brings it up to date.
-func again(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.Created {
+// importExisting handles the import of a post that already exists, and updates the post if necessary.
+func importExisting(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.Created {
 	if c.Standing != nil && c.Standing.Restored != nil {
 		return reimport(tx, p, c)
 	}
@@ -104,7 +104,7 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, ifMatch uint64) (doma
 	return p, nil
 }
 
-// edit makes a new revision, which waits for a decision; the approved one stays visible.
+// edit creates a pending revision. The previously approved revision stays visible until the new one is approved.
 func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, error) {
 	const op = "posts.edit"
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
@@ -169,7 +169,8 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 	tx.Emit(&domain.PostEdited{Post: *p, TagsChanged: true})
 }
 
-// delete withdraws the post, or removes somebody else's. The record stays, so that late decisions and events meet it.
+// delete deletes the caller's own post, or removes another user's. A deleted post remains as a tombstone for late
+// decisions and events.
 func (s *service) delete(tx *shard.Tx, c *domain.DeleteItem) (domain.PostChange, error) {
 	p, err := load(tx, c.ID, c.By, c.IfMatch)
 	if err != nil {
@@ -200,7 +201,8 @@ func erase(tx *shard.Tx, p *domain.Post) {
 	tx.Emit(&domain.PostDeleted{Post: *p, Merged: merged})
 }
 
-// remove takes down what somebody else has written. Moderation hears of it, and records it as the moderator's decision.
+// remove takes down another user's post. The moderation service receives the event and records it as the moderator's
+// decision.
 func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChange, error) {
 	if err := domain.CheckReason(c.Reason); err != nil {
 		return domain.PostChange{}, domain.Wrap("posts.remove", err)
@@ -212,7 +214,7 @@ func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChan
 	p.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
 	p.ClearShown()
 	r := domain.NewRemoval(c, p.Author.ID, p.Rev, tx.At())
-	setAside(tx, &before, r.Ticket)
+	saveTakedown(tx, &before, r.Ticket)
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: *p, Removal: r})
 	return domain.PostChange{Post: *p, Removal: r}, nil
@@ -226,7 +228,7 @@ func (s *service) post(v *shard.View, q *byID) (domain.Post, error) {
 	return p, nil
 }
 
-// decided takes a decision over, if it is about the post as it stands, or takes back what is shown beside it.
+// decided applies a decision about the post's current revision, or unpublishes an older revision that is still shown.
 func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	d := &e.Decision
 	var p domain.Post
@@ -234,12 +236,12 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 		return nil
 	}
 	if p.TakesBack(d) {
-		setAside(tx, &p, d.Ticket)
-		hide(tx, &p)
+		saveTakedown(tx, &p, d.Ticket)
+		hideShownRevision(tx, &p)
 		return nil
 	}
 
-	back := replaced(tx, &p, e) || bringBack(tx, &p, e)
+	back := replaced(tx, &p, e) || undoTakedown(tx, &p, e)
 	if p.Awaits(d) {
 		decide(tx, &p, d)
 	} else if !back {
@@ -247,7 +249,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 	}
 
 	tx.Put(key(p.ID), p)
-	if back { // which PostModerated could not tell
+	if back { // PostModerated cannot carry the changed text
 		tx.Emit(&domain.PostEdited{Post: p})
 		return nil
 	}
@@ -259,7 +261,7 @@ func (s *service) decided(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) er
 
 func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 	if d.Status != domain.Approved && p.ShownRev == p.Rev {
-		setAside(tx, p, d.Ticket)
+		saveTakedown(tx, p, d.Ticket)
 	}
 	byModerator := p.Amendment != nil || p.Retagged // their choice of tags is final
 	if tags := p.Tags.WithLabels(d.Rules); !byModerator && tags.Check(tx.Format()) == nil {
@@ -271,9 +273,9 @@ func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 	}
 }
 
-// hide takes back the text that is shown while a newer one waits or was rejected. The newer one keeps its standing,
-// which is all that PostModerated could tell.
-func hide(tx *shard.Tx, p *domain.Post) {
+// hideShownRevision unpublishes the older revision that is shown in place of an unapproved edit. It emits PostEdited,
+// because PostModerated describes only the current revision, whose status is unchanged.
+func hideShownRevision(tx *shard.Tx, p *domain.Post) {
 	p.ShownRev = 0
 	p.ClearShown()
 	p.Moved++

@@ -11,7 +11,7 @@ import (
 // Name is the service's name.
 const Name = "posts"
 
-// New returns what the service answers and listens to.
+// New returns the specification of the posts service.
 func New() shard.Spec {
 	s := &service{}
 	return shard.Spec{
@@ -39,7 +39,7 @@ func New() shard.Spec {
 	}
 }
 
-// Tables of the state.
+// The service's tables.
 const (
 	tablePost  = 'p' // post id → Post
 	tableTaken = 't' // post id → takedown
@@ -49,7 +49,7 @@ const (
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }
 
-// export emits every post, page link and merge as it is, for projections that begin from nothing.
+// export emits every post, page link and merge in its current state, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		switch k.Table() {

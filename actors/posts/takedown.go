@@ -35,8 +35,8 @@ func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
 	return shard.KeyOf(tableReplaced, id)
 }
 
-// setAside saves the published text of a post before a decision removes it.
-func setAside(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
+// saveTakedown saves the published text of a post before a decision removes it.
+func saveTakedown(tx *shard.Tx, p *domain.Post, ticket domain.ID) {
 	savePublished(tx, takenKey(p.ID), p, ticket)
 }
 
@@ -46,9 +46,9 @@ func savePublished(tx *shard.Tx, row shard.Key, p *domain.Post, ticket domain.ID
 	}
 }
 
-// bringBack shows what a person took away and has given back, and reports whether it did. A text that the post still
-// has needs only the decision.
-func bringBack(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
+// undoTakedown republishes an older revision after its takedown is undone, and reports whether it did. The current
+// revision needs no restoring, because the decision alone publishes it.
+func undoTakedown(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 	var t takedown
 	if !e.Undone || !tx.Get(takenKey(p.ID), &t) || t.Ticket != e.Decision.Ticket {
 		return false

@@ -8,7 +8,8 @@ import (
 	"ticketing/domain"
 )
 
-// A move is what a change does to a post's place in the order of activity; nil: it has none.
+// A move changes a post's position in the activity order. from or to is nil if the post is not listed before or after
+// the change, respectively.
 type move struct {
 	from, to *feedEntry
 	space    string
@@ -23,27 +24,28 @@ func (w *window) move(m move) {
 	}
 }
 
-// activity is when something last happened to a post: it appeared, or was answered.
-func activity(post standing, answered int64) int64 { return max(post.appeared, answered) }
+// activity returns a post's activity time: the later of its own publication time and that of its latest comment.
+func activity(post itemSummary, answered int64) int64 { return max(post.appeared, answered) }
 
 func answeredKey(post domain.ID, p place) []byte {
 	return p.append(append([]byte{kindAnswered}, post[:]...))
 }
 
-// relisted reports whether a comment leaves its place among those that everybody sees, or comes to one.
-func (s *commentState) relisted() (leaves, comes bool) {
-	now := standingOf(&s.now.Content)
+// listingChange reports whether a comment's old entry must be removed from the list of publicly visible comments, and
+// whether a new entry must be added.
+func (s *commentState) listingChange() (leaves, comes bool) {
+	now := summarizeItem(&s.now.Content)
 	if now.visible == s.before.visible && now.appeared == s.before.appeared {
 		return false, false
 	}
 	return s.before.visible, now.visible
 }
 
-// listAnswered lists a comment among those that everybody sees, or takes it out.
-func (c *change) listAnswered(b *pebble.Batch, s *commentState, now standing, n *countsState) error {
-	leaves, comes := s.relisted()
+// indexPublished updates a comment's entry in its post's list of publicly visible comments.
+func (c *change) indexPublished(b *pebble.Batch, s *commentState, now itemSummary, n *countsState) error {
+	leaves, comes := s.listingChange()
 	if leaves {
-		n.lost = n.lost || s.before.appeared == n.was
+		n.latestRemoved = n.latestRemoved || s.before.appeared == n.latestBefore
 		if err := b.Delete(answeredKey(s.now.Post, place{s.before.appeared, s.at.id}), nil); err != nil {
 			return err
 		}
@@ -51,22 +53,22 @@ func (c *change) listAnswered(b *pebble.Batch, s *commentState, now standing, n 
 	if !comes {
 		return nil
 	}
-	n.came = max(n.came, now.appeared)
+	n.latestAdded = max(n.latestAdded, now.appeared)
 	return b.Set(answeredKey(s.now.Post, place{now.appeared, s.at.id}), s.now.Author.ID[:], nil)
 }
 
-// writeActive moves the posts whose activity has changed, each once.
+// writeActive updates the activity order. Each post whose activity time has changed moves once.
 func (c *change) writeActive(b *pebble.Batch) error {
 	moved := map[domain.ID]bool{}
 	for post, n := range c.counts {
-		latest := n.was
-		if n.lost {
+		latest := n.latestBefore
+		if n.latestRemoved {
 			var err error
-			if latest, err = c.remaining(post, n.was); err != nil {
+			if latest, err = c.latestStillVisible(post, n.latestBefore); err != nil {
 				return err
 			}
 		}
-		if n.now.answered = max(latest, n.came); n.now.answered != n.was {
+		if n.now.answered = max(latest, n.latestAdded); n.now.answered != n.latestBefore {
 			n.dirty, moved[post], moved[c.threadOf(post).Root] = true, true, true
 		}
 	}
@@ -96,11 +98,11 @@ func (c *change) latestComment(post domain.ID) (before, now int64, err error) {
 		return never, never, err
 	}
 	if c.p.limits.rootActivity {
-		return own.was, own.now.answered, nil
+		return own.latestBefore, own.now.answered, nil
 	}
 
 	was, err := c.p.countsOfAll(c.p.MergedFrom(post))
-	before = max(own.was, was.answered)
+	before = max(own.latestBefore, was.answered)
 	now = own.now.answered
 	if t := c.threadOf(post); t.Root == post && err == nil {
 		for _, id := range t.Merged {
@@ -126,7 +128,7 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 		return err
 	}
 
-	m, author, now := move{space: s.now.Space}, s.now.Author.ID, standingOf(&s.now.Content)
+	m, author, now := move{space: s.now.Space}, s.now.Author.ID, summarizeItem(&s.now.Content)
 	if s.before.present {
 		m.from = &feedEntry{place{activity(s.before, was), post}, author, s.before.visible}
 	}
@@ -148,19 +150,20 @@ func (c *change) writeMove(b *pebble.Batch, m move) error {
 	}
 	c.moves = append(c.moves, m)
 	if m.from != nil {
-		if err := b.Delete(within(m.space, postsKey(kindActive, m.from.at)), nil); err != nil {
+		if err := b.Delete(keyInSpace(m.space, postsKey(kindActive, m.from.at)), nil); err != nil {
 			return err
 		}
 	}
 	if m.to == nil {
 		return nil
 	}
-	return b.Set(within(m.space, postsKey(kindActive, m.to.at)), feedValue(m.to.visible, m.to.author), nil)
+	return b.Set(keyInSpace(m.space, postsKey(kindActive, m.to.at)), feedValue(m.to.visible, m.to.author), nil)
 }
 
-// remaining finds when the latest comment appeared that was visible before and still is; until is when the latest of
-// all did. What stood behind that is gone for good: the graves there are not looked at.
-func (c *change) remaining(post domain.ID, until int64) (latest int64, err error) {
+// latestStillVisible returns the publication time of the post's latest comment that is visible both before and after
+// the change. until is the latest publication time before the change. The scan starts there to skip the tombstones of
+// later entries.
+func (c *change) latestStillVisible(post domain.ID, until int64) (latest int64, err error) {
 	it, err := c.p.db.NewIter(&pebble.IterOptions{
 		LowerBound: answeredKey(post, place{ms: never}),
 		UpperBound: answeredKey(post, place{ms: until + 1}),
@@ -173,7 +176,7 @@ func (c *change) remaining(post domain.ID, until int64) (latest int64, err error
 	for ok := it.Last(); ok; ok = it.Prev() {
 		at := lastPlace(it.Key())
 		if s := c.comments[at.id]; s != nil && s.dirty {
-			if leaves, _ := s.relisted(); leaves {
+			if leaves, _ := s.listingChange(); leaves {
 				continue
 			}
 		}

@@ -124,11 +124,11 @@ func (p *Projection) readLinkUses(l domain.AuthorLink) ([]domain.LinkMatch, erro
 // LinksOf implements domain.AuthorLinkQuery.
 func (r *Relay) LinksOf(ctx context.Context, author domain.ID) (domain.AuthorLinks, error) {
 	defer r.mu.RUnlock()
-	return r.hold().LinksOf(ctx, author)
+	return r.acquire().LinksOf(ctx, author)
 }
 
 // LinkMatches implements domain.AuthorLinkQuery.
 func (r *Relay) LinkMatches(ctx context.Context, links []domain.AuthorLink) ([]domain.LinkMatch, error) {
 	defer r.mu.RUnlock()
-	return r.hold().LinkMatches(ctx, links)
+	return r.acquire().LinkMatches(ctx, links)
 }

@@ -2,17 +2,17 @@ package query
 
 import "ticketing/domain"
 
-// A filter says of a word whether a segment may have it (a Bloom filter, wrong for about one absent word in a hundred),
-// so that a search for a rare word reads only few segments.
-type filter []byte
+// A bloomFilter holds the terms of a segment, so that a search for a rare word can skip most segments. Its false
+// positive rate is about 1%.
+type bloomFilter []byte
 
 const (
 	filterBits   = 10 // per word
 	filterProbes = 7
 )
 
-func newFilter(words []string) filter {
-	f := make(filter, len(words)*filterBits/8+1)
+func newBloomFilter(words []string) bloomFilter {
+	f := make(bloomFilter, len(words)*filterBits/8+1)
 	for _, w := range words {
 		f.probe(w, func(i uint64, bit byte) bool {
 			f[i] |= bit
@@ -22,13 +22,13 @@ func newFilter(words []string) filter {
 	return f
 }
 
-// has reports whether the word may be there.
-func (f filter) has(word string) bool {
+// has reports whether the word may be in the set.
+func (f bloomFilter) has(word string) bool {
 	return f.probe(word, func(i uint64, bit byte) bool { return f[i]&bit != 0 })
 }
 
 // probe calls do for the word's bits until it returns false.
-func (f filter) probe(word string, do func(i uint64, bit byte) bool) bool {
+func (f bloomFilter) probe(word string, do func(i uint64, bit byte) bool) bool {
 	if len(f) == 0 {
 		return true
 	}

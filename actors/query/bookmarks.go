@@ -37,5 +37,5 @@ func (p *Projection) Bookmarks(_ context.Context, user domain.ID) (saved domain.
 // Bookmarks implements domain.ProfileQuery.
 func (r *Relay) Bookmarks(ctx context.Context, user domain.ID) (domain.Bookmarks, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Bookmarks(ctx, user)
+	return r.acquire().Bookmarks(ctx, user)
 }

@@ -6,15 +6,15 @@ import (
 	"ticketing/domain"
 )
 
-// A cache keeps what was used lately, up to a cost, in two generations: when the younger one holds half of the bound,
-// it becomes the older one and that is dropped. Items found in the older one move to the younger.
+// A cache holds recently used values up to a total cost. It has two generations: when the young generation exceeds half
+// of the limit, it replaces the old generation. A hit in the old generation copies the entry to the young one.
 //
-// The writer puts values after it has committed them; readers fill in what they found in the DB, unless something was
-// put since they missed it, because then theirs may be old.
+// The writer calls put after it commits a value. Readers call fill with values from the database. fill does nothing if
+// put was called since the reader's miss, because the reader's value may then be stale.
 type cache[V any] struct {
 	mu         sync.Mutex
 	young, old map[domain.ID]cached[V]
-	size, max  int // cost of young; bound of both
+	size, max  int // size is the cost of young; max limits both generations together
 	puts       uint64
 }
 
@@ -27,7 +27,7 @@ func newCache[V any](limit int) *cache[V] {
 	return &cache[V]{young: map[domain.ID]cached[V]{}, max: limit}
 }
 
-// get finds a value. On a miss, since is what fill wants to know.
+// get looks up a value. After a miss, pass since to fill.
 func (c *cache[V]) get(id domain.ID) (v V, ok bool, since uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -48,7 +48,7 @@ func (c *cache[V]) put(id domain.ID, v V, cost int) {
 	c.set(id, cached[V]{v, cost})
 }
 
-// fill sets a value that a reader found in the DB after get missed it.
+// fill caches a value that a reader loaded after a miss, unless put has been called since that miss.
 func (c *cache[V]) fill(id domain.ID, v V, cost int, since uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -57,7 +57,7 @@ func (c *cache[V]) fill(id domain.ID, v V, cost int, since uint64) {
 	}
 }
 
-// set is held: mu.
+// set adds an entry to the young generation. The caller holds mu.
 func (c *cache[V]) set(id domain.ID, e cached[V]) {
 	if have, ok := c.young[id]; ok {
 		c.size -= have.cost

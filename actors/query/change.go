@@ -9,28 +9,28 @@ import (
 	"ticketing/domain"
 )
 
-// A change is what a batch of events does: items are read once, changed in memory by all events, and
-// written once. held: write
+// A change accumulates the effects of a batch of events. Each item is read once, updated in memory by all events, and
+// written once. A change is guarded by Projection.write.
 type change struct {
-	p        *Projection
-	comments map[domain.ID]*commentState
-	posts    map[domain.ID]*postState
-	users    map[domain.ID]*userState
-	tickets  map[domain.ID]*ticketState
-	counts   map[domain.ID]*countsState
-	likes    likeChanges
-	marks    map[domain.ID]int64 // up to when users have read their notices, in ms
-	trimmed  map[domain.ID]bool  // users whose notices this change has trimmed
-	follows  map[domain.ID]*followState
-	days     map[ledgerDay]*domain.Figures
-	totals   totals
-	spaces   map[string]*totals
-	shows    bool // something changes that Feed shows
-	docs     []document
-	moves    []move
-	mutes    []*domain.MutesChanged
-	buf, key []byte
-	writes   []batchWrite
+	p           *Projection
+	comments    map[domain.ID]*commentState
+	posts       map[domain.ID]*postState
+	users       map[domain.ID]*userState
+	tickets     map[domain.ID]*ticketState
+	counts      map[domain.ID]*countsState
+	likes       likeChanges
+	marks       map[domain.ID]int64 // by user: the time up to which notifications are read, in ms
+	trimmed     map[domain.ID]bool  // users whose notifications this change has trimmed
+	follows     map[domain.ID]*followState
+	days        map[ledgerDay]*domain.Figures
+	totals      totals
+	spaces      map[string]*totals
+	feedChanged bool // the change affects the results of Feed
+	docs        []document
+	moves       []move
+	mutes       []*domain.MutesChanged
+	buf, key    []byte
+	writes      []batchWrite
 
 	markers map[domain.ID]map[domain.ID]*domain.ThreadRead // by user and post
 
@@ -45,7 +45,7 @@ type change struct {
 }
 
 type commentState struct {
-	before standing
+	before itemSummary
 	now    domain.Comment
 	at     place
 	known  bool
@@ -53,11 +53,11 @@ type commentState struct {
 }
 
 type postState struct {
-	before     standing
+	before     itemSummary
 	tagsBefore domain.Tags  // the published ones
 	moveBefore int64        // see moveNotice
 	retagged   bool         // the tags of a revision have changed in place, so search has to index it again
-	now        *domain.Post // nil: unknown; replaced, not modified
+	now        *domain.Post // nil if the post is unknown; replaced, never modified in place
 	dirty      bool
 }
 
@@ -70,13 +70,13 @@ type ticketState struct {
 }
 
 type countsState struct {
-	now   counts
-	was   int64 // now.answered before
-	came  int64 // when the latest comment appeared that is visible only now
-	lost  bool  // one from when the latest one appeared is not visible any more
-	dirty bool
-	shown bool   // the number of visible comments changes
-	space string // of the post, if it does
+	now           counts
+	latestBefore  int64 // the value of now.answered before the change
+	latestAdded   int64 // latest publication time among the newly visible comments
+	latestRemoved bool  // a comment with the latest publication time has left the list
+	dirty         bool
+	shown         bool   // the number of visible comments changes
+	space         string // the post's space, set together with shown
 }
 
 func newChange(p *Projection) *change {
@@ -110,16 +110,16 @@ func (c *change) reset() {
 	if len(c.p.threads) > frontierPosts {
 		clear(c.p.threads)
 	}
-	c.totals, c.shows, c.docs, c.moves = c.p.totals, false, c.docs[:0], c.moves[:0]
+	c.totals, c.feedChanged, c.docs, c.moves = c.p.totals, false, c.docs[:0], c.moves[:0]
 }
 
-// Apply applies a batch of events of one source, in order, and moves its cursor to to, all or nothing. Events up
-// to the cursor are skipped. If the cursor is not from (the zero Cursor for a source never seen), nothing changes
-// and ErrCursor is wrapped.
+// Apply atomically applies a batch of events from one source, in order, and advances the source's cursor. Events at or
+// before from are skipped. If from does not match the stored cursor,
+// Apply changes nothing and returns an error that wraps [ErrCursor]. A new source has the zero Cursor.
 func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Cursor) error {
 	p.write.Lock()
 	defer p.write.Unlock()
-	if err := p.alive(); err != nil {
+	if err := p.checkOpen(); err != nil {
 		return err
 	}
 	if have, _ := p.Cursor(s); have != from {
@@ -139,54 +139,54 @@ func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Curs
 		if ev.Seq > to.Seq {
 			return fmt.Errorf("%w: event %d is past %v", ErrCursor, ev.Seq, to)
 		}
-		if err := c.event(ev); err != nil {
+		if err := c.applyEvent(ev); err != nil {
 			return fmt.Errorf("query: %s/%d event %d (%v): %w", s.Service, s.Shard, ev.Seq, ev.Type, err)
 		}
 	}
 
-	err := c.commit(func(b *pebble.Batch) error { return setCursor(b, s, to) }, func() { p.moved(s, to) })
+	err := c.commit(func(b *pebble.Batch) error { return setCursor(b, s, to) }, func() { p.publishCursor(s, to) })
 	if err == nil && p.hub.recording() {
 		p.hub.publish(s, to, c)
 	}
 	return err
 }
 
-// Load takes a part of a consistent view of a producer's state, as events that carry whole items. Items that are not
-// later than what is known change nothing. The cursor stays: Loaded moves it.
+// Load applies part of a snapshot of a producer's state, given as events that carry whole items. Items that are not
+// newer than the stored ones are ignored. The cursor does not move until [Projection.Loaded] is called.
 func (p *Projection) Load(s Source, events []domain.Event) error {
 	p.write.Lock()
 	defer p.write.Unlock()
-	if err := p.alive(); err != nil {
+	if err := p.checkOpen(); err != nil {
 		return err
 	}
 	c := p.change
 	c.reset()
 	for i := range events {
-		if err := c.event(&events[i]); err != nil {
+		if err := c.applyEvent(&events[i]); err != nil {
 			return fmt.Errorf("query: loading %s/%d (%v): %w", s.Service, s.Shard, events[i].Type, err)
 		}
 	}
 	return c.commit(nil, nil)
 }
 
-// Loaded ends a bootstrap: what was loaded is the source's state at the cursor to.
+// Loaded completes a bootstrap. It records that the loaded snapshot is the source's state at the given cursor.
 func (p *Projection) Loaded(s Source, to Cursor) error {
 	p.write.Lock()
 	defer p.write.Unlock()
-	if err := p.alive(); err != nil {
+	if err := p.checkOpen(); err != nil {
 		return err
 	}
 	p.change.reset()
-	err := p.change.commit(func(b *pebble.Batch) error { return setCursor(b, s, to) }, func() { p.moved(s, to) })
+	err := p.change.commit(func(b *pebble.Batch) error { return setCursor(b, s, to) }, func() { p.publishCursor(s, to) })
 	if err == nil {
 		p.hub.restart(p)
 	}
 	return err
 }
 
-// moved publishes a committed cursor. held: write, mu
-func (p *Projection) moved(s Source, to Cursor) {
-	f := p.feedOf(s)
+// publishCursor makes a committed cursor visible and wakes its waiters. The caller holds write and mu.
+func (p *Projection) publishCursor(s Source, to Cursor) {
+	f := p.stateOfSource(s)
 	f.cursor = to
 	f.known = true
 	f.wake()
@@ -194,8 +194,8 @@ func (p *Projection) moved(s Source, to Cursor) {
 
 var errData = errors.New("unknown event data format")
 
-// event merges one event.
-func (c *change) event(ev *domain.Event) error {
+// applyEvent merges one event into the change.
+func (c *change) applyEvent(ev *domain.Event) error {
 	switch d := ev.Data.(type) {
 	case *domain.CommentCreated:
 		return c.putComment(&d.Comment)
@@ -256,7 +256,7 @@ func (c *change) event(ev *domain.Event) error {
 	switch ev.Type {
 	case domain.EvSessionEnded, domain.EvModerated, domain.EvWithdrawn, domain.EvPostDecided,
 		domain.EvPluginUploaded, domain.EvRuleSetChanged, domain.EvRaidChanged, domain.EvErasureBarrier:
-		return nil // not ours
+		return nil // these events do not affect the read model
 	}
 	return errData
 }

@@ -9,16 +9,16 @@ import (
 	"ticketing/domain"
 )
 
-// A comment's value, in bytes:
+// A comment is encoded as follows, with sizes in bytes:
 //
 //	version 1 | flags(1) | status(1) | author(16) | rev uvarint | shown rev uvarint | moved uvarint | created time |
 //	edited time, parent(16), reviewed time, answers(16), each if flagged | author's name | reason | text | shown text |
-//	locale if flagged | if flagged, what few comments have: flags(1), and of an amendment by(16), name, reason, title,
-//	text, time of its publication, space, like count, mentions
+//	locale if flagged | if flagged, rare fields: flags(1), an amendment's editor(16), name, reason, title,
+//	text, publication time, space, like count, mentions
 //
-// with times as seconds varint, nanoseconds uvarint, and texts as length uvarint, bytes. ID and post are in the key.
-// Told, ShownTold, Written and Roles are left out: only the comment's owner asks which decision came first and which
-// text a version has, and only the rules what its author may do.
+// A time is a varint of seconds and a uvarint of nanoseconds. A text is a uvarint length followed by the bytes. The IDs
+// of the comment and its post are in the key. Told, ShownTold, Written and Roles are omitted: only the comments service
+// needs the order of decisions and the text of each version, and only rules need the author's roles.
 //
 // A comment with images has version 2, and the CBOR of its commentImages as a text after the locale. If the status
 // has the bit statusHasCode, which needs [domain.Format8], the reason code follows the author as a uvarint.
@@ -40,7 +40,7 @@ const (
 	flagRare
 )
 
-// Flags of what few comments have.
+// Flags for rarely used fields.
 const (
 	rareRemoved = 1 << iota
 	rareAmended
@@ -51,7 +51,7 @@ const (
 	rareLikes
 )
 
-// commentAuthor is where a comment's author is, so that scans need not decode what they skip.
+// commentAuthor is the offset of the author's ID. It is fixed, so that scans can skip comments without decoding them.
 const commentAuthor = 3
 
 var errFormat = errors.New("query: value is corrupt or has an unknown format")
@@ -182,7 +182,7 @@ func appendText(b []byte, s string) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(s))), s...)
 }
 
-// commentHead reads what scans need of a comment's value.
+// commentHead returns the flags and the author of an encoded comment without decoding the rest.
 func commentHead(v []byte) (flags byte, author domain.ID, err error) {
 	if len(v) < commentAuthor+16 || (v[0] != commentVersion && v[0] != commentVersionWithImages) {
 		return 0, domain.ID{}, errFormat
@@ -190,7 +190,7 @@ func commentHead(v []byte) (flags byte, author domain.ID, err error) {
 	return v[1], domain.ID(v[commentAuthor : commentAuthor+16]), nil
 }
 
-// decodeComment reads a comment's value; nothing of v is kept.
+// decodeComment decodes a stored comment. The result does not alias v.
 func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	flags, author, err := commentHead(v)
 	if err != nil {
@@ -235,7 +235,7 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	return c, nil
 }
 
-// A reader reads one value after another; bad says that the bytes did not suffice.
+// A reader decodes consecutive values. It sets bad if the input is truncated or malformed.
 type reader struct {
 	b    []byte
 	text string // the same bytes as b
@@ -276,7 +276,7 @@ func (r *reader) id() (id domain.ID) {
 	return id
 }
 
-// rare reads what few comments have.
+// rare decodes the rarely used fields of a comment.
 func (r *reader) rare(c *domain.Comment) {
 	if len(r.b) == 0 {
 		r.bad = true
@@ -322,15 +322,15 @@ func (r *reader) string() string {
 	return s
 }
 
-// counts is what query knows of a post's comments.
+// counts summarizes a post's comments.
 type counts struct {
 	visible uint32
-	latest  place // of any comment, visible or not: a comment behind it is new
-	// answered is when the last visible comment appeared, in ms; never if there is none.
+	latest  place // place of the newest comment, visible or not; any later comment must be new
+	// answered is the publication time of the latest visible comment in ms, or never if there is none.
 	answered int64
 }
 
-// never is before all times.
+// never is a timestamp that sorts before all others.
 const never = -1 << 63
 
 func appendCounts(b []byte, c counts) []byte {
@@ -345,13 +345,13 @@ func decodeCounts(v []byte) (counts, error) {
 	return counts{uint32(n), readPlace(v[used:]), readMS(v[used+placeLen:])}, nil
 }
 
-// totals counts items by status or state; deleted ones do not count.
+// totals counts items by status and tickets by state. Deleted items are excluded.
 type totals struct {
 	users           uint64
 	posts, comments [domain.Held + 1]uint64
 	tickets         [domain.TicketClosed + 1]uint64
 	open            [domain.TicketRule + 1]uint64 // by kind
-	escalated       uint64                        // of the open ones
+	escalated       uint64                        // open tickets that are escalated
 }
 
 func (t *totals) fields(do func(n *uint64)) {
@@ -372,7 +372,7 @@ func (t *totals) append(b []byte) []byte {
 func (t *totals) decode(v []byte) error {
 	r := reader{b: v}
 	t.fields(func(n *uint64) {
-		if last := &t.open[domain.TicketRule]; n == last && len(r.b) == 0 { // written before there were such tickets
+		if last := &t.open[domain.TicketRule]; n == last && len(r.b) == 0 { // the value predates rule tickets
 			*last = 0
 			return
 		}

@@ -11,7 +11,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Rough costs in memory of what the caches hold, without texts.
+// Approximate sizes of cache entries in bytes, excluding their texts.
 const (
 	postCost    = 400
 	commentCost = 400
@@ -21,14 +21,14 @@ func cursorValue(c Cursor) []byte {
 	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, c.Epoch), c.Seq)
 }
 
-// setCursor writes up to where a source is applied, and counted.
+// setCursor records the position up to which a source's events are applied and included in the statistics.
 func setCursor(b *pebble.Batch, s Source, to Cursor) error {
 	return errors.Join(b.Set(sourceKey(kindCursor, s), cursorValue(to), nil),
 		b.Set(sourceKey(kindCounted, s), cursorValue(to), nil))
 }
 
-// commit writes what changed, with the cursor if there is one, as one batch, and then shows it to readers; published
-// runs under mu. After an error nothing has changed.
+// commit writes the change and the optional cursor update in one batch, and then makes the change visible to readers.
+// If published is not nil, it is called with mu held. If the batch fails, nothing has changed.
 func (c *change) commit(cursor func(*pebble.Batch) error, published func()) error {
 	b := c.p.db.NewBatch()
 	defer b.Close()
@@ -61,13 +61,13 @@ func (c *change) commit(cursor func(*pebble.Batch) error, published func()) erro
 
 	c.publish(published)
 	for _, w := range []*window{&c.p.window, &c.p.active} {
-		if !w.whole && len(w.entries) <= w.max/2 {
-			if err := c.p.fill(w); err != nil {
+		if !w.complete && len(w.entries) <= w.max/2 {
+			if err := c.p.loadWindow(w); err != nil {
 				return err
 			}
 		}
 	}
-	return c.p.cutSegment()
+	return c.p.maybeFlushIndex()
 }
 
 func (c *change) writeUsers(b *pebble.Batch) error {
@@ -77,12 +77,12 @@ func (c *change) writeUsers(b *pebble.Batch) error {
 		}
 		inSpace := s.before != nil && len(c.p.spaces) > 0 // the window covers only the default space
 		if (s.before == nil || s.before.Author() != s.now.Author()) && (inSpace || c.p.window.mayShow(id)) {
-			c.shows = true
+			c.feedChanged = true
 		}
 		if err := b.Set(idKey(kindUser, id), wire.Marshal(s.now), nil); err != nil {
 			return err
 		}
-		if err := errors.Join(c.listNames(b, id, s.before, s.now), c.noticeProfile(b, s)); err != nil {
+		if err := errors.Join(c.indexName(b, id, s.before, s.now), c.noticeProfile(b, s)); err != nil {
 			return err
 		}
 	}
@@ -94,16 +94,16 @@ func (c *change) writePosts(b *pebble.Batch) error {
 		if !s.dirty {
 			continue
 		}
-		now := standingOf(&s.now.Content)
+		now := summarizeItem(&s.now.Content)
 		if err := c.countItem(domain.KindPost, &s.now.Content, s.before); err != nil {
 			return err
 		}
 		indexed := s.before
 		if s.retagged {
-			indexed = standing{}
+			indexed = itemSummary{}
 		}
-		c.document(document{at: placeOf(s.now.CreatedAt, id)}, indexed, now)
-		c.shows = c.shows || now.present || s.before.present
+		c.queueDocument(document{at: placeOf(s.now.CreatedAt, id)}, indexed, now)
+		c.feedChanged = c.feedChanged || now.present || s.before.present
 		if err := c.listPost(b, s, now); err != nil {
 			return err
 		}
@@ -118,29 +118,29 @@ func (c *change) writePosts(b *pebble.Batch) error {
 }
 
 // listInFeed updates a post's entry in the feed of its space.
-func listInFeed(b *pebble.Batch, s *postState, now standing) error {
+func listInFeed(b *pebble.Batch, s *postState, now itemSummary) error {
 	key := postsKey(kindFeed, placeOf(s.now.CreatedAt, s.now.ID))
 	if s.before.leaves(now.space) || (s.before.present && !now.present) {
-		if err := b.Delete(within(s.before.space, key), nil); err != nil {
+		if err := b.Delete(keyInSpace(s.before.space, key), nil); err != nil {
 			return err
 		}
 	}
 	if !now.present {
 		return nil
 	}
-	return b.Set(within(now.space, key), feedValue(now.visible, s.now.Author.ID), nil)
+	return b.Set(keyInSpace(now.space, key), feedValue(now.visible, s.now.Author.ID), nil)
 }
 
-// document has search index a revision that everybody can see from now on, and one that was held or rejected.
-func (c *change) document(d document, before, now standing) {
+// queueDocument queues a revision for search indexing if it has just become public, or has just been held or rejected.
+func (c *change) queueDocument(d document, before, now itemSummary) {
 	if before.leaves(now.space) { // each space has its own terms
-		before = standing{}
+		before = itemSummary{}
 	}
 	if now.visible && (!before.visible || before.shown != now.shown) {
 		d.rev = now.shown
 		c.docs = append(c.docs, d)
 	}
-	if now.stopped() && (!before.stopped() || before.rev != now.rev) {
+	if now.heldOrRejected() && (!before.heldOrRejected() || before.rev != now.rev) {
 		d.rev = now.rev | stoppedRev
 		c.docs = append(c.docs, d)
 	}
@@ -155,7 +155,7 @@ func (c *change) writeComments(b *pebble.Batch) error {
 		if err != nil {
 			return err
 		}
-		now := standingOf(&s.now.Content)
+		now := summarizeItem(&s.now.Content)
 		if err := c.countItem(domain.KindComment, &s.now.Content, s.before); err != nil {
 			return err
 		}
@@ -168,17 +168,17 @@ func (c *change) writeComments(b *pebble.Batch) error {
 			} else {
 				n.now.visible--
 			}
-			c.shows = true
+			c.feedChanged = true
 		}
 		if s.at.newer(n.now.latest) {
 			n.now.latest = s.at
 			n.dirty = true
 		}
-		c.document(document{at: s.at, post: s.now.Post}, s.before, now)
+		c.queueDocument(document{at: s.at, post: s.now.Post}, s.before, now)
 		if err := c.listComment(b, s, now); err != nil {
 			return err
 		}
-		if err := c.listAnswered(b, s, now, n); err != nil {
+		if err := c.indexPublished(b, s, now, n); err != nil {
 			return err
 		}
 		c.key = appendCommentKey(c.key[:0], s.now.Post, s.at)
@@ -209,7 +209,7 @@ func (c *change) writeCounts(b *pebble.Batch) error {
 	return nil
 }
 
-// writeLog names the documents that are going to be only in memory.
+// writeLog records the documents that will be indexed only in memory, so that Open can index them again.
 func (c *change) writeLog(b *pebble.Batch) error {
 	if len(c.docs) == 0 {
 		return nil
@@ -221,7 +221,7 @@ func (c *change) writeLog(b *pebble.Batch) error {
 	return b.Set(logKey(c.p.logged), c.buf, nil)
 }
 
-// publish shows a committed change to readers.
+// publish updates the in-memory state after a commit, which makes the change visible to readers.
 func (c *change) publish(published func()) {
 	p := c.p
 	c.publishMerges()
@@ -276,7 +276,7 @@ func (c *change) publish(published func()) {
 		p.spaces[space] = *n
 	}
 
-	if c.shows {
+	if c.feedChanged {
 		p.version.Add(1)
 	}
 	if published != nil {
@@ -284,7 +284,8 @@ func (c *change) publish(published func()) {
 	}
 }
 
-// publishDocuments indexes what is new in search, a few documents at a time, so that searches do not wait long.
+// publishDocuments adds the new documents to the search index. It works in small batches, so that searches do not wait
+// long for the lock.
 func (c *change) publishDocuments() {
 	if len(c.docs) == 0 {
 		return

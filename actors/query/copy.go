@@ -10,14 +10,14 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// Format is the version of everything in the DB. A projection may be a copy of another one of the same version.
+// Format is the version of the database layout. A projection can be seeded from another one with the same version.
 const Format = format
 
 // Range returns the bounds of all keys of a projection; hi is exclusive.
 func Range() (lo, hi []byte) { return []byte{0}, []byte{0xff} }
 
-// Begun reports whether Open would find a projection in the DB that goes on from where it was. If not, what is in the
-// range of its keys may be replaced before it is opened.
+// Begun reports whether the database contains a projection that [Open] would resume. If it does not, the caller may
+// replace the keys in [Range] before opening it.
 func Begun(db pebble.Reader) (bool, error) {
 	v, closer, err := db.Get(metaKey("format"))
 	if errors.Is(err, pebble.ErrNotFound) {
@@ -44,17 +44,17 @@ func Begun(db pebble.Reader) (bool, error) {
 	return begun, errors.Join(it.Error(), it.Close())
 }
 
-// View returns the projection as it is now: after a change, never in the middle of one. The caller
-// closes it, before the DB.
+// View returns a snapshot of the projection, which never includes a partial change. The caller must close the snapshot
+// before the database.
 func (p *Projection) View() *pebble.Snapshot { return p.db.NewSnapshot() }
 
-// Contents is what a projection's pairs say of it as a whole. Its zero value has seen none.
+// Contents holds the format and the sources of a projection's snapshot, for validation. The zero value is empty.
 type Contents struct {
 	format uint64
 	begun  map[Source]bool
 }
 
-// Look finds the pairs that matter. pairs calls each with all from lo on and below hi.
+// Look reads the format and the sources from a snapshot. pairs must call each for every key in [lo, hi).
 func (c *Contents) Look(pairs func(lo, hi []byte, each func(key, value []byte) error) error) error {
 	format := metaKey("format")
 	err := pairs(format, append(bytes.Clone(format), 0), func(_, value []byte) error {
@@ -72,7 +72,7 @@ func (c *Contents) Look(pairs func(lo, hi []byte, each func(key, value []byte) e
 	})
 }
 
-// Lacks says why what has been seen is no projection that Open takes, and that is begun for all sources; nil: it is.
+// Lacks returns an error unless the snapshot has the current format and a cursor for each of the sources.
 func (c *Contents) Lacks(sources []Source) error {
 	if c.format != format {
 		return fmt.Errorf("query: the projection has format %d, expected %d", c.format, format)

@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-// recentItems is how many of an author's items a history shows whole.
+// recentItems is the number of items that an author's history shows in full.
 const recentItems = 10
 
 func appendOwnKey(b []byte, author domain.ID, item domain.ItemKind, at place) []byte {
@@ -23,23 +23,23 @@ func appendStoppedKey(b []byte, author domain.ID, item domain.ItemKind, s domain
 	return at.append(append(b, byte(item), byte(s)))
 }
 
-// stopped reports whether an item is one of the rejected or held ones, which have lists of their own:
-// they are few, and looked for.
-func (s standing) stopped() bool {
+// heldOrRejected reports whether the item is held or rejected. Such items have separate lists, because they are rare
+// and are looked up by status.
+func (s itemSummary) heldOrRejected() bool {
 	return s.present && (s.status == domain.Rejected || s.status == domain.Held)
 }
 
-// An owned is an item on its way into its author's lists.
-type owned struct {
+// An authorEntry describes an item for the update of its author's lists.
+type authorEntry struct {
 	author      domain.ID
 	item        domain.ItemKind
 	at          place
-	post        []byte // of a comment
-	before, now standing
+	post        []byte // the post's ID, if the item is a comment
+	before, now itemSummary
 }
 
-// list moves an item in its author's lists. The list of all is written once in an item's life.
-func (c *change) list(b *pebble.Batch, o owned) error {
+// indexByAuthor updates an item's entries in its author's lists. Status changes do not rewrite the list of all items.
+func (c *change) indexByAuthor(b *pebble.Batch, o authorEntry) error {
 	if o.now.present != o.before.present {
 		c.key = appendOwnKey(c.key[:0], o.author, o.item, o.at)
 		if err := setOrDelete(b, c.key, o.post, o.now.present); err != nil {
@@ -47,8 +47,8 @@ func (c *change) list(b *pebble.Batch, o owned) error {
 		}
 	}
 
-	was := o.before.stopped()
-	is := o.now.stopped()
+	was := o.before.heldOrRejected()
+	is := o.now.heldOrRejected()
 	if was && (!is || o.now.status != o.before.status) {
 		c.key = appendStoppedKey(c.key[:0], o.author, o.item, o.before.status, o.at)
 		if err := b.Delete(c.key, nil); err != nil {
@@ -69,9 +69,9 @@ func setOrDelete(b *pebble.Batch, key, value []byte, set bool) error {
 	return b.Delete(key, nil)
 }
 
-func (c *change) listPost(b *pebble.Batch, s *postState, now standing) error {
+func (c *change) listPost(b *pebble.Batch, s *postState, now itemSummary) error {
 	at := placeOf(s.now.CreatedAt, s.now.ID)
-	if err := c.list(b, owned{s.now.Author.ID, domain.KindPost, at, nil, s.before, now}); err != nil {
+	if err := c.indexByAuthor(b, authorEntry{s.now.Author.ID, domain.KindPost, at, nil, s.before, now}); err != nil {
 		return err
 	}
 	mention := note{class: classMention, subject: s.now.ID}
@@ -79,15 +79,15 @@ func (c *change) listPost(b *pebble.Batch, s *postState, now standing) error {
 		return err
 	}
 	moved := note{user: s.now.Author.ID, class: classMove, subject: s.now.ID}
-	if err := c.notice(b, moved, s.moveBefore, moveNotice(s.now)); err != nil {
+	if err := c.updateNotice(b, moved, s.moveBefore, moveNotice(s.now)); err != nil {
 		return err
 	}
 	return c.noticeItem(b, note{s.now.Author.ID, classPost, s.now.ID, domain.ID{}}, s.before, now)
 }
 
-func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) error {
+func (c *change) listComment(b *pebble.Batch, s *commentState, now itemSummary) error {
 	m := &s.now
-	if err := c.list(b, owned{m.Author.ID, domain.KindComment, s.at, m.Post[:], s.before, now}); err != nil {
+	if err := c.indexByAuthor(b, authorEntry{m.Author.ID, domain.KindComment, s.at, m.Post[:], s.before, now}); err != nil {
 		return err
 	}
 	if err := c.noticeItem(b, note{m.Author.ID, classComment, m.ID, m.Post}, s.before, now); err != nil {
@@ -104,7 +104,8 @@ func (c *change) listComment(b *pebble.Batch, s *commentState, now standing) err
 	return c.noticeReply(b, note{m.Answers, classReply, m.ID, m.Post}, s.at.ms, s.before, now)
 }
 
-// ownRange is the part of an author's list of items of a kind, or of those of one status among them.
+// ownRange returns the key prefix of an author's items of one kind. For held and rejected items, it returns the prefix
+// of their separate list. The caller has to filter by any other status.
 func ownRange(author domain.ID, item domain.ItemKind, only domain.Status) []byte {
 	if only == domain.Rejected || only == domain.Held {
 		k := appendStoppedKey(nil, author, item, only, place{})
@@ -114,21 +115,22 @@ func ownRange(author domain.ID, item domain.ItemKind, only domain.Status) []byte
 	return k[:len(k)-placeLen]
 }
 
-// readID reads the id in a list's value; the zero ID if there is none.
+// readID decodes the ID in a list entry's value. An empty value yields the zero ID.
 func readID(v []byte) (id domain.ID) {
 	copy(id[:], v)
 	return id
 }
 
-// own calls take with an author's items, newest first, from a page's beginning until it returns false.
-func (p *Projection) own(prefix []byte, list byte, pg domain.Page,
+// scanAuthorItems calls take for an author's items, newest first. It starts at the page's cursor and stops when take
+// returns false.
+func (p *Projection) scanAuthorItems(prefix []byte, list byte, pg domain.Page,
 	take func(at place, post []byte) (bool, error)) error {
 	before, ok, err := parseAfter(list, pg.After)
 	if err != nil {
 		return err
 	}
 
-	upper := after(prefix)
+	upper := prefixEnd(prefix)
 	if ok {
 		upper = before.append(slices.Clone(prefix))
 	}
@@ -147,7 +149,7 @@ func (p *Projection) own(prefix []byte, list byte, pg domain.Page,
 	return it.Error()
 }
 
-// OwnPosts lists what somebody posted, newest first.
+// OwnPosts lists an author's posts, newest first.
 func (p *Projection) OwnPosts(ctx context.Context, author domain.ID, only domain.Status,
 	pg domain.Page) (domain.FeedPage, error) {
 	pg.Author = author
@@ -155,17 +157,17 @@ func (p *Projection) OwnPosts(ctx context.Context, author domain.ID, only domain
 	return page, domain.Wrap("query.OwnPosts", err)
 }
 
-// postsOf lists the posts of the page's author as somebody may see them, newest first.
+// postsOf lists the posts by pg.Author that the viewer can see, newest first.
 func (p *Projection) postsOf(v domain.Viewer, pg domain.Page, list byte,
 	only domain.Status) (domain.FeedPage, error) {
 	page := domain.FeedPage{Posts: []domain.FeedPost{}}
 	g := p.pager(pg)
-	err := p.own(ownRange(pg.Author, domain.KindPost, only), list, pg, func(at place, _ []byte) (bool, error) {
+	err := p.scanAuthorItems(ownRange(pg.Author, domain.KindPost, only), list, pg, func(at place, _ []byte) (bool, error) {
 		post, ok, err := p.feedPost(v, at.id)
 		if err != nil {
 			return false, err
 		}
-		if ok && list == listFeed && post.Post.Space != pg.Space { // a feed is one space's, and so are its cursors
+		if ok && list == listFeed && post.Post.Space != pg.Space { // a feed and its cursors cover only one space
 			return true, nil
 		}
 		taken, end := g.take(at, ok && (only == 0 || post.Post.Status == only))
@@ -178,12 +180,12 @@ func (p *Projection) postsOf(v domain.Viewer, pg domain.Page, list byte,
 	return page, err
 }
 
-// OwnComments lists what somebody commented, newest first.
+// OwnComments lists an author's comments, newest first.
 func (p *Projection) OwnComments(ctx context.Context, author domain.ID, only domain.Status,
 	pg domain.Page) (domain.CommentPage, error) {
 	page := domain.CommentPage{Comments: []domain.Comment{}}
 	g := p.pager(pg)
-	err := p.own(ownRange(author, domain.KindComment, only), listReplies, pg,
+	err := p.scanAuthorItems(ownRange(author, domain.KindComment, only), listReplies, pg,
 		func(at place, post []byte) (bool, error) {
 			m, ok, err := p.commentAt(readID(post), at)
 			if err != nil {
@@ -201,7 +203,7 @@ func (p *Projection) OwnComments(ctx context.Context, author domain.ID, only dom
 	return page, domain.Wrap("query.OwnComments", err)
 }
 
-// comment reads a comment whose time may not be the one in its ID.
+// comment reads a comment by ID, even if its creation time differs from the time in the ID.
 func (p *Projection) comment(post, id domain.ID) (domain.Comment, bool, error) {
 	m, ok, err := p.commentAt(post, placeOf(id.Time(), id))
 	if ok || err != nil {
@@ -214,12 +216,13 @@ func (p *Projection) comment(post, id domain.ID) (domain.Comment, bool, error) {
 	return p.commentAt(post, place{readMS(v), id})
 }
 
-// AuthorItems counts the newest items of an author by status, and shows the newest few.
+// AuthorItems counts an author's newest items by status, and returns the most recent few in full.
 func (p *Projection) AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error) {
 	return p.AuthorItemsIn(ctx, "", author)
 }
 
-// AuthorItemsIn does so for those that are in a space, of the author's newest; without one, for all.
+// AuthorItemsIn is like AuthorItems, but includes only those of the author's newest items that are in the space. An
+// empty space means all spaces.
 func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 	author domain.ID) (domain.AuthorItems, error) {
 	const op = "query.AuthorItems"
@@ -228,7 +231,7 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 	for _, kind := range []domain.ItemKind{domain.KindPost, domain.KindComment} {
 		n := 0
 		shown := 0
-		err := p.own(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+		err := p.scanAuthorItems(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			if n == domain.MaxHistory {
 				a.More = true
 				return false, nil
@@ -269,7 +272,7 @@ type recentItem struct {
 	hit domain.SearchHit
 }
 
-// ownItem reads an item of an author's list; a status of 0 says that it is gone.
+// ownItem reads the item for an entry of an author's list. The status is 0 if the item is deleted or missing.
 func (p *Projection) ownItem(author domain.ID, at place, post []byte) (domain.SearchHit,
 	domain.Status, error) {
 	if len(post) == 0 {

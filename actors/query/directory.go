@@ -12,50 +12,51 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// card is what a search for people looks at.
-type card struct {
+// A directoryEntry holds the fields of an account that the user search needs.
+type directoryEntry struct {
 	at          place
 	name, email string // folded
 	roles       domain.Roles
-	suspended   time.Time // until then
+	suspended   time.Time // end of the suspension
 	removed     bool
 }
 
-func cardOf(u *domain.User) card {
-	return card{placeOf(u.CreatedAt, u.ID), foldName(u.Name), u.Email, u.Roles, u.Suspension.Until, u.Removed}
+func directoryEntryOf(u *domain.User) directoryEntry {
+	return directoryEntry{placeOf(u.CreatedAt, u.ID), foldName(u.Name), u.Email, u.Roles, u.Suspension.Until, u.Removed}
 }
 
-// directory holds the cards of all accounts, some 200 bytes each, from the first search on: to read the accounts
-// themselves takes a hundred times as long.
+// directory is an in-memory index of all accounts, with about 200 bytes for each. The first search loads it. Scanning
+// the stored accounts instead takes about 100 times as long.
 type directory struct {
-	loading sync.Mutex // held before mu
-	mu      sync.RWMutex
-	number  map[domain.ID]int // of a card; nil: nobody has searched yet
-	cards   []card
-	staff   []int  // numbers of the cards of moderators and operators, in order: every new name is compared with theirs
-	missed  []card // written while the stored ones are read
-	reads   bool
+	loading   sync.Mutex // acquired before mu
+	mu        sync.RWMutex
+	indexByID map[domain.ID]int // index into entries; nil until the directory is loaded
+	entries   []directoryEntry
+	// staff holds the sorted indexes of moderators and operators. Every new name is compared with theirs.
+	staff    []int
+	missed   []directoryEntry // updates that arrived during loading
+	scanning bool
 }
 
-// put files an account that has changed.
+// put records a new or changed account.
 func (d *directory) put(u *domain.User) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.number != nil {
-		d.file(cardOf(u))
-	} else if d.reads {
-		d.missed = append(d.missed, cardOf(u))
+	if d.indexByID != nil {
+		d.upsert(directoryEntryOf(u))
+	} else if d.scanning {
+		d.missed = append(d.missed, directoryEntryOf(u))
 	}
 }
 
-// file is held: mu.
-func (d *directory) file(c card) {
-	i, known := d.number[c.at.id]
+// upsert adds or replaces an entry. The caller holds mu.
+func (d *directory) upsert(c directoryEntry) {
+	i, known := d.indexByID[c.at.id]
 	if !known {
-		i, d.cards = len(d.cards), append(d.cards, card{})
-		d.number[c.at.id] = i
+		i, d.entries = len(d.entries), append(d.entries, directoryEntry{})
+		d.indexByID[c.at.id] = i
 	}
-	d.cards[i] = c
+	d.entries[i] = c
 	switch at, was := slices.BinarySearch(d.staff, i); {
 	case c.roles.Moderates() && !was:
 		d.staff = slices.Insert(d.staff, at, i)
@@ -64,35 +65,35 @@ func (d *directory) file(c card) {
 	}
 }
 
-// open reads the stored accounts, if nobody has. Changes do not wait for it.
+// open loads the stored accounts on first use. Loading does not block the writer.
 func (d *directory) open(ctx context.Context, db *pebble.DB) error {
 	d.loading.Lock()
 	defer d.loading.Unlock()
 	d.mu.Lock()
-	ready := d.number != nil
-	d.reads = !ready
+	ready := d.indexByID != nil
+	d.scanning = !ready
 	d.mu.Unlock()
 	if ready {
 		return nil
 	}
 
-	stored, err := readCards(ctx, db)
+	stored, err := readDirectoryEntries(ctx, db)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if err == nil {
-		slices.SortFunc(stored, func(a, b card) int { return a.at.compare(b.at) })
-		d.number = make(map[domain.ID]int, len(stored))
+		slices.SortFunc(stored, func(a, b directoryEntry) int { return a.at.compare(b.at) })
+		d.indexByID = make(map[domain.ID]int, len(stored))
 		for _, c := range append(stored, d.missed...) {
-			d.file(c)
+			d.upsert(c)
 		}
 	}
 
-	d.reads = false
+	d.scanning = false
 	d.missed = nil
 	return err
 }
 
-func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
+func readDirectoryEntries(ctx context.Context, db *pebble.DB) (cards []directoryEntry, err error) {
 	it, err := db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindUser}, UpperBound: []byte{kindUser + 1}})
 	if err != nil {
 		return nil, err
@@ -107,30 +108,31 @@ func readCards(ctx context.Context, db *pebble.DB) (cards []card, err error) {
 		if err := wire.Unmarshal(it.Value(), &u); err != nil {
 			return nil, err
 		}
-		cards = append(cards, cardOf(&u))
+		cards = append(cards, directoryEntryOf(&u))
 	}
 	return cards, it.Error()
 }
 
-// find returns the newest cards that a filter selects, behind a place if there is one.
+// find returns the places of the newest accounts that match the filter. If before is not nil, only older accounts
+// match.
 func (d *directory) find(f *domain.PeopleFilter, before *place, most int) []place {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
-	l := newest{most: most}
-	look := func(c *card) {
-		if (before == nil || before.newer(c.at)) && l.takes(c.at) && isWanted(f, c) {
+	l := newestPlaces{most: most}
+	look := func(c *directoryEntry) {
+		if (before == nil || before.newer(c.at)) && l.takes(c.at) && matchesPeopleFilter(f, c) {
 			l.add(c.at)
 		}
 	}
 	if f.Role != 0 && f.Role&^(domain.RoleModerator|domain.RoleOperator) == 0 {
 		for _, i := range slices.Backward(d.staff) {
-			look(&d.cards[i])
+			look(&d.entries[i])
 		}
 		return l.places
 	}
 
-	for i := len(d.cards) - 1; i >= 0; i-- { // most of the newest are at the end
-		look(&d.cards[i])
+	for i := len(d.entries) - 1; i >= 0; i-- { // new accounts are usually at the end
+		look(&d.entries[i])
 	}
 	return l.places
 }

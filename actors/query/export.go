@@ -17,7 +17,7 @@ const exportPage = 256
 // scanPage visits the next page of keys that have a prefix and sort after last.
 func (p *Projection) scanPage(prefix, last []byte, visit func(k, v []byte) error) error {
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(last[:len(last):len(last)], 0),
-		UpperBound: after(prefix)})
+		UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return err
 	}
@@ -78,29 +78,29 @@ func pageByID[T any](p *Projection, prefix []byte, after domain.ID) (all []T, er
 // AllComments implements domain.ExportQuery.
 func (r *Relay) AllComments(ctx context.Context, post domain.ID, after *domain.Comment) ([]domain.Comment, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AllComments(ctx, post, after)
+	return r.acquire().AllComments(ctx, post, after)
 }
 
 // AnyComment implements domain.ExportQuery.
 func (r *Relay) AnyComment(ctx context.Context, post, id domain.ID) (domain.Comment, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AnyComment(ctx, post, id)
+	return r.acquire().AnyComment(ctx, post, id)
 }
 
 // AllUsers implements domain.ExportQuery.
 func (r *Relay) AllUsers(ctx context.Context, after domain.ID) ([]domain.User, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AllUsers(ctx, after)
+	return r.acquire().AllUsers(ctx, after)
 }
 
 // AllPosts implements domain.ExportQuery.
 func (r *Relay) AllPosts(after domain.ID) ([]domain.Post, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AllPosts(after)
+	return r.acquire().AllPosts(after)
 }
 
 // AllSanctions implements domain.ExportQuery.
 func (r *Relay) AllSanctions(after domain.ID) ([]domain.Sanction, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AllSanctions(after)
+	return r.acquire().AllSanctions(after)
 }

@@ -12,14 +12,14 @@ import (
 	"ticketing/domain"
 )
 
-// feedEntry is what decides whether a post is on a viewer's page.
+// A feedEntry holds the fields that determine whether a post appears on a viewer's page.
 type feedEntry struct {
 	at      place
 	author  domain.ID
 	visible bool
 }
 
-func (e *feedEntry) seen(v domain.Viewer) bool { return e.visible || v.Sees(e.author) }
+func (e *feedEntry) visibleTo(v domain.Viewer) bool { return e.visible || v.Sees(e.author) }
 
 func feedValue(visible bool, author domain.ID) []byte {
 	b := []byte{0}
@@ -36,12 +36,12 @@ func readFeedEntry(k, v []byte) (feedEntry, error) {
 	return feedEntry{lastPlace(k), domain.ID(v[1:]), v[0] == 1}, nil
 }
 
-// window holds the newest posts of a list, oldest first.
+// A window caches the newest entries of a list of posts, sorted oldest first.
 type window struct {
-	list    byte // kindFeed or kindActive
-	entries []feedEntry
-	whole   bool // there are no others
-	max     int
+	list     byte // kindFeed or kindActive
+	entries  []feedEntry
+	complete bool // the window contains the entire list
+	max      int
 }
 
 func (w *window) find(at place) (i int, ok bool) {
@@ -56,36 +56,38 @@ func (w *window) put(e feedEntry, remove bool) {
 		w.entries = slices.Delete(w.entries, i, i+1)
 	case ok:
 		w.entries[i] = e
-	case remove || (i == 0 && !w.whole): // older than the window
+	case remove || (i == 0 && !w.complete): // older than the window
 	default:
 		w.entries = slices.Insert(w.entries, i, e)
 	}
 	if len(w.entries) > w.max+w.max/4 {
 		w.entries = slices.Delete(w.entries, 0, len(w.entries)-w.max)
-		w.whole = false
+		w.complete = false
 	}
 }
 
-// mayShow reports whether the feed may show a post of the author: true if there are posts outside of the window.
+// mayShow reports whether the feed may contain a post by the author. It is always true if there are posts outside the
+// window.
 func (w *window) mayShow(author domain.ID) bool {
-	return !w.whole || slices.ContainsFunc(w.entries, func(e feedEntry) bool { return e.author == author })
+	return !w.complete || slices.ContainsFunc(w.entries, func(e feedEntry) bool { return e.author == author })
 }
 
 func (p *Projection) openWindows() error {
 	p.window.list = kindFeed
 	p.active.list = kindActive
-	if err := p.fill(&p.window); err != nil {
+	if err := p.loadWindow(&p.window); err != nil {
 		return err
 	}
-	return p.fill(&p.active)
+	return p.loadWindow(&p.active)
 }
 
-// fill fills a window from the DB: when that is opened, and when deletions have emptied half of it. held: write
-func (p *Projection) fill(window *window) error {
+// loadWindow loads a window from the database. It runs at startup, and when deletions have emptied half of the window.
+// The caller holds write.
+func (p *Projection) loadWindow(window *window) error {
 	w := *window
 	w.entries = nil
 	w.max = p.limits.window
-	w.whole = true
+	w.complete = true
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{w.list}, UpperBound: []byte{w.list + 1}})
 	if err != nil {
 		return err
@@ -94,7 +96,7 @@ func (p *Projection) fill(window *window) error {
 
 	for ok := it.Last(); ok; ok = it.Prev() {
 		if len(w.entries) == w.max {
-			w.whole = false
+			w.complete = false
 			break
 		}
 		e, err := readFeedEntry(it.Key(), it.Value())
@@ -107,16 +109,17 @@ func (p *Projection) fill(window *window) error {
 	slices.Reverse(w.entries)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	window.entries, window.max, window.whole = w.entries, w.max, w.whole // its list is read without the lock
+	// window.list is not assigned, because it is read without the lock.
+	window.entries, window.max, window.complete = w.entries, w.max, w.complete
 	return it.Error()
 }
 
-// A pager fills a page and remembers where the next one begins. A page ends when it is full and something more was
-// found, or when too many items that the viewer does not see were passed over.
+// A pager fills a page and tracks where the next page starts. A page ends when it is full and another item is found, or
+// when too many items that the viewer cannot see have been skipped.
 type pager struct {
 	limit, scan int
 	taken       int
-	at          place // of the last item taken or passed over
+	at          place // place of the last item that was included or skipped
 	more        bool
 }
 
@@ -128,7 +131,8 @@ func (p *Projection) pager(pg domain.Page) pager {
 	return pager{limit: min(limit, domain.MaxLimit), scan: p.limits.scan}
 }
 
-// take says whether the item belongs to the page, and whether the page ends here.
+// take reports whether to include an item in the page, and whether the page ends here. seen tells whether the viewer
+// can see the item.
 func (g *pager) take(at place, seen bool) (taken, end bool) {
 	switch {
 	case seen && g.taken == g.limit:
@@ -144,7 +148,7 @@ func (g *pager) take(at place, seen bool) (taken, end bool) {
 			return false, true
 		}
 		if g.taken == g.limit {
-			return false, false // the next page passes over it again unless something is found here
+			return false, false // the cursor stays, so the next page skips this item again
 		}
 	}
 
@@ -156,15 +160,16 @@ func (g *pager) next(list byte) string {
 	if !g.more {
 		return ""
 	}
-	return next(list, g.at)
+	return formatAfter(list, g.at)
 }
 
-// Feed lists posts, newest or latest active first: the public sees shown ones, viewers their own too, moderators all.
+// Feed lists posts by creation or activity time, newest first. Everyone sees published posts, authors also see their
+// own, and moderators see all.
 func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) (domain.FeedPage, error) {
 	const op = "query.Feed"
 	switch {
 	case len(pg.IDs) > 0:
-		page, err := p.thesePosts(v, pg.IDs)
+		page, err := p.postsByID(v, pg.IDs)
 		page.Posts = slices.DeleteFunc(page.Posts, func(f domain.FeedPost) bool { return f.Post.Space != pg.Space })
 		return page, domain.Wrap(op, err)
 	case !pg.Author.IsZero():
@@ -206,8 +211,8 @@ func (p *Projection) Feed(ctx context.Context, v domain.Viewer, pg domain.Page) 
 	return page, nil
 }
 
-// thesePosts reads posts by their ids.
-func (p *Projection) thesePosts(v domain.Viewer, ids []domain.ID) (domain.FeedPage, error) {
+// postsByID returns the posts with the given IDs that the viewer can see.
+func (p *Projection) postsByID(v domain.Viewer, ids []domain.ID) (domain.FeedPage, error) {
 	page := domain.FeedPage{Posts: make([]domain.FeedPost, 0, len(ids))}
 	for _, id := range ids {
 		post, ok, err := p.feedPost(v, id)
@@ -226,7 +231,7 @@ func (p *Projection) feedIDs(v domain.Viewer, space string, w *window, before *p
 	g *pager) ([]domain.ID, error) {
 	ids := make([]domain.ID, 0, g.limit)
 	err := p.eachPost(space, w, before, func(e *feedEntry) bool {
-		taken, end := g.take(e.at, e.seen(v))
+		taken, end := g.take(e.at, e.visibleTo(v))
 		if taken {
 			ids = append(ids, e.at.id)
 		}
@@ -254,7 +259,7 @@ func (p *Projection) eachPost(space string, w *window, before *place, visit func
 		}
 	}
 
-	whole := w.whole
+	whole := w.complete
 	if len(w.entries) > 0 && (before == nil || before.newer(w.entries[0].at)) {
 		oldest := w.entries[0].at
 		before = &oldest
@@ -267,7 +272,7 @@ func (p *Projection) eachPost(space string, w *window, before *place, visit func
 }
 
 func (p *Projection) eachStoredPost(list []byte, before *place, visit func(*feedEntry) bool) error {
-	upper := after(list)
+	upper := prefixEnd(list)
 	if before != nil {
 		upper = before.append(slices.Clone(list))
 	}
@@ -286,7 +291,7 @@ func (p *Projection) eachStoredPost(list []byte, before *place, visit func(*feed
 	return it.Error()
 }
 
-// feedPost returns a post as the viewer sees it; ok is false if that is not at all.
+// feedPost returns a post as the viewer sees it, or false if the viewer cannot see it.
 func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, bool, error) {
 	have, err := p.post(id)
 	if err != nil || have == nil || have.Deleted {
@@ -306,13 +311,13 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 		return domain.FeedPost{}, false, err
 	}
 
-	active := time.UnixMilli(activity(standingOf(&have.Content), n.answered)).UTC()
+	active := time.UnixMilli(activity(summarizeItem(&have.Content), n.answered)).UTC()
 	out := domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}
 	err = errors.Join(p.byline(&out.Post.Author, &out.Post.Content), p.addMerged(&out))
 	return out, true, err
 }
 
-// post finds a post, deleted ones included; nil if it is unknown. It must not be modified.
+// post returns a post, even a deleted one, or nil if the post is unknown. The caller must not modify the result.
 func (p *Projection) post(id domain.ID) (*domain.Post, error) {
 	have, ok, since := p.posts.get(id)
 	if ok {

@@ -114,7 +114,7 @@ func (p *Projection) Followers(_ context.Context, post, from domain.ID, limit in
 	const op = "query.Followers"
 	prefix := followersPrefix(post)
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(followerKey(post, from), 0),
-		UpperBound: after(prefix)})
+		UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -128,11 +128,11 @@ func (p *Projection) Followers(_ context.Context, post, from domain.ID, limit in
 // Follows implements domain.FollowQuery.
 func (r *Relay) Follows(ctx context.Context, user domain.ID) ([]domain.Follow, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Follows(ctx, user)
+	return r.acquire().Follows(ctx, user)
 }
 
 // Followers implements domain.FollowQuery.
 func (r *Relay) Followers(ctx context.Context, post, from domain.ID, limit int) ([]domain.Follower, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Followers(ctx, post, from, limit)
+	return r.acquire().Followers(ctx, post, from, limit)
 }

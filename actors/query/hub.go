@@ -9,43 +9,42 @@ import (
 	"ticketing/domain"
 )
 
-// ringHints is how many hints are remembered for watchers who are slow or away.
+// ringHints is the number of hints that are buffered for slow or disconnected watchers.
 const ringHints = 8_192
 
-// A hint is what watchers are told, with whom it is for: user; or everybody if that is zero, which for
-// a ticket means moderators.
+// A hint is a change notification with its recipient. A zero user means everyone or, for a ticket, the moderators.
 type hint struct {
 	domain.Hint
 	user   domain.ID
 	source int
-	seq    uint64 // end of the batch that it is from
+	seq    uint64 // last sequence number of the batch that produced the hint
 }
 
-// hub keeps the newest hints. It records while somebody watches and for one more ring after that,
-// and costs a load otherwise.
+// A hub keeps recent hints in a ring buffer. It records while there are watchers, and for ringHints more hints after
+// the last watcher leaves. Otherwise it costs the writer only an atomic load.
 type hub struct {
 	on atomic.Bool
 
-	mu       sync.RWMutex // held before Projection.mu
-	closed   bool
-	watchers int
-	linger   int // hints still to be recorded without a watcher
-	ring     []hint
-	head     uint64 // number of the next hint; hint n is at n % ringHints
-	begun    uint64 // number of the first hint that is good
-	restarts uint64 // how often what was recorded became useless
-	sources  []Source
-	index    map[Source]int
-	at       []Cursor      // up to where each source is recorded
-	floor    []uint64      // up to where hints of each source may be missing
-	wake     chan struct{} // closed by the next change
-	text     atomic.Pointer[string]
+	mu         sync.RWMutex // acquired before Projection.mu
+	closed     bool
+	watchers   int
+	linger     int // hints still to be recorded without a watcher
+	ring       []hint
+	head       uint64 // number of the next hint; hint n is at n % ringHints
+	firstValid uint64 // number of the first hint since the last reset
+	restarts   uint64 // number of times that the buffer was reset
+	sources    []Source
+	index      map[Source]int
+	at         []Cursor      // by source: the position up to which hints are recorded
+	floor      []uint64      // by source: the sequence number up to which hints may be missing
+	wake       chan struct{} // closed by the next change
+	text       atomic.Pointer[string]
 }
 
 func (h *hub) recording() bool { return h.on.Load() }
 
-// begin records from now on, if it does not yet. held: mu
-func (h *hub) begin(p *Projection) {
+// startRecording turns recording on if it is off. The caller holds mu.
+func (h *hub) startRecording(p *Projection) {
 	if h.ring == nil {
 		h.ring = make([]hint, ringHints)
 	}
@@ -53,30 +52,31 @@ func (h *hub) begin(p *Projection) {
 		h.wake = make(chan struct{})
 	}
 	if !h.on.Load() {
-		h.on.Store(true) // before the cursors are read: a batch that is published later is recorded
-		h.forget(p)
+		h.on.Store(true) // set before the cursors are read, so that no later batch is missed
+		h.reset(p)
 	}
 }
 
-// forget begins again at the projection's cursors. held: mu
-func (h *hub) forget(p *Projection) {
+// reset discards the buffered hints and continues from the projection's current cursors. The caller holds mu.
+func (h *hub) reset(p *Projection) {
 	p.mu.RLock()
-	h.sources = p.begun(h.sources[:0])
+	h.sources = p.knownSources(h.sources[:0])
 	h.index, h.at, h.floor = make(map[Source]int, len(h.sources)), h.at[:0], h.floor[:0]
 	for i, s := range h.sources {
 		h.index[s] = i
-		h.at = append(h.at, p.feeds[s].cursor)
-		h.floor = append(h.floor, p.feeds[s].cursor.Seq)
+		h.at = append(h.at, p.sources[s].cursor)
+		h.floor = append(h.floor, p.sources[s].cursor.Seq)
 	}
 	p.mu.RUnlock()
-	h.begun = h.head
+	h.firstValid = h.head
 	h.restarts++
 	h.text.Store(nil)
 }
 
-// begun appends the sources that have begun to an empty list, in order. held: mu, for reading at least
-func (p *Projection) begun(all []Source) []Source {
-	for s, f := range p.feeds {
+// knownSources appends the sources that have a cursor to an empty slice, and sorts them. The caller holds mu, at least
+// for reading.
+func (p *Projection) knownSources(all []Source) []Source {
+	for s, f := range p.sources {
 		if f.known {
 			all = append(all, s)
 		}
@@ -90,17 +90,17 @@ func (p *Projection) begun(all []Source) []Source {
 	return all
 }
 
-// restart tells all watchers to begin again, after a source was loaded.
+// restart resets all watchers after a source was loaded from a snapshot.
 func (h *hub) restart(p *Projection) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.on.Load() {
-		h.forget(p)
+		h.reset(p)
 		h.signal()
 	}
 }
 
-// signal wakes the watchers. held: mu
+// signal wakes the watchers. The caller holds mu.
 func (h *hub) signal() {
 	close(h.wake)
 	h.wake = make(chan struct{})
@@ -115,7 +115,7 @@ func (h *hub) close() {
 	}
 }
 
-// publish records what a committed change did. The change is not modified until this returns.
+// publish records the hints for a committed change. The change must not be modified during the call.
 func (h *hub) publish(s Source, to Cursor, c *change) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -125,14 +125,14 @@ func (h *hub) publish(s Source, to Cursor, c *change) {
 
 	i, known := h.index[s]
 	if !known || h.at[i].Epoch != to.Epoch {
-		h.forget(c.p) // a source that is new, or began again
+		h.reset(c.p) // the source is new, or has a new epoch
 		i = h.index[s]
 	}
 	c.hints(func(n hint) {
 		n.source = i
 		n.seq = to.Seq
 		slot := &h.ring[h.head%ringHints]
-		if h.head-h.begun >= ringHints {
+		if h.head-h.firstValid >= ringHints {
 			h.floor[slot.source] = max(h.floor[slot.source], slot.seq)
 		}
 		*slot = n
@@ -147,7 +147,7 @@ func (h *hub) publish(s Source, to Cursor, c *change) {
 	h.signal()
 }
 
-// hints calls add with what the change did.
+// hints calls add for each hint that the change produces.
 func (c *change) hints(add func(hint)) {
 	for id, s := range c.posts {
 		if s.dirty && !c.likes.onlyCounted(id, s.now.Moved) {
@@ -185,7 +185,7 @@ func noticeHint(user domain.ID) hint {
 }
 
 func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
-	now := standingOf(&s.now.Content)
+	now := summarizeItem(&s.now.Content)
 	author := s.now.Author.ID
 	mentionHints(s.now.Space, s.before, now, add)
 	if now.visible || s.before.visible {
@@ -196,24 +196,24 @@ func (c *change) postHints(id domain.ID, s *postState, add func(hint)) {
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindPost, ID: id, Status: now.status,
 		Space: s.now.Space}, user: author})
-	if s.before.told() != now.told() || s.moveBefore != moveNotice(s.now) {
+	if s.before.outcomeNoticeTime() != now.outcomeNoticeTime() || s.moveBefore != moveNotice(s.now) {
 		add(noticeHint(author))
 	}
 }
 
 func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 	m := &s.now
-	now := standingOf(&m.Content)
+	now := summarizeItem(&m.Content)
 	mentionHints(m.Space, s.before, now, add)
 	if now.visible || s.before.visible {
 		add(hint{Hint: domain.Hint{Kind: domain.HintComment, ID: id, Post: m.Post, Space: m.Space}})
 	}
 	add(hint{Hint: domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: m.Post,
 		Status: now.status, Space: m.Space}, user: m.Author.ID})
-	if s.before.told() != now.told() {
+	if s.before.outcomeNoticeTime() != now.outcomeNoticeTime() {
 		add(noticeHint(m.Author.ID))
 	}
-	if !m.Answers.IsZero() && s.before.answered(s.at.ms) != now.answered(s.at.ms) {
+	if !m.Answers.IsZero() && s.before.replyNoticeTime(s.at.ms) != now.replyNoticeTime(s.at.ms) {
 		add(noticeHint(m.Answers))
 	}
 }

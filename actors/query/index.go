@@ -10,14 +10,14 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// A document is an item's revision as search knows it. For a post, post is zero.
+// A document identifies a revision of an item in the search index. The post field is zero if the item is a post.
 type document struct {
 	at   place
 	post domain.ID
-	rev  uint32 // with the bit stoppedRev
+	rev  uint32 // may include the flag stoppedRev
 }
 
-// stoppedRev says that the revision was held or rejected when it was indexed.
+// stoppedRev flags a revision that was held or rejected when it was indexed.
 const stoppedRev = 1 << 31
 
 // documentLen is the length of a document on disk: place, post, revision.
@@ -33,12 +33,12 @@ func readDocument(b []byte) document {
 	return document{readPlace(b), domain.ID(b[placeLen : placeLen+16]), binary.BigEndian.Uint32(b[placeLen+16:])}
 }
 
-// memIndex is the search segment that is being filled: for each term the numbers of the documents that have it, in
-// order of arrival.
+// memIndex is the in-memory search segment that receives new documents. It maps each term to the numbers of the
+// documents that contain it, in insertion order.
 type memIndex struct {
 	docs     []document
 	words    map[string]*posting
-	begins   map[string][]string // the terms that begin alike
+	byPrefix map[string][]string // terms grouped by prefixTerm
 	postings int
 	terms    words.Terms
 	key      []byte
@@ -50,7 +50,7 @@ type posting struct {
 }
 
 func newMemIndex(v words.Version) *memIndex {
-	return &memIndex{words: make(map[string]*posting, 1024), begins: map[string][]string{}, terms: words.NewTerms(v)}
+	return &memIndex{words: make(map[string]*posting, 1024), byPrefix: map[string][]string{}, terms: words.NewTerms(v)}
 }
 
 // add indexes a document by its author and its texts.
@@ -63,7 +63,7 @@ func (m *memIndex) add(d document, space string, author domain.ID, texts ...stri
 	}
 	mark := len(m.key)
 	m.key = append(append(m.key, markAuthor...), author[:]...)
-	m.post(n)
+	m.addPosting(n)
 	for _, t := range texts {
 		m.addWords(n, mark, t)
 	}
@@ -81,20 +81,20 @@ func (m *memIndex) addWords(n uint32, mark int, text string) {
 	for w := m.terms.Term(); w != nil; w = m.terms.Term() {
 		if len(w) <= domain.MaxSearch { // no query has a longer one
 			m.key = append(m.key[:mark], w...)
-			m.post(n)
+			m.addPosting(n)
 		}
 	}
 }
 
-// post notes that the document n has the term in key.
-func (m *memIndex) post(n uint32) {
+// addPosting adds document n to the posting list of the term in m.key.
+func (m *memIndex) addPosting(n uint32) {
 	l := m.words[string(m.key)]
 	if l == nil {
 		l = &posting{}
 		term := string(m.key)
 		m.words[term] = l
-		if b := beginning(term); b != "" {
-			m.begins[b] = append(m.begins[b], term)
+		if b := prefixTerm(term); b != "" {
+			m.byPrefix[b] = append(m.byPrefix[b], term)
 		}
 	}
 	if l.next <= n {
@@ -104,8 +104,8 @@ func (m *memIndex) post(n uint32) {
 	}
 }
 
-// having returns the numbers of the documents that have a term, in order.
-func (m *memIndex) having(t words.Term) []uint32 {
+// matching returns the sorted numbers of the documents that match a term.
+func (m *memIndex) matching(t words.Term) []uint32 {
 	if !t.Begins {
 		if l := m.words[t.Text]; l != nil {
 			return l.docs
@@ -114,7 +114,7 @@ func (m *memIndex) having(t words.Term) []uint32 {
 	}
 
 	var lists [][]uint32
-	for _, w := range m.begins[beginning(t.Text)] {
+	for _, w := range m.byPrefix[prefixTerm(t.Text)] {
 		if strings.HasPrefix(w, t.Text) && accepts(t, w) {
 			lists = append(lists, m.words[w].docs)
 		}
@@ -126,7 +126,7 @@ func (m *memIndex) having(t words.Term) []uint32 {
 	return union(lists, len(m.docs))
 }
 
-// union returns the numbers, of so many, that are in any of the lists.
+// union returns the sorted union of the lists. All their elements must be less than numbers.
 func union(lists [][]uint32, numbers int) (all []uint32) {
 	set := make([]uint64, numbers/64+1)
 	for _, l := range lists {
@@ -142,17 +142,17 @@ func union(lists [][]uint32, numbers int) (all []uint32) {
 	return all
 }
 
-// top adds the newest documents that have every term and are older than before to found.
-func (m *memIndex) top(terms []words.Term, before *place, found *top) {
+// collectNewest adds to found the newest documents that match all terms and are older than before.
+func (m *memIndex) collectNewest(terms []words.Term, before *place, found *newestDocs) {
 	lists := make([][]uint32, len(terms))
 	for i, t := range terms {
-		if lists[i] = m.having(t); len(lists[i]) == 0 {
+		if lists[i] = m.matching(t); len(lists[i]) == 0 {
 			return
 		}
 	}
 
 	slices.SortFunc(lists, func(a, b []uint32) int { return len(a) - len(b) })
-	// The latest arrivals are mostly the newest, so going backwards fills found with what stays.
+	// Later documents are usually newer, so iterating backward minimizes evictions from found.
 	for i := len(lists[0]) - 1; i >= 0; i-- {
 		d := &m.docs[lists[0][i]]
 		if (before != nil && !before.newer(d.at)) || !found.wants(d.at) {
@@ -173,27 +173,27 @@ func inAll(lists [][]uint32, n uint32) bool {
 	return true
 }
 
-// top collects the newest documents, newest first, one per place.
-type top struct {
+// newestDocs collects up to max documents, newest first, with at most one for each place.
+type newestDocs struct {
 	docs []document
 	max  int
 }
 
-// full reports whether documents older than the oldest collected are of no use.
-func (t *top) full() bool { return len(t.docs) >= t.max }
+// full reports whether the limit is reached, so that a new document must displace an older one.
+func (t *newestDocs) full() bool { return len(t.docs) >= t.max }
 
 // wants reports whether a document at this place would be kept.
-func (t *top) wants(p place) bool {
+func (t *newestDocs) wants(p place) bool {
 	return !t.full() || p.newer(t.docs[len(t.docs)-1].at)
 }
 
-func (t *top) add(d document) {
+func (t *newestDocs) add(d document) {
 	i := len(t.docs)
 	for i > 0 && d.at.newer(t.docs[i-1].at) {
 		i--
 	}
 	if i > 0 && t.docs[i-1].at == d.at {
-		return // the same item was indexed again; hits are checked against the item, so either will do
+		return // a duplicate; either document works, because hits are checked against the current item
 	}
 	if t.full() {
 		t.docs = t.docs[:len(t.docs)-1]

@@ -12,7 +12,7 @@ import (
 
 var errUnknown = errors.New("unknown item")
 
-// putComment merges a comment as its owner knows it.
+// putComment merges the full state of a comment, unless the stored state is at least as new.
 func (c *change) putComment(in *domain.Comment) error {
 	if in.Status > domain.Held {
 		return errData
@@ -40,7 +40,7 @@ func (c *change) putComment(in *domain.Comment) error {
 	return nil
 }
 
-// moderateComment merges a decision that comments took over.
+// moderateComment merges a decision that the comments service has applied.
 func (c *change) moderateComment(d *domain.CommentModerated) error {
 	if d.Status > domain.Held {
 		return errData
@@ -49,8 +49,8 @@ func (c *change) moderateComment(d *domain.CommentModerated) error {
 	if err != nil || d.Moved <= s.now.Moved {
 		return err
 	}
-	clearShown, err := moderated(&s.now.Content,
-		decided{d.Rev, d.Moved, d.Status, d.Reason, d.StoredCode, d.ReviewedAt})
+	clearShown, err := applyDecision(&s.now.Content,
+		decision{d.Rev, d.Moved, d.Status, d.Reason, d.StoredCode, d.ReviewedAt})
 	if clearShown {
 		s.now.ShownText = ""
 	}
@@ -58,7 +58,7 @@ func (c *change) moderateComment(d *domain.CommentModerated) error {
 	return err
 }
 
-// comment finds the state of the comment at a place, or makes an empty one.
+// comment returns the state of the comment at a place. The state is empty if the comment is new.
 func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 	if s := c.comments[at.id]; s != nil {
 		return s, nil
@@ -85,7 +85,8 @@ func (c *change) comment(post domain.ID, at place) (*commentState, error) {
 	return s, nil
 }
 
-// knownComment finds the state of a comment whose time may not be the one in its ID. An unknown comment is an error.
+// knownComment returns the state of an existing comment, even if its creation time differs from the time in its ID. It
+// returns an error if the comment is unknown.
 func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 	if s := c.comments[id]; s != nil && s.known {
 		return s, nil
@@ -113,7 +114,7 @@ func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	s := &commentState{at: at}
 	if have, ok, _ := c.p.recent.get(at.id); ok {
-		s.now, s.known, s.before = *have, true, standingOf(&have.Content)
+		s.now, s.known, s.before = *have, true, summarizeItem(&have.Content)
 		s.at = placeOf(have.CreatedAt, have.ID)
 		return s, nil
 	}
@@ -128,11 +129,11 @@ func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	}
 
 	s.now, err = decodeComment(post, at.id, v)
-	s.known, s.before = true, standingOf(&s.now.Content)
+	s.known, s.before = true, summarizeItem(&s.now.Content)
 	return s, errors.Join(err, closer.Close())
 }
 
-// countsOf finds the counts of a post's comments.
+// countsOf returns the change's working copy of a post's comment summary.
 func (c *change) countsOf(post domain.ID) (*countsState, error) {
 	s := c.counts[post]
 	if s == nil {
@@ -140,13 +141,13 @@ func (c *change) countsOf(post domain.ID) (*countsState, error) {
 		if err != nil {
 			return nil, err
 		}
-		s = &countsState{now: n, was: n.answered, came: never}
+		s = &countsState{now: n, latestBefore: n.answered, latestAdded: never}
 		c.counts[post] = s
 	}
 	return s, nil
 }
 
-// post finds the state of a post, or makes an empty one.
+// post returns the state of a post. The state is empty if the post is unknown.
 func (c *change) post(id domain.ID) (*postState, error) {
 	s := c.posts[id]
 	if s == nil {
@@ -156,14 +157,14 @@ func (c *change) post(id domain.ID) (*postState, error) {
 		}
 		s = &postState{now: have}
 		if have != nil {
-			s.before, s.tagsBefore, s.moveBefore = standingOf(&have.Content), publishedTags(have), moveNotice(have)
+			s.before, s.tagsBefore, s.moveBefore = summarizeItem(&have.Content), publishedTags(have), moveNotice(have)
 		}
 		c.posts[id] = s
 	}
 	return s, nil
 }
 
-// putPost merges a post as its owner knows it.
+// putPost merges the full state of a post, unless the stored state is at least as new.
 func (c *change) putPost(in *domain.Post) error {
 	if in.Status > domain.Held {
 		return errData
@@ -188,7 +189,7 @@ func (c *change) putPost(in *domain.Post) error {
 	return nil
 }
 
-// moderatePost merges a decision that posts took over.
+// moderatePost merges a decision that the posts service has applied.
 func (c *change) moderatePost(d *domain.PostModerated) error {
 	if d.Ref.Status > domain.Held {
 		return errData
@@ -206,8 +207,8 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 	}
 
 	now := *s.now
-	clearShown, err := moderated(&now.Content,
-		decided{d.Ref.Rev, d.Ref.Moved, d.Ref.Status, d.Reason, d.StoredCode, d.ReviewedAt})
+	clearShown, err := applyDecision(&now.Content,
+		decision{d.Ref.Rev, d.Ref.Moved, d.Ref.Status, d.Reason, d.StoredCode, d.ReviewedAt})
 	if err != nil {
 		return err
 	}
@@ -226,7 +227,8 @@ func (c *change) moderatePost(d *domain.PostModerated) error {
 	return nil
 }
 
-// putUser takes a user as users knows it: its events are in order, and a view is later than what was known before it.
+// putUser replaces an account. No version check is needed: user events arrive in order, and a snapshot is newer than
+// anything that was applied before it.
 func (c *change) putUser(in *domain.User) error {
 	s := c.users[in.ID]
 	if s == nil {
@@ -246,7 +248,7 @@ func (c *change) putUser(in *domain.User) error {
 	return nil
 }
 
-// putTicket merges a ticket as its owner knows it.
+// putTicket merges the full state of a ticket, unless the stored state is at least as new.
 func (c *change) putTicket(in *domain.Ticket) error {
 	if in.State > domain.TicketClosed || in.Kind > domain.TicketRule {
 		return errData
@@ -272,7 +274,7 @@ func (c *change) putTicket(in *domain.Ticket) error {
 	return nil
 }
 
-// read decodes a CBOR value; ok is false if there is none.
+// read decodes the CBOR value of a key into v. ok is false if the key does not exist.
 func (p *Projection) read(key []byte, v any) (ok bool, err error) {
 	b, closer, err := p.db.Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {

@@ -38,7 +38,7 @@ const (
 	kindStopped  = 'z'
 )
 
-// A place is where an item stands in a list: by time, then by ID.
+// A place is an item's sort key in a list: a time, then an ID.
 type place struct {
 	ms int64
 	id domain.ID
@@ -74,7 +74,7 @@ func readPlace(b []byte) place {
 	return place{readMS(b), domain.ID(b[8:placeLen])}
 }
 
-// lastPlace is the place in the last 24 bytes of a key.
+// lastPlace decodes the place in the last 24 bytes of a key.
 func lastPlace(key []byte) place { return readPlace(key[len(key)-placeLen:]) }
 
 func idKey(kind byte, id domain.ID) []byte {
@@ -87,7 +87,7 @@ func appendCommentKey(b []byte, post domain.ID, p place) []byte {
 	return p.append(b)
 }
 
-// postsKey is where a post stands in one of the lists of all posts.
+// postsKey returns a post's key in the feed or in the activity order.
 func postsKey(list byte, p place) []byte { return p.append([]byte{list}) }
 
 func metaKey(name string) []byte { return append([]byte{kindMeta}, name...) }
@@ -103,8 +103,8 @@ func segmentKey(kind byte, seg uint32) []byte {
 
 func logKey(n uint64) []byte { return binary.BigEndian.AppendUint64([]byte{kindLog}, n) }
 
-// after returns the first key that sorts behind every key with this prefix.
-func after(prefix []byte) []byte {
+// prefixEnd returns the smallest key that is greater than every key with the prefix.
+func prefixEnd(prefix []byte) []byte {
 	end := bytes.Clone(prefix)
 	for i := len(end) - 1; i >= 0; i-- {
 		end[i]++
@@ -115,14 +115,14 @@ func after(prefix []byte) []byte {
 	return nil
 }
 
-// Lists that a page's After belongs to.
+// List identifiers. The first byte of a pagination cursor names the list that the cursor is valid for.
 const (
 	listFeed    = 1
 	listThread  = 2
 	listSearch  = 3
 	listTickets = 4
 	listOldest  = 5 // tickets, oldest first
-	listPosts   = 6 // of one author
+	listPosts   = 6 // posts of one author
 	listReplies = 7 // comments of one author
 	listNotices = 8
 	listPeople  = 9
@@ -140,12 +140,13 @@ const (
 
 var afterText = base64.RawURLEncoding.Strict()
 
-// next is the text form of a place in a list: valid on every node.
-func next(list byte, p place) string {
+// formatAfter encodes a place in a list as a pagination cursor, which is valid on every node.
+func formatAfter(list byte, p place) string {
 	return afterText.EncodeToString(p.append([]byte{list}))
 }
 
-// parseAfter reads what next wrote for the same list; ok is false for the empty text, the first page.
+// parseAfter decodes a cursor that formatAfter returned for the same list. ok is false for an empty cursor, which
+// requests the first page.
 func parseAfter(list byte, text string) (p place, ok bool, err error) {
 	if text == "" {
 		return place{}, false, nil

@@ -34,7 +34,7 @@ func (p *Projection) likePage(prefix []byte, pg domain.Page) (page domain.LikePa
 		}
 	}
 
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: after(prefix)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return page, err
 	}
@@ -79,17 +79,17 @@ func (p *Projection) ThreadLikes(_ context.Context, post domain.ID, pg domain.Pa
 // LikedItems implements domain.LikeQuery.
 func (r *Relay) LikedItems(ctx context.Context, user, post domain.ID) (map[domain.ID]bool, error) {
 	defer r.mu.RUnlock()
-	return r.hold().LikedItems(ctx, user, post)
+	return r.acquire().LikedItems(ctx, user, post)
 }
 
 // UserLikes implements domain.LikeQuery.
 func (r *Relay) UserLikes(ctx context.Context, user domain.ID, pg domain.Page) (domain.LikePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().UserLikes(ctx, user, pg)
+	return r.acquire().UserLikes(ctx, user, pg)
 }
 
 // ThreadLikes implements domain.LikeQuery.
 func (r *Relay) ThreadLikes(ctx context.Context, post domain.ID, pg domain.Page) (domain.LikePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().ThreadLikes(ctx, post, pg)
+	return r.acquire().ThreadLikes(ctx, post, pg)
 }

@@ -35,7 +35,7 @@ func (r *reader) mentions() *domain.Mentions {
 }
 
 // mentioned returns the time of the item's notification for a user, in ms, or 0 if no published revision mentions them.
-func (s standing) mentioned(user domain.ID) int64 {
+func (s itemSummary) mentioned(user domain.ID) int64 {
 	for _, m := range s.mentions.All() {
 		if m.User == user && s.visible && m.Rev <= s.shown {
 			return max(m.At.UnixMilli(), s.appeared)
@@ -45,7 +45,7 @@ func (s standing) mentioned(user domain.ID) int64 {
 }
 
 // changedMentions lists the users whose mention notification differs between two states of an item.
-func changedMentions(before, now standing, except ...domain.ID) (users []domain.ID) {
+func changedMentions(before, now itemSummary, except ...domain.ID) (users []domain.ID) {
 	for _, m := range slices.Concat(before.mentions.All(), now.mentions.All()) {
 		if before.mentioned(m.User) != now.mentioned(m.User) && !slices.Contains(except, m.User) &&
 			!slices.Contains(users, m.User) {
@@ -57,16 +57,16 @@ func changedMentions(before, now standing, except ...domain.ID) (users []domain.
 
 // noticeMentions updates the mention notifications of the item that n describes. The item's author and the recipient
 // of a reply get none, and are passed in except.
-func (c *change) noticeMentions(b *pebble.Batch, n note, before, now standing, except ...domain.ID) error {
+func (c *change) noticeMentions(b *pebble.Batch, n note, before, now itemSummary, except ...domain.ID) error {
 	for _, n.user = range changedMentions(before, now, except...) {
-		if err := c.notice(b, n, before.mentioned(n.user), now.mentioned(n.user)); err != nil {
+		if err := c.updateNotice(b, n, before.mentioned(n.user), now.mentioned(n.user)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func mentionHints(space string, before, now standing, add func(hint)) {
+func mentionHints(space string, before, now itemSummary, add func(hint)) {
 	for _, user := range changedMentions(before, now) {
 		add(hint{Hint: domain.Hint{Kind: domain.HintNotice, Space: space}, user: user})
 	}

@@ -7,22 +7,23 @@ import (
 	"ticketing/domain"
 )
 
-// standing is what counts and indexes depend on.
-type standing struct {
+// itemSummary holds the fields of a post or comment that counters and indexes depend on.
+type itemSummary struct {
 	present bool // known and not deleted
 	visible bool
 	status  domain.Status
 	rev     uint32
 	shown   uint32
-	// when it was held or rejected, or decided after that, in ms; 0: never
+	// reviewed is the time in ms at which the item was held or rejected, or of a later decision. It is 0 if there was
+	// none.
 	reviewed int64
 	appeared int64 // in ms
 	mentions *domain.Mentions
 	space    string
 }
 
-func standingOf(c *domain.Content) standing {
-	s := standing{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
+func summarizeItem(c *domain.Content) itemSummary {
+	s := itemSummary{present: !c.Deleted, visible: c.Visible(), status: c.Status, rev: c.Rev, shown: c.ShownRev,
 		appeared: c.AppearedAt().UnixMilli(), mentions: c.Mentions, space: c.Space}
 	if !c.ReviewedAt.IsZero() {
 		s.reviewed = c.ReviewedAt.UnixMilli()
@@ -30,8 +31,8 @@ func standingOf(c *domain.Content) standing {
 	return s
 }
 
-// decided is a decision that an item's owner took over about a revision.
-type decided struct {
+// A decision is a moderation decision about a revision, as applied by the service that owns the item.
+type decision struct {
 	rev      uint32
 	moved    uint64
 	status   domain.Status
@@ -40,16 +41,16 @@ type decided struct {
 	reviewed time.Time
 }
 
-// moderated merges a decision that an item's owner took over. It reports whether the texts of an older shown
-// revision are no longer needed.
-func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
+// applyDecision merges a decision into an item. It reports whether the texts of a previously published revision can be
+// discarded.
+func applyDecision(c *domain.Content, d decision) (clearShown bool, err error) {
 	if d.rev > c.Rev {
 		return false, fmt.Errorf("decision refers to revision %d, but only %d revisions are known", d.rev, c.Rev)
 	}
 
 	c.Moved = d.moved
 	if c.Deleted || d.rev < c.Rev {
-		return false, nil // the owner decides only about the present revision; nothing to show or hide
+		return false, nil // decisions affect only the current revision of an existing item
 	}
 
 	c.Status = d.status
@@ -60,14 +61,14 @@ func moderated(c *domain.Content, d decided) (clearShown bool, err error) {
 	case d.status == domain.Approved:
 		c.Publish()
 		return true, nil
-	case c.ShownRev == d.rev: // a human takes back what was approved
+	case c.ShownRev == d.rev: // a moderator reverses the approval
 		c.ShownRev = 0
 		c.Removed = true
 	}
 	return false, nil
 }
 
-// withdrawPost leaves of a deleted post only what keeps late events from reviving it.
+// withdrawPost reduces a deleted post to a tombstone, which keeps late events from restoring it.
 func withdrawPost(p *domain.Post) {
 	p.Reason = ""
 	p.StoredCode = domain.ReasonNone

@@ -6,13 +6,14 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 )
 
-// merged reads several lists as one, by the places that their keys end with. What is in two of them comes once.
-type merged struct {
-	oldest bool // first; else the newest
+// mergingIter merges several lists by the place at the end of each key. A place that is in several lists is yielded
+// once.
+type mergingIter struct {
+	oldest bool // iterate oldest first instead of newest first
 	lists  []*pebble.Iterator
 }
 
-func (m *merged) add(db pebble.Reader, part *pebble.IterOptions) error {
+func (m *mergingIter) add(db pebble.Reader, part *pebble.IterOptions) error {
 	it, err := db.NewIter(part)
 	if err != nil {
 		return err
@@ -26,8 +27,8 @@ func (m *merged) add(db pebble.Reader, part *pebble.IterOptions) error {
 	return nil
 }
 
-// all yields keys and values, which are good until the next.
-func (m *merged) all(yield func(key, value []byte) bool) {
+// all yields each key and value. They are valid only until the next iteration.
+func (m *mergingIter) all(yield func(key, value []byte) bool) {
 	for last := (place{}); ; {
 		var head *pebble.Iterator
 		for _, it := range m.lists {
@@ -47,14 +48,14 @@ func (m *merged) all(yield func(key, value []byte) bool) {
 	}
 }
 
-func (m *merged) err() (err error) {
+func (m *mergingIter) err() (err error) {
 	for _, it := range m.lists {
 		err = errors.Join(err, it.Error())
 	}
 	return err
 }
 
-func (m *merged) close() {
+func (m *mergingIter) close() {
 	for _, it := range m.lists {
 		it.Close()
 	}

@@ -5,7 +5,8 @@ import (
 )
 
 // A comment's event has the space that the comments service knew, and may arrive before or after the event that moves
-// its post. The post therefore decides: moveComments corrects the comments that came first, and spaceOfComment the rest.
+// its post. The post therefore decides: moveComments corrects the comments that came first, and spaceOfComment the
+// rest.
 
 // moveComments puts all stored comments of a post into a space.
 func (c *change) moveComments(post domain.ID, space string) error {
@@ -37,7 +38,7 @@ func (c *change) spaceOfComment(m *domain.Comment) (string, error) {
 }
 
 // leaves reports whether a change takes an item out of the space that it was listed in.
-func (s standing) leaves(now string) bool { return s.present && s.space != now }
+func (s itemSummary) leaves(now string) bool { return s.present && s.space != now }
 
 // moveNotice returns the time in ms of the notification that a post's author has about its last move, or 0.
 func moveNotice(p *domain.Post) int64 {

@@ -41,5 +41,5 @@ func (p *Projection) Mutes(_ context.Context, user domain.ID) (domain.Mutes, err
 // Mutes implements domain.ProfileQuery.
 func (r *Relay) Mutes(ctx context.Context, user domain.ID) (domain.Mutes, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Mutes(ctx, user)
+	return r.acquire().Mutes(ctx, user)
 }

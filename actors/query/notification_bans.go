@@ -31,7 +31,7 @@ func (in *inbox) loadBans(refs []noticeRef) error {
 
 func (in *inbox) loadBansSince(ms int64) error {
 	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: max(ms, 0)}),
-		UpperBound: after(idKey(kindNotice, in.user))})
+		UpperBound: prefixEnd(idKey(kindNotice, in.user))})
 	if err != nil {
 		return err
 	}

@@ -28,7 +28,8 @@ func (l *latestLike) consider(like domain.Like, author domain.ID) {
 	}
 }
 
-// likeSubject converts between an item's ID and the subject of its like notification. They differ so that the key is not
+// likeSubject converts between an item's ID and the subject of its like notification. They differ so that the key is
+// not
 // that of the item's other notification from the same millisecond.
 func likeSubject(id domain.ID) domain.ID {
 	id[len(id)-1] ^= 1
@@ -95,7 +96,7 @@ func (c *change) noticeLike(b *pebble.Batch, id likeID, changes []domain.LikeCha
 
 	n := note{user: cmp.Or(before.Author, author), class: classLike, subject: likeSubject(id.item), post: id.post}
 	c.likes.notified = append(c.likes.notified, n.user)
-	return errors.Join(setOrDelete(b, key, wire.Marshal(&now), now.At != 0), c.notice(b, n, before.At, now.At))
+	return errors.Join(setOrDelete(b, key, wire.Marshal(&now), now.At != 0), c.updateNotice(b, n, before.At, now.At))
 }
 
 // liked loads the user's own published post or comment, with who likes it.

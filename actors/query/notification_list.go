@@ -47,7 +47,7 @@ func (p *Projection) inbox(user domain.ID, canRead func(space string) bool) (in 
 
 func anySpace(string) bool { return true }
 
-// Notices lists a user's notices since a time, newest first.
+// Notices lists a user's notifications since the given time, newest first.
 func (p *Projection) Notices(ctx context.Context, user domain.ID, since time.Time,
 	pg domain.Page) (domain.NoticePage, error) {
 	return p.ReadableNotices(ctx, user, since, pg, anySpace)
@@ -148,7 +148,7 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 
 	prefix := idKey(kindNotice, in.user)
 	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: appendNoticeKey(nil, in.user, place{ms: since}),
-		UpperBound: after(prefix)})
+		UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return nil, err
 	}
@@ -254,7 +254,7 @@ func (in *inbox) appendComments(refs []noticeRef, class byte, root domain.ID, si
 
 // isNews reports whether content is by another user who is not muted, and does not mention the user.
 func (in *inbox) isNews(author domain.ID, c *domain.Content) bool {
-	return author != in.user && !in.mutes.Has(author) && standingOf(c).mentioned(in.user) == 0
+	return author != in.user && !in.mutes.Has(author) && summarizeItem(c).mentioned(in.user) == 0
 }
 
 // resolve loads the subject of a notification; ok is false if there is nothing to show to the user.

@@ -27,7 +27,7 @@ func (c *change) noticeProfile(b *pebble.Batch, s *userState) error {
 	}
 	move := func(class byte, from, to time.Time) error {
 		subject := domain.ID{class} // keeps the keys of simultaneous removals apart
-		return c.notice(b, note{user: s.now.ID, class: class, subject: subject},
+		return c.updateNotice(b, note{user: s.now.ID, class: class, subject: subject},
 			max(from.UnixMilli(), 0), max(to.UnixMilli(), 0))
 	}
 	was := before.Removals

@@ -40,8 +40,8 @@ func (in *inbox) appendSpaceRefs(refs []noticeRef, follows []place, since int64)
 
 // appendSpace adds the news in the most recently active threads of a space.
 func (in *inbox) appendSpace(refs []noticeRef, slug string, since int64) ([]noticeRef, error) {
-	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: within(slug, postsKey(kindActive, place{ms: since})),
-		UpperBound: after(within(slug, []byte{kindActive}))})
+	it, err := in.p.db.NewIter(&pebble.IterOptions{LowerBound: keyInSpace(slug, postsKey(kindActive, place{ms: since})),
+		UpperBound: prefixEnd(keyInSpace(slug, []byte{kindActive}))})
 	if err != nil {
 		return nil, err
 	}

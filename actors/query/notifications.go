@@ -6,12 +6,12 @@ import (
 	"ticketing/domain"
 )
 
-// Classes of notices.
+// Notification classes.
 const (
-	classPost    = 'p' // a post of the user's
-	classComment = 'c' // a comment of the user's
-	classReply   = 'r' // an answer to something of the user's
-	classTicket  = 't' // a ticket of the user's
+	classPost    = 'p' // a decision about the user's post
+	classComment = 'c' // a decision about the user's comment
+	classReply   = 'r' // a reply to the user's post or comment
+	classTicket  = 't' // an update to the user's ticket
 	classMention = 'm' // a post or comment that mentions the user
 	classMerge   = 'g' // a topic of the user's that was merged
 	classMove    = 'v' // a topic of the user's that was moved
@@ -21,10 +21,10 @@ const (
 	classReview  = 'h' // a ticket for held content in a followed space; never stored
 )
 
-// trimEvery is how many notices are written to a user between two looks at how many there are.
+// trimEvery is the number of notifications that are written for a user between checks of the list's length.
 const trimEvery = 256
 
-// A note is a notice without its time.
+// A note identifies a notification, apart from its time.
 type note struct {
 	user    domain.ID
 	class   byte
@@ -36,32 +36,35 @@ func appendNoticeKey(b []byte, user domain.ID, at place) []byte {
 	return at.append(append(append(b, kindNotice), user[:]...))
 }
 
-// told is when an item's author is told of its outcome, in ms; 0: never.
-func (s standing) told() int64 {
+// outcomeNoticeTime returns the time in ms of the author's notification about the item's outcome, or 0 if there is
+// none.
+func (s itemSummary) outcomeNoticeTime() int64 {
 	if !s.present || s.status == domain.Pending {
 		return 0
 	}
 	return s.reviewed
 }
 
-// answered is when somebody is told of a reply that was written at the given time; 0: never.
-func (s standing) answered(written int64) int64 {
+// replyNoticeTime returns the time in ms of the notification about a reply that was written at the given time, or 0 if
+// there is none.
+func (s itemSummary) replyNoticeTime(written int64) int64 {
 	if !s.visible {
 		return 0
 	}
 	return max(written, s.reviewed)
 }
 
-func (c *change) noticeItem(b *pebble.Batch, n note, before, now standing) error {
-	return c.notice(b, n, before.told(), now.told())
+func (c *change) noticeItem(b *pebble.Batch, n note, before, now itemSummary) error {
+	return c.updateNotice(b, n, before.outcomeNoticeTime(), now.outcomeNoticeTime())
 }
 
-func (c *change) noticeReply(b *pebble.Batch, n note, written int64, before, now standing) error {
-	return c.notice(b, n, before.answered(written), now.answered(written))
+func (c *change) noticeReply(b *pebble.Batch, n note, written int64, before, now itemSummary) error {
+	return c.updateNotice(b, n, before.replyNoticeTime(written), now.replyNoticeTime(written))
 }
 
-// notice moves a notice from one time to another; 0 means that there is none.
-func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
+// updateNotice creates, moves or deletes a notification, given its old and new times. A time of 0 means that the
+// notification does not exist.
+func (c *change) updateNotice(b *pebble.Batch, n note, before, now int64) error {
 	if before == now {
 		return nil
 	}
@@ -83,8 +86,8 @@ func (c *change) notice(b *pebble.Batch, n note, before, now int64) error {
 	return b.Set(c.key, c.buf, nil)
 }
 
-// trimNotices removes what is older than a user's newest notices, before every 256th. For a user who is not in the
-// cache, the count starts at a pseudorandom value, so that the rate is the same however many users there are.
+// trimNotices deletes all but a user's newest notifications, once per trimEvery writes. For a user who is not in the
+// cache, the count starts at a pseudorandom value, so that the rate does not depend on the number of users.
 func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 	n, known, _ := c.p.noticed.get(user)
 	if !known {
@@ -97,7 +100,7 @@ func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 
 	c.trimmed[user] = true
 	prefix := appendNoticeKey(nil, user, place{})[:17]
-	it, err := c.p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	it, err := c.p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 	if err != nil {
 		return err
 	}
@@ -119,8 +122,8 @@ func (c *change) trimNotices(b *pebble.Batch, user, subject domain.ID) error {
 	return b.DeleteRange(prefix, oldest, nil)
 }
 
-// ticketNotice is when the people of a ticket are told of it, in ms; 0: never. An appeal's outcome reaches
-// its author with the item.
+// ticketNotice returns the time in ms of a ticket's notification, or 0 if there is none. The outcome of an appeal is
+// reported by the item's notification instead.
 func ticketNotice(t *domain.Ticket) int64 {
 	if t == nil {
 		return 0
@@ -131,7 +134,7 @@ func ticketNotice(t *domain.Ticket) int64 {
 	return 0
 }
 
-// noticeTicket moves the notices of a ticket's people, of whom some may have come or gone.
+// noticeTicket updates the notifications of a ticket's recipients, including those who were added or removed.
 func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
 	was := map[domain.ID]bool{}
 	is := s.now.NoticeRecipients()
@@ -150,7 +153,7 @@ func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
 		if !is[user] {
 			to = 0
 		}
-		return c.notice(b, n, from, to)
+		return c.updateNotice(b, n, from, to)
 	}
 	for user := range was {
 		if err := move(user); err != nil {
@@ -168,7 +171,7 @@ func (c *change) noticeTicket(b *pebble.Batch, s *ticketState) error {
 	return nil
 }
 
-// putMark merges up to when a user has read.
+// putMark advances the time up to which a user has read their notifications.
 func (c *change) putMark(d *domain.NoticesRead) error {
 	have, known := c.marks[d.User]
 	if !known {
@@ -192,7 +195,7 @@ func (c *change) writeMarks(b *pebble.Batch) error {
 	return nil
 }
 
-// mark returns up to when a user has read their notices, in ms.
+// mark returns the time in ms up to which a user has read their notifications.
 func (p *Projection) mark(user domain.ID) (int64, error) {
 	v, ok, err := p.get(idKey(kindRead, user))
 	if err != nil || !ok {

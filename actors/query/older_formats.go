@@ -13,18 +13,18 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// Formats that [OpenOlder] takes.
+// Formats that [OpenOlder] accepts.
 const (
-	wholeWordsFormat = 2 // its index has words in lower case and nothing else; posts have no order of activity
-	activeFormat     = 4 // and all later ones
+	wholeWordsFormat = 2 // indexes only whole lowercase words, and has no activity order
+	activeFormat     = 4 // the first with an activity order; all later formats are accepted too
 	variantsFormat   = 5 // the first whose search terms are those of words.V3
 	threadsFormat    = 7 // the first whose order of activity includes merged posts
 	titlesFormat     = 9 // the first with title terms
 )
 
-// OpenOlder makes a projection of a DB that an older program wrote, to answer until a new one is built: see [Relay].
-// Items are stored as they always were, so it follows events like any other; what its lists and its index lack stays
-// lacking. The DB is of no format afterwards, and has to be thrown away.
+// OpenOlder opens a database from an older release, to serve reads until a new projection is built (see [Relay]). The
+// encoding of items is compatible, so the projection applies events as usual, but entries that its lists and its search
+// index lack are not backfilled. Afterward, the database conforms to no format and must be discarded.
 func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	raw := &Projection{db: db}
 	v, _, err := raw.get(metaKey("format"))
@@ -57,15 +57,15 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 		return p, err
 	}
 
-	p.wholeWords = len(p.segments) > 0 // what was in none has just been indexed anew
+	p.wholeWords = len(p.segments) > 0 // Open has just reindexed the documents outside of segments
 	for i := range p.segments {
-		p.segments[i].filter = nil // it knows no beginnings of words
+		p.segments[i].filter = nil // the old filters contain no prefixes
 	}
 	return p, nil
 }
 
-// orderByActivity lists posts by their latest visible comments. If one of these is taken away, its post is as active as
-// if it had no older ones.
+// orderByActivity builds the activity order for a database that has none. It indexes only the latest visible comment of
+// each post. If that comment is removed, the post is ordered as if it had no older comments.
 func (p *Projection) orderByActivity() error {
 	err := p.scan([]byte{kindCounts}, func(k, v []byte) error {
 		answered, err := p.listLatest(domain.ID(k[1:]))
@@ -89,10 +89,10 @@ func (p *Projection) orderByActivity() error {
 	})
 }
 
-// listLatest lists the latest visible comment of a post, and returns when it was written.
+// listLatest indexes the latest visible comment of a post, and returns the comment's creation time.
 func (p *Projection) listLatest(post domain.ID) (ms int64, err error) {
 	thread := idKey(kindComment, post)
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: thread, UpperBound: after(thread)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: thread, UpperBound: prefixEnd(thread)})
 	if err != nil {
 		return never, err
 	}
@@ -111,8 +111,8 @@ func (p *Projection) listLatest(post domain.ID) (ms int64, err error) {
 	return never, it.Error()
 }
 
-// askWholeWords lets a search find in segments of wholeWordsFormat what it found when they were written.
-func (h *hunt) askWholeWords() error {
+// addWholeWordLookup adds the query's terms as wholeWordsFormat tokenized them, so that old segments remain searchable.
+func (h *searchPlan) addWholeWordLookup() error {
 	var terms []words.Term
 	between := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	for w := range strings.FieldsFuncSeq(norm.NFC.String(h.Text), between) {
@@ -123,7 +123,7 @@ func (h *hunt) askWholeWords() error {
 			"The search index is being rebuilt. Until it is ready, you can only search published content by keyword.")
 	}
 	if len(terms) > 0 {
-		h.asks = append(h.asks, terms)
+		h.lookups = append(h.lookups, terms)
 	}
 	return nil
 }

@@ -91,17 +91,17 @@ func (p *Projection) PageLinksIn(_ context.Context, space string) (links []domai
 // PageLink implements domain.PageLinkQuery.
 func (r *Relay) PageLink(ctx context.Context, name domain.PageName) (domain.PageLink, error) {
 	defer r.mu.RUnlock()
-	return r.hold().PageLink(ctx, name)
+	return r.acquire().PageLink(ctx, name)
 }
 
 // PageLinksTo implements domain.PageLinkQuery.
 func (r *Relay) PageLinksTo(ctx context.Context, thread domain.ID) ([]domain.PageLink, error) {
 	defer r.mu.RUnlock()
-	return r.hold().PageLinksTo(ctx, thread)
+	return r.acquire().PageLinksTo(ctx, thread)
 }
 
 // PageLinksIn implements domain.PageLinkQuery.
 func (r *Relay) PageLinksIn(ctx context.Context, space string) ([]domain.PageLink, error) {
 	defer r.mu.RUnlock()
-	return r.hold().PageLinksIn(ctx, space)
+	return r.acquire().PageLinksIn(ctx, space)
 }

@@ -9,7 +9,7 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// People lists accounts, the newest first. Those that their owners removed are left out.
+// People lists accounts, newest first. Deleted accounts are omitted, except when the filter selects suspended users.
 func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	pg domain.Page) (domain.PeoplePage, error) {
 	const op = "query.People"
@@ -31,7 +31,7 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	found := p.people.find(&f, before, limit+1)
 	if len(found) > limit {
 		found = found[:limit]
-		page.Next = next(listPeople, found[limit-1])
+		page.Next = formatAfter(listPeople, found[limit-1])
 	}
 	for _, at := range found {
 		var u domain.User
@@ -43,13 +43,13 @@ func (p *Projection) People(ctx context.Context, f domain.PeopleFilter,
 	return page, nil
 }
 
-// foldName makes spellings of a name the same that people do not tell apart when they look for one.
+// foldName normalizes a name, so that a search ignores differences such as case.
 func foldName(s string) string {
 	var f words.Folder
 	return string(f.Append(nil, strings.TrimSpace(s)))
 }
 
-func isWanted(f *domain.PeopleFilter, c *card) bool {
+func matchesPeopleFilter(f *domain.PeopleFilter, c *directoryEntry) bool {
 	switch {
 	case c.removed && f.Suspended.IsZero(): // deleted accounts are listed only so that a suspension can be lifted
 		return false
@@ -61,16 +61,18 @@ func isWanted(f *domain.PeopleFilter, c *card) bool {
 	return f.Emails && strings.Contains(c.email, f.Text)
 }
 
-// newest keeps the newest places of those that are added, in order.
-type newest struct {
+// newestPlaces collects a limited number of the newest places, newest first.
+type newestPlaces struct {
 	most   int
 	places []place
 }
 
 // takes reports whether a place is among the newest so far.
-func (l *newest) takes(at place) bool { return len(l.places) < l.most || at.newer(l.places[l.most-1]) }
+func (l *newestPlaces) takes(at place) bool {
+	return len(l.places) < l.most || at.newer(l.places[l.most-1])
+}
 
-func (l *newest) add(at place) {
+func (l *newestPlaces) add(at place) {
 	i, _ := slices.BinarySearchFunc(l.places, at, func(o, at place) int { return at.compare(o) })
 	if len(l.places) == l.most {
 		l.places = l.places[:l.most-1]

@@ -12,25 +12,25 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// numbers iterates the documents of a segment that have a term: those of one word as they are stored, or the set of
-// those of several.
-type numbers struct {
+// A postingIter iterates over the numbers of a segment's documents that match a term. It reads either the encoded
+// posting list of one word (b), or a bitset with the union of several lists (set).
+type postingIter struct {
 	b    []byte
 	left uint64
 	at   uint32
 	set  []uint64
 }
 
-// unread is at of a list before its first number.
-const unread = ^uint32(0)
+// beforeFirst is the position of a postingIter before its first document.
+const beforeFirst = ^uint32(0)
 
-// seek moves to the first number that is n or more; ok is false at the end.
-func (l *numbers) seek(n uint32) (at uint32, ok bool) {
+// seek advances to the first document number that is at least n. ok is false if there is none.
+func (l *postingIter) seek(n uint32) (at uint32, ok bool) {
 	if l.set != nil {
 		return l.seekSet(n)
 	}
 
-	for l.at < n || l.at == unread {
+	for l.at < n || l.at == beforeFirst {
 		if l.left == 0 {
 			return 0, false
 		}
@@ -38,7 +38,7 @@ func (l *numbers) seek(n uint32) (at uint32, ok bool) {
 		if used <= 0 {
 			return 0, false
 		}
-		if l.at == unread {
+		if l.at == beforeFirst {
 			l.at = 0
 		}
 		l.b, l.left, l.at = l.b[used:], l.left-1, l.at+uint32(d)
@@ -46,7 +46,7 @@ func (l *numbers) seek(n uint32) (at uint32, ok bool) {
 	return l.at, true
 }
 
-func (l *numbers) seekSet(n uint32) (at uint32, ok bool) {
+func (l *postingIter) seekSet(n uint32) (at uint32, ok bool) {
 	for i := int(n / 64); i < len(l.set); i++ {
 		word := l.set[i]
 		if i == int(n/64) {
@@ -59,8 +59,8 @@ func (l *numbers) seekSet(n uint32) (at uint32, ok bool) {
 	return 0, false
 }
 
-// join puts the numbers of another list into the set.
-func (l *numbers) join(other numbers) {
+// join adds the documents of another list to the bitset.
+func (l *postingIter) join(other postingIter) {
 	for at, ok := other.seek(0); ok; at, ok = other.seek(at + 1) {
 		if int(at/64) < len(l.set) {
 			l.set[at/64] |= 1 << (at % 64)
@@ -68,9 +68,9 @@ func (l *numbers) join(other numbers) {
 	}
 }
 
-// find looks a term up. The numbers are a copy, because the iterator moves on.
-func (s segment) find(it *pebble.Iterator, term words.Term) (numbers, bool) {
-	var first, all numbers
+// find returns the posting list of a term. The list is copied, so it stays valid when the iterator moves.
+func (s segment) find(it *pebble.Iterator, term words.Term) (postingIter, bool) {
+	var first, all postingIter
 	found := 0
 	s.words(it, []byte(term.Text), func(word, list []byte) (more bool) {
 		if string(word) != term.Text && (!term.Begins || !strings.HasPrefix(string(word), term.Text)) {
@@ -80,14 +80,14 @@ func (s segment) find(it *pebble.Iterator, term words.Term) (numbers, bool) {
 			return true
 		}
 		count, used := binary.Uvarint(list)
-		one := numbers{b: list[used:], left: count, at: unread}
+		one := postingIter{b: list[used:], left: count, at: beforeFirst}
 		found++
 		switch found {
 		case 1:
 			first = one
 			first.b = bytes.Clone(one.b)
 		case 2:
-			all = numbers{set: make([]uint64, s.docs/64+1), left: first.left}
+			all = postingIter{set: make([]uint64, s.docs/64+1), left: first.left}
 			all.join(first)
 			fallthrough
 		default:
@@ -102,7 +102,7 @@ func (s segment) find(it *pebble.Iterator, term words.Term) (numbers, bool) {
 	return first, found == 1
 }
 
-// words calls do for the words of a segment from one on, in order, with what is stored about each.
+// words calls do with each word of the segment and its encoded posting list, in order, starting at from.
 func (s segment) words(it *pebble.Iterator, from []byte, do func(word, list []byte) (more bool)) {
 	prefix := segmentKey(kindWords, s.id)
 	for ok := it.SeekGE(append(slices.Clone(prefix), from...)); ok && bytes.HasPrefix(it.Key(), prefix); ok = it.Next() {
@@ -120,13 +120,13 @@ func (s segment) words(it *pebble.Iterator, from []byte, do func(word, list []by
 	}
 }
 
-// top adds the newest documents that have every term and are older than before to found.
-func (s segment) top(it *pebble.Iterator, terms []words.Term, before *place, found *top) error {
-	if (before != nil && !before.newer(s.oldest)) || !s.may(terms) {
+// collectNewest adds to found the newest documents that match all terms and are older than before.
+func (s segment) collectNewest(it *pebble.Iterator, terms []words.Term, before *place, found *newestDocs) error {
+	if (before != nil && !before.newer(s.oldest)) || !s.mayContain(terms) {
 		return nil
 	}
 
-	lists := make([]numbers, len(terms))
+	lists := make([]postingIter, len(terms))
 	for i, t := range terms {
 		var ok bool
 		if lists[i], ok = s.find(it, t); !ok {
@@ -134,32 +134,32 @@ func (s segment) top(it *pebble.Iterator, terms []words.Term, before *place, fou
 		}
 	}
 
-	slices.SortFunc(lists, func(a, b numbers) int { return int(a.left) - int(b.left) })
-	docs := documents{segment: s, it: it, chunk: -1}
+	slices.SortFunc(lists, func(a, b postingIter) int { return int(a.left) - int(b.left) })
+	docs := documentReader{segment: s, it: it, chunk: -1}
 	n := uint32(0)
 	if before != nil && !before.newer(s.newest) {
 		n = docs.firstOlder(*before)
 	}
 	for {
-		at, ok := meet(lists, n)
+		at, ok := nextCommon(lists, n)
 		if !ok {
 			return docs.err
 		}
 		d, ok := docs.get(at)
 		if !ok || !found.wants(d.at) {
-			return docs.err // documents are newest first: none of the rest is wanted either
+			return docs.err // documents are sorted newest first, so the rest are too old as well
 		}
 		found.add(d)
 		n = at + 1
 	}
 }
 
-// may reports whether the segment may have documents with every term.
-func (s segment) may(terms []words.Term) bool {
+// mayContain reports whether, according to its Bloom filter, the segment may contain all the terms.
+func (s segment) mayContain(terms []words.Term) bool {
 	return !slices.ContainsFunc(terms, func(t words.Term) bool {
 		if t.Begins {
-			more := longerBeginning(t.Text)
-			return !s.filter.has(beginning(t.Text)) || (more != "" && !s.filter.has(more))
+			more := longPrefixTerm(t.Text)
+			return !s.filter.has(prefixTerm(t.Text)) || (more != "" && !s.filter.has(more))
 		}
 		return !s.filter.has(t.Text)
 	})

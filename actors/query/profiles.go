@@ -33,7 +33,7 @@ func (p *Projection) UserByHandle(ctx context.Context, handle string) (domain.Us
 func (p *Projection) UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]domain.User, error) {
 	const op = "query.UsersByHandlePrefix"
 	first := append([]byte{kindNamed}, handleTerm(prefix)...)
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(first)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: prefixEnd(first)})
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -52,7 +52,7 @@ func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(
 	limit int) (a domain.Activity, _ error) {
 	for kind, count := range map[domain.ItemKind]*int{domain.KindPost: &a.Posts, domain.KindComment: &a.Comments} {
 		looked := 0
-		err := p.own(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+		err := p.scanAuthorItems(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			item, space, err := p.publishedItem(at, readID(post))
 			switch {
 			case err != nil:
@@ -123,18 +123,18 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 // UserByHandle implements domain.ProfileQuery.
 func (r *Relay) UserByHandle(ctx context.Context, handle string) (domain.User, error) {
 	defer r.mu.RUnlock()
-	return r.hold().UserByHandle(ctx, handle)
+	return r.acquire().UserByHandle(ctx, handle)
 }
 
 // UsersByHandlePrefix implements domain.ProfileQuery.
 func (r *Relay) UsersByHandlePrefix(ctx context.Context, prefix string, limit int) ([]domain.User, error) {
 	defer r.mu.RUnlock()
-	return r.hold().UsersByHandlePrefix(ctx, prefix, limit)
+	return r.acquire().UsersByHandlePrefix(ctx, prefix, limit)
 }
 
 // Activity implements domain.ProfileQuery.
 func (r *Relay) Activity(ctx context.Context, author domain.ID, canRead func(space string) bool,
 	limit int) (domain.Activity, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Activity(ctx, author, canRead, limit)
+	return r.acquire().Activity(ctx, author, canRead, limit)
 }

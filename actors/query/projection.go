@@ -16,14 +16,19 @@ import (
 
 var _ domain.QueryService = (*Projection)(nil)
 
-// format is the version of everything in the DB.
-// format 1 had no lists of authors' items and no notices; format 2 searched whole words alone; format 3 had no order of
-// activity; format 4 made its search terms with words.V2; format 5 had no likes, pins, participants or read markers;
-// format 6 did not list deleted accounts, and ordered merged threads by the activity of their root alone; format 7
-// listed tags by their spelling instead of their key; format 8 had no title terms, like notifications or bookmarks.
+// format is the version of the database layout. Earlier formats differed as follows:
+//
+//   - 1 had no lists of authors' items and no notifications.
+//   - 2 searched only whole words.
+//   - 3 had no activity order.
+//   - 4 made its search terms with words.V2.
+//   - 5 had no likes, pins, participants or read markers.
+//   - 6 did not list deleted accounts, and ordered merged threads by the activity of their root alone.
+//   - 7 listed tags by their spelling instead of their key.
+//   - 8 had no title terms, like notifications or bookmarks.
 const format = 9
 
-// Bounds of what is kept in memory; see doc.go.
+// Limits of the in-memory structures; see doc.go.
 const (
 	windowPosts     = 1024
 	postBytes       = 8 << 20
@@ -43,39 +48,39 @@ type Source struct {
 	Shard   int
 }
 
-// Cursor is up to where a producer's log was applied.
+// Cursor is the position up to which a producer's event log has been applied.
 type Cursor struct{ Epoch, Seq uint64 }
 
-// ErrCursor is wrapped when the cursor is not where the caller thinks.
+// ErrCursor indicates that the cursors or events passed to [Projection.Apply] do not continue from the stored cursor.
 var ErrCursor = errors.New("query: cursor mismatch")
 
-// ErrNewer is wrapped when the DB was written by a newer version.
+// ErrNewer indicates that the database was written by a newer release.
 var ErrNewer = errors.New("query: the projection was written by a newer version")
 
-// Projection is this node's copy of what all event logs say. All methods may be called concurrently; one change is made
-// at a time.
+// Projection is this node's read model, built from the event logs. It is safe for concurrent use. Writes are
+// serialized.
 type Projection struct {
 	db     *pebble.DB
 	limits limits
-	// wholeWords: some segments are of wholeWordsFormat.
+	// wholeWords is set if some segments are in wholeWordsFormat.
 	wholeWords bool
 
-	write sync.Mutex // one change at a time; held before mu
-	// Only changes use these. held: write
-	recent  *cache[*domain.Comment]   // comments that wait for a decision
-	change  *change                   // reused
-	logged  uint64                    // number of the next key of kindLog
-	noticed *cache[int]               // notices written to users since they were last trimmed
-	tickets map[domain.Slot]*frontier // of each slot's tickets, by ID
-	days    map[ledgerDay][]uint64    // recently committed statistics
-	threads map[domain.ID]*frontier   // of the comments of recently active posts
-	cut     chan struct{}             // closed when no segment is being written
+	write sync.Mutex // serializes changes; acquired before mu
+	// The following fields are used only by the writer, and are guarded by write.
+	recent    *cache[*domain.Comment]   // recently written comments, which may still await a decision
+	change    *change                   // reused
+	logged    uint64                    // number of the next key of kindLog
+	noticed   *cache[int]               // by user: notifications written since the last trim
+	tickets   map[domain.Slot]*frontier // of each slot's tickets, by ID
+	days      map[ledgerDay][]uint64    // recently committed statistics
+	threads   map[domain.ID]*frontier   // of the comments of recently active posts
+	flushDone chan struct{}             // closed when no segment is being written
 
-	// Only whoever cuts a segment uses these: a goroutine until cut is closed, then the next change.
-	segment   uint32 // id of the next segment
-	cutFailed error
+	// The goroutine that writes a segment owns these fields until flushDone is closed. Then the writer owns them.
+	segment  uint32 // ID of the next segment
+	flushErr error
 
-	posts  *cache[*domain.Post] // never modified once in there
+	posts  *cache[*domain.Post] // cached posts are immutable
 	counts *cache[counts]
 	names  *cache[domain.Author] // zero: there is no such user
 	people directory
@@ -97,25 +102,25 @@ type Projection struct {
 
 	mergedPostDeleted chan struct{} // see MergedPostDeleted
 
-	mu       sync.RWMutex // what follows is changed only by a committed change
+	mu       sync.RWMutex // guards the following fields, which reflect only committed changes
 	closed   bool
-	feeds    map[Source]*feed
-	window   window // of the feed
-	active   window // of the posts by their activity
+	sources  map[Source]*sourceState
+	window   window // start of the feed
+	active   window // start of the activity order
 	totals   totals
-	spaces   map[string]totals // of each but the first
+	spaces   map[string]totals // totals of each space except the default space
 	segments []segment         // by newest document, newest first; replaced, never modified
 
 	topics map[string]*spaceTopics // by space. held: mu
 
-	indexing sync.RWMutex // guards what is in index; held after mu
+	indexing sync.RWMutex // guards the contents of index; acquired after mu
 	index    *memIndex    // replaced under mu
-	cutting  *memIndex    // becoming a segment, no longer changed; nil if none is. held: mu
+	flushing *memIndex    // immutable index that is being written as a segment, or nil; guarded by mu
 }
 
 type limits struct {
 	window, segmentDocs, segmentPostings int
-	scan                                 int // how many items that the viewer does not see one page may pass over
+	scan                                 int // maximum number of invisible items that one page skips
 
 	words words.Version // of the search terms
 	roles SpaceRoles    // may be nil
@@ -128,17 +133,18 @@ type limits struct {
 // Option changes how a projection is opened.
 type Option func(*limits)
 
-// WithWindow keeps the order of the newest n posts in memory; 1,024 if not given.
+// WithWindow sets how many of the newest feed entries are kept in memory. The default is 1,024.
 func WithWindow(n int) Option { return func(l *limits) { l.window = max(n, 1) } }
 
-// WithSegment makes a search segment of every n documents; 16,384 if not given.
+// WithSegment sets the number of documents at which a search segment is written. The default is 16,384.
 func WithSegment(n int) Option { return func(l *limits) { l.segmentDocs = min(max(n, 1), 1<<22) } }
 
 // WithClock replaces time.Now, which decides what is recent enough to count as unread.
 func WithClock(now func() time.Time) Option { return func(l *limits) { l.now = now } }
 
-// Open makes a projection of what the DB holds, and writes the format into an empty one. A DB of an older version is
-// emptied, one of a newer version is refused. The DB stays the caller's, who closes it after the projection.
+// Open opens the projection in a database, or initializes one if the database is empty. It clears a database in an
+// older format, and rejects a newer format with [ErrNewer]. The caller owns the database, and must close it after the
+// projection.
 func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p := &Projection{
 		db: db, limits: limits{windowPosts, segmentDocs, segmentPostings, 1000, words.V3, nil, time.Now, false, false},
@@ -146,7 +152,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		counts: newCache[counts](countsKept), names: newCache[domain.Author](namesKept),
 		linkUses: newCache[[]domain.LinkMatch](linkUsesKept),
 		noticed:  newCache[int](noticedKept), participants: newCache[recentAuthors](topicsKept),
-		done: make(chan struct{}), cut: make(chan struct{}), feeds: map[Source]*feed{},
+		done: make(chan struct{}), flushDone: make(chan struct{}), sources: map[Source]*sourceState{},
 		tickets: map[domain.Slot]*frontier{}, threads: map[domain.ID]*frontier{},
 		days: map[ledgerDay][]uint64{},
 	}
@@ -159,7 +165,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.orphaned = make(chan struct{}, 1)
 	p.accountDeleted = make(chan struct{}, 1)
 	p.bioChanged = make(chan struct{}, 1)
-	close(p.cut)
+	close(p.flushDone)
 	for _, load := range []func() error{p.openFormat, p.openCursors, p.openTotals, p.openSpaces, p.openStatistics,
 		p.openWindows, p.openTopics, p.openMerges, p.openSanctions, p.openSearch} {
 		if err := load(); err != nil {
@@ -183,13 +189,13 @@ func (p *Projection) openFormat() error {
 	case used <= 0 || n == 0 || n > format:
 		return fmt.Errorf("%w: format %d", ErrNewer, n)
 	case n < format:
-		return p.beginAgain()
+		return p.clearDatabase()
 	}
 	return nil
 }
 
-// beginAgain empties a DB of an older format: everything in it is built again from the producers.
-func (p *Projection) beginAgain() error {
+// clearDatabase deletes all data of an older format, so that the projection is rebuilt from the producers.
+func (p *Projection) clearDatabase() error {
 	b := p.db.NewBatch()
 	defer b.Close()
 	if err := b.DeleteRange([]byte{0}, []byte{0xff}, nil); err != nil {
@@ -207,7 +213,7 @@ func (p *Projection) openCursors() error {
 		if err != nil || len(v) != 16 {
 			return errFormat
 		}
-		f := p.feedOf(s)
+		f := p.stateOfSource(s)
 		f.cursor = Cursor{binary.BigEndian.Uint64(v), binary.BigEndian.Uint64(v[8:])}
 		f.known = true
 		return nil
@@ -230,21 +236,22 @@ func (p *Projection) openTotals() error {
 	return p.totals.decode(v)
 }
 
-// Cursor returns up to where a source was applied; ok is false if it was never bootstrapped.
+// Cursor returns the position up to which a source has been applied. ok is false if the source was never bootstrapped.
 func (p *Projection) Cursor(s Source) (c Cursor, ok bool) {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
-	if f := p.feeds[s]; f != nil {
+	if f := p.sources[s]; f != nil {
 		return f.cursor, f.known
 	}
 	return Cursor{}, false
 }
 
-// FeedVersion changes whenever anything that Feed shows changes; it is valid until the process ends.
+// FeedVersion returns a number that changes whenever the results of Feed change. It is meaningful only within this
+// process.
 func (p *Projection) FeedVersion() uint64 { return p.version.Load() + p.rolesVersion() }
 
-// Close ends all waits, refuses changes from now on, and returns when nothing uses the DB any more but reads. What is
-// only in memory is made again by Open.
+// Close ends all waits, rejects further changes, and waits for background writes. It does not wait for reads. In-memory
+// state is not saved, because Open rebuilds it.
 func (p *Projection) Close() error {
 	p.write.Lock()
 	defer p.write.Unlock()
@@ -256,12 +263,12 @@ func (p *Projection) Close() error {
 	p.closed = true
 	close(p.done)
 	p.mu.Unlock()
-	p.hub.close() // not under mu: whoever holds the hub's lock reads cursors
-	<-p.cut
-	return p.cutFailed
+	p.hub.close() // called without mu, because the hub acquires mu while holding its own lock
+	<-p.flushDone
+	return p.flushErr
 }
 
-func (p *Projection) alive() error {
+func (p *Projection) checkOpen() error {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
 	if p.closed {
@@ -289,7 +296,7 @@ func (p *Projection) get(key []byte) (v []byte, ok bool, err error) {
 
 // iterate returns an iterator over the keys with a prefix.
 func (p *Projection) iterate(prefix []byte) (*pebble.Iterator, error) {
-	return p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+	return p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 }
 
 // scan calls do for every key with the prefix, in order. Key and value are valid during the call.

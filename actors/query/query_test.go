@@ -199,8 +199,8 @@ func TestFeedVersion(t *testing.T) {
 func TestMalformed(t *testing.T) {
 	p := withPost(t)
 	ctx := t.Context()
-	for _, text := range []string{"x", "!", "AQ", next(listTickets+1, place{}), next(listTickets, place{}) + "A",
-		next(listFeed, place{})[1:]} {
+	for _, text := range []string{"x", "!", "AQ", formatAfter(listTickets+1, place{}), formatAfter(listTickets, place{}) + "A",
+		formatAfter(listFeed, place{})[1:]} {
 		pg := domain.Page{After: text}
 		_, feed := p.Feed(ctx, domain.Viewer{}, pg)
 		_, thread := p.Thread(ctx, domain.Viewer{}, postID, pg)
@@ -212,7 +212,7 @@ func TestMalformed(t *testing.T) {
 			}
 		}
 	}
-	if _, err := p.Feed(ctx, domain.Viewer{}, domain.Page{After: next(listThread, place{})}); domain.KindOf(err) != domain.Invalid {
+	if _, err := p.Feed(ctx, domain.Viewer{}, domain.Page{After: formatAfter(listThread, place{})}); domain.KindOf(err) != domain.Invalid {
 		t.Error("the feed takes a thread's After")
 	}
 	if _, err := p.Search(ctx, string(make([]byte, domain.MaxSearch+1)), domain.Page{}); domain.KindOf(err) != domain.Invalid {
@@ -264,8 +264,8 @@ func TestWait(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if len(p.feeds) != 2 {
-		t.Errorf("%d sources are kept", len(p.feeds))
+	if len(p.sources) != 2 {
+		t.Errorf("%d sources are kept", len(p.sources))
 	}
 	empty := make(chan error, 1)
 	go func() { empty <- p.WaitFor(ctx, Source{"tickets", 0}, Cursor{Epoch: 1}) }()

@@ -46,7 +46,7 @@ func queueKeys(t *domain.Ticket) [][]byte {
 // indexQueue adds the queue index to a database from before it existed.
 func (p *Projection) indexQueue() error {
 	return p.scan(ticketList(ticketsByState, byte(domain.TicketOpen)), func(k, v []byte) error {
-		t, err := p.listed(&domain.TicketFilter{}, k, v)
+		t, err := p.readListedTicket(&domain.TicketFilter{}, k, v)
 		if err != nil || t == nil {
 			return err
 		}
@@ -111,7 +111,7 @@ func (r dueRange) contains(at place) bool {
 // walkQueue calls yield with the due positions of a list's tickets in a range, until it returns false.
 func (p *Projection) walkQueue(it *pebble.Iterator, f *domain.TicketFilter, l queueList, r dueRange,
 	yield func(place) bool) error {
-	lower, upper := l.prefix, after(l.prefix)
+	lower, upper := l.prefix, prefixEnd(l.prefix)
 	start := place{r.from.ms - l.offset, r.from.id}.append(slices.Clone(l.prefix))
 	first := it.First
 	step := it.Next
@@ -128,7 +128,7 @@ func (p *Projection) walkQueue(it *pebble.Iterator, f *domain.TicketFilter, l qu
 	it.SetBounds(lower, upper)
 	for ok := first(); ok; ok = step() {
 		if l.check {
-			if t, err := p.listed(f, it.Key(), it.Value()); err != nil {
+			if t, err := p.readListedTicket(f, it.Key(), it.Value()); err != nil {
 				return err
 			} else if t == nil {
 				continue
@@ -167,7 +167,7 @@ func (p *Projection) firstDue(f *domain.TicketFilter, r dueRange, n int) ([]plac
 
 	for _, prefix := range short {
 		err := p.scan(prefix, func(k, v []byte) error {
-			t, err := p.listed(f, k, v)
+			t, err := p.readListedTicket(f, k, v)
 			if t != nil {
 				if at := placeOf(f.PlaceOf(t).At, t.ID); r.contains(at) {
 					add(at)
@@ -187,7 +187,7 @@ func (p *Projection) firstDue(f *domain.TicketFilter, r dueRange, n int) ([]plac
 // eachQueueList calls read for each list with the same iterator, so that all are read from one snapshot.
 func (p *Projection) eachQueueList(lists []queueList, read func(*pebble.Iterator, queueList) error) error {
 	index := ticketList(queuedTickets)
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: index, UpperBound: after(index)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: index, UpperBound: prefixEnd(index)})
 	if err != nil {
 		return err
 	}
@@ -226,14 +226,14 @@ func (p *Projection) ticketsByDue(f domain.TicketFilter, pg domain.Page) (domain
 		return page, err
 	}
 	if len(found) > limit {
-		found, page.Next = found[:limit], next(listDue, found[limit-1])
+		found, page.Next = found[:limit], formatAfter(listDue, found[limit-1])
 	}
 	for _, at := range found {
 		var t domain.Ticket
 		if _, err := p.read(idKey(kindTicket, at.id), &t); err != nil {
 			return page, err
 		}
-		if !selects(&f, &t) { // it has just changed
+		if !matchesTicketFilter(&f, &t) { // it has just changed
 			continue
 		}
 		hit, err := p.subject(&t)
@@ -265,5 +265,5 @@ func (p *Projection) CountQueue(_ context.Context, f domain.TicketFilter, limit 
 // CountQueue implements domain.QueueQuery.
 func (r *Relay) CountQueue(ctx context.Context, f domain.TicketFilter, limit int) (domain.QueueCounts, error) {
 	defer r.mu.RUnlock()
-	return r.hold().CountQueue(ctx, f, limit)
+	return r.acquire().CountQueue(ctx, f, limit)
 }

@@ -54,7 +54,7 @@ func checkQueue(t *testing.T, p *Projection, all []domain.Ticket, f domain.Ticke
 	var want, got []place
 	for i := range all {
 		from := due(&all[i]).compare(placeOf(f.From.At, f.From.ID))
-		if all[i].State == domain.TicketOpen && selects(&f, &all[i]) &&
+		if all[i].State == domain.TicketOpen && matchesTicketFilter(&f, &all[i]) &&
 			(f.From.ID.IsZero() || from == 0 || from > 0 == f.Oldest) {
 			want = append(want, due(&all[i]))
 		}
@@ -105,7 +105,7 @@ func TestQueueCounts(t *testing.T) {
 	var want domain.QueueCounts
 	for i := range all {
 		for _, band := range []domain.TicketPriority{0, all[i].Rank().Priority} {
-			if selects(&f, &all[i]) {
+			if matchesTicketFilter(&f, &all[i]) {
 				if want.Open[band]++; f.Due.Due(all[i].Rank()).Before(queueNow) {
 					want.Overdue[band]++
 				}
@@ -129,7 +129,7 @@ func TestQueueInOlderFormat(t *testing.T) {
 	p := openOn(t, db)
 	all := loadTickets(t, p, 4, 1)
 	index := ticketList(queuedTickets)
-	for _, err := range []error{p.Close(), db.DeleteRange(index, after(index), pebble.NoSync),
+	for _, err := range []error{p.Close(), db.DeleteRange(index, prefixEnd(index), pebble.NoSync),
 		db.Set(metaKey("format"), []byte{variantsFormat}, pebble.NoSync)} {
 		if err != nil {
 			t.Fatal(err)

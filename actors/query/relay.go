@@ -10,21 +10,22 @@ import (
 
 var _ domain.QueryService = (*Relay)(nil)
 
-// A Relay answers from one projection, and after [Relay.HandOver] from another.
+// A Relay forwards queries to a projection, which [Relay.HandOver] can replace while the server runs.
 type Relay struct {
-	mu sync.RWMutex // held by whoever reads p's DB
+	mu sync.RWMutex // held for reading while a query uses p's database
 	p  *Projection
 }
 
-// NewRelay begins with a projection.
+// NewRelay returns a relay that forwards to p.
 func NewRelay(p *Projection) *Relay { return &Relay{p: p} }
 
-// HandOver lets next answer, and closes the projection that did: nobody reads its DB any more. Waits go on with next;
-// watches end, and their clients come back. No events may be applied to the old one meanwhile.
+// HandOver switches to next and closes the previous projection, whose database then has no readers. Pending waits
+// continue on next. Watches end, and their clients reconnect. The caller must not apply events to the previous
+// projection during the call.
 func (r *Relay) HandOver(next *Projection) error {
 	r.mu.Lock()
 	old := r.p
-	next.version.Add(old.FeedVersion() + 1) // no version comes twice
+	next.version.Add(old.FeedVersion() + 1) // feed versions must not repeat
 	r.p = next
 	r.mu.Unlock()
 	return old.Close()
@@ -32,16 +33,16 @@ func (r *Relay) HandOver(next *Projection) error {
 
 func (r *Relay) current() *Projection {
 	defer r.mu.RUnlock()
-	return r.hold()
+	return r.acquire()
 }
 
-// hold returns the projection that answers, with mu held for reading.
-func (r *Relay) hold() *Projection {
+// acquire locks mu for reading and returns the current projection. The caller must unlock mu.
+func (r *Relay) acquire() *Projection {
 	r.mu.RLock()
 	return r.p
 }
 
-// wait waits with the projection that answers, and with the next one if it is handed over meanwhile.
+// wait calls with on the current projection, and retries if the call fails and the projection was replaced meanwhile.
 func (r *Relay) wait(with func(*Projection) error) error {
 	for {
 		p := r.current()
@@ -51,7 +52,7 @@ func (r *Relay) wait(with func(*Projection) error) error {
 	}
 }
 
-// WaitFor is [Projection.WaitFor].
+// WaitFor calls [Projection.WaitFor], and keeps waiting across a handover.
 func (r *Relay) WaitFor(ctx context.Context, s Source, at Cursor) error {
 	return r.wait(func(p *Projection) error { return p.WaitFor(ctx, s, at) })
 }
@@ -59,63 +60,63 @@ func (r *Relay) WaitFor(ctx context.Context, s Source, at Cursor) error {
 // Feed implements domain.QueryService.
 func (r *Relay) Feed(ctx context.Context, v domain.Viewer, p domain.Page) (domain.FeedPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Feed(ctx, v, p)
+	return r.acquire().Feed(ctx, v, p)
 }
 
 // FeedVersion implements domain.QueryService.
 func (r *Relay) FeedVersion() uint64 {
 	defer r.mu.RUnlock()
-	return r.hold().FeedVersion()
+	return r.acquire().FeedVersion()
 }
 
 // Thread implements domain.QueryService.
 func (r *Relay) Thread(ctx context.Context, v domain.Viewer, post domain.ID,
 	p domain.Page) (domain.ThreadPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Thread(ctx, v, post, p)
+	return r.acquire().Thread(ctx, v, post, p)
 }
 
 // Search implements domain.QueryService.
 func (r *Relay) Search(ctx context.Context, text string, p domain.Page) (domain.SearchPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Search(ctx, text, p)
+	return r.acquire().Search(ctx, text, p)
 }
 
 // Find implements domain.QueryService.
 func (r *Relay) Find(ctx context.Context, v domain.Viewer, f domain.SearchFilter,
 	p domain.Page) (domain.SearchPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Find(ctx, v, f, p)
+	return r.acquire().Find(ctx, v, f, p)
 }
 
 // Tickets implements domain.QueryService.
 func (r *Relay) Tickets(ctx context.Context, f domain.TicketFilter, p domain.Page) (domain.TicketPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Tickets(ctx, f, p)
+	return r.acquire().Tickets(ctx, f, p)
 }
 
 // User implements domain.QueryService.
 func (r *Relay) User(ctx context.Context, id domain.ID) (domain.User, error) {
 	defer r.mu.RUnlock()
-	return r.hold().User(ctx, id)
+	return r.acquire().User(ctx, id)
 }
 
 // People implements domain.QueryService.
 func (r *Relay) People(ctx context.Context, f domain.PeopleFilter, p domain.Page) (domain.PeoplePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().People(ctx, f, p)
+	return r.acquire().People(ctx, f, p)
 }
 
 // Totals implements domain.QueryService.
 func (r *Relay) Totals(ctx context.Context) (domain.Totals, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Totals(ctx)
+	return r.acquire().Totals(ctx)
 }
 
 // Statistics implements domain.QueryService.
 func (r *Relay) Statistics(ctx context.Context, since time.Time) (domain.Statistics, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Statistics(ctx, since)
+	return r.acquire().Statistics(ctx, since)
 }
 
 // Wait implements domain.QueryService.
@@ -132,68 +133,68 @@ func (r *Relay) WaitShown(ctx context.Context, at string) error {
 func (r *Relay) OwnPosts(ctx context.Context, author domain.ID, only domain.Status,
 	p domain.Page) (domain.FeedPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().OwnPosts(ctx, author, only, p)
+	return r.acquire().OwnPosts(ctx, author, only, p)
 }
 
 // OwnComments implements domain.QueryService.
 func (r *Relay) OwnComments(ctx context.Context, author domain.ID, only domain.Status,
 	p domain.Page) (domain.CommentPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().OwnComments(ctx, author, only, p)
+	return r.acquire().OwnComments(ctx, author, only, p)
 }
 
 // Notices implements domain.QueryService.
 func (r *Relay) Notices(ctx context.Context, user domain.ID, since time.Time,
 	p domain.Page) (domain.NoticePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Notices(ctx, user, since, p)
+	return r.acquire().Notices(ctx, user, since, p)
 }
 
 // ReadableNotices implements domain.QueryService.
 func (r *Relay) ReadableNotices(ctx context.Context, user domain.ID, since time.Time, p domain.Page,
 	canRead func(space string) bool) (domain.NoticePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().ReadableNotices(ctx, user, since, p, canRead)
+	return r.acquire().ReadableNotices(ctx, user, since, p, canRead)
 }
 
 // Unread implements domain.QueryService.
 func (r *Relay) Unread(ctx context.Context, user domain.ID, since time.Time) (int, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Unread(ctx, user, since)
+	return r.acquire().Unread(ctx, user, since)
 }
 
 // AuthorItems implements domain.QueryService.
 func (r *Relay) AuthorItems(ctx context.Context, author domain.ID) (domain.AuthorItems, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AuthorItems(ctx, author)
+	return r.acquire().AuthorItems(ctx, author)
 }
 
 // Watch implements domain.QueryService.
 func (r *Relay) Watch(in domain.Interest, after string) (domain.Watch, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Watch(in, after)
+	return r.acquire().Watch(in, after)
 }
 
 // TotalsIn implements domain.QueryService.
 func (r *Relay) TotalsIn(ctx context.Context, spaces ...string) (domain.Totals, error) {
 	defer r.mu.RUnlock()
-	return r.hold().TotalsIn(ctx, spaces...)
+	return r.acquire().TotalsIn(ctx, spaces...)
 }
 
 // StatisticsIn implements domain.QueryService.
 func (r *Relay) StatisticsIn(ctx context.Context, space string, since time.Time) (domain.Statistics, error) {
 	defer r.mu.RUnlock()
-	return r.hold().StatisticsIn(ctx, space, since)
+	return r.acquire().StatisticsIn(ctx, space, since)
 }
 
 // AuthorItemsIn implements domain.QueryService.
 func (r *Relay) AuthorItemsIn(ctx context.Context, space string, author domain.ID) (domain.AuthorItems, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AuthorItemsIn(ctx, space, author)
+	return r.acquire().AuthorItemsIn(ctx, space, author)
 }
 
 // SpaceOf implements domain.QueryService.
 func (r *Relay) SpaceOf(post domain.ID) (space string, known bool, err error) {
 	defer r.mu.RUnlock()
-	return r.hold().SpaceOf(post)
+	return r.acquire().SpaceOf(post)
 }

@@ -12,30 +12,30 @@ var _ domain.ForumQuery = (*Relay)(nil)
 func (r *Relay) Tree(ctx context.Context, v domain.Viewer, post domain.ID,
 	request domain.TreeRequest) (domain.TreePage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Tree(ctx, v, post, request)
+	return r.acquire().Tree(ctx, v, post, request)
 }
 
 // Topics implements domain.ForumQuery.
 func (r *Relay) Topics(ctx context.Context, s domain.Scope, p domain.Page) (domain.TopicPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Topics(ctx, s, p)
+	return r.acquire().Topics(ctx, s, p)
 }
 
 // FindAcross implements domain.ForumQuery.
 func (r *Relay) FindAcross(ctx context.Context, s domain.Scope, f domain.SearchFilter,
 	p domain.Page) (domain.SearchPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().FindAcross(ctx, s, f, p)
+	return r.acquire().FindAcross(ctx, s, f, p)
 }
 
 // HasTopics implements domain.ForumQuery.
 func (r *Relay) HasTopics(space string) bool {
 	defer r.mu.RUnlock()
-	return r.hold().HasTopics(space)
+	return r.acquire().HasTopics(space)
 }
 
 // ReadMarkers implements domain.ForumQuery.
 func (r *Relay) ReadMarkers(ctx context.Context, user domain.ID) ([]domain.ThreadRead, error) {
 	defer r.mu.RUnlock()
-	return r.hold().ReadMarkers(ctx, user)
+	return r.acquire().ReadMarkers(ctx, user)
 }

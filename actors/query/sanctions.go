@@ -150,7 +150,7 @@ func (c *change) writeSanctions(b *pebble.Batch) (err error) {
 		if s.before != nil {
 			n.user = s.before.Author // a tombstone has none
 		}
-		err = errors.Join(err, c.notice(b, n, sanctionNotice(s.before), sanctionNotice(s.now)),
+		err = errors.Join(err, c.updateNotice(b, n, sanctionNotice(s.before), sanctionNotice(s.now)),
 			b.Set(sanctionKey(sanctionRecord, id[:]), wire.Marshal(s.now), nil))
 		if s.now.Active(time.Time{}) { // before the commit: a superfluous entry only costs a read
 			c.p.sanctioned.add(s.now.Author, endOf(s.now).ms)
@@ -168,7 +168,7 @@ func (p *Projection) openSanctions() error {
 
 // listedSanctions loads at most limit sanctions of a list, beginning after a place.
 func (p *Projection) listedSanctions(list []byte, from place, limit int) (all []domain.Sanction, err error) {
-	upper := after(list)
+	upper := prefixEnd(list)
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: append(from.append(list), 0), UpperBound: upper})
 	if err != nil {
 		return nil, err
@@ -205,7 +205,7 @@ func (p *Projection) ActiveSanctions(_ context.Context, f domain.SanctionFilter,
 	}
 	if len(page.Sanctions) > limit {
 		page.Sanctions = page.Sanctions[:limit]
-		page.Next = next(listSanctions, endOf(&page.Sanctions[limit-1]))
+		page.Next = formatAfter(listSanctions, endOf(&page.Sanctions[limit-1]))
 	}
 	return page, domain.Wrap("query.ActiveSanctions", err)
 }
@@ -248,29 +248,29 @@ func (p *Projection) SuspendedAccounts(at time.Time) (users []domain.ID, err err
 func (r *Relay) ActiveSanctions(ctx context.Context, f domain.SanctionFilter,
 	p domain.Page) (domain.SanctionPage, error) {
 	defer r.mu.RUnlock()
-	return r.hold().ActiveSanctions(ctx, f, p)
+	return r.acquire().ActiveSanctions(ctx, f, p)
 }
 
 // AccountSanctions implements domain.SanctionQuery.
 func (r *Relay) AccountSanctions(ctx context.Context, user domain.ID, at time.Time) ([]domain.Sanction, error) {
 	defer r.mu.RUnlock()
-	return r.hold().AccountSanctions(ctx, user, at)
+	return r.acquire().AccountSanctions(ctx, user, at)
 }
 
 // SanctionVersion implements domain.SanctionQuery.
 func (r *Relay) SanctionVersion(ctx context.Context, id domain.ID) (uint64, error) {
 	defer r.mu.RUnlock()
-	return r.hold().SanctionVersion(ctx, id)
+	return r.acquire().SanctionVersion(ctx, id)
 }
 
 // StaleBans is [Projection.StaleBans].
 func (r *Relay) StaleBans() ([]domain.Sanction, error) {
 	defer r.mu.RUnlock()
-	return r.hold().StaleBans()
+	return r.acquire().StaleBans()
 }
 
 // SuspendedAccounts is [Projection.SuspendedAccounts].
 func (r *Relay) SuspendedAccounts(at time.Time) ([]domain.ID, error) {
 	defer r.mu.RUnlock()
-	return r.hold().SuspendedAccounts(at)
+	return r.acquire().SuspendedAccounts(at)
 }

@@ -12,7 +12,7 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// openSearch reads what segments there are, and indexes the documents that are in none.
+// openSearch loads the segments' metadata, and reindexes the documents that are not in a segment yet.
 func (p *Projection) openSearch() error {
 	err := p.scan([]byte{kindSegment}, func(k, v []byte) error {
 		s, err := decodeSegment(binary.BigEndian.Uint32(k[1:]), v)
@@ -28,7 +28,7 @@ func (p *Projection) openSearch() error {
 	return p.scan([]byte{kindLog}, func(k, v []byte) error {
 		p.logged = binary.BigEndian.Uint64(k[1:]) + 1
 		for ; len(v) >= documentLen; v = v[documentLen:] {
-			if err := p.indexAgain(readDocument(v)); err != nil {
+			if err := p.reindex(readDocument(v)); err != nil {
 				return err
 			}
 		}
@@ -36,9 +36,8 @@ func (p *Projection) openSearch() error {
 	})
 }
 
-// indexAgain indexes a document by the item as it is now, if that still has the revision: a later one has its own
-// document.
-func (p *Projection) indexAgain(d document) error {
+// reindex indexes a logged document if the stored item still has that revision. A later revision has its own document.
+func (p *Projection) reindex(d document) error {
 	if d.post.IsZero() {
 		post := new(domain.Post)
 		ok, err := p.read(idKey(kindPost, d.at.id), post)
@@ -58,7 +57,7 @@ func (p *Projection) indexAgain(d document) error {
 // opening the index.
 func (p *Projection) indexPost(d document, post *domain.Post) {
 	switch {
-	case d.rev == post.Rev|stoppedRev && standingOf(&post.Content).stopped():
+	case d.rev == post.Rev|stoppedRev && summarizeItem(&post.Content).heldOrRejected():
 		p.index.add(d, post.Space, post.Author.ID, searchTexts(post.Format, post.PublicFields())...)
 	case d.rev == post.ShownRev && post.Visible():
 		shown, _ := post.Public()
@@ -67,10 +66,10 @@ func (p *Projection) indexPost(d document, post *domain.Post) {
 	}
 }
 
-// indexComment does the same for a comment.
+// indexComment is like indexPost, for a comment.
 func (p *Projection) indexComment(d document, c *domain.Comment) {
 	switch {
-	case d.rev == c.Rev|stoppedRev && standingOf(&c.Content).stopped():
+	case d.rev == c.Rev|stoppedRev && summarizeItem(&c.Content).heldOrRejected():
 		p.index.add(d, c.Space, c.Author.ID, searchTexts(c.Format, c.PublicFields())...)
 	case d.rev == c.ShownRev && c.Visible():
 		shown, _ := c.Public()
@@ -102,44 +101,44 @@ func sortSegments(list []segment) {
 	})
 }
 
-// cutSegment begins to make a segment of the index in memory if that is large enough. It waits for the segment before
-// only if the index has become twice as large meanwhile. held: write
-func (p *Projection) cutSegment() error {
+// maybeFlushIndex starts writing the in-memory index as a segment if the index is full. If the previous segment is
+// still being written, it waits only once the index has reached twice its limit. The caller holds write.
+func (p *Projection) maybeFlushIndex() error {
 	size := max(len(p.index.docs)*100/p.limits.segmentDocs, p.index.postings*100/p.limits.segmentPostings) // percent
 	if size < 100 {
 		return nil
 	}
 
 	select {
-	case <-p.cut:
+	case <-p.flushDone:
 	default:
 		if size < 200 {
 			return nil
 		}
-		<-p.cut
+		<-p.flushDone
 	}
 
-	if p.cutFailed != nil {
-		return p.cutFailed
+	if p.flushErr != nil {
+		return p.flushErr
 	}
 
 	p.mu.Lock()
-	p.cutting, p.index = p.index, newMemIndex(p.limits.words)
+	p.flushing, p.index = p.index, newMemIndex(p.limits.words)
 	p.mu.Unlock()
-	p.cut = make(chan struct{})
+	p.flushDone = make(chan struct{})
 	go func(logged uint64, done chan struct{}) {
 		defer close(done)
-		p.cutFailed = p.writeSegment(logged)
-	}(p.logged, p.cut)
+		p.flushErr = p.writeSegment(logged)
+	}(p.logged, p.flushDone)
 	return nil
 }
 
-// writeSegment writes the index that is being cut, whose documents are logged before the given
-// number. One runs at a time.
+// writeSegment writes p.flushing as a segment, and deletes the document log below the number logged. Only one call runs
+// at a time.
 func (p *Projection) writeSegment(logged uint64) error {
 	b := p.db.NewBatch()
 	defer b.Close()
-	s, err := p.cutting.write(b, p.segment)
+	s, err := p.flushing.write(b, p.segment)
 	if err != nil {
 		return err
 	}
@@ -156,6 +155,6 @@ func (p *Projection) writeSegment(logged uint64) error {
 	defer p.mu.Unlock()
 	p.segment++
 	p.segments = segments
-	p.cutting = nil
+	p.flushing = nil
 	return nil
 }

@@ -9,19 +9,20 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// How many people may have the words of a search in their names for it to find what they wrote, and how many one word.
+// A search also finds the content of authors whose names match the query, unless more than maxMatchingAuthors names
+// match the whole query, or more than maxAuthorsPerTerm match one of its terms.
 const (
-	mostNamed = 16
-	mostAlike = 1000
+	maxMatchingAuthors = 16
+	maxAuthorsPerTerm  = 1000
 )
 
-// namedKey is where a word of a name leads to who has it.
+// namedKey appends the key prefix of the users whose names contain a word.
 func namedKey(b []byte, word string) []byte {
 	return append(append(append(b, kindNamed), word...), 0)
 }
 
-// listNames files an account under the words of its name, and no longer under those of the name before.
-func (c *change) listNames(b *pebble.Batch, id domain.ID, before, now *domain.User) error {
+// indexName indexes an account by the terms of its current name and handle, and removes the obsolete terms.
+func (c *change) indexName(b *pebble.Batch, id domain.ID, before, now *domain.User) error {
 	was := c.p.termsOfName(before)
 	is := c.p.termsOfName(now)
 	for _, w := range was {
@@ -57,18 +58,18 @@ func (p *Projection) termsOfName(u *domain.User) (terms []string) {
 	return terms
 }
 
-// named lists who has all words of a query in their name, nobody if they are many.
-func (p *Projection) named(q *words.Query) (ids []domain.ID, err error) {
+// authorsMatching returns the users whose names contain all words of a query. It returns none if too many match.
+func (p *Projection) authorsMatching(q *words.Query) (ids []domain.ID, err error) {
 	for i, t := range q.Terms() {
 		var alike []domain.ID
 		key := namedKey(nil, t.Text)
 		err := p.scan(key, func(k, _ []byte) error {
-			if len(k) == len(key)+16 && len(alike) <= mostAlike {
+			if len(k) == len(key)+16 && len(alike) <= maxAuthorsPerTerm {
 				alike = append(alike, domain.ID(k[len(key):]))
 			}
 			return nil
 		})
-		if err != nil || len(alike) == 0 || len(alike) > mostAlike {
+		if err != nil || len(alike) == 0 || len(alike) > maxAuthorsPerTerm {
 			return nil, err
 		}
 		if i > 0 {
@@ -84,7 +85,7 @@ func (p *Projection) named(q *words.Query) (ids []domain.ID, err error) {
 		}
 		return !q.In(a.Name)
 	})
-	if len(ids) > mostNamed {
+	if len(ids) > maxMatchingAuthors {
 		return nil, err
 	}
 	return ids, err

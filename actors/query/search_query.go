@@ -12,17 +12,17 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// A hunt is one search: what the index is asked for, and what decides about an item that it names.
-type hunt struct {
+// A searchPlan holds the index lookups for one search, and the criteria that each candidate is checked against.
+type searchPlan struct {
 	domain.SearchFilter
-	query *words.Query
-	named []domain.ID    // whose names have all the words
-	asks  [][]words.Term // an item has all terms of one of these
+	query   *words.Query
+	authors []domain.ID    // users whose names contain all words of the query
+	lookups [][]words.Term // a candidate must have all terms of at least one list
 
 	spaces map[string]bool
 }
 
-// Search finds what everybody sees, newest first.
+// Search searches published content, newest first.
 func (p *Projection) Search(ctx context.Context, text string, pg domain.Page) (domain.SearchPage, error) {
 	return p.Find(ctx, domain.Viewer{}, domain.SearchFilter{Text: text}, pg)
 }
@@ -44,9 +44,9 @@ func (p *Projection) FindAcross(ctx context.Context, s domain.Scope, f domain.Se
 func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFilter,
 	pg domain.Page) (domain.SearchPage, error) {
 	page := domain.SearchPage{Hits: []domain.SearchHit{}}
-	h, err := p.hunt(s, f)
+	h, err := p.planSearch(s, f)
 	if err == nil && p.wholeWords && h.spaces[domain.FirstSpace] {
-		err = h.askWholeWords()
+		err = h.addWholeWordLookup()
 	}
 	if err != nil {
 		return page, err
@@ -55,14 +55,14 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 		return p.findRanked(ctx, h, pg)
 	}
 
-	before, err := h.begin(pg)
+	before, err := h.upperBound(pg)
 	if err != nil {
 		return page, err
 	}
 
 	g := p.pager(pg)
-	for len(h.asks) > 0 {
-		docs, all, err := p.candidates(h.asks, before, g.limit+1+g.limit/4)
+	for len(h.lookups) > 0 {
+		docs, all, err := p.candidates(h.lookups, before, g.limit+1+g.limit/4)
 		if err != nil {
 			return page, err
 		}
@@ -75,7 +75,7 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 				return page, err
 			}
 			if ok {
-				ok = h.wants(contentOf(hit))
+				ok = h.matches(contentOf(hit))
 			}
 			taken, end := g.take(d.at, ok)
 			if end {
@@ -97,8 +97,8 @@ func (p *Projection) find(ctx context.Context, s domain.Scope, f domain.SearchFi
 	return page, nil
 }
 
-// hunt checks what is looked for, and says how the index has it.
-func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err error) {
+// planSearch validates and authorizes a search, and translates it into index terms.
+func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searchPlan, err error) {
 	spaces := make(map[string]bool, len(s.Spaces))
 	for _, space := range s.Spaces {
 		if f.Status <= domain.Approved || viewerIn(s, space).Sees(f.Author) {
@@ -116,27 +116,27 @@ func (p *Projection) hunt(s domain.Scope, f domain.SearchFilter) (h *hunt, err e
 			"Only moderators can search unpublished content. To search your own content, set yourself as the author.")
 	}
 
-	h = &hunt{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
+	h = &searchPlan{SearchFilter: f, query: words.NewQuery(p.limits.words, f.Text), spaces: spaces}
 	if f.Order == domain.SearchSimilar {
 		h.query = words.Keywords(p.limits.words, f.Text, f.Language, maxKeywords)
 	} else if f.Author.IsZero() && !h.query.Empty() {
-		if h.named, err = p.named(h.query); err != nil {
+		if h.authors, err = p.authorsMatching(h.query); err != nil {
 			return nil, err
 		}
 	}
 	if f.Order != domain.SearchNewest {
 		h.query = h.query.WithForms(f.Language)
 	}
-	h.asks = h.inSpaces("", h.query.Terms())
-	for _, id := range h.named {
-		h.asks = append(h.asks, h.inSpaces("", []words.Term{{Text: authorTerm(id)}})...)
+	h.lookups = h.inSpaces("", h.query.Terms())
+	for _, id := range h.authors {
+		h.lookups = append(h.lookups, h.inSpaces("", []words.Term{{Text: authorTerm(id)}})...)
 	}
 	return h, nil
 }
 
 // inSpaces returns, for each searched space, the index terms of the items that have all the given ones. The field is
 // markTitle, or empty for all text.
-func (h *hunt) inSpaces(field string, wanted []words.Term) (asks [][]words.Term) {
+func (h *searchPlan) inSpaces(field string, wanted []words.Term) (asks [][]words.Term) {
 	for space := range h.spaces {
 		terms := slices.Clone(wanted)
 		mark := spaceMark(space)
@@ -156,8 +156,8 @@ func (h *hunt) inSpaces(field string, wanted []words.Term) (asks [][]words.Term)
 	return asks
 }
 
-// begin returns the place before which the page begins, nil for the newest item.
-func (h *hunt) begin(pg domain.Page) (*place, error) {
+// upperBound returns the exclusive upper bound of the page, or nil to start at the newest item.
+func (h *searchPlan) upperBound(pg domain.Page) (*place, error) {
 	at, ok, err := parseAfter(listSearch, pg.After)
 	if until := (place{ms: h.Until.UnixMilli()}); !h.Until.IsZero() && (!ok || at.newer(until)) {
 		return &until, err
@@ -168,18 +168,18 @@ func (h *hunt) begin(pg domain.Page) (*place, error) {
 	return &at, err
 }
 
-// candidates returns the newest n documents that have all terms of one of the lists and are older than before; all says
-// that there are no others.
+// candidates returns the newest n documents that are older than before and have all terms of at least one list. If all
+// is true, there are no further matches.
 func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs []document, all bool, err error) {
-	found := top{max: n}
+	found := newestDocs{max: n}
 	p.mu.RLock()
 	p.indexing.RLock()
 	for _, terms := range asks {
-		p.index.top(terms, before, &found)
+		p.index.collectNewest(terms, before, &found)
 	}
 	p.indexing.RUnlock()
 
-	cutting := p.cutting
+	cutting := p.flushing
 	segments := p.segments
 	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: []byte{kindWords}, UpperBound: []byte{kindDocument + 1}})
 	p.mu.RUnlock()
@@ -189,16 +189,16 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 
 	for _, terms := range asks {
 		if cutting != nil {
-			cutting.top(terms, before, &found)
+			cutting.collectNewest(terms, before, &found)
 		}
 	}
 
 	for _, s := range segments {
 		if !found.wants(s.newest) {
-			break // nor any document of the segments that follow
+			break // the remaining segments are even older
 		}
 		for _, terms := range asks {
-			if err = s.top(it, terms, before, &found); err != nil {
+			if err = s.collectNewest(it, terms, before, &found); err != nil {
 				return nil, false, errors.Join(fmt.Errorf("query: search segment %d: %w", s.id, err), it.Close())
 			}
 		}
@@ -207,7 +207,7 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 }
 
 // hit reads a document's current item. It returns false if the search does not cover that item, whatever its text.
-func (p *Projection) hit(h *hunt, d document) (hit domain.SearchHit, ok bool, err error) {
+func (p *Projection) hit(h *searchPlan, d document) (hit domain.SearchHit, ok bool, err error) {
 	post := d.at.id
 	if !d.post.IsZero() {
 		post = p.MergedInto(d.post)
@@ -256,10 +256,10 @@ func contentOf(hit domain.SearchHit) (domain.ID, []string) {
 	return hit.Comment.Author.ID, searchTexts(hit.Comment.Format, hit.Comment.PublicFields())
 }
 
-// wants reports whether an author and what they wrote are what is looked for.
-func (h *hunt) wants(author domain.ID, texts []string) bool {
+// matches reports whether an item with this author and these texts matches the search.
+func (h *searchPlan) matches(author domain.ID, texts []string) bool {
 	if !h.Author.IsZero() {
 		return author == h.Author && (h.query.Empty() || h.query.In(texts...))
 	}
-	return slices.Contains(h.named, author) || h.query.In(texts...)
+	return slices.Contains(h.authors, author) || h.query.In(texts...)
 }

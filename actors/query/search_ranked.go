@@ -46,7 +46,7 @@ func parseRankCursor(text string) (rankCursor, error) {
 	return rankCursor{b[1], readPlace(b[3:]), b[2]}, nil
 }
 
-func (p *Projection) findRanked(ctx context.Context, h *hunt, pg domain.Page) (page domain.SearchPage, err error) {
+func (p *Projection) findRanked(ctx context.Context, h *searchPlan, pg domain.Page) (page domain.SearchPage, err error) {
 	page.Hits = []domain.SearchHit{}
 	start := place{ms: math.MaxInt64}
 	if !h.Until.IsZero() {
@@ -106,7 +106,7 @@ type rankedWindow struct {
 	last       bool // the tier has no older matches
 }
 
-func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, err error) {
+func (p *Projection) rankWindow(h *searchPlan, t tier, before place) (w rankedWindow, err error) {
 	docs, all, err := p.candidates(t.asks, &before, windowDocs)
 	w.start = before
 	w.last = all
@@ -141,7 +141,7 @@ func (p *Projection) rankWindow(h *hunt, t tier, before place) (w rankedWindow, 
 	return w, err
 }
 
-func (p *Projection) tiers(h *hunt) []tier {
+func (p *Projection) tiers(h *searchPlan) []tier {
 	parts := h.query.Parts()
 	field := markTitle
 	if p.limits.noTitles || h.Status > domain.Approved {
@@ -161,14 +161,14 @@ func (p *Projection) tiers(h *hunt) []tier {
 		}}}
 	}
 
-	texts := tier{h.asks, func(hit domain.SearchHit) (float64, bool) {
+	texts := tier{h.lookups, func(hit domain.SearchHit) (float64, bool) {
 		titleScore, inTitle := title(hit)
 		if inTitle == len(parts) && field == markTitle {
 			return 0, false // the first tier has it
 		}
 		author, texts := contentOf(hit)
 		score, matched := h.query.Relevance(texts...)
-		return score + titleBoost*titleScore, matched == len(parts) || slices.Contains(h.named, author)
+		return score + titleBoost*titleScore, matched == len(parts) || slices.Contains(h.authors, author)
 	}}
 	if field != markTitle || h.Kind == domain.KindComment {
 		return []tier{texts}
@@ -181,7 +181,7 @@ func (p *Projection) tiers(h *hunt) []tier {
 
 // similarAsks returns the index terms of similar titles, and how many keywords those share: one of up to three, and
 // otherwise two.
-func (h *hunt) similarAsks(field string, keywords []*words.Query) (asks [][]words.Term, needed int) {
+func (h *searchPlan) similarAsks(field string, keywords []*words.Query) (asks [][]words.Term, needed int) {
 	if len(keywords) <= 3 {
 		for _, k := range keywords {
 			asks = append(asks, h.inSpaces(field, k.Terms())...)

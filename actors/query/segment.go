@@ -11,15 +11,15 @@ import (
 
 const (
 	chunkDocs = 128     // documents in a value of kindDocument
-	blockSize = 4 << 10 // bytes of a value of kindWords, at least, but for the last
+	blockSize = 4 << 10 // minimum size in bytes of a kindWords value, except for a segment's last
 )
 
-// A segment is a finished part of the search index, on disk but for this.
+// A segment is an immutable part of the search index. Only this metadata is kept in memory.
 type segment struct {
 	id             uint32
 	docs           int
 	newest, oldest place
-	filter         filter // of its words
+	filter         bloomFilter // contains the segment's terms and their prefixes
 }
 
 func (s segment) append(b []byte) []byte {
@@ -36,7 +36,7 @@ func decodeSegment(id uint32, v []byte) (segment, error) {
 	return segment{id, int(n), readPlace(v), readPlace(v[placeLen:]), bytes.Clone(v[2*placeLen:])}, nil
 }
 
-// write puts the index in memory into the batch as a finished segment.
+// write encodes the in-memory index as a segment and adds it to the batch.
 func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 	order := make([]uint32, len(m.docs))
 	for i := range order {
@@ -46,7 +46,7 @@ func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 	slices.SortStableFunc(order, func(i, j uint32) int { return m.docs[j].at.compare(m.docs[i].at) })
 	terms := slices.Sorted(maps.Keys(m.words))
 	s := segment{id, len(order), m.docs[order[0]].at, m.docs[order[len(order)-1]].at,
-		newFilter(slices.Concat(terms, slices.Collect(maps.Keys(m.begins)), longerBeginnings(terms)))}
+		newBloomFilter(slices.Concat(terms, slices.Collect(maps.Keys(m.byPrefix)), longPrefixTerms(terms)))}
 	if err := m.writeDocuments(b, id, order); err != nil {
 		return s, err
 	}
@@ -62,11 +62,11 @@ func (m *memIndex) write(b *pebble.Batch, id uint32) (segment, error) {
 	return s, b.Set(segmentKey(kindSegment, id), s.append(nil), nil)
 }
 
-// longerBeginnings lists those of sorted terms, each once.
-func longerBeginnings(terms []string) (all []string) {
+// longPrefixTerms returns the distinct results of longPrefixTerm for a sorted list of terms.
+func longPrefixTerms(terms []string) (all []string) {
 	last := ""
 	for _, t := range terms {
-		if b := longerBeginning(t); b != "" && b != last {
+		if b := longPrefixTerm(t); b != "" && b != last {
 			all = append(all, b)
 			last = b
 		}
@@ -93,8 +93,8 @@ func documentKey(b []byte, id uint32, chunk int) []byte {
 	return binary.BigEndian.AppendUint16(b, uint16(chunk))
 }
 
-// writeWords writes blocks of: word's length uvarint, word, length uvarint of what follows, count
-// uvarint, differences uvarint…
+// writeWords writes the posting lists in blocks. An entry consists of the word's length, the word, the length of the
+// rest, the document count and the delta-encoded document numbers. All numbers are uvarints.
 func (m *memIndex) writeWords(b *pebble.Batch, id uint32, words []string, rank []uint32) error {
 	var v, list []byte
 	var docs []uint32
@@ -123,8 +123,8 @@ func (m *memIndex) writeWords(b *pebble.Batch, id uint32, words []string, rank [
 	return nil
 }
 
-// meet finds the first number from n on that is in all lists.
-func meet(lists []numbers, n uint32) (uint32, bool) {
+// nextCommon returns the smallest document number that is at least n and is in all lists.
+func nextCommon(lists []postingIter, n uint32) (uint32, bool) {
 	for i := 0; i < len(lists); {
 		at, ok := lists[i].seek(n)
 		if !ok {
@@ -140,8 +140,8 @@ func meet(lists []numbers, n uint32) (uint32, bool) {
 	return n, true
 }
 
-// documents reads a segment's documents by number, keeping the last chunk read.
-type documents struct {
+// documentReader reads a segment's documents by number. It caches the most recent chunk.
+type documentReader struct {
 	segment segment
 	it      *pebble.Iterator
 	chunk   int
@@ -149,7 +149,7 @@ type documents struct {
 	err     error
 }
 
-func (d *documents) get(n uint32) (document, bool) {
+func (d *documentReader) get(n uint32) (document, bool) {
 	if chunk := int(n) / chunkDocs; chunk != d.chunk {
 		d.key = documentKey(d.key[:0], d.segment.id, chunk)
 		if !d.it.SeekGE(d.key) || !bytes.Equal(d.it.Key(), d.key) {
@@ -171,7 +171,7 @@ func (d *documents) get(n uint32) (document, bool) {
 }
 
 // firstOlder returns the number of the first document that is older than p.
-func (d *documents) firstOlder(p place) uint32 {
+func (d *documentReader) firstOlder(p place) uint32 {
 	lo := 0
 	hi := d.segment.docs
 	for lo < hi {

@@ -15,7 +15,7 @@ import (
 // Sitemap implements domain.SitemapQuery.
 func (r *Relay) Sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
 	defer r.mu.RUnlock()
-	return r.hold().Sitemap(ctx, q)
+	return r.acquire().Sitemap(ctx, q)
 }
 
 // Sitemap implements domain.SitemapQuery. It bypasses the caches, so that a crawler does not evict the posts that

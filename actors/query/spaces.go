@@ -9,9 +9,9 @@ import (
 	"ticketing/domain"
 )
 
-// within returns a key, or the beginning of keys, as a space has it for itself: its kind in upper case, the slug, and
-// the rest. Those of the first space, and of the whole server, stay as they are.
-func within(space string, key []byte) []byte {
+// keyInSpace scopes a key or prefix to a space. The result is the kind in upper case, the slug, a zero byte and the
+// rest of the key. Keys of the default space and server-wide keys are returned unchanged.
+func keyInSpace(space string, key []byte) []byte {
 	if space == domain.FirstSpace {
 		return key
 	}
@@ -20,7 +20,8 @@ func within(space string, key []byte) []byte {
 
 func ofSpaces(kind byte) byte { return kind - 'a' + 'A' }
 
-// ledgers are where something in a space is counted and listed: for the whole server, and for the space.
+// ledgers returns the scopes in which a space's items are counted and listed: the whole server (""), and the space
+// itself unless it is the default space.
 func ledgers(space string) []string {
 	both := [...]string{"", space}
 	if space == domain.FirstSpace {
@@ -29,7 +30,7 @@ func ledgers(space string) []string {
 	return both[:]
 }
 
-// totalsOf finds the totals of a ledger.
+// totalsOf returns the change's working copy of the totals of a space, or of the server if ledger is empty.
 func (c *change) totalsOf(ledger string) *totals {
 	if ledger == "" {
 		return &c.totals
@@ -42,7 +43,7 @@ func (c *change) totalsOf(ledger string) *totals {
 
 func (c *change) writeSpaces(b *pebble.Batch) error {
 	for space, n := range c.spaces {
-		if err := b.Set(within(space, []byte{kindMeta}), n.append(nil), nil); err != nil {
+		if err := b.Set(keyInSpace(space, []byte{kindMeta}), n.append(nil), nil); err != nil {
 			return err
 		}
 	}
@@ -59,7 +60,7 @@ func (p *Projection) openSpaces() error {
 	})
 }
 
-// add adds other totals, or with -1 takes them away.
+// add adds other to t if by is 1, and subtracts it if by is ^uint64(0).
 func (t *totals) add(other totals, by uint64) {
 	var all []uint64
 	other.fields(func(n *uint64) { all = append(all, *n) })

@@ -14,9 +14,9 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Statistics are functions of items and tickets as they are now, so that a projection that was built anew has the same.
+// Statistics depend only on the current state of items and tickets, so a rebuilt projection has the same figures.
 
-// dayLength is a day in ms. Days are numbered from 1970 on.
+// dayLength is the length of a day in ms. Days are numbered from the Unix epoch.
 const dayLength = int64(24 * time.Hour / time.Millisecond)
 
 func dayOf(at time.Time) int64 {
@@ -28,16 +28,16 @@ func dayOf(at time.Time) int64 {
 	return day
 }
 
-// A ledgerDay is a day of the whole server, or of one space.
+// A ledgerDay identifies one day's statistics for a space, or for the whole server if ledger is empty.
 type ledgerDay struct {
 	ledger string
 	day    int64
 }
 
-// dayKey is where a day's figures are, and those of each moderator behind them.
-func dayKey(d ledgerDay) []byte { return within(d.ledger, appendMS([]byte{kindDay}, d.day)) }
+// dayKey returns the key of a day's statistics. It is also the prefix of that day's per-moderator keys.
+func dayKey(d ledgerDay) []byte { return keyInSpace(d.ledger, appendMS([]byte{kindDay}, d.day)) }
 
-// day finds the figures of a day.
+// day returns the change's working copy of a day's statistics.
 func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 	day := ledgerDay{ledger, dayOf(at)}
 	f := c.days[day]
@@ -60,8 +60,8 @@ func (c *change) day(ledger string, at time.Time) (*domain.Figures, error) {
 	return f, nil
 }
 
-// openStatistics counts all items if somebody has changed them who does not count: a program from before there were
-// statistics.
+// openStatistics rebuilds the statistics if they are incomplete, for example because a release without statistics has
+// applied events.
 func (p *Projection) openStatistics() error {
 	_, known, err := p.get(metaKey("counted"))
 	if err != nil {
@@ -71,19 +71,20 @@ func (p *Projection) openStatistics() error {
 	counted := 0
 	err = p.scan([]byte{kindCounted}, func(k, v []byte) error {
 		s, err := readSource(k)
-		if f := p.feeds[s]; f != nil && bytes.Equal(v, cursorValue(f.cursor)) {
+		if f := p.sources[s]; f != nil && bytes.Equal(v, cursorValue(f.cursor)) {
 			counted++
 		}
 		return err
 	})
-	if err != nil || (known && counted == len(p.feeds)) {
+	if err != nil || (known && counted == len(p.sources)) {
 		return err
 	}
-	return p.countAgain()
+	return p.rebuildStatistics()
 }
 
-// countAgain counts everything that the DB has. A crash in between leaves no mark, so that it begins anew.
-func (p *Projection) countAgain() error {
+// rebuildStatistics recomputes the daily statistics from all stored items. The "counted" marker is deleted first and
+// written last, so an interrupted rebuild starts over.
+func (p *Projection) rebuildStatistics() error {
 	b := p.db.NewBatch()
 	defer b.Close()
 	err := errors.Join(b.Delete(metaKey("counted"), nil), b.DeleteRange([]byte{kindDay}, []byte{kindDay + 1}, nil),
@@ -93,14 +94,14 @@ func (p *Projection) countAgain() error {
 		return err
 	}
 
-	c := newChange(p) // its totals are of no use
+	c := newChange(p) // the totals that this change computes are discarded
 	if err := errors.Join(c.countPosts(), c.countComments(), c.countTickets()); err != nil {
 		return err
 	}
 
 	all := p.db.NewBatch()
 	defer all.Close()
-	for s, f := range p.feeds {
+	for s, f := range p.sources {
 		if err := setCursor(all, s, f.cursor); err != nil {
 			return err
 		}
@@ -114,7 +115,7 @@ func (c *change) countPosts() error {
 		if err := wire.Unmarshal(v, &post); err != nil {
 			return err
 		}
-		return c.countItem(domain.KindPost, &post.Content, standing{})
+		return c.countItem(domain.KindPost, &post.Content, itemSummary{})
 	})
 }
 
@@ -124,7 +125,7 @@ func (c *change) countComments() error {
 		if err != nil {
 			return err
 		}
-		return c.countItem(domain.KindComment, &m.Content, standing{})
+		return c.countItem(domain.KindComment, &m.Content, itemSummary{})
 	})
 }
 
@@ -138,7 +139,7 @@ func (c *change) countTickets() error {
 	})
 }
 
-// readNumbers reads what appendNumbers wrote.
+// readNumbers decodes the output of appendNumbers.
 func readNumbers(v []byte) (all []uint64) {
 	for len(v) > 0 {
 		n, used := binary.Uvarint(v)
@@ -158,26 +159,26 @@ func appendNumbers(b []byte, all ...uint64) []byte {
 	return b
 }
 
-// countItem counts what has become of a post or a comment.
-func (c *change) countItem(kind domain.ItemKind, item *domain.Content, before standing) error {
+// countItem updates the counters for a changed post or comment.
+func (c *change) countItem(kind domain.ItemKind, item *domain.Content, before itemSummary) error {
 	if before.leaves(item.Space) {
 		for _, ledger := range ledgers(before.space) {
-			if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standing{}); err != nil {
+			if err := c.countItemIn(ledger, kind, item.CreatedAt, before, itemSummary{}); err != nil {
 				return err
 			}
 		}
-		before = standing{}
+		before = itemSummary{}
 	}
 	for _, ledger := range ledgers(item.Space) {
-		if err := c.countItemIn(ledger, kind, item.CreatedAt, before, standingOf(item)); err != nil {
+		if err := c.countItemIn(ledger, kind, item.CreatedAt, before, summarizeItem(item)); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// countItemIn counts one that was written at a time, in all and on its day.
-func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, before, now standing) error {
+// countItemIn updates one ledger's totals, and its statistics for the day on which the item was created.
+func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, before, now itemSummary) error {
 	totals := &c.totalsOf(ledger).comments
 	if kind == domain.KindPost {
 		totals = &c.totalsOf(ledger).posts
@@ -188,7 +189,7 @@ func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, 
 	if now.present {
 		totals[now.status]++
 	}
-	rejected := func(s standing) bool { return s.present && s.status == domain.Rejected }
+	rejected := func(s itemSummary) bool { return s.present && s.status == domain.Rejected }
 	if before.present == now.present && rejected(before) == rejected(now) {
 		return nil
 	}
@@ -202,13 +203,13 @@ func (c *change) countItemIn(ledger string, kind domain.ItemKind, at time.Time, 
 	if kind == domain.KindPost {
 		n = &f.Posts
 	}
-	step(n, before.present, now.present)
-	step(&f.Rejected, rejected(before), rejected(now))
+	adjustCount(n, before.present, now.present)
+	adjustCount(&f.Rejected, rejected(before), rejected(now))
 	return nil
 }
 
-// step counts what has become true, and no longer what was.
-func step(n *uint64, before, now bool) {
+// adjustCount adjusts the count of items that meet a condition, given whether one item met it before and meets it now.
+func adjustCount(n *uint64, before, now bool) {
 	if before {
 		*n--
 	}
@@ -217,7 +218,7 @@ func step(n *uint64, before, now bool) {
 	}
 }
 
-// countTicket counts a ticket, or with -1 no longer.
+// countTicket adds a ticket to the counters if by is 1, and subtracts it if by is ^uint64(0).
 func (c *change) countTicket(t *domain.Ticket, by uint64) error {
 	if t.Erased {
 		return nil
@@ -231,7 +232,7 @@ func (c *change) countTicket(t *domain.Ticket, by uint64) error {
 	return nil
 }
 
-// countTicketIn counts it on its days.
+// countTicketIn updates one ledger's statistics for the days on which the ticket was opened and closed.
 func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error {
 	if t.Kind == domain.TicketRule {
 		return nil
@@ -266,7 +267,7 @@ func (c *change) countTicketIn(ledger string, t *domain.Ticket, by uint64) error
 	return c.countDecision(ledger, f, t, by)
 }
 
-// countDecision counts what a person decided on a day.
+// countDecision counts a moderator's decision in a day's statistics.
 func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticket, by uint64) error {
 	if t.Kind == domain.TicketAppeal {
 		f.Reviewed += by
@@ -274,7 +275,7 @@ func (c *change) countDecision(ledger string, f *domain.Figures, t *domain.Ticke
 			f.Won += by
 		}
 	}
-	if !t.Removal() { // nobody had waited for that
+	if !t.Removal() { // a direct removal never waited in the queue
 		i := 0
 		waited := t.ClosedAt.Sub(t.CreatedAt)
 		for i < len(domain.WaitSteps) && waited > domain.WaitSteps[i] {
@@ -312,7 +313,7 @@ func decidedOf(v []byte) (d domain.Decided) {
 	return d
 }
 
-// writeDays writes the figures that have changed, after everything was counted.
+// writeDays writes the changed daily statistics. It must run after all items and tickets have been counted.
 func (c *change) writeDays(b *pebble.Batch) error {
 	for day, f := range c.days {
 		if err := b.Set(dayKey(day), appendNumbers(nil, f.Numbers()...), nil); err != nil {
@@ -328,18 +329,18 @@ func (c *change) writeDays(b *pebble.Batch) error {
 	return nil
 }
 
-// Statistics returns what happened since the day of a time.
+// Statistics returns the server's daily statistics, starting with the day that contains since.
 func (p *Projection) Statistics(ctx context.Context, since time.Time) (domain.Statistics, error) {
 	return p.StatisticsIn(ctx, "", since)
 }
 
-// StatisticsIn returns that of a space; without one, of the whole server.
+// StatisticsIn is like Statistics, for one space. An empty space means the whole server.
 func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Time) (domain.Statistics, error) {
 	const op = "query.Statistics"
 	s := domain.Statistics{}
-	days := within(space, []byte{kindDay})
+	days := keyInSpace(space, []byte{kindDay})
 	first := dayKey(ledgerDay{space, dayOf(since)})
-	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: after(days)})
+	it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: first, UpperBound: prefixEnd(days)})
 	if err != nil {
 		return s, domain.Wrap(op, err)
 	}
@@ -351,7 +352,7 @@ func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Ti
 			f := domain.Figures{From: time.UnixMilli(readMS(k) * dayLength).UTC(), By: map[domain.ID]domain.Decided{}}
 			f.SetNumbers(readNumbers(it.Value()))
 			s.Days = append(s.Days, f)
-		} else if d := decidedOf(it.Value()); d.All() > 0 { // behind its day
+		} else if d := decidedOf(it.Value()); d.All() > 0 { // a moderator's key follows the key of its day
 			s.Days[len(s.Days)-1].By[domain.ID(k[8:])] = d
 		}
 	}
@@ -360,7 +361,8 @@ func (p *Projection) StatisticsIn(_ context.Context, space string, since time.Ti
 		return s, domain.Wrap(op, err)
 	}
 
-	s.Days = slices.DeleteFunc(s.Days, func(f domain.Figures) bool { // what happened was taken back, or deleted
+	// Omit days whose activity was all undone or deleted.
+	s.Days = slices.DeleteFunc(s.Days, func(f domain.Figures) bool {
 		return len(f.By) == 0 && !slices.ContainsFunc(f.Numbers(), func(n uint64) bool { return n > 0 })
 	})
 	s.Waiting, err = p.waiting(space)
@@ -380,8 +382,8 @@ func (p *Projection) waiting(ledger string) (all []domain.Waiting, err error) {
 			continue
 		}
 		w := domain.Waiting{Kind: kind, Open: open[kind]}
-		prefix := within(ledger, ticketList(ticketsByStateKind, byte(domain.TicketOpen), byte(kind)))
-		it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)})
+		prefix := keyInSpace(ledger, ticketList(ticketsByStateKind, byte(domain.TicketOpen), byte(kind)))
+		it, err := p.db.NewIter(&pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)})
 		if err != nil {
 			return nil, err
 		}

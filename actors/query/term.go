@@ -7,23 +7,24 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// What is in the index beside the words of published texts begins with a byte that no word has.
+// Markers distinguish special index terms from the words of published texts. No word contains these bytes.
 const (
-	markStopped = "\x01" // before everything of a held or rejected text, which only its author and moderators find
-	markAuthor  = "\x02" // before the id of who wrote it
-	markBegin   = "\x03" // before the first characters of a word, in filters and in memory
-	markLonger  = "\x04" // before some more of them, in filters
-	markSpace   = "\x05" // around the slug of a space, before everything of a text that is not in the first
-	markTitle   = "\x06" // before a second copy of the words of a published post's title
+	// markStopped prefixes the terms of held or rejected content, which only its author and moderators can find.
+	markStopped    = "\x01"
+	markAuthor     = "\x02" // prefixes the author's ID
+	markPrefix     = "\x03" // prefixes the first characters of a word, in Bloom filters and in memory
+	markLongPrefix = "\x04" // prefixes the first longPrefixLen characters of a word, in Bloom filters
+	markSpace      = "\x05" // encloses the slug that prefixes every term outside the default space
+	markTitle      = "\x06" // before a second copy of the words of a published post's title
 )
 
-// longer is how many characters those are.
-const longer = 5
+// longPrefixLen is the number of characters in a long prefix.
+const longPrefixLen = 5
 
-// authorTerm is what all items of an author are found by.
+// authorTerm returns the term under which all items of an author are indexed.
 func authorTerm(id domain.ID) string { return markAuthor + string(id[:]) }
 
-// spaceMark is what the terms of a space begin with.
+// spaceMark returns the prefix of a space's terms.
 func spaceMark(space string) string {
 	if space == domain.FirstSpace {
 		return ""
@@ -31,7 +32,7 @@ func spaceMark(space string) string {
 	return markSpace + space + markSpace
 }
 
-// cutMarks parts a term into what says where it is found, and the rest.
+// cutMarks splits a term into its markers for space, status and title, and the rest.
 func cutMarks(term string) (marks, word string) {
 	word, spaced := strings.CutPrefix(term, markSpace)
 	if spaced {
@@ -50,8 +51,9 @@ func accepts(t words.Term, term string) bool {
 	return t.Forms.Matches(word)
 }
 
-// beginning returns under what all words are filed that begin like a term, "" for terms that are found only whole.
-func beginning(term string) string {
+// prefixTerm returns the key that groups all terms with the same first characters as term. It returns "" if the term
+// supports only exact matches.
+func prefixTerm(term string) string {
 	marks, word := cutMarks(term)
 	if strings.HasPrefix(word, markAuthor) {
 		return ""
@@ -60,19 +62,19 @@ func beginning(term string) string {
 	if b == "" {
 		return ""
 	}
-	return markBegin + marks + b
+	return markPrefix + marks + b
 }
 
-// longerBeginning returns the first characters of a term, more than a beginning has, by which filters tell that no word
-// of a segment begins like it; "" if the term has no more.
-func longerBeginning(term string) string {
-	if beginning(term) == "" {
+// longPrefixTerm is like prefixTerm, but keeps longPrefixLen characters, so that Bloom filters can rule out more
+// segments. It returns "" if the word is shorter than that.
+func longPrefixTerm(term string) string {
+	if prefixTerm(term) == "" {
 		return ""
 	}
 	marks, word := cutMarks(term)
 	runes := []rune(word)
-	if len(runes) < longer {
+	if len(runes) < longPrefixLen {
 		return ""
 	}
-	return markLonger + marks + string(runes[:longer])
+	return markLongPrefix + marks + string(runes[:longPrefixLen])
 }

@@ -6,8 +6,8 @@ import (
 	"ticketing/domain"
 )
 
-// Thread returns a post and a page of its comments, oldest first unless the page says otherwise. A post that the viewer
-// may not see is NotFound.
+// Thread returns a post and a page of its comments, by default oldest first. It returns NotFound if the viewer cannot
+// see the post.
 func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID, pg domain.Page) (domain.ThreadPage, error) {
 	const op = "query.Thread"
 	head, topics, err := p.openThread(v, post)
@@ -18,7 +18,7 @@ func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID
 	page := domain.ThreadPage{Post: head, MergedPosts: topics}
 	switch {
 	case len(pg.IDs) > 0:
-		page.Comments, err = p.theseComments(v, post, pg.IDs)
+		page.Comments, err = p.commentsByID(v, post, pg.IDs)
 	case pg.Top:
 		page.Comments, page.Next, err = p.topComments(v, post, pg)
 	default:
@@ -26,7 +26,7 @@ func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID
 	}
 
 	if err == nil {
-		page.Gone, err = p.gone(v, post, page.Comments)
+		page.Gone, err = p.hiddenAncestors(v, post, page.Comments)
 	}
 	return page, domain.Wrap(op, err)
 }
@@ -56,8 +56,9 @@ func (p *Projection) commentsByTime(v domain.Viewer, post domain.ID, pg domain.P
 	return list, g.next(listThread), err
 }
 
-// gone finds the comments that are answered on a page and that the viewer cannot see, and those above them.
-func (p *Projection) gone(v domain.Viewer, post domain.ID, answers []domain.Comment) ([]domain.GoneComment,
+// hiddenAncestors returns placeholders for the ancestors of a page's comments that the viewer cannot see, up to the
+// first visible ancestor of each.
+func (p *Projection) hiddenAncestors(v domain.Viewer, post domain.ID, answers []domain.Comment) ([]domain.GoneComment,
 	error) {
 	var gone []domain.GoneComment
 	looked := make(map[domain.ID]bool, len(answers))
@@ -72,7 +73,7 @@ func (p *Projection) gone(v domain.Viewer, post domain.ID, answers []domain.Comm
 			if err != nil {
 				return nil, err
 			}
-			if ok && !c.Deleted && (c.Visible() || v.Sees(c.Author.ID)) { // it is on another page
+			if ok && !c.Deleted && (c.Visible() || v.Sees(c.Author.ID)) { // the parent is on another page
 				break
 			}
 			gone = append(gone, domain.GoneComment{ID: parent, Parent: c.Parent})
@@ -82,8 +83,8 @@ func (p *Projection) gone(v domain.Viewer, post domain.ID, answers []domain.Comm
 	return gone, nil
 }
 
-// theseComments reads comments of a post by their ids.
-func (p *Projection) theseComments(v domain.Viewer, post domain.ID, ids []domain.ID) ([]domain.Comment, error) {
+// commentsByID returns the post's comments with the given IDs that the viewer can see.
+func (p *Projection) commentsByID(v domain.Viewer, post domain.ID, ids []domain.ID) ([]domain.Comment, error) {
 	list := make([]domain.Comment, 0, len(ids))
 	for _, id := range ids {
 		c, ok, err := p.commentUnder(post, id)
@@ -118,7 +119,7 @@ func (g *threadPager) wants(flags byte, author domain.ID) bool {
 	return (g.page.Author.IsZero() || g.page.Author == author) && (flags&flagVisible != 0 || (g.viewer.Sees(author) && flags&flagDeleted == 0))
 }
 
-func (p *Projection) comments(stored *merged, g *threadPager) ([]domain.Comment, error) {
+func (p *Projection) comments(stored *mergingIter, g *threadPager) ([]domain.Comment, error) {
 	list := make([]domain.Comment, 0, g.limit)
 	for key, value := range stored.all {
 		flags, author, err := commentHead(value)

@@ -111,7 +111,7 @@ func (c *change) writeMerges(b *pebble.Batch) error {
 		}
 	}
 
-	c.shows = true
+	c.feedChanged = true
 	return c.resolveMerges(changed)
 }
 
@@ -134,7 +134,7 @@ func (c *change) writeMerge(b *pebble.Batch, id domain.ID) error {
 		err = c.orphanPostLikes(b, id)
 	}
 	n := note{user: s.now.Author.ID, class: classMerge, subject: id}
-	return errors.Join(err, c.notice(b, n, before.notified, now.notified))
+	return errors.Join(err, c.updateNotice(b, n, before.notified, now.notified))
 }
 
 // resolveMerges resolves every post that is connected to a changed one, by a merge from before or after the change.

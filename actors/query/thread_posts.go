@@ -83,11 +83,11 @@ func (p *Projection) openThread(v domain.Viewer, id domain.ID) (head domain.Feed
 
 // threadList reads the lists of one kind of a post and of those merged into it as one list. It begins after a place,
 // unless that is nil. The caller closes the result, also after an error.
-func (p *Projection) threadList(kind byte, post domain.ID, order domain.CommentOrder, from *place) (*merged, error) {
-	list := &merged{oldest: order == domain.OldestFirst}
+func (p *Projection) threadList(kind byte, post domain.ID, order domain.CommentOrder, from *place) (*mergingIter, error) {
+	list := &mergingIter{oldest: order == domain.OldestFirst}
 	for _, id := range p.postsUnder(post) {
 		prefix := idKey(kind, id)
-		part := pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
+		part := pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)}
 		if from != nil && list.oldest {
 			part.LowerBound = append(from.append(idKey(kind, id)), 0)
 		} else if from != nil {
@@ -150,7 +150,7 @@ func (r *commentReader) findMerged(at place) (post domain.ID, value []byte) {
 // ThreadOf implements domain.PageLinkQuery.
 func (r *Relay) ThreadOf(post domain.ID) domain.Thread {
 	defer r.mu.RUnlock()
-	return r.hold().ThreadOf(post)
+	return r.acquire().ThreadOf(post)
 }
 
 // MergedInto implements domain.PageLinkQuery.
@@ -159,5 +159,5 @@ func (r *Relay) MergedInto(post domain.ID) domain.ID { return r.ThreadOf(post).R
 // MergedFrom implements domain.PageLinkQuery.
 func (r *Relay) MergedFrom(post domain.ID) []domain.ID {
 	defer r.mu.RUnlock()
-	return r.hold().MergedFrom(post)
+	return r.acquire().MergedFrom(post)
 }

@@ -12,7 +12,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Lists of tickets, behind kindTickets.
+// Ticket lists. The list's number follows kindTickets in a key.
 const (
 	allTickets         = 0
 	ticketsByState     = 1
@@ -28,7 +28,7 @@ const (
 
 func ticketList(list byte, of ...byte) []byte { return append([]byte{kindTickets, list}, of...) }
 
-// ticketLists picks the shortest lists that have all that the filter selects, together.
+// ticketLists returns the prefixes of the most selective lists that together contain all tickets matching the filter.
 func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 	list := ticketList(allTickets)
 	switch {
@@ -51,7 +51,7 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 	}
 
 	for _, space := range f.Spaces {
-		lists = append(lists, within(space, list))
+		lists = append(lists, keyInSpace(space, list))
 	}
 
 	if !f.Own.IsZero() {
@@ -60,22 +60,22 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 	return lists
 }
 
-// selects reports whether a ticket passes a filter.
-func selects(f *domain.TicketFilter, t *domain.Ticket) bool {
+// matchesTicketFilter reports whether a ticket passes a filter.
+func matchesTicketFilter(f *domain.TicketFilter, t *domain.Ticket) bool {
 	return !t.Erased && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
-		(f.Opener.IsZero() || belongs(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
+		(f.Opener.IsZero() || isOwnTicket(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
 		(f.Claimant.IsZero() || (t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At))) &&
 		(f.Priority == 0 || t.Rank().Priority == f.Priority) &&
 		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
-		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || (!f.Own.IsZero() && belongs(t, f.Own)))
+		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || (!f.Own.IsZero() && isOwnTicket(t, f.Own)))
 }
 
-// belongs reports whether a user finds a ticket among their own.
-func belongs(t *domain.Ticket, user domain.ID) bool {
+// isOwnTicket reports whether a ticket is in the user's list of their own tickets.
+func isOwnTicket(t *domain.Ticket, user domain.ID) bool {
 	return t.Opener == user || (t.Kind == domain.TicketHeld && t.Author == user) || slices.Contains(t.Reporters, user)
 }
 
-// owners are the users who find a ticket among their own.
+// owners returns the users whose own tickets include t: its opener, its reporters and the author of held content.
 func owners(t *domain.Ticket) []domain.ID {
 	users := append([]domain.ID{t.Opener}, t.Reporters...)
 	if t.Kind == domain.TicketHeld {
@@ -94,11 +94,11 @@ func ticketKeys(t *domain.Ticket) map[string]bool {
 	keys := map[string]bool{}
 	add := func(prefix []byte) { keys[string(at.append(prefix))] = true }
 	for _, ledger := range ledgers(t.Space) {
-		add(within(ledger, ticketList(allTickets)))
-		add(within(ledger, ticketList(ticketsByState, byte(t.State))))
-		add(within(ledger, ticketList(ticketsByStateKind, byte(t.State), byte(t.Kind))))
+		add(keyInSpace(ledger, ticketList(allTickets)))
+		add(keyInSpace(ledger, ticketList(ticketsByState, byte(t.State))))
+		add(keyInSpace(ledger, ticketList(ticketsByStateKind, byte(t.State), byte(t.Kind))))
 		if escalated(t) {
-			add(within(ledger, ticketList(escalatedTickets)))
+			add(keyInSpace(ledger, ticketList(escalatedTickets)))
 		}
 	}
 
@@ -123,7 +123,7 @@ func escalated(t *domain.Ticket) bool {
 	return t.State == domain.TicketOpen && !t.EscalatedAt.IsZero()
 }
 
-// ticket counts a ticket, or with -1 no longer.
+// ticket adds a ticket to the totals if by is 1, and subtracts it if by is ^uint64(0).
 func (n *totals) ticket(t *domain.Ticket, by uint64) {
 	n.tickets[t.State] += by
 	if t.State == domain.TicketOpen {
@@ -134,8 +134,8 @@ func (n *totals) ticket(t *domain.Ticket, by uint64) {
 	}
 }
 
-// readToWrite reads a ticket that is about to be written. The ids of a slot grow with time, so a new one is mostly
-// behind all others, and costs no read. held: write
+// readToWrite reads a ticket that is about to be written. IDs increase over time within a slot, so a new ticket can
+// usually be recognized without a database read. The caller holds write.
 func (p *Projection) readToWrite(id domain.ID, t *domain.Ticket) (ok bool, err error) {
 	slot := p.tickets[id.Slot()]
 	if slot == nil {
@@ -216,7 +216,7 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 		return domain.TicketPage{}, domain.Wrap(op, err)
 	}
 
-	it := &merged{oldest: f.Oldest}
+	it := &mergingIter{oldest: f.Oldest}
 	defer it.close()
 	for _, prefix := range ticketLists(&f) {
 		part := ticketRange(&f, prefix)
@@ -234,9 +234,9 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 	g := p.pager(pg)
 	for key, value := range it.all {
 		if f.Spaces != nil && f.Own.IsZero() && !slices.Contains(f.Spaces, string(value[1:])) {
-			continue // however many there are of other spaces, they end no page
+			continue // tickets of other spaces do not count toward the scan limit
 		}
-		t, err := p.listed(&f, key, value)
+		t, err := p.readListedTicket(&f, key, value)
 		if err != nil {
 			return domain.TicketPage{}, domain.Wrap(op, err)
 		}
@@ -257,9 +257,9 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 	return page, domain.Wrap(op, it.err())
 }
 
-// ticketRange is a list from where the filter has it begin.
+// ticketRange returns the iterator bounds of a list, starting at f.From if that is set.
 func ticketRange(f *domain.TicketFilter, prefix []byte) *pebble.IterOptions {
-	o := &pebble.IterOptions{LowerBound: prefix, UpperBound: after(prefix)}
+	o := &pebble.IterOptions{LowerBound: prefix, UpperBound: prefixEnd(prefix)}
 	switch from := placeOf(f.From.At, f.From.ID); {
 	case f.From.ID.IsZero():
 	case f.Oldest:
@@ -270,7 +270,7 @@ func ticketRange(f *domain.TicketFilter, prefix []byte) *pebble.IterOptions {
 	return o
 }
 
-// subject reads what a ticket is about; nothing if it is deleted, or not known yet.
+// subject returns the content that a ticket is about, or the zero value if the content is deleted or not known yet.
 func (p *Projection) subject(t *domain.Ticket) (domain.SearchHit, error) {
 	switch t.Item {
 	case domain.KindPost:
@@ -294,8 +294,8 @@ func (p *Projection) subject(t *domain.Ticket) (domain.SearchHit, error) {
 	return domain.SearchHit{}, nil
 }
 
-// listed reads a ticket of a list; nil if the filter does not select it.
-func (p *Projection) listed(f *domain.TicketFilter, key, value []byte) (*domain.Ticket, error) {
+// readListedTicket reads the ticket of a list entry. It returns nil if the ticket does not match the filter.
+func (p *Projection) readListedTicket(f *domain.TicketFilter, key, value []byte) (*domain.Ticket, error) {
 	if f.State != 0 && (len(value) == 0 || domain.TicketState(value[0]) != f.State) {
 		return nil, nil
 	}
@@ -304,7 +304,7 @@ func (p *Projection) listed(f *domain.TicketFilter, key, value []byte) (*domain.
 	if ok, err := p.read(idKey(kindTicket, at.id), t); err != nil || !ok {
 		return nil, fmt.Errorf("ticket %v: found=%v: %w", at.id, ok, err)
 	}
-	if !selects(f, t) {
+	if !matchesTicketFilter(f, t) {
 		return nil, nil
 	}
 	return t, nil

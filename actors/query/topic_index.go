@@ -52,7 +52,7 @@ func (p *Projection) eachSpacePost(space string, list byte, before *place, visit
 	if len(start) < listStartPosts {
 		return nil
 	}
-	return p.eachStoredPost(within(space, []byte{list}), before, visit)
+	return p.eachStoredPost(keyInSpace(space, []byte{list}), before, visit)
 }
 
 func (p *Projection) listStartOf(space string, list byte) ([]feedEntry, error) {
@@ -74,7 +74,7 @@ func (p *Projection) listStartOf(space string, list byte) ([]feedEntry, error) {
 	}
 
 	var entries []feedEntry
-	err := p.eachStoredPost(within(space, []byte{list}), nil, func(e *feedEntry) bool {
+	err := p.eachStoredPost(keyInSpace(space, []byte{list}), nil, func(e *feedEntry) bool {
 		entries = append(entries, *e)
 		return len(entries) < listStartPosts
 	})
@@ -102,7 +102,7 @@ func (t *spaceTopics) remove(post domain.ID) {
 	t.pins = slices.DeleteFunc(t.pins, func(e feedEntry) bool { return e.at.id == post })
 }
 
-// update takes in a committed post.
+// update applies a committed post.
 func (t *spaceTopics) update(post *domain.Post) {
 	t.remove(post.ID)
 	t.newest = max(t.newest, post.CreatedAt.UnixMilli())

@@ -20,7 +20,7 @@ func (p *Projection) Topics(_ context.Context, s domain.Scope, pg domain.Page) (
 
 func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.TopicPage, err error) {
 	limit := p.pager(pg).limit
-	m := topicMerge{p: p, scope: s, window: &p.window, found: newest{most: limit + 1}, horizon: place{ms: never},
+	m := topicMerge{p: p, scope: s, window: &p.window, found: newestPlaces{most: limit + 1}, horizon: place{ms: never},
 		viewers: map[domain.ID]domain.Viewer{}, pinned: map[domain.ID]bool{}, tag: pg.Tag}
 	list := byte(listTopics)
 	if pg.Active && pg.Tag == "" {
@@ -38,9 +38,9 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 
 	places := slices.DeleteFunc(m.found.places, m.horizon.newer)
 	if len(places) > limit {
-		places, page.Next = places[:limit], next(list, places[limit-1])
+		places, page.Next = places[:limit], formatAfter(list, places[limit-1])
 	} else if m.horizon.ms != never {
-		page.Next = next(list, m.horizon)
+		page.Next = formatAfter(list, m.horizon)
 	}
 
 	page.Topics, err = p.readTopics(s.Viewer, places, m.viewers)
@@ -57,7 +57,7 @@ type topicMerge struct {
 	before *place  // the cursor
 	tag    string  // selects the lists of a tag, which no pins lead
 
-	found   newest
+	found   newestPlaces
 	viewers map[domain.ID]domain.Viewer // for each post found: who the viewer is in its space
 	pinned  map[domain.ID]bool          // posts that lead the list, and are left out of its remainder
 	// horizon is where the scan of a space gave up after too many hidden posts. The page must end there.
@@ -111,7 +111,7 @@ func (m *topicMerge) candidates() (spaces spaceHeap, pins []visiblePin) {
 				pin.at.id = thread.Root
 				pin.visible = !thread.Removed
 			}
-			if v := viewerIn(m.scope, space); pin.seen(v) {
+			if v := viewerIn(m.scope, space); pin.visibleTo(v) {
 				pins = append(pins, visiblePin{pin.at, v})
 			}
 		}
@@ -146,7 +146,7 @@ func (m *topicMerge) scan(space domain.SpaceAccess) error {
 		case !m.found.takes(e.at) || m.horizon.newer(e.at):
 			return false
 		case m.pinned[e.at.id]:
-		case e.seen(v):
+		case e.visibleTo(v):
 			m.add(e.at, v)
 		case skipped == m.p.limits.scan:
 			m.horizon = e.at

@@ -92,7 +92,7 @@ func (u *unreadCounter) marker(post domain.ID) marker {
 func (u *unreadCounter) unreadOn(post domain.ID, m marker) iter.Seq[place] {
 	return func(yield func(place) bool) {
 		it := u.published
-		it.SetBounds(answeredKey(post, place{ms: m.upTo + 1}), after(idKey(kindAnswered, post)))
+		it.SetBounds(answeredKey(post, place{ms: m.upTo + 1}), prefixEnd(idKey(kindAnswered, post)))
 		for ok := it.First(); ok; ok = it.Next() {
 			if at := lastPlace(it.Key()); readID(it.Value()) != u.user && !m.covers(at) && !yield(at) {
 				return

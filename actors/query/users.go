@@ -6,7 +6,7 @@ import (
 	"ticketing/domain"
 )
 
-// User returns an account as query knows it; NotFound if it does not yet.
+// User returns an account, or NotFound if the account has not reached the read model yet.
 func (p *Projection) User(ctx context.Context, id domain.ID) (domain.User, error) {
 	const op = "query.User"
 	var u domain.User

@@ -6,8 +6,8 @@ import (
 	"ticketing/domain"
 )
 
-// feed is what is known of a source.
-type feed struct {
+// sourceState holds a source's cursor and the callers that wait for it to advance.
+type sourceState struct {
 	cursor  Cursor
 	known   bool // a cursor was committed
 	waiting map[*waiter]struct{}
@@ -18,8 +18,8 @@ type waiter struct {
 	done chan struct{}
 }
 
-// reached reports whether a log applied up to c holds what was committed at p. A position of an older epoch belongs to
-// a log that is no more; a position without an epoch means any.
+// reached reports whether a log that is applied up to c includes position p. A position from an older epoch counts as
+// reached, because its log no longer exists. Epoch 0 in p matches any epoch.
 func (c Cursor) reached(p Cursor) bool {
 	if p.Epoch != 0 && c.Epoch != p.Epoch {
 		return c.Epoch > p.Epoch
@@ -27,8 +27,8 @@ func (c Cursor) reached(p Cursor) bool {
 	return c.Seq >= p.Seq
 }
 
-// wake ends the waits that the cursor has reached. held: mu
-func (f *feed) wake() {
+// wake releases the waiters whose positions the cursor has reached. The caller holds Projection.mu.
+func (f *sourceState) wake() {
 	for w := range f.waiting {
 		if f.cursor.reached(w.at) {
 			close(w.done)
@@ -37,8 +37,8 @@ func (f *feed) wake() {
 	}
 }
 
-// Wait returns when this node has applied the position, or Unavailable when ctx ends or the projection is closed
-// before. Nobody waits for a position without a number: clients have it of what changed nothing.
+// Wait blocks until this node has applied the position. It returns Unavailable if ctx ends or the projection is closed
+// first. It returns immediately for sequence number 0, which clients receive for commands that changed nothing.
 func (p *Projection) Wait(ctx context.Context, pos domain.Position) error {
 	if pos.Seq == 0 {
 		return nil
@@ -46,8 +46,8 @@ func (p *Projection) Wait(ctx context.Context, pos domain.Position) error {
 	return p.WaitFor(ctx, Source{pos.Service, pos.Shard}, Cursor{pos.Epoch, pos.Seq})
 }
 
-// WaitShown returns when this node shows all that watchers on any node had been told at a [domain.Changes].At, or
-// Unavailable as Wait does; at once if other sources had begun there than here.
+// WaitShown blocks until this node has applied all changes up to a [domain.Changes].At token from any node. It fails
+// like Wait, and returns Unavailable immediately if the token covers a different set of sources.
 func (p *Projection) WaitShown(ctx context.Context, at string) error {
 	sum, told, err := parseResume(at)
 	if err != nil {
@@ -55,9 +55,9 @@ func (p *Projection) WaitShown(ctx context.Context, at string) error {
 	}
 
 	p.mu.RLock()
-	sources := p.begun(nil)
+	sources := p.knownSources(nil)
 	p.mu.RUnlock()
-	if sum != sumOf(sources) || len(told) != len(sources) {
+	if sum != hashSources(sources) || len(told) != len(sources) {
 		return errNotShown(nil)
 	}
 
@@ -74,8 +74,8 @@ func errNotShown(why error) error {
 		Op: "query.Wait", Err: why}
 }
 
-// WaitFor returns when a source has begun and is applied up to a cursor, or Unavailable as Wait does. A source whose
-// log is empty may have a state, as after a restore, which the projection lacks until the source has begun.
+// WaitFor blocks until a source is bootstrapped and applied up to a cursor. It fails like Wait. The bootstrap matters
+// even if the log is empty, because the source may still have state, for example after a restore.
 func (p *Projection) WaitFor(ctx context.Context, s Source, at Cursor) error {
 	p.mu.Lock()
 	if p.closed {
@@ -83,7 +83,7 @@ func (p *Projection) WaitFor(ctx context.Context, s Source, at Cursor) error {
 		return errClosed()
 	}
 
-	f := p.feedOf(s)
+	f := p.stateOfSource(s)
 	if f.known && f.cursor.reached(at) {
 		p.mu.Unlock()
 		return nil
@@ -98,26 +98,26 @@ func (p *Projection) WaitFor(ctx context.Context, s Source, at Cursor) error {
 
 	select {
 	case <-w.done:
-		return p.alive()
+		return p.checkOpen()
 	case <-p.done:
 		return errClosed()
 	case <-ctx.Done():
 		p.mu.Lock()
 		delete(f.waiting, w)
-		if len(f.waiting) == 0 && !f.known && p.feeds[s] == f {
-			delete(p.feeds, s) // positions come from clients: keep nothing of a source that does not exist
+		if len(f.waiting) == 0 && !f.known && p.sources[s] == f {
+			delete(p.sources, s) // positions come from clients, so unknown sources must not accumulate
 		}
 		p.mu.Unlock()
 		return errNotShown(ctx.Err())
 	}
 }
 
-// feedOf finds or makes the record of a source. held: mu
-func (p *Projection) feedOf(s Source) *feed {
-	f := p.feeds[s]
+// stateOfSource returns the state of a source, and creates it if necessary. The caller holds mu.
+func (p *Projection) stateOfSource(s Source) *sourceState {
+	f := p.sources[s]
 	if f == nil {
-		f = &feed{}
-		p.feeds[s] = f
+		f = &sourceState{}
+		p.sources[s] = f
 	}
 	return f
 }

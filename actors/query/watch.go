@@ -8,22 +8,22 @@ import (
 	"ticketing/domain"
 )
 
-// maxChanges bounds the hints of one Changes: above, one hint stands for all of its kind.
+// maxChanges limits the individual hints in one domain.Changes. Beyond it, hints are collapsed by kind and space.
 const maxChanges = 256
 
 var resumeText = base64.RawURLEncoding.Strict()
 
-// watch is one watcher's place in the hub's ring.
+// A watch tracks one watcher's position in the hub's ring buffer.
 type watch struct {
 	p        *Projection
 	in       domain.Interest
-	next     uint64   // number of the next hint to look at
-	restarts uint64   // of the hub when the watch began or was reset
-	since    []uint64 // hints up to here were seen before; nil: next tells
+	next     uint64   // number of the next hint to read
+	restarts uint64   // hub.restarts when the watch started or was last reset
+	since    []uint64 // by source: the sequence number that a resumed watch has already seen; otherwise nil
 	reset    bool
 }
 
-// Watch follows changes from now on, or from where an earlier watch ended, on this node or another.
+// Watch subscribes to changes. If after is not empty, it resumes an earlier watch from this node or another.
 func (p *Projection) Watch(in domain.Interest, after string) (domain.Watch, error) {
 	sum, since, err := parseResume(after)
 	if err != nil {
@@ -37,7 +37,7 @@ func (p *Projection) Watch(in domain.Interest, after string) (domain.Watch, erro
 		return nil, errClosed()
 	}
 
-	h.begin(p)
+	h.startRecording(p)
 	h.watchers++
 	w := &watch{p: p, in: in, next: h.head, restarts: h.restarts}
 	if after != "" {
@@ -46,11 +46,11 @@ func (p *Projection) Watch(in domain.Interest, after string) (domain.Watch, erro
 	return w, nil
 }
 
-// resume goes back to the oldest hint that is remembered, if nothing after since was forgotten; else it
-// begins with a reset. held: h.mu
+// resume rewinds to the oldest buffered hint if the buffer contains everything after since. Otherwise the watch starts
+// with a reset. The caller holds h.mu.
 func (w *watch) resume(h *hub, sum uint32, since []Cursor) {
 	w.reset = true
-	if sum != sumOf(h.sources) || len(since) != len(h.at) {
+	if sum != hashSources(h.sources) || len(since) != len(h.at) {
 		return
 	}
 	seen := make([]uint64, len(since))
@@ -63,12 +63,12 @@ func (w *watch) resume(h *hub, sum uint32, since []Cursor) {
 	w.reset, w.since, w.next = false, seen, h.oldest()
 }
 
-// oldest is the number of the oldest hint remembered. held: mu
+// oldest returns the number of the oldest buffered hint. The caller holds mu.
 func (h *hub) oldest() uint64 {
-	if h.head-h.begun > ringHints {
+	if h.head-h.firstValid > ringHints {
 		return h.head - ringHints
 	}
-	return h.begun
+	return h.firstValid
 }
 
 // Close ends the watch.
@@ -85,7 +85,7 @@ func (w *watch) Close() {
 // Next waits for changes.
 func (w *watch) Next(ctx context.Context) (domain.Changes, error) {
 	for {
-		c, wake, err := w.look()
+		c, wake, err := w.poll()
 		if err != nil || c.Reset || len(c.Hints) > 0 {
 			return c, err
 		}
@@ -97,8 +97,8 @@ func (w *watch) Next(ctx context.Context) (domain.Changes, error) {
 	}
 }
 
-// look takes what there is by now.
-func (w *watch) look() (domain.Changes, <-chan struct{}, error) {
+// poll returns the pending changes without blocking, and a channel that is closed on the next change.
+func (w *watch) poll() (domain.Changes, <-chan struct{}, error) {
 	h := &w.p.hub
 	h.mu.RLock()
 	defer h.mu.RUnlock()
@@ -106,7 +106,7 @@ func (w *watch) look() (domain.Changes, <-chan struct{}, error) {
 		return domain.Changes{}, nil, errClosed()
 	}
 
-	c := domain.Changes{At: h.resume()}
+	c := domain.Changes{At: h.resumeToken()}
 	if w.reset || w.restarts != h.restarts || w.next < h.oldest() {
 		w.reset = false
 		w.restarts = h.restarts
@@ -151,14 +151,15 @@ func (w *watch) wants(n *hint) bool {
 	return n.user == v.ID && !v.ID.IsZero()
 }
 
-// A collector keeps the last of several hints about one thing, and forgets the things when they are too many.
+// A collector deduplicates hints, keeping the last one for each subject. Beyond maxChanges subjects, it collapses the
+// hints by kind and space.
 type collector struct {
 	list  []domain.Hint
-	where map[thing]int
+	where map[hintSubject]int
 	many  bool
 }
 
-type thing struct {
+type hintSubject struct {
 	kind  domain.HintKind
 	id    domain.ID
 	space string
@@ -166,9 +167,9 @@ type thing struct {
 
 func (l *collector) add(h domain.Hint) {
 	if l.many {
-		h = general(h)
+		h = collapseHint(h)
 	}
-	if i, ok := l.where[thing{h.Kind, h.ID, h.Space}]; ok {
+	if i, ok := l.where[hintSubject{h.Kind, h.ID, h.Space}]; ok {
 		l.list[i] = h
 		return
 	}
@@ -178,14 +179,14 @@ func (l *collector) add(h domain.Hint) {
 		return
 	}
 	if l.where == nil {
-		l.where = map[thing]int{}
+		l.where = map[hintSubject]int{}
 	}
-	l.where[thing{h.Kind, h.ID, h.Space}] = len(l.list)
+	l.where[hintSubject{h.Kind, h.ID, h.Space}] = len(l.list)
 	l.list = append(l.list, h)
 }
 
-// general is the hint that stands for all of its kind.
-func general(h domain.Hint) domain.Hint {
+// collapseHint removes the subject from a hint, so that the hint covers all changes of its kind in its space.
+func collapseHint(h domain.Hint) domain.Hint {
 	g := domain.Hint{Kind: h.Kind, Space: h.Space, Staff: h.Staff}
 	if h.Kind == domain.HintComment || h.Kind == domain.HintLike {
 		g.Post = h.Post // a watcher watches one post
@@ -201,8 +202,8 @@ func (l *collector) generalize() {
 	}
 }
 
-// sumOf tells sets of sources apart.
-func sumOf(sources []Source) uint32 {
+// hashSources returns a hash that identifies a sorted set of sources.
+func hashSources(sources []Source) uint32 {
 	var b []byte
 	for _, s := range sources {
 		b = append(b, sourceKey(0, s)...)
@@ -210,13 +211,13 @@ func sumOf(sources []Source) uint32 {
 	return uint32(domain.Hash64(b))
 }
 
-// resume writes up to where everything is recorded: the sum of the sources, and for each its epoch and sequence number.
-// held: mu, for reading at least
-func (h *hub) resume() string {
+// resumeToken encodes the hub's position: the hash of the sources, then the epoch and sequence number of each. The
+// caller holds mu, at least for reading.
+func (h *hub) resumeToken() string {
 	if t := h.text.Load(); t != nil {
 		return *t
 	}
-	b := binary.BigEndian.AppendUint32(nil, sumOf(h.sources))
+	b := binary.BigEndian.AppendUint32(nil, hashSources(h.sources))
 	for _, c := range h.at {
 		b = binary.AppendUvarint(binary.AppendUvarint(b, c.Epoch), c.Seq)
 	}
@@ -225,7 +226,7 @@ func (h *hub) resume() string {
 	return t
 }
 
-// parseResume reads what resume writes.
+// parseResume decodes a token from hub.resumeToken.
 func parseResume(text string) (sum uint32, at []Cursor, err error) {
 	if text == "" {
 		return 0, nil, nil

@@ -230,7 +230,7 @@ func TestResumeGarbage(t *testing.T) {
 	}
 	at := changes(t, watching(t, p, domain.Interest{}, "")).At
 	sum, cursors, err := parseResume(at)
-	if err != nil || sum != sumOf(p.hub.sources) || len(cursors) != 1 {
+	if err != nil || sum != hashSources(p.hub.sources) || len(cursors) != 1 {
 		t.Fatalf("%v %v", cursors, err)
 	}
 	for _, text := range []string{"AAAAAAAA", "AAAAAA"} { // another cluster's, or another time's

@@ -26,12 +26,12 @@ func (c Client) SyncBio(ctx context.Context, ticket domain.ID, u *domain.User) (
 func syncBio(tx *shard.Tx, c *syncBioCommand) (t domain.Ticket, err error) {
 	switch exists, current := tx.Get(key(c.Ticket), &t), c.Review.Ticket == c.Ticket; {
 	case !current && t.State == domain.TicketOpen && !t.Crisis(): // in a crisis, the author still needs a moderator
-		closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
+		closeObsolete(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 	case current && !exists && c.Review.Pending != "":
 		t = domain.Ticket{ID: c.Ticket, Kind: domain.TicketHeld, State: domain.TicketOpen, Item: domain.KindBio,
 			Author: c.Author.ID, Opener: c.Author.ID, Text: c.Review.Pending, CreatedAt: tx.At()}
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: c.Author, Text: t.Text})
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryNote, Text: c.Review.Reason})
+		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: c.Author, Text: t.Text})
+		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryNote, Text: c.Review.Reason})
 		if c.Review.Crisis {
 			setRank(tx, &t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseCrisis})
 		}

@@ -15,15 +15,15 @@ func byBulkAction(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done b
 		undoBulkAction(tx, e)
 	case d.Status == domain.Rejected:
 		for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport} {
-			if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev <= d.Rev {
+			if t, ok := findOpenTicket(tx, d.Author, kind, d.Subject); ok && t.Rev <= d.Rev {
 				tx.Put(recalledKey(e, kind), t.ID)
-				closeOpen(tx, &t, domain.OutcomeReject, "A bulk action removed the content.")
+				closeObsolete(tx, &t, domain.OutcomeReject, "A bulk action removed the content.")
 			}
 		}
 	}
 
-	_, held := openAbout(tx, d.Author, domain.TicketHeld, d.Subject)
-	_, reported := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	_, held := findOpenTicket(tx, d.Author, domain.TicketHeld, d.Subject)
+	_, reported := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
 	waiting := *d
 	waiting.Ticket = waiting.ID
 	return &waiting, d.Status != domain.Held || held || (reported && d.Reports > 0)
@@ -33,8 +33,8 @@ func undoBulkAction(tx *shard.Tx, e *domain.Moderated) {
 	const why = "The bulk action was undone."
 	d := &e.Decision
 	supersede := func(kind domain.TicketKind) {
-		if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
-			closeOpen(tx, &t, domain.OutcomeSuperseded, why)
+		if t, ok := findOpenTicket(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, why)
 		}
 	}
 	if d.Status == domain.Held {

@@ -30,7 +30,7 @@ func withdrawAppeals(tx *shard.Tx, author domain.ID) {
 			var t domain.Ticket
 			decode(&id)
 			if tx.Get(key(id), &t) && t.Author == author {
-				closeOpen(tx, &t, domain.OutcomeWithdrawn, accountDeletedText)
+				closeObsolete(tx, &t, domain.OutcomeWithdrawn, accountDeletedText)
 			}
 			return true
 		})
@@ -44,8 +44,8 @@ func withdrawAppeals(tx *shard.Tx, author domain.ID) {
 // earlier revision.
 func withdrawUnpublished(tx *shard.Tx, e *domain.Withdrawn) {
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal, domain.TicketReport} {
-		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok && (kind != domain.TicketReport || !e.EarlierShown) {
-			closeOpen(tx, &t, domain.OutcomeWithdrawn, accountDeletedText)
+		if t, ok := findOpenTicket(tx, e.Author, kind, e.Subject); ok && (kind != domain.TicketReport || !e.EarlierShown) {
+			closeObsolete(tx, &t, domain.OutcomeWithdrawn, accountDeletedText)
 		}
 	}
 	// An approval had no effect if it raced with the deletion, or if an earlier release had left the ticket open.
@@ -54,7 +54,7 @@ func withdrawUnpublished(tx *shard.Tx, e *domain.Withdrawn) {
 		(t.Kind != domain.TicketReport || !e.EarlierShown) {
 		t.Outcome = domain.OutcomeWithdrawn
 		t.DecidedBy = domain.ID{}
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryClosed, Text: accountDeletedText, Outcome: t.Outcome})
-		changed(tx, &t)
+		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryClosed, Text: accountDeletedText, Outcome: t.Outcome})
+		saveAndEmit(tx, &t)
 	}
 }

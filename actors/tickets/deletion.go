@@ -59,9 +59,9 @@ func eraseAccount(tx *shard.Tx, c *eraseAccountCommand) (done struct{}, err erro
 	own := t.Opener == c.Account && t.Kind != domain.TicketReport
 	aboutName := t.Author == c.Account && t.Kind == domain.TicketReport && t.Subject.IsZero()
 	if t.State == domain.TicketOpen && (own || aboutName) {
-		closeOpen(tx, &t, domain.OutcomeWithdrawn, "The account was deleted.")
+		closeObsolete(tx, &t, domain.OutcomeWithdrawn, "The account was deleted.")
 	} else if touched {
-		changed(tx, &t)
+		saveAndEmit(tx, &t)
 	}
 	return done, nil
 }
@@ -79,7 +79,7 @@ func removeRuleReasons(tx *shard.Tx, e *domain.Withdrawn) {
 				e.Text = ""
 			}
 		})
-		changed(tx, t)
+		saveAndEmit(tx, t)
 	})
 }
 

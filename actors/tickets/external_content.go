@@ -82,9 +82,9 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 		}
 	})
 	if deleted && t.State == domain.TicketOpen {
-		closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
+		closeObsolete(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 	} else {
-		changed(tx, &t)
+		saveAndEmit(tx, &t)
 	}
 }
 

@@ -78,7 +78,7 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	if to.Author.Slot() != n.ID.Slot() { // the URL has changed its meaning since the ID was chosen
 		to = domain.NoticeTarget{}
 	}
-	t, joined := openAbout(tx, to.Author, domain.TicketReport, to.Subject)
+	t, joined := findOpenTicket(tx, to.Author, domain.TicketReport, to.Subject)
 	joined = joined && to.Found && (!to.Subject.IsZero() || t.Author == to.Author)
 	if joined && t.Notices >= maxTicketNotices {
 		joined = false
@@ -119,7 +119,7 @@ func noticeTicket(tx *shard.Tx, n *domain.LegalNotice, to *domain.NoticeTarget, 
 		t.Outside = to.Outside
 		tx.Put(aboutKey(&t), t.ID)
 	}
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: text})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: text})
 	return t
 }
 
@@ -182,13 +182,13 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 		}
 		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text})
 		n.Version, n.ChangedAt = n.Version+1, tx.At()
-		defer changed(tx, &t) // which starts the email
+		defer saveAndEmit(tx, &t) // which starts the email
 	case domain.AnswerNotice:
 		if !n.CanAnswer() {
 			return done, errNoticeChanged()
 		}
 		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text, FromSender: true})
-		defer changed(tx, &t)
+		defer saveAndEmit(tx, &t)
 	case domain.AttachNotice:
 		n.MovedTo = c.MovedTo
 		eraseDetails(&n)
@@ -217,7 +217,7 @@ func (s *service) object(tx *shard.Tx, n *domain.LegalNotice, decided *domain.Ti
 // noticeLeft closes a ticket if its last notice was attached to other content, and nothing else asks for a review.
 func noticeLeft(tx *shard.Tx, t *domain.Ticket) {
 	if t.State == domain.TicketOpen && len(t.Reporters) == 0 && !t.Automatic && len(noticesOf(&tx.View, t.ID)) == 0 {
-		closeOpen(tx, t, domain.OutcomeSuperseded, "The notice was attached to other content.")
+		closeObsolete(tx, t, domain.OutcomeSuperseded, "The notice was attached to other content.")
 	}
 }
 

@@ -100,7 +100,7 @@ func correctNotices(tx *shard.Tx, e *domain.Moderated) {
 		announceNotice(tx, &n, disputed(&t))
 		if !touched[t.ID] {
 			touched[t.ID] = true
-			changed(tx, &t) // which starts the emails
+			saveAndEmit(tx, &t) // which starts the emails
 		}
 	}
 }

@@ -50,7 +50,7 @@ func (s *service) raise(tx *shard.Tx, t *domain.Ticket, r domain.TicketRank) boo
 // reportRank ranks one report. Content with an open held ticket is unpublished, whatever the caller knows.
 func reportRank(tx *shard.Tx, c *domain.OpenTicket) domain.TicketRank {
 	facts := c.Report
-	if held, ok := openAbout(tx, c.Author, domain.TicketHeld, c.Subject); ok && held.Rev <= c.Rev {
+	if held, ok := findOpenTicket(tx, c.Author, domain.TicketHeld, c.Subject); ok && held.Rev <= c.Rev {
 		facts.Unpublished = true
 	}
 	return facts.Rank(c.Policy.Severity, c.Text, tx.At())
@@ -125,9 +125,9 @@ func (s *service) rankByRules(tx *shard.Tx, d *domain.Decision) {
 		return
 	}
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport} {
-		t, ok := openAbout(tx, d.Author, kind, d.Subject)
+		t, ok := findOpenTicket(tx, d.Author, kind, d.Subject)
 		if ok && (kind == domain.TicketReport || t.Rev == d.Rev) && s.raise(tx, &t, r) {
-			changed(tx, &t)
+			saveAndEmit(tx, &t)
 		}
 	}
 }

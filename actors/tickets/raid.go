@@ -164,7 +164,7 @@ func newRaid(tx *shard.Tx, space string, r domain.Raid, example *domain.RaidCopy
 		Space: space, Raid: &r}
 	// Unlike other held tickets, a raid either has taken published content down, or leaves suspect content up.
 	setRank(tx, &t, domain.TicketRank{Priority: domain.PriorityNormal})
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
 	return t
 }
 
@@ -209,7 +209,7 @@ func addCopies(tx *shard.Tx, t *domain.Ticket, copies []domain.RaidCopy) {
 	}
 	t.Raid.Copies += uint32(len(copies))
 	if t.Moved > 0 {
-		changed(tx, t)
+		saveAndEmit(tx, t)
 		return
 	}
 	put(tx, t)
@@ -222,8 +222,8 @@ func mergeIntoRaid(tx *shard.Tx, d *domain.Decision) {
 		return
 	}
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketReport} {
-		if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev && len(t.Reporters) == 0 {
-			closeOpen(tx, &t, domain.OutcomeSuperseded, "It is now reviewed as part of a raid.")
+		if t, ok := findOpenTicket(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev && len(t.Reporters) == 0 {
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "It is now reviewed as part of a raid.")
 		}
 	}
 }
@@ -297,8 +297,8 @@ func removeCopy(tx *shard.Tx, t *domain.Ticket, c *domain.RaidCopy) {
 		}
 	}
 	if t.Raid.Copies == 0 && t.State == domain.TicketOpen {
-		closeOpen(tx, t, domain.OutcomeWithdrawn, noCopiesLeft)
+		closeObsolete(tx, t, domain.OutcomeWithdrawn, noCopiesLeft)
 	} else {
-		changed(tx, t)
+		saveAndEmit(tx, t)
 	}
 }

@@ -27,12 +27,12 @@ func recalled(tx *shard.Tx, e *domain.Moderated) (done bool) {
 	}
 
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal} {
-		if t, ok := openAbout(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
+		if t, ok := findOpenTicket(tx, d.Author, kind, d.Subject); ok && t.Rev == d.Rev {
 			if d.Status == domain.Held { // the open ticket already leads to a review
 				return true
 			}
 			tx.Put(recalledKey(e, kind), t.ID)
-			closeOpen(tx, &t, domain.OutcomeSuperseded, "The rule was recalled, so the content was published.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "The rule was recalled, so the content was published.")
 		}
 	}
 	return d.Status != domain.Held
@@ -41,12 +41,12 @@ func recalled(tx *shard.Tx, e *domain.Moderated) (done bool) {
 func undoRecall(tx *shard.Tx, e *domain.Moderated) (done bool) {
 	const why = "The recall was undone."
 	d := &e.Decision
-	if t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok && t.Automatic && t.Rev == d.Rev &&
+	if t, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); ok && t.Automatic && t.Rev == d.Rev &&
 		len(t.Reporters) == 0 && t.Notices == 0 {
-		closeOpen(tx, &t, domain.OutcomeSuperseded, why)
+		closeObsolete(tx, &t, domain.OutcomeSuperseded, why)
 	}
-	if t, ok := openAbout(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev == d.Rev {
-		closeOpen(tx, &t, domain.OutcomeSuperseded, why)
+	if t, ok := findOpenTicket(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev == d.Rev {
+		closeObsolete(tx, &t, domain.OutcomeSuperseded, why)
 	}
 	reopenRecalled(tx, recalledKey(e, domain.TicketAppeal), why)
 	return reopenRecalled(tx, recalledKey(e, domain.TicketHeld), why) || d.Status != domain.Held
@@ -72,7 +72,7 @@ func reopen(tx *shard.Tx, id domain.ID, why string) bool {
 	t.Outcome = ""
 	t.ClosedAt = time.Time{}
 	tx.Put(aboutKey(&t), t.ID)
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, Text: why})
-	changed(tx, &t)
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, Text: why})
+	saveAndEmit(tx, &t)
 	return true
 }

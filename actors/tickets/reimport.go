@@ -12,8 +12,8 @@ func decidedBeforeImport(tx *shard.Tx, e *domain.Moderated) bool {
 	if !e.Imported || d.Status == domain.Held {
 		return false
 	}
-	if t, ok := openAbout(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev <= d.Rev {
-		closeOpen(tx, &t, domain.OutcomeSuperseded, "It was decided on the server that it was imported from.")
+	if t, ok := findOpenTicket(tx, d.Author, domain.TicketHeld, d.Subject); ok && t.Rev <= d.Rev {
+		closeObsolete(tx, &t, domain.OutcomeSuperseded, "It was decided on the server that it was imported from.")
 	}
 	return true
 }

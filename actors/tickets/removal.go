@@ -20,29 +20,30 @@ func removed(tx *shard.Tx, e *domain.Moderated) {
 			outcome = domain.OutcomeApprove
 		}
 	}
-	if report, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject); ok && (!d.Caller || report.Rev <= d.Rev) {
-		closeOpen(tx, &report, outcome, why)
+	if report, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); ok && (!d.Caller || report.Rev <= d.Rev) {
+		closeObsolete(tx, &report, outcome, why)
 	}
 	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: outcome,
 		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
 		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy,
 		Outside: e.Text, Caller: d.Caller}
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t})
 }
 
-// restore takes a removal back. Nobody had asked for it, so nothing is left to decide.
-func restore(tx *shard.Tx, t *domain.Ticket, by domain.Principal) domain.TicketChange {
+// undoRemoval undoes a moderator's direct removal. The ticket stays closed, because no report or appeal awaits a
+// decision.
+func undoRemoval(tx *shard.Tx, t *domain.Ticket, by domain.Principal) domain.TicketChange {
 	t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.OutcomeWithdrawn, "", tx.At(), domain.ID{}
 	t.DecidedPolicy = domain.PolicyRef{}
-	record(tx, t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(by), Staff: true})
+	appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(by), Staff: true})
 	put(tx, t)
 	tx.Emit(&domain.TicketDecided{Ticket: *t})
 	return domain.TicketChange{Ticket: *t}
 }
 
-// restored reports whether a decision counts again because a removal was taken back.
+// restored reports whether a decision is back in effect because a removal was undone.
 func restored(tx *shard.Tx, d *domain.Decision) bool {
 	var t domain.Ticket
 	return tx.Get(key(d.Ticket), &t) && t.Removal() && t.State == domain.TicketClosed

@@ -11,9 +11,9 @@ func outsideKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableOutside, author, subject[:]), rev)
 }
 
-// expire takes a text of another system out of the tickets about it, with its author's name and words. What moderators
-// did stays. A ticket that is still open has nothing left to decide.
-func expire(tx *shard.Tx, e *domain.Withdrawn) {
+// eraseExternalContent erases external content from its tickets, together with the author's name and appeal text.
+// Moderators' actions are kept. Open tickets are closed as withdrawn.
+func eraseExternalContent(tx *shard.Tx, e *domain.Withdrawn) {
 	tx.Scan(outsideKey(e.Author, e.Subject, e.Rev), func(k shard.Key, decode func(any)) bool {
 		var id domain.ID
 		var t domain.Ticket
@@ -31,9 +31,9 @@ func expire(tx *shard.Tx, e *domain.Withdrawn) {
 			tx.Put(entryKey(id, 1), &first)
 		}
 		if t.State == domain.TicketOpen {
-			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
+			closeObsolete(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 		} else {
-			changed(tx, &t)
+			saveAndEmit(tx, &t)
 		}
 		return true
 	})

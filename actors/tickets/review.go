@@ -32,7 +32,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		return
 	}
 
-	older, open := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	older, open := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
 	if open && (older.Outside == nil || older.Rev >= d.Rev) {
 		addNote(tx, &older, text)
 		return
@@ -44,7 +44,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	rankDecision(tx, &t, d)
 	if open { // a ticket about external content shows only its own revision
 		passNotices(tx, &older, &t)
-		closeOpen(tx, &older, domain.OutcomeSuperseded, "A newer version took its place.")
+		closeObsolete(tx, &older, domain.OutcomeSuperseded, "A newer version took its place.")
 	}
 	openAutomatically(tx, &t)
 }
@@ -55,7 +55,7 @@ func followUpCrisis(tx *shard.Tx, closed *domain.Ticket, rev uint32, text string
 	if !closed.Crisis() || closed.Outside != nil || closed.Text == crisisDeletedText {
 		return
 	}
-	t, open := openAbout(tx, closed.Author, domain.TicketReport, closed.Subject)
+	t, open := findOpenTicket(tx, closed.Author, domain.TicketReport, closed.Subject)
 	if !open {
 		t = domain.Ticket{ID: domain.NewID(closed.Author.Slot(), tx.At(), domain.Hash64([]byte("crisis"), closed.ID[:])),
 			Kind: domain.TicketReport, Automatic: true, Item: closed.Item, Subject: closed.Subject, Rev: rev,
@@ -63,7 +63,7 @@ func followUpCrisis(tx *shard.Tx, closed *domain.Ticket, rev uint32, text string
 		openAutomatically(tx, &t)
 	} else if !t.Crisis() {
 		t.Ranked = closed.Ranked
-		changed(tx, &t)
+		saveAndEmit(tx, &t)
 	}
 }
 
@@ -73,7 +73,7 @@ func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
 	if d.Reports == 0 || d.Status != domain.Held || !d.Late() {
 		return false
 	}
-	t, ok := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	t, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
 	if !ok || t.Rev != d.Rev {
 		return false
 	}
@@ -89,7 +89,7 @@ func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
 func openAutomatically(tx *shard.Tx, t *domain.Ticket) {
 	t.State, t.CreatedAt = domain.TicketOpen, tx.At()
 	tx.Put(aboutKey(t), t.ID)
-	record(tx, t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
+	appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
 	put(tx, t)
 	tx.Emit(&domain.TicketOpened{Ticket: *t})
 }
@@ -98,7 +98,7 @@ func openAutomatically(tx *shard.Tx, t *domain.Ticket) {
 func addNote(tx *shard.Tx, t *domain.Ticket, text string) {
 	if t.Notes < domain.MaxTicketNotes {
 		t.Notes++
-		record(tx, t, domain.TicketEntry{Kind: domain.EntryNote, Text: text})
-		changed(tx, t)
+		appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryNote, Text: text})
+		saveAndEmit(tx, t)
 	}
 }

@@ -8,17 +8,16 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// ruleTickets is the slot in which the tickets about rules live: control has no slots, and events of it are routed to
-// the first.
+// ruleTickets is the slot of tickets about rules. Control events have no slot of their own and are routed to slot 0.
 const ruleTickets domain.Slot = 0
 
-// aboutRule stands for a rule where other tickets have their subject.
-func aboutRule(rule string) domain.ID {
+// ruleSubject returns the synthetic subject ID for tickets about a rule.
+func ruleSubject(rule string) domain.ID {
 	return domain.NewID(ruleTickets, domain.ID{}.Time(), domain.Hash64([]byte("rule"), []byte(rule)))
 }
 
-// pluginChanged opens a ticket for operators when a version is put into quarantine, or given up with one configuration.
-// While one about the rule is open, it joins that.
+// pluginChanged opens a ticket for operators when a version is quarantined or one of its configurations is abandoned.
+// If the rule already has an open ticket, the report is added to it.
 func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, e *domain.PluginChanged) error {
 	c := &e.Change
 	var text string
@@ -58,15 +57,15 @@ func learningChanged(tx *shard.Tx, ev *domain.Event, e *domain.LearningChanged) 
 	if e.Text != "" {
 		reportRule(tx, ev, &domain.Ticket{Rule: e.TicketRule(), Text: e.Text, Space: e.Space, Automatic: true},
 			"learning")
-	} else if open, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(e.TicketRule())); ok {
-		closeOpen(tx, &open, domain.OutcomeAnswered, "")
+	} else if open, ok := findOpenTicket(tx, domain.ID{}, domain.TicketRule, ruleSubject(e.TicketRule())); ok {
+		closeObsolete(tx, &open, domain.OutcomeAnswered, "")
 	}
 	return nil
 }
 
 // reportRule opens t, or adds its text to the open ticket about the same rule.
 func reportRule(tx *shard.Tx, ev *domain.Event, t *domain.Ticket, cause string) {
-	if open, ok := openAbout(tx, domain.ID{}, domain.TicketRule, aboutRule(t.Rule)); ok {
+	if open, ok := findOpenTicket(tx, domain.ID{}, domain.TicketRule, ruleSubject(t.Rule)); ok {
 		addNote(tx, &open, t.Text)
 		return
 	}

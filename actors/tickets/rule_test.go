@@ -27,7 +27,7 @@ func (d *desk) stepped(c domain.VersionChange) {
 func (d *desk) aboutRule(rule string) (id domain.ID) {
 	d.t.Helper()
 	err := d.actors[Name].Read(func(v *shard.View) error {
-		v.Get(openKey(domain.ID{}, domain.TicketRule, aboutRule(rule)), &id)
+		v.Get(openKey(domain.ID{}, domain.TicketRule, ruleSubject(rule)), &id)
 		return nil
 	})
 	if err != nil {

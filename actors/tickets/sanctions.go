@@ -58,7 +58,7 @@ func closeForBan(tx *shard.Tx, ban *domain.Sanction) (more bool) {
 			outcome = domain.OutcomeSuperseded
 		}
 		tx.Put(shard.KeyOf(tableBanned, t.Author, t.Subject[:], t.ID[:]), ban.ID)
-		closeOpen(tx, t, outcome, "The author was banned, and their content was removed.")
+		closeObsolete(tx, t, outcome, "The author was banned, and their content was removed.")
 	}
 	return len(found) == banBatch
 }
@@ -101,8 +101,8 @@ func byBan(tx *shard.Tx, e *domain.Moderated) (d *domain.Decision, done bool) {
 		return d, true
 	}
 	reopenAfterBan(tx, shard.KeyOf(tableBanned, d.Author, d.Subject[:]), d.Ticket)
-	_, held := openAbout(tx, d.Author, domain.TicketHeld, d.Subject)
-	_, reported := openAbout(tx, d.Author, domain.TicketReport, d.Subject)
+	_, held := findOpenTicket(tx, d.Author, domain.TicketHeld, d.Subject)
+	_, reported := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
 	again := *d
 	again.Ticket = again.ID
 	return &again, d.Status != domain.Held || held || (reported && d.Reports > 0)

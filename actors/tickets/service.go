@@ -14,7 +14,7 @@ import (
 // Name is the service's name.
 const Name = "tickets"
 
-// New returns what the service answers and listens to. raids is the node's raid detector.
+// New returns the specification of the tickets service. raids is the node's raid detector.
 func New(raids *raid.Detector) shard.Spec {
 	s := &service{raids: raids}
 	return shard.Spec{
@@ -62,26 +62,27 @@ func New(raids *raid.Detector) shard.Spec {
 				domain.EvErasureBarrier: shard.PassBarrier,
 			},
 		}, {
-			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor, // nobody's: the first slot
+			// These events have no author, so they go to slot 0.
+			Producer: domain.ServiceControl, Shards: 1, Route: shard.ByAuthor,
 			On: map[domain.EventType]shard.EventHandler{
 				domain.EvPluginChanged:   shard.On(s.pluginChanged),
 				domain.EvLearningChanged: shard.On(learningChanged),
 				domain.EvTrialStarted:    shard.On(trialStarted),
 			},
 		}},
-		Tidy:   s.tidy,
+		Tidy:   s.cleanup,
 		Export: export,
 		Eraser: eraser(),
 	}
 }
 
-// Tables of the state.
+// The service's tables.
 const (
 	tableTicket  = 't' // ticket id → Ticket
 	tableOpen    = 'o' // slot, ticket kind(1), subject id → id of the open ticket about the subject
 	tableEntry   = 'e' // ticket id, number(4) → TicketEntry
 	tableAppeal  = 'a' // author id, subject id, revision(4), and after the first appeal its id → id of the appeal
-	tableOutside = 'x' // author id, subject id, revision(4), ticket id → id of a ticket that has another system's text
+	tableOutside = 'x' // author id, subject id, revision(4), ticket id → id of a ticket with external content
 )
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tableTicket, id) }
@@ -90,7 +91,7 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 	return shard.KeyAt(tableOpen, author.Slot(), []byte{byte(kind)}, subject[:])
 }
 
-// aboutKey is where an open ticket is found by what it is about; nil if it has no such index entry.
+// aboutKey returns the key that indexes an open ticket by its subject, or nil if it has no such entry.
 func aboutKey(t *domain.Ticket) shard.Key {
 	switch {
 	case t.Kind == domain.TicketSupport, t.Raid != nil, !t.Sanction.IsZero(), t.Unattached:
@@ -98,7 +99,7 @@ func aboutKey(t *domain.Ticket) shard.Key {
 	case t.Item.OfAccount(): // it has no subject, but a ban must find it
 		return openKey(t.Author, t.Kind, t.ID)
 	case t.Kind == domain.TicketRule:
-		return openKey(domain.ID{}, t.Kind, aboutRule(t.Rule))
+		return openKey(domain.ID{}, t.Kind, ruleSubject(t.Rule))
 	}
 	return openKey(t.Author, t.Kind, t.Subject)
 }
@@ -111,7 +112,7 @@ func appealKey(author, subject domain.ID, rev uint32) shard.Key {
 	return binary.BigEndian.AppendUint32(shard.KeyOf(tableAppeal, author, subject[:]), rev)
 }
 
-// export emits every ticket as it is, for projections that begin from nothing.
+// export emits all tickets, sanctions and author links, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableSanction {

@@ -22,7 +22,7 @@ func openSignUp(tx *shard.Tx, c *domain.OpenTicket) (t domain.Ticket, err error)
 	}
 	t = domain.Ticket{ID: c.ID, Kind: domain.TicketHeld, State: domain.TicketOpen, Item: domain.KindSignUp,
 		Author: c.By.ID, Opener: c.By.ID, Text: c.Text, CreatedAt: tx.At()}
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: t.Text})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: t.Text})
 	put(tx, &t)
 	tx.Put(aboutKey(&t), t.ID)
 	tx.Emit(&domain.TicketOpened{Ticket: t})

@@ -18,10 +18,10 @@ type byID struct {
 	ID domain.ID `cbor:"1,keyasint"`
 }
 
-// maxReporters bounds how many reporters a ticket names; later reports of the same item join without a name.
+// maxReporters limits the reporters that a ticket lists. Further reports join the ticket without being listed.
 const maxReporters = 100
 
-// open takes a report, an appeal, or a call for help.
+// open opens a ticket for a report, an appeal or a support request.
 func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange, error) {
 	const op = "tickets.open"
 	if err := domain.CheckTicketText("text", c.Text); err != nil {
@@ -37,7 +37,7 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 			keepReportedVersion(tx, &joined, c.Reported)
 			return domain.TicketChange{Ticket: joined}, nil
 		}
-		about(tx, &t, c)
+		setSubject(tx, &t, c)
 		keepReportedVersion(tx, &t, c.Reported)
 		t.Reporters = []domain.ID{c.By.ID}
 		s.rankFirstReport(tx, &t, c)
@@ -49,14 +49,14 @@ func (s *service) open(tx *shard.Tx, c *domain.OpenTicket) (domain.TicketChange,
 		return domain.TicketChange{}, domain.InvalidField("kind", "The ticket kind must be report, appeal or support.")
 	}
 
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: c.Text})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, By: author(c.By), Text: c.Text})
 	put(tx, &t)
 	tx.Emit(&domain.TicketOpened{Ticket: t})
 	return domain.TicketChange{Ticket: t}, nil
 }
 
-// about sets the item that a ticket is about, and makes the ticket the open one of its kind about it.
-func about(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
+// setSubject sets the item that a ticket is about, and indexes the ticket as the item's open ticket of its kind.
+func setSubject(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) {
 	t.Item = c.Item
 	t.Subject = c.Subject
 	t.Rev = c.Rev
@@ -87,8 +87,8 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 	if tx.Has(once) {
 		once = append(once, t.ID[:]...)
 	}
-	if older, ok := openAbout(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
-		closeOpen(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
+	if older, ok := findOpenTicket(tx, c.Author, domain.TicketAppeal, c.Subject); ok {
+		closeObsolete(tx, &older, domain.OutcomeSuperseded, "The author has appealed about a newer version.")
 	}
 	// The origin is no ticket in this slot if it is a raid, a ban or a bulk action.
 	t.Origin = c.Origin
@@ -96,7 +96,7 @@ func appeal(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) error {
 		t.OriginBy = c.OriginBy
 	}
 	tx.Put(once, t.ID)
-	about(tx, t, c)
+	setSubject(tx, t, c)
 	return nil
 }
 
@@ -114,7 +114,7 @@ func anyAppeal(tx *shard.Tx, prefix shard.Key, match func(*domain.Ticket) bool) 
 
 // join adds a report to the open ticket about the same item, if there is one.
 func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool) {
-	t, ok := openAbout(tx, c.Author, c.Kind, c.Subject)
+	t, ok := findOpenTicket(tx, c.Author, c.Kind, c.Subject)
 	if !ok || slices.Contains(t.Reporters, c.By.ID) {
 		return t, ok
 	}
@@ -122,21 +122,21 @@ func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool)
 	if hasRoomFor(tx, &t, c) {
 		s.countReporter(tx, &t, c)
 		t.Reporters = append(t.Reporters, c.By.ID)
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})
+		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})
 	}
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t, Reported: true})
 	return t, true
 }
 
-// openAbout finds the open ticket of a kind about an item.
-func openAbout(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) (t domain.Ticket, ok bool) {
+// findOpenTicket finds the open ticket of a kind about an item.
+func findOpenTicket(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) (t domain.Ticket, ok bool) {
 	var id domain.ID
 	ok = tx.Get(openKey(author, kind, subject), &id) && tx.Get(key(id), &t) && t.State == domain.TicketOpen
 	return t, ok
 }
 
-// find finds a ticket for a moderator.
+// find returns a ticket after checking that the caller may handle it. what names the action in the error message.
 func find(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (t domain.Ticket, err error) {
 	if !by.Roles.Moderates() {
 		return t, domain.Errorf(domain.Forbidden, "Only a moderator can %s a ticket.", what)
@@ -147,8 +147,8 @@ func find(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (t domai
 	return t, t.CheckHandler(by)
 }
 
-// load finds a ticket that a moderator wants to change: open, and not claimed by somebody else.
-func load(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (domain.Ticket, error) {
+// findForUpdate is like find, but also requires that the ticket is open and not claimed by another moderator.
+func findForUpdate(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (domain.Ticket, error) {
 	t, err := find(tx, id, by, what)
 	if err != nil {
 		return t, err
@@ -162,9 +162,10 @@ func load(tx *shard.Tx, id domain.ID, by domain.Principal, what string) (domain.
 	return t, nil
 }
 
-// decide closes a ticket as a moderator says. What it says about an item travels to moderation.
+// decide closes a ticket with a moderator's decision. The moderation service applies the decision to the item when it
+// receives TicketDecided.
 func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketChange, error) {
-	t, err := load(tx, c.ID, c.By, "decide")
+	t, err := findForUpdate(tx, c.ID, c.By, "decide")
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
@@ -201,15 +202,15 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if c.Outcome == domain.OutcomeReject {
 		t.DecidedPolicy = c.Policy
 	}
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
-	end(tx, &t, c.Outcome)
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
+	markClosed(tx, &t, c.Outcome)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
 	s.raidDecided(tx, &t)
 	return domain.TicketChange{Ticket: t}, nil
 }
 
-// end closes a ticket.
-func end(tx *shard.Tx, t *domain.Ticket, outcome string) {
+// markClosed stores a ticket as closed. The caller emits the event.
+func markClosed(tx *shard.Tx, t *domain.Ticket, outcome string) {
 	t.State, t.Outcome, t.ClosedAt = domain.TicketClosed, outcome, tx.At()
 	unclaim(t)
 	put(tx, t)
@@ -218,10 +219,10 @@ func end(tx *shard.Tx, t *domain.Ticket, outcome string) {
 	}
 }
 
-// closeOpen closes a ticket that has nothing left to decide.
-func closeOpen(tx *shard.Tx, t *domain.Ticket, outcome, why string) {
-	record(tx, t, domain.TicketEntry{Kind: domain.EntryClosed, Text: why, Outcome: outcome})
-	end(tx, t, outcome)
+// closeObsolete closes a ticket that no longer needs a decision.
+func closeObsolete(tx *shard.Tx, t *domain.Ticket, outcome, why string) {
+	appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryClosed, Text: why, Outcome: outcome})
+	markClosed(tx, t, outcome)
 	tx.Emit(&domain.TicketChanged{Ticket: *t})
 }
 
@@ -240,8 +241,8 @@ func put(tx *shard.Tx, t *domain.Ticket) {
 	tx.Put(key(t.ID), t)
 }
 
-// moderated opens a ticket for what is held, and closes those about what a decision has overtaken. Only then is
-// anything read: nearly all decisions are about a first revision, which no ticket can be about yet.
+// moderated opens a ticket for held content, and closes the tickets that a decision supersedes. It avoids looking up
+// tickets where it can: nearly all decisions are about a first revision, which cannot have a ticket yet.
 func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) error {
 	if decidedBeforeImport(tx, e) {
 		return nil
@@ -261,14 +262,14 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 
 	mergeIntoRaid(tx, d)
 	waits := d.Status == domain.Held && (d.Ticket.IsZero() || d.Late() || restored(tx, d))
-	human := !d.Ticket.IsZero() && !waits // somebody decided, or took that back
+	human := !d.Ticket.IsZero() && !waits // a moderator made or undid a decision
 	stays := false
 	// External content may count its revisions from 0.
 	edit := d.Rev > 1 || (d.Rev == 1 && d.Kind == domain.KindText)
 	first := e.First && tx.InOrder() // the item has no held ticket yet
-	// most decisions are none of these, and find nothing to close
+	// Most decisions cannot supersede a ticket, and skip the lookup.
 	if !first && (human || edit || d.Status == domain.Held) {
-		stays = overtaken(tx, d, human)
+		stays = closeSuperseded(tx, d, human)
 	}
 	if e.Removal != nil {
 		removed(tx, e)
@@ -286,29 +287,30 @@ func (s *service) moderated(tx *shard.Tx, _ *domain.Event, e *domain.Moderated) 
 		Text: d.Reason, CreatedAt: tx.At(), Post: d.Post, Outside: e.Text, Space: d.Space}
 	rankDecision(tx, &t, d)
 	tx.Put(openKey(d.Author, t.Kind, t.Subject), t.ID)
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryOpened, Text: d.Reason})
 	put(tx, &t)
 	tx.Emit(&domain.TicketOpened{Ticket: t})
 	return nil
 }
 
-// overtaken closes the open tickets that a decision leaves without a purpose: about an older revision, or about the
-// same one if a person has decided by another ticket; but an appeal only if that approves the text. It reports whether
-// there is a ticket about this revision or a later one that stays.
-func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
+// closeSuperseded closes the held and appeal tickets that a decision makes obsolete: those about an older revision, and
+// those about the same revision if a moderator decided it in another ticket. In the latter case, an appeal is closed
+// only by an approval. A late automatic verdict also closes the held ticket. The result reports whether a held ticket
+// for this or a later revision stays open.
+func closeSuperseded(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 	for _, kind := range []domain.TicketKind{domain.TicketHeld, domain.TicketAppeal} {
-		t, ok := openAbout(tx, d.Author, kind, d.Subject)
+		t, ok := findOpenTicket(tx, d.Author, kind, d.Subject)
 		switch {
 		case !ok || t.ID == d.Ticket:
 		case t.Rev < d.Rev:
-			closeOpen(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 			if d.Editor == nil && !inCrisis(d) {
 				followUpCrisis(tx, &t, d.Rev, crisisEditedText)
 			}
 		case t.Rev == d.Rev && d.Late() && d.Status != domain.Held && kind == domain.TicketHeld:
-			closeOpen(tx, &t, domain.OutcomeSuperseded, "It could be checked automatically after all.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "It could be checked automatically after all.")
 		case t.Rev == d.Rev && human && (kind == domain.TicketHeld || d.Status == domain.Approved):
-			closeOpen(tx, &t, domain.OutcomeSuperseded, "This was settled in another ticket.")
+			closeObsolete(tx, &t, domain.OutcomeSuperseded, "This was settled in another ticket.")
 		case kind == domain.TicketHeld:
 			stays = true
 		}
@@ -320,13 +322,13 @@ func overtaken(tx *shard.Tx, d *domain.Decision, human bool) (stays bool) {
 func (s *service) withdrawn(tx *shard.Tx, _ *domain.Event, e *domain.Withdrawn) error {
 	forgetBanned(tx, e.Author, e.Subject)
 	if e.Kind == domain.KindText {
-		expire(tx, e)
+		eraseExternalContent(tx, e)
 		return nil
 	}
 
 	for _, kind := range []domain.TicketKind{domain.TicketReport, domain.TicketHeld, domain.TicketAppeal} {
-		if t, ok := openAbout(tx, e.Author, kind, e.Subject); ok {
-			closeOpen(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
+		if t, ok := findOpenTicket(tx, e.Author, kind, e.Subject); ok {
+			closeObsolete(tx, &t, domain.OutcomeWithdrawn, "It was deleted.")
 			followUpCrisis(tx, &t, t.Rev, crisisDeletedText)
 		}
 	}

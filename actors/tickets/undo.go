@@ -7,8 +7,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// undo takes a decision back: the ticket is open again, and claimed by whoever had decided. What that means for an item
-// is moderation's.
+// undo reverses a decision. The ticket is reopened and claimed by the moderator who decided it. The moderation service
+// reverses the effect on the item.
 func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.UndoFormat); err != nil {
 		return domain.TicketChange{}, err
@@ -16,13 +16,13 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 
 	t, err := find(tx, c.ID, c.By, "reopen")
 	if err == nil {
-		err = undoable(tx, &t, c.By)
+		err = checkUndo(tx, &t, c.By)
 	}
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
 	if t.Removal() {
-		return restore(tx, &t, c.By), nil
+		return undoRemoval(tx, &t, c.By), nil
 	}
 
 	t.State = domain.TicketOpen
@@ -35,15 +35,15 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 	if about := aboutKey(&t); about != nil {
 		tx.Put(about, t.ID)
 	}
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By), Staff: true})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By), Staff: true})
 	put(tx, &t)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
 	s.raidDecided(tx, &t)
 	return domain.TicketChange{Ticket: t}, nil
 }
 
-// undoable returns why somebody may not take the decision of a ticket back, nil if they may.
-func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
+// checkUndo returns an error if the caller may not undo the ticket's decision.
+func checkUndo(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	about := aboutKey(t)
 	switch {
 	case t.State == domain.TicketOpen:
@@ -67,7 +67,7 @@ func undoable(tx *shard.Tx, t *domain.Ticket, by domain.Principal) error {
 	return nil
 }
 
-// appealed reports whether the author has appealed against what a ticket decided, which may be about newer texts than
+// appealed reports whether the author has appealed a ticket's decision. The appeal may be about a newer revision than
 // the ticket.
 func appealed(tx *shard.Tx, t *domain.Ticket) bool {
 	return anyAppeal(tx, shard.KeyOf(tableAppeal, t.Author, t.Subject[:]),

@@ -12,16 +12,16 @@ func author(p domain.Principal) domain.Author { return domain.Author{ID: p.ID, N
 
 func unclaim(t *domain.Ticket) { t.ClaimedBy, t.ClaimedUntil = domain.Author{}, time.Time{} }
 
-// changed writes a ticket and tells of it.
-func changed(tx *shard.Tx, t *domain.Ticket) domain.TicketChange {
+// saveAndEmit stores a ticket and emits TicketChanged.
+func saveAndEmit(tx *shard.Tx, t *domain.Ticket) domain.TicketChange {
 	put(tx, t)
 	tx.Emit(&domain.TicketChanged{Ticket: *t})
 	return domain.TicketChange{Ticket: *t}
 }
 
-// claim takes a ticket, or renews the lease; a renewal is no entry of the timeline.
+// claim assigns a ticket to the caller or renews the lease. Renewals do not appear in the timeline.
 func (s *service) claim(tx *shard.Tx, c *domain.ClaimTicket) (domain.TicketChange, error) {
-	t, err := load(tx, c.ID, c.By, "claim")
+	t, err := findForUpdate(tx, c.ID, c.By, "claim")
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
@@ -29,12 +29,12 @@ func (s *service) claim(tx *shard.Tx, c *domain.ClaimTicket) (domain.TicketChang
 		recordLease(tx, &t, domain.EntryClaimed, c.By)
 	}
 	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
-	return changed(tx, &t), nil
+	return saveAndEmit(tx, &t), nil
 }
 
-// release gives a claim back.
+// release ends the caller's claim on a ticket.
 func (s *service) release(tx *shard.Tx, c *domain.ReleaseTicket) (domain.TicketChange, error) {
-	t, err := load(tx, c.ID, c.By, "release")
+	t, err := findForUpdate(tx, c.ID, c.By, "release")
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
@@ -43,7 +43,7 @@ func (s *service) release(tx *shard.Tx, c *domain.ReleaseTicket) (domain.TicketC
 	}
 	recordLease(tx, &t, domain.EntryReleased, c.By)
 	unclaim(&t)
-	return changed(tx, &t), nil
+	return saveAndEmit(tx, &t), nil
 }
 
 // escalate marks a ticket for operators.
@@ -52,7 +52,7 @@ func (s *service) escalate(tx *shard.Tx, c *domain.EscalateTicket) (domain.Ticke
 		return domain.TicketChange{}, domain.Wrap("tickets.escalate", err)
 	}
 
-	t, err := load(tx, c.ID, c.By, "escalate")
+	t, err := findForUpdate(tx, c.ID, c.By, "escalate")
 	if err != nil {
 		return domain.TicketChange{}, err
 	}
@@ -63,12 +63,12 @@ func (s *service) escalate(tx *shard.Tx, c *domain.EscalateTicket) (domain.Ticke
 	s.raise(tx, &t, domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseEscalated})
 	t.EscalatedAt = tx.At()
 	unclaim(&t)
-	record(tx, &t, domain.TicketEntry{Kind: domain.EntryEscalated, By: author(c.By), Staff: true, Text: c.Text})
-	return changed(tx, &t), nil
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryEscalated, By: author(c.By), Staff: true, Text: c.Text})
+	return saveAndEmit(tx, &t), nil
 }
 
-// note adds a moderator's note, or a message between the opener and the moderators. It needs no claim. Who has asked
-// for help can go on when the ticket is closed: then it is open again.
+// note adds an internal note, or a message between the opener and the moderators. It needs no claim. A message from the
+// opener reopens a closed support ticket.
 func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange, error) {
 	if err := domain.CheckTicketText("text", c.Text); err != nil {
 		return domain.TicketChange{}, domain.Wrap("tickets.note", err)
@@ -95,13 +95,13 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 			domain.MaxTicketNotes)
 	}
 
-	if t.State != domain.TicketOpen { // whoever asked was not helped
+	if t.State != domain.TicketOpen { // the opener still needs help
 		t.State = domain.TicketOpen
 		t.Outcome = ""
 		t.Note = ""
 		t.ClosedAt = time.Time{}
 		t.DecidedBy = domain.ID{}
-		record(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By)})
+		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(c.By)})
 		setRank(tx, &t, t.Rank())
 	}
 
@@ -113,22 +113,22 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 		t.AnsweredAt = tx.At()
 	}
 	t.Notes++
-	record(tx, &t, e)
-	return changed(tx, &t), nil
+	appendEntry(tx, &t, e)
+	return saveAndEmit(tx, &t), nil
 }
 
-// record adds an entry to a ticket's timeline; the ticket itself is the caller's to write. All kinds of entries but
-// claims and releases are bounded by themselves.
-func record(tx *shard.Tx, t *domain.Ticket, e domain.TicketEntry) {
+// appendEntry appends an entry to a ticket's timeline. The caller must store the ticket. There is no limit here:
+// recordLease limits claims and releases, and every other kind of entry has its own limit.
+func appendEntry(tx *shard.Tx, t *domain.Ticket, e domain.TicketEntry) {
 	t.Entries++
 	e.N, e.At = t.Entries, tx.At()
 	tx.Put(entryKey(t.ID, e.N), &e)
 }
 
-// recordLease records a claim or a release while there is room.
+// recordLease records a claim or a release, unless the timeline is full.
 func recordLease(tx *shard.Tx, t *domain.Ticket, kind domain.EntryKind, by domain.Principal) {
 	if t.Entries < domain.MaxTicketEntries {
-		record(tx, t, domain.TicketEntry{Kind: kind, By: author(by), Staff: true})
+		appendEntry(tx, t, domain.TicketEntry{Kind: kind, By: author(by), Staff: true})
 	}
 }
 

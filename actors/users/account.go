@@ -9,7 +9,7 @@ import (
 )
 
 type service struct {
-	tidied shard.Key // where tidy goes on; nil: at the beginning
+	cleanupCursor shard.Key // the key at which cleanup resumes, or nil to start over
 }
 
 type byEmail struct {
@@ -54,7 +54,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	}
 
 	var taken domain.ID
-	if tx.Get(emailKey(c.ID.Slot(), c.Email), &taken) || held(tx, c.ID.Slot(), c.Email, c.ID) {
+	if tx.Get(emailKey(c.ID.Slot(), c.Email), &taken) || reservedForOther(tx, c.ID.Slot(), c.Email, c.ID) {
 		if c.Existing && taken.Slot() == c.ID.Slot() {
 			a, err := find(&tx.View, taken)
 			return a.User, err
@@ -101,7 +101,7 @@ func (s *service) credentials(v *shard.View, q *byEmail) (domain.Credentials, er
 	if !v.Get(emailKey(q.Slot, q.Email), &id) {
 		return domain.Credentials{}, domain.Errorf(domain.NotFound, "User not found.")
 	}
-	if id.Slot() != q.Slot { // the account began with another address, and lives there
+	if id.Slot() != q.Slot { // the account is stored in the slot of its original address
 		return domain.Credentials{User: domain.User{ID: id}}, nil
 	}
 	a, err := find(v, id)
@@ -113,8 +113,8 @@ func (s *service) user(v *shard.View, q *byID) (domain.User, error) {
 	return a.User, err
 }
 
-// setRoles replaces a user's roles. An operator cannot take the role from themselves: somebody must be left who can
-// give it.
+// setRoles replaces a user's roles. Operators cannot remove their own operator role, so that someone remains who can
+// grant it.
 func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can change roles.")
@@ -136,7 +136,7 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 
 	a.User.Roles, a.MappedRoles = c.Roles|domain.RoleUser, 0 // all of them now count as granted by hand
 	save(tx, &a)
-	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
+	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
 	return a.User, nil
 }
 
@@ -145,8 +145,8 @@ var (
 	errRemoved = domain.Errorf(domain.Conflict, "This account was deleted by its owner.")
 )
 
-// member finds an account that may be signed in to.
-func member(v *shard.View, id domain.ID) (account, error) {
+// activeAccount returns an account that is neither disabled nor deleted.
+func activeAccount(v *shard.View, id domain.ID) (account, error) {
 	a, err := find(v, id)
 	if err != nil || a.User.Disabled || a.User.Removed {
 		return account{}, errNoUser
@@ -154,12 +154,12 @@ func member(v *shard.View, id domain.ID) (account, error) {
 	return a, nil
 }
 
-// setName changes the display name; every item shows it from then on.
+// setName changes the display name, which also applies to the user's existing content.
 func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) {
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, err
 	}
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil || (a.User.Name == c.Name && a.User.Wish.Name == "") {
 		return a.User, err
 	}
@@ -170,7 +170,8 @@ func (s *service) setName(tx *shard.Tx, c *domain.SetName) (domain.User, error) 
 	return a.User, nil
 }
 
-// setDisabled closes or opens an account. Operators cannot close their own: somebody must be left who can open it.
+// setDisabled disables or enables an account. Operators cannot disable their own account, so that someone remains who
+// can enable accounts.
 func (s *service) setDisabled(tx *shard.Tx, c *domain.SetDisabled) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can disable or enable an account.")
@@ -199,19 +200,19 @@ func (s *service) saveDisabled(tx *shard.Tx, by domain.Principal, a *account) {
 	if a.User.Disabled {
 		act = domain.ActDisabled
 		s.endAll(tx, a.User.ID, domain.ID{})
-		forgetProofs(tx, a.User.ID)
+		deleteProofs(tx, a.User.ID)
 	}
-	note(tx, a.User.ID, by, domain.AccountEntry{Act: act})
+	logAccountAction(tx, a.User.ID, by, domain.AccountEntry{Act: act})
 }
 
-// removeUser takes away what says who somebody is. The account stays as the author of what was written; its e-mail is
-// free. An active suspension stays.
+// removeUser erases an account's personal data and releases its email address. The record remains as the author of its
+// content, and keeps any active suspension.
 func (s *service) removeUser(tx *shard.Tx, c *removeCommand) (domain.User, error) {
 	if !c.Source.IsZero() {
 		return s.removeImported(tx, c)
 	}
 
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, err
 	}
@@ -246,5 +247,5 @@ func (s *service) erase(tx *shard.Tx, a *account) {
 	tx.Put(accountKey(id), a)
 	tx.Emit(&domain.UserChanged{User: a.User})
 	s.endAll(tx, id, domain.ID{})
-	forgetProofs(tx, id)
+	deleteProofs(tx, id)
 }

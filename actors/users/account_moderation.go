@@ -9,7 +9,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// tableLog holds what moderators and operators did to an account: user id → its entries, oldest first.
+// tableLog records the actions of moderators and operators on an account: user ID → entries, oldest first.
 const tableLog = 'l'
 
 func logKey(user domain.ID) shard.Key { return shard.KeyOf(tableLog, user) }
@@ -17,8 +17,8 @@ func logKey(user domain.ID) shard.Key { return shard.KeyOf(tableLog, user) }
 var errSelf = domain.Errorf(domain.Forbidden,
 	"You cannot do this to your own account. Ask another moderator or operator.")
 
-// note adds to the log of an account. A cluster of an older format has none.
-func note(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEntry) {
+// logAccountAction appends an entry to an account's log. It does nothing before [domain.PeopleFormat].
+func logAccountAction(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEntry) {
 	if tx.Format() < domain.PeopleFormat {
 		return
 	}
@@ -38,7 +38,7 @@ func noteRemoval(tx *shard.Tx, at *time.Time) {
 }
 
 func notePromotion(tx *shard.Tx, c *domain.NotePromotion) (domain.User, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil || (c.Revoked && a.User.Promotion.Space != c.Space) {
 		return a.User, err
 	}
@@ -60,8 +60,8 @@ func (s *service) accountLog(v *shard.View, q *byID) ([]domain.AccountEntry, err
 	return log, nil
 }
 
-// managed finds an account that a moderator or an operator changes.
-func managed(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error) {
+// accountToModerate returns an account after checking that the caller may moderate it.
+func accountToModerate(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return account{}, err
 	}
@@ -81,9 +81,9 @@ func managed(tx *shard.Tx, by domain.Principal, user domain.ID) (account, error)
 	return a, nil
 }
 
-// suspend keeps somebody from writing for a while, or lets them write again.
+// suspend suspends a user until c.Until, or lifts the suspension if c.Until is zero.
 func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) {
-	a, err := managed(tx, c.By, c.User)
+	a, err := accountToModerate(tx, c.By, c.User)
 	if liftsRetained := a.User.Removed && c.Until.IsZero(); err != nil && !liftsRetained {
 		return domain.User{}, err
 	}
@@ -95,14 +95,14 @@ func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) 
 			return a.User, nil
 		}
 		a.User.Suspension = domain.Suspension{}
-		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRestored})
+		logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRestored})
 	} else {
 		if err := domain.CheckSuspension(c.Until, tx.At(), c.Reason); err != nil {
 			return domain.User{}, err
 		}
 		a.User.Suspension = domain.Suspension{Until: c.Until, Policy: c.Policy, Reason: strings.TrimSpace(c.Reason),
 			By: domain.Author{ID: c.By.ID, Name: c.By.Name}}
-		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSuspended, Text: c.Reason, Until: c.Until})
+		logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSuspended, Text: c.Reason, Until: c.Until})
 	}
 
 	tx.Put(accountKey(c.User), &a)
@@ -110,24 +110,24 @@ func (s *service) suspend(tx *shard.Tx, c *domain.Suspend) (domain.User, error) 
 	return a.User, nil
 }
 
-// save writes an account that has changed, and tells everybody.
+// save stores an account and emits UserChanged.
 func save(tx *shard.Tx, a *account) {
 	tx.Put(accountKey(a.User.ID), a)
 	tx.Emit(&domain.UserChanged{User: a.User})
 }
 
-// giveName names somebody on a moderator's behalf.
+// giveName sets a user's display name on behalf of a moderator.
 func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error) {
 	if err := domain.CheckName(c.Name); err != nil {
 		return domain.User{}, err
 	}
 
-	a, err := managed(tx, c.By, c.User)
+	a, err := accountToModerate(tx, c.By, c.User)
 	if err != nil || (a.User.Name == c.Name && a.User.Wish.Name == "") {
 		return a.User, err
 	}
 	if a.User.Name != c.Name {
-		note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActNamed, Text: a.User.Name})
+		logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActNamed, Text: a.User.Name})
 		if a.User.Renamed = c.Name != a.User.Wish.Name; a.User.Renamed && c.By.ID != c.User {
 			noteRemoval(tx, &a.User.Removals.Name)
 		}
@@ -139,15 +139,15 @@ func (s *service) giveName(tx *shard.Tx, c *domain.GiveName) (domain.User, error
 	return a.User, nil
 }
 
-// wishName remembers a name that a moderator has to approve.
-func (s *service) wishName(tx *shard.Tx, c *domain.WishName) (domain.User, error) {
+// requestName stores a requested display name that needs a moderator's approval.
+func (s *service) requestName(tx *shard.Tx, c *domain.WishName) (domain.User, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
 	if err := domain.CheckName(c.Wish.Name); err != nil {
 		return domain.User{}, err
 	}
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil || a.User.Wish == c.Wish {
 		return a.User, err
 	}
@@ -156,12 +156,12 @@ func (s *service) wishName(tx *shard.Tx, c *domain.WishName) (domain.User, error
 	return a.User, nil
 }
 
-// startHandover remembers the token of a link that an operator is about to hand over.
+// startHandover stores the token hash of a password reset link that an operator will give to the user.
 func (s *service) startHandover(tx *shard.Tx, c *domain.StartHandover) (domain.User, error) {
 	if !c.By.Roles.Has(domain.RoleOperator) {
 		return domain.User{}, domain.Errorf(domain.Forbidden, "Only an operator can create a password reset link.")
 	}
-	a, err := managed(tx, c.By, c.User)
+	a, err := accountToModerate(tx, c.By, c.User)
 	if err != nil {
 		return domain.User{}, err
 	}
@@ -170,6 +170,6 @@ func (s *service) startHandover(tx *shard.Tx, c *domain.StartHandover) (domain.U
 	}
 	tx.Put(proofKey(c.User, domain.ProveHandover),
 		proof{Hash: c.Token, Expires: tx.At().Add(domain.HandoverLife), Email: a.User.Email})
-	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActHandover})
+	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActHandover})
 	return a.User, nil
 }

@@ -72,7 +72,7 @@ func provenMethods(tx *shard.Tx, c *domain.StartSession) (domain.AuthMethods, er
 	if c.Parent.IsZero() {
 		return methods, nil
 	}
-	parent, _, err := living(tx, c.User, c.Parent)
+	parent, _, err := activeSession(tx, c.User, c.Parent)
 	return methods | parent.Methods, err
 }
 
@@ -81,7 +81,7 @@ func directSession(tx *shard.Tx, user, id domain.ID) (session, account, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return session{}, account{}, err
 	}
-	o, a, err := living(tx, user, id)
+	o, a, err := activeSession(tx, user, id)
 	if err == nil && (!o.App.IsZero() || !o.Scope.IsZero()) {
 		err = errOwnSession
 	}

@@ -22,11 +22,11 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	switch {
 	case err != nil:
 	case c.By.ID == c.User:
-		a, err = member(&tx.View, c.User)
+		a, err = activeAccount(&tx.View, c.User)
 	case c.Bio != "":
 		err = domain.Errorf(domain.Forbidden, "You can remove another user's bio, but not change it.")
 	default:
-		a, err = managed(tx, c.By, c.User)
+		a, err = accountToModerate(tx, c.By, c.User)
 	}
 
 	if err != nil {
@@ -46,7 +46,7 @@ func setBio(tx *shard.Tx, c *domain.SetBio) (domain.User, error) {
 	default:
 		if c.By.ID != c.User && tx.Format() >= domain.Format8 {
 			a.blockBio(u.Bio)
-			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
+			logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActBio})
 			noteRemoval(tx, &u.Removals.Bio)
 		}
 		u.Bio = c.Bio

@@ -35,7 +35,7 @@ func setBookmark(tx *shard.Tx, c *domain.SetBookmark) (struct{}, error) {
 	}
 
 	list := loadBookmarks(tx, c.User)
-	switch _, err := member(&tx.View, c.User); {
+	switch _, err := activeAccount(&tx.View, c.User); {
 	case err != nil || list.Bookmarks.Has(c.Item) == c.Saved:
 		return struct{}{}, err
 	case !c.Saved:

@@ -8,28 +8,28 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// tidyRows is how many rows one call of tidy looks at: some milliseconds of the shard's time.
-const tidyRows = 2000
+// cleanupRows is the number of rows that one cleanup call scans, which takes the shard a few milliseconds.
+const cleanupRows = 2000
 
-// tidy drops what has ended by itself and says where somebody was, or who: sessions, links, and addresses that can no
-// longer be taken back to. It goes on where it was, and reports whether there is more to look at.
-func (s *service) tidy(tx *shard.Tx) (more bool) {
-	from := s.tidied
-	left := tidyRows
-	s.tidied = nil
+// cleanup deletes expired personal data, such as sessions, emailed links and former addresses that can no longer be
+// restored. It resumes where the previous call stopped, and reports whether rows remain.
+func (s *service) cleanup(tx *shard.Tx) (more bool) {
+	from := s.cleanupCursor
+	left := cleanupRows
+	s.cleanupCursor = nil
 	tx.ScanFrom(nil, from, func(k shard.Key, decode func(any)) bool {
 		if left == 0 {
-			s.tidied = bytes.Clone(k)
+			s.cleanupCursor = bytes.Clone(k)
 			return false
 		}
 		left--
-		tidyRow(tx, k, decode)
+		cleanupRow(tx, k, decode)
 		return true
 	})
-	return s.tidied != nil
+	return s.cleanupCursor != nil
 }
 
-func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
+func cleanupRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 	over := false
 	switch k.Table() {
 	case tableSession:
@@ -74,7 +74,7 @@ func tidyRow(tx *shard.Tx, k shard.Key, decode func(any)) {
 		var a account
 		decode(&a)
 		a.expireMappedRoles(tx)
-		if fresh := a.fresh(tx.At()); len(fresh) < len(a.Formers) {
+		if fresh := a.restorableEmails(tx.At()); len(fresh) < len(a.Formers) {
 			a.Formers = fresh
 			tx.Put(k, a)
 		}

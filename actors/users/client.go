@@ -10,7 +10,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Client asks the service, wherever its shards lead.
+// Client sends each request to the leader of the responsible users shard.
 type Client struct {
 	sys *system.System
 	key []byte
@@ -19,9 +19,9 @@ type Client struct {
 
 var _ domain.UserService = Client{}
 
-// NewClient makes a client. key is the cluster's secret that e-mails are hashed with: whoever knows it can tell which
-// e-mails share a slot, nothing more. It can never change, or accounts are not found. now is the clock by which
-// sessions end.
+// NewClient returns a client for the users service. key is the cluster secret that hashes email addresses to slots. It
+// reveals only which addresses share a slot, and must never change, or accounts could not be found. now is the clock
+// for session expiry.
 func NewClient(sys *system.System, key []byte, now func() time.Time) Client {
 	return Client{sys, key, now}
 }

@@ -11,20 +11,21 @@ import (
 	"ticketing/runtime/system"
 )
 
-// An account stays in the slot of the address that it began with. The slot of an address decides who has it: there it
-// leads to the account, wherever that lives. A change of address claims the new one first, then changes the account,
-// and last lets go of the old one, which nobody else gets as long as the change can be taken back. An address leads to
-// an account only if that says that it is its own: whatever a crash leaves between the steps opens nothing, and the
-// same link finishes it.
+// An account stays in the slot of its original email address. Each address has an index entry in its own slot, which
+// determines its owner and points to the account.
+//
+// An address change has three steps: claim the new address, update the account, and release the old address. The old
+// address stays reserved while the change can be undone. An index entry is valid only if the account has the same
+// address, so a crash between the steps grants no access, and opening the same link again completes the change.
 
-// former is an address that an account had.
+// former is a previous email address of an account.
 type former struct {
 	Email string    `cbor:"1,keyasint"`
-	Until time.Time `cbor:"2,keyasint"` // until when it can be taken back to
-	Undo  []byte    `cbor:"3,keyasint"` // SHA-256 of the token for that; empty: nobody had verified it
+	Until time.Time `cbor:"2,keyasint"` // the deadline for restoring the address
+	Undo  []byte    `cbor:"3,keyasint"` // SHA-256 of the undo token; empty if the address was unverified
 }
 
-// claim is an address that is kept for a user.
+// claim reserves an email address for a user.
 type claim struct {
 	User  domain.ID `cbor:"1,keyasint"`
 	Until time.Time `cbor:"2,keyasint"`
@@ -36,11 +37,11 @@ type atEmail struct {
 	Slot        domain.Slot `cbor:"2,keyasint"`
 	Email       string      `cbor:"3,keyasint"`
 	User        domain.ID   `cbor:"4,keyasint"`
-	Until       time.Time   `cbor:"5,keyasint,omitzero"`  // keep it for the user until then
+	Until       time.Time   `cbor:"5,keyasint,omitzero"`  // reserve the address for the user until this time
 	Address     addressHash `cbor:"6,keyasint,omitempty"` // of Email; empty: leave its history alone
 }
 
-// byToken asks for the address that a token is about.
+// byToken is a query that identifies an emailed or operator-issued link by its user and token hash.
 type byToken struct {
 	User  domain.ID `cbor:"1,keyasint"`
 	Token []byte    `cbor:"2,keyasint"`
@@ -52,16 +53,16 @@ func heldKey(slot domain.Slot, email string) shard.Key {
 
 var errTaken = domain.Errorf(domain.Conflict, "This email address is already in use.")
 
-// held reports whether an address is kept for somebody else.
-func held(tx *shard.Tx, slot domain.Slot, email string, user domain.ID) bool {
+// reservedForOther reports whether an address is reserved for a different user.
+func reservedForOther(tx *shard.Tx, slot domain.Slot, email string, user domain.ID) bool {
 	var c claim
 	return tx.Get(heldKey(slot, email), &c) && c.User != user && tx.At().Before(c.Until)
 }
 
-// claimEmail lets an address lead to a user, unless it is somebody else's.
+// claimEmail points an address's index entry to a user, unless another user owns or has reserved the address.
 func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	var owner domain.ID
-	if (tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User) || held(tx, c.Slot, c.Email, c.User) {
+	if (tx.Get(emailKey(c.Slot, c.Email), &owner) && owner != c.User) || reservedForOther(tx, c.Slot, c.Email, c.User) {
 		return claimReply{}, errTaken
 	}
 	tx.Put(emailKey(c.Slot, c.Email), c.User)
@@ -69,7 +70,8 @@ func (s *service) claimEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	return claimReply{previousOwners(tx, c.Address)}, nil
 }
 
-// releaseEmail lets an address lead to a user no longer.
+// releaseEmail deletes the user's index entry for an address. If c.Until is in the future, the address stays reserved
+// until then.
 func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	var owner domain.ID
 	if tx.Get(emailKey(c.Slot, c.Email), &owner) && owner == c.User {
@@ -77,27 +79,27 @@ func (s *service) releaseEmail(tx *shard.Tx, c *atEmail) (claimReply, error) {
 	}
 	if c.Until.After(tx.At()) {
 		tx.Put(heldKey(c.Slot, c.Email), claim{c.User, c.Until})
-	} else if !held(tx, c.Slot, c.Email, c.User) {
+	} else if !reservedForOther(tx, c.Slot, c.Email, c.User) {
 		tx.Delete(heldKey(c.Slot, c.Email))
 	}
 	recordOwner(tx, c.Slot, c.Address, c.User)
 	return claimReply{}, nil
 }
 
-// moveEmail remembers the token that goes to a new address.
-func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, error) {
+// startEmailChange stores the hash of the confirmation token that is sent to a new address.
+func (s *service) startEmailChange(tx *shard.Tx, c *domain.MoveEmail) (domain.User, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
 
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, err
 	}
 	if !a.unchanged(c.PasswordHash) {
 		return domain.User{}, errChanged
 	}
-	if len(a.fresh(tx.At())) >= domain.MaxFormers {
+	if len(a.restorableEmails(tx.At())) >= domain.MaxFormers {
 		return domain.User{}, domain.Errorf(domain.Conflict,
 			"The email address has been changed too many times recently. Try again in a few days.")
 	}
@@ -107,14 +109,15 @@ func (s *service) moveEmail(tx *shard.Tx, c *domain.MoveEmail) (domain.User, err
 	return a.User, nil
 }
 
-// fresh are the addresses that can still be taken back to.
-func (a *account) fresh(at time.Time) []former {
+// restorableEmails returns the former addresses whose undo period has not expired.
+func (a *account) restorableEmails(at time.Time) []former {
 	return slices.DeleteFunc(slices.Clone(a.Formers), func(f former) bool { return !at.Before(f.Until) })
 }
 
-// nextEmail returns the address that a token would make the account's: a new one, or one that it had.
+// nextEmail returns the address that a token would assign to the account: the new one for a confirmation token, or a
+// former one for an undo token.
 func (s *service) nextEmail(v *shard.View, q *byToken) (string, error) {
-	a, err := member(v, q.User)
+	a, err := activeAccount(v, q.User)
 	if err != nil {
 		return "", errProof
 	}
@@ -130,9 +133,9 @@ func (s *service) nextEmail(v *shard.View, q *byToken) (string, error) {
 	return "", errProof
 }
 
-// changeEmail makes the address that the token went to the account's.
+// changeEmail switches the account to the address that received the confirmation token.
 func (s *service) changeEmail(tx *shard.Tx, c *domain.ChangeEmail) (domain.EmailChanged, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	var p proof
 	if err != nil || !tx.Get(proofKey(c.User, domain.ProveAddress), &p) || subtle.ConstantTimeCompare(p.Hash,
 		c.Token) != 1 || !tx.At().Before(p.Expires) {
@@ -144,19 +147,19 @@ func (s *service) changeEmail(tx *shard.Tx, c *domain.ChangeEmail) (domain.Email
 	if out.Proved {
 		f.Undo = c.Undo
 	}
-	a.Formers = append(a.fresh(tx.At()), f)
+	a.Formers = append(a.restorableEmails(tx.At()), f)
 	a.User.Email = p.Email
 	a.User.Verified = true
-	forgetProofs(tx, c.User)
+	deleteProofs(tx, c.User)
 	save(tx, &a)
 	out.User = a.User
 	return out, nil
 }
 
-// restoreEmail gives the account back to the address that it had, and to nobody who knows the present password. What
-// came after that address can no longer be taken back to.
+// restoreEmail restores a former address. It also replaces the password and ends all sessions, to lock out whoever
+// changed the address. Addresses that the account had after the restored one can no longer be restored.
 func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.EmailChanged, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil || c.PasswordHash == "" {
 		return domain.EmailChanged{}, errProof
 	}
@@ -171,7 +174,7 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
 	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
 	a.dropIdentities(tx)
-	forgetProofs(tx, c.User)
+	deleteProofs(tx, c.User)
 	distrustPasskeys(tx, c.User)
 	save(tx, &a)
 	s.endAll(tx, c.User, domain.ID{})
@@ -179,7 +182,7 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	return out, nil
 }
 
-// formers are the addresses that are kept for somebody.
+// formers returns an account's recorded former addresses.
 func (s *service) formers(v *shard.View, q *byID) (emails []string, err error) {
 	a, err := find(v, q.ID)
 	for _, f := range a.Formers {
@@ -193,9 +196,9 @@ func (s *service) credentialsOf(v *shard.View, q *byID) (domain.Credentials, err
 	return domain.Credentials{User: a.User, PasswordHash: a.Hash}, err
 }
 
-// at sends a command to the slot of an address. A second command of a request needs an id of its own, which follows
-// from the first one's.
-func (c Client) at(ctx context.Context, op uint16, m domain.Meta, cmd atEmail) (claimReply, error) {
+// sendToEmailSlot sends a command to the slot of an email address. Each command of a request needs a distinct ID, so
+// the ID is derived from the request's.
+func (c Client) sendToEmailSlot(ctx context.Context, op uint16, m domain.Meta, cmd atEmail) (claimReply, error) {
 	cmd.Meta, cmd.Slot = followUp(m, cmd.User, "email\x00"+string(rune(op))+cmd.Email), c.slot(cmd.Email)
 	r, _, err := system.Command[claimReply](ctx, c.sys, Name, cmd.Slot, op, &cmd)
 	return r, err
@@ -203,7 +206,7 @@ func (c Client) at(ctx context.Context, op uint16, m domain.Meta, cmd atEmail) (
 
 // claim reserves an address for a user, who inherits the suspension of its previous owner.
 func (c Client) claim(ctx context.Context, m domain.Meta, user domain.ID, email string) error {
-	r, err := c.at(ctx, opClaimEmail, m, atEmail{Email: email, User: user, Address: c.hash(email)})
+	r, err := c.sendToEmailSlot(ctx, opClaimEmail, m, atEmail{Email: email, User: user, Address: c.hash(email)})
 	if err != nil {
 		return err
 	}
@@ -216,7 +219,7 @@ func (c Client) claim(ctx context.Context, m domain.Meta, user domain.ID, email 
 
 // release gives up an address that a user had, and records that in its history. Nobody else can take it before until.
 func (c Client) release(ctx context.Context, m domain.Meta, user domain.ID, email string, until time.Time) error {
-	_, err := c.at(ctx, opReleaseEmail, m, atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
+	_, err := c.sendToEmailSlot(ctx, opReleaseEmail, m, atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
 	return err
 }
 
@@ -228,7 +231,7 @@ func (c Client) MoveEmail(ctx context.Context, cmd domain.MoveEmail) (domain.Use
 
 // ChangeEmail implements domain.UserService.
 func (c Client) ChangeEmail(ctx context.Context, cmd domain.ChangeEmail) (domain.EmailChanged, error) {
-	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, domain.UndoLife, func() (domain.EmailChanged, error) {
+	return c.switchEmail(ctx, cmd.Meta, cmd.User, cmd.Token, domain.UndoLife, func() (domain.EmailChanged, error) {
 		r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opChangeEmail, &cmd)
 		return r, err
 	})
@@ -236,15 +239,15 @@ func (c Client) ChangeEmail(ctx context.Context, cmd domain.ChangeEmail) (domain
 
 // RestoreEmail implements domain.UserService.
 func (c Client) RestoreEmail(ctx context.Context, cmd domain.RestoreEmail) (domain.EmailChanged, error) {
-	return c.move(ctx, cmd.Meta, cmd.User, cmd.Token, 0, func() (domain.EmailChanged, error) {
+	return c.switchEmail(ctx, cmd.Meta, cmd.User, cmd.Token, 0, func() (domain.EmailChanged, error) {
 		r, _, err := system.Command[domain.EmailChanged](ctx, c.sys, Name, cmd.User.Slot(), opRestoreEmail, &cmd)
 		return r, err
 	})
 }
 
-// move claims the address that a token is about, lets change make it the account's, and keeps the one before for a
-// while, or lets it go.
-func (c Client) move(ctx context.Context, m domain.Meta, user domain.ID, token []byte, keep time.Duration,
+// switchEmail runs the steps of an address change. It claims the token's address, calls change to update the account,
+// and releases the previous address, which stays reserved for the duration keep.
+func (c Client) switchEmail(ctx context.Context, m domain.Meta, user domain.ID, token []byte, keep time.Duration,
 	change func() (domain.EmailChanged, error)) (domain.EmailChanged, error) {
 	email, err := system.Query[string](ctx, c.sys, Name, user.Slot(), opNextEmail, &byToken{user, token})
 	if err == nil {

@@ -9,12 +9,12 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableMail holds the mails that wait: id → mail. All are in one slot: they are few, and whoever sends them asks one
-// shard.
+// tableMail holds queued emails: ID → Mail. The queue is small and is kept in one slot, so that the sender polls only
+// one shard.
 const (
 	tableMail = 'm'
 	mailSlot  = domain.Slot(0)
-	maxMails  = 1000 // in one answer
+	maxMails  = 1000 // per response
 )
 
 func mailKey(id domain.ID) shard.Key { return shard.KeyAt(tableMail, mailSlot, id[:]) }
@@ -32,8 +32,9 @@ type byTime struct {
 	At time.Time `cbor:"1,keyasint"`
 }
 
-// keepMail stores how it stands with a mail, if nobody else has done so in the meantime.
-func (s *service) keepMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
+// updateMail updates or deletes a queued email by compare-and-set. It returns Conflict if another node changed the
+// email first.
+func (s *service) updateMail(tx *shard.Tx, c *domain.KeepMail) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.PeopleFormat); err != nil {
 		return struct{}{}, err
 	}

@@ -47,7 +47,7 @@ func beginTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error
 	f := factorsOf(&tx.View, c.User)
 	f.Pending, f.PendingUntil = c.Secret, tx.At().Add(domain.TOTPSetupLife)
 	tx.Put(factorsKey(c.User), &f)
-	return joined(o.Session, a.User), nil
+	return sessionWithUser(o.Session, a.User), nil
 }
 
 func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error) {
@@ -67,7 +67,7 @@ func confirmTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, err
 
 	tx.Put(factorsKey(c.User), &factors{TOTP: f.Pending, LastStep: c.Code.Step, Recovery: c.RecoveryCodes})
 	addMethod(tx, &a, &o, domain.AuthTOTP)
-	return joined(o.Session, a.User), nil
+	return sessionWithUser(o.Session, a.User), nil
 }
 
 func (s *service) removeTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error) {
@@ -92,7 +92,7 @@ func replaceRecoveryCodes(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSes
 		return domain.UserSession{}, errNoFactors
 	}
 	setRecoveryCodes(tx, c.User, c.RecoveryCodes)
-	return joined(o.Session, a.User), nil
+	return sessionWithUser(o.Session, a.User), nil
 }
 
 func setRecoveryCodes(tx *shard.Tx, user domain.ID, hashes [][]byte) {
@@ -113,7 +113,7 @@ func verifyFactor(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, er
 	o.Methods |= method
 	tx.Put(sessionKey(o.User, o.ID), o)
 	tx.Emit(&domain.UserChanged{User: a.User}) // so that every gateway reads the session again
-	return joined(o.Session, a.User), nil
+	return sessionWithUser(o.Session, a.User), nil
 }
 
 func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.User, error) {
@@ -124,7 +124,7 @@ func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.Use
 		return domain.User{}, err
 	}
 
-	a, err := managed(tx, c.By, c.User)
+	a, err := accountToModerate(tx, c.By, c.User)
 	switch {
 	case err != nil:
 		return domain.User{}, err
@@ -137,7 +137,7 @@ func (s *service) resetFactors(tx *shard.Tx, c *domain.ResetFactors) (domain.Use
 	eraseSecondFactors(tx, &a)
 	save(tx, &a)
 	s.endAll(tx, c.User, domain.ID{}) // one of them may be on the lost device
-	note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActFactorsReset})
+	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActFactorsReset})
 	return a.User, nil
 }
 

@@ -29,7 +29,7 @@ func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none str
 		}
 	}
 	// Unfollowing also works for a disabled account, so that deleting a space can remove its follows.
-	if _, err := member(&tx.View, c.User); err != nil && (!c.Follow.IsZero() || tx.Format() < domain.Format7) {
+	if _, err := activeAccount(&tx.View, c.User); err != nil && (!c.Follow.IsZero() || tx.Format() < domain.Format7) {
 		return none, err
 	}
 

@@ -41,7 +41,7 @@ func linkIdentity(tx *shard.Tx, c *domain.LinkIdentity) (domain.User, error) {
 }
 
 func updateIdentity(tx *shard.Tx, c *domain.UpdateIdentity) (domain.User, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return a.User, err
 	}
@@ -132,7 +132,7 @@ func (a *account) mapRoles(tx *shard.Tx, provider string) {
 	a.MappedRoles = granted &^ byHand
 	if a.User.Roles != byHand|granted {
 		a.User.Roles = byHand | granted
-		note(tx, a.User.ID, domain.Principal{Name: provider},
+		logAccountAction(tx, a.User.ID, domain.Principal{Name: provider},
 			domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
 	}
 }

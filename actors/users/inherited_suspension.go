@@ -39,13 +39,13 @@ func inherit(tx *shard.Tx, a *account, from domain.Suspension) {
 	}
 	tx.Put(key, from.Until)
 	a.User.Suspension = domain.Suspension{Until: from.Until, Reason: inheritedReason, By: from.By}
-	note(tx, a.User.ID, domain.Principal{ID: from.By.ID, Name: from.By.Name},
+	logAccountAction(tx, a.User.ID, domain.Principal{ID: from.By.ID, Name: from.By.Name},
 		domain.AccountEntry{Act: domain.ActSuspended, Text: inheritedReason, Until: from.Until})
 	save(tx, a)
 }
 
 func (s *service) inheritSuspension(tx *shard.Tx, c *inheritCommand) (struct{}, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err == nil {
 		inherit(tx, &a, c.Suspension)
 	}

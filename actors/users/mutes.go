@@ -21,7 +21,7 @@ func (s *service) setMute(tx *shard.Tx, c *domain.SetMute) (struct{}, error) {
 
 	list := domain.MutesChanged{User: c.User}
 	tx.Get(mutesKey(c.User), &list)
-	switch _, err := member(&tx.View, c.User); {
+	switch _, err := activeAccount(&tx.View, c.User); {
 	case err != nil || list.Mutes.Has(c.Target) == c.Muted:
 		return struct{}{}, err
 	case !c.Muted:

@@ -9,13 +9,13 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableNotices holds up to when a user has read their notices: user id → time.
+// tableNotices holds the time up to which each user has read their notifications: user ID → time.
 const tableNotices = 'n'
 
 func noticesKey(user domain.ID) shard.Key { return shard.KeyOf(tableNotices, user) }
 
-// readNotices moves the mark up to which a user has read their notices, never back, and never into the future: what is
-// still to come is not read.
+// readNotices advances the time up to which a user has read their notifications. The time never moves backward, and is
+// capped at the present, so that future notifications are unread.
 func (s *service) readNotices(tx *shard.Tx, c *domain.ReadNotices) (struct{}, error) {
 	if _, err := find(&tx.View, c.User); err != nil {
 		return struct{}{}, err
@@ -33,7 +33,7 @@ func (s *service) readNotices(tx *shard.Tx, c *domain.ReadNotices) (struct{}, er
 	return struct{}{}, nil
 }
 
-// exportNotices emits a user's mark.
+// exportNotices emits the time up to which a user has read their notifications.
 func exportNotices(k shard.Key, decode func(any), emit func(domain.EventData) error) error {
 	e := domain.NoticesRead{User: domain.ID(k[3:])}
 	decode(&e.UpTo)

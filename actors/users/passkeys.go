@@ -179,7 +179,7 @@ func removePassword(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, 
 	a.Hash = ""
 	tx.Put(accountKey(c.User), a)
 	forgetAccessProofs(tx, c.User)
-	return joined(o.Session, a.User), nil
+	return sessionWithUser(o.Session, a.User), nil
 }
 
 // unchanged reports whether the password hash is still the one that the gateway saw when it confirmed the owner. An

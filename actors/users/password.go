@@ -9,11 +9,11 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// proof is what is kept of a link that went out by mail.
+// proof is the stored record of a verification or password reset link.
 type proof struct {
 	Hash    []byte    `cbor:"1,keyasint"` // SHA-256 of its token
 	Expires time.Time `cbor:"2,keyasint"`
-	Email   string    `cbor:"3,keyasint"` // where it went
+	Email   string    `cbor:"3,keyasint"` // the address that the link was issued for
 }
 
 var (
@@ -24,9 +24,9 @@ var (
 		"This staff account uses single sign-on. To set a password, ask an operator for a password reset link.")
 )
 
-// setPassword replaces a password, and with it every session.
+// setPassword changes a password, ends all sessions and starts a new one.
 func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserSession, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.UserSession{}, err
 	}
@@ -44,13 +44,13 @@ func (s *service) setPassword(tx *shard.Tx, c *domain.SetPassword) (domain.UserS
 	a.Hash = c.New
 	tx.Put(accountKey(c.User), a)
 	s.revokeAccess(tx, c.User)
-	n := s.open(tx, &c.Session, c.User, methods)
+	n := s.createSession(tx, &c.Session, c.User, methods)
 	return domain.UserSession{Session: n, User: a.User}, nil
 }
 
-// startProof remembers the token of a link that is about to be mailed.
+// startProof stores the token hash of a link that is about to be emailed.
 func (s *service) startProof(tx *shard.Tx, c *domain.StartProof) (domain.User, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.User{}, domain.Errorf(domain.Forbidden, "Sign-in is not available for this account.")
 	}
@@ -65,9 +65,9 @@ func (s *service) startProof(tx *shard.Tx, c *domain.StartProof) (domain.User, e
 	return a.User, nil
 }
 
-// use takes a proof away if the token fits, and returns the account.
-func use(tx *shard.Tx, user domain.ID, k domain.ProofKind, token []byte) (account, error) {
-	a, err := member(&tx.View, user)
+// consumeProof checks a link's token, deletes its record so that it works only once, and returns the account.
+func consumeProof(tx *shard.Tx, user domain.ID, k domain.ProofKind, token []byte) (account, error) {
+	a, err := activeAccount(&tx.View, user)
 	if err != nil {
 		return account{}, errProof
 	}
@@ -79,9 +79,9 @@ func use(tx *shard.Tx, user domain.ID, k domain.ProofKind, token []byte) (accoun
 	return a, nil
 }
 
-// proven finds the account whose password a token may set. Whether it is still good, only its use tells.
-func (s *service) proven(v *shard.View, q *byToken) (domain.User, error) {
-	a, err := member(v, q.User)
+// userForResetToken returns the user whose password a token can reset. Expiry is checked only when the token is used.
+func (s *service) userForResetToken(v *shard.View, q *byToken) (domain.User, error) {
+	a, err := activeAccount(v, q.User)
 	if err != nil {
 		return domain.User{}, errProof
 	}
@@ -105,17 +105,17 @@ func (s *service) proven(v *shard.View, q *byToken) (domain.User, error) {
 	return a.User, nil
 }
 
-// resetPassword sets a password for whoever reads the account's mailbox, or has a link from an operator.
+// resetPassword sets a password with a reset link that was emailed or issued by an operator.
 func (s *service) resetPassword(tx *shard.Tx, c *domain.ResetPassword) (domain.User, error) {
 	if c.PasswordHash == "" {
 		return domain.User{}, errProof
 	}
 
 	mailed := true
-	a, err := use(tx, c.User, domain.ProveReset, c.Token)
+	a, err := consumeProof(tx, c.User, domain.ProveReset, c.Token)
 	if err != nil {
 		mailed = false
-		a, err = use(tx, c.User, domain.ProveHandover, c.Token)
+		a, err = consumeProof(tx, c.User, domain.ProveHandover, c.Token)
 	}
 	if err != nil {
 		return domain.User{}, err
@@ -145,7 +145,7 @@ func (a *account) reliesOnProvider() bool {
 }
 
 func (s *service) verifyEmail(tx *shard.Tx, c *domain.VerifyEmail) (domain.User, error) {
-	a, err := use(tx, c.User, domain.ProveVerify, c.Token)
+	a, err := consumeProof(tx, c.User, domain.ProveVerify, c.Token)
 	if err != nil {
 		return domain.User{}, err
 	}
@@ -162,7 +162,7 @@ func (s *service) revokeAccess(tx *shard.Tx, user domain.ID) {
 	forgetAccessProofs(tx, user)
 }
 
-func forgetProofs(tx *shard.Tx, user domain.ID) {
+func deleteProofs(tx *shard.Tx, user domain.ID) {
 	tx.Delete(proofKey(user, domain.ProveVerify))
 	forgetAccessProofs(tx, user)
 }

@@ -31,7 +31,7 @@ func changePicture(tx *shard.Tx, c *domain.ChangePicture) (domain.PictureChange,
 		u.PendingPicture = domain.PendingPicture{}
 		if c.By.ID != c.User && *u != before {
 			u.PictureRefused = true
-			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActPicture})
+			logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActPicture})
 			noteRemoval(tx, &u.Removals.Picture)
 		}
 	default:
@@ -54,12 +54,12 @@ func pictureOwner(tx *shard.Tx, c *domain.ChangePicture) (account, error) {
 	decides := c.Action == domain.PictureApprove || c.Action == domain.PictureReject
 	switch {
 	case own && !decides:
-		return member(&tx.View, c.User)
+		return activeAccount(&tx.View, c.User)
 	case !decides && c.Action != domain.PictureRemove:
 		return account{}, domain.Errorf(domain.Forbidden, "You can remove another user's picture, but not change it.")
 	}
 
-	a, err := managed(tx, c.By, c.User)
+	a, err := accountToModerate(tx, c.By, c.User)
 	if err == nil && decides && (c.Upload.IsZero() || a.User.PendingPicture.Upload != c.Upload) {
 		err = domain.Errorf(domain.Conflict, "This picture is no longer waiting for review.")
 	}

@@ -54,7 +54,7 @@ func (s *service) markRead(tx *shard.Tx, c *domain.MarkRead) (struct{}, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
 		return struct{}{}, err
 	}
-	if _, err := member(&tx.View, c.User); err != nil {
+	if _, err := activeAccount(&tx.View, c.User); err != nil {
 		return struct{}{}, err
 	}
 

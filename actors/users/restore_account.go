@@ -44,7 +44,7 @@ type restoredAccount struct {
 }
 
 func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r restoredAccount, err error) {
-	a, err := managed(tx, c.By, c.Account.User)
+	a, err := accountToModerate(tx, c.By, c.Account.User)
 	if a.User.Removed {
 		return r, nil
 	}
@@ -118,7 +118,7 @@ func restoreAddress(tx *shard.Tx, c *domain.RestoreAccount) (domain.EmailChanged
 	a.User.Email = c.Email
 	a.User.Verified = c.Verified
 	save(tx, &a)
-	forgetProofs(tx, a.User.ID)
+	deleteProofs(tx, a.User.ID)
 	return domain.EmailChanged{User: a.User, Before: before}, nil
 }
 

@@ -28,7 +28,7 @@ func authorizeScoped(tx *shard.Tx, c *domain.StartSession, a *account) error {
 	}
 
 	spent := shard.KeyAt(tableSpent, c.User.Slot(), c.Code.Hash)
-	if _, _, err := living(tx, c.User, c.Code.Session); err != nil || tx.Has(spent) {
+	if _, _, err := activeSession(tx, c.User, c.Code.Session); err != nil || tx.Has(spent) {
 		return errCodeUsed
 	}
 
@@ -53,7 +53,7 @@ func (s *service) signOutOfApp(tx *shard.Tx, c *domain.EndSession) error {
 	tx.Put(foreignKey(c.User, a.Foreign), f)
 	for _, o := range s.sessions(tx, c.User) {
 		if o.App == c.App && o.Scope.Origin != "" {
-			s.end(tx, o.Session)
+			s.deleteSession(tx, o.Session)
 		}
 	}
 	return nil

@@ -10,7 +10,7 @@ import (
 // Name is the service's name.
 const Name = "users"
 
-// New returns what the service answers to.
+// New returns the specification of the users service.
 func New() shard.Spec {
 	s := &service{}
 	return shard.Spec{
@@ -72,10 +72,10 @@ func New() shard.Spec {
 			shard.Command(opVerifyEmail, s.verifyEmail),
 			shard.Command(opSuspend, s.suspend),
 			shard.Command(opGiveName, s.giveName),
-			shard.Command(opWishName, s.wishName),
+			shard.Command(opWishName, s.requestName),
 			shard.Command(opStartHandover, s.startHandover),
 			shard.Query(opAccountLog, s.accountLog),
-			shard.Command(opMoveEmail, s.moveEmail),
+			shard.Command(opMoveEmail, s.startEmailChange),
 			shard.Command(opChangeEmail, s.changeEmail),
 			shard.Command(opRestoreEmail, s.restoreEmail),
 			shard.Command(opClaimEmail, s.claimEmail),
@@ -83,10 +83,10 @@ func New() shard.Spec {
 			shard.Query(opNextEmail, s.nextEmail),
 			shard.Query(opCredentialsOf, s.credentialsOf),
 			shard.Query(opFormers, s.formers),
-			shard.Query(opProven, s.proven),
+			shard.Query(opProven, s.userForResetToken),
 			shard.Command(opReadNotices, s.readNotices),
 			shard.Command(opMarkRead, s.markRead),
-			shard.Command(opKeepMail, s.keepMail),
+			shard.Command(opKeepMail, s.updateMail),
 			shard.Query(opMails, s.mails),
 			shard.Command(opChangeFollows, s.changeFollows),
 			shard.Command(opChangeEmailSettings, s.changeEmailSettings),
@@ -111,31 +111,31 @@ func New() shard.Spec {
 			shard.Command(opRestoreAddress, restoreAddress),
 			shard.Command(opRestorePreferences, restorePreferences),
 		},
-		Tidy:   s.tidy,
+		Tidy:   s.cleanup,
 		Export: export,
 	}
 }
 
-// Tables of the state.
+// The service's tables.
 const (
 	tableAccount = 'a' // user id → account
-	tableEmail   = 'e' // slot, e-mail → user id
+	tableEmail   = 'e' // slot, email → user id
 	tableSession = 's' // user id, session id → session
 	tableProof   = 'p' // user id, kind(1) → proof
-	tableHeld    = 'h' // slot, e-mail → claim: an address that a user had until lately
-	tableTried   = 't' // user id → when somebody last tried to sign up with the e-mail of that account
+	tableHeld    = 'h' // slot, email → claim, which reserves a user's former address
+	tableTried   = 't' // user id → time of the last attempt to sign up with the account's email address
 )
 
-// account is what is stored of a user. The hash leaves the service only in Credentials.
+// account is the stored record of a user. The password hash leaves the service only in Credentials.
 type account struct {
 	User domain.User `cbor:"1,keyasint"`
 	Hash string      `cbor:"2,keyasint,omitempty"`
-	// Formers are the addresses that can be taken back to, oldest first.
+	// Formers are the previous email addresses that can be restored, oldest first.
 	Formers []former `cbor:"3,keyasint,omitempty"`
 	// Identities are oldest first. MappedRoles are those of User.Roles that only they grant.
 	Identities  []domain.LinkedIdentity `cbor:"120,keyasint,omitempty"`
 	MappedRoles domain.Roles            `cbor:"121,keyasint,omitempty"`
-	// Foreign is the address that stands for an app's user.
+	// Foreign is the placeholder address that identifies the user of an SSO app.
 	Foreign string `cbor:"4,keyasint,omitempty"`
 	// FormerHandles are oldest first.
 	FormerHandles []formerHandle `cbor:"5,keyasint,omitempty"`
@@ -160,7 +160,7 @@ func sessionKey(user, session domain.ID) shard.Key {
 	return shard.KeyOf(tableSession, user, session[:])
 }
 
-// export emits every account and what its user has read, for projections that begin from nothing.
+// export emits all accounts with their read markers, follows, mutes and bookmarks, to bootstrap a read model.
 func export(v *shard.View, emit func(domain.EventData) error) (err error) {
 	v.Scan(nil, func(k shard.Key, decode func(any)) bool {
 		if k.Table() == tableReadMarkers {

@@ -9,10 +9,10 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// session is what is stored of a session. The hash of its refresh token never leaves the service.
+// session is the stored record of a session. The hash of its refresh token never leaves the service.
 type session struct {
 	domain.Session
-	Refresh []byte `cbor:"100,keyasint,omitempty"` // SHA-256 of the refresh token that is good
+	Refresh []byte `cbor:"100,keyasint,omitempty"` // SHA-256 of the current refresh token
 }
 
 type bySession struct {
@@ -22,9 +22,9 @@ type bySession struct {
 
 var errNoSession = domain.CodeSessionEnded.Errorf("Sign in to continue.")
 
-// startSession opens a session, and clears away those that are over.
+// startSession creates a session and deletes the user's expired sessions.
 func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.UserSession, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	if err != nil {
 		return domain.UserSession{}, err
 	}
@@ -46,18 +46,18 @@ func (s *service) startSession(tx *shard.Tx, c *domain.StartSession) (domain.Use
 		return (o.Refreshes > 0) != program || o.Scope.IsZero() != c.Scope.IsZero()
 	})
 	if len(same) >= domain.MaxSessions {
-		s.end(tx, slices.MinFunc(same, func(a, b session) int {
+		s.deleteSession(tx, slices.MinFunc(same, func(a, b session) int {
 			if mine := a.Agent == c.Agent; mine != (b.Agent == c.Agent) {
 				return map[bool]int{true: -1, false: 1}[mine]
 			}
 			return a.SeenAt.Compare(b.SeenAt)
 		}).Session)
 	}
-	return joined(s.open(tx, c, c.User, methods), a.User), nil
+	return sessionWithUser(s.createSession(tx, c, c.User, methods), a.User), nil
 }
 
-// open writes a new session.
-func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m domain.AuthMethods) domain.Session {
+// createSession writes a new session.
+func (s *service) createSession(tx *shard.Tx, c *domain.StartSession, user domain.ID, m domain.AuthMethods) domain.Session {
 	n := session{Session: domain.Session{ID: c.ID, User: user, StartedAt: tx.At(), SeenAt: tx.At(), ProvenAt: tx.At(),
 		Agent: c.Agent, Address: c.Address, App: c.App, Scope: c.Scope}}
 	if tx.Format() >= domain.Format6 {
@@ -77,23 +77,23 @@ func (s *service) open(tx *shard.Tx, c *domain.StartSession, user domain.ID, m d
 	return n.Session
 }
 
-// end deletes a session, and tells every gateway.
-func (s *service) end(tx *shard.Tx, o domain.Session) {
+// deleteSession deletes a session and emits SessionEnded, which informs the gateways.
+func (s *service) deleteSession(tx *shard.Tx, o domain.Session) {
 	tx.Delete(sessionKey(o.User, o.ID))
 	tx.Emit(&domain.SessionEnded{User: o.User, Session: o.ID, At: tx.At()})
 }
 
-// endAll ends a user's sessions but one. Each is named: an event for all of them that began until now would miss one
-// that began by a faster clock, and hit one that begins with this very command.
+// endAll ends all of a user's sessions other than except. It emits an event for each, because a single cutoff time
+// would miss sessions started on a node with a fast clock, and would end a session that this same command starts.
 func (s *service) endAll(tx *shard.Tx, user, except domain.ID) {
 	for _, o := range s.sessions(tx, user) {
 		if o.ID != except {
-			s.end(tx, o.Session)
+			s.deleteSession(tx, o.Session)
 		}
 	}
 }
 
-// sessions returns a user's live sessions, and deletes the others.
+// sessions returns a user's unexpired sessions, and deletes the expired ones.
 func (s *service) sessions(tx *shard.Tx, user domain.ID) (live []session) {
 	var dead []domain.ID
 	tx.Scan(shard.KeyOf(tableSession, user), func(_ shard.Key, decode func(any)) bool {
@@ -112,48 +112,48 @@ func (s *service) sessions(tx *shard.Tx, user domain.ID) (live []session) {
 	return live
 }
 
-// living finds a session that may be used, and its account.
-func living(tx *shard.Tx, user, id domain.ID) (session, account, error) {
+// activeSession returns an unexpired session and its active account.
+func activeSession(tx *shard.Tx, user, id domain.ID) (session, account, error) {
 	var o session
 	if !tx.Get(sessionKey(user, id), &o) || !o.Alive(tx.At()) {
 		return session{}, account{}, errNoSession
 	}
-	a, err := member(&tx.View, user)
+	a, err := activeAccount(&tx.View, user)
 	return o, a, err
 }
 
-// seen moves the time at which the session was last used.
-func (o *session) seen(tx *shard.Tx) {
+// touch advances the session's last-used time and stores the session.
+func (o *session) touch(tx *shard.Tx) {
 	if tx.At().After(o.SeenAt) {
 		o.SeenAt = tx.At()
 	}
 	tx.Put(sessionKey(o.User, o.ID), *o)
 }
 
-// renewSession notes that the session is in use.
+// renewSession records that a session is in use.
 func (s *service) renewSession(tx *shard.Tx, c *domain.RenewSession) (domain.UserSession, error) {
-	o, a, err := living(tx, c.User, c.Session)
+	o, a, err := activeSession(tx, c.User, c.Session)
 	if err != nil {
 		return domain.UserSession{}, err
 	}
-	o.seen(tx)
-	return joined(o.Session, a.User), nil
+	o.touch(tx)
+	return sessionWithUser(o.Session, a.User), nil
 }
 
-// refreshSession trades a refresh token for the next. The wrong one ends the session: the command succeeds then, or the
-// session would go on.
+// refreshSession rotates a refresh token. Reuse of an old token ends the session. That is reported in the reply,
+// because an error would roll back the session's deletion.
 func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain.Refreshed, error) {
-	o, a, err := living(tx, c.User, c.Session)
+	o, a, err := activeSession(tx, c.User, c.Session)
 	if err != nil || len(o.Refresh) == 0 || len(c.New) != sha256.Size {
 		return domain.Refreshed{}, errNoSession
 	}
 
-	r := domain.Refreshed{UserSession: joined(o.Session, a.User)}
+	r := domain.Refreshed{UserSession: sessionWithUser(o.Session, a.User)}
 	if subtle.ConstantTimeCompare(o.Refresh, c.New) == 1 && tx.At().Sub(o.SeenAt) <= domain.RefreshAgain {
-		return r, nil // the token is the one before: its trade has been made, moments ago
+		return r, nil // a retry of a rotation that has just succeeded
 	}
 	if subtle.ConstantTimeCompare(o.Refresh, c.Old) != 1 {
-		s.end(tx, o.Session)
+		s.deleteSession(tx, o.Session)
 		r.Reused = true
 		return r, nil
 	}
@@ -163,12 +163,12 @@ func (s *service) refreshSession(tx *shard.Tx, c *domain.RefreshSession) (domain
 	if c.Idle > 0 && o.Scope.Origin == "" { // a widget's session keeps its own limit
 		o.Idle = c.Idle
 	}
-	o.seen(tx)
+	o.touch(tx)
 	r.Session = o.Session
 	return r, nil
 }
 
-// endSession ends one session or all of a user.
+// endSession ends one of a user's sessions, or all of them.
 func (s *service) endSession(tx *shard.Tx, c *domain.EndSession) (struct{}, error) {
 	if !c.App.IsZero() {
 		return struct{}{}, s.signOutOfApp(tx, c)
@@ -177,14 +177,14 @@ func (s *service) endSession(tx *shard.Tx, c *domain.EndSession) (struct{}, erro
 		s.endAll(tx, c.User, c.Except)
 		tx.Delete(proofKey(c.User, domain.ProveAddress)) // one of the ended sessions may have requested the change
 		if !c.By.ID.IsZero() {
-			note(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSignedOut})
+			logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActSignedOut})
 		}
 		return struct{}{}, nil
 	}
 
 	var o session
 	if tx.Get(sessionKey(c.User, c.Session), &o) {
-		s.end(tx, o.Session)
+		s.deleteSession(tx, o.Session)
 	}
 	return struct{}{}, nil
 }
@@ -194,11 +194,11 @@ func (s *service) session(v *shard.View, q *bySession) (domain.UserSession, erro
 	if !v.Get(sessionKey(q.User, q.Session), &o) {
 		return domain.UserSession{}, errNoSession
 	}
-	a, err := member(v, q.User)
-	return joined(o.Session, a.User), err
+	a, err := activeAccount(v, q.User)
+	return sessionWithUser(o.Session, a.User), err
 }
 
-// listSessions lists what is stored; the keys sort by the sessions' beginning.
+// listSessions lists a user's stored sessions, including expired ones, ordered by start time.
 func (s *service) listSessions(v *shard.View, q *byID) ([]domain.Session, error) {
 	all := []domain.Session{}
 	v.Scan(shard.KeyOf(tableSession, q.ID), func(_ shard.Key, decode func(any)) bool {

@@ -11,17 +11,17 @@ import (
 	"ticketing/runtime/system"
 )
 
-// Tables of apps' users, in the slot of the address that stands for them.
+// Tables for the users of SSO apps. Rows are in the slot of the user's placeholder address.
 const (
 	tableForeign = 'f' // slot, address → foreign
-	tableSpent   = 'u' // slot, hash of an assertion → when it is no good any more by itself
+	tableSpent   = 'u' // slot, hash of a used JWT → its expiration time
 )
 
-// foreign is an app's user.
+// foreign links the user of an SSO app to an account.
 type foreign struct {
 	User  domain.ID `cbor:"1,keyasint"`
-	Said  string    `cbor:"2,keyasint,omitempty"` // the name that the app said last
-	Email string    `cbor:"3,keyasint,omitempty"` // the address that the app gave the account
+	Said  string    `cbor:"2,keyasint,omitempty"` // the display name that the app last sent
+	Email string    `cbor:"3,keyasint,omitempty"` // the email address that the app set
 	// SignedOut is the time of the last sign-out, by the app's clock. Widgets cannot use older JWTs.
 	SignedOut time.Time `cbor:"33,keyasint,omitzero"`
 }
@@ -55,8 +55,8 @@ func (s *service) enter(tx *shard.Tx, c *enterCommand) (r signUpReply, err error
 	return r, err
 }
 
-// enterByApp lets an app's user in once by each assertion. The name of an account changes only when the app says
-// another one than before: what a moderator has called somebody since stays.
+// enterByApp signs in the user of an SSO app. Each JWT can be used once. The display name changes only if the app sends
+// a different name than last time, so that a moderator's rename is preserved.
 func (s *service) enterByApp(tx *shard.Tx, c *enterCommand) (domain.User, error) {
 	if err := domain.NeedsFormat(tx.Format(), domain.ProgramsFormat); err != nil {
 		return domain.User{}, err
@@ -114,9 +114,10 @@ func (s *service) signUpByApp(tx *shard.Tx, c *enterCommand) (domain.User, error
 	return a.User, nil
 }
 
-// setAppEmail comes after the address was claimed. Who has chosen another one here keeps it.
+// setAppEmail sets the address that an SSO app provides, which the caller must have claimed. A user who has chosen a
+// different address on this server keeps it.
 func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.EmailChanged, error) {
-	a, err := member(&tx.View, c.User)
+	a, err := activeAccount(&tx.View, c.User)
 	var f foreign
 	if err != nil || a.Foreign == "" || !tx.Get(foreignKey(c.User, a.Foreign), &f) {
 		return domain.EmailChanged{}, errNoUser
@@ -124,7 +125,7 @@ func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.Email
 
 	out := domain.EmailChanged{User: a.User, Before: a.User.Email}
 	if a.User.Email != a.Foreign && a.User.Email != f.Email {
-		out.Before = c.Email // let go of what was claimed
+		out.Before = c.Email // makes the caller release the claimed address
 		return out, nil
 	}
 
@@ -137,9 +138,9 @@ func (s *service) setAppEmail(tx *shard.Tx, c *domain.SetAppEmail) (domain.Email
 	return out, nil
 }
 
-// joined is a session with its user. Whoever comes by an app is an ordinary member there, whatever they are by a
-// password. The same goes for a restricted session.
-func joined(o domain.Session, u domain.User) domain.UserSession {
+// sessionWithUser combines a session with its user. SSO app sessions and restricted sessions have only the user role,
+// regardless of the account's roles.
+func sessionWithUser(o domain.Session, u domain.User) domain.UserSession {
 	if !o.App.IsZero() || !o.Scope.IsZero() {
 		u.Roles = domain.RoleUser
 	}
@@ -186,7 +187,7 @@ func (c Client) SetAppEmail(ctx context.Context, cmd domain.SetAppEmail) (domain
 		return r.User, err
 	}
 	if r.Before == cmd.Email { // claimed but never used, so it gets no history
-		_, err = c.at(ctx, opReleaseEmail, cmd.Meta, atEmail{Email: r.Before, User: cmd.User})
+		_, err = c.sendToEmailSlot(ctx, opReleaseEmail, cmd.Meta, atEmail{Email: r.Before, User: cmd.User})
 		return r.User, err
 	}
 	return r.User, c.release(ctx, cmd.Meta, cmd.User, r.Before, time.Time{})

@@ -7,96 +7,101 @@ import (
 	"ticketing/domain"
 )
 
-// change takes a shard that is being changed one step further. It marks the shard as busy if it is being changed, whether there is
-// something to do now or not.
-func (pl *planner) change(s *shardState) {
-	if s.planned { // its last step is not over
+// continueChange plans the next step of a shard's membership change. It marks the shard as busy if it has no leader or
+// a change is in progress, even if no step is possible now.
+func (pl *planner) continueChange(s *shardState) {
+	if s.planned { // an earlier action is still in progress
 		return
 	}
 	s.busy = s.leader == nil || !pl.steady(s)
 	if s.leader != nil && s.busy {
-		_ = pl.expel(s) || pl.reconcile(s) || pl.remove(s) || pl.advance(s) || pl.bury(s)
+		_ = pl.removeUnknown(s) || pl.reconcile(s) || pl.removeLeaving(s) || pl.advance(s) || pl.retireDeadVoter(s)
 	} else if s.leader != nil {
-		pl.advance(s) // a learner of control may have to vote
+		pl.advance(s) // a learner of the control shard may need promotion
 	}
 }
 
-// expel takes out of the group what the map does not know.
-func (pl *planner) expel(s *shardState) bool {
-	for _, m := range s.truth {
-		if s.p.Replica(m.ID) == nil && pl.oust(s, m) {
+// removeUnknown plans the removal of a Raft member that is not in the cluster map. It reports whether it planned an
+// action.
+func (pl *planner) removeUnknown(s *shardState) bool {
+	for _, m := range s.members {
+		if s.p.Replica(m.ID) == nil && pl.removeFromGroup(s, m) {
 			return true
 		}
 	}
 	return false
 }
 
-// oust takes one replica out of the group, if the group can be without it. A leader hands over before.
-func (pl *planner) oust(s *shardState, m domain.GroupMember) bool {
+// removeFromGroup plans the removal of a replica from its Raft group, if that is safe. For the leader, it plans a
+// leadership transfer first. It reports whether it planned an action.
+func (pl *planner) removeFromGroup(s *shardState, m domain.GroupMember) bool {
 	if s.leader.ID == m.ID {
-		to := pl.heir(s)
+		to := pl.nextLeader(s)
 		if to == nil {
 			return false
 		}
-		pl.do(s, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
+		pl.addAction(s, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
 		return true
 	}
-	if m.Voter && (!s.survives(m.ID) || !s.informed(m.ID)) {
+	if m.Voter && (!s.hasQuorumWithout(m.ID) || !s.votersKnowConfig(m.ID)) {
 		return false
 	}
-	pl.do(s, Action{Step: Remove, Node: m.Node, ID: m.ID})
+	pl.addAction(s, Action{Step: Remove, Node: m.Node, ID: m.ID})
 	return true
 }
 
-// informed reports whether the voters that would remain, as far as they run, know the group's members as its leader does. One that does not
-// refuses to vote for those it does not know: if the only one that both know then fails, the group never has a leader again.
-func (s *shardState) informed(without string) bool {
-	for _, m := range s.truth {
+// votersKnowConfig reports whether all running voters, other than without, have the leader's Raft configuration. A
+// voter refuses to vote for members that it does not know, so with an outdated configuration, one more failure could
+// leave the group permanently without a leader.
+func (s *shardState) votersKnowConfig(without string) bool {
+	for _, m := range s.members {
 		if !m.Voter || m.ID == without || m.ID == s.leader.ID {
 			continue
 		}
-		if g := s.groups[m.ID]; g != nil && len(g.Members) > 0 && !sameMembers(g.Members, s.truth) {
+		if g := s.groups[m.ID]; g != nil && len(g.Members) > 0 && !sameMembers(g.Members, s.members) {
 			return false
 		}
 	}
 	return true
 }
 
-// sameMembers compares configurations of a group, whose order is the group's own.
+// sameMembers reports whether two Raft configurations are equal, ignoring order.
 func sameMembers(a, b []domain.GroupMember) bool {
 	return len(a) == len(b) && !slices.ContainsFunc(a, func(m domain.GroupMember) bool { return !slices.Contains(b, m) })
 }
 
-// reconcile brings the map up to what the group is, and gives up replicas that are on their way to a node that goes.
+// reconcile updates the map to match the Raft group, and cancels replicas that are being added to a departing node. It
+// reports whether it planned an action.
 func (pl *planner) reconcile(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		m, in := s.in(r.ID)
+		m, in := s.member(r.ID)
 		to := r.Stage
 		switch {
 		case r.Stage == domain.StageLeaving && !in:
-			pl.do(s, Action{Step: Drop, Node: r.Node, ID: r.ID})
+			pl.addAction(s, Action{Step: Drop, Node: r.Node, ID: r.ID})
 			return true
 		case r.Stage == domain.StageLeaving:
-		case !pl.keeps(r.Node) && !(in && m.Voter), r.Stage == domain.StageVoter && !in:
+		case !pl.staying(r.Node) && !(in && m.Voter), r.Stage == domain.StageVoter && !in:
 			to = domain.StageLeaving
-		case in && m.Voter && r.Stage == domain.StageAdding && s.groups[r.ID] == nil && pl.keeps(r.Node):
-			// It has a vote from the group's beginning, and has nothing yet. Its node would miss the data of a voter.
+		case in && m.Voter && r.Stage == domain.StageAdding && s.groups[r.ID] == nil && pl.staying(r.Node):
+			// This founding voter has no data yet. If the map listed it as a voter, its node would treat the data as
+			// lost.
 		case in && m.Voter:
 			to = domain.StageVoter
 		case in && r.Stage == domain.StageAdding:
 			to = domain.StageLearner
 		}
-		if to != r.Stage && (to != domain.StageLeaving || pl.spare(s, r)) {
-			pl.do(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: to})
+		if to != r.Stage && (to != domain.StageLeaving || pl.hasOtherVoter(s, r)) {
+			pl.addAction(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: to})
 			return true
 		}
 	}
 	return false
 }
 
-// spare reports whether the map names another voter than the replica.
-func (pl *planner) spare(s *shardState, than *domain.ReplicaPlace) bool {
+// hasOtherVoter reports whether the map lists a voter other than the given replica.
+func (pl *planner) hasOtherVoter(s *shardState, than *domain.ReplicaPlace) bool {
 	for i := range s.p.Replicas {
 		if r := &s.p.Replicas[i]; r != than && r.Stage == domain.StageVoter {
 			return true
@@ -105,17 +110,17 @@ func (pl *planner) spare(s *shardState, than *domain.ReplicaPlace) bool {
 	return false
 }
 
-// remove takes a replica that is to leave out of the group: those that do not run first, because the group is better off without them;
-// those that run once they are not needed any longer.
-func (pl *planner) remove(s *shardState) bool {
+// removeLeaving plans the removal of a leaving replica from the Raft group. Stopped replicas are removed first, because
+// they cannot contribute to a quorum. Running replicas stay until they are no longer needed.
+func (pl *planner) removeLeaving(s *shardState) bool {
 	for _, running := range []bool{false, true} {
-		if running && !pl.enough(s) {
+		if running && !pl.hasEnoughVoters(s) {
 			return false
 		}
 		for i := range s.p.Replicas {
 			r := &s.p.Replicas[i]
-			m, in := s.in(r.ID)
-			if r.Stage == domain.StageLeaving && in && (s.groups[r.ID] != nil) == running && pl.oust(s, m) {
+			m, in := s.member(r.ID)
+			if r.Stage == domain.StageLeaving && in && (s.groups[r.ID] != nil) == running && pl.removeFromGroup(s, m) {
 				return true
 			}
 		}
@@ -123,73 +128,74 @@ func (pl *planner) remove(s *shardState) bool {
 	return false
 }
 
-// enough reports whether a shard has the voters that it is to have, or can get no further one now.
-func (pl *planner) enough(s *shardState) bool {
-	if pl.goodVoters(s) >= pl.replication(s) {
+// hasEnoughVoters reports whether a shard has its target number of voters, or cannot get another voter now.
+func (pl *planner) hasEnoughVoters(s *shardState) bool {
+	if pl.stayingVoters(s) >= pl.replication(s) {
 		return true
 	}
 	if !s.control {
-		return pl.candidate(s) == "" && !s.coming
+		return pl.candidate(s) == "" && !s.adding
 	}
 	return !slices.ContainsFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool {
 		return r.Stage == domain.StageLearner && pl.up(r.Node) && s.groups[r.ID] != nil
 	})
 }
 
-// bury begins to take away a voter whose node was removed while another change of the shard waits. That change may wait for just this: as
-// long as the dead count, the living cannot be spared.
-func (pl *planner) bury(s *shardState) bool {
+// retireDeadVoter marks a stopped voter on a departing node as leaving, even though another change to the shard is
+// pending. That change may depend on it: while dead voters count toward the quorum, running voters cannot be removed.
+func (pl *planner) retireDeadVoter(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == domain.StageVoter && !pl.keeps(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) && pl.spare(s, r) {
-			pl.leave(s, r)
+		if r.Stage == domain.StageVoter && !pl.staying(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) && pl.hasOtherVoter(s, r) {
+			pl.markLeaving(s, r)
 			return true
 		}
 	}
 	return false
 }
 
-// advance brings a replica that is on its way in one step further.
+// advance plans the next step for a new replica: adding it as a learner, or promoting it. Except in the control shard,
+// new learners are left to scheduleLearners. It reports whether it planned an action.
 func (pl *planner) advance(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == domain.StageLeaving || !pl.keeps(r.Node) {
+		if r.Stage == domain.StageLeaving || !pl.staying(r.Node) {
 			continue
 		}
-		m, in := s.in(r.ID)
+		m, in := s.member(r.ID)
 		switch {
 		case !in && r.Stage != domain.StageVoter && s.groups[r.ID] != nil && !pl.occupied(s, r.Node):
-			s.pupil = r
-			return s.control && pl.learn(s)
-		case in && !m.Voter && pl.toVote(s, r) && pl.caughtUp(s, r.ID):
-			pl.do(s, Action{Step: Promote, Node: r.Node, ID: r.ID})
+			s.pendingLearner = r
+			return s.control && pl.addLearner(s)
+		case in && !m.Voter && pl.shouldPromote(s, r) && pl.caughtUp(s, r.ID):
+			pl.addAction(s, Action{Step: Promote, Node: r.Node, ID: r.ID})
 			return true
 		}
 	}
 	return false
 }
 
-// learn has a shard's new replica get its data.
-func (pl *planner) learn(s *shardState) bool {
-	pl.do(s, Action{Step: AddLearner, Node: s.pupil.Node, ID: s.pupil.ID})
+// addLearner plans adding the shard's pending replica as a learner, which starts its data transfer.
+func (pl *planner) addLearner(s *shardState) bool {
+	pl.addAction(s, Action{Step: AddLearner, Node: s.pendingLearner.Node, ID: s.pendingLearner.ID})
 	return true
 }
 
-// teach lets replicas that wait for their data get them, as many as may at a time. All have come soonest if no node is left that still sends much
-// when the others are done: so those come first whose leaders are on nodes that send few now, then on those that have most to send, and of a
-// node's the largest.
-func (pl *planner) teach() {
+// scheduleLearners starts as many pending data transfers as the limit allows. The total time is shortest if all senders
+// finish together. It therefore prefers shards whose leader's node has the fewest active transfers, then those whose
+// node has the most left to send, and then the largest shards.
+func (pl *planner) scheduleLearners() {
 	for {
 		var next *shardState
 		for _, s := range pl.shards {
-			if s.pupil != nil && !s.planned && pl.filled[s.little()] < pl.limits.Moves && (next == nil || pl.sooner(s, next)) {
+			if s.pendingLearner != nil && !s.planned && pl.dataTransfers[s.sizeClass()] < pl.limits.Moves && (next == nil || pl.sooner(s, next)) {
 				next = s
 			}
 		}
 		if next == nil {
 			return
 		}
-		pl.learn(next)
+		pl.addLearner(next)
 	}
 }
 
@@ -198,9 +204,9 @@ func (pl *planner) sooner(a, b *shardState) bool {
 		cmp.Compare(b.leader.Commit, a.leader.Commit)) < 0
 }
 
-// occupied reports whether the group has a replica on a node. It cannot have two.
+// occupied reports whether the Raft group has a member on the node. A group can have only one member per node.
 func (pl *planner) occupied(s *shardState, node string) bool {
-	for _, m := range s.truth {
+	for _, m := range s.members {
 		if m.Node == node {
 			return true
 		}
@@ -208,47 +214,48 @@ func (pl *planner) occupied(s *shardState, node string) bool {
 	return false
 }
 
-// toVote reports whether a learner is to get a vote: always, except in control, where the first few of those that are up do.
-func (pl *planner) toVote(s *shardState, r *domain.ReplicaPlace) bool {
+// shouldPromote reports whether a learner should become a voter. All learners should, except in the control shard,
+// which promotes learners on nodes that are up until it has enough voters.
+func (pl *planner) shouldPromote(s *shardState, r *domain.ReplicaPlace) bool {
 	if !s.control || r.Stage == domain.StageVoter {
 		return true
 	}
-	return pl.up(r.Node) && pl.goodVoters(s) < pl.replication(s)
+	return pl.up(r.Node) && pl.stayingVoters(s) < pl.replication(s)
 }
 
-// goodVoters is how many voters the map has on nodes that stay.
-func (pl *planner) goodVoters(s *shardState) (n int) {
+// stayingVoters counts the shard's voters in the map whose nodes are staying in the cluster.
+func (pl *planner) stayingVoters(s *shardState) (n int) {
 	for _, r := range s.p.Replicas {
-		if r.Stage == domain.StageVoter && pl.keeps(r.Node) {
+		if r.Stage == domain.StageVoter && pl.staying(r.Node) {
 			n++
 		}
 	}
 	return n
 }
 
-// steady reports whether the group is what the map says, and no replica of it is on its way in or out.
+// steady reports whether the Raft group matches the map and no replica is being added or removed.
 func (pl *planner) steady(s *shardState) bool {
-	return s.agreed() && !slices.ContainsFunc(s.p.Replicas, s.underway)
+	return s.matchesMap() && !slices.ContainsFunc(s.p.Replicas, s.underway)
 }
 
-// agreed reports whether the group has the members that the map says, with the votes that it says.
-func (s *shardState) agreed() bool {
-	if len(s.truth) != len(s.p.Replicas) {
+// matchesMap reports whether the Raft group's members and their voting rights match the map.
+func (s *shardState) matchesMap() bool {
+	if len(s.members) != len(s.p.Replicas) {
 		return false
 	}
 	for _, r := range s.p.Replicas {
-		if m, in := s.in(r.ID); !in || (r.Stage == domain.StageVoter && !m.Voter) || (r.Stage == domain.StageLearner && m.Voter) {
+		if m, in := s.member(r.ID); !in || (r.Stage == domain.StageVoter && !m.Voter) || (r.Stage == domain.StageLearner && m.Voter) {
 			return false
 		}
 	}
 	return true
 }
 
-// waits reports whether a new replica that the group does not have yet is all that is being changed.
-func (s *shardState) waits() bool {
+// onlyAwaitsLearner reports whether the only pending change is a new replica that has not joined the Raft group yet.
+func (s *shardState) onlyAwaitsLearner() bool {
 	voters := 0
 	for _, r := range s.p.Replicas {
-		m, in := s.in(r.ID)
+		m, in := s.member(r.ID)
 		switch {
 		case r.Stage == domain.StageAdding && !in:
 		case r.Stage == domain.StageVoter && m.Voter:
@@ -257,10 +264,10 @@ func (s *shardState) waits() bool {
 			return false
 		}
 	}
-	return voters == len(s.truth)
+	return voters == len(s.members)
 }
 
-// underway reports whether a replica is on its way in or out.
+// underway reports whether a replica is being added or removed.
 func (s *shardState) underway(r domain.ReplicaPlace) bool {
 	return r.Stage != domain.StageVoter && (r.Stage != domain.StageLearner || !s.control)
 }

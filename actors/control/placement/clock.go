@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// ClockTolerance is how far a node's clock may be from the others' before operators hear of it. Reports may be on their way for most of it.
+// ClockTolerance is the clock skew at which operators are warned. Most of it allows for the delay of reports.
 const ClockTolerance = 2 * time.Second
 
-// ClockLimit is how far a node's clock may be from the others' before the node leads nothing and is not ready. From
-// 30 s on other nodes refuse the tokens that it gives out; from 10 minutes on a leader takes a request that is sent
-// again for one that it has forgotten.
+// ClockLimit is the clock skew at which a node gives up leadership and is not ready. At 30 seconds, other nodes would
+// reject the tokens that it issues. At 10 minutes, a leader would treat a retried request as too old to deduplicate.
 const ClockLimit = 10 * time.Second
 
-// Clocks says how far the clock of each node that is alive is ahead of what most say: of the median, as one clock alone cannot move that.
+// Clocks returns how far each live node's clock is ahead of the median, which a single outlier cannot distort. It
+// returns nil if fewer than two nodes have reported a time.
 func Clocks(heard map[string]Heard) map[string]time.Duration {
 	ahead := map[string]time.Duration{}
 	var all []time.Duration

@@ -10,10 +10,10 @@ import (
 	"ticketing/domain"
 )
 
-// faults says what operators should know of: causes first, and each once.
+// faults describes the cluster's problems for operators. Each is reported once, with causes before their effects.
 func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (faults []string) {
 	say := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
-	away, short := pl.short()
+	away, short := pl.underReplicated()
 	faults = clockFaults(st.Nodes)
 	for i := range st.Nodes {
 		if f := nodeFault(&st.Nodes[i], away[st.Nodes[i].Node]); f != "" {
@@ -35,7 +35,7 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 		say("%s %s.", name, short[name])
 	}
 
-	var leaderless []string // after the loss of a majority it is all of them
+	var leaderless []string // reported together, because losing the quorum affects every shard
 	for _, s := range pl.shards {
 		name := s.name()
 		if s.leader == nil {
@@ -61,9 +61,9 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 
 func (s *shardState) name() string { return fmt.Sprintf("%s/%d", s.p.Service, s.p.Shard) }
 
-// short finds the shards with fewer running voters than they are to have: how many lack only the voter of one silent node, by that node, and what
-// to say of the others, by their names.
-func (pl *planner) short() (away map[string]int, others map[string]string) {
+// underReplicated finds the shards with too few running voters. away counts, for each unreachable node, the shards that
+// lack only that node's voter. others maps the names of the remaining shards to a description.
+func (pl *planner) underReplicated() (away map[string]int, others map[string]string) {
 	away = map[string]int{}
 	others = map[string]string{}
 	for _, s := range pl.shards {
@@ -72,7 +72,7 @@ func (pl *planner) short() (away map[string]int, others map[string]string) {
 		}
 		alive := 0
 		silent := ""
-		for _, m := range s.truth {
+		for _, m := range s.members {
 			switch {
 			case !m.Voter:
 			case s.groups[m.ID] != nil:
@@ -92,13 +92,14 @@ func (pl *planner) short() (away map[string]int, others map[string]string) {
 	return away, others
 }
 
-// Unheard begins what is wrong with a node that has not reported to who asks: it may have led control until it died.
+// Unheard returns the start of the fault message for a node that has never reported to the current control leader. Such
+// a node may be the previous leader, which has failed.
 func Unheard(node string) string { return fmt.Sprintf("Node %s is unreachable.", node) }
 
-// startIt is what to do about a node that is silent.
-const startIt = " Start it, or run cluster remove --dead if it is permanently lost."
+// unreachableAdvice tells the operator what to do about an unreachable node.
+const unreachableAdvice = " Start it, or run cluster remove --dead if it is permanently lost."
 
-// nodeFault says what is wrong with a node, and of how many shards it is the missing voter.
+// nodeFault describes a node's problem, or returns "". missed is the number of shards that lack the node's vote.
 func nodeFault(n *domain.NodeStatus, missed int) string {
 	without := ""
 	if missed > 0 {
@@ -108,13 +109,13 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 	case n.State == domain.MemberRemoved:
 		return ""
 	case !n.Alive && n.SeenAt.IsZero():
-		return Unheard(n.Node) + without + startIt
+		return Unheard(n.Node) + without + unreachableAdvice
 	case !n.Alive && n.DiskError != "":
 		return fmt.Sprintf("Node %s has been unreachable since %s. Its disk had stalled before that (%s).%s", n.Node,
 			n.SeenAt.UTC().Format(time.RFC3339), n.DiskError, without)
 	case !n.Alive:
 		return fmt.Sprintf("Node %s has been unreachable since %s.", n.Node, n.SeenAt.UTC().Format(time.RFC3339)) +
-			without + startIt
+			without + unreachableAdvice
 	case n.DiskError != "":
 		return fmt.Sprintf("The disk of node %s is stalled (%s). Other nodes lead its shards until it recovers. If the "+
 			"stall continues, the node exits.",
@@ -123,14 +124,14 @@ func nodeFault(n *domain.NodeStatus, missed int) string {
 		return fmt.Sprintf("Node %s could not prepare the rule set: %s", n.Node, n.RuleError)
 	case !n.Ready && n.State == domain.MemberDraining:
 		return fmt.Sprintf("Node %s was drained by an operator: it leads no shards and receives no requests.", n.Node)
-	case !n.Ready && clockAhead(n).Abs() >= ClockLimit: // which was said
+	case !n.Ready && clockAhead(n).Abs() >= ClockLimit: // clockFaults reports this
 	case !n.Ready:
 		return fmt.Sprintf("Node %s is not ready.", n.Node)
 	}
 	return ""
 }
 
-// fullFaults says which nodes have no room, and what comes of it.
+// fullFaults describes the nodes whose disks are full, and the consequence.
 func fullFaults(nodes []domain.NodeStatus) (faults []string) {
 	var full []string
 	members := 0
@@ -153,7 +154,8 @@ func fullFaults(nodes []domain.NodeStatus) (faults []string) {
 	return faults
 }
 
-// clockFaults says whose clocks are off. Where as many are off as not, nobody knows which are right.
+// clockFaults describes the nodes with clock skew. If at least half of the live nodes are affected, it is unknown which
+// clocks are right.
 func clockFaults(nodes []domain.NodeStatus) (faults []string) {
 	var off []*domain.NodeStatus
 	alive := 0

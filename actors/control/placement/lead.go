@@ -6,10 +6,10 @@ import (
 	"ticketing/domain"
 )
 
-// eligible reports whether a replica may be handed a leadership: a voter, running and close to the leader, on a node that is up, and
-// for moderation one that has prepared the newest rules.
+// eligible reports whether a replica can take over leadership. It must be a running, caught-up voter on a node that is
+// up. For a moderation shard, the node must also have prepared the newest rules.
 func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
-	m, in := s.in(r.ID)
+	m, in := s.member(r.ID)
 	if r.Stage != domain.StageVoter || !in || !m.Voter || r.ID == s.leader.ID || !pl.up(r.Node) || !pl.caughtUp(s, r.ID) {
 		return false
 	}
@@ -20,14 +20,14 @@ func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
 	return report != nil && report.RuleError == "" && report.Generation >= pl.newest
 }
 
-// heir chooses who leads next: an eligible replica on a node that is fit to, rather not on one that is still
-// getting the data of others, which has its hands full, and then on the one that leads least.
-func (pl *planner) heir(s *shardState) (heir *domain.ReplicaPlace) {
+// nextLeader chooses the eligible replica that should lead next, or nil. It prefers healthy nodes, then nodes that are
+// not busy receiving replicas, and then the node that leads the fewest shards.
+func (pl *planner) nextLeader(s *shardState) (heir *domain.ReplicaPlace) {
 	better := func(a, b string) bool {
-		if fit := pl.fit(a); fit != pl.fit(b) {
+		if fit := pl.healthy(a); fit != pl.healthy(b) {
 			return fit
 		}
-		if busy := pl.getting[a]; busy != pl.getting[b] {
+		if busy := pl.receiving[a]; busy != pl.receiving[b] {
 			return !busy
 		}
 		return pl.leads.less(s.p.Service)(a, b) < 0
@@ -41,27 +41,29 @@ func (pl *planner) heir(s *shardState) (heir *domain.ReplicaPlace) {
 	return heir
 }
 
-// evacuate takes leaderships from nodes that should not have them.
+// evacuate transfers leadership away from nodes that are not up, are unhealthy or, for moderation shards, cannot
+// prepare the rules.
 func (pl *planner) evacuate() {
 	for _, s := range pl.shards {
-		if s.planned || s.leader == nil || (s.busy && !s.waits()) || pl.handed >= pl.limits.Evacuate {
+		if s.planned || s.leader == nil || (s.busy && !s.onlyAwaitsLearner()) || pl.leaderTransfers >= pl.limits.Evacuate {
 			continue
 		}
 		stays := pl.up(s.node) && (s.p.Service != domain.ServiceModeration || pl.alive[s.node].RuleError == "")
-		if stays && pl.fit(s.node) {
+		if stays && pl.healthy(s.node) {
 			continue
 		}
-		if to := pl.heir(s); to != nil && (!stays || pl.fit(to.Node)) {
-			pl.do(s, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
+		if to := pl.nextLeader(s); to != nil && (!stays || pl.healthy(to.Node)) {
+			pl.addAction(s, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
 		}
 	}
 }
 
-// balance moves leaderships from nodes that lead much to nodes that lead little; the difference must be two at least. A node that is still
-// getting replicas waits for its share: it is busy, and who leads would change again with every replica that it gets. Control's stays where
-// it is: its leader is little work, and a new one has to hear of all nodes first.
-func (pl *planner) balance() {
-	for pl.handed < pl.limits.Transfers {
+// balanceLeaders transfers leadership to nodes that lead at least two shards fewer than the current leader's node. It
+// skips nodes that are still receiving replicas, because they are busy and each new replica would change the balance
+// again. It never moves the control leader, which has little work and whose successor would first need reports from all
+// nodes.
+func (pl *planner) balanceLeaders() {
+	for pl.leaderTransfers < pl.limits.Transfers {
 		var best *shardState
 		var to *domain.ReplicaPlace
 		var gain [2]int
@@ -69,8 +71,8 @@ func (pl *planner) balance() {
 			if s.busy || s.p.Service == domain.ServiceControl {
 				continue
 			}
-			heir := pl.heir(s)
-			if heir == nil || pl.getting[heir.Node] || !pl.fit(heir.Node) {
+			heir := pl.nextLeader(s)
+			if heir == nil || pl.receiving[heir.Node] || !pl.healthy(heir.Node) {
 				continue
 			}
 			if g := pl.leads.gap(s.p.Service, s.node, heir.Node); g[0] > 1 && slices.Compare(g[:], gain[:]) > 0 {
@@ -82,6 +84,6 @@ func (pl *planner) balance() {
 		if best == nil {
 			return
 		}
-		pl.do(best, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
+		pl.addAction(best, Action{Step: TransferLeader, Node: to.Node, ID: to.ID})
 	}
 }

@@ -23,40 +23,40 @@ import (
 	"ticketing/domain"
 )
 
-// Limits bound what is done at once.
+// Limits bounds the number of concurrent changes.
 type Limits struct {
-	Moves     int    // shards that get a replica's data at the same time, control not counted, and as many again with next to no data
-	Ahead     int    // further shards that have a new replica placed, and opened, before it is their turn
-	Transfers int    // leaderships that may be on their way at a time, if one is moved for the sake of balance
-	Evacuate  int    // leaderships that are moved at a time away from nodes that should not lead
-	Lag       uint64 // entries that a replica may be behind its leader's commit and still count as caught up
+	Moves     int    // concurrent data transfers, excluding control; applies separately to large and small shards
+	Ahead     int    // additional shards whose new replica is assigned and opened before its transfer can start
+	Transfers int    // concurrent leadership transfers when balancing
+	Evacuate  int    // concurrent leadership transfers away from nodes that should not lead
+	Lag       uint64 // entries by which a replica may trail the leader's commit index and count as caught up
 }
 
-// DefaultLimits suit nodes of a few cores. Most of the time of a move passes between its steps, when no data are sent: so the first of them
-// are done ahead.
+// DefaultLimits returns limits for nodes with a few cores. A move spends most of its time between steps, without
+// sending data, so its first steps are done in advance.
 func DefaultLimits() Limits { return Limits{Moves: 12, Ahead: 4, Transfers: 2, Evacuate: 8, Lag: 64} }
 
-// Step is what an action does.
+// Step is the kind of an action.
 type Step uint8
 
 const (
 	// Assign places a new replica of the shard on Node ([domain.AssignReplica]).
 	Assign Step = iota + 1
-	// AddLearner adds the replica to its Raft group, without a vote. The leader does it.
+	// AddLearner has the leader add the replica to its Raft group as a non-voting member.
 	AddLearner
-	// Promote gives the replica a vote. The leader does it, and refuses if the replica is not a learner of the group.
+	// Promote has the leader make the replica a voter. It fails if the replica is not a learner in the group.
 	Promote
 	// SetStage moves the replica in the map from From to To ([domain.StageReplica]).
 	SetStage
-	// Remove takes the replica out of its Raft group. The leader does it.
+	// Remove has the leader remove the replica from its Raft group.
 	Remove
-	// Drop forgets the replica ([domain.DropReplica]). What a leader reports of its group may not be committed yet: whoever carries
-	// this out first has the leader remove the replica once more, which is answered when a configuration without it is committed, and
-	// drops it only then. Otherwise the node could delete the data of a replica that still counts.
+	// Drop deletes the replica from the map ([domain.DropReplica]). The configuration that the leader reported may be
+	// uncommitted, so the executor must first repeat the removal, which returns once a configuration without the
+	// replica is committed. Otherwise a node could delete the data of a replica that still counts toward the quorum.
 	Drop
-	// TransferLeader hands the shard's leadership to the replica, a voter. The leader does it.
+	// TransferLeader has the leader transfer leadership to the replica, which must be a voter.
 	TransferLeader
-	// FinishRemoval forgets the member Node ([domain.FinishMember]).
+	// FinishRemoval deletes the member Node from the map ([domain.FinishMember]).
 	FinishRemoval
 )
 
@@ -69,43 +69,45 @@ func (s Step) String() string {
 	return ""
 }
 
-// Action is one thing to do.
+// An Action is one step of a plan.
 type Action struct {
 	Step    Step
-	Service string // with Shard: what it is done to; empty for FinishRemoval
+	Service string // together with Shard, the target shard; empty for FinishRemoval
 	Shard   int
 	Leader  string // the node that led the shard when the plan was made; empty where no leader is needed
-	Node    string // of the replica, or the member
+	Node    string // the replica's node, or the member to delete
 	ID      string // the replica; empty for Assign and FinishRemoval
 	// From and To are the stages of SetStage.
 	From, To domain.ReplicaStage
-	// Incarnation is the member's, for FinishRemoval.
+	// Incarnation is the member's incarnation, for FinishRemoval.
 	Incarnation uint64
 }
 
-// Plan returns what may be done next, in an order in which it may be done. m must have been read, by a node that certainly leads control,
-// after the reports came in: what is in a group and not in the map is taken out of the group. reports are those of the nodes that are
-// alive, by name. underway are actions of earlier plans of which it was not known before the reports came in what became of them: they count,
-// and their shards get no further ones. clocks are what [Clocks] says. The plan is the same for the same input.
+// Plan returns the next actions, in a valid execution order. It is deterministic.
+//
+// m must have been read by the confirmed control leader after the reports arrived, because Raft members that are
+// missing from m are removed. reports holds the reports of the live nodes, by name. underway lists the actions of
+// earlier plans whose outcome was unknown before the reports arrived. They count toward the limits, and their shards
+// get no new actions. clocks is the result of [Clocks].
 func Plan(m domain.ClusterMap, reports map[string]domain.NodeReport, limits Limits, underway []Action,
 	clocks map[string]time.Duration) []Action {
 	pl := newPlanner(m, reports, limits, underway)
 	pl.clocks = clocks
 	for _, s := range pl.shards {
-		pl.change(s)
+		pl.continueChange(s)
 	}
-	pl.teach()
-	pl.fill()
+	pl.scheduleLearners()
+	pl.addMissingReplicas()
 	pl.shrink()
-	pl.spread()
+	pl.balanceReplicas()
 	pl.evacuate()
-	pl.balance()
-	pl.finish()
+	pl.balanceLeaders()
+	pl.finishRemovals()
 	return pl.out
 }
 
-// finish forgets members that are to go and that no shard has a replica on.
-func (pl *planner) finish() {
+// finishRemovals plans the deletion of departing members that have no replicas left.
+func (pl *planner) finishRemovals() {
 	for i := range pl.m.Members {
 		m := &pl.m.Members[i]
 		if m.State.Stays() {

@@ -8,7 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-// load counts something by node, and by service and node.
+// load counts replicas or leaders for each node, in total and by service.
 type load struct {
 	all       map[string]int
 	ofService map[[2]string]int
@@ -21,12 +21,12 @@ func (l load) add(node, service string, n int) {
 	l.ofService[[2]string{service, node}] += n
 }
 
-// gap is how much more one node has than another, of everything and of a service.
+// gap returns the difference between two nodes' loads, in total and for one service.
 func (l load) gap(service, more, less string) [2]int {
 	return [2]int{l.all[more] - l.all[less], l.ofService[[2]string{service, more}] - l.ofService[[2]string{service, less}]}
 }
 
-// compare orders nodes by what they have, then by what they have of the service.
+// compare orders nodes by their total load, and then by their load for the service.
 func (l load) compare(service, a, b string) int {
 	g := l.gap(service, a, b)
 	return cmp.Or(g[0], g[1])
@@ -37,8 +37,9 @@ func (l load) less(service string) func(a, b string) int {
 	return func(a, b string) int { return cmp.Or(l.compare(service, a, b), cmp.Compare(a, b)) }
 }
 
-// count fills in the load that there will be when the present changes are over, and who has to go where there are too many.
-func (pl *planner) count() {
+// projectLoad computes the load as it will be after the pending changes, and chooses a replica to remove from each
+// over-replicated shard.
+func (pl *planner) projectLoad() {
 	pl.load = newLoad()
 	for _, s := range pl.shards {
 		if s.control {
@@ -46,95 +47,98 @@ func (pl *planner) count() {
 		}
 		moving := false
 		for _, r := range s.p.Replicas {
-			if r.Stage != domain.StageLeaving && pl.keeps(r.Node) {
+			if r.Stage != domain.StageLeaving && pl.staying(r.Node) {
 				pl.load.add(r.Node, s.p.Service, 1)
 			}
 			in := r.Stage == domain.StageAdding || r.Stage == domain.StageLearner
-			s.coming = s.coming || in
-			if in && pl.alive[r.Node] != nil { // to a silent node nothing moves, which must not keep others from moving
-				moving, pl.getting[r.Node] = true, true
+			s.adding = s.adding || in
+			if in && pl.alive[r.Node] != nil { // a transfer to an unreachable node must not block others
+				moving, pl.receiving[r.Node] = true, true
 			}
 		}
 		if moving {
 			pl.moving++
 			pl.toSend[s.node] += s.weight()
 		}
-		if pl.filling(s) {
-			pl.filled[s.little()]++
+		if pl.transferring(s) {
+			pl.dataTransfers[s.sizeClass()]++
 			pl.sending[s.node]++
 		}
 	}
 
 	for _, s := range pl.shards {
 		switch {
-		case s.control && pl.goodVoters(s) > pl.replication(s):
-			s.victim = pl.pick(s) // which comes back as a learner
-		case !s.control && pl.kept(s) > pl.replication(s):
-			pl.sacrifice(s, pl.pick(s))
+		case s.control && pl.stayingVoters(s) > pl.replication(s):
+			s.surplus = pl.pickSurplus(s) // the node rejoins as a learner
+		case !s.control && pl.stayingReplicas(s) > pl.replication(s):
+			pl.setSurplus(s, pl.pickSurplus(s))
 		}
 	}
 }
 
-// sacrifice counts on it that a replica of a shard goes, and no longer on the one that was to go before. Both may be nil.
-func (pl *planner) sacrifice(s *shardState, r *domain.ReplicaPlace) {
-	if s.victim != nil {
-		pl.load.add(s.victim.Node, s.p.Service, 1)
+// setSurplus selects r as the shard's replica to remove, in place of the previous choice, and adjusts the projected
+// load. Either may be nil.
+func (pl *planner) setSurplus(s *shardState, r *domain.ReplicaPlace) {
+	if s.surplus != nil {
+		pl.load.add(s.surplus.Node, s.p.Service, 1)
 	}
 	if r != nil {
 		pl.load.add(r.Node, s.p.Service, -1)
 	}
-	s.victim = r
+	s.surplus = r
 }
 
-// even chooses again which replicas go, now that it is known what becomes of all shards: one that was chosen early may leave a node with too few.
-// Without that, replicas would be moved to make up for it.
-func (pl *planner) even() {
+// reselectSurplus chooses the surplus replicas again, now that the projected load includes all shards. An early choice
+// may leave a node with too few replicas, which would take extra moves to correct.
+func (pl *planner) reselectSurplus() {
 	for again, round := true, 0; again && round < 3; round++ {
 		again = false
 		for _, s := range pl.shards {
-			if was := s.victim; was != nil && !s.control {
-				pl.sacrifice(s, nil)
-				pl.sacrifice(s, pl.pick(s))
-				again = again || s.victim != was
+			if was := s.surplus; was != nil && !s.control {
+				pl.setSurplus(s, nil)
+				pl.setSurplus(s, pl.pickSurplus(s))
+				again = again || s.surplus != was
 			}
 		}
 	}
 }
 
-// filling reports whether a replica that is alive gets a shard's data.
-func (pl *planner) filling(s *shardState) bool {
-	return slices.ContainsFunc(s.truth, func(m domain.GroupMember) bool {
+// transferring reports whether a learner on a live node is still receiving the shard's data.
+func (pl *planner) transferring(s *shardState) bool {
+	return slices.ContainsFunc(s.members, func(m domain.GroupMember) bool {
 		return !m.Voter && pl.alive[m.Node] != nil && !pl.caughtUp(s, m.ID)
 	})
 }
 
-// room reports whether one more shard may have a new replica placed.
-func (pl *planner) room() bool { return pl.moving < pl.limits.Moves+pl.limits.Ahead }
+// canAssign reports whether the limits allow assigning a new replica to another shard.
+func (pl *planner) canAssign() bool { return pl.moving < pl.limits.Moves+pl.limits.Ahead }
 
-// kept is how many replicas a shard has or gets that are to stay.
-func (pl *planner) kept(s *shardState) (n int) {
+// stayingReplicas counts the shard's replicas, including new ones, that are neither leaving nor on a departing node.
+func (pl *planner) stayingReplicas(s *shardState) (n int) {
 	for _, r := range s.p.Replicas {
-		if r.Stage != domain.StageLeaving && pl.keeps(r.Node) {
+		if r.Stage != domain.StageLeaving && pl.staying(r.Node) {
 			n++
 		}
 	}
 	return n
 }
 
-// pick chooses which replica goes if there is one too many: a voter, rather not of a node that drains, rather not the leader unless its node
-// has clearly most, of the node that has most; of equal ones the oldest.
-func (pl *planner) pick(s *shardState) (victim *domain.ReplicaPlace) {
+// pickSurplus chooses the voter to remove from an over-replicated shard. It avoids draining nodes, and avoids the
+// leader unless the leader's node has at least two more replicas. Otherwise it chooses the most loaded node and, in a
+// tie, the oldest replica.
+func (pl *planner) pickSurplus(s *shardState) (victim *domain.ReplicaPlace) {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == domain.StageVoter && pl.keeps(r.Node) && (victim == nil || pl.rather(s, r, victim) > 0) {
+		if r.Stage == domain.StageVoter && pl.staying(r.Node) && (victim == nil || pl.compareForRemoval(s, r, victim) > 0) {
 			victim = r
 		}
 	}
 	return victim
 }
 
-// rather compares two replicas of which one has to go; positive: a.
-func (pl *planner) rather(s *shardState, a, b *domain.ReplicaPlace) int {
+// compareForRemoval returns a positive number if a should be removed rather than b, and a negative number for the
+// opposite.
+func (pl *planner) compareForRemoval(s *shardState, a, b *domain.ReplicaPlace) int {
 	switch {
 	case pl.up(a.Node) != pl.up(b.Node) && pl.up(a.Node):
 		return 1
@@ -153,7 +157,7 @@ func (pl *planner) rather(s *shardState, a, b *domain.ReplicaPlace) int {
 	return pl.load.compare(s.p.Service, a.Node, b.Node)
 }
 
-// candidate is the node that should get the shard's next replica; empty if none can.
+// candidate returns the node that should get the shard's next replica, or "" if no node can.
 func (pl *planner) candidate(s *shardState) string {
 	var nodes []string
 	for i := range pl.m.Members {
@@ -173,65 +177,68 @@ func (pl *planner) has(s *shardState, node string) bool {
 	return slices.ContainsFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool { return r.Node == node })
 }
 
-// fill gives shards the replicas that they lack, those with the fewest first; also shards of which one cannot leave before that.
-func (pl *planner) fill() {
+// addMissingReplicas assigns new replicas to under-replicated shards, starting with those that have the fewest. This
+// includes shards in which a replica needs a replacement before it can leave.
+func (pl *planner) addMissingReplicas() {
 	var lacking []*shardState
 	for _, s := range pl.shards {
-		if s.leader != nil && !s.planned && !s.coming && s.agreed() && (s.control || pl.kept(s) < pl.replication(s)) {
+		if s.leader != nil && !s.planned && !s.adding && s.matchesMap() && (s.control || pl.stayingReplicas(s) < pl.replication(s)) {
 			lacking = append(lacking, s)
 		}
 	}
-	slices.SortStableFunc(lacking, func(a, b *shardState) int { return cmp.Compare(pl.kept(a), pl.kept(b)) })
+	slices.SortStableFunc(lacking, func(a, b *shardState) int { return cmp.Compare(pl.stayingReplicas(a), pl.stayingReplicas(b)) })
 	for _, s := range lacking {
-		if node := pl.candidate(s); node != "" && (s.control || pl.room()) {
-			pl.do(s, Action{Step: Assign, Node: node})
+		if node := pl.candidate(s); node != "" && (s.control || pl.canAssign()) {
+			pl.addAction(s, Action{Step: Assign, Node: node})
 		}
 	}
 }
 
-// shrink begins to take away what is too much: replicas on nodes that go, once there are others, and where a better place has been found.
+// shrink marks replicas as leaving: those on departing nodes once they are replaced, and those that a move has made
+// redundant.
 func (pl *planner) shrink() {
 	for _, s := range pl.shards {
 		if s.busy {
 			continue
 		}
-		i := slices.IndexFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool { return !pl.keeps(r.Node) })
+		i := slices.IndexFunc(s.p.Replicas, func(r domain.ReplicaPlace) bool { return !pl.staying(r.Node) })
 		switch {
-		case i >= 0 && pl.replaced(s, s.p.Replicas[i].Node) && pl.spare(s, &s.p.Replicas[i]):
-			pl.leave(s, &s.p.Replicas[i])
-		case i < 0 && s.victim != nil && s.whole():
-			pl.leave(s, s.victim)
+		case i >= 0 && pl.replaced(s, s.p.Replicas[i].Node) && pl.hasOtherVoter(s, &s.p.Replicas[i]):
+			pl.markLeaving(s, &s.p.Replicas[i])
+		case i < 0 && s.surplus != nil && s.allVotersRunning():
+			pl.markLeaving(s, s.surplus)
 		}
 	}
 }
 
-func (pl *planner) leave(s *shardState, r *domain.ReplicaPlace) {
-	pl.do(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: domain.StageLeaving})
+func (pl *planner) markLeaving(s *shardState, r *domain.ReplicaPlace) {
+	pl.addAction(s, Action{Step: SetStage, Node: r.Node, ID: r.ID, From: r.Stage, To: domain.StageLeaving})
 }
 
-// replaced reports whether a replica on a node that goes need not wait for another one: there are enough, or there will be none.
+// replaced reports whether a replica on a departing node can leave now, because the shard has enough voters or no
+// replacement is possible.
 func (pl *planner) replaced(s *shardState, node string) bool {
-	if pl.goodVoters(s) >= pl.replication(s) {
+	if pl.stayingVoters(s) >= pl.replication(s) {
 		return true
 	}
-	m := pl.member[node] // unless it was removed, it can wait for a silent node to come back, or for a free one
-	return (m == nil || m.State == domain.MemberRemoved) && pl.enough(s)
+	m := pl.member[node] // a node that is only leaving can wait until a replacement is available
+	return (m == nil || m.State == domain.MemberRemoved) && pl.hasEnoughVoters(s)
 }
 
-// spread moves replicas from nodes that have many to nodes that have few. The difference must be two at least, or the move would only
-// turn it around. Of moves that are worth the same, one that takes no leader away comes first: people feel each change of a leader. Then one
-// whose data come from a node that has few others to send.
-func (pl *planner) spread() {
-	for pl.room() {
-		pl.even()
+// balanceReplicas moves replicas from heavily to lightly loaded nodes. The difference must be at least two, or a move
+// would only reverse it. Among equally useful moves, it prefers one that keeps the leader, because users notice leader
+// changes, and then one whose sender has the least data to send.
+func (pl *planner) balanceReplicas() {
+	for pl.canAssign() {
+		pl.reselectSurplus()
 		var best *shardState
 		var to string
-		var gain [4]int // of everything, of the service, whether no leader goes, and how little its node has to send
+		var gain [4]int // total gap, gap for the service, whether the leader stays, and how idle the sender is
 		for _, s := range pl.shards {
-			if s.busy || s.control || s.victim != nil || !s.whole() || pl.kept(s) != len(s.p.Replicas) || pl.kept(s) != pl.replication(s) {
+			if s.busy || s.control || s.surplus != nil || !s.allVotersRunning() || pl.stayingReplicas(s) != len(s.p.Replicas) || pl.stayingReplicas(s) != pl.replication(s) {
 				continue
 			}
-			v := pl.pick(s)
+			v := pl.pickSurplus(s)
 			c := pl.candidate(s)
 			if v == nil || c == "" || !pl.up(v.Node) {
 				continue
@@ -250,6 +257,6 @@ func (pl *planner) spread() {
 		if best == nil {
 			return
 		}
-		pl.do(best, Action{Step: Assign, Node: to})
+		pl.addAction(best, Action{Step: Assign, Node: to})
 	}
 }

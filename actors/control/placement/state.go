@@ -7,52 +7,52 @@ import (
 	"ticketing/domain"
 )
 
-// planner is a plan in the making.
+// A planner holds the working state of one plan.
 type planner struct {
-	m      domain.ClusterMap
-	limits Limits
-	alive  map[string]*domain.NodeReport // members that are heard of, by name
-	member map[string]*domain.Member
-	shards []*shardState
-	stays  int    // members whose replicas are to stay
-	newest uint64 // generation of the newest rule set that anybody has prepared
-	load   load   // replicas by node, as they will be when the present changes are over
-	leads  load   // leaderships by node, as they will be after this plan
-	moving int    // shards that have a new replica placed, or get its data
-	filled [2]int // those of them that get its data now: with much of it, and with little
-	handed int    // leaderships that are on their way to another node
-	out    []Action
-	clocks map[string]time.Duration // how far nodes' clocks are ahead of most; nil: not known
+	m               domain.ClusterMap
+	limits          Limits
+	alive           map[string]*domain.NodeReport // reports of the live members, by name
+	member          map[string]*domain.Member
+	shards          []*shardState
+	stayingNodes    int    // number of members that keep their replicas
+	newest          uint64 // newest rule set generation that any node has prepared
+	load            load   // replicas by node, after the pending changes
+	leads           load   // leaderships by node, as they will be after this plan
+	moving          int    // shards with a new replica that is assigned or receiving data
+	dataTransfers   [2]int // active data transfers, by sizeClass
+	leaderTransfers int    // leadership transfers in progress
+	out             []Action
+	clocks          map[string]time.Duration // each node's offset from the median clock; nil if unknown
 
-	getting map[string]bool // nodes that get a replica's data
-	sending map[string]int  // how many shards a node sends the data of
-	toSend  map[string]int  // the weight of these and of those of which it is going to, if it goes on to lead them
+	receiving map[string]bool // nodes that are receiving a new replica
+	sending   map[string]int  // number of active data transfers, by sending node
+	toSend    map[string]int  // weight of active and pending transfers, by the current leader's node
 }
 
-// shardState is what is known of one shard.
+// shardState combines a shard's placement with the nodes' reports about it.
 type shardState struct {
-	p       *domain.Placement
-	control bool
-	groups  map[string]*domain.GroupReport // of the replicas that run, by ID
-	leader  *domain.GroupReport            // nil: none that can be believed
-	node    string                         // where it is
-	truth   []domain.GroupMember           // the group's members, if there is a leader
-	coming  bool                           // a replica is on its way in
-	busy    bool                           // it is being changed, or about to be by this plan
-	planned bool                           // this plan has an action for it
-	victim  *domain.ReplicaPlace           // of a shard with too many replicas: the one to go
-	pupil   *domain.ReplicaPlace           // that runs and waits to be added to the group
+	p              *domain.Placement
+	control        bool
+	groups         map[string]*domain.GroupReport // reports of the running replicas, by ID
+	leader         *domain.GroupReport            // nil unless a majority confirms a leader
+	node           string                         // the leader's node
+	members        []domain.GroupMember           // the leader's Raft configuration, if there is a leader
+	adding         bool                           // a replica is being added
+	busy           bool                           // the shard has no leader, or a change is in progress or planned
+	planned        bool                           // an action for the shard is planned or still in progress
+	surplus        *domain.ReplicaPlace           // the replica to remove, if the shard has too many
+	pendingLearner *domain.ReplicaPlace           // a running replica that waits to join the Raft group
 }
 
 func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limits Limits, underway []Action) *planner {
-	pl := &planner{m: m, limits: limits, alive: map[string]*domain.NodeReport{}, member: map[string]*domain.Member{}, getting: map[string]bool{}, sending: map[string]int{}, toSend: map[string]int{}}
+	pl := &planner{m: m, limits: limits, alive: map[string]*domain.NodeReport{}, member: map[string]*domain.Member{}, receiving: map[string]bool{}, sending: map[string]int{}, toSend: map[string]int{}}
 	for i := range m.Members {
 		member := &m.Members[i]
 		pl.member[member.Node] = member
 		if member.State.Stays() {
-			pl.stays++
+			pl.stayingNodes++
 		}
-		// What an incarnation of before says, or a member that was removed, is nothing to build on.
+		// Ignore reports from earlier incarnations and from removed members.
 		r, ok := reports[member.Node]
 		if ok && r.Incarnation == member.Incarnation && member.State != domain.MemberRemoved {
 			pl.alive[member.Node] = &r
@@ -60,12 +60,12 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 		}
 	}
 
-	said := map[shardKey][]saying{}
+	said := map[shardKey][]replicaReport{}
 	for i := range m.Members {
 		if r := pl.alive[m.Members[i].Node]; r != nil {
 			for j := range r.Groups {
 				k := shardKey{r.Groups[j].Service, r.Groups[j].Shard}
-				said[k] = append(said[k], saying{r.Node, &r.Groups[j]})
+				said[k] = append(said[k], replicaReport{r.Node, &r.Groups[j]})
 			}
 		}
 	}
@@ -80,15 +80,15 @@ func newPlanner(m domain.ClusterMap, reports map[string]domain.NodeReport, limit
 		}
 	}
 
-	pl.count()
+	pl.projectLoad()
 	for _, a := range underway {
 		i := slices.IndexFunc(pl.shards, func(s *shardState) bool { return s.p.Service == a.Service && s.p.Shard == a.Shard })
 		if i >= 0 {
-			pl.reckon(pl.shards[i], a)
+			pl.accountFor(pl.shards[i], a)
 		}
 	}
 
-	pl.even()
+	pl.reselectSurplus()
 	return pl
 }
 
@@ -98,14 +98,14 @@ type shardKey struct {
 	shard   int
 }
 
-// saying is what a node says of a replica.
-type saying struct {
+// A replicaReport is a node's report about one of its replicas.
+type replicaReport struct {
 	node  string
 	group *domain.GroupReport
 }
 
-// observe gathers what the nodes say of a shard.
-func observe(p *domain.Placement, said []saying) *shardState {
+// observe builds a shard's state from the reports of its replicas.
+func observe(p *domain.Placement, said []replicaReport) *shardState {
 	s := &shardState{p: p, control: p.Service == domain.ServiceControl, groups: map[string]*domain.GroupReport{}}
 	var claim *domain.GroupReport
 	for _, say := range said {
@@ -120,16 +120,16 @@ func observe(p *domain.Placement, said []saying) *shardState {
 		}
 	}
 
-	if claim != nil && s.believes(claim) {
+	if claim != nil && s.majorityFollows(claim) {
 		s.leader = claim
-		s.truth = claim.Members
+		s.members = claim.Members
 	}
 	return s
 }
 
-// believes reports whether most of the voters that a leader names follow it. One that was deposed and has not noticed has no such
-// majority, and what it says of the group's members may be over.
-func (s *shardState) believes(claim *domain.GroupReport) bool {
+// majorityFollows reports whether a majority of the voters in a claimed leader's configuration follow that leader. A
+// deposed leader that has not noticed yet has no such majority, and its configuration may be outdated.
+func (s *shardState) majorityFollows(claim *domain.GroupReport) bool {
 	voters := 0
 	agree := 0
 	for _, m := range claim.Members {
@@ -145,13 +145,13 @@ func (s *shardState) believes(claim *domain.GroupReport) bool {
 }
 
 const (
-	// littleData is how many bytes a shard's state may have to count as one with little data: getting them is over before it could be in the way.
-	littleData = 4 << 20
-	// moveWeight is how many bytes are sent in the time that a replica's way into its group takes without any.
+	// smallShardBytes is the size below which a shard counts as small. Its transfer is too short to delay others.
+	smallShardBytes = 4 << 20
+	// moveWeight is the fixed overhead of adding a replica, expressed as the bytes that could be sent in that time.
 	moveWeight = 1 << 20
 )
 
-// weight is about how long it takes to send the shard's data, in bytes.
+// weight estimates the cost of transferring the shard, in bytes.
 func (s *shardState) weight() int {
 	if s.leader == nil {
 		return moveWeight
@@ -159,17 +159,18 @@ func (s *shardState) weight() int {
 	return moveWeight + int(s.leader.Size)
 }
 
-// little is 1 for a shard with little data, and 0 for others. A program that does not say how much there is says that there is none.
-func (s *shardState) little() int {
-	if s.weight() < moveWeight+littleData {
+// sizeClass returns 1 for a small shard and 0 for a large one. A shard counts as small if its leader's release reports
+// no size.
+func (s *shardState) sizeClass() int {
+	if s.weight() < moveWeight+smallShardBytes {
 		return 1
 	}
 	return 0
 }
 
-// in finds a replica among the group's members.
-func (s *shardState) in(id string) (m domain.GroupMember, ok bool) {
-	for _, m := range s.truth {
+// member looks up a replica in the leader's Raft configuration.
+func (s *shardState) member(id string) (m domain.GroupMember, ok bool) {
+	for _, m := range s.members {
 		if m.ID == id {
 			return m, true
 		}
@@ -177,17 +178,17 @@ func (s *shardState) in(id string) (m domain.GroupMember, ok bool) {
 	return m, false
 }
 
-// caughtUp reports whether a replica that runs is close to the leader.
+// caughtUp reports whether a replica is running and within Limits.Lag of the leader's commit index.
 func (pl *planner) caughtUp(s *shardState, id string) bool {
 	g := s.groups[id]
 	return g != nil && g.Applied+pl.limits.Lag >= s.leader.Commit
 }
 
-// survives reports whether the group has a majority alive without a replica.
-func (s *shardState) survives(id string) bool {
+// hasQuorumWithout reports whether a majority of the voters would be running after the replica's removal.
+func (s *shardState) hasQuorumWithout(id string) bool {
 	voters := 0
 	alive := 0
-	for _, m := range s.truth {
+	for _, m := range s.members {
 		if !m.Voter || m.ID == id {
 			continue
 		}
@@ -199,9 +200,9 @@ func (s *shardState) survives(id string) bool {
 	return alive > voters/2
 }
 
-// whole reports whether every voter of the group runs.
-func (s *shardState) whole() bool {
-	for _, m := range s.truth {
+// allVotersRunning reports whether every voter of the Raft group is running.
+func (s *shardState) allVotersRunning() bool {
+	for _, m := range s.members {
 		if m.Voter && s.groups[m.ID] == nil {
 			return false
 		}
@@ -209,70 +210,70 @@ func (s *shardState) whole() bool {
 	return true
 }
 
-// keeps reports whether the replicas on a node are to stay.
-func (pl *planner) keeps(node string) bool {
+// staying reports whether a node is staying in the cluster, and so keeps its replicas.
+func (pl *planner) staying(node string) bool {
 	m := pl.member[node]
 	return m != nil && m.State.Stays()
 }
 
-// up reports whether a node may get something new.
+// up reports whether a node's state allows it to receive replicas and leadership.
 func (pl *planner) up(node string) bool {
 	m := pl.member[node]
 	return m != nil && m.State == domain.MemberUp
 }
 
-// fit reports whether a node may lead if another one could: its clock is right, and its disk answers and has room.
-// One that is not leads rather than nobody.
-func (pl *planner) fit(node string) bool {
+// healthy reports whether a node is alive, has an accurate clock, and has a responsive disk with free space. An
+// unhealthy node leads only if no healthy node can.
+func (pl *planner) healthy(node string) bool {
 	r := pl.alive[node]
 	return r != nil && r.DiskError == "" && !r.DiskFull && pl.clocks[node].Abs() < ClockLimit
 }
 
-// replication is how many voters a shard is to have.
+// replication returns a shard's target number of voters.
 func (pl *planner) replication(s *shardState) int {
 	if s.control {
-		return min(domain.MaxControlVoters, pl.stays)
+		return min(domain.MaxControlVoters, pl.stayingNodes)
 	}
-	return min(pl.m.Replication, pl.stays)
+	return min(pl.m.Replication, pl.stayingNodes)
 }
 
-// do adds an action for a shard, which gets no other one.
-func (pl *planner) do(s *shardState, a Action) {
+// addAction adds an action to the plan. The shard gets no other action in this plan.
+func (pl *planner) addAction(s *shardState, a Action) {
 	a.Service = s.p.Service
 	a.Shard = s.p.Shard
 	switch a.Step {
 	case AddLearner, Promote, Remove, Drop, TransferLeader:
 		a.Leader = s.node
 	}
-	pl.reckon(s, a)
+	pl.accountFor(s, a)
 	pl.out = append(pl.out, a)
 }
 
-// reckon counts on what an action will do to a shard, as far as neither map nor reports say so yet.
-func (pl *planner) reckon(s *shardState, a Action) {
+// accountFor updates the planner's state with the effects of an action that the map and the reports do not show yet.
+func (pl *planner) accountFor(s *shardState, a Action) {
 	s.busy = true
 	s.planned = true
 	switch {
 	case a.Step == TransferLeader:
-		pl.handed++
+		pl.leaderTransfers++
 		if s.node != a.Node {
 			pl.leads.add(s.node, s.p.Service, -1)
 			pl.leads.add(a.Node, s.p.Service, 1)
 		}
 	case s.control:
 	case a.Step == Assign && !pl.has(s, a.Node):
-		if pl.kept(s) >= pl.replication(s) { // one goes when the new one has come
-			pl.sacrifice(s, pl.pick(s))
+		if pl.stayingReplicas(s) >= pl.replication(s) { // the new replica will replace an existing one
+			pl.setSurplus(s, pl.pickSurplus(s))
 		}
 		pl.load.add(a.Node, s.p.Service, 1)
 		pl.moving++
 		pl.toSend[s.node] += s.weight()
-		pl.getting[a.Node] = true
-	case a.Step == SetStage && a.To == domain.StageLeaving && s.victim != nil && pl.keeps(a.Node):
-		pl.sacrifice(s, s.p.Replica(a.ID))
-		s.victim = nil // it is no longer open which
-	case a.Step == AddLearner && !pl.filling(s):
-		pl.filled[s.little()]++
+		pl.receiving[a.Node] = true
+	case a.Step == SetStage && a.To == domain.StageLeaving && s.surplus != nil && pl.staying(a.Node):
+		pl.setSurplus(s, s.p.Replica(a.ID))
+		s.surplus = nil // the choice is now final
+	case a.Step == AddLearner && !pl.transferring(s):
+		pl.dataTransfers[s.sizeClass()]++
 		pl.sending[s.node]++
 	}
 }

@@ -7,14 +7,14 @@ import (
 	"ticketing/domain"
 )
 
-// Heard is a node's last report, and when it came.
+// Heard holds a node's latest report and its arrival time.
 type Heard struct {
 	Report domain.NodeReport
 	At     time.Time
-	Alive  bool // it is not long ago
+	Alive  bool // the report is recent
 }
 
-// Alive returns the reports that a plan may rest on.
+// Alive returns the reports of the live nodes, for [Plan].
 func Alive(heard map[string]Heard) map[string]domain.NodeReport {
 	reports := map[string]domain.NodeReport{}
 	for node, h := range heard {
@@ -25,8 +25,8 @@ func Alive(heard map[string]Heard) map[string]domain.NodeReport {
 	return reports
 }
 
-// Status puts the map and the reports together for operators. retention is how long events are kept for those who have them already: a consumer
-// that lacks older ones is a fault.
+// Status combines the cluster map and the reports into a status for operators. retention is how long consumed events
+// are kept. A consumer that lags by more than that is reported as a fault.
 func Status(m domain.ClusterMap, heard map[string]Heard, retention time.Duration) domain.ClusterStatus {
 	pl := newPlanner(m, Alive(heard), DefaultLimits(), nil)
 	st := domain.ClusterStatus{Cluster: m.Cluster, Version: m.Version, Replication: m.Replication, Shards: m.Shards, Format: m.Format, Common: m.Common(),
@@ -85,7 +85,7 @@ func (pl *planner) nodeStatus(m *domain.Member, heard map[string]Heard) domain.N
 	return n
 }
 
-// status is the shard as the map and the reports have it.
+// status returns the shard's status according to the map and the reports.
 func (s *shardState) status() domain.ShardStatus {
 	g := domain.ShardStatus{Service: s.p.Service, Shard: s.p.Shard, Replicas: []domain.ReplicaStatus{}}
 	if s.leader != nil {
