@@ -1,7 +1,6 @@
 package control
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -129,7 +128,13 @@ func (s *service) startBacktest(tx *shard.Tx, c *domain.StartBacktest) (domain.B
 	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator can backtest a rule.")
 	}
-	if err := cmp.Or(requirePlatformFormat(tx), s.checkBacktestSpace(tx, c), checkBacktest(c)); err != nil {
+	if err := requirePlatformFormat(tx); err != nil {
+		return domain.Backtest{}, err
+	}
+	if err := s.checkBacktestSpace(tx, c); err != nil {
+		return domain.Backtest{}, err
+	}
+	if err := checkBacktest(c); err != nil {
 		return domain.Backtest{}, err
 	}
 
@@ -177,8 +182,12 @@ func (s *service) checkBacktestSpace(tx *shard.Tx, c *domain.StartBacktest) erro
 	if c.CPU != 0 && c.CPU != defaultCPU && !c.By.Operates(domain.FirstSpace) {
 		return domain.InvalidField("cpu", "The CPU share of a space's backtest must be %v.", defaultCPU)
 	}
+	if err := domain.NeedsFormat(tx.Format(), domain.Format6); err != nil {
+		return err
+	}
+
 	_, err := s.space(&tx.View, &bySlug{c.Space})
-	return cmp.Or(domain.NeedsFormat(tx.Format(), domain.Format6), err)
+	return err
 }
 
 func checkBacktest(c *domain.StartBacktest) error {

@@ -2,7 +2,6 @@ package control
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/binary"
 	"math/rand/v2"
@@ -127,7 +126,11 @@ func commitHashes(tx *shard.Tx, c *commitHashesCommand) (domain.HashList, error)
 		putHashLogEntry(tx, last.List, &e)
 		return l, nil
 	}
-	if err := cmp.Or(l.CheckChange(c.By, l.Space), checkHashLimit(&tx.View, l.Space, c.Added-c.Removed)); err != nil {
+
+	if err := l.CheckChange(c.By, l.Space); err != nil {
+		return l, err
+	}
+	if err := checkHashLimit(&tx.View, l.Space, c.Added-c.Removed); err != nil {
 		return l, err
 	}
 

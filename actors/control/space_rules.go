@@ -41,10 +41,14 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 			v, _, ok := findVersion(&tx.View, &server, name, d)
 			return v, ok
 		})
-	if err == nil {
-		err = cmp.Or(FitsSpace(tx.Format(), &set), checkPins(tx, slug, c))
-	}
 	if err != nil {
+		return set, err
+	}
+
+	if err := FitsSpace(tx.Format(), &set); err != nil {
+		return set, err
+	}
+	if err := checkPins(tx, slug, c); err != nil {
 		return set, err
 	}
 

@@ -60,7 +60,11 @@ func (c *change) writeAuthorLinks(b *pebble.Batch) (err error) {
 
 	for id, now := range c.authorLinks {
 		before, failed := c.p.LinksOf(context.Background(), id)
-		err = errors.Join(err, failed,
+		if failed != nil {
+			return errors.Join(err, failed)
+		}
+
+		err = errors.Join(err,
 			setOrDelete(b, authorLinksKey(id), wire.Marshal(now), len(now.Links)+len(now.Distinct) > 0))
 		for _, l := range before.Links {
 			err = errors.Join(err, b.Delete(key(l, id), nil))

@@ -82,7 +82,10 @@ func (c *change) writeUsers(b *pebble.Batch) error {
 		if err := b.Set(idKey(kindUser, id), wire.Marshal(s.now), nil); err != nil {
 			return err
 		}
-		if err := errors.Join(c.indexName(b, id, s.before, s.now), c.noticeProfile(b, s)); err != nil {
+		if err := c.indexName(b, id, s.before, s.now); err != nil {
+			return err
+		}
+		if err := c.noticeProfile(b, s); err != nil {
 			return err
 		}
 	}

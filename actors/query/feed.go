@@ -2,7 +2,6 @@ package query
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"sort"
 	"time"
@@ -313,7 +312,10 @@ func (p *Projection) feedPost(v domain.Viewer, id domain.ID) (domain.FeedPost, b
 
 	active := time.UnixMilli(activity(summarizeItem(&have.Content), n.answered)).UTC()
 	out := domain.FeedPost{Post: post, Comments: n.visible, ActiveAt: active}
-	err = errors.Join(p.byline(&out.Post.Author, &out.Post.Content), p.addMerged(&out))
+	if err := p.byline(&out.Post.Author, &out.Post.Content); err != nil {
+		return out, true, err
+	}
+	err = p.addMerged(&out)
 	return out, true, err
 }
 

@@ -75,7 +75,10 @@ func (c *change) resetLikes(e *domain.LikesReset) error {
 		c.likes.likes[likeID{l.Post, l.Item, l.User}] = domain.LikeChanged{Like: l}
 		return nil
 	})
-	return errors.Join(err, c.setLikeCount(e.Post, e.Item, 0))
+	if err != nil {
+		return err
+	}
+	return c.setLikeCount(e.Post, e.Item, 0)
 }
 
 // setLikeCount takes the count from the producer instead of adding to it, so replaying events is harmless.

@@ -3,7 +3,6 @@ package query
 import (
 	"bytes"
 	"cmp"
-	"errors"
 
 	"github.com/cockroachdb/pebble/v2"
 
@@ -96,7 +95,10 @@ func (c *change) noticeLike(b *pebble.Batch, id likeID, changes []domain.LikeCha
 
 	n := note{user: cmp.Or(before.Author, author), class: classLike, subject: likeSubject(id.item), post: id.post}
 	c.likes.notified = append(c.likes.notified, n.user)
-	return errors.Join(setOrDelete(b, key, wire.Marshal(&now), now.At != 0), c.updateNotice(b, n, before.At, now.At))
+	if err := setOrDelete(b, key, wire.Marshal(&now), now.At != 0); err != nil {
+		return err
+	}
+	return c.updateNotice(b, n, before.At, now.At)
 }
 
 // liked loads the user's own published post or comment, with who likes it.
@@ -124,8 +126,13 @@ func (in *inbox) liked(ref noticeRef) (n domain.Notice, err error) {
 	}
 
 	_, ownLike, err := in.p.get(likeKey(tableItemLikes, post, item, in.user))
+	if err != nil {
+		return n, err
+	}
 	if ownLike {
 		n.Likes--
 	}
-	return n, cmp.Or(err, in.p.name(&n.Liker))
+
+	err = in.p.name(&n.Liker)
+	return n, err
 }

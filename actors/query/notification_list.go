@@ -164,7 +164,13 @@ func (in *inbox) refs(since int64) ([]noticeRef, error) {
 
 	slices.SortFunc(refs, func(a, b noticeRef) int { return b.at.compare(a.at) })
 	refs = refs[:min(len(refs), domain.MaxNotices)]
-	return refs, cmp.Or(it.Error(), in.loadBans(refs), in.applyReadMarkers(refs))
+	if err := it.Error(); err != nil {
+		return refs, err
+	}
+	if err := in.loadBans(refs); err != nil {
+		return refs, err
+	}
+	return refs, in.applyReadMarkers(refs)
 }
 
 // applyReadMarkers sets read on the notifications about posts and comments that the user has read in their thread.

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"errors"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -32,6 +31,14 @@ func (c *change) noticeProfile(b *pebble.Batch, s *userState) error {
 	}
 	was := before.Removals
 	now := s.now.Removals
-	return errors.Join(move(className, was.Name, now.Name), move(classBio, was.Bio, now.Bio),
-		move(classPicture, was.Picture, now.Picture), move(classPromotion, before.Promotion.At, s.now.Promotion.At))
+	if err := move(className, was.Name, now.Name); err != nil {
+		return err
+	}
+	if err := move(classBio, was.Bio, now.Bio); err != nil {
+		return err
+	}
+	if err := move(classPicture, was.Picture, now.Picture); err != nil {
+		return err
+	}
+	return move(classPromotion, before.Promotion.At, s.now.Promotion.At)
 }

@@ -2,7 +2,6 @@ package query
 
 import (
 	"context"
-	"errors"
 	"math"
 	"sync"
 	"time"
@@ -130,33 +129,44 @@ func (c *change) putSanction(s *domain.Sanction) error {
 	return nil
 }
 
-func (c *change) writeSanctions(b *pebble.Batch) (err error) {
+func (c *change) writeSanctions(b *pebble.Batch) error {
 	for id, s := range c.users {
 		suspended := !s.now.Suspension.Until.IsZero()
 		if suspended || (s.before != nil && !s.before.Suspension.Until.IsZero()) {
-			err = errors.Join(err, setOrDelete(b, sanctionKey(sanctionSuspended, id[:]),
-				appendMS(nil, s.now.Suspension.Until.UnixMilli()), suspended))
+			until := appendMS(nil, s.now.Suspension.Until.UnixMilli())
+			if err := setOrDelete(b, sanctionKey(sanctionSuspended, id[:]), until, suspended); err != nil {
+				return err
+			}
 		}
 	}
 
 	for id, s := range c.sanctions {
 		for _, key := range sanctionListKeys(s.before) {
-			err = errors.Join(err, b.Delete(key, nil))
+			if err := b.Delete(key, nil); err != nil {
+				return err
+			}
 		}
 		for _, key := range sanctionListKeys(s.now) {
-			err = errors.Join(err, b.Set(key, nil, nil))
+			if err := b.Set(key, nil, nil); err != nil {
+				return err
+			}
 		}
 		n := note{user: s.now.Author, class: classSanction, subject: id}
 		if s.before != nil {
 			n.user = s.before.Author // a tombstone has none
 		}
-		err = errors.Join(err, c.updateNotice(b, n, sanctionNotice(s.before), sanctionNotice(s.now)),
-			b.Set(sanctionKey(sanctionRecord, id[:]), wire.Marshal(s.now), nil))
+		if err := c.updateNotice(b, n, sanctionNotice(s.before), sanctionNotice(s.now)); err != nil {
+			return err
+		}
+		if err := b.Set(sanctionKey(sanctionRecord, id[:]), wire.Marshal(s.now), nil); err != nil {
+			return err
+		}
+
 		if s.now.Active(time.Time{}) { // before the commit: a superfluous entry only costs a read
 			c.p.sanctioned.add(s.now.Author, endOf(s.now).ms)
 		}
 	}
-	return err
+	return nil
 }
 
 func (p *Projection) openSanctions() error {

@@ -2,7 +2,6 @@ package query
 
 import (
 	"bytes"
-	"cmp"
 	"slices"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -41,7 +40,10 @@ func (c *change) commitSorted(b *pebble.Batch) error {
 		case kind != pebble.InternalKeyKindRangeDelete:
 			c.writes = append(c.writes, batchWrite{key, value, int32(len(c.writes)), kind})
 		default: // no write may move past it
-			if err := cmp.Or(c.flushWrites(sorted), sorted.DeleteRange(key, value, nil)); err != nil {
+			if err := c.flushWrites(sorted); err != nil {
+				return err
+			}
+			if err := sorted.DeleteRange(key, value, nil); err != nil {
 				return err
 			}
 		}

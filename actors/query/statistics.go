@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/binary"
-	"errors"
 	"slices"
 	"time"
 
@@ -87,15 +86,28 @@ func (p *Projection) openStatistics() error {
 func (p *Projection) rebuildStatistics() error {
 	b := p.db.NewBatch()
 	defer b.Close()
-	err := errors.Join(b.Delete(metaKey("counted"), nil), b.DeleteRange([]byte{kindDay}, []byte{kindDay + 1}, nil),
-		b.DeleteRange([]byte{ofSpaces(kindDay)}, []byte{ofSpaces(kindDay) + 1}, nil),
-		b.Commit(pebble.NoSync))
-	if err != nil {
+
+	if err := b.Delete(metaKey("counted"), nil); err != nil {
+		return err
+	}
+	if err := b.DeleteRange([]byte{kindDay}, []byte{kindDay + 1}, nil); err != nil {
+		return err
+	}
+	if err := b.DeleteRange([]byte{ofSpaces(kindDay)}, []byte{ofSpaces(kindDay) + 1}, nil); err != nil {
+		return err
+	}
+	if err := b.Commit(pebble.NoSync); err != nil {
 		return err
 	}
 
 	c := newChange(p) // the totals that this change computes are discarded
-	if err := errors.Join(c.countPosts(), c.countComments(), c.countTickets()); err != nil {
+	if err := c.countPosts(); err != nil {
+		return err
+	}
+	if err := c.countComments(); err != nil {
+		return err
+	}
+	if err := c.countTickets(); err != nil {
 		return err
 	}
 
@@ -106,7 +118,13 @@ func (p *Projection) rebuildStatistics() error {
 			return err
 		}
 	}
-	return errors.Join(c.writeDays(all), all.Set(metaKey("counted"), nil, nil), all.Commit(pebble.NoSync))
+	if err := c.writeDays(all); err != nil {
+		return err
+	}
+	if err := all.Set(metaKey("counted"), nil, nil); err != nil {
+		return err
+	}
+	return all.Commit(pebble.NoSync)
 }
 
 func (c *change) countPosts() error {

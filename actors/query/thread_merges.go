@@ -2,7 +2,6 @@ package query
 
 import (
 	"cmp"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -85,9 +84,15 @@ func (p *Projection) openMerges() error {
 		}
 		return c.putMerge(&e)
 	})
-	err = cmp.Or(err, c.resolveMerges(slices.Collect(maps.Keys(c.merges.requested))))
+	if err != nil {
+		return err
+	}
+
+	if err := c.resolveMerges(slices.Collect(maps.Keys(c.merges.requested))); err != nil {
+		return err
+	}
 	c.publishMerges()
-	return err
+	return nil
 }
 
 // writeMerges stores the changed merges, and resolves the threads again in which a merge or a post has changed.
@@ -123,18 +128,27 @@ func (c *change) writeMerge(b *pebble.Batch, id domain.ID) error {
 		value = appendMS(value, now.notified)
 	}
 	s, err := c.post(id)
-	if err = cmp.Or(err, setOrDelete(b, idKey(kindMerge, id), value, !now.into.IsZero())); err != nil || s.now == nil {
+	if err != nil {
 		return err
 	}
+	if err := setOrDelete(b, idKey(kindMerge, id), value, !now.into.IsZero()); err != nil {
+		return err
+	}
+	if s.now == nil {
+		return nil
+	}
+
 	if !s.before.present {
 		before.notified = 0
 	}
 	if s.now.Deleted {
 		now.notified = 0
-		err = c.orphanPostLikes(b, id)
+		if err := c.orphanPostLikes(b, id); err != nil {
+			return err
+		}
 	}
 	n := note{user: s.now.Author.ID, class: classMerge, subject: id}
-	return errors.Join(err, c.updateNotice(b, n, before.notified, now.notified))
+	return c.updateNotice(b, n, before.notified, now.notified)
 }
 
 // resolveMerges resolves every post that is connected to a changed one, by a merge from before or after the change.

@@ -1,7 +1,6 @@
 package query
 
 import (
-	"errors"
 	"slices"
 	"sync/atomic"
 
@@ -168,7 +167,10 @@ func (p *Projection) openTopics() error {
 		readNewest := func(w *window, ms *int64) error {
 			return p.eachPost(space, w, nil, func(e *feedEntry) bool { *ms = e.at.ms; return false })
 		}
-		if err := errors.Join(readNewest(&p.window, &t.newest), readNewest(&p.active, &t.active)); err != nil {
+		if err := readNewest(&p.window, &t.newest); err != nil {
+			return err
+		}
+		if err := readNewest(&p.active, &t.active); err != nil {
 			return err
 		}
 	}
