@@ -76,7 +76,8 @@ func (s *service) setLike(tx *shard.Tx, c *domain.SetLike) (domain.LikeResult, e
 func (s *service) likeTarget(tx *shard.Tx, c *domain.SetLike) (exists, published bool) {
 	post, known := s.post(tx, c.Like.Post, c.Known)
 	if c.Merged && !c.Like.OfPost() {
-		post.Deleted, post.Shown = false, true // as the root of its thread is
+		post.Deleted = false
+		post.Shown = true // as the root of its thread is
 	}
 	if !known || post.Deleted {
 		return false, false

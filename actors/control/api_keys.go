@@ -95,7 +95,8 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 		return k, errNoKey
 	}
 
-	k.Former, k.FormerEnd = k.Hash, tx.At().Add(c.Overlap)
+	k.Former = k.Hash
+	k.FormerEnd = tx.At().Add(c.Overlap)
 	k.Hash = c.Hash
 	k.Start = c.Start
 	tx.Put(apiKeyKey(k.ID), &k)

@@ -283,7 +283,10 @@ func (s *service) cancelBacktest(tx *shard.Tx, c *cancelBacktest) (domain.Backte
 
 // finishBacktest stores a backtest's final state and emits the change.
 func finishBacktest(tx *shard.Tx, b *storedBacktest, state domain.BacktestState) {
-	b.Backtest.State, b.Backtest.EndedAt, b.Runner, b.Erased = state, tx.At(), "", nil
+	b.Backtest.State = state
+	b.Backtest.EndedAt = tx.At()
+	b.Runner = ""
+	b.Erased = nil
 	tx.Put(backtestKey(b.Backtest.ID), b)
 	tx.Emit(&domain.BacktestChanged{Backtest: b.Backtest})
 }

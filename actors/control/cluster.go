@@ -38,7 +38,8 @@ func ReadMap(v *shard.View) (m domain.ClusterMap, ok bool) {
 	}
 	m = domain.ClusterMap{Version: h.Version, Cluster: h.Cluster, Format: h.Format, Replication: h.Replication,
 		Shards: h.Shards, Next: h.Next, Recovery: h.Recovery}
-	m.Members, m.Placements = members(v), placements(v)
+	m.Members = members(v)
+	m.Placements = placements(v)
 	return m, true
 }
 

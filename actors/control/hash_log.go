@@ -255,7 +255,9 @@ func (c Client) CompactHashes(ctx context.Context, l *domain.HashList, version u
 
 // uploadHashes stages all parts but the last, which goes with the commit.
 func (c Client) uploadHashes(ctx context.Context, commit *commitHashesCommand) (l domain.HashList, err error) {
-	commit.Position.Upload, commit.Bytes, commit.Data = rand.Uint64()|1, commit.Data, nil
+	commit.Position.Upload = rand.Uint64() | 1
+	commit.Bytes = commit.Data
+	commit.Data = nil
 	for ; len(commit.Bytes) > chunkSize; commit.Position.Number++ {
 		part := &putHashPartCommand{Position: commit.Position, Bytes: commit.Bytes[:chunkSize], Snapshot: commit.Snapshot}
 		if l, _, err = system.Command[domain.HashList](ctx, c.sys, Name, 0, opPutHashPart, part); err != nil {

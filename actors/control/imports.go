@@ -62,7 +62,8 @@ func recordImport(tx *shard.Tx, c *startImport) (domain.Import, error) {
 	im := c.Import
 	all := allImports(&tx.View)
 	uploads := 0
-	im.State, im.CreatedAt = domain.ImportRunning, tx.At()
+	im.State = domain.ImportRunning
+	im.CreatedAt = tx.At()
 	for _, other := range all {
 		if other.Size > 0 && (other.State.Draft() || other.State == domain.ImportRunning) {
 			uploads++

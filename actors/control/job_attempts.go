@@ -103,7 +103,8 @@ func (t JobTable) begin(jobs []domain.Job, attempt JobAttempt) []JobRecord {
 		case len(r.Attempts) >= domain.MaxJobAttempts:
 			r.Stopped = true
 			r.UpdatedAt = attempt.At
-			t[job.ID], stopped = r, append(stopped, r)
+			t[job.ID] = r
+			stopped = append(stopped, r)
 		case len(r.Attempts) > 0:
 			interrupted = append(interrupted, r)
 		default:
@@ -142,7 +143,8 @@ func (t JobTable) update(id string, c *UpdateJobs, attempt JobAttempt) {
 		r.Attempts = others
 	}
 
-	r.UpdatedAt, r.Stopped = attempt.At, r.Stopped && len(r.Attempts) >= domain.MaxJobAttempts
+	r.UpdatedAt = attempt.At
+	r.Stopped = r.Stopped && len(r.Attempts) >= domain.MaxJobAttempts
 	t[id] = r
 	if len(r.Attempts) == 0 && r.Position == 0 {
 		delete(t, id)

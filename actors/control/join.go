@@ -49,7 +49,11 @@ func (s *service) join(tx *shard.Tx, c *domain.JoinCluster) (domain.Joined, erro
 		tx.Put(tokenKey(c.Token), &usedToken{c.Node, tx.At()})
 	}
 	tx.Delete(formerKey(c.Node))
-	m.Incarnation, m.Address, m.Version, m.Formats, m.BeganAt = h.allocateNumber(), c.Address, c.Version, c.Formats, tx.At()
+	m.Incarnation = h.allocateNumber()
+	m.Address = c.Address
+	m.Version = c.Version
+	m.Formats = c.Formats
+	m.BeganAt = tx.At()
 	tx.Put(memberKey(c.Node), &m)
 	id := domain.ReplicaID(c.Node, h.allocateNumber())
 	var p domain.Placement

@@ -79,7 +79,8 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 	tell := &domain.LearningChanged{LearningKey: c.LearningKey, Text: c.Notice}
 	switch {
 	case c.Switched:
-		r.Stopped, r.ToldAt = c.Stopped, tx.At()
+		r.Stopped = c.Stopped
+		r.ToldAt = tx.At()
 		if c.Stopped == domain.StoppedOverturned {
 			r.Latest = nil
 			r.Candidate = nil

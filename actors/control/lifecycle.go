@@ -166,7 +166,12 @@ func (s *service) withoutFailedVersion(tx *shard.Tx, set *domain.RuleSet, r *dom
 	next.Version = good.Version
 	next.Trusted = good.Builtin
 	next.Config = r.PrevConf
-	next.Previous, next.PrevVersion, next.PrevConf = domain.Digest{}, "", nil // no earlier good version is known
+
+	// No earlier good version is known.
+	next.Previous = domain.Digest{}
+	next.PrevVersion = ""
+	next.PrevConf = nil
+
 	for _, c := range []**domain.Candidate{&next.Canary, &next.Shadow} {
 		if *c = unlessActive(*c, &next); *c != nil && (*c).Digest == p.Digest && !same {
 			*c = nil

@@ -70,11 +70,13 @@ func repinned(set *domain.RuleSet, list string, d domain.Digest) (r domain.Rule,
 		if pin, ok := pins[list]; !ok || pin.Digest == d.String() {
 			return config
 		}
-		pins[list], uses = ruleconfig.Pin{Digest: d.String()}, true
+		pins[list] = ruleconfig.Pin{Digest: d.String()}
+		uses = true
 		return ruleconfig.WithPins(config, pins)
 	}
 	r = ConditionsOf(set)
-	r.Config, r.PrevConf = repin(r.Config), repin(r.PrevConf)
+	r.Config = repin(r.Config)
+	r.PrevConf = repin(r.PrevConf)
 	for _, c := range []**domain.Candidate{&r.Shadow, &r.Canary} {
 		if *c != nil {
 			next := **c

@@ -82,7 +82,8 @@ func changeServerPolicies(tx *shard.Tx, c *domain.ChangePolicies, site *domain.S
 	if err != nil {
 		return err
 	}
-	site.PolicySet, site.Reasons = after, after.Reasons()
+	site.PolicySet = after
+	site.Reasons = after.Reasons()
 	return savePolicyVersions(tx, before, after, c.Replace)
 }
 
@@ -142,7 +143,9 @@ func savePolicyVersions(tx *shard.Tx, before, after, exported *domain.PolicySet)
 		if inherited := before.Find(p.ID); inherited != nil {
 			last = max(last, inherited.Version)
 		}
-		p.Space, p.Version, p.Since = after.Space, last+1, tx.At()
+		p.Space = after.Space
+		p.Version = last + 1
+		p.Since = tx.At()
 		if exported != nil {
 			p.Version = max(p.Version, min(exported.Find(p.ID).Version, domain.MaxPolicyVersions))
 		}
@@ -154,7 +157,8 @@ func savePolicyVersions(tx *shard.Tx, before, after, exported *domain.PolicySet)
 // scanVersionKeys counts the versions under a prefix, and returns the number of the last one.
 func scanVersionKeys(tx *shard.Tx, prefix shard.Key) (count int, last uint32) {
 	tx.Scan(prefix, func(k shard.Key, _ func(any)) bool {
-		count, last = count+1, binary.BigEndian.Uint32(k[len(k)-4:])
+		count++
+		last = binary.BigEndian.Uint32(k[len(k)-4:])
 		return true
 	})
 	return count, last

@@ -204,7 +204,9 @@ func rolledBack(r domain.Rule) domain.Rule {
 		r.Canary = nil
 		return r
 	}
-	r.Active, r.Config, r.SuspendedUntil = r.Previous, r.PrevConf, time.Time{}
+	r.Active = r.Previous
+	r.Config = r.PrevConf
+	r.SuspendedUntil = time.Time{}
 	r.Shadow = unlessActive(r.Shadow, &r)
 	return r
 }

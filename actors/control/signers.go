@@ -59,7 +59,8 @@ func (s *service) setSigner(tx *shard.Tx, c *domain.SetSigner) ([]domain.SignerK
 	}
 
 	k := c.Key
-	k.AddedBy, k.AddedAt = c.By.ID, tx.At()
+	k.AddedBy = c.By.ID
+	k.AddedAt = tx.At()
 	tx.Put(key, &k)
 	return s.signers(&tx.View, nil)
 }

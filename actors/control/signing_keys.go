@@ -101,7 +101,10 @@ func (s *service) rotateKeys(tx *shard.Tx, c *rotateKeys) (string, error) {
 				"hours.", maxPast)
 	}
 
-	k.Kid, k.Seed, k.Made, k.Past = c.Kid, c.Seed, tx.At(), past
+	k.Kid = c.Kid
+	k.Seed = c.Seed
+	k.Made = tx.At()
+	k.Past = past
 	tx.Put(at(tableKeys), &k)
 	return k.Kid, nil
 }

@@ -61,7 +61,8 @@ func (c *spaceCache) space(slug string) (s domain.Space, ok bool) {
 		cached, _ = c.spaces.LoadOrStore(space.Slug, &space)
 	}
 	s = *cached.(*domain.Space)
-	s.Without, s.Embed.Origins = slices.Clone(s.Without), slices.Clone(s.Embed.Origins)
+	s.Without = slices.Clone(s.Without)
+	s.Embed.Origins = slices.Clone(s.Embed.Origins)
 	return s, true
 }
 

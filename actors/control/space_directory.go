@@ -40,7 +40,8 @@ func NewDirectory(c Client) *Directory { return &Directory{sys: c.sys} }
 // requiredVersion returns the version (spaceMarks.Any) that the local replica must have reached to serve a read.
 func (d *Directory) requiredVersion(ctx context.Context) (uint64, error) {
 	d.mu.Lock()
-	mark, good := d.mark, d.asked.After(d.wrote) && time.Since(d.asked) < directoryAge
+	mark := d.mark
+	good := d.asked.After(d.wrote) && time.Since(d.asked) < directoryAge
 	d.mu.Unlock()
 	if good {
 		return mark, nil
@@ -157,7 +158,8 @@ func (d *Directory) Any() bool {
 // leader. This keeps the default space available when the control service is not.
 func (d *Directory) RolesOf(ctx context.Context, user domain.ID) (map[string]domain.Roles, error) {
 	d.mu.Lock()
-	mark, quiet := d.mark, time.Since(d.wrote) > directoryAge
+	mark := d.mark
+	quiet := time.Since(d.wrote) > directoryAge
 	d.mu.Unlock()
 	have, _ := d.localMarks()
 	roles, _ := queryLocal[map[string]domain.Roles](d, opRolesOf, &byUser{user})

@@ -53,7 +53,8 @@ func nextMarks(tx *shard.Tx) (m spaceMarks) {
 // putSpace stores a space and advances the marks. It must also be called when the space's rules change.
 func putSpace(tx *shard.Tx, space *domain.Space) {
 	m := nextMarks(tx)
-	m.Spaces, space.Changed = m.Any, m.Any
+	m.Spaces = m.Any
+	space.Changed = m.Any
 	tx.Put(at(tableSpaceMarks), &m)
 	tx.Put(at(tableSpace, []byte(space.Slug)), space)
 }

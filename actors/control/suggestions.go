@@ -46,7 +46,8 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 	var all stock
 	tx.Get(at(tableStock), &all)
 	all.Ever++
-	one.ID, one.At = domain.NewID(0, tx.At(), all.Ever), tx.At()
+	one.ID = domain.NewID(0, tx.At(), all.Ever)
+	one.At = tx.At()
 	var before domain.ID
 	if tx.Get(suggestedKey(&one), &before) {
 		var old domain.Suggestion
@@ -55,7 +56,8 @@ func (s *service) suggest(tx *shard.Tx, c *domain.Suggest) (struct{}, error) {
 		dropSuggestion(tx, &old, &all)
 	}
 
-	all.Count, all.Bytes = all.Count+1, all.Bytes+len(one.Text)
+	all.Count++
+	all.Bytes += len(one.Text)
 	trimSuggestions(tx, &all)
 	tx.Put(suggestionKey(one.ID), &one)
 	tx.Put(suggestedKey(&one), &one.ID)
@@ -89,7 +91,8 @@ func trimSuggestions(tx *shard.Tx, all *stock) {
 func dropSuggestion(tx *shard.Tx, s *domain.Suggestion, all *stock) {
 	tx.Delete(suggestionKey(s.ID))
 	tx.Delete(suggestedKey(s))
-	all.Count, all.Bytes = all.Count-1, all.Bytes-len(s.Text)
+	all.Count--
+	all.Bytes -= len(s.Text)
 }
 
 func (s *service) forgetSuggestions(tx *shard.Tx, c *domain.ForgetSuggestions) (struct{}, error) {

@@ -61,7 +61,8 @@ var intermediateStates = [...]domain.VersionState{"", domain.VersionDraining, do
 
 // transitionVersion changes a version's state, through an intermediate state if necessary, and records each step. It
 // returns Conflict if the target is unreachable.
-func transitionVersion(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.VersionState, s changeCause) error {
+func transitionVersion(tx *shard.Tx, p *domain.PluginVersion, number uint32, to domain.VersionState,
+	s changeCause) error {
 	if p.State == to {
 		return nil
 	}
@@ -105,7 +106,9 @@ func recordTransition(tx *shard.Tx, p *domain.PluginVersion, to domain.VersionSt
 	if s.trip != nil && s.trip.Digest == p.Digest {
 		c.GivenUp = domain.VersionState(s.trip.Role)
 	}
-	p.State, p.ChangedAt, p.Generation = to, tx.At(), s.generation
+	p.State = to
+	p.ChangedAt = tx.At()
+	p.Generation = s.generation
 	var h history
 	tx.Get(historyKey(p.Name), &h)
 	tx.Put(changeKey(p.Name, h.Next), &c)
@@ -257,7 +260,8 @@ func retire(tx *shard.Tx, set *domain.RuleSet, next *domain.Rule, s changeCause)
 	})
 	s.why = "nothing goes back to it any more"
 	for i := range idle {
-		if err := transitionVersion(tx, &idle[i], uint32(versionNumber(idle[i].Version)), domain.VersionRetired, s); err != nil {
+		n := uint32(versionNumber(idle[i].Version))
+		if err := transitionVersion(tx, &idle[i], n, domain.VersionRetired, s); err != nil {
 			return err
 		}
 	}

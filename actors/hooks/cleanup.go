@@ -32,7 +32,9 @@ func (s *service) cleanup(tx *shard.Tx) (more bool) {
 			left--
 		}
 		if old := spool.First - 1; spool.Done < old { // these events expired before they were delivered
-			spool.Dropped, spool.DroppedAt, spool.Done = spool.Dropped+old-spool.Done, tx.At(), old
+			spool.Dropped += old - spool.Done
+			spool.DroppedAt = tx.At()
+			spool.Done = old
 		}
 		switch {
 		case gone && spool.First > spool.Last:

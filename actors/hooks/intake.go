@@ -40,7 +40,9 @@ func (s *service) moderated(tx *shard.Tx, ev *domain.Event, m *domain.Moderated)
 		e.Type = domain.HookItemHeld
 	}
 	e.Human = d.Ordered()
-	e.ID, e.Decision, e.Undone = eventID(ev, e.Type), d.ID, m.Undone
+	e.ID = eventID(ev, e.Type)
+	e.Decision = d.ID
+	e.Undone = m.Undone
 	e.Caller = d.Origin() == domain.OriginCaller && !m.Undone
 	if tx.Format() >= domain.Format6 {
 		e.Statement = d.Statement()
@@ -70,7 +72,8 @@ func (s *service) disputed(tx *shard.Tx, ev *domain.Event, d *domain.Disputed) e
 
 func (s *service) noticeDecided(tx *shard.Tx, ev *domain.Event, n *domain.LegalNoticeDecided) error {
 	d := &n.About
-	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided, At: ev.At,
+	s.publish(tx, &domain.WebhookEvent{ID: eventID(ev, domain.HookNoticeDecided), Type: domain.HookNoticeDecided,
+		At:   ev.At,
 		Kind: d.Item, Subject: d.Subject, Rev: d.Rev, Post: d.Post, Author: d.Author, Outside: d.Text, Space: d.Space,
 		Notice: n.Result, Undone: n.Result.Outcome == ""})
 	return nil

@@ -13,7 +13,8 @@ func (s *service) sanctionChanged(tx *shard.Tx, ev *domain.Event, c *domain.Sanc
 		ServerWide: sanction.ServerWide}
 	switch c.Change {
 	case domain.SanctionCreated:
-		e.Type, e.Statement = domain.HookSanctionCreated, sanction.Statement()
+		e.Type = domain.HookSanctionCreated
+		e.Statement = sanction.Statement()
 	case domain.SanctionLifted:
 		e.Type = domain.HookSanctionLifted
 	default:

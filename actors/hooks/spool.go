@@ -65,7 +65,8 @@ func dropOldestPending(tx *shard.Tx, id domain.ID, spool *domain.WebhookSpool) {
 	d.State = domain.DeliveryDropped
 	d.Next = time.Time{}
 	tx.Put(deliveryKey(id, spool.Done), &d)
-	spool.Dropped, spool.DroppedAt = spool.Dropped+1, tx.At()
+	spool.Dropped++
+	spool.DroppedAt = tx.At()
 }
 
 func deleteEvent(tx *shard.Tx, id domain.ID, n uint64) {
@@ -224,7 +225,8 @@ func (s *service) replay(tx *shard.Tx, c *domain.ReplayWebhook) (domain.Webhook,
 		}
 	}
 
-	w.Done, w.Round = min(w.Done, from-1), w.Round+1
+	w.Done = min(w.Done, from-1)
+	w.Round++
 	advance(&tx.View, w.ID, &w.WebhookSpool) // past erased events
 	s.saveEdited(tx, &w)
 	return w, nil
@@ -265,7 +267,8 @@ func (s *service) events(v *shard.View, q *domain.ListWebhookEvents) ([]domain.W
 	n := max(q.From+1, w.First)
 	step := uint64(1)
 	if q.Newest {
-		n, step = w.Last, ^uint64(0) // adding this subtracts one
+		n = w.Last
+		step = ^uint64(0) // adding this subtracts one
 		if q.From > 0 {
 			n = min(n, q.From-1)
 		}

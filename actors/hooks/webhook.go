@@ -70,7 +70,8 @@ func put(tx *shard.Tx, w *domain.Webhook) {
 
 // saveEdited stores an edited webhook and clears its failure state, so that pending events are retried immediately.
 func (s *service) saveEdited(tx *shard.Tx, w *domain.Webhook) {
-	w.Changed, w.ChangedAt = w.Changed+1, tx.At()
+	w.Changed++
+	w.ChangedAt = tx.At()
 	w.FailingAt = time.Time{}
 	w.Failure = ""
 	put(tx, w)

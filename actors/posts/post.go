@@ -164,7 +164,9 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 		p.ShownTags = p.ShownTags.WithChange(p.Tags, tags)
 	}
 	p.Moved++
-	p.Tags, p.Retagged, p.Written = tags, true, p.Moved // a form that was opened earlier must not restore the old tags
+	p.Tags = tags
+	p.Retagged = true
+	p.Written = p.Moved // a form that was opened earlier must not restore the old tags
 	tx.Put(key(p.ID), p)
 	tx.Emit(&domain.PostEdited{Post: *p, TagsChanged: true})
 }

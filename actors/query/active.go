@@ -69,7 +69,9 @@ func (c *change) writeActive(b *pebble.Batch) error {
 			}
 		}
 		if n.now.answered = max(latest, n.latestAdded); n.now.answered != n.latestBefore {
-			n.dirty, moved[post], moved[c.threadOf(post).Root] = true, true, true
+			n.dirty = true
+			moved[post] = true
+			moved[c.threadOf(post).Root] = true
 		}
 	}
 
@@ -128,7 +130,9 @@ func (c *change) move(b *pebble.Batch, post domain.ID) error {
 		return err
 	}
 
-	m, author, now := move{space: s.now.Space}, s.now.Author.ID, summarizeItem(&s.now.Content)
+	m := move{space: s.now.Space}
+	author := s.now.Author.ID
+	now := summarizeItem(&s.now.Content)
 	if s.before.present {
 		m.from = &feedEntry{place{activity(s.before, was), post}, author, s.before.visible}
 	}

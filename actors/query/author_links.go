@@ -118,7 +118,8 @@ func (p *Projection) readLinkUses(l domain.AuthorLink) ([]domain.LinkMatch, erro
 		rest := it.Key()[len(prefix):]
 		m := domain.LinkMatch{Author: domain.ID(rest), Kind: l.Kind, Space: string(rest[len(domain.ID{}):])}
 		if times := it.Value(); len(times) > 0 {
-			m.At, m.Since = time.UnixMilli(readMS(times)), time.UnixMilli(readMS(times[8:]))
+			m.At = time.UnixMilli(readMS(times))
+			m.Since = time.UnixMilli(readMS(times[8:]))
 		}
 		uses = append(uses, m)
 	}

@@ -62,7 +62,9 @@ func (c *cache[V]) set(id domain.ID, e cached[V]) {
 	if have, ok := c.young[id]; ok {
 		c.size -= have.cost
 	} else if c.size > c.max/2 {
-		c.old, c.young, c.size = c.young, make(map[domain.ID]cached[V], len(c.young)/2), 0
+		c.old = c.young
+		c.young = make(map[domain.ID]cached[V], len(c.young)/2)
+		c.size = 0
 	}
 	c.young[id] = e
 	c.size += e.cost

@@ -110,12 +110,15 @@ func (c *change) reset() {
 	if len(c.p.threads) > frontierPosts {
 		clear(c.p.threads)
 	}
-	c.totals, c.feedChanged, c.docs, c.moves = c.p.totals, false, c.docs[:0], c.moves[:0]
+	c.totals = c.p.totals
+	c.feedChanged = false
+	c.docs = c.docs[:0]
+	c.moves = c.moves[:0]
 }
 
 // Apply atomically applies a batch of events from one source, in order, and advances the source's cursor. Events at or
-// before from are skipped. If from does not match the stored cursor,
-// Apply changes nothing and returns an error that wraps [ErrCursor]. A new source has the zero Cursor.
+// before from are skipped. If from does not match the stored cursor, Apply changes nothing and returns an error that
+// wraps [ErrCursor]. A new source has the zero Cursor.
 func (p *Projection) Apply(s Source, from Cursor, events []domain.Event, to Cursor) error {
 	p.write.Lock()
 	defer p.write.Unlock()

@@ -198,12 +198,16 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 	}
 
 	c := domain.Comment{ID: id, Post: post}
-	c.Author.ID, c.Status, c.Deleted = author, domain.Status(v[2]&^statusHasCode), flags&flagDeleted != 0
+	c.Author.ID = author
+	c.Status = domain.Status(v[2] &^ statusHasCode)
+	c.Deleted = flags&flagDeleted != 0
 	r := reader{b: v[commentAuthor+16:]}
 	if v[2]&statusHasCode != 0 {
 		c.StoredCode = domain.ReasonCode(r.uvarint())
 	}
-	c.Rev, c.ShownRev, c.Moved = uint32(r.uvarint()), uint32(r.uvarint()), r.uvarint()
+	c.Rev = uint32(r.uvarint())
+	c.ShownRev = uint32(r.uvarint())
+	c.Moved = r.uvarint()
 	c.CreatedAt = r.time()
 	if flags&flagEdited != 0 {
 		c.EditedAt = r.time()
@@ -218,7 +222,10 @@ func decodeComment(post, id domain.ID, v []byte) (domain.Comment, error) {
 		c.Answers = r.id()
 	}
 	r.text = string(r.b) // one allocation for all texts
-	c.Author.Name, c.Reason, c.Text, c.ShownText = r.string(), r.string(), r.string(), r.string()
+	c.Author.Name = r.string()
+	c.Reason = r.string()
+	c.Text = r.string()
+	c.ShownText = r.string()
 	if flags&flagLocale != 0 {
 		c.Locale = r.string()
 	}

@@ -33,6 +33,8 @@ func parseCommentCursor(list byte, text string) (commentCursor, error) {
 	c := commentCursor{order: domain.CommentOrder(b[1]), branch: domain.ID(b[2:18])}
 	c.after.at = readPlace(b[18:])
 	b = b[18+placeLen:]
-	c.after.likes, c.version, c.readUpTo = binary.BigEndian.Uint32(b), readMS(b[4:]), readMS(b[12:])
+	c.after.likes = binary.BigEndian.Uint32(b)
+	c.version = readMS(b[4:])
+	c.readUpTo = readMS(b[12:])
 	return c, nil
 }

@@ -87,7 +87,8 @@ func (c *change) listPost(b *pebble.Batch, s *postState, now itemSummary) error 
 
 func (c *change) listComment(b *pebble.Batch, s *commentState, now itemSummary) error {
 	m := &s.now
-	if err := c.indexByAuthor(b, authorEntry{m.Author.ID, domain.KindComment, s.at, m.Post[:], s.before, now}); err != nil {
+	entry := authorEntry{m.Author.ID, domain.KindComment, s.at, m.Post[:], s.before, now}
+	if err := c.indexByAuthor(b, entry); err != nil {
 		return err
 	}
 	if err := c.noticeItem(b, note{m.Author.ID, classComment, m.ID, m.Post}, s.before, now); err != nil {
@@ -231,7 +232,8 @@ func (p *Projection) AuthorItemsIn(_ context.Context, space string,
 	for _, kind := range []domain.ItemKind{domain.KindPost, domain.KindComment} {
 		n := 0
 		shown := 0
-		err := p.scanAuthorItems(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+		prefix := ownRange(author, kind, 0)
+		err := p.scanAuthorItems(prefix, listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			if n == domain.MaxHistory {
 				a.More = true
 				return false, nil

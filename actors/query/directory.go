@@ -53,7 +53,8 @@ func (d *directory) put(u *domain.User) {
 func (d *directory) upsert(c directoryEntry) {
 	i, known := d.indexByID[c.at.id]
 	if !known {
-		i, d.entries = len(d.entries), append(d.entries, directoryEntry{})
+		i = len(d.entries)
+		d.entries = append(d.entries, directoryEntry{})
 		d.indexByID[c.at.id] = i
 	}
 	d.entries[i] = c

@@ -109,7 +109,9 @@ func (p *Projection) loadWindow(window *window) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	// window.list is not assigned, because it is read without the lock.
-	window.entries, window.max, window.complete = w.entries, w.max, w.complete
+	window.entries = w.entries
+	window.max = w.max
+	window.complete = w.complete
 	return it.Error()
 }
 

@@ -61,7 +61,9 @@ func (h *hub) startRecording(p *Projection) {
 func (h *hub) reset(p *Projection) {
 	p.mu.RLock()
 	h.sources = p.knownSources(h.sources[:0])
-	h.index, h.at, h.floor = make(map[Source]int, len(h.sources)), h.at[:0], h.floor[:0]
+	h.index = make(map[Source]int, len(h.sources))
+	h.at = h.at[:0]
+	h.floor = h.floor[:0]
 	for i, s := range h.sources {
 		h.index[s] = i
 		h.at = append(h.at, p.sources[s].cursor)
@@ -221,7 +223,8 @@ func (c *change) commentHints(id domain.ID, s *commentState, add func(hint)) {
 func ticketHints(id domain.ID, s *ticketState, add func(hint)) {
 	h := domain.Hint{Kind: domain.HintTicket, ID: id, State: s.now.State}
 	staff := h
-	staff.Space, staff.Staff = s.now.Space, s.now.Space != domain.FirstSpace
+	staff.Space = s.now.Space
+	staff.Staff = s.now.Space != domain.FirstSpace
 	add(hint{Hint: staff})
 	for _, user := range owners(s.now) {
 		add(hint{Hint: h, user: user})

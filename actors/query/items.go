@@ -114,7 +114,9 @@ func (c *change) knownComment(post, id domain.ID) (*commentState, error) {
 func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	s := &commentState{at: at}
 	if have, ok, _ := c.p.recent.get(at.id); ok {
-		s.now, s.known, s.before = *have, true, summarizeItem(&have.Content)
+		s.now = *have
+		s.known = true
+		s.before = summarizeItem(&have.Content)
 		s.at = placeOf(have.CreatedAt, have.ID)
 		return s, nil
 	}
@@ -129,7 +131,8 @@ func (c *change) readComment(post domain.ID, at place) (*commentState, error) {
 	}
 
 	s.now, err = decodeComment(post, at.id, v)
-	s.known, s.before = true, summarizeItem(&s.now.Content)
+	s.known = true
+	s.before = summarizeItem(&s.now.Content)
 	return s, errors.Join(err, closer.Close())
 }
 
@@ -157,7 +160,9 @@ func (c *change) post(id domain.ID) (*postState, error) {
 		}
 		s = &postState{now: have}
 		if have != nil {
-			s.before, s.tagsBefore, s.moveBefore = summarizeItem(&have.Content), publishedTags(have), moveNotice(have)
+			s.before = summarizeItem(&have.Content)
+			s.tagsBefore = publishedTags(have)
+			s.moveBefore = moveNotice(have)
 		}
 		c.posts[id] = s
 	}

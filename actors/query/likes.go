@@ -159,7 +159,8 @@ func (c *change) writePostExtras(b *pebble.Batch) error {
 func (c *change) copyExtras(b *pebble.Batch, id domain.ID, s *postState) error {
 	extras, err := c.postExtras(id)
 	if err == nil && s.now.Deleted {
-		*extras, err = postExtras{}, b.Delete(likeKey(tablePostExtras, id), nil)
+		*extras = postExtras{}
+		err = b.Delete(likeKey(tablePostExtras, id), nil)
 	}
 	post := *s.now
 	post.Likes = extras.Likes
@@ -212,7 +213,9 @@ func (c *change) likeHints(add func(hint)) {
 		root := id
 		var item *domain.Content
 		if s := c.comments[id]; s != nil {
-			item, h.Post, root = &s.now.Content, s.now.Post, c.p.MergedInto(s.now.Post)
+			item = &s.now.Content
+			h.Post = s.now.Post
+			root = c.p.MergedInto(s.now.Post)
 		} else {
 			item = &c.posts[id].now.Content
 		}

@@ -19,7 +19,9 @@ func (c *change) moveComments(post domain.ID, space string) error {
 			}
 		}
 		if s.now.Space != space {
-			s.now.Space, s.dirty, c.comments[at.id] = space, true, s
+			s.now.Space = space
+			s.dirty = true
+			c.comments[at.id] = s
 		}
 		return nil
 	})

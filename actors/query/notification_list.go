@@ -80,7 +80,8 @@ func (in *inbox) page(since int64, pg domain.Page) (domain.NoticePage, error) {
 	g := in.p.pager(pg)
 	full := false
 	for _, ref := range refs {
-		unread, wanted := ref.at.ms > in.read && !ref.read, !full && (!continued || before.newer(ref.at))
+		unread := ref.at.ms > in.read && !ref.read
+		wanted := !full && (!continued || before.newer(ref.at))
 		if !unread && !wanted {
 			continue
 		}
@@ -333,14 +334,16 @@ func (in *inbox) own(ref noticeRef) (n domain.Notice, err error) {
 		if err != nil || have == nil {
 			return n, err
 		}
-		n.Post, n.Kind = new(*have), have.Outcome()
+		n.Post = new(*have)
+		n.Kind = have.Outcome()
 		return n, in.p.byline(&n.Post.Author, &n.Post.Content)
 	}
 	m, ok, err := in.p.comment(ref.post, ref.at.id)
 	if err != nil || !ok {
 		return n, err
 	}
-	n.Comment, n.Kind = &m, m.Outcome()
+	n.Comment = &m
+	n.Kind = m.Outcome()
 	return n, in.p.byline(&m.Author, &m.Content)
 }
 

@@ -47,7 +47,10 @@ func OpenOlder(db *pebble.DB, options ...Option) (*Projection, error) {
 	if was < variantsFormat { // queries and new documents must have the same terms as the stored segments
 		options = append(options, func(l *limits) { l.words = words.V2 })
 	}
-	options = append(options, func(l *limits) { l.rootActivity, l.noTitles = was < threadsFormat, was < titlesFormat })
+	options = append(options, func(l *limits) {
+		l.rootActivity = was < threadsFormat
+		l.noTitles = was < titlesFormat
+	})
 	if err := raw.indexQueue(); err != nil {
 		return nil, err
 	}

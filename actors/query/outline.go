@@ -80,7 +80,8 @@ func newOutline(comments []commentSummary, now int64) *outline {
 	for i := range comments {
 		n := &nodes[i]
 		n.commentSummary = comments[i]
-		o.nodes[n.at.id], o.all[i] = n, n
+		o.nodes[n.at.id] = n
+		o.all[i] = n
 	}
 
 	for _, n := range o.all { // a second pass, because an imported reply can be older than its parent
@@ -105,7 +106,8 @@ func newOutline(comments []commentSummary, now int64) *outline {
 
 func (o *outline) findParent(n *node) {
 	if n.parent = o.nodes[n.parentID]; n.parent == nil {
-		n.parent, o.orphans = &o.root, o.orphans || !n.parentID.IsZero()
+		n.parent = &o.root
+		o.orphans = o.orphans || !n.parentID.IsZero()
 	}
 }
 

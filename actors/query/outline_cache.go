@@ -58,7 +58,8 @@ func (c *outlineCache) use(post domain.ID) *outlineEntry {
 		c.entries = map[domain.ID]*outlineEntry{}
 	}
 	e = &outlineEntry{post: post}
-	e.element, c.entries[post] = c.recent.PushFront(e), e
+	e.element = c.recent.PushFront(e)
+	c.entries[post] = e
 	return e
 }
 

@@ -41,7 +41,9 @@ func (l *postingIter) seek(n uint32) (at uint32, ok bool) {
 		if l.at == beforeFirst {
 			l.at = 0
 		}
-		l.b, l.left, l.at = l.b[used:], l.left-1, l.at+uint32(d)
+		l.b = l.b[used:]
+		l.left--
+		l.at += uint32(d)
 	}
 	return l.at, true
 }

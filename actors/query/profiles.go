@@ -52,7 +52,8 @@ func (p *Projection) Activity(_ context.Context, author domain.ID, canRead func(
 	limit int) (a domain.Activity, _ error) {
 	for kind, count := range map[domain.ItemKind]*int{domain.KindPost: &a.Posts, domain.KindComment: &a.Comments} {
 		looked := 0
-		err := p.scanAuthorItems(ownRange(author, kind, 0), listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
+		prefix := ownRange(author, kind, 0)
+		err := p.scanAuthorItems(prefix, listPosts, domain.Page{}, func(at place, post []byte) (bool, error) {
 			item, space, err := p.publishedItem(at, readID(post))
 			switch {
 			case err != nil:
@@ -103,7 +104,8 @@ func (p *Projection) publishedItem(at place, post domain.ID) (item domain.Activi
 		if err := p.byline(&public.Author, &public.Content); err != nil {
 			return item, space, err
 		}
-		item.Comment, post = &public, p.MergedInto(post)
+		item.Comment = &public
+		post = p.MergedInto(post)
 	}
 
 	stored, err := p.post(post)

@@ -160,7 +160,8 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 		o(&p.limits)
 	}
 
-	p.change, p.index = newChange(p), newMemIndex(p.limits.words)
+	p.change = newChange(p)
+	p.index = newMemIndex(p.limits.words)
 	p.mergedPostDeleted = make(chan struct{}, 1)
 	p.orphaned = make(chan struct{}, 1)
 	p.accountDeleted = make(chan struct{}, 1)

@@ -111,7 +111,8 @@ func (r dueRange) contains(at place) bool {
 // walkQueue calls yield with the due positions of a list's tickets in a range, until it returns false.
 func (p *Projection) walkQueue(it *pebble.Iterator, f *domain.TicketFilter, l queueList, r dueRange,
 	yield func(place) bool) error {
-	lower, upper := l.prefix, prefixEnd(l.prefix)
+	lower := l.prefix
+	upper := prefixEnd(l.prefix)
 	start := place{r.from.ms - l.offset, r.from.id}.append(slices.Clone(l.prefix))
 	first := it.First
 	step := it.Next
@@ -226,7 +227,8 @@ func (p *Projection) ticketsByDue(f domain.TicketFilter, pg domain.Page) (domain
 		return page, err
 	}
 	if len(found) > limit {
-		found, page.Next = found[:limit], formatAfter(listDue, found[limit-1])
+		found = found[:limit]
+		page.Next = formatAfter(listDue, found[limit-1])
 	}
 	for _, at := range found {
 		var t domain.Ticket
@@ -240,7 +242,8 @@ func (p *Projection) ticketsByDue(f domain.TicketFilter, pg domain.Page) (domain
 		if err != nil {
 			return page, err
 		}
-		page.Tickets, page.Items = append(page.Tickets, t), append(page.Items, hit)
+		page.Tickets = append(page.Tickets, t)
+		page.Items = append(page.Items, hit)
 	}
 	return page, nil
 }
@@ -252,9 +255,11 @@ func (p *Projection) CountQueue(_ context.Context, f domain.TicketFilter, limit 
 	err := p.eachQueueList(queueLists(&f), func(it *pebble.Iterator, l queueList) error {
 		return p.walkQueue(it, &f, l, dueRange{}, func(at place) bool {
 			overdue := at.ms+l.priority.Lead().Milliseconds() < now
-			n.Open[0], n.Open[l.priority] = n.Open[0]+1, n.Open[l.priority]+1
+			n.Open[0]++
+			n.Open[l.priority]++
 			if overdue {
-				n.Overdue[0], n.Overdue[l.priority] = n.Overdue[0]+1, n.Overdue[l.priority]+1
+				n.Overdue[0]++
+				n.Overdue[l.priority]++
 			}
 			return n.Open[l.priority] < limit || (overdue && n.Overdue[l.priority] < limit)
 		})

@@ -82,7 +82,8 @@ func (p *Projection) ReadMarkers(_ context.Context, user domain.ID) ([]domain.Th
 		m := domain.ThreadRead{User: user, Post: domain.ID(k[17:]), UpTo: time.UnixMilli(readMS(v)).UTC()}
 		var seen domain.SeenComments
 		for stored := range slices.Chunk(v[8:], placeLen) {
-			seen, m.Seen = append(seen, seenAt(readPlace(stored))), &seen
+			seen = append(seen, seenAt(readPlace(stored)))
+			m.Seen = &seen
 		}
 		markers = append(markers, m)
 		return nil

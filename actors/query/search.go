@@ -123,7 +123,8 @@ func (p *Projection) maybeFlushIndex() error {
 	}
 
 	p.mu.Lock()
-	p.flushing, p.index = p.index, newMemIndex(p.limits.words)
+	p.flushing = p.index
+	p.index = newMemIndex(p.limits.words)
 	p.mu.Unlock()
 	p.flushDone = make(chan struct{})
 	go func(logged uint64, done chan struct{}) {

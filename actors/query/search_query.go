@@ -136,7 +136,7 @@ func (p *Projection) planSearch(s domain.Scope, f domain.SearchFilter) (h *searc
 
 // inSpaces returns, for each searched space, the index terms of the items that have all the given ones. The field is
 // markTitle, or empty for all text.
-func (h *searchPlan) inSpaces(field string, wanted []words.Term) (asks [][]words.Term) {
+func (h *searchPlan) inSpaces(field string, wanted []words.Term) (lookups [][]words.Term) {
 	for space := range h.spaces {
 		terms := slices.Clone(wanted)
 		mark := spaceMark(space)
@@ -150,10 +150,10 @@ func (h *searchPlan) inSpaces(field string, wanted []words.Term) (asks [][]words
 			terms = append(terms, words.Term{Text: mark + authorTerm(h.Author)})
 		}
 		if len(terms) > 0 {
-			asks = append(asks, terms)
+			lookups = append(lookups, terms)
 		}
 	}
-	return asks
+	return lookups
 }
 
 // upperBound returns the exclusive upper bound of the page, or nil to start at the newest item.
@@ -170,11 +170,11 @@ func (h *searchPlan) upperBound(pg domain.Page) (*place, error) {
 
 // candidates returns the newest n documents that are older than before and have all terms of at least one list. If all
 // is true, there are no further matches.
-func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs []document, all bool, err error) {
+func (p *Projection) candidates(lookups [][]words.Term, before *place, n int) (docs []document, all bool, err error) {
 	found := newestDocs{max: n}
 	p.mu.RLock()
 	p.indexing.RLock()
-	for _, terms := range asks {
+	for _, terms := range lookups {
 		p.index.collectNewest(terms, before, &found)
 	}
 	p.indexing.RUnlock()
@@ -187,7 +187,7 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 		return nil, false, err
 	}
 
-	for _, terms := range asks {
+	for _, terms := range lookups {
 		if cutting != nil {
 			cutting.collectNewest(terms, before, &found)
 		}
@@ -197,7 +197,7 @@ func (p *Projection) candidates(asks [][]words.Term, before *place, n int) (docs
 		if !found.wants(s.newest) {
 			break // the remaining segments are even older
 		}
-		for _, terms := range asks {
+		for _, terms := range lookups {
 			if err = s.collectNewest(it, terms, before, &found); err != nil {
 				return nil, false, errors.Join(fmt.Errorf("query: search segment %d: %w", s.id, err), it.Close())
 			}

@@ -23,8 +23,8 @@ const (
 
 // A tier is a class of results. All of its results come before those of the next tier.
 type tier struct {
-	asks  [][]words.Term
-	score func(domain.SearchHit) (score float64, matches bool)
+	lookups [][]words.Term
+	score   func(domain.SearchHit) (score float64, matches bool)
 }
 
 // A rankCursor is a position in a ranked search.
@@ -46,7 +46,8 @@ func parseRankCursor(text string) (rankCursor, error) {
 	return rankCursor{b[1], readPlace(b[3:]), b[2]}, nil
 }
 
-func (p *Projection) findRanked(ctx context.Context, h *searchPlan, pg domain.Page) (page domain.SearchPage, err error) {
+func (p *Projection) findRanked(ctx context.Context, h *searchPlan,
+	pg domain.Page) (page domain.SearchPage, err error) {
 	page.Hits = []domain.SearchHit{}
 	start := place{ms: math.MaxInt64}
 	if !h.Until.IsZero() {
@@ -79,7 +80,8 @@ func (p *Projection) findRanked(ctx context.Context, h *searchPlan, pg domain.Pa
 		}
 		if taken < len(rest) {
 			// The next page must rank the same window, also if newer matches have arrived.
-			at.before, at.skip = w.start, at.skip+byte(taken)
+			at.before = w.start
+			at.skip += byte(taken)
 			break
 		}
 		at = (rankCursor{tier: at.tier, before: w.end})
@@ -107,7 +109,7 @@ type rankedWindow struct {
 }
 
 func (p *Projection) rankWindow(h *searchPlan, t tier, before place) (w rankedWindow, err error) {
-	docs, all, err := p.candidates(t.asks, &before, windowDocs)
+	docs, all, err := p.candidates(t.lookups, &before, windowDocs)
 	w.start = before
 	w.last = all
 	if len(docs) > 0 && docs[0].at.ms+1 < before.ms {
@@ -154,8 +156,8 @@ func (p *Projection) tiers(h *searchPlan) []tier {
 		return h.query.Relevance(hit.Post.Title)
 	}
 	if h.Order == domain.SearchSimilar {
-		asks, needed := h.similarAsks(field, parts)
-		return []tier{{asks, func(hit domain.SearchHit) (float64, bool) {
+		lookups, needed := h.similarLookups(field, parts)
+		return []tier{{lookups, func(hit domain.SearchHit) (float64, bool) {
 			score, matched := title(hit)
 			return float64(2*matched) + score, matched >= needed
 		}}}
@@ -179,19 +181,19 @@ func (p *Projection) tiers(h *searchPlan) []tier {
 	}}, texts}
 }
 
-// similarAsks returns the index terms of similar titles, and how many keywords those share: one of up to three, and
+// similarLookups returns the index terms of similar titles, and how many keywords those share: one of up to three, and
 // otherwise two.
-func (h *searchPlan) similarAsks(field string, keywords []*words.Query) (asks [][]words.Term, needed int) {
+func (h *searchPlan) similarLookups(field string, keywords []*words.Query) (lookups [][]words.Term, needed int) {
 	if len(keywords) <= 3 {
 		for _, k := range keywords {
-			asks = append(asks, h.inSpaces(field, k.Terms())...)
+			lookups = append(lookups, h.inSpaces(field, k.Terms())...)
 		}
-		return asks, 1
+		return lookups, 1
 	}
 	for i, a := range keywords {
 		for _, b := range keywords[i+1:] {
-			asks = append(asks, h.inSpaces(field, append(a.Terms(), b.Terms()...))...)
+			lookups = append(lookups, h.inSpaces(field, append(a.Terms(), b.Terms()...))...)
 		}
 	}
-	return asks, 2
+	return lookups, 2
 }

@@ -64,7 +64,10 @@ func (p *Projection) openSpaces() error {
 func (t *totals) add(other totals, by uint64) {
 	var all []uint64
 	other.fields(func(n *uint64) { all = append(all, *n) })
-	t.fields(func(n *uint64) { *n, all = *n+by*all[0], all[1:] })
+	t.fields(func(n *uint64) {
+		*n += by * all[0]
+		all = all[1:]
+	})
 }
 
 // TotalsIn implements domain.QueryService.

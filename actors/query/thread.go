@@ -8,7 +8,8 @@ import (
 
 // Thread returns a post and a page of its comments, by default oldest first. It returns NotFound if the viewer cannot
 // see the post.
-func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID, pg domain.Page) (domain.ThreadPage, error) {
+func (p *Projection) Thread(ctx context.Context, v domain.Viewer, post domain.ID,
+	pg domain.Page) (domain.ThreadPage, error) {
 	const op = "query.Thread"
 	head, topics, err := p.openThread(v, post)
 	if err != nil {
@@ -116,7 +117,10 @@ type threadPager struct {
 
 // wants reports whether a comment belongs to the list.
 func (g *threadPager) wants(flags byte, author domain.ID) bool {
-	return (g.page.Author.IsZero() || g.page.Author == author) && (flags&flagVisible != 0 || (g.viewer.Sees(author) && flags&flagDeleted == 0))
+	if !g.page.Author.IsZero() && g.page.Author != author {
+		return false
+	}
+	return flags&flagVisible != 0 || (g.viewer.Sees(author) && flags&flagDeleted == 0)
 }
 
 func (p *Projection) comments(stored *mergingIter, g *threadPager) ([]domain.Comment, error) {

@@ -122,7 +122,8 @@ func (c *change) writeMerges(b *pebble.Batch) error {
 
 // writeMerge stores a post's merge, and the notification about it. A rebuild may supply the post after the merge.
 func (c *change) writeMerge(b *pebble.Batch, id domain.ID) error {
-	before, now := c.p.merges.requested[id], c.mergeOf(id)
+	before := c.p.merges.requested[id]
+	now := c.mergeOf(id)
 	value := now.into[:]
 	if now.notified != 0 {
 		value = appendMS(value, now.notified)

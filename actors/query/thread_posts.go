@@ -55,7 +55,8 @@ func (p *Projection) countsOfAll(posts []domain.ID) (counts, error) {
 		if err != nil {
 			return sum, err
 		}
-		sum.visible, sum.answered = sum.visible+n.visible, max(sum.answered, n.answered)
+		sum.visible += n.visible
+		sum.answered = max(sum.answered, n.answered)
 	}
 	return sum, nil
 }
@@ -83,7 +84,8 @@ func (p *Projection) openThread(v domain.Viewer, id domain.ID) (head domain.Feed
 
 // threadList reads the lists of one kind of a post and of those merged into it as one list. It begins after a place,
 // unless that is nil. The caller closes the result, also after an error.
-func (p *Projection) threadList(kind byte, post domain.ID, order domain.CommentOrder, from *place) (*mergingIter, error) {
+func (p *Projection) threadList(kind byte, post domain.ID, order domain.CommentOrder,
+	from *place) (*mergingIter, error) {
 	list := &mergingIter{oldest: order == domain.OldestFirst}
 	for _, id := range p.postsUnder(post) {
 		prefix := idKey(kind, id)

@@ -47,7 +47,9 @@ func resolveThreads(posts map[domain.ID]*domain.Post, into func(domain.ID) domai
 				Removed: !root.Visible()}
 		}
 		t := threads[root.ID]
-		threads[id], t.Merged, t.Inherited = t, append(t.Merged, id), t.Inherited.Join(inheritance(posts[id], root))
+		threads[id] = t
+		t.Merged = append(t.Merged, id)
+		t.Inherited = t.Inherited.Join(inheritance(posts[id], root))
 	}
 	return threads
 }

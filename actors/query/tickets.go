@@ -62,12 +62,21 @@ func ticketLists(f *domain.TicketFilter) (lists [][]byte) {
 
 // matchesTicketFilter reports whether a ticket passes a filter.
 func matchesTicketFilter(f *domain.TicketFilter, t *domain.Ticket) bool {
-	return !t.Erased && (f.State == 0 || t.State == f.State) && (f.Kind == 0 || t.Kind == f.Kind) &&
-		(f.Opener.IsZero() || isOwnTicket(t, f.Opener)) && (f.Author.IsZero() || t.Author == f.Author) &&
-		(f.Claimant.IsZero() || (t.ClaimedBy.ID == f.Claimant && t.Claimed(f.At))) &&
-		(f.Priority == 0 || t.Rank().Priority == f.Priority) &&
-		(!f.Escalated || !t.EscalatedAt.IsZero()) && (!f.NoRules || t.Kind != domain.TicketRule || t.Automatic) &&
-		(f.Spaces == nil || slices.Contains(f.Spaces, t.Space) || (!f.Own.IsZero() && isOwnTicket(t, f.Own)))
+	switch {
+	case t.Erased,
+		f.State != 0 && t.State != f.State,
+		f.Kind != 0 && t.Kind != f.Kind,
+		!f.Opener.IsZero() && !isOwnTicket(t, f.Opener),
+		!f.Author.IsZero() && t.Author != f.Author,
+		!f.Claimant.IsZero() && (t.ClaimedBy.ID != f.Claimant || !t.Claimed(f.At)),
+		f.Priority != 0 && t.Rank().Priority != f.Priority,
+		f.Escalated && t.EscalatedAt.IsZero(),
+		f.NoRules && t.Kind == domain.TicketRule && !t.Automatic:
+		return false
+	}
+
+	inSpace := f.Spaces == nil || slices.Contains(f.Spaces, t.Space)
+	return inSpace || (!f.Own.IsZero() && isOwnTicket(t, f.Own))
 }
 
 // isOwnTicket reports whether a ticket is in the user's list of their own tickets.
@@ -249,7 +258,8 @@ func (p *Projection) Tickets(ctx context.Context, f domain.TicketFilter,
 			if err != nil {
 				return domain.TicketPage{}, domain.Wrap(op, err)
 			}
-			page.Tickets, page.Items = append(page.Tickets, *t), append(page.Items, hit)
+			page.Tickets = append(page.Tickets, *t)
+			page.Items = append(page.Items, hit)
 		}
 	}
 

@@ -38,7 +38,8 @@ func (p *Projection) listTopics(s domain.Scope, pg domain.Page) (page domain.Top
 
 	places := slices.DeleteFunc(m.found.places, m.horizon.newer)
 	if len(places) > limit {
-		places, page.Next = places[:limit], formatAfter(list, places[limit-1])
+		places = places[:limit]
+		page.Next = formatAfter(list, places[limit-1])
 	} else if m.horizon.ms != never {
 		page.Next = formatAfter(list, m.horizon)
 	}

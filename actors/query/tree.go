@@ -165,7 +165,8 @@ func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page
 	limit := p.pager(pg).limit
 	places := make([]place, 0, limit)
 	err = p.readOutline(post, func(o *outline) {
-		view, ranked := outlineView{outline: o, viewer: v}, o.ranked(o.allByLikes.of(o.all), &cursor)
+		view := outlineView{outline: o, viewer: v}
+		ranked := o.ranked(o.allByLikes.of(o.all), &cursor)
 		for _, n := range ranked.nodes[ranked.after(&cursor):] {
 			if !view.sees(n) || (!pg.Author.IsZero() && n.author != pg.Author) {
 				continue
@@ -174,7 +175,8 @@ func (p *Projection) topComments(v domain.Viewer, post domain.ID, pg domain.Page
 				next = cursor.encode(listTop)
 				return
 			}
-			places, cursor.after = append(places, n.at), ranked.key(n)
+			places = append(places, n.at)
+			cursor.after = ranked.key(n)
 		}
 	})
 	if err != nil {

@@ -132,7 +132,8 @@ func (u *unreadCounter) stateOf(post *domain.FeedPost) readState {
 			if r.unread == nil {
 				r.unread = map[domain.ID]marker{}
 			}
-			r.unread[id], r.Comments = m, min(r.Comments+counted, domain.MaxUnread)
+			r.unread[id] = m
+			r.Comments = min(r.Comments+counted, domain.MaxUnread)
 		}
 	}
 
@@ -175,7 +176,8 @@ func (u *unreadCounter) markPage(page *domain.TreePage, r readState, highlightAf
 		c := &row.Comment
 		if m, unread := r.unread[c.Post]; unread && c.Visible() && c.Author.ID != u.user {
 			if at := placeOf(c.AppearedAt(), c.ID); !m.covers(at) {
-				row.Unread, shown[at] = at.ms > highlightAfter, true
+				row.Unread = at.ms > highlightAfter
+				shown[at] = true
 			}
 		}
 	}

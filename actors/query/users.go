@@ -76,7 +76,8 @@ func (n *totals) named() domain.Totals {
 	t := domain.Totals{Users: n.users, Posts: map[string]uint64{}, Comments: map[string]uint64{},
 		Tickets: map[string]uint64{}, Open: map[string]uint64{}, Escalated: n.escalated}
 	for s := domain.Pending; s <= domain.Held; s++ {
-		t.Posts[s.String()], t.Comments[s.String()] = n.posts[s], n.comments[s]
+		t.Posts[s.String()] = n.posts[s]
+		t.Comments[s.String()] = n.comments[s]
 	}
 	for s := domain.TicketOpen; s <= domain.TicketClosed; s++ {
 		t.Tickets[s.String()] = n.tickets[s]

@@ -60,7 +60,9 @@ func (w *watch) resume(h *hub, sum uint32, since []Cursor) {
 		}
 		seen[i] = c.Seq
 	}
-	w.reset, w.since, w.next = false, seen, h.oldest()
+	w.reset = false
+	w.since = seen
+	w.next = h.oldest()
 }
 
 // oldest returns the number of the oldest buffered hint. The caller holds mu.

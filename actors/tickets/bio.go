@@ -24,7 +24,9 @@ func (c Client) SyncBio(ctx context.Context, ticket domain.ID, u *domain.User) (
 }
 
 func syncBio(tx *shard.Tx, c *syncBioCommand) (t domain.Ticket, err error) {
-	switch exists, current := tx.Get(key(c.Ticket), &t), c.Review.Ticket == c.Ticket; {
+	exists := tx.Get(key(c.Ticket), &t)
+	current := c.Review.Ticket == c.Ticket
+	switch {
 	case !current && t.State == domain.TicketOpen && !t.Crisis(): // in a crisis, the author still needs a moderator
 		closeObsolete(tx, &t, domain.OutcomeSuperseded, "A newer version took its place.")
 	case current && !exists && c.Review.Pending != "":

@@ -73,7 +73,8 @@ func redactTicket(tx *shard.Tx, es domain.Erasures, k shard.Key) {
 
 	editEntries(tx, t.ID, func(e *domain.TicketEntry) {
 		if es.CoversAuthor(e.By.ID) {
-			e.Text, e.By = "", domain.Author{ID: domain.ErasedReporter()}
+			e.Text = ""
+			e.By = domain.Author{ID: domain.ErasedReporter()}
 		} else if deleted {
 			e.Text = ""
 			if e.By.ID == t.Author {

@@ -94,7 +94,8 @@ func (s *service) queueNotice(tx *shard.Tx, n *domain.LegalNotice, to domain.Not
 	if to.Found {
 		keepReportedVersion(tx, &t, to.Reported)
 	}
-	t.OriginBy, n.Rev = cmp.Or(objectedTo, t.OriginBy), t.Rev
+	t.OriginBy = cmp.Or(objectedTo, t.OriginBy)
+	n.Rev = t.Rev
 	s.rankNotice(tx, &t, n, to.Policy)
 	addNotice(tx, &t, n)
 	put(tx, &t)
@@ -125,7 +126,10 @@ func noticeTicket(tx *shard.Tx, n *domain.LegalNotice, to *domain.NoticeTarget, 
 
 // addNotice makes a notice wait for a ticket, which the caller then writes.
 func addNotice(tx *shard.Tx, t *domain.Ticket, n *domain.LegalNotice) {
-	t.Notices, t.NoticedAt, t.NoticeCategory, n.Ticket = t.Notices+1, tx.At(), n.Category, t.ID
+	t.Notices++
+	t.NoticedAt = tx.At()
+	t.NoticeCategory = n.Category
+	n.Ticket = t.ID
 	tx.Put(shard.KeyOf(tableTicketNotice, t.ID, n.ID[:]), n.ID)
 	if !t.Subject.IsZero() {
 		tx.Put(shard.KeyOf(tableSubjectNotice, t.Author, t.Subject[:], n.ID[:]), n.ID)
@@ -181,7 +185,8 @@ func (s *service) changeNotice(tx *shard.Tx, c *domain.ChangeNotice) (done struc
 			return done, domain.Errorf(domain.Conflict, "This sender cannot get further replies.")
 		}
 		n.Details.Replies = append(n.Details.Replies, domain.LegalReply{At: tx.At(), Text: c.Text})
-		n.Version, n.ChangedAt = n.Version+1, tx.At()
+		n.Version++
+		n.ChangedAt = tx.At()
 		defer saveAndEmit(tx, &t) // which starts the email
 	case domain.AnswerNotice:
 		if !n.CanAnswer() {
@@ -203,7 +208,10 @@ func (s *service) object(tx *shard.Tx, n *domain.LegalNotice, decided *domain.Ti
 	if !n.CanObject() {
 		return domain.Errorf(domain.Conflict, "You can ask for a second review once, after a decision.")
 	}
-	n.ObjectedAt, n.FirstOutcome, n.FirstDecidedAt, n.Details.Objection = tx.At(), n.Outcome, n.DecidedAt, c.Text
+	n.ObjectedAt = tx.At()
+	n.FirstOutcome = n.Outcome
+	n.FirstDecidedAt = n.DecidedAt
+	n.Details.Objection = c.Text
 	n.Outcome = ""
 	n.DecidedAt = time.Time{}
 	n.Policy = domain.PolicyRef{}

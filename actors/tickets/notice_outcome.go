@@ -42,7 +42,9 @@ func answerNotices(tx *shard.Tx, before, t *domain.Ticket) {
 		if outcome == "" {
 			n.DecidedAt = time.Time{}
 		}
-		n.Outcome, n.Policy, n.Indirect = outcome, t.DecidedPolicy, t.DecidedBy.IsZero()
+		n.Outcome = outcome
+		n.Policy = t.DecidedPolicy
+		n.Indirect = t.DecidedBy.IsZero()
 		about := disputed(t)
 		about.Space = cmp.Or(t.Space, before.Space) // a tombstone has none
 		announceNotice(tx, &n, about)
@@ -65,7 +67,8 @@ func disputed(t *domain.Ticket) domain.Disputed {
 }
 
 func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) {
-	n.Version, n.ChangedAt = n.Version+1, tx.At()
+	n.Version++
+	n.ChangedAt = tx.At()
 	putNotice(tx, n)
 	tx.Emit(&domain.LegalNoticeDecided{About: about,
 		Result: domain.NoticeResult{Reference: n.Reference, Category: n.Category, Outcome: n.Outcome, Policy: n.Policy}})

@@ -20,14 +20,16 @@ func removed(tx *shard.Tx, e *domain.Moderated) {
 			outcome = domain.OutcomeApprove
 		}
 	}
-	if report, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); ok && (!d.Caller || report.Rev <= d.Rev) {
+	if report, ok := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); ok &&
+		(!d.Caller || report.Rev <= d.Rev) {
 		closeObsolete(tx, &report, outcome, why)
 	}
 	t := domain.Ticket{ID: r.Ticket, Kind: domain.TicketReport, State: domain.TicketClosed, Outcome: outcome,
 		Item: d.Kind, Subject: d.Subject, Rev: d.Rev, Author: d.Author, Post: d.Post, Note: r.Reason,
 		DecidedBy: r.By.ID, CreatedAt: d.At, ClosedAt: d.At, Space: d.Space, DecidedPolicy: r.Policy,
 		Outside: e.Text, Caller: d.Caller}
-	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason, Outcome: t.Outcome})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: r.By, Staff: true, Text: r.Reason,
+		Outcome: t.Outcome})
 	put(tx, &t)
 	tx.Emit(&domain.TicketChanged{Ticket: t})
 }
@@ -35,7 +37,10 @@ func removed(tx *shard.Tx, e *domain.Moderated) {
 // undoRemoval undoes a moderator's direct removal. The ticket stays closed, because no report or appeal awaits a
 // decision.
 func undoRemoval(tx *shard.Tx, t *domain.Ticket, by domain.Principal) domain.TicketChange {
-	t.Outcome, t.Note, t.ClosedAt, t.DecidedBy = domain.OutcomeWithdrawn, "", tx.At(), domain.ID{}
+	t.Outcome = domain.OutcomeWithdrawn
+	t.Note = ""
+	t.ClosedAt = tx.At()
+	t.DecidedBy = domain.ID{}
 	t.DecidedPolicy = domain.PolicyRef{}
 	appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryReopened, By: author(by), Staff: true})
 	put(tx, t)

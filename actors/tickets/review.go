@@ -87,7 +87,8 @@ func joinsReport(tx *shard.Tx, d *domain.Decision) bool {
 
 // openAutomatically opens a ticket that no user has asked for.
 func openAutomatically(tx *shard.Tx, t *domain.Ticket) {
-	t.State, t.CreatedAt = domain.TicketOpen, tx.At()
+	t.State = domain.TicketOpen
+	t.CreatedAt = tx.At()
 	tx.Put(aboutKey(t), t.ID)
 	appendEntry(tx, t, domain.TicketEntry{Kind: domain.EntryOpened, Text: t.Text})
 	put(tx, t)

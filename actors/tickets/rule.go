@@ -23,7 +23,8 @@ func (s *service) pluginChanged(tx *shard.Tx, ev *domain.Event, e *domain.Plugin
 	var text string
 	switch {
 	case c.To == domain.VersionQuarantined:
-		text = fmt.Sprintf("The version %s of the rule %s was %s and is in quarantine until %s: %s.", c.Version, c.Name, c.From, c.Until.UTC().Format("15:04:05 UTC"), c.Why)
+		text = fmt.Sprintf("The version %s of the rule %s was %s and is in quarantine until %s: %s.", c.Version,
+			c.Name, c.From, c.Until.UTC().Format("15:04:05 UTC"), c.Why)
 	case c.GivenUp != "":
 		text = fmt.Sprintf("The version %s of the rule %s goes on %s.", c.Version, c.Name, c.Why)
 	default:

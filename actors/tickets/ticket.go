@@ -130,7 +130,8 @@ func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool)
 }
 
 // findOpenTicket finds the open ticket of a kind about an item.
-func findOpenTicket(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) (t domain.Ticket, ok bool) {
+func findOpenTicket(tx *shard.Tx, author domain.ID, kind domain.TicketKind,
+	subject domain.ID) (t domain.Ticket, ok bool) {
 	var id domain.ID
 	ok = tx.Get(openKey(author, kind, subject), &id) && tx.Get(key(id), &t) && t.State == domain.TicketOpen
 	return t, ok
@@ -157,7 +158,8 @@ func findForUpdate(tx *shard.Tx, id domain.ID, by domain.Principal, what string)
 		return t, domain.CodeTicketClosed.Errorf("This ticket is already closed.")
 	}
 	if t.Claimed(tx.At()) && t.ClaimedBy.ID != by.ID {
-		return t, domain.CodeTicketClaimed.Errorf("%s is working on this ticket until %s.", domain.Isolated(t.ClaimedBy.Name), t.ClaimedUntil.UTC().Format("15:04:05 UTC"))
+		return t, domain.CodeTicketClaimed.Errorf("%s is working on this ticket until %s.",
+			domain.Isolated(t.ClaimedBy.Name), t.ClaimedUntil.UTC().Format("15:04:05 UTC"))
 	}
 	return t, nil
 }
@@ -189,7 +191,8 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	switch {
 	case (t.AboutTrial() || t.LearnedPolicy() != "") && !c.By.Operates(t.Space):
 		return domain.TicketChange{}, domain.Errorf(domain.Forbidden, "Only an operator can close this ticket.")
-	case c.Outcome == domain.OutcomeAnswered && (t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
+	case c.Outcome == domain.OutcomeAnswered &&
+		(t.Kind == domain.TicketReport || t.Kind == domain.TicketSupport || t.Kind == domain.TicketRule):
 	case (c.Outcome == domain.OutcomeApprove || c.Outcome == domain.OutcomeReject) &&
 		(t.Item != 0 || t.Raid != nil || !t.Sanction.IsZero()):
 	default:
@@ -202,7 +205,8 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 	if c.Outcome == domain.OutcomeReject {
 		t.DecidedPolicy = c.Policy
 	}
-	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note, Outcome: c.Outcome})
+	appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryDecided, By: author(c.By), Staff: true, Text: c.Note,
+		Outcome: c.Outcome})
 	markClosed(tx, &t, c.Outcome)
 	tx.Emit(&domain.TicketDecided{Ticket: t})
 	s.raidDecided(tx, &t)
@@ -211,7 +215,9 @@ func (s *service) decide(tx *shard.Tx, c *domain.DecideTicket) (domain.TicketCha
 
 // markClosed stores a ticket as closed. The caller emits the event.
 func markClosed(tx *shard.Tx, t *domain.Ticket, outcome string) {
-	t.State, t.Outcome, t.ClosedAt = domain.TicketClosed, outcome, tx.At()
+	t.State = domain.TicketClosed
+	t.Outcome = outcome
+	t.ClosedAt = tx.At()
 	unclaim(t)
 	put(tx, t)
 	if about := aboutKey(t); about != nil {

@@ -31,7 +31,8 @@ func (s *service) undo(tx *shard.Tx, c *domain.UndoTicket) (domain.TicketChange,
 	t.ClosedAt = time.Time{}
 	t.DecidedBy = domain.ID{}
 	t.DecidedPolicy = domain.PolicyRef{}
-	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
+	t.ClaimedBy = author(c.By)
+	t.ClaimedUntil = tx.At().Add(domain.TicketLease)
 	if about := aboutKey(&t); about != nil {
 		tx.Put(about, t.ID)
 	}

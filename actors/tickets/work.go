@@ -10,7 +10,10 @@ import (
 
 func author(p domain.Principal) domain.Author { return domain.Author{ID: p.ID, Name: p.Name} }
 
-func unclaim(t *domain.Ticket) { t.ClaimedBy, t.ClaimedUntil = domain.Author{}, time.Time{} }
+func unclaim(t *domain.Ticket) {
+	t.ClaimedBy = domain.Author{}
+	t.ClaimedUntil = time.Time{}
+}
 
 // saveAndEmit stores a ticket and emits TicketChanged.
 func saveAndEmit(tx *shard.Tx, t *domain.Ticket) domain.TicketChange {
@@ -28,7 +31,8 @@ func (s *service) claim(tx *shard.Tx, c *domain.ClaimTicket) (domain.TicketChang
 	if !t.Claimed(tx.At()) {
 		recordLease(tx, &t, domain.EntryClaimed, c.By)
 	}
-	t.ClaimedBy, t.ClaimedUntil = author(c.By), tx.At().Add(domain.TicketLease)
+	t.ClaimedBy = author(c.By)
+	t.ClaimedUntil = tx.At().Add(domain.TicketLease)
 	return saveAndEmit(tx, &t), nil
 }
 
@@ -121,7 +125,8 @@ func (s *service) note(tx *shard.Tx, c *domain.NoteTicket) (domain.TicketChange,
 // recordLease limits claims and releases, and every other kind of entry has its own limit.
 func appendEntry(tx *shard.Tx, t *domain.Ticket, e domain.TicketEntry) {
 	t.Entries++
-	e.N, e.At = t.Entries, tx.At()
+	e.N = t.Entries
+	e.At = tx.At()
 	tx.Put(entryKey(t.ID, e.N), &e)
 }
 

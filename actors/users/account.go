@@ -69,7 +69,8 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 		return domain.User{}, errTaken
 	}
 
-	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(), Verified: c.Verified}
+	u := domain.User{ID: c.ID, Email: c.Email, Name: c.Name, Roles: c.Roles | domain.RoleUser, CreatedAt: tx.At(),
+		Verified: c.Verified}
 	u.Handle = c.Claimed
 	u.Guest = c.Guest
 	applyApplication(&u, c.Application)
@@ -134,9 +135,11 @@ func (s *service) setRoles(tx *shard.Tx, c *domain.SetRoles) (domain.User, error
 		return a.User, nil
 	}
 
-	a.User.Roles, a.MappedRoles = c.Roles|domain.RoleUser, 0 // all of them now count as granted by hand
+	a.User.Roles = c.Roles | domain.RoleUser
+	a.MappedRoles = 0 // all of them now count as granted by hand
 	save(tx, &a)
-	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles, Text: strings.Join(a.User.Roles.Names(), ", ")})
+	logAccountAction(tx, c.User, c.By, domain.AccountEntry{Act: domain.ActRoles,
+		Text: strings.Join(a.User.Roles.Names(), ", ")})
 	return a.User, nil
 }
 

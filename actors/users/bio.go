@@ -101,7 +101,8 @@ func applyBioTicket(tx *shard.Tx, c *accountTicket) (done struct{}, err error) {
 		case t.Outcome == domain.OutcomeApprove && t.ID == a.BioApproval.Ticket:
 			a.BioApproval.Moved = t.Moved
 		case t.Outcome == domain.OutcomeApprove:
-			u.Bio, a.BioApproval = t.Text, bioApproval{t.ID, t.Moved, u.Bio}
+			a.BioApproval = bioApproval{t.ID, t.Moved, u.Bio}
+			u.Bio = t.Text
 		}
 	}
 	if *u != before {

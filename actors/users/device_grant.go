@@ -37,7 +37,9 @@ func decideDeviceGrant(tx *shard.Tx, c *domain.DecideDeviceGrant) (struct{}, err
 	if err != nil || !g.Pending(tx.At()) {
 		return struct{}{}, errNoDeviceGrant
 	}
-	g.User, g.Session, g.Denied = c.User, c.Session, c.User.IsZero()
+	g.User = c.User
+	g.Session = c.Session
+	g.Denied = c.User.IsZero()
 	tx.Put(deviceGrantKey(c.UserCode), g)
 	return struct{}{}, nil
 }

@@ -172,7 +172,10 @@ func (s *service) restoreEmail(tx *shard.Tx, c *domain.RestoreEmail) (domain.Ema
 	}
 
 	out := domain.EmailChanged{Before: a.User.Email, Proved: a.User.Verified}
-	a.User.Email, a.User.Verified, a.Hash, a.Formers = a.Formers[i].Email, true, c.PasswordHash, a.Formers[:i]
+	a.User.Email = a.Formers[i].Email
+	a.User.Verified = true
+	a.Hash = c.PasswordHash
+	a.Formers = a.Formers[:i]
 	a.dropIdentities(tx)
 	deleteProofs(tx, c.User)
 	distrustPasskeys(tx, c.User)
@@ -199,7 +202,8 @@ func (s *service) credentialsOf(v *shard.View, q *byID) (domain.Credentials, err
 // sendToEmailSlot sends a command to the slot of an email address. Each command of a request needs a distinct ID, so
 // the ID is derived from the request's.
 func (c Client) sendToEmailSlot(ctx context.Context, op uint16, m domain.Meta, cmd atEmail) (claimReply, error) {
-	cmd.Meta, cmd.Slot = followUp(m, cmd.User, "email\x00"+string(rune(op))+cmd.Email), c.slot(cmd.Email)
+	cmd.Meta = followUp(m, cmd.User, "email\x00"+string(rune(op))+cmd.Email)
+	cmd.Slot = c.slot(cmd.Email)
 	r, _, err := system.Command[claimReply](ctx, c.sys, Name, cmd.Slot, op, &cmd)
 	return r, err
 }
@@ -219,7 +223,8 @@ func (c Client) claim(ctx context.Context, m domain.Meta, user domain.ID, email 
 
 // release gives up an address that a user had, and records that in its history. Nobody else can take it before until.
 func (c Client) release(ctx context.Context, m domain.Meta, user domain.ID, email string, until time.Time) error {
-	_, err := c.sendToEmailSlot(ctx, opReleaseEmail, m, atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
+	_, err := c.sendToEmailSlot(ctx, opReleaseEmail, m,
+		atEmail{Email: email, User: user, Until: until, Address: c.hash(email)})
 	return err
 }
 

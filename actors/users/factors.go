@@ -45,7 +45,8 @@ func beginTOTP(tx *shard.Tx, c *domain.ChangeFactors) (domain.UserSession, error
 		return domain.UserSession{}, err
 	}
 	f := factorsOf(&tx.View, c.User)
-	f.Pending, f.PendingUntil = c.Secret, tx.At().Add(domain.TOTPSetupLife)
+	f.Pending = c.Secret
+	f.PendingUntil = tx.At().Add(domain.TOTPSetupLife)
 	tx.Put(factorsKey(c.User), &f)
 	return sessionWithUser(o.Session, a.User), nil
 }

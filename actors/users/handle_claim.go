@@ -57,7 +57,8 @@ func (s *service) claimHandle(tx *shard.Tx, c *claimCommand) (have handleClaim, 
 // retireHandle lets the claim of a deleted account expire.
 func (s *service) retireHandle(tx *shard.Tx, c *claimCommand) (have handleClaim, _ error) {
 	if tx.Get(handleKey(c.Hash), &have) && have.User == c.User {
-		have.At, have.Expires = tx.At(), tx.At().Add(domain.HandleHold)
+		have.At = tx.At()
+		have.Expires = tx.At().Add(domain.HandleHold)
 		tx.Put(handleKey(c.Hash), have)
 	}
 	return have, nil

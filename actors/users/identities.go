@@ -21,7 +21,8 @@ func listIdentities(v *shard.View, q *byID) (domain.LinkedIdentities, error) {
 
 // addIdentity adds an identity without roles. Only updateIdentity grants them, so that each grant is logged.
 func (a *account) addIdentity(tx *shard.Tx, identity domain.LinkedIdentity) {
-	identity.Roles, identity.LinkedAt = 0, tx.At()
+	identity.Roles = 0
+	identity.LinkedAt = tx.At()
 	a.Identities = append(a.Identities, identity)
 	a.User.Methods |= domain.AuthOIDC
 }
@@ -53,7 +54,8 @@ func updateIdentity(tx *shard.Tx, c *domain.UpdateIdentity) (domain.User, error)
 
 	next := c.Identity
 	roles := a.User.Roles
-	next.LinkedAt, next.RolesUntil = a.Identities[i].LinkedAt, tx.At().Add(domain.MappedRoleLife)
+	next.LinkedAt = a.Identities[i].LinkedAt
+	next.RolesUntil = tx.At().Add(domain.MappedRoleLife)
 	if c.KeepRoles {
 		next.Roles = a.Identities[i].Roles
 		next.RolesUntil = a.Identities[i].RolesUntil
@@ -122,7 +124,8 @@ func (a *account) dropIdentities(tx *shard.Tx) {
 // mapRoles brings the user up to date with the identities: their roles are those that were granted by hand, and those
 // of all identities. A change is logged in the name of the provider. The caller saves the account.
 func (a *account) mapRoles(tx *shard.Tx, provider string) {
-	byHand, granted := a.User.Roles&^a.MappedRoles|domain.RoleUser, domain.Roles(0)
+	byHand := a.User.Roles&^a.MappedRoles | domain.RoleUser
+	granted := domain.Roles(0)
 	for _, identity := range a.Identities {
 		granted |= identity.Roles
 	}

@@ -46,7 +46,8 @@ func emailHistoryKey(user domain.ID) shard.Key {
 func emailHistoryOf(tx *shard.Tx, user domain.ID) (h emailHistory) {
 	tx.Get(emailHistoryKey(user), &h)
 	old := func(e recentEmail) bool { return tx.At().Sub(e.At) >= floodWindow }
-	h.Received, h.Caused = slices.DeleteFunc(h.Received, old), slices.DeleteFunc(h.Caused, old)
+	h.Received = slices.DeleteFunc(h.Received, old)
+	h.Caused = slices.DeleteFunc(h.Caused, old)
 	return h
 }
 

@@ -99,7 +99,10 @@ func usePasskey(tx *shard.Tx, c *domain.ChangePasskey) (r domain.PasskeyChanged,
 			"Your password was reset. Sign in with the new password once, and then use this passkey.")
 	}
 
-	p.Flags, p.SignCount, p.UsedAt, p.NeedsFirstFactor = c.Passkey.Flags, c.Passkey.SignCount, tx.At(), false
+	p.Flags = c.Passkey.Flags
+	p.SignCount = c.Passkey.SignCount
+	p.UsedAt = tx.At()
+	p.NeedsFirstFactor = false
 	tx.Put(passkeysKey(c.User), all)
 	return domain.PasskeyChanged{User: a.User, Passkey: *p}, nil
 }

@@ -72,7 +72,8 @@ func consumeProof(tx *shard.Tx, user domain.ID, k domain.ProofKind, token []byte
 		return account{}, errProof
 	}
 	var p proof
-	if !tx.Get(proofKey(user, k), &p) || subtle.ConstantTimeCompare(p.Hash, token) != 1 || !tx.At().Before(p.Expires) || p.Email != a.User.Email {
+	if !tx.Get(proofKey(user, k), &p) || subtle.ConstantTimeCompare(p.Hash, token) != 1 ||
+		!tx.At().Before(p.Expires) || p.Email != a.User.Email {
 		return account{}, errProof
 	}
 	tx.Delete(proofKey(user, k))

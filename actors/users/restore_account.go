@@ -73,7 +73,8 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 		return restoredAccount{User: a.User, Outcome: r.Outcome}, nil
 	}
 
-	r.User, r.NewAddress = a.User, c.Email != "" && (c.Email != a.User.Email || (c.Verified && !a.User.Verified))
+	r.User = a.User
+	r.NewAddress = c.Email != "" && (c.Email != a.User.Email || (c.Verified && !a.User.Verified))
 	// The old server has notified the owner of everything in the export.
 	_, err = s.readNotices(tx, &domain.ReadNotices{User: a.User.ID, UpTo: file.ExportedAt})
 	return r, err

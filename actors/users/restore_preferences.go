@@ -31,7 +31,8 @@ func advance(baseline *[]scopedID, file []domain.ID, scope string) (added, remov
 	removed = map[domain.ID]bool{}
 	var next []scopedID
 	for _, id := range file {
-		added[id], next = true, append(next, scopedID{id, scope})
+		added[id] = true
+		next = append(next, scopedID{id, scope})
 	}
 
 	for _, old := range *baseline {
@@ -106,7 +107,8 @@ func mergeFollows(tx *shard.Tx, c *domain.RestorePreferences, base *preferencesB
 	for _, f := range c.Follows {
 		if added[f.Post] && len(list.Follows) < domain.MaxFollows {
 			delete(added, f.Post)
-			list.Follows, changed.Added = append(list.Follows, f), append(changed.Added, f)
+			list.Follows = append(list.Follows, f)
+			changed.Added = append(changed.Added, f)
 		}
 	}
 

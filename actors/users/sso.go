@@ -106,7 +106,8 @@ func (s *service) signUpByApp(tx *shard.Tx, c *enterCommand) (domain.User, error
 	applyApplication(&u, c.Application)
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
 	u.Emails = initialEmailSettings(tx, "")
-	a, deleted := account{User: u, Foreign: c.Foreign}, deletedSSOKey(c.ID, c.Foreign)
+	a := account{User: u, Foreign: c.Foreign}
+	deleted := deletedSSOKey(c.ID, c.Foreign)
 	tx.Put(accountKey(c.ID), a)
 	tx.Emit(&domain.UserSignedUp{User: u})
 	inherit(tx, &a, deletedSSOSuspension(tx, deleted))

@@ -15,7 +15,9 @@ func (pl *planner) continueChange(s *shardState) {
 	}
 	s.busy = s.leader == nil || !pl.steady(s)
 	if s.leader != nil && s.busy {
-		_ = pl.removeUnknown(s) || pl.reconcile(s) || pl.removeLeaving(s) || pl.advance(s) || pl.retireDeadVoter(s)
+		// Plan the first step that applies.
+		_ = pl.removeUnknown(s) || pl.reconcile(s) || pl.removeLeaving(s) ||
+			pl.advance(s) || pl.retireDeadVoter(s)
 	} else if s.leader != nil {
 		pl.advance(s) // a learner of the control shard may need promotion
 	}
@@ -146,7 +148,8 @@ func (pl *planner) hasEnoughVoters(s *shardState) bool {
 func (pl *planner) retireDeadVoter(s *shardState) bool {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == domain.StageVoter && !pl.staying(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) && pl.hasOtherVoter(s, r) {
+		if r.Stage == domain.StageVoter && !pl.staying(r.Node) && s.groups[r.ID] == nil && pl.replaced(s, r.Node) &&
+			pl.hasOtherVoter(s, r) {
 			pl.markLeaving(s, r)
 			return true
 		}
@@ -188,7 +191,8 @@ func (pl *planner) scheduleLearners() {
 	for {
 		var next *shardState
 		for _, s := range pl.shards {
-			if s.pendingLearner != nil && !s.planned && pl.dataTransfers[s.sizeClass()] < pl.limits.Moves && (next == nil || pl.sooner(s, next)) {
+			if s.pendingLearner != nil && !s.planned && pl.dataTransfers[s.sizeClass()] < pl.limits.Moves &&
+				(next == nil || pl.sooner(s, next)) {
 				next = s
 			}
 		}
@@ -200,8 +204,12 @@ func (pl *planner) scheduleLearners() {
 }
 
 func (pl *planner) sooner(a, b *shardState) bool {
-	return cmp.Or(cmp.Compare(pl.sending[a.node], pl.sending[b.node]), cmp.Compare(pl.toSend[b.node], pl.toSend[a.node]), cmp.Compare(b.weight(), a.weight()),
-		cmp.Compare(b.leader.Commit, a.leader.Commit)) < 0
+	return cmp.Or(
+		cmp.Compare(pl.sending[a.node], pl.sending[b.node]),
+		cmp.Compare(pl.toSend[b.node], pl.toSend[a.node]),
+		cmp.Compare(b.weight(), a.weight()),
+		cmp.Compare(b.leader.Commit, a.leader.Commit),
+	) < 0
 }
 
 // occupied reports whether the Raft group has a member on the node. A group can have only one member per node.
@@ -244,7 +252,8 @@ func (s *shardState) matchesMap() bool {
 		return false
 	}
 	for _, r := range s.p.Replicas {
-		if m, in := s.member(r.ID); !in || (r.Stage == domain.StageVoter && !m.Voter) || (r.Stage == domain.StageLearner && m.Voter) {
+		m, in := s.member(r.ID)
+		if !in || (r.Stage == domain.StageVoter && !m.Voter) || (r.Stage == domain.StageLearner && m.Voter) {
 			return false
 		}
 	}

@@ -46,7 +46,8 @@ func (pl *planner) faults(st *domain.ClusterStatus, retention time.Duration) (fa
 			say("%s has a leader on %s that is not serving yet.", name, s.node)
 		}
 		if s.leader.Lag > retention {
-			say("%s is lagging behind %s: its oldest unprocessed event is %v old.", s.leader.Slowest, name, s.leader.Lag.Truncate(time.Second))
+			say("%s is lagging behind %s: its oldest unprocessed event is %v old.", s.leader.Slowest, name,
+				s.leader.Lag.Truncate(time.Second))
 		}
 	}
 

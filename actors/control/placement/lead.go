@@ -22,7 +22,7 @@ func (pl *planner) eligible(s *shardState, r *domain.ReplicaPlace) bool {
 
 // nextLeader chooses the eligible replica that should lead next, or nil. It prefers healthy nodes, then nodes that are
 // not busy receiving replicas, and then the node that leads the fewest shards.
-func (pl *planner) nextLeader(s *shardState) (heir *domain.ReplicaPlace) {
+func (pl *planner) nextLeader(s *shardState) (successor *domain.ReplicaPlace) {
 	better := func(a, b string) bool {
 		if fit := pl.healthy(a); fit != pl.healthy(b) {
 			return fit
@@ -34,11 +34,11 @@ func (pl *planner) nextLeader(s *shardState) (heir *domain.ReplicaPlace) {
 	}
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if pl.eligible(s, r) && (heir == nil || better(r.Node, heir.Node)) {
-			heir = r
+		if pl.eligible(s, r) && (successor == nil || better(r.Node, successor.Node)) {
+			successor = r
 		}
 	}
-	return heir
+	return successor
 }
 
 // evacuate transfers leadership away from nodes that are not up, are unhealthy or, for moderation shards, cannot
@@ -71,13 +71,13 @@ func (pl *planner) balanceLeaders() {
 			if s.busy || s.p.Service == domain.ServiceControl {
 				continue
 			}
-			heir := pl.nextLeader(s)
-			if heir == nil || pl.receiving[heir.Node] || !pl.healthy(heir.Node) {
+			successor := pl.nextLeader(s)
+			if successor == nil || pl.receiving[successor.Node] || !pl.healthy(successor.Node) {
 				continue
 			}
-			if g := pl.leads.gap(s.p.Service, s.node, heir.Node); g[0] > 1 && slices.Compare(g[:], gain[:]) > 0 {
+			if g := pl.leads.gap(s.p.Service, s.node, successor.Node); g[0] > 1 && slices.Compare(g[:], gain[:]) > 0 {
 				best = s
-				to = heir
+				to = successor
 				gain = g
 			}
 		}

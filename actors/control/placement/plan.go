@@ -60,7 +60,8 @@ const (
 	FinishRemoval
 )
 
-var stepNames = [...]string{"", "assign", "add learner", "promote", "set stage", "remove", "drop", "transfer leader", "finish removal"}
+var stepNames = [...]string{"", "assign", "add learner", "promote", "set stage", "remove", "drop", "transfer leader",
+	"finish removal"}
 
 func (s Step) String() string {
 	if int(s) < len(stepNames) {

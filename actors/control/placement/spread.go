@@ -53,7 +53,8 @@ func (pl *planner) projectLoad() {
 			in := r.Stage == domain.StageAdding || r.Stage == domain.StageLearner
 			s.adding = s.adding || in
 			if in && pl.alive[r.Node] != nil { // a transfer to an unreachable node must not block others
-				moving, pl.receiving[r.Node] = true, true
+				moving = true
+				pl.receiving[r.Node] = true
 			}
 		}
 		if moving {
@@ -126,14 +127,14 @@ func (pl *planner) stayingReplicas(s *shardState) (n int) {
 // pickSurplus chooses the voter to remove from an over-replicated shard. It avoids draining nodes, and avoids the
 // leader unless the leader's node has at least two more replicas. Otherwise it chooses the most loaded node and, in a
 // tie, the oldest replica.
-func (pl *planner) pickSurplus(s *shardState) (victim *domain.ReplicaPlace) {
+func (pl *planner) pickSurplus(s *shardState) (surplus *domain.ReplicaPlace) {
 	for i := range s.p.Replicas {
 		r := &s.p.Replicas[i]
-		if r.Stage == domain.StageVoter && pl.staying(r.Node) && (victim == nil || pl.compareForRemoval(s, r, victim) > 0) {
-			victim = r
+		if r.Stage == domain.StageVoter && pl.staying(r.Node) && (surplus == nil || pl.compareForRemoval(s, r, surplus) > 0) {
+			surplus = r
 		}
 	}
-	return victim
+	return surplus
 }
 
 // compareForRemoval returns a positive number if a should be removed rather than b, and a negative number for the
@@ -182,11 +183,14 @@ func (pl *planner) has(s *shardState, node string) bool {
 func (pl *planner) addMissingReplicas() {
 	var lacking []*shardState
 	for _, s := range pl.shards {
-		if s.leader != nil && !s.planned && !s.adding && s.matchesMap() && (s.control || pl.stayingReplicas(s) < pl.replication(s)) {
+		if s.leader != nil && !s.planned && !s.adding && s.matchesMap() &&
+			(s.control || pl.stayingReplicas(s) < pl.replication(s)) {
 			lacking = append(lacking, s)
 		}
 	}
-	slices.SortStableFunc(lacking, func(a, b *shardState) int { return cmp.Compare(pl.stayingReplicas(a), pl.stayingReplicas(b)) })
+	slices.SortStableFunc(lacking, func(a, b *shardState) int {
+		return cmp.Compare(pl.stayingReplicas(a), pl.stayingReplicas(b))
+	})
 	for _, s := range lacking {
 		if node := pl.candidate(s); node != "" && (s.control || pl.canAssign()) {
 			pl.addAction(s, Action{Step: Assign, Node: node})
@@ -235,7 +239,8 @@ func (pl *planner) balanceReplicas() {
 		var to string
 		var gain [4]int // total gap, gap for the service, whether the leader stays, and how idle the sender is
 		for _, s := range pl.shards {
-			if s.busy || s.control || s.surplus != nil || !s.allVotersRunning() || pl.stayingReplicas(s) != len(s.p.Replicas) || pl.stayingReplicas(s) != pl.replication(s) {
+			if s.busy || s.control || s.surplus != nil || !s.allVotersRunning() ||
+				pl.stayingReplicas(s) != len(s.p.Replicas) || pl.stayingReplicas(s) != pl.replication(s) {
 				continue
 			}
 			v := pl.pickSurplus(s)
