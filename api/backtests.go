@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 )
 
-// Backtest is a version that is tried on what is stored.
+// Backtest is a run of a plugin version over stored content. Its verdicts have no effect.
 type Backtest struct {
 	ID         domain.ID            `json:"id"`
 	Rule       string               `json:"rule"`
@@ -19,29 +19,31 @@ type Backtest struct {
 	From       time.Time            `json:"from,omitzero"`
 	To         time.Time            `json:"to,omitzero"`
 	CPU        float64              `json:"cpu"`
-	Labels     int                  `json:"labels"` // how many it was given
+	Labels     int                  `json:"labels"` // the number of labels provided
 	Done       uint64               `json:"done"`
-	Total      uint64               `json:"total"` // 0: not known yet
+	Total      uint64               `json:"total"` // the estimated number of items; 0: not yet known
 	Why        string               `json:"why,omitempty"`
 	By         domain.ID            `json:"by,omitzero"`
 	ByName     string               `json:"byName,omitempty"`
 	At         time.Time            `json:"at"`
 	EndedAt    time.Time            `json:"endedAt,omitzero"`
-	Config     json.RawMessage      `json:"config,omitzero"` // where it stands alone, as Report
+	Config     json.RawMessage      `json:"config,omitzero"` // omitted in lists, like Report
 	ConfigFrom domain.ConfigSource  `json:"configFrom,omitempty"`
 	Report     *BacktestReport      `json:"report,omitzero"`
 }
 
-// BacktestReport compares a version's answers with what was decided. An item is caught by an answer of hold or reject.
+// BacktestReport compares a version's verdicts with the actual decisions. An item counts as caught if the verdict is
+// hold or reject.
 type BacktestReport struct {
-	Judged     uint64          `json:"judged"`
-	Failed     uint64          `json:"failed"`
-	Missing    uint64          `json:"missing"` // decisions whose item was deleted
-	Unseen     uint64          `json:"unseen"`  // decisions from before the server kept what the rules saw
-	Matrix     []BacktestRow   `json:"matrix"`
-	Automatic  Confusion       `json:"automatic"`       // against what the rules decided
-	Human      Confusion       `json:"human"`           // against what people decided
-	Labels     *Confusion      `json:"labels,omitzero"` // against the labels that it was given; nil: of what it judged, nothing has one
+	Judged    uint64        `json:"judged"`
+	Failed    uint64        `json:"failed"`
+	Missing   uint64        `json:"missing"` // decisions whose item was deleted
+	Unseen    uint64        `json:"unseen"`  // decisions made before the server stored evidence
+	Matrix    []BacktestRow `json:"matrix"`
+	Automatic Confusion     `json:"automatic"` // compared with the rules' decisions
+	Human     Confusion     `json:"human"`     // compared with human decisions
+	// Labels compares with the provided labels. It is nil if no evaluated item has a label.
+	Labels     *Confusion      `json:"labels,omitzero"`
 	NewCaught  uint64          `json:"newlyCaughtCount"`
 	NewFree    uint64          `json:"newlyReleasedCount"`
 	Caught     []domain.Sample `json:"newlyCaught"`
@@ -53,7 +55,7 @@ type BacktestReport struct {
 	MeanMicros float64         `json:"meanMicroseconds"`
 }
 
-// Labelled compares with the labels that the backtest was given; nothing, if of what it judged nothing has one.
+// Labelled returns the comparison with the provided labels, or the zero value if no evaluated item has a label.
 func (r *BacktestReport) Labelled() (c Confusion) {
 	if r.Labels != nil {
 		c = *r.Labels
@@ -61,7 +63,7 @@ func (r *BacktestReport) Labelled() (c Confusion) {
 	return c
 }
 
-// BacktestRow is one action of the version, by the status that counts now of the items that got it.
+// BacktestRow counts the items for which the version returned one action, by their current status.
 type BacktestRow struct {
 	Action   domain.Action `json:"action"`
 	Pending  uint64        `json:"pending"`
@@ -70,7 +72,7 @@ type BacktestRow struct {
 	Held     uint64        `json:"held"`
 }
 
-// Confusion counts answers against the truth.
+// Confusion is a confusion matrix with its precision, recall and F1 score.
 type Confusion struct {
 	domain.Confusion
 	Precision float64 `json:"precision"`
@@ -78,8 +80,9 @@ type Confusion struct {
 	F1        float64 `json:"f1"`
 }
 
-// NewBacktest asks for a backtest. What is not given is the server's default: the rule's present config, or else the one that a
-// built-in rule comes with, the rule's kinds, all times, a quarter of a core.
+// NewBacktest is the request to start a backtest. Config defaults to the rule's current configuration, or else to that
+// of the built-in rule. By default, the backtest covers the kinds in the rule's scope and all dates, and uses a quarter
+// of a CPU core.
 type NewBacktest struct {
 	Rule   string          `json:"rule"`
 	Digest string          `json:"digest"`
@@ -88,17 +91,17 @@ type NewBacktest struct {
 	From   time.Time       `json:"from,omitzero"`
 	To     time.Time       `json:"to,omitzero"`
 	CPU    float64         `json:"cpu,omitzero"`
-	Labels []Label         `json:"labels,omitempty"` // at most domain.MaxLabels, each of another item
+	Labels []Label         `json:"labels,omitempty"` // at most domain.MaxLabels, one per item
 }
 
-// Label says whether an item is good or bad, which it names by its id, or by the key under which it was imported.
+// Label marks an item as good or bad. It identifies the item by its ID or its import key.
 type Label struct {
 	ID    domain.ID `json:"id,omitzero"`
 	Key   string    `json:"key,omitempty"`
 	Label string    `json:"label"` // good or bad
 }
 
-// BacktestProgress is how far a backtest is.
+// BacktestProgress is a progress update for a backtest.
 type BacktestProgress struct {
 	Type  string               `json:"type"` // progress or end
 	State domain.BacktestState `json:"state"`

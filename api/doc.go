@@ -5,13 +5,13 @@
 // packages encode them in the same way. Times are in UTC.
 package api
 
-// Meta is what a reply says about an item beside the item, in its header.
+// Meta holds the metadata from a response's headers.
 type Meta struct {
-	ETag     string `json:"-"` // of the version, for the next change
-	Position string `json:"-"` // of a write: lists that are asked with it show the write
+	ETag     string `json:"-"` // the resource's version, for If-Match in the next change
+	Position string `json:"-"` // the position of a write; a read that passes it sees the write
 }
 
-// List is a page of a list. Next is empty on the last one.
+// List is one page of results. Next is the cursor for the following page, or empty on the last page.
 type List[T any] struct {
 	Items []T    `json:"items"`
 	Next  string `json:"next,omitempty"`

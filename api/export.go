@@ -75,7 +75,7 @@ type Record struct {
 
 	Post    domain.ID `json:"post,omitzero"`
 	Parent  domain.ID `json:"parent,omitzero"`
-	Comment domain.ID `json:"comment,omitzero"` // that is liked; zero for a like of the post
+	Comment domain.ID `json:"comment,omitzero"` // the liked comment; zero for a like of the post
 	Into    domain.ID `json:"into,omitzero"`
 	Author  domain.ID `json:"author,omitzero"`
 	User    domain.ID `json:"user,omitzero"`
@@ -140,8 +140,9 @@ type RecordDecision struct {
 	At       time.Time       `json:"at"`
 	Rules    []RecordOutcome `json:"rules,omitempty"`
 
-	Editor   domain.ID     `json:"editor,omitzero"`   // the moderator who wrote the revision
-	Sanction domain.ID     `json:"sanction,omitzero"` // that rejected or removed the revision, by its exported ID
+	Editor domain.ID `json:"editor,omitzero"` // the moderator who wrote the revision
+	// Sanction is the exported ID of the sanction that rejected or removed the revision.
+	Sanction domain.ID     `json:"sanction,omitzero"`
 	Grounds  RecordGrounds `json:"grounds,omitzero"`
 
 	// ReasonCode is the name of a [domain.ReasonCode]. It is set only if an import would misread Reason without it.

@@ -10,7 +10,7 @@ import (
 type RecordEdit struct {
 	By     domain.ID `json:"by,omitzero"`
 	Reason string    `json:"reason,omitempty"`
-	Title  string    `json:"title,omitempty"` // what the author had written
+	Title  string    `json:"title,omitempty"` // the author's original title
 	Text   string    `json:"text,omitempty"`
 
 	Tags domain.Tags `json:"tags,omitzero"`

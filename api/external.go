@@ -114,7 +114,7 @@ type ExternalAppeal struct {
 type ExternalDecision struct {
 	ID       string `json:"id"`
 	Decision string `json:"decision"`         // approve or reject
-	Reason   string `json:"reason,omitempty"` // of a rejection
+	Reason   string `json:"reason,omitempty"` // the reason for a rejection
 	// Author is needed only if several authors have an item with this ID.
 	Author   ExternalPerson `json:"author,omitzero"`
 	Revision *uint32        `json:"revision,omitzero"` // nil: the newest stored one

@@ -6,24 +6,24 @@ import (
 	"ticketing/domain"
 )
 
-// Key is a program's key, without the text that opens something.
+// Key describes an API key.
 type Key struct {
-	ID        domain.ID `json:"id"` // of the account, too, that what the program writes belongs to
+	ID        domain.ID `json:"id"` // also the ID of the account that owns the key's content
 	Name      string    `json:"name"`
 	Scopes    []string  `json:"scopes"`
-	Space     string    `json:"space,omitempty"` // the slug of the one that it is for
-	Start     string    `json:"start"`           // what the key begins with, so that people know it again
+	Space     string    `json:"space,omitempty"` // the slug of the space that the key is restricted to
+	Start     string    `json:"start"`           // the key's first characters, for identification
 	CreatedAt time.Time `json:"createdAt"`
 	CreatedBy domain.ID `json:"createdBy"`
-	ExpiresAt time.Time `json:"expiresAt,omitzero"` // left out: never
-	UsedAt    time.Time `json:"usedAt,omitzero"`    // to the minute; left out: never
-	// FormerEndsAt is until when the text is good that the key had before it was rotated.
+	ExpiresAt time.Time `json:"expiresAt,omitzero"` // omitted if the key never expires
+	UsedAt    time.Time `json:"usedAt,omitzero"`    // the last use, to the minute; omitted if never used
+	// FormerEndsAt is when the previous secret expires after a rotation.
 	FormerEndsAt time.Time `json:"formerEndsAt,omitzero"`
-	// Key is the text itself: only in the answer that makes it.
+	// Key is the secret. It is returned only when the key is created or rotated.
 	Key string `json:"key,omitempty"`
 }
 
-// NewKey is what a key is made from.
+// NewKey is the request to create an API key.
 type NewKey struct {
 	Name      string    `json:"name"`
 	Space     string    `json:"space,omitempty"`
@@ -31,24 +31,24 @@ type NewKey struct {
 	ExpiresAt time.Time `json:"expiresAt,omitzero"`
 }
 
-// App is a site or a program with users of its own, whom its server signs in here.
+// App is an external site or application that signs its users in through single sign-on (SSO) with a signed JWT.
 type App struct {
-	ID        domain.ID `json:"id"` // the iss of its assertions
+	ID        domain.ID `json:"id"` // the iss claim of the app's JWTs
 	Name      string    `json:"name"`
-	PublicKey string    `json:"publicKey,omitempty"` // PEM; left out: it has a secret
-	Claims    []string  `json:"claims"`              // what it may say about its users: name, email
+	PublicKey string    `json:"publicKey,omitempty"` // in PEM; omitted if the app uses a shared secret
+	Claims    []string  `json:"claims"`              // the allowed claims: name, email or both
 	CreatedAt time.Time `json:"createdAt"`
 	CreatedBy domain.ID `json:"createdBy"`
-	// Secret is what an app without a public key signs with, by HS256: only in the answer that makes it.
+	// Secret is the HS256 signing key of an app without a public key. It is returned only when the app is created.
 	Secret string `json:"secret,omitempty"`
 	Space  string `json:"space,omitempty"`
 }
 
-// NewApp is what an app is made from.
+// NewApp is the request to register an SSO app.
 type NewApp struct {
 	Name      string   `json:"name"`
-	PublicKey string   `json:"publicKey,omitempty"` // PEM; left out: the answer has a secret
-	Claims    []string `json:"claims,omitempty"`    // left out: name and email
+	PublicKey string   `json:"publicKey,omitempty"` // in PEM; if omitted, the response has a shared secret
+	Claims    []string `json:"claims,omitempty"`    // default: name and email
 	// Space is the slug of the space that the app belongs to. Such an app can claim only names.
 	Space string `json:"space,omitempty"`
 }

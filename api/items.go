@@ -6,25 +6,26 @@ import (
 	"ticketing/domain"
 )
 
-// Post is the opening of a discussion.
+// Post is the opening post of a thread.
 type Post struct {
 	Meta
 	ID     domain.ID     `json:"id"`
-	Space  string        `json:"space,omitempty"` // its slug; empty: the first
+	Space  string        `json:"space,omitempty"` // the space's slug; empty for the default space
 	Author domain.Author `json:"author"`
 	Title  string        `json:"title"`
 	Body   string        `json:"body"`
 	Images *Attachments  `json:"images,omitzero"`
 	Tags   domain.Tags   `json:"tags,omitzero"`
-	// Format is how the body is to be read; the title is always plain.
-	Format    domain.TextFormat `json:"format,omitzero"`
-	Status    domain.Status     `json:"status"`
-	Reason    string            `json:"reason,omitempty"` // why it was rejected or held
-	Locale    string            `json:"locale,omitempty"` // the author's, a BCP 47 tag; for the author and for moderators
-	CreatedAt time.Time         `json:"createdAt"`
-	EditedAt  time.Time         `json:"editedAt,omitzero"`
-	Version   uint64            `json:"version,omitzero"` // the number in the ETag
-	// EditedByModerator says that the text is not the author's own any more.
+	// Format is the markup format of Body. The title is always plain text.
+	Format domain.TextFormat `json:"format,omitzero"`
+	Status domain.Status     `json:"status"`
+	Reason string            `json:"reason,omitempty"` // why it was rejected or held
+	// Locale is the author's BCP 47 language tag. Only the author and moderators get it.
+	Locale    string    `json:"locale,omitempty"`
+	CreatedAt time.Time `json:"createdAt"`
+	EditedAt  time.Time `json:"editedAt,omitzero"`
+	Version   uint64    `json:"version,omitzero"` // the number in the ETag
+	// EditedByModerator means that a moderator has changed the author's text.
 	EditedByModerator bool `json:"editedByModerator,omitzero"`
 	Likes             int  `json:"likes"`
 	// Liked reports whether the caller likes the post. It is set in threads and for a single post.
@@ -34,7 +35,7 @@ type Post struct {
 	Pinned       bool `json:"pinned,omitzero"`
 	Locked       bool `json:"locked,omitzero"` // by a moderator or by age
 	CommentCount int  `json:"commentCount"`
-	// ActiveAt is when the post or its last visible comment appeared; in lists and threads.
+	// ActiveAt is when the post or its latest published comment appeared. It is set in lists and threads.
 	ActiveAt time.Time `json:"activeAt,omitzero"`
 	// MergedInto is the post whose thread shows this post and its comments.
 	MergedInto domain.ID `json:"mergedInto,omitzero"`
@@ -45,11 +46,11 @@ type PostMove struct {
 	Space string `json:"space"`
 }
 
-// Comment is a reply to a post, or to another comment of it.
+// Comment is a reply to a post, or to another comment on that post.
 type Comment struct {
 	Meta
 	ID        domain.ID         `json:"id"`
-	Space     string            `json:"space,omitempty"` // its post's
+	Space     string            `json:"space,omitempty"` // the post's space
 	PostID    domain.ID         `json:"postId"`
 	ParentID  domain.ID         `json:"parentId,omitzero"`
 	Author    domain.Author     `json:"author"`
@@ -81,7 +82,7 @@ const (
 	ThreadUnpublished ThreadStatus = "unpublished" // its post is pending, held or rejected
 )
 
-// Thread is a post with a page of its comments, oldest first.
+// Thread is a post with a page of its comments, oldest first by default.
 type Thread struct {
 	Post        Post                 `json:"post"`
 	MergedPosts []Post               `json:"mergedPosts,omitempty"` // see [CommentTree]
@@ -97,27 +98,26 @@ type CommentList struct {
 	Next  string               `json:"next,omitempty"`
 }
 
-// Hit is a post or a comment. The server does not count the comments of such a post.
+// Hit holds either a post or a comment. A post's CommentCount is not filled in.
 type Hit struct {
 	Post    *Post    `json:"post,omitzero"`
 	Comment *Comment `json:"comment,omitzero"`
 }
 
-// Notice says what happened to something of the user's.
+// Notice is a notification for the user.
 type Notice struct {
-	// Kind is held, rejected, approved, edited, reply, mention, thread, merged, moved, answered, decided, sanction or
-	// profile.
+	// Kind is the name of a [domain.NoticeKind], such as held, rejected, reply or mention.
 	Kind        string         `json:"kind"`
 	At          time.Time      `json:"at"`
 	Read        bool           `json:"read"`
 	SubjectKind string         `json:"subjectKind"`
-	Subject     domain.ID      `json:"subject"`         // the post, comment or ticket; of a reply it is the reply
-	PostID      domain.ID      `json:"postId,omitzero"` // of a comment
+	Subject     domain.ID      `json:"subject"`         // the post, comment or ticket; for a reply, the reply itself
+	PostID      domain.ID      `json:"postId,omitzero"` // a comment's post
 	Excerpt     string         `json:"excerpt,omitempty"`
 	Reason      string         `json:"reason,omitempty"`
 	By          *domain.Author `json:"by,omitzero"`       // the author of another user's post or comment
-	Outcome     string         `json:"outcome,omitempty"` // of a ticket
-	Before      *Words         `json:"before,omitzero"`   // what you had written, if a moderator has changed it
+	Outcome     string         `json:"outcome,omitempty"` // a ticket's outcome
+	Before      *Words         `json:"before,omitzero"`   // the user's original text, after a moderator's edit
 	Title       string         `json:"title,omitempty"`   // of the thread of another user's comment, or of a merge
 	// Space is the slug of a moved topic's space, or "-" for the default space. It is empty if Inaccessible is set.
 	Space string `json:"space,omitempty"`
@@ -129,23 +129,23 @@ type Notice struct {
 	Likes int `json:"likes,omitzero"`
 }
 
-// Words are the texts of a post or a comment, which has no title.
+// Words holds the title and text of a post, or the text of a comment.
 type Words struct {
 	Title string `json:"title,omitempty"`
 	Text  string `json:"text"`
 }
 
-// Notices is a page of notices, newest first.
+// Notices is a page of notifications, newest first.
 type Notices struct {
 	List[Notice]
 	Unread int `json:"unread"`
 }
 
-// Event says that something changed; read it again.
+// Event is a message in the event stream. It tells the client to fetch a changed resource again.
 type Event struct {
 	Type   string    `json:"type"`           // feed, comment, like, item, ticket, notice, reset, ready, end
-	ID     domain.ID `json:"id,omitzero"`    // zero when several of the type changed
-	Kind   string    `json:"kind,omitempty"` // post or comment, of an item
+	ID     domain.ID `json:"id,omitzero"`    // zero if several resources of the type changed
+	Kind   string    `json:"kind,omitempty"` // post or comment, in an item event
 	PostID domain.ID `json:"postId,omitzero"`
 	Status string    `json:"status,omitempty"`
 	State  string    `json:"state,omitempty"`
@@ -153,24 +153,24 @@ type Event struct {
 	Likes  int       `json:"likes,omitzero"`   // the new count, in a like event
 }
 
-// Row is a line of an import. References are keys of rows in the same request, or ids.
+// Row is one line of an import. It refers to other rows of the same request by key, and to existing records by ID.
 type Row struct {
 	Type      string    `json:"type"` // user, post, comment
-	Key       string    `json:"key"`  // the importer's own name of it
+	Key       string    `json:"key"`  // the row's ID in the source system
 	Name      string    `json:"name,omitempty"`
-	Email     string    `json:"email,omitempty"` // of a user, who gets the account by proving it
+	Email     string    `json:"email,omitempty"` // a user's address; its owner can claim the account
 	Author    string    `json:"author,omitempty"`
 	AuthorID  domain.ID `json:"authorId,omitzero"`
 	Title     string    `json:"title,omitempty"`
 	Body      string    `json:"body,omitempty"`
-	Link      string    `json:"link,omitempty"` // of the page that a post is about
+	Link      string    `json:"link,omitempty"` // the URL of the page that a post is about
 	Post      string    `json:"post,omitempty"`
 	PostID    domain.ID `json:"postId,omitzero"`
 	Parent    string    `json:"parent,omitempty"`
 	ParentID  domain.ID `json:"parentId,omitzero"`
 	Text      string    `json:"text,omitempty"`
-	Format    string    `json:"format,omitempty"` // text, which is the default, html or markdown
-	Status    string    `json:"status,omitempty"` // approved, rejected, held or deleted; empty: the rules judge
+	Format    string    `json:"format,omitempty"` // text (the default), html or markdown
+	Status    string    `json:"status,omitempty"` // approved, rejected, held or deleted; empty runs the rules
 	Locale    string    `json:"locale,omitempty"`
 	CreatedAt time.Time `json:"createdAt,omitzero"`
 
@@ -193,12 +193,13 @@ type Row struct {
 	FormerPost string `json:"formerPost,omitempty"`
 }
 
-// RowResult answers a row. Line counts from 1 within the request. A row that was there before has an ID and is not Created.
+// RowResult is the result of importing one row. Line starts at 1 in each request. If the row already existed, ID is set
+// and Created is false.
 type RowResult struct {
 	Line    int       `json:"line"`
 	ID      domain.ID `json:"id,omitzero"`
 	Created bool      `json:"created"`
-	Changed bool      `json:"changed,omitempty"` // it was there, and has a newer text or status
+	Changed bool      `json:"changed,omitempty"` // the row existed, and its text or status was updated
 	Error   string    `json:"error,omitempty"`
 	// Truncated reports that only the beginning of the text was imported.
 	Truncated bool `json:"truncated,omitzero"`

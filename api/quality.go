@@ -30,7 +30,7 @@ type QualitySample struct {
 // QualitySamples is a page of open samples.
 type QualitySamples struct {
 	Items []QualitySample `json:"items"`
-	Open  int             `json:"open"` // that the caller may review, on all pages
+	Open  int             `json:"open"` // the number that the caller may review, on all pages
 	Next  string          `json:"next,omitempty"`
 }
 
@@ -91,7 +91,7 @@ type QualityEstimate struct {
 	Value   float64 `json:"value"`
 	Low     float64 `json:"low"`
 	High    float64 `json:"high"`
-	Reviews int     `json:"reviews"` // that it is based on
+	Reviews int     `json:"reviews"` // the number of reviews that it is based on
 	// Sufficient is false if there are fewer than 10 reviews, or if the interval is wider than 0.5.
 	Sufficient bool `json:"sufficient"`
 }

@@ -9,7 +9,7 @@ import (
 // Raid summarizes a ticket that decides about all copies of a raid.
 type Raid struct {
 	Copies int    `json:"copies"`
-	Domain string `json:"domain,omitempty"` // that the copies link to; empty if their texts matched
+	Domain string `json:"domain,omitempty"` // the domain that the copies link to; empty if their texts matched
 }
 
 // RaidCopy is one post, comment or external item of a raid.
@@ -17,7 +17,7 @@ type RaidCopy struct {
 	Kind       domain.ItemKind `json:"kind"`
 	ID         domain.ID       `json:"id"`
 	Revision   int             `json:"revision"`
-	PostID     domain.ID       `json:"postId,omitzero"` // of a comment
+	PostID     domain.ID       `json:"postId,omitzero"` // a comment's post
 	Author     domain.ID       `json:"author"`
 	AuthorName string          `json:"authorName,omitempty"`
 	Decision   domain.ID       `json:"decision"` // the automatic decision

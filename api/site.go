@@ -6,13 +6,13 @@ import (
 	"ticketing/domain"
 )
 
-// Site is what operators say about their own site.
+// Site holds the server-wide settings that operators edit.
 type Site struct {
-	Name         string        `json:"name"`                   // empty: it has none of its own
-	Announcement *Announcement `json:"announcement,omitempty"` // as long as it is to be shown
+	Name         string        `json:"name"`                   // empty if no name is set
+	Announcement *Announcement `json:"announcement,omitempty"` // omitted once it has expired
 	Rules        string        `json:"rules,omitempty"`
 	Privacy      string        `json:"privacy,omitempty"`
-	Reasons      []string      `json:"reasons"` // to choose from when something is reported, rejected or removed
+	Reasons      []string      `json:"reasons"` // predefined reasons for reports, rejections and removals
 	Version      uint64        `json:"version"`
 	// SignUps says who may create an account.
 	SignUps domain.SignUpMode `json:"signups"`
@@ -31,13 +31,13 @@ type Site struct {
 	StaffThreads bool           `json:"staffThreads,omitzero"`
 	// ImageUploads allows images in the default space, and profile pictures.
 	ImageUploads bool `json:"imageUploads,omitzero"`
-	// RefusedDomains are those of addresses that nobody signs up with. Only in the answer to a change.
+	// RefusedDomains lists the email domains that cannot sign up. It is returned only in the response to a change.
 	RefusedDomains []string `json:"refusedDomains,omitempty"`
 }
 
-// Announcement is what all pages show for a while.
+// Announcement is a temporary banner on all pages.
 type Announcement struct {
 	Text  string    `json:"text"`
-	Until time.Time `json:"until,omitzero"` // zero: until an operator takes it away
+	Until time.Time `json:"until,omitzero"` // zero: until an operator removes it
 	Since time.Time `json:"since,omitzero"` // ignored in requests
 }

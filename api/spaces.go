@@ -6,7 +6,7 @@ import (
 	"ticketing/domain"
 )
 
-// NewSpace asks for a space.
+// NewSpace is the request to create a space.
 type NewSpace struct {
 	Slug   string `json:"slug"`
 	Name   string `json:"name"`
@@ -18,13 +18,13 @@ type NewSpace struct {
 	Description string         `json:"description,omitempty"`
 }
 
-// Space is one with the caller's role in it. Its limits and rules are told to its moderators and operators.
+// Space is a space with the caller's role in it. Only its moderators and operators get its limits and rule settings.
 type Space struct {
 	domain.Space
-	Role string `json:"role,omitempty"` // member, moderator or operator; empty: they are no member
+	Role string `json:"role,omitempty"` // member, moderator or operator; empty for non-members
 }
 
-// NewSpaceMember lets an account into a space, by its id or its address, or gives it another role there.
+// NewSpaceMember adds an account to a space, or changes its role. It identifies the account by ID or email address.
 type NewSpaceMember struct {
 	ID    domain.ID `json:"id,omitzero"`
 	Email string    `json:"email,omitempty"`
@@ -41,18 +41,18 @@ type SpaceMember struct {
 	Provider string `json:"provider,omitempty"`
 }
 
-// Judged is a text of another system that somebody wants judged.
+// Judged is an item of external content that is submitted to the Moderation API.
 type Judged struct {
-	ID       string          `json:"id"`                // that it has there
-	Revision uint32          `json:"revision,omitzero"` // of the text; left out: 1
-	Kind     domain.ItemKind `json:"kind,omitzero"`     // post or comment; left out: a post if it has a title
+	ID       string          `json:"id"`                // the item's ID in the caller's system
+	Revision uint32          `json:"revision,omitzero"` // default: 1
+	Kind     domain.ItemKind `json:"kind,omitzero"`     // post or comment; default: post if there is a title
 	Parent   Answered        `json:"parent,omitzero"`
 	Title    string          `json:"title,omitempty"`
 	Text     string          `json:"text"`
 	Language string          `json:"language,omitempty"` // a BCP 47 tag
 	Author   Writer          `json:"author"`
-	Link     string          `json:"link,omitempty"` // to where it stands
-	Keep     bool            `json:"keep,omitzero"`  // the decision stays, and people see what is held
+	Link     string          `json:"link,omitempty"` // the item's URL
+	Keep     bool            `json:"keep,omitzero"`  // store the item, and queue it for review if it is held
 	// Images has up to four images. Text may be empty if there is one.
 	Images []JudgedImage `json:"images,omitempty"`
 	// Format is "html" if Text and Parent.Text are HTML. The default is "text".
@@ -61,7 +61,7 @@ type Judged struct {
 	CreatedAt time.Time `json:"createdAt,omitzero"`
 	// Incumbent is the verdict of the caller's current filter. It is ignored outside a trial.
 	Incumbent Incumbent `json:"incumbent,omitzero"`
-	// TimeoutMs and OnTimeout are how long the caller waits, and what the action is then.
+	// TimeoutMs is how long the caller waits for a verdict, and OnTimeout is the action to return after that time.
 	TimeoutMs int    `json:"timeoutMs,omitzero"`
 	OnTimeout string `json:"onTimeout,omitempty"`
 	// FromZero makes the Go client send a Revision of 0. Without it, 0 is left out, which means revision 1.
@@ -73,14 +73,14 @@ type Incumbent struct {
 	Action string `json:"action"` // allow, flag, hold or reject
 }
 
-// Writer is the author of such a text.
+// Writer is the author of external content.
 type Writer struct {
 	ID        string    `json:"id"`
 	Name      string    `json:"name,omitempty"`
 	Handle    string    `json:"handle,omitempty"`   // a unique user name, for rules to test
 	URL       string    `json:"url,omitempty"`      // the author's website, which rules read with the text
-	CreatedAt time.Time `json:"createdAt,omitzero"` // of the account
-	Roles     []string  `json:"roles,omitempty"`    // rules know moderator and operator
+	CreatedAt time.Time `json:"createdAt,omitzero"` // when the author's account was created
+	Roles     []string  `json:"roles,omitempty"`    // rules recognize moderator and operator
 	// Established says that the author is a known member, whom rules must not treat as a newcomer.
 	Established bool `json:"established,omitzero"`
 	// Attributes are facts about the author for rules to test. Values are strings, numbers or booleans.
@@ -91,18 +91,18 @@ type Writer struct {
 	LinkKeys []string `json:"linkKeys,omitempty"`
 }
 
-// Answered is what such a text answers.
+// Answered is the parent item that external content replies to.
 type Answered struct {
 	ID   string `json:"id"`
-	Text string `json:"text,omitempty"` // for moderators; it is not judged
+	Text string `json:"text,omitempty"` // context for moderators; rules do not evaluate it
 }
 
-// Outside is such a text as tickets have it.
+// Outside is the external content in a ticket.
 type Outside struct {
 	Space  string   `json:"space"`
 	ID     string   `json:"id"`
 	Title  string   `json:"title,omitempty"`
-	Text   string   `json:"text"` // its beginning, if it is long; empty when its time of retention is over
+	Text   string   `json:"text"` // truncated if long; empty after the retention period
 	Parent Answered `json:"parent,omitzero"`
 	Link   string   `json:"link,omitempty"`
 	Author Writer   `json:"author"`
@@ -110,17 +110,17 @@ type Outside struct {
 	Images []ItemImage `json:"images,omitempty"`
 }
 
-// Verdict is what the rules say about it.
+// Verdict is the Moderation API's response for one item.
 type Verdict struct {
-	ID       string         `json:"id,omitempty"` // of the text, in answers to many
+	ID       string         `json:"id,omitempty"` // the item's ID, in batch responses
 	Action   string         `json:"action"`       // allow, flag, hold or reject
 	Labels   []VerdictLabel `json:"labels"`
-	Hits     []string       `json:"hits,omitempty"`   // words of the text that rules look for
-	Places   []Place        `json:"places,omitempty"` // where they stand
+	Hits     []string       `json:"hits,omitempty"`   // the words that matched the rules' lists
+	Places   []Place        `json:"places,omitempty"` // the locations of those words
 	Reason   string         `json:"reason,omitempty"`
 	Decision domain.ID      `json:"decision,omitzero"`
-	Appeal   string         `json:"appeal,omitempty"`  // a page for the author, if the text is kept and rejected
-	TimedOut bool           `json:"timedOut,omitzero"` // the action is the caller's own onTimeout
+	Appeal   string         `json:"appeal,omitempty"`  // the appeal page's URL, if the item is stored and rejected
+	TimedOut bool           `json:"timedOut,omitzero"` // Action is the request's OnTimeout
 	By       string         `json:"by,omitempty"`      // "moderator" after human review
 	// Images describes the item's images, in the order of the request.
 	Images []ItemImage `json:"images,omitempty"`
@@ -144,13 +144,13 @@ type ItemError struct {
 	Detail string      `json:"detail"`
 }
 
-// VerdictLabel is what a rule calls a text, and how sure it is, from 0 to 1.
+// VerdictLabel is a label that a rule assigned, with its confidence from 0 to 1.
 type VerdictLabel struct {
 	Name  string  `json:"name"`
 	Score float64 `json:"score"`
 }
 
-// Place is a part of a title or a text, in Unicode code points from 0, up to but without End.
+// Place is a range in a title or text. Offsets count Unicode code points from 0, and End is exclusive.
 type Place struct {
 	Field string `json:"field"` // title or text
 	Start int    `json:"start"`

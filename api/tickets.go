@@ -6,11 +6,12 @@ import (
 	"ticketing/domain"
 )
 
-// Ticket is a case for a person. What an opener wrote is for moderators and the opener; who reported and who decided is for moderators.
+// Ticket is a case for human review. Only moderators and the opener see the opener's text. Only moderators see who
+// reported and who decided.
 type Ticket struct {
 	Meta
 	ID          domain.ID          `json:"id"`
-	Space       string             `json:"space,omitempty"` // whose moderators it is for; empty: the first
+	Space       string             `json:"space,omitempty"` // the space's slug; empty for the default space
 	Kind        domain.TicketKind  `json:"kind"`
 	State       domain.TicketState `json:"state"`
 	SubjectKind string             `json:"subjectKind,omitempty"`
@@ -25,36 +26,37 @@ type Ticket struct {
 	Opener      domain.ID          `json:"opener,omitzero"`
 	Reporters   []domain.ID        `json:"reporters,omitempty"`
 	DecidedBy   domain.ID          `json:"decidedBy,omitzero"`
-	PostID      domain.ID          `json:"postId,omitzero"` // of a comment
-	Rule        string             `json:"rule,omitempty"`  // that failed, for operators
+	PostID      domain.ID          `json:"postId,omitzero"` // a comment's post
+	Rule        string             `json:"rule,omitempty"`  // the rule's name, in a rule ticket for operators
 
 	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
 	Policy        domain.PolicyRef `json:"policy,omitzero"`
 	DecidedPolicy domain.PolicyRef `json:"decidedPolicy,omitzero"`
 
-	// Excerpt is the beginning of the item as it is now; in lists, for moderators and the item's author.
+	// Excerpt is the start of the item's current text. It is set in lists, for moderators and the item's author.
 	Excerpt string `json:"excerpt,omitempty"`
 	// Images are those of the item, or of one copy of a raid. Only moderators get them, and only when they read tickets.
 	Images []ReviewImage `json:"images,omitempty"`
 
-	// What those are called whose ids stand above. Reporters have theirs in the same order; who is gone has "".
+	// These fields hold the display names for the IDs above. ReporterNames has the same order as Reporters. A name is
+	// empty if the account no longer exists.
 	AuthorName    string   `json:"authorName,omitempty"`
 	OpenerName    string   `json:"openerName,omitempty"`
 	ReporterNames []string `json:"reporterNames,omitempty"`
 	DecidedByName string   `json:"decidedByName,omitempty"`
 
-	// For moderators. A claim that is over is none.
+	// Only moderators get the following fields. An expired claim is omitted.
 	ClaimedBy    *domain.Author `json:"claimedBy,omitzero"`
 	ClaimedUntil time.Time      `json:"claimedUntil,omitzero"`
 	EscalatedAt  time.Time      `json:"escalatedAt,omitzero"`
-	Origin       domain.ID      `json:"origin,omitzero"` // the ticket whose outcome an appeal is against
+	Origin       domain.ID      `json:"origin,omitzero"` // the ticket whose outcome is appealed
 	Notes        int            `json:"notes,omitzero"`
 	TicketDue
-	Outside *Outside `json:"outside,omitzero"` // the text of another system that it is about
+	Outside *Outside `json:"outside,omitzero"` // set if the ticket is about external content
 	Raid    *Raid    `json:"raid,omitzero"`    // set instead of a subject
 }
 
-// Case is a ticket with all that belongs to it, as far as the user may see it.
+// Case is a ticket with its timeline and related records, limited to those that the caller may see.
 type Case struct {
 	Ticket
 	Timeline  []Entry           `json:"timeline"`
@@ -75,28 +77,28 @@ type Entry struct {
 	Outcome string         `json:"outcome,omitempty"`
 }
 
-// History is what moderators see of an author.
+// History is an author's moderation history, for moderators.
 type History struct {
 	Author   domain.ID      `json:"author"`
 	Name     string         `json:"authorName,omitempty"`
-	Rules    domain.Counts  `json:"rules"`    // how rules decided about all items ever, and how many reports there were
-	Posts    map[string]int `json:"posts"`    // the newest 1,000 by status now
-	Comments map[string]int `json:"comments"` // the same
+	Rules    domain.Counts  `json:"rules"`    // all-time counts of automatic decisions and of reports
+	Posts    map[string]int `json:"posts"`    // counts of the newest 1,000 posts, by current status
+	Comments map[string]int `json:"comments"` // counted like Posts
 	More     bool           `json:"more,omitzero"`
 	Recent   []Past         `json:"recent"` // the newest items
 }
 
-// Past is an item with the last decision about it, nil if there is none.
+// Past is an item with its latest decision. Decision is nil if there is none.
 type Past = struct {
 	Item     Hit              `json:"item"`
 	Decision *domain.Decision `json:"decision"`
 }
 
-// Decided is what became of one ticket of many.
+// Decided is the result for one ticket of a bulk decision.
 type Decided struct {
 	ID      domain.ID `json:"id"`
 	Decided bool      `json:"decided"`
-	Error   string    `json:"error,omitempty"` // why it was not
+	Error   string    `json:"error,omitempty"` // why the ticket was not decided
 }
 
 // Queue counts the open tickets.

@@ -74,5 +74,5 @@ type TrialEstimate struct {
 type TrialExample struct {
 	Text      string   `json:"text"`
 	Violation bool     `json:"violation"`       // the review found it unacceptable
-	Rules     []string `json:"rules,omitempty"` // that held or rejected it
+	Rules     []string `json:"rules,omitempty"` // the rules that held or rejected the item
 }

@@ -14,12 +14,12 @@ type User struct {
 	Handle    string    `json:"handle,omitempty"`
 	Roles     []string  `json:"roles"`
 	CreatedAt time.Time `json:"createdAt"`
-	Verified  bool      `json:"verified"`          // the address is theirs
-	Disabled  bool      `json:"disabled,omitzero"` // only in answers to Disable and Enable
-	Tokens    *Token    `json:"tokens,omitempty"`  // only in answers to a sign-up that asked for them
-	// Suspension keeps the user from writing at the moment.
+	Verified  bool      `json:"verified"`          // whether the email address is verified
+	Disabled  bool      `json:"disabled,omitzero"` // only in responses to Disable and Enable
+	Tokens    *Token    `json:"tokens,omitempty"`  // only in the response to a sign-up that requested tokens
+	// Suspension is set while the user is suspended.
 	Suspension *Suspension `json:"suspension,omitempty"`
-	// WantedName waits for a moderator; until then the user has the name before.
+	// WantedName is a requested name that awaits a moderator's approval. Until then, the user keeps Name.
 	WantedName string `json:"wantedName,omitempty"`
 	// Approval is pending or rejected while the user's sign-up is not approved.
 	Approval domain.Approval `json:"approval,omitempty"`
@@ -35,7 +35,7 @@ type User struct {
 	StaffRightsWithheld bool `json:"staffRightsWithheld,omitzero"`
 }
 
-// Suspension keeps a user from writing for a while.
+// Suspension temporarily prevents a user from posting.
 type Suspension struct {
 	Until  time.Time `json:"until"`
 	Reason string    `json:"reason,omitempty"`
@@ -52,31 +52,31 @@ type Person struct {
 	Verified   bool            `json:"verified"`
 	Disabled   bool            `json:"disabled,omitzero"`
 	TwoFactor  bool            `json:"twoFactor,omitzero"` // for operators only
-	Removed    bool            `json:"removed,omitzero"`   // by its owner
+	Removed    bool            `json:"removed,omitzero"`   // deleted by its owner
 	Suspension *Suspension     `json:"suspension,omitempty"`
 	WantedName string          `json:"wantedName,omitempty"`
 	Approval   domain.Approval `json:"approval,omitempty"` // as in [User]
 	// Picture and PendingPicture are as in [User].
 	Picture        domain.ID `json:"picture,omitzero"`
 	PendingPicture domain.ID `json:"pendingPicture,omitzero"`
-	// Log is what moderators and operators did to the account, newest first; only where one person is asked for.
+	// Log lists the actions that moderators and operators took on the account, newest first. It is omitted in lists.
 	Log []domain.AccountEntry `json:"log,omitempty"`
 }
 
-// PasswordLink lets somebody set a new password.
+// PasswordLink is a link with which an account's owner can set a new password.
 type PasswordLink struct {
 	Link      string    `json:"link"`
 	ExpiresAt time.Time `json:"expiresAt"`
 }
 
-// Session is a sign-in that holds.
+// Session is an active sign-in.
 type Session struct {
 	ID        domain.ID `json:"id"`
 	StartedAt time.Time `json:"startedAt"`
-	SeenAt    time.Time `json:"seenAt"`            // to a quarter of an hour
-	Current   bool      `json:"current"`           // the one that asks
-	Agent     string    `json:"agent,omitempty"`   // what the program called itself when the session began
-	Address   string    `json:"address,omitempty"` // where it was then
+	SeenAt    time.Time `json:"seenAt"`            // the last use, accurate to 15 minutes
+	Current   bool      `json:"current"`           // whether this session made the request
+	Agent     string    `json:"agent,omitempty"`   // the User-Agent at sign-in
+	Address   string    `json:"address,omitempty"` // the IP address at sign-in
 	// Origin is the site whose comment widget holds the session. Space is the space to which it is restricted.
 	Origin string `json:"origin,omitempty"`
 	Space  string `json:"space,omitempty"`
@@ -84,9 +84,9 @@ type Session struct {
 	Methods string `json:"methods,omitempty"`
 }
 
-// Token is what a program proves with who asks.
+// Token holds the tokens with which an API client authenticates as a user.
 type Token struct {
 	AccessToken  string `json:"accessToken"`
-	RefreshToken string `json:"refreshToken"` // for the next ones; it works once
-	ExpiresIn    int    `json:"expiresIn"`    // seconds, of the access token
+	RefreshToken string `json:"refreshToken"` // can be exchanged once for a new pair of tokens
+	ExpiresIn    int    `json:"expiresIn"`    // the access token's lifetime, in seconds
 }

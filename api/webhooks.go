@@ -12,76 +12,76 @@ type Webhook struct {
 	domain.Webhook
 	Enabled bool   `json:"enabled"`
 	Waiting uint64 `json:"waiting"`          // events that are still to be sent
-	Secret  string `json:"secret,omitempty"` // in the answers that make one, and nowhere else
+	Secret  string `json:"secret,omitempty"` // returned only on creation and rotation
 }
 
-// NewWebhook makes a webhook, or says what is to change of one: what is left out stays.
+// NewWebhook is the request to create or update a webhook. In an update, omitted fields are left unchanged.
 type NewWebhook struct {
 	URL     *string   `json:"url,omitempty"`
 	Space   string    `json:"space,omitempty"`
-	Events  *[]string `json:"events,omitempty"` // their types; empty: all
+	Events  *[]string `json:"events,omitempty"` // the event types; empty: all
 	Enabled *bool     `json:"enabled,omitempty"`
 }
 
-// WebhookReplay says since when events are sent again: since a time, or since one of them.
+// WebhookReplay is the request to resend all events from a time (Since) or from an event (Event).
 type WebhookReplay struct {
 	Since time.Time `json:"since,omitzero"`
 	Event domain.ID `json:"event,omitzero"`
 }
 
-// WebhookEntry is an event of a webhook, with how its delivery stands.
+// WebhookEntry is a webhook event with its delivery status.
 type WebhookEntry struct {
-	Number   uint64          `json:"number"` // 1, 2, 3… within the webhook
+	Number   uint64          `json:"number"` // the sequence number within the webhook, starting at 1
 	Event    CloudEvent      `json:"event"`
 	Delivery domain.Delivery `json:"delivery"`
 }
 
-// CloudEvent is an event as receivers of webhooks get it, in the JSON of CloudEvents 1.0.
+// CloudEvent is the body of a webhook delivery, in the CloudEvents 1.0 JSON format.
 type CloudEvent struct {
 	SpecVersion string    `json:"specversion"`
-	ID          domain.ID `json:"id"`     // the same however often it is sent; also the header webhook-id
-	Source      string    `json:"source"` // this site
+	ID          domain.ID `json:"id"`     // the same in every delivery; also in the webhook-id header
+	Source      string    `json:"source"` // the server's public URL
 	Type        string    `json:"type"`
-	Subject     string    `json:"subject,omitempty"` // the item, account or rule; events about one arrive in order
+	Subject     string    `json:"subject,omitempty"` // the item, account or rule; its events arrive in order
 	Time        time.Time `json:"time"`
 	ContentType string    `json:"datacontenttype"`
 	Data        EventData `json:"data"`
 }
 
-// EventData says what has happened.
+// EventData is the payload of a [CloudEvent].
 type EventData struct {
 	Item     *EventItem     `json:"item,omitempty"`
 	Account  *EventAccount  `json:"account,omitempty"`
 	Author   *EventAuthor   `json:"author,omitempty"`
 	Rule     *EventRule     `json:"rule,omitempty"`
 	Sanction *EventSanction `json:"sanction,omitempty"`
-	Link     string         `json:"link,omitempty"`   // a page about it
+	Link     string         `json:"link,omitempty"`   // the URL of the subject's page
 	Action   string         `json:"action,omitempty"` // allow, flag, hold or reject
 	Reason   string         `json:"reason,omitempty"`
 	Labels   []VerdictLabel `json:"labels,omitempty"`
 	Decision domain.ID      `json:"decision,omitzero"`
-	Appeal   string         `json:"appeal,omitempty"` // a page for the author of a text of another system
+	Appeal   string         `json:"appeal,omitempty"` // the appeal page's URL, for rejected external content
 	By       string         `json:"by,omitempty"`     // who decided: rules or moderator
-	Undone   bool           `json:"undone,omitzero"`  // a moderator took their decision back; this is what counts again
+	Undone   bool           `json:"undone,omitzero"`  // a decision was undone, and this is the restored outcome
 	Until    time.Time      `json:"until,omitzero"`   // when a suspension or a quarantine ends
 
 	// Caller means that the system which sent the item reported this decision, so it has nothing to apply.
 	Caller bool `json:"caller,omitzero"`
 
-	Statement *Statement `json:"statement,omitzero"` // of reasons, for a restriction
+	Statement *Statement `json:"statement,omitzero"` // the statement of reasons for a restriction
 
 	Move   domain.ThreadMove   `json:"move,omitzero"`
 	Notice domain.NoticeResult `json:"notice,omitzero"`
 }
 
-// EventItem is the text that an event is about.
+// EventItem identifies the content that an event is about.
 type EventItem struct {
-	ID       string          `json:"id"`              // of a text of another system: the one that it has there
-	Space    string          `json:"space,omitempty"` // of such a text
+	ID       string          `json:"id"`              // for external content, the ID in the caller's system
+	Space    string          `json:"space,omitempty"` // the space's slug; empty for the default space
 	Kind     domain.ItemKind `json:"kind"`
 	Revision uint32          `json:"revision"`
-	PostID   domain.ID       `json:"postId,omitzero"` // of a comment
-	Author   string          `json:"author"`          // their id, here or there
+	PostID   domain.ID       `json:"postId,omitzero"` // a comment's post
+	Author   string          `json:"author"`          // the account ID or the external author's ID
 }
 
 // EventAccount is the account that an event is about.
@@ -102,8 +102,8 @@ type EventRule struct {
 	State   string `json:"state"` // active, canary, quarantined…
 }
 
-// NewCloudEvent makes what receivers get of an event. site is where people find the server, such as
-// https://example.org, and cluster its secret, which signs links.
+// NewCloudEvent converts an event to the form that webhook receivers get. site is the server's public URL, such as
+// https://example.org. cluster is the cluster secret, which signs appeal links.
 func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEvent {
 	out := CloudEvent{SpecVersion: "1.0", ID: e.ID, Source: site, Type: e.Type, Time: e.At.UTC(),
 		ContentType: "application/json"}
