@@ -2,10 +2,11 @@ package domain
 
 import "time"
 
-// RemovedName is the name of every account that its owner has removed; the posts and comments stay under it.
+// RemovedName is the display name of every account that its owner has deleted. The account's posts and comments remain
+// under this name.
 const RemovedName = "deleted user"
 
-// How long the links in mails are good.
+// Lifetimes of the links in password reset and verification emails.
 const (
 	ResetLife  = 30 * time.Minute
 	VerifyLife = 24 * time.Hour
@@ -18,7 +19,7 @@ type SetName struct {
 	Name string `cbor:"3,keyasint"`
 }
 
-// SetDisabled lets a user sign in no more, or again. Disabling ends every session of the user.
+// SetDisabled disables or enables an account. A disabled user cannot sign in, and all of their sessions are revoked.
 type SetDisabled struct {
 	Meta     `cbor:"1,keyasint"`
 	By       Principal `cbor:"2,keyasint"`
@@ -26,7 +27,7 @@ type SetDisabled struct {
 	Disabled bool      `cbor:"4,keyasint,omitempty"`
 }
 
-// RemoveUser removes an account on its owner's behalf. PasswordHash is what the password was checked against.
+// RemoveUser deletes an account at its owner's request. PasswordHash is the hash that the password was checked against.
 type RemoveUser struct {
 	Meta         `cbor:"1,keyasint"`
 	User         ID     `cbor:"2,keyasint"`
@@ -35,8 +36,9 @@ type RemoveUser struct {
 	SSO bool `cbor:"4,keyasint,omitempty"`
 }
 
-// SetPassword replaces a password. Old is the hash that the present one was checked against: if it is another by now, the
-// change is Unauthorized. Session is opened in place of all others; its Meta is not used.
+// SetPassword replaces the password hash with New. Old is the hash that the current password was checked against; if
+// the stored hash has changed since then, the command fails with Unauthorized. Session replaces all other sessions, and
+// its Meta is ignored.
 type SetPassword struct {
 	Meta    `cbor:"1,keyasint"`
 	User    ID           `cbor:"2,keyasint"`
@@ -45,19 +47,19 @@ type SetPassword struct {
 	Session StartSession `cbor:"5,keyasint"`
 }
 
-// A ProofKind says what somebody may do who reads the account's mailbox.
+// A ProofKind is the action that a one-time token authorizes.
 type ProofKind uint8
 
 const (
 	ProveReset    ProofKind = iota + 1 // set a new password
-	ProveVerify                        // say that the address is theirs
-	ProveHandover                      // set a new password, by a link that an operator handed over: it says nothing about the address
-	ProveAddress                       // make an address the account's
+	ProveVerify                        // verify the account's email address
+	ProveHandover                      // set a new password with a link from an operator; does not verify the address
+	ProveAddress                       // confirm a new email address
 )
 
-// StartProof remembers the SHA-256 of a token that a mail carries. It is good for [ResetLife] or [VerifyLife] from the
-// command's time, and for the e-mail that the account has now. Verifying what is verified is Conflict; an account that
-// nobody may sign in to is Forbidden.
+// StartProof stores the SHA-256 hash of an emailed token. The token is valid for [ResetLife] or [VerifyLife] from the
+// command's time, and only for the account's current email address. The command fails with Conflict if the address to
+// verify is already verified, and with Forbidden if the account cannot sign in.
 type StartProof struct {
 	Meta  `cbor:"1,keyasint"`
 	User  ID        `cbor:"2,keyasint"`
@@ -65,7 +67,8 @@ type StartProof struct {
 	Token []byte    `cbor:"4,keyasint"`
 }
 
-// ResetPassword sets a password by a token's SHA-256, and ends every session. The e-mail is verified by it, too.
+// ResetPassword sets a new password and revokes every session. Token is the SHA-256 hash of the reset token. A token
+// that was sent by email also verifies the address.
 type ResetPassword struct {
 	Meta         `cbor:"1,keyasint"`
 	User         ID     `cbor:"2,keyasint"`
@@ -73,21 +76,22 @@ type ResetPassword struct {
 	PasswordHash string `cbor:"4,keyasint"`
 }
 
-// VerifyEmail marks the e-mail as verified by a token's SHA-256.
+// VerifyEmail marks the email address as verified. Token is the SHA-256 hash of the verification token.
 type VerifyEmail struct {
 	Meta  `cbor:"1,keyasint"`
 	User  ID     `cbor:"2,keyasint"`
 	Token []byte `cbor:"3,keyasint"`
 }
 
-// How an address is changed: the new one is confirmed by a link that is good for [VerifyLife], and whoever reads the old one's mailbox can take the
-// account back for UndoLife.
+// Limits of email address changes. The new address is confirmed with a link that is valid for [VerifyLife]. The owner
+// of the old address can then recover the account within UndoLife.
 const (
 	UndoLife   = 7 * 24 * time.Hour
-	MaxFormers = 5 // addresses that an account had in the last UndoLife; more changes have to wait
+	MaxFormers = 5 // previous addresses within the last UndoLife; further changes must wait
 )
 
-// MoveEmail remembers the SHA-256 of a token that goes to a new address. PasswordHash is what the password was checked against.
+// MoveEmail starts an email address change. It stores the SHA-256 hash of the token that is sent to the new address.
+// PasswordHash is the hash that the password was checked against.
 type MoveEmail struct {
 	Meta         `cbor:"1,keyasint"`
 	User         ID     `cbor:"2,keyasint"`
@@ -96,7 +100,8 @@ type MoveEmail struct {
 	Token        []byte `cbor:"5,keyasint"`
 }
 
-// ChangeEmail makes the address that a token went to the account's. Undo is the SHA-256 of a token for the old one.
+// ChangeEmail completes the change that [MoveEmail] started. Token is the SHA-256 hash of the token that was sent to
+// the new address, and Undo is the hash of a recovery token for the old address.
 type ChangeEmail struct {
 	Meta  `cbor:"1,keyasint"`
 	User  ID     `cbor:"2,keyasint"`
@@ -104,8 +109,8 @@ type ChangeEmail struct {
 	Undo  []byte `cbor:"4,keyasint"`
 }
 
-// RestoreEmail gives an account back to whoever reads the mailbox of the address that it had: with that address, and a new password. All sessions
-// end.
+// RestoreEmail undoes an email address change, using the token that was sent to the previous address. It restores that
+// address, sets a new password and revokes every session.
 type RestoreEmail struct {
 	Meta         `cbor:"1,keyasint"`
 	User         ID     `cbor:"2,keyasint"`
@@ -113,9 +118,9 @@ type RestoreEmail struct {
 	PasswordHash string `cbor:"4,keyasint"`
 }
 
-// EmailChanged is an account after its address changed.
+// EmailChanged is the result of an email address change.
 type EmailChanged struct {
 	User   User   `cbor:"1,keyasint"`
-	Before string `cbor:"2,keyasint"`           // the address before
-	Proved bool   `cbor:"3,keyasint,omitempty"` // which had been verified
+	Before string `cbor:"2,keyasint"`           // the previous address
+	Proved bool   `cbor:"3,keyasint,omitempty"` // whether the previous address was verified
 }

@@ -6,35 +6,36 @@ import (
 	"unicode/utf8"
 )
 
-// MaxReason bounds why a person is suspended, in characters, and MaxSuspension for how long.
+// MaxReason limits the reason for a suspension, in characters. MaxSuspension limits its duration.
 const (
 	MaxReason     = 1_000
 	MaxSuspension = 10 * 365 * 24 * time.Hour
 )
 
-// HandoverLife is how long a link is good by which an operator lets somebody set a new password.
+// HandoverLife is the lifetime of a password reset link that an operator creates.
 const HandoverLife = 24 * time.Hour
 
-// Suspension keeps a user from writing for a while. They can sign in, read, appeal and ask for help.
+// Suspension temporarily prevents a user from posting. Suspended users can still sign in, read, appeal and open support
+// tickets.
 type Suspension struct {
 	Until  time.Time `cbor:"1,keyasint"`
-	Reason string    `cbor:"2,keyasint,omitempty"` // the user reads it
+	Reason string    `cbor:"2,keyasint,omitempty"` // shown to the user
 	By     Author    `cbor:"3,keyasint,omitzero"`
 
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 }
 
-// Active reports whether the suspension keeps its user from writing at the given time.
+// Active reports whether the suspension is in effect at the given time.
 func (s Suspension) Active(at time.Time) bool { return at.Before(s.Until) }
 
-// NameWish is a name that a user wants and a moderator has to approve. Until then the user has the name before.
+// NameWish is a requested display name that needs a moderator's approval. Until then, the user keeps the current name.
 type NameWish struct {
 	Name   string `cbor:"1,keyasint"`
-	Ticket ID     `cbor:"2,keyasint,omitzero"` // by which moderators hear of it
+	Ticket ID     `cbor:"2,keyasint,omitzero"` // the ticket in which moderators review the name
 }
 
-// Suspend keeps a user from writing until a time, or with a zero time no longer. Moderators suspend ordinary users;
-// only operators suspend moderators, and nobody themselves.
+// Suspend suspends a user, or lifts the suspension if Until is zero. Moderators can suspend ordinary users, and only
+// operators can suspend moderators. Users cannot suspend themselves.
 type Suspend struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal `cbor:"2,keyasint"`
@@ -47,8 +48,8 @@ type Suspend struct {
 	Imported bool `cbor:"190,keyasint,omitempty"`
 }
 
-// GiveName gives a user a name on a moderator's behalf: the one that they wish, their own if that is refused, or a
-// plain one. Nothing is left of the wish.
+// GiveName sets a user's display name on a moderator's behalf, and clears any [NameWish]. Name is the requested name to
+// approve the request, the current name to refuse it, or a [PlainName].
 type GiveName struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
@@ -56,15 +57,15 @@ type GiveName struct {
 	Name string    `cbor:"4,keyasint"`
 }
 
-// WishName remembers the name that a user wants, and the ticket about it.
+// WishName stores a user's requested display name and its review ticket.
 type WishName struct {
 	Meta `cbor:"1,keyasint"`
 	User ID       `cbor:"2,keyasint"`
 	Wish NameWish `cbor:"3,keyasint"`
 }
 
-// StartHandover remembers the SHA-256 of a token that an operator hands to an account's owner, who sets a new password
-// with it within [HandoverLife].
+// StartHandover stores the SHA-256 hash of a token that an operator gives to an account's owner. The owner can set a
+// new password with the token within [HandoverLife].
 type StartHandover struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`
@@ -72,47 +73,48 @@ type StartHandover struct {
 	Token []byte    `cbor:"4,keyasint"`
 }
 
-// Acts of an [AccountEntry].
+// Values of [AccountEntry.Act].
 const (
-	ActSuspended = "suspended" // the text is the reason
+	ActSuspended = "suspended" // Text is the reason
 	ActRestored  = "restored"
 	ActDisabled  = "disabled"
 	ActEnabled   = "enabled"
-	ActRoles     = "roles" // the text names them
-	ActNamed     = "named" // the text is the name before
+	ActRoles     = "roles" // Text lists the new roles
+	ActNamed     = "named" // Text is the previous name
 	ActPicture   = "picture-removed"
 	ActBio       = "bio-removed"
 	ActHandover  = "password-link"
 	ActSignedOut = "signed-out"
 )
 
-// AccountEntry is what moderators and operators did to an account.
+// AccountEntry records one action that a moderator or operator took on an account.
 type AccountEntry struct {
 	At    time.Time `cbor:"1,keyasint" json:"at"`
 	By    Author    `cbor:"2,keyasint" json:"by"`
 	Act   string    `cbor:"3,keyasint" json:"act"`
 	Text  string    `cbor:"4,keyasint,omitempty" json:"text,omitempty"`
-	Until time.Time `cbor:"5,keyasint,omitzero" json:"until,omitzero"` // of a suspension
+	Until time.Time `cbor:"5,keyasint,omitzero" json:"until,omitzero"` // the end of a suspension
 }
 
-// MaxAccountEntries is how many entries about an account are kept, the newest.
+// MaxAccountEntries is the number of entries that are kept per account. The oldest are dropped first.
 const MaxAccountEntries = 200
 
-// PeopleFilter selects accounts. Zero fields select all.
+// PeopleFilter selects accounts. Zero fields match everything.
 type PeopleFilter struct {
-	Text      string    // a part of the name, whatever its case
-	Emails    bool      // or of the e-mail address
-	Role      Roles     // any of these
-	Suspended time.Time // suspended at this time
+	Text      string    // a case-insensitive substring of the name
+	Emails    bool      // whether Text also matches email addresses
+	Role      Roles     // accounts with any of these roles
+	Suspended time.Time // accounts that are suspended at this time
 }
 
-// PeoplePage is a page of accounts, the newest first.
+// PeoplePage is a page of accounts, newest first.
 type PeoplePage struct {
 	People []User
 	Next   string
 }
 
-// CheckSuspension reports what is wrong with a suspension, as Invalid.
+// CheckSuspension returns an Invalid error unless until is after at by at most [MaxSuspension], and the reason has 1 to
+// [MaxReason] printable characters.
 func CheckSuspension(until, at time.Time, reason string) error {
 	var f Fields
 	if !until.After(at) || until.After(at.Add(MaxSuspension)) {
@@ -124,5 +126,5 @@ func CheckSuspension(until, at time.Time, reason string) error {
 	return f.Err()
 }
 
-// PlainName is the name of an account whose owner has chosen none, or may not have the one that they chose.
+// PlainName returns the generated display name of an account whose owner chose no name, or one that is not allowed.
 func PlainName(id ID) string { return "user-" + id.String()[IDLen-6:] }

@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// A key's text is KeyPrefix and 40 characters of A-Z and 2-7: base32 of a secret and its CRC-32. Scanners find leaked
-// ones by tkt_[A-Z2-7]{40}, and a typing error is told from a key that is not known.
+// An API key consists of KeyPrefix and 40 characters from A-Z and 2-7: the base32 encoding of a secret and its CRC-32.
+// Secret scanners can find leaked keys with the pattern tkt_[A-Z2-7]{40}. The checksum distinguishes a mistyped key
+// from an unknown one.
 const (
 	KeyPrefix = "tkt_"
 	KeySecret = 21 // bytes
@@ -17,22 +18,22 @@ const (
 	keyStart  = len(KeyPrefix) + 4
 )
 
-// Bounds of programs' keys.
+// Limits of API keys.
 const (
 	MaxKeys    = 1_000
-	MaxOverlap = 30 * 24 * time.Hour // for which a key's text is good after another one took its place
+	MaxOverlap = 30 * 24 * time.Hour // the longest time that the previous key stays valid after a rotation
 )
 
-// NewKeyText makes the text of a key of [KeySecret] bytes that nobody can guess.
+// NewKeyText encodes a secret as an API key. The secret must have [KeySecret] cryptographically random bytes.
 func NewKeyText(secret []byte) string {
 	b := binary.BigEndian.AppendUint32(secret[:KeySecret:KeySecret], crc32.ChecksumIEEE(secret[:KeySecret]))
 	return KeyPrefix + base32.StdEncoding.EncodeToString(b)
 }
 
-// IsKeyText reports whether a bearer token is meant to be a key.
+// IsKeyText reports whether a bearer token has the prefix of an API key.
 func IsKeyText(token string) bool { return strings.HasPrefix(token, KeyPrefix) }
 
-// HashKey returns the digest of a key's text, by which the key is found, and whether all of it is there.
+// HashKey returns the digest by which an API key is looked up, and whether the key's format and checksum are valid.
 func HashKey(text string) (hash Digest, whole bool) {
 	raw, err := base32.StdEncoding.DecodeString(strings.TrimPrefix(text, KeyPrefix))
 	if err != nil || len(text) != len(KeyPrefix)+keyText || !IsKeyText(text) {
@@ -42,47 +43,50 @@ func HashKey(text string) (hash Digest, whole bool) {
 	return DigestOf([]byte(text)), crc32.ChecksumIEEE(raw[:KeySecret]) == sum
 }
 
-// KeyStart is the part of a key's text by which people tell keys apart. It opens nothing.
+// KeyStart returns the first characters of an API key, which identify it in lists. They grant no access.
 func KeyStart(text string) string { return text[:keyStart] }
 
-// APIKey lets a program in without a person's password. What the program writes belongs to an account of its own.
+// APIKey authenticates an integration without a user's password. Each key has its own account, which owns the content
+// that is posted with the key.
 type APIKey struct {
-	ID        ID        `cbor:"1,keyasint"` // of its account, too
-	Name      string    `cbor:"2,keyasint"`
-	Scopes    Scopes    `cbor:"3,keyasint"`
-	Space     string    `cbor:"4,keyasint,omitempty"` // the slug of the one that it is for; empty: all
+	ID     ID     `cbor:"1,keyasint"` // also the ID of the key's account
+	Name   string `cbor:"2,keyasint"`
+	Scopes Scopes `cbor:"3,keyasint"`
+	// Space is the slug of the space that the key is restricted to. Empty means all spaces.
+	Space     string    `cbor:"4,keyasint,omitempty"`
 	Hash      Digest    `cbor:"5,keyasint"`
 	Start     string    `cbor:"6,keyasint"`           // see [KeyStart]
-	Former    Digest    `cbor:"7,keyasint,omitzero"`  // the hash before, good until FormerEnd
+	Former    Digest    `cbor:"7,keyasint,omitzero"`  // the hash before the last rotation, valid until FormerEnd
 	FormerEnd time.Time `cbor:"8,keyasint,omitzero"`  //
 	CreatedAt time.Time `cbor:"9,keyasint"`           //
 	CreatedBy ID        `cbor:"10,keyasint"`          //
 	ExpiresAt time.Time `cbor:"11,keyasint,omitzero"` // zero: never
-	UsedAt    time.Time `cbor:"12,keyasint,omitzero"` // the last time, to the minute; zero: never
+	UsedAt    time.Time `cbor:"12,keyasint,omitzero"` // the last use, to the minute; zero: never
 }
 
-// Over reports whether the key has expired at a time.
+// Over reports whether the key has expired at the given time.
 func (k *APIKey) Over(at time.Time) bool { return !k.ExpiresAt.IsZero() && !at.Before(k.ExpiresAt) }
 
-// Opens reports whether a text of this hash is the key's at a time.
+// Opens reports whether hash matches the current key, or the previous key if that is still valid at the given time. It
+// does not check ExpiresAt; see [APIKey.Over].
 func (k *APIKey) Opens(hash Digest, at time.Time) bool {
 	return hash == k.Hash || (hash == k.Former && at.Before(k.FormerEnd))
 }
 
-// KeyUse is when a program came with its key.
+// KeyUse records when an API key was used.
 type KeyUse struct {
 	ID ID        `cbor:"1,keyasint"`
 	At time.Time `cbor:"2,keyasint"`
 }
 
-// CreateKey makes a key. Its account is there already.
+// CreateKey creates an API key. The key's account must already exist.
 type CreateKey struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	Key  APIKey    `cbor:"3,keyasint"`
 }
 
-// RotateKey gives a key another text. The one before is good for Overlap.
+// RotateKey replaces an API key's secret. The previous secret stays valid for Overlap.
 type RotateKey struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal     `cbor:"2,keyasint"`
@@ -92,7 +96,7 @@ type RotateKey struct {
 	Overlap time.Duration `cbor:"6,keyasint,omitempty"`
 }
 
-// EndKey takes a key away. Its account stays, as the author of what it wrote.
+// EndKey revokes an API key. The key's account remains as the author of its content.
 type EndKey struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`

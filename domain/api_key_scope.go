@@ -2,22 +2,22 @@ package domain
 
 import "strings"
 
-// Scopes is a set of what a program's key is good for.
+// Scopes is the set of permissions of an API key.
 type Scopes uint8
 
 const (
-	ScopeJudge    Scopes = 1 << iota // have texts judged that are kept elsewhere
-	ScopeRead                        // read what everybody reads, and what is the program's own
-	ScopeWrite                       // post, comment, and report
-	ScopeModerate                    // see and do what moderators do
-	ScopeRules                       // upload plugins, and change the rules
-	ScopeEvents                      // hear of changes
+	ScopeJudge    Scopes = 1 << iota // submit external content to the Moderation API
+	ScopeRead                        // read public content and the key's own content
+	ScopeWrite                       // post, comment and report
+	ScopeModerate                    // act as a moderator
+	ScopeRules                       // upload plugins and change rules
+	ScopeEvents                      // receive events
 	ScopeSpaces                      // create and change spaces, and manage their members; from Format6 on
 )
 
 var scopeNames = [...]string{"judge", "read", "write", "moderate", "rules", "events", "spaces"}
 
-// Has reports whether the set holds every scope of s, and s is not empty.
+// Has reports whether the set contains every scope in s. It returns false if s is empty.
 func (ss Scopes) Has(s Scopes) bool { return s != 0 && ss&s == s }
 
 // Names returns the scopes' names.
@@ -34,7 +34,7 @@ func (ss Scopes) Names() []string {
 // AllScopes returns the name of every scope.
 func AllScopes() []string { return Scopes(1<<len(scopeNames) - 1).Names() }
 
-// ParseScopes reads the names of at least one scope; an unknown one is Invalid.
+// ParseScopes parses scope names. It returns an Invalid error if a name is unknown or the list is empty.
 func ParseScopes(names []string) (ss Scopes, err error) {
 next:
 	for _, n := range names {
@@ -52,8 +52,9 @@ next:
 	return ss, nil
 }
 
-// Roles returns what a key of these scopes may do where a request needs one of them. Operators' routes are open to it
-// for the rules alone, and moderators' also to have texts judged.
+// Roles returns the roles that a key with these scopes has in a request that needs the given scope. [ScopeModerate]
+// always grants the moderator role. [ScopeJudge] grants the moderator role, and [ScopeRules] the operator role, only in
+// requests that need that scope.
 func (ss Scopes) Roles(need Scopes) Roles {
 	roles := RoleUser
 	if ss.Has(ScopeModerate) || (need == ScopeJudge && ss.Has(ScopeJudge)) {
@@ -65,7 +66,8 @@ func (ss Scopes) Roles(need Scopes) Roles {
 	return roles
 }
 
-// Lacking returns the code that says which scope a key lacks; without a scope, that no key will do.
+// Lacking returns the error code for a key that lacks the first scope in the set. For the empty set it returns
+// [CodePersonNeeded], which means that no API key is accepted.
 func (ss Scopes) Lacking() Code {
 	if names := ss.Names(); len(names) > 0 {
 		return Code("scope_" + names[0] + "_required")

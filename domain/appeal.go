@@ -9,18 +9,19 @@ import (
 	"unicode/utf8"
 )
 
-// AppealsPath is where the pages are on which authors of other systems ask to look again at a decision.
+// AppealsPath is the URL prefix of the pages on which external authors appeal decisions.
 const AppealsPath = "/appeals/"
 
 const appealMAC = 16 // bytes
 
-// AppealPath is the page about a decision. Whoever has the address may appeal: it is signed with the cluster's secret,
-// and nobody can guess it.
+// AppealPath returns the path of a decision's appeal page. Anyone who has the path can appeal, so it is signed with the
+// cluster secret and cannot be guessed.
 func AppealPath(cluster []byte, decision ID) string {
 	return AppealsPath + base64.RawURLEncoding.EncodeToString(signAppeal(cluster, decision))
 }
 
-// AppealedDecision returns the decision that a page of [AppealPath] is about, by what follows [AppealsPath].
+// AppealedDecision verifies the part of an [AppealPath] that follows [AppealsPath], and returns the decision's ID. The
+// ID must not be used unless ok is true.
 func AppealedDecision(cluster []byte, signed string) (decision ID, ok bool) {
 	b, err := base64.RawURLEncoding.DecodeString(signed)
 	if err != nil || len(b) != len(decision)+appealMAC {

@@ -5,20 +5,20 @@ import (
 	"time"
 )
 
-// MaxLabels bounds the labels of a backtest.
+// MaxLabels limits the number of labels in a backtest.
 const MaxLabels = 50_000
 
-// Labels say of items that are stored which are good and which are bad: a truth from outside, which nobody here decided. Each item is named by its
-// id, or by what [ImportedAs] makes of the key under which it was imported.
+// Labels classify stored items as good or bad. They are ground truth from the caller, independent of this server's
+// decisions. Each item is identified by its ID, or by [ImportedAs] of its import key.
 type Labels struct {
 	Good []ID `cbor:"1,keyasint,omitempty"`
 	Bad  []ID `cbor:"2,keyasint,omitempty"`
 }
 
-// Len is how many labels there are.
+// Len returns the number of labels.
 func (l *Labels) Len() int { return len(l.Good) + len(l.Bad) }
 
-// Validate refuses too many labels, and two for one item, as Invalid.
+// Validate returns an Invalid error if there are more than [MaxLabels] labels, or if an ID is zero or repeated.
 func (l *Labels) Validate() error {
 	if l.Len() > MaxLabels {
 		return InvalidField("labels", "Too many labels: got %d, the maximum is %d.", l.Len(), MaxLabels)
@@ -35,24 +35,24 @@ func (l *Labels) Validate() error {
 	return nil
 }
 
-// MaxImportKey bounds the keys of an import, in bytes.
+// MaxImportKey limits the length of an import key, in bytes.
 const MaxImportKey = 200
 
-// ImportEntropy is the part of an imported item's id that follows from its importer's key.
+// ImportEntropy returns the part of an imported item's ID that is derived from its import key.
 func ImportEntropy(key string) uint64 { return Hash64([]byte("import"), []byte(key)) }
 
-// ImportedID is the id under which an item is imported into a slot. It has no time, so the key alone names the item.
-// Its milliseconds are the kind: a post and a comment may have the same key.
+// ImportedID returns the ID of an item that is imported into a slot. The ID has no timestamp, so a repeated import gets
+// the same ID. The time field holds the kind instead, because a post and a comment may have the same key.
 func ImportedID(kind ItemKind, slot Slot, key string) ID {
 	return NewID(slot, time.UnixMilli(int64(kind)), ImportEntropy(key))
 }
 
-// Timeless reports whether an id was made by [ImportedID], and has no time.
+// Timeless reports whether the ID has no timestamp, like those from [ImportedID].
 func (id ID) Timeless() bool { return id.Time().UnixMilli() <= int64(KindComment) }
 
-// ImportedAs stands for the ids of what was imported under a key, a post or a comment, wherever it lives and whenever it was written: they end as
-// it does.
+// ImportedAs returns a placeholder ID for any post or comment that was imported under key, regardless of its slot and
+// time. The placeholder shares its last eight bytes with the IDs of those items.
 func ImportedAs(key string) ID { return NewID(0, time.UnixMilli(0), ImportEntropy(key)) }
 
-// Imported is the [ImportedAs] of the item's key, if it was imported.
+// Imported returns the ID without its slot and time. For an imported item, this equals [ImportedAs] of its key.
 func (id ID) Imported() ID { return NewID(0, time.UnixMilli(0), binary.BigEndian.Uint64(id[8:])) }

@@ -11,7 +11,7 @@ type RecordCallerDecision struct {
 	IDs    OutsideText `cbor:"3,keyasint"`
 	Rev    *uint32     `cbor:"4,keyasint,omitempty"` // nil: the newest stored revision
 	Status Status      `cbor:"5,keyasint"`           // Approved or Rejected
-	Reason string      `cbor:"6,keyasint,omitempty"` // of a rejection
+	Reason string      `cbor:"6,keyasint,omitempty"` // the reason for a rejection
 	// Policy is what a rejection cites. It needs [Format8].
 	Policy PolicyRef `cbor:"7,keyasint,omitzero"`
 }

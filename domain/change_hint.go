@@ -2,15 +2,15 @@ package domain
 
 import "context"
 
-// HintKind is what a hint is about.
+// HintKind identifies the type of resource that a [Hint] refers to.
 type HintKind uint8
 
 const (
-	HintFeed    HintKind = iota + 1 // a post that everybody sees, or the number of its comments
-	HintComment                     // a comment that everybody sees
-	HintItem                        // a post or comment of the watcher
+	HintFeed    HintKind = iota + 1 // a published post, or its comment count
+	HintComment                     // a published comment
+	HintItem                        // one of the watcher's own posts or comments
 	HintTicket                      // a ticket that the watcher may see
-	HintNotice                      // the watcher's notices
+	HintNotice                      // the watcher's notifications
 	HintLike                        // the like count of the watched post or of one of its comments
 )
 
@@ -23,42 +23,43 @@ func (k HintKind) String() string {
 	return ""
 }
 
-// Hint says that something changed; whoever cares reads it again. When much changes at once, one hint without an ID stands for several of
-// its kind.
+// Hint tells a watcher that a resource has changed and should be fetched again. Many simultaneous changes of one kind
+// may be coalesced into a single hint without an ID.
 type Hint struct {
 	Kind   HintKind
-	Item   ItemKind    // of HintItem
+	Item   ItemKind    // set for HintItem
 	ID     ID          // the post, comment or ticket
-	Post   ID          // of a comment
-	Status Status      // of HintItem
-	State  TicketState // of HintTicket
-	Likes  uint32      // of HintLike
-	// Space is that of what has changed. Beyond the first space a watch does not know who may hear of it: whoever passes
-	// hints on leaves out those of spaces that are closed to the watcher, and those with Staff unless they moderate there.
+	Post   ID          // a comment's post
+	Status Status      // set for HintItem
+	State  TicketState // set for HintTicket
+	Likes  uint32      // set for HintLike
+	// Space is the space of the changed resource. A watch checks access only in the default space. For other spaces,
+	// the caller must drop the hint if the watcher cannot read the space, or if Staff is set and the watcher does not
+	// moderate it.
 	Space string
 	Staff bool
 }
 
-// MaxResume bounds [Changes].At, in bytes.
+// MaxResume limits the length of [Changes.At], in bytes.
 const MaxResume = 8 << 10
 
-// Interest is what somebody watches: what their Viewer may see, and the comments of a post if one is given.
+// Interest selects the changes to watch: those visible to Viewer, and the comments of Post if it is set.
 type Interest struct {
 	Viewer Viewer
 	Post   ID
 }
 
-// Changes are the hints since the last ones.
+// Changes holds the hints since the previous call to [Watch.Next].
 type Changes struct {
 	Hints []Hint // a few hundred at most
-	Reset bool   // more than that is missing: read everything again
-	At    string // where to resume, on any node; [MaxResume] printable ASCII characters at most
+	Reset bool   // too many changes were missed, so the watcher must reload everything
+	At    string // a resume token for any node, of at most [MaxResume] printable ASCII characters
 }
 
-// Watch follows changes for one watcher. It is used by one goroutine.
+// Watch streams changes to one watcher. It is not safe for concurrent use.
 type Watch interface {
-	// Next waits for changes. When ctx ends first it returns ctx's error with an At that is as good as the next one, and may be called
-	// again; when the service stops it is Unavailable.
+	// Next waits for changes. If ctx ends first, Next returns the context's error together with a valid resume token in
+	// At, and may be called again. It returns Unavailable when the service stops.
 	Next(ctx context.Context) (Changes, error)
 	// Close ends the watch. It must be called.
 	Close()

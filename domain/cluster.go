@@ -7,53 +7,52 @@ import (
 	"time"
 )
 
-// Services that the cluster treats in a way of their own.
+// Services with special placement rules.
 const (
 	ServiceControl    = "control"    // has a replica on every member
-	ServiceModeration = "moderation" // is led only where the rules are prepared
+	ServiceModeration = "moderation" // has leaders only on nodes that have prepared the rule set
 )
 
-// MaxControlVoters is how many of control's replicas have a vote; those on further members only learn.
+// MaxControlVoters limits the voting replicas of the control service. Its replicas on further members are learners.
 const MaxControlVoters = 5
 
-// FirstFormat is the cluster format of everything that was stored before there were numbers for it.
+// FirstFormat is the cluster format of data that was stored before formats were numbered.
 const FirstFormat = 1
 
-// PlatformFormat is the format that the lives of plugin versions, candidates, signatures, evidence, statistics and backtests came with. Programs of
-// the first one know no such event, and would leave such values behind where they change what these rest on.
+// PlatformFormat introduced the plugin version lifecycle, candidates, signatures, evidence, statistics and backtests.
+// Earlier releases do not know these events, and would leave stale records behind when they change the underlying data.
 const PlatformFormat = 2
 
-// TablesFormat is the format from which on replicas are sent to other nodes as the tables of a database, and no longer as pairs.
+// TablesFormat introduced snapshot transfer as database tables instead of key-value pairs.
 const TablesFormat = 3
 
-// UndoFormat is the format that decisions came with which are taken back: programs before it would leave the item as it was decided.
+// UndoFormat introduced undoing decisions. Earlier releases would leave the undone decision in effect.
 const UndoFormat = 4
 
-// PeopleFormat is the format that suspensions, names that wait and changed addresses came with: programs before it would drop them with the next
-// change of the account.
+// PeopleFormat introduced suspensions, display names that need approval, and email address changes. Earlier releases
+// would drop this data on the next change to the account.
 const PeopleFormat = 5
 
-// RemovalFormat is the format from which on moderators remove items by rejecting them: programs before it delete them, and would not record it.
+// RemovalFormat introduced recording a moderator's removal as a rejection. Earlier releases delete the item instead,
+// and keep no record.
 const RemovalFormat = 5
 
-// StandingFormat is the format from which on items are imported with the [Standing] that they had: programs before it
-// would judge them again.
+// StandingFormat introduced importing items with their [Standing]. Earlier releases would run the rules on them.
 const StandingFormat = 5
 
-// SpaceFormat is the format that spaces and the texts of other systems came with: programs before it know neither.
+// SpaceFormat introduced spaces and external content.
 const SpaceFormat = 5
 
-// ProgramsFormat is the format that programs' keys came with: programs before it know none.
+// ProgramsFormat introduced API keys.
 const ProgramsFormat = 5
 
-// SiteFormat is the format that the words of a site's operators came with: programs before it know no such event.
+// SiteFormat introduced the [Site] settings and their event.
 const SiteFormat = 5
 
-// MarkdownFormat is the cluster format from which on texts may be [Markdown]: programs before it would show it with its
-// marks, and judge these.
+// MarkdownFormat introduced [Markdown] content. Earlier releases would display and evaluate the markup as plain text.
 const MarkdownFormat = 5
 
-// WebhookFormat is the format that webhooks came with, and events of moderation that only they need.
+// WebhookFormat introduced webhooks, and the moderation events that only webhooks need.
 const WebhookFormat = 5
 
 // Format6 is the cluster format of release bfddd1e7. The upgrade guide lists what it adds.
@@ -69,7 +68,7 @@ const Format8 = 8
 // before it stores or sends such data. No command does so yet, and clusters stay at [Format8] until one does.
 const Format9 = 9
 
-// NeedsFormat returns why something cannot be done as long as a cluster is of an older format, nil if it can.
+// NeedsFormat returns a Conflict error if the cluster's format (have) is older than a feature requires (want).
 func NeedsFormat(have, want int) error {
 	if have >= want {
 		return nil
@@ -80,21 +79,22 @@ func NeedsFormat(have, want int) error {
 
 var nodeName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,31}$`)
 
-// ValidNode reports whether a node may have the name: 1 to 32 of a-z, 0-9 and -, a letter first. It has no dot, so that a replica's ID
-// can be told from it.
+// ValidNode reports whether name is a valid node name: 1 to 32 characters from a-z, 0-9 and -, starting with a letter.
+// Dots are excluded to distinguish node names from replica IDs.
 func ValidNode(name string) bool { return nodeName.MatchString(name) }
 
-// ReplicaID names a replica in its Raft group. number is the cluster's and is used once, so an ID never comes back.
+// ReplicaID returns the ID of a replica in its Raft group. The cluster assigns each number only once, so IDs are never
+// reused.
 func ReplicaID(node string, number uint64) string { return fmt.Sprintf("%s.%d", node, number) }
 
-// MemberState is what the cluster intends with a member. Whether the member is alive is another matter, which nobody commits.
+// MemberState is the desired state of a member. Liveness is tracked separately, and is not committed to the log.
 type MemberState uint8
 
 const (
-	MemberUp       MemberState = iota + 1 // holds replicas and leads
-	MemberDraining                        // keeps its replicas, leads nothing and gets nothing new
-	MemberLeaving                         // hands its replicas over, one by one, and is forgotten after the last
-	MemberRemoved                         // is gone for good; its replicas are taken out of their groups, and it is forgotten after the last
+	MemberUp       MemberState = iota + 1 // holds replicas and can lead shards
+	MemberDraining                        // keeps its replicas, but leads no shards and gets no new replicas
+	MemberLeaving                         // hands over its replicas one by one, then leaves the map
+	MemberRemoved                         // is permanently lost; leaves the map once its replicas are removed
 )
 
 var memberStateNames = [...]string{"", "up", "draining", "leaving", "removed"}
@@ -109,7 +109,7 @@ func (s MemberState) String() string {
 // MarshalText returns the state's name.
 func (s MemberState) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a state's name; anything else is Invalid.
+// UnmarshalText parses a state name. It returns an Invalid error for an unknown name.
 func (s *MemberState) UnmarshalText(text []byte) error {
 	for i, n := range memberStateNames {
 		if i > 0 && n == string(text) {
@@ -120,17 +120,17 @@ func (s *MemberState) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown member state %q.", text)
 }
 
-// Stays reports whether the member's replicas are meant to stay where they are.
+// Stays reports whether a member in this state keeps its replicas.
 func (s MemberState) Stays() bool { return s == MemberUp || s == MemberDraining }
 
-// ReplicaStage is how far a replica is on its way into and out of its Raft group. A replica only moves forward.
+// ReplicaStage tracks a replica as it joins and leaves its Raft group. A replica never returns to an earlier stage.
 type ReplicaStage uint8
 
 const (
-	StageAdding  ReplicaStage = iota + 1 // its node opens it; it is not known to be in the group
-	StageLearner                         // gets the log, and has no vote
-	StageVoter                           // has a vote
-	StageLeaving                         // is to be taken out of the group; then it is dropped, and its node deletes its data
+	StageAdding  ReplicaStage = iota + 1 // being opened by its node; not yet known to be in the group
+	StageLearner                         // receives the log, but does not vote
+	StageVoter                           // votes in the group
+	StageLeaving                         // to be removed from the group, after which its node deletes the data
 )
 
 var replicaStageNames = [...]string{"", "adding", "learner", "voter", "leaving"}
@@ -145,7 +145,7 @@ func (s ReplicaStage) String() string {
 // MarshalText returns the stage's name.
 func (s ReplicaStage) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a stage's name; anything else is Invalid.
+// UnmarshalText parses a stage name. It returns an Invalid error for an unknown name.
 func (s *ReplicaStage) UnmarshalText(text []byte) error {
 	for i, n := range replicaStageNames {
 		if i > 0 && n == string(text) {
@@ -156,8 +156,8 @@ func (s *ReplicaStage) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown replica stage %q.", text)
 }
 
-// Formats is the range of cluster formats that a program can work with, 1 to 255. A cluster is of one format, which must be within every
-// member's range.
+// Formats is the range of cluster formats that a release supports, within 1 to 255. A cluster has a single format,
+// which must be in every member's range.
 type Formats struct {
 	Oldest int `cbor:"1,keyasint" json:"oldest"`
 	Newest int `cbor:"2,keyasint" json:"newest"`
@@ -169,46 +169,50 @@ func (f Formats) Includes(format int) bool { return f.Oldest <= format && format
 // Member is a node of the cluster.
 type Member struct {
 	Node string `cbor:"1,keyasint" json:"node"`
-	// Incarnation is a number of its own for every time that the node began with an empty disk. It is never used twice in a cluster.
+	// Incarnation is assigned each time the node starts with an empty disk. A cluster never reuses the number.
 	Incarnation uint64      `cbor:"2,keyasint" json:"incarnation"`
-	Address     string      `cbor:"3,keyasint" json:"address"` // host:port where the other nodes reach it
+	Address     string      `cbor:"3,keyasint" json:"address"` // the host:port at which other nodes reach it
 	State       MemberState `cbor:"4,keyasint" json:"state"`
-	Version     string      `cbor:"5,keyasint,omitempty" json:"version,omitempty"` // of the program that it runs
+	Version     string      `cbor:"5,keyasint,omitempty" json:"version,omitempty"` // the release that it runs
 	Formats     Formats     `cbor:"6,keyasint" json:"formats"`
 	JoinedAt    time.Time   `cbor:"7,keyasint" json:"joinedAt"`
-	BeganAt     time.Time   `cbor:"8,keyasint" json:"beganAt"` // of the present incarnation
+	BeganAt     time.Time   `cbor:"8,keyasint" json:"beganAt"` // the start of the current incarnation
 }
 
-// ReplicaPlace is where a replica of a shard is, or is meant to be.
+// ReplicaPlace is the actual or planned location of a shard's replica.
 type ReplicaPlace struct {
-	Node  string       `cbor:"1,keyasint" json:"node"`
-	ID    string       `cbor:"2,keyasint" json:"id"` // in the Raft group; see [ReplicaID]. A group's creator has its node's name
+	Node string `cbor:"1,keyasint" json:"node"`
+	// ID identifies the replica in its Raft group; see [ReplicaID]. The replica that created the group uses its node's
+	// name.
+	ID    string       `cbor:"2,keyasint" json:"id"`
 	Stage ReplicaStage `cbor:"3,keyasint" json:"stage"`
 }
 
-// Placement is a shard's part of the shard map.
+// Placement lists the replicas of one shard in the cluster map.
 type Placement struct {
 	Service  string         `cbor:"1,keyasint" json:"service"`
 	Shard    int            `cbor:"2,keyasint" json:"shard"`
-	Replicas []ReplicaPlace `cbor:"3,keyasint" json:"replicas"` // in the order in which they were placed
+	Replicas []ReplicaPlace `cbor:"3,keyasint" json:"replicas"` // in order of assignment
 }
 
-// ClusterMap is the members and the shard map as of one moment: what the cluster wishes. What its Raft groups have made of it is in
-// the reports of their leaders.
+// ClusterMap is a snapshot of the cluster's desired state: its members and replica placement. The leaders of the Raft
+// groups report the actual state in [GroupReport].
 type ClusterMap struct {
-	Version     uint64      `cbor:"1,keyasint" json:"version"` // rises by one with every change
-	Cluster     string      `cbor:"2,keyasint" json:"cluster"`
-	Format      int         `cbor:"3,keyasint" json:"format"`
-	Replication int         `cbor:"4,keyasint" json:"replication"` // voters of a shard, where there are enough nodes
-	Shards      int         `cbor:"5,keyasint" json:"shards"`      // of every service but control
-	Next        uint64      `cbor:"6,keyasint" json:"next"`        // the number that the next replica or incarnation gets
-	Members     []Member    `cbor:"7,keyasint" json:"members"`     // by name
-	Placements  []Placement `cbor:"8,keyasint" json:"placements"`  // by service and shard
-	// Recovery is the number of the last recovery by a single survivor, 0 if there was none. Nodes that know only an earlier one were left behind.
+	Version uint64 `cbor:"1,keyasint" json:"version"` // incremented by every change
+	Cluster string `cbor:"2,keyasint" json:"cluster"`
+	Format  int    `cbor:"3,keyasint" json:"format"`
+	// Replication is the number of voters per shard, if there are enough nodes.
+	Replication int         `cbor:"4,keyasint" json:"replication"`
+	Shards      int         `cbor:"5,keyasint" json:"shards"`     // the shard count of each service except control
+	Next        uint64      `cbor:"6,keyasint" json:"next"`       // the next replica or incarnation number
+	Members     []Member    `cbor:"7,keyasint" json:"members"`    // sorted by name
+	Placements  []Placement `cbor:"8,keyasint" json:"placements"` // sorted by service and shard
+	// Recovery numbers the latest recovery from a single surviving node, or is 0 if there was none. Nodes with a lower
+	// number are not part of the recovered cluster.
 	Recovery uint64 `cbor:"9,keyasint,omitempty" json:"recovery,omitempty"`
 }
 
-// Member finds a member by name, nil if there is none.
+// Member returns the member with the given name, or nil.
 func (m *ClusterMap) Member(node string) *Member {
 	for i := range m.Members {
 		if m.Members[i].Node == node {
@@ -218,7 +222,7 @@ func (m *ClusterMap) Member(node string) *Member {
 	return nil
 }
 
-// Common is the newest format that the programs of all members know; 0: there are no members.
+// Common returns the newest format that all members support, or 0 if there are no members.
 func (m *ClusterMap) Common() (format int) {
 	for i := range m.Members {
 		if newest := m.Members[i].Formats.Newest; format == 0 || newest < format {
@@ -228,7 +232,7 @@ func (m *ClusterMap) Common() (format int) {
 	return format
 }
 
-// Placement finds a shard's placement, nil if there is none.
+// Placement returns a shard's placement, or nil.
 func (m *ClusterMap) Placement(service string, shard int) *Placement {
 	for i := range m.Placements {
 		if p := &m.Placements[i]; p.Service == service && p.Shard == shard {
@@ -238,13 +242,13 @@ func (m *ClusterMap) Placement(service string, shard int) *Placement {
 	return nil
 }
 
-// Founding reports whether the shard's group does not exist yet, as far as the map knows: all of its replicas are to create it together. Later one of
-// them always has a vote.
+// Founding reports whether, according to the map, the shard's replicas have yet to bootstrap their Raft group together.
+// An existing group always has a voter.
 func (p *Placement) Founding() bool {
 	return !slices.ContainsFunc(p.Replicas, func(r ReplicaPlace) bool { return r.Stage == StageLearner || r.Stage == StageVoter })
 }
 
-// Replica finds a replica by its ID, nil if the placement has none such.
+// Replica returns the replica with the given ID, or nil.
 func (p *Placement) Replica(id string) *ReplicaPlace {
 	for i := range p.Replicas {
 		if p.Replicas[i].ID == id {

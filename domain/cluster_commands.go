@@ -6,8 +6,9 @@ type ServiceShards struct {
 	Shards  int    `cbor:"2,keyasint"`
 }
 
-// FoundCluster writes a cluster's first map: one member, which holds the only replica of every shard, under its own name. Repeating it
-// changes nothing; another cluster ID than the first is Conflict.
+// FoundCluster writes a new cluster's first map. Its single member holds the only replica of every shard, with the node
+// name as the replica ID. The command is idempotent, but fails with Conflict if it is repeated with a different cluster
+// ID.
 type FoundCluster struct {
 	Meta        `cbor:"1,keyasint"`
 	Cluster     string          `cbor:"2,keyasint"`
@@ -21,27 +22,27 @@ type FoundCluster struct {
 	Services    []ServiceShards `cbor:"10,keyasint"`
 }
 
-// JoinCluster makes a node a member, or takes a member back that begins with an empty disk. What the node says of itself has been
-// checked against its certificate and its token.
+// JoinCluster admits a new member, or readmits a member that starts with an empty disk. The caller must have verified
+// the node's claims against its certificate and join token.
 type JoinCluster struct {
 	Meta    `cbor:"1,keyasint"`
 	Node    string  `cbor:"2,keyasint"`
 	Address string  `cbor:"3,keyasint"`
 	Version string  `cbor:"4,keyasint,omitempty"`
 	Formats Formats `cbor:"5,keyasint"`
-	Token   string  `cbor:"6,keyasint,omitempty"` // the ID of a valid token of this node's name; empty: it has none
-	Shards  int     `cbor:"7,keyasint,omitempty"` // the number that the node was configured with; 0: whatever the cluster has
-	Alive   bool    `cbor:"8,keyasint,omitempty"` // the caller hears of a running member of this name
+	Token   string  `cbor:"6,keyasint,omitempty"` // the ID of a valid join token for this node name, if any
+	Shards  int     `cbor:"7,keyasint,omitempty"` // the node's configured shard count; 0 accepts the cluster's
+	Alive   bool    `cbor:"8,keyasint,omitempty"` // whether the caller sees a running member with this name
 }
 
-// Joined is what a node needs to begin.
+// Joined is the reply to [JoinCluster]. It has the data that the node needs to start.
 type Joined struct {
 	Incarnation uint64     `cbor:"1,keyasint"`
-	Control     string     `cbor:"2,keyasint"` // the ID of its replica of control
-	Map         ClusterMap `cbor:"3,keyasint"` // with the node in it
+	Control     string     `cbor:"2,keyasint"` // the ID of the node's control replica
+	Map         ClusterMap `cbor:"3,keyasint"` // includes the new member
 }
 
-// AnnounceMember tells where a member that has started is reached, and which program it runs. If nothing changed, nothing is written.
+// AnnounceMember records a member's address and release after it starts. It writes nothing if they are unchanged.
 type AnnounceMember struct {
 	Meta        `cbor:"1,keyasint"`
 	Node        string  `cbor:"2,keyasint"`
@@ -51,32 +52,34 @@ type AnnounceMember struct {
 	Formats     Formats `cbor:"6,keyasint"`
 }
 
-// SetMember changes what is intended with a member. [MemberUp] takes back a drain, or a departure that is not over; [MemberRemoved] is
-// for nodes that will not come back.
+// SetMember changes a member's desired state. [MemberUp] cancels a drain or an unfinished departure. [MemberRemoved] is
+// for nodes that are permanently lost.
 type SetMember struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal   `cbor:"2,keyasint"`
 	Node  string      `cbor:"3,keyasint"`
 	State MemberState `cbor:"4,keyasint"`
-	Alive bool        `cbor:"5,keyasint,omitempty"` // the caller hears of the running member
+	Alive bool        `cbor:"5,keyasint,omitempty"` // whether the caller sees the member running
 }
 
-// RaiseFormat lets the cluster use the newest format that the programs of all its members know. There is no way back: a program that does not
-// know it is refused from then on. The reply is the cluster's format. If some members know a newer one and others do not, it is Conflict.
+// RaiseFormat upgrades the cluster to the newest format that all members support, and returns the cluster's format. The
+// upgrade is irreversible: releases that do not support the format are refused afterward. The command fails with
+// Conflict if only some members support a newer format.
 type RaiseFormat struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 }
 
-// ExtendCluster adds services that the cluster does not have yet to its map. Their shards are spread over the nodes given, as many replicas of each as
-// the cluster wishes and there are nodes, and these create its group. What the cluster has stays as it is.
+// ExtendCluster adds missing services to the cluster map, and leaves existing services unchanged. It spreads the new
+// shards over Nodes. Each shard gets as many replicas as the replication factor and the number of nodes allow, and
+// those replicas bootstrap its Raft group.
 type ExtendCluster struct {
 	Meta     `cbor:"1,keyasint"`
 	Services []ServiceShards `cbor:"2,keyasint"`
 	Nodes    []string        `cbor:"3,keyasint"`
 }
 
-// AssignReplica gives a shard a further replica. The reply is its place.
+// AssignReplica adds a replica to a shard, and returns its [ReplicaPlace].
 type AssignReplica struct {
 	Meta    `cbor:"1,keyasint"`
 	Service string `cbor:"2,keyasint"`
@@ -84,7 +87,8 @@ type AssignReplica struct {
 	Node    string `cbor:"4,keyasint"`
 }
 
-// StageReplica moves a replica from one stage to a later one, if it is in the first. Being in the second already is no error.
+// StageReplica advances a replica from stage From to the later stage To. It also succeeds if the replica is already in
+// To.
 type StageReplica struct {
 	Meta    `cbor:"1,keyasint"`
 	Service string       `cbor:"2,keyasint"`
@@ -94,7 +98,8 @@ type StageReplica struct {
 	To      ReplicaStage `cbor:"6,keyasint"`
 }
 
-// DropReplica forgets a replica in [StageLeaving], whose group has committed that it is out. A replica that nobody knows is no error.
+// DropReplica deletes a replica in [StageLeaving] from the map, after its Raft group has committed the removal. An
+// unknown replica is not an error.
 type DropReplica struct {
 	Meta    `cbor:"1,keyasint"`
 	Service string `cbor:"2,keyasint"`
@@ -102,7 +107,8 @@ type DropReplica struct {
 	ID      string `cbor:"4,keyasint"`
 }
 
-// FinishMember forgets a member that leaves or is removed, and that no shard has a replica on. A member that nobody knows is no error.
+// FinishMember deletes a leaving or removed member from the map once it holds no replicas. An unknown member is not an
+// error.
 type FinishMember struct {
 	Meta        `cbor:"1,keyasint"`
 	Node        string `cbor:"2,keyasint"`

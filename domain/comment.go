@@ -14,10 +14,11 @@ type Comment struct {
 	Text      string `cbor:"5,keyasint"`
 	Content   `cbor:"6,keyasint"`
 	ShownText string `cbor:"7,keyasint,omitempty"` // the approved text shown while Rev is not approved
-	Answers   ID     `cbor:"8,keyasint,omitzero"`  // the author of the parent, or of the post; zero: the author answers themselves
+	// Answers is the author of the parent comment, or of the post. It is zero if authors reply to themselves.
+	Answers ID `cbor:"8,keyasint,omitzero"`
 }
 
-// Public returns the comment as everybody sees it, and whether they do.
+// Public returns the public view of the comment. It returns false if no revision is published.
 func (c Comment) Public() (Comment, bool) {
 	if !c.Visible() {
 		return Comment{}, false
@@ -33,35 +34,36 @@ func (c Comment) Public() (Comment, bool) {
 // ClearShown drops the text and images of an earlier published revision.
 func (c *Comment) ClearShown() { c.SetShownFields(PublicFields{}) }
 
-// PostRef is what comments knows of a post.
+// PostRef is the part of a post's state that the comments service tracks.
 type PostRef struct {
 	ID      ID     `cbor:"1,keyasint"`
 	Author  ID     `cbor:"2,keyasint"`
 	Rev     uint32 `cbor:"3,keyasint"`
-	Moved   uint64 `cbor:"4,keyasint,omitempty"` // Content.Moved of the post at that moment: later knowledge wins
+	Moved   uint64 `cbor:"4,keyasint,omitempty"` // the post's Content.Moved; the higher value wins
 	Status  Status `cbor:"5,keyasint"`
 	Shown   bool   `cbor:"6,keyasint,omitempty"`
 	Deleted bool   `cbor:"7,keyasint,omitempty"`
 	Space   string `cbor:"8,keyasint,omitempty"`
 }
 
-// Ref returns what comments needs to know of the post.
+// Ref returns the post's state for the comments service.
 func (p Post) Ref() PostRef {
 	return PostRef{ID: p.ID, Author: p.Author.ID, Rev: p.Rev, Moved: p.Moved, Status: p.Status, Shown: p.ShownRev != 0,
 		Deleted: p.Deleted, Space: p.Space}
 }
 
-// Open reports whether the post takes comments: it is not deleted, and not rejected (an approved revision may be shown
-// while a newer one was rejected; then it stays open).
+// Open reports whether the post accepts comments, which means that it is neither deleted nor rejected. A post with a
+// rejected edit stays open while an earlier revision is published.
 func (r PostRef) Open() bool { return !r.Deleted && (r.Status != Rejected || r.Shown) }
 
-// OpenTo reports whether somebody may comment on the post: everybody where they see it or are about to, its author and moderators always.
+// OpenTo reports whether a user may comment on the post. The post must be [PostRef.Open]. Unless it is published or
+// pending, only its author and moderators may comment.
 func (r PostRef) OpenTo(who ID, roles Roles) bool {
 	return r.Open() && (r.Shown || r.Status == Pending || r.Author == who || roles.Moderates())
 }
 
-// CreateComment asks for a new comment. ID's slot must be Post's. Known, when set, tells a shard about a post whose
-// event has not reached it yet.
+// CreateComment creates a comment. ID must be in the same slot as Post. Known, if set, supplies the post's state in
+// case its event has not reached the shard yet.
 type CreateComment struct {
 	Meta   `cbor:"1,keyasint"`
 	ID     ID        `cbor:"2,keyasint"`
@@ -73,8 +75,8 @@ type CreateComment struct {
 	Import bool      `cbor:"8,keyasint,omitempty"`
 	Known  *PostRef  `cbor:"9,keyasint,omitempty"`
 	Locale string    `cbor:"10,keyasint,omitempty"`
-	Roles  Roles     `cbor:"11,keyasint,omitempty"` // of the author
-	// Standing is what an imported comment keeps; nil: it is judged here.
+	Roles  Roles     `cbor:"11,keyasint,omitempty"` // the author's roles
+	// Standing is the status that an imported comment keeps. If it is nil, the rules evaluate the comment.
 	Standing *Standing  `cbor:"12,keyasint,omitempty"`
 	Format   TextFormat `cbor:"13,keyasint,omitempty"`
 	// Email describes the author's address, from Format6 on.
@@ -96,7 +98,8 @@ type CreateComment struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
-// Check reports what is wrong with the comment's text, as Invalid. Of a deleted one there is none.
+// Check returns an Invalid error if the comment's text is not valid. A comment that is imported as deleted needs no
+// text.
 func (c *CreateComment) Check() error {
 	if c.Standing != nil && c.Standing.Deleted {
 		return nil
@@ -104,12 +107,12 @@ func (c *CreateComment) Check() error {
 	return CheckCommentWithImages(c.Text, c.Images)
 }
 
-// OpenTo reports whether the post takes the comment. An import brings what stood below rejected posts, too.
+// OpenTo reports whether the post accepts this comment. An import may also add comments to rejected posts.
 func (c *CreateComment) OpenTo(post PostRef) bool {
 	return c.Merged || (c.Import && !post.Deleted) || post.OpenTo(c.Author.ID, c.Roles)
 }
 
-// EditComment replaces a comment's text by a new revision, as [EditPost] does a post's.
+// EditComment creates a new revision of a comment. See [EditPost] for the details.
 type EditComment struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
@@ -133,7 +136,7 @@ type EditComment struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
-// CommentChange answers an edit or a deletion of a comment.
+// CommentChange is the result of editing or deleting a comment.
 type CommentChange struct {
 	Comment  Comment  `cbor:"1,keyasint"`
 	Position Position `cbor:"2,keyasint"`
@@ -142,12 +145,13 @@ type CommentChange struct {
 
 // CommentService owns comments and their status. Errors are those of [PostService].
 type CommentService interface {
-	// CreateComment adds a comment, pending. An unknown, rejected or deleted post is NotFound, an unknown parent Invalid.
-	// In a locked thread, it and EditComment return [CodeThreadLocked], except to moderators and imports.
+	// CreateComment adds a pending comment. It returns NotFound if the post is unknown, rejected or deleted, and
+	// Invalid if the parent is unknown. In a locked thread, CreateComment and EditComment return [CodeThreadLocked],
+	// except to moderators and imports.
 	CreateComment(ctx context.Context, c CreateComment) (Created, error)
 	EditComment(ctx context.Context, c EditComment) (CommentChange, error)
 	DeleteComment(ctx context.Context, c DeleteItem) (CommentChange, error)
-	// Comment returns the comment whole, deleted ones included: the caller decides what to show to whom.
+	// Comment returns the unredacted comment, even if it is deleted. The caller must check access.
 	Comment(ctx context.Context, id ID) (Comment, error)
 }
 

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// MaxHistory is how many of an author's posts, and how many comments, a history counts.
+// MaxHistory limits how many posts, and how many comments, are counted in an author's history.
 const MaxHistory = 1_000
 
 // CommentPage is a page of comments.
@@ -14,37 +14,39 @@ type CommentPage struct {
 	Next     string
 }
 
-// AuthorItems is what somebody wrote, for moderators.
+// AuthorItems summarizes an author's content for moderators.
 type AuthorItems struct {
-	Posts    map[string]int // the newest MaxHistory by status
+	Posts    map[string]int // counts of the newest MaxHistory posts, by status
 	Comments map[string]int
-	More     bool        // there are older ones
-	Recent   []SearchHit // the newest few, whole
+	More     bool        // whether older items were left out of the counts
+	Recent   []SearchHit // the most recent items, unredacted
 }
 
-// AuthorRecord is what moderation knows of an author.
+// AuthorRecord is an author's moderation history.
 type AuthorRecord struct {
-	Counts    Counts     `cbor:"1,keyasint"` // of all that rules decided, and of reports
-	Decisions []Decision `cbor:"2,keyasint"` // the last one about each item that was asked for, in that order, if there is any
+	// Counts covers all automatic decisions and all reports.
+	Counts Counts `cbor:"1,keyasint"`
+	// Decisions has the latest decision about each requested item that has one, in request order.
+	Decisions []Decision `cbor:"2,keyasint"`
 }
 
-// OwnQuery reads what belongs to one user, and is a part of [QueryService].
+// OwnQuery is the part of [QueryService] that reads one user's data.
 type OwnQuery interface {
-	// OwnPosts lists what somebody posted, newest first, in every status or only in one; deleted posts are left out.
+	// OwnPosts lists an author's posts, newest first, without deleted ones. If only is not zero, it filters by status.
 	OwnPosts(ctx context.Context, author ID, only Status, p Page) (FeedPage, error)
-	// OwnComments does the same for comments.
+	// OwnComments is like OwnPosts, for comments.
 	OwnComments(ctx context.Context, author ID, only Status, p Page) (CommentPage, error)
-	// Notices lists a user's notices since a time, newest first.
+	// Notices lists a user's notifications since the given time, newest first.
 	Notices(ctx context.Context, user ID, since time.Time, p Page) (NoticePage, error)
 	// ReadableNotices is Notices without other users' content in spaces that the user cannot read: it is neither
 	// listed nor counted as unread.
 	ReadableNotices(ctx context.Context, user ID, since time.Time, p Page,
 		canRead func(space string) bool) (NoticePage, error)
-	// Unread counts the notices since a time that the user has not read yet.
+	// Unread counts a user's unread notifications since the given time.
 	Unread(ctx context.Context, user ID, since time.Time) (int, error)
-	// AuthorItems counts what somebody wrote.
+	// AuthorItems summarizes an author's posts and comments.
 	AuthorItems(ctx context.Context, author ID) (AuthorItems, error)
-	// Watch follows changes from now on, or from the At of earlier Changes; what cannot be an At is Invalid, and one that is too old or
-	// of the future begins with a Reset.
+	// Watch streams changes from the resume token after (see [Changes.At]), or from now if it is empty. It returns
+	// Invalid for a malformed token. If the token is too old or in the future, the stream starts with a Reset.
 	Watch(in Interest, after string) (Watch, error)
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// A DeadLetter is an event that a shard could not take. The shard keeps it, and has gone on with what followed.
+// A DeadLetter is an event that a shard failed to process. The shard stores it and continues with the next event.
 type DeadLetter struct {
 	ID       LetterID  `cbor:"1,keyasint" json:"id"`
 	Event    string    `cbor:"2,keyasint" json:"event"`
@@ -17,7 +17,7 @@ type DeadLetter struct {
 	Error    string    `cbor:"5,keyasint" json:"error"`
 }
 
-// A LetterID names a dead letter: the shard that has it, and the event's place in the log of another.
+// A LetterID identifies a dead letter by the consumer shard and the event's position in the producer's log.
 type LetterID struct {
 	Service  string `cbor:"1,keyasint"`
 	Shard    int    `cbor:"2,keyasint"`
@@ -34,13 +34,13 @@ func (id LetterID) String() string {
 // MarshalText returns the text form.
 func (id LetterID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// UnmarshalText reads the text form.
+// UnmarshalText parses the text form.
 func (id *LetterID) UnmarshalText(b []byte) (err error) {
 	*id, err = ParseLetterID(string(b))
 	return err
 }
 
-// ParseLetterID reads the text form.
+// ParseLetterID parses the result of [LetterID.String].
 func ParseLetterID(s string) (id LetterID, err error) {
 	parts := strings.Split(s, ".")
 	if len(parts) != 5 {
@@ -59,8 +59,8 @@ func ParseLetterID(s string) (id LetterID, err error) {
 
 var errLetterID = errors.New("ticketing: invalid dead letter name")
 
-// Redeliver lets a shard take a dead letter once more, on an operator's behalf: its effects and its end are one. If the event still cannot be
-// taken, it is Conflict, and the letter stays.
+// Redeliver retries a dead letter on an operator's behalf. The shard applies the event and deletes the dead letter
+// atomically. If processing fails again, the command fails with Conflict and the dead letter remains.
 type Redeliver struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal `cbor:"2,keyasint"`

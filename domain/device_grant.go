@@ -8,13 +8,13 @@ import (
 // DeviceGrantLife is how long a user has to approve a device.
 const DeviceGrantLife = 10 * time.Minute
 
-// A DeviceGrant is a pending sign-in of a program that has no browser (RFC 8628), from [Format6] on.
+// A DeviceGrant is a pending sign-in of a client that has no browser (RFC 8628), from [Format6] on.
 type DeviceGrant struct {
 	UserCode string    `cbor:"1,keyasint"` // normalized: uppercase letters only
 	Hash     []byte    `cbor:"2,keyasint"` // SHA-256 of the device code
 	Expires  time.Time `cbor:"3,keyasint"`
-	Agent    string    `cbor:"4,keyasint,omitempty"` // User-Agent of the program
-	Address  string    `cbor:"5,keyasint,omitempty"` // IP address of the program
+	Agent    string    `cbor:"4,keyasint,omitempty"` // the client's User-Agent
+	Address  string    `cbor:"5,keyasint,omitempty"` // the client's IP address
 	User     ID        `cbor:"6,keyasint,omitzero"`  // who approved
 	Session  ID        `cbor:"7,keyasint,omitzero"`  // in which User approved
 	Denied   bool      `cbor:"8,keyasint,omitempty"`

@@ -2,8 +2,8 @@ package domain
 
 import "unicode"
 
-// hidden are characters that show nothing although they are no spaces: Unicode's Default_Ignorable_Code_Point that are
-// not of the category Cf, and the empty pattern of Braille.
+// invisibleRunes are characters that render as blank but are not spaces: Unicode's Default_Ignorable_Code_Point outside
+// category Cf, and the blank Braille pattern.
 var hidden = &unicode.RangeTable{
 	R16: []unicode.Range16{{0x034F, 0x034F, 1}, {0x115F, 0x1160, 1}, {0x17B4, 0x17B5, 1}, {0x180B, 0x180F, 1},
 		{0x2800, 0x2800, 1},
@@ -11,8 +11,8 @@ var hidden = &unicode.RangeTable{
 	R32: []unicode.Range32{{0xE0100, 0xE01EF, 1}},
 }
 
-// Shows reports whether a text has something to see: a letter, a digit, a sign. Spaces, marks alone, and what only
-// steers other characters show nothing.
+// Shows reports whether text contains a visible letter, number, punctuation mark or symbol. Spaces, combining marks and
+// control characters do not count.
 func Shows(text string) bool {
 	for _, r := range text {
 		if (unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsPunct(r) || unicode.IsSymbol(r)) &&
@@ -23,6 +23,6 @@ func Shows(text string) bool {
 	return false
 }
 
-// isBidiControl reports whether a character changes the direction of what follows. In a name it would turn the rest of
-// a sentence around.
+// isBidiControl reports whether r changes the direction of the following text. In a name, such a character could
+// reverse the rest of a sentence.
 func isBidiControl(r rune) bool { return unicode.Is(unicode.Bidi_Control, r) }

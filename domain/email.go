@@ -2,29 +2,30 @@ package domain
 
 import "time"
 
-// Mail is a mail that waits to be sent. It holds neither its text nor the secret of a link: whoever sends it makes
-// both.
+// Mail is a queued email. It contains neither the message text nor a link's token: the sender generates both.
 type Mail struct {
 	ID    ID        `cbor:"1,keyasint"`
-	Kind  string    `cbor:"2,keyasint"`           // which text it has
-	To    string    `cbor:"3,keyasint"`           // an address
-	User  ID        `cbor:"4,keyasint"`           // whose account it is about; zero: whoever has the address
-	Words []string  `cbor:"5,keyasint,omitempty"` // words of the text, each with what stands in its place
-	Until time.Time `cbor:"6,keyasint"`           // when its link ends, or nobody needs it any more
-	Next  time.Time `cbor:"7,keyasint"`           // when somebody may try to send it
-	Tries int       `cbor:"8,keyasint,omitempty"` // those that have failed
-	// Handed says that the mail system may have it: if whoever sent it does not say how that went, nobody knows.
+	Kind  string    `cbor:"2,keyasint"`           // selects the message template
+	To    string    `cbor:"3,keyasint"`           // the recipient's address
+	User  ID        `cbor:"4,keyasint"`           // the account concerned; zero: the account that has the address
+	Words []string  `cbor:"5,keyasint,omitempty"` // template placeholders and their values, alternating
+	Until time.Time `cbor:"6,keyasint"`           // when the link expires or the email becomes obsolete
+	Next  time.Time `cbor:"7,keyasint"`           // the earliest time of the next attempt
+	Tries int       `cbor:"8,keyasint,omitempty"` // the number of failed attempts
+	// Handed means that the email may have reached the mail server. If the sender never records the result, the outcome
+	// is unknown and the email is not sent again.
 	Handed bool `cbor:"9,keyasint,omitempty"`
-	Change int  `cbor:"10,keyasint"` // 1, 2, 3…: how often what is stored of it has changed
-	// Language is that of whoever asked for it, a BCP 47 tag; empty: not known, as when others have acted.
+	Change int  `cbor:"10,keyasint"` // the version of the stored record, starting at 1
+	// Language is the BCP 47 tag of the user who requested the email. It is empty if unknown, for example when another
+	// user's action caused the email.
 	Language string `cbor:"11,keyasint,omitempty"`
 	// Notifications are the contents of a [NotificationMail] or a [DigestMail]. Truncated means that more did not fit.
 	Notifications []EmailNotification `cbor:"26,keyasint,omitempty"`
 	Truncated     bool                `cbor:"27,keyasint,omitempty"`
 }
 
-// KeepMail stores how it stands with a mail that waits, or that it is done with. It is Conflict unless Mail.Change
-// follows on what is stored: somebody else takes care of it.
+// KeepMail stores the state of a queued email, or with Done removes it from the queue. It fails with Conflict unless
+// Mail.Change is the successor of the stored value, because another sender is then handling the email.
 type KeepMail struct {
 	Meta `cbor:"1,keyasint"`
 	Mail Mail `cbor:"2,keyasint"`

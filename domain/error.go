@@ -6,26 +6,26 @@ import (
 	"time"
 )
 
-// A Kind classifies an error for programs. Kinds travel between nodes and meet HTTP status codes in
-// gateway/edge/errors.go: never renumber them, only add.
+// A Kind is the machine-readable class of an error. The gateway maps kinds to HTTP status codes in
+// gateway/edge/errors.go. The values are sent between nodes, so they must never be renumbered.
 type Kind uint8
 
 const (
 	OK           Kind = iota // no error
-	Internal                 // our fault; the text never reaches a user
-	BadRequest               // the request as a whole makes no sense
-	Invalid                  // fields are wrong; see Error.Fields
-	NotFound                 // there is nothing of that name, or the caller may not know
-	Unauthorized             // nobody is signed in
-	Forbidden                // signed in, but not allowed
-	Conflict                 // contradicts what is stored
+	Internal                 // a server error; its message is never shown to users
+	BadRequest               // the request is malformed
+	Invalid                  // one or more fields are invalid; see Error.Fields
+	NotFound                 // the resource does not exist, or is hidden from the caller
+	Unauthorized             // the caller is not authenticated
+	Forbidden                // the caller is authenticated, but lacks permission
+	Conflict                 // the request conflicts with the stored state
 	Precondition             // the item changed since the caller read it
-	TooLarge                 // over a size limit
-	Unavailable              // try again: the outcome is unknown or nothing was done
-	Reused                   // an idempotency key was used again with another body
-	Limited                  // too many requests
-	Unsupported              // a media type that is not accepted
-	Required                 // a header that the operation needs is missing (If-Match)
+	TooLarge                 // the request exceeds a size limit
+	Unavailable              // the request can be retried; it may or may not have taken effect
+	Reused                   // an idempotency key was reused with a different body
+	Limited                  // a rate limit was exceeded
+	Unsupported              // the media type is not supported
+	Required                 // a required header (If-Match) is missing
 )
 
 var kindNames = [...]string{"ok", "internal", "bad request", "invalid", "not found", "unauthorized", "forbidden", "conflict",
@@ -38,25 +38,26 @@ func (k Kind) String() string {
 	return fmt.Sprintf("kind %d", uint8(k))
 }
 
-// A FieldError says what is wrong with one field of a request. Field is the name in JSON, empty for the whole.
+// A FieldError describes an invalid field of a request. Field is the JSON name, or empty for the request as a whole.
 type FieldError struct {
 	Message string `cbor:"1,keyasint" json:"message"`
 	Field   string `cbor:"2,keyasint,omitempty" json:"field,omitempty"`
 	Code    Code   `cbor:"3,keyasint,omitempty" json:"code,omitempty"` // empty: CodeInvalid
 }
 
-// Error is what every service returns: a kind for programs, a sentence for people, and the rest for the log.
+// Error is the error type that all services return. Kind and Code are for clients to act on, Msg is for users, and Op
+// and Err are for the log.
 type Error struct {
 	Kind       Kind          `cbor:"1,keyasint"`
-	Msg        string        `cbor:"2,keyasint,omitempty"` // for people; never holds a secret or an internal
+	Msg        string        `cbor:"2,keyasint,omitempty"` // shown to users; never has secrets or internal details
 	Fields     []FieldError  `cbor:"3,keyasint,omitempty"`
 	RetryAfter time.Duration `cbor:"4,keyasint,omitempty"` // for Unavailable and Limited; 0 lets the gateway choose
-	Code       Code          `cbor:"5,keyasint,omitempty"` // empty: the kind's
+	Code       Code          `cbor:"5,keyasint,omitempty"` // defaults to Kind.Code()
 	Op         string        `cbor:"-"`                    // package.Function, for the log
 	Err        error         `cbor:"-"`                    // the cause, for the log
 }
 
-// Error is the form for the log: operation, message and cause.
+// Error formats the operation, message, field errors and cause for the log.
 func (e *Error) Error() string {
 	s := e.Msg
 	if s == "" {
@@ -77,17 +78,18 @@ func (e *Error) Error() string {
 // Unwrap returns the cause.
 func (e *Error) Unwrap() error { return e.Err }
 
-// Errorf makes an error of a kind with a sentence for people.
+// Errorf returns an error of the given kind with a user-facing message.
 func Errorf(kind Kind, format string, args ...any) error {
 	return &Error{Kind: kind, Msg: fmt.Sprintf(format, args...)}
 }
 
-// InvalidField makes an Invalid error about one field.
+// InvalidField returns an Invalid error for one field.
 func InvalidField(field, format string, args ...any) error {
 	return &Error{Kind: Invalid, Msg: "The request is not valid.", Fields: []FieldError{{Message: fmt.Sprintf(format, args...), Field: field}}}
 }
 
-// Wrap adds the operation to an error, once per layer. An error that is not ours becomes Internal.
+// Wrap adds an operation name to err, and should be called once per layer. If err has no [*Error] in its chain, the
+// result is Internal. Wrap returns nil if err is nil.
 func Wrap(op string, err error) error {
 	if err == nil {
 		return nil
@@ -105,7 +107,7 @@ func Wrap(op string, err error) error {
 	return &Error{Kind: Internal, Op: op, Err: err}
 }
 
-// KindOf returns the kind of an error: OK for nil, Internal for an error that is not ours.
+// KindOf returns the kind of err. It returns OK for nil, and Internal if err has no [*Error] in its chain.
 func KindOf(err error) Kind {
 	if err == nil {
 		return OK
@@ -117,20 +119,20 @@ func KindOf(err error) Kind {
 	return Internal
 }
 
-// Fields collects field errors; Err is nil while there are none.
+// Fields collects field errors. The zero value is ready to use.
 type Fields []FieldError
 
-// Add notes one fault.
+// Add appends a field error.
 func (f *Fields) Add(field, format string, args ...any) {
 	*f = append(*f, FieldError{Message: fmt.Sprintf(format, args...), Field: field})
 }
 
-// Say notes one fault with a code.
+// Say appends a field error with a specific code.
 func (f *Fields) Say(code Code, field, format string, args ...any) {
 	*f = append(*f, FieldError{fmt.Sprintf(format, args...), field, code})
 }
 
-// Err returns the faults as one Invalid error, or nil.
+// Err combines the field errors into one Invalid error. It returns nil if there are none.
 func (f Fields) Err() error {
 	if len(f) == 0 {
 		return nil

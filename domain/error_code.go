@@ -2,11 +2,11 @@ package domain
 
 import "fmt"
 
-// A Code names a refusal for programs, which translate it or act on it. Codes are part of the API: one stays with its meaning for ever, and others
-// may come. A refusal without one of its own has that of its [Kind].
+// A Code identifies an error, so that clients can translate or handle it. Codes are part of the API: existing codes
+// keep their meaning, and new ones may be added. An error without its own code uses [Kind.Code].
 type Code string
 
-// Codes of requests.
+// Error codes for a request as a whole.
 const (
 	CodeInternal       Code = "internal_error"
 	CodeBadRequest     Code = "bad_request"
@@ -70,7 +70,7 @@ const (
 	CodeVerified        Code = "already_verified"
 )
 
-// Codes of fields.
+// Error codes for individual fields.
 const (
 	CodeInvalid       Code = "invalid"
 	CodeRequired      Code = "required"
@@ -86,14 +86,14 @@ const (
 	CodeCursorInvalid Code = "cursor_invalid"
 )
 
-// CodeMeaning says what a code stands for.
+// CodeMeaning documents an error code.
 type CodeMeaning struct {
 	Code    Code
-	Kind    Kind // of the refusals that have it
+	Kind    Kind // the kind of the errors with this code
 	Meaning string
 }
 
-// codes are all that there are, in the order in which one meets them.
+// codes lists every error code, in the order in which a request can encounter them.
 var codes = [...]CodeMeaning{
 	{CodeUnauthorized, Unauthorized, "Authentication is required: the request has no valid token or session cookie."},
 	{CodeTokenExpired, Unauthorized,
@@ -179,10 +179,10 @@ var codes = [...]CodeMeaning{
 	{CodeInvalid, OK, "The value is not valid. The message describes the accepted values."},
 }
 
-// Codes returns what every code means, those of requests first. Codes of fields have the kind OK.
+// Codes describes every error code, with request codes before field codes. Field codes have the kind OK.
 func Codes() []CodeMeaning { return codes[:] }
 
-// Kind returns the kind of the refusals that have a code.
+// Kind returns the kind of the errors with this code, or Internal if the code is unknown.
 func (c Code) Kind() Kind {
 	for i := range codes {
 		if codes[i].Code == c {
@@ -192,7 +192,7 @@ func (c Code) Kind() Kind {
 	return Internal
 }
 
-// Code returns what refusals of a kind have that have no code of their own.
+// Code returns the default code for errors of this kind.
 func (k Kind) Code() Code {
 	if int(k) < len(kindCodes) {
 		return kindCodes[k]
@@ -204,12 +204,12 @@ var kindCodes = [...]Code{Internal: CodeInternal, BadRequest: CodeBadRequest, In
 	Unauthorized: CodeUnauthorized, Forbidden: CodeForbidden, Conflict: CodeConflict, Precondition: CodeChanged, TooLarge: CodeTooLarge,
 	Unavailable: CodeUnavailable, Reused: CodeKeyReused, Limited: CodeLimited, Unsupported: CodeMedia, Required: CodeMatchNeeded}
 
-// Errorf makes a refusal of the code's kind with a sentence for people.
+// Errorf returns an error with this code, its kind and a user-facing message.
 func (c Code) Errorf(format string, args ...any) error {
 	return &Error{Kind: c.Kind(), Code: c, Msg: fmt.Sprintf(format, args...)}
 }
 
-// Field makes an Invalid error about one field.
+// Field returns an Invalid error for one field, which gets this code.
 func (c Code) Field(field, format string, args ...any) error {
 	return &Error{Kind: Invalid, Msg: "The request is not valid.", Fields: []FieldError{{fmt.Sprintf(format, args...), field, c}}}
 }

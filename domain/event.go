@@ -2,66 +2,67 @@ package domain
 
 import "time"
 
-// Event is a fact that a shard committed. Subject and Author say where consumers route it, so that nobody decodes Data
-// only to find out that it is not theirs.
+// Event is a fact that a shard has committed. Consumers route it by Subject and Author, so they need not decode the
+// Data of events for other shards.
 type Event struct {
-	Seq     uint64 // 1, 2, 3… without a gap within the shard
+	Seq     uint64 // the sequence number within the shard, from 1 and without gaps
 	Type    EventType
-	At      time.Time // of the command that caused it
-	Subject ID        // the item that it is about
-	Author  ID        // the subject's author; zero where there is none
+	At      time.Time // the time of the command that caused the event
+	Subject ID        // the item that the event is about
+	Author  ID        // the subject's author, if any
 	Rev     uint32    // the subject's revision
-	Data    any       // one of the types below, by Type
+	Data    any       // the payload for Type; see [NewEventData]
 }
 
-// EventData is the part of an event that a service emits; the shard adds sequence number and time.
+// EventData is the payload that a service emits. The shard adds the sequence number and the time.
 type EventData interface {
-	// Header returns the event's type, and what it is routed by.
+	// Header returns the event's type and routing fields.
 	Header() (t EventType, subject, author ID, rev uint32)
 }
 
-// The events of users.
+// Events of the users service.
 type (
-	// UserSignedUp says that an account exists.
+	// UserSignedUp records the creation of an account.
 	UserSignedUp struct {
 		User User `cbor:"1,keyasint"`
 	}
-	// UserChanged says that an account's name or roles changed. Tokens of the account issued before At name old roles.
+	// UserChanged records a change to an account, such as its name or roles. Tokens that were issued before the event
+	// may carry outdated roles.
 	UserChanged struct {
 		User User `cbor:"1,keyasint"`
 		// Imported marks a change of the suspension that comes from an export, from Format7 on.
 		Imported bool `cbor:"190,keyasint,omitempty"`
 	}
-	// SessionEnded revokes a session, or all sessions of the user that began until At if Session is zero.
+	// SessionEnded revokes a session. If Session is zero, it revokes all of the user's sessions that started up to At.
 	SessionEnded struct {
 		User    ID        `cbor:"1,keyasint"`
 		Session ID        `cbor:"2,keyasint,omitzero"`
 		At      time.Time `cbor:"3,keyasint"`
 	}
-	// NoticesRead says up to when a user has read their notices.
+	// NoticesRead records the time up to which a user has read their notifications.
 	NoticesRead struct {
 		User ID        `cbor:"1,keyasint"`
 		UpTo time.Time `cbor:"2,keyasint"`
 	}
 )
 
-// The events of posts and comments carry the item as it is after the change.
+// Events of the posts and comments services. They carry the item's state after the change.
 type (
-	// PostCreated says that a post waits for its first decision, or that somebody has imported it with its [Standing].
+	// PostCreated records a new post, which either awaits its first decision or was imported with a [Standing].
 	PostCreated struct {
 		Post Post `cbor:"1,keyasint"`
-		By   ID   `cbor:"2,keyasint,omitzero"` // of the standing
+		By   ID   `cbor:"2,keyasint,omitzero"` // the importing user, if there is a Standing
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 		// Restored is the history of content from an export.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}
-	// PostEdited says that a new revision waits for a decision, or that the older one beside it is no longer shown. With a Removal it says
-	// instead that a moderator has taken the post down.
+	// PostEdited records that a new revision awaits a decision, or that an earlier revision is no longer published. If
+	// Removal is set, it records a moderator's removal of the post instead.
 	PostEdited struct {
 		Post    Post     `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
-		By      ID       `cbor:"3,keyasint,omitzero"` // who has imported the revision with its [Standing]
+		By      ID       `cbor:"3,keyasint,omitzero"` // the user who imported the revision with its [Standing]
 		// Email describes the author's address, from Format6 on.
 		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 		// Restored is the history from a later export of the item, from Format7 on.
@@ -71,13 +72,13 @@ type (
 		// TagsChanged says that a moderator has changed the tags, and nothing else. See [EditPost].
 		TagsChanged bool `cbor:"230,keyasint,omitempty"`
 	}
-	// PostDeleted says that the post was withdrawn.
+	// PostDeleted records the deletion of a post.
 	PostDeleted struct {
 		Post Post `cbor:"1,keyasint"`
 		// Merged says that the post's comments stay, in the thread that it was merged into. It is set from Format7 on.
 		Merged bool `cbor:"2,keyasint,omitempty"`
 	}
-	// PostModerated says that posts took a decision over.
+	// PostModerated records that the posts service has applied a decision.
 	PostModerated struct {
 		Ref        PostRef   `cbor:"1,keyasint"`
 		Reason     string    `cbor:"2,keyasint,omitempty"`
@@ -87,7 +88,7 @@ type (
 		// StoredCode is that of the post's [Content].
 		StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	}
-	// CommentCreated says of a comment what PostCreated says of a post.
+	// CommentCreated is like [PostCreated], for a comment.
 	CommentCreated struct {
 		Comment Comment `cbor:"1,keyasint"`
 		By      ID      `cbor:"2,keyasint,omitzero"`
@@ -101,7 +102,7 @@ type (
 		// Restored is the history of content from an export.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}
-	// CommentEdited says of a comment what PostEdited says of a post.
+	// CommentEdited is like [PostEdited], for a comment.
 	CommentEdited struct {
 		Comment Comment  `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
@@ -114,11 +115,11 @@ type (
 		// Restored is the history from a later export of the item, from Format7 on.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 	}
-	// CommentDeleted says that the comment was withdrawn.
+	// CommentDeleted records the deletion of a comment.
 	CommentDeleted struct {
 		Comment Comment `cbor:"1,keyasint"`
 	}
-	// CommentModerated says that comments took a decision over.
+	// CommentModerated records that the comments service has applied a decision.
 	CommentModerated struct {
 		ID     ID     `cbor:"1,keyasint"`
 		Post   ID     `cbor:"2,keyasint"`
@@ -127,23 +128,24 @@ type (
 		Moved  uint64 `cbor:"5,keyasint"`
 		Status Status `cbor:"6,keyasint"`
 		Reason string `cbor:"7,keyasint,omitempty"`
-		// ReviewedAt is the comment's after the decision.
+		// ReviewedAt is the comment's [Content.ReviewedAt] after the decision.
 		ReviewedAt time.Time `cbor:"8,keyasint,omitzero"`
 		// StoredCode is that of the comment's [Content].
 		StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	}
 )
 
-// The events of moderation, tickets and control.
+// Events of the moderation, tickets and control services.
 type (
-	// Moderated is the decision travelling back to the item's owner. With a Removal it is a moderator's, for which there is no ticket yet.
-	// From Format6 on, the decision's Rules may be limited to the findings, without versions, digests and costs.
+	// Moderated carries a decision to the service that owns the item. If Removal is set, the decision is a moderator's
+	// removal whose ticket does not exist yet. From Format6 on, the decision's Rules may be limited to the findings,
+	// without versions, digests and costs.
 	Moderated struct {
 		Decision Decision `cbor:"1,keyasint"`
 		Removal  *Removal `cbor:"2,keyasint,omitempty"`
-		// Undone says that a person has taken back what they decided by the decision's ticket: this is what counts again.
+		// Undone means that a moderator has undone their decision in Decision.Ticket. Decision is the restored outcome.
 		Undone bool `cbor:"3,keyasint,omitempty"`
-		// Text is the beginning of a text of another system, which has no owner here to ask for it.
+		// Text is an excerpt of external content, which consumers cannot fetch from the posts or comments service.
 		Text *OutsideText `cbor:"4,keyasint,omitempty"`
 		// Recall is the recall that made the decision or, with Undone, whose undo restored it.
 		Recall ID `cbor:"10,keyasint,omitzero"`
@@ -154,13 +156,13 @@ type (
 		// Imported marks a decision from an export, from Format7 on. It only opens or closes the item's ticket.
 		Imported bool `cbor:"190,keyasint,omitempty"`
 	}
-	// Withdrawn says that an item is gone; its tickets close.
+	// Withdrawn records that an item was deleted, which closes its tickets.
 	Withdrawn struct {
 		Kind    ItemKind `cbor:"1,keyasint"`
 		Subject ID       `cbor:"2,keyasint"`
 		Author  ID       `cbor:"3,keyasint"`
-		// Rev is the one revision of a text of another system whose time of retention is over. From Format6 on, a deleted
-		// post or comment has its last revision here, and also Post and Space.
+		// Rev is the revision of external content whose retention period has expired. From Format6 on, a deleted post
+		// or comment has its last revision here, and also Post and Space.
 		Rev   uint32 `cbor:"4,keyasint,omitempty"`
 		Post  ID     `cbor:"9,keyasint,omitzero"`
 		Space string `cbor:"10,keyasint,omitempty"`
@@ -177,42 +179,42 @@ type (
 		// their copies.
 		HadReasons bool `cbor:"46,keyasint,omitempty"`
 	}
-	// TicketOpened says that a case waits for a human.
+	// TicketOpened records a new ticket for human review.
 	TicketOpened struct {
 		Ticket Ticket `cbor:"1,keyasint"`
 	}
-	// TicketChanged says that a ticket got another report, or was closed without a decision about its item.
+	// TicketChanged records a change to a ticket other than a decision about its item, such as another report.
 	TicketChanged struct {
 		Ticket Ticket `cbor:"1,keyasint"`
-		// Reported says that it got another report.
+		// Reported means that another report has joined the ticket.
 		Reported bool `cbor:"2,keyasint,omitempty"`
 	}
-	// TicketDecided says that a human decided; Outcome approve and reject travel to moderation. If the ticket is open, they have taken
-	// their decision back.
+	// TicketDecided records a moderator's decision. The moderation service applies the outcomes approve and reject. If
+	// the ticket is open, the moderator has undone their decision.
 	TicketDecided struct {
 		Ticket Ticket `cbor:"1,keyasint"`
 	}
-	// PluginUploaded says that a module was registered.
+	// PluginUploaded records the registration of a module.
 	PluginUploaded struct {
 		Version PluginVersion `cbor:"1,keyasint"`
 	}
-	// RuleSetChanged says that there is a new generation.
+	// RuleSetChanged records a new generation of the rule set.
 	RuleSetChanged struct {
 		Set RuleSet `cbor:"1,keyasint"`
 	}
-	// ClusterChanged says that the members or the shard map changed; it is for the nodes, which read the map again.
+	// ClusterChanged tells nodes to reload the cluster map, because the members or the replica placement changed.
 	ClusterChanged struct {
 		Version uint64 `cbor:"1,keyasint"`
 	}
-	// PluginChanged says that a plugin version went from one state to another: when, by whom and why.
+	// PluginChanged records a state transition of a plugin version, with its time, user and reason.
 	PluginChanged struct {
 		Change VersionChange `cbor:"1,keyasint"`
 	}
-	// BacktestChanged says that a backtest began, ended or was cancelled.
+	// BacktestChanged records that a backtest started, ended or was canceled.
 	BacktestChanged struct {
 		Backtest Backtest `cbor:"1,keyasint"`
 	}
-	// SiteChanged says that operators have changed what they say about their site; the nodes read it again.
+	// SiteChanged tells nodes to reload the site settings.
 	SiteChanged struct {
 		Version uint64 `cbor:"1,keyasint"`
 	}

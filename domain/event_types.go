@@ -1,6 +1,6 @@
 package domain
 
-// EventType names a kind of event. The numbers are on disk: never renumber them, only add.
+// EventType identifies a type of event. The values are stored on disk, so they must never be renumbered.
 type EventType uint16
 
 const (
@@ -27,10 +27,10 @@ const (
 )
 
 const (
-	EvModerated   EventType = 60 // moderation decided about a comment's revision
-	EvWithdrawn   EventType = 61 // an item was deleted: nothing is left to decide
-	EvPostDecided EventType = 62 // moderation decided about a post's revision; a type of its own, so that it is routed by header
-	EvDisputed    EventType = 63 // somebody reported an item, or its author appealed
+	EvModerated   EventType = 60 // a decision about a comment's revision
+	EvWithdrawn   EventType = 61 // an item was deleted and needs no decision
+	EvPostDecided EventType = 62 // a decision about a post's revision; separate so that it can be routed by header
+	EvDisputed    EventType = 63 // an item was reported, or its author appealed
 )
 
 const (
@@ -120,7 +120,7 @@ var events = [...]eventInfo{
 	EvWithdrawn:          event[Withdrawn]("Withdrawn"),
 }
 
-// Known reports whether this version knows the type.
+// Known reports whether this release supports the event type.
 func (t EventType) Known() bool { return int(t) < len(events) && events[t].newData != nil }
 
 func (t EventType) String() string {

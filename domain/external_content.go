@@ -6,24 +6,25 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of the texts of other systems.
+// Limits of external content.
 const (
-	MaxOutsideKey = 200   // bytes of an id that another system gives
-	MaxOutsideURL = 2_000 // bytes of a link
+	MaxOutsideKey = 200   // bytes in an external ID
+	MaxOutsideURL = 2_000 // bytes in a URL
 
-	OutsideExcerpt = 2_000 // bytes of a text that go with its ticket; all of it is with its decision
+	OutsideExcerpt = 2_000 // bytes of text in a ticket; the full text is stored with the decision
 )
 
-// An OutsideText is a text that lives in another system, as people here see it.
+// An OutsideText is external content: an item that another system hosts and submits for moderation.
 type OutsideText struct {
-	Space  string `cbor:"1,keyasint"`           // its slug
-	Key    string `cbor:"2,keyasint"`           // the id that the text has there
-	Title  string `cbor:"3,keyasint,omitempty"` // of most there is none
+	Space  string `cbor:"1,keyasint"`           // the space's slug
+	Key    string `cbor:"2,keyasint"`           // the item's ID in the external system
+	Title  string `cbor:"3,keyasint,omitempty"` // optional
 	Text   string `cbor:"4,keyasint"`
 	Link   string `cbor:"5,keyasint,omitempty"`
-	Writer string `cbor:"6,keyasint"`           // the id that its author has there
-	Name   string `cbor:"7,keyasint,omitempty"` // and what they are called
-	// What it answers, if anything: the id of that, and its beginning for moderators.
+	Writer string `cbor:"6,keyasint"`           // the author's ID in the external system
+	Name   string `cbor:"7,keyasint,omitempty"` // the author's display name
+	// ParentKey is the external ID of the item that this one replies to, if any. ParentText is an excerpt of that item
+	// for moderators.
 	ParentKey  string `cbor:"8,keyasint,omitempty"`
 	ParentText string `cbor:"9,keyasint,omitempty"`
 	// WriterURL is the author's website, from [Format7] on. Rules read it as the last line of the text.
@@ -32,17 +33,17 @@ type OutsideText struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
-// JudgeText asks what the rules say about an outside text. If it is kept, it has a decision that can be looked up, and
-// when a person has to decide, a ticket; the same revision again has its current decision. Otherwise only the
-// author's counts stay.
+// JudgeText runs the rules on external content. If Keep is set, the item is stored with its decision, and gets a ticket
+// if it needs human review. Submitting a stored revision again returns its current decision. Without Keep, the request
+// is a stateless check, which updates the author's counts but does not store the item.
 type JudgeText struct {
 	Text   OutsideText `cbor:"2,keyasint"`
 	Rev    uint32      `cbor:"3,keyasint"`          // from 0 or 1, as the caller counts
-	Since  time.Time   `cbor:"4,keyasint,omitzero"` // when the author's account there was made; zero: it is no new one
+	Since  time.Time   `cbor:"4,keyasint,omitzero"` // when the external account was created; zero: it is not new
 	Locale string      `cbor:"5,keyasint,omitempty"`
 	Keep   bool        `cbor:"6,keyasint,omitempty"`
 	Kind   ItemKind    `cbor:"7,keyasint,omitempty"` // 0: a post if it has a title, else a comment
-	Roles  Roles       `cbor:"8,keyasint,omitempty"` // of the author there
+	Roles  Roles       `cbor:"8,keyasint,omitempty"` // the author's roles in the external system
 	// Signals holds the author's attributes and handle, if the caller passed any.
 	Signals *Signals `cbor:"14,keyasint,omitempty"`
 	// CreatedAt is when the revision was written, from [Format7] on. Zero or a future time means on arrival.
@@ -59,22 +60,22 @@ type JudgeText struct {
 	Chat *ChatEvent `cbor:"460,keyasint,omitempty"`
 }
 
-// KeptText is a text of another system with what counts about it now.
+// KeptText is stored external content with its current decision.
 type KeptText struct {
 	Text     OutsideText `cbor:"1,keyasint"`
 	Decision Decision    `cbor:"2,keyasint"`
 }
 
-// known is how old an account is taken for if nobody says.
+// defaultAccountAge is the assumed age of an external account if the caller provides none.
 const known = 365 * 24 * time.Hour
 
-// Author is under which id the text's author is known here: the same for all their texts in the space.
+// Author returns the external author with their internal ID, which is the same for all their content in the space.
 func (t *OutsideText) Author() Author {
 	h := Hash64([]byte("author"), []byte(t.Space), []byte(t.Writer))
 	return Author{ID: NewID(Slot(h%Slots), time.Time{}, h), Name: t.Name}
 }
 
-// Brief returns the text as tickets have it: its beginning.
+// Brief returns a copy for use in tickets, with Text and ParentText truncated to [OutsideExcerpt] bytes.
 func (t OutsideText) Brief() *OutsideText {
 	t.Text = (&Item{Text: t.Text}).Excerpt(OutsideExcerpt)
 	t.ParentText = (&Item{Text: t.ParentText}).Excerpt(OutsideExcerpt)
@@ -114,7 +115,7 @@ func (t OutsideText) WithContent(item *Item) OutsideText {
 	return t
 }
 
-// Item returns the content as rules see it, if it arrives at a time.
+// Item returns the content as rules see it. at is the time of its arrival.
 func (c *JudgeText) Item(at time.Time) *Item {
 	if !c.CreatedAt.IsZero() && c.CreatedAt.Before(at) {
 		at = c.CreatedAt
@@ -145,8 +146,8 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	return it
 }
 
-// Validate reports every fault of the text, by the names of the API. Any character is valid: the other system has
-// already accepted the text, and needs a verdict about it.
+// Validate reports every invalid field by its name in the API. Any character is valid, because the external system has
+// already accepted the text and needs a verdict about it.
 func (t *OutsideText) Validate() error {
 	var f Fields
 	checkKey(&f, "id", t.Key)
@@ -203,7 +204,7 @@ func checkKey(f *Fields, field, key string) {
 	}
 }
 
-// Comment shows the text as a comment without a thread. What a ticket decided about it is the ticket's to say.
+// Comment converts the content to a comment without a thread, for display. Its status is derived from the ticket.
 func (t *OutsideText) Comment(about *Ticket) Comment {
 	by := t.Author()
 	if !Shows(by.Name) {

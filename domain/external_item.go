@@ -11,9 +11,9 @@ type ExternalItem struct {
 	// Decisions are those about the revision, oldest first. There is at least one, and the last one counts.
 	Decisions  []Decision        `cbor:"2,keyasint"`
 	Locale     string            `cbor:"3,keyasint,omitempty"`
-	Attributes map[string]string `cbor:"4,keyasint,omitempty"`  // of the author
+	Attributes map[string]string `cbor:"4,keyasint,omitempty"`  // the author's attributes
 	Superseded bool              `cbor:"5,keyasint,omitempty"`  // a newer revision is stored
-	Handle     string            `cbor:"60,keyasint,omitempty"` // of the author
+	Handle     string            `cbor:"60,keyasint,omitempty"` // the author's handle
 	// WrittenAt is the revision's own time, as rules saw it.
 	WrittenAt time.Time `cbor:"210,keyasint,omitzero"`
 	// Established is [Signals.Established].

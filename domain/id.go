@@ -6,27 +6,27 @@ import (
 	"time"
 )
 
-// Slots is the number of slots, fixed for ever. Every ID lives in one.
+// Slots is the number of slots, which never changes. Every ID belongs to one slot.
 const Slots = 1024
 
-// A Slot is the unit of placement, 0 … [Slots]-1. A shard owns an equal range of them.
+// A Slot is a partition of the key space, from 0 to [Slots]-1. Each shard owns an equal range of slots.
 type Slot uint16
 
-// Shard returns the shard of n that owns the slot. n must be a power of two, at most [Slots].
+// Shard returns which of n shards owns the slot. n must be a power of two, at most [Slots].
 func (s Slot) Shard(n int) int { return int(s) * n / Slots }
 
-// An ID names one item. Its first two bytes are its [Slot] (so that any node can route it), the next six the
-// milliseconds since 1970 of its creation, the last eight are random or, for items that must meet themselves when
-// they are created again, a hash. IDs sort by slot, then by time. The zero ID means "none".
+// An ID identifies an item. The first two bytes hold its [Slot], so that any node can route it. The next six hold its
+// creation time in Unix milliseconds. The last eight are random, or a hash if a repeated creation must find the same
+// item. IDs sort by slot, then by time. The zero ID means "none".
 type ID [16]byte
 
 // IDLen is the length of an ID's text form.
 const IDLen = 26
 
-// idText is base32 in Crockford's alphabet: no padding, no letters that look like digits, and it sorts as the bytes do.
+// idEncoding is Crockford's base32 without padding. It avoids letters that look like digits, and preserves sort order.
 var idText = base32.NewEncoding("0123456789abcdefghjkmnpqrstvwxyz").WithPadding(base32.NoPadding)
 
-// NewID builds the ID of an item that lives in slot, was created at the given time and carries the given entropy.
+// NewID builds an ID from a slot, a creation time and entropy.
 func NewID(slot Slot, at time.Time, entropy uint64) ID {
 	var id ID
 	ms := uint64(max(at.UnixMilli(), 0))
@@ -35,7 +35,7 @@ func NewID(slot Slot, at time.Time, entropy uint64) ID {
 	return id
 }
 
-// Slot returns the slot in which the item lives.
+// Slot returns the slot that the ID belongs to.
 func (id ID) Slot() Slot { return Slot(binary.BigEndian.Uint16(id[:])) }
 
 // Time returns the creation time in the ID, to the millisecond.
@@ -43,16 +43,16 @@ func (id ID) Time() time.Time {
 	return time.UnixMilli(int64(binary.BigEndian.Uint64(id[:8]) & (1<<48 - 1))).UTC()
 }
 
-// IsZero reports whether id is the zero ID, which names nothing.
+// IsZero reports whether id is the zero ID.
 func (id ID) IsZero() bool { return id == ID{} }
 
-// String returns the text form: 26 lower-case characters.
+// String returns the text form, which has 26 lowercase characters.
 func (id ID) String() string { return string(id.Append(make([]byte, 0, IDLen))) }
 
 // Append appends the text form to b.
 func (id ID) Append(b []byte) []byte { return idText.AppendEncode(b, id[:]) }
 
-// MarshalText returns the text form, the empty text for the zero ID.
+// MarshalText returns the text form, which is empty for the zero ID.
 func (id ID) MarshalText() ([]byte, error) {
 	if id.IsZero() {
 		return []byte{}, nil
@@ -60,7 +60,7 @@ func (id ID) MarshalText() ([]byte, error) {
 	return id.Append(nil), nil
 }
 
-// UnmarshalText accepts what [ParseID] accepts, and the empty text as the zero ID.
+// UnmarshalText is like [ParseID], but also accepts empty text as the zero ID.
 func (id *ID) UnmarshalText(text []byte) error {
 	if len(text) == 0 {
 		*id = ID{}
@@ -73,8 +73,8 @@ func (id *ID) UnmarshalText(text []byte) error {
 	return err
 }
 
-// ParseID reads the text form. Only the canonical text of an ID with a valid slot is accepted, so that one item has
-// one name; anything else is Invalid, the zero ID's too: it names nothing.
+// ParseID parses the text form of an ID. It accepts only the canonical encoding, so that each ID has one spelling. It
+// returns an Invalid error for any other text, for a slot that is out of range, and for the zero ID.
 func ParseID(text string) (ID, error) {
 	var id ID
 	if len(text) != IDLen {
@@ -95,8 +95,8 @@ func ParseID(text string) (ID, error) {
 // SlotOf hashes any bytes to a slot with FNV-1a (64 bit, folded). The mapping is part of the storage format.
 func SlotOf(parts ...[]byte) Slot { return Slot(Hash64(parts...) % Slots) }
 
-// Hash64 is FNV-1a over the parts, each preceded by its length, followed by a 64-bit finalizer (Murmur3's) that spreads
-// the low bits. It is part of the storage format and not for secrets.
+// Hash64 computes FNV-1a over the length-prefixed parts, and applies Murmur3's 64-bit finalizer to mix the low bits. It
+// is part of the storage format, and is not a cryptographic hash.
 func Hash64(parts ...[]byte) uint64 {
 	const offset, prime = 14695981039346656037, 1099511628211
 	h := uint64(offset)

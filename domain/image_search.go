@@ -83,6 +83,6 @@ type ImageCopies struct {
 	Image    Image
 	Exact    bool
 	Distance int
-	Items    uint64 // that a removal would change
+	Items    uint64 // the number of items that a removal would change
 	Example  InvestigationMatch
 }

@@ -52,7 +52,7 @@ type ImageDecoder interface {
 type ImageUse struct {
 	Kind    ItemKind `cbor:"1,keyasint,omitempty"` // KindPost, KindComment or KindText
 	Subject ID       `cbor:"2,keyasint,omitzero"`
-	Post    ID       `cbor:"3,keyasint,omitzero"`  // of a comment
+	Post    ID       `cbor:"3,keyasint,omitzero"`  // a comment's post
 	Profile bool     `cbor:"4,keyasint,omitempty"` // the owner's profile picture; the other fields are zero
 }
 

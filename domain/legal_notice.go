@@ -80,7 +80,7 @@ type LegalNotice struct {
 
 	Outcome   LegalOutcome `cbor:"14,keyasint,omitempty"`
 	DecidedAt time.Time    `cbor:"15,keyasint,omitzero"`  // when its ticket closed
-	Policy    PolicyRef    `cbor:"16,keyasint,omitzero"`  // that the removal cites
+	Policy    PolicyRef    `cbor:"16,keyasint,omitzero"`  // the policy that the removal cites
 	Indirect  bool         `cbor:"17,keyasint,omitempty"` // the outcome follows from an action outside its ticket
 
 	// ObjectedAt is when the sender asked for a second review of FirstOutcome.

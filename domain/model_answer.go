@@ -53,7 +53,7 @@ type ModelAnswer struct {
 	// neither rules nor authors see it.
 	Rationale string `cbor:"8,keyasint,omitempty" json:"rationale,omitempty"`
 	Failure   string `cbor:"9,keyasint,omitempty" json:"failure,omitempty"`
-	Millis    uint32 `cbor:"10,keyasint,omitempty" json:"millis,omitzero"` // that the call took
+	Millis    uint32 `cbor:"10,keyasint,omitempty" json:"millis,omitzero"` // the call's duration
 	// Refused marks an unknown verdict about a text that the endpoint declined to process. It is stored from [Format7]
 	// on.
 	Refused bool `cbor:"11,keyasint,omitempty" json:"refused,omitzero"`

@@ -8,14 +8,14 @@ import (
 	"time"
 )
 
-// ItemKind is what a rule judges.
+// ItemKind is the type of item that a decision or a ticket refers to.
 type ItemKind uint8
 
 const (
 	KindPost ItemKind = iota + 1
 	KindComment
 	KindTicket
-	KindText   // a text of another system, see [OutsideText]
+	KindText   // external content; see [OutsideText]
 	KindBio    // only as the Item of a held ticket; see [BioReview]
 	KindSignUp // likewise; see [SignUpReview]
 )
@@ -32,13 +32,14 @@ func (k ItemKind) String() string {
 // OfAccount reports whether a ticket about such an item is about an account, and therefore has no subject.
 func (k ItemKind) OfAccount() bool { return k == KindBio || k == KindSignUp }
 
-// Judged reports whether rules judge items of the kind. They do not judge tickets, which go to people and are published nowhere.
+// Judged reports whether the kind is post or comment, the two kinds that rules evaluate. Rules do not run on tickets,
+// which are never published.
 func (k ItemKind) Judged() bool { return k == KindPost || k == KindComment }
 
 // MarshalText returns the kind's name.
 func (k ItemKind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// UnmarshalText reads a kind's name; anything else is Invalid.
+// UnmarshalText parses a kind name. It returns an Invalid error for an unknown name.
 func (k *ItemKind) UnmarshalText(text []byte) error {
 	for i, n := range itemKindNames {
 		if i > 0 && n == string(text) {
@@ -49,15 +50,15 @@ func (k *ItemKind) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown kind %q. Valid kinds are post, comment, ticket and text.", text)
 }
 
-// Action is what a rule wants to happen to an item, mildest first.
+// Action is a rule's verdict about an item. The values are ordered from mildest to strictest.
 type Action uint8
 
 const (
-	ActionNone   Action = iota // nothing to say against it
-	ActionAllow                // explicitly fine
-	ActionFlag                 // published, but labelled
-	ActionHold                 // a human decides
-	ActionReject               // not published
+	ActionNone   Action = iota // no objection
+	ActionAllow                // explicitly allow the item
+	ActionFlag                 // publish the item, but label it
+	ActionHold                 // hold the item for human review
+	ActionReject               // do not publish the item
 )
 
 var actionNames = [...]string{"none", "allow", "flag", "hold", "reject"}
@@ -83,7 +84,7 @@ func (a Action) Status() Status {
 // MarshalText returns the action's name.
 func (a Action) MarshalText() ([]byte, error) { return []byte(a.String()), nil }
 
-// UnmarshalText reads an action's name; anything else is Invalid.
+// UnmarshalText parses an action name. It returns an Invalid error for an unknown name.
 func (a *Action) UnmarshalText(text []byte) error {
 	for i, n := range actionNames {
 		if n == string(text) {
@@ -94,7 +95,7 @@ func (a *Action) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown action %q. Valid actions are %s.", text, strings.Join(actionNames[:], ", "))
 }
 
-// Counts is how often an author's items ended in each way, and how often they were reported.
+// Counts holds the numbers of an author's approved, rejected and held items, and of reports about their items.
 type Counts struct {
 	Approved uint32 `cbor:"1,keyasint,omitempty" json:"approved"`
 	Rejected uint32 `cbor:"2,keyasint,omitempty" json:"rejected"`
@@ -112,12 +113,12 @@ type Item struct {
 	Title     string    `cbor:"6,keyasint,omitempty"`
 	Text      string    `cbor:"7,keyasint"`
 	Author    Author    `cbor:"8,keyasint"`
-	AuthorAge int64     `cbor:"9,keyasint,omitempty"` // ms between the account's creation and At
+	AuthorAge int64     `cbor:"9,keyasint,omitempty"` // the account's age at At, in milliseconds
 	Counts    Counts    `cbor:"10,keyasint"`
-	At        time.Time `cbor:"11,keyasint"` // the revision's own time: rules know no other
+	At        time.Time `cbor:"11,keyasint"` // the revision's time, which is the only clock that rules have
 	Locale    string    `cbor:"12,keyasint,omitempty"`
-	Roles     Roles     `cbor:"13,keyasint,omitempty"` // of whoever wrote the revision, at that time
-	Space     string    `cbor:"14,keyasint,omitempty"` // says which rules judge it, and with which memory
+	Roles     Roles     `cbor:"13,keyasint,omitempty"` // the roles that the revision's writer had at the time
+	Space     string    `cbor:"14,keyasint,omitempty"` // selects the rules and their state
 	// FromZero marks external content whose first revision is 0.
 	FromZero bool `cbor:"19,keyasint,omitempty"`
 	// Signals is nil if none were gathered.
@@ -149,7 +150,7 @@ func (it *Item) RuleRevision() uint64 {
 // FullScore is the highest score of an outcome and of a label.
 const FullScore = 10_000
 
-// RuleOutcome is what one rule answered about one revision, or how it failed to.
+// RuleOutcome is one rule's verdict about one revision, or its failure.
 type RuleOutcome struct {
 	Rule    string   `cbor:"1,keyasint,omitempty" json:"rule"`
 	Version string   `cbor:"2,keyasint,omitempty" json:"version,omitempty"`
@@ -160,23 +161,28 @@ type RuleOutcome struct {
 	Severe  uint8    `cbor:"7,keyasint,omitempty" json:"severity"`
 	Code    uint32   `cbor:"8,keyasint,omitempty" json:"code,omitempty"`
 	Labels  []string `cbor:"9,keyasint,omitempty" json:"labels,omitempty"`
-	Detail  string   `cbor:"10,keyasint,omitempty" json:"detail,omitempty"`  // one sentence for the author
-	Failure string   `cbor:"11,keyasint,omitempty" json:"failure,omitempty"` // trap, deadline, bad output…: Action is then the rule's failure policy
+	Detail  string   `cbor:"10,keyasint,omitempty" json:"detail,omitempty"` // one sentence for the author
+	// Failure is the cause of a failure, such as a trap, a deadline or bad output. Action then comes from the rule's
+	// failure policy.
+	Failure string `cbor:"11,keyasint,omitempty" json:"failure,omitempty"`
 
-	Config Digest `cbor:"12,keyasint,omitzero" json:"config,omitzero"`  // of the configuration's bytes
-	Fuel   uint64 `cbor:"13,keyasint,omitempty" json:"fuel,omitzero"`   // units that the verdict took; the same on every machine
-	Micros uint32 `cbor:"14,keyasint,omitempty" json:"micros,omitzero"` // wall time of the call on the node that judged
-	Canary bool   `cbor:"15,keyasint,omitempty" json:"canary,omitzero"` // the version is the rule's canary
-	Meter  uint8  `cbor:"16,keyasint,omitempty" json:"meter,omitzero"`  // the meter's version by which Fuel was counted; 0: not metered
-	// FellBack is why the version that should have judged did not; Version is then the last good one, which judged the same
-	// item, or failed as well.
+	Config Digest `cbor:"12,keyasint,omitzero" json:"config,omitzero"` // the digest of the configuration
+	// Fuel is the fuel used, which is the same on every machine.
+	Fuel   uint64 `cbor:"13,keyasint,omitempty" json:"fuel,omitzero"`
+	Micros uint32 `cbor:"14,keyasint,omitempty" json:"micros,omitzero"` // the call's wall time on the evaluating node
+	Canary bool   `cbor:"15,keyasint,omitempty" json:"canary,omitzero"` // set if the version is the rule's canary
+	// Meter is the version of the fuel meter, or 0 if the call was not metered.
+	Meter uint8 `cbor:"16,keyasint,omitempty" json:"meter,omitzero"`
+	// FellBack is the reason why the intended version gave no verdict. Version is then the last good version, which
+	// evaluated the item instead and may also have failed.
 	FellBack string `cbor:"17,keyasint,omitempty" json:"fellBack,omitzero"`
-	// Limits are those that the rule's operator had set, nil if none. They may have changed since; what else bounds a rule follows from its module
-	// and the server's program.
+	// Limits are the limits that the operator had set for the rule at the time, or nil. The rule's other limits follow
+	// from its module and the server's release.
 	Limits *RuleLimits `cbor:"18,keyasint,omitempty" json:"limits,omitzero"`
-	// LabelScores say how sure the rule was of each label, 0…10000; nil if it was sure of them all.
+	// LabelScores holds the confidence of each label, from 0 to [FullScore]. If it is nil, every label has the full
+	// score.
 	LabelScores []uint16 `cbor:"19,keyasint,omitempty" json:"labelScores,omitempty"`
-	// Words is the version of folding texts and finding words in them that the rule was served by; 0 is the first.
+	// Words is the version of text folding and word matching that the host used. Zero means the first version.
 	Words uint8 `cbor:"20,keyasint,omitempty" json:"words,omitzero"`
 	// Review asks for a moderator's review even if the content is published.
 	Review bool `cbor:"21,keyasint,omitempty" json:"review,omitzero"`
@@ -190,7 +196,7 @@ type RuleOutcome struct {
 	Downgraded bool `cbor:"30,keyasint,omitempty" json:"downgraded,omitzero"`
 }
 
-// FailedQuarantined is the failure of a rule of which no version may judge: it was not asked.
+// FailedQuarantined is the failure of a rule that did not run because a quarantine left it no usable version.
 const FailedQuarantined = "quarantined"
 
 // Failures of a space's rule that did not run. They are stored and compared as codes, so they must not be reworded.
@@ -210,10 +216,10 @@ func (o *RuleOutcome) Effect() Action {
 	return o.Action
 }
 
-// Catches reports whether the rule keeps the item from being published at once.
+// Catches reports whether the outcome holds or rejects the item.
 func (o *RuleOutcome) Catches() bool { return o.Effect() >= ActionHold }
 
-// Sure returns the labels of which the rule was sure enough, 70 per cent, for people to see them.
+// Sure returns the labels with a confidence of at least 70%, which is the threshold for displaying them.
 func (o *RuleOutcome) Sure() (labels []string) {
 	if len(o.LabelScores) != len(o.Labels) {
 		return o.Labels
@@ -226,8 +232,9 @@ func (o *RuleOutcome) Sure() (labels []string) {
 	return labels
 }
 
-// Decision is what moderation concluded about one revision. A rule set makes exactly one for every revision; humans may
-// make more, and take theirs back. The last one counts.
+// Decision is the outcome that the moderation service records for one revision. The rules make one initial decision per
+// revision. Moderators can add further decisions and undo their own, and the rules can re-evaluate (see
+// [Decision.Late]). The latest decision applies.
 type Decision struct {
 	ID         ID            `cbor:"1,keyasint" json:"id"`
 	Kind       ItemKind      `cbor:"2,keyasint" json:"kind"`
@@ -238,16 +245,19 @@ type Decision struct {
 	Reason     string        `cbor:"7,keyasint,omitempty" json:"reason,omitempty"`
 	Generation uint64        `cbor:"8,keyasint,omitempty" json:"generation"`
 	Rules      []RuleOutcome `cbor:"9,keyasint,omitempty" json:"rules,omitempty"`
-	By         ID            `cbor:"10,keyasint,omitzero" json:"by,omitzero"`     // the human, if one decided
-	Ticket     ID            `cbor:"11,keyasint,omitzero" json:"ticket,omitzero"` // by which they did, or took it back; ID if Late
-	At         time.Time     `cbor:"12,keyasint" json:"at"`
-	Post       ID            `cbor:"13,keyasint,omitzero" json:"postId,omitzero"` // of a comment that was held or rejected: people will look for it
-	// Told is when moderation told of what a person had decided or taken back, by its own clock, which never goes back: one that is delivered again
-	// after a newer one is known by it. Zero for rules, and from programs before it.
+	By         ID            `cbor:"10,keyasint,omitzero" json:"by,omitzero"` // the responsible user, if any
+	// Ticket is the ticket in which a moderator made or undid the decision. It equals ID for a re-evaluation.
+	Ticket ID        `cbor:"11,keyasint,omitzero" json:"ticket,omitzero"`
+	At     time.Time `cbor:"12,keyasint" json:"at"`
+	// Post is the post of a held or rejected comment, so that pages can link to the comment.
+	Post ID `cbor:"13,keyasint,omitzero" json:"postId,omitzero"`
+	// Told is when the moderation service emitted a human decision or its undo, by the service's monotonic clock.
+	// Consumers use it to ignore an old decision that is redelivered after a newer one. It is zero for the rules'
+	// initial decision, and in data from older releases.
 	Told time.Time `cbor:"14,keyasint,omitzero" json:"-"`
 	// Editor is the moderator who wrote the revision, if that was not the author.
 	Editor *Author `cbor:"15,keyasint,omitempty" json:"editor,omitzero"`
-	Space  string  `cbor:"16,keyasint,omitempty" json:"space,omitempty"` // of the item
+	Space  string  `cbor:"16,keyasint,omitempty" json:"space,omitempty"` // the item's space
 	// Recall is the recall that made this decision.
 	Recall ID `cbor:"22,keyasint,omitzero" json:"recall,omitzero"`
 	// Sanction is the mute or ban that rejected the revision in place of the rules or, if By is set, the ban that
@@ -273,7 +283,7 @@ type Decision struct {
 	Caller bool `cbor:"211,keyasint,omitempty" json:"caller,omitzero"`
 	// StoredCode exists from [Format8] on. Use [Decision.ReasonCode] and [Decision.SetReason].
 	StoredCode ReasonCode `cbor:"240,keyasint,omitempty" json:"-"`
-	// What Author and By are called, in answers of the API. Nothing stores it.
+	// AuthorName and ByName are the display names of Author and By. They are set in API responses, and never stored.
 	AuthorName string `cbor:"-" json:"authorName,omitempty"`
 	ByName     string `cbor:"-" json:"byName,omitempty"`
 }
@@ -309,9 +319,9 @@ func (d *Decision) Deciding() (strictest *RuleOutcome) {
 // with an external model's answer.
 func (d *Decision) Late() bool { return !d.ID.IsZero() && d.Ticket == d.ID }
 
-// TakenDown returns the last decision by which a person has taken something away from an item before a revision, and
-// that still stands; nil if there is none. A rejection stands until a person approves the very text; the edit of a
-// moderator until one approves a later text. all are the item's decisions, by revision and the oldest first.
+// TakenDown returns the latest human rejection or moderator's edit that is still in effect among the revisions below
+// before, or nil. A rejection stays in effect until a moderator approves the same revision, and an edit until a
+// moderator approves a later one. all must hold the item's decisions, sorted by revision and then oldest first.
 func TakenDown(all []Decision, before uint32) *Decision {
 	var stand []*Decision
 	for i := range all {
@@ -340,11 +350,11 @@ func TakenDown(all []Decision, before uint32) *Decision {
 
 func (d *Decision) toldBefore(newer time.Time) bool { return !d.Told.IsZero() && d.Told.Before(newer) }
 
-// DecisionFilter selects decisions. Zero fields select all.
+// DecisionFilter selects decisions. Zero fields match everything.
 type DecisionFilter struct {
 	Status Status
-	Rule   string    // that held or rejected the item
-	Before time.Time // of the first page; others begin where the one before ends
+	Rule   string    // a rule that held or rejected the item
+	Before time.Time // the upper time bound of the first page; later pages continue from the cursor
 	Space  string
 }
 
@@ -354,28 +364,29 @@ type DecisionPage struct {
 	Next      string
 }
 
-// ModerationService owns decisions. They live in the slot of the author of the item judged.
+// ModerationService owns decisions. Each decision is stored in the slot of the item's author.
 type ModerationService interface {
 	RecallService
 	// Decisions returns all decisions about an item of an author, oldest first.
 	Decisions(ctx context.Context, author, subject ID) ([]Decision, error)
-	// DecisionLog lists the decisions about all items, newest first. Where few pass the filter a page may have less than its limit, or nothing,
-	// and a next one all the same.
+	// DecisionLog lists the decisions about all items, newest first. With a selective filter, a page may be short or
+	// empty even though more pages follow.
 	DecisionLog(ctx context.Context, f DecisionFilter, p Page) (DecisionPage, error)
-	// Record returns what is known of an author, with the last decision about each of the author's subjects (100 at most).
+	// Record returns an author's counts across all spaces, and the latest decision about each of up to 100 subjects.
 	Record(ctx context.Context, author ID, subjects []ID) (AuthorRecord, error)
-	// RecordIn is Record with the counts of one space other than the first; Record has those of all together.
+	// RecordIn is like Record, but returns the counts of one space other than the default space.
 	RecordIn(ctx context.Context, space string, author ID, subjects []ID) (AuthorRecord, error)
-	// Replay recomputes an automatic decision from its evidence. One that is not there is NotFound; one whose evidence
-	// is gone, as it goes with its item, comes back with a note that says so.
+	// Replay recomputes an automatic decision from its evidence. It returns NotFound for an unknown decision. If the
+	// evidence was deleted with the item, the result has a Note that says so.
 	Replay(ctx context.Context, id ID) (Replay, error)
-	// Seen returns the revision that an automatic decision is about, as the rules saw it. It is NotFound once the item is deleted.
+	// Seen returns the item as the rules saw it for an automatic decision. It returns NotFound once the item is
+	// deleted.
 	Seen(ctx context.Context, id ID) (Item, error)
-	// Stats sums what the versions of a rule have answered, over all shards.
+	// Stats returns the statistics of a rule's versions, summed over all shards.
 	Stats(ctx context.Context, rule string) ([]VersionStats, error)
-	// Judge asks the rules about texts of another system, those of one author in order, and returns a verdict for each.
-	// After an error some may have been judged.
+	// Judge runs the rules on external content, and returns a verdict for each item. Items by the same author are
+	// evaluated in order. After an error, some items may already have been evaluated.
 	Judge(ctx context.Context, m Meta, texts []JudgeText) ([]Verdict, error)
-	// Kept returns the text of another system that a decision is about; NotFound if it is about none.
+	// Kept returns the stored external content that a decision refers to, or NotFound.
 	Kept(ctx context.Context, decision ID) (KeptText, error)
 }

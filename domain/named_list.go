@@ -12,7 +12,7 @@ const (
 const (
 	MaxNamedLists        = 100     // for the server, and for each space
 	MaxNamedList         = 4 << 20 // bytes
-	MaxNamedListVersions = 50      // that are listed; a version that a rule has used stays stored for replay
+	MaxNamedListVersions = 50      // listed versions; a version that a rule has used stays stored for replay
 	MaxListDescription   = 200     // characters
 )
 

@@ -5,23 +5,23 @@ import (
 	"time"
 )
 
-// MaxNotices is how many notices of a user are kept, and NoticeAge for how long they are shown.
+// MaxNotices is the number of notifications that are kept per user, and NoticeAge is how long they are shown.
 const (
 	MaxNotices = 500
 	NoticeAge  = 90 * 24 * time.Hour
 )
 
-// NoticeKind is what a notice tells its user.
+// NoticeKind is the reason for a user's notification.
 type NoticeKind uint8
 
 const (
-	NoticeHeld     NoticeKind = iota + 1 // an item of theirs waits for a human
-	NoticeRejected                       // an item of theirs was rejected
-	NoticeApproved                       // an item of theirs was approved after it had been held or rejected
-	NoticeReply                          // somebody answered a post or comment of theirs
-	NoticeAnswered                       // a moderator answered their ticket
-	NoticeDecided                        // a ticket of theirs was closed
-	NoticeEdited                         // a moderator has changed an item of theirs
+	NoticeHeld     NoticeKind = iota + 1 // their item is held for review
+	NoticeRejected                       // their item was rejected
+	NoticeApproved                       // their held or rejected item was approved
+	NoticeReply                          // their post or comment has a reply
+	NoticeAnswered                       // a moderator replied to their ticket
+	NoticeDecided                        // their ticket was closed
+	NoticeEdited                         // a moderator edited their item
 	NoticeMention                        // a post or comment mentions them
 	NoticeThread                         // a thread that they follow has new comments
 	NoticeSanction                       // they were sanctioned, or the sanction was lifted
@@ -52,13 +52,13 @@ func (k NoticeKind) FromOthers() bool {
 // MarshalText returns the kind's name.
 func (k NoticeKind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// Notice tells a user what happened to something of theirs. Notices are a view of posts, comments and tickets as they are now: an item has
-// at most one, with its latest outcome, and one that is deleted or waits again has none.
+// Notice is a notification for a user. Notifications are derived from the current state of posts, comments and tickets.
+// An item has at most one, for its latest outcome. A deleted or pending item has none.
 type Notice struct {
 	Kind    NoticeKind
 	At      time.Time // to the millisecond
-	Post    *Post     // the post that it is about
-	Comment *Comment  // the comment that it is about; for a reply: the reply, as everybody sees it
+	Post    *Post     // the subject, if it is a post
+	Comment *Comment  // the subject, if it is a comment; for NoticeReply, the public view of the reply
 	Ticket  *Ticket
 	Read    bool
 	Title   string // of the thread, for a merge or another user's comment; empty unless the post is published
@@ -77,10 +77,10 @@ type Notice struct {
 	Likes int
 }
 
-// NoticePage is a page of notices, newest first.
+// NoticePage is a page of notifications, newest first.
 type NoticePage struct {
 	Notices []Notice
-	Unread  int // of all that are kept
+	Unread  int // the unread count across all pages
 	Next    string
 }
 
@@ -98,7 +98,7 @@ func ReviewedSpaces(ctx context.Context) []string {
 	return slugs
 }
 
-// ReadNotices marks a user's notices up to a time as read. The mark never moves back.
+// ReadNotices marks a user's notifications up to UpTo as read. The read marker never moves backward.
 type ReadNotices struct {
 	Meta `cbor:"1,keyasint"`
 	User ID        `cbor:"2,keyasint"`

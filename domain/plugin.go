@@ -9,20 +9,21 @@ import (
 	"time"
 )
 
-// Bounds of the plugin registry.
+// Limits of the plugin registry.
 const (
-	MaxModule     = 16 << 20  // bytes of one uploaded module, however a server is set
-	UsualModule   = 4 << 20   // what a server takes that is not set otherwise
+	MaxModule     = 16 << 20  // the hard limit for an uploaded module, in bytes
+	UsualModule   = 4 << 20   // the default limit for an uploaded module, in bytes
 	MaxRuleConfig = 256 << 10 // bytes of one rule's JSON config
 	MaxRules      = 32        // rules in a rule set
 )
 
 var pluginName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,39}$`)
 
-// ValidPluginName reports whether a plugin, and the rule that judges by it, may have a name.
+// ValidPluginName reports whether name is valid for a plugin and its rule: 1 to 40 characters from a-z, 0-9 and -,
+// starting with a letter.
 func ValidPluginName(name string) bool { return pluginName.MatchString(name) }
 
-// CheckPluginName says what a name is, as Invalid, if a plugin may not have this one.
+// CheckPluginName returns an Invalid error unless name satisfies [ValidPluginName].
 func CheckPluginName(name string) error {
 	if !ValidPluginName(name) {
 		return InvalidField("name",
@@ -31,7 +32,7 @@ func CheckPluginName(name string) error {
 	return nil
 }
 
-// A Digest is the sha256 of an uploaded module's bytes and names the plugin version.
+// A Digest is a SHA-256 hash. The digest of an uploaded module identifies the plugin version.
 type Digest [sha256.Size]byte
 
 // DigestOf returns the digest of a module.
@@ -39,13 +40,13 @@ func DigestOf(module []byte) Digest { return sha256.Sum256(module) }
 
 func (d Digest) String() string { return "sha256:" + hex.EncodeToString(d[:]) }
 
-// IsZero reports whether the digest names nothing.
+// IsZero reports whether the digest is unset.
 func (d Digest) IsZero() bool { return d == Digest{} }
 
 // MarshalText returns "sha256:" and 64 hexadecimal digits.
 func (d Digest) MarshalText() ([]byte, error) { return []byte(d.String()), nil }
 
-// UnmarshalText reads what MarshalText writes; anything else is Invalid.
+// UnmarshalText parses the output of [Digest.MarshalText]. It returns an Invalid error for any other text.
 func (d *Digest) UnmarshalText(text []byte) error {
 	var raw Digest
 	if len(text) != 7+2*len(raw) || string(text[:7]) != "sha256:" {
@@ -60,34 +61,41 @@ func (d *Digest) UnmarshalText(text []byte) error {
 
 // PluginVersion is an uploaded module.
 type PluginVersion struct {
-	Name       string        `cbor:"1,keyasint" json:"name"`
-	Version    string        `cbor:"2,keyasint" json:"version"` // "v1", "v2"… in the order of upload
-	Digest     Digest        `cbor:"3,keyasint" json:"digest"`
-	Size       int           `cbor:"4,keyasint" json:"size"`
-	State      VersionState  `cbor:"5,keyasint" json:"state"`
-	Builtin    bool          `cbor:"6,keyasint,omitempty" json:"builtin,omitempty"`
-	UploadedBy ID            `cbor:"7,keyasint,omitzero" json:"uploadedBy,omitzero"`
-	UploadedAt time.Time     `cbor:"8,keyasint" json:"uploadedAt"`
-	Reason     string        `cbor:"9,keyasint,omitempty" json:"reason,omitzero"`        // why it is rejected or quarantined, or what it waits for
-	Until      time.Time     `cbor:"10,keyasint,omitzero" json:"until,omitzero"`         // of a quarantine
-	Trips      uint32        `cbor:"11,keyasint,omitempty" json:"trips,omitzero"`        // quarantines so far; each doubles the next
-	Manifest   Manifest      `cbor:"12,keyasint,omitzero" json:"manifest,omitzero"`      // as the module carries it
-	Signatures []Signature   `cbor:"13,keyasint,omitempty" json:"signatures,omitzero"`   // those that a known key verifies
-	ChangedAt  time.Time     `cbor:"14,keyasint,omitzero" json:"changedAt,omitzero"`     // of State
-	Golden     []GoldenFault `cbor:"15,keyasint,omitempty" json:"goldenFaults,omitzero"` // of the last probe; empty: all passed
-	Generation uint64        `cbor:"16,keyasint,omitempty" json:"generation,omitzero"`   // of the rule set that State came with
+	Name       string       `cbor:"1,keyasint" json:"name"`
+	Version    string       `cbor:"2,keyasint" json:"version"` // "v1", "v2"… in the order of upload
+	Digest     Digest       `cbor:"3,keyasint" json:"digest"`
+	Size       int          `cbor:"4,keyasint" json:"size"`
+	State      VersionState `cbor:"5,keyasint" json:"state"`
+	Builtin    bool         `cbor:"6,keyasint,omitempty" json:"builtin,omitempty"`
+	UploadedBy ID           `cbor:"7,keyasint,omitzero" json:"uploadedBy,omitzero"`
+	UploadedAt time.Time    `cbor:"8,keyasint" json:"uploadedAt"`
+	// Reason explains why the version is rejected, quarantined or waiting.
+	Reason string    `cbor:"9,keyasint,omitempty" json:"reason,omitzero"`
+	Until  time.Time `cbor:"10,keyasint,omitzero" json:"until,omitzero"` // the end of a quarantine
+	// Trips counts the quarantines so far. Each lasts twice as long as the previous one.
+	Trips    uint32   `cbor:"11,keyasint,omitempty" json:"trips,omitzero"`
+	Manifest Manifest `cbor:"12,keyasint,omitzero" json:"manifest,omitzero"` // the manifest embedded in the module
+	// Signatures holds the signatures that were verified with a trusted key.
+	Signatures []Signature `cbor:"13,keyasint,omitempty" json:"signatures,omitzero"`
+	ChangedAt  time.Time   `cbor:"14,keyasint,omitzero" json:"changedAt,omitzero"` // the time when State last changed
+	// Golden lists the golden tests that failed in the last probe.
+	Golden []GoldenFault `cbor:"15,keyasint,omitempty" json:"goldenFaults,omitzero"`
+	// Generation is the rule set generation in which State last changed.
+	Generation uint64 `cbor:"16,keyasint,omitempty" json:"generation,omitzero"`
 
-	// Gaps are the limits of which the manifest asks for more than a rule gets whose operator sets none. They are the answering server's, and not stored.
+	// Gaps lists the limits for which the manifest requests more than a rule gets by default. The responding server
+	// computes them, and they are not stored.
 	Gaps []LimitGap `cbor:"-" json:"limitGaps,omitzero"`
 }
 
-// A Preset is a configuration that a version takes for which nobody has given one.
+// A Preset is a configuration to use for a plugin version when the caller provides none.
 type Preset struct {
 	Config json.RawMessage
-	From   string // which one it is, for people
+	From   string // describes the configuration's source, for display
 }
 
-// UploadPlugin asks to register a module under a name, which is the operator's: the manifest's may be another, and signatures are over this one.
+// UploadPlugin registers a module. The operator chooses Name, which may differ from the name in the manifest.
+// Signatures cover Name.
 type UploadPlugin struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
@@ -96,7 +104,8 @@ type UploadPlugin struct {
 	Builtin bool      `cbor:"5,keyasint,omitempty"`
 }
 
-// SignVersion attaches a detached signature to a version. One that no known key verifies is Invalid.
+// SignVersion attaches a detached signature to a version. It fails with Invalid unless a trusted key verifies the
+// signature.
 type SignVersion struct {
 	Meta      `cbor:"1,keyasint"`
 	By        Principal `cbor:"2,keyasint"`
@@ -105,17 +114,17 @@ type SignVersion struct {
 	Signature Signature `cbor:"5,keyasint"`
 }
 
-// ResumeVersion ends a version's quarantine before its time.
+// ResumeVersion ends a version's quarantine early.
 type ResumeVersion struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal `cbor:"2,keyasint"`
 	Name   string    `cbor:"3,keyasint"`
 	Digest Digest    `cbor:"4,keyasint"`
-	Why    string    `cbor:"5,keyasint,omitempty"` // for the record; up to 500 bytes
+	Why    string    `cbor:"5,keyasint,omitempty"` // the reason for the history, up to 500 bytes
 }
 
-// SetSigner adds a public key whose signatures count, or removes it; removing one takes its signatures away, and versions that have no
-// other one are given up by every rule that asks for signatures, as if they failed too often, and until they are signed.
+// SetSigner adds or removes a trusted public key. Removing a key also removes its signatures. If that leaves a version
+// unsigned, rules that require signatures stop using it, as if it had failed too often, until it is signed again.
 type SetSigner struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal `cbor:"2,keyasint"`
@@ -123,46 +132,54 @@ type SetSigner struct {
 	Remove bool      `cbor:"4,keyasint,omitempty"`
 }
 
-// PluginService is the operators' side of the rules: the registry of modules and the rule set.
+// PluginService lets operators manage the plugin registry and the rule set.
 type PluginService interface {
-	// Upload keeps a module and takes it through admission, compilation and its golden tests; each step is committed. Bytes
-	// that fail the static checks are Invalid, and nothing is kept of them. The version comes back as probed, or as rejected
-	// with the reason. The same bytes again return the version that is there, with existed set; if a crash or a stop had
-	// interrupted its way, it is taken up, and if it was rejected, it is tried anew. On a server that takes only signed versions
-	// it stays admitted, with a reason, until it is signed: nothing of it is compiled or run before.
+	// Upload stores a module and takes it through admission, compilation and its golden tests, committing each step. It
+	// returns the version as probed, or as rejected with a reason. If the module fails the static checks, Upload
+	// returns Invalid and stores nothing.
+	//
+	// Uploading the same bytes again returns the existing version and sets existed. This resumes processing that a
+	// crash or shutdown interrupted, and retries a rejected version.
+	//
+	// On a server that requires signatures, an unsigned version stays admitted, with a reason. It is neither compiled
+	// nor run until it is signed.
 	Upload(ctx context.Context, c UploadPlugin) (v PluginVersion, existed bool, err error)
 	// Plugins lists all versions, by name and then in the order of upload.
 	Plugins(ctx context.Context) ([]PluginVersion, error)
-	// History returns the newest steps in the lives of a plugin's versions, newest first.
+	// History returns the most recent state changes of a plugin's versions, newest first.
 	History(ctx context.Context, name string, limit int) ([]VersionChange, error)
-	// RuleSet returns the present generation.
+	// RuleSet returns the current rule set.
 	RuleSet(ctx context.Context) (RuleSet, error)
-	// SetRule prepares the rule as asked (a module that cannot be loaded or refuses its config, and new limits beyond the most that there are, are
-	// Invalid and change nothing; a version that is not probed, is in quarantine or lacks a signature that the rule asks for is Conflict),
-	// commits the next generation, and returns it when every moderation shard led here judges by it.
+	// SetRule prepares the rule and commits the next generation. It returns once every moderation shard that this node
+	// leads uses that generation.
+	//
+	// It returns Invalid, and changes nothing, if the module cannot be loaded, the module rejects its configuration, or
+	// a new limit exceeds the maximum. It returns Conflict if the version is not probed, is quarantined or lacks a
+	// required signature.
 	SetRule(ctx context.Context, c SetRule) (RuleSet, error)
-	// KeepList stores a long list, for configs to name it by its digest. List reads one.
+	// KeepList stores a long list, which configurations can then reference by its digest. List returns a stored list.
 	KeepList(ctx context.Context, c KeepList) (Digest, error)
 	List(ctx context.Context, d Digest) ([]byte, error)
-	// Resume lets a version out of quarantine, and returns the present generation. A rule that was suspended because of it judges by
-	// it again; else it is on standby. Its next quarantine is twice as long all the same. One that is not in quarantine is Conflict.
+	// Resume releases a version from quarantine, and returns the current rule set. If the quarantine had suspended the
+	// rule, the version becomes active again; otherwise it goes on standby. Its next quarantine still lasts twice as
+	// long. Resume returns Conflict if the version is not quarantined.
 	Resume(ctx context.Context, c ResumeVersion) (RuleSet, error)
 	// Sign attaches a signature to a version.
 	Sign(ctx context.Context, c SignVersion) (PluginVersion, error)
-	// Signers lists the keys whose signatures count, and SetSigner changes the list.
+	// Signers lists the trusted public keys, and SetSigner changes the list.
 	Signers(ctx context.Context) ([]SignerKey, error)
 	SetSigner(ctx context.Context, c SetSigner) ([]SignerKey, error)
-	// Stats sums what the versions of a rule have answered, over all shards; Usage and Logs ask every node that lives.
+	// Stats returns the statistics of a rule's versions, summed over all shards. Usage and Logs query every live node.
 	Stats(ctx context.Context, rule string) ([]VersionStats, error)
 	Usage(ctx context.Context) ([]RuleUsage, error)
 	Logs(ctx context.Context, rule string, limit int) ([]RuleLog, error)
-	// Preset returns a configuration for a version: the first of some that it takes, or else the one that it comes with as a built-in rule, or else the
-	// defaults of its schema. If these do not fit it is Invalid.
+	// Preset chooses a configuration for a version. It returns the first of present that fits the version's schema, or
+	// else the built-in rule's default, or else the schema's defaults. It returns Invalid if none fits.
 	Preset(v PluginVersion, present ...Preset) (Preset, error)
-	// Limits returns the limits of a rule for which nobody sets any, and the most that its operator may set.
+	// Limits returns a rule's default limits, and the highest limits that an operator can set.
 	Limits() (usual, most RuleLimits)
-	// Effective returns the limits under which a rule runs, and Try judges an item by a rule as it stands, or would with
-	// another version or config, without any effect.
+	// Effective returns the limits under which a rule runs. Try evaluates an item without side effects, using a current
+	// rule or a copy with another version or configuration.
 	Effective(rule Rule, m Manifest) RuleLimits
 	Try(ctx context.Context, rule Rule, item *Item) (RuleOutcome, []RuleLog, error)
 }

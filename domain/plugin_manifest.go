@@ -6,44 +6,52 @@ import (
 	"strings"
 )
 
-// Bounds of a manifest.
+// Limits of a manifest.
 const (
 	MaxManifest    = 256 << 10 // bytes of the custom section, golden tests included
 	MaxGoldenCases = 200
 	MaxDescription = 1_000 // bytes
 )
 
-// Manifest is what a module says about itself, readable without running it. Its encoding in the module is in plugins/abi.
-// A module without one (the contract's first form) asks for every field and for the imports that it has.
+// Manifest is a module's metadata, which can be read without running the module. Package plugins/abi defines its
+// encoding. A module without a manifest, as in the first form of the ABI, implicitly requests every field and the host
+// functions that it imports.
 type Manifest struct {
-	Name         string          `cbor:"1,keyasint,omitempty" json:"name"`                  // as plugins are named
-	Version      string          `cbor:"2,keyasint,omitempty" json:"version,omitzero"`      // the author's own, like 1.2.0
-	ABI          string          `cbor:"3,keyasint,omitempty" json:"abi"`                   // ticketing/1
-	Description  string          `cbor:"4,keyasint,omitempty" json:"description,omitzero"`  // one or two sentences
-	Fields       []string        `cbor:"5,keyasint,omitempty" json:"fields,omitzero"`       // of the frame that it may read
-	Capabilities []string        `cbor:"6,keyasint,omitempty" json:"capabilities,omitzero"` // host functions that it may use
-	Config       json.RawMessage `cbor:"7,keyasint,omitempty" json:"config,omitzero"`       // JSON Schema of the configuration
-	Limits       RuleLimits      `cbor:"8,keyasint,omitzero" json:"limits,omitzero"`        // what it asks for; zero: the server's defaults
-	Golden       int             `cbor:"9,keyasint,omitempty" json:"golden,omitzero"`       // how many golden tests it carries
-	MatchIn      []string        `cbor:"10,keyasint,omitempty" json:"matchIn,omitzero"`     // asked only about items with one of its words in one of these fields
+	Name string `cbor:"1,keyasint,omitempty" json:"name"` // a valid plugin name
+	// Version is the author's version number, such as 1.2.0.
+	Version     string `cbor:"2,keyasint,omitempty" json:"version,omitzero"`
+	ABI         string `cbor:"3,keyasint,omitempty" json:"abi"`                  // ticketing/1
+	Description string `cbor:"4,keyasint,omitempty" json:"description,omitzero"` // one or two sentences
+	// Fields lists the fields of the input frame that the module may read.
+	Fields []string `cbor:"5,keyasint,omitempty" json:"fields,omitzero"`
+	// Capabilities lists the host functions that the module may use.
+	Capabilities []string        `cbor:"6,keyasint,omitempty" json:"capabilities,omitzero"`
+	Config       json.RawMessage `cbor:"7,keyasint,omitempty" json:"config,omitzero"` // the configuration's JSON Schema
+	// Limits holds the requested limits. Zero fields use the server's defaults.
+	Limits RuleLimits `cbor:"8,keyasint,omitzero" json:"limits,omitzero"`
+	Golden int        `cbor:"9,keyasint,omitempty" json:"golden,omitzero"` // the number of embedded golden tests
+	// MatchIn is a prefilter. If it is set, the rule runs only on items that have one of its words in one of these
+	// fields.
+	MatchIn []string `cbor:"10,keyasint,omitempty" json:"matchIn,omitzero"`
 }
 
-// RuleLimits bound one rule. A zero field sets no bound of its own. The effective limits are the least of the server's,
-// the rule's and the manifest's.
+// RuleLimits limits the resources of one rule. A zero field is unset. [RuleConsole.Effective] combines the limits of
+// the server, the rule and the manifest.
 type RuleLimits struct {
-	Fuel        uint64 `cbor:"1,keyasint,omitempty" json:"fuel,omitzero"`             // units of one tk_eval
-	MemoryPages uint32 `cbor:"2,keyasint,omitempty" json:"memoryPages,omitzero"`      // of 64 KiB
-	WallMicros  uint32 `cbor:"3,keyasint,omitempty" json:"wallMicroseconds,omitzero"` // of one tk_eval, host calls included
-	HostCalls   uint32 `cbor:"4,keyasint,omitempty" json:"hostCalls,omitzero"`        // of one tk_eval
-	CallDepth   uint32 `cbor:"5,keyasint,omitempty" json:"callDepth,omitzero"`        // nested calls of the guest
-	KVBytes     uint32 `cbor:"6,keyasint,omitempty" json:"keyValueBytes,omitzero"`    // of one key and its value
-	InitFuel    uint64 `cbor:"7,keyasint,omitempty" json:"initFuel,omitzero"`         // units of starting an instance
-	InitMicros  uint32 `cbor:"8,keyasint,omitempty" json:"initMicroseconds,omitzero"` // of starting an instance
-	LogBytes    uint32 `cbor:"9,keyasint,omitempty" json:"logBytes,omitzero"`         // of one tk_eval
-	OutputBytes uint32 `cbor:"10,keyasint,omitempty" json:"outputBytes,omitzero"`     // labels, detail and log of one tk_eval
+	Fuel        uint64 `cbor:"1,keyasint,omitempty" json:"fuel,omitzero"`             // per tk_eval call
+	MemoryPages uint32 `cbor:"2,keyasint,omitempty" json:"memoryPages,omitzero"`      // in pages of 64 KiB
+	WallMicros  uint32 `cbor:"3,keyasint,omitempty" json:"wallMicroseconds,omitzero"` // per tk_eval, with host calls
+	HostCalls   uint32 `cbor:"4,keyasint,omitempty" json:"hostCalls,omitzero"`        // per tk_eval call
+	CallDepth   uint32 `cbor:"5,keyasint,omitempty" json:"callDepth,omitzero"`        // nested calls in the guest
+	KVBytes     uint32 `cbor:"6,keyasint,omitempty" json:"keyValueBytes,omitzero"`    // per key and its value
+	InitFuel    uint64 `cbor:"7,keyasint,omitempty" json:"initFuel,omitzero"`         // per instance start
+	InitMicros  uint32 `cbor:"8,keyasint,omitempty" json:"initMicroseconds,omitzero"` // per instance start
+	LogBytes    uint32 `cbor:"9,keyasint,omitempty" json:"logBytes,omitzero"`         // per tk_eval call
+	// OutputBytes limits the labels, detail and log of one tk_eval call.
+	OutputBytes uint32 `cbor:"10,keyasint,omitempty" json:"outputBytes,omitzero"`
 }
 
-// Least returns the lower bound of each two, where a zero is no bound.
+// Least returns the lower value of each limit, treating zero as unlimited.
 func (l RuleLimits) Least(o RuleLimits) RuleLimits {
 	return RuleLimits{
 		Fuel: least(l.Fuel, o.Fuel), MemoryPages: least(l.MemoryPages, o.MemoryPages), WallMicros: least(l.WallMicros, o.WallMicros),
@@ -53,12 +61,13 @@ func (l RuleLimits) Least(o RuleLimits) RuleLimits {
 	}
 }
 
-// LimitNames returns the names of the limits, as RuleLimits has them in JSON.
+// LimitNames returns the JSON names of the fields of [RuleLimits].
 func LimitNames() []string {
 	return []string{"fuel", "memoryPages", "wallMicroseconds", "hostCalls", "callDepth", "keyValueBytes", "initFuel", "initMicroseconds", "logBytes", "outputBytes"}
 }
 
-// at finds a limit by its name: one of the two, none if there is no such limit.
+// field returns a pointer to the limit with the given JSON name, in the result that matches its type. Both results are
+// nil for an unknown name.
 func (l *RuleLimits) at(name string) (long *uint64, short *uint32) {
 	switch name {
 	case "fuel":
@@ -85,7 +94,7 @@ func (l *RuleLimits) at(name string) (long *uint64, short *uint32) {
 	return nil, nil
 }
 
-// Get returns a limit by its name; 0 if there is none.
+// Get returns the limit with the given JSON name, or 0 if the name is unknown.
 func (l RuleLimits) Get(name string) uint64 {
 	long, short := l.at(name)
 	switch {
@@ -97,8 +106,8 @@ func (l RuleLimits) Get(name string) uint64 {
 	return 0
 }
 
-// Set changes a limit by its name. A name of none is Invalid. What is too large for any server becomes the largest number that there is, which
-// is too large as well.
+// Set changes the limit with the given JSON name, or returns an Invalid error if the name is unknown. A value that
+// overflows a 32-bit field is clamped, and still exceeds any server's maximum.
 func (l *RuleLimits) Set(name string, n uint64) error {
 	long, short := l.at(name)
 	switch {
@@ -112,9 +121,9 @@ func (l *RuleLimits) Set(name string, n uint64) error {
 	return nil
 }
 
-// A LimitGap is a limit of which a module asks for more than it is granted.
+// A LimitGap is a limit for which a module requests more than it is granted.
 type LimitGap struct {
-	Limit   string `json:"limit"` // as RuleLimits has it in JSON
+	Limit   string `json:"limit"` // one of [LimitNames]
 	Asked   uint64 `json:"asked"`
 	Granted uint64 `json:"granted"`
 }
@@ -129,7 +138,7 @@ func (l RuleLimits) Beyond(granted RuleLimits) (gaps []LimitGap) {
 	return gaps
 }
 
-// Within says which limits are beyond the most that a server allows, as Invalid.
+// Within returns an Invalid error that lists the limits which exceed most, or nil if there are none.
 func (l RuleLimits) Within(most RuleLimits) error {
 	var f Fields
 	for _, g := range l.Beyond(most) {
@@ -149,7 +158,7 @@ func least[N uint32 | uint64](a, b N) N {
 	return min(a, b)
 }
 
-// GoldenCase is one golden test of a module: an item, and what the rule must answer about it.
+// GoldenCase is a golden test that is embedded in a module: an item and the expected verdict.
 type GoldenCase struct {
 	Name   string          `json:"name"`
 	Config json.RawMessage `json:"config,omitzero"` // default: the empty object
@@ -157,7 +166,8 @@ type GoldenCase struct {
 	Want   GoldenWant      `json:"want"`
 }
 
-// GoldenItem is the item of a golden test. What is not given is empty or 0; Kind is comment, and At a fixed time.
+// GoldenItem is the input of a golden test. Kind defaults to comment, and other fields to zero unless noted. The item's
+// time is fixed.
 type GoldenItem struct {
 	Kind      ItemKind `json:"kind,omitzero"`
 	Title     string   `json:"title,omitzero"`
@@ -166,15 +176,18 @@ type GoldenItem struct {
 	AuthorAge int64    `json:"authorAge,omitzero"` // ms
 	Rev       uint32   `json:"revision,omitzero"`  // default 1
 	Counts    Counts   `json:"counts,omitzero"`
-	Locale    string   `json:"locale,omitzero"`    // a BCP 47 tag
-	Moderator bool     `json:"moderator,omitzero"` // its author is one; likewise
-	Operator  bool     `json:"operator,omitzero"`
-	Repeat    int      `json:"repeat,omitzero"` // judge it this often, a second apart, with the state kept; Want is about the last; default 1
+	Locale    string   `json:"locale,omitzero"` // a BCP 47 tag
+	// Moderator and Operator set the author's roles.
+	Moderator bool `json:"moderator,omitzero"`
+	Operator  bool `json:"operator,omitzero"`
+	// Repeat is the number of evaluations, 1 by default. They are one second apart and share the rule's state. The
+	// expected verdict applies to the last one.
+	Repeat int `json:"repeat,omitzero"`
 
 	Images *[]RuleImage `json:"images,omitzero"` // a pointer, so that the struct stays comparable
 }
 
-// GoldenWant is the expected verdict. A nil or empty member is not compared.
+// GoldenWant is the expected verdict. Nil or empty fields are not compared.
 type GoldenWant struct {
 	Action  *Action  `json:"action,omitzero"`
 	Abstain *bool    `json:"abstain,omitzero"`

@@ -8,14 +8,14 @@ import (
 	"time"
 )
 
-// signatureDomain begins every signed message, so that no signature made for something else counts here.
+// signatureDomain prefixes every signed message, so that a signature made for another purpose is never valid here.
 const signatureDomain = "ticketing plugin v1\x00"
 
 // A Signature is a detached Ed25519 signature (RFC 8032) over a module's digest, its name and its author's version.
 type Signature struct {
-	Key  string `cbor:"1,keyasint" json:"key"` // the id of the key, see [SignerKey.ID]
+	Key  string `cbor:"1,keyasint" json:"key"` // the key's ID; see [SignerKey.ID]
 	Sig  []byte `cbor:"2,keyasint" json:"signature"`
-	Name string `cbor:"3,keyasint,omitempty" json:"signer,omitzero"` // of the key, when it verified
+	Name string `cbor:"3,keyasint,omitempty" json:"signer,omitzero"` // the key's name, once verified
 }
 
 // A SignerKey is a public key whose signatures this server accepts.
@@ -26,17 +26,17 @@ type SignerKey struct {
 	AddedAt time.Time `cbor:"4,keyasint" json:"addedAt"`
 }
 
-// ID names the key: the first 16 hexadecimal digits of the sha256 of its bytes.
+// ID returns the first 16 hexadecimal digits of the public key's SHA-256 hash.
 func (k SignerKey) ID() string { return KeyID(k.Public) }
 
-// KeyID names a public key.
+// KeyID returns the ID of a public key; see [SignerKey.ID].
 func KeyID(public []byte) string {
 	sum := sha256.Sum256(public)
 	return hex.EncodeToString(sum[:8])
 }
 
-// SignedMessage returns the bytes that a signature of a version is over. The lengths are in it, so that no two versions
-// have the same message.
+// SignedMessage returns the bytes that a version's signature covers. The name and version are length-prefixed, so that
+// different versions never have the same message.
 func SignedMessage(d Digest, name, version string) []byte {
 	m := append([]byte(signatureDomain), d[:]...)
 	for _, s := range [...]string{name, version} {
@@ -46,7 +46,7 @@ func SignedMessage(d Digest, name, version string) []byte {
 	return m
 }
 
-// Verify reports whether the signature is one of this key over a version.
+// Verify reports whether sig is this key's valid signature of a plugin version.
 func (k SignerKey) Verify(sig []byte, d Digest, name, version string) bool {
 	return len(k.Public) == ed25519.PublicKeySize && len(sig) == ed25519.SignatureSize &&
 		ed25519.Verify(ed25519.PublicKey(k.Public), SignedMessage(d, name, version), sig)

@@ -2,27 +2,31 @@ package domain
 
 import "slices"
 
-// VersionState is where a plugin version is in its life. The words are on disk and in the API: never change one.
+// VersionState is the lifecycle state of a plugin version. The values are stored and appear in the API, so they must
+// never change.
 type VersionState string
 
-// The states. A version is uploaded, admitted, compiled and probed on its way to a rule; there it is shadow, canary or
-// active; a version that was replaced drains and then stands by until there is a newer one to go back to.
+// The states of a plugin version. A version is uploaded, admitted, compiled and probed before a rule can use it as its
+// shadow, canary or active version. A replaced version drains, and then stays on standby until there is a newer
+// rollback target.
 const (
-	VersionUploaded    VersionState = "uploaded"    // its bytes are stored
-	VersionAdmitted    VersionState = "admitted"    // it passed the static checks
-	VersionCompiled    VersionState = "compiled"    // it compiles within the limits
-	VersionProbed      VersionState = "probed"      // its golden tests pass on this server
-	VersionShadow      VersionState = "shadow"      // it judges, and is counted only
-	VersionCanary      VersionState = "canary"      // it judges a share of the authors
-	VersionActive      VersionState = "active"      // it judges
-	VersionDraining    VersionState = "draining"    // replaced, while some shard may still judge by it
-	VersionStandby     VersionState = "standby"     // replaced, and kept to go back to; retired by the rule's next change but for what a rollback would activate
-	VersionRetired     VersionState = "retired"     // out of use; it can be probed again
-	VersionRejected    VersionState = "rejected"    // refused, with the reason; the same bytes uploaded again begin anew
-	VersionQuarantined VersionState = "quarantined" // it failed too often, or lacks a signature, and may not judge until a time
+	VersionUploaded VersionState = "uploaded" // the module is stored
+	VersionAdmitted VersionState = "admitted" // passed the static checks
+	VersionCompiled VersionState = "compiled" // compiled within the limits
+	VersionProbed   VersionState = "probed"   // passed its golden tests on this server
+	VersionShadow   VersionState = "shadow"   // evaluates content for statistics only
+	VersionCanary   VersionState = "canary"   // moderates the content of a share of the authors
+	VersionActive   VersionState = "active"   // moderates content
+	VersionDraining VersionState = "draining" // replaced, but some shards may still use it
+	// VersionStandby is a replaced version that is kept for rollback. The rule's next change retires it, unless it is
+	// still the rollback target.
+	VersionStandby     VersionState = "standby"
+	VersionRetired     VersionState = "retired"     // no longer used; can be probed again
+	VersionRejected    VersionState = "rejected"    // failed a check; uploading it again starts over
+	VersionQuarantined VersionState = "quarantined" // temporarily disabled for repeated failures or a missing signature
 )
 
-// versionNext is the transitions there are.
+// versionTransitions lists the states that can follow each state.
 var versionNext = map[VersionState][]VersionState{
 	"":                 {VersionUploaded},
 	VersionUploaded:    {VersionAdmitted, VersionRejected},
@@ -39,16 +43,17 @@ var versionNext = map[VersionState][]VersionState{
 	VersionQuarantined: {VersionStandby, VersionActive, VersionRetired},
 }
 
-// CanBecome reports whether a version may go from one state to another. The empty state is before the upload.
+// CanBecome reports whether the transition from s to next is allowed. The empty state precedes the upload.
 func (s VersionState) CanBecome(next VersionState) bool { return slices.Contains(versionNext[s], next) }
 
-// Known reports whether this version of the program knows the state.
+// Known reports whether this release supports the state.
 func (s VersionState) Known() bool {
 	_, ok := versionNext[s]
 	return ok && s != ""
 }
 
-// Runnable reports whether a rule may use a version in this state: it has passed its golden tests and is not locked up.
+// Runnable reports whether a rule may use a version in this state: it has passed its golden tests and is not
+// quarantined.
 func (s VersionState) Runnable() bool {
 	return (s.CanBecome(VersionActive) && s != VersionQuarantined) || s == VersionActive
 }

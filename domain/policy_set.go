@@ -13,7 +13,7 @@ const MaxPolicyVersions = 2_000
 // A PolicySet is the policies that are in force on the server or in one space, at most [MaxChoices]. A space uses the
 // server's set until its operators change something, which gives it a copy of its own.
 type PolicySet struct {
-	Space    string         `cbor:"1,keyasint,omitempty"` // that owns the set
+	Space    string         `cbor:"1,keyasint,omitempty"` // the space that owns the set
 	Policies []Policy       `cbor:"2,keyasint"`
 	Strikes  StrikeSettings `cbor:"3,keyasint"`
 }

@@ -7,21 +7,21 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of posts and comments, in characters.
+// Limits of posts and comments, in characters.
 const (
 	MaxTitle   = 200
 	MaxBody    = 20_000
 	MaxComment = 10_000
 )
 
-// Status is where an item stands in moderation.
+// Status is the moderation status of a revision.
 type Status uint8
 
 const (
-	Pending  Status = iota + 1 // not judged yet
-	Approved                   // everybody sees it
-	Rejected                   // the author sees it, and why
-	Held                       // a human will decide
+	Pending  Status = iota + 1 // not evaluated yet
+	Approved                   // published
+	Rejected                   // not published; the author sees the item and the reason
+	Held                       // awaiting human review
 )
 
 var statusNames = [...]string{"", "pending", "approved", "rejected", "held"}
@@ -36,7 +36,7 @@ func (s Status) String() string {
 // MarshalText returns the status's name.
 func (s Status) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a status's name; anything else is Invalid.
+// UnmarshalText parses a status name. It returns an Invalid error for an unknown name.
 func (s *Status) UnmarshalText(text []byte) error {
 	for i, n := range statusNames {
 		if i > 0 && n == string(text) {
@@ -47,7 +47,7 @@ func (s *Status) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown status %q.", text)
 }
 
-// Author is who wrote an item, as known when it was written.
+// Author identifies the author of an item, as of the time of writing.
 type Author struct {
 	ID   ID     `cbor:"1,keyasint" json:"id"`
 	Name string `cbor:"2,keyasint" json:"name"`
@@ -60,37 +60,41 @@ type Author struct {
 	Picture   ID     `cbor:"-" json:"picture,omitzero"` // filled in likewise, from [User.Picture]
 }
 
-// Content is what posts and comments share: the revision, its standing, and the last approved revision, which stays
-// visible while a newer one waits.
+// Content is the state that posts and comments have in common. It tracks the latest revision and its status, and the
+// last approved revision, which stays published while a newer one awaits a decision.
 type Content struct {
-	Rev       uint32    `cbor:"1,keyasint"`           // 1, 2, 3…
-	Status    Status    `cbor:"2,keyasint"`           // of Rev
+	Rev       uint32    `cbor:"1,keyasint"`           // the latest revision, starting at 1
+	Status    Status    `cbor:"2,keyasint"`           // the status of Rev
 	Reason    string    `cbor:"3,keyasint,omitempty"` // why Rev was rejected or held
 	CreatedAt time.Time `cbor:"4,keyasint"`
 	EditedAt  time.Time `cbor:"5,keyasint,omitzero"`
 	Deleted   bool      `cbor:"6,keyasint,omitempty"`
-	ShownRev  uint32    `cbor:"7,keyasint,omitempty"` // the revision that everybody sees; 0: none
-	Moved     uint64    `cbor:"8,keyasint,omitempty"` // number of changes so far; the item's ETag
-	// ReviewedAt is when the item was last held or rejected, or decided after that; zero for what never was: most items.
+	ShownRev  uint32    `cbor:"7,keyasint,omitempty"` // the published revision, or 0 if there is none
+	Moved     uint64    `cbor:"8,keyasint,omitempty"` // the change counter, used as the item's ETag
+	// ReviewedAt is the time of the latest decision, once the item has been held, rejected or edited by a moderator. It
+	// is zero for all other items.
 	ReviewedAt time.Time `cbor:"9,keyasint,omitzero"`
-	Locale     string    `cbor:"10,keyasint,omitempty"` // of the author when it was written, a BCP 47 tag; empty: not known
-	// Told is that of the last person's decision about Rev, and ShownTold of the one about ShownRev while a newer revision waits or was rejected.
+	Locale     string    `cbor:"10,keyasint,omitempty"` // the author's BCP 47 tag at the time of writing, if known
+	// Told is the [Decision.Told] of the latest decision about Rev. ShownTold is the same for ShownRev while a newer
+	// revision is unpublished.
 	Told      time.Time `cbor:"11,keyasint,omitzero"`
 	ShownTold time.Time `cbor:"12,keyasint,omitzero"`
-	// Roles are those that whoever wrote Rev had then; 0 for imported texts, and from programs that did not keep them.
+	// Roles holds the roles that the writer of Rev had at the time. It is 0 for imported content and in data from older
+	// releases.
 	Roles Roles `cbor:"13,keyasint,omitempty"`
-	// Written is what Moved became with Rev; zero for first revisions, and from programs that did not keep it.
+	// Written is the value of Moved when Rev was created. It is zero for first revisions and in data from older
+	// releases.
 	Written uint64 `cbor:"14,keyasint,omitempty"`
-	// Removed says that Rev was rejected after everybody could see a text of the item.
+	// Removed means that Rev was rejected after the item had been published.
 	Removed bool `cbor:"15,keyasint,omitempty"`
-	// Amendment says that Rev is not the author's text but a moderator's, and ShownAmended the same of ShownRev while a newer revision waits or
-	// was rejected. Public leaves only that it is so.
+	// Amendment is set if a moderator wrote Rev instead of the author. ShownAmended reports the same for ShownRev while
+	// a newer revision is unpublished. Public views replace the details with an empty Amendment.
 	Amendment    *Amendment `cbor:"16,keyasint,omitempty"`
 	ShownAmended bool       `cbor:"17,keyasint,omitempty"`
-	// PublishedAt is when everybody could first see the item, if it had been held or rejected before that; zero: at
-	// once, or never, and from programs that did not keep it.
+	// PublishedAt is when the item was first published, if it had been held or rejected before. It is zero if the item
+	// was published immediately or never, and in data from older releases.
 	PublishedAt time.Time `cbor:"18,keyasint,omitzero"`
-	// Format is how all texts of the item are to be read; an edit keeps it.
+	// Format is the text format of all revisions. An edit does not change it.
 	Format TextFormat `cbor:"19,keyasint,omitempty"`
 	// Space is the slug of the item's space. A comment's is its post's. See [MovePost].
 	Space string `cbor:"20,keyasint,omitempty"`
@@ -113,7 +117,7 @@ type Content struct {
 	ShownImages *Images `cbor:"221,keyasint,omitempty"`
 }
 
-// Publish shows Rev to everybody, by a decision that ReviewedAt knows of already.
+// Publish makes Rev the published revision. The caller must first update ReviewedAt for the approving decision.
 func (c *Content) Publish() {
 	if c.ShownRev == 0 && !c.Removed && c.PublishedAt.IsZero() {
 		c.PublishedAt = c.ReviewedAt
@@ -121,7 +125,7 @@ func (c *Content) Publish() {
 	c.Reason, c.StoredCode, c.ShownRev, c.Removed, c.ShownImages = "", ReasonNone, c.Rev, false, nil
 }
 
-// AppearedAt returns since when the item stands where everybody can see it.
+// AppearedAt returns when the item first became public: the later of CreatedAt and PublishedAt.
 func (c Content) AppearedAt() time.Time {
 	if c.PublishedAt.After(c.CreatedAt) {
 		return c.PublishedAt
@@ -129,19 +133,21 @@ func (c Content) AppearedAt() time.Time {
 	return c.CreatedAt
 }
 
-// Amendment is how a moderator has changed what somebody else wrote, for that author. It is never modified.
+// Amendment describes a moderator's edit to the item's author. It is immutable.
 type Amendment struct {
 	By     Author `cbor:"1,keyasint,omitzero"`
 	Reason string `cbor:"2,keyasint,omitempty"`
-	Title  string `cbor:"3,keyasint,omitempty"` // what the author had written
-	Text   string `cbor:"4,keyasint,omitempty"`
+	// Title and Text are the author's original text.
+	Title string `cbor:"3,keyasint,omitempty"`
+	Text  string `cbor:"4,keyasint,omitempty"`
 	// Images are those that the author had attached.
 	Images *Images `cbor:"250,keyasint,omitempty"`
 	// Tags are those that the post had, from [Format8] on.
 	Tags Tags `cbor:"200,keyasint,omitempty"`
 }
 
-// Matches reports whether whoever read a version of the item, which is what Moved was, has read its present text: decisions change none.
+// Matches reports whether a client that read the item when Moved was version has seen the current text. Decisions
+// advance Moved without changing the text, so they do not cause a mismatch. [AnyMatch] always matches.
 func (c Content) Matches(version uint64) bool {
 	if c.Rev > 1 && c.Written == 0 {
 		return version == AnyMatch || version == c.Moved
@@ -149,7 +155,7 @@ func (c Content) Matches(version uint64) bool {
 	return version == AnyMatch || (max(1, c.Written) <= version && version <= c.Moved)
 }
 
-// Edit begins a new revision, which waits for a decision.
+// Edit starts a new, pending revision.
 func (c *Content) Edit(at time.Time) {
 	if c.ShownRev == c.Rev {
 		c.ShownTold, c.ShownAmended, c.ShownImages = c.Told, c.Amendment != nil, c.Images
@@ -179,7 +185,7 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 	c.ReviewedAt = at
 }
 
-// publish leaves what everybody may know.
+// redactForPublic makes the state describe the published revision, and clears details that the public must not see.
 func (c *Content) publish() {
 	if c.ShownRev == c.Rev {
 		c.ShownAmended = c.Amendment != nil
@@ -202,7 +208,7 @@ func (c *Content) publish() {
 	}
 }
 
-// Decide takes over a decision that the item awaits.
+// Decide applies a decision for which [Content.Awaits] is true.
 func (c *Content) Decide(d *Decision, at time.Time) {
 	c.ReviewedAt = c.Reviewed(d.Status, at)
 	c.Status = d.Status
@@ -212,7 +218,7 @@ func (c *Content) Decide(d *Decision, at time.Time) {
 	switch {
 	case d.Status == Approved:
 		c.Publish()
-	case c.ShownRev == c.Rev: // a human takes back what was approved
+	case c.ShownRev == c.Rev: // the decision overturns an approval
 		c.ShownRev = 0
 		c.Removed = true
 	}
@@ -222,7 +228,7 @@ func (c *Content) Decide(d *Decision, at time.Time) {
 // Remove rejects all revisions of the item for a moderator, and reports whether that changes anything. The caller sets
 // StoredCode.
 func (c *Content) Remove(reason string, at time.Time) bool {
-	if c.Status == Rejected && c.ShownRev == 0 && !c.Told.IsZero() { // a person has said so already
+	if c.Status == Rejected && c.ShownRev == 0 && !c.Told.IsZero() { // a moderator has already rejected the item
 		return false
 	}
 	if reason == "" && c.AppealDenied() {
@@ -241,8 +247,8 @@ func (c *Content) Remove(reason string, at time.Time) bool {
 	return true
 }
 
-// Restore shows an older revision again, while the present one waits or was rejected. told is of the decision by
-// which it is.
+// Restore republishes an earlier revision while the latest one is unpublished. told is the [Decision.Told] of the
+// decision that restores it.
 func (c *Content) Restore(rev uint32, amended bool, told time.Time) {
 	c.ShownRev = rev
 	c.ShownAmended = amended
@@ -250,7 +256,7 @@ func (c *Content) Restore(rev uint32, amended bool, told time.Time) {
 	c.Moved++
 }
 
-// Reviewed returns what ReviewedAt becomes with a decision at the given time.
+// Reviewed returns the value of ReviewedAt after a decision with the given status and time.
 func (c Content) Reviewed(s Status, at time.Time) time.Time {
 	if (s == Approved || s == Pending) && c.ReviewedAt.IsZero() {
 		return time.Time{}
@@ -258,29 +264,31 @@ func (c Content) Reviewed(s Status, at time.Time) time.Time {
 	return at
 }
 
-// Awaits reports whether a decision is about the item as it stands. Rules decide first: what they say of a text that a person has decided about
-// comes late, because its event could not be taken before; unless the person takes that back, by the ticket.
+// Awaits reports whether a decision applies to the latest revision. The rules' initial decision applies only while the
+// revision is pending, so a delayed event cannot override a moderator. A decision with a ticket, including an undo,
+// applies unless a newer one has already been applied.
 func (c Content) Awaits(d *Decision) bool {
 	return !c.Deleted && c.Rev == d.Rev && (c.Status == Pending || !d.Ticket.IsZero()) && !d.toldBefore(c.Told)
 }
 
-// TakesBack reports whether a decision takes away the older text that everybody sees while a newer one waits or was rejected: a person has rejected
-// it, or taken an approval back.
+// TakesBack reports whether a decision unpublishes the earlier revision that is shown in place of the latest one. This
+// happens when a moderator rejects that revision or undoes its approval.
 func (c Content) TakesBack(d *Decision) bool {
 	return !c.Deleted && d.Rev != c.Rev && d.Rev == c.ShownRev && d.Status != Approved && !d.Ticket.IsZero() && !d.toldBefore(c.ShownTold)
 }
 
-// Visible reports whether everybody may see some revision of the item.
+// Visible reports whether the item has a published revision and is not deleted.
 func (c Content) Visible() bool { return !c.Deleted && c.ShownRev != 0 }
 
-// Post is a thread's opening.
+// Post is the opening post of a thread.
 type Post struct {
 	ID      ID     `cbor:"1,keyasint"`
 	Author  Author `cbor:"2,keyasint"`
 	Title   string `cbor:"3,keyasint"`
 	Body    string `cbor:"4,keyasint"`
 	Content `cbor:"5,keyasint"`
-	// The approved text that is shown while Rev is pending, rejected or held; empty if Rev is the one shown.
+	// ShownTitle and ShownBody hold the published text while Rev is pending, rejected or held. They are empty if Rev is
+	// published.
 	ShownTitle string `cbor:"6,keyasint,omitempty"`
 	ShownBody  string `cbor:"7,keyasint,omitempty"`
 	// The read model fills in PinnedAt and Lock from the post's [ThreadState].
@@ -298,7 +306,7 @@ type Post struct {
 	Retagged bool `cbor:"203,keyasint,omitempty"`
 }
 
-// Public returns the post as everybody sees it, and whether they do.
+// Public returns the public view of the post. It returns false if no revision is published.
 func (p Post) Public() (Post, bool) {
 	if !p.Visible() {
 		return Post{}, false
@@ -314,10 +322,10 @@ func (p Post) Public() (Post, bool) {
 // ClearShown drops the texts and images of an earlier published revision.
 func (p *Post) ClearShown() { p.SetShownFields(PublicFields{}) }
 
-// CheckPost reports what is wrong with a post's texts, as Invalid.
+// CheckPost returns an Invalid error if a post's title or body is blank, is too long or has invalid characters.
 func CheckPost(title, body string) error { return CheckPostWithImages(title, body, nil) }
 
-// CheckComment reports what is wrong with a comment's text, as Invalid.
+// CheckComment returns an Invalid error if a comment's text is blank, is too long or has invalid characters.
 func CheckComment(text string) error { return CheckCommentWithImages(text, nil) }
 
 func checkText(f *Fields, field, s string, limit int, lines bool) {
@@ -331,7 +339,7 @@ func checkText(f *Fields, field, s string, limit int, lines bool) {
 	}
 }
 
-// CreatePost asks for a new post. ID's slot must be [PostSlot]'s.
+// CreatePost creates a post. ID must be in the slot that [PostSlot] returns.
 type CreatePost struct {
 	Meta   `cbor:"1,keyasint"`
 	ID     ID        `cbor:"2,keyasint"`
@@ -339,13 +347,13 @@ type CreatePost struct {
 	Title  string    `cbor:"4,keyasint"`
 	Body   string    `cbor:"5,keyasint"`
 	Dated  time.Time `cbor:"6,keyasint,omitzero"`  // the date of imported content; zero: Meta.At
-	Import bool      `cbor:"7,keyasint,omitempty"` // a post of that ID is the answer, not a fault
+	Import bool      `cbor:"7,keyasint,omitempty"` // return an existing post with this ID instead of an error
 	Locale string    `cbor:"8,keyasint,omitempty"`
-	Roles  Roles     `cbor:"9,keyasint,omitempty"` // of the author
-	// Standing is what an imported post keeps; nil: it is judged here.
+	Roles  Roles     `cbor:"9,keyasint,omitempty"` // the author's roles
+	// Standing is the status that an imported post keeps. If it is nil, the rules evaluate the post.
 	Standing *Standing  `cbor:"10,keyasint,omitempty"`
 	Format   TextFormat `cbor:"11,keyasint,omitempty"`
-	Space    string     `cbor:"12,keyasint,omitempty"` // that it is open to the author is the caller's to check
+	Space    string     `cbor:"12,keyasint,omitempty"` // the caller must check that the author may post there
 	// Email describes the author's address, from Format6 on.
 	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
@@ -359,7 +367,7 @@ type CreatePost struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
-// Check reports what is wrong with the post's texts, as Invalid. An imported one may have a title alone.
+// Check returns an Invalid error if the title or body is not valid. An imported post may have an empty body.
 func (c *CreatePost) Check() error {
 	if !c.Import || c.Body != "" || c.Images != nil {
 		return CheckPostWithImages(c.Title, c.Body, c.Images)
@@ -369,8 +377,8 @@ func (c *CreatePost) Check() error {
 	return f.Err()
 }
 
-// PostSlot is where a post lives: by author and idempotency key, so that a retried creation meets itself. An empty key
-// stands for one that nobody else uses; then entropy decides.
+// PostSlot returns the slot for a new post. It hashes the author and the idempotency key, so that a retry reaches the
+// same shard. If key is empty, it uses entropy instead.
 func PostSlot(author ID, key string, entropy []byte) Slot {
 	if key != "" {
 		entropy = []byte(key)
@@ -378,14 +386,14 @@ func PostSlot(author ID, key string, entropy []byte) Slot {
 	return SlotOf(author[:], entropy)
 }
 
-// Created answers a creation; the rest of the item is what the command said.
+// Created is the result of creating a post or comment. The item's other fields are as given in the command.
 type Created struct {
 	ID        ID        `cbor:"1,keyasint"`
 	CreatedAt time.Time `cbor:"2,keyasint"`
 	Status    Status    `cbor:"3,keyasint"`
-	Existed   bool      `cbor:"4,keyasint,omitempty"` // an import met itself
+	Existed   bool      `cbor:"4,keyasint,omitempty"` // the imported item already existed
 	Position  Position  `cbor:"5,keyasint"`
-	Changed   bool      `cbor:"6,keyasint,omitempty"` // and brought a newer text or standing
+	Changed   bool      `cbor:"6,keyasint,omitempty"` // the import updated the existing item's text or status
 	// Kept says that an export differs from content that was changed here, which stays. See [Content.Reimport].
 	Kept bool `cbor:"7,keyasint,omitempty"`
 }
@@ -401,7 +409,7 @@ type EditPost struct {
 	Title   string    `cbor:"4,keyasint"`
 	Body    string    `cbor:"5,keyasint"`
 	IfMatch uint64    `cbor:"6,keyasint"`
-	Reason  string    `cbor:"7,keyasint,omitempty"` // as long as a ticket's text
+	Reason  string    `cbor:"7,keyasint,omitempty"` // at most [MaxTicketText] characters
 	// Email describes the editor's address, from Format6 on.
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
 	// Mentions are the accounts that the text mentions, from Format6 on.
@@ -412,31 +420,31 @@ type EditPost struct {
 	Images *Images `cbor:"220,keyasint,omitempty"`
 }
 
-// DeleteItem withdraws a post or a comment of the caller's own. Somebody else's is removed by a moderator: it is rejected, for the Reason if there
-// is one, and its author may appeal. IfMatch is as in [EditPost].
+// DeleteItem deletes the caller's own post or comment. If a moderator applies it to another user's item, the item is
+// removed instead: it is rejected with the optional Reason, and its author can appeal. IfMatch is as in [EditPost].
 type DeleteItem struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
 	ID      ID        `cbor:"3,keyasint"`
 	IfMatch uint64    `cbor:"4,keyasint"`
-	Reason  string    `cbor:"5,keyasint,omitempty"` // as long as a ticket's text
+	Reason  string    `cbor:"5,keyasint,omitempty"` // at most [MaxTicketText] characters
 
-	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a removal cites
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // the policy that a removal cites
 }
 
-// Standing is what was decided about an imported item where it comes from. Rules are not asked about it.
+// Standing is the moderation status that an imported item had in its source system. Rules do not run on such an item.
 type Standing struct {
-	By      ID     `cbor:"1,keyasint"`           // who imports the item, and answers for it
+	By      ID     `cbor:"1,keyasint"`           // the importing user, to whom the decision is attributed
 	Status  Status `cbor:"2,keyasint"`           // Approved, Rejected or, from Format6, Held
-	Deleted bool   `cbor:"3,keyasint,omitempty"` // of a comment only its place is left, for the answers below it
+	Deleted bool   `cbor:"3,keyasint,omitempty"` // the comment is only a placeholder for its replies
 	// Restored is set for content from an export. [Content.Reimport] says when it changes an existing item.
 	Restored *Restored `cbor:"42,keyasint,omitempty"`
 }
 
-// broughtReason is what authors read about texts that were rejected before they were imported.
+// importedRejectionReason is the reason shown for content that was rejected before it was imported.
 const broughtReason = "It was rejected before it was moved here."
 
-// Keep gives a new item the standing that it had.
+// Keep applies an imported standing to a new item.
 func (c *Content) Keep(s *Standing) {
 	c.Status = s.Status
 	c.Deleted = s.Deleted
@@ -453,16 +461,17 @@ func (c *Content) Keep(s *Standing) {
 	s.Restored.apply(c)
 }
 
-// Corrects reports whether an import brings an item anew as its file has it by now: nobody has edited it or decided
-// about it here, and the row or its standing differ. s is nil for what the rules judge.
+// Corrects reports whether a repeated import should update the item: it has not been edited or reviewed on this server,
+// and the imported text or standing differs. same reports whether the text is unchanged. s is nil if the rules evaluate
+// the item.
 func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
 	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
 		c.Told.IsZero()
 	return ours && (s == nil || s.Restored == nil) && (!same || (s != nil && (s.Deleted || s.Status != c.Status)))
 }
 
-// Correct begins the revision that an import brings, and returns who answers for it. Readers do not hear that it was
-// edited. Without a standing nobody answers, and the rules judge it.
+// Correct starts a new revision for a repeated import, without marking the item as edited. It returns the user to whom
+// the decision is attributed. If s is nil, it returns the zero ID and leaves the revision pending for the rules.
 func (c *Content) Correct(s *Standing) (by ID) {
 	c.Edit(c.EditedAt)
 	c.ShownRev = 0
@@ -476,37 +485,37 @@ func (c *Content) Correct(s *Standing) (by ID) {
 	return s.By
 }
 
-// Removal is the word of a moderator that somebody else's item is to disappear.
+// Removal records a moderator's removal of another user's item.
 type Removal struct {
 	By     Author `cbor:"1,keyasint"`
 	Reason string `cbor:"2,keyasint,omitempty"`
-	Ticket ID     `cbor:"3,keyasint"` // that records it, closed from the beginning
+	Ticket ID     `cbor:"3,keyasint"` // the ticket that records the removal; it is created closed
 
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 }
 
-// NewRemoval makes the removal of an author's item, by a command of the given time.
+// NewRemoval returns the removal that c causes for a revision of an author's item. at is the command's time.
 func NewRemoval(c *DeleteItem, author ID, rev uint32, at time.Time) *Removal {
 	ticket := NewID(author.Slot(), at, Hash64([]byte("removal"), c.ID[:], binary.BigEndian.AppendUint32(nil, rev)))
 	return &Removal{By: Author{ID: c.By.ID, Name: c.By.Name}, Reason: c.Reason, Ticket: ticket,
 		Policy: c.Policy}
 }
 
-// PostChange answers an edit or a deletion of a post.
+// PostChange is the result of a change to a post, such as an edit or a deletion.
 type PostChange struct {
 	Post     Post     `cbor:"1,keyasint"`
 	Position Position `cbor:"2,keyasint"`
 	Removal  *Removal `cbor:"3,keyasint,omitempty"`
 }
 
-// PostService owns posts and their status. A post that the caller may not see is NotFound; changing somebody else's is
-// Forbidden (authors and moderators may), changing with a stale IfMatch is Precondition.
+// PostService owns posts and their status. Its commands return NotFound if the caller may not see the post, Forbidden
+// if the caller is neither its author nor a moderator, and Precondition if IfMatch is stale.
 type PostService interface {
 	CreatePost(ctx context.Context, c CreatePost) (Created, error)
 	EditPost(ctx context.Context, c EditPost) (PostChange, error)
 	DeletePost(ctx context.Context, c DeleteItem) (PostChange, error)
 	// MovePost returns Conflict for a thread that cannot be moved. Moving a thread to its own space changes nothing.
 	MovePost(ctx context.Context, c MovePost) (PostChange, error)
-	// Post returns the post whole, deleted ones included: the caller decides what to show to whom.
+	// Post returns the unredacted post, even if it is deleted. The caller must check access.
 	Post(ctx context.Context, id ID) (Post, error)
 }

@@ -5,55 +5,56 @@ import (
 	"time"
 )
 
-// Bounds of a page.
+// Limits of a page.
 const (
 	DefaultLimit = 20
 	MaxLimit     = 100
 	MaxSearch    = 200 // bytes of a search text
 )
 
-// Viewer is for whom a page is made: the zero Viewer is the public.
+// Viewer is the user on whose behalf a query runs. The zero Viewer is an anonymous visitor.
 type Viewer struct {
 	ID        ID
 	Moderates bool
 }
 
-// Sees reports whether the viewer sees an item as its author or a moderator does: in every status, with the reason.
+// Sees reports whether the viewer can see an author's items in every status, with their reasons. This is true for the
+// author and for moderators.
 func (v Viewer) Sees(author ID) bool { return v.Moderates || (!v.ID.IsZero() && v.ID == author) }
 
-// Page asks for a part of a list. After is the Next of the page before, empty for the first.
+// Page selects one page of a list. After is the Next cursor of the previous page, or empty for the first page.
 type Page struct {
 	Limit int // 1…MaxLimit
 	After string
 
-	// What follows chooses among the posts of the feed and the comments of a thread.
-	Newest bool   // comments, newest first; the feed is always
-	Top    bool   // comments, most liked first; it overrides Newest
-	Space  string // whose feed it is
-	Active bool   // posts, by their latest activity; else by when they were written. Not with Author or IDs
+	// The remaining fields filter and sort the posts of a feed and the comments of a thread.
+	Newest bool   // sort comments newest first, as the feed always is
+	Top    bool   // sort comments by likes; overrides Newest
+	Space  string // the space whose feed is listed
+	Active bool   // sort posts by latest activity instead of creation; cannot be combined with Author or IDs
 	Tag    string // only for topic lists: published posts with this tag, newest first. It overrides Active
-	Author ID     // only what they wrote; zero: everybody
-	IDs    []ID   // only these, in this order, as far as the viewer may see them: they are one page, whatever Limit says
+	Author ID     // only this author's items; zero: all authors
+	IDs    []ID   // only these items, if visible, in this order and on one page regardless of Limit
 }
 
-// FeedPost is a post with what query knows about it.
+// FeedPost is a post with additional data from the read model.
 type FeedPost struct {
 	Post     Post
-	Comments uint32 // approved comments
-	// ActiveAt is when the post appeared or, if that was later, when the last comment that everybody sees did. Zero
-	// where nobody has looked.
+	Comments uint32 // the number of approved comments
+	// ActiveAt is when the post or its latest published comment appeared, whichever is later. It is zero in results
+	// that do not compute it.
 	ActiveAt time.Time
 	// MergedInto is the thread that shows this one's comments, if a moderator has merged them.
 	MergedInto ID
 }
 
-// FeedPage is a page of posts, newest or latest active first. Next is empty on the last page.
+// FeedPage is a page of posts, with the newest or most recently active first. Next is empty on the last page.
 type FeedPage struct {
 	Posts []FeedPost
 	Next  string
 }
 
-// ThreadPage is a post and a page of its comments, oldest first; replies follow as any comment does and name their
+// ThreadPage is a post with a page of its comments, oldest first by default. The list is flat, and each reply names its
 // parent.
 type ThreadPage struct {
 	Post     FeedPost
@@ -64,14 +65,13 @@ type ThreadPage struct {
 	Next        string
 }
 
-// GoneComment stands for a comment that is answered in a list, and that the reader cannot see: it was deleted, or is
-// not published.
+// GoneComment is a placeholder for a deleted or unpublished comment that has replies in the list.
 type GoneComment struct {
 	ID     ID `json:"id"`
 	Parent ID `json:"parentId,omitzero"`
 }
 
-// SearchHit is a post or a comment that matches.
+// SearchHit is a search result, which is either a post or a comment.
 type SearchHit struct {
 	Post    *Post
 	Comment *Comment
@@ -88,25 +88,25 @@ func (h SearchHit) Space() string {
 	return FirstSpace
 }
 
-// SearchPage is a page of hits, newest first.
+// SearchPage is a page of search results, in the requested [SearchOrder].
 type SearchPage struct {
 	Hits []SearchHit
 	Next string
 }
 
-// SearchFilter selects posts and comments. Zero fields select all, but there has to be a text or an author.
+// SearchFilter selects posts and comments. Zero fields match everything, but Text or Author is required.
 type SearchFilter struct {
-	// Text is what items have to have: words in any order, each as the beginning of one, and phrases in quotes. Who bears
-	// all the words in their name is found by it, too.
+	// Text is the search query. It consists of words, which match as prefixes in any order, and quoted phrases. It also
+	// matches items whose author's name contains all the words.
 	Text   string
 	Author ID
 	Kind   ItemKind // KindPost or KindComment
-	// Status is Approved, or zero, for what everybody sees, and Held or Rejected for what only its author and moderators
-	// do.
+	// Status is Approved or zero to search published content. Held and Rejected search content that only its author and
+	// moderators can see.
 	Status Status
-	Since  time.Time // written then or later,
-	Until  time.Time // and before this
-	Space  string    // the one that is searched
+	Since  time.Time // the earliest creation time, inclusive
+	Until  time.Time // the latest creation time, exclusive
+	Space  string    // the space to search
 	Order  SearchOrder
 	// Language is the reader's, such as "de". It refines the word forms of the orders that match them.
 	Language string
@@ -124,21 +124,21 @@ const (
 	SearchSimilar
 )
 
-// TicketFilter selects tickets. Zero fields select all.
+// TicketFilter selects tickets. Zero fields match everything.
 type TicketFilter struct {
 	State     TicketState
 	Kind      TicketKind
 	Opener    ID        // tickets that this user opened or joined, or about their own held items
 	Author    ID        // tickets about this user's items
-	Claimant  ID        // tickets that this user has claimed,
-	At        time.Time // with a lease alive at this time
+	Claimant  ID        // tickets that this user has claimed
+	At        time.Time // the time at which Claimant's lease must be valid
 	Escalated bool
-	NoRules   bool // not those about rules, which are for operators
-	Oldest    bool // oldest first; else newest first
-	// From is where the list begins, the ticket at that place included; zero: at its end.
+	NoRules   bool // exclude rule tickets, which are for operators
+	Oldest    bool // sort oldest first instead of newest first
+	// From is the position at which the list starts, inclusive. Zero means the start of the selected order.
 	From TicketPlace
-	// Spaces are those whose tickets are listed; nil: all. The tickets that Own finds among their own are listed
-	// beside them.
+	// Spaces restricts the list to these spaces, unless it is nil. The user Own's own tickets are listed regardless of
+	// their space.
 	Spaces []string
 	Own    ID
 	// Priority selects one band.
@@ -157,64 +157,67 @@ func (f TicketFilter) PlaceOf(t *Ticket) TicketPlace {
 	return TicketPlace{f.Due.Due(r).Add(-r.Priority.Lead()), t.ID}
 }
 
-// TicketPlace is where a ticket stands in every list, whether it is in it or not.
+// TicketPlace is a ticket's sort position. It is also valid in lists that do not contain the ticket.
 type TicketPlace struct {
-	At time.Time // when the ticket was opened
+	At time.Time // when the ticket was opened; for queue order, see [TicketFilter.PlaceOf]
 	ID ID
 }
 
 // TicketPage is a page of tickets.
 type TicketPage struct {
 	Tickets []Ticket
-	// Items are what the tickets are about, as they are now and whole, whoever asks: one for each ticket, empty where
-	// there is none any more.
+	// Items holds the current content of each ticket's subject, or an empty entry if it no longer exists. The content
+	// is unredacted, so the caller must check access.
 	Items []SearchHit
 	Next  string
 }
 
-// Totals counts what query holds.
+// Totals counts the records in the read model.
 type Totals struct {
 	Users     uint64            `json:"users"`
 	Posts     map[string]uint64 `json:"posts"` // by status
 	Comments  map[string]uint64 `json:"comments"`
 	Tickets   map[string]uint64 `json:"tickets"`          // by state
 	Open      map[string]uint64 `json:"openTickets"`      // by kind
-	Escalated uint64            `json:"escalatedTickets"` // of the open ones
+	Escalated uint64            `json:"escalatedTickets"` // open tickets only
 }
 
-// QueryService reads this node's projection of all event logs. Items that the viewer may not see are left out or
-// NotFound; a malformed Page.After is Invalid. What it returns is the caller's.
+// QueryService reads this node's read model, a projection of all event logs. Items that the viewer may not see are
+// omitted from lists, or reported as NotFound. A malformed Page.After causes an Invalid error. The caller owns the
+// returned values.
 type QueryService interface {
-	// Feed lists posts: the public sees shown ones, viewers their own too, moderators all.
+	// Feed lists published posts and the viewer's own posts. Moderators see all posts.
 	Feed(ctx context.Context, v Viewer, p Page) (FeedPage, error)
-	// FeedVersion changes whenever anything that Feed shows changes; it is valid until the process ends.
+	// FeedVersion returns a number that changes whenever the results of Feed change. It is valid only within this
+	// process.
 	FeedVersion() uint64
 	Thread(ctx context.Context, v Viewer, post ID, p Page) (ThreadPage, error)
-	// Search finds items that everybody sees by their text, as Find does.
+	// Search is like Find, but searches only published content by its text.
 	Search(ctx context.Context, text string, p Page) (SearchPage, error)
-	// Find finds posts and comments, newest first. It is Forbidden to look for what the viewer may not see.
+	// Find searches posts and comments, newest first by default. It returns Forbidden if the filter selects content
+	// that the viewer may not see.
 	Find(ctx context.Context, v Viewer, f SearchFilter, p Page) (SearchPage, error)
 	Tickets(ctx context.Context, f TicketFilter, p Page) (TicketPage, error)
-	// User returns an account as query knows it; NotFound if it does not yet.
+	// User returns an account, or NotFound if the read model does not have it yet.
 	User(ctx context.Context, id ID) (User, error)
-	// People lists accounts, the newest first. It looks at all of them.
+	// People lists accounts, newest first. It scans all accounts.
 	People(ctx context.Context, f PeopleFilter, p Page) (PeoplePage, error)
 	// Totals counts users, posts, comments and tickets.
 	Totals(ctx context.Context) (Totals, error)
-	// Statistics returns what happened since the day of a time.
+	// Statistics returns daily activity, starting with the day that contains since.
 	Statistics(ctx context.Context, since time.Time) (Statistics, error)
-	// TotalsIn, StatisticsIn and AuthorItemsIn are about some spaces, or one, where their namesakes are about the whole
-	// server. To the last two an empty slug means the whole server, too.
+	// TotalsIn, StatisticsIn and AuthorItemsIn are like Totals, Statistics and AuthorItems, but are restricted to the
+	// given spaces. For StatisticsIn and AuthorItemsIn, an empty slug means the whole server.
 	TotalsIn(ctx context.Context, spaces ...string) (Totals, error)
 	StatisticsIn(ctx context.Context, space string, since time.Time) (Statistics, error)
 	AuthorItemsIn(ctx context.Context, space string, author ID) (AuthorItems, error)
-	// SpaceOf returns the slug of a post's space; known is false if query has not heard of the post yet. Who may read what
-	// is in a space is for the callers of all methods to check.
+	// SpaceOf returns the slug of a post's space. known is false if the read model does not have the post yet. No
+	// method of QueryService checks access to spaces, so callers must do that.
 	SpaceOf(post ID) (space string, known bool, err error)
-	// Wait returns when this node has applied the position, or Unavailable when ctx ends before.
+	// Wait blocks until this node has applied the position. It returns Unavailable if ctx ends first.
 	Wait(ctx context.Context, p Position) error
-	// WaitShown returns when this node shows all that a [Watch] on any node had told at a [Changes].At, or Unavailable
-	// when ctx ends before. A text that is none is BadRequest.
+	// WaitShown blocks until this node has applied every change up to a resume token ([Changes.At]) from any node. It
+	// returns Unavailable if ctx ends first, and BadRequest if the token is malformed.
 	WaitShown(ctx context.Context, at string) error
 	OwnQuery
 }

@@ -32,14 +32,14 @@ type RaidCopy struct {
 	Subject  ID       `cbor:"2,keyasint"`
 	Rev      uint32   `cbor:"3,keyasint"`
 	Author   ID       `cbor:"4,keyasint"`
-	Post     ID       `cbor:"5,keyasint,omitzero"` // of a comment
+	Post     ID       `cbor:"5,keyasint,omitzero"` // a comment's post
 	Decision ID       `cbor:"6,keyasint,omitzero"` // the automatic decision, whose evidence has the text
 }
 
 // Raid summarizes the copies of a raid ticket. It holds no text, so deleting a copy leaves none behind.
 type Raid struct {
 	Copies  uint32   `cbor:"1,keyasint"`
-	Domain  string   `cbor:"2,keyasint,omitempty"` // that the copies link to; empty if their texts matched
+	Domain  string   `cbor:"2,keyasint,omitempty"` // the domain that the copies link to; empty if their texts matched
 	Example RaidCopy `cbor:"3,keyasint"`
 	// DomainOnly reports that the copies share a domain, and not a text. It outlasts Domain, from [Format7] on.
 	DomainOnly bool `cbor:"4,keyasint,omitempty"`

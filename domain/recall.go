@@ -14,7 +14,7 @@ type RecallFilter struct {
 	Config Digest `cbor:"4,keyasint,omitzero" json:"config,omitzero"` // of the configuration; zero means any
 	// Name limits the filter to content on which this named rule of the plugin decided.
 	Name string    `cbor:"5,keyasint,omitempty" json:"name,omitempty"`
-	From time.Time `cbor:"6,keyasint,omitzero" json:"from,omitzero"` // of the decision, inclusive
+	From time.Time `cbor:"6,keyasint,omitzero" json:"from,omitzero"` // the earliest decision time, inclusive
 	To   time.Time `cbor:"7,keyasint,omitzero" json:"to,omitzero"`   // exclusive
 }
 

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// FailurePolicy is what becomes of an item when a rule fails on it.
+// FailurePolicy determines how an item is treated when a rule fails on it.
 type FailurePolicy uint8
 
 const (
-	FailHold   FailurePolicy = iota // a human decides: the default
-	FailAllow                       // as if the rule had nothing to say
-	FailReject                      // the item is rejected
+	FailHold   FailurePolicy = iota // hold the item for human review (the default)
+	FailAllow                       // continue as if the rule had no objection
+	FailReject                      // reject the item
 )
 
 var failureNames = [...]string{"hold", "allow", "reject"}
@@ -23,7 +23,7 @@ func (p FailurePolicy) String() string {
 	return ""
 }
 
-// Action is what stands in the place of a failed rule's own.
+// Action returns the action that replaces a failed rule's verdict.
 func (p FailurePolicy) Action() Action {
 	switch p {
 	case FailAllow:
@@ -37,7 +37,7 @@ func (p FailurePolicy) Action() Action {
 // MarshalText returns the policy's name.
 func (p FailurePolicy) MarshalText() ([]byte, error) { return []byte(p.String()), nil }
 
-// UnmarshalText reads a policy's name; anything else is Invalid.
+// UnmarshalText parses a policy name. It returns an Invalid error for an unknown name.
 func (p *FailurePolicy) UnmarshalText(text []byte) error {
 	for i, n := range failureNames {
 		if n == string(text) {
@@ -48,85 +48,90 @@ func (p *FailurePolicy) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown failure policy %q. Valid policies are hold, allow and reject.", text)
 }
 
-// Rule is an entry of the rule set. A rule is named as its plugin is.
+// Rule is an entry in the rule set. It has the same name as its plugin.
 type Rule struct {
-	Name      string        `cbor:"1,keyasint"`
-	Active    Digest        `cbor:"2,keyasint"`           // zero: retired, or only watched by its shadow
-	Version   string        `cbor:"3,keyasint,omitempty"` // of Active
-	Trusted   bool          `cbor:"4,keyasint,omitempty"` // Active came with the server; told to operators, and no more: all rules have the same limits
+	Name    string `cbor:"1,keyasint"`
+	Active  Digest `cbor:"2,keyasint"`           // zero if the rule is retired or has only a shadow
+	Version string `cbor:"3,keyasint,omitempty"` // the version name of Active
+	// Trusted means that Active is built in. It is informational, and does not affect the rule's limits.
+	Trusted   bool          `cbor:"4,keyasint,omitempty"`
 	Config    []byte        `cbor:"5,keyasint,omitempty"` // JSON object for tk_init
 	OnFailure FailurePolicy `cbor:"6,keyasint,omitempty"`
 	Scope     []ItemKind    `cbor:"7,keyasint,omitempty"` // empty: every kind
-	Previous  Digest        `cbor:"8,keyasint"`           // what a rollback activates if there is no canary; zero: nothing
-	PrevConf  []byte        `cbor:"9,keyasint,omitempty"` // its config
+	Previous  Digest        `cbor:"8,keyasint"`           // the version that a rollback activates if there is no canary
+	PrevConf  []byte        `cbor:"9,keyasint,omitempty"` // the configuration of Previous
 	Changed   uint64        `cbor:"10,keyasint"`          // the generation of the last change; the rule's ETag
 
-	PrevVersion string     `cbor:"11,keyasint,omitempty"` // of Previous
-	Shadow      *Candidate `cbor:"12,keyasint,omitempty"` // judged beside the rule on a copy of the state, and counted only
-	Canary      *Candidate `cbor:"13,keyasint,omitempty"` // judges its share of the authors in the place of Active
-	Limits      RuleLimits `cbor:"14,keyasint,omitzero"`  // the operator's bounds for this rule
-	Signed      bool       `cbor:"15,keyasint,omitempty"` // only signed versions may judge
-	// SuspendedUntil is set while the active version is in quarantine and no good one is left to judge in its place:
-	// every item then gets the failure policy.
+	PrevVersion string     `cbor:"11,keyasint,omitempty"` // the version name of Previous
+	Shadow      *Candidate `cbor:"12,keyasint,omitempty"` // runs on a copy of the state, for statistics only
+	Canary      *Candidate `cbor:"13,keyasint,omitempty"` // replaces Active for a share of the authors
+	Limits      RuleLimits `cbor:"14,keyasint,omitzero"`  // the limits that the operator has set
+	Signed      bool       `cbor:"15,keyasint,omitempty"` // whether only signed versions may run
+	// SuspendedUntil is set while the active version is quarantined and no good version can replace it. The failure
+	// policy then applies to every item.
 	SuspendedUntil time.Time `cbor:"16,keyasint,omitzero"`
-	// Barred says that Previous may not judge what the active version fails on: it is in quarantine, or lacks a signature that the rule asks for.
+	// Barred means that Previous cannot be the fallback when the active version fails, because it is quarantined or
+	// lacks a required signature.
 	Barred bool `cbor:"17,keyasint,omitempty"`
 	// ForNames tells [RuleConsole.Try] and [RuleConsole.Consult] that the items are display names or handles, so that
 	// they skip the conditions that apply only to content. It is never stored.
 	ForNames bool `cbor:"-" json:"-"`
 }
 
-// A Candidate is a version on its way to be a rule's active one.
+// A Candidate is a plugin version that a rule runs as its shadow or canary before activation.
 type Candidate struct {
 	Digest  Digest `cbor:"1,keyasint"`
 	Version string `cbor:"2,keyasint,omitempty"`
 	Config  []byte `cbor:"3,keyasint,omitempty"` // JSON object
-	Share   uint32 `cbor:"4,keyasint,omitempty"` // of the authors, per ten thousand; 0 for a shadow
-	// Auto lets the server promote a canary that did well, and roll back one that did not, on its own.
+	Share   uint32 `cbor:"4,keyasint,omitempty"` // the share of authors, out of 10,000; 0 for a shadow
+	// Auto lets the server promote or roll back a canary automatically, based on its results.
 	Auto  bool      `cbor:"5,keyasint,omitempty"`
 	Since time.Time `cbor:"6,keyasint"`
 	By    ID        `cbor:"7,keyasint,omitzero"`
-	// How much a canary must have judged, and for how long, before it may be promoted; 0: CanaryJudged and CanaryTime.
+	// MinJudged and MinSeconds are how many items a canary must evaluate, and how long it must run, before promotion.
+	// Zero selects [CanaryJudged] and [CanaryTime].
 	MinJudged  uint32 `cbor:"8,keyasint,omitempty"` // items
 	MinSeconds uint32 `cbor:"9,keyasint,omitempty"`
 }
 
-// Same reports whether another candidate, nil if there is none, is this one: what it answered counts for both. Its share may have changed.
+// Same reports whether other is the same rollout as c, so that they share statistics. It ignores Share, and returns
+// false if other is nil.
 func (c *Candidate) Same(other *Candidate) bool {
 	return other != nil && c.Digest == other.Digest && c.Since.Equal(other.Since) && bytes.Equal(c.Config, other.Config)
 }
 
-// What a canary with Auto must show by default before it is promoted.
+// The default number of items and running time that a canary needs for automatic promotion.
 const (
 	CanaryJudged = 500
 	CanaryTime   = 10 * time.Minute
 )
 
-// What a canary with Auto may do worse than the active version in the same time. Failures count at once, the rest when it has judged enough.
+// Thresholds for the automatic rollback of a canary. Cost and shift are relative to the active version in the same
+// period. Failures are checked immediately, and the others once the canary has evaluated enough items.
 const (
-	CanaryMaxFailures = 0.01 // of its items
-	CanaryMinFailures = 5    // fewer are chance
-	CanaryMaxCost     = 2.0  // times the fuel (or, unmetered, the time) of an item
-	CanaryMaxShift    = 0.05 // of all items, by which the share of those it holds or rejects differs
+	CanaryMaxFailures = 0.01 // the share of items on which the canary may fail
+	CanaryMinFailures = 5    // fewer failures cause no immediate rollback
+	CanaryMaxCost     = 2.0  // the ratio of fuel per item, or of time if unmetered
+	CanaryMaxShift    = 0.05 // the absolute difference in the share of held or rejected items
 )
 
-// CanaryShares is into how many parts the authors are cut for canaries.
+// CanaryShares is the number of buckets into which authors are hashed for canary rollouts.
 const CanaryShares = 10_000
 
-// Chosen reports whether the candidate judges an author's items. The choice depends on the rule's name and the author
-// alone: a growing share only adds authors.
+// Chosen reports whether the candidate evaluates an author's items. An author's bucket depends only on their ID and the
+// rule's name, so increasing Share only adds authors.
 func (c *Candidate) Chosen(rule string, author ID) bool {
 	return c != nil && Hash64([]byte(rule), author[:])%CanaryShares < uint64(c.Share)
 }
 
-// Applies reports whether the rule judges items of a kind.
+// Applies reports whether the rule has an active version and its scope includes the kind.
 func (r Rule) Applies(k ItemKind) bool { return !r.Active.IsZero() && r.covers(k) }
 
-// Watches reports whether nothing of the rule judges items of a kind, but its shadow looks at them: a new rule, whose operator wants to know
-// beforehand what it would do.
+// Watches reports whether only the rule's shadow runs on items of the kind. Operators use this to try a new rule before
+// it takes effect.
 func (r Rule) Watches(k ItemKind) bool { return r.Active.IsZero() && r.Shadow != nil && r.covers(k) }
 
-// Idle reports whether the rule has neither a version that judges nor one that watches.
+// Idle reports whether the rule has neither an active version nor a shadow.
 func (r Rule) Idle() bool { return r.Active.IsZero() && r.Shadow == nil }
 
 func (r Rule) covers(k ItemKind) bool {
@@ -138,7 +143,7 @@ func (r Rule) covers(k ItemKind) bool {
 	return len(r.Scope) == 0
 }
 
-// RuleSet is the rules of one generation, in the order in which they are asked.
+// RuleSet holds the rules of one generation, in evaluation order.
 type RuleSet struct {
 	Generation uint64    `cbor:"1,keyasint"`
 	Rules      []Rule    `cbor:"2,keyasint"`
@@ -146,8 +151,8 @@ type RuleSet struct {
 	At         time.Time `cbor:"4,keyasint"`
 }
 
-// SetRule asks for a new generation in which the rule reads as given. IfMatch must equal Rule.Changed of the present
-// rule, 0 for a new one; AnyMatch asks for no check.
+// SetRule creates or replaces a rule in a new generation. IfMatch must equal the rule's current [Rule.Changed], or 0
+// for a new rule. [AnyMatch] skips the check.
 type SetRule struct {
 	Meta      `cbor:"1,keyasint"`
 	By        Principal     `cbor:"2,keyasint"`
@@ -157,16 +162,20 @@ type SetRule struct {
 	OnFailure FailurePolicy `cbor:"6,keyasint,omitempty"`
 	Scope     []ItemKind    `cbor:"7,keyasint,omitempty"`
 	IfMatch   uint64        `cbor:"8,keyasint"`
-	Rollback  bool          `cbor:"9,keyasint,omitempty"` // take the canary away, or else activate Rule.Previous with its config; what the rule shall be is not read
-	Prepared  uint64        `cbor:"10,keyasint"`          // the generation that the change was prepared upon; another present one is Conflict
+	// Rollback removes the canary or, if there is none, activates [Rule.Previous] with its configuration. The fields
+	// that describe the new rule are then ignored.
+	Rollback bool `cbor:"9,keyasint,omitempty"`
+	// Prepared is the generation that the change is based on. The command fails with Conflict if it is no longer
+	// current.
+	Prepared uint64 `cbor:"10,keyasint"`
 
 	Shadow *Candidate `cbor:"11,keyasint,omitempty"` // nil: none
 	Canary *Candidate `cbor:"12,keyasint,omitempty"` // nil: none
 	Limits RuleLimits `cbor:"13,keyasint,omitzero"`
 	Signed bool       `cbor:"14,keyasint,omitempty"`
-	Why    string     `cbor:"15,keyasint,omitempty"` // for the record; up to 500 bytes
-	Older  bool       `cbor:"16,keyasint,omitempty"` // a version that was uploaded before the active one is meant
+	Why    string     `cbor:"15,keyasint,omitempty"` // the reason for the history, up to 500 bytes
+	Older  bool       `cbor:"16,keyasint,omitempty"` // allow a version that was uploaded before the active one
 }
 
-// AnyMatch as IfMatch matches every version of an item.
+// AnyMatch is the IfMatch value that matches every version.
 const AnyMatch = ^uint64(0)

@@ -5,41 +5,48 @@ import (
 	"time"
 )
 
-// RuleEngine runs rule sets. The host in plugins/host is the one there is.
+// RuleEngine runs rule sets. It is implemented by package plugins/host.
 type RuleEngine interface {
-	// Check admits a module by its bytes alone, before anything is compiled or run, and returns its manifest. Faults are
-	// Invalid and say where and what.
+	// Check validates a module statically, without compiling or running it, and returns its manifest. It returns an
+	// Invalid error that describes the problem and its location.
 	Check(module []byte) (Manifest, error)
-	// Compile compiles an uploaded module within its limits, apart from this process, and keeps the result. A module that
-	// cannot be compiled within them is Invalid.
+	// Compile compiles an uploaded module in a separate process, and caches the result. It returns Invalid if the
+	// module cannot be compiled within the resource limits.
 	Compile(ctx context.Context, d Digest) error
-	// Probe runs the module's golden tests and returns those that did not pass. A module that does not start is Invalid.
+	// Probe runs the module's golden tests and returns the failures. It returns Invalid if the module does not start.
 	Probe(ctx context.Context, d Digest) ([]GoldenFault, error)
-	// Prove runs the golden tests of the modules that a rule set asks, each once on this node as long as it runs. Tests that do
-	// not pass are Invalid, and name the rule; only those of a rule's version before may fail, which is then not fallen back on.
+	// Prove runs the golden tests of the modules that a rule set uses, once per module and process. If a test fails, it
+	// returns an Invalid error that names the rule. A failure in a rule's previous version is not an error, but that
+	// version is then not used as a fallback.
 	Prove(ctx context.Context, set RuleSet) error
-	// Prepare proves a rule set and loads everything it needs, so that Open is quick and does not fail. It instantiates each rule once,
-	// with its config; faults of a module or a config are Invalid and name the rule. It keeps what other generations use, and an instance of what
-	// is new for each judge that is open, so that Next seldom starts any.
+	// Prepare calls Prove and loads everything that the rule set needs, so that Open is fast and does not fail. It
+	// instantiates each rule with its configuration, and returns an Invalid error that names the rule if either is
+	// faulty.
+	//
+	// Modules that other generations use stay loaded. Prepare also keeps an instance of each changed rule for every
+	// open [Judge], so that [Judge.Next] rarely has to start one.
 	Prepare(ctx context.Context, set RuleSet) error
-	// Open returns the rules of a set for the use of one goroutine. The caller closes them.
+	// Open returns a Judge for the rule set. The caller must close it.
 	Open(ctx context.Context, set RuleSet) (Judge, error)
 }
 
-// RuleConsole is what an operator sees of the engine of one node.
+// RuleConsole lets operators inspect and test the rule engine of one node.
 type RuleConsole interface {
-	// Limits returns the limits of a rule for which nobody sets any, and the most that its operator may set.
+	// Limits returns a rule's default limits, and the highest limits that an operator can set.
 	Limits() (usual, most RuleLimits)
-	// Effective returns the limits under which a rule runs: the least of the server's, the rule's and the manifest's.
+	// Effective returns the limits under which a rule runs. Each is the operator's setting or else the server's
+	// default, capped by the manifest and by the server's maximum. Scripts, condition rules and modules that declare
+	// their memory can get higher defaults.
 	Effective(rule Rule, m Manifest) RuleLimits
-	// Usage returns what each version has cost on this node since it was opened.
+	// Usage returns each version's resource usage on this node since it was opened.
 	Usage() []RuleUsage
 	// Logs returns the newest lines that a rule logged on this node, oldest first.
 	Logs(rule string, limit int) []RuleLog
-	// Try judges an item by one rule with an empty memory, and nothing stays. The lines are what it logged.
+	// Try runs one rule on an item with empty state, and stores nothing. It also returns the lines that the rule
+	// logged.
 	Try(ctx context.Context, rule Rule, item *Item) (RuleOutcome, []RuleLog, error)
-	// Consult opens the active version of one rule for items that are nobody's business: what the rule logs goes nowhere, and nobody keeps
-	// books. It is for the use of one goroutine, and the caller closes it.
+	// Consult returns a Judge for the active version of one rule, for items that must leave no trace. The rule's log is
+	// discarded, and its usage is not recorded. The caller must close the Judge.
 	Consult(ctx context.Context, rule Rule) (Judge, error)
 }
 
@@ -54,7 +61,7 @@ type RuleUsage struct {
 	Failed  uint64    `cbor:"7,keyasint,omitempty" json:"failed"`
 	Fuel    uint64    `cbor:"8,keyasint,omitempty" json:"fuel"`   // units
 	Micros  uint64    `cbor:"9,keyasint,omitempty" json:"micros"` // wall time in the rule
-	Share   float64   `cbor:"10,keyasint,omitempty" json:"share"` // of one core, since Since
+	Share   float64   `cbor:"10,keyasint,omitempty" json:"share"` // the share of one CPU core used since Since
 	Since   time.Time `cbor:"11,keyasint" json:"since"`
 }
 
@@ -75,48 +82,53 @@ type RuleLog struct {
 	ItemAt time.Time `cbor:"9,keyasint,omitzero" json:"-"`
 }
 
-// RuleTrip says that the breaker of one node gave a version up: it failed for 5 authors in 60 s, or for more than 10 in 1,000 calls.
+// RuleTrip reports that a node's circuit breaker has tripped for a version. This happens when the version fails for 5
+// distinct authors within 60 seconds, or for more than 10 within 1,000 calls.
 type RuleTrip struct {
 	Rule   string `cbor:"1,keyasint" json:"rule"`
 	Digest Digest `cbor:"2,keyasint" json:"digest"`
 	Cause  string `cbor:"3,keyasint" json:"cause"`
 	Role   string `cbor:"4,keyasint" json:"role"`
-	Config Digest `cbor:"5,keyasint,omitzero" json:"config,omitzero"` // of the configuration's bytes; zero: whatever it is, as older programs say
+	// Config is the digest of the configuration. Older releases send zero, which matches any configuration.
+	Config Digest `cbor:"5,keyasint,omitzero" json:"config,omitzero"`
 }
 
-// A Judge is one shard's instances of a rule set. It is for one goroutine.
+// A Judge holds one shard's instances of a rule set. It is not safe for concurrent use.
 type Judge interface {
-	// Judge asks every rule that applies to the item, in order. It does not fail: a rule that does is reported in its
-	// outcome, with the action that the rule's failure policy asks for. The judgement is the caller's.
+	// Judge runs every rule that applies to the item, in order. A rule's failure is reported in its outcome, with the
+	// action from its failure policy. The caller owns the result.
 	Judge(item *Item, state RuleState) Judgement
-	// Next returns the rules of another set for the use of the same goroutine, as [RuleEngine.Open] does, and takes over the instances of what
-	// is the same in both. This one can still be used, and then starts others; the caller closes both.
+	// Next is like [RuleEngine.Open], but takes over the instances of unchanged rules. The new Judge must be used by
+	// the same goroutine. The receiver remains usable, and starts new instances if needed. The caller must close both.
 	Next(ctx context.Context, set RuleSet) (Judge, error)
 	// Close frees the instances.
 	Close()
 }
 
-// A Judgement is everything that came of one item.
+// A Judgement is the result of running a rule set on one item.
 type Judgement struct {
 	Outcomes []RuleOutcome
 	Shadows  []ShadowOutcome
-	// Failed holds what versions failed on when others judged in their place, as RuleOutcome.FellBack says: it is counted only.
+	// Failed holds the outcomes of versions that failed and were replaced by a fallback; see [RuleOutcome.FellBack].
+	// They are used only for statistics.
 	Failed []RuleOutcome
-	// Reads holds, for each outcome, what the rule got from its state and from lists outside its configuration, in the
-	// order of its calls, so that the outcome can be recomputed; nil where it asked for nothing, and nil as a whole if none did.
+	// Reads records, for each outcome, the data that the rule read from its state and from lists outside its
+	// configuration. The data is in call order, and is used for replay. An entry is nil if the rule read nothing, and
+	// Reads is nil if no rule did.
 	Reads [][]byte
 	// RestartFuel is the fuel used to replace instances that were lost to failures. It is not part of any outcome.
 	RestartFuel uint64
 }
 
-// A ShadowOutcome is what a shadow answered beside the rule's own outcome. It has no effect but to be counted.
+// A ShadowOutcome is the verdict of a shadow version. It is used only for statistics.
 type ShadowOutcome struct {
 	RuleOutcome
-	Actual Action // of the rule itself; of all rules together if Alone
-	Alone  bool   // nothing of its rule judges
+	Actual Action // the rule's actual action or, if Alone is set, the combined action of all rules
+	Alone  bool   // the rule has no active version
 }
 
-// Would is what would stand in the place of Actual if the shadow judged. Beside other rules the strictest counts.
+// Would returns the value that Actual would have if the shadow were active. If Alone is set, this is the stricter of
+// the two actions.
 func (o *ShadowOutcome) Would() Action {
 	if o.Alone {
 		return max(o.Actual, o.Action)
@@ -124,44 +136,46 @@ func (o *ShadowOutcome) Would() Action {
 	return o.Action
 }
 
-// MaxRuleMemory bounds what a rule may store in one slot, in bytes as CounterSize and ValueSize count them. What has ended counts until the
-// state has found and removed it.
+// MaxRuleMemory limits a rule's state in one slot, in bytes as counted by [CounterSize] and [ValueSize]. Expired
+// entries count until they are cleaned up.
 const MaxRuleMemory = 1 << 20
 
-// rowSize is what a counter or a value takes beside its key and its bytes.
+// rowSize is the fixed overhead of a counter or a value, in bytes.
 const rowSize = 64
 
-// CounterSize is what a counter under a key takes of a rule's memory, whatever its sums are.
+// CounterSize returns the bytes that a counter uses toward [MaxRuleMemory], regardless of its sums.
 func CounterSize(key []byte) int { return rowSize + len(key) }
 
-// ValueSize is what a value under a key takes of a rule's memory.
+// ValueSize returns the bytes that a key and its value use toward [MaxRuleMemory].
 func ValueSize(key, value []byte) int { return rowSize + len(key) + len(value) }
 
-// RuleState is what rules may remember between items of authors who share a slot. What they write commits with the verdict. A
-// rule reads and writes under its own name alone; a shadow beside a version that judges writes nothing that stays.
+// RuleState is the storage that rules keep between items. It is shared by all authors in a slot, and writes are
+// committed with the verdict. Each rule can access only its own entries. A shadow's writes are discarded if the rule
+// also has an active version.
 type RuleState interface {
-	// AddCounter adds delta to the counter of a rule, namespace and key, and returns its sum over the window that ends at
-	// the item's time. Windows are kept in twelve parts: the sum covers between 11/12 and 12/12 of the window. It is false, and nothing
-	// is counted, if the counter would be a new one and the rule's memory is full: see MaxRuleMemory.
+	// AddCounter adds delta to the counter for a rule, namespace and key, and returns its sum over the window that ends
+	// at the item's time. The window has twelve buckets, so the sum covers between 11/12 and all of it. AddCounter
+	// returns false, and counts nothing, if a new counter would exceed [MaxRuleMemory].
 	AddCounter(rule string, ns uint32, key []byte, delta int64, window time.Duration, at time.Time) (sum int64, ok bool)
-	// Value returns what a rule stored under a key, unless it had ended by the time at. The bytes are the state's: copy them.
+	// Value returns the value that a rule stored under key, unless it has expired at the given time. The state owns the
+	// returned bytes, so the caller must copy them.
 	Value(rule string, key []byte, at time.Time) ([]byte, bool)
-	// SetValue stores a value under a key until at+ttl, for good if ttl is 0; a nil value removes it. The state copies it. It is false,
-	// and what was there stays, if the rule's memory is full.
+	// SetValue stores a copy of value until at+ttl, or indefinitely if ttl is 0. A nil value deletes the key. SetValue
+	// returns false, and keeps the old value, if the write would exceed [MaxRuleMemory].
 	SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool
-	// Mark names the state as it is now, and Rewind takes back everything that was written since a mark, exactly. Marks
-	// nest; they end with the item.
+	// Mark returns a savepoint, and Rewind undoes all writes since a savepoint. Savepoints can be nested, and are valid
+	// only for the current item.
 	Mark() int
 	Rewind(mark int)
 }
 
-// A RuleScope is a [RuleState] for an item that not all rules of a set are asked about.
+// A RuleScope is a [RuleState] that restricts which rules run on an item. Asks reports whether a rule should run.
 type RuleScope interface {
 	RuleState
 	Asks(rule string) bool
 }
 
-// ModuleSource finds the bytes of a module; NotFound if there is none.
+// ModuleSource loads modules by digest. Module returns NotFound for an unknown digest.
 type ModuleSource interface {
 	Module(ctx context.Context, d Digest) ([]byte, error)
 }

@@ -66,7 +66,7 @@ type Sanction struct {
 	ServerWide bool   `cbor:"7,keyasint,omitempty"`
 
 	Reason    string    `cbor:"8,keyasint,omitempty"` // shown to the author
-	Policy    PolicyRef `cbor:"23,keyasint,omitzero"` // that the reason cites
+	Policy    PolicyRef `cbor:"23,keyasint,omitzero"` // the policy that the reason cites
 	CreatedAt time.Time `cbor:"9,keyasint,omitzero"`
 	Until     time.Time `cbor:"10,keyasint,omitzero"` // zero: until it is lifted
 	By        ID        `cbor:"11,keyasint,omitzero"` // the moderator or API key; zero if Automatic

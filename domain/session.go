@@ -6,37 +6,40 @@ import (
 	"unicode"
 )
 
-// How long a session lives, and how many of browsers and as many of programs a user has at most: the next sign-in ends one of its own kind,
-// the one that was used least recently, if possible by the same program or browser.
+// Session timeouts, and the limit on sessions per user. MaxSessions applies separately to browser and API client
+// sessions, and to those with and without a [SessionScope]. At the limit, a sign-in revokes the least recently used
+// session of the same kind, preferring one with the same user agent.
 const (
 	SessionIdle     = 12 * time.Hour
 	SessionAbsolute = 30 * 24 * time.Hour
 	MaxSessions     = 50
 )
 
-// ProgramIdle is how long a program's session lives without use, where the settings say nothing else; with use it has no end.
+// ProgramIdle is the default idle timeout of an API client's session. Such a session has no absolute timeout.
 const ProgramIdle = 30 * 24 * time.Hour
 
-// RefreshAgain is how long after a refresh the same token gets the same answer: two parts of a program may ask at once, or the answer be lost.
+// RefreshAgain is the grace period in which a used refresh token gets the same response again. It allows for concurrent
+// requests and lost responses.
 const RefreshAgain = 30 * time.Second
 
-// MaxAgent bounds what a session remembers of its user agent, in bytes.
+// MaxAgent limits the stored User-Agent of a session, in bytes.
 const MaxAgent = 200
 
-// Session is one sign-in. Ended sessions are announced by SessionEnded.
+// Session represents one sign-in. Revoking it emits [SessionEnded].
 type Session struct {
 	ID        ID        `cbor:"1,keyasint"`
 	User      ID        `cbor:"2,keyasint"`
 	StartedAt time.Time `cbor:"3,keyasint"`
-	SeenAt    time.Time `cbor:"4,keyasint"`           // moved when the session is renewed
-	ProvenAt  time.Time `cbor:"5,keyasint,omitzero"`  // when the user last gave the password; zero in sessions of before there was this field
-	Agent     string    `cbor:"6,keyasint,omitempty"` // User-Agent of the request that began it, at most MaxAgent bytes
-	Address   string    `cbor:"7,keyasint,omitempty"` // the client's address in that request
-	// Refreshes is the number of the refresh token that is good, the first one being 1; 0: the session has none.
+	SeenAt    time.Time `cbor:"4,keyasint"`           // updated when the session is renewed
+	ProvenAt  time.Time `cbor:"5,keyasint,omitzero"`  // when the user last authenticated; zero in older sessions
+	Agent     string    `cbor:"6,keyasint,omitempty"` // the User-Agent at sign-in, at most MaxAgent bytes
+	Address   string    `cbor:"7,keyasint,omitempty"` // the client's IP address at sign-in
+	// Refreshes is the number of the current refresh token, starting at 1. It is 0 if the session has no refresh token.
 	Refreshes uint64 `cbor:"8,keyasint,omitempty"`
-	// Idle is how long the session lives without use, and the only limit then; 0: SessionIdle, and SessionAbsolute in all.
+	// Idle, if set, is the session's idle timeout and its only time limit. Otherwise [SessionIdle] and
+	// [SessionAbsolute] apply.
 	Idle time.Duration `cbor:"9,keyasint,omitempty"`
-	App  ID            `cbor:"10,keyasint,omitzero"` // that has signed its user in
+	App  ID            `cbor:"10,keyasint,omitzero"` // the SSO app that signed the user in, if any
 
 	Scope SessionScope `cbor:"40,keyasint,omitzero"`
 	// Methods are those with which the user authenticated, from [Format6] on.
@@ -61,7 +64,7 @@ func (s SessionScope) IsZero() bool { return s == SessionScope{} }
 // A SignInCode is a one-time code with which a signed-in user starts a session for a comment widget or a device.
 type SignInCode struct {
 	Hash    []byte    `cbor:"1,keyasint"`
-	Session ID        `cbor:"2,keyasint"` // that confirmed the sign-in; the code is void once it has ended
+	Session ID        `cbor:"2,keyasint"` // the session that confirmed the sign-in; the code is void once it ends
 	Until   time.Time `cbor:"3,keyasint"` // how long the use of the code is remembered
 }
 
@@ -73,7 +76,7 @@ func (s Session) Alive(at time.Time) bool {
 	return at.Sub(s.SeenAt) < SessionIdle && at.Sub(s.StartedAt) < SessionAbsolute
 }
 
-// Proven returns when the user last gave the password.
+// Proven returns when the user last authenticated: ProvenAt if it is set, and otherwise StartedAt.
 func (s Session) Proven() time.Time {
 	if s.ProvenAt.IsZero() {
 		return s.StartedAt
@@ -87,27 +90,27 @@ type UserSession struct {
 	User    User    `cbor:"2,keyasint"`
 }
 
-// StartSession opens a session for a user who has just proved who they are.
+// StartSession creates a session for a user who has just authenticated.
 type StartSession struct {
 	Meta `cbor:"1,keyasint"`
 	User ID `cbor:"2,keyasint"`
 	ID   ID `cbor:"3,keyasint"`
-	// PasswordHash is what the password was checked against. If the account has another one by now the session is
-	// Unauthorized; empty: no password was checked.
+	// PasswordHash is the hash that the password was checked against, or empty if no password was checked. If the
+	// stored hash has changed since then, the command fails with Unauthorized.
 	PasswordHash string `cbor:"4,keyasint,omitempty"`
 	Agent        string `cbor:"5,keyasint,omitempty"`
 	Address      string `cbor:"6,keyasint,omitempty"`
-	Refresh      []byte `cbor:"7,keyasint,omitempty"` // SHA-256 of the first refresh token; empty: a session without
+	Refresh      []byte `cbor:"7,keyasint,omitempty"` // the SHA-256 hash of the first refresh token, if any
 
-	Idle time.Duration `cbor:"8,keyasint,omitempty"` // becomes the session's
-	App  ID            `cbor:"9,keyasint,omitzero"`  // that signs its user in
+	Idle time.Duration `cbor:"8,keyasint,omitempty"` // see [Session.Idle]
+	App  ID            `cbor:"9,keyasint,omitzero"`  // the SSO app that signs the user in, if any
 
 	Scope SessionScope `cbor:"39,keyasint,omitzero"`
 	// AuthTime is when an identity provider last saw the user's credentials, if that was before this sign-in.
 	AuthTime time.Time `cbor:"120,keyasint,omitzero"`
 	// Code is used up. A used or void code is Unauthorized.
 	Code *SignInCode `cbor:"40,keyasint,omitempty"`
-	// Reauthenticated becomes the session's.
+	// Reauthenticated sets [Session.Reauthenticated].
 	Reauthenticated bool `cbor:"110,keyasint,omitempty"`
 	// IssuedAt is when App signed its JWT. A time before [EndSession.IssuedAt] is Unauthorized; zero is not checked.
 	IssuedAt time.Time `cbor:"41,keyasint,omitzero"`
@@ -123,15 +126,17 @@ type StartSession struct {
 	SecondFactor *FactorCode `cbor:"102,keyasint,omitempty"`
 }
 
-// RenewSession moves SeenAt, and returns the session and its user; a session that is over is Unauthorized.
+// RenewSession updates SeenAt, and returns the session and its user. It fails with Unauthorized if the session has
+// ended.
 type RenewSession struct {
 	Meta    `cbor:"1,keyasint"`
 	User    ID `cbor:"2,keyasint"`
 	Session ID `cbor:"3,keyasint"`
 }
 
-// RefreshSession trades a refresh token for the next one, by their SHA-256, and moves SeenAt. A session that is over, or
-// that has no refresh tokens, is Unauthorized. The same trade within [RefreshAgain] changes nothing more.
+// RefreshSession rotates a refresh token and updates SeenAt. Old and New are the SHA-256 hashes of the tokens. The
+// command fails with Unauthorized if the session has ended or has no refresh token. Repeating the same rotation within
+// [RefreshAgain] has no further effect.
 type RefreshSession struct {
 	Meta    `cbor:"1,keyasint"`
 	User    ID     `cbor:"2,keyasint"`
@@ -139,23 +144,24 @@ type RefreshSession struct {
 	Old     []byte `cbor:"4,keyasint"`
 	New     []byte `cbor:"5,keyasint"`
 
-	Idle time.Duration `cbor:"6,keyasint,omitempty"` // becomes the session's; 0: as it is
+	Idle time.Duration `cbor:"6,keyasint,omitempty"` // the new idle timeout; 0 keeps the current one
 }
 
-// Refreshed is what became of a refresh. Reused says that the token was not the session's present one: two hold a copy, one
-// of them a thief, so that the session has been ended for both.
+// Refreshed is the result of [RefreshSession]. Reused means that the token was not the current one. This indicates a
+// stolen token, so the session has been revoked.
 type Refreshed struct {
 	UserSession `cbor:"1,keyasint"`
 	Reused      bool `cbor:"2,keyasint,omitempty"`
 }
 
-// EndSession ends one session of a user, or all of them but Except when Session is zero. Ending what is over is no fault.
+// EndSession revokes one of a user's sessions or, if Session is zero, all of them other than Except. Revoking a session
+// that has already ended is not an error.
 type EndSession struct {
 	Meta    `cbor:"1,keyasint"`
 	User    ID `cbor:"2,keyasint"`
 	Session ID `cbor:"3,keyasint"`
 	Except  ID `cbor:"4,keyasint,omitzero"`
-	// By is the operator who ends another user's sessions; zero: the user.
+	// By is the operator who revokes another user's sessions. It is zero if users revoke their own.
 	By Principal `cbor:"5,keyasint,omitzero"`
 	// App, from [Format6] on, selects the widget sessions that this app has started. IssuedAt is the time of the
 	// sign-out by the app's clock.
@@ -163,7 +169,8 @@ type EndSession struct {
 	IssuedAt time.Time `cbor:"36,keyasint,omitzero"`
 }
 
-// CleanAgent makes a User-Agent fit to be kept and shown: printable characters, at most [MaxAgent] bytes.
+// CleanAgent sanitizes a User-Agent for storage and display. It removes unprintable characters, and truncates the
+// result to [MaxAgent] bytes.
 func CleanAgent(agent string) string {
 	agent = strings.Map(func(r rune) rune {
 		if !unicode.IsPrint(r) || r == unicode.ReplacementChar {

@@ -114,7 +114,7 @@ type SignUpReview struct {
 
 // Limits of invitations.
 const (
-	MaxInvitations     = 1_000 // that have not expired
+	MaxInvitations     = 1_000 // unexpired invitations
 	MaxInvitationUses  = 1_000
 	MaxInvitationDays  = 365
 	MaxInvitationLabel = 100 // characters

@@ -9,28 +9,29 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of what operators say about their site, in characters.
+// Limits of the site settings. Lengths are in characters.
 const (
 	MaxSiteName        = 60
 	MaxSiteDescription = 200
 	MaxAnnouncement    = 500
-	MaxSiteText        = 40_000 // of its rules, and of its words about privacy
-	MaxChoices         = 20     // how many there are to choose from
-	MaxChoice          = 200    // each of them
+	MaxSiteText        = 40_000 // the length of the site rules, and of the privacy policy
+	MaxChoices         = 20     // the number of predefined reasons
+	MaxChoice          = 200    // the length of each reason
 )
 
-// MaxRefusedDomains is how many domains a site can refuse addresses of.
+// MaxRefusedDomains limits the number of email domains that a site can block.
 const MaxRefusedDomains = 10_000
 
-// A Site is what operators say about their own. What is empty is not shown, or the program has words of its own for it.
+// A Site holds the server-wide settings that operators edit. Empty texts are hidden or replaced by built-in defaults.
 type Site struct {
-	Name         string       `cbor:"1,keyasint,omitempty"` // in titles, headers and mails
+	Name         string       `cbor:"1,keyasint,omitempty"` // shown in titles, headers and emails
 	Announcement Announcement `cbor:"2,keyasint,omitzero"`
-	Rules        string       `cbor:"3,keyasint,omitempty"` // what people may do there
-	Privacy      string       `cbor:"4,keyasint,omitempty"` // what becomes of what is known about them
+	Rules        string       `cbor:"3,keyasint,omitempty"` // the community rules for users
+	Privacy      string       `cbor:"4,keyasint,omitempty"` // the privacy policy
 	Reasons      []string     `cbor:"5,keyasint,omitempty"` // see [Site.Choices]
-	Moved        uint64       `cbor:"6,keyasint,omitempty"` // number of changes so far; the site's ETag
-	// RefusedDomains are those of addresses that nobody signs up with, in ASCII; ".xyz" is all that end so.
+	Moved        uint64       `cbor:"6,keyasint,omitempty"` // the change counter, used as the site's ETag
+	// RefusedDomains lists the email domains that cannot sign up, in ASCII. An entry such as ".xyz" matches every
+	// domain with that suffix.
 	RefusedDomains []string `cbor:"7,keyasint,omitempty"`
 
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
@@ -71,11 +72,12 @@ type Site struct {
 	Reports []TransparencyReport `cbor:"510,keyasint,omitempty"`
 }
 
-// An Announcement is what all pages show for a while.
+// An Announcement is a temporary banner on all pages.
 type Announcement struct {
 	Text  string    `cbor:"1,keyasint,omitempty"`
-	Until time.Time `cbor:"2,keyasint,omitzero"` // zero: until somebody takes it away
-	Since time.Time `cbor:"3,keyasint,omitzero"` // when the text came; whoever has put an older one away sees it
+	Until time.Time `cbor:"2,keyasint,omitzero"` // zero: until an operator removes it
+	// Since is when the text was set. Users who dismissed an earlier announcement see this one.
+	Since time.Time `cbor:"3,keyasint,omitzero"`
 }
 
 // Shown reports whether there is an announcement at the given time.
@@ -83,7 +85,7 @@ func (a *Announcement) Shown(at time.Time) bool {
 	return a.Text != "" && (a.Until.IsZero() || at.Before(a.Until))
 }
 
-// usualReasons are what is said most, about a text or a person, by whoever reports or decides.
+// defaultReasons are common reasons for a report or a decision about content or a user.
 var usualReasons = [...]string{
 	"This is hurtful to somebody.",
 	"This is advertising.",
@@ -93,8 +95,7 @@ var usualReasons = [...]string{
 	"This has been posted several times.",
 }
 
-// Choices are the reasons that forms offer to those who report something or decide about it: the site's, or the usual
-// ones if it has none.
+// Choices returns the predefined reasons that report and decision forms offer: the site's own, or else the defaults.
 func (s *Site) Choices() []string {
 	if len(s.Reasons) > 0 {
 		return slices.Clone(s.Reasons)
@@ -102,7 +103,7 @@ func (s *Site) Choices() []string {
 	return slices.Clone(usualReasons[:])
 }
 
-// Refuses reports whether a normalized e-mail address is of a refused domain, or of one below.
+// Refuses reports whether a normalized email address belongs to a blocked domain or one of its subdomains.
 func (s *Site) Refuses(email string) bool {
 	return slices.ContainsFunc(s.RefusedDomains, func(domain string) bool {
 		rest, ok := strings.CutSuffix(email, strings.TrimPrefix(domain, "."))
@@ -110,7 +111,7 @@ func (s *Site) Refuses(email string) bool {
 	})
 }
 
-// Check reports everything that is wrong with a site's words, as Invalid.
+// Check returns an Invalid error that lists the invalid settings, or nil.
 func (s *Site) Check() error {
 	var f Fields
 	checkWords(&f, "name", s.Name, MaxSiteName, false)
@@ -142,7 +143,7 @@ func (s *Site) Check() error {
 	return f.Err()
 }
 
-// checkWords is for texts that may be left out.
+// checkOptionalText validates a text field that may be empty. lines allows line breaks and tabs.
 func checkWords(f *Fields, field, s string, limit int, lines bool) {
 	switch {
 	case s == "":
@@ -156,13 +157,13 @@ func checkWords(f *Fields, field, s string, limit int, lines bool) {
 	}
 }
 
-// ChangeSite changes what operators say about their site; what is nil stays. Whoever is no operator is Forbidden; if
-// somebody else has changed it since the version in IfMatch, it is Precondition.
+// ChangeSite updates the site settings. Nil fields are left unchanged. The command fails with Forbidden unless
+// [ChangeSite.Permitted] allows it, and with Precondition if IfMatch is stale.
 type ChangeSite struct {
 	Meta         `cbor:"1,keyasint"`
 	By           Principal     `cbor:"2,keyasint"`
 	Name         *string       `cbor:"3,keyasint,omitempty"`
-	Announcement *Announcement `cbor:"4,keyasint,omitempty"` // without Since; one without a text takes it away
+	Announcement *Announcement `cbor:"4,keyasint,omitempty"` // Since is ignored; an empty Text removes it
 	Rules        *string       `cbor:"5,keyasint,omitempty"`
 	Privacy      *string       `cbor:"6,keyasint,omitempty"`
 	Reasons      *[]string     `cbor:"7,keyasint,omitempty"`
@@ -197,7 +198,8 @@ type ChangeSite struct {
 	Publish *PublishReport `cbor:"510,keyasint,omitempty"`
 }
 
-// Apply returns the site as it is after the change, made at the given time; what is wrong with it is Invalid.
+// Apply returns the site after the change is made at the given time. It returns an Invalid error for invalid settings.
+// The returned site must not be used after an error.
 func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	set := func(to, from *string) {
 		if from != nil {
@@ -218,7 +220,7 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	replace(&s.StaffSecondFactor, c.StaffSecondFactor)
 	if c.Reasons != nil {
 		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {
-			s.Reasons = nil // so that the site gets those of later programs
+			s.Reasons = nil // so that the site follows the defaults of future releases
 		}
 	}
 	if c.RefusedDomains != nil {
@@ -243,8 +245,8 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	return s, s.Check()
 }
 
-// replace makes the next announcement the one that is shown. One whose end alone changes stays away from those who have
-// put it away.
+// replace sets the announcement to next. If only the end time of a current announcement changes, Since is kept, so that
+// it stays hidden from users who dismissed it.
 func (a *Announcement) replace(next Announcement, at time.Time) error {
 	next.Text = strings.TrimSpace(next.Text)
 	same := next.Text == a.Text && a.Shown(at)
@@ -262,10 +264,11 @@ func (a *Announcement) replace(next Announcement, at time.Time) error {
 	return nil
 }
 
-// SiteService keeps what operators say about their site, the same on every node.
+// SiteService stores the site settings, which are replicated to every node.
 type SiteService interface {
-	// Site returns it as this node knows it, which is milliseconds behind. It is asked for every page, so it only looks.
+	// Site returns this node's cached settings, which may lag by milliseconds. It is called for every page, and does no
+	// I/O.
 	Site() *Site
-	// ChangeSite changes it, and returns it as it is then.
+	// ChangeSite applies a change and returns the new settings.
 	ChangeSite(ctx context.Context, c ChangeSite) (Site, error)
 }

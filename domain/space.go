@@ -8,36 +8,37 @@ import (
 	"time"
 )
 
-// FirstSpace is the slug of the space that every server begins with. It has no record: its members are all accounts,
-// and its moderators and operators are the server's, whose roles count in every other space, too.
+// FirstSpace is the slug of the default space, which every server has. It has no [Space] record. All accounts are its
+// members. Its moderators and operators are those of the server, and their roles also apply in every other space.
 const FirstSpace = ""
 
-// Bounds of spaces.
+// Limits of spaces.
 const (
 	MaxSpaces        = 1_000
 	MaxSpaceName     = 100 // characters
 	MaxSpaceOrder    = 10_000
-	MaxSpaceRules    = 10 // their configs have MaxRuleConfig bytes together
+	MaxSpaceRules    = 10 // their configurations share a limit of MaxRuleConfig bytes
 	MaxSpaceKeys     = 20
-	MaxSpaceLists    = 1 << 20 // bytes of the long lists that its rules name, together
+	MaxSpaceLists    = 1 << 20 // total bytes of the long lists that a space's rules reference
 	MaxRetentionDays = 3_650
 
-	UsualSpaceFuel = 100_000_000 // units a second
+	UsualSpaceFuel = 100_000_000 // the default fuel budget per second
 	MaxSpaceFuel   = 10_000_000_000
 )
 
-// A Space is a site, a game, a community or a course, with members, moderators and rules of its own. Its texts are
-// discussions here, or live elsewhere and are only judged here.
+// A Space is a tenant, such as a site, game, community or course, with its own members, moderators and rules. Its
+// content consists of discussions on this server, or of external content that is only moderated here.
 type Space struct {
-	ID        ID        `cbor:"1,keyasint" json:"id"`
-	Slug      string    `cbor:"2,keyasint" json:"slug"` // lower case letters, digits and hyphens; it never changes
+	ID ID `cbor:"1,keyasint" json:"id"`
+	// Slug consists of lowercase letters, digits and hyphens. It never changes.
+	Slug      string    `cbor:"2,keyasint" json:"slug"`
 	Name      string    `cbor:"3,keyasint" json:"name"`
 	CreatedAt time.Time `cbor:"4,keyasint" json:"createdAt"`
 	CreatedBy ID        `cbor:"5,keyasint" json:"createdBy,omitzero"`
-	Link      string    `cbor:"6,keyasint,omitempty" json:"link,omitempty"` // to the site or the game
-	// Public lets everybody read its discussions, and every account write. Otherwise it is there for its members alone.
+	Link      string    `cbor:"6,keyasint,omitempty" json:"link,omitempty"` // the URL of the site or game
+	// Public lets anyone read the space's discussions, and any account post. Otherwise only members have access.
 	Public bool `cbor:"7,keyasint,omitempty" json:"public"`
-	// RetentionDays is for how long the texts of another system are kept; 0: for good.
+	// RetentionDays is how long external content is stored. 0 means indefinitely.
 	RetentionDays int `cbor:"8,keyasint,omitempty" json:"retentionDays,omitzero"`
 	// AutoLockDays is the age at which its threads lock. 0 means the site's setting; see also [NeverAutoLock].
 	AutoLockDays int `cbor:"18,keyasint,omitempty" json:"autoLockDays,omitzero"`
@@ -57,17 +58,18 @@ type Space struct {
 	TrialEndedAt   time.Time `cbor:"212,keyasint,omitzero" json:"-"`
 	// ForbidKeyTrials keeps API keys from starting a trial. It needs [Format8].
 	ForbidKeyTrials bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
-	// TextsPerMinute is how many new texts each node takes for it; 0: any number.
+	// TextsPerMinute limits the new items that each node accepts for the space. 0 means unlimited.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
-	// FuelPerSecond is what its own rules may use together; 0: UsualSpaceFuel.
+	// FuelPerSecond is the combined fuel budget of the space's own rules. 0 means [UsualSpaceFuel].
 	FuelPerSecond int64 `cbor:"10,keyasint,omitempty" json:"fuelPerSecond,omitzero"`
-	// Without names the rules of the server that do not judge its texts.
+	// Without names the server-wide rules that are disabled in the space.
 	Without []string `cbor:"11,keyasint,omitempty" json:"without,omitempty"`
 	// Branding has its own routes in the API.
 	Branding Branding `cbor:"33,keyasint,omitzero" json:"-"`
 	// Embed has its own routes, too.
 	Embed EmbedSettings `cbor:"36,keyasint,omitzero" json:"-"`
-	// Changed is when it or its rules last changed, on a scale that all spaces share and that only rises.
+	// Changed is the sequence number of the last change to the space or its rules. All spaces share one increasing
+	// sequence.
 	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
 	// ExportedAt is when the last complete export began, from [Format6] on.
 	ExportedAt time.Time `cbor:"51,keyasint,omitzero" json:"-"`
@@ -113,14 +115,14 @@ func (s *Space) Validate() error {
 	return f.Err()
 }
 
-// CreateSpace makes a space. A slug that is taken is Conflict.
+// CreateSpace creates a space. It fails with Conflict if the slug is taken.
 type CreateSpace struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`
 	Space Space     `cbor:"3,keyasint"`
 }
 
-// SpaceChange has new values for the fields of a [Space]. What is nil stays.
+// SpaceChange holds new values for the fields of a [Space]. Nil fields are left unchanged.
 type SpaceChange struct {
 	Name          *string  `cbor:"1,keyasint" json:"name,omitzero"`
 	Link          *string  `cbor:"2,keyasint" json:"link,omitzero"`
@@ -137,7 +139,7 @@ type SpaceChange struct {
 	Order               *int    `cbor:"482,keyasint,omitempty" json:"order,omitzero"`
 	// An API key cannot change ForbidKeyTrials.
 	ForbidKeyTrials *bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
-	// What follows is for the server's operators.
+	// Only server operators can change the remaining fields.
 	TextsPerMinute *int      `cbor:"5,keyasint" json:"textsPerMinute,omitzero"`
 	FuelPerSecond  *int64    `cbor:"6,keyasint" json:"fuelPerSecond,omitzero"`
 	Without        *[]string `cbor:"7,keyasint" json:"without,omitzero"`
@@ -148,7 +150,7 @@ func (c *SpaceChange) NeedsFormat8() bool {
 	return c.ForbidKeyTrials != nil || c.InheritImageUploads != nil || c.Description != nil || c.Order != nil
 }
 
-// ChangeSpace changes a space, on the word of one of its operators.
+// ChangeSpace updates a space on behalf of one of its operators.
 type ChangeSpace struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal   `cbor:"2,keyasint"`
@@ -161,7 +163,7 @@ type ChangeSpace struct {
 	ByKey bool `cbor:"213,keyasint,omitempty"`
 }
 
-// Apply returns what the space becomes, or why it may not: Forbidden or Invalid.
+// Apply returns the space after the change, or a Forbidden or Invalid error.
 func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	to := &c.To
 	switch {
@@ -208,13 +210,14 @@ func replace[T any](field, by *T) {
 	}
 }
 
-// SpaceRules is a space with its own rules, as moderation needs it.
+// SpaceRules is a space with its own rules, for use by the moderation service.
 type SpaceRules struct {
 	Space Space  `cbor:"1,keyasint"`
 	Rules []Rule `cbor:"2,keyasint,omitempty"`
 }
 
-// SpaceRuleName is what decisions, statistics and logs call a rule of a space, such as my-game/blocklist.
+// SpaceRuleName returns the qualified name of a space's rule, such as my-game/blocklist. Decisions, statistics and logs
+// use this name.
 func SpaceRuleName(space, rule string) string {
 	if space == FirstSpace {
 		return rule
@@ -222,23 +225,23 @@ func SpaceRuleName(space, rule string) string {
 	return space + "/" + rule
 }
 
-// SpaceService knows the spaces of a cluster. A change is known at once on the node that took it, and on every node
-// within five seconds. A space that there is not is NotFound.
+// SpaceService manages the spaces of a cluster. A change is visible immediately on the node that received it, and on
+// every node within five seconds. Its methods return NotFound for an unknown space.
 type SpaceService interface {
-	// CreateSpace is for the server's operators.
+	// CreateSpace requires a server operator.
 	CreateSpace(ctx context.Context, c CreateSpace) (Space, error)
 	ChangeSpace(ctx context.Context, c ChangeSpace) (Space, error)
-	// Space returns one. It is asked with every request in a space, and looks no further than here unless it must.
+	// Space returns a space. It is called for every request in a space, so it uses this node's cache when possible.
 	Space(ctx context.Context, slug string) (Space, error)
-	// Spaces lists all, by slug.
+	// Spaces lists all spaces, sorted by slug.
 	Spaces(ctx context.Context) ([]Space, error)
-	// Any reports whether this node knows of a space beside the first. It only looks.
+	// Any reports whether this node knows of any space other than the default space. It reads only local state.
 	Any() bool
 	SetMembership(ctx context.Context, c SetMembership) (Membership, error)
-	// Members lists those of a space by their ids, from behind one on.
+	// Members lists a space's members in order of user ID, starting after the given ID.
 	Members(ctx context.Context, slug string, after ID, limit int) ([]Membership, error)
-	// RolesOf returns somebody's roles by the slugs of the spaces that they are a member of, as quickly as Space.
+	// RolesOf returns a user's roles in each space that they belong to, keyed by slug. It is cached like Space.
 	RolesOf(ctx context.Context, user ID) (map[string]Roles, error)
-	// Rules returns the server's plugins with the rule set, the statistics and the logs of one space.
+	// Rules returns a PluginService with the server's plugins, and the rule set, statistics and logs of one space.
 	Rules(slug string) PluginService
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Membership is somebody's place in a space.
+// Membership holds a user's roles in a space.
 type Membership struct {
 	User  ID        `cbor:"1,keyasint"`
 	Roles Roles     `cbor:"2,keyasint"`
@@ -37,8 +37,8 @@ func (m Membership) Mapped(provider string, granted Roles) Membership {
 	return m
 }
 
-// SetMembership lets somebody into a space, or gives them another role there. Without Roles it takes them out. It is
-// for the operators of the space, but everybody may leave.
+// SetMembership adds a user to a space or changes their role. If Roles is zero, it removes the user. It requires an
+// operator of the space, except that users can remove themselves.
 type SetMembership struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`
@@ -47,7 +47,8 @@ type SetMembership struct {
 	Roles Roles     `cbor:"5,keyasint,omitempty"`
 }
 
-// SpaceRole names the highest of somebody's roles in a space: member, moderator or operator; "" for none.
+// SpaceRole returns the name of the highest role in a space: "member", "moderator" or "operator". It returns "" for the
+// empty set.
 func (rs Roles) SpaceRole() string {
 	switch {
 	case rs.Has(RoleOperator):
@@ -60,7 +61,8 @@ func (rs Roles) SpaceRole() string {
 	return ""
 }
 
-// ParseSpaceRole reads what [Roles.SpaceRole] returns; anything else is Invalid.
+// ParseSpaceRole parses a name from [Roles.SpaceRole], ignoring case. It returns an Invalid error for an empty or
+// unknown name.
 func ParseSpaceRole(name string) (Roles, error) {
 	for _, rs := range [...]Roles{RoleUser, RoleUser | RoleModerator, RoleUser | RoleOperator} {
 		if strings.EqualFold(rs.SpaceRole(), name) {
@@ -70,10 +72,11 @@ func ParseSpaceRole(name string) (Roles, error) {
 	return 0, InvalidField("role", "The role must be member, moderator or operator.")
 }
 
-// Moderates reports whether the principal decides about the texts of a space.
+// Moderates reports whether the principal is a moderator or operator of a space.
 func (p Principal) Moderates(space string) bool { return p.Roles.Moderates() && p.reaches(space) }
 
-// Operates reports whether the principal is an operator of a space. Those of [FirstSpace] are the server's.
+// Operates reports whether the principal is an operator of a space. The operators of [FirstSpace] are the server
+// operators.
 func (p Principal) Operates(space string) bool { return p.Roles.Has(RoleOperator) && p.reaches(space) }
 
 func (p Principal) reaches(space string) bool { return p.Space == "" || p.Space == space }

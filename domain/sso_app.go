@@ -6,29 +6,30 @@ import (
 	"time"
 )
 
-// MaxApps bounds how many apps sign their users in.
+// MaxApps limits the number of server-wide single sign-on (SSO) apps.
 const MaxApps = 100
 
 // MaxSpaceApps limits the apps of one space. They do not count toward [MaxApps].
 const MaxSpaceApps = 10
 
-// AssertionLife is how long an assertion may be good at most, and how far two clocks may differ.
+// AssertionLife is the maximum lifetime of a single sign-on JWT, and AssertionDrift is the allowed clock skew.
 const (
 	AssertionLife  = 10 * time.Minute
 	AssertionDrift = 30 * time.Second
 )
 
-// Claims that an app may make about its users, beside who they are.
+// Claims that an app may make about its users, in addition to their identity.
 const (
 	ClaimName  = "name"
-	ClaimEmail = "email" // that the app has verified
+	ClaimEmail = "email" // an address that the app has verified
 )
 
-// App is a site or a program with users of its own, whom its server signs in here.
+// App is an external site or application that signs its users in through single sign-on (SSO) with a signed JWT.
 type App struct {
-	ID        ID        `cbor:"1,keyasint"`
-	Name      string    `cbor:"2,keyasint"`
-	PublicKey []byte    `cbor:"3,keyasint,omitempty"` // PKIX, DER; empty: it has a secret, which follows from its ID
+	ID   ID     `cbor:"1,keyasint"`
+	Name string `cbor:"2,keyasint"`
+	// PublicKey is a DER-encoded PKIX key. If it is empty, the app uses a secret derived from its ID.
+	PublicKey []byte    `cbor:"3,keyasint,omitempty"`
 	Claims    []string  `cbor:"4,keyasint,omitempty"`
 	CreatedAt time.Time `cbor:"5,keyasint"`
 	CreatedBy ID        `cbor:"6,keyasint"`
@@ -36,7 +37,7 @@ type App struct {
 	Space string `cbor:"36,keyasint,omitempty"`
 }
 
-// Check reports what is wrong with a new app, as Invalid. Its key is the gateway's to check.
+// Check returns an Invalid error if the app's name or claims are not valid. The gateway validates the public key.
 func (a *App) Check() error {
 	if err := CheckName(a.Name); err != nil {
 		return err
@@ -53,21 +54,22 @@ func (a *App) Check() error {
 	return nil
 }
 
-// CreateApp lets an app sign its users in.
+// CreateApp registers an SSO app.
 type CreateApp struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	App  App       `cbor:"3,keyasint"`
 }
 
-// EndApp ends that. The accounts of its users stay.
+// EndApp revokes an SSO app. The accounts of its users remain.
 type EndApp struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
 }
 
-// ForeignUser names an app's user here: an address that nobody can have, by which the account is found.
+// ForeignUser returns the placeholder email address by which the account of an app's user is looked up. The address is
+// under .invalid, so it cannot belong to a real mailbox.
 func ForeignUser(app ID, subject string) string {
 	sum := sha256.Sum256(append(app[:], subject...))
 	return hex.EncodeToString(sum[:16]) + "@app.invalid"
@@ -76,25 +78,25 @@ func ForeignUser(app ID, subject string) string {
 // AppUser is the account of an app's user.
 type AppUser struct {
 	User User   `cbor:"1,keyasint"`
-	Said string `cbor:"2,keyasint,omitempty"` // the name that the app said last
+	Said string `cbor:"2,keyasint,omitempty"` // the name that the app last provided
 }
 
-// EnterByApp finds the account of an app's user, or makes it. An assertion that was used is Unauthorized, and an
-// account that an operator has disabled is Forbidden.
+// EnterByApp finds or creates the account of an app's user. It fails with Unauthorized if the JWT was already used, and
+// with Forbidden if the account is disabled.
 type EnterByApp struct {
 	Meta      `cbor:"1,keyasint"`
-	ID        ID        `cbor:"2,keyasint"` // of a new account
+	ID        ID        `cbor:"2,keyasint"` // used if the account is new
 	Foreign   string    `cbor:"3,keyasint"` // see [ForeignUser]
 	Said      string    `cbor:"4,keyasint,omitempty"`
-	Name      string    `cbor:"5,keyasint,omitempty"` // what they are called here from now on; empty: as before
-	Assertion []byte    `cbor:"6,keyasint"`           // a hash that names it
-	Until     time.Time `cbor:"7,keyasint"`           // when it is no good any more by itself
+	Name      string    `cbor:"5,keyasint,omitempty"` // the new display name; empty keeps the current one
+	Assertion []byte    `cbor:"6,keyasint"`           // a hash that identifies the JWT
+	Until     time.Time `cbor:"7,keyasint"`           // when the JWT expires
 
-	Application Application `cbor:"500,keyasint,omitzero"` // of a new account
+	Application Application `cbor:"500,keyasint,omitzero"` // used if the account is new
 }
 
-// SetAppEmail gives an account the address that its app has verified, in place of none, or of one that the app said
-// before.
+// SetAppEmail gives an account the email address that its app has verified. It applies only if the account has no
+// address, or one that the app provided earlier.
 type SetAppEmail struct {
 	Meta  `cbor:"1,keyasint"`
 	User  ID     `cbor:"2,keyasint"`

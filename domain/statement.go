@@ -31,7 +31,7 @@ type DecisionBasis struct {
 	Detected bool `cbor:"3,keyasint,omitempty"`
 	// Strike reports that the decision counts as a strike for as long as it stands.
 	Strike bool   `cbor:"4,keyasint,omitempty"`
-	Locale string `cbor:"5,keyasint,omitempty"` // of the author
+	Locale string `cbor:"5,keyasint,omitempty"` // the author's language
 
 	// The other fields exist from [Format7] on.
 
@@ -56,14 +56,14 @@ type Statement struct {
 	ServerWide  bool      `cbor:"5,keyasint,omitempty"` // an account's restriction applies in every space
 	Kind        ItemKind  `cbor:"6,keyasint,omitempty"` // 0 if the account is restricted, and not content
 	Subject     ID        `cbor:"7,keyasint,omitzero"`
-	Post        ID        `cbor:"8,keyasint,omitzero"` // of a comment
+	Post        ID        `cbor:"8,keyasint,omitzero"` // a comment's post
 	Rev         uint32    `cbor:"9,keyasint,omitempty"`
 	At          time.Time `cbor:"10,keyasint,omitzero"`
 	Until       time.Time `cbor:"11,keyasint,omitzero"` // zero: no end is set
 	Source      string    `cbor:"12,keyasint,omitempty"`
 	Reason      string    `cbor:"13,keyasint,omitempty"`
 	Policy      PolicyRef `cbor:"14,keyasint,omitzero"`
-	Points      int       `cbor:"15,keyasint,omitempty"` // that the decision counts as a strike
+	Points      int       `cbor:"15,keyasint,omitempty"` // the decision's strike points
 	Locale      string    `cbor:"16,keyasint,omitempty"` // of the author, if it is known
 
 	AutomatedDetection bool `cbor:"17,keyasint,omitempty"`

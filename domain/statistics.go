@@ -2,39 +2,40 @@ package domain
 
 import "time"
 
-// WaitSteps part decisions by how long people had waited for them.
+// WaitSteps are the upper bounds of the histogram buckets in [Figures.Waits].
 var WaitSteps = [...]time.Duration{15 * time.Minute, time.Hour, 4 * time.Hour, 12 * time.Hour, 24 * time.Hour,
 	3 * 24 * time.Hour, 7 * 24 * time.Hour, 30 * 24 * time.Hour}
 
-// Figures are what happened in a day, or in several that follow each other. Days are UTC's.
+// Figures counts the activity in a period of one or more consecutive UTC days.
 type Figures struct {
 	From     time.Time // the beginning of the first day
-	Posts    uint64    // written then, and not deleted since
-	Comments uint64    // the same
-	Rejected uint64    // of these posts and comments, those that are not published now because they were rejected
-	Held     uint64    // posts and comments that began to wait for a person then
-	Reports  uint64    // begun then; several of one item are one
-	Appeals  uint64    // the same
-	Reviewed uint64    // appeals that were decided then
-	Won      uint64    // of these, those after which the item was published
-	Opened   uint64    // tickets of all kinds that are not for operators alone
-	Closed   uint64    // the same, whenever they were opened
-	// Waits counts what a person decided then by how long it had waited: up to each of the WaitSteps, and longer.
+	Posts    uint64    // posts created in the period and not deleted since
+	Comments uint64    // comments created in the period and not deleted since
+	Rejected uint64    // those of Posts and Comments that are now unpublished because of a rejection
+	Held     uint64    // posts and comments that were held for review
+	Reports  uint64    // report tickets opened; several reports of one item count once
+	Appeals  uint64    // appeals opened
+	Reviewed uint64    // appeals decided
+	Won      uint64    // decided appeals that led to publication
+	Opened   uint64    // tickets opened, except operator-only ones
+	Closed   uint64    // tickets closed, except operator-only ones, regardless of when they were opened
+	// Waits is a histogram of the waiting times of human decisions. It has a bucket for each of [WaitSteps], and a
+	// final one for longer waits.
 	Waits [len(WaitSteps) + 1]uint64
-	By    map[ID]Decided // by whom
+	By    map[ID]Decided // decisions per moderator
 }
 
-// Decided counts what somebody decided.
+// Decided counts one moderator's decisions.
 type Decided struct {
-	Approved uint64 // the item is published
-	Rejected uint64 // the item is not; also what moderators removed by themselves
-	Answered uint64 // there was nothing to decide about an item
+	Approved uint64 // approvals
+	Rejected uint64 // rejections, including removals without a report
+	Answered uint64 // tickets closed without a decision about an item
 }
 
-// All is the sum.
+// All returns the total number of decisions.
 func (d Decided) All() uint64 { return d.Approved + d.Rejected + d.Answered }
 
-// counters are all numbers but those by person.
+// counters returns pointers to all counts except those in By.
 func (f *Figures) counters() []*uint64 {
 	all := []*uint64{&f.Posts, &f.Comments, &f.Rejected, &f.Held, &f.Reports, &f.Appeals, &f.Reviewed, &f.Won, &f.Opened,
 		&f.Closed}
@@ -44,7 +45,7 @@ func (f *Figures) counters() []*uint64 {
 	return all
 }
 
-// Numbers returns all counts but those by person, always in the same order; later programs have more.
+// Numbers returns all counts except those in By, in a fixed order. Future releases may append more.
 func (f *Figures) Numbers() []uint64 {
 	all := f.counters()
 	out := make([]uint64, len(all))
@@ -54,7 +55,7 @@ func (f *Figures) Numbers() []uint64 {
 	return out
 }
 
-// SetNumbers takes what [Figures.Numbers] returned. What is missing is 0.
+// SetNumbers is the inverse of [Figures.Numbers]. It sets missing counts to 0.
 func (f *Figures) SetNumbers(numbers []uint64) {
 	for i, n := range f.counters() {
 		*n = 0
@@ -79,8 +80,8 @@ func (f *Figures) Add(more *Figures) {
 	}
 }
 
-// Half returns the step within which at least half of the decisions were made; ok is false if there were none, or if it
-// took longer than the last step.
+// Half returns the upper bound of the bucket that contains the median waiting time. ok is false if there were no
+// decisions, or if the median exceeds the last of [WaitSteps].
 func (f *Figures) Half() (step time.Duration, ok bool) {
 	var all, sum uint64
 	for _, n := range f.Waits {
@@ -95,15 +96,15 @@ func (f *Figures) Half() (step time.Duration, ok bool) {
 	return 0, false
 }
 
-// Waiting is how many tickets of a kind are open, and since when the oldest is.
+// Waiting holds the number of open tickets of one kind, and the creation time of the oldest.
 type Waiting struct {
 	Kind   TicketKind `json:"kind"`
 	Open   uint64     `json:"open"`
 	Oldest time.Time  `json:"oldest,omitzero"`
 }
 
-// Statistics are the days on which something happened, the oldest first, and what waits now.
+// Statistics holds the days that had activity, oldest first, and the current review backlog.
 type Statistics struct {
 	Days    []Figures
-	Waiting []Waiting // of every kind that is not for operators alone
+	Waiting []Waiting // one entry per ticket kind, except operator-only kinds
 }

@@ -1,11 +1,11 @@
 package domain
 
-// TextFormat says how the text of a post or a comment is to be read. Titles are always plain.
+// TextFormat is the markup format of a post's body or a comment's text. Titles are always plain text.
 type TextFormat uint8
 
 const (
 	PlainText TextFormat = iota
-	Markdown             // a subset of it: package internal/text/markdown
+	Markdown             // the subset that package internal/text/markdown supports
 )
 
 var formatNames = [...]string{"text", "markdown"}
@@ -20,7 +20,7 @@ func (f TextFormat) String() string {
 // MarshalText returns the format's name.
 func (f TextFormat) MarshalText() ([]byte, error) { return []byte(f.String()), nil }
 
-// UnmarshalText reads a format's name; anything else is Invalid.
+// UnmarshalText parses a format name. It returns an Invalid error for an unknown name.
 func (f *TextFormat) UnmarshalText(text []byte) error {
 	for i, n := range formatNames {
 		if n == string(text) {
@@ -31,7 +31,7 @@ func (f *TextFormat) UnmarshalText(text []byte) error {
 	return InvalidField("format", "The format must be text or markdown.")
 }
 
-// Check refuses a format that not every program of a cluster knows.
+// Check returns a Conflict error if the given cluster format does not support the text format.
 func (f TextFormat) Check(cluster int) error {
 	if f == PlainText {
 		return nil

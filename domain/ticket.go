@@ -5,18 +5,18 @@ import (
 	"time"
 )
 
-// TicketKind says how a ticket came to be.
+// TicketKind is the reason why a ticket was opened.
 type TicketKind uint8
 
 const (
-	TicketHeld    TicketKind = iota + 1 // no rule could decide, or a rule wants a human
+	TicketHeld    TicketKind = iota + 1 // an item is held for review, by a rule's verdict or failure
 	TicketReport                        // a user reported an item
 	TicketSupport                       // a user asks for help
-	TicketAppeal                        // an author asks to look again at what was rejected
-	TicketRule                          // a rule's version was put into quarantine; for operators
+	TicketAppeal                        // an author appeals a rejection or a sanction
+	TicketRule                          // a rule needs an operator's attention, as after a quarantine
 )
 
-// TicketKinds are all kinds, in the order in which counts name them.
+// TicketKinds lists all kinds, in the order in which their counts are reported.
 var TicketKinds = [...]TicketKind{TicketHeld, TicketReport, TicketSupport, TicketAppeal, TicketRule}
 
 var ticketKindNames = [...]string{"", "held", "report", "support", "appeal", "rule"}
@@ -31,7 +31,7 @@ func (k TicketKind) String() string {
 // MarshalText returns the kind's name.
 func (k TicketKind) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// UnmarshalText reads a kind's name; anything else is Invalid.
+// UnmarshalText parses a kind name. It returns an Invalid error for an unknown name.
 func (k *TicketKind) UnmarshalText(text []byte) error {
 	for i, n := range ticketKindNames {
 		if i > 0 && n == string(text) {
@@ -42,12 +42,12 @@ func (k *TicketKind) UnmarshalText(text []byte) error {
 	return Errorf(Invalid, "Unknown ticket kind %q. Valid kinds are held, report, support, appeal and rule.", text)
 }
 
-// TicketState is where a ticket stands.
+// TicketState indicates whether a ticket is open or closed.
 type TicketState uint8
 
 const (
 	TicketOpen   TicketState = iota + 1
-	TicketClosed             // decided, or nothing is left to decide
+	TicketClosed             // decided, or no longer in need of a decision
 )
 
 var ticketStateNames = [...]string{"", "open", "closed"}
@@ -62,7 +62,7 @@ func (s TicketState) String() string {
 // MarshalText returns the state's name.
 func (s TicketState) MarshalText() ([]byte, error) { return []byte(s.String()), nil }
 
-// UnmarshalText reads a state's name; anything else is Invalid.
+// UnmarshalText parses a state name. It returns an Invalid error for an unknown name.
 func (s *TicketState) UnmarshalText(text []byte) error {
 	for i, n := range ticketStateNames {
 		if i > 0 && n == string(text) {
@@ -76,23 +76,23 @@ func (s *TicketState) UnmarshalText(text []byte) error {
 // Outcomes of a ticket.
 const (
 	OutcomeApprove    = "approve"    // the item is published
-	OutcomeReject     = "reject"     // the item is not
-	OutcomeAnswered   = "answered"   // nothing was to decide about an item
-	OutcomeSuperseded = "superseded" // a newer revision was judged, or the same one by another ticket
+	OutcomeReject     = "reject"     // the item is rejected
+	OutcomeAnswered   = "answered"   // closed without a decision about an item
+	OutcomeSuperseded = "superseded" // a newer revision was evaluated, or another ticket decided this one
 	OutcomeWithdrawn  = "withdrawn"  // the item was deleted
 )
 
-// Bounds of a ticket.
+// Limits of a ticket.
 const (
-	MaxTicketText    = 4_000            // characters of its text, and of a note or message
+	MaxTicketText    = 4_000            // characters in the ticket's text, a note or a message
 	MaxTicketNotes   = 200              // notes and messages together
-	MaxTicketEntries = 500              // of its timeline; beyond, claims and releases are no longer recorded
-	TicketLease      = 15 * time.Minute // how long a claim holds unless it is renewed
-	TicketUndo       = 10 * time.Minute // for how long whoever decided may take that back
+	MaxTicketEntries = 500              // timeline entries, beyond which claims and releases are not recorded
+	TicketLease      = 15 * time.Minute // how long a claim lasts unless it is renewed
+	TicketUndo       = 10 * time.Minute // how long a moderator can undo their decision
 )
 
-// Ticket is a case for a human. It lives in the slot of the author of the item that it is about; a support ticket in
-// its opener's, a rule's in the first slot.
+// Ticket is a case for human review. It is stored in the slot of its item's author. A support ticket is stored in its
+// opener's slot, and a rule ticket in the first slot.
 type Ticket struct {
 	ID        ID          `cbor:"1,keyasint"`
 	Kind      TicketKind  `cbor:"2,keyasint"`
@@ -100,29 +100,30 @@ type Ticket struct {
 	Item      ItemKind    `cbor:"4,keyasint,omitempty"` // 0 for support
 	Subject   ID          `cbor:"5,keyasint,omitzero"`
 	Rev       uint32      `cbor:"6,keyasint,omitempty"`
-	Author    ID          `cbor:"7,keyasint,omitzero"` // of the item
-	Opener    ID          `cbor:"8,keyasint,omitzero"` // who reported or asked; zero: moderation
+	Author    ID          `cbor:"7,keyasint,omitzero"` // the item's author
+	Opener    ID          `cbor:"8,keyasint,omitzero"` // the user who opened it; zero: the moderation service
 	Reporters []ID        `cbor:"9,keyasint,omitempty"`
-	Text      string      `cbor:"10,keyasint,omitempty"` // what the opener says, or why a rule held the item
+	Text      string      `cbor:"10,keyasint,omitempty"` // the opener's message, or why a rule held the item
 	CreatedAt time.Time   `cbor:"11,keyasint"`
 	ClosedAt  time.Time   `cbor:"12,keyasint,omitzero"`
 	Outcome   string      `cbor:"13,keyasint,omitempty"` // approve, reject, answered, superseded, withdrawn
-	Note      string      `cbor:"14,keyasint,omitempty"` // what the decider says to the author
+	Note      string      `cbor:"14,keyasint,omitempty"` // the moderator's message to the author
 	DecidedBy ID          `cbor:"15,keyasint,omitzero"`
-	Moved     uint64      `cbor:"16,keyasint,omitempty"` // number of changes so far; the ticket's ETag
-	// Who works on it, and until when nobody else may decide it. A lease that is over may be taken; Claimed tells.
+	Moved     uint64      `cbor:"16,keyasint,omitempty"` // the change counter, used as the ticket's ETag
+	// ClaimedBy is the moderator who has claimed the ticket. No one else can decide it before ClaimedUntil. After that,
+	// another moderator can claim it; see [Ticket.Claimed].
 	ClaimedBy    Author    `cbor:"17,keyasint,omitzero"`
 	ClaimedUntil time.Time `cbor:"18,keyasint,omitzero"`
-	EscalatedAt  time.Time `cbor:"19,keyasint,omitzero"`  // a moderator asked for an operator
-	AnsweredAt   time.Time `cbor:"20,keyasint,omitzero"`  // of the last message of a moderator to the opener
-	Origin       ID        `cbor:"21,keyasint,omitzero"`  // the ticket whose outcome an appeal is against, if there was one
-	Entries      uint32    `cbor:"22,keyasint,omitempty"` // of the timeline
-	Notes        uint32    `cbor:"23,keyasint,omitempty"` // notes and messages among them
+	EscalatedAt  time.Time `cbor:"19,keyasint,omitzero"`  // when a moderator escalated it to the operators
+	AnsweredAt   time.Time `cbor:"20,keyasint,omitzero"`  // when a moderator last wrote to the opener
+	Origin       ID        `cbor:"21,keyasint,omitzero"`  // the ticket whose outcome is appealed, if any
+	Entries      uint32    `cbor:"22,keyasint,omitempty"` // the number of timeline entries
+	Notes        uint32    `cbor:"23,keyasint,omitempty"` // the number of notes and messages in the timeline
 	Post         ID        `cbor:"24,keyasint,omitzero"`  // the post of a comment
-	Rule         string    `cbor:"25,keyasint,omitempty"` // of a rule ticket
-	// Outside is the text of another system that the ticket is about.
+	Rule         string    `cbor:"25,keyasint,omitempty"` // the rule's name, for a rule ticket
+	// Outside is the external content that the ticket is about, if any.
 	Outside *OutsideText `cbor:"26,keyasint,omitempty"`
-	Space   string       `cbor:"27,keyasint,omitempty"` // whose moderators it is for
+	Space   string       `cbor:"27,keyasint,omitempty"` // the space whose moderators handle the ticket
 	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
 	Policy        PolicyRef `cbor:"160,keyasint,omitzero"`
 	DecidedPolicy PolicyRef `cbor:"161,keyasint,omitzero"`
@@ -146,7 +147,7 @@ type Ticket struct {
 	// Notices counts the legal notices that have joined a report, and NoticedAt is when the last one did.
 	Notices        uint32    `cbor:"510,keyasint,omitempty"`
 	NoticedAt      time.Time `cbor:"511,keyasint,omitzero"`
-	NoticeCategory string    `cbor:"514,keyasint,omitempty"` // of the last one
+	NoticeCategory string    `cbor:"514,keyasint,omitempty"` // the category of the last notice
 	// Unattached marks the report of a notice that leads to no published content. It has no Subject. It has the Author
 	// if that is known, so that they cannot read it.
 	Unattached bool `cbor:"512,keyasint,omitempty"`
@@ -159,7 +160,7 @@ type Ticket struct {
 	MemberView, Withheld bool `cbor:"-"`
 }
 
-// Place returns where the ticket stands in lists.
+// Place returns the ticket's position in lists that are sorted by creation time.
 func (t Ticket) Place() TicketPlace { return TicketPlace{t.CreatedAt, t.ID} }
 
 // Removal reports whether the ticket only records that a moderator removed content without a report.
@@ -167,18 +168,19 @@ func (t Ticket) Removal() bool {
 	return t.Kind == TicketReport && t.Opener.IsZero() && !t.Automatic && !t.Withheld && t.Notices == 0
 }
 
-// Claimed reports whether somebody's lease is alive at the given time.
+// Claimed reports whether the ticket has an unexpired claim at the given time.
 func (t Ticket) Claimed(at time.Time) bool {
 	return !t.ClaimedBy.ID.IsZero() && at.Before(t.ClaimedUntil)
 }
 
-// Undoable reports whether a user has decided the ticket, and may still take that back at the given time.
+// Undoable reports whether by decided the ticket, and can still undo the decision at the given time.
 func (t Ticket) Undoable(by Principal, at time.Time) bool {
 	return t.State == TicketClosed && t.DecidedBy == by.ID && !t.Caller && at.Before(t.ClosedAt.Add(TicketUndo))
 }
 
-// Impartial refuses a moderator's word about an item of their own, or about an appeal against their own decision, by
-// which origin was closed. Operators may: on a small site there is nobody else.
+// Impartial returns a [CodeOwnCase] error if a moderator would review their own content, or an appeal against their own
+// decision. origin is the ticket whose outcome is appealed. Operators are exempt, because a small site may have no
+// other staff, but they cannot decide an appeal against a sanction on themselves.
 func (t Ticket) Impartial(by Principal, origin Ticket) error {
 	switch {
 	case !t.Sanction.IsZero() && t.Author == by.ID: // not even an operator may lift their own sanction
@@ -192,9 +194,9 @@ func (t Ticket) Impartial(by Principal, origin Ticket) error {
 	return nil
 }
 
-// OpenTicket asks for a report of an item (Subject and Author set), an appeal of its author, or a support ticket. A second report of an
-// item joins the first one's ticket while that is open; a second appeal against the same decision is Conflict. The
-// caller checks that the item was rejected.
+// OpenTicket opens a report, an appeal or a support ticket. A report needs Subject and Author, and joins the item's
+// open report ticket if there is one. A second appeal against the same decision fails with Conflict. For an appeal, the
+// caller must check that the item was rejected.
 type OpenTicket struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal  `cbor:"2,keyasint"`
@@ -205,13 +207,13 @@ type OpenTicket struct {
 	Rev     uint32     `cbor:"7,keyasint,omitempty"`
 	Author  ID         `cbor:"8,keyasint,omitzero"`
 	Text    string     `cbor:"9,keyasint"`
-	Origin  ID         `cbor:"10,keyasint,omitzero"` // of an appeal
-	Post    ID         `cbor:"11,keyasint,omitzero"` // of a comment
+	Origin  ID         `cbor:"10,keyasint,omitzero"` // the ticket whose outcome is appealed
+	Post    ID         `cbor:"11,keyasint,omitzero"` // a comment's post
 	// Report is what a report's priority depends on.
 	Report ReportFacts `cbor:"140,keyasint,omitzero"`
-	// Outside is the item, if it is another system's: its author has no account here.
+	// Outside is set for external content, whose author has no account on this server.
 	Outside *OutsideText `cbor:"12,keyasint,omitempty"`
-	Space   string       `cbor:"13,keyasint,omitempty"` // of the item, or whose moderators are asked
+	Space   string       `cbor:"13,keyasint,omitempty"` // the item's space, or the space that a support request is for
 	// Policy is the policy that a report cites; see [PolicySet.Cite].
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 	// Sanction is what an appeal is against, in place of an item. From Format6 on.
@@ -222,7 +224,8 @@ type OpenTicket struct {
 	Reported *ReportedVersion `cbor:"26,keyasint,omitempty"`
 }
 
-// DecideTicket closes a ticket. Approve and reject also decide about the item's revision; answer only closes.
+// DecideTicket closes a ticket. [OutcomeApprove] and [OutcomeReject] also decide the item's revision, whereas
+// [OutcomeAnswered] only closes the ticket.
 type DecideTicket struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
@@ -231,32 +234,34 @@ type DecideTicket struct {
 	Note    string    `cbor:"5,keyasint,omitempty"`
 	IfMatch uint64    `cbor:"6,keyasint"` // AnyMatch: no check
 
-	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // that a rejection cites
+	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // the policy that a rejection cites
 }
 
-// UndoTicket takes the caller's own decision back, for [TicketUndo] after it: the ticket is open again and claimed by them, and moderation
-// puts the item back to how it was without the decision. Later, or when the decision has been appealed against, it is Conflict. Whether
-// the decision is about the item as it stands is the caller's to check.
+// UndoTicket undoes By's own decision. It reopens the ticket with a claim for By, and the moderation service restores
+// the item's previous status. The command fails with Conflict after [TicketUndo], or if the decision has been appealed.
+// The caller must check that the decision still applies to the item.
 type UndoTicket struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
 }
 
-// TicketChange answers a change of a ticket.
+// TicketChange is the result of a command that changes a ticket.
 type TicketChange struct {
 	Ticket   Ticket   `cbor:"1,keyasint"`
 	Position Position `cbor:"2,keyasint"`
 }
 
-// CheckTicketText reports what is wrong with a ticket's text, as Invalid; empty is allowed if optional.
+// CheckTicketText returns an Invalid error for field if the text is blank, exceeds [MaxTicketText] characters or has
+// invalid characters.
 func CheckTicketText(field, text string) error {
 	var f Fields
 	checkText(&f, field, text, MaxTicketText, true)
 	return f.Err()
 }
 
-// CheckReason reports what is wrong with a moderator's reason for changing what somebody else wrote, as Invalid. There may be none.
+// CheckReason validates a moderator's reason for changing another user's content. It is like [CheckTicketText], but
+// allows an empty reason.
 func CheckReason(text string) error {
 	if text == "" {
 		return nil
@@ -264,8 +269,9 @@ func CheckReason(text string) error {
 	return CheckTicketText("reason", text)
 }
 
-// TicketService owns tickets. A ticket that the caller may not see is NotFound; claiming, deciding, escalating and internal notes are for
-// moderators, else Forbidden; changing a closed ticket, or one that somebody else has claimed, is Conflict.
+// TicketService owns tickets. Its commands return NotFound if the caller may not see the ticket, and Conflict if the
+// ticket is closed or another moderator has claimed it. Only moderators can claim, decide, escalate and add internal
+// notes; other users get Forbidden.
 type TicketService interface {
 	OpenTicket(ctx context.Context, c OpenTicket) (TicketChange, error)
 	DecideTicket(ctx context.Context, c DecideTicket) (TicketChange, error)
@@ -274,8 +280,8 @@ type TicketService interface {
 	ReleaseTicket(ctx context.Context, c ReleaseTicket) (TicketChange, error)
 	NoteTicket(ctx context.Context, c NoteTicket) (TicketChange, error)
 	EscalateTicket(ctx context.Context, c EscalateTicket) (TicketChange, error)
-	// Case returns a ticket with its timeline, whole; the caller decides what to show.
+	// Case returns an unredacted ticket with its timeline. The caller must check access.
 	Case(ctx context.Context, id ID) (TicketCase, error)
-	// Ticket returns a ticket; the caller decides whether to show it.
+	// Ticket returns a ticket. The caller must check access.
 	Ticket(ctx context.Context, id ID) (Ticket, error)
 }

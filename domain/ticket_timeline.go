@@ -2,20 +2,20 @@ package domain
 
 import "time"
 
-// EntryKind is what an entry of a ticket's timeline says.
+// EntryKind is the type of an entry in a ticket's timeline.
 type EntryKind uint8
 
 const (
 	EntryOpened    EntryKind = iota + 1
-	EntryJoined              // somebody reported the same item
-	EntryClaimed             // a moderator works on it
-	EntryReleased            // and no longer does
-	EntryNote                // of a moderator, for moderators
-	EntryMessage             // between the opener and the moderators
-	EntryEscalated           // to operators
-	EntryDecided             // a moderator closed it; Text is what the author is told
-	EntryClosed              // nothing was left to decide; Text says why
-	EntryReopened            // whoever decided took that back
+	EntryJoined              // another user reported the same item
+	EntryClaimed             // a moderator claimed the ticket
+	EntryReleased            // the moderator released the claim
+	EntryNote                // an internal note for moderators
+	EntryMessage             // a message between the opener and the moderators
+	EntryEscalated           // a moderator escalated the ticket to the operators
+	EntryDecided             // a moderator closed the ticket; Text is the message to the author
+	EntryClosed              // the ticket no longer needed a decision; Text is the reason
+	EntryReopened            // the ticket was reopened, for example by an undo
 )
 
 var entryKindNames = [...]string{"", "opened", "joined", "claimed", "released", "note", "message", "escalated", "decided", "closed", "reopened"}
@@ -32,13 +32,13 @@ func (k EntryKind) MarshalText() ([]byte, error) { return []byte(k.String()), ni
 
 // TicketEntry is one line of a ticket's timeline. Entries are never changed.
 type TicketEntry struct {
-	N       uint32    `cbor:"1,keyasint"` // 1, 2, 3… within the ticket
+	N       uint32    `cbor:"1,keyasint"` // the entry's number within the ticket, starting at 1
 	Kind    EntryKind `cbor:"2,keyasint"`
 	At      time.Time `cbor:"3,keyasint"`
 	By      Author    `cbor:"4,keyasint,omitzero"`  // zero: the system
 	Staff   bool      `cbor:"5,keyasint,omitempty"` // By acted as a moderator
 	Text    string    `cbor:"6,keyasint,omitempty"`
-	Outcome string    `cbor:"7,keyasint,omitempty"` // of decided and closed
+	Outcome string    `cbor:"7,keyasint,omitempty"` // set for EntryDecided and EntryClosed
 }
 
 // Internal reports whether an entry is for moderators only.
@@ -50,8 +50,8 @@ func (e TicketEntry) Internal() bool {
 	return false
 }
 
-// VisibleTo returns the entry as a user sees it who may read the ticket, and whether they do: internal entries are for moderators; others
-// do not learn which moderator acted, nor who opened a ticket that they did not open themselves.
+// VisibleTo returns p's view of the entry, or false if the entry is hidden from p. It assumes that p may read the
+// ticket. Only moderators see internal entries, the identities of other users, and another user's opening text.
 func (e TicketEntry) VisibleTo(p Principal) (TicketEntry, bool) {
 	if p.Roles.Moderates() {
 		return e, true
@@ -79,22 +79,25 @@ type TicketCase struct {
 	Notices []LegalNotice `cbor:"510,keyasint,omitempty"`
 }
 
-// ClaimTicket takes a ticket for [TicketLease], or renews the lease. Somebody else's live lease is Conflict and says whose.
+// ClaimTicket claims a ticket for [TicketLease], or renews the claim. If another moderator has an unexpired claim, it
+// fails with a Conflict error that names them.
 type ClaimTicket struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
 }
 
-// ReleaseTicket gives a claim back. Releasing what nobody holds changes nothing; somebody else's live lease is Conflict.
+// ReleaseTicket releases a claim. It has no effect on an unclaimed ticket, and fails with Conflict if another moderator
+// has an unexpired claim.
 type ReleaseTicket struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
 }
 
-// NoteTicket adds to the timeline of an open ticket: a moderator's internal note, or with Visible a message to the opener. The opener of
-// a support ticket or an appeal writes messages only, and opens a closed support ticket again with them. Above [MaxTicketNotes] it is Conflict.
+// NoteTicket adds a moderator's internal note to an open ticket or, if Visible is set, a message to the opener. The
+// opener of a support ticket or an appeal can add only messages, and their message reopens a closed support ticket. The
+// command fails with Conflict beyond [MaxTicketNotes].
 type NoteTicket struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
@@ -103,7 +106,8 @@ type NoteTicket struct {
 	Visible bool      `cbor:"5,keyasint,omitempty"`
 }
 
-// EscalateTicket marks an open ticket for operators, once, and gives the caller's claim back.
+// EscalateTicket escalates an open ticket to the operators, and releases the caller's claim. A ticket is escalated only
+// once.
 type EscalateTicket struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// Bounds of a user's fields, in bytes for the e-mail and in characters for the rest.
+// Limits of a user's fields. MaxEmail is in bytes, and the others are in characters.
 const (
 	MaxEmail    = 254
 	MaxUserName = 60
@@ -27,10 +27,11 @@ const (
 
 var roleNames = [...]string{"user", "moderator", "operator"}
 
-// Has reports whether the set holds every role of r.
+// Has reports whether the set contains every role in r.
 func (rs Roles) Has(r Roles) bool { return rs&r == r }
 
-// Moderates reports whether the holder decides tickets and sees every item: moderators and operators do.
+// Moderates reports whether the set contains the moderator or operator role. Both can decide tickets and see every
+// item.
 func (rs Roles) Moderates() bool { return rs&(RoleModerator|RoleOperator) != 0 }
 
 // Names returns the roles' names.
@@ -44,7 +45,7 @@ func (rs Roles) Names() []string {
 	return names
 }
 
-// ParseRoles reads role names; an unknown one is Invalid. The result always holds RoleUser.
+// ParseRoles parses role names, and returns an Invalid error for an unknown one. The result always includes [RoleUser].
 func ParseRoles(names []string) (Roles, error) {
 	rs := RoleUser
 next:
@@ -63,17 +64,17 @@ next:
 // User is an account. The password hash and the sessions stay in the users service.
 type User struct {
 	ID        ID        `cbor:"1,keyasint"`
-	Email     string    `cbor:"2,keyasint"` // normalized, unique; imported authors have one under .invalid
+	Email     string    `cbor:"2,keyasint"` // normalized and unique; under .invalid if it is a placeholder
 	Name      string    `cbor:"3,keyasint"`
 	Roles     Roles     `cbor:"4,keyasint"`
 	CreatedAt time.Time `cbor:"5,keyasint"`
-	Verified  bool      `cbor:"6,keyasint,omitempty"` // somebody who reads the e-mail's mailbox has said so
-	Disabled  bool      `cbor:"7,keyasint,omitempty"` // an operator lets nobody sign in
-	Removed   bool      `cbor:"8,keyasint,omitempty"` // by its owner: it has no e-mail any more, and its name is RemovedName
+	Verified  bool      `cbor:"6,keyasint,omitempty"` // the email address is verified
+	Disabled  bool      `cbor:"7,keyasint,omitempty"` // an operator has blocked sign-in
+	Removed   bool      `cbor:"8,keyasint,omitempty"` // deleted by its owner; Email is empty, and Name is RemovedName
 
-	Suspension Suspension `cbor:"9,keyasint,omitzero"`  // the last one, which may be over
-	Wish       NameWish   `cbor:"10,keyasint,omitzero"` // another name, which waits for a moderator
-	// Renamed is set while they have a name that a moderator gave in the place of theirs. The next one waits for one.
+	Suspension Suspension `cbor:"9,keyasint,omitzero"`  // the latest suspension, which may have ended
+	Wish       NameWish   `cbor:"10,keyasint,omitzero"` // a requested name that awaits approval
+	// Renamed is set while the user has a name that a moderator assigned. Their next name then needs approval.
 	Renamed bool `cbor:"11,keyasint,omitempty"`
 	// Handle is unique. It is empty before [Format6], and after the account was deleted.
 	Handle string `cbor:"12,keyasint,omitempty"`
@@ -108,8 +109,8 @@ type ProfileRemovals struct {
 	Picture time.Time `cbor:"3,keyasint,omitzero"`
 }
 
-// NormalizeEmail lower-cases and trims an address and checks its shape (one @, a dotted domain, printable ASCII without
-// spaces, at most [MaxEmail] bytes). Faults are Invalid.
+// NormalizeEmail trims and lowercases an email address. It returns an Invalid error unless the address is well formed:
+// one @, a domain with a dot, printable ASCII without spaces, and at most [MaxEmail] bytes.
 func NormalizeEmail(email string) (string, error) {
 	e := strings.ToLower(strings.TrimSpace(email))
 	fault := InvalidField("email", "Enter an email address such as name@example.org.")
@@ -142,8 +143,8 @@ func NormalizeEmail(email string) (string, error) {
 	return e, nil
 }
 
-// CheckName reports an Invalid error unless the display name is 1 to [MaxUserName] printable characters, of which one shows something and none
-// turns the direction of what follows.
+// CheckName returns an Invalid error unless a display name has 1 to [MaxUserName] printable characters. At least one
+// must be visible, and none may be a bidirectional control.
 func CheckName(name string) error {
 	n := utf8.RuneCountInString(name)
 	if n > MaxUserName || !Shows(name) || !printable(name, false) || strings.ContainsFunc(name, isBidiControl) {
@@ -152,14 +153,15 @@ func CheckName(name string) error {
 	return nil
 }
 
-// nameless is what somebody is called whose name elsewhere shows nothing.
+// placeholderName replaces an imported name that has no visible characters.
 const nameless = "Unnamed"
 
-// ImportedName is a name from elsewhere as it can be here: on one line, not too long, without marks that turn the
-// direction of what follows, and with something to see. What people were called there must not cost them their texts.
+// ImportedName turns an imported name into a valid display name, so that an unusual name does not prevent the import of
+// its author's content. It collapses whitespace, removes control characters and truncates the name. A blank name
+// becomes "Unnamed". Invalid UTF-8 is returned unchanged.
 func ImportedName(name string) string {
 	if !utf8.ValidString(name) {
-		return name // for CheckName to refuse
+		return name // CheckName rejects it
 	}
 	name = importedLine(name, MaxUserName)
 	if !Shows(name) {
@@ -168,7 +170,7 @@ func ImportedName(name string) string {
 	return name
 }
 
-// ImportedTitle is a title from elsewhere as it can be here. It is empty if nothing of it shows.
+// ImportedTitle sanitizes an imported title like [ImportedName], but returns "" if it has no visible characters.
 func ImportedTitle(title string) string {
 	if !utf8.ValidString(title) {
 		return title
@@ -179,7 +181,7 @@ func ImportedTitle(title string) string {
 	return title
 }
 
-// importedLine puts a text on one line, and ends what is too long with an ellipsis.
+// importedLine removes control characters, collapses whitespace, and truncates s to limit characters with an ellipsis.
 func importedLine(s string, limit int) string {
 	s = strings.Map(func(r rune) rune {
 		switch {
@@ -197,7 +199,7 @@ func importedLine(s string, limit int) string {
 	return s
 }
 
-// ImportedText is a text from elsewhere without the control characters that none may have here.
+// ImportedText removes control characters, other than line breaks and tabs, from imported text.
 func ImportedText(text string) string {
 	if !utf8.ValidString(text) {
 		return text
@@ -210,7 +212,7 @@ func ImportedText(text string) string {
 	}, text)
 }
 
-// printable reports whether s is valid UTF-8 without control characters; line breaks and tabs pass if asked for.
+// printable reports whether s is valid UTF-8 without control characters. lines allows line breaks and tabs.
 func printable(s string, lines bool) bool {
 	if !utf8.ValidString(s) {
 		return false
@@ -223,8 +225,8 @@ func printable(s string, lines bool) bool {
 	return true
 }
 
-// SignUp asks for a new account. The password was hashed by the gateway (the hash is the PHC string, empty for accounts
-// that cannot sign in); it is never part of a reply.
+// SignUp creates an account. PasswordHash is a PHC string that the gateway has computed, or empty for an account
+// without a password. It is not included in the reply.
 type SignUp struct {
 	Meta         `cbor:"1,keyasint"`
 	ID           ID     `cbor:"2,keyasint"`
@@ -232,10 +234,10 @@ type SignUp struct {
 	Name         string `cbor:"4,keyasint"`
 	PasswordHash string `cbor:"5,keyasint,omitempty"`
 	Roles        Roles  `cbor:"6,keyasint"`
-	Existing     bool   `cbor:"7,keyasint,omitempty"` // an account of that e-mail is the answer, not a fault (bulk import)
-	Verified     bool   `cbor:"8,keyasint,omitempty"` // the e-mail needs no proof
-	// Discreet makes a taken e-mail cost what a free one costs, a committed write, and answers it with the zero User instead of Conflict:
-	// not even the time tells them apart.
+	Existing     bool   `cbor:"7,keyasint,omitempty"` // for imports: return an existing account instead of an error
+	Verified     bool   `cbor:"8,keyasint,omitempty"` // the email address needs no verification
+	// Discreet prevents account enumeration. If the address is taken, the command returns the zero User instead of
+	// Conflict. It still commits a write, so that the response time reveals nothing.
 	Discreet bool `cbor:"9,keyasint,omitempty"`
 	// ImportID is the [Import] that creates the account, from Format6 on. It may be zero.
 	ImportID ID `cbor:"44,keyasint,omitzero"`
@@ -249,13 +251,13 @@ type SignUp struct {
 	Application Application `cbor:"500,keyasint,omitzero"`
 }
 
-// Credentials is what sign-in needs; it never leaves the node that asked.
+// Credentials holds the data that sign-in needs. It never leaves the node that requested it.
 type Credentials struct {
 	User         User   `cbor:"1,keyasint"`
 	PasswordHash string `cbor:"2,keyasint,omitempty"`
 }
 
-// SetRoles gives a user exactly these roles.
+// SetRoles replaces a user's roles.
 type SetRoles struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`
@@ -266,28 +268,29 @@ type SetRoles struct {
 // UserService owns accounts and sessions. Every call may fail with Unavailable, after which the outcome is unknown and
 // the same command may be sent again.
 type UserService interface {
-	// UserID returns the ID that a new account of this normalized e-mail gets: its slot is a keyed hash of the e-mail, so
-	// that one shard decides uniqueness.
+	// UserID returns the ID for a new account with a normalized email address. Its slot is a keyed hash of the address,
+	// so that a single shard enforces uniqueness.
 	UserID(ctx context.Context, email string, at time.Time) (ID, error)
-	// SignUp creates an account. A taken e-mail is Conflict. The account inherits the active suspension of the previous
-	// owner of its address. With Existing and no password, an address that belonged to a deleted account returns that
-	// account, with Removed set, and nothing is stored.
+	// SignUp creates an account, or returns Conflict if the email address is taken. The account inherits the active
+	// suspension of the previous owner of its address. With Existing and no password, an address that belonged to a
+	// deleted account returns that account, with Removed set, and nothing is stored.
 	SignUp(ctx context.Context, c SignUp) (User, error)
-	// Credentials finds an account by normalized e-mail; NotFound if there is none.
+	// Credentials looks up an account by its normalized email address, or returns NotFound.
 	Credentials(ctx context.Context, email string) (Credentials, error)
-	// User returns an account; NotFound if there is none.
+	// User returns an account, or NotFound.
 	User(ctx context.Context, id ID) (User, error)
 	SetRoles(ctx context.Context, c SetRoles) (User, error)
 	SetName(ctx context.Context, c SetName) (User, error)
 	SetDisabled(ctx context.Context, c SetDisabled) (User, error)
-	// Suspend, GiveName, WishName and StartHandover are Conflict as long as the cluster's format does not know them.
+	// Suspend, GiveName, WishName and StartHandover return Conflict before [PeopleFormat].
 	Suspend(ctx context.Context, c Suspend) (User, error)
 	GiveName(ctx context.Context, c GiveName) (User, error)
 	WishName(ctx context.Context, c WishName) (User, error)
 	StartHandover(ctx context.Context, c StartHandover) (User, error)
-	// AccountLog returns what moderators and operators did to an account, newest first.
+	// AccountLog returns the actions that moderators and operators took on an account, newest first.
 	AccountLog(ctx context.Context, user ID) ([]AccountEntry, error)
-	// RemoveUser takes an account's e-mail, name and password away, and ends its sessions. An active suspension stays.
+	// RemoveUser erases an account's email address, name and password, and revokes its sessions. An active suspension
+	// remains.
 	RemoveUser(ctx context.Context, c RemoveUser) (User, error)
 
 	StartSession(ctx context.Context, c StartSession) (UserSession, error)
@@ -296,35 +299,35 @@ type UserService interface {
 	EndSession(ctx context.Context, c EndSession) error
 	// Session returns a live session and its user, or Unauthorized.
 	Session(ctx context.Context, user, session ID) (UserSession, error)
-	// Sessions lists a user's live sessions, at most [MaxSessions] of each kind, in the order in which they began.
+	// Sessions lists a user's live sessions, oldest first. There are at most [MaxSessions] of each kind.
 	Sessions(ctx context.Context, user ID) ([]Session, error)
 
-	// SetPassword replaces a password that the caller has proved, revokes every session, password link and pending email
-	// change, and opens the session that it carries.
+	// SetPassword replaces a password that the caller has verified. It revokes every session, password link and pending
+	// email change, and starts the session in the command.
 	SetPassword(ctx context.Context, c SetPassword) (UserSession, error)
-	// StartProof remembers the hash of a token that goes out by mail. A second one of a kind replaces the first.
+	// StartProof stores the hash of an emailed token, replacing any earlier token of the same kind.
 	StartProof(ctx context.Context, c StartProof) (User, error)
-	// Proven returns the account whose password a token's SHA-256 may set, and does not use it up; Invalid if there is
-	// none.
+	// Proven checks the SHA-256 hash of a password reset token without consuming it. It returns the account, or Invalid
+	// if the token is not valid.
 	Proven(ctx context.Context, user ID, token []byte) (User, error)
-	// ResetPassword and VerifyEmail use up a token; one that is unknown, used or too old is Invalid.
+	// ResetPassword and VerifyEmail consume a token. They return Invalid if it is unknown, used or expired.
 	ResetPassword(ctx context.Context, c ResetPassword) (User, error)
 	VerifyEmail(ctx context.Context, c VerifyEmail) (User, error)
-	// AppUser finds the account of an app's user; NotFound if there is none.
+	// AppUser returns the account of an SSO app's user, or NotFound. foreign comes from [ForeignUser].
 	AppUser(ctx context.Context, foreign string) (AppUser, error)
 	EnterByApp(ctx context.Context, c EnterByApp) (User, error)
-	// SetAppEmail is Conflict if somebody else has the address.
+	// SetAppEmail returns Conflict if another account has the address.
 	SetAppEmail(ctx context.Context, c SetAppEmail) (User, error)
-	// MoveEmail begins a change of the address, which ChangeEmail makes and RestoreEmail takes back. An address that another account has is Conflict.
+	// MoveEmail starts an email address change, ChangeEmail completes it, and RestoreEmail undoes it. The change fails
+	// with Conflict if another account has the address.
 	MoveEmail(ctx context.Context, c MoveEmail) (User, error)
 	ChangeEmail(ctx context.Context, c ChangeEmail) (EmailChanged, error)
 	RestoreEmail(ctx context.Context, c RestoreEmail) (EmailChanged, error)
-	// ReadNotices moves the mark up to which a user has read their notices.
+	// ReadNotices advances the user's read marker for notifications.
 	ReadNotices(ctx context.Context, c ReadNotices) (Position, error)
 
-	// KeepMail stores a mail until it is sent. It is Conflict as long as the cluster's format does not know it.
+	// KeepMail stores an email until it is sent. It returns Conflict if the cluster format does not support the queue.
 	KeepMail(ctx context.Context, c KeepMail) error
-	// Mails returns mails that somebody may try to send by a time, the oldest first, up to a number that the service
-	// chooses.
+	// Mails returns the queued emails that are due by the given time, oldest first. The service limits their number.
 	Mails(ctx context.Context, by time.Time) ([]Mail, error)
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// A Verdict is what another system learns of a decision about its text.
+// A Verdict is the summary of a decision that the Moderation API returns for external content.
 type Verdict struct {
 	Decision   ID         `cbor:"1,keyasint"`
 	Action     Action     `cbor:"2,keyasint"`
@@ -41,12 +41,12 @@ func (v *Verdict) AddLabels(labels []Scored) {
 // An Objector is a rule that flagged, held or rejected a text.
 type Objector struct {
 	Rule   string `cbor:"1,keyasint"`
-	Config Digest `cbor:"2,keyasint"` // by which it did
+	Config Digest `cbor:"2,keyasint"` // the digest of the rule's configuration
 	// Quote is the rule's reason if that has quotation marks, which may enclose words of the text.
 	Quote string `cbor:"19,keyasint,omitempty"`
 }
 
-// Verdict sums a decision up.
+// Verdict summarizes the decision for the Moderation API.
 func (d *Decision) Verdict() Verdict {
 	if d.InTrial() {
 		return Verdict{Decision: d.ID, Action: d.Trial.Incumbent, Trial: true}
@@ -71,7 +71,7 @@ func (d *Decision) Verdict() Verdict {
 	return v
 }
 
-// action is what a decision comes to.
+// action returns the action that corresponds to the decision's status.
 func (d *Decision) action() Action {
 	switch d.Status {
 	case Approved:
@@ -84,10 +84,10 @@ func (d *Decision) action() Action {
 	case Rejected:
 		return ActionReject
 	}
-	return ActionHold // also what no rule has judged, when a person's word is taken back
+	return ActionHold // includes an item that is pending again after an undo
 }
 
-// labels are what rules call a text, each with the highest score that one gave it.
+// labels merges the labels of all outcomes that are not exempt, keeping the highest score of each.
 func (d *Decision) labels() (all []Scored) {
 	for i := range d.Rules {
 		o := &d.Rules[i]

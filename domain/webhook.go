@@ -11,38 +11,41 @@ import (
 	"time"
 )
 
-// Bounds of webhooks.
+// Limits of webhooks.
 const (
-	MaxWebhooks       = 20                  // of the server, and of each space
-	MaxWebhooksAll    = 500                 // of all together
+	MaxWebhooks       = 20                  // for the server, and for each space
+	MaxWebhooksAll    = 500                 // in total
 	MaxWebhookURL     = 2_000               // bytes
-	MaxWebhookEvents  = 100_000             // that are kept of one, sent or not
-	MaxWebhookWaiting = 50_000              // of these: that wait to be sent
-	WebhookEventLife  = 30 * 24 * time.Hour // how long they are kept at most
-	WebhookOverlap    = 24 * time.Hour      // how long the secret before the present one signs, too
-	WebhookPatience   = 5 * 24 * time.Hour  // for how long nothing may arrive before a webhook is switched off
-	WebhookTries      = 3 * 24 * time.Hour  // for how long an event is tried that is refused while others arrive
-	MaxWebhookSecrets = 10                  // that sign a delivery at once
-	MaxAttempts       = 10                  // that are remembered of a delivery, the newest
+	MaxWebhookEvents  = 100_000             // stored events per webhook, sent or not
+	MaxWebhookWaiting = 50_000              // unsent events per webhook
+	WebhookEventLife  = 30 * 24 * time.Hour // the maximum retention of an event
+	WebhookOverlap    = 24 * time.Hour      // how long the previous secret also signs after a rotation
+	WebhookPatience   = 5 * 24 * time.Hour  // how long all deliveries may fail before a webhook is disabled
+	WebhookTries      = 3 * 24 * time.Hour  // how long an event is retried while other deliveries succeed
+	MaxWebhookSecrets = 10                  // secrets that sign one delivery
+	MaxAttempts       = 10                  // recent attempts stored per delivery
 )
 
-// Webhook is an address to which events are sent. Without an address they are only kept, for a program that reads them.
+// Webhook is a subscription that sends events to a URL. If URL is empty, the events are only stored, for a client to
+// poll.
 type Webhook struct {
 	ID  ID     `cbor:"1,keyasint" json:"id"`
 	URL string `cbor:"2,keyasint" json:"url"`
-	// Space is the one whose texts the events are about; empty: they are the whole server's.
-	Space     string    `cbor:"3,keyasint,omitempty" json:"space,omitempty"`
-	Events    []string  `cbor:"4,keyasint,omitempty" json:"events"` // their types; empty: all
+	// Space restricts the events to one space. Empty means the whole server.
+	Space string `cbor:"3,keyasint,omitempty" json:"space,omitempty"`
+	// Events lists the subscribed event types. Empty means all.
+	Events    []string  `cbor:"4,keyasint,omitempty" json:"events"`
 	CreatedAt time.Time `cbor:"5,keyasint" json:"createdAt"`
-	// OffSince is since when nothing is sent, and OffReason says why. Events are kept meanwhile.
+	// OffSince is when the webhook was disabled, and OffReason is the reason. Events are still stored while it is
+	// disabled.
 	OffSince  time.Time `cbor:"6,keyasint,omitzero" json:"offSince,omitzero"`
 	OffReason string    `cbor:"7,keyasint,omitempty" json:"offReason,omitempty"`
-	Key       uint32    `cbor:"8,keyasint" json:"-"` // the number of its present secret
-	// OverlapUntil is until when deliveries are signed with the secret before, too.
+	Key       uint32    `cbor:"8,keyasint" json:"-"` // the number of the current secret
+	// OverlapUntil is the time until which deliveries are also signed with the previous secret.
 	OverlapUntil time.Time `cbor:"9,keyasint,omitzero" json:"oldSecretUntil,omitzero"`
-	Changed      uint64    `cbor:"10,keyasint" json:"-"` // how often somebody has changed or tested it, or sent again
+	Changed      uint64    `cbor:"10,keyasint" json:"-"` // the number of updates, tests and replays
 	WebhookSpool `cbor:"11,keyasint,omitzero"`
-	// ChangedAt is the last time of that. What failed before is not waited for any more.
+	// ChangedAt is when Changed last increased. Attempts that failed before then no longer delay a retry.
 	ChangedAt time.Time `cbor:"12,keyasint,omitzero" json:"-"`
 	// OlderUntil continues OverlapUntil: until when the secrets Key-2, Key-3… sign.
 	OlderUntil []time.Time `cbor:"13,keyasint,omitempty" json:"-"`
@@ -53,26 +56,31 @@ type Webhook struct {
 	Deletions bool `cbor:"15,keyasint,omitempty" json:"-"`
 }
 
-// WebhookSpool is how it stands with the events of a webhook. They have the numbers 1, 2, 3…
+// WebhookSpool is the state of a webhook's event queue. Events are numbered consecutively from 1.
 type WebhookSpool struct {
-	First     uint64    `cbor:"1,keyasint" json:"-"`           // the oldest one that is kept
-	Last      uint64    `cbor:"2,keyasint" json:"-"`           // the newest one
-	Done      uint64    `cbor:"3,keyasint" json:"-"`           // up to this one nothing is left to send
-	Round     uint32    `cbor:"4,keyasint,omitempty" json:"-"` // how often events were sent again
-	Delivered uint64    `cbor:"5,keyasint,omitempty" json:"delivered"`
-	Refused   uint64    `cbor:"6,keyasint,omitempty" json:"refused"` // given up after [WebhookTries]
-	Dropped   uint64    `cbor:"7,keyasint,omitempty" json:"dropped"` // never sent: too many were waiting
+	First uint64 `cbor:"1,keyasint" json:"-"` // the oldest stored event
+	Last  uint64 `cbor:"2,keyasint" json:"-"` // the newest event
+	// Done is the event up to which nothing remains to be sent.
+	Done      uint64 `cbor:"3,keyasint" json:"-"`
+	Round     uint32 `cbor:"4,keyasint,omitempty" json:"-"` // the number of replays
+	Delivered uint64 `cbor:"5,keyasint,omitempty" json:"delivered"`
+	// Refused counts the events that were abandoned after [WebhookTries].
+	Refused uint64 `cbor:"6,keyasint,omitempty" json:"refused"`
+	// Dropped counts the events that were never sent because the queue was full.
+	Dropped   uint64    `cbor:"7,keyasint,omitempty" json:"dropped"`
 	DroppedAt time.Time `cbor:"8,keyasint,omitzero" json:"droppedAt,omitzero"`
-	ArrivedAt time.Time `cbor:"9,keyasint,omitzero" json:"arrivedAt,omitzero"`  // when the receiver took the last one
-	FailingAt time.Time `cbor:"10,keyasint,omitzero" json:"failingAt,omitzero"` // since when it takes none; zero: it does
-	Failure   string    `cbor:"11,keyasint,omitempty" json:"failure,omitempty"` // of the last try, if it takes none
+	// ArrivedAt is the time of the last successful delivery.
+	ArrivedAt time.Time `cbor:"9,keyasint,omitzero" json:"arrivedAt,omitzero"`
+	// FailingAt is when all deliveries started to fail, or zero if they succeed.
+	FailingAt time.Time `cbor:"10,keyasint,omitzero" json:"failingAt,omitzero"`
+	Failure   string    `cbor:"11,keyasint,omitempty" json:"failure,omitempty"` // the last error, while deliveries fail
 }
 
-// Waiting is how many events are still to be sent, a few of which may have arrived out of turn.
+// Waiting returns the number of events after Done. A few of them may already have been delivered out of order.
 func (s *WebhookSpool) Waiting() uint64 { return s.Last - s.Done }
 
-// Secret returns a key with which deliveries are signed, by its number. It is made from the cluster's secret: nobody
-// has to store it.
+// Secret returns the signing key with the given number. It is derived from the cluster secret, so it need not be
+// stored.
 func (w *Webhook) Secret(cluster []byte, number uint32) []byte {
 	mac := hmac.New(sha256.New, cluster)
 	mac.Write([]byte("webhook\x00"))
@@ -80,7 +88,7 @@ func (w *Webhook) Secret(cluster []byte, number uint32) []byte {
 	return mac.Sum(nil)
 }
 
-// Secrets returns all keys with which deliveries are signed at a time, the newest first.
+// Secrets returns all keys that sign deliveries at the given time, newest first.
 func (w *Webhook) Secrets(cluster []byte, at time.Time) [][]byte {
 	keys := [][]byte{w.Secret(cluster, w.Key)}
 	if w.Key > 1 && at.Before(w.OverlapUntil) {
@@ -96,39 +104,40 @@ func (w *Webhook) Secrets(cluster []byte, at time.Time) [][]byte {
 
 // States of a [Delivery].
 const (
-	DeliveryWaiting   = "waiting"   // for its first try, or another one
-	DeliveryDelivered = "delivered" // the receiver has taken it
-	DeliveryRefused   = "refused"   // the receiver took others, but never this one
-	DeliveryDropped   = "dropped"   // too many were waiting
-	DeliveryKept      = "kept"      // the webhook has no address
+	DeliveryWaiting   = "waiting"   // awaiting the first attempt or a retry
+	DeliveryDelivered = "delivered" // the receiver accepted the event
+	DeliveryRefused   = "refused"   // the receiver accepted other events, but never this one
+	DeliveryDropped   = "dropped"   // the queue was full
+	DeliveryKept      = "kept"      // stored only, because the webhook has no URL
 )
 
-// A Delivery is how it stands with one event of a webhook.
+// A Delivery is the delivery status of one webhook event.
 type Delivery struct {
-	State    string    `cbor:"1,keyasint,omitempty" json:"state"`
-	Tries    int       `cbor:"2,keyasint,omitempty" json:"tries"`
-	Since    time.Time `cbor:"3,keyasint,omitzero" json:"firstAttemptAt,omitzero"`
-	Next     time.Time `cbor:"4,keyasint,omitzero" json:"nextAttemptAt,omitzero"` // not before
-	Attempts []Attempt `cbor:"5,keyasint,omitempty" json:"attempts,omitempty"`    // the newest ones, oldest first
-	Round    uint32    `cbor:"6,keyasint,omitempty" json:"-"`                     // the webhook's, when it was tried
+	State string    `cbor:"1,keyasint,omitempty" json:"state"`
+	Tries int       `cbor:"2,keyasint,omitempty" json:"tries"`
+	Since time.Time `cbor:"3,keyasint,omitzero" json:"firstAttemptAt,omitzero"`
+	Next  time.Time `cbor:"4,keyasint,omitzero" json:"nextAttemptAt,omitzero"` // the earliest time of the next attempt
+	// Attempts holds the most recent attempts, oldest first.
+	Attempts []Attempt `cbor:"5,keyasint,omitempty" json:"attempts,omitempty"`
+	Round    uint32    `cbor:"6,keyasint,omitempty" json:"-"` // the webhook's Round at the last attempt
 }
 
-// An Attempt is one try to deliver an event.
+// An Attempt is one HTTP request to deliver an event.
 type Attempt struct {
 	At     time.Time `cbor:"1,keyasint" json:"at"`
-	Status int       `cbor:"2,keyasint,omitempty" json:"status,omitzero"` // of the answer; 0: there was none
-	Error  string    `cbor:"3,keyasint,omitempty" json:"error,omitempty"` // for people; empty: it arrived
-	Millis uint32    `cbor:"4,keyasint,omitempty" json:"millis"`          // that it took
+	Status int       `cbor:"2,keyasint,omitempty" json:"status,omitzero"` // the HTTP status, or 0 without a response
+	Error  string    `cbor:"3,keyasint,omitempty" json:"error,omitempty"` // a message for display, or empty on success
+	Millis uint32    `cbor:"4,keyasint,omitempty" json:"millis"`          // the request's duration
 }
 
 // WebhookEntry is an event of a webhook, with its delivery.
 type WebhookEntry struct {
-	Number   uint64       `cbor:"1,keyasint"` // within the webhook
+	Number   uint64       `cbor:"1,keyasint"` // the sequence number within the webhook
 	Event    WebhookEvent `cbor:"2,keyasint"`
 	Delivery Delivery     `cbor:"3,keyasint"`
 }
 
-// SetWebhook makes a webhook, or changes one. What is nil stays as it is.
+// SetWebhook creates a webhook if New is set, and otherwise updates one. Nil fields are left unchanged.
 type SetWebhook struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal `cbor:"2,keyasint"`
@@ -137,25 +146,25 @@ type SetWebhook struct {
 	URL    *string   `cbor:"5,keyasint,omitempty"`
 	Events *[]string `cbor:"6,keyasint,omitempty"`
 	On     *bool     `cbor:"7,keyasint,omitempty"`
-	Space  string    `cbor:"8,keyasint,omitempty"` // of a new one; it stays
+	Space  string    `cbor:"8,keyasint,omitempty"` // only for a new webhook; cannot be changed
 }
 
-// WebhookCommand asks for something to be done with a webhook.
+// WebhookCommand identifies the webhook to rotate, delete, test or replay.
 type WebhookCommand struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
 }
 
-// ReplayWebhook sends everything again since a time or an event, one of which is given.
+// ReplayWebhook resends all events from a time (Since) or from an event (Event). One of the two must be set.
 type ReplayWebhook struct {
 	WebhookCommand `cbor:"1,keyasint"`
 	Since          time.Time `cbor:"2,keyasint,omitzero"`
 	Event          ID        `cbor:"3,keyasint,omitzero"`
 }
 
-// ListWebhookEvents asks for events of a webhook, those after a number and the oldest first. With Newest they come the
-// newest first, and are those before the number, if it is not 0.
+// ListWebhookEvents selects a webhook's events after the number From, oldest first. With Newest, it selects those
+// before From, newest first, and a From of 0 starts at the latest event.
 type ListWebhookEvents struct {
 	ID     ID     `cbor:"1,keyasint"`
 	From   uint64 `cbor:"2,keyasint,omitempty"`
@@ -163,50 +172,50 @@ type ListWebhookEvents struct {
 	Limit  int    `cbor:"4,keyasint"`
 }
 
-// WebhookService owns webhooks and their events. Only operators may change them, and programs whose keys are for a
-// space only those of that one, else Forbidden; what there is not is NotFound; and all is Conflict as long as the
-// cluster's format does not know webhooks.
+// WebhookService owns webhooks and their events. Changes require an operator, and an API key that is restricted to a
+// space can change only that space's webhooks; other callers get Forbidden. Its methods return NotFound for an unknown
+// webhook, and Conflict before [WebhookFormat].
 type WebhookService interface {
 	SetWebhook(ctx context.Context, c SetWebhook) (Webhook, error)
-	// RotateWebhook gives a webhook another secret. The one before signs beside it for [WebhookOverlap].
+	// RotateWebhook gives a webhook a new secret. The previous secret also signs deliveries for [WebhookOverlap].
 	RotateWebhook(ctx context.Context, c WebhookCommand) (Webhook, error)
 	// DeleteWebhook removes a webhook and its events.
 	DeleteWebhook(ctx context.Context, c WebhookCommand) error
-	// TestWebhook puts an event of the type [HookTest] behind those that wait, and has the next try made at once.
+	// TestWebhook appends a [HookTest] event to the queue, and triggers the next delivery attempt immediately.
 	TestWebhook(ctx context.Context, c WebhookCommand) (WebhookEntry, error)
 	ReplayWebhook(ctx context.Context, c ReplayWebhook) (Webhook, error)
-	// Webhooks lists all, the oldest first.
+	// Webhooks lists all webhooks, oldest first.
 	Webhooks(ctx context.Context) ([]Webhook, error)
 	WebhookEvents(ctx context.Context, q ListWebhookEvents) ([]WebhookEntry, error)
 }
 
-// DeliveryReport says what became of tries to deliver events of a webhook. The server sends it to itself.
+// DeliveryReport is an internal command that records the results of a webhook's delivery attempts.
 type DeliveryReport struct {
 	Meta    `cbor:"1,keyasint"`
 	ID      ID          `cbor:"2,keyasint"`
-	Round   uint32      `cbor:"3,keyasint,omitempty"` // the webhook's, when they were made
+	Round   uint32      `cbor:"3,keyasint,omitempty"` // the webhook's Round when the attempts were made
 	Results []Delivered `cbor:"4,keyasint"`
 }
 
-// ReportTaken answers a report.
+// ReportTaken is the reply to a [DeliveryReport].
 type ReportTaken struct {
-	Refused []uint64 `cbor:"1,keyasint,omitempty"` // numbers of events that are given up by it
-	// Off is the webhook, if the report has switched it off: operators are to be told, once.
+	Refused []uint64 `cbor:"1,keyasint,omitempty"` // the numbers of the events that are now abandoned
+	// Off is set if this report disabled the webhook, so that the caller notifies the operators once.
 	Off *Webhook `cbor:"2,keyasint,omitempty"`
 }
 
-// Delivered is one try of a report.
+// Delivered is one attempt in a [DeliveryReport], which may have failed.
 type Delivered struct {
 	Number  uint64    `cbor:"1,keyasint"`
 	Attempt Attempt   `cbor:"2,keyasint"`
-	Next    time.Time `cbor:"3,keyasint,omitzero"` // of the next try, if this one failed
+	Next    time.Time `cbor:"3,keyasint,omitzero"` // the retry time, if the attempt failed
 }
 
-// CheckWebhookURL reports what is wrong with the address of a webhook, as Invalid. Whether it may be called is decided
-// when it is.
+// CheckWebhookURL returns an Invalid error if a webhook's URL is malformed. An empty URL is valid. Whether the server
+// may connect to the destination is checked at delivery.
 func CheckWebhookURL(address string) error {
 	if address == "" {
-		return nil // its events are only kept
+		return nil // the events are only stored
 	}
 
 	u, err := url.Parse(address)
@@ -223,8 +232,8 @@ func CheckWebhookURL(address string) error {
 	return nil
 }
 
-// CheckWebhookEvents reports types of events that there are not, or that are never about the texts of a space, as
-// Invalid.
+// CheckWebhookEvents returns an Invalid error if an event type is unknown, is repeated, or is not available to a
+// space's webhook. space is empty for a server-wide webhook.
 func CheckWebhookEvents(events []string, space string) error {
 	types := WebhookEventTypes()
 	for i, e := range events {

@@ -5,19 +5,19 @@ import (
 	"time"
 )
 
-// Types of events that webhooks carry. They are part of the API: never change one.
+// Webhook event types. They are part of the API, and must never change.
 const (
-	HookItemDecided      = "item.decided"      // rules or a moderator published or rejected a text, or took that back
-	HookItemHeld         = "item.held"         // a text waits for a moderator
-	HookItemAppealed     = "item.appealed"     // its author asks to look again
-	HookItemReported     = "item.reported"     // somebody reported it
-	HookItemEdited       = "item.edited"       // a moderator changed the text
+	HookItemDecided      = "item.decided"      // an item was approved or rejected, or a decision was undone
+	HookItemHeld         = "item.held"         // an item is held for review
+	HookItemAppealed     = "item.appealed"     // an item's author appealed
+	HookItemReported     = "item.reported"     // a user reported an item
+	HookItemEdited       = "item.edited"       // a moderator edited an item
 	HookItemDeleted      = "item.deleted"      // a post, comment or external item was deleted; from Format6 on
-	HookAccountSuspended = "account.suspended" // a moderator keeps somebody from writing
-	HookAccountRestored  = "account.restored"  // and lets them write again, before that ended by itself
-	HookRuleChanged      = "rule.changed"      // a version of a rule began or ceased to judge, or is configured anew
-	HookRuleQuarantined  = "rule.quarantined"  // a version failed too often and may not judge
-	HookTest             = "webhook.test"      // an operator tries the webhook
+	HookAccountSuspended = "account.suspended" // a moderator suspended a user
+	HookAccountRestored  = "account.restored"  // a moderator lifted a suspension early
+	HookRuleChanged      = "rule.changed"      // a rule's version was activated, deactivated or reconfigured
+	HookRuleQuarantined  = "rule.quarantined"  // a version was quarantined after repeated failures
+	HookTest             = "webhook.test"      // an operator sent a test event
 )
 
 // Types of events about what moderators do with threads, from Format6 on.
@@ -63,27 +63,27 @@ func IsSpaceEvent(event string) bool {
 		strings.HasPrefix(event, "sanction.") || event == HookNoticeDecided
 }
 
-// WebhookEvent is something that receivers are told. It has no texts of users, and nobody's address.
+// WebhookEvent is an event for webhook receivers. It contains no user content and no email addresses.
 type WebhookEvent struct {
-	ID       ID        `cbor:"1,keyasint"` // the same however often it is sent
+	ID       ID        `cbor:"1,keyasint"` // the same in every delivery
 	Type     string    `cbor:"2,keyasint"`
 	At       time.Time `cbor:"3,keyasint"`
-	Kind     ItemKind  `cbor:"4,keyasint,omitempty"` // of the item; 0: it is about none
+	Kind     ItemKind  `cbor:"4,keyasint,omitempty"` // the item's kind, or 0 if there is no item
 	Subject  ID        `cbor:"5,keyasint,omitzero"`  // the item
 	Rev      uint32    `cbor:"6,keyasint,omitempty"`
-	Post     ID        `cbor:"7,keyasint,omitzero"` // of a comment
-	Author   ID        `cbor:"8,keyasint,omitzero"` // of the item, or the account that it is about
+	Post     ID        `cbor:"7,keyasint,omitzero"` // a comment's post
+	Author   ID        `cbor:"8,keyasint,omitzero"` // the item's author, or the affected account
 	Action   Action    `cbor:"9,keyasint,omitempty"`
 	Reason   string    `cbor:"10,keyasint,omitempty"`
 	Labels   []Scored  `cbor:"11,keyasint,omitempty"`
 	Decision ID        `cbor:"12,keyasint,omitzero"`
-	Human    bool      `cbor:"13,keyasint,omitempty"` // a person decided, not rules
-	Undone   bool      `cbor:"14,keyasint,omitempty"` // a person took their decision back; this is what counts again
-	Until    time.Time `cbor:"15,keyasint,omitzero"`  // of a suspension or a quarantine
+	Human    bool      `cbor:"13,keyasint,omitempty"` // a moderator decided, not the rules
+	Undone   bool      `cbor:"14,keyasint,omitempty"` // a decision was undone, and this is the restored outcome
+	Until    time.Time `cbor:"15,keyasint,omitzero"`  // the end of a suspension or quarantine
 	Rule     string    `cbor:"16,keyasint,omitempty"`
 	Version  string    `cbor:"17,keyasint,omitempty"`
-	State    string    `cbor:"18,keyasint,omitempty"` // of the version
-	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when it was put behind the others; it never goes back
+	State    string    `cbor:"18,keyasint,omitempty"` // the plugin version's state
+	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when the event was queued; never decreases
 	// Caller reports that the caller's own system made the decision, from Format7 on.
 	Caller bool `cbor:"210,keyasint,omitempty"`
 	// Statement is the statement of reasons for a restriction, from Format6 on.
@@ -92,9 +92,9 @@ type WebhookEvent struct {
 	Sanction     ID           `cbor:"150,keyasint,omitzero"`
 	SanctionKind SanctionKind `cbor:"151,keyasint,omitempty"`
 	ServerWide   bool         `cbor:"152,keyasint,omitempty"`
-	// Outside says what another system calls the item and its author. Its texts are empty.
+	// Outside holds the external IDs of the item and its author. Its text fields are empty.
 	Outside *OutsideText `cbor:"20,keyasint,omitempty"`
-	Space   string       `cbor:"21,keyasint,omitempty"` // of the item
+	Space   string       `cbor:"21,keyasint,omitempty"` // the item's space
 	Move    ThreadMove   `cbor:"248,keyasint,omitzero"`
 	Notice  NoticeResult `cbor:"510,keyasint,omitzero"`
 }
@@ -106,13 +106,13 @@ type ThreadMove struct {
 	To   string `cbor:"2,keyasint,omitempty" json:"to,omitempty"`
 }
 
-// Scored is a label with how sure a rule was of it, 0 to [FullScore].
+// Scored is a label with a rule's confidence, from 0 to [FullScore].
 type Scored struct {
 	Name  string `cbor:"1,keyasint" json:"name"`
 	Score uint16 `cbor:"2,keyasint" json:"score"`
 }
 
-// Topic is what an event is about. Events of one topic arrive in order.
+// Topic returns the event's ordering key. Events with the same topic are delivered in order.
 func (e *WebhookEvent) Topic() string {
 	switch {
 	case e.Rule != "":
@@ -125,7 +125,7 @@ func (e *WebhookEvent) Topic() string {
 	return e.ID.String()
 }
 
-// ItemPath is where people find a post or a comment on the site; post is the comment's.
+// ItemPath returns the URL path of a post or comment. post is needed only for a comment.
 func ItemPath(kind ItemKind, item, post ID) string {
 	if kind != KindComment {
 		return "/posts/" + item.String()
@@ -133,8 +133,8 @@ func ItemPath(kind ItemKind, item, post ID) string {
 	return "/posts/" + post.String() + "?comment=" + item.String() + "#c-" + item.String()
 }
 
-// Disputed says that somebody reported an item, or that its author has appealed. Moderation tells of it behind the
-// decision that it is about.
+// Disputed records that an item was reported, or that its author appealed. The moderation service emits it after the
+// disputed decision.
 type Disputed struct {
 	Kind    TicketKind `cbor:"1,keyasint"` // a report or an appeal
 	Ticket  ID         `cbor:"2,keyasint"`
@@ -143,7 +143,7 @@ type Disputed struct {
 	Rev     uint32     `cbor:"5,keyasint"`
 	Author  ID         `cbor:"6,keyasint"`
 	Post    ID         `cbor:"7,keyasint,omitzero"`
-	// Text is the item, if it is another system's.
+	// Text is set for external content.
 	Text  *OutsideText `cbor:"8,keyasint,omitempty"`
 	Space string       `cbor:"9,keyasint,omitempty"`
 }

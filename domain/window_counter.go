@@ -2,19 +2,20 @@ package domain
 
 import "time"
 
-// windowParts is into how many parts a counter's window is cut.
+// windowBuckets is the number of buckets in a counter's window.
 const windowParts = 12
 
-// WindowCounter counts over a window of time that ends at the newest addition. Sums[i] is what was added in the part of
-// number n with n mod 12 = i, for the parts that end with Last. The zero value is empty.
+// WindowCounter is a sliding-window counter. It keeps the 12 buckets up to number Last, with the sum of bucket n in
+// Sums[n mod 12]. The zero value is an empty counter.
 type WindowCounter struct {
-	Width int64              `cbor:"1,keyasint"` // of a part, in ms
-	Last  int64              `cbor:"2,keyasint"` // number of the newest part: its time divided by Width
+	Width int64              `cbor:"1,keyasint"` // the duration of a bucket, in milliseconds
+	Last  int64              `cbor:"2,keyasint"` // the newest bucket's number: its time divided by Width
 	Sums  [windowParts]int64 `cbor:"3,keyasint"`
 }
 
-// Add adds to the part that a time falls into, and returns the sum over the window that ends with it. Times may go back: what is older
-// than the newest window is not counted.
+// Add adds delta to the bucket for the given time, and returns the sum over the window that ends with that bucket.
+// Times may be out of order, but additions before the newest window are ignored. A window with a different bucket width
+// resets the counter.
 func (c *WindowCounter) Add(delta int64, window time.Duration, at time.Time) int64 {
 	width := max(window.Milliseconds()/windowParts, 1)
 	if c.Width != width {
@@ -31,7 +32,7 @@ func (c *WindowCounter) Add(delta int64, window time.Duration, at time.Time) int
 		c.Sums[windowSlot(now)] += delta
 	}
 	var sum int64
-	if now == c.Last { // as nearly always: every part counts
+	if now == c.Last { // the common case: every bucket is in the window
 		for _, s := range c.Sums {
 			sum += s
 		}
@@ -46,7 +47,7 @@ func (c *WindowCounter) Add(delta int64, window time.Duration, at time.Time) int
 	return sum
 }
 
-// Ended reports whether nothing of what was added is in a window that ends at a time, or later.
+// Ended reports whether all additions have left the window by the given time.
 func (c *WindowCounter) Ended(at time.Time) bool {
 	return c.Width < 1 || at.UnixMilli()/c.Width >= c.Last+windowParts
 }

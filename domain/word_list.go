@@ -5,26 +5,26 @@ import (
 	"strings"
 )
 
-// ListsFormat is the format that long lists came with, which are stored beside the rules: programs before it refuse a
-// config that names one.
+// ListsFormat introduced long lists, which are stored separately from rules. Earlier releases reject a configuration
+// that references one.
 const ListsFormat = 5
 
-// MaxList bounds the text of one long list.
+// MaxList limits the size of one long list, in bytes.
 const MaxList = 8 << 20
 
-// KeepList asks to store a long list, one entry a line. A rule's config names it by its digest ("sha256:…") where it
-// would have the entries: in the place of the list of words or domains. It stays as long as one of the last 100 rule
-// sets names it, and an hour at least.
+// KeepList stores a long list, with one entry per line. A rule's configuration can use the list's digest ("sha256:…")
+// in place of an inline list of words or domains. The list is kept for at least an hour, and for as long as one of the
+// last 100 rule sets references it.
 type KeepList struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	Text []byte    `cbor:"3,keyasint"`
 }
 
-// ListText writes entries as a long list is stored. They have no line ends.
+// ListText encodes entries in the storage format of a long list. Entries must not contain line breaks.
 func ListText(entries []string) []byte { return []byte(strings.Join(entries, "\n")) }
 
-// ListEntries reads what ListText writes.
+// ListEntries is the inverse of [ListText].
 func ListEntries(text []byte) []string {
 	if len(text) == 0 {
 		return []string{}
