@@ -86,7 +86,8 @@ func BlindImagesOf(images []domain.Image) (all []ReviewImage) {
 		out := ReviewImage{Alt: img.Alt, Width: int(img.Width), Height: int(img.Height), Bytes: int(img.Bytes),
 			Format: img.Format, Animated: img.Animated, Restricted: img.IsRestricted()}
 		if img.Viewable() {
-			out.ID, out.URL = img.Upload, ImagePath(img.Upload, domain.ImageFull)
+			out.ID = img.Upload
+			out.URL = ImagePath(img.Upload, domain.ImageFull)
 			out.BlurredURL = ImagePath(img.Upload, domain.ImageBlurred)
 		}
 		all = append(all, out)

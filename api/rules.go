@@ -31,7 +31,8 @@ type Rule struct {
 
 // Change returns a RuleChange with the rule's current settings, as a starting point for an update.
 func (r *Rule) Change() RuleChange {
-	c := RuleChange{Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, Shadow: r.Shadow.asked(), Canary: r.Canary.asked(), Signed: &r.Signed}
+	c := RuleChange{Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope,
+		Shadow: r.Shadow.forRequest(), Canary: r.Canary.forRequest(), Signed: &r.Signed}
 	if r.Limits != (domain.RuleLimits{}) {
 		c.Limits = &r.Limits
 	}
@@ -96,7 +97,7 @@ type Candidate struct {
 }
 
 // forRequest returns a copy without the fields that the server sets, or nil if c is nil.
-func (c *Candidate) asked() *Candidate {
+func (c *Candidate) forRequest() *Candidate {
 	if c == nil {
 		return nil
 	}

@@ -128,13 +128,16 @@ func NewCloudEvent(e *domain.WebhookEvent, site string, cluster []byte) CloudEve
 		}
 	case e.Kind != 0:
 		d.Item = &EventItem{e.Subject.String(), e.Space, e.Kind, e.Rev, e.Post, e.Author.String()}
-		out.Subject, d.Link = e.Subject.String(), site+domain.ItemPath(e.Kind, e.Subject, e.Post)
+		out.Subject = e.Subject.String()
+		d.Link = site + domain.ItemPath(e.Kind, e.Subject, e.Post)
 	case e.Rule != "":
 		d.Rule = &EventRule{e.Rule, e.Version, e.State}
-		out.Subject, d.Link = e.Rule, site+"/plugins/"+url.PathEscape(e.Rule)
+		out.Subject = e.Rule
+		d.Link = site + "/plugins/" + url.PathEscape(e.Rule)
 	case !e.Author.IsZero():
 		d.Account = &EventAccount{e.Author}
-		out.Subject, d.Link = e.Author.String(), site+"/people/"+e.Author.String()
+		out.Subject = e.Author.String()
+		d.Link = site + "/people/" + e.Author.String()
 	}
 
 	if e.Action != domain.ActionNone {

@@ -12,10 +12,10 @@ import (
 // Secret scanners can find leaked keys with the pattern tkt_[A-Z2-7]{40}. The checksum distinguishes a mistyped key
 // from an unknown one.
 const (
-	KeyPrefix = "tkt_"
-	KeySecret = 21 // bytes
-	keyText   = (KeySecret + crc32.Size) * 8 / 5
-	keyStart  = len(KeyPrefix) + 4
+	KeyPrefix     = "tkt_"
+	KeySecret     = 21 // bytes
+	encodedKeyLen = (KeySecret + crc32.Size) * 8 / 5
+	keyStartLen   = len(KeyPrefix) + 4
 )
 
 // Limits of API keys.
@@ -36,7 +36,7 @@ func IsKeyText(token string) bool { return strings.HasPrefix(token, KeyPrefix) }
 // HashKey returns the digest by which an API key is looked up, and whether the key's format and checksum are valid.
 func HashKey(text string) (hash Digest, whole bool) {
 	raw, err := base32.StdEncoding.DecodeString(strings.TrimPrefix(text, KeyPrefix))
-	if err != nil || len(text) != len(KeyPrefix)+keyText || !IsKeyText(text) {
+	if err != nil || len(text) != len(KeyPrefix)+encodedKeyLen || !IsKeyText(text) {
 		return hash, false
 	}
 	sum := binary.BigEndian.Uint32(raw[KeySecret:])
@@ -44,7 +44,7 @@ func HashKey(text string) (hash Digest, whole bool) {
 }
 
 // KeyStart returns the first characters of an API key, which identify it in lists. They grant no access.
-func KeyStart(text string) string { return text[:keyStart] }
+func KeyStart(text string) string { return text[:keyStartLen] }
 
 // APIKey authenticates an integration without a user's password. Each key has its own account, which owns the content
 // that is posted with the key.
@@ -55,11 +55,11 @@ type APIKey struct {
 	// Space is the slug of the space that the key is restricted to. Empty means all spaces.
 	Space     string    `cbor:"4,keyasint,omitempty"`
 	Hash      Digest    `cbor:"5,keyasint"`
-	Start     string    `cbor:"6,keyasint"`           // see [KeyStart]
-	Former    Digest    `cbor:"7,keyasint,omitzero"`  // the hash before the last rotation, valid until FormerEnd
-	FormerEnd time.Time `cbor:"8,keyasint,omitzero"`  //
-	CreatedAt time.Time `cbor:"9,keyasint"`           //
-	CreatedBy ID        `cbor:"10,keyasint"`          //
+	Start     string    `cbor:"6,keyasint"`          // see [KeyStart]
+	Former    Digest    `cbor:"7,keyasint,omitzero"` // the hash before the last rotation, valid until FormerEnd
+	FormerEnd time.Time `cbor:"8,keyasint,omitzero"`
+	CreatedAt time.Time `cbor:"9,keyasint"`
+	CreatedBy ID        `cbor:"10,keyasint"`
 	ExpiresAt time.Time `cbor:"11,keyasint,omitzero"` // zero: never
 	UsedAt    time.Time `cbor:"12,keyasint,omitzero"` // the last use, to the minute; zero: never
 }

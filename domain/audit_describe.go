@@ -46,9 +46,11 @@ func (r *AuditRecord) add(f *auditFacts) {
 		r.Action = f.noun + "." + f.verb
 	}
 	if f.target != "" {
-		r.TargetType, r.Target = f.noun, AuditText(f.target)
+		r.TargetType = f.noun
+		r.Target = AuditText(f.target)
 	}
-	r.Space, r.Person = cmp.Or(f.space, r.Space), cmp.Or(r.Person, f.person)
+	r.Space = cmp.Or(f.space, r.Space)
+	r.Person = cmp.Or(r.Person, f.person)
 	for i := 0; i < len(f.details); i += 2 {
 		r.SetDetail(f.details[i], f.details[i+1])
 	}

@@ -29,8 +29,8 @@ type BrandingChange struct {
 // apply does nothing if c is nil.
 func (c *BrandingChange) apply(b *Branding) {
 	if c != nil {
-		replace(&b.Accent, c.Accent)
-		replace(&b.Logo, c.Logo)
+		setIfPresent(&b.Accent, c.Accent)
+		setIfPresent(&b.Logo, c.Logo)
 	}
 }
 

@@ -93,7 +93,7 @@ type NodeStatus struct {
 	Alive   bool        `cbor:"5,keyasint,omitempty" json:"alive"`
 	// SeenAt is the time of the last report, or zero if none has arrived since the control leader took over.
 	SeenAt    time.Time `cbor:"6,keyasint,omitzero" json:"seenAt,omitzero"`
-	StartedAt time.Time `cbor:"7,keyasint,omitzero" json:"startedAt,omitzero"` //
+	StartedAt time.Time `cbor:"7,keyasint,omitzero" json:"startedAt,omitzero"`
 	// Replicas is the number of replicas assigned to the node.
 	Replicas int `cbor:"8,keyasint,omitempty" json:"replicas"`
 	// Leaders is the number of shards that the node leads.
@@ -102,10 +102,10 @@ type NodeStatus struct {
 	Lag      uint64 `cbor:"10,keyasint,omitempty" json:"lag"`
 	DiskUsed uint64 `cbor:"11,keyasint,omitempty" json:"diskUsed"` // bytes
 	DiskFree uint64 `cbor:"12,keyasint,omitempty" json:"diskFree"` // bytes
-	Ready    bool   `cbor:"13,keyasint,omitempty" json:"ready"`    //
+	Ready    bool   `cbor:"13,keyasint,omitempty" json:"ready"`
 	// Generation is the rule set generation that the node has prepared.
 	Generation uint64 `cbor:"14,keyasint,omitempty" json:"generation"`
-	RuleError  string `cbor:"15,keyasint,omitempty" json:"ruleError,omitempty"` //
+	RuleError  string `cbor:"15,keyasint,omitempty" json:"ruleError,omitempty"`
 	// ClockAhead is the offset of the node's clock from that of most nodes, in seconds. It is negative if the clock is
 	// behind.
 	ClockAhead float64 `cbor:"16,keyasint,omitempty" json:"clockAhead"`

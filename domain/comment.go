@@ -26,7 +26,7 @@ func (c Comment) Public() (Comment, bool) {
 	if c.ShownRev != c.Rev {
 		c.SetPublicFields(c.ShownFields())
 	}
-	c.publish()
+	c.redactForPublic()
 	c.ClearShown()
 	return c, true
 }

@@ -4,7 +4,7 @@ import "unicode"
 
 // invisibleRunes are characters that render as blank but are not spaces: Unicode's Default_Ignorable_Code_Point outside
 // category Cf, and the blank Braille pattern.
-var hidden = &unicode.RangeTable{
+var invisibleRunes = &unicode.RangeTable{
 	R16: []unicode.Range16{{0x034F, 0x034F, 1}, {0x115F, 0x1160, 1}, {0x17B4, 0x17B5, 1}, {0x180B, 0x180F, 1},
 		{0x2800, 0x2800, 1},
 		{0x3164, 0x3164, 1}, {0xFE00, 0xFE0F, 1}, {0xFFA0, 0xFFA0, 1}},
@@ -16,7 +16,7 @@ var hidden = &unicode.RangeTable{
 func Shows(text string) bool {
 	for _, r := range text {
 		if (unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.IsPunct(r) || unicode.IsSymbol(r)) &&
-			!unicode.Is(hidden, r) {
+			!unicode.Is(invisibleRunes, r) {
 			return true
 		}
 	}

@@ -67,7 +67,7 @@ type KeptText struct {
 }
 
 // defaultAccountAge is the assumed age of an external account if the caller provides none.
-const known = 365 * 24 * time.Hour
+const defaultAccountAge = 365 * 24 * time.Hour
 
 // Author returns the external author with their internal ID, which is the same for all their content in the space.
 func (t *OutsideText) Author() Author {
@@ -120,8 +120,9 @@ func (c *JudgeText) Item(at time.Time) *Item {
 	if !c.CreatedAt.IsZero() && c.CreatedAt.Before(at) {
 		at = c.CreatedAt
 	}
-	t, by := &c.Text, c.Text.Author()
-	age := known
+	t := &c.Text
+	by := c.Text.Author()
+	age := defaultAccountAge
 	if !c.Since.IsZero() {
 		age = max(at.Sub(c.Since), 0)
 	}
@@ -218,7 +219,8 @@ func (t *OutsideText) Comment(about *Ticket) Comment {
 	c.Rev = about.Rev
 	c.CreatedAt = about.CreatedAt
 	c.Status = Held
-	c.Space, c.Deleted = t.Space, !t.HasContent()
+	c.Space = t.Space
+	c.Deleted = !t.HasContent()
 	c.Images = t.Images
 	switch about.Kind {
 	case TicketAppeal:

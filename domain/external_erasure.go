@@ -159,7 +159,8 @@ func (t *Ticket) Redact(es Erasures) bool {
 	for i, reporter := range t.Reporters {
 		if es.CoversAuthor(reporter) {
 			t.Reporters = slices.Clone(t.Reporters) // the slice may be shared with other copies of the ticket
-			t.Reporters[i], concerned = ErasedReporter(), true
+			t.Reporters[i] = ErasedReporter()
+			concerned = true
 		}
 	}
 	return concerned

@@ -24,7 +24,7 @@ type ID [16]byte
 const IDLen = 26
 
 // idEncoding is Crockford's base32 without padding. It avoids letters that look like digits, and preserves sort order.
-var idText = base32.NewEncoding("0123456789abcdefghjkmnpqrstvwxyz").WithPadding(base32.NoPadding)
+var idEncoding = base32.NewEncoding("0123456789abcdefghjkmnpqrstvwxyz").WithPadding(base32.NoPadding)
 
 // NewID builds an ID from a slot, a creation time and entropy.
 func NewID(slot Slot, at time.Time, entropy uint64) ID {
@@ -50,7 +50,7 @@ func (id ID) IsZero() bool { return id == ID{} }
 func (id ID) String() string { return string(id.Append(make([]byte, 0, IDLen))) }
 
 // Append appends the text form to b.
-func (id ID) Append(b []byte) []byte { return idText.AppendEncode(b, id[:]) }
+func (id ID) Append(b []byte) []byte { return idEncoding.AppendEncode(b, id[:]) }
 
 // MarshalText returns the text form, which is empty for the zero ID.
 func (id ID) MarshalText() ([]byte, error) {
@@ -81,7 +81,7 @@ func ParseID(text string) (ID, error) {
 		return ID{}, Errorf(Invalid, "An ID must be %d characters.", IDLen)
 	}
 	var raw [17]byte
-	n, err := idText.Decode(raw[:], []byte(text))
+	n, err := idEncoding.Decode(raw[:], []byte(text))
 	if err != nil || n != len(id) {
 		return ID{}, Errorf(Invalid, "This is not a valid ID.")
 	}

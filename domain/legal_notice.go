@@ -137,11 +137,11 @@ func CheckNotice(f *Fields, n *LegalNotice, prefix, explanation string) {
 	if !Shows(d.Explanation) {
 		f.Say(CodeRequired, explanation, "Explain why you believe that the content is illegal.")
 	} else {
-		checkWords(f, explanation, d.Explanation, MaxNoticeExplanation, true)
+		checkOptionalText(f, explanation, d.Explanation, MaxNoticeExplanation, true)
 	}
 
 	anonymous := n.Category == NoticeCategoryMinors
-	checkWords(f, prefix+"name", d.Name, MaxNoticeName, false)
+	checkOptionalText(f, prefix+"name", d.Name, MaxNoticeName, false)
 	if d.Name == "" && !anonymous {
 		f.Say(CodeRequired, prefix+"name", "Enter your name.")
 	}

@@ -296,7 +296,8 @@ func (d Decision) ForAuthor() Decision {
 	d.Model = nil
 	d.Rules = slices.DeleteFunc(slices.Clone(d.Rules), func(o RuleOutcome) bool { return o.HiddenFromAuthor() })
 	for i := range d.Rules {
-		d.Rules[i].Matches, d.Rules[i].Exempts = nil, nil
+		d.Rules[i].Matches = nil
+		d.Rules[i].Exempts = nil
 	}
 	return d
 }
@@ -348,7 +349,9 @@ func TakenDown(all []Decision, before uint32) *Decision {
 	return stand[len(stand)-1]
 }
 
-func (d *Decision) toldBefore(newer time.Time) bool { return !d.Told.IsZero() && d.Told.Before(newer) }
+func (d *Decision) emittedBefore(newer time.Time) bool {
+	return !d.Told.IsZero() && d.Told.Before(newer)
+}
 
 // DecisionFilter selects decisions. Zero fields match everything.
 type DecisionFilter struct {

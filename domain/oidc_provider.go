@@ -135,8 +135,8 @@ func (p *OIDCProvider) Validate() error {
 	if p.ClientID == "" {
 		f.Say(CodeRequired, "clientId", "Enter the client ID that the provider has assigned.")
 	}
-	checkWords(&f, "clientId", p.ClientID, MaxOIDCValue, false)
-	checkWords(&f, "groupsClaim", p.GroupsClaim, MaxOIDCValue, false)
+	checkOptionalText(&f, "clientId", p.ClientID, MaxOIDCValue, false)
+	checkOptionalText(&f, "groupsClaim", p.GroupsClaim, MaxOIDCValue, false)
 	checkOIDCList(&f, "scopes", p.Scopes)
 	checkOIDCList(&f, "trustedAmr", p.TrustedAMR)
 	checkOIDCList(&f, "trustedAcr", p.TrustedACR)
@@ -265,7 +265,7 @@ func (c *OIDCChange) apply(s *OIDCSettings) error {
 		return nil
 	}
 
-	replace(&s.PasswordsOff, c.PasswordsOff)
+	setIfPresent(&s.PasswordsOff, c.PasswordsOff)
 	s.Providers = slices.DeleteFunc(slices.Clone(s.Providers), func(p StoredOIDCProvider) bool {
 		return p.Name == c.Delete
 	})

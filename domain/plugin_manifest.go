@@ -54,10 +54,16 @@ type RuleLimits struct {
 // Least returns the lower value of each limit, treating zero as unlimited.
 func (l RuleLimits) Least(o RuleLimits) RuleLimits {
 	return RuleLimits{
-		Fuel: least(l.Fuel, o.Fuel), MemoryPages: least(l.MemoryPages, o.MemoryPages), WallMicros: least(l.WallMicros, o.WallMicros),
-		HostCalls: least(l.HostCalls, o.HostCalls), CallDepth: least(l.CallDepth, o.CallDepth), KVBytes: least(l.KVBytes, o.KVBytes),
-		InitFuel: least(l.InitFuel, o.InitFuel), InitMicros: least(l.InitMicros, o.InitMicros),
-		LogBytes: least(l.LogBytes, o.LogBytes), OutputBytes: least(l.OutputBytes, o.OutputBytes),
+		Fuel:        minNonZero(l.Fuel, o.Fuel),
+		MemoryPages: minNonZero(l.MemoryPages, o.MemoryPages),
+		WallMicros:  minNonZero(l.WallMicros, o.WallMicros),
+		HostCalls:   minNonZero(l.HostCalls, o.HostCalls),
+		CallDepth:   minNonZero(l.CallDepth, o.CallDepth),
+		KVBytes:     minNonZero(l.KVBytes, o.KVBytes),
+		InitFuel:    minNonZero(l.InitFuel, o.InitFuel),
+		InitMicros:  minNonZero(l.InitMicros, o.InitMicros),
+		LogBytes:    minNonZero(l.LogBytes, o.LogBytes),
+		OutputBytes: minNonZero(l.OutputBytes, o.OutputBytes),
 	}
 }
 
@@ -68,7 +74,7 @@ func LimitNames() []string {
 
 // field returns a pointer to the limit with the given JSON name, in the result that matches its type. Both results are
 // nil for an unknown name.
-func (l *RuleLimits) at(name string) (long *uint64, short *uint32) {
+func (l *RuleLimits) field(name string) (long *uint64, short *uint32) {
 	switch name {
 	case "fuel":
 		return &l.Fuel, nil
@@ -96,7 +102,7 @@ func (l *RuleLimits) at(name string) (long *uint64, short *uint32) {
 
 // Get returns the limit with the given JSON name, or 0 if the name is unknown.
 func (l RuleLimits) Get(name string) uint64 {
-	long, short := l.at(name)
+	long, short := l.field(name)
 	switch {
 	case long != nil:
 		return *long
@@ -109,7 +115,7 @@ func (l RuleLimits) Get(name string) uint64 {
 // Set changes the limit with the given JSON name, or returns an Invalid error if the name is unknown. A value that
 // overflows a 32-bit field is clamped, and still exceeds any server's maximum.
 func (l *RuleLimits) Set(name string, n uint64) error {
-	long, short := l.at(name)
+	long, short := l.field(name)
 	switch {
 	case long != nil:
 		*long = n
@@ -148,7 +154,7 @@ func (l RuleLimits) Within(most RuleLimits) error {
 	return f.Err()
 }
 
-func least[N uint32 | uint64](a, b N) N {
+func minNonZero[N uint32 | uint64](a, b N) N {
 	switch {
 	case a == 0:
 		return b

@@ -27,7 +27,7 @@ const (
 )
 
 // versionTransitions lists the states that can follow each state.
-var versionNext = map[VersionState][]VersionState{
+var versionTransitions = map[VersionState][]VersionState{
 	"":                 {VersionUploaded},
 	VersionUploaded:    {VersionAdmitted, VersionRejected},
 	VersionAdmitted:    {VersionCompiled, VersionRejected},
@@ -44,11 +44,13 @@ var versionNext = map[VersionState][]VersionState{
 }
 
 // CanBecome reports whether the transition from s to next is allowed. The empty state precedes the upload.
-func (s VersionState) CanBecome(next VersionState) bool { return slices.Contains(versionNext[s], next) }
+func (s VersionState) CanBecome(next VersionState) bool {
+	return slices.Contains(versionTransitions[s], next)
+}
 
 // Known reports whether this release supports the state.
 func (s VersionState) Known() bool {
-	_, ok := versionNext[s]
+	_, ok := versionTransitions[s]
 	return ok && s != ""
 }
 

@@ -99,36 +99,39 @@ func stockPolicies() []Policy {
 	}
 	return []Policy{{
 		PolicyRef: stock("harassment", "Harassment or abuse", 2, PolicyMedium, "cyber_violence"),
-		Reason:    usualReasons[0], Rules: []string{"toxicity"},
+		Reason:    defaultReasons[0], Rules: []string{"toxicity"},
 		Description: "Do not insult, demean or bully other people.",
 	}, {
 		PolicyRef: stock("spam", "Spam or advertising", 1, PolicyLow, PolicyCategoryOther),
-		Reason:    usualReasons[1], Rules: []string{"spam", "links"},
+		Reason:    defaultReasons[1], Rules: []string{"spam", "links"},
 		Description: "Do not post unsolicited advertising, scams or links that only promote something.",
 	}, {
 		PolicyRef:   stock("privacy", "Private information", 3, PolicyHigh, "data_protection_and_privacy_violations"),
-		Reason:      usualReasons[2],
+		Reason:      defaultReasons[2],
 		Description: "Do not share another person's address, phone number or other private details without consent.",
 	}, {
 		PolicyRef: stock("danger", "Threats or dangerous content", 3, PolicyHigh, "violence"),
-		Reason:    usualReasons[3], Rules: []string{"toxicity:threat"},
+		Reason:    defaultReasons[3], Rules: []string{"toxicity:threat"},
 		Description: "Do not threaten anyone, or encourage violence or self-harm.",
 	}, {
 		PolicyRef:   stock("off-topic", "Off topic", 0, PolicyLow, PolicyCategoryOther),
-		Reason:      usualReasons[4],
+		Reason:      defaultReasons[4],
 		Description: "Keep to the subject of the discussion.",
 	}, {
 		PolicyRef: stock("duplicate", "Duplicate content", 0, PolicyLow, PolicyCategoryOther),
-		Reason:    usualReasons[5], Rules: []string{"repeat", "velocity:same-text"},
+		Reason:    defaultReasons[5], Rules: []string{"repeat", "velocity:same-text"},
 		Description: "Do not post the same content repeatedly.",
 	}}
 }
 
 // normalize trims the policy's texts and fills in the defaults.
 func (p *Policy) normalize() {
-	p.Name, p.Law = strings.TrimSpace(p.Name), strings.TrimSpace(p.Law)
-	p.Reason, p.Description = cmp.Or(strings.TrimSpace(p.Reason), p.Name), strings.TrimSpace(p.Description)
-	p.Severity, p.Category = cmp.Or(p.Severity, PolicyMedium), cmp.Or(p.Category, PolicyCategoryOther)
+	p.Name = strings.TrimSpace(p.Name)
+	p.Law = strings.TrimSpace(p.Law)
+	p.Reason = cmp.Or(strings.TrimSpace(p.Reason), p.Name)
+	p.Description = strings.TrimSpace(p.Description)
+	p.Severity = cmp.Or(p.Severity, PolicyMedium)
+	p.Category = cmp.Or(p.Category, PolicyCategoryOther)
 }
 
 // Validate reports every fault of a policy, as Invalid.
@@ -139,10 +142,10 @@ func (p *Policy) Validate() error {
 	}
 	checkText(&f, "name", p.Name, MaxChoice, false)
 	if p.Reason != p.Name {
-		checkWords(&f, "reason", p.Reason, MaxChoice, false)
+		checkOptionalText(&f, "reason", p.Reason, MaxChoice, false)
 	}
-	checkWords(&f, "description", p.Description, MaxPolicyDescription, true)
-	checkWords(&f, "law", p.Law, MaxChoice, false)
+	checkOptionalText(&f, "description", p.Description, MaxPolicyDescription, true)
+	checkOptionalText(&f, "law", p.Law, MaxChoice, false)
 	if p.Weight < 0 || p.Weight > MaxPolicyWeight {
 		f.Add("weight", "The weight must be 0 to %d points.", MaxPolicyWeight)
 	}

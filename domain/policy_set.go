@@ -111,7 +111,8 @@ func (s *PolicySet) ForOutcome(o *RuleOutcome) PolicyRef {
 		return PolicyRef{}
 	}
 
-	rule, labels := o.Rule[strings.IndexByte(o.Rule, '/')+1:], o.Sure()
+	rule := o.Rule[strings.IndexByte(o.Rule, '/')+1:]
+	labels := o.Sure()
 	for _, match := range []func(*Policy) bool{
 		func(p *Policy) bool {
 			return slices.ContainsFunc(labels, func(l string) bool { return slices.Contains(p.Rules, rule+":"+l) })

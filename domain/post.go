@@ -122,7 +122,11 @@ func (c *Content) Publish() {
 	if c.ShownRev == 0 && !c.Removed && c.PublishedAt.IsZero() {
 		c.PublishedAt = c.ReviewedAt
 	}
-	c.Reason, c.StoredCode, c.ShownRev, c.Removed, c.ShownImages = "", ReasonNone, c.Rev, false, nil
+	c.Reason = ""
+	c.StoredCode = ReasonNone
+	c.ShownRev = c.Rev
+	c.Removed = false
+	c.ShownImages = nil
 }
 
 // AppearedAt returns when the item first became public: the later of CreatedAt and PublishedAt.
@@ -158,7 +162,9 @@ func (c Content) Matches(version uint64) bool {
 // Edit starts a new, pending revision.
 func (c *Content) Edit(at time.Time) {
 	if c.ShownRev == c.Rev {
-		c.ShownTold, c.ShownAmended, c.ShownImages = c.Told, c.Amendment != nil, c.Images
+		c.ShownTold = c.Told
+		c.ShownAmended = c.Amendment != nil
+		c.ShownImages = c.Images
 	}
 	c.Rev++
 	c.Moved++
@@ -186,7 +192,7 @@ func (c *Content) Amend(a Amendment, at time.Time) {
 }
 
 // redactForPublic makes the state describe the published revision, and clears details that the public must not see.
-func (c *Content) publish() {
+func (c *Content) redactForPublic() {
 	if c.ShownRev == c.Rev {
 		c.ShownAmended = c.Amendment != nil
 	} else if c.ShownRev == 1 {
@@ -268,13 +274,14 @@ func (c Content) Reviewed(s Status, at time.Time) time.Time {
 // revision is pending, so a delayed event cannot override a moderator. A decision with a ticket, including an undo,
 // applies unless a newer one has already been applied.
 func (c Content) Awaits(d *Decision) bool {
-	return !c.Deleted && c.Rev == d.Rev && (c.Status == Pending || !d.Ticket.IsZero()) && !d.toldBefore(c.Told)
+	return !c.Deleted && c.Rev == d.Rev && (c.Status == Pending || !d.Ticket.IsZero()) && !d.emittedBefore(c.Told)
 }
 
 // TakesBack reports whether a decision unpublishes the earlier revision that is shown in place of the latest one. This
 // happens when a moderator rejects that revision or undoes its approval.
 func (c Content) TakesBack(d *Decision) bool {
-	return !c.Deleted && d.Rev != c.Rev && d.Rev == c.ShownRev && d.Status != Approved && !d.Ticket.IsZero() && !d.toldBefore(c.ShownTold)
+	aboutEarlierShown := !c.Deleted && d.Rev != c.Rev && d.Rev == c.ShownRev
+	return aboutEarlierShown && d.Status != Approved && !d.Ticket.IsZero() && !d.emittedBefore(c.ShownTold)
 }
 
 // Visible reports whether the item has a published revision and is not deleted.
@@ -314,7 +321,7 @@ func (p Post) Public() (Post, bool) {
 	if p.ShownRev != p.Rev {
 		p.SetPublicFields(p.ShownFields())
 	}
-	p.publish()
+	p.redactForPublic()
 	p.ClearShown()
 	return p, true
 }
@@ -442,7 +449,7 @@ type Standing struct {
 }
 
 // importedRejectionReason is the reason shown for content that was rejected before it was imported.
-const broughtReason = "It was rejected before it was moved here."
+const importedRejectionReason = "It was rejected before it was moved here."
 
 // Keep applies an imported standing to a new item.
 func (c *Content) Keep(s *Standing) {
@@ -456,7 +463,7 @@ func (c *Content) Keep(s *Standing) {
 	case s.Status == Held:
 		c.Reason = "It was awaiting approval when it was imported."
 	default:
-		c.Reason = broughtReason
+		c.Reason = importedRejectionReason
 	}
 	s.Restored.apply(c)
 }
@@ -465,9 +472,12 @@ func (c *Content) Keep(s *Standing) {
 // and the imported text or standing differs. same reports whether the text is unchanged. s is nil if the rules evaluate
 // the item.
 func (c *Content) Corrects(id ID, same bool, s *Standing) bool {
-	ours := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
+	untouched := id.Timeless() && !c.Deleted && c.Roles == 0 && c.Amendment == nil && c.ReviewedAt.IsZero() &&
 		c.Told.IsZero()
-	return ours && (s == nil || s.Restored == nil) && (!same || (s != nil && (s.Deleted || s.Status != c.Status)))
+	fromExport := s != nil && s.Restored != nil
+	standingChanged := s != nil && (s.Deleted || s.Status != c.Status)
+
+	return untouched && !fromExport && (!same || standingChanged)
 }
 
 // Correct starts a new revision for a repeated import, without marking the item as edited. It returns the user to whom

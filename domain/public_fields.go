@@ -107,7 +107,9 @@ func (f PublicFields) joined() (text string) {
 
 // SetPublicFields gives the item the fields of a revision, as rules see them.
 func (it *Item) SetPublicFields(f PublicFields) {
-	it.Title, it.Text, it.Tags = f.Title, f.RuleText(), f.Tags
+	it.Title = f.Title
+	it.Text = f.RuleText()
+	it.Tags = f.Tags
 	if f.Images != nil {
 		it.EnsureSignals().Images = f.Images.List
 	}
@@ -157,7 +159,10 @@ func (p *Post) SetShownFields(f PublicFields) {
 func (c *Comment) PublicFields() PublicFields { return PublicFields{Text: c.Text, Images: c.Images} }
 
 // SetPublicFields replaces the fields of the newest revision.
-func (c *Comment) SetPublicFields(f PublicFields) { c.Text, c.Images = f.Text, f.Images }
+func (c *Comment) SetPublicFields(f PublicFields) {
+	c.Text = f.Text
+	c.Images = f.Images
+}
 
 // ShownFields returns the fields of ShownRev while a newer revision is not approved.
 func (c *Comment) ShownFields() PublicFields {
@@ -165,7 +170,10 @@ func (c *Comment) ShownFields() PublicFields {
 }
 
 // SetShownFields replaces what [Comment.ShownFields] returns.
-func (c *Comment) SetShownFields(f PublicFields) { c.ShownText, c.ShownImages = f.Text, f.Images }
+func (c *Comment) SetShownFields(f PublicFields) {
+	c.ShownText = f.Text
+	c.ShownImages = f.Images
+}
 
 // PublicFields returns what the author had written.
 func (a *Amendment) PublicFields() PublicFields {
@@ -207,6 +215,7 @@ func (v ReportedVersion) PublicFields(revision PublicFields) PublicFields {
 // were deleted with it, while its published texts stay.
 func (c *Content) HideErased(author Author) {
 	if author.Name == RemovedName {
-		c.Images, c.ShownImages = c.Images.withoutAltTexts(), c.ShownImages.withoutAltTexts()
+		c.Images = c.Images.withoutAltTexts()
+		c.ShownImages = c.ShownImages.withoutAltTexts()
 	}
 }

@@ -65,10 +65,10 @@ func (c *QueueSettingsChange) apply(site *Site) error {
 	}
 
 	s := site.QueueSettings()
-	replace(&s.UrgentMinutes, c.UrgentMinutes)
-	replace(&s.NormalMinutes, c.NormalMinutes)
-	replace(&s.LowMinutes, c.LowMinutes)
-	replace(&s.HideAfterReports, c.HideAfterReports)
+	setIfPresent(&s.UrgentMinutes, c.UrgentMinutes)
+	setIfPresent(&s.NormalMinutes, c.NormalMinutes)
+	setIfPresent(&s.LowMinutes, c.LowMinutes)
+	setIfPresent(&s.HideAfterReports, c.HideAfterReports)
 	site.Queue = s
 	var f Fields
 	shortest := 1

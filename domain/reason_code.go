@@ -116,11 +116,15 @@ func (d *Decision) SetReason(format int, code ReasonCode, text string) {
 	case int(code) < len(reasonCodes) && reasonCodes[code].released != "":
 		text = reasonCodes[code].released
 	}
-	d.Reason, d.StoredCode = text, code.StoredIn(format)
+	d.Reason = text
+	d.StoredCode = code.StoredIn(format)
 }
 
 // ClearReason removes the reason and its code.
-func (d *Decision) ClearReason() { d.Reason, d.StoredCode = "", ReasonNone }
+func (d *Decision) ClearReason() {
+	d.Reason = ""
+	d.StoredCode = ReasonNone
+}
 
 // ReasonCode returns the meaning of the decision's reason. For a record from before [Format8], it follows from the text
 // and from who wrote it. Such a record cannot tell a denied appeal from a moderator's note with the same sentence.

@@ -55,7 +55,7 @@ type ReportFacts struct {
 // drops one band if the content is unpublished, and one if the reporter is unreliable.
 func (f ReportFacts) Rank(severity PolicySeverity, text string, at time.Time) TicketRank {
 	if severity != 0 { // the policy's severity counts in place of its stock sentence
-		for _, sentence := range usualReasons {
+		for _, sentence := range defaultReasons {
 			text = strings.TrimPrefix(text, sentence)
 		}
 	}

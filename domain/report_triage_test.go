@@ -15,18 +15,18 @@ func TestReportRank(t *testing.T) {
 		want     TicketPriority
 		cause    PriorityCause
 	}{
-		{usualReasons[0], 0, established, PriorityNormal, ""},
-		{usualReasons[1], 0, established, PriorityNormal, ""},
-		{usualReasons[2], 0, established, PriorityUrgent, CausePrivateInformation},
-		{usualReasons[3], 0, established, PriorityUrgent, CauseDanger},
+		{defaultReasons[0], 0, established, PriorityNormal, ""},
+		{defaultReasons[1], 0, established, PriorityNormal, ""},
+		{defaultReasons[2], 0, established, PriorityUrgent, CausePrivateInformation},
+		{defaultReasons[3], 0, established, PriorityUrgent, CauseDanger},
 		{"That is Anna's ADDRESS!", 0, established, PriorityUrgent, CausePrivateInformation},
 		{"doxxing", 0, established, PriorityUrgent, CausePrivateInformation},
 		{"Er droht mir.", 0, established, PriorityUrgent, CauseDanger},
 		{"self-harm", 0, established, PriorityUrgent, CauseDanger},
 		{"An unorthodox, bombastic post about skill themes", 0, established, PriorityNormal, ""},
 		{"Please look.", PolicyHigh, established, PriorityUrgent, CausePolicy},
-		{usualReasons[2], PolicyMedium, established, PriorityNormal, ""},
-		{usualReasons[0] + " It has my phone number.", PolicyMedium, established, PriorityUrgent, CausePrivateInformation},
+		{defaultReasons[2], PolicyMedium, established, PriorityNormal, ""},
+		{defaultReasons[0] + " It has my phone number.", PolicyMedium, established, PriorityUrgent, CausePrivateInformation},
 		{"x", PolicyHigh, ReportFacts{true, ReporterTrusted}, PriorityNormal, CausePolicy},
 		{"x", PolicyHigh, ReportFacts{false, ReporterUnreliable}, PriorityNormal, CausePolicy},
 		{"x", PolicyLow, ReportFacts{true, ReporterUnreliable}, PriorityLow, ""},
@@ -62,9 +62,9 @@ func TestReleasedTicketsHaveARank(t *testing.T) {
 		{Ticket{Kind: TicketRule, EscalatedAt: at.Add(time.Hour)}, time.Hour},
 		{Ticket{Kind: TicketAppeal}, 24 * time.Hour},
 		{Ticket{Kind: TicketSupport}, 24 * time.Hour},
-		{Ticket{Kind: TicketReport, Opener: veteran, Text: usualReasons[4]}, 24 * time.Hour},
-		{Ticket{Kind: TicketReport, Opener: veteran, Text: usualReasons[2]}, time.Hour},
-		{Ticket{Kind: TicketReport, Opener: newcomer, Text: usualReasons[2]}, 4 * time.Hour},
+		{Ticket{Kind: TicketReport, Opener: veteran, Text: defaultReasons[4]}, 24 * time.Hour},
+		{Ticket{Kind: TicketReport, Opener: veteran, Text: defaultReasons[2]}, time.Hour},
+		{Ticket{Kind: TicketReport, Opener: newcomer, Text: defaultReasons[2]}, 4 * time.Hour},
 	} {
 		tc.ticket.CreatedAt = at
 		if got := new(Site).QueueSettings().Due(tc.ticket.Rank()).Sub(at); got != tc.due {
@@ -84,7 +84,7 @@ func TestRulePriority(t *testing.T) {
 
 // No text ranks a new account's report as high as an established member's urgent one.
 func FuzzReportRank(f *testing.F) {
-	f.Add(usualReasons[3], uint8(0))
+	f.Add(defaultReasons[3], uint8(0))
 	f.Add("\xff|İ dox", uint8(2))
 	f.Fuzz(func(t *testing.T, text string, severity uint8) {
 		r := ReportFacts{Standing: ReporterNew}.Rank(PolicySeverity(severity), text, time.Time{})

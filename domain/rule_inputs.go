@@ -23,10 +23,11 @@ func (it *Item) RuleCounts() Counts {
 // AuthorAgeKnown is false for external content that came without the time at which its author's account was created.
 // AuthorAge is then one year.
 func (it *Item) AuthorAgeKnown() bool {
-	return it.AuthorAge != known.Milliseconds() || !it.Author.ID.Timeless()
+	return it.AuthorAge != defaultAccountAge.Milliseconds() || !it.Author.ID.Timeless()
 }
 
 // ForgetAuthorAge makes [Item.AuthorAgeKnown] false. It changes the author's ID, so it is only for made-up items.
 func (it *Item) ForgetAuthorAge() {
-	it.AuthorAge, it.Author.ID = known.Milliseconds(), NewID(it.Author.ID.Slot(), time.Time{}, 1)
+	it.AuthorAge = defaultAccountAge.Milliseconds()
+	it.Author.ID = NewID(it.Author.ID.Slot(), time.Time{}, 1)
 }

@@ -49,8 +49,8 @@ func (c SignUpChange) apply(s *SignUpSettings) error {
 	if c.Mode != nil && !slices.Contains(modes, *c.Mode) {
 		return InvalidField("signups", "The mode must be open, approval, invitation or closed.")
 	}
-	replace(&s.StoredMode, c.Mode)
-	replace(&s.NetworkLinks, c.NetworkLinks)
+	setIfPresent(&s.StoredMode, c.Mode)
+	setIfPresent(&s.NetworkLinks, c.NetworkLinks)
 	if c.MailboxLinks != nil {
 		s.NoMailboxLinks = !*c.MailboxLinks
 	}
@@ -90,7 +90,7 @@ func AnswerOf(yes bool) Answer {
 // Check reports what is wrong with the message, as Invalid.
 func (a Application) Check() error {
 	var f Fields
-	checkWords(&f, "message", a.Message, MaxApplication, true)
+	checkOptionalText(&f, "message", a.Message, MaxApplication, true)
 	return f.Err()
 }
 
@@ -134,7 +134,7 @@ type Invitation struct {
 // Validate reports what is wrong with a new invitation, as Invalid.
 func (i *Invitation) Validate() error {
 	var f Fields
-	checkWords(&f, "label", i.Label, MaxInvitationLabel, false)
+	checkOptionalText(&f, "label", i.Label, MaxInvitationLabel, false)
 	if i.MaxUses < 1 || i.MaxUses > MaxInvitationUses {
 		f.Add("maxUses", "The number of uses must be from 1 to %d.", MaxInvitationUses)
 	}

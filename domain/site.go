@@ -86,7 +86,7 @@ func (a *Announcement) Shown(at time.Time) bool {
 }
 
 // defaultReasons are common reasons for a report or a decision about content or a user.
-var usualReasons = [...]string{
+var defaultReasons = [...]string{
 	"This is hurtful to somebody.",
 	"This is advertising.",
 	"This gives away somebody's private information.",
@@ -100,7 +100,7 @@ func (s *Site) Choices() []string {
 	if len(s.Reasons) > 0 {
 		return slices.Clone(s.Reasons)
 	}
-	return slices.Clone(usualReasons[:])
+	return slices.Clone(defaultReasons[:])
 }
 
 // Refuses reports whether a normalized email address belongs to a blocked domain or one of its subdomains.
@@ -114,14 +114,14 @@ func (s *Site) Refuses(email string) bool {
 // Check returns an Invalid error that lists the invalid settings, or nil.
 func (s *Site) Check() error {
 	var f Fields
-	checkWords(&f, "name", s.Name, MaxSiteName, false)
+	checkOptionalText(&f, "name", s.Name, MaxSiteName, false)
 	if strings.ContainsFunc(s.Name, isBidiControl) {
 		f.Add("name", "The name must not contain characters that change the text direction.")
 	}
-	checkWords(&f, "description", s.Description, MaxSiteDescription, false)
-	checkWords(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
-	checkWords(&f, "rules", s.Rules, MaxSiteText, true)
-	checkWords(&f, "privacy", s.Privacy, MaxSiteText, true)
+	checkOptionalText(&f, "description", s.Description, MaxSiteDescription, false)
+	checkOptionalText(&f, "announcement", s.Announcement.Text, MaxAnnouncement, true)
+	checkOptionalText(&f, "rules", s.Rules, MaxSiteText, true)
+	checkOptionalText(&f, "privacy", s.Privacy, MaxSiteText, true)
 	s.Embed.check(&f)
 	s.Purpose.check(&f)
 	if len(s.RefusedDomains) > MaxRefusedDomains {
@@ -138,13 +138,13 @@ func (s *Site) Check() error {
 			f.Add("reasons", "Reason %d is empty or a duplicate.", i+1)
 			continue
 		}
-		checkWords(&f, "reasons", r, MaxChoice, false)
+		checkOptionalText(&f, "reasons", r, MaxChoice, false)
 	}
 	return f.Err()
 }
 
 // checkOptionalText validates a text field that may be empty. lines allows line breaks and tabs.
-func checkWords(f *Fields, field, s string, limit int, lines bool) {
+func checkOptionalText(f *Fields, field, s string, limit int, lines bool) {
 	switch {
 	case s == "":
 	case !Shows(s):
@@ -212,14 +212,14 @@ func (c *ChangeSite) Apply(s Site, at time.Time) (Site, error) {
 	set(&s.Privacy, c.Privacy)
 	c.Branding.apply(&s.Branding)
 	s.Quality = c.Quality.Apply(s.Quality)
-	replace(&s.Embed, c.Embed)
-	replace(&s.Purpose, c.Purpose)
-	replace(&s.StaffThreads, c.StaffThreads)
-	replace(&s.ImageUploads, c.ImageUploads)
-	replace(&s.AutoLockDays, c.AutoLockDays)
-	replace(&s.StaffSecondFactor, c.StaffSecondFactor)
+	setIfPresent(&s.Embed, c.Embed)
+	setIfPresent(&s.Purpose, c.Purpose)
+	setIfPresent(&s.StaffThreads, c.StaffThreads)
+	setIfPresent(&s.ImageUploads, c.ImageUploads)
+	setIfPresent(&s.AutoLockDays, c.AutoLockDays)
+	setIfPresent(&s.StaffSecondFactor, c.StaffSecondFactor)
 	if c.Reasons != nil {
-		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, usualReasons[:]) {
+		if s.Reasons = slices.Clone(*c.Reasons); slices.Equal(s.Reasons, defaultReasons[:]) {
 			s.Reasons = nil // so that the site follows the defaults of future releases
 		}
 	}

@@ -91,7 +91,7 @@ func (s *Space) Validate() error {
 		f.Add("slug", "A slug must be up to 63 lowercase letters, digits and hyphens, such as my-game.")
 	}
 	checkText(&f, "name", s.Name, MaxSpaceName, false)
-	checkWords(&f, "description", s.Description, MaxSiteDescription, false)
+	checkOptionalText(&f, "description", s.Description, MaxSiteDescription, false)
 	if s.Order < 0 || s.Order > MaxSpaceOrder {
 		f.Add("order", "The position must be 1 to %d, or 0 to sort the space by name.", MaxSpaceOrder)
 	}
@@ -177,26 +177,26 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 		return s, CodePersonNeeded.Errorf("This space does not let API keys start a trial. Ask an operator to start it.")
 	}
 
-	replace(&s.ForbidKeyTrials, to.ForbidKeyTrials)
-	replace(&s.Name, to.Name)
-	replace(&s.Link, to.Link)
+	setIfPresent(&s.ForbidKeyTrials, to.ForbidKeyTrials)
+	setIfPresent(&s.Name, to.Name)
+	setIfPresent(&s.Link, to.Link)
 	c.Branding.apply(&s.Branding)
-	replace(&s.Embed, c.Embed)
-	replace(&s.Public, to.Public)
-	replace(&s.Purpose, to.Purpose)
-	replace(&s.StaffThreads, to.StaffThreads)
+	setIfPresent(&s.Embed, c.Embed)
+	setIfPresent(&s.Public, to.Public)
+	setIfPresent(&s.Purpose, to.Purpose)
+	setIfPresent(&s.StaffThreads, to.StaffThreads)
 	if to.ImageUploads != nil {
 		s.ImageUploads = *to.ImageUploads
 		s.InheritImageUploads = false
 	}
-	replace(&s.InheritImageUploads, to.InheritImageUploads)
-	replace(&s.Description, to.Description)
-	replace(&s.Order, to.Order)
-	replace(&s.RetentionDays, to.RetentionDays)
-	replace(&s.AutoLockDays, to.AutoLockDays)
-	replace(&s.TextsPerMinute, to.TextsPerMinute)
-	replace(&s.FuelPerSecond, to.FuelPerSecond)
-	replace(&s.Without, to.Without)
+	setIfPresent(&s.InheritImageUploads, to.InheritImageUploads)
+	setIfPresent(&s.Description, to.Description)
+	setIfPresent(&s.Order, to.Order)
+	setIfPresent(&s.RetentionDays, to.RetentionDays)
+	setIfPresent(&s.AutoLockDays, to.AutoLockDays)
+	setIfPresent(&s.TextsPerMinute, to.TextsPerMinute)
+	setIfPresent(&s.FuelPerSecond, to.FuelPerSecond)
+	setIfPresent(&s.Without, to.Without)
 	if to.Trial != nil {
 		s.SetTrial(*to.Trial, c.At)
 	}
@@ -204,7 +204,7 @@ func (c *ChangeSpace) Apply(s Space) (Space, error) {
 	return s, s.Validate()
 }
 
-func replace[T any](field, by *T) {
+func setIfPresent[T any](field, by *T) {
 	if by != nil {
 		*field = *by
 	}

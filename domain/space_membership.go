@@ -73,10 +73,12 @@ func ParseSpaceRole(name string) (Roles, error) {
 }
 
 // Moderates reports whether the principal is a moderator or operator of a space.
-func (p Principal) Moderates(space string) bool { return p.Roles.Moderates() && p.reaches(space) }
+func (p Principal) Moderates(space string) bool { return p.Roles.Moderates() && p.rolesApplyIn(space) }
 
 // Operates reports whether the principal is an operator of a space. The operators of [FirstSpace] are the server
 // operators.
-func (p Principal) Operates(space string) bool { return p.Roles.Has(RoleOperator) && p.reaches(space) }
+func (p Principal) Operates(space string) bool {
+	return p.Roles.Has(RoleOperator) && p.rolesApplyIn(space)
+}
 
-func (p Principal) reaches(space string) bool { return p.Space == "" || p.Space == space }
+func (p Principal) rolesApplyIn(space string) bool { return p.Space == "" || p.Space == space }

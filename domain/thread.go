@@ -29,12 +29,15 @@ func (t Thread) Has(post ID) bool { return post == t.Root || slices.Contains(t.M
 // ApplyState gives one of the thread's posts the lock and the pin of the whole thread, as they are at a time. For days,
 // see [Site.AutoLockDaysIn]. The root's own state is taken from the post, which may be newer than the read model.
 func (t Thread) ApplyState(p *Post, days int, now time.Time) {
-	state, lockAt := ThreadState{p.PinnedAt, p.Lock}, p.AutoLockAt(days)
+	state := ThreadState{p.PinnedAt, p.Lock}
+	lockAt := p.AutoLockAt(days)
 	if p.ID != t.Root {
-		state, lockAt = t.RootState, autoLockAt(t.OpenedAt, days)
+		state = t.RootState
+		lockAt = autoLockAt(t.OpenedAt, days)
 	}
 	state = state.Join(t.Inherited)
-	p.PinnedAt, p.Lock = state.PinnedAt, state.Lock.At(now, lockAt)
+	p.PinnedAt = state.PinnedAt
+	p.Lock = state.Lock.At(now, lockAt)
 }
 
 // Join returns the state of two threads that are shown as one. A moderator's lock overrides an unlock, which overrides

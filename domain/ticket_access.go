@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// reports reports whether the ticket holds reports about a user's content or name.
-func (t Ticket) reports(user ID) bool {
+// isReportAbout reports whether the ticket holds reports about a user's content or name.
+func (t Ticket) isReportAbout(user ID) bool {
 	return t.Kind == TicketReport && t.Author == user && !user.IsZero() && !t.Removal()
 }
 
@@ -18,7 +18,7 @@ func (t Ticket) HandledBy(p Principal) bool {
 		return false
 	case t.Kind == TicketRule && !t.Automatic:
 		return p.Operates(FirstSpace)
-	case t.reports(p.ID):
+	case t.isReportAbout(p.ID):
 		return p.Operates(t.Space)
 	}
 	return p.Moderates(t.Space)
@@ -29,7 +29,7 @@ func (t Ticket) CheckHandler(p Principal) error {
 	switch {
 	case t.HandledBy(p):
 		return nil
-	case t.reports(p.ID) && p.Moderates(t.Space):
+	case t.isReportAbout(p.ID) && p.Moderates(t.Space):
 		return t.Impartial(p, Ticket{})
 	}
 	return Errorf(NotFound, "Ticket not found.")
@@ -49,7 +49,7 @@ func (t Ticket) VisibleTo(p Principal) bool {
 func (c TicketCase) For(p Principal) TicketCase {
 	t := &c.Ticket
 	staff := t.HandledBy(p)
-	if staff && !t.reports(p.ID) {
+	if staff && !t.isReportAbout(p.ID) {
 		c.Notices = slices.DeleteFunc(slices.Clone(c.Notices),
 			func(n LegalNotice) bool { return slices.Contains(n.Concerns, p.ID) })
 		return c

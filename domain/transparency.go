@@ -110,6 +110,6 @@ func (p *PublishReport) apply(s *Site) error {
 		return cmp.Or(cmp.Compare(b.To, a.To), cmp.Compare(a.From, b.From))
 	})
 	var f Fields
-	checkWords(&f, "note", p.Report.Note, MaxReportNote, true)
+	checkOptionalText(&f, "note", p.Report.Note, MaxReportNote, true)
 	return f.Err()
 }

@@ -115,9 +115,12 @@ type TrialCounts struct {
 func (c *TrialCounts) Add(more *TrialCounts) {
 	for i, g := range more.Groups {
 		sum := &c.Groups[i]
-		sum.Items, sum.Reviewed, sum.Violations = sum.Items+g.Items, sum.Reviewed+g.Reviewed, sum.Violations+g.Violations
+		sum.Items += g.Items
+		sum.Reviewed += g.Reviewed
+		sum.Violations += g.Violations
 	}
-	c.Uncompared, c.Skipped = c.Uncompared+more.Uncompared, c.Skipped+more.Skipped
+	c.Uncompared += more.Uncompared
+	c.Skipped += more.Skipped
 }
 
 // A TrialExample is a reviewed item that at least one filter got wrong.

@@ -154,7 +154,7 @@ func CheckName(name string) error {
 }
 
 // placeholderName replaces an imported name that has no visible characters.
-const nameless = "Unnamed"
+const placeholderName = "Unnamed"
 
 // ImportedName turns an imported name into a valid display name, so that an unusual name does not prevent the import of
 // its author's content. It collapses whitespace, removes control characters and truncates the name. A blank name
@@ -165,7 +165,7 @@ func ImportedName(name string) string {
 	}
 	name = importedLine(name, MaxUserName)
 	if !Shows(name) {
-		return nameless
+		return placeholderName
 	}
 	return name
 }
@@ -218,7 +218,10 @@ func printable(s string, lines bool) bool {
 		return false
 	}
 	for _, r := range s {
-		if (unicode.IsControl(r) && !(lines && (r == '\n' || r == '\t' || r == '\r'))) || (!lines && (r == '\u2028' || r == '\u2029')) {
+		if unicode.IsControl(r) && !(lines && (r == '\n' || r == '\t' || r == '\r')) {
+			return false
+		}
+		if !lines && (r == '\u2028' || r == '\u2029') {
 			return false
 		}
 	}
