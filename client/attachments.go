@@ -37,7 +37,7 @@ func (c *Client) DownloadImage(ctx context.Context, id domain.ID, size domain.Im
 // CreatePostWithImages is [Client.CreatePost] with uploads from [Client.UploadImage]. The body may be empty.
 func (c *Client) CreatePostWithImages(ctx context.Context, key, title, body string,
 	images ...AttachmentRef) (Post, error) {
-	in := withImages(c.written(map[string]string{"title": title, "body": body}), images)
+	in := withImages(c.withFormat(map[string]string{"title": title, "body": body}), images)
 	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
 }
 
@@ -50,7 +50,7 @@ type NewComment struct {
 
 // CreateCommentWithImages is [Client.CreateComment] with uploads from [Client.UploadImage].
 func (c *Client) CreateCommentWithImages(ctx context.Context, key string, m NewComment) (Comment, error) {
-	in := withImages(c.written(map[string]string{"text": m.Text}), m.Images)
+	in := withImages(c.withFormat(map[string]string{"text": m.Text}), m.Images)
 	if !m.Parent.IsZero() {
 		in["parentId"] = m.Parent
 	}

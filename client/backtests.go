@@ -24,34 +24,34 @@ func (c *Client) Backtests(ctx context.Context, limit int) ([]Backtest, error) {
 
 func backtestPath(id domain.ID) string { return "/api/backtests/" + id.String() }
 
-// Backtest reads a backtest with its report so far.
+// Backtest returns a backtest with its report so far.
 func (c *Client) Backtest(ctx context.Context, id domain.ID) (Backtest, error) {
 	var b Backtest
 	_, err := c.get(ctx, backtestPath(id), nil, &b)
 	return b, err
 }
 
-// CancelBacktest ends a backtest; one that has ended stays as it is.
+// CancelBacktest cancels a backtest. It has no effect on a backtest that has already ended.
 func (c *Client) CancelBacktest(ctx context.Context, id domain.ID) (Backtest, error) {
 	var b Backtest
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: backtestPath(id), repeatable: true}, &b)
 	return b, err
 }
 
-// FollowBacktest calls handle with a backtest's progress until it has ended, ctx ends, or handle returns an error, which it returns. A lost
-// connection is made again.
+// FollowBacktest calls handle with each progress update until the backtest ends, ctx is done, or handle returns an
+// error, which FollowBacktest then returns. It reconnects if the connection is lost.
 func (c *Client) FollowBacktest(ctx context.Context, id domain.ID, handle func(BacktestProgress) error) error {
 	over := false
-	s := &stream{client: c, path: backtestPath(id) + "/events", wait: firstWait, take: func(data []byte) error {
+	s := &stream{client: c, path: backtestPath(id) + "/events", wait: initialBackoff, handle: func(data []byte) error {
 		p, err := decodeEvent[BacktestProgress](data)
-		if err != nil || p.State == "" { // without a state the stream ends, not the backtest
+		if err != nil || p.State == "" { // an event without a state ends the stream, not the backtest
 			return err
 		}
 		if err := handle(p); err != nil {
 			return err
 		}
 		if over = p.State.Ended(); over {
-			return errOver
+			return errEndOfStream
 		}
 		return nil
 	}}
@@ -62,7 +62,7 @@ func (c *Client) FollowBacktest(ctx context.Context, id domain.ID, handle func(B
 	return err
 }
 
-// Replay recomputes a decision of rules from what the server has kept of it.
+// Replay recomputes an automatic decision from the evidence that the server stored with it.
 func (c *Client) Replay(ctx context.Context, decision domain.ID) (domain.Replay, error) {
 	var r domain.Replay
 	_, err := c.get(ctx, "/api/decisions/"+decision.String()+"/replay", nil, &r)

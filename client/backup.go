@@ -9,11 +9,12 @@ import (
 	"time"
 )
 
-// backupSilence is how long a backup may send nothing before it counts as lost.
-const backupSilence = 2 * time.Minute
+// backupIdleTimeout is how long a download may receive no data before it is canceled.
+const backupIdleTimeout = 2 * time.Minute
 
-// Backup begins a backup of the whole cluster and returns it as a tar, which the caller reads and closes; for operators. recipient, if not
-// empty, is a public key of age, for which the cluster's keys are encrypted. A tar that ends without its file manifest.sha256 broke off.
+// Backup starts a backup of the whole cluster and returns it as a tar stream, which the caller must close. It requires
+// the operator role. If recipient is not empty, it is the age public key to which the cluster's keys are encrypted. An
+// archive that ends without the file manifest.sha256 is incomplete.
 func (c *Client) Backup(ctx context.Context, recipient string) (io.ReadCloser, error) {
 	r := request{method: http.MethodGet, path: "/api/backup", query: url.Values{}}
 	if recipient != "" {
@@ -39,7 +40,7 @@ func (c *Client) downloadRenewing(ctx context.Context, r request) (io.ReadCloser
 	}
 }
 
-// download is one attempt to get a body that may be long.
+// download makes one attempt at a request, and returns the response body as a stream.
 func (c *Client) download(ctx context.Context, r request, token string) (io.ReadCloser, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	req, err := c.prepare(ctx, r, token)
@@ -48,47 +49,47 @@ func (c *Client) download(ctx context.Context, r request, token string) (io.Read
 		return nil, err
 	}
 
-	quiet := time.AfterFunc(backupSilence, cancel)
-	d := &downloaded{quiet: quiet, cancel: cancel}
+	quiet := time.AfterFunc(backupIdleTimeout, cancel)
+	d := &idleTimeoutBody{quiet: quiet, cancel: cancel}
 	resp, err := c.stream.Do(req)
 	if err != nil {
 		d.end()
-		return nil, c.unanswered(err)
+		return nil, c.transportError(err)
 	}
 
 	d.body = resp.Body
 	if resp.StatusCode != http.StatusOK {
 		defer d.Close()
-		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxEvent)) // what there is of it
-		return nil, refusal(resp, body)
+		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxEvent)) // a partial body will do
+		return nil, responseError(resp, body)
 	}
 	return d, nil
 }
 
-// downloaded is a body that ends when nothing comes for long.
-type downloaded struct {
+// idleTimeoutBody is a response body whose request is canceled when no data arrives for backupIdleTimeout.
+type idleTimeoutBody struct {
 	body   io.ReadCloser
 	quiet  *time.Timer
 	cancel context.CancelFunc
 }
 
 // Read implements io.Reader.
-func (d *downloaded) Read(b []byte) (int, error) {
+func (d *idleTimeoutBody) Read(b []byte) (int, error) {
 	n, err := d.body.Read(b)
 	if n > 0 {
-		d.quiet.Reset(backupSilence)
+		d.quiet.Reset(backupIdleTimeout)
 	}
 	return n, err
 }
 
 // Close implements io.Closer.
-func (d *downloaded) Close() error {
+func (d *idleTimeoutBody) Close() error {
 	err := d.body.Close()
 	d.end()
 	return err
 }
 
-func (d *downloaded) end() {
+func (d *idleTimeoutBody) end() {
 	d.quiet.Stop()
 	d.cancel()
 }

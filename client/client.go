@@ -29,38 +29,43 @@ import (
 )
 
 const (
-	maxReply    = 64 << 20 // bytes of a reply that are read
-	maxAttempts = 8        // of a request that the server could not take
+	maxReply    = 64 << 20 // the maximum number of bytes read from a response
+	maxAttempts = 8        // per request, while the server responds with 429 or 503
 	maxWait     = 30 * time.Second
-	callTimeout = 90 * time.Second // of one attempt; the server gives an import 60 s
+	callTimeout = 90 * time.Second // per attempt; the server allows an import 60 s
 )
 
-// Options are what a client may be told. The zero value is an anonymous client that trusts the system's certificates.
+// Options configures a [Client]. The zero value gives an anonymous client that trusts the system's root certificates.
 type Options struct {
-	Token   string // a bearer token that somebody else got
-	Refresh string // a refresh token of an earlier client, to go on as the same user
-	CA      []byte // PEM: certificates of authorities that are trusted beside the system's
-	// Fingerprint is the SHA-256 of the server's certificate, in hexadecimal, colons allowed: that one alone is trusted.
+	// Token is an existing bearer token, such as an API key or an access token.
+	Token string
+	// Refresh is a refresh token from an earlier client. The new client continues that session.
+	Refresh string
+	// CA holds PEM-encoded CA certificates to trust in addition to the system's.
+	CA []byte
+	// Fingerprint pins the server's certificate, so that no other certificate is trusted. It is the certificate's
+	// SHA-256 hash in hexadecimal, with or without colons.
 	Fingerprint string
-	// Renewed is called whenever the tokens change, so that they can be kept; it must not call the client.
+	// Renewed is called whenever the tokens change, so that the caller can save them. It must not call the client.
 	Renewed func(Tokens)
-	// Kept returns what was kept last, where several programs share a session: a refresh token that another one has used
-	// would end it. It is called before tokens are renewed; zero means that there are none. It must not call the client.
+	// Kept returns the most recently saved tokens, or the zero value if there are none. The client calls it before each
+	// refresh. Set it if several processes share a session, because reusing a refresh token that another process has
+	// used revokes the session. It must not call the client.
 	Kept func() Tokens
-	// Format is that of the posts and comments that the client writes; plain text if nothing else is said.
+	// Format is the text format of the posts and comments that the client creates. The default is plain text.
 	Format domain.TextFormat
-	// Space is the slug of the one that the client is in: whose feed, search, queue, statistics, rules, keys and webhooks
-	// it reads and adds to. Empty: the key's, or the first.
+	// Space is the slug of the space whose feed, search, queue, statistics, rules, API keys and webhooks the client
+	// uses. If it is empty, the client uses the API key's space, or else the default space.
 	Space string
 	// UserAgent names the program in the user's list of sessions. The default is that of net/http.
 	UserAgent string
 }
 
-// Client is a signed-in or anonymous user of one server. It is safe for use by several goroutines.
+// Client calls the API of one server, as a signed-in user or anonymously. It is safe for concurrent use.
 type Client struct {
 	base    string
 	http    *http.Client
-	stream  *http.Client // without a timeout for the whole reply
+	stream  *http.Client // has no overall timeout
 	renewed func(Tokens)
 	kept    func() Tokens
 	format  domain.TextFormat
@@ -68,21 +73,21 @@ type Client struct {
 	agent   string
 	writes  recentWrites
 
-	renewing sync.Mutex // one renewal at a time: a refresh token works once
+	renewing sync.Mutex // serializes refreshes, because a refresh token can be used only once
 	mu       sync.Mutex
 	tokens   Tokens
-	email    string // of SignIn: when the refresh token is no good any more
+	email    string // saved by SignIn, to sign in again when the refresh token is rejected
 	password string
 }
 
-// New makes a client of the server at a URL such as http://127.0.0.1:8080. It does not connect.
+// New returns a client for the server at a base URL such as http://127.0.0.1:8080. It does not connect.
 func New(base string, o Options) (*Client, error) {
 	u, err := url.Parse(base)
 	if err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Host == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" || u.User != nil {
 		return nil, fmt.Errorf("%q is not a valid server URL, such as http://127.0.0.1:8080", base)
 	}
 
-	trust, err := trusting(o)
+	trust, err := tlsConfig(o)
 	if err != nil {
 		return nil, err
 	}
@@ -91,36 +96,36 @@ func New(base string, o Options) (*Client, error) {
 		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: 64, IdleConnTimeout: 30 * time.Second, TLSClientConfig: trust,
 		TLSHandshakeTimeout: 10 * time.Second, ExpectContinueTimeout: time.Second,
 	}
-	// A redirect is never part of the API; following one could carry the token elsewhere.
-	stay := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+	// The API never redirects, and following a redirect could send the token to another server.
+	noRedirects := func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	return &Client{
 		base: u.Scheme + "://" + u.Host, renewed: o.Renewed, kept: o.Kept, format: o.Format, space: o.Space,
 		agent:  o.UserAgent,
 		tokens: Tokens{Access: o.Token, Refresh: o.Refresh},
-		http:   &http.Client{Timeout: callTimeout, CheckRedirect: stay, Transport: transport},
-		stream: &http.Client{CheckRedirect: stay, Transport: transport},
+		http:   &http.Client{Timeout: callTimeout, CheckRedirect: noRedirects, Transport: transport},
+		stream: &http.Client{CheckRedirect: noRedirects, Transport: transport},
 	}, nil
 }
 
-// request is a call of the API.
+// request describes one API call.
 type request struct {
 	method, path string
 	query        url.Values
-	media        string // of body
+	media        string // Content-Type
 	body         []byte
-	key          string // Idempotency-Key; one is made up where keyed is set
-	keyed        bool   // the operation takes a key
+	key          string // Idempotency-Key; generated if it is empty and keyed is set
+	keyed        bool   // the operation accepts an idempotency key
 	match        string // If-Match
 	position     string
-	anonymous    bool // without a token
-	stale        bool // an old answer is better than none
+	anonymous    bool // send no token
+	stale        bool // accept stale data if current data is unavailable
 	slow         bool // only the context and the server limit its duration
 	reads        bool // a POST that only reads
-	repeatable   bool // sending it twice changes nothing more
-	large        bool // the server is asked whether it takes the body before that is sent: otherwise its refusal could be lost
+	repeatable   bool // the request is idempotent without a key
+	large        bool // send Expect: 100-continue, so that an early error response is not lost
 }
 
-// reply is what came back.
+// reply holds the status and headers of a response.
 type reply struct {
 	status int
 	header http.Header
@@ -130,7 +135,8 @@ func (r reply) meta() Meta {
 	return Meta{ETag: r.header.Get("ETag"), Position: r.header.Get("Position")}
 }
 
-// call sends a request and decodes the reply into out, if out is not nil.
+// call sends a request and decodes the response into out, unless out is nil. It refreshes the tokens once after a 401,
+// and retries idempotent requests after a 429 or 503.
 func (c *Client) call(ctx context.Context, r request, out any) (reply, error) {
 	if r.keyed && r.key == "" {
 		r.key = rand.Text()
@@ -139,7 +145,7 @@ func (c *Client) call(ctx context.Context, r request, out any) (reply, error) {
 	renewed := false
 	for attempt := 1; ; attempt++ {
 		used := c.access()
-		rep, err := c.once(ctx, r, used, out)
+		rep, err := c.callOnce(ctx, r, used, out)
 		var e *Error
 		if !errors.As(err, &e) {
 			return rep, err
@@ -172,7 +178,7 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// prepare builds the request of one attempt.
+// prepare builds the HTTP request for one attempt.
 func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Request, error) {
 	target := c.base + r.path
 	if c.space != "" {
@@ -213,8 +219,8 @@ func (c *Client) prepare(ctx context.Context, r request, token string) (*http.Re
 	return req, nil
 }
 
-// once is one attempt.
-func (c *Client) once(ctx context.Context, r request, token string, out any) (reply, error) {
+// callOnce is like call, but neither retries nor refreshes the tokens.
+func (c *Client) callOnce(ctx context.Context, r request, token string, out any) (reply, error) {
 	req, err := c.prepare(ctx, r, token)
 	if err != nil {
 		return reply{}, err
@@ -226,7 +232,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	}
 	resp, err := via.Do(req)
 	if err != nil {
-		return reply{}, c.unanswered(err)
+		return reply{}, c.transportError(err)
 	}
 	defer resp.Body.Close()
 
@@ -237,7 +243,7 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 		return rep, fmt.Errorf("%s: the response was interrupted: %w", c.base, err)
 	}
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
-		return rep, refusal(resp, body)
+		return rep, responseError(resp, body)
 	}
 	if raw, ok := out.(*[]byte); ok {
 		*raw = body
@@ -252,20 +258,20 @@ func (c *Client) once(ctx context.Context, r request, token string, out any) (re
 	return rep, nil
 }
 
-func (c *Client) unanswered(err error) error {
+func (c *Client) transportError(err error) error {
 	var u *url.Error
 	if errors.As(err, &u) {
-		err = u.Err // without the URL, which would be printed twice
+		err = u.Err // drop the URL, which would otherwise be printed twice
 	}
 	return fmt.Errorf("no response from %s: %w", c.base, err)
 }
 
-// get is a call of GET.
+// get sends a GET request.
 func (c *Client) get(ctx context.Context, path string, query url.Values, out any) (reply, error) {
 	return c.call(ctx, request{method: http.MethodGet, path: path, query: query}, out)
 }
 
-// send is a call with a JSON body, or without one if in is nil.
+// send sends a request with in as its JSON body, or without a body if in is nil.
 func (c *Client) send(ctx context.Context, r request, in, out any) (reply, error) {
 	if in != nil {
 		b, err := json.Marshal(in)
@@ -278,17 +284,17 @@ func (c *Client) send(ctx context.Context, r request, in, out any) (reply, error
 	return c.call(ctx, r, out)
 }
 
-// Error is a server's refusal.
+// Error is an error response from the server.
 type Error struct {
-	Status     int         // of HTTP
-	Code       domain.Code // why, for programs; empty from servers that have none
-	Detail     string      // a sentence for people
+	Status     int         // the HTTP status code
+	Code       domain.Code // the machine-readable cause; empty if the server predates error codes
+	Detail     string      // a human-readable message
 	Fields     []domain.FieldError
-	RequestID  string        // what to quote when reporting it
-	RetryAfter time.Duration // when Status is 429 or 503
+	RequestID  string        // the ID to quote when reporting the error
+	RetryAfter time.Duration // how long to wait, if Status is 429 or 503
 }
 
-// Error is one line for people.
+// Error returns the detail, the field errors and the status code on one line.
 func (e *Error) Error() string {
 	s := e.Detail
 	if s == "" {
@@ -306,7 +312,7 @@ func (e *Error) Error() string {
 	return fmt.Sprintf("%s (%d)", s, e.Status)
 }
 
-// Field returns what is wrong with a field, "" for nothing.
+// Field returns the error message for the named field, or "" if there is none.
 func (e *Error) Field(name string) string {
 	for _, f := range e.Fields {
 		if f.Field == name {
@@ -316,8 +322,8 @@ func (e *Error) Field(name string) string {
 	return ""
 }
 
-// refusal reads problem+json or an OAuth error; anything else still says the status.
-func refusal(resp *http.Response, body []byte) error {
+// responseError parses a problem+json or OAuth error response. For any other body, the error still has the status.
+func responseError(resp *http.Response, body []byte) error {
 	var p struct {
 		Code      domain.Code         `json:"code"`
 		Detail    string              `json:"detail"`
@@ -336,18 +342,18 @@ func refusal(resp *http.Response, body []byte) error {
 	return e
 }
 
-// Page asks for a part of a list. The zero value asks for the first 20 items.
+// Page selects one page of a list. The zero value selects the first 20 items.
 type Page struct {
-	Limit    int    // 1 to 100; 0: the server's default
-	Cursor   string // Next of the page before
+	Limit    int    // 1 to 100, or 0 for the server's default
+	Cursor   string // the Next value of the previous page
 	Position string // Meta.Position of a write to wait for; empty means this client's recent writes
 
-	// What follows is for lists of posts and of comments; servers of before it do not heed it.
-	Newest bool        // comments, newest first
-	Top    bool        // comments, most liked first
-	Active bool        // posts of the feed, by their latest activity
-	Author domain.ID   // only what they wrote; zero: everybody
-	IDs    []domain.ID // only these, at most 100
+	// The remaining fields apply to lists of posts and comments. Servers that predate them ignore them.
+	Newest bool        // sort comments newest first
+	Top    bool        // sort comments by likes, most liked first
+	Active bool        // sort the feed's posts by their latest activity
+	Author domain.ID   // select only this author's content; zero selects all authors
+	IDs    []domain.ID // select only these items, at most 100
 }
 
 func (p Page) query() url.Values {
@@ -371,13 +377,13 @@ func (p Page) query() url.Values {
 		q.Set("author", p.Author.String())
 	}
 	if len(p.IDs) > 0 {
-		q.Set("ids", joined(p.IDs))
+		q.Set("ids", joinIDs(p.IDs))
 	}
 	return q
 }
 
-// joined writes ids with commas between them.
-func joined(ids []domain.ID) string {
+// joinIDs returns the IDs as a comma-separated list.
+func joinIDs(ids []domain.ID) string {
 	all := make([]string, len(ids))
 	for i, id := range ids {
 		all[i] = id.String()
@@ -385,7 +391,7 @@ func joined(ids []domain.ID) string {
 	return strings.Join(all, ",")
 }
 
-// list reads a page.
+// list fetches one page of a list. It omits query parameters whose value is empty.
 func list[T any](ctx context.Context, c *Client, path string, query url.Values, p Page) (List[T], error) {
 	all := p.query()
 	for k, v := range query {

@@ -9,35 +9,38 @@ import (
 	"ticketing/domain"
 )
 
-// Cluster says how the nodes and shards are; for operators. While a majority is lost it is what the node knows by itself, also for a token
-// whose time has just ended.
+// Cluster returns the status of the nodes and shards. It requires the operator role. If the cluster has no quorum, the
+// node responds with its local view, and also accepts a token that has recently expired.
 func (c *Client) Cluster(ctx context.Context) (domain.ClusterStatus, error) {
 	var s domain.ClusterStatus
 	_, err := c.call(ctx, request{method: http.MethodGet, path: "/api/cluster", stale: true}, &s)
 	return s, err
 }
 
-// Drain lets a node lead nothing, before planned work on it. It returns when that is decided, and not when it is done.
+// Drain moves all shard leadership off a node before maintenance. It returns once the change is committed, without
+// waiting for the transfers.
 func (c *Client) Drain(ctx context.Context, node string) error {
 	return c.setMember(ctx, request{method: http.MethodPost, path: nodePath(node) + "/drain"})
 }
 
-// Undrain takes a node back that was drained, or that has not left yet.
+// Undrain returns a drained node to service, or cancels the removal of a node that has not left yet.
 func (c *Client) Undrain(ctx context.Context, node string) error {
 	return c.setMember(ctx, request{method: http.MethodPost, path: nodePath(node) + "/undrain"})
 }
 
-// RemoveNode lets a node leave after it has handed over its replicas. It returns when that is decided, and not when it is done.
+// RemoveNode removes a node from the cluster after moving its replicas to other nodes. It returns once the change is
+// committed, without waiting for the transfers.
 func (c *Client) RemoveNode(ctx context.Context, node string) error {
 	return c.setMember(ctx, request{method: http.MethodDelete, path: nodePath(node)})
 }
 
-// RemoveDeadNode gives up a node that will not come back; the server refuses it while the node is alive.
+// RemoveDeadNode removes a node that is permanently lost. The server rejects the request if the node is alive.
 func (c *Client) RemoveDeadNode(ctx context.Context, node string) error {
 	return c.setMember(ctx, request{method: http.MethodDelete, path: nodePath(node), query: url.Values{"dead": {"true"}}})
 }
 
-// RaiseFormat lets the cluster use the newest format that the programs of all nodes know, and returns it. Older programs are refused from then on.
+// RaiseFormat upgrades the cluster to the newest format that every node's binary supports, and returns that format.
+// From then on, the cluster rejects binaries that do not support it.
 func (c *Client) RaiseFormat(ctx context.Context) (format int, err error) {
 	var out struct {
 		Format int `json:"format"`
@@ -54,13 +57,13 @@ func (c *Client) setMember(ctx context.Context, r request) error {
 	return err
 }
 
-// DeadLetters returns events that services could not take, the oldest first.
+// DeadLetters returns the events that services failed to process, oldest first.
 func (c *Client) DeadLetters(ctx context.Context, limit int) ([]domain.DeadLetter, error) {
 	l, err := list[domain.DeadLetter](ctx, c, lettersPath, url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
 	return l.Items, err
 }
 
-// Redeliver lets a service take one of them once more. It is refused if the service still cannot.
+// Redeliver delivers a dead letter to its service again. It returns an error if the service still cannot process it.
 func (c *Client) Redeliver(ctx context.Context, id domain.LetterID) error {
 	_, err := c.call(ctx, request{method: http.MethodPost, path: lettersPath + "/" + url.PathEscape(id.String()) + "/redeliver", keyed: true}, nil)
 	return err

@@ -55,7 +55,7 @@ func (c *Client) redeemDeviceCode(ctx context.Context, code string) error {
 	_, err := c.call(ctx, request{method: http.MethodPost, path: "/api/token", repeatable: true, anonymous: true,
 		media: "application/x-www-form-urlencoded", body: []byte(form.Encode())}, &out)
 	if err == nil {
-		c.keep(Tokens(out))
+		c.setTokens(Tokens(out))
 	}
 	return err
 }

@@ -27,13 +27,14 @@ func embedRequest(path string, page EmbedPage, p Page) request {
 	return r
 }
 
-// EmbedSettings returns the sites that may embed the space, and its guest policy. It needs an operator.
+// EmbedSettings returns the sites that may embed the space, and its guest policy. It requires the operator role.
 func (c *Client) EmbedSettings(ctx context.Context) (s domain.EmbedSettings, err error) {
 	_, err = c.call(ctx, request{method: http.MethodGet, path: "/api/embed/settings"}, &s)
 	return s, err
 }
 
-// SetEmbedSettings replaces the embed settings, and returns them with normalized origins. It needs an operator.
+// SetEmbedSettings replaces the embed settings, and returns them with normalized origins. It requires the operator
+// role.
 func (c *Client) SetEmbedSettings(ctx context.Context, in domain.EmbedSettings) (s domain.EmbedSettings, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPut, path: "/api/embed/settings", repeatable: true}, in, &s)
 	return s, err
@@ -76,7 +77,8 @@ func (c *Client) CommentOnPage(ctx context.Context, in NewEmbedComment) (Comment
 	return c.comment(ctx, request{method: http.MethodPost, path: "/api/embed/comments", keyed: true}, in)
 }
 
-// ThreadPages lists the pages that show a thread, and its merges. Like the methods below, it needs a moderator.
+// ThreadPages lists the pages that show a thread, and its merges. Like the methods below, it requires the moderator
+// role.
 func (c *Client) ThreadPages(ctx context.Context, thread domain.ID) (ThreadPages, error) {
 	return c.threadPages(ctx, http.MethodGet, thread, "/pages", nil)
 }

@@ -15,20 +15,22 @@ import (
 	"ticketing/domain"
 )
 
-// firstWait is how long a lost connection is waited for; it doubles with every further loss.
-const firstWait = 100 * time.Millisecond
+// initialBackoff is the delay before the first reconnection. The delay doubles after each further failure.
+const initialBackoff = 100 * time.Millisecond
 
-// maxEvent bounds one line of a stream.
+// maxEvent is the maximum length of one line of an event stream, in bytes.
 const maxEvent = 64 << 10
 
-// silence is how long a stream may say nothing: the server shows every 15 s that it lives.
-const silence = 45 * time.Second
+// streamIdleTimeout is how long a stream may be idle before the client reconnects. The server sends a heartbeat every
+// 15 seconds.
+const streamIdleTimeout = 45 * time.Second
 
-// Events calls handle for each change until ctx ends or handle returns an error, which it returns. When the connection is lost or
-// the session needs new tokens, it comes back where it was: nothing is missed, though an event may come twice. A post, if
-// given, is one whose comments are of interest. It ends with the server's refusal when nobody is signed in.
+// Events calls handle for each change until ctx is done or handle returns an error, which Events then returns. If post
+// is not zero, the stream also covers that post's comments. After a lost connection or a token refresh, the stream
+// resumes where it stopped: no event is missed, but an event may be delivered twice. If the client is not signed in,
+// Events returns the server's error.
 func (c *Client) Events(ctx context.Context, post domain.ID, handle func(Event) error) error {
-	s := &stream{client: c, path: "/api/events", wait: firstWait, take: func(data []byte) error {
+	s := &stream{client: c, path: "/api/events", wait: initialBackoff, handle: func(data []byte) error {
 		e, err := decodeEvent[Event](data)
 		if err != nil {
 			return err
@@ -41,7 +43,8 @@ func (c *Client) Events(ctx context.Context, post domain.ID, handle func(Event) 
 	return s.run(ctx)
 }
 
-// run listens, over as many connections as it takes, until ctx ends, take refuses, or the server does.
+// run reads the stream, and reconnects with backoff, until ctx is done, the handler returns an error, or the server
+// rejects the request.
 func (s *stream) run(ctx context.Context) error {
 	c := s.client
 	for {
@@ -50,8 +53,8 @@ func (s *stream) run(ctx context.Context) error {
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case s.refused != nil:
-			return s.refused
+		case s.handlerErr != nil:
+			return s.handlerErr
 		case errors.As(err, &e) && e.Status == http.StatusUnauthorized && c.renewable() && !s.renewed:
 			s.renewed = true
 			if err := c.renew(ctx, s.used); err != nil {
@@ -70,23 +73,23 @@ func (s *stream) run(ctx context.Context) error {
 	}
 }
 
-// errOver ends a stream after its last event.
-var errOver = errors.New("client: end of stream")
+// errEndOfStream stops a stream after its last event.
+var errEndOfStream = errors.New("client: end of stream")
 
-// stream is one listener over all its connections.
+// stream holds the state of a server-sent event subscription across reconnections.
 type stream struct {
-	client  *Client
-	path    string
-	query   url.Values
-	take    func(data []byte) error // gets an event's data; its error ends the stream
-	last    string                  // Last-Event-ID
-	used    string                  // token
-	renewed bool                    // since the last event
-	refused error                   // what take returned
-	wait    time.Duration
+	client     *Client
+	path       string
+	query      url.Values
+	handle     func(data []byte) error // receives each event's data; an error ends the stream
+	last       string                  // Last-Event-ID
+	used       string                  // the access token of the latest connection
+	renewed    bool                    // the tokens were refreshed since the last event
+	handlerErr error                   // the error that handle returned
+	wait       time.Duration
 }
 
-// listen is one connection. It returns why it ended.
+// listen opens one connection, and reads events until it ends. It returns the error that ended it, if any.
 func (s *stream) listen(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -101,22 +104,23 @@ func (s *stream) listen(ctx context.Context) error {
 	if s.last != "" {
 		req.Header.Set("Last-Event-ID", s.last)
 	}
-	quiet := time.AfterFunc(silence, cancel)
+	quiet := time.AfterFunc(streamIdleTimeout, cancel)
 	defer quiet.Stop()
 	resp, err := s.client.stream.Do(req)
 	if err != nil {
-		return s.client.unanswered(err)
+		return s.client.transportError(err)
 	}
 	defer resp.Body.Close()
 
 	if resp.StatusCode != http.StatusOK {
 		body, _ := io.ReadAll(io.LimitReader(resp.Body, maxEvent))
-		return refusal(resp, body)
+		return responseError(resp, body)
 	}
-	return s.read(resp.Body, func() { quiet.Reset(silence) })
+	return s.read(resp.Body, func() { quiet.Reset(streamIdleTimeout) })
 }
 
-// read takes events apart: lines of fields, and an empty line after each event.
+// read parses server-sent events, which have one field per line and end with an empty line. It calls alive for every
+// line.
 func (s *stream) read(body io.Reader, alive func()) error {
 	lines := bufio.NewScanner(body)
 	lines.Buffer(make([]byte, 0, 4096), maxEvent)
@@ -130,7 +134,7 @@ func (s *stream) read(body io.Reader, alive func()) error {
 			if err := s.dispatch(data); err != nil {
 				return err
 			}
-			// Only now is the event done with: what came before it is not sent again.
+			// Advance the resume position only after the event has been handled.
 			if id != "" {
 				s.last = id
 			}
@@ -149,22 +153,22 @@ func (s *stream) dispatch(data string) error {
 	if data == "" {
 		return nil
 	}
-	err := s.take([]byte(data))
-	if errors.Is(err, errStrange) {
-		return err // the connection is made again
+	err := s.handle([]byte(data))
+	if errors.Is(err, errMalformedEvent) {
+		return err // run reconnects
 	}
 	s.renewed = false
-	s.wait = firstWait
-	s.refused = err
+	s.wait = initialBackoff
+	s.handlerErr = err
 	return err
 }
 
-// errStrange is about an event that cannot be read.
-var errStrange = errors.New("unexpected event format for this client version")
+// errMalformedEvent reports an event that cannot be decoded.
+var errMalformedEvent = errors.New("unexpected event format for this client version")
 
 func decodeEvent[E any](data []byte) (e E, err error) {
 	if err := json.Unmarshal(data, &e); err != nil {
-		return e, fmt.Errorf("%w: %w", errStrange, err)
+		return e, fmt.Errorf("%w: %w", errMalformedEvent, err)
 	}
 	return e, nil
 }

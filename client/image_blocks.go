@@ -22,7 +22,7 @@ func (c *Client) PreviewImageBlock(ctx context.Context, image ImageToBlock) (p a
 }
 
 // BlockImage removes an image's copies and adds it to the block list of the space or, with Everywhere, of the server.
-// [Client.UndoBulkAction] takes both back.
+// [Client.UndoBulkAction] reverts both.
 func (c *Client) BlockImage(ctx context.Context, n NewImageBlock) (a domain.BulkAction, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/image-blocks", keyed: true}, n, &a)
 	return a, err

@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 )
 
-// What operators let in, and what that is made from.
+// API keys and single sign-on (SSO) apps, and the requests that create them.
 type (
 	Key    = api.Key
 	NewKey = api.NewKey
@@ -17,54 +17,55 @@ type (
 	NewApp = api.NewApp
 )
 
-// APIKeys lists the keys of programs; for operators, as is all that changes them.
+// APIKeys lists the API keys. Listing and changing API keys requires the operator role.
 func (c *Client) APIKeys(ctx context.Context) ([]Key, error) {
 	l, err := list[Key](ctx, c, "/api/keys", nil, Page{})
 	return l.Items, err
 }
 
-// CreateKey lets a program in. Its text, the member Key, is in this answer alone.
+// CreateKey creates an API key. The secret, in the result's Key field, is returned only once.
 func (c *Client) CreateKey(ctx context.Context, n NewKey) (k Key, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/keys", keyed: true}, n, &k)
 	return k, err
 }
 
-// RotateKey gives a key another text, and returns it. The one before is good for overlap, to the second.
+// RotateKey replaces an API key's secret, and returns the key with the new secret. The previous secret stays valid for
+// overlap, which is truncated to whole seconds.
 func (c *Client) RotateKey(ctx context.Context, id domain.ID, overlap time.Duration) (k Key, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/keys/" + id.String() + "/rotate", keyed: true},
 		map[string]any{"overlapSeconds": int(overlap / time.Second)}, &k)
 	return k, err
 }
 
-// EndKey takes a key away. It opens nothing any more, on any node, within five seconds.
+// EndKey revokes an API key. The revocation takes effect on every node within five seconds.
 func (c *Client) EndKey(ctx context.Context, id domain.ID) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/keys/" + id.String(), keyed: true}, nil)
 	return err
 }
 
-// Apps lists the apps that sign their users in; for operators, as is all that changes them.
+// Apps lists the single sign-on (SSO) apps. Listing and changing apps requires the operator role.
 func (c *Client) Apps(ctx context.Context) ([]App, error) {
 	l, err := list[App](ctx, c, "/api/apps", nil, Page{})
 	return l.Items, err
 }
 
-// CreateApp lets an app sign its users in. Its member Secret is in this answer alone.
+// CreateApp registers an SSO app. The result's Secret is returned only once.
 func (c *Client) CreateApp(ctx context.Context, n NewApp) (a App, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/apps", keyed: true}, n, &a)
 	return a, err
 }
 
-// EndApp lets it sign in nobody any more. Its users' sessions end within fifteen minutes.
+// EndApp revokes an SSO app, so that it can no longer sign users in. Its users' sessions end within 15 minutes.
 func (c *Client) EndApp(ctx context.Context, id domain.ID) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/apps/" + id.String(), keyed: true}, nil)
 	return err
 }
 
-// SignInByApp gets tokens for an app's user, by what the app's server has signed. It is good once.
+// SignInByApp signs in as a user of an SSO app, with a JWT that the app's server has signed. Each JWT can be used once.
 func (c *Client) SignInByApp(ctx context.Context, assertion string) error {
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
-	return c.trade(ctx, map[string]string{"assertion": assertion})
+	return c.requestTokens(ctx, map[string]string{"assertion": assertion})
 }
 
 // RemoveAppUser deletes the account of the user whom an app's assertion names. It cannot be undone. The client does not

@@ -9,22 +9,22 @@ import (
 	"ticketing/domain"
 )
 
-// CreatePost writes a post. Whoever repeats it with the same key gets the same post; an empty key is made up. A key has
-// 8 to 128 visible characters.
+// CreatePost creates a post. key is an idempotency key of 8 to 128 visible characters: repeating the call with the same
+// key returns the same post. If key is empty, the client generates one.
 func (c *Client) CreatePost(ctx context.Context, key, title, body string) (Post, error) {
-	in := c.written(map[string]string{"title": title, "body": body})
+	in := c.withFormat(map[string]string{"title": title, "body": body})
 	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
 }
 
-// written adds the format to a new text, unless it is the one that every server takes for granted.
-func (c *Client) written(in map[string]string) map[string]string {
+// withFormat adds the client's text format to a request body. It omits plain text, which is every server's default.
+func (c *Client) withFormat(in map[string]string) map[string]string {
 	if c.format != domain.PlainText {
 		in["format"] = c.format.String()
 	}
 	return in
 }
 
-// post is a call that answers with a post.
+// post sends a request whose response is a post.
 func (c *Client) post(ctx context.Context, r request, in any) (Post, error) {
 	var p Post
 	rep, err := c.send(ctx, r, in, &p)
@@ -32,24 +32,24 @@ func (c *Client) post(ctx context.Context, r request, in any) (Post, error) {
 	return p, err
 }
 
-// Post reads a post from its owner: one's own writes are seen at once.
+// Post returns a post. It reads from the shard that stores the post, so writes are visible immediately.
 func (c *Client) Post(ctx context.Context, id domain.ID) (Post, error) {
 	return c.post(ctx, request{method: http.MethodGet, path: "/api/posts/" + id.String()}, nil)
 }
 
-// EditPost replaces title and body, if the post still has the ETag; "*" is any.
+// EditPost replaces a post's title and body if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) EditPost(ctx context.Context, id domain.ID, etag, title, body string) (Post, error) {
 	in := map[string]string{"title": title, "body": body}
 	return c.post(ctx, request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}, in)
 }
 
-// DeletePost withdraws a post, if it still has the ETag; "*" is any.
+// DeletePost deletes a post if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) DeletePost(ctx context.Context, id domain.ID, etag string) (Meta, error) {
 	rep, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/posts/" + id.String(), keyed: true, match: etag}, nil)
 	return rep.meta(), err
 }
 
-// RemovePost takes somebody else's post down as a moderator, for a reason that its author reads.
+// RemovePost removes another user's post as a moderator. The reason is shown to the author.
 func (c *Client) RemovePost(ctx context.Context, id domain.ID, etag, reason string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: "/api/posts/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
@@ -61,7 +61,7 @@ func (c *Client) Feed(ctx context.Context, p Page) (List[Post], error) {
 	return list[Post](ctx, c, "/api/feed", nil, p)
 }
 
-// Thread reads a post with a page of its comments.
+// Thread returns a post with one page of its comments.
 func (c *Client) Thread(ctx context.Context, post domain.ID, p Page) (Thread, error) {
 	var t Thread
 	r := request{method: http.MethodGet, path: "/api/feed/" + post.String(), query: p.query(), position: p.Position}
@@ -69,8 +69,8 @@ func (c *Client) Thread(ctx context.Context, post domain.ID, p Page) (Thread, er
 	return t, err
 }
 
-// Find finds posts and comments that have a text, in the filter's order. Its other fields select all if they are
-// zero.
+// Find searches posts and comments for the filter's text, in the filter's order. Zero fields of the filter match
+// everything.
 func (c *Client) Find(ctx context.Context, f domain.SearchFilter, p Page) (List[Hit], error) {
 	q := url.Values{}
 	set := func(name, value string, given bool) {
@@ -89,23 +89,24 @@ func (c *Client) Find(ctx context.Context, f domain.SearchFilter, p Page) (List[
 	return list[Hit](ctx, c, "/api/search", q, p)
 }
 
-// Search finds what has every word of the text, newest first.
+// Search returns the posts and comments that contain every word of text, newest first.
 func (c *Client) Search(ctx context.Context, text string, p Page) (List[Hit], error) {
 	return list[Hit](ctx, c, "/api/search", url.Values{"q": {text}}, p)
 }
 
 func comments(post domain.ID) string { return "/api/posts/" + post.String() + "/comments" }
 
-// CreateComment answers a post, or with a parent a comment of it. The key is as [Client.CreatePost] has it.
+// CreateComment adds a comment to a post. If parent is not zero, the comment is a reply to that comment. key is an
+// idempotency key, as in [Client.CreatePost].
 func (c *Client) CreateComment(ctx context.Context, key string, post, parent domain.ID, text string) (Comment, error) {
-	in := c.written(map[string]string{"text": text})
+	in := c.withFormat(map[string]string{"text": text})
 	if !parent.IsZero() {
 		in["parentId"] = parent.String()
 	}
 	return c.comment(ctx, request{method: http.MethodPost, path: comments(post), keyed: true, key: key}, in)
 }
 
-// comment is a call that answers with a comment.
+// comment sends a request whose response is a comment.
 func (c *Client) comment(ctx context.Context, r request, in any) (Comment, error) {
 	var m Comment
 	rep, err := c.send(ctx, r, in, &m)
@@ -118,42 +119,42 @@ func (c *Client) Comments(ctx context.Context, post domain.ID, p Page) (List[Com
 	return list[Comment](ctx, c, comments(post), nil, p)
 }
 
-// Comment reads a comment from its owner.
+// Comment returns a comment. It reads from the shard that stores the comment, so writes are visible immediately.
 func (c *Client) Comment(ctx context.Context, post, id domain.ID) (Comment, error) {
 	return c.comment(ctx, request{method: http.MethodGet, path: comments(post) + "/" + id.String()}, nil)
 }
 
-// EditComment replaces a comment's text, if it still has the ETag; "*" is any.
+// EditComment replaces a comment's text if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) EditComment(ctx context.Context, post, id domain.ID, etag, text string) (Comment, error) {
 	r := request{method: http.MethodPatch, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
 	return c.comment(ctx, r, map[string]string{"text": text})
 }
 
-// DeleteComment withdraws a comment, if it still has the ETag; "*" is any.
+// DeleteComment deletes a comment if its ETag still matches etag. The ETag "*" matches any version.
 func (c *Client) DeleteComment(ctx context.Context, post, id domain.ID, etag string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }
 
-// RemoveComment takes somebody else's comment down as a moderator, for a reason that its author reads.
+// RemoveComment removes another user's comment as a moderator. The reason is shown to the author.
 func (c *Client) RemoveComment(ctx context.Context, post, id domain.ID, etag, reason string) (Meta, error) {
 	r := request{method: http.MethodDelete, path: comments(post) + "/" + id.String(), query: url.Values{"reason": {reason}}, keyed: true, match: etag}
 	rep, err := c.call(ctx, r, nil)
 	return rep.meta(), err
 }
 
-// MyPosts lists the user's posts, newest first, in every status or only in one.
+// MyPosts lists the user's posts with the given status, newest first. The zero status selects all posts.
 func (c *Client) MyPosts(ctx context.Context, only domain.Status, p Page) (List[Post], error) {
 	return list[Post](ctx, c, "/api/users/me/posts", url.Values{"status": {only.String()}}, p)
 }
 
-// MyComments lists the user's comments, newest first, in every status or only in one.
+// MyComments lists the user's comments with the given status, newest first. The zero status selects all comments.
 func (c *Client) MyComments(ctx context.Context, only domain.Status, p Page) (List[Comment], error) {
 	return list[Comment](ctx, c, "/api/users/me/comments", url.Values{"status": {only.String()}}, p)
 }
 
-// Notices lists the user's notices.
+// Notices lists the user's notifications.
 func (c *Client) Notices(ctx context.Context, p Page) (Notices, error) {
 	var n Notices
 	r := request{method: http.MethodGet, path: "/api/users/me/notices", query: p.query(), position: p.Position}
@@ -161,7 +162,7 @@ func (c *Client) Notices(ctx context.Context, p Page) (Notices, error) {
 	return n, err
 }
 
-// ReadNotices marks the notices up to a time as read.
+// ReadNotices marks the user's notifications up to the given time as read.
 func (c *Client) ReadNotices(ctx context.Context, upTo time.Time) (Meta, error) {
 	r := request{method: http.MethodPost, path: "/api/users/me/notices/read", keyed: true}
 	rep, err := c.send(ctx, r, map[string]time.Time{"upTo": upTo}, nil)

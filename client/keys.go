@@ -5,7 +5,7 @@ import (
 	"net/http"
 )
 
-// RotateKeys makes a new signing key and returns its name; for operators.
+// RotateKeys creates a new key for signing tokens, and returns its key ID. It requires the operator role.
 func (c *Client) RotateKeys(ctx context.Context) (kid string, err error) {
 	var out struct {
 		Kid string `json:"kid"`

@@ -50,7 +50,7 @@ func (c *Client) PublishTransparencyReport(ctx context.Context, in PublishReport
 	return r, err
 }
 
-// WithdrawTransparencyReport takes the published report of a range of months down.
+// WithdrawTransparencyReport unpublishes the report for a range of months.
 func (c *Client) WithdrawTransparencyReport(ctx context.Context, from, to string) error {
 	path := "/api/transparency/published/" + url.PathEscape(from+"_"+to)
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: path, keyed: true}, nil)

@@ -23,25 +23,25 @@ const (
 
 func oidcProviderPath(name string) string { return oidcPath + "/providers/" + url.PathEscape(name) }
 
-// OIDCSettings returns the identity providers, and whether password sign-in is on. It needs an operator.
+// OIDCSettings returns the identity providers, and whether password sign-in is on. It requires the operator role.
 func (c *Client) OIDCSettings(ctx context.Context) (s OIDCSettings, err error) {
 	_, err = c.get(ctx, oidcPath, nil, &s)
 	return s, err
 }
 
-// ChangeOIDCSettings turns password sign-in on or off. It needs an operator.
+// ChangeOIDCSettings turns password sign-in on or off. It requires the operator role.
 func (c *Client) ChangeOIDCSettings(ctx context.Context, in api.OIDCSettingsChange) (s OIDCSettings, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPatch, path: oidcPath, repeatable: true}, in, &s)
 	return s, err
 }
 
-// PutOIDCProvider creates or replaces the identity provider that in names. It needs an operator.
+// PutOIDCProvider creates or replaces the identity provider that in names. It requires the operator role.
 func (c *Client) PutOIDCProvider(ctx context.Context, in NewOIDCProvider) (p OIDCProvider, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPut, path: oidcProviderPath(in.Name), repeatable: true}, in, &p)
 	return p, err
 }
 
-// DeleteOIDCProvider removes an identity provider. Its users keep their accounts. It needs an operator.
+// DeleteOIDCProvider removes an identity provider. Its users keep their accounts. It requires the operator role.
 func (c *Client) DeleteOIDCProvider(ctx context.Context, name string) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: oidcProviderPath(name)}, nil)
 	return err
@@ -53,7 +53,7 @@ func (c *Client) LinkedIdentities(ctx context.Context) ([]LinkedIdentity, error)
 	return l.Items, err
 }
 
-// UnlinkIdentity removes one of them, unless it is the only way to sign in. It needs a recent sign-in.
+// UnlinkIdentity removes a linked identity, unless it is the only way to sign in. It needs a recent sign-in.
 func (c *Client) UnlinkIdentity(ctx context.Context, id string) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: identitiesPath + "/" + url.PathEscape(id)}, nil)
 	return err

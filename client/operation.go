@@ -10,35 +10,36 @@ import (
 	"ticketing/domain"
 )
 
-// Stats counts what the server holds; for moderators.
+// Stats returns the total counts of the server's data. It requires the moderator role.
 func (c *Client) Stats(ctx context.Context) (domain.Totals, error) {
 	var t domain.Totals
 	_, err := c.get(ctx, "/api/stats", nil, &t)
 	return t, err
 }
 
-// Healthy reports whether the server answers at all.
+// Healthy reports whether the server passes its liveness check, /healthz.
 func (c *Client) Healthy(ctx context.Context) bool {
-	_, err := c.once(ctx, request{method: http.MethodGet, path: "/healthz", anonymous: true}, "", nil)
+	_, err := c.callOnce(ctx, request{method: http.MethodGet, path: "/healthz", anonymous: true}, "", nil)
 	return err == nil
 }
 
-// Ready reports whether the server can serve.
+// Ready reports whether the server passes its readiness check, /readyz.
 func (c *Client) Ready(ctx context.Context) bool {
-	_, err := c.once(ctx, request{method: http.MethodGet, path: "/readyz", anonymous: true}, "", nil)
+	_, err := c.callOnce(ctx, request{method: http.MethodGet, path: "/readyz", anonymous: true}, "", nil)
 	return err == nil
 }
 
-// Leaderless names the shards that nobody leads, as far as the server knows. It needs no account, and is answered without a majority of the cluster.
+// Leaderless returns the names of the shards for which the server knows no leader. It requires no authentication, and
+// works when the cluster has no quorum.
 func (c *Client) Leaderless(ctx context.Context) ([]string, error) {
 	req, err := c.prepare(ctx, request{method: http.MethodGet, path: "/readyz", anonymous: true}, "")
 	if err != nil {
 		return nil, err
 	}
 
-	resp, err := c.http.Do(req) // a server that is not ready says the same with another status
+	resp, err := c.http.Do(req) // the body has the same format whether or not the server is ready
 	if err != nil {
-		return nil, c.unanswered(err)
+		return nil, c.transportError(err)
 	}
 	defer resp.Body.Close()
 

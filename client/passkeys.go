@@ -36,11 +36,11 @@ func (c *Client) Reauthenticate(ctx context.Context, proof FactorProof) error {
 	defer c.renewing.Unlock()
 	var out api.Token
 	r := request{method: http.MethodPost, path: "/api/users/me/reauthenticate", media: "application/json", body: body}
-	if _, err := c.once(ctx, r, c.access(), &out); err != nil {
+	if _, err := c.callOnce(ctx, r, c.access(), &out); err != nil {
 		return err
 	}
 
-	c.keep(Tokens{Access: out.AccessToken, Refresh: out.RefreshToken})
+	c.setTokens(Tokens{Access: out.AccessToken, Refresh: out.RefreshToken})
 	return nil
 }
 
@@ -70,7 +70,7 @@ func (c *Client) RemovePassword(ctx context.Context) error {
 	return err
 }
 
-// SecurityPolicy returns the site's security policy. It is for operators.
+// SecurityPolicy returns the site's security policy. It requires the operator role.
 func (c *Client) SecurityPolicy(ctx context.Context) (p SecurityPolicy, err error) {
 	_, err = c.get(ctx, securityPath, nil, &p)
 	return p, err

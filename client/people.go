@@ -9,13 +9,13 @@ import (
 	"ticketing/domain"
 )
 
-// PeopleFilter selects accounts; zero fields select all.
+// PeopleFilter selects accounts. Zero fields match all accounts.
 type PeopleFilter struct {
-	Text string // a part of the name, for operators also of the address
-	Who  string // staff or suspended
+	Text string // a substring of the name or, for operators, of the email address
+	Who  string // "staff" or "suspended"
 }
 
-// People finds accounts, the newest first; for moderators.
+// People lists the accounts that match a filter, newest first. It requires the moderator role.
 func (c *Client) People(ctx context.Context, f PeopleFilter, p Page) (List[Person], error) {
 	q := url.Values{}
 	if f.Text != "" {
@@ -27,14 +27,14 @@ func (c *Client) People(ctx context.Context, f PeopleFilter, p Page) (List[Perso
 	return list[Person](ctx, c, "/api/users", q, p)
 }
 
-// Person reads an account, and what was done to it; for moderators.
+// Person returns an account and the actions taken on it. It requires the moderator role.
 func (c *Client) Person(ctx context.Context, id domain.ID) (Person, error) {
 	var out Person
 	_, err := c.get(ctx, "/api/users/"+id.String(), nil, &out)
 	return out, err
 }
 
-// changePerson is a command that answers with the person.
+// changePerson posts a change to an account, and returns the updated account.
 func (c *Client) changePerson(ctx context.Context, id domain.ID, what string, in any) (Person, error) {
 	var out Person
 	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + what, keyed: true},
@@ -42,22 +42,23 @@ func (c *Client) changePerson(ctx context.Context, id domain.ID, what string, in
 	return out, err
 }
 
-// Suspend keeps a user from writing until a time; the user reads why. For moderators.
+// Suspend prevents a user from posting until the given time. The reason is shown to the user. It requires the moderator
+// role.
 func (c *Client) Suspend(ctx context.Context, id domain.ID, until time.Time, reason string) (Person, error) {
 	return c.changePerson(ctx, id, "/suspend", map[string]any{"until": until, "reason": reason})
 }
 
-// Unsuspend lets a user write again; for moderators.
+// Unsuspend lifts a user's suspension. It requires the moderator role.
 func (c *Client) Unsuspend(ctx context.Context, id domain.ID) (Person, error) {
 	return c.changePerson(ctx, id, "/unsuspend", nil)
 }
 
-// NameUser gives a user a name, or a plain one if it is empty; for moderators.
+// NameUser sets a user's display name, or assigns a neutral name if name is empty. It requires the moderator role.
 func (c *Client) NameUser(ctx context.Context, id domain.ID, name string) (Person, error) {
 	return c.changePerson(ctx, id, "/name", map[string]string{"name": name})
 }
 
-// PasswordLink makes a link by which a user sets a new password, once; for operators.
+// PasswordLink creates a single-use link with which a user can set a new password. It requires the operator role.
 func (c *Client) PasswordLink(ctx context.Context, id domain.ID) (PasswordLink, error) {
 	var out PasswordLink
 	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/users/" + id.String() + "/password-link"},
@@ -65,13 +66,13 @@ func (c *Client) PasswordLink(ctx context.Context, id domain.ID) (PasswordLink, 
 	return out, err
 }
 
-// EndSessionsOf signs a user out everywhere; for operators.
+// EndSessionsOf revokes all sessions of a user. It requires the operator role.
 func (c *Client) EndSessionsOf(ctx context.Context, id domain.ID) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/" + id.String() + "/sessions"}, nil, nil)
 	return err
 }
 
-// ReportUser tells moderators about somebody, and returns the ticket about it.
+// ReportUser reports a user to the moderators, and returns the ID of the ticket.
 func (c *Client) ReportUser(ctx context.Context, id domain.ID, text string) (domain.ID, error) {
 	var out struct {
 		Ticket domain.ID `json:"ticket"`

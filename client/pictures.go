@@ -22,19 +22,19 @@ func (c *Client) RemoveOwnPicture(ctx context.Context) error {
 	return err
 }
 
-// RemovePicture deletes another user's profile pictures. It is for moderators.
+// RemovePicture deletes another user's profile pictures. It requires the moderator role.
 func (c *Client) RemovePicture(ctx context.Context, user domain.ID) error {
 	r := request{method: http.MethodDelete, path: "/api/users/" + user.String() + "/picture", repeatable: true}
 	_, err := c.call(ctx, r, nil)
 	return err
 }
 
-// ApprovePicture publishes a user's pending profile picture. It is for moderators.
+// ApprovePicture publishes a user's pending profile picture. It requires the moderator role.
 func (c *Client) ApprovePicture(ctx context.Context, user, picture domain.ID) error {
 	return c.decidePicture(ctx, user, picture, "/approve")
 }
 
-// RejectPicture deletes a user's pending profile picture. It is for moderators.
+// RejectPicture deletes a user's pending profile picture. It requires the moderator role.
 func (c *Client) RejectPicture(ctx context.Context, user, picture domain.ID) error {
 	return c.decidePicture(ctx, user, picture, "/reject")
 }

@@ -10,12 +10,12 @@ import (
 	"ticketing/domain"
 )
 
-// reason is the body of a change that may say why it is made, and nothing else.
+// reason is a request body that contains only the optional reason for a change.
 type reason struct {
 	Why string `json:"why,omitempty"`
 }
 
-// Plugins lists the uploaded versions.
+// Plugins lists the uploaded versions of all plugins.
 func (c *Client) Plugins(ctx context.Context) ([]domain.PluginVersion, error) {
 	l, err := list[domain.PluginVersion](ctx, c, "/api/plugins", nil, Page{})
 	return l.Items, err
@@ -27,20 +27,21 @@ func (c *Client) Versions(ctx context.Context, name string) ([]domain.PluginVers
 	return l.Items, err
 }
 
-// Upload sends a module. Existed says that the server had these bytes already.
+// Upload uploads a WebAssembly module as a version of the named plugin. existed reports whether the server already had
+// the same module.
 func (c *Client) Upload(ctx context.Context, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
 	rep, err := c.call(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/versions",
 		media: "application/wasm", body: module, repeatable: true, large: true}, &v)
 	return v, rep.status == http.StatusOK, err
 }
 
-// Rules returns the rule set in the order in which the rules are asked.
+// Rules returns the rule set in evaluation order.
 func (c *Client) Rules(ctx context.Context) ([]Rule, error) {
 	l, err := list[Rule](ctx, c, "/api/rules", nil, Page{})
 	return l.Items, err
 }
 
-// Rule reads a rule.
+// Rule returns the named rule.
 func (c *Client) Rule(ctx context.Context, name string) (Rule, error) {
 	var r Rule
 	_, err := c.get(ctx, rulePath(name), nil, &r)
@@ -49,21 +50,21 @@ func (c *Client) Rule(ctx context.Context, name string) (Rule, error) {
 
 func rulePath(name string) string { return "/api/rules/" + url.PathEscape(name) }
 
-// SetRule replaces a rule, if it is still the one with the ETag; an empty ETag is for a new rule.
+// SetRule replaces a rule if its ETag still matches etag. To create a rule, pass an empty etag.
 func (c *Client) SetRule(ctx context.Context, name, etag string, change RuleChange) (Rule, error) {
 	var r Rule
 	_, err := c.send(ctx, request{method: http.MethodPut, path: rulePath(name), keyed: true, match: etag}, change, &r)
 	return r, err
 }
 
-// RuleLists returns the lists of words and domains that a rule looks for, without their entries.
+// RuleLists returns a rule's word lists and domain lists, without their entries.
 func (c *Client) RuleLists(ctx context.Context, rule string) ([]RuleList, error) {
 	l, err := list[RuleList](ctx, c, rulePath(rule)+"/lists", nil, Page{})
 	return l.Items, err
 }
 
-// RuleList returns one list with its entries: by its name, or if that is empty the first of the kind, "words" or
-// "domains".
+// RuleList returns the named list with its entries. If name is empty, it returns the first list of the given kind,
+// which is "words" or "domains".
 func (c *Client) RuleList(ctx context.Context, rule, name, kind string) (RuleList, error) {
 	l, err := list[RuleList](ctx, c, rulePath(rule)+"/lists", url.Values{"list": {name}, "kind": {kind}}, Page{})
 	if err != nil || len(l.Items) == 0 {
@@ -72,7 +73,7 @@ func (c *Client) RuleList(ctx context.Context, rule, name, kind string) (RuleLis
 	return l.Items[0], nil
 }
 
-// ChangeRuleList changes a list, and leaves the rest of the rule as it is.
+// ChangeRuleList updates one list of a rule, and leaves the rest of the rule unchanged.
 func (c *Client) ChangeRuleList(ctx context.Context, rule string, change RuleListChange) (RuleListChanged, error) {
 	var out RuleListChanged
 	r := request{method: http.MethodPost, path: rulePath(rule) + "/lists", keyed: true, large: true}
@@ -80,22 +81,23 @@ func (c *Client) ChangeRuleList(ctx context.Context, rule string, change RuleLis
 	return out, err
 }
 
-// Rollback takes a rule's canary away; if it has none, the version and config before judge again. A shadow stays.
-// Why is for the history, and may be empty.
+// Rollback removes a rule's canary. If there is no canary, it restores the previous version and configuration. A shadow
+// is not affected. why is an optional reason, which is recorded in the history.
 func (c *Client) Rollback(ctx context.Context, name, why string) (Rule, error) {
 	var r Rule
 	_, err := c.send(ctx, request{method: http.MethodPost, path: rulePath(name) + "/rollback", keyed: true}, reason{why}, &r)
 	return r, err
 }
 
-// Retire takes a rule out of service, if it is still the one with the ETag; "*" is any. Why is for the history, and may be empty.
+// Retire takes a rule out of service if its ETag still matches etag. The ETag "*" matches any version. why is an
+// optional reason, which is recorded in the history.
 func (c *Client) Retire(ctx context.Context, name, etag, why string) (Rule, error) {
 	var r Rule
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: rulePath(name), keyed: true, match: etag}, reason{why}, &r)
 	return r, err
 }
 
-// Promote makes a rule's shadow its canary, or lets its canary judge.
+// Promote makes a rule's shadow its canary, or makes its canary the active version.
 func (c *Client) Promote(ctx context.Context, name string, p Promotion) (Rule, error) {
 	var r Rule
 	_, err := c.send(ctx, request{method: http.MethodPost, path: rulePath(name) + "/promote", keyed: true, match: p.Match}, p, &r)
@@ -108,13 +110,13 @@ func (c *Client) RuleLogs(ctx context.Context, name string, limit int) ([]domain
 	return l.Items, err
 }
 
-// PluginHistory returns the newest steps in the lives of a plugin's versions, newest first.
+// PluginHistory returns the latest lifecycle changes of a plugin's versions, newest first.
 func (c *Client) PluginHistory(ctx context.Context, name string, limit int) ([]VersionChange, error) {
 	l, err := list[VersionChange](ctx, c, "/api/plugins/"+url.PathEscape(name)+"/history", url.Values{"limit": {strconv.Itoa(limit)}}, Page{})
 	return l.Items, err
 }
 
-// Usage returns what each version has cost on each node.
+// Usage returns the resource usage of each plugin version on each node.
 func (c *Client) Usage(ctx context.Context) ([]domain.RuleUsage, error) {
 	l, err := list[domain.RuleUsage](ctx, c, "/api/plugins/usage", nil, Page{})
 	return l.Items, err
@@ -127,7 +129,7 @@ func (c *Client) Sign(ctx context.Context, name string, d domain.Digest, key str
 	return v, err
 }
 
-// Resume lets a version out of quarantine before its time. Why is for the history, and may be empty.
+// Resume releases a plugin version from quarantine early. why is an optional reason, which is recorded in the history.
 func (c *Client) Resume(ctx context.Context, name string, d domain.Digest, why string) (v domain.PluginVersion, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: "/api/plugins/" + url.PathEscape(name) + "/resume", keyed: true},
 		struct {
@@ -137,31 +139,32 @@ func (c *Client) Resume(ctx context.Context, name string, d domain.Digest, why s
 	return v, err
 }
 
-// Signers lists the keys whose signatures count.
+// Signers lists the public keys that are trusted to sign plugins.
 func (c *Client) Signers(ctx context.Context) ([]Signer, error) {
 	l, err := list[Signer](ctx, c, "/api/signers", nil, Page{})
 	return l.Items, err
 }
 
-// AddSigner lets the signatures of a public key count.
+// AddSigner adds a public key to the trusted plugin signers.
 func (c *Client) AddSigner(ctx context.Context, name string, public []byte) error {
 	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/signers", keyed: true}, map[string]any{"name": name, "publicKey": public}, nil)
 	return err
 }
 
-// RemoveSigner lets them count no longer.
+// RemoveSigner removes a public key from the trusted plugin signers.
 func (c *Client) RemoveSigner(ctx context.Context, id string) error {
 	_, err := c.call(ctx, request{method: http.MethodDelete, path: "/api/signers/" + url.PathEscape(id), keyed: true}, nil)
 	return err
 }
 
-// Decisions returns what was decided about an item, oldest first.
+// Decisions returns the decisions about an item, oldest first.
 func (c *Client) Decisions(ctx context.Context, subject domain.ID) ([]domain.Decision, error) {
 	l, err := list[domain.Decision](ctx, c, "/api/decisions", url.Values{"subject": {subject.String()}}, Page{})
 	return l.Items, err
 }
 
-// DecisionLog lists the decisions about all items, newest first. Where few pass the filter a page may be empty, and not the last.
+// DecisionLog lists the decisions about all items, newest first. If few decisions match the filter, a page may be empty
+// even though more pages follow.
 func (c *Client) DecisionLog(ctx context.Context, f domain.DecisionFilter, p Page) (List[domain.Decision], error) {
 	q := url.Values{"status": {f.Status.String()}, "rule": {f.Rule}}
 	if !f.Before.IsZero() {
@@ -170,13 +173,13 @@ func (c *Client) DecisionLog(ctx context.Context, f domain.DecisionFilter, p Pag
 	return list[domain.Decision](ctx, c, "/api/decisions", q, p)
 }
 
-// RuleStats returns what the versions of a rule have answered.
+// RuleStats returns the verdict statistics of each version of a rule.
 func (c *Client) RuleStats(ctx context.Context, name string) ([]RuleStats, error) {
 	l, err := list[RuleStats](ctx, c, rulePath(name)+"/stats", nil, Page{})
 	return l.Items, err
 }
 
-// Try judges an item without any effect.
+// Try evaluates an item with a rule as a dry run, without side effects.
 func (c *Client) Try(ctx context.Context, name string, t Trial) (out Tried, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: rulePath(name) + "/try", keyed: true}, t, &out)
 	return out, err

@@ -27,7 +27,7 @@ func (c *Client) Policies(ctx context.Context) (set PolicySet, err error) {
 	return set, err
 }
 
-// PutPolicy creates a policy or saves its next version. It is for operators.
+// PutPolicy creates a policy or saves its next version. It requires the operator role.
 func (c *Client) PutPolicy(ctx context.Context, id string, p NewPolicy) (saved domain.Policy, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPut, path: policyPath(id), keyed: true}, p, &saved)
 	return saved, err
@@ -52,7 +52,7 @@ func (c *Client) PolicyVersions(ctx context.Context, id string) ([]domain.Policy
 	return out.Items, err
 }
 
-// ChangeStrikeSettings changes how strikes count in the client's space. It is for operators.
+// ChangeStrikeSettings changes how strikes count in the client's space. It requires the operator role.
 func (c *Client) ChangeStrikeSettings(ctx context.Context, to StrikeSettingsChange) (set PolicySet, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPatch, path: "/api/strike-settings", keyed: true}, to, &set)
 	return set, err

@@ -30,7 +30,8 @@ func (c *Client) QualitySettings(ctx context.Context) (s QualitySettings, err er
 	return s, err
 }
 
-// SetQualityRates sets the sampling rates of the client's space or, without a space, the server's. It is for operators.
+// SetQualityRates sets the sampling rates of the client's space or, without a space, the server's. It requires the
+// operator role.
 func (c *Client) SetQualityRates(ctx context.Context, r QualityRates) (s QualitySettings, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPut, path: qualitySettingsPath, keyed: true}, r, &s)
 	return s, err

@@ -26,7 +26,8 @@ func (c *Client) Lockdown(ctx context.Context) (l Lockdown, err error) {
 	return l, err
 }
 
-// StartLockdown holds all newcomers' content for a duration, which is rounded down to minutes. It is for moderators.
+// StartLockdown holds all newcomers' content for a duration, which is rounded down to minutes. It requires the
+// moderator role.
 func (c *Client) StartLockdown(ctx context.Context, d time.Duration) (l Lockdown, err error) {
 	r := request{method: http.MethodPut, path: lockdownPath, keyed: true}
 	_, err = c.send(ctx, r, api.NewLockdown{Minutes: int(d.Minutes())}, &l)
@@ -45,7 +46,7 @@ func (c *Client) RaidDetection(ctx context.Context) (d RaidDetection, err error)
 	return d, err
 }
 
-// ChangeRaidDetection changes the settings of raid detection. It is for operators.
+// ChangeRaidDetection changes the settings of raid detection. It requires the operator role.
 func (c *Client) ChangeRaidDetection(ctx context.Context, to RaidDetectionChange) (d RaidDetection, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPatch, path: raidDetectionPath, keyed: true}, to, &d)
 	return d, err

@@ -23,7 +23,7 @@ func (c *Client) SignInWithCode(ctx context.Context, email, password, code strin
 	c.email = ""
 	c.password = ""
 	c.mu.Unlock()
-	return c.trade(ctx, map[string]string{"email": email, "password": password, "code": code})
+	return c.requestTokens(ctx, map[string]string{"email": email, "password": password, "code": code})
 }
 
 // BeginTOTP creates a secret for an authenticator app. [Client.ConfirmTOTP] activates it.

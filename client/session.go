@@ -12,13 +12,13 @@ import (
 	"ticketing/domain"
 )
 
-// Tokens prove who asks. They are secrets.
+// Tokens are the credentials of a session. Keep them secret.
 type Tokens struct {
-	Access  string // good for some minutes
-	Refresh string // for the next ones; it works once
+	Access  string // authenticates requests, and expires within minutes
+	Refresh string // can be exchanged once for new tokens
 }
 
-// Token returns the bearer token in use, "" for none.
+// Token returns the current bearer token, or "" if there is none.
 func (c *Client) Token() string { return c.access() }
 
 func (c *Client) access() string {
@@ -27,8 +27,8 @@ func (c *Client) access() string {
 	return c.tokens.Access
 }
 
-// SignIn gets tokens for an e-mail address and a password. They are renewed when they expire, as long as the session lasts; then
-// the password, which the client keeps, begins another one.
+// SignIn signs in with an email address and a password. The client refreshes its tokens when they expire. It also keeps
+// the password in memory, and uses it to sign in again when the session has ended.
 func (c *Client) SignIn(ctx context.Context, email, password string) error {
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
@@ -36,10 +36,10 @@ func (c *Client) SignIn(ctx context.Context, email, password string) error {
 	c.email = email
 	c.password = password
 	c.mu.Unlock()
-	return c.prove(ctx)
+	return c.signInWithPassword(ctx)
 }
 
-// SignOut ends the session on the server, and forgets the tokens and the password.
+// SignOut revokes the session on the server, and discards the client's tokens and password.
 func (c *Client) SignOut(ctx context.Context) error {
 	_, err := c.send(ctx, request{method: http.MethodPost, path: "/api/users/signout", repeatable: true}, nil, nil)
 	if err != nil {
@@ -49,7 +49,7 @@ func (c *Client) SignOut(ctx context.Context) error {
 	c.email = ""
 	c.password = ""
 	c.mu.Unlock()
-	c.keep(Tokens{})
+	c.setTokens(Tokens{})
 	return nil
 }
 
@@ -59,7 +59,8 @@ func (c *Client) renewable() bool {
 	return c.tokens.Refresh != "" || (c.email != "" && c.tokens.Access != "")
 }
 
-// renew gets tokens in place of those that an attempt has used without success; nothing, if somebody else just did.
+// renew obtains new tokens after the server has rejected the access token used. It does nothing if another goroutine
+// has already replaced that token.
 func (c *Client) renew(ctx context.Context, used string) error {
 	c.renewing.Lock()
 	defer c.renewing.Unlock()
@@ -74,36 +75,37 @@ func (c *Client) renew(ctx context.Context, used string) error {
 		now = cmp.Or(c.kept(), now)
 	}
 	if now.Refresh != "" {
-		err := c.trade(ctx, map[string]string{"refreshToken": now.Refresh})
+		err := c.requestTokens(ctx, map[string]string{"refreshToken": now.Refresh})
 		var e *Error
 		if !errors.As(err, &e) || e.Status != http.StatusUnauthorized || email == "" {
 			return err
 		}
 	}
-	return c.prove(ctx)
+	return c.signInWithPassword(ctx)
 }
 
-// prove gets tokens by the password. When it is refused the client has none, which ends all attempts. held: renewing
-func (c *Client) prove(ctx context.Context) error {
+// signInWithPassword obtains tokens with the saved password. It clears the tokens first, so that a rejected password is
+// not retried. The caller must hold c.renewing.
+func (c *Client) signInWithPassword(ctx context.Context) error {
 	c.mu.Lock()
 	in := map[string]string{"email": c.email, "password": c.password}
 	c.tokens = Tokens{}
 	c.mu.Unlock()
-	return c.trade(ctx, in)
+	return c.requestTokens(ctx, in)
 }
 
-// trade asks for tokens. held: renewing
-func (c *Client) trade(ctx context.Context, in map[string]string) error {
+// requestTokens exchanges credentials for tokens, and stores them. The caller must hold c.renewing.
+func (c *Client) requestTokens(ctx context.Context, in map[string]string) error {
 	var out api.Token
 	r := request{method: http.MethodPost, path: "/api/token", keyed: true, anonymous: true}
 	if _, err := c.send(ctx, r, in, &out); err != nil {
 		return err
 	}
-	c.keep(Tokens{Access: out.AccessToken, Refresh: out.RefreshToken})
+	c.setTokens(Tokens{Access: out.AccessToken, Refresh: out.RefreshToken})
 	return nil
 }
 
-func (c *Client) keep(t Tokens) {
+func (c *Client) setTokens(t Tokens) {
 	c.mu.Lock()
 	c.tokens = t
 	c.mu.Unlock()
@@ -118,16 +120,16 @@ func (c *Client) Sessions(ctx context.Context) ([]Session, error) {
 	return l.Items, err
 }
 
-// EndSession ends one of the user's sessions.
+// EndSession revokes one of the user's sessions.
 func (c *Client) EndSession(ctx context.Context, id domain.ID) error {
 	_, err := c.send(ctx, request{method: http.MethodDelete, path: "/api/users/me/sessions/" + id.String()}, nil, nil)
 	return err
 }
 
-// EndOtherSessions ends all of the user's sessions but the client's.
+// EndOtherSessions revokes all of the user's sessions except this client's.
 func (c *Client) EndOtherSessions(ctx context.Context) error { return c.endSessions(ctx, true) }
 
-// EndAllSessions ends all of the user's sessions, the client's, too.
+// EndAllSessions revokes all of the user's sessions, including this client's.
 func (c *Client) EndAllSessions(ctx context.Context) error { return c.endSessions(ctx, false) }
 
 func (c *Client) endSessions(ctx context.Context, others bool) error {

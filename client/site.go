@@ -11,22 +11,22 @@ import (
 
 const sitePath = "/api/site"
 
-// AnyVersion stands for whatever version there is.
+// AnyVersion matches every version, which makes an update unconditional.
 const AnyVersion = domain.AnyMatch
 
-// Types of the site.
+// The types of the site settings.
 type (
 	Site         = api.Site
 	Announcement = api.Announcement
 )
 
-// SiteChange changes what operators say about their site; what is nil stays.
+// SiteChange is a partial update of the site settings. Nil fields are left unchanged.
 type SiteChange struct {
 	Name         *string       `json:"name,omitempty"`
-	Announcement *Announcement `json:"announcement,omitempty"` // one without a text takes it away
+	Announcement *Announcement `json:"announcement,omitempty"` // an empty text removes the announcement
 	Rules        *string       `json:"rules,omitempty"`
 	Privacy      *string       `json:"privacy,omitempty"`
-	Reasons      *[]string     `json:"reasons,omitempty"` // an empty list brings the usual ones back
+	Reasons      *[]string     `json:"reasons,omitempty"` // an empty list restores the defaults
 
 	Queue *domain.QueueSettingsChange `json:"queue,omitempty"`
 
@@ -44,15 +44,15 @@ type SiteChange struct {
 	HoldLinked   *bool              `json:"holdLinked,omitempty"`
 }
 
-// Site reads what operators say about the site.
+// Site returns the site settings.
 func (c *Client) Site(ctx context.Context) (Site, error) {
 	var out Site
 	_, err := c.get(ctx, sitePath, nil, &out)
 	return out, err
 }
 
-// ChangeSite changes it; for operators. Version is that of the site that the change was made from: if somebody else has
-// changed it since, it is refused. AnyVersion takes no notice.
+// ChangeSite updates the site settings. It requires the operator role. version is the version on which the change is
+// based, and the call fails if the settings have changed since. Pass [AnyVersion] to skip this check.
 func (c *Client) ChangeSite(ctx context.Context, version uint64, s SiteChange) (Site, error) {
 	var out Site
 	r := request{method: http.MethodPatch, path: sitePath, keyed: true}

@@ -11,7 +11,7 @@ import (
 // CreateTaggedPost is [Client.CreatePost] with tags.
 func (c *Client) CreateTaggedPost(ctx context.Context, key, title, body string, tags ...string) (Post, error) {
 	in := map[string]any{"tags": append([]string{}, tags...)}
-	for name, value := range c.written(map[string]string{"title": title, "body": body}) {
+	for name, value := range c.withFormat(map[string]string{"title": title, "body": body}) {
 		in[name] = value
 	}
 	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)

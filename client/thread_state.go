@@ -9,17 +9,17 @@ import (
 	"ticketing/domain"
 )
 
-// LockPost stops members from commenting and editing in a thread. It needs a moderator.
+// LockPost stops members from commenting and editing in a thread. It requires the moderator role.
 func (c *Client) LockPost(ctx context.Context, id domain.ID) (Post, error) {
 	return c.changeThread(ctx, http.MethodPut, id, "/lock")
 }
 
-// UnlockPost reopens a thread, which then no longer locks by age. It needs a moderator.
+// UnlockPost reopens a thread, which then no longer locks by age. It requires the moderator role.
 func (c *Client) UnlockPost(ctx context.Context, id domain.ID) (Post, error) {
 	return c.changeThread(ctx, http.MethodDelete, id, "/lock")
 }
 
-// PinPost moves a post to the top of the topic list. It needs a moderator.
+// PinPost moves a post to the top of the topic list. It requires the moderator role.
 func (c *Client) PinPost(ctx context.Context, id domain.ID) (Post, error) {
 	return c.changeThread(ctx, http.MethodPut, id, "/pin")
 }

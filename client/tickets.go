@@ -8,14 +8,14 @@ import (
 	"ticketing/domain"
 )
 
-// TicketFilter selects tickets. Zero fields select all.
+// TicketFilter selects tickets. Zero fields match all tickets.
 type TicketFilter struct {
 	State     domain.TicketState
 	Kind      domain.TicketKind
-	Author    domain.ID // tickets about this user's items
-	Mine      bool      // claimed by the user
+	Author    domain.ID // selects tickets about this user's content
+	Mine      bool      // selects tickets that the signed-in user has claimed
 	Escalated bool
-	Oldest    bool // oldest first; else newest first
+	Oldest    bool // sorts oldest first; the default is newest first
 
 	Priority   domain.TicketPriority // selects one band
 	ByPriority bool                  // selects the open tickets, urgent ones first and then by due time
@@ -43,12 +43,12 @@ func (f TicketFilter) query() url.Values {
 	return q
 }
 
-// Tickets lists tickets: for moderators all, for others their own.
+// Tickets lists the tickets that match a filter. Users who are not moderators see only their own tickets.
 func (c *Client) Tickets(ctx context.Context, f TicketFilter, p Page) (List[Ticket], error) {
 	return list[Ticket](ctx, c, "/api/tickets", f.query(), p)
 }
 
-// Ticket reads a ticket.
+// Ticket returns the details of a ticket.
 func (c *Client) Ticket(ctx context.Context, id domain.ID) (Case, error) {
 	var out Case
 	rep, err := c.get(ctx, "/api/tickets/"+id.String(), nil, &out)
@@ -56,7 +56,7 @@ func (c *Client) Ticket(ctx context.Context, id domain.ID) (Case, error) {
 	return out, err
 }
 
-// ticket is a call that answers with a ticket.
+// ticket sends a POST request whose response is a ticket.
 func (c *Client) ticket(ctx context.Context, path string, etag string, in any) (Ticket, error) {
 	var t Ticket
 	rep, err := c.send(ctx, request{method: http.MethodPost, path: path, keyed: true, match: etag}, in, &t)
@@ -64,7 +64,7 @@ func (c *Client) ticket(ctx context.Context, path string, etag string, in any) (
 	return t, err
 }
 
-// Report tells moderators about a post or comment.
+// Report reports a post or comment to the moderators.
 func (c *Client) Report(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (Ticket, error) {
 	in := map[string]string{"kind": "report", "subjectKind": kind.String(), "subject": subject.String(), "text": text}
 	return c.ticket(ctx, "/api/tickets", "", in)
@@ -75,7 +75,7 @@ func (c *Client) Ask(ctx context.Context, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets", "", map[string]string{"kind": "support", "text": text})
 }
 
-// Appeal asks moderators to look again at a rejected post or comment of the user's.
+// Appeal asks the moderators to reconsider one of the user's rejected posts or comments.
 func (c *Client) Appeal(ctx context.Context, kind domain.ItemKind, subject domain.ID, text string) (Ticket, error) {
 	in := map[string]string{"kind": "appeal", "text": text}
 	if kind == domain.KindComment {
@@ -86,44 +86,46 @@ func (c *Client) Appeal(ctx context.Context, kind domain.ItemKind, subject domai
 	return c.ticket(ctx, "/api/tickets", "", in)
 }
 
-// AppealTicket asks moderators to look again at the item of a ticket.
+// AppealTicket asks the moderators to reconsider the content that a ticket is about.
 //
 // Deprecated: use [Client.Appeal], which needs no ticket.
 func (c *Client) AppealTicket(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/appeal", "", map[string]string{"text": text})
 }
 
-// Claim takes a ticket for 15 minutes, or prolongs the claim; for moderators.
+// Claim assigns a ticket to the user for 15 minutes, or extends the claim. It requires the moderator role.
 func (c *Client) Claim(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/claim", "", nil)
 }
 
-// Release gives a claim back.
+// Release releases the user's claim on a ticket.
 func (c *Client) Release(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/release", "", nil)
 }
 
-// Note adds a note for moderators to a ticket.
+// Note adds an internal note to a ticket. Only moderators can read it.
 func (c *Client) Note(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/notes", "", map[string]any{"text": text})
 }
 
-// Message adds a message between the opener of a ticket and the moderators.
+// Message adds a message to a ticket. The moderators and the user who opened the ticket can read it.
 func (c *Client) Message(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/notes", "", map[string]any{"text": text, "visible": true})
 }
 
-// Escalate marks a ticket for operators.
+// Escalate escalates a ticket to the operators.
 func (c *Client) Escalate(ctx context.Context, id domain.ID, text string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/escalate", "", map[string]string{"text": text})
 }
 
-// Decide closes a ticket with the outcome approve, reject or answered, if it still has the ETag; "" is any.
+// Decide closes a ticket with the outcome "approve", "reject" or "answered", if its ETag still matches etag. An empty
+// etag matches any version.
 func (c *Client) Decide(ctx context.Context, id domain.ID, etag, outcome, note string) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/decide", etag, map[string]string{"outcome": outcome, "note": note})
 }
 
-// DecideAll closes up to 100 tickets with one outcome. Those that cannot be decided say why; the others are.
+// DecideAll closes up to 100 tickets with the same outcome. If a ticket cannot be decided, its result gives the reason,
+// and the other tickets are still closed.
 func (c *Client) DecideAll(ctx context.Context, ids []domain.ID, outcome, note string) ([]Decided, error) {
 	var out struct {
 		Items []Decided `json:"items"`
@@ -133,19 +135,20 @@ func (c *Client) DecideAll(ctx context.Context, ids []domain.ID, outcome, note s
 	return out.Items, err
 }
 
-// Undo takes the user's own decision back, for ten minutes after it. The ticket is open again, and claimed by the user.
+// Undo reverts the user's own decision on a ticket, within ten minutes of that decision. The ticket is reopened and
+// claimed by the user.
 func (c *Client) Undo(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/undo", "", nil)
 }
 
-// CountTickets counts the open tickets; for moderators.
+// CountTickets counts the open tickets. It requires the moderator role.
 func (c *Client) CountTickets(ctx context.Context) (Queue, error) {
 	var q Queue
 	_, err := c.get(ctx, "/api/tickets/counts", nil, &q)
 	return q, err
 }
 
-// History reads what an author wrote and how it was decided; for moderators.
+// History returns an author's content and the decisions about it. It requires the moderator role.
 func (c *Client) History(ctx context.Context, author domain.ID) (History, error) {
 	var h History
 	_, err := c.get(ctx, "/api/users/"+author.String()+"/history", nil, &h)

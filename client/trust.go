@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// trusting says which servers a client believes.
-func trusting(o Options) (*tls.Config, error) {
+// tlsConfig returns the TLS configuration for the CA and Fingerprint options.
+func tlsConfig(o Options) (*tls.Config, error) {
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if len(o.CA) > 0 {
 		pool, err := x509.SystemCertPool()
@@ -29,7 +29,7 @@ func trusting(o Options) (*tls.Config, error) {
 			return nil, errors.New(
 				"the fingerprint must be the SHA-256 hash of a certificate, as 64 hexadecimal digits")
 		}
-		c.InsecureSkipVerify = true // the one certificate is compared instead, in every handshake
+		c.InsecureSkipVerify = true // VerifyConnection checks the pinned certificate in every handshake instead
 		c.VerifyConnection = func(s tls.ConnectionState) error {
 			if len(s.PeerCertificates) > 0 {
 				got := sha256.Sum256(s.PeerCertificates[0].Raw)

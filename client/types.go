@@ -2,7 +2,7 @@ package client
 
 import "ticketing/api"
 
-// What the API says in JSON is described in package api, which the server uses, too.
+// The JSON types of the API. They are defined and documented in package api, which the server also uses.
 type (
 	Meta          = api.Meta
 	List[T any]   = api.List[T]

@@ -2,10 +2,10 @@ package config
 
 import "net"
 
-// leastToken is how many characters MetricsToken has at least.
-const leastToken = 16
+// minMetricsToken is the minimum length of MetricsToken.
+const minMetricsToken = 16
 
-// AdminRemote reports whether Admin is for other machines, too.
+// AdminRemote reports whether Admin is set to an address other than a loopback address.
 func (c Config) AdminRemote() bool { return c.Admin != "" && !loopback(c.Admin) }
 
 func (c Config) validateAdmin(fault func(format string, args ...any)) {
@@ -14,8 +14,8 @@ func (c Config) validateAdmin(fault func(format string, args ...any)) {
 		return
 	}
 	switch {
-	case c.MetricsToken != "" && len(c.MetricsToken) < leastToken:
-		fault("metrics.token: must be at least %d characters long", leastToken)
+	case c.MetricsToken != "" && len(c.MetricsToken) < minMetricsToken:
+		fault("metrics.token: must be at least %d characters long", minMetricsToken)
 	case c.AdminRemote() && c.Dev:
 		fault("admin: --dev serves plain HTTP, so this must be a loopback address, such as 127.0.0.1:9090")
 	case c.AdminRemote() && c.MetricsToken == "":

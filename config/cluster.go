@@ -8,15 +8,15 @@ import (
 	"strings"
 )
 
-// pemBegin is how a value begins that is PEM text and not the name of a file.
+// pemBegin is the prefix that distinguishes inline PEM data from a file name.
 const pemBegin = "-----BEGIN"
 
 var nodeName = regexp.MustCompile(`^[a-z][a-z0-9-]{0,31}$`)
 
-// Clustered reports whether the node connects with others.
+// Clustered reports whether the node is configured to connect to other nodes.
 func (c Config) Clustered() bool { return c.ClusterListen != "" }
 
-// Advertised returns ClusterAdvertise, or its default.
+// Advertised returns ClusterAdvertise, or ClusterListen if it is empty.
 func (c Config) Advertised() string {
 	if c.ClusterAdvertise != "" {
 		return c.ClusterAdvertise
@@ -24,7 +24,8 @@ func (c Config) Advertised() string {
 	return c.ClusterListen
 }
 
-// ReadPEM returns the text of ClusterCA, ClusterCert or ClusterKey: the value itself, or the file's that it names.
+// ReadPEM returns the PEM data for a value of ClusterCA, ClusterCert or ClusterKey. The value is either the PEM data
+// itself or the path of a file.
 func ReadPEM(value string) ([]byte, error) {
 	if strings.HasPrefix(strings.TrimSpace(value), pemBegin) {
 		return []byte(value), nil
@@ -32,7 +33,7 @@ func ReadPEM(value string) ([]byte, error) {
 	return os.ReadFile(value)
 }
 
-// validateCluster checks what stands between this node and others.
+// validateCluster validates the node's name and the cluster settings.
 func (c Config) validateCluster(fault func(format string, args ...any)) {
 	if c.NodeID != "" && !nodeName.MatchString(c.NodeID) {
 		fault("node.id: %q must start with a letter and have 1 to 32 characters from a-z, 0-9 and -", c.NodeID)

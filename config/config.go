@@ -11,122 +11,136 @@ import (
 	"time"
 )
 
-// Config is every setting of a node. Keys in files are the koanf tags; environment variables are TICKETING_ and the key in upper case,
-// with _ for a dot: TICKETING_CLUSTER_MOVE_RATE is cluster.move_rate.
+// Config holds all settings of a node. The koanf tags are the keys in the configuration file. A key's environment
+// variable is TICKETING_ followed by the key in uppercase, with underscores for dots. For example,
+// TICKETING_CLUSTER_MOVE_RATE sets cluster.move_rate.
 type Config struct {
 	// Data is the directory that holds everything the node stores. It is created with mode 0700.
 	Data string `koanf:"data"`
-	// Dev is for a laptop: plain HTTP on loopback, and without ClusterListen a cluster of one node is created in an empty data directory.
+	// Dev enables development mode, which serves plain HTTP on a loopback address. If ClusterListen is not set and the
+	// data directory is empty, the node also creates a single-node cluster.
 	Dev bool `koanf:"dev"`
-	// HTTP is the address of pages and API, host:port.
+	// HTTP is the listen address (host:port) for the web pages and the API.
 	HTTP string `koanf:"http"`
-	// Admin is the address of metrics and profiles; empty: none. On a loopback address everybody on this machine may
-	// ask. Any other serves metrics only, by HTTPS with the certificate of pages, to whoever has MetricsToken.
+	// Admin is the listen address for metrics and profiles. If it is empty, the listener is disabled. A loopback
+	// address requires no authentication. Any other address serves only metrics, uses HTTPS with the main listener's
+	// certificate, and requires MetricsToken.
 	Admin string `koanf:"admin"`
-	// MetricsToken is the bearer token with which a Prometheus elsewhere asks for metrics, of 16 characters at least.
-	// Only from the environment or a file.
+	// MetricsToken is the bearer token with which a remote Prometheus scrapes metrics. It must have at least 16
+	// characters. It can be set only in the environment or a file.
 	MetricsToken string `koanf:"metrics.token"`
-	// Hosts are the values of the Host header that are answered, besides loopback names in Dev; a name without a port also stands for the
-	// name with HTTP's port. Empty: the names of the certificate.
+	// Hosts lists the accepted values of the Host header. A name without a port also matches that name with the port of
+	// HTTP. With Dev, loopback names are accepted too. The default is the names in the certificate.
 	Hosts []string `koanf:"hosts"`
-	// CORSOrigins are those whose pages may use the API from the browser, with bearer tokens, such as https://app.example.org; * stands for all.
-	// Cookies never count there. https://*.example.org matches subdomains, and apps may have schemes of their own.
+	// CORSOrigins lists the origins that may call the API from a browser, such as https://app.example.org. These
+	// requests use bearer tokens, and cookies are ignored. The entry * matches all origins, and https://*.example.org
+	// matches subdomains. Custom app schemes are allowed.
 	CORSOrigins []string `koanf:"cors.origins"`
-	// TLSCert and TLSKey are PEM files: a certificate chain and its key. They are read again when they change.
+	// TLSCert and TLSKey are the PEM files of a certificate chain and its key. They are reloaded when they change.
 	TLSCert string `koanf:"tls.cert"`
 	TLSKey  string `koanf:"tls.key"`
-	// TLSMin is the lowest version of TLS that is spoken: 1.2 or 1.3.
+	// TLSMin is the minimum TLS version: 1.2 or 1.3.
 	TLSMin string `koanf:"tls.min"`
-	// HSTS is for how long browsers that have been here by HTTPS insist on it, for this host name on all its ports; 0 makes them forget it. It
-	// is sent only with a certificate that they trust.
+	// HSTS is the max-age of the Strict-Transport-Security header: how long browsers require HTTPS for this host name,
+	// on all ports. Zero clears the policy. The header is sent only with a certificate that browsers trust.
 	HSTS time.Duration `koanf:"hsts"`
-	// ACMEHosts are the DNS names to get certificates for by ACME. With neither files nor ACME, a certificate is made at the first start.
+	// ACMEHosts lists the DNS names for which to obtain certificates through ACME. If neither TLSCert nor ACMEHosts is
+	// set, the node generates a self-signed certificate on its first start.
 	ACMEHosts []string `koanf:"acme.hosts"`
-	// ACMEEmail is the address for the account with the certificate authority; may be empty. Let's Encrypt writes
-	// nothing there.
+	// ACMEEmail is the optional contact address of the ACME account. Let's Encrypt sends no email to it.
 	ACMEEmail string `koanf:"acme.email"`
-	// ACMEDirectory is the URL of the authority's ACME directory; empty: Let's Encrypt.
+	// ACMEDirectory is the URL of the certificate authority's ACME directory. The default is Let's Encrypt.
 	ACMEDirectory string `koanf:"acme.directory"`
-	// ACMEAccount binds the ACME account to one that the authority knows already, where it asks for that: the key's ID, a
-	// colon, and the HMAC key in base64url. Only from the environment or a file.
+	// ACMEAccount is the external account binding, for certificate authorities that require one: the key ID, a colon,
+	// and the HMAC key in base64url. It can be set only in the environment or a file.
 	ACMEAccount string `koanf:"acme.account"`
-	// Redirect is the address, host:port, of a plain HTTP listener that sends pages to HTTPS, refuses everything else, and answers ACME's
-	// http-01; empty: none.
+	// Redirect is the address (host:port) of a plain HTTP listener that redirects pages to HTTPS, serves ACME http-01
+	// challenges, and rejects all other requests. If it is empty, the listener is disabled.
 	Redirect string `koanf:"redirect"`
-	// Proxies are the networks (CIDR) of the proxies in front, whose X-Forwarded-For and X-Forwarded-Proto are believed.
+	// Proxies lists the networks (CIDR) of the reverse proxies whose X-Forwarded-For and X-Forwarded-Proto headers are
+	// trusted.
 	Proxies []string `koanf:"proxies"`
-	// Limits scales the rate limits: 2 allows twice as much, 0 turns them off but for the back-off after wrong passwords, as [Load] does with
-	// Dev if nobody sets them.
+	// Limits is a multiplier for the rate limits: 2 doubles them, and 0 disables them, except for the backoff after
+	// wrong passwords. With Dev, [Load] defaults it to 0.
 	Limits float64 `koanf:"limits"`
-	// TraceEndpoint is the URL of an OpenTelemetry collector that takes OTLP over HTTP; empty: no traces.
+	// TraceEndpoint is the URL of an OpenTelemetry collector that accepts OTLP over HTTP. If it is empty, tracing is
+	// disabled.
 	TraceEndpoint string `koanf:"trace.endpoint"`
-	// TraceRatio is the part of the requests that is traced, 0 to 1.
+	// TraceRatio is the fraction of requests that are traced, from 0 to 1.
 	TraceRatio float64 `koanf:"trace.ratio"`
-	// Access turns the access log on, a line for every request.
+	// Access enables the access log, which has one line per request.
 	Access bool `koanf:"access"`
-	// Shards is the number of shards of every service: a power of two, 1…64, fixed when the cluster is created. 0: what the cluster has,
-	// and for a new one 4 on a machine with up to four cores or little memory, else 8.
+	// Shards is the number of shards per service: a power of two from 1 to 64, fixed when the cluster is created. Zero
+	// uses the existing cluster's number. For a new cluster, zero means 4 on a machine with up to four cores or little
+	// memory, and 8 otherwise.
 	Shards int `koanf:"shards"`
-	// NodeID is this node's name in the cluster: 1 to 32 of a-z, 0-9 and -, a letter first. Only a node of a cluster needs one.
+	// NodeID is this node's name in the cluster: 1 to 32 characters from a-z, 0-9 and -, starting with a letter. A
+	// standalone node does not need it.
 	NodeID string `koanf:"node.id"`
-	// ClusterListen is the address, host:port, where other nodes connect; empty: this node is alone.
+	// ClusterListen is the listen address (host:port) for other nodes. If it is empty, the node runs standalone.
 	ClusterListen string `koanf:"cluster.listen"`
-	// ClusterAdvertise is the address, host:port, where the other nodes reach this one; default ClusterListen.
+	// ClusterAdvertise is the address (host:port) at which other nodes reach this node. The default is ClusterListen.
 	ClusterAdvertise string `koanf:"cluster.advertise"`
-	// ClusterJoin are addresses, host:port, of nodes of the cluster, one of which takes this node in when its data directory is empty.
+	// ClusterJoin lists addresses (host:port) of existing nodes. If its data directory is empty, this node joins the
+	// cluster through one of them.
 	ClusterJoin []string `koanf:"cluster.join"`
-	// ClusterToken is what a node joins with, once. Only from the environment or a file.
+	// ClusterToken is the single-use join token. It can be set only in the environment or a file.
 	ClusterToken string `koanf:"cluster.token"`
-	// ClusterReplication is how many replicas of a shard have a vote, where there are enough nodes: 1, 3 or 5. It is read when the cluster is
-	// created.
+	// ClusterReplication is the number of voting replicas per shard, provided that there are enough nodes: 1, 3 or 5.
+	// It is read when the cluster is created.
 	ClusterReplication int `koanf:"cluster.replication"`
-	// ClusterMoveRate bounds the copies that this node sends to others, such as a new replica's data, in MB (10^6 bytes) a second, 1…10000. While
-	// they make commits take longer, they get less, but a sixth at least.
+	// ClusterMoveRate limits the snapshot transfers from this node, such as a new replica's data, in MB (10^6 bytes)
+	// per second, from 1 to 10000. While transfers increase commit latency, the node lowers the rate, but not below a
+	// sixth of this value.
 	ClusterMoveRate int `koanf:"cluster.move_rate"`
-	// ClusterCA, ClusterCert and ClusterKey are the authority of the cluster, and this node's certificate and key: PEM files, which are read
-	// again when they change, or the PEM text itself.
+	// ClusterCA, ClusterCert and ClusterKey are the cluster's CA certificate, and this node's certificate and key. Each
+	// is either inline PEM data, or the path of a PEM file that is reloaded when it changes.
 	ClusterCA   string `koanf:"cluster.ca"`
 	ClusterCert string `koanf:"cluster.cert"`
 	ClusterKey  string `koanf:"cluster.key"`
 	// Cache is the size of the block cache that all databases share, in MiB.
 	Cache int `koanf:"cache"`
-	// DiskTimeout is how long one write or sync of the disk may take, 1s…10m. A disk that has not answered by then has failed: the node ends, so
-	// that others lead what it led.
+	// DiskTimeout is the time limit for one disk write or sync, from 1s to 10m. After that, the disk counts as failed
+	// and the node exits, so that other nodes take over its shards.
 	DiskTimeout time.Duration `koanf:"disk.timeout"`
 	// MemTable is the size of one database's memtable, in MiB.
 	MemTable int `koanf:"memtable"`
-	// Memory is a soft limit on the memory of the Go heap, in MiB; 0: 75 % of the cgroup's limit, if there is one.
+	// Memory is a soft limit on the Go heap, in MiB. Zero means 75% of the cgroup's limit, if there is one.
 	Memory int `koanf:"memory"`
-	// Retention is how long events are kept at least, so that consumers may be away; not below 20 minutes.
+	// Retention is the minimum time for which events are kept, so that consumers can catch up after an outage. It must
+	// be at least 20 minutes.
 	Retention time.Duration `koanf:"retention"`
-	// Queue is how many requests wait for one shard at most.
+	// Queue is the maximum number of requests that can wait for one shard.
 	Queue int `koanf:"queue"`
-	// Connections is how many HTTP connections are open at most; it is lowered to fit the limit on open files.
+	// Connections is the maximum number of open HTTP connections. It is lowered to fit the limit on open files.
 	Connections int `koanf:"connections"`
-	// Idle is how long an HTTP connection stays open between two requests, 1s…1h: longer than a load balancer in front keeps its side.
+	// Idle is the keep-alive timeout of HTTP connections, from 1s to 1h. It should be longer than the idle timeout of
+	// the load balancer.
 	Idle time.Duration `koanf:"idle"`
-	// OperatorEmail and OperatorPassword create the first operator when there is none. An account that has the address already gets no role by it.
-	// Only from the environment or a file.
+	// OperatorEmail and OperatorPassword create the first operator if there is none. An existing account with that
+	// address is not promoted. They can be set only in the environment or a file.
 	OperatorEmail    string `koanf:"operator.email"`
 	OperatorPassword string `koanf:"operator.password"`
-	// SMTPURL is the mail server: smtp://user:password@host:587 with STARTTLS, smtps://user:password@host:465 with TLS from the first
-	// byte; empty: no mail is sent, and with Dev the links that mails would carry are logged. Only from the environment or a file.
+	// SMTPURL is the URL of the SMTP server: smtp://user:password@host:587 for STARTTLS, or
+	// smtps://user:password@host:465 for implicit TLS. If it is empty, no email is sent, and with Dev the links in
+	// emails are logged instead. It can be set only in the environment or a file.
 	SMTPURL string `koanf:"smtp.url"`
-	// SMTPFrom is the sender of mails, such as "Ticketing <noreply@example.org>".
+	// SMTPFrom is the sender of emails, such as "Ticketing <noreply@example.org>".
 	SMTPFrom string `koanf:"smtp.from"`
 	// SMTPCA is a PEM file with the certificate authorities to trust for the SMTP server instead of the system's.
 	SMTPCA string `koanf:"smtp.ca"`
 	// PublicURL is the base of links in emails, of appeal links and of webhook events, such as https://example.org.
 	// By default it is derived from Hosts, and with Dev it is the address of HTTP.
 	PublicURL string `koanf:"public.url"`
-	// Language is that of pages for whoever asks for none that there is, such as de; empty: English.
+	// Language is the language of pages for visitors who request no supported language, such as de. The default is
+	// English.
 	Language string `koanf:"language"`
-	// SignUpStrict makes a sign-up answer the same whether the e-mail has an account or not; the owner gets a mail. An account is signed in
-	// to only after its e-mail is confirmed.
+	// SignUpStrict prevents account enumeration: a sign-up gets the same response whether or not the address is
+	// registered, and the address's owner gets an email. Users must confirm their address before they can sign in.
 	SignUpStrict bool `koanf:"signup.strict"`
 	// StaffMFA requires a second factor for moderators and operators, whatever the admin area says.
 	StaffMFA bool `koanf:"staff.mfa"`
-	// PasswordMin is how many characters a new password has at least, 8…15.
+	// PasswordMin is the minimum number of characters in a new password, from 8 to 15.
 	PasswordMin int `koanf:"password.min"`
 	// OIDCIssuer, OIDCClientID, OIDCClientSecret and OIDCLabel are a shorthand for one OpenID Connect provider with
 	// default settings, which is named oidc. The secret comes only from the environment or a file.
@@ -134,28 +148,29 @@ type Config struct {
 	OIDCClientID     string `koanf:"oidc.client_id"`
 	OIDCClientSecret string `koanf:"oidc.client_secret"`
 	OIDCLabel        string `koanf:"oidc.label"`
-	// OIDCProviders are identity providers for single sign-on. Only from the environment or a file.
+	// OIDCProviders are identity providers for single sign-on. They can be set only in the environment or a file.
 	OIDCProviders []OIDCProvider `koanf:"oidc.providers"`
 	// OIDCDisablePasswords turns password sign-in and sign-up off, except for the sign-in of operators.
 	OIDCDisablePasswords bool `koanf:"oidc.disable_passwords"`
 	// OIDCAllow are the non-public networks (CIDR) in which providers from the admin area may be called.
 	OIDCAllow []string `koanf:"oidc.allow"`
-	// ProgramsIdle is how long programs that sign in with POST /api/token stay signed in without asking for anything, 15m…8760h.
+	// ProgramsIdle is the idle timeout of sessions that were created with POST /api/token, from 15m to 8760h.
 	ProgramsIdle time.Duration `koanf:"programs.idle"`
-	// RulesSigned makes every rule take only versions with a signature of a known key: others are not even compiled, and what judges without
-	// one is taken from its rule. All nodes of a cluster should have the same.
+	// RulesSigned requires every plugin version to be signed with a trusted key. Other versions are not compiled, and
+	// are removed from the rules that already run them. Use the same value on all nodes of a cluster.
 	RulesSigned bool `koanf:"rules.signed"`
-	// RulesModuleSize is how large an uploaded module may be, in KiB, 64…16384. What counts is the setting of the node that takes the upload:
-	// modules that are there already are used everywhere.
+	// RulesModuleSize is the maximum size of an uploaded module, in KiB, from 64 to 16384. Only the node that receives
+	// an upload checks it. Modules that are already stored run on every node.
 	RulesModuleSize int `koanf:"rules.module_size"`
-	// AnalyzeKeys are the keys with which programs have texts scored at /v1alpha1/comments:analyze, each KEY=RATE, where the rate is requests a
-	// second. Without any, only programs on this machine may ask, and only with Dev. Only from the environment or a file.
+	// AnalyzeKeys lists the API keys for /v1alpha1/comments:analyze, each as KEY=RATE with the rate in requests per
+	// second. If it is empty, only local clients may call the endpoint, and only with Dev. It can be set only in the
+	// environment or a file.
 	AnalyzeKeys []string `koanf:"analyze.keys"`
-	// AnalyzeKeep keeps the texts and scores that are sent to /v1alpha1/comments:suggestscore: backtests of the rule that scores texts have them
-	// as labels, and it learns from them. Set it on all nodes of a cluster.
+	// AnalyzeKeep stores the content and scores that are sent to /v1alpha1/comments:suggestscore. They serve as labels
+	// for backtesting and training the scoring rule. Set it on all nodes of a cluster.
 	AnalyzeKeep bool `koanf:"analyze.keep"`
-	// WebhooksAllow are networks (CIDR) that webhooks may call though they are not public: private ones and the like. With
-	// Dev this machine may be called, too.
+	// WebhooksAllow lists the non-public networks (CIDR), such as private ranges, that webhooks may call. With Dev,
+	// loopback addresses are allowed too.
 	WebhooksAllow []string `koanf:"webhooks.allow"`
 	// ModelsAllow is the same for external models. It is separate because the operators of spaces can create webhooks,
 	// and must not reach a local model through them.
@@ -166,24 +181,25 @@ type Config struct {
 	// a single node stores images in Data.
 	S3Endpoint string `koanf:"s3.endpoint"`
 	S3Bucket   string `koanf:"s3.bucket"`
-	// S3Region is the bucket's region; empty: the endpoint is asked for it.
+	// S3Region is the bucket's region. If it is empty, the node requests the region from the endpoint.
 	S3Region string `koanf:"s3.region"`
 	// S3Prefix is the path in the bucket below which everything is stored; it may be empty.
 	S3Prefix string `koanf:"s3.prefix"`
-	// S3AccessKey and S3SecretKey may read, write and delete objects. Only from the environment or a file.
+	// S3AccessKey and S3SecretKey are credentials that may read, write and delete objects. They can be set only in the
+	// environment or a file.
 	S3AccessKey string `koanf:"s3.access_key"`
 	S3SecretKey string `koanf:"s3.secret_key"`
 	// Log is the lowest level that is logged: debug, info, warn or error.
 	Log string `koanf:"log"`
 }
 
-// Default returns the settings of a node that was told nothing.
+// Default returns the default settings.
 func Default() Config {
 	return Config{Data: "data", Cache: 32, DiskTimeout: 20 * time.Second, MemTable: 8, Memory: 0, Retention: time.Hour, Queue: 4096,
 		Connections: 10_000, Idle: 75 * time.Second, HSTS: 7 * 24 * time.Hour, ClusterReplication: 3, ClusterMoveRate: 128, TLSMin: "1.2", Limits: 1, TraceRatio: 0.01, PasswordMin: 8, ProgramsIdle: 720 * time.Hour, RulesModuleSize: 4096, Log: "info"}
 }
 
-// Address returns HTTP, or its default: loopback for Dev, every interface otherwise.
+// Address returns HTTP or, if it is empty, the default: 127.0.0.1:8080 with Dev, and :8443 otherwise.
 func (c Config) Address() string {
 	switch {
 	case c.HTTP != "":
@@ -194,7 +210,7 @@ func (c Config) Address() string {
 	return ":8443"
 }
 
-// Validate reports every fault at once, one a line. It changes nothing.
+// Validate returns an error that lists all invalid settings, one per line. It does not modify the configuration.
 func (c Config) Validate() error {
 	var errs []error
 	fault := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
@@ -256,7 +272,7 @@ func (c Config) Validate() error {
 	return errors.Join(errs...)
 }
 
-// Redacted returns the config without its secrets, for printing.
+// Redacted returns a copy of the configuration with its secrets hidden, for printing.
 func (c Config) Redacted() Config {
 	if c.OperatorPassword != "" {
 		c.OperatorPassword = "(hidden)"

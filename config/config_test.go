@@ -83,7 +83,7 @@ func TestAnalyzeKeys(t *testing.T) {
 func TestEnvironmentNamesEveryKey(t *testing.T) {
 	seen := map[string]string{}
 	for key := range knownKeys() {
-		name := variable(key)
+		name := envName(key)
 		if other, twice := seen[name]; twice {
 			t.Errorf("%s is %s and %s", name, key, other)
 		}

@@ -12,7 +12,8 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// validateEdge checks what stands between the network and the gateway.
+// validateEdge validates the network settings: hosts, origins, TLS, proxies, outbound networks, tracing and rate
+// limits.
 func (c Config) validateEdge(fault func(format string, args ...any)) {
 	for _, h := range c.Hosts {
 		if _, err := lists.Host(h); err != nil {
@@ -85,7 +86,7 @@ func (c Config) validateEdge(fault func(format string, args ...any)) {
 // ProxyNetworks parses Proxies.
 func (c Config) ProxyNetworks() ([]netip.Prefix, error) { return networks(c.Proxies) }
 
-// WebhookNetworks returns the networks that webhooks may call though they are not public.
+// WebhookNetworks returns the non-public networks that webhooks may call.
 func (c Config) WebhookNetworks() ([]netip.Prefix, error) { return c.outboundNetworks(c.WebhooksAllow) }
 
 // ModelNetworks returns the non-public networks in which external models may be called.
@@ -111,7 +112,7 @@ func networks(list []string) ([]netip.Prefix, error) {
 	return out, nil
 }
 
-// ACMEBinding returns the two parts of ACMEAccount, empty if there is none.
+// ACMEBinding returns the key ID and the HMAC key in ACMEAccount. Both are empty if it is not set.
 func (c Config) ACMEBinding() (id string, key []byte, err error) {
 	if c.ACMEAccount == "" {
 		return "", nil, nil

@@ -17,16 +17,16 @@ import (
 	"ticketing/internal/text/nearest"
 )
 
-// envPrefix begins the name of every environment variable that is read.
+// envPrefix is the prefix of the environment variables for all settings.
 const envPrefix = "TICKETING_"
 
-// variable is the environment variable of a key.
-func variable(key string) string {
+// envName returns the name of a key's environment variable.
+func envName(key string) string {
 	return envPrefix + strings.ToUpper(strings.ReplaceAll(key, ".", "_"))
 }
 
-// Load reads the settings as [Read] does, for a server that is to run with them: with Dev, limits that nobody has set are off. Everything that
-// Validate finds is an error, too.
+// Load reads the settings like [Read], and validates them for running a server. With Dev, it disables the rate limits
+// unless they are set explicitly.
 func Load(path string, environ []string, flags *pflag.FlagSet) (Config, error) {
 	c, k, err := read(path, environ, flags)
 	if err != nil {
@@ -38,18 +38,19 @@ func Load(path string, environ []string, flags *pflag.FlagSet) (Config, error) {
 	return c, c.Validate()
 }
 
-// Read reads the settings: defaults, then the YAML file (if path is not empty), then the environment, then the flags that were set. An
-// unknown key is an error; what is missing or wrong is for Validate to find. environ is os.Environ's result.
+// Read reads the settings from these sources, in increasing order of precedence: the defaults, the YAML file (if path
+// is not empty), the environment, and the flags that were set. environ has the format of [os.Environ]. An unknown key
+// in the file is an error. Use [Config.Validate] to check for missing or invalid values.
 func Read(path string, environ []string, flags *pflag.FlagSet) (Config, error) {
 	c, _, err := read(path, environ, flags)
 	return c, err
 }
 
-// read also returns what was set.
+// read is like Read, but also returns the settings that were set explicitly.
 func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koanf.Koanf, err error) {
 	k = koanf.NewWithConf(koanf.Conf{Delim: "."})
 	if path != "" {
-		if err := k.Load(written{path}, nil); err != nil {
+		if err := k.Load(yamlFile{path}, nil); err != nil {
 			if errors.Is(err, fs.ErrNotExist) {
 				return Config{}, nil, fmt.Errorf("config: file %s does not exist", path)
 			}
@@ -62,14 +63,16 @@ func read(path string, environ []string, flags *pflag.FlagSet) (c Config, k *koa
 		return Config{}, nil, fmt.Errorf("config: %s: %w", path, err)
 	}
 
-	named := make(map[string]string, len(known)) // keys, as the environment spells them
+	named := make(map[string]string, len(known)) // maps environment variables to keys
 	for key := range known {
-		named[variable(key)] = key
+		named[envName(key)] = key
 	}
 
 	environment := env.Provider(".", env.Opt{Prefix: envPrefix, EnvironFunc: func() []string { return environ },
 		TransformFunc: func(name, value string) (string, any) {
-			return named[name], value // no key: other programs may use the prefix too, such as for URLs and tokens of the command line
+			// An unknown variable gets an empty key and is ignored. The prefix has other uses, such as the CLI's URL
+			// and token.
+			return named[name], value
 		}})
 	if err := k.Load(environment, nil); err != nil {
 		return Config{}, nil, fmt.Errorf("config: environment: %w", err)
@@ -109,7 +112,7 @@ func (c *Config) trimSpaces() {
 	}
 }
 
-// checkKeys names every key of a file that is not one, and what it may have been meant to be.
+// checkKeys reports every unknown key in a file, and suggests a correction where it can.
 func checkKeys(keys []string, known map[string]bool) error {
 	var errs []error
 	names := slices.Sorted(maps.Keys(known))
@@ -130,7 +133,7 @@ func checkKeys(keys []string, known map[string]bool) error {
 	return errors.Join(errs...)
 }
 
-// settingsBelow lists the settings of a section; "" if it is none.
+// settingsBelow returns the settings of a section as a comma-separated list, or "" if there is no such section.
 func settingsBelow(section string, names []string) string {
 	var below []string
 	for _, name := range names {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// mailFaults says what is wrong with the settings about mail. It never repeats smtp.url, which may hold a password.
+// mailFaults returns a message for each invalid email setting. It never quotes smtp.url, which may contain a password.
 func (c Config) mailFaults() (faults []string) {
 	fault := func(s string) { faults = append(faults, s) }
 	if c.SMTPURL != "" {

@@ -139,7 +139,7 @@ func parseProviderList(text string) (any, error) {
 	if yaml.Unmarshal([]byte(text), &root) != nil {
 		return nil, errNotProviders
 	}
-	asTyped(&root)
+	tagAsStrings(&root)
 	if !root.IsZero() && root.Decode(&list) != nil {
 		return nil, errNotProviders
 	}

@@ -12,7 +12,7 @@ var (
 	bucketPrefix = regexp.MustCompile(`^[A-Za-z0-9_-][A-Za-z0-9._/-]{0,199}$`)
 )
 
-// validateS3 never repeats s3.endpoint, into which somebody may have put a key.
+// validateS3 validates the S3 settings. It never quotes s3.endpoint, which may contain a key.
 func (c Config) validateS3(fault func(format string, args ...any)) {
 	if c.S3Endpoint+c.S3Bucket+c.S3Region+c.S3Prefix+c.S3AccessKey+c.S3SecretKey == "" {
 		return

@@ -19,14 +19,15 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// written is a settings file. Its values come as they were typed: 0048 may begin a password, and is no number then.
-type written struct{ path string }
+// yamlFile is a configuration file. It provides scalars as strings, exactly as written, so that a password such as 0048
+// is not parsed as a number.
+type yamlFile struct{ path string }
 
-// ReadBytes implements koanf.Provider, which asks for it only where there is a parser.
-func (w written) ReadBytes() ([]byte, error) { return textfile.Read(w.path) }
+// ReadBytes implements koanf.Provider. koanf calls it only when it is given a parser.
+func (w yamlFile) ReadBytes() ([]byte, error) { return textfile.Read(w.path) }
 
 // Read implements koanf.Provider.
-func (w written) Read() (map[string]any, error) {
+func (w yamlFile) Read() (map[string]any, error) {
 	text, err := w.ReadBytes()
 	if err != nil {
 		return nil, err
@@ -34,30 +35,31 @@ func (w written) Read() (map[string]any, error) {
 
 	var root, more yaml.Node
 	documents := yaml.NewDecoder(bytes.NewReader(text))
-	if err := documents.Decode(&root); errors.Is(err, io.EOF) { // nothing but comments
+	if err := documents.Decode(&root); errors.Is(err, io.EOF) { // the file is empty or has only comments
 		return nil, nil
 	} else if err != nil {
-		return nil, withUnseen(err, text)
+		return nil, withWhitespaceHint(err, text)
 	}
 	if documents.Decode(&more) == nil && len(more.Content[0].Content) > 0 {
 		return nil, fmt.Errorf(
 			"line %d: a second YAML document starts here and would be ignored; remove the ---", more.Line)
 	}
 
-	asTyped(&root)
+	tagAsStrings(&root)
 	var all map[string]any
 	if err := root.Decode(&all); err != nil {
-		return nil, withUnseen(err, text)
+		return nil, withWhitespaceHint(err, text)
 	}
 	return all, nil
 }
 
-// unseen is what looks like a space where YAML needs one.
-var unseen = regexp.MustCompile(`(?m)^ *(\t|([\w.]+:|-)?\x{a0})`)
+// badWhitespace matches a tab or a no-break space where YAML requires a space.
+var badWhitespace = regexp.MustCompile(`(?m)^ *(\t|([\w.]+:|-)?\x{a0})`)
 
-// withUnseen adds to an error of YAML the likely cause that no editor shows.
-func withUnseen(err error, text []byte) error {
-	at := unseen.FindIndex(text)
+// withWhitespaceHint adds the position of the first misplaced tab or no-break space to a YAML error, because editors do
+// not show them.
+func withWhitespaceHint(err error, text []byte) error {
+	at := badWhitespace.FindIndex(text)
 	if at == nil {
 		return err
 	}
@@ -70,25 +72,26 @@ func withUnseen(err error, text []byte) error {
 	return fmt.Errorf("%s: found %s where spaces are required (%w)", textfile.Place(text, at[1]-size), what, err)
 }
 
-// asTyped makes texts of all plain values below a node.
-func asTyped(n *yaml.Node) {
+// tagAsStrings tags all numbers, booleans and timestamps in a YAML tree as strings.
+func tagAsStrings(n *yaml.Node) {
 	switch n.ShortTag() {
 	case "!!int", "!!float", "!!bool", "!!timestamp":
 		n.Tag = "!!str"
 	}
 	for _, inner := range n.Content {
-		asTyped(inner)
+		tagAsStrings(inner)
 	}
 }
 
-// valueOf makes what a setting wants of a text, wherever it comes from. Other values come from flags, and are right.
+// valueOf is a decode hook that converts a string from any source to the setting's type. Other values, such as typed
+// flags, are returned unchanged.
 func valueOf(_, to reflect.Type, data any) (any, error) {
 	text, ok := data.(string)
 	if !ok {
 		return data, nil
 	}
 
-	text = strings.TrimRight(text, "\r\n") // of a file that holds a secret, or was written on Windows
+	text = strings.TrimRight(text, "\r\n") // secret files and Windows files often leave a line ending
 	if to == reflect.TypeFor[time.Duration]() {
 		d, err := time.ParseDuration(strings.TrimSpace(text))
 		if err != nil {
@@ -102,7 +105,7 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 
 	switch to.Kind() {
 	case reflect.Int:
-		return whole(strings.TrimSpace(text))
+		return parseInt(strings.TrimSpace(text))
 	case reflect.Float64:
 		n, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 		if err != nil && text != "" {
@@ -110,17 +113,17 @@ func valueOf(_, to reflect.Type, data any) (any, error) {
 		}
 		return n, nil
 	case reflect.Bool:
-		return truth(strings.TrimSpace(text))
+		return parseBool(strings.TrimSpace(text))
 	case reflect.Slice:
 		return split(text), nil
 	}
 	return text, nil
 }
 
-// octal is a number that some programs read to the base of 8, and people do not.
+// octal matches a number with a leading zero, which is ambiguous because some programs parse it as octal.
 var octal = regexp.MustCompile(`^[+-]?0[0-9]`)
 
-func whole(text string) (int, error) {
+func parseInt(text string) (int, error) {
 	if text == "" {
 		return 0, nil
 	}
@@ -136,7 +139,7 @@ func whole(text string) (int, error) {
 	return 0, fmt.Errorf("%q is not an integer", text)
 }
 
-func truth(text string) (bool, error) {
+func parseBool(text string) (bool, error) {
 	switch strings.ToLower(text) {
 	case "true", "t", "1", "yes", "on":
 		return true, nil
@@ -146,7 +149,7 @@ func truth(text string) (bool, error) {
 	return false, fmt.Errorf("%q is neither true nor false", text)
 }
 
-// split reads a list in one text, with commas.
+// split parses a comma-separated list, and drops empty entries.
 func split(text string) []string {
 	all := []string{}
 	for s := range strings.SplitSeq(text, ",") {
@@ -157,7 +160,7 @@ func split(text string) []string {
 	return all
 }
 
-// faultsOf says of each setting that cannot be read why.
+// faultsOf rewrites a decoding error as one "key: cause" error per setting.
 func faultsOf(err error) error {
 	var one *mapstructure.DecodeError
 	var all interface{ Unwrap() []error }
@@ -174,7 +177,7 @@ func faultsOf(err error) error {
 	return err
 }
 
-// hostsOf brings the hosts that are some to the form that browsers send; the others are for Validate to find.
+// hostsOf normalizes host names to the form that browsers send. It leaves invalid names for Validate to report.
 func hostsOf(all []string) []string {
 	hosts := make([]string, len(all))
 	for i, h := range all {
