@@ -1,9 +1,9 @@
 package abi
 
-// Name is the contract's name and version.
+// Name is the name and version of the ABI.
 const Name = "ticketing/1"
 
-// Module is the module name of all imports.
+// Module is the module name from which plugins import host functions.
 const Module = "ticketing"
 
 // Names of the exports; see the package comment for their signatures.
@@ -15,7 +15,7 @@ const (
 	ExportInitialize = "_initialize"
 )
 
-// Names of the imports.
+// Names of the host functions.
 const (
 	ImportField      = "field"
 	ImportMatch      = "match"
@@ -40,16 +40,16 @@ const (
 	ImportRuleText   = "rule_text"
 )
 
-// Forms of the import norm.
+// Normalization forms of the host function norm.
 const (
 	NormLower    = 1
-	NormFolded   = 2 // as match compares
-	NormSkeleton = 3 // of confusables, UTS #39
+	NormFolded   = 2 // the form that match compares
+	NormSkeleton = 3 // the confusable skeleton of UTS #39
 )
 
-// Kinds of the import hash.
+// Hash kinds of the host function hash.
 const (
-	HashText    = 1 // of the folded text
+	HashText    = 1 // hash of the folded text
 	HashSimilar = 2 // SimHash of the folded text's words
 )
 
@@ -60,20 +60,21 @@ const (
 	ExplainCondition = 3
 )
 
-// Bounds of one call.
+// Limits of one call.
 const (
-	MaxFrame     = 64 << 10 // bytes of a frame
-	MinBuffer    = 4 << 10  // bytes of a guest's input buffer, at least
+	MaxFrame     = 64 << 10 // maximum size of a frame, in bytes
+	MinBuffer    = 4 << 10  // minimum size of a guest's input buffer, in bytes
 	MaxLabels    = 32
 	MaxLabel     = 64      // bytes
 	MaxDetail    = 1 << 10 // bytes
 	MaxLog       = 4 << 10 // bytes of log lines per tk_eval
-	MaxHostCalls = 1_000   // calls of imports per tk_eval
-	MaxKey       = 64      // bytes of the key of a counter or value; a longer one is hashed
+	MaxHostCalls = 1_000   // host function calls per tk_eval
+	MaxKey       = 64      // bytes in the key of a counter or value; longer keys are hashed
 	MaxValue     = 4 << 10 // bytes of a value
-	// bytes of counters and values that one tk_eval writes, as domain.CounterSize and ValueSize count
+	// MaxKept is the number of bytes of counters and values that one tk_eval call may write, as measured by
+	// domain.CounterSize and domain.ValueSize.
 	MaxKept   = 64 << 10
-	MaxHits   = 1_000             // that match_all returns
+	MaxHits   = 1_000             // matches that match_all returns
 	MaxWindow = 31 * 24 * 60 * 60 // seconds
 	MaxDelta  = 1<<31 - 1
 
@@ -83,29 +84,29 @@ const (
 	MaxExempts     = 32
 )
 
-// An ErrorCode is a negative result of an import.
+// An ErrorCode is a negative result of a host function.
 type ErrorCode int32
 
 // The error codes.
 const (
-	NoEntry     ErrorCode = -1 // there is no such field or hit
-	Denied      ErrorCode = -2 // not during tk_init, or a field that the manifest does not name
-	Limit       ErrorCode = -3 // over a limit
-	BadArgument ErrorCode = -4 // no such set, an unknown field, a length below zero…
+	NoEntry     ErrorCode = -1 // the field, match or value does not exist
+	Denied      ErrorCode = -2 // called during tk_init, or the manifest does not declare the field
+	Limit       ErrorCode = -3 // a limit was exceeded
+	BadArgument ErrorCode = -4 // for example, an unknown set or field, or a negative length
 	TooBig      ErrorCode = -5 // the value is too long
-	Unavailable ErrorCode = -6 // the host cannot do this here
+	Unavailable ErrorCode = -6 // the host does not provide the function in this context
 )
 
-// A ValueType is the type of a parameter or result, as a module's binary form writes it.
+// A ValueType is the type of a parameter or result, as encoded in the WebAssembly binary format.
 type ValueType byte
 
-// The value types that the contract uses.
+// The value types that the ABI uses.
 const (
 	I32 ValueType = 0x7f
 	I64 ValueType = 0x7e
 )
 
-// A Signature is the type of a function of the contract: its name and the value types, one byte each.
+// A Signature holds the name, parameter types and result types of an ABI function.
 type Signature struct {
 	Name    string
 	Params  []ValueType
@@ -145,7 +146,7 @@ func Imports() []Signature {
 	}
 }
 
-// An Export is a function that a module must export, or may.
+// An Export is a required or optional function that a module exports.
 type Export struct {
 	Signature
 	Optional bool

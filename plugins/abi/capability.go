@@ -7,10 +7,10 @@ import (
 	"ticketing/domain"
 )
 
-// Capabilities is a set of the host's abilities that a module may use.
+// Capabilities is a set of permissions to use host functions.
 type Capabilities uint16
 
-// The capabilities. Each has a word, by which a manifest asks for it.
+// The capabilities, with the host functions that each allows. A manifest declares capabilities by name.
 const (
 	CanMatch    Capabilities = 1 << iota // match, match_all
 	CanRegex                             // regex
@@ -39,7 +39,7 @@ const ExtendedCapabilities = CanReadOutcomes | CanExplain | CanExempt | CanUseCo
 var capabilityWords = [...]string{"match", "regex", "norm", "hash", "lists", "counters", "kv", "rand", "time",
 	"log", "wasi", "outcomes", "explain", "exempt", "conditions"}
 
-// CapabilitiesOf reads a manifest's words; one that is unknown or given twice is Invalid.
+// CapabilitiesOf parses a manifest's capability names. An unknown or duplicate name is a [domain.Invalid] error.
 func CapabilitiesOf(words []string) (Capabilities, error) {
 	var set Capabilities
 	for _, w := range words {
@@ -59,7 +59,7 @@ func CapabilitiesOf(words []string) (Capabilities, error) {
 // Has reports whether all of want are in the set.
 func (c Capabilities) Has(want Capabilities) bool { return c&want == want }
 
-// Words returns the manifest's words for the set, in the order of the constants.
+// Words returns the manifest names of the capabilities in the set, in the order of the constants.
 func (c Capabilities) Words() []string {
 	var words []string
 	for i, w := range capabilityWords {
@@ -70,7 +70,7 @@ func (c Capabilities) Words() []string {
 	return words
 }
 
-// importNeeds is what the imports of [Module] need; those that are not in it are free.
+// importNeeds maps the functions of [Module] to the capabilities that they require. Other functions require none.
 var importNeeds = map[string]Capabilities{
 	ImportMatch: CanMatch, ImportMatchAll: CanMatch, ImportRegex: CanRegex, ImportNorm: CanNorm, ImportHash: CanHash,
 	ImportListHas: CanList, ImportCounterAdd: CanCount, ImportKVGet: CanKeep, ImportKVPut: CanKeep,
@@ -79,7 +79,7 @@ var importNeeds = map[string]Capabilities{
 	ImportCondition: CanUseConditions, ImportRuleText: CanUseConditions,
 }
 
-// Needs returns what an import of a module needs, 0 for nothing.
+// Needs returns the capabilities that an import requires, or 0 if it requires none.
 func Needs(module, name string) Capabilities {
 	if module == WASIModule {
 		return CanWASI
@@ -87,5 +87,5 @@ func Needs(module, name string) Capabilities {
 	return importNeeds[name]
 }
 
-// short cuts what a module's author wrote, for messages.
+// short truncates a string from a manifest to 64 bytes, for use in error messages.
 func short(s string) string { return s[:min(len(s), 64)] }

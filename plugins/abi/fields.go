@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 )
 
-// Fields is a set of fields: bit n stands for the field of that number.
+// Fields is a set of fields. Bit n represents the field with ID n.
 type Fields uint32
 
 // AllFields are the fields that every cluster format supports. A module without a manifest gets exactly these.
@@ -28,10 +28,10 @@ const EmbeddingFields Fields = 1 << FieldEmbedding
 // KnownFields are the fields of the cluster formats up to 7.
 const KnownFields = AllFields | ExtendedFields | IdentityFields | ImageFields
 
-// SearchedFields are those in which words can be found.
+// SearchedFields are the fields that support word matching.
 const SearchedFields Fields = 1<<FieldTitle | 1<<FieldText | 1<<FieldLocale | 1<<FieldAuthorName
 
-// fieldWords are the manifest's words for fields, by number.
+// fieldWords holds the manifest name of each field, indexed by ID.
 var fieldWords = [...]string{
 	FieldKind: "kind", FieldItem: "id", FieldPost: "post", FieldParent: "parent", FieldTitle: "title", FieldText: "text",
 	FieldAuthor: "author", FieldAuthorAge: "author_age", FieldApproved: "approved", FieldRejected: "rejected",
@@ -43,6 +43,7 @@ var fieldWords = [...]string{
 	FieldImages: "images", FieldEmbedding: "embedding",
 }
 
+// String returns the field's manifest name, or "" for an unknown field.
 func (id FieldID) String() string {
 	if int(id) < len(fieldWords) {
 		return fieldWords[id]
@@ -50,7 +51,7 @@ func (id FieldID) String() string {
 	return ""
 }
 
-// FieldsOf reads a manifest's words; one that is unknown or given twice is Invalid.
+// FieldsOf parses a manifest's field names. An unknown or duplicate name is a [domain.Invalid] error.
 func FieldsOf(words []string) (Fields, error) {
 	var set Fields
 	for _, w := range words {
@@ -70,7 +71,7 @@ func FieldsOf(words []string) (Fields, error) {
 // Has reports whether a field is in the set.
 func (f Fields) Has(id FieldID) bool { return (f&(KnownFields|EmbeddingFields))>>id&1 != 0 }
 
-// Words returns the manifest's words for the set, in the order of the fields' numbers.
+// Words returns the manifest names of the fields in the set, ordered by ID.
 func (f Fields) Words() []string {
 	var words []string
 	for id := FieldKind; id < FieldSlots; id++ {

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// Sizes and marks of a frame.
+// Constants of the frame format.
 const (
 	Magic      = 'T' | 'K'<<8
 	Version    = 1
@@ -21,7 +21,7 @@ const (
 	FlagOnTopicLink = 1 << 3
 )
 
-// A FieldID names a field of the item; see the package comment.
+// A FieldID identifies a field of an item. The package comment lists the fields.
 type FieldID uint16
 
 // The fields.
@@ -88,11 +88,11 @@ const (
 // Header is the fixed part of a frame.
 type Header struct {
 	Flags uint32
-	Time  int64  // of the event, ms since 1970
-	Seed  uint64 // the same for every judgement of a revision
+	Time  int64  // the event time, in Unix milliseconds
+	Seed  uint64 // the same for every evaluation of a revision
 }
 
-// A Field is one value for a frame. Which of Number, Text and Bytes counts depends on Type.
+// A Field is a value to encode in a frame. Type determines whether Number, Text or Bytes is used.
 type Field struct {
 	ID     FieldID
 	Type   Type
@@ -101,7 +101,7 @@ type Field struct {
 	Bytes  []byte
 }
 
-// Len is the length of the field's whole value in bytes.
+// Len returns the length of the field's full value in bytes.
 func (f *Field) Len() int {
 	switch f.Type {
 	case TypeNumber:
@@ -113,7 +113,7 @@ func (f *Field) Len() int {
 	}
 }
 
-// AppendValue appends the field's whole value, as a frame holds it.
+// AppendValue appends the frame encoding of the field's full value to b.
 func (f *Field) AppendValue(b []byte) []byte {
 	switch f.Type {
 	case TypeNumber:
@@ -125,9 +125,9 @@ func (f *Field) AppendValue(b []byte) []byte {
 	}
 }
 
-// AppendFrame appends a frame of at most limit bytes. Texts share what the other values leave, the first
-// ones first, and are cut at the boundary of a character. limit must be at least [MinBuffer], and the values
-// that are not texts must fit.
+// AppendFrame appends a frame of at most limit bytes to b. Text fields get the space that the other fields leave, in
+// order, and are truncated at a character boundary if necessary. limit must be at least [MinBuffer], and large enough
+// for all fields that are not text.
 func AppendFrame(b []byte, h Header, fields []Field, limit int) []byte {
 	start := len(b)
 	b = appendHeader(b, h, len(fields))
@@ -170,7 +170,7 @@ func AppendFrame(b []byte, h Header, fields []Field, limit int) []byte {
 	return b
 }
 
-// appendHeader appends a header without the frame's size, which is its last word.
+// appendHeader appends a frame header. The caller must fill in its last four bytes, which hold the frame's size.
 func appendHeader(b []byte, h Header, fields int) []byte {
 	b = binary.LittleEndian.AppendUint16(b, Magic)
 	b = binary.LittleEndian.AppendUint16(b, Version)
@@ -190,7 +190,7 @@ func cut(s string, limit int) int {
 	return n
 }
 
-// A Frame is a frame that was checked. It aliases the bytes it was read from.
+// A Frame is a validated frame. It aliases the bytes that it was parsed from.
 type Frame struct {
 	Header
 	raw []byte
@@ -200,7 +200,7 @@ type Frame struct {
 // A Value is a field's value in a frame.
 type Value struct {
 	Type Type
-	Cut  bool // there is more than the frame holds
+	Cut  bool // the value was truncated to fit the frame
 	Data []byte
 }
 
@@ -214,7 +214,7 @@ func (v Value) Number() uint64 {
 
 var errFrame = errors.New("not a frame of " + Name)
 
-// ParseFrame checks a frame and returns it. It reads later versions of the contract too: they only add.
+// ParseFrame validates and returns a frame. It also accepts later ABI versions, which only add fields and flags.
 func ParseFrame(b []byte) (Frame, error) {
 	if len(b) < HeaderSize || binary.LittleEndian.Uint16(b) != Magic || binary.LittleEndian.Uint16(b[2:]) < Version {
 		return Frame{}, errFrame
@@ -252,7 +252,7 @@ func ParseFrame(b []byte) (Frame, error) {
 
 func (f Frame) entry(i int) []byte { return f.raw[HeaderSize+EntrySize*i:][:EntrySize] }
 
-// Fields returns how many entries the frame has.
+// Fields returns the number of entries in the frame.
 func (f Frame) Fields() int { return f.n }
 
 // Field returns the value of a field, and whether the frame has it.

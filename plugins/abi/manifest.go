@@ -17,11 +17,11 @@ import (
 // ManifestSection is the name of the custom section that holds a module's manifest.
 const ManifestSection = "ticketing.manifest"
 
-// maxRepeat bounds how often a golden test may judge its item.
+// maxRepeat is the maximum number of times that a golden test may evaluate its item.
 const maxRepeat = 1_000
 
-// ParseManifest reads the contents of a manifest's section. It is strict: a member, field or capability that this
-// version does not know is a fault, as is anything after the object. Faults are Invalid and say where they are.
+// ParseManifest parses the contents of a manifest section. It rejects unknown properties, fields and capabilities, and
+// any data after the JSON object. Errors have the kind [domain.Invalid], and say where the problem is.
 func ParseManifest(section []byte) (domain.Manifest, []domain.GoldenCase, error) {
 	var m struct {
 		domain.Manifest
@@ -129,8 +129,8 @@ func isObject(raw json.RawMessage) bool {
 	return len(raw) > 0 && raw[0] == '{'
 }
 
-// FindManifest returns the contents of the module's manifest section, nil if it has none. Two of them, or a module
-// whose sections cannot be read, are Invalid.
+// FindManifest returns the contents of a module's manifest section, or nil if there is none. It returns a
+// [domain.Invalid] error if the module has two manifests or malformed sections.
 func FindManifest(module []byte) ([]byte, error) {
 	var found []byte
 	err := eachSection(module, func(whole []byte, custom string, contents []byte) error {
@@ -149,8 +149,8 @@ func FindManifest(module []byte) ([]byte, error) {
 	return found, err
 }
 
-// AppendManifest returns a copy of the module with the given manifest behind all other sections, in the place of one
-// that it may have. A manifest that [ParseManifest] refuses, and a module whose sections cannot be read, are Invalid.
+// AppendManifest returns a copy of the module with the manifest as its last section, replacing any existing manifest.
+// It returns a [domain.Invalid] error if [ParseManifest] rejects the manifest, or the module has malformed sections.
 func AppendManifest(module, manifest []byte) ([]byte, error) {
 	if _, _, err := ParseManifest(manifest); err != nil {
 		return nil, err
@@ -174,8 +174,8 @@ func AppendManifest(module, manifest []byte) ([]byte, error) {
 	return append(out, body...), nil
 }
 
-// eachSection calls f for every section of a module: its bytes as a whole, and for custom ones
-// the name and the contents.
+// eachSection calls f with the full encoding, the name and the contents of each section of a module. Only custom
+// sections have a name.
 func eachSection(module []byte, f func(whole []byte, custom string, contents []byte) error) error {
 	broken := domain.Errorf(domain.Invalid, "This is not a WebAssembly module, or it is truncated.")
 	if len(module) < 8 || string(module[:8]) != "\x00asm\x01\x00\x00\x00" {

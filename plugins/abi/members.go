@@ -8,8 +8,8 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// unknownMember says which member of a manifest there is not, and which there are; nil if all are known. What is wrong
-// besides is for others to say.
+// unknownMember returns an error that names an unknown property of a manifest and lists the valid ones. It returns nil
+// if all properties are known, even if the manifest has other errors.
 func unknownMember(manifest []byte) error {
 	if err := textfile.Unknown(manifest, "it", textfile.Members[domain.Manifest]()); err != nil {
 		return err

@@ -10,16 +10,16 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// Names of the files from which a rule's manifest is made.
+// Names of the files from which a rule's manifest is built.
 const (
-	ManifestFile = "plugin.json" // the manifest, with or without golden
-	GoldenFile   = "golden.json" // optional: golden tests, a list
-	ConfigFile   = "config.json" // optional: the configuration that the rule is delivered with
+	ManifestFile = "plugin.json" // the manifest, which may include golden tests
+	GoldenFile   = "golden.json" // optional: an array of golden tests
+	ConfigFile   = "config.json" // optional: the rule's default configuration
 )
 
-// ReadManifest makes the manifest of the rule in a directory: plugin.json, with the golden tests of golden.json if it
-// is there. A golden test without a configuration gets the one in config.json if there is one. The result passes
-// [ParseManifest]; faults are Invalid and name the file.
+// ReadManifest builds the manifest of the rule in a directory from plugin.json and, if it exists, golden.json. Golden
+// tests without a configuration use config.json, if it exists. The result passes [ParseManifest]. Validation errors
+// have the kind [domain.Invalid], and name the file.
 func ReadManifest(dir fs.FS) ([]byte, error) {
 	manifest := map[string]json.RawMessage{}
 	if err := readJSON(dir, ManifestFile, &manifest); err != nil {
@@ -37,9 +37,10 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	if err := readJSON(dir, GoldenFile, &more); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	if len(more) > 0 { // a fault that is there without these tests is the manifest's
+	// Validate without the additional tests first, so that an error names the right file.
+	if len(more) > 0 {
 		if _, err := withGolden(manifest, golden); err != nil {
-			return nil, in(ManifestFile, err)
+			return nil, inFile(ManifestFile, err)
 		}
 	}
 
@@ -51,22 +52,22 @@ func ReadManifest(dir fs.FS) ([]byte, error) {
 	out, err := withGolden(manifest, golden)
 	switch {
 	case err != nil && len(more) > 0:
-		return nil, in(GoldenFile, err)
+		return nil, inFile(GoldenFile, err)
 	case err != nil:
-		return nil, in(ManifestFile, err)
+		return nil, inFile(ManifestFile, err)
 	}
 	return out, nil
 }
 
-// in says in which file something is wrong.
-func in(file string, err error) error {
+// inFile prefixes an error with the name of a file.
+func inFile(file string, err error) error {
 	if e := new(domain.Error); errors.As(err, &e) {
 		return domain.Errorf(e.Kind, "%s: %s", file, e.Msg)
 	}
 	return fmt.Errorf("%s: %w", file, err)
 }
 
-// withGolden writes a manifest with golden tests, and holds it to its form.
+// withGolden encodes a manifest with the given golden tests, and validates the result.
 func withGolden(manifest map[string]json.RawMessage, golden []map[string]json.RawMessage) ([]byte, error) {
 	if len(golden) > 0 {
 		raw, err := json.Marshal(golden)
@@ -83,7 +84,7 @@ func withGolden(manifest map[string]json.RawMessage, golden []map[string]json.Ra
 	return out, err
 }
 
-// fillConfig gives the configuration that the rule is delivered with to the golden tests that have none.
+// fillConfig sets the rule's default configuration on the golden tests that have none.
 func fillConfig(dir fs.FS, golden []map[string]json.RawMessage) error {
 	var config map[string]json.RawMessage
 	if err := readJSON(dir, ConfigFile, &config); errors.Is(err, fs.ErrNotExist) {

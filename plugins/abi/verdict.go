@@ -11,29 +11,29 @@ type Status uint8
 
 // The statuses.
 const (
-	StatusOK      Status = iota // the verdict counts
+	StatusOK      Status = iota // the rule reached a verdict
 	StatusAbstain               // the rule has no opinion about this item
-	StatusError                 // the rule failed; the code says why
+	StatusError                 // the rule failed; Code gives the cause
 )
 
 // MaxScore is the highest score.
 const MaxScore = 10_000
 
-// A Verdict is what a rule answers.
+// A Verdict is the result of running a rule on an item.
 type Verdict struct {
 	Status   Status
 	Action   domain.Action
 	Score    uint16 // 0…MaxScore
 	Severity uint8
-	Code     uint32 // the rule's own
+	Code     uint32 // a reason code that the plugin defines
 }
 
-// Pack returns the verdict as tk_eval does. The verdict must be valid.
+// Pack encodes the verdict as the result of tk_eval. The verdict must be valid.
 func (v Verdict) Pack() uint64 {
 	return uint64(v.Status)<<60 | uint64(v.Action&15)<<56 | uint64(v.Score)<<40 | uint64(v.Severity)<<32 | uint64(v.Code)
 }
 
-// The ways in which a verdict can be wrong.
+// Errors for invalid verdicts.
 var (
 	errStatus = errors.New("unknown status")
 	errAction = errors.New("unknown action")
@@ -41,7 +41,7 @@ var (
 	errSilent = errors.New("an action although the status is not ok")
 )
 
-// UnpackVerdict reads what tk_eval returned. An error means that the rule failed.
+// UnpackVerdict decodes the result of tk_eval. An error counts as a rule failure.
 func UnpackVerdict(bits uint64) (Verdict, error) {
 	v := Verdict{
 		Status:   Status(bits >> 60),

@@ -1,8 +1,8 @@
 package abi
 
-// WASIModule is the module name of the imports of WASI preview 1, of which the host has a shim that denies by default:
-// what is written to standard output or error is logged, the clock stands at the event's time, random bytes come from
-// the event's seed, there are no arguments, no environment, no files and no network.
+// WASIModule is the module name of the WASI preview 1 imports. The host provides a deny-by-default shim: standard
+// output and standard error go to the log, the clock is fixed at the event time, and random bytes derive from the
+// event's seed. There are no arguments, environment variables, files or sockets.
 const WASIModule = "wasi_snapshot_preview1"
 
 // WASIImports lists the functions that a module may import from [WASIModule]: all of preview 1.
@@ -72,5 +72,5 @@ func WASIImports() []Signature {
 	return all
 }
 
-// WASIExit is the one import of WASI that does not return.
+// WASIExit is the only WASI function that does not return.
 const WASIExit = "proc_exit"

@@ -13,10 +13,10 @@ import (
 //go:embed go c rust/Cargo.toml rust/src assemblyscript/*.ts assemblyscript/asconfig.json assemblyscript/package.json
 var files embed.FS
 
-// Go returns the files of the Go package "rule" by name, without its tests. Nobody may change their bytes.
+// Go returns the files of the Go package "rule" by name, without its tests. Callers must not modify the contents.
 func Go() (map[string][]byte, error) { return read("go") }
 
-// C returns the files for rules in C by name. Nobody may change their bytes.
+// C returns the files of the C SDK by name. Callers must not modify the contents.
 func C() (map[string][]byte, error) { return read("c") }
 
 // Rust returns the files of the Rust crate by slash-separated path.

@@ -24,7 +24,7 @@ func main() {
 	os.Stdout.Write(out)
 }
 
-// Document returns the reference, from the file that holds the package's comment.
+// Document generates the reference page. path is the file that contains the doc comment of package abi.
 func Document(path string) ([]byte, error) {
 	f, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments|parser.PackageClauseOnly)
 	if err != nil {
@@ -70,7 +70,7 @@ func Document(path string) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// list is an item with some words in each line.
+// list formats a Markdown list item with six words per line.
 func list(name string, words []string) string {
 	var lines []string
 	for some := range slices.Chunk(words, 6) {

@@ -6,9 +6,10 @@ import (
 	"errors"
 )
 
-// RegisterConfigured makes the rule what begin returns for the operator's configuration, which is decoded into C from
-// JSON. A member that C does not have is refused, except for match, regex and lists: those are the host's, which leaves
-// in them what is not a list. An error of begin refuses the configuration.
+// RegisterConfigured registers a rule that has a configuration. It decodes the operator's JSON configuration into a C,
+// and passes it to begin, which returns the evaluation function. The configuration is rejected if begin returns an
+// error, or if it has a property that C does not have. The properties match, regex and lists are always allowed: the
+// host removes their arrays of entries, and passes on the rest.
 func RegisterConfigured[C any](begin func(config C) (func(item Item) Verdict, error)) {
 	start = func(config []byte) error {
 		var c C

@@ -5,7 +5,7 @@ import (
 	"unsafe"
 )
 
-// buffer is where the host puts frames and the configuration.
+// buffer is the input buffer, into which the host writes frames and the configuration.
 var buffer [64 << 10]byte
 
 //go:wasmexport tk_buf
@@ -31,7 +31,7 @@ func tkEval(_, n uint32) uint64 {
 	if v.Detail != "" {
 		hostDetail(v.Detail)
 	}
-	runtime.Gosched() // the collector's workers run only when somebody waits
+	runtime.Gosched() // the garbage collector's workers run only when this goroutine yields
 	return v.pack()
 }
 
@@ -95,30 +95,30 @@ func importCondition(search int32, ptr unsafe.Pointer, cap int32) int32
 //go:wasmimport ticketing rule_text
 func importRuleText(text int32, ptr unsafe.Pointer, cap int32) int32
 
-func room(b []byte) (unsafe.Pointer, int32) {
+func sliceArgs(b []byte) (unsafe.Pointer, int32) {
 	return unsafe.Pointer(unsafe.SliceData(b)), int32(len(b))
 }
 
-func text(s string) (unsafe.Pointer, int32) {
+func stringArgs(s string) (unsafe.Pointer, int32) {
 	return unsafe.Pointer(unsafe.StringData(s)), int32(len(s))
 }
 
 func hostField(f Field, buf []byte) int32 {
-	p, n := room(buf)
+	p, n := sliceArgs(buf)
 	return importField(int32(f), p, n)
 }
 
 func hostMatch(set int32, f Field) int64 { return importMatch(set, int32(f)) }
 
 func hostMatchAll(set int32, f Field, buf []byte) int32 {
-	p, n := room(buf)
+	p, n := sliceArgs(buf)
 	return importMatchAll(set, int32(f), p, n)
 }
 
 func hostRegex(set int32, f Field) int64 { return importRegex(set, int32(f)) }
 
 func hostNorm(form Form, f Field, buf []byte) int32 {
-	p, n := room(buf)
+	p, n := sliceArgs(buf)
 	return importNorm(int32(form), int32(f), p, n)
 }
 
@@ -130,55 +130,55 @@ func hostCounterAdd(ns int32, key Field, delta int64, window int32) int64 {
 }
 
 func hostGet(key string, buf []byte) int32 {
-	k, kn := text(key)
-	p, n := room(buf)
+	k, kn := stringArgs(key)
+	p, n := sliceArgs(buf)
 	return importGet(k, kn, p, n)
 }
 
 func hostPut(key string, value []byte, ttl int32) int32 {
-	k, kn := text(key)
-	p, n := room(value)
+	k, kn := stringArgs(key)
+	p, n := sliceArgs(value)
 	return importPut(k, kn, p, n, ttl)
 }
 
 func hostRand() int64 { return importRand() }
 
 func hostLabel(label string, score int32) int32 {
-	p, n := text(label)
+	p, n := stringArgs(label)
 	return importLabel(p, n, score)
 }
 
 func hostDetail(detail string) int32 {
-	p, n := text(detail)
+	p, n := stringArgs(detail)
 	return importDetail(p, n)
 }
 
 func hostLog(level Level, line string) {
-	p, n := text(line)
+	p, n := stringArgs(line)
 	importLog(int32(level), p, n)
 }
 
 func hostOutcome(rule, label string) int32 {
-	r, rn := text(rule)
-	l, ln := text(label)
+	r, rn := stringArgs(rule)
+	l, ln := stringArgs(label)
 	return importOutcome(r, rn, l, ln)
 }
 
 func hostExplain(part int32, s string) {
-	p, n := text(s)
+	p, n := stringArgs(s)
 	importExplain(part, p, n)
 }
 
 func hostReview() { importReview() }
 
-func hostExempt(rule string) int32 { return importExempt(text(rule)) }
+func hostExempt(rule string) int32 { return importExempt(stringArgs(rule)) }
 
 func hostCondition(search int32, buf []byte) int32 {
-	p, n := room(buf)
+	p, n := sliceArgs(buf)
 	return importCondition(search, p, n)
 }
 
 func hostRuleText(number int32, buf []byte) int32 {
-	p, n := room(buf)
+	p, n := sliceArgs(buf)
 	return importRuleText(number, p, n)
 }

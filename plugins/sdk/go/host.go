@@ -5,11 +5,11 @@ import (
 	"time"
 )
 
-// Match finds the first hit of a word set, the n-th of the configuration's member "match", in a text. pattern is the
-// number of the word in its set. It needs the capability "match".
+// Match finds the first match of a word set in a text field. set is an index into the configuration's "match" property,
+// and pattern is the index of the matching word in that set. It requires the capability "match".
 func Match(set int, f Field) (pattern int, ok bool) { return hit(hostMatch(int32(set), f)) }
 
-// Regex is Match for the expressions of the member "regex". It needs the capability "regex".
+// Regex is like [Match], for the regular expressions in the "regex" property. It requires the capability "regex".
 func Regex(set int, f Field) (pattern int, ok bool) { return hit(hostRegex(int32(set), f)) }
 
 func hit(result int64) (int, bool) {
@@ -19,13 +19,13 @@ func hit(result int64) (int, bool) {
 	return int(result >> 32), true
 }
 
-// A Hit is one place where a word was found.
+// A Hit is one match of a word in a field.
 type Hit struct {
-	Pattern int // number in the set
-	Offset  int // in bytes of the field
+	Pattern int // the index of the word in its set
+	Offset  int // the byte offset of the match in the field
 }
 
-// MatchAll appends the hits of a word set in a text, up to 1,000. It needs the capability "match".
+// MatchAll appends up to 1,000 matches of a word set in a text field to hits. It requires the capability "match".
 func MatchAll(hits []Hit, set int, f Field) []Hit {
 	raw := grow(func(buf []byte) int32 {
 		n := hostMatchAll(int32(set), f, buf)
@@ -37,27 +37,30 @@ func MatchAll(hits []Hit, set int, f Field) []Hit {
 	return hits
 }
 
-// A Form is a way to write a text so that it can be compared.
+// A Form is a way to normalize text for comparison.
 type Form int32
 
 // The forms.
 const (
 	Lower    Form = iota + 1 // lower case
-	Folded                   // as Match compares
-	Skeleton                 // folded, and letters that look alike are one (Unicode Technical Standard 39)
+	Folded                   // the form that Match compares
+	Skeleton                 // folded, with look-alike letters unified (Unicode Technical Standard 39)
 )
 
-// Normalized returns a text in a form. It needs the capability "norm".
+// Normalized returns a text field in the given form. It requires the capability "norm".
 func Normalized(form Form, f Field) string {
 	return string(grow(func(buf []byte) int32 { return hostNorm(form, f, buf) }))
 }
 
-// Hash returns a hash of the folded text, and SimHash one of which near-duplicates differ in few bits. 0 if the item
-// does not have the field. They need the capability "hash".
-func Hash(f Field) uint64    { return hashed(1, f) }
+// Hash returns a hash of a field's folded text, or 0 if the item does not have the field. It requires the capability
+// "hash".
+func Hash(f Field) uint64 { return hashed(1, f) }
+
+// SimHash is like [Hash], but the hashes of near-duplicate texts differ in only a few bits.
 func SimHash(f Field) uint64 { return hashed(2, f) }
 
-// hashed takes the contract's six error codes for no hash: a text has one of them as its hash less than once in 2^61.
+// hashed calls the host's hash function, and maps the ABI's six error codes to 0. A real hash equals an error code with
+// a probability below 2^-61.
 func hashed(kind int32, f Field) uint64 {
 	if h := hostHash(kind, f); h < -6 || h >= 0 {
 		return uint64(h)
@@ -65,30 +68,34 @@ func hashed(kind int32, f Field) uint64 {
 	return 0
 }
 
-// ListHas reports whether a field's folded value is an entry of a list, the n-th of the configuration's member "lists".
-// It needs the capability "lists".
+// ListHas reports whether a field's folded value is an entry of a list. list is an index into the configuration's
+// "lists" property. It requires the capability "lists".
 func ListHas(list int, f Field) bool { return hostListHas(int32(list), f) == 1 }
 
-// Count adds delta to the counter under the number ns for the value of the field key, and returns its sum over the last
-// window, which is cut to whole seconds (1 s to 31 days). ok is false if it does not work, as when the item has no such
-// field, or the rule's memory is full and the counter would be a new one. Counters live in the slot of the item's
-// author, one of 1,024 in which all authors are: by Author it counts what this author wrote, by Text what this author
-// and the others of the slot wrote. It needs the capability "counters".
+// Count adds delta to a sliding-window counter, and returns its sum over the last window. The counter is identified by
+// ns and the value of the field key. window is truncated to whole seconds, and ranges from 1 second to 31 days. ok is
+// false on failure: for example, if the item does not have the field, or a new counter would exceed the rule's storage
+// quota. It requires the capability "counters".
+//
+// Counters are stored in the slot of the item's author, and authors are distributed over 1,024 slots. A counter keyed
+// by Author therefore counts one author's items, and a counter keyed by Text counts those of all authors in the slot.
 func Count(ns uint32, key Field, delta int64, window time.Duration) (sum int64, ok bool) {
 	n := hostCounterAdd(int32(ns), key, delta, int32(window/time.Second))
 	return max(n, 0), n >= 0
 }
 
-// Get returns a copy of what the rule stored under a key in the slot of the item's author, nil if there is nothing; see
-// Put. It needs the capability "kv".
+// Get returns a copy of the value that [Put] stored under key in the slot of the item's author, or nil if there is
+// none. It requires the capability "kv".
 func Get(key string) []byte {
 	return grow(func(buf []byte) int32 { return hostGet(key, buf) })
 }
 
-// Put stores up to 4 KiB under a key for a time, which is rounded up to whole seconds, for good if ttl is 0, and
-// reports whether it did: the rule's memory may be full. Values live in the slot of the item's author, as counters do,
-// and the authors of a slot share them: a rule that wants one per author puts the author's identity into the key. It
-// needs the capability "kv".
+// Put stores up to 4 KiB under key, and reports whether it succeeded. It fails, for example, if the rule's storage
+// quota is full. The value expires after ttl, rounded up to whole seconds, or never if ttl is 0. It requires the
+// capability "kv".
+//
+// Like counters, values are shared by all authors in the slot of the item's author. To store one value per author,
+// include the author's ID in the key.
 func Put(key string, value []byte, ttl time.Duration) bool {
 	if len(value) == 0 {
 		value = []byte{}
@@ -96,14 +103,14 @@ func Put(key string, value []byte, ttl time.Duration) bool {
 	return hostPut(key, value, int32((ttl+time.Second-1)/time.Second)) == 0
 }
 
-// Delete removes what is stored under a key in the slot of the item's author.
+// Delete deletes the value under key in the slot of the item's author. It requires the capability "kv".
 func Delete(key string) { hostPut(key, nil, 0) }
 
-// Rand returns the next number of a generator that begins from the item and the rule's name. It
-// needs the capability "rand".
+// Rand returns the next number from a generator that is seeded from the item and the rule's name. It requires the
+// capability "rand".
 func Rand() uint64 { return uint64(hostRand()) }
 
-// A Level is how important a line of the log is.
+// A Level is the severity of a log line.
 type Level int32
 
 // The levels.
@@ -114,5 +121,6 @@ const (
 	Error
 )
 
-// Log writes a line for operators; 4 KiB for each item. It needs the capability "log".
+// Log writes a line to the rule's log, which operators can read. Output is limited to 4 KiB per item by default. It
+// requires the capability "log".
 func Log(level Level, line string) { hostLog(level, line) }

@@ -8,11 +8,11 @@ import (
 	"time"
 )
 
-// Host answers the imports in unit tests, which run as plain Go. A nil member answers that the host does not have that.
-// What a rule really sees is tested by its golden tests, which run on the real host: ticketing plugin test.
+// Host stubs the host functions in unit tests, which run as native Go. A nil function behaves as if the host did not
+// provide it. To test a rule on the real host, run its golden tests with "ticketing plugin test".
 var Host HostFuncs
 
-// HostFuncs are the imports as plain functions.
+// HostFuncs holds stubs for the host functions.
 type HostFuncs struct {
 	Match    func(set int, f Field) (hit Hit, ok bool)
 	MatchAll func(set int, f Field) []Hit
@@ -22,7 +22,7 @@ type HostFuncs struct {
 	ListHas  func(list int, f Field) bool
 	Count    func(ns uint32, key Field, delta int64, window time.Duration) int64
 	Get      func(key string) (value []byte, ok bool)
-	Put      func(key string, value []byte, ttl time.Duration) // a nil value removes
+	Put      func(key string, value []byte, ttl time.Duration) // a nil value deletes the key
 	Rand     func() uint64
 	Log      func(level Level, line string)
 
@@ -37,13 +37,13 @@ type HostFuncs struct {
 	RuleText   func(number int) string
 }
 
-// unavailable is the contract's error for what this host cannot do, noEntry for what is not there.
+// The ABI's error codes for a missing entry, and for a function that the host does not provide.
 const (
 	noEntry     = -1
 	unavailable = -6
 )
 
-// ItemBuilder makes items for unit tests. The zero value is ready.
+// ItemBuilder builds items for unit tests. The zero value is ready to use.
 type ItemBuilder struct {
 	fields []Field
 	types  []uint16
@@ -55,25 +55,27 @@ type ItemBuilder struct {
 // At sets the item's time.
 func (b *ItemBuilder) At(at time.Time) *ItemBuilder { b.at = at; return b }
 
-// Edit makes the item an edit.
+// Edit marks the item as an edit.
 func (b *ItemBuilder) Edit() *ItemBuilder { b.flags |= 1; return b }
 
-// Moderator makes its author a moderator, and Operator an operator.
+// Moderator marks the item's author as a moderator.
 func (b *ItemBuilder) Moderator() *ItemBuilder { b.flags |= 2; return b }
-func (b *ItemBuilder) Operator() *ItemBuilder  { b.flags |= 4; return b }
+
+// Operator marks the item's author as an operator.
+func (b *ItemBuilder) Operator() *ItemBuilder { b.flags |= 4; return b }
 
 // OnTopicLink sets the flag that [Item.OnTopicLink] reads.
 func (b *ItemBuilder) OnTopicLink() *ItemBuilder { b.flags |= 8; return b }
 
-// Number adds a field that is a number.
+// Number adds a number field.
 func (b *ItemBuilder) Number(f Field, n uint64) *ItemBuilder {
 	return b.add(f, typeNumber, binary.LittleEndian.AppendUint64(nil, n))
 }
 
-// Text adds a field that is a text.
+// Text adds a text field.
 func (b *ItemBuilder) Text(f Field, s string) *ItemBuilder { return b.add(f, typeText, []byte(s)) }
 
-// Bytes adds a field that is bytes.
+// Bytes adds a bytes field.
 func (b *ItemBuilder) Bytes(f Field, v []byte) *ItemBuilder { return b.add(f, typeBytes, v) }
 
 func (b *ItemBuilder) add(f Field, typ uint16, v []byte) *ItemBuilder {
@@ -81,7 +83,7 @@ func (b *ItemBuilder) add(f Field, typ uint16, v []byte) *ItemBuilder {
 	return b
 }
 
-// Item returns the item, in a frame as the host writes it.
+// Item returns the item, encoded in the same frame format that the host uses.
 func (b *ItemBuilder) Item() Item {
 	le := binary.LittleEndian
 	frame := le.AppendUint16(nil, 'T'|'K'<<8)
@@ -115,7 +117,7 @@ func (b *ItemBuilder) Item() Item {
 	return Item{frame}
 }
 
-// fit copies a value if it fits and returns its length.
+// fit copies v to buf if it fits, and returns the length of v either way.
 func fit(buf []byte, v string) int32 {
 	if len(v) <= len(buf) {
 		copy(buf, v)

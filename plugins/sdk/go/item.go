@@ -6,23 +6,23 @@ import (
 	"unsafe"
 )
 
-// A Field names a part of an item.
+// A Field identifies a field of an item.
 type Field int32
 
-// The fields. A rule sees those that its manifest names.
+// The fields. A rule can read only the fields that its manifest declares.
 const (
 	Kind       Field = iota + 1
 	ID               // 16 bytes
-	Post             // 16 bytes: of the post that a comment belongs to
-	Parent           // 16 bytes: of the comment that is answered
+	Post             // 16 bytes: the ID of the post that a comment belongs to
+	Parent           // 16 bytes: the ID of the comment being replied to
 	Title            // text
 	Text             // text
 	Author           // 16 bytes
-	AuthorAge        // number: ms from the account's creation to the item
-	Approved         // number: items of the author that were approved so far
+	AuthorAge        // number: milliseconds from the account's creation to the item
+	Approved         // number: the author's approved items so far
 	Rejected         // number
 	Held             // number
-	Reports          // number: reports against items of the author
+	Reports          // number: reports against the author's items
 	Locale           // text: the author's locale when the item was written, a BCP 47 tag such as pt-BR
 	Revision         // number
 	AuthorName       // text
@@ -50,10 +50,10 @@ const (
 const (
 	KindPost    = 1
 	KindComment = 2
-	KindTicket  = 3 // reserved: rules do not judge tickets
+	KindTicket  = 3 // reserved: rules do not run on tickets
 )
 
-// Sizes in a frame, and the types of its values.
+// Sizes and value types of the frame format.
 const (
 	headerSize = 32
 	entrySize  = 12
@@ -63,10 +63,11 @@ const (
 	typeCut    = 1 << 15
 )
 
-// An Item is what a rule judges. It and all that it returns live as long as the call of the rule.
+// An Item is the post or comment that a rule evaluates. The item, and the strings and slices that its methods return,
+// are valid only until the rule returns.
 type Item struct{ frame []byte }
 
-// entry returns the type and the bytes of a field as far as they lie in the frame.
+// entry returns a field's type and the part of its value that is in the frame. The type is 0 if the field is absent.
 func (i Item) entry(f Field) (typ uint16, value []byte) {
 	if len(i.frame) < headerSize {
 		return 0, nil
@@ -79,17 +80,17 @@ func (i Item) entry(f Field) (typ uint16, value []byte) {
 			return binary.LittleEndian.Uint16(e[2:]), i.frame[offset : offset+length]
 		}
 	}
-	hostField(f, nil) // so that tests tell of a field that the manifest does not name
+	hostField(f, nil) // lets golden tests report a field that the manifest does not declare
 	return 0, nil
 }
 
-// Has reports whether the item has a field, and the manifest names it.
+// Has reports whether the item has a field and the manifest declares it.
 func (i Item) Has(f Field) bool {
 	typ, _ := i.entry(f)
 	return typ != 0
 }
 
-// Number returns a field that is a number; 0 if the item does not have it.
+// Number returns the value of a number field, or 0 if the field is absent.
 func (i Item) Number(f Field) uint64 {
 	if typ, v := i.entry(f); typ == typeNumber && len(v) == 8 {
 		return binary.LittleEndian.Uint64(v)
@@ -97,26 +98,26 @@ func (i Item) Number(f Field) uint64 {
 	return 0
 }
 
-// Bytes returns the value of a field as it lies in the frame; nil if the item does not have it. A long
-// text may be cut, see Cut.
+// Bytes returns a field's value without copying it, or nil if the field is absent. Long text may be truncated; see
+// [Item.Cut].
 func (i Item) Bytes(f Field) []byte {
 	_, v := i.entry(f)
 	return v
 }
 
-// Cut reports whether the frame holds only the beginning of a field. Whole asks the host for the rest.
+// Cut reports whether a field was truncated to fit the frame. [Item.Whole] returns the full value.
 func (i Item) Cut(f Field) bool {
 	typ, _ := i.entry(f)
 	return typ&typeCut != 0
 }
 
-// String returns a field that is a text without copying it. A long one may be cut, see Cut.
+// String returns a text field without copying it. Long text may be truncated; see [Item.Cut].
 func (i Item) String(f Field) string {
 	_, v := i.entry(f)
 	return unsafe.String(unsafe.SliceData(v), len(v))
 }
 
-// Whole returns the whole value of a field: from the frame if it is there, else a copy that the host makes.
+// Whole returns the full value of a field. If the value in the frame is truncated, it fetches a copy from the host.
 func (i Item) Whole(f Field) []byte {
 	typ, v := i.entry(f)
 	if typ&typeCut == 0 {
@@ -128,16 +129,16 @@ func (i Item) Whole(f Field) []byte {
 // Kind returns KindPost or KindComment.
 func (i Item) Kind() int { return int(i.Number(Kind)) }
 
-// Title returns the title of a post; see String.
+// Title returns the title of a post. See [Item.String].
 func (i Item) Title() string { return i.String(Title) }
 
-// Text returns the text; see String.
+// Text returns the item's text. See [Item.String].
 func (i Item) Text() string { return i.String(Text) }
 
-// Author returns the 16 bytes of the author's identity.
+// Author returns the author's 16-byte ID.
 func (i Item) Author() []byte { return i.Bytes(Author) }
 
-// AuthorName returns the name that the author goes by; see String.
+// AuthorName returns the author's display name. See [Item.String].
 func (i Item) AuthorName() string { return i.String(AuthorName) }
 
 // AuthorAge returns how old the author's account was when the item was written.
@@ -148,14 +149,17 @@ func (i Item) AuthorAge() time.Duration {
 // Edit reports whether the item is an edit of an earlier one.
 func (i Item) Edit() bool { return len(i.frame) >= headerSize && i.frame[4]&1 != 0 }
 
-// Moderator reports whether who wrote the item was a moderator then, and Operator whether an operator.
+// Moderator reports whether the author was a moderator at the time of writing.
 func (i Item) Moderator() bool { return len(i.frame) >= headerSize && i.frame[4]&2 != 0 }
-func (i Item) Operator() bool  { return len(i.frame) >= headerSize && i.frame[4]&4 != 0 }
+
+// Operator reports whether the author was an operator at the time of writing.
+func (i Item) Operator() bool { return len(i.frame) >= headerSize && i.frame[4]&4 != 0 }
 
 // OnTopicLink reports whether the comment has a link, and shares words with its thread.
 func (i Item) OnTopicLink() bool { return len(i.frame) >= headerSize && i.frame[4]&8 != 0 }
 
-// Time returns when the item was written, the only time that a rule knows; the zero time without the capability "time".
+// Time returns when the item was written, which is a rule's only clock. Without the capability "time", it returns the
+// zero time.
 func (i Item) Time() time.Time {
 	if len(i.frame) < headerSize {
 		return time.Time{}
@@ -167,7 +171,8 @@ func (i Item) Time() time.Time {
 	return time.UnixMilli(ms)
 }
 
-// grow asks for a value of unknown length: with some room, and again with enough.
+// grow reads a value of unknown length from the host. It tries a small buffer first, and retries with the reported
+// length. It returns nil if the host reports an error.
 func grow(ask func(buf []byte) int32) []byte {
 	buf := make([]byte, 512)
 	n := ask(buf)

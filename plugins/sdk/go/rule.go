@@ -27,60 +27,61 @@ import (
 	"unicode/utf8"
 )
 
-// An Action is what a rule wants to happen to an item, mildest first.
+// An Action is the treatment that a rule requests for an item.
 type Action uint8
 
-// The actions.
+// The actions, from mildest to strictest.
 const (
-	ActionNone   Action = iota // nothing to say against it
-	ActionAllow                // explicitly fine
-	ActionFlag                 // published, but labelled
-	ActionHold                 // a human decides
-	ActionReject               // not published
+	ActionNone   Action = iota // no objection
+	ActionAllow                // explicitly allow the item
+	ActionFlag                 // publish the item with labels
+	ActionHold                 // hold the item for human review
+	ActionReject               // do not publish the item
 )
 
-// A Verdict is what a rule answers. The zero value is None.
+// A Verdict is the result of running a rule on an item. The zero value is the same as [None].
 type Verdict struct {
 	Action   Action
 	Score    uint16 // 0…10000
 	Severity uint8
-	Code     uint32 // the rule's own reason code
+	Code     uint32 // a reason code that the rule defines
 	Labels   []string
 	Detail   string // one sentence for the author and the moderators, up to 1 KiB
 
 	status uint8
 }
 
-// The statuses of a verdict, as the contract has them.
+// The verdict statuses that the ABI defines.
 const (
 	statusOK = iota
 	statusAbstain
 	statusError
 )
 
-// None is the verdict of a rule that has nothing to say against an item.
+// None returns a verdict that has no objection to the item.
 func None() Verdict { return Verdict{} }
 
-// Allow is the verdict that an item is explicitly fine.
+// Allow returns a verdict that explicitly allows the item.
 func Allow() Verdict { return Verdict{Action: ActionAllow} }
 
-// Flag lets an item be published with labels.
+// Flag returns a verdict that labels the item without preventing its publication.
 func Flag(labels ...string) Verdict { return Verdict{Action: ActionFlag, Labels: labels} }
 
-// Hold leaves an item to a human; detail says why.
+// Hold returns a verdict that holds the item for human review. detail gives the reason.
 func Hold(detail string) Verdict { return Verdict{Action: ActionHold, Detail: detail} }
 
-// Reject keeps an item from being published; detail says why.
+// Reject returns a verdict that prevents the item's publication. detail gives the reason.
 func Reject(detail string) Verdict { return Verdict{Action: ActionReject, Detail: detail} }
 
-// Abstain is the verdict of a rule that has no opinion about this item.
+// Abstain returns a verdict that expresses no opinion about the item.
 func Abstain() Verdict { return Verdict{status: statusAbstain} }
 
-// Fail says that the rule could not judge; the operator's failure policy decides about the item. The code says why.
+// Fail returns a verdict that reports a rule failure, with code as its cause. The operator's failure policy then
+// decides on the item.
 func Fail(code uint32) Verdict { return Verdict{status: statusError, Code: code} }
 
-// Labelled returns the verdict with labels added, each of 1 to 64 bytes and up to 32; what is
-// longer is cut, and logged.
+// Labelled returns the verdict with labels added. A verdict can have up to 32 labels of 1 to 64 bytes. Longer labels
+// are truncated, and empty or excess labels are dropped, with a warning in the log.
 func (v Verdict) Labelled(labels ...string) Verdict {
 	v.Labels = append(v.Labels, labels...)
 	return v
@@ -98,7 +99,7 @@ func (v Verdict) Coded(code uint32) Verdict {
 	return v
 }
 
-// The bounds that the contract has for what goes with a verdict, which would fail the call as a whole.
+// The ABI's limits on a verdict. Exceeding one would fail the whole call.
 const (
 	maxScore  = 10_000
 	maxLabels = 32
@@ -106,28 +107,28 @@ const (
 	maxDetail = 1 << 10 // bytes
 )
 
-// fitted returns the verdict within the contract's bounds, and tells of everything that it had to change.
-func (v Verdict) fitted(tell func(line string)) Verdict {
+// fitted clamps the verdict to the ABI's limits, and calls warn for each change that it makes.
+func (v Verdict) fitted(warn func(line string)) Verdict {
 	if v.Score > maxScore {
-		tell("the score is over 10000 and was clamped to 10000")
+		warn("the score is over 10000 and was clamped to 10000")
 		v.Score = maxScore
 	}
 	if len(v.Detail) > maxDetail {
-		tell("the detail is over 1024 bytes and was truncated")
+		warn("the detail is over 1024 bytes and was truncated")
 		v.Detail = cut(v.Detail, maxDetail)
 	}
 	labels := make([]string, 0, len(v.Labels))
 	for _, l := range v.Labels {
 		switch {
 		case l == "":
-			tell("an empty label was dropped")
+			warn("an empty label was dropped")
 			continue
 		case len(labels) == maxLabels:
-			tell("there are over 32 labels; the rest were dropped")
+			warn("there are over 32 labels; the rest were dropped")
 			v.Labels = labels
 			return v
 		case len(l) > maxLabel:
-			tell("a label is over 64 bytes and was truncated: " + cut(l, maxLabel))
+			warn("a label is over 64 bytes and was truncated: " + cut(l, maxLabel))
 			l = cut(l, maxLabel)
 		}
 		labels = append(labels, l)
@@ -137,7 +138,7 @@ func (v Verdict) fitted(tell func(line string)) Verdict {
 	return v
 }
 
-// cut returns the beginning of a text, in whole characters.
+// cut truncates s to at most n bytes, at a character boundary.
 func cut(s string, n int) string {
 	if len(s) <= n {
 		return s
@@ -148,7 +149,7 @@ func cut(s string, n int) string {
 	return s[:n]
 }
 
-// pack returns the verdict as tk_eval does. Only a verdict that is ok has an action.
+// pack encodes the verdict as the result of tk_eval. The action is included only if the status is ok.
 func (v Verdict) pack() uint64 {
 	bits := uint64(v.status)<<60 | uint64(v.Score)<<40 | uint64(v.Severity)<<32 | uint64(v.Code)
 	if v.status == statusOK {
@@ -158,17 +159,18 @@ func (v Verdict) pack() uint64 {
 }
 
 var (
-	start func(config []byte) error // reads the configuration; nil: there is none to read
+	start func(config []byte) error // parses the configuration; nil if the rule has none
 	judge func(Item) Verdict
 )
 
-// Register makes judge the module's rule. Call it in an init function. The item, and every text and slice that
-// comes of it, ends with the call: clone what is to stay. A verdict must not follow from what variables keep of
-// items before, nor from the order of a map: decisions are recomputed on fresh instances, and golden tests fail a
-// rule of which that is not so.
-func Register(judges func(item Item) Verdict) { judge = judges }
+// Register sets the function that evaluates items. Call it from an init function. The item, and every string and slice
+// obtained from it, is valid only during the call, so clone any value that you retain.
+//
+// A verdict must not depend on variables that earlier items changed, or on map iteration order. Decisions are replayed
+// on fresh instances, and golden tests fail a rule that breaks this requirement.
+func Register(evaluate func(item Item) Verdict) { judge = evaluate }
 
-// Start readies the registered rule with a configuration, as the host does once in each instance. Unit tests call it.
+// Start initializes the registered rule with a configuration, as the host does once per instance. Use it in unit tests.
 func Start(config []byte) error {
 	if start != nil {
 		return start(config)
@@ -179,5 +181,5 @@ func Start(config []byte) error {
 	return nil
 }
 
-// Judge asks the registered rule, as the host does for every item. Unit tests call it.
+// Judge runs the registered rule on an item, as the host does. Use it in unit tests.
 func Judge(item Item) Verdict { return judge(item) }
