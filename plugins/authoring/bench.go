@@ -8,10 +8,11 @@ import (
 	"ticketing/plugins/host"
 )
 
-// patience is the time that a rule gets for one item here: tests are about verdicts, and the machine may be busy.
-const patience = 500_000 // µs
+// testWallMicros is a rule's time limit per item in local tests. It is generous, because tests check verdicts and the
+// machine may be busy.
+const testWallMicros = 500_000
 
-// A bench is a module on the real host.
+// A bench runs one module on the real host, for testing.
 type bench struct {
 	host     *host.Host
 	module   []byte
@@ -19,7 +20,7 @@ type bench struct {
 	manifest domain.Manifest
 }
 
-// source is a module source of one module.
+// source is a module source that serves a single module.
 type source []byte
 
 func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
@@ -29,10 +30,10 @@ func (s source) Module(_ context.Context, d domain.Digest) ([]byte, error) {
 	return s, nil
 }
 
-// open admits a module and readies a host for it; a module that is refused is Invalid.
+// open validates a module and creates a host for it. It returns an Invalid error if the host rejects the module.
 func open(module []byte) (*bench, error) {
 	b := &bench{module: module, digest: domain.DigestOf(module)}
-	b.host = host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: patience}})
+	b.host = host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: testWallMicros}})
 	var err error
 	if b.manifest, err = b.host.Check(module); err != nil {
 		b.host.Close()
@@ -54,20 +55,20 @@ func (b *bench) judge(ctx context.Context, config []byte) (domain.Judge, error) 
 	}})
 }
 
-// Case is what a golden test gave.
+// Case is the result of a golden test.
 type Case struct {
 	Name    string             `json:"name"`
 	Passed  bool               `json:"passed"`
-	Want    string             `json:"want,omitzero"` // what differs, if it did not pass
+	Want    string             `json:"want,omitzero"` // the expected values that differ, if the test failed
 	Got     string             `json:"got,omitzero"`
-	Outcome domain.RuleOutcome `json:"outcome"` // about the last item on a fresh instance, with its fuel
-	// of the last item on an instance that has judged the others; 0 if it was not asked there
+	Outcome domain.RuleOutcome `json:"outcome"` // for the last item on a fresh instance, including its fuel
+	// Used is the fuel for the last item on an instance that has evaluated other items, or 0 if it did not run there.
 	Used   uint64           `json:"usedFuel,omitzero"`
 	Took   time.Duration    `json:"nanoseconds"`
 	Log    []domain.RuleLog `json:"log,omitzero"`    // the first lines, up to 20
-	Denied []string         `json:"denied,omitzero"` // fields that the rule asked for, and its manifest does not name
+	Denied []string         `json:"denied,omitzero"` // fields that the rule read, but its manifest does not declare
 
-	Remembers bool `json:"remembers,omitzero"` // it answers otherwise on an instance that has judged other items
+	Remembers bool `json:"remembers,omitzero"` // the verdict differs on an instance that has evaluated other items
 }
 
 // run runs the golden tests as a server does.
@@ -89,7 +90,7 @@ func (b *bench) run(ctx context.Context) ([]Case, error) {
 	return cases, nil
 }
 
-// message is an error for people.
+// message returns the user-facing message of an error.
 func message(err error) string {
 	if e, ok := err.(*domain.Error); ok && e.Msg != "" {
 		return e.Msg

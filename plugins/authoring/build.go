@@ -18,7 +18,7 @@ import (
 	"ticketing/plugins/sdk"
 )
 
-// Built is a module that was built.
+// Built describes the module that a build produced.
 type Built struct {
 	Path     string          `json:"path"`
 	Bytes    int             `json:"bytes"`
@@ -26,10 +26,10 @@ type Built struct {
 	Manifest domain.Manifest `json:"manifest"`
 }
 
-// Build builds the rule in a directory with the tools of its language, appends the manifest, and writes NAME.wasm
-// beside the source, where NAME is the manifest's. An error leaves a module that is there as it is.
+// Build compiles the rule in a directory with its language's toolchain, appends the manifest, and writes NAME.wasm next
+// to the source. NAME comes from the manifest. On error, an existing module is left unchanged.
 func Build(ctx context.Context, dir string) (Built, error) {
-	m, err := described(dir)
+	m, err := readDescription(dir)
 	if err != nil {
 		return Built{}, err
 	}
@@ -52,9 +52,10 @@ func Build(ctx context.Context, dir string) (Built, error) {
 	return m.pack(module, filepath.Join(dir, m.manifest.Name+".wasm"))
 }
 
-// Pack does the same with a module that other tools have built. An empty out is the file that Build writes.
+// Pack appends the manifest in dir to a module that other tools have built, and writes the result to out. If out is
+// empty, it uses the same path as Build.
 func Pack(dir, built, out string) (Built, error) {
-	m, err := described(dir)
+	m, err := readDescription(dir)
 	if err != nil {
 		return Built{}, err
 	}
@@ -68,17 +69,17 @@ func Pack(dir, built, out string) (Built, error) {
 	return m.pack(module, out)
 }
 
-// A description is the manifest of a directory, as it is in a module, and as it reads.
+// A description holds a directory's manifest in encoded and parsed form.
 type description struct {
 	raw      []byte
 	manifest domain.Manifest
 }
 
-func described(dir string) (d description, err error) {
+func readDescription(dir string) (d description, err error) {
 	if d.raw, err = abi.ReadManifest(os.DirFS(dir)); err != nil {
 		return d, fmt.Errorf("%s: %w", dir, err)
 	}
-	config, err := delivered(dir)
+	config, err := readDefaultConfig(dir)
 	if err != nil {
 		return d, err
 	}
@@ -102,8 +103,8 @@ func described(dir string) (d description, err error) {
 	return d, nil
 }
 
-// delivered reads the configuration that a rule is delivered with; nil if there is none.
-func delivered(dir string) ([]byte, error) {
+// readDefaultConfig reads a rule's config.json. It returns nil if the file does not exist.
+func readDefaultConfig(dir string) ([]byte, error) {
 	path := filepath.Join(dir, abi.ConfigFile)
 	if _, err := os.Stat(path); errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -111,17 +112,17 @@ func delivered(dir string) ([]byte, error) {
 	return textfile.Object(path)
 }
 
-// pack writes a module with the manifest.
+// pack appends the manifest to a module, and writes the result to out.
 func (d *description) pack(module []byte, out string) (Built, error) {
 	module, err := abi.AppendManifest(module, d.raw)
 	if err != nil {
 		return Built{}, err
 	}
-	return Built{out, len(module), domain.DigestOf(module), d.manifest}, replace(out, module)
+	return Built{out, len(module), domain.DigestOf(module), d.manifest}, writeAtomically(out, module)
 }
 
-// withConfig lets the module bring the configuration of config.json along, as the default of its schema: whoever
-// uploads it begins with that. A schema that has a default of its own keeps it.
+// withConfig embeds config in the manifest as the default of its schema, so that an uploaded module starts with that
+// configuration. An existing default is kept.
 func withConfig(manifest, config []byte) (with []byte, err error) {
 	if config == nil {
 		return manifest, nil
@@ -130,7 +131,7 @@ func withConfig(manifest, config []byte) (with []byte, err error) {
 	if err := json.Unmarshal(manifest, &all); err != nil {
 		return nil, err
 	}
-	if text, ok := all["config"]; ok && json.Unmarshal(text, &schema) != nil { // true and false are schemas, too
+	if text, ok := all["config"]; ok && json.Unmarshal(text, &schema) != nil { // the schema is true or false
 		return manifest, nil
 	}
 	if schema == nil {
@@ -143,14 +144,14 @@ func withConfig(manifest, config []byte) (with []byte, err error) {
 	if all["config"], err = json.Marshal(schema); err != nil {
 		return nil, err
 	}
-	if len(all["config"]) > domain.MaxRuleConfig/4 { // it would be too much for a manifest
+	if len(all["config"]) > domain.MaxRuleConfig/4 { // too large for a manifest
 		return manifest, nil
 	}
 	return json.Marshal(all)
 }
 
-// replace writes a file so that it is the old or the new one at every moment.
-func replace(path string, data []byte) error {
+// writeAtomically replaces a file by renaming a temporary file over it.
+func writeAtomically(path string, data []byte) error {
 	f, err := os.CreateTemp(filepath.Dir(path), ".build-")
 	if err != nil {
 		return err
@@ -185,7 +186,7 @@ func compileC(ctx context.Context, j job) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	for name, content := range files { // for a directory that has none of its own
+	for name, content := range files { // a fallback for directories without a copy of the SDK
 		if err := os.WriteFile(filepath.Join(j.tmp, name), content, 0o644); err != nil {
 			return nil, err
 		}
@@ -201,7 +202,7 @@ func compileC(ctx context.Context, j job) ([]byte, error) {
 	return os.ReadFile(out)
 }
 
-// runTool runs a compiler; what it says is the error.
+// runTool runs a compiler. If it fails, the error contains its output.
 func runTool(c *exec.Cmd) error {
 	said, err := c.CombinedOutput()
 	if err != nil {
@@ -210,7 +211,7 @@ func runTool(c *exec.Cmd) error {
 	return nil
 }
 
-// A ToolError is a compiler that failed, and what it said.
+// A ToolError reports a failed compiler run, with the compiler's output in Said.
 type ToolError struct {
 	Tool, Said string
 	Err        error

@@ -10,9 +10,9 @@ import (
 	"strings"
 )
 
-// CompileC makes a module of sources in C, which find headers and data in the directories of include.
-// Compiler and linker are called one by one: as one command, clang has Binaryen's wasm-opt, where that is
-// installed, rewrite the module.
+// CompileC compiles C sources into a module. include lists the directories with headers and data. The compiler and the
+// linker run separately, because a combined clang command would rewrite the module with Binaryen's wasm-opt if that is
+// installed.
 func CompileC(ctx context.Context, out string, include, sources []string) error {
 	clang, linker, err := Clang(ctx)
 	if err != nil {
@@ -39,8 +39,8 @@ func CompileC(ctx context.Context, out string, include, sources []string) error 
 	return runTool(exec.CommandContext(ctx, linker, link...))
 }
 
-// Clang returns the compiler that CompileC calls, and the linker for WebAssembly that belongs to it, or else
-// the one that is installed.
+// Clang returns the compiler and the WebAssembly linker that CompileC uses. It prefers the compiler's own linker to the
+// one on the PATH.
 func Clang(ctx context.Context) (compiler, linker string, err error) {
 	if compiler = os.Getenv("CLANG"); compiler == "" {
 		compiler = "clang"

@@ -11,36 +11,36 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// Inspection is what can be said about a module without a server.
+// Inspection is the result of inspecting a module without a server.
 type Inspection struct {
 	Path      string             `json:"path"`
 	Bytes     int                `json:"bytes"`
 	Digest    domain.Digest      `json:"digest"`
 	Admitted  bool               `json:"admitted"`
-	Refusal   string             `json:"refusal,omitzero"` // why it is not
+	Refusal   string             `json:"refusal,omitzero"` // why the module was not admitted
 	Manifest  *domain.Manifest   `json:"manifest,omitzero"`
 	Imports   []Import           `json:"imports"`
 	Exports   []string           `json:"exports"`
 	Functions int                `json:"functions"`
-	Memory    uint32             `json:"memoryPages"`        // least, of 64 KiB
+	Memory    uint32             `json:"memoryPages"`        // the minimum number of 64 KiB pages
 	Needs     []string           `json:"needs"`              // capabilities that its imports need
-	Limits    *domain.RuleLimits `json:"limits,omitzero"`    // under which it runs if its operator sets none
-	Gaps      []domain.LimitGap  `json:"limitGaps,omitzero"` // of which it asks for more
-	Large     string             `json:"large,omitzero"`     // what to do if most servers do not take so many bytes
+	Limits    *domain.RuleLimits `json:"limits,omitzero"`    // the limits that apply if the operator sets none
+	Gaps      []domain.LimitGap  `json:"limitGaps,omitzero"` // the limits that the manifest asks to exceed
+	Large     string             `json:"large,omitzero"`     // advice, if the module exceeds the default size limit
 	Golden    []Case             `json:"golden,omitzero"`
 	Failed    int                `json:"failed"`
-	Meter     int                `json:"meter"` // the meter's version by which fuel is counted
+	Meter     int                `json:"meter"` // the version of the fuel meter
 }
 
-// Import is a function that a module wants from its host.
+// Import is a host function that a module imports.
 type Import struct {
 	Module     string `json:"module"`
 	Name       string `json:"name"`
-	Capability string `json:"capability,omitzero"` // that it needs
+	Capability string `json:"capability,omitzero"` // the capability that the function requires
 }
 
-// Inspect looks at a module as a server does when it is uploaded, and runs its golden tests if it is admitted. That a
-// module is refused, or does not start, is no error.
+// Inspect validates a module as a server does on upload, and runs its golden tests if it is admitted. If the module is
+// rejected or fails to start, the result says so and the error is nil.
 func Inspect(ctx context.Context, path string) (Inspection, error) {
 	module, err := ReadModule(path)
 	if err != nil {
@@ -60,7 +60,7 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 		return in, nil
 	}
 	defer b.close()
-	server := host.New(source(module), host.Options{}) // without the patience of tests
+	server := host.New(source(module), host.Options{}) // a server's limits, without testWallMicros
 	defer server.Close()
 	limits := server.Effective(domain.Rule{}, b.manifest)
 	in.Admitted, in.Manifest, in.Limits, in.Gaps = true, &b.manifest, &limits, b.manifest.Limits.Beyond(limits)
@@ -77,7 +77,7 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 	return in, nil
 }
 
-// TooLarge says what to do about a module that most servers do not take.
+// TooLarge returns advice for a module that exceeds the default size limit.
 func TooLarge(size int) string {
 	return fmt.Sprintf("the module is %.1f MiB, and a server accepts at most %d MiB unless rules.module_size is "+
 		"raised: strip debug information, "+

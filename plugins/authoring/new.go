@@ -18,7 +18,7 @@ import (
 //go:embed all:templates
 var templates embed.FS
 
-// CheckName says why a rule may not have a name.
+// CheckName returns an error if name is not a valid plugin name.
 func CheckName(name string) error {
 	if !domain.ValidPluginName(name) {
 		return fmt.Errorf("invalid plugin name %q: use up to 40 lowercase letters, digits and dashes, "+
@@ -27,8 +27,8 @@ func CheckName(name string) error {
 	return nil
 }
 
-// New makes a directory with a rule that works: source, library, manifest, configuration, golden tests and README. The
-// directory's last part is the rule's name. One that is there already is refused. It returns the files, in order.
+// New creates a directory with a working rule: source, SDK, manifest, configuration, golden tests and README. The last
+// element of dir is the rule's name, and dir must not exist. New returns the sorted paths of the files.
 func New(dir, lang string) ([]string, error) {
 	name := filepath.Base(filepath.Clean(dir))
 	if err := CheckName(name); err != nil {
@@ -64,7 +64,7 @@ func New(dir, lang string) ([]string, error) {
 	return paths, nil
 }
 
-// starter returns the files of a new rule by their slashed paths.
+// starter returns the files of a new rule by slash-separated path.
 func starter(name string, lang language) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for _, from := range []string{"templates/common", "templates/" + lang.name} {

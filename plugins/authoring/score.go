@@ -19,35 +19,35 @@ import (
 	"ticketing/plugins/memstate"
 )
 
-// Score compares a rule with labels. Stopped means held or rejected.
+// Score compares a rule's verdicts with labels. A row counts as stopped if it is held or rejected.
 type Score struct {
 	Rows      int     `json:"rows"`
-	LeftOut   int     `json:"leftOut,omitzero"` // further rows, without a text or a label
+	LeftOut   int     `json:"leftOut,omitzero"` // additional rows that have no text or no label
 	Bad       int     `json:"labelled"`         // rows whose label says that they should be stopped
-	Caught    int     `json:"caught"`           // of those
-	Missed    int     `json:"missed"`           // of those
-	Wrong     int     `json:"wrong"`            // rows that are fine, and were stopped
-	Passed    int     `json:"passed"`           // rows that are fine, and were not
-	Failed    int     `json:"failed"`           // of all: the rule failed; counted as stopped
-	Precision float64 `json:"precision"`        // of what was stopped, how much should be; 0 if nothing was
-	Recall    float64 `json:"recall"`           // of what should be stopped, how much was; 0 if there is nothing
+	Caught    int     `json:"caught"`           // true positives
+	Missed    int     `json:"missed"`           // false negatives
+	Wrong     int     `json:"wrong"`            // false positives
+	Passed    int     `json:"passed"`           // true negatives
+	Failed    int     `json:"failed"`           // rows on which the rule failed, which count as stopped
+	Precision float64 `json:"precision"`        // 0 if no row was stopped
+	Recall    float64 `json:"recall"`           // 0 if no row should be stopped
 	F1        float64 `json:"f1"`
 
 	Fuel    uint64        `json:"fuel"`        // per row, on average
-	MaxFuel uint64        `json:"maxFuel"`     // of one row
+	MaxFuel uint64        `json:"maxFuel"`     // the maximum for one row
 	Took    time.Duration `json:"nanoseconds"` // per row, on average
 
-	WrongSamples  []string `json:"wrongSamples,omitzero"` // the first ones
+	WrongSamples  []string `json:"wrongSamples,omitzero"` // the first false positives
 	MissedSamples []string `json:"missedSamples,omitzero"`
 	Failures      []string `json:"failures,omitzero"` // causes
 
-	Mistakes []Mistake `json:"-"` // all that was missed and wrongly stopped
+	Mistakes []Mistake `json:"-"` // all false negatives and false positives
 }
 
-// A Mistake is a text about which a rule and its label disagree.
+// A Mistake is a row on which the rule's verdict and the label disagree.
 type Mistake struct {
 	Text    string
-	Missed  bool // it should have been stopped; else it was, and is fine
+	Missed  bool // true for a false negative, false for a false positive
 	Outcome domain.RuleOutcome
 }
 
@@ -79,14 +79,14 @@ func WriteMistakes(to io.Writer, all []Mistake) error {
 // maxSamples bounds the samples of each kind.
 const maxSamples = 5
 
-// row is one labelled text.
+// row is one labeled example.
 type row struct {
 	text, author string
 	bad          bool
 }
 
-// score tries the rule on labelled texts, in the order of the files, a minute apart. Each
-// author has a memory of its own.
+// score runs the rule on the labeled rows in file order, with event times one minute apart. Each author has separate
+// rule state.
 func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, error) {
 	config, err := data.config(dir)
 	if err != nil {
@@ -114,7 +114,7 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 			state = memstate.New()
 			states[r.author] = state
 		}
-		item := labelled(i, r)
+		item := itemForRow(i, r)
 		began := time.Now()
 		o := j.Judge(item, state).Outcomes[0]
 		took += time.Since(began)
@@ -129,8 +129,8 @@ func (b *bench) score(ctx context.Context, dir string, data *Data) (*Score, erro
 	return s, nil
 }
 
-// labelled is the item of a row.
-func labelled(i int, r row) *domain.Item {
+// itemForRow builds the item for row i.
+func itemForRow(i int, r row) *domain.Item {
 	at := time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC).Add(time.Duration(i) * time.Minute)
 	author := domain.NewID(1, time.UnixMilli(0), domain.Hash64([]byte(r.author)))
 	return &domain.Item{
@@ -164,7 +164,7 @@ func (s *Score) count(r row, o *domain.RuleOutcome) {
 	}
 }
 
-// sample adds the beginning of a text.
+// sample appends an excerpt of text, unless there are already maxSamples samples.
 func sample(samples []string, text string) []string {
 	if len(samples) >= maxSamples {
 		return samples
@@ -211,7 +211,8 @@ func (d *Data) read() (rows []row, leftOut int, err error) {
 	return rows, all - len(rows), nil
 }
 
-// readFile reads one file, whose rows are numbered from first. Those without a text or a label are zero.
+// readFile reads one file, whose rows are numbered from first. A row without text or a label is returned as the zero
+// row.
 func (d *Data) readFile(from io.Reader, first int) ([]row, error) {
 	t, err := textfile.NewTable(from)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// Report is what testing a rule gave.
+// Report is the result of testing a rule.
 type Report struct {
 	Path     string          `json:"path"`
 	Digest   domain.Digest   `json:"digest"`
@@ -25,20 +25,20 @@ type Report struct {
 	Data     *Score          `json:"data,omitzero"`
 }
 
-// Data says which labelled texts a rule is tried on.
+// Data describes the labeled examples on which a rule is tested.
 type Data struct {
 	Files  []string             // CSV with a header
-	Text   string               // column of the text
-	Label  string               // column of the label: 1, true, yes or spam is what should be stopped
-	Author string               // column of the author; "": every row has an author of its own
-	Config string               // JSON, or its file; "": config.json beside the rule if it is there
-	Seen   func(done, rows int) // progress; nil: nobody asks
+	Text   string               // the text column
+	Label  string               // the label column; 1, true, yes and spam mark rows that should be stopped
+	Author string               // the author column; if empty, every row has a different author
+	Config string               // JSON or a file name; defaults to the rule's config.json, if it exists
+	Seen   func(done, rows int) // an optional progress callback
 
 	labels.Meaning
 }
 
-// Test runs the golden tests of a rule, which is a module or the directory of one, and tries it on data if there is
-// any. A directory is built first.
+// Test runs a rule's golden tests, and scores the rule on data unless data is nil. path is a module, or a source
+// directory, which is built first.
 func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	dir := filepath.Dir(path)
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
@@ -73,7 +73,7 @@ func Test(ctx context.Context, path string, data *Data) (Report, error) {
 	return r, err
 }
 
-// ReadModule reads a module's file, up to the size that a server can be set to take.
+// ReadModule reads a module file. It rejects files above the largest size that a server can be configured to accept.
 func ReadModule(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	switch {
@@ -88,7 +88,7 @@ func ReadModule(path string) ([]byte, error) {
 	return os.ReadFile(path)
 }
 
-// config returns the configuration to try a rule with.
+// config returns the configuration with which to test the rule.
 func (d *Data) config(dir string) ([]byte, error) {
 	path := d.Config
 	if path == "" {

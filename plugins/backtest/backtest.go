@@ -12,26 +12,26 @@ import (
 	"ticketing/plugins/memstate"
 )
 
-// Bounds of a report.
+// Limits of a report.
 const (
-	maxSamples  = 50  // of what is newly caught, and as many of what is newly released
-	SampleBytes = 300 // of a sample's text
+	maxSamples  = 50  // samples each of newly caught and newly released items
+	SampleBytes = 300 // bytes of text per sample
 )
 
-// A Label is what is known of an item from elsewhere.
+// A Label is an item's ground truth, from an outside source.
 type Label uint8
 
-// The labels. Good items should pass and bad ones be caught.
+// The labels. Good items should pass, and bad items should be caught.
 const (
 	Unlabelled Label = iota
 	Good
 	Bad
 )
 
-// A Truth is what labels say, by what names their items.
+// A Truth maps item IDs, or the IDs derived from import keys, to labels.
 type Truth map[domain.ID]Label
 
-// NewTruth prepares labels for looking items up.
+// NewTruth indexes labels by ID.
 func NewTruth(l *domain.Labels) Truth {
 	t := make(Truth, l.Len())
 	for _, id := range l.Good {
@@ -43,7 +43,7 @@ func NewTruth(l *domain.Labels) Truth {
 	return t
 }
 
-// Of returns the label of an item, by its id or else by its importer's key.
+// Of returns an item's label. It looks up the item's ID first, and then its import key.
 func (t Truth) Of(id domain.ID) Label {
 	if l := t[id]; l != Unlabelled {
 		return l
@@ -51,33 +51,34 @@ func (t Truth) Of(id domain.ID) Label {
 	return t[id.Imported()]
 }
 
-// A Case is an item and what was decided about it.
+// A Case is an item with its recorded decision.
 type Case struct {
 	Item   *domain.Item
-	Was    domain.Status        // what rules decided; Pending or 0: nothing
+	Was    domain.Status        // the rules' decision; Pending or 0 if there is none
 	Rules  []domain.RuleOutcome // those that caught or exempted the item; others may be among them
-	Status domain.Status        // that counts now
-	Human  bool                 // because a person decided
+	Status domain.Status        // the current status
+	Human  bool                 // Status comes from human review
 	Label  Label
-	// Excerpt, if set, is what a sample has in place of the beginning of the item.
+	// Excerpt, if set, replaces the start of the item as a sample's text.
 	Excerpt string
 }
 
-// caught is whether something keeps an item from being published at once.
+// caught reports whether a status prevents immediate publication.
 func caught(s domain.Status) bool { return s == domain.Held || s == domain.Rejected }
 
-// A Run judges cases by a candidate. It is for one goroutine. Cases come by slot of their author, and within a slot by
-// time: the memory of the rule begins empty in every slot, as it does where decisions are made.
+// A Run evaluates cases with a candidate rule. It is not safe for concurrent use. Cases must be grouped by their
+// author's slot, and ordered by time within a slot. The rule's state starts empty in each slot, as it does in the
+// moderation service.
 type Run struct {
 	judge  domain.Judge
 	rule   string
-	states map[string]*memstate.State // of the slot, by space
+	states map[string]*memstate.State // the current slot's rule state, by space
 	slot   domain.Slot
 	report domain.BacktestReport
 }
 
-// New begins a run of a judge that has one rule. report is that of the cases so far, if it goes on after them; the next
-// case is then of another slot.
+// New starts a run with a judge that has one rule. To resume a run, pass its report so far. The next case must then
+// belong to a new slot.
 func New(judge domain.Judge, rule string, report *domain.BacktestReport) *Run {
 	r := &Run{judge: judge, rule: rule, states: map[string]*memstate.State{}}
 	if report != nil {
@@ -86,24 +87,23 @@ func New(judge domain.Judge, rule string, report *domain.BacktestReport) *Run {
 	return r
 }
 
-// Clone copies a report, so that the one may change without the other.
+// Clone returns a copy of a report that can be modified independently.
 func Clone(report *domain.BacktestReport) domain.BacktestReport {
 	c := *report
 	c.Caught, c.Released = slices.Clone(c.Caught), slices.Clone(c.Released)
 	return c
 }
 
-// Report returns what the cases so far came to. It is a copy.
+// Report returns a copy of the report so far.
 func (r *Run) Report() domain.BacktestReport { return Clone(&r.report) }
 
-// Miss counts decisions whose evidence is gone.
+// Miss counts decisions whose evidence has been deleted.
 func (r *Run) Miss(n uint64) { r.report.Missing += n }
 
-// Skip counts decisions of which no evidence was ever kept.
+// Skip counts decisions for which no evidence was ever stored.
 func (r *Run) Skip(n uint64) { r.report.Unseen += n }
 
-// Judge judges one case. A candidate to which the item's kind does not apply has nothing to say,
-// and the case is not counted.
+// Judge evaluates one case. The case is not counted if the candidate does not apply to the item's kind.
 func (r *Run) Judge(c *Case) {
 	if slot := c.Item.Author.ID.Slot(); slot != r.slot {
 		clear(r.states)
@@ -125,7 +125,7 @@ func (r *Run) Judge(c *Case) {
 	p.Judged++
 	p.Fuel, p.MaxFuel, p.Micros = p.Fuel+o.Fuel, max(p.MaxFuel, o.Fuel), p.Micros+uint64(o.Micros)
 	if o.Failure != "" {
-		p.Failed++ // it has not answered: there is nothing to compare
+		p.Failed++ // there is no verdict to compare
 		return
 	}
 	if slices.ContainsFunc(c.Rules, func(by domain.RuleOutcome) bool { return by.ExemptsFrom(o) }) {
@@ -144,7 +144,7 @@ func (r *Run) inputs(c *Case) []domain.RuleOutcome {
 	})
 }
 
-// compare counts an answer against everything that is known of the item.
+// compare tallies the candidate's verdict against the item's status, human decision, label and automatic decision.
 func (r *Run) compare(c *Case, o *domain.RuleOutcome) {
 	p := &r.report
 	now := o.Catches()
@@ -202,8 +202,8 @@ func (r *Run) endsExemption(c *Case, candidate *domain.RuleOutcome) bool {
 	return false
 }
 
-// sample keeps the cases whose items have the lowest hashes: a choice that is random but always the same, whatever the
-// order and wherever a run was interrupted.
+// sample keeps the cases whose items have the lowest hashes. The selection is pseudorandom, and does not depend on the
+// order of the cases or on where a run was interrupted.
 func sample(have []domain.Sample, c *Case, o *domain.RuleOutcome) []domain.Sample {
 	less := func(a, b *domain.Sample) int {
 		if x, y := rank(a), rank(b); x != y {

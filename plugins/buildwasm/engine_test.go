@@ -17,7 +17,7 @@ func TestEngineMatchesItsSource(t *testing.T) {
 	if _, err := meter.Inspect(built, meter.DefaultLimits()); err != nil {
 		t.Error(err)
 	}
-	compiler, err := ofRelease(t.Context())
+	compiler, err := toolchainMatches(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,8 +21,8 @@ import (
 	"ticketing/plugins/authoring"
 )
 
-// madeBy is the release of clang and lld that the committed modules are of.
-const madeBy = "14.0.6"
+// toolchainVersion is the version of clang and lld that built the committed modules.
+const toolchainVersion = "14.0.6"
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
@@ -34,9 +34,9 @@ func main() {
 }
 
 func run(ctx context.Context) error {
-	if ok, err := ofRelease(ctx); err != nil || !ok {
+	if ok, err := toolchainMatches(ctx); err != nil || !ok {
 		return errors.Join(err, fmt.Errorf("the committed modules were built with clang and lld %s, and yours differ; "+
-			"set CLANG=clang-14 to select the compiler (Debian packages clang-14 and lld-14)", madeBy))
+			"set CLANG=clang-14 to select the compiler (Debian packages clang-14 and lld-14)", toolchainVersion))
 	}
 	if len(os.Args) > 1 && os.Args[1] == "engine" {
 		return writeEngine(ctx)
@@ -57,8 +57,8 @@ func run(ctx context.Context) error {
 	return nil
 }
 
-// ofRelease reports whether compiler and linker are those of the committed modules.
-func ofRelease(ctx context.Context) (bool, error) {
+// toolchainMatches reports whether the installed compiler and linker have toolchainVersion.
+func toolchainMatches(ctx context.Context) (bool, error) {
 	clang, linker, err := authoring.Clang(ctx)
 	if err != nil {
 		return false, err
@@ -68,14 +68,14 @@ func ofRelease(ctx context.Context) (bool, error) {
 		if err != nil {
 			return false, fmt.Errorf("%s --version: %w", tool, err)
 		}
-		if !strings.Contains(string(said), " "+madeBy) {
+		if !strings.Contains(string(said), " "+toolchainVersion) {
 			return false, nil
 		}
 	}
 	return true, nil
 }
 
-// sources returns the sources below the root of the repository.
+// sources returns the paths of the modules' C sources below the repository root.
 func sources(root string) (found []string, err error) {
 	for _, pattern := range []string{
 		"plugins/rules/*/*.c", "test/testutil/hosttest/testdata/*.c", "test/conformance/c/*.c",
@@ -93,10 +93,10 @@ func sources(root string) (found []string, err error) {
 	return found, nil
 }
 
-// committed returns where a source's module is.
+// committed returns the path of the committed module for a source file.
 func committed(source string) string { return strings.TrimSuffix(source, ".c") + ".wasm" }
 
-// build returns the module that a source gives, with the manifest beside it, if there is one.
+// build compiles a source file, and appends the manifest from its directory if there is one.
 func build(ctx context.Context, root, source string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "guests-")
 	if err != nil {

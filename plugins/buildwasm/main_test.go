@@ -23,7 +23,7 @@ func TestModulesMatchTheirSources(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Setenv("PATH", tools+string(os.PathListSeparator)+os.Getenv("PATH"))
-	same, err := ofRelease(t.Context())
+	same, err := toolchainMatches(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}

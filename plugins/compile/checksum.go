@@ -10,22 +10,22 @@ import (
 	"path/filepath"
 )
 
-// sealName is the file in an entry that holds the sha256 of the others. The engine's own checksum covers a part only:
-// it runs, and dies of, a file whose head is damaged.
-const sealName = "sha256"
+// checksumFile is the file in a cache entry that holds the SHA-256 hash of the other files. The engine's own checksum
+// covers only part of a file, so the engine would run a file with a corrupt header and crash.
+const checksumFile = "sha256"
 
-// seal writes an entry's seal.
-func seal(entry string) error {
+// writeChecksum writes the checksum file of a cache entry.
+func writeChecksum(entry string) error {
 	sum, err := sumOf(entry)
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(entry, sealName), sum, 0o600)
+	return os.WriteFile(filepath.Join(entry, checksumFile), sum, 0o600)
 }
 
-// intact reports whether there is an entry, and its files are as they were sealed.
+// intact reports whether a cache entry exists and matches its checksum.
 func intact(entry string) (bool, error) {
-	want, err := os.ReadFile(filepath.Join(entry, sealName))
+	want, err := os.ReadFile(filepath.Join(entry, checksumFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil
 	} else if err != nil {
@@ -35,11 +35,11 @@ func intact(entry string) (bool, error) {
 	return bytes.Equal(sum, want), err
 }
 
-// sumOf returns the sha256 of the names and contents of all files of an entry but the seal.
+// sumOf returns the SHA-256 hash of the names and contents of an entry's files, excluding the checksum file.
 func sumOf(entry string) ([]byte, error) {
 	h := sha256.New()
 	err := filepath.WalkDir(entry, func(path string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() || path == filepath.Join(entry, sealName) {
+		if err != nil || d.IsDir() || path == filepath.Join(entry, checksumFile) {
 			return err
 		}
 		name, err := filepath.Rel(entry, path)

@@ -22,44 +22,43 @@ import (
 )
 
 const (
-	// Timeout is how much of the processor's time compiling one module may take.
+	// Timeout is the CPU time limit for compiling one module.
 	Timeout = 10 * time.Second
-	// Patience is how long it may take by the clock. It is more, because what else the machine does
-	// is no fault of the module.
+	// Patience is the wall-clock limit. It is longer, so that a module does not fail because the machine is busy.
 	Patience = 6 * Timeout
 
-	maxChildren = 2 // at a time; each may take 2 GiB
+	maxChildren = 2 // concurrent child processes, each of which may use 2 GiB
 
-	// MostKilled is how many children the system may kill that compile one module, until nobody tries again before the
-	// next start.
+	// MostKilled is how many times a module's child process may be killed before the compiler stops retrying that
+	// module until the next restart.
 	MostKilled = 5
 )
 
 var errKilled = domain.Errorf(domain.Invalid, "The compiler process was killed %d times: "+
 	"the machine has too little memory to compile this module.", MostKilled)
 
-// Config returns the configuration under which modules are compiled and run. The engine finds what a child has compiled
-// only if both use the same.
+// Config returns the configuration for compiling and running modules. The engine finds a child's output in the cache
+// only if both processes use the same configuration.
 func Config() wazero.RuntimeConfig {
 	return wazero.NewRuntimeConfigCompiler().WithDebugInfoEnabled(false)
 }
 
-// Compiler keeps compiled modules in a directory. It is safe for concurrent use; several
-// processes may share a directory.
+// Compiler caches compiled modules in a directory. It is safe for concurrent use, and several processes may share a
+// directory.
 type Compiler struct {
-	root     string // of everything
-	dir      string // of this engine's entries
-	command  []string
-	patience time.Duration
-	children chan struct{} // has room for as many as may run at a time
+	root        string // the cache directory
+	dir         string // the subdirectory for this engine's entries
+	command     []string
+	wallTimeout time.Duration
+	children    chan struct{} // a semaphore that limits concurrent child processes
 
 	mu   sync.Mutex
-	busy map[string]*sync.Mutex // held: mu; by key, so that nothing is compiled twice at a time
-	died map[string]int         // held: mu; by key, how many children were killed
+	busy map[string]*sync.Mutex // held: mu; one lock per key, so that a module is not compiled twice concurrently
+	died map[string]int         // held: mu; the number of killed children per key
 }
 
-// New returns a compiler that keeps its work below dir, which it makes. command starts a child: a program that runs
-// [Child] with the arguments behind the command's own. Entries that were not used for long are removed.
+// New returns a compiler that caches its output in dir, which it creates and prunes. command starts the child process,
+// which must pass any additional arguments to [Child].
 func New(dir string, command ...string) (*Compiler, error) {
 	const op = "compile.New"
 	root, err := filepath.Abs(dir)
@@ -69,14 +68,14 @@ func New(dir string, command ...string) (*Compiler, error) {
 	if err := os.MkdirAll(root, 0o700); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	if err := os.Chmod(root, 0o700); err != nil { // it may be older than this rule
+	if err := os.Chmod(root, 0o700); err != nil { // an existing directory may have wider permissions
 		return nil, domain.Wrap(op, err)
 	}
 	engine, err := engineName(root)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	c := &Compiler{root: root, dir: filepath.Join(root, engine), command: command, patience: Patience,
+	c := &Compiler{root: root, dir: filepath.Join(root, engine), command: command, wallTimeout: Patience,
 		children: make(chan struct{}, maxChildren), busy: map[string]*sync.Mutex{}, died: map[string]int{}}
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, domain.Wrap(op, err)
@@ -84,12 +83,12 @@ func New(dir string, command ...string) (*Compiler, error) {
 	return c, domain.Wrap(op, c.prune())
 }
 
-// emptyModule has nothing in it.
+// emptyModule is the smallest valid module.
 var emptyModule = []byte("\x00asm\x01\x00\x00\x00")
 
-// engineName names the engine and the processor, by how the engine itself stores a module that is always the same: the
-// directory tells its version and the machine's kind, the file the processor's features. What was compiled for others
-// it would not find.
+// engineName returns a name that identifies the engine and the CPU. It compiles the empty module and looks at the path
+// that the engine chooses: the directory encodes the engine's version and the platform, and the file name depends on
+// the CPU features. The engine cannot use entries that were compiled under another name.
 func engineName(root string) (string, error) {
 	tmp, err := os.MkdirTemp(root, "tmp-")
 	if err != nil {
@@ -113,10 +112,10 @@ func engineName(root string) (string, error) {
 	return filepath.Base(filepath.Dir(made[0])) + "-" + filepath.Base(made[0])[:8], nil
 }
 
-// Ensure compiles a module unless that was done before and is undamaged, and returns the directory for
-// [wazero.NewCompilationCacheWithDir]. A module that the engine refuses, or that needs more of the processor or of
-// memory than is allowed, is Invalid. A child that is stopped otherwise, such as by a machine that has too much to do
-// or too little memory, says nothing about the module: that is Unavailable.
+// Ensure compiles a module unless the cache has an intact entry, and returns the directory for
+// [wazero.NewCompilationCacheWithDir]. The error is Invalid if the engine rejects the module, or compilation exceeds
+// the CPU or memory limit. It is Unavailable if the child is stopped for a reason unrelated to the module, such as an
+// overloaded machine or a shortage of memory.
 func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 	const op = "compile.Ensure"
 	sum := sha256.Sum256(wasm)
@@ -127,7 +126,7 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 		now := time.Now()
 		return entry, domain.Wrap(op, errors.Join(err, os.Chtimes(entry, now, now)))
 	}
-	if err := os.RemoveAll(entry); err != nil { // it is damaged
+	if err := os.RemoveAll(entry); err != nil { // discard a corrupt entry
 		return "", domain.Wrap(op, err)
 	}
 	if c.killed(key, 0) {
@@ -152,17 +151,17 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 	if err != nil {
 		return "", domain.Wrap(op, err)
 	}
-	if err := seal(tmp); err != nil {
+	if err := writeChecksum(tmp); err != nil {
 		return "", domain.Wrap(op, err)
 	}
 	err = os.Rename(tmp, entry)
-	if err != nil && !errors.Is(err, fs.ErrExist) { // another process may have been as quick
+	if err != nil && !errors.Is(err, fs.ErrExist) { // another process may have created the entry first
 		return "", domain.Wrap(op, err)
 	}
 	return entry, domain.Wrap(op, c.prune())
 }
 
-// killed counts children that the system has killed, and reports whether there were too many for the module.
+// killed adds more to a module's count of killed children, and reports whether the count has reached MostKilled.
 func (c *Compiler) killed(key string, more int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -172,10 +171,10 @@ func (c *Compiler) killed(key string, more int) bool {
 	return c.died[key] >= MostKilled
 }
 
-// errStopped is the cause where a child was killed from outside, as the system does when there is no memory left.
+// errStopped means that a child received SIGKILL, as it does when the system runs out of memory.
 var errStopped = errors.New("killed")
 
-// lock locks a key and returns what unlocks it.
+// lock locks a key and returns the function that unlocks it.
 func (c *Compiler) lock(key string) func() {
 	c.mu.Lock()
 	m := c.busy[key]
@@ -188,16 +187,16 @@ func (c *Compiler) lock(key string) func() {
 	return m.Unlock
 }
 
-// run lets a child compile a module into a directory.
+// run compiles a module into dir in a child process.
 func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
-	bounded, cancel := context.WithTimeout(ctx, c.patience)
+	bounded, cancel := context.WithTimeout(ctx, c.wallTimeout)
 	defer cancel()
 	cmd := exec.CommandContext(bounded, c.command[0], append(c.command[1:len(c.command):len(c.command)], dir)...)
-	var out, trouble tail
+	var out, stderr prefixBuffer
 	cmd.Stdin = bytes.NewReader(wasm)
 	cmd.Stdout = &out
-	cmd.Stderr = &trouble
-	// With the race detector in it a process would wait for a second before it ends.
+	cmd.Stderr = &stderr
+	// Without the GORACE option, a binary with the race detector sleeps for a second before it exits.
 	cmd.Env = []string{"GOGC=off", "GOMEMLIMIT=1GiB", "GOTRACEBACK=none", "GORACE=atexit_sleep_ms=0"}
 	cmd.Dir = dir
 	cmd.WaitDelay = time.Second
@@ -213,9 +212,9 @@ func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
 		return err
 	case exit.ExitCode() == exitRefused:
 		return domain.Errorf(domain.Invalid, "The module is malformed: %s.", out.line())
-	case exit.ExitCode() == exitTrouble:
-		return fmt.Errorf("compiler process: %s", trouble.line())
-	case exit.ExitCode() == exitTired || exit.UserTime()+exit.SystemTime() >= Timeout:
+	case exit.ExitCode() == exitInternal:
+		return fmt.Errorf("compiler process: %s", stderr.line())
+	case exit.ExitCode() == exitCPULimit || exit.UserTime()+exit.SystemTime() >= Timeout:
 		return domain.Errorf(domain.Invalid,
 			"Compiling the module exceeded the CPU time limit of %v.", Timeout)
 	case !exit.Exited():
@@ -226,19 +225,19 @@ func (c *Compiler) run(ctx context.Context, dir string, wasm []byte) error {
 			Msg: "The compiler process was stopped; try again later."}
 	}
 	return &domain.Error{Kind: domain.Invalid, Msg: "Compiling the module exceeded the memory limit.",
-		Err: fmt.Errorf("%w: %s", err, trouble.line())}
+		Err: fmt.Errorf("%w: %s", err, stderr.line())}
 }
 
-// A tail keeps the beginning of what a child writes; the rest is dropped.
-type tail struct{ bytes.Buffer }
+// A prefixBuffer keeps the start of a child's output, and drops the rest.
+type prefixBuffer struct{ bytes.Buffer }
 
-func (t *tail) Write(p []byte) (int, error) {
+func (t *prefixBuffer) Write(p []byte) (int, error) {
 	const most = 4 << 10
 	t.Buffer.Write(p[:min(len(p), max(0, most-t.Len()))])
 	return len(p), nil
 }
 
-func (t *tail) line() string {
+func (t *prefixBuffer) line() string {
 	line, _, _ := strings.Cut(strings.TrimSpace(t.String()), "\n")
 	return strings.ToValidUTF8(line, "\uFFFD")
 }

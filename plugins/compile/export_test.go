@@ -3,10 +3,10 @@ package compile
 import "time"
 
 // ExitTrouble is how a child ends when what fails is not the module's fault.
-const ExitTrouble = exitTrouble
+const ExitTrouble = exitInternal
 
 // SetPatience lets children of this compiler have another time by the clock.
-func (c *Compiler) SetPatience(d time.Duration) { c.patience = d }
+func (c *Compiler) SetPatience(d time.Duration) { c.wallTimeout = d }
 
 // Occupy takes the places of all children, and returns what frees one.
 func (c *Compiler) Occupy() (free func()) {
@@ -19,9 +19,9 @@ func (c *Compiler) Occupy() (free func()) {
 // Tired is a child that may have a second of the processor, and takes it.
 func Tired() int {
 	if limitProcess(1) != nil {
-		return exitTrouble
+		return exitInternal
 	}
-	go endWhenTired()
+	go exitOnCPULimit()
 	for n := uint64(1); n != 0; n++ {
 	}
 	return exitDone
@@ -30,7 +30,7 @@ func Tired() int {
 // Greedy is a child that bounds itself and then takes all the memory that there is.
 func Greedy() int {
 	if limitProcess(cpuSeconds) != nil {
-		return exitTrouble
+		return exitInternal
 	}
 	var held [][]byte
 	for {

@@ -8,15 +8,15 @@ import (
 	"syscall"
 )
 
-// What a child may take.
+// Resource limits of a child process.
 const (
-	maxMemory = 2 << 30   // bytes, more than it has when it begins
-	maxFile   = 256 << 20 // bytes of a file that it writes
+	maxMemory = 2 << 30   // bytes of address space, in addition to the size at startup
+	maxFile   = 256 << 20 // bytes per output file
 	maxOpen   = 32        // files
 )
 
-// limitProcess bounds this process for good. The kernel says so when the seconds of processor time are used up,
-// and kills a second later.
+// limitProcess sets irreversible resource limits on this process. After the given seconds of CPU time the kernel sends
+// SIGXCPU, and one second later it kills the process.
 func limitProcess(seconds uint64) error {
 	mapped, err := addressSpace()
 	if err != nil {
@@ -44,22 +44,22 @@ func limitProcess(seconds uint64) error {
 	return nil
 }
 
-// stricter returns the lower ones of two limits. Who runs the server may have set one, and
-// nobody but root may raise it.
+// stricter returns the lower of the soft limits and of the hard limits. The operator may have set a limit already, and
+// only root can raise it.
 func stricter(now, want syscall.Rlimit) syscall.Rlimit {
 	return syscall.Rlimit{Cur: min(now.Cur, want.Cur), Max: min(now.Max, want.Max)}
 }
 
-// endWhenTired ends this process when its processor time is used up.
-func endWhenTired() {
+// exitOnCPULimit exits the process when it reaches its CPU time limit.
+func exitOnCPULimit() {
 	tired := make(chan os.Signal, 1)
 	signal.Notify(tired, syscall.SIGXCPU)
 	<-tired
-	os.Exit(exitTired)
+	os.Exit(exitCPULimit)
 }
 
-// addressSpace returns how much this process has mapped: Go reserves much that it never uses,
-// and the race detector more.
+// addressSpace returns the number of bytes that this process has mapped. The Go runtime reserves much address space
+// that it never uses, and the race detector reserves more.
 func addressSpace() (uint64, error) {
 	statm, err := os.ReadFile("/proc/self/statm")
 	if err != nil {

@@ -2,8 +2,8 @@
 
 package compile
 
-// limitProcess does nothing where the system has no such limits: the clock alone bounds a child there.
+// limitProcess does nothing on this platform, where only the wall-clock timeout limits a child.
 func limitProcess(uint64) error { return nil }
 
-// endWhenTired never ends this process: nothing says here that its processor time is used up.
-func endWhenTired() {}
+// exitOnCPULimit does nothing, because no CPU time limit is set on this platform.
+func exitOnCPULimit() {}

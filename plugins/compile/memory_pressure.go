@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// ownGroup is where the processes of a container find their control group.
+// ownGroup is the path of a container's own cgroup.
 const ownGroup = "/sys/fs/cgroup"
 
 // The shares of a cgroup's memory limit, as soft limits. Together they reach the point at which the compiler gives up,
@@ -18,22 +18,22 @@ const (
 	ChildShare  = 0.15 // for the heap of the compiler's process
 )
 
-// endWhenCrowded kills this process before the system would kill the server with it. Kubernetes has all processes of a
-// container killed when its memory runs out, whatever their oom_score_adj is.
-func endWhenCrowded(group fs.FS) {
+// killOnMemoryPressure kills this process before the OOM killer would kill it together with the server. In Kubernetes,
+// all processes of a container are killed when it runs out of memory, regardless of their oom_score_adj.
+func killOnMemoryPressure(group fs.FS) {
 	limit := sharedLimit(group)
 	if limit == 0 {
 		return
 	}
-	for tick := time.Tick(5 * time.Millisecond); !crowded(group, limit); {
+	for tick := time.Tick(5 * time.Millisecond); !nearMemoryLimit(group, limit); {
 		<-tick
 	}
 	if self, err := os.FindProcess(os.Getpid()); err == nil {
-		_ = self.Kill() // as the system would have: that says nothing about the module
+		_ = self.Kill() // like the OOM killer, so that the parent does not blame the module
 	}
 }
 
-// sharedLimit returns the bytes that a control group may have, if all its processes are killed beyond them; else 0.
+// sharedLimit returns a cgroup's memory limit in bytes if exceeding it kills all of its processes, and 0 otherwise.
 func sharedLimit(group fs.FS) int64 {
 	if number(group, "memory.oom.group") != 1 {
 		return 0
@@ -41,8 +41,9 @@ func sharedLimit(group fs.FS) int64 {
 	return number(group, "memory.max")
 }
 
-// crowded reports whether less than a tenth of the limit is left. Cached files do not count: the system drops them.
-func crowded(group fs.FS, limit int64) bool {
+// nearMemoryLimit reports whether less than a tenth of the limit is free. It excludes the page cache, which the kernel
+// can reclaim.
+func nearMemoryLimit(group fs.FS, limit int64) bool {
 	used := number(group, "memory.current")
 	stat, _ := fs.ReadFile(group, "memory.stat")
 	for line := range strings.Lines(string(stat)) {
@@ -53,7 +54,7 @@ func crowded(group fs.FS, limit int64) bool {
 	return float64(used) > (ServerShare+ChildShare)*float64(limit)
 }
 
-// number returns what a file says; 0 if it is not there, or says something else.
+// number returns the integer in a file, or 0 if the file is missing or contains something else.
 func number(group fs.FS, file string) int64 {
 	text, _ := fs.ReadFile(group, file)
 	return parse(string(text))

@@ -25,7 +25,7 @@ func TestCrowded(t *testing.T) {
 			"stat": fmt.Sprintf("anon 1\nfile 2\ninactive_file %d\nactive_file %[1]d", tc.cached*mib/2)} {
 			group["memory."+file] = &fstest.MapFile{Data: fmt.Appendln(nil, text)}
 		}
-		if limit := sharedLimit(group); (limit > 0 && crowded(group, limit)) != tc.want {
+		if limit := sharedLimit(group); (limit > 0 && nearMemoryLimit(group, limit)) != tc.want {
 			t.Errorf("%s: not %v", name, tc.want)
 		}
 	}

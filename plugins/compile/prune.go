@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// What is kept: the entries used last, as long as they stay within both bounds. A child that is at work
-// is younger than the last.
+// The cache keeps the most recently used entries, up to keepBytes and keepFiles. A temporary directory that is older
+// than staleWork cannot belong to a running child.
 const (
 	keepBytes = 512 << 20
 	keepFiles = 256
@@ -25,7 +25,8 @@ type entry struct {
 	size int64
 }
 
-// prune removes entries of other engines, those used longest ago over the bounds, and the work of children that died.
+// prune deletes the entries of other engines, the least recently used entries beyond the limits, and abandoned
+// temporary directories.
 func (c *Compiler) prune() error {
 	others, err := os.ReadDir(c.root)
 	if err != nil {

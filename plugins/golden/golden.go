@@ -11,13 +11,13 @@ import (
 	"ticketing/domain"
 )
 
-// start is when the first item of a golden test was written.
+// start is the event time of a golden test's first item.
 var start = time.Date(2026, 1, 1, 12, 0, 0, 0, time.UTC)
 
-// Times is how often a golden test judges its item.
+// Times returns how many times a golden test evaluates its item.
 func Times(g *domain.GoldenItem) int { return max(g.Repeat, 1) }
 
-// Item returns the n-th item that a golden test judges, from 0: a second after the one before, by the same author.
+// Item returns item n of a golden test, counting from 0. The items have the same author and are one second apart.
 func Item(g *domain.GoldenItem, n int) *domain.Item {
 	item := &domain.Item{
 		Kind: g.Kind, Rev: max(g.Rev, 1), Title: g.Title, Text: g.Text, AuthorAge: g.AuthorAge, Counts: g.Counts,
@@ -43,8 +43,8 @@ func Item(g *domain.GoldenItem, n int) *domain.Item {
 	return item
 }
 
-// Compare returns what is wrong with the outcome about the last item, as far as the test says what it
-// wants; nil if nothing is.
+// Compare checks the outcome for a test's last item against the expectations that the test sets. It returns the
+// differences, or nil if there are none.
 func Compare(o *domain.RuleOutcome, w *domain.GoldenWant) *domain.GoldenFault {
 	if o.Failure != "" {
 		return &domain.GoldenFault{Want: "a verdict", Got: "failure: " + o.Failure}
@@ -71,8 +71,8 @@ func Compare(o *domain.RuleOutcome, w *domain.GoldenWant) *domain.GoldenFault {
 	return d.fault()
 }
 
-// Differ returns how an outcome on an instance that has judged other items differs from the one about the same item on
-// a fresh instance; nil if it does not. What was spent is no difference.
+// Differ compares an item's outcome on a fresh instance with its outcome on an instance that has evaluated other items.
+// It returns nil if they are equal. Resource usage is ignored.
 func Differ(fresh, used *domain.RuleOutcome) *domain.GoldenFault {
 	var d difference
 	d.compare("failure", fresh.Failure, used.Failure)
@@ -92,10 +92,10 @@ func Differ(fresh, used *domain.RuleOutcome) *domain.GoldenFault {
 	return f
 }
 
-// A difference collects what was wanted and what came instead.
+// A difference collects expected and actual values that differ.
 type difference struct{ want, got []string }
 
-// compare notes a part of an outcome by its JSON, if it differs.
+// compare records a field of an outcome if its JSON encoding differs from the expected one.
 func (d *difference) compare(name string, want, got any) {
 	if w, g := describe(name, want), describe(name, got); w != g {
 		d.want, d.got = append(d.want, w), append(d.got, g)
@@ -117,7 +117,7 @@ func describe(name string, v any) string {
 	return name + " " + string(text)
 }
 
-// Err returns the faults of a module as the reason, Invalid, for which it may not judge; nil if there are none.
+// Err returns an Invalid error that summarizes a module's failed golden tests, or nil if there are none.
 func Err(faults []domain.GoldenFault) error {
 	if len(faults) == 0 {
 		return nil

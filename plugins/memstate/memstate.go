@@ -10,7 +10,7 @@ import (
 	"ticketing/domain"
 )
 
-// State is a domain.RuleState in memory. It is for one goroutine. Use New.
+// State is an in-memory domain.RuleState. It is not safe for concurrent use. Create it with [New].
 type State struct {
 	counters map[string]*counter
 	values   map[string]value
@@ -26,18 +26,18 @@ type counter struct {
 	size int
 }
 
-// use is how much a rule has stored.
+// use tracks a rule's storage usage.
 type use struct {
-	bytes   int
-	emptied bool // what had ended was removed for the present item
+	bytes  int
+	purged bool // expired state was already purged during the current item
 }
 
-// A change is what was there before something was written.
+// A change is the undo record of one write.
 type change struct {
-	key     string // of the value, if counter is nil
-	had     bool   // there was something
-	use     *use   // of the rule
-	bytes   int    // that the rule's memory grew by
+	key     string // the value's key, if counter is nil
+	had     bool   // the entry existed before the write
+	use     *use   // the rule's usage
+	bytes   int    // the increase in the rule's usage
 	value   value
 	counter *counter
 	before  domain.WindowCounter
@@ -45,7 +45,7 @@ type change struct {
 
 type value struct {
 	bytes []byte
-	until time.Time // zero: for good
+	until time.Time // the expiry time; zero means never
 	use   *use
 	size  int
 }
@@ -57,7 +57,7 @@ func New() *State {
 	return &State{counters: map[string]*counter{}, values: map[string]value{}, used: map[string]*use{}}
 }
 
-// Reset forgets everything.
+// Reset deletes all state.
 func (s *State) Reset() {
 	clear(s.counters)
 	clear(s.values)
@@ -65,13 +65,12 @@ func (s *State) Reset() {
 	s.undo = s.undo[:0]
 }
 
-// Settle keeps what was written: marks of before end, and what they could have taken back is let
-// go. Call it after each item.
+// Settle commits all writes: it discards the undo log, which invalidates earlier marks. Call it after each item.
 func (s *State) Settle() {
 	clear(s.undo)
 	s.undo = s.undo[:0]
 	for _, u := range s.used {
-		u.emptied = false
+		u.purged = false
 	}
 }
 
@@ -102,12 +101,12 @@ func (s *State) useOf(rule string) *use {
 	return u
 }
 
-// grow counts bytes that a rule wants to store, and reports whether it may. A memory that is full is rid of what
-// has ended, once for an item.
+// grow adds bytes to a rule's usage if they fit in its quota, and reports whether they did. If the quota is full, it
+// first purges expired state, at most once per item.
 func (s *State) grow(u *use, by int, at time.Time) bool {
-	if by > 0 && u.bytes+by > domain.MaxRuleMemory && !u.emptied {
-		u.emptied = true
-		s.empty(u, at)
+	if by > 0 && u.bytes+by > domain.MaxRuleMemory && !u.purged {
+		u.purged = true
+		s.purgeExpired(u, at)
 	}
 	if by > 0 && u.bytes+by > domain.MaxRuleMemory {
 		return false
@@ -116,8 +115,8 @@ func (s *State) grow(u *use, by int, at time.Time) bool {
 	return true
 }
 
-// empty removes what has ended of a rule's memory.
-func (s *State) empty(u *use, at time.Time) {
+// purgeExpired deletes a rule's expired counters and values.
+func (s *State) purgeExpired(u *use, at time.Time) {
 	for k, c := range s.counters {
 		if c.use == u && c.Ended(at) {
 			s.undo = append(s.undo, change{had: true, use: u, bytes: -c.size, counter: c, before: c.WindowCounter})
@@ -170,7 +169,7 @@ func (s *State) SetValue(rule string, key, val []byte, ttl time.Duration, at tim
 	return true
 }
 
-// Len is how many counters and values there are.
+// Len returns the number of counters and values.
 func (s *State) Len() int { return len(s.counters) + len(s.values) }
 
 // Mark implements domain.RuleState.

@@ -9,8 +9,8 @@ import (
 	"ticketing/plugins/rules"
 )
 
-// Choose returns the first of some configurations that a version takes, or else the one that the version comes with as
-// a built-in rule, or else the defaults of its schema.
+// Choose returns the first of the given configurations that is valid for a version. It falls back to the built-in
+// rule's default configuration, and then to the schema's defaults.
 func Choose(v *domain.PluginVersion, present ...domain.Preset) (domain.Preset, error) {
 	for _, c := range append(present, domain.Preset{Config: rules.ConfigOf(v.Digest),
 		From: "the default of the built-in rule"}) {

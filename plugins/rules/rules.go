@@ -16,17 +16,17 @@ type Rule struct {
 	Name   string
 	Module []byte
 	Digest domain.Digest     // of Module
-	Config []byte            // JSON, the default
-	Active bool              // whether it judges in a new cluster; the others are registered, for operators to activate
-	Former []domain.Digest   // of configurations that earlier programs came with
-	Limits domain.RuleLimits // that it begins with, as if an operator had set them; zero: the usual ones
+	Config []byte            // the default configuration, as JSON
+	Active bool              // active in a new cluster; otherwise only registered, for operators to activate
+	Former []domain.Digest   // digests of the default configurations of earlier releases
+	Limits domain.RuleLimits // initial limits, as if an operator had set them; zero means the defaults
 	Format int               // the cluster format from which on every node can run the module; zero: any
 	// Calibrated means that settings suit only the version they were chosen for, because each version has another model.
 	// An upgrade therefore leaves a rule with a custom configuration on its version.
 	Calibrated bool
 }
 
-// CameWith reports whether a configuration is one that an earlier program came with: nobody has chosen it.
+// CameWith reports whether config was the default of an earlier release, and so was not chosen by an operator.
 func (r Rule) CameWith(config []byte) bool {
 	return slices.Contains(r.Former, domain.DigestOf(config))
 }
@@ -115,7 +115,7 @@ func builtin(name string, active bool, former ...string) Rule {
 	return r
 }
 
-// file returns an embedded file; that it is there is checked when the package is built and tested.
+// file returns an embedded file. It panics if the file is missing, which the build and the tests rule out.
 func file(name string) []byte {
 	b, err := files.ReadFile(name)
 	if err != nil {

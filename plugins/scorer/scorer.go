@@ -19,74 +19,74 @@ import (
 )
 
 const (
-	share      = 4                      // one of so many processors is for this, and one at least
-	patience   = 64                     // how many wait for the seats
-	comeBack   = time.Second            // for who finds more waiting
-	rest       = 3                      // times what a seat has worked
-	leastRest  = time.Millisecond       // a shorter one is saved up
-	rulesEvery = 100 * time.Millisecond // how old the rule may be that texts are judged by
+	cpusPerWorker = 4                      // there is always at least one worker
+	maxWaiting    = 64                     // requests that may wait for a worker
+	retryDelay    = time.Second            // after a full queue, or a rule that failed to open
+	pauseFactor   = 3                      // a worker pauses for this multiple of its working time
+	minPause      = time.Millisecond       // shorter pauses accumulate
+	rulesEvery    = 100 * time.Millisecond // how long the rule is cached
 )
 
 // English is the language of a rule whose configuration and manifest name none.
 const English = "en"
 
-// Source is where the rule comes from.
+// Source provides the rule and the other dependencies of a Scorer.
 type Source struct {
-	// Rule returns the rule as this node knows it at the moment.
+	// Rule returns this node's current view of the rule.
 	Rule func() (domain.Rule, error)
 	// Manifest returns the manifest of a version. It may be nil.
 	Manifest func(domain.Digest) (domain.Manifest, error)
-	// Consult opens it, see [domain.RuleConsole].
+	// Consult opens an instance of the rule; see [domain.RuleConsole].
 	Consult func(ctx context.Context, rule domain.Rule) (domain.Judge, error)
 	Log     *slog.Logger
 	Now     func() time.Time
 }
 
-// Scorer judges texts by the active version of a rule. Make it with [New].
+// Scorer evaluates text with the active version of a rule. Create it with [New].
 type Scorer struct {
-	source Source
-	seats  chan *seat    // that nobody uses
-	line   chan struct{} // has an element for each who waits or is served
+	source   Source
+	workers  chan *worker  // the idle workers
+	admitted chan struct{} // a semaphore with one element per waiting or running request
 
 	mu        sync.Mutex
 	rule      domain.Rule // held: mu
-	languages []string    // held: mu; of the rule
-	err       error       // held: mu; why there is no rule
-	looked    time.Time   // held: mu; when
+	languages []string    // held: mu; the rule's languages
+	err       error       // held: mu; the error from loading the rule
+	loadedAt  time.Time   // held: mu; when the rule was last loaded
 }
 
-// seat is an instance of a rule, for one text at a time.
-type seat struct {
+// worker is an instance of the rule, which evaluates one text at a time.
+type worker struct {
 	judge   domain.Judge // nil before the first text
-	changed uint64       // the rule's, when it was opened
-	retry   time.Time    // not before, after the rule could not be opened
-	err     error        // why it could not
+	changed uint64       // the rule's Changed value when the instance was opened
+	retry   time.Time    // the earliest time to retry after the rule failed to open
+	err     error        // why the rule failed to open
 	state   *memstate.State
-	owed    time.Duration // of rest
+	owed    time.Duration // pause time that has accumulated
 }
 
-// seats is how many texts are judged at a time.
-func seats() int { return max(1, runtime.GOMAXPROCS(0)/share) }
+// workerCount returns the number of texts that are evaluated concurrently.
+func workerCount() int { return max(1, runtime.GOMAXPROCS(0)/cpusPerWorker) }
 
-// Room is how many may ask at a time.
-func Room() int { return seats() + patience }
+// Room returns the maximum number of concurrent requests, including those that wait.
+func Room() int { return workerCount() + maxWaiting }
 
-// New returns a scorer. It opens nothing before the first text.
+// New returns a scorer. Instances of the rule are opened on first use.
 func New(source Source) *Scorer {
-	s := &Scorer{source: source, seats: make(chan *seat, seats()), line: make(chan struct{}, Room())}
-	for range cap(s.seats) {
-		s.seats <- &seat{state: memstate.New()}
+	s := &Scorer{source: source, workers: make(chan *worker, workerCount()), admitted: make(chan struct{}, Room())}
+	for range cap(s.workers) {
+		s.workers <- &worker{state: memstate.New()}
 	}
 	return s
 }
 
-// present returns the rule, and the languages that it reads.
-func (s *Scorer) present() (domain.Rule, []string, error) {
+// currentRule returns the rule and the languages that it supports, from a short-lived cache.
+func (s *Scorer) currentRule() (domain.Rule, []string, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if now := s.source.Now(); s.looked.IsZero() || now.Sub(s.looked) >= rulesEvery || now.Before(s.looked) {
+	if now := s.source.Now(); s.loadedAt.IsZero() || now.Sub(s.loadedAt) >= rulesEvery || now.Before(s.loadedAt) {
 		changed := s.rule.Changed
-		s.looked = now
+		s.loadedAt = now
 		if s.rule, s.err = s.source.Rule(); s.err == nil && (s.languages == nil || s.rule.Changed != changed) {
 			s.languages, s.err = s.languagesOf(&s.rule)
 		}
@@ -115,34 +115,34 @@ func (s *Scorer) languagesOf(rule *domain.Rule) ([]string, error) {
 	return []string{English}, nil
 }
 
-// Languages returns the languages that the rule reads, such as "en".
+// Languages returns the languages that the rule supports, such as "en".
 func (s *Scorer) Languages() ([]string, error) {
-	_, all, err := s.present()
+	_, all, err := s.currentRule()
 	return all, err
 }
 
-// Score judges texts of a language one by one, each as if it were the only one ever. It is
-// Limited if too many ask at once.
+// Score evaluates texts in the given language one by one, each with empty rule state. It returns a Limited error if
+// there are too many concurrent requests.
 func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]domain.RuleOutcome, error) {
 	const op = "scorer.Score"
-	rule, _, err := s.present()
+	rule, _, err := s.currentRule()
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
 	select {
-	case s.line <- struct{}{}:
+	case s.admitted <- struct{}{}:
 	default:
 		return nil, &domain.Error{Kind: domain.Limited, Msg: "Too many scoring requests. Try again in a second.",
-			RetryAfter: comeBack}
+			RetryAfter: retryDelay}
 	}
-	defer func() { <-s.line }()
-	var at *seat
+	defer func() { <-s.admitted }()
+	var at *worker
 	select {
-	case at = <-s.seats:
+	case at = <-s.workers:
 	case <-ctx.Done():
 		return nil, domain.Errorf(domain.Unavailable, "Scoring timed out.")
 	}
-	defer s.leave(at, s.source.Now())
+	defer s.release(at, s.source.Now())
 	if err := s.prepare(ctx, at, &rule); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
@@ -156,20 +156,20 @@ func (s *Scorer) Score(ctx context.Context, language string, texts []string) ([]
 	return out, nil
 }
 
-// leave makes room at a seat that was taken at some time, after its rest.
-func (s *Scorer) leave(at *seat, taken time.Time) {
-	at.owed += rest * max(0, s.source.Now().Sub(taken))
-	if at.owed < leastRest {
-		s.seats <- at
+// release returns a worker to the pool, after a pause in proportion to the time since it was taken.
+func (s *Scorer) release(at *worker, taken time.Time) {
+	at.owed += pauseFactor * max(0, s.source.Now().Sub(taken))
+	if at.owed < minPause {
+		s.workers <- at
 		return
 	}
 	pause := at.owed
 	at.owed = 0
-	time.AfterFunc(pause, func() { s.seats <- at })
+	time.AfterFunc(pause, func() { s.workers <- at })
 }
 
-// prepare gives a seat the present rule. If that cannot be opened, the one before goes on.
-func (s *Scorer) prepare(ctx context.Context, at *seat, rule *domain.Rule) error {
+// prepare loads the current rule into a worker. If the rule fails to open, the worker keeps its previous instance.
+func (s *Scorer) prepare(ctx context.Context, at *worker, rule *domain.Rule) error {
 	if at.judge != nil && at.changed == rule.Changed {
 		return nil
 	}
@@ -181,33 +181,33 @@ func (s *Scorer) prepare(ctx context.Context, at *seat, rule *domain.Rule) error
 			at.changed = rule.Changed
 			return nil
 		}
-		at.retry = now.Add(comeBack)
+		at.retry = now.Add(retryDelay)
 		s.source.Log.Warn("scoring does not use the active version of the rule yet", "rule", rule.Name, "version",
 			rule.Version, "error", at.err)
 	}
 	if at.judge == nil {
 		return &domain.Error{Kind: domain.Unavailable, Msg: "The scoring rule failed to start.",
-			Err: at.err, RetryAfter: comeBack}
+			Err: at.err, RetryAfter: retryDelay}
 	}
 	return nil
 }
 
-func (at *seat) score(language, text string, now time.Time) domain.RuleOutcome {
+func (at *worker) score(language, text string, now time.Time) domain.RuleOutcome {
 	at.state.Reset()
 	item := domain.Item{Kind: domain.KindComment, Rev: 1, Text: text, Locale: language, At: now}
 	return at.judge.Judge(&item, at.state).Outcomes[0]
 }
 
-func (at *seat) close() {
+func (at *worker) close() {
 	if at.judge != nil {
 		at.judge.Close()
 		at.judge = nil
 	}
 }
 
-// Close waits for those who are served, and frees the instances. Nobody may ask afterwards.
+// Close waits for running requests, and frees the instances. The scorer must not be used afterward.
 func (s *Scorer) Close() {
-	for range cap(s.seats) {
-		(<-s.seats).close()
+	for range cap(s.workers) {
+		(<-s.workers).close()
 	}
 }

@@ -9,13 +9,14 @@ import (
 	"ticketing/plugins/host"
 )
 
-// source gives a host the one module that there is.
+// source is a module source that serves a single module.
 type source []byte
 
-// Module returns it.
+// Module returns the module for any digest.
 func (s source) Module(context.Context, domain.Digest) ([]byte, error) { return s, nil }
 
-// Judge lets a module of the rule judge texts, on the host that servers have. An empty config is the rule's own.
+// Judge evaluates texts with a toxicity module, on the same host that servers use. An empty config selects the rule's
+// defaults.
 func Judge(ctx context.Context, module, config []byte, texts []string) ([]domain.RuleOutcome, error) {
 	h := host.New(source(module), host.Options{Usual: domain.RuleLimits{WallMicros: uint32(time.Second.Microseconds())}})
 	defer h.Close()

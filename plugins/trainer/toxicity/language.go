@@ -36,7 +36,7 @@ func (t *Trainer) Calibrate(ctx context.Context, ids []int, to Threshold) error 
 
 // Hash returns the rule's hash of a word, or 0 if the rule does not read it as exactly one word.
 func (t *Trainer) Hash(ctx context.Context, word string) (uint32, error) {
-	word = strings.ToValidUTF8(word[:min(len(word), mostText)], "")
+	word = strings.ToValidUTF8(word[:min(len(word), maxTextBytes)], "")
 	t.memory.WriteString(t.buffer, word)
 	hash, err := t.call(ctx, "hash", uint64(len(word)))
 	return uint32(hash), err

@@ -6,13 +6,13 @@ import (
 	"slices"
 )
 
-// form is how a model begins; another form is of another trainer. See FORM in plugins/rules/toxicity/model.h.
+// form is the magic prefix of the model format that this trainer supports. See FORM in plugins/rules/toxicity/model.h.
 var form = []byte("toxicity model 3")
 
-// errNoModel is a module without a model, or with one of another form.
+// errNoModel reports a module that has no model, or a model in another format.
 var errNoModel = errors.New("the module contains no model in a format that this release supports")
 
-// ModelOf returns the model that lies in a module of the rule. Nobody may change its bytes.
+// ModelOf returns the model that is embedded in a toxicity module. The result aliases module, and must not be modified.
 func (t *Trainer) ModelOf(module []byte) ([]byte, error) {
 	at := bytes.Index(module, form)
 	if at < 0 || len(module)-at < t.size || bytes.Contains(module[at+1:], form) {
@@ -21,7 +21,7 @@ func (t *Trainer) ModelOf(module []byte) ([]byte, error) {
 	return module[at : at+t.size], nil
 }
 
-// Put returns the module with another model.
+// Put returns a copy of the module with its model replaced.
 func (t *Trainer) Put(module, model []byte) ([]byte, error) {
 	module = slices.Clone(module)
 	old, err := t.ModelOf(module)

@@ -8,28 +8,28 @@ import (
 	"ticketing/domain"
 )
 
-// Lesson is a text of which people have said whether it may stay.
+// Lesson is a training example: content that a moderator has approved or rejected.
 type Lesson struct {
 	Text string
 	Bad  bool
 }
 
 const (
-	away       = 4  // one of so many texts is not learnt from, and says whether learning helped
-	leastTexts = 40 // of each kind, to learn anything from
-	siteRounds = 4  // of learning from all texts
-	firm       = 30 // how little what words mean moves: as if it had moved so much before
+	holdoutEvery = 4  // one in this many examples is held out, to measure whether training helped
+	minExamples  = 40 // the minimum number of examples in each class
+	siteRounds   = 4  // training epochs
+	firm         = 30 // damps updates to the word weights, as if they had already changed by this much
 )
 
-// Taught is what came of lessons.
+// Taught is the result of fine-tuning.
 type Taught struct {
 	Module        []byte
-	Learnt        int              // texts that it learnt from
-	Before, After domain.Confusion // what the module before and this one do with the others, and what people did
+	Learnt        int              // the number of training examples
+	Before, After domain.Confusion // the results of the old and the new module on the held-out examples
 }
 
-// Helps reports whether the module does more often what people did, with texts that it has not learnt from. Those that they let stay count as much
-// as the others, however many there are: a rule that stops nothing would do well otherwise.
+// Helps reports whether the new module has a higher balanced accuracy on the held-out examples. Both classes have the
+// same weight, because otherwise a rule that stops nothing would score well.
 func (t *Taught) Helps() bool { return right(t.After) > right(t.Before) }
 
 func right(c domain.Confusion) float64 {
@@ -37,9 +37,10 @@ func right(c domain.Confusion) float64 {
 	return share(c.TruePositive, c.FalseNegative) + share(c.TrueNegative, c.FalsePositive)
 }
 
-// Teach goes on from the model of a module with what people have decided. config is what the rule judges by.
+// Teach fine-tunes a module's model on human decisions. config is the rule's configuration, which is used for
+// evaluation.
 func Teach(ctx context.Context, module, config []byte, lessons []Lesson) (*Taught, error) {
-	learnt, tried, err := part(lessons)
+	learnt, tried, err := splitHoldout(lessons)
 	if err != nil {
 		return nil, err
 	}
@@ -55,7 +56,7 @@ func Teach(ctx context.Context, module, config []byte, lessons []Lesson) (*Taugh
 	if err := t.Resume(ctx, model, firm); err != nil {
 		return nil, err
 	}
-	var ids [2][]int // of texts that people let stay, and of others
+	var ids [2][]int // the IDs of the approved and the rejected examples
 	for _, l := range learnt {
 		id, err := t.Add(ctx, l.Text, l.labels())
 		if err != nil {
@@ -67,7 +68,7 @@ func Teach(ctx context.Context, module, config []byte, lessons []Lesson) (*Taugh
 		}
 		ids[kind] = append(ids[kind], id)
 	}
-	if err := t.Learn(ctx, evenly(ids[0], ids[1]), siteRounds, func(int) {}); err != nil {
+	if err := t.Learn(ctx, oversample(ids[0], ids[1]), siteRounds, func(int) {}); err != nil {
 		return nil, err
 	}
 	if model, err = t.Model(ctx); err != nil {
@@ -84,8 +85,8 @@ func Teach(ctx context.Context, module, config []byte, lessons []Lesson) (*Taugh
 	return out, err
 }
 
-// evenly returns both lists, with the shorter one repeated until it is as long as the other.
-func evenly(a, b []int) []int {
+// oversample concatenates two lists, and repeats the shorter list until both contribute equally.
+func oversample(a, b []int) []int {
 	all := append(slices.Clone(a), b...)
 	if len(a) > len(b) {
 		a, b = b, a
@@ -96,7 +97,7 @@ func evenly(a, b []int) []int {
 	return all
 }
 
-// labels says what a decision tells of a text: one that may stay offends nobody, though it may swear.
+// labels converts a decision to training labels. Approved content is not abusive, but may contain profanity.
 func (l Lesson) labels() Labels {
 	if l.Bad {
 		return Labels{1, Unknown, Unknown, Unknown, Unknown, Unknown}
@@ -104,8 +105,8 @@ func (l Lesson) labels() Labels {
 	return Labels{0, 0, 0, Unknown, 0, 0}
 }
 
-// part keeps some texts away from learning, the same ones each time. The same text is on one side only.
-func part(lessons []Lesson) (learnt, tried []Lesson, err error) {
+// splitHoldout removes duplicates, and splits the examples deterministically into a training set and a held-out set.
+func splitHoldout(lessons []Lesson) (learnt, tried []Lesson, err error) {
 	var good, bad int
 	seen := map[string]bool{}
 	for _, l := range lessons {
@@ -118,19 +119,19 @@ func part(lessons []Lesson) (learnt, tried []Lesson, err error) {
 		} else {
 			good++
 		}
-		if domain.Hash64([]byte(l.Text))%away == 0 {
+		if domain.Hash64([]byte(l.Text))%holdoutEvery == 0 {
 			tried = append(tried, l)
 		} else {
 			learnt = append(learnt, l)
 		}
 	}
-	if good < leastTexts || bad < leastTexts {
-		return nil, nil, fmt.Errorf("found %d approved and %d rejected examples; training needs at least %d of each", good, bad, leastTexts)
+	if good < minExamples || bad < minExamples {
+		return nil, nil, fmt.Errorf("found %d approved and %d rejected examples; training needs at least %d of each", good, bad, minExamples)
 	}
 	return learnt, tried, nil
 }
 
-// agreement compares what a module stops with what people did.
+// agreement returns the confusion matrix of a module's verdicts against human decisions.
 func agreement(ctx context.Context, module, config []byte, lessons []Lesson) (c domain.Confusion, err error) {
 	texts := make([]string, len(lessons))
 	for i, l := range lessons {

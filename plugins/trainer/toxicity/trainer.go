@@ -21,31 +21,31 @@ import (
 //go:embed c/trainer.wasm
 var module []byte
 
-// Names are the labels that the rule gives, in its order.
+// Names lists the rule's labels, in the order of its outputs.
 var Names = [...]string{"toxicity", "severe_toxicity", "insult", "profanity", "threat", "identity_attack"}
 
-// Labels say how many of the people who were asked gave a text each label, from 0 to 1. Unknown is the label about which nobody was asked.
+// Labels holds, for each label, the fraction of annotators who applied it, from 0 to 1, or Unknown.
 type Labels [len(Names)]float32
 
-// Unknown is neither yes nor no.
+// Unknown marks a label that was not annotated.
 const Unknown float32 = -1
 
-// mostText is how many bytes of a text are read; what follows teaches nothing.
-const mostText = 16_000
+// maxTextBytes is the length to which training examples are truncated.
+const maxTextBytes = 16_000
 
-// errFull is a trainer without room for more texts.
+// errFull reports that the trainer has no capacity for more examples.
 var errFull = errors.New("too many training examples or distinct words")
 
-// A Trainer holds texts and a model that learns from them. It is not safe for concurrent use.
+// A Trainer holds training examples and the model that is trained on them. It is not safe for concurrent use.
 type Trainer struct {
 	runtime   wazero.Runtime
 	memory    api.Memory
 	functions map[string]api.Function
-	buffer    uint32 // where the module reads what it is given
-	size      int    // of a model, in bytes
+	buffer    uint32 // the address of the module's input buffer
+	size      int    // the size of a model, in bytes
 }
 
-// New starts a trainer without texts, and with a model that knows nothing. Close it.
+// New starts a trainer with no examples and an untrained model. The caller must close it.
 func New(ctx context.Context) (*Trainer, error) {
 	t := &Trainer{runtime: wazero.NewRuntime(ctx), functions: map[string]api.Function{}}
 	m, err := t.runtime.Instantiate(ctx, module)
@@ -67,7 +67,7 @@ func New(ctx context.Context) (*Trainer, error) {
 	return t, nil
 }
 
-// Close frees what the trainer holds.
+// Close releases the trainer's resources.
 func (t *Trainer) Close() error { return t.runtime.Close(context.Background()) }
 
 // call calls a function of the module that has at most one result.
@@ -82,11 +82,11 @@ func (t *Trainer) call(ctx context.Context, name string, arguments ...uint64) (u
 
 // Add adds a text with its labels, and returns its number. Texts are numbered from 0.
 func (t *Trainer) Add(ctx context.Context, text string, labels Labels) (int, error) {
-	given := make([]byte, 0, 4*len(labels)+mostText)
+	given := make([]byte, 0, 4*len(labels)+maxTextBytes)
 	for _, l := range labels {
 		given = binary.LittleEndian.AppendUint32(given, math.Float32bits(l))
 	}
-	given = append(given, strings.ToValidUTF8(text[:min(len(text), mostText)], "")...)
+	given = append(given, strings.ToValidUTF8(text[:min(len(text), maxTextBytes)], "")...)
 	t.memory.Write(t.buffer, given)
 	id, err := t.call(ctx, "add", uint64(len(given)-4*len(labels)))
 	if err != nil {
@@ -113,8 +113,9 @@ func (t *Trainer) Name(ctx context.Context, groups ...string) error {
 	return nil
 }
 
-// Learn goes through texts again and again, each time in another order. It tells after each round.
-func (t *Trainer) Learn(ctx context.Context, ids []int, rounds int, told func(round int)) error {
+// Learn trains on the given examples for a number of epochs, and shuffles them before each. It calls progress after
+// each epoch.
+func (t *Trainer) Learn(ctx context.Context, ids []int, rounds int, progress func(round int)) error {
 	order := slices.Clone(ids)
 	for round := range rounds {
 		for i := len(order) - 1; i > 0; i-- {
@@ -133,19 +134,20 @@ func (t *Trainer) Learn(ctx context.Context, ids []int, rounds int, told func(ro
 				return context.Cause(ctx)
 			}
 		}
-		told(round + 1)
+		progress(round + 1)
 	}
 	return nil
 }
 
-// Distil lets several teachers learn from texts, one after the other, and begins a new model. [Trainer.Learn] then teaches it what they think
-// together as well as the labels: people who label disagree, and that evens it out. It tells after each round of a teacher.
-func (t *Trainer) Distil(ctx context.Context, ids []int, teachers, rounds int, told func(round int)) error {
+// Distil trains several teacher models in sequence, and then starts a new model. [Trainer.Learn] then trains that model
+// on the teachers' combined predictions as well as the labels, which smooths out disagreement among annotators. Distil
+// calls progress after each epoch of a teacher.
+func (t *Trainer) Distil(ctx context.Context, ids []int, teachers, rounds int, progress func(round int)) error {
 	for range teachers {
 		if _, err := t.call(ctx, "begin", 1); err != nil {
 			return err
 		}
-		if err := t.Learn(ctx, ids, rounds, told); err != nil {
+		if err := t.Learn(ctx, ids, rounds, progress); err != nil {
 			return err
 		}
 		for _, id := range slices.Compact(slices.Sorted(slices.Values(ids))) {
@@ -158,14 +160,14 @@ func (t *Trainer) Distil(ctx context.Context, ids []int, teachers, rounds int, t
 	return err
 }
 
-// Compare gives scores their meaning: as many of the texts from a number on reach a score as reach it by their labels, which are scores of
-// another service.
+// Compare calibrates the scores by quantile matching. It uses the examples numbered first and above, whose labels are
+// another service's scores: equally many of them reach a given score under the model and under their labels.
 func (t *Trainer) Compare(ctx context.Context, first int) error {
 	_, err := t.call(ctx, "compare", uint64(first))
 	return err
 }
 
-// Model returns what was learnt, as the rule reads it.
+// Model returns the trained model in the format that the rule reads.
 func (t *Trainer) Model(ctx context.Context) ([]byte, error) {
 	at, err := t.call(ctx, "finish")
 	if err != nil {
@@ -175,7 +177,8 @@ func (t *Trainer) Model(ctx context.Context) ([]byte, error) {
 	return slices.Clone(model), nil
 }
 
-// Resume goes on from a model that has learnt before, and keeps what its scores mean. firm says how little new texts change it.
+// Resume loads a trained model for fine-tuning, and keeps its calibration. The higher firm is, the less new examples
+// change the model.
 func (t *Trainer) Resume(ctx context.Context, model []byte, firm float32) error {
 	t.memory.Write(t.buffer, model)
 	_, err := t.call(ctx, "resume", uint64(math.Float32bits(firm)))

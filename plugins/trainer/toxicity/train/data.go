@@ -80,7 +80,7 @@ func load(dir string) (d dataset, err error) {
 	return d, nil
 }
 
-// read reads a CSV file with a header, packed if its name says so. An empty label is unknown.
+// read reads a CSV file with a header, and decompresses it if its name ends in .gz. An empty label is unknown.
 func read(path string) ([]example, error) {
 	f, err := os.Open(path)
 	if err != nil {
