@@ -15,7 +15,7 @@ import (
 	"ticketing/node"
 )
 
-// serveAdmin answers metrics until the listener closes, and on this machine profiles.
+// serveAdmin serves metrics until the listener closes. On a loopback address, it also serves profiles.
 func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 	mux := http.NewServeMux()
 	if cfg.AdminRemote() {
@@ -37,7 +37,7 @@ func serveAdmin(ln net.Listener, n *node.Node, cfg config.Config) error {
 	return err
 }
 
-// withToken lets those through who present a bearer token, compared in a time that says nothing.
+// withToken requires a bearer token, which it compares in constant time.
 func withToken(token string, next http.Handler) http.Handler {
 	want := sha256.Sum256([]byte(token))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -43,7 +43,7 @@ func (a *app) keyCreate() *cobra.Command {
 	return c
 }
 
-// printKey prints the text of a key alone, so that a script can keep it.
+// printKey prints only the API key's secret, so that a script can capture it, or the whole key as JSON.
 func (a *app) printKey(k *client.Key, asJSON bool) error {
 	if asJSON {
 		return a.json(k)
@@ -64,15 +64,15 @@ func (a *app) keyList() *cobra.Command {
 			}
 			rows := make([][]string, len(keys))
 			for i, k := range keys {
-				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","), moment(k.UsedAt),
-					moment(k.ExpiresAt), cmp.Or(k.Space, "-")}
+				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","), timeOrNever(k.UsedAt),
+					timeOrNever(k.ExpiresAt), cmp.Or(k.Space, "-")}
 			}
 			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES", "SPACE"}, rows)
 		})
 }
 
-// moment is a time; "never" if there is none.
-func moment(t time.Time) string {
+// timeOrNever formats a time, or returns "never" for the zero time.
+func timeOrNever(t time.Time) string {
 	if t.IsZero() {
 		return "never"
 	}

@@ -18,7 +18,7 @@ import (
 	"ticketing/domain"
 )
 
-// backtestFlags are what a backtest is asked for with.
+// backtestFlags holds the flags of plugin backtest.
 type backtestFlags struct {
 	config, from, to, html string
 	kinds                  []string
@@ -36,7 +36,7 @@ func (a *app) pluginBacktest() *cobra.Command {
 				return err
 			}
 			interrupts := make(chan os.Signal, 1)
-			signal.Notify(interrupts, os.Interrupt) // before it is there: one that is not followed yet is cancelled, too
+			signal.Notify(interrupts, os.Interrupt) // before the start, so that an early Ctrl-C also cancels the backtest
 			defer signal.Stop(interrupts)
 			b, err := startBacktest(ctx, api, n)
 			if err != nil {
@@ -97,7 +97,7 @@ running. Use "ticketing plugin backtests" to view or cancel it.`
 	return c
 }
 
-// request makes the request out of the flags.
+// request builds the backtest request from the flags.
 func (f *backtestFlags) request(ctx context.Context, a *app, api *client.Client, name,
 	version string) (n client.NewBacktest, err error) {
 	n = client.NewBacktest{Rule: name, Kinds: f.kinds, CPU: f.cpu}
@@ -125,7 +125,7 @@ func (f *backtestFlags) request(ctx context.Context, a *app, api *client.Client,
 	return n, err
 }
 
-// parseTime reads a day, or a time to the second, in UTC if it does not say.
+// parseTime parses an RFC 3339 time, or a date in UTC. An empty string is the zero time.
 func parseTime(flag, s string) (time.Time, error) {
 	if s == "" {
 		return time.Time{}, nil
@@ -139,7 +139,7 @@ func parseTime(flag, s string) (time.Time, error) {
 		"%s: %q is not a valid time; use a format such as 2026-01-31 or 2026-01-31T12:00:00Z", flag, s)
 }
 
-// startBacktest asks for a backtest until an interrupt.
+// startBacktest starts a backtest. An interrupt cancels the request.
 func startBacktest(ctx context.Context, api *client.Client, n client.NewBacktest) (client.Backtest, error) {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
@@ -151,8 +151,8 @@ func startBacktest(ctx context.Context, api *client.Client, n client.NewBacktest
 	return b, err
 }
 
-// followBacktest shows how far a backtest is, until it has ended. The first interrupt cancels it, and waits until it
-// has ended; the next one leaves it alone.
+// followBacktest shows a backtest's progress until it ends. The first interrupt cancels the backtest and waits for it
+// to stop. A second interrupt stops waiting.
 func (a *app) followBacktest(ctx context.Context, api *client.Client, id domain.ID,
 	interrupts <-chan os.Signal) (interrupted bool, err error) {
 	ctx, leave := context.WithCancel(ctx)
@@ -253,7 +253,7 @@ func (a *app) pluginBacktests() *cobra.Command {
 	return c
 }
 
-// printBacktest prints a backtest and its report, and writes it as a page if a file is named.
+// printBacktest prints a backtest and its report. If html is not empty, it also writes an HTML report to that file.
 func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	if html != "" {
 		if err := writeBacktest(html, &b); err != nil {
@@ -313,7 +313,7 @@ func (a *app) printBacktest(b client.Backtest, html string, asJSON bool) error {
 	return nil
 }
 
-// fewSamples is how many samples the terminal shows; the page has them all.
+// fewSamples is the number of samples shown in the terminal. The HTML report has all of them.
 const fewSamples = 5
 
 func (a *app) printSamples(title string, n uint64, samples []domain.Sample) {
@@ -332,7 +332,7 @@ func number(n uint64) string { return strconv.FormatUint(n, 10) }
 //go:embed backtest.html
 var reportPage string
 
-// writeBacktest writes a backtest as a page that needs nothing else.
+// writeBacktest writes a backtest as a self-contained HTML page.
 func writeBacktest(path string, b *client.Backtest) error {
 	t, err := template.New("report").Funcs(template.FuncMap{"percent": percent, "short": short}).Parse(reportPage)
 	if err != nil {

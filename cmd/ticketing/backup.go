@@ -34,7 +34,7 @@ restore.`}
 	c.RunE = func(c *cobra.Command, args []string) error {
 		var courier *backup.Courier
 		if keys {
-			p, err := a.askNew(secretPassphrase(), fromStdin)
+			p, err := a.readNewSecret(secretPassphrase(), fromStdin)
 			if err != nil {
 				return err
 			}
@@ -48,7 +48,7 @@ restore.`}
 	return c
 }
 
-// takeBackup makes a backup; what there is of one that fails is removed.
+// takeBackup downloads a backup. If that fails, it deletes the partial output.
 func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *backup.Courier, asJSON bool) error {
 	api, err := r.connect(ctx)
 	if err != nil {
@@ -70,7 +70,7 @@ func (a *app) takeBackup(ctx context.Context, r *remote, path string, courier *b
 	bar := a.progressBytes("backing up")
 	m, err := backup.Receive(body, out, courier, bar.show)
 	bar.done()
-	_ = body.Close() // it was read whole, or is not needed
+	_ = body.Close() // the body was read completely, or is no longer needed
 	if err != nil {
 		return errors.Join(fmt.Errorf("%w; check the node's log for the cause", err), out.Discard())
 	}
@@ -126,7 +126,7 @@ func withKeys(with bool) string {
 	return "without keys"
 }
 
-// backupView is a backup in JSON.
+// backupView returns the --json output for a backup.
 func backupView(path string, m backup.Manifest) any {
 	return struct {
 		Path    string    `json:"path"`
@@ -201,7 +201,7 @@ func (o restoreOptions) config(flags *pflag.FlagSet) (config.Config, error) {
 func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o restoreOptions) (err error) {
 	r := node.Restoration{Shards: cfg.Shards}
 	if o.keys {
-		if r.Passphrase, err = a.ask(secretPassphrase(), o.fromStdin); err != nil {
+		if r.Passphrase, err = a.readSecret(secretPassphrase(), o.fromStdin); err != nil {
 			return err
 		}
 	}
@@ -248,7 +248,7 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 	return err
 }
 
-// bytesBar shows how many bytes of a backup were moved.
+// bytesBar shows how many bytes of a backup have been transferred.
 type bytesBar struct {
 	progress
 	shown bool
@@ -270,7 +270,7 @@ func (b bytesBar) done() {
 	}
 }
 
-// size is a number of bytes for people.
+// size formats a byte count in KiB, MiB or GiB.
 func size(n int64) string {
 	switch {
 	case n >= 1<<30:

@@ -19,7 +19,7 @@ import (
 	"ticketing/examples/data"
 )
 
-// benchOptions are the flags that are not the load's.
+// benchOptions holds the flags of bench that do not configure the load.
 type benchOptions struct {
 	remote   remote
 	texts    string

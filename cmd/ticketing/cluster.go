@@ -22,11 +22,11 @@ func (a *app) cluster() *cobra.Command {
 		a.clusterRedeliver(), a.clusterRetry(), a.clusterRecover())
 }
 
-// shortNames are what the cluster's settings are also called where they are given often.
+// shortNames maps flag aliases to the frequently used cluster settings that they stand for.
 var shortNames = map[string]string{"node": "node.id", "listen": "cluster.listen", "advertise": "cluster.advertise",
 	"join": "cluster.join"}
 
-// memberFlags adds a flag for every setting, and the short names.
+// memberFlags adds the settings' flags, and the aliases in shortNames.
 func memberFlags(c *cobra.Command) {
 	configFlags(c.Flags())
 	c.Flags().SetNormalizeFunc(func(_ *pflag.FlagSet, name string) pflag.NormalizedName {
@@ -69,7 +69,7 @@ first node of the cluster. Its data is not modified.`,
 		case existing:
 			return a.extendNode(c.Flags(), file, dir)
 		case dir != "":
-			return a.foundCluster(c.Flags(), file, dir)
+			return a.createCluster(c.Flags(), file, dir)
 		}
 		cfg, err := config.Load(file, os.Environ(), c.Flags())
 		if err != nil {
@@ -89,8 +89,8 @@ first node of the cluster. Its data is not modified.`,
 	return c
 }
 
-// foundCluster makes the authority, the config of the first node, and its data.
-func (a *app) foundCluster(flags *pflag.FlagSet, file, dir string) error {
+// createCluster creates the cluster CA, and the first node's configuration and data directory.
+func (a *app) createCluster(flags *pflag.FlagSet, file, dir string) error {
 	authority, err := clusterconfig.Found(clusterconfig.NewID(), time.Now())
 	if err != nil {
 		return err
@@ -127,8 +127,8 @@ func (a *app) foundCluster(flags *pflag.FlagSet, file, dir string) error {
 	return err
 }
 
-// extendNode makes the authority of the cluster that a node has been alone in so far, and the node's config.
-// The data are not touched.
+// extendNode creates the cluster CA and a cluster configuration for an existing standalone node. It does not modify the
+// node's data.
 func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
 	cfg, err := config.Read(file, os.Environ(), flags)
 	if err != nil {
@@ -163,8 +163,8 @@ func (a *app) extendNode(flags *pflag.FlagSet, file, dir string) error {
 	return err
 }
 
-// certify completes the settings of a node of a cluster: with a certificate, and with where the node listens, which
-// follows from where others reach it if nobody says more. It returns what is wrong with the whole.
+// certify completes a cluster node's settings and validates them. It issues the node's certificate, and derives the
+// listen address from the advertised address unless it is set.
 func certify(authority *clusterconfig.Authority, cfg *config.Config) error {
 	host, port, err := net.SplitHostPort(cfg.Advertised())
 	if err != nil {
@@ -179,7 +179,7 @@ func certify(authority *clusterconfig.Authority, cfg *config.Config) error {
 	cfg.ClusterKey = id.Key
 	if cfg.ClusterListen == "" {
 		if net.ParseIP(host) == nil {
-			host = "" // a name may be another address on this machine
+			host = "" // on this machine, the name may resolve to a different address
 		}
 		cfg.ClusterListen = net.JoinHostPort(host, port)
 	}

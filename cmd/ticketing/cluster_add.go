@@ -42,7 +42,7 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 		if err != nil {
 			return err
 		}
-		// Nothing is taken from the environment: it is this machine's, and not the node's.
+		// Ignore the environment, which belongs to this machine and not to the new node.
 		cfg, err := config.Read(file, nil, c.Flags())
 		if err != nil {
 			return err
@@ -70,7 +70,7 @@ You can pass any setting of serve, as a flag or with --config, to include it in 
 		if err != nil {
 			return err
 		}
-		return a.hand(out, text)
+		return a.writeSecret(out, text)
 	}
 	return c
 }
@@ -104,7 +104,7 @@ running node reloads that file when it changes.`}
 				return err
 			}
 		}
-		return a.hand(out, text)
+		return a.writeSecret(out, text)
 	}
 	return c
 }
@@ -116,8 +116,8 @@ func openAuthority(dir string) (*clusterconfig.Authority, error) {
 	return clusterconfig.Open(dir)
 }
 
-// hand writes what holds a secret: into a new file for this user alone, or to standard output.
-func (a *app) hand(path string, text []byte) error {
+// writeSecret writes text to a new file that only this user can read, or to standard output if path is empty.
+func (a *app) writeSecret(path string, text []byte) error {
 	if path != "" {
 		return clusterconfig.WriteNew(path, text, 0o600)
 	}

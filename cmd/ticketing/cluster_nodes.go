@@ -14,7 +14,7 @@ import (
 )
 
 func (a *app) clusterDrain() *cobra.Command {
-	var w waiting
+	var w waitOptions
 	c := &cobra.Command{Use: "drain NODE", Short: "Move shard leadership off a node before maintenance",
 		Args: between(1, 1),
 		Long: `Move shard leadership off a node before maintenance. The node keeps its replicas. It stays drained
@@ -67,7 +67,7 @@ release. If no newer format is available, nothing changes.`}
 }
 
 func (a *app) clusterRemove() *cobra.Command {
-	var w waiting
+	var w waitOptions
 	var dead bool
 	c := &cobra.Command{Use: "remove NODE", Short: "Remove a node from the cluster", Args: between(1, 1),
 		Long: `Remove a node from the cluster. Its replicas are first moved to other nodes, one at a time, and then
@@ -98,27 +98,27 @@ cluster refuses --dead while the node is alive.`}
 	})
 }
 
-// waiting is whether and how long a command waits for what it has brought about.
-type waiting struct {
+// waitOptions says whether and how long a command waits for its change to take effect.
+type waitOptions struct {
 	on           bool
 	limit, every time.Duration
 }
 
-func (w *waiting) flags(c *cobra.Command, until string) {
+func (w *waitOptions) flags(c *cobra.Command, until string) {
 	c.Flags().BoolVar(&w.on, "wait", false, "wait "+until)
 	w.every = watchEvery
 	c.Flags().DurationVar(&w.limit, "timeout", 30*time.Minute, "maximum time to wait with --wait")
 }
 
-// goal says how far the cluster is: how many are left of something, 0 when all is done.
+// goal is a cluster state to wait for. Its left function counts the remaining work, and returns 0 when there is none.
 type goal struct {
 	what, unit string // for the progress: "draining n2" and "shards"
 	left       func(domain.ClusterStatus) (int, error)
-	lasts      time.Duration // how long nothing must be left before it counts
+	lasts      time.Duration // how long left must stay at 0
 }
 
-// settled is reached when nothing is wrong and no replica moves, for longer than the cluster believes that a node is alive which has just
-// ended. A certificate that is to be renewed within weeks is one fault of its node, and holds no restart up.
+// settled is reached when there are no faults or replica moves for longer than the cluster takes to detect a dead node.
+// It ignores certificates that are due for renewal, which count as one fault per node but should not delay a restart.
 func settled() goal {
 	return goal{"waiting for the cluster to settle",
 		"problems and replica moves", func(s domain.ClusterStatus) (int, error) {
@@ -132,7 +132,7 @@ func settled() goal {
 		}, 5 * time.Second}
 }
 
-// drained is reached when the node leads nothing.
+// drained is reached when the node leads no shard.
 func drained(node string) goal {
 	return goal{"draining " + node, "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
@@ -146,7 +146,7 @@ func drained(node string) goal {
 	}, 0}
 }
 
-// gone is reached when the cluster has forgotten the node.
+// gone is reached when the node is no longer a member of the cluster.
 func gone(node string) goal {
 	return goal{"removing " + node, "shards", func(s domain.ClusterStatus) (int, error) {
 		n := findNode(s, node)
@@ -169,8 +169,8 @@ func findNode(s domain.ClusterStatus, node string) *domain.NodeStatus {
 	return nil
 }
 
-// wait asks for the status until the goal is reached, and shows how far it is. A server that cannot answer for a moment is asked again.
-func (a *app) wait(ctx context.Context, api statusSource, w waiting, g goal) error {
+// wait polls the cluster status until the goal is reached, and shows the progress. It retries after 5xx responses.
+func (a *app) wait(ctx context.Context, api statusSource, w waitOptions, g goal) error {
 	ctx, cancel := context.WithTimeout(ctx, w.limit)
 	defer cancel()
 	tick := time.NewTicker(w.every)
@@ -178,7 +178,7 @@ func (a *app) wait(ctx context.Context, api statusSource, w waiting, g goal) err
 	var bar *progress
 	total := 0
 	left := 0
-	var since time.Time // since when nothing is left
+	var since time.Time // when left reached 0
 	var wrong []string
 	if _, ok := terminal(a.err); !ok {
 		fmt.Fprintf(a.err, "waiting up to %v\n", w.limit)

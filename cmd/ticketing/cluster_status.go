@@ -16,15 +16,16 @@ import (
 	"ticketing/node"
 )
 
-// watchEvery is how often a status is asked for again; nodes report once a second.
+// watchEvery is the polling interval for the status. Nodes report once per second.
 const watchEvery = time.Second
 
-// statusSource says how the cluster is.
+// statusSource provides the cluster status.
 type statusSource interface {
 	Cluster(ctx context.Context) (domain.ClusterStatus, error)
 }
 
-// dataDirectory is that of a server on this machine, which may be asked without an account by whoever may open it.
+// dataDirectory is the data directory of a local server. Anyone with access to the directory can query the server's
+// status without an account.
 type dataDirectory string
 
 // Cluster implements statusSource.
@@ -35,7 +36,7 @@ func (d dataDirectory) Cluster(ctx context.Context) (domain.ClusterStatus, error
 func (a *app) clusterStatus() *cobra.Command {
 	var r remote
 	var data string
-	var w waiting
+	var w waitOptions
 	var asJSON, watch, check bool
 	c := &cobra.Command{Use: "status", Short: "Show the status of nodes and shards", Args: between(0, 0),
 		Example: `  ticketing cluster status --email operator@example.org
@@ -84,7 +85,7 @@ func (a *app) clusterStatus() *cobra.Command {
 	return c
 }
 
-// watchCluster shows the status again and again in the same place. A server that does not answer for a while is waited for.
+// watchCluster redraws the status in place until ctx is done. It keeps polling while the server is unavailable.
 func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 	tick := time.NewTicker(watchEvery)
 	defer tick.Stop()
@@ -101,7 +102,7 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 		} else if err := page.printCluster(s, time.Now()); err != nil {
 			return err
 		}
-		// Home, each line cleared to its end, and then the rest of the screen: nothing flickers.
+		// To avoid flicker, move the cursor home, and clear only the end of each line and the rest of the screen.
 		screen := "\x1b[H" + strings.ReplaceAll(text.String(), "\n", "\x1b[K\n") + "\x1b[J"
 		if _, err := io.WriteString(unescaped(a.out), screen); err != nil {
 			return err
@@ -114,7 +115,7 @@ func (a *app) watchCluster(ctx context.Context, api statusSource) error {
 	}
 }
 
-// printCluster prints a status for people: what is wrong first.
+// printCluster prints the status as tables, with the faults first.
 func (a *app) printCluster(s domain.ClusterStatus, now time.Time) error {
 	fmt.Fprintf(a.out, "cluster %s: %s, %s per service, up to %s per shard\n\n", printable(s.Cluster),
 		plural(len(s.Nodes), "node"), plural(s.Shards, "shard"), plural(s.Replication, "voting replica"))
@@ -167,7 +168,7 @@ func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 	}
 	used := size(int64(n.DiskUsed))
 	free := size(int64(n.DiskFree))
-	if n.DiskUsed+n.DiskFree == 0 { // who is asked has not heard it
+	if n.DiskUsed+n.DiskFree == 0 { // the responding node has no report from this node
 		used = "?"
 		free = "?"
 	}
@@ -178,7 +179,7 @@ func nodeRow(n *domain.NodeStatus, now time.Time) []string {
 		used, free, rules, n.Version, n.Address}
 }
 
-// shardRow has the replicas as "n1, n2, n3 (learner, 300 behind)".
+// shardRow returns a shard's table row. Replicas are formatted as "n1, n2, n3 (learner, 300 behind)".
 func shardRow(g *domain.ShardStatus) []string {
 	leader := g.Leader
 	switch {

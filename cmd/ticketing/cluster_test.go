@@ -519,14 +519,14 @@ func TestClusterWaits(t *testing.T) {
 	moves.Moves = []domain.ReplicaStatus{{Service: "posts", Shard: 3, Node: "n2", Stage: domain.StageLearner}}
 	wrong := twoNodes(nil)
 	wrong.Faults = []string{"posts/3 has no leader."}
-	w := waiting{limit: 30 * time.Second, every: time.Millisecond}
+	w := waitOptions{limit: 30 * time.Second, every: time.Millisecond}
 	soon, late := settled(), settled()
 	soon.lasts, late.lasts = 0, time.Hour
-	few := waiting{limit: 500 * time.Millisecond, every: time.Millisecond}
+	few := waitOptions{limit: 500 * time.Millisecond, every: time.Millisecond}
 	for _, tc := range []struct {
 		name string
 		goal goal
-		w    waiting
+		w    waitOptions
 		all  []domain.ClusterStatus
 		want string // part of the fault; empty: none
 	}{

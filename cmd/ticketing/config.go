@@ -34,7 +34,7 @@ certificates that they refer to and the data directory. It does not change anyth
 		for _, warning := range node.Warnings(cfg) {
 			fmt.Fprintln(a.err, "warning:", warning)
 		}
-		if err := node.Uninitialized(cfg); err != nil { // no fault: settings are checked before cluster init, too
+		if err := node.Uninitialized(cfg); err != nil { // not an error, because the check also runs before cluster init
 			fmt.Fprintln(a.err, "before the first start:", err)
 		}
 		_, err = fmt.Fprintln(a.out, "ok")
@@ -72,7 +72,7 @@ func (a *app) configPrint() *cobra.Command {
 	return c
 }
 
-// settings returns the config by key, durations as text.
+// settings returns the configuration's keys and values, with durations as strings.
 func settings(cfg config.Config) (keys []string, values map[string]any) {
 	keys = config.Keys()
 	values = map[string]any{}

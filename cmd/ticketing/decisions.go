@@ -13,7 +13,7 @@ import (
 )
 
 func (a *app) pluginDecisions() *cobra.Command {
-	var w wantedDecisions
+	var w decisionFlags
 	c := a.pluginCommand("decisions", "List moderation decisions and the rules that made them", between(0, 0),
 		func(ctx context.Context, api *client.Client, _ []string, asJSON bool) error {
 			found, err := w.find(ctx, api)
@@ -44,13 +44,13 @@ func (a *app) pluginDecisions() *cobra.Command {
 	return c
 }
 
-// wantedDecisions are what the flags ask for.
-type wantedDecisions struct {
+// decisionFlags holds the flags that select decisions.
+type decisionFlags struct {
 	subject, status, rule, before string
 	limit                         int
 }
 
-func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]domain.Decision, error) {
+func (w *decisionFlags) find(ctx context.Context, api *client.Client) ([]domain.Decision, error) {
 	if w.limit < 1 {
 		return nil, errors.New("--limit must be at least 1")
 	}
@@ -65,8 +65,8 @@ func (w *wantedDecisions) find(ctx context.Context, api *client.Client) ([]domai
 	return found[max(0, len(found)-w.limit):], err
 }
 
-// log reads as many pages as it takes.
-func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []domain.Decision, err error) {
+// log fetches pages of the decision log until it reaches the limit or the end.
+func (w *decisionFlags) log(ctx context.Context, api *client.Client) (found []domain.Decision, err error) {
 	f := domain.DecisionFilter{Rule: w.rule}
 	if w.status != "" {
 		if err := f.Status.UnmarshalText([]byte(w.status)); err != nil {
@@ -90,7 +90,7 @@ func (w *wantedDecisions) log(ctx context.Context, api *client.Client) (found []
 	}
 }
 
-// decider names who or what brought a decision about: the human, or the rules with the strongest action.
+// decider names the source of a decision: the moderator, or the rules that failed or took the strongest action.
 func decider(d domain.Decision) string {
 	if d.ByPerson() {
 		return "human " + d.By.String()

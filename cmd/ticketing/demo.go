@@ -17,7 +17,7 @@ import (
 	"ticketing/internal/importer/upload"
 )
 
-// decideTimeout bounds how long the demo waits without anything being decided.
+// decideTimeout is how long the demo waits if moderation makes no progress.
 const decideTimeout = 60 * time.Second
 
 const trainingNotice = `The spam rule was trained on the four embedded files, so its results on them are much better than
@@ -63,7 +63,7 @@ func (a *app) runDemo(ctx context.Context, files commentFiles, dir string, asJSO
 		return err
 	}
 	defer func() { err = errors.Join(err, l.close()) }()
-	s, err := a.judge(ctx, l.api, videos)
+	s, err := a.importAndScore(ctx, l.api, videos)
 	if err != nil {
 		return err
 	}
@@ -81,8 +81,8 @@ func (a *app) runDemo(ctx context.Context, files commentFiles, dir string, asJSO
 	return nil
 }
 
-// judge imports the videos, waits for the decisions, and compares.
-func (a *app) judge(ctx context.Context, api *client.Client, videos []upload.Video) (*scores, error) {
+// importAndScore imports the videos, waits for the decisions, and compares them with the labels.
+func (a *app) importAndScore(ctx context.Context, api *client.Client, videos []upload.Video) (*scores, error) {
 	start := time.Now()
 	im, sum, err := upload.Videos(ctx, api, videos, a.importProgress)
 	if err != nil {
@@ -91,7 +91,7 @@ func (a *app) judge(ctx context.Context, api *client.Client, videos []upload.Vid
 	for _, f := range sum.Faults {
 		fmt.Fprintf(a.err, "%s:%d: %s\n", f.File, f.Line, printable(f.Error))
 	}
-	if err := a.decided(ctx, api, uint64(im.Items())); err != nil {
+	if err := a.waitForDecisions(ctx, api, uint64(im.Items())); err != nil {
 		return nil, err
 	}
 	took := time.Since(start).Seconds()
@@ -103,8 +103,8 @@ func (a *app) judge(ctx context.Context, api *client.Client, videos []upload.Vid
 	return s, err
 }
 
-// decided waits until no post or comment is pending, and that many at least are decided.
-func (a *app) decided(ctx context.Context, api *client.Client, want uint64) error {
+// waitForDecisions waits until no post or comment is pending, and at least want of them are decided.
+func (a *app) waitForDecisions(ctx context.Context, api *client.Client, want uint64) error {
 	bar := a.progress(int64(want), "moderating", "items")
 	defer bar.done()
 	tick := time.NewTicker(5 * time.Millisecond)
@@ -141,7 +141,7 @@ func (a *app) decided(ctx context.Context, api *client.Client, want uint64) erro
 	}
 }
 
-// compare fetches the decisions and counts them.
+// compare fetches the decisions and scores them against the labels.
 func (a *app) compare(ctx context.Context, api *client.Client, im *upload.Uploader, videos []upload.Video) (*scores, error) {
 	s := newScores()
 	total := 0

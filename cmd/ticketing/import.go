@@ -57,7 +57,7 @@ func (a *app) importCommand(use, short, long string,
 	c.RunE = func(c *cobra.Command, args []string) error {
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt)
 		defer stop()
-		context.AfterFunc(ctx, stop) // the second Ctrl-C does not wait
+		context.AfterFunc(ctx, stop) // a second Ctrl-C exits immediately
 		api, err := r.connect(ctx)
 		if err != nil {
 			return err
@@ -71,7 +71,7 @@ func (a *app) importCommand(use, short, long string,
 		if err == nil {
 			return a.report(s, asJSON)
 		}
-		if s.Done()+s.Bad > 0 && !s.DryRun { // what went in before it ended is worth knowing
+		if s.Done()+s.Bad > 0 && !s.DryRun { // report the rows that were imported before the failure
 			_ = a.report(s, asJSON)
 		}
 		if ctx.Err() != nil && !s.DryRun {
@@ -117,8 +117,8 @@ func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
 	return s, err
 }
 
-// kept is what all imports promise whose rows have keys.
-const kept = `
+// keyedImportHelp is the help text that all imports with keyed rows share.
+const keyedImportHelp = `
 
 Existing moderation decisions are preserved: spam stays rejected, and a deleted comment remains as a
 placeholder above its replies. Comments that were awaiting approval go to the review queue.
@@ -132,10 +132,10 @@ address and the server can send email.
 You can import a later export of the same site. It adds new content and applies edits and deletions,
 except to content that has been edited or moderated on this server.`
 
-// importExport is an import of files of another platform.
+// importExport returns the command that imports another platform's export files.
 func (a *app) importExport(name, short, long string) *cobra.Command {
 	var o exportOptions
-	c := a.importCommand(name+" FILE…", short, long+kept, func(ctx context.Context, api upload.Server,
+	c := a.importCommand(name+" FILE…", short, long+keyedImportHelp, func(ctx context.Context, api upload.Server,
 		files []string) (upload.Summary, error) {
 		format, _ := importer.FormatNamed(name)
 		o.Read = format.Read
@@ -254,7 +254,7 @@ func flagHint(err error) error {
 	return err
 }
 
-// eachFile opens a file of text, or standard input for "-".
+// eachFile opens a text file, or standard input for "-", and passes it to do.
 func (a *app) eachFile(name string, do func(io.Reader) error) error { return a.eachText(name, "", do) }
 
 // eachText is eachFile for a file whose encoding is known.

@@ -11,7 +11,7 @@ import (
 	"ticketing/internal/importer/upload"
 )
 
-// report prints what an import did. It fails if rows were left out that should have gone in.
+// report prints an import's summary. It returns an error if rows could not be imported.
 func (a *app) report(s upload.Summary, asJSON bool) error {
 	if asJSON {
 		if err := a.json(s); err != nil {

@@ -29,7 +29,7 @@ file. Comments from all files are imported oldest first. Importing a file again 
 
 func readVideos(files commentFiles) ([]upload.Video, error) {
 	videos := make([]upload.Video, len(files.names))
-	seen := map[string]bool{} // of all files: ids are the site's
+	seen := map[string]bool{} // shared by all files, because comment IDs are unique across videos
 	for i, name := range files.names {
 		err := files.each(name, func(r io.Reader) (err error) {
 			if videos[i], err = upload.ReadVideo(name, r, seen); err != nil {

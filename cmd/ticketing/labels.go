@@ -12,7 +12,7 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// labelFlags say where the labels of a backtest are.
+// labelFlags holds the flags that name a backtest's label files and columns.
 type labelFlags struct {
 	files   []string
 	columns labels.Columns
@@ -49,7 +49,7 @@ func (f *labelFlags) read(a *app) ([]client.Label, error) {
 	return all, nil
 }
 
-// meaningFlags let people say which labels are bad.
+// meaningFlags adds the flags that define which labels mark bad content.
 func meaningFlags(c *cobra.Command, m *labels.Meaning) {
 	c.Flags().StringVar(&m.Bad, "bad", "",
 		"labels of content that should be caught, such as toxic,insult; all other labels mean legitimate")
@@ -64,7 +64,7 @@ func meaningFlags(c *cobra.Command, m *labels.Meaning) {
 	c.MarkFlagsMutuallyExclusive("bad", "threshold")
 }
 
-// withMeaning names these flags in an error that they help with.
+// withMeaning adds a hint about --bad and --threshold to an error about an unrecognized label.
 func withMeaning(err error) error {
 	if errors.Is(err, labels.ErrLabel) {
 		return fmt.Errorf("%w: use --bad or --threshold to define which labels should be caught", err)

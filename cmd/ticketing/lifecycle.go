@@ -14,13 +14,13 @@ import (
 	"ticketing/domain"
 )
 
-// errNotActive is for canaries of rules that do not judge.
+// errNotActive returns the error for a canary of a rule that has no active version.
 func errNotActive(name string) error {
 	return fmt.Errorf(
 		"a canary requires an active version, and %s has none; use ticketing plugin shadow or activate instead", name)
 }
 
-// candidate is a version that shall be a shadow or a canary of a rule.
+// candidate resolves the version and the configuration for a rule's new shadow or canary.
 func (a *app) candidate(ctx context.Context, api *client.Client, args []string, config string,
 	of *client.RuleChange) (*client.Candidate, domain.Preset, error) {
 	v, err := versionNamed(ctx, api, args[0], args[1])
@@ -46,7 +46,7 @@ func (a *app) pluginShadow() *cobra.Command {
 				return errors.New("specify either a version to run as the shadow or --off")
 			}
 			if off {
-				// nothing is left of a rule that was only watched
+				// Retire a rule that has only a shadow.
 				if r, err := api.Rule(ctx, args[0]); err != nil || r.Active == "" {
 					if err == nil {
 						r, err = api.Retire(ctx, args[0], r.ETag, why)
@@ -196,7 +196,7 @@ func (a *app) pluginResume() *cobra.Command {
 	return c
 }
 
-// maxLines bounds --limit.
+// maxLines is the maximum value of --limit.
 const maxLines = domain.MaxLimit
 
 func checkLimit(limit int) error {

@@ -10,14 +10,14 @@ import (
 	"ticketing/domain"
 )
 
-// limitFlag lets a command change limits of a rule.
+// limitFlag adds the --limit flag, which changes a rule's resource limits.
 func limitFlag(c *cobra.Command, changes *[]string) {
 	c.Flags().StringArrayVar(changes, "limit", nil, "set a resource limit, such as fuel=20000000, or fuel=0 for "+
 		"the server's default; may be repeated (default: unchanged).\n"+
 		"Available limits: "+strings.Join(domain.LimitNames(), ", "))
 }
 
-// setLimits changes the limits that are named, as NAME=NUMBER. How large they may be the server knows.
+// setLimits applies changes of the form NAME=NUMBER. The server checks the maximum values.
 func setLimits(l *domain.RuleLimits, changes []string) error {
 	for _, c := range changes {
 		name, value, _ := strings.Cut(c, "=")
@@ -32,7 +32,7 @@ func setLimits(l *domain.RuleLimits, changes []string) error {
 	return nil
 }
 
-// limitsText is limits as the option --limit takes them.
+// limitsText formats limits in the syntax of --limit.
 func limitsText(l domain.RuleLimits) string {
 	var all []string
 	for _, name := range domain.LimitNames() {
@@ -43,7 +43,7 @@ func limitsText(l domain.RuleLimits) string {
 	return strings.Join(all, " ")
 }
 
-// printGaps says of which limits a module asks for more than it gets.
+// printGaps prints the limits for which a module requests more than it is granted.
 func (a *app) printGaps(gaps []domain.LimitGap) error {
 	for _, g := range gaps {
 		_, err := fmt.Fprintf(a.out,

@@ -15,16 +15,16 @@ import (
 	"ticketing/node"
 )
 
-// local is a node in this process, on a free port of loopback, with an operator who is signed in.
+// local is an in-process node on a free loopback port, with a client that is signed in as an operator.
 type local struct {
 	url    string
 	api    *client.Client
 	node   *node.Node
-	remove string // a directory that goes away with the node
+	remove string // a temporary directory that is deleted when the node closes
 	served chan error
 }
 
-// openLocal starts a node on a data directory; on a temporary one if dir is empty.
+// openLocal starts a node on the data directory dir, or on a temporary directory if dir is empty.
 func (a *app) openLocal(ctx context.Context, dir string) (_ *local, err error) {
 	l := &local{served: make(chan error, 1)}
 	defer func() {
@@ -57,7 +57,7 @@ func (a *app) openLocal(ctx context.Context, dir string) (_ *local, err error) {
 	if l.api, err = client.New(l.url, client.Options{}); err != nil {
 		return nil, err
 	}
-	// A new operator each time: an old directory has others, whose passwords nobody knows here.
+	// Create a new operator each time, because the passwords of an existing directory's operators are unknown.
 	email, password := "local-"+rand.Text()+"@example.org", rand.Text()
 	if _, err = l.node.CreateUser(ctx, email, "Local operator", password, domain.RoleOperator); err != nil {
 		return nil, err

@@ -70,7 +70,7 @@ func (a *app) signInWithPassword(r *remote, fromStdin bool, code string) (_ sign
 		return nil, errors.New("an email address is required: pass --email or set TICKETING_EMAIL")
 	}
 	if password == "" || fromStdin {
-		if password, err = a.ask(secretPassword(), fromStdin); err != nil {
+		if password, err = a.readSecret(secretPassword(), fromStdin); err != nil {
 			return nil, err
 		}
 	}
@@ -102,7 +102,7 @@ func needsSecondFactor(err error) bool {
 	return errors.As(err, &refused) && refused.Code == domain.CodeSecondFactorRequired
 }
 
-// login begins a session, and keeps it in the place of the one before.
+// login starts a session and saves it, replacing the previous session.
 func (r *remote) login(ctx context.Context, signIn signInFunc) (s *session, err error) {
 	s = &session{Fingerprint: r.fingerprint}
 	if s.file, err = sessionFile(r.url); err != nil {
@@ -120,8 +120,8 @@ func (r *remote) login(ctx context.Context, signIn signInFunc) (s *session, err 
 	if s.Email, err = signIn(ctx, c); err != nil {
 		return nil, err
 	}
-	if before := keptSession(r.url); before != nil {
-		_ = before.end(ctx, *r) // or else it ends when nobody has used it for long
+	if before := loadSession(r.url); before != nil {
+		_ = before.end(ctx, *r) // if this fails, the session expires after its idle timeout
 	}
 	return s, s.save()
 }
@@ -130,7 +130,7 @@ func (a *app) logout() *cobra.Command {
 	var r remote
 	c := &cobra.Command{Use: "logout", Short: "Sign out and delete the saved session", Args: between(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
-			s := keptSession(r.url)
+			s := loadSession(r.url)
 			if s == nil {
 				return fmt.Errorf("not signed in to %s", r.url)
 			}

@@ -72,7 +72,7 @@ func TestLoginWithBrowserAndCode(t *testing.T) {
 	if code := run([]string{"login"}, strings.NewReader(""), &out, terminal); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
-	if s := keptSession(l.url); s == nil || s.Email != email || !strings.Contains(out.String(), email) {
+	if s := loadSession(l.url); s == nil || s.Email != email || !strings.Contains(out.String(), email) {
 		t.Errorf("session %+v after %q", s, &out)
 	}
 

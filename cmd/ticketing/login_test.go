@@ -46,12 +46,12 @@ func TestLogin(t *testing.T) {
 	refused("(403)") // the server knows her, and she is no operator
 	refused("TICKETING_PASSWORD is not set", "--email", "bob@example.org")
 	refused("not signed in", "--url", strings.Replace(l.url, "http:", "https:", 1))
-	first := keptSession(l.url)
+	first := loadSession(l.url)
 	if info, err := os.Stat(first.file); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("%v, %v", info, err)
 	}
 	for range 3 {
-		s := keptSession(l.url)
+		s := loadSession(l.url)
 		s.Tokens.Access = "expired"
 		save(s)
 		refused("(403)")
@@ -60,7 +60,7 @@ func TestLogin(t *testing.T) {
 	if _, err := first.resume(t.Context(), remote{url: l.url}); err != nil {
 		t.Errorf("a command that began before others renewed the tokens: %v", err)
 	}
-	last := keptSession(l.url)
+	last := loadSession(l.url)
 	succeed(t, "", "logout")
 	refused("not signed in")
 	save(last)

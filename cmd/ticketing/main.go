@@ -44,22 +44,22 @@ func (a *app) execute(args []string) int {
 	return exitCode(err)
 }
 
-// exitOutcast is the exit code of a node that the cluster does not take again as it is. The systemd unit names it, and
-// leaves such a node alone.
-const exitOutcast = 3
+// exitCannotRejoin is the exit code of a node that the cluster will not accept again in its current state. The systemd
+// unit does not restart a node that exits with it.
+const exitCannotRejoin = 3
 
-// errPartly ends a command that has done a part of what it was asked for.
+// errPartly is the error of a command that succeeded only in part.
 type errPartly string
 
 func (e errPartly) Error() string { return string(e) }
 
-// exitPartly is the exit code that tells that.
+// exitPartly is the exit code for errPartly.
 const exitPartly = 4
 
-// exitCode is what the process ends with after an error.
+// exitCode returns the process's exit code for an error.
 func exitCode(err error) int {
 	if node.Forever(err) {
-		return exitOutcast
+		return exitCannotRejoin
 	}
 	if errors.As(err, new(errPartly)) {
 		return exitPartly
@@ -67,24 +67,24 @@ func exitCode(err error) int {
 	return 1
 }
 
-// app is what every command shares: where it reads and writes.
+// app holds the input and output streams that all commands share.
 type app struct {
 	in       io.Reader
 	out, err io.Writer
-	ending   sync.Mutex // locked for good by what ends the process
+	ending   sync.Mutex // locked by fatal, and never unlocked
 
 	tuneNode func(*node.Options) // nil except in tests
 }
 
-// errReported ends a command with exit code 1 whose faults were printed already.
+// errReported makes a command exit with code 1 after it has printed its own errors.
 var errReported = errors.New("reported")
 
-// errInterrupted ends a command that a Ctrl-C has ended, with what became of its work.
+// errInterrupted is the error of a command that was stopped by Ctrl-C. Its text describes the state of the work.
 type errInterrupted string
 
 func (e errInterrupted) Error() string { return string(e) }
 
-// exitInterrupted is the exit code by which shells tell that: 128 and the number of the signal.
+// exitInterrupted is the conventional exit code after SIGINT: 128 plus the signal's number.
 const exitInterrupted = 130
 
 func (a *app) root() *cobra.Command {
@@ -101,7 +101,7 @@ func (a *app) root() *cobra.Command {
 	return root
 }
 
-// group is a command that only holds others.
+// group returns a command that has only subcommands.
 func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	c := &cobra.Command{Use: use, Short: short, Args: cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
@@ -114,8 +114,7 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	return c
 }
 
-// between checks the number of arguments, and answers a wrong one with the command's usage. A
-// negative hi means any number.
+// between requires lo to hi arguments, and otherwise reports the command's usage. A negative hi means no maximum.
 func between(lo, hi int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {
 		if len(args) < lo || (hi >= 0 && len(args) > hi) {
@@ -125,7 +124,7 @@ func between(lo, hi int) cobra.PositionalArgs {
 	}
 }
 
-// oneLine is an error for people, on one line.
+// oneLine formats an error as a single line for the user.
 func oneLine(err error) string {
 	text := err.Error()
 	var e *domain.Error

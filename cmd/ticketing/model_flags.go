@@ -130,7 +130,7 @@ func (m *modelFlags) read(a *app, name string) (change client.ModelChange, err e
 		change.Secret = new("")
 	}
 	if m.keyStdin {
-		*change.Secret, err = a.ask(secret{"key", domain.MaxModelSecret + 2, checkModelKey}, true)
+		*change.Secret, err = a.readSecret(secret{"key", domain.MaxModelSecret + 2, checkModelKey}, true)
 	}
 	return change, err
 }

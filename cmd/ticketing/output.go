@@ -13,7 +13,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 )
 
-// json prints a value, indented, for programs and people.
+// json prints a value as indented JSON.
 func (a *app) json(v any) error { return encode(a.out, v) }
 
 func encode(w io.Writer, v any) error {
@@ -23,8 +23,8 @@ func encode(w io.Writer, v any) error {
 	return e.Encode(v)
 }
 
-// table prints rows in aligned columns. What came from users must not steer a terminal: control
-// characters become spaces.
+// table prints rows in aligned columns. It replaces control characters with spaces, so that user content cannot inject
+// terminal escape sequences.
 func (a *app) table(head []string, rows [][]string) error {
 	w := tabwriter.NewWriter(a.out, 0, 4, 2, ' ', 0)
 	if head != nil {
@@ -57,8 +57,8 @@ func printable(s string) string {
 	}, s)
 }
 
-// progress shows how far something is on the error stream, if that is a terminal. A negative total
-// means that nobody knows it.
+// progress is a progress bar on standard error, which is shown only on a terminal. A negative total means that the
+// total is unknown.
 type progress struct{ bar *progressbar.ProgressBar }
 
 func (a *app) progress(total int64, what, unit string) progress {
@@ -77,14 +77,14 @@ func (p progress) add(n int) { _ = p.bar.Add(n) }
 func (p progress) set(n int) { _ = p.bar.Set(n) }
 func (p progress) done()     { _ = p.bar.Finish() }
 
-// Colours of a terminal, as SGR codes.
+// Terminal colors, as SGR codes.
 const (
 	red   = "31"
 	green = "32"
 )
 
-// colour colours a text if the output is a terminal that shows colours.
-func (a *app) colour(code, text string) string {
+// color wraps text in a color code if the output is a terminal that supports color.
+func (a *app) color(code, text string) string {
 	if _, ok := terminal(a.out); !ok || os.Getenv("NO_COLOR") != "" || os.Getenv("TERM") == "dumb" {
 		return text
 	}

@@ -32,7 +32,7 @@ func (a *app) plugin() *cobra.Command {
 		inSpace(a.pluginBacktest()), inSpace(a.pluginBacktests()), a.pluginTrain())
 }
 
-// pluginCommand is a command against a server, with --json.
+// pluginCommand returns a command that connects to a server and has a --json flag.
 func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 	do func(context.Context, *client.Client, []string, bool) error) *cobra.Command {
 	var r remote
@@ -41,7 +41,7 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 	r.flags(c)
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	c.RunE = func(c *cobra.Command, args []string) error {
-		r.space, _ = c.Flags().GetString("space") // few commands have it
+		r.space, _ = c.Flags().GetString("space") // empty for commands without this flag
 		api, err := r.connect(c.Context())
 		if err != nil {
 			return err
@@ -51,7 +51,7 @@ func (a *app) pluginCommand(use, short string, args cobra.PositionalArgs,
 	return c
 }
 
-// cause strips the path off an error of package os: we say it ourselves.
+// cause unwraps an os.PathError, for callers that print the path themselves.
 func cause(err error) error {
 	var p *os.PathError
 	if errors.As(err, &p) {
@@ -126,7 +126,7 @@ func (a *app) pluginActivate() *cobra.Command {
 				return err
 			}
 			digest := v.Digest.String()
-			var before, after json.RawMessage // of the version, if it judges already
+			var before, after json.RawMessage // the configurations, if the version is already active
 			err = a.changeRule(ctx, api, args[0], asJSON, func(change *client.RuleChange, _ bool) (domain.Preset, error) {
 				chosen, err := configFor(&v, config, configsOf(change, digest)...)
 				if err != nil {
@@ -151,8 +151,8 @@ func (a *app) pluginActivate() *cobra.Command {
 					}
 					change.Limits = &next
 				}
-				change.Canary = stays(change.Canary, change.Active, digest, chosen.Config)
-				change.Shadow = stays(change.Shadow, change.Active, digest, chosen.Config)
+				change.Canary = remainingCandidate(change.Canary, change.Active, digest, chosen.Config)
+				change.Shadow = remainingCandidate(change.Shadow, change.Active, digest, chosen.Config)
 				change.Config = chosen.Config
 				change.Active = digest
 				change.Why = why
@@ -166,7 +166,7 @@ func (a *app) pluginActivate() *cobra.Command {
 				return chosen, nil
 			})
 			if err == nil {
-				a.warnOfLosses(before, after) // what is refused removes nothing
+				a.warnOfLosses(before, after) // a rejected change removes nothing
 			}
 			return err
 		})
@@ -181,8 +181,8 @@ func (a *app) pluginActivate() *cobra.Command {
 	return c
 }
 
-// changeRule changes what is given of a rule, and leaves the rest as it is. Which config was taken where none was given
-// is said when it is done. The change is refused if somebody else changes the rule meanwhile.
+// changeRule reads a rule, applies change, and writes the rule back. It fails if the rule is modified concurrently. If
+// the configuration was chosen automatically, it prints which one was used.
 func (a *app) changeRule(ctx context.Context, api *client.Client, name string, asJSON bool,
 	change func(c *client.RuleChange, there bool) (domain.Preset, error)) error {
 	rules, err := api.Rules(ctx)
@@ -210,12 +210,12 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 	return a.printRule(changed, err, asJSON)
 }
 
-// configUsage says what becomes of a rule's config.
+// configUsage is the help text of a rule's --config flag.
 const configUsage = "rule config, as a JSON file or an inline object such as {} (default: the current config if it " +
 	"is valid for this version, otherwise the built-in rule's default or the schema's defaults)"
 
-// configsOf are the configs that a version may be meant to go on with: the one that it has as a
-// candidate, then the rule's.
+// configsOf returns the existing configurations that a version could use, in order of preference: its own as a canary
+// or shadow, and then the rule's.
 func configsOf(r *client.RuleChange, digest string) (all []domain.Preset) {
 	if c := r.Canary; c != nil && c.Digest == digest {
 		all = append(all, domain.Preset{Config: c.Config, From: "the canary's configuration"})
@@ -229,21 +229,21 @@ func configsOf(r *client.RuleChange, digest string) (all []domain.Preset) {
 	return all
 }
 
-// configFor is the config that somebody gave, or else the one that fits.
+// configFor returns the configuration that the user gave, or else chooses one that is valid for the version.
 func configFor(v *domain.PluginVersion, given string, present ...domain.Preset) (domain.Preset, error) {
 	if given != "" {
 		config, err := readConfig(given)
 		if err == nil {
-			err = fits(v, given, config)
+			err = checkRuleConfig(v, given, config)
 		}
 		return domain.Preset{Config: config}, err
 	}
 	return preset.Choose(v, present...)
 }
 
-// fits says where a config that somebody wrote is not one for a version. The server would, too, but what it gets has no
-// lines any more.
-func fits(v *domain.PluginVersion, given string, config json.RawMessage) error {
+// checkRuleConfig validates a user's configuration against a version's schema. The server also does, but it receives
+// compact JSON and cannot report line numbers.
+func checkRuleConfig(v *domain.PluginVersion, given string, config json.RawMessage) error {
 	err := host.Fits(&v.Manifest, config)
 	if strings.HasPrefix(given, "{") {
 		given = "--config"
@@ -254,7 +254,7 @@ func fits(v *domain.PluginVersion, given string, config json.RawMessage) error {
 	return err
 }
 
-// excerpt is the beginning of a config, on one line.
+// excerpt returns the start of a configuration, on one line.
 func excerpt(config json.RawMessage) string {
 	const most = 200
 	var b bytes.Buffer
@@ -264,13 +264,13 @@ func excerpt(config json.RawMessage) string {
 	return strings.ToValidUTF8(b.String()[:most], "") + "…"
 }
 
-// readConfig reads a file, or takes an object as it is.
+// readConfig reads a configuration from a file, or accepts an inline JSON object.
 func readConfig(path string) (json.RawMessage, error) {
 	return textfile.Given(path)
 }
 
-// findVersion returns the digest of a version that is named by "v2", by its digest, or by a beginning of
-// that which names one only.
+// findVersion returns the digest of a version, given its name (such as "v2"), its digest, or a unique prefix of its
+// digest.
 func findVersion(ctx context.Context, api *client.Client, name, which string) (string, error) {
 	v, err := versionNamed(ctx, api, name, which)
 	if err != nil {
@@ -279,7 +279,7 @@ func findVersion(ctx context.Context, api *client.Client, name, which string) (s
 	return v.Digest.String(), nil
 }
 
-// versionNamed returns the version that findVersion finds.
+// versionNamed is like findVersion, but returns the whole version.
 func versionNamed(ctx context.Context, api *client.Client, name, which string) (domain.PluginVersion, error) {
 	versions, err := api.Plugins(ctx)
 	if err != nil {

@@ -74,7 +74,7 @@ func dirOf(args []string) string {
 	return args[0]
 }
 
-// toolError prints what a compiler said as it said it, over as many lines as that takes.
+// toolError prints a compiler's output verbatim, with its line breaks. It returns other errors unchanged.
 func (a *app) toolError(err error) error {
 	var tool *authoring.ToolError
 	if !errors.As(err, &tool) {
@@ -146,7 +146,7 @@ func (a *app) pluginTest() *cobra.Command {
 	return c
 }
 
-// writeMistakes writes a file anew.
+// writeMistakes writes the mistakes as CSV, replacing the file if it exists.
 func writeMistakes(path string, all []authoring.Mistake) error {
 	f, err := os.Create(path)
 	if err != nil {
@@ -186,15 +186,16 @@ func (a *app) printTest(r *authoring.Report, verbose bool) error {
 		}
 	}
 	if d.Failed > 0 {
-		_, err := fmt.Fprintf(a.out, "%s on %s, counted as caught (%s)\n", a.colour(red, "the rule failed"),
+		_, err := fmt.Fprintf(a.out, "%s on %s, counted as caught (%s)\n", a.color(red, "the rule failed"),
 			plural(d.Failed, "example"), printable(strings.Join(d.Failures, "; ")))
 		return err
 	}
 	return nil
 }
 
-// printCases prints golden tests with verdict, fuel on a fresh instance and on one that has judged the others, and
-// time; then why tests failed, what the rule logged in them, or in all, and what it asked for in vain.
+// printCases prints a table of golden tests with their verdict, their fuel on a fresh and on a reused instance, and
+// their time. It then prints the failures with their logs (all logs if verbose), and the undeclared fields that the
+// rule tried to read.
 func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 	if len(cases) == 0 {
 		_, err := fmt.Fprintln(a.out, "no golden tests")
@@ -235,9 +236,9 @@ func (a *app) printCases(cases []authoring.Case, verbose bool) error {
 			"\nthe rule reads fields that its manifest does not declare, so it does not receive them: %s\n",
 			strings.Join(slices.Compact(denied), ", "))
 	}
-	sum := a.colour(green, fmt.Sprintf("%d passed", len(cases)-failed))
+	sum := a.color(green, fmt.Sprintf("%d passed", len(cases)-failed))
 	if failed > 0 {
-		sum += ", " + a.colour(red, fmt.Sprintf("%d failed", failed))
+		sum += ", " + a.color(red, fmt.Sprintf("%d failed", failed))
 	}
 	_, err := fmt.Fprintln(unescaped(a.out), "\n"+sum)
 	return err
@@ -250,7 +251,7 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	}
 	name := printable(c.Name)
 	if !c.Passed {
-		name = a.colour(red, name)
+		name = a.color(red, name)
 	}
 	fmt.Fprintln(unescaped(a.out), "\n"+name)
 	if !c.Passed {
@@ -266,7 +267,7 @@ func (a *app) printCase(c *authoring.Case, verbose bool) {
 	}
 }
 
-// verdict is an outcome in a few words.
+// verdict returns a short description of an outcome.
 func verdict(o *domain.RuleOutcome) string {
 	switch {
 	case o.Failure != "":
@@ -309,13 +310,13 @@ func (a *app) pluginInspect() *cobra.Command {
 }
 
 func (a *app) printInspection(in *authoring.Inspection) error {
-	state := a.colour(green, "admitted")
+	state := a.color(green, "admitted")
 	if !in.Admitted {
-		state = a.colour(red, "refused") + ": " + printable(in.Refusal)
+		state = a.color(red, "refused") + ": " + printable(in.Refusal)
 	}
 	fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", printable(in.Path), state)
 	if in.Large != "" {
-		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.colour(red, "too large for most servers"), printable(in.Large))
+		fmt.Fprintf(unescaped(a.out), "%s: %s\n\n", a.color(red, "too large for most servers"), printable(in.Large))
 	}
 	rows := [][]string{{"digest", in.Digest.String()}, {"bytes", strconv.Itoa(in.Bytes)},
 		{"functions", strconv.Itoa(in.Functions)}, {"memory", fmt.Sprintf("%s of 64 KiB", plural(in.Memory, "page"))}}
@@ -339,7 +340,7 @@ func (a *app) printInspection(in *authoring.Inspection) error {
 	return a.printCases(in.Golden, false)
 }
 
-// imports lists functions by module.
+// imports formats imports as a space-separated list of module.name.
 func imports(list []authoring.Import) string {
 	var names []string
 	for _, i := range list {

@@ -14,9 +14,9 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// configEdit is what somebody changes of a config without writing all of it.
+// configEdit holds the flags that change individual values of a configuration.
 type configEdit struct {
-	set   []string // NAME=VALUE, with points between the names of what is within something else
+	set   []string // NAME=VALUE, where NAME is a dotted path
 	words []string // WORD or LABEL:WORD
 }
 
@@ -36,7 +36,7 @@ func (e *configEdit) apply(config json.RawMessage) (json.RawMessage, error) {
 		}
 		value := []byte(text)
 		if !json.Valid(value) {
-			value, _ = json.Marshal(text) // no string fails
+			value, _ = json.Marshal(text) // marshaling a string cannot fail
 		}
 		var err error
 		if config, err = ruleconfig.Set(config, path, value); err != nil {
@@ -57,7 +57,7 @@ func (e *configEdit) apply(config json.RawMessage) (json.RawMessage, error) {
 	return config, nil
 }
 
-// warnOfLosses says which lists of its present config a rule loses.
+// warnOfLosses warns about lists that a new configuration removes.
 func (a *app) warnOfLosses(now, next json.RawMessage) {
 	if lost := ruleconfig.Lost(now, next); len(lost) > 0 {
 		fmt.Fprintf(a.err, "this config removes %s; use --set or --add-word to change one value and keep the rest\n",
@@ -65,7 +65,7 @@ func (a *app) warnOfLosses(now, next json.RawMessage) {
 	}
 }
 
-// warnOfWords names the words that are new in a config, and will not be looked for as they seem to be meant.
+// warnOfWords warns about newly added words that will probably not match as intended.
 func (a *app) warnOfWords(now, next json.RawMessage) {
 	known := map[string]bool{}
 	for _, l := range ruleconfig.Lists(now) {
@@ -84,8 +84,9 @@ func (a *app) warnOfWords(now, next json.RawMessage) {
 	}
 }
 
-// stays returns a candidate that goes on beside what judges from now on: one that is what judges is none any more.
-func stays(c *client.Candidate, was, active string, config json.RawMessage) *client.Candidate {
+// remainingCandidate returns a canary or shadow as it should be after an activation: nil if it has become the active
+// version, and otherwise unchanged.
+func remainingCandidate(c *client.Candidate, was, active string, config json.RawMessage) *client.Candidate {
 	if c != nil && c.Digest == active && (was != active || sameConfig(c.Config, config)) {
 		return nil
 	}

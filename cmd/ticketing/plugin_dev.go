@@ -100,7 +100,7 @@ func (d *devCommand) rebuild(ctx context.Context, changed []string) {
 		return
 	}
 	if err != nil {
-		fmt.Fprint(unescaped(d.out), d.colour(red, "build failed")+": ")
+		fmt.Fprint(unescaped(d.out), d.color(red, "build failed")+": ")
 		fmt.Fprintln(d.out, err)
 	} else {
 		d.printGolden(&preview)
@@ -120,7 +120,7 @@ func (d *devCommand) printGolden(p *authoring.Preview) {
 		_ = d.printCases(p.Golden, d.verbose) // there is nowhere to report a failed write
 		return
 	}
-	fmt.Fprintln(unescaped(d.out), d.colour(green, plural(len(p.Golden), "golden test")+" passed"))
+	fmt.Fprintln(unescaped(d.out), d.color(green, plural(len(p.Golden), "golden test")+" passed"))
 }
 
 // readSamples returns the samples, and a description of their source. It looks for the file again on every call.

@@ -64,7 +64,7 @@ func liveAsDocumented(t *testing.T, text string) {
 		}
 		out := succeed(t, "", words[1:]...)
 		if words[1] == "import" {
-			if err := (&app{err: os.Stderr}).decided(t.Context(), l.api, 2); err != nil {
+			if err := (&app{err: os.Stderr}).waitForDecisions(t.Context(), l.api, 2); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -15,24 +15,24 @@ import (
 	"ticketing/plugins/trainer/toxicity"
 )
 
-// trained is the rule that can learn.
-const trained = "toxicity"
+// toxicityRule is the name of the built-in toxicity rule.
+const toxicityRule = "toxicity"
 
-// mostDecided is from how many texts a rule learns; the newest ones count.
-const mostDecided = 5_000
+// maxDecisions is the number of most recent decisions that are used for training.
+const maxDecisions = 5_000
 
 func (a *app) pluginTrain() *cobra.Command {
 	var out string
 	var shadow bool
-	c := a.pluginCommand("train spam|"+trained,
+	c := a.pluginCommand("train spam|"+toxicityRule,
 		"Retrain a rule's model on moderator decisions, without activating the result", trainable,
 		func(ctx context.Context, api *client.Client, args []string, asJSON bool) error {
-			if args[0] != trained {
+			if args[0] != toxicityRule {
 				return a.trainSpam(ctx, api, client.NewTraining{Shadow: shadow}, asJSON)
 			}
-			base := rules.Builtin()[slices.IndexFunc(rules.Builtin(), func(r rules.Rule) bool { return r.Name == trained })]
+			base := rules.Builtin()[slices.IndexFunc(rules.Builtin(), func(r rules.Rule) bool { return r.Name == toxicityRule })]
 			config := base.Config
-			if r, err := api.Rule(ctx, trained); err == nil && r.Active != "" {
+			if r, err := api.Rule(ctx, toxicityRule); err == nil && r.Active != "" {
 				config = r.Config
 			} else if err != nil && domain.KindOf(err) != domain.NotFound {
 				return err
@@ -61,11 +61,11 @@ reason says so or only the spam rule had held the content. The result is cross-v
 
 toxicity starts from the model that is embedded in this binary. It uses the posts and comments that
 moderators approved or rejected (the latest ` +
-		fmt.Sprint(mostDecided) + `) and any stored comments:suggestscore feedback.
+		fmt.Sprint(maxDecisions) + `) and any stored comments:suggestscore feedback.
 
 Content that another rule held and a moderator rejected is excluded, because it may be spam rather
 than abuse. A quarter of the examples is held out to measure whether the new model is better.`
-	c.Flags().StringVar(&out, "out", trained+".wasm", "output file for the trained toxicity module")
+	c.Flags().StringVar(&out, "out", toxicityRule+".wasm", "output file for the trained toxicity module")
 	c.Flags().BoolVar(&shadow, "shadow", false, "if the new model is better, upload it and run it as the rule's shadow")
 	return c
 }
@@ -73,7 +73,7 @@ than abuse. A quarter of the examples is held out to measure whether the new mod
 // trainable accepts the name of a rule that has a model.
 func trainable(c *cobra.Command, args []string) error {
 	switch {
-	case len(args) != 1 || (args[0] != "spam" && args[0] != trained):
+	case len(args) != 1 || (args[0] != "spam" && args[0] != toxicityRule):
 		return errors.New("only the rules spam and toxicity can be trained")
 	case args[0] == "spam" && c.Flags().Changed("out"):
 		return errors.New("--out applies only to toxicity; use --shadow to keep a trained spam model")
@@ -81,7 +81,7 @@ func trainable(c *cobra.Command, args []string) error {
 	return nil
 }
 
-// decidedLessons reads what moderators decided, newest first.
+// decidedLessons returns moderators' decisions as training examples, newest first.
 func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []toxicity.Lesson, err error) {
 	seen := a.progress(-1, "reading", "decisions")
 	defer seen.done()
@@ -102,7 +102,7 @@ func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []tox
 				all = append(all, one)
 			}
 			seen.add(1)
-			if len(all) == mostDecided {
+			if len(all) == maxDecisions {
 				return all, nil
 			}
 		}
@@ -112,8 +112,8 @@ func (a *app) decidedLessons(ctx context.Context, api *client.Client) (all []tox
 	}
 }
 
-// suggestedLessons reads what people elsewhere said of texts about which nobody has decided here, newest first: the
-// last word about a text counts.
+// suggestedLessons returns the score suggestions for content that no moderator has decided on. They are ordered newest
+// first, so that the latest suggestion for a text takes precedence.
 func suggestedLessons(ctx context.Context, api *client.Client,
 	decided []toxicity.Lesson) (all []toxicity.Lesson, err error) {
 	known := make(map[string]bool, len(decided))
@@ -137,8 +137,8 @@ func suggestedLessons(ctx context.Context, api *client.Client,
 	}
 }
 
-// lessonOf is what a ticket teaches. A text that was edited since is another one, and what another rule held says
-// nothing about this one when it is rejected.
+// lessonOf converts a closed ticket to a training example. It skips content that was edited after the decision, and
+// rejected content that only other rules caught, which says nothing about toxicity.
 func lessonOf(c *client.Case) (l toxicity.Lesson, ok bool) {
 	l.Bad = c.Outcome == domain.OutcomeReject
 	switch item := c.Item; {
@@ -154,15 +154,15 @@ func lessonOf(c *client.Case) (l toxicity.Lesson, ok bool) {
 	for _, d := range c.Decisions {
 		for _, o := range d.Rules {
 			if int(d.Rev) == c.Revision && o.Catches() {
-				own = own || o.Rule == trained
-				others = others || o.Rule != trained
+				own = own || o.Rule == toxicityRule
+				others = others || o.Rule != toxicityRule
 			}
 		}
 	}
 	return l, ok && (!l.Bad || own || !others)
 }
 
-// offer is what becomes of a module that has learnt.
+// offer says what to do with a newly trained module.
 type offer struct {
 	file               string
 	decided, suggested int // texts
@@ -171,21 +171,21 @@ type offer struct {
 
 func (a *app) offer(ctx context.Context, api *client.Client, t *toxicity.Taught, o offer) error {
 	if o.shadow && t.Helps() {
-		v, _, err := api.Upload(ctx, trained, t.Module)
+		v, _, err := api.Upload(ctx, toxicityRule, t.Module)
 		if err != nil {
 			return err
 		}
 		if v.State == domain.VersionRejected {
 			return fmt.Errorf("the server rejected the trained module: %s", v.Reason)
 		}
-		r, err := api.Rule(ctx, trained)
+		r, err := api.Rule(ctx, toxicityRule)
 		if err != nil {
 			return err
 		}
 		change := r.Change()
 		change.Shadow = &client.Candidate{Digest: v.Digest.String(), Config: r.Config}
 		change.Why = "learnt from decisions"
-		if _, err := api.SetRule(ctx, trained, r.ETag, change); err != nil {
+		if _, err := api.SetRule(ctx, toxicityRule, r.ETag, change); err != nil {
 			return err
 		}
 	}
@@ -206,11 +206,11 @@ func (a *app) offer(ctx context.Context, api *client.Client, t *toxicity.Taught,
 	case o.shadow:
 		_, err = fmt.Fprintf(a.out, "the new model is running as the shadow of %s and does not affect decisions; "+
 			"the plugin's page shows where the two differ\n",
-			trained)
+			toxicityRule)
 	default:
 		_, err = fmt.Fprintf(a.out, "the new model is better. To run it in shadow mode:\n"+
 			"  ticketing plugin push %s %s\n"+
-			"  ticketing plugin shadow %[1]s VERSION\n", trained, o.file)
+			"  ticketing plugin shadow %[1]s VERSION\n", toxicityRule, o.file)
 	}
 	return err
 }

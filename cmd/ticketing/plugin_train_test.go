@@ -34,7 +34,7 @@ func judged(t *testing.T, l *local, comments int, bad func(i int) bool) {
 	if s.Comments.New != comments {
 		t.Fatalf("%+v", s)
 	}
-	if err := (&app{err: os.Stderr}).decided(t.Context(), l.api, uint64(comments+1)); err != nil {
+	if err := (&app{err: os.Stderr}).waitForDecisions(t.Context(), l.api, uint64(comments+1)); err != nil {
 		t.Fatal(err)
 	}
 	feed, err := l.api.Feed(t.Context(), client.Page{})

@@ -16,12 +16,12 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// listEdit is what somebody wants of the lists of a rule.
+// listEdit holds the flags of plugin words.
 type listEdit struct {
 	domains, replace, skip, begin bool
 	add, remove                   []string
 	file, try, why, action        string
-	disguised                     *bool // nil: as it is
+	disguised                     *bool // nil means unchanged
 }
 
 func (a *app) pluginWords() *cobra.Command {
@@ -99,7 +99,7 @@ func (e *listEdit) kind() string {
 	return "words"
 }
 
-// changes are what to ask the server for, in order.
+// changes returns the requests to send to the server, in order.
 func (e *listEdit) changes(name string) (all []client.RuleListChange, err error) {
 	one := client.RuleListChange{List: name, Kind: e.kind(), Skip: e.skip, Why: e.why, New: e.begin, Action: e.action,
 		Disguised: e.disguised}
@@ -136,7 +136,7 @@ func (e *listEdit) changes(name string) (all []client.RuleListChange, err error)
 	return all, nil
 }
 
-// readLines reads a file as people save it.
+// readLines reads the lines of a text file, or of standard input for "-".
 func readLines(path string) ([]string, error) {
 	var text []byte
 	var err error
@@ -145,7 +145,7 @@ func readLines(path string) ([]string, error) {
 	} else {
 		text, err = textfile.Read(path)
 	}
-	if err == nil && strings.TrimSpace(string(text)) == "" { // as a failed export leaves it
+	if err == nil && strings.TrimSpace(string(text)) == "" { // often the result of a failed export
 		err = errors.New("the file is empty")
 	}
 	if err != nil {
@@ -154,7 +154,7 @@ func readLines(path string) ([]string, error) {
 	return strings.Split(strings.TrimRight(string(text), "\r\n"), "\n"), nil
 }
 
-// printListChange says what became of a list; what was left out makes the command fail in the end.
+// printListChange prints the result of a list change, including warnings and skipped lines.
 func (a *app) printListChange(done *client.RuleListChanged, asJSON bool) error {
 	if asJSON {
 		return a.json(done)

@@ -12,15 +12,15 @@ import (
 	"ticketing/domain"
 )
 
-// An election takes some seconds. A cluster whose control has no leader for longer has lost its majority, and refuses every write until it is back;
-// to sign in is a write, too.
+// An election takes a few seconds. If the control service has no leader for longer, the cluster has lost its quorum,
+// and rejects all writes until it recovers. Signing in is a write too.
 const (
-	majorityPatience = 6 * time.Second
-	majorityEvery    = 250 * time.Millisecond
-	majorityAnswer   = 2 * time.Second // how long a server may take to say who leads
+	quorumTimeout      = 6 * time.Second
+	quorumPollInterval = 250 * time.Millisecond
+	quorumCheckTimeout = 2 * time.Second // for one request for the leaderless shards
 )
 
-// errNoMajority is what a command ends with that would have to wait for other nodes.
+// errNoMajority is the error of a command that cannot run because the cluster has no quorum.
 type errNoMajority struct {
 	url        string
 	leaderless int
@@ -33,17 +33,18 @@ func (e errNoMajority) Error() string {
 		"ticketing cluster recover --help", e.url, plural(e.leaderless, "shard"))
 }
 
-// led asks whether control has a leader. A server that cannot say is not in the way: the command's own request finds out more.
-func led(ctx context.Context, api *client.Client) (leaderless int, yes bool) {
-	ctx, cancel := context.WithTimeout(ctx, majorityAnswer)
+// controlHasLeader counts the leaderless shards, and reports whether the control service has a leader. If the check
+// fails, it reports true, because the command's own request will give a better error.
+func controlHasLeader(ctx context.Context, api *client.Client) (leaderless int, yes bool) {
+	ctx, cancel := context.WithTimeout(ctx, quorumCheckTimeout)
 	defer cancel()
 	shards, err := api.Leaderless(ctx)
 	none := func(name string) bool { return strings.HasPrefix(name, domain.ServiceControl+"/") }
 	return len(shards), err != nil || !slices.ContainsFunc(shards, none)
 }
 
-// withMajority does what needs a majority, and ends it with errNoMajority when control has had no leader for too long meanwhile. If it has none
-// at the beginning, it is waited for.
+// withMajority waits until the control service has a leader, and then calls do. If there is no leader for longer than
+// quorumTimeout, before or during the call, it cancels the call and returns errNoMajority.
 func (r *remote) withMajority(ctx context.Context, api *client.Client, do func(context.Context) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -62,20 +63,21 @@ func (r *remote) withMajority(ctx context.Context, api *client.Client, do func(c
 	return err
 }
 
-// watchMajority looks until ctx ends whether control is led. It closes ready when it is for the first time.
+// watchMajority polls for a control leader until ctx is done. It closes ready when it first finds one, and calls lost
+// after quorumTimeout without one.
 func (r *remote) watchMajority(ctx context.Context, api *client.Client, lost context.CancelCauseFunc, ready chan struct{}) {
-	tick := time.NewTicker(majorityEvery)
+	tick := time.NewTicker(quorumPollInterval)
 	defer tick.Stop()
 	since := time.Now()
 	for ctx.Err() == nil {
-		count, yes := led(ctx, api)
+		count, yes := controlHasLeader(ctx, api)
 		if yes {
 			since = time.Now()
 			if ready != nil {
 				close(ready)
 				ready = nil
 			}
-		} else if time.Since(since) > majorityPatience {
+		} else if time.Since(since) > quorumTimeout {
 			lost(errNoMajority{r.url, count})
 			return
 		}

@@ -14,7 +14,7 @@ import (
 // recovered is what cluster recover prints as JSON.
 type recovered struct {
 	node.Survivor
-	Loss []string `json:"loss"` // in words, of each shard
+	Loss []string `json:"loss"` // describes the data loss of each shard
 	Done bool     `json:"done"`
 }
 
@@ -59,7 +59,7 @@ back with new join tokens.`}
 		if err != nil {
 			return err
 		}
-		s.Number, s.Skipped, s.Kept = done.Number, done.Skipped, done.Kept // the rest is as it was before
+		s.Number, s.Skipped, s.Kept = done.Number, done.Skipped, done.Kept // the other fields keep the survey's values
 		return a.printSurvivor(s, asJSON, true)
 	}
 	return c

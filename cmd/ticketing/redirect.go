@@ -14,11 +14,11 @@ import (
 	"ticketing/node"
 )
 
-// serveRedirect answers plain HTTP beside the listener with TLS, until the listener closes.
+// serveRedirect serves the plain HTTP redirect listener until it closes.
 func serveRedirect(ln net.Listener, n *node.Node) error {
 	s := &http.Server{Handler: n.Redirect(), ReadTimeout: 5 * time.Second, WriteTimeout: 5 * time.Second,
 		IdleTimeout:    10 * time.Second,
-		MaxHeaderBytes: 16 << 10, ErrorLog: log.New(io.Discard, "", 0)} // what it reports is caused by clients
+		MaxHeaderBytes: 16 << 10, ErrorLog: log.New(io.Discard, "", 0)} // the server would log only client errors
 	err := s.Serve(ln)
 	if errors.Is(err, net.ErrClosed) {
 		return nil
@@ -26,7 +26,7 @@ func serveRedirect(ln net.Listener, n *node.Node) error {
 	return err
 }
 
-// onHangup calls reload for every SIGHUP, until stop.
+// onHangup calls reload for every SIGHUP, until stop is called.
 func onHangup(reload func()) (stop func()) {
 	hangups := make(chan os.Signal, 1)
 	signal.Notify(hangups, syscall.SIGHUP)

@@ -12,10 +12,11 @@ import (
 	"ticketing/internal/pemfile"
 )
 
-// remote is how a command finds its server and proves who asks.
+// remote holds the server's address and the credentials for a command.
 type remote struct{ url, token, email, ca, fingerprint, space string }
 
-// flags adds the remote's flags. What the environment says is the default; its secrets are not shown in the help.
+// flags adds the connection and credential flags. Environment variables provide the defaults, but secrets are not shown
+// in the help.
 func (r *remote) flags(c *cobra.Command) {
 	r.serverFlags(c)
 	f := c.Flags()
@@ -24,7 +25,7 @@ func (r *remote) flags(c *cobra.Command) {
 		"email address to sign in with; set the password in TICKETING_PASSWORD (env TICKETING_EMAIL)")
 }
 
-// serverFlags adds those that say which server it is.
+// serverFlags adds the flags for the server's URL and certificate.
 func (r *remote) serverFlags(c *cobra.Command) {
 	url := os.Getenv("TICKETING_URL")
 	if url == "" {
@@ -38,7 +39,7 @@ func (r *remote) serverFlags(c *cobra.Command) {
 		"SHA-256 fingerprint of a self-signed server certificate, as printed at startup (env TICKETING_FINGERPRINT)")
 }
 
-// connect returns a client that has signed in. It fails with errNoMajority where that cannot be.
+// connect returns a signed-in client. It fails with errNoMajority if the cluster has no quorum.
 func (r *remote) connect(ctx context.Context) (*client.Client, error) {
 	c, err := r.connectToRead(ctx)
 	if err == nil && r.signedIn() {
@@ -47,7 +48,7 @@ func (r *remote) connect(ctx context.Context) (*client.Client, error) {
 	return c, err
 }
 
-// bearer is the token that was given, empty if there is an account to sign in as.
+// bearer returns the token from --token, or else from the environment unless --email is set.
 func (r *remote) bearer() string {
 	if r.token == "" && r.email == "" {
 		return os.Getenv("TICKETING_TOKEN")
@@ -55,10 +56,10 @@ func (r *remote) bearer() string {
 	return r.token
 }
 
-// signedIn reports whether there is a token from before.
+// signedIn reports whether a token or a saved session is available.
 func (r *remote) signedIn() bool { return r.bearer() != "" || r.resumable() != nil }
 
-// connectToRead is connect for commands that are answered without a majority, too, if they come with a token.
+// connectToRead is like connect, but does not require a quorum if a token or a saved session is available.
 func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	if s := r.resumable(); s != nil {
 		return s.resume(ctx, *r)
@@ -85,16 +86,17 @@ func (r *remote) connectToRead(ctx context.Context) (*client.Client, error) {
 	return c, err
 }
 
-// account is the e-mail address that was given, if any.
+// account returns the email address from --email or the environment, if any.
 func (r *remote) account() string { return cmp.Or(r.email, os.Getenv("TICKETING_EMAIL")) }
 
-// resumable returns the session of ticketing login, unless the command says otherwise who asks; else nil.
+// resumable returns the session that ticketing login saved. It returns nil if there is none, or if the flags or the
+// environment specify other credentials.
 func (r *remote) resumable() *session {
 	email := r.account()
 	if r.bearer() != "" || (email != "" && os.Getenv("TICKETING_PASSWORD") != "") {
 		return nil
 	}
-	if s := keptSession(r.url); s != nil && (email == "" || email == s.Email) {
+	if s := loadSession(r.url); s != nil && (email == "" || email == s.Email) {
 		return s
 	}
 	return nil

@@ -60,7 +60,7 @@ func TestImportYouTube(t *testing.T) {
 		t.Errorf("again: %+v", again)
 	}
 	a := &app{err: os.Stderr}
-	if err := a.decided(t.Context(), l.api, 4); err != nil {
+	if err := a.waitForDecisions(t.Context(), l.api, 4); err != nil {
 		t.Fatal(err)
 	}
 	totals, err := l.api.Stats(t.Context())
@@ -102,7 +102,7 @@ func TestImportJSONL(t *testing.T) {
 			t.Errorf("fault %+v, want line %d", s.Faults[i], line)
 		}
 	}
-	if err := (&app{err: os.Stderr}).decided(t.Context(), l.api, uint64(s.Posts.New+s.Comments.New)); err != nil {
+	if err := (&app{err: os.Stderr}).waitForDecisions(t.Context(), l.api, uint64(s.Posts.New+s.Comments.New)); err != nil {
 		t.Fatal(err)
 	}
 	if ds := decode[[]domain.Decision](t, succeed(t, "", "plugin", "decisions", "--json", "--limit", "150")); len(ds) != 150 {
@@ -140,7 +140,7 @@ func TestImportDisqus(t *testing.T) {
 			t.Errorf("a later export: %+v", s)
 		}
 	}
-	if err := (&app{err: os.Stderr}).decided(t.Context(), l.api, 3); err != nil {
+	if err := (&app{err: os.Stderr}).waitForDecisions(t.Context(), l.api, 3); err != nil {
 		t.Fatal(err)
 	}
 	posts, err := l.api.Feed(t.Context(), client.Page{})

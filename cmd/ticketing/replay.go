@@ -16,7 +16,7 @@ func (a *app) decision() *cobra.Command {
 	return group("decision", "Audit moderation decisions", a.decisionReplay())
 }
 
-// errNotSame ends a replay that came to something else, after it was printed.
+// errNotSame is returned after printing a replay that differs from the stored decision.
 var errNotSame = errors.New("the replay does not match the stored decision")
 
 func (a *app) decisionReplay() *cobra.Command {
@@ -73,7 +73,7 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 		case !o.SameFuel:
 			same = "same, but fuel differs: " + o.Note
 		}
-		rows = append(rows, []string{o.Rule, o.Stored.Version, answer(&o.Stored), answer(&o.Now),
+		rows = append(rows, []string{o.Rule, o.Stored.Version, outcomeSummary(&o.Stored), outcomeSummary(&o.Now),
 			number(o.Stored.Fuel), same})
 	}
 	if err := a.table([]string{"RULE", "VERSION", "STORED", "NOW", "FUEL", ""}, rows); err != nil {
@@ -89,8 +89,8 @@ func (a *app) printReplay(r *domain.Replay, asJSON bool) error {
 	return err
 }
 
-// answer is an outcome in short.
-func answer(o *domain.RuleOutcome) string {
+// outcomeSummary returns a short description of an outcome.
+func outcomeSummary(o *domain.RuleOutcome) string {
 	switch {
 	case o.Failure != "":
 		return "failed: " + o.Failure

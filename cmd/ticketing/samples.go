@@ -7,13 +7,13 @@ import (
 	"ticketing/examples/data"
 )
 
-// commentFiles are files with comments, each read by each.
+// commentFiles holds the names of comment files, and the function that opens one of them.
 type commentFiles struct {
 	names []string
 	each  func(name string, do func(io.Reader) error) error
 }
 
-// samples returns the comments that the program carries.
+// samples returns the sample comments that are embedded in the binary.
 func samples() (commentFiles, error) {
 	names, err := fs.Glob(data.Files, "*.csv")
 	return commentFiles{names, func(name string, do func(io.Reader) error) error {

@@ -23,7 +23,7 @@ type score struct {
 	F1         float64 `json:"f1"`
 }
 
-// count adds one judged comment.
+// count adds one evaluated comment.
 func (s *score) count(spam, rejected, held bool) {
 	if rejected {
 		s.Rejected++
@@ -43,7 +43,7 @@ func (s *score) count(spam, rejected, held bool) {
 	}
 }
 
-// complete computes the ratios; one without a denominator is 0.
+// complete computes the ratios. A ratio whose denominator is zero is 0.
 func (s *score) complete() {
 	ratio := func(a, b int) float64 {
 		if b == 0 {
@@ -61,7 +61,7 @@ func (s *score) complete() {
 // scores compares decisions with labels.
 type scores struct {
 	Comments     int      `json:"comments"`
-	New          int      `json:"new"` // the rest was imported and decided before
+	New          int      `json:"new"` // the other comments were imported and decided earlier
 	Spam         int      `json:"spam"`
 	Seconds      float64  `json:"seconds"`
 	MsPerComment float64  `json:"msPerComment"`
@@ -73,7 +73,7 @@ type scores struct {
 
 func newScores() *scores { return &scores{All: &score{Rule: "all rules"}, byRule: map[string]*score{}} }
 
-// add counts a comment by the automatic decision about it.
+// add counts a comment's automatic decision.
 func (s *scores) add(spam bool, d domain.Decision) {
 	s.Comments++
 	if spam {
@@ -81,8 +81,8 @@ func (s *scores) add(spam bool, d domain.Decision) {
 	}
 	worst := domain.ActionNone
 	for _, r := range d.Rules {
-		if r.Rule == trained {
-			continue // the labels say what is spam, and nothing of what is rude
+		if r.Rule == toxicityRule {
+			continue // the labels are about spam, not toxicity
 		}
 		worst = max(worst, r.Action)
 		one := s.byRule[r.Rule]
@@ -107,7 +107,7 @@ func (s *scores) complete(seconds float64) {
 	}
 }
 
-// print writes the table for people.
+// printScores prints the scores as a table and a bar chart.
 func (a *app) printScores(s *scores, videos int) error {
 	fmt.Fprintf(a.out, "%s from %s, %d labeled spam; ", plural(s.Comments, "comment"),
 		plural(videos, "video"), s.Spam)
@@ -157,7 +157,7 @@ func percent(x float64) string {
 	return fmt.Sprintf("%.1f %%", 100*x)
 }
 
-// bar draws a part of 1.
+// bar draws a bar for a fraction from 0 to 1.
 func bar(x float64) string {
 	const width = 40
 	n := 0

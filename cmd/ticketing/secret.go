@@ -12,10 +12,10 @@ import (
 	"ticketing/domain"
 )
 
-// secret is a word that nobody may read on the screen.
+// secret describes a value that is read without echo, such as a password.
 type secret struct {
-	name  string // what it is called: the flag --NAME-stdin takes it from standard input
-	most  int64  // bytes of that line
+	name  string // the flag --NAME-stdin reads the value from standard input
+	most  int64  // the maximum length of that input line, in bytes
 	check func(string) error
 }
 
@@ -29,7 +29,7 @@ func checkPassword(p string) error {
 	return nil
 }
 
-// minPassphrase is short; scrypt makes guessing slow.
+// minPassphrase is the minimum length of a passphrase. It can be low, because scrypt makes guessing slow.
 const minPassphrase = 10
 
 func checkPassphrase(p string) error {
@@ -39,8 +39,8 @@ func checkPassphrase(p string) error {
 	return nil
 }
 
-// ask reads a secret: a line of standard input, or from a terminal without echo.
-func (a *app) ask(s secret, fromStdin bool) (text string, err error) {
+// readSecret reads a secret as a line of standard input, or from a terminal without echo.
+func (a *app) readSecret(s secret, fromStdin bool) (text string, err error) {
 	if fromStdin {
 		text, err = bufio.NewReader(io.LimitReader(a.in, s.most)).ReadString('\n')
 		if err != nil && !errors.Is(err, io.EOF) {
@@ -59,9 +59,9 @@ func (a *app) ask(s secret, fromStdin bool) (text string, err error) {
 	return text, s.check(text)
 }
 
-// askNew reads a secret that somebody has just thought of: twice, from a terminal.
-func (a *app) askNew(s secret, fromStdin bool) (string, error) {
-	text, err := a.ask(s, fromStdin)
+// readNewSecret is like readSecret, but on a terminal it asks for the secret again to confirm it.
+func (a *app) readNewSecret(s secret, fromStdin bool) (string, error) {
+	text, err := a.readSecret(s, fromStdin)
 	if fd, ok := terminal(a.in); err == nil && ok && !fromStdin {
 		var again string
 		if again, err = a.hidden(fd, "Confirm: "); err == nil && again != text {

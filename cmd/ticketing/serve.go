@@ -20,10 +20,11 @@ import (
 	"ticketing/node"
 )
 
-// stopTimeout bounds a clean stop. It is longer than a reply may take to a client that reads nothing (gateway.Config.WriteTimeout).
+// stopTimeout is the time limit for a graceful shutdown. It exceeds gateway.Config.WriteTimeout, which limits a
+// response to a client that does not read.
 const stopTimeout = 25 * time.Second
 
-// portTimeout is how long a server that starts waits for an address in use.
+// portTimeout is how long a starting server waits for an address that is in use.
 const portTimeout = 2 * time.Second
 
 func (a *app) serve() *cobra.Command {
@@ -36,7 +37,8 @@ func (a *app) serve() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		// The first signal asks for a clean stop; after it the default is back, so a second one ends the process at once.
+		// The first signal starts a graceful shutdown and restores the default handler, so a second signal terminates
+		// the process immediately.
 		ctx, stop := signal.NotifyContext(c.Context(), os.Interrupt, syscall.SIGTERM)
 		defer stop()
 		context.AfterFunc(ctx, stop)
@@ -45,7 +47,7 @@ func (a *app) serve() *cobra.Command {
 	return c
 }
 
-// configFlags adds a flag for every setting but the secrets. Names are the config's keys.
+// configFlags adds a flag for every setting except the secrets. The flags are named after the configuration keys.
 func configFlags(f *pflag.FlagSet) {
 	d := config.Default()
 	f.String("data", d.Data, "directory where the node stores all of its data")
@@ -138,11 +140,12 @@ func configFlags(f *pflag.FlagSet) {
 	f.String("log", d.Log, "minimum log level: debug, info, warn or error")
 }
 
-// runServer serves until ctx ends, and then stops cleanly. The limit on open files needs no care: the Go runtime raises it by itself.
+// runServer serves until ctx is done, and then shuts down gracefully. It does not raise the limit on open files,
+// because the Go runtime does.
 func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	log := a.logger(cfg)
-	defer onHangup(func() {})() // a reload must not end a start; files are read again without one, too
-	// Listening comes first: a port in use must not cost a recovery.
+	defer onHangup(func() {})() // ignore SIGHUP during startup; changed files are reloaded anyway
+	// Listen first, so that a port conflict is reported before the time-consuming recovery.
 	ln, err := listen(ctx, log, "http", cfg.Address())
 	if err != nil {
 		return err
@@ -171,9 +174,9 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		}
 		return err
 	}
-	if os.Getenv("GOMAXPROCS") == "" { // after the node has looked how many processors there are
-		// Who comes back from a sync finds every processor's turn taken, by a compaction for example, for up to 10 ms. With one turn more the
-		// system decides who runs, and prefers who has run least.
+	if os.Getenv("GOMAXPROCS") == "" { // only after the node has read the number of CPUs
+		// A goroutine that returns from fsync can wait up to 10 ms for a scheduler slot, for example behind a
+		// compaction. With one extra slot, the kernel decides instead, and it prefers the thread that has run least.
 		runtime.GOMAXPROCS(runtime.GOMAXPROCS(0) + 1)
 	}
 	if fingerprint, authority := n.SelfSigned(); fingerprint != "" {
@@ -190,7 +193,7 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	}
 	n.LogWarnings(ln.Addr())
 	log.Info("node started", "version", readBuild().Version, "format", n.Format())
-	fmt.Fprintf(a.err, "process id %d\nlistening on %s\n", os.Getpid(), n.URL(ln.Addr())) // scripts look for lines that begin so
+	fmt.Fprintf(a.err, "process id %d\nlistening on %s\n", os.Getpid(), n.URL(ln.Addr())) // scripts parse these lines
 	go func() {
 		if link := n.SetupLink(ctx, n.SetupURL(ln.Addr())); link != "" {
 			fmt.Fprintf(a.err, "no operator account exists yet; create one at %s\n", link)
@@ -208,26 +211,27 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 	return errors.Join(err, n.Close(deadline))
 }
 
-// fatal ends the process: after a storage error nothing may run that could acknowledge or flush. The first error says why; others follow from it.
+// fatal exits the process immediately, because no code may acknowledge or flush a write after a storage error. Only the
+// first error is printed, since later errors are its consequences.
 func (a *app) fatal(err error) {
 	a.ending.Lock()
 	fmt.Fprintln(a.err, "ticketing: "+oneLine(err))
-	hangUp()
+	shutDownSockets()
 	os.Exit(exitCode(err))
 }
 
-// hangUp ends all connections, and lets none begin. A process does not end while one of its threads waits for a sick
-// disk, and until then the system would accept connections that nobody answers.
-func hangUp() {
+// shutDownSockets shuts down all connections and listeners. A process cannot exit while one of its threads is blocked
+// on a failing disk, and the kernel would meanwhile accept connections that get no response.
+func shutDownSockets() {
 	open, _ := os.ReadDir("/proc/self/fd")
 	for _, e := range open {
 		if fd, err := strconv.Atoi(e.Name()); err == nil && fd > 2 {
-			_ = syscall.Shutdown(fd, syscall.SHUT_RDWR) // what is no socket refuses that
+			_ = syscall.Shutdown(fd, syscall.SHUT_RDWR) // fails harmlessly if fd is not a socket
 		}
 	}
 }
 
-// logger writes text for people with --dev, JSON otherwise.
+// logger returns a text logger with --dev, and a JSON logger otherwise.
 func (a *app) logger(cfg config.Config) *slog.Logger {
 	var level slog.Level
 	_ = level.UnmarshalText([]byte(cfg.Log)) // checked by Config.Validate
@@ -237,12 +241,13 @@ func (a *app) logger(cfg config.Config) *slog.Logger {
 		log = slog.New(slog.NewTextHandler(a.err, opts))
 	}
 	if cfg.Clustered() {
-		log = log.With("self", cfg.NodeID) // the logs of several nodes often lie in one place
+		log = log.With("self", cfg.NodeID) // the logs of several nodes are often collected together
 	}
 	return log
 }
 
-// listen waits a moment for an address in use: that of a server that was just killed is free only when the system has taken its memory back.
+// listen opens a listener, and retries briefly if the address is in use. The address of a killed server becomes free
+// only after the kernel has reclaimed its memory.
 func listen(ctx context.Context, log *slog.Logger, key, address string) (net.Listener, error) {
 	ln, err := net.Listen("tcp", address)
 	if errors.Is(err, syscall.EADDRINUSE) {

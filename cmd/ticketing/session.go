@@ -14,7 +14,7 @@ import (
 	"ticketing/client"
 )
 
-// A session is what ticketing login keeps for later commands: one file for each server, without the password.
+// A session is saved by ticketing login for later commands. There is one file per server, and it has no password.
 type session struct {
 	Email       string        `json:"email"`
 	CA          string        `json:"ca,omitzero"` // an absolute path
@@ -25,14 +25,14 @@ type session struct {
 
 var errSessionEnded = errors.New("the session has expired or was revoked; sign in again with ticketing login")
 
-// sessionFile is where the session with a server is kept.
+// sessionFile returns the path of the session file for a server.
 func sessionFile(server string) (string, error) {
 	dir, err := os.UserConfigDir()
 	return filepath.Join(dir, "ticketing", url.QueryEscape(strings.TrimRight(server, "/"))+".json"), err
 }
 
-// keptSession returns the session with a server, nil if there is none that can be read.
-func keptSession(server string) *session {
+// loadSession returns the saved session for a server, or nil if it is missing or unreadable.
+func loadSession(server string) *session {
 	file, err := sessionFile(server)
 	if err != nil {
 		return nil
@@ -44,7 +44,7 @@ func keptSession(server string) *session {
 	return s
 }
 
-// save writes the file for its owner alone, so that other commands read the old one or the new one.
+// save replaces the session file atomically, because other commands may be reading it. Only its owner can read it.
 func (s *session) save() error {
 	if err := os.MkdirAll(filepath.Dir(s.file), 0o700); err != nil {
 		return err
@@ -60,14 +60,15 @@ func (s *session) save() error {
 	return os.Rename(f.Name(), s.file)
 }
 
-// resume returns a client that goes on with the session, beside other commands that do. It fails with errSessionEnded.
+// resume returns a client that continues the session, which concurrent commands may share. It returns errSessionEnded
+// if the server rejects the session.
 func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) {
 	if r.ca == "" && r.fingerprint == "" {
 		r.ca = s.CA
 		r.fingerprint = s.Fingerprint
 	}
-	kept := func() client.Tokens { // none after a logout, or the login of somebody else
-		if now := keptSession(r.url); now != nil && now.Email == s.Email {
+	kept := func() client.Tokens { // zero after a logout, or after another user's login
+		if now := loadSession(r.url); now != nil && now.Email == s.Email {
 			return now.Tokens
 		}
 		return client.Tokens{}
@@ -85,17 +86,18 @@ func (s *session) resume(ctx context.Context, r remote) (*client.Client, error) 
 	if err != nil {
 		return nil, err
 	}
-	if _, yes := led(ctx, c); !yes { // nobody can say; some commands are answered all the same
+	// The session cannot be verified without a quorum, but some commands still work.
+	if _, yes := controlHasLeader(ctx, c); !yes {
 		return c, nil
 	}
 	var refused *client.Error
 	if _, err := c.Sessions(ctx); errors.As(err, &refused) && refused.Status == http.StatusUnauthorized {
 		return nil, errSessionEnded
 	}
-	return c, nil // what else is wrong, the command's own request says
+	return c, nil // the command's own request reports any other error
 }
 
-// end ends the session on the server.
+// end revokes the session on the server.
 func (s *session) end(ctx context.Context, r remote) error {
 	c, err := s.resume(ctx, r)
 	if errors.Is(err, errSessionEnded) {

@@ -119,7 +119,7 @@ func (a *app) keysRemove() *cobra.Command {
 		})
 }
 
-// keysNew makes a pair of keys; no server takes part.
+// keysNew returns the command that generates a key pair. It does not contact a server.
 func (a *app) keysNew() *cobra.Command {
 	c := &cobra.Command{Use: "new FILE", Short: "Generate a key pair: the private key in FILE and the public key " +
 		"in FILE.pub",
@@ -151,7 +151,7 @@ func (a *app) keysNew() *cobra.Command {
 	return c
 }
 
-// writeNew writes a PEM file that must not be there yet.
+// writeNew writes a PEM file, and fails if it already exists.
 func writeNew(path, kind string, der []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if err != nil {

@@ -19,7 +19,7 @@ func (a *app) space() *cobra.Command {
 		a.spacePreset(), a.spaceMembers(), a.spaceAdd(), a.spaceRemove(), a.spaceDelete())
 }
 
-// inSpace lets commands be about a space's rules or keys in the place of the server's.
+// inSpace adds the --space flag, which makes a command act on a space's rules or API keys instead of the server's.
 func inSpace(c *cobra.Command) *cobra.Command {
 	c.Flags().String("space", "", "slug of the space to act on (default: the whole server, or the API key's space)")
 	return c
@@ -113,7 +113,7 @@ func (a *app) spaceSet() (c *cobra.Command) {
 	return c
 }
 
-// ifGiven returns the value of a flag, nil if nobody gave it.
+// ifGiven returns value if the flag was set, and nil otherwise.
 func ifGiven[T any](c *cobra.Command, flag string, value *T) *T {
 	if !c.Flags().Changed(flag) {
 		return nil

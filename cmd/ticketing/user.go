@@ -49,7 +49,7 @@ func (a *app) userCreate() *cobra.Command {
 }
 
 func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) error {
-	// Everything that can be wrong is found before the directory is opened.
+	// Validate all input before opening the data directory.
 	roles, err := o.check()
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 	if _, err := os.Stat(cfg.Data); err != nil {
 		return fmt.Errorf("data: directory %s does not exist; start the server once with --dev to create it", cfg.Data)
 	}
-	password, err := a.askNew(secretPassword(), o.fromStdin)
+	password, err := a.readNewSecret(secretPassword(), o.fromStdin)
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (a *app) openOffline(ctx context.Context, cfg config.Config) (*node.Node, e
 	cfg.OperatorEmail, cfg.OperatorPassword = "", "" // do not create the configured operator as a side effect
 	cfg.Log = "error"
 	if len(cfg.Hosts) == 0 {
-		cfg.Hosts = []string{"localhost"} // nothing is served here, but a node insists
+		cfg.Hosts = []string{"localhost"} // a node requires a host name, even if it serves nothing
 	}
 	n, err := node.Open(ctx, cfg, a.nodeOptions(cfg))
 	if err != nil {
@@ -94,7 +94,7 @@ func (a *app) openOffline(ctx context.Context, cfg config.Config) (*node.Node, e
 	return n, nil
 }
 
-// check reports what is wrong with the flags, and returns the roles.
+// check validates the flags, and returns the roles.
 func (o userOptions) check() (domain.Roles, error) {
 	if _, err := gateway.NormalizeEmail(o.email); err != nil {
 		return 0, err

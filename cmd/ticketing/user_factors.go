@@ -90,7 +90,7 @@ func (a *app) rescueUser(ctx context.Context, cfg config.Config, o rescueOptions
 	}
 	password := ""
 	if o.newPassword || o.fromStdin {
-		if password, err = a.askNew(secretPassword(), o.fromStdin); err != nil {
+		if password, err = a.readNewSecret(secretPassword(), o.fromStdin); err != nil {
 			return err
 		}
 	}

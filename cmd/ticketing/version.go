@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// build says what this binary is made of.
+// build holds this binary's build information.
 type build struct {
 	Version  string `json:"version"`
 	Revision string `json:"revision,omitempty"`
@@ -21,13 +21,13 @@ type build struct {
 	Platform string `json:"platform"`
 }
 
-// unstamped is the version of a program that was built without version control.
+// unstamped is the version of a binary that was built without version control information.
 const unstamped = "(devel)"
 
-// buildMark tells such programs apart, for whoever follows an upgrade. The linker puts an id of the build into the
-// first 32 KiB of the file.
+// buildMark returns a suffix that distinguishes unstamped binaries, so that operators can follow an upgrade. It is a
+// checksum of the file's first 32 KiB, which contain the linker's build ID.
 func buildMark() string {
-	f, err := os.Open("/proc/self/exe") // this one, also when the next is installed already
+	f, err := os.Open("/proc/self/exe") // the running binary, even if the file has been replaced
 	if err != nil {
 		return ""
 	}
@@ -60,7 +60,7 @@ func readBuild() build {
 			b.Time = s.Value
 		case "vcs.modified":
 			b.Modified = s.Value == "true"
-		case "-tags": // it is not the program that everybody else has
+		case "-tags": // marks a nonstandard build
 			tags = "+" + s.Value
 		}
 	}

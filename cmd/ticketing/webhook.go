@@ -20,7 +20,7 @@ func (a *app) webhook() *cobra.Command {
 		a.webhookSecret(), a.webhookTest(), a.webhookEvents(), a.webhookReplay(), a.webhookDelete())
 }
 
-// webhookDo is a command about one webhook, or about none yet. id is zero where the argument is no id.
+// webhookDo returns a webhook subcommand. It passes do the webhook's ID, or zero if the command has no ID argument.
 func webhookDo(
 	use, short string,
 	args int,
@@ -80,7 +80,7 @@ func (a *app) webhookList() *cobra.Command {
 	return c
 }
 
-// eventsHelp explains the flag that names types of events.
+// eventsHelp is the help text of the flag that selects event types.
 var eventsHelp = "comma-separated event types (default: all): " + strings.Join(
 	domain.WebhookEventTypes(),
 	", ",
@@ -106,7 +106,7 @@ func (a *app) webhookCreate() *cobra.Command {
 	})
 }
 
-// showSecret prints what is not shown again.
+// showSecret prints a webhook's ID and its secret, which the server returns only once.
 func (a *app) showSecret(w client.Webhook, err error) error {
 	if err == nil {
 		_, err = fmt.Fprintf(a.out, "webhook %v\n", w.ID)
@@ -179,8 +179,8 @@ func (a *app) webhookDelete() *cobra.Command {
 	)
 }
 
-// testPatience is how long a test is waited for.
-const testPatience = 30 * time.Second
+// testDeliveryTimeout is how long to wait for the delivery of a test event.
+const testDeliveryTimeout = 30 * time.Second
 
 func (a *app) webhookTest() *cobra.Command {
 	return webhookDo(
@@ -192,7 +192,7 @@ func (a *app) webhookTest() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			ctx, cancel := context.WithTimeout(c.Context(), testPatience)
+			ctx, cancel := context.WithTimeout(c.Context(), testDeliveryTimeout)
 			defer cancel()
 			for {
 				page, err := api.WebhookEvents(ctx, id, sent.Number-1, client.Page{Limit: 1})
