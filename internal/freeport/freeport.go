@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 )
 
-// The ports, as far as systems have their usual range for outgoing connections.
+// The range of ports to use, which is below the usual ephemeral range.
 const first, last = 16_000, 32_000
 
 var next atomic.Int64
@@ -28,7 +28,7 @@ func Listen() (net.Listener, error) {
 	return nil, errors.New("no port is free")
 }
 
-// Address returns an address on which nobody listens, host:port.
+// Address returns a free loopback address as host:port.
 func Address() (string, error) {
 	ln, err := Listen()
 	if err != nil {

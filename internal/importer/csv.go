@@ -102,14 +102,14 @@ func (x *table) statusColumns(h *textfile.Header, sample []textfile.Row) []statu
 }
 
 func (x *table) fault(r textfile.Row, err error) {
-	if strings.TrimSpace(r.Value(x.text)+r.Value(x.name)) == "" { // a sum, a remark or a unit
+	if strings.TrimSpace(r.Value(x.text)+r.Value(x.name)) == "" { // a row with totals, remarks or units
 		x.to.Skip("rows without a comment")
 	} else {
 		x.to.Fault(r.Line(), err)
 	}
 }
 
-// row hands a comment over, after its page and its author.
+// row emits a comment, after its page and its author.
 func (x *table) row(r textfile.Row) error {
 	status, err := rowStatus(x.statuses, r)
 	if why := x.excluded(r, status); why != "" {
@@ -197,10 +197,10 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 
 func conflicting(a, b string) bool { return a != "" && b != "" && a != b }
 
-// exponent is what spreadsheets make of long ids: 1.23E+15, which has lost digits.
+// exponent matches a long ID that a spreadsheet has rounded, such as 1.23E+15.
 var exponent = regexp.MustCompile(`(?i)^\d(\.\d+)?e\+?\d+$`)
 
-// name reads the id of a comment, "" if there is none.
+// name normalizes a comment's ID. It returns "" if there is none.
 func name(id string) (string, error) {
 	id = textfile.Key(id)
 	switch {
@@ -224,7 +224,7 @@ func (x *table) isClosed(r textfile.Row) bool {
 	return flag != ""
 }
 
-// page hands over the post that a comment belongs to.
+// page emits the post that a comment belongs to.
 func (x *table) page(r textfile.Row, comment *api.Row) (err error) {
 	link := strings.TrimSpace(r.Value(x.link))
 	x.pages[comment.Post] = tablePage{r.Line(), strings.Clone(r.Value(x.title)), strings.Clone(CanonicalLink(link)),

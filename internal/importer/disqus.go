@@ -25,7 +25,7 @@ type disqus struct {
 // server may belong to someone else.
 var disqusMention = regexp.MustCompile(`\B@([\w.-]+):disqus\b`)
 
-// Disqus reads an export of Disqus.
+// Disqus reads a Disqus XML export.
 func Disqus(r io.Reader, to Target) error {
 	x := &disqus{to: to, people: newPeople(to, "disqus"), deleted: map[string]bool{}, pages: map[string]string{},
 		threads: map[string]string{}, closed: map[string]bool{}}
@@ -110,7 +110,7 @@ func disqusFlag(e *element, path ...string) bool {
 	return set
 }
 
-// row completes a row with what threads and comments share.
+// row fills in the fields that threads and comments share, and emits the row.
 func (x *disqus) row(e *element, row api.Row) (err error) {
 	who := person{email: e.field("author", "email"), name: e.field("author", "name")}
 	if !disqusFlag(e, "author", "isAnonymous") {

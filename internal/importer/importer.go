@@ -18,15 +18,15 @@ import (
 	"ticketing/domain"
 )
 
-// Target takes what is in a file.
+// Target receives the rows and errors that a reader finds in a file.
 type Target struct {
-	// Row takes a row from a line of the file; an error ends the reading.
+	// Row receives a row and its line number. An error stops the reader.
 	Row func(line int, r api.Row) error
-	// Fault takes what is wrong with a row that is left out.
+	// Fault receives the error for a row that cannot be imported.
 	Fault func(line int, err error)
-	// Partial takes what is wrong with a row that is imported without the faulty part.
+	// Partial receives the error for a row that is imported without its invalid part.
 	Partial func(line int, err error)
-	// Skip counts what is left out on purpose, under its name.
+	// Skip counts a record that is skipped on purpose, by category.
 	Skip func(what string)
 	// PostTypes are the site's own public WordPress post types, in addition to the standard ones.
 	PostTypes []string
@@ -36,7 +36,7 @@ type Target struct {
 	DateOrder string
 	// MaxRows is the caller's limit on rows, or 0. A reader also applies it to what it keeps without handing it over.
 	MaxRows int
-	// Mapped, if set, takes the mapping that the reader uses.
+	// Mapped, if set, receives the mapping that the reader uses.
 	Mapped func(Mapping)
 }
 
@@ -98,7 +98,7 @@ func (to Target) withoutTime(e *element, err error) {
 	}
 }
 
-// key makes a row's key of what names it elsewhere. What is too long for one is hashed.
+// key builds a row's import key from its identifiers on the source platform. A key that would be too long is hashed.
 func key(parts ...string) string {
 	k := strings.Join(parts, "/")
 	if len(k) <= domain.MaxImportKey {
@@ -108,7 +108,7 @@ func key(parts ...string) string {
 	return parts[0] + "/" + hex.EncodeToString(sum[:])
 }
 
-// lockRow closes a page that was already handed over as open.
+// lockRow closes a page that was already emitted as open.
 func lockRow(post string) api.Row { return api.Row{Type: "post", Key: post, Locked: true} }
 
 // IsLockRow reports whether a row of a format with [Format.Pages] only closes the earlier page with its key.
@@ -130,7 +130,7 @@ func InSource(source string, r api.Row) api.Row {
 	return r
 }
 
-// people makes accounts of authors, each once.
+// people emits one user row for each distinct author.
 type people struct {
 	to       Target
 	platform string
@@ -141,13 +141,14 @@ func newPeople(to Target, platform string) *people {
 	return &people{to: to, platform: platform, seen: map[string]bool{}}
 }
 
-// person is an author as a platform knows them. Any of it may be empty.
+// person is an author on the source platform. Any field may be empty.
 type person struct {
 	account, email, name string
 	registered           bool // the person signed in there; a guest can type any name and address
 }
 
-// key returns the key of an author's account, "" if nothing is known of them. The first time it hands the account over.
+// key returns the import key of an author's account, or "" for an unknown author. It emits the user row when it first
+// sees the author.
 func (p *people) key(line int, who person) (string, error) {
 	who.account, who.email = strings.TrimSpace(who.account), personalEmail(who.email)
 	name := strings.TrimSpace(who.name)

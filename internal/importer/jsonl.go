@@ -69,10 +69,10 @@ func eachLine(r io.Reader, do func(line int, b []byte, err error) error) error {
 	}
 }
 
-// tableHeader is a line of names with separators between them.
+// tableHeader matches a CSV header line.
 var tableHeader = regexp.MustCompile(`^[\pL\d_" .-]*([,;\t][\pL\d_" .-]*)+$`)
 
-// otherKind tells by its first line that a file has no JSON lines.
+// otherKind returns an error if a file's first line shows that it has another format.
 func otherKind(first []byte) error {
 	switch {
 	case isExportHeader(first):
@@ -87,7 +87,7 @@ func otherKind(first []byte) error {
 	return nil
 }
 
-// looseRow is a row as other programs write it: with numbers as keys, and times of any form.
+// looseRow decodes a row leniently: keys may be numbers, and times may have any supported format.
 type looseRow struct {
 	api.Row
 	Key       looseText `json:"key"`
@@ -97,7 +97,7 @@ type looseRow struct {
 	CreatedAt looseTime `json:"createdAt"`
 }
 
-// looseText is a text or a number.
+// looseText decodes a JSON string or number.
 type looseText string
 
 func (t *looseText) UnmarshalJSON(b []byte) error {
@@ -122,8 +122,8 @@ func (t *looseTime) UnmarshalJSON(b []byte) (err error) {
 	return err
 }
 
-// parseRow reads a line strictly, as the server would; a line that the server refuses as a whole must
-// not take its batch along.
+// parseRow parses a line and rejects unknown fields, as the server does. Otherwise one malformed line would make the
+// server reject its whole batch.
 func parseRow(b []byte) (api.Row, error) {
 	var in looseRow
 	err := json.Unmarshal(b, &in)

@@ -170,7 +170,7 @@ func (x *remark42) comment(line int, rec *remark42Record) (err error) {
 	return x.to.Row(line, row)
 }
 
-// notePage hands a page over with the first title that one of its comments has.
+// notePage emits a page with the first title that one of its comments has.
 func (x *remark42) notePage(line int, post api.Row) error {
 	known := x.seen[post.Key]
 	x.seen[post.Key] = true

@@ -49,7 +49,7 @@ func WordPress(r io.Reader, to Target) error {
 }
 
 func (x *wordPress) siteURL(e *element) error {
-	_, x.site, _ = strings.Cut(strings.TrimRight(e.field(), "/"), "://") // http becomes https
+	_, x.site, _ = strings.Cut(strings.TrimRight(e.field(), "/"), "://") // drop the scheme, because sites move to HTTPS
 	return nil
 }
 

@@ -112,7 +112,7 @@ func (p *recordParser) decoder() *xml.Decoder {
 	d := xml.NewDecoder(p.in)
 	d.Strict = false // exports have unknown entities
 	d.Entity = xml.HTMLEntity
-	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // it is UTF-8 by now
+	d.CharsetReader = func(_ string, in io.Reader) (io.Reader, error) { return in, nil } // already converted to UTF-8
 	return d
 }
 

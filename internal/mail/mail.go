@@ -24,13 +24,13 @@ import (
 	"ticketing/domain"
 )
 
-// timeout bounds one step of the conversation with the server.
+// timeout is the time limit for one step of an SMTP session.
 const timeout = 15 * time.Second
 
-// Config says how mail goes out.
+// Config configures a Mailer.
 type Config struct {
-	// URL is smtp://user:password@host:587 for STARTTLS, or smtps://user:password@host:465 for TLS from the first byte. User and
-	// password, and the port, may be left out. A server on this machine may do without STARTTLS.
+	// URL is smtp://user:password@host:587 for STARTTLS, or smtps://user:password@host:465 for implicit TLS. The
+	// credentials and the port are optional. STARTTLS is optional for a server on this machine.
 	URL string
 	// From is the sender, such as "Ticketing <noreply@example.org>".
 	From string
@@ -39,7 +39,7 @@ type Config struct {
 	TLS *tls.Config
 }
 
-// Mailer sends mail. It is safe for use by several goroutines.
+// Mailer sends email. It is safe for concurrent use.
 type Mailer struct {
 	host     string
 	from     *mail.Address
@@ -50,12 +50,12 @@ type Mailer struct {
 	sent, failed atomic.Uint64
 }
 
-// New checks a config. It connects to nothing.
+// New validates the configuration and returns a Mailer. It does not connect.
 func New(c Config) (*Mailer, error) {
 	u, err := url.Parse(c.URL)
 	if err != nil || (u.Scheme != "smtp" && u.Scheme != "smtps") || u.Hostname() == "" || strings.Trim(u.Path, "/") != "" || u.RawQuery != "" {
 		return nil, errors.New("mail: expected a URL such as smtp://user:password@host:587 or " +
-			"smtps://user:password@host:465") // it may hold a password: not shown
+			"smtps://user:password@host:465") // never quote the URL, which may contain a password
 	}
 	m := &Mailer{host: u.Hostname(), implicit: u.Scheme == "smtps"}
 	if m.from, err = mail.ParseAddress(c.From); err != nil {
@@ -71,7 +71,7 @@ func New(c Config) (*Mailer, error) {
 			return nil, fmt.Errorf("mail: %q is not a valid port", p)
 		}
 	}
-	// Many servers refuse a greeting without a domain, and that is what containers are called.
+	// Greet with the sender's domain. Many servers reject an unqualified host name, such as a container's.
 	m.options = append(m.options, smtp.WithPort(port), smtp.WithTimeout(timeout), smtp.WithoutNoop(), smtp.WithHELO(m.domain))
 	m.options = append(m.options, m.securityOptions(c.TLS, u.User)...)
 	return m, nil
@@ -107,14 +107,14 @@ func (m *Mailer) securityOptions(trust *tls.Config, user *url.Userinfo) []smtp.O
 // Deliveries counts the attempts to hand an email to the server since the Mailer was created. Each retry counts.
 func (m *Mailer) Deliveries() (sent, failed uint64) { return m.sent.Load(), m.failed.Load() }
 
-// Send hands a plain text over to the server. An error of kind Unavailable is worth another try; any other is not.
+// Send submits a plain text email to the server. Only errors of kind Unavailable should be retried.
 func (m *Mailer) Send(ctx context.Context, to, subject, text string) error {
 	return m.SendOnce(ctx, to, subject, text, func() error { return nil })
 }
 
-// SendOnce is Send, and calls begin when the server is there; an error of it is returned as it is, and nothing is sent.
-// If the server has the whole text and does not say whether it takes it, the error is not Unavailable: the text may
-// arrive.
+// SendOnce is like Send, but calls begin after connecting. If begin fails, nothing is sent and its error is returned
+// unchanged. If the server receives the whole message but does not acknowledge it, the error is not Unavailable,
+// because the email may still be delivered.
 func (m *Mailer) SendOnce(ctx context.Context, to, subject, text string, begin func() error) error {
 	return m.SendMessage(ctx, domain.EmailMessage{To: to, Subject: subject, Text: text}, begin)
 }
@@ -127,7 +127,7 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 		return domain.Wrap(op, err)
 	}
 	host := m.host
-	if strings.Contains(host, ":") { // the library puts it before the port as it is
+	if strings.Contains(host, ":") { // the library does not bracket IPv6 addresses
 		host = "[" + host + "]"
 	}
 	client, err := smtp.NewClient(host, m.options...)
@@ -135,7 +135,7 @@ func (m *Mailer) SendMessage(ctx context.Context, email domain.EmailMessage, beg
 		return domain.Wrap(op, err)
 	}
 	if err = client.DialWithContext(ctx); err == nil {
-		defer client.Close() // what goes wrong then does not concern the mail
+		defer client.Close() // an error on close does not affect delivery
 		if err := begin(); err != nil {
 			return err
 		}
@@ -171,8 +171,8 @@ func (m *Mailer) message(email domain.EmailMessage) (*smtp.Msg, error) {
 	// A mail client would decode what looks like an encoded word (RFC 2047) into text that no moderator has seen.
 	msg.Subject(strings.ReplaceAll(email.Subject, "=?", "= ?"))
 	msg.SetDate()
-	msg.SetMessageIDWithValue(rand.Text() + "@" + m.domain) // not this machine's name
-	msg.SetGenHeader("Auto-Submitted", "auto-generated")    // no out-of-office answers
+	msg.SetMessageIDWithValue(rand.Text() + "@" + m.domain) // does not reveal this machine's name
+	msg.SetGenHeader("Auto-Submitted", "auto-generated")    // suppresses out-of-office replies
 	if !email.Thread.IsZero() {
 		root := "<thread-" + email.Thread.String() + "@" + m.domain + ">"
 		msg.SetGenHeaderPreformatted(smtp.HeaderInReplyTo, root)
@@ -200,7 +200,7 @@ func cause(err error, to string) error {
 	return fmt.Errorf("%.*s", maxCause, strings.Join(words, " "))
 }
 
-// refused reports whether the server has said no for good.
+// refused reports whether the server has rejected the email permanently.
 func refused(err error) bool {
 	var sent *smtp.SendError
 	if errors.As(err, &sent) {
@@ -210,7 +210,7 @@ func refused(err error) bool {
 	return errors.As(err, &reply) && reply.Code >= 500
 }
 
-// uncertain reports whether the server was given all of a mail and has not answered.
+// uncertain reports whether the server received the whole message but did not respond.
 func uncertain(err error) bool {
 	var sent *smtp.SendError
 	return errors.As(err, &sent) && sent.Reason == smtp.ErrSMTPDataClose && sent.ErrorCode() == 0

@@ -12,7 +12,7 @@ type guard struct {
 	setting string // the name of the setting that lists them
 }
 
-// control is for a net.Dialer: it looks at the very address that is connected to, whatever name led there.
+// control is a net.Dialer's Control function. It checks the actual IP address, after name resolution.
 func (g guard) control(_, address string, _ syscall.RawConn) error {
 	to, err := netip.ParseAddrPort(address)
 	if err != nil {
@@ -33,7 +33,7 @@ func (e BlockedError) Error() string {
 		"and restart the server.", e.address, e.why, netip.PrefixFrom(e.address, e.address.BitLen()), e.setting)
 }
 
-// check returns why nobody may connect to an address, nil if they may.
+// check returns a BlockedError if connections to an address are not allowed.
 func (g guard) check(a netip.Addr) error {
 	a = a.Unmap().WithZone("")
 	for _, p := range g.allow {
@@ -54,8 +54,8 @@ type network struct {
 	why     string
 }
 
-// reserved are the networks that are not the public internet's, by the IANA registries of special-purpose addresses.
-// Some carry an IPv4 address within one of version 6, which may be any.
+// reserved lists the non-public networks, from the IANA special-purpose address registries. It includes the IPv6 ranges
+// that can embed an arbitrary IPv4 address.
 var reserved = func() (all []network) {
 	for _, r := range []struct {
 		why      string

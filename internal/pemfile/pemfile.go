@@ -13,7 +13,8 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// Read returns the text of a PEM file, whatever the editor put around it. Errors name the file.
+// Read returns the contents of a PEM file. It accepts byte order marks and the encodings that editors use. Errors name
+// the file.
 func Read(path string) ([]byte, error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -31,11 +32,11 @@ func Read(path string) ([]byte, error) {
 	if !bytes.Contains(b, []byte("-----BEGIN ")) {
 		return nil, fmt.Errorf("%s is not a PEM file: it has no -----BEGIN line", path)
 	}
-	return b, locked(path, b)
+	return b, rejectEncrypted(path, b)
 }
 
-// locked refuses a key that is of no use without a passphrase.
-func locked(path string, text []byte) error {
+// rejectEncrypted returns an error if PEM data contains a key that requires a passphrase.
+func rejectEncrypted(path string, text []byte) error {
 	for block, rest := pem.Decode(text); block != nil; block, rest = pem.Decode(rest) {
 		if strings.HasPrefix(block.Type, "ENCRYPTED ") || strings.Contains(block.Headers["Proc-Type"], "ENCRYPTED") {
 			return fmt.Errorf("%s contains a key that is encrypted with a passphrase, which is not supported; "+
@@ -45,7 +46,7 @@ func locked(path string, text []byte) error {
 	return nil
 }
 
-// KeyPair reads a certificate, with those that lead to its authority, and its key.
+// KeyPair reads a certificate chain and its private key.
 func KeyPair(cert, key string) (tls.Certificate, error) {
 	certPEM, err := Read(cert)
 	if err != nil {

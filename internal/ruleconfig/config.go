@@ -12,13 +12,13 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 )
 
-// member is a name of an object with its value.
+// member is a name-value pair of a JSON object.
 type member struct {
 	name  string
 	value jsontext.Value
 }
 
-// members reads an object in its order; nothing is the empty one.
+// members returns an object's members in order. Empty input counts as an empty object.
 func members(object jsontext.Value) ([]member, error) {
 	var all []member
 	if len(object) == 0 {
@@ -44,18 +44,18 @@ func members(object jsontext.Value) ([]member, error) {
 	return all, nil
 }
 
-// object writes members as they stand.
+// object encodes members as a JSON object, without reformatting their values.
 func object(all []member) jsontext.Value {
 	parts := make([]string, len(all))
 	for i, m := range all {
-		name, _ := marshal(m.name) // no string fails
+		name, _ := marshal(m.name) // marshaling a string cannot fail
 		parts[i] = string(name) + ":" + string(m.value)
 	}
 	return jsontext.Value("{" + strings.Join(parts, ",") + "}")
 }
 
-// Set gives the member at a path of names with points between them a value. What is on its way there
-// and no object is an error. An empty value removes the member.
+// Set sets the member at a dotted path. An empty value removes the member. It returns an error if the path leads
+// through a value that is not an object.
 func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 	name, rest, deeper := strings.Cut(path, ".")
 	if name == "" {
@@ -86,7 +86,7 @@ func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 	return object(all), nil
 }
 
-// marshal writes JSON as people read it: without escapes for HTML.
+// marshal encodes v as JSON without HTML escaping.
 func marshal(v any) (jsontext.Value, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)

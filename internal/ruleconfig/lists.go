@@ -22,30 +22,30 @@ const (
 	Domains = "domains"
 )
 
-// A List is one that the host looks for: the words or the domains of a set of the member "match".
+// A List holds the words or the domains of one set in a configuration's "match" property.
 type List struct {
-	Set       int    // its number in match
+	Set       int    // the set's index in match
 	Kind      string // Words or Domains
-	Label     string // what the set calls its hits: its label, or its signal
-	Action    string // what a hit does; "" where the set does not say
-	Disguised bool   // words are also found where people hide them
+	Label     string // the set's label, or else its signal
+	Action    string // the action on a match, or "" if the set has none
+	Disguised bool   // obfuscated spellings also match
 	Entries   []string
-	Stored    string // a long list is stored elsewhere, under this name, and has no entries here
-	Name      string // how people call it: its label if no other list of the kind has that, else its set's number
+	Stored    string // the name of a long list that is stored separately; Entries is then empty
+	Name      string // the label if it is unique for the kind, and otherwise the set's number
 	Title     string // for display, such as "Self-promotion"
 	given     string // the name that a set of the spam rule gives itself
 	absent    bool   // the set has no such list yet
 }
 
-// Lists returns the lists of a configuration in their order. What is no set of texts is left out.
+// Lists returns a configuration's lists in order. It skips malformed sets.
 func Lists(config []byte) []List {
 	return slices.DeleteFunc(possible(config), func(l List) bool { return l.absent })
 }
 
-// possible returns also the lists that sets may get.
+// possible is like Lists, but includes the lists that a set could have and does not have yet.
 func possible(config []byte) (all []List) {
 	labels := map[[2]string]int{}
-	_, _ = Each(config, func(l *List) error { // it only reads
+	_, _ = Each(config, func(l *List) error { // the callback changes nothing
 		all = append(all, *l)
 		labels[[2]string{l.Kind, l.Label}]++
 		return nil
@@ -61,8 +61,8 @@ func possible(config []byte) (all []List) {
 	return all
 }
 
-// Find returns the list that a name and a kind mean; a set's number or title will do, and so will a label, which means the first
-// that has it. Without a name it is the first of the kind. A set that is named may get its first list of the kind.
+// Find returns the first list of a kind whose label, set number or title is name. If name is empty, it returns the
+// first list of that kind. A label or number can also select a list that its set does not have yet.
 func Find(config []byte, name, kind string) (*List, error) {
 	all := possible(config)
 	for i := range all {
@@ -80,8 +80,8 @@ func Find(config []byte, name, kind string) (*List, error) {
 	return nil, fmt.Errorf("the configuration has no list of %s", kind)
 }
 
-// Begin adds a set to a configuration, for a first list of its own: under a label, if it has one, and with an action,
-// if one is named. It returns the list, still without entries.
+// Begin appends a set with an optional label and action to a configuration. It returns the new configuration and the
+// set's empty list.
 func Begin(config []byte, label, kind, action string) ([]byte, *List, error) {
 	all, err := members(config)
 	if err != nil {
@@ -96,7 +96,7 @@ func Begin(config []byte, label, kind, action string) ([]byte, *List, error) {
 	var set []member
 	for _, m := range [][2]string{{"label", label}, {"action", action}} {
 		if m[1] != "" {
-			value, _ := marshal(m[1]) // no string fails
+			value, _ := marshal(m[1]) // marshaling a string cannot fail
 			set = append(set, member{m[0], value})
 		}
 	}
@@ -111,8 +111,8 @@ func Begin(config []byte, label, kind, action string) ([]byte, *List, error) {
 	return config, list, err
 }
 
-// Each calls do for every list, and for every one that a set may get, and returns the configuration with the entries
-// that do leaves. The rest stays as it was written, and all of it if nothing changed.
+// Each calls do for every list, including those that a set does not have yet, and returns the configuration with do's
+// changes to the entries. Other values are preserved. If do changes nothing, config is returned as it is.
 func Each(config []byte, do func(l *List) error) ([]byte, error) {
 	all, err := members(config)
 	if err != nil {
@@ -145,9 +145,9 @@ func Each(config []byte, do func(l *List) error) ([]byte, error) {
 	return config, nil
 }
 
-// eachOf does for one set what Each does; nil: nothing changed.
+// eachOf is like Each for one set. It returns nil if nothing changed.
 func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsontext.Value, err error) {
-	if set.Kind() == '[' { // words, and nothing else
+	if set.Kind() == '[' { // a bare array of words
 		next, _, err = edited(set, &List{Set: number, Kind: Words}, do)
 		return next, err
 	}
@@ -190,7 +190,7 @@ func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsonte
 	return object(all), nil
 }
 
-// edited returns a list of texts as do leaves it, and whether that is another one.
+// edited decodes a list and passes it to do. If do changes the list, edited returns its new encoding and true.
 func edited(value jsontext.Value, l *List, do func(l *List) error) (jsontext.Value, bool, error) {
 	if json.Unmarshal(value, &l.Entries) != nil &&
 		(json.Unmarshal(value, &l.Stored) != nil || !strings.HasPrefix(l.Stored, "sha256:")) {
@@ -220,7 +220,7 @@ func Put(config []byte, list *List) ([]byte, error) {
 	})
 }
 
-// Disguise says of a list of words whether they are also found where people hide them.
+// Disguise sets whether a word list also matches obfuscated spellings.
 func Disguise(config []byte, list *List, disguised bool) ([]byte, error) {
 	if list.Disguised == disguised {
 		return config, nil
@@ -234,7 +234,7 @@ func Disguise(config []byte, list *List, disguised bool) ([]byte, error) {
 		if m.name != "match" || json.Unmarshal(m.value, &sets) != nil || list.Set >= len(sets) {
 			continue
 		}
-		value, _ := marshal(disguised) // no truth value fails
+		value, _ := marshal(disguised) // marshaling a bool cannot fail
 		if sets[list.Set], err = Set(sets[list.Set], "disguised", value); err != nil {
 			return config, errors.New("the list must be a JSON object to have options")
 		}
@@ -262,9 +262,9 @@ func AddWord(config []byte, label, word string) ([]byte, error) {
 	return Put(config, list)
 }
 
-// Understood brings the domains of a configuration to one form, however they were written, and refuses what is none.
-// What one of the configurations before has already stays as it is: it has judged, and means what it meant. So do the
-// lines, by which faults are told, and what cannot be read, which others refuse.
+// Understood normalizes the domains in a configuration, and rejects invalid ones. Entries that appear in an earlier
+// configuration are kept as they are, so that their meaning does not change. Line numbers are preserved for error
+// messages. Malformed JSON is returned unchanged, for validation to reject.
 func Understood(config []byte, before ...[]byte) ([]byte, error) {
 	known := map[string]bool{}
 	for _, c := range before {
@@ -306,5 +306,5 @@ func Understood(config []byte, before ...[]byte) ([]byte, error) {
 	return append(out, config[done:]...), nil
 }
 
-// domainAt is the place of a domain in a configuration.
+// domainAt matches the JSON pointer of a domain entry.
 var domainAt = regexp.MustCompile(`^/match/(\d+)/domains/(\d+)$`)

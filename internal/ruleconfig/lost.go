@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Lost says which lists and groups of values a configuration had that the next one does not have any more, or only less
-// than half of: "match: 5 entries". Whoever meant to change one number may not know that they were there.
+// Lost describes the lists and groups of values that the next configuration drops, or shrinks to less than half, such
+// as "match: 5 entries". A user who meant to change one number may not know that they existed.
 func Lost(old, next []byte) []string {
 	var was, is map[string]any
 	if json.Unmarshal(old, &was) != nil || (len(next) > 0 && json.Unmarshal(next, &is) != nil) {
@@ -22,7 +22,8 @@ func Lost(old, next []byte) []string {
 	return append(all, lostWords(Lists(old), Lists(next))...)
 }
 
-// lostWords says how many words and domains are in no list any more, if they are most of several.
+// lostWords describes the words and domains that are no longer in any list, if they are the majority of at least three,
+// or a whole stored list.
 func lostWords(was, is []List) []string {
 	have := map[string]bool{}
 	for _, l := range is {

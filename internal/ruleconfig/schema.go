@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// A form is what a schema says of the sets in match, as far as it matters to whoever begins one.
+// A form is the part of a set's schema that matters for creating a set.
 type form struct {
 	Required   []string                   `json:"required"`
 	Properties map[string]json.RawMessage `json:"properties"`
@@ -13,17 +13,17 @@ type form struct {
 	AnyOf      []form                     `json:"anyOf"`
 }
 
-// Actions are those that a set can name.
+// Actions lists the valid actions of a set.
 var Actions = []string{"flag", "hold", "reject"}
 
-// Taken is what a rule lets whoever begins a list say.
+// Taken describes the options that a rule's schema allows for a new list.
 type Taken struct {
-	Lists     bool // anything at all: some rules know no lists, and some need to be told more about one
-	Actions   bool // what a hit does
-	Disguises bool // that words are also found where people hide them
+	Lists     bool // lists can be created; some rules have none, or require more properties
+	Actions   bool // a list can set its action
+	Disguises bool // a list can match obfuscated spellings
 }
 
-// Takes reads a schema for that. A rule without one takes any configuration.
+// Takes returns the list options that a schema allows. A rule without a schema accepts any configuration.
 func Takes(schema []byte) Taken {
 	var s struct {
 		Properties struct {

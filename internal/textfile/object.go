@@ -28,7 +28,7 @@ func Read(path string) ([]byte, error) {
 	return All(f)
 }
 
-// All returns the text of a small file, as [Read] does.
+// All is like [Read] for a reader. It holds the whole input in memory.
 func All(r io.Reader) ([]byte, error) {
 	text, err := Open(r, "")
 	if err != nil {
@@ -37,8 +37,8 @@ func All(r io.Reader) ([]byte, error) {
 	return io.ReadAll(UTF8(text))
 }
 
-// Object reads a file that holds a JSON object, such as the configuration of a rule. An error begins with the file
-// and the place where it is wrong.
+// Object reads a file that contains a JSON object, such as a rule's configuration. Errors start with the file name and
+// the position.
 func Object(path string) ([]byte, error) {
 	b, err := Read(path)
 	if err == nil {
@@ -53,7 +53,7 @@ func Object(path string) ([]byte, error) {
 	return b, nil
 }
 
-// Given reads the argument of a command that is a JSON object, or names a file with one.
+// Given reads a command-line argument that is either an inline JSON object or the name of a file with one.
 func Given(arg string) ([]byte, error) {
 	if !strings.HasPrefix(arg, "{") {
 		return Object(arg)
@@ -64,7 +64,7 @@ func Given(arg string) ([]byte, error) {
 	return []byte(arg), nil
 }
 
-// JSON reads a text as one value, as package json does. An error says in which line and column the text is wrong.
+// JSON is like json.Unmarshal, but its errors include the line and column.
 func JSON(text []byte, v any) error {
 	err := json.Unmarshal(text, v)
 	var syntax *json.SyntaxError
@@ -73,7 +73,7 @@ func JSON(text []byte, v any) error {
 	case len(bytes.TrimSpace(text)) == 0:
 		return errors.New("the input is empty")
 	case errors.As(err, &syntax) && syntax.Offset > 0:
-		at := int(syntax.Offset) - 1 // the last byte that was read is the wrong one
+		at := int(syntax.Offset) - 1 // the last byte read caused the error
 		if bytes.HasSuffix(bytes.TrimSpace(text[:at]), []byte{','}) {
 			return fmt.Errorf("%s: remove the trailing comma before this position", Place(text, at))
 		}
@@ -86,7 +86,7 @@ func JSON(text []byte, v any) error {
 	return err
 }
 
-// Place names a byte of a text by its line and column, as editors count them.
+// Place formats a byte offset as a line and column, as editors count them.
 func Place(text []byte, at int) string {
 	before := text[:min(max(at, 0), len(text))]
 	line := bytes.Count(before, []byte{'\n'}) + 1
@@ -94,7 +94,7 @@ func Place(text []byte, at int) string {
 	return fmt.Sprintf("line %d, column %d", line, column)
 }
 
-// Mismatch says of a value of JSON what it must be, without words of Go.
+// Mismatch describes a JSON type error without naming Go types.
 func Mismatch(e *json.UnmarshalTypeError) string {
 	must := "a number"
 	switch k := e.Type.Kind(); {

@@ -6,8 +6,8 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 )
 
-// Pointer names the place of a value in a JSON text by its path, which a member's name or an element's number ends; ""
-// if there is no such value. Of a member it is the place of the name.
+// Pointer returns the line and column of the JSON value at a path of member names and array indexes, or "" if there is
+// no such value. For an object member, it returns the position of the name.
 func Pointer(text []byte, path ...string) string {
 	want := jsontext.Pointer("")
 	for _, name := range path {

@@ -19,21 +19,21 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// Open returns the text of a file without its byte-order mark. UTF-16 and files packed with gzip are read, too, and XML
-// in the encoding that it declares. Text in another one than UTF-8 comes as it is, for [NotUTF8] to complain about,
-// unless the encoding's name is given.
+// Open returns a file's text without its byte order mark. It decodes gzip, UTF-16, and the encoding that an XML file
+// declares. Other encodings are decoded only if name specifies one. Otherwise the bytes are passed through, for
+// [NotUTF8] to report.
 func Open(r io.Reader, name string) (io.Reader, error) {
 	text, err := open(r, name)
 	if err != nil {
 		return nil, err
 	}
 	b := bufio.NewReaderSize(text, 64<<10)
-	head, _ := b.Peek(4 << 10)            // an error comes again with the text
+	head, _ := b.Peek(4 << 10)            // a later Read reports the error
 	if bytes.HasPrefix(head, gzipMagic) { // a second Open would unpack it, behind the caller's size limit
 		return nil, errNested
 	}
 	if bytes.IndexByte(head, '\r') >= 0 && bytes.IndexByte(head, '\n') < 0 {
-		return returns{b}, nil
+		return crLineReader{b}, nil
 	}
 	return b, nil
 }
@@ -43,10 +43,10 @@ var gzipMagic = []byte{0x1f, 0x8b}
 // errNested refuses layers of compression. They multiply the work, and a file can even contain itself.
 var errNested = errors.New("this file is compressed more than once; extract it first")
 
-// returns is text whose lines end as those of old Macs, and of one kind of CSV that Excel still writes.
-type returns struct{ from io.Reader }
+// crLineReader converts CR line endings, which classic Mac OS used and one of Excel's CSV formats still uses.
+type crLineReader struct{ from io.Reader }
 
-func (r returns) Read(p []byte) (int, error) {
+func (r crLineReader) Read(p []byte) (int, error) {
 	n, err := r.from.Read(p)
 	for i := range p[:n] {
 		if p[i] == '\r' {
@@ -56,7 +56,7 @@ func (r returns) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// declared is the encoding that an XML file names.
+// declared matches the encoding in an XML declaration.
 var declared = regexp.MustCompile(`^\s*<\?xml[^>]*\sencoding=["']([\w-]+)["']`)
 
 func open(r io.Reader, name string) (io.Reader, error) {
@@ -104,10 +104,10 @@ func decoded(r io.Reader, e encoding.Encoding) io.Reader {
 	return transform.NewReader(r, e.NewDecoder())
 }
 
-// ErrEncoding is that a text is in another encoding than UTF-8.
+// ErrEncoding reports text that is not UTF-8.
 var ErrEncoding = errors.New("invalid UTF-8")
 
-// NotUTF8 says what is wrong with a piece of text, nil if it is UTF-8.
+// NotUTF8 returns nil for valid UTF-8, and otherwise an error that names the likely cause.
 func NotUTF8(text []byte) error {
 	for i := 0; i < len(text); {
 		r, n := utf8.DecodeRune(text[i:])
@@ -120,7 +120,7 @@ func NotUTF8(text []byte) error {
 				"%w: a character is truncated; if this happens often, save the file as UTF-8", ErrEncoding)
 		}
 		looks := "Windows-1252"
-		if foreign(text[i:]) {
+		if looksNonLatin(text[i:]) {
 			looks = "a legacy encoding, such as windows-1251 or shift_jis"
 		}
 		return fmt.Errorf("%w: this looks like %s; save the file as UTF-8", ErrEncoding, looks)
@@ -131,19 +131,20 @@ func NotUTF8(text []byte) error {
 // cutOff reports whether invalid text starts with two or three bytes of a longer UTF-8 sequence.
 func cutOff(text []byte) bool { return len(text) >= 2 && !utf8.FullRune(text[:2]) }
 
-// foreign reports whether a text goes on with characters that are not ASCII: accents of western languages stand alone.
-func foreign(text []byte) bool {
+// looksNonLatin reports whether text starts with three non-ASCII bytes. In Western languages, accented letters rarely
+// occur in runs.
+func looksNonLatin(text []byte) bool {
 	return len(text) > 2 && text[0] >= 0x80 && text[1] >= 0x80 && text[2] >= 0x80
 }
 
-// UTF8 returns a reader that fails at the first line that is not UTF-8, and says which.
+// UTF8 returns a reader that fails at the first invalid UTF-8 sequence, and reports its line number.
 func UTF8(r io.Reader) io.Reader { return &checked{from: r, line: 1} }
 
 type checked struct {
 	from io.Reader
 	line int
-	have []byte // read, and not handed on
-	good int    // bytes of have that are checked
+	have []byte // read, but not yet returned
+	good int    // the number of validated bytes in have
 	err  error
 }
 
@@ -164,7 +165,7 @@ func (c *checked) fill() {
 	n, err := c.from.Read(buf)
 	c.have = append(c.have, buf[:n]...)
 	end := len(c.have)
-	if err == nil { // a character may be cut
+	if err == nil { // the read may have ended inside a character
 		for end > 0 && end > len(c.have)-utf8.UTFMax && !utf8.RuneStart(c.have[end-1]) {
 			end--
 		}
@@ -184,7 +185,7 @@ func (c *checked) fill() {
 	c.err = err
 }
 
-// invalid returns where the first byte is that is not UTF-8; -1: nowhere.
+// invalid returns the offset of the first invalid UTF-8 sequence, or -1.
 func invalid(b []byte) int {
 	if utf8.Valid(b) {
 		return -1

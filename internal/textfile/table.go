@@ -13,12 +13,12 @@ import (
 
 // Header is the first row of a table. Columns are found by their names, in any case and order.
 type Header struct {
-	Comma rune // what separates columns
+	Comma rune // the column separator
 	names []string
 	at    map[string]int // by folded name
 }
 
-// NewHeader reads a header with commas, semicolons, tabs or bars.
+// NewHeader parses a header that is separated by commas, semicolons, tabs or pipes.
 func NewHeader(record string) (Header, error) {
 	h := Header{Comma: separator(record), at: map[string]int{}}
 	var err error
@@ -30,12 +30,12 @@ func NewHeader(record string) (Header, error) {
 }
 
 func (h *Header) index() {
-	for i, name := range slices.Backward(h.names) { // of two the first counts
+	for i, name := range slices.Backward(h.names) { // the first duplicate wins
 		h.at[fold(name)] = i
 	}
 }
 
-// Column returns the number of the first column that has one of the names; -1: none has.
+// Column returns the column index for the first of the names that the header has, or -1.
 func (h *Header) Column(names ...string) int {
 	for _, name := range names {
 		if i, ok := h.at[fold(name)]; ok {
@@ -48,13 +48,13 @@ func (h *Header) Column(names ...string) int {
 // Names returns the names of the columns, as the file spells them.
 func (h *Header) Names() []string { return slices.Clone(h.names) }
 
-// Width is how many columns there are.
+// Width returns the number of columns.
 func (h *Header) Width() int { return len(h.names) }
 
 // String lists the names, for messages.
 func (h *Header) String() string { return fmt.Sprintf("%.200s", strings.Join(h.names, ", ")) }
 
-// Table reads a file of rows with a header. Rows without any value are passed over.
+// Table reads a CSV file with a header. It skips empty rows.
 type Table struct {
 	Header
 	Row
@@ -67,8 +67,8 @@ type Row struct {
 	line int
 }
 
-// NewTable reads the header of a file as [Open] takes them: the first row with more than one value, because a report's
-// title and remarks may stand above it.
+// NewTable decodes a file with [Open], and reads its header. The header is the first row with more than one value,
+// because a report's title and remarks may precede it.
 func NewTable(from io.Reader) (*Table, error) {
 	text, err := Open(from, "")
 	if err != nil {
@@ -88,7 +88,7 @@ func NewTable(from io.Reader) (*Table, error) {
 		return nil, errors.New("this is a JSON file, not CSV")
 	}
 	t := &Table{Header: Header{Comma: separator(string(first)), at: map[string]int{}}}
-	if m := said.FindSubmatch(first); m != nil {
+	if m := sepDirective.FindSubmatch(first); m != nil {
 		t.Comma = rune(m[1][0])
 		if _, err := b.Discard(len(m[0])); err != nil {
 			return nil, err
@@ -109,7 +109,7 @@ func (t *Table) header() error {
 		switch {
 		case errors.Is(err, ErrEncoding):
 			return err
-		case errors.Is(err, io.EOF) && t.names != nil: // the only column
+		case errors.Is(err, io.EOF) && t.names != nil: // the table has only one column
 			return nil
 		case err != nil:
 			return fmt.Errorf("the header cannot be read: %w", err)
@@ -122,13 +122,13 @@ func (t *Table) header() error {
 	}
 }
 
-// said is the first line by which some programs tell Excel what separates columns.
-var said = regexp.MustCompile(`^(?i:"?sep=)([,;\t|])"?\r?\n`)
+// sepDirective matches the "sep=" line with which some programs tell Excel the column separator.
+var sepDirective = regexp.MustCompile(`^(?i:"?sep=)([,;\t|])"?\r?\n`)
 
-// separators are what stands between columns, the likeliest first.
+// separators lists the supported column separators, most likely first.
 const separators = ",;\t|"
 
-// separator is what stands most often between the values of the first line that has several.
+// separator returns the most frequent separator in the first line that has any.
 func separator(text string) rune {
 	counts := map[rune]int{}
 	quoted := false
@@ -150,7 +150,7 @@ func separator(text string) rune {
 	return best
 }
 
-// fold makes one of the names that people give a column: "Created At", "created_at" and "createdAt".
+// fold normalizes a column name, so that "Created At", "created_at" and "createdAt" are equal.
 func fold(name string) string {
 	return strings.Map(func(r rune) rune {
 		if strings.ContainsRune(" _-\t\u00a0", r) {
@@ -160,7 +160,7 @@ func fold(name string) string {
 	}, strings.ToLower(strings.TrimSpace(name)))
 }
 
-// ErrRow is that a row cannot be read. The next one may be.
+// ErrRow reports an unreadable row. Reading can continue with the next row.
 var ErrRow = errors.New("the row cannot be read")
 
 // Next reads a row, and returns io.EOF after the last. Reading can continue after [ErrRow] and [ErrEncoding].
@@ -174,7 +174,7 @@ func (t *Table) Next() error {
 			return err
 		}
 		if filled(t.row) {
-			return t.fits()
+			return t.checkWidth()
 		}
 	}
 }
@@ -190,9 +190,9 @@ func (t *Table) read() (err error) {
 	return err
 }
 
-// fits refuses a row that has got apart, or has a separator in a text without quotes. Spreadsheets leave out empty
-// columns at the end.
-func (t *Table) fits() error {
+// checkWidth rejects a row that was split by an unquoted line break or separator. Other short rows are accepted,
+// because spreadsheets omit trailing empty columns.
+func (t *Table) checkWidth() error {
 	n, want := len(t.row), t.Width()
 	if (n == 1 && want > 1) || (n > want && filled(t.row[want:])) {
 		return fmt.Errorf("%w: expected %[3]d columns, found %[2]d", ErrRow, n, want)
@@ -202,7 +202,7 @@ func (t *Table) fits() error {
 
 func filled(row []string) bool { return values(row) > 0 }
 
-// values counts what a row has.
+// values counts the cells of a row that are not blank.
 func values(row []string) (n int) {
 	for _, s := range row {
 		if strings.TrimSpace(s) != "" {
@@ -221,10 +221,10 @@ func (r Row) Size() int {
 	return size
 }
 
-// Line is where the row begins, from 1.
+// Line returns the number of the row's first line, from 1.
 func (r Row) Line() int { return r.line }
 
-// Value is what the row has in a column; "" for -1 and behind its end.
+// Value returns the row's value in a column, or "" if the column is -1 or beyond the row's end.
 func (r Row) Value(column int) string {
 	if column < 0 || column >= len(r.row) {
 		return ""

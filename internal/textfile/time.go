@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// layouts are how people and databases write times. What has no zone is in UTC.
+// layouts lists the supported time formats. A time without a zone is in UTC.
 var layouts = []string{
 	time.RFC3339, "2006-01-02T15:04Z07:00", "2006-01-02T15:04:05Z0700", "2006-01-02T15:04:05", "2006-01-02T15:04",
 	"2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05 Z07:00", "2006-01-02 15:04:05Z0700", "2006-01-02 15:04:05 Z0700",
@@ -21,7 +21,7 @@ var layouts = []string{
 	"2.1.2006 15:04:05", "2.1.2006 15:04", "2.1.2006",
 }
 
-// slashed are dates that Americans and others read in two ways.
+// slashed matches dates such as 04/05/2021, which can start with the day or the month.
 var slashed = regexp.MustCompile(`^(\d{1,2})/(\d{1,2})/(\d{4})\b`)
 
 // ErrAmbiguous is in the error for a date that can start with the day or the month.
@@ -67,7 +67,7 @@ func (o *DateOrder) Observe(text string) {
 	}
 }
 
-// Time reads a time. An empty text is the zero time, as are the zeros that databases write for none.
+// Time parses a time. It returns the zero time for an empty string, and for the zero dates and nulls of databases.
 func Time(text string) (time.Time, error) { return DateOrder{}.Time(text) }
 
 // Time is like the function [Time], but accepts an ambiguous date if all the evidence points to one order.
@@ -100,7 +100,7 @@ func (o DateOrder) Time(text string) (time.Time, error) {
 		}
 		s = fmt.Sprintf("%s-%02d-%02d%s", m[3], first, second, s[len(m[0]):])
 	}
-	s = strings.TrimSuffix(strings.TrimSuffix(s, " UTC"), " GMT") // other names of zones mean several
+	s = strings.TrimSuffix(strings.TrimSuffix(s, " UTC"), " GMT") // other zone abbreviations are ambiguous
 	for _, layout := range layouts {
 		if at, err := time.Parse(layout, s); err == nil {
 			return at.UTC(), nil

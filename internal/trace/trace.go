@@ -22,63 +22,63 @@ import (
 	"ticketing/domain"
 )
 
-// remembered is how many items are known at a time.
-const remembered = 4096
+// maxContexts is the number of items whose trace context is kept.
+const maxContexts = 4096
 
-// Tracer makes the spans. A nil Tracer makes none, and its methods cost nothing.
+// Tracer creates spans. A nil Tracer creates none, and its methods cost nothing.
 type Tracer struct {
 	provider *sdk.TracerProvider
 	tracer   trace.Tracer
 
 	mu        sync.Mutex
-	asked     memory // the question about an item, or what the rules answered: parents of its events' deliveries
-	delivered memory // the delivery of an item to its judges: the parent of the rules
+	asked     contextTable // the span of an item's command or rule evaluation, which is the parent of its deliveries
+	delivered contextTable // the span of an item's delivery to moderation, which is the parent of its rule evaluation
 }
 
-// memory keeps the last contexts of items.
-type memory struct {
+// contextTable holds the span contexts of the most recent items.
+type contextTable struct {
 	at   map[domain.ID]trace.SpanContext
-	ring [remembered]domain.ID
+	ring [maxContexts]domain.ID
 	next int
 }
 
-func (m *memory) put(k domain.ID, c trace.SpanContext) {
+func (m *contextTable) put(k domain.ID, c trace.SpanContext) {
 	if _, known := m.at[k]; !known {
 		delete(m.at, m.ring[m.next])
 		m.ring[m.next] = k
-		m.next = (m.next + 1) % remembered
+		m.next = (m.next + 1) % maxContexts
 	}
 	m.at[k] = c
 }
 
-// New exports spans by OTLP over HTTP to an endpoint (URL). The ratio of requests that are traced is between 0 and 1; a
-// client's traceparent only names the trace that a request belongs to, it does not force more to be kept.
+// New returns a tracer that exports spans to an OTLP/HTTP endpoint URL. ratio is the fraction of requests to sample,
+// from 0 to 1. A client's traceparent header identifies the trace, but its sampled flag does not force sampling.
 func New(ctx context.Context, endpoint string, ratio float64, log *slog.Logger) (*Tracer, error) {
 	u, err := url.Parse(endpoint)
 	if err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
 	if strings.Trim(u.Path, "/") == "" {
-		u.Path = "/v1/traces" // where collectors take them (OTLP 1.0, OTLP/HTTP)
+		u.Path = "/v1/traces" // the default path of OTLP/HTTP 1.0
 	}
 	exporter, err := otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(u.String()))
 	if err != nil {
 		return nil, fmt.Errorf("trace: %w", err)
 	}
-	otel.SetErrorHandler(&lost{log: log})
+	otel.SetErrorHandler(&exportErrorLogger{log: log})
 	log.Info("exporting traces", "endpoint", endpoint, "ratio", ratio)
 	return With(sdk.NewBatchSpanProcessor(exporter), ratio), nil
 }
 
-// lost tells of traces that do not arrive, once a minute.
-type lost struct {
+// exportErrorLogger logs export failures, at most once per minute.
+type exportErrorLogger struct {
 	log  *slog.Logger
 	mu   sync.Mutex
 	last time.Time
 }
 
 // Handle implements otel.ErrorHandler.
-func (l *lost) Handle(err error) {
+func (l *exportErrorLogger) Handle(err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if now := time.Now(); now.Sub(l.last) >= time.Minute {
@@ -87,7 +87,7 @@ func (l *lost) Handle(err error) {
 	}
 }
 
-// With makes a tracer whose spans go to a processor.
+// With returns a tracer that sends its spans to the given span processor.
 func With(p sdk.SpanProcessor, ratio float64) *Tracer {
 	some := sdk.TraceIDRatioBased(ratio)
 	t := &Tracer{provider: sdk.NewTracerProvider(sdk.WithSpanProcessor(p),
@@ -99,7 +99,7 @@ func With(p sdk.SpanProcessor, ratio float64) *Tracer {
 	return t
 }
 
-// Tracer is the source of the gateway's spans; nil if there are none.
+// Tracer returns the OpenTelemetry tracer for the gateway's spans, or nil if tracing is disabled.
 func (t *Tracer) Tracer() trace.Tracer {
 	if t == nil {
 		return nil
@@ -107,7 +107,7 @@ func (t *Tracer) Tracer() trace.Tracer {
 	return t.tracer
 }
 
-// Close sends what is left.
+// Close flushes the remaining spans and shuts the tracer down.
 func (t *Tracer) Close(ctx context.Context) error {
 	if t == nil {
 		return nil
@@ -115,14 +115,15 @@ func (t *Tracer) Close(ctx context.Context) error {
 	return t.provider.Shutdown(ctx)
 }
 
-// Ask begins the span of a question to a shard, and returns what ends it: nil if the request is not traced.
+// Ask starts the span of a request to a shard, and returns the function that ends it. It returns nil if the request is
+// not traced.
 func (t *Tracer) Ask(ctx context.Context, service string, shard int, cmd any) (done func(error)) {
 	if !trace.SpanContextFromContext(ctx).IsSampled() {
 		return nil
 	}
 	_, span := t.tracer.Start(ctx, "ask "+service, trace.WithAttributes(attribute.Int("ticketing.shard", shard)))
 	if id := subject(cmd); !id.IsZero() {
-		// Before it is asked: the event may be delivered before the answer is here.
+		// Record the context before sending the command, because its event may be delivered before the reply arrives.
 		t.mu.Lock()
 		t.asked.put(id, span.SpanContext())
 		t.mu.Unlock()
@@ -135,7 +136,7 @@ func (t *Tracer) Ask(ctx context.Context, service string, shard int, cmd any) (d
 	}
 }
 
-// subject is the item that a command's events are about.
+// subject returns the ID of the item that a command's events are about.
 func subject(cmd any) domain.ID {
 	switch c := cmd.(type) {
 	case *domain.CreatePost:
@@ -150,8 +151,8 @@ func subject(cmd any) domain.ID {
 	return domain.ID{}
 }
 
-// Delivered begins spans for the events that a consumer has pulled, as far as their requests are traced, and returns
-// what ends them: the consumer has committed their effects when it asks for more. Nil if there are none.
+// Delivered starts a span for each traced event that a consumer has pulled. It returns the function that ends them, or
+// nil if there are none. Call that function at the consumer's next pull, when the events' effects are committed.
 func (t *Tracer) Delivered(producer, consumer string, judges bool, evs []domain.Event) (done func()) {
 	if t == nil || len(evs) == 0 {
 		return nil
@@ -209,7 +210,7 @@ func (t *Tracer) Commits(service string) func(evs []domain.Event) (committed fun
 	}
 }
 
-// Engine makes spans for the rules' judgements of items that came by a traced event.
+// Engine wraps a rule engine, so that it creates a span for each item that arrives through a traced event.
 func (t *Tracer) Engine(e domain.RuleEngine) domain.RuleEngine {
 	if t == nil {
 		return e
@@ -227,7 +228,7 @@ func (e engine) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, err
 	return e.t.judge(e.RuleEngine.Open(ctx, set))
 }
 
-// judge makes spans of what a judge does.
+// judge wraps a judge with tracing.
 func (t *Tracer) judge(j domain.Judge, err error) (domain.Judge, error) {
 	if err != nil {
 		return nil, err
@@ -259,7 +260,7 @@ func (j judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement
 	_, span := j.t.tracer.Start(trace.ContextWithSpanContext(context.Background(), parent), "rules")
 	defer span.End()
 	j.t.mu.Lock()
-	j.t.asked.put(item.ID, span.SpanContext()) // the decision's delivery belongs here
+	j.t.asked.put(item.ID, span.SpanContext()) // the parent of the decision's delivery
 	j.t.mu.Unlock()
 	out := j.inner.Judge(item, state)
 	span.SetAttributes(attribute.Int("ticketing.rules", len(out.Outcomes)))

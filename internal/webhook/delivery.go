@@ -22,21 +22,22 @@ import (
 	"ticketing/internal/outbound"
 )
 
-// What a receiver may take.
+// Limits of one delivery.
 const (
-	answerTimeout = 20 * time.Second // until it has answered
-	answerBytes   = 16 << 10         // that are read of an answer, before the connection is used again
-	maxErrorText  = 300              // bytes of a sentence about a failure
+	responseTimeout = 20 * time.Second
+	maxDrainBytes   = 16 << 10 // bytes of a response that are drained, so that the connection can be reused
+	maxErrorText    = 300      // bytes of an error message
 )
 
 // newClient returns an address-guarded client with the timeout of a delivery. It follows the proxy variables.
 func newClient(allow []netip.Prefix) *http.Client {
 	client := outbound.NewProxyAwareClient("webhooks.allow", allow)
-	client.Timeout = answerTimeout
+	client.Timeout = responseTimeout
 	return client
 }
 
-// request makes a delivery by the Standard Webhooks: the same id and body with every try, signed with every key anew.
+// request builds a request that follows the Standard Webhooks specification. Every attempt has the same ID and body,
+// and a new signature for each key.
 func request(ctx context.Context, to string, e *api.CloudEvent, keys [][]byte, at time.Time) (*http.Request, error) {
 	var body bytes.Buffer
 	enc := json.NewEncoder(&body)
@@ -44,7 +45,7 @@ func request(ctx context.Context, to string, e *api.CloudEvent, keys [][]byte, a
 	if err := enc.Encode(e); err != nil {
 		return nil, err
 	}
-	body.Truncate(body.Len() - 1) // the line's end
+	body.Truncate(body.Len() - 1) // drop the trailing newline
 	signed := fmt.Appendf(nil, "%s.%d.%s", e.ID, at.Unix(), body.Bytes())
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, to, &body)
 	if err != nil {
@@ -64,14 +65,14 @@ func request(ctx context.Context, to string, e *api.CloudEvent, keys [][]byte, a
 	return req, nil
 }
 
-// send makes one try. after is for how long the receiver wants to be left alone.
+// send makes one delivery attempt. after is the delay from the response's Retry-After header.
 func send(client *http.Client, req *http.Request) (status int, after time.Duration, err error) {
 	resp, err := client.Do(req)
 	if err != nil {
-		return 0, 0, reached(err)
+		return 0, 0, transportError(err)
 	}
 	defer resp.Body.Close()
-	_, _ = io.CopyN(io.Discard, resp.Body, answerBytes) // more than that costs the connection
+	_, _ = io.CopyN(io.Discard, resp.Body, maxDrainBytes) // a longer response closes the connection
 	switch code := resp.StatusCode; {
 	case code >= 200 && code < 300:
 		return code, 0, nil
@@ -84,25 +85,25 @@ func send(client *http.Client, req *http.Request) (status int, after time.Durati
 	}
 }
 
-// reached says why there was no answer, for people.
-func reached(err error) error {
+// transportError converts the error of a request without a response into a message for operators.
+func transportError(err error) error {
 	var refused outbound.BlockedError
 	var timeout interface{ Timeout() bool }
 	switch {
 	case errors.As(err, &refused):
 		return refused
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return fault("The endpoint did not respond within %d seconds.", answerTimeout/time.Second)
+		return fault("The endpoint did not respond within %d seconds.", responseTimeout/time.Second)
 	}
 	var of *url.Error
 	if errors.As(err, &of) {
-		err = of.Err // without the address
+		err = of.Err // drop the URL
 	}
 	text := err.Error()
 	return fault("Could not reach the endpoint: %s.", strings.ToValidUTF8(text[:min(len(text), maxErrorText)], ""))
 }
 
-// fault is why a try failed, as a sentence for operators.
+// fault returns the error of a failed attempt, with a message for operators.
 func fault(format string, args ...any) error {
 	return domain.Errorf(domain.Unavailable, format, args...)
 }

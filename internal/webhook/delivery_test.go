@@ -30,7 +30,7 @@ func TestNeighbourOfASilentReceiver(t *testing.T) {
 		}
 	}
 	var silent sync.WaitGroup
-	for range atOnce {
+	for range maxInFlight {
 		silent.Go(func() { try("/silent") })
 		<-arrived
 	}

@@ -11,65 +11,65 @@ import (
 )
 
 const (
-	atOnce    = 8   // deliveries to one receiver
-	window    = 256 // events that a worker looks at together
-	downAfter = 3   // failures in a row, after which one event at a time tries whether the receiver is back
-	firstWait = 5 * time.Second
-	downWait  = 5 * time.Minute // between such tries at most
-	eventWait = time.Hour       // between two tries of one event that is refused while others arrive
+	maxInFlight = 8   // concurrent deliveries per webhook
+	window      = 256 // events that a worker holds in memory
+	downAfter   = 3   // consecutive failures after which the worker probes with one event at a time
+	firstWait   = 5 * time.Second
+	downWait    = 5 * time.Minute // the maximum delay between probes
+	eventWait   = time.Hour       // the maximum delay between attempts for an event that fails while others succeed
 )
 
-// worker sends the events of one webhook. It is one goroutine's.
+// worker delivers the events of one webhook. Only its own goroutine may use it.
 type worker struct {
 	*Sender
-	hook   domain.Webhook
-	jobs   []*job // not settled, by their numbers
-	read   uint64 // events up to this one were looked at
-	landed chan landing
-	flying int
+	hook     domain.Webhook
+	jobs     []*job // pending events, ordered by number
+	read     uint64 // the number of the last event that was read from the spool
+	finished chan attemptResult
+	inFlight int
 
-	failures int       // in a row, where those that were in flight together are one
-	failed   time.Time // when the last of them was counted
-	rest     time.Time // nothing is tried before
-	results  []domain.Delivered
+	failures    int       // consecutive failures; attempts that were in flight together count as one
+	failed      time.Time // when the last failure was counted
+	pausedUntil time.Time // no attempt starts before this time
+	results     []domain.Delivered
 }
 
-// job is an event that waits or is being sent.
+// job is an event that is pending or in flight.
 type job struct {
 	domain.WebhookEntry
-	flying bool
-	next   time.Time // not before
-	tried  time.Time // the last time
+	inFlight bool
+	next     time.Time // the earliest time of the next attempt
+	tried    time.Time // the start of the latest attempt
 }
 
-// landing is what became of a try.
-type landing struct {
+// attemptResult is the result of one delivery attempt.
+type attemptResult struct {
 	job     *job
 	attempt domain.Attempt
 	after   time.Duration
 }
 
 func newWorker(s *Sender, h domain.Webhook) *worker {
-	return &worker{Sender: s, hook: h, read: h.Done, landed: make(chan landing, atOnce)}
+	return &worker{Sender: s, hook: h, read: h.Done, finished: make(chan attemptResult, maxInFlight)}
 }
 
 func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {
-	defer func() { // nobody else may hear of them
-		for ; w.flying > 0; w.flying-- {
-			<-w.landed
+	defer func() { // wait for the attempts in flight, so that none outlives the worker
+		for ; w.inFlight > 0; w.inFlight-- {
+			<-w.finished
 		}
 	}()
 	for ctx.Err() == nil {
 		w.fill(ctx)
-		t := time.NewTimer(w.launch(ctx))
+		t := time.NewTimer(w.startDue(ctx))
 		select {
 		case <-ctx.Done():
 		case h := <-news:
-			w.heard(h)
-		case l := <-w.landed:
-			w.land(l)
-			for len(w.landed) > 0 {
-				w.land(<-w.landed)
+			w.update(h)
+		case l := <-w.finished:
+			w.finishAttempt(l)
+			for len(w.finished) > 0 {
+				w.finishAttempt(<-w.finished)
 			}
 			w.report(ctx)
 		case <-t.C:
@@ -78,29 +78,30 @@ func (w *worker) run(ctx context.Context, news <-chan domain.Webhook) {
 	}
 }
 
-// heard takes the webhook's newest state over. Who has changed it wants to see at once whether that helps.
-func (w *worker) heard(h domain.Webhook) {
+// update applies the webhook's latest state. A change of its settings resets the backoff, so that the operator sees
+// immediately whether it helped.
+func (w *worker) update(h domain.Webhook) {
 	if h.Changed != w.hook.Changed {
 		w.failures = 0
-		w.rest = time.Time{}
+		w.pausedUntil = time.Time{}
 		for _, j := range w.jobs {
 			j.next = time.Time{}
 		}
 	}
 	w.hook = h
-	w.jobs = slices.DeleteFunc(w.jobs, func(j *job) bool { return j.Number <= h.Done && !j.flying }) // dropped
+	w.jobs = slices.DeleteFunc(w.jobs, func(j *job) bool { return j.Number <= h.Done && !j.inFlight }) // dropped
 	w.read = max(w.read, h.Done)
 }
 
-// fill looks at more events when there is room.
+// fill loads more events from the spool when the window is at most half full.
 func (w *worker) fill(ctx context.Context) {
 	for len(w.jobs) <= window/2 && w.read < w.hook.Last && ctx.Err() == nil {
-		asking, cancel := context.WithTimeout(ctx, askLimit)
+		asking, cancel := context.WithTimeout(ctx, spoolTimeout)
 		entries, err := w.Spool.WebhookEvents(asking,
 			domain.ListWebhookEvents{ID: w.hook.ID, From: w.read, Limit: window - len(w.jobs)})
 		cancel()
 		if err != nil || len(entries) == 0 {
-			return // the next news, or the next look
+			return // retry at the next update or poll
 		}
 		for i := range entries {
 			e := &entries[i]
@@ -112,8 +113,8 @@ func (w *worker) fill(ctx context.Context) {
 	}
 }
 
-// notBefore is when an event is tried that another worker tried before: as that one planned, unless somebody has
-// changed the webhook since.
+// notBefore returns the retry time that a previous worker scheduled for an event. It returns the zero time if the
+// webhook has changed since the last attempt.
 func (w *worker) notBefore(d *domain.Delivery) time.Time {
 	if n := len(d.Attempts); n > 0 && d.Attempts[n-1].At.Before(w.hook.ChangedAt) {
 		return time.Time{}
@@ -121,36 +122,36 @@ func (w *worker) notBefore(d *domain.Delivery) time.Time {
 	return d.Next
 }
 
-// launch begins what may be sent now, and returns how long there is nothing more to begin.
-func (w *worker) launch(ctx context.Context) time.Duration {
+// startDue starts the attempts that are due, and returns how long to wait before checking again.
+func (w *worker) startDue(ctx context.Context) time.Duration {
 	now := w.Now()
-	wait := lookEvery
-	if d := w.rest.Sub(now); d > 0 {
+	wait := pollInterval
+	if d := w.pausedUntil.Sub(now); d > 0 {
 		return d
 	}
 	heads := w.heads()
 	if w.failures >= downAfter {
-		if w.flying == 0 && len(heads) > 0 {
-			w.fly(ctx, slices.MinFunc(heads, func(a, b *job) int { return a.tried.Compare(b.tried) }))
+		if w.inFlight == 0 && len(heads) > 0 {
+			w.startAttempt(ctx, slices.MinFunc(heads, func(a, b *job) int { return a.tried.Compare(b.tried) }))
 		}
 		return wait
 	}
 	for _, j := range heads {
 		if d := j.next.Sub(now); d > 0 {
 			wait = min(wait, d)
-		} else if w.flying < atOnce {
-			w.fly(ctx, j)
+		} else if w.inFlight < maxInFlight {
+			w.startAttempt(ctx, j)
 		}
 	}
 	return wait
 }
 
-// heads are the first events of their items, without those that are being sent.
+// heads returns the oldest pending event of each item, unless that event is in flight.
 func (w *worker) heads() (heads []*job) {
 	seen := make(map[string]bool, len(w.jobs))
 	for _, j := range w.jobs {
 		topic := j.Event.Topic()
-		if !seen[topic] && !j.flying {
+		if !seen[topic] && !j.inFlight {
 			heads = append(heads, j)
 		}
 		seen[topic] = true
@@ -158,19 +159,19 @@ func (w *worker) heads() (heads []*job) {
 	return heads
 }
 
-// fly sends an event.
-func (w *worker) fly(ctx context.Context, j *job) {
+// startAttempt sends an event in a new goroutine.
+func (w *worker) startAttempt(ctx context.Context, j *job) {
 	now := w.Now()
-	j.flying = true
+	j.inFlight = true
 	j.tried = now
-	w.flying++
+	w.inFlight++
 	cluster := w.Secret()
 	e, to, keys := api.NewCloudEvent(&j.Event, w.Site(), cluster), w.hook.URL, w.hook.Secrets(cluster, now)
 	if w.Statement != nil {
 		e.Data.Statement = w.Statement(j.Event.Statement)
 	}
 	go func() {
-		l := landing{job: j, attempt: domain.Attempt{At: now.UTC().Truncate(time.Millisecond)}}
+		l := attemptResult{job: j, attempt: domain.Attempt{At: now.UTC().Truncate(time.Millisecond)}}
 		began := time.Now()
 		req, err := request(ctx, to, &e, keys, now)
 		if err == nil {
@@ -180,40 +181,40 @@ func (w *worker) fly(ctx context.Context, j *job) {
 			l.attempt.Error = err.Error()
 		}
 		l.attempt.Millis = uint32(time.Since(began).Milliseconds())
-		w.landed <- l
+		w.finished <- l
 	}()
 }
 
-// land sees to what follows a try.
-func (w *worker) land(l landing) {
+// finishAttempt records an attempt's result, and schedules a retry if it failed.
+func (w *worker) finishAttempt(l attemptResult) {
 	j := l.job
 	now := w.Now()
-	j.flying = false
-	w.flying--
+	j.inFlight = false
+	w.inFlight--
 	r := domain.Delivered{Number: j.Number, Attempt: l.attempt}
 	if l.attempt.Error == "" {
 		w.failures = 0
-		w.rest = time.Time{}
+		w.pausedUntil = time.Time{}
 		w.remove(j.Number)
 		w.results = append(w.results, r)
 		return
 	}
-	if !j.tried.Before(w.failed) { // it began after the last one was known
+	if !j.tried.Before(w.failed) { // the attempt started after the last counted failure
 		w.failures = w.failures + 1
 		w.failed = now
 	}
 	j.Delivery.Tries++
 	j.next = now.Add(backOff(j.Delivery.Tries, eventWait))
-	if w.failures >= downAfter { // the receiver is at fault, not the event
-		w.rest = now.Add(backOff(w.failures-downAfter+1, downWait))
+	if w.failures >= downAfter { // the endpoint is down, so the event is not the cause
+		w.pausedUntil = now.Add(backOff(w.failures-downAfter+1, downWait))
 		j.next = time.Time{}
 	}
 	if l.after > 0 {
-		w.rest = now.Add(max(l.after, w.rest.Sub(now)))
+		w.pausedUntil = now.Add(max(l.after, w.pausedUntil.Sub(now)))
 	}
 	r.Next = j.next
-	if w.rest.After(r.Next) {
-		r.Next = w.rest
+	if w.pausedUntil.After(r.Next) {
+		r.Next = w.pausedUntil
 	}
 	r.Next = r.Next.UTC().Truncate(time.Millisecond)
 	w.results = append(w.results, r)
@@ -223,16 +224,17 @@ func (w *worker) remove(number uint64) {
 	w.jobs = slices.DeleteFunc(w.jobs, func(j *job) bool { return j.Number == number })
 }
 
-// backOff is how long to wait after so many failures: twice as long each time, up to a limit, and never quite the same.
+// backOff returns the delay after a number of failures. It doubles up to limit, and has 10% of jitter.
 func backOff(failures int, limit time.Duration) time.Duration {
 	d := min(firstWait<<min(failures-1, 20), limit)
 	return d - d/10 + rand.N(d/5)
 }
 
-// report has the service take down what became of tries, for as long as it takes: what is not taken down is sent again.
+// report saves the results of attempts in the spool. It retries until it succeeds, because an event whose result is not
+// saved would be sent again.
 func (w *worker) report(ctx context.Context) {
 	for ctx.Err() == nil {
-		asking, cancel := context.WithTimeout(ctx, askLimit)
+		asking, cancel := context.WithTimeout(ctx, spoolTimeout)
 		taken, err := w.Spool.Report(asking,
 			domain.DeliveryReport{ID: w.hook.ID, Round: w.hook.Round, Results: w.results})
 		cancel()
@@ -242,7 +244,7 @@ func (w *worker) report(ctx context.Context) {
 				w.remove(n)
 			}
 			if taken.Off != nil {
-				w.rest = w.Now().Add(downWait) // the sender stops this worker when it sees the new state
+				w.pausedUntil = w.Now().Add(downWait) // the sender stops this worker when it sees the new state
 				w.Off(ctx, taken.Off)
 			}
 			return

@@ -17,44 +17,44 @@ import (
 )
 
 const (
-	leadEvery = 250 * time.Millisecond // how often the sender looks whether it is its turn
-	lookEvery = 10 * time.Second       // how often it looks at the webhooks without news
-	askLimit  = 10 * time.Second       // for an answer of the service
-	dropStep  = 1000                   // events that are not sent between two lines in the log
+	leadEvery    = 250 * time.Millisecond // how often the sender checks whether this node is the leader
+	pollInterval = 10 * time.Second       // how often it reloads the webhooks without a notification
+	spoolTimeout = 10 * time.Second       // for one request to the spool
+	dropStep     = 1000                   // dropped events between two log lines
 )
 
-// A Spool holds what is to be sent.
+// A Spool stores the webhooks and their queued events.
 type Spool interface {
 	Webhooks(ctx context.Context) ([]domain.Webhook, error)
 	WebhookEvents(ctx context.Context, q domain.ListWebhookEvents) ([]domain.WebhookEntry, error)
-	// Report takes down what became of tries.
+	// Report saves the results of delivery attempts.
 	Report(ctx context.Context, r domain.DeliveryReport) (domain.ReportTaken, error)
 }
 
-// Options are what a sender needs.
+// Options holds the dependencies of a Sender.
 type Options struct {
 	Spool  Spool
-	Leads  func() bool    // whether it is this node's turn
-	Secret func() []byte  // the cluster's, from which webhooks have theirs
-	Site   func() string  // where people find the server; empty: it is not known yet, and nothing is sent
-	Allow  []netip.Prefix // networks that may be called though they are not public
+	Leads  func() bool    // reports whether this node is the leader, which sends the events
+	Secret func() []byte  // returns the cluster secret, from which the webhooks' secrets are derived
+	Site   func() string  // returns the server's public URL; nothing is sent while it is empty
+	Allow  []netip.Prefix // the non-public networks that may be called
 	Now    func() time.Time
 	Log    *slog.Logger
 	// Statement puts a statement of reasons into words. If it is nil, events have none.
 	Statement func(*domain.Statement) *api.Statement
-	// Off tells operators that nothing arrived for so long that a webhook is off.
+	// Off notifies operators that a webhook was disabled because its deliveries failed for too long.
 	Off func(ctx context.Context, w *domain.Webhook)
 }
 
-// Sender sends while it is this node's turn.
+// Sender delivers webhook events while this node is the leader.
 type Sender struct {
 	Options
 	client *http.Client
-	news   chan struct{} // has room for one
+	news   chan struct{} // has a capacity of one
 	known  atomic.Pointer[[]domain.Webhook]
 }
 
-// Known are the webhooks as this node saw them last; none while it is another's turn.
+// Known returns the webhooks as this node last loaded them, or nil if it is not the leader.
 func (s *Sender) Known() []domain.Webhook {
 	if k := s.known.Load(); k != nil {
 		return *k
@@ -62,12 +62,12 @@ func (s *Sender) Known() []domain.Webhook {
 	return nil
 }
 
-// New makes a sender. Run starts it.
+// New returns a sender. Call Run to start it.
 func New(o Options) *Sender {
 	return &Sender{Options: o, client: newClient(o.Allow), news: make(chan struct{}, 1)}
 }
 
-// News says that there may be something to send. It does not block.
+// News notifies the sender that there may be new events. It does not block.
 func (s *Sender) News() {
 	select {
 	case s.news <- struct{}{}:
@@ -75,12 +75,12 @@ func (s *Sender) News() {
 	}
 }
 
-// Run sends until ctx ends.
+// Run delivers events until ctx is done.
 func (s *Sender) Run(ctx context.Context) {
 	defer s.client.CloseIdleConnections()
 	t := time.NewTicker(leadEvery)
 	defer t.Stop()
-	workers := crew{}
+	workers := workerSet{}
 	defer workers.stop()
 	var looked time.Time
 	for {
@@ -98,23 +98,23 @@ func (s *Sender) Run(ctx context.Context) {
 			looked = time.Time{}
 			continue
 		}
-		if fresh || time.Since(looked) >= lookEvery {
+		if fresh || time.Since(looked) >= pollInterval {
 			looked = time.Now()
-			s.look(ctx, workers)
+			s.reconcile(ctx, workers)
 		}
 	}
 }
 
-// look has a worker for every webhook that is on and has an address.
-func (s *Sender) look(ctx context.Context, workers crew) {
-	asking, cancel := context.WithTimeout(ctx, askLimit)
+// reconcile reloads the webhooks, and starts or stops workers so that each enabled webhook with a URL has one.
+func (s *Sender) reconcile(ctx context.Context, workers workerSet) {
+	asking, cancel := context.WithTimeout(ctx, spoolTimeout)
 	defer cancel()
 	hooks, err := s.Spool.Webhooks(asking)
 	if err != nil {
 		s.Log.Debug("failed to load webhooks", "error", err)
 		return
 	}
-	s.complain(hooks)
+	s.logChanges(hooks)
 	s.known.Store(&hooks)
 	on := map[domain.ID]bool{}
 	for i := range hooks {
@@ -124,7 +124,7 @@ func (s *Sender) look(ctx context.Context, workers crew) {
 		}
 		on[h.ID] = true
 		if w := workers[h.ID]; w != nil && w.round == h.Round {
-			w.tell(*h)
+			w.notify(*h)
 			continue
 		}
 		workers.end(h.ID)
@@ -137,8 +137,8 @@ func (s *Sender) look(ctx context.Context, workers crew) {
 	}
 }
 
-// complain logs what operators should know: a receiver that takes nothing, and events that are not sent.
-func (s *Sender) complain(hooks []domain.Webhook) {
+// logChanges logs the webhooks that were disabled, are dropping events, have started to fail, or have recovered.
+func (s *Sender) logChanges(hooks []domain.Webhook) {
 	before := map[domain.ID]*domain.Webhook{}
 	for i, known := 0, s.Known(); i < len(known); i++ {
 		before[known[i].ID] = &known[i]
@@ -163,12 +163,12 @@ func (s *Sender) complain(hooks []domain.Webhook) {
 	}
 }
 
-// crew are the workers, by their webhooks.
-type crew map[domain.ID]*handle
+// workerSet holds the running workers by webhook ID.
+type workerSet map[domain.ID]*handle
 
-// handle is how the sender speaks with a worker.
+// handle lets the sender update and stop a worker.
 type handle struct {
-	round  uint32 // of the webhook: what is sent again is another worker's
+	round  uint32 // the webhook's Round; a replay starts a new round with a new worker
 	news   chan domain.Webhook
 	cancel context.CancelFunc
 	done   sync.WaitGroup
@@ -181,8 +181,8 @@ func (s *Sender) start(ctx context.Context, h domain.Webhook) *handle {
 	return w
 }
 
-// tell hands the worker the newest state, in the place of one that it has not looked at.
-func (w *handle) tell(h domain.Webhook) {
+// notify sends the webhook's latest state to the worker, replacing any state that it has not read yet.
+func (w *handle) notify(h domain.Webhook) {
 	select {
 	case <-w.news:
 	default:
@@ -190,8 +190,8 @@ func (w *handle) tell(h domain.Webhook) {
 	w.news <- h
 }
 
-// end stops a worker and waits for it: what it had begun to send is broken off, and sent again.
-func (c crew) end(id domain.ID) {
+// end stops a worker and waits for it. Deliveries in flight are canceled, and sent again later.
+func (c workerSet) end(id domain.ID) {
 	if w := c[id]; w != nil {
 		w.cancel()
 		w.done.Wait()
@@ -199,7 +199,7 @@ func (c crew) end(id domain.ID) {
 	}
 }
 
-func (c crew) stop() {
+func (c workerSet) stop() {
 	for _, w := range c {
 		w.cancel()
 	}

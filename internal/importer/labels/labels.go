@@ -19,44 +19,44 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// Label says of an item whether it is bad. It has an ID or a Key.
+// Label marks an item as good or bad. It identifies the item by either ID or Key.
 type Label struct {
 	ID  domain.ID
-	Key string // of the item's import
+	Key string // the item's import key
 	Bad bool
 }
 
-// Columns are the names of columns, in any case. Those that are empty are found by their usual names.
+// Columns holds case-insensitive column names. If a name is empty, the column is found by its usual names.
 type Columns struct {
-	ID, Key string // at most one of them
+	ID, Key string // set at most one
 	Label   string
-	Meaning // of what is in the column Label
+	Meaning // interprets the values in the Label column
 }
 
-// Usual names of columns, in lower case, the likeliest first.
+// Usual column names in lowercase, most likely first.
 var (
 	idColumns    = []string{"id", "item", "subject"}
 	keyColumns   = []string{"key", youtubeColumn}
 	labelColumns = []string{"label", "class", "spam"}
 )
 
-// youtubeColumn has the site's ids. The import makes its keys of them.
+// youtubeColumn holds YouTube's comment IDs, from which the import derives its keys.
 const youtubeColumn = "comment_id"
 
-// ErrNoColumn is that a file has none of the columns that it needs.
+// ErrNoColumn reports that a required column is missing.
 var ErrNoColumn = errors.New("missing column")
 
 // Set is the labels of one or more files, at most [domain.MaxLabels]. The zero Set is empty.
 type Set struct {
-	Labels []Label // each of another item
+	Labels []Label // one per item
 
-	seen map[Label]row // by the item alone
+	seen map[Label]row // keyed by the label with Bad unset
 }
 
-// row is where the label of an item was found.
+// row records where an item's label was found.
 type row struct {
 	file string
-	line int // 0: none of them alone
+	line int // 0 for the file as a whole
 	bad  bool
 }
 
@@ -70,7 +70,7 @@ func (r row) String() string {
 	return fmt.Sprintf("%s:%d", r.file, r.line)
 }
 
-// Read takes the labels of a file in. An error begins with the file's name, if it has one, and the line.
+// Read adds a file's labels to the set. Errors start with the file's name, if it has one, and the line number.
 func (s *Set) Read(file string, from io.Reader, named Columns) error {
 	line, err := s.read(file, from, named)
 	if at := (row{file: file, line: line}).String(); err != nil && at != "" {
@@ -79,7 +79,7 @@ func (s *Set) Read(file string, from io.Reader, named Columns) error {
 	return err
 }
 
-// read takes the labels of a file in, and returns with what is wrong the line of the row, if it is about one.
+// read adds a file's labels to the set. If an error concerns one row, it also returns that row's line number.
 func (s *Set) read(file string, from io.Reader, named Columns) (line int, err error) {
 	t, err := textfile.NewTable(from)
 	if err != nil {
@@ -97,7 +97,7 @@ func (s *Set) read(file string, from io.Reader, named Columns) (line int, err er
 		case errors.Is(err, textfile.ErrRow):
 			return t.Line(), err
 		case err != nil:
-			return 0, err // it says where
+			return 0, err // the error already includes the position
 		case textfile.Nothing(t.Value(label)):
 			continue
 		}
@@ -111,7 +111,7 @@ func (s *Set) read(file string, from io.Reader, named Columns) (line int, err er
 	}
 }
 
-// add takes the label of a row in.
+// add adds one row's label. It ignores duplicates, and rejects a conflicting label.
 func (s *Set) add(items column, value string, at row) error {
 	l, err := items.item(value)
 	if err != nil {
@@ -135,7 +135,7 @@ func (s *Set) add(items column, value string, at row) error {
 	return nil
 }
 
-// Word is how the API calls the label: good or bad.
+// Word returns the label as the API spells it: good or bad.
 func (l *Label) Word() string { return word(l.Bad) }
 
 func word(bad bool) string {
@@ -145,14 +145,14 @@ func word(bad bool) string {
 	return "good"
 }
 
-// column is the column that names items.
+// column describes the column that identifies items.
 type column struct {
 	at      int
-	keys    bool // of imports, and not ids
+	keys    bool // the values are import keys, not IDs
 	youtube bool
 }
 
-// item makes of a value what names an item.
+// item parses a value as an item's ID or import key.
 func (c column) item(value string) (l Label, err error) {
 	value = textfile.Key(value)
 	switch {
@@ -174,7 +174,7 @@ func (c column) item(value string) (l Label, err error) {
 	return l, nil
 }
 
-// in finds the columns in a header.
+// in finds the item column and the label column in a header.
 func (n Columns) in(head *textfile.Header) (items column, label int, err error) {
 	find := func(named string, usual ...string) (int, error) {
 		if named != "" {

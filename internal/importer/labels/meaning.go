@@ -9,16 +9,16 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// Meaning says which labels are bad. The zero value knows the usual words, 0 and 1.
+// Meaning defines which labels mark bad content. The zero value recognizes 0, 1 and common words such as spam and ham.
 type Meaning struct {
-	Bad       string  // the bad labels, in any case and with commas between them; all others are good
-	Threshold float64 // labels are numbers from 0 to 1, and bad from this one on
+	Bad       string  // the bad labels, comma-separated and case-insensitive; all others are good
+	Threshold float64 // if set, labels are scores from 0 to 1, and bad at or above this value
 }
 
-// ErrLabel is that nobody has said what a label means.
+// ErrLabel reports a label whose meaning is not defined.
 var ErrLabel = errors.New("not recognized (expected 1, true, yes or spam, or 0, false, no or ham)")
 
-// IsBad reads a label.
+// IsBad reports whether a label marks bad content.
 func (m Meaning) IsBad(label string) (bool, error) {
 	among := func(list string) bool {
 		return slices.ContainsFunc(strings.Split(list, ","), func(word string) bool {

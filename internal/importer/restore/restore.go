@@ -62,11 +62,11 @@ type HandleChange struct {
 	To   string `json:"to,omitempty"`
 }
 
-// Result is what [Send] did.
+// Result summarizes a call of [Send].
 type Result struct {
 	ByType map[string]Counts
 	Failed int
-	Faults []Fault // the first ones
+	Faults []Fault // the first maxFaults
 	Warned int
 	// Warnings are the first ones. Those with the same text are listed once.
 	Warnings []Warning

@@ -33,12 +33,12 @@ func addressHash(link string) uint64 {
 
 func (st *staging) surveyPages() error {
 	st.pages = pageSurvey{map[uint64][]uint64{}, map[uint64]bool{}}
-	for _, one := range st.spool.piled["post"] {
+	for _, one := range st.spool.byType["post"] {
 		r, err := st.spool.read(one)
 		if err != nil {
 			return err
 		}
-		if r.Link == "" || (st.options.Pages && st.spool.silent(r.Row)) {
+		if r.Link == "" || (st.options.Pages && st.spool.isEmptyThread(r.Row)) {
 			continue
 		}
 		page := addressHash(r.Link)

@@ -14,17 +14,17 @@ import (
 	"ticketing/domain"
 )
 
-// spool keeps the rows of an import in a file until all are there, so that their order does not matter: accounts go
-// first, then posts, then comments, the oldest first but none before the one that it answers. In memory are a few
-// numbers for each row.
+// spool buffers an import's rows in a file until all have been read, so that the input order does not matter. It
+// replays users first, then posts, then comments. Comments are ordered oldest first, but never before their parent.
+// Only a small index entry per row stays in memory.
 type spool struct {
 	file    *os.File
 	out     *bufio.Writer
 	size    int64
-	files   []string // names of where rows come from
-	piled   map[string][]spooled
-	index   map[spoolKey]int32 // position in piled
-	posts   map[uint64]*thread // by the hash of their keys
+	files   []string // the names of the source files
+	byType  map[string][]spooled
+	index   map[spoolKey]int32 // position in byType
+	posts   map[uint64]*thread // by the hash of the post's key
 	authors map[uint64]bool    // hashes of the user keys that rows refer to
 }
 
@@ -33,21 +33,21 @@ type spoolKey struct {
 	key uint64
 }
 
-// spooled is where a row is, and what its order depends on.
+// spooled holds a row's position in the file, and the fields that determine its order.
 type spooled struct {
 	at                int64
 	size              int32
 	line              int32
 	file              int32
-	key, parent, post uint64 // hashes; 0: none
+	key, parent, post uint64 // key hashes, or 0 for none
 	time              int64  // in ms
 	offset            int64  // see [api.Row.OffsetMs]
 }
 
-// thread is what comments say of their post.
+// thread summarizes a post and its comments.
 type thread struct {
 	comments int
-	first    int64  // time of the oldest comment that has one; 0: none has
+	first    int64  // the time of the oldest dated comment, or 0 if there is none
 	time     int64  // of the post; 0: its row has none
 	hasRow   bool   // false for a post that comments name by its id
 	page     uint64 // hash of the page's address, or 0; the posts of one page are shown as one thread
@@ -62,7 +62,7 @@ func newSpool(dir string) (*spool, error) {
 	if err := os.Remove(f.Name()); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	return &spool{file: f, out: bufio.NewWriterSize(f, 256<<10), piled: map[string][]spooled{},
+	return &spool{file: f, out: bufio.NewWriterSize(f, 256<<10), byType: map[string][]spooled{},
 		index: map[spoolKey]int32{}, posts: map[uint64]*thread{}, authors: map[uint64]bool{}}, nil
 }
 
@@ -100,10 +100,10 @@ func (p *spool) add(r sourced) error {
 		}
 	}
 	if i, ok := p.index[spoolKey{r.Type, one.key}]; ok && one.key != 0 {
-		p.piled[r.Type][i] = one
+		p.byType[r.Type][i] = one
 	} else {
-		p.index[spoolKey{r.Type, one.key}] = int32(len(p.piled[r.Type]))
-		p.piled[r.Type] = append(p.piled[r.Type], one)
+		p.index[spoolKey{r.Type, one.key}] = int32(len(p.byType[r.Type]))
+		p.byType[r.Type] = append(p.byType[r.Type], one)
 	}
 	p.size += int64(len(b))
 	_, err = p.out.Write(b)
@@ -132,40 +132,40 @@ func (p *spool) find(typ, key string) (spooled, bool) {
 	if !ok || key == "" {
 		return spooled{}, false
 	}
-	return p.piled[typ][i], true
+	return p.byType[typ][i], true
 }
 
-// rows is how many there are.
+// rows returns the number of spooled rows.
 func (p *spool) rows() (n int) {
-	for _, rows := range p.piled {
+	for _, rows := range p.byType {
 		n += len(rows)
 	}
 	return n
 }
 
-// each calls do for every row, in their order.
+// each calls do for every row, in import order.
 func (p *spool) each(do func(sourced) error) error {
 	comments := p.sortComments()
 	rest := []string{"user", "post"}
-	for typ := range p.piled {
+	for typ := range p.byType {
 		if typ != "user" && typ != "post" && typ != "comment" {
-			rest = append(rest, typ) // the server says what is wrong with it
+			rest = append(rest, typ) // the server reports the unknown type
 		}
 	}
 	for _, typ := range rest {
-		for _, one := range p.piled[typ] {
-			if err := p.hand(one, do); err != nil {
+		for _, one := range p.byType[typ] {
+			if err := p.emit(one, do); err != nil {
 				return err
 			}
 		}
 	}
-	return inOrder(comments, func(one spooled) error { return p.hand(one, do) })
+	return inOrder(comments, func(one spooled) error { return p.emit(one, do) })
 }
 
 // sortComments sorts the comments by time, and gives them offsets so that the server shows ties in the file's order.
 // The server dates a comment without a time like its post; its offset moves it behind the comment above it in the file.
 func (p *spool) sortComments() []spooled {
-	comments := p.piled["comment"]
+	comments := p.byType["comment"]
 	last := map[uint64]int64{}
 	for i := range comments {
 		c := &comments[i]
@@ -190,7 +190,7 @@ func (p *spool) sortComments() []spooled {
 	return comments
 }
 
-// inOrder calls do for each comment, after the one that it answers.
+// inOrder calls do for each comment, and visits parents before their replies.
 func inOrder(comments []spooled, do func(spooled) error) error {
 	byKey := make(map[uint64]int32, len(comments))
 	for i := range comments {
@@ -201,7 +201,7 @@ func inOrder(comments []spooled, do func(spooled) error) error {
 	for i := range comments {
 		above = above[:0]
 		for n, ok := int32(i), true; ok && !done[n]; n, ok = byKey[comments[n].parent] {
-			done[n] = true // also where parents go round in a circle
+			done[n] = true // also stops at a cycle of parents
 			above = append(above, n)
 		}
 		for _, n := range slices.Backward(above) {
@@ -213,8 +213,8 @@ func inOrder(comments []spooled, do func(spooled) error) error {
 	return nil
 }
 
-// hand reads a row back. A post without a time takes that of its oldest comment.
-func (p *spool) hand(one spooled, do func(sourced) error) error {
+// emit reads a row back and passes it to do. A post without a time gets the time of its oldest comment.
+func (p *spool) emit(one spooled, do func(sourced) error) error {
 	r, err := p.read(one)
 	if err != nil {
 		return err
@@ -239,7 +239,7 @@ func (p *spool) read(one spooled) (sourced, error) {
 	return r, json.Unmarshal(b, &r.Row)
 }
 
-// silent reports whether a post has no comment.
-func (p *spool) silent(r api.Row) bool {
+// isEmptyThread reports whether a row is a post without comments.
+func (p *spool) isEmptyThread(r api.Row) bool {
 	return r.Type == "post" && p.thread(hashOf(r.Key)).comments == 0
 }

@@ -183,19 +183,19 @@ func (st *staging) send(ctx context.Context) error {
 	typ := ""
 	im.withheld = func(typ, key string) (row sourced, ok bool, err error) {
 		if one, found := st.spool.find(typ, key); found && st.withheld(typ, key) {
-			ok, err = true, st.spool.hand(one, func(r sourced) error { row = st.prepare(r); return nil })
+			ok, err = true, st.spool.emit(one, func(r sourced) error { row = st.prepare(r); return nil })
 		}
 		return row, ok, err
 	}
 	return st.spool.each(func(r sourced) error {
-		if r.Type != typ { // what comes may name what is in the batch
+		if r.Type != typ { // rows of the next type may refer to rows in the batch
 			if err := im.flush(ctx); err != nil {
 				return err
 			}
 			typ = r.Type
 		}
 		switch {
-		case st.options.Pages && st.spool.silent(r.Row):
+		case st.options.Pages && st.spool.isEmptyThread(r.Row):
 			if st.pages.claimEmpty(r.Row) {
 				r.Empty, r.Author = true, "" // the server may not need the page, and then not its author either
 				return im.add(ctx, r)

@@ -28,7 +28,7 @@ type Server interface {
 // Progress starts a progress display for a number of rows.
 type Progress func(total int) (advance func(rows int), done func())
 
-// sourced is a row and where it came from.
+// sourced is a row with its file and line number.
 type sourced struct {
 	api.Row
 	file string
@@ -40,17 +40,17 @@ type Fault struct {
 	File  string `json:"file"`
 	Line  int    `json:"line"`
 	Error string `json:"error"`
-	Lost  int    `json:"lost,omitempty"` // rows that need this one, and are left out with it
+	Lost  int    `json:"lost,omitempty"` // dependent rows that are skipped with this row
 }
 
-// Counts counts the rows of a type that went in.
+// Counts counts the imported rows of one type.
 type Counts struct {
 	New      int `json:"new"`
 	Existing int `json:"existing"`
-	Changed  int `json:"changed,omitempty"` // of the existing: by what the file has by now
+	Changed  int `json:"changed,omitempty"` // existing rows that were updated from the file
 }
 
-// Summary is what an import did.
+// Summary is the result of an import.
 type Summary struct {
 	Files    int    `json:"files"`
 	Users    Counts `json:"users"`
@@ -62,9 +62,9 @@ type Summary struct {
 	Faults  []Fault `json:"faults"`
 	// Unlisted counts the faults beyond [Options.MaxFaults].
 	Unlisted int `json:"unlistedFaults,omitempty"`
-	// Skipped counts what was left out on purpose, by what it is.
+	// Skipped counts the records that were skipped on purpose, by category.
 	Skipped map[string]int `json:"skipped,omitempty"`
-	// Alone are the answers whose comment is missing. They stand below the post.
+	// Alone counts the replies whose parent is missing. They become top-level comments.
 	Alone   int     `json:"alone,omitempty"`
 	Seconds float64 `json:"seconds"`
 	// PageTaken counts the posts whose link shows another thread.
@@ -103,8 +103,7 @@ func (s *Summary) Done() int {
 // Fresh counts the rows that were not there before.
 func (s *Summary) Fresh() int { return s.Users.New + s.Posts.New + s.Comments.New }
 
-// Uploader sends rows in batches, in their order. References by key are replaced by ids as soon
-// as a reply has told them.
+// Uploader sends rows in order, in batches. It replaces references by key with IDs once the server has returned them.
 type Uploader struct {
 	server  Server
 	advance func(rows int)
@@ -112,7 +111,7 @@ type Uploader struct {
 	ids     map[string]domain.ID // by type, a NUL and key
 	batch   []sourced
 	bytes   int
-	bad     map[string]int // by type, a NUL and key: the number of the fault with a row, from 1
+	bad     map[string]int // by type, a NUL and key: the number of a failed row's fault, from 1
 	summary Summary
 	started time.Time
 
@@ -133,7 +132,8 @@ func newUploader(to Server) *Uploader {
 		maxFaults: defaultMaxFaults, previewed: map[uint64]bool{}}
 }
 
-// add takes a row. An error is the server's or the network's, and ends the import; faults of rows are only noted.
+// add appends a row to the batch, and sends the batch when it is full. An error, such as a server or network failure,
+// ends the import. Invalid rows are only recorded in the summary.
 func (im *Uploader) add(ctx context.Context, r sourced) error {
 	if err := im.push(r); err != nil || (len(im.batch) < BatchRows && im.bytes < batchBytes) {
 		return err
@@ -201,7 +201,7 @@ func (im *Uploader) loseWith(fault int) {
 	}
 }
 
-// skip counts what is left out on purpose.
+// skip counts a record that is skipped on purpose.
 func (im *Uploader) skip(what string) {
 	if im.summary.Skipped == nil {
 		im.summary.Skipped = map[string]int{}
@@ -225,7 +225,7 @@ func (im *Uploader) markBad(r sourced, fault int) {
 	}
 }
 
-// flush sends the batch. A Ctrl-C waits for the answer, so that what went in is known.
+// flush sends the batch. Canceling ctx does not abort a request in flight, so that the summary stays accurate.
 func (im *Uploader) flush(ctx context.Context) error {
 	for last := false; len(im.batch) > 0; {
 		if ctx.Err() != nil {
@@ -240,12 +240,12 @@ func (im *Uploader) flush(ctx context.Context) error {
 		for i, res := range results {
 			r := im.batch[i]
 			if _, there := im.ids["comment\x00"+rows[i].Parent]; res.Error != "" && rows[i].Parent != "" && !there && !last {
-				again = append(again, r) // once more without what it answers
+				again = append(again, r) // retry without the failed parent
 				continue
 			}
 			im.note(r, res)
 		}
-		last = len(again) == len(im.batch)-len(im.attached) // they answer each other
+		last = len(again) == len(im.batch)-len(im.attached) // no progress: the parents form a cycle
 		im.advance(len(im.batch) - len(again))
 		im.batch = im.batch[:0]
 		im.bytes = 0
@@ -259,8 +259,8 @@ func (im *Uploader) flush(ctx context.Context) error {
 	return nil
 }
 
-// resolved returns the batch with ids instead of the keys of earlier requests. Keys of this request stay; the server
-// knows them. An answer to what is missing stands alone.
+// resolved returns the batch with IDs in place of the keys from earlier requests. The server resolves keys within this
+// request. A reply whose parent is missing becomes a top-level comment.
 func (im *Uploader) resolved() []api.Row {
 	rows := make([]api.Row, len(im.batch))
 	here := map[string]bool{}
@@ -335,12 +335,12 @@ func (im *Uploader) note(r sourced, res api.RowResult) {
 	}
 }
 
-// finish sends the rest and returns what was done so far, also when it fails.
+// finish sends the remaining rows, and returns the summary, which is valid even if there is an error.
 func (im *Uploader) finish(ctx context.Context) (Summary, error) {
 	err := im.flush(ctx)
 	im.done()
 	im.summary.Seconds = time.Since(im.started).Seconds()
-	// A batch's faults come after those that its reading found, and a batch may be of several files.
+	// The server's faults are recorded after the reader's, and a batch may span several files.
 	slices.SortStableFunc(im.summary.Faults, func(a, b Fault) int {
 		return cmp.Or(cmp.Compare(a.File, b.File), cmp.Compare(a.Line, b.Line))
 	})

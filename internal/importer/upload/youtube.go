@@ -22,7 +22,7 @@ type Video struct {
 	file, title string
 	Rows        []youtube.Row
 	faults      []youtube.Fault
-	repeated    int // rows left out because their COMMENT_ID was there before
+	repeated    int // rows skipped because of a duplicate COMMENT_ID
 }
 
 // ReadVideo reads one file of the collection. It drops the comments whose ids are in seen, and adds the others to it.
@@ -34,7 +34,7 @@ func ReadVideo(name string, r io.Reader, seen map[string]bool) (v Video, err err
 	return v, err
 }
 
-// unique drops the rows that repeat an id. The second one may have another derived time, and would be another item.
+// unique drops rows with a duplicate ID. A duplicate could get a different derived time, and become a separate item.
 func (v *Video) unique(seen map[string]bool) {
 	all := len(v.Rows)
 	v.Rows = slices.DeleteFunc(v.Rows, func(r youtube.Row) bool {
@@ -47,7 +47,7 @@ func (v *Video) unique(seen map[string]bool) {
 
 var videoNumber = regexp.MustCompile(`^(?i:youtube)\d*[-_ ]+`)
 
-// videoTitle makes "Psy" of "examples/data/Youtube01-Psy.csv".
+// videoTitle derives a title from a file name, such as "Psy" from "examples/data/Youtube01-Psy.csv".
 func videoTitle(file string) string {
 	name := filepath.Base(file)
 	name = youtube.Name(strings.TrimSuffix(name, filepath.Ext(name)))
@@ -57,7 +57,7 @@ func videoTitle(file string) string {
 	return name
 }
 
-// importerKey is the account that writes the videos' posts.
+// importerKey is the import key of the author of the videos' posts.
 const importerKey = "import:youtube"
 
 // Videos imports each video as a post with its comments. The summary is valid also if there is an error.
@@ -86,12 +86,12 @@ func (im *Uploader) addVideos(ctx context.Context, videos []Video) error {
 		comments = append(comments, below...)
 		im.summary.Files++
 	}
-	// Rules count what comes, and files may have the newest first.
+	// Rules count comments as they arrive, but a file may list the newest first.
 	slices.SortStableFunc(comments, func(a, b sourced) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	return im.addAll(ctx, comments)
 }
 
-// video adds a video's post and the accounts below it, and returns the comments.
+// video adds a video's post and its commenters' accounts, and returns the comments.
 func (im *Uploader) video(ctx context.Context, v Video) (comments []sourced, err error) {
 	for _, f := range v.faults {
 		im.fault(v.file, f.Line, f.Err.Error())
@@ -110,7 +110,7 @@ func (im *Uploader) video(ctx context.Context, v Video) (comments []sourced, err
 	return comments, im.addAll(ctx, append(rows, sourced{post, v.file, 1}))
 }
 
-// authors returns the accounts that a video's comments need, in the order in which they first speak.
+// authors returns the user rows for a video's commenters, in order of first appearance.
 func authors(v Video) (users []sourced) {
 	seen := map[string]bool{}
 	for _, r := range v.Rows {
@@ -124,8 +124,8 @@ func authors(v Video) (users []sourced) {
 
 func commentKey(r youtube.Row) string { return youtube.KeyPrefix + r.ID }
 
-// authorKey names an author by the whole name as found: cleaning must not make two people one. Those
-// without a name are one account.
+// authorKey derives an import key from the author's raw name, because cleaned names of different people could collide.
+// All authors without a name share one account.
 func authorKey(r youtube.Row) string {
 	name := r.Author
 	switch {

@@ -13,34 +13,34 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// NoDate stands in where a file has no date at all: the year in which the collection was published.
+// NoDate is the time of all rows in a file without dates. It is in the year in which the collection was published.
 var NoDate = time.Date(2015, time.January, 1, 0, 0, 0, 0, time.UTC)
 
-// KeyPrefix is what the keys begin with under which a collection is imported; the key of a comment ends with its ID.
+// KeyPrefix is the prefix of the collection's import keys. A comment's key ends with its ID.
 const KeyPrefix = "youtube:"
 
 // Row is a comment.
 type Row struct {
-	Line   int    // where it begins, from 1
-	ID     string // the site's own id
-	Author string // as found
-	Name   string // of the author, fit for an account
+	Line   int    // the row's first line, from 1
+	ID     string // YouTube's comment ID
+	Author string // as written in the file
+	Name   string // Author, converted to a valid account name
 	At     time.Time
-	Dated  bool // the file says when; otherwise At was derived
+	Dated  bool // At comes from the file, and was not derived
 	Text   string
 	Spam   bool
 }
 
-// Fault is what is wrong with a row.
+// Fault is the error for one row.
 type Fault struct {
 	Line int
 	Err  error
 }
 
-// columns are the names that a header has.
+// columns lists the required column names.
 var columns = []string{"COMMENT_ID", "AUTHOR", "DATE", "CONTENT", "CLASS"}
 
-// header says where they are.
+// header holds the position of each required column.
 type header struct {
 	textfile.Header
 	at [5]int
@@ -58,7 +58,7 @@ func newHeader(record string) (h header, err error) {
 	return h, nil
 }
 
-// aboveHeader is how many rows of titles and remarks may stand above the header.
+// aboveHeader is the maximum number of title and remark rows before the header.
 const aboveHeader = 10
 
 // findHeader reads up to the header. If there is none, the error is about the first row.
@@ -83,8 +83,8 @@ func findHeader(s *splitter) (h header, first error) {
 	return h, cmp.Or(first, errors.New("the file is empty"))
 }
 
-// Read returns the rows of a file and the faults of those that are left out, both in the order of the file. The error
-// is for the file as a whole: it cannot be read, or has another header.
+// Read returns a file's valid rows and the faults of its invalid rows, both in file order. It returns an error if the
+// file is unreadable or lacks the expected header.
 func Read(r io.Reader) (rows []Row, faults []Fault, err error) {
 	text, err := textfile.Open(r, "")
 	if err != nil {
@@ -98,7 +98,7 @@ func Read(r io.Reader) (rows []Row, faults []Fault, err error) {
 	for {
 		record, line, err := s.next()
 		if errors.Is(err, io.EOF) {
-			return date(rows), faults, nil
+			return fillDates(rows), faults, nil
 		}
 		if err != nil {
 			return nil, nil, err
@@ -108,7 +108,7 @@ func Read(r io.Reader) (rows []Row, faults []Fault, err error) {
 		}
 		row, err := h.parse(record)
 		if err != nil {
-			s.retreat()
+			s.pushBack()
 			faults = append(faults, Fault{line, err})
 			continue
 		}
@@ -161,7 +161,7 @@ func (h *header) parse(record string) (Row, error) {
 	return row, check(row.Text)
 }
 
-// check reports what the server would not take.
+// check returns an error if the server would reject the text of a comment.
 func check(text string) error {
 	var e *domain.Error
 	if err := domain.CheckComment(text); errors.As(err, &e) && len(e.Fields) > 0 {
@@ -170,8 +170,8 @@ func check(text string) error {
 	return nil
 }
 
-// date gives times to the rows without.
-func date(rows []Row) []Row {
+// fillDates gives each undated row the time of the preceding dated row, or else of the first dated row, or else NoDate.
+func fillDates(rows []Row) []Row {
 	last := NoDate
 	for _, r := range rows {
 		if r.Dated {

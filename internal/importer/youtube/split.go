@@ -7,14 +7,15 @@ import (
 	"strings"
 )
 
-// maxRecord bounds a record. A quote that is never closed makes everything after it one record; the bound ends that.
+// maxRecord is the maximum size of a record. Without it, an unclosed quote would turn the rest of the file into one
+// record.
 const maxRecord = 64 << 10
 
-// splitter cuts a file into records. A record ends at the first end of line at which its quotes are even. Lines that
-// belonged to a bad record can be given back, all but the first, so that one stray quote costs one row.
+// splitter splits a file into records. A record ends at the first line break that follows an even number of quotes. The
+// lines of an invalid record, except the first, can be pushed back, so that a stray quote loses only one row.
 type splitter struct {
 	r     *bufio.Reader
-	queue []string // lines that were read and not used
+	queue []string // lines that were pushed back
 	line  int      // lines used so far
 	last  []string // lines of the latest record
 }
@@ -46,8 +47,8 @@ func (s *splitter) next() (record string, line int, err error) {
 	return strings.Join(s.last, ""), line, nil
 }
 
-// retreat gives back all lines of the latest record but the first.
-func (s *splitter) retreat() {
+// pushBack returns all lines of the latest record to the input, except the first.
+func (s *splitter) pushBack() {
 	if len(s.last) < 2 {
 		return
 	}
@@ -57,7 +58,7 @@ func (s *splitter) retreat() {
 	s.last = s.last[:1]
 }
 
-// read returns a line with its end. A line longer than the bound is cut, which makes it a bad record.
+// read returns a line, including its line break. An overlong line is truncated, which makes its record invalid.
 func (s *splitter) read() (string, error) {
 	if len(s.queue) > 0 {
 		l := s.queue[0]

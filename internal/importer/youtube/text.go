@@ -12,9 +12,9 @@ import (
 // NoName is the name of an author whose name is empty.
 const NoName = "(no name)"
 
-// Name turns an author's name as found into one that an account may have: entities decoded, byte order marks and
-// control characters dropped, spaces collapsed, at most [domain.MaxUserName] characters (the last of a longer one is
-// an ellipsis), never empty.
+// Name converts a raw author name to a valid account name. It decodes entities, drops byte order marks and control
+// characters, and collapses spaces. Names longer than [domain.MaxUserName] characters are truncated with an ellipsis.
+// The result is never empty.
 func Name(s string) string {
 	s = strings.Join(strings.Fields(plain(html.UnescapeString(s), false)), " ")
 	if s == "" {
@@ -27,13 +27,13 @@ func Name(s string) string {
 	return s
 }
 
-// Text turns a comment as found into what its author wrote: <br> is a line break, other tags leave their text, entities
-// are decoded after that, byte order marks and control characters are dropped. A link leaves its text, followed by its
-// address if the text does not hold it.
+// Text converts a comment's HTML to plain text. It turns <br> into a line break, strips other tags, then decodes
+// entities, and drops byte order marks and control characters. A link becomes its text, followed by its URL unless the
+// text contains it.
 func Text(s string) string {
 	var b strings.Builder
 	var href string
-	var from int // of the link's text in b
+	var from int // the offset of the link's text in b
 	for s != "" {
 		i := strings.IndexByte(s, '<')
 		if i < 0 {
@@ -65,7 +65,7 @@ func Text(s string) string {
 	return strings.TrimSpace(plain(b.String(), true))
 }
 
-// cutTag splits a tag off the beginning of s. Only what looks like one counts.
+// cutTag splits a leading HTML tag off s. ok is false if s does not start with a plausible tag.
 func cutTag(s string) (tag, rest string, ok bool) {
 	if len(s) < 3 || s[0] != '<' {
 		return "", s, false
@@ -85,7 +85,7 @@ func tagName(tag string) string {
 	return strings.ToLower(name)
 }
 
-// attribute returns a tag's attribute, decoded; "" if there is none in double quotes.
+// attribute returns the decoded value of a tag's double-quoted attribute, or "" if there is none.
 func attribute(tag, name string) string {
 	_, after, ok := strings.Cut(tag, " "+name+`="`)
 	if !ok {
@@ -98,8 +98,8 @@ func attribute(tag, name string) string {
 	return html.UnescapeString(value)
 }
 
-// plain drops byte order marks and control characters; line breaks and tabs stay if asked for,
-// and are spaces otherwise.
+// plain drops byte order marks and control characters. It keeps line breaks and tabs if lines is set, and otherwise
+// replaces them with spaces.
 func plain(s string, lines bool) string {
 	s = strings.ReplaceAll(s, "\r\n", "\n")
 	return strings.Map(func(r rune) rune {

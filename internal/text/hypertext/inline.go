@@ -209,8 +209,8 @@ func abbreviates(text, href string) bool {
 		strings.TrimSuffix(bare(href), "/") == bare(text))
 }
 
-// target returns where a link leads that goes by way of Disqus, as all do in what it exports: the address, and behind a
-// colon its signature. Others stay as they are.
+// target unwraps the Disqus redirect that every link in a Disqus export uses. Its url parameter holds the destination,
+// a colon and a signature. Other links are returned unchanged.
 func target(href string) string {
 	u, err := url.Parse(href)
 	if err != nil || u.Hostname() != "disq.us" || u.Path != "/url" {
@@ -226,7 +226,7 @@ func target(href string) string {
 	return to
 }
 
-// bare is an address without what people leave out.
+// bare returns a URL in lowercase, without its scheme and "www.".
 func bare(address string) string {
 	_, rest, ok := strings.Cut(address, "://")
 	if !ok {

@@ -12,33 +12,32 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// An address is what somebody wrote for a site: a domain, or a part of one.
+// An address is a parsed domain entry, which covers a site or a part of one.
 type address struct {
-	host string // in ASCII and lower case; with a dot in front: whatever ends so
-	port string // with its colon
-	path string // with its slash, "" for the whole site
+	host string // lowercase ASCII; a leading dot matches every domain with that suffix
+	port string // including the colon
+	path string // including the leading slash, or "" for the whole site
 }
 
-// Domain returns the one form of a domain, however somebody wrote it: as a browser's address, with www, *, a dot or a
-// slash around it, in Unicode or in the xn-- form, which is the one that comes back. An address with a path stays one,
-// and finds only what is below. ".xyz" is every domain that ends so.
+// Domain returns the canonical Punycode (xn--) form of a domain entry. It accepts URLs, Unicode names, a leading www or
+// *, and surrounding dots and slashes. An entry with a path keeps it, and matches only URLs below that path. ".xyz"
+// matches every domain with that suffix.
 func Domain(text string) (string, error) {
 	a, err := parse(text)
 	if err != nil {
 		return "", err
 	}
 	if site, ok := strings.CutPrefix(a.host, "www."); ok && strings.Contains(site, ".") {
-		if suffix, _ := publicsuffix.PublicSuffix(site); suffix != site { // www.github.io is one site of many there
+		if suffix, _ := publicsuffix.PublicSuffix(site); suffix != site { // keep the www of www.github.io
 			a.host = site
 		}
 	}
 	return a.host + a.path, nil
 }
 
-// Spellings returns how the domain of an entry may stand in a text: in its xn-- form and in Unicode, each with dots and
-// with the full stops that browsers take for them. An entry that is none comes back as it is. Other than [Domain] it
-// does not take more sites in than were named, because it is for entries that were stored by programs that took them
-// literally.
+// Spellings returns the ways in which an entry's domain can appear in text: in Punycode and in Unicode, each with ASCII
+// dots and with the full stops that browsers treat as dots. An invalid entry is returned unchanged. Unlike [Domain], it
+// never widens an entry to more sites, because earlier releases stored entries and matched them literally.
 func Spellings(entry string) []string {
 	a, err := parse(entry)
 	if err != nil {
@@ -52,20 +51,21 @@ func Spellings(entry string) []string {
 	}
 	var all []string
 	for _, h := range hosts {
-		for _, dotted := range dottings(h) {
+		for _, dotted := range dotVariants(h) {
 			all = append(all, dotted+a.port+a.path)
 		}
 	}
 	return all
 }
 
-// mostDots is up to how many dots of a name may each be another one; the dots of a longer name are all the same.
-const mostDots = 4
+// maxMixedDots is the highest number of dots for which every combination is generated. In longer names, all dots are of
+// one kind.
+const maxMixedDots = 4
 
-// dottings returns a name with every mixture of dots and the full stops that a text has for them once it is folded.
-func dottings(host string) []string {
+// dotVariants returns a name with every combination of ASCII dots and the ideographic full stops in folded text.
+func dotVariants(host string) []string {
 	labels := strings.Split(host, ".")
-	if len(labels) > mostDots+1 {
+	if len(labels) > maxMixedDots+1 {
 		return []string{host, strings.Join(labels, "。")}
 	}
 	all := labels[:1:1]
@@ -79,7 +79,7 @@ func dottings(host string) []string {
 	return all
 }
 
-// domains maps names as browsers do, and takes underscores, which names of machines have.
+// domains maps names as browsers do, and allows underscores, which occur in host names.
 var domains = idna.New(idna.MapForLookup(), idna.Transitional(false), idna.StrictDomainName(false))
 
 var (
@@ -89,7 +89,7 @@ var (
 	number  = regexp.MustCompile(`^\d+$`)
 )
 
-// dots are the full stops that browsers take for dots.
+// dots replaces the full stops that browsers treat as dots.
 var dots = strings.NewReplacer("。", ".", "｡", ".", "．", ".")
 
 func parse(text string) (a address, err error) {
@@ -116,7 +116,7 @@ func parse(text string) (a address, err error) {
 	return a, err
 }
 
-// hostOf checks a name without anything around it, except for what stands for the domains below.
+// hostOf validates and normalizes a bare host name, which may start with a wildcard or a dot for its subdomains.
 func hostOf(s string) (string, error) {
 	below := strings.TrimPrefix(s, "*")
 	name := strings.TrimSuffix(strings.TrimPrefix(below, "."), ".")
@@ -143,7 +143,7 @@ const maxNameBytes = 2 << 10
 
 var errTooLong = errors.New("the domain is too long")
 
-// ascii returns the xn-- form of a name, and why it cannot be one.
+// ascii validates a name, and returns its Punycode form.
 func ascii(name string) (string, error) {
 	if len(name) > maxNameBytes {
 		return "", errTooLong

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Host returns the one form of a machine's name or address, with a port if there is one: what browsers send as Host.
+// Host normalizes a host name or IP address, with an optional port, to the form that browsers send in the Host header.
 func Host(text string) (string, error) {
 	s := strings.ToLower(strings.TrimSpace(text))
 	switch {

@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// A Note is what there is to say about a line: why it was left out, or how it was understood.
+// A Note explains why a line was rejected, or how it was interpreted.
 type Note struct {
 	Line int    `json:"line"` // from 1
 	Text string `json:"text"` // of the line
@@ -29,7 +29,7 @@ const maxLine = 16 << 10
 
 // A List is the result of parsing.
 type List struct {
-	Entries []string // each once, in their order
+	Entries []string // in input order, without duplicates
 	Refused []Note   // the first invalid lines
 	Invalid int      // the number of all invalid lines
 	Warned  []Note   // the first entries that may do something else than was meant
@@ -105,8 +105,8 @@ func (l *List) each(text string, do func(line int, s string)) {
 	}
 }
 
-// Words reads a list of words and phrases. A line that begins with # and a space is a comment; \# begins a word with
-// that.
+// Words parses a list of words and phrases. A line that starts with # and a space is a comment. Use \# for an entry
+// that starts with #.
 func (limit Limit) Words(text string) *List {
 	l := limit.start(text)
 	l.each(text, func(line int, s string) {
@@ -121,7 +121,7 @@ func (limit Limit) Words(text string) *List {
 			l.refuse(line, s, "the entry has no text to match")
 			return
 		}
-		if why := cmp.Or(literal(word), pasted(s)); why != "" {
+		if why := cmp.Or(patternWarning(word), pasteWarning(s)); why != "" {
 			l.warn(line, s, why)
 		}
 		l.add(word)
@@ -129,11 +129,11 @@ func (limit Limit) Words(text string) *List {
 	return l
 }
 
-// pattern is what people write who think that a word is a regular expression.
+// pattern matches entries that look like regular expressions.
 var pattern = regexp.MustCompile(`^/.+/[a-z]*$|\\[bdsw]|\.[*+?]|\[[^\]]+\]|\(\?|^\^|\$$`)
 
-// literal says what of a word is taken as it stands, though it may have been meant as a pattern; "" for ordinary words.
-func literal(word string) string {
+// patternWarning returns a warning if an entry looks like a pattern but will be matched literally, and otherwise "".
+func patternWarning(word string) string {
 	inner := strings.TrimSuffix(strings.TrimPrefix(word, "*"), "*")
 	switch {
 	case pattern.MatchString(word):
@@ -151,8 +151,9 @@ var (
 	marked  = regexp.MustCompile(`^(?:[-•]|\d+[.)])\s|^["“„].*["”“]$`)
 )
 
-// pasted says what a line seems to have kept of a table, or of another program's list; "" for ordinary words.
-func pasted(line string) string {
+// pasteWarning returns a warning if a line seems to contain separators or markers from a table or another list, and
+// otherwise "".
+func pasteWarning(line string) string {
 	switch {
 	case several.MatchString(line):
 		return "this entry is matched as one phrase; to match separate words, enter one per line"
@@ -162,8 +163,8 @@ func pasted(line string) string {
 	return ""
 }
 
-// Domains reads a list of domains: plain ones, addresses, hosts files, and lists of ad blockers and name servers.
-// It also reads a table with a domain column, such as Mastodon's domain blocks.
+// Domains parses a list of domains or URLs, a hosts file, or a blocklist for ad blockers or DNS servers. It also
+// accepts a table with a domain column, such as Mastodon's domain blocks.
 func (limit Limit) Domains(text string) *List {
 	l := limit.start(text)
 	if !l.addTable(text) {
@@ -196,10 +197,10 @@ var (
 	comment = regexp.MustCompile(`(^|\s)#.*|^!.*|^\[Adblock.*`)
 	blocker = regexp.MustCompile(`^\|\|([^\^$/|]+)(?:[\^/|]*)(?:\$.*)?$`)                              // ||bad.example^$third-party
 	server  = regexp.MustCompile(`^(?:address|server|local)=/([^/]+)/.*$`)                             // address=/bad.example/0.0.0.0
-	machine = regexp.MustCompile(`^(?:local|localhost|localhost\.localdomain|broadcasthost|ip6-\w+)$`) // of hosts files
+	machine = regexp.MustCompile(`^(?:local|localhost|localhost\.localdomain|broadcasthost|ip6-\w+)$`) // in hosts files
 )
 
-// namesIn returns the domains that a line names, as they stand there; none for a comment.
+// namesIn returns the domains on a line, without normalizing them. It returns nil for a comment.
 func namesIn(s string) []string {
 	if s = strings.TrimSpace(comment.ReplaceAllString(s, "")); s == "" {
 		return nil
@@ -219,7 +220,7 @@ func namesIn(s string) []string {
 	return []string{s}
 }
 
-// Text writes a list as a file that is read as the same list.
+// Text formats entries as a file that parses back to the same list.
 func Text(entries []string) string {
 	var b strings.Builder
 	for _, e := range entries {

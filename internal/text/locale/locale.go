@@ -7,8 +7,8 @@ import (
 	"ticketing/domain"
 )
 
-// Parse returns a language tag of BCP 47 in its usual spelling, such as pt-BR for pt_br. Of the empty string it is
-// empty. What is no tag, or names a language that is not registered, is Invalid.
+// Parse returns the canonical form of a BCP 47 language tag, such as pt-BR for pt_br, or "" for an empty string. A
+// malformed tag or an unregistered language is an Invalid error.
 func Parse(s string) (string, error) {
 	if s == "" {
 		return "", nil
@@ -20,11 +20,11 @@ func Parse(s string) (string, error) {
 	return t.String(), nil
 }
 
-// maxLength is what BCP 47 advises to make room for, section 4.4.1.
+// maxLength is the tag length that BCP 47, section 4.4.1, recommends supporting.
 const maxLength = 35
 
-// Preferred returns the language that an Accept-Language header (RFC 9110, section 12.5.4) prefers, as Parse does;
-// empty if it is damaged or prefers none.
+// Preferred returns the canonical tag of the most preferred language in an Accept-Language header (RFC 9110, section
+// 12.5.4). It returns "" if the header is malformed or has no preference.
 func Preferred(header string) string {
 	if header == "" || len(header) > maxAcceptLanguage {
 		return ""
@@ -39,8 +39,8 @@ func Preferred(header string) string {
 	return ""
 }
 
-// maxAcceptLanguage bounds the headers that are read, in bytes: browsers send some dozens.
+// maxAcceptLanguage is the maximum header length to parse, in bytes. Browsers send a few dozen.
 const maxAcceptLanguage = 256
 
-// anyLanguage is what "*" is read as.
+// anyLanguage is the tag that "*" parses to.
 var anyLanguage = language.Make("mul")

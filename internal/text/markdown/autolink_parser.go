@@ -11,8 +11,8 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// addresses makes links of the web addresses that [Parts] finds in plain texts. It begins behind the scheme, of which
-// the text before holds the letters.
+// addresses is an inline parser that links the same URLs that [Parts] finds in plain text. It is triggered by the
+// colon, so the scheme is at the end of the preceding text node.
 type addresses struct{}
 
 // Trigger implements [parser.InlineParser].
@@ -26,7 +26,8 @@ func (addresses) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.No
 		return nil
 	}
 	word := before.Segment.Value(r.Source())
-	n := len(scheme(string(word[max(0, len(word)-len("xhttps")-3):]))) // with the character before, of up to four bytes
+	// Include the character before the scheme, which has up to four bytes.
+	n := len(scheme(string(word[max(0, len(word)-len("xhttps")-3):])))
 	if n == 0 {
 		return nil
 	}
@@ -40,7 +41,7 @@ func (addresses) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.No
 		ast.NewTextSegment(text.NewSegment(at.Start-n, at.Start+len("://")+end)))
 }
 
-// web returns an address as browsers get it, "" if it does not lead to the web or hides where: then there is no link.
+// web returns an escaped URL for use in a link. It returns "" if the URL is not HTTP or HTTPS, or obscures its host.
 func web(address []byte) string {
 	href := string(util.URLEscape(address, false))
 	if bytes.HasPrefix(hostOf(address), []byte("[")) { // an IPv6 address keeps its brackets
@@ -54,7 +55,7 @@ func web(address []byte) string {
 	return href
 }
 
-// hostOf is what stands between the scheme and the path of an address.
+// hostOf returns the part of a URL between the scheme and the path.
 func hostOf(address []byte) []byte {
 	_, rest, _ := bytes.Cut(address, []byte("://"))
 	if end := bytes.IndexAny(rest, "/?#"); end >= 0 {

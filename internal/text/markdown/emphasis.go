@@ -29,7 +29,7 @@ func (emphasis) OnMatch(level int) ast.Node { return ast.NewEmphasis(level) }
 
 // Parse implements [parser.InlineParser].
 func (e emphasis) Parse(_ ast.Node, r text.Reader, pc parser.Context) ast.Node {
-	if spent(pc, emphasisKey) >= mostEmphasis {
+	if spent(pc, emphasisKey) >= maxEmphasis {
 		return nil
 	}
 	before := r.PrecendingCharacter()

@@ -16,10 +16,10 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// rel keeps search engines from counting what users link, and the other page from reaching ours.
+// rel tells search engines to ignore users' links, and denies the linked page access to window.opener.
 const rel = "nofollow ugc noopener"
 
-// HTML returns a Markdown text for browsers. It cannot fail: whatever was typed is a text.
+// HTML renders Markdown as HTML. It cannot fail, because every input is valid Markdown.
 func HTML(source string) string { return renderHTML(theParser(), source) }
 
 func renderHTML(p parser.Parser, source string) string {
@@ -34,7 +34,7 @@ func renderTree(doc ast.Node, in []byte, source string) string {
 	var b buffer
 	b.Grow(2 * len(in))
 	if err := theRenderer().Render(&b, in, doc); err != nil {
-		panic(err) // a buffer takes everything
+		panic(err) // writing to a buffer cannot fail
 	}
 	// The sanitizer is a second line of defense, and the most expensive step. A source without these characters has
 	// nothing that needs escaping, and no link other than autolinks, which start with http or https.
@@ -52,7 +52,7 @@ func (*buffer) Flush() error  { return nil }
 
 var attrHref = []byte("href")
 
-// policy lets through what the renderer writes, and would stop anything else.
+// policy is a sanitizer that allows only the markup that the renderer produces.
 var policy = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "em", "strong", "code", "pre", "blockquote", "ul", "ol", "li", "h3", "h4", "h5", "h6",
@@ -76,14 +76,14 @@ var theRenderer = sync.OnceValue(func() renderer.Renderer {
 		// The Content Security Policy forbids style attributes.
 		util.Prioritized(extension.NewTableHTMLRenderer(
 			extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)), 900),
-		util.Prioritized(ours{}, 500)))
+		util.Prioritized(customRenderer{}, 500)))
 })
 
-// ours renders what is not as everywhere.
-type ours struct{}
+// customRenderer renders the nodes whose HTML differs from goldmark's default.
+type customRenderer struct{}
 
 // RegisterFuncs implements [renderer.NodeRenderer].
-func (ours) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
+func (customRenderer) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
 	r.Register(ast.KindHeading, heading)
 	r.Register(ast.KindLink, link)
 	r.Register(ast.KindAutoLink, autoLink)
@@ -117,7 +117,7 @@ func childrenOnly(util.BufWriter, []byte, ast.Node, bool) (ast.WalkStatus, error
 	return ast.WalkContinue, nil
 }
 
-// heading writes one that is smaller than those of the page.
+// heading renders a heading as h3 to h6, below the levels that the page itself uses.
 func heading(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
 	tag := [...]string{"h3", "h4", "h5", "h6"}[min(n.(*ast.Heading).Level-1, 3)]
 	if entering {

@@ -6,12 +6,12 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// What would cost more than its length is not read as Markdown any more from some number on, and stays as it was typed.
-// TestDearTexts has the texts that need these bounds.
+// Limits on constructs that take more than linear time to parse. Beyond a limit, the markup is kept as literal text.
+// TestDearTexts has the inputs that require these limits.
 const (
-	mostDeep     = 16  // quotes, lists and their items in each other
-	mostEmphasis = 800 // runs of asterisks, underscores or tildes in a text
-	mostBroken   = 40  // what begins like a link and is none
+	maxDepth       = 16  // nesting depth of quotes, lists and list items
+	maxEmphasis    = 800 // runs of asterisks, underscores or tildes in a text
+	maxBrokenLinks = 40  // failed attempts to parse a link
 )
 
 var (
@@ -19,24 +19,24 @@ var (
 	brokenKey   = parser.NewContextKey()
 )
 
-// spent counts one more of what the key stands for.
+// spent increments the counter under key, and returns its previous value.
 func spent(pc parser.Context, key parser.ContextKey) int {
 	n, _ := pc.Get(key).(int)
 	pc.Set(key, n+1)
 	return n
 }
 
-// shallow opens no block that is too deep in others.
-type shallow struct{ parser.BlockParser }
+// depthLimited is a block parser that opens no blocks beyond maxDepth.
+type depthLimited struct{ parser.BlockParser }
 
-func (s shallow) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
+func (s depthLimited) Open(parent ast.Node, r text.Reader, pc parser.Context) (ast.Node, parser.State) {
 	line, at := r.Position()
 	node, state := s.BlockParser.Open(parent, r, pc)
 	depth := 0
 	for n := parent; n != nil; n = n.Parent() {
 		depth++
 	}
-	if node == nil || depth <= mostDeep {
+	if node == nil || depth <= maxDepth {
 		return node, state
 	}
 	r.SetPosition(line, at)

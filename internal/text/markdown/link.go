@@ -9,7 +9,7 @@ import (
 	"github.com/yuin/goldmark/util"
 )
 
-// links parses links, and images as links. It stops trying after mostBroken failures.
+// links parses links, and images as links. It stops trying after maxBrokenLinks failures.
 type links struct {
 	parser.InlineParser
 	legacy bool // drop titles and refused targets; see [LegacyHTML]
@@ -28,7 +28,7 @@ func (n *refusedLink) Dump(source []byte, level int) { ast.DumpHelper(n, source,
 
 // Parse implements [parser.InlineParser].
 func (l links) Parse(parent ast.Node, r text.Reader, pc parser.Context) ast.Node {
-	if broken, _ := pc.Get(brokenKey).(int); broken >= mostBroken {
+	if broken, _ := pc.Get(brokenKey).(int); broken >= maxBrokenLinks {
 		return nil
 	}
 	line, _ := r.PeekLine()

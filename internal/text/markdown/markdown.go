@@ -46,11 +46,11 @@ var theParser = sync.OnceValue(func() parser.Parser {
 func newParser(l links, blocks ...util.PrioritizedValue) parser.Parser {
 	return parser.NewParser(
 		parser.WithBlockParsers(slices.Concat(blocks, []util.PrioritizedValue{
-			util.Prioritized(shallow{numberedLists{parser.NewListParser()}}, 300),
+			util.Prioritized(depthLimited{numberedLists{parser.NewListParser()}}, 300),
 			util.Prioritized(numberedItems{parser.NewListItemParser()}, 400),
 			util.Prioritized(parser.NewATXHeadingParser(), 600),
 			util.Prioritized(fences{parser.NewFencedCodeBlockParser(), l.legacy}, 700),
-			util.Prioritized(shallow{parser.NewBlockquoteParser()}, 800),
+			util.Prioritized(depthLimited{parser.NewBlockquoteParser()}, 800),
 			util.Prioritized(parser.NewParagraphParser(), 1000),
 		})...),
 		parser.WithInlineParsers(

@@ -6,11 +6,11 @@ import (
 	"unicode/utf8"
 )
 
-// Part is a part of a text, with the address to which it leads if it is one.
+// Part is a segment of a text. Href is set if the segment is a URL.
 type Part struct{ Text, Href string }
 
-// Parts cuts a text so that every web address in it is a piece of its own. What ends a sentence is not part of one, nor
-// is a bracket that was opened before it.
+// Parts splits a text so that every web URL is a separate part. A URL excludes trailing sentence punctuation, and a
+// closing bracket that was opened before the URL.
 func Parts(text string) (out []Part) {
 	done := 0
 	for at := 0; ; {
@@ -37,7 +37,7 @@ func Parts(text string) (out []Part) {
 	}
 }
 
-// scheme returns the end of a text if it is one of the web's: never javascript, file or data.
+// scheme returns the http or https at the end of a text, or "". It never accepts javascript, file or data.
 func scheme(before string) string {
 	for _, s := range []string{"https", "http"} {
 		if n := len(before) - len(s); n >= 0 && strings.EqualFold(before[n:], s) {

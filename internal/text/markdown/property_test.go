@@ -30,11 +30,11 @@ func generate(r *rand.Rand) (source string, words []string) {
 	var b strings.Builder
 	switch r.IntN(40) { // exceed the parser's bounds
 	case 0:
-		b.WriteString(strings.Repeat(linePrefixes[10+r.IntN(10)], mostDeep+2))
+		b.WriteString(strings.Repeat(linePrefixes[10+r.IntN(10)], maxDepth+2))
 	case 1:
-		b.WriteString(strings.Repeat("*a* ", mostEmphasis/2-r.IntN(3)))
+		b.WriteString(strings.Repeat("*a* ", maxEmphasis/2-r.IntN(3)))
 	case 2:
-		b.WriteString(strings.Repeat("[a][b] ", mostBroken-r.IntN(3)))
+		b.WriteString(strings.Repeat("[a][b] ", maxBrokenLinks-r.IntN(3)))
 	}
 	for range 1 + r.IntN(10) {
 		for range r.IntN(4) {

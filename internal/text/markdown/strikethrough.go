@@ -37,7 +37,7 @@ func parsePair(p parser.DelimiterProcessor, r text.Reader, pc parser.Context) as
 		return nil
 	}
 	d := parser.ScanDelimiter(line, before, 2, p)
-	if d == nil || d.Length != 2 || spent(pc, emphasisKey) >= mostEmphasis {
+	if d == nil || d.Length != 2 || spent(pc, emphasisKey) >= maxEmphasis {
 		return nil
 	}
 	d.Segment = at.WithStop(at.Start + d.Length)

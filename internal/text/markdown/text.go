@@ -64,7 +64,7 @@ func (w *writer) render(p parser.Parser, source string) string {
 func (w *writer) renderNode(n ast.Node, in []byte) string {
 	w.source = in
 	if err := ast.Walk(n, w.visit); err != nil {
-		panic(err) // visit returns none
+		panic(err) // visit never returns an error
 	}
 	for i, note := range w.notes {
 		if !slices.Contains(w.notes[:i], note) {
@@ -86,7 +86,7 @@ type writer struct {
 	newlines int      // to write before the next text
 	space    bool     // a table cell has started, and has no text yet
 	numbers  string   // markers of the ordered items that have no text yet
-	mark     string   // of a quote or an item that has said nothing yet
+	mark     string   // the marker of a quote or list item that has no text yet
 	notes    []string // link targets and titles
 }
 
@@ -113,8 +113,8 @@ func (w *writer) say(s string) {
 	w.mark = ""
 }
 
-// apart begins a new line, or leaves one empty between two paragraphs.
-func (w *writer) apart(n ast.Node) {
+// separateBlock starts a new line, and leaves a blank line between two paragraphs.
+func (w *writer) separateBlock(n ast.Node) {
 	w.newlines = 1
 	if before := n.PreviousSibling(); before != nil && ast.IsParagraph(n) && ast.IsParagraph(before) {
 		w.newlines = 2
@@ -146,7 +146,7 @@ func (w *writer) visit(n ast.Node, entering bool) (ast.WalkStatus, error) {
 			w.numbers += marker(n) + " "
 		}
 	case *ast.Paragraph, *ast.TextBlock, *ast.Heading, *gfm.TableHeader, *gfm.TableRow:
-		w.apart(n)
+		w.separateBlock(n)
 	case *gfm.TableCell:
 		w.space = true
 	case *ast.FencedCodeBlock, *ast.CodeBlock:
@@ -249,8 +249,7 @@ func (w *writer) fence() {
 	w.say("```")
 }
 
-// literal is a piece of the source as it is shown: without the backslashes that keep marks from being some, and with
-// the characters that entities stand for.
+// literal resolves the backslash escapes and entities in a piece of the source.
 func literal(piece []byte) string {
 	if !bytes.ContainsAny(piece, `\&`) {
 		return string(piece)

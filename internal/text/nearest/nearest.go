@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Name returns the name that somebody may have mistyped; "" if none is near.
+// Name returns the name that is closest to typed, or "" if none is close enough.
 func Name(typed string, names []string) string {
 	if len(typed) > 64 || len(names) == 0 {
 		return ""
@@ -18,7 +18,7 @@ func Name(typed string, names []string) string {
 	return best
 }
 
-// edits counts the letters that must be put in, left out or replaced to make one word of another.
+// edits returns the Levenshtein distance between two strings, in bytes.
 func edits(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

@@ -20,10 +20,10 @@ func (b *Boundaries) Before(r rune) bool {
 	switch {
 	case r < utf8.RuneSelf:
 		*b = Boundaries{inWord: r == '_' || IsLetter(r)}
-	case unicode.IsLetter(r) && r != 'ℹ' && r != 'ª' && r != 'º' && (r < 0x115f || !unseen(r)),
+	case unicode.IsLetter(r) && r != 'ℹ' && r != 'ª' && r != 'º' && (r < 0x115f || !isIgnorable(r)),
 		unicode.IsDigit(r), unicode.Is(unicode.Pc, r):
 		*b = Boundaries{true, writingOf(r)}
-	case unicode.IsMark(r) && !unseen(r):
+	case unicode.IsMark(r) && !isIgnorable(r):
 		return false
 	default:
 		*b = Boundaries{}

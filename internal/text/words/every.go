@@ -14,7 +14,7 @@ func (x *Folded) Every(f *Finder, t *Trail, budget int, report func(Match)) (lef
 	text := x.Text
 	for i, b := range text {
 		c := f.class[b]
-		if state < slender {
+		if state < thinState {
 			state = f.next[state+uint32(c)]
 		} else {
 			state = f.step(state, c)

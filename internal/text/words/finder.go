@@ -6,83 +6,86 @@ import (
 	"slices"
 )
 
-// Bounds of a finder: of its rows in all, 4 bytes each, and up to where all of its states have one.
+// Sizes of a finder's transition table, in 4-byte entries. maxRows is the maximum. Up to allRows, every state gets a
+// full row.
 const (
 	maxRows = 8 << 20
 	allRows = 1 << 20
 )
 
-// How many words may end at one place of a text, each looked at there: of one list, and of several that were joined.
-// Words that are endings of each other are few in any list of people, and what bounds the time that a byte takes.
+// The maximum number of words that may end at one text position, for one list and for joined lists. Each such word is
+// checked there, so these limits bound the time per byte. Real lists have few words that are suffixes of each other.
 const (
 	MaxEnding       = 128
 	MaxEndingJoined = 4 * MaxEnding
 )
 
-// Flags of a transition: words end in the state that it leads to; that state has no row of its own.
+// Flags of a transition. found means that words end in the target state. thinState means that the target state has no
+// row in the transition table.
 const (
-	found   = 1 << 31
-	slender = 1 << 30
+	found     = 1 << 31
+	thinState = 1 << 30
 )
 
 // A word is one pattern of a word set, folded.
 type word struct {
 	set, number int32  // the set, and the word's number in it
 	size        int32  // in bytes
-	head, tail  bool   // must not go on with a word before, behind
-	domain      bool   // the rules for domains hold
-	spaced      bool   // there is a space in it
-	same        int32  // the next word that is spelled so, -1 for none
+	head, tail  bool   // a word boundary is required at the start, or at the end
+	domain      bool   // use the boundary rules for domains
+	spaced      bool   // the word contains a space
+	same        int32  // the next word with the same spelling, or -1
 	traits      traits // see entryTraits
 }
 
-// A Finder finds the words of a list in texts: an Aho-Corasick automaton over all its sets, so that one pass over a
-// text answers for every set. It is immutable. States with one way on, which are most of those of a large list, have no
-// row of transitions, but name the state that knows the others.
+// A Finder is an immutable Aho-Corasick automaton over all sets of a list, so that one pass over a text searches every
+// set. In a large list, most states have a single outgoing edge. These thin states store that edge and a failure link
+// instead of a full row of transitions.
 type Finder struct {
 	version Version
 	sets    int
-	ending  int // at most so many words end at one place
+	ending  int // the maximum number of words that end at one position
 	words   []word
-	text    []string   // of the words, folded
-	class   [256]uint8 // of a byte; upper case shares the class of lower case, white space that of the space
+	text    []string   // the folded text of each word
+	class   [256]uint8 // byte classes; letter case is ignored, and all white space is one class
 	classes uint32
-	next    []uint32 // by the offset of a state's row + class
-	ends    []end    // by the number of the row
+	next    []uint32 // the transition table, indexed by row offset + class
+	ends    []end    // indexed by row number
 	thin    []thin   // the states without a row
 }
 
 // An end says which words end in a state.
 type end struct {
-	word    int32  // the first, -1 for none
+	word    int32  // the first word, or -1
 	shorter uint32 // the state of the longest proper suffix in which words end, 0 for none
 }
 
-// A thin state has one transition of its own.
+// A thin state has at most one transition of its own, and a failure link in others.
 type thin struct {
 	end
 	next, others uint32
 	class        uint8
-	space        bool // a run of white space is one space: another one leads back here
+	space        bool // further white space loops back here, so that a run counts as one space
 }
 
 // Sets returns how many sets the finder has.
 func (f *Finder) Sets() int { return f.sets }
 
-// Len returns how many words there are, each once for its set.
+// Len returns the number of words. A word counts once for each set that contains it.
 func (f *Finder) Len() int { return len(f.words) }
 
-// Ending returns how many words at most end at one place of a text.
+// Ending returns the maximum number of words that end at one position of a text.
 func (f *Finder) Ending() int { return f.ending }
 
 // Large reports whether the list is too long to be joined with others.
 func (f *Finder) Large() bool { return len(f.thin) > 0 }
 
-// Build makes a finder of the list for so many sets, of whose words at most so many end at one place.
+// Build compiles the list into a finder with the given number of sets. It fails if the list is too large, or if more
+// than ending words can end at one position.
 func (l *List) Build(sets, ending int) (*Finder, error) {
 	f := &Finder{version: l.version, sets: sets, words: l.words, text: l.text}
 	f.classify()
-	t := f.grow()
+	t := f.buildTrie()
 	rows := t.rows(!l.slim && len(t.nodes)*int(f.classes) <= allRows)
 	if rows*int(f.classes) > maxRows {
 		return nil, fmt.Errorf("there are too many words for one list: %d", len(l.words))
@@ -96,8 +99,8 @@ func (l *List) Build(sets, ending int) (*Finder, error) {
 	return f, nil
 }
 
-// Join makes one finder of several, whose sets follow each other in it; nil if they are too many for one. They must
-// have the same version.
+// Join merges finders of the same version, and numbers their sets consecutively. It returns nil if the result would be
+// too large.
 func Join(finders []*Finder) *Finder {
 	all := &List{version: finders[0].version}
 	sets := 0
@@ -136,25 +139,26 @@ func (f *Finder) classify() {
 	}
 }
 
-// A trie has the beginnings of all words, in the order of their bytes.
+// A trie is the prefix tree of all words, with its nodes in lexicographic order.
 type trie struct{ nodes []node }
 
 type node struct {
-	child, sibling int32 // the first one, and the next one of the same parent; 0 for none
-	word           int32 // the first that ends here, -1 for none
+	child, sibling int32 // the first child and the next sibling, or 0
+	word           int32 // the first word that ends here, or -1
 	state          uint32
 	class          uint8
 }
 
-// grow makes the trie. Words in order share their beginnings with the one before.
-func (f *Finder) grow() *trie {
+// buildTrie builds the trie. It inserts the words in sorted order, so each word can reuse the path of the previous
+// word.
+func (f *Finder) buildTrie() *trie {
 	order := make([]int32, len(f.words))
 	for i := range order {
 		order[i] = int32(i)
 	}
 	slices.SortFunc(order, func(a, b int32) int { return cmp.Or(cmp.Compare(f.text[a], f.text[b]), int(b-a)) })
 	t := &trie{nodes: []node{{word: -1}}}
-	path, before := []int32{0}, "" // the nodes of the word before
+	path, before := []int32{0}, "" // the previous word and its nodes
 	for _, i := range order {
 		s := f.text[i]
 		shared := 0
@@ -180,14 +184,15 @@ func (t *trie) add(parent int32, class uint8) int32 {
 	return n
 }
 
-// rows says which nodes get a row, all or those with several ways on, and returns how many do.
+// rows chooses the nodes that get a full row, and returns their number. Unless all is set, these are the root and the
+// nodes with several children.
 func (t *trie) rows(all bool) (n int) {
 	for i := range t.nodes {
 		v := &t.nodes[i]
 		if all || i == 0 || (v.child != 0 && t.nodes[v.child].sibling != 0) {
 			n++
 		} else {
-			v.state = slender
+			v.state = thinState
 		}
 	}
 	return n

@@ -9,11 +9,11 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// A Version is a way of folding texts and of finding words in them. It never changes.
+// A Version identifies an algorithm for folding text and matching words. A version's behavior never changes.
 type Version uint8
 
 const (
-	// Oldest folds letter by letter, and wants no letter beside a word. Its own code is in oldest.go.
+	// Oldest folds letter by letter, and matches a word only if no letter is adjacent. See fold_v1.go.
 	Oldest Version = 1
 	// V2 folds clusters by NFKC and full case folding, and knows scripts without spaces.
 	V2 Version = 2
@@ -29,8 +29,8 @@ const (
 
 func (v Version) before(other Version) bool { return v != 0 && v < other }
 
-// A Folder folds texts. Its state is only scratch memory, which the next text uses again. The zero value is of the
-// newest version.
+// A Folder folds text. It holds only scratch memory, which is reused between calls. The zero value uses the newest
+// version.
 type Folder struct {
 	version  Version
 	oldest   *oldestFolder // nil for all later versions
@@ -38,10 +38,10 @@ type Folder struct {
 	scratch  Folded
 }
 
-// mostClusters bounds the folded clusters that are at hand, and longCluster their length in bytes.
+// maxClusters is the size of the cache of folded clusters, and longCluster is the longest cached cluster, in bytes.
 const (
-	mostClusters = 4096
-	longCluster  = 32
+	maxClusters = 4096
+	longCluster = 32
 )
 
 // NewFolder returns a folder of a version.
@@ -68,8 +68,8 @@ func (f *Folder) Fold(x *Folded, s string) {
 	f.fold(x, s, nil)
 }
 
-// Origins returns, for each byte of the folded form of s and for its end, where in s the character begins that it comes
-// from. It overwrites at.
+// Origins maps each byte of the folded form of s, and its end, to the offset of the source character in s. It
+// overwrites at.
 func (f *Folder) Origins(at []int32, s string) []int32 {
 	at = at[:0]
 	if f.oldest != nil {
@@ -80,16 +80,16 @@ func (f *Folder) Origins(at []int32, s string) []int32 {
 	return append(at, int32(len(s)))
 }
 
-// fold folds a text cluster by cluster: a character, and those behind it that combine with it or are not seen. Most
-// clusters are one character that becomes one other, which a table knows. x begins empty. If at is not nil, it gets the
-// place in s for each byte of the result.
+// fold folds a text cluster by cluster. A cluster is a character with the combining and invisible characters that
+// follow it. Most clusters are single characters that are folded by a table lookup. x must be empty. If at is not nil,
+// it receives the offset in s for each byte of the result.
 func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 	table := lettersOf(f.version)
 	var flags flagPairs
 	for i := 0; ; {
 		simple := i
 		i = table.foldSimple(x, s, i)
-		noteEach(at, x.Text, s[:i], simple)
+		recordOrigins(at, x.Text, s[:i], simple)
 		if i == len(s) {
 			return
 		}
@@ -115,7 +115,7 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 		if c.traits != 0 {
 			x.traits.set(kept, len(x.Text), c.traits)
 		}
-		note(at, x.Text, from)
+		recordOrigin(at, x.Text, from)
 	}
 }
 
@@ -124,7 +124,7 @@ func (f *Folder) attaches(s string, r rune) bool {
 	return (r == keycap && !f.version.before(V3)) || attaches(s, r)
 }
 
-// appendLower appends the lower case of a text in ASCII.
+// appendLower appends s with its ASCII letters in lowercase.
 func appendLower(b []byte, s string) []byte {
 	from := len(b)
 	b = append(b, s...)
@@ -136,8 +136,8 @@ func appendLower(b []byte, s string) []byte {
 	return b
 }
 
-// note says of the bytes that b has got where they come from.
-func note(at *[]int32, b []byte, from int) {
+// recordOrigin records from as the source offset of the bytes that were just appended to b.
+func recordOrigin(at *[]int32, b []byte, from int) {
 	if at != nil {
 		for len(*at) < len(b) {
 			*at = append(*at, int32(from))
@@ -145,18 +145,18 @@ func note(at *[]int32, b []byte, from int) {
 	}
 }
 
-// noteEach does the same for the characters of s from an offset on, of which each has become one character of b.
-func noteEach(at *[]int32, b []byte, s string, from int) {
+// recordOrigins is like recordOrigin for a run of characters in s, each of which has become one character in b.
+func recordOrigins(at *[]int32, b []byte, s string, from int) {
 	if at == nil {
 		return
 	}
 	for i := range s[from:] {
 		_, n := utf8.DecodeRune(b[len(*at):])
-		note(at, b[:len(*at)+n], from+i)
+		recordOrigin(at, b[:len(*at)+n], from+i)
 	}
 }
 
-// cluster folds one cluster. Some take a hundred times as long as others, so each is folded once.
+// cluster folds one cluster. Results are cached, because some clusters take a hundred times as long as others.
 func (f *Folder) cluster(s string) foldedCluster {
 	folded, known := f.clusters[s]
 	if known {
@@ -164,7 +164,7 @@ func (f *Folder) cluster(s string) foldedCluster {
 	}
 	folded = foldClusterBy(f.version, s)
 	if len(s) <= longCluster {
-		if f.clusters == nil || len(f.clusters) == mostClusters {
+		if f.clusters == nil || len(f.clusters) == maxClusters {
 			f.clusters = map[string]foldedCluster{}
 		}
 		f.clusters[s] = folded
@@ -172,13 +172,13 @@ func (f *Folder) cluster(s string) foldedCluster {
 	return folded
 }
 
-// foldCluster is what folding is: NFKC and full case folding, without what a reader does not see or need.
+// foldCluster defines folding: NFKC and full case folding, with invisible characters and optional marks removed.
 func foldCluster(s string) []byte {
 	b := bytes.Map(func(r rune) rune {
 		switch {
-		case r == '´': // which NFKC takes for a space with an accent
+		case r == '´': // NFKC would turn it into a space with an accent
 			return '\''
-		case unseen(r):
+		case isIgnorable(r):
 			return -1
 		}
 		return r
@@ -186,15 +186,15 @@ func foldCluster(s string) []byte {
 	b = cases.Fold().Bytes(norm.NFKC.Bytes(b))
 	before := rune(0)
 	b = bytes.Map(func(r rune) rune {
-		dotted := r == '\u0307' && before == 'i' // what is left of a Turkish capital
-		before = typed(r)
-		if dotted || optional(r) {
+		dotted := r == '\u0307' && before == 'i' // the dot that folding leaves of a Turkish İ
+		before = keyboardForm(r)
+		if dotted || isOptionalMark(r) {
 			return -1
 		}
 		return before
 	}, b)
 	return bytes.Map(func(r rune) rune {
-		if unseen(r) { // normalization puts such a character into long rows of accents
+		if isIgnorable(r) { // normalization inserts an invisible character into long runs of accents
 			return -1
 		}
 		return r
@@ -206,19 +206,19 @@ func attaches(s string, r rune) bool {
 	if r < 0x300 || (r >= 0x1f300 && r <= 0x1faff) { // spares Latin letters and emoji the lookups
 		return r == 0xad
 	}
-	return (unseen(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
+	return (isIgnorable(r) || !norm.NFKC.PropertiesString(s).BoundaryBefore())
 }
 
-// unseen reports whether a character shows nothing of its own: zero-width spaces and joiners, soft hyphens, direction
-// marks, variation selectors, fillers, and the stroke that makes Arabic words longer.
-func unseen(r rune) bool {
+// isIgnorable reports whether a character has no visible form of its own: zero-width spaces and joiners, soft hyphens,
+// direction marks, variation selectors, fillers, and the Arabic tatweel.
+func isIgnorable(r rune) bool {
 	return r >= 0xad && (unicode.Is(unicode.Cf, r) || r == 'ـ' ||
 		unicode.In(r, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector))
 }
 
-// optional reports whether a mark makes no other word of one: strokes through letters and circles around them, and the
-// vowel points of Hebrew, Arabic and Syriac, which Unicode knows by their combining classes.
-func optional(r rune) bool {
+// isOptionalMark reports whether a mark can be dropped without changing the word: strike-through and enclosing marks,
+// and the vowel points of Hebrew, Arabic and Syriac, which are identified by their combining classes.
+func isOptionalMark(r rune) bool {
 	if r < 0x300 || !unicode.Is(unicode.M, r) {
 		return false
 	}
@@ -226,8 +226,8 @@ func optional(r rune) bool {
 	return class == 1 || (class >= 10 && class <= 36) || unicode.Is(unicode.Me, r)
 }
 
-// typed returns what a keyboard has for a character that phones and word processors put in its place.
-func typed(r rune) rune {
+// keyboardForm maps the typographic characters that phones and word processors substitute back to their keyboard forms.
+func keyboardForm(r rune) rune {
 	switch r {
 	case '‘', '’', '‛', 'ʼ', 'ʻ', '′', '׳':
 		return '\''
@@ -238,7 +238,7 @@ func typed(r rune) rune {
 	case '\u0085', '\u2028', '\u2029':
 		return '\n'
 	}
-	switch { // Cherokee folds to capitals, and the library exchanges them
+	switch { // Cherokee should fold to uppercase, but the library swaps the cases
 	case r >= 0xab70 && r <= 0xabbf:
 		return r - 0xab70 + 'Ꭰ'
 	case r >= 0x13f8 && r <= 0x13fd:
@@ -247,8 +247,8 @@ func typed(r rune) rune {
 	return r
 }
 
-// IsASCII reports whether s needs no folding beyond what a [Finder] does itself. It takes eight bytes at a time: the
-// compiler makes one load of them.
+// IsASCII reports whether s is ASCII, and so needs no folding beyond what a [Finder] does itself. It tests eight bytes
+// at a time, which the compiler combines into one load.
 func IsASCII(s string) bool {
 	for ; len(s) >= 8; s = s[8:] {
 		word := uint64(s[0]) | uint64(s[1])<<8 | uint64(s[2])<<16 | uint64(s[3])<<24 |

@@ -13,14 +13,15 @@ func invisible(r rune) bool {
 	return r >= 0x80 && (unicode.Is(unicode.Cf, r) || (r >= 0xfe00 && r <= 0xfe0f))
 }
 
-// A oldestFolder folds text by the oldest version: NFKC, lower case letter by letter, no invisible characters.
+// An oldestFolder implements the oldest version of folding: NFKC, lowercasing letter by letter, and removal of
+// invisible characters.
 type oldestFolder struct {
 	it    norm.Iter
-	alone map[rune]string // folded forms of characters that NFKC makes others of
+	alone map[rune]string // caches the folded forms of characters that NFKC changes
 }
 
-// append appends the folded form of s. Some characters become many, and take a hundred times as long as others: so each
-// is folded once.
+// append appends the folded form of s. Characters that NFKC changes are cached, because some expand to many characters
+// and take a hundred times as long as others.
 func (f *oldestFolder) append(b []byte, s string) []byte {
 	for {
 		n := norm.NFKC.QuickSpanString(s)
@@ -35,7 +36,7 @@ func (f *oldestFolder) append(b []byte, s string) []byte {
 	}
 }
 
-// appendSegment appends the folded form of a character and what belongs to it.
+// appendSegment appends the folded form of a character and its combining marks.
 func (f *oldestFolder) appendSegment(b []byte, s string) []byte {
 	r, size := utf8.DecodeRuneInString(s)
 	if size < len(s) {
@@ -59,8 +60,7 @@ func (f *oldestFolder) appendSlowly(b []byte, s string) []byte {
 	return b
 }
 
-// segment returns how many bytes of s, up to the next character that begins one, a form of normalization looks at
-// together.
+// segment returns the length in bytes of the first normalization segment of s.
 func segment(form norm.Form, s string) int {
 	n := max(1, form.PropertiesString(s).Size())
 	for n < len(s) {

@@ -35,7 +35,7 @@ func newLetterTable(v Version) *letterTable {
 	t := new(letterTable)
 	for r := range rune(len(t)) {
 		s := string(r)
-		if attaches(s, r) || unseen(r) {
+		if attaches(s, r) || isIgnorable(r) {
 			continue
 		}
 		c := foldClusterBy(v, s)

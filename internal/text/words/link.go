@@ -1,19 +1,20 @@
 package words
 
-// A reached state waits for its own transitions, and knows the state of its longest proper suffix.
-type reached struct {
+// A queuedState is a state whose transitions are not computed yet, with the state of its longest proper suffix.
+type queuedState struct {
 	node   int32
 	suffix uint32
 	ending int // words that end in the suffix
 }
 
-// link turns the trie into the automaton, in breadth: what a state has no transition for is what its longest proper
-// suffix does, which is complete by then. It returns how many words end at one place at most, and gives up past most.
+// link turns the trie into the automaton, breadth first. A state takes its missing transitions from its longest proper
+// suffix, which is already complete. link returns the maximum number of words that end at one position, and stops early
+// if that exceeds most.
 func (f *Finder) link(t *trie, most int) (ending int) {
 	rows := uint32(0)
 	thins := uint32(0)
 	for i := range t.nodes {
-		if v := &t.nodes[i]; v.state == slender {
+		if v := &t.nodes[i]; v.state == thinState {
 			v.state |= thins
 			thins++
 		} else {
@@ -21,7 +22,7 @@ func (f *Finder) link(t *trie, most int) (ending int) {
 			rows++
 		}
 	}
-	queue := []reached{{}}
+	queue := []queuedState{{}}
 	for len(queue) > 0 && ending <= most {
 		at := queue[0]
 		queue = queue[1:]
@@ -33,11 +34,11 @@ func (f *Finder) link(t *trie, most int) (ending int) {
 		} else if at.node != 0 {
 			e.shorter = s.shorter
 		}
-		here := at.ending + f.spelled(v.word)
+		here := at.ending + f.countSameSpelling(v.word)
 		ending = max(ending, here)
-		f.lead(t, at)
+		f.writeTransitions(t, at)
 		for c := v.child; c != 0; c = t.nodes[c].sibling {
-			next := reached{node: c}
+			next := queuedState{node: c}
 			if at.node != 0 {
 				next.suffix = f.step(at.suffix, t.nodes[c].class)
 				next.ending = f.endingAt(next.suffix)
@@ -49,13 +50,13 @@ func (f *Finder) link(t *trie, most int) (ending int) {
 	return ending
 }
 
-// lead writes the transitions of a state.
-func (f *Finder) lead(t *trie, at reached) {
+// writeTransitions fills in the transitions of a state.
+func (f *Finder) writeTransitions(t *trie, at queuedState) {
 	v := &t.nodes[at.node]
 	space := f.class[' ']
 	loops := at.node != 0 && space != 0 && v.class == space
-	if v.state&slender != 0 {
-		s := &f.thin[v.state&^slender]
+	if v.state&thinState != 0 {
+		s := &f.thin[v.state&^thinState]
 		s.others = at.suffix
 		s.space = loops
 		if v.child != 0 {
@@ -78,7 +79,7 @@ func (f *Finder) lead(t *trie, at reached) {
 	}
 }
 
-// mark sets the flag of all transitions to states in which words end.
+// mark sets the found flag on every transition to a state in which words end.
 func (f *Finder) mark() {
 	flag := func(to uint32) uint32 {
 		if e := f.endOf(to); e.word >= 0 || e.shorter != 0 {
@@ -96,18 +97,18 @@ func (f *Finder) mark() {
 	}
 }
 
-// endOf returns what ends in a state.
+// endOf returns the record of the words that end in a state.
 func (f *Finder) endOf(state uint32) *end {
-	if state&slender != 0 {
-		return &f.thin[state&^slender].end
+	if state&thinState != 0 {
+		return &f.thin[state&^thinState].end
 	}
 	return &f.ends[state/f.classes]
 }
 
-// step returns the state that follows a state and a byte of a class.
+// step returns the next state for a byte of the given class.
 func (f *Finder) step(state uint32, class uint8) uint32 {
-	for state&slender != 0 {
-		s := &f.thin[state&^slender]
+	for state&thinState != 0 {
+		s := &f.thin[state&^thinState]
 		switch {
 		case class == 0:
 			return 0
@@ -121,8 +122,8 @@ func (f *Finder) step(state uint32, class uint8) uint32 {
 	return f.next[state+uint32(class)]
 }
 
-// spelled returns how many words are spelled like the first of them.
-func (f *Finder) spelled(first int32) (n int) {
+// countSameSpelling returns the number of words in the chain of equal spellings that starts at first.
+func (f *Finder) countSameSpelling(first int32) (n int) {
 	for i := first; i >= 0; i = f.words[i].same {
 		n++
 	}
@@ -133,7 +134,7 @@ func (f *Finder) spelled(first int32) (n int) {
 func (f *Finder) endingAt(state uint32) (n int) {
 	for state != 0 {
 		e := f.endOf(state)
-		n += f.spelled(e.word)
+		n += f.countSameSpelling(e.word)
 		state = e.shorter
 	}
 	return n

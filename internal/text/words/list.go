@@ -14,21 +14,21 @@ type List struct {
 	words   []word
 	text    []string
 	seen    map[spelling]struct{}
-	slim    bool // as few rows as in a large list; for tests
+	slim    bool // use thin states even for a small list; for tests
 }
 
-// NewList returns an empty list for finding words by a version.
+// NewList returns an empty list that uses the given version.
 func NewList(v Version) *List { return &List{version: v, folder: NewFolder(v)} }
 
-// A spelling is what makes a word different from the others of its set.
+// A spelling is the key by which duplicate words in a set are detected.
 type spelling struct {
 	set                int
 	text, traits       string
 	head, tail, domain bool
 }
 
-// Add adds a word to a set, unless it is there already: then the number of the first counts. Faults are for the
-// author of the configuration.
+// Add adds a word to a set. A duplicate is ignored, so the word keeps its first number. Error messages are meant for
+// the author of the configuration.
 func (l *List) Add(set, number int, spelled string, domain bool) error {
 	w := word{set: int32(set), number: int32(number), domain: domain, same: -1, head: true, tail: true}
 	s := spelled
@@ -42,7 +42,7 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 	}
 	s = strings.Join(strings.Fields(string(l.entry.Text)), " ")
 	if s == "" {
-		return l.nothing(spelled)
+		return l.checkEmptyWord(spelled)
 	}
 	first, _ := utf8.DecodeRuneInString(s)
 	last, _ := utf8.DecodeLastRuneInString(s)
@@ -61,9 +61,9 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 	return nil
 }
 
-// nothing refuses a word of which nothing is left, unless the oldest version left something: it was accepted then, and
-// nobody can see it in a text.
-func (l *List) nothing(spelled string) error {
+// checkEmptyWord returns the error for a word that folds to nothing. It returns nil if the oldest version accepted the
+// word, which is then ignored because it is invisible in any text.
+func (l *List) checkEmptyWord(spelled string) error {
 	oldest := NewFolder(Oldest)
 	if len(strings.Fields(strings.Trim(string(oldest.Append(nil, spelled)), "*"))) > 0 {
 		return nil

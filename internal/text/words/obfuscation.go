@@ -2,18 +2,19 @@ package words
 
 import "unicode/utf8"
 
-// A Disguise shows through the ways in which people hide a word from a list: digits and signs in the place of letters
-// (b4dword), letters of other alphabets that look the same, accents, and letters that stand alone (b a d w o r d). It
-// is scratch memory; the zero value is ready.
+// A Disguise undoes common obfuscations of words: digits and symbols for letters (b4dword), look-alike letters from
+// other alphabets, accents, and spaced-out letters (b a d w o r d). It holds only scratch memory, and the zero value is
+// ready to use.
 type Disguise struct {
 	Version Version // set before the first use
 	letters map[rune]rune
-	at      []int32 // for each byte of what Reveal made, where it comes from
-	gaps    []Place // between letters that stand alone, in what Reveal made
-	alone   int     // how many such letters are in a row
+	at      []int32 // the source offset of each byte of Reveal's output
+	gaps    []Place // the gaps between single letters in Reveal's output
+	alone   int     // the length of the current run of single letters
 }
 
-// joinFrom is how many letters that stand alone are a word: "I'm in B, a friend" has two.
+// joinFrom is the minimum number of consecutive single letters that are joined into a word. Ordinary text can have two,
+// as in "I'm in B, a friend".
 const joinFrom = 3
 
 // Reveal overwrites plain with what a folded text says without disguises. Only the traits that say where words and
@@ -36,7 +37,7 @@ func (d *Disguise) append(b []byte, x *Folded) []byte {
 			d.at = append(d.at, int32(at))
 		}
 	}
-	begin, between := 0, 0 // of the gap since the last word, and the characters in it
+	begin, between := 0, 0 // the start of the gap after the last word, and its length in characters
 	for i := 0; i < len(folded); {
 		end, letters, others := wordAt(folded, i)
 		if end == i {
@@ -72,7 +73,7 @@ func (d *Disguise) append(b []byte, x *Folded) []byte {
 	return b
 }
 
-// close ends a row of letters that stand alone: if it is a word, the gaps go.
+// close ends a run of single letters, and removes its gaps if it is long enough to be a word.
 func (d *Disguise) close(b []byte, from int) []byte {
 	if d.alone >= joinFrom {
 		for i := len(d.gaps) - 1; i >= 0; i-- {
@@ -86,8 +87,8 @@ func (d *Disguise) close(b []byte, from int) []byte {
 	return b
 }
 
-// wordAt returns where the word ends that begins at an offset, and how many letters and others it has; signs count
-// within.
+// wordAt returns the end of the word that starts at an offset, and its counts of letters and other characters. Symbols
+// that stand for letters are part of the word.
 func wordAt(text []byte, at int) (end, letters, others int) {
 	for end = at; end < len(text); {
 		r, n := utf8.DecodeRune(text[end:])
@@ -106,16 +107,16 @@ func wordAt(text []byte, at int) (end, letters, others int) {
 	return end, letters, others
 }
 
-// signs are what stands for a letter within a word.
+// signs maps symbols to the letters that they stand for within a word.
 var signs = map[rune]rune{'@': 'a', '$': 's', '!': 'i', '|': 'i', '€': 'e'}
 
-// digits are the letters that they stand for.
+// digits holds the letter that each digit stands for.
 const digits = "oizeastbg9"
 
 // arabicDigits are the same for the Arabic digits, of which 1, 5 and 7 look like l, o and v.
 const arabicDigits = "olzeaobvg9"
 
-// letter returns what a character of a word with letters stands for.
+// letter returns the letter that a character stands for, in a word that contains letters.
 func (d *Disguise) letter(x *Folded, at int, r rune) rune {
 	switch text := x.Text; {
 	case r >= '0' && r <= '9' && x.traits.at(at)&arabicDigit != 0:
@@ -131,7 +132,7 @@ func (d *Disguise) letter(x *Folded, at int, r rune) rune {
 	}
 	to, known := d.letters[r]
 	if !known {
-		if d.letters == nil || len(d.letters) == mostClusters {
+		if d.letters == nil || len(d.letters) == maxClusters {
 			d.letters = map[rune]rune{}
 		}
 		to = plainLook(d.Version, r)
@@ -140,7 +141,7 @@ func (d *Disguise) letter(x *Folded, at int, r rune) rune {
 	return to
 }
 
-// plainLook returns the letter of the Latin alphabet that a character looks like, or the character.
+// plainLook returns the Latin letter that r resembles, or r if there is none.
 func plainLook(v Version, r rune) rune {
 	base, _ := utf8.DecodeRune(appendBase(nil, r))
 	if base != utf8.RuneError && base < utf8.RuneSelf {
@@ -153,11 +154,11 @@ func plainLook(v Version, r rune) rune {
 	return r
 }
 
-// Word returns a listed word as it is found in what Reveal makes.
+// Word returns a listed word in the form that Reveal produces.
 func (d *Disguise) Word(f *Folder, spelled string) string {
 	f.Fold(&f.scratch, spelled)
 	return string(d.append(nil, &f.scratch))
 }
 
-// Origin returns where in the folded text the character begins that a byte of what Reveal made comes from.
+// Origin maps a byte of Reveal's output to the offset of its source character in the folded text.
 func (d *Disguise) Origin(at int32) int32 { return d.at[at] }

@@ -8,23 +8,24 @@ import (
 	"unicode/utf8"
 )
 
-// An Entry is one of a list: a word or phrase, or a domain.
+// An Entry is a word, phrase or domain in a list.
 type Entry struct {
 	Spelled   string
 	Domain    bool
-	Disguised bool // it is also found where people hide it, see [Disguise]
+	Disguised bool // obfuscated spellings also match; see [Disguise]
 }
 
 // A Place is a range of bytes.
 type Place struct{ From, To int }
 
-// A Marker finds all places of the entries of a list. It is made once, and a text costs no more for a long list.
+// A Marker finds all occurrences of a list's entries. It is built once, and the cost of a search does not grow with the
+// list.
 type Marker struct {
-	open          []bool  // of an entry: any ending will do
-	plain, hidden *Finder // nil: nothing to look for
+	open          []bool  // for each entry, whether it ends with a wildcard
+	plain, hidden *Finder // nil if there are no such entries
 }
 
-// NewMarker returns a marker for a list. What nobody can look for in it is nowhere.
+// NewMarker returns a marker for a list. Invalid entries never match.
 func NewMarker(list []Entry) *Marker {
 	m := &Marker{open: make([]bool, len(list))}
 	plain := NewList(Newest)
@@ -46,10 +47,10 @@ func NewMarker(list []Entry) *Marker {
 	return m
 }
 
-// Len is how many entries the list has.
+// Len returns the number of entries in the list.
 func (m *Marker) Len() int { return len(m.open) }
 
-// A placing is what Places needs for one text, and keeps for the next.
+// A placing is the reusable scratch memory of Places.
 type placing struct {
 	Folder
 	at []int32
@@ -57,12 +58,12 @@ type placing struct {
 
 var placings = sync.Pool{New: func() any { return new(placing) }}
 
-// Places finds where in a text the entries of lists are, in order and without overlaps.
+// Places returns the ranges of a text that match the markers' entries, in order and without overlaps.
 func Places(text string, markers ...*Marker) []Place {
 	p := placings.Get().(*placing)
 	defer placings.Put(p)
 	p.at = p.Origins(p.at, text)
-	folded, at := &p.scratch, p.at // Origins has folded it
+	folded, at := &p.scratch, p.at // Origins leaves the folded text in p.scratch
 	var found []Place
 	for _, m := range markers {
 		found = m.places(found, m.plain, folded)
@@ -85,7 +86,7 @@ func Places(text string, markers ...*Marker) []Place {
 	return Joined(found)
 }
 
-// places appends where a finder finds something in a folded text.
+// places appends the ranges of a finder's matches in a folded text.
 func (m *Marker) places(found []Place, by *Finder, text *Folded) []Place {
 	if by == nil {
 		return found
@@ -100,11 +101,11 @@ func (m *Marker) places(found []Place, by *Finder, text *Folded) []Place {
 	return found
 }
 
-// wordEnd returns where the word ends that goes on at an offset.
+// wordEnd returns the end of the word that continues at an offset.
 func wordEnd(text []byte, at int32) int32 {
 	for int(at) < len(text) {
 		r, n := utf8.DecodeRune(text[at:])
-		if !together(lastRune(text, int(at)), r) {
+		if !sameWord(lastRune(text, int(at)), r) {
 			break
 		}
 		at += int32(n)

@@ -7,8 +7,8 @@ import (
 	"unicode"
 )
 
-// A Query is what somebody looks for: words, each of which may be the beginning of one, and phrases in quotes, whose
-// words stand beside each other as they are.
+// A Query is a parsed search query. Its words may match as prefixes, and its quoted phrases must match consecutive
+// words.
 type Query struct {
 	version Version
 	phrases []phrase
@@ -86,10 +86,10 @@ func unitsOf(u *Units, text string) (units []unit) {
 	return units
 }
 
-// Empty reports whether there is nothing to look for.
+// Empty reports whether the query has no words.
 func (q *Query) Empty() bool { return len(q.phrases) == 0 }
 
-// Terms returns the terms that every text has which the query finds, each once.
+// Terms returns the distinct index terms that every matching text contains.
 func (q *Query) Terms() (terms []Term) {
 	for _, p := range q.phrases {
 		for i, u := range p.units {
@@ -99,7 +99,7 @@ func (q *Query) Terms() (terms []Term) {
 			case u.single && !last && p.units[i+1].single && p.units[i+1].next:
 				t.Text += p.units[i+1].text
 			case u.single && u.next:
-				continue // it is the second of a pair
+				continue // the second character of a bigram
 			case last && p.forms != nil:
 				t = Term{Text: p.forms.prefix, Begins: true, Forms: p.forms}
 			case u.single, last && p.open:
@@ -113,7 +113,7 @@ func (q *Query) Terms() (terms []Term) {
 	return terms
 }
 
-// In reports whether the texts together have what the query looks for.
+// In reports whether every word and phrase of the query occurs in at least one of the texts.
 func (q *Query) In(texts ...string) bool {
 	if q.Empty() {
 		return false

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// What an occurrence of a query's word counts, by how it matches. An exact one counts 1.
+// The weights of a query word's occurrences, by the kind of match. An exact match has weight 1.
 const (
 	formWeight   = 0.6
 	prefixWeight = 0.3
@@ -121,7 +121,7 @@ func (q *Query) Relevance(texts ...string) (score float64, matched int) {
 	return score, matched
 }
 
-// weight is what a match of the phrase counts that ends in the given word.
+// weight returns the weight of a phrase match that ends in the given word.
 func (p phrase) weight(last string) float64 {
 	switch {
 	case last == p.units[len(p.units)-1].text:

@@ -2,10 +2,10 @@ package words
 
 import "unicode/utf8"
 
-// A Hit is what was found: the word's number in its set <<32 | offset in the text.
+// A Hit is a match, encoded as the word's number in its set <<32 | the offset in the text.
 type Hit int64
 
-// NoHit stands for nothing that was found.
+// NoHit means that there is no match.
 const NoHit Hit = -1
 
 // First finds the first hit of every set, and returns how many sets have one. hits has one element for each set and is
@@ -24,7 +24,7 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 	next := f.next
 	for i := range len(text) {
 		c := f.class[text[i]]
-		if state < slender {
+		if state < thinState {
 			state = next[state+uint32(c)]
 		} else {
 			state = f.step(state, c)
@@ -41,8 +41,8 @@ func first[T string | []byte](f *Finder, text T, hits []Hit, t *Trail) (sets int
 	return len(hits) - open
 }
 
-// FirstPlain does the same for a text that may turn out not to be ASCII: plain is false then, and nothing is found.
-// While the automaton waits for its next state it costs nothing to look at the byte.
+// FirstPlain is like First for a text that may not be ASCII. If it is not, plain is false and the hits are not valid.
+// The ASCII check costs nothing, because it overlaps with loading the next state.
 func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain bool) {
 	t.reset(nil)
 	for i := range hits {
@@ -56,7 +56,7 @@ func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain b
 		if c >= utf8.RuneSelf {
 			return 0, false
 		}
-		if state < slender {
+		if state < thinState {
 			state = next[state+uint32(f.class[c])]
 		} else {
 			state = f.step(state, f.class[c])
@@ -73,7 +73,7 @@ func FirstPlain(f *Finder, text string, hits []Hit, t *Trail) (sets int, plain b
 	return len(hits) - open, true
 }
 
-// collect notes the words that end before end, the longest first, and returns how many sets had their first hit.
+// collect records the words that end at offset end, longest first, and returns how many sets got their first hit.
 func collect[T string | []byte](f *Finder, text T, end int, state uint32, hits []Hit, t *Trail) (sets int) {
 	for state != 0 {
 		e := f.endOf(state)
@@ -92,11 +92,11 @@ func collect[T string | []byte](f *Finder, text T, end int, state uint32, hits [
 	return sets
 }
 
-// An EachHit is called for every hit of one set: the word's number, and where it begins and ends.
+// An EachHit receives the word's number and the range of each match. It returns false to stop the search.
 type EachHit func(number, start, end int32) (more bool)
 
-// All finds all hits of one set, in the order of their ends and then the longest first, until each has enough.
-// The text is ASCII; for other texts, see [Folded.All].
+// All calls each for every match of one set, ordered by end position and then longest first, until each returns false.
+// The text must be ASCII; for other texts, see [Folded.All].
 func All(f *Finder, text string, set int32, t *Trail, each EachHit) {
 	t.reset(nil)
 	all(f, text, set, t, each)
@@ -124,7 +124,7 @@ func all[T string | []byte](f *Finder, text T, set int32, t *Trail, each EachHit
 	}
 }
 
-// hitsAt reports whether a word, which is spelled before end, may end and begin where it does, and where it begins.
+// hitsAt checks the boundaries and traits of a candidate match that ends at offset end, and returns its start.
 func hitsAt[T string | []byte](f *Finder, w *word, text T, end int, t *Trail) (start int, ok bool) {
 	if !tailFits(f, w, text, end) && !t.traits.styleChanges(end) {
 		return 0, false
@@ -138,7 +138,7 @@ func hitsAt[T string | []byte](f *Finder, w *word, text T, end int, t *Trail) (s
 		(f.version.before(V3) || agrees(w.traits, text, t.traits, start, end))
 }
 
-// tailFits reports whether a word may end before end.
+// tailFits reports whether offset end is a valid end boundary for a word.
 func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
 	if !w.domain && !w.tail {
 		return true
@@ -146,28 +146,29 @@ func tailFits[T string | []byte](f *Finder, w *word, text T, end int) bool {
 	last := lastRune(text, end)
 	behind := firstRune(text, end)
 	if w.domain {
-		return !f.goesOn(last, behind, behind) && behind != '-' &&
-			(behind != '.' || !f.goesOn(last, firstRune(text, end+1), firstRune(text, end+1)))
+		return !f.continuesWord(last, behind, behind) && behind != '-' &&
+			(behind != '.' || !f.continuesWord(last, firstRune(text, end+1), firstRune(text, end+1)))
 	}
-	return !f.goesOn(last, behind, behind) ||
+	return !f.continuesWord(last, behind, behind) ||
 		(f.version != Oldest && writingOf(behind) == hangul && afterKorean(text, end))
 }
 
-// headFits reports whether a word may begin at start.
+// headFits reports whether offset start is a valid start boundary for a word.
 func headFits[T string | []byte](f *Finder, w *word, text T, start int) bool {
 	if !w.domain && !w.head {
 		return true
 	}
 	before := lastRune(text, start)
-	return !f.goesOn(before, firstRune(text, start), before) && (!w.domain || before != '-')
+	return !f.continuesWord(before, firstRune(text, start), before) && (!w.domain || before != '-')
 }
 
-// goesOn reports whether of two characters in a row, of which a listed word has one, the other goes on with the word.
-func (f *Finder) goesOn(a, b, other rune) bool {
+// continuesWord reports whether the adjacent characters a and b belong to one word. other is the one of them that lies
+// outside the match.
+func (f *Finder) continuesWord(a, b, other rune) bool {
 	if f.version == Oldest {
 		return IsLetter(other)
 	}
-	return together(a, b)
+	return sameWord(a, b)
 }
 
 // lastRune returns the character before an offset, 0 at the beginning.

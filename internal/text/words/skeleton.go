@@ -8,12 +8,12 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// mostAlike bounds the characters whose Skeletons are at hand.
-const mostAlike = 4096
+// maxSkeletons is the size of the cache of character skeletons.
+const maxSkeletons = 4096
 
-// Skeletons makes Skeletons of UTS #39: texts with the same one look alike. Invisible characters are left out first, as
-// newer versions of the standard do. Its state is only scratch memory: some characters take a hundred times as long as
-// others, so each is looked up once.
+// Skeletons computes UTS #39 skeletons, which are equal for strings that look alike. It first removes invisible
+// characters, as newer versions of the standard do. It holds only scratch memory and a cache, because some characters
+// take a hundred times as long as others.
 type Skeletons struct {
 	Version Version // set before the first use
 	visible []byte
@@ -36,7 +36,7 @@ func (c confusables) ascii() *asciiSkeletons {
 	return all
 }
 
-// append appends the skeleton of s.
+// Append appends the skeleton of s to b.
 func (k *Skeletons) Append(b []byte, s string) []byte {
 	k.visible = k.visible[:0]
 	for _, r := range s {
@@ -77,7 +77,7 @@ func endsSentence(s string, n int) bool {
 		(next >= utf8.RuneSelf || (!IsLetter(next) && next != '.' && next != '-'))
 }
 
-// appendSegment appends the skeleton of a character and what belongs to it.
+// appendSegment appends the skeleton of a character and its combining marks.
 func (k *Skeletons) appendSegment(b []byte, s string) []byte {
 	r, size := utf8.DecodeRuneInString(s)
 	if size < len(s) {
@@ -85,7 +85,7 @@ func (k *Skeletons) appendSegment(b []byte, s string) []byte {
 	}
 	alike, known := k.alone[r]
 	if !known {
-		if k.alone == nil || len(k.alone) == mostAlike {
+		if k.alone == nil || len(k.alone) == maxSkeletons {
 			k.alone = map[rune]string{}
 		}
 		alike = confusablesOf(k.Version).skeleton(s)

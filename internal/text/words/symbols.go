@@ -41,7 +41,7 @@ func (u *Units) suffix(at int) int {
 		return 2
 	case u.rest[at] == '#' && at == 1 && unicode.IsDigit(next): // a version, as in C#7
 		return 1
-	case together(before, next):
+	case sameWord(before, next):
 		return 0
 	}
 	return 1

@@ -2,19 +2,19 @@ package words
 
 import "unicode/utf8"
 
-// Terms are what an index finds a text by: its words, each two neighbours of the characters that stand alone, and the
-// last of those. It is scratch memory; the zero value is ready.
+// Terms splits a text into index terms. These are its words and, for scripts without spaces, the character bigrams and
+// the last character of each run. It holds only scratch memory, and the zero value is ready to use.
 type Terms struct {
 	units Units
 	pair  []byte
-	last  []byte // a character that waits for its neighbour
-	next  []byte // the unit after it, which is a word
+	last  []byte // the first character of the next bigram
+	next  []byte // a word that was read ahead after that character
 }
 
 // NewTerms returns scratch memory for the terms of a version.
 func NewTerms(v Version) Terms { return Terms{units: Units{folder: NewFolder(v)}} }
 
-// Reset begins a text.
+// Reset starts reading a new text.
 func (t *Terms) Reset(text string) {
 	t.units.Reset(text)
 	t.last = t.last[:0]
@@ -49,8 +49,8 @@ func (t *Terms) Term() []byte {
 	return unit
 }
 
-// Beginning returns the first characters of a term, by which an index may find all that begin so: as many as make the
-// others few. It is empty if the term is shorter.
+// Beginning returns the prefix under which an index groups a term for prefix search. To be selective, it has three
+// characters, or one in Korean and in scripts without spaces. It returns "" if the term is shorter.
 func Beginning(term string) string {
 	r, n := utf8.DecodeRuneInString(term)
 	if writingOf(r) != spaced {

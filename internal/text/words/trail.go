@@ -1,22 +1,22 @@
 package words
 
-// A Trail is where white space was in a text so far, of which a run counts as one: what is needed to find the beginning
-// of a word with spaces in it without walking back over it.
+// A Trail records the runs of white space in the text scanned so far. A run matches a single space, so the trail is
+// needed to find the start of a phrase without scanning backward.
 type Trail struct {
-	seen    int // bytes of the text
-	dropped int // of them
+	seen    int // bytes scanned
+	dropped int // bytes of repeated white space among them
 	runs    []run
 	traits  traits // of the text
 }
 
-// A run is one of several white spaces.
-type run struct{ end, dropped int } // dropped: with all before it
+// A run is a sequence of two or more white space bytes.
+type run struct{ end, dropped int } // dropped is cumulative
 
 func isSpace(c byte) bool { return c == ' ' || (c >= '\t' && c <= '\r') }
 
 func (t *Trail) reset(of traits) { t.seen, t.dropped, t.runs, t.traits = 0, 0, t.runs[:0], of }
 
-// follow looks at the text before end, of which it has seen a part.
+// follow extends the trail up to offset end.
 func follow[T string | []byte](t *Trail, text T, end int) {
 	for i := max(t.seen, 1); i < end; i++ {
 		if !isSpace(text[i]) || !isSpace(text[i-1]) {
@@ -32,7 +32,7 @@ func follow[T string | []byte](t *Trail, text T, end int) {
 	t.seen = end
 }
 
-// begin returns where the size bytes begin that end where the trail does.
+// begin returns the start of a match that ends where the trail ends, and has size bytes after collapsing white space.
 func (t *Trail) begin(size int) int {
 	start := t.seen - t.dropped - size // if every run were one space
 	low := 0

@@ -10,9 +10,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Units cuts a text into what a search compares: words, without accents and in the singular, and single characters of
-// scripts whose words follow each other without spaces. Since V3, emoji and the signs in names such as C++ are
-// units too. It is scratch memory; the zero value is ready.
+// Units splits a text into the tokens that a search compares: words, without accents and in the singular, and single
+// characters of scripts without spaces. Since V3, emoji and the symbols in names such as C++ are units too. It holds
+// only scratch memory, and the zero value is ready to use.
 type Units struct {
 	folder  Folder
 	folded  Folded
@@ -20,11 +20,12 @@ type Units struct {
 	unit    []byte
 	start   int  // of the last unit, in the folded text
 	symbols bool // the text has symbols such as ™
-	// Single says that the last unit is one character of such a script, and Next that it follows the one before directly.
+	// Single reports that the last unit is one character of a script without spaces. Next reports that it directly
+	// follows such a character.
 	Single, Next bool
 }
 
-// Reset begins a text.
+// Reset starts reading a new text.
 func (u *Units) Reset(text string) {
 	u.folder.Fold(&u.folded, text)
 	u.rest = u.folded.Text
@@ -65,7 +66,7 @@ func (u *Units) Unit() []byte {
 	return nil
 }
 
-// plain takes a word that begins with an ASCII letter; most have no others.
+// plain consumes a word that starts with an ASCII letter or digit. It is the fast path for words that are all ASCII.
 func (u *Units) plain(skipped int) []byte {
 	n := 1
 	for n < len(u.rest) && plainLetter[u.rest[n]] {
@@ -82,7 +83,7 @@ func (u *Units) plain(skipped int) []byte {
 	return singular(word)
 }
 
-// word takes what begins with the letter r, of n bytes.
+// word consumes the unit that starts with the letter r, which has n bytes.
 func (u *Units) word(r rune, n, skipped int) []byte {
 	u.Next = skipped == 0 && u.Single
 	w := writingOf(r)
@@ -91,7 +92,7 @@ func (u *Units) word(r rune, n, skipped int) []byte {
 	u.unit = appendBase(u.unit[:0], r)
 	for n < len(u.rest) {
 		next, size := utf8.DecodeRune(u.rest[n:])
-		if (split && !unicode.IsMark(next)) || !together(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
+		if (split && !unicode.IsMark(next)) || !sameWord(r, next) || (u.symbols && u.isSymbol(n-1) != u.isSymbol(n)) {
 			break
 		}
 		r = next
@@ -110,8 +111,8 @@ var plainLetter = func() (t [256]bool) {
 	return t
 }()
 
-// singular takes the plural of English words off, and of others that make it with an s. What it does to words that are
-// none does no harm: it does the same to what is looked for.
+// singular strips the plural s of English and similar languages. Stripping it from other words is harmless, because
+// queries are treated in the same way.
 func singular(w []byte) []byte {
 	n := len(w)
 	if n < 4 || w[n-1] != 's' || w[n-2] == 's' || w[n-2] == 'u' || w[n-2] == 'i' {
@@ -137,7 +138,7 @@ func appendBase(b []byte, r rune) []byte {
 	return utf8.AppendRune(b, r)
 }
 
-// bases has the letter under each accented one, and 0 for an accent that stands alone.
+// bases maps each accented letter to its base letter, and each combining accent to 0.
 var bases = sync.OnceValue(func() *[0x2000]uint16 {
 	t := new([0x2000]uint16)
 	for r := range rune(len(t)) {

@@ -22,7 +22,7 @@ func SplitQuery(text string) []string {
 	var terms, punctuation []string
 	for part := range queryParts(text) {
 		term := strings.TrimFunc(part, func(r rune) bool {
-			return unicode.IsSpace(r) || (unseen(r) && !isTag(r)) || (unicode.IsPunct(r) && !strings.ContainsRune("*#@%", r))
+			return unicode.IsSpace(r) || (isIgnorable(r) && !isTag(r)) || (unicode.IsPunct(r) && !strings.ContainsRune("*#@%", r))
 		})
 		if strings.Trim(term, "*") != "" {
 			terms = append(terms, term)
@@ -133,7 +133,7 @@ func Split(text string) (all []string) {
 }
 
 func visible(r rune) rune {
-	if unseen(r) {
+	if isIgnorable(r) {
 		return -1
 	}
 	return r
