@@ -46,8 +46,10 @@ func writeTokenTable(out io.Writer, base *tensorFile) error {
 	row := make([]int8, encoder.Width)
 	for id := range vocabularySize {
 		scale := encoder.Quantize(row, base.read("embeddings.word_embeddings.weight", id*encoder.Width, encoder.Width))
-		err := errors.Join(binary.Write(out, binary.LittleEndian, scale), binary.Write(out, binary.LittleEndian, row))
-		if err != nil {
+		if err := binary.Write(out, binary.LittleEndian, scale); err != nil {
+			return err
+		}
+		if err := binary.Write(out, binary.LittleEndian, row); err != nil {
 			return err
 		}
 	}

@@ -84,13 +84,22 @@ func Open(dir string) (*Model, error) {
 	}
 	m := &Model{network: &network{Encoder: encoder.New()}}
 	vocabulary, err := os.ReadFile(filepath.Join(dir, tokenizerFile.name))
-	if err == nil {
-		m.tokenizer, err = tokenizer.Parse(vocabulary)
+	if err != nil {
+		return nil, err
 	}
+	if m.tokenizer, err = tokenizer.Parse(vocabulary); err != nil {
+		return nil, err
+	}
+
+	if _, err := binary.Decode(exitsFile, binary.LittleEndian, &m.exits); err != nil {
+		return nil, err
+	}
+	if err := json.Unmarshal(calibrationFile, &m.calibration); err != nil {
+		return nil, err
+	}
+
 	path := filepath.Join(dir, weightsFile)
-	_, malformed := binary.Decode(exitsFile, binary.LittleEndian, &m.exits)
-	if err := errors.Join(err, malformed, m.network.read(path), json.Unmarshal(calibrationFile,
-		&m.calibration)); err != nil {
+	if err := m.network.read(path); err != nil {
 		return nil, err
 	}
 	if m.table, err = mmap.Open(path); err != nil {

@@ -122,9 +122,13 @@ func (c *Compiler) Ensure(ctx context.Context, wasm []byte) (string, error) {
 	key := hex.EncodeToString(sum[:])
 	defer c.lock(key)()
 	entry := filepath.Join(c.dir, key)
-	if ok, err := intact(entry); ok || err != nil {
+	cached, err := intact(entry)
+	if err != nil {
+		return entry, domain.Wrap(op, err)
+	}
+	if cached {
 		now := time.Now()
-		return entry, domain.Wrap(op, errors.Join(err, os.Chtimes(entry, now, now)))
+		return entry, domain.Wrap(op, os.Chtimes(entry, now, now))
 	}
 	if err := os.RemoveAll(entry); err != nil { // discard a corrupt entry
 		return "", domain.Wrap(op, err)

@@ -129,8 +129,13 @@ func Copy(w io.Writer, r io.Reader, progress func(*api.Record)) (*Contents, erro
 		if progress != nil {
 			progress(&line.Record)
 		}
-		_, err := out.Write(line.Raw)
-		return cmp.Or(err, out.WriteByte('\n'))
+		if _, err := out.Write(line.Raw); err != nil {
+			return err
+		}
+		return out.WriteByte('\n')
 	})
-	return c, cmp.Or(err, out.Flush())
+
+	// Flush after an error too, so that w ends with a whole record.
+	flushErr := out.Flush()
+	return c, cmp.Or(err, flushErr)
 }

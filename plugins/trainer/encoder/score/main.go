@@ -13,7 +13,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/binary"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -49,11 +48,20 @@ func main() {
 func pin(base, dir string) error {
 	path := filepath.Join(dir, "weights.bin")
 	vocabulary, err := os.ReadFile(filepath.Join(base, "tokenizer.json"))
-	err = errors.Join(err, os.MkdirAll(dir, 0o755), os.WriteFile(filepath.Join(dir, "tokenizer.json"), vocabulary, 0o644),
-		localmodel.Convert(filepath.Join(base, "model.safetensors"), path))
 	if err != nil {
 		return err
 	}
+
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	if err := os.WriteFile(filepath.Join(dir, "tokenizer.json"), vocabulary, 0o644); err != nil {
+		return err
+	}
+	if err := localmodel.Convert(filepath.Join(base, "model.safetensors"), path); err != nil {
+		return err
+	}
+
 	weights, err := os.ReadFile(path)
 	if err != nil {
 		return err

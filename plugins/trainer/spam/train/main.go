@@ -58,16 +58,24 @@ func run(ctx context.Context, data, wheel string) error {
 	if module, err = model.Embed(module); err != nil {
 		return err
 	}
-	err = errors.Join(os.WriteFile(ruleDir+"model.bin", model.Bytes(), 0o644),
-		os.WriteFile(ruleDir+"scam_model.bin", c.trainScams().Bytes(), 0o644),
-		os.WriteFile(ruleDir+"spam.wasm", module, 0o644))
-	if err != nil {
+
+	if err := os.WriteFile(ruleDir+"model.bin", model.Bytes(), 0o644); err != nil {
 		return err
 	}
+	if err := os.WriteFile(ruleDir+"scam_model.bin", c.trainScams().Bytes(), 0o644); err != nil {
+		return err
+	}
+	if err := os.WriteFile(ruleDir+"spam.wasm", module, 0o644); err != nil {
+		return err
+	}
+
 	fmt.Printf("Trained on %d YouTube, %d model-written and %d ordinary comments.\n\n", len(slices.Concat(videos...)),
 		len(c.written)+len(writtenForRule())+len(c.mustPass), len(c.ordinary)+len(c.forum))
 	e := evaluation{corpus: &c, module: module, config: config}
-	return errors.Join(e.printValidation(ctx), e.printNewSites(ctx, background))
+	if err := e.printValidation(ctx); err != nil {
+		return err
+	}
+	return e.printNewSites(ctx, background)
 }
 
 // background returns the samples that every model is trained on.

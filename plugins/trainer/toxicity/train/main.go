@@ -50,8 +50,10 @@ func (j job) run(ctx context.Context) error {
 		if model, module, err = train(ctx, d, j.wheel, module); err != nil {
 			return err
 		}
-		err = errors.Join(os.WriteFile(filepath.Join(j.rule, "model.bin"), model, 0o644), os.WriteFile(file, module, 0o644))
-		if err != nil {
+		if err := os.WriteFile(filepath.Join(j.rule, "model.bin"), model, 0o644); err != nil {
+			return err
+		}
+		if err := os.WriteFile(file, module, 0o644); err != nil {
 			return err
 		}
 	}
