@@ -64,7 +64,8 @@ func (a *app) keyList() *cobra.Command {
 			}
 			rows := make([][]string, len(keys))
 			for i, k := range keys {
-				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","), timeOrNever(k.UsedAt),
+				rows[i] = []string{k.ID.String(), k.Name, k.Start + "…", strings.Join(k.Scopes, ","),
+					timeOrNever(k.UsedAt),
 					timeOrNever(k.ExpiresAt), cmp.Or(k.Space, "-")}
 			}
 			return a.table([]string{"ID", "NAME", "KEY", "SCOPES", "LAST USED", "EXPIRES", "SPACE"}, rows)

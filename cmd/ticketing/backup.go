@@ -187,7 +187,8 @@ func (o restoreOptions) config(flags *pflag.FlagSet) (config.Config, error) {
 	if err != nil {
 		return cfg, err
 	}
-	cfg.Shards, cfg.NodeID = cmp.Or(cfg.Shards, configured.Shards), cmp.Or(o.node, cfg.NodeID)
+	cfg.Shards = cmp.Or(cfg.Shards, configured.Shards)
+	cfg.NodeID = cmp.Or(o.node, cfg.NodeID)
 	const conflict = "%s %v contradicts the setting %s: %v, so the node would not start; change one of them"
 	switch {
 	case configured.Shards != 0 && cfg.Shards != configured.Shards:
@@ -210,7 +211,8 @@ func (a *app) runRestore(ctx context.Context, cfg config.Config, path string, o 
 	r.Progress = func(s string, p backup.Progress) {
 		if s != step {
 			bar.done()
-			step, bar = s, a.progressBytes(s)
+			step = s
+			bar = a.progressBytes(s)
 		}
 		bar.show(p)
 	}

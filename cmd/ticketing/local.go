@@ -43,7 +43,11 @@ func (a *app) openLocal(ctx context.Context, dir string) (_ *local, err error) {
 		return nil, err
 	}
 	cfg := config.Default()
-	cfg.Dev, cfg.Limits, cfg.Data, cfg.HTTP, cfg.Log = true, 0, dir, ln.Addr().String(), "error"
+	cfg.Dev = true
+	cfg.Limits = 0
+	cfg.Data = dir
+	cfg.HTTP = ln.Addr().String()
+	cfg.Log = "error"
 	opts := a.nodeOptions(cfg)
 	// Under an emulator that the kernel does not know, this binary cannot start its compiler process.
 	if c := opts.Compile; c != nil && errors.Is(exec.CommandContext(ctx, c[0], c[1], os.DevNull).Run(), syscall.ENOEXEC) {
@@ -58,7 +62,8 @@ func (a *app) openLocal(ctx context.Context, dir string) (_ *local, err error) {
 		return nil, err
 	}
 	// Create a new operator each time, because the passwords of an existing directory's operators are unknown.
-	email, password := "local-"+rand.Text()+"@example.org", rand.Text()
+	email := "local-" + rand.Text() + "@example.org"
+	password := rand.Text()
 	if _, err = l.node.CreateUser(ctx, email, "Local operator", password, domain.RoleOperator); err != nil {
 		return nil, err
 	}

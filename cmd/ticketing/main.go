@@ -25,7 +25,8 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 }
 
 func (a *app) execute(args []string) int {
-	a.out, a.err = escapingWriter{a.out}, escapingWriter{a.err}
+	a.out = escapingWriter{a.out}
+	a.err = escapingWriter{a.err}
 	root := a.root()
 	root.SetArgs(args)
 	root.SetIn(a.in)

@@ -193,7 +193,8 @@ func (a *app) changeRule(ctx context.Context, api *client.Client, name string, a
 	next := client.RuleChange{}
 	r := ruleNamed(rules, name)
 	if r != nil {
-		etag, next = r.ETag, r.Change()
+		etag = r.ETag
+		next = r.Change()
 	}
 	before := next.Config
 	config, err := change(&next, r != nil && r.Active != "")

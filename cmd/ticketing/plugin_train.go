@@ -30,7 +30,7 @@ func (a *app) pluginTrain() *cobra.Command {
 			if args[0] != toxicityRule {
 				return a.trainSpam(ctx, api, client.NewTraining{Shadow: shadow}, asJSON)
 			}
-			base := rules.Builtin()[slices.IndexFunc(rules.Builtin(), func(r rules.Rule) bool { return r.Name == toxicityRule })]
+			base := rules.Named(toxicityRule)
 			config := base.Config
 			if r, err := api.Rule(ctx, toxicityRule); err == nil && r.Active != "" {
 				config = r.Config
@@ -145,9 +145,11 @@ func lessonOf(c *client.Case) (l toxicity.Lesson, ok bool) {
 	case item == nil:
 		return l, false
 	case item.Post != nil:
-		l.Text, ok = item.Post.Title+"\n"+item.Post.Body, !item.Post.EditedAt.After(c.ClosedAt)
+		l.Text = item.Post.Title + "\n" + item.Post.Body
+		ok = !item.Post.EditedAt.After(c.ClosedAt)
 	case item.Comment != nil:
-		l.Text, ok = item.Comment.Text, !item.Comment.EditedAt.After(c.ClosedAt)
+		l.Text = item.Comment.Text
+		ok = !item.Comment.EditedAt.After(c.ClosedAt)
 	}
 	own := false
 	others := false

@@ -59,7 +59,10 @@ back with new join tokens.`}
 		if err != nil {
 			return err
 		}
-		s.Number, s.Skipped, s.Kept = done.Number, done.Skipped, done.Kept // the other fields keep the survey's values
+		// The other fields keep the survey's values.
+		s.Number = done.Number
+		s.Skipped = done.Skipped
+		s.Kept = done.Kept
 		return a.printSurvivor(s, asJSON, true)
 	}
 	return c

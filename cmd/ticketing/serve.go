@@ -166,7 +166,8 @@ func (a *app) runServer(ctx context.Context, cfg config.Config) error {
 		defer plain.Close()
 	}
 	opts := a.nodeOptions(cfg)
-	opts.Listener, opts.Memory = ln, serverMemory(cfg, log)
+	opts.Listener = ln
+	opts.Memory = serverMemory(cfg, log)
 	n, err := node.Open(ctx, cfg, opts)
 	if err != nil {
 		if ctx.Err() != nil {

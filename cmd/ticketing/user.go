@@ -82,7 +82,9 @@ func (a *app) createUser(ctx context.Context, cfg config.Config, o userOptions) 
 
 // openOffline opens a stopped node's data directory without serving requests.
 func (a *app) openOffline(ctx context.Context, cfg config.Config) (*node.Node, error) {
-	cfg.OperatorEmail, cfg.OperatorPassword = "", "" // do not create the configured operator as a side effect
+	// Do not create the configured operator as a side effect.
+	cfg.OperatorEmail = ""
+	cfg.OperatorPassword = ""
 	cfg.Log = "error"
 	if len(cfg.Hosts) == 0 {
 		cfg.Hosts = []string{"localhost"} // a node requires a host name, even if it serves nothing

@@ -72,7 +72,8 @@ func (x *table) readRows(t *textfile.Table) (rows []textfile.Row, _ error) {
 	for size := 0; len(rows) < sampleRows && size < sampleBytes; {
 		switch err := t.Next(); {
 		case err == nil:
-			rows, size = append(rows, t.Row), size+t.Size()
+			rows = append(rows, t.Row)
+			size += t.Size()
 		case errors.Is(err, io.EOF):
 			return rows, nil
 		case errors.Is(err, textfile.ErrEncoding):
@@ -184,7 +185,8 @@ func (x *table) comment(r textfile.Row) (row api.Row, err error) {
 	}
 	row.Key = key("csv", page, id)
 	if former := strings.TrimSpace(cmp.Or(v(x.thread), v(x.formerLink), spelled)); former != page {
-		row.FormerKey, row.FormerPost = key("csv", former, id), key("csv", former)
+		row.FormerKey = key("csv", former, id)
+		row.FormerPost = key("csv", former)
 	}
 	if x.html {
 		row.Format = cmp.Or(row.Format, "html")

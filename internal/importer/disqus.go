@@ -67,7 +67,9 @@ func (x *disqus) comment(e *element) error {
 	row.Text = disqusMention.ReplaceAllString(row.Text, "$1") // after the key, which must stay the same
 	if page, ok := x.pages[thread]; ok {
 		if x.threads[page] = cmp.Or(x.threads[page], thread); x.threads[page] != thread {
-			row.FormerKey, row.FormerPost, row.Post = row.Key, row.Post, key("disqus", "thread", x.threads[page])
+			row.FormerKey = row.Key
+			row.FormerPost = row.Post
+			row.Post = key("disqus", "thread", x.threads[page])
 			if err := x.passOnLock(e.line, thread, row.Post); err != nil {
 				return err
 			}

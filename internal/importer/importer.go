@@ -150,7 +150,8 @@ type person struct {
 // key returns the import key of an author's account, or "" for an unknown author. It emits the user row when it first
 // sees the author.
 func (p *people) key(line int, who person) (string, error) {
-	who.account, who.email = strings.TrimSpace(who.account), personalEmail(who.email)
+	who.account = strings.TrimSpace(who.account)
+	who.email = personalEmail(who.email)
 	name := strings.TrimSpace(who.name)
 	var k string
 	switch {

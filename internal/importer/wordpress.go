@@ -100,7 +100,8 @@ func (x *wordPress) page(e *element, public bool) error {
 		Locked: wpClosed(e)}
 	if id == "" {
 		id = cmp.Or(CanonicalLink(post.Link), e.field("thread_identifier"), post.Title)
-		post.FormerKey, post.Key = post.Key, key("wordpress", x.site, "page", id)
+		post.FormerKey = post.Key
+		post.Key = key("wordpress", x.site, "page", id)
 	}
 	at, err := wpDate(e, "post_date")
 	if id == "" {
@@ -164,7 +165,8 @@ func (x *wordPress) setKeys(row *api.Row, e *element, post *api.Row) {
 	}
 	id := e.field("comment_id")
 	if id == "" || post.FormerKey != "" {
-		row.FormerKey, row.FormerPost = key("wordpress", x.site, id), cmp.Or(post.FormerKey, post.Key)
+		row.FormerKey = key("wordpress", x.site, id)
+		row.FormerPost = cmp.Or(post.FormerKey, post.Key)
 	}
 	if id == "" {
 		id = contentID(e.field("comment_author"), post.Key, row.CreatedAt.Format(time.RFC3339), row.Text)

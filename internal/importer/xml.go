@@ -197,11 +197,14 @@ func (p *recordParser) start(t xml.StartElement) error {
 	case n >= maxDepth:
 	case n > 0:
 		p.open[n-1].children = append(p.open[n-1].children, e)
-		p.open, p.size = append(p.open, e), p.size+elementBytes+len(e.name)+len(e.id)
+		p.open = append(p.open, e)
+		p.size += elementBytes + len(e.name) + len(e.id)
 	case p.started && p.handlers[e.name] != nil:
-		p.open, p.records = append(p.open, e), p.records+1
+		p.open = append(p.open, e)
+		p.records++
 	case len(p.outer) < maxDepth:
-		p.started, p.outer = true, append(p.outer, e.name)
+		p.started = true
+		p.outer = append(p.outer, e.name)
 	}
 	return nil
 }

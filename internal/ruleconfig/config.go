@@ -72,7 +72,8 @@ func Set(config []byte, path string, value jsontext.Value) ([]byte, error) {
 		}
 	}
 	if at < 0 {
-		at, all = len(all), append(all, member{name: name})
+		at = len(all)
+		all = append(all, member{name: name})
 	}
 	if deeper {
 		if value, err = Set(all[at].value, rest, value); err != nil {

@@ -130,7 +130,8 @@ func Each(config []byte, do func(l *List) error) ([]byte, error) {
 				return config, err
 			}
 			if next != nil {
-				changed, sets[i] = true, next
+				changed = true
+				sets[i] = next
 			}
 		}
 		if !changed {
@@ -172,14 +173,16 @@ func eachOf(number int, set jsontext.Value, do func(l *List) error) (next jsonte
 		}
 		i := slices.IndexFunc(all, func(m member) bool { return m.name == kind })
 		if l.absent = i < 0; l.absent {
-			i, all = len(all), append(all, member{kind, jsontext.Value("[]")})
+			i = len(all)
+			all = append(all, member{kind, jsontext.Value("[]")})
 		}
 		value, is, err := edited(all[i].value, l, do)
 		if err != nil {
 			return nil, err
 		}
 		if is {
-			changed, all[i].value = true, value
+			changed = true
+			all[i].value = value
 		} else if l.absent {
 			all = all[:i]
 		}

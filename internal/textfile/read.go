@@ -156,7 +156,8 @@ func (c *checked) Read(p []byte) (int, error) {
 		return 0, c.err
 	}
 	n := copy(p, c.have[:c.good])
-	c.have, c.good = c.have[n:], c.good-n
+	c.have = c.have[n:]
+	c.good = c.good - n
 	return n, nil
 }
 

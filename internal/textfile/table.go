@@ -193,7 +193,8 @@ func (t *Table) read() (err error) {
 // checkWidth rejects a row that was split by an unquoted line break or separator. Other short rows are accepted,
 // because spreadsheets omit trailing empty columns.
 func (t *Table) checkWidth() error {
-	n, want := len(t.row), t.Width()
+	n := len(t.row)
+	want := t.Width()
 	if (n == 1 && want > 1) || (n > want && filled(t.row[want:])) {
 		return fmt.Errorf("%w: expected %[3]d columns, found %[2]d", ErrRow, n, want)
 	}

@@ -166,7 +166,9 @@ func (w *worker) startAttempt(ctx context.Context, j *job) {
 	j.tried = now
 	w.inFlight++
 	cluster := w.Secret()
-	e, to, keys := api.NewCloudEvent(&j.Event, w.Site(), cluster), w.hook.URL, w.hook.Secrets(cluster, now)
+	e := api.NewCloudEvent(&j.Event, w.Site(), cluster)
+	to := w.hook.URL
+	keys := w.hook.Secrets(cluster, now)
 	if w.Statement != nil {
 		e.Data.Statement = w.Statement(j.Event.Statement)
 	}

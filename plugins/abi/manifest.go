@@ -119,7 +119,8 @@ func checkGolden(cases []domain.GoldenCase) error {
 		case c.Item.Repeat < 0 || c.Item.Repeat > maxRepeat:
 			return fault("golden[%d].item.repeat must be 0 to %d", i, maxRepeat)
 		}
-		names[c.Name], c.Item.Locale = true, tag
+		names[c.Name] = true
+		c.Item.Locale = tag
 	}
 	return nil
 }

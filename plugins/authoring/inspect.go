@@ -63,9 +63,13 @@ func Inspect(ctx context.Context, path string) (Inspection, error) {
 	server := host.New(source(module), host.Options{}) // a server's limits, without testWallMicros
 	defer server.Close()
 	limits := server.Effective(domain.Rule{}, b.manifest)
-	in.Admitted, in.Manifest, in.Limits, in.Gaps = true, &b.manifest, &limits, b.manifest.Limits.Beyond(limits)
+	in.Admitted = true
+	in.Manifest = &b.manifest
+	in.Limits = &limits
+	in.Gaps = b.manifest.Limits.Beyond(limits)
 	if in.Golden, err = b.run(ctx); domain.KindOf(err) == domain.Invalid {
-		in.Admitted, in.Refusal = false, message(err)
+		in.Admitted = false
+		in.Refusal = message(err)
 	} else if err != nil {
 		return in, err
 	}

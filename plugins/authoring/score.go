@@ -187,7 +187,8 @@ func (s *Score) complete(fuel uint64, took time.Duration) {
 		s.F1 = 2 * s.Precision * s.Recall / sum
 	}
 	if s.Rows > 0 {
-		s.Fuel, s.Took = fuel/uint64(s.Rows), took/time.Duration(s.Rows)
+		s.Fuel = fuel / uint64(s.Rows)
+		s.Took = took / time.Duration(s.Rows)
 	}
 }
 

@@ -90,7 +90,8 @@ func New(judge domain.Judge, rule string, report *domain.BacktestReport) *Run {
 // Clone returns a copy of a report that can be modified independently.
 func Clone(report *domain.BacktestReport) domain.BacktestReport {
 	c := *report
-	c.Caught, c.Released = slices.Clone(c.Caught), slices.Clone(c.Released)
+	c.Caught = slices.Clone(c.Caught)
+	c.Released = slices.Clone(c.Released)
 	return c
 }
 
@@ -123,7 +124,9 @@ func (r *Run) Judge(c *Case) {
 	o.Rule = r.rule
 	p := &r.report
 	p.Judged++
-	p.Fuel, p.MaxFuel, p.Micros = p.Fuel+o.Fuel, max(p.MaxFuel, o.Fuel), p.Micros+uint64(o.Micros)
+	p.Fuel += o.Fuel
+	p.MaxFuel = max(p.MaxFuel, o.Fuel)
+	p.Micros += uint64(o.Micros)
 	if o.Failure != "" {
 		p.Failed++ // there is no verdict to compare
 		return

@@ -98,7 +98,8 @@ type difference struct{ want, got []string }
 // compare records a field of an outcome if its JSON encoding differs from the expected one.
 func (d *difference) compare(name string, want, got any) {
 	if w, g := describe(name, want), describe(name, got); w != g {
-		d.want, d.got = append(d.want, w), append(d.got, g)
+		d.want = append(d.want, w)
+		d.got = append(d.got, g)
 	}
 }
 

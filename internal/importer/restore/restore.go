@@ -109,7 +109,8 @@ func Send(ctx context.Context, to Server, r io.Reader, o Options) (Result, error
 			}
 		}
 		s.limitImages(line)
-		s.batch, s.bytes = append(s.batch, Line{Record: line.Record, Number: line.Number}), s.bytes+len(line.Raw)
+		s.batch = append(s.batch, Line{Record: line.Record, Number: line.Number})
+		s.bytes += len(line.Raw)
 		if len(s.batch) < api.MaxRecords && s.bytes < batchBytes {
 			return nil
 		}
@@ -171,7 +172,8 @@ func (s *sender) sendPhase(ctx context.Context, types []string) error {
 		if r, err := s.translate(line.Record); err != nil {
 			s.note(line, api.RecordResult{Error: err.Error()})
 		} else {
-			lines, records = append(lines, line), append(records, r)
+			lines = append(lines, line)
+			records = append(records, r)
 		}
 	}
 	if len(records) == 0 {

@@ -42,8 +42,10 @@ func (st *staging) surveyPages() error {
 			continue
 		}
 		page := addressHash(r.Link)
-		st.pages.occupied[page], st.spool.thread(one.key).page = true, page
-		titles, title := st.pages.titles[hashOf(r.Link)], hashOf(r.Title)
+		st.pages.occupied[page] = true
+		st.spool.thread(one.key).page = page
+		titles := st.pages.titles[hashOf(r.Link)]
+		title := hashOf(r.Title)
 		if len(titles) <= pageurl.MaxTitles && !slices.Contains(titles, title) {
 			st.pages.titles[hashOf(r.Link)] = append(titles, title)
 		}
@@ -55,7 +57,8 @@ func (st *staging) surveyPages() error {
 // post whatever the options are.
 func (o *Options) applyPageOptions(r *api.Row) {
 	if r.Type == "post" {
-		r.Link, r.Locked = o.MapURL.Apply(r.Link), r.Locked && !o.IgnoreClosed
+		r.Link = o.MapURL.Apply(r.Link)
+		r.Locked = r.Locked && !o.IgnoreClosed
 	}
 }
 

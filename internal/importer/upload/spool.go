@@ -184,7 +184,8 @@ func (p *spool) sortComments() []spooled {
 		shownIn := cmp.Or(p.posts[c.post].page, c.post)
 		at := max(c.time, next[shownIn])
 		if c.time >= 0 { // the server refuses earlier times
-			c.offset, next[shownIn] = c.offset+at-c.time, at+1
+			c.offset += at - c.time
+			next[shownIn] = at + 1
 		}
 	}
 	return comments

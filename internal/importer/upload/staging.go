@@ -183,7 +183,8 @@ func (st *staging) send(ctx context.Context) error {
 	typ := ""
 	im.withheld = func(typ, key string) (row sourced, ok bool, err error) {
 		if one, found := st.spool.find(typ, key); found && st.withheld(typ, key) {
-			ok, err = true, st.spool.emit(one, func(r sourced) error { row = st.prepare(r); return nil })
+			ok = true
+			err = st.spool.emit(one, func(r sourced) error { row = st.prepare(r); return nil })
 		}
 		return row, ok, err
 	}
@@ -197,7 +198,9 @@ func (st *staging) send(ctx context.Context) error {
 		switch {
 		case st.options.Pages && st.spool.isEmptyThread(r.Row):
 			if st.pages.claimEmpty(r.Row) {
-				r.Empty, r.Author = true, "" // the server may not need the page, and then not its author either
+				// The server may not need the page, and then not its author either.
+				r.Empty = true
+				r.Author = ""
 				return im.add(ctx, r)
 			}
 			im.skip(withoutComments)

@@ -150,7 +150,8 @@ func (im *Uploader) push(r sourced) error {
 		}
 		needed, ok, err := im.withheld(ref[0], ref[1])
 		if ok && err == nil {
-			im.attached[name], err = true, im.push(needed)
+			err = im.push(needed)
+			im.attached[name] = true
 		}
 		if err != nil {
 			return err
@@ -273,7 +274,8 @@ func (im *Uploader) resolved() []api.Row {
 		r := im.batch[i].Row
 		swap := func(typ string, key *string, id *domain.ID) {
 			if known, ok := im.ids[typ+"\x00"+*key]; ok && *key != "" {
-				*key, *id = "", known
+				*key = ""
+				*id = known
 			}
 		}
 		swap("user", &r.Author, &r.AuthorID)

@@ -54,7 +54,8 @@ func Text(s string) string {
 		case "br":
 			b.WriteByte('\n')
 		case "a":
-			href, from = attribute(tag, "href"), b.Len()
+			href = attribute(tag, "href")
+			from = b.Len()
 		case "/a":
 			if href != "" && !strings.Contains(b.String()[from:], href) {
 				b.WriteString(" " + href)

@@ -75,7 +75,8 @@ func (c *converter) emphasis(f *flow, n *html.Node, mark string) {
 	}
 	c.inEmphasis = true
 	text := c.line(n)
-	c.inEmphasis, c.sawMarkup = false, c.sawMarkup || text != ""
+	c.inEmphasis = false
+	c.sawMarkup = c.sawMarkup || text != ""
 	if c.markdown {
 		text = surround(text, mark, mark)
 	}

@@ -60,7 +60,8 @@ func (limit Limit) start(text string) *List {
 func (l *List) add(entry string) {
 	if _, twice := l.seen[entry]; !twice {
 		l.seen[entry] = struct{}{}
-		l.Entries, l.bytes = append(l.Entries, entry), l.bytes-len(entry)-1
+		l.Entries = append(l.Entries, entry)
+		l.bytes = l.bytes - len(entry) - 1
 	}
 	l.names--
 	l.TooLong = l.bytes < 0 || l.names < 0

@@ -223,7 +223,8 @@ func (w *writer) codeSpan(n ast.Node) {
 func (w *writer) standsAlone(span ast.Node) bool {
 	before := bytes.TrimRight(w.source[:span.FirstChild().(*ast.Text).Segment.Start], " ")
 	after := bytes.TrimLeft(w.source[span.LastChild().(*ast.Text).Segment.Stop:], " ")
-	before, after = bytes.TrimRight(before, "`("), bytes.TrimLeft(after, "`).,:;!?")
+	before = bytes.TrimRight(before, "`(")
+	after = bytes.TrimLeft(after, "`).,:;!?")
 	return (len(before) == 0 || before[len(before)-1] <= ' ') && (len(after) == 0 || after[0] <= ' ')
 }
 

@@ -158,7 +158,9 @@ func (f *Finder) buildTrie() *trie {
 	}
 	slices.SortFunc(order, func(a, b int32) int { return cmp.Or(cmp.Compare(f.text[a], f.text[b]), int(b-a)) })
 	t := &trie{nodes: []node{{word: -1}}}
-	path, before := []int32{0}, "" // the previous word and its nodes
+	// The previous word and its nodes.
+	path := []int32{0}
+	before := ""
 	for _, i := range order {
 		s := f.text[i]
 		shared := 0
@@ -170,7 +172,8 @@ func (f *Finder) buildTrie() *trie {
 			path = append(path, t.add(path[len(path)-1], f.class[c]))
 		}
 		last := &t.nodes[path[len(path)-1]]
-		f.words[i].same, last.word = last.word, i
+		f.words[i].same = last.word
+		last.word = i
 		before = s
 	}
 	return t

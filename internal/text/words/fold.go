@@ -93,11 +93,15 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 		if i == len(s) {
 			return
 		}
-		from, kept := i, len(x.Text) // where the cluster begins, in s and in x.Text
+		// Where the cluster begins, in s and in x.Text.
+		from := i
+		kept := len(x.Text)
 		r, n := utf8.DecodeRuneInString(s[i:])
 		if simple < i && f.attaches(s[i:], r) {
-			from, kept = i-utf8.RuneLen(lastRune(s, i)), kept-utf8.RuneLen(lastRune(x.Text, kept))
-			x.Text, x.traits = x.Text[:kept], x.traits[:min(kept, len(x.traits))]
+			from = i - utf8.RuneLen(lastRune(s, i))
+			kept = kept - utf8.RuneLen(lastRune(x.Text, kept))
+			x.Text = x.Text[:kept]
+			x.traits = x.traits[:min(kept, len(x.traits))]
 			if at != nil {
 				*at = (*at)[:kept]
 			}
@@ -111,7 +115,8 @@ func (f *Folder) fold(x *Folded, s string, at *[]int32) {
 		if !f.version.before(V3) && flags.completes(s, from, i) {
 			c.traits |= flagEnd
 		}
-		x.Text, x.Changed = append(x.Text, c.text...), x.Changed || c.changed
+		x.Text = append(x.Text, c.text...)
+		x.Changed = x.Changed || c.changed
 		if c.traits != 0 {
 			x.traits.set(kept, len(x.Text), c.traits)
 		}

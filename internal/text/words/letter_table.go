@@ -90,7 +90,8 @@ func (t *letterTable) foldSimple(x *Folded, s string, i int) (end int) {
 			x.traits.set(from, len(b), l.traits)
 		}
 	}
-	x.Text, x.Changed = b, x.Changed || changed != 0
+	x.Text = b
+	x.Changed = x.Changed || changed != 0
 	return i
 }
 

@@ -46,7 +46,8 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 	}
 	first, _ := utf8.DecodeRuneInString(s)
 	last, _ := utf8.DecodeLastRuneInString(s)
-	w.head, w.tail = w.head && IsLetter(first), w.tail && IsLetter(last)
+	w.head = w.head && IsLetter(first)
+	w.tail = w.tail && IsLetter(last)
 	w.size = int32(len(s))
 	w.spaced = strings.Contains(s, " ")
 	is := spelling{set, s, string(w.traits), w.head, w.tail, domain}
@@ -57,7 +58,8 @@ func (l *List) Add(set, number int, spelled string, domain bool) error {
 		l.seen = map[spelling]struct{}{}
 	}
 	l.seen[is] = struct{}{}
-	l.words, l.text = append(l.words, w), append(l.text, s)
+	l.words = append(l.words, w)
+	l.text = append(l.text, s)
 	return nil
 }
 

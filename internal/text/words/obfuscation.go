@@ -30,14 +30,18 @@ func (d *Disguise) Reveal(plain, x *Folded) {
 func (d *Disguise) append(b []byte, x *Folded) []byte {
 	from := len(b)
 	folded := x.Text
-	d.at, d.gaps, d.alone = d.at[:0], d.gaps[:0], 0
+	d.at = d.at[:0]
+	d.gaps = d.gaps[:0]
+	d.alone = 0
 	put := func(r rune, at int) {
 		b = utf8.AppendRune(b, r)
 		for len(d.at) < len(b)-from {
 			d.at = append(d.at, int32(at))
 		}
 	}
-	begin, between := 0, 0 // the start of the gap after the last word, and its length in characters
+	// The start of the gap after the last word, and its length in characters.
+	begin := 0
+	between := 0
 	for i := 0; i < len(folded); {
 		end, letters, others := wordAt(folded, i)
 		if end == i {

@@ -63,7 +63,9 @@ func Places(text string, markers ...*Marker) []Place {
 	p := placings.Get().(*placing)
 	defer placings.Put(p)
 	p.at = p.Origins(p.at, text)
-	folded, at := &p.scratch, p.at // Origins leaves the folded text in p.scratch
+	// Origins leaves the folded text in p.scratch.
+	folded := &p.scratch
+	at := p.at
 	var found []Place
 	for _, m := range markers {
 		found = m.places(found, m.plain, folded)

@@ -79,7 +79,9 @@ func (u *Units) plain(skipped int) []byte {
 		n += u.suffix(1)
 	}
 	word := u.rest[:n]
-	u.rest, u.Single, u.Next = u.rest[n:], false, skipped == 0 && u.Single
+	u.rest = u.rest[n:]
+	u.Next = skipped == 0 && u.Single
+	u.Single = false
 	return singular(word)
 }
 

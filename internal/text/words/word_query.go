@@ -22,7 +22,8 @@ func SplitQuery(text string) []string {
 	var terms, punctuation []string
 	for part := range queryParts(text) {
 		term := strings.TrimFunc(part, func(r rune) bool {
-			return unicode.IsSpace(r) || (isIgnorable(r) && !isTag(r)) || (unicode.IsPunct(r) && !strings.ContainsRune("*#@%", r))
+			return unicode.IsSpace(r) || (isIgnorable(r) && !isTag(r)) ||
+				(unicode.IsPunct(r) && !strings.ContainsRune("*#@%", r))
 		})
 		if strings.Trim(term, "*") != "" {
 			terms = append(terms, term)
@@ -65,7 +66,8 @@ func (q *WordQuery) In(text string) bool {
 func (q *WordQuery) Places(text string) (found []Place) {
 	var tokens Query
 	for _, t := range q.terms {
-		found, tokens.phrases = append(found, Places(text, t.entry)...), append(tokens.phrases, t.phrase)
+		found = append(found, Places(text, t.entry)...)
+		tokens.phrases = append(tokens.phrases, t.phrase)
 	}
 	return Joined(append(found, tokens.Places(text)...))
 }

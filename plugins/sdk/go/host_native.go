@@ -79,7 +79,9 @@ func (b *ItemBuilder) Text(f Field, s string) *ItemBuilder { return b.add(f, typ
 func (b *ItemBuilder) Bytes(f Field, v []byte) *ItemBuilder { return b.add(f, typeBytes, v) }
 
 func (b *ItemBuilder) add(f Field, typ uint16, v []byte) *ItemBuilder {
-	b.fields, b.types, b.values = append(b.fields, f), append(b.types, typ), append(b.values, v)
+	b.fields = append(b.fields, f)
+	b.types = append(b.types, typ)
+	b.values = append(b.values, v)
 	return b
 }
 

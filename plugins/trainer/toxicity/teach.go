@@ -126,7 +126,8 @@ func splitHoldout(lessons []Lesson) (learnt, tried []Lesson, err error) {
 		}
 	}
 	if good < minExamples || bad < minExamples {
-		return nil, nil, fmt.Errorf("found %d approved and %d rejected examples; training needs at least %d of each", good, bad, minExamples)
+		return nil, nil, fmt.Errorf("found %d approved and %d rejected examples; training needs at least %d of each",
+			good, bad, minExamples)
 	}
 	return learnt, tried, nil
 }
