@@ -25,34 +25,50 @@ import (
 	"ticketing/gateway/web"
 )
 
-// What the gateway is made of and needs; see package edge.
+// These types configure a gateway and describe its dependencies. Package edge documents their fields and methods.
 type (
-	Config     = edge.Config
-	Services   = edge.Services
-	Keys       = edge.Keys
-	PublicKey  = edge.PublicKey
-	Health     = edge.Health
-	Mailer     = edge.Mailer
-	Setup      = edge.Setup
-	Cluster    = edge.Cluster
-	Backups    = edge.Backups
-	Backup     = edge.Backup
+	// Config holds the listener settings and limits. Zero values select the defaults.
+	Config = edge.Config
+	// Services holds the backends that handlers call.
+	Services = edge.Services
+	// Keys provides the cluster's signing keys and secret, which are the same on every node.
+	Keys = edge.Keys
+	// PublicKey verifies the tokens that carry its key ID.
+	PublicKey = edge.PublicKey
+	// Health reports the node's readiness and replication state.
+	Health = edge.Health
+	// Mailer sends email.
+	Mailer = edge.Mailer
+	// Setup creates the first operator with a one-time token.
+	Setup = edge.Setup
+	// Cluster reports the cluster's status and changes its membership.
+	Cluster = edge.Cluster
+	// Backups creates backups of the whole cluster.
+	Backups = edge.Backups
+	// Backup is a set of shard snapshots that is ready to be written.
+	Backup = edge.Backup
+	// AnalyzeKey is a key for the Perspective API.
 	AnalyzeKey = edge.AnalyzeKey
-	Programs   = edge.Programs
-	Apps       = edge.Apps
+	// Programs manages API keys.
+	Programs = edge.Programs
+	// Apps manages single sign-on (SSO) apps, which sign their users in with a signed JWT.
+	Apps = edge.Apps
 )
 
-// SetupPath is the page of the one-time link that makes the first operator; it takes ?token=, too.
+// SetupPath is the path of the page that creates the first operator. The page accepts the one-time setup token in the
+// query parameter "token".
 const SetupPath = account.SetupPath
 
-// HashPassword returns the PHC string of a password, for accounts that are made without the gateway, such as the first operator's. It takes
-// about 30 ms and 19 MiB.
+// HashPassword returns the Argon2id hash of a password as a PHC string. Use it for accounts that are created without
+// the gateway, such as the first operator's. A call takes about 30 ms and 19 MiB of memory.
 func HashPassword(password string) string { return account.HashPassword(password) }
 
-// NormalizeEmail returns an address as accounts are found by it: in small letters, and its domain as mail servers know it. Faults are Invalid.
+// NormalizeEmail returns the form of an email address under which accounts are looked up: lowercase, with the domain in
+// ASCII (Punycode). It returns a [domain.Invalid] error for a malformed address.
 func NormalizeEmail(address string) (string, error) { return account.NormalizeEmail(address) }
 
-// CheckPassword reports what is wrong with a password for a new account, as Invalid. It has least characters or more.
+// CheckPassword returns a [domain.Invalid] error if password is not acceptable for a new account with the given email
+// address. The minimum length is least characters.
 func CheckPassword(password, email string, least int) error {
 	return account.CheckPassword(password, email, least)
 }
@@ -66,7 +82,8 @@ type Gateway struct {
 	imports *imports.Handlers
 }
 
-// New builds a gateway. It starts nothing: [Gateway.Serve] does.
+// New creates a gateway without starting it; call [Gateway.Serve] to accept requests. It returns an error if the
+// configuration is invalid, or if the secret of k is shorter than 32 bytes.
 func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, error) {
 	if err := c.Complete(); err != nil {
 		return nil, err
@@ -84,7 +101,8 @@ func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, er
 	return g, nil
 }
 
-// Serve answers requests on the listener until Shutdown, and closes it.
+// Serve starts sending queued email and serves requests on ln. It blocks until [Gateway.Shutdown] is called or the
+// listener fails, and closes ln.
 func (g *Gateway) Serve(ln net.Listener) error {
 	g.edge.SetHosts(ln.Addr())
 	g.account.Start()
@@ -95,7 +113,8 @@ func (g *Gateway) Serve(ln net.Listener) error {
 	return nil
 }
 
-// Shutdown stops accepting, lets running requests finish, and closes what is left when ctx ends.
+// Shutdown stops accepting connections and waits for running requests to finish. When ctx is done, it closes the
+// remaining connections.
 func (g *Gateway) Shutdown(ctx context.Context) error {
 	err := g.edge.Stop(ctx)
 	g.account.Stop(ctx)
@@ -103,30 +122,33 @@ func (g *Gateway) Shutdown(ctx context.Context) error {
 	return domain.Wrap("gateway.Shutdown", err)
 }
 
-// Drain makes /readyz say no, so that a load balancer looks elsewhere, and ends streams, while requests are still served.
+// Drain makes /readyz fail, so that load balancers stop sending traffic, and ends all event streams. Other requests
+// are still served.
 func (g *Gateway) Drain() { g.edge.Drain() }
 
-// Dismiss ends the streams of changes. Their clients come back: by a load balancer perhaps to another node.
+// Dismiss ends the event streams that watch for changes. Their clients reconnect, possibly to another node.
 func (g *Gateway) Dismiss() { g.edge.Dismiss() }
 
-// URL is where browsers find a gateway that serves the listener: its address, or if that is no particular one, the first allowed host.
+// URL returns the base URL at which browsers reach the listener address ln. With TLS, an unspecified address such as
+// 0.0.0.0 is replaced by the first allowed host.
 func (g *Gateway) URL(ln net.Addr) string { return g.edge.URL(ln) }
 
-// Home is what links elsewhere begin with, such as https://example.org; empty before Serve if the config does not say.
+// Home returns the public base URL, such as https://example.org, for absolute links in emails and events. If the
+// configuration does not determine it, the result is only reliable once [Gateway.Serve] knows the listener's address.
 func (g *Gateway) Home() string { return g.edge.Home() }
 
-// Redirect answers plain HTTP beside a listener with TLS: a browser that wants a page is sent to HTTPS. Nothing else is: a program that sent
-// its credentials in the clear must notice.
+// Redirect returns the handler for the plain HTTP port of a TLS server. It redirects page navigations to HTTPS. Other
+// requests fail, so that a client that sent its credentials unencrypted notices the mistake.
 func (g *Gateway) Redirect() http.Handler { return g.edge.Redirect() }
 
-// Registry holds the gateway's metrics, for the admin listener.
+// Registry returns the gateway's Prometheus metrics, which the admin listener serves.
 func (g *Gateway) Registry() prometheus.Gatherer { return g.edge.Registry() }
 
-// Revoke ends a session here, or with a zero session all sessions of the user that began until the given time. The node calls it for every
-// SessionEnded event.
+// Revoke revokes a session on this gateway. If session is zero, it revokes all of the user's sessions that started no
+// later than at. The node calls it for every SessionEnded event.
 func (g *Gateway) Revoke(user, session domain.ID, at time.Time) { g.edge.Revoke(user, session, at) }
 
-// TellWebhookOff mails its operators that a webhook was switched off, because nothing arrived there.
+// TellWebhookOff emails the operators of a webhook's space that the webhook was disabled because its deliveries failed.
 func (g *Gateway) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	g.account.TellWebhookOff(ctx, w)
 }
@@ -140,7 +162,7 @@ func (g *Gateway) QueueEmails(ctx context.Context, events []domain.Event) error 
 	return g.notify.Dispatch(ctx, events)
 }
 
-// QueueNoticeEmails queues the emails that the senders of a ticket's legal notices have yet to get. It can be repeated.
+// QueueNoticeEmails queues the outstanding emails to the senders of a ticket's legal notices. It is safe to repeat.
 func (g *Gateway) QueueNoticeEmails(ctx context.Context, ticket domain.ID) error {
 	return g.account.QueueNoticeEmails(ctx, ticket)
 }
@@ -151,5 +173,6 @@ func (g *Gateway) RunImportJob(ctx context.Context, tempDir string) (bool, error
 	return g.imports.RunJob(ctx, tempDir)
 }
 
-// RoleChanged makes the gateway ask users about this user at the next request. The node calls it for every UserChanged event.
+// RoleChanged invalidates a user's cached identity, so that their next request reloads it from the users service. The
+// node calls it for every UserChanged event.
 func (g *Gateway) RoleChanged(user domain.ID) { g.edge.RoleChanged(user) }
