@@ -45,14 +45,22 @@ func (g *Handlers) checkDisabledProviders(c *edge.Call, removing domain.AuthMeth
 	}) {
 		return err
 	}
-	f, factorsErr := g.FactorsOf(c, c.Who.User)
-	passkeys, passkeysErr := g.PasskeysOf(c)
+
+	f, err := g.FactorsOf(c, c.Who.User)
+	if err != nil {
+		return err
+	}
+	passkeys, err := g.PasskeysOf(c)
+	if err != nil {
+		return err
+	}
+
 	left := len(passkeys)
 	if removing == domain.AuthPasskey && !(f.HasPassword && g.passwordWorks(&f.User)) {
 		left--
 	}
-	if err := cmp.Or(factorsErr, passkeysErr); err != nil || left > 0 {
-		return err
+	if left > 0 {
+		return nil
 	}
 	return domain.Errorf(domain.Conflict,
 		"You cannot remove your only way to sign in. Add another sign-in method first.")

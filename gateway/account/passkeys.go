@@ -87,12 +87,16 @@ func (g *Handlers) showNewPasskey(c *edge.Call, status int, name string, faults 
 // NewPasskeyForm registers a passkey, and shows recovery codes if the account had none.
 func (g *Handlers) NewPasskeyForm(c *edge.Call) error {
 	f, err := c.Form()
-	if err == nil {
-		err = cmp.Or(g.needPasskeys(c), g.RequireRecentProof(c))
-	}
 	if err != nil {
 		return err
 	}
+	if err := g.needPasskeys(c); err != nil {
+		return err
+	}
+	if err := g.RequireRecentProof(c); err != nil {
+		return err
+	}
+
 	codes, err := g.addPasskey(c, f)
 	switch {
 	case err != nil:
@@ -174,7 +178,10 @@ func (g *Handlers) RenamePasskeyForm(c *edge.Call, f *edge.Form) error {
 
 func (g *Handlers) removePasskey(c *edge.Call) error {
 	cmd, err := g.passkeyChange(c)
-	if err = cmp.Or(err, g.RequireRecentProof(c)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
 	if err := g.checkDisabledProviders(c, domain.AuthPasskey); err != nil {
@@ -200,7 +207,10 @@ func (g *Handlers) RemovePasskeyForm(c *edge.Call) error {
 }
 
 func (g *Handlers) removePassword(c *edge.Call) error {
-	if err := cmp.Or(g.needPasskeys(c), g.RequireRecentProof(c)); err != nil {
+	if err := g.needPasskeys(c); err != nil {
+		return err
+	}
+	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
 	if err := g.checkDisabledProviders(c, domain.AuthPassword); err != nil {

@@ -90,11 +90,21 @@ type results struct {
 
 // search returns the entries that match the filters, in the spaces that the caller operates.
 func (g *Handlers) search(c *edge.Call, values url.Values) (r results, err error) {
+	reach, err := c.Narrowed(edge.Operator)
+	if err != nil {
+		return r, err
+	}
+	f, err := parseFilter(values)
+	if err != nil {
+		return r, err
+	}
+
 	scope := "audit?" + values.Encode()
-	f, filterErr := parseFilter(values)
-	reach, reachErr := c.Narrowed(edge.Operator)
 	r.page, err = c.Page(scope)
-	if err = cmp.Or(reachErr, filterErr, err, g.available(c)); err != nil || !reach.Any() {
+	if err != nil {
+		return r, err
+	}
+	if err := g.available(c); err != nil || !reach.Any() {
 		return r, err
 	}
 	f.Spaces = reach.Spaces
@@ -168,7 +178,12 @@ func (g *Handlers) Export(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(c.SetWriteDeadline(time.Time{}), c.AuditNow()); err != nil {
+
+	err = c.SetWriteDeadline(time.Time{})
+	if err == nil {
+		err = c.AuditNow()
+	}
+	if err != nil {
 		done()
 		return domain.Wrap("audit.Export", err)
 	}
@@ -181,7 +196,9 @@ func (g *Handlers) Export(c *edge.Call) error {
 		ctx, cancel := context.WithTimeout(context.Background(), g.Config.RequestTimeout)
 		defer cancel()
 		r, err := g.Services.Audit.ReadAudit(ctx, from, exportBatch)
-		return r, cmp.Or(err, conn.SetWriteDeadline(time.Now().Add(exportStep)))
+		// Extend the deadline even after a failed read, so that the buffered entries still reach the client.
+		deadlineErr := conn.SetWriteDeadline(time.Now().Add(exportStep))
+		return r, cmp.Or(err, deadlineErr)
 	}
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()

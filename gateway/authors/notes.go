@@ -60,8 +60,11 @@ func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.Autho
 func (g *Handlers) deleteNote(c *edge.Call, id domain.ID) error {
 	const op = "authors.deleteNote"
 	notes, err := g.Services.AuthorNotes.AuthorNotes(c.Context(), id.Slot(), domain.ID{})
-	moderated, failed := c.Reach(edge.Moderator)
-	if err = cmp.Or(err, failed); err != nil {
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
 		return domain.Wrap(op, err)
 	}
 	i := slices.IndexFunc(notes, func(n domain.AuthorNote) bool {

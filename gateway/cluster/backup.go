@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"bufio"
-	"cmp"
 	"context"
 	"fmt"
 	"log/slog"
@@ -47,7 +46,11 @@ func (g *Handlers) Backup(c *edge.Call) error {
 	}
 	// The server's one deadline per reply would cut the backup: there is one per write instead.
 	c.AuditDetail("keys", strconv.FormatBool(recipient != ""))
-	if err := cmp.Or(c.SetWriteDeadline(time.Time{}), c.AuditNow()); err != nil {
+	err = c.SetWriteDeadline(time.Time{})
+	if err == nil {
+		err = c.AuditNow()
+	}
+	if err != nil {
 		done()
 		b.Close()
 		return domain.Wrap(op, err)

@@ -35,8 +35,11 @@ type savedItem struct {
 func (g *Handlers) savedItems(c *edge.Call) (items []savedItem, page domain.Page, next string, err error) {
 	const list = "bookmarks"
 	page, err = c.Page(list)
-	all, readErr := c.Bookmarks()
-	if err = cmp.Or(err, readErr); err != nil {
+	if err != nil {
+		return nil, page, "", err
+	}
+	all, err := c.Bookmarks()
+	if err != nil {
 		return nil, page, "", err
 	}
 	if older, err := strconv.Atoi(page.After); err == nil {
@@ -60,6 +63,10 @@ func (g *Handlers) savedItems(c *edge.Call) (items []savedItem, page domain.Page
 // ListBookmarks responds with the caller's bookmarks.
 func (g *Handlers) ListBookmarks(c *edge.Call) error {
 	items, _, next, err := g.savedItems(c)
+	if err != nil {
+		return err
+	}
+
 	out := api.List[api.Bookmark]{Items: make([]api.Bookmark, len(items)), Next: next}
 	for i, s := range items {
 		out.Items[i] = api.Bookmark{ID: s.Item, CreatedAt: s.At}
@@ -68,12 +75,13 @@ func (g *Handlers) ListBookmarks(c *edge.Call) error {
 			g.addThreadState(c, post, &listed.Post.Post)
 			out.Items[i].Post = new(edge.PostOf(post, listed.Post.Comments))
 		} else if s.Comment != nil {
-			_, likesErr := g.addLikes(c, s.Comment)
-			err = cmp.Or(err, likesErr)
+			if _, err := g.addLikes(c, s.Comment); err != nil {
+				return err
+			}
 			out.Items[i].Comment = new(edge.CommentOf(s.Comment))
 		}
 	}
-	return c.Respond(&out, err)
+	return c.Reply(200, &out)
 }
 
 // AddBookmark bookmarks the post or comment in the path.
@@ -138,8 +146,11 @@ type bookmarkRow struct {
 // BookmarksPage shows the caller's bookmarks.
 func (g *Handlers) BookmarksPage(c *edge.Call) error {
 	items, page, next, err := g.savedItems(c)
-	spaces, spacesErr := c.Spaces()
-	if err = cmp.Or(err, spacesErr); err != nil {
+	if err != nil {
+		return err
+	}
+	spaces, err := c.Spaces()
+	if err != nil {
 		return err
 	}
 	rows := make([]bookmarkRow, len(items))

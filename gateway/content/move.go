@@ -89,7 +89,10 @@ func (g *Handlers) move(c *edge.Call, post *domain.Post, to string) (domain.Post
 	if to == edge.FirstSpaceName {
 		to = domain.FirstSpace
 	}
-	if err := cmp.Or(checkDestination(c, to), g.checkMovable(c, post)); err != nil {
+	if err := checkDestination(c, to); err != nil {
+		return domain.Post{}, err
+	}
+	if err := g.checkMovable(c, post); err != nil {
 		return domain.Post{}, err
 	}
 	who, err := c.In(post.Space)

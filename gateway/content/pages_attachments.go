@@ -63,6 +63,8 @@ func formImages(c *edge.Call, f *edge.Form) (*api.AttachmentRefs, error) {
 			refs = append(refs, api.AttachmentRef{ID: id, Alt: f.Get("alt." + text)})
 		}
 	}
+
+	// Continue after a failed upload, so that the form keeps the other images when it is shown again.
 	var failure error
 	for _, file := range f.Images {
 		if len(refs) >= domain.MaxImages {

@@ -25,8 +25,11 @@ type category struct {
 // SpacesPage lists the default space and the others that the caller can read, with their counts and latest activity.
 func (g *Handlers) SpacesPage(c *edge.Call) error {
 	spaces, err := c.Spaces()
-	roles, rolesErr := c.Memberships()
-	if err = cmp.Or(err, rolesErr); err != nil {
+	if err != nil {
+		return err
+	}
+	roles, err := c.Memberships()
+	if err != nil {
 		return err
 	}
 	slices.SortFunc(spaces, domain.CompareSpaces)

@@ -201,7 +201,14 @@ func nest(rows []domain.TreeRow) (out []threadComment, open int) {
 // personalize sets what depends on the viewer in the rows of a thread.
 func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID) error {
 	mutes, err := c.Mutes()
-	saved, bookmarksErr := c.Bookmarks()
+	if err != nil {
+		return err
+	}
+	saved, err := c.Bookmarks()
+	if err != nil {
+		return err
+	}
+
 	t.Bookmarked = saved.Has(t.Post.ID)
 	for i := range t.merged {
 		t.merged[i].Bookmarked = saved.Has(t.merged[i].Post.ID)
@@ -221,7 +228,7 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 			needsDivider = false
 		}
 	}
-	return cmp.Or(err, bookmarksErr)
+	return nil
 }
 
 // mergedTitle returns the title of a merged topic, or "" if the page does not show its opening post.

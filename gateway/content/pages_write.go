@@ -255,6 +255,8 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *writing, meta dom
 func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (meta domain.Meta,
 	images *api.AttachmentRefs, err error) {
 	meta, w.Version, err = change(c, f)
+
+	// Store the uploads even after an error, because the form is shown again and must keep its images.
 	images, uploadErr := formImages(c, f)
 	if images == nil {
 		images = refsOf(current)

@@ -49,7 +49,10 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 	if err := c.Choose(in.Space); err != nil {
 		return domain.Created{}, err
 	}
-	if err := cmp.Or(c.CheckSanction(), c.CheckNewThread()); err != nil {
+	if err := c.CheckSanction(); err != nil {
+		return domain.Created{}, err
+	}
+	if err := c.CheckNewThread(); err != nil {
 		return domain.Created{}, err
 	}
 	if err := domain.CheckPostWithImages(in.Title, in.Body, in.Images.Images()); err != nil {

@@ -3,7 +3,6 @@ package dashboard
 import (
 	"bufio"
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"net"
@@ -80,6 +79,8 @@ func (g *Handlers) writeImages(w *bufio.Writer, conn net.Conn, head []byte, imag
 		}
 		separator = ","
 	}
-	_, err := w.WriteString("]}\n")
-	return cmp.Or(err, w.Flush())
+	if _, err := w.WriteString("]}\n"); err != nil {
+		return err
+	}
+	return w.Flush()
 }

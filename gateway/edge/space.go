@@ -208,8 +208,12 @@ func (c *Call) slugOf(name string) (string, error) {
 // space is selected as for [InQuery]. The caller needs the route's Access in that space.
 func (c *Call) Choose(name string) error {
 	otherwise, err := c.named()
-	slug, failed := c.slugOf(cmp.Or(name, otherwise))
-	if err = cmp.Or(err, failed); err == nil {
+	if err != nil {
+		return err
+	}
+
+	slug, err := c.slugOf(cmp.Or(name, otherwise))
+	if err == nil {
 		err = c.enter(slug)
 	}
 	switch {

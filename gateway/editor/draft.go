@@ -74,12 +74,19 @@ func (g *Handlers) DraftForm(c *edge.Call) error {
 // try runs the script on the sample, under the limits of the plugin's rule if it has one. As in a golden test, the time
 // limit is the highest possible, so that a busy server does not look like a bug in the script.
 func (g *Handlers) try(c *edge.Call, p *page, f *edge.Form) error {
-	item, itemErr := rules.SampleItem(c, f)
-	module, buildErr := g.Services.Scripts.Build(p.project)
-	config, configErr := rules.FormConfig(f)
-	if err := cmp.Or(buildErr, configErr, itemErr); err != nil {
+	module, err := g.Services.Scripts.Build(p.project)
+	if err != nil {
 		return err
 	}
+	config, err := rules.FormConfig(f)
+	if err != nil {
+		return err
+	}
+	item, err := rules.SampleItem(c, f)
+	if err != nil {
+		return err
+	}
+
 	stored, err := readPlugin(c, p.Name)
 	if err != nil {
 		return err

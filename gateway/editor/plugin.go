@@ -20,11 +20,16 @@ type plugin struct {
 }
 
 func readPlugin(c *edge.Call, name string) (*plugin, error) {
-	all, versionsErr := c.Rules().Plugins(c.Context())
-	set, setErr := c.Rules().RuleSet(c.Context())
-	if err := cmp.Or(versionsErr, setErr); err != nil {
-		return nil, domain.Wrap("editor.readPlugin", err)
+	const op = "editor.readPlugin"
+	all, err := c.Rules().Plugins(c.Context())
+	if err != nil {
+		return nil, domain.Wrap(op, err)
 	}
+	set, err := c.Rules().RuleSet(c.Context())
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+
 	p := &plugin{rule: domain.Rule{Name: name}}
 	for _, v := range all {
 		if v.Name == name {

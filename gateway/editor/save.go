@@ -24,7 +24,8 @@ func (g *Handlers) SaveForm(c *edge.Call) error {
 
 func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 	_, resumedErr := c.Meta()
-	if err := cmp.Or(resumedErr, p.applyName()); err != nil {
+	nameErr := p.applyName() // also for a resumed form, which is shown again with the updated manifest
+	if err := cmp.Or(resumedErr, nameErr); err != nil {
 		return err
 	}
 	module, buildErr := g.Services.Scripts.Build(p.project)

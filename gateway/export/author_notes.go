@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -51,15 +50,25 @@ func (r *restorer) authorNote(rec *api.Record) (result api.RecordResult, err err
 		n.Author = (&domain.OutsideText{Space: n.Space, Writer: n.ExternalID}).Author().ID
 	} else {
 		u, err = r.users.get(r.ctx, n.Author)
+		if err != nil {
+			return result, err
+		}
 	}
-	_, missing := r.spaces.get(r.ctx, n.Space)
-	have, failed := r.g.Services.AuthorNotes.AuthorNotes(r.ctx, n.Author.Slot(), n.Author)
-	if err = cmp.Or(err, missing, failed); err != nil || u.Removed ||
-		slices.ContainsFunc(have, func(o domain.AuthorNote) bool {
-			return o.Space == n.Space && o.Text == n.Text && o.CreatedAt.Equal(n.CreatedAt)
-		}) {
+	if _, err := r.spaces.get(r.ctx, n.Space); err != nil {
 		return result, err
 	}
+
+	have, err := r.g.Services.AuthorNotes.AuthorNotes(r.ctx, n.Author.Slot(), n.Author)
+	if err != nil {
+		return result, err
+	}
+	exists := slices.ContainsFunc(have, func(o domain.AuthorNote) bool {
+		return o.Space == n.Space && o.Text == n.Text && o.CreatedAt.Equal(n.CreatedAt)
+	})
+	if u.Removed || exists {
+		return result, nil
+	}
+
 	n.ID = domain.NewID(n.Author.Slot(), n.CreatedAt, domain.Hash64(rec.ID[:], n.Author[:], []byte(n.Space)))
 	id, err := r.g.Services.AuthorNotes.ChangeAuthorNote(r.ctx, domain.ChangeAuthorNote{Meta: r.meta(r.at), Note: n})
 	return api.RecordResult{Created: !id.IsZero()}, err

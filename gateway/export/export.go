@@ -47,7 +47,11 @@ func (g *Handlers) Export(c *edge.Call) error {
 	}
 	c.AuditDetail("wholeServer", strconv.FormatBool(e.wholeServer))
 	c.AuditDetail("emails", strconv.FormatBool(e.emails))
-	if err := cmp.Or(c.SetWriteDeadline(time.Time{}), c.AuditNow()); err != nil {
+	err = c.SetWriteDeadline(time.Time{})
+	if err == nil {
+		err = c.AuditNow()
+	}
+	if err != nil {
 		done()
 		return domain.Wrap("export.Export", err)
 	}
@@ -161,16 +165,23 @@ func (e *exporter) run() error {
 			err = write()
 		}
 	}
-	if err = cmp.Or(err, e.out.Flush()); err == nil {
-		err = e.checkAccess()
-	}
-	if err == nil {
-		err = e.markExported()
-	}
-	if err != nil {
+
+	// Flush even after a failure, so that the client receives the records that were complete.
+	flushErr := e.out.Flush()
+	if err := cmp.Or(err, flushErr); err != nil {
 		return err
 	}
-	return cmp.Or(e.write(&api.Record{Type: api.RecordEnd, Records: e.written - 1}), e.out.Flush())
+
+	if err := e.checkAccess(); err != nil {
+		return err
+	}
+	if err := e.markExported(); err != nil {
+		return err
+	}
+	if err := e.write(&api.Record{Type: api.RecordEnd, Records: e.written - 1}); err != nil {
+		return err
+	}
+	return e.out.Flush()
 }
 
 // markExported allows deleting the spaces. It precedes the last line, so a client that has that line can delete at
@@ -195,24 +206,32 @@ func (e *exporter) write(r *api.Record) error {
 	if e.version == 1 && !toVersion1(r) {
 		return nil
 	}
-	var err error
 	for _, user := range r.UserRefs() {
-		err = cmp.Or(err, e.writeUserOnce(*user))
+		if err := e.writeUserOnce(*user); err != nil {
+			return err
+		}
 	}
+
 	hasImages := len(r.ImageRefs()) > 0
-	if err == nil && hasImages {
-		err = e.loadImages(r)
-		defer func() { r.Images, r.PublishedImages = nil, nil }() // the caller keeps a page of records
+	if hasImages {
+		defer func() { // the caller keeps a page of records
+			r.Images = nil
+			r.PublishedImages = nil
+		}()
+		if err := e.loadImages(r); err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		err = e.checkAccess()
-	}
-	if err == nil && (e.written%100 == 0 || hasImages) {
-		err = e.extendDeadline()
-	}
-	if err != nil {
+
+	if err := e.checkAccess(); err != nil {
 		return err
 	}
+	if e.written%100 == 0 || hasImages {
+		if err := e.extendDeadline(); err != nil {
+			return err
+		}
+	}
+
 	e.written++
 	return e.encoder.Encode(r)
 }

@@ -243,6 +243,9 @@ func (e *exporter) writePreferences() error {
 func (e *exporter) writePreferencesOf(u *domain.User) error {
 	p := &api.Preferences{Emails: *notifications.SettingsOf(u.Emails)}
 	follows, err := e.g.Services.Follows.Follows(context.Background(), u.ID)
+	if err != nil {
+		return err
+	}
 	for _, f := range follows {
 		if f.OfSpace() {
 			if e.exported[f.Space] != nil {
@@ -250,23 +253,31 @@ func (e *exporter) writePreferencesOf(u *domain.User) error {
 			}
 			continue
 		}
-		space, known, failed := e.g.Services.Query.SpaceOf(f.Post)
-		err = cmp.Or(err, failed)
+		space, known, err := e.g.Services.Query.SpaceOf(f.Post)
+		if err != nil {
+			return err
+		}
 		if known && e.exported[space] != nil {
 			p.Follows = append(p.Follows, api.RecordFollow{Post: f.Post, Since: f.Since.UTC()})
 		}
 	}
-	saved, failed := e.g.Services.Profiles.Bookmarks(context.Background(), u.ID)
-	err = cmp.Or(err, failed)
+
+	saved, err := e.g.Services.Profiles.Bookmarks(context.Background(), u.ID)
+	if err != nil {
+		return err
+	}
 	for _, b := range saved {
-		space, known, failed := e.g.Services.Query.SpaceOf(b.Post)
-		err = cmp.Or(err, failed)
+		space, known, err := e.g.Services.Query.SpaceOf(b.Post)
+		if err != nil {
+			return err
+		}
 		if known && e.exported[space] != nil {
 			p.Bookmarks = append(p.Bookmarks, b)
 		}
 	}
-	mutes, failed := e.g.Services.Profiles.Mutes(context.Background(), u.ID)
-	if err = cmp.Or(err, failed); err != nil {
+
+	mutes, err := e.g.Services.Profiles.Mutes(context.Background(), u.ID)
+	if err != nil {
 		return err
 	}
 	p.Mutes = slices.DeleteFunc(slices.Clone(mutes), func(id domain.ID) bool { return !e.users[id] })

@@ -83,7 +83,10 @@ func (g *Handlers) ImportRecords(c *edge.Call) error {
 	if !r.dryRun {
 		g.Audit(c, slog.LevelInfo, "records imported", c.Who.User, slog.Any("created", created))
 	}
-	if err := cmp.Or(failed, r.count(created)); err != nil {
+
+	// Count even if a record failed: when the client retries, the records that were stored are no longer new.
+	countErr := r.count(created)
+	if err := cmp.Or(failed, countErr); err != nil {
 		return domain.Wrap("export.ImportRecords", err)
 	}
 	return c.Reply(200, api.List[api.RecordResult]{Items: results})

@@ -29,7 +29,9 @@ func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space str
 	u, err := r.users.get(r.ctx, rec.Author)
 	if err == nil && r.format7 {
 		h.Mentions, err = r.bindMentions(rec)
-		err = cmp.Or(err, r.linkDecisions(h, &u, space))
+		if err == nil {
+			err = r.linkDecisions(h, &u, space)
+		}
 	} else if h.NeedsFormat7() {
 		h.Amendment = nil
 		h.ShownAmended = false

@@ -155,8 +155,10 @@ func (r *restorer) strike(rec *api.Record) (result api.RecordResult, err error) 
 		d.Post = rec.Post
 	}
 	author, err := r.users.get(r.ctx, rec.Author)
-	_, missing := r.spaces.get(r.ctx, rec.Space)
-	if err = cmp.Or(err, missing); err != nil || author.Removed {
+	if err != nil {
+		return result, err
+	}
+	if _, err := r.spaces.get(r.ctx, rec.Space); err != nil || author.Removed {
 		return result, err
 	}
 	outcome, err := r.g.Services.SanctionRestorer.RestoreStrike(r.ctx,

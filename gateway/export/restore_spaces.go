@@ -78,8 +78,11 @@ func (r *restorer) member(rec *api.Record) (result api.RecordResult, err error) 
 		return result, err
 	}
 	space, err := r.spaces.get(r.ctx, rec.Space)
-	have, failed := r.g.Services.Spaces.RolesOf(r.ctx, rec.User)
-	if err = cmp.Or(err, failed); err != nil {
+	if err != nil {
+		return result, err
+	}
+	have, err := r.g.Services.Spaces.RolesOf(r.ctx, rec.User)
+	if err != nil {
 		return result, err
 	}
 	outcome, err := r.mergeSetting(rec, roleSetting(rec, &space, u.ID, have[rec.Space], roles),

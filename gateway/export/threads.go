@@ -54,11 +54,13 @@ func (e *exporter) writeContent() error {
 			return err
 		}
 		merges, err := e.writeThreads(slugOf(space))
-		for i := range merges {
-			err = cmp.Or(err, e.write(&merges[i]))
-		}
 		if err != nil {
 			return err
+		}
+		for i := range merges {
+			if err := e.write(&merges[i]); err != nil {
+				return err
+			}
 		}
 	}
 	return nil
@@ -79,8 +81,14 @@ func (e *exporter) writeDeletedPosts() error {
 			}
 			return nil
 		})
-		return p.ID, cmp.Or(err, e.writeIfMerged(p),
-			e.write(&api.Record{Type: api.RecordDeletedPost, ID: p.ID, Space: p.Space, CreatedAt: p.CreatedAt}))
+		if err != nil {
+			return p.ID, err
+		}
+
+		if err := e.writeIfMerged(p); err != nil {
+			return p.ID, err
+		}
+		return p.ID, e.write(&api.Record{Type: api.RecordDeletedPost, ID: p.ID, Space: p.Space, CreatedAt: p.CreatedAt})
 	})
 }
 
@@ -92,7 +100,10 @@ func (e *exporter) writeIfMerged(p *domain.Post) error {
 	}
 	err := e.writeThread(&api.Record{Type: api.RecordPost, ID: p.ID, Space: p.Space, Status: statusDeleted,
 		CreatedAt: p.CreatedAt})
-	return cmp.Or(err, e.write(&api.Record{Type: api.RecordMerge, Post: p.ID, Into: root}))
+	if err != nil {
+		return err
+	}
+	return e.write(&api.Record{Type: api.RecordMerge, Post: p.ID, Into: root})
 }
 
 func (e *exporter) writeMembers(slug string) error {
@@ -118,23 +129,33 @@ func (e *exporter) writeMembers(slug string) error {
 func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 	for at := (domain.Page{Limit: domain.MaxLimit, Space: slug}); ; {
 		page, err := e.g.Services.Query.Feed(context.Background(), domain.Viewer{Moderates: true}, at)
+		if err != nil {
+			return nil, err
+		}
+
 		records := make([]*api.Record, len(page.Posts))
 		for i, f := range page.Posts {
 			records[i] = postRecord(&f.Post)
-			err = cmp.Or(err, e.addMentions(records[i], &f.Post.Content))
+			if err := e.addMentions(records[i], &f.Post.Content); err != nil {
+				return nil, err
+			}
 			if !f.MergedInto.IsZero() {
 				merges = append(merges, api.Record{Type: api.RecordMerge, Post: f.Post.ID, Into: f.MergedInto})
 			}
 		}
-		err = cmp.Or(err, e.addDecisions(records))
+		if err := e.addDecisions(records); err != nil {
+			return nil, err
+		}
+
 		for _, r := range records {
-			if err == nil {
-				err = e.writeThread(r)
+			if err := e.writeThread(r); err != nil {
+				return nil, err
 			}
 		}
+
 		at.After = page.Next
-		if err != nil || page.Next == "" {
-			return merges, err
+		if page.Next == "" {
+			return merges, nil
 		}
 	}
 }
@@ -144,17 +165,24 @@ func (e *exporter) writeThread(post *api.Record) error {
 		return err
 	}
 	links, err := e.g.Services.Pages.PageLinksTo(context.Background(), post.ID)
-	for _, link := range links {
-		err = cmp.Or(err, e.write(&api.Record{Type: api.RecordPage, Post: post.ID, Key: link.Name.Key,
-			Address: link.Name.Address, URL: link.URL, Trusted: link.Trusted, CreatedAt: link.CreatedAt}))
-	}
-	if err == nil {
-		err = e.writeComments(post.ID)
-	}
 	if err != nil {
 		return err
 	}
-	return cmp.Or(e.writeLikes(post.ID), e.writeFollowers(post.ID))
+	for _, link := range links {
+		err := e.write(&api.Record{Type: api.RecordPage, Post: post.ID, Key: link.Name.Key,
+			Address: link.Name.Address, URL: link.URL, Trusted: link.Trusted, CreatedAt: link.CreatedAt})
+		if err != nil {
+			return err
+		}
+	}
+
+	if err := e.writeComments(post.ID); err != nil {
+		return err
+	}
+	if err := e.writeLikes(post.ID); err != nil {
+		return err
+	}
+	return e.writeFollowers(post.ID)
 }
 
 func (e *exporter) eachCommentPage(post domain.ID, visit func([]domain.Comment) error) error {
@@ -175,13 +203,19 @@ func (e *exporter) writeComments(post domain.ID) error {
 	early := map[domain.ID]bool{}
 	return e.eachCommentPage(post, func(page []domain.Comment) error {
 		records, err := e.parentsFirst(page, early)
-		err = cmp.Or(err, e.addDecisions(records))
+		if err != nil {
+			return err
+		}
+		if err := e.addDecisions(records); err != nil {
+			return err
+		}
+
 		for _, r := range records {
-			if err == nil {
-				err = e.write(r)
+			if err := e.write(r); err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -206,19 +240,26 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 			if sortsBefore(&parent, c) {
 				break
 			}
-			early[id], chain, id = true, append(chain, &parent), parent.Parent
+			early[id] = true
+			chain = append(chain, &parent)
+			id = parent.Parent
 		}
 		for _, c := range slices.Backward(chain) {
 			if c.Images != nil || c.ShownImages != nil {
-				author, lookupErr := e.user(c.Author.ID)
+				author, err := e.user(c.Author.ID)
+				if err != nil {
+					return nil, err
+				}
 				c.HideErased(author.Author())
-				err = cmp.Or(err, lookupErr)
 			}
 			r := commentRecord(c)
-			records, err = append(records, r), cmp.Or(err, e.addMentions(r, &c.Content))
+			if err := e.addMentions(r, &c.Content); err != nil {
+				return nil, err
+			}
+			records = append(records, r)
 		}
 	}
-	return records, err
+	return records, nil
 }
 
 // sortsBefore compares comments in the order of [domain.ExportQuery.AllComments].
@@ -249,16 +290,22 @@ func (e *exporter) addDecisions(records []*api.Record) error {
 func (e *exporter) writeLikes(post domain.ID) error {
 	for at := (domain.Page{Limit: domain.MaxLimit}); ; {
 		page, err := e.g.Services.Likes.ThreadLikes(context.Background(), post, at)
+		if err != nil {
+			return err
+		}
+
 		for _, like := range page.Likes {
 			r := &api.Record{Type: api.RecordLike, Post: post, User: like.User, CreatedAt: like.At}
 			if !like.OfPost() {
 				r.Comment = like.Item
 			}
-			err = cmp.Or(err, e.write(r))
+			if err := e.write(r); err != nil {
+				return err
+			}
 		}
 		at.After = page.Next
-		if err != nil || page.Next == "" {
-			return err
+		if page.Next == "" {
+			return nil
 		}
 	}
 }

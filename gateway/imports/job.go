@@ -2,7 +2,6 @@ package imports
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -138,9 +137,13 @@ func (j *job) complete(end domain.ChangeImport) (err error) {
 
 func (j *job) undo() error {
 	// Once a row is deleted, the log cannot tell that it was never counted. If there are such rows, the lease changes.
-	if err := cmp.Or(j.recountCreated(j.ctx, j.record.ID), j.advance(0, domain.ImportCounts{})); err != nil {
+	if err := j.recountCreated(j.ctx, j.record.ID); err != nil {
 		return err
 	}
+	if err := j.advance(0, domain.ImportCounts{}); err != nil {
+		return err
+	}
+
 	err := j.Services.ImportUndoer.Undo(j.ctx, j.record.ID, func(percent int, removed domain.ImportCounts) error {
 		err := j.advance(percent, removed)
 		j.progress(uint64(j.record.Removed.Users + j.record.Removed.Posts + j.record.Removed.Comments))

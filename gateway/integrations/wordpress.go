@@ -1,7 +1,6 @@
 package integrations
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -73,10 +72,14 @@ func (g *Handlers) wordPressSpace(c *edge.Call, name string) (string, error) {
 	if c.Space != nil {
 		return c.Slug(), nil
 	}
-	// A name that the key cannot have must not leave a space behind.
-	if err := cmp.Or(c.Needs(domain.Format7), g.account.CheckProgramName(c, name)); err != nil {
+	if err := c.Needs(domain.Format7); err != nil {
 		return "", err
 	}
+	// A name that the key cannot have must not leave a space behind.
+	if err := g.account.CheckProgramName(c, name); err != nil {
+		return "", err
+	}
+
 	spaces, err := c.Spaces()
 	if err != nil {
 		return "", err

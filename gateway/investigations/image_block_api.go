@@ -1,7 +1,6 @@
 package investigations
 
 import (
-	"cmp"
 	"encoding/hex"
 	"strings"
 
@@ -78,13 +77,23 @@ func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Inv
 
 // storedHashes returns NotFound for an image that was not posted in a space that the caller moderates.
 func (g *Handlers) storedHashes(c *edge.Call, id domain.ID) (h domain.ImageHashes, err error) {
+	const op = "investigations.storedHashes"
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
-	reach, reachErr := c.Reach(edge.Moderator)
-	if domain.KindOf(err) == domain.NotFound ||
-		(err == nil && reachErr == nil && (upload.Use == domain.ImageUse{} || !reach.Has(upload.Space))) {
+	if domain.KindOf(err) == domain.NotFound {
 		return h, edge.NotFound()
 	}
-	return domain.HashesOf(&upload.Image), domain.Wrap("investigations.storedHashes", cmp.Or(err, reachErr))
+	if err != nil {
+		return h, domain.Wrap(op, err)
+	}
+
+	reach, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return h, domain.Wrap(op, err)
+	}
+	if upload.Use == (domain.ImageUse{}) || !reach.Has(upload.Space) {
+		return h, edge.NotFound()
+	}
+	return domain.HashesOf(&upload.Image), nil
 }
 
 func (g *Handlers) previewBlock(c *edge.Call, in *api.ImageToBlock, key string) (p api.ImageBlockPreview, err error) {

@@ -114,17 +114,28 @@ func (g *Handlers) showResults(c *edge.Call, a address, refused error) error {
 
 // earlierActions lists the latest bulk actions of all spaces that the caller moderates, newest first.
 func (g *Handlers) earlierActions(c *edge.Call) (all []domain.BulkAction, _ error) {
-	moderated, reachErr := c.Reach(edge.Moderator)
-	spaces, err := c.Spaces()
-	for _, space := range append(spaces, domain.Space{}) {
-		if err == nil && moderated.Has(space.Slug) {
-			var some []domain.BulkAction
-			some, err = g.listBulks(c, space.Slug)
-			all = append(all, some...)
-		}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return nil, err
 	}
+	spaces, err := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+
+	for _, space := range append(spaces, domain.Space{}) {
+		if !moderated.Has(space.Slug) {
+			continue
+		}
+		some, err := g.listBulks(c, space.Slug)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, some...)
+	}
+
 	slices.SortStableFunc(all, func(a, b domain.BulkAction) int { return b.At.Compare(a.At) })
-	return all[:min(len(all), actionsListed)], cmp.Or(reachErr, err)
+	return all[:min(len(all), actionsListed)], nil
 }
 
 // searchLikeTicket searches for the domains, or else the longest words, of a ticket's content.

@@ -83,8 +83,11 @@ func (g *Handlers) Get(c *edge.Call) error {
 // Configure changes the settings that the request has.
 func (g *Handlers) Configure(c *edge.Call) error {
 	var in api.LearningSettingsChange
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
 	cmd, err := g.command(c)
-	if err := cmp.Or(c.JSON(&in), err); err != nil {
+	if err != nil {
 		return err
 	}
 	if err := g.configure(c, cmd, in); err != nil {
@@ -117,8 +120,11 @@ func (g *Handlers) Train(c *edge.Call) error {
 // Activate turns on the latest candidate.
 func (g *Handlers) Activate(c *edge.Call) error {
 	var in api.LearningActivation
+	if err := c.OptionalJSON(&in); err != nil {
+		return err
+	}
 	cmd, err := g.command(c)
-	if err := cmp.Or(c.OptionalJSON(&in), err); err != nil {
+	if err != nil {
 		return err
 	}
 	if err := g.Services.Learning.ActivateModel(c.Context(), cmd, in.Version); err != nil {
@@ -161,8 +167,11 @@ func (g *Handlers) Lesson(c *edge.Call) error {
 // Answer records whether past items violate the policy.
 func (g *Handlers) Answer(c *edge.Call) error {
 	var in api.LearningAnswer
+	if err := c.JSON(&in); err != nil {
+		return err
+	}
 	cmd, err := g.command(c)
-	if err := cmp.Or(c.JSON(&in), err); err != nil {
+	if err != nil {
 		return err
 	}
 	if err := g.teach(c, cmd, in); err != nil {

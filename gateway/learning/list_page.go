@@ -45,15 +45,23 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *web.Faults) error {
+	const op = "learning.showList"
 	if err := g.checkAvailable(c); err != nil {
 		return err
 	}
 	all, err := g.Services.Learning.LearningOverview(c.Context(), c.Slug())
-	spaces, spacesErr := c.Spaces()
-	moderated, reachErr := c.Reach(edge.Moderator)
-	if err := cmp.Or(err, spacesErr, reachErr); err != nil {
-		return domain.Wrap("learning.showList", err)
+	if err != nil {
+		return domain.Wrap(op, err)
 	}
+	spaces, err := c.Spaces()
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	moderated, err := c.Reach(edge.Moderator)
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+
 	v := &listView{Operates: c.Operates(), Space: c.Slug(), Name: sent.Get("name"), Examples: sent.Get("examples")}
 	if c.Space == nil || g.OnlySite(c) == "" {
 		v.Spaces = slices.DeleteFunc(slices.Insert(spaces, 0, domain.Space{}),

@@ -76,6 +76,8 @@ func (g *Handlers) loadLesson(c *edge.Call, key domain.LearningKey, v *teachView
 	items, itemsErr := c.Query("items")
 	last, lastErr := c.Query("last")
 	ids, idsErr := parseIDs(items)
+
+	// Load the lesson even if a parameter is invalid, because the page shows it together with the error.
 	v.Lesson, err = g.Services.Learning.LessonOf(c.Context(), key, ids)
 	if last == "" || v.Yes < hintUntil { // a hint that was just entered always applies
 		v.Hint = hint

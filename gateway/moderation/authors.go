@@ -38,11 +38,23 @@ func (g *Handlers) GetAuthor(c *edge.Call) error {
 	items := page
 	tickets := page
 	items.After, tickets.After, _ = strings.Cut(page.After, "/")
-	nextItems, itemsErr := g.addItems(c, &out, ids, items)
-	nextTickets, ticketsErr := g.addTickets(c, &out, ids, tickets)
-	if err := cmp.Or(itemsErr, ticketsErr, g.addStanding(c, &out, ids), g.addNotesAndLinks(c, &out, ids)); err != nil {
-		return domain.Wrap("moderation.GetAuthor", err)
+
+	const op = "moderation.GetAuthor"
+	nextItems, err := g.addItems(c, &out, ids, items)
+	if err != nil {
+		return domain.Wrap(op, err)
 	}
+	nextTickets, err := g.addTickets(c, &out, ids, tickets)
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+	if err := g.addStanding(c, &out, ids); err != nil {
+		return domain.Wrap(op, err)
+	}
+	if err := g.addNotesAndLinks(c, &out, ids); err != nil {
+		return domain.Wrap(op, err)
+	}
+
 	if nextItems != endOfList || nextTickets != endOfList {
 		out.Next = c.Next(scope, nextItems+"/"+nextTickets)
 	}

@@ -24,7 +24,10 @@ func (g *Handlers) DecideItem(c *edge.Call) error {
 	}
 	if cmd.Status == domain.Approved {
 		item, err := g.Services.External.ExternalItem(c.Context(), cmd.IDs, cmd.Rev)
-		if err = cmp.Or(err, c.CheckApprovable(c.Slug(), item.Text.Images)); err != nil {
+		if err != nil {
+			return domain.Wrap("moderation.DecideItem", err)
+		}
+		if err := c.CheckApprovable(c.Slug(), item.Text.Images); err != nil {
 			return domain.Wrap("moderation.DecideItem", err)
 		}
 	}

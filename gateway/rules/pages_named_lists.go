@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -60,9 +59,12 @@ func (g *Handlers) AllListsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showAllLists(c *edge.Call, status int, sent *edge.Form, f *web.Faults) error {
-	words, wordsErr := g.namedLists(c)
+	words, err := g.namedLists(c)
+	if err != nil {
+		return err
+	}
 	images, err := g.hashLists(c)
-	if err = cmp.Or(wordsErr, err); err != nil {
+	if err != nil {
 		return err
 	}
 	p := allListsPage{Words: words, Images: images, Form: readListForm(sent, f), Operator: c.Operates()}

@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"cmp"
 	"net/http"
 	"slices"
 
@@ -38,11 +37,16 @@ type rulesPage struct {
 func (g *Handlers) PluginsPage(c *edge.Call) error { return g.showPlugins(c, http.StatusOK, "", nil) }
 
 func (g *Handlers) showPlugins(c *edge.Call, status int, name string, f *web.Faults) error {
-	cards, cardsErr := g.ruleCards(c)
-	backtests, err := g.backtests(c, recentBacktests)
-	if err = cmp.Or(cardsErr, err); err != nil {
-		return domain.Wrap("gateway.showPlugins", err)
+	const op = "gateway.showPlugins"
+	cards, err := g.ruleCards(c)
+	if err != nil {
+		return domain.Wrap(op, err)
 	}
+	backtests, err := g.backtests(c, recentBacktests)
+	if err != nil {
+		return domain.Wrap(op, err)
+	}
+
 	p := rulesPage{Name: name, Proven: c.Proven(), Here: "/plugins", Backtests: backtests}
 	if c.Space == nil {
 		p.Cards, p.Built = splitBuilderCards(c, cards)

@@ -96,8 +96,12 @@ func listOf(c *edge.Call, found *domain.SanctionPage) *api.List[api.Sanction] {
 
 // Own returns the caller's active and recent sanctions.
 func (g *Handlers) Own(c *edge.Call) error {
+	if err := g.available(c); err != nil {
+		return err
+	}
+
 	own, err := c.OwnSanctions()
-	if err = cmp.Or(g.available(c), err); err != nil {
+	if err != nil {
 		return err
 	}
 	return c.Reply(http.StatusOK, &api.List[api.Sanction]{Items: own})

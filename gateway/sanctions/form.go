@@ -110,7 +110,14 @@ func (g *Handlers) authorOfTicket(c *edge.Call, text string, s *domain.Sanction)
 // one space.
 func scopes(c *edge.Call, s *domain.Sanction) (all []option, err error) {
 	moderated, err := c.Reach(edge.Moderator)
-	spaces, spacesErr := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+	spaces, err := c.Spaces()
+	if err != nil {
+		return nil, err
+	}
+
 	anySpace := !s.External && s.Ticket.IsZero()
 	if moderated.All && len(spaces) > 0 { // without other spaces, the main forum is the entire site
 		spaces = slices.Insert(spaces, 0, domain.Space{Slug: domain.FirstSpace})
@@ -127,7 +134,7 @@ func scopes(c *edge.Call, s *domain.Sanction) (all []option, err error) {
 	default:
 		all = append(all, option{Value: serverScope})
 	}
-	return all, cmp.Or(err, spacesErr)
+	return all, nil
 }
 
 // NewPage shows the form for a new sanction.

@@ -183,9 +183,16 @@ func (g *Handlers) appeal(c *edge.Call, s *domain.Sanction, text string) (none d
 	if !s.Active(c.At) && s.Removal.State != domain.ContentRemoved {
 		return none, domain.CodeNothingToAppeal.Errorf("This sanction has already ended.")
 	}
-	space, spaceErr := g.appealQueue(c, s)
+	if err := domain.CheckTicketText("text", text); err != nil {
+		return none, err
+	}
+
+	space, err := g.appealQueue(c, s)
+	if err != nil {
+		return none, err
+	}
 	meta, err := c.Meta()
-	if err = cmp.Or(domain.CheckTicketText("text", text), spaceErr, err); err != nil {
+	if err != nil {
 		return none, err
 	}
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), domain.OpenTicket{Meta: meta, By: by,

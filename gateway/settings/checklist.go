@@ -145,10 +145,20 @@ func (g *Handlers) hasIntegration(c *edge.Call) (bool, error) {
 	if s.Programs == nil || s.Apps == nil || s.Webhooks == nil {
 		return false, edge.NotFound()
 	}
-	keys, keysErr := s.Programs.APIKeys(c.Context())
-	apps, appsErr := s.Apps.Apps(c.Context())
-	hooks, hooksErr := s.Webhooks.Webhooks(c.Context())
-	return len(keys)+len(apps)+len(hooks) > 0, cmp.Or(keysErr, appsErr, hooksErr)
+
+	keys, err := s.Programs.APIKeys(c.Context())
+	if err != nil {
+		return false, err
+	}
+	apps, err := s.Apps.Apps(c.Context())
+	if err != nil {
+		return false, err
+	}
+	hooks, err := s.Webhooks.Webhooks(c.Context())
+	if err != nil {
+		return false, err
+	}
+	return len(keys)+len(apps)+len(hooks) > 0, nil
 }
 
 // SpaceChecklistPage redirects to the space's overview, which has the checklist.

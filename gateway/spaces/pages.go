@@ -26,9 +26,12 @@ func (g *Handlers) AdminListPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Faults) error {
-	all, listErr := list(c)
+	all, err := list(c)
+	if err != nil {
+		return err
+	}
 	moderated, err := c.Reach(edge.Moderator)
-	if err = cmp.Or(listErr, err); err != nil {
+	if err != nil {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(s api.Space) bool { return !moderated.Has(s.Slug) })

@@ -14,11 +14,22 @@ import (
 
 // presetState reads the rules that apply to a space.
 func (g *Handlers) presetState(c *edge.Call, space *domain.Space) (*presets.State, error) {
-	server, serverErr := g.Services.Plugins.RuleSet(c.Context())
-	own, ownErr := g.Services.Spaces.Rules(space.Slug).RuleSet(c.Context())
+	const op = "spaces.presetState"
+	server, err := g.Services.Plugins.RuleSet(c.Context())
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+	own, err := g.Services.Spaces.Rules(space.Slug).RuleSet(c.Context())
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
 	versions, err := g.Services.Plugins.Plugins(c.Context())
+	if err != nil {
+		return nil, domain.Wrap(op, err)
+	}
+
 	return &presets.State{Server: server, Space: own, Without: space.Without, Versions: versions,
-		Choose: g.Services.Plugins.Preset}, domain.Wrap("spaces.presetState", cmp.Or(serverErr, ownErr, err))
+		Choose: g.Services.Plugins.Preset}, nil
 }
 
 func presetOf(p presets.Preset, steps []presets.Step) api.RulePreset {
@@ -70,9 +81,16 @@ func (g *Handlers) ApplyPreset(c *edge.Call) error {
 // applyPreset changes the space's rules one by one, and updates space. A server-wide rule is disabled last, so the
 // space is never without the rule. Applying the preset again completes an interrupted change.
 func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, match uint64) (api.RulePreset, error) {
-	p, findErr := presets.Find(name)
+	p, err := presets.Find(name)
+	if err != nil {
+		return api.RulePreset{}, err
+	}
+	if err := c.Needs(domain.Format6); err != nil {
+		return api.RulePreset{}, err
+	}
+
 	state, err := g.presetState(c, space)
-	if err := cmp.Or(findErr, c.Needs(domain.Format6), err); err != nil {
+	if err != nil {
 		return api.RulePreset{}, err
 	}
 	steps := p.Plan(state)

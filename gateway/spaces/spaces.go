@@ -78,13 +78,20 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	hasPreset := in.Preset != "" && in.Preset != presets.Default
 	if hasPreset && err == nil {
 		format = domain.Format6
-		if _, err = presets.Find(in.Preset); err == nil {
-			err = checkKeyPreset(c)
-		}
 	}
 	if err := cmp.Or(c.Needs(max(format, s.Format())), err); err != nil {
 		return s, err
 	}
+
+	if hasPreset {
+		if _, err := presets.Find(in.Preset); err != nil {
+			return s, err
+		}
+		if err := checkKeyPreset(c); err != nil {
+			return s, err
+		}
+	}
+
 	s, err = g.Services.Spaces.CreateSpace(c.Context(), domain.CreateSpace{Meta: meta, By: c.Who.Principal(), Space: s})
 	if err != nil || !hasPreset {
 		return s, domain.Wrap("spaces.create", err)

@@ -191,11 +191,15 @@ func (g *Handlers) queriedReport(c *edge.Call) (domain.TransparencyReport, error
 // Transparency responds with the exact report, as JSON or CSV.
 func (g *Handlers) Transparency(c *edge.Call) error {
 	format, err := c.Query("format")
-	if err == nil && format != "" && format != "json" && format != "csv" {
-		err = domain.InvalidField("format", "The format must be json or csv.")
+	if err != nil {
+		return err
 	}
-	r, failed := g.queriedReport(c)
-	if err = cmp.Or(err, failed); err == nil && format == "csv" {
+	if format != "" && format != "json" && format != "csv" {
+		return domain.InvalidField("format", "The format must be json or csv.")
+	}
+
+	r, err := g.queriedReport(c)
+	if err == nil && format == "csv" {
 		return sendCSV(c, "transparency-"+r.Period(), reportRows(&r))
 	}
 	return c.Respond(&r, err)

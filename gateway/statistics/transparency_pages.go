@@ -1,7 +1,6 @@
 package statistics
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -179,8 +178,11 @@ func reportRows(r *domain.TransparencyReport) [][]string {
 // PublishedPage shows a published report, or with format=csv sends it as a file.
 func (g *Handlers) PublishedPage(c *edge.Call) error {
 	period, err := c.Query("period")
-	r, missing := g.published(period)
-	if err = cmp.Or(err, missing); err != nil {
+	if err != nil {
+		return err
+	}
+	r, err := g.published(period)
+	if err != nil {
 		return err
 	}
 	if string(c.QueryArgs().Peek("format")) == "csv" {

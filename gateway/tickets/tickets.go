@@ -99,7 +99,10 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		cmd.Kind = domain.TicketReport
 		cmd.Item = in.SubjectKind
 		cmd.Subject = in.Subject
-		if err = cmp.Or(c.CheckApproval(), g.reported(c, &cmd, in.PostID)); err != nil {
+		if err := c.CheckApproval(); err != nil {
+			return err
+		}
+		if err := g.reported(c, &cmd, in.PostID); err != nil {
 			return err
 		}
 		if cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text); err != nil {
