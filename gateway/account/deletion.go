@@ -96,13 +96,18 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 
 // removeAccount deletes an account whose owner has been authenticated.
 func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser) error {
-	cmd.Meta = c.FreshMeta()
-	if before, err := g.Services.Query.User(c.Context(), cmd.User); err == nil {
+	const op = "gateway.removeAccount"
+	switch before, err := g.Services.Query.User(c.Context(), cmd.User); {
+	case err == nil:
 		c.KeepMailboxLink(before.ID, before.Email)
+	case domain.KindOf(err) != domain.NotFound: // deleting now could lose a banned account's mailbox link
+		return domain.Wrap(op, err)
 	}
+
+	cmd.Meta = c.FreshMeta()
 	u, err := g.Services.Users.RemoveUser(c.Context(), cmd)
 	if err != nil {
-		return domain.Wrap("gateway.removeAccount", err)
+		return domain.Wrap(op, err)
 	}
 	g.Revoke(u.ID, domain.ID{}, c.At)
 	g.RoleChanged(u.ID)

@@ -46,7 +46,12 @@ func (g *Handlers) addNote(c *edge.Call, s subject, text string) (n domain.Autho
 	if s.id == c.Who.User {
 		return n, domain.Errorf(domain.Forbidden, "You cannot add a note about yourself.")
 	}
-	if u, _ := g.Services.Query.User(c.Context(), s.id); u.Removed { // nothing would erase the note
+
+	u, err := g.Services.Query.User(c.Context(), s.id)
+	if err != nil && domain.KindOf(err) != domain.NotFound { // external authors have no account
+		return n, domain.Wrap("authors.addNote", err)
+	}
+	if u.Removed { // nothing would erase the note
 		return n, domain.Errorf(domain.Conflict, "This account was deleted.")
 	}
 	n = domain.AuthorNote{ID: c.NewID(s.id.Slot(), meta), Author: s.id, ExternalID: s.externalID, Space: s.space,

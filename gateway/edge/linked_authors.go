@@ -143,9 +143,13 @@ func (c *Call) LinkedAuthors(author domain.ID, space string) ([]LinkedAuthor, er
 	}
 
 	settings := g.SignUpSettings()
-	if u, err := g.Services.Query.User(c.Context(), author); err == nil {
+	switch u, err := g.Services.Query.User(c.Context(), author); {
+	case err == nil:
 		own.Links = append(own.Links, c.lookupLinks(&Sighting{Mailbox: domain.Mailbox(u.Email)}, space)...)
+	case domain.KindOf(err) != domain.NotFound: // external authors have no account
+		return nil, domain.Wrap(op, err)
 	}
+
 	all, err := c.findLinked(author, space, slices.DeleteFunc(own.Links, func(l domain.AuthorLink) bool {
 		return (l.Kind == domain.LinkMailbox && settings.NoMailboxLinks) ||
 			(l.Kind == domain.LinkNetwork && (!settings.NetworkLinks || c.isLargeNetwork(author, space, l)))
@@ -161,12 +165,22 @@ func (c *Call) isLargeNetwork(author domain.ID, space string, network domain.Aut
 }
 
 // KeepMailboxLink stores the link of an address that a banned or muted account gives up, which would otherwise end.
+//
+// If the sanctions cannot be read, it logs the error and stores the link anyway, because the address cannot be
+// recovered later. Without a ban or mute, that link expires after [domain.LinkLife], or is erased with the account.
 func (c *Call) KeepMailboxLink(user domain.ID, email string) {
 	if !c.Edge.HasAuthorLinks() {
 		return
 	}
-	sanctions, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.Context(), user, c.At)
-	if slices.ContainsFunc(sanctions, func(s domain.Sanction) bool { return s.Kind >= domain.SanctionMute }) {
+
+	sanctions, err := c.Edge.Services.SanctionLists.AccountSanctions(c.Context(), user, c.At)
+	if err != nil {
+		c.Edge.Log.Warn("failed to read an account's sanctions; keeping its mailbox link", "user", user,
+			"error", err.Error())
+	}
+
+	banned := slices.ContainsFunc(sanctions, func(s domain.Sanction) bool { return s.Kind >= domain.SanctionMute })
+	if banned || err != nil {
 		c.RecordSightings(domain.FirstSpace, Sighting{Author: user, Since: user.Time(), Mailbox: domain.Mailbox(email)})()
 	}
 }
