@@ -50,7 +50,7 @@ func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) er
 	return nil
 }
 
-// bounded cuts a password that is too long for anybody's, so that hashing it costs no more than another.
+// bounded shortens a password that is too long to be valid, which bounds the cost of hashing it.
 func bounded(password string) string {
 	return password[:min(len(password), 4*domain.MaxPassword+1)]
 }
@@ -80,8 +80,9 @@ func (g *Handlers) replyNewSession(c *edge.Call, us domain.UserSession, refresh 
 	return c.Respond(&view, err)
 }
 
-// changePassword replaces the password and every session: the one that asks goes on under a new cookie, or for a program
-// under new tokens, of which refresh is one. Faults are in the fields current and new.
+// changePassword replaces the password and revokes every session. The caller continues with a new cookie or, for an API
+// client, with new tokens, including the returned refresh token. Validation errors refer to the fields "current" and
+// "new".
 func (g *Handlers) changePassword(c *edge.Call, current, password string) (us domain.UserSession, refresh refreshToken, err error) {
 	const op = "gateway.changePassword"
 	if err := g.Passwords.check("new", password, c.Who.Email, c.Who.Name, g.Site().Name); err != nil {
@@ -107,7 +108,7 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 		return us, refresh, domain.Wrap(op, err)
 	}
 	g.Revoke(c.Who.User, c.Who.Session, c.At)
-	g.Revoke(c.Who.User, domain.ID{}, c.At.Add(-time.Millisecond)) // here at once; a younger one ends here by its event
+	g.Revoke(c.Who.User, domain.ID{}, c.At.Add(-time.Millisecond)) // immediate on this node; events revoke newer sessions
 	g.tell(us.User, passwordMail)
 	g.Audit(c, slog.LevelWarn, "password changed", c.Who.User, edge.SessionAttr(us.Session.ID))
 	if c.Use != edge.ForAPI {
@@ -134,8 +135,8 @@ func (g *Handlers) PatchMe(c *edge.Call) error {
 	return c.Reply(200, UserOf(u, c.At))
 }
 
-// rename changes the display name of whoever is signed in, which everything that they have written shows. If the rules want a person to look at
-// it, the answer has the old name still, and the new one as a wish.
+// rename changes the caller's display name, which appears on all their content. If the rules require human review, the
+// returned user still has the old name, and the new name is pending in Wish.
 func (g *Handlers) rename(c *edge.Call, meta domain.Meta, name string) (domain.User, error) {
 	const op = "gateway.rename"
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
@@ -170,7 +171,7 @@ func (g *Handlers) EnableUser(c *edge.Call) error {
 	return g.setDisabled(c, domain.SetDisabled{})
 }
 
-// setDisabled is two routes' act.
+// setDisabled implements the routes that disable and enable an account.
 func (g *Handlers) setDisabled(c *edge.Call, cmd domain.SetDisabled) (err error) {
 	if cmd.User, cmd.Meta, err = c.Command(nil); err != nil {
 		return err
@@ -181,11 +182,11 @@ func (g *Handlers) setDisabled(c *edge.Call, cmd domain.SetDisabled) (err error)
 	}
 	return c.Reply(200, struct {
 		api.User
-		Disabled bool `json:"disabled"` // said in both cases
+		Disabled bool `json:"disabled"` // present even when false
 	}{UserOf(u, c.At), u.Disabled})
 }
 
-// Disable closes or opens somebody's account, in the name of who asks.
+// Disable disables or enables an account on behalf of the caller.
 func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, error) {
 	cmd.By = c.Who.Principal()
 	u, err := g.Services.Users.SetDisabled(c.Context(), cmd)
@@ -202,7 +203,7 @@ func (g *Handlers) Disable(c *edge.Call, cmd domain.SetDisabled) (domain.User, e
 	return u, nil
 }
 
-// NewPasswordLink makes a link by which somebody sets a new password, for an operator to hand over.
+// NewPasswordLink creates a password reset link that an operator can pass on to the user.
 func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLink, error) {
 	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return api.PasswordLink{}, err
@@ -217,8 +218,8 @@ func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLi
 	return api.PasswordLink{Link: g.link(resetPath, text), ExpiresAt: c.At.Add(domain.HandoverLife)}, nil
 }
 
-// A mailed token is base64url of the user (16 bytes), which finds the shard, and 32 random bytes. The users service keeps
-// its SHA-256.
+// linkTokenSize is the decoded size of the base64url token in an emailed link: the user ID (16 bytes), which selects
+// the shard, and 32 unpredictable bytes. The users service stores the token's SHA-256.
 const mailedSize = 16 + 32
 
 func newMailed(user domain.ID) (text string, hash []byte) {
@@ -235,7 +236,8 @@ func mailedText(raw []byte) (text string, hash []byte) {
 
 var errLinkCut = domain.CodeLinkOver.Field("token", "This link is incomplete. Open it again from the email.")
 
-// openMailed reads a token's text. Whether it is good is for users to say; what cannot be one is Invalid here already.
+// openMailed returns the user and the hash of a token, or Invalid if it is malformed. Only the users service can
+// tell whether the token is valid.
 func openMailed(text string) (user domain.ID, hash []byte, err error) {
 	raw, err := base64.RawURLEncoding.Strict().DecodeString(text[:min(len(text), 2*mailedSize)])
 	if err != nil || len(raw) != mailedSize {

@@ -8,8 +8,7 @@ import (
 	"ticketing/domain"
 )
 
-// NormalizeEmail is [domain.NormalizeEmail] for what people type: a domain in letters of any language becomes the
-// one that mail servers know.
+// NormalizeEmail extends [domain.NormalizeEmail] for user input: it converts an internationalized domain to ASCII.
 func NormalizeEmail(address string) (string, error) {
 	address = strings.TrimSpace(address)
 	if at := strings.LastIndexByte(address, '@'); at >= 0 && !isASCII(address[at:]) {
@@ -20,7 +19,8 @@ func NormalizeEmail(address string) (string, error) {
 	return domain.NormalizeEmail(address)
 }
 
-// newAddress normalizes one that somebody wants for their account, unless the site refuses it.
+// newAddress normalizes an address for use in an account. It returns Invalid if the site does not accept the
+// address.
 func (g *Handlers) newAddress(address string) (string, error) {
 	email, err := NormalizeEmail(address)
 	if err == nil && (isPlaceholder(email) || g.Site().Refuses(email)) {

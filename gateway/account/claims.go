@@ -9,7 +9,7 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// asserted is what an app's server says about its user.
+// asserted holds the claims that an SSO app's JWT makes about a user.
 type asserted struct {
 	jwt.RegisteredClaims
 	Name, Email string

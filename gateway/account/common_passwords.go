@@ -15,19 +15,19 @@ import (
 	"ticketing/gateway/web"
 )
 
-// The 10,000 most used passwords, and of the 47,000 that follow all of 8 characters or more, from data/passwords.txt
-// of zxcvbn (https://github.com/dropbox/zxcvbn, commit 67c4ece, under the licence beside it), with some of our own; in
-// lower case, one a line.
+// commonPasswords lists one lowercase password per line. It has the 10,000 most common passwords, those of the next
+// 47,000 that have at least 8 characters, and some additions. The source is data/passwords.txt of zxcvbn
+// (https://github.com/dropbox/zxcvbn, commit 67c4ece), whose license is in this directory.
 //
 //go:embed common_passwords.txt.gz
 var commonPasswords []byte
 
-// common is the list, which is read when the first password is checked.
+// common returns commonPasswords as a set, which it builds on first use.
 var common = sync.OnceValue(func() map[string]struct{} {
 	words := make(map[string]struct{}, 24_000)
 	r, err := gzip.NewReader(bytes.NewReader(commonPasswords))
 	if err != nil {
-		panic(err) // our own file
+		panic(err) // the file is embedded, so this is a bug
 	}
 	text, err := io.ReadAll(r)
 	if err != nil {
@@ -41,13 +41,14 @@ var common = sync.OnceValue(func() map[string]struct{} {
 
 func isCommon(word string) bool { _, ok := common()[word]; return ok }
 
-// CheckPassword reports what is wrong with a password for a new account, as Invalid. It has least characters or more.
+// CheckPassword returns Invalid if a password is not acceptable for a new account. The minimum length is least
+// characters.
 func CheckPassword(password, email string, least int) error {
 	return newPasswords(&edge.Config{PasswordMin: least}).check("password", password, email)
 }
 
-// check reports what is wrong with a new password, as Invalid about the named field. Nothing is trimmed or cut off.
-// about is what anybody knows of the account: its address, and the name of its owner.
+// check validates a new password, without trimming or truncating it, and returns Invalid for the named field. about
+// lists guessable facts about the account, such as its email address and its owner's name.
 func (p *Passwords) check(field, password string, about ...string) error {
 	low := strings.ToLower(normal(password))
 	n := utf8.RuneCountInString(low)
@@ -68,8 +69,8 @@ func (p *Passwords) check(field, password string, about ...string) error {
 	return nil
 }
 
-// isFirst looks a password up, also without digits and signs at the end, and refuses runs of one character and of
-// neighbours.
+// isFirst reports whether a lowercase password is common, with or without its trailing digits and punctuation, or
+// is a run of identical or consecutive characters.
 func isFirst(low string) bool {
 	if isCommon(low) {
 		return true
@@ -88,8 +89,7 @@ func isFirst(low string) bool {
 	return same || up || down
 }
 
-// saysLittleBut reports whether fewer than four letters are left of a password without the words that anybody would
-// guess.
+// saysLittleBut reports whether a lowercase password contains words from about, and fewer than four other letters.
 func saysLittleBut(low string, about []string) bool {
 	rest := low
 	for _, text := range about {

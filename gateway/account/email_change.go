@@ -8,13 +8,13 @@ import (
 	"ticketing/gateway/web"
 )
 
-// The pages where an address is changed and taken back, by mailed links.
+// Paths of the emailed links that confirm and undo a change of email address.
 const (
 	movePath    = "/address"
 	restorePath = "/address/undo"
 )
 
-// moveText is the answer to who wants another address.
+// moveText is the response to a request to change the email address.
 const moveText = "We sent a confirmation link to your new email address. Your current address stays in use until you " +
 	"open the link."
 
@@ -31,8 +31,8 @@ func (g *Handlers) MoveEmail(c *edge.Call) error {
 	}{moveText})
 }
 
-// askMove has a link mailed to the new address of whoever is signed in. Faults are in the field email, and of the
-// password in the one that is named.
+// askMove emails a confirmation link to the caller's new address. Errors about the address refer to the
+// field "email", and errors about the password refer to the named field.
 func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	const op = "gateway.askMove"
 	email, err := g.newAddress(in.Email)
@@ -83,7 +83,8 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 
 func (g *Handlers) ConfirmEmail(c *edge.Call) error { return redeemToken(c, g.moveEmail) }
 
-// moveEmail gives an account the address that a token was mailed to. The one before hears of it, and can undo it.
+// moveEmail changes an account's address to the one that received the token. If the previous address was
+// verified, it gets a notification with a link that undoes the change.
 func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {
@@ -108,7 +109,7 @@ func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
 
 func (g *Handlers) RestoreEmail(c *edge.Call) error { return redeemPasswordToken(c, g.restoreEmail) }
 
-// restoreEmail gives an account back to the owner of the address that it had, with a new password.
+// restoreEmail undoes a change of address and sets a new password, which returns the account to its previous owner.
 func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {
@@ -145,7 +146,7 @@ func (g *Handlers) RestorePage(c *edge.Call) error {
 	return g.linkPage(c, "address_undo.html", "Recover your account")
 }
 
-// linkPage shows what a link from a mail leads to.
+// linkPage renders the landing page of an emailed link.
 func (g *Handlers) linkPage(c *edge.Call, page, title string) error {
 	in, err := linked(c)
 	if err != nil {
@@ -154,7 +155,7 @@ func (g *Handlers) linkPage(c *edge.Call, page, title string) error {
 	return g.Render(c, 200, page, web.View{Title: title, Data: &in})
 }
 
-// linkForm does what the form of a linkPage asks for.
+// linkForm handles the form of a linkPage by calling do. It redirects on success, and shows the form again on failure.
 func (g *Handlers) linkForm(c *edge.Call, page, title, to, done string, do func(f *edge.Form) error) error {
 	f, err := c.Form()
 	if err != nil {

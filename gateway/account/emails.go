@@ -12,7 +12,7 @@ import (
 	"ticketing/domain"
 )
 
-// Kinds of mails. They wait under these names: never use one for something else.
+// Email kinds. Queued emails are stored with these values, so never reuse a value for another purpose.
 const (
 	resetMail     = "password reset"
 	verifyMail    = "confirmation"
@@ -31,15 +31,15 @@ const (
 	webhookMail   = "webhook notice"
 )
 
-// noticeLife is for how long it is worth while to tell somebody what has happened.
+// noticeLife is how long a notification email remains worth sending.
 const noticeLife = 24 * time.Hour
 
-// mailText is a mail before its link is known. LIFE stands for how long that is good.
+// mailText is the template of an email. The placeholder LIFE stands for the remaining lifetime of its link.
 type mailText struct {
-	subject, path string // path is of the page that the link leads to
+	subject, path string // path is the link's target
 	before, after string
 	secret        bool             // the link has a token
-	proof         domain.ProofKind // the token is made known when the mail is sent; 0: it is known already
+	proof         domain.ProofKind // the kind under which the token is registered at send time; 0 if already registered
 }
 
 var mailTexts = map[string]mailText{
@@ -97,17 +97,17 @@ var mailTexts = map[string]mailText{
 			"Its events are kept. Once the endpoint works again, enable the webhook here:\n\n", "\n", false, 0},
 }
 
-// leastLife is what a link must have left when it is mailed.
+// leastLife is the lifetime that a link with a token must have left to be sent.
 const leastLife = 5 * time.Minute
 
-// send makes a mail's text and link, and sends it, or with Dev and without a mail system shows the link. Every try has
-// the same link.
+// send renders an email and sends it. In development mode without a mailer, it shows the link instead. Every attempt
+// produces the same link.
 func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error) error {
 	if m.Kind == receiptMail || m.Kind == answerMail {
 		return g.sendNoticeMail(ctx, m, begin)
 	}
 	text, ok := mailTexts[m.Kind]
-	if !ok { // of a newer program, which some node runs
+	if !ok { // queued by a node that runs a newer release
 		return domain.Errorf(domain.Unavailable, "This release does not support this type of email.")
 	}
 	left := m.Until.Sub(g.Now())
@@ -146,8 +146,8 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 	return g.Services.Mail.SendOnce(ctx, m.to, m.subject, m.body+"\n-- \n"+g.SenderName()+"\n", begin)
 }
 
-// proveMail returns the token of a mail's link, and makes it known to the users service if that is still to be done.
-// There is none if there is nobody to write to, or nothing to prove.
+// proveMail returns the token for an email's link and, unless k is 0, registers it with the users service. The
+// token is empty if there is no eligible account or nothing left to confirm.
 func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.ProofKind) (
 	u domain.User, token string, err error) {
 	user := m.User
@@ -162,7 +162,7 @@ func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.Proof
 	if k == 0 {
 		return u, token, nil
 	}
-	// The mail names the command, so that a later try does not put the token in the place of one that was asked for since.
+	// The command ID derives from the email's ID, so that a retry cannot replace a token that was requested later.
 	start := domain.StartProof{User: user, Kind: k, Token: hash}
 	start.ID, start.At = domain.KeyCommandID(user, "mail", m.ID.String()), g.Now().UTC().Truncate(time.Millisecond)
 	if u, err = g.Services.Users.StartProof(ctx, start); err != nil {
@@ -171,7 +171,7 @@ func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.Proof
 	return u, token, nil
 }
 
-// mailed makes the token of a mail's link from the cluster's secret: nobody has to store it.
+// mailed derives the token for an email's link from the cluster secret, so that the token is never stored.
 func (g *Handlers) mailed(user, mail domain.ID) (text string, hash []byte) {
 	mac := hmac.New(sha256.New, g.Keys.Secret())
 	mac.Write([]byte("mailed link\x00"))
@@ -179,7 +179,7 @@ func (g *Handlers) mailed(user, mail domain.ID) (text string, hash []byte) {
 	return mailedText(mac.Sum(user[:]))
 }
 
-// lifeText is a time that is left, in words: rather too little than too much.
+// lifeText formats a remaining lifetime in words, rounded down to its largest unit.
 func lifeText(left time.Duration) string {
 	left += 30 * time.Second // to the nearest minute
 	for _, u := range []struct {
@@ -196,7 +196,7 @@ func lifeText(left time.Duration) string {
 	return fmt.Sprintf("%d minutes", left/time.Minute)
 }
 
-// quietly drops the errors that say that there is nobody to write to, or nothing to prove.
+// quietly drops the errors that make an email unnecessary: there is no eligible account, or nothing to confirm.
 func quietly(err error) error {
 	switch domain.KindOf(err) {
 	case domain.NotFound, domain.Forbidden, domain.Conflict:

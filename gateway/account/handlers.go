@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Handlers answer requests, in JSON and as pages. Which request a handler answers stands in the routes of package gateway.
+// Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 	Passwords  *Passwords
@@ -17,7 +17,7 @@ type Handlers struct {
 	warnNoMail sync.Once
 }
 
-// New returns the handlers. They send mail from Start on.
+// New returns the handlers. They send no email until Start is called.
 func New(w *web.Web) *Handlers {
 	g := &Handlers{Web: w, Passwords: newPasswords(&w.Config,
 		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
@@ -25,16 +25,16 @@ func New(w *web.Web) *Handlers {
 	w.SignInPage = g.keepForm
 	g.Outbox.send = g.send
 	g.Outbox.name = w.Names.Of
-	if w.Services.Mail != nil { // a developer's server shows links at once
+	if w.Services.Mail != nil { // without a mailer, a development server shows links immediately
 		g.Outbox.kept = w.Services.Users
 	}
 	return g
 }
 
-// Start begins to send mail.
+// Start starts the outbox's workers.
 func (g *Handlers) Start() {
 	g.Outbox.start()
 }
 
-// Stop waits for mail that is on its way, until ctx ends.
+// Stop stops the outbox. It waits for emails that are in progress until ctx is done.
 func (g *Handlers) Stop(ctx context.Context) { g.Outbox.stop(ctx) }

@@ -124,7 +124,7 @@ func (g *Handlers) RevokeInvitation(c *edge.Call) error {
 type invitationsView struct {
 	Invitations          []api.Invitation
 	Mode                 domain.SignUpMode
-	Label, MaxUses, Days string // what the form holds
+	Label, MaxUses, Days string // the form's current values
 }
 
 // InvitationsPage lists the invitations, with a form for a new one.

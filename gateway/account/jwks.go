@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// jwk is a key as RFC 8037 writes it.
+// jwk is a JSON Web Key as defined by RFC 8037.
 type jwk struct {
 	Type      string `json:"kty"`
 	Curve     string `json:"crv"`
@@ -18,8 +18,8 @@ type jwk struct {
 	X         string `json:"x"`
 }
 
-// Jwks publishes the keys that access tokens are signed with, so that others can verify them. They may be kept for five
-// minutes: a token with an unknown kid is the sign to ask again.
+// Jwks serves the public keys that verify access tokens. Clients may cache them for five minutes, and should fetch them
+// again when a token has an unknown kid.
 func (g *Handlers) Jwks(c *edge.Call) error {
 	keys := []jwk{}
 	for _, k := range g.Keys.Published() {
@@ -33,7 +33,8 @@ func (g *Handlers) Jwks(c *edge.Call) error {
 	return nil
 }
 
-// RotateKeys makes a new signing key. Sessions go on: what the keys before have signed is accepted while it can live.
+// RotateKeys creates a new signing key. Sessions continue, because tokens signed with earlier keys stay valid until
+// they expire.
 func (g *Handlers) RotateKeys(c *edge.Call) error {
 	meta, err := c.Meta()
 	if err != nil {

@@ -8,16 +8,17 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// The pages that links in mails lead to, below Config.PublicURL. Each takes ?token=.
+// Paths of emailed links, relative to Config.PublicURL. Each accepts the query parameter "token".
 const (
 	resetPath  = "/reset"
 	verifyPath = "/verify"
 )
 
-// SetupPath is the page of the one-time link that makes the first operator; it takes ?token=, too.
+// SetupPath is the path of the page that creates the first operator. It accepts the one-time token in the query
+// parameter "token".
 const SetupPath = "/setup"
 
-// link makes the address of a page.
+// link returns the absolute URL of a page, with the token if there is one.
 func (g *Handlers) link(path, token string) string {
 	base := g.Home()
 	if token != "" {
@@ -41,7 +42,8 @@ func (g *Handlers) Reset(c *edge.Call) error {
 	}{g.resetText()})
 }
 
-// resetText is the answer whether there is such an account or not. Where no mail is sent, an operator has to help.
+// resetText returns the response to a reset request, which does not reveal whether the account exists. If the site
+// cannot send email, the text refers the user to an operator.
 func (g *Handlers) resetText() string {
 	if !g.CanMail() {
 		return noMailText
@@ -51,8 +53,8 @@ func (g *Handlers) resetText() string {
 
 const noMailText = "This site cannot send email. Ask the site operator for a password reset link."
 
-// askReset has a link mailed to an address, if it is an account's. What it does here and now is the same in both cases:
-// whether there is an account is looked up later, when nobody waits.
+// askReset queues a password reset email. The account is only looked up when the email is sent, so neither the
+// response nor its timing reveals whether the account exists.
 func (g *Handlers) askReset(c *edge.Call, address string) error {
 	email, err := NormalizeEmail(address)
 	if err != nil {
@@ -91,8 +93,8 @@ func redeemPasswordToken(c *edge.Call, redeem func(*edge.Call, string, string) (
 	return c.Reply(200, UserOf(u, c.At))
 }
 
-// resetPassword sets a password by a mailed token. All sessions of the account end; nobody is signed in by it. Faults are
-// in the fields token and password.
+// resetPassword sets a password with an emailed token. It revokes all of the account's sessions, and does not start a
+// new one. Validation errors refer to the fields "token" and "password".
 func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.User, error) {
 	const op = "gateway.resetPassword"
 	user, proof, err := openMailed(token)
@@ -118,14 +120,15 @@ func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.U
 	return u, nil
 }
 
-// checkReset checks a password that somebody sets by a mailed token. It is compared with what is known of the account
-// only for who has that token: to anybody else the answers would tell its address, letter by letter.
+// checkReset validates a password that is set with an emailed token. It compares the password with the account's
+// details only after verifying the token. Otherwise, the errors would let an attacker guess the email address piece by
+// piece.
 func (g *Handlers) checkReset(c *edge.Call, user domain.ID, proof []byte, password string) error {
 	if err := g.Passwords.check("password", password); err != nil {
 		return err
 	}
 	u, err := g.Services.Users.Proven(c.Context(), user, proof)
-	if domain.KindOf(err) == domain.Unavailable { // a leader of an older program does not know the question
+	if domain.KindOf(err) == domain.Unavailable { // a leader on an older release does not support this query
 		return nil
 	} else if err != nil {
 		g.Audit(c, slog.LevelWarn, "password reset refused", user)
@@ -182,7 +185,7 @@ func redeemToken(c *edge.Call, redeem func(*edge.Call, string) (domain.User, err
 	return c.Reply(200, UserOf(u, c.At))
 }
 
-// verifyEmail confirms an address by a mailed token. The fault of a bad one is in the field token.
+// verifyEmail confirms an address with an emailed token. An invalid token is an error in the field "token".
 func (g *Handlers) verifyEmail(c *edge.Call, token string) (domain.User, error) {
 	user, proof, err := openMailed(token)
 	if err != nil {

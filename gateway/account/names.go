@@ -15,8 +15,8 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// speaking are words that only the staff's names may have: who is called so seems to speak for the site.
-// Accents and a final s are ignored.
+// speaking may appear only in the names of staff, because they suggest that the user speaks for the site. Accents and
+// a final s are ignored.
 var speaking = []string{"admin", "administrator", "mod", "moderator", "operator", "sysadmin", "webmaster",
 	// German
 	"administratorin", "administratoren", "administratorinnen", "betreiber", "betreiberin", "betreiberinnen",
@@ -29,13 +29,13 @@ var speaking = []string{"admin", "administrator", "mod", "moderator", "operator"
 	// Chinese, Japanese, Korean
 	"管理员", "管理員", "版主", "管理者", "管理人", "モデレーター", "관리자", "운영자"}
 
-// official are whole names that nobody gets for the same reason.
+// official also suggest that the user speaks for the site, but are refused only as whole names.
 var official = []string{"deleted", "deleteduser", "official", "root", "staff", "support", "system", "team",
 	"thesystem", "ticketing", "administration", "moderation", "die Moderation", "das System", "gelöscht",
 	"gelöschtes Konto", "offiziell"}
 
-// looks are what is left of a name for a reader who does not look closely: letters and digits, those that look alike
-// as one. Some look alike as capitals only, and some as small letters.
+// looks reduces a name to its letters and digits, and maps confusable characters to one form. It returns an
+// uppercase and a lowercase skeleton, because some characters are confusable in only one case.
 func looks(name string) [2]string {
 	plain := strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
@@ -47,7 +47,7 @@ func looks(name string) [2]string {
 		"a" + words.Skeleton(strings.ToLower(plain))}
 }
 
-// isOne reports whether a name looks like one of some words.
+// isOne reports whether a name is visually confusable with any of the words.
 func isOne(name string, words []string) bool {
 	n := looks(name)
 	return slices.ContainsFunc(words, func(word string) bool {
@@ -56,7 +56,7 @@ func isOne(name string, words []string) bool {
 	})
 }
 
-// reserved reports whether a name speaks for the site.
+// reserved reports whether a name suggests that its user speaks for the site.
 func (g *Handlers) reserved(name string) bool {
 	if isOne(name, official) || isOne(name, siteWords(g.Config.Hosts)) {
 		return true
@@ -74,7 +74,8 @@ func (g *Handlers) reserved(name string) bool {
 	})
 }
 
-// siteWords are the parts of the site's own host names, such as forum and example of forum.example.org.
+// siteWords returns the distinctive labels of the site's host names, such as "forum" and "example" for
+// forum.example.org.
 func siteWords(hosts []string) (words []string) {
 	for _, h := range hosts {
 		labels := strings.Split(strings.ToLower(h), ".")
@@ -87,7 +88,7 @@ func siteWords(hosts []string) (words []string) {
 	return words
 }
 
-// isStaffs reports whether a name looks like that of a moderator or an operator other than a user.
+// isStaffs reports whether a name is confusable with that of a moderator or operator other than user.
 func (g *Handlers) isStaffs(ctx context.Context, name string, user domain.ID) (bool, error) {
 	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	var names []string
@@ -110,8 +111,7 @@ func (g *Handlers) isStaffs(ctx context.Context, name string, user domain.ID) (b
 var errReserved = domain.CodeReserved.Field("name",
 	"This name could be mistaken for the site's or a moderator's. Choose another.")
 
-// checkName reports what is wrong with a name that somebody wants. Whoever is staff may have names that speak for the
-// site.
+// checkName validates a requested display name. Staff may use reserved names.
 func (g *Handlers) checkName(ctx context.Context, user domain.ID, roles domain.Roles, name string) error {
 	if err := domain.CheckName(name); err != nil || roles.Moderates() {
 		return err
@@ -126,8 +126,8 @@ func (g *Handlers) checkName(ctx context.Context, user domain.ID, roles domain.R
 	return err
 }
 
-// CheckProgramName reports what is wrong with the name under which somebody's program is to write. The operators of a
-// space are no staff of the site.
+// CheckProgramName validates the name under which the caller's integration will post. Only server-wide roles count as
+// staff, so the operators of a space cannot use reserved names.
 func (g *Handlers) CheckProgramName(c *edge.Call, name string) error {
 	return g.checkName(c.Context(), c.Who.User, c.Self().Roles, name)
 }
@@ -191,12 +191,12 @@ type profileHold struct {
 	crisis bool
 }
 
-// errNoWish keeps the words of the cluster's own errors from people who can do nothing about them.
+// errNoWish replaces internal cluster errors, which users cannot act on.
 var errNoWish = domain.Errorf(domain.Unavailable, "This name needs a moderator's review, which cannot be requested "+
 	"right now. Your current name is unchanged. Try again later. If the site is being updated, this can take a few "+
 	"hours.")
 
-// wish lets a name wait for a moderator, who hears of it by a ticket of the user's.
+// wish stores a display name as pending, and asks the moderators to review it in a ticket from the user.
 func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.User, error) {
 	const op = "gateway.wish"
 	by := domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
@@ -218,7 +218,7 @@ func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.U
 		Wish: domain.NameWish{Name: name, Ticket: id}})
 	switch domain.KindOf(err) {
 	case domain.OK:
-	case domain.Unavailable, domain.Conflict: // a part of the cluster runs an older program, or did until lately
+	case domain.Unavailable, domain.Conflict: // some nodes run an older release, or did until recently
 		return u, errNoWish
 	default:
 		return u, domain.Wrap(op, err)

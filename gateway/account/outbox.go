@@ -12,40 +12,40 @@ import (
 )
 
 const (
-	maxMails    = 256 // queued, being sent, or waiting here for another try
+	maxMails    = 256 // queued, being sent, or awaiting a retry on this node
 	mailWorkers = 2
 	mailTimeout = 30 * time.Second
 	keepTimeout = 5 * time.Second
-	// mailTurn is for how long a mail is left to the node that took it up.
+	// mailTurn is how long an email is reserved for the node that claimed it.
 	mailTurn = time.Minute
-	// mailsEvery is how often a node looks for mails that others have left.
+	// mailsEvery is how often a node looks for emails that other nodes have abandoned.
 	mailsEvery = 20 * time.Second
 )
 
-// mailDelays are the times before the second try, the third, …: greylisting lets a mail in after some minutes, and a
-// mail server that is down comes back within hours.
+// mailDelays are the delays before each retry. They cover greylisting, which lasts minutes, and mail server outages,
+// which last hours.
 var mailDelays = []time.Duration{10 * time.Second, time.Minute, 5 * time.Minute, 20 * time.Minute,
 	time.Hour, 4 * time.Hour, 12 * time.Hour}
 
-// mailKeeper keeps mails that wait, for all nodes.
+// mailKeeper stores pending emails for the whole cluster.
 type mailKeeper interface {
 	KeepMail(ctx context.Context, c domain.KeepMail) error
 	Mails(ctx context.Context, by time.Time) ([]domain.Mail, error)
 }
 
-// Outbox sends mail off the requests' path. The cluster keeps what is not sent yet: when this node ends, it or another
-// one goes on. What the cluster does not take is tried again from here, as long as the node runs.
+// Outbox sends email in the background. Unsent emails are stored in the cluster, so that any node can continue after
+// this one stops. An email that cannot be stored is retried from memory for as long as this node runs.
 type Outbox struct {
 	log  *slog.Logger
 	now  func() time.Time
-	kept mailKeeper // nil: nothing is kept
-	// send sends a mail. It calls begin when the mail system is there, and goes no further if that fails. Unavailable
-	// is worth another try.
+	kept mailKeeper // nil: emails are only held in memory
+	// send delivers an email. It calls begin once the mail server is reachable, and aborts if begin fails. Unavailable
+	// errors are retried.
 	send   func(ctx context.Context, m *domain.Mail, begin func() error) error
-	name   func(address string) string // for the log
-	Delays []time.Duration             // nobody changes it after start
+	name   func(address string) string // identifies a recipient in the log
+	Delays []time.Duration             // read-only after start
 	queue  chan *domain.Mail
-	look   chan struct{} // has room for one
+	look   chan struct{} // capacity 1
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 
@@ -53,8 +53,8 @@ type Outbox struct {
 	onEmpty  func() // called with mu held when the last one is done; may be nil
 
 	mu       sync.Mutex
-	held     int // mails that are queued, being sent, or waiting here
-	waiting  int // of these: for another try
+	held     int // emails that are queued, being sent, or awaiting a retry on this node
+	waiting  int // held emails that await a retry
 	stopping bool
 	idle     chan struct{} // closed when stopping, and nothing is queued or being sent
 }
@@ -64,7 +64,7 @@ func newOutbox(log *slog.Logger, now func() time.Time) *Outbox {
 		look: make(chan struct{}, 1), idle: make(chan struct{}), capacity: maxMails}
 }
 
-// start runs the workers until stop.
+// start launches the workers, which run until stop is called.
 func (o *Outbox) start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	o.mu.Lock()
@@ -87,7 +87,7 @@ func (o *Outbox) start() {
 	}
 }
 
-// add sends a mail as soon as there is time. When it returns, the mail outlives this node, if the cluster can keep it.
+// add queues an email. If the cluster can store it, the email is durable when add returns.
 func (o *Outbox) add(m domain.Mail) {
 	if m.ID.IsZero() {
 		m.ID = o.newID()
@@ -99,7 +99,7 @@ func (o *Outbox) add(m domain.Mail) {
 		if m.Change == 0 {
 			o.lost(&m, "the email queue is full")
 		}
-		return // if it is kept, its turn comes
+		return // a stored email is claimed again after its lease expires
 	}
 	o.held++
 	o.queue <- &m
@@ -107,7 +107,7 @@ func (o *Outbox) add(m domain.Mail) {
 
 func (o *Outbox) newID() domain.ID { return domain.NewID(0, o.now(), edge.Entropy()) }
 
-// keep has the cluster keep a mail that it does not know.
+// keep stores an email in the cluster, unless it is already stored. After a failure, the email stays in memory only.
 func (o *Outbox) keep(m *domain.Mail) {
 	if o.kept == nil || m.Change > 0 {
 		return
@@ -119,7 +119,7 @@ func (o *Outbox) keep(m *domain.Mail) {
 	}
 }
 
-// change tells the cluster how it stands with a mail. An error says that this node has nothing to do with it any more.
+// change stores an email's delivery state in the cluster. After an error, this node no longer owns the stored email.
 func (o *Outbox) change(m *domain.Mail, done bool) error {
 	ctx, cancel := context.WithTimeout(context.Background(), keepTimeout)
 	defer cancel()
@@ -127,7 +127,7 @@ func (o *Outbox) change(m *domain.Mail, done bool) error {
 	return o.kept.KeepMail(ctx, domain.KeepMail{Mail: *m, Done: done})
 }
 
-// lost says that somebody does not get a mail.
+// lost logs that an email will not be delivered.
 func (o *Outbox) lost(m *domain.Mail, why string) {
 	o.log.Warn("email dropped", "mail", m.Kind, "account", o.recipient(m), "asked", m.ID.Time(), "tries", m.Tries,
 		"error", why)
@@ -141,10 +141,10 @@ func (o *Outbox) recipient(m *domain.Mail) string {
 	return o.name(m.To)
 }
 
-// errLeft says that another node takes care of a mail, or will.
+// errLeft means that another node is handling the email, or will claim it later.
 var errLeft = errors.New("another node is handling the email")
 
-// run tries to send a mail, and sees to what comes after.
+// run makes one delivery attempt, and then schedules a local retry or releases the email's slot.
 func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 	wait := o.settle(m, o.try(ctx, m))
 	o.mu.Lock()
@@ -165,8 +165,8 @@ func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
 	o.rest()
 }
 
-// try sends a mail. Before the mail system gets it, the cluster knows, so that nobody gets it twice. A panic does not
-// end the process.
+// try sends an email. It records the handover in the cluster before the mail server gets the email, which prevents
+// duplicates. A panic is returned as an error.
 func (o *Outbox) try(ctx context.Context, m *domain.Mail) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, mailTimeout)
 	defer cancel()
@@ -187,8 +187,8 @@ func (o *Outbox) try(ctx context.Context, m *domain.Mail) (err error) {
 	})
 }
 
-// settle sees to what follows a try. A mail that waits on this node only is tried again after the time that is
-// returned.
+// settle reschedules or finishes an email after a delivery attempt. It returns the retry delay for an email that
+// exists only on this node, and otherwise 0.
 func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	if errors.Is(err, errLeft) {
 		return 0
@@ -220,7 +220,7 @@ func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 	return 0
 }
 
-// again queues a mail that has waited here.
+// again queues an email whose local retry delay has passed.
 func (o *Outbox) again(m *domain.Mail) {
 	o.keep(m)
 	o.mu.Lock()
@@ -236,7 +236,7 @@ func (o *Outbox) again(m *domain.Mail) {
 	o.queue <- m
 }
 
-// rest tells stop that nothing is left to do. held: mu
+// rest wakes stop once nothing is queued or being sent. The caller must hold mu.
 func (o *Outbox) rest() {
 	if o.stopping && o.held == o.waiting {
 		select {
@@ -247,8 +247,8 @@ func (o *Outbox) rest() {
 	}
 }
 
-// stop lets what is queued have its try until ctx ends. Mails that only this node knows are lost if they wait for
-// another.
+// stop gives the queued emails one attempt, until ctx is done. Emails that exist only on this node and await a retry
+// are lost.
 func (o *Outbox) stop(ctx context.Context) {
 	o.mu.Lock()
 	if o.cancel == nil || o.stopping {

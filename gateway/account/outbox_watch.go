@@ -7,8 +7,7 @@ import (
 	"ticketing/domain"
 )
 
-// watch takes up what waits in the cluster, until ctx ends: mails whose next try has come, and those that another node
-// has left.
+// watch claims stored emails that are due for a retry, or that another node has abandoned, until ctx is done.
 func (o *Outbox) watch(ctx context.Context) {
 	t := time.NewTicker(mailsEvery)
 	defer t.Stop()
@@ -23,7 +22,7 @@ func (o *Outbox) watch(ctx context.Context) {
 	}
 }
 
-// wake makes watch look now.
+// wake makes watch poll immediately.
 func (o *Outbox) wake() {
 	select {
 	case o.look <- struct{}{}:
@@ -45,7 +44,7 @@ func (o *Outbox) takeUp(ctx context.Context) {
 		}
 		m.Next = o.now().Add(mailTurn)
 		if !o.room() {
-			return // it comes again
+			return // a later poll finds the email again
 		}
 		if o.change(m, false) == nil {
 			o.queue <- m
@@ -55,7 +54,7 @@ func (o *Outbox) takeUp(ctx context.Context) {
 	}
 }
 
-// giveUp ends a mail that must not be sent any more.
+// giveUp drops an email that has expired or may already have been sent.
 func (o *Outbox) giveUp(m *domain.Mail) {
 	why := "the email expired before it could be sent"
 	if m.Handed {
@@ -66,7 +65,7 @@ func (o *Outbox) giveUp(m *domain.Mail) {
 	}
 }
 
-// room takes a place in the queue, if there is one.
+// room reserves a place in the queue, and reports whether one was free.
 func (o *Outbox) room() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -77,7 +76,7 @@ func (o *Outbox) room() bool {
 	return true
 }
 
-// leave gives it back.
+// leave frees a place that reserveSlot reserved.
 func (o *Outbox) leave() {
 	o.mu.Lock()
 	defer o.mu.Unlock()

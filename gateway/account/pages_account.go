@@ -12,15 +12,15 @@ import (
 	"ticketing/gateway/web"
 )
 
-// entrance is what the pages for signing in and up show.
+// entrance is the data of the sign-in and sign-up pages, and of the landing pages of emailed links.
 type entrance struct {
 	Email, Name string
 	Handle      string
 	HasHandles  bool
-	Next        string      // where to go afterwards
-	Token       string      // of a link
-	Again       bool        // somebody who is signed in proves it once more
-	Kept        []edge.Kept // the form that they sent before
+	Next        string      // the return URL
+	Token       string      // from an emailed link
+	Again       bool        // a signed-in user is reauthenticating
+	Kept        []edge.Kept // the form that was submitted before sign-in
 	PasskeyForm *passkeyForm
 
 	Providers    []providerLink
@@ -33,7 +33,8 @@ type entrance struct {
 	Refusal             string // why the visitor cannot sign up
 }
 
-// entering reads what both pages share. Who is signed in already goes on at once, unless the password is wanted again.
+// entering reads the query parameters of the sign-in and sign-up pages. It also reports whether the caller can
+// skip the page, because they are signed in and need not reauthenticate.
 func (g *Handlers) entering(c *edge.Call) (in entrance, there bool, err error) {
 	next, err := c.Query("next")
 	if err != nil {
@@ -59,7 +60,7 @@ func (g *Handlers) SignInPage(c *edge.Call) error {
 	return g.showSignIn(c, http.StatusOK, in, nil)
 }
 
-// keepForm asks somebody to sign in who has just sent a form, and keeps it.
+// keepForm asks the sender of a form to sign in or reauthenticate, and preserves the submitted values.
 func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
 	if c.Who != nil {
 		return g.showStepUp(c, http.StatusUnauthorized, stepUpView{Next: next, Kept: kept}, nil)
@@ -173,18 +174,18 @@ func (g *Handlers) resumeAt(c *edge.Call, otherwise string) string {
 	return "/login?next=" + url.QueryEscape(g.SafeNext(next))
 }
 
-// say answers with a page that only says something.
+// say renders a page with only a title and a message.
 func (g *Handlers) say(c *edge.Call, title, text string) error {
 	return g.Render(c, http.StatusOK, "message.html", web.View{Title: title, Data: text})
 }
 
-// linked reads the token of the link that led to a page.
+// linked returns a view with the token from the request's query.
 func linked(c *edge.Call) (entrance, error) {
 	token, err := c.Query("token")
 	return entrance{Token: token}, err
 }
 
-// ResetPage asks for an address, or with the token of a link for a new password.
+// ResetPage asks for an email address or, if the URL has a reset token, for a new password.
 func (g *Handlers) ResetPage(c *edge.Call) error {
 	in, err := linked(c)
 	if err != nil {
@@ -221,7 +222,8 @@ func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, g.resumeAt(c, "/login"), "reset")
 }
 
-// VerifyPage has a button: programs that look at links in mails before their readers do must not use the token up.
+// VerifyPage shows a confirmation button instead of verifying at once, so that email link scanners do not consume the
+// token.
 func (g *Handlers) VerifyPage(c *edge.Call) error {
 	in, err := linked(c)
 	if err != nil {
@@ -267,7 +269,7 @@ func (g *Handlers) SetupForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, "/admin", "welcome")
 }
 
-// accountView is what the page of one's own account shows.
+// accountView is the data of the caller's account page.
 type accountView struct {
 	Email    string
 	Name     string
@@ -275,9 +277,9 @@ type accountView struct {
 	CanMail  bool
 	Since    time.Time
 	Sessions []api.Session
-	// Suspension keeps the user from writing at the moment.
+	// Suspension is the user's active suspension, or nil.
 	Suspension *api.Suspension
-	// WantedName waits for a moderator.
+	// WantedName is a display name that awaits review.
 	WantedName string
 	Renamed    bool // by a moderator
 	// AskPassword means that sensitive forms have a password field. Otherwise they use the step-up page.
@@ -333,7 +335,8 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 		Assets: []string{"account.css"}})
 }
 
-// accountForm shows the page of the account again if an act fails on what was entered.
+// accountForm finishes a form of the account page. It shows the page again after an input error, and redirects with the
+// message done on success.
 func (g *Handlers) accountForm(c *edge.Call, name string, err error, done string) error {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showAccount(c, status, name, f) })
@@ -362,7 +365,7 @@ func (g *Handlers) SendLinkForm(c *edge.Call) error {
 	return g.accountForm(c, c.Who.Name, g.resendVerification(c), "sent")
 }
 
-// EndSessionForm ends one session of the user's own, or all, or all others.
+// EndSessionForm revokes one of the caller's sessions, all of them, or all but the current one.
 func (g *Handlers) EndSessionForm(c *edge.Call, f *edge.Form) (err error) {
 	switch which := f.Get("session"); which {
 	case "others":

@@ -19,7 +19,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// argon2id's parameters, OWASP's minimum: 19 MiB, two passes, one lane; about 29 ms of a core.
+// The Argon2id parameters are OWASP's minimum: 19 MiB, two passes and one lane. A hash takes about 29 ms of CPU time.
 const (
 	argonMemory = 19 << 10 // KiB
 	argonTime   = 2
@@ -28,14 +28,14 @@ const (
 	argonKey    = 32
 )
 
-// Passwords hashes and checks passwords, a few at a time: each one takes memory and a whole core.
+// Passwords hashes and verifies passwords. It limits concurrency, because each hash needs much memory and a whole core.
 type Passwords struct {
 	slots   chan struct{}
 	waiting atomic.Int32
 	queue   int32
-	dummy   phc          // the hash of nobody's password: unknown users cost as much as known ones
-	site    []string     // what the site is called
-	least   int          // characters of a new password
+	dummy   phc          // verified for unknown users, so that they take as long as known ones
+	site    []string     // words from the site's host names
+	least   int          // of a new password, in characters
 	Hashed  atomic.Int64 // hashes computed so far
 }
 
@@ -51,7 +51,7 @@ func newPasswords(c *edge.Config, site ...string) *Passwords {
 	return p
 }
 
-// acquire waits for a slot. When too many wait already, it is Unavailable at once.
+// acquire waits for a hashing slot. It returns Unavailable if the queue is full or ctx is done.
 func (p *Passwords) acquire(ctx context.Context) error {
 	busy := &domain.Error{Kind: domain.Unavailable, Code: domain.CodeBusy, Msg: "Too many sign-in requests right " +
 		"now. Try again.", RetryAfter: time.Second}
@@ -78,11 +78,11 @@ func (p *Passwords) hash(ctx context.Context, password string) (string, error) {
 	return hashRaw(normal(password), p.dummy.memory), nil
 }
 
-// normal is a password as it is hashed: systems and browsers send the same letters in different forms.
+// normal applies NFKC, because systems and browsers encode the same characters in different ways.
 func normal(password string) string { return norm.NFKC.String(password) }
 
-// HashPassword returns the PHC string of a password, for accounts that are made without the gateway, such as the first
-// operator's. It takes about 30 ms and 19 MiB.
+// HashPassword returns the hash of a password as a PHC string, for accounts that are created without the gateway, such
+// as the first operator's. It takes about 30 ms and 19 MiB.
 func HashPassword(password string) string { return hashRaw(normal(password), argonMemory) }
 
 // HashPasswordWith is [HashPassword] with the memory cost of [edge.Config.PasswordMemory].
@@ -105,9 +105,9 @@ func random(n int) []byte {
 	return b
 }
 
-// verify reports whether the password has the hash. Hashes of before there was a normal form are of the password as it was sent: one that differs
-// from its normal form is tried both ways. How many hashes that computes depends on the password alone, unless it is right: against an empty or
-// unreadable hash it is the dummy's, and then the answer is no.
+// verify reports whether a password matches a hash. Old hashes were computed without normalization, so a password that
+// differs from its normalized form is tried both ways. For a wrong password, the number of hashes depends only on the
+// password. An empty or malformed hash is replaced by the dummy, and never matches.
 func (p *Passwords) verify(ctx context.Context, hash, password string) (bool, error) {
 	h, ok := parsePHC(hash)
 	if !ok {
@@ -136,7 +136,7 @@ type phc struct {
 	salt, key    []byte
 }
 
-// parsePHC reads a PHC string of argon2id with parameters that we would compute.
+// parsePHC parses an Argon2id PHC string, and rejects parameters outside the supported bounds.
 func parsePHC(s string) (h phc, ok bool) {
 	parts := strings.Split(s, "$")
 	if len(parts) != 6 || parts[0] != "" || parts[1] != "argon2id" || parts[2] != fmt.Sprintf("v=%d", argon2.Version) {

@@ -14,22 +14,22 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// A refresh token is base64url of: user (16 bytes), session (16), number (8), HMAC-SHA-256 of these (32). Nobody can guess
-// one. It follows from the session and its number, so that a repeated request gets the same token again although it is
-// stored nowhere: the session's record holds its SHA-256, which tells the token that is good from those before it.
+// A refresh token is the base64url encoding of the user ID (16 bytes), the session ID (16), a sequence number (8) and
+// their HMAC-SHA-256 (32). It is unguessable but deterministic, so a retried request gets the same token although the
+// token is never stored. The session stores the current token's SHA-256, which distinguishes it from earlier ones.
 const (
 	refreshBody = 16 + 16 + 8
 	refreshSize = refreshBody + sha256.Size
 )
 
-// refreshKey makes refresh tokens and recognizes them.
+// refreshKey signs and verifies refresh tokens.
 type refreshKey struct{ key []byte }
 
 func newRefreshKey(secret []byte) *refreshKey {
 	return &refreshKey{edge.Derive(secret, "ticketing refresh 1")}
 }
 
-// refreshToken is a genuine token; whether it is still good is the session's record to say.
+// refreshToken is the content of an authentic token. The stored session determines whether it is still valid.
 type refreshToken struct {
 	user, session domain.ID
 	number        uint64
@@ -44,7 +44,7 @@ func (k *refreshKey) bytes(t refreshToken) []byte {
 	return mac.Sum(b)
 }
 
-// text is what the client gets, hash what the session's record holds.
+// text returns the token as the client receives it. The session stores only its hash.
 func (k *refreshKey) text(t refreshToken) string {
 	return base64.RawURLEncoding.EncodeToString(k.bytes(t))
 }
@@ -54,7 +54,7 @@ func (k *refreshKey) hash(t refreshToken) []byte {
 	return sum[:]
 }
 
-// open reads a token's text. Only what this cluster has made is a token.
+// open parses a token, and reports whether this cluster signed it.
 func (k *refreshKey) open(text string) (t refreshToken, ok bool) {
 	if base64.RawURLEncoding.DecodedLen(len(text)) != refreshSize {
 		return t, false
@@ -73,7 +73,7 @@ func (t refreshToken) next() refreshToken { t.number++; return t }
 
 var errRefresh = domain.CodeRefreshInvalid.Errorf("This refresh token is no longer valid. Sign in again.")
 
-// Token gives a program its credentials, for a password or for the refresh token that it got last.
+// Token issues tokens to an API client in exchange for a password, an SSO assertion or the latest refresh token.
 func (g *Handlers) Token(c *edge.Call) error {
 	if c.PostArgs().Has("grant_type") {
 		return g.oauthToken(c)
@@ -103,7 +103,7 @@ func (g *Handlers) Token(c *edge.Call) error {
 	return c.Respond(&view, err)
 }
 
-// admitProgram opens a session for a program whose user proves who they are.
+// admitProgram verifies a user's password and second factor, and starts a session for an API client.
 func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, error) {
 	known, err := g.prove(c, in.credentials)
 	if err != nil {
@@ -118,7 +118,8 @@ func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, erro
 	return t, err
 }
 
-// welcomeProgram answers a sign-up that asked for tokens. If there are none to be had, the account is there all the same.
+// welcomeProgram responds to a sign-up that requested tokens. If they cannot be issued, the sign-up still succeeds
+// without them.
 func (g *Handlers) welcomeProgram(c *edge.Call, known domain.Credentials) error {
 	out := UserOf(known.User, c.At)
 	if t, err := g.enterProgram(c, known, nil); err == nil {
@@ -145,7 +146,7 @@ func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials,
 	return g.programView(us, first)
 }
 
-// startingProgram describes a program's session, and returns its first refresh token.
+// startingProgram returns the command that starts an API client's session, and the session's first refresh token.
 func (g *Handlers) startingProgram(c *edge.Call, known domain.Credentials) (domain.StartSession, refreshToken) {
 	start := g.Starting(c, known)
 	first := refreshToken{start.User, start.ID, 1}
@@ -159,9 +160,9 @@ func (g *Handlers) programView(us domain.UserSession, t refreshToken) (api.Token
 	return api.Token{AccessToken: access, RefreshToken: g.refresh.text(t), ExpiresIn: int(edge.TokenLife / time.Second)}, err
 }
 
-// continueProgram trades a refresh token for the next one. A genuine token that is not the present one has been used
-// before: then two hold a copy, and the session ends for both. But the one before the present token gets the same answer
-// again for [domain.RefreshAgain], and under its Idempotency-Key for as long as nobody has used what it got.
+// continueProgram exchanges a refresh token for the next one. An authentic but outdated token indicates that two
+// parties have a copy, so the session is revoked. To allow retries, the previous token gets the same response for
+// [domain.RefreshAgain] or, with the same Idempotency-Key, until its successor is used.
 func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error) {
 	const op = "gateway.continueProgram"
 	t, ok := g.refresh.open(text)
@@ -177,7 +178,7 @@ func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error)
 		Meta: meta, User: t.user, Session: t.session, Old: g.refresh.hash(t), New: g.refresh.hash(t.next()), Idle: g.Config.ProgramIdle,
 	})
 	us := r.UserSession
-	if err == nil && !r.Reused && !meta.Fresh { // the reply may be one that was remembered: what is true now?
+	if err == nil && !r.Reused && !meta.Fresh { // the reply may be a stored one, so read the current session
 		us, err = g.Services.Users.Session(c.Context(), t.user, t.session)
 	}
 	switch {

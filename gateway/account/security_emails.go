@@ -45,7 +45,7 @@ func (g *Handlers) tellOwner(u domain.User, m domain.Mail) {
 	}
 }
 
-// TellSuspended mails somebody that they cannot write for a while.
+// TellSuspended emails a user that they are suspended.
 func (g *Handlers) TellSuspended(u domain.User) {
 	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
 }
@@ -65,10 +65,11 @@ func (g *Handlers) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	}
 }
 
-// settling is how long a new account's owner is still busy signing in for the first time, here and on the phone.
+// settling is the account age below which sign-ins send no email, because the owner is still setting up their
+// devices.
 const settling = time.Hour
 
-// tellSignIn mails somebody that a browser signed in which has not done so before.
+// tellSignIn emails a user about a sign-in from a new browser.
 func (g *Handlers) tellSignIn(c *edge.Call, u domain.User) {
 	if c.At.Sub(u.CreatedAt) < settling {
 		return

@@ -39,7 +39,7 @@ func (g *Handlers) EndSession(c *edge.Call) error {
 	return c.NoContent(g.revokeOne(c, id))
 }
 
-// revokeOne ends one of the user's own sessions; anything else is NotFound.
+// revokeOne revokes one of the caller's sessions. It returns NotFound for any other ID.
 func (g *Handlers) revokeOne(c *edge.Call, id domain.ID) error {
 	if id == c.Who.Session {
 		return g.leave(c)
@@ -75,7 +75,7 @@ func (g *Handlers) EndSessions(c *edge.Call) error {
 	return err
 }
 
-// revokeOthers ends all of the user's sessions but the one that asks.
+// revokeOthers revokes all of the caller's sessions except the current one.
 func (g *Handlers) revokeOthers(c *edge.Call) error {
 	all, err := g.Services.Users.Sessions(c.Context(), c.Who.User)
 	if err == nil {
@@ -85,7 +85,7 @@ func (g *Handlers) revokeOthers(c *edge.Call) error {
 		return domain.Wrap("gateway.revokeOthers", err)
 	}
 	g.Audit(c, slog.LevelInfo, "sessions ended", c.Who.User)
-	for _, s := range all { // here at once; one that began in between ends here by its event
+	for _, s := range all { // immediate on this node; a session that started meanwhile is revoked by its event
 		if s.ID != c.Who.Session {
 			g.Revoke(c.Who.User, s.ID, c.At)
 		}
@@ -93,7 +93,7 @@ func (g *Handlers) revokeOthers(c *edge.Call) error {
 	return nil
 }
 
-// revokeAll ends all of the user's sessions, this one too.
+// revokeAll revokes all of the caller's sessions, including the current one.
 func (g *Handlers) revokeAll(c *edge.Call) error {
 	if err := g.Services.Users.EndSession(c.Context(), domain.EndSession{Meta: c.FreshMeta(), User: c.Who.User}); err != nil {
 		return domain.Wrap("gateway.revokeAll", err)
@@ -104,7 +104,7 @@ func (g *Handlers) revokeAll(c *edge.Call) error {
 	return nil
 }
 
-// forgetBrowser takes the cookie and what the browser has kept of pages.
+// forgetBrowser clears a browser's session cookie, cache and storage.
 func (g *Handlers) forgetBrowser(c *edge.Call) {
 	if c.Use != edge.ForAPI {
 		g.ClearCookie(c)

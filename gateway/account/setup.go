@@ -25,12 +25,12 @@ func (g *Handlers) Setup(c *edge.Call) error {
 var errSetup = domain.Errorf(domain.Forbidden,
 	"This setup link is no longer valid. The server prints a new link at each start until an operator account exists.")
 
-// setupOpen reports whether the page of the one-time link has something to offer.
+// setupOpen reports whether token can still create the first operator.
 func (g *Handlers) setupOpen(token string) bool {
 	return g.Services.Setup != nil && g.Services.Setup.Open(token)
 }
 
-// claimSetup makes the first operator and signs them in. Faults are in the fields of a sign-up.
+// claimSetup creates the first operator and signs them in. Validation errors refer to the sign-up fields.
 func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain.User, error) {
 	if !g.setupOpen(token) {
 		g.Audit(c, slog.LevelWarn, "setup refused", domain.ID{})
@@ -63,7 +63,7 @@ func (g *Handlers) claimSetup(c *edge.Call, token string, in newAccount) (domain
 		return u, domain.Wrap("gateway.claimSetup", err)
 	}
 	g.Audit(c, slog.LevelWarn, "first operator made", u.ID)
-	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account is there: the operator signs in instead
+	if _, err := g.Enter(c, domain.Credentials{User: u}); err != nil { // the account exists, so the operator can sign in
 		g.Log.Warn("failed to create a session after setup",
 			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}

@@ -20,10 +20,11 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// minRSA is how many bits a key of an app must have.
+// minRSA is the minimum size of an app's RSA key, in bits.
 const minRSA = 2048
 
-// An app's key says which signatures count: the assertion's own header chooses nothing.
+// signingAlgorithms returns the JWT algorithms that are accepted for an app's key, or nil if the key is unsupported.
+// The key decides, never the JWT's own header.
 func signatures(public any) []string {
 	switch k := public.(type) {
 	case []byte:
@@ -42,7 +43,7 @@ func signatures(public any) []string {
 	return nil
 }
 
-// CheckAppKey reports whether a public key, as PKIX has it, can sign assertions.
+// CheckAppKey returns Invalid unless der is a PKIX public key that can verify assertions.
 func CheckAppKey(der []byte) error {
 	if public, err := x509.ParsePKIXPublicKey(der); err != nil || signatures(public) == nil {
 		return domain.InvalidField("publicKey", "Provide the public key in PEM format, or omit it to use a shared "+
@@ -51,7 +52,8 @@ func CheckAppKey(der []byte) error {
 	return nil
 }
 
-// AppSecret is what an app without a public key signs with. It follows from the app's id, and is stored nowhere.
+// AppSecret returns the shared secret of an app without a public key. It is derived from the cluster secret and the
+// app's ID, and is never stored.
 func (g *Handlers) AppSecret(id domain.ID) string {
 	return base64.RawURLEncoding.EncodeToString(edge.Derive(g.Keys.Secret(), "ticketing app 1\x00"+id.String()))
 }
@@ -74,7 +76,7 @@ func badAssertion(format string, args ...any) error {
 	return domain.CodeAssertionInvalid.Errorf(format, args...)
 }
 
-// openAssertion verifies an assertion, and returns the app that made it.
+// openAssertion verifies a sign-in JWT, and returns the app that issued it and its claims.
 func (g *Handlers) openAssertion(c *edge.Call, text string) (domain.App, asserted, error) {
 	return g.verifyAssertion(c, text, g.checkAsserted)
 }
@@ -114,7 +116,7 @@ func (g *Handlers) verifyAssertion(c *edge.Call, text string,
 	return app, said, err
 }
 
-// assertionFault says what is wrong in words that help whoever writes the app.
+// assertionFault converts a JWT error into a message that helps the app's developer.
 func assertionFault(err error) error {
 	var known *domain.Error
 	switch {
@@ -156,13 +158,13 @@ func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
 	return nil
 }
 
-// isHere reports whether an audience is this server, or the route that takes assertions.
+// isHere reports whether aud is the URL of this server or of its token endpoint.
 func (g *Handlers) isHere(c *edge.Call, aud string) bool {
 	aud = strings.TrimSuffix(strings.TrimSuffix(aud, "/api/token"), "/")
 	return aud != "" && (strings.EqualFold(aud, g.Origin(c)) || strings.EqualFold(aud, g.Config.PublicURL))
 }
 
-// admitByApp opens a session for an app's user.
+// admitByApp exchanges an SSO app's JWT for a session.
 func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 	app, said, err := g.openAssertion(c, text)
 	if err != nil {
@@ -203,7 +205,7 @@ func (g *Handlers) assertedUser(c *edge.Call, text string) (domain.User, error) 
 	return u, domain.Wrap(op, err)
 }
 
-// userOfApp finds or makes the account of an app's user, and brings what it says of itself up to date.
+// userOfApp finds or creates the account of an app's user, and updates it from the claims.
 func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (domain.User, error) {
 	const op = "gateway.userOfApp"
 	foreign := domain.ForeignUser(app.ID, said.Subject)
@@ -262,8 +264,8 @@ func (g *Handlers) joinAppSpace(c *edge.Call, app *domain.App, u *domain.User) e
 	return err
 }
 
-// nameByApp returns what an app's user is called here: as the app says, if the rules for names let that pass. Nobody is
-// kept out for a name.
+// nameByApp returns the display name for an app's user, and the reason if the claimed name needs review. An
+// unacceptable name never blocks sign-in: an existing user keeps their name, and a new user gets a generated one.
 func (g *Handlers) nameByApp(c *edge.Call, u domain.User, said string) (name, why string, err error) {
 	if said != "" {
 		if err = g.checkName(c.Context(), u.ID, u.Roles, said); err == nil {
@@ -277,13 +279,13 @@ func (g *Handlers) nameByApp(c *edge.Call, u domain.User, said string) (name, wh
 	case said != "" && err == nil && why == "":
 		return said, "", nil
 	case u.Name != "":
-		return "", why, nil // as before
+		return "", why, nil // keep the current name
 	}
 	return domain.PlainName(u.ID), why, nil
 }
 
-// completeByApp does what can wait for the next sign-in if it fails: a name that a moderator has to see, and the
-// address.
+// completeByApp requests the review of a claimed name and updates the email address. Failures do not block the sign-in,
+// because both steps can wait for a later one.
 func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, u domain.User,
 	why string) domain.User {
 	if why != "" {
@@ -298,7 +300,7 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, 
 	}
 	changed, err := g.Services.Users.SetAppEmail(c.Context(),
 		domain.SetAppEmail{Meta: c.FreshMeta(), User: u.ID, Email: email})
-	if err != nil { // somebody else's, most likely: it stays theirs, and this account is without
+	if err != nil { // most likely another account has the address, and keeps it
 		g.Log.Info("failed to set the email address of an SSO user", "request", edge.RequestID(c.RequestCtx),
 			"error", err.Error())
 		return u
@@ -306,8 +308,8 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, 
 	return changed
 }
 
-// appEnded reports whether an app signs nobody in any more, so that its users' sessions end. One that cannot be asked
-// about goes on.
+// appEnded reports whether an app no longer exists, which ends its users' sessions. It returns false if the lookup
+// fails.
 func (g *Handlers) appEnded(c *edge.Call, app domain.ID) bool {
 	_, err := g.Services.Apps.App(c.Context(), app)
 	return domain.KindOf(err) == domain.NotFound

@@ -14,7 +14,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// UserOf is an account as its owner and operators see it.
+// UserOf returns the API representation of an account for its owner and for operators.
 func UserOf(u domain.User, now time.Time) api.User {
 	return api.User{ID: u.ID, Email: u.Email, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(),
 		Verified: u.Verified, Suspension: SuspensionOf(&u, now), WantedName: u.Wish.Name, Handle: u.Handle, Bio: u.Bio,
@@ -22,7 +22,7 @@ func UserOf(u domain.User, now time.Time) api.User {
 		Approval: u.SignUpReview.State}
 }
 
-// SuspensionOf is what keeps a user from writing; nil if nothing does.
+// SuspensionOf returns a user's active suspension, or nil.
 func SuspensionOf(u *domain.User, now time.Time) *api.Suspension {
 	if !u.Suspension.Active(now) {
 		return nil
@@ -52,13 +52,13 @@ type credentials struct {
 	Password string `json:"password"`
 }
 
-// newAccount is what a sign-up says, in JSON or in a form.
+// newAccount is a sign-up request, from JSON or from a form.
 type newAccount struct {
 	credentials `json:",inline"`
 	applicant   `json:",inline"`
 	Name        string `json:"name"`
 	Handle      string `json:"handle"`
-	Tokens      bool   `json:"tokens"` // for a program: no cookie is set
+	Tokens      bool   `json:"tokens"` // return API tokens instead of setting a cookie
 }
 
 func (g *Handlers) SignUp(c *edge.Call) error {
@@ -86,7 +86,7 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 	return c.Reply(201, UserOf(known.User, c.At))
 }
 
-// checkMailText is the whole answer to a sign-up in strict mode.
+// checkMailText is the only response to a sign-up in strict mode.
 const checkMailText = "Check your email. We sent a link to this address."
 
 // register creates an account, and starts a session unless the caller wants tokens. In strict mode, the result does not
@@ -121,7 +121,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if err != nil {
 		return domain.Credentials{}, err
 	}
-	// Hashed before anybody looks whether the address is taken, so that the answer takes the same time.
+	// Hash before checking whether the address is taken, so that the response time does not reveal it.
 	hash, err := g.Passwords.hash(c.Context(), in.Password)
 	if err != nil {
 		return domain.Credentials{}, err
@@ -143,7 +143,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if why != "" && !u.ID.IsZero() {
 		if wished, err := g.wish(c, u, in.Name, why); err == nil {
 			u = wished
-		} else { // the account is there: its owner chooses a name again
+		} else { // the account exists, and its owner can choose a name again
 			g.Log.Warn("failed to submit a display name for review",
 				"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 		}
@@ -159,7 +159,7 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 	if in.Tokens {
 		return known, nil
 	}
-	if _, err := g.Enter(c, known); err != nil { // the account is there: the user signs in instead
+	if _, err := g.Enter(c, known); err != nil { // the account exists, so the user can sign in
 		g.Log.Warn("failed to create a session after sign-up",
 			"request", edge.RequestID(c.RequestCtx), "error", err.Error())
 	}
@@ -192,11 +192,11 @@ func (g *Handlers) greet(c *edge.Call, email string, u domain.User, challenge do
 	}
 	g.Audit(c, slog.LevelInfo, "signed up", u.ID)
 	if mails {
-		_ = g.sendVerification(c, u.ID, u.Email) // CanMail: never an error
+		_ = g.sendVerification(c, u.ID, u.Email) // cannot fail when CanMail is true
 	}
 }
 
-// checkSignUp reports all faults of a sign-up at once and returns the normalized address.
+// checkSignUp returns the normalized email address, and all validation errors of a sign-up at once.
 func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) (string, error) {
 	var f domain.Fields
 	add := func(err error) {
@@ -226,8 +226,8 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) 
 	return normal, f.Err()
 }
 
-// secretMeta is meta for a body with a password: it is bound to a keyed hash, so that what is stored says nothing about
-// the password, and its key belongs to the address.
+// secretMeta replaces [edge.Call.Meta] for requests that contain a secret. It uses a keyed hash of the body, so that
+// the stored hash reveals nothing about the secret, and it scopes the idempotency key to email.
 func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	key, err := c.IdempotencyKey()
 	if err != nil || key == "" {
@@ -242,10 +242,11 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	}, nil
 }
 
-// errWrong says nothing about which of the two is wrong.
+// errWrong does not reveal whether the address or the password is wrong.
 var errWrong = domain.CodeWrongPassword.Errorf("Incorrect email address or password.")
 
-// prove checks an address and a password. Every path computes one hash, and every failure looks the same.
+// prove checks an email address and a password. An unknown address and a wrong password cost the same
+// hashing work, and return the same error.
 func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, error) {
 	const op = "gateway.prove"
 	var known domain.Credentials
@@ -264,8 +265,8 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 	if err != nil {
 		return domain.Credentials{}, err
 	}
-	// In strict mode an account that nobody has confirmed must not be told from one that is not there: anybody may have
-	// made it, to find out whether the address was free.
+	// In strict mode, an unverified account must be indistinguishable from a missing one. An attacker could have
+	// created it to learn whether the address was free.
 	ok = ok && (!g.Config.SignUpStrict || known.User.Verified) && g.mayUsePassword(c, &known.User)
 	try.Ended(ok)
 	if !ok {
@@ -312,7 +313,7 @@ func (g *Handlers) SignOut(c *edge.Call) error {
 	return c.Reply(200, struct{}{})
 }
 
-// leave ends the session that the request came with, if any, and takes the browser's cookie.
+// leave revokes the request's session, if any, and clears the browser's state.
 func (g *Handlers) leave(c *edge.Call) error {
 	if c.Who != nil {
 		if err := g.End(c, c.Who); err != nil {
@@ -352,7 +353,7 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if in.Roles == nil { // forgotten: nobody loses their roles for that
+	if in.Roles == nil { // an omitted field must not remove all roles
 		return domain.InvalidField("roles",
 			"Provide the user's complete list of roles. An empty list leaves only the user role.")
 	}
@@ -371,7 +372,7 @@ func (g *Handlers) SetRoles(c *edge.Call) error {
 	return c.Reply(200, UserOf(u, c.At))
 }
 
-// GiveRoles gives somebody exactly these roles, in the name of who asks.
+// GiveRoles replaces a user's roles on behalf of the caller.
 func (g *Handlers) GiveRoles(c *edge.Call, cmd domain.SetRoles) (domain.User, error) {
 	const op = "gateway.giveRoles"
 	cmd.By = c.Who.Principal()

@@ -16,24 +16,25 @@ import (
 	"golang.org/x/net/idna"
 )
 
-// Order says what to ask a certificate authority for.
+// Order configures how certificates are obtained from an ACME certificate authority (CA).
 type Order struct {
-	Hosts     []string     // DNS names with a dot in them
-	Email     string       // for the account; may be empty
+	Hosts     []string     // fully qualified DNS names
+	Email     string       // the account's contact address; may be empty
 	Directory string       // URL of the authority's ACME directory; empty: Let's Encrypt
-	Account   Account      // that the authority knows already, where it asks for one
-	Dir       string       // account and certificates are kept there, mode 0700
+	Account   Account      // for CAs that require external account binding
+	Dir       string       // stores the account key and certificates, with mode 0700
 	HTTP      *http.Client // nil: the default, with a timeout
 }
 
-// Account is one with an authority, made elsewhere, such as on its website. The zero value is none.
+// Account is an external account binding: it refers to an account that was created elsewhere, such as on the CA's
+// website. The zero value means no binding.
 type Account struct {
-	ID  string // of the key
-	Key []byte // for HMAC
+	ID  string // the key ID
+	Key []byte // the HMAC key
 }
 
-// Authority gets its certificates by ACME and renews them: by the challenge tls-alpn-01 on the listener itself, or by http-01 where
-// [Authority.Challenges] is served on port 80.
+// Authority is a [Source] that obtains and renews certificates through ACME. It solves tls-alpn-01 challenges on the
+// TLS listener, and http-01 challenges if [Authority.Challenges] is served on port 80.
 type Authority struct {
 	hosts  []string
 	leases map[subject]*lease
@@ -44,7 +45,8 @@ type Authority struct {
 
 var _ Source = (*Authority)(nil)
 
-// ACME reads the certificates that there are. Nothing is asked for before a handshake, or [Authority.Warm], needs it.
+// ACME returns an Authority with the stored certificates. It does not contact the CA until a handshake or
+// [Authority.Warm] needs a certificate.
 func ACME(o Order, log *slog.Logger) (*Authority, error) {
 	if len(o.Hosts) == 0 {
 		return nil, errors.New("certificate: no host names configured")
@@ -64,13 +66,13 @@ func ACME(o Order, log *slog.Logger) (*Authority, error) {
 	return a, nil
 }
 
-// Get implements [Source]. A handshake waits for an order only if there is no certificate that is good.
+// Get implements [Source]. A handshake waits for an order only if the certificate is missing or has expired.
 func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	host := normal(h.ServerName)
 	if slices.Equal(h.SupportedProtos, []string{acmez.ACMETLS1Protocol}) {
 		return a.issuer.challenges.certificate(host)
 	}
-	if host == "" { // health checks ask for an address
+	if host == "" { // health checks connect by IP address, without SNI
 		host = a.hosts[0]
 	}
 	l := a.leases[subject{host, onlyRSA(h)}]
@@ -78,9 +80,9 @@ func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
 		return nil, fmt.Errorf("certificate: %q is not listed in acme.hosts", host)
 	}
 	if c := l.current.Load(); c == nil || a.now().After(c.Leaf.NotAfter) {
-		a.tend(context.Background(), l) // for all who come, whether this one stays or not
+		a.tend(context.Background(), l) // other clients need the result even if this one disconnects
 	}
-	if c := l.current.Load(); c != nil { // of one that has expired, browsers say so
+	if c := l.current.Load(); c != nil { // serve even an expired certificate, so that browsers explain the problem
 		return c, nil
 	}
 	return nil, fmt.Errorf("certificate: not yet issued for %s", host)
@@ -102,7 +104,8 @@ func (a *Authority) Serving() (all []*x509.Certificate) {
 	return all
 }
 
-// Reload implements [Source]: the authority is asked again without a pause, for what it has refused and for its advice.
+// Reload implements [Source]. It cancels the backoff, so that the next check retries failed orders and refreshes the
+// renewal information.
 func (a *Authority) Reload() error {
 	for _, l := range a.leases {
 		l.hurry.Store(true)
@@ -110,13 +113,13 @@ func (a *Authority) Reload() error {
 	return nil
 }
 
-// Challenges answers the authority's requests for http-01 and passes all others on. From the first call on, orders may
-// use either challenge, and try the other one if it fails.
+// Challenges returns a handler that serves http-01 challenges and passes other requests to others. After the first
+// call, orders may use either challenge type, and fall back to the other.
 func (a *Authority) Challenges(others http.Handler) http.Handler {
 	return a.issuer.challenges.handler(others)
 }
 
-// Warm gets the certificates that are missing or due, so that no visitor waits for them; failures are logged.
+// Warm obtains the certificates that are missing or due for renewal, so that no visitor has to wait. It logs failures.
 func (a *Authority) Warm(ctx context.Context) {
 	var all sync.WaitGroup
 	for _, l := range a.leases {

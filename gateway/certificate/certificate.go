@@ -14,22 +14,22 @@ import (
 	"github.com/mholt/acmez/v3"
 )
 
-// A Source is where handshakes find their certificate. Its methods are called from many goroutines.
+// A Source provides certificates for TLS handshakes. Its methods must be safe for concurrent use.
 type Source interface {
 	// Get finds the certificate for a handshake.
 	Get(*tls.ClientHelloInfo) (*tls.Certificate, error)
-	// Names are the DNS names and IP addresses that the present certificate is for, in lower case; names with a wildcard are left out.
+	// Names returns the lowercase DNS names and the IP addresses of the current certificate, without wildcard names.
 	Names() []string
-	// Trusted says that browsers can be told to insist on HTTPS: a certificate that nobody but us signed would lock them out.
+	// Trusted reports whether it is safe to send HSTS. With a self-signed certificate, HSTS would lock browsers out.
 	Trusted() bool
 	// Serving returns the certificates in use.
 	Serving() []*x509.Certificate
-	// Reload looks for a new certificate now. After an error the old one stays.
+	// Reload checks for a new certificate. After an error, the old certificate stays in use.
 	Reload() error
 }
 
-// Config returns the settings of a listener: HTTP/1.1 only, and TLS 1.2 or what is asked for. Go chooses the cipher suites, all of them
-// with forward secrecy.
+// Config returns a listener's TLS configuration: HTTP/1.1 only, with version as the minimum but at least TLS 1.2. It
+// uses Go's default cipher suites, which all have forward secrecy.
 func Config(s Source, version uint16) *tls.Config {
 	return &tls.Config{MinVersion: max(version, tls.VersionTLS12),
 		NextProtos:     []string{"http/1.1", acmez.ACMETLS1Protocol},
@@ -47,7 +47,7 @@ func Fingerprint(c *x509.Certificate) string {
 	return strings.Join(parts, ":")
 }
 
-// names lists what a certificate is for.
+// names returns a certificate's DNS names and IP addresses, without wildcard names.
 func names(c *x509.Certificate) (out []string) {
 	for _, n := range c.DNSNames {
 		if !strings.HasPrefix(n, "*") {
@@ -65,7 +65,8 @@ func selfSigned(c *x509.Certificate) bool {
 	return c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil
 }
 
-// normal is a host name as certificates hold it: lower case, without a port, brackets or a final dot.
+// normal returns a host name as it appears in certificates: lowercase, without a port, brackets or a trailing
+// dot.
 func normal(host string) string {
 	if h, _, err := net.SplitHostPort(host); err == nil {
 		host = h

@@ -13,10 +13,10 @@ import (
 	"github.com/mholt/acmez/v3/acme"
 )
 
-// challenges shows an authority that a host is this server's, one at a time.
+// challenges solves ACME challenges, one at a time.
 type challenges struct {
 	open   atomic.Pointer[acme.Challenge]
-	byHTTP atomic.Bool // somebody serves handler
+	byHTTP atomic.Bool // the http-01 handler is being served
 }
 
 // Present implements acmez.Solver.
@@ -31,7 +31,7 @@ func (c *challenges) CleanUp(context.Context, acme.Challenge) error {
 	return nil
 }
 
-// solvers lists the challenges that can be answered.
+// solvers returns the solvers of the available challenge types.
 func (c *challenges) solvers() map[string]acmez.Solver {
 	all := map[string]acmez.Solver{acme.ChallengeTypeTLSALPN01: c}
 	if c.byHTTP.Load() {
@@ -40,7 +40,7 @@ func (c *challenges) solvers() map[string]acmez.Solver {
 	return all
 }
 
-// certificate answers tls-alpn-01.
+// certificate returns the certificate that solves the pending tls-alpn-01 challenge.
 func (c *challenges) certificate(host string) (*tls.Certificate, error) {
 	open := c.open.Load()
 	if open == nil || open.Type != acme.ChallengeTypeTLSALPN01 || open.Identifier.Value != host {
@@ -49,7 +49,7 @@ func (c *challenges) certificate(host string) (*tls.Certificate, error) {
 	return acmez.TLSALPN01ChallengeCert(*open)
 }
 
-// handler answers http-01.
+// handler serves the pending http-01 challenge, and passes unrelated requests to others.
 func (c *challenges) handler(others http.Handler) http.Handler {
 	c.byHTTP.Store(true)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -57,7 +57,7 @@ func (c *challenges) handler(others http.Handler) http.Handler {
 		case !strings.HasPrefix(r.URL.Path, "/.well-known/acme-challenge/"):
 			others.ServeHTTP(w, r)
 		case open != nil && r.URL.Path == open.HTTP01ResourcePath() && normal(r.Host) == open.Identifier.Value:
-			_, _ = io.WriteString(w, open.KeyAuthorization) // the authority says if it got nothing
+			_, _ = io.WriteString(w, open.KeyAuthorization) // the CA reports a failed validation
 		default:
 			http.NotFound(w, r)
 		}

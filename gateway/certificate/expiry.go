@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// lastWeeks is when any certificate should have been renewed, however long it was good. What is made here is made anew
-// before.
+// lastWeeks is the longest time before expiry at which a certificate counts as overdue. Self-signed certificates
+// are renewed earlier than this.
 const lastWeeks = 21 * 24 * time.Hour
 
-// Late reports whether a certificate should have been renewed: authorities ask for that when a third of its time is
-// left.
+// Late reports whether a certificate's renewal is overdue: less than a quarter of its lifetime is left, and less than
+// three weeks. CAs recommend renewal when a third is left.
 func Late(c *x509.Certificate, now time.Time) bool {
 	return c.NotAfter.Sub(now) < min(c.NotAfter.Sub(c.NotBefore)/4, lastWeeks)
 }
 
-// Ending returns those of a source's certificates that are late.
+// Ending returns the certificates of a source whose renewal is overdue.
 func Ending(s Source, now time.Time) []*x509.Certificate {
 	return slices.DeleteFunc(s.Serving(), func(c *x509.Certificate) bool { return !Late(c, now) })
 }

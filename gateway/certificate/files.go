@@ -14,33 +14,33 @@ import (
 	"ticketing/internal/pemfile"
 )
 
-// lookEvery is how often handshakes look whether the files changed.
+// lookEvery is how often handshakes check the files for changes.
 const lookEvery = time.Second
 
-// Files is a certificate chain and its key in two PEM files. Whoever renews them replaces the files: handshakes notice within a second.
-// Files that do not fit together, as in the middle of being replaced, leave the old certificate in use.
+// Files is a [Source] that reads a certificate chain and its key from two PEM files. Handshakes pick up replaced files
+// within a second. If the files do not match, as happens during a replacement, the old certificate stays in use.
 type Files struct {
 	cert, key string
-	own       bool // made here: nobody else vouches for it
+	own       bool // signed by this node's own CA
 	log       *slog.Logger
 	now       func() time.Time
-	before    func() error // runs before the files are looked at; may be nil
+	before    func() error // runs before the files are checked; may be nil
 
 	current atomic.Pointer[tls.Certificate]
-	looked  atomic.Int64 // when, in Unix nanoseconds
+	looked  atomic.Int64 // in Unix nanoseconds
 	mu      sync.Mutex
-	seen    [2]stamp // held: mu
+	seen    [2]stamp // guarded by mu
 }
 
 var _ Source = (*Files)(nil)
 
-// stamp is what of a file changes with its content.
+// stamp is the file metadata that reveals a change.
 type stamp struct {
 	modified time.Time
 	size     int64
 }
 
-// Open reads a certificate chain and its key. The clock only paces how often the files are looked at.
+// Open loads a certificate chain and its key. The clock is only used to limit how often the files are checked.
 func Open(cert, key string, log *slog.Logger, now func() time.Time) (*Files, error) {
 	f := &Files{cert: cert, key: key, log: log, now: now}
 	if err := f.Reload(); err != nil {
@@ -58,7 +58,7 @@ func (f *Files) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	return f.current.Load(), nil
 }
 
-// look reads the files again if they changed. What goes wrong is logged once for every change.
+// look reloads the files if they have changed. A failure to load them is logged once per change.
 func (f *Files) look() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -67,7 +67,7 @@ func (f *Files) look() {
 			f.log.Error("failed to renew the certificate; keeping the current one", "error", err)
 		}
 	}
-	if at, err := f.stamps(); err != nil || at == f.seen { // a file that is missing is being replaced
+	if at, err := f.stamps(); err != nil || at == f.seen { // a missing file is probably being replaced
 		return
 	}
 	if err := f.read(); err != nil {
@@ -87,13 +87,13 @@ func (f *Files) Reload() error {
 	return f.read()
 }
 
-// read takes the files' content over if it is good. held: mu
+// read loads the files and, if they are valid, starts serving their certificate. The caller must hold mu.
 func (f *Files) read() error {
 	at, err := f.stamps()
 	if err != nil {
 		return err
 	}
-	f.seen = at // also of a bad one: it is reported once
+	f.seen = at // also for invalid files, so that they are reported only once
 	c, err := pemfile.KeyPair(f.cert, f.key)
 	if err != nil {
 		return err
@@ -125,5 +125,5 @@ func (f *Files) Names() []string { return names(f.Leaf()) }
 // Trusted implements [Source].
 func (f *Files) Trusted() bool { return !f.own && !selfSigned(f.Leaf()) }
 
-// Leaf is the certificate in use. Nobody may change it.
+// Leaf returns the certificate in use. The caller must not modify it.
 func (f *Files) Leaf() *x509.Certificate { return f.current.Load().Leaf }

@@ -24,10 +24,10 @@ import (
 // letsEncrypt is the default ACME directory.
 const letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
 
-// accountFile holds the key of the account.
+// accountFile is the name of the file with the ACME account key.
 const accountFile = "acme_account+key"
 
-// An issuer speaks to the authority, and stores what it gets as autocert does: a key, and its certificates behind it.
+// An issuer orders certificates from the CA. It stores them in autocert's format: the key, followed by the chain.
 type issuer struct {
 	client     *acme.Client
 	dir        string
@@ -75,12 +75,12 @@ func (i *issuer) order(ctx context.Context, s subject, replaces *x509.Certificat
 	return s.read(append(text, chains[0].ChainPEM...))
 }
 
-// account finds the account of the stored key, or makes it.
+// account looks up the ACME account for the stored key, or registers one.
 func (i *issuer) account(ctx context.Context) (a acme.Account, err error) {
 	if a.PrivateKey, err = i.accountKey(); err != nil {
 		return a, err
 	}
-	if found, err := i.client.GetAccount(ctx, a); err == nil { // some authorities take a binding only once
+	if found, err := i.client.GetAccount(ctx, a); err == nil { // some CAs accept an external binding only once
 		return found, nil
 	}
 	a.TermsOfServiceAgreed = true
@@ -118,7 +118,8 @@ func (i *issuer) accountKey() (crypto.Signer, error) {
 	return nil, fmt.Errorf("%s in %s contains no key; delete the file to register a new account", accountFile, i.dir)
 }
 
-// stored returns nil if there is no certificate that can be read: then one is ordered.
+// stored loads the stored certificate for s. It returns nil if that is missing or unreadable, which leads to a new
+// order.
 func (i *issuer) stored(s subject) *tls.Certificate {
 	text, _ := os.ReadFile(filepath.Join(i.dir, s.file()))
 	c, _ := s.read(text)
@@ -136,7 +137,7 @@ func (i *issuer) store(file string, c *tls.Certificate) error {
 	return replaceFile(filepath.Join(i.dir, file), text)
 }
 
-// asPEM writes a key, and its certificates if it has any.
+// asPEM encodes a private key, followed by its certificates, if any.
 func asPEM(c *tls.Certificate) ([]byte, error) {
 	key, err := x509.MarshalPKCS8PrivateKey(c.PrivateKey)
 	text := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})

@@ -13,31 +13,31 @@ import (
 )
 
 const (
-	// The pause after an order triples, from the first to the last of these, until the certificate is not due.
-	// Let's Encrypt blocks a name after five failed validations in an hour, and an order fails two if it tries both
+	// The backoff triples after each order, from minBackoff to maxBackoff, and resets once no renewal is due. Let's
+	// Encrypt blocks a name after five failed validations in an hour, and an order fails two if it tries both
 	// challenges. A blocked name would get no certificate right after the operator has fixed the cause.
 	shortPause = 5 * time.Minute
 	longPause  = time.Hour
-	// adviceEvery is how often the authority is asked when to renew, unless it wants to be asked sooner.
+	// adviceEvery is how often renewal information is fetched, unless the CA requests a shorter interval.
 	adviceEvery = 6 * time.Hour
 	// orderTimeout bounds an order with all its challenges.
 	orderTimeout = 5 * time.Minute
 )
 
-// A lease is a certificate, and the ones that follow it.
+// A managedCert holds a subject's current certificate and its renewal state.
 type lease struct {
 	subject
-	current atomic.Pointer[tls.Certificate] // nil: there is none yet
-	hurry   atomic.Bool                     // pauses are over
+	current atomic.Pointer[tls.Certificate] // nil until the first certificate is issued
+	hurry   atomic.Bool                     // set by Reload
 
-	mu      sync.Mutex // held while the authority is asked, and for what follows
+	mu      sync.Mutex // guards the fields below, and is held during requests to the CA
 	advice  acme.RenewalInfo
-	askAt   time.Time // for advice, not before
-	orderAt time.Time // not before
+	askAt   time.Time // earliest time to fetch renewal information
+	orderAt time.Time // earliest time for the next order
 	pause   time.Duration
 }
 
-// tend orders a certificate if there is none or it is due, unless the last order was too recent.
+// tend orders a certificate if it is missing or due for renewal, unless the backoff is still running.
 func (a *Authority) tend(ctx context.Context, l *lease) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -56,7 +56,7 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 		return
 	}
 	var replaces *x509.Certificate
-	if l.advice.HasWindow() && l.pause == 0 { // not again: it may be what the authority has refused
+	if l.advice.HasWindow() && l.pause == 0 { // first attempt only, because the CA may have refused the replacement
 		replaces = old.Leaf
 	}
 	c, err := a.issuer.order(ctx, l.subject, replaces)
@@ -70,7 +70,7 @@ func (a *Authority) tend(ctx context.Context, l *lease) {
 	}
 }
 
-// take serves a new certificate from now on. held: l.mu
+// take starts serving a new certificate, and stores it. The caller must hold l.mu.
 func (a *Authority) take(l *lease, c *tls.Certificate) {
 	l.current.Store(c)
 	l.advice = acme.RenewalInfo{}
@@ -82,11 +82,11 @@ func (a *Authority) take(l *lease, c *tls.Certificate) {
 	}
 }
 
-// due reports whether it is time to renew: by the authority's advice (RFC 9773), or without any when a third of the
-// certificate's time is left. held: l.mu
+// due reports whether a certificate should be renewed. It follows the CA's renewal information (RFC 9773), and
+// otherwise renews when a third of the lifetime is left. The caller must hold l.mu.
 func (a *Authority) due(ctx context.Context, l *lease, c *x509.Certificate) bool {
 	now := a.now()
-	if Late(c, now) { // whatever the advice is: operators are warned from now on
+	if Late(c, now) { // overrides the CA's window, because operators are now being warned
 		return true
 	}
 	if !now.Before(l.askAt) {
@@ -98,13 +98,14 @@ func (a *Authority) due(ctx context.Context, l *lease, c *x509.Certificate) bool
 	return c.NotAfter.Sub(now) < c.NotAfter.Sub(c.NotBefore)/3
 }
 
-// consult asks the authority when to renew. Without an answer the last one holds. held: l.mu
+// consult asks the CA when to renew. After a failure, the previous information stays in effect. The caller
+// must hold l.mu.
 func (a *Authority) consult(ctx context.Context, l *lease, c *x509.Certificate) {
 	wait := adviceEvery
 	advice, err := a.issuer.client.GetRenewalInfo(ctx, c)
 	if err != nil {
 		a.log.Debug("failed to get renewal information from the certificate authority", "host", l.host, "error", err)
-	} else if !advice.SameWindow(l.advice) { // else the moment stays that was drawn
+	} else if !advice.SameWindow(l.advice) { // an unchanged window keeps its randomly selected time
 		l.advice = advice
 	}
 	if advice.RetryAfter != nil {

@@ -20,22 +20,23 @@ import (
 	"time"
 )
 
-// How long what is made here lives. A leaf is made anew when a twelfth of its life is left.
+// Lifetimes of generated certificates. A leaf is renewed when about a twelfth of its lifetime is left.
 const (
 	authorityLife = 10 * 365 * 24 * time.Hour
 	leafLife      = 365 * 24 * time.Hour
 	renewBefore   = 30 * 24 * time.Hour
 )
 
-// authority makes certificates for one node. Its own certificate limits it to the node's names: whoever trusts it trusts it for nothing else.
+// authority issues certificates for one node. Name constraints limit it to the node's names, so trusting it does not
+// affect other sites.
 type authority struct {
 	dir   string
 	names []string
 	now   func() time.Time
 }
 
-// SelfSigned opens the certificate in dir, which was signed by the authority there. What is missing, about to expire, or not for all the
-// names is made first. Everything is readable by its owner only.
+// SelfSigned loads the certificate in dir, which is signed by a local CA in the same directory. It first generates any
+// certificate that is missing, is about to expire, or does not cover all hosts. Only the owner can read the files.
 func SelfSigned(dir string, hosts []string, log *slog.Logger, now func() time.Time) (*Files, error) {
 	a := authority{dir: dir, now: now}
 	for _, h := range hosts {
@@ -58,8 +59,7 @@ func SelfSigned(dir string, hosts []string, log *slog.Logger, now func() time.Ti
 
 func (a authority) path(name string) string { return filepath.Join(a.dir, name) }
 
-// ensure makes what is needed, and nothing else: first a leaf by the authority that is there, and a new authority only if that one is not
-// good any more.
+// ensure issues a new leaf certificate if necessary. It replaces the CA only if that cannot sign the leaf.
 func (a authority) ensure() error {
 	if err := os.MkdirAll(a.dir, 0o700); err != nil {
 		return err
@@ -83,7 +83,7 @@ func (a authority) ensure() error {
 	return a.makeLeaf(ca)
 }
 
-// load reads a pair; nil if it is not there.
+// load reads a certificate and its key. It returns nil if either file does not exist.
 func (a authority) load(cert, key string) (*tls.Certificate, error) {
 	c, err := tls.LoadX509KeyPair(a.path(cert), a.path(key))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -95,7 +95,7 @@ func (a authority) load(cert, key string) (*tls.Certificate, error) {
 	return &c, nil
 }
 
-// good reports whether the leaf is the authority's, for all names, and far from its end.
+// good reports whether leaf is signed by ca, covers all names, and is not due for renewal.
 func (a authority) good(ca, leaf *x509.Certificate) bool {
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
@@ -108,7 +108,7 @@ func (a authority) good(ca, leaf *x509.Certificate) bool {
 	return err == nil
 }
 
-// permits reports whether the authority may sign for all names, for long enough.
+// permits reports whether ca may sign for all names, and outlives a new leaf.
 func (a authority) permits(ca *x509.Certificate) bool {
 	dns, ips := a.split()
 	for _, n := range dns {
@@ -164,11 +164,11 @@ func (a authority) makeLeaf(ca *tls.Certificate) error {
 
 func (a authority) template(name string, life time.Duration) *x509.Certificate {
 	serial, _ := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127)) // never fails
-	// An hour back: the clocks of clients are not ours.
+	// Backdate by an hour to tolerate clock skew.
 	return &x509.Certificate{SerialNumber: serial, Subject: pkix.Name{CommonName: name}, NotBefore: a.now().Add(-time.Hour), NotAfter: a.now().Add(life)}
 }
 
-// sign makes a key and its certificate, and stores both. Without a parent the certificate signs itself.
+// sign generates a key and its certificate, and stores both. If parent is nil, the certificate is self-signed.
 func (a authority) sign(t *x509.Certificate, parent *tls.Certificate, cert, key string) (*tls.Certificate, error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -197,7 +197,7 @@ func (a authority) sign(t *x509.Certificate, parent *tls.Certificate, cert, key 
 	return a.load(cert, key)
 }
 
-// writePEM replaces a file in one step.
+// writePEM atomically replaces a file with one PEM block.
 func writePEM(path, kind string, der []byte) error {
 	return replaceFile(path, pem.EncodeToMemory(&pem.Block{Type: kind, Bytes: der}))
 }

@@ -9,13 +9,13 @@ import (
 	"crypto/tls"
 )
 
-// A subject is what a certificate is ordered for. One with an RSA key is ordered only when a client needs it.
+// A subject is the host and key type of a certificate. RSA certificates are ordered only when a client needs them.
 type subject struct {
 	host string
 	rsa  bool
 }
 
-// file is the name under which key and certificate are stored.
+// file returns the name of the file that stores the key and the certificate.
 func (s subject) file() string {
 	if s.rsa {
 		return s.host + "+rsa"
@@ -30,15 +30,15 @@ func (s subject) newKey() (crypto.Signer, error) {
 	return ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 }
 
-// onlyRSA reports whether a client can do nothing with a key on P-256.
+// onlyRSA reports whether a client lacks support for ECDSA with P-256.
 func onlyRSA(h *tls.ClientHelloInfo) bool {
-	nameless := *h // so that only the kind of the key is looked at
+	nameless := *h // check only the key type
 	nameless.ServerName = ""
 	key := &ecdsa.PrivateKey{PublicKey: ecdsa.PublicKey{Curve: elliptic.P256()}}
 	return nameless.SupportsCertificate(&tls.Certificate{PrivateKey: key}) != nil
 }
 
-// read takes a key and its certificates in PEM, if they are for the host.
+// read parses a PEM key and certificate chain, and verifies that they are for the subject's host.
 func (s subject) read(text []byte) (*tls.Certificate, error) {
 	c, err := tls.X509KeyPair(text, text)
 	if err == nil {

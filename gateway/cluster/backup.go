@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	BackupBegins = 30 * time.Second // for all shards to be frozen and looked at
-	backupWrite  = time.Minute      // for one write to reach the connection
+	BackupBegins = 30 * time.Second // time limit to snapshot and inspect all shards
+	backupWrite  = time.Minute      // time limit for each write to the connection
 )
 
 var typeTar = []byte("application/x-tar")
 
-// Backup streams a backup as a tar.
+// Backup streams a backup as a tar archive.
 func (g *Handlers) Backup(c *edge.Call) error {
 	const op = "gateway.backup"
 	recipient, err := c.Query("keys")
@@ -44,7 +44,7 @@ func (g *Handlers) Backup(c *edge.Call) error {
 		done()
 		return domain.Wrap(op, err)
 	}
-	// The server's one deadline per reply would cut the backup: there is one per write instead.
+	// The server's deadline for the whole response would truncate the backup, so each write gets its own.
 	c.AuditDetail("keys", strconv.FormatBool(recipient != ""))
 	err = c.SetWriteDeadline(time.Time{})
 	if err == nil {
@@ -68,7 +68,8 @@ func (g *Handlers) Backup(c *edge.Call) error {
 	return nil
 }
 
-// sendBackup runs in a goroutine of its own, beside the one that carries what it writes to the connection.
+// sendBackup writes a backup to w and closes the backup. It runs in its own goroutine, while another copies w to the
+// connection.
 func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *bufio.Writer) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -77,17 +78,17 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 		}
 	}()
 	defer b.Close()
-	defer context.AfterFunc(b.Context(), func() { _ = conn.Close() })() // the client may not read
+	defer context.AfterFunc(b.Context(), func() { _ = conn.Close() })() // unblocks a write to a stalled client
 	err := b.WriteTar(&patientWriter{w, conn})
 	if err == nil {
 		err = w.Flush()
 	}
-	if err != nil { // the status is sent already; what the client has, has no end
+	if err != nil { // the status is already sent, so the client sees a truncated archive
 		g.Log.Warn("backup interrupted", "request", request, "error", err.Error())
 	}
 }
 
-// patientWriter gives every write to a connection a deadline of its own.
+// patientWriter extends the connection's deadline before each write.
 type patientWriter struct {
 	w    *bufio.Writer
 	conn net.Conn

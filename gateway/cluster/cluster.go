@@ -9,13 +9,13 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// memberView answers a change of a member.
+// memberView is the response to a membership change.
 type memberView struct {
 	Node  string             `json:"node"`
 	State domain.MemberState `json:"state"`
 }
 
-// memberEvents are what changes of members are called in the log.
+// memberEvents are the log messages for membership changes.
 var memberEvents = map[domain.MemberState]string{
 	domain.MemberUp:       "node taken back",
 	domain.MemberDraining: "node drained",
@@ -23,7 +23,7 @@ var memberEvents = map[domain.MemberState]string{
 	domain.MemberRemoved:  "dead node removed",
 }
 
-// ClusterStatus reads how the cluster is. Times are cut to the milliseconds that the API has everywhere.
+// ClusterStatus returns the cluster's status. Times are truncated to milliseconds, as everywhere in the API.
 func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
 	if g.Services.Cluster == nil {
 		return domain.ClusterStatus{}, edge.NotFound()
@@ -32,7 +32,7 @@ func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
 	if err != nil {
 		return s, domain.Wrap("gateway.clusterStatus", err)
 	}
-	nodes := make([]domain.NodeStatus, len(s.Nodes)) // ours: the caller's may be shared
+	nodes := make([]domain.NodeStatus, len(s.Nodes)) // copy, because the service's slice may be shared
 	for i, n := range s.Nodes {
 		n.SeenAt, n.StartedAt = n.SeenAt.UTC().Truncate(time.Millisecond), n.StartedAt.UTC().Truncate(time.Millisecond)
 		nodes[i] = n
@@ -50,7 +50,7 @@ func (g *Handlers) DrainNode(c *edge.Call) error { return g.changeMember(c, doma
 
 func (g *Handlers) UndrainNode(c *edge.Call) error { return g.changeMember(c, domain.MemberUp) }
 
-// RemoveNode lets a node leave, or with ?dead=true removes one that will not come back.
+// RemoveNode asks a node to leave the cluster. With ?dead=true, it removes a node that has failed permanently.
 func (g *Handlers) RemoveNode(c *edge.Call) error {
 	s, err := c.Query("dead")
 	if err != nil {
@@ -67,7 +67,7 @@ func (g *Handlers) RemoveNode(c *edge.Call) error {
 	return g.changeMember(c, becomes)
 }
 
-// formatView answers a raise of the format.
+// formatView is the response to a format upgrade.
 type formatView struct {
 	Format int `json:"format"`
 }
@@ -99,18 +99,18 @@ func (g *Handlers) changeMember(c *edge.Call, becomes domain.MemberState) error 
 	return c.Reply(200, memberView{node, becomes})
 }
 
-// setMember changes what is intended with the node that the path names.
+// setMember sets the desired state of the node in the request's path.
 func (g *Handlers) setMember(c *edge.Call, becomes domain.MemberState) (node string, err error) {
 	node, _ = c.UserValue("node").(string)
 	if g.Services.Cluster == nil || !domain.ValidNode(node) {
 		return "", edge.NotFound()
 	}
-	node = string([]byte(node)) // it dies with the request
+	node = string([]byte(node)) // copy, because the request's buffer is reused
 	meta, err := c.Meta()
 	if err != nil {
 		return "", err
 	}
-	if !meta.Fresh { // one path has two meanings: the key is bound to the one that was asked for
+	if !meta.Fresh { // one path serves two states, so bind the idempotency key to the requested state
 		meta.Body = domain.Hash64(c.Asked(), []byte(becomes.String()))
 	}
 	err = g.Services.Cluster.SetMember(c.Context(), domain.SetMember{Meta: meta, By: c.Who.Principal(), Node: node, State: becomes})

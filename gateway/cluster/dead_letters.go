@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// DeadLetters lists events that services could not take.
+// DeadLetters lists the events that services failed to process.
 func (g *Handlers) DeadLetters(c *edge.Call) error {
 	if g.Services.Cluster == nil {
 		return edge.NotFound()
@@ -24,7 +24,7 @@ func (g *Handlers) DeadLetters(c *edge.Call) error {
 	return c.Reply(200, api.List[domain.DeadLetter]{Items: edge.OrEmpty(letters)})
 }
 
-// Redeliver lets a service take an event once more.
+// Redeliver delivers a dead letter to its service again.
 func (g *Handlers) Redeliver(c *edge.Call) error {
 	s, _ := c.UserValue("letter").(string)
 	id, err := domain.ParseLetterID(s)

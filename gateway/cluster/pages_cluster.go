@@ -11,7 +11,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// clusterView is what the page of the cluster shows.
+// clusterView is the data of the cluster page.
 type clusterView struct {
 	domain.ClusterStatus
 	Cards    []*nodeCard
@@ -20,13 +20,13 @@ type clusterView struct {
 	Here     string
 }
 
-// nodeCard is a node.
+// nodeCard describes one node on the cluster page.
 type nodeCard struct {
 	domain.NodeStatus
-	Silent string // how long it has said nothing, for people; empty if it is alive, or was never heard of
+	Silent string // formatted time since the last contact; empty if the node is alive or was never seen
 }
 
-// Full returns how much of the disk is used by all that is known to be on it, in percent; 0 if nothing is known.
+// Full returns the used disk space as a percentage of used plus free space, or 0 if both are unknown.
 func (n *nodeCard) Full() int {
 	if n.DiskUsed+n.DiskFree == 0 {
 		return 0
@@ -34,18 +34,19 @@ func (n *nodeCard) Full() int {
 	return max(1, int(float64(n.DiskUsed)/float64(n.DiskUsed+n.DiskFree)*100))
 }
 
-// CanDrain and the others say which changes the page offers: those that the cluster would not refuse for the node's state alone.
+// CanDrain reports whether the page offers to drain the node. Like the other Can methods, it considers only the node's
+// own state, so the cluster may still refuse.
 func (n *nodeCard) CanDrain() bool { return n.State == domain.MemberUp && n.Alive }
 
-// CanReturn is about draining and leaving nodes.
+// CanReturn reports whether the node is draining or leaving, and can thus be returned to service.
 func (n *nodeCard) CanReturn() bool {
 	return n.State == domain.MemberDraining || n.State == domain.MemberLeaving
 }
 
-// CanLeave is about nodes that can hand their replicas over.
+// CanLeave reports whether the node can hand over its replicas and leave.
 func (n *nodeCard) CanLeave() bool { return n.State.Stays() && n.Alive }
 
-// CanGiveUp is about dead nodes.
+// CanGiveUp reports whether the node can be removed as dead.
 func (n *nodeCard) CanGiveUp() bool { return n.State != domain.MemberRemoved && !n.Alive }
 
 // serviceGrid is a service's shards and nodes, with a cell for each pair.
@@ -57,7 +58,7 @@ type serviceGrid struct {
 
 type shardHead struct {
 	Shard int
-	Fault string // what is wrong with it, in words; empty: nothing
+	Fault string // describes the shard's problem; empty if it is healthy
 }
 
 type gridRow struct {
@@ -65,7 +66,7 @@ type gridRow struct {
 	Cells []gridCell
 }
 
-// gridCell is what a node has of a shard: a letter for the eye, a class for its looks, and words.
+// gridCell shows a node's replica of a shard as a letter, a CSS class and a description.
 type gridCell struct{ Mark, Class, Words string }
 
 func (g *Handlers) ClusterPage(c *edge.Call) error {
@@ -94,7 +95,7 @@ func silence(n *domain.NodeStatus, now time.Time) string {
 	return web.Count(int(d/time.Hour), "hour", "hours")
 }
 
-// grids sorts the shards by service, in the order in which they come.
+// grids groups the shards by service, and preserves their order.
 func grids(s *domain.ClusterStatus) []serviceGrid {
 	var all []serviceGrid
 	for i := range s.Groups {
@@ -160,12 +161,12 @@ func cellOf(r *domain.ReplicaStatus, leads bool) gridCell {
 	return c
 }
 
-// memberChange is a change of a node that a form asks for. Its name is in the page's path.
+// memberChange describes a membership change that a form can request. Name is a segment of the page's path.
 type memberChange struct {
 	Name, Title, Button string
 	Danger              bool
 	State               domain.MemberState
-	Says                []string // what happens then
+	Says                []string // the consequences, for the confirmation page
 	notice              string
 }
 
@@ -186,7 +187,7 @@ var memberChanges = []memberChange{
 				"join as a new node."}},
 }
 
-// memberQuestion is what the page shows that asks before a node is changed.
+// memberQuestion is the data of the page that confirms a membership change.
 type memberQuestion struct {
 	memberChange
 	Node   string
@@ -212,7 +213,7 @@ func (g *Handlers) MemberPage(c *edge.Call) error {
 	return g.askMember(c, http.StatusOK, m, nil)
 }
 
-// askMember asks before a node is changed.
+// askMember renders the confirmation page for a membership change.
 func (g *Handlers) askMember(c *edge.Call, status int, m memberChange, f *web.Faults) error {
 	node, _ := c.UserValue("node").(string)
 	s, err := g.ClusterStatus(c)

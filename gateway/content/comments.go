@@ -10,14 +10,14 @@ import (
 	"ticketing/gateway/web"
 )
 
-// commentInput is what a comment says, in JSON or in a form.
+// commentInput is a submitted comment, from JSON or from a form.
 type commentInput struct {
 	Text   string              `json:"text"`
 	Parent domain.ID           `json:"parentId"`
 	Locale string              `json:"locale"`
 	Format domain.TextFormat   `json:"format"`
 	Images *api.AttachmentRefs `json:"images"`
-	// Preview is how the page shows the text before it is sent, nil if nobody has asked for that.
+	// Preview is the rendered text, or nil if no preview was requested.
 	Preview *web.Written `json:"-"`
 
 	post     domain.ID      // that stores the comment; set by reply
@@ -163,7 +163,7 @@ func (g *Handlers) commentFor(c *edge.Call, id domain.ID, in ViewerIn) (domain.C
 		return m, err
 	}
 	switch post, err := g.Services.Posts.Post(c.Context(), g.ThreadOf(m.Post).Root); {
-	case domain.KindOf(err) == domain.NotFound: // lost with a part of the cluster: what is left of the thread is its authors' and the staff's
+	case domain.KindOf(err) == domain.NotFound: // the post's data was lost, so only the author and staff see the comment
 		if !v.Sees(m.Author.ID) {
 			return m, edge.NotFound()
 		}

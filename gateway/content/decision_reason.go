@@ -8,12 +8,12 @@ import (
 	"ticketing/gateway/web"
 )
 
-// judgedBy says who held or rejected an item, for its author.
+// judgedBy tells an author who held or rejected their item.
 type judgedBy struct {
 	Person        bool
-	Rule, Version string // empty: no rule could decide
-	Failed        bool   // the rule could not judge it
-	Waits         bool   // no rule is against it: a person has taken an earlier text down, as its reason says
+	Rule, Version string // empty if no rule could decide
+	Failed        bool   // the rule failed on the item
+	Waits         bool   // no rule is named, for example because a moderator removed an earlier revision
 }
 
 // Title is the rule's name for people.
@@ -22,10 +22,11 @@ func (j *judgedBy) Title() string { return web.RuleTitle(j.Rule) }
 // Built reports whether the rule is from the rule builder. Only staff see the names of those rules.
 func (j *judgedBy) Built() bool { return path.Base(j.Rule) == domain.ConditionsRule }
 
-// maxWhys bounds for how many items of a page it is looked up.
+// maxWhys limits the number of comments per page whose decider is looked up.
 const maxWhys = 20
 
-// whyNot finds who held or rejected an item, nil if nobody did or it is not known any more.
+// whyNot returns who held or rejected an item. It returns nil if the item has another status, or if the decision
+// is no longer stored.
 func (g *Handlers) whyNot(c *edge.Call, author, subject domain.ID, content *domain.Content) (*judgedBy, error) {
 	if content.Status != domain.Held && content.Status != domain.Rejected {
 		return nil, nil
@@ -42,7 +43,7 @@ func (g *Handlers) whyNot(c *edge.Call, author, subject domain.ID, content *doma
 	return nil, nil
 }
 
-// judgeOf finds whose answer counted: the first of the strictest.
+// judgeOf returns who made a decision: a moderator, or the first of the rules with the strictest verdict.
 func judgeOf(d *domain.Decision) *judgedBy {
 	if d.ByPerson() {
 		return &judgedBy{Person: true}
@@ -57,7 +58,7 @@ func judgeOf(d *domain.Decision) *judgedBy {
 	return &judgedBy{Rule: worst.Rule, Version: worst.Version, Failed: worst.Failure != ""}
 }
 
-// whys says of the reader's own items in a thread who held or rejected them.
+// whys adds the decider to the viewer's own held and rejected items in a thread.
 func (g *Handlers) whys(c *edge.Call, t *threadView) (err error) {
 	if t.Mine {
 		if t.Why, err = g.whyNot(c, t.Post.Author.ID, t.Post.ID, &t.Post.Content); err != nil {

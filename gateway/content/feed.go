@@ -10,17 +10,17 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// maxFeedPages bounds the rendered pages that are kept.
+// maxFeedPages limits the number of pages in a feedCache.
 const maxFeedPages = 512
 
-// feedCache keeps pages of the feed as they are sent, until anything in the feed changes for anybody.
+// feedCache caches encoded feed pages. Any change to the feed, for any viewer, invalidates all of them.
 type feedCache struct {
 	mu      sync.RWMutex
 	version uint64
 	pages   map[feedKey]*feedPage
 }
 
-// feedPage is a page as it is sent. It is compressed when somebody first asks for that.
+// feedPage is an encoded page. It is compressed on first demand.
 type feedPage struct {
 	plain []byte
 	once  sync.Once
@@ -43,7 +43,7 @@ type feedKey struct {
 
 func newFeedCache() *feedCache { return &feedCache{pages: make(map[feedKey]*feedPage)} }
 
-// get returns a page of a version; nobody may change it.
+// get returns the cached page for a feed version, or nil. The caller must not modify it.
 func (f *feedCache) get(version uint64, k feedKey) *feedPage {
 	f.mu.RLock()
 	defer f.mu.RUnlock()
@@ -53,7 +53,7 @@ func (f *feedCache) get(version uint64, k feedKey) *feedPage {
 	return f.pages[k]
 }
 
-// put keeps a page that was made after the version was read.
+// put caches a page, which must have been rendered after version was read.
 func (f *feedCache) put(version uint64, k feedKey, page *feedPage) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -87,12 +87,12 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	// The version is read before the page is made: at worst a page is made once more.
+	// Read the version before rendering, so that a concurrent change causes an extra render, never a stale page.
 	version := g.Services.Query.FeedVersion()
 	key := feedKey{c.Viewer(), c.Slug(), choice.Active, cursor, limit,
 		autoLockEpochOf(c)}
 	cache := g.feed
-	if c.Who != nil { // apart, so that they do not push the public's pages out
+	if c.Who != nil { // a separate cache, so that personalized pages do not evict public ones
 		cache = g.viewersFeed
 	}
 	page := cache.get(version, key)
@@ -116,7 +116,7 @@ func (g *Handlers) ListFeed(c *edge.Call) error {
 	return nil
 }
 
-// feedTag names the feed as somebody sees it now. The version is good while the process runs, and so is the seed.
+// feedTag returns the ETag of the feed for one viewer. Both the version and the seed are specific to this process.
 func (g *Handlers) feedTag(version uint64, k feedKey) []byte {
 	sum := maphash.Comparable(g.seed, struct {
 		version uint64
@@ -128,7 +128,7 @@ func (g *Handlers) feedTag(version uint64, k feedKey) []byte {
 
 const scopeFeed = "feed"
 
-// feedScope names the feed in one of its orders, for cursors.
+// feedScope returns the cursor scope for a sort order of the feed.
 func feedScope(active bool) string {
 	if active {
 		return scopeFeed + "/active"
@@ -197,7 +197,7 @@ func (g *Handlers) refreshPost(c *edge.Call, id domain.ID, post *domain.Post, re
 	case c.Late && !g.Behind():
 		p, failed := g.Post(c, id)
 		if domain.KindOf(failed) != domain.Unavailable {
-			p.Author = post.Author // as the rest of the thread has it
+			p.Author = post.Author // consistent with the rest of the thread
 			p.Likes = post.Likes
 			p.PinnedAt = post.PinnedAt
 			p.Lock = post.Lock
@@ -229,7 +229,7 @@ func (g *Handlers) GetThread(c *edge.Call) error {
 	return nil
 }
 
-// ListComments is the thread without its post.
+// ListComments returns a page of a thread's comments, without the post.
 func (g *Handlers) ListComments(c *edge.Call) error {
 	id, err := c.ID("post")
 	if err != nil {

@@ -7,11 +7,11 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Handlers answer requests, in JSON and as pages. Which request a handler answers stands in the routes of package gateway.
+// Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 	feed, viewersFeed *feedCache
-	seed              maphash.Seed // of the feed's tags
+	seed              maphash.Seed // for the feed's ETags
 }
 
 // New returns the handlers.

@@ -22,7 +22,7 @@ const maxImportRows = 1_000
 // comments without a time are a few milliseconds ahead.
 const maxFutureOffset = time.Hour
 
-// importer runs one request.
+// importer holds the state of one import request.
 type importer struct {
 	g         *Handlers
 	ctx       context.Context
@@ -32,8 +32,8 @@ type importer struct {
 	results   []api.RowResult
 	ids       sync.Map // string → domain.ID: by type, a NUL, and key
 	accounts  sync.Map // domain.ID → importAccount
-	times     sync.Map // domain.ID → time.Time: of posts
-	changed   sync.Map // domain.ID → true: what was there, and is newer now
+	times     sync.Map // post ID → time.Time: when it was created
+	changed   sync.Map // ID → true: the existing items that this request updated
 	previewed sync.Map // string → true: the addresses of the pages that a dry run has seen
 	free      sync.Map // *api.Row → int: the generation of a new item; see importedPostID
 	signedUp  atomic.Int32
@@ -46,13 +46,13 @@ type importer struct {
 	stored    map[*api.Row]*storedItem // the items that an earlier import created
 	resultOf  map[*api.Row]*api.RowResult
 
-	unsigned struct { // who wrote rows without an author
+	unsigned struct { // the shared author of rows that have none
 		sync.Mutex
 		domain.Author
 	}
 }
 
-// parse decodes the lines; empty ones are skipped, but counted.
+// parse decodes one row per line. It skips empty lines, but counts them in line numbers.
 func (im *importer) parse(body []byte) error {
 	line := 0
 	for l := range bytes.Lines(body) {
@@ -134,7 +134,7 @@ func (im *importer) orderTies() {
 	}
 }
 
-// of returns the good rows of a type.
+// of returns the indexes of the rows of a type that have no error.
 func (im *importer) of(typ string) []int {
 	var rows []int
 	for i := range im.rows {
@@ -145,11 +145,11 @@ func (im *importer) of(typ string) []int {
 	return rows
 }
 
-// A turn is when a row runs.
+// A rowTask schedules the import of a row after the rows that it depends on.
 type turn struct {
 	row   int
 	after []*turn
-	depth int           // how many run before it, one after another
+	depth int           // length of the longest chain of dependencies
 	over  chan struct{} // closed when it has run
 }
 
@@ -159,7 +159,7 @@ func (t *turn) wait(before *turn) {
 	}
 }
 
-// step runs the rows of a type side by side, as far as they do not wait for each other.
+// step calls do for the valid rows of a type, concurrently as far as their dependencies allow.
 func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error)) {
 	turns := im.turns(im.answersLast(im.of(typ)))
 	errs := im.g.SideBySide(len(turns), func(n int) error {
@@ -212,9 +212,10 @@ func (im *importer) turns(rows []int) []*turn {
 	return turns
 }
 
-// answersLast returns rows in their order, but none before the one that it answers.
+// answersLast orders rows so that each reply follows its parent, and otherwise preserves their order. Rows whose
+// parents form a cycle get an error and are left out.
 func (im *importer) answersLast(rows []int) (order []int) {
-	waiting := make(map[string]bool) // keys of rows that are not in order yet
+	waiting := make(map[string]bool) // keys of the rows that have not been placed yet
 	for _, i := range rows {
 		waiting[im.rows[i].Key] = true
 	}
@@ -246,7 +247,7 @@ func freshMeta(at time.Time) domain.Meta {
 	return domain.Meta{ID: domain.NewCommandID(at, edge.Entropy()), At: at, Fresh: true}
 }
 
-// ref resolves a reference: an id as it is, a key among the rows of this request.
+// ref resolves a reference. It returns id if that is set, and otherwise looks up key among this request's rows.
 func (im *importer) ref(typ, field, key string, id domain.ID) (domain.ID, error) {
 	if !id.IsZero() {
 		return id, nil
@@ -301,7 +302,7 @@ func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domai
 			return existing, err
 		}
 	}
-	if !cmd.Post.Timeless() { // it may have comments from earlier programs, whose ids have their times
+	if !cmd.Post.Timeless() { // comments imported by earlier releases have their timestamp in their ID
 		before := domain.NewID(cmd.Post.Slot(), at, domain.ImportEntropy(r.Key))
 		if _, err := im.g.Services.Comments.Comment(im.ctx, before); domain.KindOf(err) != domain.NotFound {
 			return before, err
@@ -313,7 +314,7 @@ func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domai
 	return existing, nil
 }
 
-// timeOf returns when a post was written, which is the time of the comments below it that have none.
+// timeOf returns a post's creation time, which is the default for its comments without a timestamp.
 func (im *importer) timeOf(post domain.ID) (time.Time, error) {
 	if !post.Timeless() {
 		return post.Time(), nil
@@ -328,7 +329,7 @@ func (im *importer) timeOf(post domain.ID) (time.Time, error) {
 	return p.CreatedAt, err
 }
 
-// standing is what a row says was decided about its item; nil: nothing.
+// standing returns the moderation decision that a row carries, or nil if it has none.
 func (im *importer) standing(r *api.Row) *domain.Standing {
 	switch r.Status {
 	case "":

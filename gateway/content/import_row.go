@@ -11,10 +11,10 @@ import (
 	"ticketing/internal/text/locale"
 )
 
-// deleted is the status of a comment of which only the place is left.
+// deleted marks a deleted comment, which only keeps its place in the thread.
 const deleted = "deleted"
 
-// checkRow reports what is wrong with a row, as Invalid. It brings everything else into the form that it has here.
+// checkRow validates a row and normalizes it in place. It reports whether the text was truncated. Errors are Invalid.
 func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 	switch {
 	case r.Key == "" || len(r.Key) > domain.MaxImportKey:
@@ -80,7 +80,7 @@ func convertTexts(r *api.Row) error {
 	return nil
 }
 
-// formatOf is how the text of a row is to be read from now on.
+// formatOf returns the format in which a row's text is stored.
 func formatOf(r *api.Row) domain.TextFormat {
 	if r.Format == domain.Markdown.String() {
 		return domain.Markdown
@@ -98,7 +98,8 @@ func checkUser(r *api.Row) (err error) {
 	return domain.CheckName(r.Name)
 }
 
-// checkPost lets a thread have no body: those of most comment platforms are a title and a page.
+// checkPost validates a post row. The body may be empty, because most comment platforms store only a thread's title and
+// URL.
 func checkPost(r *api.Row) error {
 	switch r.Status {
 	case "", domain.Approved.String(), domain.Rejected.String(), domain.Held.String():
@@ -115,7 +116,7 @@ func checkPost(r *api.Row) error {
 	return c.Check()
 }
 
-// checkComment takes a comment without a text for a deleted one: that is how many exports have them.
+// checkComment validates a comment row. Empty text means that the comment was deleted, as it does in many exports.
 func checkComment(r *api.Row) error {
 	if strings.TrimSpace(r.Text) == "" {
 		r.Status = deleted

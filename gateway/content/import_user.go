@@ -50,7 +50,7 @@ func (im *importer) author(r *api.Row) (domain.Author, error) {
 	return domain.Author{ID: id, Name: a.name}, err
 }
 
-// nobody is the author of what nobody has signed.
+// nobody returns the shared account for rows without an author, which it creates on first use.
 func (im *importer) nobody() (domain.Author, error) {
 	im.unsigned.Lock()
 	defer im.unsigned.Unlock()
@@ -65,14 +65,14 @@ func (im *importer) nobody() (domain.Author, error) {
 	return im.unsigned.Author, nil
 }
 
-// owner finds the account of an address, and whether there is none. An account that somebody has opened with it and not
-// proved it is nobody's: other people's texts are not for them.
+// owner returns the account with an email address, and reports whether the address is free. It returns no user for an
+// unverified account with a password: anyone could have registered it to claim another person's content.
 func (im *importer) owner(email string) (u domain.User, free bool, err error) {
 	found, err := im.g.Services.Users.Credentials(im.ctx, email)
 	if domain.KindOf(err) == domain.NotFound {
 		return u, true, nil
 	}
-	if u = found.User; err == nil && u.Email == "" { // it began with another address, and lives elsewhere
+	if u = found.User; err == nil && u.Email == "" { // registered with another address, so its record is in another slot
 		u, err = im.g.Services.Users.User(im.ctx, u.ID)
 	}
 	if err != nil || (!u.Verified && found.PasswordHash != "") {
@@ -98,8 +98,9 @@ func (im *importer) previousAccount(r *api.Row) (domain.ID, error) {
 	return domain.ID{}, nil
 }
 
-// user makes an account without a password. Under the person's own address they get it by proving that; else nobody can
-// sign in to it. The ID is zero for a guest who needs no account.
+// user finds or creates the account for a user row. A new account has no password. If it has the person's real email
+// address, they can claim it by verifying the address; otherwise nobody can sign in to it. The ID is zero for a guest
+// who needs no account.
 func (im *importer) user(r *api.Row) (domain.ID, bool, error) {
 	if id, err := im.previousAccount(r); err != nil || !id.IsZero() || (r.Guest && !im.userNeeded(r)) {
 		return id, false, err

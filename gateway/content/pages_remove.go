@@ -9,7 +9,8 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// removal is what the page before an item disappears shows: authors delete what they wrote, moderators remove what others did.
+// removal is the data of the confirmation page on which authors delete their own content and moderators remove that
+// of others.
 type removal struct {
 	What    string // post or comment
 	Mine    bool
@@ -17,7 +18,7 @@ type removal struct {
 	Excerpt string
 	Back    string
 	Version uint64
-	Reason  string // what the form holds
+	Reason  string // the form's current value
 }
 
 func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removal, error) {
@@ -75,7 +76,7 @@ func (g *Handlers) showRemoval(c *edge.Call, status int, r *removal, f *web.Faul
 	return g.Render(c, status, "delete.html", web.View{Title: r.title(), Tab: "feed", Faults: f, Data: r})
 }
 
-// removing reads the form of that page. Its author needs to know why something was removed.
+// removing parses the confirmation form. A moderator must give a reason, which the author sees.
 func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, err error) {
 	f, err := c.Form()
 	if err != nil {
@@ -93,7 +94,7 @@ func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, er
 
 func (g *Handlers) RemovePost(c *edge.Call) error {
 	p, r, err := g.postRemoval(c)
-	if err != nil && (!p.Deleted || (c.Outsider && !r.Mine)) { // the form may come a second time
+	if err != nil && (!p.Deleted || (c.Outsider && !r.Mine)) { // the form may be submitted twice
 		return err
 	}
 	cmd, err := removing(c, r, p.ID)
@@ -139,7 +140,8 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 	return web.SeeNotice(c, r.Back, removedNotice("comment-removed", done.Removal))
 }
 
-// removedNotice names the notice, and the ticket by which the removal can be taken back.
+// removedNotice returns the name of a flash message, followed by the ID of the ticket that can undo the removal, if
+// any.
 func removedNotice(name string, r *domain.Removal) string {
 	if r == nil {
 		return name

@@ -12,12 +12,12 @@ import (
 	"ticketing/gateway/web"
 )
 
-// searchView is what the page for searching shows.
+// searchView is the data of the search page.
 type searchView struct {
 	search
 	Asked bool
-	Whole bool   // the reader may see what is not published
-	By    string // the author's name, if the search is for theirs
+	Whole bool   // the viewer may see unpublished content
+	By    string // the author's name, if the search is limited to one author
 
 	Results   []searchResult
 	Highlight web.Highlighter
@@ -68,10 +68,10 @@ type option struct {
 	Now       bool
 }
 
-// choices are the parameters of the page, and what people call their values.
+// choices lists the search page's filters, with the labels of their values.
 var choices = []struct {
 	name, label string
-	staff       bool // for moderators, or an author's own
+	staff       bool // only for moderators, and for authors who search their own content
 	options     [][2]string
 }{
 	{"sort", "Sort order", false, [][2]string{{"", "Best match"}, {"newest", "Newest"}}},
@@ -81,10 +81,10 @@ var choices = []struct {
 	{"status", "Status", true, [][2]string{{"", "Published"}, {"held", "Held for review"}, {"rejected", "Rejected"}}},
 }
 
-// days are how far back a search within a time goes.
+// days maps the values of the "within" filter to days.
 var days = map[string]int{"day": 1, "week": 7, "month": 30, "year": 365}
 
-// Choices lists what the reader can narrow the search by.
+// Choices returns the filters that are available to the viewer.
 func (s *searchView) Choices() (rows []choice) {
 	for _, c := range choices {
 		if (c.staff && !s.Whole) || (c.name == "sort" && s.Text == "") {
@@ -104,14 +104,14 @@ func (s *searchView) Choices() (rows []choice) {
 	return rows
 }
 
-// Kept are the parameters that stay when somebody types other words.
+// Kept returns the parameters that are preserved when the user enters a new query.
 func (s *searchView) Kept() url.Values {
 	kept := maps.Clone(s.Values)
 	kept.Del("q")
 	return kept
 }
 
-// Narrow reports whether something was chosen.
+// Narrow reports whether any filter is set.
 func (s *searchView) Narrow() bool { return len(s.Kept()) > 0 }
 
 func (g *Handlers) SearchPage(c *edge.Call) error {

@@ -97,7 +97,7 @@ func (g *Handlers) newOpeningPost(c *edge.Call, post *domain.Post, shared contro
 		Renames: g.RenamesIn(c.Context(), &post.Content, post.Body)}
 }
 
-// Amended is for the template.
+// Amended describes a moderator's edit of the post, or returns nil if there is none to show.
 func (p *openingPost) Amended() *amended { return amendedOf(&p.Post.Content, p.controls) }
 
 // Actions is for the template.
@@ -144,7 +144,7 @@ type threadComment struct {
 	Focused        bool // the address is its permalink
 }
 
-// Amended is for the template.
+// Amended describes a moderator's edit of the comment, or returns nil if there is none to show.
 func (t *threadComment) Amended() *amended { return amendedOf(&t.Content, t.controls) }
 
 // Withheld reports whether the comment is held or rejected, so that others see a placeholder above its replies.

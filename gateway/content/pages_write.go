@@ -12,19 +12,19 @@ import (
 	"ticketing/gateway/web"
 )
 
-// writing is what the pages for writing a post or a comment show.
+// writing is the data of the pages for writing or editing a post or comment.
 type writing struct {
-	Action  string // where the form goes
-	Back    string // where "cancel" leads
+	Action  string // the form's target URL
+	Back    string // the target of the Cancel link
 	Comment bool
 	New     bool
 	Title   string
 	Text    string
-	Version uint64 // of the item that is changed
-	Author  string // of it, if a moderator changes what somebody else wrote
-	Reason  string // for that
+	Version uint64 // of the item being edited
+	Author  string // the item's author, if a moderator edits another user's content
+	Reason  string // the moderator's reason for the edit
 	Format  domain.TextFormat
-	Preview *web.Written // of the text; nil: nobody has asked for it
+	Preview *web.Written // nil unless a preview was requested
 
 	Images   imageFields
 	Mentions string       // see mentionsURL
@@ -47,8 +47,8 @@ func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writin
 			Data: w})
 }
 
-// preview returns how a text will look if its form asks for that instead of sending it. What the browser keeps of the
-// text stays there.
+// preview renders the text if the form requests a preview, and otherwise returns nil. After a preview, the browser
+// keeps its saved draft.
 func preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) *web.Written {
 	if f.Get("preview") == "" {
 		return nil
@@ -58,7 +58,7 @@ func preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) 
 	return &w
 }
 
-// checkReason wants to know of a moderator why: the author will ask.
+// checkReason requires a reason when a moderator edits another user's content.
 func (w *writing) checkReason() error {
 	if w.Author == "" {
 		return nil
@@ -66,7 +66,7 @@ func (w *writing) checkReason() error {
 	return domain.CheckTicketText("reason", w.Reason)
 }
 
-// otherAuthor is the name of an item's author, "" if that is who looks at it.
+// otherAuthor returns the name of an item's author, or "" if the author is the viewer.
 func otherAuthor(c *edge.Call, a domain.Author) string {
 	if isMine(c.Viewer(), a.ID) {
 		return ""
@@ -152,7 +152,8 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	return web.SeeNotice(c, "/posts/"+post.String()+"?comment="+id+"#c-"+id, "commented")
 }
 
-// ownPost reads the post that somebody is about to change.
+// ownPost returns the post in the request's path. It returns Forbidden unless the caller is its author or a
+// moderator.
 func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 	id, err := c.ID("post")
 	if err != nil {
@@ -165,7 +166,8 @@ func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 	return p, err
 }
 
-// ownComment reads the comment that somebody is about to change.
+// ownComment returns the comment in the request's path. It returns Forbidden unless the caller is its author or a
+// moderator.
 func (g *Handlers) ownComment(c *edge.Call) (domain.Comment, error) {
 	m, err := g.comment(c)
 	if err == nil && !c.Viewer().Sees(m.Author.ID) {
@@ -194,7 +196,7 @@ func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Fau
 	return g.showWriting(c, status, w.title("Edit your post", "Edit this post"), w, f)
 }
 
-// title is one of two, for authors and for moderators.
+// title returns own if the author is editing, and other if a moderator is.
 func (w *writing) title(own, other string) string {
 	if w.Author != "" {
 		return other
@@ -265,7 +267,7 @@ func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (
 	return meta, images, cmp.Or(err, uploadErr)
 }
 
-// change reads what every form that changes an item carries: the version that was seen, and the key.
+// change reads the fields of every form that changes an item: the idempotency key and the expected version.
 func change(c *edge.Call, f *edge.Form) (domain.Meta, uint64, error) {
 	match, err := edge.FormVersion(f)
 	if err != nil {

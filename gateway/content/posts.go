@@ -10,7 +10,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// postInput is what a post says, in JSON or in a form.
+// postInput is a submitted post, from JSON or from a form.
 type postInput struct {
 	Title  string              `json:"title"`
 	Body   string              `json:"body"`
@@ -131,7 +131,8 @@ func showPost(p domain.Post, v domain.Viewer) (domain.Post, error) {
 	return p, edge.NotFound()
 }
 
-// GetPost asks the owner, so that everybody reads their own writes; only the number of comments is query's.
+// GetPost reads a post from the posts service, so that clients see their own writes. Derived values, such as the
+// comment count, come from the read model.
 func (g *Handlers) GetPost(c *edge.Call) error {
 	id, err := c.ID("post")
 	if err != nil {

@@ -9,10 +9,10 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// A search is what somebody looks for, as the address has it.
+// A search is a query and its filters, parsed from the URL.
 type search struct {
 	domain.SearchFilter
-	url.Values // of the address, without the page
+	url.Values // the URL's parameters, without pagination
 }
 
 var searchOrders = map[string]domain.SearchOrder{"newest": domain.SearchNewest, "relevance": domain.SearchRelevance,
@@ -62,10 +62,10 @@ func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s se
 	return s, nil
 }
 
-// asks reports whether there is something to look for.
+// asks reports whether the search has a text or an author.
 func (s *search) asks() bool { return strings.TrimSpace(s.Text) != "" || !s.Author.IsZero() }
 
-// times reads ?since= and until=: a day, or a time as the API writes it.
+// times parses the parameters "since" and "until", each a date or an RFC 3339 timestamp.
 func (s *search) times(c *edge.Call) error {
 	for name, to := range map[string]*time.Time{"since": &s.Since, "until": &s.Until} {
 		value, err := c.Query(name)
@@ -101,7 +101,7 @@ func (g *Handlers) searchScope(c *edge.Call, s *search) (*domain.Scope, error) {
 	return &scope, err
 }
 
-// Search answers items: each is {"post": …} or {"comment": …}.
+// Search returns matching items, each as {"post": …} or {"comment": …}.
 func (g *Handlers) Search(c *edge.Call) error {
 	s, err := g.searchOf(c, domain.SearchNewest)
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// deletePost deletes a post, or removes somebody else's.
+// deletePost deletes the caller's post, or removes another user's post as a moderator.
 func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostChange, error) {
 	if err := citeRemoval(c, &cmd); err != nil {
 		return domain.PostChange{}, err
@@ -23,7 +23,7 @@ func (g *Handlers) deletePost(c *edge.Call, cmd domain.DeleteItem) (domain.PostC
 	return domain.PostChange{Post: p, Position: pos}, err
 }
 
-// deleteComment does the same with a comment.
+// deleteComment deletes the caller's comment, or removes another user's comment as a moderator.
 func (g *Handlers) deleteComment(c *edge.Call, cmd domain.DeleteItem) (domain.CommentChange, error) {
 	if err := citeRemoval(c, &cmd); err != nil {
 		return domain.CommentChange{}, err
@@ -49,9 +49,9 @@ func citeRemoval(c *edge.Call, cmd *domain.DeleteItem) error {
 	return err
 }
 
-// takeDown removes somebody else's item as long as programs may run that would delete it without a word: by reports,
-// which the moderator who makes them decides at once. Its author reads why, and can appeal. What everybody reads goes
-// first, and then a newer text that waits. Sent again, it ends as before.
+// takeDown removes another user's item while the cluster may have nodes older than [domain.RemovalFormat], which would
+// delete it silently. The moderator reports the item and immediately rejects it, so the author sees the reason and can
+// appeal. The published revision is rejected first, and then any newer one. Retries are idempotent.
 func (g *Handlers) takeDown(c *edge.Call, cmd *domain.DeleteItem, item *domain.Content,
 	t domain.OpenTicket) (pos domain.Position, err error) {
 	if !item.Matches(cmd.IfMatch) {
@@ -71,7 +71,7 @@ func (g *Handlers) takeDown(c *edge.Call, cmd *domain.DeleteItem, item *domain.C
 	return g.reject(c, cmd, t, item.Rev)
 }
 
-// reject rejects a revision by a report of the moderator's own.
+// reject opens a report about a revision in the moderator's name, and decides it as rejected.
 func (g *Handlers) reject(c *edge.Call, cmd *domain.DeleteItem, t domain.OpenTicket, rev uint32) (
 	domain.Position, error) {
 	step := func(name string) domain.Meta {

@@ -115,7 +115,7 @@ func noticeOf(n *web.NoticeView) api.Notice {
 	return v
 }
 
-// Notices lists what happened to what is the caller's.
+// Notices lists the caller's notifications.
 func (g *Handlers) Notices(c *edge.Call) error {
 	const scope = "notices"
 	page, err := c.Page(scope)
@@ -133,7 +133,7 @@ func (g *Handlers) Notices(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// ReadNotices marks the caller's notices up to a time as read.
+// ReadNotices marks the caller's notifications as read, up to a timestamp.
 func (g *Handlers) ReadNotices(c *edge.Call) error {
 	var in struct {
 		UpTo time.Time `json:"upTo"`

@@ -12,7 +12,7 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// exported is everything that is kept about whoever is signed in.
+// exported is the export of the data that is stored about the caller.
 type exported struct {
 	ExportedAt time.Time         `json:"exportedAt"`
 	Account    api.User          `json:"account"`
@@ -28,9 +28,9 @@ type exported struct {
 	Passkeys    []api.Passkey       `json:"passkeys,omitempty"`
 	Follows     []api.Follow        `json:"follows,omitempty"`
 	Emails      *api.EmailSettings  `json:"emailSettings"`
-	// Spaces has their role in each that they are a member of, by its slug.
+	// Spaces maps the slug of each space that the user belongs to to their role in it.
 	Spaces map[string]string `json:"spaces,omitempty"`
-	// Posts and Comments are in every status, newest first; what was deleted is not kept.
+	// Posts and Comments include every status, newest first. Deleted content is not stored.
 	Posts    []api.Post    `json:"posts"`
 	Comments []api.Comment `json:"comments"`
 
@@ -50,7 +50,7 @@ type exportedMessage struct {
 	Text   string    `json:"text"`
 }
 
-// ExportMe answers with the user's data as a file.
+// ExportMe returns the caller's data as a JSON download.
 func (g *Handlers) ExportMe(c *edge.Call) error {
 	data, err := g.export(c)
 	if err != nil {
@@ -147,7 +147,7 @@ func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *exported) e
 	return nil
 }
 
-// exportItems adds what the user wrote.
+// exportItems adds the caller's posts and comments to out.
 func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.ownPosts(c, 0, p)
@@ -176,7 +176,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
 	})
 }
 
-// eachPage reads a list to its end. read returns where the next page begins, or "".
+// eachPage calls read for every page of a list. read returns the next page's cursor, or "" after the last page.
 func eachPage(read func(domain.Page) (string, error)) error {
 	p := domain.Page{Limit: domain.MaxLimit}
 	for {

@@ -7,7 +7,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Handlers answer requests, in JSON and as pages. Which request a handler answers stands in the routes of package gateway.
+// Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 	account *account.Handlers

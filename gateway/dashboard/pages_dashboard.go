@@ -11,10 +11,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// dashboardLength is how many of each kind the dashboard shows.
+// dashboardLength is the number of entries in each section of the dashboard.
 const dashboardLength = 5
 
-// dashboard is what the page of one's own things shows.
+// dashboard is the data of the caller's dashboard page.
 type dashboard struct {
 	Posts    []domain.FeedPost
 	Comments []ownComment
@@ -23,16 +23,16 @@ type dashboard struct {
 	Unread   int
 	Verified bool
 	CanMail  bool
-	Waits    []waits // in the queue, for moderators
+	Waits    []waits // open tickets, for moderators
 }
 
-// waits is how many open tickets of a kind there are.
+// waits is the number of open tickets of one kind.
 type waits struct {
 	Kind string
 	N    uint64
 }
 
-// waiting counts what needs a moderator's attention; nothing for others.
+// waiting counts the open tickets in the spaces that the caller moderates. It returns nil for other users.
 func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
 	moderated, err := c.Reach(edge.Moderator)
 	if err != nil || !moderated.Any() {
@@ -99,7 +99,7 @@ func (g *Handlers) NoticesPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "notices.html", v)
 }
 
-// ReadNoticesForm marks all notices up to the one that the reader has seen last.
+// ReadNoticesForm marks notifications as read, up to the newest one that the page showed.
 func (g *Handlers) ReadNoticesForm(c *edge.Call, f *edge.Form) error {
 	upTo, err := time.Parse(time.RFC3339Nano, f.Get("upTo"))
 	if err != nil {
@@ -123,10 +123,10 @@ func (g *Handlers) ReadNoticesForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, "/dashboard", "read")
 }
 
-// ownList is a list of one's own posts or comments.
+// ownList is a list of the caller's posts or comments.
 type ownList struct {
 	Path     string
-	Status   string // which are shown, "" for all
+	Status   string // the status filter; "" for all
 	Statuses []string
 	Posts    []domain.FeedPost
 	Comments []ownComment
@@ -134,7 +134,7 @@ type ownList struct {
 
 var ownStatuses = []string{"pending", "approved", "held", "rejected"}
 
-// only reads ?status=.
+// only parses the parameter "status", and also returns its text.
 func only(c *edge.Call) (domain.Status, string, error) {
 	text, err := c.Query("status")
 	if err != nil || text == "" {
@@ -147,7 +147,7 @@ func only(c *edge.Call) (domain.Status, string, error) {
 	return s, text, s.UnmarshalText([]byte(text))
 }
 
-// ownPage shows a list of one's own things; read fills it in.
+// ownPage renders a list of the caller's content. read fills the list and returns the next cursor.
 func (g *Handlers) ownPage(c *edge.Call, path, title string,
 	read func(domain.Status, domain.Page, *ownList) (string, error)) error {
 	status, text, err := only(c)

@@ -199,7 +199,7 @@ func (c *Call) Query(name string) (string, error) {
 	return string(value), nil
 }
 
-// Limit reads ?limit=.
+// Limit parses the page size in the parameter "limit".
 func (c *Call) Limit() (int, error) {
 	s, err := c.Query("limit")
 	if err != nil {

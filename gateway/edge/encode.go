@@ -174,7 +174,7 @@ func appendPost(b []byte, p *api.Post) []byte {
 	return append(b, '}')
 }
 
-// appendPostFields leaves the object open.
+// appendPostFields appends a post as a JSON object without the closing brace, so that the caller can add fields.
 func appendPostFields(b []byte, p *api.Post) []byte {
 	b = append(b, `{"id":`...)
 	b = appendSpace(appendID(b, p.ID), p.Space)

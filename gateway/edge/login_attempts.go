@@ -79,7 +79,7 @@ func (a Attempt) reserve() {
 	})
 }
 
-// failed counts a wrong password.
+// failed records a wrong password, and starts the backoff once the free attempts are used up.
 func (a Attempt) failed() {
 	a.change(func(e *limitEntry, now int64) {
 		e.count++

@@ -74,7 +74,7 @@ func (m *Metrics) watchBodies(b *largeBodies) {
 // series is a route's metrics. Each is created when it is first used, because hosted Prometheus services bill by series
 // and most routes never answer with most classes.
 type series struct {
-	class    [6]func() prometheus.Counter // 1xx at 1 … 5xx at 5
+	class    [6]func() prometheus.Counter // indexed by the status code's first digit
 	duration func() prometheus.Observer
 }
 
@@ -97,7 +97,7 @@ func (s *series) observe(status int, took time.Duration) {
 	s.duration().Observe(took.Seconds())
 }
 
-// Registry holds the gateway's metrics, for the admin listener.
+// Registry returns the gateway's Prometheus metrics, which the admin listener serves.
 func (g *Edge) Registry() prometheus.Gatherer { return g.Metrics.registry }
 
 // accessLevel returns the level of the access log: Info with Config.Access, otherwise Debug.

@@ -86,8 +86,8 @@ func (g *Edge) allowedHost(host []byte) bool {
 
 var valPort443 = []byte(":443")
 
-// canonicalPath accepts a raw path without dot segments, empty segments, back-slashes, semicolons, control characters,
-// and without escapes that could hide one of them.
+// canonicalPath reports whether a raw path is free of dot segments, empty segments, backslashes, semicolons, control
+// characters, and escapes that could hide any of them.
 func canonicalPath(raw, decoded []byte) bool {
 	prev := byte(0)
 	escaped := false
@@ -129,7 +129,7 @@ func dotSegment(rest []byte) bool {
 	return string(seg) == "." || string(seg) == ".."
 }
 
-// allowedEscape refuses broken escapes, and those of "/", "\", "%", "." and NUL.
+// allowedEscape reports whether %ab is a well-formed escape of anything but "/", "\", "%", "." and NUL.
 func allowedEscape(a, b byte) bool {
 	hi, ok1 := hexDigit(a)
 	lo, ok2 := hexDigit(b)

@@ -144,7 +144,7 @@ func RequestID(ctx *fasthttp.RequestCtx) string {
 	return string(ctx.Response.Header.PeekBytes(hdrRequestID))
 }
 
-// refuseUnread answers a request that fasthttp could not read.
+// refuseUnread responds to a request that fasthttp could not read.
 func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	grant := g.bodies.cancel(&ctx.Request.Header)
 	if c := unwrapConn(ctx.Conn()); c != nil && !c.used.Load() {
@@ -218,7 +218,7 @@ func (g *Edge) tooLarge(h *fasthttp.RequestHeader) string {
 	return ""
 }
 
-// expect decides about "Expect: 100-continue" before the client sends the body.
+// expect accepts or refuses a request with "Expect: 100-continue" before the client sends the body.
 func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 	status := fasthttp.StatusContinue
 	detail := ""

@@ -187,7 +187,8 @@ func identityOf(us domain.UserSession, now time.Time) *Identity {
 	return id
 }
 
-// presentsOperator reports whether the header alone shows an operator: an early hint for limits, not a permission.
+// presentsOperator reports whether the request's headers alone identify an operator. The result only selects early
+// limits, and must not be used for authorization.
 func (g *Edge) presentsOperator(h *fasthttp.RequestHeader) bool {
 	u, token, err := g.presented(h)
 	if err != nil || len(token) == 0 {

@@ -12,7 +12,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// usualOverlap is how long a key's text is good after another one took its place, if nobody says.
+// usualOverlap is how long the old secret stays valid after a rotation, unless the request sets a time.
 const usualOverlap = 24 * time.Hour
 
 func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
@@ -24,17 +24,17 @@ func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
 	return out
 }
 
-// keys lists those of the spaces that the caller operates, the oldest first.
+// keys returns the API keys of the spaces that the caller operates, oldest first.
 func (g *Handlers) keys(c *edge.Call) ([]domain.APIKey, error) {
 	operated, err := c.Narrowed(edge.Operator)
-	if err != nil || !g.Knows(domain.ProgramsFormat) { // there are none before, and older programs cannot be asked
+	if err != nil || !g.Knows(domain.ProgramsFormat) { // older formats have no keys, and older nodes lack the query
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())
 	return slices.DeleteFunc(all, func(k domain.APIKey) bool { return !operated.Has(k.Space) }), err
 }
 
-// ListKeys answers with them.
+// ListKeys lists the API keys of the spaces that the caller operates.
 func (g *Handlers) ListKeys(c *edge.Call) error {
 	keys, err := g.keys(c)
 	if err != nil {
@@ -47,7 +47,7 @@ func (g *Handlers) ListKeys(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-// CreateKey makes a key, whose text only this answer has.
+// CreateKey creates an API key. Its secret appears only in this response.
 func (g *Handlers) CreateKey(c *edge.Call) error {
 	var in api.NewKey
 	if err := c.JSON(&in); err != nil {
@@ -64,7 +64,7 @@ func (g *Handlers) CreateKey(c *edge.Call) error {
 	return c.Reply(201, keyOf(&k, text, c.At))
 }
 
-// createKey makes a key and the account that what its program writes belongs to.
+// createKey creates an API key, and the account that owns the content posted with it.
 func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k domain.APIKey, text string,
 	err error) {
 	const op = "gateway.createKey"
@@ -96,7 +96,7 @@ func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k d
 	return k, text, nil
 }
 
-// keyFrom reports all faults of a new key at once.
+// keyFrom builds an API key from a request, and reports all validation errors at once.
 func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (domain.APIKey, error) {
 	elsewhere := c.Choose(in.Space)
 	k := domain.APIKey{Name: in.Name, Space: c.Slug(), ExpiresAt: in.ExpiresAt}
@@ -117,8 +117,8 @@ func (g *Handlers) keyFrom(c *edge.Call, in *api.NewKey) (domain.APIKey, error) 
 	return k, f.Err()
 }
 
-// RotateKey gives a key another text. The one before goes on for a while, so that the program can be changed without
-// haste.
+// RotateKey gives an API key a new secret. The old secret stays valid for an overlap period, so that clients can switch
+// without downtime.
 func (g *Handlers) RotateKey(c *edge.Call) error {
 	in := struct {
 		Overlap *int `json:"overlapSeconds"`
@@ -151,7 +151,7 @@ func (g *Handlers) rotateKey(c *edge.Call, meta domain.Meta, id domain.ID,
 	return k, text, nil
 }
 
-// EndKey takes a key away.
+// EndKey revokes an API key.
 func (g *Handlers) EndKey(c *edge.Call) error {
 	id, meta, err := c.Command(nil)
 	if err != nil {
@@ -165,7 +165,7 @@ func (g *Handlers) endKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
 	if err != nil {
 		return domain.Wrap("gateway.endKey", err)
 	}
-	g.RoleChanged(id) // ends what it listens to
+	g.RoleChanged(id) // closes the key's event streams
 	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Who.User.String()))
 	return nil
 }

@@ -45,7 +45,7 @@ func appOperator(c *edge.Call, space string) (domain.Principal, error) {
 	return who.Principal(), nil
 }
 
-// ListApps answers with all apps, the oldest first.
+// ListApps lists the SSO apps, oldest first.
 func (g *Handlers) ListApps(c *edge.Call) error {
 	apps, err := g.apps(c)
 	if err != nil {
@@ -58,7 +58,7 @@ func (g *Handlers) ListApps(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-// CreateApp lets an app sign its users in.
+// CreateApp registers an SSO app.
 func (g *Handlers) CreateApp(c *edge.Call) error {
 	var in api.NewApp
 	if err := c.JSON(&in); err != nil {
@@ -111,7 +111,7 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 	return out, nil
 }
 
-// EndApp lets an app sign in nobody any more.
+// EndApp revokes an SSO app, so that it can no longer sign users in.
 func (g *Handlers) EndApp(c *edge.Call) error {
 	id, meta, err := c.Command(nil)
 	if err != nil {

@@ -11,8 +11,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Handlers answer requests, in JSON and as pages. Which request a handler answers stands in the routes of package
-// gateway.
+// Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 	account *account.Handlers
@@ -24,8 +23,8 @@ func New(w *web.Web, account *account.Handlers) *Handlers {
 	return &Handlers{w, account, edge.Derive(w.Keys.Secret(), "ticketing api key 1")}
 }
 
-// keyText makes the text of a key. It follows from the command, so that a repeated request gets the same text again
-// although it is stored nowhere.
+// keyText derives an API key's secret from the command ID, so that a retried request gets the same secret although it
+// is never stored.
 func (g *Handlers) keyText(m domain.Meta) string {
 	mac := hmac.New(sha256.New, g.secret)
 	mac.Write(m.ID[:])

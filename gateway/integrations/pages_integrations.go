@@ -22,7 +22,7 @@ type programsView struct {
 	Name   string // of the new key, as it was entered
 	For    string // the space of the new key
 	App    api.NewApp
-	Made   *made // what was just made, and is nowhere else
+	Made   *made // a secret that was just created, and is shown only once
 	Now    time.Time
 	Proven bool
 	Here   string
@@ -30,10 +30,10 @@ type programsView struct {
 	HasApps bool // a space can have apps only from format 6 on
 }
 
-// made is a secret with what it is.
+// made is a secret with the message that introduces it.
 type made struct{ Text, Secret string }
 
-// scopeBox is a scope to be chosen.
+// scopeBox is the checkbox for a scope.
 type scopeBox struct {
 	Name, Words string
 	Chosen      bool
@@ -83,7 +83,7 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	return g.Render(c, status, "sso_apps.html", view)
 }
 
-// chosen are the scopes with what somebody has ticked.
+// chosen returns a checkbox for every scope, with the named ones checked.
 func chosen(names []string) []scopeBox {
 	boxes := slices.Clone(scopeWords)
 	for i := range boxes {
@@ -92,7 +92,8 @@ func chosen(names []string) []scopeBox {
 	return boxes
 }
 
-// KeyForm makes a key, and shows its text on the page itself: it is nowhere else.
+// KeyForm creates an API key. It shows the secret in the response instead of redirecting, because the secret is not
+// stored.
 func (g *Handlers) KeyForm(c *edge.Call) error {
 	f, meta, err := web.CommandForm(c)
 	if err != nil {
@@ -111,7 +112,7 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 	return g.showPrograms(c, http.StatusOK, programsView{Made: &made{"Copy the API key for " + k.Name + " now.", text}}, nil)
 }
 
-// RotateKeyForm gives a key another text.
+// RotateKeyForm gives an API key a new secret, and shows it.
 func (g *Handlers) RotateKeyForm(c *edge.Call) error {
 	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		k, text, err := g.rotateKey(c, meta, id, usualOverlap)
@@ -123,7 +124,7 @@ func (g *Handlers) RotateKeyForm(c *edge.Call) error {
 	})
 }
 
-// EndKeyForm takes a key away.
+// EndKeyForm revokes an API key.
 func (g *Handlers) EndKeyForm(c *edge.Call) error {
 	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		if err := g.endKey(c, meta, id); err != nil {
@@ -133,7 +134,7 @@ func (g *Handlers) EndKeyForm(c *edge.Call) error {
 	})
 }
 
-// AppForm lets an app sign its users in, and shows what it needs for that.
+// AppForm registers an SSO app, and shows its shared secret if it has one.
 func (g *Handlers) AppForm(c *edge.Call) error {
 	f, meta, err := web.CommandForm(c)
 	if err != nil {
@@ -141,7 +142,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	}
 	in := api.NewApp{Name: f.Get("app"), PublicKey: f.Get("publicKey"), Space: c.Slug()}
 	a, err := g.createApp(c, meta, in)
-	if domain.CheckName(in.Name) != nil { // the form calls the field app, and the API name
+	if domain.CheckName(in.Name) != nil { // the field is "app" in the form, but "name" in the API
 		err = domain.InvalidField("app", "The name must be 1 to %d visible characters long.", domain.MaxUserName)
 	}
 	if err != nil {
@@ -156,7 +157,7 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	return g.showPrograms(c, http.StatusOK, v, nil)
 }
 
-// EndAppForm lets an app sign in nobody any more.
+// EndAppForm revokes an SSO app.
 func (g *Handlers) EndAppForm(c *edge.Call) error {
 	return g.act(c, func(meta domain.Meta, id domain.ID) error {
 		if err := g.endApp(c, meta, id); err != nil {
@@ -166,7 +167,7 @@ func (g *Handlers) EndAppForm(c *edge.Call) error {
 	})
 }
 
-// act does what a button asks for, and answers.
+// act calls do with the key or app in the request's path, and shows the page again if that fails.
 func (g *Handlers) act(c *edge.Call, do func(meta domain.Meta, id domain.ID) error) error {
 	id, _, meta, err := web.ItemCommandForm(c)
 	if err != nil {

@@ -21,7 +21,7 @@ type statusView struct {
 	Redress            string
 	Emails             bool   // the sender will be emailed
 	Confirmation       string // the token from an email, while the address is unconfirmed
-	Objection          string // what the form holds
+	Objection          string // the form's current value
 }
 
 type linkView struct {

@@ -10,19 +10,19 @@ import (
 	"ticketing/gateway/web"
 )
 
-// appealView is the page on which the author of a text of another system asks to look again at a decision.
+// appealView is the data of the page on which the author of external content appeals a decision.
 type appealView struct {
 	domain.KeptText
 	Space    domain.Space // only its name and link are shown, because it may be private
 	Rejected bool
-	Words    string // the author's, as they were entered
+	Words    string // the appeal's text, as entered
 	Sent     bool
 	Messages []domain.TicketEntry // from the moderators, about the appeal
 
 	Statement *web.StatementView
 }
 
-// appealed reads what the signed address of the page is about.
+// appealed verifies the page's signed URL, and loads the item and the decision that it refers to.
 func (g *Handlers) appealed(c *edge.Call) (v appealView, err error) {
 	signed, _ := c.UserValue("signed").(string)
 	decision, ok := domain.AppealedDecision(g.Keys.Secret(), strings.Clone(signed))
@@ -37,7 +37,7 @@ func (g *Handlers) appealed(c *edge.Call) (v appealView, err error) {
 	return v, domain.Wrap("moderation.appealed", err)
 }
 
-// AppealPage shows a text, and why it was rejected.
+// AppealPage shows an external item, and why it was rejected.
 func (g *Handlers) AppealPage(c *edge.Call) error {
 	v, err := g.appealed(c)
 	if err != nil {
@@ -76,7 +76,7 @@ func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Fa
 	return g.Render(c, status, "appeal.html", web.View{Title: "Appeal", Faults: f, Data: v})
 }
 
-// AppealForm makes a ticket of what the author says.
+// AppealForm opens an appeal ticket with the author's message.
 func (g *Handlers) AppealForm(c *edge.Call) error {
 	v, err := g.appealed(c)
 	if err != nil {

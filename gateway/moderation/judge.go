@@ -9,7 +9,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// verdictSize is about how many bytes one has in JSON.
+// verdictSize is the approximate size of a verdict in JSON, in bytes.
 const verdictSize = 512
 
 // AroundJudge parses the request for [Handlers.Judge], and serves it within its timeout.
@@ -22,7 +22,7 @@ func (g *Handlers) AroundJudgeMany(c *edge.Call, serve func(*edge.Call) error) e
 	return g.admitInTime(c, readBatch(c), serve)
 }
 
-// Judge answers with what the rules say about one text.
+// Judge evaluates one item and returns the verdict.
 func (g *Handlers) Judge(c *edge.Call) error {
 	meta, err := c.Meta()
 	if err != nil {

@@ -16,10 +16,10 @@ import (
 	"ticketing/internal/text/topic"
 )
 
-// MaxBatch is how many texts one request can have.
+// MaxBatch is the maximum number of items in a request.
 const MaxBatch = 1_000
 
-// actions are those that an answer has.
+// actions are the possible actions of a verdict.
 var actions = []string{"allow", "flag", "hold", "reject"}
 
 // item is api.Judged with a revision that tells 0 from a missing field.
@@ -157,7 +157,7 @@ func (r *request) enterTrial(space *domain.Space) {
 	}
 }
 
-// numbered says in which of many texts the faults are.
+// numbered prefixes the fields of a validation error with the item's position in its batch.
 func numbered(err error, i int) error {
 	e := (*domain.Error)(nil)
 	if !errors.As(err, &e) {
@@ -170,7 +170,7 @@ func numbered(err error, i int) error {
 	return f.Err()
 }
 
-// textOf returns what moderation is asked, or what is wrong with a text, as Invalid.
+// textOf converts an item into the input of the moderation service. Validation errors are Invalid.
 func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	t = domain.JudgeText{Rev: 1, Since: in.Author.CreatedAt, Keep: in.Keep, Kind: in.Kind, CreatedAt: in.CreatedAt,
 		Text: domain.OutsideText{Space: space, Key: in.ID, Link: in.Link, Writer: in.Author.ID, ParentKey: in.Parent.ID,

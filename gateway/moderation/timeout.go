@@ -11,14 +11,15 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// longest bounds the timeout that a caller may choose, and afterwards how long a text that is to be kept is tried.
+// maxTimeout is the longest timeout that a caller may choose. backgroundTimeout is how long the evaluation of a stored
+// item continues after that timeout.
 const (
 	longest    = 10 * time.Second
 	afterwards = 30 * time.Second
 )
 
-// Nobody waits for texts whose time is up, so nothing else slows their sender down. They may take so many bytes of a
-// node, where each counts for some more than it has.
+// A client does not wait for items that have timed out, so they create no backpressure. maxBacklogBytes limits their
+// total size on a node. Each item counts as its own size plus backlogItemOverhead.
 const (
 	mostOwed = 64 << 20
 	eachOwed = 4 << 10
@@ -30,8 +31,8 @@ var (
 		"The request timed out, and too many items are already queued for background evaluation. Retry the request.")
 )
 
-// patience is the shortest time that a text names: there is one answer for all. One that says only what it wants when
-// the time is up has the usual time. It is 0 if none says either.
+// patience returns the shortest timeout of the items, which share one response. An item that sets only OnTimeout
+// has the timeout usual. The result is 0 if no item sets either field.
 func patience(in []item, usual time.Duration) (least time.Duration) {
 	for i := range in {
 		d := time.Duration(in[i].TimeoutMs) * time.Millisecond
@@ -102,8 +103,8 @@ func (g *Handlers) fallBack(c *edge.Call, r *request, cause error) error {
 	return nil
 }
 
-// decide waits for the decisions, but no longer than the caller does, whose time began with the request. After
-// errTimeUp what is to be kept is judged all the same, and its decision follows as an event.
+// decide waits for the verdicts until the caller's deadline, which counts from the start of the request. After
+// errTimedOut, items that are to be stored are still evaluated, and their decisions are delivered as events.
 func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.Verdict, error) {
 	if r.deadline.IsZero() {
 		return g.Services.Moderation.Judge(c.Context(), meta, r.texts)

@@ -12,7 +12,7 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// verdict tells a decision in the words of the caller.
+// verdict converts a decision to its API representation, with the reason in the item's language.
 func (g *Handlers) verdict(d *domain.Verdict, in *domain.JudgeText) api.Verdict {
 	if d.Conflict {
 		return failed(revisionReused(d))

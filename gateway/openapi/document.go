@@ -10,10 +10,10 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// first is the part that the document begins with.
+// first is the file into which the other parts are merged.
 const first = "openapi.yaml"
 
-// Document is the merged description. Nobody changes it.
+// Document is the merged OpenAPI description. It is immutable.
 type Document struct {
 	root *yaml.Node
 	json []byte
@@ -57,7 +57,7 @@ func load(files fs.FS, routes []Route) (*Document, error) {
 	return d, nil
 }
 
-// JSON is the document as JSON, with the members in the order of the files. Nobody may change it.
+// JSON returns the document as JSON, with members in source order. The caller must not modify the result.
 func (d *Document) JSON() []byte { return d.json }
 
 func readPart(files fs.FS, name string) (*yaml.Node, error) {
@@ -75,7 +75,8 @@ func readPart(files fs.FS, name string) (*yaml.Node, error) {
 	return n.Content[0], nil
 }
 
-// merge adds the members of a part. Only paths and components, and the kinds of components, may be in both.
+// merge adds the members of part to into. Only top-level mappings and the sections of components may occur in both; any
+// other duplicate is an error.
 func merge(into, part *yaml.Node, at string) error {
 	for i := 0; i+1 < len(part.Content); i += 2 {
 		key := part.Content[i]
@@ -99,7 +100,8 @@ func merge(into, part *yaml.Node, at string) error {
 	return nil
 }
 
-// separate gives parameters and responses names that no schema has: generators make types of all three, side by side.
+// separate renames parameters and responses that share a name with a schema, because code generators put all
+// three in one namespace.
 func separate(root *yaml.Node) {
 	components := member(root, "components")
 	if components == nil {
@@ -123,7 +125,7 @@ func separate(root *yaml.Node) {
 	refer(root, renamed)
 }
 
-// refer makes references follow what was renamed.
+// refer rewrites the references to renamed components.
 func refer(n *yaml.Node, renamed map[string]string) {
 	if to, ok := renamed[n.Value]; ok && n.Kind == yaml.ScalarNode {
 		n.Value = to
@@ -188,6 +190,6 @@ func writeScalar(b *bytes.Buffer, n *yaml.Node) error {
 func writeString(b *bytes.Buffer, s string) {
 	e := json.NewEncoder(b)
 	e.SetEscapeHTML(false)
-	_ = e.Encode(s) // a string into a buffer: cannot fail
+	_ = e.Encode(s) // encoding a string into a buffer cannot fail
 	b.Truncate(b.Len() - 1)
 }

@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Map is a mapping in the order of the file.
+// Map is a YAML mapping that preserves source order.
 type Map[T any] []Entry[T]
 
 // Entry is a member of a [Map].
@@ -35,7 +35,7 @@ func (m *Map[T]) UnmarshalYAML(n *yaml.Node) error {
 	return nil
 }
 
-// Get returns a member, and whether it is there.
+// Get returns the value for key, and reports whether it exists.
 func (m Map[T]) Get(key string) (value T, ok bool) {
 	for _, e := range m {
 		if e.Key == key {
@@ -45,7 +45,7 @@ func (m Map[T]) Get(key string) (value T, ok bool) {
 	return value, false
 }
 
-// Model is the document as Go sees it. References are resolved, except those of schemas, which are kept by name.
+// Model is the document as Go values. References are resolved, except for references to schemas.
 type Model struct {
 	Title, Version, Summary, Description string
 	Tags                                 []Tag
@@ -54,13 +54,13 @@ type Model struct {
 	Schemes                              Map[Scheme]
 }
 
-// Tag is a subject.
+// Tag groups the operations of one topic.
 type Tag struct {
 	Name        string `yaml:"name"`
 	Description string `yaml:"description"`
 }
 
-// Scheme is a way to say who asks.
+// Scheme is an authentication scheme.
 type Scheme struct {
 	Type        string `yaml:"type"`
 	In          string `yaml:"in"`
@@ -86,7 +86,7 @@ type Operation struct {
 	Responses   Map[Response]         `yaml:"responses"`
 }
 
-// Parameter is a part of the path, the query or the header.
+// Parameter is a path, query or header parameter.
 type Parameter struct {
 	Name        string    `yaml:"name"`
 	In          string    `yaml:"in"`
@@ -96,20 +96,20 @@ type Parameter struct {
 	Example     yaml.Node `yaml:"example"`
 }
 
-// Body is what a request carries.
+// Body describes a request body.
 type Body struct {
 	Required bool       `yaml:"required"`
 	Content  Map[Media] `yaml:"content"`
 }
 
-// Response is an answer.
+// Response describes the response for one status code.
 type Response struct {
 	Description string      `yaml:"description"`
 	Headers     Map[Header] `yaml:"headers"`
 	Content     Map[Media]  `yaml:"content"`
 }
 
-// Header is a member of a reply's header.
+// Header describes a response header.
 type Header struct {
 	Description string  `yaml:"description"`
 	Schema      *Schema `yaml:"schema"`
@@ -122,13 +122,13 @@ type Media struct {
 	Examples Map[Example] `yaml:"examples"`
 }
 
-// Example is one of several.
+// Example is a named example of a body.
 type Example struct {
 	Summary string    `yaml:"summary"`
 	Value   yaml.Node `yaml:"value"`
 }
 
-// Schema is what is said about a value, as far as this document uses it.
+// Schema is the subset of JSON Schema that the document uses.
 type Schema struct {
 	Ref         string       `yaml:"$ref"`
 	Type        Types        `yaml:"type"`
@@ -155,16 +155,16 @@ type Schema struct {
 	Unique      bool         `yaml:"uniqueItems"`
 	Examples    []yaml.Node  `yaml:"examples"`
 	Media       string       `yaml:"contentMediaType"`
-	Content     *Schema      `yaml:"contentSchema"` // of a string that holds such values
+	Content     *Schema      `yaml:"contentSchema"` // describes the content encoded in a string
 }
 
-// Name is the name of the schema that a reference points to, "" if it is none.
+// Name returns the name of the referenced schema, or "" if s is not a reference.
 func (s *Schema) Name() string { return strings.TrimPrefix(s.Ref, "#/components/schemas/") }
 
 // Types are the JSON types of a schema: one, or a list.
 type Types []string
 
-// UnmarshalYAML reads both forms.
+// UnmarshalYAML accepts a single type or a list.
 func (t *Types) UnmarshalYAML(n *yaml.Node) error {
 	if n.Kind == yaml.ScalarNode {
 		*t = Types{n.Value}
@@ -173,10 +173,10 @@ func (t *Types) UnmarshalYAML(n *yaml.Node) error {
 	return n.Decode((*[]string)(t))
 }
 
-// methods are in the order in which they are shown.
+// methods lists the HTTP methods in display order.
 var methods = [...]string{"get", "post", "put", "patch", "delete"}
 
-// Model reads the document.
+// Model decodes the document into a [Model].
 func (d *Document) Model() (*Model, error) {
 	var top struct {
 		Info struct {
@@ -239,7 +239,7 @@ func (d *Document) operations(m *Model, path string, item *yaml.Node) error {
 	return nil
 }
 
-// resolve copies a node with what its references point to, except schemas.
+// resolve returns a deep copy of a node with its references inlined, except for references to schemas.
 func (d *Document) resolve(n *yaml.Node) (*yaml.Node, error) {
 	if n.Kind == yaml.AliasNode {
 		n = n.Alias

@@ -8,12 +8,12 @@ import (
 
 var (
 	inCode = regexp.MustCompile("`([^`]+)`")
-	inLink = regexp.MustCompile(`\[([^\]]+)\]\((/[a-z/]*(?:#[A-Za-z]+)?)\)`) // to pages of ours
+	inLink = regexp.MustCompile(`\[([^\]]+)\]\((/[a-z/]*(?:#[A-Za-z]+)?)\)`) // links within this site only
 	inBold = regexp.MustCompile(`\*\*([^*]+)\*\*`)
 )
 
-// prose makes HTML of the little Markdown that descriptions use: paragraphs, headings of the second level, lists, code and
-// bold. Everything else is text.
+// prose renders the Markdown subset that descriptions use: paragraphs, second-level headings, lists, code, bold and
+// local links. Everything else is escaped as text.
 func prose(text string) template.HTML {
 	var b strings.Builder
 	for block := range strings.SplitSeq(strings.TrimSpace(text), "\n\n") {

@@ -12,7 +12,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// Reference is the description as people read it, one page a subject.
+// Reference is the content of the API reference, which has one page per subject.
 type Reference struct {
 	Title, Version string
 	Intro          template.HTML
@@ -26,7 +26,7 @@ type Subject struct {
 	Operations              []OperationDoc
 }
 
-// OperationDoc is an operation as it is shown.
+// OperationDoc is an operation prepared for display.
 type OperationDoc struct {
 	ID, Method, Path, Summary string
 	Description               template.HTML
@@ -41,13 +41,14 @@ type OperationDoc struct {
 	Matches, Sendable         bool   // needs If-Match; can be tried from a page
 }
 
-// At is the operation with a server's address in its command.
+// At returns a copy of the operation with the server's address in its curl command.
 func (d OperationDoc) At(address string) OperationDoc {
 	d.Curl = strings.ReplaceAll(d.Curl, "$URL", address)
 	return d
 }
 
-// needed are the operations that one needs first, in that order. All others follow as they are described, and what is deprecated comes last.
+// needed are listed first, in this order, because new users need them first. The others follow in source
+// order, with deprecated operations last.
 var needed = []string{"signUp", "createToken", "getMe", "signIn", "signOut", "editMe", "listNames"}
 
 func need(op OperationDoc) int {
@@ -60,7 +61,7 @@ func need(op OperationDoc) int {
 	return len(needed)
 }
 
-// ResponseDoc is a reply as it is shown.
+// ResponseDoc is a response prepared for display.
 type ResponseDoc struct {
 	Status, Meaning string // "404", "Not Found"
 	Description     template.HTML
@@ -96,12 +97,12 @@ type Row struct {
 	Description template.HTML
 }
 
-// TypeDoc says what a value is: some words, and a link to a named schema.
+// TypeDoc describes a type with a phrase, the name of a schema to link to, and its constraints.
 type TypeDoc struct {
 	Words, Name, Rules string
 }
 
-// Reference makes the pages' content.
+// Reference builds the content of the API reference.
 func (m *Model) Reference() *Reference {
 	r := &Reference{Title: m.Title, Version: m.Version, Intro: prose(m.Description)}
 	for _, t := range m.Tags {
@@ -181,7 +182,7 @@ func (m *Model) bodies(content Map[Media], members bool) []MediaDoc {
 	return all
 }
 
-// rows are the members of an object, those of what it is made of included.
+// rows returns the properties of an object, including those from references and allOf.
 func (m *Model) rows(s *Schema) []Row {
 	if s == nil {
 		return nil
@@ -237,7 +238,7 @@ func bytesOf(n int) string {
 	return strconv.Itoa(n) + " bytes"
 }
 
-// target is the path of an operation's example.
+// target returns an operation's path and required query parameters, filled with their example values.
 func target(op *Operation) string {
 	path := op.Path
 	var query []string
@@ -255,7 +256,7 @@ func target(op *Operation) string {
 	return path
 }
 
-// curl is a command that sends the operation's example. URL and TOKEN are the reader's.
+// curl returns a command that sends the operation's example. The reader supplies $URL and $TOKEN.
 func curl(op *Operation) string {
 	var b strings.Builder
 	b.WriteString("curl")
@@ -280,7 +281,7 @@ func curl(op *Operation) string {
 	return b.String()
 }
 
-// example is the first example of a body; "" if it is no text.
+// example returns the first example of a body, or "" if it has none, as with binary bodies.
 func example(m *Media) string {
 	first := &m.Example
 	if len(m.Examples) > 0 {
@@ -290,11 +291,11 @@ func example(m *Media) string {
 		return first.Value
 	}
 	var b bytes.Buffer
-	_ = writeJSON(&b, first) // the document has been written before
+	_ = writeJSON(&b, first) // the whole document has already been encoded without error
 	return b.String()
 }
 
-// data is a body for the shell; what is no text is a file.
+// data returns a body's example as a shell argument, or a file reference for a binary body.
 func data(m *Media) string {
 	text := example(m)
 	if text == "" {
@@ -303,7 +304,7 @@ func data(m *Media) string {
 	return "'" + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "'", `'\''`) + "'"
 }
 
-// pretty is an example, indented; text is shown as it is.
+// pretty formats an example as indented JSON. Strings are returned unchanged.
 func pretty(n *yaml.Node) string {
 	if n.Kind == yaml.ScalarNode && n.ShortTag() == "!!str" {
 		return n.Value

@@ -8,7 +8,7 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// typeOf says in words what a value is.
+// typeOf describes a schema's type and constraints in words.
 func typeOf(s *Schema) TypeDoc {
 	if s == nil {
 		return TypeDoc{}
@@ -71,7 +71,7 @@ func enum(values []yaml.Node) string {
 	return "one of " + strings.Join(names, ", ")
 }
 
-// counted says between which bounds a number or a length is.
+// counted describes the range of a number or length in words.
 func counted(least, most *int, unit string) string {
 	var words string
 	switch {

@@ -8,21 +8,21 @@ import (
 	"ticketing/gateway/web"
 )
 
-// itemsView is a list of what somebody wrote, or of the tickets about it.
+// itemsView is a list of a user's content, or of the tickets about it.
 type itemsView struct {
 	Person   domain.User
 	List     string // posts, comments or tickets
-	Status   string // which items are shown, "" for all
+	Status   string // the status filter; "" for all
 	Posts    []domain.FeedPost
 	Comments []domain.Comment
 	Tickets  []domain.Ticket
 	cases    map[domain.ID]domain.ID
 }
 
-// Case is the newest ticket about an item, the zero ID if there is none.
+// Case returns the ID of the newest ticket about an item, or zero if there is none.
 func (v *itemsView) Case(subject domain.ID) domain.ID { return v.cases[subject] }
 
-// ItemsPage lists somebody's posts, their comments, or the tickets about them.
+// ItemsPage lists a user's posts, their comments, or the tickets about them.
 func (g *Handlers) ItemsPage(c *edge.Call) error {
 	const op = "gateway.itemsPage"
 	id, err := c.ID("id")
@@ -82,7 +82,7 @@ func (g *Handlers) readItems(c *edge.Call, out *itemsView, only domain.Status, p
 	}
 	about, err := c.HandledTickets(domain.TicketFilter{Author: out.Person.ID}, domain.Page{Limit: domain.MaxLimit})
 	out.cases = make(map[domain.ID]domain.ID, len(about.Tickets))
-	for i := len(about.Tickets) - 1; i >= 0; i-- { // newest first: the newest stays
+	for i := len(about.Tickets) - 1; i >= 0; i-- { // the list is newest first, so the newest ticket is written last
 		out.cases[about.Tickets[i].Subject] = about.Tickets[i].ID
 	}
 	return next, err

@@ -13,14 +13,14 @@ import (
 	"ticketing/gateway/web"
 )
 
-// listView is the page where people are found.
+// listView is the data of the user search page.
 type listView struct {
 	Text, Who string
-	Emails    bool // addresses are searched, too
+	Emails    bool // the search includes email addresses
 	People    []api.Person
 }
 
-// Query is the page's own query with another choice of people.
+// Query returns the page's query string with a different "who" filter.
 func (l listView) Query(who string) string {
 	q := url.Values{}
 	if l.Text != "" {
@@ -53,37 +53,37 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "people.html", v)
 }
 
-// aboutLength is how many tickets about somebody their page shows.
+// aboutLength is the number of tickets about a user that their page lists.
 const aboutLength = 10
 
-// personView is what the page of an account shows.
+// personView is the data of an account's page for staff.
 type personView struct {
 	api.Person
 	Items     domain.AuthorItems
 	Record    domain.AuthorRecord
 	Strikes   []domain.StrikeRecord
 	Tickets   []domain.Ticket
-	MoreAbout bool // there are more of them
+	MoreAbout bool // there are more tickets than are listed
 	Sessions  int
-	Operates  bool // whoever looks
-	Manages   bool // and may suspend and rename this person
+	Operates  bool // the viewer is an operator
+	Manages   bool // the viewer may suspend and rename this user
 	Self      bool
 	Proven    bool
 	Here      string
 	CanMail   bool
-	Link      *api.PasswordLink // that was just made
-	Reason    string            // what a form holds
+	Link      *api.PasswordLink // a reset link that was just created
+	Reason    string            // the form's current value
 	Lengths   []length
 	Sanctions *web.SanctionPanel   // nil: the cluster has only suspensions
 	Linked    []api.LinkedIdentity // shown to operators
-	Partial   bool                 // something of it cannot be read at the moment
+	Partial   bool                 // some of the data is currently unavailable
 
 	AuthorPanel             *web.AuthorPanel
 	Profile                 *web.ProfileReview
 	Picture, PendingPicture *web.PictureReview // nil if there is none, or if the viewer cannot manage the account
 }
 
-// length is for how long somebody is suspended.
+// length is a duration that the suspension form offers.
 type length struct {
 	Days int
 	Text string
@@ -91,7 +91,7 @@ type length struct {
 
 var lengths = []length{{1, "1 day"}, {3, "3 days"}, {7, "1 week"}, {30, "30 days"}, {90, "90 days"}, {365, "1 year"}}
 
-// Decided is the last decision about an item, nil if there is none.
+// Decided returns the latest decision about an item, or nil.
 func (p *personView) Decided(subject domain.ID) *domain.Decision {
 	for i := range p.Record.Decisions {
 		if p.Record.Decisions[i].Subject == subject {
@@ -101,7 +101,7 @@ func (p *personView) Decided(subject domain.ID) *domain.Decision {
 	return nil
 }
 
-// Wisher is who may want another name.
+// Wisher returns the user for the template that reviews a requested display name.
 func (p *personView) Wisher() *api.Person { return &p.Person }
 
 // Has reports whether the person has a role.
@@ -113,7 +113,7 @@ func (g *Handlers) PersonPage(c *edge.Call) error {
 	return g.showPerson(c, http.StatusOK, personView{}, nil)
 }
 
-// showPerson completes the view and shows it.
+// showPerson loads the rest of the view, and renders the account's page.
 func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.Faults) error {
 	const op = "gateway.showPerson"
 	id, err := c.ID("id")
@@ -148,14 +148,15 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 		Data: &out})
 }
 
-// read notes whether a part of the page could be read.
+// read marks the page as partial if err is not nil. It returns err unless that is Unavailable.
 func (p *personView) read(err error) error {
 	ok, err := known(err)
 	p.Partial = p.Partial || !ok
 	return err
 }
 
-// addWork adds what the person wrote, and what became of it and of them.
+// addWork adds the user's account log, content, decisions, strikes and tickets and, for operators, their session
+// count.
 func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), out.ID)
 	if err = out.read(err); err != nil {
@@ -190,7 +191,8 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	return out.read(err)
 }
 
-// act does what a form of a person's page asks for, and shows the page again.
+// act calls do for a form on an account's page. It redirects with the message done, or shows the page with
+// the error.
 func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain.Meta,
 	id domain.ID) error) error {
 	id, f, meta, err := web.ItemCommandForm(c)
@@ -205,7 +207,7 @@ func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain
 	return web.SeeNotice(c, "/people/"+id.String(), done)
 }
 
-// SuspendForm suspends somebody for some days, or with none ends the suspension.
+// SuspendForm suspends a user for a number of days. If the field is empty, it lifts the suspension.
 func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 	done := "suspended"
 	if f.Get("days") == "" {
@@ -228,7 +230,8 @@ func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 	})
 }
 
-// NameForm gives somebody the name that they wish, or keeps theirs, or takes it away.
+// NameForm sets a user's display name. Moderators use it to approve or refuse a requested name, or to reset the current
+// one.
 func (g *Handlers) NameForm(c *edge.Call) error {
 	return g.act(c, "renamed", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.rename(c, domain.GiveName{Meta: m, User: id, Name: f.Get("name")})
@@ -247,7 +250,8 @@ func (g *Handlers) RolesForm(c *edge.Call) error {
 	})
 }
 
-// LinkForm shows the link on the page itself: it is nowhere else.
+// LinkForm creates a password reset link. It shows the link in the response instead of redirecting, because the link is
+// not stored.
 func (g *Handlers) LinkForm(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {
@@ -270,7 +274,7 @@ func (g *Handlers) SessionsForm(c *edge.Call) error {
 	})
 }
 
-// DisableForm closes an account, or opens it again.
+// DisableForm disables or enables an account.
 func (g *Handlers) DisableForm(c *edge.Call, f *edge.Form) error {
 	done := "disabled"
 	disabled := f.Get("disabled") != ""

@@ -11,7 +11,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// personOf is an account as the caller may see it: addresses are for operators.
+// personOf returns an account as the caller may see it. Only operators see its email address and two-factor status.
 func personOf(c *edge.Call, u *domain.User) api.Person {
 	p := api.Person{ID: u.ID, Name: u.Name, Roles: u.Roles.Names(), CreatedAt: u.CreatedAt.UTC(), Verified: u.Verified,
 		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, Approval: u.SignUpReview.State,
@@ -22,7 +22,7 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 	return p
 }
 
-// filter reads whom a list is about. who is staff, suspended, or empty for everybody.
+// filter reads the filter of a user list from the query. who is "staff", "suspended", or empty for all users.
 func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	if f.Text, err = c.Query("q"); err != nil {
 		return f, "", err
@@ -31,7 +31,7 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 		return f, "", domain.InvalidField("q", "The search query must be at most %d bytes.", domain.MaxSearch)
 	}
 	f.Emails = c.Operates()
-	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // as it is stored, whatever its domain
+	if email, err := account.NormalizeEmail(f.Text); err == nil && f.Emails { // match the stored form of the domain
 		f.Text = email
 	}
 	if who, err = c.Query("who"); err != nil {
@@ -49,7 +49,7 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	return f, who, nil
 }
 
-// find lists people as the request asks.
+// find returns the page of users that the request's query selects.
 func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, who string, err error) {
 	f, who, err := filter(c)
 	if err != nil {
@@ -64,7 +64,7 @@ func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, w
 	return found, p, who, domain.Wrap("gateway.people", err)
 }
 
-// List finds people by a part of their name, and for operators of their address.
+// List searches users by part of their name or, for operators, of their email address.
 func (g *Handlers) List(c *edge.Call) error {
 	found, _, _, err := g.find(c)
 	if err != nil {
@@ -77,7 +77,7 @@ func (g *Handlers) List(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// Get answers with one account, and what was done to it.
+// Get returns an account and its log.
 func (g *Handlers) Get(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {
@@ -95,8 +95,8 @@ func (g *Handlers) Get(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// known reports whether a part of what there is about somebody could be read. One that cannot be reached, or that an
-// older program has which does not know of it, takes nothing away from the rest.
+// known reports whether an optional read succeeded, and drops Unavailable errors. An unreachable shard,
+// or a node on an older release, must not hide the rest of a user's data.
 func known(err error) (bool, error) {
 	if domain.KindOf(err) == domain.Unavailable {
 		return false, nil
@@ -104,7 +104,7 @@ func known(err error) (bool, error) {
 	return err == nil, err
 }
 
-// suspend keeps somebody from writing, or with a zero time lets them write again.
+// suspend suspends a user or, if cmd.Until is zero, lifts the suspension.
 func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
 	cmd.By, cmd.Policy = c.Who.Principal(), c.CitedBy(domain.FirstSpace, cmd.Reason)
 	if err := c.Needs(domain.PeopleFormat); err != nil {
@@ -128,7 +128,7 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 	return u, nil
 }
 
-// Suspend keeps a user from writing until a time.
+// Suspend prevents a user from posting until a given time.
 func (g *Handlers) Suspend(c *edge.Call) error {
 	var in struct {
 		Until  time.Time `json:"until"`
@@ -145,7 +145,7 @@ func (g *Handlers) Suspend(c *edge.Call) error {
 	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id, Until: in.Until, Reason: in.Reason}))
 }
 
-// Unsuspend lets a user write again.
+// Unsuspend lifts a user's suspension.
 func (g *Handlers) Unsuspend(c *edge.Call) error {
 	id, meta, err := c.Command(nil)
 	if err != nil {
@@ -154,7 +154,7 @@ func (g *Handlers) Unsuspend(c *edge.Call) error {
 	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id}))
 }
 
-// answer answers with a person after a change.
+// answer returns a function that sends the changed user as the response, or passes on the error.
 func (g *Handlers) answer(c *edge.Call) func(domain.User, error) error {
 	return func(u domain.User, err error) error {
 		if err != nil {
@@ -164,7 +164,7 @@ func (g *Handlers) answer(c *edge.Call) func(domain.User, error) error {
 	}
 }
 
-// Name gives a user another name: one that is named, or a plain one.
+// Name sets a user's display name, or resets it to a generated one if the request has none.
 func (g *Handlers) Name(c *edge.Call) error {
 	var in struct {
 		Name string `json:"name"`
@@ -176,7 +176,7 @@ func (g *Handlers) Name(c *edge.Call) error {
 	return g.answer(c)(g.rename(c, domain.GiveName{Meta: meta, User: id, Name: in.Name}))
 }
 
-// rename gives somebody a name, or a plain one if none is given.
+// rename sets a user's display name, which is generated if cmd.Name is empty, and resolves any pending name request.
 func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error) {
 	cmd.By = c.Who.Principal()
 	if cmd.Name == "" {
@@ -199,7 +199,8 @@ func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error
 	return u, nil
 }
 
-// answerWish closes the ticket of somebody who wanted a name. If somebody else has it in hand, it is theirs to close.
+// answerWish closes the ticket of a requested display name. If another moderator has claimed the ticket, it stays
+// open for them.
 func (g *Handlers) answerWish(c *edge.Call, wish domain.NameWish, name string) {
 	if wish.Ticket.IsZero() {
 		return
@@ -220,7 +221,7 @@ func (g *Handlers) answerWish(c *edge.Call, wish domain.NameWish, name string) {
 	}
 }
 
-// Link makes a link by which a user sets a new password, for the operator to hand over.
+// Link creates a password reset link that the operator can pass on to the user.
 func (g *Handlers) Link(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {

@@ -41,7 +41,7 @@ func (g *Handlers) report(c *edge.Call, m domain.Meta, id domain.ID, text string
 	return t, domain.Wrap(op, err)
 }
 
-// Report takes a report of a person.
+// Report opens a ticket that reports a user.
 func (g *Handlers) Report(c *edge.Call) error {
 	var in struct {
 		Text string `json:"text"`
@@ -60,7 +60,7 @@ func (g *Handlers) Report(c *edge.Call) error {
 	}{t.Ticket.ID})
 }
 
-// reportView is the form by which a person is reported.
+// reportView is the data of the form for reporting a user.
 type reportView struct {
 	Name, Text string
 }

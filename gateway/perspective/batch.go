@@ -17,10 +17,11 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// maxBatch is how many requests Google's clients put into one.
+// maxBatch is the maximum number of requests in a batch, as in Google's client libraries.
 const maxBatch = 1000
 
-// Batch answers requests that come as the parts of one, as Google's clients send them that have many texts. Each has its own key, and its own answer.
+// Batch serves a multipart batch, as sent by Google's client libraries. Each part has its own API key and its own
+// response.
 func (g *Handlers) Batch(c *edge.Call) error {
 	kind, params, err := mime.ParseMediaType(string(c.Request.Header.ContentType()))
 	if err != nil || kind != "multipart/mixed" {
@@ -58,14 +59,15 @@ func (g *Handlers) Batch(c *edge.Call) error {
 	return nil
 }
 
-// one answers a part. Of what it says about itself only path, key and body count: who asks is who sent the batch.
+// one handles one request of a batch. It uses only the part's URL, API key and body. All other headers, and thus
+// the client's identity, come from the batch.
 func (g *Handlers) one(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Response {
 	in := new(fasthttp.Request)
 	c.Request.Header.CopyTo(&in.Header)
 	in.Header.Del(fasthttp.HeaderContentEncoding)
 	handle := func(c *edge.Call) error { return edge.NotFound() }
 	if r, err := http.ReadRequest(bufio.NewReader(part)); err == nil {
-		body, _ := io.ReadAll(r.Body) // what is missing of it makes it malformed
+		body, _ := io.ReadAll(r.Body) // a truncated body fails to parse later
 		body, err = z.inflate(body, r.Header.Get("Content-Encoding"))
 		in.SetBody(body)
 		in.SetRequestURI(string(c.Path()) + "?" + r.URL.RawQuery)
@@ -85,7 +87,7 @@ func (g *Handlers) one(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Resp
 	return g.Within(c, in, handle)
 }
 
-// write adds the answer to a part, under the part's id.
+// write appends a part's response, with a Content-Id that refers to the part.
 func write(answers *multipart.Writer, id string, r *fasthttp.Response) error {
 	to, err := answers.CreatePart(textproto.MIMEHeader{"Content-Type": {"application/http"}, "Content-Id": {"<response-" + strings.TrimPrefix(id, "<")}})
 	if err != nil {

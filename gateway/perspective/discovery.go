@@ -6,7 +6,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Discovery describes the two calls in the form from which Google's client libraries make themselves.
+// Discovery serves the discovery document, from which Google's client libraries generate the two methods.
 func (g *Handlers) Discovery(c *edge.Call) error {
 	if version := c.QueryArgs().Peek("version"); len(version) > 0 && string(version) != "v1alpha1" {
 		return edge.NotFound()
@@ -16,7 +16,7 @@ func (g *Handlers) Discovery(c *edge.Call) error {
 
 type object = map[string]any
 
-// describe is the document of a server that is asked under an address.
+// describe returns the discovery document for a server with the base URL root.
 func describe(root string) object {
 	text := object{"type": "string"}
 	number := object{"type": "number", "format": "double"}

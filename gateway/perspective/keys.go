@@ -9,7 +9,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// keys are the rates of those that are known, by their hashes: how long a look takes says nothing about a key.
+// keys maps the SHA-256 of each API key to its rate limit. Looking up hashes keeps the timing from revealing a key.
 type keys map[[sha256.Size]byte]int
 
 func newKeys(all []edge.AnalyzeKey) keys {
@@ -20,7 +20,8 @@ func newKeys(all []edge.AnalyzeKey) keys {
 	return k
 }
 
-// admit lets in who has a key, as often as the key may ask. A server without any is for its own machine.
+// admit checks the request's API key, and charges its rate limit. A development server without keys accepts local
+// requests.
 func (g *Handlers) admit(c *edge.Call) error {
 	if len(g.keys) == 0 {
 		if g.Config.Dev && alone(c) {
@@ -45,11 +46,12 @@ func (g *Handlers) admit(c *edge.Call) error {
 	return g.ChargeKey(c, [16]byte(hash[:]), rate)
 }
 
-// forwarding are the headers by which a proxy says that it asks for somebody else.
+// forwarding are the headers that reveal a forwarded request.
 var forwarding = [...]string{"X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "Forwarded", "X-Real-Ip", "Via", "Cf-Connecting-Ip"}
 
-// alone reports whether a program of this machine asks for itself. A proxy here would be on loopback as well, and bring the whole world along;
-// it is known by what it adds, or by the name under which the world asks.
+// alone reports whether a request to a development server comes directly from this machine. The peer address
+// is not enough, because a local proxy also connects over loopback. A proxy is recognized by its headers, or by a Host
+// that is not local.
 func alone(c *edge.Call) bool {
 	for _, name := range forwarding {
 		if len(c.Request.Header.Peek(name)) > 0 {

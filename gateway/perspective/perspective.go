@@ -16,22 +16,22 @@ import (
 	"ticketing/internal/text/langdetect"
 )
 
-// Handlers answer the subject's requests.
+// Handlers serves the Perspective API.
 type Handlers struct {
 	*edge.Edge
 	keys keys
 }
 
-// New returns the handlers of an edge.
+// New returns the handlers.
 func New(e *edge.Edge) *Handlers { return &Handlers{e, newKeys(e.Config.AnalyzeKeys)} }
 
-// score is a number between 0 and 1 for people to read.
+// score is a probability between 0 and 1.
 type score struct {
 	Value float64 `json:"value"`
 	Type  string  `json:"type"`
 }
 
-// spanScore is the score of a part of the text, [Begin, End) in units of UTF-16.
+// spanScore is the score of the text range [Begin, End), in UTF-16 code units.
 type spanScore struct {
 	Begin int   `json:"begin"`
 	End   int   `json:"end"`
@@ -57,7 +57,7 @@ type answer struct {
 // Analyze scores a comment.
 func (g *Handlers) Analyze(c *edge.Call) error { return g.answer(c, g.analyze) }
 
-// answer lets a request in, and says in the original's words what is wrong with it.
+// answer authorizes and decodes a request, and calls handle. It reports a fault in the Perspective API's error format.
 func (g *Handlers) answer(c *edge.Call, handle func(*edge.Call, *request) (any, error)) error {
 	err := g.admit(c)
 	var r *request
@@ -142,8 +142,8 @@ func (r *request) scores(names []string, outcomes []domain.RuleOutcome, spans []
 	return all, nil
 }
 
-// scoreOf gathers the scores of an attribute. The first outcome is the whole text's, and the others are those of the spans, unless the one
-// span is the text.
+// scoreOf collects the scores of an attribute. The first outcome is for the whole text, and the rest are for the spans.
+// If the only span is the whole text, there is just one outcome.
 func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attributeScore, err error) {
 	if a.Summary, err = labelled(name, &outcomes[0]); err != nil {
 		return a, err
@@ -162,8 +162,8 @@ func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attrib
 	return a, nil
 }
 
-// labelled finds the label that stands for an attribute, which may name a version of the original's: TOXICITY@6. What there is no label for
-// is an error, and so is a rule that failed: a program would take a zero for an answer.
+// labelled returns the score of the label for an attribute, and ignores a version suffix as in TOXICITY@6. A missing
+// label or a failed rule is an error, because a client would mistake zero for a real score.
 func labelled(name string, o *domain.RuleOutcome) (score, error) {
 	if o.Failure != "" {
 		return score{}, domain.Errorf(domain.Internal, "Rule %s failed to evaluate the comment: %s.", o.Rule, o.Failure)

@@ -13,16 +13,16 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Bounds of a request.
+// Request limits.
 const (
 	maxText       = 20 << 10 // bytes
-	maxAttributes = 64       // the server's own bound: a module has at most 32, and they may be asked for by version
+	maxAttributes = 64       // specific to this server: a module has at most 32, but each may also be requested by version
 )
 
-// scoreType is the one kind of score that there is.
+// scoreType is the only supported score type.
 const scoreType = "PROBABILITY"
 
-// request is what both calls send. What else is in it is not looked at.
+// request is the body of both analyze and suggestscore. Unknown fields are ignored.
 type request struct {
 	Comment struct {
 		Text string `json:"text"`
@@ -37,13 +37,13 @@ type request struct {
 	Community string               `json:"communityId"`
 }
 
-// wanted is how an attribute is asked for.
+// wanted holds a request's options for one attribute.
 type wanted struct {
 	Type      enum    `json:"scoreType"`
 	Threshold float64 `json:"scoreThreshold"`
 }
 
-// suggested is how somebody would score a comment.
+// suggested holds the scores that a client suggests for one attribute.
 type suggested struct {
 	Summary *suggestedScore `json:"summaryScore"`
 	Spans   []struct {
@@ -56,7 +56,7 @@ type suggestedScore struct {
 	Value float64 `json:"value"`
 }
 
-// A fault is an error that the original documents.
+// A fault is an error that the Perspective API documents.
 type fault struct {
 	message string
 	detail  edge.GoogleDetail
@@ -66,8 +66,8 @@ func (f *fault) Error() string { return f.message }
 
 func refuse(kind, message string) *fault { return &fault{message, edge.PerspectiveFault(kind)} }
 
-// generous takes names in snake_case as well, as Google's own demo sends them, a name that is given twice, and half a character, as programs
-// leave it that cut texts where they like.
+// generous accept snake_case names, which Google's own demo sends, duplicate names, and invalid UTF-8, which
+// clients produce when they truncate text inside a character.
 var generous = json.JoinOptions(json.MatchCaseInsensitiveNames(true), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
 // read decodes a request, and checks what does not depend on the rule.
@@ -121,7 +121,7 @@ func decode(body []byte) (*request, error) {
 	return nil, refuse("INVALID_REQUEST", invalid+" The error is at '"+field+"'.")
 }
 
-// names returns the attributes that are asked for, in order.
+// names validates the requested attributes, and returns their names in sorted order.
 func (r *request) names() ([]string, error) {
 	switch n := len(r.Wanted); {
 	case n == 0:
@@ -138,7 +138,7 @@ func (r *request) names() ([]string, error) {
 	return names, nil
 }
 
-// short keeps what a client sent fit for a message.
+// short shortens client input for use in an error message.
 func short(s string) string {
 	if len(s) > 100 {
 		return strings.ToValidUTF8(s[:100], "") + "…"

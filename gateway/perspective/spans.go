@@ -7,19 +7,19 @@ import (
 	"github.com/rivo/uniseg"
 )
 
-// maxSpans bounds the sentences that are scored by themselves. What comes after them is one more.
+// maxSpans limits the number of sentences that are scored separately. The remaining text becomes one additional span.
 const maxSpans = 100
 
-// span is a part of a text, [begin, end) in units of UTF-16, as the original counts.
+// span is the text range [begin, end) in UTF-16 code units, which the Perspective API uses for offsets.
 type span struct {
 	text       string
 	begin, end int
 }
 
-// whole is the text as its only span.
+// whole returns one span that covers the whole text.
 func whole(text string) []span { return []span{{text, 0, units(text)}} }
 
-// units is the length of a text in UTF-16.
+// units returns the length of text in UTF-16 code units.
 func units(text string) (n int) {
 	for _, r := range text {
 		n++
@@ -30,7 +30,7 @@ func units(text string) (n int) {
 	return n
 }
 
-// sentences cuts a text, and leaves out the space between its sentences.
+// sentences splits text into one span per sentence, without the whitespace between them.
 func sentences(text string) (all []span) {
 	rest := text
 	state := -1

@@ -9,10 +9,10 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// maxSuggested bounds how many scores a suggestion has.
+// maxSuggested limits the number of scores in a suggestion.
 const maxSuggested = 32
 
-// Suggest takes what a person would say of a comment. It is kept only where the operator wants that.
+// Suggest accepts suggested scores for a comment. They are stored only if the operator has enabled that.
 func (g *Handlers) Suggest(c *edge.Call) error { return g.answer(c, g.suggest) }
 
 func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
@@ -67,14 +67,14 @@ func (s suggested) value() (float64, error) {
 	return highest, nil
 }
 
-// ListSuggestions answers what was kept of that, the oldest first.
+// ListSuggestions lists the stored suggestions, oldest first.
 func (g *Handlers) ListSuggestions(c *edge.Call) error {
 	const scope = "suggestions"
 	page, err := c.Page(scope)
 	if err != nil {
 		return err
 	}
-	after, _ := domain.ParseID(page.After) // the first page is after none
+	after, _ := domain.ParseID(page.After) // the first page has no cursor, and starts at the zero ID
 	found, err := g.Services.Suggestions.Suggestions(c.Context(), after, page.Limit+1)
 	if err != nil {
 		return domain.Wrap("analyze.ListSuggestions", err)

@@ -19,7 +19,8 @@ func (g *Handlers) BacktestEvents(c *edge.Call) error {
 	return g.Follow(c, func(s *edge.Stream, w *bufio.Writer) { g.followBacktest(s, w, b) })
 }
 
-// followBacktest writes whenever the backtest has changed, and a heartbeat now and then. How often it looks is the stream's pause.
+// followBacktest writes an event whenever the backtest's progress changes, and heartbeats in between. It polls at the
+// stream's pause interval.
 func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Backtest) {
 	var said api.BacktestProgress
 	wrote := time.Now()
@@ -50,7 +51,7 @@ func (g *Handlers) followBacktest(s *edge.Stream, w *bufio.Writer, b domain.Back
 		next, err := g.Services.Backtests.Backtest(ctx, b.ID)
 		cancel()
 		if err != nil {
-			s.Goodbye(w) // the client comes back
+			s.Goodbye(w) // the client reconnects
 			return
 		}
 		b = next

@@ -16,7 +16,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// backtestOf is a backtest as the API shows it where it stands alone. called names people.
+// backtestOf returns the full API representation of a backtest. called resolves user IDs to names.
 func backtestOf(b *domain.Backtest, called func(domain.ID) string) api.Backtest {
 	v := api.Backtest{ID: b.ID, Rule: b.Rule, Version: b.Version, Digest: b.Digest.String(), State: b.State, Kinds: kindNames(b.Kinds), From: b.From, To: b.To,
 		CPU: b.CPU, Labels: b.Labels, Done: b.Done, Total: b.Total, Why: b.Why, By: b.By, ByName: called(b.By),
@@ -51,7 +51,8 @@ func confusionOf(c domain.Confusion) api.Confusion {
 	return api.Confusion{Confusion: c, Precision: c.Precision(), Recall: c.Recall(), F1: c.F1()}
 }
 
-// backtestInput is the body of POST /api/backtests. Without a config the candidate has the rule's present one, or else the one that a built-in rule comes with.
+// backtestInput is the body of POST /api/backtests. Config defaults to the rule's current config, or else to a built-in
+// rule's default.
 type backtestInput struct {
 	Rule   string            `json:"rule"`
 	Digest domain.Digest     `json:"digest"`
@@ -63,7 +64,7 @@ type backtestInput struct {
 	Labels []api.Label       `json:"labels"`
 }
 
-// labels gathers what the items are said to be.
+// labels validates the request's ground-truth labels, and groups the items into good and bad.
 func (in *backtestInput) labels() (l domain.Labels, err error) {
 	for i := range in.Labels {
 		one := &in.Labels[i]
@@ -116,7 +117,7 @@ func (g *Handlers) StartBacktest(c *edge.Call) error {
 	return c.Reply(http.StatusCreated, &v)
 }
 
-// queueBacktest queues what a program or a page asks for.
+// queueBacktest validates and queues a backtest, for both the API and the form.
 func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Backtest, err error) {
 	if err := in.check(); err != nil {
 		return b, err
@@ -196,7 +197,7 @@ func (g *Handlers) stopBacktest(c *edge.Call) (domain.Backtest, error) {
 	return b, domain.Wrap("gateway.stopBacktest", err)
 }
 
-// ReplayDecision recomputes a decision of rules.
+// ReplayDecision runs the rules of a stored decision again, and returns the comparison.
 func (g *Handlers) ReplayDecision(c *edge.Call) error {
 	r, err := g.replay(c)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ListDecisions answers the decisions about an item, oldest first, to moderators and the item's author; without a
-// subject those about all items, newest first, to moderators.
+// ListDecisions lists the decisions about one item, oldest first, for moderators and the item's author. Without a
+// subject, it lists the decisions about all items, newest first, for moderators only.
 func (g *Handlers) ListDecisions(c *edge.Call) error {
 	text, err := c.Query("subject")
 	if err != nil {
@@ -66,13 +66,13 @@ func (g *Handlers) allDecisions(c *edge.Call, log *decisionLog) error {
 	return g.sendDecisions(c, found.Decisions, c.Next(log.scope, found.Next))
 }
 
-// sendDecisions answers with decisions, and the names of those who are in them.
+// sendDecisions responds with a page of decisions, including the names of the users in them.
 func (g *Handlers) sendDecisions(c *edge.Call, decisions []domain.Decision, next string) error {
 	g.nameDecisions(c, decisions)
 	return c.Reply(200, api.List[domain.Decision]{Items: edge.OrEmpty(decisions), Next: next})
 }
 
-// nameDecisions puts names beside who wrote an item and who decided about it.
+// nameDecisions fills in the names of each decision's author and moderator.
 func (g *Handlers) nameDecisions(c *edge.Call, all []domain.Decision) {
 	called := g.Called(c)
 	for i := range all {
@@ -80,14 +80,14 @@ func (g *Handlers) nameDecisions(c *edge.Call, all []domain.Decision) {
 	}
 }
 
-// decisionLog is which part of the log of decisions is asked for.
+// decisionLog selects a page of the decision log.
 type decisionLog struct {
 	Filter domain.DecisionFilter
 	scope  string
 	page   domain.Page
 }
 
-// decisionLogOf reads ?status=, rule and before, and the page.
+// decisionLogOf parses the parameters "status", "rule" and "before", and the pagination.
 func decisionLogOf(c *edge.Call) (log decisionLog, err error) {
 	if log.Filter.Status, err = c.Status(); err != nil {
 		return log, err
@@ -104,7 +104,7 @@ func decisionLogOf(c *edge.Call) (log decisionLog, err error) {
 	return log, err
 }
 
-// before reads ?before=, also as forms send it.
+// before parses the parameter "before", in RFC 3339 or in the format of a form's time field.
 func before(c *edge.Call) (time.Time, error) {
 	text, err := c.Query("before")
 	if err != nil || text == "" {
@@ -118,7 +118,7 @@ func before(c *edge.Call) (time.Time, error) {
 	return time.Time{}, domain.InvalidField("before", "Use an RFC 3339 timestamp, such as 2026-01-31T12:00:00Z.")
 }
 
-// decisionKind reads ?kind=; "" if it is not given.
+// decisionKind returns the parameter "kind", or "" if it is absent.
 func decisionKind(c *edge.Call) (string, error) {
 	kind, err := c.Query("kind")
 	if err == nil && kind != "" && kind != "post" && kind != "comment" {
@@ -127,8 +127,8 @@ func decisionKind(c *edge.Call) (string, error) {
 	return kind, err
 }
 
-// authorOf finds the author and the space of a post or a comment, deleted ones included.
-// A kind spares the second question.
+// authorOf returns the author and the space of a post or comment, even a deleted one. If kind is empty, it tries both
+// services.
 func (g *Handlers) authorOf(c *edge.Call, kind string, id domain.ID) (domain.ID, string, error) {
 	if kind != "comment" {
 		p, err := g.Services.Posts.Post(c.Context(), id)

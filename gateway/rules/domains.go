@@ -10,8 +10,8 @@ import (
 	"ticketing/internal/ruleconfig"
 )
 
-// understand brings the domains of a rule's configs to one form, whatever people have pasted. What the rule has already
-// stays as it is.
+// understand normalizes the domain lists in all configs of a command, since users paste domains in many forms.
+// Entries that the rule already has are left unchanged.
 func understand(cmd *domain.SetRule, r *domain.Rule) error {
 	var before [][]byte
 	if r != nil {
@@ -32,7 +32,7 @@ func understand(cmd *domain.SetRule, r *domain.Rule) error {
 		if *c.of == nil {
 			continue
 		}
-		next := **c.of // it may be the rule's own
+		next := **c.of // copy, because the candidate may be shared with the current rule
 		if err := understood(c.field, &next.Config, before...); err != nil {
 			return err
 		}

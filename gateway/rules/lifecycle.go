@@ -17,7 +17,7 @@ import (
 	"ticketing/internal/text/locale"
 )
 
-// PluginHistory lists the newest steps in the lives of a plugin's versions.
+// PluginHistory lists the latest state changes of a plugin's versions.
 func (g *Handlers) PluginHistory(c *edge.Call) error {
 	name, err := c.PathName()
 	if err != nil {
@@ -31,7 +31,7 @@ func (g *Handlers) PluginHistory(c *edge.Call) error {
 	return c.Respond(api.List[api.VersionChange]{Items: steps}, domain.Wrap("gateway.pluginHistory", err))
 }
 
-// versionSteps returns the newest steps in the lives of a plugin's versions, newest first.
+// versionSteps returns the latest state changes of a plugin's versions, newest first.
 func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.VersionChange, error) {
 	all, err := c.Rules().History(c.Context(), name, limit)
 	steps := make([]api.VersionChange, len(all))
@@ -46,7 +46,7 @@ func (g *Handlers) versionSteps(c *edge.Call, name string, limit int) ([]api.Ver
 	return steps, err
 }
 
-// SignVersion attaches a signature that somebody made elsewhere.
+// SignVersion attaches an externally created signature to a version.
 func (g *Handlers) SignVersion(c *edge.Call) error {
 	var in struct {
 		Digest    domain.Digest `json:"digest"`
@@ -66,7 +66,7 @@ func (g *Handlers) SignVersion(c *edge.Call) error {
 	return c.Respond(&v, domain.Wrap("gateway.signVersion", err))
 }
 
-// ResumeVersion ends a version's quarantine, and answers the version as it is then.
+// ResumeVersion ends a version's quarantine, and returns the updated version.
 func (g *Handlers) ResumeVersion(c *edge.Call) error {
 	const op = "gateway.resumeVersion"
 	var in struct {
@@ -108,7 +108,7 @@ func (g *Handlers) sendSigners(c *edge.Call, keys []domain.SignerKey) error {
 	return c.Reply(200, out)
 }
 
-// ListSigners lists the keys whose signatures count.
+// ListSigners lists the trusted signing keys.
 func (g *Handlers) ListSigners(c *edge.Call) error {
 	keys, err := g.Services.Plugins.Signers(c.Context())
 	if err != nil {
@@ -117,7 +117,7 @@ func (g *Handlers) ListSigners(c *edge.Call) error {
 	return g.sendSigners(c, keys)
 }
 
-// AddSigner lets the signatures of a key count.
+// AddSigner adds a trusted signing key.
 func (g *Handlers) AddSigner(c *edge.Call) error {
 	var in struct {
 		Name   string `json:"name"`
@@ -129,7 +129,7 @@ func (g *Handlers) AddSigner(c *edge.Call) error {
 	return g.setSigner(c, domain.SetSigner{Key: domain.SignerKey{Name: in.Name, Public: in.Public}})
 }
 
-// RemoveSigner lets them count no longer.
+// RemoveSigner removes a trusted signing key.
 func (g *Handlers) RemoveSigner(c *edge.Call) error {
 	id, _ := c.UserValue("key").(string)
 	keys, err := g.Services.Plugins.Signers(c.Context())
@@ -162,7 +162,7 @@ func (g *Handlers) setSigner(c *edge.Call, cmd domain.SetSigner) error {
 	return g.sendSigners(c, keys)
 }
 
-// RuleUsage lists what each version has cost on each node.
+// RuleUsage lists the resource usage of each version on each node.
 func (g *Handlers) RuleUsage(c *edge.Call) error {
 	all, err := g.Services.Plugins.Usage(c.Context())
 	if err != nil {
@@ -195,7 +195,8 @@ func byAction(counts [5]uint64) map[string]uint64 {
 	return m
 }
 
-// statsOf is what a version has answered, with its name, if it is among the versions.
+// statsOf converts a version's statistics for the API. It takes the version's name from versions, if it is listed
+// there.
 func statsOf(s *domain.VersionStats, versions []domain.PluginVersion) api.RuleStats {
 	out := api.RuleStats{
 		Rule: s.Rule, Digest: s.Digest, Role: s.Role, Judged: s.Judged, Abstained: s.Abstain, Failed: s.Failed, Fuel: s.Fuel, Micros: s.Micros,
@@ -218,7 +219,7 @@ func statsOf(s *domain.VersionStats, versions []domain.PluginVersion) api.RuleSt
 	return out
 }
 
-// RuleStats shows what the versions of a rule have answered.
+// RuleStats returns the statistics of a rule's versions.
 func (g *Handlers) RuleStats(c *edge.Call) error {
 	const op = "gateway.ruleStats"
 	r, err := g.rule(c)
@@ -257,7 +258,7 @@ func (g *Handlers) RuleLogs(c *edge.Call) error {
 	return c.Reply(200, api.List[domain.RuleLog]{Items: edge.OrEmpty(lines)})
 }
 
-// tryInput is an item to be judged without any effect, and by what instead of the rule as it stands.
+// tryInput is an item for a dry run. Digest and Config optionally override the rule's version and config.
 type tryInput struct {
 	Kind   domain.ItemKind `json:"kind"`
 	Title  string          `json:"title"`
@@ -271,7 +272,7 @@ type tryInput struct {
 	Locale    string        `json:"locale"`
 }
 
-// maxAuthorName bounds the author of a trial, in characters.
+// maxAuthorName limits the author's name in a dry run, in characters.
 const maxAuthorName = 200
 
 func (in *tryInput) check() (err error) {
@@ -289,7 +290,7 @@ func (in *tryInput) check() (err error) {
 	return checkConfig("config", &in.Config)
 }
 
-// TryRule lets a version judge a text.
+// TryRule evaluates an item with a rule, without side effects.
 func (g *Handlers) TryRule(c *edge.Call) error {
 	var in tryInput
 	name, err := c.NamedJSON(&in)
@@ -300,7 +301,8 @@ func (g *Handlers) TryRule(c *edge.Call) error {
 	return c.Respond(out, err)
 }
 
-// try judges a text by a version: the one that is named, or else the active one. A plugin without a rule can be tried, too.
+// try evaluates an item with the requested version, or else with the active one. It also works for a plugin that has no
+// rule.
 func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, error) {
 	const op = "gateway.try"
 	if err := in.check(); err != nil {
@@ -348,7 +350,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	return &api.Tried{Outcome: outcome, Logs: edge.OrEmpty(logs)}, nil
 }
 
-// item is the made-up item. Who tries is its author, unless another one is described.
+// item builds the item for a dry run. Its author is the caller, with any details that the input overrides.
 func (in *tryInput) item(c *edge.Call) *domain.Item {
 	item := &domain.Item{Kind: in.Kind, ID: domain.NewID(c.Who.User.Slot(), c.At, edge.Entropy()), Rev: 1, Title: in.Title, Text: in.Text,
 		Author: c.Author(), AuthorAge: in.AuthorAge, Counts: in.Counts, At: c.At, Locale: in.Locale}

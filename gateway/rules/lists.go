@@ -14,11 +14,11 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// longList is from how many bytes on a list is stored beside the rules, and not in the config, which every node and
-// every shard keeps with each rule set.
+// longList is the size in bytes above which a list is stored separately from the config, because every node and
+// shard holds the config with each rule set.
 const longList = 32 << 10
 
-// ListRuleLists answers with the lists of a rule, or with one of them and its entries.
+// ListRuleLists returns a rule's lists. If the query selects one list, it returns only that list, with its entries.
 func (g *Handlers) ListRuleLists(c *edge.Call) error {
 	r, err := g.listedRule(c)
 	if err != nil {
@@ -53,7 +53,7 @@ func (g *Handlers) ListRuleLists(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// askedList is the list that an address names.
+// askedList returns the parameters "list" and "kind", which select a list.
 func askedList(c *edge.Call) (name, kind string, err error) {
 	if name, err = c.Query("list"); err == nil {
 		kind, err = c.Query("kind")
@@ -65,7 +65,7 @@ func listOf(l *ruleconfig.List, count int) api.RuleList {
 	return api.RuleList{List: l.Name, Title: l.Title, Kind: l.Kind, Action: l.Action, Disguised: l.Disguised, Count: count}
 }
 
-// listedRule is the rule that the path names.
+// listedRule returns the rule in the request's path, or a NotFound error that explains why there are no lists.
 func (g *Handlers) listedRule(c *edge.Call) (*domain.Rule, error) {
 	name, err := c.PathName()
 	if err != nil {
@@ -82,7 +82,7 @@ func (g *Handlers) listedRule(c *edge.Call) (*domain.Rule, error) {
 	return r, nil
 }
 
-// findList finds a list by its name, or the first of a kind, which is words if none is given.
+// findList finds a list by name, or else the first list of a kind. The default kind is words.
 func findList(config []byte, name, kind string) (*ruleconfig.List, error) {
 	switch kind {
 	case "":
@@ -98,7 +98,7 @@ func findList(config []byte, name, kind string) (*ruleconfig.List, error) {
 	return l, nil
 }
 
-// entriesOf reads a list, wherever it is stored.
+// entriesOf returns the entries of a list, whether it is inline or stored separately.
 func (g *Handlers) entriesOf(c *edge.Call, l *ruleconfig.List) ([]string, error) {
 	if l.Stored == "" {
 		return l.Entries, nil
@@ -111,7 +111,7 @@ func (g *Handlers) entriesOf(c *edge.Call, l *ruleconfig.List) ([]string, error)
 	return domain.ListEntries(text), domain.Wrap("gateway.entriesOf", err)
 }
 
-// ChangeRuleList changes a list of a rule. It needs no If-Match, but heeds one.
+// ChangeRuleList changes one of a rule's lists. If-Match is optional.
 func (g *Handlers) ChangeRuleList(c *edge.Call) error {
 	var in api.RuleListChange
 	if _, err := c.NamedJSON(&in); err != nil {
@@ -125,7 +125,7 @@ func (g *Handlers) ChangeRuleList(c *edge.Call) error {
 	return c.Respond(out, err)
 }
 
-// changeList does what a program or a page asks for.
+// changeList applies a change to one of a rule's lists, for both the API and the form.
 func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64) (*api.RuleListChanged, error) {
 	r, err := g.listedRule(c)
 	if err != nil {
@@ -169,7 +169,8 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	return out, nil
 }
 
-// listFor finds the list that a change is about, or begins it.
+// listFor finds the list that a change refers to. If it is missing and in.New is set, listFor adds it to the returned
+// config.
 func listFor(config []byte, in *api.RuleListChange) ([]byte, *ruleconfig.List, error) {
 	l, err := findList(config, in.List, in.Kind)
 	if err == nil || !in.New {
@@ -228,7 +229,7 @@ func edited(in *api.RuleListChange, kind string, before []string, limit lists.Li
 	switch in.Mode {
 	case "add":
 		next = union(before, read.Entries)
-	case "remove": // also what is there as it was sent: older programs understood less
+	case "remove": // also match entries verbatim, because older releases normalized less
 		has := setOf(read.Entries)
 		for _, e := range in.Entries {
 			has[strings.TrimSpace(e)] = true
@@ -281,7 +282,7 @@ func setOf(entries []string) map[string]bool {
 	return set
 }
 
-// missing counts what a list has and another one has not.
+// missing returns how many entries of the first list are absent from the second.
 func missing(of, in []string) (n int) {
 	has := setOf(in)
 	for _, e := range of {
@@ -292,7 +293,7 @@ func missing(of, in []string) (n int) {
 	return n
 }
 
-// withList returns a config with other entries of a list, which is stored beside the rules if it is long.
+// withList returns config with the entries of l replaced. A long list is stored separately.
 func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, entries []string) ([]byte, error) {
 	next := *l
 	next.Entries = entries
@@ -303,17 +304,17 @@ func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, ent
 	return ruleconfig.Put(config, &next)
 }
 
-// store keeps a list beside the rules if it is long, and leaves its name.
+// store stores a list that exceeds maxInlineList, and replaces its entries with the stored list's digest.
 func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
 	entries := make([]string, len(l.Entries))
 	for i, e := range l.Entries {
-		entries[i] = strings.Join(strings.Fields(e), " ") // a line end is white space like any other
+		entries[i] = strings.Join(strings.Fields(e), " ") // collapse whitespace, including line breaks
 	}
 	text := domain.ListText(entries)
 	if l.Stored != "" || len(text) <= longList {
 		return nil
 	}
-	// the request's own id is for the change of the rule
+	// Use a fresh command ID, because the request's own ID is needed for the rule change.
 	keep := domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
 	d, err := c.Rules().KeepList(c.Context(), keep)
 	if err != nil {
@@ -323,10 +324,10 @@ func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
 	return nil
 }
 
-// shorten stores the long lists of configs that are too large with them.
+// shorten moves long lists out of the configs that exceed [domain.MaxRuleConfig].
 func (g *Handlers) shorten(c *edge.Call, cmd *domain.SetRule) (err error) {
 	configs := []*[]byte{&cmd.Config}
-	for _, of := range []*domain.Candidate{cmd.Shadow, cmd.Canary} { // copies: see understand
+	for _, of := range []*domain.Candidate{cmd.Shadow, cmd.Canary} { // normalizeDomains has copied them
 		if of != nil {
 			configs = append(configs, &of.Config)
 		}

@@ -13,7 +13,7 @@ import (
 	"ticketing/internal/importer/labels"
 )
 
-// backtestPage is what the page of a backtest shows.
+// backtestPage is the data of a backtest's page.
 type backtestPage struct {
 	domain.Backtest
 	View   api.Backtest
@@ -22,20 +22,20 @@ type backtestPage struct {
 	Lists  []sampleList
 }
 
-// comparison is a confusion with its title.
+// comparison is a confusion matrix with its title.
 type comparison struct {
 	Title, Truth string
 	api.Confusion
 }
 
-// sampleList is samples with their title.
+// sampleList is a titled list of sample items.
 type sampleList struct {
 	Title, None string
 	Count       uint64
 	Samples     []domain.Sample
 }
 
-// Percent is how much of the stored decisions has been looked at.
+// Percent returns the backtest's progress through the stored decisions.
 func (p *backtestPage) Percent() int { return percent(p.Done, p.Total) }
 
 func percent(done, total uint64) int {
@@ -67,7 +67,7 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "backtest.html", web.View{Title: "Backtest of " + b.Rule + " " + b.Version, Tab: "plugins", Wide: true, Data: &p})
 }
 
-// BacktestForm starts a backtest of a version, with the config and the labels that the form holds, and shows the form again if it may not.
+// BacktestForm starts a backtest with the form's version, config and labels. On failure, it shows the form again.
 func (g *Handlers) BacktestForm(c *edge.Call) error {
 	name, f, err := c.NamedForm()
 	if err != nil {
@@ -91,10 +91,11 @@ func (g *Handlers) backtestFrom(c *edge.Call, name string, f *edge.Form) (b doma
 	return g.queueBacktest(c, &in)
 }
 
-// MaxLabelsFile bounds a file of labels, in bytes. A form may have twice as many, so that a file that is too large can be told beside its field.
+// MaxLabelsFile is the maximum size of a labels file, in bytes. The form may be twice as large, so that an oversized
+// file gets an error beside its field.
 const MaxLabelsFile = edge.LabelsLimit
 
-// formLabels reads the labels that a form came with, none if no file was chosen.
+// formLabels parses the uploaded labels file. It returns nil if no file was chosen.
 func formLabels(f *edge.Form) ([]api.Label, error) {
 	if f.FileName == "" {
 		return nil, nil
@@ -129,17 +130,17 @@ func (g *Handlers) CancelBacktestForm(c *edge.Call, _ *edge.Form) error {
 	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))
 }
 
-// recentBacktests is how many backtests the page of the plugins lists.
+// recentBacktests is the number of backtests on the plugins page.
 const recentBacktests = 10
 
-// replayView is a replay for its page. Differs leaves out what cannot be compared.
+// replayView is the data of the replay page. Differs ignores outcomes that cannot be compared.
 type replayView struct {
 	domain.Replay
 	Differs     bool
 	Explanation *explanations.Panel
 }
 
-// ReplayPage shows a decision's outcomes as they are stored, and as they come out now.
+// ReplayPage compares a decision's stored outcomes with those of a replay.
 func (g *Handlers) ReplayPage(c *edge.Call) error {
 	r, err := g.replay(c)
 	if err != nil {

@@ -9,10 +9,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// decisionsLength is how many decisions a page of their log shows.
+// decisionsLength is the page size of the decision log.
 const decisionsLength = 50
 
-// decisionsView is what the log of decisions shows.
+// decisionsView is the data of the decision log page.
 type decisionsView struct {
 	Filter    domain.DecisionFilter
 	Statuses  []domain.Status
@@ -36,7 +36,7 @@ func (g *Handlers) DecisionsPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "decisions.html", v)
 }
 
-// query returns the filter as it stands in an address, with its question mark, or "".
+// query returns the filter as a query string with a leading "?", or "" if no filter is set.
 func (l *decisionLog) query() string {
 	q := url.Values{}
 	if l.Filter.Status != 0 {

@@ -18,10 +18,10 @@ import (
 	"ticketing/internal/ruleconfig"
 )
 
-// pluginTop is what the pages of one plugin have in common: its name, what judges, and links to one another.
+// pluginTop is the header that all pages of a plugin share: its name, its active version and the tabs.
 type pluginTop struct {
 	pluginCard
-	Tab    string // which of the pages this is
+	Tab    string // the current tab
 	Proven bool
 	Here   string
 	set    domain.RuleSet
@@ -54,12 +54,12 @@ func (g *Handlers) pluginTop(c *edge.Call, tab string) (pluginTop, error) {
 	return out, nil
 }
 
-// Version finds a version of the plugin by its digest, nil if it has none such.
+// Version returns the plugin's version with a digest, or nil.
 func (p *pluginCard) Version(d domain.Digest) *domain.PluginVersion {
 	return findVersion(p.Versions, p.Name, d)
 }
 
-// Named finds the version that an address or a form names by the text of its digest; nil if it has none such.
+// Named is like Version, but takes the digest as text from a URL or a form.
 func (p *pluginCard) Named(digest string) *domain.PluginVersion {
 	var d domain.Digest
 	if d.UnmarshalText([]byte(digest)) != nil {
@@ -68,7 +68,7 @@ func (p *pluginCard) Named(digest string) *domain.PluginVersion {
 	return p.Version(d)
 }
 
-// First is the version with which a form begins: the one that judges, or else the newest that may run; nil if none may.
+// First returns the version that forms preselect: the active one, or else the newest runnable one, or nil.
 func (p *pluginCard) First() *domain.PluginVersion {
 	if p.Judges() {
 		return p.Version(p.Rule.Active)
@@ -81,7 +81,7 @@ func (p *pluginCard) First() *domain.PluginVersion {
 	return nil
 }
 
-// asked is the version that the address names, or else the one with which a form begins; nil if there is none.
+// asked returns the version in the parameter "version", or else the result of First, which may be nil.
 func (p *pluginCard) asked(c *edge.Call) (*domain.PluginVersion, error) {
 	digest, err := c.Query("version")
 	if v := p.Named(digest); v != nil || err != nil {
@@ -90,7 +90,8 @@ func (p *pluginCard) asked(c *edge.Call) (*domain.PluginVersion, error) {
 	return p.First(), nil
 }
 
-// preset is the config that a form begins with for a version, and which one that is if the version does not judge with it.
+// preset returns a form's initial config for a version. Unless the version is active, from describes where the config
+// comes from.
 func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from string) {
 	if v == nil || p.Active(v.Digest) {
 		return p.Config, ""
@@ -105,7 +106,7 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 		present = append(present, domain.Preset{Config: r.Config, From: "the rule's current config"})
 	}
 	chosen, err := g.Services.Plugins.Preset(*v, present...)
-	if err != nil { // it needs one that only its operator can know
+	if err != nil { // the version needs a config that the operator must supply
 		return p.Config, ""
 	}
 	if string(chosen.Config) == "{}" {
@@ -114,7 +115,7 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 	return readable(chosen.Config), "For " + v.Version + ": " + chosen.From + "."
 }
 
-// Judges reports whether a version judges, so that candidates may stand beside it.
+// Judges reports whether the rule has an active version.
 func (p *pluginCard) Judges() bool { return p.Rule != nil && !p.Rule.Active.IsZero() }
 
 // HasCandidate reports whether the rule has a shadow or a canary.
@@ -122,10 +123,10 @@ func (p *pluginCard) HasCandidate() bool {
 	return p.Rule != nil && (p.Rule.Shadow != nil || p.Rule.Canary != nil)
 }
 
-// SetNumber is the number of the present rule set.
+// SetNumber returns the generation of the current rule set.
 func (p *pluginTop) SetNumber() uint64 { return p.set.Generation }
 
-// pluginView is what the page of one plugin shows.
+// pluginView is the data of a plugin's main page.
 type pluginView struct {
 	pluginTop
 	Settings  *settingsForm // nil if the plugin has no schema to generate a form from
@@ -133,26 +134,26 @@ type pluginView struct {
 	Resent    bool          // the JSON form was refused, and the page's errors are about it
 	Chosen    string        // digest of the version in the form
 	Config    string        // text in the form
-	From      string        // which config that is, if the form begins with one
-	Present   string        // the rule's config, if the form holds another one because somebody changed the rule meanwhile
+	From      string        // describes the source of a prefilled config
+	Present   string        // the rule's current config, if a concurrent change made it differ from the form's
 	OnFailure string
 	Scope     []string // kinds in the form
 	Policies  []string
 	Kinds     []string
 	Limits    []ruleBound
-	Older     bool   // an older version may judge
-	Unkept    bool   // the form came with a file, which browsers forget
-	Drops     string // what its config removes, as long as nobody has said that this is meant
+	Older     bool   // allow activating an older version
+	Unkept    bool   // the form had a file, which the user must select again
+	Drops     string // names the lists that the config removes, until the user confirms
 	Seats     []ruleSeat
 	Nodes     []nodeRules
 	History   []api.VersionChange // newest first
 	Stats     []api.RuleStats
 }
 
-// historyLength is how many steps the page of a plugin shows.
+// historyLength is the number of version changes on a plugin's page.
 const historyLength = 30
 
-// lives reads what became of a plugin's versions, what they answered, and which nodes have them.
+// lives loads the history and statistics of a plugin's versions, and which nodes have them.
 func (g *Handlers) lives(c *edge.Call, out *pluginView) (err error) {
 	const op = "gateway.lives"
 	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && domain.KindOf(err) != domain.NotFound {
@@ -181,7 +182,7 @@ func readSeats(c *edge.Call, out *pluginView) error {
 	return nil
 }
 
-// Has reports whether the form asks for a kind.
+// Has reports whether a content kind is selected in the form.
 func (p *pluginView) Has(kind string) bool { return slices.Contains(p.Scope, kind) }
 
 var (
@@ -239,7 +240,7 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 	if sent != nil {
 		out.Advanced = true
 		out.Resent = true
-		if status != http.StatusPreconditionFailed { // else they are shown as they are now
+		if status != http.StatusPreconditionFailed { // after a concurrent change, show the current limits instead
 			resent(out.Limits, sent, f)
 		}
 		out.Chosen, out.Config, out.OnFailure, out.Scope = sent.Get("active"), sent.Get("config"), sent.Get("onFailure"), sent.Values["scope"]
@@ -260,7 +261,8 @@ func (g *Handlers) renderPlugin(c *edge.Call, status int, page *pluginView, f *w
 		web.View{Title: page.Title(), Assets: []string{"rules.css"}, Faults: f, Data: page})
 }
 
-// staleRule says in words what a change came too late for.
+// staleRule replaces a Precondition error with a message that explains the concurrent change. It returns other errors
+// unchanged.
 func staleRule(err error, set *domain.RuleSet) error {
 	if domain.KindOf(err) != domain.Precondition {
 		return err
@@ -278,7 +280,7 @@ func formVersionConfig(f *edge.Form, name string) (d domain.Digest, config jsont
 	return d, config, err
 }
 
-// formConfig reads a config from a form; nothing stands for none.
+// formConfig reads the JSON config from a form. An empty field means no config.
 func formConfig(f *edge.Form) (jsontext.Value, error) {
 	config := jsontext.Value(strings.TrimSpace(f.Get("config")))
 	if len(config) > 0 && !config.IsValid() {
@@ -287,7 +289,8 @@ func formConfig(f *edge.Form) (jsontext.Value, error) {
 	return config, nil
 }
 
-// whereBroken names the line of a text in which its JSON ends to make sense, as words to add to a sentence; nothing if nobody can tell.
+// whereBroken returns a suffix for an error message that quotes the line of a JSON syntax error, or "" if the
+// position is unknown.
 func whereBroken(text []byte) string {
 	var fault *json.SyntaxError
 	if !errors.As(json.Unmarshal(text, new(any)), &fault) {
@@ -301,7 +304,7 @@ func whereBroken(text []byte) string {
 	return fmt.Sprintf(": see line %d, “%s”", 1+bytes.Count(before, []byte{'\n'}), bytes.ToValidUTF8(line[:min(len(line), most)], nil))
 }
 
-// formDigest reads a version from a form.
+// formDigest parses the version digest in the named form field.
 func formDigest(f *edge.Form, name string) (d domain.Digest, err error) {
 	if d.UnmarshalText([]byte(f.Get(name))) != nil {
 		err = domain.InvalidField(name, "Choose a version.")
@@ -309,7 +312,7 @@ func formDigest(f *edge.Form, name string) (d domain.Digest, err error) {
 	return d, err
 }
 
-// ActivateForm lets a version judge from now on, and shows the form again if it may not.
+// ActivateForm makes a version the active one. On failure, it shows the form again.
 func (g *Handlers) ActivateForm(c *edge.Call) error {
 	name, f, err := c.NamedForm()
 	if err != nil {
@@ -341,7 +344,7 @@ func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {
 	return g.sendChange(c, cmd)
 }
 
-// sendChange changes a rule as a form asks for it.
+// sendChange applies a rule change from a form, and explains a conflict with a concurrent change.
 func (g *Handlers) sendChange(c *edge.Call, cmd domain.SetRule) error {
 	_, err := g.change(c, cmd)
 	if domain.KindOf(err) != domain.Precondition {
@@ -354,7 +357,7 @@ func (g *Handlers) sendChange(c *edge.Call, cmd domain.SetRule) error {
 	return staleRule(err, &set)
 }
 
-// fillRule reads the form of a rule.
+// fillRule fills cmd from the rule form.
 func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	var in ruleInput
 	if in.Active, in.Config, err = formVersionConfig(f, "active"); err != nil {
@@ -384,7 +387,7 @@ func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	return err
 }
 
-// keepRest leaves what the form does not name as it is.
+// keepRest copies the settings that the form does not cover from the current rule to cmd.
 func keepRest(r *domain.Rule, cmd *domain.SetRule) {
 	if r == nil {
 		return
@@ -394,8 +397,8 @@ func keepRest(r *domain.Rule, cmd *domain.SetRule) {
 	cmd.Shadow, cmd.Canary = stays(r.Shadow, r, cmd), stays(r.Canary, r, cmd)
 }
 
-// stays returns a candidate that goes on beside what judges from now on. One that is what judges is none any more; another config of the version that
-// judges anyway is no reason to end it.
+// stays returns c if it remains a candidate after cmd, or nil if cmd activates it. A candidate that tests
+// a different config of the already active version remains.
 func stays(c *domain.Candidate, r *domain.Rule, cmd *domain.SetRule) *domain.Candidate {
 	if c != nil && c.Digest == cmd.Active && (r.Active != cmd.Active || readable(c.Config) == readable(cmd.Config)) {
 		return nil
@@ -403,12 +406,13 @@ func stays(c *domain.Candidate, r *domain.Rule, cmd *domain.SetRule) *domain.Can
 	return c
 }
 
-// askLosses refuses a config without lists that the present one has, until whoever sends it says that they are meant to go.
+// askLosses refuses a config that drops lists of the current config, unless the form confirms their removal.
 func askLosses(r *domain.Rule, cmd *domain.SetRule, f *edge.Form) error {
 	return askLoss(r, &domain.Candidate{Digest: cmd.Active, Config: cmd.Config}, f)
 }
 
-// askLoss does so for a version with a config; another version may have another idea of its config.
+// askLoss is like confirmRemovedLists for a candidate. It checks only candidates of the active
+// version, because other versions may have a different config schema.
 func askLoss(r *domain.Rule, next *domain.Candidate, f *edge.Form) error {
 	if r == nil || next == nil || next == r.Canary || r.Active != next.Digest || f.Get("drop") != "" {
 		return nil

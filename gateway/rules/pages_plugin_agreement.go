@@ -10,24 +10,24 @@ import (
 	"ticketing/gateway/web"
 )
 
-// agreement is what the page shows on which candidates are compared with the version that judges.
+// agreement is the data of the page that compares candidates with the active version.
 type agreement struct {
 	pluginTop
-	Shadow  *api.RuleStats // nil: none has judged
-	Same    string         // share of the answers
+	Shadow  *api.RuleStats // nil if no shadow has run
+	Same    string         // the formatted agreement rate
 	Rows    []agreementRow
 	Exact   []exactRow
-	Actual  string // what the samples are narrowed to; empty: nothing
+	Actual  string // filters the samples by the actual verdict; empty for all
 	Wanted  string
 	Samples []sampleView
-	Hidden  int   // samples that are left out until they are asked for
-	Canary  *duel // nil: there is none
+	Hidden  int   // samples that are omitted until the user asks for all
+	Canary  *duel // nil without a canary
 }
 
-// verdicts are the three things that can become of an item.
+// verdicts are the three possible results for an item.
 var verdicts = [...]string{"approve", "hold", "reject"}
 
-// verdictOf is what becomes of an item by an action.
+// verdictOf returns the index in verdicts of an action's result.
 func verdictOf(a domain.Action) int {
 	switch a {
 	case domain.ActionHold:
@@ -38,7 +38,7 @@ func verdictOf(a domain.Action) int {
 	return 0
 }
 
-// agreementRow counts what a shadow wanted where the rule wanted one thing.
+// agreementRow counts the shadow's verdicts for one verdict of the active version.
 type agreementRow struct {
 	Actual string
 	Cells  [len(verdicts)]agreementCell
@@ -50,7 +50,7 @@ type agreementCell struct {
 	Same, Here bool
 }
 
-// exactRow counts by exact action.
+// exactRow is like agreementRow, but counts by action instead of by verdict.
 type exactRow struct {
 	Actual domain.Action
 	Counts [5]uint64
@@ -89,10 +89,10 @@ func (g *Handlers) AgreementPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "plugin_agreement.html", web.View{Title: "Agreement: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
 }
 
-// shownSamples is how many disagreements the page shows before all are asked for.
+// shownSamples is the number of disagreements that the page shows initially.
 const shownSamples = 15
 
-// compare fills in the comparisons: of the present shadow, or else of the last one, and of the canary.
+// compare fills in the comparisons for the canary and for the current shadow or, if there is none, the last shadow.
 func (a *agreement) compare(all []domain.VersionStats) {
 	i := slices.IndexFunc(all, func(s domain.VersionStats) bool {
 		return s.Role == string(domain.VersionShadow) && (a.Rule.Shadow == nil || a.Rule.Shadow.Digest == s.Digest)
@@ -135,7 +135,8 @@ func (a *agreement) matrix(s *domain.VersionStats) {
 	}
 }
 
-// samples lists the newest disagreements, newest first, of the cell that the address names if it names one.
+// samples lists the latest disagreements, newest first. If the URL selects a cell of the matrix, it lists only that
+// cell's.
 func (a *agreement) samples(s *domain.VersionStats) {
 	for _, d := range slices.Backward(s.Samples) {
 		if (a.Actual != "" && verdicts[verdictOf(d.Actual)] != a.Actual) || (a.Wanted != "" && verdicts[verdictOf(d.Shadow)] != a.Wanted) {
@@ -152,7 +153,8 @@ func (a *agreement) samples(s *domain.VersionStats) {
 	}
 }
 
-// duel compares a canary with the active version. They judge other authors, so there is no item that both have judged: shares are compared.
+// duel compares a canary with the active version. They evaluate different authors and have no item in
+// common, so it compares rates.
 type duel struct {
 	Canary, Active api.RuleStats
 	Rows           []duelRow
@@ -185,7 +187,7 @@ func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
 	return d
 }
 
-// partOf is a share for people; a dash if there is nothing to have a share of.
+// partOf formats n/all as a percentage, or returns a dash if all is 0.
 func partOf(n, all uint64) string { return averageOf(all, web.Share(float64(n)/float64(all))) }
 
 // averageOf returns the text of an average over n items, or a dash if there are none.

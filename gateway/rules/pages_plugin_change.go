@@ -13,19 +13,20 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleChange is a change of a rule that a page asks about before it is made.
+// ruleChange describes a rule change that has a confirmation page.
 type ruleChange struct {
 	Path, Title, Button string
 	Danger              bool
-	Chooses             bool // a version, with a config
-	Shares              bool // the authors, as a canary does
+	Chooses             bool // the form selects a version and a config
+	Shares              bool // the form sets a canary's share of authors
 	notice              string
-	says                func(q *ruleQuestion) []string // what will happen
-	refuses             func(r *domain.Rule) string    // why it makes no sense as the rule is; empty: it does
+	says                func(q *ruleQuestion) []string // describes what will happen
+	refuses             func(r *domain.Rule) string    // why the change does not apply to the rule; empty if it does
 	fill                func(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error
 }
 
-// ruleChanges are the changes that have a page of their own. To resume a version is no change of its rule: see resumeForm.
+// ruleChanges are the changes with a confirmation page. Ending a quarantine changes a version rather than its rule; see
+// showResumeConfirmation.
 var ruleChanges = []ruleChange{
 	{Path: "shadow", Title: "Start a shadow", Button: "Start shadow", Chooses: true, notice: "shadowed", says: shadowSays, refuses: needsNothing, fill: fillShadow},
 	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop shadow", notice: "unshadowed", refuses: noShadow,
@@ -62,7 +63,8 @@ func notJudging(r *domain.Rule) string {
 	return ""
 }
 
-// needsNothing: a shadow needs no version that judges. It is how a careful operator begins with a new rule.
+// alwaysAllowed never refuses. A shadow needs no active version, so that operators can test a new rule before enabling
+// it.
 func needsNothing(*domain.Rule) string { return "" }
 
 func noShadow(r *domain.Rule) string {
@@ -116,7 +118,7 @@ func canarySays(q *ruleQuestion) []string {
 	}
 }
 
-// Promises say in words what Auto lets the server do.
+// Promises describes when the server automatically promotes or stops a canary.
 func (q *ruleQuestion) Promises() string {
 	return fmt.Sprintf("The canary is promoted once it reaches both minimums below and is healthy. It is stopped as "+
 		"soon as it fails on more than %g%% of its items (and at least %d), costs more than %g times as much as the "+
@@ -180,7 +182,7 @@ func fillShadow(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) (err error) {
 	return err
 }
 
-// formCandidate reads a version and a config; without one it has the rule's.
+// formCandidate reads a version and its config from a form. The config defaults to the rule's.
 func formCandidate(f *edge.Form, r *domain.Rule) (*domain.Candidate, error) {
 	d, config, err := formVersionConfig(f, "digest")
 	if err != nil {
@@ -219,12 +221,12 @@ func fillCanary(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	}
 	cmd.Canary, cmd.Older = c, f.Get("older") != ""
 	if cmd.Shadow != nil && cmd.Shadow.Digest == c.Digest {
-		cmd.Shadow = nil // it goes a step on
+		cmd.Shadow = nil // the shadow becomes the canary
 	}
 	return nil
 }
 
-// formNumber reads a whole number; nothing stands for 0, the default.
+// formNumber parses a whole number up to most. An empty field yields 0, which selects the default.
 func formNumber(faults *domain.Fields, f *edge.Form, name string, most uint64) uint32 {
 	text := f.Get(name)
 	if text == "" {
@@ -245,27 +247,27 @@ func fillPromotion(_ *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	return err
 }
 
-// ruleQuestion is what the page shows that asks before a rule is changed.
+// ruleQuestion is the data of the page that confirms a rule change.
 type ruleQuestion struct {
 	pluginTop
 	ruleChange
 	Says   []string
-	Refuse string // why there is nothing to ask
-	Digest string // in the form, as are the others
-	Text   string // of the config
-	From   string // which config that is, if the form begins with one
+	Refuse string // why the change is not possible
+	Digest string // this and the following fields are the form's values
+	Text   string // the config
+	From   string // describes the source of a prefilled config
 	Share  string
 	Items  string
 	Wait   string
 	Why    string
-	Drops  string // what its config removes, as long as nobody has said that this is meant
+	Drops  string // names the lists that the config removes, until the user confirms
 	Auto   bool
 	Older  bool
 
 	inSpace bool
 }
 
-// Shown are the versions that the form offers: those that may run.
+// Shown returns the runnable versions, which the form offers.
 func (q *ruleQuestion) Shown() (all []domain.PluginVersion) {
 	for _, v := range q.Versions {
 		if v.State.Runnable() {
@@ -296,7 +298,7 @@ func (g *Handlers) ChangePage(c *edge.Call) error {
 	return g.askChange(c, http.StatusOK, change, nil, nil)
 }
 
-// askChange asks before a rule is changed; sent is a form that could not be taken.
+// askChange renders the confirmation page for a rule change. sent is a form that was refused, or nil.
 func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *edge.Form, f *web.Faults) error {
 	top, err := g.pluginTop(c, "change/"+change.Path)
 	if err != nil {
@@ -322,8 +324,8 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 	return g.Render(c, status, "plugin_change.html", web.View{Title: change.Title + ": " + top.Title(), Tab: "plugins", Wide: true, Faults: f, Data: &q})
 }
 
-// prefill puts into the form what is likely to be meant: the version that the address names, or else the newest one that does not judge;
-// and the config that it has as a candidate, or else that it may begin with.
+// prefill sets the form's defaults. The version is the one in the URL, or else the current candidate, or else the
+// newest inactive one. The config is that version's candidate config, or else its preset.
 func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 	asked, err := c.Query("version")
 	if err != nil {
@@ -382,7 +384,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	return web.SeeNotice(c, "/plugins/"+name+web.InSpace(c.Slug()), notice)
 }
 
-// makeChange changes a rule as the form of a change says. It returns which notice tells of it.
+// makeChange applies a confirmed rule change, and returns the name of the flash message to show.
 func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *edge.Form) (notice string, err error) {
 	match, err := edge.FormVersion(f)
 	if err != nil {
@@ -394,7 +396,7 @@ func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *
 	}
 	r := web.FindRule(&set, name)
 	if r != nil && r.Changed != match {
-		return "", staleRule(domain.Errorf(domain.Precondition, ""), &set) // before it is said that the change makes no sense any more
+		return "", staleRule(domain.Errorf(domain.Precondition, ""), &set) // takes precedence over the refusal below
 	}
 	if why := change.refuses(r); why != "" {
 		return "", domain.Errorf(domain.Conflict, "%s", why)

@@ -11,16 +11,16 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleCost is what the page of a rule's cost shows.
+// ruleCost is the data of a rule's cost page.
 type ruleCost struct {
 	pluginTop
 	Usage  []domain.RuleUsage // of the rule, by version, role and node
 	Charts []costChart
 	Bounds []ruleBound
-	Of     string // the version that the limits are of
+	Of     string // the version that Bounds refers to
 }
 
-// costChart is bars, of which one is as long as the chart is wide.
+// costChart is a bar chart, scaled so that its longest bar fills the width.
 type costChart struct {
 	ID, Title, Says string
 	Bars            []costBar
@@ -29,7 +29,7 @@ type costChart struct {
 // costBar is a bar with its label. Its Y coordinates are in pixels, and its length in percent.
 type costBar struct {
 	Label, Value string
-	Mine         bool // the version that judges, or the page's rule
+	Mine         bool // the active version, or the page's own rule
 	Length       string
 	TextY, BarY  int
 	amount       float64
@@ -40,7 +40,7 @@ const (
 	maxBars  = 12
 )
 
-// Height is that of the whole chart.
+// Height returns the chart's height in pixels.
 func (c *costChart) Height() int { return barPitch * len(c.Bars) }
 
 func (g *Handlers) CostPage(c *edge.Call) error {
@@ -62,14 +62,15 @@ func (g *Handlers) CostPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "plugin_cost.html", web.View{Title: "Cost: " + top.Name, Tab: "plugins", Wide: true, Data: &out})
 }
 
-// costSum is what a version costs in a role, over all nodes.
+// costSum is the usage of a version in one role, summed over all nodes.
 type costSum struct {
 	rule, version, role string
 	calls, fuel, micros uint64
 	share               float64
 }
 
-// costSums sums over nodes; own are those of one rule, and rules has one sum for each rule.
+// costSums sums usage over all nodes. own has a sum for each version and role of the named rule, and rules has one for
+// each rule.
 func costSums(all []domain.RuleUsage, name string) (own, rules []costSum) {
 	add := func(to []costSum, u *domain.RuleUsage, key costSum) []costSum {
 		i := slices.IndexFunc(to, func(s costSum) bool { return s.rule == key.rule && s.version == key.version && s.role == key.role })
@@ -93,7 +94,7 @@ func costSums(all []domain.RuleUsage, name string) (own, rules []costSum) {
 
 var roleLabels = map[string]string{"shadow": "being tested", "canary": "gradual rollout"}
 
-// costCharts draws what each version of a rule costs for an item, and what all rules take of a core.
+// costCharts builds the charts of each version's cost per item, and of every rule's share of a CPU core.
 func costCharts(all []domain.RuleUsage, name string) []costChart {
 	own, rules := costSums(all, name)
 	if len(own) == 0 {
@@ -125,7 +126,8 @@ func costCharts(all []domain.RuleUsage, name string) []costChart {
 
 func (c *costChart) bar(b costBar) { c.Bars = append(c.Bars, b) }
 
-// draw places the bars: the longest takes the whole width. Mine is kept where there are too many.
+// draw lays out the bars, so that the longest fills the width. If there are too many, it drops the last ones that are
+// not marked Mine.
 func (c *costChart) draw() {
 	for len(c.Bars) > maxBars {
 		last := len(c.Bars) - 1
@@ -140,7 +142,7 @@ func (c *costChart) draw() {
 	}
 	for i := range c.Bars {
 		b := &c.Bars[i]
-		length := 0.5 // so that it can be seen
+		length := 0.5 // the minimum that is still visible
 		if most > 0 {
 			length = max(length, 100*b.amount/most)
 		}

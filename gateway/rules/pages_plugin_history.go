@@ -15,7 +15,8 @@ import (
 	"ticketing/internal/ruleconfig"
 )
 
-// historyPage is a rule's changes. Operators also see the plugin's tabs, and outside a space what became of its versions.
+// historyPage is the data of a rule's history page. Operators also see the plugin's tabs and, outside a space, the
+// history of its versions.
 type historyPage struct {
 	pluginView
 	Revisions []revisionView // newest first

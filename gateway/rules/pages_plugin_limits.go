@@ -9,16 +9,16 @@ import (
 	"ticketing/gateway/web"
 )
 
-// limitField begins the names of the fields of limits, in forms as in what is wrong with them.
+// limitField is the prefix of limit fields in forms and in validation errors.
 const limitField = "limits."
 
-// limitWords is how people read a limit, and in what unit a form takes it.
+// limitWords holds a limit's label, its unit in forms, and its formatter.
 type limitWords struct {
 	name, label, unit string
 	text              func(n uint64) string
 }
 
-// limitTable is the limits in the order in which pages show them.
+// limitTable lists the limits in display order.
 var limitTable = []limitWords{
 	{"fuel", "Fuel per item", "units", web.Number},
 	{"memoryPages", "Memory", "pages of 64 KiB", func(n uint64) string { return web.BytesText(n * (64 << 10)) }},
@@ -32,7 +32,7 @@ var limitTable = []limitWords{
 	{"initMicroseconds", "Startup time", "µs", microsText},
 }
 
-// microsText is a time for people.
+// microsText formats microseconds as seconds or milliseconds.
 func microsText(n uint64) string {
 	if n%1_000_000 == 0 {
 		return web.Number(n/1_000_000) + " s"
@@ -44,12 +44,12 @@ func microsText(n uint64) string {
 type ruleBound struct {
 	Name, Server, Manifest, Rule, Effective string
 
-	Field, Unit, Value string // in a form; an empty value stands for the server's usual limit
+	Field, Unit, Value string // for the form; an empty value selects the server's default
 	Usual, Most        uint64
 	Fault              string
 }
 
-// boundsOf lists the limits of the version that judges, or else of the newest one.
+// boundsOf lists the limits of the active version, or else of the newest one.
 func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) {
 	rule := domain.Rule{Name: p.Name}
 	v := &p.Versions[0]
@@ -78,7 +78,7 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 	return v.Version, bounds
 }
 
-// resent puts into the fields of limits what somebody has sent, and what is wrong with it.
+// resent copies the submitted values and their errors into the limit fields.
 func resent(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
 	for i := range bounds {
 		b := &bounds[i]
@@ -86,7 +86,7 @@ func resent(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
 	}
 }
 
-// Limited reports whether the fields of limits are to be seen at once: some are set, or wrong.
+// Limited reports whether any limit is set or invalid, in which case the page expands the limit fields.
 func (p *pluginView) Limited() bool {
 	for _, b := range p.Limits {
 		if b.Value != "" || b.Fault != "" {

@@ -14,25 +14,25 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// shownList is up to how many bytes a list is shown to be edited whole. A longer one is downloaded, changed, and sent
-// back as a file.
+// shownList is the size in bytes up to which a list is edited on the page. A longer list must be downloaded and
+// uploaded as a file.
 const shownList = 200 << 10
 
-// listsPage shows the lists of a rule, and one of them to read, change and try.
+// listsPage is the data of the page on which a rule's lists are viewed, edited and tested.
 type listsPage struct {
 	pluginTop
 	All        []ruleconfig.List
 	List       *ruleconfig.List // nil: the rule has none
 	Count      int
-	Text       string // the whole list, or what somebody wants it to be
+	Text       string // the whole list, as stored or as submitted
 	Long       bool   // too long to be shown
-	More       string // to be added
-	Whole      bool   // a file is the whole list
+	More       string // entries to add
+	Whole      bool   // the uploaded file replaces the list
 	Skip       bool
 	Warnings   []lists.Note
-	Takes      ruleconfig.Taken // of further lists
+	Takes      ruleconfig.Taken // which additional lists the rule supports
 	New        api.RuleListChange
-	First      string // its entries
+	First      string // the entries of the new list
 	Trial      string
 	TrialMarks []web.Piece
 	Result     *api.Tried
@@ -54,13 +54,13 @@ func (p *pluginCard) takes() ruleconfig.Taken {
 	return ruleconfig.Taken{}
 }
 
-// Verdict is what the rule says about the text that was tried.
+// Verdict describes the rule's verdict on the test text.
 func (p *listsPage) Verdict() string { return (&playground{Result: p.Result}).Verdict() }
 
-// Actions are what a hit in a new list may do.
+// Actions returns the actions that a match in a new list can trigger.
 func (p *listsPage) Actions() []string { return ruleconfig.Actions }
 
-// Hint says what may be written into the list.
+// Hint describes the entries that the list accepts.
 func (p *listsPage) Hint() string {
 	if p.List.Kind == ruleconfig.Domains {
 		return "URLs, hosts files and ad blocker lists are also accepted."
@@ -68,7 +68,7 @@ func (p *listsPage) Hint() string {
 	return "Words and phrases. A trailing * matches any ending."
 }
 
-// ListsPage shows the lists of a rule; with a text it says what the rule makes of that.
+// ListsPage shows a rule's lists. With the parameter "text", it also shows the rule's verdict on that text.
 func (g *Handlers) ListsPage(c *edge.Call) error {
 	p, err := g.listsPage(c, nil)
 	if err != nil {
@@ -92,7 +92,7 @@ func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.Faul
 		web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Faults: f, Data: p})
 }
 
-// listsPage reads the list that the address or a form names, or else the first.
+// listsPage loads the list that the URL or the form selects, or else the rule's first list.
 func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	top, err := g.pluginTop(c, "lists")
 	if err != nil {
@@ -134,7 +134,7 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	return p, nil
 }
 
-// ListFile answers with a list as a file, which the page takes back.
+// ListFile returns a list as a download, in a format that can be uploaded again.
 func (g *Handlers) ListFile(c *edge.Call) error {
 	r, err := g.listedRule(c)
 	if err != nil {
@@ -156,7 +156,7 @@ func (g *Handlers) ListFile(c *edge.Call) error {
 	return nil
 }
 
-// ListsForm changes a list: it saves the whole one, or adds to it.
+// ListsForm creates a list, replaces its entries, or adds to them.
 func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 	done, err := g.saveList(c, f)
 	if err == nil {
@@ -208,10 +208,10 @@ func (g *Handlers) saveList(c *edge.Call, f *edge.Form) (*api.RuleListChanged, e
 	return done, err
 }
 
-// listChange is what a form asks for, and the field that has the entries.
+// listChange parses the list form. It also returns the name of the field that holds the entries.
 func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) {
 	in = &api.RuleListChange{List: f.Get("list"), Kind: f.Get("kind"), Mode: "add", Skip: f.Get("skip") != ""}
-	if f.Get("hides") != "" { // the form asks
+	if f.Get("hides") != "" { // the form has the "disguised" checkbox
 		disguised := f.Get("disguised") != ""
 		in.Disguised = &disguised
 	}
@@ -219,7 +219,7 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 	switch f.Get("mode") {
 	case "replace":
 		field, text, in.Mode = "entries", f.Get("entries"), "replace"
-	case "new": // no field is called action, which scripts take for the form's own
+	case "new": // a field named "action" would shadow form.action in scripts
 		field, text, in.New, in.Action = "first", f.Get("first"), true, f.Get("onHit")
 	default:
 		field, text = "more", f.Get("more")
@@ -243,7 +243,7 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 	return in, field, nil
 }
 
-// Lists are the lists that the rule looks for, on its page.
+// Lists returns the lists in the active rule's config.
 func (p *pluginView) Lists() []ruleconfig.List {
 	if !p.Judges() {
 		return nil

@@ -9,19 +9,19 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleLines is what the page of a rule's log shows.
+// ruleLines is the data of a rule's log page.
 type ruleLines struct {
 	pluginTop
-	Level  string           // the mildest that is shown; empty: all
+	Level  string           // the minimum level; empty for all
 	Lines  []domain.RuleLog // newest first
-	Kept   int              // before they were narrowed
-	Hidden int              // lines that are left out until they are asked for
+	Kept   int              // the number of lines before filtering
+	Hidden int              // lines that are omitted until the user asks for all
 }
 
-// logLevels are the levels of lines, mildest first.
+// logLevels are the log levels in ascending severity.
 var logLevels = []string{"debug", "info", "warn", "error"}
 
-// LogLength is how many lines the page of a rule's log looks at, and shownLines how many it shows before all are asked for.
+// logLength is the number of lines that the log page reads, and shownLines is the number that it shows initially.
 const (
 	logLength  = 200
 	shownLines = 50

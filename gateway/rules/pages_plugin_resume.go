@@ -6,15 +6,15 @@ import (
 	"ticketing/gateway/web"
 )
 
-// resumption is what the page shows that asks before a version is let out of quarantine.
+// resumption is the data of the page that confirms the end of a quarantine.
 type resumption struct {
 	pluginTop
 	Chosen *domain.PluginVersion // nil: the version that was named is not in quarantine
 	Why    string
-	Alone  bool // the rule is suspended because of it
+	Alone  bool // the quarantine has suspended the whole rule
 }
 
-// askResume asks before a version is let out of quarantine.
+// askResume renders the page that confirms the end of a version's quarantine.
 func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
 	top, err := g.pluginTop(c, "change/resume")
 	if err != nil {

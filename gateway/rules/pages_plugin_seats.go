@@ -10,27 +10,27 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleSeat is a version in its role, with what it answered in it.
+// ruleSeat is a version in one role (active, canary or shadow), with its statistics in that role.
 type ruleSeat struct {
 	Role, Version string
 	Digest        domain.Digest
-	Share         string // of the authors; empty: of all
+	Share         string // a canary's share of authors; empty for other roles
 	Since         time.Time
-	Suspended     bool // it is in quarantine, and nothing has taken its place
+	Suspended     bool // quarantined, with no version to replace it
 	Stats         api.RuleStats
-	Auto          *canaryProgress // of a canary that the server promotes
+	Auto          *canaryProgress // set for a canary with automatic promotion
 }
 
-// canaryProgress is how far a canary is on its way to be promoted.
+// canaryProgress is a canary's progress toward automatic promotion.
 type canaryProgress struct {
 	Judged, Items uint64
 	Passed, Wait  string
 }
 
-// Percent is how many of the items that it must judge it has judged.
+// Percent returns the percentage of the required items that the canary has evaluated.
 func (p canaryProgress) Percent() int { return percent(p.Judged, p.Items) }
 
-// seatsOf lists who judges by a rule: the active version, its canary, its shadow.
+// seatsOf lists a rule's active version, canary and shadow, in that order.
 func seatsOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []ruleSeat) {
 	add := func(role domain.VersionState, version string, d domain.Digest, c *domain.Candidate) {
 		s := ruleSeat{Role: string(role), Version: version, Digest: d, Stats: *statsIn(stats, d, role)}
@@ -58,7 +58,7 @@ func seatsOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []rule
 	return seats
 }
 
-// statsIn finds what a version answered in a role; nothing if it did not.
+// statsIn returns a version's statistics in a role, or empty statistics if there are none.
 func statsIn(stats []api.RuleStats, d domain.Digest, role domain.VersionState) *api.RuleStats {
 	for i := range stats {
 		if stats[i].Digest == d && stats[i].Role == string(role) {
@@ -68,7 +68,7 @@ func statsIn(stats []api.RuleStats, d domain.Digest, role domain.VersionState) *
 	return &api.RuleStats{Actions: map[string]uint64{}}
 }
 
-// canaryNeeds is what a canary must have judged, and for how long, before it is promoted.
+// canaryNeeds returns how many items a canary must evaluate, and how long it must run, before it is promoted.
 func canaryNeeds(c *domain.Candidate) (items uint64, wait time.Duration) {
 	items = uint64(c.MinJudged)
 	wait = time.Duration(c.MinSeconds) * time.Second
@@ -87,12 +87,12 @@ func progressOf(c *domain.Candidate, judged uint64, now time.Time) *canaryProgre
 	return &canaryProgress{min(judged, items), items, durationText(passed), durationText(wait)}
 }
 
-// shareText is a share per ten thousand for people.
+// shareText formats a share in basis points as a percentage.
 func shareText(perTenThousand uint32) string {
 	return fmt.Sprintf("%g%%", float64(perTenThousand)*100/domain.CanaryShares)
 }
 
-// durationText is a time in words, in its largest whole unit.
+// durationText formats a duration in whole seconds, minutes or, from three hours on, hours.
 func durationText(d time.Duration) string {
 	switch {
 	case d < time.Minute:
@@ -103,23 +103,23 @@ func durationText(d time.Duration) string {
 	return web.Count(int(d/time.Hour), "hour", "hours")
 }
 
-// nodeRules is what a node has of a rule's versions.
+// nodeRules is the deployment status of a rule on one node.
 type nodeRules struct {
 	Node  string
 	Good  bool
 	State string // in words
-	Why   string // it could not prepare the rules
+	Why   string // the error from preparing the rule set
 	Cells []nodeCell
 }
 
-// nodeCell is what a node has of one seat.
+// nodeCell is the status of one version on one node.
 type nodeCell struct {
 	Role, Version, Words string
 	Good                 bool
 }
 
-// nodeRules says which nodes judge by the present rule set and which versions they hold. A rule set is prepared whole or not at all, so a
-// node that has the present one has every version in it.
+// nodeRules reports which nodes run the current rule set, and which versions they have. A rule set is prepared
+// atomically, so a node with the current set has every version in it.
 func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 	if g.Services.Cluster == nil || p.Rule == nil {
 		return nil, nil
@@ -152,7 +152,7 @@ func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 	return out, nil
 }
 
-// nodeCells says what a node has of each version that the rule uses.
+// nodeCells returns a node's status for each version that the rule uses.
 func nodeCells(p *pluginTop, n *domain.NodeStatus, current bool) (cells []nodeCell) {
 	add := func(role, version, does string, used bool) {
 		if !used {
@@ -164,7 +164,7 @@ func nodeCells(p *pluginTop, n *domain.NodeStatus, current bool) (cells []nodeCe
 			cell.Words = "unknown"
 		case !current && n.Generation < p.Rule.Changed:
 			cell.Words = "not prepared"
-		case !current: // the rule has been as it is since before the set that the node has
+		case !current: // the node's rule set is older, but this rule has not changed since
 			cell.Good = true
 		}
 		cells = append(cells, cell)

@@ -10,16 +10,16 @@ import (
 	"ticketing/gateway/web"
 )
 
-// playground is what the page shows on which a text is tried.
+// playground is the data of the page for testing a rule on a text.
 type playground struct {
 	pluginTop
 	Sample
 	Digest, Config           string // in the form
-	From                     string // which config that is, if the form begins with one
+	From                     string // describes the source of a prefilled config
 	Kinds                    []string
 	Result                   *api.Tried
 	Tried                    *domain.PluginVersion
-	HeadlineMarks, TextMarks []web.Piece // with the words that the config names
+	HeadlineMarks, TextMarks []web.Piece // with the config's words highlighted
 	Marked                   bool
 }
 
@@ -37,7 +37,7 @@ func SampleOf(f *edge.Form) Sample {
 		Approved: f.Get("approved"), Rejected: f.Get("rejected"), Held: f.Get("held"), Reports: f.Get("reports")}
 }
 
-// Shown are the versions that can be tried.
+// Shown returns the versions that can be tested.
 func (p *playground) Shown() (all []domain.PluginVersion) {
 	for _, v := range p.Versions {
 		if v.State.Runnable() || v.State == domain.VersionQuarantined {
@@ -47,7 +47,7 @@ func (p *playground) Shown() (all []domain.PluginVersion) {
 	return all
 }
 
-// Verdict is what the version wants, in a word for a badge.
+// Verdict returns the result as one word for a badge.
 func (p *playground) Verdict() string {
 	switch o := &p.Result.Outcome; {
 	case o.Failure != "":
@@ -85,7 +85,7 @@ func (g *Handlers) showTry(c *edge.Call, status int, p *playground, f *web.Fault
 	return g.Render(c, status, "plugin_try.html", web.View{Title: "Try " + p.Name, Tab: "plugins", Wide: true, Faults: f, Data: p})
 }
 
-// TryForm tries a text, and shows what came of it above the form.
+// TryForm evaluates a text, and shows the result above the form.
 func (g *Handlers) TryForm(c *edge.Call) error {
 	p, err := g.newPlayground(c)
 	if err != nil {
@@ -102,7 +102,7 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	return g.showTry(c, http.StatusOK, p, nil)
 }
 
-// judge lets the version that the form names judge what it holds.
+// judge runs the selected version on the form's item, and highlights the words that its config lists.
 func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
 	in, err := trialOf(f)
 	if err != nil {
@@ -124,7 +124,7 @@ func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
 	return nil
 }
 
-// trialOf reads the form of a trial.
+// trialOf parses the playground's form.
 func trialOf(f *edge.Form) (*tryInput, error) {
 	in, sampleErr := sampleInput(f)
 	var err error

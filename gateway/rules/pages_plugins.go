@@ -11,12 +11,12 @@ import (
 	"ticketing/gateway/web"
 )
 
-// pluginCard is a plugin: its versions, and the rule by which it judges, if there is one.
+// pluginCard holds a plugin's versions and its rule, if it has one.
 type pluginCard struct {
 	Name     string
 	Versions []domain.PluginVersion // newest first
 	Rule     *domain.Rule
-	Config   string // the rule's, as people read it
+	Config   string // the rule's config, indented
 	space    string // of the rule
 }
 
@@ -83,10 +83,10 @@ func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, erro
 	return cards, set, nil
 }
 
-// Active reports whether a version judges.
+// Active reports whether d is the active version.
 func (p *pluginCard) Active(d domain.Digest) bool { return p.Rule != nil && p.Rule.Active == d }
 
-// Applies reports whether the rule judges items of a kind, for the boxes of its form.
+// Applies reports whether the rule runs on a content kind, for the form's checkboxes.
 func (p *pluginCard) Applies(kind string) bool {
 	if p.Rule == nil || len(p.Rule.Scope) == 0 {
 		return true
@@ -94,7 +94,7 @@ func (p *pluginCard) Applies(kind string) bool {
 	return slices.ContainsFunc(p.Rule.Scope, func(k domain.ItemKind) bool { return k.String() == kind })
 }
 
-// readable indents a config.
+// readable formats a config for display. It returns invalid JSON unchanged.
 func readable(conf []byte) string {
 	v := jsontext.Value(slices.Clone(conf))
 	if err := v.Indent(jsontext.WithIndent("  ")); err != nil {
@@ -115,7 +115,7 @@ func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, "/plugins/"+name, "uploaded")
 }
 
-// inField says beside which field a fault stands that names none.
+// inField attributes an Invalid or TooLarge error to the named field, unless it already has one.
 func inField(name string, err error) error {
 	var f domain.Fields
 	if e, ok := web.AsError(err); ok && (e.Kind == domain.Invalid || e.Kind == domain.TooLarge) && len(e.Fields) == 0 {
@@ -125,7 +125,7 @@ func inField(name string, err error) error {
 	return err
 }
 
-// takeModule registers a module that a form has sent.
+// takeModule validates and registers a module from the upload form.
 func (g *Handlers) takeModule(c *edge.Call, name string, module []byte) (existed bool, err error) {
 	if err := domain.CheckPluginName(name); err != nil {
 		return false, err

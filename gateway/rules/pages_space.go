@@ -68,7 +68,8 @@ func (g *Handlers) SpaceForm(c *edge.Call, f *edge.Form) error {
 	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/rules", "noted")
 }
 
-// spaceChange is what a form of that page asks for. A rule that comes back has the config that it had.
+// spaceChange builds the command for a form on a space's rules page. A rule that is enabled again keeps its previous
+// config.
 func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, err error) {
 	set, err := c.Rules().RuleSet(c.Context())
 	if err != nil {

@@ -38,7 +38,7 @@ func (g *Handlers) ListVersions(c *edge.Call) error {
 	return c.Reply(200, api.List[domain.PluginVersion]{Items: versions})
 }
 
-// UploadPlugin answers 201, or 200 for bytes that are registered already.
+// UploadPlugin registers a Wasm module. It returns 201, or 200 if the same module is already registered.
 func (g *Handlers) UploadPlugin(c *edge.Call) error {
 	name, err := c.NewName()
 	if err != nil {
@@ -62,7 +62,7 @@ func (g *Handlers) UploadPlugin(c *edge.Call) error {
 	return c.Reply(201, &v)
 }
 
-// upload registers a module. One that is refused is not stored, so that only the log can tell who sent what.
+// upload registers a module. A refused module is not stored, so only the log records who uploaded it.
 func (g *Handlers) upload(c *edge.Call, name string, module []byte) (v domain.PluginVersion, existed bool, err error) {
 	meta, err := c.Meta()
 	if err != nil {

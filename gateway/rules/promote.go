@@ -7,10 +7,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// usualShare is the share of the authors of a canary for which nobody names one: a tenth.
+// usualShare is the default share of authors for a canary: 10%.
 const usualShare = domain.CanaryShares / 10
 
-// PromoteRule takes a rule's candidate a step on: a shadow becomes the canary, the canary judges.
+// PromoteRule advances a rule's candidate: by default, a shadow becomes the canary, and a canary becomes active.
 func (g *Handlers) PromoteRule(c *edge.Call) error {
 	var in api.Promotion
 	name, err := c.NamedJSON(&in)
@@ -42,7 +42,7 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 	return g.setRule(c, 200, cmd)
 }
 
-// promoted is the change that a promotion is.
+// promoted returns the rule change that carries out a promotion.
 func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	cmd := unchanged(r)
 	cmd.Why = in.Why

@@ -26,7 +26,7 @@ func candidateOf(c *domain.Candidate) *api.Candidate {
 	return out
 }
 
-// configOf is a config in JSON; none is the empty object.
+// configOf returns a config as JSON, or an empty object if there is none.
 func configOf(b []byte) json.RawMessage {
 	if len(b) == 0 {
 		return json.RawMessage("{}")
@@ -34,7 +34,7 @@ func configOf(b []byte) json.RawMessage {
 	return b
 }
 
-// kindNames are the names of kinds.
+// kindNames converts content kinds to their API names.
 func kindNames(kinds []domain.ItemKind) []string {
 	names := make([]string, len(kinds))
 	for i, k := range kinds {
@@ -43,7 +43,8 @@ func kindNames(kinds []domain.ItemKind) []string {
 	return names
 }
 
-// ruleOf is a rule as operators read it. versions has its active one, whose manifest bounds it, too.
+// ruleOf returns the API representation of a rule. versions should include the active version, whose manifest affects
+// the effective limits.
 func (g *Handlers) ruleOf(r *domain.Rule, versions []domain.PluginVersion) api.Rule {
 	v := api.Rule{
 		Name: r.Name, Version: r.Version, Trusted: r.Trusted, Config: configOf(r.Config), OnFailure: r.OnFailure.String(),
@@ -123,7 +124,7 @@ func (g *Handlers) GetRule(c *edge.Call) error {
 	return g.sendRule(c, 200, &set, name)
 }
 
-// ruleInput is the body of PUT /api/rules/{name}. It replaces the rule whole.
+// ruleInput is the body of PUT /api/rules/{name}, which replaces the entire rule.
 type ruleInput struct {
 	Active    domain.Digest        `json:"active"`
 	Config    jsontext.Value       `json:"config"`
@@ -132,12 +133,12 @@ type ruleInput struct {
 	Shadow    *candidateInput      `json:"shadow"`
 	Canary    *candidateInput      `json:"canary"`
 	Limits    domain.RuleLimits    `json:"limits"`
-	Signed    *bool                `json:"signed"` // nil: as it is
+	Signed    *bool                `json:"signed"` // nil leaves the setting unchanged
 	Why       string               `json:"why"`
 	Older     bool                 `json:"allowOlder"`
 }
 
-// candidateInput is a shadow or a canary that somebody asks for.
+// candidateInput is a shadow or a canary in a request.
 type candidateInput struct {
 	Digest     domain.Digest  `json:"digest"`
 	Config     jsontext.Value `json:"config"`
@@ -147,7 +148,7 @@ type candidateInput struct {
 	MinSeconds uint32         `json:"minSeconds"`
 }
 
-// candidate is what is asked for, its config the rule's own if none is given.
+// candidate converts the input, which may be nil. Its config defaults to config, the rule's own.
 func (in *candidateInput) candidate(config []byte) *domain.Candidate {
 	if in == nil {
 		return nil
@@ -159,7 +160,7 @@ func (in *candidateInput) candidate(config []byte) *domain.Candidate {
 	return c
 }
 
-// PutRule needs If-Match for a rule that is there; a new one cannot have been changed by anybody.
+// PutRule creates or replaces a rule. Replacing one requires If-Match.
 func (g *Handlers) PutRule(c *edge.Call) error {
 	var in ruleInput
 	name, err := c.NamedJSON(&in)
@@ -189,7 +190,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	if in.Signed != nil {
 		signed = *in.Signed
 	} else if match == domain.AnyMatch {
-		match = r.Changed // somebody may ask for signatures at this moment
+		match = r.Changed // do not overwrite a concurrent change that requires signatures
 	}
 	return g.setRule(c, status, domain.SetRule{
 		Name: name, Active: in.Active, Config: bytes.Clone(in.Config), OnFailure: in.OnFailure, Scope: in.Scope, IfMatch: match,
@@ -197,7 +198,7 @@ func (g *Handlers) PutRule(c *edge.Call) error {
 	})
 }
 
-// checkKinds refuses kinds that no rule judges. null is no kind at all.
+// checkKinds refuses kinds on which rules do not run, including the zero kind that JSON null decodes to.
 func checkKinds(field string, kinds []domain.ItemKind) error {
 	if slices.ContainsFunc(kinds, func(k domain.ItemKind) bool { return !k.Judged() }) {
 		return domain.InvalidField(field, "Rules do not run on tickets. The kind must be post or comment.")
@@ -227,7 +228,8 @@ func (in *ruleInput) check() error {
 	return checkConfig("config", &in.Config)
 }
 
-// checkConfig takes an object, or nothing in its place. How large it may be depends on what its lists leave of it.
+// checkConfig accepts a JSON object or no config, and converts null to nil. The size is checked later, after long lists
+// have been moved out.
 func checkConfig(field string, config *jsontext.Value) error {
 	switch k := config.Kind(); {
 	case len(*config) == 0 || k == '{':
@@ -247,7 +249,7 @@ func (g *Handlers) setRule(c *edge.Call, status int, cmd domain.SetRule) error {
 	return g.sendRule(c, status, &set, cmd.Name)
 }
 
-// change changes a rule as a program or a page asks for it. The domains of new configs are brought to one form.
+// change applies a rule change, for both the API and the forms. It first normalizes domains and stores long lists.
 func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet, err error) {
 	const op = "gateway.change"
 	if cmd.Meta, err = c.Meta(); err != nil {
@@ -267,7 +269,7 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	return set, domain.Wrap(op, err)
 }
 
-// reasonInput is the body of a change that may say why it is made, and nothing else.
+// reasonInput is a request body with only an optional reason for the change.
 type reasonInput struct {
 	Why string `json:"why"`
 }
@@ -295,7 +297,7 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 	return g.setRule(c, 200, cmd)
 }
 
-// RollbackRule needs no If-Match: whoever rolls back is in a hurry.
+// RollbackRule rolls a rule back. If-Match is optional, because rollbacks are urgent.
 func (g *Handlers) RollbackRule(c *edge.Call) error {
 	name, err := c.PathName()
 	if err != nil {
@@ -312,7 +314,7 @@ func (g *Handlers) RollbackRule(c *edge.Call) error {
 	return g.setRule(c, 200, domain.SetRule{Name: name, Rollback: true, IfMatch: match, Why: in.Why})
 }
 
-// unchanged is the change of a rule into what it is.
+// unchanged returns a command that sets a rule to its current state, as the basis for a partial change.
 func unchanged(r *domain.Rule) domain.SetRule {
 	return domain.SetRule{Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true}

@@ -121,7 +121,7 @@ type lockdownView struct {
 	api.Lockdown
 	Detection api.RaidDetection
 	Space     string
-	Domains   string // what the form holds
+	Domains   string // the form's current value
 	Available bool   // the cluster's format has the feature
 	Operator  bool   // the viewer may change raid detection here
 }

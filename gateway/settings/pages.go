@@ -13,13 +13,13 @@ import (
 	"ticketing/gateway/web"
 )
 
-// page is what the form about the site holds.
+// page holds the values of the site settings form.
 type page struct {
 	domain.Site
-	Reasons     string   // one a line
-	Domains     string   // the same
-	Days        string   // for how long the announcement is to be shown
-	Lengths     []length // to choose from
+	Reasons     string   // one per line
+	Domains     string   // one per line
+	Days        string   // how long to show the announcement
+	Lengths     []length // the choices for Days
 	CanDescribe bool     // the cluster format can store a description
 	HasPolicies bool     // the reasons are edited as policies
 
@@ -32,16 +32,16 @@ type page struct {
 	CanRestrictSignUps bool
 }
 
-// length is for how long an announcement is shown.
+// length is a duration that the announcement form offers.
 type length struct{ Days, Text string }
 
-// asItIs leaves the end of the announcement where it is.
+// asItIs is the form value that leaves the announcement's expiry unchanged.
 const asItIs = "keep"
 
 var lengths = []length{{"", "until you remove it"}, {"1", "for a day"}, {"3", "for three days"},
 	{"7", "for a week"}, {"30", "for a month"}}
 
-// SettingsPage shows operators what they say about the site, to change it.
+// SettingsPage shows the site settings form.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := *g.Site()
 	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n"), Domains: strings.Join(s.RefusedDomains, "\n")}
@@ -66,7 +66,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	return g.Render(c, status, "site.html", web.View{Title: "Settings", Tab: "site", Faults: f, Data: &form})
 }
 
-// SettingsForm changes the site.
+// SettingsForm saves the site settings.
 func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	version, err := edge.FormVersion(f)
 	if err != nil {
@@ -138,7 +138,7 @@ func autoLockDays(text string) (*int, error) {
 	return &days, nil
 }
 
-// ending is when an announcement ends that is to be shown for a number of days.
+// ending converts the form's number of days to an expiry time. An empty value means no expiry.
 func (g *Handlers) ending(c *edge.Call, days string) (time.Time, error) {
 	if days == "" {
 		return time.Time{}, nil
@@ -153,7 +153,7 @@ func (g *Handlers) ending(c *edge.Call, days string) (time.Time, error) {
 	return c.At.AddDate(0, 0, n), nil
 }
 
-// linesOf are the lines of a text that say something.
+// linesOf returns the trimmed, non-blank lines of text.
 func linesOf(text string) (all []string) {
 	for line := range strings.Lines(text) {
 		if line = strings.TrimSpace(line); line != "" {
@@ -163,12 +163,12 @@ func linesOf(text string) (all []string) {
 	return all
 }
 
-// RulesPage shows the rules of the site.
+// RulesPage shows the community guidelines.
 func (g *Handlers) RulesPage(c *edge.Call) error {
 	return g.showText(c, "Community guidelines", g.Site().Rules)
 }
 
-// PrivacyPage shows what becomes of what is known about people.
+// PrivacyPage shows the privacy policy.
 func (g *Handlers) PrivacyPage(c *edge.Call) error {
 	return g.showText(c, "Privacy", g.Site().Privacy)
 }
@@ -180,13 +180,13 @@ func (g *Handlers) showText(c *edge.Call, title, text string) error {
 	return g.Render(c, http.StatusOK, "site_text.html", web.View{Title: title, Data: text})
 }
 
-// PutAwayForm hides the announcement in this browser, and leads back to where it was.
+// PutAwayForm dismisses the announcement in this browser, and redirects back.
 func (g *Handlers) PutAwayForm(c *edge.Call, f *edge.Form) error {
 	g.PutAway(c, f.Get("since"))
 	return g.back(c, f)
 }
 
-// LanguageForm keeps somebody's choice of a language in this browser, and leads back to where it was made.
+// LanguageForm saves the chosen language in this browser, and redirects back.
 func (g *Handlers) LanguageForm(c *edge.Call, f *edge.Form) error {
 	if !g.Choose(c, f.Get("language")) {
 		return edge.NotFound()
@@ -194,7 +194,7 @@ func (g *Handlers) LanguageForm(c *edge.Call, f *edge.Form) error {
 	return g.back(c, f)
 }
 
-// back leads to the page of ours that a form names.
+// back redirects to the form's "next" URL if that is a safe local page, and otherwise to the home page.
 func (g *Handlers) back(c *edge.Call, f *edge.Form) error {
 	next := f.Get("next")
 	if to := g.SafeNext(next); to == next {

@@ -62,7 +62,7 @@ type securityView struct {
 	MultiFactor bool // the viewer's session
 	Proven      bool
 	Here        string
-	Staff       []domain.User // of the server
+	Staff       []domain.User // server-wide staff
 }
 
 // SecurityPage shows the security policy, and which staff members have a second factor.

@@ -13,7 +13,7 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// siteOf is the site for programs.
+// siteOf returns the API representation of the site settings that the caller may see.
 func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
 	out.Description, out.SignUps = s.Description, s.SignUps.Mode()
@@ -36,7 +36,7 @@ func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	return out
 }
 
-// domainsOf reads the domains of addresses as people list them, one a line.
+// domainsOf parses a list of email domains, one per line.
 func domainsOf(text string) (*[]string, error) {
 	list := lists.Domains(text)
 	wrong := slices.IndexFunc(list.Entries, func(e string) bool { return strings.Contains(e, "/") })
@@ -55,7 +55,7 @@ func notADomain(line string) error {
 		fmt.Sprintf("%.80q", line))
 }
 
-// Get answers what operators say about the site.
+// Get returns the site settings.
 func (g *Handlers) Get(c *edge.Call) error { return g.answer(c, g.Site()) }
 
 func (g *Handlers) answer(c *edge.Call, s *domain.Site) error {
@@ -63,7 +63,7 @@ func (g *Handlers) answer(c *edge.Call, s *domain.Site) error {
 	return c.Reply(http.StatusOK, siteOf(c, s))
 }
 
-// Change changes the members that a request has.
+// Change updates the site settings that are present in the request.
 func (g *Handlers) Change(c *edge.Call) error {
 	var in struct {
 		Name         *string           `json:"name"`
@@ -111,7 +111,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	return g.answer(c, &s)
 }
 
-// change changes the site for an operator.
+// change updates the site settings on behalf of the caller.
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, err error) {
 	const op = "gateway.changeSite"
 	if g.Services.Site == nil {

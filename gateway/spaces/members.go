@@ -37,13 +37,13 @@ func (g *Handlers) members(c *edge.Call) (out api.List[api.SpaceMember], page do
 	return out, page, domain.Wrap("spaces.members", err)
 }
 
-// ListMembers answers a page of them.
+// ListMembers returns a page of a space's members.
 func (g *Handlers) ListMembers(c *edge.Call) error {
 	out, _, err := g.members(c)
 	return c.Respond(&out, err)
 }
 
-// SetMember lets an account in, or gives it another role.
+// SetMember adds an account to a space, or changes its role.
 func (g *Handlers) SetMember(c *edge.Call) error {
 	var in api.NewSpaceMember
 	if err := c.JSON(&in); err != nil {
@@ -66,7 +66,7 @@ func (g *Handlers) setMember(c *edge.Call, in *api.NewSpaceMember) (api.SpaceMem
 	return memberOf(m, u.Name), err
 }
 
-// accountOf finds who is meant.
+// accountOf finds the account that a request identifies by ID or by email address.
 func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.User, err error) {
 	field := "id"
 	if !in.ID.IsZero() {
@@ -89,7 +89,7 @@ func (g *Handlers) accountOf(c *edge.Call, in *api.NewSpaceMember) (u domain.Use
 	return u, domain.Wrap("spaces.accountOf", err)
 }
 
-// setRoles gives somebody roles in the request's space; without any they are no member.
+// setRoles sets a user's roles in the request's space. Empty roles end the membership.
 func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	roles domain.Roles) (m domain.Membership, err error) {
 	cmd := domain.SetMembership{By: c.Who.Principal(), Space: c.Slug(), User: user, Roles: roles}
@@ -111,7 +111,7 @@ func (g *Handlers) setRoles(c *edge.Call, user domain.ID,
 	return m, nil
 }
 
-// RemoveMember takes somebody out of a space. What they wrote stays.
+// RemoveMember removes a user from a space. Their content remains.
 func (g *Handlers) RemoveMember(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {
@@ -120,7 +120,7 @@ func (g *Handlers) RemoveMember(c *edge.Call) error {
 	return g.remove(c, id)
 }
 
-// Leave takes the caller out.
+// Leave removes the caller from a space.
 func (g *Handlers) Leave(c *edge.Call) error { return g.remove(c, c.Who.User) }
 
 func (g *Handlers) remove(c *edge.Call, user domain.ID) error {

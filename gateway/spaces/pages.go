@@ -15,7 +15,7 @@ import (
 // listView is the data of the admin area's list of spaces.
 type listView struct {
 	Spaces []api.Space
-	New    api.NewSpace // what the form holds
+	New    api.NewSpace // the form's current values
 
 	CanChoose bool // the cluster format can store a purpose
 }
@@ -39,7 +39,7 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fa
 		Data: &listView{all, in, g.Knows(domain.Format7)}})
 }
 
-// CreateForm makes a space.
+// CreateForm creates a space.
 func (g *Handlers) CreateForm(c *edge.Call, f *edge.Form) error {
 	in := api.NewSpace{Slug: strings.ToLower(strings.TrimSpace(f.Get("slug"))), Name: f.Get("name"),
 		Public: f.Get("public") != "", Preset: f.Get("preset"), Purpose: domain.Purpose(f.Get("purpose"))}
@@ -57,7 +57,7 @@ func firstSetupPage(in *api.NewSpace) string {
 	return "/admin" + web.InSpace(in.Slug)
 }
 
-// LeaveForm takes whoever sends it out of a space.
+// LeaveForm removes the caller from a space.
 func (g *Handlers) LeaveForm(c *edge.Call) error {
 	if _, err := g.setRoles(c, c.Who.User, 0); err != nil {
 		return err
@@ -65,13 +65,13 @@ func (g *Handlers) LeaveForm(c *edge.Call) error {
 	return web.SeeNotice(c, "/spaces", "space-left")
 }
 
-// membersView is the page of a space's members.
+// membersView is the data of a space's members page.
 type membersView struct {
 	Members []api.SpaceMember
-	New     api.NewSpaceMember // what the form holds
+	New     api.NewSpaceMember // the form's current values
 }
 
-// MembersPage shows who is in a space.
+// MembersPage lists a space's members.
 func (g *Handlers) MembersPage(c *edge.Call) error {
 	return g.showMembers(c, http.StatusOK, api.NewSpaceMember{}, nil)
 }
@@ -90,7 +90,7 @@ func (g *Handlers) showMembers(c *edge.Call, status int, in api.NewSpaceMember, 
 	return g.Render(c, status, "space_members.html", v)
 }
 
-// MemberForm lets somebody in, gives them another role, or takes them out.
+// MemberForm adds a member, changes their role, or removes them.
 func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
 	in := api.NewSpaceMember{Email: f.Get("email"), Role: f.Get("role")}
 	done := "noted"
@@ -106,7 +106,7 @@ func (g *Handlers) MemberForm(c *edge.Call, f *edge.Form) (err error) {
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showMembers(c, status, in, fs) })
 	}
-	if in.ID == c.Who.User { // the page may not be theirs any more
+	if in.ID == c.Who.User { // the caller may have lost access to the members page
 		return web.SeeNotice(c, "/spaces", "noted")
 	}
 	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/members", done)

@@ -13,10 +13,10 @@ import (
 	"ticketing/gateway/web"
 )
 
-// settingsView is the page on which a space is changed.
+// settingsView is the data of a space's settings page.
 type settingsView struct {
 	Form   url.Values
-	Rules  []string // of the server
+	Rules  []string // the names of the server-wide rules
 	Proven bool
 	Here   string
 
@@ -26,10 +26,10 @@ type settingsView struct {
 	SiteAllowsImages   bool
 }
 
-// Without reports whether a rule of the server is switched off in the form.
+// Without reports whether the form disables a server-wide rule.
 func (v *settingsView) Without(rule string) bool { return slices.Contains(v.Form["without"], rule) }
 
-// SettingsPage shows what can be said about a space.
+// SettingsPage shows a space's settings form.
 func (g *Handlers) SettingsPage(c *edge.Call) error {
 	s := c.Space
 	form := url.Values{"name": {s.Name}, "description": {s.Description}, "link": {s.Link}, "without": s.Without}
@@ -77,7 +77,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 	return g.Render(c, status, "space_settings.html", web.View{Title: "Settings", Tab: "settings", Faults: f, Data: &v})
 }
 
-// SettingsForm changes a space.
+// SettingsForm saves a space's settings.
 func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 	var faults domain.Fields
 	number := func(name string) int {

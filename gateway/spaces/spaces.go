@@ -11,7 +11,7 @@ import (
 	"ticketing/internal/presets"
 )
 
-// shown returns spaces as the caller may know them.
+// shown converts spaces for the API. It omits staff-only settings where the caller is not a moderator.
 func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	roles, err := c.Memberships()
 	out := make([]api.Space, len(all))
@@ -46,16 +46,16 @@ func list(c *edge.Call) ([]api.Space, error) {
 	return shown(c, all...)
 }
 
-// List answers the spaces that are there for the caller, by slug.
+// List returns the spaces that the caller can see, sorted by slug.
 func (g *Handlers) List(c *edge.Call) error {
 	all, err := list(c)
 	return c.Respond(api.List[api.Space]{Items: all}, err)
 }
 
-// Get answers one.
+// Get returns one space.
 func (g *Handlers) Get(c *edge.Call) error { return send(c, 200, *c.Space) }
 
-// Create makes a space.
+// Create creates a space.
 func (g *Handlers) Create(c *edge.Call) error {
 	var in api.NewSpace
 	if err := c.JSON(&in); err != nil {
@@ -104,7 +104,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	return s, nil
 }
 
-// Change changes what the request names of a space.
+// Change updates the settings of a space that are present in the request.
 func (g *Handlers) Change(c *edge.Call) error {
 	var in domain.SpaceChange
 	if err := c.JSON(&in); err != nil {

@@ -13,7 +13,7 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// periodRows are the periods, with a head.
+// periodRows returns a CSV header and one row per period.
 func periodRows(s *api.Statistics) [][]string {
 	rows := [][]string{{s.By, "posts", "comments", "rejected", "held", "reports", "appeals", "appeals decided",
 		"appeals won", "decided", "half within seconds", "waiting"}}
@@ -32,7 +32,7 @@ func periodRows(s *api.Statistics) [][]string {
 	return rows
 }
 
-// moderatorRows are what each moderator decided in each period, with a head.
+// moderatorRows returns a CSV header and the decision counts of each moderator in each period.
 func moderatorRows(s *api.Statistics) [][]string {
 	rows := [][]string{{s.By, "moderator", "id", "approved", "rejected", "answered"}}
 	for i := range s.Periods {
@@ -47,7 +47,7 @@ func moderatorRows(s *api.Statistics) [][]string {
 
 var typeCSV = []byte("text/csv; charset=utf-8")
 
-// sendCSV answers a table as a file.
+// sendCSV responds with rows as a CSV download.
 func sendCSV(c *edge.Call, name string, rows [][]string) error {
 	var b bytes.Buffer
 	if err := csv.NewWriter(&b).WriteAll(rows); err != nil {

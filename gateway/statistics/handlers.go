@@ -4,8 +4,7 @@ package statistics
 
 import "ticketing/gateway/web"
 
-// Handlers answer requests, in JSON, as CSV and as a page. Which request a handler answers stands in the routes of
-// package gateway.
+// Handlers serves statistics as JSON, CSV and HTML. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 }

@@ -11,7 +11,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// view is what the page shows.
+// view is the data of the statistics page.
 type view struct {
 	api.Statistics
 	Charts     []chart
@@ -19,39 +19,39 @@ type view struct {
 	Moderators []api.Moderator // over all periods
 }
 
-// row is a period for people.
+// row is a period prepared for display.
 type row struct {
 	*api.Period
 	Half string
 }
 
-// chart is a column for each period. One as high as the chart is the highest.
+// chart is a stacked column chart with one column per period. The tallest column fills its height.
 type chart struct {
 	ID, Title string
-	Series    []string // what is on top of each other, from below
+	Series    []string // in stacking order, from the bottom
 	By        string   // day, week or month
 	Rounded   bool     // see [domain.TransparencyReport]
 	Most      uint64
 	Columns   []column
 }
 
-// column has a value for each series, and a part for each that is not 0.
+// column has a value for each series, and a segment for each nonzero value.
 type column struct {
 	From   time.Time
 	Values []uint64
 	Parts  []part
 }
 
-// part is a rectangle. The chart's height is 100, and a column takes 10 of its width.
+// part is one rectangle of a column. The chart is 100 units high, and each column takes 10 units of its width.
 type part struct {
 	Series, X int
 	Y, Height string
 }
 
-// Width is the whole chart's.
+// Width returns the chart's total width.
 func (c *chart) Width() int { return 10 * len(c.Columns) }
 
-// First and Last are when the first period and the last one began; zero without any.
+// First and Last return the start of the first and of the last period, or zero for an empty chart.
 func (c *chart) First() time.Time { return c.from(0) }
 func (c *chart) Last() time.Time  { return c.from(len(c.Columns) - 1) }
 
@@ -86,7 +86,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Wide: true, Data: &v})
 }
 
-// lengthText is one of the steps in words.
+// lengthText formats seconds as whole minutes, hours or days. It returns "" for 0.
 func lengthText(seconds int) string {
 	switch d := time.Duration(seconds) * time.Second; {
 	case d == 0:
@@ -100,7 +100,7 @@ func lengthText(seconds int) string {
 	}
 }
 
-// charts draws what there is to see at a glance.
+// charts builds the charts of the statistics page.
 func charts(s *api.Statistics) []chart {
 	draw := func(id, title string, series []string, of func(p *api.Period) []uint64) chart {
 		starts := make([]time.Time, len(s.Periods))
@@ -145,7 +145,7 @@ func sum(all []uint64) (n uint64) {
 	return n
 }
 
-// column draws the values of a period on top of each other.
+// column stacks the values of one period.
 func (c *chart) column(i int, from time.Time, values []uint64) column {
 	out := column{From: from, Values: values}
 	below := 0.0

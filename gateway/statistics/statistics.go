@@ -11,13 +11,13 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Lengths of a period, as ?by= names them.
+// Values of the parameter "by", which selects the length of a period.
 const (
 	byDay  = "day"
 	byWeek = "week"
 )
 
-// How far back statistics go.
+// The number of periods that the statistics cover.
 const (
 	days  = 6 * 7
 	weeks = 53
@@ -25,7 +25,8 @@ const (
 
 const day = 24 * time.Hour
 
-// begins are the beginnings of all periods up to the one in which now is, and behind them the end of that.
+// begins returns the start of each period up to the one that contains now, followed by the end of that
+// period.
 func begins(by string, now time.Time) (at []time.Time) {
 	last := now.UTC().Truncate(day)
 	length := day
@@ -41,7 +42,7 @@ func begins(by string, now time.Time) (at []time.Time) {
 	return at
 }
 
-// summed adds the days of each period up.
+// summed adds up daily figures, which must be in order, for each period between the boundaries at.
 func summed(found []domain.Figures, at []time.Time) []domain.Figures {
 	out := make([]domain.Figures, len(at)-1)
 	for i := range out {
@@ -56,7 +57,7 @@ func summed(found []domain.Figures, at []time.Time) []domain.Figures {
 	return out
 }
 
-// read answers what the request asks for.
+// read computes the statistics that the request selects.
 func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	const op = "gateway.statistics"
 	if out.By, err = c.Query("by"); err != nil {
@@ -81,7 +82,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 		f := &figures[i]
 		out.Periods[i] = g.periodOf(c, f)
 		out.Periods[i].Waiting = waiting
-		waiting -= f.Opened - f.Closed // what it was when the period began
+		waiting -= f.Opened - f.Closed // the backlog at the start of the period
 	}
 	return out, nil
 }
@@ -101,14 +102,14 @@ func (g *Handlers) periodOf(c *edge.Call, f *domain.Figures) api.Period {
 	return p
 }
 
-// sortModerators puts who has decided most first.
+// sortModerators sorts moderators by their number of decisions, highest first.
 func sortModerators(all []api.Moderator) {
 	slices.SortFunc(all, func(a, b api.Moderator) int {
 		return cmp.Or(cmp.Compare(b.All(), a.All()), slices.Compare(a.ID[:], b.ID[:]))
 	})
 }
 
-// nameOf is what somebody is called who may have no account any more.
+// nameOf returns a user's name, or a placeholder if the account cannot be read.
 func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 	u, err := g.Services.Query.User(c.Context(), id)
 	if err != nil {
@@ -117,7 +118,7 @@ func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 	return u.Name
 }
 
-// Get answers the statistics, as JSON or as CSV.
+// Get returns the statistics as JSON or CSV.
 func (g *Handlers) Get(c *edge.Call) error {
 	format, err := c.Query("format")
 	if err != nil {

@@ -10,11 +10,11 @@ import (
 	"ticketing/gateway/web"
 )
 
-// maxBulk is how many tickets one request changes.
+// maxBulk is the maximum number of tickets that one request can change.
 const maxBulk = 100
 
-// each changes many tickets side by side, and returns what went wrong with each. Every change is a command of its own, whose id follows from the
-// request's: a request that is sent again means the same changes.
+// each changes tickets concurrently, and returns an error or nil for each. Every change is a separate command
+// whose ID derives from the request's, so retries are idempotent.
 func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, domain.ID) (domain.TicketChange, error)) ([]error, error) {
 	if len(ids) == 0 || len(ids) > maxBulk {
 		return nil, domain.InvalidField("ids", "Provide 1 to %d ticket IDs.", maxBulk)
@@ -23,7 +23,7 @@ func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, 
 	if err != nil {
 		return nil, err
 	}
-	c.Context() // made once, before all use it
+	c.Context() // create the lazy context before the goroutines share it
 	errs := g.SideBySide(len(ids), func(i int) error {
 		one := domain.Meta{ID: domain.DerivedCommandID("bulk", meta.ID[:], ids[i][:]), Body: meta.Body, At: meta.At}
 		changed, err := change(one, ids[i])
@@ -33,7 +33,7 @@ func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, 
 		return err
 	})
 	for _, err := range errs {
-		if domain.KindOf(err) == domain.Reused { // the key was another request's: that is no matter of one ticket
+		if domain.KindOf(err) == domain.Reused { // a reused idempotency key fails the whole request
 			return nil, err
 		}
 	}
@@ -56,7 +56,8 @@ func (g *Handlers) moderated(c *edge.Call, id domain.ID) (t domain.Ticket, by do
 	return c.FilterTicket(t, by), by, t.CheckHandler(by)
 }
 
-// decideEach decides many tickets alike. shown is the form under what was decided about, if it was a page that showed it.
+// decideEach applies one decision to several tickets. If the request comes from a page, shown is its form, which lists
+// the revisions that the moderator saw.
 func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d bulkDecision) ([]error, error) {
 	if err := checkDecision(d.Outcome, d.Note); err != nil {
 		return nil, err
@@ -111,26 +112,26 @@ func (g *Handlers) DecideTickets(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// chosenTicket is one of many that a moderator decides together.
+// chosenTicket is one ticket of a bulk decision.
 type chosenTicket struct {
 	queueTicket
-	Item *subjectView // nil: it is gone, or there never was one
+	Item *subjectView // nil if the item was deleted, or the ticket has none
 	Why  string       // why it is left out, or was not changed
 
 	Fields web.StaffFields // of Item
 }
 
-// bulkView is the page before many tickets are decided, and the one after it.
+// bulkView is the data of the confirmation and result pages of a bulk decision.
 type bulkView struct {
 	Filter  web.QueueFilter
-	Outcome string         // approve or reject; "" when decisions were taken back
-	Note    string         // what the form holds
+	Outcome string         // approve or reject; "" for an undo
+	Note    string         // the form's current value
 	Tickets []chosenTicket // to decide
 	Left    []chosenTicket // left out, or not changed
-	Done    []domain.ID    // changed now
+	Done    []domain.ID    // changed by this request
 }
 
-// chosen reads a ticket with what it is about, and says why it cannot be decided with others.
+// chosen reads a ticket and its item. It sets Why if the ticket cannot be part of a bulk decision.
 func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	t, _, err := g.moderated(c, id)
 	if err != nil {
@@ -162,10 +163,10 @@ func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	return out
 }
 
-// choose reads the tickets that a page's form names.
+// choose calls loadSelected for each ID concurrently.
 func (g *Handlers) choose(c *edge.Call, ids []domain.ID) []chosenTicket {
 	all := make([]chosenTicket, len(ids))
-	c.Context() // made once, before all use it
+	c.Context() // create the lazy context before the goroutines share it
 	g.SideBySide(len(ids), func(i int) error {
 		all[i] = g.chosen(c, ids[i])
 		return nil
@@ -187,7 +188,7 @@ func parseIDs[T string | []byte](values []T) ([]domain.ID, error) {
 	return ids, nil
 }
 
-// BulkPage shows what would be decided.
+// BulkPage shows the confirmation page for a bulk decision.
 func (g *Handlers) BulkPage(c *edge.Call) error {
 	ids, err := parseIDs(c.QueryArgs().PeekMulti("id"))
 	if err != nil {
@@ -222,7 +223,7 @@ func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Fa
 		Policies: g.sharedPolicies(out.Tickets)})
 }
 
-// ticked reads a form with the ids of tickets.
+// ticked parses a form, and the IDs of its selected tickets.
 func ticked(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
 	if f, err = c.Form(); err == nil {
 		ids, err = parseIDs(f.Values["id"])
@@ -230,7 +231,7 @@ func ticked(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
 	return f, ids, err
 }
 
-// BulkForm decides what the page before has shown.
+// BulkForm decides the tickets that the confirmation page showed.
 func (g *Handlers) BulkForm(c *edge.Call) error {
 	f, ids, err := ticked(c)
 	if err != nil {
@@ -244,7 +245,7 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 	return g.showChanged(c, out, ids, errs)
 }
 
-// UndoAllForm takes back what was decided together.
+// UndoAllForm undoes a bulk decision.
 func (g *Handlers) UndoAllForm(c *edge.Call) error {
 	_, ids, err := ticked(c)
 	if err != nil {
@@ -257,7 +258,8 @@ func (g *Handlers) UndoAllForm(c *edge.Call) error {
 	return g.showChanged(c, &bulkView{}, ids, errs)
 }
 
-// showChanged leads back to the queue, which says what was done. If some tickets were not changed, it shows them with the reason.
+// showChanged redirects to the queue with a flash message. If any tickets were not changed, it lists them with the
+// reasons instead.
 func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, errs []error) error {
 	if !slices.ContainsFunc(errs, func(err error) bool { return err != nil }) {
 		f, _, err := g.FilterOf(c)

@@ -73,7 +73,7 @@ func (g *Handlers) previousVersion(c *edge.Call, v *reviewView) (*earlierVersion
 		edited := d.Editor != nil
 		amended := func(o domain.Decision) bool { return o.Rev == rev && o.Editor != nil }
 		for edited && slices.ContainsFunc(v.Decisions, amended) {
-			rev-- // to the author's own words
+			rev-- // go back to the author's own revision
 		}
 		item, err := g.revision(c, rev, v.Decisions)
 		if err != nil {

@@ -7,7 +7,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// outside shows a text of another system: whole, as the rules saw it, or its beginning if that is no longer kept.
+// outside returns a ticket's external content, or nil if it was deleted. It has the full text that the rules
+// saw, or only an excerpt if that is no longer stored.
 func (g *Handlers) outside(c *edge.Call, t *domain.Ticket) (*subjectView, error) {
 	m := t.Outside.Comment(t)
 	if m.Deleted {
@@ -29,10 +30,10 @@ func (g *Handlers) outside(c *edge.Call, t *domain.Ticket) (*subjectView, error)
 	return v, nil
 }
 
-// earlierMost is how many other tickets about the author of such a text are shown beside it.
+// earlierMost limits the other tickets about an external author that a review shows.
 const earlierMost = 10
 
-// earlier returns the newest texts of the same author that people had to look at.
+// earlier returns the latest other tickets about an external author's content in the same space.
 func (g *Handlers) earlier(c *edge.Call, t *domain.Ticket) ([]domain.Ticket, error) {
 	filter := domain.TicketFilter{Author: t.Author, Spaces: []string{t.Space}}
 	found, err := c.Tickets(filter, domain.Page{Limit: earlierMost})

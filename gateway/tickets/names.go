@@ -6,7 +6,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// nameTicket puts names beside the ids that a ticket shows.
+// nameTicket fills in the names of the users that a ticket refers to.
 func nameTicket(t *api.Ticket, called func(domain.ID) string) {
 	t.AuthorName, t.OpenerName, t.DecidedByName = called(t.Author), called(t.Opener), called(t.DecidedBy)
 	for _, id := range t.Reporters {
@@ -14,7 +14,7 @@ func nameTicket(t *api.Ticket, called func(domain.ID) string) {
 	}
 }
 
-// nameCase does the same for all that belongs to a ticket.
+// nameCase fills in the user names of a ticket, its decisions and the author's history.
 func nameCase(out *api.Case, called func(domain.ID) string) {
 	nameTicket(&out.Ticket, called)
 	for i := range out.Decisions {

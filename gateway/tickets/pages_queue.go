@@ -14,7 +14,7 @@ import (
 
 const (
 	queueLength  = 50 // how many tickets the queue lists
-	queueBefore  = 4  // and how many of them before the open one, so that its row is in sight
+	queueBefore  = 4  // how many precede the selected ticket, so that its row is visible
 	queueInSight = 8  // rows that fit on a screen without scrolling
 )
 
@@ -24,10 +24,10 @@ type queueTicket struct {
 	Due    dueView
 	Title  string
 	Here   bool   // the one that is shown beside the list
-	Busy   bool   // somebody has claimed it
-	Mine   bool   // and that is who looks
-	Begins string // how the item or the question begins, in the list
-	Writer string // and who wrote it, or is reported
+	Busy   bool   // a moderator has claimed the ticket
+	Mine   bool   // the viewer has claimed the ticket
+	Begins string // an excerpt of the item or the question
+	Writer string // the name of its author, or of the reported user
 
 	Cause    web.Cause
 	Revision uint32 // that the row shows, if the ticket can be decided from the list
@@ -36,7 +36,7 @@ type queueTicket struct {
 	ThreadStatus api.ThreadStatus // of a comment, in the list
 }
 
-// queueView is what the queue shows: the list, and one ticket beside it.
+// queueView is the data of the queue page: the list, and the selected ticket beside it.
 type queueView struct {
 	Sanctions   *web.SanctionPanel // about the open ticket's author
 	AuthorPanel *web.AuthorPanel   // likewise
@@ -50,11 +50,11 @@ type queueView struct {
 	Spaces         []queueSpace      // to switch between; nil if there is only one
 	Locked         []domain.Lockdown // the active lockdowns of the listed spaces
 	One            *reviewView
-	Wisher         *api.Person        // who asks for another name by that ticket
+	Wisher         *api.Person        // the user whose requested name the ticket is about
 	PendingPicture *web.PictureReview // the profile picture that the ticket is about
 	Profile        *web.ProfileReview // of a reported user
 	Picture        *web.PictureReview // likewise
-	links          func(*web.View)    // to other parts of the list
+	links          func(*web.View)    // adds the pagination links
 }
 
 // reviewView is one ticket with everything that helps to decide it.
@@ -62,36 +62,36 @@ type reviewView struct {
 	queueTicket
 	Findings  []finding
 	Timeline  []domain.TicketEntry
-	Reasons   []domain.TicketEntry // what those say who opened it or joined in
+	Reasons   []domain.TicketEntry // the messages of those who opened or joined the ticket
 	Item      *subjectView
 	Copies    *raidView
-	Thread    *domain.Post    // where a comment stands
-	Parent    *domain.Comment // what it answers
+	Thread    *domain.Post    // the post of a comment's thread
+	Parent    *domain.Comment // the comment that it replies to
 	Fields    web.StaffFields // of Item
 	reported  []domain.ReportedVersion
 	Reported  []*earlierVersion // those of reported that differ from the current version
 	Previous  *earlierVersion
 	Decisions []domain.Decision
 	History   *domain.AuthorItems
-	Earlier   []domain.Ticket // about other texts of an author who has no account here
+	Earlier   []domain.Ticket // other tickets about an external author
 	Joined    time.Time       // when the author's account was created
 	Record    domain.AuthorRecord
 	Strikes   []domain.StrikeRecord
 	Suggested *suggestedSanction
-	Next      string // where a decision leads
-	Note      string // what the form of the decision holds
-	Said      string // and that of a note or an answer
+	Next      string // the URL to continue to after a decision
+	Note      string // the decision form's current text
+	Said      string // the current text of the note or reply form
 	HasNotes  bool   // the timeline has notes or messages, so it starts expanded
-	Talks     bool   // the opener reads messages
-	Undo      bool   // whoever looks has decided it, and may take that back
-	Barred    string // why whoever looks may not decide it
+	Talks     bool   // the opener can receive messages
+	Undo      bool   // the viewer made the decision, and may undo it
+	Barred    string // why the viewer may not decide the ticket
 
 	Explanation  *explanations.Panel
 	Applicant    *applicantView // whose sign-up the ticket is about
 	LegalNotices []domain.LegalNotice
 }
 
-// queue reads the list, which stands around the ticket that is open, if one is.
+// queue loads the ticket list. If open is not nil, the list is positioned around that ticket.
 func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err error) {
 	const op = "gateway.queue"
 	out.One = open
@@ -154,7 +154,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	return out, domain.Wrap(op, err)
 }
 
-// queueFilter reads which tickets a page of the queue is about.
+// queueFilter parses the queue's filter, and restricts it to the spaces that the caller moderates.
 func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilter, error) {
 	f, filter, err := g.FilterOf(c)
 	if err != nil {
@@ -184,7 +184,7 @@ func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPl
 	return f.PlaceOf(&before.Tickets[queueBefore]), nil
 }
 
-// nameOf returns the name of an account as this node knows it, "" for nobody's.
+// nameOf returns an account's name from the read model, or "" if it is unknown.
 func (g *Handlers) nameOf(c *edge.Call, id domain.ID) string {
 	if id.IsZero() {
 		return ""
@@ -280,7 +280,8 @@ func (g *Handlers) pendingPicture(c *edge.Call, t *domain.Ticket) *web.PictureRe
 	return review
 }
 
-// wisher returns who asks for another name by a ticket, if whoever looks can settle that.
+// wisher returns the user who requests a display name in a ticket. It returns nil for other tickets, and if the
+// viewer cannot decide names.
 func (g *Handlers) wisher(c *edge.Call, t *domain.Ticket) *api.Person {
 	if t.Kind != domain.TicketSupport || !c.Self().Roles.Moderates() {
 		return nil
@@ -292,7 +293,7 @@ func (g *Handlers) wisher(c *edge.Call, t *domain.Ticket) *api.Person {
 	return &api.Person{ID: u.ID, Name: u.Name, WantedName: u.Wish.Name}
 }
 
-// review reads a ticket, the item, what the rules said about it, and what is known of its author.
+// review loads a ticket with its item, the rules' outcomes and the author's history.
 func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	const op = "gateway.review"
 	tc, err := g.caseFor(c)
@@ -351,7 +352,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	return out, domain.Wrap(op, err)
 }
 
-// aboutAuthor reads what is known of an item's author in its space.
+// aboutAuthor adds the author's record, strikes and recent content in the ticket's space.
 func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) (err error) {
 	if out.Record, err = g.Services.Moderation.RecordIn(c.Context(), t.Space, t.Author, nil); err != nil {
 		return err
@@ -371,7 +372,8 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) 
 	return err
 }
 
-// barred says why whoever looks may not decide about a ticket, so that they do not write a message in vain.
+// barred explains why the viewer may not decide a ticket, or returns "". The page shows this before they write
+// a message.
 func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error) {
 	var origin domain.Ticket
 	if !t.Origin.IsZero() {
@@ -389,7 +391,8 @@ func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error
 	return "", domain.Wrap("gateway.barred", err)
 }
 
-// surroundings reads the thread of a comment and what it answers: many a sentence can only be judged beside them. What is gone is left out.
+// surroundings adds a comment's post and parent, which moderators often need to understand it. Deleted ones are
+// omitted.
 func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView) error {
 	if t.Item != domain.KindComment {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// revision returns an item's revision as the rules saw it, nil if that is no longer kept.
+// revision returns an item's revision as the rules saw it, or nil if that is no longer stored.
 func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decision) (*domain.Item, error) {
 	for i := range decisions {
 		if d := &decisions[i]; d.Rev == rev && !d.ByPerson() {
@@ -21,14 +21,15 @@ func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decisio
 	return nil, nil
 }
 
-// unread refuses a decision about a text that took the place of the one that was read. read is its revision, as a form sends it; "" if none did.
+// unread returns Precondition if the item was edited after the moderator read it. read is the revision from
+// the form; an empty value skips the check.
 func (g *Handlers) unread(c *edge.Call, read string, id domain.ID) error {
 	const op = "gateway.unread"
 	if read == "" {
 		return nil
 	}
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	if err != nil || t.State != domain.TicketOpen { // a form that is sent again has the answer that it had
+	if err != nil || t.State != domain.TicketOpen { // a resubmitted form must get its original response
 		return domain.Wrap(op, err)
 	}
 	now, err := g.subject(c, &t)

@@ -10,13 +10,13 @@ import (
 	"ticketing/gateway/web"
 )
 
-// spacesMost is between how many spaces the queue lets moderators switch. The others have a link on their own pages.
+// spacesMost limits the spaces in the queue's switcher. The queues of other spaces are linked from their own pages.
 const spacesMost = 8
 
 // queueSpace is a space to switch to.
 type queueSpace struct {
-	Slug    string // as ?space= has it
-	Name    string // "" for the first
+	Slug    string // the value of the parameter "space"
+	Name    string // "" for the first space
 	Waiting int
 }
 

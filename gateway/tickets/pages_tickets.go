@@ -11,7 +11,7 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// ticketList is what a list of tickets shows.
+// ticketList is the data of the page that lists the caller's tickets.
 type ticketList struct {
 	State   string
 	Tickets []web.OwnTicket
@@ -44,17 +44,17 @@ func (g *Handlers) TicketsPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "tickets.html", v)
 }
 
-// ticketPageView is a ticket as its opener sees it, or the author of what it is about.
+// ticketPageView is a ticket as shown to its opener, or to the author of its item.
 type ticketPageView struct {
 	domain.Ticket
 	Timeline []domain.TicketEntry
 	Item     *subjectView
-	Text     string // what the form holds
+	Text     string // the form's current value
 	Writes   bool   // the viewer may write to the moderators
 	Hidden   bool   // the item exists, but the viewer may not see it
 }
 
-// WriteLabel is for the form with which they do. A closed question opens again.
+// WriteLabel returns the label of the message form. Replying to a closed support request reopens it.
 func (t *ticketPageView) WriteLabel() string {
 	if t.State == domain.TicketClosed {
 		return "Still need help? Reply to reopen this ticket"
@@ -100,7 +100,7 @@ func (g *Handlers) showTicket(c *edge.Call, status int, text string, f *web.Faul
 	return g.Render(c, status, "ticket.html", web.View{Title: web.TicketTitle(&tc.Ticket), Tab: "tickets", Faults: f, Data: &out})
 }
 
-// itemLink is where a ticket's item stands.
+// itemLink returns the path of a ticket's post or comment.
 func itemLink(t *domain.Ticket) string {
 	if t.Item == domain.KindComment {
 		return web.LinkToComment(t.Post, t.Subject)
@@ -112,10 +112,10 @@ func itemLink(t *domain.Ticket) string {
 type subjectView struct {
 	Link    string
 	Post    domain.ID // of a comment
-	Parent  domain.ID // which a comment answers
+	Parent  domain.ID // the comment that a comment replies to
 	Author  domain.Author
 	Content domain.Content
-	Outside bool // it lives in another system, and Link is where
+	Outside bool // external content, whose URL is Link
 
 	ThreadStatus api.ThreadStatus // of a comment
 
@@ -123,7 +123,7 @@ type subjectView struct {
 	shown               domain.PublicFields // of the published revision, while a newer one is not approved
 }
 
-// subject reads the item of a ticket, nil if it is gone or not for the viewer.
+// subject returns a ticket's item, or nil if it was deleted or the viewer may not see it.
 func (g *Handlers) subject(c *edge.Call, t *domain.Ticket) (*subjectView, error) {
 	if t.Outside != nil {
 		return g.outside(c, t)
@@ -189,7 +189,7 @@ func (g *Handlers) MessageForm(c *edge.Call) error {
 	return web.SeeNotice(c, "/tickets/"+id.String(), "noted")
 }
 
-// note adds what a form says to a ticket's timeline.
+// note adds the form's text to a ticket's timeline.
 func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 	f, err := c.Form()
 	if err != nil {
@@ -212,7 +212,7 @@ func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 	return nil
 }
 
-// raising is what the pages for opening a ticket show.
+// raising is the data of the pages that open a ticket.
 type raising struct {
 	Kind    domain.TicketKind
 	Item    *subjectView // nil for a request for help
@@ -222,13 +222,13 @@ type raising struct {
 	Back    string
 }
 
-// AuthorIsThere reports whether the item's author still has an account, and so can be reported. Nobody else can have
-// the name of a removed one.
+// AuthorIsThere reports whether the item's author still has an account, and can thus be reported. It relies on
+// [domain.RemovedName] being reserved for deleted accounts.
 func (r *raising) AuthorIsThere() bool {
 	return r.Item != nil && r.Item.Author.Name != domain.RemovedName
 }
 
-// raisedBy reads what a ticket would be about: ?post= and for a comment ?comment=.
+// raisedBy loads the item for a new ticket, which the parameters "post" and, for a comment, "comment" identify.
 func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(string) string) (raising, error) {
 	out := raising{Kind: kind, Back: "/tickets"}
 	if kind == domain.TicketSupport {
@@ -298,7 +298,7 @@ func (g *Handlers) raisePage(c *edge.Call, kind domain.TicketKind) error {
 	if err != nil {
 		return err
 	}
-	if kind == domain.TicketAppeal { // one that would only be refused when it is written
+	if kind == domain.TicketAppeal { // check for an existing appeal before the user writes another
 		id := r.Comment
 		if id.IsZero() {
 			id = r.Post
@@ -344,7 +344,7 @@ func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) 
 	return web.SeeNotice(c, "/tickets/"+url.PathEscape(made.Ticket.ID.String()), done)
 }
 
-// raise opens the ticket.
+// raise opens the report, appeal or support request that a form describes.
 func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) {
 	if err := domain.CheckTicketText("text", r.Text); err != nil {
 		return domain.TicketChange{}, err

@@ -31,9 +31,9 @@ func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID)
 		return err
 	}
 	if changed.Ticket.Undoable(c.Who.Principal(), c.At) {
-		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the notice offers to take it back
+		done = web.Decided(web.Verdict(&changed.Ticket), []domain.ID{id}) // the flash message offers an undo
 	}
-	if changed.Ticket.Removal() { // taken back in the thread, where it was made
+	if changed.Ticket.Removal() { // return to the thread, where the removal was made
 		return web.SeeNotice(c, itemLink(&changed.Ticket), "restored")
 	}
 	if back := g.Back(c, ""); back != "" {
@@ -70,7 +70,7 @@ func (g *Handlers) ReleaseForm(c *edge.Call) error {
 
 func (g *Handlers) DecideForm(c *edge.Call) error {
 	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
-		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // the last word of a conversation
+		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // a reply can serve as the closing note
 		if f.Get("outcome") == domain.OutcomeApprove {       // the reported policy is preselected
 			note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
 		}

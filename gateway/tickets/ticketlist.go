@@ -11,8 +11,8 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// ListTickets shows people the tickets of the spaces that they moderate, those that they opened or joined, and those
-// about their own held items.
+// ListTickets lists the tickets in spaces that the caller moderates, those that the caller opened or joined, and those
+// about the caller's held items.
 func (g *Handlers) ListTickets(c *edge.Call) error {
 	moderated, err := c.Narrowed(edge.Moderator)
 	if err != nil {
@@ -101,7 +101,7 @@ func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.Tick
 	return f, nil
 }
 
-// messageOf is the sentence of an error of ours.
+// messageOf returns the message of a domain error, or a generic message for any other error.
 func messageOf(err error) string {
 	if e, ok := err.(*domain.Error); ok {
 		return e.Msg
@@ -128,7 +128,7 @@ func parseSort(s string, order *string) error {
 	return nil
 }
 
-// beginning is how an item begins, and who wrote it.
+// beginning returns an excerpt of a post's title or a comment's text, and the author's name.
 func beginning(h domain.SearchHit) (text, author string) {
 	switch {
 	case h.Post != nil:

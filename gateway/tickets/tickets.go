@@ -41,10 +41,10 @@ type ticketInput struct {
 	Kind        string          `json:"kind"`
 	SubjectKind domain.ItemKind `json:"subjectKind"`
 	Subject     domain.ID       `json:"subject"`
-	PostID      domain.ID       `json:"postId"`    // the item, or the post of a comment, which may be left out
+	PostID      domain.ID       `json:"postId"`    // the post in question, or optionally the post of a comment
 	CommentID   domain.ID       `json:"commentId"` // the item
 	Text        string          `json:"text"`
-	Space       string          `json:"space"`  // whose moderators are asked for help
+	Space       string          `json:"space"`  // the space whose moderators receive a support request
 	Policy      string          `json:"policy"` // that a report cites
 }
 
@@ -124,7 +124,8 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	return g.sendTicket(c, 201, made)
 }
 
-// reported finds the author and the revision of an item that somebody reports, if they can see it.
+// reported adds the reported item's author, revision and location to cmd. It fails if the caller cannot see the
+// item.
 func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID) error {
 	if cmd.Subject.IsZero() {
 		return domain.InvalidField("subject", "Provide the ID of the post or comment.")
@@ -157,7 +158,7 @@ func (g *Handlers) sendTicket(c *edge.Call, status int, t domain.TicketChange) e
 	return c.Reply(status, &out)
 }
 
-// checkDecision reports what is wrong with a decision, as Invalid.
+// checkDecision returns Invalid for an unknown outcome or an invalid note.
 func checkDecision(outcome, note string) error {
 	switch outcome {
 	case domain.OutcomeApprove, domain.OutcomeReject, domain.OutcomeAnswered:
@@ -203,7 +204,7 @@ func (g *Handlers) checkOutcome(c *edge.Call, t *domain.Ticket, by domain.Princi
 	return err
 }
 
-// DecideTicket needs no If-Match: deciding a ticket twice is a conflict anyway.
+// DecideTicket decides a ticket. If-Match is optional, because a second decision is a conflict anyway.
 func (g *Handlers) DecideTicket(c *edge.Call) error {
 	id, err := c.ID("id")
 	if err != nil {

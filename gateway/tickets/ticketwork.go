@@ -8,7 +8,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// answerTicket answers with the ticket after a change.
+// answerTicket responds with a changed ticket, or returns err wrapped with op.
 func (g *Handlers) answerTicket(c *edge.Call, op string, t domain.TicketChange, err error) error {
 	if err != nil {
 		return domain.Wrap(op, err)
@@ -43,7 +43,7 @@ func (g *Handlers) UndoTicket(c *edge.Call) error {
 	return g.answerTicket(c, "gateway.undoTicket", t, err)
 }
 
-// undo takes the caller's decision about a ticket back. If it is not about the item as it stands, there is nothing to go back to.
+// undo reverts the caller's decision on a ticket. It returns Conflict if the item has since been edited or deleted.
 func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none domain.TicketChange, err error) {
 	t, err := g.Services.Tickets.Ticket(c.Context(), id)
 	if err != nil {
@@ -66,21 +66,23 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 	return g.Services.Tickets.UndoTicket(c.AuditItem("ticket", id.String()), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
 }
 
-// stands reports whether what a closed ticket decided is about the text that its item has now. A report that was not rejected left the item as it was.
+// stands reports whether a closed ticket's decision still applies to its item's current revision. A report
+// that did not end in a rejection left the item unchanged, so later edits do not matter.
 func (g *Handlers) stands(c *edge.Call, t *domain.Ticket) (bool, error) {
 	_, content, err := g.itemOf(c, t)
 	switch {
 	case err != nil, content.Deleted:
 		return false, err
 	case content.Rev == t.Rev, t.Kind == domain.TicketReport && t.Outcome != domain.OutcomeReject,
-		t.Kind == domain.TicketReport && !content.Visible(): // what everybody could see comes back
+		t.Kind == domain.TicketReport && !content.Visible(): // an undo restores the published revision
 		return true, nil
 	}
 	decided, err := g.Services.Moderation.Decisions(c.Context(), t.Author, t.Subject)
 	return slices.ContainsFunc(decided, func(d domain.Decision) bool { return d.Ticket == t.ID && d.Rev == content.Rev }), err
 }
 
-// NoteTicket adds a moderator's note; with visible, or from the opener, a message.
+// NoteTicket adds an internal note to a ticket. If "visible" is set, or the caller is the opener, it adds a message
+// instead.
 func (g *Handlers) NoteTicket(c *edge.Call) error {
 	var in struct {
 		Text    string `json:"text"`
@@ -97,7 +99,7 @@ func (g *Handlers) NoteTicket(c *edge.Call) error {
 	return g.answerTicket(c, "gateway.noteTicket", t, err)
 }
 
-// wordsOnTicket reads a request that says something about a ticket, and nothing else.
+// wordsOnTicket parses and validates a ticket command whose body has only a text.
 func wordsOnTicket(c *edge.Call) (id domain.ID, meta domain.Meta, text string, err error) {
 	var in struct {
 		Text string `json:"text"`
@@ -117,7 +119,7 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 	return g.answerTicket(c, "gateway.escalateTicket", t, err)
 }
 
-// AppealTicket appeals for the item of a ticket that its author can see.
+// AppealTicket appeals the decision on a ticket's item. The ticket must be visible to the caller.
 func (g *Handlers) AppealTicket(c *edge.Call) error {
 	id, meta, text, err := wordsOnTicket(c)
 	if err != nil {
@@ -136,7 +138,7 @@ func (g *Handlers) AppealTicket(c *edge.Call) error {
 	return g.appeal(c, domain.OpenTicket{Meta: meta, Item: t.Item, Subject: t.Subject, Text: text})
 }
 
-// appealItem appeals for an item that a ticket may never have been about.
+// appealItem appeals the decision on an item, which need not have a ticket.
 func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) error {
 	if in.Subject.IsZero() {
 		return domain.InvalidField("postId", "Provide postId for a post, or commentId for a comment.")
@@ -151,7 +153,7 @@ func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) e
 	return g.appeal(c, cmd)
 }
 
-// appeal answers with the appeal that was lodged.
+// appeal opens an appeal, and responds with its ticket.
 func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
 	made, err := g.lodge(c, cmd)
 	if err != nil {

@@ -85,7 +85,7 @@ func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error 
 	return nil
 }
 
-// itemOf reads what a ticket is about, deleted or not.
+// itemOf returns a ticket's item, even if it was deleted.
 func (g *Handlers) itemOf(c *edge.Call, t *domain.Ticket) (domain.SearchHit, domain.Content, error) {
 	if t.Outside != nil {
 		m := t.Outside.Comment(t)
@@ -94,7 +94,7 @@ func (g *Handlers) itemOf(c *edge.Call, t *domain.Ticket) (domain.SearchHit, dom
 	return g.item(c, t.Item, t.Subject)
 }
 
-// item reads a post or comment from its owner, deleted ones included.
+// item reads a post or comment from its service, even if it was deleted.
 func (g *Handlers) item(c *edge.Call, kind domain.ItemKind, id domain.ID) (domain.SearchHit, domain.Content, error) {
 	if kind == domain.KindPost {
 		p, err := g.Services.Posts.Post(c.Context(), id)
@@ -132,7 +132,7 @@ func (g *Handlers) AuthorHistory(c *edge.Call) error {
 	return c.Reply(200, h)
 }
 
-// history is what an author wrote in a space; without one, on the whole server.
+// history returns an author's recent content and its decisions in a space or, if space is empty, on the whole server.
 func (g *Handlers) history(c *edge.Call, space string, author domain.ID) (*api.History, error) {
 	items, err := g.Services.Query.AuthorItemsIn(c.Context(), space, author)
 	if err != nil {

@@ -21,33 +21,35 @@ import (
 //go:embed languages/*.json
 var files embed.FS
 
-// A Language is one that pages can be in. Its methods leave what its file does not have as it is. Nil is English.
+// A Language translates pages from English. Its methods return text unchanged if the catalog has no translation. A nil
+// Language is English.
 type Language struct {
-	Tag     string // of BCP 47, such as "de"
+	Tag     string // a BCP 47 tag, such as "de"
 	tag     language.Tag
 	file    Catalogue
-	all     phrases // of every group that is no template's or script's
-	reasons phrases // of [Reasons] alone
+	all     phrases // from all groups that are not specific to a template or script
+	reasons phrases // from [Reasons] only
 }
 
-// A Catalogue is the file of a language: groups of English sentences and what they are in it. A group that is named as
-// a template or a script is for that one alone, and comes first there. Of the others only these mean something.
+// A Catalogue is the content of a language's file: groups that map English sentences to their translations. A group
+// that is named after a template or script applies only to that file, and takes precedence there. Of the other group
+// names, only [Parts], [Reasons] and [Staff] have a special meaning.
 type Catalogue map[string]map[string]Message
 
 const (
-	Parts   = "parts"   // what may stand at a place of a sentence and is translated, too; names never are
-	Reasons = "reasons" // what rules and moderators say of a text, beside words of their own
+	Parts   = "parts"   // placeholder values that are translated too; names never are
+	Reasons = "reasons" // the standard reasons that rules and moderators give, without their free text
 	Staff   = "staff"   // strings that only moderation and admin pages show
 )
 
-// A Message is a sentence with numbered places, such as "{1} comments", or one for each form of a number at the first,
-// by the name that Unicode's CLDR gives the form: {"one": "{1} Kommentar", "other": "{1} Kommentare"}.
+// A Message is a translation with numbered placeholders, such as "{1} comments". It can have one variant for each CLDR
+// plural category of the first placeholder: {"one": "{1} Kommentar", "other": "{1} Kommentare"}.
 type Message map[string]string
 
-// always is the form of a message that has only one, and the last of all others.
+// always is the key of a message without plural variants, and the fallback for a missing variant.
 const always = "other"
 
-// UnmarshalJSON takes a string or an object.
+// UnmarshalJSON accepts a string, or an object of plural variants.
 func (m *Message) UnmarshalJSON(b []byte) error {
 	if len(b) > 0 && b[0] == '"' {
 		var s string
@@ -58,7 +60,7 @@ func (m *Message) UnmarshalJSON(b []byte) error {
 	return json.Unmarshal(b, (*map[string]string)(m))
 }
 
-// Languages returns all but English, by their tags.
+// Languages returns all languages except English, sorted by tag.
 var Languages = sync.OnceValues(func() ([]*Language, error) {
 	const op = "translation.Languages"
 	entries, err := files.ReadDir("languages")
@@ -80,7 +82,7 @@ var Languages = sync.OnceValues(func() ([]*Language, error) {
 	return all, nil
 })
 
-// read makes a language of its file.
+// read builds a Language from its tag and its JSON catalog.
 func read(name string, text []byte) (*Language, error) {
 	tag, err := language.Parse(name)
 	if err != nil {
@@ -100,7 +102,7 @@ func read(name string, text []byte) (*Language, error) {
 	return l, nil
 }
 
-// Catalogue returns the language's file. Nobody changes it.
+// Catalogue returns the language's catalog. The caller must not modify it.
 func (l *Language) Catalogue() Catalogue { return l.file }
 
 // form returns the plural form for a number. The form "zero" overrides the language's rule for 0.
@@ -109,7 +111,7 @@ func (l *Language) form(m Message, n uint64) string {
 		return s
 	}
 	if len(m) > 1 {
-		const most = 10_000_000 // what the rules want to know of a number is in its last digits
+		const most = 10_000_000 // plural rules depend only on a number's last digits
 		name := [...]string{plural.Zero: "zero", plural.One: "one", plural.Two: "two", plural.Few: "few",
 			plural.Many: "many", plural.Other: always}[plural.Cardinal.MatchPlural(l.tag, int(n%most), 0, 0, 0, 0)]
 		if s, ok := m[name]; ok {
@@ -119,7 +121,8 @@ func (l *Language) form(m Message, n uint64) string {
 	return m[always]
 }
 
-// Count says how many there are of something: of 3 and "comments" what "{1} comments" is.
+// Count translates a quantity, and reports whether the catalog has it. For example, Count(3, "comments") uses the
+// message "{1} comments".
 func (l *Language) Count(n uint64, many string) (string, bool) {
 	if l == nil {
 		return "", false
@@ -131,7 +134,7 @@ func (l *Language) Count(n uint64, many string) (string, bool) {
 	return strings.Replace(l.form(m, n), "{1}", strconv.FormatUint(n, 10), 1), true
 }
 
-// Sayer returns what looks up the sentences of a template or a script. Those that the language does not have stay.
+// Sayer returns the lookup function for a template or script. Sentences without a translation are returned unchanged.
 func (l *Language) Sayer(file string) Say {
 	return func(english string) string {
 		if m, ok := l.file[file][english]; ok {
@@ -144,13 +147,13 @@ func (l *Language) Sayer(file string) Say {
 	}
 }
 
-// Speaks reports whether the language has words for a template or a script alone.
+// Speaks reports whether the catalog has a group for a specific template or script.
 func (l *Language) Speaks(file string) bool { return len(l.file[file]) > 0 }
 
 // CoversStaffPages reports whether the language translates moderation and admin pages as well as member pages.
 func (l *Language) CoversStaffPages() bool { return l == nil || len(l.file[Staff]) > 0 }
 
-// Code is the language's tag, for the page's attribute.
+// Code returns the language's tag, for the lang attribute.
 func (l *Language) Code() string {
 	if l == nil {
 		return "en"
@@ -158,10 +161,10 @@ func (l *Language) Code() string {
 	return l.Tag
 }
 
-// Name is what its speakers call the language.
+// Name returns the language's name in that language.
 func (l *Language) Name() string { return l.Say("English") }
 
-// Say returns what a finished sentence is, whatever stands at its places.
+// Say translates a complete English sentence, whose placeholders are already filled.
 func (l *Language) Say(english string) string {
 	if l == nil || english == "" {
 		return english
@@ -170,7 +173,7 @@ func (l *Language) Say(english string) string {
 	return said
 }
 
-// Reason returns why something was decided: words of rules and of ours, and behind them a person's own, which stay.
+// Reason translates the reason for a decision. A moderator's free text after the standard sentence stays unchanged.
 func (l *Language) Reason(text string) string {
 	if l == nil || text == "" {
 		return text
@@ -190,7 +193,7 @@ func (l *Language) Reason(text string) string {
 	return text
 }
 
-// find looks a finished sentence up.
+// find translates a complete sentence by exact match, or else by pattern.
 func (l *Language) find(p *phrases, english string) (said string, ok bool) {
 	if m, ok := p.said[english]; ok {
 		return m[always], true
@@ -203,7 +206,7 @@ func (l *Language) find(p *phrases, english string) (said string, ok bool) {
 	return english, false
 }
 
-// fill puts what stood at the places of an English sentence into one of the language.
+// fill inserts the placeholder values of an English sentence into its translation.
 func (l *Language) fill(m Message, places []string) string {
 	n, _ := strconv.ParseUint(places[0], 10, 64)
 	var put []string
@@ -213,7 +216,7 @@ func (l *Language) fill(m Message, places []string) string {
 	return strings.NewReplacer(put...).Replace(l.form(m, n))
 }
 
-// value translates what stands at a place: a time, parts that the language knows, or a reason. All else stays.
+// value translates a placeholder's value if it is a time, a sequence of [Parts], or a reason.
 func (l *Language) value(text string) string {
 	if t, ok := readTime(text); ok {
 		return l.Time(t, InFull)
@@ -224,7 +227,7 @@ func (l *Language) value(text string) string {
 	return l.Reason(text)
 }
 
-// part translates a part that the language knows, or a list of some.
+// part translates text that consists entirely of [Parts], and returns other text unchanged.
 func (l *Language) part(text string) string {
 	parts := l.file[Parts]
 	var out strings.Builder

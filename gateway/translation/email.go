@@ -2,8 +2,8 @@ package translation
 
 import "strings"
 
-// Letter translates a text in paragraphs, between which there are empty lines, and puts in what some of its words stand
-// for: words has each with that behind it.
+// Letter translates an email body paragraph by paragraph, and then fills its placeholders. Paragraphs are separated by
+// blank lines. words alternates placeholders and their values.
 func (l *Language) Letter(english string, words []string) string {
 	if l == nil {
 		return strings.NewReplacer(words...).Replace(english)

@@ -10,7 +10,7 @@ var (
 	values   = regexp.MustCompile(`\$\{[^{}]*\}`)
 )
 
-// Script translates the texts of a script. The values within one are its numbered places.
+// Script translates the string literals of a script. Interpolated expressions become numbered placeholders.
 func Script(source string, say Say) string {
 	return literals.ReplaceAllStringFunc(source, func(literal string) string {
 		quote := literal[:1]

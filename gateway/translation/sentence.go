@@ -7,15 +7,15 @@ import (
 	"text/template/parse"
 )
 
-// A piece is a part of a text: words, an action, a tag, or an element that stands within a sentence.
+// A piece is a token of template text: plain text, a template action, a tag, or an inline element.
 type piece struct {
-	text   string  // of an element its first tag
-	inside []piece // of an element
-	end    string  // its last tag; "" for what is no element
-	breaks bool    // a tag that no sentence goes across
+	text   string  // for an element, its opening tag
+	inside []piece // an element's children
+	end    string  // an element's closing tag; "" for other pieces
+	breaks bool    // a tag that ends a sentence
 }
 
-// inline are the elements that stand within sentences.
+// inline is the set of elements that can be part of a sentence.
 var inline = map[string]bool{"a": true, "abbr": true, "b": true, "bdi": true, "code": true, "em": true, "i": true,
 	"kbd": true, "q": true, "small": true, "span": true, "strong": true, "time": true}
 
@@ -25,7 +25,7 @@ var (
 	spaces = regexp.MustCompile(`\s+`)
 )
 
-// text translates a part of a page between its tags, and their attributes.
+// text translates the text and the attributes of an HTML fragment.
 func (p *page) text(text string) string {
 	var out strings.Builder
 	var run []piece
@@ -45,7 +45,7 @@ func (p *page) text(text string) string {
 	return out.String()
 }
 
-// pieces cuts a text at its tags and actions, and translates what these hold.
+// pieces splits text at its tags and actions, and translates the attributes and action bodies.
 func (p *page) pieces(text string) (all []piece) {
 	p.within(tags.ReplaceAllString(text, ""), inText)
 	done := 0
@@ -57,7 +57,7 @@ func (p *page) pieces(text string) (all []piece) {
 	return append(all, words(text[done:])...)
 }
 
-// words cuts a text without tags at its actions.
+// words splits text without tags at its template actions.
 func words(text string) (all []piece) {
 	for text != "" {
 		next := strings.IndexFunc(text, isAction)
@@ -72,7 +72,7 @@ func words(text string) (all []piece) {
 	return all
 }
 
-// pair makes elements of the tags that stand within sentences and have both ends here.
+// pair combines matching opening and closing inline tags into elements.
 func pair(all []piece) (out []piece) {
 	for _, next := range all {
 		name, closes := tagName(next)
@@ -98,7 +98,7 @@ func pair(all []piece) (out []piece) {
 	return out
 }
 
-// tagName returns the name of a tag, and whether it is a last one.
+// tagName returns a tag's name, and reports whether it is a closing tag.
 func tagName(p piece) (name string, closes bool) {
 	if m := tags.FindStringSubmatch(p.text); p.breaks && m != nil {
 		return m[1], strings.HasPrefix(p.text, "</")
@@ -106,8 +106,8 @@ func tagName(p piece) (name string, closes bool) {
 	return "", false
 }
 
-// run translates what stands between two tags that no sentence goes across. If it has words of its own it is a
-// sentence, with the elements in it; else each element has its own.
+// run translates the pieces between two sentence-ending tags. If there are words outside of elements, the pieces form
+// one sentence. Otherwise, each element is translated separately.
 func (p *page) run(all []piece) string {
 	from := 0
 	to := len(all)
@@ -135,7 +135,8 @@ func (p *page) run(all []piece) string {
 	return out.String()
 }
 
-// stays reports whether a piece belongs to no sentence if it begins or ends a run: space, and what is there or not.
+// stays reports whether a piece at the start or end of a run is left out of the sentence. That applies to
+// whitespace, comments, and if, with and range actions.
 func (p *page) stays(one piece) bool {
 	if one.end != "" {
 		return false
@@ -158,8 +159,8 @@ func whole(all []piece) string {
 	return out.String()
 }
 
-// sentenceOf looks a sentence up. What has no words of its own is a place in it: {1}; an element that has some is
-// <1>…</1>.
+// sentenceOf translates one sentence. In its catalog key, an action or an element without words is a placeholder such
+// as {1}, and an element with words is <1>…</1>.
 func (p *page) sentenceOf(all []piece) string {
 	before := ""
 	after := ""
@@ -179,7 +180,7 @@ func (p *page) sentenceOf(all []piece) string {
 	return before + said + after
 }
 
-// describe writes a sentence as the files of languages have it, and keeps what its marks stand for.
+// describe returns a sentence in the catalog's notation, and records in kept the source text of each marker.
 func describe(all []piece, kept map[string]string) string {
 	var out strings.Builder
 	for _, one := range all {

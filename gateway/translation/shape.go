@@ -8,27 +8,27 @@ import (
 	"strings"
 )
 
-// place is how the n-th place of a sentence is written.
+// place returns the nth placeholder, such as "{1}".
 func place(n int) string { return "{" + strconv.Itoa(n) + "}" }
 
 var places = regexp.MustCompile(`\{\d+\}`)
 
-// A shape finds a sentence again after its places were filled: the program makes whole English sentences, and knows no
-// language.
+// A messagePattern recognizes a sentence after its placeholders have been filled. This lets the rest of the server
+// produce plain English without knowing about translation.
 type shape struct {
 	message Message
-	fixed   []string // what stands before, between and behind the places, which are in their order
-	letters int      // of fixed
+	fixed   []string // the literal text around the placeholders, which must be in numeric order
+	letters int      // total length of fixed
 }
 
-// phrases are sentences by their English words, and those with places also by their shapes.
+// phrases indexes messages by their English text, and those with placeholders also by pattern.
 type phrases struct {
 	said   map[string]Message
 	shapes []shape
 }
 
-// phrasesOf sorts the shapes so that the one that says most comes first: what fits "A title can have at most {1}
-// characters" fits "A {1} can have at most {2} characters", too.
+// phrasesOf indexes messages, with the most specific pattern first. The order matters, because a sentence that matches
+// "A title can have at most {1} characters" also matches "A {1} can have at most {2} characters".
 func phrasesOf(said map[string]Message) phrases {
 	p := phrases{said: said}
 	for english, m := range said {
@@ -44,7 +44,7 @@ func phrasesOf(said map[string]Message) phrases {
 	return p
 }
 
-// match returns what stands at the places of a sentence.
+// match returns the placeholder values of a sentence, and reports whether it matches the pattern.
 func (s *shape) match(sentence string) (found []string, ok bool) {
 	last := len(s.fixed) - 1
 	rest, ok := strings.CutPrefix(sentence, s.fixed[0])

@@ -7,33 +7,33 @@ import (
 	"unicode"
 )
 
-// Say returns a sentence in another language, or the same one.
+// Say returns the translation of a sentence, or the sentence itself if there is none.
 type Say func(english string) string
 
-// Template translates a template that was parsed and is not in use yet: the sentences of its text, the attributes that
-// people read, and the words that it gives to the function field. The actions within a sentence are its numbered
-// places.
+// Template translates a parsed template in place, before its first use. It covers the text, the human-readable
+// attributes, and the labels and hints passed to the function field. Actions within a sentence become numbered
+// placeholders.
 func Template(t *parse.Tree, say Say) { (&walker{say: say}).list(t.Root, inText) }
 
-// where a part of a template stands in a page.
+// where is the position of a template fragment in the HTML syntax.
 type where int
 
 const (
 	inText  where = iota
 	inTag         // among the attributes of a tag
-	inWords       // in an attribute that people read
-	inCode        // in another one
+	inWords       // in the value of a human-readable attribute
+	inCode        // in the value of any other attribute
 )
 
-// spoken are the attributes that people read, or hear.
+// spoken are the attributes that users see, or hear from a screen reader.
 var spoken = map[string]bool{"title": true, "placeholder": true, "aria-label": true, "alt": true, "label": true}
 
 type walker struct{ say Say }
 
-// While a text is translated, a rune of Unicode's private use stands for each action in it.
+// firstAction is the first of the private-use runes that stand in for template actions during translation.
 const firstAction = '\uE000'
 
-// list translates a list of nodes as one text, for a sentence does not end at an action.
+// list translates a list of nodes as one text, because a sentence can span actions.
 func (w *walker) list(l *parse.ListNode, at where) {
 	if l == nil {
 		return
@@ -49,7 +49,7 @@ func (w *walker) list(l *parse.ListNode, at where) {
 		actions = append(actions, n)
 	}
 	if all := text.String(); at == inText && !strings.Contains(all, "<") && attribute.MatchString(all) {
-		at = inTag // a template that tags use
+		at = inTag // a template that is included among a tag's attributes
 	}
 	p := page{walker: w, actions: actions}
 	done := p.translate(text.String(), at)
@@ -73,7 +73,7 @@ func (w *walker) list(l *parse.ListNode, at where) {
 
 func isAction(r rune) bool { return r >= firstAction && r <= '\uF8FF' }
 
-// page is the text of a list of nodes.
+// page translates the text of one node list, and holds the actions that were replaced in it.
 type page struct {
 	*walker
 	actions []parse.Node
@@ -93,7 +93,7 @@ func (p *page) translate(text string, at where) string {
 	return text
 }
 
-// within translates what the actions of a text hold.
+// within translates the contents of the actions in text.
 func (p *page) within(text string, at where) {
 	for _, r := range text {
 		if isAction(r) {
@@ -122,7 +122,7 @@ func (p *page) tag(text string) string {
 	return out.String() + text[done:]
 }
 
-// action translates what an action holds, and what it gives to functions.
+// action translates an action's branches and function arguments.
 func (w *walker) action(n parse.Node, at where) {
 	branch := func(b *parse.BranchNode) {
 		w.pipe(b.Pipe)
@@ -143,7 +143,7 @@ func (w *walker) action(n parse.Node, at where) {
 	}
 }
 
-// pipe translates the words that a template gives to functions: the label and the hint of a field.
+// pipe translates the label and hint arguments of calls to the function field.
 func (w *walker) pipe(p *parse.PipeNode) {
 	if p == nil {
 		return
@@ -173,7 +173,7 @@ func (w *walker) argument(n parse.Node) {
 	}
 }
 
-// hasWords reports whether a text says something: keys have one letter.
+// hasWords reports whether s has at least two letters. A single letter is the name of a keyboard key.
 func hasWords(s string) bool {
 	letters := 0
 	for _, r := range s {

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// InFull is how pages write a time in full.
+// InFull is the layout of a full timestamp on pages.
 const InFull = "2 Jan 2006, 15:04 UTC"
 
-// Time writes a time in a layout, whose order and whose names of days and months the language's file may change.
+// Time formats t in UTC. The catalog can translate the layout, and the names of days and months.
 func (l *Language) Time(t time.Time, layout string) string {
 	t = t.UTC()
 	if l == nil {
@@ -24,7 +24,7 @@ func (l *Language) Time(t time.Time, layout string) string {
 	return s
 }
 
-// readTime reads a time that stands in a sentence.
+// readTime parses a timestamp from an English sentence.
 func readTime(text string) (time.Time, bool) {
 	for _, layout := range []string{InFull, "2 January 2006, 15:04 UTC"} {
 		if t, err := time.Parse(layout, text); err == nil {

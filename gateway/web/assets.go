@@ -33,10 +33,11 @@ func staticFiles() (names []string, err error) {
 	return names, err
 }
 
-// assets are the embedded files under names that tell their content, so that browsers may keep them for ever. They are compressed.
+// assets serves the embedded files, with compression. Their names contain a content hash, so browsers can cache them
+// indefinitely.
 type assets struct {
-	links  map[string]string // from the file's own name to its path
-	served map[string]asset  // by the name in the path
+	links  map[string]string // maps a file's original name to its URL path
+	served map[string]asset  // by hashed name
 }
 
 type asset struct {
@@ -47,7 +48,7 @@ type asset struct {
 
 var assetTypes = map[string]string{".css": "text/css; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".svg": "image/svg+xml"}
 
-// loadAssets makes them for all gateways of the process.
+// loadAssets builds the assets once, for all gateways in the process.
 var loadAssets = sync.OnceValues(func() (*assets, error) {
 	a := &assets{links: make(map[string]string), served: make(map[string]asset)}
 	languages, err := translation.Languages()
@@ -101,8 +102,8 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 	return body, nil
 }
 
-// add serves a file, and returns its path. That does not tell the language: a node of another version answers with the
-// English one.
+// add registers a file, and returns its URL path. The path does not include the language, so a node of another release
+// falls back to the English file.
 func (a *assets) add(name string, body []byte) string {
 	ext := path.Ext(name)
 	served := contentName(strings.TrimSuffix(name, ext), ext, body)
@@ -113,10 +114,10 @@ func (a *assets) add(name string, body []byte) string {
 	return "/assets/" + served
 }
 
-// inLanguage is under what the links have the copy of a file in a language.
+// inLanguage returns the key in links of a file's translated copy.
 func inLanguage(name string, l *translation.Language) string { return l.Tag + "/" + name }
 
-// link returns where a file is, in a language if there is a copy of it.
+// link returns the URL path of a file, or of its translation into l if there is one.
 func (a *assets) link(name string, l *translation.Language) string {
 	if l != nil {
 		if own, ok := a.links[inLanguage(name, l)]; ok {
@@ -126,14 +127,14 @@ func (a *assets) link(name string, l *translation.Language) string {
 	return a.links[name]
 }
 
-// contentName names a file by its content.
+// contentName returns a file name that includes a hash of the content.
 func contentName(name, ext string, content []byte) string {
 	h := fnv.New64a()
 	h.Write(content)
 	return name + "." + hex.EncodeToString(h.Sum(nil)) + ext
 }
 
-// withoutContent takes away what contentName has added.
+// withoutContent removes the hash that hashedName added.
 func withoutContent(served string) string {
 	ext := path.Ext(served)
 	name := strings.TrimSuffix(served, ext)
@@ -164,7 +165,7 @@ func (g *Web) Asset(c *edge.Call) error {
 		c.Response.Header.SetCanonical(edge.HdrCache, valForEver)
 	} else if a, ok = g.assets.served[path.Base(g.assets.links[withoutContent(name)])]; !ok {
 		return edge.NotFound()
-	} // else a page of another version asks, as while a cluster is upgraded: nearly the right file, which nobody keeps
+	} // else the hash is another release's, as in a rolling upgrade: serve this release's file without caching
 	c.SetContentType(a.typ)
 	compressed(c, a.body, a.gzip())
 	return nil
@@ -179,7 +180,7 @@ var (
 	valPageVary = []byte("Accept-Encoding, Accept-Language, Cookie")
 )
 
-// compressed sends one of two forms of a body, by what the client takes.
+// compressed sends the gzip body if the client accepts it, and otherwise the plain one.
 func compressed(c *edge.Call, plain, gzip []byte) {
 	c.Response.Header.SetCanonical(hdrVary, valAccept)
 	if !takesGzip(c) {
@@ -190,7 +191,7 @@ func compressed(c *edge.Call, plain, gzip []byte) {
 	c.Response.SetBodyRaw(gzip)
 }
 
-// takesGzip reports whether the client names gzip without refusing it.
+// takesGzip reports whether Accept-Encoding lists gzip with a nonzero weight.
 func takesGzip(c *edge.Call) bool {
 	for part := range bytes.SplitSeq(c.Request.Header.Peek(fasthttp.HeaderAcceptEncoding), []byte{','}) {
 		coding, q, _ := bytes.Cut(part, []byte{';'})

@@ -9,15 +9,15 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Tally is what waits for whoever looks at a page. Its navigation shows it.
+// Tally holds the viewer's badge counts for the navigation.
 type Tally struct {
-	Unread  int  // notices
+	Unread  int  // notifications
 	Waiting int  // open tickets, for moderators
-	Queue   bool // they moderate somewhere
+	Queue   bool // the viewer moderates at least one space
 }
 
-// tallyOf counts what waits for the caller, from this node's memory and the keys of the notices that they have not read. What cannot be counted
-// is left out: no page fails for it.
+// tallyOf computes the caller's badge counts from in-memory totals and the keys of unread notifications. A count that
+// cannot be read is omitted, so that it never fails a page.
 func (g *Web) tallyOf(c *edge.Call, moderated edge.Reach, space string) (t Tally) {
 	t.Unread = g.unread(c)
 	if t.Queue = moderated.Any(); !t.Queue {
@@ -135,12 +135,12 @@ func Waiting(t domain.Totals) (n int) {
 	return n
 }
 
-// TallyPage answers the numbers of the navigation alone, for pages that are open while they change.
+// TallyPage renders only the navigation badges, for live updates of open pages.
 func (g *Web) TallyPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "badges", View{countIn: string(c.QueryArgs().Peek("space"))})
 }
 
-// few is a number that needs little room.
+// few formats a count for a badge, capped at "999+".
 func few(n int) string {
 	if n > 999 {
 		return "999+"

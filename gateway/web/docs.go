@@ -10,30 +10,30 @@ import (
 	"ticketing/gateway/openapi"
 )
 
-// Pages beside those of the subjects.
+// Slugs of the reference pages that do not list operations.
 const (
 	schemasSlug = "schemas" // all named schemas
-	errorsSlug  = "errors"  // all codes of errors
+	errorsSlug  = "errors"  // all error codes
 
 	startSlug    = "start"    // first steps
-	versionsSlug = "versions" // what may change
+	versionsSlug = "versions" // compatibility guarantees
 )
 
-// docsPage is what the reference's template gets.
+// docsPage is the data of the API reference's template.
 type docsPage struct {
 	*openapi.Reference
-	Here    string           // the slug of the page; "" for the first
-	Subject *openapi.Subject // nil on pages that are about no subject
+	Here    string           // the page's slug; "" for the overview
+	Subject *openapi.Subject // nil on pages without operations
 	Codes   []errorCode      // on the page of errors
-	Address string           // of this server, as the reader's browser has it
-	Query   string           // what the reader looks for
+	Address string           // this server's origin, as the browser sees it
+	Query   string           // the search query
 	Found   []found
 }
 
-// found is an operation, a schema or a code that has what the reader looks for.
+// found is an operation, a schema or an error code that matches a search.
 type found struct{ Path, Name, Summary string }
 
-// find looks for every word of a text.
+// find returns the entries of the reference that contain every word of text.
 func find(r *openapi.Reference, text string) (all []found) {
 	words := strings.Fields(strings.ToLower(text))
 	add := func(path, name, summary, more string) {
@@ -56,14 +56,14 @@ func find(r *openapi.Reference, text string) (all []found) {
 	return all
 }
 
-// errorCode is a code as the reference shows it. Codes of fields have no status.
+// errorCode is an error code in the reference. Field error codes have no status.
 type errorCode struct {
 	Code    domain.Code
 	Status  int
 	Meaning string
 }
 
-// errorCodes are those of services, of the protocol, and of fields.
+// errorCodes returns the service, protocol and field error codes, in that order.
 func errorCodes() (all []errorCode) {
 	var fields []errorCode
 	for _, c := range domain.Codes() {
@@ -79,7 +79,7 @@ func errorCodes() (all []errorCode) {
 	return append(all, fields...)
 }
 
-// DocsHome shows what holds for the whole API.
+// DocsHome shows the overview of the API reference.
 func (g *Web) DocsHome(c *edge.Call) error { return g.docs(c, "") }
 
 // DocsSubject shows the operations of a subject, or the schemas.

@@ -7,17 +7,17 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// QueueFilter is which tickets the queue shows.
+// QueueFilter selects the tickets that the queue shows.
 type QueueFilter struct {
 	Kind      string // "" for all
-	Space     string // as ?space= has it; "" for all that whoever looks moderates
-	Mine      bool   // claimed by whoever looks
+	Space     string // the parameter "space"; "" for all spaces that the viewer moderates
+	Mine      bool   // claimed by the viewer
 	Escalated bool
 	Urgent    bool
 	Kinds     []string
 }
 
-// Query returns the filter as it stands in an address, with its question mark, or "".
+// Query returns the filter as a query string with a leading "?", or "" if no filter is set.
 func (f QueueFilter) Query() string {
 	q := url.Values{}
 	if f.Kind != "" {
@@ -41,7 +41,7 @@ func (f QueueFilter) Query() string {
 	return "?" + q.Encode()
 }
 
-// FilterOf reads which tickets a page of the queue lists, but for the spaces that the caller may see.
+// FilterOf parses the queue's filter from the query. The caller must still restrict it to the permitted spaces.
 func (g *Web) FilterOf(c *edge.Call) (f QueueFilter, t domain.TicketFilter, err error) {
 	operator := c.Who != nil && c.Self().Roles.Has(domain.RoleOperator)
 	if f.Space, err = c.Query("space"); err != nil {

@@ -7,7 +7,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// notices are what a page says about the step before. Only their names travel, and behind a point the ticket that was decided.
+// notices maps the names of flash messages to their text. The cookie carries only the name, optionally followed by
+// dot-separated IDs of the tickets that were decided.
 var notices = map[string]string{
 	"posted":           "Your post was saved.",
 	"commented":        "Your comment was saved.",
@@ -141,13 +142,13 @@ const SpammerBanned = "spammer-banned"
 
 const noticeAge = 30 // seconds
 
-// SeeNotice sends a browser to a page of ours, which says what was done.
+// SeeNotice redirects to a local page, which then shows the named flash message.
 func SeeNotice(c *edge.Call, local, notice string) error {
 	c.Edge.WriteCookie(c, c.Edge.NoticeName(), notice, noticeAge)
 	return c.SeeOther(local)
 }
 
-// Decided names the notice about tickets that were decided, which offers to take that back.
+// Decided returns the name of the flash message for decided tickets, which offers an undo.
 func Decided(outcome string, ids []domain.ID) string {
 	for _, id := range ids {
 		outcome += "." + id.String()
@@ -155,10 +156,10 @@ func Decided(outcome string, ids []domain.ID) string {
 	return outcome
 }
 
-// takeNotice puts into a page what the step before left to say, once, and where that can be taken back.
+// takeNotice consumes the flash cookie, and adds its message and any undo action to the view.
 func (g *Web) takeNotice(c *edge.Call, v *View) {
 	name, count := edge.OneCookie(&c.Request.Header, g.NoticeName())
-	if count == 0 || c.Request.Header.Peek("HX-Request") != nil { // a page that is live in another tab has not led here
+	if count == 0 || c.Request.Header.Peek("HX-Request") != nil { // a live update in another tab must not consume the message
 		return
 	}
 	g.WriteCookie(c, g.NoticeName(), "", -1)

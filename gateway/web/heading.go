@@ -8,13 +8,14 @@ import (
 	"ticketing/domain"
 )
 
-// OwnTicket is a ticket in a list of one's own.
+// OwnTicket is a row in the list of the caller's tickets.
 type OwnTicket struct {
 	domain.Ticket
-	Heading string // how what it is about begins
+	Heading string // the text that identifies the ticket
 }
 
-// OwnTickets names each ticket of a page by the first words of its item, as far as the viewer may read them, or of the question.
+// OwnTickets gives each ticket a heading: the text of its question, or of its item if the viewer may read that, or else
+// a generic title.
 func OwnTickets(c *edge.Call, found *domain.TicketPage) []OwnTicket {
 	out := make([]OwnTicket, len(found.Tickets))
 	for i, t := range found.Tickets {
@@ -31,7 +32,7 @@ func OwnTickets(c *edge.Call, found *domain.TicketPage) []OwnTicket {
 	return out
 }
 
-// heading is an item's title or text, "" if the viewer may not see it.
+// heading returns a post's title or a comment's text, or "" if the viewer may not see it.
 func heading(h domain.SearchHit, v domain.Viewer) string {
 	switch {
 	case h.Post != nil && v.Sees(h.Post.Author.ID):

@@ -15,35 +15,35 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// Piece is a part of a text; Mark says that a rule looks for it.
+// Piece is a segment of a text. Mark is true if it matches an entry of a rule's lists.
 type Piece struct {
 	Text string
 	Mark bool
 }
 
-// Marks says where in texts the words and domains are that configs name. A config's lists may be long, so they are made
-// ready once.
+// Marks highlights the words and domains that rule configs list. The lists can be long, so it caches the compiled
+// matchers.
 type Marks struct {
 	lists longLists
 
 	mu      sync.Mutex
-	ready   map[[sha256.Size]byte]*words.Marker // by the config
-	entries int                                 // of all that are ready
+	ready   map[[sha256.Size]byte]*words.Marker // by the config's hash
+	entries int                                 // total over all cached matchers
 }
 
-// longLists reads lists that are stored beside the rules: configs have their digests.
+// longLists reads the lists that are stored separately, and that configs refer to by digest.
 type longLists interface {
 	List(ctx context.Context, d domain.Digest) ([]byte, error)
 }
 
-// mostReady is how many entries are kept ready, in all lists together. Each counts for leastReady at least: short ones
-// take more room for an entry, and every space may have some.
+// maxCachedEntries limits the list entries in all cached matchers. Each config counts as at least minEntriesPerConfig,
+// because short lists use more memory per entry, and every space may have its own.
 const (
 	mostReady  = 250_000
 	leastReady = 500
 )
 
-// NewMarks returns marks for configs whose long lists can be read there.
+// NewMarks returns a Marks that reads separately stored lists from l.
 func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 
 // Looked returns what the configs of rules look for, and the words that the rules quote.
@@ -74,7 +74,8 @@ func (g *Web) MarkersOf(ctx context.Context, decisions ...domain.Decision) ([]*w
 	return g.Looked(ctx, rules)
 }
 
-// markerOf returns what a rule of the server or of a space looks for today, nil if there is none of the name.
+// markerOf returns the matcher for the current config of a server-wide rule or a space's rule, or nil if the rule does
+// not exist.
 func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) {
 	rules := g.Services.Plugins
 	if space, name, ok := strings.Cut(rule, "/"); ok {
@@ -88,15 +89,15 @@ func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) 
 	return nil, err
 }
 
-// known returns what the config of a digest names, nil if that is not ready.
+// known returns the cached matcher for a config's digest, or nil.
 func (m *Marks) known(config domain.Digest) *words.Marker {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.ready[config]
 }
 
-// Named returns what a config names; nothing if it has another shape. A long list that cannot be read at the moment is
-// left out: marks help, no more.
+// Named returns the matcher for a config's words and domains, which matches nothing if the config has another schema. A
+// stored list that cannot be read is omitted, because highlighting is only an aid.
 func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	key := sha256.Sum256(config)
 	ready := m.known(key)
@@ -151,7 +152,7 @@ func (m *Marks) entriesOf(ctx context.Context, config []byte) (all []words.Entry
 	return all, err
 }
 
-// texts are the entries of a list, wherever it is stored.
+// texts returns the entries of a list, whether it is inline or stored separately.
 func (m *Marks) texts(ctx context.Context, list any) (all []string, err error) {
 	if name, ok := list.(string); ok {
 		var d domain.Digest

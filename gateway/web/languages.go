@@ -15,23 +15,23 @@ import (
 	"ticketing/gateway/translation"
 )
 
-// edition is all pages in one language.
+// edition holds the templates for one language.
 type edition struct {
 	*translation.Language // nil: English
 	Tag                   string
-	Name                  string // of the language, as its speakers call it
+	Name                  string // the language's name in that language
 	pages                 func() (*template.Template, error)
 	legacyPages           func() (*template.Template, error) // see legacyFuncs
 	others                []*edition
 }
 
-// editions are what a visitor can choose from, English first.
+// editions holds all available editions, with English first.
 type editions struct {
 	all     []*edition
 	matcher language.Matcher
 }
 
-// loadEditions makes them for all gateways of the process. Nobody changes them.
+// loadEditions builds the editions once, for all gateways in the process. They are read-only.
 var loadEditions = sync.OnceValues(func() (*editions, error) {
 	const op = "gateway.loadEditions"
 	languages, err := translation.Languages()
@@ -94,7 +94,7 @@ func (g *Web) execute(w io.Writer, in *edition, name string, data any) error {
 	return pages.ExecuteTemplate(w, name, data)
 }
 
-// onlyEnglish are the pages for operators that no language has yet. They are wholly English.
+// onlyEnglish lists the operator pages that have no translations. They are rendered entirely in English.
 var onlyEnglish = map[string]bool{
 	"embed_setup.html": true, "manual.html": true,
 	"backtest.html": true, "cluster.html": true, "decisions.html": true, "docs.html": true, "member.html": true,
@@ -132,7 +132,7 @@ func (e *editions) forPage(wanted *edition, name string) *edition {
 	return wanted
 }
 
-// tagged returns the edition of a language, nil if there is none.
+// tagged returns the edition for a language tag, or nil.
 func (e *editions) tagged(tag string) *edition {
 	for _, one := range e.all {
 		if one.Tag == tag {
@@ -149,15 +149,15 @@ func (e *editions) tags() (all []string) {
 	return all
 }
 
-// preferred returns the edition that an Accept-Language header asks for, nil if there is none of its languages.
+// preferred returns the best edition for an Accept-Language header, or nil if none matches.
 func (e *editions) preferred(header []byte) *edition {
-	const longest = 256 // bytes; browsers send some dozens
+	const longest = 256 // bytes; browsers send a few dozen
 	if len(header) == 0 || len(header) > longest {
 		return nil
 	}
 	first, _, _ := bytes.Cut(header, []byte(","))
 	if tag := string(first); tag == "en" || (strings.HasPrefix(tag, "en-") && !strings.Contains(tag, ";")) {
-		return e.all[0] // what comes first without a weight is wanted most
+		return e.all[0] // a first entry without a weight has the highest priority
 	}
 	tags, _, err := language.ParseAcceptLanguage(string(header))
 	if err != nil {
@@ -169,13 +169,14 @@ func (e *editions) preferred(header []byte) *edition {
 	return nil
 }
 
-// languageCookie keeps the language that somebody has chosen.
+// languageCookie stores the language that the user has chosen.
 const (
 	languageCookie = "language"
 	languageAge    = 365 * 24 * 3600 // seconds
 )
 
-// editionOf returns the pages in the language that somebody has chosen, or else prefers, or else has the site.
+// editionOf selects a request's edition by the language cookie, then by Accept-Language, and then by the site's
+// default.
 func (g *Web) editionOf(c *edge.Call) *edition {
 	if chosen := g.editions.tagged(g.Keeps(c, languageCookie)); chosen != nil {
 		return chosen
@@ -186,10 +187,10 @@ func (g *Web) editionOf(c *edge.Call) *edition {
 	return g.usual
 }
 
-// LanguageOf returns the tag of the language in which a request is answered, for mails that it leads to.
+// LanguageOf returns the tag of a request's language, for the emails that the request triggers.
 func (g *Web) LanguageOf(c *edge.Call) string { return g.editionOf(c).Tag }
 
-// Speech returns the language of a tag, the site's if there is none; nil is English.
+// Speech returns the language for a tag, or the site's default if the tag is unknown. A nil result is English.
 func (g *Web) Speech(tag string) *translation.Language {
 	if e := g.editions.tagged(tag); e != nil {
 		return e.Language
@@ -197,7 +198,7 @@ func (g *Web) Speech(tag string) *translation.Language {
 	return g.usual.Language
 }
 
-// Choose keeps somebody's choice of a language, and reports whether there is such a one.
+// Choose stores a language in the browser's cookie, and reports whether the language exists.
 func (g *Web) Choose(c *edge.Call, tag string) bool {
 	chosen := g.editions.tagged(tag)
 	if chosen != nil {
@@ -206,8 +207,7 @@ func (g *Web) Choose(c *edge.Call, tag string) bool {
 	return chosen != nil
 }
 
-// speak returns the edition that answers a request for a page, and puts what the view says for itself into its
-// language.
+// speak returns the edition in which to render a page, and translates the view's title, messages and errors.
 func (g *Web) speak(c *edge.Call, name string, v *View) *edition {
 	in := g.editionOf(c)
 	v.Others = in.others

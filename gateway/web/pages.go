@@ -19,12 +19,12 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// valPageCSP lets a page load its own style sheets, scripts and images, submit its own forms, and nothing else. No page
-// holds a script or a style of its own.
+// valPageCSP is the Content Security Policy of pages. It limits resources and form targets to the same origin, apart
+// from data: images. No page has inline scripts or styles.
 var valPageCSP = []byte("default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
 	"connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'")
 
-// Excerpt cuts a text at a word's end.
+// Excerpt shortens a text to 280 characters and an ellipsis, at a word boundary if possible.
 func Excerpt(s string) string {
 	const most = 280
 	if utf8.RuneCountInString(s) <= most {
@@ -44,12 +44,12 @@ func Excerpt(s string) string {
 	return s + "…"
 }
 
-// visitor is who looks at a page.
+// visitor is the signed-in user who views a page.
 type visitor struct {
 	ID, Picture         domain.ID
 	Name, Handle        string
 	Moderates, Operates bool
-	Suspended           time.Time // until when they may not write; zero: they may
+	Suspended           time.Time // the end of their suspension; zero if there is none
 	RightsWithheld      bool      // a staff role does not count until the session has passed a second factor
 
 	Sanction *domain.Sanction // that restricts them in the page's space
@@ -58,29 +58,29 @@ type visitor struct {
 	Unapproved string // says that their sign-up is not approved
 }
 
-// View is what every page knows.
+// View is the data that every page template receives.
 type View struct {
 	Title   string
-	Quoted  bool   // the title is what a person wrote, and has no other language
-	Tab     string // which link of the navigation this page belongs to
+	Quoted  bool   // the title is user content, and must not be translated
+	Tab     string // the current navigation tab
 	Who     *visitor
 	Here    string      // this page's path and query, for the link to sign in
-	Token   string      // for the forms
-	Leave   string      // for the form that signs out
-	Key     string      // makes a form count once
-	Notice  string      // what the step before did
+	Token   string      // the CSRF token for forms
+	Leave   string      // the CSRF token for the sign-out form
+	Key     string      // the idempotency key for forms
+	Notice  string      // the flash message
 	Refusal string      // see [edge.Call.FormRefusal]
-	Undo    string      // where a form takes that back; "": it cannot be
-	Undone  []domain.ID // the tickets that it is about
-	Stale   bool        // what is on it may be old
+	Undo    string      // the target of the flash message's undo form; "" if there is none
+	Undone  []domain.ID // the tickets that the undo applies to
+	Stale   bool        // the page's data may be out of date
 	Wide    bool        // uses the whole width
 	Assets  []string    // names of further style sheets and scripts in the static directory
 	Admin   *adminNav   // nil outside the admin area
 	Faults  *Faults
 	Next    string // link to the next page
-	First   string // link to the first page, on the others
-	Action  string // this page's address, for forms that go where they came from
-	Sent    string // key of the form that led here
+	First   string // link to the first page; empty on that page
+	Action  string // this page's URL, for forms that post back to it
+	Sent    string // the idempotency key of the form that led here
 	Tally   Tally
 	Site    siteView
 	Space   spaceView
@@ -108,14 +108,14 @@ type View struct {
 // because they lead to the sign-in page.
 func (v *View) CanPost() bool { return v.Who == nil || !v.Who.muted }
 
-// Faults are what was wrong with a form.
+// Faults holds the errors of a submitted form.
 type Faults struct {
 	General string
-	Calm    bool // nothing is wrong: the form only waits to be sent again
+	Calm    bool // not an error: the form only needs to be submitted again
 	Fields  []domain.FieldError
 }
 
-// Of returns what is wrong with a field, "" for nothing.
+// Of returns the error message for a field, or "".
 func (f *Faults) Of(field string) string {
 	if f != nil {
 		for _, e := range f.Fields {
@@ -127,7 +127,7 @@ func (f *Faults) Of(field string) string {
 	return ""
 }
 
-// field is one labelled input of a form.
+// field is one labeled input of a form.
 type field struct {
 	Name, Label, Type, Value, Hint, Fault, Complete string
 	Max                                             int
@@ -156,7 +156,7 @@ func newField(f *Faults, name, label, value string, more ...any) (field, error) 
 	return out, nil
 }
 
-// formKey makes a fresh one. It is no secret.
+// formKey returns a new idempotency key for a form. The key need not be secret.
 func formKey() string {
 	var b [12]byte
 	for i := range b {
@@ -165,8 +165,8 @@ func formKey() string {
 	return base64.RawURLEncoding.EncodeToString(b[:])
 }
 
-// nextKey is the key of an answer's forms: a fresh one, or the one that was sent if nobody knows whether that took effect. Then the same form
-// may be sent again, and counts once.
+// nextKey returns the idempotency key for a response's forms. After a 503, the request may have taken effect, so its
+// key is reused to make resubmitting safe. Otherwise the key is new.
 func nextKey(c *edge.Call, status int) string {
 	if status == http.StatusServiceUnavailable {
 		if key, err := c.IdempotencyKey(); err == nil && key != "" {
@@ -258,7 +258,7 @@ func sendPage(c *edge.Call, page []byte) {
 	}
 }
 
-// titles are the errors' names in words.
+// titles maps status codes to the titles of error pages.
 var titles = map[int]string{
 	http.StatusUnauthorized:        "Sign in required",
 	http.StatusForbidden:           "Permission denied",
@@ -280,14 +280,15 @@ func (g *Web) failPage(c *edge.Call, status int, detail string) {
 	err := g.Render(c, status, "error.html", View{Title: title, Data: struct {
 		Status            int
 		Detail, RequestID string
-		Typed             []string // what somebody has written into the form that failed
+		Typed             []string // the text that the user entered in the failed form
 	}{status, detail, edge.RequestID(c.RequestCtx), typedIn(c)}})
 	if err != nil {
 		edge.Problem(c.RequestCtx, status, detail)
 	}
 }
 
-// typedIn returns what somebody has written into the form that they sent, unless a program did.
+// typedIn returns the text that the user entered in the submitted form. It returns nil without a form, and on
+// authentication routes.
 func typedIn(c *edge.Call) []string {
 	if c.Sent == nil || c.Route.Class == edge.Auth {
 		return nil
@@ -295,8 +296,8 @@ func typedIn(c *edge.Call) []string {
 	return c.Sent.Typed()
 }
 
-// again reports whether an error is about what somebody entered, so that the form is shown once more, with the status
-// and the faults. Every other error has a page of its own.
+// again converts an error that the user can correct or retry into a status and messages for the form. ok is false
+// for errors that need an error page.
 func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 	e, ok := AsError(err)
 	if !ok {
@@ -334,7 +335,7 @@ func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 	return status, f, true
 }
 
-// AsError finds the error of ours in a chain.
+// AsError returns the first [domain.Error] in err's chain.
 func AsError(err error) (e *domain.Error, ok bool) {
 	ok = errors.As(err, &e)
 	return e, ok
@@ -356,7 +357,8 @@ func ItemCommandForm(c *edge.Call) (id domain.ID, f *edge.Form, meta domain.Meta
 	return id, f, meta, err
 }
 
-// ShowAgain shows a form once more if the error is about what was entered, and passes every other error on.
+// ShowAgain calls show to render a form again if the user can correct or retry the error. It returns any other error
+// unchanged.
 func (g *Web) ShowAgain(c *edge.Call, err error, show func(status int, f *Faults) error) error {
 	if status, f, ok := g.again(c, err); ok {
 		return show(status, f)
@@ -364,7 +366,7 @@ func (g *Web) ShowAgain(c *edge.Call, err error, show func(status int, f *Faults
 	return err
 }
 
-// Links sets the links of a list's page.
+// Links sets a view's pagination links.
 func Links(c *edge.Call, v *View, path string, p domain.Page, next string) {
 	join := "?"
 	if strings.Contains(path, "?") {

@@ -7,7 +7,7 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Reason is what a form says in its own words, behind the usual reason that was chosen if there is one.
+// Reason returns the form's selected standard reason, if any, followed by the free text in field.
 func Reason(f *edge.Form, field string) string {
 	return strings.TrimSpace(f.Get("usual") + " " + f.Get(field))
 }

@@ -10,21 +10,21 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Product is what a site is called if its operators do not say.
+// Product is the default name of a site.
 const Product = "ticketing"
 
-// siteView is what every page shows of the site.
+// siteView holds the site settings that every page shows.
 type siteView struct {
 	*domain.Site
-	News *domain.Announcement // nil: there is none, or it was put away here
+	News *domain.Announcement // nil if there is none, or if this browser has dismissed it
 
 	SendsEmail bool
 }
 
-// Called is the site's name, or the program's.
+// Called returns the site's name, or else [Product].
 func (v siteView) Called() string { return cmp.Or(v.Name, Product) }
 
-// Site is what operators say about the site, as this node knows it. Nobody changes it.
+// Site returns this node's copy of the site settings. The caller must not modify it.
 func (g *Web) Site() *domain.Site {
 	if g.Services.Site == nil {
 		return &domain.Site{}
@@ -38,7 +38,7 @@ func (g *Web) SenderName() string {
 	return cmp.Or(g.Site().Name, host)
 }
 
-// siteOf is what the page that answers a request shows of the site.
+// siteOf returns the siteView for a request.
 func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil}
 	if a := &v.Announcement; a.Shown(c.At) {
@@ -49,13 +49,13 @@ func (g *Web) siteOf(c *edge.Call) siteView {
 	return v
 }
 
-// newsKey names an announcement in the browser that has put it away.
+// newsKey identifies an announcement in the cookie that dismisses it.
 func newsKey(since time.Time) string { return strconv.FormatInt(since.UnixMilli(), 36) }
 
-// awayFor is for how long a browser remembers that, in seconds: a year.
+// awayFor is the lifetime of the cookie that dismisses an announcement: one year, in seconds.
 const awayFor = 365 * 24 * 60 * 60
 
-// PutAway hides the announcement that the key names in the browser that asks, if it is the one that is shown.
+// PutAway dismisses the current announcement in the caller's browser, if key identifies it.
 func (g *Web) PutAway(c *edge.Call, key string) {
 	if key == newsKey(g.Site().Announcement.Since) {
 		g.WriteCookie(c, g.AwayName(), key, awayFor)

@@ -9,19 +9,19 @@ import (
 
 // spaceView is the space that a page is in.
 type spaceView struct {
-	Slug, Name, Link    string // empty: the first
+	Slug, Name, Link    string // empty for the first space
 	Description         string
 	Public              bool
-	Moderates, Operates bool   // whoever looks, there
-	Tab                 string // which link of the space's navigation the page belongs to
-	Others              bool   // the navigation leads to the list of spaces
+	Moderates, Operates bool   // the viewer's roles in the space
+	Tab                 string // the current tab of the space's navigation
+	Others              bool   // the navigation links to the list of spaces
 	CanStartThread      bool
 }
 
-// Home is the page of its discussions.
+// Home returns the path of the space's thread list.
 func (s spaceView) Home() string { return LinkToSpace(s.Slug) }
 
-// Query is what keeps a link in it.
+// Query returns the query string that selects the space.
 func (s spaceView) Query() string { return InSpace(s.Slug) }
 
 // BlockWordURL opens the space's rule for blocked words in the rule builder.
@@ -29,7 +29,7 @@ func (s spaceView) BlockWordURL() string {
 	return builderPage + "/edit?template=words" + strings.Replace(s.Query(), "?", "&", 1)
 }
 
-// LinkToSpace is the page of a space's discussions.
+// LinkToSpace returns the path of a space's thread list.
 func LinkToSpace(slug string) string {
 	if slug == domain.FirstSpace {
 		return "/"
@@ -37,7 +37,7 @@ func LinkToSpace(slug string) string {
 	return "/spaces/" + slug
 }
 
-// InSpace is the query of a page in a space, with its question mark; "" in the first.
+// InSpace returns the query string that selects a space, with a leading "?", or "" for the first space.
 func InSpace(slug string) string {
 	if slug == domain.FirstSpace {
 		return ""
@@ -45,7 +45,7 @@ func InSpace(slug string) string {
 	return "?space=" + slug
 }
 
-// place tells a page of its space. Tickets are worked through across spaces, so their pages are in none.
+// place adds the request's space to a view. Ticket pages have none, because the queue spans spaces.
 func (g *Web) place(c *edge.Call, v *View) {
 	if s := c.Space; s != nil && c.Route.Where != edge.OfTicket {
 		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public, Description: s.Description,

@@ -14,7 +14,7 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// loadPages parses the templates, whose functions speak a language; nil is English.
+// loadPages parses the templates, with functions that translate into l. A nil language is English.
 func loadPages(l *translation.Language) (*template.Template, error) {
 	a, err := loadAssets()
 	if err != nil {
@@ -66,7 +66,7 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 	return t, domain.Wrap("gateway.loadPages", err)
 }
 
-// spoken are the functions whose words differ from language to language.
+// spoken returns the template functions whose output depends on the language.
 func spoken(l *translation.Language) template.FuncMap {
 	return template.FuncMap{
 		"number":   func(n uint64) string { return figureText(l, false, n) },
@@ -117,7 +117,7 @@ func sayAbout(l *translation.Language, sentence string) string {
 	return l.Say(strings.ReplaceAll(sentence, domain.Isolated(domain.RemovedName), domain.RemovedName))
 }
 
-// Count says how many there are of something.
+// Count formats a number with the singular or plural form of an English noun.
 func Count(n any, one, many string) string { return countText(nil, n, one, many) }
 
 func countText(l *translation.Language, n any, one, many string) string {

@@ -6,11 +6,11 @@ import (
 	"ticketing/gateway/translation"
 )
 
-// WhenText is a time in full. Scripts put it into the reader's zone.
+// WhenText formats a full timestamp in UTC. On pages, scripts convert timestamps to the viewer's time zone.
 func WhenText(t time.Time) string { return t.UTC().Format(translation.InFull) }
 
-// agoText says when something was, as people do. It is right in every zone; times.js, which knows the reader's, also
-// says "yesterday" and keeps it current.
+// agoText formats t relative to now, in words that do not depend on the time zone. In the browser, times.js adds
+// "yesterday" and keeps the text current.
 func agoText(l *translation.Language, t, now time.Time) string {
 	const day = 24 * time.Hour
 	t, now = t.UTC(), now.UTC()
@@ -29,7 +29,7 @@ func agoText(l *translation.Language, t, now time.Time) string {
 	return l.Time(t, "2 Jan 2006")
 }
 
-// periodText names a day, or a week by its first.
+// periodText labels a day, a month, or a week by its first day.
 func periodText(l *translation.Language, by string, from time.Time) string {
 	if by == "month" {
 		return l.Time(from, "Jan 2006")

@@ -6,7 +6,8 @@ import (
 	"ticketing/gateway/translation"
 )
 
-// browsers and systems are what a User-Agent says and what people call it. The first that fits counts: most browsers name others, too.
+// browsers and systems map User-Agent substrings to display names. The first match wins, because most browsers also
+// mention others.
 var (
 	browsers = [][2]string{{"Edg", "Edge"}, {"OPR/", "Opera"}, {"SamsungBrowser/", "Samsung Internet"}, {"Vivaldi/", "Vivaldi"}, {"Firefox/", "Firefox"},
 		{"FxiOS/", "Firefox"}, {"CriOS/", "Chrome"}, {"Chromium/", "Chromium"}, {"Chrome/", "Chrome"}, {"Safari/", "Safari"}}
@@ -14,7 +15,7 @@ var (
 		{"Mac OS X", "Mac"}, {"Macintosh", "Mac"}, {"Linux", "Linux"}}
 )
 
-// AgentText names a program by its User-Agent: "Chrome on Linux", or what it calls itself, such as "curl".
+// AgentText describes a client by its User-Agent, such as "Chrome on Linux" or "curl".
 func AgentText(agent string) string { return agentText(nil, agent) }
 
 func agentText(l *translation.Language, agent string) string {

@@ -8,10 +8,10 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// Written is a text that somebody wrote, as its own page shows it: in one of the two forms.
+// Written is user content prepared for display, as either HTML or plain text.
 type Written struct {
 	HTML template.HTML
-	Text string // plain, with addresses that become links
+	Text string // plain text, whose URLs become links
 
 	renames Renames
 }
@@ -50,7 +50,7 @@ func legacyFuncs() template.FuncMap {
 	}
 }
 
-// markHelp says below a field which marks its text may have.
+// markHelp returns the syntax hint below a Markdown field, or "" for plain text.
 func markHelp(f domain.TextFormat) string {
 	if f != domain.Markdown {
 		return ""

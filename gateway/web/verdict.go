@@ -6,11 +6,12 @@ import (
 	"ticketing/domain"
 )
 
-// verdict is what an outcome of a ticket means for the item that the ticket is about, whose kind stands for "it". The API calls outcomes by other names.
+// verdict holds the wording that pages use for a ticket's outcome, which differs from the API's names. The word "it" is
+// a placeholder for the item's kind.
 type verdict struct {
-	button string // what a moderator is about to do
-	done   string // who did it comes before
-	notice string // what the page after it says
+	button string // the label of the decision button
+	done   string // follows the moderator's name in the timeline
+	notice string // the flash message after the decision
 	badge  string
 }
 
@@ -39,7 +40,7 @@ var verdicts = map[verdictKey]verdict{
 		"closed"},
 }
 
-// verdictOf finds the words for an outcome. What ends without anybody's decision has a badge only.
+// verdictOf returns the wording for an outcome. Outcomes without a moderator's decision have only a badge.
 func verdictOf(kind domain.TicketKind, item domain.ItemKind, outcome string) verdict {
 	v, ok := verdicts[verdictKey{kind, outcome}]
 	switch {
@@ -63,20 +64,21 @@ func verdictOf(kind domain.TicketKind, item domain.ItemKind, outcome string) ver
 	return v
 }
 
-// buttonWord says what a decision about a ticket would do.
+// buttonWord returns the label of the button that decides a ticket with an outcome.
 func buttonWord(t domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).button
 }
 
-// ticketBadge says how a ticket has ended.
+// ticketBadge returns the badge text for a ticket's outcome.
 func ticketBadge(t domain.Ticket) string { return verdictOf(t.Kind, t.Item, t.Outcome).badge }
 
-// Verdict names what was decided about a ticket, for [Decided].
+// Verdict encodes a ticket's kind, item kind and outcome as a flash message name for [Decided].
 func Verdict(t *domain.Ticket) string {
 	return t.Kind.String() + "-" + t.Item.String() + "-" + t.Outcome
 }
 
-// decidedNotice says what was decided, by the name that Verdict has given, or about n tickets at once by their outcome.
+// decidedNotice returns the flash message for a decision. name is a result of [Verdict], or the outcome of a bulk
+// decision on n tickets.
 func decidedNotice(name string, n int) string {
 	switch name {
 	case domain.OutcomeApprove:
@@ -98,10 +100,10 @@ func OutcomeWords(t *domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).done
 }
 
-// goneText says that there is nothing any more that a ticket would be about.
+// goneText returns the message for a ticket whose item no longer exists.
 func goneText(t domain.Ticket) string { return "The " + itemWord(t.Item) + " no longer exists." }
 
-// TicketResult tells those who opened a ticket, or joined it, how it ended; "" while it is open.
+// TicketResult describes a ticket's outcome to the users who opened or joined it. It returns "" for an open ticket.
 func TicketResult(t domain.Ticket) string {
 	what := itemWord(t.Item)
 	switch {

@@ -10,18 +10,18 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// Web is what handlers of pages share.
+// Web holds the templates, assets and other state that page handlers share.
 type Web struct {
 	*edge.Edge
-	Marks    *Marks // in texts, of what rules look for
+	Marks    *Marks // highlights the words that rules match
 	assets   *assets
 	editions *editions
-	usual    *edition // for those who ask for no language that there is
+	usual    *edition // used when no requested language is available
 
 	description func() (*description, error) // built on first use
 }
 
-// New gives an edge its pages, that of errors among them.
+// New loads the templates and assets, and installs the error page in the edge.
 func New(e *edge.Edge) (*Web, error) {
 	a, err := loadAssets()
 	if err != nil {
@@ -40,7 +40,7 @@ func New(e *edge.Edge) (*Web, error) {
 	return w, nil
 }
 
-// CheckLanguage says whether [New] takes a value of the setting language.
+// CheckLanguage returns an error if [New] would refuse tag as the language setting.
 func CheckLanguage(tag string) error {
 	all, err := loadEditions()
 	if err == nil {
@@ -49,7 +49,7 @@ func CheckLanguage(tag string) error {
 	return err
 }
 
-// set returns the edition that the setting language names; English if it is empty.
+// set returns the edition for a value of the language setting. An empty value means English.
 func (e *editions) set(tag string) (*edition, error) {
 	if one := e.tagged(cmp.Or(tag, e.all[0].Tag)); one != nil {
 		return one, nil

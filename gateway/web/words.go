@@ -12,9 +12,9 @@ import (
 	"ticketing/domain"
 )
 
-// What pages call things. JSON has names of its own.
+// This file holds the wording that pages use, which can differ from the names in the JSON API.
 
-// brief is a text for one line of a list.
+// brief shortens a text to fit on one line of a list.
 func brief(s string) string {
 	const most = 90
 	n := 0
@@ -43,7 +43,7 @@ func itemWord(kind domain.ItemKind) string {
 	return kind.String()
 }
 
-// statusWord says where an item stands. The API calls it by another name.
+// statusWord returns the label for an item's status, which can differ from its API name.
 func statusWord(status any) string {
 	switch s := fmt.Sprint(status); s {
 	case "pending":
@@ -55,7 +55,7 @@ func statusWord(status any) string {
 	}
 }
 
-// stateWord says what a state of a version means.
+// stateWord returns the label for a version's state.
 func stateWord(s domain.VersionState) string {
 	switch s {
 	case domain.VersionUploaded, domain.VersionAdmitted, domain.VersionCompiled:
@@ -70,7 +70,8 @@ func stateWord(s domain.VersionState) string {
 	return string(s)
 }
 
-// entryWord says what an entry of a timeline is, and who made it as far as the reader may know. Its outcome is [OutcomeWords].
+// entryWord returns the heading of a timeline entry, with its author if the viewer may know them. The entry's outcome
+// must come from [OutcomeWords].
 func entryWord(e domain.TicketEntry) string {
 	who := "The system"
 	if e.By.Name != "" {
@@ -206,7 +207,7 @@ func NoticeText(n domain.Notice) string {
 	return "New notification"
 }
 
-// AddressText is an e-mail address as its owner writes it: with the letters of its domain, not their code.
+// AddressText returns an email address for display, with a Punycode domain converted to Unicode.
 func AddressText(email string) string {
 	local, domain, _ := strings.Cut(email, "@")
 	if !strings.Contains(domain, "xn--") {
@@ -218,11 +219,11 @@ func AddressText(email string) string {
 	return email
 }
 
-// RemovedText is what the owner of an account reads when it is gone.
+// RemovedText is the message that a user sees after deleting their account.
 const RemovedText = "Your account was deleted. Your posts and comments remain under the name “" +
 	domain.RemovedName + "”."
 
-// FormTime is how forms send a time; ours ask for UTC.
+// FormTime is the layout of times in forms, which are in UTC.
 const FormTime = "2006-01-02T15:04"
 
 // Undefined is shown for a ratio or an average of nothing.
@@ -238,7 +239,7 @@ func Share(f float64) string {
 
 var byteUnits = [...]string{"KiB", "MiB", "GiB", "TiB"}
 
-// BytesText is a number of bytes for people.
+// BytesText formats a size in bytes with a binary unit.
 func BytesText(n uint64) string {
 	v := float64(n) / 1024
 	unit := 0
@@ -253,16 +254,16 @@ func BytesText(n uint64) string {
 	return strconv.FormatFloat(v, 'f', digits, 64) + " " + byteUnits[unit]
 }
 
-// Each is what one of n costs on average, in whole units.
+// Each returns the average sum/n, rounded down. It treats an n of 0 as 1.
 func Each(sum, n uint64) uint64 { return sum / max(n, 1) }
 
-// PerCall is the same as a fraction.
+// PerCall is like [Each], without rounding.
 func PerCall(sum, n uint64) float64 { return float64(sum) / float64(max(n, 1)) }
 
-// Decimal writes a number with one decimal.
+// Decimal formats a number with one decimal place.
 func Decimal(f float64) string { return strconv.FormatFloat(f, 'f', 1, 64) }
 
-// Thin is a share that may be very small, for people.
+// Thin formats a possibly tiny fraction as a percentage with three decimal places.
 func Thin(f float64) string {
 	const least = 0.00001
 	if f > 0 && f < least {
@@ -271,7 +272,7 @@ func Thin(f float64) string {
 	return strconv.FormatFloat(100*f, 'f', 3, 64) + "%"
 }
 
-// Number is a whole number for people, with a comma between thousands.
+// Number formats an integer with commas as thousands separators.
 func Number(n uint64) string {
 	s := strconv.FormatUint(n, 10)
 	for i := len(s) - 3; i > 0; i -= 3 {
@@ -280,7 +281,7 @@ func Number(n uint64) string {
 	return s
 }
 
-// TicketTitle says in a few words what a ticket is about.
+// TicketTitle returns a short description of a ticket's subject.
 func TicketTitle(t *domain.Ticket) string {
 	if t.Crisis() {
 		return "Member may be in crisis"
@@ -331,12 +332,12 @@ func TicketTitle(t *domain.Ticket) string {
 	return "Support request"
 }
 
-// LinkToComment is the local address of a comment on the page of its post.
+// LinkToComment returns the path of a comment on its post's page.
 func LinkToComment(post, comment domain.ID) string {
 	return domain.ItemPath(domain.KindComment, comment, post)
 }
 
-// FindRule returns a rule of the set by its name, nil if there is none.
+// FindRule returns the named rule of a set, or nil.
 func FindRule(set *domain.RuleSet, name string) *domain.Rule {
 	for i := range set.Rules {
 		if set.Rules[i].Name == name {
@@ -346,7 +347,7 @@ func FindRule(set *domain.RuleSet, name string) *domain.Rule {
 	return nil
 }
 
-// passed counts the items against which a rule had nothing, of those that it judged.
+// passed counts the items that a rule neither held nor rejected.
 func passed(actions map[string]uint64) uint64 {
 	return actions["none"] + actions["allow"] + actions["flag"]
 }

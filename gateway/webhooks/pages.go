@@ -12,13 +12,13 @@ import (
 	"ticketing/gateway/web"
 )
 
-// choice is a type of event in a form.
+// choice is the checkbox for an event type.
 type choice struct {
 	Type, Text string
 	Chosen     bool
 }
 
-// form is what a form about a webhook holds.
+// form holds the values of the webhook form.
 type form struct {
 	URL, Space string
 	Events     []choice
@@ -55,12 +55,12 @@ func formOf(url string, events []string) form {
 	return f
 }
 
-// ofSpace leaves the events that a webhook of a space can have: those about its texts.
+// ofSpace removes the event types that a space's webhook cannot subscribe to.
 func (f *form) ofSpace() {
 	f.Events = slices.DeleteFunc(f.Events, func(e choice) bool { return !domain.IsSpaceEvent(e.Type) })
 }
 
-// listView is the page with all webhooks.
+// listView is the data of the page that lists webhooks.
 type listView struct {
 	Webhooks []api.Webhook
 	Spaces   []domain.Space
@@ -69,7 +69,7 @@ type listView struct {
 	Here     string
 }
 
-// ListPage shows all webhooks, and a form for another one.
+// ListPage lists the webhooks, with a form that creates one.
 func (g *Handlers) ListPage(c *edge.Call) error {
 	return g.showAll(c, http.StatusOK, formOf("", nil), nil)
 }
@@ -91,7 +91,7 @@ func (g *Handlers) showAll(c *edge.Call, status int, f form, faults *web.Faults)
 	return g.Render(c, status, "webhooks.html", web.View{Title: "Webhooks", Tab: "programs", Faults: faults, Data: &out})
 }
 
-// hookView is the page of one webhook.
+// hookView is the data of a webhook's page.
 type hookView struct {
 	api.Webhook
 	Entries []entryView
@@ -108,7 +108,7 @@ func (e entryView) Linked() bool {
 	return strings.HasPrefix(e.Event.Data.Link, "https://") || strings.HasPrefix(e.Event.Data.Link, "http://")
 }
 
-// About names what the event's link leads to.
+// About returns the text of the event's link.
 func (e entryView) About() string {
 	switch d := &e.Event.Data; {
 	case d.Item != nil:
@@ -119,7 +119,7 @@ func (e entryView) About() string {
 	return "account"
 }
 
-// Failure is why the last try failed, "" if it did not.
+// Failure returns the error of the last delivery attempt, or "".
 func (e entryView) Failure() string {
 	if n := len(e.Delivery.Attempts); n > 0 {
 		return e.Delivery.Attempts[n-1].Error
@@ -130,7 +130,8 @@ func (e entryView) Failure() string {
 // Page shows a webhook with its deliveries.
 func (g *Handlers) Page(c *edge.Call) error { return g.show(c, http.StatusOK, "", nil, nil) }
 
-// show shows a webhook. secret is a new one's; f is what its form holds, if that is not what there is.
+// show renders a webhook's page. secret is set only when it was just created. If f is not nil, it replaces the stored
+// values in the form.
 func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults *web.Faults) error {
 	w, err := g.find(c)
 	if err != nil {
@@ -171,7 +172,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 	return g.Render(c, status, "webhook.html", v)
 }
 
-// CreateForm makes a webhook. Its secret is on the page that answers, and nowhere else.
+// CreateForm creates a webhook. Its secret is shown only in the response.
 func (g *Handlers) CreateForm(c *edge.Call) error {
 	f, meta, err := web.CommandForm(c)
 	if err != nil {
@@ -193,7 +194,8 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
 
-// act does what a form of a webhook's page asks for, and leads to where that can be seen.
+// act calls do for a form on a webhook's page. It redirects with the message done, or shows the page with
+// the error.
 func (g *Handlers) act(
 	c *edge.Call,
 	done string,
@@ -212,7 +214,7 @@ func (g *Handlers) act(
 	return web.SeeNotice(c, "/webhooks/"+id.String(), done)
 }
 
-// ChangeForm changes the address and the events.
+// ChangeForm changes a webhook's URL and event types.
 func (g *Handlers) ChangeForm(c *edge.Call) error {
 	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
@@ -229,7 +231,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	return web.SeeNotice(c, "/webhooks/"+id.String(), "edited")
 }
 
-// SwitchForm switches a webhook on or off.
+// SwitchForm enables or disables a webhook.
 func (g *Handlers) SwitchForm(c *edge.Call, f *edge.Form) error {
 	on := f.Get("on") != ""
 	done := "hook-off"
@@ -242,7 +244,7 @@ func (g *Handlers) SwitchForm(c *edge.Call, f *edge.Form) error {
 	})
 }
 
-// RotateForm shows the new secret on the page itself: it is nowhere else.
+// RotateForm rotates a webhook's secret. The new secret is shown only in the response.
 func (g *Handlers) RotateForm(c *edge.Call) error {
 	id, _, meta, err := web.ItemCommandForm(c)
 	if err != nil {
@@ -255,7 +257,7 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
 
-// TestForm has a test sent.
+// TestForm queues a test event.
 func (g *Handlers) TestForm(c *edge.Call) error {
 	return g.act(c, "hook-tested", func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.test(c, id, m)
@@ -263,7 +265,7 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 	})
 }
 
-// ReplayForm sends everything again since an event.
+// ReplayForm redelivers all events since the selected one.
 func (g *Handlers) ReplayForm(c *edge.Call) error {
 	return g.act(c, "hook-again", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		event, err := f.ID("since")

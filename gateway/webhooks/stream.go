@@ -14,8 +14,8 @@ import (
 // streamStep is how many events are read at a time.
 const streamStep = 1000
 
-// Stream sends the events of a webhook as they happen. Their numbers are the ids of the stream: whoever comes back with
-// the last one goes on from there, and a new listener from ?after=, or from now.
+// Stream sends a webhook's events as server-sent events, with their numbers as IDs. It resumes after Last-Event-ID, or
+// else after the parameter "after". Without either, it sends only new events.
 func (g *Handlers) Stream(c *edge.Call) error {
 	hook, err := g.find(c)
 	if err != nil {
@@ -28,7 +28,7 @@ func (g *Handlers) Stream(c *edge.Call) error {
 	return g.Follow(c, func(s *edge.Stream, w *bufio.Writer) { g.follow(s, w, hook.ID, from) })
 }
 
-// streamFrom reads on which event the stream follows.
+// streamFrom returns the number of the event after which a stream starts. The default is now.
 func streamFrom(c *edge.Call, now uint64) (uint64, error) {
 	after, err := c.Query("after")
 	if err != nil {
@@ -47,8 +47,8 @@ func streamFrom(c *edge.Call, now uint64) (uint64, error) {
 	return number(after)
 }
 
-// follow writes what comes, and a heartbeat now and then. The first thing that it says is where it begins, so that
-// nothing is missed by whoever loses the connection before the first event.
+// follow writes new events, with heartbeats in between. It first sends the starting position, so that a client that
+// disconnects before the first event misses nothing.
 func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last uint64) {
 	_, _ = w.WriteString("retry: 3000\n") // Flush reports a failure
 	edge.WriteEvent(w, strconv.FormatUint(last, 10), "ready", api.Event{Type: "ready"})
@@ -58,7 +58,7 @@ func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last 
 			domain.ListWebhookEvents{ID: hook, From: last, Limit: streamStep})
 		cancel()
 		if err != nil {
-			s.Goodbye(w) // the client comes back
+			s.Goodbye(w) // the client reconnects
 			return
 		}
 		if len(entries) > 0 || time.Since(wrote) >= s.Timing.Heartbeat {

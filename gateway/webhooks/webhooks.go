@@ -13,8 +13,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// Handlers answer requests, in JSON and as pages. Which request a handler answers stands in the routes of package
-// gateway.
+// Handlers serves this package's API endpoints and pages. Its routes are declared in routes.go.
 type Handlers struct {
 	*web.Web
 }
@@ -22,17 +21,17 @@ type Handlers struct {
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
-// view is a webhook as operators see it.
+// view returns the API representation of a webhook.
 func view(w *domain.Webhook) api.Webhook {
 	return api.Webhook{Webhook: *w, Enabled: w.OffSince.IsZero(), Waiting: w.Waiting()}
 }
 
-// secret is the text of a webhook's present key, as the libraries of Standard Webhooks take it.
+// secret returns a webhook's current signing secret, in the format that Standard Webhooks libraries expect.
 func (g *Handlers) secret(w *domain.Webhook) string {
 	return "whsec_" + base64.StdEncoding.EncodeToString(w.Secret(g.Keys.Secret(), w.Key))
 }
 
-// Create makes a webhook.
+// Create creates a webhook.
 func (g *Handlers) Create(c *edge.Call) error {
 	var in api.NewWebhook
 	if err := c.JSON(&in); err != nil {
@@ -73,7 +72,7 @@ func (g *Handlers) audit(c *edge.Call, what string, w *domain.Webhook) {
 	g.Audit(c, slog.LevelWarn, what, c.Who.User, slog.String("webhook", w.ID.String()), slog.String("url", w.URL))
 }
 
-// List answers all webhooks that the caller may see.
+// List returns the webhooks that the caller may see.
 func (g *Handlers) List(c *edge.Call) error {
 	all, err := g.all(c)
 	if err != nil {
@@ -117,7 +116,7 @@ func (g *Handlers) find(c *edge.Call) (w domain.Webhook, err error) {
 	return w, err
 }
 
-// Get answers one webhook.
+// Get returns one webhook.
 func (g *Handlers) Get(c *edge.Call) error {
 	w, err := g.find(c)
 	if err != nil {
@@ -126,7 +125,7 @@ func (g *Handlers) Get(c *edge.Call) error {
 	return c.Reply(200, view(&w))
 }
 
-// Change changes a webhook, or switches it on or off.
+// Change updates, enables or disables a webhook.
 func (g *Handlers) Change(c *edge.Call) error {
 	var in api.NewWebhook
 	id, meta, err := g.command(c, &in)
@@ -143,7 +142,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	return c.Reply(200, view(&w))
 }
 
-// command reads a request about the webhook that the path names.
+// command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
 func (g *Handlers) command(c *edge.Call, in any) (id domain.ID, m domain.Meta, err error) {
 	if err := c.Needs(domain.WebhookFormat); err != nil {
 		return id, m, err
@@ -185,7 +184,7 @@ func (g *Handlers) delete(c *edge.Call, id domain.ID, m domain.Meta) error {
 	return domain.Wrap("gateway.deleteWebhook", err)
 }
 
-// Rotate gives a webhook another secret.
+// Rotate gives a webhook a new signing secret.
 func (g *Handlers) Rotate(c *edge.Call) error {
 	id, meta, err := g.command(c, nil)
 	if err != nil {
@@ -211,7 +210,7 @@ func (g *Handlers) rotate(c *edge.Call, id domain.ID, m domain.Meta) (domain.Web
 	return w, domain.Wrap("gateway.rotateWebhook", err)
 }
 
-// Test has an event sent that says nothing. It goes the way of all others.
+// Test queues a test event, which is delivered like any other event.
 func (g *Handlers) Test(c *edge.Call) error {
 	id, meta, err := g.command(c, nil)
 	if err != nil {
@@ -232,7 +231,7 @@ func (g *Handlers) test(c *edge.Call, id domain.ID, m domain.Meta) (domain.Webho
 	return e, domain.Wrap("gateway.testWebhook", err)
 }
 
-// Replay has events sent again.
+// Replay redelivers earlier events.
 func (g *Handlers) Replay(c *edge.Call) error {
 	var in api.WebhookReplay
 	id, meta, err := g.command(c, &in)
@@ -272,8 +271,8 @@ func (g *Handlers) entry(e *domain.WebhookEntry) api.WebhookEntry {
 	return api.WebhookEntry{Number: e.Number, Event: event, Delivery: e.Delivery}
 }
 
-// Events lists the events of a webhook. Whoever remembers the number of the last one that they have seen goes on from
-// there with ?after=.
+// Events lists a webhook's events. A client resumes by passing the last number that it has seen in the parameter
+// "after".
 func (g *Handlers) Events(c *edge.Call) error {
 	w, err := g.find(c)
 	if err != nil {
@@ -297,7 +296,7 @@ func (g *Handlers) Events(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-// listed reads which events are asked for, and names the list for cursors.
+// listed parses the query of an event list, and also returns its cursor scope.
 func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope string, err error) {
 	order, err := c.Query("order")
 	if err != nil {
@@ -325,7 +324,7 @@ func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope strin
 	return q, scope, err
 }
 
-// number reads the number of an event.
+// number parses an event's sequence number.
 func number(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	if err != nil {
