@@ -114,7 +114,8 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	if text.secret && left < leastLife {
 		return domain.Errorf(domain.Conflict, "The link expires too soon to be sent.")
 	}
-	to, link := m.To, g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
+	to := m.To
+	link := g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
 	if text.secret {
 		u, token, err := g.proveMail(ctx, m, text.proof)
 		if err != nil || token == "" {
@@ -164,7 +165,8 @@ func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.Proof
 	}
 	// The command ID derives from the email's ID, so that a retry cannot replace a token that was requested later.
 	start := domain.StartProof{User: user, Kind: k, Token: hash}
-	start.ID, start.At = domain.KeyCommandID(user, "mail", m.ID.String()), g.Now().UTC().Truncate(time.Millisecond)
+	start.ID = domain.KeyCommandID(user, "mail", m.ID.String())
+	start.At = g.Now().UTC().Truncate(time.Millisecond)
 	if u, err = g.Services.Users.StartProof(ctx, start); err != nil {
 		return u, "", quietly(err)
 	}

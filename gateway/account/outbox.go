@@ -179,7 +179,8 @@ func (o *Outbox) try(ctx context.Context, m *domain.Mail) (err error) {
 		if m.Change == 0 {
 			return nil
 		}
-		m.Handed, m.Next = true, o.now().Add(mailTurn)
+		m.Handed = true
+		m.Next = o.now().Add(mailTurn)
 		if o.change(m, false) != nil {
 			return errLeft
 		}

@@ -127,8 +127,10 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faul
 func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
-	in.Handle, account.Handle = f.Get("handle"), typedHandle(f)
-	in.Invitation, in.Message = f.Get("invitation"), f.Get("message")
+	in.Handle = f.Get("handle")
+	account.Handle = typedHandle(f)
+	in.Invitation = f.Get("invitation")
+	in.Message = f.Get("message")
 	account.applicant = applicant{Invitation: in.Invitation, Message: in.Message, Solution: f.Get("altcha")}
 	known, err := g.register(c, account)
 	if err != nil {
@@ -310,7 +312,10 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	if out.Muted, err = g.MutedAuthors(c); err != nil {
 		return err
 	}
-	out.Email, out.Verified, out.CanMail, out.Since = c.Who.Email, c.Who.Verified, g.CanMail(), c.Who.User.Time()
+	out.Email = c.Who.Email
+	out.Verified = c.Who.Verified
+	out.CanMail = g.CanMail()
+	out.Since = c.Who.User.Time()
 	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
 	if err != nil {
 		return domain.Wrap("gateway.showAccount", err)
@@ -330,7 +335,9 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	out.Managed = !out.HasPassword && u.Methods == 0
 	out.HasProfiles = g.HasProfiles()
 	out.Handle = u.Handle
-	out.WantedName, out.Renamed, out.Suspension = u.Wish.Name, u.Renamed, SuspensionOf(&u, c.At)
+	out.WantedName = u.Wish.Name
+	out.Renamed = u.Renamed
+	out.Suspension = SuspensionOf(&u, c.At)
 	return g.Render(c, status, "account.html", web.View{Title: "Your account", Tab: "dashboard", Faults: f, Data: &out,
 		Assets: []string{"account.css"}})
 }

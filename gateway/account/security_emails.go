@@ -40,7 +40,9 @@ func (g *Handlers) TellSignInChanged(c *edge.Call, u domain.User, change string)
 // reset the password and its owner has to know about a second factor that they did not add.
 func (g *Handlers) tellOwner(u domain.User, m domain.Mail) {
 	if u.Email != "" && HasMailbox(u.Email) && g.CanMail() && (u.Verified || g.AllowAlert(u.Email)) {
-		m.To, m.User, m.Until = u.Email, u.ID, g.Now().Add(noticeLife)
+		m.To = u.Email
+		m.User = u.ID
+		m.Until = g.Now().Add(noticeLife)
 		g.Outbox.add(m)
 	}
 }

@@ -19,7 +19,8 @@ func (g *Handlers) SessionsOf(c *edge.Call) ([]api.Session, error) {
 	views := make([]api.Session, len(all))
 	for i, s := range all {
 		views[i] = api.Session{ID: s.ID, StartedAt: s.StartedAt.UTC(), SeenAt: s.SeenAt.UTC(), Current: s.ID == c.Who.Session, Agent: s.Agent, Address: s.Address}
-		views[i].Origin, views[i].Space = s.Scope.Origin, s.Scope.Space
+		views[i].Origin = s.Scope.Origin
+		views[i].Space = s.Scope.Space
 		views[i].Methods = strings.Join(s.Methods.Names(), " ")
 	}
 	slices.SortStableFunc(views, func(a, b api.Session) int { return b.SeenAt.Compare(a.SeenAt) })

@@ -43,7 +43,9 @@ func (g *Handlers) self(c *edge.Call) api.User {
 	out.Email = id.Email
 	out.Name = id.Name
 	out.Handle = id.Handle
-	out.Roles, out.Verified, out.CreatedAt = id.Roles.Names(), id.Verified, id.User.Time()
+	out.Roles = id.Roles.Names()
+	out.Verified = id.Verified
+	out.CreatedAt = id.User.Time()
 	return out
 }
 

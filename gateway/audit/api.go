@@ -77,7 +77,8 @@ func parseFilter(values url.Values) (domain.AuditFilter, error) {
 		}
 		return t
 	}
-	f.Since, f.Until = timestamp("since", 0), timestamp("until", 1)
+	f.Since = timestamp("since", 0)
+	f.Until = timestamp("until", 1)
 	return f, faults.Err()
 }
 

@@ -34,7 +34,8 @@ func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
 	}
 	nodes := make([]domain.NodeStatus, len(s.Nodes)) // copy, because the service's slice may be shared
 	for i, n := range s.Nodes {
-		n.SeenAt, n.StartedAt = n.SeenAt.UTC().Truncate(time.Millisecond), n.StartedAt.UTC().Truncate(time.Millisecond)
+		n.SeenAt = n.SeenAt.UTC().Truncate(time.Millisecond)
+		n.StartedAt = n.StartedAt.UTC().Truncate(time.Millisecond)
 		nodes[i] = n
 	}
 	s.Nodes = nodes

@@ -46,7 +46,8 @@ func (g *Handlers) savedItems(c *edge.Call) (items []savedItem, page domain.Page
 		all = all[:min(older, len(all))]
 	}
 	if older := len(all) - cmp.Or(page.Limit, domain.DefaultLimit); older > 0 {
-		all, next = all[older:], c.Next(list, strconv.Itoa(older))
+		all = all[older:]
+		next = c.Next(list, strconv.Itoa(older))
 	}
 	for _, b := range slices.Backward(all) {
 		hit, err := g.item(c, b.Item)
@@ -123,9 +124,11 @@ func (g *Handlers) setBookmark(c *edge.Call, cmd domain.SetBookmark) (path strin
 		if err != nil {
 			return "", err
 		}
-		cmd.Post, path = cmd.Item, "/posts/"+cmd.Item.String()
+		cmd.Post = cmd.Item
+		path = "/posts/" + cmd.Item.String()
 		if hit.Comment != nil {
-			cmd.Post, path = hit.Comment.Post, web.LinkToComment(hit.Comment.Post, cmd.Item)
+			cmd.Post = hit.Comment.Post
+			path = web.LinkToComment(hit.Comment.Post, cmd.Item)
 		}
 	}
 	position, err := g.Services.ProfileEdits.SetBookmark(c.Context(), cmd)

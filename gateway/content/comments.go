@@ -253,8 +253,11 @@ func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.At
 	if err := domain.CheckCommentWithImages(cmd.Text, item.wanted(images)); err != nil {
 		return changed, err
 	}
-	cmd.By, cmd.ID, cmd.Email = c.Who.Principal(), m.ID, authorEmail(c)
-	cmd.OnTopicLink, cmd.Quotes = g.onTopicLink(c, m.Post, cmd.Text), g.verifiedQuotes(c, m, cmd.Text)
+	cmd.By = c.Who.Principal()
+	cmd.ID = m.ID
+	cmd.Email = authorEmail(c)
+	cmd.OnTopicLink = g.onTopicLink(c, m.Post, cmd.Text)
+	cmd.Quotes = g.verifiedQuotes(c, m, cmd.Text)
 	if cmd.Images, err = g.attachEdited(c, item, images); err == nil {
 		changed, err = g.editComment(c, m.Post, cmd)
 	}

@@ -201,7 +201,8 @@ func (g *Handlers) refreshPost(c *edge.Call, id domain.ID, post *domain.Post, re
 			p.Likes = post.Likes
 			p.PinnedAt = post.PinnedAt
 			p.Lock = post.Lock
-			*post, err = p, failed
+			*post = p
+			err = failed
 		}
 	}
 	c.ApplyAutoLock(post)

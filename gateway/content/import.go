@@ -86,12 +86,15 @@ func (im *importer) add(line int, r api.Row, err error) {
 	if err != nil {
 		res.Error = edge.Sentence(err)
 	}
-	im.rows, im.results = append(im.rows, r), append(im.results, res)
+	im.rows = append(im.rows, r)
+	im.results = append(im.results, res)
 }
 
 // index records which rows refer to which, and refuses a row that has the key of a different row before it.
 func (im *importer) index() {
-	im.byKey, im.referrers, im.resultOf = map[string]*api.Row{}, map[string][]int{}, map[*api.Row]*api.RowResult{}
+	im.byKey = map[string]*api.Row{}
+	im.referrers = map[string][]int{}
+	im.resultOf = map[*api.Row]*api.RowResult{}
 	type scopedKey struct {
 		name, post string
 		postID     domain.ID
@@ -110,7 +113,8 @@ func (im *importer) index() {
 		switch other, taken := first[key]; {
 		case res.Error != "":
 		case !taken:
-			first[key], im.byKey[key.name] = i, r
+			first[key] = i
+			im.byKey[key.name] = r
 		case im.rows[other] != *r:
 			res.Error = fmt.Sprintf("key: Line %d has the same key but different content.", im.results[other].Line)
 		}
@@ -155,7 +159,8 @@ type turn struct {
 
 func (t *turn) wait(before *turn) {
 	if before != nil {
-		t.after, t.depth = append(t.after, before), max(t.depth, before.depth+1)
+		t.after = append(t.after, before)
+		t.depth = max(t.depth, before.depth+1)
 	}
 }
 
@@ -205,7 +210,8 @@ func (im *importer) turns(rows []int) []*turn {
 			t.wait(last[author])
 			last[author] = t
 		}
-		turns[n], byKey[r.Key] = t, t
+		turns[n] = t
+		byKey[r.Key] = t
 	}
 	// A waiting row occupies a worker, so the rows that it waits for must start first.
 	slices.SortStableFunc(turns, func(a, b *turn) int { return a.depth - b.depth })

@@ -70,7 +70,8 @@ func convertTexts(r *api.Row) error {
 		if *content, isMarkdown = hypertext.Convert(domain.ImportedText(*content)); isMarkdown {
 			r.Format = domain.Markdown.String()
 		}
-		r.Name, r.Title = hypertext.Text(r.Name), hypertext.Text(r.Title)
+		r.Name = hypertext.Text(r.Name)
+		r.Title = hypertext.Text(r.Title)
 	default:
 		return domain.InvalidField("format", "The format must be text, html or markdown.")
 	}

@@ -161,7 +161,8 @@ func (g *Handlers) findResults(c *edge.Call, out *searchView, v *web.View) error
 	if err != nil {
 		return domain.Wrap("gateway.searchPage", err)
 	}
-	out.Results, out.Highlight = g.searchResults(c, found.Hits, spaces), web.NewHighlighter(out.SearchFilter)
+	out.Results = g.searchResults(c, found.Hits, spaces)
+	out.Highlight = web.NewHighlighter(out.SearchFilter)
 	web.Links(c, v, "/search?"+out.Encode(), page, c.Next(list, found.Next))
 	return nil
 }

@@ -33,7 +33,8 @@ type controls struct {
 
 // over returns the viewer's controls for an author's item.
 func (k controls) over(v domain.Viewer, author domain.ID) controls {
-	k.Mine, k.Ours = isMine(v, author), v.Sees(author)
+	k.Mine = isMine(v, author)
+	k.Ours = v.Sees(author)
 	return k
 }
 
@@ -219,7 +220,8 @@ func (t *threadView) personalize(c *edge.Call, shared controls, focus domain.ID)
 		row.controls = shared.over(viewer, row.Author.ID)
 		row.ByPostAuthor = row.Author.ID == t.Post.Author.ID && row.Author.Name != domain.RemovedName
 		row.Focused = row.ID == focus && !focus.IsZero()
-		row.Muted, row.Bookmarked = mutes.Has(row.Author.ID), saved.Has(row.ID)
+		row.Muted = mutes.Has(row.Author.ID)
+		row.Bookmarked = saved.Has(row.ID)
 		if row.Parent.IsZero() {
 			row.Topic = t.mergedTitle(row.Post)
 		}

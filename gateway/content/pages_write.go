@@ -39,8 +39,10 @@ type writing struct {
 
 // showWriting shows the form for a new post, or for an edit.
 func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
-	w.Images.CanUpload, w.Images.Blurred = w.Images.CanUpload && w.Author == "", w.Author != ""
-	w.Mentions, w.HasTags = g.mentionsURL(c), !w.Comment && g.Knows(domain.Format7)
+	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
+	w.Images.Blurred = w.Author != ""
+	w.Mentions = g.mentionsURL(c)
+	w.HasTags = !w.Comment && g.Knows(domain.Format7)
 	w.CanRetag = w.HasTags && w.Author != "" && g.Knows(domain.Format8)
 	return g.Render(c, status, "write.html",
 		web.View{Title: title, Tab: "feed", Faults: f, Assets: w.Images.assets([]string{"forum.css", "composer.js"}),
@@ -263,7 +265,8 @@ func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (
 	if images == nil {
 		images = refsOf(current)
 	}
-	w.Images, w.Preview = newImageFields(c, images), preview(c, f, w.Format, w.Text)
+	w.Images = newImageFields(c, images)
+	w.Preview = preview(c, f, w.Format, w.Text)
 	return meta, images, cmp.Or(err, uploadErr)
 }
 
@@ -295,7 +298,8 @@ func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.
 	if err != nil {
 		return err
 	}
-	w.Comment, w.Back = true, web.LinkToComment(post, id)
+	w.Comment = true
+	w.Back = web.LinkToComment(post, id)
 	w.Action = "/posts/" + post.String() + "/comments/" + id.String() + "/edit"
 	return g.showWriting(c, status, w.title("Edit your comment", "Edit this comment"), w, f)
 }

@@ -214,7 +214,8 @@ func (g *Handlers) merge(c *edge.Call, in *postEdit, cmd *domain.EditPost) error
 		p = domain.Post{}
 	}
 	item := editedPost(&p)
-	cmd.Title, cmd.Body = *cmp.Or(in.Title, &p.Title), *cmp.Or(in.Body, &p.Body)
+	cmd.Title = *cmp.Or(in.Title, &p.Title)
+	cmd.Body = *cmp.Or(in.Body, &p.Body)
 	if err := domain.CheckPostWithImages(cmd.Title, cmd.Body, item.wanted(in.Images)); err != nil {
 		return err
 	}

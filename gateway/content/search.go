@@ -20,7 +20,9 @@ var searchOrders = map[string]domain.SearchOrder{"newest": domain.SearchNewest, 
 
 // searchOf reads ?q=, author=, kind=, status= and sort=.
 func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s search, err error) {
-	s.Values, s.Order, s.Language = url.Values{}, defaultOrder, g.LanguageOf(c)
+	s.Values = url.Values{}
+	s.Order = defaultOrder
+	s.Language = g.LanguageOf(c)
 	if s.Space = c.Slug(); s.Space != domain.FirstSpace {
 		s.Set("space", s.Space)
 	}

@@ -57,7 +57,10 @@ func noticeOf(n *web.NoticeView) api.Notice {
 	v := api.Notice{Kind: n.Kind.String(), At: n.At.UTC(), Read: n.Read, Title: n.Title, ThreadStatus: n.ThreadStatus}
 	switch {
 	case n.Post != nil:
-		v.SubjectKind, v.Subject, v.Excerpt, v.Reason = domain.KindPost.String(), n.Post.ID, web.Excerpt(n.Post.Title), n.Post.Reason
+		v.SubjectKind = domain.KindPost.String()
+		v.Subject = n.Post.ID
+		v.Excerpt = web.Excerpt(n.Post.Title)
+		v.Reason = n.Post.Reason
 		if n.Kind.FromOthers() {
 			v.By = &n.Post.Author
 		}
@@ -69,7 +72,8 @@ func noticeOf(n *web.NoticeView) api.Notice {
 			}
 		}
 		if a := n.Post.Amendment; a != nil && n.Kind == domain.NoticeEdited {
-			v.Reason, v.Before = a.Reason, &api.Words{Title: a.Title, Text: markdown.Readable(n.Post.Format, a.Text)}
+			v.Reason = a.Reason
+			v.Before = &api.Words{Title: a.Title, Text: markdown.Readable(n.Post.Format, a.Text)}
 		}
 	case n.Comment != nil:
 		v.SubjectKind = domain.KindComment.String()
@@ -82,7 +86,8 @@ func noticeOf(n *web.NoticeView) api.Notice {
 			v.By = &n.Comment.Author
 		}
 		if a := n.Comment.Amendment; a != nil && n.Kind == domain.NoticeEdited {
-			v.Reason, v.Before = a.Reason, &api.Words{Text: markdown.Readable(n.Comment.Format, a.Text)}
+			v.Reason = a.Reason
+			v.Before = &api.Words{Text: markdown.Readable(n.Comment.Format, a.Text)}
 		}
 	case n.Kind == domain.NoticeProfile:
 		v.SubjectKind = n.Part

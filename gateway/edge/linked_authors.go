@@ -32,7 +32,9 @@ func (c *Call) findLinked(author domain.ID, space string, links []domain.AuthorL
 		return nil, err
 	}
 
-	all, index, anyBan := make([]LinkedAuthor, 0, len(matches)), make(map[domain.ID]int, len(matches)), false
+	all := make([]LinkedAuthor, 0, len(matches))
+	index := make(map[domain.ID]int, len(matches))
+	anyBan := false
 	for _, m := range matches {
 		i, known := index[m.Author]
 		if !known {
@@ -40,9 +42,12 @@ func (c *Call) findLinked(author domain.ID, space string, links []domain.AuthorL
 			if err != nil {
 				return nil, err
 			}
-			i, index[m.Author], all = len(all), len(all), append(all, LinkedAuthor{ID: m.Author})
+			i = len(all)
+			index[m.Author] = len(all)
+			all = append(all, LinkedAuthor{ID: m.Author})
 			if s := domain.StrictestSanction(sanctions, space, c.At); s != nil && s.Kind >= domain.SanctionMute {
-				all[i].Ban, anyBan = s, true
+				all[i].Ban = s
+				anyBan = true
 			}
 		}
 		all[i].add(&m, space, c.At)
@@ -68,7 +73,8 @@ func (a *LinkedAuthor) add(m *domain.LinkMatch, space string, now time.Time) {
 		a.Kinds = append(a.Kinds, m.Kind)
 	}
 	if m.Kind == domain.LinkNetwork {
-		a.established, a.recent = now.Sub(m.Since) >= domain.NewcomerAge, a.recent || age < 24*time.Hour
+		a.established = now.Sub(m.Since) >= domain.NewcomerAge
+		a.recent = a.recent || age < 24*time.Hour
 		a.inSpace = a.inSpace || space == domain.FirstSpace || m.Space == space
 	}
 }

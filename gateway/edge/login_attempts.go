@@ -62,7 +62,8 @@ func (a Attempt) wait() time.Duration {
 	s := a.l.shard(a.key)
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	e, now := s.entries[a.key], a.l.now().UnixNano()
+	e := s.entries[a.key]
+	now := a.l.now().UnixNano()
 	if ahead(e.at, now, lastDelay) {
 		return 0
 	}

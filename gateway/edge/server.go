@@ -160,7 +160,8 @@ func (g *Edge) refuseUnread(ctx *fasthttp.RequestCtx, err error) {
 	case errors.As(err, &small):
 		status = fasthttp.StatusRequestHeaderFieldsTooLarge
 	case errors.Is(err, fasthttp.ErrBodyTooLarge):
-		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(&ctx.Request.Header)
+		status = fasthttp.StatusRequestEntityTooLarge
+		detail = g.tooLarge(&ctx.Request.Header)
 	case errors.As(err, &timeout) && timeout.Timeout(), strings.Contains(err.Error(), "i/o timeout"):
 		status = fasthttp.StatusRequestTimeout
 	}
@@ -228,7 +229,8 @@ func (g *Edge) expect(ctx *fasthttp.RequestCtx) int {
 		status = st
 	} else if (grant != nil && h.ContentLength() > grant.readLimit) ||
 		(grant == nil && h.ContentLength() > g.readLimits(h).MaxRequestBodySize) {
-		status, detail = fasthttp.StatusRequestEntityTooLarge, g.tooLarge(h)
+		status = fasthttp.StatusRequestEntityTooLarge
+		detail = g.tooLarge(h)
 	}
 	if status == fasthttp.StatusContinue {
 		// fasthttp would write "100 Continue" under the deadline of the connection's previous response.

@@ -65,7 +65,9 @@ func (g *Handlers) Export(c *edge.Call) error {
 	conn := c.Conn()
 	c.SetBodyStreamWriter(func(w *bufio.Writer) {
 		defer done()
-		e.out, e.encoder, e.checkRole = w, json.NewEncoder(w), checkRole
+		e.out = w
+		e.encoder = json.NewEncoder(w)
+		e.checkRole = checkRole
 		e.extendDeadline = func() error { return conn.SetWriteDeadline(time.Now().Add(stepTimeout)) }
 		// SideBySide recovers from a panic. The status is already sent, so the client notices a failure by the missing
 		// last line.

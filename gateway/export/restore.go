@@ -44,7 +44,9 @@ func (l *lookup[K, T]) get(ctx context.Context, key K) (T, error) {
 func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 	r := &restorer{g: g, ctx: c.Context(), at: c.At, by: c.Who.Principal(), importID: in.Import, dryRun: in.DryRun,
 		format7: g.Knows(domain.Format7) && g.Services.AccountRestorer != nil}
-	r.users.read, r.posts.read, r.spaces.read = g.Services.Users.User, g.Services.Posts.Post, r.readSpace
+	r.users.read = g.Services.Users.User
+	r.posts.read = g.Services.Posts.Post
+	r.spaces.read = r.readSpace
 	if r.format7 {
 		r.origins.read = g.Services.AccountRestorer.AccountOrigin
 		r.sanctions.read = g.Services.Sanctions.Sanction
@@ -123,7 +125,8 @@ func (r *restorer) storeAll(records []api.Record, results []api.RecordResult) []
 	parents := make([]chan struct{}, len(records))
 	byID := map[domain.ID]chan struct{}{}
 	for i := range records {
-		done[i], parents[i] = make(chan struct{}), byID[records[i].Parent]
+		done[i] = make(chan struct{})
+		parents[i] = byID[records[i].Parent]
 		if !records[i].ID.IsZero() {
 			byID[records[i].ID] = done[i]
 		}

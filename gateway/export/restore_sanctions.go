@@ -43,7 +43,8 @@ func (r *restorer) sanction(rec *api.Record) (result api.RecordResult, err error
 	if err != nil || (found && id == rec.ID) {
 		return result, err
 	}
-	s.ID, s.ExportedAt = id, r.exportedAt(rec)
+	s.ID = id
+	s.ExportedAt = r.exportedAt(rec)
 	if !found {
 		if ok, err := r.mayCreateSanction(rec, &s, &result); !ok {
 			return result, err

@@ -141,7 +141,8 @@ func (r *restorer) policies(rec *api.Record) (result api.RecordResult, err error
 	stock := policyDigest(new(domain.Site).Policies(rec.Space))
 	server := policyDigest(r.g.Policies(domain.FirstSpace))
 	if rec.Space == domain.FirstSpace {
-		s.here, s.file = emptyIf(stock, server), emptyIf(stock, s.file)
+		s.here = emptyIf(stock, server)
+		s.file = emptyIf(stock, s.file)
 	} else {
 		if here := r.g.Policies(rec.Space); here.Space == rec.Space {
 			s.here = policyDigest(here)

@@ -191,7 +191,8 @@ func (e *exporter) eachCommentPage(post domain.ID, visit func([]domain.Comment) 
 		if err != nil || len(page) == 0 {
 			return err
 		}
-		after, err = &page[len(page)-1], visit(page)
+		after = &page[len(page)-1]
+		err = visit(page)
 		if err != nil {
 			return err
 		}

@@ -257,7 +257,8 @@ func shortened(s upload.Summary) upload.Summary {
 	}
 	for i := range s.Mappings {
 		m := &s.Mappings[i]
-		m.Columns, m.Ignored = shortNames(m.Columns), shortNames(m.Ignored)
+		m.Columns = shortNames(m.Columns)
+		m.Ignored = shortNames(m.Ignored)
 	}
 	for what, n := range s.Skipped {
 		if len(s.Skipped) > maxListed {

@@ -85,7 +85,8 @@ func (g *Handlers) createKey(c *edge.Call, meta domain.Meta, in api.NewKey) (k d
 		return k, "", domain.Wrap(op, err)
 	}
 	text = g.keyText(meta)
-	k.ID, k.Start = u.ID, domain.KeyStart(text)
+	k.ID = u.ID
+	k.Start = domain.KeyStart(text)
 	k.Hash, _ = domain.HashKey(text)
 	k, err = g.Services.Programs.CreateKey(c.Context(), domain.CreateKey{Meta: meta, By: c.Who.Principal(), Key: k})
 	if err != nil {

@@ -82,7 +82,8 @@ func (g *Handlers) createApp(c *edge.Call, meta domain.Meta, in api.NewApp) (*ap
 	by, err := appOperator(c, in.Space)
 	claims := []string{domain.ClaimName, domain.ClaimEmail}
 	if err == nil && in.Space != "" {
-		claims, err = []string{domain.ClaimName}, c.Needs(domain.Format6)
+		claims = []string{domain.ClaimName}
+		err = c.Needs(domain.Format6)
 	}
 	if err != nil {
 		return nil, err

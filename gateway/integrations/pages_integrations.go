@@ -70,7 +70,9 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	if err != nil {
 		return domain.Wrap("gateway.showPrograms", err)
 	}
-	v.Now, v.Proven, v.Here = c.At, c.Proven(), "/programs"+web.InSpace(c.Slug())
+	v.Now = c.At
+	v.Proven = c.Proven()
+	v.Here = "/programs" + web.InSpace(c.Slug())
 	v.HasApps = c.Space == nil || g.Knows(domain.Format6)
 	if v.Scopes == nil {
 		v.Scopes = scopeWords
@@ -79,7 +81,9 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	if !strings.HasPrefix(c.Route.Pattern, appsPath) {
 		return g.Render(c, status, "programs.html", view)
 	}
-	view.Title, view.Tab, v.Here = "Single sign-on", "apps", appsPath+web.InSpace(c.Slug())
+	view.Title = "Single sign-on"
+	view.Tab = "apps"
+	v.Here = appsPath + web.InSpace(c.Slug())
 	return g.Render(c, status, "sso_apps.html", view)
 }
 

@@ -35,7 +35,9 @@ func (g *Handlers) WordPressPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showWordPress(c *edge.Call, status int, v wordPressView, f *web.Faults) error {
-	v.URL, v.Proven, v.Here = g.Home(), c.Proven(), "/admin/wordpress"+web.InSpace(c.Slug())
+	v.URL = g.Home()
+	v.Proven = c.Proven()
+	v.Here = "/admin/wordpress" + web.InSpace(c.Slug())
 	return g.Render(c, status, "wordpress.html",
 		web.View{Title: "WordPress", Assets: []string{"embed_admin.css"}, Faults: f, Data: &v})
 }

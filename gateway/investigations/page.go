@@ -189,7 +189,8 @@ func (g *Handlers) SearchForm(c *edge.Call, form *edge.Form) error {
 	}
 	a.When = nil
 	if !when.Blank() {
-		a.When, refused = encodeWhen(when.Node()), when.Validate()
+		a.When = encodeWhen(when.Node())
+		refused = when.Validate()
 	}
 	switch {
 	case refused != nil:

@@ -85,9 +85,11 @@ func (g *Handlers) StatusForm(c *edge.Call, f *edge.Form) error {
 	text := strings.TrimSpace(f.Get("text"))
 	if i, notNumber := strconv.Atoi(f.Get("link")); notNumber == nil && i >= 0 && i < len(all) {
 		if f.Get("do") == "answer" {
-			done, err = "notice-replied", g.write(c, &all[i], domain.AnswerNotice, text)
+			done = "notice-replied"
+			err = g.write(c, &all[i], domain.AnswerNotice, text)
 		} else {
-			done, err = "notice-objected", g.object(c, &all[i], text)
+			done = "notice-objected"
+			err = g.object(c, &all[i], text)
 		}
 	} else if g.confirms(all[0].Reference, f.Get("confirm")) {
 		err = g.changeAll(c, all, domain.ConfirmNotice)

@@ -96,7 +96,8 @@ func (g *Handlers) AppealForm(c *edge.Call) error {
 
 // appeal opens a ticket for an author's appeal. field names the input that has their words.
 func (g *Handlers) appeal(c *edge.Call, k *domain.KeptText, field, words string) (t domain.TicketChange, err error) {
-	d, by := &k.Decision, k.Text.Author()
+	d := &k.Decision
+	by := k.Text.Author()
 	if d.Status != domain.Rejected {
 		return t, domain.Errorf(domain.Conflict, "This content is no longer rejected.")
 	}

@@ -119,11 +119,13 @@ func (g *Handlers) respond(c *edge.Call, r *request, verdicts []api.Verdict) {
 		if in := &r.items[i]; in.err != nil {
 			all[i] = failed(in.err)
 			if sent := in.Incumbent.Action; r.trial && slices.Contains(actions, sent) {
-				all[i].Action, all[i].Trial = sent, true
+				all[i].Action = sent
+				all[i].Trial = true
 			}
 			raise(&all[i], g.leastAction(r, in))
 		} else {
-			all[i], verdicts = verdicts[0], verdicts[1:]
+			all[i] = verdicts[0]
+			verdicts = verdicts[1:]
 		}
 		all[i].ID = r.items[i].ID
 	}

@@ -91,7 +91,8 @@ func readBatch(c *edge.Call) *request {
 func (r *request) validate(c *edge.Call) {
 	space, _ := c.UserValue("space").(string)
 	r.space = strings.Clone(space) // the path's text is reused after the request
-	r.valid, r.texts = make([]*item, 0, len(r.items)), make([]domain.JudgeText, 0, len(r.items))
+	r.valid = make([]*item, 0, len(r.items))
+	r.texts = make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
 		if !c.Edge.Knows(domain.Format7) { // ignored, as on the nodes that run an earlier release
 			it := &r.items[i]
@@ -112,7 +113,8 @@ func (r *request) validate(c *edge.Call) {
 		r.items[i].err = err
 		if err == nil {
 			markOnTopic(c, &text)
-			r.valid, r.texts = append(r.valid, &r.items[i]), append(r.texts, text)
+			r.valid = append(r.valid, &r.items[i])
+			r.texts = append(r.texts, text)
 		}
 	}
 }
@@ -187,7 +189,8 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	if t.Locale, err = locale.Parse(in.Language); err != nil {
 		f.Add("language", "The language must be a language tag, such as en or pt-BR.")
 	}
-	t.Signals, t.Text.Images = in.Author.signals(&f), readImages(&f, in.Images)
+	t.Signals = in.Author.signals(&f)
+	t.Text.Images = readImages(&f, in.Images)
 	in.sighting = in.Author.sighting(&f)
 	readFormat(&f, in.Format, &t.Text)
 	if !in.CreatedAt.IsZero() && in.CreatedAt.Unix() < 0 {

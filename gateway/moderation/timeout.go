@@ -91,7 +91,8 @@ func (g *Handlers) fallBack(c *edge.Call, r *request, cause error) error {
 	for i, in := range r.valid {
 		out[i] = api.Verdict{Action: in.OnTimeout, TimedOut: true}
 		if trial := r.texts[i].Trial; trial.Trial != 0 {
-			out[i].Action, out[i].Trial = trial.Action().String(), true
+			out[i].Action = trial.Action().String()
+			out[i].Trial = true
 		}
 		least := g.leastAction(r, in)
 		if out[i].Action == "" && least != domain.ActionReject {

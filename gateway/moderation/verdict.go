@@ -115,7 +115,8 @@ func addHits(v *api.Verdict, field, sent, read string, listed []*words.Marker) (
 	for _, p := range words.Places(read, listed...) {
 		hit := read[p.From:p.To]
 		start := end + utf8.RuneCountInString(read[done:p.From])
-		done, end = p.To, start+utf8.RuneCountInString(hit)
+		done = p.To
+		end = start + utf8.RuneCountInString(hit)
 		places = append(places, api.Place{Field: field, Start: start, End: end})
 		if original != nil {
 			hit = string(original[start:end])

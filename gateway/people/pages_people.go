@@ -124,8 +124,13 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	out.Person, out.Lengths, out.Here = personOf(c, &u), lengths, "/people/"+id.String()
-	out.Operates, out.Self, out.Proven, out.CanMail = c.Operates(), id == c.Who.User, c.Proven(), g.account.CanMail()
+	out.Person = personOf(c, &u)
+	out.Lengths = lengths
+	out.Here = "/people/" + id.String()
+	out.Operates = c.Operates()
+	out.Self = id == c.Who.User
+	out.Proven = c.Proven()
+	out.CanMail = g.account.CanMail()
 	out.Manages = !u.Removed && (out.Operates || !u.Roles.Moderates())
 	if !u.Removed {
 		out.Sanctions = g.SanctionPanelOf(c, id, nil)
@@ -220,7 +225,8 @@ func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 			if err != nil || days < 1 || days > int(domain.MaxSuspension/(24*time.Hour)) {
 				return domain.InvalidField("days", "Choose a duration.")
 			}
-			cmd.Until, cmd.Reason = c.At.Add(time.Duration(days)*24*time.Hour), web.Reason(f, "reason")
+			cmd.Until = c.At.Add(time.Duration(days) * 24 * time.Hour)
+			cmd.Reason = web.Reason(f, "reason")
 			if err := domain.CheckSuspension(cmd.Until, c.At, cmd.Reason); err != nil {
 				return err
 			}

@@ -17,7 +17,8 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 		Handle: u.Handle, Picture: u.Picture, PendingPicture: u.PendingPicture.Upload, Approval: u.SignUpReview.State,
 		Disabled: u.Disabled, Removed: u.Removed, WantedName: u.Wish.Name, Suspension: account.SuspensionOf(u, c.At)}
 	if c.Operates() {
-		p.Email, p.TwoFactor = u.Email, u.Methods.MultiFactor()
+		p.Email = u.Email
+		p.TwoFactor = u.Methods.MultiFactor()
 	}
 	return p
 }
@@ -106,7 +107,8 @@ func known(err error) (bool, error) {
 
 // suspend suspends a user or, if cmd.Until is zero, lifts the suspension.
 func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error) {
-	cmd.By, cmd.Policy = c.Who.Principal(), c.CitedBy(domain.FirstSpace, cmd.Reason)
+	cmd.By = c.Who.Principal()
+	cmd.Policy = c.CitedBy(domain.FirstSpace, cmd.Reason)
 	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return domain.User{}, err
 	}
@@ -121,7 +123,8 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 	event := "suspension ended"
 	until := ""
 	if !cmd.Until.IsZero() {
-		event, until = "suspended", cmd.Until.UTC().Format(time.RFC3339)
+		event = "suspended"
+		until = cmd.Until.UTC().Format(time.RFC3339)
 		g.account.TellSuspended(u)
 	}
 	g.Audit(c, slog.LevelWarn, event, u.ID, slog.String("by", c.Who.User.String()), slog.String("until", until))

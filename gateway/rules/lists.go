@@ -320,7 +320,8 @@ func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
 	if err != nil {
 		return domain.Wrap("gateway.store", err)
 	}
-	l.Entries, l.Stored = nil, d.String()
+	l.Entries = nil
+	l.Stored = d.String()
 	return nil
 }
 

@@ -164,7 +164,9 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 	notice := "list-saved"
 	match, err := edge.FormVersion(f)
 	if err == nil && f.Get("delete") != "" {
-		next, notice, err = namedListsPath, "deleted", g.deleteNamedList(c, match)
+		next = namedListsPath
+		notice = "deleted"
+		err = g.deleteNamedList(c, match)
 	} else if err == nil {
 		err = g.editNamedList(c, f, match)
 	}
@@ -186,7 +188,8 @@ func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) error
 	_, entries, err := g.listEntries(c, &l, f.Get("restore"))
 	if err == nil && f.Get("restore") == "" {
 		in := readListForm(f, nil)
-		in.Kind, cmd.Description = l.Kind, in.Description
+		in.Kind = l.Kind
+		cmd.Description = in.Description
 		entries, err = in.entries(c, f, entries)
 	}
 	if err == nil {

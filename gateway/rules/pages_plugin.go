@@ -243,8 +243,13 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 		if status != http.StatusPreconditionFailed { // after a concurrent change, show the current limits instead
 			resent(out.Limits, sent, f)
 		}
-		out.Chosen, out.Config, out.OnFailure, out.Scope = sent.Get("active"), sent.Get("config"), sent.Get("onFailure"), sent.Values["scope"]
-		out.From, out.Older, out.Unkept = "", sent.Get("older") != "", sent.FileName != ""
+		out.Chosen = sent.Get("active")
+		out.Config = sent.Get("config")
+		out.OnFailure = sent.Get("onFailure")
+		out.Scope = sent.Values["scope"]
+		out.From = ""
+		out.Older = sent.Get("older") != ""
+		out.Unkept = sent.FileName != ""
 		if out.Drops = f.Of("drop"); out.Drops != "" {
 			out.Present = top.Config
 		}
@@ -382,7 +387,11 @@ func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	if len(in.Scope) == len(ruleKinds) {
 		in.Scope = nil // every kind
 	}
-	cmd.Active, cmd.Config, cmd.OnFailure, cmd.Scope, cmd.Older = in.Active, in.Config, in.OnFailure, in.Scope, f.Get("older") != ""
+	cmd.Active = in.Active
+	cmd.Config = in.Config
+	cmd.OnFailure = in.OnFailure
+	cmd.Scope = in.Scope
+	cmd.Older = f.Get("older") != ""
 	cmd.IfMatch, err = edge.FormVersion(f)
 	return err
 }

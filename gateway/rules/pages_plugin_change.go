@@ -219,7 +219,8 @@ func fillCanary(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
 	if err := faults.Err(); err != nil {
 		return err
 	}
-	cmd.Canary, cmd.Older = c, f.Get("older") != ""
+	cmd.Canary = c
+	cmd.Older = f.Get("older") != ""
 	if cmd.Shadow != nil && cmd.Shadow.Digest == c.Digest {
 		cmd.Shadow = nil // the shadow becomes the canary
 	}
@@ -317,9 +318,16 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 		}
 	}
 	if sent != nil {
-		q.Digest, q.Text, q.From, q.Why, q.Older = sent.Get("digest"), sent.Get("config"), "", sent.Get("why"), sent.Get("older") != ""
+		q.Digest = sent.Get("digest")
+		q.Text = sent.Get("config")
+		q.From = ""
+		q.Why = sent.Get("why")
+		q.Older = sent.Get("older") != ""
 		q.Drops = f.Of("drop")
-		q.Share, q.Items, q.Wait, q.Auto = sent.Get("percent"), sent.Get("items"), sent.Get("minutes"), sent.Get("auto") != ""
+		q.Share = sent.Get("percent")
+		q.Items = sent.Get("items")
+		q.Wait = sent.Get("minutes")
+		q.Auto = sent.Get("auto") != ""
 	}
 	return g.Render(c, status, "plugin_change.html", web.View{Title: change.Title + ": " + top.Title(), Tab: "plugins", Wide: true, Faults: f, Data: &q})
 }
@@ -348,7 +356,8 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 		if old.Share > 0 {
 			q.Share = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64)
 			q.Auto = old.Auto
-			q.Items, q.Wait = orNothing(old.MinJudged), orNothing(old.MinSeconds/60)
+			q.Items = orNothing(old.MinJudged)
+			q.Wait = orNothing(old.MinSeconds / 60)
 		}
 	}
 	q.Text, q.From = g.preset(&q.pluginCard, q.Named(q.Digest))
@@ -408,7 +417,8 @@ func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *
 	if err := change.fill(f, r, &cmd); err != nil {
 		return "", err
 	}
-	cmd.IfMatch, cmd.Why = match, f.Get("why")
+	cmd.IfMatch = match
+	cmd.Why = f.Get("why")
 	if err := askLoss(r, cmd.Canary, f); err != nil {
 		return "", err
 	}

@@ -79,7 +79,10 @@ func costSums(all []domain.RuleUsage, name string) (own, rules []costSum) {
 			to = append(to, key)
 		}
 		s := &to[i]
-		s.calls, s.fuel, s.micros, s.share = s.calls+u.Calls, s.fuel+u.Fuel, s.micros+u.Micros, s.share+u.Share
+		s.calls += u.Calls
+		s.fuel += u.Fuel
+		s.micros += u.Micros
+		s.share += u.Share
 		return to
 	}
 	for i := range all {

@@ -48,7 +48,9 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 	view := web.View{Title: "Rule history", Tab: "plugins", Assets: []string{"rule_history.css"}, Faults: f, Data: &p}
 	say := g.Speech(g.LanguageOf(c)).Say
 	if c.Operates() {
-		page, view.Title, say = "plugin_history.html", "History: "+name, func(english string) string { return english }
+		page = "plugin_history.html"
+		view.Title = "History: " + name
+		say = func(english string) string { return english }
 		if p.pluginTop, err = g.pluginTop(c, "history"); err == nil && c.Space == nil {
 			err = g.lives(c, &p.pluginView)
 		}

@@ -82,7 +82,8 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 func resent(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
 	for i := range bounds {
 		b := &bounds[i]
-		b.Value, b.Fault = f.Get(b.Field), wrong.Of(b.Field)
+		b.Value = f.Get(b.Field)
+		b.Fault = wrong.Of(b.Field)
 	}
 }
 

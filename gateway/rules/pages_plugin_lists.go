@@ -109,7 +109,8 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 		return nil, err
 	}
 	if f != nil && f.Get("mode") != "new" {
-		name, kind = f.Get("list"), f.Get("kind")
+		name = f.Get("list")
+		kind = f.Get("kind")
 	}
 	if p.All = ruleconfig.Lists(p.Rule.Config); len(p.All) == 0 {
 		return p, nil
@@ -180,7 +181,8 @@ func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 			p.New = api.RuleListChange{List: f.Get("list"), Kind: f.Get("kind"), Action: f.Get("onHit")}
 			p.First = f.Get("first")
 		default:
-			p.More, p.Whole = f.Get("more"), f.Get("whole") != ""
+			p.More = f.Get("more")
+			p.Whole = f.Get("whole") != ""
 		}
 		p.Skip = f.Get("skip") != ""
 		return g.showLists(c, status, p, fs)
@@ -218,11 +220,17 @@ func listChange(f *edge.Form) (in *api.RuleListChange, field string, err error) 
 	text := ""
 	switch f.Get("mode") {
 	case "replace":
-		field, text, in.Mode = "entries", f.Get("entries"), "replace"
+		field = "entries"
+		text = f.Get("entries")
+		in.Mode = "replace"
 	case "new": // a field named "action" would shadow form.action in scripts
-		field, text, in.New, in.Action = "first", f.Get("first"), true, f.Get("onHit")
+		field = "first"
+		text = f.Get("first")
+		in.New = true
+		in.Action = f.Get("onHit")
 	default:
-		field, text = "more", f.Get("more")
+		field = "more"
+		text = f.Get("more")
 		if f.FileName == "" {
 			break
 		}

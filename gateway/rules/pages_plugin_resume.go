@@ -26,7 +26,8 @@ func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
 	}
 	out := resumption{pluginTop: top}
 	if c.Sent != nil {
-		asked, out.Why = c.Sent.Get("digest"), c.Sent.Get("why")
+		asked = c.Sent.Get("digest")
+		out.Why = c.Sent.Get("why")
 	}
 	for i := range top.Versions {
 		if v := &top.Versions[i]; v.State == domain.VersionQuarantined && (asked == "" || v.Digest.String() == asked) {

@@ -140,7 +140,9 @@ func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
 		case !n.Alive:
 			row.State = "unreachable"
 		case current:
-			row.Good, row.State, row.Why = true, fmt.Sprintf("has rule set %d", n.Generation), ""
+			row.Good = true
+			row.State = fmt.Sprintf("has rule set %d", n.Generation)
+			row.Why = ""
 		case n.RuleError != "":
 			row.State = fmt.Sprintf("could not prepare rule set %d", p.set.Generation)
 		default:

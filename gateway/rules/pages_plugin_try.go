@@ -95,7 +95,9 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	p.Digest, p.Config, p.Sample = f.Get("digest"), f.Get("config"), SampleOf(f)
+	p.Digest = f.Get("digest")
+	p.Config = f.Get("config")
+	p.Sample = SampleOf(f)
 	if err := p.judge(g, c, f); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTry(c, status, p, fs) })
 	}
@@ -117,7 +119,8 @@ func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
 		config = p.Rule.Config
 	}
 	listed := g.Marks.Named(c.Context(), config)
-	p.HeadlineMarks, p.TextMarks = web.Marked(p.Headline, listed), web.Marked(p.Text, listed)
+	p.HeadlineMarks = web.Marked(p.Headline, listed)
+	p.TextMarks = web.Marked(p.Text, listed)
 	for _, m := range append(p.HeadlineMarks, p.TextMarks...) {
 		p.Marked = p.Marked || m.Mark
 	}

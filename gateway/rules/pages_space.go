@@ -23,12 +23,14 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 	if err := cmp.Or(serverErr, err); err != nil {
 		return domain.Wrap("gateway.addSpaceRules", err)
 	}
-	p.Trial, p.Here = trial, web.LinkToSpace(c.Slug())+"/rules"
+	p.Trial = trial
+	p.Here = web.LinkToSpace(c.Slug()) + "/rules"
 	for i, card := range cards {
 		r := web.FindRule(&server, card.Name)
 		if r != nil && !r.Active.IsZero() && domain.RunsInSpaces(r.Name) {
 			off := slices.Contains(c.Space.Without, r.Name)
-			cards[i].Inherited, cards[i].OffHere = !off, off
+			cards[i].Inherited = !off
+			cards[i].OffHere = off
 			cards[i].MaySwitch = c.Who.Principal().Operates(domain.FirstSpace)
 		}
 		p.AnyOn = p.AnyOn || card.Judges()
@@ -43,7 +45,8 @@ func (g *Handlers) addSpaceRules(c *edge.Call, p *rulesPage, cards []ruleCard) e
 	p.Cards, p.Built = splitBuilderCards(c, cards)
 	if c.MayOpen(builder.Path, "") { // the server's conditions are not for a space's staff
 		for _, card := range builderCards(c, domain.FirstSpace, web.FindRule(&server, domain.ConditionsRule)) {
-			card.Inherited, card.OffHere = true, slices.Contains(c.Space.Without, domain.ConditionsRule)
+			card.Inherited = true
+			card.OffHere = slices.Contains(c.Space.Without, domain.ConditionsRule)
 			p.Built = append(p.Built, card)
 		}
 	}
@@ -62,7 +65,8 @@ func (g *Handlers) SpaceForm(c *edge.Call, f *edge.Form) error {
 	}
 	if err != nil {
 		c.SetUserValue("name", f.Get("rule"))
-		f.Values["active"], f.Values["scope"] = f.Values["digest"], ruleKinds
+		f.Values["active"] = f.Values["digest"]
+		f.Values["scope"] = ruleKinds
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showPlugin(c, status, f, fs) })
 	}
 	return web.SeeNotice(c, web.LinkToSpace(c.Slug())+"/rules", "noted")

@@ -62,7 +62,8 @@ func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
 		query.Set("author", string(args.Peek("author")))
 		v.draft = domain.Sanction{External: true, ExternalID: query.Get("author"), Space: query.Get("space")}
 	}
-	v.Action, v.Name = listPath+"/new?"+query.Encode(), v.draft.ExternalID
+	v.Action = listPath + "/new?" + query.Encode()
+	v.Name = v.draft.ExternalID
 	if err == nil && !v.draft.External {
 		v.Name = g.Called(c)(v.draft.Author)
 	}
@@ -163,8 +164,11 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v.Kind, v.Hours, v.Scope = f.Get("kind"), f.Get("hours"), cmp.Or(f.Get("scope"), v.Scopes[0].Value)
-	v.Reason, v.Remove = web.Reason(f, "reason"), f.Get("removeContent") != ""
+	v.Kind = f.Get("kind")
+	v.Hours = f.Get("hours")
+	v.Scope = cmp.Or(f.Get("scope"), v.Scopes[0].Value)
+	v.Reason = web.Reason(f, "reason")
+	v.Remove = f.Get("removeContent") != ""
 	suggested := f.Get("suggested") != "" && !v.draft.Ticket.IsZero()
 	if suggested {
 		v.draft.Basis.Source = domain.SourceStrikes

@@ -163,7 +163,8 @@ func (g *Handlers) LockdownForm(c *edge.Call, f *edge.Form) (err error) {
 // RaidDetectionForm changes the settings of raid detection.
 func (g *Handlers) RaidDetectionForm(c *edge.Call, f *edge.Form) error {
 	v := g.lockdownView(c)
-	v.Detection.Enabled, v.Domains = f.Get("enabled") != "", f.Get("trustedDomains")
+	v.Detection.Enabled = f.Get("enabled") != ""
+	v.Domains = f.Get("trustedDomains")
 	to := api.RaidDetectionChange{Enabled: &v.Detection.Enabled, TrustedDomains: &[]string{v.Domains}}
 	if _, err := g.changeRaidDetection(c, to); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showLockdown(c, status, v, f) })

@@ -55,9 +55,11 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
-	form.Lengths, form.QueueFields = lengths, g.queueFields(c)
+	form.Lengths = lengths
+	form.QueueFields = g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
-	form.CanRestrictThreads, form.CanRestrictSignUps = g.Knows(domain.Format7), g.Knows(domain.Format8)
+	form.CanRestrictThreads = g.Knows(domain.Format7)
+	form.CanRestrictSignUps = g.Knows(domain.Format8)
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if until := g.Site().Announcement.Until; !until.IsZero() {
@@ -74,7 +76,8 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 	}
 	form := page{Reasons: f.Get("reasons"), Days: f.Get("days"), Site: domain.Site{Name: f.Get("name"),
 		Rules: f.Get("rules"), Privacy: f.Get("privacy"), Moved: version}}
-	form.Announcement.Text, form.Domains = f.Get("announcement"), f.Get("refusedDomains")
+	form.Announcement.Text = f.Get("announcement")
+	form.Domains = f.Get("refusedDomains")
 	cmd := domain.ChangeSite{Name: &form.Name, Rules: &form.Rules, Privacy: &form.Privacy,
 		Announcement: &form.Announcement, IfMatch: version}
 	if f.Values.Has("description") {
@@ -124,7 +127,9 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 
 func signUpChange(f *edge.Form) (domain.SignUpSettings, domain.SignUpChange) {
 	mode := domain.SignUpMode(f.Get("signups"))
-	mailbox, network, hold := f.Get("mailboxLinks") != "", f.Get("networkLinks") != "", f.Get("holdLinked") != ""
+	mailbox := f.Get("mailboxLinks") != ""
+	network := f.Get("networkLinks") != ""
+	hold := f.Get("holdLinked") != ""
 	return domain.SignUpSettings{StoredMode: mode, NoMailboxLinks: !mailbox, NetworkLinks: network, NoLinkHolds: !hold},
 		domain.SignUpChange{Mode: &mode, MailboxLinks: &mailbox, NetworkLinks: &network, HoldLinked: &hold}
 }

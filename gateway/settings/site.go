@@ -16,7 +16,8 @@ import (
 // siteOf returns the API representation of the site settings that the caller may see.
 func siteOf(c *edge.Call, s *domain.Site) api.Site {
 	out := api.Site{Name: s.Name, Rules: s.Rules, Privacy: s.Privacy, Reasons: s.Choices(), Version: s.Moved}
-	out.Description, out.SignUps = s.Description, s.SignUps.Mode()
+	out.Description = s.Description
+	out.SignUps = s.SignUps.Mode()
 	out.AutoLockDays = s.AutoLockDays
 	out.Purpose = s.Purpose
 	out.StaffThreads = s.StaffThreads

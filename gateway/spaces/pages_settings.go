@@ -67,8 +67,10 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Proven: c.Proven(), Here: web.LinkToSpace(c.Slug()) + "/settings"}
-	v.CanAutoLock, v.CanRestrictThreads = g.Knows(domain.Format6), g.Knows(domain.Format7)
-	v.HasFormat8, v.SiteAllowsImages = g.Knows(domain.Format8), g.ImageUploads(nil)
+	v.CanAutoLock = g.Knows(domain.Format6)
+	v.CanRestrictThreads = g.Knows(domain.Format7)
+	v.HasFormat8 = g.Knows(domain.Format8)
+	v.SiteAllowsImages = g.ImageUploads(nil)
 	for _, r := range set.Rules {
 		if (!r.Idle() && domain.RunsInSpaces(r.Name)) || v.Without(r.Name) {
 			v.Rules = append(v.Rules, r.Name)
@@ -93,7 +95,8 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		to.StaffThreads = new(f.Get("threads") == "staff")
 	}
 	if f.Values.Has("description") {
-		to.Description, to.Order = new(f.Get("description")), new(number("order"))
+		to.Description = new(f.Get("description"))
+		to.Order = new(number("order"))
 	}
 	if f.Get("imageUploads") == "site" {
 		to.InheritImageUploads = new(true)
@@ -109,7 +112,8 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) (err error) {
 		to.AutoLockDays = new(number("autoLockDays"))
 	}
 	if c.Who.Principal().Operates(domain.FirstSpace) {
-		to.TextsPerMinute, to.FuelPerSecond = new(number("textsPerMinute")), new(int64(number("fuelPerSecond")))
+		to.TextsPerMinute = new(number("textsPerMinute"))
+		to.FuelPerSecond = new(int64(number("fuelPerSecond")))
 		to.Without = new(edge.OrEmpty(f.Values["without"]))
 	}
 	if err = faults.Err(); err == nil {

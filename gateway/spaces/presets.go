@@ -122,7 +122,9 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 func (g *Handlers) takeStep(c *edge.Call, slug string, step *presets.Step) error {
 	var generation uint64
 	for _, cmd := range step.Commands {
-		cmd.Meta, cmd.By, cmd.IfMatch = c.FreshMeta(), c.Who.Principal(), cmp.Or(generation, cmd.IfMatch)
+		cmd.Meta = c.FreshMeta()
+		cmd.By = c.Who.Principal()
+		cmd.IfMatch = cmp.Or(generation, cmd.IfMatch)
 		set, err := g.Services.Spaces.Rules(slug).SetRule(c.Context(), cmd)
 		if err != nil {
 			return domain.Wrap("spaces.takeStep", err)

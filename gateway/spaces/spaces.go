@@ -148,7 +148,8 @@ func (g *Handlers) commitChange(c *edge.Call, cmd domain.ChangeSpace) (s domain.
 	if err != nil {
 		return s, err
 	}
-	cmd.By, cmd.ByKey = c.Who.Principal(), scopes != 0 && g.Knows(domain.Format8)
+	cmd.By = c.Who.Principal()
+	cmd.ByKey = scopes != 0 && g.Knows(domain.Format8)
 	if s, err = g.Services.Spaces.ChangeSpace(c.Context(), cmd); err != nil {
 		return s, domain.Wrap("spaces.change", err)
 	}

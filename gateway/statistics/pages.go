@@ -106,7 +106,8 @@ func charts(s *api.Statistics) []chart {
 		starts := make([]time.Time, len(s.Periods))
 		values := make([][]uint64, len(s.Periods))
 		for i := range s.Periods {
-			starts[i], values[i] = s.Periods[i].From, of(&s.Periods[i])
+			starts[i] = s.Periods[i].From
+			values[i] = of(&s.Periods[i])
 		}
 		return chart{ID: id, Title: title, Series: series, By: s.By}.with(starts, values)
 	}

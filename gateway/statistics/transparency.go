@@ -136,7 +136,8 @@ func errorRates(sums map[string]uint64) (rates domain.ErrorRates) {
 		}
 	}
 	overall := accuracies(groups)[0]
-	rates.WronglyStopped, rates.Missed = complement(overall.Precision), complement(overall.Recall)
+	rates.WronglyStopped = complement(overall.Precision)
+	rates.Missed = complement(overall.Recall)
 	return rates
 }
 

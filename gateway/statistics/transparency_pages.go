@@ -123,7 +123,8 @@ func reportCharts(r *domain.TransparencyReport) []chart {
 	var received, decided [][]uint64
 	for _, m := range r.Months {
 		starts = append(starts, monthStart(m.Month))
-		received, decided = append(received, []uint64{m.Notices, m.Reports}), append(decided, []uint64{m.Automated, m.Human})
+		received = append(received, []uint64{m.Notices, m.Reports})
+		decided = append(decided, []uint64{m.Automated, m.Human})
 	}
 	draw := func(id, title string, values [][]uint64, series ...string) chart {
 		return chart{ID: id, Title: title, Series: series, By: "month", Rounded: r.Rounded}.with(starts, values)

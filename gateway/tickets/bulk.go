@@ -277,7 +277,8 @@ func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, err
 		if err == nil {
 			out.Done = append(out.Done, ids[i])
 		} else {
-			failed, whys = append(failed, ids[i]), append(whys, edge.Sentence(err))
+			failed = append(failed, ids[i])
+			whys = append(whys, edge.Sentence(err))
 		}
 	}
 	out.Left = g.choose(c, failed)

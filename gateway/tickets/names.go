@@ -8,7 +8,9 @@ import (
 
 // nameTicket fills in the names of the users that a ticket refers to.
 func nameTicket(t *api.Ticket, called func(domain.ID) string) {
-	t.AuthorName, t.OpenerName, t.DecidedByName = called(t.Author), called(t.Opener), called(t.DecidedBy)
+	t.AuthorName = called(t.Author)
+	t.OpenerName = called(t.Opener)
+	t.DecidedByName = called(t.DecidedBy)
 	for _, id := range t.Reporters {
 		t.ReporterNames = append(t.ReporterNames, called(id))
 	}

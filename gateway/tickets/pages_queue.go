@@ -101,7 +101,8 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	}
 	out.Locked = g.activeLockdowns(c, filter.Spaces)
 	c.Many = queueLength
-	scope, path := "queue/"+out.Filter.Query(), "/queue"+out.Filter.Query()
+	scope := "queue/" + out.Filter.Query()
+	path := "/queue" + out.Filter.Query()
 	page, err := c.Page(scope)
 	if err != nil {
 		return out, err
@@ -133,9 +134,11 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 			t.Begins, images = g.raidExample(c, t.Raid)
 			t.ImageCount = len(images)
 		} else if t.Subject.IsZero() {
-			t.Begins, t.Writer = web.Excerpt(t.Text), g.nameOf(c, cmp.Or(t.Author, t.Opener))
+			t.Begins = web.Excerpt(t.Text)
+			t.Writer = g.nameOf(c, cmp.Or(t.Author, t.Opener))
 		}
-		t.Cause, out.AnyMine = g.CauseOf(c, &t.Ticket), out.AnyMine || t.Mine
+		t.Cause = g.CauseOf(c, &t.Ticket)
+		out.AnyMine = out.AnyMine || t.Mine
 		out.Tickets = append(out.Tickets, t)
 	}
 	out.links = func(v *web.View) {
@@ -227,12 +230,14 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
-	q.Wisher, q.PendingPicture = g.wisher(c, &one.Ticket), g.pendingPicture(c, &one.Ticket)
+	q.Wisher = g.wisher(c, &one.Ticket)
+	q.PendingPicture = g.pendingPicture(c, &one.Ticket)
 	g.addReportedProfile(c, &q)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
 	q.AuthorPanel = g.AuthorPanelOf(c, one.Author, one.Space, "/queue/"+one.ID.String()+"/author"+q.Filter.Query())
 	one.Applicant = g.applicant(c, &one.Ticket)
-	one.Note, one.Said = web.Reason(sent, "note"), sent.Get("text")
+	one.Note = web.Reason(sent, "note")
+	one.Said = sent.Get("text")
 	one.Next = withAfter("/queue/next"+q.Filter.Query(), one.ID)
 	v := web.View{Title: one.Title, Tab: "queue", Wide: true, Faults: f, Data: &q}
 	if (one.Kind == domain.TicketReport || one.Cause.Learned) && f == nil {

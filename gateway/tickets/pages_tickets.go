@@ -356,7 +356,10 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 	cmd := domain.OpenTicket{Meta: meta, By: c.Who.Principal(), Kind: r.Kind, Text: r.Text, Space: c.Slug()}
 	slot := c.Who.User.Slot()
 	if r.Item != nil {
-		cmd.Item, cmd.Subject, cmd.Rev, cmd.Author = domain.KindPost, r.Post, r.Item.Content.Rev, r.Item.Author.ID
+		cmd.Item = domain.KindPost
+		cmd.Subject = r.Post
+		cmd.Rev = r.Item.Content.Rev
+		cmd.Author = r.Item.Author.ID
 		if !r.Comment.IsZero() {
 			cmd.Item = domain.KindComment
 			cmd.Subject = r.Comment
@@ -372,7 +375,8 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 		if err := c.CheckApproval(); err != nil {
 			return domain.TicketChange{}, err
 		}
-		cmd.Policy, cmd.Reported = c.CitedBy(cmd.Space, cmd.Text), r.Item.AsReported(cmd.Rev)
+		cmd.Policy = c.CitedBy(cmd.Space, cmd.Text)
+		cmd.Reported = r.Item.AsReported(cmd.Rev)
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)

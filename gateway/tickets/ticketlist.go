@@ -96,7 +96,8 @@ func (g *Handlers) ticketFilter(c *edge.Call, moderated edge.Reach) (domain.Tick
 	}
 	f.Oldest = order == "oldest"
 	if order == "priority" && f.State != domain.TicketClosed {
-		f.Oldest, f.Due = true, g.Site().QueueSettings()
+		f.Oldest = true
+		f.Due = g.Site().QueueSettings()
 	}
 	return f, nil
 }

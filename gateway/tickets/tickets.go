@@ -29,7 +29,8 @@ func TicketOf(t *domain.Ticket, at time.Time) api.Ticket {
 		out.Raid = &api.Raid{Copies: int(r.Copies), Domain: r.Domain}
 	}
 	if t.Claimed(at) {
-		out.ClaimedBy, out.ClaimedUntil = &t.ClaimedBy, t.ClaimedUntil.UTC()
+		out.ClaimedBy = &t.ClaimedBy
+		out.ClaimedUntil = t.ClaimedUntil.UTC()
 	}
 	if !t.EscalatedAt.IsZero() {
 		out.EscalatedAt = t.EscalatedAt.UTC()
@@ -54,12 +55,14 @@ func (in *ticketInput) settle() {
 	switch {
 	case in.Kind == "support" || !in.Subject.IsZero():
 	case !in.CommentID.IsZero():
-		in.SubjectKind, in.Subject = domain.KindComment, in.CommentID
+		in.SubjectKind = domain.KindComment
+		in.Subject = in.CommentID
 		if in.Kind == "appeal" { // released clients may send any postId with it
 			in.PostID = domain.ID{}
 		}
 	case in.SubjectKind == 0:
-		in.SubjectKind, in.Subject = domain.KindPost, in.PostID
+		in.SubjectKind = domain.KindPost
+		in.Subject = in.PostID
 	}
 }
 
@@ -94,7 +97,8 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		if err := c.Choose(in.Space); err != nil {
 			return err
 		}
-		cmd.Kind, cmd.Space = domain.TicketSupport, c.Slug()
+		cmd.Kind = domain.TicketSupport
+		cmd.Space = c.Slug()
 	case "report":
 		cmd.Kind = domain.TicketReport
 		cmd.Item = in.SubjectKind

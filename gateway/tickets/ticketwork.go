@@ -198,7 +198,10 @@ func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.Ticke
 		cmd.Origin = decided[n-1].Ticket
 		cmd.OriginBy = decided[n-1].By
 	}
-	cmd.Kind, cmd.Rev, cmd.By, cmd.ID = domain.TicketAppeal, content.Rev, c.Who.Principal(), c.NewID(cmd.Author.Slot(), cmd.Meta)
+	cmd.Kind = domain.TicketAppeal
+	cmd.Rev = content.Rev
+	cmd.By = c.Who.Principal()
+	cmd.ID = c.NewID(cmd.Author.Slot(), cmd.Meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
 	return made, domain.Wrap(op, err)
 }

@@ -31,7 +31,8 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	t := &found.Ticket
 	v := domain.Viewer{ID: c.Who.User, Moderates: !t.MemberView}
 	out := api.Case{Ticket: TicketOf(t, c.At), Timeline: timelineOf(found.Timeline)}
-	out.TicketDue, out.Notices = g.dueFor(c, t), api.LegalNoticesOf(found.Notices)
+	out.TicketDue = g.dueFor(c, t)
+	out.Notices = api.LegalNoticesOf(found.Notices)
 	if !t.Subject.IsZero() && v.Sees(t.Author) {
 		if err := g.addItem(c, &out, t); err != nil {
 			return domain.Wrap("gateway.getTicket", err)
@@ -44,7 +45,9 @@ func (g *Handlers) GetTicket(c *edge.Call) error {
 	}
 	if t.Raid != nil {
 		excerpt, images := g.raidExample(c, t.Raid)
-		out.Excerpt, out.Images, out.Copies = excerpt, api.ReviewImagesOf(images), copiesOf(found.Copies, g.Called(c))
+		out.Excerpt = excerpt
+		out.Images = api.ReviewImagesOf(images)
+		out.Copies = copiesOf(found.Copies, g.Called(c))
 	}
 	nameCase(&out, g.Called(c))
 	c.SetETag(t.Moved)
@@ -62,7 +65,8 @@ func (g *Handlers) addItem(c *edge.Call, out *api.Case, t *domain.Ticket) error 
 			out.Item = new(edge.HitOf(hit))
 		}
 		if t.Outside == nil && hit.Comment != nil {
-			out.PostID, out.Item.Comment.ThreadStatus = hit.Comment.Post, c.ThreadStatus(hit.Comment.Post)
+			out.PostID = hit.Comment.Post
+			out.Item.Comment.ThreadStatus = c.ThreadStatus(hit.Comment.Post)
 		}
 		if !t.MemberView {
 			out.Images = api.ReviewImagesOf(web.TicketImages(t, hit))

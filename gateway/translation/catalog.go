@@ -98,7 +98,8 @@ func read(name string, text []byte) (*Language, error) {
 			maps.Copy(said, sentences)
 		}
 	}
-	l.all, l.reasons = phrasesOf(said), phrasesOf(l.file[Reasons])
+	l.all = phrasesOf(said)
+	l.reasons = phrasesOf(l.file[Reasons])
 	return l, nil
 }
 

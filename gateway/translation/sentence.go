@@ -167,12 +167,14 @@ func (p *page) sentenceOf(all []piece) string {
 	if all[0].end == "" {
 		s := all[0].text
 		rest := strings.TrimLeft(s, " \n\t")
-		before, all[0].text = s[:len(s)-len(rest)], rest
+		before = s[:len(s)-len(rest)]
+		all[0].text = rest
 	}
 	if all[len(all)-1].end == "" {
 		s := all[len(all)-1].text
 		rest := strings.TrimRight(s, " \n\t")
-		after, all[len(all)-1].text = s[len(rest):], rest
+		after = s[len(rest):]
+		all[len(all)-1].text = rest
 	}
 	kept := make(map[string]string)
 	english := describe(all, kept)
@@ -188,7 +190,8 @@ func describe(all []piece, kept map[string]string) string {
 		switch {
 		case one.end != "" && hasWords(whole(one.inside)):
 			n := strconv.Itoa(countElements(kept) + 1)
-			kept["<"+n+">"], kept["</"+n+">"] = one.text, one.end
+			kept["<"+n+">"] = one.text
+			kept["</"+n+">"] = one.end
 			out.WriteString("<" + n + ">" + describe(one.inside, kept) + "</" + n + ">")
 		case one.end != "" || strings.ContainsFunc(text, isAction):
 			mark := place(len(kept) - 2*countElements(kept) + 1)

@@ -110,7 +110,8 @@ func (g *Web) docs(c *edge.Call, slug string) error {
 	case schemasSlug:
 		title = "API: Schemas"
 	case errorsSlug:
-		title, p.Codes = "API: Errors", errorCodes()
+		title = "API: Errors"
+		p.Codes = errorCodes()
 	default:
 		for i := range d.reference.Subjects {
 			if d.reference.Subjects[i].Slug == slug {

@@ -47,7 +47,8 @@ var loadEditions = sync.OnceValues(func() (*editions, error) {
 	fragments := new(fragmentCache)
 	for _, e := range out.all {
 		e.others = slices.DeleteFunc(slices.Clone(out.all), func(other *edition) bool { return other == e })
-		e.pages, e.legacyPages = lazyPages(e.Language, fragments, nil), lazyPages(e.Language, fragments, legacyFuncs())
+		e.pages = lazyPages(e.Language, fragments, nil)
+		e.legacyPages = lazyPages(e.Language, fragments, legacyFuncs())
 	}
 	out.matcher = language.NewMatcher(tags)
 	_, err = out.all[0].pages() // so that a broken template fails the start
@@ -218,10 +219,12 @@ func (g *Web) speak(c *edge.Call, name string, v *View) *edition {
 	if !v.Quoted {
 		v.Title = in.Say(v.Title)
 	}
-	v.Notice, v.Refusal = in.Say(v.Notice), in.Say(v.Refusal)
+	v.Notice = in.Say(v.Notice)
+	v.Refusal = in.Say(v.Refusal)
 	if v.Faults != nil {
 		f := *v.Faults
-		f.General, f.Fields = in.Say(f.General), slices.Clone(f.Fields)
+		f.General = in.Say(f.General)
+		f.Fields = slices.Clone(f.Fields)
 		for i := range f.Fields {
 			f.Fields[i].Message = in.Say(f.Fields[i].Message)
 		}

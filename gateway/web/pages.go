@@ -198,7 +198,8 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 	if v.Token == "" {
 		v.Token = g.FormToken(c)
 	}
-	v.Leave, v.Stale = v.Token, c.IsStale()
+	v.Leave = v.Token
+	v.Stale = c.IsStale()
 	if c.Route.PreSession && c.Who != nil {
 		v.Leave = g.CSRF.Token(edge.SessionBinding(c.Who))
 	}
@@ -216,14 +217,16 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		v.Policies = v.Site.Policies(c.Slug())
 	}
 	v.Branding, v.Metadata = g.brandingView(c), g.metadataOf(c, status, &v)
-	v.Action, v.Sent = string(c.RequestURI()), g.TakeSent(c, status)
+	v.Action = string(c.RequestURI())
+	v.Sent = g.TakeSent(c, status)
 	if c.Who != nil {
 		moderated, _ := c.Reach(edge.Moderator) // no page fails because its navigation is incomplete
 		if inAdminArea(c, moderated) {
 			v.Admin = g.adminNavOf(c, moderated)
 			v.countIn = v.Admin.Space.Slug
 		}
-		v.Tally, v.staff = g.tallyOf(c, moderated, v.countIn), moderated.Any()
+		v.Tally = g.tallyOf(c, moderated, v.countIn)
+		v.staff = moderated.Any()
 	}
 	b := pageBuffers.Get().(*bytes.Buffer)
 	defer pageBuffers.Put(b)

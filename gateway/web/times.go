@@ -13,7 +13,8 @@ func WhenText(t time.Time) string { return t.UTC().Format(translation.InFull) }
 // "yesterday" and keeps the text current.
 func agoText(l *translation.Language, t, now time.Time) string {
 	const day = 24 * time.Hour
-	t, now = t.UTC(), now.UTC()
+	t = t.UTC()
+	now = now.UTC()
 	switch age := now.Sub(t); {
 	case age < time.Minute:
 		return l.Say("just now")

@@ -143,9 +143,12 @@ func NoticeText(n domain.Notice) string {
 	c := new(domain.Content)
 	who := ""
 	if n.Post != nil {
-		c, who = &n.Post.Content, domain.Isolated(n.Post.Author.Name)
+		c = &n.Post.Content
+		who = domain.Isolated(n.Post.Author.Name)
 	} else if n.Comment != nil {
-		what, c, who = "comment", &n.Comment.Content, domain.Isolated(n.Comment.Author.Name)
+		what = "comment"
+		c = &n.Comment.Content
+		who = domain.Isolated(n.Comment.Author.Name)
 	}
 	switch n.Kind {
 	case domain.NoticeHeld:

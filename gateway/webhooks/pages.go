@@ -178,7 +178,9 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	url, events, space := f.Get("url"), f.Values["event"], f.Get("space")
+	url := f.Get("url")
+	events := f.Values["event"]
+	space := f.Get("space")
 	w, err := g.create(c, &api.NewWebhook{URL: &url, Events: &events, Space: space}, meta)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
