@@ -38,7 +38,7 @@ func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) er
 	if err != nil {
 		return err
 	}
-	ok, err := g.Passwords.verify(c.Context(), hash, bounded(password))
+	ok, err := g.Passwords.verify(c.Context(), hash, truncatePassword(password))
 	if err != nil {
 		return err
 	}
@@ -50,8 +50,8 @@ func (g *Handlers) verifyPassword(c *edge.Call, field, hash, password string) er
 	return nil
 }
 
-// bounded shortens a password that is too long to be valid, which bounds the cost of hashing it.
-func bounded(password string) string {
+// truncatePassword shortens a password that is too long to be valid, which bounds the cost of hashing it.
+func truncatePassword(password string) string {
 	return password[:min(len(password), 4*domain.MaxPassword+1)]
 }
 
@@ -76,7 +76,7 @@ func (g *Handlers) replyNewSession(c *edge.Call, us domain.UserSession, refresh 
 	if c.Use != edge.ForAPI {
 		return c.Reply(200, UserOf(us.User, c.At))
 	}
-	view, err := g.programView(us, refresh)
+	view, err := g.tokenResponse(us, refresh)
 	return c.Respond(&view, err)
 }
 
@@ -98,7 +98,7 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 	}
 	start := g.Starting(c, known)
 	if c.Use == edge.ForAPI {
-		start, refresh = g.startingProgram(c, known)
+		start, refresh = g.newClientSession(c, known)
 	}
 	start.Parent = c.Who.Session
 	us, err = g.Services.Users.SetPassword(c.Context(), domain.SetPassword{
@@ -109,7 +109,7 @@ func (g *Handlers) changePassword(c *edge.Call, current, password string) (us do
 	}
 	g.Revoke(c.Who.User, c.Who.Session, c.At)
 	g.Revoke(c.Who.User, domain.ID{}, c.At.Add(-time.Millisecond)) // immediate on this node; events revoke newer sessions
-	g.tell(us.User, passwordMail)
+	g.sendSecurityEmail(us.User, passwordMail)
 	g.Audit(c, slog.LevelWarn, "password changed", c.Who.User, edge.SessionAttr(us.Session.ID))
 	if c.Use != edge.ForAPI {
 		err = g.SetCookie(c, us)
@@ -152,7 +152,7 @@ func (g *Handlers) rename(c *edge.Call, meta domain.Meta, name string) (domain.U
 			return u, err
 		}
 		if why != "" {
-			return g.wish(c, u, name, why)
+			return g.requestNameReview(c, u, name, why)
 		}
 	}
 	u, err = g.Services.Users.SetName(c.Context(), domain.SetName{Meta: meta, User: c.Who.User, Name: name})
@@ -208,7 +208,7 @@ func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLi
 	if err := c.Needs(domain.PeopleFormat); err != nil {
 		return api.PasswordLink{}, err
 	}
-	text, hash := newMailed(user)
+	text, hash := newLinkToken(user)
 	_, err := g.Services.Users.StartHandover(c.Context(), domain.StartHandover{Meta: c.FreshMeta(),
 		By: c.Who.Principal(), User: user, Token: hash})
 	if err != nil {
@@ -220,27 +220,27 @@ func (g *Handlers) NewPasswordLink(c *edge.Call, user domain.ID) (api.PasswordLi
 
 // linkTokenSize is the decoded size of the base64url token in an emailed link: the user ID (16 bytes), which selects
 // the shard, and 32 unpredictable bytes. The users service stores the token's SHA-256.
-const mailedSize = 16 + 32
+const linkTokenSize = 16 + 32
 
-func newMailed(user domain.ID) (text string, hash []byte) {
-	raw := make([]byte, mailedSize)
+func newLinkToken(user domain.ID) (text string, hash []byte) {
+	raw := make([]byte, linkTokenSize)
 	copy(raw, user[:])
 	rand.Read(raw[16:]) // never fails
-	return mailedText(raw)
+	return encodeLinkToken(raw)
 }
 
-func mailedText(raw []byte) (text string, hash []byte) {
+func encodeLinkToken(raw []byte) (text string, hash []byte) {
 	sum := sha256.Sum256(raw)
 	return base64.RawURLEncoding.EncodeToString(raw), sum[:]
 }
 
 var errLinkCut = domain.CodeLinkOver.Field("token", "This link is incomplete. Open it again from the email.")
 
-// openMailed returns the user and the hash of a token, or Invalid if it is malformed. Only the users service can
+// parseLinkToken returns the user and the hash of a token, or Invalid if it is malformed. Only the users service can
 // tell whether the token is valid.
-func openMailed(text string) (user domain.ID, hash []byte, err error) {
-	raw, err := base64.RawURLEncoding.Strict().DecodeString(text[:min(len(text), 2*mailedSize)])
-	if err != nil || len(raw) != mailedSize {
+func parseLinkToken(text string) (user domain.ID, hash []byte, err error) {
+	raw, err := base64.RawURLEncoding.Strict().DecodeString(text[:min(len(text), 2*linkTokenSize)])
+	if err != nil || len(raw) != linkTokenSize {
 		return user, nil, errLinkCut
 	}
 	copy(user[:], raw)

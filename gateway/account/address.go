@@ -19,9 +19,9 @@ func NormalizeEmail(address string) (string, error) {
 	return domain.NormalizeEmail(address)
 }
 
-// newAddress normalizes an address for use in an account. It returns Invalid if the site does not accept the
+// checkNewAddress normalizes an address for use in an account. It returns Invalid if the site does not accept the
 // address.
-func (g *Handlers) newAddress(address string) (string, error) {
+func (g *Handlers) checkNewAddress(address string) (string, error) {
 	email, err := NormalizeEmail(address)
 	if err == nil && (isPlaceholder(email) || g.Site().Refuses(email)) {
 		err = domain.InvalidField("email",

@@ -16,7 +16,7 @@ var (
 	errBadInvitation   = domain.CodeSignUpsClosed.Errorf("This invitation is no longer valid. Ask for a new one.")
 )
 
-// applicant is what a sign-up brings besides the account's own fields.
+// applicant holds the fields of a sign-up that are not part of the account.
 type applicant struct {
 	Invitation string `json:"invitation"` // the link, or its token
 	Message    string `json:"message"`    // for the moderators who approve sign-ups

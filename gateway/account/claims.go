@@ -9,15 +9,15 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 )
 
-// asserted holds the claims that an SSO app's JWT makes about a user.
-type asserted struct {
+// assertionClaims holds the claims that an SSO app's JWT makes about a user.
+type assertionClaims struct {
 	jwt.RegisteredClaims
 	Name, Email string
 	Verified    bool
 }
 
 // UnmarshalJSON decodes each claim on its own, so that an error names the claim. Null counts as absent.
-func (a *asserted) UnmarshalJSON(b []byte) error {
+func (a *assertionClaims) UnmarshalJSON(b []byte) error {
 	var raw struct {
 		Iss, Sub, Jti, Aud, Exp, Nbf, Iat, Name, Email json.RawMessage
 		Verified                                       json.RawMessage `json:"email_verified"`

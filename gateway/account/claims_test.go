@@ -14,7 +14,7 @@ func FuzzClaims(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		var got asserted
+		var got assertionClaims
 		err := json.Unmarshal(data, &got)
 		var want struct {
 			jwt.RegisteredClaims

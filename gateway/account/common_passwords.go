@@ -22,8 +22,8 @@ import (
 //go:embed common_passwords.txt.gz
 var commonPasswords []byte
 
-// common returns commonPasswords as a set, which it builds on first use.
-var common = sync.OnceValue(func() map[string]struct{} {
+// commonPasswordSet returns commonPasswords as a set, which it builds on first use.
+var commonPasswordSet = sync.OnceValue(func() map[string]struct{} {
 	words := make(map[string]struct{}, 24_000)
 	r, err := gzip.NewReader(bytes.NewReader(commonPasswords))
 	if err != nil {
@@ -39,7 +39,7 @@ var common = sync.OnceValue(func() map[string]struct{} {
 	return words
 })
 
-func isCommon(word string) bool { _, ok := common()[word]; return ok }
+func isCommon(word string) bool { _, ok := commonPasswordSet()[word]; return ok }
 
 // CheckPassword returns Invalid if a password is not acceptable for a new account. The minimum length is least
 // characters.
@@ -50,28 +50,28 @@ func CheckPassword(password, email string, least int) error {
 // check validates a new password, without trimming or truncating it, and returns Invalid for the named field. about
 // lists guessable facts about the account, such as its email address and its owner's name.
 func (p *Passwords) check(field, password string, about ...string) error {
-	low := strings.ToLower(normal(password))
+	low := strings.ToLower(normalizePassword(password))
 	n := utf8.RuneCountInString(low)
 	switch {
-	case n < p.least || utf8.RuneCountInString(password) > domain.MaxPassword || !utf8.ValidString(password):
+	case n < p.minLength || utf8.RuneCountInString(password) > domain.MaxPassword || !utf8.ValidString(password):
 		code := domain.CodeTooLong
-		if n < p.least {
+		if n < p.minLength {
 			code = domain.CodeTooShort
 		}
-		return code.Field(field, "The password must be %d to %d characters.", p.least, domain.MaxPassword)
-	case isFirst(low):
+		return code.Field(field, "The password must be %d to %d characters.", p.minLength, domain.MaxPassword)
+	case isEasyToGuess(low):
 		return domain.CodeWeak.Field(field,
 			"This password is too easy to guess. Choose another.")
-	case saysLittleBut(low, append(append(about, p.site...), web.Product)):
+	case consistsMostlyOf(low, append(append(about, p.site...), web.Product)):
 		return domain.CodeWeak.Field(field,
 			"This password is too similar to your name, your email address or the site name. Choose another.")
 	}
 	return nil
 }
 
-// isFirst reports whether a lowercase password is common, with or without its trailing digits and punctuation, or
+// isEasyToGuess reports whether a lowercase password is common, with or without its trailing digits and punctuation, or
 // is a run of identical or consecutive characters.
-func isFirst(low string) bool {
+func isEasyToGuess(low string) bool {
 	if isCommon(low) {
 		return true
 	}
@@ -89,11 +89,11 @@ func isFirst(low string) bool {
 	return same || up || down
 }
 
-// saysLittleBut reports whether a lowercase password contains words from about, and fewer than four other letters.
-func saysLittleBut(low string, about []string) bool {
+// consistsMostlyOf reports whether a lowercase password contains words from about, and fewer than four other letters.
+func consistsMostlyOf(low string, about []string) bool {
 	rest := low
 	for _, text := range about {
-		text = strings.ToLower(normal(text))
+		text = strings.ToLower(normalizePassword(text))
 		local, _, _ := strings.Cut(text, "@")
 		for _, word := range append([]string{text, local}, strings.FieldsFunc(local, notLetter)...) {
 			if utf8.RuneCountInString(word) > 2 {

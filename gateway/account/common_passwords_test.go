@@ -9,7 +9,7 @@ import (
 
 // What anybody would try first is refused: the most used passwords, and what everybody knows of the account and the site.
 func TestWeakPasswords(t *testing.T) {
-	if n := len(common()); n < 10_000 {
+	if n := len(commonPasswordSet()); n < 10_000 {
 		t.Fatalf("the list has %d", n)
 	}
 	p := newPasswords(&edge.Config{PasswordMin: domain.MinPassword}, siteWords([]string{"talk.bakers.example"})...)

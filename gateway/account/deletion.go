@@ -61,7 +61,7 @@ func (g *Handlers) removeOwnAccount(c *edge.Call, proof deletionProof) error {
 		err = g.removeAccount(c, cmd)
 	}
 	if err == nil {
-		g.forgetBrowser(c)
+		g.clearBrowserState(c)
 	}
 	return err
 }

@@ -127,7 +127,7 @@ func (g *Handlers) redeemDeviceCode(c *edge.Call, text string) (api.Token, error
 	case grant.User.IsZero():
 		return api.Token{}, oauthRefusal{"authorization_pending", "The sign-in has not been approved yet."}
 	}
-	return g.enterProgram(c, domain.Credentials{User: domain.User{ID: grant.User}}, func(s *domain.StartSession) {
+	return g.startClientSession(c, domain.Credentials{User: domain.User{ID: grant.User}}, func(s *domain.StartSession) {
 		s.Parent = grant.Session
 		s.Code = &domain.SignInCode{Hash: hash[:16], Session: grant.Session,
 			Until: grant.Expires.Add(2 * domain.AssertionDrift)}
@@ -140,7 +140,7 @@ type deviceView struct {
 	Grant *domain.DeviceGrant
 }
 
-// DevicePage asks for the user code, and then shows which program wants to sign in.
+// DevicePage asks for the user code, and then shows which client wants to sign in.
 func (g *Handlers) DevicePage(c *edge.Call) error {
 	code, err := c.Query("code")
 	if err != nil {
@@ -185,12 +185,12 @@ func (g *Handlers) DeviceForm(c *edge.Call, f *edge.Form) error {
 		return domain.Wrap("gateway.DeviceForm", err)
 	}
 	if cmd.User.IsZero() {
-		return g.say(c, "Sign-in denied", "The program has no access to your account.")
+		return g.showMessage(c, "Sign-in denied", "The program has no access to your account.")
 	}
 	g.Audit(c, slog.LevelWarn, "device approved", c.Who.User, slog.String("device_address", grant.Address))
-	g.tell(domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, deviceMail,
+	g.sendSecurityEmail(domain.User{ID: c.Who.User, Email: c.Who.Email, Verified: c.Who.Verified}, deviceMail,
 		"ADDRESS", grant.Address)
-	return g.say(c, "Sign-in approved", "You can close this page and return to your terminal.")
+	return g.showMessage(c, "Sign-in approved", "You can close this page and return to your terminal.")
 }
 
 func (g *Handlers) askUserCodeAgain(c *edge.Call, code string, err error) error {

@@ -23,7 +23,7 @@ func (g *Handlers) MoveEmail(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := g.askMove(c, in, "password"); err != nil {
+	if err := g.requestEmailChange(c, in, "password"); err != nil {
 		return err
 	}
 	return c.Reply(202, struct {
@@ -31,11 +31,11 @@ func (g *Handlers) MoveEmail(c *edge.Call) error {
 	}{moveText})
 }
 
-// askMove emails a confirmation link to the caller's new address. Errors about the address refer to the
+// requestEmailChange emails a confirmation link to the caller's new address. Errors about the address refer to the
 // field "email", and errors about the password refer to the named field.
-func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
-	const op = "gateway.askMove"
-	email, err := g.newAddress(in.Email)
+func (g *Handlers) requestEmailChange(c *edge.Call, in credentials, field string) error {
+	const op = "gateway.requestEmailChange"
+	email, err := g.checkNewAddress(in.Email)
 	switch {
 	case err != nil:
 		return err
@@ -65,12 +65,12 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	case !g.Config.SignUpStrict:
 		return domain.CodeTaken.Field("email", "This email address is already in use.")
 	default: // only the account's owner learns that the address is taken
-		g.greet(c, other.User.Email, domain.User{}, 0)
+		g.sendSignUpEmail(c, other.User.Email, domain.User{}, 0)
 		return nil
 	}
 	m := domain.Mail{ID: g.Outbox.newID(), Kind: moveMail, To: email, User: c.Who.User,
 		Until: c.At.Add(domain.VerifyLife), Language: g.LanguageOf(c)}
-	_, hash := g.mailed(m.User, m.ID)
+	_, hash := g.deriveLinkToken(m.User, m.ID)
 	_, err = g.Services.Users.MoveEmail(c.Context(), domain.MoveEmail{Meta: c.FreshMeta(), User: c.Who.User,
 		PasswordHash: known.PasswordHash, Email: email, Token: hash})
 	if err != nil {
@@ -81,21 +81,21 @@ func (g *Handlers) askMove(c *edge.Call, in credentials, field string) error {
 	return nil
 }
 
-func (g *Handlers) ConfirmEmail(c *edge.Call) error { return redeemToken(c, g.moveEmail) }
+func (g *Handlers) ConfirmEmail(c *edge.Call) error { return redeemToken(c, g.confirmEmailChange) }
 
-// moveEmail changes an account's address to the one that received the token. If the previous address was
+// confirmEmailChange changes an account's address to the one that received the token. If the previous address was
 // verified, it gets a notification with a link that undoes the change.
-func (g *Handlers) moveEmail(c *edge.Call, token string) (domain.User, error) {
-	user, proof, err := openMailed(token)
+func (g *Handlers) confirmEmailChange(c *edge.Call, token string) (domain.User, error) {
+	user, proof, err := parseLinkToken(token)
 	if err != nil {
 		return domain.User{}, err
 	}
 	m := domain.Mail{ID: g.Outbox.newID(), Kind: movedMail, User: user, Until: c.At.Add(domain.UndoLife)}
-	_, hash := g.mailed(m.User, m.ID)
+	_, hash := g.deriveLinkToken(m.User, m.ID)
 	r, err := g.Services.Users.ChangeEmail(c.Context(), domain.ChangeEmail{Meta: c.FreshMeta(), User: user,
 		Token: proof, Undo: hash})
 	if err != nil {
-		return r.User, domain.Wrap("gateway.moveEmail", err)
+		return r.User, domain.Wrap("gateway.confirmEmailChange", err)
 	}
 	g.RoleChanged(user)
 	c.KeepMailboxLink(user, r.Before)
@@ -111,7 +111,7 @@ func (g *Handlers) RestoreEmail(c *edge.Call) error { return redeemPasswordToken
 
 // restoreEmail undoes a change of address and sets a new password, which returns the account to its previous owner.
 func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.User, error) {
-	user, proof, err := openMailed(token)
+	user, proof, err := parseLinkToken(token)
 	if err != nil {
 		return domain.User{}, err
 	}
@@ -134,7 +134,7 @@ func (g *Handlers) restoreEmail(c *edge.Call, token, password string) (domain.Us
 }
 
 func (g *Handlers) MoveForm(c *edge.Call, f *edge.Form) error {
-	err := g.askMove(c, credentials{Email: f.Get("email"), Password: f.Get("proof")}, "proof")
+	err := g.requestEmailChange(c, credentials{Email: f.Get("email"), Password: f.Get("proof")}, "proof")
 	return g.accountForm(c, c.Who.Name, err, "moving")
 }
 
@@ -148,7 +148,7 @@ func (g *Handlers) RestorePage(c *edge.Call) error {
 
 // linkPage renders the landing page of an emailed link.
 func (g *Handlers) linkPage(c *edge.Call, page, title string) error {
-	in, err := linked(c)
+	in, err := readLinkToken(c)
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (g *Handlers) linkForm(c *edge.Call, page, title, to, done string, do func(
 	}
 	if err := do(f); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.Render(c, status, page, web.View{Title: title, Faults: fs, Data: &entrance{Token: f.Get("token")}})
+			return g.Render(c, status, page, web.View{Title: title, Faults: fs, Data: &authView{Token: f.Get("token")}})
 		})
 	}
 	return web.SeeNotice(c, to, done)
@@ -171,7 +171,7 @@ func (g *Handlers) linkForm(c *edge.Call, page, title, to, done string, do func(
 
 func (g *Handlers) ConfirmMoveForm(c *edge.Call) error {
 	return g.linkForm(c, "address.html", "Use this email address", edge.Home, "moved", func(f *edge.Form) error {
-		_, err := g.moveEmail(c, f.Get("token"))
+		_, err := g.confirmEmailChange(c, f.Get("token"))
 		return err
 	})
 }

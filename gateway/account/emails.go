@@ -97,8 +97,8 @@ var mailTexts = map[string]mailText{
 			"Its events are kept. Once the endpoint works again, enable the webhook here:\n\n", "\n", false, 0},
 }
 
-// leastLife is the lifetime that a link with a token must have left to be sent.
-const leastLife = 5 * time.Minute
+// minLinkLife is the lifetime that a link with a token must have left to be sent.
+const minLinkLife = 5 * time.Minute
 
 // send renders an email and sends it. In development mode without a mailer, it shows the link instead. Every attempt
 // produces the same link.
@@ -111,13 +111,13 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 		return domain.Errorf(domain.Unavailable, "This release does not support this type of email.")
 	}
 	left := m.Until.Sub(g.Now())
-	if text.secret && left < leastLife {
+	if text.secret && left < minLinkLife {
 		return domain.Errorf(domain.Conflict, "The link expires too soon to be sent.")
 	}
 	to := m.To
 	link := g.link(strings.NewReplacer(m.Words...).Replace(text.path), "")
 	if text.secret {
-		u, token, err := g.proveMail(ctx, m, text.proof)
+		u, token, err := g.registerLinkToken(ctx, m, text.proof)
 		if err != nil || token == "" {
 			return err
 		}
@@ -147,19 +147,19 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 	return g.Services.Mail.SendOnce(ctx, m.to, m.subject, m.body+"\n-- \n"+g.SenderName()+"\n", begin)
 }
 
-// proveMail returns the token for an email's link and, unless k is 0, registers it with the users service. The
+// registerLinkToken returns the token for an email's link and, unless k is 0, registers it with the users service. The
 // token is empty if there is no eligible account or nothing left to confirm.
-func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.ProofKind) (
+func (g *Handlers) registerLinkToken(ctx context.Context, m *domain.Mail, k domain.ProofKind) (
 	u domain.User, token string, err error) {
 	user := m.User
 	if user.IsZero() {
 		known, err := g.Services.Users.Credentials(ctx, m.To)
 		if err != nil {
-			return u, "", quietly(err)
+			return u, "", ignoreObsolete(err)
 		}
 		user = known.User.ID
 	}
-	token, hash := g.mailed(user, m.ID)
+	token, hash := g.deriveLinkToken(user, m.ID)
 	if k == 0 {
 		return u, token, nil
 	}
@@ -168,17 +168,17 @@ func (g *Handlers) proveMail(ctx context.Context, m *domain.Mail, k domain.Proof
 	start.ID = domain.KeyCommandID(user, "mail", m.ID.String())
 	start.At = g.Now().UTC().Truncate(time.Millisecond)
 	if u, err = g.Services.Users.StartProof(ctx, start); err != nil {
-		return u, "", quietly(err)
+		return u, "", ignoreObsolete(err)
 	}
 	return u, token, nil
 }
 
-// mailed derives the token for an email's link from the cluster secret, so that the token is never stored.
-func (g *Handlers) mailed(user, mail domain.ID) (text string, hash []byte) {
+// deriveLinkToken derives the token for an email's link from the cluster secret, so that the token is never stored.
+func (g *Handlers) deriveLinkToken(user, mail domain.ID) (text string, hash []byte) {
 	mac := hmac.New(sha256.New, g.Keys.Secret())
 	mac.Write([]byte("mailed link\x00"))
 	mac.Write(mail[:])
-	return mailedText(mac.Sum(user[:]))
+	return encodeLinkToken(mac.Sum(user[:]))
 }
 
 // lifeText formats a remaining lifetime in words, rounded down to its largest unit.
@@ -198,8 +198,8 @@ func lifeText(left time.Duration) string {
 	return fmt.Sprintf("%d minutes", left/time.Minute)
 }
 
-// quietly drops the errors that make an email unnecessary: there is no eligible account, or nothing to confirm.
-func quietly(err error) error {
+// ignoreObsolete drops the errors that make an email unnecessary: there is no eligible account, or nothing to confirm.
+func ignoreObsolete(err error) error {
 	switch domain.KindOf(err) {
 	case domain.NotFound, domain.Forbidden, domain.Conflict:
 		return nil

@@ -47,7 +47,7 @@ func (g *Handlers) admitGuest(c *edge.Call, scope domain.SessionScope, space *do
 		return api.Token{}, domain.Wrap(op, err)
 	}
 	g.Audit(c, slog.LevelInfo, "signed up", u.ID, slog.Bool("guest", true))
-	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) { s.Scope = scope })
+	return g.startClientSession(c, domain.Credentials{User: u}, func(s *domain.StartSession) { s.Scope = scope })
 }
 
 // checkGuestName applies the checks for members' names, and refuses a name that a member has.
@@ -93,7 +93,7 @@ func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
 			}
 		}
 	}
-	return isOne(name, names), nil
+	return resemblesAny(name, names), nil
 }
 
 // searchTerms finds candidates for a look-alike comparison, which the index of names does not offer: the name itself,

@@ -22,11 +22,11 @@ func New(w *web.Web) *Handlers {
 	g := &Handlers{Web: w, Passwords: newPasswords(&w.Config,
 		siteWords(w.Config.Hosts)...), Outbox: newOutbox(w.Log, w.Now), refresh: newRefreshKey(w.Keys.Secret())}
 	registerEd25519()
-	w.SignInPage = g.keepForm
+	w.SignInPage = g.showSignInWithForm
 	g.Outbox.send = g.send
 	g.Outbox.name = w.Names.Of
 	if w.Services.Mail != nil { // without a mailer, a development server shows links immediately
-		g.Outbox.kept = w.Services.Users
+		g.Outbox.store = w.Services.Users
 	}
 	return g
 }

@@ -85,7 +85,7 @@ func CanStepUpAt(p *edge.OIDCProvider, u *domain.User) bool {
 func (g *Handlers) ResumeForm(c *edge.Call, f *edge.Form) error {
 	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	if c.Who == nil || c.Use != edge.ForBrowser {
-		return g.showSignIn(c, http.StatusOK, entrance{Next: page.Next, Kept: page.Kept}, nil)
+		return g.showSignIn(c, http.StatusOK, authView{Next: page.Next, Kept: page.Kept}, nil)
 	}
 	us, err := g.Services.Users.Session(c.Context(), c.Who.User, c.Who.Session)
 	if err != nil {

@@ -28,7 +28,7 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 	var err error
 	if email == "" {
 		cmd.Email = strings.ToLower(rand.Text()) + "@app.invalid"
-	} else if _, err = g.newAddress(email); err != nil {
+	} else if _, err = g.checkNewAddress(email); err != nil {
 		return domain.User{}, err
 	}
 	if cmd.ID, err = g.Services.Users.UserID(c.Context(), cmd.Email, c.At); err != nil {
@@ -53,7 +53,7 @@ func (g *Handlers) SignUpWithIdentity(c *edge.Call, identity domain.LinkedIdenti
 		_ = g.sendVerification(c, u.ID, u.Email) // fails only if no email can be sent
 	}
 	if held != "" {
-		_, _ = g.wish(c, u, name, held) // otherwise the user chooses a name again
+		_, _ = g.requestNameReview(c, u, name, held) // otherwise the user chooses a name again
 	}
 	return u, nil
 }
@@ -97,7 +97,7 @@ func (g *Handlers) mapMemberships(c *edge.Call, user domain.ID, provider string,
 
 // ShowSignInError shows the sign-in page with the reason why a sign-in at a provider failed.
 func (g *Handlers) ShowSignInError(c *edge.Call, status int, next, message string) error {
-	return g.showSignIn(c, status, entrance{Next: g.SafeNext(next)}, &web.Faults{General: message})
+	return g.showSignIn(c, status, authView{Next: g.SafeNext(next)}, &web.Faults{General: message})
 }
 
 // While password sign-in is off, a user whose account predates single sign-on still has to sign in once to link it.
@@ -120,7 +120,7 @@ func (g *Handlers) AllowPasswordForLinking(c *edge.Call, email string) {
 
 // AskToSignInAndLink responds to a provider's user whose address belongs to an existing account.
 func (g *Handlers) AskToSignInAndLink(c *edge.Call, email, next string) error {
-	return g.showSignIn(c, http.StatusConflict, entrance{Email: email, Next: g.SafeNext(next), Local: true},
+	return g.showSignIn(c, http.StatusConflict, authView{Email: email, Next: g.SafeNext(next), Local: true},
 		&web.Faults{Calm: true,
 			General: "An account with your email address already exists. Sign in to it first, then link the two."})
 }
@@ -150,7 +150,7 @@ var (
 )
 
 // offerProviders completes the sign-in or sign-up page.
-func (g *Handlers) offerProviders(c *edge.Call, v *web.View, in *entrance) {
+func (g *Handlers) offerProviders(c *edge.Call, v *web.View, in *authView) {
 	in.Providers, in.PasswordsOff = g.providerLinks("login", in.Next, nil), !g.PasswordSignIn()
 	if len(in.Providers) > 0 {
 		v.Assets = append(v.Assets, "sso.css")

@@ -34,7 +34,7 @@ func (g *Handlers) Reset(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	if err := g.askReset(c, in.Email); err != nil {
+	if err := g.requestReset(c, in.Email); err != nil {
 		return err
 	}
 	return c.Reply(202, struct {
@@ -53,9 +53,9 @@ func (g *Handlers) resetText() string {
 
 const noMailText = "This site cannot send email. Ask the site operator for a password reset link."
 
-// askReset queues a password reset email. The account is only looked up when the email is sent, so neither the
+// requestReset queues a password reset email. The account is only looked up when the email is sent, so neither the
 // response nor its timing reveals whether the account exists.
-func (g *Handlers) askReset(c *edge.Call, address string) error {
+func (g *Handlers) requestReset(c *edge.Call, address string) error {
 	email, err := NormalizeEmail(address)
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func redeemPasswordToken(c *edge.Call, redeem func(*edge.Call, string, string) (
 // new one. Validation errors refer to the fields "token" and "password".
 func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.User, error) {
 	const op = "gateway.resetPassword"
-	user, proof, err := openMailed(token)
+	user, proof, err := parseLinkToken(token)
 	if err != nil {
 		return domain.User{}, err
 	}
@@ -115,7 +115,7 @@ func (g *Handlers) resetPassword(c *edge.Call, token, password string) (domain.U
 	}
 	g.Revoke(user, domain.ID{}, c.At)
 	g.RoleChanged(user)
-	g.tell(u, passwordMail)
+	g.sendSecurityEmail(u, passwordMail)
 	g.Audit(c, slog.LevelWarn, "password reset", user)
 	return u, nil
 }
@@ -187,7 +187,7 @@ func redeemToken(c *edge.Call, redeem func(*edge.Call, string) (domain.User, err
 
 // verifyEmail confirms an address with an emailed token. An invalid token is an error in the field "token".
 func (g *Handlers) verifyEmail(c *edge.Call, token string) (domain.User, error) {
-	user, proof, err := openMailed(token)
+	user, proof, err := parseLinkToken(token)
 	if err != nil {
 		return domain.User{}, err
 	}

@@ -15,9 +15,9 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// speaking may appear only in the names of staff, because they suggest that the user speaks for the site. Accents and
+// staffWords may appear only in the names of staff, because they suggest that the user speaks for the site. Accents and
 // a final s are ignored.
-var speaking = []string{"admin", "administrator", "mod", "moderator", "operator", "sysadmin", "webmaster",
+var staffWords = []string{"admin", "administrator", "mod", "moderator", "operator", "sysadmin", "webmaster",
 	// German
 	"administratorin", "administratoren", "administratorinnen", "betreiber", "betreiberin", "betreiberinnen",
 	"moderatorin", "moderatoren", "moderatorinnen", "moderationsteam", "operatorin",
@@ -29,14 +29,14 @@ var speaking = []string{"admin", "administrator", "mod", "moderator", "operator"
 	// Chinese, Japanese, Korean
 	"管理员", "管理員", "版主", "管理者", "管理人", "モデレーター", "관리자", "운영자"}
 
-// official also suggest that the user speaks for the site, but are refused only as whole names.
-var official = []string{"deleted", "deleteduser", "official", "root", "staff", "support", "system", "team",
+// reservedNames also suggest that the user speaks for the site, but are refused only as whole names.
+var reservedNames = []string{"deleted", "deleteduser", "official", "root", "staff", "support", "system", "team",
 	"thesystem", "ticketing", "administration", "moderation", "die Moderation", "das System", "gelöscht",
 	"gelöschtes Konto", "offiziell"}
 
-// looks reduces a name to its letters and digits, and maps confusable characters to one form. It returns an
+// skeletons reduces a name to its letters and digits, and maps confusable characters to one form. It returns an
 // uppercase and a lowercase skeleton, because some characters are confusable in only one case.
-func looks(name string) [2]string {
+func skeletons(name string) [2]string {
 	plain := strings.Map(func(r rune) rune {
 		if !unicode.IsLetter(r) && !unicode.IsDigit(r) {
 			return -1
@@ -47,21 +47,21 @@ func looks(name string) [2]string {
 		"a" + words.Skeleton(strings.ToLower(plain))}
 }
 
-// isOne reports whether a name is visually confusable with any of the words.
-func isOne(name string, words []string) bool {
-	n := looks(name)
+// resemblesAny reports whether a name is visually confusable with any of the words.
+func resemblesAny(name string, words []string) bool {
+	n := skeletons(name)
 	return slices.ContainsFunc(words, func(word string) bool {
-		w := looks(word)
+		w := skeletons(word)
 		return w[0] == n[0] || w[1] == n[1]
 	})
 }
 
-// reserved reports whether a name suggests that its user speaks for the site.
-func (g *Handlers) reserved(name string) bool {
-	if isOne(name, official) || isOne(name, siteWords(g.Config.Hosts)) {
+// isReservedName reports whether a name suggests that its user speaks for the site.
+func (g *Handlers) isReservedName(name string) bool {
+	if resemblesAny(name, reservedNames) || resemblesAny(name, siteWords(g.Config.Hosts)) {
 		return true
 	}
-	if site := g.Site().Name; site != "" && isOne(name, []string{site}) {
+	if site := g.Site().Name; site != "" && resemblesAny(name, []string{site}) {
 		return true
 	}
 	words := strings.FieldsFunc(name, func(r rune) bool {
@@ -70,7 +70,7 @@ func (g *Handlers) reserved(name string) bool {
 	})
 	return slices.ContainsFunc(append(words, name), func(w string) bool {
 		w = strings.TrimRight(w, "0123456789 ")
-		return isOne(w, speaking) || isOne(strings.TrimRight(w, "sS"), speaking)
+		return resemblesAny(w, staffWords) || resemblesAny(strings.TrimRight(w, "sS"), staffWords)
 	})
 }
 
@@ -88,14 +88,14 @@ func siteWords(hosts []string) (words []string) {
 	return words
 }
 
-// isStaffs reports whether a name is confusable with that of a moderator or operator other than user.
-func (g *Handlers) isStaffs(ctx context.Context, name string, user domain.ID) (bool, error) {
+// resemblesStaffName reports whether a name is confusable with that of a moderator or operator other than user.
+func (g *Handlers) resemblesStaffName(ctx context.Context, name string, user domain.ID) (bool, error) {
 	staff := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}
 	var names []string
 	for p := (domain.Page{Limit: domain.MaxLimit}); ; {
 		found, err := g.Services.Query.People(ctx, staff, p)
 		if err != nil {
-			return false, domain.Wrap("gateway.isStaffs", err)
+			return false, domain.Wrap("gateway.resemblesStaffName", err)
 		}
 		for _, u := range found.People {
 			if u.ID != user {
@@ -103,7 +103,7 @@ func (g *Handlers) isStaffs(ctx context.Context, name string, user domain.ID) (b
 			}
 		}
 		if p.After = found.Next; p.After == "" {
-			return isOne(name, names), nil
+			return resemblesAny(name, names), nil
 		}
 	}
 }
@@ -116,10 +116,10 @@ func (g *Handlers) checkName(ctx context.Context, user domain.ID, roles domain.R
 	if err := domain.CheckName(name); err != nil || roles.Moderates() {
 		return err
 	}
-	if g.reserved(name) {
+	if g.isReservedName(name) {
 		return errReserved
 	}
-	taken, err := g.isStaffs(ctx, name, user)
+	taken, err := g.resemblesStaffName(ctx, name, user)
 	if taken {
 		return errReserved
 	}
@@ -191,14 +191,14 @@ type profileHold struct {
 	crisis bool
 }
 
-// errNoWish replaces internal cluster errors, which users cannot act on.
-var errNoWish = domain.Errorf(domain.Unavailable, "This name needs a moderator's review, which cannot be requested "+
+// errNameReviewUnavailable replaces internal cluster errors, which users cannot act on.
+var errNameReviewUnavailable = domain.Errorf(domain.Unavailable, "This name needs a moderator's review, which cannot be requested "+
 	"right now. Your current name is unchanged. Try again later. If the site is being updated, this can take a few "+
 	"hours.")
 
-// wish stores a display name as pending, and asks the moderators to review it in a ticket from the user.
-func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.User, error) {
-	const op = "gateway.wish"
+// requestNameReview stores a display name as pending, and asks the moderators to review it in a ticket from the user.
+func (g *Handlers) requestNameReview(c *edge.Call, u domain.User, name, why string) (domain.User, error) {
+	const op = "gateway.requestNameReview"
 	by := domain.Principal{ID: u.ID, Name: u.Name, Roles: u.Roles}
 	text := "I would like to be called “" + name + "”.\n\n" + why
 	meta := c.FreshMeta()
@@ -219,7 +219,7 @@ func (g *Handlers) wish(c *edge.Call, u domain.User, name, why string) (domain.U
 	switch domain.KindOf(err) {
 	case domain.OK:
 	case domain.Unavailable, domain.Conflict: // some nodes run an older release, or did until recently
-		return u, errNoWish
+		return u, errNameReviewUnavailable
 	default:
 		return u, domain.Wrap(op, err)
 	}

@@ -80,7 +80,7 @@ func (g *Handlers) QueueNoticeEmails(ctx context.Context, ticket domain.ID) erro
 		if m := noticeMail(answerMail, n, n.ChangedAt.Add(answerLife)); n.NeedsEmail() && g.Now().Before(m.Until) {
 			m.Change = 1
 			m.Next = n.ChangedAt
-			err = quietly(g.Services.Users.KeepMail(ctx, domain.KeepMail{Mail: m}))
+			err = ignoreObsolete(g.Services.Users.KeepMail(ctx, domain.KeepMail{Mail: m}))
 			defer g.Outbox.wake()
 		}
 	}
@@ -92,7 +92,7 @@ func (g *Handlers) sendNoticeMail(ctx context.Context, m *domain.Mail, begin fun
 	reference, _ := domain.ParseID(m.Words[1])
 	all, err := g.Services.Notices.Submission(ctx, reference)
 	if err != nil {
-		return quietly(err)
+		return ignoreObsolete(err)
 	}
 	if m.Kind == receiptMail {
 		return g.mailSender(ctx, &all[0], "We received your notice", begin,

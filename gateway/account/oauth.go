@@ -19,10 +19,10 @@ func (g *Handlers) oauthToken(c *edge.Call) error {
 	var parameter string
 	switch f.Get("grant_type") {
 	case jwtBearerGrant:
-		exchange = g.admitByApp
+		exchange = g.signInByApp
 		parameter = "assertion"
 	case "refresh_token":
-		exchange = g.continueProgram
+		exchange = g.rotateRefreshToken
 		parameter = "refresh_token"
 	case api.DeviceCodeGrant:
 		exchange = g.redeemDeviceCode

@@ -12,14 +12,14 @@ import (
 )
 
 const (
-	maxMails    = 256 // queued, being sent, or awaiting a retry on this node
-	mailWorkers = 2
-	mailTimeout = 30 * time.Second
-	keepTimeout = 5 * time.Second
-	// mailTurn is how long an email is reserved for the node that claimed it.
-	mailTurn = time.Minute
-	// mailsEvery is how often a node looks for emails that other nodes have abandoned.
-	mailsEvery = 20 * time.Second
+	maxMails     = 256 // queued, being sent, or awaiting a retry on this node
+	mailWorkers  = 2
+	mailTimeout  = 30 * time.Second
+	storeTimeout = 5 * time.Second
+	// mailLease is how long an email is reserved for the node that claimed it.
+	mailLease = time.Minute
+	// mailPollInterval is how often a node looks for emails that other nodes have abandoned.
+	mailPollInterval = 20 * time.Second
 )
 
 // mailDelays are the delays before each retry. They cover greylisting, which lasts minutes, and mail server outages,
@@ -27,8 +27,8 @@ const (
 var mailDelays = []time.Duration{10 * time.Second, time.Minute, 5 * time.Minute, 20 * time.Minute,
 	time.Hour, 4 * time.Hour, 12 * time.Hour}
 
-// mailKeeper stores pending emails for the whole cluster.
-type mailKeeper interface {
+// mailStore stores pending emails for the whole cluster.
+type mailStore interface {
 	KeepMail(ctx context.Context, c domain.KeepMail) error
 	Mails(ctx context.Context, by time.Time) ([]domain.Mail, error)
 }
@@ -36,16 +36,16 @@ type mailKeeper interface {
 // Outbox sends email in the background. Unsent emails are stored in the cluster, so that any node can continue after
 // this one stops. An email that cannot be stored is retried from memory for as long as this node runs.
 type Outbox struct {
-	log  *slog.Logger
-	now  func() time.Time
-	kept mailKeeper // nil: emails are only held in memory
+	log   *slog.Logger
+	now   func() time.Time
+	store mailStore // nil: emails are only held in memory
 	// send delivers an email. It calls begin once the mail server is reachable, and aborts if begin fails. Unavailable
 	// errors are retried.
 	send   func(ctx context.Context, m *domain.Mail, begin func() error) error
 	name   func(address string) string // identifies a recipient in the log
 	Delays []time.Duration             // read-only after start
 	queue  chan *domain.Mail
-	look   chan struct{} // capacity 1
+	wakeup chan struct{} // capacity 1
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 
@@ -61,7 +61,7 @@ type Outbox struct {
 
 func newOutbox(log *slog.Logger, now func() time.Time) *Outbox {
 	return &Outbox{log: log, now: now, Delays: mailDelays, queue: make(chan *domain.Mail, maxMails),
-		look: make(chan struct{}, 1), idle: make(chan struct{}), capacity: maxMails}
+		wakeup: make(chan struct{}, 1), idle: make(chan struct{}), capacity: maxMails}
 }
 
 // start launches the workers, which run until stop is called.
@@ -82,7 +82,7 @@ func (o *Outbox) start() {
 			}
 		})
 	}
-	if o.kept != nil {
+	if o.store != nil {
 		o.done.Go(func() { o.watch(ctx) })
 	}
 }
@@ -92,12 +92,12 @@ func (o *Outbox) add(m domain.Mail) {
 	if m.ID.IsZero() {
 		m.ID = o.newID()
 	}
-	o.keep(&m)
+	o.persist(&m)
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.stopping || o.held >= o.capacity {
 		if m.Change == 0 {
-			o.lost(&m, "the email queue is full")
+			o.logDropped(&m, "the email queue is full")
 		}
 		return // a stored email is claimed again after its lease expires
 	}
@@ -107,28 +107,28 @@ func (o *Outbox) add(m domain.Mail) {
 
 func (o *Outbox) newID() domain.ID { return domain.NewID(0, o.now(), edge.Entropy()) }
 
-// keep stores an email in the cluster, unless it is already stored. After a failure, the email stays in memory only.
-func (o *Outbox) keep(m *domain.Mail) {
-	if o.kept == nil || m.Change > 0 {
+// persist stores an email in the cluster, unless it is already stored. After a failure, the email stays in memory only.
+func (o *Outbox) persist(m *domain.Mail) {
+	if o.store == nil || m.Change > 0 {
 		return
 	}
-	m.Next = o.now().Add(mailTurn)
-	if err := o.change(m, false); err != nil {
+	m.Next = o.now().Add(mailLease)
+	if err := o.saveState(m, false); err != nil {
 		m.Change = 0
 		o.log.Debug("failed to persist email; queued on this node only", "mail", m.Kind, "error", err.Error())
 	}
 }
 
-// change stores an email's delivery state in the cluster. After an error, this node no longer owns the stored email.
-func (o *Outbox) change(m *domain.Mail, done bool) error {
-	ctx, cancel := context.WithTimeout(context.Background(), keepTimeout)
+// saveState stores an email's delivery state in the cluster. After an error, this node no longer owns the stored email.
+func (o *Outbox) saveState(m *domain.Mail, done bool) error {
+	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	m.Change++
-	return o.kept.KeepMail(ctx, domain.KeepMail{Mail: *m, Done: done})
+	return o.store.KeepMail(ctx, domain.KeepMail{Mail: *m, Done: done})
 }
 
-// lost logs that an email will not be delivered.
-func (o *Outbox) lost(m *domain.Mail, why string) {
+// logDropped logs that an email will not be delivered.
+func (o *Outbox) logDropped(m *domain.Mail, why string) {
 	o.log.Warn("email dropped", "mail", m.Kind, "account", o.recipient(m), "asked", m.ID.Time(), "tries", m.Tries,
 		"error", why)
 }
@@ -141,28 +141,28 @@ func (o *Outbox) recipient(m *domain.Mail) string {
 	return o.name(m.To)
 }
 
-// errLeft means that another node is handling the email, or will claim it later.
-var errLeft = errors.New("another node is handling the email")
+// errLeaseLost means that another node is handling the email, or will claim it later.
+var errLeaseLost = errors.New("another node is handling the email")
 
 // run makes one delivery attempt, and then schedules a local retry or releases the email's slot.
 func (o *Outbox) run(ctx context.Context, m *domain.Mail) {
-	wait := o.settle(m, o.try(ctx, m))
+	wait := o.recordAttempt(m, o.try(ctx, m))
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	switch {
 	case wait == 0:
 	case o.stopping:
-		o.lost(m, "the server is shutting down")
+		o.logDropped(m, "the server is shutting down")
 	default:
 		o.waiting++
-		time.AfterFunc(wait, func() { o.again(m) })
+		time.AfterFunc(wait, func() { o.requeue(m) })
 		return
 	}
 	o.held--
 	if o.held == 0 && o.onEmpty != nil {
 		o.onEmpty()
 	}
-	o.rest()
+	o.signalIfIdle()
 }
 
 // try sends an email. It records the handover in the cluster before the mail server gets the email, which prevents
@@ -180,18 +180,18 @@ func (o *Outbox) try(ctx context.Context, m *domain.Mail) (err error) {
 			return nil
 		}
 		m.Handed = true
-		m.Next = o.now().Add(mailTurn)
-		if o.change(m, false) != nil {
-			return errLeft
+		m.Next = o.now().Add(mailLease)
+		if o.saveState(m, false) != nil {
+			return errLeaseLost
 		}
 		return nil
 	})
 }
 
-// settle reschedules or finishes an email after a delivery attempt. It returns the retry delay for an email that
+// recordAttempt reschedules or finishes an email after a delivery attempt. It returns the retry delay for an email that
 // exists only on this node, and otherwise 0.
-func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
-	if errors.Is(err, errLeft) {
+func (o *Outbox) recordAttempt(m *domain.Mail, err error) (wait time.Duration) {
+	if errors.Is(err, errLeaseLost) {
 		return 0
 	}
 	passing := domain.KindOf(err) == domain.Unavailable && m.Tries < len(o.Delays)
@@ -208,28 +208,28 @@ func (o *Outbox) settle(m *domain.Mail, err error) (wait time.Duration) {
 		if m.Change == 0 {
 			return max(wait, 1)
 		}
-		if o.change(m, false) == nil {
+		if o.saveState(m, false) == nil {
 			time.AfterFunc(wait, o.wake)
 		}
 		return 0
 	case err != nil:
-		o.lost(m, err.Error())
+		o.logDropped(m, err.Error())
 	}
 	if m.Change > 0 {
-		_ = o.change(m, true)
+		_ = o.saveState(m, true)
 	}
 	return 0
 }
 
-// again queues an email whose local retry delay has passed.
-func (o *Outbox) again(m *domain.Mail) {
-	o.keep(m)
+// requeue queues an email whose local retry delay has passed.
+func (o *Outbox) requeue(m *domain.Mail) {
+	o.persist(m)
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.waiting--
 	if o.stopping {
 		if m.Change == 0 {
-			o.lost(m, "the server is shutting down")
+			o.logDropped(m, "the server is shutting down")
 		}
 		o.held--
 		return
@@ -237,8 +237,8 @@ func (o *Outbox) again(m *domain.Mail) {
 	o.queue <- m
 }
 
-// rest wakes stop once nothing is queued or being sent. The caller must hold mu.
-func (o *Outbox) rest() {
+// signalIfIdle wakes stop once nothing is queued or being sent. The caller must hold mu.
+func (o *Outbox) signalIfIdle() {
 	if o.stopping && o.held == o.waiting {
 		select {
 		case <-o.idle:
@@ -260,7 +260,7 @@ func (o *Outbox) stop(ctx context.Context) {
 	if o.waiting > 0 {
 		o.log.Warn("dropping queued emails: the server is shutting down", "mails", o.waiting)
 	}
-	o.rest()
+	o.signalIfIdle()
 	o.mu.Unlock()
 	select {
 	case <-o.idle:
@@ -270,7 +270,7 @@ func (o *Outbox) stop(ctx context.Context) {
 	o.done.Wait()
 	for len(o.queue) > 0 {
 		if m := <-o.queue; m.Change == 0 {
-			o.lost(m, "the server is shutting down")
+			o.logDropped(m, "the server is shutting down")
 		}
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 // maxNotificationMails is how many notification emails a node claims at once. It is small, so that they are sent within
-// mailTurn even if the SMTP server is slow.
+// mailLease even if the SMTP server is slow.
 const maxNotificationMails = 16
 
 // NotificationOutbox sends the emails in the notification queue. It has its own workers, so a backlog of notifications
@@ -21,7 +21,7 @@ type NotificationOutbox struct{ outbox *Outbox }
 func NewNotificationOutbox(e *edge.Edge,
 	send func(ctx context.Context, m *domain.Mail, begin func() error) error) NotificationOutbox {
 	o := newOutbox(e.Log, e.Now)
-	o.kept = notificationKeeper{e}
+	o.store = notificationKeeper{e}
 	o.send = send
 	o.capacity, o.onEmpty = maxNotificationMails, o.wake
 	return NotificationOutbox{o}

@@ -9,15 +9,15 @@ import (
 
 // watch claims stored emails that are due for a retry, or that another node has abandoned, until ctx is done.
 func (o *Outbox) watch(ctx context.Context) {
-	t := time.NewTicker(mailsEvery)
+	t := time.NewTicker(mailPollInterval)
 	defer t.Stop()
 	for {
-		o.takeUp(ctx)
+		o.claimDue(ctx)
 		select {
 		case <-ctx.Done():
 			return
 		case <-t.C:
-		case <-o.look:
+		case <-o.wakeup:
 		}
 	}
 }
@@ -25,13 +25,13 @@ func (o *Outbox) watch(ctx context.Context) {
 // wake makes watch poll immediately.
 func (o *Outbox) wake() {
 	select {
-	case o.look <- struct{}{}:
+	case o.wakeup <- struct{}{}:
 	default:
 	}
 }
 
-func (o *Outbox) takeUp(ctx context.Context) {
-	due, err := o.kept.Mails(ctx, o.now())
+func (o *Outbox) claimDue(ctx context.Context) {
+	due, err := o.store.Mails(ctx, o.now())
 	if err != nil {
 		o.log.Debug("failed to list queued emails", "error", err.Error())
 		return
@@ -42,15 +42,15 @@ func (o *Outbox) takeUp(ctx context.Context) {
 			o.giveUp(m)
 			continue
 		}
-		m.Next = o.now().Add(mailTurn)
-		if !o.room() {
+		m.Next = o.now().Add(mailLease)
+		if !o.reserveSlot() {
 			return // a later poll finds the email again
 		}
-		if o.change(m, false) == nil {
+		if o.saveState(m, false) == nil {
 			o.queue <- m
 			continue
 		}
-		o.leave()
+		o.releaseSlot()
 	}
 }
 
@@ -60,13 +60,13 @@ func (o *Outbox) giveUp(m *domain.Mail) {
 	if m.Handed {
 		why = "the sending node stopped; the email may have been sent and will not be retried"
 	}
-	if o.change(m, true) == nil {
-		o.lost(m, why)
+	if o.saveState(m, true) == nil {
+		o.logDropped(m, why)
 	}
 }
 
-// room reserves a place in the queue, and reports whether one was free.
-func (o *Outbox) room() bool {
+// reserveSlot reserves a place in the queue, and reports whether one was free.
+func (o *Outbox) reserveSlot() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	if o.stopping || o.held >= o.capacity {
@@ -76,10 +76,10 @@ func (o *Outbox) room() bool {
 	return true
 }
 
-// leave frees a place that reserveSlot reserved.
-func (o *Outbox) leave() {
+// releaseSlot frees a place that reserveSlot reserved.
+func (o *Outbox) releaseSlot() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	o.held--
-	o.rest()
+	o.signalIfIdle()
 }

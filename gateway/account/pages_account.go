@@ -12,8 +12,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// entrance is the data of the sign-in and sign-up pages, and of the landing pages of emailed links.
-type entrance struct {
+// authView is the data of the sign-in and sign-up pages, and of the landing pages of emailed links.
+type authView struct {
 	Email, Name string
 	Handle      string
 	HasHandles  bool
@@ -33,9 +33,9 @@ type entrance struct {
 	Refusal             string // why the visitor cannot sign up
 }
 
-// entering reads the query parameters of the sign-in and sign-up pages. It also reports whether the caller can
+// readAuthQuery reads the query parameters of the sign-in and sign-up pages. It also reports whether the caller can
 // skip the page, because they are signed in and need not reauthenticate.
-func (g *Handlers) entering(c *edge.Call) (in entrance, there bool, err error) {
+func (g *Handlers) readAuthQuery(c *edge.Call) (in authView, there bool, err error) {
 	next, err := c.Query("next")
 	if err != nil {
 		return in, false, err
@@ -47,7 +47,7 @@ func (g *Handlers) entering(c *edge.Call) (in entrance, there bool, err error) {
 }
 
 func (g *Handlers) SignInPage(c *edge.Call) error {
-	in, there, err := g.entering(c)
+	in, there, err := g.readAuthQuery(c)
 	if err != nil {
 		return err
 	}
@@ -60,15 +60,15 @@ func (g *Handlers) SignInPage(c *edge.Call) error {
 	return g.showSignIn(c, http.StatusOK, in, nil)
 }
 
-// keepForm asks the sender of a form to sign in or reauthenticate, and preserves the submitted values.
-func (g *Handlers) keepForm(c *edge.Call, next string, kept []edge.Kept) error {
+// showSignInWithForm asks the sender of a form to sign in or reauthenticate, and preserves the submitted values.
+func (g *Handlers) showSignInWithForm(c *edge.Call, next string, kept []edge.Kept) error {
 	if c.Who != nil {
 		return g.showStepUp(c, http.StatusUnauthorized, stepUpView{Next: next, Kept: kept}, nil)
 	}
-	return g.showSignIn(c, http.StatusUnauthorized, entrance{Next: next, Kept: kept}, nil)
+	return g.showSignIn(c, http.StatusUnauthorized, authView{Next: next, Kept: kept}, nil)
 }
 
-func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faults) error {
+func (g *Handlers) showSignIn(c *edge.Call, status int, in authView, f *web.Faults) error {
 	v := web.View{Title: "Sign in", Tab: "login", Here: in.Next, Faults: f, Data: &in}
 	v.PopUp = g.popUpHost(c, in.Next)
 	in.PasskeyForm = g.offerPasskeySignIn(c, &v)
@@ -77,8 +77,8 @@ func (g *Handlers) showSignIn(c *edge.Call, status int, in entrance, f *web.Faul
 }
 
 func (g *Handlers) SignInForm(c *edge.Call, f *edge.Form) error {
-	in := entrance{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
-	known, err := g.prove(c, credentials{Email: in.Email, Password: f.Get("password")})
+	in := authView{Email: f.Get("email"), Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	known, err := g.verifyCredentials(c, credentials{Email: in.Email, Password: f.Get("password")})
 	if err == nil {
 		err = g.CompleteSignIn(c, SignInAttempt{Known: known, Next: in.Next, Form: f})
 	}
@@ -86,7 +86,7 @@ func (g *Handlers) SignInForm(c *edge.Call, f *edge.Form) error {
 }
 
 func (g *Handlers) SignUpPage(c *edge.Call) error {
-	in, there, err := g.entering(c)
+	in, there, err := g.readAuthQuery(c)
 	if err != nil {
 		return err
 	}
@@ -100,7 +100,7 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 	return g.showSignUp(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faults) error {
+func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.Faults) error {
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Faults: f, Data: &in}
 	v.PopUp = g.popUpHost(c, in.Next)
 	in.HasHandles = g.HasProfiles() && v.PopUp == ""
@@ -125,7 +125,7 @@ func (g *Handlers) showSignUp(c *edge.Call, status int, in entrance, f *web.Faul
 }
 
 func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
-	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
+	in := authView{Email: f.Get("email"), Name: f.Get("name"), Next: g.SafeNext(f.Get("next"))}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	in.Handle = f.Get("handle")
 	account.Handle = typedHandle(f)
@@ -141,7 +141,7 @@ func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 	}
 	if known.User.ID.IsZero() {
 		g.keepNext(c, in.Next)
-		return g.say(c, "Check your email", checkMailText)
+		return g.showMessage(c, "Check your email", checkMailText)
 	}
 	g.WriteCookie(c, g.PreName(), "", -1)
 	if known.User.SignUpReview.State != "" { // every page says so
@@ -151,7 +151,7 @@ func (g *Handlers) SignUpForm(c *edge.Call, f *edge.Form) error {
 }
 
 func (g *Handlers) SignOutForm(c *edge.Call) error {
-	if err := g.leave(c); err != nil {
+	if err := g.endCurrentSession(c); err != nil {
 		return err
 	}
 	return web.SeeNotice(c, "/", "signed-out")
@@ -176,20 +176,20 @@ func (g *Handlers) resumeAt(c *edge.Call, otherwise string) string {
 	return "/login?next=" + url.QueryEscape(g.SafeNext(next))
 }
 
-// say renders a page with only a title and a message.
-func (g *Handlers) say(c *edge.Call, title, text string) error {
+// showMessage renders a page with only a title and a message.
+func (g *Handlers) showMessage(c *edge.Call, title, text string) error {
 	return g.Render(c, http.StatusOK, "message.html", web.View{Title: title, Data: text})
 }
 
-// linked returns a view with the token from the request's query.
-func linked(c *edge.Call) (entrance, error) {
+// readLinkToken returns a view with the token from the request's query.
+func readLinkToken(c *edge.Call) (authView, error) {
 	token, err := c.Query("token")
-	return entrance{Token: token}, err
+	return authView{Token: token}, err
 }
 
 // ResetPage asks for an email address or, if the URL has a reset token, for a new password.
 func (g *Handlers) ResetPage(c *edge.Call) error {
-	in, err := linked(c)
+	in, err := readLinkToken(c)
 	if err != nil {
 		return err
 	}
@@ -199,24 +199,24 @@ func (g *Handlers) ResetPage(c *edge.Call) error {
 	}
 	in.Next = g.SafeNext(next)
 	if in.Token == "" && !g.CanMail() {
-		return g.say(c, "Reset your password", noMailText)
+		return g.showMessage(c, "Reset your password", noMailText)
 	}
 	return g.showReset(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showReset(c *edge.Call, status int, in entrance, f *web.Faults) error {
+func (g *Handlers) showReset(c *edge.Call, status int, in authView, f *web.Faults) error {
 	return g.Render(c, status, "reset.html", web.View{Title: "Reset your password", Here: in.Next, Faults: f, Data: &in,
 		PopUp: g.popUpHost(c, in.Next)})
 }
 
 func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
-	in := entrance{Email: f.Get("email"), Token: f.Get("token"), Next: g.SafeNext(f.Get("next"))}
+	in := authView{Email: f.Get("email"), Token: f.Get("token"), Next: g.SafeNext(f.Get("next"))}
 	if in.Token == "" {
-		if err := g.askReset(c, in.Email); err != nil {
+		if err := g.requestReset(c, in.Email); err != nil {
 			return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
 		}
 		g.keepNext(c, in.Next)
-		return g.say(c, "Check your email", g.resetText())
+		return g.showMessage(c, "Check your email", g.resetText())
 	}
 	if _, err := g.resetPassword(c, in.Token, f.Get("password")); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showReset(c, status, in, f) })
@@ -227,19 +227,19 @@ func (g *Handlers) ResetForm(c *edge.Call, f *edge.Form) error {
 // VerifyPage shows a confirmation button instead of verifying at once, so that email link scanners do not consume the
 // token.
 func (g *Handlers) VerifyPage(c *edge.Call) error {
-	in, err := linked(c)
+	in, err := readLinkToken(c)
 	if err != nil {
 		return err
 	}
 	return g.showVerify(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showVerify(c *edge.Call, status int, in entrance, f *web.Faults) error {
+func (g *Handlers) showVerify(c *edge.Call, status int, in authView, f *web.Faults) error {
 	return g.Render(c, status, "verify.html", web.View{Title: "Confirm your email address", Faults: f, Data: &in})
 }
 
 func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
-	in := entrance{Token: f.Get("token")}
+	in := authView{Token: f.Get("token")}
 	if _, err := g.verifyEmail(c, in.Token); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showVerify(c, status, in, f) })
 	}
@@ -247,7 +247,7 @@ func (g *Handlers) VerifyForm(c *edge.Call, f *edge.Form) error {
 }
 
 func (g *Handlers) SetupPage(c *edge.Call) error {
-	in, err := linked(c)
+	in, err := readLinkToken(c)
 	if err != nil {
 		return err
 	}
@@ -257,12 +257,12 @@ func (g *Handlers) SetupPage(c *edge.Call) error {
 	return g.showSetup(c, http.StatusOK, in, nil)
 }
 
-func (g *Handlers) showSetup(c *edge.Call, status int, in entrance, f *web.Faults) error {
+func (g *Handlers) showSetup(c *edge.Call, status int, in authView, f *web.Faults) error {
 	return g.Render(c, status, "setup.html", web.View{Title: "Create the first operator account", Faults: f, Data: &in})
 }
 
 func (g *Handlers) SetupForm(c *edge.Call, f *edge.Form) error {
-	in := entrance{Email: f.Get("email"), Name: f.Get("name"), Token: f.Get("token")}
+	in := authView{Email: f.Get("email"), Name: f.Get("name"), Token: f.Get("token")}
 	account := newAccount{credentials: credentials{Email: in.Email, Password: f.Get("password")}, Name: in.Name}
 	if _, err := g.claimSetup(c, in.Token, account); err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showSetup(c, status, in, f) })

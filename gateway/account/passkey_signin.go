@@ -129,7 +129,7 @@ func (g *Handlers) logPasskeyRefusal(c *edge.Call, user domain.ID, err error) {
 
 // PasskeySignInForm signs in with a passkey alone.
 func (g *Handlers) PasskeySignInForm(c *edge.Call, f *edge.Form) error {
-	page := entrance{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
+	page := authView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	u, err := g.usePasskey(c, f, domain.ID{})
 	if err == nil && u.Disabled {
 		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", u.ID)

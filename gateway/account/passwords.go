@@ -30,13 +30,13 @@ const (
 
 // Passwords hashes and verifies passwords. It limits concurrency, because each hash needs much memory and a whole core.
 type Passwords struct {
-	slots   chan struct{}
-	waiting atomic.Int32
-	queue   int32
-	dummy   phc          // verified for unknown users, so that they take as long as known ones
-	site    []string     // words from the site's host names
-	least   int          // of a new password, in characters
-	Hashed  atomic.Int64 // hashes computed so far
+	slots     chan struct{}
+	waiting   atomic.Int32
+	queue     int32
+	dummy     phc          // verified for unknown users, so that they take as long as known ones
+	site      []string     // words from the site's host names
+	minLength int          // of a new password, in characters
+	Hashed    atomic.Int64 // hashes computed so far
 }
 
 // newPasswords returns a hasher that computes one hash per CPU at a time, within an eighth of the memory limit.
@@ -45,7 +45,7 @@ func newPasswords(c *edge.Config, site ...string) *Passwords {
 	if c.MemoryLimit > 0 {
 		n = max(1, min(n, int(c.MemoryLimit/8/(argonMemory<<10))))
 	}
-	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), least: c.PasswordMin, site: site}
+	p := &Passwords{slots: make(chan struct{}, n), queue: int32(32 * n), minLength: c.PasswordMin, site: site}
 	p.dummy = phc{memory: cmp.Or(c.PasswordMemory, argonMemory), time: argonTime, lanes: argonLanes,
 		salt: random(argonSalt), key: random(argonKey)}
 	return p
@@ -75,19 +75,19 @@ func (p *Passwords) hash(ctx context.Context, password string) (string, error) {
 	}
 	defer func() { <-p.slots }()
 	p.Hashed.Add(1)
-	return hashRaw(normal(password), p.dummy.memory), nil
+	return hashRaw(normalizePassword(password), p.dummy.memory), nil
 }
 
-// normal applies NFKC, because systems and browsers encode the same characters in different ways.
-func normal(password string) string { return norm.NFKC.String(password) }
+// normalizePassword applies NFKC, because systems and browsers encode the same characters in different ways.
+func normalizePassword(password string) string { return norm.NFKC.String(password) }
 
 // HashPassword returns the hash of a password as a PHC string, for accounts that are created without the gateway, such
 // as the first operator's. It takes about 30 ms and 19 MiB.
-func HashPassword(password string) string { return hashRaw(normal(password), argonMemory) }
+func HashPassword(password string) string { return hashRaw(normalizePassword(password), argonMemory) }
 
 // HashPasswordWith is [HashPassword] with the memory cost of [edge.Config.PasswordMemory].
 func HashPasswordWith(password string, memory uint32) string {
-	return hashRaw(normal(password), cmp.Or(memory, argonMemory))
+	return hashRaw(normalizePassword(password), cmp.Or(memory, argonMemory))
 }
 
 // hashRaw hashes a password without normalizing it, using memory KiB.
@@ -117,14 +117,14 @@ func (p *Passwords) verify(ctx context.Context, hash, password string) (bool, er
 		return false, err
 	}
 	defer func() { <-p.slots }()
-	fits := p.fits(h, normal(password))
-	if !fits && normal(password) != password {
-		fits = p.fits(h, password)
+	fits := p.matches(h, normalizePassword(password))
+	if !fits && normalizePassword(password) != password {
+		fits = p.matches(h, password)
 	}
 	return fits && ok, nil
 }
 
-func (p *Passwords) fits(h phc, password string) bool {
+func (p *Passwords) matches(h phc, password string) bool {
 	p.Hashed.Add(1)
 	key := argon2.IDKey([]byte(password), h.salt, h.time, h.memory, h.lanes, uint32(len(h.key)))
 	return subtle.ConstantTimeCompare(key, h.key) == 1

@@ -112,7 +112,7 @@ func (g *Handlers) stepUp(c *edge.Call, methods domain.AuthMethods, proof ownerP
 	}
 	start := g.Starting(c, known)
 	if c.Use == edge.ForAPI {
-		start, refresh = g.startingProgram(c, known)
+		start, refresh = g.newClientSession(c, known)
 	}
 	start.Parent = c.Who.Session
 	start.Methods = methods
@@ -201,7 +201,7 @@ func (g *Handlers) showStepUp(c *edge.Call, status int, page stepUpView, faults 
 func (g *Handlers) ReauthenticateForm(c *edge.Call, f *edge.Form) (err error) {
 	page := stepUpView{Next: g.SafeNext(f.Get("next")), Kept: f.Kept()}
 	if c.Who == nil || c.Use != edge.ForBrowser {
-		return g.showSignIn(c, http.StatusUnauthorized, entrance{Next: page.Next, Kept: page.Kept}, nil)
+		return g.showSignIn(c, http.StatusUnauthorized, authView{Next: page.Next, Kept: page.Kept}, nil)
 	}
 	var methods domain.AuthMethods
 	if f.Values.Has(passkeyField) {

@@ -92,20 +92,20 @@ func (g *Handlers) Token(c *edge.Call) error {
 	case in.Assertion != "" && (in.Email != "" || in.Password != "" || in.RefreshToken != ""):
 		err = errAssertionAlone
 	case in.Assertion != "":
-		view, err = g.admitByApp(c, in.Assertion)
+		view, err = g.signInByApp(c, in.Assertion)
 	case in.RefreshToken == "":
-		view, err = g.admitProgram(c, in.signInRequest)
+		view, err = g.signInClient(c, in.signInRequest)
 	case in.Email != "" || in.Password != "":
 		err = domain.InvalidField("refreshToken", "Provide either a refresh token, or an email address and password.")
 	default:
-		view, err = g.continueProgram(c, in.RefreshToken)
+		view, err = g.rotateRefreshToken(c, in.RefreshToken)
 	}
 	return c.Respond(&view, err)
 }
 
-// admitProgram verifies a user's password and second factor, and starts a session for an API client.
-func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, error) {
-	known, err := g.prove(c, in.credentials)
+// signInClient verifies a user's password and second factor, and starts a session for an API client.
+func (g *Handlers) signInClient(c *edge.Call, in signInRequest) (api.Token, error) {
+	known, err := g.verifyCredentials(c, in.credentials)
 	if err != nil {
 		return api.Token{}, err
 	}
@@ -113,16 +113,16 @@ func (g *Handlers) admitProgram(c *edge.Call, in signInRequest) (api.Token, erro
 	if err != nil {
 		return api.Token{}, err
 	}
-	t, err := g.enterProgram(c, known, func(s *domain.StartSession) { s.SecondFactor = code })
+	t, err := g.startClientSession(c, known, func(s *domain.StartSession) { s.SecondFactor = code })
 	g.reportCode(c, known.User, code, err)
 	return t, err
 }
 
-// welcomeProgram responds to a sign-up that requested tokens. If they cannot be issued, the sign-up still succeeds
+// replyWithTokens responds to a sign-up that requested tokens. If they cannot be issued, the sign-up still succeeds
 // without them.
-func (g *Handlers) welcomeProgram(c *edge.Call, known domain.Credentials) error {
+func (g *Handlers) replyWithTokens(c *edge.Call, known domain.Credentials) error {
 	out := UserOf(known.User, c.At)
-	if t, err := g.enterProgram(c, known, nil); err == nil {
+	if t, err := g.startClientSession(c, known, nil); err == nil {
 		out.Tokens = &t
 	} else {
 		g.Log.Warn("failed to issue tokens after sign-up",
@@ -131,23 +131,23 @@ func (g *Handlers) welcomeProgram(c *edge.Call, known domain.Credentials) error 
 	return c.Reply(201, &out)
 }
 
-// enterProgram opens a session for a program. adjust, if not nil, completes the command.
-func (g *Handlers) enterProgram(c *edge.Call, known domain.Credentials,
+// startClientSession starts a session for an API client. adjust, if not nil, completes the command.
+func (g *Handlers) startClientSession(c *edge.Call, known domain.Credentials,
 	adjust func(*domain.StartSession)) (api.Token, error) {
-	start, first := g.startingProgram(c, known)
+	start, first := g.newClientSession(c, known)
 	if adjust != nil {
 		adjust(&start)
 	}
 	us, err := g.Services.Users.StartSession(c.Context(), start)
 	if err != nil {
-		return api.Token{}, domain.Wrap("gateway.enterProgram", err)
+		return api.Token{}, domain.Wrap("gateway.startClientSession", err)
 	}
 	g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
-	return g.programView(us, first)
+	return g.tokenResponse(us, first)
 }
 
-// startingProgram returns the command that starts an API client's session, and the session's first refresh token.
-func (g *Handlers) startingProgram(c *edge.Call, known domain.Credentials) (domain.StartSession, refreshToken) {
+// newClientSession returns the command that starts an API client's session, and the session's first refresh token.
+func (g *Handlers) newClientSession(c *edge.Call, known domain.Credentials) (domain.StartSession, refreshToken) {
 	start := g.Starting(c, known)
 	first := refreshToken{start.User, start.ID, 1}
 	start.Refresh = g.refresh.hash(first)
@@ -155,16 +155,16 @@ func (g *Handlers) startingProgram(c *edge.Call, known domain.Credentials) (doma
 	return start, first
 }
 
-func (g *Handlers) programView(us domain.UserSession, t refreshToken) (api.Token, error) {
+func (g *Handlers) tokenResponse(us domain.UserSession, t refreshToken) (api.Token, error) {
 	access, err := g.Tokens.Issue(edge.ForAPI, us)
 	return api.Token{AccessToken: access, RefreshToken: g.refresh.text(t), ExpiresIn: int(edge.TokenLife / time.Second)}, err
 }
 
-// continueProgram exchanges a refresh token for the next one. An authentic but outdated token indicates that two
+// rotateRefreshToken exchanges a refresh token for the next one. An authentic but outdated token indicates that two
 // parties have a copy, so the session is revoked. To allow retries, the previous token gets the same response for
 // [domain.RefreshAgain] or, with the same Idempotency-Key, until its successor is used.
-func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error) {
-	const op = "gateway.continueProgram"
+func (g *Handlers) rotateRefreshToken(c *edge.Call, text string) (api.Token, error) {
+	const op = "gateway.rotateRefreshToken"
 	t, ok := g.refresh.open(text)
 	if !ok {
 		g.Audit(c, slog.LevelWarn, "refresh token unknown", domain.ID{})
@@ -186,10 +186,10 @@ func (g *Handlers) continueProgram(c *edge.Call, text string) (api.Token, error)
 		return api.Token{}, errRefresh
 	case err != nil:
 		return api.Token{}, domain.Wrap(op, err)
-	case !us.Session.App.IsZero() && g.appEnded(c, us.Session.App), c.PredatesSpace(t.session, us.Session.Scope):
+	case !us.Session.App.IsZero() && g.appRevoked(c, us.Session.App), c.PredatesSpace(t.session, us.Session.Scope):
 		return api.Token{}, cmp.Or(g.End(c, &edge.Identity{User: t.user, Session: t.session}), errRefresh)
 	case !r.Reused && us.Session.Refreshes == t.number+1:
-		return g.programView(us, t.next())
+		return g.tokenResponse(us, t.next())
 	}
 	g.Audit(c, slog.LevelWarn, "refresh token reused", t.user, edge.SessionAttr(t.session))
 	if err := g.End(c, &edge.Identity{User: t.user, Session: t.session}); err != nil {

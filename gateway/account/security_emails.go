@@ -16,9 +16,9 @@ const (
 	standingPath = "/account/standing"
 )
 
-// tell emails a user about their account. words are pairs of a placeholder and its value. An unconfirmed address may be
+// sendSecurityEmail emails a user about their account. words are pairs of a placeholder and its value. An unconfirmed address may be
 // a stranger's, so it gets nothing.
-func (g *Handlers) tell(u domain.User, kind string, words ...string) {
+func (g *Handlers) sendSecurityEmail(u domain.User, kind string, words ...string) {
 	if u.Verified && u.Email != "" && g.CanMail() {
 		g.Outbox.add(domain.Mail{Kind: kind, To: u.Email, User: u.ID, Words: words, Until: g.Now().Add(noticeLife),
 			Language: u.Emails.Language})
@@ -36,8 +36,8 @@ func (g *Handlers) TellSignInChanged(c *edge.Call, u domain.User, change string)
 	g.tellOwner(u, m)
 }
 
-// tellOwner sends a security alert. Unlike tell, it also writes to an unconfirmed address, because that mailbox can
-// reset the password and its owner has to know about a second factor that they did not add.
+// tellOwner sends a security alert. Unlike sendSecurityEmail, it also writes to an unconfirmed address, because that
+// mailbox can reset the password and its owner has to know about a second factor that they did not add.
 func (g *Handlers) tellOwner(u domain.User, m domain.Mail) {
 	if u.Email != "" && HasMailbox(u.Email) && g.CanMail() && (u.Verified || g.AllowAlert(u.Email)) {
 		m.To = u.Email
@@ -49,7 +49,7 @@ func (g *Handlers) tellOwner(u domain.User, m domain.Mail) {
 
 // TellSuspended emails a user that they are suspended.
 func (g *Handlers) TellSuspended(u domain.User) {
-	g.tell(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
+	g.sendSecurityEmail(u, suspendedMail, "UNTIL", web.WhenText(u.Suspension.Until), "REASON", u.Suspension.Reason)
 }
 
 // TellWebhookOff emails the operators of the server, and those of its space, that a webhook was disabled.
@@ -59,7 +59,7 @@ func (g *Handlers) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 		if roles.Has(domain.RoleOperator) {
 			u, err := g.Services.Query.User(ctx, id)
 			failed = cmp.Or(failed, err)
-			g.tell(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason, "WEBHOOK", w.ID.String())
+			g.sendSecurityEmail(u, webhookMail, "ADDRESS", w.URL, "REASON", w.OffReason, "WEBHOOK", w.ID.String())
 		}
 	}
 	if failed != nil {
@@ -67,14 +67,14 @@ func (g *Handlers) TellWebhookOff(ctx context.Context, w *domain.Webhook) {
 	}
 }
 
-// settling is the account age below which sign-ins send no email, because the owner is still setting up their
+// signInGracePeriod is the account age below which sign-ins send no email, because the owner is still setting up their
 // devices.
-const settling = time.Hour
+const signInGracePeriod = time.Hour
 
-// tellSignIn emails a user about a sign-in from a new browser.
-func (g *Handlers) tellSignIn(c *edge.Call, u domain.User) {
-	if c.At.Sub(u.CreatedAt) < settling {
+// notifyNewSignIn emails a user about a sign-in from a new browser.
+func (g *Handlers) notifyNewSignIn(c *edge.Call, u domain.User) {
+	if c.At.Sub(u.CreatedAt) < signInGracePeriod {
 		return
 	}
-	g.tell(u, signInMail, "AGENT", web.AgentText(domain.CleanAgent(string(c.Request.Header.UserAgent()))))
+	g.sendSecurityEmail(u, signInMail, "AGENT", web.AgentText(domain.CleanAgent(string(c.Request.Header.UserAgent()))))
 }

@@ -43,7 +43,7 @@ func (g *Handlers) EndSession(c *edge.Call) error {
 // revokeOne revokes one of the caller's sessions. It returns NotFound for any other ID.
 func (g *Handlers) revokeOne(c *edge.Call, id domain.ID) error {
 	if id == c.Who.Session {
-		return g.leave(c)
+		return g.endCurrentSession(c)
 	}
 	if _, err := g.Services.Users.Session(c.Context(), c.Who.User, id); domain.KindOf(err) == domain.Unauthorized {
 		return edge.NotFound()
@@ -101,12 +101,12 @@ func (g *Handlers) revokeAll(c *edge.Call) error {
 	}
 	g.Revoke(c.Who.User, domain.ID{}, c.At)
 	g.Audit(c, slog.LevelInfo, "sessions ended", c.Who.User)
-	g.forgetBrowser(c)
+	g.clearBrowserState(c)
 	return nil
 }
 
-// forgetBrowser clears a browser's session cookie, cache and storage.
-func (g *Handlers) forgetBrowser(c *edge.Call) {
+// clearBrowserState clears a browser's session cookie, cache and storage.
+func (g *Handlers) clearBrowserState(c *edge.Call) {
 	if c.Use != edge.ForAPI {
 		g.ClearCookie(c)
 		c.Response.Header.Set("Clear-Site-Data", `"cache", "storage"`)

@@ -86,7 +86,7 @@ func (g *Handlers) OpenSession(c *edge.Call, in SignInAttempt) (us domain.UserSe
 		return us, err
 	}
 	if fresh {
-		g.tellSignIn(c, us.User)
+		g.notifyNewSignIn(c, us.User)
 	}
 	g.Audit(c, slog.LevelInfo, "signed in", us.User.ID, edge.SessionAttr(us.Session.ID))
 	return us, nil
@@ -173,7 +173,7 @@ func (g *Handlers) SecondStepPage(c *edge.Call) error {
 // restartSignIn shows the first step again, with the reason.
 func (g *Handlers) restartSignIn(c *edge.Call, page secondStep, err error) error {
 	return g.ShowAgain(c, err, func(status int, faults *web.Faults) error {
-		return g.showSignIn(c, status, entrance{Next: page.Next, Kept: page.Kept}, faults)
+		return g.showSignIn(c, status, authView{Next: page.Next, Kept: page.Kept}, faults)
 	})
 }
 

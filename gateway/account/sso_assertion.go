@@ -25,7 +25,7 @@ const minRSA = 2048
 
 // signingAlgorithms returns the JWT algorithms that are accepted for an app's key, or nil if the key is unsupported.
 // The key decides, never the JWT's own header.
-func signatures(public any) []string {
+func signingAlgorithms(public any) []string {
 	switch k := public.(type) {
 	case []byte:
 		return []string{"HS256"}
@@ -45,7 +45,7 @@ func signatures(public any) []string {
 
 // CheckAppKey returns Invalid unless der is a PKIX public key that can verify assertions.
 func CheckAppKey(der []byte) error {
-	if public, err := x509.ParsePKIXPublicKey(der); err != nil || signatures(public) == nil {
+	if public, err := x509.ParsePKIXPublicKey(der); err != nil || signingAlgorithms(public) == nil {
 		return domain.InvalidField("publicKey", "Provide the public key in PEM format, or omit it to use a shared "+
 			"secret. Supported keys are Ed25519, RSA with at least %d bits, and ECDSA with P-256, P-384 or P-521.", minRSA)
 	}
@@ -77,13 +77,13 @@ func badAssertion(format string, args ...any) error {
 }
 
 // openAssertion verifies a sign-in JWT, and returns the app that issued it and its claims.
-func (g *Handlers) openAssertion(c *edge.Call, text string) (domain.App, asserted, error) {
+func (g *Handlers) openAssertion(c *edge.Call, text string) (domain.App, assertionClaims, error) {
 	return g.verifyAssertion(c, text, g.checkAsserted)
 }
 
 // verifyAssertion verifies a JWT's signature and times, and lets check examine its claims.
 func (g *Handlers) verifyAssertion(c *edge.Call, text string,
-	check func(*edge.Call, *asserted) error) (app domain.App, said asserted, err error) {
+	check func(*edge.Call, *assertionClaims) error) (app domain.App, said assertionClaims, err error) {
 	parser := jwt.NewParser(jwt.WithExpirationRequired(), jwt.WithIssuedAt(), jwt.WithLeeway(domain.AssertionDrift),
 		jwt.WithStrictDecoding(), jwt.WithPaddingAllowed(), jwt.WithTimeFunc(g.Now))
 	token, err := parser.ParseWithClaims(strings.TrimSpace(text), &said, func(t *jwt.Token) (any, error) {
@@ -97,7 +97,7 @@ func (g *Handlers) verifyAssertion(c *edge.Call, text string,
 			return nil, err
 		}
 		key, err := g.appKey(&app)
-		if methods := signatures(key); err == nil && !slices.Contains(methods, t.Method.Alg()) {
+		if methods := signingAlgorithms(key); err == nil && !slices.Contains(methods, t.Method.Alg()) {
 			return nil, badAssertion("JWTs for this app must be signed with %s, not %s.",
 				strings.Join(methods, " or "), t.Method.Alg())
 		}
@@ -136,7 +136,7 @@ func assertionFault(err error) error {
 	return badAssertion("The assertion is not a signed JWT.")
 }
 
-func checkSubjectAndExpiry(c *edge.Call, said *asserted) error {
+func checkSubjectAndExpiry(c *edge.Call, said *assertionClaims) error {
 	switch {
 	case said.Subject == "" || len(said.Subject) > 255:
 		return badAssertion("The sub claim must be the user's ID in your system (1 to 255 bytes).")
@@ -148,24 +148,24 @@ func checkSubjectAndExpiry(c *edge.Call, said *asserted) error {
 }
 
 // checkAsserted checks the claims of a JWT that can be used once.
-func (g *Handlers) checkAsserted(c *edge.Call, said *asserted) error {
+func (g *Handlers) checkAsserted(c *edge.Call, said *assertionClaims) error {
 	switch {
 	case said.ID == "" || len(said.ID) > 255:
 		return badAssertion("The jti claim must be a unique string of 1 to 255 bytes.")
-	case !slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isHere(c, aud) }):
+	case !slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isOwnAudience(c, aud) }):
 		return badAssertion("The aud claim must be this server's URL, such as %s.", g.Origin(c))
 	}
 	return nil
 }
 
-// isHere reports whether aud is the URL of this server or of its token endpoint.
-func (g *Handlers) isHere(c *edge.Call, aud string) bool {
+// isOwnAudience reports whether aud is the URL of this server or of its token endpoint.
+func (g *Handlers) isOwnAudience(c *edge.Call, aud string) bool {
 	aud = strings.TrimSuffix(strings.TrimSuffix(aud, "/api/token"), "/")
 	return aud != "" && (strings.EqualFold(aud, g.Origin(c)) || strings.EqualFold(aud, g.Config.PublicURL))
 }
 
-// admitByApp exchanges an SSO app's JWT for a session.
-func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
+// signInByApp exchanges an SSO app's JWT for a session.
+func (g *Handlers) signInByApp(c *edge.Call, text string) (api.Token, error) {
 	app, said, err := g.openAssertion(c, text)
 	if err != nil {
 		return api.Token{}, err
@@ -174,14 +174,14 @@ func (g *Handlers) admitByApp(c *edge.Call, text string) (api.Token, error) {
 	if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
+	return g.startClientSession(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
 		s.App = app.ID
 		s.Scope.Space = app.Space
 	})
 }
 
 // redemption returns the command that uses an assertion up. id is the user's, or that of a new account.
-func redemption(c *edge.Call, app domain.ID, said *asserted, id domain.ID) domain.EnterByApp {
+func redemption(c *edge.Call, app domain.ID, said *assertionClaims, id domain.ID) domain.EnterByApp {
 	hash := sha256.Sum256([]byte(app.String() + said.ID))
 	return domain.EnterByApp{Meta: c.FreshMeta(), ID: id, Foreign: domain.ForeignUser(app, said.Subject),
 		Assertion: hash[:16], Until: said.ExpiresAt.Add(2 * domain.AssertionDrift)}
@@ -206,7 +206,7 @@ func (g *Handlers) assertedUser(c *edge.Call, text string) (domain.User, error) 
 }
 
 // userOfApp finds or creates the account of an app's user, and updates it from the claims.
-func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *asserted) (domain.User, error) {
+func (g *Handlers) userOfApp(c *edge.Call, app *domain.App, said *assertionClaims) (domain.User, error) {
 	const op = "gateway.userOfApp"
 	foreign := domain.ForeignUser(app.ID, said.Subject)
 	known, err := g.Services.Users.AppUser(c.Context(), foreign)
@@ -286,10 +286,10 @@ func (g *Handlers) nameByApp(c *edge.Call, u domain.User, said string) (name, wh
 
 // completeByApp requests the review of a claimed name and updates the email address. Failures do not block the sign-in,
 // because both steps can wait for a later one.
-func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, u domain.User,
+func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *assertionClaims, u domain.User,
 	why string) domain.User {
 	if why != "" {
-		if wished, err := g.wish(c, u, domain.ImportedName(said.Name), why); err == nil {
+		if wished, err := g.requestNameReview(c, u, domain.ImportedName(said.Name), why); err == nil {
 			u = wished
 		}
 	}
@@ -308,9 +308,9 @@ func (g *Handlers) completeByApp(c *edge.Call, app *domain.App, said *asserted, 
 	return changed
 }
 
-// appEnded reports whether an app no longer exists, which ends its users' sessions. It returns false if the lookup
+// appRevoked reports whether an app no longer exists, which ends its users' sessions. It returns false if the lookup
 // fails.
-func (g *Handlers) appEnded(c *edge.Call, app domain.ID) bool {
+func (g *Handlers) appRevoked(c *edge.Call, app domain.ID) bool {
 	_, err := g.Services.Apps.App(c.Context(), app)
 	return domain.KindOf(err) == domain.NotFound
 }

@@ -11,7 +11,7 @@ import (
 func FuzzSecretText(f *testing.F) {
 	k := newRefreshKey(make([]byte, 32))
 	whole := k.text(refreshToken{domain.ID{1}, domain.ID{2}, 3})
-	mailed, _ := newMailed(domain.ID{1})
+	mailed, _ := newLinkToken(domain.ID{1})
 	for _, s := range []string{whole, whole[1:], whole + "=", strings.Repeat("\n", 60) + whole[:36], mailed, mailed[:20] + "\n" + mailed[20:], ""} {
 		f.Add(s)
 	}
@@ -19,7 +19,7 @@ func FuzzSecretText(f *testing.F) {
 		if token, ok := k.open(text); ok && k.text(token) != text {
 			t.Errorf("%q is read as %q", text, k.text(token))
 		}
-		if user, _, err := openMailed(text); err == nil && user.Slot() >= domain.Slots {
+		if user, _, err := parseLinkToken(text); err == nil && user.Slot() >= domain.Slots {
 			t.Errorf("%q is of slot %d", text, user.Slot())
 		}
 	})

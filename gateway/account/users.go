@@ -83,7 +83,7 @@ func (g *Handlers) SignUp(c *edge.Call) error {
 		}{checkMailText})
 	}
 	if in.Tokens {
-		return g.welcomeProgram(c, known)
+		return g.replyWithTokens(c, known)
 	}
 	return c.Reply(201, UserOf(known.User, c.At))
 }
@@ -141,9 +141,9 @@ func (g *Handlers) register(c *edge.Call, in newAccount) (domain.Credentials, er
 		return domain.Credentials{}, domain.Wrap(op, err)
 	}
 	recordSignUp(c, &u)
-	g.greet(c, email, u, cmd.Application.Challenge)
+	g.sendSignUpEmail(c, email, u, cmd.Application.Challenge)
 	if why != "" && !u.ID.IsZero() {
-		if wished, err := g.wish(c, u, in.Name, why); err == nil {
+		if wished, err := g.requestNameReview(c, u, in.Name, why); err == nil {
 			u = wished
 		} else { // the account exists, and its owner can choose a name again
 			g.Log.Warn("failed to submit a display name for review",
@@ -181,8 +181,8 @@ func (g *Handlers) repeatedSignUpHash(c *edge.Call, sent domain.Credentials, pas
 	return sent.PasswordHash
 }
 
-// greet emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about the attempt.
-func (g *Handlers) greet(c *edge.Call, email string, u domain.User, challenge domain.Answer) {
+// sendSignUpEmail emails a new user the confirmation link. If u is zero, it tells the owner of a taken address about the attempt.
+func (g *Handlers) sendSignUpEmail(c *edge.Call, email string, u domain.User, challenge domain.Answer) {
 	mails := g.CanMail() && mayGreet(c, email, challenge)
 	if u.ID.IsZero() {
 		g.Audit(c, slog.LevelInfo, "sign-up with a taken address", domain.ID{}, slog.String("account", g.Names.Of(email)))
@@ -206,7 +206,7 @@ func (g *Handlers) checkSignUp(c *edge.Call, in newAccount, roles domain.Roles) 
 			f = append(f, e.Fields...)
 		}
 	}
-	normal, err := g.newAddress(in.Email)
+	normal, err := g.checkNewAddress(in.Email)
 	add(err)
 	add(domain.Application{Message: strings.TrimSpace(in.Message)}.Check())
 	add(g.Passwords.check("password", in.Password, normal, in.Name, g.Site().Name))
@@ -244,13 +244,13 @@ func (g *Handlers) secretMeta(c *edge.Call, email string) (domain.Meta, error) {
 	}, nil
 }
 
-// errWrong does not reveal whether the address or the password is wrong.
-var errWrong = domain.CodeWrongPassword.Errorf("Incorrect email address or password.")
+// errWrongCredentials does not reveal whether the address or the password is wrong.
+var errWrongCredentials = domain.CodeWrongPassword.Errorf("Incorrect email address or password.")
 
-// prove checks an email address and a password. An unknown address and a wrong password cost the same
+// verifyCredentials checks an email address and a password. An unknown address and a wrong password cost the same
 // hashing work, and return the same error.
-func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, error) {
-	const op = "gateway.prove"
+func (g *Handlers) verifyCredentials(c *edge.Call, in credentials) (domain.Credentials, error) {
+	const op = "gateway.verifyCredentials"
 	var known domain.Credentials
 	email, err := NormalizeEmail(in.Email)
 	if err == nil {
@@ -263,7 +263,7 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 	if err != nil {
 		return domain.Credentials{}, err
 	}
-	ok, err := g.Passwords.verify(c.Context(), known.PasswordHash, bounded(in.Password))
+	ok, err := g.Passwords.verify(c.Context(), known.PasswordHash, truncatePassword(in.Password))
 	if err != nil {
 		return domain.Credentials{}, err
 	}
@@ -276,7 +276,7 @@ func (g *Handlers) prove(c *edge.Call, in credentials) (domain.Credentials, erro
 		if !g.PasswordSignIn() {
 			return domain.Credentials{}, errPasswordsOff
 		}
-		return domain.Credentials{}, errWrong
+		return domain.Credentials{}, errWrongCredentials
 	}
 	if known.User.Disabled {
 		g.Audit(c, slog.LevelWarn, "sign-in to a disabled account", known.User.ID)
@@ -297,7 +297,7 @@ func (g *Handlers) SignIn(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	known, err := g.prove(c, in.credentials)
+	known, err := g.verifyCredentials(c, in.credentials)
 	if err != nil {
 		return err
 	}
@@ -309,21 +309,21 @@ func (g *Handlers) SignIn(c *edge.Call) error {
 }
 
 func (g *Handlers) SignOut(c *edge.Call) error {
-	if err := g.leave(c); err != nil {
+	if err := g.endCurrentSession(c); err != nil {
 		return err
 	}
 	return c.Reply(200, struct{}{})
 }
 
-// leave revokes the request's session, if any, and clears the browser's state.
-func (g *Handlers) leave(c *edge.Call) error {
+// endCurrentSession revokes the request's session, if any, and clears the browser's state.
+func (g *Handlers) endCurrentSession(c *edge.Call) error {
 	if c.Who != nil {
 		if err := g.End(c, c.Who); err != nil {
 			return err
 		}
 		g.Audit(c, slog.LevelInfo, "signed out", c.Who.User, edge.SessionAttr(c.Who.Session))
 	}
-	g.forgetBrowser(c)
+	g.clearBrowserState(c)
 	return nil
 }
 

@@ -48,7 +48,7 @@ func (g *Handlers) WidgetToken(c *edge.Call) error {
 	case in.GuestName != "":
 		tokens, err = g.admitGuest(c, scope, space, &in)
 	default:
-		tokens, err = g.continueProgram(c, in.RefreshToken) // the session keeps its own scope
+		tokens, err = g.rotateRefreshToken(c, in.RefreshToken) // the session keeps its own scope
 	}
 	return c.Respond(&tokens, err)
 }
@@ -63,7 +63,7 @@ func (g *Handlers) redeemCode(c *edge.Call, scope domain.SessionScope, in *api.W
 		return api.Token{}, errCode
 	}
 	hash := sha256.Sum256([]byte(in.Code))
-	return g.enterProgram(c, domain.Credentials{User: domain.User{ID: code.user}}, func(s *domain.StartSession) {
+	return g.startClientSession(c, domain.Credentials{User: domain.User{ID: code.user}}, func(s *domain.StartSession) {
 		s.Scope = scope
 		s.Code = &domain.SignInCode{Hash: hash[:16], Session: code.session,
 			Until: code.expires.Add(2 * domain.AssertionDrift)}
@@ -89,20 +89,20 @@ func (g *Handlers) admitWidgetByApp(c *edge.Call, scope domain.SessionScope, tex
 	} else if err != nil {
 		return api.Token{}, err
 	}
-	return g.enterProgram(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
+	return g.startClientSession(c, domain.Credentials{User: u}, func(s *domain.StartSession) {
 		// The session can be short, because the next page view brings a new JWT.
 		s.Scope, s.App, s.IssuedAt, s.Idle = scope, app.ID, said.IssuedAt.UTC(), domain.SessionIdle
 	})
 }
 
-func (g *Handlers) checkWidgetClaims(c *edge.Call, said *asserted) error {
+func (g *Handlers) checkWidgetClaims(c *edge.Call, said *assertionClaims) error {
 	forWidget := func(aud string) bool {
 		server, ok := strings.CutSuffix(aud, widgetAudience)
-		return ok && g.isHere(c, server)
+		return ok && g.isOwnAudience(c, server)
 	}
 	switch {
 	case !slices.ContainsFunc(said.Audience, forWidget),
-		slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isHere(c, aud) }):
+		slices.ContainsFunc(said.Audience, func(aud string) bool { return g.isOwnAudience(c, aud) }):
 		return badAssertion("The aud claim of a JWT for the widget must be %s.", g.Origin(c)+widgetAudience)
 	case said.IssuedAt == nil:
 		return badAssertion("The JWT has no iat claim.")

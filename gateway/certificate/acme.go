@@ -37,7 +37,7 @@ type Account struct {
 // TLS listener, and http-01 challenges if [Authority.Challenges] is served on port 80.
 type Authority struct {
 	hosts  []string
-	leases map[subject]*lease
+	certs  map[subject]*managedCert
 	issuer *issuer
 	log    *slog.Logger
 	now    func() time.Time
@@ -51,16 +51,16 @@ func ACME(o Order, log *slog.Logger) (*Authority, error) {
 	if len(o.Hosts) == 0 {
 		return nil, errors.New("certificate: no host names configured")
 	}
-	a := &Authority{leases: map[subject]*lease{}, issuer: newIssuer(o), log: log, now: time.Now}
+	a := &Authority{certs: map[subject]*managedCert{}, issuer: newIssuer(o), log: log, now: time.Now}
 	for _, name := range o.Hosts {
-		host, err := idna.Lookup.ToASCII(normal(name))
+		host, err := idna.Lookup.ToASCII(normalizeHost(name))
 		if err != nil {
 			return nil, fmt.Errorf("certificate: invalid host name %q: %w", name, err)
 		}
 		a.hosts = append(a.hosts, host)
 		for _, s := range []subject{{host: host}, {host: host, rsa: true}} {
-			a.leases[s] = &lease{subject: s}
-			a.leases[s].current.Store(a.issuer.stored(s))
+			a.certs[s] = &managedCert{subject: s}
+			a.certs[s].current.Store(a.issuer.stored(s))
 		}
 	}
 	return a, nil
@@ -68,19 +68,19 @@ func ACME(o Order, log *slog.Logger) (*Authority, error) {
 
 // Get implements [Source]. A handshake waits for an order only if the certificate is missing or has expired.
 func (a *Authority) Get(h *tls.ClientHelloInfo) (*tls.Certificate, error) {
-	host := normal(h.ServerName)
+	host := normalizeHost(h.ServerName)
 	if slices.Equal(h.SupportedProtos, []string{acmez.ACMETLS1Protocol}) {
 		return a.issuer.challenges.certificate(host)
 	}
 	if host == "" { // health checks connect by IP address, without SNI
 		host = a.hosts[0]
 	}
-	l := a.leases[subject{host, onlyRSA(h)}]
+	l := a.certs[subject{host, onlyRSA(h)}]
 	if l == nil {
 		return nil, fmt.Errorf("certificate: %q is not listed in acme.hosts", host)
 	}
 	if c := l.current.Load(); c == nil || a.now().After(c.Leaf.NotAfter) {
-		a.tend(context.Background(), l) // other clients need the result even if this one disconnects
+		a.renewIfDue(context.Background(), l) // other clients need the result even if this one disconnects
 	}
 	if c := l.current.Load(); c != nil { // serve even an expired certificate, so that browsers explain the problem
 		return c, nil
@@ -97,7 +97,7 @@ func (a *Authority) Trusted() bool { return true }
 // Serving implements [Source].
 func (a *Authority) Serving() (all []*x509.Certificate) {
 	for _, host := range a.hosts {
-		if c := a.leases[subject{host: host}].current.Load(); c != nil {
+		if c := a.certs[subject{host: host}].current.Load(); c != nil {
 			all = append(all, c.Leaf)
 		}
 	}
@@ -107,8 +107,8 @@ func (a *Authority) Serving() (all []*x509.Certificate) {
 // Reload implements [Source]. It cancels the backoff, so that the next check retries failed orders and refreshes the
 // renewal information.
 func (a *Authority) Reload() error {
-	for _, l := range a.leases {
-		l.hurry.Store(true)
+	for _, l := range a.certs {
+		l.skipBackoff.Store(true)
 	}
 	return nil
 }
@@ -122,9 +122,9 @@ func (a *Authority) Challenges(others http.Handler) http.Handler {
 // Warm obtains the certificates that are missing or due for renewal, so that no visitor has to wait. It logs failures.
 func (a *Authority) Warm(ctx context.Context) {
 	var all sync.WaitGroup
-	for _, l := range a.leases {
+	for _, l := range a.certs {
 		if !l.rsa || l.current.Load() != nil {
-			all.Go(func() { a.tend(ctx, l) })
+			all.Go(func() { a.renewIfDue(ctx, l) })
 		}
 	}
 	all.Wait()

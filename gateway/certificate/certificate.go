@@ -65,9 +65,9 @@ func selfSigned(c *x509.Certificate) bool {
 	return c.CheckSignature(c.SignatureAlgorithm, c.RawTBSCertificate, c.Signature) == nil
 }
 
-// normal returns a host name as it appears in certificates: lowercase, without a port, brackets or a trailing
+// normalizeHost returns a host name as it appears in certificates: lowercase, without a port, brackets or a trailing
 // dot.
-func normal(host string) string {
+func normalizeHost(host string) string {
 	if h, _, err := net.SplitHostPort(host); err == nil {
 		host = h
 	}

@@ -99,7 +99,7 @@ func TestSelfSigned(t *testing.T) {
 
 // The authority may not be used against other sites by who steals its key.
 func TestAuthorityIsBoundToItsNames(t *testing.T) {
-	a := authority{dir: t.TempDir(), names: []string{"localhost", "127.0.0.1"}, now: time.Now}
+	a := localCA{dir: t.TempDir(), names: []string{"localhost", "127.0.0.1"}, now: time.Now}
 	ca, err := a.makeAuthority()
 	if err != nil {
 		t.Fatal(err)
@@ -110,7 +110,7 @@ func TestAuthorityIsBoundToItsNames(t *testing.T) {
 		name string
 		ok   bool
 	}{{"localhost", true}, {"127.0.0.1", true}, {"bank.example", false}, {"10.0.0.1", false}} {
-		b := authority{dir: t.TempDir(), names: []string{tc.name}, now: time.Now}
+		b := localCA{dir: t.TempDir(), names: []string{tc.name}, now: time.Now}
 		if err := b.makeLeaf(ca); err != nil {
 			t.Fatal(err)
 		}
@@ -128,7 +128,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	dir := t.TempDir()
 	clock := &hands{time.Now()}
 	pair := func(name string) (cert, key []byte) {
-		a := authority{dir: filepath.Join(dir, name), names: []string{name}, now: time.Now}
+		a := localCA{dir: filepath.Join(dir, name), names: []string{name}, now: time.Now}
 		if err := a.ensure(); err != nil {
 			t.Fatal(err)
 		}
@@ -172,7 +172,7 @@ func TestFilesAreReadAgain(t *testing.T) {
 	}
 	write(newCert, oldKey) // in the middle of being replaced
 	for range 3 {
-		if got := name(2 * lookEvery); got != "old.example" {
+		if got := name(2 * checkInterval); got != "old.example" {
 			t.Errorf("half a certificate is served: %s", got)
 		}
 	}
@@ -183,14 +183,14 @@ func TestFilesAreReadAgain(t *testing.T) {
 		t.Error("a broken pair was loaded")
 	}
 	write(newCert, newKey)
-	if got := name(lookEvery / 2); got != "old.example" {
+	if got := name(checkInterval / 2); got != "old.example" {
 		t.Errorf("every handshake looks at the files")
 	}
-	if got := name(lookEvery); got != "new.example" || f.Names()[0] != "new.example" {
+	if got := name(checkInterval); got != "new.example" || f.Names()[0] != "new.example" {
 		t.Errorf("the new certificate is not served: %s", got)
 	}
 	write([]byte("nonsense"), newKey)
-	if got := name(2 * lookEvery); got != "new.example" {
+	if got := name(2 * checkInterval); got != "new.example" {
 		t.Errorf("served %s", got)
 	}
 	write(oldCert, oldKey)

@@ -56,7 +56,7 @@ func (c *challenges) handler(others http.Handler) http.Handler {
 		switch open := c.open.Load(); {
 		case !strings.HasPrefix(r.URL.Path, "/.well-known/acme-challenge/"):
 			others.ServeHTTP(w, r)
-		case open != nil && r.URL.Path == open.HTTP01ResourcePath() && normal(r.Host) == open.Identifier.Value:
+		case open != nil && r.URL.Path == open.HTTP01ResourcePath() && normalizeHost(r.Host) == open.Identifier.Value:
 			_, _ = io.WriteString(w, open.KeyAuthorization) // the CA reports a failed validation
 		default:
 			http.NotFound(w, r)

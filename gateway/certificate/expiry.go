@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// lastWeeks is the longest time before expiry at which a certificate counts as overdue. Self-signed certificates
+// maxWarningPeriod is the longest time before expiry at which a certificate counts as overdue. Self-signed certificates
 // are renewed earlier than this.
-const lastWeeks = 21 * 24 * time.Hour
+const maxWarningPeriod = 21 * 24 * time.Hour
 
 // Late reports whether a certificate's renewal is overdue: less than a quarter of its lifetime is left, and less than
 // three weeks. CAs recommend renewal when a third is left.
 func Late(c *x509.Certificate, now time.Time) bool {
-	return c.NotAfter.Sub(now) < min(c.NotAfter.Sub(c.NotBefore)/4, lastWeeks)
+	return c.NotAfter.Sub(now) < min(c.NotAfter.Sub(c.NotBefore)/4, maxWarningPeriod)
 }
 
 // Ending returns the certificates of a source whose renewal is overdue.

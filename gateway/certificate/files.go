@@ -14,22 +14,22 @@ import (
 	"ticketing/internal/pemfile"
 )
 
-// lookEvery is how often handshakes check the files for changes.
-const lookEvery = time.Second
+// checkInterval is how often handshakes check the files for changes.
+const checkInterval = time.Second
 
 // Files is a [Source] that reads a certificate chain and its key from two PEM files. Handshakes pick up replaced files
 // within a second. If the files do not match, as happens during a replacement, the old certificate stays in use.
 type Files struct {
-	cert, key string
-	own       bool // signed by this node's own CA
-	log       *slog.Logger
-	now       func() time.Time
-	before    func() error // runs before the files are checked; may be nil
+	cert, key  string
+	generated  bool // signed by this node's own CA
+	log        *slog.Logger
+	now        func() time.Time
+	beforeLoad func() error // runs before the files are checked; may be nil
 
-	current atomic.Pointer[tls.Certificate]
-	looked  atomic.Int64 // in Unix nanoseconds
-	mu      sync.Mutex
-	seen    [2]stamp // guarded by mu
+	current   atomic.Pointer[tls.Certificate]
+	lastCheck atomic.Int64 // in Unix nanoseconds
+	mu        sync.Mutex
+	seen      [2]stamp // guarded by mu
 }
 
 var _ Source = (*Files)(nil)
@@ -52,18 +52,18 @@ func Open(cert, key string, log *slog.Logger, now func() time.Time) (*Files, err
 // Get implements [Source].
 func (f *Files) Get(*tls.ClientHelloInfo) (*tls.Certificate, error) {
 	now := f.now().UnixNano()
-	if last := f.looked.Load(); now-last >= int64(lookEvery) && f.looked.CompareAndSwap(last, now) {
-		f.look()
+	if last := f.lastCheck.Load(); now-last >= int64(checkInterval) && f.lastCheck.CompareAndSwap(last, now) {
+		f.reloadIfChanged()
 	}
 	return f.current.Load(), nil
 }
 
-// look reloads the files if they have changed. A failure to load them is logged once per change.
-func (f *Files) look() {
+// reloadIfChanged reloads the files if they have changed. A failure to load them is logged once per change.
+func (f *Files) reloadIfChanged() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.before != nil {
-		if err := f.before(); err != nil {
+	if f.beforeLoad != nil {
+		if err := f.beforeLoad(); err != nil {
 			f.log.Error("failed to renew the certificate; keeping the current one", "error", err)
 		}
 	}
@@ -79,8 +79,8 @@ func (f *Files) look() {
 func (f *Files) Reload() error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.before != nil {
-		if err := f.before(); err != nil {
+	if f.beforeLoad != nil {
+		if err := f.beforeLoad(); err != nil {
 			return err
 		}
 	}
@@ -123,7 +123,7 @@ func (f *Files) stamps() (at [2]stamp, err error) {
 func (f *Files) Names() []string { return names(f.Leaf()) }
 
 // Trusted implements [Source].
-func (f *Files) Trusted() bool { return !f.own && !selfSigned(f.Leaf()) }
+func (f *Files) Trusted() bool { return !f.generated && !selfSigned(f.Leaf()) }
 
 // Leaf returns the certificate in use. The caller must not modify it.
 func (f *Files) Leaf() *x509.Certificate { return f.current.Load().Leaf }

@@ -32,14 +32,14 @@ type issuer struct {
 	client     *acme.Client
 	dir        string
 	email      string
-	known      Account
+	external   Account
 	challenges challenges
 
 	mu sync.Mutex // one order at a time
 }
 
 func newIssuer(o Order) *issuer {
-	return &issuer{dir: o.Dir, email: o.Email, known: o.Account, client: &acme.Client{
+	return &issuer{dir: o.Dir, email: o.Email, external: o.Account, client: &acme.Client{
 		Directory:  cmp.Or(o.Directory, letsEncrypt),
 		HTTPClient: cmp.Or(o.HTTP, &http.Client{Timeout: 30 * time.Second}),
 		UserAgent:  "ticketing",
@@ -87,8 +87,8 @@ func (i *issuer) account(ctx context.Context) (a acme.Account, err error) {
 	if i.email != "" {
 		a.Contact = []string{"mailto:" + i.email}
 	}
-	if i.known.ID != "" {
-		binding := acme.EAB{KeyID: i.known.ID, MACKey: base64.RawURLEncoding.EncodeToString(i.known.Key)}
+	if i.external.ID != "" {
+		binding := acme.EAB{KeyID: i.external.ID, MACKey: base64.RawURLEncoding.EncodeToString(i.external.Key)}
 		if err := a.SetExternalAccountBinding(ctx, i.client, binding); err != nil {
 			return a, err
 		}

@@ -16,62 +16,62 @@ const (
 	// The backoff triples after each order, from minBackoff to maxBackoff, and resets once no renewal is due. Let's
 	// Encrypt blocks a name after five failed validations in an hour, and an order fails two if it tries both
 	// challenges. A blocked name would get no certificate right after the operator has fixed the cause.
-	shortPause = 5 * time.Minute
-	longPause  = time.Hour
-	// adviceEvery is how often renewal information is fetched, unless the CA requests a shorter interval.
-	adviceEvery = 6 * time.Hour
+	minBackoff = 5 * time.Minute
+	maxBackoff = time.Hour
+	// renewalInfoInterval is how often renewal information is fetched, unless the CA requests a shorter interval.
+	renewalInfoInterval = 6 * time.Hour
 	// orderTimeout bounds an order with all its challenges.
 	orderTimeout = 5 * time.Minute
 )
 
 // A managedCert holds a subject's current certificate and its renewal state.
-type lease struct {
+type managedCert struct {
 	subject
-	current atomic.Pointer[tls.Certificate] // nil until the first certificate is issued
-	hurry   atomic.Bool                     // set by Reload
+	current     atomic.Pointer[tls.Certificate] // nil until the first certificate is issued
+	skipBackoff atomic.Bool                     // set by Reload
 
 	mu      sync.Mutex // guards the fields below, and is held during requests to the CA
 	advice  acme.RenewalInfo
 	askAt   time.Time // earliest time to fetch renewal information
 	orderAt time.Time // earliest time for the next order
-	pause   time.Duration
+	backoff time.Duration
 }
 
-// tend orders a certificate if it is missing or due for renewal, unless the backoff is still running.
-func (a *Authority) tend(ctx context.Context, l *lease) {
+// renewIfDue orders a certificate if it is missing or due for renewal, unless the backoff is still running.
+func (a *Authority) renewIfDue(ctx context.Context, l *managedCert) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, orderTimeout)
 	defer cancel()
-	if l.hurry.Swap(false) {
+	if l.skipBackoff.Swap(false) {
 		l.askAt = time.Time{}
 		l.orderAt = time.Time{}
 	}
 	old := l.current.Load()
 	if old != nil && !a.due(ctx, l, old.Leaf) {
-		l.pause = 0
+		l.backoff = 0
 		return
 	}
 	if a.now().Before(l.orderAt) {
 		return
 	}
 	var replaces *x509.Certificate
-	if l.advice.HasWindow() && l.pause == 0 { // first attempt only, because the CA may have refused the replacement
+	if l.advice.HasWindow() && l.backoff == 0 { // first attempt only, because the CA may have refused the replacement
 		replaces = old.Leaf
 	}
 	c, err := a.issuer.order(ctx, l.subject, replaces)
-	l.pause = min(max(3*l.pause, shortPause), longPause)
-	l.orderAt = a.now().Add(l.pause)
+	l.backoff = min(max(3*l.backoff, minBackoff), maxBackoff)
+	l.orderAt = a.now().Add(l.backoff)
 	if err == nil {
-		a.take(l, c)
+		a.install(l, c)
 	} else if !errors.Is(err, context.Canceled) {
 		a.log.Error("failed to obtain a certificate from the certificate authority",
 			"host", l.host, "error", err, "again", l.orderAt.UTC())
 	}
 }
 
-// take starts serving a new certificate, and stores it. The caller must hold l.mu.
-func (a *Authority) take(l *lease, c *tls.Certificate) {
+// install starts serving a new certificate, and stores it. The caller must hold l.mu.
+func (a *Authority) install(l *managedCert, c *tls.Certificate) {
 	l.current.Store(c)
 	l.advice = acme.RenewalInfo{}
 	l.askAt = time.Time{}
@@ -84,13 +84,13 @@ func (a *Authority) take(l *lease, c *tls.Certificate) {
 
 // due reports whether a certificate should be renewed. It follows the CA's renewal information (RFC 9773), and
 // otherwise renews when a third of the lifetime is left. The caller must hold l.mu.
-func (a *Authority) due(ctx context.Context, l *lease, c *x509.Certificate) bool {
+func (a *Authority) due(ctx context.Context, l *managedCert, c *x509.Certificate) bool {
 	now := a.now()
 	if Late(c, now) { // overrides the CA's window, because operators are now being warned
 		return true
 	}
 	if !now.Before(l.askAt) {
-		a.consult(ctx, l, c)
+		a.fetchRenewalInfo(ctx, l, c)
 	}
 	if l.advice.HasWindow() {
 		return now.After(l.advice.SelectedTime)
@@ -98,10 +98,10 @@ func (a *Authority) due(ctx context.Context, l *lease, c *x509.Certificate) bool
 	return c.NotAfter.Sub(now) < c.NotAfter.Sub(c.NotBefore)/3
 }
 
-// consult asks the CA when to renew. After a failure, the previous information stays in effect. The caller
+// fetchRenewalInfo asks the CA when to renew. After a failure, the previous information stays in effect. The caller
 // must hold l.mu.
-func (a *Authority) consult(ctx context.Context, l *lease, c *x509.Certificate) {
-	wait := adviceEvery
+func (a *Authority) fetchRenewalInfo(ctx context.Context, l *managedCert, c *x509.Certificate) {
+	wait := renewalInfoInterval
 	advice, err := a.issuer.client.GetRenewalInfo(ctx, c)
 	if err != nil {
 		a.log.Debug("failed to get renewal information from the certificate authority", "host", l.host, "error", err)

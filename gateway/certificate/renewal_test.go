@@ -65,7 +65,7 @@ func TestRenewalByAdvice(t *testing.T) {
 		a.Warm(t.Context())
 		return !a.Serving()[0].Equal(before)
 	}
-	if renewedAfter(adviceEvery) {
+	if renewedAfter(renewalInfoInterval) {
 		t.Error("a new certificate is renewed")
 	}
 	// What authorities say of a certificate that they revoke; pebble would forget it.
@@ -76,10 +76,10 @@ func TestRenewalByAdvice(t *testing.T) {
 	if renewedAfter(time.Second) {
 		t.Error("the authority is asked all the time")
 	}
-	if !renewedAfter(adviceEvery) {
+	if !renewedAfter(renewalInfoInterval) {
 		t.Error("a revoked certificate stays")
 	}
-	if renewedAfter(adviceEvery) {
+	if renewedAfter(renewalInfoInterval) {
 		t.Error("the advice about the old certificate is taken for the new one")
 	}
 	if !renewedAfter(time.Until(a.Serving()[0].NotAfter) * 7 / 10) {

@@ -27,9 +27,9 @@ const (
 	renewBefore   = 30 * 24 * time.Hour
 )
 
-// authority issues certificates for one node. Name constraints limit it to the node's names, so trusting it does not
+// localCA issues certificates for one node. Name constraints limit it to the node's names, so trusting it does not
 // affect other sites.
-type authority struct {
+type localCA struct {
 	dir   string
 	names []string
 	now   func() time.Time
@@ -38,14 +38,14 @@ type authority struct {
 // SelfSigned loads the certificate in dir, which is signed by a local CA in the same directory. It first generates any
 // certificate that is missing, is about to expire, or does not cover all hosts. Only the owner can read the files.
 func SelfSigned(dir string, hosts []string, log *slog.Logger, now func() time.Time) (*Files, error) {
-	a := authority{dir: dir, now: now}
+	a := localCA{dir: dir, now: now}
 	for _, h := range hosts {
-		if n := normal(h); n != "" && !slices.Contains(a.names, n) {
+		if n := normalizeHost(h); n != "" && !slices.Contains(a.names, n) {
 			a.names = append(a.names, n)
 		}
 	}
-	f := &Files{cert: a.path("cert.pem"), key: a.path("key.pem"), own: true, log: log, now: now}
-	f.before = func() error {
+	f := &Files{cert: a.path("cert.pem"), key: a.path("key.pem"), generated: true, log: log, now: now}
+	f.beforeLoad = func() error {
 		if f.current.Load() != nil && now().Before(f.Leaf().NotAfter.Add(-renewBefore)) {
 			return nil
 		}
@@ -57,10 +57,10 @@ func SelfSigned(dir string, hosts []string, log *slog.Logger, now func() time.Ti
 	return f, nil
 }
 
-func (a authority) path(name string) string { return filepath.Join(a.dir, name) }
+func (a localCA) path(name string) string { return filepath.Join(a.dir, name) }
 
 // ensure issues a new leaf certificate if necessary. It replaces the CA only if that cannot sign the leaf.
-func (a authority) ensure() error {
+func (a localCA) ensure() error {
 	if err := os.MkdirAll(a.dir, 0o700); err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (a authority) ensure() error {
 	if err != nil {
 		return err
 	}
-	if ca != nil && leaf != nil && a.good(ca.Leaf, leaf.Leaf) {
+	if ca != nil && leaf != nil && a.isValidLeaf(ca.Leaf, leaf.Leaf) {
 		return nil
 	}
 	if ca == nil || !a.permits(ca.Leaf) {
@@ -84,7 +84,7 @@ func (a authority) ensure() error {
 }
 
 // load reads a certificate and its key. It returns nil if either file does not exist.
-func (a authority) load(cert, key string) (*tls.Certificate, error) {
+func (a localCA) load(cert, key string) (*tls.Certificate, error) {
 	c, err := tls.LoadX509KeyPair(a.path(cert), a.path(key))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
@@ -95,8 +95,8 @@ func (a authority) load(cert, key string) (*tls.Certificate, error) {
 	return &c, nil
 }
 
-// good reports whether leaf is signed by ca, covers all names, and is not due for renewal.
-func (a authority) good(ca, leaf *x509.Certificate) bool {
+// isValidLeaf reports whether leaf is signed by ca, covers all names, and is not due for renewal.
+func (a localCA) isValidLeaf(ca, leaf *x509.Certificate) bool {
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
 	for _, n := range a.names {
@@ -109,7 +109,7 @@ func (a authority) good(ca, leaf *x509.Certificate) bool {
 }
 
 // permits reports whether ca may sign for all names, and outlives a new leaf.
-func (a authority) permits(ca *x509.Certificate) bool {
+func (a localCA) permits(ca *x509.Certificate) bool {
 	dns, ips := a.split()
 	for _, n := range dns {
 		if !slices.Contains(ca.PermittedDNSDomains, n) {
@@ -124,7 +124,7 @@ func (a authority) permits(ca *x509.Certificate) bool {
 	return a.now().Add(leafLife).Before(ca.NotAfter)
 }
 
-func (a authority) split() (dns []string, ips []net.IP) {
+func (a localCA) split() (dns []string, ips []net.IP) {
 	for _, n := range a.names {
 		if ip := net.ParseIP(n); ip != nil {
 			ips = append(ips, ip)
@@ -135,7 +135,7 @@ func (a authority) split() (dns []string, ips []net.IP) {
 	return dns, ips
 }
 
-func (a authority) makeAuthority() (*tls.Certificate, error) {
+func (a localCA) makeAuthority() (*tls.Certificate, error) {
 	dns, ips := a.split()
 	t := a.template("ticketing, this node's own authority", authorityLife)
 	t.IsCA = true
@@ -153,7 +153,7 @@ func (a authority) makeAuthority() (*tls.Certificate, error) {
 	return a.sign(t, nil, "ca.pem", "ca.key")
 }
 
-func (a authority) makeLeaf(ca *tls.Certificate) error {
+func (a localCA) makeLeaf(ca *tls.Certificate) error {
 	t := a.template("ticketing", leafLife)
 	t.DNSNames, t.IPAddresses = a.split()
 	t.KeyUsage = x509.KeyUsageDigitalSignature
@@ -162,14 +162,14 @@ func (a authority) makeLeaf(ca *tls.Certificate) error {
 	return err
 }
 
-func (a authority) template(name string, life time.Duration) *x509.Certificate {
+func (a localCA) template(name string, life time.Duration) *x509.Certificate {
 	serial, _ := rand.Int(rand.Reader, new(big.Int).Lsh(big.NewInt(1), 127)) // never fails
 	// Backdate by an hour to tolerate clock skew.
 	return &x509.Certificate{SerialNumber: serial, Subject: pkix.Name{CommonName: name}, NotBefore: a.now().Add(-time.Hour), NotAfter: a.now().Add(life)}
 }
 
 // sign generates a key and its certificate, and stores both. If parent is nil, the certificate is self-signed.
-func (a authority) sign(t *x509.Certificate, parent *tls.Certificate, cert, key string) (*tls.Certificate, error) {
+func (a localCA) sign(t *x509.Certificate, parent *tls.Certificate, cert, key string) (*tls.Certificate, error) {
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err

@@ -79,7 +79,7 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 	}()
 	defer b.Close()
 	defer context.AfterFunc(b.Context(), func() { _ = conn.Close() })() // unblocks a write to a stalled client
-	err := b.WriteTar(&patientWriter{w, conn})
+	err := b.WriteTar(&deadlineWriter{w, conn})
 	if err == nil {
 		err = w.Flush()
 	}
@@ -88,13 +88,13 @@ func (g *Handlers) sendBackup(b edge.Backup, request string, conn net.Conn, w *b
 	}
 }
 
-// patientWriter extends the connection's deadline before each write.
-type patientWriter struct {
+// deadlineWriter extends the connection's deadline before each write.
+type deadlineWriter struct {
 	w    *bufio.Writer
 	conn net.Conn
 }
 
-func (p *patientWriter) Write(b []byte) (int, error) {
+func (p *deadlineWriter) Write(b []byte) (int, error) {
 	if err := p.conn.SetWriteDeadline(time.Now().Add(backupWrite)); err != nil {
 		return 0, err
 	}

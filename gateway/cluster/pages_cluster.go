@@ -76,12 +76,12 @@ func (g *Handlers) ClusterPage(c *edge.Call) error {
 	}
 	out := clusterView{ClusterStatus: s, Services: grids(&s), Proven: c.Proven(), Here: "/cluster"}
 	for i := range s.Nodes {
-		out.Cards = append(out.Cards, &nodeCard{s.Nodes[i], silence(&s.Nodes[i], c.At)})
+		out.Cards = append(out.Cards, &nodeCard{s.Nodes[i], timeSinceSeen(&s.Nodes[i], c.At)})
 	}
 	return g.Render(c, http.StatusOK, "cluster.html", web.View{Title: "Cluster", Tab: "cluster", Data: &out})
 }
 
-func silence(n *domain.NodeStatus, now time.Time) string {
+func timeSinceSeen(n *domain.NodeStatus, now time.Time) string {
 	if n.Alive || n.SeenAt.IsZero() {
 		return ""
 	}
@@ -187,8 +187,8 @@ var memberChanges = []memberChange{
 				"join as a new node."}},
 }
 
-// memberQuestion is the data of the page that confirms a membership change.
-type memberQuestion struct {
+// memberChangeView is the data of the page that confirms a membership change.
+type memberChangeView struct {
 	memberChange
 	Node   string
 	Proven bool
@@ -210,11 +210,11 @@ func (g *Handlers) MemberPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.askMember(c, http.StatusOK, m, nil)
+	return g.confirmMemberChange(c, http.StatusOK, m, nil)
 }
 
-// askMember renders the confirmation page for a membership change.
-func (g *Handlers) askMember(c *edge.Call, status int, m memberChange, f *web.Faults) error {
+// confirmMemberChange renders the confirmation page for a membership change.
+func (g *Handlers) confirmMemberChange(c *edge.Call, status int, m memberChange, f *web.Faults) error {
 	node, _ := c.UserValue("node").(string)
 	s, err := g.ClusterStatus(c)
 	if err != nil {
@@ -224,7 +224,7 @@ func (g *Handlers) askMember(c *edge.Call, status int, m memberChange, f *web.Fa
 		return edge.NotFound()
 	}
 	node = strings.Clone(node)
-	out := memberQuestion{m, node, c.Proven(), "/cluster/" + node + "/" + m.Name}
+	out := memberChangeView{m, node, c.Proven(), "/cluster/" + node + "/" + m.Name}
 	return g.Render(c, status, "member.html", web.View{Title: m.Title + " " + node + "?", Tab: "cluster", Faults: f, Data: &out})
 }
 
@@ -237,7 +237,7 @@ func (g *Handlers) MemberForm(c *edge.Call) error {
 		return err
 	}
 	if _, err := g.setMember(c, m.State); err != nil {
-		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.askMember(c, status, m, f) })
+		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.confirmMemberChange(c, status, m, f) })
 	}
 	return web.SeeNotice(c, "/cluster", m.notice)
 }

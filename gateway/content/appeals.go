@@ -32,8 +32,8 @@ func (g *Handlers) AppealFor(c *edge.Call, item domain.ID, content *domain.Conte
 	return all.Against(item, content).ID, err
 }
 
-// appealed links the reader's own rejected items in a thread to their appeals.
-func (g *Handlers) appealed(c *edge.Call, t *threadView) error {
+// linkAppeals links the reader's own rejected items in a thread to their appeals.
+func (g *Handlers) linkAppeals(c *edge.Call, t *threadView) error {
 	var all Appeals
 	find := func(mine bool, item domain.ID, content *domain.Content) (id domain.ID, err error) {
 		if !mine || content.Status != domain.Rejected {

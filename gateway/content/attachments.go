@@ -129,8 +129,8 @@ func editedComment(m *domain.Comment) editedItem {
 	return editedItem{&m.Content, m.Author.ID, domain.ImageUse{Kind: domain.KindComment, Subject: m.ID, Post: m.Post}}
 }
 
-// wanted returns the uploads and alt texts that the item has after an edit.
-func (e editedItem) wanted(refs *api.AttachmentRefs) *domain.Images {
+// imagesAfterEdit returns the uploads and alt texts that the item has after an edit.
+func (e editedItem) imagesAfterEdit(refs *api.AttachmentRefs) *domain.Images {
 	if refs == nil {
 		return e.Images
 	}
@@ -140,7 +140,7 @@ func (e editedItem) wanted(refs *api.AttachmentRefs) *domain.Images {
 // attachEdited returns the Images of an edit command. Only the author can add images. Keeping, describing and removing
 // them also works after the space has turned uploads off.
 func (g *Handlers) attachEdited(c *edge.Call, item editedItem, refs *api.AttachmentRefs) (*domain.Images, error) {
-	wanted := item.wanted(refs)
+	wanted := item.imagesAfterEdit(refs)
 	switch {
 	case wanted == nil && item.Images == nil, !c.Viewer().Sees(item.author): // the shard refuses a stranger's edit
 		return nil, nil

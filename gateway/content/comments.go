@@ -250,7 +250,7 @@ func (g *Handlers) EditComment(c *edge.Call) error {
 func (g *Handlers) reviseComment(c *edge.Call, m *domain.Comment, images *api.AttachmentRefs,
 	cmd domain.EditComment) (changed domain.CommentChange, err error) {
 	item := editedComment(m)
-	if err := domain.CheckCommentWithImages(cmd.Text, item.wanted(images)); err != nil {
+	if err := domain.CheckCommentWithImages(cmd.Text, item.imagesAfterEdit(images)); err != nil {
 		return changed, err
 	}
 	cmd.By = c.Who.Principal()

@@ -46,7 +46,7 @@ type importer struct {
 	stored    map[*api.Row]*storedItem // the items that an earlier import created
 	resultOf  map[*api.Row]*api.RowResult
 
-	unsigned struct { // the shared author of rows that have none
+	anonymous struct { // the shared author of rows that have none
 		sync.Mutex
 		domain.Author
 	}
@@ -129,7 +129,7 @@ func (im *importer) orderTies() {
 		at     time.Time
 	}
 	next := map[tie]int64{}
-	for _, i := range im.of("comment") {
+	for _, i := range im.validRows("comment") {
 		if r := &im.rows[i]; r.OffsetMs == 0 {
 			t := tie{r.Post, r.PostID, r.CreatedAt}
 			r.OffsetMs = next[t]
@@ -138,8 +138,8 @@ func (im *importer) orderTies() {
 	}
 }
 
-// of returns the indexes of the rows of a type that have no error.
-func (im *importer) of(typ string) []int {
+// validRows returns the indexes of the rows of a type that have no error.
+func (im *importer) validRows(typ string) []int {
 	var rows []int
 	for i := range im.rows {
 		if im.rows[i].Type == typ && im.results[i].Error == "" {
@@ -150,28 +150,28 @@ func (im *importer) of(typ string) []int {
 }
 
 // A rowTask schedules the import of a row after the rows that it depends on.
-type turn struct {
+type rowTask struct {
 	row   int
-	after []*turn
+	after []*rowTask
 	depth int           // length of the longest chain of dependencies
-	over  chan struct{} // closed when it has run
+	done  chan struct{} // closed when it has run
 }
 
-func (t *turn) wait(before *turn) {
+func (t *rowTask) dependOn(before *rowTask) {
 	if before != nil {
 		t.after = append(t.after, before)
 		t.depth = max(t.depth, before.depth+1)
 	}
 }
 
-// step calls do for the valid rows of a type, concurrently as far as their dependencies allow.
-func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error)) {
-	turns := im.turns(im.answersLast(im.of(typ)))
+// importRows calls do for the valid rows of a type, concurrently as far as their dependencies allow.
+func (im *importer) importRows(typ string, do func(r *api.Row) (domain.ID, bool, error)) {
+	turns := im.scheduleRows(im.parentsFirst(im.validRows(typ)))
 	errs := im.g.SideBySide(len(turns), func(n int) error {
 		t := turns[n]
-		defer close(t.over)
+		defer close(t.done)
 		for _, before := range t.after {
-			<-before.over
+			<-before.done
 		}
 		r := &im.rows[t.row]
 		res := &im.results[t.row]
@@ -191,36 +191,36 @@ func (im *importer) step(typ string, do func(r *api.Row) (domain.ID, bool, error
 	}
 }
 
-// turns makes each row wait for its parent, for the previous post of the same page, and, if the rules evaluate it, for
+// scheduleRows makes each row wait for its parent, for the previous post of the same page, and, if the rules evaluate it, for
 // its author's previous row, because rules count earlier content.
-func (im *importer) turns(rows []int) []*turn {
-	turns := make([]*turn, len(rows))
-	byKey := make(map[string]*turn)
-	byPage := make(map[string]*turn)
-	last := make(map[domain.ID]*turn)
+func (im *importer) scheduleRows(rows []int) []*rowTask {
+	turns := make([]*rowTask, len(rows))
+	byKey := make(map[string]*rowTask)
+	byPage := make(map[string]*rowTask)
+	last := make(map[domain.ID]*rowTask)
 	for n, i := range rows {
 		r := &im.rows[i]
-		t := &turn{row: i, over: make(chan struct{})}
-		t.wait(byKey[r.Parent])
+		t := &rowTask{row: i, done: make(chan struct{})}
+		t.dependOn(byKey[r.Parent])
 		if page, err := pageurl.Parse(r.Link); err == nil {
-			t.wait(byPage[page.Address])
+			t.dependOn(byPage[page.Address])
 			byPage[page.Address] = t
 		}
 		if author, err := im.ref("user", "author", r.Author, r.AuthorID); err == nil && r.Status == "" {
-			t.wait(last[author])
+			t.dependOn(last[author])
 			last[author] = t
 		}
 		turns[n] = t
 		byKey[r.Key] = t
 	}
 	// A waiting row occupies a worker, so the rows that it waits for must start first.
-	slices.SortStableFunc(turns, func(a, b *turn) int { return a.depth - b.depth })
+	slices.SortStableFunc(turns, func(a, b *rowTask) int { return a.depth - b.depth })
 	return turns
 }
 
-// answersLast orders rows so that each reply follows its parent, and otherwise preserves their order. Rows whose
+// parentsFirst orders rows so that each reply follows its parent, and otherwise preserves their order. Rows whose
 // parents form a cycle get an error and are left out.
-func (im *importer) answersLast(rows []int) (order []int) {
+func (im *importer) parentsFirst(rows []int) (order []int) {
 	waiting := make(map[string]bool) // keys of the rows that have not been placed yet
 	for _, i := range rows {
 		waiting[im.rows[i].Key] = true
@@ -284,7 +284,7 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 	if s != nil {
 		cmd.ID = s.id
 		cmd.Post = s.post
-	} else if existing, err := im.place(r, &cmd); !existing.IsZero() || err != nil {
+	} else if existing, err := im.locateComment(r, &cmd); !existing.IsZero() || err != nil {
 		return existing, false, err
 	}
 	if im.target.DryRun {
@@ -297,8 +297,8 @@ func (im *importer) comment(r *api.Row) (_ domain.ID, created bool, err error) {
 	return made.ID, !made.Existed, err
 }
 
-// place sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns that id.
-func (im *importer) place(r *api.Row, cmd *domain.CreateComment) (existing domain.ID, err error) {
+// locateComment sets the post, id and time of a new comment. If release c03cc67 has imported the comment, it returns that id.
+func (im *importer) locateComment(r *api.Row, cmd *domain.CreateComment) (existing domain.ID, err error) {
 	if cmd.Post, err = im.ref("post", "post", r.Post, r.PostID); err != nil {
 		return existing, err
 	}
@@ -345,5 +345,5 @@ func (im *importer) standing(r *api.Row) *domain.Standing {
 	case domain.Held.String():
 		return &domain.Standing{By: im.target.By, Status: domain.Held}
 	}
-	return &domain.Standing{By: im.target.By, Status: domain.Approved, Deleted: r.Status == deleted}
+	return &domain.Standing{By: im.target.By, Status: domain.Approved, Deleted: r.Status == statusDeleted}
 }

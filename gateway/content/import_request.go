@@ -146,9 +146,9 @@ func (im *importer) run() error {
 	im.index()
 	im.orderTies()
 	im.findStored()
-	im.step("user", im.user)
-	im.step("post", im.post)
-	im.step("comment", im.comment)
+	im.importRows("user", im.user)
+	im.importRows("post", im.post)
+	im.importRows("comment", im.comment)
 	err := im.count()
 	if im.busy {
 		return &domain.Error{Kind: domain.Unavailable, RetryAfter: 10 * time.Second,

@@ -11,8 +11,8 @@ import (
 	"ticketing/internal/text/locale"
 )
 
-// deleted marks a deleted comment, which only keeps its place in the thread.
-const deleted = "deleted"
+// statusDeleted marks a deleted comment, which only keeps its place in the thread.
+const statusDeleted = "deleted"
 
 // checkRow validates a row and normalizes it in place. It reports whether the text was truncated. Errors are Invalid.
 func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
@@ -41,7 +41,7 @@ func checkRow(r *api.Row, now time.Time) (truncated bool, err error) {
 		truncated = r.Truncate && truncate(&r.Body, domain.MaxBody-len("\n\n"+r.Link))
 		return truncated, checkPost(r)
 	case "comment":
-		truncated = r.Truncate && r.Status != deleted && truncate(&r.Text, domain.MaxComment)
+		truncated = r.Truncate && r.Status != statusDeleted && truncate(&r.Text, domain.MaxComment)
 		return truncated, checkComment(r)
 	}
 	return false, domain.InvalidField("type", "The type must be user, post or comment.")
@@ -120,10 +120,10 @@ func checkPost(r *api.Row) error {
 // checkComment validates a comment row. Empty text means that the comment was deleted, as it does in many exports.
 func checkComment(r *api.Row) error {
 	if strings.TrimSpace(r.Text) == "" {
-		r.Status = deleted
+		r.Status = statusDeleted
 	}
 	switch r.Status {
-	case deleted:
+	case statusDeleted:
 		r.Text = ""
 		return nil
 	case "", domain.Approved.String(), domain.Rejected.String(), domain.Held.String():

@@ -59,12 +59,12 @@ func current(read func(generation int) (*storedItem, error)) (s *storedItem, gen
 func (im *importer) findStored() {
 	im.lookUp("post", im.findPost)
 	im.lookUp("comment", im.findComment)
-	for _, i := range im.of("comment") {
+	for _, i := range im.validRows("comment") {
 		if s := im.stored[&im.rows[i]]; s != nil && im.isOtherComment(i, s) {
 			im.results[i].Error = keyInUse
 		}
 	}
-	for _, i := range im.of("post") {
+	for _, i := range im.validRows("post") {
 		r := &im.rows[i]
 		if s := im.stored[r]; s == nil || !im.isOtherPost(r, s) {
 			continue
@@ -77,7 +77,7 @@ func (im *importer) findStored() {
 }
 
 func (im *importer) lookUp(typ string, find func(row int) (*storedItem, error)) {
-	rows := im.of(typ)
+	rows := im.validRows(typ)
 	found := make([]*storedItem, len(rows))
 	errs := im.g.SideBySide(len(rows), func(n int) (err error) {
 		found[n], err = find(rows[n])
@@ -190,7 +190,7 @@ func (im *importer) differences(r *api.Row, s *storedItem, sameText bool) (n int
 	}
 	sameAuthor := r.AuthorID == s.author.ID || (r.AuthorID.IsZero() && name == s.author.Name)
 	// Exports anonymize deleted comments.
-	anonymized := r.Status == deleted && (!r.CreatedAt.IsZero() || (r.Author == "" && r.AuthorID.IsZero()))
+	anonymized := r.Status == statusDeleted && (!r.CreatedAt.IsZero() || (r.Author == "" && r.AuthorID.IsZero()))
 	if !sameAuthor && !anonymized && !s.Deleted {
 		n++
 	}
@@ -263,7 +263,7 @@ func (im *importer) postNeeded(r *api.Row) bool {
 // frozen reports whether a row must leave its stored item alone. After an author has deleted their account, an import
 // may only delete their content.
 func (im *importer) frozen(r *api.Row, s *storedItem) (bool, error) {
-	if s == nil || r.Status == deleted {
+	if s == nil || r.Status == statusDeleted {
 		return false, nil
 	}
 	a, err := im.account(s.author.ID)

@@ -52,7 +52,7 @@ func TestImportKeepsAuthorsInOrder(t *testing.T) {
 			im.rows = append(im.rows, r)
 		}
 		start := time.Now()
-		im.step("comment", im.comment)
+		im.importRows("comment", im.comment)
 		if took := time.Since(start); took > each*(authors/sideBySide+1)*time.Millisecond {
 			t.Errorf("it took %v", took)
 		}

@@ -40,7 +40,7 @@ func (im *importer) author(r *api.Row) (domain.Author, error) {
 		return s.author, nil
 	}
 	if r.Author == "" && r.AuthorID.IsZero() {
-		return im.nobody()
+		return im.anonymousAuthor()
 	}
 	id, err := im.ref("user", "author", r.Author, r.AuthorID)
 	if err != nil {
@@ -50,19 +50,19 @@ func (im *importer) author(r *api.Row) (domain.Author, error) {
 	return domain.Author{ID: id, Name: a.name}, err
 }
 
-// nobody returns the shared account for rows without an author, which it creates on first use.
-func (im *importer) nobody() (domain.Author, error) {
-	im.unsigned.Lock()
-	defer im.unsigned.Unlock()
-	if im.unsigned.Author.ID.IsZero() {
+// anonymousAuthor returns the shared account for rows without an author, which it creates on first use.
+func (im *importer) anonymousAuthor() (domain.Author, error) {
+	im.anonymous.Lock()
+	defer im.anonymous.Unlock()
+	if im.anonymous.Author.ID.IsZero() {
 		name := domain.ImportedName("")
 		id, _, err := im.user(&api.Row{Name: name})
 		if err != nil {
 			return domain.Author{}, err
 		}
-		im.unsigned.Author = domain.Author{ID: id, Name: name}
+		im.anonymous.Author = domain.Author{ID: id, Name: name}
 	}
-	return im.unsigned.Author, nil
+	return im.anonymous.Author, nil
 }
 
 // owner returns the account with an email address, and reports whether the address is free. It returns no user for an

@@ -19,7 +19,7 @@ func (g *Handlers) MovePost(c *edge.Call) error {
 	if in.Space == "" {
 		return domain.InvalidField("space", "Name a space, or %s for the default space.", edge.FirstSpaceName)
 	}
-	post, err := g.ownPost(c)
+	post, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}
@@ -33,7 +33,7 @@ func (g *Handlers) MovePost(c *edge.Call) error {
 
 // MovePage shows the form that moves a thread.
 func (g *Handlers) MovePage(c *edge.Call) error {
-	post, err := g.ownPost(c)
+	post, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (g *Handlers) MovePage(c *edge.Call) error {
 
 // MoveForm moves a thread.
 func (g *Handlers) MoveForm(c *edge.Call) error {
-	post, err := g.ownPost(c)
+	post, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ type Attachment struct {
 	DryRun   bool   // nothing is written
 }
 
-// A PageOutcome says what became of an [Attachment]'s URL.
+// A PageOutcome is the result of linking an [Attachment]'s URL.
 type PageOutcome uint8
 
 const (

@@ -9,9 +9,9 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// removal is the data of the confirmation page on which authors delete their own content and moderators remove that
+// removalView is the data of the confirmation page on which authors delete their own content and moderators remove that
 // of others.
-type removal struct {
+type removalView struct {
 	What    string // post or comment
 	Mine    bool
 	Author  string
@@ -21,26 +21,26 @@ type removal struct {
 	Reason  string // the form's current value
 }
 
-func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removal, error) {
-	p, err := g.ownPost(c)
+func (g *Handlers) postRemoval(c *edge.Call) (domain.Post, *removalView, error) {
+	p, err := g.editablePost(c)
 	back := "/posts/" + p.ID.String()
 	if c.Outsider && isMine(c.Viewer(), p.Author.ID) && !p.Deleted {
 		p = p.ForOutsider()
 		back = "/dashboard/posts"
 		err = nil
 	}
-	return p, &removal{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, back, p.Moved, ""}, err
+	return p, &removalView{"post", isMine(c.Viewer(), p.Author.ID), p.Author.Name, p.Title, back, p.Moved, ""}, err
 }
 
-func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removal, error) {
-	m, err := g.ownComment(c)
+func (g *Handlers) commentRemoval(c *edge.Call) (domain.Comment, *removalView, error) {
+	m, err := g.editableComment(c)
 	back := web.LinkToComment(m.Post, m.ID)
 	if c.Outsider && isMine(c.Viewer(), m.Author.ID) && !m.Deleted {
 		m = m.ForOutsider()
 		back = "/dashboard/comments"
 		err = nil
 	}
-	return m, &removal{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Readable(m.Format, m.Text),
+	return m, &removalView{"comment", isMine(c.Viewer(), m.Author.ID), m.Author.Name, markdown.Readable(m.Format, m.Text),
 		back, m.Moved, ""}, err
 }
 
@@ -60,7 +60,7 @@ func (g *Handlers) DeleteCommentPage(c *edge.Call) error {
 	return g.showRemoval(c, http.StatusOK, r, nil)
 }
 
-func (r *removal) title() string {
+func (r *removalView) title() string {
 	switch comment := r.What == "comment"; {
 	case r.Mine && comment:
 		return "Delete your comment?"
@@ -72,18 +72,18 @@ func (r *removal) title() string {
 	return "Remove this post?"
 }
 
-func (g *Handlers) showRemoval(c *edge.Call, status int, r *removal, f *web.Faults) error {
+func (g *Handlers) showRemoval(c *edge.Call, status int, r *removalView, f *web.Faults) error {
 	return g.Render(c, status, "delete.html", web.View{Title: r.title(), Tab: "feed", Faults: f, Data: r})
 }
 
-// removing parses the confirmation form. A moderator must give a reason, which the author sees.
-func removing(c *edge.Call, r *removal, id domain.ID) (cmd domain.DeleteItem, err error) {
+// readRemovalForm parses the confirmation form. A moderator must give a reason, which the author sees.
+func readRemovalForm(c *edge.Call, r *removalView, id domain.ID) (cmd domain.DeleteItem, err error) {
 	f, err := c.Form()
 	if err != nil {
 		return cmd, err
 	}
 	cmd = domain.DeleteItem{By: c.Who.Principal(), ID: id}
-	if cmd.Meta, cmd.IfMatch, err = change(c, f); err != nil || r.Mine {
+	if cmd.Meta, cmd.IfMatch, err = readChangeForm(c, f); err != nil || r.Mine {
 		return cmd, err
 	}
 	r.Reason = web.Reason(f, "reason")
@@ -97,7 +97,7 @@ func (g *Handlers) RemovePost(c *edge.Call) error {
 	if err != nil && (!p.Deleted || (c.Outsider && !r.Mine)) { // the form may be submitted twice
 		return err
 	}
-	cmd, err := removing(c, r, p.ID)
+	cmd, err := readRemovalForm(c, r, p.ID)
 	var done domain.PostChange
 	if err == nil {
 		done, err = g.deletePost(c, cmd)
@@ -121,7 +121,7 @@ func (g *Handlers) RemoveComment(c *edge.Call) error {
 	if err != nil && (!m.Deleted || (c.Outsider && !r.Mine)) {
 		return err
 	}
-	cmd, err := removing(c, r, m.ID)
+	cmd, err := readRemovalForm(c, r, m.ID)
 	var done domain.CommentChange
 	if err == nil {
 		done, err = g.deleteComment(c, cmd)

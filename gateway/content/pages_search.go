@@ -81,8 +81,8 @@ var choices = []struct {
 	{"status", "Status", true, [][2]string{{"", "Published"}, {"held", "Held for review"}, {"rejected", "Rejected"}}},
 }
 
-// days maps the values of the "within" filter to days.
-var days = map[string]int{"day": 1, "week": 7, "month": 30, "year": 365}
+// periodDays maps the values of the "within" filter to days.
+var periodDays = map[string]int{"day": 1, "week": 7, "month": 30, "year": 365}
 
 // Choices returns the filters that are available to the viewer.
 func (s *searchView) Choices() (rows []choice) {
@@ -119,12 +119,12 @@ func (g *Handlers) SearchPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := searchView{search: s, Asked: s.asks(), Whole: c.Viewer().Sees(s.Author)}
+	out := searchView{search: s, Asked: s.hasCriteria(), Whole: c.Viewer().Sees(s.Author)}
 	within, err := c.Query("within")
 	if err != nil {
 		return err
 	}
-	if n := days[within]; n > 0 {
+	if n := periodDays[within]; n > 0 {
 		out.Since = c.At.Add(-time.Duration(n) * 24 * time.Hour)
 		out.Set("within", within)
 	}

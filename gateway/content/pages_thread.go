@@ -183,13 +183,13 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 	if err := t.personalize(c, shared, linked); err != nil {
 		return nil, err
 	}
-	if err := g.whys(c, t); err != nil {
+	if err := g.explainOwnItems(c, t); err != nil {
 		return nil, err
 	}
 	if err := g.addModeration(c, t); err != nil {
 		return nil, err
 	}
-	return t, g.appealed(c, t)
+	return t, g.linkAppeals(c, t)
 }
 
 // setComposer fills the composer, and places it under its parent. If the parent is gone, the text stays in the composer

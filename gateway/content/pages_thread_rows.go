@@ -21,7 +21,7 @@ type controls struct {
 	CanReply                bool      // and edit: the viewer is not suspended, and no lock applies
 	Mine                    bool      // the viewer is the author
 	Ours                    bool      // the viewer is the author or a moderator
-	Why                     *judgedBy // who held or rejected it; only for the author
+	Why                     *decider  // who held or rejected it; only for the author
 	Appeal                  domain.ID // the viewer's appeal, if there is one
 	Ticket                  domain.ID // the open ticket of a held or reported item; only for moderators
 	Reported                bool      // Ticket is a report about published content

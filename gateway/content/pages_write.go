@@ -12,8 +12,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// writing is the data of the pages for writing or editing a post or comment.
-type writing struct {
+// editorView is the data of the pages for writing or editing a post or comment.
+type editorView struct {
 	Action  string // the form's target URL
 	Back    string // the target of the Cancel link
 	Comment bool
@@ -38,7 +38,7 @@ type writing struct {
 }
 
 // showWriting shows the form for a new post, or for an edit.
-func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *writing, f *web.Faults) error {
+func (g *Handlers) showWriting(c *edge.Call, status int, title string, w *editorView, f *web.Faults) error {
 	w.Images.CanUpload = w.Images.CanUpload && w.Author == ""
 	w.Images.Blurred = w.Author != ""
 	w.Mentions = g.mentionsURL(c)
@@ -61,7 +61,7 @@ func preview(c *edge.Call, f *edge.Form, format domain.TextFormat, text string) 
 }
 
 // checkReason requires a reason when a moderator edits another user's content.
-func (w *writing) checkReason() error {
+func (w *editorView) checkReason() error {
 	if w.Author == "" {
 		return nil
 	}
@@ -81,7 +81,7 @@ func (g *Handlers) NewPostPage(c *edge.Call) error {
 }
 
 func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Faults, seen *web.Written) error {
-	w := writing{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
+	w := editorView{Action: "/new" + web.InSpace(c.Slug()), Back: web.LinkToSpace(c.Slug()), New: true, Title: in.Title,
 		Text: in.Body, Tags: joinTags(in.Tags), Format: c.Writes(), Preview: seen, Images: newImageFields(c, in.Images)}
 	if len(c.QueryArgs().Peek("space")) == 0 {
 		picker, err := spacesForNewPost(c)
@@ -154,9 +154,9 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	return web.SeeNotice(c, "/posts/"+post.String()+"?comment="+id+"#c-"+id, "commented")
 }
 
-// ownPost returns the post in the request's path. It returns Forbidden unless the caller is its author or a
+// editablePost returns the post in the request's path. It returns Forbidden unless the caller is its author or a
 // moderator.
-func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
+func (g *Handlers) editablePost(c *edge.Call) (domain.Post, error) {
 	id, err := c.ID("post")
 	if err != nil {
 		return domain.Post{}, err
@@ -168,9 +168,9 @@ func (g *Handlers) ownPost(c *edge.Call) (domain.Post, error) {
 	return p, err
 }
 
-// ownComment returns the comment in the request's path. It returns Forbidden unless the caller is its author or a
+// editableComment returns the comment in the request's path. It returns Forbidden unless the caller is its author or a
 // moderator.
-func (g *Handlers) ownComment(c *edge.Call) (domain.Comment, error) {
+func (g *Handlers) editableComment(c *edge.Call) (domain.Comment, error) {
 	m, err := g.comment(c)
 	if err == nil && !c.Viewer().Sees(m.Author.ID) {
 		err = domain.Errorf(domain.Forbidden, "You can only edit your own comments.")
@@ -179,16 +179,16 @@ func (g *Handlers) ownComment(c *edge.Call) (domain.Comment, error) {
 }
 
 func (g *Handlers) EditPostPage(c *edge.Call) error {
-	p, err := g.ownPost(c)
+	p, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}
-	return g.showEditPost(c, http.StatusOK, &writing{Title: p.Title, Text: p.Body, Version: p.Moved,
+	return g.showEditPost(c, http.StatusOK, &editorView{Title: p.Title, Text: p.Body, Version: p.Moved,
 		Tags: joinTags(p.Tags.List()), Author: otherAuthor(c, p.Author), Format: p.Format,
 		Images: newImageFields(c, refsOf(p.Images)), Unpublished: p.Status != domain.Approved}, nil)
 }
 
-func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Faults) error {
+func (g *Handlers) showEditPost(c *edge.Call, status int, w *editorView, f *web.Faults) error {
 	id, err := c.ID("post")
 	if err != nil {
 		return err
@@ -199,7 +199,7 @@ func (g *Handlers) showEditPost(c *edge.Call, status int, w *writing, f *web.Fau
 }
 
 // title returns own if the author is editing, and other if a moderator is.
-func (w *writing) title(own, other string) string {
+func (w *editorView) title(own, other string) string {
 	if w.Author != "" {
 		return other
 	}
@@ -207,7 +207,7 @@ func (w *writing) title(own, other string) string {
 }
 
 func (g *Handlers) ChangePost(c *edge.Call) error {
-	p, err := g.ownPost(c)
+	p, err := g.editablePost(c)
 	if err != nil {
 		return err
 	}
@@ -215,7 +215,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	w := writing{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
+	w := editorView{Title: f.Get("title"), Text: f.Get("body"), Author: otherAuthor(c, p.Author), Reason: f.Get("reason"),
 		Format: p.Format, Tags: f.Get("tags"), Unpublished: p.Status != domain.Approved}
 	meta, images, err := w.readEdit(c, f, p.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {
@@ -233,7 +233,7 @@ func (g *Handlers) ChangePost(c *edge.Call) error {
 }
 
 // revisePost checks the form for editing a post, and sends the edit.
-func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *writing, meta domain.Meta,
+func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *editorView, meta domain.Meta,
 	images *api.AttachmentRefs) (changed domain.PostChange, err error) {
 	tags, err := parseTags(splitTags(w.Tags))
 	if w.Text == strings.ReplaceAll(p.Body, "\r\n", "\n") { // a form cannot keep the line endings
@@ -256,9 +256,9 @@ func (g *Handlers) revisePost(c *edge.Call, p *domain.Post, w *writing, meta dom
 
 // readEdit sets the version, the preview and the images from an edit form. A form without fields for images keeps the
 // current ones.
-func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (meta domain.Meta,
+func (w *editorView) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (meta domain.Meta,
 	images *api.AttachmentRefs, err error) {
-	meta, w.Version, err = change(c, f)
+	meta, w.Version, err = readChangeForm(c, f)
 
 	// Store the uploads even after an error, because the form is shown again and must keep its images.
 	images, uploadErr := formImages(c, f)
@@ -270,8 +270,8 @@ func (w *writing) readEdit(c *edge.Call, f *edge.Form, current *domain.Images) (
 	return meta, images, cmp.Or(err, uploadErr)
 }
 
-// change reads the fields of every form that changes an item: the idempotency key and the expected version.
-func change(c *edge.Call, f *edge.Form) (domain.Meta, uint64, error) {
+// readChangeForm reads the fields of every form that changes an item: the idempotency key and the expected version.
+func readChangeForm(c *edge.Call, f *edge.Form) (domain.Meta, uint64, error) {
 	match, err := edge.FormVersion(f)
 	if err != nil {
 		return domain.Meta{}, 0, err
@@ -281,15 +281,15 @@ func change(c *edge.Call, f *edge.Form) (domain.Meta, uint64, error) {
 }
 
 func (g *Handlers) EditCommentPage(c *edge.Call) error {
-	m, err := g.ownComment(c)
+	m, err := g.editableComment(c)
 	if err != nil {
 		return err
 	}
-	return g.showEditComment(c, http.StatusOK, &writing{Text: m.Text, Version: m.Moved, Author: otherAuthor(c, m.Author),
+	return g.showEditComment(c, http.StatusOK, &editorView{Text: m.Text, Version: m.Moved, Author: otherAuthor(c, m.Author),
 		Format: m.Format, Images: newImageFields(c, refsOf(m.Images)), Unpublished: m.Status != domain.Approved}, nil)
 }
 
-func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.Faults) error {
+func (g *Handlers) showEditComment(c *edge.Call, status int, w *editorView, f *web.Faults) error {
 	post, err := c.ID("post")
 	if err != nil {
 		return err
@@ -305,7 +305,7 @@ func (g *Handlers) showEditComment(c *edge.Call, status int, w *writing, f *web.
 }
 
 func (g *Handlers) ChangeComment(c *edge.Call) error {
-	m, err := g.ownComment(c)
+	m, err := g.editableComment(c)
 	if err != nil {
 		return err
 	}
@@ -313,7 +313,7 @@ func (g *Handlers) ChangeComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	w := writing{Text: f.Get("text"), Author: otherAuthor(c, m.Author), Reason: f.Get("reason"),
+	w := editorView{Text: f.Get("text"), Author: otherAuthor(c, m.Author), Reason: f.Get("reason"),
 		Format: m.Format, Unpublished: m.Status != domain.Approved}
 	meta, images, err := w.readEdit(c, f, m.Images)
 	if err == nil && (w.Preview != nil || onlyUploads(c, f)) {

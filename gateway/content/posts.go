@@ -216,7 +216,7 @@ func (g *Handlers) merge(c *edge.Call, in *postEdit, cmd *domain.EditPost) error
 	item := editedPost(&p)
 	cmd.Title = *cmp.Or(in.Title, &p.Title)
 	cmd.Body = *cmp.Or(in.Body, &p.Body)
-	if err := domain.CheckPostWithImages(cmd.Title, cmd.Body, item.wanted(in.Images)); err != nil {
+	if err := domain.CheckPostWithImages(cmd.Title, cmd.Body, item.imagesAfterEdit(in.Images)); err != nil {
 		return err
 	}
 	cmd.Images, err = g.attachEdited(c, item, in.Images)

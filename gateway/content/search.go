@@ -64,11 +64,11 @@ func (g *Handlers) searchOf(c *edge.Call, defaultOrder domain.SearchOrder) (s se
 	return s, nil
 }
 
-// asks reports whether the search has a text or an author.
-func (s *search) asks() bool { return strings.TrimSpace(s.Text) != "" || !s.Author.IsZero() }
+// hasCriteria reports whether the search has a text or an author.
+func (s *search) hasCriteria() bool { return strings.TrimSpace(s.Text) != "" || !s.Author.IsZero() }
 
-// times parses the parameters "since" and "until", each a date or an RFC 3339 timestamp.
-func (s *search) times(c *edge.Call) error {
+// readTimeRange parses the parameters "since" and "until", each a date or an RFC 3339 timestamp.
+func (s *search) readTimeRange(c *edge.Call) error {
 	for name, to := range map[string]*time.Time{"since": &s.Since, "until": &s.Until} {
 		value, err := c.Query(name)
 		if err != nil {
@@ -109,7 +109,7 @@ func (g *Handlers) Search(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := s.times(c); err != nil {
+	if err := s.readTimeRange(c); err != nil {
 		return err
 	}
 	if strings.TrimSpace(s.Text) == "" || len(s.Text) > domain.MaxSearch {

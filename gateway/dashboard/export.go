@@ -12,8 +12,8 @@ import (
 	"ticketing/internal/text/markdown"
 )
 
-// exported is the export of the data that is stored about the caller.
-type exported struct {
+// personalData is the export of the data that is stored about the caller.
+type personalData struct {
 	ExportedAt time.Time         `json:"exportedAt"`
 	Account    api.User          `json:"account"`
 	Sessions   []api.Session     `json:"sessions"`
@@ -66,13 +66,13 @@ func (g *Handlers) ExportMe(c *edge.Call) error {
 	return nil
 }
 
-func (g *Handlers) export(c *edge.Call) (*exported, error) {
+func (g *Handlers) export(c *edge.Call) (*personalData, error) {
 	const op = "gateway.export"
 	u, err := g.Services.Users.User(c.Context(), c.Who.User)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	out := &exported{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
+	out := &personalData{ExportedAt: c.At, Account: account.UserOf(u, c.At), Spaces: map[string]string{}}
 	out.addPictures(&u)
 	if out.Sessions, err = g.account.SessionsOf(c); err != nil {
 		return nil, err
@@ -128,7 +128,7 @@ func (g *Handlers) export(c *edge.Call) (*exported, error) {
 }
 
 // exportTicket adds a ticket and the user's messages in it.
-func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *exported) error {
+func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *personalData) error {
 	found, err := c.Case(t.ID)
 	if err != nil && domain.KindOf(err) != domain.NotFound { // NotFound: purged since it was listed
 		return err
@@ -148,7 +148,7 @@ func (g *Handlers) exportTicket(c *edge.Call, t *domain.Ticket, out *exported) e
 }
 
 // exportItems adds the caller's posts and comments to out.
-func (g *Handlers) exportItems(c *edge.Call, out *exported) error {
+func (g *Handlers) exportItems(c *edge.Call, out *personalData) error {
 	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.ownPosts(c, 0, p)
 		for i := range found.Posts {

@@ -18,13 +18,13 @@ import (
 const imageTimeout = 2 * time.Minute
 
 // addImages notes the uploads of a post or comment.
-func (e *exported) addImages(c *domain.Content) {
+func (e *personalData) addImages(c *domain.Content) {
 	e.images = append(e.images, api.RecordImagesOf(c.Images)...)
 	e.images = append(e.images, slices.DeleteFunc(api.RecordImagesOf(c.ShownImages),
 		func(img api.RecordImage) bool { return c.Images.Has(img.ID) })...)
 }
 
-func (e *exported) addPictures(u *domain.User) {
+func (e *personalData) addPictures(u *domain.User) {
 	for _, id := range []domain.ID{u.Picture, u.PendingPicture.Upload} {
 		if !id.IsZero() {
 			e.images = append(e.images, api.RecordImage{ID: id})

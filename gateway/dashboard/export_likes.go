@@ -15,7 +15,7 @@ type exportedLike struct {
 }
 
 // exportLikes adds the user's likes.
-func (g *Handlers) exportLikes(c *edge.Call, out *exported) error {
+func (g *Handlers) exportLikes(c *edge.Call, out *personalData) error {
 	if g.Services.Likes == nil {
 		return nil
 	}

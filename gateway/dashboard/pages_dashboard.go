@@ -23,29 +23,29 @@ type dashboard struct {
 	Unread   int
 	Verified bool
 	CanMail  bool
-	Waits    []waits // open tickets, for moderators
+	Waits    []queueCount // open tickets, for moderators
 }
 
-// waits is the number of open tickets of one kind.
-type waits struct {
+// queueCount is the number of open tickets of one kind.
+type queueCount struct {
 	Kind string
 	N    uint64
 }
 
-// waiting counts the open tickets in the spaces that the caller moderates. It returns nil for other users.
-func (g *Handlers) waiting(c *edge.Call) ([]waits, error) {
+// queueCounts counts the open tickets in the spaces that the caller moderates. It returns nil for other users.
+func (g *Handlers) queueCounts(c *edge.Call) ([]queueCount, error) {
 	moderated, err := c.Reach(edge.Moderator)
 	if err != nil || !moderated.Any() {
 		return nil, err
 	}
 	totals, err := g.QueueTotals(c, moderated)
 	if err != nil {
-		return nil, domain.Wrap("gateway.waiting", err)
+		return nil, domain.Wrap("gateway.queueCounts", err)
 	}
-	var all []waits
+	var all []queueCount
 	for _, kind := range domain.TicketKinds {
 		if n := totals.Open[kind.String()]; n > 0 {
-			all = append(all, waits{kind.String(), n})
+			all = append(all, queueCount{kind.String(), n})
 		}
 	}
 	return all, nil
@@ -73,7 +73,7 @@ func (g *Handlers) DashboardPage(c *edge.Call) error {
 	out := dashboard{Posts: posts.Posts, Comments: comments, Tickets: web.OwnTickets(c, &tickets),
 		Notices: web.NoticeViews(c, notices.Notices), Unread: notices.Unread,
 		Verified: c.Who.Verified, CanMail: g.account.CanMail() && account.HasMailbox(c.Who.Email)}
-	if out.Waits, err = g.waiting(c); err != nil {
+	if out.Waits, err = g.queueCounts(c); err != nil {
 		return err
 	}
 	return g.Render(c, http.StatusOK, "dashboard.html", web.View{Title: "Dashboard", Tab: "dashboard", Data: &out})
@@ -134,8 +134,8 @@ type ownList struct {
 
 var ownStatuses = []string{"pending", "approved", "held", "rejected"}
 
-// only parses the parameter "status", and also returns its text.
-func only(c *edge.Call) (domain.Status, string, error) {
+// statusFilter parses the parameter "status", and also returns its text.
+func statusFilter(c *edge.Call) (domain.Status, string, error) {
 	text, err := c.Query("status")
 	if err != nil || text == "" {
 		return 0, "", err
@@ -150,7 +150,7 @@ func only(c *edge.Call) (domain.Status, string, error) {
 // ownPage renders a list of the caller's content. read fills the list and returns the next cursor.
 func (g *Handlers) ownPage(c *edge.Call, path, title string,
 	read func(domain.Status, domain.Page, *ownList) (string, error)) error {
-	status, text, err := only(c)
+	status, text, err := statusFilter(c)
 	if err != nil {
 		return err
 	}

@@ -63,7 +63,7 @@ func (g *Edge) locate(c *Call) (err error) {
 		name, _ := c.UserValue("space").(string)
 		slug = strings.Clone(name) // fasthttp reuses the path's buffer
 	case InQuery:
-		slug, err = c.named()
+		slug, err = c.spaceInQuery()
 	case OfPost:
 		slug, err = g.spaceOfPost(c)
 	case OfTicket, OfKey, OfWebhook:
@@ -96,7 +96,7 @@ func (g *Edge) spaceOfPost(c *Call) (string, error) {
 
 // spaceOfBulkAction returns the space of the bulk action in the path, unless the request or its API key names a space.
 func (g *Edge) spaceOfBulkAction(c *Call) (string, error) {
-	slug, err := c.named()
+	slug, err := c.spaceInQuery()
 	if err != nil || slug != "" || len(c.QueryArgs().Peek("space")) > 0 || !g.AnySpace() || !g.Knows(domain.Format7) {
 		return slug, err
 	}

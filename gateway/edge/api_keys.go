@@ -92,7 +92,7 @@ func (g *Edge) activeKey(ctx context.Context, hash domain.Digest) (domain.APIKey
 // accountOf returns the current identity of an API key's account, from the token cache if that is up to date.
 func (g *Edge) accountOf(c *Call, id domain.ID) (*Identity, error) {
 	sum := g.Tokens.sum(ForKey, id[:])
-	if known := g.Tokens.recall(sum); known != nil && g.Now().Before(known.Expires) && c.knowsRevocations(id) {
+	if known := g.Tokens.cached(sum); known != nil && g.Now().Before(known.Expires) && c.knowsRevocations(id) {
 		if _, changed := g.marks.standing(known); !changed {
 			return known, nil
 		}

@@ -60,8 +60,8 @@ func (k *CSRF) Token(to Binding) string {
 	return base64.RawURLEncoding.EncodeToString(raw[:])
 }
 
-// good reports whether token is valid for the binding. The comparison takes constant time.
-func (k *CSRF) good(to Binding, token string) bool {
+// valid reports whether token is valid for the binding. The comparison takes constant time.
+func (k *CSRF) valid(to Binding, token string) bool {
 	var raw [csrfRandom + sha256.Size]byte
 	if base64.RawURLEncoding.DecodedLen(len(token)) != len(raw) {
 		return false
@@ -124,7 +124,7 @@ func (g *Edge) CheckToken(c *Call) error {
 		return domain.CodeCSRFNeeded.Errorf("Requests that use the session cookie require an X-CSRF-Token header. " +
 			"Get a token from GET /api/csrf, or use a bearer token instead.")
 	}
-	if to == nil || !g.CSRF.good(to, token) {
+	if to == nil || !g.CSRF.valid(to, token) {
 		return domain.CodeCSRFInvalid.Errorf(
 			"This page has expired, or the request did not come from it. Reload the page and try again.")
 	}

@@ -170,7 +170,7 @@ func (c *Call) LastEventID() (string, error) {
 
 // stream sends the changes from a stream's watch until the stream ends.
 func (g *Edge) stream(s *Stream, w *bufio.Writer) {
-	if g.hello(s, w) != nil {
+	if g.sendReady(s, w) != nil {
 		return
 	}
 
@@ -268,8 +268,8 @@ func (s *Stream) Rest() {
 	}
 }
 
-// hello sends the reconnection delay, the ready event and the stream's starting position.
-func (g *Edge) hello(s *Stream, w *bufio.Writer) error {
+// sendReady sends the reconnection delay, the ready event and the stream's starting position.
+func (g *Edge) sendReady(s *Stream, w *bufio.Writer) error {
 	now, cancel := context.WithCancel(s.Ctx)
 	cancel()
 	c, err := s.watch.Next(now) // missed changes, or the current position

@@ -96,11 +96,11 @@ func FuzzCSRFToken(f *testing.F) {
 	f.Add("")
 	other := preBinding([]byte("fedcba9876543210"))
 	f.Fuzz(func(t *testing.T, token string) {
-		if !k.good(to, token) {
+		if !k.valid(to, token) {
 			return
 		}
 		// It is one of ours, then: for this binding only, and nothing close to it is another.
-		if k.good(other, token) {
+		if k.valid(other, token) {
 			t.Errorf("%q is good for two", token)
 		}
 		for i := range token {
@@ -108,7 +108,7 @@ func FuzzCSRFToken(f *testing.F) {
 			if changed[i] = 'A'; token[i] == 'A' {
 				changed[i] = 'B'
 			}
-			if k.good(to, string(changed)) {
+			if k.valid(to, string(changed)) {
 				t.Errorf("%q is as good as %q", changed, token)
 			}
 		}

@@ -32,7 +32,7 @@ func (c *Call) findLinked(author domain.ID, space string, links []domain.AuthorL
 		return nil, err
 	}
 
-	all := make([]LinkedAuthor, 0, len(matches))
+	all = make([]LinkedAuthor, 0, len(matches))
 	index := make(map[domain.ID]int, len(matches))
 	anyBan := false
 	for _, m := range matches {

@@ -53,22 +53,22 @@ type conn struct {
 	net.Conn
 	used   atomic.Bool
 	linger atomic.Bool // see Close
-	again  replayBuffer
+	replay replayBuffer
 }
 
 // Read implements net.Conn.
-func (c *conn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
+func (c *conn) Read(b []byte) (int, error) { return c.replay.read(c.Conn, b) }
 
 // secureConn is a conn with TLS. The handshake runs in the worker goroutine, so that silent clients cannot block
 // Accept.
 type secureConn struct {
 	*tls.Conn
-	plain *conn
-	again replayBuffer
+	plain  *conn
+	replay replayBuffer
 }
 
 // Read implements net.Conn.
-func (c *secureConn) Read(b []byte) (int, error) { return c.again.read(c.Conn, b) }
+func (c *secureConn) Read(b []byte) (int, error) { return c.replay.read(c.Conn, b) }
 
 // replayBuffer holds bytes that were read from a connection and must be read again.
 type replayBuffer []byte
@@ -86,9 +86,9 @@ func (r *replayBuffer) read(rest net.Conn, b []byte) (int, error) {
 func unread(nc net.Conn, seen []byte) {
 	switch nc := nc.(type) {
 	case *conn:
-		nc.again = seen
+		nc.replay = seen
 	case *secureConn:
-		nc.again = seen
+		nc.replay = seen
 	}
 }
 

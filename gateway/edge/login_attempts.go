@@ -64,7 +64,7 @@ func (a Attempt) wait() time.Duration {
 	defer s.mu.Unlock()
 	e := s.entries[a.key]
 	now := a.l.now().UnixNano()
-	if ahead(e.at, now, lastDelay) {
+	if clockWentBack(e.at, now, lastDelay) {
 		return 0
 	}
 	return max(0, time.Duration(e.at-now))
@@ -96,7 +96,7 @@ func (a Attempt) change(f func(e *limitEntry, now int64)) {
 	defer s.mu.Unlock()
 	now := a.l.now().UnixNano()
 	e := s.entries[a.key]
-	if e.until <= now || ahead(e.at, now, lastDelay) {
+	if e.until <= now || clockWentBack(e.at, now, lastDelay) {
 		e = limitEntry{}
 	}
 	f(&e, now)

@@ -54,9 +54,9 @@ func (f *Form) Kept() (all []Kept) {
 	return all
 }
 
-// keep converts a refused form to hidden fields for the sign-in page. It returns nil if the form has no text to
+// preserveForm converts a refused form to hidden fields for the sign-in page. It returns nil if the form has no text to
 // preserve, or has a file, which the user would have to choose again.
-func (c *Call) keep() (all []Kept) {
+func (c *Call) preserveForm() (all []Kept) {
 	h := &c.Request.Header
 	if c.Route.Class == Auth || !unsafeMethod(h.Method()) || h.Peek("HX-Request") != nil {
 		return nil

@@ -173,7 +173,7 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	at := max(now, s.entries[k].at)
-	if ahead(at, now, q.period+time.Duration(step)) {
+	if clockWentBack(at, now, q.period+time.Duration(step)) {
 		at = now
 	}
 	at += step
@@ -185,9 +185,9 @@ func (l *limits) take(k limitKey, q quota) time.Duration {
 	return 0
 }
 
-// ahead reports whether at is further in the future than the current clock could have set it, which means that the
+// clockWentBack reports whether at is further in the future than the current clock could have set it, which means that the
 // clock was set back. Callers then reset the entry instead of making the client wait.
-func ahead(at, now int64, most time.Duration) bool { return at-now > int64(most) }
+func clockWentBack(at, now int64, most time.Duration) bool { return at-now > int64(most) }
 
 // addressKey returns the bucket of an IPv4 address or of an IPv6 /64 network, since one IPv6 client usually controls
 // the whole network.

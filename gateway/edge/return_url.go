@@ -81,7 +81,7 @@ func (c *Call) SeeOther(local string) error {
 
 // askSignIn responds to an unauthenticated page request with the sign-in page, and preserves any form input.
 func (g *Edge) askSignIn(c *Call) {
-	kept := c.keep()
+	kept := c.preserveForm()
 	if len(kept) == 0 {
 		g.toSignIn(c)
 		return

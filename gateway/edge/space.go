@@ -179,8 +179,8 @@ func (c *Call) enter(slug string) error {
 	return err
 }
 
-// named returns the space in ?space=, or else the space to which the caller is restricted.
-func (c *Call) named() (string, error) {
+// spaceInQuery returns the space in ?space=, or else the space to which the caller is restricted.
+func (c *Call) spaceInQuery() (string, error) {
 	slug, err := c.Query("space")
 	switch {
 	case slug == FirstSpaceName:
@@ -207,7 +207,7 @@ func (c *Call) slugOf(name string) (string, error) {
 // Choose sets the space of a request that creates something. name is a slug or ID from the body; if it is empty, the
 // space is selected as for [InQuery]. The caller needs the route's Access in that space.
 func (c *Call) Choose(name string) error {
-	otherwise, err := c.named()
+	otherwise, err := c.spaceInQuery()
 	if err != nil {
 		return err
 	}
@@ -259,7 +259,7 @@ func (c *Call) Narrowed(a Access) (Reach, error) {
 	if err != nil || len(c.QueryArgs().Peek("space")) == 0 {
 		return r, err
 	}
-	slug, err := c.named()
+	slug, err := c.spaceInQuery()
 	if err == nil {
 		_, _, err = c.Edge.visit(c.Context(), c.Self(), slug)
 	}

@@ -66,7 +66,7 @@ func (p *StartupListener) receive() {
 		}
 		p.seats <- struct{}{}
 		go func() {
-			if !p.attend(c) {
+			if !p.serveConn(c) {
 				c.Close()
 			}
 			<-p.seats
@@ -83,9 +83,9 @@ func (p *StartupListener) isOpen() bool {
 	}
 }
 
-// attend reads a connection's first request header. It either responds itself, or hands the connection to the server
+// serveConn reads a connection's first request header. It either responds itself, or hands the connection to the server
 // and reports true.
-func (p *StartupListener) attend(c net.Conn) (taken bool) {
+func (p *StartupListener) serveConn(c net.Conn) (taken bool) {
 	var ctx fasthttp.RequestCtx
 	var seen bytes.Buffer
 	_ = c.SetDeadline(time.Now().Add(startupReadTimeout))

@@ -171,7 +171,7 @@ func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 	}
 
 	sum := t.sum(u, token)
-	id := t.recall(sum)
+	id := t.cached(sum)
 	if id == nil {
 		var err error
 		if id, err = t.parse(u, string(token)); err != nil {
@@ -185,8 +185,8 @@ func (t *Tokens) verify(u Use, token []byte) (*Identity, error) {
 	return id, nil
 }
 
-// recall returns a cached identity, or nil.
-func (t *Tokens) recall(sum [sha256.Size]byte) *Identity {
+// cached returns a cached identity, or nil.
+func (t *Tokens) cached(sum [sha256.Size]byte) *Identity {
 	t.mu.RLock()
 	defer t.mu.RUnlock()
 	return t.verified[sum]

@@ -167,15 +167,15 @@ func (g *Handlers) changePicture(c *edge.Call, cmd domain.ChangePicture) (domain
 	c.Show(position)
 	g.deleteUploads(c, cmd.User, changed.Discarded...)
 	if !changed.Settled.IsZero() {
-		if err := g.settle(domain.WithoutAudit(c.Context()), c, &cmd, changed.Settled); err != nil {
+		if err := g.updateTicket(domain.WithoutAudit(c.Context()), c, &cmd, changed.Settled); err != nil {
 			g.Log.Info("failed to close the profile picture ticket", "ticket", changed.Settled.String(), "error", err)
 		}
 	}
 	return changed.User, nil
 }
 
-// settle tells the other side of a ticket what became of its picture. Only a moderator can close the ticket.
-func (g *Handlers) settle(ctx context.Context, c *edge.Call, cmd *domain.ChangePicture, ticket domain.ID) error {
+// updateTicket tells the other side of a ticket what became of its picture. Only a moderator can close the ticket.
+func (g *Handlers) updateTicket(ctx context.Context, c *edge.Call, cmd *domain.ChangePicture, ticket domain.ID) error {
 	if cmd.By.ID == cmd.User {
 		_, err := g.Services.Tickets.NoteTicket(ctx, domain.NoteTicket{Meta: c.FreshMeta(), By: cmd.By, ID: ticket,
 			Text: g.Speech(g.LanguageOf(c)).Say("This picture no longer needs a review."), Visible: true})

@@ -12,8 +12,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// usualOverlap is how long the old secret stays valid after a rotation, unless the request sets a time.
-const usualOverlap = 24 * time.Hour
+// defaultOverlap is how long the old secret stays valid after a rotation, unless the request sets a time.
+const defaultOverlap = 24 * time.Hour
 
 func keyOf(k *domain.APIKey, text string, now time.Time) *api.Key {
 	out := &api.Key{ID: k.ID, Name: k.Name, Scopes: k.Scopes.Names(), Space: k.Space, Start: k.Start, Key: text,
@@ -128,7 +128,7 @@ func (g *Handlers) RotateKey(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	overlap := usualOverlap
+	overlap := defaultOverlap
 	if in.Overlap != nil {
 		overlap = time.Duration(*in.Overlap) * time.Second
 	}
@@ -158,13 +158,13 @@ func (g *Handlers) EndKey(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.NoContent(g.endKey(c, meta, id))
+	return c.NoContent(g.revokeKey(c, meta, id))
 }
 
-func (g *Handlers) endKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
+func (g *Handlers) revokeKey(c *edge.Call, meta domain.Meta, id domain.ID) error {
 	err := g.Services.Programs.EndKey(c.Context(), domain.EndKey{Meta: meta, By: c.Who.Principal(), ID: id})
 	if err != nil {
-		return domain.Wrap("gateway.endKey", err)
+		return domain.Wrap("gateway.revokeKey", err)
 	}
 	g.RoleChanged(id) // closes the key's event streams
 	g.Audit(c, slog.LevelWarn, "key ended", id, slog.String("by", c.Who.User.String()))

@@ -21,7 +21,8 @@ func appOf(a *domain.App) *api.App {
 	return out
 }
 
-// apps lists the apps of the spaces that the caller operates. While older programs run there are none, and these cannot be asked.
+// apps lists the apps of the spaces that the caller operates. Older cluster formats have no apps, and older
+// nodes lack the query.
 func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
 	operated, err := c.Reach(edge.Operator)
 	if err != nil || !g.Knows(domain.ProgramsFormat) {
@@ -118,10 +119,10 @@ func (g *Handlers) EndApp(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.NoContent(g.endApp(c, meta, id))
+	return c.NoContent(g.revokeApp(c, meta, id))
 }
 
-func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
+func (g *Handlers) revokeApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
 	by := c.Who.Principal()
 	apps, err := g.apps(c)
 	i := slices.IndexFunc(apps, func(a domain.App) bool { return a.ID == id })
@@ -137,7 +138,7 @@ func (g *Handlers) endApp(c *edge.Call, meta domain.Meta, id domain.ID) error {
 		}
 	}
 	if err := g.Services.Apps.EndApp(c.Context(), domain.EndApp{Meta: meta, By: by, ID: id}); err != nil {
-		return domain.Wrap("gateway.endApp", err)
+		return domain.Wrap("gateway.revokeApp", err)
 	}
 	g.Audit(c, slog.LevelWarn, "app ended", c.Who.User, slog.String("app", id.String()))
 	return nil

@@ -13,8 +13,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// programsView is the data of the pages with API keys and with apps.
-type programsView struct {
+// integrationsView is the data of the pages with API keys and with apps.
+type integrationsView struct {
 	Keys   []domain.APIKey
 	Apps   []domain.App
 	Spaces []domain.Space
@@ -22,7 +22,7 @@ type programsView struct {
 	Name   string // of the new key, as it was entered
 	For    string // the space of the new key
 	App    api.NewApp
-	Made   *made // a secret that was just created, and is shown only once
+	Made   *newSecret // a secret that was just created, and is shown only once
 	Now    time.Time
 	Proven bool
 	Here   string
@@ -30,8 +30,8 @@ type programsView struct {
 	HasApps bool // a space can have apps only from format 6 on
 }
 
-// made is a secret with the message that introduces it.
-type made struct{ Text, Secret string }
+// newSecret is a secret with the message that introduces it.
+type newSecret struct{ Text, Secret string }
 
 // scopeBox is the checkbox for a scope.
 type scopeBox struct {
@@ -54,12 +54,12 @@ const appsPath = "/programs/apps"
 
 // ProgramsPage lists the API keys or, at appsPath, the apps.
 func (g *Handlers) ProgramsPage(c *edge.Call) error {
-	return g.showPrograms(c, http.StatusOK, programsView{}, nil)
+	return g.showIntegrations(c, http.StatusOK, integrationsView{}, nil)
 }
 
-func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web.Faults) (err error) {
+func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView, f *web.Faults) (err error) {
 	if v.Keys, err = g.keys(c); err != nil {
-		return domain.Wrap("gateway.showPrograms", err)
+		return domain.Wrap("gateway.showIntegrations", err)
 	}
 	if v.Apps, err = g.apps(c); err == nil && c.Space != nil {
 		v.Apps = slices.DeleteFunc(v.Apps, func(a domain.App) bool { return a.Space != c.Slug() })
@@ -68,7 +68,7 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 		v.Spaces, err = c.Spaces()
 	}
 	if err != nil {
-		return domain.Wrap("gateway.showPrograms", err)
+		return domain.Wrap("gateway.showIntegrations", err)
 	}
 	v.Now = c.At
 	v.Proven = c.Proven()
@@ -87,8 +87,8 @@ func (g *Handlers) showPrograms(c *edge.Call, status int, v programsView, f *web
 	return g.Render(c, status, "sso_apps.html", view)
 }
 
-// chosen returns a checkbox for every scope, with the named ones checked.
-func chosen(names []string) []scopeBox {
+// scopeBoxes returns a checkbox for every scope, with the named ones checked.
+func scopeBoxes(names []string) []scopeBox {
 	boxes := slices.Clone(scopeWords)
 	for i := range boxes {
 		boxes[i].Chosen = slices.Contains(names, boxes[i].Name)
@@ -110,28 +110,28 @@ func (g *Handlers) KeyForm(c *edge.Call) error {
 	k, text, err := g.createKey(c, meta, in)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.showPrograms(c, status, programsView{Name: in.Name, For: in.Space, Scopes: chosen(in.Scopes)}, fs)
+			return g.showIntegrations(c, status, integrationsView{Name: in.Name, For: in.Space, Scopes: scopeBoxes(in.Scopes)}, fs)
 		})
 	}
-	return g.showPrograms(c, http.StatusOK, programsView{Made: &made{"Copy the API key for " + k.Name + " now.", text}}, nil)
+	return g.showIntegrations(c, http.StatusOK, integrationsView{Made: &newSecret{"Copy the API key for " + k.Name + " now.", text}}, nil)
 }
 
 // RotateKeyForm gives an API key a new secret, and shows it.
 func (g *Handlers) RotateKeyForm(c *edge.Call) error {
-	return g.act(c, func(meta domain.Meta, id domain.ID) error {
-		k, text, err := g.rotateKey(c, meta, id, usualOverlap)
+	return g.handleItemForm(c, func(meta domain.Meta, id domain.ID) error {
+		k, text, err := g.rotateKey(c, meta, id, defaultOverlap)
 		if err != nil {
 			return err
 		}
-		return g.showPrograms(c, http.StatusOK, programsView{
-			Made: &made{"Copy the new API key for " + k.Name + " now.", text}}, nil)
+		return g.showIntegrations(c, http.StatusOK, integrationsView{
+			Made: &newSecret{"Copy the new API key for " + k.Name + " now.", text}}, nil)
 	})
 }
 
 // EndKeyForm revokes an API key.
 func (g *Handlers) EndKeyForm(c *edge.Call) error {
-	return g.act(c, func(meta domain.Meta, id domain.ID) error {
-		if err := g.endKey(c, meta, id); err != nil {
+	return g.handleItemForm(c, func(meta domain.Meta, id domain.ID) error {
+		if err := g.revokeKey(c, meta, id); err != nil {
 			return err
 		}
 		return web.SeeNotice(c, "/programs"+web.InSpace(c.Slug()), "key-ended")
@@ -151,35 +151,35 @@ func (g *Handlers) AppForm(c *edge.Call) error {
 	}
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.showPrograms(c, status, programsView{App: in}, fs)
+			return g.showIntegrations(c, status, integrationsView{App: in}, fs)
 		})
 	}
-	v := programsView{}
+	v := integrationsView{}
 	if a.Secret != "" {
-		v.Made = &made{"Copy the secret for " + a.Name + " now.", a.Secret}
+		v.Made = &newSecret{"Copy the secret for " + a.Name + " now.", a.Secret}
 	}
-	return g.showPrograms(c, http.StatusOK, v, nil)
+	return g.showIntegrations(c, http.StatusOK, v, nil)
 }
 
 // EndAppForm revokes an SSO app.
 func (g *Handlers) EndAppForm(c *edge.Call) error {
-	return g.act(c, func(meta domain.Meta, id domain.ID) error {
-		if err := g.endApp(c, meta, id); err != nil {
+	return g.handleItemForm(c, func(meta domain.Meta, id domain.ID) error {
+		if err := g.revokeApp(c, meta, id); err != nil {
 			return err
 		}
 		return web.SeeNotice(c, appsPath+web.InSpace(c.Slug()), "app-ended")
 	})
 }
 
-// act calls do with the key or app in the request's path, and shows the page again if that fails.
-func (g *Handlers) act(c *edge.Call, do func(meta domain.Meta, id domain.ID) error) error {
+// handleItemForm calls do with the key or app in the request's path, and shows the page again if that fails.
+func (g *Handlers) handleItemForm(c *edge.Call, do func(meta domain.Meta, id domain.ID) error) error {
 	id, _, meta, err := web.ItemCommandForm(c)
 	if err != nil {
 		return err
 	}
 	if err := do(meta, id); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error {
-			return g.showPrograms(c, status, programsView{}, fs)
+			return g.showIntegrations(c, status, integrationsView{}, fs)
 		})
 	}
 	return nil

@@ -22,8 +22,8 @@ type appealView struct {
 	Statement *web.StatementView
 }
 
-// appealed verifies the page's signed URL, and loads the item and the decision that it refers to.
-func (g *Handlers) appealed(c *edge.Call) (v appealView, err error) {
+// loadAppeal verifies the page's signed URL, and loads the item and the decision that it refers to.
+func (g *Handlers) loadAppeal(c *edge.Call) (v appealView, err error) {
 	signed, _ := c.UserValue("signed").(string)
 	decision, ok := domain.AppealedDecision(g.Keys.Secret(), strings.Clone(signed))
 	if !ok {
@@ -34,12 +34,12 @@ func (g *Handlers) appealed(c *edge.Call) (v appealView, err error) {
 		v.Space, err = g.Services.Spaces.Space(c.Context(), v.Text.Space)
 	}
 	v.Rejected = v.Decision.Status == domain.Rejected
-	return v, domain.Wrap("moderation.appealed", err)
+	return v, domain.Wrap("moderation.loadAppeal", err)
 }
 
 // AppealPage shows an external item, and why it was rejected.
 func (g *Handlers) AppealPage(c *edge.Call) error {
-	v, err := g.appealed(c)
+	v, err := g.loadAppeal(c)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (g *Handlers) showAppeal(c *edge.Call, status int, v *appealView, f *web.Fa
 
 // AppealForm opens an appeal ticket with the author's message.
 func (g *Handlers) AppealForm(c *edge.Call) error {
-	v, err := g.appealed(c)
+	v, err := g.loadAppeal(c)
 	if err != nil {
 		return err
 	}

@@ -118,7 +118,7 @@ func (r *request) applyImageChecks(checks []*imageCheck) error {
 		case r.partial:
 			r.valid, r.texts = slices.Delete(r.valid, i, i+1), slices.Delete(r.texts, i, i+1)
 		case r.batch:
-			return numbered(check.err, i)
+			return withItemIndex(check.err, i)
 		default:
 			return check.err
 		}

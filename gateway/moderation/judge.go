@@ -48,7 +48,7 @@ func (g *Handlers) judge(c *edge.Call, meta domain.Meta) error {
 		return nil
 	}
 	out, err := g.verdicts(c, meta, r)
-	if errors.Is(err, errTimeUp) || r.fallsBackAfter(err) {
+	if errors.Is(err, errTimedOut) || r.fallsBackAfter(err) {
 		return g.fallBack(c, r, err)
 	}
 	r.admitted = !errors.Is(err, errImagesLate) // nothing is evaluated yet, as after a late authentication
@@ -76,7 +76,7 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 		r.repeatIncumbents(decided)
 	}
 	switch {
-	case errors.Is(err, errTimeUp):
+	case errors.Is(err, errTimedOut):
 		return nil, err
 	case err != nil:
 		return nil, domain.Wrap("moderation.judge", err)

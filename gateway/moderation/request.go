@@ -83,7 +83,7 @@ func readBatch(c *edge.Call) *request {
 	r := &request{batch: true, partial: in.Partial, items: in.Items}
 	r.validate(c)
 	if i := slices.IndexFunc(r.items, func(it item) bool { return it.err != nil }); i >= 0 && !in.Partial {
-		r.err = numbered(r.items[i].err, i)
+		r.err = withItemIndex(r.items[i].err, i)
 	}
 	return r
 }
@@ -159,8 +159,8 @@ func (r *request) enterTrial(space *domain.Space) {
 	}
 }
 
-// numbered prefixes the fields of a validation error with the item's position in its batch.
-func numbered(err error, i int) error {
+// withItemIndex prefixes the fields of a validation error with the item's position in its batch.
+func withItemIndex(err error, i int) error {
 	e := (*domain.Error)(nil)
 	if !errors.As(err, &e) {
 		return err
@@ -202,8 +202,8 @@ func textOf(space string, in *item) (t domain.JudgeText, err error) {
 	if in.Kind != 0 && !in.Kind.Judged() {
 		f.Add("kind", "The kind must be post or comment.")
 	}
-	if in.TimeoutMs < 0 || in.TimeoutMs > int(longest/time.Millisecond) {
-		f.Add("timeoutMs", "The timeout must be between 0 and %d milliseconds.", longest/time.Millisecond)
+	if in.TimeoutMs < 0 || in.TimeoutMs > int(maxTimeout/time.Millisecond) {
+		f.Add("timeoutMs", "The timeout must be between 0 and %d milliseconds.", maxTimeout/time.Millisecond)
 	}
 	if in.OnTimeout != "" && !slices.Contains(actions, in.OnTimeout) {
 		f.Add("onTimeout", "The action must be allow, flag, hold or reject.")

@@ -14,26 +14,26 @@ import (
 // maxTimeout is the longest timeout that a caller may choose. backgroundTimeout is how long the evaluation of a stored
 // item continues after that timeout.
 const (
-	longest    = 10 * time.Second
-	afterwards = 30 * time.Second
+	maxTimeout        = 10 * time.Second
+	backgroundTimeout = 30 * time.Second
 )
 
 // A client does not wait for items that have timed out, so they create no backpressure. maxBacklogBytes limits their
 // total size on a node. Each item counts as its own size plus backlogItemOverhead.
 const (
-	mostOwed = 64 << 20
-	eachOwed = 4 << 10
+	maxBacklogBytes     = 64 << 20
+	backlogItemOverhead = 4 << 10
 )
 
 var (
-	errTimeUp = domain.Errorf(domain.Unavailable, "The rules did not finish within timeoutMs.")
-	errOwed   = domain.Errorf(domain.Unavailable,
+	errTimedOut    = domain.Errorf(domain.Unavailable, "The rules did not finish within timeoutMs.")
+	errBacklogFull = domain.Errorf(domain.Unavailable,
 		"The request timed out, and too many items are already queued for background evaluation. Retry the request.")
 )
 
-// patience returns the shortest timeout of the items, which share one response. An item that sets only OnTimeout
+// requestTimeout returns the shortest timeout of the items, which share one response. An item that sets only OnTimeout
 // has the timeout usual. The result is 0 if no item sets either field.
-func patience(in []item, usual time.Duration) (least time.Duration) {
+func requestTimeout(in []item, usual time.Duration) (least time.Duration) {
 	for i := range in {
 		d := time.Duration(in[i].TimeoutMs) * time.Millisecond
 		if d == 0 && in[i].OnTimeout != "" {
@@ -51,7 +51,7 @@ func patience(in []item, usual time.Duration) (least time.Duration) {
 // request is then served once more in the background, so that items with keep are stored if the caller is authorized.
 func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) error) error {
 	c.SetUserValue(requestKey{}, r)
-	wait := min(patience(r.items, c.Route.Timeout), max(longest, c.Route.Timeout))
+	wait := min(requestTimeout(r.items, c.Route.Timeout), max(maxTimeout, c.Route.Timeout))
 	if wait == 0 {
 		return serve(c)
 	}
@@ -64,14 +64,14 @@ func (g *Handlers) admitInTime(c *edge.Call, r *request, serve func(*edge.Call) 
 	case r.err != nil:
 		return r.err
 	}
-	err = g.fallBack(c, r, errTimeUp) // before the retry, which modifies the items
+	err = g.fallBack(c, r, errTimedOut) // before the retry, which modifies the items
 	if r.keeps() {
 		retry := c.Detach()
 		untimed := *r
 		untimed.deadline = time.Time{}
 		retry.SetUserValue(requestKey{}, &untimed)
-		if !g.owe(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(afterwards, serve) }) {
-			return errOwed
+		if !g.finishInBackground(r, len(c.PostBody())+imageBytes(r.items), func() error { return retry.RunFor(backgroundTimeout, serve) }) {
+			return errBacklogFull
 		}
 	}
 	return err
@@ -110,7 +110,7 @@ func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.
 	if r.deadline.IsZero() {
 		return g.Services.Moderation.Judge(c.Context(), meta, r.texts)
 	}
-	ctx, cancel := context.WithDeadline(context.WithoutCancel(c.Context()), r.deadline.Add(afterwards))
+	ctx, cancel := context.WithDeadline(context.WithoutCancel(c.Context()), r.deadline.Add(backgroundTimeout))
 	var all []domain.Verdict
 	done := make(chan error, 1)
 	go func() {
@@ -127,21 +127,21 @@ func (g *Handlers) decide(c *edge.Call, meta domain.Meta, r *request) ([]domain.
 	switch {
 	case !r.keeps():
 		cancel()
-	case !g.owe(r, imageBytes(r.items), func() error { return <-done }):
+	case !g.finishInBackground(r, imageBytes(r.items), func() error { return <-done }):
 		cancel()
-		return nil, errOwed
+		return nil, errBacklogFull
 	}
-	return nil, errTimeUp
+	return nil, errTimedOut
 }
 
-// owe runs finish in the background and counts the request's texts, and extra bytes, until it returns. It reports
+// finishInBackground runs finish in the background and counts the request's texts, and extra bytes, until it returns. It reports
 // whether there was room for them; if not, finish is not called.
-func (g *Handlers) owe(r *request, extra int, finish func() error) bool {
+func (g *Handlers) finishInBackground(r *request, extra int, finish func() error) bool {
 	size := int64(extra)
 	for i := range r.texts {
-		size += int64(eachOwed + len(r.texts[i].Text.Text) + len(r.texts[i].Text.ParentText))
+		size += int64(backlogItemOverhead + len(r.texts[i].Text.Text) + len(r.texts[i].Text.ParentText))
 	}
-	if g.owed.Add(size) > mostOwed {
+	if g.owed.Add(size) > maxBacklogBytes {
 		g.owed.Add(-size)
 		return false
 	}

@@ -10,8 +10,8 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-// first is the file into which the other parts are merged.
-const first = "openapi.yaml"
+// rootFile is the file into which the other parts are merged.
+const rootFile = "openapi.yaml"
 
 // Document is the merged OpenAPI description. It is immutable.
 type Document struct {
@@ -28,12 +28,12 @@ func load(files fs.FS, routes []Route) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
-	root, err := readPart(files, first)
+	root, err := readPart(files, rootFile)
 	if err != nil {
 		return nil, err
 	}
 	for _, name := range names {
-		if name == first {
+		if name == rootFile {
 			continue
 		}
 		part, err := readPart(files, name)
@@ -48,7 +48,7 @@ func load(files fs.FS, routes []Route) (*Document, error) {
 	if err := d.derive(routes); err != nil {
 		return nil, err
 	}
-	separate(root)
+	disambiguateNames(root)
 	var b bytes.Buffer
 	if err := writeJSON(&b, root); err != nil {
 		return nil, err
@@ -100,9 +100,9 @@ func merge(into, part *yaml.Node, at string) error {
 	return nil
 }
 
-// separate renames parameters and responses that share a name with a schema, because code generators put all
+// disambiguateNames renames parameters and responses that share a name with a schema, because code generators put all
 // three in one namespace.
-func separate(root *yaml.Node) {
+func disambiguateNames(root *yaml.Node) {
 	components := member(root, "components")
 	if components == nil {
 		return
@@ -122,16 +122,16 @@ func separate(root *yaml.Node) {
 			}
 		}
 	}
-	refer(root, renamed)
+	updateReferences(root, renamed)
 }
 
-// refer rewrites the references to renamed components.
-func refer(n *yaml.Node, renamed map[string]string) {
+// updateReferences rewrites the references to renamed components.
+func updateReferences(n *yaml.Node, renamed map[string]string) {
 	if to, ok := renamed[n.Value]; ok && n.Kind == yaml.ScalarNode {
 		n.Value = to
 	}
 	for _, c := range n.Content {
-		refer(c, renamed)
+		updateReferences(c, renamed)
 	}
 }
 

@@ -37,7 +37,7 @@ func TestPartsMustNotOverlap(t *testing.T) {
 		"broken": "{",
 		"hex":    "paths: {/b: {x: 0x10}}",
 	} {
-		files := fstest.MapFS{first: {Data: []byte("openapi: 3.1.1\npaths: {/a: {}}\ncomponents: {schemas: {A: {}}}\n")}, "b.yaml": {Data: []byte(part)}}
+		files := fstest.MapFS{rootFile: {Data: []byte("openapi: 3.1.1\npaths: {/a: {}}\ncomponents: {schemas: {A: {}}}\n")}, "b.yaml": {Data: []byte(part)}}
 		if _, err := load(files, nil); err == nil || !strings.Contains(err.Error(), "b.yaml") && name != "hex" {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -45,7 +45,7 @@ func TestPartsMustNotOverlap(t *testing.T) {
 }
 
 func TestDerivedMembers(t *testing.T) {
-	files := fstest.MapFS{first: {Data: []byte(`
+	files := fstest.MapFS{rootFile: {Data: []byte(`
 paths:
   /a/{id}:
     get:

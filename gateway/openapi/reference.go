@@ -47,18 +47,18 @@ func (d OperationDoc) At(address string) OperationDoc {
 	return d
 }
 
-// needed are listed first, in this order, because new users need them first. The others follow in source
+// leadingOperations are listed first, in this order, because new users need them first. The others follow in source
 // order, with deprecated operations last.
-var needed = []string{"signUp", "createToken", "getMe", "signIn", "signOut", "editMe", "listNames"}
+var leadingOperations = []string{"signUp", "createToken", "getMe", "signIn", "signOut", "editMe", "listNames"}
 
-func need(op OperationDoc) int {
+func displayRank(op OperationDoc) int {
 	if op.Deprecated {
-		return len(needed) + 1
+		return len(leadingOperations) + 1
 	}
-	if i := slices.Index(needed, op.ID); i >= 0 {
+	if i := slices.Index(leadingOperations, op.ID); i >= 0 {
 		return i
 	}
-	return len(needed)
+	return len(leadingOperations)
 }
 
 // ResponseDoc is a response prepared for display.
@@ -112,7 +112,7 @@ func (m *Model) Reference() *Reference {
 				s.Operations = append(s.Operations, m.operationDoc(&m.Operations[i]))
 			}
 		}
-		slices.SortStableFunc(s.Operations, func(a, b OperationDoc) int { return need(a) - need(b) })
+		slices.SortStableFunc(s.Operations, func(a, b OperationDoc) int { return displayRank(a) - displayRank(b) })
 		r.Subjects = append(r.Subjects, s)
 	}
 	for _, e := range m.Schemas {
@@ -125,7 +125,7 @@ func (m *Model) Reference() *Reference {
 
 func (m *Model) operationDoc(op *Operation) OperationDoc {
 	d := OperationDoc{ID: op.ID, Method: op.Method, Path: op.Path, Summary: op.Summary, Description: prose(op.Description),
-		Access: accessWords(op), Curl: curl(op), Deprecated: op.Deprecated, Target: target(op), Sendable: op.ID != "streamEvents" && op.ID != "makeBackup"}
+		Access: accessWords(op), Curl: curl(op), Deprecated: op.Deprecated, Target: examplePath(op), Sendable: op.ID != "streamEvents" && op.ID != "makeBackup"}
 	for _, p := range op.Parameters {
 		d.Matches = d.Matches || p.Name == "If-Match"
 	}
@@ -238,8 +238,8 @@ func bytesOf(n int) string {
 	return strconv.Itoa(n) + " bytes"
 }
 
-// target returns an operation's path and required query parameters, filled with their example values.
-func target(op *Operation) string {
+// examplePath returns an operation's path and required query parameters, filled with their example values.
+func examplePath(op *Operation) string {
 	path := op.Path
 	var query []string
 	for _, p := range op.Parameters {
@@ -263,7 +263,7 @@ func curl(op *Operation) string {
 	if op.Method != http.MethodGet {
 		b.WriteString(" -X " + op.Method)
 	}
-	b.WriteString(` "$URL` + target(op) + `"`)
+	b.WriteString(` "$URL` + examplePath(op) + `"`)
 	header := func(h string) { b.WriteString(" \\\n  -H " + h) }
 	if len(op.Security) > 0 && len(op.Security[0]) > 0 {
 		header(`"Authorization: Bearer $TOKEN"`)
@@ -276,7 +276,7 @@ func curl(op *Operation) string {
 	if op.Body != nil {
 		c := op.Body.Content[0]
 		header("'Content-Type: " + c.Key + "'")
-		b.WriteString(" \\\n  --data-binary " + data(&c.Value))
+		b.WriteString(" \\\n  --data-binary " + curlData(&c.Value))
 	}
 	return b.String()
 }
@@ -295,8 +295,8 @@ func example(m *Media) string {
 	return b.String()
 }
 
-// data returns a body's example as a shell argument, or a file reference for a binary body.
-func data(m *Media) string {
+// curlData returns a body's example as a shell argument, or a file reference for a binary body.
+func curlData(m *Media) string {
 	text := example(m)
 	if text == "" {
 		return "@rule.wasm"

@@ -27,7 +27,7 @@ func typeOf(s *Schema) TypeDoc {
 	case s.Items != nil:
 		d := typeOf(s.Items)
 		d.Words = strings.TrimSpace("array of " + d.Words)
-		d.Rules = join(counted(s.MinItems, s.MaxItems, "items"), d.Rules)
+		d.Rules = join(describeBounds(s.MinItems, s.MaxItems, "items"), d.Rules)
 		return d
 	}
 	kinds := slices.DeleteFunc(slices.Clone([]string(s.Type)), func(t string) bool { return t == "null" })
@@ -35,7 +35,7 @@ func typeOf(s *Schema) TypeDoc {
 	if len(kinds) < len(s.Type) {
 		d.Words = strings.TrimPrefix(d.Words+" or null", " or ")
 	}
-	d.Rules = join(s.Format, enum(s.Enum), counted(s.MinLength, s.MaxLength, "characters"), counted(s.Minimum, s.Maximum, ""))
+	d.Rules = join(s.Format, enum(s.Enum), describeBounds(s.MinLength, s.MaxLength, "characters"), describeBounds(s.Minimum, s.Maximum, ""))
 	if s.Pattern != "" && s.MaxLength == nil && len(s.Enum) == 0 {
 		d.Rules = join(d.Rules, "matches "+s.Pattern)
 	}
@@ -71,8 +71,8 @@ func enum(values []yaml.Node) string {
 	return "one of " + strings.Join(names, ", ")
 }
 
-// counted describes the range of a number or length in words.
-func counted(least, most *int, unit string) string {
+// describeBounds describes the range of a number or length in words.
+func describeBounds(least, most *int, unit string) string {
 	var words string
 	switch {
 	case least != nil && most != nil && *least == 0:

@@ -7,7 +7,7 @@ import (
 
 // ResetFactorsForm removes a user's second factors.
 func (g *Handlers) ResetFactorsForm(c *edge.Call) error {
-	return g.act(c, "factors-reset", func(_ *edge.Form, _ domain.Meta, id domain.ID) error {
+	return g.handlePersonForm(c, "factors-reset", func(_ *edge.Form, _ domain.Meta, id domain.ID) error {
 		return g.account.ResetFactorsOf(c, id)
 	})
 }

@@ -53,8 +53,8 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "people.html", v)
 }
 
-// aboutLength is the number of tickets about a user that their page lists.
-const aboutLength = 10
+// maxTicketsShown is the number of tickets about a user that their page lists.
+const maxTicketsShown = 10
 
 // personView is the data of an account's page for staff.
 type personView struct {
@@ -73,7 +73,7 @@ type personView struct {
 	CanMail   bool
 	Link      *api.PasswordLink // a reset link that was just created
 	Reason    string            // the form's current value
-	Lengths   []length
+	Lengths   []suspensionLength
 	Sanctions *web.SanctionPanel   // nil: the cluster has only suspensions
 	Linked    []api.LinkedIdentity // shown to operators
 	Partial   bool                 // some of the data is currently unavailable
@@ -83,13 +83,13 @@ type personView struct {
 	Picture, PendingPicture *web.PictureReview // nil if there is none, or if the viewer cannot manage the account
 }
 
-// length is a duration that the suspension form offers.
-type length struct {
+// suspensionLength is a duration that the suspension form offers.
+type suspensionLength struct {
 	Days int
 	Text string
 }
 
-var lengths = []length{{1, "1 day"}, {3, "3 days"}, {7, "1 week"}, {30, "30 days"}, {90, "90 days"}, {365, "1 year"}}
+var suspensionLengths = []suspensionLength{{1, "1 day"}, {3, "3 days"}, {7, "1 week"}, {30, "30 days"}, {90, "90 days"}, {365, "1 year"}}
 
 // Decided returns the latest decision about an item, or nil.
 func (p *personView) Decided(subject domain.ID) *domain.Decision {
@@ -125,7 +125,7 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 		return domain.Wrap(op, err)
 	}
 	out.Person = personOf(c, &u)
-	out.Lengths = lengths
+	out.Lengths = suspensionLengths
 	out.Here = "/people/" + id.String()
 	out.Operates = c.Operates()
 	out.Self = id == c.Who.User
@@ -146,25 +146,25 @@ func (g *Handlers) showPerson(c *edge.Call, status int, out personView, f *web.F
 			return err
 		}
 	}
-	if err := g.addWork(c, &out); err != nil {
+	if err := g.addActivity(c, &out); err != nil {
 		return domain.Wrap(op, err)
 	}
 	return g.Render(c, status, "person.html", web.View{Title: u.Name, Quoted: !u.Removed, Faults: f,
 		Data: &out})
 }
 
-// read marks the page as partial if err is not nil. It returns err unless that is Unavailable.
-func (p *personView) read(err error) error {
-	ok, err := known(err)
+// allowPartial marks the page as partial if err is not nil. It returns err unless that is Unavailable.
+func (p *personView) allowPartial(err error) error {
+	ok, err := tolerateUnavailable(err)
 	p.Partial = p.Partial || !ok
 	return err
 }
 
-// addWork adds the user's account log, content, decisions, strikes and tickets and, for operators, their session
+// addActivity adds the user's account log, content, decisions, strikes and tickets and, for operators, their session
 // count.
-func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
+func (g *Handlers) addActivity(c *edge.Call, out *personView) (err error) {
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), out.ID)
-	if err = out.read(err); err != nil {
+	if err = out.allowPartial(err); err != nil {
 		return err
 	}
 	if out.Items, err = g.Services.Query.AuthorItems(c.Context(), out.ID); err != nil {
@@ -175,14 +175,14 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 		subjects = append(subjects, web.ItemID(h))
 	}
 	out.Record, err = g.Services.Moderation.Record(c.Context(), out.ID, subjects)
-	if err = out.read(err); err != nil {
+	if err = out.allowPartial(err); err != nil {
 		return err
 	}
 	out.Strikes, err = g.StrikeRecords(c, out.ID, edge.Reach{All: true})
-	if err = out.read(err); err != nil {
+	if err = out.allowPartial(err); err != nil {
 		return err
 	}
-	about, err := c.HandledTickets(domain.TicketFilter{Author: out.ID}, domain.Page{Limit: aboutLength})
+	about, err := c.HandledTickets(domain.TicketFilter{Author: out.ID}, domain.Page{Limit: maxTicketsShown})
 	if err != nil {
 		return err
 	}
@@ -193,12 +193,12 @@ func (g *Handlers) addWork(c *edge.Call, out *personView) (err error) {
 	}
 	sessions, err := g.Services.Users.Sessions(c.Context(), out.ID)
 	out.Sessions = len(sessions)
-	return out.read(err)
+	return out.allowPartial(err)
 }
 
-// act calls do for a form on an account's page. It redirects with the message done, or shows the page with
+// handlePersonForm calls do for a form on an account's page. It redirects with the message done, or shows the page with
 // the error.
-func (g *Handlers) act(c *edge.Call, done string, do func(f *edge.Form, m domain.Meta,
+func (g *Handlers) handlePersonForm(c *edge.Call, done string, do func(f *edge.Form, m domain.Meta,
 	id domain.ID) error) error {
 	id, f, meta, err := web.ItemCommandForm(c)
 	if err != nil {
@@ -218,7 +218,7 @@ func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 	if f.Get("days") == "" {
 		done = "unsuspended"
 	}
-	return g.act(c, done, func(f *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handlePersonForm(c, done, func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		cmd := domain.Suspend{Meta: m, User: id}
 		if text := f.Get("days"); text != "" {
 			days, err := strconv.Atoi(text)
@@ -239,14 +239,14 @@ func (g *Handlers) SuspendForm(c *edge.Call, f *edge.Form) error {
 // NameForm sets a user's display name. Moderators use it to approve or refuse a requested name, or to reset the current
 // one.
 func (g *Handlers) NameForm(c *edge.Call) error {
-	return g.act(c, "renamed", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handlePersonForm(c, "renamed", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.rename(c, domain.GiveName{Meta: m, User: id, Name: f.Get("name")})
 		return err
 	})
 }
 
 func (g *Handlers) RolesForm(c *edge.Call) error {
-	return g.act(c, "roles", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handlePersonForm(c, "roles", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		roles, err := domain.ParseRoles(f.Values["role"])
 		if err != nil {
 			return err
@@ -274,7 +274,7 @@ func (g *Handlers) LinkForm(c *edge.Call) error {
 }
 
 func (g *Handlers) SessionsForm(c *edge.Call) error {
-	return g.act(c, "signed-out-all", func(_ *edge.Form, _ domain.Meta,
+	return g.handlePersonForm(c, "signed-out-all", func(_ *edge.Form, _ domain.Meta,
 		id domain.ID) error {
 		return g.endSessions(c, id)
 	})
@@ -287,7 +287,7 @@ func (g *Handlers) DisableForm(c *edge.Call, f *edge.Form) error {
 	if !disabled {
 		done = "enabled"
 	}
-	return g.act(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handlePersonForm(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.account.Disable(c, domain.SetDisabled{Meta: m, User: id, Disabled: disabled})
 		return err
 	})

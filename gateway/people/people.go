@@ -23,8 +23,8 @@ func personOf(c *edge.Call, u *domain.User) api.Person {
 	return p
 }
 
-// filter reads the filter of a user list from the query. who is "staff", "suspended", or empty for all users.
-func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
+// parseFilter reads the filter of a user list from the query. who is "staff", "suspended", or empty for all users.
+func parseFilter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 	if f.Text, err = c.Query("q"); err != nil {
 		return f, "", err
 	}
@@ -52,7 +52,7 @@ func filter(c *edge.Call) (f domain.PeopleFilter, who string, err error) {
 
 // find returns the page of users that the request's query selects.
 func (g *Handlers) find(c *edge.Call) (found domain.PeoplePage, p domain.Page, who string, err error) {
-	f, who, err := filter(c)
+	f, who, err := parseFilter(c)
 	if err != nil {
 		return found, p, who, err
 	}
@@ -90,15 +90,15 @@ func (g *Handlers) Get(c *edge.Call) error {
 	}
 	out := personOf(c, &u)
 	out.Log, err = g.Services.Users.AccountLog(c.Context(), id)
-	if _, err = known(err); err != nil {
+	if _, err = tolerateUnavailable(err); err != nil {
 		return domain.Wrap("gateway.person", err)
 	}
 	return c.Reply(200, &out)
 }
 
-// known reports whether an optional read succeeded, and drops Unavailable errors. An unreachable shard,
+// tolerateUnavailable reports whether an optional read succeeded, and drops Unavailable errors. An unreachable shard,
 // or a node on an older release, must not hide the rest of a user's data.
-func known(err error) (bool, error) {
+func tolerateUnavailable(err error) (bool, error) {
 	if domain.KindOf(err) == domain.Unavailable {
 		return false, nil
 	}
@@ -145,7 +145,7 @@ func (g *Handlers) Suspend(c *edge.Call) error {
 	if err := domain.CheckSuspension(in.Until, c.At, in.Reason); err != nil {
 		return err
 	}
-	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id, Until: in.Until, Reason: in.Reason}))
+	return g.personResponder(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id, Until: in.Until, Reason: in.Reason}))
 }
 
 // Unsuspend lifts a user's suspension.
@@ -154,11 +154,11 @@ func (g *Handlers) Unsuspend(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.answer(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id}))
+	return g.personResponder(c)(g.suspend(c, domain.Suspend{Meta: meta, User: id}))
 }
 
-// answer returns a function that sends the changed user as the response, or passes on the error.
-func (g *Handlers) answer(c *edge.Call) func(domain.User, error) error {
+// personResponder returns a function that sends the changed user as the response, or passes on the error.
+func (g *Handlers) personResponder(c *edge.Call) func(domain.User, error) error {
 	return func(u domain.User, err error) error {
 		if err != nil {
 			return err
@@ -176,7 +176,7 @@ func (g *Handlers) Name(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.answer(c)(g.rename(c, domain.GiveName{Meta: meta, User: id, Name: in.Name}))
+	return g.personResponder(c)(g.rename(c, domain.GiveName{Meta: meta, User: id, Name: in.Name}))
 }
 
 // rename sets a user's display name, which is generated if cmd.Name is empty, and resolves any pending name request.
@@ -196,15 +196,15 @@ func (g *Handlers) rename(c *edge.Call, cmd domain.GiveName) (domain.User, error
 	if err != nil {
 		return u, domain.Wrap("gateway.giveName", err)
 	}
-	g.answerWish(c, before.Wish, u.Name)
+	g.closeNameTicket(c, before.Wish, u.Name)
 	g.RoleChanged(u.ID)
 	g.Audit(c, slog.LevelInfo, "renamed by a moderator", u.ID, slog.String("by", c.Who.User.String()))
 	return u, nil
 }
 
-// answerWish closes the ticket of a requested display name. If another moderator has claimed the ticket, it stays
+// closeNameTicket closes the ticket of a requested display name. If another moderator has claimed the ticket, it stays
 // open for them.
-func (g *Handlers) answerWish(c *edge.Call, wish domain.NameWish, name string) {
+func (g *Handlers) closeNameTicket(c *edge.Call, wish domain.NameWish, name string) {
 	if wish.Ticket.IsZero() {
 		return
 	}

@@ -47,7 +47,7 @@ func (g *Handlers) Batch(c *edge.Call) error {
 			edge.GoogleError(c.RequestCtx, http.StatusBadRequest, fmt.Sprintf("The batch is malformed, or has more than %d requests.", maxBatch), edge.PerspectiveFault("INVALID_REQUEST"))
 			return nil
 		}
-		if err := write(answers, part.Header.Get("Content-Id"), g.one(c, part, &forParts)); err != nil {
+		if err := writePart(answers, part.Header.Get("Content-Id"), g.servePart(c, part, &forParts)); err != nil {
 			return err
 		}
 	}
@@ -59,9 +59,9 @@ func (g *Handlers) Batch(c *edge.Call) error {
 	return nil
 }
 
-// one handles one request of a batch. It uses only the part's URL, API key and body. All other headers, and thus
+// servePart handles one request of a batch. It uses only the part's URL, API key and body. All other headers, and thus
 // the client's identity, come from the batch.
-func (g *Handlers) one(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Response {
+func (g *Handlers) servePart(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Response {
 	in := new(fasthttp.Request)
 	c.Request.Header.CopyTo(&in.Header)
 	in.Header.Del(fasthttp.HeaderContentEncoding)
@@ -87,8 +87,8 @@ func (g *Handlers) one(c *edge.Call, part io.Reader, z *inflater) *fasthttp.Resp
 	return g.Within(c, in, handle)
 }
 
-// write appends a part's response, with a Content-Id that refers to the part.
-func write(answers *multipart.Writer, id string, r *fasthttp.Response) error {
+// writePart appends a part's response, with a Content-Id that refers to the part.
+func writePart(answers *multipart.Writer, id string, r *fasthttp.Response) error {
 	to, err := answers.CreatePart(textproto.MIMEHeader{"Content-Type": {"application/http"}, "Content-Id": {"<response-" + strings.TrimPrefix(id, "<")}})
 	if err != nil {
 		return err

@@ -11,13 +11,13 @@ func (g *Handlers) Discovery(c *edge.Call) error {
 	if version := c.QueryArgs().Peek("version"); len(version) > 0 && string(version) != "v1alpha1" {
 		return edge.NotFound()
 	}
-	return c.Reply(200, describe(g.Origin(c)+"/"))
+	return c.Reply(200, discoveryDocument(g.Origin(c)+"/"))
 }
 
 type object = map[string]any
 
-// describe returns the discovery document for a server with the base URL root.
-func describe(root string) object {
+// discoveryDocument returns the discovery document for a server with the base URL root.
+func discoveryDocument(root string) object {
 	text := object{"type": "string"}
 	number := object{"type": "number", "format": "double"}
 	yes := object{"type": "boolean"}

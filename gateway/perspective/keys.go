@@ -20,11 +20,11 @@ func newKeys(all []edge.AnalyzeKey) keys {
 	return k
 }
 
-// admit checks the request's API key, and charges its rate limit. A development server without keys accepts local
+// authorize checks the request's API key, and charges its rate limit. A development server without keys accepts local
 // requests.
-func (g *Handlers) admit(c *edge.Call) error {
+func (g *Handlers) authorize(c *edge.Call) error {
 	if len(g.keys) == 0 {
-		if g.Config.Dev && alone(c) {
+		if g.Config.Dev && isLocalRequest(c) {
 			return nil
 		}
 		return domain.Errorf(domain.Forbidden,
@@ -46,14 +46,14 @@ func (g *Handlers) admit(c *edge.Call) error {
 	return g.ChargeKey(c, [16]byte(hash[:]), rate)
 }
 
-// forwarding are the headers that reveal a forwarded request.
-var forwarding = [...]string{"X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "Forwarded", "X-Real-Ip", "Via", "Cf-Connecting-Ip"}
+// proxyHeaders are the headers that reveal a forwarded request.
+var proxyHeaders = [...]string{"X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "Forwarded", "X-Real-Ip", "Via", "Cf-Connecting-Ip"}
 
-// alone reports whether a request to a development server comes directly from this machine. The peer address
+// isLocalRequest reports whether a request to a development server comes directly from this machine. The peer address
 // is not enough, because a local proxy also connects over loopback. A proxy is recognized by its headers, or by a Host
 // that is not local.
-func alone(c *edge.Call) bool {
-	for _, name := range forwarding {
+func isLocalRequest(c *edge.Call) bool {
+	for _, name := range proxyHeaders {
 		if len(c.Request.Header.Peek(name)) > 0 {
 			return false
 		}

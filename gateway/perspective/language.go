@@ -31,7 +31,7 @@ func checkLanguages(attribute string, languages, supported []string) error {
 	for _, language := range languages {
 		if !slices.Contains(supported, baseLanguage(language)) {
 			f := refuse("LANGUAGE_NOT_SUPPORTED_BY_ATTRIBUTE",
-				"Attribute "+short(attribute)+" does not support request languages: "+short(language))
+				"Attribute "+truncate(attribute)+" does not support request languages: "+truncate(language))
 			f.detail.Language = &edge.LanguageFault{Attribute: attribute, Detected: []string{language}}
 			return f
 		}

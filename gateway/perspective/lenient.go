@@ -107,7 +107,7 @@ func appendString(out, in []byte) (_, rest []byte) {
 type enum string
 
 // lenient also decodes numbers and booleans in quotes, enum values by number, and one string for a list of strings.
-var lenient = json.JoinOptions(generous, json.WithUnmarshalers(json.JoinUnmarshalers(
+var lenient = json.JoinOptions(lenientOptions, json.WithUnmarshalers(json.JoinUnmarshalers(
 	convert('"', func(s string) (float64, error) {
 		f, err := strconv.ParseFloat(s, 64)
 		if math.IsNaN(f) || math.IsInf(f, 0) {

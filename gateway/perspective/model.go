@@ -11,7 +11,7 @@ import (
 // spamAttribute is the one attribute that only the local model has.
 const spamAttribute = "SPAM"
 
-// scorers are what can score a request.
+// scorers holds the sources of scores for a request.
 type scorers struct {
 	ruleLanguages  []string
 	model          *domain.ModelSettings // nil unless the local model is enabled

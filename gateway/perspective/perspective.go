@@ -55,14 +55,14 @@ type answer struct {
 }
 
 // Analyze scores a comment.
-func (g *Handlers) Analyze(c *edge.Call) error { return g.answer(c, g.analyze) }
+func (g *Handlers) Analyze(c *edge.Call) error { return g.serve(c, g.analyze) }
 
-// answer authorizes and decodes a request, and calls handle. It reports a fault in the Perspective API's error format.
-func (g *Handlers) answer(c *edge.Call, handle func(*edge.Call, *request) (any, error)) error {
-	err := g.admit(c)
+// serve authorizes and decodes a request, and calls handle. It reports a fault in the Perspective API's error format.
+func (g *Handlers) serve(c *edge.Call, handle func(*edge.Call, *request) (any, error)) error {
+	err := g.authorize(c)
 	var r *request
 	if err == nil {
-		r, err = read(c)
+		r, err = readRequest(c)
 	}
 	var out any
 	if err == nil {
@@ -90,7 +90,7 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	if err := checkLanguages(names[0], languages, slices.Concat(by.ruleLanguages, by.modelLanguages)); err != nil {
 		return r.refuseLanguage(a, err)
 	}
-	spans := whole(r.Comment.Text)
+	spans := singleSpan(r.Comment.Text)
 	if r.Spans {
 		spans = sentences(r.Comment.Text)
 	}
@@ -145,7 +145,7 @@ func (r *request) scores(names []string, outcomes []domain.RuleOutcome, spans []
 // scoreOf collects the scores of an attribute. The first outcome is for the whole text, and the rest are for the spans.
 // If the only span is the whole text, there is just one outcome.
 func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attributeScore, err error) {
-	if a.Summary, err = labelled(name, &outcomes[0]); err != nil {
+	if a.Summary, err = labelScore(name, &outcomes[0]); err != nil {
 		return a, err
 	}
 	a.Spans = make([]spanScore, len(spans))
@@ -155,16 +155,16 @@ func scoreOf(name string, outcomes []domain.RuleOutcome, spans []span) (a attrib
 			of = &outcomes[i+1]
 		}
 		a.Spans[i] = spanScore{Begin: s.begin, End: s.end}
-		if a.Spans[i].Score, err = labelled(name, of); err != nil {
+		if a.Spans[i].Score, err = labelScore(name, of); err != nil {
 			return a, err
 		}
 	}
 	return a, nil
 }
 
-// labelled returns the score of the label for an attribute, and ignores a version suffix as in TOXICITY@6. A missing
+// labelScore returns the score of the label for an attribute, and ignores a version suffix as in TOXICITY@6. A missing
 // label or a failed rule is an error, because a client would mistake zero for a real score.
-func labelled(name string, o *domain.RuleOutcome) (score, error) {
+func labelScore(name string, o *domain.RuleOutcome) (score, error) {
 	if o.Failure != "" {
 		return score{}, domain.Errorf(domain.Internal, "Rule %s failed to evaluate the comment: %s.", o.Rule, o.Failure)
 	}
@@ -179,5 +179,5 @@ func labelled(name string, o *domain.RuleOutcome) (score, error) {
 		}
 		return score{float64(sure) / domain.FullScore, scoreType}, nil
 	}
-	return score{}, refuse("INVALID_REQUEST", "Unknown requested attribute: "+short(name))
+	return score{}, refuse("INVALID_REQUEST", "Unknown requested attribute: "+truncate(name))
 }

@@ -28,23 +28,23 @@ type request struct {
 		Text string `json:"text"`
 		Type enum   `json:"type"`
 	} `json:"comment"`
-	Wanted    map[string]wanted    `json:"requestedAttributes"`
-	Suggested map[string]suggested `json:"attributeScores"`
-	Languages []string             `json:"languages"`
-	Spans     bool                 `json:"spanAnnotations"`
-	Drop      bool                 `json:"dropUnsupportedAttributes"`
-	Token     string               `json:"clientToken"`
-	Community string               `json:"communityId"`
+	Wanted    map[string]attributeOptions   `json:"requestedAttributes"`
+	Suggested map[string]suggestedAttribute `json:"attributeScores"`
+	Languages []string                      `json:"languages"`
+	Spans     bool                          `json:"spanAnnotations"`
+	Drop      bool                          `json:"dropUnsupportedAttributes"`
+	Token     string                        `json:"clientToken"`
+	Community string                        `json:"communityId"`
 }
 
-// wanted holds a request's options for one attribute.
-type wanted struct {
+// attributeOptions holds a request's options for one attribute.
+type attributeOptions struct {
 	Type      enum    `json:"scoreType"`
 	Threshold float64 `json:"scoreThreshold"`
 }
 
-// suggested holds the scores that a client suggests for one attribute.
-type suggested struct {
+// suggestedAttribute holds the scores that a client suggests for one attribute.
+type suggestedAttribute struct {
 	Summary *suggestedScore `json:"summaryScore"`
 	Spans   []struct {
 		Score *suggestedScore `json:"score"`
@@ -66,12 +66,12 @@ func (f *fault) Error() string { return f.message }
 
 func refuse(kind, message string) *fault { return &fault{message, edge.PerspectiveFault(kind)} }
 
-// generous accept snake_case names, which Google's own demo sends, duplicate names, and invalid UTF-8, which
+// lenientOptions accept snake_case names, which Google's own demo sends, duplicate names, and invalid UTF-8, which
 // clients produce when they truncate text inside a character.
-var generous = json.JoinOptions(json.MatchCaseInsensitiveNames(true), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+var lenientOptions = json.JoinOptions(json.MatchCaseInsensitiveNames(true), jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
 
-// read decodes a request, and checks what does not depend on the rule.
-func read(c *edge.Call) (*request, error) {
+// readRequest decodes a request, and checks what does not depend on the rule.
+func readRequest(c *edge.Call) (*request, error) {
 	limit := inflater(c.Route.Limit)
 	body, err := limit.inflate(c.PostBody(), string(c.Request.Header.ContentEncoding()))
 	if err != nil {
@@ -100,7 +100,7 @@ func decode(body []byte) (*request, error) {
 		return nil, refuse("INVALID_REQUEST", invalid+" It is not UTF-8.")
 	}
 	r := new(request)
-	if json.Unmarshal(body, r, generous) == nil {
+	if json.Unmarshal(body, r, lenientOptions) == nil {
 		return r, nil
 	}
 	*r = request{}
@@ -117,7 +117,7 @@ func decode(body []byte) (*request, error) {
 	if at == "" {
 		return nil, refuse("INVALID_REQUEST", invalid)
 	}
-	field := short(strings.Join(slices.Collect(at.Tokens()), "."))
+	field := truncate(strings.Join(slices.Collect(at.Tokens()), "."))
 	return nil, refuse("INVALID_REQUEST", invalid+" The error is at '"+field+"'.")
 }
 
@@ -138,8 +138,8 @@ func (r *request) names() ([]string, error) {
 	return names, nil
 }
 
-// short shortens client input for use in an error message.
-func short(s string) string {
+// truncate shortens client input for use in an error message.
+func truncate(s string) string {
 	if len(s) > 100 {
 		return strings.ToValidUTF8(s[:100], "") + "…"
 	}

@@ -16,11 +16,11 @@ type span struct {
 	begin, end int
 }
 
-// whole returns one span that covers the whole text.
-func whole(text string) []span { return []span{{text, 0, units(text)}} }
+// singleSpan returns one span that covers the whole text.
+func singleSpan(text string) []span { return []span{{text, 0, utf16Len(text)}} }
 
-// units returns the length of text in UTF-16 code units.
-func units(text string) (n int) {
+// utf16Len returns the length of text in UTF-16 code units.
+func utf16Len(text string) (n int) {
 	for _, r := range text {
 		n++
 		if r > 0xffff {
@@ -44,15 +44,15 @@ func sentences(text string) (all []span) {
 			sentence, rest, state = uniseg.FirstSentenceInString(rest, state)
 		}
 		from := at
-		at += units(sentence)
+		at += utf16Len(sentence)
 		trimmed := strings.TrimLeftFunc(sentence, unicode.IsSpace)
-		from += units(sentence[:len(sentence)-len(trimmed)])
+		from += utf16Len(sentence[:len(sentence)-len(trimmed)])
 		if trimmed = strings.TrimRightFunc(trimmed, unicode.IsSpace); trimmed != "" {
-			all = append(all, span{trimmed, from, from + units(trimmed)})
+			all = append(all, span{trimmed, from, from + utf16Len(trimmed)})
 		}
 	}
 	if len(all) == 0 {
-		return whole(text)
+		return singleSpan(text)
 	}
 	return all
 }

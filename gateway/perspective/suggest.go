@@ -13,7 +13,7 @@ import (
 const maxSuggested = 32
 
 // Suggest accepts suggested scores for a comment. They are stored only if the operator has enabled that.
-func (g *Handlers) Suggest(c *edge.Call) error { return g.answer(c, g.suggest) }
+func (g *Handlers) Suggest(c *edge.Call) error { return g.serve(c, g.suggest) }
 
 func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	switch n := len(r.Suggested); {
@@ -22,16 +22,16 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 	case n > maxSuggested:
 		return nil, refuse("INVALID_REQUEST", "Too many attribute scores.")
 	}
-	s := domain.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: short(r.Community)}
+	s := domain.Suggestion{Text: r.Comment.Text, Scores: make(map[string]float64, len(r.Suggested)), Community: truncate(r.Community)}
 	for name, score := range r.Suggested {
 		value, err := score.value()
 		if err != nil {
 			return nil, err
 		}
-		s.Scores[short(name)] = value
+		s.Scores[truncate(name)] = value
 	}
 	if len(r.Languages) > 0 {
-		s.Language = short(r.Languages[0])
+		s.Language = truncate(r.Languages[0])
 	}
 	if g.Config.AnalyzeKeep {
 		if err := g.Services.Suggestions.Suggest(c.Context(), domain.Suggest{Meta: c.FreshMeta(), Suggestion: s}); err != nil {
@@ -44,7 +44,7 @@ func (g *Handlers) suggest(c *edge.Call, r *request) (any, error) {
 }
 
 // value returns the score of the whole comment: the summary score, or without one the highest score of a span.
-func (s suggested) value() (float64, error) {
+func (s suggestedAttribute) value() (float64, error) {
 	scores := []*suggestedScore{s.Summary}
 	if s.Summary == nil {
 		for _, span := range s.Spans {

@@ -58,7 +58,7 @@ func (g *Handlers) PutConditions(c *edge.Call) error {
 	if cmd.IfMatch, err = requiredMatch(c, r.Changed); err != nil {
 		return err
 	}
-	if err := understood("config", &cmd.Config, r.Config); err != nil {
+	if err := normalizeConfigDomains("config", &cmd.Config, r.Config); err != nil {
 		return err
 	}
 	if r, err = g.saveConditions(c, cmd); err != nil {

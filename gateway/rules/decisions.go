@@ -95,7 +95,7 @@ func decisionLogOf(c *edge.Call) (log decisionLog, err error) {
 	if log.Filter.Rule, err = c.Query("rule"); err != nil {
 		return log, err
 	}
-	if log.Filter.Before, err = before(c); err != nil {
+	if log.Filter.Before, err = queryBefore(c); err != nil {
 		return log, err
 	}
 	log.Filter.Space = c.Slug()
@@ -104,8 +104,8 @@ func decisionLogOf(c *edge.Call) (log decisionLog, err error) {
 	return log, err
 }
 
-// before parses the parameter "before", in RFC 3339 or in the format of a form's time field.
-func before(c *edge.Call) (time.Time, error) {
+// queryBefore parses the parameter "before", in RFC 3339 or in the format of a form's time field.
+func queryBefore(c *edge.Call) (time.Time, error) {
 	text, err := c.Query("before")
 	if err != nil || text == "" {
 		return time.Time{}, err

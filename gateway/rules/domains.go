@@ -10,9 +10,9 @@ import (
 	"ticketing/internal/ruleconfig"
 )
 
-// understand normalizes the domain lists in all configs of a command, since users paste domains in many forms.
+// normalizeDomains normalizes the domain lists in all configs of a command, since users paste domains in many forms.
 // Entries that the rule already has are left unchanged.
-func understand(cmd *domain.SetRule, r *domain.Rule) error {
+func normalizeDomains(cmd *domain.SetRule, r *domain.Rule) error {
 	var before [][]byte
 	if r != nil {
 		before = append(before, r.Config, r.PrevConf)
@@ -22,7 +22,7 @@ func understand(cmd *domain.SetRule, r *domain.Rule) error {
 			}
 		}
 	}
-	if err := understood("config", &cmd.Config, before...); err != nil {
+	if err := normalizeConfigDomains("config", &cmd.Config, before...); err != nil {
 		return err
 	}
 	for _, c := range []struct {
@@ -33,7 +33,7 @@ func understand(cmd *domain.SetRule, r *domain.Rule) error {
 			continue
 		}
 		next := **c.of // copy, because the candidate may be shared with the current rule
-		if err := understood(c.field, &next.Config, before...); err != nil {
+		if err := normalizeConfigDomains(c.field, &next.Config, before...); err != nil {
 			return err
 		}
 		*c.of = &next
@@ -56,8 +56,8 @@ func checkNesting(field string, config []byte) error {
 	return domain.InvalidField(field, "The config must not be nested more than %d levels deep.", maxNesting)
 }
 
-// understood is [understand] for one config.
-func understood(field string, config *[]byte, before ...[]byte) error {
+// normalizeConfigDomains is [understand] for one config.
+func normalizeConfigDomains(field string, config *[]byte, before ...[]byte) error {
 	if len(*config) == 0 || bytes.Equal(*config, []byte("null")) {
 		return nil
 	}

@@ -338,7 +338,7 @@ func (g *Handlers) try(c *edge.Call, name string, in *tryInput) (*api.Tried, err
 	rule.Scope = nil
 	if len(in.Config) > 0 {
 		config := bytes.Clone(in.Config)
-		if err := understood("config", &config, rule.Config); err != nil {
+		if err := normalizeConfigDomains("config", &config, rule.Config); err != nil {
 			return nil, err
 		}
 		rule.Config = config

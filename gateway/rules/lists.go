@@ -14,9 +14,9 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// longList is the size in bytes above which a list is stored separately from the config, because every node and
+// maxInlineList is the size in bytes above which a list is stored separately from the config, because every node and
 // shard holds the config with each rule set.
-const longList = 32 << 10
+const maxInlineList = 32 << 10
 
 // ListRuleLists returns a rule's lists. If the query selects one list, it returns only that list, with its entries.
 func (g *Handlers) ListRuleLists(c *edge.Call) error {
@@ -24,7 +24,7 @@ func (g *Handlers) ListRuleLists(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	name, kind, err := askedList(c)
+	name, kind, err := listInQuery(c)
 	if err != nil {
 		return err
 	}
@@ -53,8 +53,8 @@ func (g *Handlers) ListRuleLists(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// askedList returns the parameters "list" and "kind", which select a list.
-func askedList(c *edge.Call) (name, kind string, err error) {
+// listInQuery returns the parameters "list" and "kind", which select a list.
+func listInQuery(c *edge.Call) (name, kind string, err error) {
 	if name, err = c.Query("list"); err == nil {
 		kind, err = c.Query("kind")
 	}
@@ -148,11 +148,11 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if err != nil {
 		return nil, err
 	}
-	next, read, err := edited(in, l.Kind, before, listLimit(c, domain.MaxList))
+	next, read, err := applyListChange(in, l.Kind, before, listLimit(c, domain.MaxList))
 	if err != nil {
 		return nil, err
 	}
-	cmd := unchanged(r)
+	cmd := baseCommand(r)
 	cmd.Why = in.Why
 	if cmd.Config, err = g.withList(c, config, l, next); err != nil {
 		return nil, err
@@ -161,8 +161,8 @@ func (g *Handlers) changeList(c *edge.Call, in *api.RuleListChange, match uint64
 	if err != nil {
 		return nil, err
 	}
-	out := &api.RuleListChanged{RuleList: listOf(l, len(next)), Added: missing(next, before),
-		Removed: missing(before, next), Refused: notesOf(read.Refused), Warnings: notesOf(read.Warned)}
+	out := &api.RuleListChanged{RuleList: listOf(l, len(next)), Added: countMissing(next, before),
+		Removed: countMissing(before, next), Refused: notesOf(read.Refused), Warnings: notesOf(read.Warned)}
 	if r = web.FindRule(&set, r.Name); r != nil {
 		out.ETag = etagOf(r.Changed)
 	}
@@ -218,8 +218,8 @@ func (p listParser) parse(field, text string) (*lists.List, error) {
 	}
 }
 
-// edited applies a change to the entries of a list, and also returns the parsed text of the change.
-func edited(in *api.RuleListChange, kind string, before []string, limit lists.Limit) ([]string, *lists.List, error) {
+// applyListChange applies a change to the entries of a list, and also returns the parsed text of the change.
+func applyListChange(in *api.RuleListChange, kind string, before []string, limit lists.Limit) ([]string, *lists.List, error) {
 	text := strings.Join(in.Entries, "\n")
 	read, err := listParser{kind, limit, in.Skip}.parse("entries", text)
 	if err != nil {
@@ -282,8 +282,8 @@ func setOf(entries []string) map[string]bool {
 	return set
 }
 
-// missing returns how many entries of the first list are absent from the second.
-func missing(of, in []string) (n int) {
+// countMissing returns how many entries of the first list are absent from the second.
+func countMissing(of, in []string) (n int) {
 	has := setOf(in)
 	for _, e := range of {
 		if !has[e] {
@@ -298,35 +298,35 @@ func (g *Handlers) withList(c *edge.Call, config []byte, l *ruleconfig.List, ent
 	next := *l
 	next.Entries = entries
 	next.Stored = ""
-	if err := g.store(c, &next); err != nil {
+	if err := g.storeIfLong(c, &next); err != nil {
 		return nil, err
 	}
 	return ruleconfig.Put(config, &next)
 }
 
-// store stores a list that exceeds maxInlineList, and replaces its entries with the stored list's digest.
-func (g *Handlers) store(c *edge.Call, l *ruleconfig.List) error {
+// storeIfLong stores a list that exceeds maxInlineList, and replaces its entries with the stored list's digest.
+func (g *Handlers) storeIfLong(c *edge.Call, l *ruleconfig.List) error {
 	entries := make([]string, len(l.Entries))
 	for i, e := range l.Entries {
 		entries[i] = strings.Join(strings.Fields(e), " ") // collapse whitespace, including line breaks
 	}
 	text := domain.ListText(entries)
-	if l.Stored != "" || len(text) <= longList {
+	if l.Stored != "" || len(text) <= maxInlineList {
 		return nil
 	}
 	// Use a fresh command ID, because the request's own ID is needed for the rule change.
 	keep := domain.KeepList{Meta: c.FreshMeta(), By: c.Who.Principal(), Text: text}
 	d, err := c.Rules().KeepList(c.Context(), keep)
 	if err != nil {
-		return domain.Wrap("gateway.store", err)
+		return domain.Wrap("gateway.storeIfLong", err)
 	}
 	l.Entries = nil
 	l.Stored = d.String()
 	return nil
 }
 
-// shorten moves long lists out of the configs that exceed [domain.MaxRuleConfig].
-func (g *Handlers) shorten(c *edge.Call, cmd *domain.SetRule) (err error) {
+// storeLongLists moves long lists out of the configs that exceed [domain.MaxRuleConfig].
+func (g *Handlers) storeLongLists(c *edge.Call, cmd *domain.SetRule) (err error) {
 	configs := []*[]byte{&cmd.Config}
 	for _, of := range []*domain.Candidate{cmd.Shadow, cmd.Canary} { // normalizeDomains has copied them
 		if of != nil {
@@ -337,7 +337,7 @@ func (g *Handlers) shorten(c *edge.Call, cmd *domain.SetRule) (err error) {
 		if len(*config) <= domain.MaxRuleConfig {
 			continue
 		}
-		*config, err = ruleconfig.Each(*config, func(l *ruleconfig.List) error { return g.store(c, l) })
+		*config, err = ruleconfig.Each(*config, func(l *ruleconfig.List) error { return g.storeIfLong(c, l) })
 		if err != nil {
 			return err
 		}

@@ -113,7 +113,7 @@ func (g *Handlers) PutNamedList(c *edge.Call) error {
 		return err
 	}
 	replace := &api.RuleListChange{Mode: "replace", Entries: in.Entries, Skip: in.Skip}
-	entries, read, err := edited(replace, in.Kind, nil, listLimit(c, domain.MaxNamedList))
+	entries, read, err := applyListChange(replace, in.Kind, nil, listLimit(c, domain.MaxNamedList))
 	if err != nil {
 		return err
 	}

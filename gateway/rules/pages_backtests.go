@@ -52,7 +52,7 @@ func (g *Handlers) BacktestPage(c *edge.Call) error {
 	}
 	p := backtestPage{Backtest: b, View: backtestOf(&b, g.Called(c)), Config: "{}"}
 	if len(b.Config) > 0 {
-		p.Config = readable(b.Config)
+		p.Config = indentConfig(b.Config)
 	}
 	if r := p.View.Report; r != nil {
 		p.Sides = []comparison{{"Compared with rule decisions", "held or rejected", r.Automatic}, {"Compared with human review", "rejected", r.Human}}

@@ -140,7 +140,7 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	}
 	p := namedListsPage{List: namedListOf(&l, g.Called(c)), ReadOnly: l.Space != c.Slug(),
 		Form: namedListForm{Description: l.Description, Text: lists.Text(entries)}}
-	if len(p.Form.Text) > shownList {
+	if len(p.Form.Text) > maxEditableList {
 		p.Form.Text = ""
 		p.Form.Long = true
 	} else if l.Kind == domain.ListWords {

@@ -81,8 +81,8 @@ func (p *pluginCard) First() *domain.PluginVersion {
 	return nil
 }
 
-// asked returns the version in the parameter "version", or else the result of First, which may be nil.
-func (p *pluginCard) asked(c *edge.Call) (*domain.PluginVersion, error) {
+// requestedVersion returns the version in the parameter "version", or else the result of First, which may be nil.
+func (p *pluginCard) requestedVersion(c *edge.Call) (*domain.PluginVersion, error) {
 	digest, err := c.Query("version")
 	if v := p.Named(digest); v != nil || err != nil {
 		return v, err
@@ -112,7 +112,7 @@ func (g *Handlers) preset(p *pluginCard, v *domain.PluginVersion) (config, from 
 	if string(chosen.Config) == "{}" {
 		return "{}", v.Version + " has no default config. Many rules do nothing without one."
 	}
-	return readable(chosen.Config), "For " + v.Version + ": " + chosen.From + "."
+	return indentConfig(chosen.Config), "For " + v.Version + ": " + chosen.From + "."
 }
 
 // Judges reports whether the rule has an active version.
@@ -144,7 +144,7 @@ type pluginView struct {
 	Older     bool   // allow activating an older version
 	Unkept    bool   // the form had a file, which the user must select again
 	Drops     string // names the lists that the config removes, until the user confirms
-	Seats     []ruleSeat
+	Seats     []versionRole
 	Nodes     []nodeRules
 	History   []api.VersionChange // newest first
 	Stats     []api.RuleStats
@@ -153,32 +153,32 @@ type pluginView struct {
 // historyLength is the number of version changes on a plugin's page.
 const historyLength = 30
 
-// lives loads the history and statistics of a plugin's versions, and which nodes have them.
-func (g *Handlers) lives(c *edge.Call, out *pluginView) (err error) {
-	const op = "gateway.lives"
+// loadVersionStatus loads the history and statistics of a plugin's versions, and which nodes have them.
+func (g *Handlers) loadVersionStatus(c *edge.Call, out *pluginView) (err error) {
+	const op = "gateway.loadVersionStatus"
 	if out.History, err = g.versionSteps(c, out.Name, historyLength); err != nil && domain.KindOf(err) != domain.NotFound {
 		return domain.Wrap(op, err)
 	}
-	if err := readSeats(c, out); err != nil || c.Space != nil { // nodes report only the server's rule set
+	if err := loadVersionRoles(c, out); err != nil || c.Space != nil { // nodes report only the server's rule set
 		return err
 	}
 	out.Nodes, err = g.nodeRules(c, &out.pluginTop)
 	return err
 }
 
-// readSeats reads the statistics of the versions in use.
-func readSeats(c *edge.Call, out *pluginView) error {
+// loadVersionRoles reads the statistics of the versions in use.
+func loadVersionRoles(c *edge.Call, out *pluginView) error {
 	if out.Rule == nil {
 		return nil
 	}
 	all, err := c.Rules().Stats(c.Context(), out.Name)
 	if err != nil {
-		return domain.Wrap("gateway.readSeats", err)
+		return domain.Wrap("gateway.loadVersionRoles", err)
 	}
 	for i := range all {
 		out.Stats = append(out.Stats, statsOf(&all[i], out.Versions))
 	}
-	out.Seats = seatsOf(out.Rule, out.Stats, c.At)
+	out.Seats = versionRolesOf(out.Rule, out.Stats, c.At)
 	return nil
 }
 
@@ -205,10 +205,10 @@ func (g *Handlers) pluginView(c *edge.Call) (*pluginView, error) {
 		return nil, err
 	}
 	out := &pluginView{pluginTop: top, OnFailure: "hold", Policies: policies, Kinds: ruleKinds}
-	if err := readSeats(c, out); err != nil {
+	if err := loadVersionRoles(c, out); err != nil {
 		return nil, err
 	}
-	v, err := out.asked(c)
+	v, err := out.requestedVersion(c)
 	if err != nil {
 		return nil, err
 	}
@@ -241,7 +241,7 @@ func (g *Handlers) showPlugin(c *edge.Call, status int, sent *edge.Form, f *web.
 		out.Advanced = true
 		out.Resent = true
 		if status != http.StatusPreconditionFailed { // after a concurrent change, show the current limits instead
-			resent(out.Limits, sent, f)
+			restoreLimitFields(out.Limits, sent, f)
 		}
 		out.Chosen = sent.Get("active")
 		out.Config = sent.Get("config")
@@ -289,14 +289,14 @@ func formVersionConfig(f *edge.Form, name string) (d domain.Digest, config jsont
 func formConfig(f *edge.Form) (jsontext.Value, error) {
 	config := jsontext.Value(strings.TrimSpace(f.Get("config")))
 	if len(config) > 0 && !config.IsValid() {
-		return nil, domain.InvalidField("config", "This is not valid JSON%s.", whereBroken(config))
+		return nil, domain.InvalidField("config", "This is not valid JSON%s.", syntaxErrorLocation(config))
 	}
 	return config, nil
 }
 
-// whereBroken returns a suffix for an error message that quotes the line of a JSON syntax error, or "" if the
+// syntaxErrorLocation returns a suffix for an error message that quotes the line of a JSON syntax error, or "" if the
 // position is unknown.
-func whereBroken(text []byte) string {
+func syntaxErrorLocation(text []byte) string {
 	var fault *json.SyntaxError
 	if !errors.As(json.Unmarshal(text, new(any)), &fault) {
 		return ""
@@ -339,8 +339,8 @@ func (g *Handlers) activate(c *edge.Call, name string, f *edge.Form) error {
 		return err
 	}
 	r := web.FindRule(&set, name)
-	keepRest(r, &cmd)
-	if err := askLosses(r, &cmd, f); err != nil {
+	preserveOtherSettings(r, &cmd)
+	if err := confirmRemovedLists(r, &cmd, f); err != nil {
 		return err
 	}
 	if err := formLimits(f, &cmd.Limits); err != nil {
@@ -396,33 +396,33 @@ func fillRule(f *edge.Form, cmd *domain.SetRule) (err error) {
 	return err
 }
 
-// keepRest copies the settings that the form does not cover from the current rule to cmd.
-func keepRest(r *domain.Rule, cmd *domain.SetRule) {
+// preserveOtherSettings copies the settings that the form does not cover from the current rule to cmd.
+func preserveOtherSettings(r *domain.Rule, cmd *domain.SetRule) {
 	if r == nil {
 		return
 	}
 	cmd.Limits = r.Limits
 	cmd.Signed = r.Signed
-	cmd.Shadow, cmd.Canary = stays(r.Shadow, r, cmd), stays(r.Canary, r, cmd)
+	cmd.Shadow, cmd.Canary = remainingCandidate(r.Shadow, r, cmd), remainingCandidate(r.Canary, r, cmd)
 }
 
-// stays returns c if it remains a candidate after cmd, or nil if cmd activates it. A candidate that tests
+// remainingCandidate returns c if it remains a candidate after cmd, or nil if cmd activates it. A candidate that tests
 // a different config of the already active version remains.
-func stays(c *domain.Candidate, r *domain.Rule, cmd *domain.SetRule) *domain.Candidate {
-	if c != nil && c.Digest == cmd.Active && (r.Active != cmd.Active || readable(c.Config) == readable(cmd.Config)) {
+func remainingCandidate(c *domain.Candidate, r *domain.Rule, cmd *domain.SetRule) *domain.Candidate {
+	if c != nil && c.Digest == cmd.Active && (r.Active != cmd.Active || indentConfig(c.Config) == indentConfig(cmd.Config)) {
 		return nil
 	}
 	return c
 }
 
-// askLosses refuses a config that drops lists of the current config, unless the form confirms their removal.
-func askLosses(r *domain.Rule, cmd *domain.SetRule, f *edge.Form) error {
-	return askLoss(r, &domain.Candidate{Digest: cmd.Active, Config: cmd.Config}, f)
+// confirmRemovedLists refuses a config that drops lists of the current config, unless the form confirms their removal.
+func confirmRemovedLists(r *domain.Rule, cmd *domain.SetRule, f *edge.Form) error {
+	return confirmCandidateRemovedLists(r, &domain.Candidate{Digest: cmd.Active, Config: cmd.Config}, f)
 }
 
-// askLoss is like confirmRemovedLists for a candidate. It checks only candidates of the active
+// confirmCandidateRemovedLists is like confirmRemovedLists for a candidate. It checks only candidates of the active
 // version, because other versions may have a different config schema.
-func askLoss(r *domain.Rule, next *domain.Candidate, f *edge.Form) error {
+func confirmCandidateRemovedLists(r *domain.Rule, next *domain.Candidate, f *edge.Form) error {
 	if r == nil || next == nil || next == r.Canary || r.Active != next.Digest || f.Get("drop") != "" {
 		return nil
 	}

@@ -20,8 +20,8 @@ type agreement struct {
 	Actual  string // filters the samples by the actual verdict; empty for all
 	Wanted  string
 	Samples []sampleView
-	Hidden  int   // samples that are omitted until the user asks for all
-	Canary  *duel // nil without a canary
+	Hidden  int               // samples that are omitted until the user asks for all
+	Canary  *canaryComparison // nil without a canary
 }
 
 // verdicts are the three possible results for an item.
@@ -105,7 +105,7 @@ func (a *agreement) compare(all []domain.VersionStats) {
 		a.samples(s)
 	}
 	if c := a.Rule.Canary; c != nil {
-		a.Canary = newDuel(all, a.Rule)
+		a.Canary = newCanaryComparison(all, a.Rule)
 	}
 }
 
@@ -153,27 +153,27 @@ func (a *agreement) samples(s *domain.VersionStats) {
 	}
 }
 
-// duel compares a canary with the active version. They evaluate different authors and have no item in
+// canaryComparison compares a canary with the active version. They evaluate different authors and have no item in
 // common, so it compares rates.
-type duel struct {
+type canaryComparison struct {
 	Canary, Active api.RuleStats
-	Rows           []duelRow
+	Rows           []canaryRow
 }
 
-type duelRow struct{ Name, Canary, Active string }
+type canaryRow struct{ Name, Canary, Active string }
 
-func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
+func newCanaryComparison(all []domain.VersionStats, r *domain.Rule) *canaryComparison {
 	var views []api.RuleStats
 	for i := range all {
 		views = append(views, statsOf(&all[i], nil))
 	}
-	d := &duel{Canary: *statsIn(views, r.Canary.Digest, domain.VersionCanary), Active: *statsIn(views, r.Active, domain.VersionActive)}
+	d := &canaryComparison{Canary: *statsIn(views, r.Canary.Digest, domain.VersionCanary), Active: *statsIn(views, r.Active, domain.VersionActive)}
 	row := func(name string, value func(s *api.RuleStats) string) {
-		d.Rows = append(d.Rows, duelRow{name, value(&d.Canary), value(&d.Active)})
+		d.Rows = append(d.Rows, canaryRow{name, value(&d.Canary), value(&d.Active)})
 	}
 	row("Evaluated", func(s *api.RuleStats) string { return web.Number(s.Judged) })
 	of := func(n func(*api.RuleStats) uint64) func(*api.RuleStats) string {
-		return func(s *api.RuleStats) string { return partOf(n(s), s.Judged) }
+		return func(s *api.RuleStats) string { return formatShare(n(s), s.Judged) }
 	}
 	row("Held", of(func(s *api.RuleStats) uint64 { return s.Actions["hold"] }))
 	row("Rejected", of(func(s *api.RuleStats) uint64 { return s.Actions["reject"] }))
@@ -187,8 +187,8 @@ func newDuel(all []domain.VersionStats, r *domain.Rule) *duel {
 	return d
 }
 
-// partOf formats n/all as a percentage, or returns a dash if all is 0.
-func partOf(n, all uint64) string { return averageOf(all, web.Share(float64(n)/float64(all))) }
+// formatShare formats n/all as a percentage, or returns a dash if all is 0.
+func formatShare(n, all uint64) string { return averageOf(all, web.Share(float64(n)/float64(all))) }
 
 // averageOf returns the text of an average over n items, or a dash if there are none.
 func averageOf(n uint64, text string) string {

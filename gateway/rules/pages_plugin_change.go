@@ -20,34 +20,34 @@ type ruleChange struct {
 	Chooses             bool // the form selects a version and a config
 	Shares              bool // the form sets a canary's share of authors
 	notice              string
-	says                func(q *ruleQuestion) []string // describes what will happen
-	refuses             func(r *domain.Rule) string    // why the change does not apply to the rule; empty if it does
+	effects             func(q *ruleChangeView) []string // describes what will happen
+	refusal             func(r *domain.Rule) string      // why the change does not apply to the rule; empty if it does
 	fill                func(f *edge.Form, r *domain.Rule, cmd *domain.SetRule) error
 }
 
 // ruleChanges are the changes with a confirmation page. Ending a quarantine changes a version rather than its rule; see
 // showResumeConfirmation.
 var ruleChanges = []ruleChange{
-	{Path: "shadow", Title: "Start a shadow", Button: "Start shadow", Chooses: true, notice: "shadowed", says: shadowSays, refuses: needsNothing, fill: fillShadow},
-	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop shadow", notice: "unshadowed", refuses: noShadow,
-		says: func(q *ruleQuestion) []string {
+	{Path: "shadow", Title: "Start a shadow", Button: "Start shadow", Chooses: true, notice: "shadowed", effects: shadowEffects, refusal: alwaysAllowed, fill: fillShadow},
+	{Path: "stop-shadow", Title: "Stop the shadow", Button: "Stop shadow", notice: "unshadowed", refusal: noShadow,
+		effects: func(q *ruleChangeView) []string {
 			return []string{q.Rule.Shadow.Version + " will stop. Its results so far remain available.",
 				"Users are not affected."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Shadow = nil; return nil }},
-	{Path: "canary", Title: "Start a canary", Button: "Start canary", Chooses: true, Shares: true, notice: "canaried", says: canarySays, refuses: notJudging, fill: fillCanary},
-	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop canary", notice: "uncanaried", refuses: noCanary,
-		says: func(q *ruleQuestion) []string {
+	{Path: "canary", Title: "Start a canary", Button: "Start canary", Chooses: true, Shares: true, notice: "canaried", effects: canaryEffects, refusal: noActiveVersion, fill: fillCanary},
+	{Path: "stop-canary", Title: "Stop the canary", Button: "Stop canary", notice: "uncanaried", refusal: noCanary,
+		effects: func(q *ruleChangeView) []string {
 			return []string{q.Rule.Version + " will evaluate content from all authors again, starting with the next item.",
 				"Decisions made by " + q.Rule.Canary.Version + " remain in effect."}
 		},
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Canary = nil; return nil }},
-	{Path: "promote", Title: "Make the tested version active", Button: "Make active", notice: "promoted", refuses: noCandidate,
-		says: promoteSays, fill: fillPromotion},
-	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refuses: noPrevious, says: rollbackSays,
+	{Path: "promote", Title: "Make the tested version active", Button: "Make active", notice: "promoted", refusal: noCandidate,
+		effects: promoteEffects, fill: fillPromotion},
+	{Path: "rollback", Title: "Roll back", Button: "Roll back", notice: "rolled-back", refusal: noPrevious, effects: rollbackEffects,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error { cmd.Rollback = true; return nil }},
-	{Path: "retire", Title: "Turn off the rule", Button: "Turn off", Danger: true, notice: "retired", refuses: notJudging,
-		says: retireSays,
+	{Path: "retire", Title: "Turn off the rule", Button: "Turn off", Danger: true, notice: "retired", refusal: noActiveVersion,
+		effects: retireEffects,
 		fill: func(_ *edge.Form, _ *domain.Rule, cmd *domain.SetRule) error {
 			cmd.Active = domain.Digest{}
 			cmd.Shadow = nil
@@ -56,7 +56,7 @@ var ruleChanges = []ruleChange{
 		}},
 }
 
-func notJudging(r *domain.Rule) string {
+func noActiveVersion(r *domain.Rule) string {
 	if r == nil || r.Active.IsZero() {
 		return "This rule is off. Turn it on first."
 	}
@@ -65,7 +65,7 @@ func notJudging(r *domain.Rule) string {
 
 // alwaysAllowed never refuses. A shadow needs no active version, so that operators can test a new rule before enabling
 // it.
-func needsNothing(*domain.Rule) string { return "" }
+func alwaysAllowed(*domain.Rule) string { return "" }
 
 func noShadow(r *domain.Rule) string {
 	if r == nil || r.Shadow == nil {
@@ -95,7 +95,7 @@ func noPrevious(r *domain.Rule) string {
 	return ""
 }
 
-func shadowSays(q *ruleQuestion) []string {
+func shadowEffects(q *ruleChangeView) []string {
 	if !q.Judges() {
 		return []string{
 			"A shadow evaluates every item, but its verdicts are only recorded. Use it to see what a new rule would do.",
@@ -109,7 +109,7 @@ func shadowSays(q *ruleQuestion) []string {
 	}
 }
 
-func canarySays(q *ruleQuestion) []string {
+func canaryEffects(q *ruleChangeView) []string {
 	return []string{
 		"The canary replaces " + q.Rule.Version + " for a percentage of authors, and its decisions take effect. The " +
 			"same authors stay in the canary; a higher percentage only adds more.",
@@ -119,14 +119,14 @@ func canarySays(q *ruleQuestion) []string {
 }
 
 // Promises describes when the server automatically promotes or stops a canary.
-func (q *ruleQuestion) Promises() string {
+func (q *ruleChangeView) Promises() string {
 	return fmt.Sprintf("The canary is promoted once it reaches both minimums below and is healthy. It is stopped as "+
 		"soon as it fails on more than %g%% of its items (and at least %d), costs more than %g times as much as the "+
 		"active version, or its catch rate differs by more than %g percentage points.",
 		100*domain.CanaryMaxFailures, domain.CanaryMinFailures, domain.CanaryMaxCost, 100*domain.CanaryMaxShift)
 }
 
-func promoteSays(q *ruleQuestion) []string {
+func promoteEffects(q *ruleChangeView) []string {
 	c := q.Rule.Canary
 	was := "canary"
 	if c == nil {
@@ -147,7 +147,7 @@ func promoteSays(q *ruleQuestion) []string {
 	return says
 }
 
-func rollbackSays(q *ruleQuestion) []string {
+func rollbackEffects(q *ruleChangeView) []string {
 	r := q.Rule
 	if n := r.Canary; n != nil {
 		says := []string{n.Version + ", the canary, will be stopped. " + r.Version + " will evaluate content from all " +
@@ -168,7 +168,7 @@ func rollbackSays(q *ruleQuestion) []string {
 		"meantime remain in effect. A second rollback undoes the first."}
 }
 
-func retireSays(q *ruleQuestion) []string {
+func retireEffects(q *ruleChangeView) []string {
 	says := []string{q.Rule.Version + " will stop evaluating content, and no other version replaces it. Its past " +
 		"decisions remain in effect."}
 	if q.Rule.Shadow != nil || q.Rule.Canary != nil {
@@ -192,7 +192,7 @@ func formCandidate(f *edge.Form, r *domain.Rule) (*domain.Candidate, error) {
 		return nil, err
 	}
 	c := &domain.Candidate{Digest: d, Config: config}
-	if (r != nil && len(c.Config) == 0) || (r != nil && readable(c.Config) == readable(r.Config)) {
+	if (r != nil && len(c.Config) == 0) || (r != nil && indentConfig(c.Config) == indentConfig(r.Config)) {
 		c.Config = bytes.Clone(r.Config)
 	}
 	return c, nil
@@ -241,15 +241,15 @@ func formNumber(faults *domain.Fields, f *edge.Form, name string, most uint64) u
 }
 
 func fillPromotion(_ *edge.Form, r *domain.Rule, cmd *domain.SetRule) error {
-	next, err := promoted(r, &api.Promotion{To: string(domain.VersionActive)})
+	next, err := promotionCommand(r, &api.Promotion{To: string(domain.VersionActive)})
 	if err == nil {
 		*cmd = next
 	}
 	return err
 }
 
-// ruleQuestion is the data of the page that confirms a rule change.
-type ruleQuestion struct {
+// ruleChangeView is the data of the page that confirms a rule change.
+type ruleChangeView struct {
 	pluginTop
 	ruleChange
 	Says   []string
@@ -269,7 +269,7 @@ type ruleQuestion struct {
 }
 
 // Shown returns the runnable versions, which the form offers.
-func (q *ruleQuestion) Shown() (all []domain.PluginVersion) {
+func (q *ruleChangeView) Shown() (all []domain.PluginVersion) {
 	for _, v := range q.Versions {
 		if v.State.Runnable() {
 			all = append(all, v)
@@ -290,17 +290,17 @@ func ruleChangeOf(c *edge.Call) (ruleChange, error) {
 
 func (g *Handlers) ChangePage(c *edge.Call) error {
 	if name, _ := c.UserValue("change").(string); name == "resume" && c.Space == nil {
-		return g.askResume(c, http.StatusOK, nil)
+		return g.showResumeConfirmation(c, http.StatusOK, nil)
 	}
 	change, err := ruleChangeOf(c)
 	if err != nil {
 		return err
 	}
-	return g.askChange(c, http.StatusOK, change, nil, nil)
+	return g.showChangeConfirmation(c, http.StatusOK, change, nil, nil)
 }
 
-// askChange renders the confirmation page for a rule change. sent is a form that was refused, or nil.
-func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *edge.Form, f *web.Faults) error {
+// showChangeConfirmation renders the confirmation page for a rule change. sent is a form that was refused, or nil.
+func (g *Handlers) showChangeConfirmation(c *edge.Call, status int, change ruleChange, sent *edge.Form, f *web.Faults) error {
 	top, err := g.pluginTop(c, "change/"+change.Path)
 	if err != nil {
 		return err
@@ -309,10 +309,10 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 		change.Title = "Turn on the rule"
 		change.Button = "Turn on"
 	}
-	q := ruleQuestion{pluginTop: top, ruleChange: change, Refuse: change.refuses(top.Rule), Share: "10", Auto: true,
+	q := ruleChangeView{pluginTop: top, ruleChange: change, Refuse: change.refusal(top.Rule), Share: "10", Auto: true,
 		inSpace: c.Space != nil}
 	if q.Refuse == "" {
-		q.Says = change.says(&q)
+		q.Says = change.effects(&q)
 		if err := q.prefill(g, c); err != nil {
 			return err
 		}
@@ -334,7 +334,7 @@ func (g *Handlers) askChange(c *edge.Call, status int, change ruleChange, sent *
 
 // prefill sets the form's defaults. The version is the one in the URL, or else the current candidate, or else the
 // newest inactive one. The config is that version's candidate config, or else its preset.
-func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
+func (q *ruleChangeView) prefill(g *Handlers, c *edge.Call) error {
 	asked, err := c.Query("version")
 	if err != nil {
 		return err
@@ -356,15 +356,15 @@ func (q *ruleQuestion) prefill(g *Handlers, c *edge.Call) error {
 		if old.Share > 0 {
 			q.Share = strconv.FormatFloat(float64(old.Share)*100/domain.CanaryShares, 'g', -1, 64)
 			q.Auto = old.Auto
-			q.Items = orNothing(old.MinJudged)
-			q.Wait = orNothing(old.MinSeconds / 60)
+			q.Items = emptyIfZero(old.MinJudged)
+			q.Wait = emptyIfZero(old.MinSeconds / 60)
 		}
 	}
 	q.Text, q.From = g.preset(&q.pluginCard, q.Named(q.Digest))
 	return nil
 }
 
-func orNothing(n uint32) string {
+func emptyIfZero(n uint32) string {
 	if n == 0 {
 		return ""
 	}
@@ -388,7 +388,7 @@ func (g *Handlers) ChangeForm(c *edge.Call) error {
 	c.AuditDetail("change", step)
 	notice, err := g.makeChange(c, &change, name, f)
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.askChange(c, status, change, f, fs) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showChangeConfirmation(c, status, change, f, fs) })
 	}
 	return web.SeeNotice(c, "/plugins/"+name+web.InSpace(c.Slug()), notice)
 }
@@ -407,19 +407,19 @@ func (g *Handlers) makeChange(c *edge.Call, change *ruleChange, name string, f *
 	if r != nil && r.Changed != match {
 		return "", staleRule(domain.Errorf(domain.Precondition, ""), &set) // takes precedence over the refusal below
 	}
-	if why := change.refuses(r); why != "" {
+	if why := change.refusal(r); why != "" {
 		return "", domain.Errorf(domain.Conflict, "%s", why)
 	}
 	cmd := domain.SetRule{Name: name}
 	if r != nil {
-		cmd = unchanged(r)
+		cmd = baseCommand(r)
 	}
 	if err := change.fill(f, r, &cmd); err != nil {
 		return "", err
 	}
 	cmd.IfMatch = match
 	cmd.Why = f.Get("why")
-	if err := askLoss(r, cmd.Canary, f); err != nil {
+	if err := confirmCandidateRemovedLists(r, cmd.Canary, f); err != nil {
 		return "", err
 	}
 	if notice = change.notice; notice == "shadowed" && cmd.Active.IsZero() {

@@ -52,7 +52,7 @@ func (g *Handlers) showHistory(c *edge.Call, status int, f *web.Faults) error {
 		view.Title = "History: " + name
 		say = func(english string) string { return english }
 		if p.pluginTop, err = g.pluginTop(c, "history"); err == nil && c.Space == nil {
-			err = g.lives(c, &p.pluginView)
+			err = g.loadVersionStatus(c, &p.pluginView)
 		}
 		if err != nil {
 			return err

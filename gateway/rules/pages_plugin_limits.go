@@ -12,14 +12,14 @@ import (
 // limitField is the prefix of limit fields in forms and in validation errors.
 const limitField = "limits."
 
-// limitWords holds a limit's label, its unit in forms, and its formatter.
-type limitWords struct {
+// limitDisplay holds a limit's label, its unit in forms, and its formatter.
+type limitDisplay struct {
 	name, label, unit string
 	text              func(n uint64) string
 }
 
 // limitTable lists the limits in display order.
-var limitTable = []limitWords{
+var limitTable = []limitDisplay{
 	{"fuel", "Fuel per item", "units", web.Number},
 	{"memoryPages", "Memory", "pages of 64 KiB", func(n uint64) string { return web.BytesText(n * (64 << 10)) }},
 	{"wallMicroseconds", "Time per item", "µs", microsText},
@@ -78,8 +78,8 @@ func (g *Handlers) boundsOf(p *pluginCard) (version string, bounds []ruleBound) 
 	return v.Version, bounds
 }
 
-// resent copies the submitted values and their errors into the limit fields.
-func resent(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
+// restoreLimitFields copies the submitted values and their errors into the limit fields.
+func restoreLimitFields(bounds []ruleBound, f *edge.Form, wrong *web.Faults) {
 	for i := range bounds {
 		b := &bounds[i]
 		b.Value = f.Get(b.Field)

@@ -14,9 +14,9 @@ import (
 	"ticketing/internal/text/lists"
 )
 
-// shownList is the size in bytes up to which a list is edited on the page. A longer list must be downloaded and
+// maxEditableList is the size in bytes up to which a list is edited on the page. A longer list must be downloaded and
 // uploaded as a file.
-const shownList = 200 << 10
+const maxEditableList = 200 << 10
 
 // listsPage is the data of the page on which a rule's lists are viewed, edited and tested.
 type listsPage struct {
@@ -40,14 +40,14 @@ type listsPage struct {
 
 // HasLists reports whether the rule has word or domain lists of its own, or can be given some.
 func (p *pluginCard) HasLists() bool {
-	return p.Rule != nil && !p.HasConditions() && (len(p.OwnLists()) > 0 || p.takes().Lists)
+	return p.Rule != nil && !p.HasConditions() && (len(p.OwnLists()) > 0 || p.supportedLists().Lists)
 }
 
 // OwnLists returns the lists in the rule's config.
 func (p *pluginCard) OwnLists() []ruleconfig.List { return ruleconfig.Lists(p.Rule.Config) }
 
-// takes returns what further lists the active version accepts.
-func (p *pluginCard) takes() ruleconfig.Taken {
+// supportedLists returns what further lists the active version accepts.
+func (p *pluginCard) supportedLists() ruleconfig.Taken {
 	if v := p.Version(p.Rule.Active); v != nil && slices.Contains(v.Manifest.Capabilities, "match") {
 		return ruleconfig.Takes(v.Manifest.Config)
 	}
@@ -103,8 +103,8 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 	if p.Rule == nil {
 		return p, nil
 	}
-	p.Takes = p.takes()
-	name, kind, err := askedList(c)
+	p.Takes = p.supportedLists()
+	name, kind, err := listInQuery(c)
 	if err != nil {
 		return nil, err
 	}
@@ -126,7 +126,7 @@ func (g *Handlers) listsPage(c *edge.Call, f *edge.Form) (*listsPage, error) {
 		return nil, err
 	}
 	p.Count = len(entries)
-	if p.Text = lists.Text(entries); len(p.Text) > shownList {
+	if p.Text = lists.Text(entries); len(p.Text) > maxEditableList {
 		p.Text = ""
 		p.Long = true
 	} else if p.List.Kind == ruleconfig.Words {
@@ -141,7 +141,7 @@ func (g *Handlers) ListFile(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	name, kind, err := askedList(c)
+	name, kind, err := listInQuery(c)
 	if err != nil {
 		return err
 	}

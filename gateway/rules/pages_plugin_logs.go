@@ -9,8 +9,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleLines is the data of a rule's log page.
-type ruleLines struct {
+// ruleLogView is the data of a rule's log page.
+type ruleLogView struct {
 	pluginTop
 	Level  string           // the minimum level; empty for all
 	Lines  []domain.RuleLog // newest first
@@ -32,7 +32,7 @@ func (g *Handlers) LogsPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := ruleLines{pluginTop: top}
+	out := ruleLogView{pluginTop: top}
 	if out.Level, err = c.Query("level"); err != nil {
 		return err
 	}

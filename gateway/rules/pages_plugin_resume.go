@@ -6,16 +6,16 @@ import (
 	"ticketing/gateway/web"
 )
 
-// resumption is the data of the page that confirms the end of a quarantine.
-type resumption struct {
+// resumeView is the data of the page that confirms the end of a quarantine.
+type resumeView struct {
 	pluginTop
 	Chosen *domain.PluginVersion // nil: the version that was named is not in quarantine
 	Why    string
 	Alone  bool // the quarantine has suspended the whole rule
 }
 
-// askResume renders the page that confirms the end of a version's quarantine.
-func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
+// showResumeConfirmation renders the page that confirms the end of a version's quarantine.
+func (g *Handlers) showResumeConfirmation(c *edge.Call, status int, f *web.Faults) error {
 	top, err := g.pluginTop(c, "change/resume")
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (g *Handlers) askResume(c *edge.Call, status int, f *web.Faults) error {
 	if err != nil {
 		return err
 	}
-	out := resumption{pluginTop: top}
+	out := resumeView{pluginTop: top}
 	if c.Sent != nil {
 		asked = c.Sent.Get("digest")
 		out.Why = c.Sent.Get("why")
@@ -49,7 +49,7 @@ func (g *Handlers) resumeForm(c *edge.Call) error {
 		err = g.resume(c, name, d, f.Get("why"))
 	}
 	if err != nil {
-		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.askResume(c, status, fs) })
+		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showResumeConfirmation(c, status, fs) })
 	}
 	return web.SeeNotice(c, "/plugins/"+name, "resumed")
 }

@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleSeat is a version in one role (active, canary or shadow), with its statistics in that role.
-type ruleSeat struct {
+// versionRole is a version in one role (active, canary or shadow), with its statistics in that role.
+type versionRole struct {
 	Role, Version string
 	Digest        domain.Digest
 	Share         string // a canary's share of authors; empty for other roles
@@ -30,10 +30,10 @@ type canaryProgress struct {
 // Percent returns the percentage of the required items that the canary has evaluated.
 func (p canaryProgress) Percent() int { return percent(p.Judged, p.Items) }
 
-// seatsOf lists a rule's active version, canary and shadow, in that order.
-func seatsOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []ruleSeat) {
+// versionRolesOf lists a rule's active version, canary and shadow, in that order.
+func versionRolesOf(r *domain.Rule, stats []api.RuleStats, now time.Time) (seats []versionRole) {
 	add := func(role domain.VersionState, version string, d domain.Digest, c *domain.Candidate) {
-		s := ruleSeat{Role: string(role), Version: version, Digest: d, Stats: *statsIn(stats, d, role)}
+		s := versionRole{Role: string(role), Version: version, Digest: d, Stats: *statsIn(stats, d, role)}
 		s.Suspended = role == domain.VersionActive && !r.SuspendedUntil.IsZero()
 		if c != nil {
 			s.Since = c.Since
@@ -68,8 +68,8 @@ func statsIn(stats []api.RuleStats, d domain.Digest, role domain.VersionState) *
 	return &api.RuleStats{Actions: map[string]uint64{}}
 }
 
-// canaryNeeds returns how many items a canary must evaluate, and how long it must run, before it is promoted.
-func canaryNeeds(c *domain.Candidate) (items uint64, wait time.Duration) {
+// promotionThresholds returns how many items a canary must evaluate, and how long it must run, before it is promoted.
+func promotionThresholds(c *domain.Candidate) (items uint64, wait time.Duration) {
 	items = uint64(c.MinJudged)
 	wait = time.Duration(c.MinSeconds) * time.Second
 	if items == 0 {
@@ -82,7 +82,7 @@ func canaryNeeds(c *domain.Candidate) (items uint64, wait time.Duration) {
 }
 
 func progressOf(c *domain.Candidate, judged uint64, now time.Time) *canaryProgress {
-	items, wait := canaryNeeds(c)
+	items, wait := promotionThresholds(c)
 	passed := min(max(now.Sub(c.Since), 0), wait)
 	return &canaryProgress{min(judged, items), items, durationText(passed), durationText(wait)}
 }

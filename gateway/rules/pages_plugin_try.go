@@ -64,7 +64,7 @@ func (g *Handlers) TryPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	v, err := p.asked(c)
+	v, err := p.requestedVersion(c)
 	if err != nil {
 		return err
 	}
@@ -98,14 +98,14 @@ func (g *Handlers) TryForm(c *edge.Call) error {
 	p.Digest = f.Get("digest")
 	p.Config = f.Get("config")
 	p.Sample = SampleOf(f)
-	if err := p.judge(g, c, f); err != nil {
+	if err := p.evaluate(g, c, f); err != nil {
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showTry(c, status, p, fs) })
 	}
 	return g.showTry(c, http.StatusOK, p, nil)
 }
 
-// judge runs the selected version on the form's item, and highlights the words that its config lists.
-func (p *playground) judge(g *Handlers, c *edge.Call, f *edge.Form) error {
+// evaluate runs the selected version on the form's item, and highlights the words that its config lists.
+func (p *playground) evaluate(g *Handlers, c *edge.Call, f *edge.Form) error {
 	in, err := trialOf(f)
 	if err != nil {
 		return err

@@ -73,7 +73,7 @@ func (g *Handlers) pluginCards(c *edge.Call) ([]pluginCard, domain.RuleSet, erro
 		if n := len(cards); n == 0 || cards[n-1].Name != v.Name {
 			card := pluginCard{Name: v.Name, Config: "{}", space: c.Slug()}
 			if card.Rule = web.FindRule(&set, v.Name); card.Rule != nil && len(card.Rule.Config) > 0 {
-				card.Config = readable(card.Rule.Config)
+				card.Config = indentConfig(card.Rule.Config)
 			}
 			cards = append(cards, card)
 		}
@@ -94,8 +94,8 @@ func (p *pluginCard) Applies(kind string) bool {
 	return slices.ContainsFunc(p.Rule.Scope, func(k domain.ItemKind) bool { return k.String() == kind })
 }
 
-// readable formats a config for display. It returns invalid JSON unchanged.
-func readable(conf []byte) string {
+// indentConfig formats a config for display. It returns invalid JSON unchanged.
+func indentConfig(conf []byte) string {
 	v := jsontext.Value(slices.Clone(conf))
 	if err := v.Indent(jsontext.WithIndent("  ")); err != nil {
 		return string(conf)
@@ -105,7 +105,7 @@ func readable(conf []byte) string {
 
 func (g *Handlers) UploadForm(c *edge.Call, f *edge.Form) error {
 	name := f.Get("name")
-	existed, err := g.takeModule(c, name, f.File)
+	existed, err := g.uploadFormModule(c, name, f.File)
 	if err != nil {
 		return g.ShowAgain(c, inField("file", err), func(status int, fs *web.Faults) error { return g.showPlugins(c, status, name, fs) })
 	}
@@ -125,8 +125,8 @@ func inField(name string, err error) error {
 	return err
 }
 
-// takeModule validates and registers a module from the upload form.
-func (g *Handlers) takeModule(c *edge.Call, name string, module []byte) (existed bool, err error) {
+// uploadFormModule validates and registers a module from the upload form.
+func (g *Handlers) uploadFormModule(c *edge.Call, name string, module []byte) (existed bool, err error) {
 	if err := domain.CheckPluginName(name); err != nil {
 		return false, err
 	}

@@ -79,7 +79,7 @@ func (g *Handlers) spaceChange(c *edge.Call, f *edge.Form) (cmd domain.SetRule, 
 	if err != nil {
 		return cmd, domain.Wrap("gateway.spaceChange", err)
 	}
-	cmd = unchanged(cmp.Or(web.FindRule(&set, f.Get("rule")), &domain.Rule{Name: f.Get("rule")}))
+	cmd = baseCommand(cmp.Or(web.FindRule(&set, f.Get("rule")), &domain.Rule{Name: f.Get("rule")}))
 	if f.Get("do") == "retire" {
 		cmd.Active = domain.Digest{}
 		cmd.Shadow = nil

@@ -7,8 +7,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// usualShare is the default share of authors for a canary: 10%.
-const usualShare = domain.CanaryShares / 10
+// defaultCanaryShare is the default share of authors for a canary: 10%.
+const defaultCanaryShare = domain.CanaryShares / 10
 
 // PromoteRule advances a rule's candidate: by default, a shadow becomes the canary, and a canary becomes active.
 func (g *Handlers) PromoteRule(c *edge.Call) error {
@@ -32,7 +32,7 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 	if in.To == "" && c.Space != nil { // spaces have no canaries
 		in.To = string(domain.VersionActive)
 	}
-	cmd, err := promoted(r, &in)
+	cmd, err := promotionCommand(r, &in)
 	if err != nil {
 		return err
 	}
@@ -42,9 +42,9 @@ func (g *Handlers) PromoteRule(c *edge.Call) error {
 	return g.setRule(c, 200, cmd)
 }
 
-// promoted returns the rule change that carries out a promotion.
-func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
-	cmd := unchanged(r)
+// promotionCommand returns the rule change that carries out a promotion.
+func promotionCommand(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
+	cmd := baseCommand(r)
 	cmd.Why = in.Why
 	cmd.Older = in.AllowOlder
 	if in.Limits != nil {
@@ -71,7 +71,7 @@ func promoted(r *domain.Rule, in *api.Promotion) (domain.SetRule, error) {
 	case to == "canary" && r.Shadow != nil:
 		next := *r.Shadow
 		if next.Share = in.Share; next.Share == 0 {
-			next.Share = usualShare
+			next.Share = defaultCanaryShare
 		}
 		next.Auto = in.Auto
 		next.MinJudged = in.MinJudged

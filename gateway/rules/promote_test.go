@@ -12,7 +12,7 @@ func TestPromotionAsksForOlder(t *testing.T) {
 	r := &domain.Rule{Name: "links", Active: domain.Digest{2}, Version: "v2", Shadow: &domain.Candidate{Digest: domain.Digest{1}, Version: "v1"}}
 	for _, to := range []string{"canary", "active"} {
 		for _, older := range []bool{false, true} {
-			c, err := promoted(r, &api.Promotion{To: to, AllowOlder: older})
+			c, err := promotionCommand(r, &api.Promotion{To: to, AllowOlder: older})
 			if err != nil || c.Older != older {
 				t.Errorf("to %s, asked %v: %v, %v", to, older, c.Older, err)
 			}
@@ -28,7 +28,7 @@ func TestPromotionSetsLimits(t *testing.T) {
 		asked *domain.RuleLimits
 		want  domain.RuleLimits
 	}{{nil, had}, {&none, none}, {&domain.RuleLimits{Fuel: 9}, domain.RuleLimits{Fuel: 9}}} {
-		if c, err := promoted(r, &api.Promotion{Limits: tc.asked}); err != nil || c.Limits != tc.want {
+		if c, err := promotionCommand(r, &api.Promotion{Limits: tc.asked}); err != nil || c.Limits != tc.want {
 			t.Errorf("asked %+v: %+v, %v", tc.asked, c.Limits, err)
 		}
 	}

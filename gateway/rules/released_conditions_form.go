@@ -30,7 +30,7 @@ func (g *Handlers) ConditionsForm(c *edge.Call, f *edge.Form) error {
 	}
 	var cmd domain.SetRule
 	if p.Rule != nil {
-		cmd = unchanged(p.Rule)
+		cmd = baseCommand(p.Rule)
 	}
 	cmd.Name, cmd.Active = p.Name, p.First().Digest
 	edit, err := c.Query("edit")

@@ -91,7 +91,7 @@ func (g *Handlers) restore(c *edge.Call, in api.RuleRestore, match uint64) error
 	r := web.FindRule(&set, name) // a rule with a history is never removed from its set
 	cmd := domain.SetRule{Name: name, Active: rev.Digest, Config: rev.Config, OnFailure: rev.OnFailure,
 		Scope: rev.Scope, IfMatch: match, Why: why, Older: true}
-	keepRest(r, &cmd)
+	preserveOtherSettings(r, &cmd)
 	cmd.Canary = nil // like a rollback, because it was compared with a configuration that is no longer active
 	_, err = g.change(c, cmd)
 	return err

@@ -12,7 +12,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-// ruleCard is what the template "rulecards" shows of a plugin.
+// ruleCard is a plugin's data for the template "rulecards".
 type ruleCard struct {
 	pluginCard
 	Figures *ruleFigures // nil if no version is running, or the statistics cannot be read
@@ -69,7 +69,7 @@ func figuresOf(r *domain.Rule, stats []domain.VersionStats) *ruleFigures {
 // described is the version whose manifest describes the plugin.
 func (p *pluginCard) described() *domain.PluginVersion { return cmp.Or(p.First(), &p.Versions[0]) }
 
-// Title is the plugin's name for people.
+// Title returns the plugin's display name.
 func (p *pluginCard) Title() string { return web.RuleTitle(p.Name) }
 
 // Description says what the plugin does. For an uploaded plugin, the text is untrusted.
@@ -143,7 +143,7 @@ func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice 
 		if !p.Judges() {
 			return "rule-off", nil
 		}
-		cmd := unchanged(p.Rule)
+		cmd := baseCommand(p.Rule)
 		cmd.Active = domain.Digest{}
 		cmd.Shadow = nil
 		cmd.Canary = nil
@@ -156,11 +156,11 @@ func (g *Handlers) switchRule(c *edge.Call, p *pluginTop, f *edge.Form) (notice 
 // activation is the change that makes a version active with a config, and keeps the rest of the rule.
 func (p *pluginCard) activation(v *domain.PluginVersion, config []byte, etag uint64) domain.SetRule {
 	r := cmp.Or(p.Rule, &domain.Rule{Name: p.Name})
-	cmd := unchanged(r)
+	cmd := baseCommand(r)
 	cmd.Active = v.Digest
 	cmd.Config = config
 	cmd.IfMatch = etag
-	keepRest(r, &cmd)
+	preserveOtherSettings(r, &cmd)
 	return cmd
 }
 

@@ -259,10 +259,10 @@ func (g *Handlers) change(c *edge.Call, cmd domain.SetRule) (set domain.RuleSet,
 	if set, err = c.Rules().RuleSet(c.Context()); err != nil {
 		return set, domain.Wrap(op, err)
 	}
-	if err := understand(&cmd, web.FindRule(&set, cmd.Name)); err != nil {
+	if err := normalizeDomains(&cmd, web.FindRule(&set, cmd.Name)); err != nil {
 		return set, err
 	}
-	if err := g.shorten(c, &cmd); err != nil {
+	if err := g.storeLongLists(c, &cmd); err != nil {
 		return set, err
 	}
 	set, err = c.Rules().SetRule(c.Context(), cmd)
@@ -288,7 +288,7 @@ func (g *Handlers) RetireRule(c *edge.Call) error {
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
-	cmd := unchanged(r)
+	cmd := baseCommand(r)
 	cmd.Active = domain.Digest{}
 	cmd.Shadow = nil
 	cmd.Canary = nil
@@ -314,8 +314,8 @@ func (g *Handlers) RollbackRule(c *edge.Call) error {
 	return g.setRule(c, 200, domain.SetRule{Name: name, Rollback: true, IfMatch: match, Why: in.Why})
 }
 
-// unchanged returns a command that sets a rule to its current state, as the basis for a partial change.
-func unchanged(r *domain.Rule) domain.SetRule {
+// baseCommand returns a command that sets a rule to its current state, as the basis for a partial change.
+func baseCommand(r *domain.Rule) domain.SetRule {
 	return domain.SetRule{Name: r.Name, Active: r.Active, Config: r.Config, OnFailure: r.OnFailure, Scope: r.Scope, IfMatch: r.Changed,
 		Shadow: r.Shadow, Canary: r.Canary, Limits: r.Limits, Signed: r.Signed, Older: true}
 }

@@ -30,7 +30,7 @@ func (g *Handlers) Backtest(c *edge.Call, v *domain.PluginVersion, config []byte
 
 // StartShadow gives a rule a shadow, and redirects to the plugin's page. For a new rule, only the name is set.
 func (g *Handlers) StartShadow(c *edge.Call, r *domain.Rule, shadow *domain.Candidate) error {
-	cmd := unchanged(r)
+	cmd := baseCommand(r)
 	cmd.Shadow = shadow
 	if _, err := g.change(c, cmd); err != nil {
 		return err
@@ -48,7 +48,7 @@ func FormConfig(f *edge.Form) ([]byte, error) {
 		return []byte("{}"), err
 	}
 	config := []byte(value)
-	err = understood("config", &config)
+	err = normalizeConfigDomains("config", &config)
 	return config, err
 }
 

@@ -41,7 +41,7 @@ func (g *Handlers) train(c *edge.Call, in api.NewTraining) (*api.Training, error
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	cmd := unchanged(web.FindRule(&set, trainableRule)) // a rule is never removed from its set
+	cmd := baseCommand(web.FindRule(&set, trainableRule)) // a rule is never removed from its set
 	cmd.Shadow = &domain.Candidate{Digest: v.Digest, Config: trained.Config}
 	cmd.IfMatch = trained.RuleChanged
 	cmd.Why = "retrained on moderator decisions"

@@ -111,7 +111,7 @@ func shadowWith(r *domain.Rule, change *api.TuningChange) (*domain.SetRule, erro
 	case r.Changed != change.Generation:
 		return nil, domain.Errorf(domain.Precondition, "A rule has changed since this proposal. Run the tuning again.")
 	}
-	cmd := unchanged(r)
+	cmd := baseCommand(r)
 	cmd.Shadow = &domain.Candidate{Digest: r.Active, Config: config}
 	cmd.Why = "tuned to a review budget"
 	return &cmd, nil

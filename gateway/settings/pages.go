@@ -16,12 +16,12 @@ import (
 // page holds the values of the site settings form.
 type page struct {
 	domain.Site
-	Reasons     string   // one per line
-	Domains     string   // one per line
-	Days        string   // how long to show the announcement
-	Lengths     []length // the choices for Days
-	CanDescribe bool     // the cluster format can store a description
-	HasPolicies bool     // the reasons are edited as policies
+	Reasons     string               // one per line
+	Domains     string               // one per line
+	Days        string               // how long to show the announcement
+	Lengths     []announcementLength // the choices for Days
+	CanDescribe bool                 // the cluster format can store a description
+	HasPolicies bool                 // the reasons are edited as policies
 
 	QueueFields *queueFields // nil if the cluster format cannot store them
 
@@ -32,13 +32,13 @@ type page struct {
 	CanRestrictSignUps bool
 }
 
-// length is a duration that the announcement form offers.
-type length struct{ Days, Text string }
+// announcementLength is a duration that the announcement form offers.
+type announcementLength struct{ Days, Text string }
 
-// asItIs is the form value that leaves the announcement's expiry unchanged.
-const asItIs = "keep"
+// keepExpiry is the form value that leaves the announcement's expiry unchanged.
+const keepExpiry = "keep"
 
-var lengths = []length{{"", "until you remove it"}, {"1", "for a day"}, {"3", "for three days"},
+var announcementLengths = []announcementLength{{"", "until you remove it"}, {"1", "for a day"}, {"3", "for three days"},
 	{"7", "for a week"}, {"30", "for a month"}}
 
 // SettingsPage shows the site settings form.
@@ -49,13 +49,13 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 		form.AutoLock = strconv.Itoa(s.AutoLockDays)
 	}
 	if !s.Announcement.Until.IsZero() {
-		form.Days = asItIs
+		form.Days = keepExpiry
 	}
 	return g.showSettings(c, http.StatusOK, form, nil)
 }
 
 func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faults) error {
-	form.Lengths = lengths
+	form.Lengths = announcementLengths
 	form.QueueFields = g.queueFields(c)
 	form.CanAutoLock = g.Knows(domain.Format6)
 	form.CanRestrictThreads = g.Knows(domain.Format7)
@@ -63,7 +63,7 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Faul
 	form.CanDescribe = g.Knows(domain.Format6)
 	form.HasPolicies = g.Knows(domain.Format6) && g.Services.Policies != nil
 	if until := g.Site().Announcement.Until; !until.IsZero() {
-		form.Lengths = slices.Insert(slices.Clone(lengths), 0, length{asItIs, "until " + web.WhenText(until)})
+		form.Lengths = slices.Insert(slices.Clone(announcementLengths), 0, announcementLength{keepExpiry, "until " + web.WhenText(until)})
 	}
 	return g.Render(c, status, "site.html", web.View{Title: "Settings", Tab: "site", Faults: f, Data: &form})
 }
@@ -96,7 +96,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	}
 	form.AutoLock = f.Get("autoLockDays")
-	form.Announcement.Until, err = g.ending(c, form.Days)
+	form.Announcement.Until, err = g.announcementExpiry(c, form.Days)
 	if err == nil {
 		cmd.RefusedDomains, err = domainsOf(form.Domains)
 	}
@@ -143,12 +143,12 @@ func autoLockDays(text string) (*int, error) {
 	return &days, nil
 }
 
-// ending converts the form's number of days to an expiry time. An empty value means no expiry.
-func (g *Handlers) ending(c *edge.Call, days string) (time.Time, error) {
+// announcementExpiry converts the form's number of days to an expiry time. An empty value means no expiry.
+func (g *Handlers) announcementExpiry(c *edge.Call, days string) (time.Time, error) {
 	if days == "" {
 		return time.Time{}, nil
 	}
-	if days == asItIs {
+	if days == keepExpiry {
 		return g.Site().Announcement.Until, nil
 	}
 	n, err := strconv.Atoi(days)
@@ -188,7 +188,7 @@ func (g *Handlers) showText(c *edge.Call, title, text string) error {
 // PutAwayForm dismisses the announcement in this browser, and redirects back.
 func (g *Handlers) PutAwayForm(c *edge.Call, f *edge.Form) error {
 	g.PutAway(c, f.Get("since"))
-	return g.back(c, f)
+	return g.redirectBack(c, f)
 }
 
 // LanguageForm saves the chosen language in this browser, and redirects back.
@@ -196,11 +196,11 @@ func (g *Handlers) LanguageForm(c *edge.Call, f *edge.Form) error {
 	if !g.Choose(c, f.Get("language")) {
 		return edge.NotFound()
 	}
-	return g.back(c, f)
+	return g.redirectBack(c, f)
 }
 
-// back redirects to the form's "next" URL if that is a safe local page, and otherwise to the home page.
-func (g *Handlers) back(c *edge.Call, f *edge.Form) error {
+// redirectBack redirects to the form's "next" URL if that is a safe local page, and otherwise to the home page.
+func (g *Handlers) redirectBack(c *edge.Call, f *edge.Form) error {
 	next := f.Get("next")
 	if to := g.SafeNext(next); to == next {
 		return c.SeeOther(to)

@@ -57,9 +57,9 @@ func notADomain(line string) error {
 }
 
 // Get returns the site settings.
-func (g *Handlers) Get(c *edge.Call) error { return g.answer(c, g.Site()) }
+func (g *Handlers) Get(c *edge.Call) error { return g.sendSite(c, g.Site()) }
 
-func (g *Handlers) answer(c *edge.Call, s *domain.Site) error {
+func (g *Handlers) sendSite(c *edge.Call, s *domain.Site) error {
 	c.SetETag(s.Moved)
 	return c.Reply(http.StatusOK, siteOf(c, s))
 }
@@ -109,7 +109,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	return g.answer(c, &s)
+	return g.sendSite(c, &s)
 }
 
 // change updates the site settings on behalf of the caller.

@@ -11,8 +11,8 @@ import (
 	"ticketing/internal/presets"
 )
 
-// shown converts spaces for the API. It omits staff-only settings where the caller is not a moderator.
-func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
+// spaceViews converts spaces for the API. It omits staff-only settings where the caller is not a moderator.
+func spaceViews(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 	roles, err := c.Memberships()
 	out := make([]api.Space, len(all))
 	for i, s := range all {
@@ -31,7 +31,7 @@ func shown(c *edge.Call, all ...domain.Space) ([]api.Space, error) {
 }
 
 func send(c *edge.Call, status int, s domain.Space) error {
-	out, err := shown(c, s)
+	out, err := spaceViews(c, s)
 	if err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func list(c *edge.Call) ([]api.Space, error) {
 	if err != nil {
 		return nil, err
 	}
-	return shown(c, all...)
+	return spaceViews(c, all...)
 }
 
 // List returns the spaces that the caller can see, sorted by slug.

@@ -39,11 +39,11 @@ type chart struct {
 type column struct {
 	From   time.Time
 	Values []uint64
-	Parts  []part
+	Parts  []segment
 }
 
-// part is one rectangle of a column. The chart is 100 units high, and each column takes 10 units of its width.
-type part struct {
+// segment is one rectangle of a column. The chart is 100 units high, and each column takes 10 units of its width.
+type segment struct {
 	Series, X int
 	Y, Height string
 }
@@ -72,7 +72,7 @@ func (g *Handlers) Page(c *edge.Call) error {
 	sums := map[domain.ID]api.Moderator{}
 	for i := len(s.Periods) - 1; i >= 0; i-- {
 		p := &s.Periods[i]
-		v.Rows = append(v.Rows, row{p, lengthText(p.HalfWithin)})
+		v.Rows = append(v.Rows, row{p, durationText(p.HalfWithin)})
 		for _, m := range p.Moderators {
 			sum := sums[m.ID]
 			sums[m.ID] = api.Moderator{ID: m.ID, Name: m.Name, Approved: sum.Approved + m.Approved,
@@ -86,8 +86,8 @@ func (g *Handlers) Page(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "statistics.html", web.View{Title: "Statistics", Wide: true, Data: &v})
 }
 
-// lengthText formats seconds as whole minutes, hours or days. It returns "" for 0.
-func lengthText(seconds int) string {
+// durationText formats seconds as whole minutes, hours or days. It returns "" for 0.
+func durationText(seconds int) string {
 	switch d := time.Duration(seconds) * time.Second; {
 	case d == 0:
 		return ""
@@ -156,7 +156,7 @@ func (c *chart) column(i int, from time.Time, values []uint64) column {
 		}
 		height := 100 * float64(n) / float64(c.Most)
 		below += height
-		out.Parts = append(out.Parts, part{k, 10*i + 1, decimal(100 - below), decimal(height)})
+		out.Parts = append(out.Parts, segment{k, 10*i + 1, decimal(100 - below), decimal(height)})
 	}
 	return out
 }

@@ -19,22 +19,22 @@ const (
 
 // The number of periods that the statistics cover.
 const (
-	days  = 6 * 7
-	weeks = 53
+	daysShown  = 6 * 7
+	weeksShown = 53
 )
 
 const day = 24 * time.Hour
 
-// begins returns the start of each period up to the one that contains now, followed by the end of that
+// periodBoundaries returns the start of each period up to the one that contains now, followed by the end of that
 // period.
-func begins(by string, now time.Time) (at []time.Time) {
+func periodBoundaries(by string, now time.Time) (at []time.Time) {
 	last := now.UTC().Truncate(day)
 	length := day
-	n := days
+	n := daysShown
 	if by == byWeek {
 		last = last.AddDate(0, 0, -(int(last.Weekday())+6)%7)
 		length = 7 * day
-		n = weeks
+		n = weeksShown
 	}
 	for i := range n + 1 {
 		at = append(at, last.Add(time.Duration(i-n+1)*length))
@@ -42,8 +42,8 @@ func begins(by string, now time.Time) (at []time.Time) {
 	return at
 }
 
-// summed adds up daily figures, which must be in order, for each period between the boundaries at.
-func summed(found []domain.Figures, at []time.Time) []domain.Figures {
+// sumByPeriod adds up daily figures, which must be in order, for each period between the boundaries at.
+func sumByPeriod(found []domain.Figures, at []time.Time) []domain.Figures {
 	out := make([]domain.Figures, len(at)-1)
 	for i := range out {
 		out[i].From = at[i]
@@ -66,7 +66,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	if out.By = cmp.Or(out.By, byDay); out.By != byDay && out.By != byWeek {
 		return out, domain.InvalidField("by", "The by parameter must be day or week.")
 	}
-	at := begins(out.By, c.At)
+	at := periodBoundaries(out.By, c.At)
 	found, err := g.Services.Query.StatisticsIn(c.Context(), c.Slug(), at[0])
 	if err != nil {
 		return out, domain.Wrap(op, err)
@@ -76,7 +76,7 @@ func (g *Handlers) read(c *edge.Call) (out api.Statistics, err error) {
 	for _, w := range found.Waiting {
 		waiting += w.Open
 	}
-	figures := summed(found.Days, at)
+	figures := sumByPeriod(found.Days, at)
 	out.Periods = make([]api.Period, len(figures))
 	for i := len(figures) - 1; i >= 0; i-- {
 		f := &figures[i]

@@ -90,7 +90,7 @@ func (g *Handlers) reportView(r *domain.TransparencyReport) *reportView {
 	v.Partial = !r.CountingSince.Before(v.First)
 	for _, s := range sections() {
 		median := r.HandlingTimes[s.id]
-		t := table{Title: s.title, Median: lengthText(median.AtMostSeconds + median.OverSeconds), Bound: "≤"}
+		t := table{Title: s.title, Median: durationText(median.AtMostSeconds + median.OverSeconds), Bound: "≤"}
 		if median.OverSeconds > 0 {
 			t.Bound = ">"
 		}

@@ -13,9 +13,9 @@ import (
 // maxBulk is the maximum number of tickets that one request can change.
 const maxBulk = 100
 
-// each changes tickets concurrently, and returns an error or nil for each. Every change is a separate command
+// changeEach changes tickets concurrently, and returns an error or nil for each. Every change is a separate command
 // whose ID derives from the request's, so retries are idempotent.
-func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, domain.ID) (domain.TicketChange, error)) ([]error, error) {
+func (g *Handlers) changeEach(c *edge.Call, ids []domain.ID, change func(domain.Meta, domain.ID) (domain.TicketChange, error)) ([]error, error) {
 	if len(ids) == 0 || len(ids) > maxBulk {
 		return nil, domain.InvalidField("ids", "Provide 1 to %d ticket IDs.", maxBulk)
 	}
@@ -40,8 +40,8 @@ func (g *Handlers) each(c *edge.Call, ids []domain.ID, change func(domain.Meta, 
 	return errs, nil
 }
 
-// moderated reads a ticket that the caller handles, and returns their principal in its space.
-func (g *Handlers) moderated(c *edge.Call, id domain.ID) (t domain.Ticket, by domain.Principal, err error) {
+// loadAsModerator reads a ticket that the caller handles, and returns their principal in its space.
+func (g *Handlers) loadAsModerator(c *edge.Call, id domain.ID) (t domain.Ticket, by domain.Principal, err error) {
 	if t, err = g.Services.Tickets.Ticket(c.Context(), id); err != nil {
 		return t, by, err
 	}
@@ -62,15 +62,15 @@ func (g *Handlers) decideEach(c *edge.Call, shown *edge.Form, ids []domain.ID, d
 	if err := checkDecision(d.Outcome, d.Note); err != nil {
 		return nil, err
 	}
-	return g.each(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) {
-		t, by, err := g.moderated(c, id)
+	return g.changeEach(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) {
+		t, by, err := g.loadAsModerator(c, id)
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
 		if err := g.checkOutcome(c, &t, by, d.Outcome); err != nil {
 			return domain.TicketChange{}, err
 		}
-		if err := g.unread(c, shown.Get("revision."+id.String()), id); err != nil {
+		if err := g.checkRevisionSeen(c, shown.Get("revision."+id.String()), id); err != nil {
 			return domain.TicketChange{}, err
 		}
 		cmd := domain.DecideTicket{Meta: m, By: by, ID: id, Outcome: d.Outcome, Note: d.Note, IfMatch: domain.AnyMatch}
@@ -112,8 +112,8 @@ func (g *Handlers) DecideTickets(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// chosenTicket is one ticket of a bulk decision.
-type chosenTicket struct {
+// selectedTicket is one ticket of a bulk decision.
+type selectedTicket struct {
 	queueTicket
 	Item *subjectView // nil if the item was deleted, or the ticket has none
 	Why  string       // why it is left out, or was not changed
@@ -124,20 +124,20 @@ type chosenTicket struct {
 // bulkView is the data of the confirmation and result pages of a bulk decision.
 type bulkView struct {
 	Filter  web.QueueFilter
-	Outcome string         // approve or reject; "" for an undo
-	Note    string         // the form's current value
-	Tickets []chosenTicket // to decide
-	Left    []chosenTicket // left out, or not changed
-	Done    []domain.ID    // changed by this request
+	Outcome string           // approve or reject; "" for an undo
+	Note    string           // the form's current value
+	Tickets []selectedTicket // to decide
+	Left    []selectedTicket // left out, or not changed
+	Done    []domain.ID      // changed by this request
 }
 
-// chosen reads a ticket and its item. It sets Why if the ticket cannot be part of a bulk decision.
-func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
-	t, _, err := g.moderated(c, id)
+// loadSelected reads a ticket and its item. It sets Why if the ticket cannot be part of a bulk decision.
+func (g *Handlers) loadSelected(c *edge.Call, id domain.ID) selectedTicket {
+	t, _, err := g.loadAsModerator(c, id)
 	if err != nil {
-		return chosenTicket{queueTicket: queueTicket{Ticket: domain.Ticket{ID: id}, Title: "Ticket"}, Why: edge.Sentence(err)}
+		return selectedTicket{queueTicket: queueTicket{Ticket: domain.Ticket{ID: id}, Title: "Ticket"}, Why: edge.Sentence(err)}
 	}
-	out := chosenTicket{queueTicket: g.inQueue(c, &t)}
+	out := selectedTicket{queueTicket: g.inQueue(c, &t)}
 	if !t.Subject.IsZero() {
 		out.Item, err = g.subject(c, &t)
 	}
@@ -163,12 +163,12 @@ func (g *Handlers) chosen(c *edge.Call, id domain.ID) chosenTicket {
 	return out
 }
 
-// choose calls loadSelected for each ID concurrently.
-func (g *Handlers) choose(c *edge.Call, ids []domain.ID) []chosenTicket {
-	all := make([]chosenTicket, len(ids))
+// loadSelection calls loadSelected for each ID concurrently.
+func (g *Handlers) loadSelection(c *edge.Call, ids []domain.ID) []selectedTicket {
+	all := make([]selectedTicket, len(ids))
 	c.Context() // create the lazy context before the goroutines share it
 	g.SideBySide(len(ids), func(i int) error {
-		all[i] = g.chosen(c, ids[i])
+		all[i] = g.loadSelected(c, ids[i])
 		return nil
 	})
 	return all
@@ -205,7 +205,7 @@ func (g *Handlers) showBulk(c *edge.Call, status int, out *bulkView, ids []domai
 	if out.Outcome != domain.OutcomeApprove && out.Outcome != domain.OutcomeReject {
 		return edge.NotFound()
 	}
-	for _, t := range g.choose(c, ids) {
+	for _, t := range g.loadSelection(c, ids) {
 		if t.Why == "" {
 			out.Tickets = append(out.Tickets, t)
 		} else {
@@ -223,8 +223,8 @@ func (g *Handlers) renderBulk(c *edge.Call, status int, out *bulkView, f *web.Fa
 		Policies: g.sharedPolicies(out.Tickets)})
 }
 
-// ticked parses a form, and the IDs of its selected tickets.
-func ticked(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
+// readSelectionForm parses a form, and the IDs of its selected tickets.
+func readSelectionForm(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
 	if f, err = c.Form(); err == nil {
 		ids, err = parseIDs(f.Values["id"])
 	}
@@ -233,7 +233,7 @@ func ticked(c *edge.Call) (f *edge.Form, ids []domain.ID, err error) {
 
 // BulkForm decides the tickets that the confirmation page showed.
 func (g *Handlers) BulkForm(c *edge.Call) error {
-	f, ids, err := ticked(c)
+	f, ids, err := readSelectionForm(c)
 	if err != nil {
 		return err
 	}
@@ -247,11 +247,11 @@ func (g *Handlers) BulkForm(c *edge.Call) error {
 
 // UndoAllForm undoes a bulk decision.
 func (g *Handlers) UndoAllForm(c *edge.Call) error {
-	_, ids, err := ticked(c)
+	_, ids, err := readSelectionForm(c)
 	if err != nil {
 		return err
 	}
-	errs, err := g.each(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) { return g.undo(c, m, id) })
+	errs, err := g.changeEach(c, ids, func(m domain.Meta, id domain.ID) (domain.TicketChange, error) { return g.undo(c, m, id) })
 	if err != nil {
 		return err
 	}
@@ -281,7 +281,7 @@ func (g *Handlers) showChanged(c *edge.Call, out *bulkView, ids []domain.ID, err
 			whys = append(whys, edge.Sentence(err))
 		}
 	}
-	out.Left = g.choose(c, failed)
+	out.Left = g.loadSelection(c, failed)
 	for i := range out.Left {
 		out.Left[i].Why = whys[i]
 	}

@@ -108,7 +108,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		return out, err
 	}
 	if open != nil {
-		if filter.From, err = g.above(c, filter, filter.PlaceOf(&open.Ticket)); err != nil {
+		if filter.From, err = g.listStart(c, filter, filter.PlaceOf(&open.Ticket)); err != nil {
 			return out, err
 		}
 	}
@@ -120,7 +120,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 		t := g.inQueue(c, &found.Tickets[i])
 		t.Here = open != nil && t.ID == open.ID
 		if i < len(found.Items) {
-			t.Begins, t.Writer = beginning(found.Items[i])
+			t.Begins, t.Writer = excerptAndAuthor(found.Items[i])
 			t.ImageCount = len(web.TicketImages(&t.Ticket, found.Items[i]))
 			if m := found.Items[i].Comment; m != nil && t.Outside == nil {
 				t.ThreadStatus = c.ThreadStatus(m.Post)
@@ -150,7 +150,7 @@ func (g *Handlers) queue(c *edge.Call, open *reviewView) (out queueView, err err
 	if out.Spaces, err = g.queueSpaces(c, out.Filter.Space); err != nil {
 		return out, err
 	}
-	if out.Urgent, out.Overdue, err = g.pressing(c, filter.Spaces); err != nil {
+	if out.Urgent, out.Overdue, err = g.countUrgentAndOverdue(c, filter.Spaces); err != nil {
 		return out, err
 	}
 	out.Totals, err = g.QueueTotals(c, edge.Reach{All: filter.Spaces == nil, Spaces: filter.Spaces})
@@ -175,14 +175,14 @@ func (g *Handlers) queueFilter(c *edge.Call) (web.QueueFilter, domain.TicketFilt
 	return f, filter, err
 }
 
-// above returns where the list starts while a ticket is open: at the top if the ticket is near it, so that the list
+// listStart returns where the list starts while a ticket is open: at the top if the ticket is near it, so that the list
 // stays in place, and otherwise a few tickets earlier.
-func (g *Handlers) above(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
+func (g *Handlers) listStart(c *edge.Call, f domain.TicketFilter, at domain.TicketPlace) (domain.TicketPlace, error) {
 	f.From = at
 	f.Oldest = false
 	before, err := g.Services.Query.Tickets(c.Context(), f, domain.Page{Limit: queueInSight})
 	if err != nil || before.Next == "" || len(before.Tickets) <= queueBefore {
-		return domain.TicketPlace{}, domain.Wrap("gateway.above", err)
+		return domain.TicketPlace{}, domain.Wrap("gateway.listStart", err)
 	}
 	return f.PlaceOf(&before.Tickets[queueBefore]), nil
 }
@@ -230,7 +230,7 @@ func (g *Handlers) showReview(c *edge.Call, status int, sent *edge.Form, f *web.
 	}
 	one.Explanation = g.explanation(c, one)
 	one.sayOnce()
-	q.Wisher = g.wisher(c, &one.Ticket)
+	q.Wisher = g.nameRequester(c, &one.Ticket)
 	q.PendingPicture = g.pendingPicture(c, &one.Ticket)
 	g.addReportedProfile(c, &q)
 	q.Sanctions = g.SanctionPanelOf(c, one.Author, &one.Ticket)
@@ -285,9 +285,9 @@ func (g *Handlers) pendingPicture(c *edge.Call, t *domain.Ticket) *web.PictureRe
 	return review
 }
 
-// wisher returns the user who requests a display name in a ticket. It returns nil for other tickets, and if the
+// nameRequester returns the user who requests a display name in a ticket. It returns nil for other tickets, and if the
 // viewer cannot decide names.
-func (g *Handlers) wisher(c *edge.Call, t *domain.Ticket) *api.Person {
+func (g *Handlers) nameRequester(c *edge.Call, t *domain.Ticket) *api.Person {
 	if t.Kind != domain.TicketSupport || !c.Self().Roles.Moderates() {
 		return nil
 	}
@@ -315,7 +315,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	out.Talks = t.Kind == domain.TicketSupport || t.Kind == domain.TicketAppeal
 	out.Cause = g.CauseOf(c, t)
 	out.readTimeline()
-	if out.Barred, err = g.barred(c, t); err != nil {
+	if out.Barred, err = g.whyCannotDecide(c, t); err != nil {
 		return nil, err
 	}
 	if t.Raid != nil {
@@ -337,7 +337,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 		edge.NameDecision(&out.Decisions[i], called)
 	}
 	out.Findings = findings(t, out.Decisions, c.Who.Principal())
-	if err := g.aboutAuthor(c, t, out); err != nil {
+	if err := g.addAuthorHistory(c, t, out); err != nil {
 		return nil, domain.Wrap(op, err)
 	}
 	if out.Item == nil {
@@ -349,7 +349,7 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	if out.Previous, err = g.previousVersion(c, out); err != nil {
 		return nil, err
 	}
-	if err := g.surroundings(c, t, out); err != nil {
+	if err := g.addThreadContext(c, t, out); err != nil {
 		return nil, err
 	}
 	markers, err := g.MarkersOf(c.Context(), out.Decisions...)
@@ -357,8 +357,8 @@ func (g *Handlers) review(c *edge.Call) (*reviewView, error) {
 	return out, domain.Wrap(op, err)
 }
 
-// aboutAuthor adds the author's record, strikes and recent content in the ticket's space.
-func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) (err error) {
+// addAuthorHistory adds the author's record, strikes and recent content in the ticket's space.
+func (g *Handlers) addAuthorHistory(c *edge.Call, t *domain.Ticket, out *reviewView) (err error) {
 	if out.Record, err = g.Services.Moderation.RecordIn(c.Context(), t.Space, t.Author, nil); err != nil {
 		return err
 	}
@@ -366,7 +366,7 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) 
 		return err
 	}
 	if t.Outside != nil {
-		out.Earlier, err = g.earlier(c, t)
+		out.Earlier, err = g.earlierTickets(c, t)
 		return err
 	}
 	if u, err := g.Services.Query.User(c.Context(), t.Author); err == nil { // the account may be deleted
@@ -377,14 +377,14 @@ func (g *Handlers) aboutAuthor(c *edge.Call, t *domain.Ticket, out *reviewView) 
 	return err
 }
 
-// barred explains why the viewer may not decide a ticket, or returns "". The page shows this before they write
+// whyCannotDecide explains why the viewer may not decide a ticket, or returns "". The page shows this before they write
 // a message.
-func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error) {
+func (g *Handlers) whyCannotDecide(c *edge.Call, t *domain.Ticket) (why string, err error) {
 	var origin domain.Ticket
 	if !t.Origin.IsZero() {
 		if origin, err = g.Services.Tickets.Ticket(c.Context(), t.Origin); err != nil &&
 			domain.KindOf(err) != domain.NotFound {
-			return "", domain.Wrap("gateway.barred", err)
+			return "", domain.Wrap("gateway.whyCannotDecide", err)
 		}
 	}
 	if err := t.Impartial(c.Who.Principal(), origin); err != nil {
@@ -393,12 +393,12 @@ func (g *Handlers) barred(c *edge.Call, t *domain.Ticket) (why string, err error
 	if err = c.CheckAppealRank(c.Who.Roles, t); domain.KindOf(err) == domain.Forbidden {
 		return edge.Sentence(err), nil
 	}
-	return "", domain.Wrap("gateway.barred", err)
+	return "", domain.Wrap("gateway.whyCannotDecide", err)
 }
 
-// surroundings adds a comment's post and parent, which moderators often need to understand it. Deleted ones are
+// addThreadContext adds a comment's post and parent, which moderators often need to understand it. Deleted ones are
 // omitted.
-func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView) error {
+func (g *Handlers) addThreadContext(c *edge.Call, t *domain.Ticket, out *reviewView) error {
 	if t.Item != domain.KindComment {
 		return nil
 	}
@@ -406,7 +406,7 @@ func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView)
 	if err == nil {
 		out.Thread = &post
 	} else if domain.KindOf(err) != domain.NotFound {
-		return domain.Wrap("gateway.surroundings", err)
+		return domain.Wrap("gateway.addThreadContext", err)
 	}
 	if out.Item.Parent.IsZero() {
 		return nil
@@ -416,7 +416,7 @@ func (g *Handlers) surroundings(c *edge.Call, t *domain.Ticket, out *reviewView)
 		g.Byline(c, &parent.Author, parent.Space)
 		out.Parent = &parent
 	} else if err != nil && domain.KindOf(err) != domain.NotFound {
-		return domain.Wrap("gateway.surroundings", err)
+		return domain.Wrap("gateway.addThreadContext", err)
 	}
 	return nil
 }

@@ -21,10 +21,10 @@ func (g *Handlers) revision(c *edge.Call, rev uint32, decisions []domain.Decisio
 	return nil, nil
 }
 
-// unread returns Precondition if the item was edited after the moderator read it. read is the revision from
+// checkRevisionSeen returns Precondition if the item was edited after the moderator read it. read is the revision from
 // the form; an empty value skips the check.
-func (g *Handlers) unread(c *edge.Call, read string, id domain.ID) error {
-	const op = "gateway.unread"
+func (g *Handlers) checkRevisionSeen(c *edge.Call, read string, id domain.ID) error {
+	const op = "gateway.checkRevisionSeen"
 	if read == "" {
 		return nil
 	}

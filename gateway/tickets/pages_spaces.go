@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// spacesMost limits the spaces in the queue's switcher. The queues of other spaces are linked from their own pages.
-const spacesMost = 8
+// maxQueueSpaces limits the spaces in the queue's switcher. The queues of other spaces are linked from their own pages.
+const maxQueueSpaces = 8
 
 // queueSpace is a space to switch to.
 type queueSpace struct {
@@ -51,7 +51,7 @@ func (g *Handlers) queueSpaces(c *edge.Call, chosen string) (out []queueSpace, e
 		return s.Waiting
 	}
 	slices.SortStableFunc(out, func(a, b queueSpace) int { return cmp.Compare(rank(b), rank(a)) })
-	out = out[:min(len(out), spacesMost)]
+	out = out[:min(len(out), maxQueueSpaces)]
 	slices.SortFunc(out, func(a, b queueSpace) int { return cmp.Compare(a.Slug, b.Slug) })
 	return out, nil
 }

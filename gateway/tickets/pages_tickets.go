@@ -126,18 +126,18 @@ type subjectView struct {
 // subject returns a ticket's item, or nil if it was deleted or the viewer may not see it.
 func (g *Handlers) subject(c *edge.Call, t *domain.Ticket) (*subjectView, error) {
 	if t.Outside != nil {
-		return g.outside(c, t)
+		return g.externalSubject(c, t)
 	}
-	v, err := g.about(c, t.Kind, t.Item, t.Subject)
+	v, err := g.loadSubject(c, t.Kind, t.Item, t.Subject)
 	if domain.KindOf(err) == domain.NotFound {
 		return nil, nil
 	}
 	return v, err
 }
 
-// about reads the item of a ticket of a kind, which may not be open yet. A report is about the published revision if
+// loadSubject reads the item of a ticket of a kind, which may not be open yet. A report is about the published revision if
 // there is one, even if the viewer may see a newer one.
-func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemKind,
+func (g *Handlers) loadSubject(c *edge.Call, kind domain.TicketKind, item domain.ItemKind,
 	id domain.ID) (*subjectView, error) {
 	hit, err := g.visibleItem(c, item, id)
 	if domain.KindOf(err) == domain.NotFound && kind != domain.TicketReport { // authors keep their words everywhere
@@ -147,7 +147,7 @@ func (g *Handlers) about(c *edge.Call, kind domain.TicketKind, item domain.ItemK
 		hit = c.OwnItem(hit)
 	}
 	if err != nil {
-		return nil, domain.Wrap("gateway.about", err)
+		return nil, domain.Wrap("gateway.loadSubject", err)
 	}
 	if p := hit.Post; p != nil {
 		if shown, ok := p.Public(); ok && kind == domain.TicketReport {
@@ -212,8 +212,8 @@ func (g *Handlers) note(c *edge.Call, id domain.ID) error {
 	return nil
 }
 
-// raising is the data of the pages that open a ticket.
-type raising struct {
+// newTicketView is the data of the pages that open a ticket.
+type newTicketView struct {
 	Kind    domain.TicketKind
 	Item    *subjectView // nil for a request for help
 	Post    domain.ID
@@ -224,13 +224,13 @@ type raising struct {
 
 // AuthorIsThere reports whether the item's author still has an account, and can thus be reported. It relies on
 // [domain.RemovedName] being reserved for deleted accounts.
-func (r *raising) AuthorIsThere() bool {
+func (r *newTicketView) AuthorIsThere() bool {
 	return r.Item != nil && r.Item.Author.Name != domain.RemovedName
 }
 
-// raisedBy loads the item for a new ticket, which the parameters "post" and, for a comment, "comment" identify.
-func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(string) string) (raising, error) {
-	out := raising{Kind: kind, Back: "/tickets"}
+// loadNewTicket loads the item for a new ticket, which the parameters "post" and, for a comment, "comment" identify.
+func (g *Handlers) loadNewTicket(c *edge.Call, kind domain.TicketKind, get func(string) string) (newTicketView, error) {
+	out := newTicketView{Kind: kind, Back: "/tickets"}
 	if kind == domain.TicketSupport {
 		return out, nil
 	}
@@ -247,7 +247,7 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 		item = domain.KindComment
 		id = out.Comment
 	}
-	if out.Item, err = g.about(c, kind, item, id); err != nil {
+	if out.Item, err = g.loadSubject(c, kind, item, id); err != nil {
 		return out, err
 	}
 	if item == domain.KindComment && out.Item.Post != out.Post {
@@ -264,15 +264,17 @@ func (g *Handlers) raisedBy(c *edge.Call, kind domain.TicketKind, get func(strin
 func (g *Handlers) ReportPage(c *edge.Call) error {
 	switch {
 	case c.Who != nil:
-		return g.raisePage(c, domain.TicketReport)
+		return g.showNewTicketPage(c, domain.TicketReport)
 	case c.NeedsNotices() != nil:
 		return domain.Errorf(domain.Unauthorized, "")
 	}
 	return c.SeeOther("/legal-notices?" + c.QueryArgs().String())
 }
 
-func (g *Handlers) AppealPage(c *edge.Call) error  { return g.raisePage(c, domain.TicketAppeal) }
-func (g *Handlers) SupportPage(c *edge.Call) error { return g.raisePage(c, domain.TicketSupport) }
+func (g *Handlers) AppealPage(c *edge.Call) error { return g.showNewTicketPage(c, domain.TicketAppeal) }
+func (g *Handlers) SupportPage(c *edge.Call) error {
+	return g.showNewTicketPage(c, domain.TicketSupport)
+}
 func (g *Handlers) ReportForm(c *edge.Call) error {
 	return g.raiseForm(c, domain.TicketReport, "reported")
 }
@@ -283,9 +285,9 @@ func (g *Handlers) SupportForm(c *edge.Call) error {
 	return g.raiseForm(c, domain.TicketSupport, "asked")
 }
 
-func (g *Handlers) raisePage(c *edge.Call, kind domain.TicketKind) error {
+func (g *Handlers) showNewTicketPage(c *edge.Call, kind domain.TicketKind) error {
 	var fault error
-	r, err := g.raisedBy(c, kind, func(name string) string {
+	r, err := g.loadNewTicket(c, kind, func(name string) string {
 		s, err := c.Query(name)
 		if err != nil {
 			fault = err
@@ -318,7 +320,7 @@ var raiseTitles = map[domain.TicketKind]string{
 	domain.TicketSupport: "Contact the moderators",
 }
 
-func (g *Handlers) showRaise(c *edge.Call, status int, r *raising, f *web.Faults) error {
+func (g *Handlers) showRaise(c *edge.Call, status int, r *newTicketView, f *web.Faults) error {
 	v := web.View{Title: raiseTitles[r.Kind], Tab: "tickets", Faults: f, Data: r}
 	if r.Item != nil {
 		v.Policies = g.Policies(r.Item.Content.Space)
@@ -331,12 +333,12 @@ func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) 
 	if err != nil {
 		return err
 	}
-	r, err := g.raisedBy(c, kind, f.Get)
+	r, err := g.loadNewTicket(c, kind, f.Get)
 	if err != nil {
 		return err
 	}
 	r.Text = web.Reason(f, "text")
-	made, err := g.raise(c, &r)
+	made, err := g.submitTicket(c, &r)
 	if err != nil {
 		return g.ShowAgain(c, err, func(status int, f *web.Faults) error { return g.showRaise(c, status, &r, f) })
 	}
@@ -344,8 +346,8 @@ func (g *Handlers) raiseForm(c *edge.Call, kind domain.TicketKind, done string) 
 	return web.SeeNotice(c, "/tickets/"+url.PathEscape(made.Ticket.ID.String()), done)
 }
 
-// raise opens the report, appeal or support request that a form describes.
-func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) {
+// submitTicket opens the report, appeal or support request that a form describes.
+func (g *Handlers) submitTicket(c *edge.Call, r *newTicketView) (domain.TicketChange, error) {
 	if err := domain.CheckTicketText("text", r.Text); err != nil {
 		return domain.TicketChange{}, err
 	}
@@ -369,7 +371,7 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 		cmd.Space = r.Item.Content.Space
 	}
 	if r.Kind == domain.TicketAppeal {
-		return g.lodge(c, cmd)
+		return g.openAppeal(c, cmd)
 	}
 	if r.Kind == domain.TicketReport {
 		if err := c.CheckApproval(); err != nil {
@@ -380,5 +382,5 @@ func (g *Handlers) raise(c *edge.Call, r *raising) (domain.TicketChange, error) 
 	}
 	cmd.ID = c.NewID(slot, meta)
 	made, err := g.Services.Tickets.OpenTicket(c.Context(), cmd)
-	return made, domain.Wrap("gateway.raise", err)
+	return made, domain.Wrap("gateway.submitTicket", err)
 }

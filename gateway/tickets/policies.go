@@ -22,7 +22,7 @@ func citeDecision(c *edge.Call, space, id string, cmd *domain.DecideTicket) (err
 }
 
 // sharedPolicies returns the policies of the tickets' space, or the server's if the tickets are in several spaces.
-func (g *Handlers) sharedPolicies(tickets []chosenTicket) *domain.PolicySet {
+func (g *Handlers) sharedPolicies(tickets []selectedTicket) *domain.PolicySet {
 	space := domain.FirstSpace
 	for i := range tickets {
 		if i > 0 && tickets[i].Space != space {

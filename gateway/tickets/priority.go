@@ -59,8 +59,8 @@ func (g *Handlers) dueViewOf(c *edge.Call, t *domain.Ticket) dueView {
 	return v
 }
 
-// pressing counts the urgent and the overdue tickets of some spaces, or of all if spaces is nil.
-func (g *Handlers) pressing(c *edge.Call, spaces []string) (urgent, overdue int, err error) {
+// countUrgentAndOverdue counts the urgent and the overdue tickets of some spaces, or of all if spaces is nil.
+func (g *Handlers) countUrgentAndOverdue(c *edge.Call, spaces []string) (urgent, overdue int, err error) {
 	if g.Services.Queue == nil {
 		return 0, 0, nil
 	}
@@ -68,7 +68,7 @@ func (g *Handlers) pressing(c *edge.Call, spaces []string) (urgent, overdue int,
 		NoRules: !c.Self().Roles.Has(domain.RoleOperator)}
 	n, err := g.Services.Queue.CountQueue(c.Context(), f, api.MaxQueueCount)
 	if err != nil {
-		return 0, 0, domain.Wrap("gateway.pressing", err)
+		return 0, 0, domain.Wrap("gateway.countUrgentAndOverdue", err)
 	}
 	urgent = n.Open[domain.PriorityUrgent]
 	overdue = n.Overdue[0]

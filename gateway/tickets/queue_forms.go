@@ -10,8 +10,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// act applies a form of the queue to a ticket, and redirects.
-func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID) (domain.TicketChange, error), done string, onward bool) error {
+// handleTicketForm applies a form of the queue to a ticket, and redirects.
+func (g *Handlers) handleTicketForm(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID) (domain.TicketChange, error), done string, onward bool) error {
 	id, f, err := c.ItemForm()
 	if err != nil {
 		return err
@@ -22,7 +22,7 @@ func (g *Handlers) act(c *edge.Call, do func(domain.Meta, *edge.Form, domain.ID)
 		changed, err = do(meta, f, id)
 	}
 	if err != nil {
-		err = domain.Wrap("gateway.act", err)
+		err = domain.Wrap("gateway.handleTicketForm", err)
 		return g.ShowAgain(c, err, func(status int, fs *web.Faults) error { return g.showReview(c, status, f, fs) })
 	}
 	c.SetPosition(changed.Position)
@@ -57,19 +57,19 @@ func withAfter(path string, id domain.ID) string {
 }
 
 func (g *Handlers) ClaimForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.ClaimTicket(c.Context(), domain.ClaimTicket{Meta: m, By: c.Who.Principal(), ID: id})
 	}, "claimed", false)
 }
 
 func (g *Handlers) ReleaseForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.ReleaseTicket(c.Context(), domain.ReleaseTicket{Meta: m, By: c.Who.Principal(), ID: id})
 	}, "released", true)
 }
 
 func (g *Handlers) DecideForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		note := cmp.Or(web.Reason(f, "note"), f.Get("text")) // a reply can serve as the closing note
 		if f.Get("outcome") == domain.OutcomeApprove {       // the reported policy is preselected
 			note = cmp.Or(strings.TrimSpace(f.Get("note")), f.Get("text"))
@@ -78,7 +78,7 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 			return domain.TicketChange{}, err
 		}
 		revision := cmp.Or(f.Get("revision"), string(c.QueryArgs().Peek("revision"))) // buttons that share a form
-		if err := g.unread(c, revision, id); err != nil {
+		if err := g.checkRevisionSeen(c, revision, id); err != nil {
 			return domain.TicketChange{}, err
 		}
 		return g.decide(c, domain.DecideTicket{
@@ -89,19 +89,19 @@ func (g *Handlers) DecideForm(c *edge.Call) error {
 }
 
 func (g *Handlers) UndoForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, _ *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.undo(c, m, id)
 	}, "undone", false)
 }
 
 func (g *Handlers) EscalateForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.EscalateTicket(c.Context(), domain.EscalateTicket{Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text")})
 	}, "escalated", true)
 }
 
 func (g *Handlers) NoteForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		return g.Services.Tickets.NoteTicket(c.Context(), domain.NoteTicket{
 			Meta: m, By: c.Who.Principal(), ID: id, Text: f.Get("text"), Visible: f.Get("visible") != "",
 		})

@@ -82,7 +82,7 @@ func (g *Handlers) readCopy(c *edge.Call, one *domain.RaidCopy) (copyView, error
 
 // SeparateCopyForm moves one copy of a raid to a ticket of its own.
 func (g *Handlers) SeparateCopyForm(c *edge.Call) error {
-	return g.act(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
+	return g.handleTicketForm(c, func(m domain.Meta, f *edge.Form, id domain.ID) (domain.TicketChange, error) {
 		subject, err := f.ID("copy")
 		if err != nil {
 			return domain.TicketChange{}, err

@@ -42,7 +42,7 @@ func (g *Handlers) ListTickets(c *edge.Call) error {
 		nameTicket(&items[i], called)
 		var images []domain.Image
 		if i < len(found.Items) && !t.Author.IsZero() && v.Sees(t.Author) {
-			items[i].Excerpt, _ = beginning(found.Items[i])
+			items[i].Excerpt, _ = excerptAndAuthor(found.Items[i])
 			images = web.TicketImages(t, found.Items[i])
 		}
 		if t.Raid != nil {
@@ -129,8 +129,8 @@ func parseSort(s string, order *string) error {
 	return nil
 }
 
-// beginning returns an excerpt of a post's title or a comment's text, and the author's name.
-func beginning(h domain.SearchHit) (text, author string) {
+// excerptAndAuthor returns an excerpt of a post's title or a comment's text, and the author's name.
+func excerptAndAuthor(h domain.SearchHit) (text, author string) {
 	switch {
 	case h.Post != nil:
 		return web.Excerpt(h.Post.Title), h.Post.Author.Name
@@ -151,7 +151,7 @@ func (g *Handlers) CountTickets(c *edge.Call) error {
 		return domain.Wrap("gateway.countTickets", err)
 	}
 	out := api.Queue{Open: map[string]int{}, Escalated: int(t.Escalated)}
-	if out.Urgent, out.Overdue, err = g.pressing(c, moderated.Spaces); err != nil {
+	if out.Urgent, out.Overdue, err = g.countUrgentAndOverdue(c, moderated.Spaces); err != nil {
 		return err
 	}
 	for kind, n := range t.Open {

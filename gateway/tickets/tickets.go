@@ -49,9 +49,9 @@ type ticketInput struct {
 	Policy      string          `json:"policy"` // that a report cites
 }
 
-// settle lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
+// normalizeSubject lets reports and appeals name their item in the same ways: by subjectKind and subject, by commentId, or by
 // postId alone. Afterward subjectKind and subject name it.
-func (in *ticketInput) settle() {
+func (in *ticketInput) normalizeSubject() {
 	switch {
 	case in.Kind == "support" || !in.Subject.IsZero():
 	case !in.CommentID.IsZero():
@@ -71,7 +71,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	in.settle()
+	in.normalizeSubject()
 	if err := c.Who.CheckTicketKind(in.Kind); err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 		if err := c.CheckApproval(); err != nil {
 			return err
 		}
-		if err := g.reported(c, &cmd, in.PostID); err != nil {
+		if err := g.fillReportedItem(c, &cmd, in.PostID); err != nil {
 			return err
 		}
 		if cmd.Policy, err = c.Cite(cmd.Space, in.Policy, &cmd.Text); err != nil {
@@ -128,16 +128,16 @@ func (g *Handlers) OpenTicket(c *edge.Call) error {
 	return g.sendTicket(c, 201, made)
 }
 
-// reported adds the reported item's author, revision and location to cmd. It fails if the caller cannot see the
+// fillReportedItem adds the reported item's author, revision and location to cmd. It fails if the caller cannot see the
 // item.
-func (g *Handlers) reported(c *edge.Call, cmd *domain.OpenTicket, post domain.ID) error {
+func (g *Handlers) fillReportedItem(c *edge.Call, cmd *domain.OpenTicket, post domain.ID) error {
 	if cmd.Subject.IsZero() {
 		return domain.InvalidField("subject", "Provide the ID of the post or comment.")
 	}
 	if !cmd.Item.Judged() {
 		return domain.InvalidField("subjectKind", "The kind must be post or comment.")
 	}
-	item, err := g.about(c, cmd.Kind, cmd.Item, cmd.Subject)
+	item, err := g.loadSubject(c, cmd.Kind, cmd.Item, cmd.Subject)
 	if err != nil {
 		return err
 	}

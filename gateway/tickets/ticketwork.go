@@ -54,7 +54,7 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 		return none, err
 	}
 	if by := who.Principal(); t.Undoable(by, c.At) && !t.Subject.IsZero() {
-		stands, err := g.stands(c, &t)
+		stands, err := g.decisionIsCurrent(c, &t)
 		if err != nil {
 			return none, err
 		}
@@ -66,9 +66,9 @@ func (g *Handlers) undo(c *edge.Call, meta domain.Meta, id domain.ID) (none doma
 	return g.Services.Tickets.UndoTicket(c.AuditItem("ticket", id.String()), domain.UndoTicket{Meta: meta, By: who.Principal(), ID: id})
 }
 
-// stands reports whether a closed ticket's decision still applies to its item's current revision. A report
+// decisionIsCurrent reports whether a closed ticket's decision still applies to its item's current revision. A report
 // that did not end in a rejection left the item unchanged, so later edits do not matter.
-func (g *Handlers) stands(c *edge.Call, t *domain.Ticket) (bool, error) {
+func (g *Handlers) decisionIsCurrent(c *edge.Call, t *domain.Ticket) (bool, error) {
 	_, content, err := g.itemOf(c, t)
 	switch {
 	case err != nil, content.Deleted:
@@ -99,8 +99,8 @@ func (g *Handlers) NoteTicket(c *edge.Call) error {
 	return g.answerTicket(c, "gateway.noteTicket", t, err)
 }
 
-// wordsOnTicket parses and validates a ticket command whose body has only a text.
-func wordsOnTicket(c *edge.Call) (id domain.ID, meta domain.Meta, text string, err error) {
+// readTicketText parses and validates a ticket command whose body has only a text.
+func readTicketText(c *edge.Call) (id domain.ID, meta domain.Meta, text string, err error) {
 	var in struct {
 		Text string `json:"text"`
 	}
@@ -111,7 +111,7 @@ func wordsOnTicket(c *edge.Call) (id domain.ID, meta domain.Meta, text string, e
 }
 
 func (g *Handlers) EscalateTicket(c *edge.Call) error {
-	id, meta, text, err := wordsOnTicket(c)
+	id, meta, text, err := readTicketText(c)
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 
 // AppealTicket appeals the decision on a ticket's item. The ticket must be visible to the caller.
 func (g *Handlers) AppealTicket(c *edge.Call) error {
-	id, meta, text, err := wordsOnTicket(c)
+	id, meta, text, err := readTicketText(c)
 	if err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) e
 
 // appeal opens an appeal, and responds with its ticket.
 func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
-	made, err := g.lodge(c, cmd)
+	made, err := g.openAppeal(c, cmd)
 	if err != nil {
 		return err
 	}
@@ -163,10 +163,10 @@ func (g *Handlers) appeal(c *edge.Call, cmd domain.OpenTicket) error {
 	return g.sendTicket(c, 201, made)
 }
 
-// lodge opens an appeal against the last decision about the caller's own item. It goes to the moderators of the item's
+// openAppeal opens an appeal against the last decision about the caller's own item. It goes to the moderators of the item's
 // current space, even if the caller cannot read that space.
-func (g *Handlers) lodge(c *edge.Call, cmd domain.OpenTicket) (none domain.TicketChange, err error) {
-	const op = "gateway.lodge"
+func (g *Handlers) openAppeal(c *edge.Call, cmd domain.OpenTicket) (none domain.TicketChange, err error) {
+	const op = "gateway.openAppeal"
 	hit, content, err := g.existingItem(c, cmd.Item, cmd.Subject)
 	if err != nil {
 		return none, domain.Wrap(op, err)

@@ -46,15 +46,15 @@ const (
 // plural category of the first placeholder: {"one": "{1} Kommentar", "other": "{1} Kommentare"}.
 type Message map[string]string
 
-// always is the key of a message without plural variants, and the fallback for a missing variant.
-const always = "other"
+// defaultForm is the key of a message without plural variants, and the fallback for a missing variant.
+const defaultForm = "other"
 
 // UnmarshalJSON accepts a string, or an object of plural variants.
 func (m *Message) UnmarshalJSON(b []byte) error {
 	if len(b) > 0 && b[0] == '"' {
 		var s string
 		err := json.Unmarshal(b, &s)
-		*m = Message{always: s}
+		*m = Message{defaultForm: s}
 		return err
 	}
 	return json.Unmarshal(b, (*map[string]string)(m))
@@ -73,7 +73,7 @@ var Languages = sync.OnceValues(func() ([]*Language, error) {
 		if err != nil {
 			return nil, domain.Wrap(op, err)
 		}
-		l, err := read(strings.TrimSuffix(e.Name(), ".json"), text)
+		l, err := parseLanguage(strings.TrimSuffix(e.Name(), ".json"), text)
 		if err != nil {
 			return nil, domain.Wrap(op, fmt.Errorf("%s: %w", e.Name(), err))
 		}
@@ -82,8 +82,8 @@ var Languages = sync.OnceValues(func() ([]*Language, error) {
 	return all, nil
 })
 
-// read builds a Language from its tag and its JSON catalog.
-func read(name string, text []byte) (*Language, error) {
+// parseLanguage builds a Language from its tag and its JSON catalog.
+func parseLanguage(name string, text []byte) (*Language, error) {
 	tag, err := language.Parse(name)
 	if err != nil {
 		return nil, err
@@ -114,12 +114,12 @@ func (l *Language) form(m Message, n uint64) string {
 	if len(m) > 1 {
 		const most = 10_000_000 // plural rules depend only on a number's last digits
 		name := [...]string{plural.Zero: "zero", plural.One: "one", plural.Two: "two", plural.Few: "few",
-			plural.Many: "many", plural.Other: always}[plural.Cardinal.MatchPlural(l.tag, int(n%most), 0, 0, 0, 0)]
+			plural.Many: "many", plural.Other: defaultForm}[plural.Cardinal.MatchPlural(l.tag, int(n%most), 0, 0, 0, 0)]
 		if s, ok := m[name]; ok {
 			return s
 		}
 	}
-	return m[always]
+	return m[defaultForm]
 }
 
 // Count translates a quantity, and reports whether the catalog has it. For example, Count(3, "comments") uses the
@@ -128,7 +128,7 @@ func (l *Language) Count(n uint64, many string) (string, bool) {
 	if l == nil {
 		return "", false
 	}
-	m, ok := l.all.said["{1} "+many]
+	m, ok := l.all.messages["{1} "+many]
 	if !ok {
 		return "", false
 	}
@@ -139,10 +139,10 @@ func (l *Language) Count(n uint64, many string) (string, bool) {
 func (l *Language) Sayer(file string) Say {
 	return func(english string) string {
 		if m, ok := l.file[file][english]; ok {
-			return m[always]
+			return m[defaultForm]
 		}
-		if m, ok := l.all.said[english]; ok {
-			return m[always]
+		if m, ok := l.all.messages[english]; ok {
+			return m[defaultForm]
 		}
 		return english
 	}
@@ -187,8 +187,8 @@ func (l *Language) Reason(text string) string {
 		return said
 	}
 	if ours, _, own := strings.Cut(text, ". "); own {
-		if m, ok := l.reasons.said[ours+"."]; ok {
-			return m[always] + text[len(ours)+1:]
+		if m, ok := l.reasons.messages[ours+"."]; ok {
+			return m[defaultForm] + text[len(ours)+1:]
 		}
 	}
 	return text
@@ -196,12 +196,12 @@ func (l *Language) Reason(text string) string {
 
 // find translates a complete sentence by exact match, or else by pattern.
 func (l *Language) find(p *phrases, english string) (said string, ok bool) {
-	if m, ok := p.said[english]; ok {
-		return m[always], true
+	if m, ok := p.messages[english]; ok {
+		return m[defaultForm], true
 	}
-	for i := range p.shapes {
-		if places, ok := p.shapes[i].match(english); ok {
-			return l.fill(p.shapes[i].message, places), true
+	for i := range p.patterns {
+		if places, ok := p.patterns[i].match(english); ok {
+			return l.fill(p.patterns[i].message, places), true
 		}
 	}
 	return english, false
@@ -212,7 +212,7 @@ func (l *Language) fill(m Message, places []string) string {
 	n, _ := strconv.ParseUint(places[0], 10, 64)
 	var put []string
 	for i, text := range places {
-		put = append(put, place(i+1), l.value(text))
+		put = append(put, placeholder(i+1), l.value(text))
 	}
 	return strings.NewReplacer(put...).Replace(l.form(m, n))
 }
@@ -242,7 +242,7 @@ func (l *Language) part(text string) string {
 		if longest == "" {
 			return text
 		}
-		out.WriteString(parts[longest][always])
+		out.WriteString(parts[longest][defaultForm])
 		if rest = rest[len(longest):]; rest == "" {
 			return out.String()
 		}

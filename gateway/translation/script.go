@@ -18,7 +18,7 @@ func Script(source string, say Say) string {
 		found := values.FindAllString(text, -1)
 		english := text
 		for i, v := range found {
-			english = strings.Replace(english, v, place(i+1), 1)
+			english = strings.Replace(english, v, placeholder(i+1), 1)
 		}
 		said := say(english)
 		if said == english {
@@ -26,7 +26,7 @@ func Script(source string, say Say) string {
 		}
 		said = strings.ReplaceAll(said, quote, `\`+quote)
 		for i, v := range found {
-			said = strings.ReplaceAll(said, place(i+1), v)
+			said = strings.ReplaceAll(said, placeholder(i+1), v)
 		}
 		return quote + said + quote
 	})

@@ -33,7 +33,7 @@ func (p *page) text(text string) string {
 		out.WriteString(p.run(run))
 		run = nil
 	}
-	for _, piece := range pair(p.pieces(text)) {
+	for _, piece := range pairTags(p.pieces(text)) {
 		if piece.breaks {
 			end()
 			out.WriteString(piece.text)
@@ -47,18 +47,18 @@ func (p *page) text(text string) string {
 
 // pieces splits text at its tags and actions, and translates the attributes and action bodies.
 func (p *page) pieces(text string) (all []piece) {
-	p.within(tags.ReplaceAllString(text, ""), inText)
+	p.translateActions(tags.ReplaceAllString(text, ""), inText)
 	done := 0
 	for _, m := range tags.FindAllStringIndex(text, -1) {
-		all = append(all, words(text[done:m[0]])...)
+		all = append(all, splitActions(text[done:m[0]])...)
 		all = append(all, piece{text: p.tag(text[m[0]:m[1]]), breaks: true})
 		done = m[1]
 	}
-	return append(all, words(text[done:])...)
+	return append(all, splitActions(text[done:])...)
 }
 
-// words splits text without tags at its template actions.
-func words(text string) (all []piece) {
+// splitActions splits text without tags at its template actions.
+func splitActions(text string) (all []piece) {
 	for text != "" {
 		next := strings.IndexFunc(text, isAction)
 		if next == 0 {
@@ -72,8 +72,8 @@ func words(text string) (all []piece) {
 	return all
 }
 
-// pair combines matching opening and closing inline tags into elements.
-func pair(all []piece) (out []piece) {
+// pairTags combines matching opening and closing inline tags into elements.
+func pairTags(all []piece) (out []piece) {
 	for _, next := range all {
 		name, closes := tagName(next)
 		if !closes || !inline[name] {
@@ -111,10 +111,10 @@ func tagName(p piece) (name string, closes bool) {
 func (p *page) run(all []piece) string {
 	from := 0
 	to := len(all)
-	for from < to && p.stays(all[from]) {
+	for from < to && p.isPadding(all[from]) {
 		from++
 	}
-	for to > from && p.stays(all[to-1]) {
+	for to > from && p.isPadding(all[to-1]) {
 		to--
 	}
 	words := false
@@ -122,7 +122,7 @@ func (p *page) run(all []piece) string {
 		words = words || (one.end == "" && hasWords(one.text))
 	}
 	if words {
-		return whole(all[:from]) + p.sentenceOf(all[from:to]) + whole(all[to:])
+		return joinPieces(all[:from]) + p.sentenceOf(all[from:to]) + joinPieces(all[to:])
 	}
 	var out strings.Builder
 	for _, one := range all {
@@ -135,9 +135,9 @@ func (p *page) run(all []piece) string {
 	return out.String()
 }
 
-// stays reports whether a piece at the start or end of a run is left out of the sentence. That applies to
+// isPadding reports whether a piece at the start or end of a run is left out of the sentence. That applies to
 // whitespace, comments, and if, with and range actions.
-func (p *page) stays(one piece) bool {
+func (p *page) isPadding(one piece) bool {
 	if one.end != "" {
 		return false
 	}
@@ -151,10 +151,10 @@ func (p *page) stays(one piece) bool {
 	return strings.TrimSpace(one.text) == ""
 }
 
-func whole(all []piece) string {
+func joinPieces(all []piece) string {
 	var out strings.Builder
 	for _, one := range all {
-		out.WriteString(one.text + whole(one.inside) + one.end)
+		out.WriteString(one.text + joinPieces(one.inside) + one.end)
 	}
 	return out.String()
 }
@@ -177,24 +177,24 @@ func (p *page) sentenceOf(all []piece) string {
 		all[len(all)-1].text = rest
 	}
 	kept := make(map[string]string)
-	english := describe(all, kept)
+	english := catalogKey(all, kept)
 	said := marks.ReplaceAllStringFunc(p.say(english), func(mark string) string { return kept[mark] })
 	return before + said + after
 }
 
-// describe returns a sentence in the catalog's notation, and records in kept the source text of each marker.
-func describe(all []piece, kept map[string]string) string {
+// catalogKey returns a sentence in the catalog's notation, and records in kept the source text of each marker.
+func catalogKey(all []piece, kept map[string]string) string {
 	var out strings.Builder
 	for _, one := range all {
-		text := one.text + whole(one.inside) + one.end
+		text := one.text + joinPieces(one.inside) + one.end
 		switch {
-		case one.end != "" && hasWords(whole(one.inside)):
+		case one.end != "" && hasWords(joinPieces(one.inside)):
 			n := strconv.Itoa(countElements(kept) + 1)
 			kept["<"+n+">"] = one.text
 			kept["</"+n+">"] = one.end
-			out.WriteString("<" + n + ">" + describe(one.inside, kept) + "</" + n + ">")
+			out.WriteString("<" + n + ">" + catalogKey(one.inside, kept) + "</" + n + ">")
 		case one.end != "" || strings.ContainsFunc(text, isAction):
-			mark := place(len(kept) - 2*countElements(kept) + 1)
+			mark := placeholder(len(kept) - 2*countElements(kept) + 1)
 			kept[mark] = text
 			out.WriteString(mark)
 		default:

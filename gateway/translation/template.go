@@ -15,18 +15,18 @@ type Say func(english string) string
 // placeholders.
 func Template(t *parse.Tree, say Say) { (&walker{say: say}).list(t.Root, inText) }
 
-// where is the position of a template fragment in the HTML syntax.
-type where int
+// htmlContext is the position of a template fragment in the HTML syntax.
+type htmlContext int
 
 const (
-	inText  where = iota
-	inTag         // among the attributes of a tag
-	inWords       // in the value of a human-readable attribute
-	inCode        // in the value of any other attribute
+	inText           htmlContext = iota
+	inTag                        // among the attributes of a tag
+	inTextAttribute              // in the value of a human-readable attribute
+	inOtherAttribute             // in the value of any other attribute
 )
 
-// spoken are the attributes that users see, or hear from a screen reader.
-var spoken = map[string]bool{"title": true, "placeholder": true, "aria-label": true, "alt": true, "label": true}
+// textAttributes are the attributes that users see, or hear from a screen reader.
+var textAttributes = map[string]bool{"title": true, "placeholder": true, "aria-label": true, "alt": true, "label": true}
 
 type walker struct{ say Say }
 
@@ -34,7 +34,7 @@ type walker struct{ say Say }
 const firstAction = '\uE000'
 
 // list translates a list of nodes as one text, because a sentence can span actions.
-func (w *walker) list(l *parse.ListNode, at where) {
+func (w *walker) list(l *parse.ListNode, at htmlContext) {
 	if l == nil {
 		return
 	}
@@ -79,22 +79,22 @@ type page struct {
 	actions []parse.Node
 }
 
-func (p *page) translate(text string, at where) string {
+func (p *page) translate(text string, at htmlContext) string {
 	switch at {
 	case inText:
 		return p.text(text)
 	case inTag:
 		return p.tag(text)
-	case inWords:
-		p.within(text, inWords)
-		return p.run(words(text))
+	case inTextAttribute:
+		p.translateActions(text, inTextAttribute)
+		return p.run(splitActions(text))
 	}
-	p.within(text, inCode)
+	p.translateActions(text, inOtherAttribute)
 	return text
 }
 
-// within translates the contents of the actions in text.
-func (p *page) within(text string, at where) {
+// translateActions translates the contents of the actions in text.
+func (p *page) translateActions(text string, at htmlContext) {
 	for _, r := range text {
 		if isAction(r) {
 			p.action(p.actions[r-firstAction], at)
@@ -109,21 +109,21 @@ func (p *page) tag(text string) string {
 	var out strings.Builder
 	done := 0
 	for _, m := range attribute.FindAllStringSubmatchIndex(text, -1) {
-		p.within(text[done:m[4]], inTag)
+		p.translateActions(text[done:m[4]], inTag)
 		out.WriteString(text[done:m[4]])
-		at := inCode
-		if spoken[text[m[2]:m[3]]] {
-			at = inWords
+		at := inOtherAttribute
+		if textAttributes[text[m[2]:m[3]]] {
+			at = inTextAttribute
 		}
 		out.WriteString(p.translate(text[m[4]:m[5]], at))
 		done = m[5]
 	}
-	p.within(text[done:], inTag)
+	p.translateActions(text[done:], inTag)
 	return out.String() + text[done:]
 }
 
 // action translates an action's branches and function arguments.
-func (w *walker) action(n parse.Node, at where) {
+func (w *walker) action(n parse.Node, at htmlContext) {
 	branch := func(b *parse.BranchNode) {
 		w.pipe(b.Pipe)
 		w.list(b.List, at)

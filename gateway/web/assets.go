@@ -68,7 +68,7 @@ var loadAssets = sync.OnceValues(func() (*assets, error) {
 		for _, l := range languages {
 			if l.Speaks(f) {
 				body, _ = assetBody(f, l) // it was read above
-				a.links[inLanguage(f, l)] = a.add(f, body)
+				a.links[localizedName(f, l)] = a.add(f, body)
 			}
 		}
 	}
@@ -106,7 +106,7 @@ func assetBody(name string, l *translation.Language) (body []byte, err error) {
 // falls back to the English file.
 func (a *assets) add(name string, body []byte) string {
 	ext := path.Ext(name)
-	served := contentName(strings.TrimSuffix(name, ext), ext, body)
+	served := hashedName(strings.TrimSuffix(name, ext), ext, body)
 	small := sync.OnceValue(func() []byte {
 		return fasthttp.AppendGzipBytesLevel(nil, body, fasthttp.CompressBestCompression)
 	})
@@ -114,28 +114,28 @@ func (a *assets) add(name string, body []byte) string {
 	return "/assets/" + served
 }
 
-// inLanguage returns the key in links of a file's translated copy.
-func inLanguage(name string, l *translation.Language) string { return l.Tag + "/" + name }
+// localizedName returns the key in links of a file's translated copy.
+func localizedName(name string, l *translation.Language) string { return l.Tag + "/" + name }
 
 // link returns the URL path of a file, or of its translation into l if there is one.
 func (a *assets) link(name string, l *translation.Language) string {
 	if l != nil {
-		if own, ok := a.links[inLanguage(name, l)]; ok {
+		if own, ok := a.links[localizedName(name, l)]; ok {
 			return own
 		}
 	}
 	return a.links[name]
 }
 
-// contentName returns a file name that includes a hash of the content.
-func contentName(name, ext string, content []byte) string {
+// hashedName returns a file name that includes a hash of the content.
+func hashedName(name, ext string, content []byte) string {
 	h := fnv.New64a()
 	h.Write(content)
 	return name + "." + hex.EncodeToString(h.Sum(nil)) + ext
 }
 
-// withoutContent removes the hash that hashedName added.
-func withoutContent(served string) string {
+// withoutHash removes the hash that hashedName added.
+func withoutHash(served string) string {
 	ext := path.Ext(served)
 	name := strings.TrimSuffix(served, ext)
 	return strings.TrimSuffix(name, path.Ext(name)) + ext
@@ -162,28 +162,28 @@ func (g *Web) Asset(c *edge.Call) error {
 	name, _ := c.UserValue("file").(string)
 	a, ok := g.assets.served[name]
 	if ok {
-		c.Response.Header.SetCanonical(edge.HdrCache, valForEver)
-	} else if a, ok = g.assets.served[path.Base(g.assets.links[withoutContent(name)])]; !ok {
+		c.Response.Header.SetCanonical(edge.HdrCache, valImmutable)
+	} else if a, ok = g.assets.served[path.Base(g.assets.links[withoutHash(name)])]; !ok {
 		return edge.NotFound()
 	} // else the hash is another release's, as in a rolling upgrade: serve this release's file without caching
 	c.SetContentType(a.typ)
-	compressed(c, a.body, a.gzip())
+	sendNegotiated(c, a.body, a.gzip())
 	return nil
 }
 
 var (
-	valForEver  = []byte("public, max-age=31536000, immutable")
-	hdrVary     = []byte("Vary")
-	hdrEncoding = []byte("Content-Encoding")
-	valAccept   = []byte("Accept-Encoding")
-	valGzip     = []byte("gzip")
-	valPageVary = []byte("Accept-Encoding, Accept-Language, Cookie")
+	valImmutable = []byte("public, max-age=31536000, immutable")
+	hdrVary      = []byte("Vary")
+	hdrEncoding  = []byte("Content-Encoding")
+	valAccept    = []byte("Accept-Encoding")
+	valGzip      = []byte("gzip")
+	valPageVary  = []byte("Accept-Encoding, Accept-Language, Cookie")
 )
 
-// compressed sends the gzip body if the client accepts it, and otherwise the plain one.
-func compressed(c *edge.Call, plain, gzip []byte) {
+// sendNegotiated sends the gzip body if the client accepts it, and otherwise the plain one.
+func sendNegotiated(c *edge.Call, plain, gzip []byte) {
 	c.Response.Header.SetCanonical(hdrVary, valAccept)
-	if !takesGzip(c) {
+	if !acceptsGzip(c) {
 		c.Response.SetBodyRaw(plain)
 		return
 	}
@@ -191,8 +191,8 @@ func compressed(c *edge.Call, plain, gzip []byte) {
 	c.Response.SetBodyRaw(gzip)
 }
 
-// takesGzip reports whether Accept-Encoding lists gzip with a nonzero weight.
-func takesGzip(c *edge.Call) bool {
+// acceptsGzip reports whether Accept-Encoding lists gzip with a nonzero weight.
+func acceptsGzip(c *edge.Call) bool {
 	for part := range bytes.SplitSeq(c.Request.Header.Peek(fasthttp.HeaderAcceptEncoding), []byte{','}) {
 		coding, q, _ := bytes.Cut(part, []byte{';'})
 		if string(bytes.TrimSpace(coding)) == "gzip" {

@@ -31,7 +31,7 @@ func (g *Web) Avatar(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	c.Response.Header.SetCanonical(edge.HdrCache, valForEver)
+	c.Response.Header.SetCanonical(edge.HdrCache, valImmutable)
 	WriteAvatar(c, id, name)
 	return nil
 }

@@ -140,8 +140,8 @@ func (g *Web) TallyPage(c *edge.Call) error {
 	return g.Render(c, http.StatusOK, "badges", View{countIn: string(c.QueryArgs().Peek("space"))})
 }
 
-// few formats a count for a badge, capped at "999+".
-func few(n int) string {
+// badgeCount formats a count for a badge, capped at "999+".
+func badgeCount(n int) string {
 	if n > 999 {
 		return "999+"
 	}

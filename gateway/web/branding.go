@@ -54,7 +54,7 @@ func (g *Web) PublicLogoOf(space *domain.Space) *api.Logo {
 	return logo
 }
 
-// brandingView is what the layout shows of the branding.
+// brandingView is the branding data of the page layout.
 type brandingView struct {
 	Stylesheet          string // empty for the default accent color
 	SiteLogo, SpaceLogo *api.Logo

@@ -6,7 +6,7 @@ import (
 	"ticketing/domain"
 )
 
-// A Category is one of [domain.PolicyCategories], with its name for people.
+// A Category is one of [domain.PolicyCategories], with its display name.
 type Category struct{ ID, Name string }
 
 // Categories returns all categories, the most common first.

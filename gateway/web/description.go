@@ -74,6 +74,6 @@ func (g *Web) OpenAPI(c *edge.Call) error {
 		return nil
 	}
 	c.SetContentTypeBytes(edge.TypeJSON)
-	compressed(c, d.json, d.gzip)
+	sendNegotiated(c, d.json, d.gzip)
 	return nil
 }

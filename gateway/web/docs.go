@@ -27,19 +27,19 @@ type docsPage struct {
 	Codes   []errorCode      // on the page of errors
 	Address string           // this server's origin, as the browser sees it
 	Query   string           // the search query
-	Found   []found
+	Found   []docsResult
 }
 
-// found is an operation, a schema or an error code that matches a search.
-type found struct{ Path, Name, Summary string }
+// docsResult is an operation, a schema or an error code that matches a search.
+type docsResult struct{ Path, Name, Summary string }
 
-// find returns the entries of the reference that contain every word of text.
-func find(r *openapi.Reference, text string) (all []found) {
+// searchDocs returns the entries of the reference that contain every word of text.
+func searchDocs(r *openapi.Reference, text string) (all []docsResult) {
 	words := strings.Fields(strings.ToLower(text))
 	add := func(path, name, summary, more string) {
 		where := strings.ToLower(name + " " + summary + " " + more)
 		if !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(where, w) }) {
-			all = append(all, found{path, name, summary})
+			all = append(all, docsResult{path, name, summary})
 		}
 	}
 	for _, s := range r.Subjects {
@@ -101,7 +101,7 @@ func (g *Web) docs(c *edge.Call, slug string) error {
 			return err
 		}
 		if p.Query = strings.TrimSpace(p.Query); p.Query != "" && len(p.Query) <= domain.MaxSearch {
-			p.Found = find(d.reference, p.Query)
+			p.Found = searchDocs(d.reference, p.Query)
 		}
 	case startSlug:
 		title = "API: Quickstart"

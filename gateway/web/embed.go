@@ -12,7 +12,7 @@ import (
 
 // ExecuteIn renders a template that is not a whole page, in the language with the given tag.
 func (g *Web) ExecuteIn(w io.Writer, tag, name string, data any) error {
-	return g.execute(w, cmp.Or(g.editions.tagged(tag), g.usual), name, data)
+	return g.execute(w, cmp.Or(g.editions.byTag(tag), g.defaultEdition), name, data)
 }
 
 // HostPageURL returns the link to a comment on the page that embeds its thread. If the page has moved, that is the

@@ -27,7 +27,7 @@ type Marks struct {
 	lists longLists
 
 	mu      sync.Mutex
-	ready   map[[sha256.Size]byte]*words.Marker // by the config's hash
+	cache   map[[sha256.Size]byte]*words.Marker // by the config's hash
 	entries int                                 // total over all cached matchers
 }
 
@@ -39,8 +39,8 @@ type longLists interface {
 // maxCachedEntries limits the list entries in all cached matchers. Each config counts as at least minEntriesPerConfig,
 // because short lists use more memory per entry, and every space may have its own.
 const (
-	mostReady  = 250_000
-	leastReady = 500
+	maxCachedEntries    = 250_000
+	minEntriesPerConfig = 500
 )
 
 // NewMarks returns a Marks that reads separately stored lists from l.
@@ -49,7 +49,7 @@ func NewMarks(l longLists) *Marks { return &Marks{lists: l} }
 // Looked returns what the configs of rules look for, and the words that the rules quote.
 func (g *Web) Looked(ctx context.Context, rules []domain.Objector) (all []*words.Marker, err error) {
 	for _, o := range rules {
-		one := g.Marks.known(o.Config)
+		one := g.Marks.cached(o.Config)
 		if one == nil {
 			if one, err = g.markerOf(ctx, o.Rule); err != nil {
 				return nil, domain.Wrap("gateway.Looked", err)
@@ -89,18 +89,18 @@ func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) 
 	return nil, err
 }
 
-// known returns the cached matcher for a config's digest, or nil.
-func (m *Marks) known(config domain.Digest) *words.Marker {
+// cached returns the cached matcher for a config's digest, or nil.
+func (m *Marks) cached(config domain.Digest) *words.Marker {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.ready[config]
+	return m.cache[config]
 }
 
 // Named returns the matcher for a config's words and domains, which matches nothing if the config has another schema. A
 // stored list that cannot be read is omitted, because highlighting is only an aid.
 func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	key := sha256.Sum256(config)
-	ready := m.known(key)
+	ready := m.cached(key)
 	if ready != nil {
 		return ready
 	}
@@ -111,12 +111,12 @@ func (m *Marks) Named(ctx context.Context, config []byte) *words.Marker {
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.entries += max(len(list), leastReady)
-	if m.ready == nil || m.entries > mostReady {
-		m.ready = map[[sha256.Size]byte]*words.Marker{}
+	m.entries += max(len(list), minEntriesPerConfig)
+	if m.cache == nil || m.entries > maxCachedEntries {
+		m.cache = map[[sha256.Size]byte]*words.Marker{}
 		m.entries = len(list)
 	}
-	m.ready[key] = ready
+	m.cache[key] = ready
 	return ready
 }
 

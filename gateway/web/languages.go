@@ -133,8 +133,8 @@ func (e *editions) forPage(wanted *edition, name string) *edition {
 	return wanted
 }
 
-// tagged returns the edition for a language tag, or nil.
-func (e *editions) tagged(tag string) *edition {
+// byTag returns the edition for a language tag, or nil.
+func (e *editions) byTag(tag string) *edition {
 	for _, one := range e.all {
 		if one.Tag == tag {
 			return one
@@ -179,13 +179,13 @@ const (
 // editionOf selects a request's edition by the language cookie, then by Accept-Language, and then by the site's
 // default.
 func (g *Web) editionOf(c *edge.Call) *edition {
-	if chosen := g.editions.tagged(g.Keeps(c, languageCookie)); chosen != nil {
+	if chosen := g.editions.byTag(g.Keeps(c, languageCookie)); chosen != nil {
 		return chosen
 	}
 	if e := g.editions.preferred(c.Request.Header.Peek("Accept-Language")); e != nil {
 		return e
 	}
-	return g.usual
+	return g.defaultEdition
 }
 
 // LanguageOf returns the tag of a request's language, for the emails that the request triggers.
@@ -193,23 +193,23 @@ func (g *Web) LanguageOf(c *edge.Call) string { return g.editionOf(c).Tag }
 
 // Speech returns the language for a tag, or the site's default if the tag is unknown. A nil result is English.
 func (g *Web) Speech(tag string) *translation.Language {
-	if e := g.editions.tagged(tag); e != nil {
+	if e := g.editions.byTag(tag); e != nil {
 		return e.Language
 	}
-	return g.usual.Language
+	return g.defaultEdition.Language
 }
 
 // Choose stores a language in the browser's cookie, and reports whether the language exists.
 func (g *Web) Choose(c *edge.Call, tag string) bool {
-	chosen := g.editions.tagged(tag)
+	chosen := g.editions.byTag(tag)
 	if chosen != nil {
 		g.Keep(c, languageCookie, chosen.Tag, languageAge)
 	}
 	return chosen != nil
 }
 
-// speak returns the edition in which to render a page, and translates the view's title, messages and errors.
-func (g *Web) speak(c *edge.Call, name string, v *View) *edition {
+// localize returns the edition in which to render a page, and translates the view's title, messages and errors.
+func (g *Web) localize(c *edge.Call, name string, v *View) *edition {
 	in := g.editionOf(c)
 	v.Others = in.others
 	in = g.editions.forPage(in, name)

@@ -15,7 +15,7 @@ func TestLanguagesFallBackOnStaffPages(t *testing.T) {
 		{"es", "login.html", "es"}, {"es", "queue.html", "en"}, {"fr", "site.html", "en"},
 		{"de", "queue.html", "de"}, {"de", "cluster.html", "en"},
 	} {
-		if got := all.forPage(all.tagged(tc.tag), tc.page).Tag; got != tc.want {
+		if got := all.forPage(all.byTag(tc.tag), tc.page).Tag; got != tc.want {
 			t.Errorf("%s in %s is shown in %s, want %s", tc.page, tc.tag, got, tc.want)
 		}
 	}
@@ -32,7 +32,7 @@ func TestLanguagesFormatCountsAndTimes(t *testing.T) {
 		"fr": {"0 réponse", "1 réponse", "il y a 1 heure", "il y a 3 jours", "2 août 2025"},
 		"pt": {"0 respostas", "1 resposta", "há 1 hora", "há 3 dias", "2 de ago. de 2025"},
 	} {
-		l := all.tagged(tag).Language
+		l := all.byTag(tag).Language
 		got := [5]string{countText(l, 0, "reply", "replies"), countText(l, 1, "reply", "replies"),
 			agoText(l, now.Add(-time.Hour), now), agoText(l, now.AddDate(0, 0, -3), now),
 			agoText(l, now.AddDate(-1, -4, 0), now)}

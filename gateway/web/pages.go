@@ -210,9 +210,9 @@ func (g *Web) Render(c *edge.Call, status int, name string, v View) error {
 		g.takeNotice(c, &v)
 	}
 	v.Refusal = c.FormRefusal()
-	in := g.speak(c, name, &v)
+	in := g.localize(c, name, &v)
 	v.Site = g.siteOf(c)
-	g.place(c, &v)
+	g.setSpace(c, &v)
 	if v.Policies == nil {
 		v.Policies = v.Site.Policies(c.Slug())
 	}
@@ -254,10 +254,10 @@ var pageBuffers = sync.Pool{New: func() any { return new(bytes.Buffer) }}
 // sendPage sends a copy of a page, compressed if the client takes it. The tokens in a page differ at every rendering, so
 // that its length says nothing about them.
 func sendPage(c *edge.Call, page []byte) {
-	if takesGzip(c) {
-		compressed(c, nil, fasthttp.AppendGzipBytesLevel(make([]byte, 0, len(page)/6), page, fasthttp.CompressBestSpeed))
+	if acceptsGzip(c) {
+		sendNegotiated(c, nil, fasthttp.AppendGzipBytesLevel(make([]byte, 0, len(page)/6), page, fasthttp.CompressBestSpeed))
 	} else {
-		compressed(c, bytes.Clone(page), nil)
+		sendNegotiated(c, bytes.Clone(page), nil)
 	}
 }
 
@@ -299,9 +299,9 @@ func typedIn(c *edge.Call) []string {
 	return c.Sent.Typed()
 }
 
-// again converts an error that the user can correct or retry into a status and messages for the form. ok is false
+// formFaults converts an error that the user can correct or retry into a status and messages for the form. ok is false
 // for errors that need an error page.
-func (g *Web) again(c *edge.Call, err error) (status int, f *Faults, ok bool) {
+func (g *Web) formFaults(c *edge.Call, err error) (status int, f *Faults, ok bool) {
 	e, ok := AsError(err)
 	if !ok {
 		return 0, nil, false
@@ -363,7 +363,7 @@ func ItemCommandForm(c *edge.Call) (id domain.ID, f *edge.Form, meta domain.Meta
 // ShowAgain calls show to render a form again if the user can correct or retry the error. It returns any other error
 // unchanged.
 func (g *Web) ShowAgain(c *edge.Call, err error, show func(status int, f *Faults) error) error {
-	if status, f, ok := g.again(c, err); ok {
+	if status, f, ok := g.formFaults(c, err); ok {
 		return show(status, f)
 	}
 	return err

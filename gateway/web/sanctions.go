@@ -115,7 +115,7 @@ func (g *Web) SpamPolicy(space string) string {
 	return id
 }
 
-// sanctionNotice says what a notification about a sanction tells.
+// sanctionNotice returns the text of a notification about a sanction.
 func sanctionNotice(s *domain.Sanction) string {
 	switch {
 	case !s.LiftedAt.IsZero():

@@ -42,22 +42,22 @@ func (g *Web) SenderName() string {
 func (g *Web) siteOf(c *edge.Call) siteView {
 	v := siteView{Site: g.Site(), SendsEmail: g.Services.Mail != nil}
 	if a := &v.Announcement; a.Shown(c.At) {
-		if away, _ := edge.OneCookie(&c.Request.Header, g.AwayName()); string(away) != newsKey(a.Since) {
+		if away, _ := edge.OneCookie(&c.Request.Header, g.AwayName()); string(away) != announcementKey(a.Since) {
 			v.News = a
 		}
 	}
 	return v
 }
 
-// newsKey identifies an announcement in the cookie that dismisses it.
-func newsKey(since time.Time) string { return strconv.FormatInt(since.UnixMilli(), 36) }
+// announcementKey identifies an announcement in the cookie that dismisses it.
+func announcementKey(since time.Time) string { return strconv.FormatInt(since.UnixMilli(), 36) }
 
-// awayFor is the lifetime of the cookie that dismisses an announcement: one year, in seconds.
-const awayFor = 365 * 24 * 60 * 60
+// dismissalAge is the lifetime of the cookie that dismisses an announcement: one year, in seconds.
+const dismissalAge = 365 * 24 * 60 * 60
 
 // PutAway dismisses the current announcement in the caller's browser, if key identifies it.
 func (g *Web) PutAway(c *edge.Call, key string) {
-	if key == newsKey(g.Site().Announcement.Since) {
-		g.WriteCookie(c, g.AwayName(), key, awayFor)
+	if key == announcementKey(g.Site().Announcement.Since) {
+		g.WriteCookie(c, g.AwayName(), key, dismissalAge)
 	}
 }

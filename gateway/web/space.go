@@ -45,8 +45,8 @@ func InSpace(slug string) string {
 	return "?space=" + slug
 }
 
-// place adds the request's space to a view. Ticket pages have none, because the queue spans spaces.
-func (g *Web) place(c *edge.Call, v *View) {
+// setSpace adds the request's space to a view. Ticket pages have none, because the queue spans spaces.
+func (g *Web) setSpace(c *edge.Call, v *View) {
 	if s := c.Space; s != nil && c.Route.Where != edge.OfTicket {
 		v.Space = spaceView{Slug: s.Slug, Name: s.Name, Link: s.Link, Public: s.Public, Description: s.Description,
 			Moderates: c.Viewer().Moderates, Operates: c.Operates(), Tab: v.Tab}

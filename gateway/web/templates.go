@@ -42,14 +42,14 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"summary":     markdown.Summary,
 		"answer":      markdown.Answer,
 		"key":         func(i int) int { return i + 1 },
-		"newskey":     newsKey,
+		"newskey":     announcementKey,
 		"address":     AddressText,
 		"bytes":       BytesText,
 		"share":       Share,
 		"percent":     func(score uint16) int { return int(score) * 100 / domain.FullScore },
 		"each":        Each,
 		"thin":        Thin,
-		"few":         few,
+		"few":         badgeCount,
 		"passed":      passed,
 		"average":     func(sum, n uint64) string { return Decimal(PerCall(sum, n)) },
 		"stateword":   stateWord,
@@ -61,13 +61,13 @@ func loadPages(l *translation.Language) (*template.Template, error) {
 		"blindimages": func(images []api.ReviewImage) []StaffImage { return staffImagesOf("", images) },
 		"size":        func(s []domain.Sample) uint64 { return uint64(len(s)) },
 	}
-	maps.Copy(all, spoken(l))
+	maps.Copy(all, localizedFuncs(l))
 	t, err := template.New("").Funcs(all).ParseFS(embedded, "templates/*/*.html")
 	return t, domain.Wrap("gateway.loadPages", err)
 }
 
-// spoken returns the template functions whose output depends on the language.
-func spoken(l *translation.Language) template.FuncMap {
+// localizedFuncs returns the template functions whose output depends on the language.
+func localizedFuncs(l *translation.Language) template.FuncMap {
 	return template.FuncMap{
 		"number":   func(n uint64) string { return figureText(l, false, n) },
 		"figure":   func(rounded bool, n uint64) string { return figureText(l, rounded, n) },
@@ -76,7 +76,7 @@ func spoken(l *translation.Language) template.FuncMap {
 		"when":     func(t time.Time) string { return l.Time(t, translation.InFull) },
 		"ago":      func(t time.Time) string { return agoText(l, t, time.Now()) },
 		"count":    func(n any, one, many string) string { return countText(l, n, one, many) },
-		"markhelp": func(f domain.TextFormat) string { return l.Say(markHelp(f)) },
+		"markhelp": func(f domain.TextFormat) string { return l.Say(formattingHelp(f)) },
 		"title":    func(t domain.Ticket) string { return l.Say(TicketTitle(&t)) },
 		"button":   func(t domain.Ticket, outcome string) string { return l.Say(buttonWord(t, outcome)) },
 		"badge":    func(t domain.Ticket) string { return l.Say(ticketBadge(t)) },

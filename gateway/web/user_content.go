@@ -50,8 +50,8 @@ func legacyFuncs() template.FuncMap {
 	}
 }
 
-// markHelp returns the syntax hint below a Markdown field, or "" for plain text.
-func markHelp(f domain.TextFormat) string {
+// formattingHelp returns the syntax hint below a Markdown field, or "" for plain text.
+func formattingHelp(f domain.TextFormat) string {
 	if f != domain.Markdown {
 		return ""
 	}

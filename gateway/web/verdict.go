@@ -95,7 +95,7 @@ func decidedNotice(name string, n int) string {
 	return verdictOf(kind, item, parts[2]).notice
 }
 
-// OutcomeWords say what somebody did who decided a ticket: approved the comment.
+// OutcomeWords describes a moderator's decision on a ticket, such as "approved the comment".
 func OutcomeWords(t *domain.Ticket, outcome string) string {
 	return verdictOf(t.Kind, t.Item, outcome).done
 }

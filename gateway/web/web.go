@@ -13,10 +13,10 @@ import (
 // Web holds the templates, assets and other state that page handlers share.
 type Web struct {
 	*edge.Edge
-	Marks    *Marks // highlights the words that rules match
-	assets   *assets
-	editions *editions
-	usual    *edition // used when no requested language is available
+	Marks          *Marks // highlights the words that rules match
+	assets         *assets
+	editions       *editions
+	defaultEdition *edition // used when no requested language is available
 
 	description func() (*description, error) // built on first use
 }
@@ -32,7 +32,7 @@ func New(e *edge.Edge) (*Web, error) {
 		return nil, err
 	}
 	w := &Web{Edge: e, Marks: NewMarks(e.Services.Plugins), assets: a, editions: all}
-	if w.usual, err = all.set(e.Config.Language); err != nil {
+	if w.defaultEdition, err = all.forSetting(e.Config.Language); err != nil {
 		return nil, err
 	}
 	e.ErrorPage = w.failPage
@@ -44,14 +44,14 @@ func New(e *edge.Edge) (*Web, error) {
 func CheckLanguage(tag string) error {
 	all, err := loadEditions()
 	if err == nil {
-		_, err = all.set(tag)
+		_, err = all.forSetting(tag)
 	}
 	return err
 }
 
-// set returns the edition for a value of the language setting. An empty value means English.
-func (e *editions) set(tag string) (*edition, error) {
-	if one := e.tagged(cmp.Or(tag, e.all[0].Tag)); one != nil {
+// forSetting returns the edition for a value of the language setting. An empty value means English.
+func (e *editions) forSetting(tag string) (*edition, error) {
+	if one := e.byTag(cmp.Or(tag, e.all[0].Tag)); one != nil {
 		return one, nil
 	}
 	return nil, fmt.Errorf("unsupported language %q: the language setting must be one of %s", tag,

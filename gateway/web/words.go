@@ -232,7 +232,7 @@ const FormTime = "2006-01-02T15:04"
 // Undefined is shown for a ratio or an average of nothing.
 const Undefined = "–"
 
-// Share is a share for people; NaN is [Undefined].
+// Share formats a fraction as a percentage. For NaN, it returns [Undefined].
 func Share(f float64) string {
 	if math.IsNaN(f) {
 		return Undefined

@@ -12,8 +12,8 @@ import (
 	"ticketing/gateway/web"
 )
 
-// choice is the checkbox for an event type.
-type choice struct {
+// eventCheckbox is the checkbox for an event type.
+type eventCheckbox struct {
 	Type, Text string
 	Chosen     bool
 }
@@ -21,7 +21,7 @@ type choice struct {
 // form holds the values of the webhook form.
 type form struct {
 	URL, Space string
-	Events     []choice
+	Events     []eventCheckbox
 }
 
 // eventWords say what each of [domain.WebhookEventTypes] is, in the same order.
@@ -50,14 +50,14 @@ var eventWords = [...]string{
 func formOf(url string, events []string) form {
 	f := form{URL: url}
 	for i, e := range domain.WebhookEventTypes() {
-		f.Events = append(f.Events, choice{e, eventWords[i], slices.Contains(events, e)})
+		f.Events = append(f.Events, eventCheckbox{e, eventWords[i], slices.Contains(events, e)})
 	}
 	return f
 }
 
-// ofSpace removes the event types that a space's webhook cannot subscribe to.
-func (f *form) ofSpace() {
-	f.Events = slices.DeleteFunc(f.Events, func(e choice) bool { return !domain.IsSpaceEvent(e.Type) })
+// restrictToSpaceEvents removes the event types that a space's webhook cannot subscribe to.
+func (f *form) restrictToSpaceEvents() {
+	f.Events = slices.DeleteFunc(f.Events, func(e eventCheckbox) bool { return !domain.IsSpaceEvent(e.Type) })
 }
 
 // listView is the data of the page that lists webhooks.
@@ -81,7 +81,7 @@ func (g *Handlers) showAll(c *edge.Call, status int, f form, faults *web.Faults)
 	}
 	out := listView{Form: f, Proven: c.Proven(), Here: "/webhooks" + web.InSpace(c.Slug())}
 	if c.Space != nil {
-		out.Form.ofSpace()
+		out.Form.restrictToSpaceEvents()
 	} else if out.Spaces, err = c.Spaces(); err != nil {
 		return domain.Wrap("gateway.webhooks", err)
 	}
@@ -158,7 +158,7 @@ func (g *Handlers) show(c *edge.Call, status int, secret string, f *form, faults
 		out.Form = *f
 	}
 	if w.Space != "" {
-		out.Form.ofSpace()
+		out.Form.restrictToSpaceEvents()
 	}
 	next := ""
 	for i := range entries {
@@ -196,9 +196,9 @@ func (g *Handlers) CreateForm(c *edge.Call) error {
 	return g.show(c, http.StatusOK, g.secret(&w), nil, nil)
 }
 
-// act calls do for a form on a webhook's page. It redirects with the message done, or shows the page with
+// handleWebhookForm calls do for a form on a webhook's page. It redirects with the message done, or shows the page with
 // the error.
-func (g *Handlers) act(
+func (g *Handlers) handleWebhookForm(
 	c *edge.Call,
 	done string,
 	do func(f *edge.Form, m domain.Meta, id domain.ID) error,
@@ -240,7 +240,7 @@ func (g *Handlers) SwitchForm(c *edge.Call, f *edge.Form) error {
 	if on {
 		done = "hook-on"
 	}
-	return g.act(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handleWebhookForm(c, done, func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.change(c, id, &api.NewWebhook{Enabled: &on}, m)
 		return err
 	})
@@ -261,7 +261,7 @@ func (g *Handlers) RotateForm(c *edge.Call) error {
 
 // TestForm queues a test event.
 func (g *Handlers) TestForm(c *edge.Call) error {
-	return g.act(c, "hook-tested", func(_ *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handleWebhookForm(c, "hook-tested", func(_ *edge.Form, m domain.Meta, id domain.ID) error {
 		_, err := g.test(c, id, m)
 		return err
 	})
@@ -269,7 +269,7 @@ func (g *Handlers) TestForm(c *edge.Call) error {
 
 // ReplayForm redelivers all events since the selected one.
 func (g *Handlers) ReplayForm(c *edge.Call) error {
-	return g.act(c, "hook-again", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handleWebhookForm(c, "hook-again", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		event, err := f.ID("since")
 		if err == nil {
 			_, err = g.replay(c, id, &api.WebhookReplay{Event: event}, m)
@@ -280,7 +280,7 @@ func (g *Handlers) ReplayForm(c *edge.Call) error {
 
 // DeleteForm removes a webhook.
 func (g *Handlers) DeleteForm(c *edge.Call) error {
-	return g.act(c, "hook-deleted", func(f *edge.Form, m domain.Meta, id domain.ID) error {
+	return g.handleWebhookForm(c, "hook-deleted", func(f *edge.Form, m domain.Meta, id domain.ID) error {
 		if f.Get("sure") == "" {
 			return domain.InvalidField("sure", "Select the checkbox to confirm.")
 		}

@@ -11,8 +11,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// streamStep is how many events are read at a time.
-const streamStep = 1000
+// streamBatchSize is how many events are read at a time.
+const streamBatchSize = 1000
 
 // Stream sends a webhook's events as server-sent events, with their numbers as IDs. It resumes after Last-Event-ID, or
 // else after the parameter "after". Without either, it sends only new events.
@@ -44,7 +44,7 @@ func streamFrom(c *edge.Call, now uint64) (uint64, error) {
 	if after == "" {
 		return now, nil
 	}
-	return number(after)
+	return parseEventNumber(after)
 }
 
 // follow writes new events, with heartbeats in between. It first sends the starting position, so that a client that
@@ -55,7 +55,7 @@ func (g *Handlers) follow(s *edge.Stream, w *bufio.Writer, hook domain.ID, last 
 	for wrote := (time.Time{}); ; {
 		ctx, cancel := context.WithTimeout(s.Ctx, g.Config.RequestTimeout)
 		entries, err := g.Services.Webhooks.WebhookEvents(ctx,
-			domain.ListWebhookEvents{ID: hook, From: last, Limit: streamStep})
+			domain.ListWebhookEvents{ID: hook, From: last, Limit: streamBatchSize})
 		cancel()
 		if err != nil {
 			s.Goodbye(w) // the client reconnects

@@ -278,7 +278,7 @@ func (g *Handlers) Events(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	q, scope, err := listed(c, w.ID)
+	q, scope, err := parseEventQuery(c, w.ID)
 	if err != nil {
 		return err
 	}
@@ -296,8 +296,8 @@ func (g *Handlers) Events(c *edge.Call) error {
 	return c.Reply(200, out)
 }
 
-// listed parses the query of an event list, and also returns its cursor scope.
-func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope string, err error) {
+// parseEventQuery parses the query of an event list, and also returns its cursor scope.
+func parseEventQuery(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope string, err error) {
 	order, err := c.Query("order")
 	if err != nil {
 		return q, "", err
@@ -319,13 +319,13 @@ func listed(c *edge.Call, id domain.ID) (q domain.ListWebhookEvents, scope strin
 	}
 	q = domain.ListWebhookEvents{ID: id, Newest: order != "", Limit: page.Limit}
 	if after != "" {
-		q.From, err = number(after)
+		q.From, err = parseEventNumber(after)
 	}
 	return q, scope, err
 }
 
-// number parses an event's sequence number.
-func number(text string) (uint64, error) {
+// parseEventNumber parses an event's sequence number.
+func parseEventNumber(text string) (uint64, error) {
 	n, err := strconv.ParseUint(text, 10, 63)
 	if err != nil {
 		return 0, domain.InvalidField("after", "Must be an event number.")
