@@ -1,10 +1,12 @@
 package hooks
 
 import (
+	"strings"
 	"testing"
 	"time"
 
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 )
 
 var (
@@ -240,4 +242,20 @@ func TestWebhooksAreGuarded(t *testing.T) {
 		opSet,
 		&domain.SetWebhook{Meta: d.meta(), By: operator, ID: item, New: true, URL: &url},
 	)
+}
+
+func TestLimitOfASpaceDoesNotRevealOtherWebhooks(t *testing.T) {
+	d := newDesk(t)
+	url := "https://example.org/"
+	d.spaceHook("golf", url)
+	for range domain.MaxWebhooks {
+		d.hook()
+	}
+
+	r := &shard.Request{Code: opSet, Reply: make(chan shard.Reply, 1),
+		Cmd: &domain.SetWebhook{Meta: d.meta(), By: operator, ID: item, New: true, URL: &url}}
+	d.box.Send(r)
+	if err := (<-r.Reply).Err; err == nil || !strings.Contains(err.Error(), "limit of 20 webhooks") {
+		t.Errorf("got %v, want the limit of one space", err)
+	}
 }

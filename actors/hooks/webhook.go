@@ -142,14 +142,22 @@ func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
 		return w, errOtherSpace
 	}
 
-	var near []interest
-	tx.Get(interestsKey(c.Space), &near)
-	all := 0
-	tx.Scan(at(tableWebhook), func(shard.Key, func(any)) bool { all++; return true })
-	if len(near) >= domain.MaxWebhooks || all >= domain.MaxWebhooksAll {
-		return w, domain.Errorf(domain.Conflict, "The limit of %d webhooks has been reached. Delete a webhook first.",
-			max(len(near), all))
+	const limitReached = "The limit of %d webhooks has been reached. Delete a webhook first."
+	var inSpace []interest
+	tx.Get(interestsKey(c.Space), &inSpace)
+	if len(inSpace) >= domain.MaxWebhooks {
+		return w, domain.Errorf(domain.Conflict, limitReached, domain.MaxWebhooks)
 	}
+
+	total := 0
+	tx.Scan(at(tableWebhook), func(shard.Key, func(any)) bool {
+		total++
+		return true
+	})
+	if total >= domain.MaxWebhooksAll {
+		return w, domain.Errorf(domain.Conflict, limitReached, domain.MaxWebhooksAll)
+	}
+
 	return domain.Webhook{ID: c.ID, Space: c.Space, CreatedAt: tx.At(), Key: 1,
 		Deletions: tx.Format() >= domain.Format6, WebhookSpool: domain.WebhookSpool{First: 1}}, nil
 }
