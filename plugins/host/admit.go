@@ -8,16 +8,16 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// An admitted is what is known of a module that may be compiled.
-type admitted struct {
+// An admittedModule is a module that has passed validation, with its parsed manifest.
+type admittedModule struct {
 	wasm     []byte // as uploaded
 	module   *meter.Module
 	manifest domain.Manifest
 	golden   []domain.GoldenCase
 	fields   abi.Fields
 	can      abi.Capabilities
-	wakes    abi.Fields // a hit in one of them is needed for the rule to be asked; none: it always is
-	schema   *schema    // of configurations; nil: any
+	matchIn  abi.Fields // if not empty, the rule runs only when its words match in one of these fields
+	schema   *schema    // the schema for configurations; nil accepts any
 }
 
 func invalid(format string, args ...any) error {
@@ -54,7 +54,7 @@ func formatOf(m *domain.Manifest) int {
 // check is Check for a stored module, in any cluster format.
 func (h *Host) check(wasm []byte) (domain.Manifest, error) {
 	const op = "host.Check"
-	m, err := meter.Inspect(wasm, admission())
+	m, err := meter.Inspect(wasm, admissionLimits())
 	if err != nil {
 		return domain.Manifest{}, domain.Wrap(op, err)
 	}
@@ -62,17 +62,17 @@ func (h *Host) check(wasm []byte) (domain.Manifest, error) {
 	if err != nil {
 		return domain.Manifest{}, domain.Wrap(op, err)
 	}
-	if err := a.judged(); err != nil {
+	if err := a.checkGoldenKinds(); err != nil {
 		return domain.Manifest{}, domain.Wrap(op, err)
 	}
-	_, err = h.memory(a, 0)
+	_, err = h.memoryLimit(a, 0)
 	return a.manifest, domain.Wrap(op, err)
 }
 
-// admit checks a module that was inspected against the contract and its own manifest. Faults are
-// Invalid and say what is wrong.
-func admit(wasm []byte, m *meter.Module) (*admitted, error) {
-	a := &admitted{wasm: wasm, module: m}
+// admit checks a parsed module against the ABI and its own manifest. A module without a manifest gets abi.AllFields,
+// the clock, and the capabilities that its imports need. Errors are Invalid.
+func admit(wasm []byte, m *meter.Module) (*admittedModule, error) {
+	a := &admittedModule{wasm: wasm, module: m}
 	if err := checkImports(m); err != nil {
 		return nil, err
 	}
@@ -83,17 +83,17 @@ func admit(wasm []byte, m *meter.Module) (*admitted, error) {
 	sections := m.Custom(abi.ManifestSection)
 	switch len(sections) {
 	case 0:
-		a.fields, a.can = abi.AllFields, needs(m)|abi.CanTellTime
+		a.fields, a.can = abi.AllFields, requiredCapabilities(m)|abi.CanTellTime
 		a.manifest = domain.Manifest{ABI: abi.Name, Fields: a.fields.Words(), Capabilities: a.can.Words()}
 		return a, nil
 	case 1:
-		return a, a.read(sections[0])
+		return a, a.loadManifest(sections[0])
 	}
 	return nil, invalid("The module has two manifests.")
 }
 
-// read reads the manifest.
-func (a *admitted) read(section []byte) (err error) {
+// loadManifest parses the manifest section into a, and checks that it declares a capability for every import.
+func (a *admittedModule) loadManifest(section []byte) (err error) {
 	if a.manifest, a.golden, err = abi.ParseManifest(section); err != nil {
 		return err
 	}
@@ -103,7 +103,7 @@ func (a *admitted) read(section []byte) (err error) {
 	if a.can, err = abi.CapabilitiesOf(a.manifest.Capabilities); err != nil {
 		return err
 	}
-	if a.wakes, err = abi.FieldsOf(a.manifest.MatchIn); err != nil {
+	if a.matchIn, err = abi.FieldsOf(a.manifest.MatchIn); err != nil {
 		return err
 	}
 
@@ -117,9 +117,9 @@ func (a *admitted) read(section []byte) (err error) {
 	return err
 }
 
-// judged refuses golden tests about what rules never judge. Modules that were admitted with such
-// tests are used as before.
-func (a *admitted) judged() error {
+// checkGoldenKinds rejects golden tests for kinds of items that rules never evaluate. It is not part of admit, so that
+// stored modules with such tests still load.
+func (a *admittedModule) checkGoldenKinds() error {
 	for i := range a.golden {
 		if k := a.golden[i].Item.Kind; k != 0 && !k.Judged() {
 			return invalid("The golden test %q uses a %v; rules run only on posts and comments.", a.golden[i].Name, k)
@@ -128,32 +128,35 @@ func (a *admitted) judged() error {
 	return nil
 }
 
-func needs(m *meter.Module) (all abi.Capabilities) {
+// requiredCapabilities returns the capabilities that a module's imports need.
+func requiredCapabilities(m *meter.Module) (all abi.Capabilities) {
 	for _, i := range m.Imports {
 		all |= abi.Needs(i.Module, i.Name)
 	}
 	return all
 }
 
+// checkImports checks that every import is a function of the ABI or WASI, with the right signature.
 func checkImports(m *meter.Module) error {
 	known := map[string][]abi.Signature{abi.Module: abi.Imports(), abi.WASIModule: abi.WASIImports()}
 	for _, i := range m.Imports {
 		list, ok := known[i.Module]
 		if !ok {
-			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.", short(i.Name),
-				short(i.Module), abi.Module, abi.WASIModule)
+			return invalid("The module imports %q from %q; only functions from %q and %q may be imported.", truncateName(i.Name),
+				truncateName(i.Module), abi.Module, abi.WASIModule)
 		}
 		at := slices.IndexFunc(list, func(s abi.Signature) bool { return s.Name == i.Name })
 		switch {
 		case at < 0:
-			return invalid("The module imports %q, which %s does not define.", short(i.Name), abi.Name)
-		case !is(i.Type, list[at]):
+			return invalid("The module imports %q, which %s does not define.", truncateName(i.Name), abi.Name)
+		case !matchesSignature(i.Type, list[at]):
 			return invalid("The module imports %q with the wrong signature.", i.Name)
 		}
 	}
 	return nil
 }
 
+// checkExports checks that the module exports its memory and the functions that the ABI requires.
 func checkExports(m *meter.Module) error {
 	if m.Memory == nil {
 		return invalid("The module defines no memory.")
@@ -168,26 +171,26 @@ func checkExports(m *meter.Module) error {
 		case !ok && want.Optional:
 		case !ok || e.Kind != meter.KindFunction:
 			return invalid("The module does not export the function %q.", want.Name)
-		case !is(e.Type, want.Signature):
+		case !matchesSignature(e.Type, want.Signature):
 			return invalid("The module exports %q with the wrong signature.", want.Name)
 		}
 	}
 	return nil
 }
 
-func is(t meter.FuncType, s abi.Signature) bool {
+func matchesSignature(t meter.FuncType, s abi.Signature) bool {
 	same := func(got []meter.ValueType, want []abi.ValueType) bool {
 		return slices.EqualFunc(got, want, func(g meter.ValueType, w abi.ValueType) bool { return g == byte(w) })
 	}
 	return same(t.Params, s.Params) && same(t.Results, s.Results)
 }
 
-// short cuts a name that a module chose, for messages.
-func short(s string) string { return s[:min(len(s), 64)] }
+// truncateName limits an untrusted name to 64 bytes, for error messages.
+func truncateName(s string) string { return s[:min(len(s), 64)] }
 
-// command says what to do about a module that is a program with a beginning and an end, as compilers make them
-// that are not told otherwise.
-func (a *admitted) command() string {
+// reactorHint returns advice to append to an error if the module is a WASI command, which compilers build by default.
+// Otherwise it returns "".
+func (a *admittedModule) reactorHint() string {
 	_, starts := a.module.Export("_start")
 	if _, lasts := a.module.Export(abi.ExportInitialize); !starts || lasts {
 		return ""

@@ -24,7 +24,7 @@ func BenchmarkCall(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer j.Close()
-	j.view.show(newTestItem("hello"))
+	j.view.setItem(newTestItem("hello"))
 	c := j.rules[0].active
 	b.ReportAllocs()
 	began := hosttest.CPU()
@@ -54,7 +54,7 @@ func BenchmarkJudgeInto(b *testing.B) {
 	began := hosttest.CPU()
 	for b.Loop() {
 		out.Outcomes = out.Outcomes[:0]
-		if j.judge(item, nil, &out); out.Outcomes[0].Failure != "" {
+		if j.judgeInto(item, nil, &out); out.Outcomes[0].Failure != "" {
 			b.Fatal(out)
 		}
 	}
@@ -89,7 +89,7 @@ func BenchmarkWordsCall(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer j.Close()
-	j.view.show(newTestItem(hosttest.Clean))
+	j.view.setItem(newTestItem(hosttest.Clean))
 	c := j.rules[0].active
 	b.ReportAllocs()
 	began := hosttest.CPU()

@@ -14,26 +14,27 @@ import (
 // Failures of a call, besides those that a host function reports. Replays compare them with stored outcomes, so they
 // must not be reworded.
 const (
-	failedLate   = "deadline"
-	failedFuel   = "fuel"
-	failedDeep   = "call depth"
-	failedMemory = "memory"
-	failedCalls  = "too many host calls"
-	failedReads  = "reads too much from its memory"
-	failedStart  = "cannot start"
-	failedHost   = "host error" // of ours: no fault of the rule
+	failedDeadline = "deadline"
+	failedFuel     = "fuel"
+	failedDepth    = "call depth"
+	failedMemory   = "memory"
+	failedCalls    = "too many host calls"
+	failedReads    = "reads too much from its memory"
+	failedStart    = "cannot start"
+	failedHost     = "host error" // the server's fault, which does not count against the plugin
 )
 
-// clockEvery is after how many imports the clock is read, whatever they cost: their time is not that of a slice.
-const clockEvery = 64
+// deadlineCheckInterval is the number of host calls between two deadline checks. Host functions can take longer than
+// their fuel suggests, so the check between fuel slices is not enough.
+const deadlineCheckInterval = 64
 
-// errStopped ends a guest's call from inside of an import; call.failure says why.
-var errStopped = errors.New("stopped")
+// errAborted is the panic value with which a host function unwinds the guest. call.failure holds the reason.
+var errAborted = errors.New("stopped")
 
-// A call is what the imports of one rule's instance work on: the item in hand, and what the guest has said so far.
-// Imports reach it through the context that the instance is called with, which is the same for all its calls.
+// A call holds the state that host functions work on: the current item, the budget, and the guest's output so far. A
+// runner reuses one call for all items. Host functions find it through the instance's callContext.
 type call struct {
-	tank
+	budget
 	host    *Host
 	rule    string
 	version string
@@ -41,38 +42,38 @@ type call struct {
 	limits  domain.RuleLimits
 	log     func(domain.RuleLog) // where lines go
 
-	view    *view // nil while the instance starts
-	state   domain.RuleState
-	mark    int    // of the state when the call began
-	imports uint32 // calls of imports so far
-	owed    int64  // units for the import that runs, until the next charge
-	written uint32 // bytes of labels, detail and log
-	logged  uint32 // bytes
-	labels  []string
-	scores  []uint16 // of the labels; nil if all are full
-	detail  string
-	failure string     // why an import stopped the call
-	denied  abi.Fields // that the guest asked for, and its manifest does not name
-	random  random
-	clocks  uint64 // readings of WASI's clock
-	reads   []byte // what the state has answered, see reads.go
-	puts    int    // values written since the last of these
-	told    string // the last line that the guest logged while it started
-	line    []byte // the beginning of one that it prints
-	stream  uint32 // to which
-	keys    []byte // of counters and values
-	kept    int    // bytes written to the state
+	view           *itemView // nil while the instance starts
+	state          domain.RuleState
+	stateMark      int    // of the state when the call began
+	hostCalls      uint32 // calls of imports so far
+	pendingFuel    int64  // units for the import that runs, until the next charge
+	outputBytes    uint32 // bytes of labels, detail and log
+	logBytes       uint32 // bytes
+	labels         []string
+	scores         []uint16 // of the labels; nil if all are full
+	detail         string
+	failure        string     // why an import stopped the call
+	denied         abi.Fields // that the guest asked for, and its manifest does not name
+	random         random
+	clockReads     uint64 // readings of WASI's clock
+	reads          []byte // what the state has answered, see reads.go
+	unrecordedPuts int    // values written since the last of these
+	lastStartupLog string // the last line that the guest logged while it started
+	partialLine    []byte // the beginning of one that it prints
+	stream         uint32 // to which
+	keys           []byte // of counters and values
+	stateBytes     int    // bytes written to the state
 
 	lastLabels []string // by position, from earlier calls
 
 	explanation
 	searcher searcher
 
-	scanner int                 // of the view, that knows the rule's words
-	base    int32               // the number of its first set there
-	scanned [len(searched)]bool // what the call has paid for
-	prepaid int                 // units, before it began
-	rate    rate                // of lines
+	scanner  int                   // of the view, that knows the rule's words
+	firstSet int32                 // the number of its first set there
+	scanPaid [len(wordFields)]bool // what the call has paid for
+	prepaid  int                   // units, before it began
+	logRate  logRateLimiter        // of lines
 }
 
 func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLimits) *call {
@@ -81,49 +82,53 @@ func newCall(h *Host, rule, version string, l *loadedRule, limits domain.RuleLim
 	return c
 }
 
-// begin readies the call for an item; a nil view is for starting an instance.
-func (c *call) begin(v *view, state domain.RuleState) {
+// begin clears what the previous call left behind, and marks the rule state for a rollback. v is nil when the call
+// starts an instance.
+func (c *call) begin(v *itemView, state domain.RuleState) {
 	c.view = v
 	c.state = state
-	c.imports = 0
-	c.written = 0
-	c.logged = 0
+	c.hostCalls = 0
+	c.outputBytes = 0
+	c.logBytes = 0
 	c.labels = nil
 	c.scores = nil
 	c.detail = ""
 	c.failure = ""
-	c.keys, c.reads, c.puts, c.kept = c.keys[:0], c.reads[:0], 0, 0
-	c.clocks = 0
+	c.keys, c.reads, c.unrecordedPuts, c.stateBytes = c.keys[:0], c.reads[:0], 0, 0
+	c.clockReads = 0
 	c.random.seeded = false
 	c.explanation = explanation{}
 	c.searcher.reset()
 	if state != nil {
-		c.mark = state.Mark()
+		c.stateMark = state.Mark()
 	}
-	c.scanned = [len(searched)]bool{}
+	c.scanPaid = [len(wordFields)]bool{}
 	c.denied = 0
 }
 
-// stop ends the guest's call as a failure.
-func (c *call) stop(reason string) {
+// abort fails the call from inside a host function. It does not return: wazero recovers the panic, and returns it as
+// the error of the guest function.
+func (c *call) abort(reason string) {
 	c.failure = reason
-	panic(errStopped)
+	panic(errAborted)
 }
 
-// enter is the beginning of every import, and leave the end. In between it may charge for its work.
-func (c *call) enter() {
-	c.imports++
-	if c.imports > c.limits.HostCalls {
-		c.stop(failedCalls)
+// enterHostCall runs before every host function. It enforces the limit on host calls and, periodically, the deadline.
+// The fixed cost of the host call is deferred to the next charge, to update the guest's fuel only once.
+func (c *call) enterHostCall() {
+	c.hostCalls++
+	if c.hostCalls > c.limits.HostCalls {
+		c.abort(failedCalls)
 	}
-	if c.imports%clockEvery == 0 {
-		c.onTime()
+	if c.hostCalls%deadlineCheckInterval == 0 {
+		c.checkDeadline()
 	}
-	c.owed = costImport
+	c.pendingFuel = costImport
 }
 
-func (c *call) leave() {
-	if c.owed > 0 {
+// leaveHostCall runs after every host function, and charges its fixed cost unless a charge has included it.
+func (c *call) leaveHostCall() {
+	if c.pendingFuel > 0 {
 		c.charge(0)
 	}
 }
@@ -131,30 +136,30 @@ func (c *call) leave() {
 // undo takes back what the call wrote to the state.
 func (c *call) undo() {
 	if c.state != nil {
-		c.state.Rewind(c.mark)
+		c.state.Rewind(c.stateMark)
 	}
 }
 
-// hasRead comes after each entry of reads. It ends the call if it has got more from its state
-// than is kept with a decision.
-func (c *call) hasRead() {
-	c.puts = 0
+// finishRead runs after each entry is appended to c.reads. It aborts the call if the entries have grown too large to
+// store with a decision.
+func (c *call) finishRead() {
+	c.unrecordedPuts = 0
 	if len(c.reads) > maxReads {
-		c.stop(failedReads)
+		c.abort(failedReads)
 	}
 }
 
-// evidence returns a copy of what the call has read.
-func (c *call) evidence() []byte {
+// copyReads returns a copy of the call's recorded reads, or nil if there are none.
+func (c *call) copyReads() []byte {
 	if len(c.reads) == 0 {
 		return nil
 	}
 	return slices.Clone(c.reads)
 }
 
-// reason says in a few words why a call failed. full says whether the instance used most of the
-// memory that it may have.
-func (c *call) reason(err error, full bool) string {
+// classifyFailure turns the error of a guest function into one of the failure strings in the package comment. Guests
+// have no way to report that they are out of memory, so an exit or a typical trap counts as that if memoryFull is set.
+func (c *call) classifyFailure(err error, full bool) string {
 	var exit *sys.ExitError
 	switch {
 	case c.failure != "":
@@ -164,8 +169,8 @@ func (c *call) reason(err error, full bool) string {
 		return c.failure
 	case errors.As(err, &exit):
 		return "closed"
-	case c.depth != nil && c.overflowed():
-		return failedDeep
+	case c.depth != nil && c.depthExceeded():
+		return failedDepth
 	}
 
 	line, _, _ := strings.Cut(err.Error(), "\n")
@@ -176,17 +181,17 @@ func (c *call) reason(err error, full bool) string {
 	case ok:
 		return "trap: " + trap
 	case line == "stack overflow":
-		return failedDeep
+		return failedDepth
 	}
 
 	c.host.opts.Log.Error("a host function failed", "rule", c.rule, "err", err)
 	return failedHost
 }
 
-// write counts what a guest says.
-func (c *call) write(n int) {
-	c.written += uint32(n)
-	if c.written > c.limits.OutputBytes {
-		c.stop("bad output: too much")
+// countOutput counts n bytes of labels or detail, and aborts the call if they exceed its output limit.
+func (c *call) countOutput(n int) {
+	c.outputBytes += uint32(n)
+	if c.outputBytes > c.limits.OutputBytes {
+		c.abort("bad output: too much")
 	}
 }

@@ -7,16 +7,16 @@ import (
 	"ticketing/domain"
 )
 
-// When a version has failed too often: for so many authors within so short a time, or for more than so many within so
-// many calls. What one author writes, once or again and again, stops no rule for the others.
+// A breaker trips if a version fails for tripFailures authors within tripWithin, or for more than tripShare authors
+// within tripCalls calls. It counts distinct authors, so that one author cannot disable a rule for everyone.
 const (
 	tripFailures = 5
 	tripWithin   = 60 * time.Second
-	tripShare    = 10 // of tripCalls: 1 %
+	tripShare    = 10 // 1% of tripCalls
 	tripCalls    = 1_000
 )
 
-// A breaker remembers the last failures of a version, one for each author.
+// A breaker is the circuit breaker of one version. It holds the latest failure for each recent author.
 type breaker struct {
 	last []failure // oldest first; at most tripShare+1
 }
@@ -24,12 +24,12 @@ type breaker struct {
 type failure struct {
 	author domain.ID
 	at     time.Time
-	call   uint64 // how many calls the version had had
+	call   uint64 // the version's total number of calls at that time
 }
 
-// failed notes a failure and reports whether it is one too many. After that it starts anew, so that it trips again if
-// nobody does anything about the version.
-func (b *breaker) failed(f failure) bool {
+// recordFailure adds a failure, and reports whether the breaker trips. Tripping resets the breaker, so it trips again
+// if the version stays in use and keeps failing.
+func (b *breaker) recordFailure(f failure) bool {
 	b.last = slices.DeleteFunc(b.last, func(old failure) bool { return old.author == f.author })
 	if len(b.last) > tripShare {
 		b.last = slices.Delete(b.last, 0, 1)

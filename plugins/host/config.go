@@ -12,30 +12,30 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// Bounds of what a configuration may ask of the host.
+// Limits on the parts of a configuration that the host compiles.
 const (
-	maxSets     = 64       // of words, and as many of expressions and of lists
-	maxPatterns = 256      // expressions of a configuration
-	maxPattern  = 1 << 10  // bytes of one expression
-	maxProgram  = 2_000    // instructions of the expressions of one set
-	maxPrograms = 20_000   // of all
-	maxSearched = 64 << 10 // bytes of a field that expressions look at
+	maxSets     = 64       // sets in each of match, regex and lists
+	maxPatterns = 256      // regular expressions per configuration
+	maxPattern  = 1 << 10  // bytes per regular expression
+	maxProgram  = 2_000    // regular expression instructions per set
+	maxPrograms = 20_000   // regular expression instructions per configuration
+	maxSearched = 64 << 10 // bytes of a field that regular expressions search
 )
 
-// A sets is what the host compiled from a rule's configuration, and what is left of it for the guest.
-type sets struct {
+// A compiledConfig holds the parts of a rule's configuration that the host compiles, and the rest for the guest.
+type compiledConfig struct {
 	words *words.Finder // nil if there are none
-	// disguised looks for those of them that a configuration also wants where people hide them; nil if there are none
+	// disguised finds the words that must also match when they are obfuscated. It is nil if there are none.
 	disguised *words.Finder
-	exprs     []exprs
+	regexSets []regexSet
 	lists     []words.Set
-	guest     []byte
+	guest     []byte   // the JSON passed to tk_init
 	rules     *ruleSet // nil without the capability conditions
 	idle      bool     // the rule set has nothing that could match
 }
 
-// scanCost returns what it costs to look for the words in n bytes.
-func (s *sets) scanCost(n int) int {
+// scanCost returns the fuel for searching n bytes for the configuration's words.
+func (s *compiledConfig) scanCost(n int) int {
 	if s.words == nil {
 		return costScan * n
 	}
@@ -46,20 +46,20 @@ func (s *sets) scanCost(n int) int {
 	return cost
 }
 
-// parseConfigBy reads a rule's configuration for a version of text matching. Faults are sentences for its author.
-func parseConfigBy(v words.Version, config []byte) (*sets, error) {
-	s, err := parseConfigWithin(v, words.MaxEnding, config)
+// compileConfig compiles a rule's configuration for a version of text matching. Errors are worded for its author.
+func compileConfig(v words.Version, config []byte) (*compiledConfig, error) {
+	s, err := compileConfigWithin(v, words.MaxEnding, config)
 	if err != nil && v > words.V2 {
 		// V3 merges more letters, so more words can be endings of each other. Lists that V2 accepted must still load.
-		if _, before := parseConfigWithin(words.V2, words.MaxEnding, config); before == nil {
-			return parseConfigWithin(v, len(config), config)
+		if _, before := compileConfigWithin(words.V2, words.MaxEnding, config); before == nil {
+			return compileConfigWithin(v, len(config), config)
 		}
 	}
 	return s, err
 }
 
-// parseConfigWithin allows at most maxEnding words to end at one place of a text.
-func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, error) {
+// compileConfigWithin is compileConfig with a limit on how many words may end at the same position of a text.
+func compileConfigWithin(v words.Version, maxEnding int, config []byte) (*compiledConfig, error) {
 	members := map[string]json.RawMessage{}
 	if len(config) > 0 {
 		if err := json.Unmarshal(config, &members); err != nil || members == nil {
@@ -67,7 +67,7 @@ func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, er
 		}
 	}
 
-	s := &sets{}
+	s := &compiledConfig{}
 	if err := s.parseMatch(v, maxEnding, members); err != nil {
 		return nil, err
 	}
@@ -83,7 +83,7 @@ func parseConfigWithin(v words.Version, maxEnding int, config []byte) (*sets, er
 	return s, err
 }
 
-// marshal writes JSON as guests like it: compact, and without escapes for HTML.
+// marshal encodes JSON for guests: compact, and without HTML escaping.
 func marshal(v any) ([]byte, error) {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -92,15 +92,15 @@ func marshal(v any) ([]byte, error) {
 	return bytes.TrimSuffix(b.Bytes(), []byte("\n")), err
 }
 
-// A patternSet is one element of match or regex: the lists, and the other members, which are for the guest.
+// A patternSet is one element of match, regex or lists. The host compiles its lists, and the guest gets the rest.
 type patternSet struct {
 	lists map[string][]string
 	rest  map[string]json.RawMessage
 }
 
-// takeSets reads the member of a configuration that holds pattern sets, and replaces it by what is left for the guest.
-// The first of lists is the one that a set given as a list means.
-func takeSets(members map[string]json.RawMessage, name string, lists ...string) ([]patternSet, error) {
+// extractSets parses the pattern sets in members[name], and removes the named lists from that JSON, which leaves the
+// guest's part. A set that is a plain array is shorthand for the first of lists.
+func extractSets(members map[string]json.RawMessage, name string, lists ...string) ([]patternSet, error) {
 	var raw []json.RawMessage
 	if m, ok := members[name]; !ok {
 		return nil, nil
@@ -136,8 +136,9 @@ func takeSets(members map[string]json.RawMessage, name string, lists ...string) 
 	return out, err
 }
 
-func (s *sets) parseMatch(v words.Version, maxEnding int, members map[string]json.RawMessage) error {
-	found, err := takeSets(members, "match", "words", "domains")
+// parseMatch compiles the words and domains of the member "match" into one finder.
+func (s *compiledConfig) parseMatch(v words.Version, maxEnding int, members map[string]json.RawMessage) error {
+	found, err := extractSets(members, "match", "words", "domains")
 	if err != nil || found == nil {
 		return err
 	}
@@ -163,8 +164,9 @@ func (s *sets) parseMatch(v words.Version, maxEnding int, members map[string]jso
 	return s.parseDisguised(v, maxEnding, found)
 }
 
-func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) error {
-	found, err := takeSets(members, "lists", "entries")
+// parseLists compiles the member "lists" into sets for list_has.
+func (s *compiledConfig) parseLists(v words.Version, members map[string]json.RawMessage) error {
+	found, err := extractSets(members, "lists", "entries")
 	if err != nil {
 		return err
 	}
@@ -182,22 +184,23 @@ func (s *sets) parseLists(v words.Version, members map[string]json.RawMessage) e
 	return nil
 }
 
-// An exprs is one set of regular expressions. All of them in one say quickly that none hits.
-type exprs struct {
-	any  *regexp.Regexp // nil if the set is empty
+// A regexSet is one set of regular expressions.
+type regexSet struct {
+	any  *regexp.Regexp // the alternation of all, to rule out a match in one pass; nil if the set is empty
 	each []*regexp.Regexp
-	size int // instructions of all
+	size int // total number of instructions
 	// unicode replaces any and each for texts that are not ASCII; nil if the result would be the same
-	unicode *unicodeExprs
+	unicode *unicodeRegexSet
 }
 
-// cost returns what it costs to look for the expressions in n bytes: a byte may go through every instruction.
-func (x *exprs) cost(n int) int {
+// cost returns the fuel for searching n bytes. It assumes the worst case, in which each byte visits every instruction.
+func (x *regexSet) cost(n int) int {
 	return min(n, maxSearched) * (costRegex + x.size/instructionsPerUnit)
 }
 
-func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) error {
-	found, err := takeSets(members, "regex", "patterns")
+// parseRegex compiles the member "regex", and enforces the limits on the number and size of expressions.
+func (s *compiledConfig) parseRegex(v words.Version, members map[string]json.RawMessage) error {
+	found, err := extractSets(members, "regex", "patterns")
 	if err != nil {
 		return err
 	}
@@ -205,7 +208,7 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 	patterns := 0
 	program := 0
 	for i, set := range found {
-		var x exprs
+		var x regexSet
 		list := set.lists["patterns"]
 		patterns += len(list)
 		if patterns > maxPatterns {
@@ -213,7 +216,7 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 		}
 		forms := make([]string, len(list))
 		for n, p := range list {
-			re, size, err := compileExpr(p)
+			re, size, err := compileRegex(p)
 			if err != nil {
 				return fmt.Errorf("regex[%d].patterns[%d]: %w", i, n, err)
 			}
@@ -223,22 +226,23 @@ func (s *sets) parseRegex(v words.Version, members map[string]json.RawMessage) e
 				return errors.New("the regular expressions are too large in total")
 			}
 			x.each = append(x.each, re)
-			if forms[n], err = wholeForm(p); err != nil {
+			if forms[n], err = canonicalRegex(p); err != nil {
 				return fmt.Errorf("regex[%d].patterns[%d]: %w", i, n, err)
 			}
 		}
-		if x.any, err = combine(forms); err == nil && v >= words.V3 {
+		if x.any, err = compileAlternation(forms); err == nil && v >= words.V3 {
 			x.unicode, err = compileUnicode(list)
 		}
 		if err != nil {
 			return fmt.Errorf("regex[%d]: %w", i, err)
 		}
-		s.exprs = append(s.exprs, x)
+		s.regexSets = append(s.regexSets, x)
 	}
 	return nil
 }
 
-func compileExpr(pattern string) (re *regexp.Regexp, size int, err error) {
+// compileRegex compiles a regular expression, and returns its size in instructions.
+func compileRegex(pattern string) (re *regexp.Regexp, size int, err error) {
 	if len(pattern) > maxPattern {
 		return nil, 0, fmt.Errorf("a regular expression can have at most %d bytes", maxPattern)
 	}
@@ -254,8 +258,9 @@ func compileExpr(pattern string) (re *regexp.Regexp, size int, err error) {
 	return re, len(prog.Inst), err
 }
 
-// wholeForm spells an expression so that it can stand beside others: what one leaves open (\Q without \E) ends with it.
-func wholeForm(pattern string) (string, error) {
+// canonicalRegex rewrites a pattern so that it can be joined with others. An unterminated \Q, for example, would
+// otherwise quote the patterns after it.
+func canonicalRegex(pattern string) (string, error) {
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
 		return "", err
@@ -263,16 +268,17 @@ func wholeForm(pattern string) (string, error) {
 	return parsed.String(), nil
 }
 
-func combine(patterns []string) (*regexp.Regexp, error) {
+// compileAlternation returns an expression that matches any of the patterns, or nil if there are none.
+func compileAlternation(patterns []string) (*regexp.Regexp, error) {
 	if len(patterns) == 0 {
 		return nil, nil
 	}
 	return regexp.Compile("(?:" + strings.Join(patterns, ")|(?:") + ")")
 }
 
-// find returns the first expression that hits, and where. between is called after each search of the
-// whole text, and may give up.
-func (x *exprs) find(text string, between func()) words.Hit {
+// find returns the index of the first expression that matches, and the offset of its match. It calls between before it
+// tries each expression, so that the caller can abort at a deadline.
+func (x *regexSet) find(text string, between func()) words.Hit {
 	if len(text) > maxSearched {
 		text = text[:maxSearched]
 	}

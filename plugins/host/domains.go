@@ -5,8 +5,8 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// addDomain looks for the domain of an entry by all the spellings that links have for it. Stored entries go on to mean
-// what they meant: the gateway brings new ones to their one form.
+// addDomain adds a domain to a word set, in every spelling that links can use for it. It does not normalize the entry,
+// so that stored entries keep their meaning. The gateway normalizes new ones.
 func addDomain(l *words.List, v words.Version, set, number int, entry string) error {
 	spellings := []string{entry}
 	if v != words.Oldest {

@@ -21,7 +21,7 @@ func newTestItem(text string) *domain.Item {
 // Place makes code stand for a module: whatever rule uses the module, runs it, until it is freed. The code has the
 // module's imports and exports, and what the meter exports.
 func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err error) {
-	m, err := meter.Inspect(wasm, admission())
+	m, err := meter.Inspect(wasm, admissionLimits())
 	if err != nil {
 		return nil, err
 	}
@@ -29,8 +29,8 @@ func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err e
 	if err != nil {
 		return nil, err
 	}
-	v := &version{admitted: a, key: versionKey{digest: domain.DigestOf(wasm)}, refs: 1}
-	if v.pages, err = h.memory(a, 0); err != nil {
+	v := &version{admittedModule: a, key: versionKey{digest: domain.DigestOf(wasm)}, refs: 1}
+	if v.pages, err = h.memoryLimit(a, 0); err != nil {
 		return nil, err
 	}
 	if err := h.compile(ctx, v, code); err != nil {
@@ -43,9 +43,11 @@ func (h *Host) Place(ctx context.Context, wasm, code []byte) (free func(), err e
 		h.mu.Lock()
 		unused := h.unrefVersion(v)
 		h.mu.Unlock()
-		closeAll(unused)
+		closeVersions(unused)
 	}, nil
 }
 
 // Metered returns a module as the host runs it.
-func Metered(wasm []byte) ([]byte, *meter.Module, error) { return meter.Rewrite(wasm, admission()) }
+func Metered(wasm []byte) ([]byte, *meter.Module, error) {
+	return meter.Rewrite(wasm, admissionLimits())
+}

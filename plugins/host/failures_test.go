@@ -6,7 +6,7 @@ import (
 )
 
 func TestStoredFailuresKeepTheirWording(t *testing.T) {
-	got := strings.Join([]string{failedLate, failedFuel, failedDeep, failedMemory, failedCalls, failedReads,
+	got := strings.Join([]string{failedDeadline, failedFuel, failedDepth, failedMemory, failedCalls, failedReads,
 		failedStart, failedHost}, "|")
 	const want = "deadline|fuel|call depth|memory|too many host calls|reads too much from its memory|cannot start|" +
 		"host error"

@@ -15,7 +15,7 @@ const languageSample = 2 << 10
 
 // knownFields returns the fields that exist for a module. One that declares no field of a later format gets the same
 // errors for their numbers as in earlier releases, so that its decisions replay.
-func (a *admitted) knownFields() abi.Fields {
+func (a *admittedModule) knownFields() abi.Fields {
 	switch {
 	case a.fields&abi.EmbeddingFields != 0:
 		return abi.KnownFields | abi.EmbeddingFields
@@ -27,26 +27,26 @@ func (a *admitted) knownFields() abi.Fields {
 	return abi.AllFields
 }
 
-// showExtended adds the extended fields and the identity fields that belong in a frame.
-func (v *view) showExtended(item *domain.Item) {
+// addExtendedFields adds the extended fields and the identity fields that belong in a frame.
+func (v *itemView) addExtendedFields(item *domain.Item) {
 	v.detected = false
 	signals := signalsOf(item)
 	if item.AuthorAgeKnown() {
-		v.number(abi.FieldAccountAge, uint64(max(item.AuthorAge, 0)))
+		v.addNumber(abi.FieldAccountAge, uint64(max(item.AuthorAge, 0)))
 	}
-	v.number(abi.FieldLength, uint64(countChars(item.Text)))
+	v.addNumber(abi.FieldLength, uint64(countChars(item.Text)))
 	if verified := signals.EmailVerified; verified != nil && *verified {
-		v.number(abi.FieldEmailVerified, 1)
+		v.addNumber(abi.FieldEmailVerified, 1)
 	} else if verified != nil {
-		v.number(abi.FieldEmailVerified, 0)
+		v.addNumber(abi.FieldEmailVerified, 0)
 	}
 
-	v.text(abi.FieldEmailDomain, signals.EmailDomain)
-	v.number(abi.FieldItemReports, uint64(signals.Reports))
-	v.number(abi.FieldSimilarAuthors, uint64(signals.SimilarAuthors))
-	v.number(abi.FieldDomainAuthors, uint64(signals.DomainAuthors))
-	v.text(abi.FieldAuthorHandle, signals.Handle)
-	v.text(abi.FieldAuthorID, item.AuthorID())
+	v.addText(abi.FieldEmailDomain, signals.EmailDomain)
+	v.addNumber(abi.FieldItemReports, uint64(signals.Reports))
+	v.addNumber(abi.FieldSimilarAuthors, uint64(signals.SimilarAuthors))
+	v.addNumber(abi.FieldDomainAuthors, uint64(signals.DomainAuthors))
+	v.addText(abi.FieldAuthorHandle, signals.Handle)
+	v.addText(abi.FieldAuthorID, item.AuthorID())
 }
 
 func countChars(s string) int {
@@ -88,12 +88,13 @@ func (c *call) computedField(id abi.FieldID) *abi.Field {
 func (c *call) language() string {
 	if s := &c.searcher; !s.hasLanguage {
 		c.charge(costLanguage)
-		s.hasLanguage, s.language = true, unpackCode(c.input(func() int64 { return packCode(c.view.detectLanguage()) }))
+		s.hasLanguage, s.language = true, unpackCode(c.recordedInput(func() int64 { return packCode(c.view.detectLanguage()) }))
 	}
 	return c.searcher.language
 }
 
-func (v *view) detectLanguage() string {
+// detectLanguage returns the item's language, or "" if it is unclear. The result is cached for the other rules.
+func (v *itemView) detectLanguage() string {
 	if !v.detected {
 		expected, _, _ := strings.Cut(v.item.Locale, "-")
 		v.detected, v.language = true, langdetect.Detect(v.item.Excerpt(languageSample), expected)
@@ -112,6 +113,7 @@ func packCode(code string) (n int64) {
 	return n
 }
 
+// unpackCode is the inverse of packCode.
 func unpackCode(n int64) string {
 	var code []byte
 	for ; n > 0; n >>= 8 {

@@ -8,101 +8,106 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// What the host's own work costs a guest, in the meter's units, besides the call itself. The costs are part of what a
-// decision records: with a change of one, [meter.Version] has to grow.
+// The fuel costs of host functions, in addition to the guest's call instruction. Decisions record their fuel, so
+// changing a cost requires a new [meter.Version].
 const (
-	costImport  = 32  // any import
-	costState   = 256 // a counter or a value
-	costVector  = 16  // a piece that WASI writes, or an event that it waits for
-	costRegex   = 16  // a byte that expressions look at
-	costNorm    = 8   // a byte that is brought into another form, or hashed
-	costSimilar = 32  // a byte of a text whose SimHash is made
-	// a byte in which words are looked for, once per field and call, for each word that may end at one place
+	costImport  = 32  // per host call
+	costState   = 256 // per access to a counter or a value
+	costVector  = 16  // per WASI I/O vector or poll subscription
+	costRegex   = 16  // per byte searched by regular expressions
+	costNorm    = 8   // per byte normalized or hashed
+	costSimilar = 32  // per byte of SimHash input
+	// costScan is the cost per byte searched for words, multiplied by the number of words that can end at one position.
+	// A call pays it once per field.
 	costScan = 2
 
 	costLanguage = 100_000 // detecting the language, once per call
 )
 
-// instructionsPerUnit is how many instructions of regular expressions, for each byte, cost a unit besides. In the worst
-// case one takes 7 ns; mostly a byte goes through few of them.
+// instructionsPerUnit is the number of regular expression instructions that add one unit to the cost of each byte. An
+// instruction takes 7 ns in the worst case, and most bytes visit only a few.
 const instructionsPerUnit = 2
 
-// A tank is the fuel and the time of one call of a guest. It fills the module's own gauge a slice at a time:
-// between two slices the guest cannot be interrupted, so a slice bounds how late a deadline is noticed and how
-// long the collector waits.
-type tank struct {
-	clock   func() int64 // ns, of the host
-	gauge   api.MutableGlobal
-	depth   api.MutableGlobal
-	given   uint64 // units, slices so far
-	reserve uint64 // units that are not given yet
-	until   int64  // of clock
+// A budget enforces the fuel limit, the deadline and the call depth of one call. It grants fuel to the guest one slice
+// at a time. The guest can only be interrupted between slices, so their size bounds how late a deadline is noticed and
+// how long the garbage collector waits.
+type budget struct {
+	clock    func() int64      // the host's monotonic clock, in ns
+	fuel     api.MutableGlobal // the guest's balance, which the metered code decrements
+	depth    api.MutableGlobal // the guest's call depth counter
+	granted  uint64            // units granted so far
+	reserve  uint64            // units not yet granted
+	deadline int64             // a reading of clock
 }
 
-// open readies the tank of an instance, which may nest calls so deep. The module's own count of calls is back where it
-// was whenever a call returns, and an instance whose call does not return is thrown away, so that it is set but once.
-func (t *tank) open(m api.Module, depth uint32) {
-	t.gauge = m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal)
+// attach connects the budget to an instance's metering globals, and limits its nested calls to depth.
+//
+// All modules are instrumented to trap above maxCallDepth, so a lower limit is set by starting the counter above zero.
+// Setting it once is enough: a call that returns restores the counter, and any other call loses its instance.
+func (t *budget) attach(m api.Module, depth uint32) {
+	t.fuel = m.ExportedGlobal(meter.FuelExport).(api.MutableGlobal)
 	t.depth = m.ExportedGlobal(meter.DepthExport).(api.MutableGlobal)
-	t.depth.Set(uint64(callDepth - depth))
+	t.depth.Set(uint64(maxCallDepth - depth))
 }
 
-// start readies the tank for a call that may take so many units and so much time from now on. What it has taken already
-// may be more than it has: then it hears so when it first asks for more, or at the end.
-func (t *tank) start(units uint64, taken int, now int64, d time.Duration) {
-	t.until = now + int64(d)
-	t.given = min(units, meter.Slice)
-	t.reserve = units - t.given
-	t.gauge.Set(uint64(int64(t.given) - int64(taken)))
+// reset starts a call with a fuel limit and a timeout, and grants the first slice. spent is the fuel that the call owes
+// already. If that exceeds the limit, the call fails at its first refill, or when it returns.
+func (t *budget) reset(units uint64, taken int, now int64, d time.Duration) {
+	t.deadline = now + int64(d)
+	t.granted = min(units, meter.Slice)
+	t.reserve = units - t.granted
+	t.fuel.Set(uint64(int64(t.granted) - int64(taken)))
 }
 
-// left is what the gauge shows; it is below zero when a guest has taken more than it had, until the next slice.
-func (t *tank) left() int64 { return int64(t.gauge.Get()) }
+// balance returns the fuel left in the current slice. It is negative if the guest has overdrawn the slice.
+func (t *budget) balance() int64 { return int64(t.fuel.Get()) }
 
-// used returns the units that were used.
-func (t *tank) used() uint64 {
-	if t.gauge == nil {
+// fuelUsed returns the fuel used since the last reset, which can exceed the limit. It is 0 before attach.
+func (t *budget) fuelUsed() uint64 {
+	if t.fuel == nil {
 		return 0
 	}
-	return uint64(int64(t.given) - t.left())
+	return uint64(int64(t.granted) - t.balance())
 }
 
-// dry reports whether the call has used more than it may.
-func (t *tank) dry() bool { return t.reserve == 0 && t.left() < 0 }
+// outOfFuel reports whether the call has exceeded its fuel limit.
+func (t *budget) outOfFuel() bool { return t.reserve == 0 && t.balance() < 0 }
 
-// overflowed reports whether the call has nested deeper than it may.
-func (t *tank) overflowed() bool { return uint32(t.depth.Get()) > callDepth }
+// depthExceeded reports whether the call has exceeded its call depth limit.
+func (t *budget) depthExceeded() bool { return uint32(t.depth.Get()) > maxCallDepth }
 
-// onTime stops a call that has had its time.
-func (c *call) onTime() {
-	if c.clock() > c.until {
-		c.stop(failedLate)
+// checkDeadline aborts the call if its deadline has passed.
+func (c *call) checkDeadline() {
+	if c.clock() > c.deadline {
+		c.abort(failedDeadline)
 	}
 }
 
-// refill gives the next slice. The guest asks for it when its gauge is below zero.
+// refill checks the deadline. If the balance is negative, it then covers the overdraft and grants another slice, as far
+// as the reserve allows. It aborts the call if the reserve does not cover the overdraft.
 func (c *call) refill() {
-	c.onTime()
-	t := &c.tank
-	left := t.left()
+	c.checkDeadline()
+	t := &c.budget
+	left := t.balance()
 	if left >= 0 {
 		return
 	}
 	slice := min(t.reserve, uint64(-left)+meter.Slice)
 	t.reserve -= slice
-	t.given += slice
-	t.gauge.Set(uint64(left + int64(slice)))
-	if t.dry() {
-		c.stop(failedFuel)
+	t.granted += slice
+	t.fuel.Set(uint64(left + int64(slice)))
+	if t.outOfFuel() {
+		c.abort(failedFuel)
 	}
 }
 
-// charge takes units for the host's own work, with what the import itself costs.
+// charge deducts fuel for the work of a host function, plus the host call's fixed cost if that is still pending. It may
+// abort the call, as refill does.
 func (c *call) charge(units int) {
-	t := &c.tank
-	left := t.left() - int64(units) - c.owed
-	c.owed = 0
-	t.gauge.Set(uint64(left))
+	t := &c.budget
+	left := t.balance() - int64(units) - c.pendingFuel
+	c.pendingFuel = 0
+	t.fuel.Set(uint64(left))
 	if left < 0 {
 		c.refill()
 	}

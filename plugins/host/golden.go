@@ -15,64 +15,66 @@ import (
 	"ticketing/plugins/memstate"
 )
 
-// keepTrial is how many lines of a golden test's log are kept, the first ones: a runtime that ends says why,
-// and then where, at length.
-const keepTrial = 20
+// maxTrialLogLines limits the log of a golden test. The first lines are kept, because a crashing runtime prints the
+// cause first and then a long stack trace.
+const maxTrialLogLines = 20
 
-// probeFuel is what all golden tests of a module may take together, with the starts of their instances: some seconds.
-const probeFuel = 2_000_000_000
+// goldenFuel is the total fuel for a module's golden tests, including instance starts. It lasts a few seconds.
+const goldenFuel = 2_000_000_000
 
-// A Trial is what a golden test gave. Outcome, time and lines are those on a fresh instance.
+// A Trial is the result of a golden test. Outcome, Took and Log come from the run on a fresh instance.
 type Trial struct {
 	Case    string
-	Fault   *domain.GoldenFault // nil: it passed
-	Outcome domain.RuleOutcome  // about the last item
-	Took    time.Duration       // for the last item
-	// units for the last item on the instance that had judged the most others; 0 if it was not asked there
+	Fault   *domain.GoldenFault // nil if the test passed
+	Outcome domain.RuleOutcome  // the outcome for the test's last item
+	Took    time.Duration       // the time spent on the last item
+	// Used is the fuel for the last item in the final run on a shared instance, or 0 if there was no such run.
 	Used   uint64
 	Log    []domain.RuleLog // the first lines, up to 20
-	Denied []string         // fields that the rule asked the host for, and its manifest does not name
+	Denied []string         // fields that the rule requested but its manifest does not declare
 
-	Remembers bool // Fault is that it answers otherwise on an instance that has judged other items
+	Remembers bool // the test failed because its outcome changed on a shared instance
 }
 
-// Golden runs the golden tests of a module: each on a fresh instance with an empty memory, and those that pass twice
-// more on an instance that they share, each time with an empty memory. A rule that answers otherwise there does not
-// pass, whatever the test says: no decision of it could be recomputed. Its fuel may differ. A module without any is
-// started once, and may refuse the empty configuration.
+// Golden runs a module's golden tests. Each test runs on a fresh instance, and if it passes, twice more on a shared
+// one. Every run starts with empty rule state. A test fails if its outcome changes on the shared instance, because the
+// rule's decisions could then not be replayed. Only the fuel may differ. A module without tests is started once, and is
+// allowed to reject the empty configuration.
 func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	const op = "host.Golden"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	trials, err := h.golden(ctx, d, wasm, h.wordsVersion())
+	trials, err := h.runGolden(ctx, d, wasm, h.wordsVersion())
 	return trials, domain.Wrap(op, err)
 }
 
-func (h *Host) golden(ctx context.Context, d domain.Digest, wasm []byte, by words.Version) ([]Trial, error) {
-	v, err := h.build(ctx, versionKey{digest: d}, wasm)
+// runGolden compiles a module and tests it as Golden describes, with the given version of text matching.
+func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, by words.Version) ([]Trial, error) {
+	v, err := h.buildVersion(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
 	}
 	defer v.close()
 	if len(v.golden) == 0 {
-		return nil, h.starts(v)
+		return nil, h.checkStarts(v)
 	}
 	if javascript.IsScript(v.manifest) { // a syntax error is the module's fault, and not that of each test
-		if err := h.starts(v); err != nil {
+		if err := h.checkStarts(v); err != nil {
 			return nil, err
 		}
 	}
-	return h.trials(ctx, v, by, probeFuel)
+	return h.runTrials(ctx, v, by, goldenFuel)
 }
 
-// trials runs the golden tests of a version within some fuel.
-func (h *Host) trials(ctx context.Context, of *version, by words.Version, left uint64) ([]Trial, error) {
-	v := &tried{version: of, words: by}
+// runTrials runs a version's golden tests on fresh instances, and then on one shared instance per configuration.
+// Together they may use fuelLeft.
+func (h *Host) runTrials(ctx context.Context, of *version, by words.Version, left uint64) ([]Trial, error) {
+	v := &testedVersion{version: of, words: by}
 	trials := make([]Trial, len(v.golden))
 	for i := range v.golden {
-		if err := h.afresh(ctx, v, &v.golden[i], &trials[i], &left); err != nil {
+		if err := h.runOnFreshInstance(ctx, v, &v.golden[i], &trials[i], &left); err != nil {
 			return nil, err
 		}
 	}
@@ -82,48 +84,50 @@ func (h *Host) trials(ctx context.Context, of *version, by words.Version, left u
 		if slices.ContainsFunc(v.golden[:i], func(g domain.GoldenCase) bool { return bytes.Equal(g.Config, config) }) {
 			continue
 		}
-		if err := h.again(ctx, v, config, trials, &left); err != nil {
+		if err := h.rerunOnSharedInstance(ctx, v, config, trials, &left); err != nil {
 			return nil, err
 		}
 	}
 	return trials, nil
 }
 
-// afresh runs a golden test on an instance of its own.
-func (h *Host) afresh(ctx context.Context, v *tried, g *domain.GoldenCase, t *Trial, left *uint64) error {
+// runOnFreshInstance runs a golden test on its own instance, and stores the result in t. A failing test is not an
+// error: errors mean that the whole suite must stop.
+func (h *Host) runOnFreshInstance(ctx context.Context, v *testedVersion, g *domain.GoldenCase, t *Trial, left *uint64) error {
 	t.Case = g.Name
-	s, err := h.stand(v, g.Config)
+	s, err := h.newGoldenRunner(v, g.Config)
 	if err != nil {
-		t.fails(&domain.GoldenFault{Want: "a valid configuration", Got: forPeople(err)})
+		t.setFault(&domain.GoldenFault{Want: "a valid configuration", Got: userMessage(err)})
 		return nil
 	}
-	defer s.contender.close()
+	defer s.runner.closeInstance()
 
-	shown := s.contender.call.log
-	s.contender.call.log = func(l domain.RuleLog) {
+	shown := s.runner.call.log
+	s.runner.call.log = func(l domain.RuleLog) {
 		shown(l)
-		if len(t.Log) < keepTrial {
+		if len(t.Log) < maxTrialLogLines {
 			t.Log = append(t.Log, l)
 		}
 	}
-	fault, err := s.run(ctx, g, left)
+	fault, err := s.runGoldenCase(ctx, g, left)
 	t.Outcome, t.Took, t.Denied = s.outcome, s.took, s.denied.Words()
 	if err == nil && fault == nil {
 		fault = golden.Compare(&t.Outcome, &g.Want)
 	}
-	t.fails(fault)
+	t.setFault(fault)
 	explainScriptFailure(v.manifest, t)
 	return err
 }
 
-// again runs the golden tests of one configuration that have passed on one instance, twice, so that each is judged
-// after all others and after itself.
-func (h *Host) again(ctx context.Context, v *tried, config []byte, trials []Trial, left *uint64) error {
-	s, err := h.stand(v, config)
+// rerunOnSharedInstance detects guests that carry data from one item to the next. It runs the passing tests of one
+// configuration in two rounds on one instance, so that each runs after all others and after itself, and fails those
+// whose outcome changes.
+func (h *Host) rerunOnSharedInstance(ctx context.Context, v *testedVersion, config []byte, trials []Trial, left *uint64) error {
+	s, err := h.newGoldenRunner(v, config)
 	if err != nil {
-		return nil // all of them have failed
+		return nil // these tests have already failed with this error
 	}
-	defer s.contender.close()
+	defer s.runner.closeInstance()
 
 	for n := range 2 * len(trials) {
 		t := &trials[n%len(trials)]
@@ -131,53 +135,54 @@ func (h *Host) again(ctx context.Context, v *tried, config []byte, trials []Tria
 		if t.Fault != nil || !bytes.Equal(g.Config, config) {
 			continue
 		}
-		fault, err := s.run(ctx, g, left)
+		fault, err := s.runGoldenCase(ctx, g, left)
 		if err != nil {
 			return err
 		}
 		t.Used = s.outcome.Fuel
-		if fault == nil && s.outcome.Failure != failedLate { // which depends on the machine
+		if fault == nil && s.outcome.Failure != failedDeadline { // deadlines depend on the machine
 			fault = golden.Differ(&t.Outcome, &s.outcome)
 			t.Remembers = fault != nil
 		}
-		t.fails(fault)
+		t.setFault(fault)
 	}
 	return nil
 }
 
-// fails notes why the test did not pass, if there is a reason.
-func (t *Trial) fails(f *domain.GoldenFault) {
+// setFault marks the test as failed, unless f is nil.
+func (t *Trial) setFault(f *domain.GoldenFault) {
 	if f != nil {
 		f.Case, t.Fault = t.Case, f
 	}
 }
 
-// tried is a version with the configuration of its last golden test, which is mostly that of the next one, too.
-type tried struct {
+// A testedVersion is a version under test. It caches the last compiled configuration, which the next test usually
+// shares.
+type testedVersion struct {
 	*version
-	words  words.Version
-	config []byte
-	sets   *sets
+	words    words.Version
+	config   []byte
+	compiled *compiledConfig
 }
 
-// A stand is where golden tests of one configuration are judged.
-type stand struct {
-	host      *Host
-	judge     *judge
-	contender *contender
+// A standaloneRunner is where golden tests of one configuration are judged.
+type standaloneRunner struct {
+	host   *Host
+	judge  *judge
+	runner *versionRunner
 
 	outcome domain.RuleOutcome // about the last item
 	took    time.Duration      // for it
 	denied  abi.Fields
 }
 
-// stand makes one. Golden tests are about verdicts, not about speed: they run with the most time that a rule may have.
-// A configuration that does not fit is Invalid. Whoever gets a stand closes its contender.
-func (h *Host) stand(v *tried, config []byte) (*stand, error) {
-	if v.sets == nil || !bytes.Equal(v.config, config) {
-		sets, err := parseConfigBy(v.words, config)
+// newGoldenRunner returns a runner for the golden tests of one configuration, or an error if the configuration is
+// invalid. The caller must close the runner.
+func (h *Host) newGoldenRunner(v *testedVersion, config []byte) (*standaloneRunner, error) {
+	if v.compiled == nil || !bytes.Equal(v.config, config) {
+		sets, err := compileConfig(v.words, config)
 		if err == nil {
-			err = sets.compileRules(v.admitted, v.words, config, noLists)
+			err = sets.compileRules(v.admittedModule, v.words, config, noLists)
 		}
 		if err == nil {
 			err = checkSchema(v.schema, config)
@@ -186,48 +191,49 @@ func (h *Host) stand(v *tried, config []byte) (*stand, error) {
 			return nil, err
 		}
 		v.config = config
-		v.sets = sets
+		v.compiled = sets
 	}
 
 	rule := domain.Rule{Name: v.manifest.Name, Version: v.manifest.Version, Active: v.key.digest, Config: config}
-	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, sets: v.sets}
-	return h.newStand(&rule, l), nil
+	l := &loadedRule{key: ruleKey{v.key, domain.DigestOf(config), v.words}, version: v.version, config: v.compiled}
+	return h.newStandaloneRunner(&rule, l), nil
 }
 
-func (h *Host) newStand(rule *domain.Rule, l *loadedRule) *stand {
-	s := &stand{host: h, judge: &judge{host: h}}
+func (h *Host) newStandaloneRunner(rule *domain.Rule, l *loadedRule) *standaloneRunner {
+	s := &standaloneRunner{host: h, judge: &judge{host: h}}
 	s.judge.view.setVersion(l.key.words)
-	s.contender = h.contender(&s.judge.view, rule, seat{roleActive, rule.Version, l}, &tally{})
-	s.contender.call.limits.WallMicros = h.opts.Most.WallMicros
+	s.runner = h.newRunner(&s.judge.view, rule, versionRole{roleActive, rule.Version, l}, &usageCounter{})
+	s.runner.call.limits.WallMicros = h.opts.Most.WallMicros
 	return s
 }
 
-// run judges the items of a golden test with an empty memory. It ends with the first failure, with the context, and
-// when nothing is left of the fuel for all tests.
-func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*domain.GoldenFault, error) {
+// runGoldenCase evaluates the items of a golden test, starting with empty rule state, and stops at the first failed
+// call. The last outcome is left in s.outcome. It returns a fault if the instance does not start, and an error if ctx
+// or fuelLeft runs out.
+func (s *standaloneRunner) runGoldenCase(ctx context.Context, g *domain.GoldenCase, left *uint64) (*domain.GoldenFault, error) {
 	state := memstate.New()
-	call := s.contender.call
+	call := s.runner.call
 	for i := range golden.Times(&g.Item) {
 		if err := ctx.Err(); err != nil {
 			return nil, &domain.Error{Kind: domain.Unavailable, Msg: "The golden tests timed out.", Err: err}
 		}
-		if s.contender.in == nil {
-			err := s.contender.start(&s.judge.view)
-			if e := takes(left, call.used()); e != nil {
+		if s.runner.instance == nil {
+			err := s.runner.startInstance(&s.judge.view)
+			if e := spendGoldenFuel(left, call.fuelUsed()); e != nil {
 				return nil, e
 			}
 			if err != nil {
-				return &domain.GoldenFault{Want: "a module that starts", Got: forPeople(err)}, nil
+				return &domain.GoldenFault{Want: "a module that starts", Got: userMessage(err)}, nil
 			}
 		}
-		s.judge.view.show(golden.Item(&g.Item, i))
+		s.judge.view.setItem(golden.Item(&g.Item, i))
 		s.judge.now = s.host.clock()
 		began := s.judge.now
-		s.contender.judge(s.judge, state, &s.outcome)
+		s.runner.run(s.judge, state, &s.outcome)
 		s.took = time.Duration(s.judge.now - began)
 		s.denied |= call.denied
 		state.Settle()
-		if err := takes(left, s.outcome.Fuel); err != nil {
+		if err := spendGoldenFuel(left, s.outcome.Fuel); err != nil {
 			return nil, err
 		}
 		if s.outcome.Failure != "" {
@@ -237,18 +243,18 @@ func (s *stand) run(ctx context.Context, g *domain.GoldenCase, left *uint64) (*d
 	return nil, nil
 }
 
-// takes takes what a call of a golden test used from what is left for all.
-func takes(left *uint64, used uint64) error {
+// spendGoldenFuel deducts used from the fuel that all golden tests share. It returns Invalid if too little is left.
+func spendGoldenFuel(left *uint64, used uint64) error {
 	if used > *left {
 		return invalid("The golden tests use more than %d million units of fuel in total (each runs three times). "+
-			"Use fewer or shorter items.", probeFuel/1_000_000)
+			"Use fewer or shorter items.", goldenFuel/1_000_000)
 	}
 	*left -= used
 	return nil
 }
 
-// forPeople is a fault of a module or a configuration, for people.
-func forPeople(err error) string {
+// userMessage returns the user-facing message of a domain error, or else the error's text.
+func userMessage(err error) string {
 	if e := new(domain.Error); errors.As(err, &e) && e.Msg != "" {
 		return e.Msg
 	}

@@ -12,21 +12,27 @@ import (
 	"ticketing/plugins/compile"
 )
 
-// Options are the settings of a host. The zero value of a field means its default.
+// Options configures a host. Every field is optional.
 type Options struct {
-	Log      *slog.Logger      // for what rules log (debug) and for failures; nil: nothing is logged
-	Now      func() time.Time  // for logs and breakers, never for rules; nil: the system's clock
-	Node     string            // the name of this node, in usage and logs
-	Usual    domain.RuleLimits // of a rule for which nobody sets any; zero fields: the server's own, see docs
-	Most     domain.RuleLimits // that a rule can be allowed
-	Compiler *compile.Compiler // compiles apart from this process; nil: modules are compiled here
+	// Log receives failures and, at debug level, the rules' log lines. If nil, nothing is logged.
+	Log *slog.Logger
+	// Now is the clock for logs and circuit breakers. Rules and deadlines never use it. The default is time.Now.
+	Now func() time.Time
+	// Node is this node's name in usage reports and logs.
+	Node string
+	// Usual holds the default limits of a rule. Zero fields take the built-in defaults.
+	Usual domain.RuleLimits
+	// Most holds the highest limits that a rule can be given. Zero fields take the built-in maximums.
+	Most domain.RuleLimits
+	// Compiler compiles modules in a child process. If nil, they are compiled in this process.
+	Compiler *compile.Compiler
 	// CodeCache is a directory in which hosts without a Compiler share machine code. It may be empty.
 	CodeCache string
 	// GoldenCache lets the hosts of a test process share golden test results. It is nil in a server.
 	GoldenCache *GoldenCache
-	// told when a version fails too often, on the judge's goroutine: it must not wait; nil: nobody
+	// Tripped is called when a version's circuit breaker trips. It runs on the judge's goroutine, and must not block.
 	Tripped func(domain.RuleTrip)
-	// Format returns the cluster format, which selects the version of text matching; nil: the newest
+	// Format returns the cluster format, which selects the version of text matching. If nil, the newest is used.
 	Format func() int
 }
 
@@ -40,7 +46,7 @@ func (o Options) withDefaults() Options {
 	if o.Tripped == nil {
 		o.Tripped = func(domain.RuleTrip) {}
 	}
-	o.Usual, o.Most = or(o.Usual, usual()), or(o.Most, most())
+	o.Usual, o.Most = fillLimits(o.Usual, defaultLimits()), fillLimits(o.Most, maxLimits())
 	return o
 }
 
@@ -49,22 +55,22 @@ type Host struct {
 	source domain.ModuleSource
 	opts   Options
 	began  time.Time
-	logs   *logs
-	books  *usageTracker
+	logs   *ruleLogs
+	usage  *usageTracker
 
-	live    atomic.Int64 // instances that run
-	loading sync.Mutex   // held while rules are loaded, so that nothing is compiled twice at a time
-	proofs  proofs
+	liveInstances atomic.Int64 // started and not yet closed
+	loading       sync.Mutex   // held while a rule loads, so that a module is not compiled twice concurrently
+	goldenResults goldenResults
 
-	mu       sync.Mutex
-	closed   bool                        // held: mu
-	versions map[versionKey]*version     // held: mu
-	rules    map[ruleKey]*loadedRule     // held: mu
-	kept     [2]map[*loadedRule]struct{} // held: mu; what the latest and the previous prepared set use
-	joints   [2]*sharedMatcher           // held: mu; of the kept sets
-	latest   uint64                      // held: mu; the generation of kept[0]
-	leading  map[*judge]struct{}         // held: mu; the newest judge of each shard
-	spares   instancePool                // held: mu; of kept[0]
+	mu            sync.Mutex
+	closed        bool                        // held: mu
+	versions      map[versionKey]*version     // held: mu
+	rules         map[ruleKey]*loadedRule     // held: mu
+	prepared      [2]map[*loadedRule]struct{} // held: mu; the rules of the latest prepared set and of the standby
+	matchers      [2]*sharedMatcher           // held: mu; the matchers of those two sets
+	latest        uint64                      // held: mu; the generation of prepared[0]
+	currentJudges map[*judge]struct{}         // held: mu; the newest judge of each shard
+	spares        instancePool                // held: mu; idle instances for prepared[0]
 }
 
 var (
@@ -76,25 +82,25 @@ var (
 // New returns a host that takes modules from source, which must verify what it reads from storage against its digest.
 func New(source domain.ModuleSource, opts Options) *Host {
 	h := &Host{
-		source:   source,
-		opts:     opts.withDefaults(),
-		began:    time.Now(),
-		versions: map[versionKey]*version{},
-		rules:    map[ruleKey]*loadedRule{},
-		leading:  map[*judge]struct{}{},
-		proofs:   proofs{done: map[domain.Digest]proof{}},
+		source:        source,
+		opts:          opts.withDefaults(),
+		began:         time.Now(),
+		versions:      map[versionKey]*version{},
+		rules:         map[ruleKey]*loadedRule{},
+		currentJudges: map[*judge]struct{}{},
+		goldenResults: goldenResults{done: map[domain.Digest]goldenResult{}},
 	}
-	h.logs = newLogs(h.opts.Log)
-	h.books = &usageTracker{host: h, accounts: map[accountKey]*account{}}
+	h.logs = newRuleLogs(h.opts.Log)
+	h.usage = &usageTracker{host: h, accounts: map[accountKey]*account{}}
 	return h
 }
 
-// clock is the time since the host was made, in ns, which never goes back. It is half as dear as [time.Now].
+// clock returns the monotonic time since the host was created, in ns. It costs half as much as [time.Now].
 func (h *Host) clock() int64 { return int64(time.Since(h.began)) }
 
-// Prepare implements domain.RuleEngine. The set becomes the latest one; the one before stays loaded as standby, and
-// what only older ones and no judge uses is closed. Judges that lack an instance of it find one that has been started.
-// A set that cannot be prepared changes nothing.
+// Prepare implements domain.RuleEngine. It tests and loads the set, and starts the instances that open judges need to
+// switch to it. The previously prepared set stays loaded as a standby, and older ones are freed once no judge uses
+// them. After an error, the prepared sets are unchanged.
 func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 	const op = "host.Prepare"
 	if len(set.Rules) > domain.MaxRules {
@@ -112,20 +118,21 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 
 	trial := set
 	trial.Generation = 0
-	j, err := newJudge(h, trial, casts, v, nil) // to see that every configuration is accepted
+	j, err := newJudge(h, trial, casts, v, nil) // checks that every guest accepts its configuration
 	if err != nil {
 		h.release(casts)
 		return domain.Wrap(op, err)
 	}
 
-	made := h.makeSpares(ctx, j)
-	j.stop()
-	h.keep(set.Generation, casts, j, made)
+	made := h.startSpares(ctx, j)
+	j.closeRunners()
+	h.installPrepared(set.Generation, casts, j, made)
 	return nil
 }
 
-// named makes the error of one rule of a set say which.
-func named(rule *domain.Rule, err error) error {
+// ruleError turns err into an Invalid error that names the rule. Domain errors other than Invalid and NotFound are not
+// the rule's fault, and are returned unchanged.
+func ruleError(rule *domain.Rule, err error) error {
 	msg := err.Error()
 	if e, ok := err.(*domain.Error); ok {
 		if e.Kind != domain.Invalid && e.Kind != domain.NotFound {
@@ -136,17 +143,17 @@ func named(rule *domain.Rule, err error) error {
 	return &domain.Error{Kind: domain.Invalid, Msg: "The rule " + rule.Name + " cannot be used: " + msg, Err: err}
 }
 
-// Open implements domain.RuleEngine. A set that was not prepared is loaded first. One of generation 0 is a trial:
-// what its judge does is not counted in the usage and trips no breaker.
+// Open implements domain.RuleEngine. It loads the set if it was not prepared. Generation 0 marks a trial, whose calls
+// are not counted in the usage and cannot trip a circuit breaker.
 func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
 	j, err := h.open(ctx, set, h.wordsVersion(), nil)
 	if err != nil {
 		return nil, domain.Wrap("host.Open", err)
 	}
-	return upgrading(j, set), nil
+	return withUpgrades(j, set), nil
 }
 
-// open opens a judge, which follows another unless that is nil.
+// open loads a rule set and returns a judge for it. predecessor is the judge that it replaces, or nil.
 func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, before *judge) (*judge, error) {
 	casts, err := h.acquire(ctx, set, v)
 	if err != nil {
@@ -158,29 +165,30 @@ func (h *Host) open(ctx context.Context, set domain.RuleSet, v words.Version, be
 		return nil, err
 	}
 	if set.Generation != 0 {
-		h.replace(before, j)
+		h.replaceCurrentJudge(before, j)
 	}
 	return j, nil
 }
 
-// Holds returns how many versions are loaded, and how many instances of them run.
+// Holds returns the numbers of loaded versions and of live instances.
 func (h *Host) Holds() (versions, instances int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return len(h.versions), int(h.live.Load())
+	return len(h.versions), int(h.liveInstances.Load())
 }
 
-// Close frees everything that no judge uses; the rest is freed when the judges are closed. The host is not used again.
+// Close frees everything that no judge uses. The rest is freed when the judges are closed. The host must not be used
+// afterward.
 func (h *Host) Close() {
 	h.mu.Lock()
 	h.closed = true
 	var unused []*version
-	for i := range h.kept {
-		unused = append(unused, h.drop(h.kept[i])...)
-		h.kept[i], h.joints[i] = nil, nil
+	for i := range h.prepared {
+		unused = append(unused, h.unrefAll(h.prepared[i])...)
+		h.prepared[i], h.matchers[i] = nil, nil
 	}
-	surplus := h.stock(nil, nil)
+	surplus := h.restockSpares(nil, nil)
 	h.mu.Unlock()
 	closeInstances(surplus)
-	closeAll(unused)
+	closeVersions(unused)
 }

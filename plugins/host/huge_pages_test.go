@@ -57,7 +57,7 @@ func withHugePages(t *testing.T) (names []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if (&version{admitted: &admitted{module: module}}).usesHugePage() {
+		if (&version{admittedModule: &admittedModule{module: module}}).usesHugePage() {
 			names = append(names, r.Name)
 		}
 	}

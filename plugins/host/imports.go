@@ -12,7 +12,8 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// An importFunc is one import. It reads its arguments from stack and leaves its result, if it has one, in stack[0].
+// An importFunc is a host function that guests can import; package abi specifies each one. It reads its arguments from
+// stack, and leaves its result or a negative abi.ErrorCode in stack[0].
 type importFunc func(c *call, memory api.Memory, stack []uint64)
 
 // importFuncs returns the imports of [abi.Module] by name.
@@ -42,16 +43,16 @@ func importFuncs() map[string]importFunc {
 	}
 }
 
-// callKey finds the call in the context of an instance.
+// callKey is the context key for an instance's call.
 type callKey struct{}
 
-// A callContext is the context of an instance: it knows its call, and costs nothing per call.
+// A callContext carries a call to host functions. It is allocated when an instance is bound, not for each item.
 type callContext struct {
 	context.Context
 	call *call
 }
 
-// Value returns the call, and nothing else.
+// Value returns the call for callKey, and nil for any other key.
 func (c *callContext) Value(key any) any {
 	if _, ok := key.(callKey); ok {
 		return c.call
@@ -59,8 +60,8 @@ func (c *callContext) Value(key any) any {
 	return nil
 }
 
-// callOf finds the call in the context that the engine hands on. It is the one that the instance was called with;
-// should the engine ever wrap it, the slower way does.
+// callOf returns the call from the context that wazero passes to a host function. The slower lookup by key is needed
+// only if wazero ever wraps the context.
 func callOf(ctx context.Context) *call {
 	if c, ok := ctx.(*callContext); ok {
 		return c.call
@@ -68,7 +69,7 @@ func callOf(ctx context.Context) *call {
 	return ctx.Value(callKey{}).(*call)
 }
 
-// provideImports makes the host's modules in a runtime, with the functions that a module wants.
+// provideImports registers the host functions that m imports, and the meter's refill function, in a runtime.
 func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) error {
 	wanted := map[string]bool{}
 	for _, i := range m.Imports {
@@ -97,11 +98,11 @@ func provideImports(ctx context.Context, r wazero.Runtime, m *meter.Module) erro
 			run := func(ctx context.Context, m api.Module, stack []uint64) {
 				c := callOf(ctx)
 				if !c.loaded.version.can.Has(needs) { // the shared script engine imports more than a script may use
-					c.stop("trap: undeclared capability")
+					c.abort("trap: undeclared capability")
 				}
-				c.enter()
+				c.enterHostCall()
 				f(c, m.Memory(), stack)
-				c.leave()
+				c.leaveHostCall()
 			}
 			if fuel {
 				run = func(ctx context.Context, _ api.Module, _ []uint64) { callOf(ctx).refill() }
@@ -127,29 +128,33 @@ func valueTypes(types []abi.ValueType) []api.ValueType {
 	return out
 }
 
-func code(e abi.ErrorCode) uint64 { return api.EncodeI32(int32(e)) }
+// errorResult encodes an error code as the result of a host function that returns an i32.
+func errorResult(e abi.ErrorCode) uint64 { return api.EncodeI32(int32(e)) }
 
-func code64(e abi.ErrorCode) uint64 { return api.EncodeI64(int64(e)) }
+// errorResult64 encodes an error code as the result of a host function that returns an i64.
+func errorResult64(e abi.ErrorCode) uint64 { return api.EncodeI64(int64(e)) }
 
-// bytes returns a view of the guest's memory; a range outside of it fails the call.
-func (c *call) bytes(memory api.Memory, ptr, n uint64) []byte {
+// guestBytes returns n bytes of the guest's memory without copying them. It aborts the call if they are out of bounds.
+func (c *call) guestBytes(memory api.Memory, ptr, n uint64) []byte {
 	b, ok := memory.Read(uint32(ptr), uint32(n))
 	if !ok {
-		c.stop("bad pointer")
+		c.abort("bad pointer")
 	}
 	return b
 }
 
-// give copies a value to the guest if it fits in limit bytes, and returns its length.
-func (c *call) give(memory api.Memory, ptr uint64, limit int32, value []byte) uint64 {
+// copyToGuest writes value at ptr if it fits in limit bytes. It returns the value's length either way, so that the
+// guest can retry with a larger buffer.
+func (c *call) copyToGuest(memory api.Memory, ptr uint64, limit int32, value []byte) uint64 {
 	if len(value) <= int(limit) {
-		copy(c.bytes(memory, ptr, uint64(len(value))), value)
+		copy(c.guestBytes(memory, ptr, uint64(len(value))), value)
 	}
 	return api.EncodeI32(int32(len(value)))
 }
 
-// see returns a field that the rule may see and the item has, or why there is none.
-func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
+// field returns a field of the current item. It returns Denied during startup or if the manifest does not declare the
+// field, BadArgument for an unknown ID, and NoEntry if the item lacks the field.
+func (c *call) field(id uint32) (*abi.Field, abi.ErrorCode) {
 	switch {
 	case c.view == nil:
 		return nil, abi.Denied
@@ -172,53 +177,55 @@ func (c *call) see(id uint32) (*abi.Field, abi.ErrorCode) {
 	return f, 0
 }
 
-// seeText is see for texts.
-func (c *call) seeText(id uint32) (*abi.Field, abi.ErrorCode) {
-	f, e := c.see(id)
+// textField is like field, but returns BadArgument if the field is not a text.
+func (c *call) textField(id uint32) (*abi.Field, abi.ErrorCode) {
+	f, e := c.field(id)
 	if e == 0 && f.Type != abi.TypeText {
 		return nil, abi.BadArgument
 	}
 	return f, e
 }
 
+// importField implements field(id, ptr, limit). It returns the field's length, and copies the value if it fits.
 func importField(c *call, memory api.Memory, stack []uint64) {
 	ptr := stack[1]
 	limit := int32(stack[2])
-	f, e := c.see(uint32(stack[0]))
+	f, e := c.field(uint32(stack[0]))
 	if e == 0 && limit < 0 {
 		e = abi.BadArgument
 	}
 	if e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
 
 	n := f.Len()
 	if n <= int(limit) {
 		c.charge(n / 16)
-		f.AppendValue(c.bytes(memory, ptr, uint64(n))[:0])
+		f.AppendValue(c.guestBytes(memory, ptr, uint64(n))[:0])
 	}
 	stack[0] = api.EncodeI32(int32(n))
 }
 
+// importLabel implements label(ptr, len, score), which adds a label to the outcome.
 func importLabel(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
-		stack[0] = code(abi.Denied)
+		stack[0] = errorResult(abi.Denied)
 		return
 	}
 
-	label := c.bytes(memory, stack[0], stack[1])
+	label := c.guestBytes(memory, stack[0], stack[1])
 	switch {
 	case len(label) == 0 || len(label) > abi.MaxLabel || !utf8.Valid(label):
-		c.stop("bad output: label")
+		c.abort("bad output: label")
 	case len(c.labels) == abi.MaxLabels:
-		c.stop("bad output: too many labels")
+		c.abort("bad output: too many labels")
 	case uint32(stack[2]) > abi.MaxScore:
-		stack[0] = code(abi.BadArgument)
+		stack[0] = errorResult(abi.BadArgument)
 		return
 	}
 
-	c.write(len(label))
+	c.countOutput(len(label))
 	c.addLabel(c.internLabel(label), uint16(stack[2]))
 	stack[0] = 0
 }
@@ -236,7 +243,8 @@ func (c *call) internLabel(label []byte) string {
 	return c.lastLabels[i]
 }
 
-// addLabel keeps the scores only if one of them is below the maximum, which is rare for rules without a model.
+// addLabel appends a label. c.scores stays nil until a score is below the maximum, which is rare for rules without a
+// model. The scores of the earlier labels are filled in then.
 func (c *call) addLabel(label string, score uint16) {
 	if c.labels == nil {
 		c.labels = make([]string, 0, len(c.lastLabels))
@@ -254,36 +262,39 @@ func (c *call) addLabel(label string, score uint16) {
 	c.scores = append(c.scores, score)
 }
 
+// importDetail implements detail(ptr, len), which sets the outcome's message.
 func importDetail(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
-		stack[0] = code(abi.Denied)
+		stack[0] = errorResult(abi.Denied)
 		return
 	}
-	detail := c.bytes(memory, stack[0], stack[1])
+	detail := c.guestBytes(memory, stack[0], stack[1])
 	if len(detail) > abi.MaxDetail {
-		c.stop("bad output: detail")
+		c.abort("bad output: detail")
 	}
-	c.write(len(detail))
+	c.countOutput(len(detail))
 	c.detail = strings.ToValidUTF8(string(detail), "\uFFFD")
 	stack[0] = 0
 }
 
+// importLog implements log(level, ptr, len).
 func importLog(c *call, memory api.Memory, stack []uint64) {
-	c.say(uint32(stack[0]), c.bytes(memory, stack[1], stack[2]))
+	c.logLine(uint32(stack[0]), c.guestBytes(memory, stack[1], stack[2]))
 }
 
 func importNow(c *call, _ api.Memory, stack []uint64) {
-	stack[0] = uint64(c.now())
+	stack[0] = uint64(c.itemTime())
 }
 
-// now is the event's time in ms, 0 while the instance starts and for a rule that may not tell the time.
-func (c *call) now() int64 {
+// itemTime returns the item's time in Unix ms. It is 0 during startup, and for a rule without abi.CanTellTime.
+func (c *call) itemTime() int64 {
 	if c.view == nil || !c.loaded.version.can.Has(abi.CanTellTime) {
 		return 0
 	}
 	return c.view.item.At.UnixMilli()
 }
 
+// importRandom returns the call's next deterministic random number, or 0 during startup.
 func importRandom(c *call, _ api.Memory, stack []uint64) {
 	stack[0] = 0
 	if c.view != nil {

@@ -18,16 +18,18 @@ type explanation struct {
 	exempts   []string
 }
 
+// importExplain implements explain(part, ptr, len).
 func importExplain(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
-		stack[0] = code(abi.Denied)
+		stack[0] = errorResult(abi.Denied)
 		return
 	}
-	text := c.bytes(memory, stack[1], stack[2])
+	text := c.guestBytes(memory, stack[1], stack[2])
 	c.charge(len(text))
-	stack[0] = code(c.explain(uint32(stack[0]), text))
+	stack[0] = errorResult(c.explain(uint32(stack[0]), text))
 }
 
+// explain starts a new match named text, or adds text to the latest match as its note or as a condition.
 func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 	switch {
 	case part < abi.ExplainMatch || part > abi.ExplainCondition || len(text) == 0 || !utf8.Valid(text):
@@ -54,28 +56,30 @@ func (e *explanation) explain(part uint32, text []byte) abi.ErrorCode {
 	return 0
 }
 
+// importReview implements review(), which requests human review of the item.
 func importReview(c *call, _ api.Memory, stack []uint64) {
-	stack[0] = code(abi.Denied)
+	stack[0] = errorResult(abi.Denied)
 	if c.view != nil {
 		stack[0], c.review = 0, true
 	}
 }
 
+// importExempt implements exempt(ptr, len), which exempts the item from the named plugin.
 func importExempt(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
-		stack[0] = code(abi.Denied)
+		stack[0] = errorResult(abi.Denied)
 		return
 	}
 
-	raw := c.bytes(memory, stack[0], stack[1])
+	raw := c.guestBytes(memory, stack[0], stack[1])
 	c.charge(costState)
 	switch name := string(raw[:min(len(raw), abi.MaxLabel)]); {
 	case !domain.ValidPluginName(name):
-		stack[0] = code(abi.BadArgument)
+		stack[0] = errorResult(abi.BadArgument)
 	case slices.Contains(c.exempts, name):
 		stack[0] = 0
 	case len(c.exempts) == abi.MaxExempts:
-		stack[0] = code(abi.Limit)
+		stack[0] = errorResult(abi.Limit)
 	default:
 		stack[0], c.exempts = 0, append(c.exempts, name)
 	}

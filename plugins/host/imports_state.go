@@ -10,12 +10,14 @@ import (
 	"ticketing/plugins/abi"
 )
 
+// importCounterAdd implements counter_add(namespace, field, delta, windowSeconds). It adds to the counter whose key is
+// the field's value, and returns the sum over the window, which it records for replay.
 func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 	ns := uint32(stack[0])
 	id := uint32(stack[1])
 	delta := int64(stack[2])
 	window := int32(stack[3])
-	f, e := c.see(id)
+	f, e := c.field(id)
 	switch {
 	case c.view != nil && c.state == nil:
 		e = abi.Unavailable
@@ -24,44 +26,44 @@ func importCounterAdd(c *call, _ api.Memory, stack []uint64) {
 	}
 
 	if e != 0 {
-		stack[0] = code64(e)
+		stack[0] = errorResult64(e)
 		return
 	}
 
 	c.charge(costState + f.Len()/16)
 	start := len(c.keys)
 	c.keys = f.AppendValue(c.keys)
-	key := c.shorten(start)
-	if !c.keep(domain.CounterSize(key)) {
-		stack[0] = code64(abi.Limit)
+	key := c.finishKey(start)
+	if !c.reserveStateBytes(domain.CounterSize(key)) {
+		stack[0] = errorResult64(abi.Limit)
 		return
 	}
 
 	sum, ok := c.state.AddCounter(c.rule, ns, key, delta, time.Duration(window)*time.Second, c.view.item.At)
 	if !ok {
-		c.readFull()
-		stack[0] = code64(abi.Limit)
+		c.recordStateFull()
+		stack[0] = errorResult64(abi.Limit)
 		return
 	}
 
 	sum = max(sum, 0)
-	c.readSum(sum)
+	c.recordSum(sum)
 	stack[0] = uint64(sum)
 }
 
-// keep counts what goes to the state, and reports whether the call may write so much: all of it
-// goes into the replicated log.
-func (c *call) keep(size int) bool {
-	if c.kept+size > abi.MaxKept {
+// reserveStateBytes counts a write of size bytes, or returns false if it would exceed the limit per call. The limit
+// exists because every write goes into the replicated log.
+func (c *call) reserveStateBytes(size int) bool {
+	if c.stateBytes+size > abi.MaxKept {
 		return false
 	}
-	c.kept += size
+	c.stateBytes += size
 	return true
 }
 
-// shorten replaces a key that is too long by its sha256. It is what keys has from start on; keys are never moved while
-// the call runs, as a state may hold on to them.
-func (c *call) shorten(start int) []byte {
+// finishKey returns the key that was appended at c.keys[start:], replaced by its SHA-256 if it is too long. Earlier
+// keys are never overwritten during a call, because the state may still refer to them.
+func (c *call) finishKey(start int) []byte {
 	if key := c.keys[start:]; len(key) > abi.MaxKey {
 		sum := sha256.Sum256(key)
 		c.keys = append(c.keys[:start], sum[:]...)
@@ -69,20 +71,21 @@ func (c *call) shorten(start int) []byte {
 	return c.keys[start:len(c.keys):len(c.keys)]
 }
 
-// key reads a key of kv_get and kv_put, nil if it is empty.
-func (c *call) key(memory api.Memory, ptr, n uint64) []byte {
-	b := c.bytes(memory, ptr, n)
+// readKey copies the key of kv_get or kv_put from the guest, and charges for the access. It returns nil for an empty
+// key.
+func (c *call) readKey(memory api.Memory, ptr, n uint64) []byte {
+	b := c.guestBytes(memory, ptr, n)
 	if len(b) == 0 {
 		return nil
 	}
 	c.charge(costState + len(b)/16)
 	start := len(c.keys)
 	c.keys = append(c.keys, b...)
-	return c.shorten(start)
+	return c.finishKey(start)
 }
 
-// mayKeep says why the state cannot be used now, 0 if it can.
-func (c *call) mayKeep() abi.ErrorCode {
+// checkStateAccess returns Denied during startup, Unavailable if the call has no rule state, and otherwise 0.
+func (c *call) checkStateAccess() abi.ErrorCode {
 	switch {
 	case c.view == nil:
 		return abi.Denied
@@ -92,51 +95,54 @@ func (c *call) mayKeep() abi.ErrorCode {
 	return 0
 }
 
+// importKVGet implements kv_get(key, keyLen, ptr, limit). It returns the value's length, copies the value if it fits,
+// and records it for replay.
 func importKVGet(c *call, memory api.Memory, stack []uint64) {
 	ptr := stack[2]
 	limit := int32(stack[3])
-	if e := c.mayKeep(); e != 0 {
-		stack[0] = code(e)
+	if e := c.checkStateAccess(); e != 0 {
+		stack[0] = errorResult(e)
 		return
 	}
 
-	key := c.key(memory, stack[0], stack[1])
+	key := c.readKey(memory, stack[0], stack[1])
 	if key == nil || limit < 0 {
-		stack[0] = code(abi.BadArgument)
+		stack[0] = errorResult(abi.BadArgument)
 		return
 	}
 
 	value, ok := c.state.Value(c.rule, key, c.view.item.At)
-	c.readValue(value, ok)
+	c.recordValue(value, ok)
 	if !ok {
-		stack[0] = code(abi.NoEntry)
+		stack[0] = errorResult(abi.NoEntry)
 		return
 	}
 
 	c.charge(len(value) / 16)
-	stack[0] = c.give(memory, ptr, limit, value)
+	stack[0] = c.copyToGuest(memory, ptr, limit, value)
 }
 
+// importKVPut implements kv_put(key, keyLen, value, valueLen, ttlSeconds). A null value of length 0 deletes the key.
 func importKVPut(c *call, memory api.Memory, stack []uint64) {
 	val := stack[2]
 	n := uint32(stack[3])
 	ttl := int32(stack[4])
-	if e := c.mayKeep(); e != 0 {
-		stack[0] = code(e)
+	if e := c.checkStateAccess(); e != 0 {
+		stack[0] = errorResult(e)
 		return
 	}
 
-	key := c.key(memory, stack[0], stack[1])
+	key := c.readKey(memory, stack[0], stack[1])
 	switch {
 	case key == nil || ttl < 0:
-		stack[0] = code(abi.BadArgument)
+		stack[0] = errorResult(abi.BadArgument)
 		return
 	case n > abi.MaxValue || uint32(len(key))+n > c.limits.KVBytes:
-		stack[0] = code(abi.TooBig)
+		stack[0] = errorResult(abi.TooBig)
 		return
 	}
 
-	value := c.bytes(memory, val, uint64(n))
+	value := c.guestBytes(memory, val, uint64(n))
 	if n == 0 && uint32(val) == 0 {
 		value = nil
 	} else if value == nil {
@@ -145,13 +151,13 @@ func importKVPut(c *call, memory api.Memory, stack []uint64) {
 
 	c.charge(int(n) / 16)
 	switch {
-	case !c.keep(domain.ValueSize(key, value)):
-		stack[0] = code(abi.Limit)
+	case !c.reserveStateBytes(domain.ValueSize(key, value)):
+		stack[0] = errorResult(abi.Limit)
 	case !c.state.SetValue(c.rule, key, value, time.Duration(ttl)*time.Second, c.view.item.At):
-		c.readFull()
-		stack[0] = code(abi.Limit)
+		c.recordStateFull()
+		stack[0] = errorResult(abi.Limit)
 	default:
-		c.puts++
+		c.unrecordedPuts++
 		stack[0] = 0
 	}
 }

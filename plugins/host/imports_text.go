@@ -11,69 +11,74 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// searchText returns the text that an import looks at, given its first two arguments.
-func (c *call) searchText(stack []uint64, sets int) (*abi.Field, abi.ErrorCode) {
+// searchArgs checks the arguments (set, field) that all search functions start with, and returns the text field. The
+// set's index must be below sets.
+func (c *call) searchArgs(stack []uint64, sets int) (*abi.Field, abi.ErrorCode) {
 	if c.view != nil && uint64(uint32(stack[0])) >= uint64(sets) {
 		return nil, abi.BadArgument
 	}
-	return c.seeText(uint32(stack[1]))
+	return c.textField(uint32(stack[1]))
 }
 
-func (c *call) wordSets() int {
-	if w := c.loaded.sets.words; w != nil {
+func (c *call) wordSetCount() int {
+	if w := c.loaded.config.words; w != nil {
 		return w.Sets()
 	}
 	return 0
 }
 
+// importMatch implements match(set, field). It returns the first hit of a word set, with the word's index in the high
+// 32 bits and its offset in the original text in the low ones. Disguised words are tried only if there is no plain hit.
 func importMatch(c *call, _ api.Memory, stack []uint64) {
 	set := uint32(stack[0])
-	f, e := c.searchText(stack, c.wordSets())
+	f, e := c.searchArgs(stack, c.wordSetCount())
 	if e != 0 {
-		stack[0] = code64(e)
+		stack[0] = errorResult64(e)
 		return
 	}
-	h := c.firstHits(f)[c.base+int32(set)]
-	if s := c.loaded.sets; h == words.NoHit && s.disguised != nil {
-		h = c.view.unveil(s.disguised, slices.Index(searched[:], f.ID), f)[set]
+	h := c.firstHits(f)[c.firstSet+int32(set)]
+	if s := c.loaded.config; h == words.NoHit && s.disguised != nil {
+		h = c.view.disguisedHits(s.disguised, slices.Index(wordFields[:], f.ID), f)[set]
 	}
 	if h != words.NoHit {
-		h = h>>32<<32 | words.Hit(c.view.origin(f, int32(h)))
+		h = h>>32<<32 | words.Hit(c.view.originalOffset(f, int32(h)))
 	}
 	stack[0] = uint64(h)
 }
 
-// firstHits returns the first hit of every set of the rule's scanner in a field. A call pays for each field once,
-// whether or not another rule has had it scanned.
+// firstHits returns the first hit in a field for every set of the rule's scanner. A call pays once for each field, even
+// if the result is cached, so that its fuel does not depend on other rules.
 func (c *call) firstHits(f *abi.Field) []words.Hit {
-	i := slices.Index(searched[:], f.ID)
-	if !c.scanned[i] {
-		c.charge(c.loaded.sets.scanCost(len(f.Text)))
-		c.scanned[i] = true
+	i := slices.Index(wordFields[:], f.ID)
+	if !c.scanPaid[i] {
+		c.charge(c.loaded.config.scanCost(len(f.Text)))
+		c.scanPaid[i] = true
 	}
 	return c.view.firstHits(c.scanner, i, f)
 }
 
+// importMatchAll implements match_all(set, field, ptr, limit). It returns the number of hits, up to abi.MaxHits, and
+// writes as many pairs of word index and offset as fit in the buffer.
 func importMatchAll(c *call, memory api.Memory, stack []uint64) {
 	set := int32(stack[0])
 	ptr := stack[2]
 	limit := int32(stack[3])
-	f, e := c.searchText(stack, c.wordSets())
+	f, e := c.searchArgs(stack, c.wordSetCount())
 	if e == 0 && limit < 0 {
 		e = abi.BadArgument
 	}
 	if e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
 
-	c.charge(c.loaded.sets.scanCost(len(f.Text)))
-	room := c.bytes(memory, ptr, uint64(limit))
+	c.charge(c.loaded.config.scanCost(len(f.Text)))
+	room := c.guestBytes(memory, ptr, uint64(limit))
 	hits := 0
-	c.view.scanAll(c.loaded.sets.words, f, set, func(number, start, _ int32) bool {
+	c.view.scanAll(c.loaded.config.words, f, set, func(number, start, _ int32) bool {
 		if len(room) >= 8 {
 			binary.LittleEndian.PutUint32(room, uint32(number))
-			binary.LittleEndian.PutUint32(room[4:], uint32(c.view.origin(f, start)))
+			binary.LittleEndian.PutUint32(room[4:], uint32(c.view.originalOffset(f, start)))
 			room = room[8:]
 		}
 		hits++
@@ -82,28 +87,30 @@ func importMatchAll(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = api.EncodeI32(int32(hits))
 }
 
+// importRegex implements regex(set, field). It returns the first matching expression and the offset of its match.
 func importRegex(c *call, _ api.Memory, stack []uint64) {
 	set := uint32(stack[0])
-	f, e := c.searchText(stack, len(c.loaded.sets.exprs))
+	f, e := c.searchArgs(stack, len(c.loaded.config.regexSets))
 	if e != 0 {
-		stack[0] = code64(e)
+		stack[0] = errorResult64(e)
 		return
 	}
-	x := &c.loaded.sets.exprs[set]
+	x := &c.loaded.config.regexSets[set]
 	c.charge(x.cost(len(f.Text)))
-	stack[0] = uint64(x.find(f.Text, c.onTime))
+	stack[0] = uint64(x.find(f.Text, c.checkDeadline))
 }
 
+// importNorm implements norm(form, field, ptr, limit), which copies a normalized form of a text to the guest.
 func importNorm(c *call, memory api.Memory, stack []uint64) {
 	form := uint32(stack[0])
 	ptr := stack[2]
 	limit := int32(stack[3])
-	f, e := c.seeText(uint32(stack[1]))
+	f, e := c.textField(uint32(stack[1]))
 	if e == 0 && (limit < 0 || form < abi.NormLower || form > abi.NormSkeleton) {
 		e = abi.BadArgument
 	}
 	if e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
 
@@ -118,17 +125,18 @@ func importNorm(c *call, memory api.Memory, stack []uint64) {
 		value = c.view.skeletons.Append(nil, f.Text)
 	}
 
-	stack[0] = c.give(memory, ptr, limit, value)
+	stack[0] = c.copyToGuest(memory, ptr, limit, value)
 }
 
+// importHash implements hash(kind, field). It returns an exact hash or a SimHash of the folded text.
 func importHash(c *call, _ api.Memory, stack []uint64) {
 	kind := uint32(stack[0])
-	f, e := c.seeText(uint32(stack[1]))
+	f, e := c.textField(uint32(stack[1]))
 	if e == 0 && kind != abi.HashText && kind != abi.HashSimilar {
 		e = abi.BadArgument
 	}
 	if e != 0 {
-		stack[0] = code64(e)
+		stack[0] = errorResult64(e)
 		return
 	}
 	if kind == abi.HashText {
@@ -138,19 +146,21 @@ func importHash(c *call, _ api.Memory, stack []uint64) {
 	}
 
 	c.charge(costSimilar * len(f.Text))
-	stack[0] = similar(c.view.foldedText(f))
+	stack[0] = simHash(c.view.foldedText(f))
 }
 
+// importListHas implements list_has(list, field). It returns 1 if the whole folded text is in the list, and otherwise
+// 0.
 func importListHas(c *call, _ api.Memory, stack []uint64) {
 	list := uint32(stack[0])
-	f, e := c.searchText(stack, len(c.loaded.sets.lists))
+	f, e := c.searchArgs(stack, len(c.loaded.config.lists))
 	if e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
 	c.charge(costScan * len(f.Text))
 	stack[0] = 0
-	if c.loaded.sets.lists[list].Has(c.view.matchText(f)) {
+	if c.loaded.config.lists[list].Has(c.view.matchText(f)) {
 		stack[0] = 1
 	}
 }

@@ -14,18 +14,18 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// An instance is one running copy of a module.
+// An instance is an instantiated module with its own memory. It serves one call at a time.
 type instance struct {
-	module api.Module
-	memory api.Memory
-	eval   api.Function
-	ctx    context.Context // of all calls; holds the call of the contender whose it is
-	buffer uint32
-	room   int    // bytes of the buffer
-	begun  uint32 // bytes of memory that it had when it was ready
-	served int    // calls
-	stack  [2]uint64
-	live   *atomic.Int64 // counts it from its start to its end; nil before
+	module        api.Module
+	memory        api.Memory
+	eval          api.Function
+	ctx           context.Context // passed to every guest function; holds the call of the owning runner
+	buffer        uint32          // address of the guest's input buffer
+	bufferSize    int             // in bytes
+	initialMemory uint32          // memory size after initialization, in bytes
+	served        int             // number of successful calls
+	stack         [2]uint64       // arguments and result of tk_eval, reused to avoid allocations
+	live          *atomic.Int64   // the host's count of instances; nil until this one has started
 }
 
 func (in *instance) close() {
@@ -35,50 +35,51 @@ func (in *instance) close() {
 	}
 }
 
-// start makes an instance and initializes it. Faults are Invalid, and say what the module or the configuration did.
-func (l *loadedRule) start(c *call) (*instance, error) {
+// newInstance creates and initializes an instance that is bound to c. Errors are Invalid, and describe the problem with
+// the module or its configuration.
+func (l *loadedRule) newInstance(c *call) (*instance, error) {
 	c.begin(nil, nil)
 	in := &instance{ctx: &callContext{context.Background(), c}}
 	err := in.init(c)
-	c.endLine()
+	c.flushLine()
 	if err == nil {
-		in.begun = in.memory.Size()
-		in.live = &c.host.live
+		in.initialMemory = in.memory.Size()
+		in.live = &c.host.liveInstances
 		in.live.Add(1)
 		return in, nil
 	}
 	if in.module != nil {
 		defer in.close()
 	}
-	if r, ok := err.(*refusal); ok {
+	if r, ok := err.(*setupError); ok {
 		return nil, &domain.Error{Kind: domain.Invalid, Msg: r.text + ".", Err: r}
 	}
 
-	failure := c.reason(err, in.full(l))
+	failure := c.classifyFailure(err, in.memoryNearlyFull(l))
 	if err := in.scriptError(c, failure); err != nil {
 		return nil, err
 	}
-	return nil, invalid("its module failed to start (%s).%s", failure, l.version.command())
+	return nil, invalid("its module failed to start (%s).%s", failure, l.version.reactorHint())
 }
 
-// full reports whether the instance uses most of the memory that it may have.
-func (in *instance) full(l *loadedRule) bool {
+// memoryNearlyFull reports whether the instance uses more than three quarters of its memory limit.
+func (in *instance) memoryNearlyFull(l *loadedRule) bool {
 	return in.module != nil && uint64(in.memory.Size()) > uint64(l.version.pages)*pageSize/4*3
 }
 
 // count counts a call, and reports whether the instance has grown so full that it is not asked again.
 func (in *instance) count(l *loadedRule) (worn bool) {
 	in.served++
-	return in.full(l) && in.memory.Size() > in.begun
+	return in.memoryNearlyFull(l) && in.memory.Size() > in.initialMemory
 }
 
-// A refusal is a fault while an instance starts that is not a failure of a call.
-type refusal struct {
-	text   string
-	config bool // it is about the configuration
+// A setupError means that the guest ran without failing, but its input buffer or its configuration is unusable.
+type setupError struct {
+	text      string
+	badConfig bool // the configuration is at fault, not the module
 }
 
-func (r *refusal) Error() string { return r.text }
+func (r *setupError) Error() string { return r.text }
 
 // init runs everything that comes before the first item, under one account of fuel and time.
 func (in *instance) init(c *call) (err error) {
@@ -102,8 +103,8 @@ func (in *instance) init(c *call) (err error) {
 	if v.payload != nil {
 		in.memory.Write(javascript.PayloadAddress, v.payload) // Payload has checked that it fits
 	}
-	c.tank.open(in.module, c.limits.CallDepth)
-	c.tank.start(c.limits.InitFuel, 0, c.clock(), initTime(&c.limits))
+	c.budget.attach(in.module, c.limits.CallDepth)
+	c.budget.reset(c.limits.InitFuel, 0, c.clock(), initTimeout(&c.limits))
 	for _, name := range []string{meter.StartExport, abi.ExportInitialize} {
 		if f := in.module.ExportedFunction(name); f != nil {
 			if _, err := f.Call(in.ctx); err != nil {
@@ -118,44 +119,44 @@ func (in *instance) init(c *call) (err error) {
 	}
 
 	in.buffer = uint32(buffer[0] >> 32)
-	in.room = int(uint32(buffer[0]))
-	if uint64(in.buffer)+uint64(in.room) > uint64(in.memory.Size()) || in.room < abi.MinBuffer {
-		return &refusal{text: "its module has an input buffer that is too small or outside of its memory"}
+	in.bufferSize = int(uint32(buffer[0]))
+	if uint64(in.buffer)+uint64(in.bufferSize) > uint64(in.memory.Size()) || in.bufferSize < abi.MinBuffer {
+		return &setupError{text: "its module has an input buffer that is too small or outside of its memory"}
 	}
 
-	in.room = min(in.room, abi.MaxFrame)
+	in.bufferSize = min(in.bufferSize, abi.MaxFrame)
 	if err := in.configure(c); err != nil {
 		return err
 	}
-	if c.tank.dry() {
+	if c.budget.outOfFuel() {
 		c.failure = failedFuel
-		return errStopped
+		return errAborted
 	}
 	return nil
 }
 
-// configure gives the instance its configuration.
+// configure passes the configuration to the guest's tk_init, if it exports one.
 func (in *instance) configure(c *call) error {
-	config := c.loaded.sets.guest
+	config := c.loaded.config.guest
 	f := in.module.ExportedFunction(abi.ExportInit)
 	if f == nil {
 		return nil
 	}
-	if len(config) > in.room || !in.memory.Write(in.buffer, config) {
-		return &refusal{"its configuration is larger than the module's input buffer", true}
+	if len(config) > in.bufferSize || !in.memory.Write(in.buffer, config) {
+		return &setupError{"its configuration is larger than the module's input buffer", true}
 	}
 
-	c.told = ""
+	c.lastStartupLog = ""
 	result, err := f.Call(in.ctx, uint64(in.buffer), uint64(len(config)))
 	if err != nil {
 		return err
 	}
 	if code := int32(result[0]); code != 0 {
 		why := "its module rejected the configuration (code " + strconv.Itoa(int(code)) + ")"
-		if c.told != "" {
-			why += ": " + c.told
+		if c.lastStartupLog != "" {
+			why += ": " + c.lastStartupLog
 		}
-		return &refusal{why, true}
+		return &setupError{why, true}
 	}
 	return nil
 }

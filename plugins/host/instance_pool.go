@@ -7,51 +7,55 @@ import (
 	"ticketing/domain"
 )
 
-// An instanceKey says which instances are alike. Between two items one may stand for another: what it keeps from items
-// before is no part of what it answers, or its version would not pass its golden tests.
+// An instanceKey identifies instances that are interchangeable between items. Golden tests check that earlier items do
+// not affect an instance's verdicts.
 type instanceKey struct {
 	loaded *loadedRule
-	rule   string            // its name seeds what an instance draws while it starts
-	limits domain.RuleLimits // under which it has started
+	rule   string            // the name seeds the random numbers during startup
+	limits domain.RuleLimits // the limits that the instance started with
 }
 
-// key is that of the contender's instance, if it has one.
-func (c *contender) key() instanceKey { return instanceKey{c.loaded, c.call.rule, c.call.limits} }
+// instanceKey returns the key of the instances that the runner can use.
+func (c *versionRunner) instanceKey() instanceKey {
+	return instanceKey{c.loaded, c.call.rule, c.call.limits}
+}
 
 // instancePool holds started instances, so that a judge does not have to start one between two items. It never holds
-// more for a key than there are leading judges that lack one.
+// more for a key than there are current judges that lack one.
 type instancePool map[instanceKey][]*instance
 
-// inherit gives the contender of a new judge an instance of the judge before, or a spare, if there is one.
-func (c *contender) inherit(v *view, before *judge) {
-	k := c.key()
-	in := before.give(k)
+// reuseInstance takes over a matching instance from the judge that is being replaced, or else a spare. It does nothing
+// if there is neither. predecessor may be nil.
+func (c *versionRunner) reuseInstance(v *itemView, before *judge) {
+	k := c.instanceKey()
+	in := before.takeInstance(k)
 	if in == nil {
 		in = c.host.takeSpare(k)
 	}
 	if in == nil {
 		return
 	}
-	c.in, in.ctx = in, &callContext{context.Background(), c.call}
-	c.call.tank.open(in.module, c.call.limits.CallDepth)
+	c.instance, in.ctx = in, &callContext{context.Background(), c.call}
+	c.call.budget.attach(in.module, c.call.limits.CallDepth)
 	c.fit(v)
 }
 
-// give gives an instance away, nil if the judge has none of the key. It starts another when it is asked for one.
-func (j *judge) give(k instanceKey) *instance {
+// takeInstance removes an instance with the key from the judge and returns it, or nil if there is none or j is nil. The
+// judge stays usable: it starts another instance when it needs one.
+func (j *judge) takeInstance(k instanceKey) *instance {
 	if j == nil {
 		return nil
 	}
-	for c := range j.contenders() {
-		if in := c.in; in != nil && c.key() == k {
-			c.in = nil
+	for c := range j.runners() {
+		if in := c.instance; in != nil && c.instanceKey() == k {
+			c.instance = nil
 			return in
 		}
 	}
 	return nil
 }
 
-// takeSpare returns a spare, nil if there is none of the key.
+// takeSpare removes a spare instance with the key from the pool and returns it, or nil if there is none.
 func (h *Host) takeSpare(k instanceKey) *instance {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -64,57 +68,59 @@ func (h *Host) takeSpare(k instanceKey) *instance {
 	return list[last]
 }
 
-// makeSpares starts what judges that lead lack of a trial's set; the trial's own instances come first. What does not
-// start now is left to the judges.
-func (h *Host) makeSpares(ctx context.Context, trial *judge) instancePool {
+// startSpares returns the instances that the current judges will need to switch to the rule set of trial. It takes
+// trial's own instances first. Errors are ignored, because a judge starts any instance that is still missing.
+func (h *Host) startSpares(ctx context.Context, trial *judge) instancePool {
 	made := instancePool{}
-	for c := range trial.contenders() {
-		if c.in == nil { // a version before starts when it is first needed
+	for c := range trial.runners() {
+		if c.instance == nil { // a fallback starts on first use
 			continue
 		}
-		k := c.key()
-		for range h.missing(k) - len(made[k]) {
-			if ctx.Err() != nil || c.start(&trial.view) != nil {
+		k := c.instanceKey()
+		for range h.sparesNeeded(k) - len(made[k]) {
+			if ctx.Err() != nil || c.startInstance(&trial.view) != nil {
 				break
 			}
-			made[k] = append(made[k], c.in)
-			c.in = nil
+			made[k] = append(made[k], c.instance)
+			c.instance = nil
 		}
 	}
 	return made
 }
 
-// missing returns how many judges that lead would find no spare of a key.
-func (h *Host) missing(k instanceKey) int {
+// sparesNeeded returns how many more spares with the key are needed for every current judge to have an instance.
+func (h *Host) sparesNeeded(k instanceKey) int {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return h.lacking(k) - len(h.spares[k])
+	return h.judgesLacking(k) - len(h.spares[k])
 }
 
-// lacking returns how many judges that lead did not begin with an instance of a key. held: mu
-func (h *Host) lacking(k instanceKey) (n int) {
-	for j := range h.leading {
-		if !slices.Contains(j.keys, k) {
+// judgesLacking counts the current judges that were opened without an instance with the key. held: mu
+func (h *Host) judgesLacking(k instanceKey) (n int) {
+	for j := range h.currentJudges {
+		if !slices.Contains(j.instanceKeys, k) {
 			n++
 		}
 	}
 	return n
 }
 
-// replace makes a judge lead in the place of another; each may be nil.
-func (h *Host) replace(before, next *judge) {
+// replaceCurrentJudge registers next as a current judge in place of predecessor, and closes the spares that are no
+// longer needed. Either judge may be nil.
+func (h *Host) replaceCurrentJudge(before, next *judge) {
 	h.mu.Lock()
-	delete(h.leading, before)
+	delete(h.currentJudges, before)
 	if next != nil {
-		h.leading[next] = struct{}{}
+		h.currentJudges[next] = struct{}{}
 	}
-	surplus := h.trim()
+	surplus := h.trimSpares()
 	h.mu.Unlock()
 	closeInstances(surplus)
 }
 
-// stock adds what was made to the spares, and keeps those of the given keys. It returns the others. held: mu
-func (h *Host) stock(keys []instanceKey, made instancePool) (surplus []*instance) {
+// restockSpares adds instances to the pool, and then retains only the needed ones with the given keys. It returns the
+// others, which the caller closes after unlocking. held: mu
+func (h *Host) restockSpares(keys []instanceKey, made instancePool) (surplus []*instance) {
 	before := h.spares
 	h.spares = instancePool{}
 	for _, from := range [...]instancePool{before, made} {
@@ -126,13 +132,13 @@ func (h *Host) stock(keys []instanceKey, made instancePool) (surplus []*instance
 			}
 		}
 	}
-	return append(surplus, h.trim()...)
+	return append(surplus, h.trimSpares()...)
 }
 
-// trim returns the spares that no judge lacks any more. held: mu
-func (h *Host) trim() (surplus []*instance) {
+// trimSpares removes the spares that no current judge needs, and returns them for the caller to close. held: mu
+func (h *Host) trimSpares() (surplus []*instance) {
 	for k, list := range h.spares {
-		n := min(len(list), h.lacking(k))
+		n := min(len(list), h.judgesLacking(k))
 		surplus = append(surplus, list[n:]...)
 		h.spares[k] = list[:n]
 		if n == 0 {

@@ -11,13 +11,13 @@ import (
 
 // A judge is one goroutine's instances of a rule set.
 type judge struct {
-	host   *Host
-	rules  []judgeRule
-	casts  []cast
-	keys   []instanceKey // of the contenders that began with an instance
-	view   view
-	ledger ledger
-	now    int64 // of the host's clock, when the last call ended
+	host         *Host
+	rules        []judgeRule
+	versions     []ruleVersions
+	instanceKeys []instanceKey // of the contenders that began with an instance
+	view         itemView
+	usage        usagePublisher
+	now          int64 // of the host's clock, when the last call ended
 	// searches is what the view's was when now was read last.
 	searches uint64
 	// reordered is set if rules is not in the order of the rule set; see runReadersLast.
@@ -29,11 +29,11 @@ type judge struct {
 // A judgeRule is one rule of a judge. What it does not have is nil.
 type judgeRule struct {
 	rule           domain.Rule
-	position       int         // in the rule set
-	kinds          [kinds]bool // of items that it judges
-	active, canary *contender  // one of them judges
-	previous       *contender  // judges what active failed on; started when it is first needed
-	shadow         *contender
+	position       int            // in the rule set
+	kinds          [kinds]bool    // of items that it judges
+	active, canary *versionRunner // one of them judges
+	fallback       *versionRunner // judges what active failed on; started when it is first needed
+	shadow         *versionRunner
 }
 
 // kinds is one more than the last kind of item.
@@ -41,10 +41,10 @@ const kinds = domain.KindTicket + 1
 
 // newJudge gives every rule an instance: that of the judge before, if there is one, or a spare, or else a new one. A
 // trial has new ones alone. The judge takes over the references of acquire, unless there is an error.
-func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before *judge) (*judge, error) {
-	j := &judge{host: h, casts: casts}
+func newJudge(h *Host, set domain.RuleSet, casts []ruleVersions, v words.Version, before *judge) (*judge, error) {
+	j := &judge{host: h, versions: casts}
 	j.view.setVersion(v)
-	j.view.joint = h.joint(casts)
+	j.view.matcher = h.matcherFor(casts)
 	for i := range set.Rules {
 		if set.Rules[i].Idle() || omitted(casts, i) {
 			continue
@@ -56,25 +56,25 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 			r.kinds[k] = r.rule.Applies(k)
 		}
 		for _, s := range []struct {
-			seat
-			to **contender
+			versionRole
+			to **versionRunner
 		}{
-			{seat{roleActive, r.rule.Version, c.active}, &r.active},
-			{seat{roleActive, r.rule.PrevVersion, c.previous}, &r.previous},
-			{seat{roleCanary, candidateVersion(r.rule.Canary), c.canary}, &r.canary},
-			{seat{roleShadow, candidateVersion(r.rule.Shadow), c.shadow}, &r.shadow},
+			{versionRole{roleActive, r.rule.Version, c.active}, &r.active},
+			{versionRole{roleActive, r.rule.PrevVersion, c.fallback}, &r.fallback},
+			{versionRole{roleCanary, candidateVersion(r.rule.Canary), c.canary}, &r.canary},
+			{versionRole{roleShadow, candidateVersion(r.rule.Shadow), c.shadow}, &r.shadow},
 		} {
-			*s.to = h.contender(&j.view, &r.rule, s.seat, h.books.open(&r.rule, s.seat, set.Generation, &j.ledger))
-			if *s.to == nil || s.to == &r.previous {
+			*s.to = h.newRunner(&j.view, &r.rule, s.versionRole, h.usage.openCounter(&r.rule, s.versionRole, set.Generation, &j.usage))
+			if *s.to == nil || s.to == &r.fallback {
 				continue
 			}
-			j.keys = append(j.keys, (*s.to).key())
+			j.instanceKeys = append(j.instanceKeys, (*s.to).instanceKey())
 			if set.Generation != 0 {
-				(*s.to).inherit(&j.view, before)
+				(*s.to).reuseInstance(&j.view, before)
 			}
-			if err := (*s.to).start(&j.view); err != nil {
-				j.stop()
-				return nil, named(&r.rule, err)
+			if err := (*s.to).startInstance(&j.view); err != nil {
+				j.closeRunners()
+				return nil, ruleError(&r.rule, err)
 			}
 		}
 	}
@@ -84,11 +84,11 @@ func newJudge(h *Host, set domain.RuleSet, casts []cast, v words.Version, before
 }
 
 // omitted reports whether a rule needs no outcome, because its rule set is empty and another rule decides.
-func omitted(casts []cast, i int) bool {
-	if c := &casts[i]; c.active == nil || !c.active.sets.idle || c.shadow != nil || c.canary != nil {
+func omitted(casts []ruleVersions, i int) bool {
+	if c := &casts[i]; c.active == nil || !c.active.config.idle || c.shadow != nil || c.canary != nil {
 		return false
 	}
-	return slices.ContainsFunc(casts, func(c cast) bool { return c.active != nil && !c.active.sets.idle })
+	return slices.ContainsFunc(casts, func(c ruleVersions) bool { return c.active != nil && !c.active.config.idle })
 }
 
 func candidateVersion(c *domain.Candidate) string {
@@ -101,13 +101,13 @@ func candidateVersion(c *domain.Candidate) string {
 // Judge implements domain.Judge.
 func (j *judge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
 	out := domain.Judgement{Outcomes: make([]domain.RuleOutcome, 0, len(j.rules))}
-	j.judge(item, state, &out)
+	j.judgeInto(item, state, &out)
 	return out
 }
 
-// judge appends to the outcomes of a judgement.
-func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
-	j.view.show(item)
+// judgeInto appends to the outcomes of a judgement.
+func (j *judge) judgeInto(item *domain.Item, state domain.RuleState, out *domain.Judgement) {
+	j.view.setItem(item)
 	j.now = j.host.clock()
 	j.view.supplied = nil
 	if with, ok := state.(*domain.StateWithOutcomes); ok {
@@ -124,7 +124,7 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 		case r.rule.Watches(item.Kind):
 			out.Shadows = append(out.Shadows, domain.ShadowOutcome{Alone: true})
 			// Nothing of the rule judges, so its memory is the shadow's: without one, a rule that counts would find nothing.
-			r.shadow.judge(j, state, &out.Shadows[len(out.Shadows)-1].RuleOutcome)
+			r.shadow.run(j, state, &out.Shadows[len(out.Shadows)-1].RuleOutcome)
 		}
 	}
 
@@ -135,7 +135,7 @@ func (j *judge) judge(item *domain.Item, state domain.RuleState, out *domain.Jud
 	if j.reordered {
 		j.restoreOrder(out)
 	}
-	j.ledger.show()
+	j.usage.publish()
 	out.RestartFuel = j.restartFuel
 	j.restartFuel = 0
 	for i := range out.Shadows {
@@ -176,11 +176,11 @@ func (j *judge) apply(r *judgeRule, state domain.RuleState, out *domain.Judgemen
 }
 
 // rehearse judges on a state that is put back as it was.
-func (c *contender) rehearse(j *judge, state domain.RuleState, o *domain.RuleOutcome) {
+func (c *versionRunner) rehearse(j *judge, state domain.RuleState, o *domain.RuleOutcome) {
 	if state != nil {
 		defer state.Rewind(state.Mark())
 	}
-	c.judge(j, state, o)
+	c.run(j, state, o)
 }
 
 // judge asks the version whose turn it is, and if that fails, the last good one. What the first one
@@ -188,7 +188,7 @@ func (c *contender) rehearse(j *judge, state domain.RuleState, o *domain.RuleOut
 func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcome,
 	failed *[]domain.RuleOutcome) (reads []byte) {
 	first := r.active
-	second := r.previous
+	second := r.fallback
 	if r.canary != nil && r.rule.Canary.Chosen(r.rule.Name, j.view.item.Author.ID) {
 		first = r.canary
 		second = r.active
@@ -196,12 +196,12 @@ func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 	if first == nil {
 		*o = domain.RuleOutcome{
 			Rule: r.rule.Name, Version: r.rule.Version, Digest: r.rule.Active, Config: domain.DigestOf(r.rule.Config),
-			Failure: domain.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: set(r.rule.Limits),
+			Failure: domain.FailedQuarantined, Action: r.rule.OnFailure.Action(), Limits: limitsOrNil(r.rule.Limits),
 		}
 		return nil
 	}
 
-	reads = first.judge(j, state, o)
+	reads = first.run(j, state, o)
 	if o.Failure == "" || second == nil {
 		return reads
 	}
@@ -209,7 +209,7 @@ func (r *judgeRule) judge(j *judge, state domain.RuleState, o *domain.RuleOutcom
 		*failed = append(*failed, *o)
 	}
 	why := o.Failure
-	reads = second.judge(j, state, o)
+	reads = second.run(j, state, o)
 	o.FellBack = why
 	return reads
 }
@@ -220,31 +220,31 @@ func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, err
 	if err != nil {
 		return nil, domain.Wrap("host.Next", err)
 	}
-	return upgrading(next, set), nil
+	return withUpgrades(next, set), nil
 }
 
 // Close implements domain.Judge.
 func (j *judge) Close() {
-	j.host.replace(j, nil)
-	j.stop()
-	j.host.release(j.casts)
-	j.casts = nil
+	j.host.replaceCurrentJudge(j, nil)
+	j.closeRunners()
+	j.host.release(j.versions)
+	j.versions = nil
 	j.rules = nil
 }
 
-func (j *judge) stop() {
-	for c := range j.contenders() {
-		c.close()
-		j.host.books.close(c.tally)
+func (j *judge) closeRunners() {
+	for c := range j.runners() {
+		c.closeInstance()
+		j.host.usage.closeCounter(c.usage)
 	}
 }
 
-// contenders are those of all rules.
-func (j *judge) contenders() iter.Seq[*contender] {
-	return func(yield func(*contender) bool) {
+// runners are those of all rules.
+func (j *judge) runners() iter.Seq[*versionRunner] {
+	return func(yield func(*versionRunner) bool) {
 		for i := range j.rules {
 			r := &j.rules[i]
-			for _, c := range [...]*contender{r.active, r.canary, r.previous, r.shadow} {
+			for _, c := range [...]*versionRunner{r.active, r.canary, r.fallback, r.shadow} {
 				if c != nil && !yield(c) {
 					return
 				}

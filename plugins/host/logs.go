@@ -11,18 +11,18 @@ import (
 	"ticketing/domain"
 )
 
-// Bounds of what is kept of the lines that rules log.
+// Limits on the log lines that are kept in memory.
 const (
-	keepLines   = domain.MaxRuleLogLines
-	keepText    = 1 << 10 // bytes of a line
-	keepRules   = 2 * domain.MaxRules
-	linesSecond = 100 // of one judge's rule
+	maxLogLines       = domain.MaxRuleLogLines
+	maxLineBytes      = 1 << 10
+	maxLoggedRules    = 2 * domain.MaxRules
+	maxLinesPerSecond = 100 // per runner
 )
 
 var levelNames = [...]string{"debug", "info", "warn", "error"}
 
-// A logs holds the newest lines of each rule. It is safe for concurrent use.
-type logs struct {
+// ruleLogs holds the newest log lines of each rule. It is safe for concurrent use.
+type ruleLogs struct {
 	log   *slog.Logger
 	mu    sync.Mutex
 	rules map[string]*ring // held: mu
@@ -31,12 +31,13 @@ type logs struct {
 // A ring holds the newest lines of one rule.
 type ring struct {
 	lines []domain.RuleLog
-	next  int // where the next line goes, once there are keepLines
+	next  int // the index to overwrite next, once the ring is full
 }
 
-func newLogs(log *slog.Logger) *logs { return &logs{log: log, rules: map[string]*ring{}} }
+func newRuleLogs(log *slog.Logger) *ruleLogs { return &ruleLogs{log: log, rules: map[string]*ring{}} }
 
-func (l *logs) add(line domain.RuleLog) {
+// add stores a line, overwriting the rule's oldest one if its ring is full. It also logs the line at debug level.
+func (l *ruleLogs) add(line domain.RuleLog) {
 	if l.log.Enabled(context.Background(), slog.LevelDebug) {
 		l.log.Debug("rule", "rule", line.Rule, "version", line.Version, "level", line.Level, "item", line.Item,
 			"line", line.Text)
@@ -45,23 +46,23 @@ func (l *logs) add(line domain.RuleLog) {
 	defer l.mu.Unlock()
 	r := l.rules[line.Rule]
 	if r == nil {
-		if len(l.rules) >= keepRules {
+		if len(l.rules) >= maxLoggedRules {
 			l.dropOldest()
 		}
 		r = &ring{}
 		l.rules[line.Rule] = r
 	}
-	if len(r.lines) < keepLines {
+	if len(r.lines) < maxLogLines {
 		r.lines = append(r.lines, line)
 		return
 	}
 
 	r.lines[r.next] = line
-	r.next = (r.next + 1) % keepLines
+	r.next = (r.next + 1) % maxLogLines
 }
 
-// dropOldest forgets the rule that has been silent for the longest. held: mu
-func (l *logs) dropOldest() {
+// dropOldest deletes the lines of the rule that logged least recently. held: mu
+func (l *ruleLogs) dropOldest() {
 	oldest := ""
 	when := time.Time{}
 	for rule, r := range l.rules {
@@ -75,7 +76,7 @@ func (l *logs) dropOldest() {
 }
 
 // last returns the newest lines of a rule, oldest first.
-func (l *logs) last(rule string, limit int) []domain.RuleLog {
+func (l *ruleLogs) last(rule string, limit int) []domain.RuleLog {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	r := l.rules[rule]
@@ -89,57 +90,59 @@ func (l *logs) last(rule string, limit int) []domain.RuleLog {
 // Logs implements domain.RuleConsole.
 func (h *Host) Logs(rule string, limit int) []domain.RuleLog { return h.logs.last(rule, limit) }
 
-// A rate bounds how many lines an instance logs per second.
-type rate struct {
+// A logRateLimiter counts a runner's log lines in fixed windows of one second.
+type logRateLimiter struct {
 	second int64
 	lines  int
 }
 
-func (r *rate) allows(now int64) bool {
+// allow counts a line at the time now, in ns, and reports whether it is within the limit.
+func (r *logRateLimiter) allow(now int64) bool {
 	if s := now / int64(time.Second); s != r.second {
 		r.second = s
 		r.lines = 0
 	}
 	r.lines++
-	return r.lines <= linesSecond
+	return r.lines <= maxLinesPerSecond
 }
 
-// print logs what a guest writes to a stream, by lines: runtimes write a line in many pieces.
-func (c *call) print(stream uint32, text []byte) {
+// writeStream buffers the guest's output to stdout or stderr and logs each complete line, because runtimes write a line
+// in many pieces. Long lines are truncated, and a change of stream ends the line.
+func (c *call) writeStream(stream uint32, text []byte) {
 	if stream != c.stream {
-		c.endLine()
+		c.flushLine()
 		c.stream = stream
 	}
 	for {
 		piece, rest, ends := bytes.Cut(text, []byte{'\n'})
-		c.line = append(c.line, piece[:min(len(piece), keepText-len(c.line))]...)
+		c.partialLine = append(c.partialLine, piece[:min(len(piece), maxLineBytes-len(c.partialLine))]...)
 		if !ends {
 			return
 		}
-		c.endLine()
+		c.flushLine()
 		text = rest
 	}
 }
 
-// endLine logs what was printed since the last line ended.
-func (c *call) endLine() {
-	if len(c.line) > 0 {
-		c.say(c.stream, c.line)
-		c.line = c.line[:0]
+// flushLine logs the buffered output, if any. The stream number serves as the level: 1 is info, and 2 is warn.
+func (c *call) flushLine() {
+	if len(c.partialLine) > 0 {
+		c.logLine(c.stream, c.partialLine)
+		c.partialLine = c.partialLine[:0]
 	}
 }
 
-// say logs a line of a guest, unless it says too much.
-func (c *call) say(level uint32, text []byte) {
-	c.logged += uint32(len(text))
-	if c.logged > c.limits.LogBytes || !c.rate.allows(c.clock()) {
+// logLine logs a line from the guest. It drops the line if the call's byte limit or the rate limit is exceeded.
+func (c *call) logLine(level uint32, text []byte) {
+	c.logBytes += uint32(len(text))
+	if c.logBytes > c.limits.LogBytes || !c.logRate.allow(c.clock()) {
 		return
 	}
 
 	l := domain.RuleLog{
 		At: c.host.opts.Now().UTC().Truncate(time.Millisecond), Node: c.host.opts.Node,
 		Rule: c.rule, Version: c.version, Level: levelNames[min(level, 3)],
-		Text: strings.ToValidUTF8(string(text[:min(len(text), keepText)]), "\uFFFD"),
+		Text: strings.ToValidUTF8(string(text[:min(len(text), maxLineBytes)]), "\uFFFD"),
 	}
 	if c.view != nil {
 		item := c.view.item
@@ -147,7 +150,7 @@ func (c *call) say(level uint32, text []byte) {
 		l.Author = item.Author.ID
 		l.ItemAt = item.At
 	} else {
-		c.told = l.Text
+		c.lastStartupLog = l.Text
 	}
 
 	c.log(l)

@@ -8,11 +8,11 @@ import (
 	"ticketing/domain"
 )
 
-// longName begins what a configuration has in the place of a long list: its digest, by which it is stored beside the
-// modules.
-const longName = `"sha256:`
+// listRefPrefix starts a reference to a long list. Such lists are stored beside the modules, and a configuration holds
+// only their digests.
+const listRefPrefix = `"sha256:`
 
-// withLists returns a configuration with the entries of the long lists that it names.
+// withLists returns the configuration with its list references replaced by the stored entries.
 func (h *Host) withLists(ctx context.Context, config []byte) ([]byte, error) {
 	return replaceLists(config, func(d domain.Digest) (any, error) {
 		text, err := h.fetch(ctx, d)
@@ -23,16 +23,16 @@ func (h *Host) withLists(ctx context.Context, config []byte) ([]byte, error) {
 	})
 }
 
-// LongLists returns the long lists that a configuration names, each as often as it does.
+// LongLists returns the digests of the stored lists that a configuration refers to, including duplicates.
 func LongLists(config []byte) (all []domain.Digest) {
-	_, _ = replaceLists(config, func(d domain.Digest) (any, error) { // what is wrong is said when it is loaded
+	_, _ = replaceLists(config, func(d domain.Digest) (any, error) { // errors are reported on loading
 		all = append(all, d)
 		return nil, nil
 	})
 	return append(all, namedLists(config)...)
 }
 
-// withoutLists returns a configuration with empty lists where it names long ones, which is what a schema has to know.
+// withoutLists returns the configuration with its list references replaced by empty arrays, for schema validation.
 func withoutLists(config []byte) []byte {
 	short, err := replaceLists(config, func(domain.Digest) (any, error) { return []string{}, nil })
 	if err != nil {
@@ -41,11 +41,12 @@ func withoutLists(config []byte) []byte {
 	return short
 }
 
-// replaceLists replaces the names of long lists in the member match. A configuration that is wrong stays as it is.
+// replaceLists replaces each list reference in the member "match" with the result of entries. It leaves malformed parts
+// unchanged.
 func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]byte, error) {
 	var members map[string]json.RawMessage
 	var match []json.RawMessage
-	if !bytes.Contains(config, []byte(longName)) || json.Unmarshal(config, &members) != nil ||
+	if !bytes.Contains(config, []byte(listRefPrefix)) || json.Unmarshal(config, &members) != nil ||
 		json.Unmarshal(members["match"], &match) != nil {
 		return config, nil
 	}
@@ -57,7 +58,7 @@ func replaceLists(config []byte, entries func(domain.Digest) (any, error)) ([]by
 		}
 		for _, kind := range []string{"words", "domains"} {
 			var d domain.Digest
-			if !bytes.HasPrefix(set[kind], []byte(longName)) || json.Unmarshal(set[kind], &d) != nil {
+			if !bytes.HasPrefix(set[kind], []byte(listRefPrefix)) || json.Unmarshal(set[kind], &d) != nil {
 				continue
 			}
 			list, err := entries(d)

@@ -9,9 +9,8 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// parseDisguised makes the finder of the words that are also looked for where people hide them: those of sets with the
-// member "disguised".
-func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet) error {
+// parseDisguised builds the finder for obfuscated words, from the sets that have "disguised": true.
+func (s *compiledConfig) parseDisguised(v words.Version, maxEnding int, found []patternSet) error {
 	l := words.NewList(v)
 	f := words.NewFolder(v)
 	d := words.Disguise{Version: v}
@@ -41,17 +40,18 @@ func (s *sets) parseDisguised(v words.Version, maxEnding int, found []patternSet
 	return err
 }
 
-// unveiled is what a field says without disguises, with the first hit of every set of one finder.
-type unveiled struct {
+// A disguisedScan caches a field's deobfuscated text, and the first hit of every set of one finder.
+type disguisedScan struct {
 	disguise words.Disguise
-	finder   *words.Finder // nil: nobody has looked at the present item yet
+	finder   *words.Finder // the finder that produced hits; nil if the current item has not been searched
 	text     words.Folded
 	hits     []words.Hit
 }
 
-// unveil looks through the disguises of a field, the i-th of searched, and returns the first hit of every set.
-func (v *view) unveil(w *words.Finder, i int, f *abi.Field) []words.Hit {
-	u := &v.unveiled[i]
+// disguisedHits deobfuscates f, which is wordFields[i], and returns the first hit of every set of w. Offsets refer to
+// the folded text.
+func (v *itemView) disguisedHits(w *words.Finder, i int, f *abi.Field) []words.Hit {
+	u := &v.disguised[i]
 	if u.finder == w {
 		return u.hits
 	}
@@ -67,8 +67,8 @@ func (v *view) unveil(w *words.Finder, i int, f *abi.Field) []words.Hit {
 	return u.hits
 }
 
-// hides reports whether a word of the rule is hidden in a field, the i-th of searched.
-func (v *view) hides(s *sets, i int, f *abi.Field) bool {
-	return s.disguised != nil && slices.ContainsFunc(v.unveil(s.disguised, i, f),
+// hasDisguisedHit reports whether f, which is wordFields[i], contains an obfuscated word of the configuration.
+func (v *itemView) hasDisguisedHit(s *compiledConfig, i int, f *abi.Field) bool {
+	return s.disguised != nil && slices.ContainsFunc(v.disguisedHits(s.disguised, i, f),
 		func(h words.Hit) bool { return h != words.NoHit })
 }

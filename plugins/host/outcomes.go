@@ -13,11 +13,11 @@ import (
 )
 
 // readsOutcomes reports whether a rule can read other rules' outcomes with its configuration.
-func (c *contender) readsOutcomes() bool {
+func (c *versionRunner) readsOutcomes() bool {
 	if c == nil {
 		return false
 	}
-	if rules := c.loaded.sets.rules; rules != nil && rules.readsOutcomes {
+	if rules := c.loaded.config.rules; rules != nil && rules.readsOutcomes {
 		return true
 	}
 	return slices.ContainsFunc(c.loaded.version.module.Imports, func(i meter.Import) bool {
@@ -32,7 +32,7 @@ func (j *judge) runReadersLast() {
 		switch {
 		case path.Base(r.rule.Name) == domain.LearnedRule:
 			return 1
-		case slices.ContainsFunc([]*contender{r.active, r.canary, r.previous, r.shadow}, (*contender).readsOutcomes):
+		case slices.ContainsFunc([]*versionRunner{r.active, r.canary, r.fallback, r.shadow}, (*versionRunner).readsOutcomes):
 			return 2
 		}
 		return 0
@@ -63,8 +63,8 @@ func (j *judge) restoreOrder(out *domain.Judgement) {
 	}
 }
 
-// eachOutcome visits the outcomes that the present rule can read.
-func (v *view) eachOutcome(visit func(*domain.RuleOutcome)) {
+// eachOutcome visits the outcomes that the current rule can read.
+func (v *itemView) eachOutcome(visit func(*domain.RuleOutcome)) {
 	for _, list := range [...][]domain.RuleOutcome{v.supplied, v.earlier} {
 		for i := range list {
 			visit(&list[i])
@@ -74,7 +74,7 @@ func (v *view) eachOutcome(visit func(*domain.RuleOutcome)) {
 
 // score returns the highest score that a plugin gave to a label, or -1. An empty plugin means all plugins, and an empty
 // label means the item.
-func (v *view) score(plugin, label string) int64 {
+func (v *itemView) score(plugin, label string) int64 {
 	if plugin == domain.ModelRule {
 		return modelScore(v.item.ModelAnswer(), label)
 	}
@@ -113,7 +113,7 @@ func modelScore(a *domain.ModelAnswer, label string) int64 {
 }
 
 // hasModelVerdict reports whether an external model's verdict is one of the given ones.
-func (v *view) hasModelVerdict(verdicts []string) truth {
+func (v *itemView) hasModelVerdict(verdicts []string) truth {
 	if a := v.item.ModelAnswer(); a != nil {
 		return truthOf(slices.Contains(verdicts, a.Verdict))
 	}
@@ -122,7 +122,7 @@ func (v *view) hasModelVerdict(verdicts []string) truth {
 
 // findLabel returns 1 plus the index of the first of labels that another rule is sure of. Without one it returns 0, or
 // -1 if a rule failed and so might have added it.
-func (v *view) findLabel(labels []string) (result int64) {
+func (v *itemView) findLabel(labels []string) (result int64) {
 	first := len(labels)
 	v.eachOutcome(func(o *domain.RuleOutcome) {
 		if o.Failure != "" && o.Rule != domain.ModelRule {
@@ -143,17 +143,19 @@ func (v *view) findLabel(labels []string) (result int64) {
 	return result
 }
 
+// importOutcome implements outcome(plugin, pluginLen, label, labelLen). It returns another rule's score, and records it
+// for replay.
 func importOutcome(c *call, memory api.Memory, stack []uint64) {
 	if c.view == nil {
-		stack[0] = code(abi.Denied)
+		stack[0] = errorResult(abi.Denied)
 		return
 	}
-	plugin := c.bytes(memory, stack[0], stack[1])
-	label := c.bytes(memory, stack[2], stack[3])
+	plugin := c.guestBytes(memory, stack[0], stack[1])
+	label := c.guestBytes(memory, stack[2], stack[3])
 	if len(plugin) > abi.MaxLabel || len(label) > abi.MaxLabel {
-		stack[0] = code(abi.TooBig)
+		stack[0] = errorResult(abi.TooBig)
 		return
 	}
 	c.charge(costState)
-	stack[0] = api.EncodeI32(int32(c.input(func() int64 { return c.view.score(string(plugin), string(label)) })))
+	stack[0] = api.EncodeI32(int32(c.recordedInput(func() int64 { return c.view.score(string(plugin), string(label)) })))
 }

@@ -6,39 +6,38 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// wakes reports whether the version has to be asked about the view's item, and what it owes for the search that says
-// so: a rule whose manifest says in which fields one of its words must be has nothing to say about all other items. The
-// search is shared by all rules that have words; each pays for it alike, as for everything that the host does.
-func (c *contender) wakes(v *view) (awake bool, units int) {
-	fields := c.loaded.version.wakes
+// prefilter reports whether the guest must be called for the current item, and returns the fuel for the search that
+// decided it. The guest is skipped if its rule set is empty, or if its manifest requires a word match in certain fields
+// and there is none. Rules share the search, but each pays in full, so that its fuel does not depend on other rules.
+func (c *versionRunner) prefilter(v *itemView) (awake bool, units int) {
+	fields := c.loaded.version.matchIn
 	if fields == 0 {
-		return !c.loaded.sets.idle, 0
+		return !c.loaded.config.idle, 0
 	}
 	defer func() {
-		if p := recover(); p != nil { // a fault of ours, which the call meets as well, where it is a failure
-			c.host.opts.Log.Error("host panicked while matching a rule's word lists", "rule", c.outcome.Rule, "panic", p)
+		if p := recover(); p != nil { // a host bug: the call will hit it too, and report it as a failure
+			c.host.opts.Log.Error("host panicked while matching a rule's word lists", "rule", c.baseOutcome.Rule, "panic", p)
 			awake = true
 			units = 0
 		}
 	}()
 
-	for i, id := range searched {
+	for i, id := range wordFields {
 		f := v.field(uint32(id))
 		if f == nil || !fields.Has(id) {
 			continue
 		}
-		units += c.loaded.sets.scanCost(len(f.Text))
-		awake = awake || (c.call.scanner >= 0 && v.hitsAny(c.call.scanner, i, f, c.call.base, int32(c.call.wordSets()))) ||
-			v.hides(c.loaded.sets, i, f)
+		units += c.loaded.config.scanCost(len(f.Text))
+		awake = awake || (c.call.scanner >= 0 && v.hitsAny(c.call.scanner, i, f, c.call.firstSet, int32(c.call.wordSetCount()))) ||
+			v.hasDisguisedHit(c.loaded.config, i, f)
 	}
 	return awake, units
 }
 
-// hitsAny reports whether one of n sets of a scanner, of which base is the first, has a hit in a
-// field, the i-th of searched.
-func (v *view) hitsAny(scanner, i int, f *abi.Field, base, n int32) bool {
+// hitsAny reports whether any of the scanner's word sets from base to base+n-1 matches in f, which is wordFields[i].
+func (v *itemView) hitsAny(scanner, i int, f *abi.Field, base, n int32) bool {
 	hits := v.firstHits(scanner, i, f)
-	if v.scanners[scanner].hit[i] == 0 {
+	if v.scanners[scanner].setsHit[i] == 0 {
 		return false
 	}
 	for _, h := range hits[base : base+n] {
@@ -50,15 +49,15 @@ func (v *view) hitsAny(scanner, i int, f *abi.Field, base, n int32) bool {
 }
 
 // rest is the outcome of a rule that has not been asked. Only the rule for which the search was made reads the clock.
-func (c *contender) rest(j *judge, units int, o *domain.RuleOutcome) {
-	*o = c.outcome
+func (c *versionRunner) rest(j *judge, units int, o *domain.RuleOutcome) {
+	*o = c.baseOutcome
 	o.Fuel = min(uint64(units), c.call.limits.Fuel)
 	began := j.now
 	if j.view.searches != j.searches {
 		j.searches, j.now = j.view.searches, c.host.clock()
 		o.Micros = micros(j.now - began)
 	}
-	c.tally.count(o, j.now-began, j.view.item.Author.ID)
+	c.usage.recordCall(o, j.now-began, j.view.item.Author.ID)
 }
 
 // prepay notes that the call has paid for the search in the fields that wake its rule.
@@ -67,7 +66,7 @@ func (c *call) prepay(units int) {
 	if units == 0 {
 		return
 	}
-	for i, id := range searched {
-		c.scanned[i] = c.loaded.version.wakes.Has(id)
+	for i, id := range wordFields {
+		c.scanPaid[i] = c.loaded.version.matchIn.Has(id)
 	}
 }

@@ -8,29 +8,29 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// Probe implements domain.RuleEngine: it is Golden, for those who only want to know what is wrong.
+// Probe implements domain.RuleEngine. It is like Golden, but returns only the failures. A pass is cached for Prove.
 func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault, error) {
 	const op = "host.Probe"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	faults, err := h.probe(ctx, d, wasm, h.wordsVersion())
+	faults, err := h.goldenFaults(ctx, d, wasm, h.wordsVersion())
 	if err == nil && len(faults) == 0 {
-		h.proofs.note(d, h.opts.Now(), nil)
+		h.goldenResults.store(d, h.opts.Now(), nil)
 	}
 	return faults, domain.Wrap(op, err)
 }
 
-// probe returns which golden tests of a module do not pass.
-func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
+// goldenFaults runs a module's golden tests and returns the failures. It skips a module that Options.GoldenCache lists.
+func (h *Host) goldenFaults(ctx context.Context, d domain.Digest, wasm []byte,
 	by words.Version) (faults []domain.GoldenFault, err error) {
 	key := goldenKey{d, by, h.opts.Usual, h.opts.Most}
 	if h.opts.GoldenCache.has(key) {
 		return nil, nil
 	}
 
-	trials, err := h.golden(ctx, d, wasm, by)
+	trials, err := h.runGolden(ctx, d, wasm, by)
 	if err != nil {
 		return nil, err
 	}
@@ -47,18 +47,19 @@ func (h *Host) probe(ctx context.Context, d domain.Digest, wasm []byte,
 	return faults, nil
 }
 
-// starts reports whether an instance starts, apart from its configuration.
-func (h *Host) starts(v *version) error {
-	l := &loadedRule{key: ruleKey{versionKey: v.key}, version: v, sets: &sets{guest: []byte("{}")}}
+// checkStarts starts and closes an instance with an empty configuration. It returns Invalid if that fails for any
+// reason other than a rejected configuration.
+func (h *Host) checkStarts(v *version) error {
+	l := &loadedRule{key: ruleKey{versionKey: v.key}, version: v, config: &compiledConfig{guest: []byte("{}")}}
 	c := newCall(h, v.manifest.Name, v.manifest.Version, l, h.Effective(domain.Rule{}, v.manifest))
-	in, err := l.start(c)
+	in, err := l.newInstance(c)
 	if err == nil {
 		in.close()
 		return nil
 	}
-	var r *refusal
-	if errors.As(err, &r) && r.config {
+	var r *setupError
+	if errors.As(err, &r) && r.badConfig {
 		return nil
 	}
-	return invalid("The module cannot be used: %s", forPeople(err))
+	return invalid("The module cannot be used: %s", userMessage(err))
 }

@@ -29,31 +29,31 @@ func TestGoldenTestsEnd(t *testing.T) {
 	h := New(hosttest.NewSource(), Options{})
 	t.Cleanup(h.Close)
 	run := func(module []byte, ends int, left uint64) (f *domain.GoldenFault, ctx *shortContext, err error) {
-		v, err := h.build(t.Context(), versionKey{digest: domain.DigestOf(module)}, module)
+		v, err := h.buildVersion(t.Context(), versionKey{digest: domain.DigestOf(module)}, module)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer v.close()
 		v.golden = []domain.GoldenCase{{Name: "often", Item: domain.GoldenItem{Text: "x", Repeat: 1_000}}}
 		ctx = &shortContext{t.Context(), 0, ends}
-		trials, err := h.trials(ctx, v, h.wordsVersion(), left)
+		trials, err := h.runTrials(ctx, v, h.wordsVersion(), left)
 		if len(trials) > 0 {
 			f = trials[0].Fault
 		}
 		return f, ctx, err
 	}
-	if _, ctx, err := run(hosttest.Empty, 10, probeFuel); domain.KindOf(err) != domain.Unavailable ||
+	if _, ctx, err := run(hosttest.Empty, 10, goldenFuel); domain.KindOf(err) != domain.Unavailable ||
 		!errors.Is(err, context.DeadlineExceeded) || ctx.asked != 11 {
 		t.Errorf("out of time: asked %d times, %v", ctx.asked, err)
 	}
-	if f, ctx, err := run(hosttest.Trap, 1_000, probeFuel); err != nil || f == nil || ctx.asked != 1 {
+	if f, ctx, err := run(hosttest.Trap, 1_000, goldenFuel); err != nil || f == nil || ctx.asked != 1 {
 		t.Errorf("a failure: asked %d times, %+v, %v", ctx.asked, f, err)
 	}
 	if _, ctx, err := run(hosttest.Empty, 1_000, 500); domain.KindOf(err) != domain.Invalid ||
 		!strings.Contains(err.Error(), "units of fuel in total") || ctx.asked > 500 {
 		t.Errorf("out of fuel: asked %d times, %v", ctx.asked, err)
 	}
-	if f, ctx, err := run(hosttest.Empty, 3_000, probeFuel); f != nil || err != nil || ctx.asked != 3_000 {
+	if f, ctx, err := run(hosttest.Empty, 3_000, goldenFuel); f != nil || err != nil || ctx.asked != 3_000 {
 		t.Errorf("all is well: asked %d times, %+v, %v", ctx.asked, f, err)
 	}
 }

@@ -12,20 +12,20 @@ import (
 // Package regexp defines \b and \w for ASCII only, so `\bслово\b` never matches. From words.V3 on, patterns that use
 // them run on the matcher in this file whenever the text is not ASCII. On ASCII both give the same results.
 
-// unicodeExprs is a set of patterns compiled for [leftmost].
-type unicodeExprs struct {
+// unicodeRegexSet is a set of patterns compiled for [leftmost].
+type unicodeRegexSet struct {
 	any  *syntax.Prog
 	each []*syntax.Prog
 }
 
 // compileUnicode compiles valid patterns. It returns nil if none of them depends on what a word is.
-func compileUnicode(patterns []string) (*unicodeExprs, error) {
+func compileUnicode(patterns []string) (*unicodeRegexSet, error) {
 	needsUnicode := func(p string) bool { _, needed := conditions.WithUnicodeClasses(p); return needed }
 	if !slices.ContainsFunc(patterns, needsUnicode) {
 		return nil, nil
 	}
 
-	x := &unicodeExprs{}
+	x := &unicodeRegexSet{}
 	all := &syntax.Regexp{Op: syntax.OpAlternate}
 	for _, p := range patterns {
 		p, _ = conditions.WithUnicodeClasses(p)
@@ -46,8 +46,8 @@ func compileUnicode(patterns []string) (*unicodeExprs, error) {
 	return x, err
 }
 
-// find is exprs.find with Unicode words.
-func (x *unicodeExprs) find(text string, between func()) words.Hit {
+// find is regexSet.find with Unicode words.
+func (x *unicodeRegexSet) find(text string, between func()) words.Hit {
 	if len(x.each) > 1 && leftmost(x.any, text) < 0 {
 		return words.NoHit
 	}

@@ -13,17 +13,17 @@ import (
 	"ticketing/internal/text/words"
 )
 
-func exprsBy(t testing.TB, v words.Version, patterns ...string) (*exprs, error) {
+func exprsBy(t testing.TB, v words.Version, patterns ...string) (*regexSet, error) {
 	t.Helper()
 	config, err := json.Marshal(map[string]any{"regex": [][]string{patterns}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	s, err := parseConfigBy(v, config)
+	s, err := compileConfig(v, config)
 	if err != nil {
 		return nil, err
 	}
-	return &s.exprs[0], nil
+	return &s.regexSets[0], nil
 }
 
 func TestRegexUnicodeWords(t *testing.T) {

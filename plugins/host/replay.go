@@ -10,15 +10,14 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// Replay implements domain.Replayer. The version is asked on a fresh instance, under the limits that its
-// operator had set then, and gets from its memory what it got then. Same means the same verdict or failure; the
-// fuel may be another for a guest that keeps something between items, and the note says so then. What depends on
-// the machine (a deadline) or on the operators (a quarantine) does not follow from the item: then the rule is asked
-// as well, and nothing is compared.
+// Replay implements domain.Replayer. It runs the version on a fresh instance, with the recorded limits and state reads.
+// Same means that the verdict or failure is the same. The fuel can differ if the guest keeps data between items, and
+// the note then says so. If the stored failure had an external cause, such as a deadline or a quarantine, the rule
+// still runs, but nothing is compared.
 func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.RuleOutcome, config,
 	reads []byte) (domain.RuleReplay, error) {
 	const op = "host.Replay"
-	r := domain.RuleReplay{Rule: stored.Rule, Stored: stored, Outside: outside[stored.Failure] != ""}
+	r := domain.RuleReplay{Rule: stored.Rule, Stored: stored, Outside: externalFailures[stored.Failure] != ""}
 	if !stored.Config.IsZero() && stored.Config != domain.DigestOf(config) {
 		r.Note = "The configuration differs from the one that was used for the decision."
 		return r, nil
@@ -30,13 +29,13 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 		return r, nil
 	}
 
-	j, err := h.asRecorded(ctx, &stored, config, v)
+	j, err := h.openAsRecorded(ctx, &stored, config, v)
 	if domain.KindOf(err) == domain.Invalid {
 		switch {
-		case h.gone(ctx, stored.Digest):
+		case h.moduleMissing(ctx, stored.Digest):
 			err = domain.Errorf(domain.NotFound, "The module %v no longer exists.", stored.Digest)
 		case r.Outside:
-			r.Note = outside[stored.Failure] + " The rule fails to start now: " + err.Error()
+			r.Note = externalFailures[stored.Failure] + " The rule fails to start now: " + err.Error()
 			return r, nil
 		}
 	}
@@ -45,37 +44,37 @@ func (h *Host) Replay(ctx context.Context, item *domain.Item, stored domain.Rule
 	}
 	defer j.Close()
 
-	state := &recorded{rest: reads}
+	state := &replayState{rest: reads}
 	r.Now = j.Judge(item, state).Outcomes[0]
 	r.Now.Canary = stored.Canary
 	r.Now.FellBack = stored.FellBack
 	r.Now.Exempt, r.Now.Downgraded = stored.Exempt, stored.Downgraded // set by the moderation service
 	if r.Outside {
-		r.Note = outside[stored.Failure]
-		if state.wrong {
+		r.Note = externalFailures[stored.Failure]
+		if state.diverged {
 			r.Note += " The rule also read state that was not recorded; those reads returned empty values."
 		}
 		return r, nil
 	}
 	if r.Now.Failure != "" && r.Now.Failure == stored.Failure {
-		r.Now.Action = stored.Action // of the failure policy, which the replay does not know
+		r.Now.Action = stored.Action // set by the failure policy, which is not recorded
 	}
 	r.Same, r.Note = sameOutcome(&stored, &r.Now)
-	if err := state.fault(); err != nil && (r.Now.Failure == "" || state.wrong) {
+	if err := state.checkConsumed(); err != nil && (r.Now.Failure == "" || state.diverged) {
 		r.Same, r.Note = false, err.Error()
 	}
 	r.SameFuel = r.Same && stored.Meter == meter.Version && stored.Fuel == r.Now.Fuel
 	return r, nil
 }
 
-// asRecorded opens the rule of a stored outcome with the limits that it had, but with the longest deadline and no log.
-func (h *Host) asRecorded(ctx context.Context, stored *domain.RuleOutcome, config []byte,
+// openAsRecorded opens the rule of a stored outcome with its recorded limits, but with the longest deadline and no log.
+func (h *Host) openAsRecorded(ctx context.Context, stored *domain.RuleOutcome, config []byte,
 	v words.Version) (*judge, error) {
 	rule := domain.Rule{Name: stored.Rule, Version: stored.Version, Active: stored.Digest, Config: config}
 	if stored.Limits != nil {
 		rule.Limits = *stored.Limits
 	}
-	j, err := h.alone(ctx, rule, v)
+	j, err := h.openSingle(ctx, rule, v)
 	if err != nil {
 		return nil, err
 	}
@@ -85,9 +84,9 @@ func (h *Host) asRecorded(ctx context.Context, stored *domain.RuleOutcome, confi
 	return j, nil
 }
 
-// outside are the failures that do not follow from the item, and why.
-var outside = map[string]string{
-	failedLate: "The rule originally exceeded its deadline, which depends on the machine and its load. This is " +
+// externalFailures maps each failure that the item does not determine to the note that a replay shows for it.
+var externalFailures = map[string]string{
+	failedDeadline: "The rule originally exceeded its deadline, which depends on the machine and its load. This is " +
 		"its verdict when it has enough time.",
 	domain.FailedQuarantined: "The version was in quarantine and did not run. This is the verdict it would have returned.",
 	domain.FailedShare:       "The space had used up its fuel quota. This is the verdict the rule would have returned.",
@@ -96,13 +95,14 @@ var outside = map[string]string{
 	failedStart:              "The rule failed to start, which can depend on the machine. This is its verdict now.",
 }
 
-// gone reports whether there is no module of a digest.
-func (h *Host) gone(ctx context.Context, d domain.Digest) bool {
+// moduleMissing reports whether the source has no module with the digest. Other errors count as false.
+func (h *Host) moduleMissing(ctx context.Context, d domain.Digest) bool {
 	_, err := h.source.Module(ctx, d)
 	return domain.KindOf(err) == domain.NotFound
 }
 
-// sameOutcome compares what a rule said, and says what differs.
+// sameOutcome compares a stored outcome a with its replay b, and describes the first difference. A difference in fuel
+// alone gets a note, but counts as the same.
 func sameOutcome(a, b *domain.RuleOutcome) (same bool, note string) {
 	switch {
 	case a.Failure != b.Failure:

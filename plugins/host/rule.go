@@ -7,64 +7,64 @@ import (
 	"ticketing/internal/text/words"
 )
 
-// A ruleKey names a version with a configuration.
+// A ruleKey identifies a loadedRule.
 type ruleKey struct {
 	versionKey
 	config domain.Digest
-	words  words.Version // that the configuration is compiled for
+	words  words.Version // the version of text matching that the configuration is compiled for
 }
 
-// A want is one version that a rule set needs, with its configuration.
-type want struct {
+// A loadRequest names a version and the configuration to load it with.
+type loadRequest struct {
 	key    ruleKey
 	config []byte
 }
 
-func wanted(rule *domain.Rule, d domain.Digest, config []byte, v words.Version) want {
-	return want{ruleKey{versionKey{d, rule.Limits.MemoryPages}, domain.DigestOf(config), v}, config}
+func newLoadRequest(rule *domain.Rule, d domain.Digest, config []byte, v words.Version) loadRequest {
+	return loadRequest{ruleKey{versionKey{d, rule.Limits.MemoryPages}, domain.DigestOf(config), v}, config}
 }
 
-// A loadedRule is a version with one configuration. It is immutable but for the count.
+// A loadedRule is a version with one compiled configuration. It is immutable, except for refs.
 type loadedRule struct {
 	key     ruleKey
 	version *version
-	sets    *sets
-	refs    int // of prepared sets and judges; held: Host.mu
+	config  *compiledConfig
+	refs    int // references from prepared sets and judges; held: Host.mu
 }
 
-// A cast is everything that one rule of a set runs: each is nil if the rule has none.
-type cast struct {
+// ruleVersions holds the loaded versions of one rule, by role. Unused roles are nil.
+type ruleVersions struct {
 	active, shadow, canary *loadedRule
-	previous               *loadedRule // what judges in the place of a failed active one
+	fallback               *loadedRule // the last good version, which runs when the active one fails
 }
 
-func (c *cast) all() []*loadedRule {
-	return []*loadedRule{c.active, c.shadow, c.canary, c.previous}
+// all returns the version of every role, including nil ones.
+func (c *ruleVersions) all() []*loadedRule {
+	return []*loadedRule{c.active, c.shadow, c.canary, c.fallback}
 }
 
-// acquire loads what the rules of a set need, in its order, and holds it. An error holds nothing. A rule that is
-// retired or in quarantine needs nothing, and a new one that only watches needs its shadow. That the version before
-// cannot be loaded any more, or fails its golden tests here, is no error: there is nothing to fall back on then.
-func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]cast, error) {
-	casts := make([]cast, len(set.Rules))
+// acquire loads the versions of each rule, in the order of the set, and takes references that the caller must release.
+// The entries of idle and quarantined rules are empty. After an error, no references are held.
+func (h *Host) acquire(ctx context.Context, set domain.RuleSet, v words.Version) ([]ruleVersions, error) {
+	casts := make([]ruleVersions, len(set.Rules))
 	for i := range set.Rules {
 		rule := &set.Rules[i]
 		c := &casts[i]
 		if rule.Idle() || !rule.SuspendedUntil.IsZero() {
 			continue
 		}
-		err := h.fillCast(ctx, rule, v, c)
+		err := h.acquireVersions(ctx, rule, v, c)
 		if err != nil {
 			h.release(casts)
-			return nil, named(rule, err)
+			return nil, ruleError(rule, err)
 		}
 	}
 	return casts, nil
 }
 
-func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version, c *cast) (err error) {
+func (h *Host) acquireVersions(ctx context.Context, rule *domain.Rule, v words.Version, c *ruleVersions) (err error) {
 	if !rule.Active.IsZero() {
-		if c.active, err = h.rule(ctx, wanted(rule, rule.Active, rule.Config, v)); err != nil {
+		if c.active, err = h.acquireRule(ctx, newLoadRequest(rule, rule.Active, rule.Config, v)); err != nil {
 			return err
 		}
 	}
@@ -76,15 +76,15 @@ func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version,
 		if candidate.of == nil {
 			continue
 		}
-		if *candidate.to, err = h.rule(ctx, wanted(rule, candidate.of.Digest, candidate.of.Config, v)); err != nil {
+		if *candidate.to, err = h.acquireRule(ctx, newLoadRequest(rule, candidate.of.Digest, candidate.of.Config, v)); err != nil {
 			return err
 		}
 	}
 
-	if before := wanted(rule, rule.Previous, rule.PrevConf, v); c.active != nil && fallsBack(rule) &&
+	if before := newLoadRequest(rule, rule.Previous, rule.PrevConf, v); c.active != nil && hasFallback(rule) &&
 		before.key != c.active.key {
-		if err, _ = h.proofs.of(rule.Previous, h.opts.Now()); err == nil {
-			c.previous, err = h.rule(ctx, before)
+		if err, _ = h.goldenResults.lookup(rule.Previous, h.opts.Now()); err == nil {
+			c.fallback, err = h.acquireRule(ctx, before)
 		}
 		if err != nil {
 			h.opts.Log.Warn("a rule's last good version cannot be loaded", "rule", rule.Name, "digest",
@@ -94,26 +94,27 @@ func (h *Host) fillCast(ctx context.Context, rule *domain.Rule, v words.Version,
 	return nil
 }
 
-// fallsBack reports whether a rule has a version that may judge what its active one fails on.
-func fallsBack(rule *domain.Rule) bool {
+// hasFallback reports whether a rule has a previous version that may run when the active one fails.
+func hasFallback(rule *domain.Rule) bool {
 	return !rule.Active.IsZero() && !rule.Previous.IsZero() && !rule.Barred && rule.SuspendedUntil.IsZero()
 }
 
-// rule returns a loaded rule and holds it.
-func (h *Host) rule(ctx context.Context, w want) (*loadedRule, error) {
-	if l, err := h.hold(w.key); l != nil || err != nil {
+// acquireRule returns a new reference to a rule, which it loads if necessary. Rules that are already loaded do not wait
+// for the loading lock.
+func (h *Host) acquireRule(ctx context.Context, w loadRequest) (*loadedRule, error) {
+	if l, err := h.refIfLoaded(w.key); l != nil || err != nil {
 		return l, err
 	}
 	h.loading.Lock()
 	defer h.loading.Unlock()
-	if l, err := h.hold(w.key); l != nil || err != nil {
+	if l, err := h.refIfLoaded(w.key); l != nil || err != nil {
 		return l, err
 	}
-	return h.load(ctx, w)
+	return h.loadRule(ctx, w)
 }
 
-// hold returns a rule that is loaded and holds it, nil if it is not loaded.
-func (h *Host) hold(key ruleKey) (*loadedRule, error) {
+// refIfLoaded returns a new reference to a rule, or nil if it is not loaded. It fails if the host is closed.
+func (h *Host) refIfLoaded(key ruleKey) (*loadedRule, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.closed {
@@ -130,8 +131,9 @@ func errClosed() error {
 	return domain.Errorf(domain.Unavailable, "The rule engine is shutting down.")
 }
 
-// load loads a rule and holds it. held: loading
-func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
+// loadRule compiles a configuration and, if necessary, its module. It registers the rule with one reference.
+// held: loading
+func (h *Host) loadRule(ctx context.Context, w loadRequest) (*loadedRule, error) {
 	if len(w.config) > domain.MaxRuleConfig {
 		return nil, invalid("its configuration has more than %d bytes.", domain.MaxRuleConfig)
 	}
@@ -141,22 +143,22 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 		return nil, err
 	}
 
-	s, err := parseConfigBy(w.key.words, config)
+	s, err := compileConfig(w.key.words, config)
 	if err != nil {
 		return nil, invalid("%v.", err)
 	}
 
-	v, err := h.versionOf(ctx, w.key.versionKey)
+	v, err := h.acquireVersion(ctx, w.key.versionKey)
 	if err != nil {
 		return nil, err
 	}
 
-	l := &loadedRule{key: w.key, version: v, sets: s, refs: 1}
+	l := &loadedRule{key: w.key, version: v, config: s, refs: 1}
 	if err := h.checkConfig(ctx, l, w.config); err != nil {
 		h.mu.Lock()
 		unused := h.unrefVersion(v)
 		h.mu.Unlock()
-		closeAll(unused)
+		closeVersions(unused)
 		return nil, err
 	}
 
@@ -169,14 +171,14 @@ func (h *Host) load(ctx context.Context, w want) (*loadedRule, error) {
 // checkConfig does the part of loading that depends on the manifest: the rule set and the schema.
 func (h *Host) checkConfig(ctx context.Context, l *loadedRule, config []byte) error {
 	fetch := func(d domain.Digest) ([]byte, error) { return h.fetch(ctx, d) }
-	if err := l.sets.compileRules(l.version.admitted, l.key.words, config, fetch); err != nil {
+	if err := l.config.compileRules(l.version.admittedModule, l.key.words, config, fetch); err != nil {
 		return err
 	}
 	return checkSchema(l.version.schema, config)
 }
 
-// versionOf returns a version and holds it. held: loading
-func (h *Host) versionOf(ctx context.Context, key versionKey) (*version, error) {
+// acquireVersion returns a new reference to a version, which it fetches and compiles if necessary. held: loading
+func (h *Host) acquireVersion(ctx context.Context, key versionKey) (*version, error) {
 	h.mu.Lock()
 	v := h.versions[key]
 	if v != nil {
@@ -191,7 +193,7 @@ func (h *Host) versionOf(ctx context.Context, key versionKey) (*version, error) 
 	if err != nil {
 		return nil, err
 	}
-	if v, err = h.build(ctx, key, wasm); err != nil {
+	if v, err = h.buildVersion(ctx, key, wasm); err != nil {
 		return nil, err
 	}
 
@@ -202,8 +204,8 @@ func (h *Host) versionOf(ctx context.Context, key versionKey) (*version, error) 
 	return v, nil
 }
 
-// release gives back what acquire returned.
-func (h *Host) release(casts []cast) {
+// release drops the references that acquire took, and closes the versions that become unused.
+func (h *Host) release(casts []ruleVersions) {
 	h.mu.Lock()
 	var unused []*version
 	for i := range casts {
@@ -214,10 +216,11 @@ func (h *Host) release(casts []cast) {
 		}
 	}
 	h.mu.Unlock()
-	closeAll(unused)
+	closeVersions(unused)
 }
 
-// unref gives back one reference and returns the version if nobody needs it any more. held: mu
+// unref drops a reference to a rule. If its version becomes unused, it is returned for the caller to close after
+// unlocking. held: mu
 func (h *Host) unref(l *loadedRule) []*version {
 	l.refs--
 	if l.refs > 0 {
@@ -227,7 +230,8 @@ func (h *Host) unref(l *loadedRule) []*version {
 	return h.unrefVersion(l.version)
 }
 
-// unrefVersion does for a version what unref does for a rule. held: mu
+// unrefVersion drops a reference to a version. After the last one, it unregisters the version and returns it for the
+// caller to close. held: mu
 func (h *Host) unrefVersion(v *version) []*version {
 	v.refs--
 	if v.refs > 0 {
@@ -237,18 +241,18 @@ func (h *Host) unrefVersion(v *version) []*version {
 	return []*version{v}
 }
 
-// drop gives back the references of a prepared set. held: mu
-func (h *Host) drop(rules map[*loadedRule]struct{}) (unused []*version) {
+// unrefAll calls unref for each rule of a prepared set. held: mu
+func (h *Host) unrefAll(rules map[*loadedRule]struct{}) (unused []*version) {
 	for l := range rules {
 		unused = append(unused, h.unref(l)...)
 	}
 	return unused
 }
 
-// keep makes a set the latest prepared one, which takes over the references of acquire and the spares that were
-// made; trial is a judge of it. The same generation again replaces what was prepared for it: a set that was
-// never committed is no standby.
-func (h *Host) keep(generation uint64, casts []cast, trial *judge, made instancePool) {
+// installPrepared makes the rule set of the judge trial the latest prepared one, and takes ownership of its references
+// and spare instances. The previous set becomes the standby, unless it has the same generation: then it was never
+// committed, and is dropped.
+func (h *Host) installPrepared(generation uint64, casts []ruleVersions, trial *judge, made instancePool) {
 	h.mu.Lock()
 	held := map[*loadedRule]struct{}{}
 	var unused []*version
@@ -264,19 +268,19 @@ func (h *Host) keep(generation uint64, casts []cast, trial *judge, made instance
 		}
 	}
 
-	old := h.kept[0]
+	old := h.prepared[0]
 	if generation != h.latest {
-		old, h.kept[1], h.joints[1] = h.kept[1], h.kept[0], h.joints[0]
+		old, h.prepared[1], h.matchers[1] = h.prepared[1], h.prepared[0], h.matchers[0]
 	}
-	h.kept[0], h.joints[0], h.latest = held, trial.view.joint, generation
-	unused = append(unused, h.drop(old)...)
-	keys := trial.keys
+	h.prepared[0], h.matchers[0], h.latest = held, trial.view.matcher, generation
+	unused = append(unused, h.unrefAll(old)...)
+	keys := trial.instanceKeys
 	if h.closed {
-		unused = append(unused, h.drop(held)...)
-		h.kept[0], h.joints[0], keys = nil, nil, nil
+		unused = append(unused, h.unrefAll(held)...)
+		h.prepared[0], h.matchers[0], keys = nil, nil, nil
 	}
-	surplus := h.stock(keys, made)
+	surplus := h.restockSpares(keys, made)
 	h.mu.Unlock()
 	closeInstances(surplus)
-	closeAll(unused)
+	closeVersions(unused)
 }

@@ -12,17 +12,18 @@ import (
 func (h *Host) OpenProbe(ctx context.Context, stored domain.RuleOutcome, config,
 	reads []byte) (domain.RuleProbe, error) {
 	v := max(words.Version(stored.Words), words.Oldest)
-	if outside[stored.Failure] != "" || v > words.Newest {
+	if externalFailures[stored.Failure] != "" || v > words.Newest {
 		return nil, invalid("The outcome of the rule %s cannot be reproduced.", stored.Rule)
 	}
-	j, err := h.asRecorded(ctx, &stored, config, v)
+	j, err := h.openAsRecorded(ctx, &stored, config, v)
 	if err != nil {
 		return nil, domain.Wrap("host.OpenProbe", err)
 	}
-	return &ruleProbe{j, pastState{tape: &recorded{rest: reads}, known: map[stateKey]stateRead{},
-		written: map[stateKey]stateRead{}}}, nil
+	return &ruleProbe{j, pastState{recording: &replayState{rest: reads}, known: map[stateKey]stateRead{},
+		current: map[stateKey]stateRead{}}}, nil
 }
 
+// A ruleProbe reruns the rule of a stored decision on variants of the item, to find out what caused the decision.
 type ruleProbe struct {
 	*judge
 	state pastState
@@ -33,7 +34,7 @@ func (p *ruleProbe) ReadsOutcomes() bool { return p.rules[0].active.readsOutcome
 func (p *ruleProbe) Run(v *domain.Variant, earlier []domain.RuleOutcome) domain.RuleOutcome {
 	p.state.begin(v)
 	o := p.Judge(&v.Item, &domain.StateWithOutcomes{RuleState: &p.state, Outcomes: earlier}).Outcomes[0]
-	p.state.tape = nil
+	p.state.recording = nil
 	return o
 }
 
@@ -44,6 +45,7 @@ type stateKey struct {
 	key       string
 }
 
+// A stateRead is the content of a counter or a value.
 type stateRead struct {
 	sum   int64
 	value []byte
@@ -55,37 +57,41 @@ type stateRead struct {
 // the hash of a changed text, gets the result of the read at the same position. Otherwise any change to the text would
 // seem to be the cause of a hold for repeating it.
 type pastState struct {
-	tape    *recorded // during the first run
-	known   map[stateKey]stateRead
-	order   []stateKey // of known
-	written map[stateKey]stateRead
-	empty   bool
+	recording *replayState           // nil after the first run
+	known     map[stateKey]stateRead // the state before the decision, as learned in the first run
+	order     []stateKey             // the keys of known, in the order of their first reads
+	current   map[stateKey]stateRead // the keys that this run has read or written
+	empty     bool                   // this run ignores known
 }
 
+// begin discards the previous run's changes.
 func (s *pastState) begin(v *domain.Variant) {
-	clear(s.written)
+	clear(s.current)
 	s.empty = v.NoHistory
 }
 
 // learning reports whether this is the first run. It skips the recorded language and outcomes, which a probe computes.
 func (s *pastState) learning() bool {
-	for s.tape != nil && !s.tape.wrong && len(s.tape.rest) > 0 && s.tape.rest[0] == readInput {
-		s.tape.number(readInput)
+	for s.recording != nil && !s.recording.diverged && len(s.recording.rest) > 0 && s.recording.rest[0] == readInput {
+		s.recording.readNumber(readInput)
 	}
-	return s.tape != nil
+	return s.recording != nil
 }
 
+// learn stores r as the content of k before the decision, unless this run has already accessed k.
 func (s *pastState) learn(k stateKey, r stateRead) {
-	if _, seen := s.written[k]; !seen {
+	if _, seen := s.current[k]; !seen {
 		s.known[k], s.order = r, append(s.order, k)
 	}
 }
 
+// read returns the content of k in this run. On first access, that is the learned content of k, or else of a key of the
+// same kind that the first run read at this position. Otherwise a counter is zero, and a value is absent.
 func (s *pastState) read(k stateKey) stateRead {
-	r, found := s.written[k]
+	r, found := s.current[k]
 	if !found && !s.empty {
 		r, found = s.known[k]
-		if n := len(s.written); !found && n < len(s.order) && s.order[n].namespace == k.namespace &&
+		if n := len(s.current); !found && n < len(s.order) && s.order[n].namespace == k.namespace &&
 			s.order[n].window == k.window {
 			r = s.known[s.order[n]]
 			found = true
@@ -94,7 +100,7 @@ func (s *pastState) read(k stateKey) stateRead {
 	if !found {
 		r.ok = k.window != 0
 	}
-	s.written[k] = r
+	s.current[k] = r
 	return r
 }
 
@@ -103,12 +109,12 @@ func (s *pastState) AddCounter(rule string, ns uint32, key []byte, delta int64, 
 	at time.Time) (int64, bool) {
 	k := stateKey{ns, window, string(key)}
 	if s.learning() {
-		sum, ok := s.tape.AddCounter(rule, ns, key, delta, window, at)
+		sum, ok := s.recording.AddCounter(rule, ns, key, delta, window, at)
 		s.learn(k, stateRead{sum: sum - delta, ok: ok})
 	}
 	r := s.read(k)
 	r.sum += delta
-	s.written[k] = r
+	s.current[k] = r
 	return r.sum, r.ok
 }
 
@@ -116,7 +122,7 @@ func (s *pastState) AddCounter(rule string, ns uint32, key []byte, delta int64, 
 func (s *pastState) Value(rule string, key []byte, at time.Time) ([]byte, bool) {
 	k := stateKey{key: string(key)}
 	if s.learning() {
-		value, ok := s.tape.Value(rule, key, at)
+		value, ok := s.recording.Value(rule, key, at)
 		s.learn(k, stateRead{value: value, ok: ok})
 	}
 	r := s.read(k)
@@ -125,10 +131,10 @@ func (s *pastState) Value(rule string, key []byte, at time.Time) ([]byte, bool) 
 
 // SetValue implements domain.RuleState.
 func (s *pastState) SetValue(rule string, key, value []byte, ttl time.Duration, at time.Time) bool {
-	if s.learning() && !s.tape.SetValue(rule, key, value, ttl, at) {
+	if s.learning() && !s.recording.SetValue(rule, key, value, ttl, at) {
 		return false
 	}
-	s.written[stateKey{key: string(key)}] = stateRead{value: append([]byte(nil), value...), ok: value != nil}
+	s.current[stateKey{key: string(key)}] = stateRead{value: append([]byte(nil), value...), ok: value != nil}
 	return true
 }
 
@@ -136,4 +142,4 @@ func (s *pastState) SetValue(rule string, key, value []byte, ttl time.Duration, 
 func (*pastState) Mark() int { return 0 }
 
 // Rewind implements domain.RuleState. The host rewinds only to the start of a call.
-func (s *pastState) Rewind(int) { clear(s.written) }
+func (s *pastState) Rewind(int) { clear(s.current) }

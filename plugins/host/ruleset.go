@@ -71,7 +71,7 @@ func noLists(domain.Digest) ([]byte, error) {
 // A ruleCompiler builds a ruleSet.
 type ruleCompiler struct {
 	*ruleSet
-	module  *admitted
+	module  *admittedModule
 	version words.Version
 	config  *conditions.Config
 	fetch   listSource
@@ -86,7 +86,7 @@ type ruleCompiler struct {
 func DecodeRules(config []byte) (*conditions.Config, error) {
 	var members map[string]json.RawMessage
 	if len(config) == 0 || json.Unmarshal(config, &members) != nil || members == nil {
-		return &conditions.Config{}, nil // parseConfigBy reports it
+		return &conditions.Config{}, nil // compileConfig reports it
 	}
 	maps.DeleteFunc(members, func(name string, _ json.RawMessage) bool {
 		return name != "rules" && name != "namedLists" && name != "regex"
@@ -100,7 +100,7 @@ func DecodeRules(config []byte) (*conditions.Config, error) {
 
 // namedLists returns the stored lists that a rule set loads, each as often as it is compiled.
 func namedLists(config []byte) (all []domain.Digest) {
-	if !bytes.Contains(config, []byte(longName)) {
+	if !bytes.Contains(config, []byte(listRefPrefix)) {
 		return nil
 	}
 
@@ -125,7 +125,7 @@ func namedLists(config []byte) (all []domain.Digest) {
 
 // compileRules compiles the rule set of a module that has the capability conditions, and rewrites the guest's
 // configuration. An invalid rule set is Invalid, and wraps a [*conditions.Error].
-func (s *sets) compileRules(module *admitted, v words.Version, config []byte, fetch listSource) error {
+func (s *compiledConfig) compileRules(module *admittedModule, v words.Version, config []byte, fetch listSource) error {
 	if !module.can.Has(abi.CanUseConditions) {
 		return nil
 	}
@@ -153,11 +153,12 @@ func (s *sets) compileRules(module *admitted, v words.Version, config []byte, fe
 	return err
 }
 
-func problem(path, format string, args ...any) error {
+// conditionError returns an error about the part of a rule set at path.
+func conditionError(path, format string, args ...any) error {
 	return &conditions.Error{Path: path, Problem: fmt.Sprintf(format, args...)}
 }
 
-// withRules returns a guest's configuration.
+// withRules encodes a guest's configuration: members, plus the property "rules" if there are any.
 func withRules(members map[string]json.RawMessage, rules []guestRule) (_ []byte, err error) {
 	members = maps.Clone(members)
 	if len(rules) > 0 {
@@ -168,6 +169,7 @@ func withRules(members map[string]json.RawMessage, rules []guestRule) (_ []byte,
 	return marshal(members)
 }
 
+// compile decodes and validates a rule set, compiles each rule, and builds one finder for all word sets.
 func (c *ruleCompiler) compile(config []byte) (err error) {
 	if c.config, err = DecodeRules(config); err != nil {
 		return err
@@ -181,7 +183,7 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 
 	c.source = c.config.Rules
 	for i := range c.source {
-		r, err := c.rule(i)
+		r, err := c.compileRule(i)
 		if err != nil {
 			return err
 		}
@@ -192,20 +194,21 @@ func (c *ruleCompiler) compile(config []byte) (err error) {
 		return nil
 	}
 	if c.words, err = c.list.Build(len(c.wordSets), conditions.MaxSameEnding); err != nil {
-		return problem("rules", "%v; combine conditions that list the same words, or shorten the lists", err)
+		return conditionError("rules", "%v; combine conditions that list the same words, or shorten the lists", err)
 	}
 	return nil
 }
 
-func (c *ruleCompiler) rule(i int) (_ guestRule, err error) {
+// compileRule converts the i-th rule to the guest's form. An exemption names a rule of this set, or else a plugin.
+func (c *ruleCompiler) compileRule(i int) (_ guestRule, err error) {
 	r := &c.source[i]
-	g := guestRule{Number: i + 1, Name: c.text(r.Name), Action: r.Action, Priority: r.Priority, Note: c.text(r.Note),
-		Message: c.text(r.Message), Label: c.text(r.Label)}
+	g := guestRule{Number: i + 1, Name: c.internText(r.Name), Action: r.Action, Priority: r.Priority, Note: c.internText(r.Note),
+		Message: c.internText(r.Message), Label: c.internText(r.Label)}
 	if g.Action == "" {
 		g.Action = conditions.Hold
 	}
 	if r.QueuePriority != "" {
-		g.PriorityLabel = c.text(domain.PriorityLabelPrefix + r.QueuePriority)
+		g.PriorityLabel = c.internText(domain.PriorityLabelPrefix + r.QueuePriority)
 	}
 	if !r.Expires.IsZero() {
 		g.Expires = r.Expires.UnixMilli()
@@ -217,16 +220,16 @@ func (c *ruleCompiler) rule(i int) (_ guestRule, err error) {
 		if n := slices.IndexFunc(c.source, func(r conditions.Rule) bool { return r.Name == name }); n >= 0 {
 			g.Exempt = append(g.Exempt, n+1)
 		} else {
-			g.ExemptPlugins = append(g.ExemptPlugins, c.text(name))
+			g.ExemptPlugins = append(g.ExemptPlugins, c.internText(name))
 		}
 	}
 
-	g.When, err = c.node(fmt.Sprintf("rules[%d].when", i), &r.When)
+	g.When, err = c.compileNode(fmt.Sprintf("rules[%d].when", i), &r.When)
 	return g, err
 }
 
-// text returns the number of a text for rule_text, or nil for an empty one.
-func (c *ruleCompiler) text(s string) *int {
+// internText adds s to the texts for rule_text unless it is there, and returns its index. It returns nil for "".
+func (c *ruleCompiler) internText(s string) *int {
 	if s == "" {
 		return nil
 	}
@@ -238,34 +241,37 @@ func (c *ruleCompiler) text(s string) *int {
 	return &n
 }
 
-func (c *ruleCompiler) node(path string, n *conditions.Node) (g guestNode, err error) {
+// compileNode converts a condition tree to the guest's form. path locates n in error messages.
+func (c *ruleCompiler) compileNode(path string, n *conditions.Node) (g guestNode, err error) {
 	switch {
 	case n.Not != nil:
 		g.Not = new(guestNode)
-		*g.Not, err = c.node(path+".not", n.Not)
+		*g.Not, err = c.compileNode(path+".not", n.Not)
 	case n.All != nil:
-		g.All, err = c.nodes(path+".all", n.All)
+		g.All, err = c.compileNodes(path+".all", n.All)
 	case n.Any != nil:
-		g.Any, err = c.nodes(path+".any", n.Any)
+		g.Any, err = c.compileNodes(path+".any", n.Any)
 	default:
-		return c.leaf(path, n)
+		return c.compileLeaf(path, n)
 	}
 	return g, err
 }
 
-func (c *ruleCompiler) nodes(path string, list []conditions.Node) (all []guestNode, err error) {
+func (c *ruleCompiler) compileNodes(path string, list []conditions.Node) (all []guestNode, err error) {
 	all = make([]guestNode, len(list))
 	for i := 0; i < len(list) && err == nil; i++ {
-		all[i], err = c.node(fmt.Sprintf("%s[%d]", path, i), &list[i])
+		all[i], err = c.compileNode(fmt.Sprintf("%s[%d]", path, i), &list[i])
 	}
 	return all, err
 }
 
-func (c *ruleCompiler) leaf(path string, n *conditions.Node) (guestNode, error) {
+// compileLeaf turns a condition into a search that the host runs, or into an integer comparison for the guest. Ages are
+// converted from hours to ms. Booleans and choices become a bit mask of the accepted values.
+func (c *ruleCompiler) compileLeaf(path string, n *conditions.Node) (guestNode, error) {
 	f, _, _ := conditions.FieldOf(n.Field)
-	g := guestNode{Text: c.text(n.Explanation())}
+	g := guestNode{Text: c.internText(n.Explanation())}
 	if _, searched := searchedFields[f.Name]; searched {
-		number, err := c.search(path, n)
+		number, err := c.compileSearch(path, n)
 		g.Search, g.Several = &number, len(n.Strings()) > 1 || usesLists(n)
 		return g, err
 	}

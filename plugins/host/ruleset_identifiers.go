@@ -21,6 +21,7 @@ func (c *ruleCompiler) identifierSearch(path string, n *conditions.Node, s searc
 	return s, err
 }
 
+// matchIdentifier reports whether an author's handle or ID matches one of the search's entries under its operator.
 func (c *call) matchIdentifier(s *search, value string) bool {
 	value = conditions.IdentifierOf(s.field, value)
 	has := strings.Contains

@@ -20,6 +20,7 @@ func numberSearch(kind searchKind, n *conditions.Node, of subject) search {
 	return s
 }
 
+// searchImages evaluates a search on the item's images, and charges for each image.
 func (c *call) searchImages(s *search) truth {
 	images := c.view.item.Images()
 	for i := range images {

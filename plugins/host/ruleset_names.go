@@ -13,19 +13,19 @@ import (
 // but shares the compiled searches, which can take a second to build.
 type nameJudge struct {
 	*judge
-	stand *stand
+	names *standaloneRunner
 }
 
-// forNames opens a judge for a rule with [domain.Rule.ForNames]. It does not run the rule's tests, so that one that
+// openForNames opens a judge for a rule with [domain.Rule.ForNames]. It does not run the rule's tests, so that one that
 // fails after an upgrade cannot prevent sign-ups.
-func (h *Host) forNames(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
-	j, err := h.alone(ctx, rule, h.wordsVersion())
+func (h *Host) openForNames(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
+	j, err := h.openSingle(ctx, rule, h.wordsVersion())
 	if err != nil {
 		return nil, nil, err
 	}
 
 	active := j.rules[0].active
-	if active.loaded.sets.rules == nil {
+	if active.loaded.config.rules == nil {
 		return j, active.call, nil
 	}
 
@@ -35,13 +35,13 @@ func (h *Host) forNames(ctx context.Context, rule domain.Rule) (domain.Judge, *c
 		return nil, nil, err
 	}
 
-	s := h.newStand(&rule, l)
-	return &nameJudge{j, s}, s.contender.call, nil
+	s := h.newStandaloneRunner(&rule, l)
+	return &nameJudge{j, s}, s.runner.call, nil
 }
 
 // withNameRules returns a copy whose guest matches nothing that is limited to a kind, if every item is a comment.
 func (l *loadedRule) withNameRules() (_ *loadedRule, err error) {
-	set := l.sets.rules
+	set := l.config.rules
 	members := maps.Clone(set.members)
 	for _, group := range legacyGroups {
 		// The host refers to these conditions by position, so they cannot be removed.
@@ -68,11 +68,11 @@ func (l *loadedRule) withNameRules() (_ *loadedRule, err error) {
 func (n *nameJudge) Judge(item *domain.Item, state domain.RuleState) domain.Judgement {
 	comment := *item
 	comment.Kind = domain.KindComment
-	return domain.Judgement{Outcomes: []domain.RuleOutcome{*n.stand.evaluate(&comment, nil, state)}}
+	return domain.Judgement{Outcomes: []domain.RuleOutcome{*n.names.evaluate(&comment, nil, state)}}
 }
 
 // Close implements domain.Judge.
 func (n *nameJudge) Close() {
-	n.stand.contender.close()
+	n.names.runner.closeInstance()
 	n.judge.Close()
 }

@@ -15,12 +15,12 @@ const ruleTestFuel = 50_000_000
 
 // runRuleTests runs the tests of a rule set. The first one that fails is Invalid.
 func (h *Host) runRuleTests(l *loadedRule) error {
-	if l.sets.rules == nil {
+	if l.config.rules == nil {
 		return nil
 	}
 	left := int64(ruleTestFuel)
-	for i := range l.sets.rules.source {
-		if len(l.sets.rules.source[i].Tests) == 0 {
+	for i := range l.config.rules.source {
+		if len(l.config.rules.source[i].Tests) == 0 {
 			continue
 		}
 		if err := h.testRule(l, i, &left); err != nil {
@@ -37,10 +37,10 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		return err
 	}
 
-	s := h.newStand(&domain.Rule{Name: l.version.manifest.Name}, alone)
-	defer s.contender.close()
-	s.contender.call.log = func(domain.RuleLog) {}
-	r := &l.sets.rules.source[i]
+	s := h.newStandaloneRunner(&domain.Rule{Name: l.version.manifest.Name}, alone)
+	defer s.runner.closeInstance()
+	s.runner.call.log = func(domain.RuleLog) {}
+	r := &l.config.rules.source[i]
 	for n, test := range r.Tests {
 		if test.Item.Decision != "" {
 			continue
@@ -52,16 +52,16 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		matched := slices.ContainsFunc(o.Matches, func(m domain.RuleMatch) bool { return m.Name == r.Name })
 		*fuel -= int64(o.Fuel)
 		switch {
-		case o.Failure == failedLate: // a busy machine must not fail a test
+		case o.Failure == failedDeadline: // a busy machine must not fail a test
 		case o.Failure != "":
-			return problem(path, "the rule %q failed on the sample %s (%s)", r.Name, sample, o.Failure)
+			return conditionError(path, "the rule %q failed on the sample %s (%s)", r.Name, sample, o.Failure)
 		case *fuel < 0:
-			return problem(path, "the tests use more than %d million units of fuel; use shorter samples",
+			return conditionError(path, "the tests use more than %d million units of fuel; use shorter samples",
 				ruleTestFuel/1_000_000)
 		case test.Match && !matched:
-			return problem(path, "the rule %q must match the sample %s, but does not", r.Name, sample)
+			return conditionError(path, "the rule %q must match the sample %s, but does not", r.Name, sample)
 		case !test.Match && matched:
-			return problem(path, "the rule %q must not match the sample %s, but does", r.Name, sample)
+			return conditionError(path, "the rule %q must not match the sample %s, but does", r.Name, sample)
 		}
 	}
 	return nil
@@ -72,7 +72,7 @@ var legacyGroups = []string{"match", "regex", "any"}
 
 // withOnlyRule returns a copy whose guest gets the i-th rule, enabled and without expiry, and no other conditions.
 func (l *loadedRule) withOnlyRule(i int) (*loadedRule, error) {
-	rule, members := l.sets.rules.guest[i], maps.Clone(l.sets.rules.members)
+	rule, members := l.config.rules.guest[i], maps.Clone(l.config.rules.members)
 	rule.Expires = 0
 	maps.DeleteFunc(members, func(name string, _ json.RawMessage) bool { return slices.Contains(legacyGroups, name) })
 	return l.withGuest(members, []guestRule{rule})
@@ -80,17 +80,17 @@ func (l *loadedRule) withOnlyRule(i int) (*loadedRule, error) {
 
 // withGuest returns a copy with the same searches and another configuration for the guest.
 func (l *loadedRule) withGuest(members map[string]json.RawMessage, rules []guestRule) (_ *loadedRule, err error) {
-	s := *l.sets
+	s := *l.config
 	s.idle = false
 	s.guest, err = withRules(members, rules)
-	return &loadedRule{key: l.key, version: l.version, sets: &s}, err
+	return &loadedRule{key: l.key, version: l.version, config: &s}, err
 }
 
 // evaluate returns an outcome that is valid until the next call. outcomes are those of other rules.
-func (s *stand) evaluate(item *domain.Item, outcomes []domain.RuleOutcome, state domain.RuleState) *domain.RuleOutcome {
-	s.judge.view.show(item)
+func (s *standaloneRunner) evaluate(item *domain.Item, outcomes []domain.RuleOutcome, state domain.RuleState) *domain.RuleOutcome {
+	s.judge.view.setItem(item)
 	s.judge.view.supplied, s.judge.now = outcomes, s.host.clock()
-	s.contender.judge(s.judge, state, &s.outcome)
+	s.runner.run(s.judge, state, &s.outcome)
 	return &s.outcome
 }
 

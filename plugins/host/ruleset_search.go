@@ -99,19 +99,22 @@ func (c *call) ruleArgs(stack []uint64, count int) abi.ErrorCode {
 	return 0
 }
 
+// importRuleText implements rule_text(index, ptr, limit), which copies one of the rule set's texts to the guest.
 func importRuleText(c *call, memory api.Memory, stack []uint64) {
 	texts := c.ruleSet().texts
 	if e := c.ruleArgs(stack, len(texts)); e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
-	stack[0] = c.give(memory, stack[1], int32(stack[2]), []byte(texts[uint32(stack[0])]))
+	stack[0] = c.copyToGuest(memory, stack[1], int32(stack[2]), []byte(texts[uint32(stack[0])]))
 }
 
+// importCondition implements condition(search, ptr, limit). It runs a search at most once per call, and returns its
+// truth. If a listed entry matched, the entry is copied to the guest, and its length is added to the result.
 func importCondition(c *call, memory api.Memory, stack []uint64) {
 	searches := c.ruleSet().searches
 	if e := c.ruleArgs(stack, len(searches)); e != 0 {
-		stack[0] = code(e)
+		stack[0] = errorResult(e)
 		return
 	}
 	if c.searcher.results == nil {
@@ -119,26 +122,26 @@ func importCondition(c *call, memory api.Memory, stack []uint64) {
 	}
 	r := &c.searcher.results[uint32(stack[0])]
 	if !r.done {
-		r.truth, r.entry = c.run(&searches[uint32(stack[0])])
+		r.truth, r.entry = c.runSearch(&searches[uint32(stack[0])])
 		r.done = true
 	}
 	result := r.truth
 	if r.entry != "" {
-		result += truth(c.give(memory, stack[1], int32(stack[2]), []byte(r.entry)))
+		result += truth(c.copyToGuest(memory, stack[1], int32(stack[2]), []byte(r.entry)))
 	}
 	stack[0] = api.EncodeI32(int32(result))
 }
 
-// ruleSet returns an empty one for an instance that is started without a configuration.
+// ruleSet returns the compiled rule set, or an empty one if the instance was started without a configuration.
 func (c *call) ruleSet() *ruleSet {
-	if r := c.loaded.sets.rules; r != nil {
+	if r := c.loaded.config.rules; r != nil {
 		return r
 	}
 	return &ruleSet{}
 }
 
-// run evaluates a search, and returns the listed entry that matched, if there is one.
-func (c *call) run(s *search) (result truth, entry string) {
+// runSearch evaluates a search, and returns the listed entry that matched, if there is one.
+func (c *call) runSearch(s *search) (result truth, entry string) {
 	switch s.kind {
 	case searchLinkCount:
 		return s.compare(float64(len(c.links()))), ""
@@ -149,7 +152,7 @@ func (c *call) run(s *search) (result truth, entry string) {
 		return truthOf(slices.Contains(s.entries, c.language())), ""
 	case searchLabels:
 		c.charge(costState * len(s.entries))
-		n := c.input(func() int64 { return c.view.findLabel(s.entries) })
+		n := c.recordedInput(func() int64 { return c.view.findLabel(s.entries) })
 		return truth(min(n, 1)), ""
 	case searchImages: // no entry is returned, because a rule's message could show it to the author
 		return c.searchImages(s), ""
@@ -160,10 +163,10 @@ func (c *call) run(s *search) (result truth, entry string) {
 		return isUnknown, ""
 	case searchModelVerdict:
 		c.charge(costState)
-		return truth(c.input(func() int64 { return int64(c.view.hasModelVerdict(s.entries)) })), ""
+		return truth(c.recordedInput(func() int64 { return int64(c.view.hasModelVerdict(s.entries)) })), ""
 	case searchScore:
 		c.charge(costState)
-		if score := c.input(func() int64 { return c.view.score(s.plugin, s.label) }); score >= 0 {
+		if score := c.recordedInput(func() int64 { return c.view.score(s.plugin, s.label) }); score >= 0 {
 			return s.compare(float64(score) / 100), ""
 		}
 		return isUnknown, ""
@@ -172,7 +175,7 @@ func (c *call) run(s *search) (result truth, entry string) {
 	result = isUnknown
 	for _, n := range s.subjects {
 		if state := c.subject(n); state.known {
-			found, entry := c.runOn(s, n, state)
+			found, entry := c.searchSubject(s, n, state)
 			if result = max(result, found); result == isTrue {
 				return result, entry
 			}
@@ -180,12 +183,13 @@ func (c *call) run(s *search) (result truth, entry string) {
 	}
 
 	if s.alternative != nil {
-		return c.run(s.alternative)
+		return c.runSearch(s.alternative)
 	}
 	return result, ""
 }
 
-func (c *call) runOn(s *search, n int, state *subjectState) (result truth, entry string) {
+// searchSubject evaluates a search on the n-th subject, and returns the listed entry that matched, if any.
+func (c *call) searchSubject(s *search, n int, state *subjectState) (result truth, entry string) {
 	switch s.kind {
 	case searchNumber:
 		value, err := strconv.ParseFloat(state.strings[0], 64)
@@ -213,7 +217,7 @@ func (c *call) runOn(s *search, n int, state *subjectState) (result truth, entry
 	if found.strings == 0 {
 		return isFalse, ""
 	}
-	return isTrue, strings.Trim(c.loaded.sets.rules.wordSets[s.set].entries[found.entry], "*")
+	return isTrue, strings.Trim(c.loaded.config.rules.wordSets[s.set].entries[found.entry], "*")
 }
 
 func (s *search) compare(value float64) truth {
@@ -222,7 +226,7 @@ func (s *search) compare(value float64) truth {
 
 // subject returns the state of the rule set's n-th subject, with its strings loaded.
 func (c *call) subject(n int) *subjectState {
-	all := c.loaded.sets.rules.subjects
+	all := c.loaded.config.rules.subjects
 	if c.searcher.subjects == nil {
 		c.searcher.subjects = make([]subjectState, len(all))
 	}
@@ -274,6 +278,7 @@ func (c *call) stringsOf(s subject, to []string) (_ []string, known bool) {
 	return to, true
 }
 
+// links returns the links in the item's title and text. It finds them, and charges for that, once per call.
 func (c *call) links() []link {
 	s := &c.searcher
 	if s.hasLinks {
@@ -303,7 +308,7 @@ const maxCandidates = conditions.MaxSameEnding * (domain.MaxBody + domain.MaxTit
 
 // scanSubject looks for all word sets in each string of a subject.
 func (c *call) scanSubject(n int, state *subjectState) {
-	rules := c.loaded.sets.rules
+	rules := c.loaded.config.rules
 	if state.found == nil {
 		state.found = make([]setResult, len(rules.wordSets))
 		c.searcher.pending = make([]pendingMatch, len(rules.wordSets))
@@ -367,6 +372,7 @@ func (s *searcher) touch(set int32) *pendingMatch {
 	return p
 }
 
+// add keeps m if it starts before the match so far, and the latest exception does not cover it.
 func (p *pendingMatch) add(m words.Match) {
 	covered := m.End == p.exceptEnd && m.Start >= p.exceptStart
 	if !covered && (!p.found || m.Start < p.start) {

@@ -139,8 +139,8 @@ func wordSetKey(n *conditions.Node) string {
 	return fmt.Sprintf("%d %t %s %q %q", a, domains, n.Op, n.Strings(), n.Except)
 }
 
-// search compiles a leaf and returns its number.
-func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
+// compileSearch compiles a leaf and returns its number.
+func (c *ruleCompiler) compileSearch(path string, n *conditions.Node) (int, error) {
 	key := fmt.Sprintf("%q %s %#v %q", n.Field, n.Op, n.Value, n.Except)
 	if number, ok := c.searchOf[key]; ok {
 		return number, nil
@@ -149,11 +149,11 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 	f, param, _ := conditions.FieldOf(n.Field)
 	need := searchedFields[f.Name]
 	if missing := need &^ c.module.fields; missing != 0 {
-		return 0, problem(path+".field", "the plugin does not declare the field %q; activate a version that does",
+		return 0, conditionError(path+".field", "the plugin does not declare the field %q; activate a version that does",
 			missing.Words()[0])
 	}
 	if c.readsOutcomes = c.readsOutcomes || need == 0; c.readsOutcomes && !c.module.can.Has(abi.CanReadOutcomes) {
-		return 0, problem(path+".field", `the plugin does not declare the capability "outcomes"`)
+		return 0, conditionError(path+".field", `the plugin does not declare the capability "outcomes"`)
 	}
 
 	s, err := c.newSearch(path, n, subject{field: f.Name, param: param})
@@ -161,6 +161,7 @@ func (c *ruleCompiler) search(path string, n *conditions.Node) (int, error) {
 	return len(c.searches) - 1, err
 }
 
+// newSearch builds the kind of search that a leaf's field and operator call for.
 func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s search, err error) {
 	if searchedFields[of.field] == abi.ImageFields {
 		return numberSearch(searchImages, n, of), nil
@@ -189,7 +190,7 @@ func (c *ruleCompiler) newSearch(path string, n *conditions.Node, of subject) (s
 
 	if n.Op == conditions.OpMatches {
 		if s, err = c.patternSearch(n, of); err != nil {
-			err = problem(path+".value", "%v", err)
+			err = conditionError(path+".value", "%v", err)
 		}
 		return s, err
 	}
@@ -268,6 +269,7 @@ func (c *ruleCompiler) wordSet(path string, n *conditions.Node) (int, error) {
 	return set, nil
 }
 
+// entriesOf returns a leaf's inline entries, or the entries of the stored lists that it names.
 func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []string, _ error) {
 	if !usesLists(n) {
 		return n.Strings(), nil
@@ -276,13 +278,13 @@ func (c *ruleCompiler) entriesOf(path string, n *conditions.Node) (entries []str
 	for _, name := range n.Strings() {
 		text, err := c.fetch(c.config.NamedLists[name].Digest)
 		if domain.KindOf(err) == domain.NotFound {
-			return nil, problem(path+".value", "this version of the list %q is not stored on the server", name)
+			return nil, conditionError(path+".value", "this version of the list %q is not stored on the server", name)
 		} else if err != nil {
 			return nil, err
 		}
 		c.listBytes += len(text)
 		if c.listBytes > maxListBytes {
-			return nil, problem(path+".value", "the rules use more than %d MiB of lists in total", maxListBytes>>20)
+			return nil, conditionError(path+".value", "the rules use more than %d MiB of lists in total", maxListBytes>>20)
 		}
 		entries = append(entries, domain.ListEntries(text)...)
 	}

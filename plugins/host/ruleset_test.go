@@ -29,7 +29,7 @@ func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
 			continue
 		}
 		config, _ := marshal(map[string]any{"regex": [][]string{patterns}})
-		want, err := parseConfigBy(words.Newest, config)
+		want, err := compileConfig(words.Newest, config)
 		if err != nil {
 			continue // too large
 		}
@@ -40,7 +40,7 @@ func TestPatternGroupsAgreeWithRegexImport(t *testing.T) {
 		for range 20 {
 			text := random(pieces, 6)
 			got := g.mayMatch(&subjectState{strings: []string{text}}) && g.nfa.matches(appendPositions(nil, text, len(text)))
-			if matched[got]++; got != (want.exprs[0].find(text, func() {}) != words.NoHit) {
+			if matched[got]++; got != (want.regexSets[0].find(text, func() {}) != words.NoHit) {
 				t.Fatalf("%q on %q: got %v", patterns, text, got)
 			}
 		}
@@ -91,23 +91,23 @@ func FuzzLinks(f *testing.F) {
 func TestExtendedFieldsStayHidden(t *testing.T) {
 	item := newTestItem("x")
 	item.Signals = &domain.Signals{EmailDomain: "secret.example", Attributes: map[string]string{"a": "secret"}}
-	before, now := &view{}, &view{extended: true}
+	before, now := &itemView{}, &itemView{extended: true}
 	var frames [][]byte
-	for _, v := range []*view{before, now} {
-		v.show(item)
-		frames = append(frames, v.frameOf(v.shapeOf(shape{abi.AllFields, true, abi.MaxFrame})))
+	for _, v := range []*itemView{before, now} {
+		v.setItem(item)
+		frames = append(frames, v.encodeFrame(v.registerShape(frameShape{abi.AllFields, true, abi.MaxFrame})))
 	}
 	if !slices.Equal(frames[0], frames[1]) {
 		t.Errorf("the frame changes when another rule declares an extended field: %q", frames)
 	}
 	for fields, want := range map[abi.Fields]abi.ErrorCode{abi.AllFields: abi.BadArgument, 1 << abi.FieldLength: abi.Denied} {
-		c := &call{view: now, loaded: &loadedRule{version: &version{admitted: &admitted{fields: fields}}}}
+		c := &call{view: now, loaded: &loadedRule{version: &version{admittedModule: &admittedModule{fields: fields}}}}
 		for _, id := range []abi.FieldID{abi.FieldEmailDomain, abi.FieldAttributes} {
-			if _, got := c.see(uint32(id)); got != want {
+			if _, got := c.field(uint32(id)); got != want {
 				t.Errorf("%v with the fields %v: got %d, want %d", id, fields.Words(), got, want)
 			}
 		}
-		if _, got := c.see(uint32(abi.FieldAuthorHandle)); got != abi.BadArgument {
+		if _, got := c.field(uint32(abi.FieldAuthorHandle)); got != abi.BadArgument {
 			t.Errorf("the handle with the fields %v: got %d", fields.Words(), got)
 		}
 	}

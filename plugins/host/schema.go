@@ -12,23 +12,23 @@ import (
 	"ticketing/domain"
 )
 
-// schemaURL names a manifest's schema to the library; nothing is ever loaded.
+// schemaURL identifies a manifest's schema to the validator. It is never fetched.
 const schemaURL = "manifest:config"
 
-// nothingElse refuses every reference of a schema to something outside of it: the library would read files otherwise.
-type nothingElse struct{}
+// rejectingLoader rejects all external references in a schema. The default loader would read local files.
+type rejectingLoader struct{}
 
-func (nothingElse) Load(url string) (any, error) {
-	return nil, fmt.Errorf("a schema may not refer to %q", short(url))
+func (rejectingLoader) Load(url string) (any, error) {
+	return nil, fmt.Errorf("a schema may not refer to %q", truncateName(url))
 }
 
-// A schema is the JSON Schema of a manifest, and what it costs to hold a configuration against it.
+// A schema is a manifest's compiled JSON Schema, with the worst-case cost of validating against it.
 type schema struct {
 	*jsonschema.Schema
 	cost schemaCost
 }
 
-// compileSchema reads the JSON Schema of a manifest; an empty one is no schema. Faults are Invalid.
+// compileSchema compiles a manifest's JSON Schema, or returns nil if text is empty. Errors are Invalid.
 func compileSchema(text json.RawMessage) (*schema, error) {
 	if len(text) == 0 {
 		return nil, nil
@@ -39,14 +39,14 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 		return nil, invalid("The manifest's config is not valid JSON: %v.", err)
 	}
 
-	var m measure
-	if err := m.value(doc); err != nil {
+	var m jsonSize
+	if err := m.add(doc); err != nil {
 		return nil, invalid("The manifest's config is invalid: %v.", err)
 	}
 
 	c := jsonschema.NewCompiler()
 	c.DefaultDraft(jsonschema.Draft2020)
-	c.UseLoader(nothingElse{})
+	c.UseLoader(rejectingLoader{})
 	c.UseRegexpEngine(patternEngine())
 	if err := c.AddResource(schemaURL, doc); err != nil {
 		return nil, invalid("The manifest's config is not a valid JSON Schema: %v.", err)
@@ -55,9 +55,9 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	s, err := c.Compile(schemaURL)
 	var fault *jsonschema.ValidationError
 	if wrong := new(jsonschema.SchemaValidationError); errors.As(err, &wrong) && errors.As(wrong.Err, &fault) {
-		fault = faultOf(fault)
-		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.", placeOf(text, fault),
-			sayFault(nil, fault))
+		fault = mostSpecificError(fault)
+		return nil, invalid("The manifest's config is not a valid JSON Schema: error at %s: %s.", errorLocation(text, fault),
+			describeSchemaError(nil, fault))
 	} else if err != nil {
 		line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), "\n", " "), "\r")
 		return nil, invalid("The manifest's config is not a valid JSON Schema: %s.", line)
@@ -67,7 +67,8 @@ func compileSchema(text json.RawMessage) (*schema, error) {
 	return &schema{s, cost}, err
 }
 
-// checkSchema holds a configuration against the schema of its module. The fault names the first place that is wrong.
+// checkSchema validates a configuration against a schema, which may be nil. The error describes the most specific
+// violation and its location.
 func checkSchema(s *schema, config []byte) error {
 	if s == nil {
 		return nil
@@ -79,7 +80,7 @@ func checkSchema(s *schema, config []byte) error {
 	if err != nil {
 		return invalid("its configuration is not valid JSON: %v.", err)
 	}
-	if err := s.cost.affords(config, doc); err != nil {
+	if err := s.cost.checkWork(config, doc); err != nil {
 		return err
 	}
 
@@ -89,15 +90,15 @@ func checkSchema(s *schema, config []byte) error {
 		return domain.Wrap("host.checkSchema", err)
 	}
 
-	fault = faultOf(fault)
-	said := sayFault(s.Schema, fault)
+	fault = mostSpecificError(fault)
+	said := describeSchemaError(s.Schema, fault)
 	if !strings.HasSuffix(said, "?") {
 		said += "."
 	}
-	return invalid("its configuration is invalid at %s: %s", placeOf(config, fault), said)
+	return invalid("its configuration is invalid at %s: %s", errorLocation(config, fault), said)
 }
 
-// Fits reports, as Invalid, why a configuration is not one of a module with a manifest.
+// Fits validates a configuration against a manifest's schema. Violations are Invalid.
 func Fits(m *domain.Manifest, config []byte) error {
 	const op = "host.Fits"
 	s, err := compileSchema(m.Config)
@@ -107,7 +108,7 @@ func Fits(m *domain.Manifest, config []byte) error {
 	return domain.Wrap(op, checkSchema(s, config))
 }
 
-// Sound reports, as Invalid, what is wrong with the schema of a manifest.
+// Sound checks that a manifest's schema is valid and within the limits. Errors are Invalid.
 func Sound(m *domain.Manifest) error {
 	err := checkSchemaSize(m.Config)
 	if err == nil {
@@ -116,17 +117,18 @@ func Sound(m *domain.Manifest) error {
 	return domain.Wrap("host.Sound", err)
 }
 
-// Defaults returns the configuration of the defaults that a manifest's schema names: its own, or those of its members.
+// Defaults builds a configuration from the defaults in a manifest's schema. If that configuration does not satisfy the
+// schema, it is returned together with the error.
 func Defaults(m *domain.Manifest) ([]byte, error) {
-	config, err := json.Marshal(defaults(m.Config))
+	config, err := json.Marshal(schemaDefault(m.Config))
 	if err != nil || string(config) == "null" {
 		config = []byte("{}")
 	}
 	return config, Fits(m, config)
 }
 
-// defaults is the default of a schema, nil if there is none. Of an object without one it is the members that have some.
-func defaults(text json.RawMessage) any {
+// schemaDefault returns a schema's own default, or else an object with the defaults of its properties, or else nil.
+func schemaDefault(text json.RawMessage) any {
 	var s struct {
 		Default    any                        `json:"default"`
 		Properties map[string]json.RawMessage `json:"properties"`
@@ -140,7 +142,7 @@ func defaults(text json.RawMessage) any {
 
 	members := map[string]any{}
 	for name, of := range s.Properties {
-		if value := defaults(of); value != nil {
+		if value := schemaDefault(of); value != nil {
 			members[name] = value
 		}
 	}

@@ -77,13 +77,13 @@ var errNotLocated = invalid("its configuration does not match the module's schem
 
 // validate is Validate with bounded memory. Errors are a *jsonschema.ValidationError or errNotLocated.
 func (s *schema) validate(doc any) error {
-	if s.cost.steps*sizeOf(doc) <= maxReportedWork {
+	if s.cost.steps*countValues(doc) <= maxReportedWork {
 		return s.Validate(doc)
 	}
 	if (&jsonschema.Schema{Not: s.Schema}).Validate(doc) != nil { // below "not", the library collects no errors
 		return nil
 	}
-	if doc = sampled(doc); s.cost.steps*sizeOf(doc) <= maxReportedWork {
+	if doc = sampled(doc); s.cost.steps*countValues(doc) <= maxReportedWork {
 		return cmp.Or(s.Validate(doc), errNotLocated)
 	}
 	return errNotLocated

@@ -13,43 +13,43 @@ import (
 	"ticketing/domain"
 )
 
-// Bounds of what a schema may have a server do. Schemas come from the authors of modules and are checked on every node.
+// Limits on the cost of schemas, which are untrusted and are evaluated on every node.
 const (
-	maxSchema         = 10_000    // steps for one value, with every reference written out
-	maxSchemaPatterns = 2_000     // instructions of the schema's regular expressions together
-	maxSchemaWork     = 8_000_000 // steps for one configuration: about a second
-	maxExponent       = 400       // of a number: the library computes with fractions, as long as the exponent says
+	maxSchema         = 10_000    // steps per value, with all references expanded
+	maxSchemaPatterns = 2_000     // total instructions of the schema's regular expressions
+	maxSchemaWork     = 8_000_000 // steps per configuration, which take about a second
+	maxExponent       = 400       // the validator uses exact fractions, whose size grows with a number's exponent
 )
 
-// A schemaCost is what a schema costs at most: no value of a configuration passes the same subschema twice on the same
-// way from the root, so what the references come to, written out, times the values is a bound.
+// A schemaCost bounds the cost of validation. A value visits each subschema at most once per path from the root, so the
+// size of the expanded schema times the number of values is an upper bound.
 type schemaCost struct {
-	steps    int // for a value
-	patterns int // instructions that a byte goes through
-	unique   int // lists whose elements are compared
+	steps    int // steps per value
+	patterns int // regular expression instructions per byte
+	unique   int // number of uniqueItems constraints
 }
 
-// costOf walks over a compiled schema and writes out its references. One that does not end, or is
-// too large then, is Invalid.
+// costOf computes the cost of a schema with its references expanded. A recursive or oversized schema is Invalid.
 func costOf(s *jsonschema.Schema) (schemaCost, error) {
-	w := schemaWalk{on: map[*jsonschema.Schema]bool{}}
-	err := w.schema(s)
+	w := schemaWalk{ancestors: map[*jsonschema.Schema]bool{}}
+	err := w.visit(s)
 	return w.cost, domain.Wrap("host.costOf", err)
 }
 
-// A schemaWalk is on its way through a schema.
+// A schemaWalk adds up the cost of a schema in a depth-first traversal.
 type schemaWalk struct {
-	cost schemaCost
-	on   map[*jsonschema.Schema]bool // from the root to here
+	cost      schemaCost
+	ancestors map[*jsonschema.Schema]bool // the path from the root, to detect cycles
 }
 
-func (w *schemaWalk) schema(s *jsonschema.Schema) error {
+// visit adds the cost of s and its subschemas. It fails on features with unbounded cost, and at a limit.
+func (w *schemaWalk) visit(s *jsonschema.Schema) error {
 	if s == nil {
 		return nil
 	}
 
 	switch {
-	case w.on[s]:
+	case w.ancestors[s]:
 		return invalid("The manifest's config is a schema that refers to itself.")
 	case s.DynamicRef != nil || s.RecursiveRef != nil:
 		return invalid("The manifest's config may not use dynamic references.")
@@ -57,28 +57,28 @@ func (w *schemaWalk) schema(s *jsonschema.Schema) error {
 		return invalid("The manifest's config may not use the format regex.")
 	}
 
-	w.on[s] = true
-	defer delete(w.on, s)
-	w.own(s)
+	w.ancestors[s] = true
+	defer delete(w.ancestors, s)
+	w.addKeywords(s)
 	if w.cost.steps > maxSchema {
 		return invalid("The manifest's config is too large: it has more than %d subschemas with references expanded.", maxSchema)
 	}
 	if w.cost.patterns > maxSchemaPatterns {
 		return invalid("The regular expressions in the manifest's config are too large in total.")
 	}
-	return w.inner(s)
+	return w.visitChildren(s)
 }
 
-// own counts what a schema does itself.
-func (w *schemaWalk) own(s *jsonschema.Schema) {
+// addKeywords adds the cost of a schema's own keywords, without its subschemas.
+func (w *schemaWalk) addKeywords(s *jsonschema.Schema) {
 	w.cost.steps += 1 + len(s.Required) + len(s.DependentRequired)
 	if s.Enum != nil {
 		for _, v := range s.Enum.Values {
-			w.cost.steps += sizeOf(v)
+			w.cost.steps += countValues(v)
 		}
 	}
 	if s.Const != nil {
-		w.cost.steps += sizeOf(*s.Const)
+		w.cost.steps += countValues(*s.Const)
 	}
 	for _, names := range s.DependentRequired {
 		w.cost.steps += len(names)
@@ -103,8 +103,8 @@ func (w *schemaWalk) own(s *jsonschema.Schema) {
 	}
 }
 
-// inner walks over the subschemas.
-func (w *schemaWalk) inner(s *jsonschema.Schema) error {
+// visitChildren visits every direct subschema of s.
+func (w *schemaWalk) visitChildren(s *jsonschema.Schema) error {
 	all := []*jsonschema.Schema{
 		s.Ref, s.Not, s.If, s.Then, s.Else, s.PropertyNames, s.UnevaluatedProperties, s.Contains, s.Items2020,
 		s.UnevaluatedItems, s.ContentSchema,
@@ -140,17 +140,17 @@ func (w *schemaWalk) inner(s *jsonschema.Schema) error {
 	}
 
 	for _, of := range all {
-		if err := w.schema(of); err != nil {
+		if err := w.visit(of); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// affords refuses a configuration that is too much for its schema.
-func (c *schemaCost) affords(config []byte, doc any) error {
-	var m measure
-	if err := m.value(doc); err != nil {
+// checkWork returns Invalid if validating a configuration could exceed maxSchemaWork. doc is the decoded config.
+func (c *schemaCost) checkWork(config []byte, doc any) error {
+	var m jsonSize
+	if err := m.add(doc); err != nil {
 		return invalid("its configuration is invalid: %v.", err)
 	}
 	work := c.steps*m.values + c.patterns*len(config)/16
@@ -163,19 +163,20 @@ func (c *schemaCost) affords(config []byte, doc any) error {
 	return nil
 }
 
-// A measure is how large a JSON value is.
-type measure struct {
-	values int // names of members included
-	widest int // elements of the longest list of something else than texts, which alone can have many elements of one hash
+// A jsonSize measures a decoded JSON value.
+type jsonSize struct {
+	values int // number of values and property names
+	widest int // the most non-string elements in one array; only those can collide in uniqueItems
 }
 
-func (m *measure) value(v any) error {
+// add measures v recursively. It rejects numbers whose exponent exceeds maxExponent.
+func (m *jsonSize) add(v any) error {
 	m.values++
 	switch v := v.(type) {
 	case json.Number:
 		if _, exponent, ok := strings.Cut(strings.ToLower(v.String()), "e"); ok {
 			if n, err := strconv.Atoi(exponent); err != nil || n > maxExponent || n < -maxExponent {
-				return fmt.Errorf("the number %s is too large or too small", short(v.String()))
+				return fmt.Errorf("the number %s is too large or too small", truncateName(v.String()))
 			}
 		}
 	case []any:
@@ -184,7 +185,7 @@ func (m *measure) value(v any) error {
 			if _, text := e.(string); !text {
 				others++
 			}
-			if err := m.value(e); err != nil {
+			if err := m.add(e); err != nil {
 				return err
 			}
 		}
@@ -192,7 +193,7 @@ func (m *measure) value(v any) error {
 	case map[string]any:
 		m.values += len(v)
 		for _, e := range v {
-			if err := m.value(e); err != nil {
+			if err := m.add(e); err != nil {
 				return err
 			}
 		}
@@ -200,26 +201,28 @@ func (m *measure) value(v any) error {
 	return nil
 }
 
-func sizeOf(v any) int {
-	var m measure
-	_ = m.value(v) // the schema's numbers were looked at before
+// countValues returns the number of values and property names in a part of a schema.
+func countValues(v any) int {
+	var m jsonSize
+	_ = m.add(v) // compileSchema has already checked the numbers
 	return m.values
 }
 
-// A schemaPattern is a regular expression of a schema, and how many instructions it has.
+// A schemaPattern is a schema's regular expression, with its size in instructions.
 type schemaPattern struct {
 	*regexp.Regexp
 	size int
 }
 
-// patternEngine returns what compiles the regular expressions of one schema, until they are too many.
+// patternEngine returns a regular expression compiler for one schema. It refuses further patterns once their total size
+// exceeds maxSchemaPatterns.
 func patternEngine() jsonschema.RegexpEngine {
 	all := 0
 	return func(pattern string) (jsonschema.Regexp, error) {
 		if all > maxSchemaPatterns {
 			return nil, errors.New("the regular expressions are too large in total")
 		}
-		re, size, err := compileExpr(pattern)
+		re, size, err := compileRegex(pattern)
 		if err != nil {
 			return nil, err
 		}

@@ -16,10 +16,9 @@ import (
 	"ticketing/internal/textfile"
 )
 
-// faultOf finds what its author is likeliest to have meant among the ways in which a configuration does not fit: the
-// fault that is deepest in it, and rather one of a value than that it is of another type, which every other form
-// that it could have had says.
-func faultOf(e *jsonschema.ValidationError) *jsonschema.ValidationError {
+// mostSpecificError picks the most helpful leaf of a tree of validation errors: the one that is deepest in the
+// document. At equal depth, type errors lose, because every alternative that the author did not intend reports one.
+func mostSpecificError(e *jsonschema.ValidationError) *jsonschema.ValidationError {
 	if len(e.Causes) == 0 {
 		return e
 	}
@@ -30,17 +29,17 @@ func faultOf(e *jsonschema.ValidationError) *jsonschema.ValidationError {
 		}
 		return 2*len(e.InstanceLocation) + 1
 	}
-	best := faultOf(e.Causes[0])
+	best := mostSpecificError(e.Causes[0])
 	for _, c := range e.Causes[1:] {
-		if f := faultOf(c); weight(f) > weight(best) {
+		if f := mostSpecificError(c); weight(f) > weight(best) {
 			best = f
 		}
 	}
 	return best
 }
 
-// placeOf names the place of a fault by its path, and in a configuration of several lines by line and column, too.
-func placeOf(config []byte, e *jsonschema.ValidationError) string {
+// errorLocation returns the JSON path of an error, with its line and column if the document has several lines.
+func errorLocation(config []byte, e *jsonschema.ValidationError) string {
 	path := e.InstanceLocation
 	where := "/" + strings.Join(path, "/")
 	if !bytes.ContainsRune(bytes.TrimSpace(config), '\n') {
@@ -55,16 +54,16 @@ func placeOf(config []byte, e *jsonschema.ValidationError) string {
 	return where
 }
 
-// sayFault says what is wrong, and what would be right where the schema knows.
-func sayFault(s *jsonschema.Schema, e *jsonschema.ValidationError) string {
+// describeSchemaError words a validation error, and suggests valid properties or values where it can. s may be nil.
+func describeSchemaError(s *jsonschema.Schema, e *jsonschema.ValidationError) string {
 	switch k := e.ErrorKind.(type) {
 	case *kind.AdditionalProperties:
 		if len(k.Properties) == 0 {
 			break
 		}
 		name := k.Properties[0]
-		known := slices.Sorted(maps.Keys(namesAt(s, e.InstanceLocation)))
-		said := fmt.Sprintf("unknown property %q", short(name))
+		known := slices.Sorted(maps.Keys(propertiesAt(s, e.InstanceLocation)))
+		said := fmt.Sprintf("unknown property %q", truncateName(name))
 		if near := nearest.Name(name, known); near != "" {
 			return said + fmt.Sprintf("; did you mean %q?", near)
 		} else if len(known) > 0 && len(known) <= 12 {
@@ -83,8 +82,8 @@ func sayFault(s *jsonschema.Schema, e *jsonschema.ValidationError) string {
 	return e.ErrorKind.LocalizedString(message.NewPrinter(language.English))
 }
 
-// namesAt collects the names that a schema knows for the members of the object at a place of a configuration.
-func namesAt(s *jsonschema.Schema, place []string) map[string]bool {
+// propertiesAt returns the property names that a schema defines for the object at the path place, in any alternative.
+func propertiesAt(s *jsonschema.Schema, place []string) map[string]bool {
 	names := map[string]bool{}
 	if s == nil {
 		return names
@@ -92,7 +91,7 @@ func namesAt(s *jsonschema.Schema, place []string) map[string]bool {
 
 	forms := slices.Concat([]*jsonschema.Schema{s.Ref}, s.AllOf, s.AnyOf, s.OneOf)
 	for _, form := range forms {
-		maps.Copy(names, namesAt(form, place))
+		maps.Copy(names, propertiesAt(form, place))
 	}
 
 	if len(place) == 0 {
@@ -102,13 +101,13 @@ func namesAt(s *jsonschema.Schema, place []string) map[string]bool {
 		return names
 	}
 
-	maps.Copy(names, namesAt(s.Properties[place[0]], place[1:]))
+	maps.Copy(names, propertiesAt(s.Properties[place[0]], place[1:]))
 	items := s.Items2020
 	if old, ok := s.Items.(*jsonschema.Schema); ok {
 		items = old
 	}
 	if strings.Trim(place[0], "0123456789") == "" {
-		maps.Copy(names, namesAt(items, place[1:]))
+		maps.Copy(names, propertiesAt(items, place[1:]))
 	}
 	return names
 }

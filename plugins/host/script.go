@@ -48,26 +48,27 @@ type engineCache struct {
 	last      *version            // held: mu; has a reference of its own
 }
 
-// acquire returns the engine for a memory limit, and holds it. If there is none, h compiles it.
+// acquire returns a new reference to the engine for a memory limit. If there is none, h compiles it.
 func (c *engineCache) acquire(ctx context.Context, h *Host, pages uint32) (*version, error) {
 	c.compiling.Lock()
 	defer c.compiling.Unlock()
-	if engine := c.hold(pages, nil); engine != nil {
+	if engine := c.ref(pages, nil); engine != nil {
 		return engine, nil
 	}
-	metered, m, err := meter.Rewrite(javascript.Engine(), admission())
+	metered, m, err := meter.Rewrite(javascript.Engine(), admissionLimits())
 	if err != nil {
 		return nil, err
 	}
-	engine := &version{admitted: &admitted{module: m}, pages: pages}
+	engine := &version{admittedModule: &admittedModule{module: m}, pages: pages}
 	if err := h.compile(ctx, engine, metered); err != nil {
 		return nil, err
 	}
-	return c.hold(pages, engine), nil
+	return c.ref(pages, engine), nil
 }
 
-// hold adds a reference to the cached engine, or else to compiled, which may be nil.
-func (c *engineCache) hold(pages uint32, compiled *version) *version {
+// ref returns a new reference to the cached engine, and makes it the last used one. If none is cached, it caches and
+// uses compiled, or returns nil if that is nil too.
+func (c *engineCache) ref(pages uint32, compiled *version) *version {
 	c.mu.Lock()
 	engine := c.byPages[pages]
 	previous := c.last
@@ -88,6 +89,7 @@ func (c *engineCache) hold(pages uint32, compiled *version) *version {
 	return engine
 }
 
+// release drops a reference, and closes the engine after the last one.
 func (c *engineCache) release(engine *version) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -104,7 +106,7 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 		return nil, nil
 	}
 
-	m, err := meter.Inspect(wasm, admission())
+	m, err := meter.Inspect(wasm, admissionLimits())
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +121,8 @@ func (h *Host) buildScript(ctx context.Context, key versionKey, wasm []byte) (*v
 		return nil, nil
 	}
 
-	v := &version{admitted: a, key: key, payload: payload}
-	if v.pages, err = h.memory(a, key.pages); err != nil {
+	v := &version{admittedModule: a, key: key, payload: payload}
+	if v.pages, err = h.memoryLimit(a, key.pages); err != nil {
 		return nil, err
 	}
 	if v.engine, err = scriptEngines.acquire(ctx, h, v.pages); err != nil {
@@ -138,10 +140,10 @@ const (
 
 // stopCauses describes the failures of a script that the engine cannot report, because the host ends the call.
 var stopCauses = map[string]string{
-	failedFuel:  "the script ran out of fuel",
-	failedLate:  "the script ran out of time",
-	failedDeep:  "the call depth limit was exceeded",
-	failedCalls: "the script made too many host calls",
+	failedFuel:     "the script ran out of fuel",
+	failedDeadline: "the script ran out of time",
+	failedDepth:    "the call depth limit was exceeded",
+	failedCalls:    "the script made too many host calls",
 }
 
 // logScriptStop logs where a script was when the host ended its call, and reports whether it found the line. The
@@ -151,24 +153,24 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 	if cause == "" || in == nil || in.module == nil || c.loaded.version.payload == nil {
 		return false
 	}
-	defer c.gauge.Set(c.gauge.Get()) // the search for the line is not part of the call's fuel
+	defer c.fuel.Set(c.fuel.Get()) // the search for the line is not part of the call's fuel
 
 	// A script can replace functions that the engine calls. With zero limits, they cannot use any import.
 	probe := newCall(c.host, c.rule, c.version, c.loaded, domain.RuleLimits{})
-	probe.open(in.module, usual().CallDepth)
-	probe.start(locateFuel, 0, probe.clock(), wall(&c.host.opts.Most))
+	probe.attach(in.module, defaultLimits().CallDepth)
+	probe.reset(locateFuel, 0, probe.clock(), callTimeout(&c.host.opts.Most))
 	result, err := in.module.ExportedFunction(javascript.ExportLocate).Call(&callContext{context.Background(), probe})
 	if err != nil {
 		return false
 	}
 
-	place, _ := in.memory.Read(uint32(result[0]>>32), min(uint32(result[0]), keepText))
+	place, _ := in.memory.Read(uint32(result[0]>>32), min(uint32(result[0]), maxLineBytes))
 	if len(place) == 0 {
 		return false
 	}
 
-	c.logged = 0 // a loop may have used up the limit for logs
-	c.say(levelError, fmt.Appendf(nil, "%s: %s near this line", place, cause))
+	c.logBytes = 0 // a loop may have used up the limit for logs
+	c.logLine(levelError, fmt.Appendf(nil, "%s: %s near this line", place, cause))
 	return true
 }
 
@@ -176,10 +178,10 @@ func (in *instance) logScriptStop(c *call, failure string) bool {
 // logs the error, with its line, just before it traps.
 func (in *instance) scriptError(c *call, failure string) error {
 	logged := failure == "trap: unreachable" || failure == failedMemory || in.logScriptStop(c, failure)
-	if !logged || c.told == "" || !javascript.IsScript(c.loaded.version.manifest) {
+	if !logged || c.lastStartupLog == "" || !javascript.IsScript(c.loaded.version.manifest) {
 		return nil
 	}
-	return invalid("%s", c.told)
+	return invalid("%s", c.lastStartupLog)
 }
 
 // explainScriptFailure adds the error that a script has logged to the result of a failed golden test.

@@ -10,16 +10,16 @@ import (
 // sharedMatcher combines the word lists of several rules in one automaton, so that one pass over a field serves them
 // all. It is immutable, and shared by all judges of a rule set.
 type sharedMatcher struct {
-	rules []*loadedRule // those that have words, in order, each once
-	base  []int32       // the number that a rule's first set has here
-	words *words.Finder // nil: they are too many for one automaton
+	rules    []*loadedRule // the distinct rules that have words, in order
+	firstSet []int32       // for each rule, the index of its first set in words
+	words    *words.Finder // nil if there are no words, or too many for one automaton
 }
 
-// withWords lists what of a rule set has words, but for long lists, which are searched alone.
-func withWords(casts []cast) (rules []*loadedRule) {
+// rulesWithWords returns the distinct rules that can share a matcher. Rules with large lists are searched separately.
+func rulesWithWords(casts []ruleVersions) (rules []*loadedRule) {
 	for i := range casts {
 		for _, l := range casts[i].all() {
-			if l != nil && l.sets.words != nil && !l.sets.words.Large() && !slices.Contains(rules, l) {
+			if l != nil && l.config.words != nil && !l.config.words.Large() && !slices.Contains(rules, l) {
 				rules = append(rules, l)
 			}
 		}
@@ -27,13 +27,14 @@ func withWords(casts []cast) (rules []*loadedRule) {
 	return rules
 }
 
-func join(rules []*loadedRule) *sharedMatcher {
+// newSharedMatcher combines the word sets of the rules, and numbers them consecutively.
+func newSharedMatcher(rules []*loadedRule) *sharedMatcher {
 	j := &sharedMatcher{rules: rules}
 	finders := make([]*words.Finder, len(rules))
 	sets := 0
 	for i, l := range rules {
-		finders[i] = l.sets.words
-		j.base = append(j.base, int32(sets))
+		finders[i] = l.config.words
+		j.firstSet = append(j.firstSet, int32(sets))
 		sets += finders[i].Sets()
 	}
 
@@ -41,48 +42,50 @@ func join(rules []*loadedRule) *sharedMatcher {
 	case len(rules) == 1:
 		j.words = finders[0]
 	case len(rules) > 1:
-		j.words = words.Join(finders) // else each has its own
+		j.words = words.Join(finders) // if nil, each rule uses its own finder
 	}
 	return j
 }
 
-// joint returns the joint of a rule set, which was made when the set was prepared, or is made now.
-func (h *Host) joint(casts []cast) *sharedMatcher {
-	rules := withWords(casts)
+// matcherFor returns the matcher of a prepared set with the same word lists, or else builds one.
+func (h *Host) matcherFor(casts []ruleVersions) *sharedMatcher {
+	rules := rulesWithWords(casts)
 	h.mu.Lock()
-	for _, j := range h.joints {
+	for _, j := range h.matchers {
 		if j != nil && slices.Equal(j.rules, rules) {
 			h.mu.Unlock()
 			return j
 		}
 	}
 	h.mu.Unlock()
-	return join(rules)
+	return newSharedMatcher(rules)
 }
 
-// A scanner looks for words in the fields of a view's item, each field once.
+// A scanner caches the results of one finder for the current item. Its arrays are indexed like wordFields.
 type scanner struct {
-	words *words.Finder
-	hits  [len(searched)][]words.Hit // by place in searched; the first hit of every set
-	hit   [len(searched)]int         // how many sets have a hit
-	done  [len(searched)]bool        // for the present item
+	words   *words.Finder
+	hits    [len(wordFields)][]words.Hit // the first hit of every set
+	setsHit [len(wordFields)]int         // the number of sets with a hit
+	done    [len(wordFields)]bool        // whether the field has been searched
 }
 
-// searched are the fields in which words are looked for.
-var searched = [...]abi.FieldID{abi.FieldText, abi.FieldTitle, abi.FieldAuthorName, abi.FieldLocale,
+// wordFields lists the fields that can be searched for words.
+var wordFields = [...]abi.FieldID{abi.FieldText, abi.FieldTitle, abi.FieldAuthorName, abi.FieldLocale,
 	abi.FieldEmailDomain, abi.FieldAuthorHandle, abi.FieldAuthorID}
 
-// scannerFor returns which scanner of the view knows the words of a rule, and what number its first set has there.
-func (v *view) scannerFor(l *loadedRule) (scanner int, base int32) {
-	if v.joint != nil && v.joint.words != nil {
-		if i := slices.Index(v.joint.rules, l); i >= 0 {
-			return v.addScanner(v.joint.words), v.joint.base[i]
+// scannerFor returns the index of the scanner for a rule's words, or -1 if it has none, and the index of the rule's
+// first set in that scanner. It prefers the shared matcher.
+func (v *itemView) scannerFor(l *loadedRule) (scanner int, base int32) {
+	if v.matcher != nil && v.matcher.words != nil {
+		if i := slices.Index(v.matcher.rules, l); i >= 0 {
+			return v.addScanner(v.matcher.words), v.matcher.firstSet[i]
 		}
 	}
-	return v.addScanner(l.sets.words), 0
+	return v.addScanner(l.config.words), 0
 }
 
-func (v *view) addScanner(w *words.Finder) int {
+// addScanner returns the index of the scanner for w, and adds one if necessary. It returns -1 if w is nil.
+func (v *itemView) addScanner(w *words.Finder) int {
 	if w == nil {
 		return -1
 	}
@@ -98,13 +101,14 @@ func (v *view) addScanner(w *words.Finder) int {
 	return i
 }
 
-// firstHits returns the first hit of every set of a scanner in a field, which is the i-th of searched.
-func (v *view) firstHits(scanner, i int, f *abi.Field) []words.Hit {
+// firstHits returns the first hit of each of the scanner's sets in f, which is wordFields[i]. It searches once per
+// item.
+func (v *itemView) firstHits(scanner, i int, f *abi.Field) []words.Hit {
 	s := &v.scanners[scanner]
 	if !s.done[i] {
 		s.done[i] = true
 		v.searches++
-		s.hit[i] = v.scan(s.words, f, s.hits[i])
+		s.setsHit[i] = v.scan(s.words, f, s.hits[i])
 	}
 	return s.hits[i]
 }

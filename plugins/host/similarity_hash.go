@@ -8,26 +8,25 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// hashText is the import hash's kind 1. Rules keep what it gives, so it is the same everywhere and for ever.
-func hashText(folded []byte) uint64 { return plain(domain.Hash64(folded)) }
+// hashText computes abi.HashText. Rules store the result, so it must be the same on all machines and in all releases.
+func hashText(folded []byte) uint64 { return avoidErrorCodes(domain.Hash64(folded)) }
 
-// plain moves a hash out of the way of the error codes.
-func plain(h uint64) uint64 {
+// avoidErrorCodes flips a bit of a hash that the guest would otherwise mistake for a negative abi.ErrorCode.
+func avoidErrorCodes(h uint64) uint64 {
 	if int64(h) < 0 && int64(h) >= int64(abi.Unavailable) {
 		return h ^ 1<<32
 	}
 	return h
 }
 
-// shingle is how many words stand together.
-const shingle = 3
+// shingleWords is the number of consecutive words that are hashed together.
+const shingleWords = 3
 
-// similar is the import hash's kind 2: the SimHash (Charikar 2002) of the words of a folded text, taken
-// three at a time, and of all of them together if there are fewer. Words are runs of letters, digits and
-// marks. A text without any has 0.
-func similar(folded []byte) uint64 {
+// simHash computes abi.HashSimilar: the SimHash (Charikar 2002) of a folded text's three-word shingles. A shorter text
+// is one shingle, and a text without words hashes to 0. Words are runs of letters, digits and marks.
+func simHash(folded []byte) uint64 {
 	var votes [64]int32
-	var last [shingle][]byte
+	var last [shingleWords][]byte
 	count := 0
 	for rest := folded; ; {
 		word, behind := nextWord(rest)
@@ -37,13 +36,13 @@ func similar(folded []byte) uint64 {
 		}
 		last[0], last[1], last[2] = last[1], last[2], word
 		count++
-		if count >= shingle {
+		if count >= shingleWords {
 			vote(&votes, domain.Hash64(last[:]...))
 		}
 	}
 
-	if count > 0 && count < shingle {
-		vote(&votes, domain.Hash64(last[shingle-count:]...))
+	if count > 0 && count < shingleWords {
+		vote(&votes, domain.Hash64(last[shingleWords-count:]...))
 	}
 	var h uint64
 	for i, v := range votes {
@@ -51,10 +50,10 @@ func similar(folded []byte) uint64 {
 			h |= 1 << i
 		}
 	}
-	return plain(h)
+	return avoidErrorCodes(h)
 }
 
-// nextWord returns the first word of a text and what is behind it.
+// nextWord returns the first word of a text and the text after it, or nil if there is no word.
 func nextWord(text []byte) (word, behind []byte) {
 	start := -1
 	for i := 0; i < len(text); {
@@ -74,6 +73,7 @@ func nextWord(text []byte) (word, behind []byte) {
 	return text[start:], nil
 }
 
+// vote adds 1 to votes[i] if bit i of h is set, and otherwise subtracts 1.
 func vote(votes *[64]int32, h uint64) {
 	for i := range votes {
 		votes[i] += int32(h>>i&1)<<1 - 1

@@ -8,74 +8,75 @@ import (
 	"ticketing/domain"
 )
 
-// What a rule gets from its state is kept with the decision, so that the decision can be recomputed: one entry for each
-// call of counter_add and kv_get, in their order. An entry is a byte that says which, and then the sum as a varint, or
-// the value's length plus one as a uvarint (0: there was none) and its bytes. A write that found the memory full is an
-// entry of its byte alone. Only before such a one there are entries for the calls of kv_put that found room, so that a
-// replay knows which did not. Other rules' outcomes and the detected language are recorded here too, as a varint each.
+// The tags of recorded reads. A decision stores everything that a rule read besides the item, in order, so that it can
+// be replayed. Each entry is a tag byte, followed by the data described here.
 const (
 	readSum   = 1
-	readValue = 2
-	readFull  = 3
-	readPut   = 4
-	readInput = 5
+	readValue = 2 // kv_get: the length plus one as a uvarint (0 if absent), then the value
+	readFull  = 3 // a write was refused because the state was full; no data
+	readPut   = 4 // a successful kv_put; no data; see recordStateFull
+	readInput = 5 // another rule's outcome, or the detected language, as a varint
 )
 
-// maxReads bounds what is kept of one call, in bytes. The call that gets more fails, and what passed the bound is kept,
-// so that it fails again in a replay.
+// maxReads limits the recorded reads of one call, in bytes. The entry that exceeds it fails the call, but is still
+// recorded, so that a replay fails in the same way.
 const maxReads = 64 << 10
 
-func (c *call) readSum(sum int64) {
+// recordSum records the result of counter_add for replay.
+func (c *call) recordSum(sum int64) {
 	c.reads = binary.AppendVarint(append(c.reads, readSum), sum)
-	c.hasRead()
+	c.finishRead()
 }
 
-func (c *call) readValue(value []byte, ok bool) {
+// recordValue records the result of kv_get for replay. ok is false if the key was absent.
+func (c *call) recordValue(value []byte, ok bool) {
 	c.reads = append(c.reads, readValue)
 	if !ok {
 		c.reads = append(c.reads, 0)
 	} else {
 		c.reads = append(binary.AppendUvarint(c.reads, uint64(len(value))+1), value...)
 	}
-	c.hasRead()
+	c.finishRead()
 }
 
-func (c *call) readFull() {
-	for range c.puts {
+// recordStateFull records that the state refused a write. Successful puts normally have no entry. Those since the last
+// entry get one now, so that a replay can tell which write was refused.
+func (c *call) recordStateFull() {
+	for range c.unrecordedPuts {
 		c.reads = append(c.reads, readPut)
 	}
 	c.reads = append(c.reads, readFull)
-	c.hasRead()
+	c.finishRead()
 }
 
-// input returns a number that does not follow from the item alone, and records it. A replay returns the recorded number
-// and does not call compute.
-func (c *call) input(compute func() int64) (n int64) {
-	if r, replay := c.state.(*recorded); replay {
-		n = r.number(readInput)
+// recordedInput computes and records a number that the item alone does not determine. A replay returns the recorded
+// number, and does not call compute.
+func (c *call) recordedInput(compute func() int64) (n int64) {
+	if r, replay := c.state.(*replayState); replay {
+		n = r.readNumber(readInput)
 	} else {
 		n = compute()
 	}
 	c.reads = binary.AppendVarint(append(c.reads, readInput), n)
-	c.hasRead()
+	c.finishRead()
 	return n
 }
 
-// errReads means that a rule asked for something else than it did when the reads were kept.
+// errReads means that a replayed rule did not repeat its recorded reads.
 var errReads = errors.New("the rule's state reads differ from the recorded ones")
 
-// A recorded is a state that answers what it has answered before. What is written to it is forgotten.
-type recorded struct {
-	rest  []byte
-	wrong bool // it was asked otherwise
+// A replayState is a rule state that returns the recorded reads in order, whatever the key. It discards writes.
+type replayState struct {
+	rest     []byte // the entries that are not yet consumed
+	diverged bool   // a read did not match the next entry
 }
 
-var _ domain.RuleState = (*recorded)(nil)
+var _ domain.RuleState = (*replayState)(nil)
 
-// next checks the kind of the next entry.
-func (r *recorded) next(kind byte) bool {
-	if r.wrong || len(r.rest) == 0 || r.rest[0] != kind {
-		r.wrong = true
+// expect consumes the next tag if it is kind. Otherwise it marks the replay as diverged, and returns false.
+func (r *replayState) expect(kind byte) bool {
+	if r.diverged || len(r.rest) == 0 || r.rest[0] != kind {
+		r.diverged = true
 		return false
 	}
 	r.rest = r.rest[1:]
@@ -83,41 +84,41 @@ func (r *recorded) next(kind byte) bool {
 }
 
 // AddCounter implements domain.RuleState.
-func (r *recorded) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
-	if r.had(readFull) {
+func (r *replayState) AddCounter(string, uint32, []byte, int64, time.Duration, time.Time) (int64, bool) {
+	if r.accept(readFull) {
 		return 0, false
 	}
-	return r.number(readSum), true
+	return r.readNumber(readSum), true
 }
 
-// number takes an entry that holds a varint.
-func (r *recorded) number(kind byte) int64 {
-	if !r.next(kind) {
+// readNumber consumes an entry that holds a varint. It returns 0 if the replay has diverged.
+func (r *replayState) readNumber(kind byte) int64 {
+	if !r.expect(kind) {
 		return 0
 	}
 	value, n := binary.Varint(r.rest)
 	if n <= 0 {
-		r.wrong = true
+		r.diverged = true
 		return 0
 	}
 	r.rest = r.rest[n:]
 	return value
 }
 
-// had takes the next entry if it is of a kind, and reports whether it was.
-func (r *recorded) had(kind byte) bool {
-	return !r.wrong && len(r.rest) > 0 && r.rest[0] == kind && r.next(kind)
+// accept consumes the next tag if it is kind, and reports whether it did. Unlike in expect, a mismatch is allowed.
+func (r *replayState) accept(kind byte) bool {
+	return !r.diverged && len(r.rest) > 0 && r.rest[0] == kind && r.expect(kind)
 }
 
 // Value implements domain.RuleState.
-func (r *recorded) Value(string, []byte, time.Time) ([]byte, bool) {
-	if !r.next(readValue) {
+func (r *replayState) Value(string, []byte, time.Time) ([]byte, bool) {
+	if !r.expect(readValue) {
 		return nil, false
 	}
 
 	size, n := binary.Uvarint(r.rest)
 	if n <= 0 || size > uint64(len(r.rest)-n)+1 {
-		r.wrong = true
+		r.diverged = true
 		return nil, false
 	}
 
@@ -131,20 +132,20 @@ func (r *recorded) Value(string, []byte, time.Time) ([]byte, bool) {
 	return value, true
 }
 
-// SetValue implements domain.RuleState.
-func (r *recorded) SetValue(string, []byte, []byte, time.Duration, time.Time) bool {
-	return r.had(readPut) || !r.had(readFull)
+// SetValue implements domain.RuleState. The write succeeds unless it is recorded as refused.
+func (r *replayState) SetValue(string, []byte, []byte, time.Duration, time.Time) bool {
+	return r.accept(readPut) || !r.accept(readFull)
 }
 
-// Mark implements domain.RuleState: it is how much is left.
-func (r *recorded) Mark() int { return len(r.rest) }
+// Mark implements domain.RuleState. It returns the number of unread bytes.
+func (r *replayState) Mark() int { return len(r.rest) }
 
 // Rewind implements domain.RuleState.
-func (*recorded) Rewind(int) {}
+func (*replayState) Rewind(int) {}
 
-// fault returns an error unless exactly what was kept has been asked for.
-func (r *recorded) fault() error {
-	if r.wrong || len(r.rest) > 0 {
+// checkConsumed returns errReads unless the rule made exactly the recorded reads.
+func (r *replayState) checkConsumed() error {
+	if r.diverged || len(r.rest) > 0 {
 		return errReads
 	}
 	return nil

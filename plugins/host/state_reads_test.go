@@ -10,47 +10,47 @@ import (
 // a whole record reads back as it was written.
 func FuzzReads(f *testing.F) {
 	var c call
-	c.readSum(7)
-	c.readValue([]byte("value"), true)
-	c.readValue(nil, false)
-	c.readValue(nil, true)
-	c.readSum(-1 << 63)
-	c.readFull()
-	c.puts = 2
-	c.readFull()
+	c.recordSum(7)
+	c.recordValue([]byte("value"), true)
+	c.recordValue(nil, false)
+	c.recordValue(nil, true)
+	c.recordSum(-1 << 63)
+	c.recordStateFull()
+	c.unrecordedPuts = 2
+	c.recordStateFull()
 	f.Add(c.reads, "svvvspppp")
 	f.Add([]byte{readFull, readFull}, "sp") // as it was before there were entries for puts
 	f.Add([]byte{readValue, 0xff}, "v")
 	f.Add([]byte{readSum}, "s")
 	f.Fuzz(func(t *testing.T, kept []byte, asks string) {
-		r := recorded{rest: kept}
+		r := replayState{rest: kept}
 		var again call
 		for _, a := range asks {
 			if a == 's' {
-				if sum, ok := r.AddCounter("", 0, nil, 0, 0, time.Time{}); r.wrong {
+				if sum, ok := r.AddCounter("", 0, nil, 0, 0, time.Time{}); r.diverged {
 				} else if !ok {
-					again.readFull()
+					again.recordStateFull()
 				} else {
-					again.readSum(sum)
+					again.recordSum(sum)
 				}
 				continue
 			}
 			if a == 'p' {
 				if r.SetValue("", nil, nil, 0, time.Time{}) {
-					again.puts++
+					again.unrecordedPuts++
 				} else {
-					again.readFull()
+					again.recordStateFull()
 				}
 				continue
 			}
-			if v, ok := r.Value("", nil, time.Time{}); !r.wrong {
-				again.readValue(v, ok)
+			if v, ok := r.Value("", nil, time.Time{}); !r.diverged {
+				again.recordValue(v, ok)
 			}
 		}
-		if r.fault() == nil && len(again.reads) > len(kept) {
+		if r.checkConsumed() == nil && len(again.reads) > len(kept) {
 			t.Errorf("%x is read as %x", kept, again.reads)
 		}
-		check := recorded{rest: again.reads}
+		check := replayState{rest: again.reads}
 		for range asks {
 			if len(check.rest) == 0 {
 				break
@@ -63,7 +63,7 @@ func FuzzReads(f *testing.F) {
 				t.Errorf("%x was never kept", v)
 			}
 		}
-		if check.fault() != nil {
+		if check.checkConsumed() != nil {
 			t.Errorf("%x cannot be read", again.reads)
 		}
 	})

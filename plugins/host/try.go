@@ -9,10 +9,10 @@ import (
 	"ticketing/plugins/memstate"
 )
 
-// Try implements domain.RuleConsole. Only the active version of the rule is asked, under the rule's own limits.
+// Try implements domain.RuleConsole. It runs only the rule's active version, with the rule's limits and empty state.
 func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (domain.RuleOutcome,
 	[]domain.RuleLog, error) {
-	j, c, err := h.tested(ctx, rule)
+	j, c, err := h.openTested(ctx, rule)
 	if err != nil {
 		return domain.RuleOutcome{}, nil, domain.Wrap("host.Try", err)
 	}
@@ -24,7 +24,7 @@ func (h *Host) Try(ctx context.Context, rule domain.Rule, item *domain.Item) (do
 
 // Consult implements domain.RuleConsole.
 func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
-	j, c, err := h.tested(ctx, rule)
+	j, c, err := h.openTested(ctx, rule)
 	if err != nil {
 		return nil, domain.Wrap("host.Consult", err)
 	}
@@ -32,26 +32,27 @@ func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, err
 	return j, nil
 }
 
-// tested is alone for a configuration whose inline tests must pass. Prepare, Open and Replay do not run those tests, so
-// that a stored configuration still loads if a later release matches text differently. It also returns the call
-// whose log the caller sets.
-func (h *Host) tested(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
+// openTested is like openSingle, but the configuration's inline tests must pass. Prepare, Open and Replay do not run
+// those tests, so that a stored configuration still loads if a later release matches text differently. It also returns
+// the rule's call, so that the caller can redirect its log.
+func (h *Host) openTested(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
 	if rule.ForNames {
-		return h.forNames(ctx, rule)
+		return h.openForNames(ctx, rule)
 	}
-	j, err := h.alone(ctx, rule, h.wordsVersion())
+	j, err := h.openSingle(ctx, rule, h.wordsVersion())
 	if err != nil {
 		return nil, nil, err
 	}
 	if err := h.runRuleTests(j.rules[0].active.loaded); err != nil {
 		j.Close()
-		return nil, nil, named(&rule, err)
+		return nil, nil, ruleError(&rule, err)
 	}
 	return j, j.rules[0].active.call, nil
 }
 
-// alone opens a judge for the active version of one rule and items of every kind, of which nobody keeps books.
-func (h *Host) alone(ctx context.Context, rule domain.Rule, v words.Version) (*judge, error) {
+// openSingle opens a judge that runs only the active version of one rule, on items of every kind, even if the rule is
+// quarantined. Its usage is not tracked.
+func (h *Host) openSingle(ctx context.Context, rule domain.Rule, v words.Version) (*judge, error) {
 	if rule.Active.IsZero() {
 		return nil, invalid("The rule %s has no active version.", rule.Name)
 	}

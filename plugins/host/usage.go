@@ -9,7 +9,7 @@ import (
 	"ticketing/domain"
 )
 
-// maxAccounts bounds how many versions the books remember.
+// maxAccounts is the number of accounts from which unused ones are evicted.
 const maxAccounts = 1_024
 
 // usageTracker records the cost and the failures of each plugin version on this node. It is safe for concurrent use.
@@ -19,7 +19,7 @@ type usageTracker struct {
 	accounts map[accountKey]*account // held: mu
 }
 
-// An accountKey names a version with a configuration in a role.
+// An accountKey identifies a rule's version, with one configuration and in one role.
 type accountKey struct {
 	rule   string
 	role   string
@@ -27,73 +27,74 @@ type accountKey struct {
 	config domain.Digest
 }
 
-// An account is what is known of a version in a role.
+// An account holds the usage and the circuit breaker for one accountKey, across all judges.
 type account struct {
 	key     accountKey
 	version string
 	since   time.Time
-	open    map[*tally]struct{} // of judges; held: books.mu
-	closed  sums                // of judges that are gone; held: books.mu
-	breaker breaker             // held: books.mu
+	open    map[*usageCounter]struct{} // the counters of open judges; held: usageTracker.mu
+	closed  usageTotals                // the totals of closed judges; held: usageTracker.mu
+	breaker breaker                    // held: usageTracker.mu
 }
 
-// A tally counts for one seat of one judge, whose goroutine alone uses sums. What others may see of it
-// is in the judge's ledger.
-type tally struct {
-	account *account // nil: nobody wants to know
-	books   *usageTracker
-	ledger  *ledger
-	sums    sums
-	shown   sums // held: ledger.mu
+// A usageCounter counts the usage of one runner without locking. Other goroutines read the published copy.
+type usageCounter struct {
+	account   *account // nil if usage is not tracked
+	tracker   *usageTracker
+	publisher *usagePublisher
+	totals    usageTotals // accessed only by the judge's goroutine
+	published usageTotals // held: publisher.mu
 }
 
-// A ledger is where a judge shows its tallies, all at once after each item: one lock for an item costs less than an
-// atomic count for each of its rules.
-type ledger struct {
+// A usagePublisher publishes all counters of a judge together, after each item. One lock per item is cheaper than
+// atomic counters for each rule.
+type usagePublisher struct {
 	mu    sync.Mutex
-	fresh []*tally // that have counted something since; the judge's own
+	dirty []*usageCounter // counters with unpublished changes; accessed only by the judge's goroutine
 }
 
-type sums struct{ calls, failed, fuel, nanos uint64 }
+type usageTotals struct{ calls, failed, fuel, nanos uint64 }
 
-func (s *sums) add(o sums) {
+func (s *usageTotals) add(o usageTotals) {
 	s.calls += o.calls
 	s.failed += o.failed
 	s.fuel += o.fuel
 	s.nanos += o.nanos
 }
 
-// show shows what the tallies of a judge have counted.
-func (l *ledger) show() {
-	if len(l.fresh) == 0 {
+// publish makes the judge's latest counts visible to other goroutines.
+func (l *usagePublisher) publish() {
+	if len(l.dirty) == 0 {
 		return
 	}
 	l.mu.Lock()
-	for _, t := range l.fresh {
-		t.shown = t.sums
+	for _, t := range l.dirty {
+		t.published = t.totals
 	}
 	l.mu.Unlock()
-	l.fresh = l.fresh[:0]
+	l.dirty = l.dirty[:0]
 }
 
-func (t *tally) total() sums {
-	t.ledger.mu.Lock()
-	defer t.ledger.mu.Unlock()
-	return t.shown
+// publishedTotals returns the totals as last published. Any goroutine may call it.
+func (t *usageCounter) publishedTotals() usageTotals {
+	t.publisher.mu.Lock()
+	defer t.publisher.mu.Unlock()
+	return t.published
 }
 
-func (a *account) sums() sums {
+// totals adds up the usage of closed judges and the published usage of open ones. held: usageTracker.mu
+func (a *account) totals() usageTotals {
 	all := a.closed
 	for t := range a.open {
-		all.add(t.total())
+		all.add(t.publishedTotals())
 	}
 	return all
 }
 
-// open opens a tally for a seat of a rule set. Generation 0 is nobody's: what its judges do is
-// a trial, and not counted.
-func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *ledger) *tally {
-	t := &tally{books: b, ledger: l}
+// openCounter returns a counter for one runner, and creates its account if necessary. For generation 0, which marks a
+// trial, the counter ignores everything.
+func (b *usageTracker) openCounter(rule *domain.Rule, s versionRole, generation uint64, l *usagePublisher) *usageCounter {
+	t := &usageCounter{tracker: b, publisher: l}
 	if s.loaded == nil || generation == 0 {
 		return t
 	}
@@ -103,8 +104,8 @@ func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *led
 	key := accountKey{rule.Name, s.role, s.loaded.key.digest, s.loaded.key.config}
 	a := b.accounts[key]
 	if a == nil {
-		b.makeRoom()
-		a = &account{key: key, version: s.version, since: b.host.opts.Now(), open: map[*tally]struct{}{}}
+		b.evictIfFull()
+		a = &account{key: key, version: s.version, since: b.host.opts.Now(), open: map[*usageCounter]struct{}{}}
 		b.accounts[key] = a
 	}
 
@@ -113,8 +114,8 @@ func (b *usageTracker) open(rule *domain.Rule, s seat, generation uint64, l *led
 	return t
 }
 
-// makeRoom forgets the oldest account that no judge uses, if there are too many. held: mu
-func (b *usageTracker) makeRoom() {
+// evictIfFull deletes the oldest account that no judge uses, if there are maxAccounts or more. held: mu
+func (b *usageTracker) evictIfFull() {
 	if len(b.accounts) < maxAccounts {
 		return
 	}
@@ -129,61 +130,62 @@ func (b *usageTracker) makeRoom() {
 	}
 }
 
-// close closes a tally; what it counted stays.
-func (b *usageTracker) close(t *tally) {
+// closeCounter detaches a counter from its account, which keeps the totals. Closing it again has no effect.
+func (b *usageTracker) closeCounter(t *usageCounter) {
 	if t.account == nil {
 		return
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if _, ok := t.account.open[t]; ok {
-		t.account.closed.add(t.sums)
+		t.account.closed.add(t.totals)
 		delete(t.account.open, t)
 	}
 }
 
-// count counts one judgement of what an author wrote, which the ledger shows when the item is done. A
-// failure may trip the breaker.
-func (t *tally) count(o *domain.RuleOutcome, nanos int64, author domain.ID) {
+// recordCall counts one outcome. It reports a failure to the circuit breaker, unless the host caused it.
+func (t *usageCounter) recordCall(o *domain.RuleOutcome, nanos int64, author domain.ID) {
 	if t.account == nil {
 		return
 	}
 
-	t.sums.calls++
-	t.sums.fuel += o.Fuel
-	t.sums.nanos += uint64(max(nanos, 0))
-	t.ledger.fresh = append(t.ledger.fresh, t)
+	t.totals.calls++
+	t.totals.fuel += o.Fuel
+	t.totals.nanos += uint64(max(nanos, 0))
+	t.publisher.dirty = append(t.publisher.dirty, t)
 	if o.Failure == "" {
 		return
 	}
 
-	t.sums.failed++
+	t.totals.failed++
 	if o.Failure != failedHost {
-		t.ledger.show()
-		t.books.failed(t.account, o.Failure, author)
+		t.publisher.publish()
+		t.tracker.reportFailure(t.account, o.Failure, author)
 	}
 }
 
-// started counts what starting an instance took, which is no part of an outcome: a replay starts one for each item.
-func (t *tally) started(fuel uint64) {
+// recordStart counts the fuel used to start an instance. Outcomes exclude that fuel, because a replay starts an
+// instance for every item and must report the same amount.
+func (t *usageCounter) recordStart(fuel uint64) {
 	if t.account != nil {
-		t.sums.fuel += fuel
+		t.totals.fuel += fuel
 	}
 }
 
-// wore notes that an instance was full of memory after few calls. Their verdicts stand, but the
-// breaker takes it for a failure.
-func (t *tally) wore(author domain.ID) {
+// recordMemoryLeak tells the circuit breaker that an instance filled its memory within a few calls. The verdicts of
+// those calls stand, and they do not count as failed in the usage.
+func (t *usageCounter) recordMemoryLeak(author domain.ID) {
 	if t.account != nil {
-		t.ledger.show()
-		t.books.failed(t.account, failedMemory, author)
+		t.publisher.publish()
+		t.tracker.reportFailure(t.account, failedMemory, author)
 	}
 }
 
-// failed notes a failure that is the rule's own, and calls Options.Tripped if it is one too many.
-func (b *usageTracker) failed(a *account, cause string, author domain.ID) {
+// reportFailure passes a failure to the account's circuit breaker, and calls Options.Tripped if it trips. Callers
+// publish their counts first, because the breaker needs the current number of calls.
+func (b *usageTracker) reportFailure(a *account, cause string, author domain.ID) {
 	b.mu.Lock()
-	trips := a.breaker.failed(failure{author, b.host.opts.Now(), a.sums().calls})
+	trips := a.breaker.recordFailure(failure{author, b.host.opts.Now(), a.totals().calls})
 	b.mu.Unlock()
 	if trips {
 		b.host.opts.Log.Warn("a rule fails too often", "rule", a.key.rule, "digest", a.key.digest, "role", a.key.role,
@@ -195,16 +197,16 @@ func (b *usageTracker) failed(a *account, cause string, author domain.ID) {
 
 // Usage implements domain.RuleConsole.
 func (h *Host) Usage() []domain.RuleUsage {
-	b := h.books
+	b := h.usage
 	now := h.opts.Now()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	type cost struct {
-		sums
+		usageTotals
 		version string
 		since   time.Time
 	}
-	costs := map[accountKey]cost{} // of versions, whatever their configuration
+	costs := map[accountKey]cost{} // summed over each version's configurations
 	for key, a := range b.accounts {
 		key.config = domain.Digest{}
 		c, ok := costs[key]
@@ -212,7 +214,7 @@ func (h *Host) Usage() []domain.RuleUsage {
 			c.version = a.version
 			c.since = a.since
 		}
-		c.add(a.sums())
+		c.add(a.totals())
 		costs[key] = c
 	}
 

@@ -11,8 +11,8 @@ import (
 	"ticketing/plugins/meter"
 )
 
-// A versionKey names a compiled module. The memory that a rule's operator allows is part of it, because the engine
-// knows one limit per runtime; 0 means that he sets none.
+// A versionKey identifies a compiled module. It includes the operator's memory limit (0 if unset), because wazero has
+// one limit per runtime.
 type versionKey struct {
 	digest domain.Digest
 	pages  uint32
@@ -20,18 +20,19 @@ type versionKey struct {
 
 // A version is a compiled module and the runtime in which its instances live.
 type version struct {
-	*admitted
+	*admittedModule
 	key     versionKey
-	pages   uint32 // of memory that an instance may have
+	pages   uint32 // the effective memory limit of each instance
 	runtime wazero.Runtime
 	code    wazero.CompiledModule
-	cache   wazero.CompilationCache // nil: it was compiled here
-	refs    int                     // of loaded rules; held: Host.mu
+	cache   wazero.CompilationCache // nil if no cache directory is used
+	refs    int                     // number of loaded rules that use it; held: Host.mu
 
 	engine  *version // for a script, the shared owner of runtime and code
-	payload []byte   // for a script, what each instance of the engine gets
+	payload []byte   // for a script, the data copied into each instance of the engine
 }
 
+// close frees the version's runtime or, for a script, releases its reference to the shared engine.
 func (v *version) close() {
 	if v.engine != nil {
 		scriptEngines.release(v.engine)
@@ -43,21 +44,20 @@ func (v *version) close() {
 	}
 }
 
-func closeAll(versions []*version) {
+func closeVersions(versions []*version) {
 	for _, v := range versions {
 		v.close()
 	}
 }
 
-// Compile implements domain.RuleEngine. Without [Options.Compiler] it only says whether the
-// module could be compiled.
+// Compile implements domain.RuleEngine. Without [Options.Compiler], it only checks that the module compiles.
 func (h *Host) Compile(ctx context.Context, d domain.Digest) error {
 	const op = "host.Compile"
 	wasm, err := h.fetch(ctx, d)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
-	v, err := h.build(ctx, versionKey{digest: d}, wasm)
+	v, err := h.buildVersion(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return domain.Wrap(op, err)
 	}
@@ -65,7 +65,7 @@ func (h *Host) Compile(ctx context.Context, d domain.Digest) error {
 	return nil
 }
 
-// fetch reads a module. The source has verified its digest.
+// fetch reads a module or a stored list. The source has verified its digest.
 func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 	wasm, err := h.source.Module(ctx, d)
 	switch {
@@ -77,13 +77,14 @@ func (h *Host) fetch(ctx context.Context, d domain.Digest) ([]byte, error) {
 	return wasm, err
 }
 
-// build admits a module, puts a meter into it and compiles it, or finds it compiled.
-func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
+// buildVersion validates a module, instruments it with fuel metering and compiles it. The caller must close the
+// version.
+func (h *Host) buildVersion(ctx context.Context, key versionKey, wasm []byte) (*version, error) {
 	if v, err := h.buildScript(ctx, key, wasm); v != nil || err != nil {
 		return v, err
 	}
 
-	metered, m, err := meter.Rewrite(wasm, admission())
+	metered, m, err := meter.Rewrite(wasm, admissionLimits())
 	if err != nil {
 		return nil, err
 	}
@@ -93,8 +94,8 @@ func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version
 		return nil, err
 	}
 
-	v := &version{admitted: a, key: key}
-	if v.pages, err = h.memory(a, key.pages); err != nil {
+	v := &version{admittedModule: a, key: key}
+	if v.pages, err = h.memoryLimit(a, key.pages); err != nil {
 		return nil, err
 	}
 	if err := h.compile(ctx, v, metered); err != nil {
@@ -103,9 +104,9 @@ func (h *Host) build(ctx context.Context, key versionKey, wasm []byte) (*version
 	return v, nil
 }
 
-// memory returns how many pages of memory a module may have where its operator allows so many (0: sets no limit). One
-// that needs more to begin with is Invalid.
-func (h *Host) memory(a *admitted, pages uint32) (uint32, error) {
+// memoryLimit returns a module's effective memory limit in pages, given the operator's limit (0 if unset). It returns
+// Invalid if the module's initial memory is larger.
+func (h *Host) memoryLimit(a *admittedModule, pages uint32) (uint32, error) {
 	allowed := h.Effective(domain.Rule{Limits: domain.RuleLimits{MemoryPages: pages}}, a.manifest).MemoryPages
 	if least := a.module.Memory.Min; least > allowed {
 		return 0, invalid("The module needs %d KiB of memory; the limit is %d KiB. Raise limits.memoryPages in the "+
@@ -115,7 +116,8 @@ func (h *Host) memory(a *admitted, pages uint32) (uint32, error) {
 	return allowed, nil
 }
 
-// compile makes the version's runtime and code.
+// compile sets the version's runtime and code. With a Compiler, a child process compiles the module into a cache
+// directory first.
 func (h *Host) compile(ctx context.Context, v *version, metered []byte) error {
 	c := h.opts.Compiler
 	if c == nil {
@@ -128,7 +130,7 @@ func (h *Host) compile(ctx context.Context, v *version, metered []byte) error {
 	return v.load(metered, dir)
 }
 
-// load makes the runtime and compiles the module, or finds it compiled in a directory, if one is named.
+// load creates the runtime and compiles the module. If dir is not empty, it is used as a compilation cache.
 func (v *version) load(metered []byte, dir string) (err error) {
 	const op = "host.load"
 	config := compile.Config().WithMemoryLimitPages(v.pages)
@@ -139,10 +141,10 @@ func (v *version) load(metered []byte, dir string) (err error) {
 		config = config.WithCompilationCache(v.cache)
 	}
 
-	background := context.Background() // a caller who goes away must not leave half a runtime
+	background := context.Background() // a canceled request must not leave a half-built runtime
 	v.runtime = wazero.NewRuntimeWithConfig(background, config)
 	defer func() {
-		if r := recover(); r != nil { // the engine gives up some modules so
+		if r := recover(); r != nil { // wazero panics on some modules
 			err = invalid("The module cannot be compiled.")
 		}
 		if err != nil {

@@ -9,15 +9,16 @@ import (
 	"ticketing/plugins/abi"
 )
 
-// A view is one item as guests see it: built once, shown to every rule. Its memory is used again for the next item.
-type view struct {
-	item   *domain.Item
-	seed   uint64
-	fields []abi.Field                    // those that the item has
-	index  [abi.FieldSlots]uint8          // place in fields plus one, 0 for absent
-	shapes []frame                        // what the rules may see, each once
-	some   []abi.Field                    // scratch for the fields of a shape
-	folded [abi.FieldAuthorID + 1]folding // of texts
+// An itemView presents the current item to guests. It caches frames, folded texts and word searches, so that all rules
+// of a judge share that work. Its buffers are reused for the next item.
+type itemView struct {
+	item    *domain.Item
+	seed    uint64
+	fields  []abi.Field                    // the fields that the item has
+	index   [abi.FieldSlots]uint8          // by field ID: the index in fields plus one, or 0 if absent
+	frames  []frame                        // one for each distinct shape among the rules
+	visible []abi.Field                    // scratch space for encodeFrame
+	folded  [abi.FieldAuthorID + 1]folding // by field ID, for text fields
 
 	extended bool   // a rule declares a field outside abi.AllFields
 	language string // the detected one, if detected is set
@@ -31,106 +32,107 @@ type view struct {
 
 	skeletons words.Skeletons
 
-	joint    *sharedMatcher // of the judge's rules
-	scanners []scanner
-	unveiled [len(searched)]unveiled
-	trail    words.Trail
-	searches uint64 // that were made, of any item
+	matcher   *sharedMatcher // shared by the judge's rules; may be nil
+	scanners  []scanner
+	disguised [len(wordFields)]disguisedScan
+	trail     words.Trail
+	searches  uint64 // counts word searches, over all items
 }
 
-// A shape is what a rule may see of an item.
-type shape struct {
-	fields abi.Fields
-	time   bool
-	room   int // bytes of the guest's buffer
+// A frameShape determines how an item is encoded for a guest. Rules with the same shape share a frame.
+type frameShape struct {
+	fields     abi.Fields
+	time       bool
+	bufferSize int // the size of the guest's input buffer, in bytes
 }
 
-// A frame is the frame of a shape.
+// A frame is the encoded item, which is the input of tk_eval.
 type frame struct {
-	shape
-	built bool // for the present item
+	frameShape
+	built bool // bytes holds the current item
 	bytes []byte
 }
 
-// shapeOf returns the place of a shape in shapes.
-func (v *view) shapeOf(s shape) int {
-	i := slices.IndexFunc(v.shapes, func(f frame) bool { return f.shape == s })
+// registerShape returns the index of the frame with the given shape, and adds one if necessary.
+func (v *itemView) registerShape(s frameShape) int {
+	i := slices.IndexFunc(v.frames, func(f frame) bool { return f.frameShape == s })
 	if i < 0 {
-		i = len(v.shapes)
-		v.shapes = append(v.shapes, frame{shape: s})
+		i = len(v.frames)
+		v.frames = append(v.frames, frame{frameShape: s})
 	}
 	return i
 }
 
-// A folding is the folded form of a text, made when a rule first asks for it.
+// A folding caches the folded (normalized for matching) forms of a text field. Each is computed on first use.
 type folding struct {
-	state  foldState
-	text   words.Folded // if state is foldDone; for ASCII, if somebody asked for it
-	stable []byte       // see foldedText; only if it differs from text and somebody asked for it
-	from   []int32      // where in the text each byte of the folded one comes from, if somebody asked for it
+	state   foldState
+	text    words.Folded // set if state is foldDone, and on demand for ASCII
+	stable  []byte       // see foldedText; set only if it differs from text
+	origins []int32      // for each folded byte, its offset in the original text
 }
 
 type foldState uint8
 
 const (
 	foldUnknown foldState = iota
-	foldASCII             // the text itself does, but for its case
+	foldASCII             // the text can be searched without folding, ignoring case
 	foldDone
 )
 
 // setVersion selects the version of text matching. Call it before the first item.
-func (v *view) setVersion(by words.Version) {
+func (v *itemView) setVersion(by words.Version) {
 	v.version, v.folder, v.stable, v.skeletons.Version = by, words.NewFolder(by), words.NewFolder(words.V2), by
-	for i := range v.unveiled {
-		v.unveiled[i].disguise.Version = by
+	for i := range v.disguised {
+		v.disguised[i].disguise.Version = by
 	}
 }
 
-// show makes the view one of another item.
-func (v *view) show(item *domain.Item) {
+// setItem switches the view to another item. It invalidates the caches and collects the item's fields.
+func (v *itemView) setItem(item *domain.Item) {
 	var rev [4]byte
 	binary.LittleEndian.PutUint32(rev[:], item.Rev)
 	v.item, v.fields, v.seed = item, v.fields[:0], domain.Hash64(item.ID[:], rev[:])
 	clear(v.index[:])
 	for i := range v.folded {
 		f := &v.folded[i]
-		f.state, f.text.Text, f.stable, f.from = foldUnknown, f.text.Text[:0], f.stable[:0], f.from[:0]
+		f.state, f.text.Text, f.stable, f.origins = foldUnknown, f.text.Text[:0], f.stable[:0], f.origins[:0]
 	}
 
-	for i := range v.shapes {
-		v.shapes[i].built = false
+	for i := range v.frames {
+		v.frames[i].built = false
 	}
 
-	for i := range v.unveiled {
-		v.unveiled[i].finder = nil
+	for i := range v.disguised {
+		v.disguised[i].finder = nil
 	}
 
 	for i := range v.scanners {
-		v.scanners[i].done = [len(searched)]bool{}
+		v.scanners[i].done = [len(wordFields)]bool{}
 	}
 
-	v.number(abi.FieldKind, uint64(item.Kind))
-	v.id(abi.FieldItem, &item.ID)
-	v.id(abi.FieldPost, &item.Post)
-	v.id(abi.FieldParent, &item.Parent)
-	v.text(abi.FieldTitle, item.Title)
-	v.id(abi.FieldAuthor, &item.Author.ID)
-	v.number(abi.FieldAuthorAge, uint64(max(item.AuthorAge, 0)))
-	v.number(abi.FieldApproved, uint64(item.RuleCounts().Approved))
-	v.number(abi.FieldRejected, uint64(item.Counts.Rejected))
-	v.number(abi.FieldHeld, uint64(item.Counts.Held))
-	v.number(abi.FieldReports, uint64(item.Counts.Reports))
-	v.number(abi.FieldRevision, item.RuleRevision())
-	v.text(abi.FieldLocale, item.Locale)
-	v.text(abi.FieldAuthorName, item.Author.Name)
+	v.addNumber(abi.FieldKind, uint64(item.Kind))
+	v.addID(abi.FieldItem, &item.ID)
+	v.addID(abi.FieldPost, &item.Post)
+	v.addID(abi.FieldParent, &item.Parent)
+	v.addText(abi.FieldTitle, item.Title)
+	v.addID(abi.FieldAuthor, &item.Author.ID)
+	v.addNumber(abi.FieldAuthorAge, uint64(max(item.AuthorAge, 0)))
+	v.addNumber(abi.FieldApproved, uint64(item.RuleCounts().Approved))
+	v.addNumber(abi.FieldRejected, uint64(item.Counts.Rejected))
+	v.addNumber(abi.FieldHeld, uint64(item.Counts.Held))
+	v.addNumber(abi.FieldReports, uint64(item.Counts.Reports))
+	v.addNumber(abi.FieldRevision, item.RuleRevision())
+	v.addText(abi.FieldLocale, item.Locale)
+	v.addText(abi.FieldAuthorName, item.Author.Name)
 	if v.extended {
-		v.showExtended(item)
+		v.addExtendedFields(item)
 	}
-	v.text(abi.FieldText, item.Text)
+	v.addText(abi.FieldText, item.Text)
 }
 
-// add makes room for a field and returns it; only the member that its type names counts.
-func (v *view) add(id abi.FieldID, typ abi.Type) *abi.Field {
+// addField appends a field, and returns it for the caller to set the value. The slot is reused, so the members for
+// other types may hold stale data.
+func (v *itemView) addField(id abi.FieldID, typ abi.Type) *abi.Field {
 	n := len(v.fields)
 	if n == cap(v.fields) {
 		v.fields = slices.Grow(v.fields, abi.FieldSlots)
@@ -143,31 +145,33 @@ func (v *view) add(id abi.FieldID, typ abi.Type) *abi.Field {
 	return f
 }
 
-func (v *view) number(id abi.FieldID, n uint64) { v.add(id, abi.TypeNumber).Number = n }
+func (v *itemView) addNumber(id abi.FieldID, n uint64) { v.addField(id, abi.TypeNumber).Number = n }
 
-func (v *view) id(id abi.FieldID, of *domain.ID) {
+// addID adds a field that holds an ID, unless the ID is zero.
+func (v *itemView) addID(id abi.FieldID, of *domain.ID) {
 	if !of.IsZero() {
-		v.add(id, abi.TypeBytes).Bytes = of[:]
+		v.addField(id, abi.TypeBytes).Bytes = of[:]
 	}
 }
 
-func (v *view) text(id abi.FieldID, s string) {
+// addText adds a text field, unless the text is empty.
+func (v *itemView) addText(id abi.FieldID, s string) {
 	if s != "" {
-		v.add(id, abi.TypeText).Text = s
+		v.addField(id, abi.TypeText).Text = s
 	}
 }
 
-// field returns a field, nil if the item does not have it.
-func (v *view) field(id uint32) *abi.Field {
+// field returns a field, or nil if the item does not have it.
+func (v *itemView) field(id uint32) *abi.Field {
 	if id >= uint32(len(v.index)) || v.index[id] == 0 {
 		return nil
 	}
 	return &v.fields[v.index[id]-1]
 }
 
-// frameOf returns the frame of a shape. It is valid until the next item.
-func (v *view) frameOf(i int) []byte {
-	f := &v.shapes[i]
+// encodeFrame returns the current item in the shape with index i. The result is cached, and valid until the next item.
+func (v *itemView) encodeFrame(i int) []byte {
+	f := &v.frames[i]
 	if f.built {
 		return f.bytes
 	}
@@ -175,13 +179,13 @@ func (v *view) frameOf(i int) []byte {
 	f.built = true
 	fields := v.fields
 	if f.fields != abi.AllFields || v.extended {
-		v.some = v.some[:0]
+		v.visible = v.visible[:0]
 		for j := range v.fields {
 			if f.fields.Has(v.fields[j].ID) {
-				v.some = append(v.some, v.fields[j])
+				v.visible = append(v.visible, v.fields[j])
 			}
 		}
-		fields = v.some
+		fields = v.visible
 	}
 
 	h := abi.Header{Seed: v.seed}
@@ -200,12 +204,12 @@ func (v *view) frameOf(i int) []byte {
 	if s := v.item.Signals; s != nil && s.OnTopicLink {
 		h.Flags |= abi.FlagOnTopicLink
 	}
-	f.bytes = abi.AppendFrame(f.bytes[:0], h, fields, f.room)
+	f.bytes = abi.AppendFrame(f.bytes[:0], h, fields, f.bufferSize)
 	return f.bytes
 }
 
-// fold folds a text that is not ASCII, and returns its folding.
-func (v *view) fold(f *abi.Field) *folding {
+// fold returns the cache entry of a text field. On first use it folds the text, unless it is ASCII.
+func (v *itemView) fold(f *abi.Field) *folding {
 	fold := &v.folded[f.ID]
 	if fold.state == foldUnknown {
 		fold.state = foldASCII
@@ -218,7 +222,7 @@ func (v *view) fold(f *abi.Field) *folding {
 }
 
 // matchText returns the form of a text that lists are matched against.
-func (v *view) matchText(f *abi.Field) *words.Folded {
+func (v *itemView) matchText(f *abi.Field) *words.Folded {
 	fold := v.fold(f)
 	if fold.state == foldASCII && len(fold.text.Text) == 0 {
 		v.folder.Fold(&fold.text, f.Text)
@@ -228,7 +232,7 @@ func (v *view) matchText(f *abi.Field) *words.Folded {
 
 // foldedText returns the folded form that rules get from the imports norm and hash. Rules store these values, so the
 // form stays that of words.V2 in later versions.
-func (v *view) foldedText(f *abi.Field) []byte {
+func (v *itemView) foldedText(f *abi.Field) []byte {
 	if text := v.matchText(f); !text.Changed {
 		return text.Text
 	}
@@ -239,9 +243,9 @@ func (v *view) foldedText(f *abi.Field) []byte {
 	return fold.stable
 }
 
-// scan finds the first hit of every set in a text, and returns how many sets have one; offsets are those of the folded
-// text. A text that nobody has looked at yet is searched as if it were ASCII, which shows whether it is.
-func (v *view) scan(w *words.Finder, f *abi.Field, hits []words.Hit) (sets int) {
+// scan stores the first hit of every word set in hits, and returns how many sets matched. Offsets refer to the folded
+// text. A new text is first searched as ASCII, which also detects whether it needs folding.
+func (v *itemView) scan(w *words.Finder, f *abi.Field, hits []words.Hit) (sets int) {
 	if fold := &v.folded[f.ID]; fold.state == foldUnknown {
 		if sets, plain := words.FirstPlain(w, f.Text, hits, &v.trail); plain {
 			fold.state = foldASCII
@@ -254,8 +258,8 @@ func (v *view) scan(w *words.Finder, f *abi.Field, hits []words.Hit) (sets int) 
 	return words.First(w, f.Text, hits, &v.trail)
 }
 
-// scanAll finds all hits of one word set in a text; offsets are those of the folded text.
-func (v *view) scanAll(w *words.Finder, f *abi.Field, set int32, each words.EachHit) {
+// scanAll calls each for every hit of one word set. Offsets refer to the folded text.
+func (v *itemView) scanAll(w *words.Finder, f *abi.Field, set int32, each words.EachHit) {
 	if fold := v.fold(f); fold.state == foldASCII {
 		words.All(w, f.Text, set, &v.trail, each)
 	} else {
@@ -263,14 +267,14 @@ func (v *view) scanAll(w *words.Finder, f *abi.Field, set int32, each words.Each
 	}
 }
 
-// origin translates an offset in the folded text to one in the field.
-func (v *view) origin(f *abi.Field, at int32) int32 {
+// originalOffset translates an offset in the folded text into an offset in the field's original text.
+func (v *itemView) originalOffset(f *abi.Field, at int32) int32 {
 	fold := &v.folded[f.ID]
 	if fold.state != foldDone {
 		return at
 	}
-	if len(fold.from) == 0 {
-		fold.from = v.folder.Origins(fold.from, f.Text)
+	if len(fold.origins) == 0 {
+		fold.origins = v.folder.Origins(fold.origins, f.Text)
 	}
-	return fold.from[at]
+	return fold.origins[at]
 }

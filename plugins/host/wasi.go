@@ -18,7 +18,7 @@ const (
 	wasiNoSys = 52
 )
 
-// wasiFuncs returns the imports of [abi.WASIModule]: what is not named here is not there.
+// wasiFuncs returns the functions of [abi.WASIModule] by name. Those that are not implemented return EBADF or ENOSYS.
 func wasiFuncs() map[string]importFunc {
 	funcs := map[string]importFunc{}
 	for _, s := range abi.WASIImports() {
@@ -31,45 +31,46 @@ func wasiFuncs() map[string]importFunc {
 
 	done := func(_ *call, _ api.Memory, stack []uint64) { stack[0] = wasiOK }
 	funcs["args_get"], funcs["environ_get"], funcs["sched_yield"] = done, done, done
-	funcs["args_sizes_get"], funcs["environ_sizes_get"] = wasiNone, wasiNone
+	funcs["args_sizes_get"], funcs["environ_sizes_get"] = wasiEmptySizes, wasiEmptySizes
 	funcs["clock_res_get"], funcs["clock_time_get"] = wasiClockRes, wasiClock
 	funcs["random_get"] = wasiRandom
 	funcs["fd_write"], funcs["fd_fdstat_get"] = wasiWrite, wasiStat
 	funcs["poll_oneoff"] = wasiPoll
 	funcs[abi.WASIExit] = func(c *call, _ api.Memory, stack []uint64) {
-		c.stop("exit " + strconv.Itoa(int(int32(stack[0]))))
+		c.abort("exit " + strconv.Itoa(int(int32(stack[0]))))
 	}
 	return funcs
 }
 
-// wasiNone answers args_sizes_get and environ_sizes_get: there are none, of no length.
-func wasiNone(c *call, memory api.Memory, stack []uint64) {
-	clear(c.bytes(memory, stack[0], 4))
-	clear(c.bytes(memory, stack[1], 4))
+// wasiEmptySizes implements args_sizes_get and environ_sizes_get. A guest has no arguments and no environment.
+func wasiEmptySizes(c *call, memory api.Memory, stack []uint64) {
+	clear(c.guestBytes(memory, stack[0], 4))
+	clear(c.guestBytes(memory, stack[1], 4))
 	stack[0] = wasiOK
 }
 
+// wasiClockRes implements clock_res_get. The resolution is one microsecond.
 func wasiClockRes(c *call, memory api.Memory, stack []uint64) {
-	binary.LittleEndian.PutUint64(c.bytes(memory, stack[1], 8), 1_000)
+	binary.LittleEndian.PutUint64(c.guestBytes(memory, stack[1], 8), 1_000)
 	stack[0] = wasiOK
 }
 
-// wasiClock gives the event's time for both of the clocks. Within a call it moves on by a microsecond with each
-// reading, so that a guest that waits for it comes to an end, and a runtime that takes 0 for broken starts.
+// wasiClock implements clock_time_get, and returns the item's time for every clock. Each reading in a call adds a
+// microsecond, so that busy waits end, and so that runtimes that reject a time of 0 can start.
 func wasiClock(c *call, memory api.Memory, stack []uint64) {
-	c.clocks++
-	binary.LittleEndian.PutUint64(c.bytes(memory, stack[2], 8), uint64(c.now())*1_000_000+c.clocks*1_000)
+	c.clockReads++
+	binary.LittleEndian.PutUint64(c.guestBytes(memory, stack[2], 8), uint64(c.itemTime())*1_000_000+c.clockReads*1_000)
 	stack[0] = wasiOK
 }
 
-// wasiRandom draws from the generator of the import rand; while the instance starts, from one
-// that the rule's name seeds.
+// wasiRandom implements random_get with the call's deterministic generator. During startup, only the rule's name seeds
+// it.
 func wasiRandom(c *call, memory api.Memory, stack []uint64) {
 	seed := uint64(0)
 	if c.view != nil {
 		seed = c.view.seed
 	}
-	b := c.bytes(memory, stack[0], stack[1])
+	b := c.guestBytes(memory, stack[0], stack[1])
 	c.charge(len(b))
 	for len(b) > 0 {
 		var word [8]byte
@@ -79,7 +80,7 @@ func wasiRandom(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = wasiOK
 }
 
-// wasiWrite logs what is written to standard output (info) and standard error (warn).
+// wasiWrite implements fd_write. It logs stdout as info and stderr as warn, or discards both if the rule may not log.
 func wasiWrite(c *call, memory api.Memory, stack []uint64) {
 	fd := uint32(stack[0])
 	list := stack[1]
@@ -96,27 +97,27 @@ func wasiWrite(c *call, memory api.Memory, stack []uint64) {
 
 	c.charge(costVector * int(count))
 	written := uint32(0)
-	vectors := c.bytes(memory, list, count*8)
+	vectors := c.guestBytes(memory, list, count*8)
 	for ; len(vectors) > 0; vectors = vectors[8:] {
 		ptr := binary.LittleEndian.Uint32(vectors)
 		n := binary.LittleEndian.Uint32(vectors[4:])
-		text := c.bytes(memory, uint64(ptr), uint64(n))
+		text := c.guestBytes(memory, uint64(ptr), uint64(n))
 		if written+n < written {
 			stack[0] = wasiFault
 			return
 		}
 		written += n
 		if n > 0 && c.loaded.version.can.Has(abi.CanLog) {
-			c.print(fd, text)
+			c.writeStream(fd, text)
 		}
 	}
 
-	binary.LittleEndian.PutUint32(c.bytes(memory, result, 4), written)
+	binary.LittleEndian.PutUint32(c.guestBytes(memory, result, 4), written)
 	stack[0] = wasiOK
 }
 
-// wasiStat says of the standard streams that they are terminals of which nothing is allowed but
-// writing to output and error.
+// wasiStat implements fd_fdstat_get. The standard streams are character devices, and the only right is to write to
+// stdout and stderr.
 func wasiStat(c *call, memory api.Memory, stack []uint64) {
 	fd := uint32(stack[0])
 	if fd > 2 {
@@ -124,7 +125,7 @@ func wasiStat(c *call, memory api.Memory, stack []uint64) {
 		return
 	}
 	const character, mayWrite = 2, 1 << 6
-	stat := c.bytes(memory, stack[1], 24)
+	stat := c.guestBytes(memory, stack[1], 24)
 	clear(stat)
 	stat[0] = character
 	if fd > 0 {
@@ -133,8 +134,7 @@ func wasiStat(c *call, memory api.Memory, stack []uint64) {
 	stack[0] = wasiOK
 }
 
-// wasiPoll says that everything that is waited for has come: every subscription gets its event
-// at once, without an error.
+// wasiPoll implements poll_oneoff. It never blocks: every subscription gets a successful event immediately.
 func wasiPoll(c *call, memory api.Memory, stack []uint64) {
 	in := stack[0]
 	out := stack[1]
@@ -146,14 +146,14 @@ func wasiPoll(c *call, memory api.Memory, stack []uint64) {
 	}
 
 	c.charge(costVector * int(count))
-	subscriptions := c.bytes(memory, in, count*48)
-	events := c.bytes(memory, out, count*32)
+	subscriptions := c.guestBytes(memory, in, count*48)
+	events := c.guestBytes(memory, out, count*32)
 	clear(events)
 	for i := range count {
 		copy(events[i*32:], subscriptions[i*48:i*48+8]) // userdata
 		events[i*32+10] = subscriptions[i*48+8]         // type
 	}
 
-	binary.LittleEndian.PutUint32(c.bytes(memory, result, 4), uint32(count))
+	binary.LittleEndian.PutUint32(c.guestBytes(memory, result, 4), uint32(count))
 	stack[0] = wasiOK
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func TestScanDoesNotAllocate(t *testing.T) {
-	var v view
+	var v itemView
 	s, err := parseConfig([]byte(`{"match": [["one", "two three"], {"domains": ["example.com"]}]}`))
 	if err != nil {
 		t.Fatal(err)
@@ -17,9 +17,9 @@ func TestScanDoesNotAllocate(t *testing.T) {
 	scanner := v.addScanner(s.words)
 	for _, text := range []string{strings.Repeat("plain text ", 20), strings.Repeat("náïve teΧt ", 20)} {
 		item := newTestItem(text)
-		v.show(item)
+		v.setItem(item)
 		f := v.field(6)
-		if n := testing.AllocsPerRun(100, func() { v.show(item); v.firstHits(scanner, 0, f) }); n != 0 {
+		if n := testing.AllocsPerRun(100, func() { v.setItem(item); v.firstHits(scanner, 0, f) }); n != 0 {
 			t.Errorf("%v allocations for %q", n, text[:12])
 		}
 	}
@@ -97,4 +97,4 @@ func TestConfigForTheGuest(t *testing.T) {
 	}
 }
 
-func parseConfig(config []byte) (*sets, error) { return parseConfigBy(words.Newest, config) }
+func parseConfig(config []byte) (*compiledConfig, error) { return compileConfig(words.Newest, config) }

@@ -34,8 +34,8 @@ type upgradingJudge struct {
 	retryAt time.Time
 }
 
-// upgrading returns j, wrapped if a cluster upgrade would outdate it.
-func upgrading(j *judge, set domain.RuleSet) domain.Judge {
+// withUpgrades returns j, wrapped if a cluster upgrade would outdate it.
+func withUpgrades(j *judge, set domain.RuleSet) domain.Judge {
 	if j.view.version == words.Newest {
 		return j
 	}
