@@ -1,195 +1,208 @@
 package meter
 
-// A body is what the rewriter needs to know of the function that it writes.
-type body struct {
-	// fuel is the local that holds the fuel while the function runs, if carried; else the fuel is in the global all the
-	// time. In a loop a global costs a store and a load that wait for each other; a local is a register.
-	fuel    uint32
-	carried bool
-	length  uint32 // the local for the length of a bulk instruction
-	wrapped bool   // there is something to do at the end, where all ways out must come by
+// A funcLayout describes the locals and the epilogue that the rewriter adds to a function.
+type funcLayout struct {
+	fuelLocal uint32 // valid if fuelInLocal is set
+	// fuelInLocal is set if the function caches the fuel in a local. In a loop, a global costs a dependent store and
+	// load, whereas a local stays in a register.
+	fuelInLocal bool
+	lengthLocal uint32 // holds the length of a bulk instruction
+	hasEpilogue bool   // the code is wrapped in a block, so that every exit reaches the epilogue
 }
 
-// function writes the body that the walker has read.
-func (o *rewriter) function(w *walker) {
+// emitFunction appends the instrumented form of the function that w has read to the code section.
+func (o *rewriter) emitFunction(w *walker) {
 	locals := uint32(w.params + w.declared)
-	o.at = body{length: locals, fuel: locals + btou(w.bulk), carried: w.loops, wrapped: w.calls || w.loops}
-	o.one = appendU32(o.one[:0], w.groups+btou(w.bulk)+btou(w.loops))
-	o.one = append(o.one, w.r.b[w.groupsAt:w.codeAt]...)
-	if w.bulk {
-		o.one = append(o.one, 1, I32)
-	}
-	if w.loops {
-		o.one = append(o.one, 1, I64)
-	}
-	if w.calls {
-		o.enter()
-	}
-	o.reload()
-	if o.at.wrapped {
-		o.one = append(o.one, opBlock)
-		o.blockType(w.results)
-	}
-	o.instructions(w)
-	if o.at.wrapped {
-		o.spill()
-		if w.calls {
-			o.leave()
-		}
-		o.one = append(o.one, opEnd)
+	o.layout = funcLayout{
+		lengthLocal: locals,
+		fuelLocal:   locals + boolToU32(w.hasBulk),
+		fuelInLocal: w.hasLoops,
+		hasEpilogue: w.hasCalls || w.hasLoops,
 	}
 
-	o.code = append(appendU32(o.code, uint32(len(o.one))), o.one...)
+	// The added locals follow the original ones, whose indices therefore stay valid.
+	o.fn = appendU32(o.fn[:0], w.groups+boolToU32(w.hasBulk)+boolToU32(w.hasLoops))
+	o.fn = append(o.fn, w.r.b[w.groupsAt:w.codeAt]...)
+	if w.hasBulk {
+		o.fn = append(o.fn, 1, I32)
+	}
+	if w.hasLoops {
+		o.fn = append(o.fn, 1, I64)
+	}
+
+	if w.hasCalls {
+		o.emitDepthIncrement()
+	}
+	o.emitReload()
+	if o.layout.hasEpilogue { // the original body's final end closes this block
+		o.fn = append(o.fn, opBlock)
+		o.emitBlockType(w.results)
+	}
+
+	o.emitInstructions(w)
+
+	if o.layout.hasEpilogue {
+		o.emitSpill()
+		if w.hasCalls {
+			o.emitDepthDecrement()
+		}
+		o.fn = append(o.fn, opEnd)
+	}
+
+	o.code = append(appendU32(o.code, uint32(len(o.fn))), o.fn...)
 }
 
-// instructions copies the code with its edits.
-func (o *rewriter) instructions(w *walker) {
+// emitInstructions copies the function's instructions, and applies the walker's edits.
+func (o *rewriter) emitInstructions(w *walker) {
 	from := w.codeAt
 	for _, e := range w.edits {
-		o.one = append(o.one, w.r.b[from:e.from]...)
+		o.fn = append(o.fn, w.r.b[from:e.from]...)
 		from = e.to
 		switch e.kind {
 		case editCharge:
-			o.charge(&w.segments[e.arg])
+			o.emitCharge(&w.segments[e.arg])
 		case editFunction:
-			o.one = appendU32(o.one, o.shift(e.arg))
+			o.fn = appendU32(o.fn, o.newFuncIndex(e.arg))
 		case editReturn:
-			if o.at.wrapped {
-				o.indexed(opBr, e.arg)
+			if o.layout.hasEpilogue {
+				o.emit(opBr, e.arg)
 			} else {
-				o.one = append(o.one, opReturn)
+				o.fn = append(o.fn, opReturn)
 			}
 		case editSpill:
-			o.spill()
+			o.emitSpill()
 		case editReload:
-			o.reload()
-		case editLook:
-			o.check()
+			o.emitReload()
+		case editCheck:
+			o.emitFuelCheck()
 		case editCopy, editFill:
-			o.chargeLength(editBulk)
-			o.inChunks(e.kind, w.r.b[e.from:e.to])
+			o.emitLengthCharge(editBulk)
+			o.emitChunked(e.kind, w.r.b[e.from:e.to])
 		default:
-			o.chargeLength(e.kind)
+			o.emitLengthCharge(e.kind)
 		}
 	}
 
-	o.one = append(o.one, w.r.b[from:]...)
+	o.fn = append(o.fn, w.r.b[from:]...)
 }
 
-func btou(b bool) uint32 {
+func boolToU32(b bool) uint32 {
 	if b {
 		return 1
 	}
 	return 0
 }
 
-// blockType writes the type of a block that leaves the given values.
-func (o *rewriter) blockType(results []ValueType) {
+// emitBlockType emits the type of a block with the given results and no parameters.
+func (o *rewriter) emitBlockType(results []ValueType) {
 	switch len(results) {
 	case 0:
-		o.one = append(o.one, blockEmpty)
+		o.fn = append(o.fn, blockEmpty)
 	case 1:
-		o.one = append(o.one, results[0])
+		o.fn = append(o.fn, results[0])
 	default:
-		o.one = appendS64(o.one, int64(o.typeOf(FuncType{Results: results})))
+		o.fn = appendS64(o.fn, int64(o.typeIndex(FuncType{Results: results})))
 	}
 }
 
-// indexed writes an instruction with an index.
-func (o *rewriter) indexed(op byte, index uint32) { o.one = appendU32(append(o.one, op), index) }
+// emit appends an instruction with one index operand to the current function.
+func (o *rewriter) emit(op byte, index uint32) { o.fn = appendU32(append(o.fn, op), index) }
 
-func (o *rewriter) loadFuel() {
-	if o.at.carried {
-		o.indexed(opLocalGet, o.at.fuel)
+// emitLoadFuel emits code that pushes the fuel from wherever the function keeps it.
+func (o *rewriter) emitLoadFuel() {
+	if o.layout.fuelInLocal {
+		o.emit(opLocalGet, o.layout.fuelLocal)
 	} else {
-		o.indexed(opGlobalGet, o.fuel())
+		o.emit(opGlobalGet, o.fuelGlobal())
 	}
 }
 
-func (o *rewriter) storeFuel() {
-	if o.at.carried {
-		o.indexed(opLocalSet, o.at.fuel)
+// emitStoreFuel emits code that pops the fuel into wherever the function keeps it.
+func (o *rewriter) emitStoreFuel() {
+	if o.layout.fuelInLocal {
+		o.emit(opLocalSet, o.layout.fuelLocal)
 	} else {
-		o.indexed(opGlobalSet, o.fuel())
+		o.emit(opGlobalSet, o.fuelGlobal())
 	}
 }
 
-// spill shows the fuel to others, and reload takes it back.
-func (o *rewriter) spill() {
-	if o.at.carried {
-		o.indexed(opLocalGet, o.at.fuel)
-		o.indexed(opGlobalSet, o.fuel())
+// emitSpill emits code that copies the fuel local, if any, to the global, where the host and other functions read it.
+func (o *rewriter) emitSpill() {
+	if o.layout.fuelInLocal {
+		o.emit(opLocalGet, o.layout.fuelLocal)
+		o.emit(opGlobalSet, o.fuelGlobal())
 	}
 }
 
-func (o *rewriter) reload() {
-	if o.at.carried {
-		o.indexed(opGlobalGet, o.fuel())
-		o.indexed(opLocalSet, o.at.fuel)
+// emitReload emits code that copies the global to the fuel local, if the function has one.
+func (o *rewriter) emitReload() {
+	if o.layout.fuelInLocal {
+		o.emit(opGlobalGet, o.fuelGlobal())
+		o.emit(opLocalSet, o.layout.fuelLocal)
 	}
 }
 
-// charge takes the cost of a segment from the fuel. Only functions, loops and branches that go back by a dispatch look
-// whether any is left: between two of them code can only go forward, so that it ends soon.
-func (o *rewriter) charge(s *segment) {
+// emitCharge emits code that subtracts a segment's cost from the fuel. Only functions, loops and backward jumps through
+// a dispatch also check the fuel. Between those, execution only moves forward, so the overdraft is bounded.
+func (o *rewriter) emitCharge(s *segment) {
 	if s.cost == 0 {
 		return
 	}
-	o.loadFuel()
-	o.one = append(appendS64(append(o.one, opI64Const), int64(s.cost)), opI64Sub)
-	o.storeFuel()
-	if s.looks {
-		o.check()
+	o.emitLoadFuel()
+	o.fn = append(appendS64(append(o.fn, opI64Const), int64(s.cost)), opI64Sub)
+	o.emitStoreFuel()
+	if s.checksFuel {
+		o.emitFuelCheck()
 	}
 }
 
-// check calls the host if the fuel is below zero.
-func (o *rewriter) check() {
-	o.loadFuel()
-	o.one = append(o.one, opI64Const, 0, opI64LtS, opIf, blockEmpty)
-	o.spill()
-	o.indexed(opCall, o.refill())
-	o.reload()
-	o.one = append(o.one, opEnd)
+// emitFuelCheck emits "if fuel < 0 { refill() }".
+func (o *rewriter) emitFuelCheck() {
+	o.emitLoadFuel()
+	o.fn = append(o.fn, opI64Const, 0, opI64LtS, opIf, blockEmpty)
+	o.emitSpill()
+	o.emit(opCall, o.refillFunc())
+	o.emitReload()
+	o.fn = append(o.fn, opEnd)
 }
 
-// chargeLength takes the cost of an instruction whose length is on top of the stack, where it stays,
-// and checks: it may be much.
-func (o *rewriter) chargeLength(kind editKind) {
-	o.indexed(opLocalTee, o.at.length)
-	o.loadFuel()
-	o.indexed(opLocalGet, o.at.length)
+// emitLengthCharge emits code that charges for the length on top of the stack, and leaves the length there. A fuel
+// check follows, because the charge can be large.
+func (o *rewriter) emitLengthCharge(kind editKind) {
+	o.emit(opLocalTee, o.layout.lengthLocal)
+	o.emitLoadFuel()
+	o.emit(opLocalGet, o.layout.lengthLocal)
 	switch kind {
 	case editBulk:
-		o.one = append(o.one, opI64ExtendU, opI64Const, bytesPerUnitLog2, opI64ShrU)
+		o.fn = append(o.fn, opI64ExtendU, opI64Const, bytesPerUnitLog2, opI64ShrU)
 	case editEntries:
-		o.one = append(o.one, opI64ExtendU)
+		o.fn = append(o.fn, opI64ExtendU)
 	case editGrow: // pages <= maxGrowPages ? pages : 0
-		o.one = append(o.one, opI32Const, 0)
-		o.indexed(opLocalGet, o.at.length)
-		o.one = append(appendS64(append(o.one, opI32Const), maxGrowPages), opI32LeU, opSelect)
-		o.one = append(o.one, opI64ExtendU, opI64Const, unitsPerPageLog2, opI64Shl)
+		o.fn = append(o.fn, opI32Const, 0)
+		o.emit(opLocalGet, o.layout.lengthLocal)
+		o.fn = append(appendS64(append(o.fn, opI32Const), maxGrowPages), opI32LeU, opSelect)
+		o.fn = append(o.fn, opI64ExtendU, opI64Const, unitsPerPageLog2, opI64Shl)
 	}
 
-	o.one = append(o.one, opI64Sub)
-	o.storeFuel()
-	o.check()
+	o.fn = append(o.fn, opI64Sub)
+	o.emitStoreFuel()
+	o.emitFuelCheck()
 }
 
-// enter counts one call more and traps if they are too many, which leaves the number above the
-// limit for the host to see.
-func (o *rewriter) enter() {
-	o.indexed(opGlobalGet, o.depth())
-	o.one = append(o.one, opI32Const, 1, opI32Add)
-	o.indexed(opGlobalSet, o.depth())
-	o.indexed(opGlobalGet, o.depth())
-	o.one = append(appendS64(append(o.one, opI32Const), int64(o.p.limits.CallDepth)), opI32GtU, opIf, blockEmpty,
+// emitDepthIncrement emits "depth++; if depth > limit { trap }". The trap leaves the depth above the limit, which tells
+// the host its cause.
+func (o *rewriter) emitDepthIncrement() {
+	o.emit(opGlobalGet, o.depthGlobal())
+	o.fn = append(o.fn, opI32Const, 1, opI32Add)
+	o.emit(opGlobalSet, o.depthGlobal())
+	o.emit(opGlobalGet, o.depthGlobal())
+	o.fn = append(appendS64(append(o.fn, opI32Const), int64(o.p.limits.CallDepth)), opI32GtU, opIf, blockEmpty,
 		opUnreachable, opEnd)
 }
 
-// leave counts one call less.
-func (o *rewriter) leave() {
-	o.indexed(opGlobalGet, o.depth())
-	o.one = append(o.one, opI32Const, 1, opI32Sub)
-	o.indexed(opGlobalSet, o.depth())
+// emitDepthDecrement emits "depth--".
+func (o *rewriter) emitDepthDecrement() {
+	o.emit(opGlobalGet, o.depthGlobal())
+	o.fn = append(o.fn, opI32Const, 1, opI32Sub)
+	o.emit(opGlobalSet, o.depthGlobal())
 }

@@ -5,41 +5,40 @@ import (
 	"time"
 )
 
-// What a compiler spends on code, in nanoseconds of one core: measured with the engine that is used here, on the worst
-// code of each kind that was found (BenchmarkEffort). Code that people write takes a third of it.
+// Compile times in nanoseconds on one core, measured with wazero on the worst known code of each kind
+// (BenchmarkEffort). Typical code takes a third as long.
 const (
-	effortFunction = 10_000 // a function: prologue, epilogue, and a place in every table
-	effortLocal    = 20     // a local, which is set to zero
-	effortSimple   = 500    // an instruction that becomes one or two of the machine's, with the value that it makes
+	effortFunction = 10_000 // a function's prologue, epilogue and table entries
+	effortLocal    = 20     // zeroing a local
+	effortSimple   = 500    // an instruction that compiles to one or two machine instructions, and its result
 	effortNothing  = 20     // nop, drop, block, else, end
-	// division, conversions, minimum and maximum, vectors: several instructions, or a way out for a trap
-	effortLong     = 4_000
-	effortAccess   = 8_000 // an access to memory or a table: a check and a way out of its own
-	effortCall     = 2_500 // a call, besides its values
-	effortValue    = 300   // a parameter or result of a call
+	effortLong     = 4_000  // division, conversions, min, max and vectors, which need a sequence or a trap path
+	effortAccess   = 8_000  // a memory or table access, with its bounds check and trap path
+	effortCall     = 2_500  // a call, excluding its parameters and results
+	effortValue    = 300    // a parameter or result of a call
 	effortIndirect = 3 * effortAccess
-	effortAcross   = 1     // a value on the stack across a call
-	effortBlock    = 5_000 // a block of machine code…
-	effortPair     = 17    // …with each other one of the same function: ordering them is quadratic
-	effortLive     = 500   // a value that lives across the beginning of a block
+	effortAcross   = 1     // a stack value that is live across a call
+	effortBlock    = 5_000 // a basic block
+	effortPair     = 17    // a pair of basic blocks in one function, because ordering them is quadratic
+	effortLive     = 500   // a value that is live at the start of a basic block
 )
 
-// An effort is what a module's code costs a compiler, as far as it has been read.
-type effort struct {
-	time      int64 // ns
-	branches  int
-	accesses  int
-	most      int64 // ns, of the dearest function
-	function  int   // which one that is
-	functions int
+// A compileCost accumulates the estimated compile time of a module, and statistics for the error message.
+type compileCost struct {
+	time          int64 // ns
+	branches      int
+	accesses      int
+	worstTime     int64 // ns for the most expensive function
+	worstFunction int   // the index of that function
+	functions     int
 }
 
-// operationEffort is what an instruction costs that neither steers nor calls.
+// operationEffort returns the estimated compile time of an instruction, in ns.
 func operationEffort(i instruction) int64 {
 	switch i.operand {
 	case memoryAccess, accessLane, tableIndex:
 		return effortAccess
-	case steering, prefixed: // counted where they are understood
+	case control, prefixed: // counted by the functions that read them
 		return 0
 	}
 	switch {
@@ -51,27 +50,29 @@ func operationEffort(i instruction) int64 {
 	return effortSimple
 }
 
-// add adds a function that has been walked.
-func (e *effort) add(index int, w *walker) {
+// addFunction adds the estimate for the function that w has just read.
+func (e *compileCost) addFunction(index int, w *walker) {
 	b := int64(w.branches)
-	t := w.work + effortFunction + effortLocal*int64(w.params+w.declared) + b*(effortBlock+effortPair*b) +
+	t := w.compileNanos + effortFunction + effortLocal*int64(w.params+w.declared) + b*(effortBlock+effortPair*b) +
 		effortLive*int64(w.live)
 	e.functions++
-	if t > e.most {
-		e.most = t
-		e.function = index
+	if t > e.worstTime {
+		e.worstTime = t
+		e.worstFunction = index
 	}
-	e.time, e.branches, e.accesses = e.time+t, e.branches+w.branches, e.accesses+w.accesses
+	e.time = e.time + t
+	e.branches = e.branches + w.branches
+	e.accesses = e.accesses + w.accesses
 }
 
-// check says what is wrong if a module of so many bytes would take longer to compile than it may; empty if nothing is.
-func (e *effort) check(l *Limits, size int) string {
+// check returns an error message if the estimate exceeds the allowance for a module of size bytes, and otherwise "".
+func (e *compileCost) check(l *Limits, size int) string {
 	allowed := l.Compile + l.CompileMiB*time.Duration(size)/(1<<20)
 	if e.time <= int64(allowed) {
 		return ""
 	}
 	return fmt.Sprintf("would take about %.1f s to compile, with %d functions, %d branches and %d memory accesses; "+
 		"the limit for its size is %.1f s. Function %d alone takes %d ms",
-		time.Duration(e.time).Seconds(), e.functions, e.branches, e.accesses, allowed.Seconds(), e.function,
-		e.most/int64(time.Millisecond))
+		time.Duration(e.time).Seconds(), e.functions, e.branches, e.accesses, allowed.Seconds(), e.worstFunction,
+		e.worstTime/int64(time.Millisecond))
 }

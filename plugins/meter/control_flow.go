@@ -1,165 +1,172 @@
 package meter
 
-// steer reads an instruction that steers. It is where segments begin and end, and where the
-// shape of the code is bounded.
-func (w *walker) steer(op byte, at int, before trail) {
+// readControl reads a control instruction that starts at the position at. These instructions delimit segments, and
+// count toward the limits on nesting and branches. before is the pattern that the preceding instructions matched.
+func (w *walker) readControl(op byte, at int, before pattern) {
 	switch op {
 	case opUnreachable:
-		w.kill()
+		w.markUnreachable()
 	case opBlock, opLoop, opIf:
-		w.open(op, before)
+		w.openBlock(op, before)
 	case opElse:
-		w.otherwise(at)
+		w.beginElse(at)
 	case opEnd:
-		w.close()
+		w.closeBlock()
 	case opBr:
-		w.again(at, w.branch(), before)
-		w.kill()
+		target := w.readBranchTarget()
+		w.checkDispatchBranch(at, target, before)
+		w.markUnreachable()
 	case opBrIf:
-		w.stack(-1)
-		w.again(at, w.branch(), before)
-		w.follow(w.current)
+		w.adjustStack(-1)
+		target := w.readBranchTarget()
+		w.checkDispatchBranch(at, target, before)
+		w.beginSegmentIfReachable(w.current)
 	case opBrTable:
-		w.table(at, before)
-		w.kill()
+		w.readBranchTable(at, before)
+		w.markUnreachable()
 	case opReturn:
-		w.edit(editReturn, at, uint32(len(w.frames)-1))
-		w.kill()
+		w.replace(editReturn, at, uint32(len(w.frames)-1))
+		w.markUnreachable()
 	case opCall, opCallIndirect:
-		w.call(op, at)
+		w.readCall(op, at)
 	}
 }
 
-func (w *walker) call(op byte, at int) {
-	w.calls = true
-	w.work += effortCall + effortAcross*int64(w.height)
+// readCall reads a call or call_indirect. It adds edits that store the fuel in its global before the call and reload it
+// afterward, because the callee uses fuel too.
+func (w *walker) readCall(op byte, at int) {
+	w.hasCalls = true
+	w.compileNanos += effortCall + effortAcross*int64(w.height)
 	if op == opCallIndirect {
-		w.work += effortIndirect
+		w.compileNanos += effortIndirect
 	}
 	w.insert(editSpill, at)
-	var of uint32 // its type
+	var calleeType uint32
 	if op == opCall {
-		i := w.function()
+		i := w.readFuncIndex()
 		if w.r.ok() {
-			of = w.p.functions[i]
+			calleeType = w.p.functions[i]
 		}
 	} else {
-		of = w.r.index(len(w.p.types), "type")
+		calleeType = w.r.index(len(w.p.types), "type")
 		w.r.index(w.p.tables, "table")
-		w.stack(-1)
+		w.adjustStack(-1)
 	}
 	if w.r.ok() {
-		t := w.p.types[of]
-		w.work += effortValue * int64(len(t.Params)+len(t.Results))
-		w.stack(len(t.Results) - len(t.Params))
+		t := w.p.types[calleeType]
+		w.compileNanos += effortValue * int64(len(t.Params)+len(t.Results))
+		w.adjustStack(len(t.Results) - len(t.Params))
 	}
 
 	w.insert(editReload, w.r.pos)
 }
 
-func (w *walker) push(op byte, t FuncType) {
+// pushFrame opens a block of type t, and enforces the nesting limit.
+func (w *walker) pushFrame(op byte, t FuncType) {
 	if limit := w.p.limits.Nesting; len(w.frames) >= limit {
 		w.r.fail("nests more than %d blocks", limit)
 	}
 	w.opened++
 	w.frames = append(w.frames, frame{op: op, serial: w.opened, segment: w.current, dead: w.dead,
-		height: max(w.height-len(t.Params), 0), kind: t})
+		height: max(w.height-len(t.Params), 0), signature: t})
 }
 
-// follow begins a segment in code that runs only if the segment parent has run.
-func (w *walker) follow(parent int32) {
+// beginSegmentIfReachable calls beginSegment, except in dead code, which needs no charge.
+func (w *walker) beginSegmentIfReachable(parent int32) {
 	if !w.dead {
-		w.begin(parent)
+		w.beginSegment(parent)
 	}
 }
 
-// open reads the type of a block and opens it.
-func (w *walker) open(op byte, before trail) {
-	t := w.blockType()
+// openBlock reads the type of a block, loop or if, and opens it. A loop and an if also start a new segment.
+func (w *walker) openBlock(op byte, before pattern) {
+	t := w.readBlockType()
 	if op == opIf {
-		w.stack(-1)
+		w.adjustStack(-1)
 	}
-	w.push(op, t)
+	w.pushFrame(op, t)
 	switch op {
 	case opLoop:
-		w.loops = true
+		w.hasLoops = true
 		w.countBranches(checkBranches)
-		w.follow(-1)
-		w.pay(plain[opLoop].cost)
+		w.beginSegmentIfReachable(noParent)
+		w.addCost(plainOpcodes[opLoop].cost)
 		if !w.dead {
-			w.trail = trail{step: stepLoop, frame: len(w.frames) - 1}
+			w.pattern = pattern{step: stepLoop, frame: len(w.frames) - 1}
 		}
 	case opIf:
 		w.countBranches(1)
-		w.follow(w.current)
+		w.beginSegmentIfReachable(w.current)
 	default:
 		w.countBranches(1)
-		if before.step == stepLoop {
-			w.trail = before
+		if before.step == stepLoop { // this may still be the start of a dispatch
+			w.pattern = before
 		}
 	}
 }
 
-// blockType reads nothing, one value type, or the index of a type, which is a signed number of 33 bits.
-func (w *walker) blockType() (t FuncType) {
+// readBlockType reads a block type: empty, one result type, or a type index encoded as a signed 33-bit integer.
+func (w *walker) readBlockType() (t FuncType) {
 	at := w.r.pos
 	switch first := w.r.byte(); {
 	case first == blockEmpty || !w.r.ok():
-	case first&0xc0 == 0x40: // a negative number of one byte
-		checkValue(&w.r, first)
+	case first&0xc0 == 0x40: // a one-byte negative number is a value type
+		checkValueType(&w.r, first)
 		t.Results = w.r.b[at : at+1]
 	default:
 		w.r.pos = at
-		last := w.r.index(len(w.p.types), "type")
-		if w.r.ok() && last >= 64 && w.r.b[w.r.pos-1]&0x40 != 0 {
+		index := w.r.index(len(w.p.types), "type")
+		if w.r.ok() && index >= 64 && w.r.b[w.r.pos-1]&0x40 != 0 { // the sign bit is set
 			w.r.failAt(at, "has a block of an unknown type")
 		}
 		if w.r.ok() {
-			t = w.p.types[last]
+			t = w.p.types[index]
 		}
 	}
 	return t
 }
 
-// otherwise goes on with the other arm of an if.
-func (w *walker) otherwise(at int) {
+// beginElse ends the first arm of an if, and starts the second with the stack and reachability of the if.
+func (w *walker) beginElse(at int) {
 	f := &w.frames[len(w.frames)-1]
 	if f.op != opIf {
 		w.r.failAt(at, "has an else without an if")
 		return
 	}
 	f.op = opElse
-	w.settle(*f, len(f.kind.Results))
+	w.checkBlockResults(*f, len(f.signature.Results))
 	w.dead = f.dead
-	w.height = f.height + len(f.kind.Params)
-	w.follow(f.segment)
+	w.height = f.height + len(f.signature.Params)
+	w.beginSegmentIfReachable(f.segment)
 }
 
-// close closes the innermost block.
-func (w *walker) close() {
+// closeBlock handles an end. The following code starts a new segment, except after a plain block that no branch
+// targets.
+func (w *walker) closeBlock() {
 	f := w.frames[len(w.frames)-1]
 	w.frames = w.frames[:len(w.frames)-1]
-	w.settle(f, len(f.kind.Results))
+	w.checkBlockResults(f, len(f.signature.Results))
 	if len(w.frames) == 0 {
 		return
 	}
 
 	switch f.op {
-	case opLoop: // who falls out of it has gone in once
-		w.follow(f.segment)
+	case opLoop: // the following code runs at most once per entry, not per iteration
+		w.beginSegmentIfReachable(f.segment)
 	case opBlock:
 		if f.branched {
 			w.dead = f.dead
-			w.follow(f.segment)
+			w.beginSegmentIfReachable(f.segment)
 		}
 	default: // an if, whose arms meet here
 		w.dead = f.dead
-		w.follow(f.segment)
+		w.beginSegmentIfReachable(f.segment)
 	}
 }
 
-// branch reads a label and returns the frame that it means; the outermost if there is no such label.
-func (w *walker) branch() (to int) {
+// readBranchTarget reads a label, counts the branch, marks the target as branched to, and returns its index in
+// w.frames. An invalid label fails the reader and returns 0.
+func (w *walker) readBranchTarget() (to int) {
 	at := w.r.pos
 	label := w.r.u32()
 	if uint64(label) >= uint64(len(w.frames)) {
@@ -172,16 +179,15 @@ func (w *walker) branch() (to int) {
 	return to
 }
 
-// checkBranches is what a loop and a bulk instruction count as: besides their own, the rewritten code has a check
-// there, with two ways out of it and a place where they meet, and engines write bulk instructions as loops.
+// checkBranches is the number of branches that a loop or a bulk instruction counts as: its own, plus the two arms and
+// the merge point of the added fuel check. Engines compile bulk instructions to loops.
 const checkBranches = 4
 
-// chunkBranches is what an instruction that goes in chunks counts besides: a choice between two ways and
-// the place where they meet.
+// chunkBranches is the additional count for a chunked instruction: the two arms and the merge point of its length test.
 const chunkBranches = 3
 
-// countBranches counts blocks of machine code that begin here, and all that lives across them: locals and the values on
-// the stack. That is what the compiler's time and memory grow with.
+// countBranches counts n basic blocks that start here, and the locals and stack values that are live across them. The
+// compiler's time and memory grow with both. It enforces the limit on branches.
 func (w *walker) countBranches(n int) {
 	w.branches += n
 	w.live += n * (w.params + w.declared + w.height)

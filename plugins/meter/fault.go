@@ -6,15 +6,15 @@ import (
 	"ticketing/domain"
 )
 
-// A Fault says why a module is refused, and where.
+// A Fault describes why a module was rejected, and where the problem is.
 type Fault struct {
-	Section  string // "code", "import"…; empty for the module as a whole
+	Section  string // such as "code" or "import"; empty for the module as a whole
 	Offset   int    // bytes from the beginning of the module
 	Function int    // index of the function, imported ones first; -1 outside of functions
-	Msg      string // what is wrong, without the place
+	Msg      string // the problem, without its location
 }
 
-// Error says all of it in a sentence for people.
+// Error returns the problem and its location as a user-facing sentence.
 func (f *Fault) Error() string {
 	switch {
 	case f.Function >= 0:
@@ -25,5 +25,5 @@ func (f *Fault) Error() string {
 	return fmt.Sprintf("Invalid module: it %s (byte %d).", f.Msg, f.Offset)
 }
 
-// Unwrap gives the fault its kind: a refused module is Invalid.
+// Unwrap returns a domain error, so that a Fault has the kind Invalid.
 func (f *Fault) Unwrap() error { return domain.Errorf(domain.Invalid, "%s", f.Error()) }

@@ -2,35 +2,36 @@ package meter
 
 import "time"
 
-// Limits bounds what static admission lets through. They exist because time and memory of decoding, compiling and
-// instantiating grow with these numbers, some of them faster than linearly. A field that is zero takes its default.
+// Limits bounds the modules that validation accepts. The time and memory for decoding, compiling and instantiating grow
+// with these quantities, in some cases faster than linearly. Zero fields take their defaults.
 type Limits struct {
-	ModuleBytes int // of the whole module
-	BodyBytes   int // of one function's code
-	Locals      int // of one function, with its parameters
-	// of one function: blocks, ifs, br, br_if and every target of br_table; loops and bulk instructions count as 4
+	ModuleBytes int // size of the whole module
+	BodyBytes   int // size of one function's code
+	Locals      int // per function, including parameters
+	// Branches limits the blocks, ifs, br, br_if and br_table targets per function. Loops and bulk instructions count
+	// as 4.
 	Branches int
-	// of one function: locals and values on the stack, added up over its branches: what a compiler's
-	// allocation of registers pays for
+	// LocalsTimesBranches limits a function's locals and stack values, summed over its branches. This sum determines
+	// the cost of register allocation.
 	LocalsTimesBranches int
-	Compile             time.Duration // of any module, the estimate of what compiling it takes on one core ([Module])…
-	CompileMiB          time.Duration // …and this much more for each MiB of it
-	Nesting             int           // blocks inside each other
-	Functions           int           // that the module defines
+	Compile             time.Duration // base allowance for the estimated compile time ([Module].Compile)
+	CompileMiB          time.Duration // additional allowance per MiB of the module
+	Nesting             int           // depth of nested blocks
+	Functions           int           // excluding imports
 	Types               int
-	Params              int // of one type, and as many results
+	Params              int // parameters per type; results have the same limit
 	Imports             int
 	Exports             int
 	Globals             int
 	Tables              int
-	TableElements       int // least sizes of all tables together; no table grows
-	MemoryPages         int // least size of the memory, in pages of 64 KiB
+	TableElements       int // total initial size of all tables, which cannot grow
+	MemoryPages         int // initial size of the memory, in 64 KiB pages
 	DataSegments        int
 	ElementSegments     int
-	CallDepth           int // calls inside each other at run time; functions that call nothing do not count
+	CallDepth           int // nested calls at run time, not counting leaf functions
 }
 
-// DefaultLimits returns the limits of a server that sets none.
+// DefaultLimits returns the values that zero fields of [Limits] take.
 func DefaultLimits() Limits {
 	return Limits{
 		ModuleBytes:         4 << 20,
@@ -49,15 +50,15 @@ func DefaultLimits() Limits {
 		Globals:             1_000,
 		Tables:              16,
 		TableElements:       65_536,
-		MemoryPages:         1_024, // 64 MiB; how much of it a rule gets is for the runtime to say
+		MemoryPages:         1_024, // 64 MiB; the host sets each rule's own limit
 		DataSegments:        100_000,
 		ElementSegments:     4_000,
 		CallDepth:           512,
 	}
 }
 
-// filled returns the limits with defaults in the place of zeros.
-func (l Limits) filled() Limits {
+// withDefaults returns l with its zero fields set to their defaults.
+func (l Limits) withDefaults() Limits {
 	d := DefaultLimits()
 	for _, f := range []struct{ field, standard *int }{
 		{&l.ModuleBytes, &d.ModuleBytes},

@@ -2,7 +2,7 @@ package meter
 
 import "time"
 
-// A ValueType is the type of a value, as the binary form writes it.
+// A ValueType is a WebAssembly value type in its binary encoding.
 type ValueType = byte
 
 // The value types of core WebAssembly 2.0.
@@ -16,16 +16,16 @@ const (
 	ExternRef ValueType = 0x6f
 )
 
-// A FuncType is the type of a function. Its bytes are the module's: nobody may change them.
+// A FuncType is a function signature. Its slices point into the module, and must not be modified.
 type FuncType struct{ Params, Results []ValueType }
 
-// An Import is a function that the module wants from its host.
+// An Import is a function that the module imports from its host.
 type Import struct {
 	Module, Name string
 	Type         FuncType
 }
 
-// A Kind is what an export is.
+// A Kind is the kind of an export.
 type Kind byte
 
 // The kinds of exports.
@@ -43,31 +43,31 @@ func (k Kind) String() string {
 	return "unknown kind"
 }
 
-// An Export is something that the module shows its host.
+// An Export is a function, table, memory or global that the module exports.
 type Export struct {
 	Name  string
 	Kind  Kind
 	Index uint32
-	Type  FuncType // of a function
+	Type  FuncType // set only for functions
 }
 
-// A Memory is a module's own memory, in pages of 64 KiB.
+// A Memory holds the size limits of a module's memory, in 64 KiB pages.
 type Memory struct {
 	Min    uint32
 	Max    uint32 // if HasMax
 	HasMax bool
 }
 
-// Module is what is known of a module without running it. Indices are those of the module before it was rewritten.
-// Names and bytes point into the module's own bytes.
+// Module describes a validated module. Indices are those of the original, before instrumentation. Byte slices point
+// into the original binary.
 type Module struct {
 	Imports   []Import
 	Exports   []Export
 	Memory    *Memory // nil if it has none
-	Functions int     // that it defines
+	Functions int     // excluding imports
 	Globals   int
-	DataBytes int // in all data segments
-	// an estimate of what compiling it takes on one core, for code at its worst; usual code takes a third
+	DataBytes int // total size of the data segments
+	// Compile is the estimated worst-case compile time on one core. Typical code takes a third of it.
 	Compile time.Duration
 	Start   bool // whether it had a start function, which a rewritten module exports as [StartExport]
 	customs []custom
@@ -78,7 +78,7 @@ type custom struct {
 	data []byte
 }
 
-// Custom returns the custom sections of a name, in order.
+// Custom returns the contents of the custom sections with the given name, in order.
 func (m *Module) Custom(name string) [][]byte {
 	var found [][]byte
 	for _, c := range m.customs {

@@ -1,6 +1,6 @@
 package meter
 
-// Opcodes that the meter has to know by name.
+// The opcodes that the meter refers to by name.
 const (
 	opUnreachable  = 0x00
 	opBlock        = 0x02
@@ -56,60 +56,60 @@ const (
 	blockEmpty = 0x40 // the type of a block without parameters and results
 )
 
-// An operand says what follows an opcode.
+// An operand describes the immediates that follow an opcode, or the reason to reject the opcode.
 type operand byte
 
-// The operands. Those of instructions that steer (blocks, branches, calls) are read where they are understood.
+// The kinds of operands.
 const (
 	unknown    operand = iota // no such instruction
 	none                      // nothing
-	steering                  // see walker.steer
+	control                   // a block, branch or call; see walker.readControl
 	localIndex                // a local
 	globalIndex
 	tableIndex
 	functionIndex
 	memoryAccess // alignment and offset
-	memoryZero   // the only memory
-	leb32        // a number of at most 5 bytes
-	leb64        // of at most 10
+	memoryZero   // a memory index, which must be 0
+	leb32        // a LEB128 integer of at most 5 bytes
+	leb64        // a LEB128 integer of at most 10 bytes
 	bytes4
 	bytes8
 	refType
-	typeList    // of a typed select
-	lane        // one byte
-	accessLane  // memoryAccess, lane
-	bytes16     // a vector, or the lanes of a shuffle
-	prefixed    // a second opcode follows
-	tailCall    // refused
-	exceptions  // refused
-	typedRefs   // refused
-	threads     // refused
-	collections // refused: structs, arrays and the collector
+	typeList   // the types of a typed select
+	lane       // one byte
+	accessLane // memoryAccess, lane
+	bytes16    // a vector, or the lanes of a shuffle
+	prefixed   // a second opcode follows
+	tailCall   // unsupported
+	exceptions // unsupported
+	typedRefs  // unsupported
+	threads    // unsupported
+	gcTypes    // unsupported: structs, arrays and garbage collection
 )
 
-// refusedFeatures words the operands that are refused.
-var refusedFeatures = map[operand]string{
-	tailCall:    "tail calls",
-	exceptions:  "exceptions",
-	typedRefs:   "typed function references",
-	threads:     "threads",
-	collections: "garbage collection instructions",
+// unsupportedFeatures names the unsupported features for error messages.
+var unsupportedFeatures = map[operand]string{
+	tailCall:   "tail calls",
+	exceptions: "exceptions",
+	typedRefs:  "typed function references",
+	threads:    "threads",
+	gcTypes:    "garbage collection instructions",
 }
 
-// An instruction is what the meter knows of an opcode.
+// An instruction holds an opcode's kind of operand and its fuel cost.
 type instruction struct {
 	operand operand
 	cost    uint8
 }
 
-// A span gives all opcodes from first to last the same meaning.
-type span struct {
+// An opcodeRange describes all opcodes from first to last, inclusive.
+type opcodeRange struct {
 	first, last int
 	instruction
 }
 
-// table spreads spans; later ones overwrite earlier ones.
-func table(spans []span) (t [256]instruction) {
+// opcodeTable expands ranges into a table by opcode. Later ranges override earlier ones.
+func opcodeTable(spans []opcodeRange) (t [256]instruction) {
 	for _, s := range spans {
 		for op := s.first; op <= s.last; op++ {
 			t[op] = s.instruction
@@ -118,21 +118,21 @@ func table(spans []span) (t [256]instruction) {
 	return t
 }
 
-// plain is the table of the opcodes of one byte.
-var plain = table([]span{
+// plainOpcodes describes the one-byte opcodes.
+var plainOpcodes = opcodeTable([]opcodeRange{
 	{0x00, 0x01, instruction{none, costNothing}}, // unreachable, nop
-	{opUnreachable, opUnreachable, instruction{steering, costNothing}},
-	{opBlock, opBlock, instruction{steering, costNothing}},
-	{opLoop, opLoop, instruction{steering, costSimple}},
-	{opIf, opIf, instruction{steering, costSimple}},
-	{opElse, opElse, instruction{steering, costNothing}},
+	{opUnreachable, opUnreachable, instruction{control, costNothing}},
+	{opBlock, opBlock, instruction{control, costNothing}},
+	{opLoop, opLoop, instruction{control, costSimple}},
+	{opIf, opIf, instruction{control, costSimple}},
+	{opElse, opElse, instruction{control, costNothing}},
 	{0x06, 0x0a, instruction{exceptions, 0}},
-	{opEnd, opEnd, instruction{steering, costNothing}},
-	{opBr, opBrIf, instruction{steering, costSimple}},
-	{opBrTable, opBrTable, instruction{steering, costTable}},
-	{opReturn, opReturn, instruction{steering, costSimple}},
-	{opCall, opCall, instruction{steering, costCall}},
-	{opCallIndirect, opCallIndirect, instruction{steering, costIndirect}},
+	{opEnd, opEnd, instruction{control, costNothing}},
+	{opBr, opBrIf, instruction{control, costSimple}},
+	{opBrTable, opBrTable, instruction{control, costTable}},
+	{opReturn, opReturn, instruction{control, costSimple}},
+	{opCall, opCall, instruction{control, costCall}},
+	{opCallIndirect, opCallIndirect, instruction{control, costIndirect}},
 	{0x12, 0x13, instruction{tailCall, 0}},
 	{0x14, 0x15, instruction{typedRefs, 0}},
 	{0x18, 0x19, instruction{exceptions, 0}},
@@ -166,15 +166,15 @@ var plain = table([]span{
 	{opRefNull, opRefNull, instruction{refType, costSimple}},
 	{0xd1, 0xd1, instruction{none, costSimple}}, // ref.is_null
 	{opRefFunc, opRefFunc, instruction{functionIndex, costExit}},
-	{0xd3, 0xd3, instruction{collections, 0}}, // ref.eq
+	{0xd3, 0xd3, instruction{gcTypes, 0}}, // ref.eq
 	{0xd4, 0xd6, instruction{typedRefs, 0}},
-	{0xfb, 0xfb, instruction{collections, 0}},
+	{0xfb, 0xfb, instruction{gcTypes, 0}},
 	{opMisc, opVector, instruction{prefixed, 0}},
 	{0xfe, 0xfe, instruction{threads, 0}},
 })
 
-// vector is the table of the opcodes after 0xfd.
-var vector = table([]span{
+// vectorOpcodes describes the opcodes with the prefix 0xfd.
+var vectorOpcodes = opcodeTable([]opcodeRange{
 	{0, 10, instruction{memoryAccess, costVectorLoad}},
 	{11, 11, instruction{memoryAccess, costVectorStore}},
 	{12, 12, instruction{bytes16, costVector}}, // v128.const
@@ -186,7 +186,7 @@ var vector = table([]span{
 	{88, 91, instruction{accessLane, costVectorStore}},
 	{92, 93, instruction{memoryAccess, costVectorLoad}},
 	{94, 255, instruction{none, costVector}},
-	// No instructions: the gaps that the proposals left.
+	// Unassigned opcodes.
 	{0x9a, 0x9a, instruction{unknown, 0}},
 	{0xa2, 0xa2, instruction{unknown, 0}},
 	{0xa5, 0xa6, instruction{unknown, 0}},
@@ -199,7 +199,7 @@ var vector = table([]span{
 	{0xd2, 0xd4, instruction{unknown, 0}},
 	{0xe2, 0xe2, instruction{unknown, 0}},
 	{0xee, 0xee, instruction{unknown, 0}},
-	// Instructions that have no single counterpart on the machine, and long ones.
+	// Instructions that are slow, or compile to long sequences.
 	{0x62, 0x62, instruction{none, costVectorLong}}, // i8x16.popcnt
 	{0x6b, 0x6d, instruction{none, costVectorLong}}, // i8x16 shifts
 	{0xcb, 0xcd, instruction{none, costVectorLong}}, // i64x2 shifts

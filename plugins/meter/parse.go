@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Sections of a module, by their numbers in the binary form.
+// The section IDs of the binary format.
 const (
 	secCustom = iota
 	secType
@@ -20,18 +20,18 @@ const (
 	secCode
 	secData
 	secDataCount
-	sections
+	numSections
 )
 
-var sectionNames = [sections]string{"custom", "type", "import", "function", "table", "memory", "global",
+var sectionNames = [numSections]string{"custom", "type", "import", "function", "table", "memory", "global",
 	"export", "start", "element", "code", "data", "data count"}
 
-// sectionOrder lists the sections in the order in which a module has them; custom ones may stand anywhere.
+// sectionOrder is the required order of sections. Custom sections may appear anywhere.
 var sectionOrder = [...]int{secType, secImport, secFunction, secTable, secMemory, secGlobal, secExport,
 	secStart, secElement, secDataCount, secCode, secData}
 
-// place returns where a section stands among the others, from 1; 0 if there is no such section.
-func place(id byte) int {
+// sectionRank returns a section's 1-based position in sectionOrder, or 0 if it is not listed.
+func sectionRank(id byte) int {
 	for i, s := range sectionOrder {
 		if s == int(id) {
 			return i + 1
@@ -40,45 +40,46 @@ func place(id byte) int {
 	return 0
 }
 
-// Inspect reads a module once, from its first byte to its last, and checks what can be known without compiling it: that
-// it is well formed, that every index names something, that it uses no refused feature, and that it stays within the
-// limits. Types inside of functions are left to the compiler. Time and memory are linear in the size of the module. The
-// error is a *[Fault]. The result points into wasm, which must not change.
+// Inspect validates a module in one pass, without compiling it. It checks that the module is well formed, has only
+// valid indices, uses no unsupported feature, and is within the limits. Type checking inside functions is left to the
+// compiler. Time and memory are linear in the module's size. The error is a *[Fault]. The result points into wasm,
+// which must not be modified.
 func Inspect(wasm []byte, l Limits) (*Module, error) {
-	p := parser{limits: l.filled()}
+	p := parser{limits: l.withDefaults()}
 	if f := p.parse(wasm); f != nil {
 		return nil, f
 	}
 	return &p.module, nil
 }
 
-// A parser reads one module. With a rewriter it writes what it reads into it.
+// A parser reads and validates one module. If it has a rewriter, it passes on what it reads.
 type parser struct {
-	limits     Limits
-	module     Module
-	types      []FuncType
-	functions  []uint32 // the types of all functions, imported ones first
-	tables     int
-	elements   int // segments
-	dataCount  int // as declared; -1 without the section
-	data       int // segments read
-	codes      int // bodies read
-	walker     walker
-	out        *rewriter // nil if nothing is to be rewritten
-	effort     effort    // of compiling what was read
-	inFunction int       // index of the function that is being read; -1 outside
-	// declared holds the functions that exports, globals or elements name: code may refer to no others. The compiler would
-	// check it, but it sees a start function that we have exported.
+	limits      Limits
+	module      Module
+	types       []FuncType
+	functions   []uint32 // the types of all functions, imported ones first
+	tables      int
+	elements    int // number of element segments
+	dataCount   int // as declared; -1 without the section
+	data        int // number of data segments
+	bodies      int // number of function bodies
+	walker      walker
+	out         *rewriter   // nil for Inspect
+	compileCost compileCost // the estimate for the functions read so far
+	inFunction  int         // index of the function that is being read; -1 outside
+	// declared marks the functions that appear in exports, globals or elements. ref.func may refer only to those. The
+	// compiler checks this too, but would accept the start function, because the meter exports it.
 	declared []bool
 }
 
-func (p *parser) imported() int { return len(p.module.Imports) }
+func (p *parser) numImports() int { return len(p.module.Imports) }
 
+// parse reads the header and all sections, and then checks the module as a whole. It returns the first fault.
 func (p *parser) parse(wasm []byte) *Fault {
 	p.inFunction = -1
 	p.dataCount = -1
 	p.walker.p = p
-	whole := func(at int, msg string) *Fault { return &Fault{Offset: at, Function: -1, Msg: msg} }
+	moduleFault := func(at int, msg string) *Fault { return &Fault{Offset: at, Function: -1, Msg: msg} }
 	r := reader{b: wasm}
 	switch {
 	case len(wasm) > p.limits.ModuleBytes:
@@ -94,48 +95,48 @@ func (p *parser) parse(wasm []byte) *Fault {
 	for last := 0; r.more(); {
 		at := r.pos
 		id := r.byte()
-		s := r.part(r.u32())
+		s := r.subReader(r.u32())
 		if !r.ok() {
 			break
 		}
 		if id != secCustom {
-			switch n := place(id); {
+			switch n := sectionRank(id); {
 			case n == 0:
-				return whole(at, "has a section of an unknown kind")
+				return moduleFault(at, "has a section of an unknown kind")
 			case n <= last:
-				return whole(at, "has its "+sectionNames[id]+" section twice or out of order")
+				return moduleFault(at, "has its "+sectionNames[id]+" section twice or out of order")
 			default:
 				last = n
 			}
 		}
-		if f := p.section(id, &s); f != nil {
+		if f := p.readSection(id, &s); f != nil {
 			return f
 		}
 	}
 
 	if !r.ok() {
-		return whole(r.at, r.msg)
+		return moduleFault(r.errPos, r.msg)
 	}
 
 	switch {
-	case p.codes != len(p.functions)-p.imported():
-		return whole(len(wasm), "declares functions that have no code")
+	case p.bodies != len(p.functions)-p.numImports():
+		return moduleFault(len(wasm), "declares functions that have no code")
 	case p.dataCount >= 0 && p.dataCount != p.data:
-		return whole(len(wasm), "has a data count that does not match its data segments")
+		return moduleFault(len(wasm), "has a data count that does not match its data segments")
 	}
 
-	if msg := p.effort.check(&p.limits, len(wasm)); msg != "" {
-		return whole(0, msg)
+	if msg := p.compileCost.check(&p.limits, len(wasm)); msg != "" {
+		return moduleFault(0, msg)
 	}
 
-	p.module.Compile = time.Duration(p.effort.time)
+	p.module.Compile = time.Duration(p.compileCost.time)
 	return nil
 }
 
-// section reads one section to its end.
-func (p *parser) section(id byte, s *reader) *Fault {
+// readSection reads one section, which must use up all of s.
+func (p *parser) readSection(id byte, s *reader) *Fault {
 	if p.out != nil {
-		p.out.begin(id, s)
+		p.out.beginSection(id, s)
 	}
 	switch id {
 	case secCustom:
@@ -171,36 +172,37 @@ func (p *parser) section(id byte, s *reader) *Fault {
 		s.fail("has trailing bytes")
 	}
 	if !s.ok() {
-		return &Fault{Section: sectionNames[id], Offset: s.at, Function: p.inFunction, Msg: s.msg}
+		return &Fault{Section: sectionNames[id], Offset: s.errPos, Function: p.inFunction, Msg: s.msg}
 	}
 	if p.out != nil {
-		p.out.finish(id, s)
+		p.out.endSection(id, s)
 	}
 	return nil
 }
 
-// list reads the length of a section's list; what follows is the list itself.
-func (p *parser) list(s *reader, limit int, what string) int {
+// readEntryCount reads the number of entries at the start of a section, and checks it against limit.
+func (p *parser) readEntryCount(s *reader, limit int, what string) int {
 	n := s.count(limit, what)
 	if p.out != nil {
-		p.out.list(n, s)
+		p.out.beginEntries(n, s)
 	}
 	return n
 }
 
-// function reads the index of a function, outside of code. The rewritten module has another one in its place.
-func (p *parser) function(s *reader) uint32 {
+// readFuncRef reads a function index in an export, a global or an element segment. It marks the function as declared,
+// and has the rewriter renumber it.
+func (p *parser) readFuncRef(s *reader) uint32 {
 	at := s.pos
 	i := s.index(len(p.functions), "function")
 	if !s.ok() {
 		return 0
 	}
-	if p.declared == nil { // all functions are known before the first is named
+	if p.declared == nil { // the function section precedes all references
 		p.declared = make([]bool, len(p.functions))
 	}
 	p.declared[i] = true
 	if p.out != nil {
-		p.out.replace(s, at, i)
+		p.out.replaceFuncIndex(s, at, i)
 	}
 	return i
 }

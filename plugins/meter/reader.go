@@ -5,34 +5,35 @@ import (
 	"unicode/utf8"
 )
 
-// What every reader can find wrong.
+// Error messages that apply to any section, and the limit for names in messages.
 const (
-	cutOff   = "is truncated"
-	longLEB  = "has a LEB128 integer that is too long"
-	badUTF8  = "has a name that is not UTF-8"
-	shownMax = 64 // bytes of a foreign name that a message repeats
+	truncated        = "is truncated"
+	longLEB          = "has a LEB128 integer that is too long"
+	badUTF8          = "has a name that is not UTF-8"
+	maxNameInMessage = 64 // bytes
 )
 
-// A reader reads the binary form of a module. After a fault every read returns zero and nothing is left, so that
-// callers look at the fault only where they act on what they read; loops over counts must end when nothing is left.
+// A reader decodes the binary format. Errors are sticky: after the first one, the input is exhausted and every read
+// returns zero. Callers need to check ok only before they act on a value, and in loops over an untrusted count.
 type reader struct {
-	b   []byte // the module from its first byte to the last that may be read
-	pos int
-	msg string // the first fault; empty while there is none
-	at  int    // where it was
+	b      []byte // the module up to the end of the readable range, so that positions are module offsets
+	pos    int
+	msg    string // the first error, or ""
+	errPos int    // the position of that error
 }
 
 func (r *reader) fail(format string, args ...any) { r.failAt(r.pos, format, args...) }
 
+// failAt records an error at a position, unless there is one already, and skips the rest of the input.
 func (r *reader) failAt(at int, format string, args ...any) {
 	if r.msg == "" {
 		r.msg = fmt.Sprintf(format, args...)
-		r.at = at
+		r.errPos = at
 	}
 	r.pos = len(r.b)
 }
 
-// ok reports whether there was no fault.
+// ok reports whether no error has occurred.
 func (r *reader) ok() bool { return r.msg == "" }
 
 // more reports whether anything is left to read.
@@ -40,7 +41,7 @@ func (r *reader) more() bool { return r.pos < len(r.b) }
 
 func (r *reader) byte() byte {
 	if r.pos >= len(r.b) {
-		r.fail(cutOff)
+		r.fail(truncated)
 		return 0
 	}
 	c := r.b[r.pos]
@@ -48,9 +49,9 @@ func (r *reader) byte() byte {
 	return c
 }
 
-// u32 reads an unsigned LEB128 number of 32 bits, which may be padded to five bytes.
+// u32 reads an unsigned 32-bit LEB128 integer, which may be padded to five bytes.
 func (r *reader) u32() uint32 {
-	if r.pos < len(r.b) && r.b[r.pos] < 0x80 { // nearly all are small
+	if r.pos < len(r.b) && r.b[r.pos] < 0x80 { // fast path: most values fit in one byte
 		r.pos++
 		return uint32(r.b[r.pos-1])
 	}
@@ -72,8 +73,8 @@ func (r *reader) u32() uint32 {
 	return 0
 }
 
-// s32 reads a signed number of 32 bits, as the bits that it has. Whether those beyond them are right
-// is for the engine to say.
+// s32 reads a signed 32-bit LEB128 integer, and returns its two's complement bits. The engine validates the unused bits
+// of the last byte.
 func (r *reader) s32() (v uint32) {
 	at := r.pos
 	for shift := 0; shift < 35; shift += 7 {
@@ -90,7 +91,7 @@ func (r *reader) s32() (v uint32) {
 	return 0
 }
 
-// skipLEB skips a number of at most n bytes whose value does not matter.
+// skipLEB skips a LEB128 integer of at most n bytes.
 func (r *reader) skipLEB(n int) {
 	at := r.pos
 	for range n {
@@ -101,9 +102,10 @@ func (r *reader) skipLEB(n int) {
 	r.failAt(at, longLEB)
 }
 
+// take returns the next n bytes without copying them.
 func (r *reader) take(n uint32) []byte {
 	if uint64(n) > uint64(len(r.b)-r.pos) {
-		r.fail(cutOff)
+		r.fail(truncated)
 		return nil
 	}
 	b := r.b[r.pos : r.pos+int(n)]
@@ -111,18 +113,20 @@ func (r *reader) take(n uint32) []byte {
 	return b
 }
 
-// part returns a reader of the next n bytes, which are skipped here. Its positions are the module's.
-func (r *reader) part(n uint32) reader {
+// subReader consumes n bytes, and returns a reader for them. That reader inherits any error.
+func (r *reader) subReader(n uint32) reader {
 	at := r.pos
 	r.take(n)
 	if !r.ok() {
 		at = r.pos
 	}
-	return reader{b: r.b[:r.pos], pos: at, msg: r.msg, at: r.at}
+	return reader{b: r.b[:r.pos], pos: at, msg: r.msg, errPos: r.errPos}
 }
 
+// bytes reads a length-prefixed byte string.
 func (r *reader) bytes() []byte { return r.take(r.u32()) }
 
+// name reads a length-prefixed UTF-8 string.
 func (r *reader) name() string {
 	at := r.pos
 	b := r.bytes()
@@ -133,7 +137,7 @@ func (r *reader) name() string {
 	return string(b)
 }
 
-// count reads the length of a list and bounds it.
+// count reads the length of a vector, and fails if it exceeds limit. what names the elements in the error.
 func (r *reader) count(limit int, what string) int {
 	at := r.pos
 	n := r.u32()
@@ -155,12 +159,12 @@ func (r *reader) index(n int, what string) uint32 {
 	return i
 }
 
-// shown shortens a name that a module chose, for messages.
-func shown(name string) string {
-	if len(name) <= shownMax {
+// truncateName shortens an untrusted name for an error message.
+func truncateName(name string) string {
+	if len(name) <= maxNameInMessage {
 		return name
 	}
-	return name[:shownMax] + "…"
+	return name[:maxNameInMessage] + "…"
 }
 
 // appendU32 appends the shortest unsigned LEB128 form of a number.

@@ -3,28 +3,28 @@ package meter
 import "strings"
 
 func (p *parser) readTypes(s *reader) {
-	for range p.list(s, p.limits.Types, "types") {
+	for range p.readEntryCount(s, p.limits.Types, "types") {
 		if form := s.byte(); form != 0x60 && s.ok() {
 			s.fail("has a type that is not a function")
 		}
-		p.types = append(p.types, FuncType{p.values(s), p.values(s)})
+		p.types = append(p.types, FuncType{p.readValueTypes(s), p.readValueTypes(s)})
 		if !s.ok() {
 			return
 		}
 	}
 }
 
-// values reads a list of value types.
-func (p *parser) values(s *reader) []ValueType {
+// readValueTypes reads a list of value types.
+func (p *parser) readValueTypes(s *reader) []ValueType {
 	n := s.count(p.limits.Params, "parameters or results in a type")
 	list := s.take(uint32(n))
 	for _, t := range list {
-		checkValue(s, t)
+		checkValueType(s, t)
 	}
 	return list
 }
 
-func checkValue(s *reader, t ValueType) {
+func checkValueType(s *reader, t ValueType) {
 	switch t {
 	case I32, I64, F32, F64, V128, FuncRef, ExternRef:
 	default:
@@ -34,18 +34,18 @@ func checkValue(s *reader, t ValueType) {
 	}
 }
 
-func checkRef(s *reader, t ValueType) {
+func checkRefType(s *reader, t ValueType) {
 	if t != FuncRef && t != ExternRef && s.ok() {
 		s.fail("has a reference of the unknown type %#x", t)
 	}
 }
 
-// Namespace is the module that a rewritten module imports from, and the beginning of the names that it exports. No
-// guest may use it by itself.
+// Namespace is the module name of the meter's import, and the prefix of its exports. Guests may not use it.
 const Namespace = "ticketing_meter"
 
+// readImports reads the import section. Only functions may be imported, and none from Namespace.
 func (p *parser) readImports(s *reader) {
-	for range p.list(s, p.limits.Imports, "imports") {
+	for range p.readEntryCount(s, p.limits.Imports, "imports") {
 		at := s.pos
 		i := Import{Module: s.name(), Name: s.name()}
 		kind := s.byte()
@@ -53,10 +53,11 @@ func (p *parser) readImports(s *reader) {
 		case !s.ok():
 			return
 		case kind != byte(KindFunction):
-			s.failAt(at, "imports the %v %q from %q; only functions may be imported", Kind(kind), shown(i.Name), shown(i.Module))
+			s.failAt(at, "imports the %v %q from %q; only functions may be imported",
+				Kind(kind), truncateName(i.Name), truncateName(i.Module))
 			return
 		case i.Module == Namespace:
-			s.failAt(at, "imports %q from %q, which is reserved", shown(i.Name), Namespace)
+			s.failAt(at, "imports %q from %q, which is reserved", truncateName(i.Name), Namespace)
 			return
 		}
 		t := s.index(len(p.types), "type")
@@ -69,8 +70,9 @@ func (p *parser) readImports(s *reader) {
 	}
 }
 
+// readFunctions reads the function section, which holds the type index of each defined function.
 func (p *parser) readFunctions(s *reader) {
-	n := p.list(s, p.limits.Functions, "functions")
+	n := p.readEntryCount(s, p.limits.Functions, "functions")
 	p.module.Functions = n
 	for range n {
 		t := s.index(len(p.types), "type")
@@ -81,8 +83,8 @@ func (p *parser) readFunctions(s *reader) {
 	}
 }
 
-// bounds reads the limits of a table or memory.
-func bounds(s *reader, what string) (m Memory) {
+// readSizeLimits reads the limits of a table or memory.
+func readSizeLimits(s *reader, what string) (m Memory) {
 	at := s.pos
 	flags := s.byte()
 	if flags > 1 {
@@ -96,13 +98,14 @@ func bounds(s *reader, what string) (m Memory) {
 	return m
 }
 
+// readTables reads the table section, and limits the total initial size of the tables.
 func (p *parser) readTables(s *reader) {
-	p.tables = p.list(s, p.limits.Tables, "tables")
+	p.tables = p.readEntryCount(s, p.limits.Tables, "tables")
 	total := uint64(0)
 	for range p.tables {
 		at := s.pos
-		checkRef(s, s.byte())
-		total += uint64(bounds(s, "table").Min)
+		checkRefType(s, s.byte())
+		total += uint64(readSizeLimits(s, "table").Min)
 		if limit := p.limits.TableElements; total > uint64(limit) {
 			s.failAt(at, "declares tables of %d elements; at most %d are allowed", total, limit)
 		}
@@ -113,11 +116,11 @@ func (p *parser) readTables(s *reader) {
 }
 
 func (p *parser) readMemory(s *reader) {
-	if p.list(s, 1, "memories") == 0 {
+	if p.readEntryCount(s, 1, "memories") == 0 {
 		return
 	}
 	at := s.pos
-	m := bounds(s, "memory")
+	m := readSizeLimits(s, "memory")
 	if limit := p.limits.MemoryPages; uint64(m.Min) > uint64(limit) {
 		s.failAt(at, "declares %d KiB; at most %d are allowed", uint64(m.Min)*64, uint64(limit)*64)
 	}
@@ -125,13 +128,13 @@ func (p *parser) readMemory(s *reader) {
 }
 
 func (p *parser) readGlobals(s *reader) {
-	n := p.list(s, p.limits.Globals, "globals")
+	n := p.readEntryCount(s, p.limits.Globals, "globals")
 	for range n {
-		checkValue(s, s.byte())
+		checkValueType(s, s.byte())
 		if mutable := s.byte(); mutable > 1 {
 			s.fail("has a global with an invalid mutability flag")
 		}
-		p.constant(s)
+		p.readConstExpr(s)
 		if !s.ok() {
 			return
 		}
@@ -139,8 +142,8 @@ func (p *parser) readGlobals(s *reader) {
 	p.module.Globals = n
 }
 
-// constant reads a constant expression: one instruction and the end.
-func (p *parser) constant(s *reader) {
+// readConstExpr reads a constant expression, which must be one instruction followed by end.
+func (p *parser) readConstExpr(s *reader) {
 	at := s.pos
 	switch op := s.byte(); op {
 	case opI32Const:
@@ -152,11 +155,11 @@ func (p *parser) constant(s *reader) {
 	case opF64Const:
 		s.take(8)
 	case opRefNull:
-		checkRef(s, s.byte())
+		checkRefType(s, s.byte())
 	case opRefFunc:
-		p.function(s)
+		p.readFuncRef(s)
 	case opVector:
-		if s.u32() != 12 && s.ok() {
+		if s.u32() != 12 && s.ok() { // v128.const
 			s.failAt(at, "has an expression that is not constant")
 		}
 		s.take(16)
@@ -169,12 +172,13 @@ func (p *parser) constant(s *reader) {
 	}
 }
 
+// readExports reads the export section. It checks each index, and rejects names that start with Namespace.
 func (p *parser) readExports(s *reader) {
-	kinds := [...]int{len(p.functions), p.tables, 0, p.module.Globals}
+	counts := [...]int{len(p.functions), p.tables, 0, p.module.Globals}
 	if p.module.Memory != nil {
-		kinds[KindMemory] = 1
+		counts[KindMemory] = 1
 	}
-	for range p.list(s, p.limits.Exports, "exports") {
+	for range p.readEntryCount(s, p.limits.Exports, "exports") {
 		at := s.pos
 		e := Export{Name: s.name()}
 		kind := s.byte()
@@ -182,16 +186,18 @@ func (p *parser) readExports(s *reader) {
 		case !s.ok():
 			return
 		case strings.HasPrefix(e.Name, Namespace):
-			s.failAt(at, "exports %q; names that begin with %q are reserved", shown(e.Name), Namespace)
+			s.failAt(at, "exports %q; names that begin with %q are reserved", truncateName(e.Name), Namespace)
 			return
-		case int(kind) >= len(kinds):
-			s.failAt(at, "exports %q, which is not a function, table, memory or global", shown(e.Name))
+		case int(kind) >= len(counts):
+			s.failAt(at, "exports %q, which is not a function, table, memory or global", truncateName(e.Name))
 			return
 		}
-		if e.Kind = Kind(kind); e.Kind == KindFunction {
-			e.Index = p.function(s)
+
+		e.Kind = Kind(kind)
+		if e.Kind == KindFunction {
+			e.Index = p.readFuncRef(s)
 		} else {
-			e.Index = s.index(kinds[kind], e.Kind.String())
+			e.Index = s.index(counts[kind], e.Kind.String())
 		}
 		if !s.ok() {
 			return
@@ -203,8 +209,7 @@ func (p *parser) readExports(s *reader) {
 	}
 }
 
-// readStart reads the start function. It loses its place in the rewritten module, so that its
-// type must be checked here.
+// readStart reads the start section. It checks the function's type, because the engine sees only an ordinary export.
 func (p *parser) readStart(s *reader) {
 	at := s.pos
 	i := s.index(len(p.functions), "function")
@@ -220,8 +225,10 @@ func (p *parser) readStart(s *reader) {
 	}
 }
 
+// readElements reads the element section. In a segment's flags, bit 0 means passive or declarative, bit 1 gives an
+// active segment a table index, and bit 2 means that the elements are expressions instead of function indices.
 func (p *parser) readElements(s *reader) {
-	p.elements = p.list(s, p.limits.ElementSegments, "element segments")
+	p.elements = p.readEntryCount(s, p.limits.ElementSegments, "element segments")
 	for range p.elements {
 		at := s.pos
 		flags := s.u32()
@@ -232,21 +239,21 @@ func (p *parser) readElements(s *reader) {
 			if flags&2 != 0 {
 				s.index(p.tables, "table")
 			}
-			p.constant(s)
+			p.readConstExpr(s)
 		}
 		if flags&3 != 0 {
 			t := s.byte()
 			if flags&4 != 0 {
-				checkRef(s, t)
+				checkRefType(s, t)
 			} else if t != 0 {
 				s.fail("has a segment whose elements are not functions")
 			}
 		}
 		for n := s.u32(); n > 0 && s.ok(); n-- {
 			if flags&4 != 0 {
-				p.constant(s)
+				p.readConstExpr(s)
 			} else {
-				p.function(s)
+				p.readFuncRef(s)
 			}
 		}
 		if !s.ok() {
@@ -255,8 +262,9 @@ func (p *parser) readElements(s *reader) {
 	}
 }
 
+// readData reads the data section. A segment's flags are 0 (active), 1 (passive) or 2 (active, with a memory index).
 func (p *parser) readData(s *reader) {
-	p.data = p.list(s, p.limits.DataSegments, "data segments")
+	p.data = p.readEntryCount(s, p.limits.DataSegments, "data segments")
 	for range p.data {
 		at := s.pos
 		flags := s.u32()
@@ -267,7 +275,7 @@ func (p *parser) readData(s *reader) {
 			s.failAt(at, "refers to a memory that does not exist")
 		}
 		if flags != 1 {
-			p.constant(s)
+			p.readConstExpr(s)
 		}
 		p.module.DataBytes += len(s.bytes())
 		if !s.ok() {
@@ -276,33 +284,34 @@ func (p *parser) readData(s *reader) {
 	}
 }
 
-// readBodies reads the code of all functions.
+// readBodies reads the code section. It analyzes each function, estimates its compile time, and has the rewriter
+// instrument it.
 func (p *parser) readBodies(s *reader) {
-	declared := len(p.functions) - p.imported()
-	p.codes = p.list(s, p.limits.Functions, "functions")
-	if p.codes != declared && s.ok() {
-		s.fail("has %d function bodies, but %d functions are declared", p.codes, declared)
+	declared := len(p.functions) - p.numImports()
+	p.bodies = p.readEntryCount(s, p.limits.Functions, "functions")
+	if p.bodies != declared && s.ok() {
+		s.fail("has %d function bodies, but %d functions are declared", p.bodies, declared)
 	}
-	for i := 0; i < p.codes && s.ok(); i++ {
+	for i := 0; i < p.bodies && s.ok(); i++ {
 		at := s.pos
 		size := s.u32()
-		p.inFunction = p.imported() + i
+		p.inFunction = p.numImports() + i
 		if limit := p.limits.BodyBytes; uint64(size) > uint64(limit) {
 			s.failAt(at, "has %d bytes; at most %d are allowed", size, limit)
 			return
 		}
-		body := s.part(size)
+		body := s.subReader(size)
 		if !s.ok() {
 			return
 		}
 		p.walker.walk(body, p.types[p.functions[p.inFunction]])
 		if !p.walker.r.ok() {
-			s.failAt(p.walker.r.at, "%s", p.walker.r.msg)
+			s.failAt(p.walker.r.errPos, "%s", p.walker.r.msg)
 			return
 		}
-		p.effort.add(p.inFunction, &p.walker)
+		p.compileCost.addFunction(p.inFunction, &p.walker)
 		if p.out != nil {
-			p.out.function(&p.walker)
+			p.out.emitFunction(&p.walker)
 		}
 	}
 

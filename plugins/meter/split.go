@@ -1,121 +1,124 @@
 package meter
 
-// chunk is how many bytes memory.copy and memory.fill may take at once: some 0.1 ms. Longer ones are done by functions
-// that the rewriter adds, a chunk at a time, and between two chunks the host is asked as between two slices.
-// memory.init and the instructions for tables need no such thing: what they copy from or fill is bounded by the
-// module's size and [Limits].TableElements, and takes a millisecond at most.
-const chunk = 256 << 10
+// chunkBytes is the most that memory.copy or memory.fill processes without interruption, which takes about 0.1 ms.
+// Longer operations go through added helper functions, which call refill between chunks. memory.init and the table
+// instructions need no helpers: the module's size and [Limits].TableElements bound them to about a millisecond.
+const chunkBytes = 256 << 10
 
-// splitType is the type of memory.copy and memory.fill, and of the functions that do them in chunks:
-// destination, source or value, length.
-var splitType = FuncType{Params: []ValueType{I32, I32, I32}}
+// helperType is the type of memory.copy, memory.fill and their helpers: (destination, source or value, length).
+var helperType = FuncType{Params: []ValueType{I32, I32, I32}}
 
-// The parameters of these functions.
+// The local indices of a helper's parameters.
 const (
-	splitTo = iota
-	splitFrom
-	splitLength
+	paramDst = iota
+	paramSrc
+	paramLen
 )
 
-// A split is a function that does a bulk instruction in chunks.
-type split struct {
-	index uint32 // of the function, 0: the module has none
+// A chunkHelper is an added function that performs a bulk instruction in chunks.
+type chunkHelper struct {
+	index uint32 // its function index, or 0 if the module does not need it
 	body  []byte
 }
 
-// inChunks writes a bulk instruction whose operands are on the stack and whose length has been paid: as it
-// is if it is short, else as a call of the function that splits it. That one charges nothing, but it shows
-// the host what fuel is left.
-func (o *rewriter) inChunks(kind editKind, instruction []byte) {
-	o.indexed(opLocalGet, o.at.length)
-	o.one = append(appendS64(append(o.one, opI32Const), chunk), opI32LeU, opIf)
-	o.one = appendS64(o.one, int64(o.typeOf(splitType)))
-	o.one = append(append(o.one, instruction...), opElse)
-	o.spill()
-	o.indexed(opCall, o.splitter(kind, instruction))
-	o.reload()
-	o.one = append(o.one, opEnd)
+// emitChunked emits code that runs a bulk instruction directly if its length is at most chunkBytes, and otherwise calls
+// its helper. The operands are on the stack, and the length is already charged. The helper charges nothing, but the
+// fuel is spilled because refill reads it.
+func (o *rewriter) emitChunked(kind editKind, instruction []byte) {
+	o.emit(opLocalGet, o.layout.lengthLocal)
+	o.fn = append(appendS64(append(o.fn, opI32Const), chunkBytes), opI32LeU, opIf)
+	o.fn = appendS64(o.fn, int64(o.typeIndex(helperType)))
+	o.fn = append(append(o.fn, instruction...), opElse)
+	o.emitSpill()
+	o.emit(opCall, o.helperIndex(kind, instruction))
+	o.emitReload()
+	o.fn = append(o.fn, opEnd)
 }
 
-// splitter returns the index of the function that does a kind of instruction in chunks, which it adds behind the
-// module's own if it is the first.
-func (o *rewriter) splitter(kind editKind, instruction []byte) uint32 {
-	s := &o.copies
+// helperIndex returns the function index of the helper for editCopy or editFill. On first use, it adds the helper after
+// the module's own functions.
+func (o *rewriter) helperIndex(kind editKind, instruction []byte) uint32 {
+	s := &o.copyHelper
 	if kind == editFill {
-		s = &o.fills
+		s = &o.fillHelper
 	}
 	if s.index == 0 {
-		s.index = o.shift(uint32(len(o.p.functions)) + o.splits)
-		o.splits++
-		s.body = o.splitBody(kind, instruction)
+		s.index = o.newFuncIndex(uint32(len(o.p.functions)) + o.numHelpers)
+		o.numHelpers++
+		s.body = o.helperBody(kind, instruction)
 	}
 	return s.index
 }
 
-// splitBody writes such a function. The last piece, of a chunk or less, is done at its end; so is all of an instruction
-// that would leave the memory, which then traps before anything is written, as it must.
-func (o *rewriter) splitBody(kind editKind, instruction []byte) []byte {
-	b := append(appendU32(nil, 0), opBlock, blockEmpty)
-	b = append(b, opLocalGet, splitTo)
-	if kind == editCopy { // the greater one
-		b = append(b, opLocalGet, splitFrom, opLocalGet, splitTo, opLocalGet, splitFrom, opI32GtU, opSelect)
+// helperBody returns the code of a helper. The helper loops over whole chunks, and then runs the instruction on the
+// remainder. An out-of-bounds operation skips the loop, so that it traps before it writes, as the specification
+// requires.
+func (o *rewriter) helperBody(kind editKind, instruction []byte) []byte {
+	b := append(appendU32(nil, 0), opBlock, blockEmpty) // no locals
+
+	// Leave the block if the range ends beyond the memory.
+	b = append(b, opLocalGet, paramDst)
+	if kind == editCopy { // max(dst, src)
+		b = append(b, opLocalGet, paramSrc, opLocalGet, paramDst, opLocalGet, paramSrc, opI32GtU, opSelect)
 	}
-	b = append(b, opI64ExtendU, opLocalGet, splitLength, opI64ExtendU, opI64Add)
+	b = append(b, opI64ExtendU, opLocalGet, paramLen, opI64ExtendU, opI64Add)
 	b = append(b, opMemorySize, 0, opI64ExtendU, opI64Const, pageLog2, opI64Shl, opI64GtU, opBrIf, 0)
-	if kind == editCopy { // forwards if the source is not before the destination: what is overwritten has been read
-		b = append(b, opLocalGet, splitTo, opLocalGet, splitFrom, opI32LeU, opIf, blockEmpty)
-		b = o.forwards(b, kind, instruction)
+
+	if kind == editCopy { // copy forward if dst <= src, so that overlapping bytes are read first
+		b = append(b, opLocalGet, paramDst, opLocalGet, paramSrc, opI32LeU, opIf, blockEmpty)
+		b = o.appendForwardLoop(b, kind, instruction)
 		b = append(b, opElse)
-		b = o.backwards(b, instruction)
+		b = o.appendBackwardLoop(b, instruction)
 		b = append(b, opEnd)
 	} else {
-		b = o.forwards(b, kind, instruction)
+		b = o.appendForwardLoop(b, kind, instruction)
 	}
 
-	b = append(b, opEnd, opLocalGet, splitTo, opLocalGet, splitFrom, opLocalGet, splitLength)
+	b = append(b, opEnd, opLocalGet, paramDst, opLocalGet, paramSrc, opLocalGet, paramLen)
 	return append(append(b, instruction...), opEnd)
 }
 
-// forwards does chunks from the beginning, until no more than one is left.
-func (o *rewriter) forwards(b []byte, kind editKind, instruction []byte) []byte {
-	b = append(b, opLoop, blockEmpty, opLocalGet, splitTo, opLocalGet, splitFrom)
-	b = append(appendChunk(b), instruction...)
-	b = append(appendChunk(append(b, opLocalGet, splitTo)), opI32Add, opLocalSet, splitTo)
+// appendForwardLoop appends a loop that processes chunks from the start of the range, until at most one remains.
+func (o *rewriter) appendForwardLoop(b []byte, kind editKind, instruction []byte) []byte {
+	b = append(b, opLoop, blockEmpty, opLocalGet, paramDst, opLocalGet, paramSrc)
+	b = append(appendChunkSize(b), instruction...)
+	b = append(appendChunkSize(append(b, opLocalGet, paramDst)), opI32Add, opLocalSet, paramDst)
 	if kind == editCopy {
-		b = append(appendChunk(append(b, opLocalGet, splitFrom)), opI32Add, opLocalSet, splitFrom)
+		b = append(appendChunkSize(append(b, opLocalGet, paramSrc)), opI32Add, opLocalSet, paramSrc)
 	}
-	b = append(appendChunk(append(b, opLocalGet, splitLength)), opI32Sub, opLocalSet, splitLength)
-	return o.again(b)
+	b = append(appendChunkSize(append(b, opLocalGet, paramLen)), opI32Sub, opLocalSet, paramLen)
+	return o.appendLoopEnd(b)
 }
 
-// backwards does chunks from the end, until no more than one is left.
-func (o *rewriter) backwards(b []byte, instruction []byte) []byte {
-	b = append(b, opLoop, blockEmpty, opLocalGet, splitLength)
-	b = append(appendChunk(b), opI32Sub, opLocalSet, splitLength)
-	b = append(b, opLocalGet, splitTo, opLocalGet, splitLength, opI32Add, opLocalGet, splitFrom, opLocalGet,
-		splitLength, opI32Add)
-	return o.again(append(appendChunk(b), instruction...))
+// appendBackwardLoop appends a loop that copies chunks from the end of the range, until at most one remains.
+func (o *rewriter) appendBackwardLoop(b []byte, instruction []byte) []byte {
+	b = append(b, opLoop, blockEmpty, opLocalGet, paramLen)
+	b = append(appendChunkSize(b), opI32Sub, opLocalSet, paramLen)
+	b = append(b, opLocalGet, paramDst, opLocalGet, paramLen, opI32Add, opLocalGet, paramSrc, opLocalGet,
+		paramLen, opI32Add)
+	return o.appendLoopEnd(append(appendChunkSize(b), instruction...))
 }
 
-// again ends the loop over chunks: it asks the host and goes on while there is more than one.
-func (o *rewriter) again(b []byte) []byte {
-	b = appendU32(append(b, opCall), o.refill())
-	b = appendChunk(append(b, opLocalGet, splitLength))
+// appendLoopEnd appends the end of a chunk loop, which calls refill and repeats while more than one chunk remains.
+func (o *rewriter) appendLoopEnd(b []byte) []byte {
+	b = appendU32(append(b, opCall), o.refillFunc())
+	b = appendChunkSize(append(b, opLocalGet, paramLen))
 	return append(b, opI32GtU, opBrIf, 0, opEnd)
 }
 
-func appendChunk(b []byte) []byte { return appendS64(append(b, opI32Const), chunk) }
+// appendChunkSize appends the instruction i32.const chunkBytes.
+func appendChunkSize(b []byte) []byte { return appendS64(append(b, opI32Const), chunkBytes) }
 
-// splitBodies returns the added functions in the order of their indices, as a list of types and a list of bodies.
-func (o *rewriter) splitBodies() (types, code []byte) {
-	first := &o.copies
-	second := &o.fills
+// encodeHelpers returns the helpers' entries for the function section and the code section, in index order.
+func (o *rewriter) encodeHelpers() (types, code []byte) {
+	first := &o.copyHelper
+	second := &o.fillHelper
 	if first.index == 0 || (second.index != 0 && second.index < first.index) {
 		first, second = second, first
 	}
-	for _, s := range []*split{first, second} {
+	for _, s := range []*chunkHelper{first, second} {
 		if s.index != 0 {
-			types = appendU32(types, o.typeOf(splitType))
+			types = appendU32(types, o.typeIndex(helperType))
 			code = append(appendU32(code, uint32(len(s.body))), s.body...)
 		}
 	}

@@ -1,30 +1,32 @@
 package meter
 
-// A segment is a stretch of code that runs as a whole once it has begun, unless it traps: control enters at its
-// beginning and leaves at its end. Its instructions need not stand side by side: after a block that nobody leaves
-// early the segment goes on.
+// A segment is code that runs to its end once it has started, unless it traps, so it needs only one charge. It can span
+// block boundaries: it continues after a block that no branch leaves.
 type segment struct {
 	cost   int
-	lumped int // what of cost belongs to segments that were merged into this one
-	// parent is the segment that has run, in the same round of the same loop, whenever this one runs, and then at least as
-	// often; it stands before this one. -1 for functions and loops, which are charged for themselves.
-	parent int32
-	looks  bool // whether fuel is left is looked at where it begins
+	merged int // the part of cost that was absorbed from other segments
+	// parent is an earlier segment that always runs before this one, in the same iteration of the same loop, and so can
+	// pay for it. It is noParent at the start of a function or a loop.
+	parent     int32
+	checksFuel bool // a fuel check follows the segment's charge
 }
 
-// A frame is a block that is open.
+// noParent marks a segment that must pay for itself.
+const noParent = -1
+
+// A frame is an open block, loop or if on the control stack.
 type frame struct {
-	op       byte
-	segment  int32 // the one in which it began
-	branched bool  // something branches to its end
-	dead     bool  // it began in code that never runs
-	height   int   // values on the stack below it and its parameters
-	serial   int   // in the order of their beginnings
-	dispatch int   // which of walker.dispatches it is the loop of, counted from 1; 0: of none
-	kind     FuncType
+	op        byte
+	segment   int32 // the segment in which it was opened
+	branched  bool  // a branch targets it
+	dead      bool  // it was opened in dead code
+	height    int   // the stack height below its parameters
+	serial    int   // numbers the frames in the order of their opening
+	dispatch  int   // for a dispatch loop, its index in walker.dispatches plus one; otherwise 0
+	signature FuncType
 }
 
-// An edit replaces a piece of a body by something else. Pieces are in order and do not overlap.
+// An edit replaces a range of a function body, which is empty for an insertion. Edits are ordered and do not overlap.
 type edit struct {
 	kind     editKind
 	from, to int // positions in the module
@@ -35,59 +37,60 @@ type editKind byte
 
 const (
 	editCharge   editKind = iota // insert the charge for the segment arg
-	editFunction                 // replace the index arg of a function
-	editReturn                   // leave by the label arg instead, if there is something to do at the end
-	editSpill                    // insert what a call needs before it
-	editReload                   // …and after it
-	editLook                     // insert a look whether fuel is left
-	editBulk                     // insert the charge for as many bytes as the stack says
-	editCopy                     // …and replace the instruction by one that goes in chunks
-	editFill
-	editEntries // …as many entries of a table
-	editGrow    // …as many pages
+	editFunction                 // renumber the function index arg
+	editReturn                   // replace a return with a branch to the label arg, if there is an epilogue
+	editSpill                    // store the fuel in its global before a call
+	editReload                   // load the fuel from its global after a call
+	editCheck                    // insert a fuel check
+	editBulk                     // insert a charge for the byte count on top of the stack
+	editCopy                     // like editBulk, and perform the memory.copy in chunks
+	editFill                     // like editBulk, and perform the memory.fill in chunks
+	editEntries                  // insert a charge for the count of table entries on top of the stack
+	editGrow                     // insert a charge for the page count on top of the stack
 )
 
-// A walker reads the code of one function after the other. What it has found out is valid until the next one.
+// A walker validates a function body, divides it into segments, and lists the edits that instrument it. Its results are
+// valid until it reads the next function.
 type walker struct {
 	p *parser
 	r reader
 
-	params, declared int // numbers of locals
-	groups           uint32
-	groupsAt, codeAt int   // positions of the first group of locals, and of the first instruction
-	branches         int   // see countBranches
-	live             int   // locals and values on the stack, added up over the branches
-	height           int   // values on the stack, as far as code that runs is concerned
-	work             int64 // of a compiler on the instructions, in ns: see effort
-	accesses         int   // to memory and tables
-	calls            bool  // it calls something, so that its depth is counted
-	loops            bool  // it has a loop, so that it keeps its fuel in a local
-	bulk             bool  // it needs a local for lengths
+	params, declared int    // numbers of locals
+	groups           uint32 // number of local declarations, each a count and a type
+	groupsAt, codeAt int    // positions of the first group of locals, and of the first instruction
+	branches         int    // see countBranches
+	live             int    // locals and values on the stack, added up over the branches
+	height           int    // values on the operand stack, in reachable code
+	compileNanos     int64  // estimated compile time of the instructions; see compileCost
+	accesses         int    // memory and table accesses
+	hasCalls         bool   // the function must count its call depth
+	hasLoops         bool   // the function keeps its fuel in a local
+	hasBulk          bool   // the function needs a local for lengths
 
 	frames   []frame
 	segments []segment
 	edits    []edit
-	current  int32 // the segment that runs
-	dead     bool  // the code that is being read never runs
+	current  int32 // the index of the segment being read
+	dead     bool  // the code being read is unreachable
 	results  []ValueType
 
-	trail      trail
+	pattern    pattern
 	dispatches []dispatch
-	targets    []int32
-	opened     int // frames
+	targets    []int32 // the br_table targets of all dispatches, as indices in frames
+	opened     int     // number of frames opened so far
 }
 
-// walk reads one body. The reader's fault is the walker's.
+// walk analyzes the body of a function of type t. Any error is left in w.r.
 func (w *walker) walk(body reader, t FuncType) {
 	*w = walker{p: w.p, r: body, frames: w.frames[:0], segments: w.segments[:0], edits: w.edits[:0],
 		dispatches: w.dispatches[:0], targets: w.targets[:0], params: len(t.Params), results: t.Results}
 	w.readLocals()
 	w.codeAt = w.r.pos
-	w.push(opBlock, FuncType{Results: t.Results})
-	w.begin(-1)
-	w.pay(costEntry)
+	w.pushFrame(opBlock, FuncType{Results: t.Results})
+	w.beginSegment(noParent)
+	w.addCost(costEntry)
 	for len(w.frames) > 0 && w.r.ok() {
-		w.instruction()
+		w.readInstruction()
 	}
 
 	if w.r.more() {
@@ -99,16 +102,17 @@ func (w *walker) walk(body reader, t FuncType) {
 			w.branches, limit)
 	}
 
-	w.lump()
+	w.mergeSegments()
 }
 
+// readLocals reads the function's local declarations, and enforces the limit on locals.
 func (w *walker) readLocals() {
 	at := w.r.pos
 	w.groups = w.r.u32()
 	w.groupsAt = w.r.pos
 	for n := w.groups; n > 0 && w.r.ok(); n-- {
 		count := w.r.u32()
-		checkValue(&w.r, w.r.byte())
+		checkValueType(&w.r, w.r.byte())
 		if limit := w.p.limits.Locals; uint64(count)+uint64(w.params)+uint64(w.declared) > uint64(limit) {
 			w.r.failAt(at, "has more than %d locals", limit)
 			return
@@ -117,71 +121,75 @@ func (w *walker) readLocals() {
 	}
 }
 
-// pay adds to the cost of the segment that runs.
-func (w *walker) pay(units uint8) {
+// addCost adds fuel to the cost of the current segment. Dead code is free.
+func (w *walker) addCost(units uint8) {
 	if !w.dead {
 		w.segments[w.current].cost += int(units)
 	}
 }
 
-// begin begins a segment here.
-func (w *walker) begin(parent int32) {
+// beginSegment starts a segment at the current position, and adds the edit that charges for it. A segment without a
+// parent also checks the fuel.
+func (w *walker) beginSegment(parent int32) {
 	w.current = int32(len(w.segments))
-	w.segments = append(w.segments, segment{parent: parent, looks: parent < 0})
-	w.edit(editCharge, w.r.pos, uint32(w.current))
+	w.segments = append(w.segments, segment{parent: parent, checksFuel: parent == noParent})
+	w.replace(editCharge, w.r.pos, uint32(w.current))
 }
 
-// edit notes an edit of what was read since from.
-func (w *walker) edit(kind editKind, from int, arg uint32) {
+// replace adds an edit that replaces the bytes between from and the current position.
+func (w *walker) replace(kind editKind, from int, arg uint32) {
 	w.edits = append(w.edits, edit{kind, from, w.r.pos, arg})
 }
 
-// lump merges small segments into their parents, the last first, so that there are fewer charges.
-func (w *walker) lump() {
+// mergeSegments moves the cost of cheap segments into their parents, to save charges. It goes backward, so that a cost
+// can move up several levels.
+func (w *walker) mergeSegments() {
 	for i := len(w.segments) - 1; i > 0; i-- {
 		s := &w.segments[i]
-		if s.parent < 0 || s.cost > lump {
+		if s.parent == noParent || s.cost > maxMergedCost {
 			continue
 		}
-		if p := &w.segments[s.parent]; p.lumped+s.cost <= lump {
+		if p := &w.segments[s.parent]; p.merged+s.cost <= maxMergedCost {
 			p.cost += s.cost
-			p.lumped += s.cost
+			p.merged += s.cost
 			s.cost = 0
 		}
 	}
 }
 
-func (w *walker) instruction() {
+// readInstruction reads one instruction, and accounts for its fuel, its compile time and its stack effect.
+func (w *walker) readInstruction() {
 	at := w.r.pos
 	op := w.r.byte()
-	i := plain[op]
-	before := w.trail
-	w.trail = trail{}
-	if op != opLoop { // which counts for its own segment
-		w.pay(i.cost)
+	i := plainOpcodes[op]
+	before := w.pattern
+	w.pattern = pattern{}
+	if op != opLoop { // openBlock charges a loop to its own segment, so that each iteration pays
+		w.addCost(i.cost)
 	}
-	if i.operand == steering {
-		w.steer(op, at, before)
+	if i.operand == control {
+		w.readControl(op, at, before)
 		return
 	}
 
-	w.labour(i)
-	w.trace(op, before, w.operand(i.operand, at, int(op)))
-	w.stack(int(plainHeight[op]))
+	w.addCompileCost(i)
+	number := w.readOperand(i.operand, at, int(op))
+	w.advancePattern(op, before, number)
+	w.adjustStack(int(plainStackEffects[op]))
 }
 
-// labour counts what an instruction costs a compiler.
-func (w *walker) labour(i instruction) {
+// addCompileCost adds an instruction's estimated compile time, and counts memory and table accesses.
+func (w *walker) addCompileCost(i instruction) {
 	e := operationEffort(i)
-	w.work += e
+	w.compileNanos += e
 	if e == effortAccess {
 		w.accesses++
 	}
 }
 
-// operand reads what follows an opcode that does not steer. It returns the index of a local, or the number
-// of a constant of 32 bits.
-func (w *walker) operand(o operand, at, op int) (number uint32) {
+// readOperand reads and validates the immediates of a non-control instruction. It returns the index of a local or the
+// value of an i32.const, and otherwise 0.
+func (w *walker) readOperand(o operand, at, op int) (number uint32) {
 	r := &w.r
 	switch o {
 	case none:
@@ -192,15 +200,15 @@ func (w *walker) operand(o operand, at, op int) (number uint32) {
 	case tableIndex:
 		r.index(w.p.tables, "table")
 	case functionIndex:
-		if i := int(w.function()); r.ok() && (i >= len(w.p.declared) || !w.p.declared[i]) {
+		if i := int(w.readFuncIndex()); r.ok() && (i >= len(w.p.declared) || !w.p.declared[i]) {
 			r.failAt(at, "refers to function %d, which is not declared", i)
 		}
 	case memoryAccess:
-		w.access()
+		w.readMemArg()
 	case memoryZero:
-		w.memory()
+		w.readMemoryIndex()
 		if op == opMemoryGrow {
-			w.length(editGrow, at, costGrow)
+			w.meterByLength(editGrow, at, costGrow)
 		}
 	case leb32:
 		return r.s32()
@@ -211,41 +219,43 @@ func (w *walker) operand(o operand, at, op int) (number uint32) {
 	case bytes8:
 		r.take(8)
 	case refType:
-		checkRef(r, r.byte())
+		checkRefType(r, r.byte())
 	case typeList:
 		for _, t := range r.bytes() {
-			checkValue(r, t)
+			checkValueType(r, t)
 		}
 	case lane:
 		r.byte()
 	case accessLane:
-		w.access()
+		w.readMemArg()
 		r.byte()
 	case bytes16:
 		r.take(16)
 	case prefixed:
-		w.prefixed(op, at)
+		w.readPrefixed(op, at)
 	default:
-		w.refuse(o, at, op)
+		w.rejectOpcode(o, at, op)
 	}
 	return 0
 }
 
-func (w *walker) refuse(o operand, at, op int) {
-	if feature, ok := refusedFeatures[o]; ok {
+// rejectOpcode fails with the name of the unsupported feature, or else with the unknown opcode.
+func (w *walker) rejectOpcode(o operand, at, op int) {
+	if feature, ok := unsupportedFeatures[o]; ok {
 		w.r.failAt(at, "uses %s, which are not supported", feature)
 		return
 	}
 	w.r.failAt(at, "has the unknown instruction %#x", op)
 }
 
-func (w *walker) prefixed(op, at int) {
+// readPrefixed reads the rest of an instruction with the prefix 0xfc (miscellaneous) or 0xfd (vector).
+func (w *walker) readPrefixed(op, at int) {
 	sub := w.r.u32()
 	if !w.r.ok() {
 		return
 	}
 	if op == opMisc {
-		w.misc(sub, at)
+		w.readMisc(sub, at)
 		return
 	}
 	if sub > 0xff {
@@ -253,51 +263,51 @@ func (w *walker) prefixed(op, at int) {
 		return
 	}
 
-	i := vector[sub]
-	w.pay(i.cost)
-	w.labour(i)
-	w.operand(i.operand, at, op<<8|int(sub))
-	w.stack(int(vectorHeight[sub]))
+	i := vectorOpcodes[sub]
+	w.addCost(i.cost)
+	w.addCompileCost(i)
+	w.readOperand(i.operand, at, op<<8|int(sub))
+	w.adjustStack(int(vectorStackEffects[sub]))
 }
 
-// misc reads what follows 0xfc.
-func (w *walker) misc(sub uint32, at int) {
+// readMisc reads the immediates of the instruction 0xfc sub: a saturating conversion, or a memory or table operation.
+func (w *walker) readMisc(sub uint32, at int) {
 	r := &w.r
-	w.work += effortLong
+	w.compileNanos += effortLong
 	switch sub {
 	case 0, 1, 2, 3, 4, 5, 6, 7: // conversions that saturate
-		w.pay(costConversion)
+		w.addCost(costConversion)
 	case miscMemoryInit:
-		w.data()
-		w.memory()
-		w.length(editBulk, at, costBulk)
+		w.readDataIndex()
+		w.readMemoryIndex()
+		w.meterByLength(editBulk, at, costBulk)
 	case miscDataDrop:
-		w.data()
-		w.pay(costSimple)
+		w.readDataIndex()
+		w.addCost(costSimple)
 	case miscMemoryCopy:
-		w.memory()
-		w.memory()
-		w.chunks(editCopy, at)
+		w.readMemoryIndex()
+		w.readMemoryIndex()
+		w.meterChunked(editCopy, at)
 	case miscMemoryFill:
-		w.memory()
-		w.chunks(editFill, at)
+		w.readMemoryIndex()
+		w.meterChunked(editFill, at)
 	case miscTableInit:
 		r.index(w.p.elements, "element segment")
 		r.index(w.p.tables, "table")
-		w.length(editEntries, at, costBulk)
+		w.meterByLength(editEntries, at, costBulk)
 	case miscElemDrop:
 		r.index(w.p.elements, "element segment")
-		w.pay(costSimple)
+		w.addCost(costSimple)
 	case miscTableCopy:
 		r.index(w.p.tables, "table")
 		r.index(w.p.tables, "table")
-		w.length(editEntries, at, costBulk)
+		w.meterByLength(editEntries, at, costBulk)
 	case miscTableFill:
 		r.index(w.p.tables, "table")
-		w.length(editEntries, at, costBulk)
+		w.meterByLength(editEntries, at, costBulk)
 	case miscTableSize:
 		r.index(w.p.tables, "table")
-		w.pay(costSimple)
+		w.addCost(costSimple)
 	case miscTableGrow:
 		r.failAt(at, "uses table.grow, which is not supported")
 	default:
@@ -305,75 +315,76 @@ func (w *walker) misc(sub uint32, at int) {
 	}
 
 	if sub < 256 {
-		w.stack(int(miscHeight[sub]))
+		w.adjustStack(int(miscStackEffects[sub]))
 	}
 }
 
-// chunks notes that the instruction which began at a position, and has been read, is charged by its
-// length and goes in chunks.
-func (w *walker) chunks(kind editKind, at int) {
+// meterChunked is meterByLength for a memory.copy or memory.fill that has just been read. Its edit also covers the
+// instruction itself, which the rewriter replaces with a chunked form.
+func (w *walker) meterChunked(kind editKind, at int) {
 	if w.dead {
 		return
 	}
-	w.length(kind, at, costBulk)
+	w.meterByLength(kind, at, costBulk)
 	w.edits[len(w.edits)-1].to = w.r.pos
 	w.countBranches(chunkBranches)
 }
 
-// length notes that the instruction which began at a position is charged by the length on top of the stack, besides a
-// fixed part.
-func (w *walker) length(kind editKind, at int, fixed uint16) {
+// meterByLength adds a fixed cost to the current segment, and inserts a run-time charge before the instruction at the
+// position at, for the length on top of the stack.
+func (w *walker) meterByLength(kind editKind, at int, fixed uint16) {
 	if w.dead {
 		return
 	}
 	w.segments[w.current].cost += int(fixed)
-	w.bulk = true
+	w.hasBulk = true
 	w.countBranches(checkBranches)
 	w.insert(kind, at)
 }
 
-// insert notes an edit that replaces nothing.
+// insert adds an edit that inserts code at a position.
 func (w *walker) insert(kind editKind, at int) {
 	w.edits = append(w.edits, edit{kind: kind, from: at, to: at})
 }
 
-// access reads the alignment and offset of an access to memory.
-func (w *walker) access() {
+// readMemArg reads the alignment and offset of a load or store.
+func (w *walker) readMemArg() {
 	at := w.r.pos
 	if align := w.r.u32(); align >= 32 {
 		w.r.failAt(at, "uses several memories or 64-bit addresses, which are not supported")
 	}
 	w.r.u32()
-	w.needMemory(at)
+	w.requireMemory(at)
 }
 
-// memory reads the index of the only memory, which is a byte of zero.
-func (w *walker) memory() {
+// readMemoryIndex reads a memory index, which must be a single zero byte.
+func (w *walker) readMemoryIndex() {
 	at := w.r.pos
 	if i := w.r.byte(); i != 0 {
 		w.r.failAt(at, "uses several memories, which are not supported")
 	}
-	w.needMemory(at)
+	w.requireMemory(at)
 }
 
-func (w *walker) needMemory(at int) {
+// requireMemory fails if the module defines no memory.
+func (w *walker) requireMemory(at int) {
 	if w.p.module.Memory == nil && w.r.ok() {
 		w.r.failAt(at, "accesses memory, but the module defines none")
 	}
 }
 
-// data reads the index of a data segment.
-func (w *walker) data() {
+// readDataIndex reads the index of a data segment.
+func (w *walker) readDataIndex() {
 	if w.p.dataCount < 0 {
 		w.r.fail("uses data segments without a data count section")
 	}
 	w.r.index(w.p.dataCount, "data segment")
 }
 
-// function reads the index of a function.
-func (w *walker) function() uint32 {
+// readFuncIndex reads a function index, and adds the edit that renumbers it.
+func (w *walker) readFuncIndex() uint32 {
 	at := w.r.pos
 	i := w.r.index(len(w.p.functions), "function")
-	w.edit(editFunction, at, i)
+	w.replace(editFunction, at, i)
 	return i
 }
